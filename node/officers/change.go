@@ -64,13 +64,16 @@ func (o *Office) ChangeAs(ctx context.Context, by auth.Officer, f Officer) (Offi
 	if all[i].Retired {
 		return f, errRetired
 	}
+	if len(all[i].InReview()) > 0 {
+		return f, errInReview
+	}
 	f.record = all[i].record
 	before := slices.Clone(all)
 	all[i] = f
 	if slices.ContainsFunc(before, o.manages) && !slices.ContainsFunc(all, o.manages) {
 		return f, errLast
 	}
-	return o.save(ctx, all, Change{By: by, Before: before[i], After: f})
+	return o.save(ctx, before, Change{By: by, Before: before[i], After: f})
 }
 
 var (
@@ -95,6 +98,13 @@ func (o *Office) save(ctx context.Context, all []Officer, c Change) (Officer, er
 		err = o.BeforeChange(ctx, c)
 	}
 	if err != nil {
+		return f, err
+	}
+	n := note{Ends: o.endsAdministrator(c)}
+	if c.Before.Review != nil {
+		n.Chosen = values
+	}
+	if values[fieldNote], err = encodeNote(n, c.By.ID, all); err != nil {
 		return f, err
 	}
 	changes := []engine.Change{{Collection: Collection, Record: f.record, Values: values}}
@@ -142,7 +152,7 @@ func (o *Office) values(all []Officer, f Officer) (map[string]any, error) {
 		fault("name", why.VI, why.EN)
 	}
 	f.addLimits(values, fault)
-	if len(f.Roles) == 0 {
+	if len(f.Roles) == 0 && f.Left == "" {
 		fault("roles", "hãy chọn ít nhất một vai trò", "choose one role at least")
 	}
 	unknown := func(role string) bool { return !slices.Contains(o.everyRole(), role) }
@@ -181,6 +191,9 @@ func (o *Office) NewCodeAs(ctx context.Context, by auth.Officer, id, device stri
 		return c, err
 	}
 	i := find(all, id)
+	if i >= 0 && all[i].mayBe(o.Works) && !o.Works(all[i]) {
+		return c, errInReview
+	}
 	if i < 0 || !all[i].works(o.today()) {
 		return c, errUnknown
 	}
@@ -215,7 +228,7 @@ func (o *Office) Console(ctx context.Context, id string) (Officer, error) {
 	}
 	today := o.today()
 	if id != "" {
-		if i := find(all, id); i >= 0 && all[i].works(today) {
+		if i := find(all, id); i >= 0 && (all[i].works(today) || all[i].mayBe(o.Works)) {
 			admitted, err := o.admitted(all) // The last administrator may have kept her role here.
 			if err != nil {
 				return Officer{}, err
@@ -233,6 +246,15 @@ func (o *Office) Console(ctx context.Context, id string) (Officer, error) {
 	for _, f := range all {
 		if f.Undecided && slices.ContainsFunc(f.People, o.worksAsAdministrator) {
 			return o.undecidedAdministrator(ctx, all, f)
+		}
+	}
+	admitted, err := o.admitted(all)
+	if err != nil {
+		return Officer{}, err
+	}
+	for _, f := range admitted { // While the administrators wait for a review, only the main machine has one.
+		if f.mayBe(o.worksAsAdministrator) && (o.AddedOnMain == nil || o.isAdministrator(f.Roles...)) {
+			return f, nil
 		}
 	}
 	candidates := slices.DeleteFunc(slices.Clone(all), func(f Officer) bool { return f.Undecided || f.Retired })

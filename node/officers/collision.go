@@ -125,7 +125,7 @@ func (o *Office) admitted(all []Officer) (admitted []Officer, err error) {
 	for _, f := range all {
 		if !o.Works(f) {
 			succeeds := func(other Officer) bool { return o.Works(other) && slices.Contains(other.Former, f.ID) }
-			oneStays := f.Undecided && before[f.ID].ID != "" && slices.ContainsFunc(f.People, o.Works)
+			oneStays := before[f.ID].ID != "" && (f.Undecided && slices.ContainsFunc(f.People, o.Works) || f.mayBe(o.Works))
 			isLastKey := o.Protected && passwords[f.ID] != "" && slices.ContainsFunc(all, succeeds) &&
 				!slices.ContainsFunc(all, unlocks) && !slices.ContainsFunc(all, unlocksByShared)
 			if !oneStays && !isLastKey {
@@ -133,8 +133,12 @@ func (o *Office) admitted(all []Officer) (admitted []Officer, err error) {
 			}
 			f.Roles = nil // Its password goes on unlocking the machine, and opens nothing.
 		}
-		if f.Undecided && o.isAdministrator(before[f.ID].Roles...) && !slices.ContainsFunc(all, managesHere) {
-			kept, err := o.lastAdministratorsRoles(f)
+		if f.Undecided && slices.ContainsFunc(f.People, func(p Officer) bool { return p.Name == before[f.ID].Name }) {
+			f.Name = before[f.ID].Name // She is the one who has been signing in here.
+		}
+		waits := f.Undecided || f.Review != nil
+		if waits && o.isAdministrator(before[f.ID].Roles...) && !slices.ContainsFunc(all, managesHere) {
+			kept, err := o.lastAdministratorsRoles(all, f)
 			if err != nil {
 				return nil, err
 			}
@@ -159,18 +163,44 @@ func (o *Office) usersOfThisPC() (handles []string) {
 	return handles
 }
 
-// lastAdministratorsRoles returns the roles that an undecided account keeps as the main machine's last administrator.
-// It keeps none if the other person was added here, since the password here is then probably hers.
-func (o *Office) lastAdministratorsRoles(account Officer) (roles []string, err error) {
+// lastAdministratorsRoles returns the roles that an account keeps as the last administrator while it waits for a
+// decision. It keeps none if another person with its handle was added here, since the password is then probably hers.
+func (o *Office) lastAdministratorsRoles(all []Officer, account Officer) (roles []string, err error) {
 	if o.AddedOnMain == nil {
-		return nil, nil
+		return o.rolesKeptOnPC(all, account)
 	}
-	for _, person := range account.People {
-		if o.worksAsAdministrator(person) {
-			roles = append(roles, person.Roles...)
+	for _, person := range account.records() {
+		if own := o.administratorsRoles(person); len(own) > 0 {
+			roles = append(roles, own...)
 		} else if here, err := o.AddedOnMain(*person.record); here || err != nil {
 			return nil, err
 		}
 	}
-	return slices.DeleteFunc(roles, func(role string) bool { return !o.isAdministrator(role) }), nil
+	return roles, nil
+}
+
+// rolesKeptOnPC returns the roles that the office's only administrator keeps on the PC where she was added, if her
+// handle belongs to somebody else on the main machine. She keeps none where that person's password would sign in too.
+func (o *Office) rolesKeptOnPC(all []Officer, account Officer) (roles []string, err error) {
+	if !account.Undecided || o.WhereAdded == nil || o.shares() || slices.ContainsFunc(all, o.worksAsAdministrator) {
+		return nil, nil
+	}
+	for _, person := range account.People {
+		here, onMain, err := o.WhereAdded(*person.record)
+		if manages := o.worksAsAdministrator(person); err != nil || manages && !here || !manages && !onMain {
+			return nil, err
+		}
+		roles = append(roles, o.administratorsRoles(person)...)
+	}
+	return roles, nil
+}
+
+func (o *Office) shares() bool { return o.Shares != nil && o.Shares() }
+
+// administratorsRoles returns the roles that make a person an administrator today, in any version of her.
+func (o *Office) administratorsRoles(person Officer) []string {
+	return slices.DeleteFunc(o.everyRole(), func(role string) bool {
+		has := func(f Officer) bool { return o.Works(f) && slices.Contains(f.Roles, role) }
+		return !o.isAdministrator(role) || !has(person) && !person.mayBe(has)
+	})
 }

@@ -69,16 +69,26 @@ func (f Officer) ExceedsLimitsOf(before Officer) bool {
 // officerCache holds the officers as of one revision of their records.
 type officerCache struct {
 	sync.Mutex
-	memo.Cache[uint64, []Officer]
+	memo.Cache[memo.Daily, []Officer]
+}
+
+func (o *Office) cached() ([]Officer, error) {
+	o.cache.Lock()
+	defer o.cache.Unlock()
+	return o.cache.Get(memo.Daily{Revision: o.Engine.Revision(Collection), Day: o.today()}, o.List)
 }
 
 // Find returns the officer with a handle, or the zero Officer. It is cheap enough for every request.
 func (o *Office) Find(id string) (Officer, error) {
-	o.cache.Lock()
-	defer o.cache.Unlock()
-	all, err := o.cache.Get(o.Engine.Revision(Collection), o.List)
+	all, err := o.cached()
 	if i := find(all, id); err == nil && i >= 0 {
 		return all[i], nil
 	}
 	return Officer{}, err
+}
+
+// Unsettled returns the accounts that are undecided or wait for a review. It is cheap enough for every request.
+func (o *Office) Unsettled() ([]Officer, error) {
+	all, err := o.cached()
+	return slices.DeleteFunc(slices.Clone(all), func(f Officer) bool { return !f.Undecided && len(f.InReview()) == 0 }), err
 }

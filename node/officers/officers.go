@@ -7,7 +7,8 @@
 // changed. A province keeps its own officers in its own scope, which all of its members hold.
 //
 // If two machines give one handle to two people while they are apart, it has only the rights that both have until an
-// administrator settles that. See [Collision] and DESIGN.md.
+// administrator settles that. The same holds for changes that contradict each other. See [Collision], [Review] and
+// DESIGN.md.
 package officers
 
 import (
@@ -59,7 +60,10 @@ type Officer struct {
 	Left    string   // the day from which they no longer work here, as "2006-01-02"; empty if none
 	Limits
 	Collision
+	// Review is set while changes of her record wait for an administrator. Adding and changing an officer ignore it.
+	Review *Review
 
+	edits  []*edit        // of the record
 	sameAs string         // see sameAsMark
 	record *crdt.RecordID // nil if only node.json names them
 }
@@ -92,6 +96,12 @@ type Office struct {
 	Protected bool
 	// AddedOnMain reports whether a record was created here. It is nil unless this is a main machine or a server.
 	AddedOnMain func(crdt.RecordID) (bool, error)
+	// WhereAdded reports whether a record was created here, and whether on the main machine. It may be nil.
+	WhereAdded func(crdt.RecordID) (here, onMain bool, err error)
+	// Shares reports whether a password that was set on another machine can sign in here. It may be nil.
+	Shares func() bool
+
+	edits editCache
 
 	mu       sync.Mutex        // held while officers change; guards the fields below
 	followed memo.Mark[string] // what the sign-in list was built from
@@ -122,9 +132,16 @@ func (o *Office) List() ([]Officer, error) {
 	slices.SortFunc(found, func(a, b aged) int {
 		return cmp.Or(cmp.Compare(a.madeMS, b.madeMS), slices.Compare(a.record[:], b.record[:]))
 	})
+	records := make([]Officer, len(found))
+	for i, f := range found {
+		records[i] = f.Officer
+	}
+	if err := o.readSafely(records); err != nil {
+		return nil, err
+	}
 	byHandle := map[string][]Officer{}
-	for _, f := range found {
-		byHandle[f.ID] = append(byHandle[f.ID], f.Officer)
+	for _, f := range records {
+		byHandle[f.ID] = append(byHandle[f.ID], f)
 	}
 	var all []Officer
 	for _, f := range found {
@@ -191,7 +208,7 @@ func (o *Office) Follow() error {
 }
 
 func (o *Office) follow() error {
-	state := fmt.Sprintln(o.Engine.Revision(Collection), o.today(), o.Auth.PasswordStamps(), o.usersOfThisPC())
+	state := fmt.Sprintln(o.Engine.Revision(Collection), o.today(), o.Auth.PasswordStamps(), o.usersOfThisPC(), o.shares())
 	return o.followed.Do(state, func() error {
 		all, err := o.List()
 		if err == nil {

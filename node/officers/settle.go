@@ -52,16 +52,26 @@ func (o *Office) Settle(ctx context.Context, by auth.Officer, s Settlement) ([]O
 		return nil, errUnknown
 	}
 	account := all[i]
-	if err := o.checkSettlement(by, account, s); err != nil {
+	kept, err := o.rolesKeptOnPC(all, account)
+	if err != nil {
+		return nil, err
+	}
+	if err := o.checkSettlement(by, account, s, len(kept) > 0); err != nil {
 		return nil, err
 	}
 	if s.Separate {
 		return o.separate(ctx, by, all, account)
 	}
-	return o.saveSettlement(ctx, by, account, account.People[:1], account.sameAsChanges())
+	changes := account.sameAsChanges()
+	for _, change := range changes {
+		if change.Values[fieldNote], err = encodeNote(note{}, by.ID, all); err != nil {
+			return nil, err
+		}
+	}
+	return o.saveSettlement(ctx, by, account, account.People[:1], changes)
 }
 
-func (o *Office) checkSettlement(by auth.Officer, account Officer, s Settlement) error {
+func (o *Office) checkSettlement(by auth.Officer, account Officer, s Settlement, keptHere bool) error {
 	people := account.People
 	matches := func(f Officer, seen string) bool { return f.Fingerprint() == seen }
 	self := 0
@@ -75,7 +85,7 @@ func (o *Office) checkSettlement(by auth.Officer, account Officer, s Settlement)
 		return errRetired
 	case by.ID == account.ID && (self < 0 || !o.worksAsAdministrator(people[self])):
 		return errOwnAccount
-	case o.Protected && o.AddedOnMain == nil && slices.ContainsFunc(people, o.worksAsAdministrator) &&
+	case o.Protected && o.AddedOnMain == nil && !keptHere && slices.ContainsFunc(people, o.worksAsAdministrator) &&
 		(s.Separate || !o.worksAsAdministrator(people[0])):
 		return errNotOnMain // A PC can't know whether hers is the last administrator's password there.
 	}

@@ -95,6 +95,8 @@ collections:
       - {id: 51, name: TenCu, label: {vi: Tên đăng nhập cũ, en: Former sign-in names}, type: list, kind: set,
          kept_by: officers}
       - {id: 52, name: DaTach, label: {vi: Đã tách, en: Separated}, type: bool, policy: max, kept_by: officers}
+      - {id: 53, name: LanSua, label: {vi: Dấu của lần sửa, en: Note on the change}, type: text, max: 8000,
+         kept_by: officers}
     sections:
       - label: {vi: Cán bộ, en: Officer}
         fields: [TenDangNhap, HoTen, ChucVu, VaiTro, KhongDuoc, XemHoDan, ChiLinhVuc, LinhVuc, NguoiThay, NgayThoi, CapMa]

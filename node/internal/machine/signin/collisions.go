@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/officers"
 	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/sync/identity"
 )
 
 // NameCollision is a sign-in name that several machines gave while they were apart.
@@ -95,20 +96,28 @@ func (s *Service) settle(ctx context.Context, caller route.Caller, in *settleInp
 	return out, err
 }
 
-// Collided reports whether an account is undecided or retired, or may be so because the officers can't be read.
+// Collided reports whether an account is undecided, retired or in review, or whether the officers can't be read.
 func (s *Service) Collided(handle string) bool {
 	account, err := s.Office.Find(handle)
-	return err != nil || account.Undecided || account.Retired
+	return err != nil || account.Undecided || account.Retired || account.Review != nil
 }
 
 // addedHere reports whether this machine made the first save of an officer's record.
-func (s *Service) addedHere(id crdt.RecordID) (here bool, err error) {
+func (s *Service) addedHere(id crdt.RecordID) (bool, error) {
+	here, _, err := s.whereAdded(id)
+	return here, err
+}
+
+// whereAdded also reports whether the main machine made that save.
+func (s *Service) whereAdded(id crdt.RecordID) (here, onMain bool, err error) {
 	var page engine.History
 	for more := true; more; more = err == nil && page.Next != "" {
 		page, err = s.cfg.Engine.History(context.Background(), officers.Collection, id, page.Next, engine.MaxPage)
 		if n := len(page.Saves); n > 0 {
-			here = page.Saves[n-1].At.Log.Device == s.cfg.Self.Claims.Device
+			device := page.Saves[n-1].At.Log.Device
+			machine, known := s.cfg.Self.Directory.ByDevice(device)
+			here, onMain = device == s.cfg.Self.Claims.Device, known && machine.Role == identity.RoleBox
 		}
 	}
-	return here, err
+	return here, onMain, err
 }

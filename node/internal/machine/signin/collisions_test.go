@@ -242,14 +242,15 @@ func TestMainMachineKeepsItsLastAdministrator(t *testing.T) {
 func TestStoredCollisionNeverLeavesTheClerkAsLastAdministrator(t *testing.T) {
 	main, pc := newMachines(t, false)
 	_, ofClerk := collide(pc, main)
-	testkit.Check(t, pc.disable("lan"))
+	pc.editAsLastRelease("Lan", "lan", map[string]any{"NgayThoi": "2020-01-01"})
 	meet(main, pc)
 	asLastRelease := []auth.Officer{{ID: collided, Name: administrator, Roles: []string{"quan-tri"}}}
 	testkit.Check(t, main.Auth.Follow(asLastRelease))
 	main.cfg.Previous = main.Auth
 	testkit.Check(t, main.open())
 	main.wantRoles(ofClerk, "mot-cua")
-	testkit.Equal(t, "the PC's console", testkit.Must(pc.Office.Console(t.Context(), "")).Roles, []string{"mot-cua"})
+	onHerPC := testkit.Must(pc.Office.Console(t.Context(), ""))
+	testkit.Equal(t, "the console of the administrator's PC", onHerPC.Roles, []string{"mot-cua", "quan-tri"})
 	testkit.Equal(t, "the main console", testkit.Must(main.Office.Console(t.Context(), "")).Name, administrator)
 	testkit.Equal(t, "staff", main.staff(), separated)
 }

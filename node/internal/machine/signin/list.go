@@ -39,6 +39,9 @@ func (s *Service) newOffice() *officers.Office {
 	}
 	if office.Province || s.cfg.Self.Claims.Role == identity.RoleBox {
 		office.AddedOnMain = s.addedHere
+	} else {
+		office.WhereAdded = s.whereAdded
+		office.Shares = func() bool { return s.cfg.Shares != nil && s.cfg.Shares() }
 	}
 	office.NamedLimits.SeesResidents = s.cfg.Self.Config.Demo && !office.Province
 	if s.hasOwnScope() {

@@ -25,6 +25,7 @@ import (
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/base/readonly"
+	"github.com/vungxa/vungxa/node/internal/feature/findings"
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
@@ -76,7 +77,7 @@ func New(cfg Config) *Service { return &Service{cfg: cfg} }
 // Part returns what signing in adds to a node.
 func (s *Service) Part() part.Part {
 	return part.Part{
-		Name: "sign-in", Open: s.open, Close: s.close, Routes: Routes(s),
+		Name: "sign-in", Open: s.open, Close: s.close, Routes: Routes(s), Findings: []findings.Rule{s.Findings},
 		// The hourly pass is for officers whose last day has passed. The backoff is short because a disabled officer
 		// must not stay signed in.
 		Loops: []loop.Loop{{
