@@ -13,6 +13,7 @@ import { ProtectionAsked } from '../machine/protection/notices'
 import { RollbackNotice } from '../machine/node/Rollback'
 import { BackupWarning } from '../machine/settings/BackupWarning'
 import { CollisionAlert } from '../machine/settings/Collisions'
+import { ReviewAlert } from '../machine/settings/Reviews'
 import { Alert, AlertBoard, usePostedAlerts } from '../base/ui/alerts'
 import { Dialog } from '../base/ui/Dialog'
 import { useSession } from '../base/ui/session'
@@ -50,6 +51,7 @@ export function useAlerts(live: boolean): { above: ReactNode; indicator: Indicat
       <RollbackNotice />
       <DuplicateNumbers />
       <CollisionAlert />
+      <ReviewAlert />
       <UnreadNotices />
       <ProtectionAsked />
       <OfficeBackups />

@@ -278,6 +278,8 @@ const usualAnswers = (): Api => ({
     Promise.resolve({ shares: false, passwords: 0, behind: [], machines: [], with_password: [], with_slip: [] }),
   signInSlips: refuse,
   setIdleMinutes: refuse,
+  officerReviews: () => Promise.resolve([]),
+  settleOfficerReview: refuse,
   nameCollisions: () => Promise.resolve([]),
   settleCollision: refuse,
   unreadNotices: () => Promise.resolve([]),

@@ -20,6 +20,7 @@ export const useThisYear = () => Number(useOfficeDay().slice(0, 4))
 type Listing =
   | 'officeOfficers'
   | 'nameCollisions'
+  | 'officerReviews'
   | 'sharedPasswords'
   | 'machines'
   | 'keys'

@@ -28,6 +28,9 @@ export const signInCalls = (client: Http, run: Run) => ({
   sharedPasswords: () => run(client.GET('/api/v0/office/passwords')),
   signInSlips: async (officers: string[]) =>
     (await run(client.POST('/api/v0/office/slips', { body: { officers } }))).slips,
+  officerReviews: async () => (await run(client.GET('/api/v0/office/officer-reviews'))).reviews,
+  settleOfficerReview: (id: string, choice: number) =>
+    run(client.POST('/api/v0/office/officer-reviews/{id}', { params: { path: { id } }, body: { choice } })),
   nameCollisions: async () => (await run(client.GET('/api/v0/office/name-collisions'))).collisions,
   settleCollision: (id: string, body: CollisionDecision) =>
     run(client.POST('/api/v0/office/name-collisions/{id}', { params: { path: { id } }, body })),

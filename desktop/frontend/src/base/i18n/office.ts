@@ -218,6 +218,14 @@ export const officeVi = {
     nonePromised: 'Không có ngày hẹn nào phải dời vì ngày này.',
     year: 'Năm',
   },
+  officerReview: {
+    alert: 'Có thay đổi về cán bộ đang chờ bạn quyết định.',
+    own: 'Một thay đổi về tài khoản của bạn đang chờ xem lại, nên quyền của bạn tạm bị hạn chế. Hãy báo người quản trị.',
+    open: 'Xem lại thay đổi',
+    waits: '{{id}} · chờ xem lại',
+    question: 'Giữ phương án nào?',
+    noRights: 'Tài khoản này hiện chưa có quyền nào. Bạn sẽ làm việc tiếp được sau khi người quản trị xử lý.',
+  },
   collision: {
     title: 'Trùng tên đăng nhập',
     alert: 'Tên đăng nhập bị trùng: {{names}}. Cần xác nhận đó là một người hay nhiều người.',
@@ -511,6 +519,14 @@ export const officeEn = {
     redated: 'The dates are moved.',
     nonePromised: 'No promised date has to move for this day.',
     year: 'Year',
+  },
+  officerReview: {
+    alert: 'Changes of officers wait for your decision.',
+    own: 'A change of your account waits for a review, so your rights are limited for now. Tell an administrator.',
+    open: 'Review the change',
+    waits: '{{id}} · waits for a review',
+    question: 'Which version is right?',
+    noRights: 'This account has no rights at present. You can go on working once an administrator has seen to it.',
   },
   collision: {
     title: 'A sign-in name was given twice',

@@ -4,7 +4,14 @@ import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useSendOnce } from '../../base/api/idempotency'
 import { useApi, useAtProvince, useNode } from '../../base/api/queries'
-import type { NameCollision, OfficeOfficer, OfficerFields, Schema, SignInCode } from '../../base/api/types'
+import type {
+  NameCollision,
+  OfficeOfficer,
+  OfficerFields,
+  OfficerReview,
+  Schema,
+  SignInCode,
+} from '../../base/api/types'
 import { useNotice } from '../../base/ui/notices'
 import { officeDay, showDate } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
@@ -18,15 +25,17 @@ import { useSetting } from '../../base/api/settings'
 import { withheldAtFirst } from './rights'
 import { CodeForm } from './CodeForm'
 import { CollisionForm } from './Collisions'
+import { ReviewForm } from './Reviews'
 import { SlipsNote } from './Slips'
 import { StaffList } from './StaffList'
 import { Handover, useMayHandOver } from '../../feature/batch/Handover'
 
 type Open = {
-  what: 'form' | 'leave' | 'work' | 'code' | 'collision'
+  what: 'form' | 'leave' | 'work' | 'code' | 'collision' | 'review'
   officer: OfficeOfficer | null
   code?: SignInCode
   collision?: NameCollision
+  review?: OfficerReview
 }
 
 export function OfficersPage({ schema }: { schema: Schema }) {
@@ -79,6 +88,7 @@ export function OfficersPage({ schema }: { schema: Schema }) {
           />
         )}
         {open?.collision !== undefined && <CollisionForm schema={schema} collision={open.collision} onDone={close} />}
+        {open?.review !== undefined && <ReviewForm review={open.review} onDone={close} />}
         {open?.what === 'code' && open.officer !== null && (
           <CodeForm officer={open.officer} first={open.code} onDone={close} />
         )}
@@ -90,6 +100,7 @@ export function OfficersPage({ schema }: { schema: Schema }) {
 function titleOf({ what, officer }: Open, t: ReturnType<typeof useWords>['t']): string {
   if (officer === null) return t('officers.add')
   if (what === 'collision') return t('collision.title')
+  if (what === 'review') return t('officerReview.open')
   if (what === 'code') return t('officers.codeFor', { name: officer.name })
   if (what === 'work') return t('batch.handOverOf', { name: officer.name })
   return what === 'leave'
@@ -108,6 +119,8 @@ function Officers({ schema, officers, error, open }: OfficersProps) {
   const { t, label } = useWords()
   const collisions = useSetting('nameCollisions').data
   const collisionOf = (id: string) => collisions?.find((one) => one.id === id)
+  const reviews = useSetting('officerReviews').data
+  const reviewOf = (id: string) => reviews?.find((one) => one.officer === id)
   const roles = (officer: OfficeOfficer) =>
     schema.roles.filter(({ id }) => officer.roles.includes(id)).map((role) => label(role.label))
   const columns: Column<OfficeOfficer>[] = [
@@ -118,12 +131,11 @@ function Officers({ schema, officers, error, open }: OfficersProps) {
         const collision = collisionOf(id)
         return collision?.undecided === true ? collision.people.map((one) => one.name).join(' / ') : name
       },
-      detail: ({ id, left }) =>
-        collisionOf(id)?.retired === true
-          ? t('collision.retired', { id })
-          : left === null
-            ? id
-            : t('officers.left', { day: showDate(left) }),
+      detail: ({ id, left }) => {
+        if (collisionOf(id)?.retired === true) return t('collision.retired', { id })
+        if (reviewOf(id) !== undefined) return t('officerReview.waits', { id })
+        return left === null ? id : t('officers.left', { day: showDate(left) })
+      },
     },
     { id: 'post', header: t('officers.post'), value: ({ post }) => post },
     { id: 'roles', header: t('officers.roles'), value: (officer) => roles(officer).join(', ') },
@@ -138,7 +150,9 @@ function Officers({ schema, officers, error, open }: OfficersProps) {
       id: 'actions',
       header: '',
       kind: 'actions',
-      cell: (officer) => <Actions officer={officer} collision={collisionOf(officer.id)} open={open} />,
+      cell: (officer) => (
+        <Actions officer={officer} collision={collisionOf(officer.id)} review={reviewOf(officer.id)} open={open} />
+      ),
     },
   ]
   return (
@@ -153,12 +167,19 @@ function Officers({ schema, officers, error, open }: OfficersProps) {
   )
 }
 
-type ActionsProps = { officer: OfficeOfficer; collision: NameCollision | undefined; open: (what: Open) => void }
+type ActionsProps = {
+  officer: OfficeOfficer
+  collision: NameCollision | undefined
+  review: OfficerReview | undefined
+  open: (what: Open) => void
+}
 
-function Actions({ officer, collision, open }: ActionsProps) {
+function Actions({ officer, collision, review, open }: ActionsProps) {
   const { t } = useWords()
   const mayHandOver = useMayHandOver()
   const isOrdinary = collision === undefined || !(collision.undecided || collision.retired)
+  if (review !== undefined)
+    return <Button onClick={() => open({ what: 'review', officer, review })}>{t('officerReview.open')}</Button>
   return (
     <>
       {collision !== undefined && collision.people.length > 0 && (
