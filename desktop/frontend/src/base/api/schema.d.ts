@@ -2827,6 +2827,43 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/office/officer-reviews": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Changes of officers that wait for a review. Only administrators get those of others. */
+        get: operations["officer-reviews"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/office/officer-reviews/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Choose one version of an officer.
+         * @description Needs the right manage.
+         */
+        post: operations["settle-officer-review"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/office/officers": {
         parameters: {
             query?: never;
@@ -9558,6 +9595,13 @@ export interface components {
             stand_in?: string;
             withheld?: ("export" | "delete" | "deleted" | "fee")[];
         };
+        OfficerChoice: {
+            /**
+             * Format: int64
+             * @description Its place among the review's choices, from 0.
+             */
+            choice: number;
+        };
         OfficerFields: {
             fields?: string[];
             /** @description She sees only her fields' dossiers, and her own. */
@@ -9570,6 +9614,18 @@ export interface components {
             sees_residents?: boolean;
             stand_in?: string;
             withheld?: ("export" | "delete" | "deleted" | "fee")[];
+        };
+        OfficerReview: {
+            /** @description Only for administrators. */
+            choices: components["schemas"]["Text"][];
+            /** @description The finding's. It changes whenever the question or its choices do. */
+            id: string;
+            /** @description Her sign-in name. */
+            officer: string;
+            question: components["schemas"]["Text"];
+        };
+        OfficerReviews: {
+            reviews: components["schemas"]["OfficerReview"][];
         };
         OmittedRows: {
             /** Format: int64 */
@@ -18899,6 +18955,68 @@ export interface operations {
                 content: {
                     "application/json": components["schemas"]["SettledCollision"];
                 };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "officer-reviews": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OfficerReviews"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "settle-officer-review": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["OfficerChoice"];
+            };
+        };
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
             };
             /** @description A problem */
             default: {
