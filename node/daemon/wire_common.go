@@ -83,7 +83,7 @@ func (d *Daemon) signInPart() part.Part {
 		PageURL: d.linkURL, IsMember: d.cluster.InGroup, Notices: d.noticeBoard(), Acts: d.acts(),
 		ConsoleUser: d.opts.Importer, Now: d.opts.Now, Rand: d.opts.Rand,
 		IsMarked: func(device crdt.Device) bool { return d.vault.IsMarked(device) },
-		Shares:   func() bool { return d.officeSheet.Shares() },
+		Shares:   func() bool { return d.officeSheet != nil && d.officeSheet.Shares() },
 		Revoked:  func() error { return d.revocation.Err() },
 	})
 	return d.signIn.Part()
