@@ -206,6 +206,8 @@ type Config struct {
 	Routes []route.Route
 	// Findings are the features' rules about merged records.
 	Findings []findings.Rule
+	// Undecided, unless nil, returns the records that wait for a person's decision, by collection.
+	Undecided func(context.Context) (map[string][]crdt.RecordID, error)
 	// EncryptedFiles may be nil. No attachment is then encrypted, or decrypted.
 	EncryptedFiles EncryptedFiles
 	// Done ends the event streams when it is closed, so that a shutdown need not

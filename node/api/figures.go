@@ -44,6 +44,7 @@ func (s *server) overview() (desk *overview.Desk, err error) {
 	if desk, err = overview.Open(s.Engine, s.Pack(), machines); err != nil {
 		return nil, err
 	}
+	desk.Undecided = s.Undecided
 	if s.Offices != nil && !desk.Figures.Summed() {
 		desk.Contacts, err = s.contacts()
 	}

@@ -48,7 +48,7 @@ func (s *server) registerReports() {
 }
 
 func (s *server) reportDesk() *reports.Desk {
-	d := &reports.Desk{Engine: s.Engine, Pack: s.Pack, Now: s.Now}
+	d := &reports.Desk{Engine: s.Engine, Pack: s.Pack, Now: s.Now, Undecided: s.Undecided}
 	if s.Communes != nil {
 		d.SaveIn, d.Unconfirmed = s.Communes.SaveIn, s.unconfirmed
 		d.Scoped, _ = s.sight.Engine.(reports.ScopedRecords)

@@ -3,6 +3,8 @@ package daemon
 import (
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/internal/base/firewall"
+	"github.com/vungxa/vungxa/node/internal/feature/findings"
+	"github.com/vungxa/vungxa/node/internal/office/twins"
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
@@ -35,6 +37,11 @@ func (d *Daemon) apiConfig() api.Config {
 		cfg.Routes = append(cfg.Routes, p.Routes...)
 		cfg.Findings = append(cfg.Findings, p.Findings...)
 	}
+	rules := cfg.Findings
+	if d.self.Claims.Role == identity.RoleHub { // It counts the communes' copies, but only they are asked.
+		rules = append((&twins.Service{Engine: d.engine, Pack: d.Pack}).Part().Findings, rules...)
+	}
+	cfg.Undecided = findings.Undecided(d.engine, d.Pack(), rules)
 	return cfg
 }
 

@@ -50,12 +50,21 @@ type Frame struct {
 // trend is how many periods a graph has.
 const trend = 7
 
-func (d *Desk) frame(q figures.Query) Frame {
+func (d *Desk) frame(ctx context.Context, q figures.Query, ids ...string) (Frame, error) {
 	f := Frame{Period: PeriodOf(q.Range), Before: PeriodOf(d.before(q.Range)), Reach: d.Reach(q)}
 	for n := 1 - trend; n <= 0; n++ {
 		f.Periods = append(f.Periods, PeriodOf(q.Range.Shift(n)))
 	}
-	return f
+	if d.Undecided == nil {
+		return f, nil
+	}
+	records, err := d.Undecided(ctx)
+	if err != nil {
+		return f, err
+	}
+	counted, err := d.Figures.Among(q, records, ids...)
+	f.Reach.Undecided = len(counted)
+	return f, err
 }
 
 // before returns the previous period, shortened to the days elapsed in r, so that a partial month isn't compared with a
@@ -135,12 +144,15 @@ func (d *Desk) Board(ctx context.Context, q figures.Query, id string) (b Board, 
 		return b, node.Errorf(node.NotFound, "Không có chỉ số hay bộ chỉ số %q.", "there is no figure or set of figures %q", id)
 	}
 	set := d.Pack.FigureSets[i]
-	b = Board{Frame: d.frame(q), Note: set.Note, Source: set.Source, Confidence: string(set.Confidence), Groups: []Group{}}
+	b = Board{Note: set.Note, Source: set.Source, Confidence: string(set.Confidence), Groups: []Group{}}
 	for _, s := range d.Pack.FigureSets {
 		b.Sets = append(b.Sets, Unit{s.ID, s.Label})
 	}
 	cards, err := d.cards(ctx, q, set.All()...)
 	if err != nil {
+		return b, err
+	}
+	if b.Frame, err = d.frame(ctx, q, set.All()...); err != nil {
 		return b, err
 	}
 	b.Cards, cards = cards[:len(set.Figures)], cards[len(set.Figures):]

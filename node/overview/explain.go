@@ -49,7 +49,10 @@ func (d *Desk) Explain(ctx context.Context, q figures.Query, id string) (e Expla
 		return e, err
 	}
 	f, _ := d.Pack.Figure(id)
-	e = Explanation{Frame: d.frame(q), Card: cards[0], Note: f.Note, Pack: d.Pack.Version, Dimensions: Dimensions(f)}
+	e = Explanation{Card: cards[0], Note: f.Note, Pack: d.Pack.Version, Dimensions: Dimensions(f)}
+	if e.Frame, err = d.frame(ctx, q, id); err != nil {
+		return e, err
+	}
 	if d.Figures.Summed() {
 		e.Dimensions = []string{}
 	}

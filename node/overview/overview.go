@@ -4,9 +4,11 @@ package overview
 
 import (
 	"cmp"
+	"context"
 	"slices"
 	"strings"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/kpi/formula"
 	"github.com/vungxa/vungxa/kpi/tally"
 	"github.com/vungxa/vungxa/node"
@@ -29,6 +31,8 @@ type Desk struct {
 	Clock   tally.Clock
 	// Contacts are a province's communes, by code. Without them, a [Reach] has no [Coverage].
 	Contacts map[string]Contact
+	// Undecided, unless nil, returns the records that wait for a person's decision, by collection.
+	Undecided func(context.Context) (map[string][]crdt.RecordID, error)
 
 	machines []Machine
 	targets  []target

@@ -38,6 +38,8 @@ type Reach struct {
 	Coverage *Coverage `json:"coverage,omitempty" doc:"Only at a province, where communes are counted."`
 
 	Mergers []node.Text `json:"mergers,omitempty" doc:"Mergers by which the figures are grouped, in earlier periods too."`
+
+	Undecided int `json:"undecided,omitempty" doc:"Counted records that wait for a decision; in a set or one figure."`
 }
 
 // Reach returns what a query's figures cover. A missing save may correct any period.

@@ -127,6 +127,13 @@ func (d *Desk) Send(ctx context.Context, officer, id, seen string, final bool) e
 		if len(values)+len(changed) <= maxAnswer { // Without it, readers ask about every cell that differs.
 			record = append(record, answers.Changed.Set(chunks(changed)))
 		}
+		undecided, err := d.undecidedIn(ctx, w)
+		if err != nil {
+			return err
+		}
+		if undecided > 0 {
+			record = append(record, answers.Undecided.Set(undecided))
+		}
 		if final {
 			record = append(record, answers.Final.Set(true))
 		}

@@ -30,6 +30,8 @@ type ReportPage struct {
 	Differences     []ReportDifference     `json:"differences,omitempty" doc:"The commune's next answer settles them."`
 	Acknowledgement *ReportAcknowledgement `json:"acknowledgement,omitempty" doc:"Of casualties or a request for help."`
 
+	Undecided int64 `json:"undecided,omitempty" doc:"Counted records that wait for a decision, or did at the sending."`
+
 	book *form.Book
 }
 
@@ -165,7 +167,9 @@ func (d *Desk) Open(ctx context.Context, id, commune string, sending int) (*Repo
 	var page *ReportPage
 	switch {
 	case w.editing && sending == 0:
-		page, err = d.draftPage(w)
+		if page, err = d.draftPage(w); err == nil {
+			page.Undecided, err = d.undecidedIn(ctx, w)
+		}
 	case p == nil || sending < 0 || max(sending, 1) > len(p.answers):
 		return nil, errNoReport
 	case sending > 0:
@@ -186,6 +190,9 @@ func (d *Desk) Open(ctx context.Context, id, commune string, sending int) (*Repo
 	}
 	if err != nil {
 		return nil, err
+	}
+	if !page.Editing {
+		page.Undecided = p.answers[cmp.Or(sending, len(p.answers))-1].undecided
 	}
 	for _, a := range p.answers {
 		v, err := d.Engine.Get(ctx, answersCollection, a.id)

@@ -48,6 +48,8 @@ var answers = fields.Declare[struct {
 	// Older programs neither write nor read these.
 	Seen    fields.List `field:"DaXem"` // the IDs of answers, separated by spaces, in chunks
 	Changed fields.List `field:"DaSua"` // "|" and encoded form.Values, in chunks
+
+	Undecided fields.Number `field:"ChoQuyet"`
 }](answersCollection, Keeper)
 
 // acknowledgements is the collection in which the province says which answers on a disaster a person has seen.

@@ -48,6 +48,8 @@ type Desk struct {
 	Scoped ScopedRecords // for a preview's trial numbers; without it there are none
 	// Unconfirmed, unless nil, returns the communes that a restored province may have asked, by the report's ID.
 	Unconfirmed func(collection string) (map[string][]crdt.Scope, error)
+	// Undecided, unless nil, returns the records that wait for a person's decision, by collection.
+	Undecided func(context.Context) (map[string][]crdt.RecordID, error)
 
 	editing sync.Mutex // held from reading a draft to writing it
 	kept    cache
@@ -83,6 +85,7 @@ type answer struct {
 	id           crdt.RecordID
 	number, atMS int64
 	final        bool
+	undecided    int64 // how many of its records waited for a decision
 }
 
 func (p *part) latest() answer {
@@ -153,7 +156,8 @@ func (d *Desk) all() ([]*report, error) {
 		if r := byID[id]; r != nil && (event || r.parts[x.Scope] != nil) {
 			p := r.part(x.Scope, began.Add(disasterEvery).UnixMilli())
 			if n := answers.Number.Get(x.Values); n > 0 {
-				p.answers = append(p.answers, answer{x.ID, n, x.MadeMS, answers.Final.Get(x.Values)})
+				final, undecided := answers.Final.Get(x.Values), max(answers.Undecided.Get(x.Values), 0)
+				p.answers = append(p.answers, answer{x.ID, n, x.MadeMS, final, undecided})
 			}
 			p.arrived = p.arrived || p.remindedMS == 0
 		}

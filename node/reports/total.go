@@ -54,7 +54,9 @@ func (d *Desk) totalPage(ctx context.Context, r *report) (*ReportPage, error) {
 		if c.SentMS == 0 {
 			continue
 		}
-		rows, err := d.doubts(ctx, r, r.parts[downlink.ScopeOf(c.Code)], parts[c.Code].Values)
+		p := r.parts[downlink.ScopeOf(c.Code)]
+		page.Undecided += p.latest().undecided
+		rows, err := d.doubts(ctx, r, p, parts[c.Code].Values)
 		if err != nil {
 			return nil, err
 		}

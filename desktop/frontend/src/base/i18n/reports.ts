@@ -49,6 +49,7 @@ export const reportsVi = {
   stillEmpty: '{{n}} ô số còn trống; tỉnh sẽ tính là 0.',
   running: 'Kỳ báo cáo chưa hết: số từ sổ mới tính đến lúc này.',
   doubts: 'Chưa khớp phép kiểm tra của biểu: {{rows}}',
+  undecided: 'Lúc gửi, số liệu này có {{n}} mục còn chờ quyết định sau khi đồng bộ.',
   merged: 'Bản này gộp các lần gửi từ những máy chưa đồng bộ với nhau. Từng bản gốc có ở “Các lần gửi”.',
   differences: {
     title: 'Số liệu chưa thống nhất ({{n}} ô)',
@@ -243,6 +244,7 @@ export const reportsEn: typeof reportsVi = {
   stillEmpty: '{{n}} number {{n, plural(one: cell is; other: cells are)}} empty, which the province counts as 0.',
   running: "The period hasn't ended: the registers are counted up to now.",
   doubts: "The form's own check fails: {{rows}}",
+  undecided: 'Records in these figures that awaited a decision when they were sent: {{n}}.',
   merged: 'This combines answers from machines that hadn’t synced. The list beside it opens each as it was sent.',
   differences: {
     title: 'Cells in which the answers differ ({{n}})',

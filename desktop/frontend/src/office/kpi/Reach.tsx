@@ -21,7 +21,7 @@ type Props = { reach: Reach; cards?: Card[]; children?: string | undefined }
 /** A province counts communes, the centre provinces, and an office its own machines. */
 export function ReachLine({ reach, cards = [], children }: Props) {
   const { t, label } = useWords()
-  const { cover, coverage, missing, unread } = reach
+  const { cover, coverage, missing, unread, undecided = 0 } = reach
   const doubt = useRollbackDoubt()
   if (cover !== undefined)
     return (
@@ -42,6 +42,7 @@ export function ReachLine({ reach, cards = [], children }: Props) {
       )}{' '}
       {doubt && <b className={css.doubt}>{doubt} </b>}
       {unread > 0 && <b className={css.doubt}>{t('figures.reach.unread', { n: unread })}</b>}{' '}
+      {undecided > 0 && <span>{t('figures.reach.undecided', { n: undecided })} </span>}
       {mergers.length > 0 && (
         <span title={mergers.join('\n')} data-mergers>
           · {mergers.length === 1 ? mergers[0] : t('mergers.several', { n: mergers.length })}{' '}

@@ -54,6 +54,12 @@ it('names the machines that are missing, and what they declared', async () => {
   )
 })
 
+it.each([0, 3])('mentions undecided records only if there are any: %i', async (undecided) => {
+  const reach = { as_of_ms: 0, machines: 1, missing: [], unsent: 0, unread: 0, undecided }
+  await draw(<ReachLine reach={reach} />, { language: 'en' })
+  expect(screen.queryAllByText(new RegExp(`await a decision.*: ${undecided}`))).toHaveLength(Math.sign(undecided))
+})
+
 const never: Gap = { code: '1', name: 'Lũng Cú', reason: 'never', last_ms: null, unsent: 0 }
 
 it('doesn’t count the unsent saves of a commune that was never in touch as 0', async () => {

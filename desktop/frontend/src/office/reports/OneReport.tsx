@@ -109,6 +109,11 @@ export function OneReport({ id }: { id: string }) {
       {page.no_total && <Note tone="wait">{label(page.no_total)}</Note>}
       <Acknowledgement page={page} />
       {page.merged && <Note tone="plain">{t('reports.merged')}</Note>}
+      {page.undecided !== undefined && (
+        <p className={css.facts}>
+          {t(page.editing ? 'figures.reach.undecided' : 'reports.undecided', { n: page.undecided })}
+        </p>
+      )}
       <Differences page={page} />
       <div className={css.columns}>
         <Sheets

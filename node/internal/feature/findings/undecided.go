@@ -1,0 +1,60 @@
+package findings
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"sync"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/memo"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// Undecided returns a function that lists, by collection, the records with a conflict or in a finding, so that figures
+// and reports can say how many they contain. It leaves out what an index that is being built can't tell.
+func Undecided(
+	e *engine.Engine, pack *schema.Pack, rules []Rule,
+) func(context.Context) (map[string][]crdt.RecordID, error) {
+	var mu sync.Mutex // guards caches
+	caches := make([]memo.Cache[uint64, []crdt.RecordID], len(pack.Collections))
+	return func(ctx context.Context) (map[string][]crdt.RecordID, error) {
+		open, err := All(ctx, rules)
+		if err != nil {
+			return nil, err
+		}
+		all := map[string][]crdt.RecordID{}
+		for _, f := range open {
+			for _, r := range f.Records {
+				all[r.Collection] = append(all[r.Collection], r.ID)
+			}
+		}
+		mu.Lock()
+		defer mu.Unlock()
+		for i, c := range pack.Collections {
+			ids, err := caches[i].Get(e.Revision(c.ID), func() ([]crdt.RecordID, error) { return conflicted(ctx, e, c) })
+			if err != nil && node.CodeOf(err) != node.Unavailable {
+				return nil, fmt.Errorf("list the conflicts in %s: %w", c.ID, err)
+			}
+			if ids = slices.Concat(all[c.ID], ids); ids != nil {
+				slices.SortFunc(ids, func(a, b crdt.RecordID) int { return slices.Compare(a[:], b[:]) })
+				all[c.ID] = slices.Compact(ids)
+			}
+		}
+		return all, nil
+	}
+}
+
+func conflicted(ctx context.Context, e *engine.Engine, c *schema.Collection) (ids []crdt.RecordID, err error) {
+	for q := (engine.Query{Collection: c.ID, Conflicted: true, Limit: engine.MaxPage}); ; {
+		page, err := e.Search(ctx, q)
+		for _, v := range page.Items {
+			ids = append(ids, v.ID)
+		}
+		if q.Cursor = page.Next; err != nil || page.Next == "" {
+			return ids, err
+		}
+	}
+}
