@@ -71,7 +71,7 @@ func (d *Desk) loadDraft(w *filling) (err error) {
 // the sent row with its name, or else to the end.
 func (w *filling) moveRows(t *form.Table) {
 	sent, name := w.sent.values, func(row int) form.Ref { return t.At(row, t.NameColumn) }
-	known := maps.Clone(sent)
+	known, names := maps.Clone(sent), w.sent.aliases[t]
 	maps.Copy(known, w.typed)
 	inputs, end := filter(w.form.Inputs(known), func(in *form.Input) bool { return in.Table == t }), 0
 	for _, in := range inputs {
@@ -82,16 +82,16 @@ func (w *filling) moveRows(t *form.Table) {
 	typed, over := maps.Clone(w.typed), maps.Clone(w.typedOver)
 	arrived := map[string]bool{} // the names that have come into rows where the draft doesn't have them
 	for row := range end {
-		if n := name(row); sent[n] != over[n] && !sameName(sent[n], typed[n]) {
-			arrived[nameKey(sent[n])] = true
+		if n := name(row); sent[n] != over[n] && !names.same(sent[n], typed[n]) {
+			arrived[names.key(sent[n])] = true
 		}
 	}
 	displaced := filter(inputs, func(in *form.Input) bool {
 		n := name(t.Index(in.Ref))
 		before, recorded := over[n]
-		taken := sent[n] != "" && sent[n] != before || sent[n] == "" && arrived[nameKey(typed[n])]
+		taken := sent[n] != "" && sent[n] != before || sent[n] == "" && arrived[names.key(typed[n])]
 		_, isTyped := typed[in.Ref]
-		return isTyped && recorded && typed[n] != "" && taken && !sameName(sent[n], typed[n])
+		return isTyped && recorded && typed[n] != "" && taken && !names.same(sent[n], typed[n])
 	})
 	for _, in := range displaced {
 		delete(w.typed, in.Ref)
@@ -101,7 +101,7 @@ func (w *filling) moveRows(t *form.Table) {
 	for _, in := range displaced {
 		from := t.Index(in.Ref)
 		to, found := targets[from]
-		for !found && to < end && (w.typed[name(to)] != "" || !sameName(sent[name(to)], typed[name(from)])) {
+		for !found && to < end && (w.typed[name(to)] != "" || !names.same(sent[name(to)], typed[name(from)])) {
 			to++
 		}
 		targets[from], end = to, max(end, to+1)

@@ -95,7 +95,11 @@ func (d *Desk) Emergencies(ctx context.Context) ([]Emergency, error) {
 				continue
 			}
 			key := downlink.Digest(fmt.Append(nil, p.answers, unseen))
-			e, err := cached(&d.kept, "emergency "+r.id+string(scope), key, func() (Emergency, error) {
+			hamlets, err := d.renamedHamlets(scope)
+			if err != nil {
+				return nil, err
+			}
+			e, err := cached(&d.kept, "emergency "+r.id+string(scope), fmt.Sprint(key, hamlets), func() (Emergency, error) {
 				m, err := d.merge(ctx, r, p)
 				if err != nil {
 					return Emergency{}, err

@@ -20,6 +20,7 @@ type revision struct {
 	cells   map[cellKey]*form.Input
 	changed form.Values        // the cells that its author changed by hand; nil if that isn't known
 	saw     map[*revision]bool // the answers that its author is known to have seen, also through others
+	parents []*revision        // those that it started from
 
 	// An older program doesn't name what it saw. It started from one of the bases.
 	legacy bool
@@ -65,17 +66,17 @@ func (v *revision) link(earlier []*revision, named []string) {
 	if v.legacy {
 		v.bases = filter(earlier, func(e *revision) bool { return e.number == v.number-1 })
 	}
-	parents := filter(earlier, func(e *revision) bool {
+	v.parents = filter(earlier, func(e *revision) bool {
 		if v.legacy {
 			return e.device == v.device && e.number < v.number || len(v.bases) == 1 && e == v.bases[0]
 		}
 		return slices.Contains(named, e.id.String())
 	})
-	for _, parent := range parents {
+	for _, parent := range v.parents {
 		v.saw[parent] = true
 		maps.Copy(v.saw, parent.saw)
 	}
-	if len(parents) < len(named) {
+	if len(v.parents) < len(named) {
 		v.changed = nil // It also carries the changes of an answer that hasn't arrived.
 	}
 }
@@ -99,8 +100,6 @@ var tonePlaces = strings.NewReplacer(
 
 // nameKey returns the form in which the names of rows are compared.
 func nameKey(name string) string { return tonePlaces.Replace(strings.ToLower(name)) }
-
-func sameName(a, b string) bool { return nameKey(a) == nameKey(b) }
 
 // cellKey identifies a cell across answers. In a list, ref has only the column.
 type cellKey struct {

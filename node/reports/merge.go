@@ -43,6 +43,7 @@ type merged struct {
 	heads   []*revision // the answers that no other one saw
 	cells   []*mergedCell
 	values  form.Values
+	aliases map[*form.Table]aliases
 }
 
 func (d *Desk) merge(ctx context.Context, r *report, p *part) (*merged, error) {
@@ -54,7 +55,15 @@ func (d *Desk) merge(ctx context.Context, r *report, p *part) (*merged, error) {
 	if err != nil {
 		return nil, err
 	}
-	m, known := &merged{history: history, values: form.Values{}}, map[cellKey]bool{}
+	m := &merged{history: history, values: form.Values{}, aliases: map[*form.Table]aliases{}}
+	for _, t := range filter(f.Tables, (*form.Table).Grows) {
+		hamlets, err := d.renamedHamlets(p.scope)
+		if err != nil {
+			return nil, err
+		}
+		m.aliases[t] = joinRenamedRows(history, t, hamlets)
+	}
+	known := map[cellKey]bool{}
 	for _, v := range slices.Backward(history) {
 		for _, key := range slices.SortedFunc(maps.Keys(v.cells), func(a, b cellKey) int {
 			x, y := v.cells[a], v.cells[b]

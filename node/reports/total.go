@@ -74,7 +74,12 @@ type summand struct {
 }
 
 func (d *Desk) summand(ctx context.Context, r *report, p *part, commune string) (summand, error) {
-	return cached(&d.kept, "summand "+string(p.scope), fmt.Sprint(commune, p.answers), func() (summand, error) {
+	hamlets, err := d.renamedHamlets(p.scope)
+	if err != nil {
+		return summand{}, err
+	}
+	key := fmt.Sprint(commune, p.answers, hamlets)
+	return cached(&d.kept, "summand "+string(p.scope), key, func() (summand, error) {
 		m, err := d.merge(ctx, r, p)
 		if err != nil {
 			return summand{}, err
