@@ -9901,6 +9901,11 @@ export interface components {
             missing: components["schemas"]["OverviewMachine"][];
             /**
              * Format: int64
+             * @description Counted records that wait for a decision; in a set or one figure.
+             */
+            undecided?: number;
+            /**
+             * Format: int64
              * @description Damaged records, which are in no figure.
              */
             unread: number;
@@ -11582,6 +11587,11 @@ export interface components {
             sendings?: components["schemas"]["ReportSending"][] | null;
             /** @description In a preview. */
             tying?: components["schemas"]["ReportTying"];
+            /**
+             * Format: int64
+             * @description Counted records that wait for a decision, or did at the sending.
+             */
+            undecided?: number;
             /** @description Of the draft; sending needs it. */
             version?: string;
         };
