@@ -72,6 +72,7 @@ func (r *overlayReader) collection(c *schema.Collection) {
 		{"checks", len(c.Checks) > 0}, {"moves", len(c.Moves) > 0 && !own}, {"next", len(c.Next) > 0},
 		{"code", c.CodeField != ""}, {"key", c.KeyField != ""}, {"clock", c.Clock != nil}, {"fee", c.Fee != nil},
 		{"slips", len(c.Slips) > 0}, {"privacy.keep", c.Privacy.Keep != ""}, {"privacy.years", c.Privacy.Years != 0},
+		{"same", len(c.Same) > 0},
 	} {
 		if key.used {
 			r.leaveOut("Khóa", "The key", key.name)

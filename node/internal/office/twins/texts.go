@@ -83,7 +83,10 @@ func (r *register) keepText(i int, kept, removed twin) node.Text {
 	case removed.deleted:
 		return node.Textf("Chỉ giữ bản còn lại%s", "Keep only the remaining copy%s", name)
 	}
-	at := time.UnixMilli(kept.UpdatedMS).In(r.Zone()).Format("15:04 02/01/2006")
-	return node.Textf("Giữ bản %d%s, do %s lưu lúc %s", "Keep copy %d%s, which %s saved at %s",
-		i+1, name, kept.UpdatedBy, at)
+	by, ms := kept.UpdatedBy, kept.UpdatedMS // The last save may be the program's own, which gave it a number.
+	if title := kept.Cells[r.TitleField].Siblings; len(title) > 0 {
+		by, ms = title[0].Officer, title[0].AtMS
+	}
+	at := time.UnixMilli(ms).In(r.Zone()).Format("15:04 02/01/2006")
+	return node.Textf("Giữ bản %d%s, do %s lưu lúc %s", "Keep copy %d%s, which %s saved at %s", i+1, name, by, at)
 }

@@ -42,7 +42,7 @@ export function ReachLine({ reach, cards = [], children }: Props) {
       )}{' '}
       {doubt && <b className={css.doubt}>{doubt} </b>}
       {unread > 0 && <b className={css.doubt}>{t('figures.reach.unread', { n: unread })}</b>}{' '}
-      {undecided > 0 && <span>{t('figures.reach.undecided', { n: undecided })} </span>}
+      {undecided > 0 && <span>· {t('figures.reach.undecided', { n: undecided })} </span>}
       {mergers.length > 0 && (
         <span title={mergers.join('\n')} data-mergers>
           · {mergers.length === 1 ? mergers[0] : t('mergers.several', { n: mergers.length })}{' '}
