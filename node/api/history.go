@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/steplog"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/submit"
 )
@@ -95,6 +96,9 @@ func (s *server) savedOf(c *schema.Collection, v engine.Saved) saved {
 	for _, w := range v.Wrote {
 		if f, ok := c.Field(w.Field); ok && slices.Contains(untoldKeepers, f.KeptBy) {
 			continue // the step says it
+		}
+		if c.ID == households.Copies && w.Field == households.FieldPaidRows {
+			continue // Its marks mean nothing to a reader.
 		}
 		answer := wrote{Said: saidOf(c, w.Said), Hidden: whys[w.Why], Stands: w.Stands, Conflict: w.Conflict, Lost: w.Lost}
 		if answer.What == "submitted" && answer.Value == submit.State("") {

@@ -97,8 +97,12 @@ func (s *Service) decidedApart(ctx context.Context) ([]findings.Finding, error) 
 				}
 			}
 		}
+		confirmed, err := s.confirmedTwice(ctx)
+		if err != nil {
+			return nil, err
+		}
 		stillPaid, err := s.stoppedAndStillPaid(ctx)
-		return append(all, stillPaid...), err
+		return slices.Concat(all, confirmed, stillPaid), err
 	})
 }
 
@@ -113,6 +117,25 @@ func (s *Service) askAbout(t topic, v *engine.View) findings.Finding {
 		f.Choices = append(f.Choices, s.choice(strconv.Itoa(i), text, rewrite(v, t.fields, side.Values)))
 	}
 	return f
+}
+
+// confirmedTwice asks about each row that machines have confirmed for different residents. Those are namesakes, whom
+// only the households' page shows well enough to tell apart, so the one choice hands the question back to it.
+func (s *Service) confirmedTwice(ctx context.Context) (all []findings.Finding, err error) {
+	names := []string{households.FieldResident}
+	rows, err := findings.Conflicted(ctx, s.cfg.Engine, households.Payments, names...)
+	for _, v := range rows {
+		all = append(all, findings.Finding{
+			Kind: "payee", Records: []findings.Record{{Collection: households.Payments, ID: v.ID}}, Fields: names,
+			Question: node.Textf("Hai nơi trả lời khác nhau về việc dòng chi trả này là của ai.",
+				"Two places have answered differently whose row of the payment list this is."),
+			Choices: []findings.Choice{s.choice("forget", Reason{
+				"Bỏ cả hai câu trả lời, rồi trả lời lại ở trang Hộ dân",
+				"Take both answers back, and answer again on the page Households",
+			}, rewrite(v, names, nil))},
+		})
+	}
+	return all, err
 }
 
 // stoppedAndStillPaid asks about each stopped row that a list, imported without knowing of the stop, goes on paying.

@@ -260,3 +260,17 @@ func TestOppositeAnswersAboutARowAreAskedAgain(t *testing.T) {
 		a.expect("maybe_gone Nhì")
 	}
 }
+
+func TestRowConfirmedForTwoNamesakesIsAskedAgain(t *testing.T) {
+	a := newOffice(t)
+	dead := a.add(resident{Name: "Nhì", Born: "1938", Status: households.Died})
+	living := a.add(resident{Name: "Nhì", Born: "1938"})
+	row := a.add(payment{Name: "Nhì", Born: "1938", Kind: households.SocialPension})
+	b := a.laptop()
+	testkit.Check(t, a.payment(row, answer("same", dead)))
+	testkit.Check(t, b.payment(row, answer("same", living)))
+	a.meet(b, "payee")
+	a.choose("answer again")
+	a.meet(b)
+	b.expect("maybe_gone Nhì", "maybe_paid Nhì")
+}
