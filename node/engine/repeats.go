@@ -102,12 +102,25 @@ func (x *reader) standingDeletions() (deletions []crdt.Write, stand bool) {
 		for _, creation := range creations {
 			// Below the floor, other machines may have forgotten the deletion.
 			if crdt.Covers(x.Authority.Passed(), deletion.Pos()) || x.isUsedSince(deletion, creation) ||
-				!x.isRepeat(crdt.FieldExistence, "", creation, deletions) {
+				!x.isRepeatedCreation(creation, deletions) {
 				return nil, false
 			}
 		}
 	}
 	return deletions, true
+}
+
+// isRepeatedCreation reports whether a record was created from a row that one of its deletions had seen. The rows of
+// households' lists have no digest, but their keys are made from the whole file.
+func (x *reader) isRepeatedCreation(creation crdt.Write, deletions []crdt.Write) bool {
+	if row := x.rowOf(creation); len(row) == 1 && row[0].Field == fieldSource {
+		digest := creation
+		digest.Value = row[0].Value
+		if !x.isRepeat(fieldSource, "", digest, deletions) {
+			return false
+		}
+	}
+	return x.isRepeat(crdt.FieldExistence, "", creation, deletions)
 }
 
 // isUsedSince reports whether a record was changed after its deletion had met its second creation. Earlier releases

@@ -104,7 +104,7 @@ func TestRepeatedImportKeepsADeletion(t *testing.T) {
 	})
 }
 
-func TestRepeatedImportStillAsksAboutRealDifferences(t *testing.T) {
+func TestRepeatedImportStillCountsRealDifferences(t *testing.T) {
 	correct := func(p *peer) { p.edit(importedID, "", map[string]any{"subject": p.device.String()}) }
 	remove := func(p *peer) { p.change(Change{Record: &importedID, Delete: true}) }
 	next := func(p *peer) { p.importRow("bridge", "old") }
@@ -119,7 +119,7 @@ func TestRepeatedImportStillAsksAboutRealDifferences(t *testing.T) {
 	}{
 		"another value against a correction": {correct, "bridge", "old", nothing, conflict},
 		"two corrections":                    {correct, "road", "old", correct, conflict},
-		"another value against a deletion":   {remove, "bridge", "old", nothing, edited},
+		"another value against a deletion":   {remove, "bridge", "old", nothing, "bridge old [land]"},
 		"a correction against a deletion":    {remove, "road", "old", correct, edited},
 		"files in opposite orders":           {next, "bridge", "old", back, conflict},
 		"a third file with the first value":  {next, "road", "third", nothing, conflict},
