@@ -46,6 +46,9 @@ type Change struct {
 	// Anew writes the given values and the record's existence even if they are unchanged. It repeats a save that is
 	// stuck in a log that a peer refuses; see Refused.
 	Anew bool
+	// Restate writes the given values even if they are unchanged, so that they conflict with what another machine has
+	// saved meanwhile. Unlike Anew, it doesn't undo a deletion that it hadn't seen.
+	Restate bool
 }
 
 // Save checks the changes by the pack and stores them as one entry of this
@@ -336,7 +339,7 @@ func (w *writer) change(c Change) (crdt.RecordID, error) {
 			continue
 		}
 		// The words of files and the note of which were read are written together, so that a merge can't mix them.
-		anew := c.Anew || f.KeptBy == schema.KeeperReading || slices.Contains(premises, name) ||
+		anew := c.Anew || c.Restate || f.KeptBy == schema.KeeperReading || slices.Contains(premises, name) ||
 			f.Policy == schema.PolicySerial && slices.Contains(t.before.Conflicts, name)
 		if secret.cipher != nil && collection.Encrypts(f) && values[name] != nil {
 			err = w.writeEncrypted(secret, t, f, values[name], seen, anew)
@@ -423,7 +426,9 @@ func (w *writer) existence(collection *schema.Collection, c Change) (crdt.Record
 	case c.Restore && !t.before.Shown() && t.record.Closed(w.now[t.record.Scope].Passed()):
 		return *c.Record, closed()
 	case c.Restore && !t.before.Shown() && t.before.Existence != crdt.Unknown:
-		if err := w.refuseNamesake(collection, t, nil); err != nil {
+		last, x := &View{Values: map[string]any{}}, w.engine.reader(w.tx, t.record, w.now)
+		x.readDeleted(last, collection)
+		if err := cmp.Or(x.err, w.refuseNamesake(collection, t, last.Values)); err != nil {
 			return *c.Record, err
 		}
 		w.add(t.record.Create(seen))

@@ -29,7 +29,9 @@ func (o *Office) awaitsChoice(v *engine.View) bool { return !o.Relays && dispute
 // conflicts with another choice that is made meanwhile.
 func (o *Office) Choose(v *engine.View, kind disputes.Kind, side disputes.Side) (engine.Change, error) {
 	c := o.collection(v)
-	change := engine.Change{Collection: c.ID, Record: &v.ID, Seen: v.Version, Values: maps.Clone(side.Values), Anew: true}
+	change := engine.Change{
+		Collection: c.ID, Record: &v.ID, Seen: v.Version, Values: maps.Clone(side.Values), Restate: true,
+	}
 	if v.Locked {
 		return change, engine.ErrLocked
 	}

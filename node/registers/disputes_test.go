@@ -313,3 +313,27 @@ func TestADocumentThatIsRegisteredAndReturnedKeepsItsNumber(t *testing.T) {
 	a.asks(false)
 	a.has(values{"TrangThai": "returned", "VaoSoLuc": nil, "So": registered["So"]})
 }
+
+func remove(r *record, me auth.Officer) {
+	testkit.Check(r.t, r.store(me, engine.Change{Collection: r.c.ID, Record: &r.id, Delete: true}))
+}
+
+func TestAChoiceDoesNotSilentlyUndoADeletion(t *testing.T) {
+	a := held(t)
+	b, _, _ := apart(a, finish, withdraw)
+	testkit.Check(t, a.choose(chairman, chairman))
+	remove(b, deputy)
+	a.meet(b)
+	testkit.Equal(t, "it waits as edited after its deletion", a.view().Edited, true)
+}
+
+func TestADeletedHamletIsRestoredUnlessItsNameIsTaken(t *testing.T) {
+	r := newRecord(t, "hamlets", values{"Ten": "Nà Mạt"})
+	r.node.Create(r.c.ID, values{"Ten": "Bản Phố"})
+	restore := engine.Change{Collection: r.c.ID, Record: &r.id, Restore: true}
+	remove(r, clerk)
+	testkit.Check(t, r.store(clerk, restore))
+	remove(r, clerk)
+	r.node.Create(r.c.ID, values{"Ten": "nà mạt"})
+	testkit.Refused(t, "restoring a namesake", r.store(clerk, restore), node.Invalid)
+}

@@ -55,7 +55,7 @@ func (o *Office) Complete(ctx context.Context, c *schema.Collection, change engi
 			return nil, err
 		}
 	}
-	change.Values, change.Anew = s.said, change.Anew || s.anew
+	change.Values, change.Restate = s.said, change.Restate || s.anew
 	return append([]engine.Change{change}, s.others...), nil
 }
 

@@ -196,7 +196,7 @@ func isDisputed(v *engine.View, names []string) bool {
 // with another choice that is made meanwhile.
 func rewrite(v *engine.View, names []string, values map[string]any) engine.Change {
 	change := engine.Change{
-		Collection: v.Collection, Record: new(v.ID), Seen: v.Version, Anew: true, Values: map[string]any{},
+		Collection: v.Collection, Record: new(v.ID), Seen: v.Version, Restate: true, Values: map[string]any{},
 	}
 	for _, name := range names {
 		change.Values[name] = values[name]
