@@ -16,8 +16,6 @@ import { useMatchedRoute } from './routes'
 import css from './shell.module.css'
 import { useShortcuts } from '../base/ui/shortcuts'
 import { useSeat } from '../base/api/seat'
-import { useSignedIn } from '../base/api/queries'
-import { Note } from '../base/ui/Note'
 import { TourBar } from './tour/TourBar'
 
 export function Shell() {
@@ -28,7 +26,6 @@ export function Shell() {
   const supervises = useSupervises()
   const bar = useSeat() === 'leader' || supervises ? paths.today : paths.home
   const alerts = useAlerts(useLiveUpdates())
-  const hasNoRights = useSignedIn()?.rights.length === 0
   useCentreWords()
   useShortcuts({
     '?': () => setHelp(true),
@@ -50,11 +47,7 @@ export function Shell() {
           <TourBar />
           {alerts.above}
           <main id="main" tabIndex={-1} className={css.main}>
-            {hasNoRights ? (
-              <Note tone="plain" title={t('officerReview.noRights')} />
-            ) : (
-              <AllPlaces route={route}>{page}</AllPlaces>
-            )}
+            <AllPlaces route={route}>{page}</AllPlaces>
           </main>
         </div>
         <AccentKey />

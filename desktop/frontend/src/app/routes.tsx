@@ -3,7 +3,7 @@ import { useEffect, type ReactNode } from 'react'
 import { matchRoute, useRouter, type StringRouteParams } from 'wouter'
 import { usePathname } from 'wouter/use-browser-location'
 import { AccessPage } from '../machine/access/AccessPage'
-import { useNode, useRights, useSchema } from '../base/api/queries'
+import { useNode, useRights, useSchema, useSignedIn } from '../base/api/queries'
 import type { Heap, Schema } from '../base/api/types'
 import { useSeat } from '../base/api/seat'
 import { AsksPage } from '../office/asks/AsksPage'
@@ -180,8 +180,11 @@ function Home({ heap }: { heap?: string | undefined }) {
   const hasToday = useHasToday()
   const supervises = useSupervises()
   const { may } = useRights()
+  const { t } = useWords()
+  const hasNoRights = useSignedIn()?.rights.length === 0
   const known = heaps.find((name) => name === heap) ?? null
   if (heap !== undefined && known === null) return <NotFound />
+  if (hasNoRights) return <Page title={t('officerReview.noRights')} lead={t('officerReview.noRightsHint')} />
   if (seat === 'leader' && atRoot) return <ToMorning />
   if (supervises && atRoot) return <ToFirstEntry />
   if (atCentre) return <KpiPage />

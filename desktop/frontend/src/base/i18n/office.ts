@@ -224,7 +224,8 @@ export const officeVi = {
     open: 'Xem lại thay đổi',
     waits: '{{id}} · chờ xem lại',
     question: 'Giữ phương án nào?',
-    noRights: 'Tài khoản này hiện chưa có quyền nào. Bạn sẽ làm việc tiếp được sau khi người quản trị xử lý.',
+    noRights: 'Tài khoản này hiện chưa có quyền nào',
+    noRightsHint: 'Bạn sẽ làm việc tiếp được sau khi người quản trị xử lý.',
   },
   collision: {
     title: 'Trùng tên đăng nhập',
@@ -526,7 +527,8 @@ export const officeEn = {
     open: 'Review the change',
     waits: '{{id}} · waits for a review',
     question: 'Which version is right?',
-    noRights: 'This account has no rights at present. You can go on working once an administrator has seen to it.',
+    noRights: 'This account has no rights at present',
+    noRightsHint: 'You can go on working once an administrator has seen to it.',
   },
   collision: {
     title: 'A sign-in name was given twice',
