@@ -15,6 +15,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/base/succession"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
+	"github.com/vungxa/vungxa/node/internal/feature/findings"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/overview"
@@ -64,6 +65,8 @@ func (s *Service) Part() part.Part {
 			Name: "mergers.publish", Run: s.Publish, Watch: []string{communeCollection}, LeaderOnly: true,
 			Every: time.Minute, // It finishes what was held back for a commune.
 		}}
+	} else {
+		p.Findings = []findings.Rule{s.contradictions}
 	}
 	return p
 }
