@@ -26,6 +26,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
+	"github.com/vungxa/vungxa/node/internal/feature/findings"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -69,7 +70,7 @@ func (s *Service) Part() part.Part {
 		// The timer notices a clock that was set right.
 		Name: "numbering.give", Run: s.Give, Watch: watched, Every: time.Minute,
 		Backoff: loop.Backoff{Max: 30 * time.Second},
-	}}}
+	}}, Findings: []findings.Rule{s.sharedKinds}}
 }
 
 // registers returns the collections whose records are numbered.
