@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
+	"github.com/vungxa/vungxa/node/internal/feature/findings"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
@@ -34,7 +35,9 @@ type Service struct {
 }
 
 // Part returns what the feature adds to a node.
-func (s *Service) Part() part.Part { return part.Part{Name: "templates", Routes: Routes(s)} }
+func (s *Service) Part() part.Part {
+	return part.Part{Name: "templates", Routes: Routes(s), Findings: []findings.Rule{s.differingFiles}}
+}
 
 // Package api takes the parameters c and id for the records that a request reads, so only fileRoutes use those names.
 type (
