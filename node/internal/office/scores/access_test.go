@@ -173,7 +173,8 @@ func TestAConfirmationHoldsFourThousandLines(t *testing.T) {
 	m, _ := newEncryptingOffice(t)
 	r := testkit.Must(m.read(t.Context(), december))
 	next := content{ScoreRequest{Kind: confirm, Assessment: &ScoreAssessment{}}, "head", &numbers{Entries: entries(4000)}}
-	testkit.Check(t, storedSteps.Save(t.Context(), m.node, "head", testkit.Must(r.newStep("lan", next))))
+	change := testkit.Must(newStep(sheetID{r.period, "lan"}, r.state("lan").nextPosition(), next))
+	testkit.Check(t, storedSteps.Save(t.Context(), m.node, "head", change))
 	testkit.Equal(t, "lines", len(m.sheet("lan").Lines), 4000)
 	_, err := pack(entries(6000))
 	testkit.Refused(t, "more", err, node.Invalid)

@@ -18,12 +18,15 @@ package scores
 
 import (
 	"context"
+	"sync"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/memo"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
+	"github.com/vungxa/vungxa/node/internal/feature/findings"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/places"
@@ -35,6 +38,7 @@ type Engine interface {
 	fields.Records
 	fields.Saver
 	downlink.Getter
+	memo.Revisions
 	Search(context.Context, engine.Query) (engine.Page, error)
 	History(ctx context.Context, collection string, id crdt.RecordID, cursor string, n int) (engine.History, error)
 }
@@ -63,6 +67,9 @@ type Office struct {
 	LogRead func(ctx context.Context, collection string, id crdt.RecordID)
 	// Letterhead returns the office's name, the body above it and its place, as name, above and place.
 	Letterhead func() (map[string]string, error)
+
+	mu    sync.Mutex // guards found
+	found memo.Cache[string, []findings.Finding]
 }
 
 // Province sends a catalogue to its communes, and counts their sheets.
@@ -74,7 +81,9 @@ type Province struct {
 }
 
 // Part returns what the feature adds to an office's machine.
-func (o *Office) Part() part.Part { return part.Part{Name: "scores", Routes: Routes(o)} }
+func (o *Office) Part() part.Part {
+	return part.Part{Name: "scores", Routes: Routes(o), Findings: []findings.Rule{o.contested}}
+}
 
 // Part returns what the feature adds to a province's server.
 func (p *Province) Part() part.Part { return part.Part{Name: "scores", Routes: ProvinceRoutes(p)} }

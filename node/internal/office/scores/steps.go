@@ -110,9 +110,18 @@ func stepsQuery(p period) engine.Query {
 	return engine.Query{Collection: storedSteps.Name(), Filters: between(storedSteps.Period.Name(), int64(p), int64(last))}
 }
 
+// ownStepsQuery is like stepsQuery, without a year's months.
+func ownStepsQuery(p period) engine.Query {
+	return engine.Query{Collection: storedSteps.Name(), Filters: between(storedSteps.Period.Name(), int64(p), int64(p))}
+}
+
 // states replays the sheets that stepsQuery finds.
 func (o *Office) states(ctx context.Context, p period) (map[sheetID]state, error) {
-	views, err := searchAll(ctx, o.Engine, stepsQuery(p))
+	return o.replayAll(ctx, stepsQuery(p))
+}
+
+func (o *Office) replayAll(ctx context.Context, q engine.Query) (map[sheetID]state, error) {
+	views, err := searchAll(ctx, o.Engine, q)
 	if err != nil {
 		return nil, err
 	}
@@ -184,6 +193,13 @@ func (s *step) assessment() ScoreAssessment {
 		return ScoreAssessment{}
 	}
 	return *s.Assessment
+}
+
+func (st state) nextPosition() int64 {
+	if len(st.steps) == 0 {
+		return 1
+	}
+	return st.steps[len(st.steps)-1].position + 1
 }
 
 func (st state) status() string {

@@ -93,7 +93,7 @@ func (o *Office) Take(ctx context.Context, caller route.Caller, path *SheetPath,
 	if err != nil {
 		return ScoreSheet{}, err
 	}
-	change, err := r.newStep(officer.ID, next)
+	change, err := newStep(sheetID{r.period, officer.ID}, r.state(officer.ID).nextPosition(), next)
 	if err == nil {
 		err = storedSteps.Save(ctx, o.Engine, caller.Officer.Name, append(changes, change)...)
 	}
@@ -103,17 +103,14 @@ func (o *Office) Take(ctx context.Context, caller route.Caller, path *SheetPath,
 	return o.Sheet(ctx, caller, path)
 }
 
-func (r *reading) newStep(officer string, next content) (engine.Change, error) {
-	c, position, grade := storedSteps, int64(1), ""
-	if steps := r.state(officer).steps; len(steps) > 0 {
-		position = steps[len(steps)-1].position + 1
-	}
+func newStep(id sheetID, position int64, next content) (engine.Change, error) {
+	c, grade := storedSteps, ""
 	if next.Kind == confirm {
 		grade = next.Assessment.Grade
 	}
 	packed, err := pack(next)
 	return c.Create(
-		c.Period.Set(int64(r.period)), c.Officer.Set(officer), c.Position.Set(position),
+		c.Period.Set(int64(id.period)), c.Officer.Set(id.officer), c.Position.Set(position),
 		c.Kind.Set(next.Kind), c.Grade.Set(grade), c.Content.Set(packed),
 	), err
 }

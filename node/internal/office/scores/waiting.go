@@ -3,7 +3,6 @@ package scores
 import (
 	"context"
 	"slices"
-	"time"
 
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
@@ -25,20 +24,13 @@ type ScoresWaitingIn struct {
 // reason it adds nothing to the access log.
 func (o *Office) Waiting(ctx context.Context, caller route.Caller, _ *struct{}) (ScoresWaiting, error) {
 	waiting, who := ScoresWaiting{Periods: []ScoresWaitingIn{}}, caller.Officer.ID
-	now := o.Now().In(o.Pack().Zone())
-	s, err := o.staff(now.Format(time.DateOnly))
+	s, err := o.staff(o.today())
 	if err != nil || !slices.ContainsFunc(s.officers, func(other Officer) bool { return s.isAwaited(who, other.ID) }) {
 		return waiting, err
 	}
-	first := now.AddDate(0, 0, 1-now.Day())
-	for _, name := range []string{
-		first.AddDate(-1, 0, 0).Format("2006"), first.AddDate(0, -2, 0).Format("2006-01"),
-		first.AddDate(0, -1, 0).Format("2006-01"), first.Format("2006-01"), first.Format("2006"),
-	} {
+	for _, name := range o.recentPeriods() {
 		p, _ := parsePeriod(name) // It has just been formatted.
-		views, err := searchAll(ctx, o.Engine, engine.Query{
-			Collection: storedSteps.Name(), Filters: between(storedSteps.Period.Name(), int64(p), int64(p)),
-		})
+		views, err := searchAll(ctx, o.Engine, ownStepsQuery(p))
 		if err != nil {
 			return waiting, err
 		}
@@ -55,6 +47,16 @@ func (o *Office) Waiting(ctx context.Context, caller route.Caller, _ *struct{}) 
 		}
 	}
 	return waiting, nil
+}
+
+// recentPeriods returns this month and the two before it, and this year and the last.
+func (o *Office) recentPeriods() []string {
+	now := o.Now().In(o.Pack().Zone())
+	first := now.AddDate(0, 0, 1-now.Day())
+	return []string{
+		first.AddDate(-1, 0, 0).Format("2006"), first.AddDate(0, -2, 0).Format("2006-01"),
+		first.AddDate(0, -1, 0).Format("2006-01"), first.Format("2006-01"), first.Format("2006"),
+	}
 }
 
 // isAwaited reports whether an officer's submitted sheets wait for somebody. Leaders may judge all, but needn't.
