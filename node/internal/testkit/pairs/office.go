@@ -164,9 +164,9 @@ func papers() *subject {
 
 func disasterReport() *subject {
 	s := report("disaster", func(u *user) string {
-		return u.post("reports/disaster", object{"began": u.day(-1) + "T03:00:00Z"}).text("id")
+		return u.post("reports/disaster", object{"began": u.notes["began"] + "T03:00:00Z"}).text("id")
 	})
-	s.reuse = 1 // A day has one disaster.
+	s.begin = func(u *user) { u.notes["began"] = u.day(-1 - u.runs%300) } // A day has one disaster.
 	s.unsafe = func(_ *user, m merge) string {
 		if m.view["cell0"] != max(m.sides[0]["cell0"], m.sides[1]["cell0"]) { // The first cell counts the dead.
 			return "the number of the dead isn't the larger one"

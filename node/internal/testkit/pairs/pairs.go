@@ -28,7 +28,7 @@ type Options struct {
 // Run runs trials, with a subtest for each subject, and logs their counts.
 func Run(t *testing.T, office Office, o Options) {
 	t.Logf("seed %d", o.Seed)
-	tr := &tester{Office: office, routes: newRouteUse(t, o.Spec), worlds: map[int]*world{}}
+	tr := &tester{Office: office, routes: newRouteUse(t, o.Spec), worlds: map[int]*world{}, tried: map[string]bool{}}
 	defer func() {
 		for _, w := range tr.worlds {
 			w.close()

@@ -131,9 +131,13 @@ func (u *user) value(c *schema.Collection, f *schema.Field) any {
 func (u *user) newValues(c *schema.Collection) object {
 	values := u.values(c, c.TitleField)
 	for _, f := range c.Fields {
-		if f.Required && f.Link == nil || c.KPI != nil && f.Name == c.KPI.Due {
+		if f.Required && f.Link == nil {
 			values[f.Name] = u.value(c, f)
 		}
+	}
+	if c.KPI != nil && c.KPI.Due != "" { // Every side's extension is later.
+		values[c.KPI.Due] = u.day(63) + "T03:21:00Z"
+		u.labels[u.day(63)+"T03:21:00Z"] = "the first deadline"
 	}
 	maps.Copy(values, firstValues[c.ID])
 	return values

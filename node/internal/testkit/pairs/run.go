@@ -33,7 +33,8 @@ type tester struct {
 	trace  bool
 	runs   int
 	routes *routeUse
-	worlds map[int]*world // by their number of machines
+	tried  map[string]bool // the actions of earlier trials, with the kinds of their questions
+	worlds map[int]*world  // by their number of machines
 }
 
 type world struct {

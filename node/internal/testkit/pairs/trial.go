@@ -2,6 +2,7 @@ package pairs
 
 import (
 	"fmt"
+	"hash/crc32"
 	"slices"
 	"strings"
 )
@@ -151,10 +152,16 @@ const (
 )
 
 // try runs a trial apart, once for each choice and once more for different choices. The earlier machine alternates.
+// Where the same actions have had the same questions in another state, it runs only one of those rounds.
 func (tr *tester) try(t trial) (result string, f *fault) {
 	var orders []outcome
 	result = merged
-	for round, choices := 0, 0; round < max(2, choices+1); round++ {
+	first := int(crc32.ChecksumIEEE([]byte(t.String())) % 2)
+	for n, choices := 0, 0; n < max(2, choices+1); n++ {
+		round := n
+		if n < 2 {
+			round = (first + n) % 2
+		}
 		r := tr.start(t.subject, t.state, 2)
 		m := merge{start: r.look(0)}
 		if r.play(t, (round+1)%2*len(t.first)) != "" {
@@ -166,7 +173,9 @@ func (tr *tester) try(t trial) (result string, f *fault) {
 			orders = tr.orders(t)
 		}
 		open, f := r.meet(m, orders)
+		key := fmt.Sprint(t.subject.name, t.first, t.second)
 		for _, q := range open {
+			key += q.kind
 			result, choices = asked, max(choices, len(q.choices))
 		}
 		if f == nil && len(open) > 0 && round == choices {
@@ -179,6 +188,10 @@ func (tr *tester) try(t trial) (result string, f *fault) {
 			r.abandon()
 			return failed, f
 		}
+		if n == 0 && tr.tried[key] {
+			break
+		}
+		tr.tried[key] = true
 	}
 	return result, nil
 }
