@@ -50,12 +50,17 @@ func officeForPairs(t *testing.T) pairs.Office {
 	t.Cleanup(http.DefaultClient.CloseIdleConnections)
 	dir := filepath.Join(t.TempDir(), "first")
 	testkit.Must(daemon.Found(t.Context(), dir, founding(), foundingOptions()))
-	config := testkit.Must(daemon.ReadConfig(dir))
-	config.Sync = nobodyThere(t) // Otherwise the first invitation reopens the node.
-	must(t, config.Write(dir))
-	first := switchOn(t, dir)
-	machines := []*machine{first, first.admit("Máy hai")}
-	office := pairs.Office{Scope: config.Scopes[0]}
+	onFreePort := func(dir string) *machine {
+		config := testkit.Must(daemon.ReadConfig(dir))
+		config.Sync = nobodyThere(t)
+		must(t, config.Write(dir))
+		return switchOn(t, dir)
+	}
+	first, second := onFreePort(dir), newcomer(t)
+	code, address := first.invited()
+	testkit.Must(second.Join(t.Context(), daemon.EnterOrder{Code: code, Address: address, Machine: "PC"}, first.agreeing))
+	machines := []*machine{first, onFreePort(second.Dir)}
+	office := pairs.Office{Scope: daemon.ScopeOf(founding().Commune)}
 	office.Leaders, office.Clerks = hireForPairs(first.browser)
 	for _, m := range machines {
 		mark := object{"marked": true, "password": founding().Password}

@@ -19,7 +19,8 @@ func (s *Service) contradictions(context.Context) (all []findings.Finding, err e
 		return nil, err
 	}
 	final, named := st.on(succession.Forever), map[string]bool{}
-	applied := slices.DeleteFunc(slices.Clone(final.Steps()), func(step succession.Step) bool { return step.Obstacle != "" })
+	isSkipped := func(step succession.Step) bool { return step.Obstacle != "" }
+	applied := slices.DeleteFunc(slices.Clone(final.Steps()), isSkipped)
 	hasName := func(code, name string) bool {
 		return !final.IsMerged(code) && strings.EqualFold(final.OwnName(code, st.original(code)), name)
 	}

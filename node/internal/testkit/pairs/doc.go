@@ -16,7 +16,9 @@
 //   - the two machines show or ask different things; or
 //   - a choice doesn't settle its question, also after the two machines have chosen differently.
 //
-// Two states of a register count as one if they have the same status and offer the same steps. All officers who act
-// have every right, and both machines are marked for restricted records. The province only sends, so what it shows to
-// its own users and to citizens isn't compared. The test that supplies the nodes is TestPairs in package daemon.
+// Two states of a register count as one if they have the same status and offer the same steps. Steps are paired in
+// every state, and other actions in fewer; see actionKind. The faults that are known and not mended are in limits.go.
+//
+// The two officers have every right, and both machines are marked for restricted records. The province only sends, so
+// what it shows to its own users and to citizens isn't compared. TestPairs in package daemon supplies the nodes.
 package pairs

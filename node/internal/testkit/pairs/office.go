@@ -279,9 +279,12 @@ func asks() *subject {
 	return &subject{
 		name: "asks", reuse: 50, states: [][]string{{"reply"}},
 		begin: func(u *user) {
-			u.notes["id"] = u.fromProvince("province/asks", object{"kind": "question", "text": u.word, "due": u.day(5)}).text("id")
+			ask := object{"kind": "question", "text": u.word, "due": u.day(5)}
+			u.notes["id"] = u.fromProvince("province/asks", ask).text("id")
 		},
-		actions: []action{does("reply", func(u *user) { u.post("asks/"+u.notes["id"]+"/replies", object{"text": u.says()}) })},
+		actions: []action{does("reply", func(u *user) {
+			u.post("asks/"+u.notes["id"]+"/replies", object{"text": u.says()})
+		})},
 		show: func(u *user, v view) {
 			u.showRows(v, "reply", u.get("asks").first("asks", u.word).list("offices.0.replies"), "text")
 		},

@@ -1,6 +1,7 @@
 package pairs
 
 import (
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -54,7 +55,8 @@ func judge(m merge, orders []outcome) *fault {
 	nearest := slices.MinFunc(accepted, func(a, b outcome) int {
 		return len(m.view.differences(a.view)) - len(m.view.differences(b.view))
 	})
-	return &fault{dropped, strings.Join(m.view.differences(nearest.view), " "), m.view.describe(nearest.view)}
+	facts := strings.Join(m.view.differences(nearest.view), " ")
+	return &fault{dropped, fmt.Sprintf("%.120s", facts), m.view.describe(nearest.view)}
 }
 
 // keepsAllChanges reports whether the merge shows every fact that either side has changed, as that side left it.

@@ -53,6 +53,15 @@ func householdLists() *subject {
 			u.showFound(v, "residents")
 			u.showFound(v, "households")
 		},
+		asks: func(u *user) (all []question) {
+			for _, pair := range u.get("duplicates").having("pairs", u.word) {
+				a, b := pair.text("a.ref"), pair.text("b.ref")
+				all = append(all, question{"one person", a + b, []func(*user){func(u *user) {
+					u.post("duplicates/decisions", object{"kept": a, "other": b, "same": true, "checked": true})
+				}}})
+			}
+			return all
+		},
 	}
 }
 
@@ -120,6 +129,11 @@ func duplicates() *subject {
 			u.post("duplicates/decisions", object{"kept": u.notes[kept], "other": u.notes[other], "same": same, "checked": true})
 		}
 	}
+	undo := func(u *user) {
+		id := u.get("duplicates/decisions?of=" + u.notes["a"]).text("decisions.0.id")
+		u.need(id != "", "a decision")
+		u.call("DELETE", "duplicates/decisions/"+id, nil)
+	}
 	compare := func(u *user) answer { return u.get("duplicates/comparison?a=" + u.notes["a"] + "&b=" + u.notes["b"]) }
 	return &subject{
 		name: "duplicates", reuse: 20, states: [][]string{{"same"}, {"different"}},
@@ -135,16 +149,15 @@ func duplicates() *subject {
 			does("same", decide("a", "b", true)),
 			does("same-reversed", decide("b", "a", true)),
 			does("different", decide("a", "b", false)),
-			does("undo", func(u *user) {
-				id := u.get("duplicates/decisions?of=" + u.notes["a"]).text("decisions.0.id")
-				u.need(id != "", "a decision")
-				u.call("DELETE", "duplicates/decisions/"+id, nil)
-			}),
+			does("undo", undo),
 		},
 		show: func(u *user, v view) { u.showRows(v, "pair", []answer{compare(u)}, "one", "kept") },
 		asks: func(u *user) []question {
 			if compare(u).text("dispute") == "" {
 				return nil
+			}
+			if compare(u).text("one") == "true" {
+				return []question{{"disputed record to keep", u.word, []func(*user){undo}}}
 			}
 			return []question{{"disputed person", u.word, []func(*user){decide("a", "b", true), decide("a", "b", false)}}}
 		},

@@ -69,9 +69,16 @@ func (u *user) conflictsOf(item answer, path string) (all []question) {
 	for _, f := range item.list("findings") {
 		q := question{kind: f.text("kind"), id: f.text("id")}
 		for _, choice := range f.list("choices") {
+			if choice.text("refusal") != "" { // The page says why it isn't possible.
+				continue
+			}
 			q.choices = append(q.choices, func(u *user) {
 				u.post(path+"/settle", object{"finding": q.id, "choice": choice.text("id")})
 			})
+		}
+		if len(f.list("choices")) == 0 { // It is settled in the form, by taking the edit back.
+			c, _ := u.machine.Pack().Collection(item.text("collection"))
+			q.choices = append(q.choices, func(u *user) { u.edit(path, u.user(before).values(c, c.TitleField)) })
 		}
 		all = append(all, q)
 		fields = slices.DeleteFunc(fields, func(name string) bool { return slices.Contains(f.each("fields", ""), name) })

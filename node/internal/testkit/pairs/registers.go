@@ -123,7 +123,7 @@ func (r register) addEdits() {
 
 func (u *user) accused() string { return u.Clerks[3] }
 
-// leak returns the role of a record that the accused officer reads although it was restricted or comes from one that was.
+// leak returns the role of a record that the accused officer reads although it or its origin was restricted.
 func (u *user) leak() string {
 	if !u.restricted {
 		return ""
@@ -179,7 +179,7 @@ func (r register) addFees() {
 	r.add("take-fee", minor, func(u *user, path string) {
 		values := u.get(path).at("values")
 		u.need(values.text(fee.Paid) == "" && values.text(fee.Exemption) == "", "a fee that is due")
-		u.edit(path, object{fee.Paid: u.Now().UTC().Format("2006-01-02T15:04:05Z"), fee.Receipt: u.says()})
+		u.edit(path, object{fee.Paid: u.Now().UTC(), fee.Officer: u.officer, fee.Receipt: u.says()})
 		u.notes["paid"] = "yes"
 	})
 	r.add("exempt", ordinary, func(u *user, path string) { u.edit(path, u.values(r.c, fee.Exemption)) })
@@ -243,7 +243,7 @@ var particulars = map[string]func(register){
 		r.install = holdSeries
 		r.add("from-province", setup, func(u *user, _ string) {
 			u.fromProvince("province/documents", object{
-				"number": fmt.Sprint(u.runs, "/SNV"), "date": u.day(0), "issuer": "Sở Nội vụ", "subject": u.word + " của tỉnh",
+				"number": "12/" + u.word, "date": u.day(0), "issuer": "Sở Nội vụ", "subject": u.word + " của tỉnh",
 				"files": []object{{"name": "a.txt", "content": []byte("a")}},
 			})
 			u.records[primary] = u.find("documents", "của tỉnh")

@@ -37,8 +37,9 @@ var excuses = map[string]string{
 		uninvite-machine invite-machine add-machine invite-by-stick agree-words stop-joining join-province enter-province
 		join-by-stick refound-office found keep-setup-draft enter-office show-code enter-by-stick join-words setup-letter
 		setup-password-check found-province safe-document swap-stick`,
-	"It is the command line's way to what import-file does.":          `import`,
-	"It adds a message of its own, or notes that something was read.": `ask-help read-help see-rules tell-trouble`,
+	"It is the officers' page's way to the choices that settle offers.": `settle-name-collision settle-officer-review`,
+	"It is the command line's way to what import-file does.":            `import`,
+	"It adds a message of its own, or notes that something was read.":   `ask-help read-help see-rules tell-trouble`,
 	"Not paired: it changes which machines and passwords are trusted, which these unprotected machines share.": `
 		block-machine mark-machine set-password officer-code sign-in-slips renew-recovery-sheet`,
 	"Not paired: an erasure is meant to win over whatever was saved apart, without a question.": `
@@ -47,7 +48,7 @@ var excuses = map[string]string{
 }
 
 // settling names the operations that answer questions. A small share of the trials may not come to use them.
-var settling = []string{"settle", "settle-name-collision", "numbering-renumber"}
+var settling = []string{"settle", "numbering-renumber"}
 
 // routeUse notes which writing operations have accepted a request of an action.
 type routeUse struct {

@@ -87,6 +87,11 @@ func (tr *tester) start(s *subject, state []string, machines int) *run {
 	}
 	u := r.user(before)
 	if isNew {
+		for side, m := range r.machines { // A copy has lost its digit, and would give only temporary codes.
+			admin := r.user(side)
+			admin.put("office/machines/"+m.Device+"/digit", object{"digit": 3 + side})
+			admin.mustSucceed("give a digit")
+		}
 		r.sync()
 		if s.install != nil {
 			s.install(u)

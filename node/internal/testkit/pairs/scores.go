@@ -64,7 +64,8 @@ func scores() *subject {
 		show: func(u *user, v view) {
 			s := u.get(sheet(u))
 			u.showRows(v, "sheet", []answer{s}, "status", "own.general", "decided.general", "score.total", "objected")
-			u.showRows(v, "line", s.list("lines"), "title", "errors", "percent")
+			u.showRows(v, "statement", s.having("lines", u.word), "title", "errors")
+			u.showRows(v, "task", s.having("lines", u.id("task")), "percent")
 		},
 	}
 }

@@ -59,20 +59,6 @@ func officers() *subject {
 		show: func(u *user, v view) {
 			u.showRows(v, "officer", listed(u), "name", "roles", "post", "left", "withheld")
 		},
-		asks: func(u *user) (all []question) {
-			for _, c := range u.get("office/name-collisions").having("collisions", u.word) {
-				q := question{kind: "shared name", id: c.text("id")}
-				for _, separate := range []bool{true, false} {
-					q.choices = append(q.choices, func(u *user) {
-						u.post("office/name-collisions/"+q.id, object{"seen": c.each("people", "fingerprint"), "separate": separate})
-					})
-				}
-				if c.text("undecided") == "true" {
-					all = append(all, q)
-				}
-			}
-			return all
-		},
 		unsafe: func(_ *user, m merge) string {
 			isShared := len(m.start) == 0 && m.view["officer2.name"] == ""
 			for _, side := range m.sides {

@@ -178,7 +178,7 @@ func (tr *tester) try(t trial) (result string, f *fault) {
 			key += q.kind
 			result, choices = asked, max(choices, len(q.choices))
 		}
-		if f == nil && len(open) > 0 && round == choices {
+		if f == nil && len(open) > 0 && round == max(choices, 1) {
 			f = r.settleApart(open[0])
 		} else if f == nil {
 			f = r.settle(open, round)
