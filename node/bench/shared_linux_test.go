@@ -2,7 +2,6 @@ package bench
 
 import (
 	"testing"
-	"time"
 
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
@@ -11,7 +10,7 @@ import (
 // written by two machines. Only such records are examined for disputes.
 func BenchmarkSharedRecords(b *testing.B) {
 	const dossiers = 2000
-	var saving, syncing time.Duration
+	var saving, syncing int64
 	for b.Loop() {
 		world := testkit.NewWorld(b)
 		box, laptop, newcomer := world.Box("01290"), world.Laptop("01290"), world.Laptop("01290")
@@ -30,6 +29,6 @@ func BenchmarkSharedRecords(b *testing.B) {
 		world.Sync(laptop, newcomer)
 		saving, syncing = saving+saved-began, syncing+processorTime(b)-saved
 	}
-	b.ReportMetric(float64(saving.Microseconds())/float64(b.N*dossiers), "µs/save")
-	b.ReportMetric(float64(syncing.Microseconds())/float64(b.N*dossiers), "µs/synced-dossier")
+	b.ReportMetric(float64(saving)/1e3/float64(b.N*dossiers), "µs/save")
+	b.ReportMetric(float64(syncing)/1e3/float64(b.N*dossiers), "µs/synced-dossier")
 }
