@@ -66,7 +66,7 @@ type inboxItem struct {
 	By         string       `json:"by,omitempty" doc:"Of a refused one: which machine doesn't take it; empty where the province's word hides it."`
 	Gone       bool         `json:"gone,omitempty" doc:"Of a refused one: its record isn't shown, so a new one is to be made of it."`
 
-	Findings list[openFinding] `json:"findings,omitempty" doc:"Of a conflict: the questions that can be settled as a whole."`
+	Findings list[openFinding] `json:"findings,omitempty" doc:"Of a conflict: what can be settled as a whole."`
 }
 
 type dismissInput struct {

@@ -23,7 +23,8 @@ func TestInboxAsksOnceAboutADeathAndThenStopsHerDossier(t *testing.T) {
 	b := lan.specialist(fieldValues{"sees_residents": true})
 	her := b.put("residents", fieldValues{"HoTen": "Lò Thị Khìn", "NamSinh": 1941})
 	o.carry(o.engine, laptop)
-	prepared := testkit.Must(service.DecidePension(t.Context(), "Hoa", her.ID, benefits.PensionDecision{Action: "prepare"}))
+	decision := benefits.PensionDecision{Action: "prepare"}
+	prepared := testkit.Must(service.DecidePension(t.Context(), "Hoa", her.ID, decision))
 	b.edit(her, fieldValues{"TinhTrang": "left"}).is(200)
 	id := testkit.Must(crdt.ParseRecordID(her.ID))
 	death := engine.Change{Collection: "residents", Record: &id, Values: map[string]any{"TinhTrang": "died"}}

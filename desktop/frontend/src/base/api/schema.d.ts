@@ -8365,7 +8365,7 @@ export interface components {
             deleted?: components["schemas"]["Deletion"];
             /** @description Empty of a conflict, which has several. */
             device_name: string;
-            /** @description Of a conflict: the questions that can be settled as a whole. */
+            /** @description Of a conflict: what can be settled as a whole. */
             findings?: components["schemas"]["OpenFinding"][];
             /** @description Of a refused one: its record isn't shown, so a new one is to be made of it. */
             gone?: boolean;
