@@ -50,7 +50,8 @@ func (o *Office) Choose(v *engine.View, kind disputes.Kind, side disputes.Side) 
 	return change, steplog.Settle(c, v, change.Values, o.Me.Name, o.Desk.Now().UnixMilli())
 }
 
-// checkRightTo refuses a side that has a step which this officer couldn't have taken.
+// checkRightTo refuses a side that has a step which this officer couldn't have taken. Keeping an edit in place
+// of a signature counts as sending the record back.
 func (o *Office) checkRightTo(c *schema.Collection, v *engine.View, side disputes.Side) error {
 	approves, err := o.Approves(c, v.Values)
 	if err != nil {
@@ -60,8 +61,10 @@ func (o *Office) checkRightTo(c *schema.Collection, v *engine.View, side dispute
 	for _, m := range c.Moves {
 		taken := slices.ContainsFunc(steps, func(s steplog.Step) bool { return s.Move == m.ID })
 		inForm := m.Approves && c.Closed(side.Values) && m.To == side.Values[c.StatusField]
+		unsigns := m.Approves && c.IsFrozen(v.Values) && len(steps) == 0 && side.Values[c.StatusField] != nil &&
+			!c.IsFrozen(side.Values) && !c.IsFrozen(map[string]any{c.StatusField: m.To})
 		switch {
-		case !taken && !inForm:
+		case !taken && !inForm && !unsigns:
 		case m.ForLeader() && !o.decides():
 			return node.Errorf(node.Forbidden, "Bước “%[1]s” là của lãnh đạo, nên chỉ lãnh đạo mới chọn được.",
 				"the step “%[2]s” is a leader's, so only a leader can choose it", m.Label.VI, m.Label.EN)
@@ -93,10 +96,19 @@ func (s *saving) chooseByStatus() (change engine.Change, chosen bool, err error)
 	return change, false, nil
 }
 
-// guardDispute refuses a change of status that would go round an open dispute without settling it.
+// guardDispute refuses a change of status that would go round an open dispute without settling it. Saving one
+// of the conflicting statuses decides for its side, and so needs the same right as choosing that side.
 func (s *saving) guardDispute(context.Context) error {
-	if s.id != nil && s.awaitsChoice(s.view) && s.changes(s.c.StatusField) && !s.view.Cells[s.c.StatusField].Conflict {
+	if s.id == nil || !s.awaitsChoice(s.view) {
+		return nil
+	}
+	name, sides := s.c.StatusField, disputedSteps(s.view).Sides
+	picked := slices.IndexFunc(sides, func(side disputes.Side) bool { return side.Values[name] == s.said[name] })
+	switch differs := s.view.Cells[name].Conflict; {
+	case !differs && s.changes(name):
 		return errUndecided
+	case differs && s.said[name] != nil && picked >= 0:
+		return s.checkRightTo(s.c, s.view, sides[picked])
 	}
 	return nil
 }

@@ -337,3 +337,19 @@ func TestADeletedHamletIsRestoredUnlessItsNameIsTaken(t *testing.T) {
 	r.node.Create(r.c.ID, values{"Ten": "nà mạt"})
 	testkit.Refused(t, "restoring a namesake", r.store(clerk, restore), node.Invalid)
 }
+
+func TestSavingAStatusWithAnotherFieldNeedsTheStepsRightToo(t *testing.T) {
+	a := draft(t)
+	apart(a, step("return", values{"LyDo": "Sai"}), sign)
+	said := values{"TrangThai": "signed", "GhiChu": "Gấp"}
+	testkit.Refused(t, "the clerk's save", a.edit(clerk, said), node.Forbidden)
+	testkit.Check(t, a.edit(clerk, values{"GhiChu": "Gấp"}))
+	testkit.Check(t, a.edit(chairman, said))
+}
+
+func TestDroppingASignatureNeedsTheRightToSendBack(t *testing.T) {
+	a := draft(t)
+	a.node.Edit(a.c.ID, a.id, values{"NguoiSoan": deputy.ID})
+	apart(a, sign, reword)
+	testkit.Refused(t, "the clerk's choice", a.choose(clerk, deputy), node.Forbidden)
+}
