@@ -105,7 +105,7 @@ func (e *Engine) makeAnew() error {
 // addTakenOff adds to a record's past the entries that have just lost a fork, until the record is rebuilt. It then
 // still reads as the views hold it, so that they can take it out exactly.
 func (x *reader) addTakenOff() error {
-	if !mayHaveRepeats(x.record) { // Searching all those entries for every record would be slow.
+	if !x.engine.dependsOnPast(x.record) { // Searching all those entries for every record would be slow.
 		return nil
 	}
 	name := ledger.NameOf(x.record)

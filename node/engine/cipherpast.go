@@ -198,7 +198,7 @@ func (x *reader) toCopy(c *schema.Collection, f *schema.Field) (writes []crdt.Wr
 		return nil
 	}
 	var originals []crdt.Write
-	for _, s := range slices.Backward(x.cell(f).Siblings) {
+	for _, s := range slices.Backward(x.byPolicy(f).Siblings) {
 		switch v, _ := envelopeOf(s.Value); {
 		case len(v.Origin) > 0:
 			writes = append(writes, s.Write)
@@ -346,7 +346,7 @@ func (x *reader) shows(c *schema.Collection, w written) bool {
 		return slices.Contains(x.set(f), item)
 	}
 	dot := w.entry.Dot(w.index)
-	return slices.ContainsFunc(x.cell(f).Siblings, func(s crdt.Sibling) bool { return s.Dot == dot })
+	return slices.ContainsFunc(x.byPolicy(f).Siblings, func(s crdt.Sibling) bool { return s.Dot == dot })
 }
 
 // unlock lets the history show decrypted values, if this machine can read the record.

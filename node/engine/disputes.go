@@ -23,19 +23,25 @@ func (s disputeSource) Current(f *schema.Field) []crdt.Write {
 		for _, sibling := range s.x.byPolicy(f).Siblings {
 			writes = append(writes, sibling.Write)
 		}
-		return writes
+		return s.x.currentOriginals(f, writes)
 	})
 }
 
 func (s disputeSource) Past(f *schema.Field) []crdt.Write {
 	return remember(&s.x.pastWrites, f, func() []crdt.Write {
-		return slices.DeleteFunc(s.x.prior(f.ID, ""), func(w crdt.Write) bool {
+		return pastOriginals(slices.DeleteFunc(s.x.prior(f.ID, ""), func(w crdt.Write) bool {
 			return len(s.x.Cell(crdt.Cell{Writes: []crdt.Write{w}}, crdt.LWW).Siblings) == 0
-		})
+		}))
 	})
 }
 
 func (s disputeSource) Value(f *schema.Field, w crdt.Write) (any, bool) {
+	if len(w.Value) == 0 && s.x.decrypts { // The sweep keeps what it erases in the encrypted history.
+		if s.x.sweptPast == nil {
+			s.x.sweptPast = s.x.engine.pastOf(s.x.record)
+		}
+		w.Value = s.x.sweptPast[string(originOfDot(w.Dot))].Value
+	}
 	value, err := f.Decode(s.x.plain(f.ID, w.Value))
 	if err != nil || len(w.Value) == 0 {
 		return nil, false
@@ -69,6 +75,21 @@ func (x *reader) readDisputes(v *reading) {
 	v.Conflicts = slices.Compact(v.Conflicts)
 }
 
+// revealSignedText gives a revealed record those parts of its signed text that only its encrypted history still has.
+func (x *reader) revealSignedText(c *schema.Collection, values map[string]any) {
+	if _, swept := x.record.Cells[FieldPast]; !swept || !x.decrypts || !c.IsFrozen(values) {
+		return
+	}
+	for _, f := range c.Fields {
+		if !c.Encrypts(f) || slices.Contains(c.Frozen.Except, f.Name) {
+			continue
+		}
+		if value, err := f.Decode(x.cell(f).Shown()); err == nil && value != nil {
+			values[f.Name] = value
+		}
+	}
+}
+
 // wasMerged reports whether the record has concurrent writes, or writes from more than one log.
 func (x *reader) wasMerged() bool {
 	var first *crdt.LogID
@@ -82,6 +103,17 @@ func (x *reader) wasMerged() bool {
 		}
 	}
 	return false
+}
+
+// dependsOnPast reports whether repeats or disputes may make a record's reading depend on its superseded writes.
+func (e *Engine) dependsOnPast(r *crdt.Record) bool {
+	for _, cell := range r.Cells {
+		if len(cell.Writes) > 1 {
+			return true
+		}
+	}
+	c, known := e.cfg.Pack.Collection(r.Collection)
+	return known && c.Frozen != nil || mayHaveRepeats(r)
 }
 
 // addPremises adds to a save the values on which it rests, and returns their fields: the amount when a fee is paid, and

@@ -182,7 +182,7 @@ func (b *batch) eraseInRecord(o ErasedOp) error {
 		return err
 	}
 	payload, was := erasure.FromRecord(t.record, o.Dot())
-	was = was || mayHaveRepeats(t.record)
+	was = was || b.engine.dependsOnPast(t.record)
 	t.dirty, b.moved = t.dirty || was, b.moved || was // so that watchers of the collection are notified
 	return refs.NoteErased(b.tx, payload)
 }

@@ -26,6 +26,7 @@ type reader struct {
 
 	collection                *schema.Collection      // nil if the pack doesn't know it
 	currentWrites, pastWrites map[uint32][]crdt.Write // by field, once package disputes has asked for them
+	sweptPast                 map[string]pastOp       // the decrypted FieldPast, likewise
 
 	decrypts bool // reveal has found that this machine can read the record
 }
@@ -46,7 +47,8 @@ func (e *Engine) reader(tx *store.Tx, r *crdt.Record, under decisions.Authoritie
 // prior returns the writes to a field or set element, including superseded ones, from the entries still stored.
 func (x *reader) prior(field uint32, elem string) []crdt.Write {
 	a := x.under.In(x.tx, x.record.Scope, &x.err)
-	return withoutRepeats(a.History(x.entries(), ledger.HeldIn(x.tx, &x.err), x.record.Ref.ID(), field, elem), x.repeats)
+	writes := a.History(x.entries(), ledger.HeldIn(x.tx, &x.err), x.record.Ref.ID(), field, elem)
+	return withoutRepeats(writes, x.repeats)
 }
 
 func (x *reader) entries() []*crdt.Entry {

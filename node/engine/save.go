@@ -314,7 +314,7 @@ func (w *writer) change(c Change) (crdt.RecordID, error) {
 	if err != nil {
 		return id, err
 	}
-	if err := check(collection, t, values, creating); err != nil {
+	if err := check(collection, t, secret, values, creating); err != nil {
 		return id, err
 	}
 	if err := w.refuseNamesake(collection, t, values); err != nil {
@@ -532,9 +532,15 @@ func (t *touched) valuesWith(changes map[string]any) map[string]any {
 }
 
 // check validates the resulting record against the pack. It ignores errors in fields that an edit doesn't touch.
-func check(c *schema.Collection, t *touched, values map[string]any, creating bool) error {
+func check(c *schema.Collection, t *touched, secret secrecy, values map[string]any, creating bool) error {
+	after := t.valuesWith(values)
+	if secret.stored != nil && t.before.Shown() { // An encrypted field isn't an empty one.
+		after = maps.Clone(after)
+		secret.stored.reveal(c, after)
+		maps.Copy(after, values)
+	}
 	var wrong []node.FieldError
-	for _, f := range c.Validate(t.valuesWith(values), creating) {
+	for _, f := range c.Validate(after, creating) {
 		if _, touched := values[f.Field]; touched || creating {
 			wrong = append(wrong, f)
 		}

@@ -38,7 +38,7 @@ const (
 	Steps Kind = "steps" // The record has taken courses that exclude each other.
 	Fee   Kind = "fee"   // A payment has met another payment, an exemption or another amount.
 	Check Kind = "check" // The merged values break a rule that each save had kept.
-	// Signature is a change to what was signed that hasn't sent the record back, because it didn't know of the signature.
+	// Signature is a change to what was signed, made without knowing of the signature.
 	Signature Kind = "signature"
 )
 

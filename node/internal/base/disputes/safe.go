@@ -1,6 +1,7 @@
 package disputes
 
 import (
+	"bytes"
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -135,10 +136,11 @@ func (r Record) signing(status crdt.Write) (crdt.Write, bool) {
 		return crdt.Write{}, false
 	}
 	withText := savesOf(r.past(sealed[0]))
-	for _, w := range slices.Backward(r.past(r.Collection.StatusField)) {
-		if follows(status, w) && withText.made(w) && r.freezes(w) {
-			return w, true
-		}
+	signings := slices.DeleteFunc(r.past(r.Collection.StatusField), func(w crdt.Write) bool {
+		return !follows(status, w) || !withText.made(w) || !r.freezes(w)
+	})
+	if last := survivors(signings, nil); len(last) > 0 {
+		return last[len(last)-1], true
 	}
 	return crdt.Write{}, false
 }
@@ -156,12 +158,15 @@ func (r Record) readSignedText(f *schema.Field, read crdt.Reading) crdt.Reading 
 		status = heads[max(0, slices.IndexFunc(heads, r.followsValueOf(c.Numbering.Number)))]
 	}
 	isFrozen := c.IsFrozen(map[string]any{c.StatusField: r.value(c.StatusField, status)})
-	if !isFrozen || len(heads) == 1 && !read.Conflict && r.isFromLastSigning(f, read.Siblings[0].Write) {
+	if !isFrozen || len(heads) == 1 && !read.Conflict && r.isTextFromOneSave() {
 		return read
 	}
 	signing, ok := r.signing(status)
 	signed, _ := ofSave(r.past(f.Name), signing)
-	if !ok || len(signed.Value) == 0 || schema.IsEncrypted(read.Shown()) && schema.IsReadable(nil, signed.Value) {
+	if value, known := r.Value(f, signed); known && len(signed.Value) == 0 { // It is in the encrypted history.
+		signed.Value = f.Encode(value)
+	}
+	if !ok || len(signed.Value) == 0 {
 		return read
 	}
 	isSigned := func(w crdt.Write) bool { return w.Dot == signed.Dot }
@@ -169,14 +174,23 @@ func (r Record) readSignedText(f *schema.Field, read crdt.Reading) crdt.Reading 
 	if !slices.ContainsFunc(r.Current(f), isSigned) && slices.ContainsFunc(r.past(c.StatusField), sendsBack) {
 		return alone(read, crdt.Sibling{Write: signed, Time: crdt.Time{At: signed.Stamp}})
 	}
-	return prefer(read, isSigned)
+	return prefer(read, func(w crdt.Write) bool { return bytes.Equal(w.Value, signed.Value) }) // It may be a copy.
 }
 
-// isFromLastSigning reports, without reading the logs, whether no other part of a record's text is older than a write.
-// Signing writes the whole text at once, so that holds for nearly every frozen record.
-func (r Record) isFromLastSigning(f *schema.Field, w crdt.Write) bool {
-	return !slices.ContainsFunc(r.Collection.Fields, func(other *schema.Field) bool {
-		return other != f && r.isSealed(other) &&
-			slices.ContainsFunc(r.Current(other), func(part crdt.Write) bool { return part.Stamp < w.Stamp })
-	})
+// isTextFromOneSave reports whether a record's whole text was written at once. Signing does that, so it holds for
+// nearly every frozen record, and spares reading its past.
+func (r Record) isTextFromOneSave() bool {
+	var save crdt.Pos
+	for _, f := range r.Collection.Fields {
+		if !r.isSealed(f) {
+			continue
+		}
+		for _, w := range r.Current(f) {
+			if save != (crdt.Pos{}) && save != w.Pos() {
+				return false
+			}
+			save = w.Pos()
+		}
+	}
+	return true
 }

@@ -82,6 +82,9 @@ func survivors(writes []crdt.Write, lost saves) []crdt.Write {
 	})
 }
 
+// isFirst reports whether a write has replaced nothing, so that its field was empty before.
+func isFirst(w crdt.Write) bool { return len(w.Over) == 0 }
+
 // fill gives a side its values. It leaves out a field that would still have to be settled or merged by itself, and one
 // whose value isn't known any more.
 func (r Record) fill(side Side, names []string, own, lost saves) {
@@ -96,7 +99,7 @@ func (r Record) fill(side Side, names []string, own, lost saves) {
 			left = survivors(writes, withSequels(writes, lost, own))
 		}
 		switch {
-		case len(left) == 0 && f.Generated == "" && len(writes[0].Over) == 0:
+		case len(left) == 0 && f.Generated == "" && slices.ContainsFunc(writes, isFirst):
 			side.Values[name] = nil
 		case len(left) == 0, differ(left...) && (f.Review() || r.isPapers(name)):
 		default:

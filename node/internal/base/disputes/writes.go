@@ -18,7 +18,7 @@ func (r Record) current(name string) []crdt.Write {
 	return nil
 }
 
-// past returns all writes of a field, oldest first. A write's stamp is later than those of the writes that it replaced.
+// past returns all writes of a field, by their stamps. A clock may be wrong, so only [follows] says what replaced what.
 func (r Record) past(name string) []crdt.Write {
 	f, ok := r.Collection.Field(name)
 	if !ok {
