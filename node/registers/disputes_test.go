@@ -353,3 +353,11 @@ func TestDroppingASignatureNeedsTheRightToSendBack(t *testing.T) {
 	apart(a, sign, reword)
 	testkit.Refused(t, "the clerk's choice", a.choose(clerk, deputy), node.Forbidden)
 }
+
+func TestTwoHoldersAreAskedAboutWhileTheWorkIsOpen(t *testing.T) {
+	a := unpaid(t)
+	apart(a, step("process", nil), form(values{"GiaoCho": "son"}))
+	a.asks(true)
+	withdraw(a, clerk)
+	a.asks(false)
+}

@@ -28,7 +28,10 @@ func (r Record) Read(f *schema.Field, read crdt.Reading) crdt.Reading {
 	case c.Numbering != nil && c.Frozen != nil && f.Name == c.StatusField:
 		return prefer(read, r.followsValueOf(c.Numbering.Number))
 	case f.Name == c.AssignedField && len(c.Moves) > 0:
-		read.Review = true // Two officers each believe that the work is hers.
+		// While the work is open, two officers each believe that it is hers.
+		read.Review = read.Review || slices.ContainsFunc(r.current(c.StatusField), func(w crdt.Write) bool {
+			return !c.Closed(map[string]any{c.StatusField: r.value(c.StatusField, w)})
+		})
 		return prefer(read, r.completes)
 	}
 	return read
