@@ -210,11 +210,36 @@ func (x *reader) toCopy(c *schema.Collection, f *schema.Field) (writes []crdt.Wr
 	if !slices.ContainsFunc(writes, func(w crdt.Write) bool { return isExposed(c, f.ID, nil, w.Value) }) {
 		return nil
 	}
+	return x.withoutOutdatedCopies(c, f, writes)
+}
+
+// withoutOutdatedCopies leaves out the copies of values that an officer has replaced on a machine that didn't have the
+// copy yet, since they would conflict with her edit. The copy of the last remaining write will supersede them.
+func (x *reader) withoutOutdatedCopies(c *schema.Collection, f *schema.Field, writes []crdt.Write) []crdt.Write {
+	replaced := map[string]bool{}
+	for _, entry := range x.entries() {
+		replaces := func(w crdt.Write) bool {
+			return isExposed(c, f.ID, nil, w.Value) && crdt.Covers(w.Over, entry.Pos())
+		}
+		for i, op := range entry.Ops {
+			if op.Record == x.record.Ref && op.Field == f.ID && slices.ContainsFunc(writes, replaces) {
+				replaced[string(originOfDot(entry.Dot(i)))] = true
+			}
+		}
+	}
+	isOutdated := func(w crdt.Write) bool { v, _ := envelopeOf(w.Value); return replaced[string(v.Origin)] }
+	writes = slices.DeleteFunc(writes, isOutdated)
+	last := &writes[len(writes)-1]
+	for _, w := range x.record.Cells[f.ID].Writes {
+		if isOutdated(w) {
+			last.Over = crdt.Cell{Writes: []crdt.Write{w}, Over: last.Over}.Known()
+		}
+	}
 	return writes
 }
 
 // copyValues saves an encrypted copy of each write in byField, which is indexed like the collection's fields. A copy
-// supersedes only its original, so that differing concurrent values all survive.
+// supersedes only its original and what that has replaced, so that differing concurrent values all survive.
 func (k copier) copyValues(byField [][]crdt.Write) error {
 	for i, f := range k.collection.Fields {
 		for _, old := range byField[i] {

@@ -45,9 +45,8 @@ func (x *reader) restrictingFields(c *schema.Collection) (fields []*schema.Field
 	}
 	x.keepRestricted(c, own.Values)
 	return slices.DeleteFunc(fields, func(f *schema.Field) bool {
-		return len(x.record.Cells[f.ID].Writes) < 2 || !slices.ContainsFunc(x.cell(f).Siblings, func(s crdt.Sibling) bool {
-			return c.IsSecret(map[string]any{f.Name: x.valueOf(f, s.Write)})
-		})
+		restricts := func(s crdt.Sibling) bool { return c.IsSecret(map[string]any{f.Name: x.valueOf(f, s.Write)}) }
+		return len(x.record.Cells[f.ID].Writes) < 2 || !slices.ContainsFunc(x.cell(f).Siblings, restricts)
 	}), c.IsSecret(own.Values)
 }
 
@@ -138,21 +137,26 @@ func (x *reader) inherit(c *schema.Collection, r *restriction, origin restrictio
 		}
 	}
 	if flag, _ := c.Field(c.Secret.Flag); origin.secret && !r.secret {
-		r.secret = !slices.ContainsFunc(x.prior(flag.ID, ""), func(w crdt.Write) bool { return x.valueOf(flag, w) == true })
+		wasSet := func(w crdt.Write) bool { return x.valueOf(flag, w) == true }
+		r.secret = !slices.ContainsFunc(x.prior(flag.ID, ""), wasSet)
 	}
 }
 
-// wasAbout reports whether a record has ever named an officer as the one complained of.
+// wasAbout reports whether a record has ever named an officer as the one complained of. A name that can't be read
+// here is taken for the one that a person has removed, if the record names nobody now.
 func (x *reader) wasAbout(c *schema.Collection, name string) bool {
 	f, ok := c.Field(c.Secret.About)
 	if !ok || len(x.record.Cells[f.ID].Writes) == 0 {
 		return false
 	}
+	namesOfficer := func(s crdt.Sibling) bool { return x.officerIn(f, s.Value) != "" }
+	anyName := name == schema.AnyOfficer && !slices.ContainsFunc(x.cell(f).Siblings, namesOfficer)
 	return slices.ContainsFunc(x.prior(f.ID, ""), func(w crdt.Write) bool {
 		if len(w.Value) == 0 { // It was erased after it had been encrypted.
 			w.Value = x.engine.pastOf(x.record)[string(originOfDot(w.Dot))].Value
 		}
-		return x.officerIn(f, w.Value) == name
+		earlier := x.officerIn(f, w.Value)
+		return earlier == name || anyName && earlier != ""
 	})
 }
 

@@ -138,7 +138,8 @@ func (e *Engine) hiddenGaps(tx *store.Tx, c *schema.Collection, viewer *schema.V
 // StoreRestriction writes into a record the restriction that it is read with. If it is about another officer than its
 // origin is, both names stand until a person chooses. Two machines that do this write values that count as equal.
 func (e *Engine) StoreRestriction(ctx context.Context, officer string, c *schema.Collection, id crdt.RecordID) error {
-	if err := firstError(e.writable, func() error { return e.prepareCipher(ctx, Change{Collection: c.ID}) }); err != nil {
+	prepare := func() error { return e.prepareCipher(ctx, Change{Collection: c.ID}) }
+	if err := firstError(e.writable, prepare); err != nil {
 		return err
 	}
 	e.write.Lock()

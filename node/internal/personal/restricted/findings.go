@@ -14,8 +14,8 @@ import (
 
 var (
 	askToKeep = node.Text{
-		VI: "Hồ sơ này, hoặc việc gốc của nó, đã được hạn chế người xem ở một máy trong lúc máy khác vẫn lưu như hồ sơ " +
-			"thường. Nay hồ sơ đang tạm được hạn chế.",
+		VI: "Hồ sơ này, hoặc việc gốc của nó, đã được hạn chế người xem ở một máy trong lúc máy khác vẫn lưu " +
+			"như hồ sơ thường. Nay hồ sơ đang tạm được hạn chế.",
 		EN: "One machine restricted this record, or the one that it came from, while another saved it as an ordinary " +
 			"one. It is restricted for now.",
 	}
@@ -24,10 +24,10 @@ var (
 		EN: "This is assigned to the officer complained of. She can no longer see it, so a leader has to reassign it.",
 	}
 	alreadyStored = node.Text{
-		VI: "Trước khi biết về hạn chế, các máy đã lưu nội dung và tệp ở dạng đọc được, nên có thể đã có người xem, in " +
-			"hoặc xuất ra, kể cả cán bộ bị phản ánh.",
-		EN: "Before they learned of the restriction, machines had stored its text and files readable. So somebody may " +
-			"have read, printed or exported them, even the officer complained of.",
+		VI: "Trước khi biết về hạn chế, các máy đã lưu nội dung và tệp ở dạng đọc được, nên có thể đã có người " +
+			"xem, in hoặc xuất ra, kể cả cán bộ bị phản ánh.",
+		EN: "Before they learned of the restriction, machines had stored its text and files readable. So " +
+			"somebody may have read, printed or exported them, even the officer complained of.",
 	}
 	errNotALeader = node.Errorf(node.Forbidden, "Chỉ lãnh đạo mới quyết định được việc này.",
 		"only a leader can decide this")

@@ -222,3 +222,37 @@ func TestSameChoiceOnTwoMarkedMachinesLeavesNoConflict(t *testing.T) {
 	equal(t, "after the same choice", conflictsAfter("one", "one"), 0)
 	equal(t, "text", b.text(id), "one")
 }
+
+func TestOpenedTaskStaysOpenOnAPCWhenItsPetitionIsEncrypted(t *testing.T) {
+	w, a := newWorld(t)
+	pc := w.laptop("pc")
+	petition := w.openPetition(a, pc)
+	a.edit(petition, values{"VeCanBo": "minh"})
+	task := a.create("tasks", values{
+		"NoiDung": "Sửa cầu", "TuPhanAnh": petition.String(), "HanChe": true, "VeCanBo": "minh",
+	})
+	testkit.Must(a.write("tasks", &task, values{"HanChe": false, "VeCanBo": nil}))
+	a.mark(a)
+	w.meet(a, pc)
+	a.wantCounted("tasks", 1, 1, 1)
+	pc.wantCounted("tasks", 1, 1, 1)
+}
+
+func TestRestrictingConflictsOnlyWhereOfficersDiffer(t *testing.T) {
+	w, a, b, pc := twoMarked(t)
+	once, twice, both := w.openPetition(a, b, pc), w.openPetition(a, b, pc), w.openPetition(a, b, pc)
+	a.edit(twice, values{"NoiDung": "at a"})
+	for _, id := range []crdt.RecordID{once, twice, both} {
+		a.edit(id, values{"HanChe": true})
+	}
+	b.edit(once, values{"NoiDung": "draft"})
+	b.edit(once, values{"NoiDung": "at b"})
+	b.edit(twice, values{"NoiDung": "at b"})
+	b.edit(both, values{"HanChe": true})
+	w.meet(a)
+	w.meet(b)
+	w.meet(a, b, pc)
+	equal(t, "after one edit", a.sortedTexts(once), "[at b]")
+	equal(t, "after two edits", a.sortedTexts(twice), "[at a at b]")
+	equal(t, "needless conflicts", len(pc.get(once).Conflicts)+len(pc.get(both).Conflicts), 0)
+}

@@ -231,7 +231,7 @@ func TestOldValuesAreCopiedWithTheirHistoryAndErasedEverywhere(t *testing.T) {
 	w.meet(a, away)
 	w.meet(a, b, away)
 	equal(t, "a log has the marker", a.holdsMarker() || b.holdsMarker() || away.holdsMarker(), false)
-	equal(t, "the late edit stands beside the copy", b.sortedTexts(id), "[quagga 2 quagga 3]")
+	equal(t, "the late edit replaces both copies", b.sortedTexts(id), "[quagga 3]")
 	equal(t, "the same on both", a.texts(id), b.texts(id))
 	history := func(m *machine) string {
 		return fmt.Sprint(testkit.Must(m.engine.History(t.Context(), "petitions", id, "", 50)).Saves)

@@ -46,7 +46,9 @@ export const restrictedVi = {
   locked: 'Đã mã hóa: máy này không đọc được nội dung',
   lockedHint: 'Để đọc hoặc sửa, hãy làm việc trên trang của một máy được đánh dấu:',
   lockedNoKey: 'Máy này chưa nhận được khóa của hồ sơ.',
-  encrypted: 'Nội dung ghi từ nay được mã hóa cho các máy được đánh dấu và cho tỉnh.',
+  encrypted:
+    'Nội dung ghi từ nay được mã hóa cho các máy được đánh dấu và cho tỉnh. ' +
+    'Nếu có máy đã lưu hồ sơ này trước khi biết về hạn chế, nội dung và tệp lúc đó có thể đã có người xem hoặc in.',
   stateOff: 'Chưa đánh dấu máy nào',
   state: '{{count}} máy được đánh dấu',
   stateProvince: '{{count}} xã cần cấp lại khóa',
@@ -99,7 +101,10 @@ export const restrictedEn: typeof restrictedVi = {
   locked: 'Encrypted: this machine can’t read it',
   lockedHint: 'To read or change it, work on the page of a marked machine:',
   lockedNoKey: 'This machine hasn’t received the record’s key.',
-  encrypted: 'What is written here is encrypted to the marked machines and the province.',
+  encrypted:
+    'What is written here is encrypted to the marked machines and the province. ' +
+    'If a machine stored this record before it knew of the restriction, somebody may have read or printed ' +
+    'its text and files.',
   stateOff: 'No machine is marked',
   state: 'Marked machines: {{count}}',
   stateProvince: 'Communes that need their keys: {{count}}',
