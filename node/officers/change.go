@@ -152,7 +152,7 @@ func (o *Office) values(all []Officer, f Officer) (map[string]any, error) {
 		fault("name", why.VI, why.EN)
 	}
 	f.addLimits(values, fault)
-	if len(f.Roles) == 0 && f.Left == "" {
+	if len(f.Roles) == 0 && o.Works(f) {
 		fault("roles", "hãy chọn ít nhất một vai trò", "choose one role at least")
 	}
 	unknown := func(role string) bool { return !slices.Contains(o.everyRole(), role) }

@@ -125,7 +125,8 @@ func (o *Office) admitted(all []Officer) (admitted []Officer, err error) {
 	for _, f := range all {
 		if !o.Works(f) {
 			succeeds := func(other Officer) bool { return o.Works(other) && slices.Contains(other.Former, f.ID) }
-			oneStays := before[f.ID].ID != "" && (f.Undecided && slices.ContainsFunc(f.People, o.Works) || f.mayBe(o.Works))
+			oneStays := before[f.ID].ID != "" &&
+				(f.Undecided && slices.ContainsFunc(f.People, o.Works) || f.mayBe(o.Works))
 			isLastKey := o.Protected && passwords[f.ID] != "" && slices.ContainsFunc(all, succeeds) &&
 				!slices.ContainsFunc(all, unlocks) && !slices.ContainsFunc(all, unlocksByShared)
 			if !oneStays && !isLastKey {

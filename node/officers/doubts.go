@@ -79,7 +79,9 @@ func (o *Office) madeWithoutRights(e *edit, author Officer, end *edit) bool {
 		return e.By == author.record.String()
 	}
 	named := func(own *edit) bool {
-		return slices.ContainsFunc(own.wrote, func(w engine.Wrote) bool { return w.Field == fieldName && w.Value == e.author })
+		return slices.ContainsFunc(own.wrote, func(w engine.Wrote) bool {
+			return w.Field == fieldName && w.Value == e.author
+		})
 	}
 	appointed := func(own *edit) bool { return own != end && own.follows(end) && !own.follows(e) && o.appoints(own) }
 	return slices.ContainsFunc(author.edits, named) && (e.Seen != nil || !slices.ContainsFunc(author.edits, appointed))
@@ -106,7 +108,8 @@ func (o *Office) reviewOf(f Officer, doubted map[*edit]bool) *Review {
 		})
 	}
 	add := func(v Version) {
-		if !slices.ContainsFunc(r.Versions, func(w Version) bool { return o.outcome(w.Officer) == o.outcome(v.Officer) }) {
+		isAlike := func(w Version) bool { return o.outcome(w.Officer) == o.outcome(v.Officer) }
+		if !slices.ContainsFunc(r.Versions, isAlike) {
 			r.Versions = append(r.Versions, v)
 		}
 	}

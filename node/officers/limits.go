@@ -90,5 +90,6 @@ func (o *Office) Find(id string) (Officer, error) {
 // Unsettled returns the accounts that are undecided or wait for a review. It is cheap enough for every request.
 func (o *Office) Unsettled() ([]Officer, error) {
 	all, err := o.cached()
-	return slices.DeleteFunc(slices.Clone(all), func(f Officer) bool { return !f.Undecided && len(f.InReview()) == 0 }), err
+	isSettled := func(f Officer) bool { return !f.Undecided && len(f.InReview()) == 0 }
+	return slices.DeleteFunc(slices.Clone(all), isSettled), err
 }

@@ -208,7 +208,8 @@ func (o *Office) Follow() error {
 }
 
 func (o *Office) follow() error {
-	state := fmt.Sprintln(o.Engine.Revision(Collection), o.today(), o.Auth.PasswordStamps(), o.usersOfThisPC(), o.shares())
+	revision := o.Engine.Revision(Collection)
+	state := fmt.Sprintln(revision, o.today(), o.Auth.PasswordStamps(), o.usersOfThisPC(), o.shares())
 	return o.followed.Do(state, func() error {
 		all, err := o.List()
 		if err == nil {

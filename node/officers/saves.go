@@ -82,7 +82,8 @@ func replay(edits []*edit, without func(*edit) bool) map[string]any {
 				values[w.Field] = w.Value
 				continue
 			}
-			items := slices.DeleteFunc(slices.Clone(fields.List(w.Field).Get(values)), func(s string) bool { return s == item })
+			items := slices.Clone(fields.List(w.Field).Get(values))
+			items = slices.DeleteFunc(items, func(s string) bool { return s == item })
 			if w.Value == true {
 				items = append(items, item)
 			}

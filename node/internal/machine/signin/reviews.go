@@ -146,7 +146,8 @@ func (s *Service) collisionFinding(account officers.Officer) findings.Finding {
 					"this is your own account, so settle it under Settings › Officers")
 			},
 			Apply: func(ctx context.Context, caller route.Caller) error {
-				_, err := s.settle(ctx, caller, &settleInput{account.ID, CollisionDecision{Seen: seen, Separate: id == "separate"}})
+				decision := CollisionDecision{Seen: seen, Separate: id == "separate"}
+				_, err := s.settle(ctx, caller, &settleInput{account.ID, decision})
 				return err
 			},
 		})

@@ -232,3 +232,9 @@ func TestLastAdministratorKeepsHerRoleOnHerPCIfTheClerkWasAddedOnMain(t *testing
 		pc.wantRoles(next, "mot-cua quan-tri")
 	}
 }
+
+func TestOfficerWhoHasYetToLeaveNeedsARole(t *testing.T) {
+	main, _ := newMachines(t, false)
+	_, err := main.Office.Add(t.Context(), "Lan", officers.Officer{Name: "Mai", Left: "2040-01-01"})
+	testkit.Refused(t, "no role", err, node.Invalid)
+}
