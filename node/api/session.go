@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/internal/base/access"
+	"github.com/vungxa/vungxa/node/internal/base/naturalkey"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/people/duplicates"
 	"github.com/vungxa/vungxa/node/schema"
@@ -124,7 +125,8 @@ const keptPasswords = "passwords"
 // may reports whether rights suffice for an operation that needs right, on the collection c unless that is nil. In the
 // settings, administrators see everything, and only they may write.
 func may(rights []schema.Right, right schema.Right, c *schema.Collection) bool {
-	if c != nil && (c.ID == access.Digests || c.ID == duplicates.Collection || c.KeptBy == keptPasswords) {
+	unlisted := []string{access.Digests, duplicates.Collection, naturalkey.Decisions}
+	if c != nil && (slices.Contains(unlisted, c.ID) || c.KeptBy == keptPasswords) {
 		return false
 	}
 	if c != nil && c.Confidential && !slices.Contains(rights, schema.SeeResidents) {

@@ -25,7 +25,8 @@ func TestNoRouteShowsTheAccusedATaskOfAPetitionRestrictedElsewhere(t *testing.T)
 	gone := clerk.put("tasks", fieldValues{"TuPhanAnh": p.ID})
 	clerk.ask("POST", gone.path()+"/delete", fieldValues{"version": gone.Version}).is(200)
 	for _, text := range []string{"BIMAT 1", "BIMAT 2"} { // They conflict.
-		clerk.ask("PATCH", task.path(), fieldValues{"version": task.Version, "values": fieldValues{"NoiDung": text}}).is(200)
+		edit := fieldValues{"version": task.Version, "values": fieldValues{"NoiDung": text}}
+		clerk.ask("PATCH", task.path(), edit).is(200)
 	}
 	var attached struct{ Files []struct{ Hash string } }
 	clerk.ask("POST", task.path()+"/files?name=x.txt", strings.NewReader("BIMAT")).read(&attached)
@@ -40,7 +41,8 @@ func TestNoRouteShowsTheAccusedATaskOfAPetitionRestrictedElsewhere(t *testing.T)
 			"search": string(b.ask("POST", "/api/v0/collections/tasks/search", fieldValues{"text": "bimat"}).raw),
 		}
 		for _, path := range []string{
-			task.path(), task.path() + "/history", task.path() + "/links", task.path() + "/files/" + attached.Files[0].Hash,
+			task.path(), task.path() + "/history", task.path() + "/links",
+			task.path() + "/files/" + attached.Files[0].Hash,
 			subtask.path(), gone.path() + "/history", "/api/v0/collections/tasks/deleted", "/api/v0/find?q=bimat",
 			"/api/v0/today", "/api/v0/inbox", "/api/v0/reminders?everyone=true", "/api/v0/overview/overdue",
 			"/api/v0/figures/tasks.received/rows?period=2026-11",
@@ -51,4 +53,15 @@ func TestNoRouteShowsTheAccusedATaskOfAPetitionRestrictedElsewhere(t *testing.T)
 			testkit.Equal(t, who+" reads it in "+route, strings.Contains(answer, "BIMAT"), sees)
 		}
 	}
+}
+
+func TestDecisionsOnCopiesDoNotTellWhoHasSentARestrictedPetition(t *testing.T) {
+	o := staffed(t)
+	accused, laptop := o.signIn("deputy"), o.laptop()
+	testkit.Must(laptop.Save(t.Context(), engine.Save{Class: crdt.ClassRecords, Changes: []engine.Change{{
+		Collection: "petitions", Values: fieldValues{"NguoiGui": "Người Mẫu", "NoiDung": "BIMAT", "VeCanBo": "deputy"},
+	}}}))
+	o.carry(laptop, o.engine)
+	accused.put("petitions", fieldValues{"NguoiGui": "Người Mẫu", "NoiDung": "Đường hỏng"})
+	accused.ask("POST", "/api/v0/collections/twin_decisions/search", fieldValues{}).problem(node.Forbidden)
 }

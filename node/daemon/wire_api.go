@@ -39,7 +39,7 @@ func (d *Daemon) apiConfig() api.Config {
 	}
 	rules := cfg.Findings
 	if d.self.Claims.Role == identity.RoleHub { // It counts the communes' copies, but only they are asked.
-		rules = append((&twins.Service{Engine: d.engine, Pack: d.Pack}).Part().Findings, rules...)
+		rules = append((&twins.Service{Engine: d.engine, Pack: d.Pack, CountsOnly: true}).Part().Findings, rules...)
 	}
 	cfg.Undecided = findings.Undecided(d.engine, d.Pack(), rules)
 	return cfg

@@ -55,6 +55,16 @@ func (e *Engine) Search(_ context.Context, q Query) (Page, error) {
 	return e.page(now, q.Viewer, func(tx *store.Tx) (search.Found, error) { return e.search.Find(tx, q, now) })
 }
 
+// Conflicted returns the records of a collection that have a conflict, in no order. It reads only the search index, and
+// fails with node.Unavailable while that is being built.
+func (e *Engine) Conflicted(c *schema.Collection) (ids []crdt.RecordID, err error) {
+	err = e.cfg.Store.View(func(tx *store.Tx) error {
+		ids, err = e.search.Conflicted(tx, c)
+		return err
+	})
+	return ids, err
+}
+
 // Work returns a page of a work queue across collections, earliest first, and the total count.
 func (e *Engine) Work(_ context.Context, w Work) (Page, error) {
 	return e.page(e.nowMS(), w.Viewer, func(tx *store.Tx) (search.Found, error) { return e.search.Work(tx, w) })

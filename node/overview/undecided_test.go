@@ -27,7 +27,7 @@ func TestFiguresSayHowManyOfTheirRecordsAreUndecided(t *testing.T) {
 	for _, n := range []*testkit.Node{a, province} {
 		n.Figures().Wait()
 		desk := testkit.Must(overview.Open(n, pack, nil))
-		twice := &twins.Service{Engine: n.Engine, Pack: func() *schema.Pack { return pack }}
+		twice := &twins.Service{Engine: n.Engine, Pack: func() *schema.Pack { return pack }, CountsOnly: n != a}
 		desk.Undecided = findings.Undecided(n.Engine, pack, twice.Part().Findings)
 		undecided := func(figure, period string) int {
 			q := testkit.Must(desk.Query(overview.Question{Period: period}))

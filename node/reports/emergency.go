@@ -99,7 +99,8 @@ func (d *Desk) Emergencies(ctx context.Context) ([]Emergency, error) {
 			if err != nil {
 				return nil, err
 			}
-			e, err := cached(&d.kept, "emergency "+r.id+string(scope), fmt.Sprint(key, hamlets), func() (Emergency, error) {
+			name := "emergency " + r.id + string(scope)
+			e, err := cached(&d.kept, name, fmt.Sprint(key, hamlets), func() (Emergency, error) {
 				m, err := d.merge(ctx, r, p)
 				if err != nil {
 					return Emergency{}, err

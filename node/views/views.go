@@ -70,7 +70,9 @@ type Source struct {
 	// Read reads a record by the checkpoints held.
 	Read func(*store.Tx, *crdt.Record) (Record, error)
 	// Derived calls f with the records that may be restricted only because they came from a given one.
-	Derived func(tx *store.Tx, collection string, id crdt.RecordID, f func(*schema.Collection, crdt.RecordID) error) error
+	Derived func(
+		tx *store.Tx, collection string, id crdt.RecordID, f func(*schema.Collection, crdt.RecordID) error,
+	) error
 	// Tell wakes those who wait for a change, when the view has new results.
 	Tell func()
 }

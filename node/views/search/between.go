@@ -67,3 +67,12 @@ func (x *Index) Matching(tx *store.Tx, c *schema.Collection, q Query) (ids []crd
 	}
 	return s.all(bands)
 }
+
+// Conflicted returns the records that have a conflict, in no order.
+func (x *Index) Conflicted(tx *store.Tx, c *schema.Collection) ([]crdt.RecordID, error) {
+	s, err := x.search(tx, c)
+	if err != nil {
+		return nil, err
+	}
+	return s.having(s.exact(byte(Conflict)))
+}

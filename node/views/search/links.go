@@ -11,8 +11,8 @@ import (
 // indexDisputed rows list the records that have views.Record.Disputed set.
 const indexDisputed = 'h'
 
-// MaybeRestricted returns the records that one of their own values restricts, and the deleted ones, of which the index
-// doesn't know that.
+// MaybeRestricted returns the records that one of their own values restricts, and all deleted ones, because the index
+// doesn't know which of those are restricted.
 func (x *Index) MaybeRestricted(tx *store.Tx, registers []*schema.Collection) (hits []Hit, err error) {
 	for _, c := range registers {
 		s, err := x.search(tx, c)
@@ -20,7 +20,8 @@ func (x *Index) MaybeRestricted(tx *store.Tx, registers []*schema.Collection) (h
 			return nil, err
 		}
 		for _, rows := range []band{
-			s.exact(indexDisputed), s.exact(indexTag, tagKey(schema.TagSecret)), s.band(indexDeleted), s.band(byte(Edited)),
+			s.exact(indexDisputed), s.exact(indexTag, tagKey(schema.TagSecret)),
+			s.band(indexDeleted), s.band(byte(Edited)),
 		} {
 			if hits, err = s.appendHits(hits, rows); err != nil {
 				return nil, err

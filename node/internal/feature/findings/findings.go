@@ -40,6 +40,8 @@ type Finding struct {
 	Question node.Text
 	// Choices is empty if the finding is settled by editing its record.
 	Choices []Choice
+	// Uncounted leaves it out of [Undecided], because a count that anybody sees would betray a restricted record.
+	Uncounted bool
 }
 
 // Choice is one way to settle a finding.

@@ -21,20 +21,14 @@ func Undecided(
 	var mu sync.Mutex // guards caches
 	caches := make([]memo.Cache[uint64, []crdt.RecordID], len(pack.Collections))
 	return func(ctx context.Context) (map[string][]crdt.RecordID, error) {
-		open, err := All(ctx, rules)
+		all, err := recordsInFindings(ctx, rules)
 		if err != nil {
 			return nil, err
-		}
-		all := map[string][]crdt.RecordID{}
-		for _, f := range open {
-			for _, r := range f.Records {
-				all[r.Collection] = append(all[r.Collection], r.ID)
-			}
 		}
 		mu.Lock()
 		defer mu.Unlock()
 		for i, c := range pack.Collections {
-			ids, err := caches[i].Get(e.Revision(c.ID), func() ([]crdt.RecordID, error) { return conflicted(ctx, e, c) })
+			ids, err := caches[i].Get(e.Revision(c.ID), func() ([]crdt.RecordID, error) { return e.Conflicted(c) })
 			if err != nil && node.CodeOf(err) != node.Unavailable {
 				return nil, fmt.Errorf("list the conflicts in %s: %w", c.ID, err)
 			}
@@ -47,14 +41,20 @@ func Undecided(
 	}
 }
 
-func conflicted(ctx context.Context, e *engine.Engine, c *schema.Collection) (ids []crdt.RecordID, err error) {
-	for q := (engine.Query{Collection: c.ID, Conflicted: true, Limit: engine.MaxPage}); ; {
-		page, err := e.Search(ctx, q)
-		for _, v := range page.Items {
-			ids = append(ids, v.ID)
+// recordsInFindings leaves out a rule that meets a damaged record. Figures and reports skip such records too, and a
+// note beside them must not keep a report from being sent.
+func recordsInFindings(ctx context.Context, rules []Rule) (map[string][]crdt.RecordID, error) {
+	all := map[string][]crdt.RecordID{}
+	for _, rule := range rules {
+		open, err := All(ctx, []Rule{rule})
+		if err != nil && node.CodeOf(err) != node.Damaged {
+			return nil, err
 		}
-		if q.Cursor = page.Next; err != nil || page.Next == "" {
-			return ids, err
+		for _, f := range slices.DeleteFunc(open, func(f Finding) bool { return f.Uncounted }) {
+			for _, r := range f.Records {
+				all[r.Collection] = append(all[r.Collection], r.ID)
+			}
 		}
 	}
+	return all, nil
 }

@@ -53,12 +53,13 @@ func (r *register) referrers(ctx context.Context, kept, removed twin, scan bool)
 			})
 		}
 		if err == nil && ids != nil && ref.Field.Link == nil {
-			err = r.engine.EachInScope(r.Collection, kept.Scope, func(id crdt.RecordID, _ int64, v map[string]any) error {
+			checkItem := func(id crdt.RecordID, _ int64, v map[string]any) error {
 				if id != removed.ID && r.code(v) == old {
 					ids = nil // They belong to a third item.
 				}
 				return nil
-			})
+			}
+			err = r.engine.EachInScope(r.Collection, kept.Scope, checkItem)
 		}
 		if err != nil {
 			return nil, err

@@ -7,6 +7,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/naturalkey"
 	"github.com/vungxa/vungxa/node/internal/feature/findings"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
@@ -18,15 +19,23 @@ func (r *register) finding(p pair, question node.Text) findings.Finding {
 		p = pair{p[1], p[0]}
 	}
 	f := findings.Finding{Kind: "twice", Question: question}
+	for _, t := range p {
+		f.Records = append(f.Records, findings.Record{Collection: r.ID, ID: t.ID})
+		f.Uncounted = f.Uncounted || r.IsSecret(t.Values)
+	}
+	if r.countsOnly {
+		return f
+	}
 	for i, kept := range p {
-		f.Records = append(f.Records, findings.Record{Collection: r.ID, ID: kept.ID})
 		removed := p[1-i]
 		if kept.deleted && !removed.deleted {
 			continue
 		}
 		f.Choices = append(f.Choices, findings.Choice{
 			ID: kept.ID.String(), Text: r.keepText(i, kept, removed),
-			Check: func(ctx context.Context, caller route.Caller) error { return r.mayKeep(ctx, caller, kept, removed) },
+			Check: func(ctx context.Context, caller route.Caller) error {
+				return r.mayKeep(ctx, caller, kept, removed)
+			},
 			Apply: func(ctx context.Context, caller route.Caller) error { return r.keep(ctx, caller, kept, removed) },
 		})
 	}
@@ -63,12 +72,9 @@ func (r *register) mayKeep(ctx context.Context, caller route.Caller, kept, remov
 	switch {
 	case kept.Locked || removed.Locked:
 		return engine.ErrLocked
-	case r.IsSecret(values) && (!r.IsSecret(kept.Values) ||
-		values[r.Secret.About] != nil && values[r.Secret.About] != kept.Values[r.Secret.About]):
+	case r.IsSecret(values) && !r.isAsRestricted(kept, removed):
 		return errRestricted
-	case kept.deleted:
-		return r.need(ctx, caller, schema.Delete, schema.SeeDeleted)
-	case removed.deleted:
+	case removed.deleted && !removed.Edited: // An edited one is deleted again, with what was added to it meanwhile.
 	case r.IsSecret(kept.Values) && hasFiles && values[files.Name] != nil:
 		return errRestrictedFiles
 	case r.IsFrozen(values):
@@ -78,7 +84,20 @@ func (r *register) mayKeep(ctx context.Context, caller route.Caller, kept, remov
 	case r.Numbering != nil && values[r.Numbering.Sender] != nil:
 		return errDelivered
 	}
+	if kept.deleted {
+		return r.need(ctx, caller, schema.Delete, schema.SeeDeleted)
+	}
 	return r.need(ctx, caller, schema.Delete)
+}
+
+// isAsRestricted reports whether the kept record is restricted, and keeps out every officer whom the removed one does.
+func (r *register) isAsRestricted(kept, removed twin) bool {
+	accused := func(t twin) []string {
+		shown := fields.Text(r.Secret.About).Get(t.Values)
+		return append([]string{shown}, fields.List(schema.AlsoAbout).Get(t.Values)...)
+	}
+	isLetIn := func(name string) bool { return name != "" && !slices.Contains(accused(kept), name) }
+	return r.IsSecret(kept.Values) && !slices.ContainsFunc(accused(removed), isLetIn)
 }
 
 // keep gives one record of a pair what belonged to the other, and deletes that. It may take several saves. The decision

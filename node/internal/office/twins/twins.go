@@ -29,6 +29,9 @@ const keeper = "twins"
 type Service struct {
 	Engine *engine.Engine
 	Pack   func() *schema.Pack
+	// CountsOnly is for a province, which asks nobody. Its findings have no choices, which would keep both records in
+	// memory, and it doesn't read the pairs of which a copy was deleted.
+	CountsOnly bool
 
 	mu        sync.Mutex // guards registers and their caches
 	registers []*register
@@ -44,7 +47,7 @@ func (s *Service) Findings(ctx context.Context) (all []findings.Finding, err err
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.registers == nil { // A node is opened again when its registers change.
-		s.registers = registersOf(s.Engine, s.Pack())
+		s.registers = registersOf(s.Engine, s.Pack(), s.CountsOnly)
 	}
 	for _, r := range s.registers {
 		found, err := r.found.Get(memo.Revision(s.Engine, r.reads...), func() ([]findings.Finding, error) {
@@ -65,6 +68,7 @@ type register struct {
 	keys       []naturalkey.Key
 	references []schema.Backlink // the fields that name its records, by a link or as items of a code list
 	reads      []string          // the collections on which its findings depend
+	countsOnly bool
 
 	found    memo.Cache[uint64, []findings.Finding]
 	removals memo.Cache[uint64, []removal]
@@ -73,7 +77,7 @@ type register struct {
 	clearedAt uint64
 }
 
-func registersOf(e *engine.Engine, pack *schema.Pack) (all []*register) {
+func registersOf(e *engine.Engine, pack *schema.Pack, countsOnly bool) (all []*register) {
 	if _, ok := pack.Collection(naturalkey.Decisions); !ok {
 		return nil
 	}
@@ -82,7 +86,10 @@ func registersOf(e *engine.Engine, pack *schema.Pack) (all []*register) {
 		if r.keys == nil {
 			continue
 		}
-		r.references, r.reads = referencesTo(pack, c), []string{c.ID, naturalkey.Decisions}
+		r.countsOnly, r.reads = countsOnly, []string{c.ID, naturalkey.Decisions}
+		if !countsOnly {
+			r.references = referencesTo(pack, c)
+		}
 		for _, ref := range r.references {
 			r.reads = append(r.reads, ref.Collection.ID)
 		}
@@ -155,6 +162,9 @@ func (r *register) find(ctx context.Context) (all []findings.Finding, err error)
 		default:
 			r.cleared[ids] = true
 		}
+	}
+	if r.countsOnly {
+		return all, nil
 	}
 	reopened, err := r.reopened(ctx)
 	return append(all, reopened...), err

@@ -319,9 +319,50 @@ func TestCopiesFromBeforeTheRuleAreFound(t *testing.T) {
 func TestProvinceComparesOnlyWithinACommune(t *testing.T) {
 	w := testkit.NewWorld(t)
 	province := newMachine(t, w.Province("03646", "03647"))
+	province.service.CountsOnly = true
 	for i, n := range []*testkit.Node{w.Box("03646"), w.Box("03647"), w.Laptop("03647")} {
 		n.Create("documents", paper)
 		w.Push(n, province.Node)
 		testkit.Equal(t, "findings", len(province.open()), i/2)
 	}
+	testkit.Equal(t, "choices", len(province.open()[0].Choices), 0)
+}
+
+func TestCopyThatWasPaidWhileItWasDeletedIsNotDeletedAgain(t *testing.T) {
+	dossiers, _ := testkit.Pack(t).Collection("dossiers")
+	a, b, sync := office(t)
+	x, y := a.Create("dossiers", dossier), b.Create("dossiers", dossier)
+	sync(1)
+	a.keep(x)
+	testkit.Check(t, b.choose(naturalkey.Different))
+	b.Edit("dossiers", y, values{dossiers.Fee.Paid: testkit.Start.UnixMilli()})
+	sync(1)
+	testkit.Refused(t, "deleting the paid copy", a.choose(x.String()), node.Conflict)
+	sync(1)
+	testkit.Check(t, a.choose(naturalkey.Different))
+	sync(0)
+}
+
+func TestKeptCopyMustKeepOutAllWhomTheOtherDoes(t *testing.T) {
+	a, b, sync := office(t)
+	letter := values{"NguoiGui": "Hà Thị Thủy", "NoiDung": "Đường hỏng", "HanChe": true}
+	x, y := a.Create("petitions", letter), b.Create("petitions", letter)
+	sync(1)
+	a.Edit("petitions", y, values{"VeCanBo": "minh"})
+	b.Edit("petitions", y, values{"VeCanBo": "pao"})
+	sync(1)
+	a.Edit("petitions", x, values{"VeCanBo": a.value("petitions", y, "VeCanBo")})
+	testkit.Refused(t, "dropping the second officer", a.choose(x.String()), node.Conflict)
+	sync(1)
+	a.keep(y)
+}
+
+func TestFiguresDoNotTellWhoHasSentARestrictedPetition(t *testing.T) {
+	a, b, sync := office(t)
+	letter := values{"NguoiGui": "Hà Thị Thủy", "NoiDung": "Đường hỏng"}
+	a.Create("petitions", with(letter, values{"VeCanBo": "minh"}))
+	b.Create("petitions", letter)
+	sync(1)
+	undecided := findings.Undecided(b.Engine, testkit.Pack(t), b.service.Part().Findings)
+	testkit.Equal(t, "registers with undecided records", len(testkit.Must(undecided(t.Context()))), 0)
 }
