@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
@@ -465,6 +466,9 @@ func (s *server) recordOf(c *schema.Collection, v *engine.View) recordAnswer {
 	}
 	if standing := s.desk().Standing(c, v.Values); standing != nil {
 		r.Due = &dueState{standing.Says.VI, standing.Says.EN, standing.Late}
+		if c.Done(v.Values) && slices.Contains(v.Conflicts, c.StatusField) {
+			r.Due = &dueState{VI: "Chờ quyết định", EN: "Awaits a decision"}
+		}
 	}
 	for _, f := range v.Flags {
 		r.Flags = append(r.Flags, flag{f.Check, labelOf(f.Message), f.Fields})

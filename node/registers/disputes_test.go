@@ -258,13 +258,17 @@ func TestAnIssuedDocumentShowsTheTextThatWasSigned(t *testing.T) {
 			a.take(chairman, "withdraw", values{"LyDo": "Sai"})
 		})
 	}
-	t.Run("settled by an older program", func(t *testing.T) {
-		a := signedDocument(t)
-		apart(a, issue, rework)
-		a.node.Edit(a.c.ID, a.id, values{"TrangThai": "issued"})
-		a.asks(false)
-		a.has(issued)
-	})
+	for _, status := range []string{"issued", "draft"} {
+		t.Run("an older program keeps "+status, func(t *testing.T) {
+			a := signedDocument(t)
+			apart(a, issue, rework)
+			a.node.Edit(a.c.ID, a.id, values{"TrangThai": status})
+			a.asks(false)
+			a.has(issued)
+			a.take(chairman, "withdraw", values{"LyDo": "Sai"})
+			a.has(values{"TrangThai": "withdrawn", "TrichYeu": "Đã ký"})
+		})
+	}
 }
 
 func TestPapersThatEachMachineReceivedAreMerged(t *testing.T) {
@@ -360,4 +364,29 @@ func TestTwoHoldersAreAskedAboutWhileTheWorkIsOpen(t *testing.T) {
 	a.asks(true)
 	withdraw(a, clerk)
 	a.asks(false)
+}
+
+func TestALeaderIsAskedIfWorkWentOnOverADispute(t *testing.T) {
+	a := submitted(t)
+	b, _, _ := apart(a, sign, sendBack)
+	program := b.office(clerk)
+	program.Relays = true // Like an older program, it doesn't wait for a choice.
+	b.node.Edit(b.c.ID, b.id, testkit.Must(program.Move(b.view(), b.view().Version, "hand-over", nil)))
+	a.meet(b)
+	author := auth.Officer{Name: a.view().UpdatedBy}
+	testkit.Refused(t, "the clerk's check", a.choose(clerk, author), node.Forbidden)
+	testkit.Check(t, a.choose(deputy, author))
+	a.asks(false)
+	a.stepsAre("submit sign send-back hand-over")
+}
+
+func TestPapersThatEachMachineAskedForSurviveAChoice(t *testing.T) {
+	askFor := func(paper string) action {
+		return step("papers-missing", values{"GiayToConThieu": []string{paper}, "LyDo": "Thiếu " + paper})
+	}
+	a := held(t)
+	apart(a, askFor("a"), askFor("b"))
+	testkit.Check(t, a.choose(clerk, chairman))
+	a.asks(false)
+	a.has(values{"GiayToConThieu": "[a b]"})
 }

@@ -40,6 +40,9 @@ const (
 	Check Kind = "check" // The merged values break a rule that each save had kept.
 	// Signature is a change to what was signed, made without knowing of the signature.
 	Signature Kind = "signature"
+	// PassedOver is a dispute about a leader's decision, after which an older or another program has taken a step. Its
+	// only side is the record as it stands.
+	PassedOver Kind = "passed-over"
 )
 
 // Dispute is a question about one record.
@@ -81,6 +84,8 @@ func (r Record) Find(values map[string]any, flags []schema.Flag) (found []Disput
 			field = key
 		}
 		found = append(found, Dispute{Kind: Steps, Fields: []string{field}, key: key})
+	} else if r.passedOver() != nil {
+		found = append(found, Dispute{Kind: PassedOver, Fields: []string{r.stepsField()}, key: r.stepsField()})
 	}
 	if key := r.disputedFee(); key != "" {
 		found = append(found, Dispute{Kind: Fee, Fields: []string{key}, key: key})

@@ -15,6 +15,11 @@ func (r Record) Read(f *schema.Field, read crdt.Reading) crdt.Reading {
 	switch {
 	case r.isSealed(f):
 		return r.readSignedText(f, read)
+	case c.Frozen != nil && f.Name == c.StatusField && len(read.Siblings) == 1:
+		if issue, undone := r.undoneIssue(read.Siblings[0].Write); undone {
+			return alone(read, crdt.Sibling{Write: issue, Time: crdt.Time{At: issue.Stamp}})
+		}
+		return read
 	case !read.Conflict:
 		return read
 	case f.Policy == schema.PolicySerial:
@@ -148,6 +153,21 @@ func (r Record) signing(status crdt.Write) (crdt.Write, bool) {
 	return crdt.Write{}, false
 }
 
+// undoneIssue returns the status that a record got with its number, if a later one would make it a draft again. An
+// older program lets an officer choose that, which leaves a record that can be neither edited nor withdrawn.
+func (r Record) undoneIssue(status crdt.Write) (crdt.Write, bool) {
+	c := r.Collection
+	if c.Numbering == nil || c.IsFrozen(map[string]any{c.StatusField: r.value(c.StatusField, status)}) {
+		return crdt.Write{}, false
+	}
+	for _, number := range r.current(c.Numbering.Number) {
+		if r.value(c.Numbering.Number, number) != nil && r.freezes(number) {
+			return ofSave(r.past(c.StatusField), number)
+		}
+	}
+	return crdt.Write{}, false
+}
+
 // readSignedText shows a frozen record's field as it was signed, although another machine has edited it: without
 // knowing of the signature, or after sending the record back.
 func (r Record) readSignedText(f *schema.Field, read crdt.Reading) crdt.Reading {
@@ -159,6 +179,9 @@ func (r Record) readSignedText(f *schema.Field, read crdt.Reading) crdt.Reading 
 	status := heads[0]
 	if len(heads) > 1 && c.Numbering != nil {
 		status = heads[max(0, slices.IndexFunc(heads, r.followsValueOf(c.Numbering.Number)))]
+	}
+	if issue, undone := r.undoneIssue(status); undone && len(heads) == 1 {
+		status = issue
 	}
 	isFrozen := c.IsFrozen(map[string]any{c.StatusField: r.value(c.StatusField, status)})
 	if !isFrozen || len(heads) == 1 && !read.Conflict && r.isTextFromOneSave() {

@@ -10,6 +10,12 @@ import (
 
 // Explain returns a dispute with its sides.
 func (r Record) Explain(d Dispute) Dispute {
+	if d.Kind == PassedOver {
+		last := r.current(d.key)[0]
+		values := map[string]any{d.key: r.list(d.key, last)}
+		d.Sides = []Side{{Officer: last.Officer, AtMS: last.Stamp.Millis(), Steps: r.passedOver(), Values: values}}
+		return d
+	}
 	heads := slices.SortedFunc(slices.Values(r.current(d.key)), byAge)
 	for _, head := range heads {
 		kept, opposed := []crdt.Write{head}, []crdt.Write(nil)
@@ -92,6 +98,10 @@ func (r Record) fill(side Side, names []string, own, lost saves) {
 		writes := r.past(name)
 		if !slices.ContainsFunc(writes, own.made) && !slices.ContainsFunc(writes, lost.made) {
 			continue
+		}
+		isEmpty := func(w crdt.Write) bool { return r.list(name, w) == nil }
+		if r.isPapers(name) && r.differs(name) && !slices.ContainsFunc(r.current(name), isEmpty) {
+			continue // Each side has asked for papers, or has received some, and all of them count.
 		}
 		f, _ := r.Collection.Field(name)
 		left := survivors(writes, lost)

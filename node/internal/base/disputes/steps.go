@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/schema"
@@ -108,15 +109,49 @@ func (r Record) addedLines(writes []crdt.Write) (lines []string) {
 
 // stepsOf returns the steps that some writes have added, and that another version lacks. It has them if it was saved
 // later on the same machine, from a page that was out of date.
-func (r Record) stepsOf(writes []crdt.Write, other crdt.Write) (steps []step) {
+func (r Record) stepsOf(writes []crdt.Write, other crdt.Write) []step {
 	known := r.list(r.stepsField(), other)
-	for _, line := range r.addedLines(writes) {
+	isKnown := func(line string) bool { return slices.Contains(known, line) }
+	return parseSteps(slices.DeleteFunc(r.addedLines(writes), isKnown))
+}
+
+// parseSteps returns the steps in some lines, without those that it can't read.
+func parseSteps(lines []string) (steps []step) {
+	for _, line := range lines {
 		var s step
-		if !slices.Contains(known, line) && json.Unmarshal([]byte(line), &s) == nil {
+		if json.Unmarshal([]byte(line), &s) == nil {
 			steps = append(steps, s)
 		}
 	}
 	return steps
+}
+
+// passedOver returns a record's steps from the point where a leader's decision met a step that it excludes, unless
+// somebody has since chosen or taken a step back. Such steps have the same number, with which their lines begin.
+func (r Record) passedOver() []string {
+	if !slices.ContainsFunc(r.Collection.Moves, func(m *schema.Move) bool { return m.Decides != "" }) {
+		return nil
+	}
+	name := r.stepsField()
+	heads := r.current(name)
+	if len(heads) != 1 || r.isUnreadable(name) {
+		return nil
+	}
+	lines := r.list(name, heads[0])
+	for i := 1; i < len(lines); i++ {
+		if number, _, _ := strings.Cut(lines[i], ","); !strings.HasPrefix(lines[i-1], number+",") {
+			continue
+		}
+		steps := parseSteps(lines[i-1:])
+		if len(steps) < 2 || steps[0] == steps[1] || slices.ContainsFunc(steps, func(s step) bool { return s.Back }) {
+			continue
+		}
+		decides := r.moveOf(steps[0]).Decides != "" || r.moveOf(steps[1]).Decides != ""
+		if decides && r.exclude(steps[0], steps[1]) {
+			return lines[i-1:]
+		}
+	}
+	return nil
 }
 
 // exclude reports whether one machine would have accepted two different steps in neither order. Steps that are at odds

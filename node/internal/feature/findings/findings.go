@@ -74,11 +74,12 @@ func (c Choice) Refusal(ctx context.Context, caller route.Caller) error {
 	return c.Check(ctx, caller)
 }
 
-// All evaluates rules. It leaves out a rule that fails with node.Unavailable, because its index is being built.
+// All evaluates rules. It leaves out one whose index is being built, or that has met a damaged record, so that the
+// other questions can still be settled. The store notes damage and reports it by itself.
 func All(ctx context.Context, rules []Rule) (all []Finding, err error) {
 	for _, rule := range rules {
 		found, err := rule(ctx)
-		if err != nil && node.CodeOf(err) != node.Unavailable {
+		if code := node.CodeOf(err); err != nil && code != node.Unavailable && code != node.Damaged {
 			return nil, err
 		}
 		all = append(all, found...)

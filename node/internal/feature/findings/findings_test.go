@@ -36,13 +36,14 @@ func TestSettleAppliesOnlyAnAllowedChoiceOfTheFindingThatWasRead(t *testing.T) {
 	testkit.Equal(t, "choices applied", applied, 1)
 }
 
-func TestAllWaitsForAnIndexAndReportsOtherErrors(t *testing.T) {
+func TestAllSkipsRulesThatCannotReadAndReportsOtherErrors(t *testing.T) {
 	failing := func(code node.Code) findings.Rule {
 		return func(context.Context) ([]findings.Finding, error) { return nil, node.Errorf(code, "lỗi", "error") }
 	}
 	one := func(context.Context) ([]findings.Finding, error) { return make([]findings.Finding, 1), nil }
-	found := testkit.Must(findings.All(t.Context(), []findings.Rule{failing(node.Unavailable), one}))
+	rules := []findings.Rule{failing(node.Unavailable), failing(node.Damaged), one}
+	found := testkit.Must(findings.All(t.Context(), rules))
 	testkit.Equal(t, "findings", len(found), 1)
-	_, err := findings.All(t.Context(), []findings.Rule{one, failing(node.Damaged)})
-	testkit.Refused(t, "a damaged store", err, node.Damaged)
+	_, err := findings.All(t.Context(), []findings.Rule{one, failing(node.Internal)})
+	testkit.Refused(t, "a rule that fails", err, node.Internal)
 }

@@ -45,15 +45,13 @@ func Undecided(
 // note beside them must not keep a report from being sent.
 func recordsInFindings(ctx context.Context, rules []Rule) (map[string][]crdt.RecordID, error) {
 	all := map[string][]crdt.RecordID{}
-	for _, rule := range rules {
-		open, err := All(ctx, []Rule{rule})
-		if err != nil && node.CodeOf(err) != node.Damaged {
-			return nil, err
-		}
-		for _, f := range slices.DeleteFunc(open, func(f Finding) bool { return f.Uncounted }) {
-			for _, r := range f.Records {
-				all[r.Collection] = append(all[r.Collection], r.ID)
-			}
+	open, err := All(ctx, rules)
+	if err != nil {
+		return nil, err
+	}
+	for _, f := range slices.DeleteFunc(open, func(f Finding) bool { return f.Uncounted }) {
+		for _, r := range f.Records {
+			all[r.Collection] = append(all[r.Collection], r.ID)
 		}
 	}
 	return all, nil

@@ -1,6 +1,7 @@
 package saving
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -14,6 +15,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/disputes"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/steplog"
 	"github.com/vungxa/vungxa/node/internal/feature/findings"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
@@ -70,6 +72,13 @@ func questionOf(d disputes.Dispute) node.Text {
 			VI: "Việc này được xử lý ở hai nơi mà không biết nhau. Giữ quyết định nào?",
 			EN: "This was handled in two places, each unaware of the other. Which decision stands?",
 		}
+	case disputes.PassedOver:
+		return node.Text{
+			VI: "Hai nơi đã quyết định trái nhau, và hồ sơ vẫn được xử lý tiếp khi chưa ai chọn. " +
+				"Hãy xem lại, sửa nếu cần, rồi bấm Chọn để giữ hồ sơ như hiện tại.",
+			EN: "Two decisions contradicted each other, and the work went on before anybody had chosen. " +
+				"Check the record, correct it if need be, and press Choose to keep it as it then stands.",
+		}
 	case disputes.Fee:
 		return node.Text{
 			VI: "Phí được ghi khác nhau ở hai nơi. Giữ cách ghi nào? Khoản đã thu mà không giữ thì cần hoàn lại.",
@@ -99,6 +108,10 @@ func describe(c *schema.Collection, kind disputes.Kind, side disputes.Side) node
 			action = node.Textf("%s cho %s", "%s to %s", action, step.To)
 		}
 		add(step.Officer, action, step.AtMS, step.Note)
+	}
+	if kind == disputes.Fee { // The side's last save may be a colleague's choice.
+		side.Officer = cmp.Or(fields.Text(c.Fee.Officer).Get(side.Values), side.Officer)
+		side.AtMS = cmp.Or(fields.Number(c.Fee.Paid).Get(side.Values), side.AtMS)
 	}
 	if len(vi) == 0 {
 		add(side.Officer, editOf(c, kind, side.Values), side.AtMS, "")
