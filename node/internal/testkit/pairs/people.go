@@ -70,7 +70,8 @@ func benefits() *subject {
 		name: "benefits", reuse: 40,
 		states: [][]string{
 			{"pension-prepare"}, {"pension-declined"}, {"import-payments"}, {"import-payments", "died"},
-			{"import-payments", "payment-stop"}, {"import-poverty"}, {"death-registered"},
+			{"import-payments", "died", "payment-same"}, {"import-payments", "died", "payment-same", "payment-stop"},
+{"import-poverty"}, {"death-registered"},
 		},
 		begin: func(u *user) {
 			addHamlet(u)
@@ -80,7 +81,7 @@ func benefits() *subject {
 		actions: []action{
 			does("died", func(u *user) { u.edit(u.record("resident"), object{"TinhTrang": "died", "TuNgay": u.day(-2)}) }),
 			does("import-payments", func(u *user) {
-				u.importList("payments", "Họ và tên|Ngày sinh|Thôn|Loại trợ cấp\nVi WORD Mai|05/06/1940|WORD|Hưu trí xã hội")
+				u.importList("payments", "Họ và tên|Năm sinh|Thôn|Loại trợ cấp\nVi WORD Mai|1940|WORD|Hưu trí xã hội")
 			}),
 			{"import-poverty", func(u *user) {
 				u.importList("poverty", "Họ và tên|Năm sinh|Thôn|Phân loại\nHà WORD Sính|1960|WORD|Hộ nghèo")
@@ -110,8 +111,9 @@ func benefits() *subject {
 	}
 	for _, verb := range []string{"same", "different", "stop", "keep", "undo"} {
 		s.actions = append(s.actions, does("payment-"+verb, func(u *user) {
+month := u.get("benefits").text("next_month")
 			u.post("benefits/payments/"+path.Base(u.find("payments", "Mai")),
-				object{"action": verb, "reason": u.says(), "resident": u.id("resident"), "from": u.day(31)[:8] + "01"})
+				object{"action": verb, "reason": u.says(), "resident": u.id("resident"), "from": month})
 		}))
 	}
 	for _, verdict := range []string{"accepted", "dismissed"} {

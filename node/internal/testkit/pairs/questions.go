@@ -77,8 +77,7 @@ func (u *user) conflictsOf(item answer, path string) (all []question) {
 			})
 		}
 		if len(f.list("choices")) == 0 { // It is settled in the form, by taking the edit back.
-			c, _ := u.machine.Pack().Collection(item.text("collection"))
-			q.choices = append(q.choices, func(u *user) { u.edit(path, u.user(before).values(c, c.TitleField)) })
+			q.choices = append(q.choices, func(u *user) { u.undoEdits(item.text("collection"), path) })
 		}
 		all = append(all, q)
 		fields = slices.DeleteFunc(fields, func(name string) bool { return slices.Contains(f.each("fields", ""), name) })
@@ -100,6 +99,18 @@ func (u *user) conflictsOf(item answer, path string) (all []question) {
 		})
 	}
 	return append(all, q)
+}
+
+// undoEdits gives the texts that actions edit the values that they had when the machines parted.
+func (u *user) undoEdits(collection, path string) {
+	c, _ := u.machine.Pack().Collection(collection)
+	values := u.user(before).values(c, c.TitleField)
+	for _, name := range (register{c: c}).editedFields() {
+		if path == u.records[primary] && name != c.AssignedField {
+			values[name] = u.original.at("values." + name).value
+		}
+	}
+	u.edit(path, values)
 }
 
 // choose answers a question at one side's machine. It counts around if the question has fewer choices.

@@ -77,8 +77,8 @@ func (r register) addSteps() {
 		return
 	}
 	r.add(takeBack, step, func(u *user, path string) {
-		u.need(u.notes["last step"] != "", "a step to take back")
-		u.post(path+"/take-back", object{"step": u.notes["last step"], "reason": u.says()})
+		u.need(u.original.text("take_back.id") != "", "a step to take back")
+		u.post(path+"/take-back", object{"step": u.original.text("take_back.id"), "reason": u.says()})
 	})
 	for _, closed := range []bool{false, true} { // The form sets one open status and one closed one.
 		i := slices.IndexFunc(statuses, func(s string) bool { return r.c.Closed(object{r.c.StatusField: s}) == closed })
@@ -253,7 +253,7 @@ var particulars = map[string]func(register){
 	"outgoing": func(r register) {
 		r.install = holdSeries
 		r.add("dispatch", ordinary, func(u *user, path string) {
-			to := u.get("dispatch/outgoing/" + u.id(primary)).text("choices.0.code")
+			const to = "01279" // another commune of the province
 			files := append([]string{}, u.get(path).each("files", "hash")...)
 			u.post("dispatch/outgoing/"+u.id(primary), object{"to": []string{to}, "files": files})
 		})

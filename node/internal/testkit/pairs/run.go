@@ -58,6 +58,7 @@ type run struct {
 	records  map[string]string // the paths of the records that the view shows, by their role
 	notes    map[string]string // what actions remember, such as IDs
 	labels   map[string]string // what the view shows in place of a typed date or number
+	original answer            // the primary record when the machines parted
 
 	restricted bool // An action has restricted the primary record.
 	attached   bool // An action has attached a file.
@@ -104,8 +105,8 @@ func (tr *tester) start(s *subject, state []string, machines int) *run {
 		u.act(name)
 	}
 	r.sync()
-	if path := r.records[primary]; path != "" && len(state) > 0 {
-		r.notes["last step"] = u.get(path).text("take_back.id")
+	if path := r.records[primary]; path != "" {
+		r.original = u.get(path)
 	}
 	u.mustSucceed(fmt.Sprint("reach the state ", state))
 	return r
