@@ -10,33 +10,34 @@ type limit struct {
 }
 
 var limits = []limit{
-// A person is asked, although she needn't be.
-{`.*[/,]restrict\b.*`, `needless: fields .*`,
-"Restricting a record writes its texts again, encrypted, and so conflicts with another write of them."},
-{`.*/[^/]*make-tasks[^/]*(/[^/]*)?`, `needless: (steps|fields \[(CanBoXuLy|NguoiLam)\])`,
-"A new task gives its untouched origin a status and a holder, which count as a decision."},
-{`.*`, `needless: fields \[(GiaoCho|CanBoXuLy|NguoiLam)\]`,
-"A holder that a step fills in or takes back can't be told from one that somebody chose."},
-{`.*edit-(GiaoCho|CanBoXuLy|NguoiLam).*`, `needless: steps`,
-"Finishing against a new holder is asked, because it decides whose work it counts as."},
-{`.*take-fee.*`, `needless: fee`, "A payment against another amount is asked, because money may have to go back."},
-{`households/.*make-poverty_reviews`, `needless: twice`,
-"One machine accepts a household's second review of a year, because its officer can see the first."},
-{`officers/.*`, `needless: name-collision`, "Machines that are apart can't avoid each other's sign-in names."},
-{`lists//.*import-longer.*`, `needless: one person.*`,
-"Different first lists give each resident two records, which an officer has to merge."},
-{`imports/.*import-changed.*`, `needless: edited`, "An import's change counts as an edit of a deleted record."},
+	// A person is asked, although she needn't be.
+	{`.*[/,]restrict\b.*`, `needless: fields .*`,
+		"Restricting a record writes its texts again, encrypted, and so conflicts with another write of them."},
+	{`.*/[^/]*make-tasks[^/]*(/[^/]*)?`, `needless: (steps|fields \[(CanBoXuLy|NguoiLam)\])`,
+		"A new task gives its untouched origin a status and a holder, which count as a decision."},
+	{`.*`, `needless: fields \[(GiaoCho|CanBoXuLy|NguoiLam)\]`,
+		"A holder that a step fills in or takes back can't be told from one that somebody chose."},
+	{`.*edit-(GiaoCho|CanBoXuLy|NguoiLam).*`, `needless: steps`,
+		"Finishing against a new holder is asked, because it decides whose work it counts as."},
+	{`.*take-fee.*`, `needless: fee`, "A payment against another amount is asked, because money may have to go back."},
+	{`households/.*make-poverty_reviews`, `needless: twice`,
+		"One machine accepts a household's second review of a year, because its officer can see the first."},
+	{`benefits/.*pension-prepare`, `needless: twice`, "Each machine prepares a dossier of its own, and one has to go."},
+	{`officers/.*`, `needless: name-collision`, "Machines that are apart can't avoid each other's sign-in names."},
+	{`lists//.*import-longer.*`, `needless: one person.*`,
+		"Different first lists give each resident two records, which an officer has to merge."},
+	{`imports/.*import-changed.*`, `needless: edited`, "An import's change counts as an edit of a deleted record."},
 
-// Nobody is asked.
-{`imports//.*import-changed.*`, `dropped: .*exists`,
-"A row that differs from the one that was imported and deleted elsewhere creates the record again."},
-{`.*(restrict.*detach|detach.*restrict).*`, `dropped: record.files`,
-"A file that was taken off comes back if another machine has meanwhile encrypted it."},
-{`scores/.*submit[^/]*/submit`, `unasked: .*`, "Of an officer's own two submissions, the later stands."},
-{`scores/.*split[^/]*/split`, `unasked: .*`, "Parts that exceed the whole are reduced in proportion."},
-{`scores/.*(retract.*mark|mark.*retract).*`, `unasked: .*`, "A statement that was marked elsewhere isn't removed."},
-{`machines/.*digit[^/]*/digit`, `diverged: .*seventh.*`,
-"Of two machines with one digit, one gives temporary codes, and only that one shows that it has no digit."},
+	// Nobody is asked.
+	{`imports//.*import-changed.*`, `dropped: .*exists`,
+		"A row that differs from the one that was imported and deleted elsewhere creates the record again."},
+	{`.*(restrict.*detach|detach.*restrict).*`, `dropped: record.files`,
+		"A file that was taken off comes back if another machine has meanwhile encrypted it."},
+	{`scores/.*submit[^/]*/submit`, `unasked: .*`, "Of an officer's own two submissions, the later stands."},
+	{`scores/.*split[^/]*/split`, `unasked: .*`, "Parts that exceed the whole are reduced in proportion."},
+	{`scores/.*(retract.*mark|mark.*retract).*`, `unasked: .*`, "A statement that was marked elsewhere isn't removed."},
+	{`machines/.*digit[^/]*/digit`, `diverged: .*seventh.*`,
+		"Of two machines with one digit, one gives temporary codes, and only that one shows that it has no digit."},
 }
 
 // limitOf returns the reason of the limit that explains a fault, or "".

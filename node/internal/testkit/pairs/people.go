@@ -71,7 +71,7 @@ func benefits() *subject {
 		states: [][]string{
 			{"pension-prepare"}, {"pension-declined"}, {"import-payments"}, {"import-payments", "died"},
 			{"import-payments", "died", "payment-same"}, {"import-payments", "died", "payment-same", "payment-stop"},
-{"import-poverty"}, {"death-registered"},
+			{"import-poverty"}, {"death-registered"},
 		},
 		begin: func(u *user) {
 			addHamlet(u)
@@ -91,7 +91,10 @@ func benefits() *subject {
 				u.post("benefits/reviews/"+u.id("review"), object{"action": "same", "resident": u.id("resident")})
 			}),
 			{"death-registered", func(u *user) {
-				u.create("death", "dossiers", object{"MaTTHC": "1.000656", "ChuHoSo": "Lò " + u.word + " Inh"})
+				u.create("death", "dossiers", object{
+					"MaTTHC": "1.000656", "ChuHoSo": "Lò " + u.word + " Inh", "TenNguoiMat": "Vi " + u.word + " Mai",
+					"NgaySinhNguoiMat": "1940-06-05", "NgayMat": u.day(-2), "NoiMat": "Tại nhà",
+				})
 				u.move(u.record("death"), "finish")
 			}, setup},
 		},
@@ -111,10 +114,20 @@ func benefits() *subject {
 	}
 	for _, verb := range []string{"same", "different", "stop", "keep", "undo"} {
 		s.actions = append(s.actions, does("payment-"+verb, func(u *user) {
-month := u.get("benefits").text("next_month")
+			month := u.get("benefits").text("next_month")
 			u.post("benefits/payments/"+path.Base(u.find("payments", "Mai")),
 				object{"action": verb, "reason": u.says(), "resident": u.id("resident"), "from": month})
+			u.notes[verb] = "answered"
 		}))
+	}
+	s.asks = func(u *user) []question { // After opposite answers, the page asks again whom the row is about.
+		if u.notes["same"] == "" || u.notes["different"] == "" ||
+			!strings.HasPrefix(u.get("benefits").first("findings", u.word).text("kind"), "maybe_") {
+			return nil
+		}
+		return []question{{"whose payment", u.word, []func(*user){
+			func(u *user) { u.act("payment-same") }, func(u *user) { u.act("payment-different") },
+		}}}
 	}
 	for _, verdict := range []string{"accepted", "dismissed"} {
 		s.actions = append(s.actions, does("death-"+verdict, func(u *user) {
