@@ -115,11 +115,12 @@ func TestPensionPreparedAgainstADeathOrRefusalIsAsked(t *testing.T) {
 }
 
 func TestPensionSettledDifferentlyIsAskedAgain(t *testing.T) {
-	a, b, her, _ := preparedOnLaptop(t)
+	a, b, her, dossier := preparedOnLaptop(t)
 	a.record(her, households.Died, "2026-11-20")
 	a.meet(b, "pension_request")
 	b.choose("still lives here")
-	a.choose("stop the dossier")
+	a.choose("refuse the dossier, or stop it")
+	testkit.Equal(t, "the status", dossiers.Status.Get(a.values(dossierCollection, dossier)), "3")
 	a.meet(b, "presence")
 	a.choose("Lives here")
 	a.meet(b)
@@ -131,7 +132,7 @@ func TestDeathInAMergedRecordStopsAReceivedDossier(t *testing.T) {
 	b.Edit(dossierCollection, dossier, map[string]any{"TrangThaiHoSo": "2", "NgayTiepNhan": a.world.Now().UnixMilli()})
 	a.merge(her, a.add(resident{Name: "Khìn", Born: "1941", Status: households.Died}))
 	a.meet(b, "pension_request")
-	b.choose("stop the dossier")
+	b.choose("refuse the dossier, or stop it")
 	a.meet(b)
 	testkit.Equal(t, "the status", dossiers.Status.Get(a.values(dossierCollection, dossier)), "8")
 }

@@ -73,8 +73,10 @@ func (s *Service) askAboutRequest(
 	if o == nil || err != nil {
 		return nil, err
 	}
-	stop := s.choice("stop", Reason{"Đúng vậy: dừng hồ sơ", "That is right: stop the dossier"},
-		rewrite(o.resident, o.fields, o.resident.Values))
+	stop := s.choice("stop", Reason{
+		"Đúng vậy: không tiếp nhận hồ sơ, hoặc dừng xử lý nếu đã tiếp nhận",
+		"That is right: refuse the dossier, or stop it if it has been received",
+	}, rewrite(o.resident, o.fields, o.resident.Values))
 	confirm := stop.Apply
 	stop.Apply = func(ctx context.Context, caller route.Caller) error {
 		if err := stopDossier(ctx, caller, dossier); err != nil || o.fields == nil {
