@@ -28,16 +28,22 @@ func (r *register) finding(p pair, question node.Text) findings.Finding {
 	}
 	for i, kept := range p {
 		removed := p[1-i]
-		if kept.deleted && !removed.deleted {
+		if kept.deleted && !removed.deleted || r.sharesPortalCode(p) && r.personsDiffer(p) {
 			continue
 		}
 		f.Choices = append(f.Choices, findings.Choice{
-			ID: kept.ID.String(), Text: r.keepText(i, kept, removed),
+			ID: kept.ID.String(), Text: r.withSlipNote(r.keepText(i, kept, removed)),
+			Values: r.differences(kept, removed),
 			Check: func(ctx context.Context, caller route.Caller) error {
 				return r.mayKeep(ctx, caller, kept, removed)
 			},
 			Apply: func(ctx context.Context, caller route.Caller) error { return r.keep(ctx, caller, kept, removed) },
 		})
+	}
+	for i, t := range p {
+		if r.sharesPortalCode(p) && t.Values[r.OfficialField] != nil { // Otherwise the code is its own number.
+			f.Choices = append(f.Choices, r.clearCode(p, i))
+		}
 	}
 	if key, _ := r.sharedKey(p); !key.Strict() {
 		f.Choices = append(f.Choices, findings.Choice{
@@ -54,6 +60,25 @@ func (r *register) finding(p pair, question node.Text) findings.Finding {
 		})
 	}
 	return f
+}
+
+// clearCode is the choice that keeps both records, and takes the portal code off the i-th.
+func (r *register) clearCode(p pair, i int) findings.Choice {
+	t := p[i]
+	choice := findings.Choice{
+		ID: "clear:" + t.ID.String(),
+		Text: node.Textf("Giữ cả hai, gỡ mã trên Cổng khỏi bản %d (%s)",
+			"Keep both, and clear the portal code of copy %d (%s)", i+1, fields.Text(r.TitleField).Get(t.Values)),
+		Apply: func(ctx context.Context, caller route.Caller) error {
+			return save(ctx, caller, []engine.Change{
+				{Collection: r.ID, Record: &t.ID, Seen: t.Version, Values: map[string]any{r.OfficialField: nil}},
+			})
+		},
+	}
+	if r.personsDiffer(p) { // Otherwise the choices to keep one copy show them.
+		choice.Values = r.differences(t, p[1-i])
+	}
+	return choice
 }
 
 // need refuses an officer from whom a right is withheld. In the settings, the route's right to manage is enough.
@@ -79,10 +104,14 @@ func (r *register) mayKeep(ctx context.Context, caller route.Caller, kept, remov
 		return errRestrictedFiles
 	case r.IsFrozen(values):
 		return errSigned
+	case r.Fee != nil && values[r.Fee.Paid] != nil && kept.Values[r.Fee.Paid] != nil:
+		return errBothPaid
 	case r.Fee != nil && values[r.Fee.Paid] != nil:
 		return errPaid
 	case r.Numbering != nil && values[r.Numbering.Sender] != nil:
 		return errDelivered
+	case r.isWorkedOn(removed) && !r.isWorkedOn(kept):
+		return errWorkedOn
 	}
 	if kept.deleted {
 		return r.need(ctx, caller, schema.Delete, schema.SeeDeleted)
@@ -147,12 +176,13 @@ func (r *register) moves(ctx context.Context, caller route.Caller, kept, removed
 }
 
 // inherited returns what the kept record takes from the removed one: its files, the items of its sets, and what a form
-// first asks for where the kept one has nothing. Steps, deadlines and who is in charge belong to one record's work.
+// first asks for where the kept one has nothing. Steps and who is in charge belong to one record's work.
 func (r *register) inherited(kept, removed twin) map[string]any {
 	values := map[string]any{}
+	takesDeadline := r.KPI != nil && r.Clock == nil && !r.Done(kept.Values) // A clock works out its own.
 	for _, f := range r.Fields {
 		own, other := kept.Values[f.Name], removed.Values[f.Name]
-		isWork := r.KPI != nil && (f.Name == r.AssignedField || f.Name == r.KPI.Due)
+		isWork := r.KPI != nil && (f.Name == r.AssignedField || f.Name == r.KPI.Due && !takesDeadline)
 		isSigned := r.IsFrozen(kept.Values) || r.Signed != nil && slices.Contains(r.Signed.Fields, f.Name)
 		switch {
 		case other == nil || slices.Contains(kept.Erased, f.Name):

@@ -12,6 +12,12 @@ import (
 var (
 	keepBoth = node.Text{VI: "Đây là hai việc khác nhau: giữ cả hai", EN: "They are different: keep both"}
 
+	twoPersons = node.Text{
+		VI: "Hồ sơ của hai người khác nhau đang mang cùng một mã trên Cổng. Hãy gỡ mã khỏi hồ sơ ghi nhầm. " +
+			"Nếu thật ra là một người, hãy sửa họ tên, ngày sinh hoặc số định danh trước.",
+		EN: "The records of two different persons have the same portal code. Clear it where it is wrong. " +
+			"If they are one person, first correct the name, date of birth or identity number.",
+	}
 	bothDeleted = node.Text{
 		VI: "Mục này bị ghi trùng, và mỗi máy đã xóa một bản khác nhau nên không còn bản nào. Giữ lại bản nào?",
 		EN: "This was entered twice, and each machine deleted another copy, so none is left. Which one stays?",
@@ -35,6 +41,14 @@ var (
 		"the other copy is signed, so it can't be deleted")
 	errPaid = node.Errorf(node.Conflict, "Bản kia đã thu phí nên phải ở lại trong sổ.",
 		"a fee was paid for the other copy, so it must stay in the register")
+	errBothPaid = node.Errorf(node.Conflict,
+		"Cả hai bản đều đã thu phí. Hãy mở bản kia, chọn “Điều chỉnh phí” và bỏ đánh dấu đã thu, rồi chọn lại ở đây. "+
+			"Nếu người dân đã nộp hai lần thì hoàn lại một khoản.",
+		"both copies were paid; open the other, take its payment back under “Change the fee”, and choose again here; "+
+			"if the citizen paid twice, refund one payment")
+	errWorkedOn = node.Errorf(node.Conflict,
+		"Chỉ bản kia đã được giao hoặc xử lý. Hãy giữ bản đó, hoặc giao, xử lý bản này như vậy trước.",
+		"only the other copy was assigned or worked on; keep that one, or first do the same with this one")
 	errDelivered = node.Errorf(node.Conflict, "Bản kia đến qua tỉnh và nơi gửi đang theo dõi. Hãy giữ bản đó.",
 		"the other copy came through the province, and its sender follows it; keep that one")
 	errUnseenReferrer = node.Errorf(node.Forbidden,
@@ -47,6 +61,9 @@ var (
 
 // question asks about two records that both exist.
 func (r *register) question(p pair) node.Text {
+	if r.sharesPortalCode(p) && r.personsDiffer(p) {
+		return twoPersons
+	}
 	key, _ := r.sharedKey(p)
 	var vi, en []string
 	for _, name := range key.Fields {
@@ -57,15 +74,24 @@ func (r *register) question(p pair) node.Text {
 	}
 	text := node.Textf(
 		"Có thể đã ghi hai lần: hai bản này trùng %[1]s. Nếu giữ một bản, tệp và các việc liên quan "+
-			"sẽ chuyển sang bản đó, còn bản kia bị xóa.",
+			"sẽ chuyển sang bản đó, còn bản kia bị xóa cùng các bước xử lý và ý kiến ghi trên đó.",
 		"This may have been entered twice: both copies have the same %[2]s. If you keep one, it gets the other's "+
-			"files and linked records, and the other is deleted.",
+			"files and linked records, and the other is deleted with its steps and remarks.",
 		strings.Join(vi, ", "), strings.Join(en, ", "))
 	if key.Strict() {
 		text.VI += " Nếu chúng khác nhau, hãy mở một bản và sửa chỗ trùng."
 		text.EN += " If they are different things, open one and correct that."
 	}
 	return text
+}
+
+// withSlipNote adds to a choice that the citizen's look-up doesn't find a deleted record.
+func (r *register) withSlipNote(choice node.Text) node.Text {
+	if r.Slips == nil {
+		return choice
+	}
+	return node.Textf("%s. Phiếu của bản kia sẽ không tra cứu được: hãy in phiếu mới từ bản này cho người dân.",
+		"%s. The other copy's slip won't work in the look-up: give the citizen a new slip from this one.", choice)
 }
 
 // keepText describes the choice of a pair's i-th record.
