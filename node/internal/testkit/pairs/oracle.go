@@ -62,8 +62,12 @@ func judge(m merge, orders []outcome) *fault {
 // keepsAllChanges reports whether the merge shows every fact that either side has changed, as that side left it.
 func (m merge) keepsAllChanges() bool {
 	for _, side := range m.sides {
-		if slices.ContainsFunc(side.differences(m.start), func(name string) bool { return m.view[name] != side[name] }) {
-			return false
+		for _, name := range side.differences(m.start) {
+			role, fact, _ := strings.Cut(name, ".")
+			revealed := m.start[role+".deleted"] != "" && fact != "deleted" // Restoring shows values, but changes none.
+			if !revealed && m.view[name] != side[name] {
+				return false
+			}
 		}
 	}
 	return true

@@ -53,3 +53,12 @@ func TestAWritingRouteNeedsAnActionOrAnExcuse(t *testing.T) {
 		"gone needs no excuse",
 	})
 }
+
+func TestRestoringTwiceDropsNothingWhenOneSideThenEdits(t *testing.T) {
+	edited, restored := view{"record.text": "new"}, view{"record.text": "old"}
+	m := merge{start: view{"record.deleted": "true"}, sides: [2]view{edited, restored}, view: edited}
+	orders := []outcome{{edited, "it isn't deleted"}}
+	testkit.Equal(t, "the edit stands", judge(m, orders) == nil, true)
+	m.view = restored
+	testkit.Equal(t, "the edit is lost", judge(m, orders).kind, unasked)
+}
