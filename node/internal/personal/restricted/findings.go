@@ -20,8 +20,16 @@ var (
 			"one. It is restricted for now.",
 	}
 	askToReassign = node.Text{
-		VI: "Việc này đang giao cho chính cán bộ bị phản ánh. Người đó không còn xem được, nên lãnh đạo cần giao lại.",
-		EN: "This is assigned to the officer complained of. She can no longer see it, so a leader has to reassign it.",
+		VI: "Việc này đang giao cho chính cán bộ bị phản ánh. Người đó không còn đọc được nội dung, nên " +
+			"lãnh đạo cần giao lại.",
+		EN: "This is assigned to the officer complained of. She can no longer read its text, so a leader has to " +
+			"reassign it.",
+	}
+	stillListed = node.Text{
+		VI: "Khi chưa thu hồi, ở máy không được đánh dấu người đó vẫn thấy số, ngày, trạng thái, người vào sổ " +
+			"và vẫn đính kèm tệp được.",
+		EN: "While she holds it, an unmarked machine still shows her its number, dates, status and who entered it, " +
+			"and lets her attach files.",
 	}
 	alreadyStored = node.Text{
 		VI: "Trước khi biết về hạn chế, các máy đã lưu nội dung và tệp ở dạng đọc được, nên có thể đã có người " +
@@ -45,6 +53,9 @@ func (v *Vault) Findings(context.Context) (all []findings.Finding, err error) {
 		}
 		if gap.HeldByAccused {
 			question, choice.ID, choice.Check = askToReassign, "unassign", v.checkLeader
+			if v.Active() {
+				question = node.Textf("%s %s", "%s %s", question, stillListed)
+			}
 			choice.Text = node.Text{
 				VI: "Giữ hạn chế và thu hồi việc để giao cho người khác",
 				EN: "Keep it restricted, and take it back for somebody else",

@@ -1,6 +1,7 @@
 package restricted
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -167,9 +168,14 @@ func TestSweepEncryptsLinkedRecordsAndALeaderTakesThemFromTheAccused(t *testing.
 	pc.wantCounted("tasks", 2, 2, 0)
 
 	equal(t, "findings", len(b.asks()), 1)
+	tasks, _ := w.pack.Collection("tasks")
+	accused := &schema.Viewer{Names: []string{"minh"}}
+	equal(t, "the PC lists it for its holder", accused.Sees(tasks, pc.task(task).Values), true)
+	equal(t, "the question says so", strings.Contains(b.asks()[0].Question.EN, stillListed.EN), true)
 	refused(t, "a clerk's decision", b.settleAll("chuyen-mon"), node.Forbidden)
 	check(t, b.settleAll("lanh-dao"))
-	w.meet(a, b)
+	w.meet(a, b, pc)
+	equal(t, "the PC lists it afterwards", accused.Sees(tasks, pc.task(task).Values), false)
 	got := a.task(task).Values
 	equal(t, "the task", []any{got["NoiDung"], got["NguoiLam"], len(a.asks())}, []any{marker, nil, 0})
 }
