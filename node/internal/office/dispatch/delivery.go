@@ -2,11 +2,13 @@ package dispatch
 
 import (
 	"cmp"
+	"context"
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/disputes"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
@@ -52,7 +54,10 @@ func (s *Service) entry(d delivery, officer string, content []fields.Value) engi
 type progress struct{ state, number, reason string }
 
 // progressOf reads the addressee's record, which must exist. One that was deleted counts as returned.
-func (s *Service) progressOf(record *engine.Held) (progress, error) {
+func (s *Service) progressOf(ctx context.Context, record *engine.Held) (progress, error) {
+	if undecided, err := s.isReturnUndecided(ctx, record); undecided || err != nil {
+		return progress{state: stateArrived}, err
+	}
 	v := record.Values
 	switch number := incoming.Consecutive.Get(v); {
 	case incoming.Status.Get(v) == statusReturned:
@@ -67,6 +72,22 @@ func (s *Service) progressOf(record *engine.Held) (progress, error) {
 		return progress{state: stateQueued}, err
 	}
 	return progress{state: stateArrived}, err
+}
+
+// isReturnUndecided reports whether one of the addressee's machines has returned a document that another has kept.
+func (s *Service) isReturnUndecided(ctx context.Context, record *engine.Held) (bool, error) {
+	if record.Deleted || !incoming.Reason.Has(record.Values) { // A return needs a reason.
+		return false, nil
+	}
+	v, err := s.Engine.Get(ctx, incoming.Name(), record.ID)
+	if err != nil {
+		return false, err
+	}
+	returns := func(side disputes.Side) bool { return incoming.Status.Get(side.Values) == statusReturned }
+	keeps := func(side disputes.Side) bool { return !returns(side) }
+	return slices.ContainsFunc(v.Disputes, func(d disputes.Dispute) bool {
+		return slices.ContainsFunc(d.Sides, returns) && slices.ContainsFunc(d.Sides, keeps)
+	}), nil
 }
 
 var recallTexts = map[string]node.Text{

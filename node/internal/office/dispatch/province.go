@@ -226,7 +226,7 @@ func (s *Service) IssueStatus(ctx context.Context, caller route.Caller, id crdt.
 		d, now := delivery{s.Province.Code, to, id}, progress{state: stateUnsent}
 		record, err := s.held(incoming.Name(), d.scope(), d.id())
 		if record != nil && err == nil {
-			now, err = s.progressOf(record)
+			now, err = s.progressOf(ctx, record)
 		}
 		if err != nil {
 			return status, err

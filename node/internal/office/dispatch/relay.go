@@ -85,7 +85,7 @@ func (s *Service) follow(
 	if r.document, err = s.held(outgoing.Name(), dispatch.Scope, documentID); r.document == nil || err != nil {
 		return nil, true, err
 	}
-	saves, now, err := s.advance(r, joined)
+	saves, now, err := s.advance(ctx, r, joined)
 	if err != nil {
 		return nil, true, err
 	}
@@ -99,7 +99,7 @@ func (s *Service) follow(
 }
 
 // advance returns what is to be written for the addressee, and the dispatch's progress.
-func (s *Service) advance(r relayed, joined []places.Commune) ([]engine.Save, progress, error) {
+func (s *Service) advance(ctx context.Context, r relayed, joined []places.Commune) ([]engine.Save, progress, error) {
 	province, others := neighbours(r.from)
 	if province != s.Province.Code || r.to != province && !has(others, r.to) {
 		return nil, progress{state: stateRefused}, nil
@@ -111,7 +111,7 @@ func (s *Service) advance(r relayed, joined []places.Commune) ([]engine.Save, pr
 	if record == nil {
 		return s.deliver(r, joined)
 	}
-	now, err := s.progressOf(record)
+	now, err := s.progressOf(ctx, record)
 	var saves []engine.Save
 	for _, recall := range s.recallsOf(r.document.Values, r.document.Erased) {
 		told, failed := s.isTold(r.delivery, recall)
