@@ -122,6 +122,7 @@ func (d *Daemon) officeParts() []part.Part {
 		(&reading.Service{Engine: d.engine, HasFile: d.attachments.Has}).Part(),
 		d.benefitsPart(),
 		d.scoresPart(),
+		d.reportsPart(),
 		d.duplicatesPart(),
 		(&twins.Service{Engine: d.engine, Pack: d.Pack}).Part(),
 		d.householdListsPart(),

@@ -106,3 +106,36 @@ func TestADisasterReportGoesFirstOnTheThinLink(t *testing.T) {
 	line.limit.Store(1 << 40)
 	c.stop(c.box, c.province)
 }
+
+func TestTheInboxAsksAboutAReportThatWasSentDifferently(t *testing.T) {
+	c, began := newCommune(t), time.Now()
+	var report struct{ ID string }
+	send := func(p *place, houses string) {
+		var page reports.ReportPage
+		c.must(p.page.ask(http.MethodPatch, "/reports/"+report.ID, values{"cells": values{"D15": houses}}, &page))
+		c.must(p.page.ask(http.MethodPost, "/reports/"+report.ID+"/send", values{"version": page.Version}, nil))
+	}
+	for p, houses := range map[*place]string{c.box: "10", c.laptop: "12"} {
+		c.run(p)
+		c.must(p.page.ask(http.MethodPost, "/reports/disaster", values{"began": began}, &report))
+		send(p, houses)
+		c.stop(p)
+	}
+	inboxHas := func(want string) {
+		eventually(t, "the inbox", func() error {
+			var inbox struct{ Items []struct{ Title string } }
+			if err := c.box.page.ask(http.MethodGet, "/inbox", nil, &inbox); err != nil {
+				return err
+			}
+			if got := fmt.Sprint(inbox.Items); got != want {
+				return fmt.Errorf("it has %s, want %s", got, want)
+			}
+			return nil
+		})
+	}
+	c.run(c.box, c.laptop)
+	inboxHas("[{" + report.ID + "}]")
+	send(c.box, "12")
+	inboxHas("[]")
+	c.stop(c.box, c.laptop)
+}

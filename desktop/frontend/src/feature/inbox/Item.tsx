@@ -27,6 +27,9 @@ const icons = {
   conflict: 'conflict',
 } as const
 
+/** The finding of an item that stands for a report. Such an item's title is the report's ID. */
+const reportFinding = (item: InboxItem) => item.findings?.find(({ kind }) => kind === 'report_cells')
+
 export function Item({ schema, item, readOnly }: Props) {
   const { t, label } = useWords()
   const collection = schema.collections.find((known) => known.id === item.collection)
@@ -74,7 +77,7 @@ function Sentence({ item, collection }: { item: InboxItem; collection: Collectio
   const title = item.title === '' ? item.record : item.title
   const named = <b>{title}</b>
   const by = item.device_name === '' ? item.officer : `${item.officer} (${item.device_name})`
-  if (item.findings !== undefined) return <p>{named}</p>
+  if (item.findings !== undefined) return reportFinding(item) === undefined && <p>{named}</p>
   if (item.kind === 'conflict') {
     const fields = item.conflicts.map((name) => {
       const field = collection === undefined ? undefined : findField(collection, name)
@@ -151,13 +154,14 @@ function Actions({
   collection: Collection | undefined
   readOnly: boolean
 }) {
-  const { t } = useWords()
+  const { t, label } = useWords()
   if (item.kind === 'fork') return null // the province settles it, or who switches a machine off
   if (item.kind === 'late' || (item.kind === 'refused' && item.gone === true))
     return readOnly ? null : <LateActions item={item} collection={collection} />
   const open = t(item.kind === 'conflict' && item.findings === undefined && !readOnly ? 'inbox.settle' : 'inbox.open')
-  const to = paths.record(item.collection, item.record)
-  const title = item.title === '' ? item.record : item.title
+  const report = reportFinding(item)
+  const to = report === undefined ? paths.record(item.collection, item.record) : paths.report(item.title)
+  const title = report === undefined ? item.title || item.record : label(report.question)
   return (
     <div className={css.actions}>
       {item.kind === 'refused' && !readOnly && (

@@ -57,6 +57,15 @@ describe('the inbox', () => {
     expect(await screen.findByRole('button', { name: 'Hai nơi sửa khác nhau (1.000+)' })).toBeDefined()
   })
 
+  it('leads from differing figures to their report', async () => {
+    const question = { vi: 'Số liệu khác nhau', en: 'The figures differ' }
+    const findings = [{ id: 'f1', kind: 'report_cells', question, records: [], fields: [], choices: [] }]
+    const report = item('conflict', { collection: 'report_answers', title: 'r7', findings })
+    await draw(page, { api: fakeApi(inboxOf(report)) })
+    expect((await screen.findByRole('link', { name: /Số liệu khác nhau/ })).getAttribute('href')).toBe('/reports/r7')
+    expect(screen.queryByText('r7')).toBeNull()
+  })
+
   it('tells of a device with two logs, which the province settles', async () => {
     await draw(page, { api: fakeApi(inboxOf(fork, { ...fork, id: 'fork.2', device_name: '', decided: true })) })
     const told = await screen.findByText(
