@@ -26,7 +26,7 @@ import (
 )
 
 var (
-	pairsSeed    = flag.Uint64("pairs.seed", 0, "the seed that chooses the trials; 0 draws one")
+	pairsSeed    = flag.Uint64("pairs.seed", 1, "the seed that chooses the trials; 0 draws one")
 	pairsShare   = flag.Float64("pairs.share", 0.02, "the part of all pairs to run, up to 1")
 	pairsTriples = flag.Float64("pairs.triples", 0.2, "how many triples to run for each pair")
 	pairsOnly    = flag.String("pairs.only", "", "a regular expression for subjects, or the name of one trial")

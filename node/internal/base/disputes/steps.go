@@ -68,6 +68,9 @@ func (r Record) coursesClash(a, b crdt.Write) bool {
 			return true
 		}
 	}
+	if r.takesCredit(savesA, savesB) || r.takesCredit(savesB, savesA) {
+		return true
+	}
 	if r.isUnreadable(name) {
 		return false
 	}
@@ -80,6 +83,14 @@ func (r Record) coursesClash(a, b crdt.Write) bool {
 		}
 	}
 	return false
+}
+
+// takesCredit reports whether some saves have given the record its holder, while others have finished it without one.
+func (r Record) takesCredit(some, others saves) bool {
+	holders := r.current(r.Collection.AssignedField)
+	finishes := func(w crdt.Write) bool { return others.made(w) && r.completes(w) }
+	return len(holders) == 1 && some.made(holders[0]) && len(holders[0].Over) == 0 &&
+		slices.ContainsFunc(r.current(r.Collection.StatusField), finishes)
 }
 
 // isDecided reports whether two steps that write different values into a field have decided differently. They haven't

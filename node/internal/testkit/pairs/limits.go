@@ -29,6 +29,8 @@ var limits = []limit{
 	{`imports/.*import-changed.*`, `needless: edited`, "An import's change counts as an edit of a deleted record."},
 
 	// Nobody is asked.
+	{`.*take-back.*status-.*`, `dropped: record.(NguoiLam|CanBoXuLy)`,
+		"Work that is accepted in the form while its assignment is taken back is left without a holder."},
 	{`imports//.*import-changed.*`, `dropped: .*exists`,
 		"A row that differs from the one that was imported and deleted elsewhere creates the record again."},
 	{`.*(restrict.*detach|detach.*restrict).*`, `dropped: record.files`,
