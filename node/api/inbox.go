@@ -66,6 +66,8 @@ type inboxItem struct {
 	By         string       `json:"by,omitempty" doc:"Of a refused one: which machine doesn't take it; empty where the province's word hides it."`
 	Gone       bool         `json:"gone,omitempty" doc:"Of a refused one: its record isn't shown, so a new one is to be made of it."`
 
+	Frozen bool `json:"frozen,omitempty" doc:"Of an edited one: it was signed, so it can only be restored."`
+
 	Findings list[openFinding] `json:"findings,omitempty" doc:"Of a conflict: what can be settled as a whole."`
 }
 
@@ -290,6 +292,7 @@ func (s *server) itemOf(i engine.InboxItem) inboxItem {
 	}
 	if i.View != nil {
 		out.Title, out.Version, out.Damaged = s.titleOf(c, i.View.Values), i.View.Version, i.View.Damaged
+		out.Frozen = i.View.Edited && c.IsFrozen(i.View.Values)
 	}
 	if i.Kind == engine.InboxEdited && i.View != nil && c.Fee != nil && i.View.Values[c.Fee.Paid] != nil {
 		out.Paid, _ = i.View.Values[c.Fee.Amount].(int64)

@@ -29,6 +29,13 @@ var limits = []limit{
 	{`imports/.*import-changed.*`, `needless: edited`, "An import's change counts as an edit of a deleted record."},
 
 	// Nobody is asked.
+	{`.*take-back/restrict`, `dropped: record.LyDo`,
+		"The reason of a step that was taken back stays if another machine has meanwhile encrypted it."},
+	{`counter/.*papers-came.*/papers-came`, `unasked: .*`, "Papers that came to both machines count once."},
+	{`benefits/.*pension-ineligible,.*/pension-ineligible`, `unasked: .*`, "The same decision made twice counts once."},
+	{`scores/.*submit,reopen/submit`, `dropped: sheet1.status`, "Reopening a sheet also ends an unseen submission."},
+	{`lists//import-longer.*/import-and-correct`, `dropped: residents.*|unasked: .*`,
+		"Different first lists give each resident two records, and a corrected one may not be found as a duplicate."},
 	{`.*take-back.*status-.*`, `dropped: record.(NguoiLam|CanBoXuLy)`,
 		"Work that is accepted in the form while its assignment is taken back is left without a holder."},
 	{`imports//.*import-changed.*`, `dropped: .*exists`,

@@ -56,6 +56,9 @@ func (u *user) questionsOf(item answer) (all []question) {
 		return u.conflictsOf(item, path)
 	case "edited":
 		q.choices = []func(*user){func(u *user) { u.restore(path) }, func(u *user) { u.withVersion(path, "/delete") }}
+		if item.at("frozen").value == true {
+			q.choices = q.choices[:1]
+		}
 	case "number":
 		c, _ := u.machine.Pack().Collection(item.text("collection"))
 		q.choices = []func(*user){func(u *user) { u.edit(path, object{c.CodeField: nil}) }}
@@ -76,7 +79,12 @@ func (u *user) conflictsOf(item answer, path string) (all []question) {
 				u.post(path+"/settle", object{"finding": q.id, "choice": choice.text("id")})
 			})
 		}
-		if len(f.list("choices")) == 0 { // It is settled in the form, by taking the edit back.
+		switch {
+		case q.kind == "report_cells": // It leads to the report's page, whose question the subject answers.
+			continue
+		case q.kind == "signature":
+			q.choices = append(q.choices, func(u *user) { u.submitAgain(path) })
+		case len(f.list("choices")) == 0: // It is settled in the form, by taking the edit back.
 			q.choices = append(q.choices, func(u *user) { u.undoEdits(item.text("collection"), path) })
 		}
 		all = append(all, q)
@@ -99,6 +107,19 @@ func (u *user) conflictsOf(item answer, path string) (all []question) {
 		})
 	}
 	return append(all, q)
+}
+
+// submitAgain saves what differs from a signature as it is, as the page's button does.
+func (u *user) submitAgain(path string) {
+	record, values := u.get(path), object{}
+	for _, flag := range record.list("flags") {
+		for _, name := range flag.each("fields", "") {
+			if flag.text("check") == "changed-after-signing" {
+				values[name] = record.at("values." + name).value
+			}
+		}
+	}
+	u.edit(path, values)
 }
 
 // undoEdits gives the texts that actions edit the values that they had when the machines parted.

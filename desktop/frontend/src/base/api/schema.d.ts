@@ -8367,6 +8367,8 @@ export interface components {
             device_name: string;
             /** @description Of a conflict: what can be settled as a whole. */
             findings?: components["schemas"]["OpenFinding"][];
+            /** @description Of an edited one: it was signed, so it can only be restored. */
+            frozen?: boolean;
             /** @description Of a refused one: its record isn't shown, so a new one is to be made of it. */
             gone?: boolean;
             /** @description Of a late or a refused one: what dismiss takes. */

@@ -193,14 +193,16 @@ function EditedActions({ item, title }: { item: InboxItem; title: string }) {
       <Button size="compact-sm" onClick={() => go('restore')} aria-label={`${t('inbox.restore')}: ${title}`}>
         {t('inbox.restore')}
       </Button>
-      <Button
-        size="compact-sm"
-        variant="default"
-        onClick={() => go('remove')}
-        aria-label={`${t('inbox.keepDeleted')}: ${title}`}
-      >
-        {t('inbox.keepDeleted')}
-      </Button>
+      {item.frozen !== true && (
+        <Button
+          size="compact-sm"
+          variant="default"
+          onClick={() => go('remove')}
+          aria-label={`${t('inbox.keepDeleted')}: ${title}`}
+        >
+          {t('inbox.keepDeleted')}
+        </Button>
+      )}
     </>
   )
 }
