@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/schema"
 )
 
 // On one machine, importing a file again leaves the corrections alone. Two machines that each import it write every
@@ -40,7 +41,7 @@ func (x *reader) dropRepeats() {
 	if !mayHaveRepeats(x.record) {
 		return
 	}
-	if c, known := x.engine.cfg.Pack.Collection(x.record.Collection); !known || c.KeptBy != "" {
+	if x.collection == nil || x.collection.KeptBy != "" {
 		return // The program's own collections have bulk saves too, which are no imports.
 	}
 	deletions, stand := x.standingDeletions()
@@ -50,6 +51,9 @@ func (x *reader) dropRepeats() {
 	repeats := map[crdt.Dot]bool{}
 	record := x.record
 	eachCell(x.record, func(field uint32, elem string, cell crdt.Cell) {
+		if f, ok := x.collection.FieldByID(field); ok && f.KeptBy == schema.KeeperReading {
+			return // The words of files are bulk saves too, and must stay together with the note of which were read.
+		}
 		found := x.repeatsIn(field, elem, cell, deletions)
 		if len(found) == 0 {
 			return

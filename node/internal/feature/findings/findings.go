@@ -56,7 +56,7 @@ type Choice struct {
 	Apply func(context.Context, route.Caller) error
 }
 
-// ID identifies a finding together with all that it says, so that nobody settles one that has changed since she read it.
+// ID identifies a finding together with all that it says, so that nobody settles one that has changed unseen.
 func (f Finding) ID() string {
 	text := fmt.Appendf(nil, "%q %v %q", f.Kind, f.Records, f.Question.VI)
 	for _, choice := range f.Choices {

@@ -226,7 +226,7 @@ type change struct {
 func (o *Office) changesOfHolder(
 	ctx context.Context, s staff, c *schema.Collection, v *engine.View,
 ) (changes []change, err error) {
-	writes := v.Cells[c.AssignedField].Siblings
+	writes := decidingWrites(v, c.AssignedField)
 	steps := slices.DeleteFunc(steplog.Standing(c, v), func(step steplog.Step) bool { return step.To == "" })
 	if len(writes) == 0 || len(steps) == 0 && len(writes[0].Replaced) == 0 && writes[0].AtMS <= v.CreatedMS {
 		return nil, nil
@@ -244,6 +244,9 @@ func (o *Office) changesOfHolder(
 				continue
 			}
 			wrote := save.Wrote[i]
+			if step.To == "" && len(wrote.Replaced) == 1 && wrote.Replaced[0].Value == wrote.Value {
+				continue // Finishing work writes its holder again.
+			}
 			next := change{formula.Holder{Officer: s.idOf(wrote.Value), Since: save.AtMS}, "", s.idOf(save.Officer)}
 			if next.Handover = step.Handover != ""; len(wrote.Replaced) > 0 {
 				next.from = s.idOf(wrote.Replaced[0].Value)
@@ -262,6 +265,22 @@ func (o *Office) changesOfHolder(
 	}
 	slices.SortStableFunc(changes, func(a, b change) int { return cmp.Compare(a.Since, b.Since) })
 	return changes, nil
+}
+
+// decidingWrites returns the current writes of a field that is no list. One that only repeats a value, as finishing
+// work does with its holder, has the author and the time of the write that it repeats.
+func decidingWrites(v *engine.View, field string) []engine.Sibling {
+	writes := slices.Clone(v.Cells[field].Siblings)
+	for i, w := range writes {
+		if len(w.Replaced) == 0 {
+			continue
+		}
+		last := slices.MaxFunc(w.Replaced, func(a, b engine.Replaced) int { return cmp.Compare(a.AtMS, b.AtMS) })
+		if last.Value == w.Value {
+			writes[i] = engine.Sibling{Value: w.Value, Officer: last.Officer, AtMS: last.AtMS}
+		}
+	}
+	return writes
 }
 
 // receptionOf returns the work of the officer who received a dossier. Importing one isn't that.
@@ -343,7 +362,7 @@ func (p piece) setBy(s staff, officer string) (labels []node.Text) {
 	for _, f := range c.Fields {
 		since, matters := after[f.Name]
 		isHers := func(w engine.Sibling) bool { return w.AtMS > since && s.idOf(w.Officer) == officer }
-		if matters && slices.ContainsFunc(v.Cells[f.Name].Siblings, isHers) {
+		if matters && slices.ContainsFunc(decidingWrites(v, f.Name), isHers) {
 			labels = append(labels, f.Label)
 		}
 	}
