@@ -340,7 +340,8 @@ var volatile = map[string]string{
 	"connected":    "a connection", "proposed": "a connection, which makes a USB drive needless",
 	"stretches": "when an office was connected", "full": "how full a disk is",
 	"contact_ms": "the latest call to the portal", "trouble": "the latest call to the portal",
-	"tick": "the newest checkpoint", "witnessed": "the newest checkpoint",
+	"deliveries": "the latest attempt to send an alarm",
+	"tick":       "the newest checkpoint", "witnessed": "the newest checkpoint",
 	"position": "a count of the store's own transactions",
 }
 
