@@ -26,6 +26,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/health"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/base/clock"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/diagnostics"
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
@@ -85,6 +86,9 @@ type Options struct {
 	Rand     io.Reader
 	Log      *slog.Logger
 
+	// Uptime reads a clock that nobody can set and that counts sleep. With it the node checks Now, and doubts a wrong
+	// time. If it is nil, Now is taken as true, as a simulation needs.
+	Uptime func() time.Duration
 	// Listen is the page's loopback address. If it is empty, node.json gives the address.
 	Listen string
 	// Network is the address on which this machine opens ports to the office's network. Empty means all addresses.
@@ -103,6 +107,7 @@ type Options struct {
 	// the node updates itself only if Secrets will open it again.
 	HandOver func(keyring.Secret) error
 
+	clock        *clock.Clock     // see withClock
 	unlockedBy   []keyring.Secret // what has opened the node since the program started, besides Secrets
 	convertError error            // why the running node couldn't be protected
 }
@@ -223,6 +228,7 @@ func newAt(dir string, opts Options, page *front) (*Daemon, error) {
 }
 
 func unopened(dir string, opts Options) *Daemon {
+	opts = opts.withClock(dir)
 	return &Daemon{dir: dir, opts: opts, closing: make(chan struct{}), reopen: make(chan func(string) error)}
 }
 
@@ -237,6 +243,7 @@ func (d *Daemon) openAll() (*Daemon, error) {
 		d.openKeys,
 		d.readSelf,
 		d.keepKey,
+		d.keepClock,
 		d.limitMemory,
 		d.loadPack,
 		d.openStore,
@@ -277,7 +284,7 @@ func (d *Daemon) Engine() *engine.Engine { return d.engine }
 func OpenOffice(dir string, opts Options) (*Daemon, error) {
 	d := unopened(dir, opts)
 	return d.open(d.lock, d.openKeys, d.readSelf, d.limitMemory, d.loadPack, d.openStore, d.openAttachments,
-		d.openEngine, d.openNumbers)
+		d.keepClock, d.openEngine, d.openNumbers)
 }
 
 // open runs the steps in order. If one fails, it closes what was opened.

@@ -146,7 +146,7 @@ func (d *Daemon) listenThin() (err error) {
 	}
 	d.thin, err = thin.NewHost(thin.HostConfig{
 		Keys: keys, Directory: d.self.Directory, Listen: d.self.Config.Thin, MaxLines: maxPeers,
-		Now: d.opts.Now, Rand: d.opts.Rand, AcceptRevoked: true,
+		Now: d.opts.clock.System, Rand: d.opts.Rand, AcceptRevoked: true,
 	})
 	if errors.Is(err, thin.ErrPortTaken) {
 		return PortTaken(d.self.Config.Thin, "node.json: thin", err)
@@ -175,7 +175,7 @@ func (d *Daemon) carrier(peers []replica.Peer) replica.Carrier {
 		}
 	}
 	thinLink := d.revocation.OverThinLink(replica.Over(d.thin), d.opts.Now)
-	both := carrier.NewFallback(fast, d.router.Thin(thinLink), thinAddresses, d.opts.Now, d.opts.Log)
+	both := carrier.NewFallback(fast, d.router.Thin(thinLink), thinAddresses, d.opts.clock.System, d.opts.Log)
 	both.Ways = d.router.Count
 	return both
 }

@@ -19,7 +19,7 @@ func foundingConfig(dir string, opts Options) founding.Config {
 		openSignIn := func() error { return d.openPart(d.signInPart()) }
 		openProtection := func() error { return d.openPart(d.protectionPart()) } // It gives her password a slot.
 		_, err := d.open(d.limitMemory, d.loadPack, d.openStore, d.openAttachments, d.openEngine, openSignIn,
-			openProtection)
+			openProtection, d.keepClock)
 		if err != nil {
 			return err
 		}

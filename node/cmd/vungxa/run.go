@@ -15,6 +15,7 @@ import (
 	"github.com/vungxa/vungxa/firmware/update"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/base/clock"
 	"github.com/vungxa/vungxa/node/internal/machine/protection"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
@@ -157,7 +158,7 @@ func untilEOF(ctx context.Context, in io.Reader) context.Context {
 
 func options(c *console, packs []string) daemon.Options {
 	o := daemon.Options{UI: frontend.Files(), Importer: importer(), Program: version, Now: time.Now, Rand: rand.Reader, Log: c.log}
-	o.Roadmap = roadmap.File
+	o.Roadmap, o.Uptime = roadmap.File, clock.Uptime
 	for _, dir := range packs {
 		o.Packs = append(o.Packs, os.DirFS(dir))
 	}

@@ -1,0 +1,38 @@
+package daemon
+
+import (
+	"github.com/vungxa/vungxa/node/internal/base/clock"
+	"github.com/vungxa/vungxa/node/internal/machine/heartbeat"
+	"github.com/vungxa/vungxa/sync/identity"
+)
+
+// withClock returns options whose Now is the node's time. A node's successors and its uplink share its clock.
+func (o Options) withClock(dir string) Options {
+	if o.clock != nil {
+		return o
+	}
+	var err error
+	o.clock, err = clock.Open(clock.Config{System: o.Now, Uptime: o.Uptime, Boot: heartbeat.BootID(), Dir: dir})
+	if err != nil {
+		o.Log.Warn("the time of the last run is unknown, so the clock isn't compared with it", "error", err)
+	}
+	if o.Uptime != nil {
+		o.Now = o.clock.Now
+	}
+	return o
+}
+
+// keepClock stores the clock's state now and at the end, for a node that may date something.
+func (d *Daemon) keepClock() error {
+	if d.self.Claims.Role == identity.RoleHub {
+		d.opts.clock.AsServer()
+	}
+	save := func() error {
+		if err := d.opts.clock.Save(); err != nil { // A full disk must not keep anybody from reading.
+			d.opts.Log.Warn("the time of this run can't be stored", "error", err)
+		}
+		return nil
+	}
+	d.onClose(save)
+	return save()
+}

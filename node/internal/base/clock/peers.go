@@ -1,0 +1,139 @@
+package clock
+
+import (
+	"maps"
+	"slices"
+	"time"
+)
+
+const (
+	// peerTolerance is the difference from a peer's time that raises a doubt.
+	peerTolerance = time.Hour
+	// readingLifetime is how long a peer's time counts after it was heard.
+	readingLifetime = day
+)
+
+// Peer is another machine's time, as heard on a live, authenticated connection.
+type Peer struct {
+	Device   string
+	IsServer bool          // it is a server of the province or the centre
+	Time     time.Time     // what its clock says now
+	Heard    time.Duration // how long ago it was heard
+}
+
+type reading struct {
+	Peer
+	uptime time.Duration // when it was heard
+}
+
+// AsServer makes this a server's clock: only a person confirms a leap, and a single office raises no doubt.
+func (c *Clock) AsServer() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.isServer = true
+}
+
+// Hear takes note of a peer's time. A peer can raise a doubt or bear out the system's clock, but never sets the time.
+// A time before the program's date, such as the zero time, withdraws what the peer said earlier.
+func (c *Clock) Hear(p Peer) {
+	if c.cfg.Uptime == nil {
+		return
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.read()
+	before := c.doubt()
+	c.peers[p.Device] = reading{p, c.uptime}
+	if p.Time.Before(Built()) {
+		delete(c.peers, p.Device)
+	}
+	c.followPeers()
+	if agreeing, differing, _ := c.poll(c.state.Time); c.doubt() != "" {
+		c.state.current().Witnessed = false
+	} else if agreeing > differing {
+		c.state.current().Witnessed = true
+	}
+	if before != "" || c.doubt() != "" {
+		c.announce()
+	}
+}
+
+// recent returns a peer as it stands now, and whether it still counts.
+func (c *Clock) recent(r reading) (Peer, bool) {
+	r.Heard = c.uptime - r.uptime
+	r.Time = r.Time.Add(r.Heard)
+	return r.Peer, r.Heard <= readingLifetime
+}
+
+func (c *Clock) isOverruled(p Peer) bool {
+	ahead, ok := c.state.Overruled[p.Device]
+	return ok && (p.Time.Sub(c.state.Time)-ahead).Abs() < Tolerance
+}
+
+// poll counts the peers that agree and disagree with t.
+func (c *Clock) poll(t time.Time) (agreeing, differing int, serverDiffers bool) {
+	for _, r := range c.peers {
+		switch p, counts := c.recent(r); {
+		case !counts || c.isOverruled(p):
+		case p.Time.Sub(t).Abs() < peerTolerance-time.Minute: // A clock that is wrong by just an hour is common.
+			agreeing++
+		default:
+			differing, serverDiffers = differing+1, serverDiffers || p.IsServer
+		}
+	}
+	return agreeing, differing, serverDiffers
+}
+
+func (c *Clock) peersDisagree() bool {
+	agreeing, differing, serverDiffers := c.poll(c.state.Time)
+	if c.isServer {
+		return differing > agreeing && (differing > 1 || serverDiffers)
+	}
+	return differing > agreeing || serverDiffers
+}
+
+// followPeers ends an office machine's hold if its peers bear out the system's clock, and not the held time.
+func (c *Clock) followPeers() {
+	if c.state.Held == "" || c.isServer {
+		return
+	}
+	forHeld, _, _ := c.poll(c.state.Time)
+	for _, t := range []time.Time{c.state.System, c.state.claimed()} {
+		if agreeing, differing, serverDiffers := c.poll(t); agreeing > max(differing, forHeld) && !serverDiffers {
+			c.settle(t, false)
+			return
+		}
+	}
+}
+
+// overrulePeers keeps the peers that a person has just contradicted from raising the same doubt again.
+func (c *Clock) overrulePeers() {
+	if c.state.Overruled == nil || c.state.current().Step.Abs() > Tolerance {
+		c.state.Overruled = map[string]time.Duration{}
+	}
+	for device, r := range c.peers {
+		if p, counts := c.recent(r); counts && p.Time.Sub(c.state.Time).Abs() > 2*Tolerance {
+			c.state.Overruled[device] = p.Time.Sub(c.state.Time)
+		}
+	}
+}
+
+// bestPeer returns the peer with the median time, among the servers if there are any.
+func (c *Clock) bestPeer() *Peer {
+	var all, servers []Peer
+	for _, device := range slices.Sorted(maps.Keys(c.peers)) {
+		if p, counts := c.recent(c.peers[device]); counts && p.IsServer {
+			servers = append(servers, p)
+		} else if counts {
+			all = append(all, p)
+		}
+	}
+	if len(servers) > 0 {
+		all = servers
+	}
+	if len(all) == 0 {
+		return nil
+	}
+	slices.SortStableFunc(all, func(a, b Peer) int { return a.Time.Compare(b.Time) })
+	return &all[len(all)/2]
+}
