@@ -55,6 +55,9 @@ type Config struct {
 	CheckSeal func(crdt.LogID, wire.Seal) error
 	Now       func() time.Time
 	Rand      io.Reader // for incarnations, salts and temporary codes
+	// Doubted reports whether Now is in doubt. A save carries Now's time while it is, or while the stamps are ahead of
+	// it. If Doubted is nil, the stamp is a save's only time.
+	Doubted func() bool
 	// Series returns the prefix of the record numbers that this machine issues. If it is nil, all codes are temporary.
 	// It must not save.
 	Series func() (Series, error)
@@ -100,6 +103,8 @@ type Engine struct {
 	reread   []ledger.RecordName      // under the checkpoint that is not yet in effect; guarded by write
 	composed map[crdt.LogID]crdt.Head // what Compose made last, which comes back by raft; guarded by write
 	filling  int                      // estimated entry bytes that fill a transaction; 0: unknown; guarded by write
+
+	draggedMS int64 // where a stamp from too far ahead has last pushed clock; guarded by write
 
 	awaitsPins bool // the store may hold pins to check, or records to rebuild for them; guarded by write
 

@@ -156,10 +156,12 @@ func (b *batch) begin(officer string, log crdt.LogID) (*writer, error) {
 			cites = a.Newest
 		}
 	}
-	return &writer{batch: b, log: l, entry: &crdt.Entry{
-		Log: l.ID, Seq: l.Head.Seq + 1, Prev: l.Head.Hash, Stamp: e.clock.Next(e.nowMS()), Officer: officer, Epoch: epoch, Cites: cites,
+	entry := &crdt.Entry{
+		Log: l.ID, Seq: l.Head.Seq + 1, Prev: l.Head.Hash, Officer: officer, Epoch: epoch, Cites: cites,
 		Pack: crdt.Pack{ID: e.cfg.Pack.ID, Version: e.cfg.Pack.Version},
-	}}, nil
+	}
+	e.stamp(entry)
+	return &writer{batch: b, log: l, entry: entry}, nil
 }
 
 // compose creates one entry in this device's log of a class, whose operations build adds, and applies it: in one

@@ -176,7 +176,7 @@ func (s *snapshot) commit(tx *store.Tx) error {
 	if err := s.noteFloor(tx); err != nil {
 		return err
 	}
-	e.clock.Absorb(s.newest, e.nowMS())
+	e.absorb(s.newest)
 	if err := e.saveClock(tx); err != nil {
 		return err
 	}

@@ -190,7 +190,7 @@ func (b *batch) appendOnce(t *taking, i int) (*crdt.Entry, error) {
 	if err := e.meetOwn(b.tx, t.Staged); err != nil {
 		return nil, err
 	}
-	e.clock.Absorb(entry.Stamp, e.nowMS())
+	e.absorb(entry.Stamp)
 	if len(t.Seals) == 0 { // its own stamp
 		e.clock.Last = max(e.clock.Last, entry.Stamp)
 	}

@@ -19,7 +19,8 @@ import (
 // Node is an engine on its own store.
 type Node struct {
 	*engine.Bare
-	ID crdt.Device
+	ID    crdt.Device
+	Clock *Clock // its copies share it
 
 	world     *World
 	dir       string
@@ -65,7 +66,7 @@ func (n *Node) copy(notices bool) (open func() *Node) {
 	return func() *Node {
 		w.t.Helper()
 		w.nodes++
-		restored := &Node{ID: n.ID, world: w, dir: dir, key: n.key, config: n.config, savesLeft: -1}
+		restored := &Node{Clock: n.Clock, ID: n.ID, world: w, dir: dir, key: n.key, config: n.config, savesLeft: -1}
 		restored.config.Rand = rand.NewChaCha8(sha256.Sum256(fmt.Append(nil, "node ", w.nodes)))
 		restored.config.Elsewhere = func(kept []byte) ([]byte, bool, error) {
 			return []byte(dir), notices && string(kept) != dir, nil

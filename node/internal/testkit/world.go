@@ -40,6 +40,22 @@ func (w *World) Now() time.Time { return Start.Add(time.Duration(w.elapsed.Load(
 // Advance moves the clock.
 func (w *World) Advance(d time.Duration) { w.elapsed.Add(int64(d)) }
 
+// Clock is one node's time. It is the world's until a test makes it wrong.
+type Clock struct {
+	world   *World
+	ahead   atomic.Int64
+	doubted atomic.Bool
+}
+
+// Now returns the node's time.
+func (c *Clock) Now() time.Time { return c.world.Now().Add(time.Duration(c.ahead.Load())) }
+
+// Shift sets how far the node's time is ahead of the world's.
+func (c *Clock) Shift(ahead time.Duration) { c.ahead.Store(int64(ahead)) }
+
+// Doubt sets whether the node doubts its time.
+func (c *Clock) Doubt(doubted bool) { c.doubted.Store(doubted) }
+
 // Province adds the server of a province that has the communes with the given codes.
 func (w *World) Province(communes ...string) *Node {
 	scopes := []crdt.Scope{ProvinceScope}
@@ -69,7 +85,9 @@ func (w *World) add(role identity.Role, scopes ...crdt.Scope) *Node {
 	w.nodes++
 	n := &Node{world: w, dir: w.t.TempDir(), key: Key(fmt.Sprint("node ", w.nodes)), savesLeft: -1}
 	n.ID = identity.DeviceOf(identity.Public(n.key))
-	n.config = engine.Config{Pack: w.Pack, Role: role, Scopes: scopes, RoleOf: w.roleOf, Now: w.Now}
+	n.config = engine.Config{Pack: w.Pack, Role: role, Scopes: scopes, RoleOf: w.roleOf}
+	n.Clock = &Clock{world: w}
+	n.config.Now, n.config.Doubted = n.Clock.Now, n.Clock.doubted.Load
 	n.config.Rand = rand.NewChaCha8([32]byte(n.key.Seed())) // It goes on after a restart.
 	w.roles.Store(n.ID, role)
 	n.open()
