@@ -39,6 +39,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/clock"
 )
 
 // Limits of officers.
@@ -93,6 +94,9 @@ type Auth struct {
 	// KeySalt names this machine in [Auth.PersonalKeys]. If it is empty, sessions have no keys. It is set before the
 	// first sign-in.
 	KeySalt string
+	// Clock is the node's clock. If it is nil, the time given to New is taken as true. It is set before the first
+	// sign-in.
+	Clock *clock.Clock
 
 	mu        sync.Mutex // guards all below
 	rand      io.Reader
@@ -150,6 +154,14 @@ func New(storage Storage, now func() time.Time, rand io.Reader) (*Auth, error) {
 	a.accounts, a.used = s.Officers, s.Used
 	a.revisions, a.former = s.Revisions, s.Former
 	return a, nil
+}
+
+// steady returns the time by which sessions, codes and delays are measured. Correcting the date doesn't move it.
+func (a *Auth) steady() time.Time {
+	if a.Clock == nil {
+		return a.now()
+	}
+	return a.Clock.Steady()
 }
 
 // Officers lists the officers who may sign in, sorted by handle.

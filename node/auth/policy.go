@@ -86,7 +86,7 @@ func (a *Auth) Touch(s *Session) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	if a.lives(s) {
-		s.used = a.now()
+		s.used = a.steady()
 	}
 }
 

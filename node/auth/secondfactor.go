@@ -96,7 +96,7 @@ func (a *Auth) VerifySecondFactor(s *Session, typed string) error {
 // from the password's, since a right password clears those. a.mu is held.
 func (a *Auth) useSecondFactor(officer, typed string) error {
 	tries := mark{byFactor, officer}
-	if wait := a.pace.enter(a.now(), tries); wait > 0 {
+	if wait := a.pace.enter(a.steady(), tries); wait > 0 {
 		return &Delayed{wait}
 	}
 	i, known := a.find(officer)

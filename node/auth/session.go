@@ -82,13 +82,13 @@ func (a *Auth) open(c account) (*Session, Proof, error) {
 		Cookie: b64(b[tagBytes : tagBytes+secretBytes]),
 		Secret: b64(b[tagBytes+secretBytes:]),
 	}
-	now := a.now()
+	now := a.steady()
 	s := &Session{
 		Officer: c.officer(), Tag: p.Tag, begun: now, used: now, done: make(chan struct{}),
 		cookie: sha256.Sum256([]byte(p.Cookie)), secret: sha256.Sum256([]byte(p.Secret)),
 	}
 	if i, ok := a.find(c.ID); ok {
-		a.accounts[i].SeenMS, a.unstored = now.UnixMilli(), true
+		a.accounts[i].SeenMS, a.unstored = a.now().UnixMilli(), true
 	}
 	a.bound(c.ID)
 	a.sessions[s.Tag] = s
@@ -137,7 +137,7 @@ func (a *Auth) Check(p Proof) (*Session, error) {
 		return nil, noSession()
 	}
 	if a.policy == nil {
-		s.used = a.now()
+		s.used = a.steady()
 	}
 	return s, nil
 }
@@ -176,6 +176,9 @@ func (a *Auth) EndSessions(before time.Time, why error) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	a.ended, a.endedBecause = map[string]*Session{}, why
+	if a.Clock != nil {
+		before = a.steady().Add(min(0, before.Sub(a.now())))
+	}
 	for _, s := range a.sessions {
 		if s.begun.Before(before) {
 			a.ended[s.Tag] = &Session{cookie: s.cookie, secret: s.secret} // Her keys aren't kept.
@@ -207,7 +210,7 @@ func (a *Auth) end(s *Session) {
 }
 
 func (a *Auth) lives(s *Session) bool {
-	now, idle := a.now(), Idle
+	now, idle := a.steady(), Idle
 	if a.policy != nil {
 		idle = a.policy.Idle
 	}

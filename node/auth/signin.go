@@ -55,7 +55,7 @@ func (a *Auth) NewCodeBy(issuer Issuer, officer string) (string, error) {
 	}
 	symbols := spell(b)
 	a.dropCodes(officer, MaxCodes-1)
-	a.codes[sha256.Sum256([]byte(symbols))] = code{officer, a.now(), issuer}
+	a.codes[sha256.Sum256([]byte(symbols))] = code{officer, a.steady(), issuer}
 	return grouped(symbols), nil
 }
 
@@ -113,11 +113,11 @@ func (a *Auth) redeem(source, symbols string) (account, Issuer, error) {
 	defer a.mu.Unlock()
 	c, ok := a.codes[d]
 	delete(a.codes, d)
-	if i, known := a.find(c.officer); ok && known && elapsed(a.now(), c.made) <= CodeLifetime {
+	if i, known := a.find(c.officer); ok && known && elapsed(a.steady(), c.made) <= CodeLifetime {
 		return a.accounts[i], c.issuer, nil
 	}
 	from := mark{byCode, source}
-	if wait := a.pace.enter(a.now(), from); wait > 0 {
+	if wait := a.pace.enter(a.steady(), from); wait > 0 {
 		return account{}, Issuer{}, &Delayed{wait}
 	}
 	owner, machine, known, err := a.fromElsewhere(symbols)
@@ -219,7 +219,7 @@ func (a *Auth) signIn(ctx context.Context, source, officer, hash, password strin
 func (a *Auth) tryPassword(marks []mark, officer string) (string, error) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	if wait := a.pace.enter(a.now(), marks...); wait > 0 {
+	if wait := a.pace.enter(a.steady(), marks...); wait > 0 {
 		return "", &Delayed{wait}
 	}
 	if i, ok := a.find(officer); ok {

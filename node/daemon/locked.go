@@ -20,7 +20,8 @@ type Locked struct {
 
 // NewLocked reserves the directory and listens where the node will.
 func NewLocked(dir string, opts Options) (*Locked, error) {
-	d, gate := unopened(dir, opts), protection.NewGate(dir, opts.Now)
+	d := unopened(dir, opts)
+	gate := protection.NewGate(dir, d.opts.clock.Steady)
 	listen := func() error {
 		self, err := home.ReadPublic(dir)
 		if err != nil {

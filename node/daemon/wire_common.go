@@ -81,7 +81,7 @@ func (d *Daemon) signInPart() part.Part {
 		Self: d.self, Engine: d.engine, Pack: d.Pack, Previous: d.previousAuth, OrLater: d.orLater,
 		Stored:  d.accountsChanged,
 		PageURL: d.linkURL, IsMember: d.cluster.InGroup, Notices: d.noticeBoard(), Acts: d.acts(),
-		ConsoleUser: d.opts.Importer, Now: d.opts.Now, Rand: d.opts.Rand,
+		ConsoleUser: d.opts.Importer, Now: d.opts.Now, Clock: d.opts.clock, Rand: d.opts.Rand,
 		IsMarked: func(device crdt.Device) bool { return d.vault.IsMarked(device) },
 		Shares:   func() bool { return d.officeSheet != nil && d.officeSheet.Shares() },
 		Revoked:  func() error { return d.revocation.Err() },

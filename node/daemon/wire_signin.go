@@ -39,7 +39,7 @@ func (d *Daemon) newGuard(accounts func() *auth.Auth, book *tokens.Book) *cmdgua
 			return request != "" || d.officeSheet != nil && d.officeSheet.Shares() && !d.officeSheet.IsMain()
 		},
 		Record: d.auditor().RecordAdmission, Notify: d.noticeBoard().Post,
-		Machine: d.self.Claims.Name, Now: d.opts.Now, Rand: d.opts.Rand,
+		Machine: d.self.Claims.Name, Now: d.opts.clock.Steady, Rand: d.opts.Rand,
 	})
 }
 
@@ -97,6 +97,7 @@ func (d *Daemon) AdmitAtRest(ctx context.Context, r cmdguard.Request) (cmdguard.
 	if err != nil {
 		return cmdguard.Admission{}, err
 	}
+	accounts.Clock = d.opts.clock
 	book := &tokens.Book{Store: d.store, Now: d.opts.Now, MakerDisabled: func(t tokens.Token) (bool, error) {
 		isMaker := func(o auth.Officer) bool { return o.ID == t.ByID }
 		return t.ByID != "" && !slices.ContainsFunc(accounts.Officers(), isMaker), nil

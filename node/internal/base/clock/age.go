@@ -41,3 +41,11 @@ func (s *state) noteLeap(t time.Time) {
 	})
 	s.Leaps = s.Leaps[max(0, len(s.Leaps)-maxLeaps):]
 }
+
+// Steady is Elapsed as a time, for code that measures timeouts with one. It is no date, and must not be stored.
+func (c *Clock) Steady() time.Time {
+	if c.cfg.Uptime == nil {
+		return c.cfg.System()
+	}
+	return time.Unix(0, 0).Add(c.cfg.Uptime())
+}

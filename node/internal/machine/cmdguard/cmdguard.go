@@ -148,8 +148,8 @@ type Config struct {
 	// Record writes an event about a job to the audit log, in the name of the context's operator.
 	Record  func(ctx context.Context, kind, job string) error
 	Notify  func(context.Context, notices.Notice) error
-	Machine string // this machine's name
-	Now     func() time.Time
+	Machine string           // this machine's name
+	Now     func() time.Time // only measures how long a grant has been idle
 	Rand    io.Reader
 }
 

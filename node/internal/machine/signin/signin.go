@@ -23,6 +23,7 @@ import (
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/base/clock"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/base/readonly"
 	"github.com/vungxa/vungxa/node/internal/feature/findings"
@@ -59,6 +60,7 @@ type Config struct {
 	Notices *notices.Board
 	Acts    *acts.Log
 	Now     func() time.Time
+	Clock   *clock.Clock // may be nil
 	Rand    io.Reader
 }
 
@@ -127,7 +129,7 @@ func (s *Service) open() (err error) {
 	if s.Auth, err = auth.New(stored, s.cfg.Now, s.cfg.Rand); err != nil {
 		return err
 	}
-	s.Auth.Neighbours, s.Auth.KeySalt = s.Pairs, s.cfg.Self.Claims.Device.String()
+	s.Auth.Neighbours, s.Auth.KeySalt, s.Auth.Clock = s.Pairs, s.cfg.Self.Claims.Device.String(), s.cfg.Clock
 	if s.cfg.Previous != nil {
 		s.Auth.Succeed(s.cfg.Previous)
 	}
