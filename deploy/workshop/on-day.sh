@@ -6,6 +6,14 @@
 #
 # The clock starts at that time and runs on. It is seen by the Go programs that the command builds, by Node, and by the
 # pages of the end-to-end tests. Other programs and the times of files keep the real date.
+#
+# To make a running Go program's clock jump, start it with CLOCK_OFFSET_FILE. That file holds the seconds by which the
+# clock is ahead of the real one, and is read ten times a second. While it holds no number, the clock stays as it is.
+#
+#   deploy/workshop/on-day.sh 2027-01-01T00:30+07:00 make build
+#   CLOCK_OFFSET_FILE=offset bin/vungxa run --dir office &
+#   echo $((365 * 86400)) >offset
+#
 # The first run compiles everything again, with a changed copy of the standard library's time.Now. Don't ship that.
 set -euo pipefail
 [ $# -ge 2 ] || { echo "usage: $0 DATE COMMAND..." >&2; exit 2; }
@@ -19,12 +27,37 @@ dir=$root/bin/on-day
 mkdir -p "$dir"
 draft=$dir/draft.$$ # Another run may be reading the finished files.
 # This line of time.Now comes after the return for testing/synctest, whose clock stays as it is.
-sed -e 's/mono -= startNano$/&; sec += clockOffset/' \
-  -e 's|^package time$|&; import ("internal/strconv"; "syscall")|' "$original" >"$draft"
+sed -e 's/mono -= startNano$/&; sec += clockOffset(mono)/' \
+  -e 's|^package time$|&; import ("internal/strconv"; "sync"; "syscall")|' "$original" >"$draft"
 grep -q clockOffset "$draft" || { echo "time.Now has changed in $original; adapt $0" >&2; exit 1; }
 cat >>"$draft" <<'GO'
 
-var clockOffset = func() int64 {
+var (
+	offsetFile, _ = syscall.Getenv("CLOCK_OFFSET_FILE")
+	offsetMu      sync.Mutex // guards offsetDue and offsetSeconds if there is a file
+	offsetDue     int64      // when to read the file again, by the monotonic clock
+)
+
+func clockOffset(mono int64) int64 {
+	if offsetFile == "" {
+		return offsetSeconds
+	}
+	offsetMu.Lock()
+	defer offsetMu.Unlock()
+	if mono >= offsetDue {
+		offsetDue = mono + int64(100*Millisecond)
+		text, _ := readFile(offsetFile) // It may not be there yet, and it is empty while a shell rewrites it.
+		for len(text) > 0 && text[len(text)-1] <= ' ' {
+			text = text[:len(text)-1]
+		}
+		if seconds, err := strconv.ParseInt(string(text), 10, 64); err == nil {
+			offsetSeconds = seconds
+		}
+	}
+	return offsetSeconds
+}
+
+var offsetSeconds = func() int64 {
 	text, set := syscall.Getenv("CLOCK_OFFSET_S")
 	seconds, err := strconv.ParseInt(text, 10, 64)
 	if set && err != nil {
