@@ -4,5 +4,5 @@ if [ -z "${VERSION:-}" ]; then
   VERSION=$(git describe --tags --match 'v[0-9]*' --dirty 2>/dev/null | sed 's/^v//') || true
   [ -n "$VERSION" ] || VERSION=$(TZ=UTC git show -s --format=0.0.0-%cd-%h --abbrev=12 --date=format-local:%Y%m%d%H%M%S HEAD)
 fi
-SOURCE_DATE_EPOCH=$(git show -s --format=%ct HEAD)
+SOURCE_DATE_EPOCH=${SOURCE_DATE_EPOCH:-$(git show -s --format=%ct HEAD)}
 export VERSION SOURCE_DATE_EPOCH
