@@ -28,6 +28,8 @@ type state struct {
 	Overruled map[string]time.Duration `json:"overruled_ns,omitempty"`
 	Periods   []Period                 `json:"periods"`
 	Leaps     []leap                   `json:"leaps,omitempty"`
+	// Followed is when a box last took its daily step from the province.
+	Followed time.Time `json:"followed,omitzero"`
 }
 
 func (s *state) claimed() time.Time { return s.System.Add(s.Offset) }
