@@ -52,6 +52,7 @@ const (
 	Backup         = "backup"
 	DailyBackup    = "daily-backup"
 	FilesLost      = "files-lost" // an administrator has accepted the loss of attachments
+	Clock          = "clock"      // a person has confirmed or corrected a machine's time
 	Restore        = "restore"
 	Keys           = "keys"
 	Protect        = "protect" // a machine has become a protected one

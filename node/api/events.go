@@ -104,6 +104,7 @@ func (t *stream) run() {
 	defer func() { _ = t.control.SetWriteDeadline(time.Now().Add(eventTimeout)) }()
 	t.position = t.Engine.Position()
 	ok := t.noteUnsent() == nil && t.send(": open\n\n")
+	clock := t.clockChanged()
 	for ok {
 		// The channels are taken before anything is read, so that no change falls between.
 		records, peers := t.Engine.Changed(), t.Node.Changed()
@@ -115,6 +116,9 @@ func (t *stream) run() {
 			ok = t.pause()
 		case <-peers:
 			ok = t.send("event: node\ndata: {}\n\n") && t.pause()
+		case <-clock:
+			clock = t.clockChanged()
+			ok = t.send("event: node\ndata: {}\n\n") && t.pause()
 		case <-alive.C:
 			ok = t.Auth.Live(t.session) && t.send(": alive\n\n")
 		case <-t.ctx.Done():
@@ -125,6 +129,13 @@ func (t *stream) run() {
 			ok = false
 		}
 	}
+}
+
+func (t *stream) clockChanged() <-chan struct{} {
+	if t.ClockChanged == nil {
+		return nil
+	}
+	return t.ClockChanged()
 }
 
 // tell sends an event if records have changed since its last call. It returns false if the stream has to end.

@@ -24,6 +24,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/machine/rollback"
 	"github.com/vungxa/vungxa/node/internal/machine/signin"
 	"github.com/vungxa/vungxa/node/internal/machine/stafflist"
+	"github.com/vungxa/vungxa/node/internal/machine/timekeeper"
 	"github.com/vungxa/vungxa/node/internal/machine/updater"
 	"github.com/vungxa/vungxa/node/internal/office/cash"
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
@@ -70,6 +71,7 @@ func (d *Daemon) commonParts() []part.Part {
 		d.guardPart(),
 		d.auditPart(),
 		d.rollback.Part(),
+		d.Timekeeper().Part(),
 		d.accessLog().Part(),
 		d.protectionPart(),
 		d.usbDrivePart(),
@@ -246,6 +248,7 @@ func describedRoutes() []route.Route {
 		lookup.Routes(nil),
 		loopstatus.Routes(nil),
 		rollback.Routes(nil),
+		timekeeper.Routes(nil),
 		diagnostics.Routes(nil),
 		accesslog.Routes(nil),
 		notices.Routes(nil),

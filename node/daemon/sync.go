@@ -75,6 +75,9 @@ func (d *Daemon) openReplica() error {
 
 func (d *Daemon) replicaConfig(peers []replica.Peer, carrier replica.Carrier) replica.Config {
 	d.peerClocks = diagnostics.NewPeerClocks(d.cluster.WrapAsides(d.health), func() { d.replica.Speak() }, d.opts.Now)
+	if d.opts.Uptime != nil {
+		d.peerClocks.Watch(d.opts.clock, d.describePeer)
+	}
 	return replica.Config{
 		Root: d.self.Authority, Certificate: d.self.Certificate, Directory: d.self.Directory,
 		Scopes: d.self.Config.Scopes, Peers: peers,

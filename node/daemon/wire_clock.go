@@ -1,8 +1,10 @@
 package daemon
 
 import (
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/internal/base/clock"
 	"github.com/vungxa/vungxa/node/internal/machine/heartbeat"
+	"github.com/vungxa/vungxa/node/internal/machine/timekeeper"
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
@@ -35,4 +37,18 @@ func (d *Daemon) keepClock() error {
 	}
 	d.onClose(save)
 	return save()
+}
+
+// Timekeeper returns the service by which a person confirms or corrects the node's time.
+func (d *Daemon) Timekeeper() *timekeeper.Service {
+	return &timekeeper.Service{
+		Clock: d.opts.clock, IsServer: d.self.Claims.Role == identity.RoleHub, Rights: d.pack.Rights,
+		Audit: d.acts().Note, ConsoleUser: d.atConsole, TellPeers: func() { d.replica.Speak() }, Log: d.opts.Log,
+	}
+}
+
+// describePeer returns what the clock needs to know of a device.
+func (d *Daemon) describePeer(device crdt.Device) clock.Peer {
+	claims, _ := d.self.Directory.ByDevice(device)
+	return clock.Peer{Device: device.String(), Name: claims.Name, IsServer: claims.Role == identity.RoleHub}
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"net"
+	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/internal/base/firewall"
@@ -34,7 +35,7 @@ func (d *Daemon) Diagnostics() *diagnostics.Service {
 	cfg := diagnostics.Config{
 		Dir: d.dir, Self: d.self, Province: d.provinceName, Version: d.opts.Program, Room: d.store.Room,
 		Networks: d.networks, Firewall: firewall.New(d.dir, d.self.Config.Sync).Status, State: diagnostics.Stopped,
-		Rights: d.pack.Rights, Now: d.opts.Now, Log: d.opts.Log,
+		Rights: d.pack.Rights, Clock: d.opts.clock.Status, Now: d.opts.Now, Log: d.opts.Log,
 		Stored: &diagnostics.Stored{
 			RevokedAtMS: d.revokedAtMS, Unsent: d.engine.Unsent, Damage: d.damage, Machines: d.knownMachines,
 			Joining: d.provinceJoiner().Joining, LastBackup: d.backups().LastTime, Daily: d.dailyBackups().Status,
@@ -46,6 +47,9 @@ func (d *Daemon) Diagnostics() *diagnostics.Service {
 				return waiting.Conflicts, err
 			},
 		},
+	}
+	if d.opts.Slots == nil { // The box's image has no time zone to choose.
+		cfg.Zone = time.Local
 	}
 	if d.self.Config.Province != nil {
 		cfg.Stored.PublicAddresses = addresses.Own{Self: d.self, Engine: d.engine}.List

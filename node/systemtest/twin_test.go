@@ -322,6 +322,7 @@ var notCompared = map[string]string{
 	"protection/checklist":                 "it is about those keys and backups",
 	"recovery/new-code":                    "it is random",
 	"node":                                 "it describes the running program",
+	"node/clock":                           "it tells the time",
 	"node/loops":                           "it describes the running program",
 	"node/status":                          "it tells of the rollback",
 	"node/rollback":                        "it tells of the rollback",

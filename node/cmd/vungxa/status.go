@@ -81,7 +81,7 @@ func (f inspectFlags) diagnose(
 		return d, err
 	}
 	public := diagnostics.Config{
-		Dir: f.Dir, Version: f.version(c), State: diagnostics.Stopped, Now: time.Now, Log: c.log,
+		Dir: f.Dir, Version: f.version(c), State: diagnostics.Stopped, Now: time.Now, Zone: time.Local, Log: c.log,
 	}
 	if running != nil {
 		door, err := c.door(ctx, running, job)

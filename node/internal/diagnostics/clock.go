@@ -6,13 +6,12 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/due"
+	"github.com/vungxa/vungxa/node/internal/base/clock"
 )
 
 // clockTolerance is far more than a slow connection adds to a reading.
 const clockTolerance = 5 * time.Minute
-
-// earliest is before the program's first release. An earlier time is that of a clock without a battery.
-var earliest = time.Date(2025, 1, 1, 0, 0, 0, 0, time.UTC)
 
 // clockReading says how far this machine's clock is ahead of another.
 type clockReading struct {
@@ -31,9 +30,50 @@ func adviseOnClock(c HealthCheck) []HealthCheck {
 			"A wrong clock falsifies due dates and the order of saves.")}
 }
 
+// checkDoubt reports that the node waits for a person's word on the time.
+func (s *Service) checkDoubt() []HealthCheck {
+	if s.cfg.Clock == nil {
+		return nil
+	}
+	status := s.cfg.Clock()
+	if status.Doubt == "" {
+		return nil
+	}
+	found := check("clock", Failed, "Đồng hồ chỉ %s, chưa chắc đúng. Vùng Xa tạm tính là %s.",
+		"The clock says %s, which is in doubt. Meanwhile Vùng Xa takes it to be %s.",
+		moment(status.System), moment(status.Now))
+	if peer := status.Peer; !status.Held() {
+		found = compareClock(status.Now, clockReading{name: peer.Name, ahead: status.Now.Sub(peer.Time)})[0]
+	}
+	return []HealthCheck{found.advise("Hãy xác nhận hoặc sửa ngày giờ trên trang, hoặc bằng lệnh `vungxa clock`.",
+		"Confirm or correct the time on the page, or with `vungxa clock`.")}
+}
+
+// checkSystemClock points out what is wrong with the system's clock although the node's time may be right.
+func (s *Service) checkSystemClock() (found []HealthCheck) {
+	if s.cfg.Clock != nil {
+		if status := s.cfg.Clock(); status.Doubt == "" && status.Now.Sub(status.System).Abs() > clockTolerance {
+			found = adviseOnClock(check("clock", Warning, "Đồng hồ của máy chỉ %s. Vùng Xa dùng giờ đã sửa: %s.",
+				"The system's clock says %s. Vùng Xa uses the corrected time, %s.",
+				moment(status.System), moment(status.Now)))
+		}
+	}
+	if s.cfg.Zone == nil {
+		return found
+	}
+	const layout = "-07:00"
+	if zone := s.cfg.Now().In(s.cfg.Zone).Format(layout); zone != s.cfg.Now().In(due.Vietnam).Format(layout) {
+		found = append(found, check("clock", Note, "Máy đặt múi giờ UTC%s, không phải của Việt Nam.",
+			"The machine's time zone is UTC%s, and not Vietnam's.", zone).advise(
+			"Trước khi chỉnh đồng hồ bằng tay, hãy chọn múi giờ UTC+07:00; nếu không, giờ sẽ lệch nhiều tiếng.",
+			"Choose UTC+07:00 before you set the clock by hand, or the time will be wrong by hours."))
+	}
+	return found
+}
+
 // checkClockAlone finds a clock that is earlier than something that has already happened.
 func (s *Service) checkClockAlone(d *Diagnosis) []HealthCheck {
-	latestMS := max(earliest.UnixMilli(), d.BackupMS)
+	latestMS := max(clock.Built().UnixMilli(), d.BackupMS)
 	for _, p := range d.Peers {
 		latestMS = max(latestMS, p.LastContactMS)
 	}
@@ -48,6 +88,9 @@ func (s *Service) checkClockAlone(d *Diagnosis) []HealthCheck {
 // checkClock compares this machine's clock with the best that the survey has found: that of the server above, or else
 // those of its other peers, or else that of the web server in front of the province.
 func (s *Service) checkClock(d *Diagnosis, seen survey) []HealthCheck {
+	if doubt := s.checkDoubt(); doubt != nil {
+		return doubt
+	}
 	readings := seen.clocks
 	if d.IsServer() && len(readings) > 0 {
 		return checkServersClock(d, readings)
@@ -67,14 +110,14 @@ func (s *Service) checkClock(d *Diagnosis, seen survey) []HealthCheck {
 	ofServer := slices.IndexFunc(readings, func(r clockReading) bool {
 		return slices.ContainsFunc(d.Peers, func(p PeerStatus) bool { return p.Device == r.device && p.IsServer() })
 	})
-	return compareClock(d, readings[max(ofServer, 0)])
+	return compareClock(time.UnixMilli(d.NowMS), readings[max(ofServer, 0)])
 }
 
-func compareClock(d *Diagnosis, other clockReading) []HealthCheck {
+func compareClock(now time.Time, other clockReading) []HealthCheck {
 	if !other.differs() {
 		return []HealthCheck{check("clock", OK, "Đồng hồ khớp với %s.", "The clock agrees with %s.", other.name)}
 	}
-	direction, now := node.Text{VI: "nhanh", EN: "ahead of"}, time.UnixMilli(d.NowMS)
+	direction := node.Text{VI: "nhanh", EN: "ahead of"}
 	if other.ahead < 0 {
 		direction = node.Text{VI: "chậm", EN: "behind"}
 	}
@@ -98,7 +141,7 @@ func checkServersClock(d *Diagnosis, readings []clockReading) []HealthCheck {
 		return []HealthCheck{check("clock", OK, "Đồng hồ khớp với cả %d máy đã trả lời.",
 			"The clock agrees with all machines that have answered (%d).", len(readings))}
 	case len(wrong) > 1 && 2*len(wrong) > len(readings):
-		return compareClock(d, wrong[0])
+		return compareClock(time.UnixMilli(d.NowMS), wrong[0])
 	}
 	return adviseOnClock(check("clock", Warning, "Đồng hồ của các máy sau lệch so với máy này: %s.",
 		"These machines' clocks differ from this one's: %s.", someOf(names)))

@@ -20,6 +20,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/base/clock"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
@@ -66,8 +67,12 @@ type Config struct {
 	// Live is nil unless this process runs the node.
 	Live *Live
 
-	Now func() time.Time
-	Log *slog.Logger
+	// Clock returns how far the node trusts its time. It may be nil.
+	Clock func() clock.Status
+	// Zone is the operating system's time zone, or nil if nobody reads this machine's clock.
+	Zone *time.Location
+	Now  func() time.Time
+	Log  *slog.Logger
 }
 
 // Network is how a node reaches its peers.
@@ -170,7 +175,11 @@ func Routes(s *Service) []route.Route {
 func (s *Service) Status(ctx context.Context) Diagnosis {
 	d := s.facts()
 	d.Checks = s.localChecks(ctx, &d)
-	d.add(s.checkClockAlone(&d)...)
+	if doubt := s.checkDoubt(); doubt != nil {
+		d.add(doubt...)
+	} else {
+		d.add(s.checkClockAlone(&d)...)
+	}
 	return d
 }
 
@@ -187,5 +196,6 @@ func (s *Service) Doctor(ctx context.Context) Diagnosis {
 	d.add(s.checkOwnNames(ctx)...)
 	d.add(s.checkListening()...)
 	d.add(s.checkClock(&d, seen)...)
+	d.add(s.checkSystemClock()...)
 	return d
 }

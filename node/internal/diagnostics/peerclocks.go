@@ -14,6 +14,7 @@ import (
 const (
 	kindTimeRequest = 22
 	kindTimeAnswer  = 23
+	kindTimeHeld    = 24 // the answer of a node that holds its time
 	maxTimeAside    = 16 // bytes
 )
 
@@ -26,11 +27,12 @@ type timeAside struct {
 	TimeMS int64 // zero in a request
 }
 
-// PeerClocks asks peers for their time within sync sessions, so it works on any carrier. It sends nothing unasked.
+// PeerClocks asks peers for their time within sync sessions, so it works on any carrier.
 type PeerClocks struct {
 	replica.Asides
 	speak func()
 	now   func() time.Time
+	watch *clockWatch // nil unless Watch was called
 
 	mu       sync.Mutex // guards sessions, and their fields
 	sessions map[*clockSession]bool
@@ -46,6 +48,7 @@ type clockSession struct {
 	clocks *PeerClocks
 	peer   crdt.Device
 
+	watchedSession
 	mustAsk, mustAnswer bool
 	asked               time.Time
 	answer              chan time.Duration // nil unless somebody waits; closed if the session ends first
@@ -57,6 +60,9 @@ func (c *PeerClocks) Talk(peer crdt.Device) replica.Talk {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.sessions[s] = true
+	if c.watch != nil {
+		c.watch.begin(s)
+	}
 	return s
 }
 
@@ -105,9 +111,16 @@ func (s *clockSession) Next(idle bool) ([]byte, error) {
 func (s *clockSession) due() *timeAside {
 	s.clocks.mu.Lock()
 	defer s.clocks.mu.Unlock()
+	watch := s.clocks.watch
+	if watch != nil {
+		watch.plan(s)
+	}
 	switch {
 	case s.mustAnswer:
 		s.mustAnswer = false
+		if watch != nil && watch.clock.Status().Held() {
+			return &timeAside{Kind: kindTimeHeld, TimeMS: s.clocks.now().UnixMilli()}
+		}
 		return &timeAside{Kind: kindTimeAnswer, TimeMS: s.clocks.now().UnixMilli()}
 	case s.mustAsk:
 		s.mustAsk, s.asked = false, s.clocks.now()
@@ -120,23 +133,29 @@ func (s *clockSession) due() *timeAside {
 func (s *clockSession) Heard(message []byte) error {
 	var aside timeAside
 	err := wire.Unmarshal(message, maxTimeAside, &aside)
-	if err != nil || aside.Kind != kindTimeRequest && aside.Kind != kindTimeAnswer {
+	if err != nil || aside.Kind < kindTimeRequest || aside.Kind > kindTimeHeld {
 		return s.Talk.Heard(message)
 	}
-	if aside.Kind == kindTimeRequest {
-		defer s.clocks.speak() // An idle session would keep the answer until something else happens.
+	if s.take(aside) {
+		s.clocks.speak() // An idle session would keep its message until something else happens.
 	}
+	return nil
+}
+
+// take handles a message, and reports whether the session now has something to say.
+func (s *clockSession) take(aside timeAside) bool {
 	s.clocks.mu.Lock()
 	defer s.clocks.mu.Unlock()
-	switch {
-	case aside.Kind == kindTimeRequest:
+	if aside.Kind == kindTimeRequest {
 		s.mustAnswer = true
-	case s.answer != nil && !s.mustAsk:
+		return true
+	}
+	if s.answer != nil && !s.mustAsk {
 		midway := s.asked.Add(s.clocks.now().Sub(s.asked) / 2)
 		s.answer <- midway.Sub(time.UnixMilli(aside.TimeMS))
 		s.answer = nil
 	}
-	return nil
+	return s.clocks.watch != nil && s.clocks.watch.hear(s, aside)
 }
 
 // Close implements replica.Talk.

@@ -29,6 +29,7 @@ code_lists:
       - {code: update, label: {vi: Cập nhật chương trình, en: Updated the program}}
       - {code: backup, label: {vi: Sao lưu, en: Made a backup}}
       - {code: daily-backup, label: {vi: Thêm hoặc bỏ nơi tự sao lưu, en: Added or removed a place for daily backups}}
+      - {code: clock, label: {vi: Xác nhận hoặc sửa ngày giờ, en: Confirmed or corrected the time}}
       - {code: files-lost, label: {vi: Chấp nhận mất tệp đính kèm, en: Accepted the loss of attachments}}
       - {code: restore, label: {vi: "Khôi phục, hoặc chép kho sang chỗ khác", en: "Restored the store, or copied it elsewhere"}}
       - {code: keys, label: {vi: Đổi cách mở kho, en: Changed what opens the store}}

@@ -223,6 +223,7 @@ type Status struct {
 	System  time.Time
 	Claimed time.Time // the system's time plus the last correction; it differs from Now while that is held
 	Doubt   Reason    // empty if the time is trusted
+	Lags    bool      // Now is held, and lacks the time for which the node was off
 	Peer    *Peer     // the peer whose time is most worth showing, or nil
 }
 
@@ -234,7 +235,20 @@ func (c *Clock) Status() Status {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	now := c.read()
-	return Status{Now: now, System: c.state.System, Claimed: c.state.claimed(), Doubt: c.doubt(), Peer: c.bestPeer()}
+	return Status{
+		Now: now, System: c.state.System, Claimed: c.state.claimed(), Doubt: c.doubt(), Lags: c.state.Downtime > 0,
+		Peer: c.bestPeer(),
+	}
+}
+
+// PeriodNumber returns the number of the current [Period]. It changes when the time is held or set.
+func (c *Clock) PeriodNumber() int {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if len(c.state.Periods) == 0 {
+		return 0
+	}
+	return c.state.current().Number
 }
 
 // Doubted reports whether the node's time is in doubt.
@@ -252,8 +266,8 @@ func (c *Clock) doubt() Reason {
 	return c.state.Held
 }
 
-// Check returns the error with which Set would refuse t.
-func (c *Clock) Check(t time.Time) error {
+// Set takes a person's word that it is t now, and ends every doubt. The system's clock stays as it is.
+func (c *Clock) Set(t time.Time) error {
 	if c.cfg.Uptime == nil {
 		return node.Errorf(node.Unavailable, "Máy này chạy theo giờ mô phỏng, nên không sửa giờ được.",
 			"this node runs on a simulated time, which can't be set")
@@ -261,14 +275,6 @@ func (c *Clock) Check(t time.Time) error {
 	if t.Before(Built()) || t.Sub(Built()) > century {
 		return node.Errorf(node.Invalid, "Hôm nay không thể là ngày đó. Hãy xem lại ngày, tháng và năm.",
 			"that can't be today; check the day, the month and the year")
-	}
-	return nil
-}
-
-// Set takes a person's word that it is t now, and ends every doubt. The system's clock stays as it is.
-func (c *Clock) Set(t time.Time) error {
-	if err := c.Check(t); err != nil {
-		return err
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()

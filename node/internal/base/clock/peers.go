@@ -7,8 +7,9 @@ import (
 )
 
 const (
-	// peerTolerance is the difference from a peer's time that raises a doubt.
-	peerTolerance = time.Hour
+	// peerTolerance is the difference from a peer's time that raises a doubt. It catches a clock that is wrong by
+	// exactly an hour, whatever the delay.
+	peerTolerance = 59 * time.Minute
 	// readingLifetime is how long a peer's time counts after it was heard.
 	readingLifetime = day
 )
@@ -16,10 +17,13 @@ const (
 // Peer is another machine's time, as heard on a live, authenticated connection.
 type Peer struct {
 	Device   string
+	Name     string
 	IsServer bool          // it is a server of the province or the centre
 	Time     time.Time     // what its clock says now
 	Heard    time.Duration // how long ago it was heard
 }
+
+func (p Peer) agreesWith(t time.Time) bool { return p.Time.Sub(t).Abs() < peerTolerance }
 
 type reading struct {
 	Peer
@@ -75,7 +79,7 @@ func (c *Clock) poll(t time.Time) (agreeing, differing int, serverDiffers bool) 
 	for _, r := range c.peers {
 		switch p, counts := c.recent(r); {
 		case !counts || c.isOverruled(p):
-		case p.Time.Sub(t).Abs() < peerTolerance-time.Minute: // A clock that is wrong by just an hour is common.
+		case p.agreesWith(t):
 			agreeing++
 		default:
 			differing, serverDiffers = differing+1, serverDiffers || p.IsServer
@@ -118,13 +122,17 @@ func (c *Clock) overrulePeers() {
 	}
 }
 
-// bestPeer returns the peer with the median time, among the servers if there are any.
+// bestPeer returns the peer with the median time, among the servers if there are any. If the peers have raised a
+// doubt, it is one of those that disagree.
 func (c *Clock) bestPeer() *Peer {
 	var all, servers []Peer
+	onlyDiffering := c.doubt() == DiffersFromPeer
 	for _, device := range slices.Sorted(maps.Keys(c.peers)) {
-		if p, counts := c.recent(c.peers[device]); counts && p.IsServer {
+		switch p, counts := c.recent(c.peers[device]); {
+		case !counts || onlyDiffering && (p.agreesWith(c.state.Time) || c.isOverruled(p)):
+		case p.IsServer:
 			servers = append(servers, p)
-		} else if counts {
+		default:
 			all = append(all, p)
 		}
 	}

@@ -97,8 +97,11 @@ var wordings = map[string][]wording{
 		when(`(.*): (\d+)`, "đã gửi số liệu lên $1 ($2 mục)", "sent figures to $1 (items: $2)"),
 		when(`.*`, "đã xuất dữ liệu: $0", "exported data: $0"),
 	},
-	acts.Update:    {when(`.*`, "đã cập nhật chương trình lên phiên bản $0", "updated the program to version $0")},
-	acts.Backup:    {when(`.*`, "đã sao lưu dữ liệu vào $0", "backed up the data to $0")},
+	acts.Update: {when(`.*`, "đã cập nhật chương trình lên phiên bản $0", "updated the program to version $0")},
+	acts.Backup: {when(`.*`, "đã sao lưu dữ liệu vào $0", "backed up the data to $0")},
+	acts.Clock: {when(`(.*) → (.*) \((.*)\)`, "đã đặt ngày giờ là $2; trước đó Vùng Xa tính là $1, đồng hồ máy chỉ $3",
+		"set the time to $2; Vùng Xa had taken it to be $1, and the system's clock said $3"),
+		when(`.*`, "đã đặt ngày giờ: $0", "set the time: $0")},
 	acts.FilesLost: {when(`.*`, "đã chấp nhận mất $0 tệp đính kèm", "accepted the loss of attachments: $0")},
 	acts.DailyBackup: {
 		when(`\+ (.*)`, "đã cho tự sao lưu hằng ngày vào $1", "turned on daily backups to $1"),

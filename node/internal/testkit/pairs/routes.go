@@ -32,7 +32,7 @@ var excuses = map[string]string{
 		cut-line keep-form drop-form drop-draft keep-draft dismiss change-connection accept-lost-files search-lost-files
 		close-rollback read-notices back-up add-daily-backup run-daily-backups stop-daily-backup open-firewall make-token
 		revoke-token update-now protect confirm-office-sheet machine-recovery-code recover sign-out sign-in
-		session-activity verify-second-factor begin-second-factor finish-second-factor unlock count-on`,
+		session-activity verify-second-factor begin-second-factor finish-second-factor unlock count-on set-clock`,
 	"It founds or joins an office, which one machine does, or it is the sync itself.": `
 		uninvite-machine invite-machine add-machine invite-by-stick agree-words stop-joining join-province enter-province
 		join-by-stick refound-office found keep-setup-draft enter-office show-code enter-by-stick join-words setup-letter

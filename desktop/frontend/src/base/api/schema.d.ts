@@ -2055,6 +2055,24 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/node/clock": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The node's time, and whether it is in doubt. */
+        get: operations["clock"];
+        put?: never;
+        /** Confirm or correct the node's time. The audit log records it. */
+        post: operations["set-clock"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/node/connection": {
         parameters: {
             query?: never;
@@ -6658,6 +6676,34 @@ export interface components {
         ChosenRecords: {
             records: string[];
         };
+        Clock: {
+            /** Format: int64 */
+            time_ms: number;
+        };
+        ClockState: {
+            /** @enum {string} */
+            doubt?: "before_program" | "before_last_run" | "long_downtime" | "jumped" | "differs_from_peer";
+            /**
+             * Format: int64
+             * @description The program's date. It takes no earlier time.
+             */
+            earliest_ms: number;
+            /** @description now_ms lacks the time for which the node was off. */
+            lags?: boolean;
+            /** @description The caller may confirm or correct the time. */
+            may_set: boolean;
+            /**
+             * Format: int64
+             * @description The time by which the node dates its saves.
+             */
+            now_ms: number;
+            peer?: components["schemas"]["PeerClock"];
+            /**
+             * Format: int64
+             * @description The operating system's time.
+             */
+            system_ms: number;
+        };
         CloseReportInputBody: {
             closed: boolean;
         };
@@ -10101,6 +10147,11 @@ export interface components {
             role: string;
             /** @description Why there is no connection, or what the peer does not take, as far as is known. */
             why_not: string | null;
+        };
+        PeerClock: {
+            name: string;
+            /** Format: int64 */
+            time_ms: number;
         };
         PeerStatus: {
             /** @description Where this machine calls it. */
@@ -17540,6 +17591,68 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Node"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    clock: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ClockState"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "set-clock": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Clock"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ClockState"];
                 };
             };
             /** @description A problem */

@@ -1,4 +1,6 @@
 // Package clocktest simulates a machine's clocks for tests.
+//
+// A test lets time pass, sets the system's clock or restarts the node, and the real rules of package clock apply.
 package clocktest
 
 import (
