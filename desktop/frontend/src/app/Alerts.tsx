@@ -10,6 +10,7 @@ import { DuplicateNumbers } from '../office/numbering/Notes'
 import { Emergencies } from '../office/reports/Emergencies'
 import { UnreadNotices } from '../machine/signin/UnreadNotices'
 import { ProtectionAsked } from '../machine/protection/notices'
+import { ClockQuestion } from '../machine/node/Clock'
 import { RollbackNotice } from '../machine/node/Rollback'
 import { BackupWarning } from '../machine/settings/BackupWarning'
 import { CollisionAlert } from '../machine/settings/Collisions'
@@ -48,6 +49,7 @@ export function useAlerts(live: boolean): { above: ReactNode; indicator: Indicat
       </Dialog>
       <Emergencies />
       <OfThisMachine live={live} />
+      <ClockQuestion />
       <RollbackNotice />
       <DuplicateNumbers />
       <CollisionAlert />

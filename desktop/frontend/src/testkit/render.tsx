@@ -36,6 +36,8 @@ const usualAnswers = (): Api => ({
   nodeDoctor: refuse,
   rollback: () => Promise.resolve({ incomplete: false, may_be_moved: false }),
   closeRollback: refuse,
+  clock: () => Promise.resolve({ now_ms: 0, system_ms: 0, earliest_ms: 0, may_set: false }),
+  setClock: refuse,
   lostFiles: () => Promise.resolve({ count: 0, files: [], mark: '' }),
   searchLostFiles: refuse,
   acceptLostFiles: refuse,

@@ -4,6 +4,7 @@ import type { Http, Run, Schemas } from './calls'
 export type Diagnosis = Schemas['Diagnosis']
 export type HealthCheck = Schemas['HealthCheck']
 export type RollbackReport = Schemas['RollbackReport']
+export type ClockState = Schemas['ClockState']
 export type LostFiles = Schemas['LostFiles']
 export type LostFile = Schemas['LostFile']
 
@@ -13,6 +14,8 @@ export const diagnosisCalls = (client: Http, run: Run) => ({
   lostFiles: () => run(client.GET('/api/v0/node/lost-files')),
   searchLostFiles: () => run(client.POST('/api/v0/node/lost-files/search')),
   acceptLostFiles: (mark: string) => run(client.POST('/api/v0/node/lost-files/accept', { body: { mark } })),
+  clock: () => run(client.GET('/api/v0/node/clock')),
+  setClock: (timeMs: number) => run(client.POST('/api/v0/node/clock', { body: { time_ms: timeMs } })),
   rollback: () => run(client.GET('/api/v0/node/rollback')),
   closeRollback: (onlyMoved: boolean) =>
     run(client.POST('/api/v0/node/rollback/close', { body: { only_moved: onlyMoved } })),

@@ -3,6 +3,8 @@ import { useEffect, useState } from 'react'
 import { useNode } from './queries'
 
 const stepMs = 20_000
+/** How old the node's answer may be when a page opens. Beyond that, a leap of the browser's clock isn't followed. */
+const staleMs = 60_000
 
 /** Unix milliseconds by the node's clock, renewed every few seconds; null before its first answer. */
 export function useNow(): number | null {
@@ -10,7 +12,9 @@ export function useNow(): number | null {
   const [passedMs, setPassedMs] = useState(0)
   const { dataUpdatedAt } = node
   useEffect(() => {
-    const timer = setInterval(() => setPassedMs(Math.max(0, Date.now() - dataUpdatedAt)), stepMs)
+    const passed = () => Math.min(Math.max(0, Date.now() - dataUpdatedAt), performance.now() - since + staleMs)
+    const since = performance.now()
+    const timer = setInterval(() => setPassedMs(passed()), stepMs)
     return () => {
       clearInterval(timer)
       setPassedMs(0)

@@ -22,6 +22,7 @@ import { draftsEn } from './drafts'
 import { mergersEn } from './mergers'
 import { scoresEn } from './scores'
 import { openDataEn, postersEn } from './opendata'
+import { clockEn } from './clock'
 import { rollbackEn } from './rollback'
 import { officeSheetEn } from './officeSheet'
 import { protectionEn } from './protection'
@@ -444,6 +445,7 @@ export const en: typeof vi = {
   definitions: definitionsEn,
   protect: protectionEn,
   officeSheet: officeSheetEn,
+  clock: clockEn,
   rollback: rollbackEn,
   access: accessEn,
   privacy: privacyEn,

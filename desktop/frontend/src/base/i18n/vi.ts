@@ -22,6 +22,7 @@ import { draftsVi } from './drafts'
 import { mergersVi } from './mergers'
 import { scoresVi } from './scores'
 import { openDataVi, postersVi } from './opendata'
+import { clockVi } from './clock'
 import { rollbackVi } from './rollback'
 import { officeSheetVi } from './officeSheet'
 import { protectionVi } from './protection'
@@ -428,6 +429,7 @@ export const vi = {
   definitions: definitionsVi,
   protect: protectionVi,
   officeSheet: officeSheetVi,
+  clock: clockVi,
   rollback: rollbackVi,
   access: accessVi,
   privacy: privacyVi,

@@ -6,7 +6,17 @@ import { Note, type Tone } from './Note'
 import css from './note.module.css'
 
 /** Why an alert can't wait, the gravest first. */
-const urgencies = ['lost', 'disaster', 'damage', 'visit', 'rollback', 'numbers', 'account', 'password'] as const
+const urgencies = [
+  'lost',
+  'disaster',
+  'damage',
+  'clock',
+  'visit',
+  'rollback',
+  'numbers',
+  'account',
+  'password',
+] as const
 
 type Urgency = (typeof urgencies)[number]
 type Posted = { id: string; count: number; urgency: Urgency | undefined }

@@ -8,6 +8,7 @@ import { Card, Page } from '../../base/ui/Page'
 import { Table, type Column } from '../../base/ui/Table'
 import { carriersText } from '../../base/ui/Tick'
 import { Checks, Facts } from './Checks'
+import { ClockCard } from './Clock'
 import { LostFiles } from './LostFiles'
 import { contactText, lineState, refuserOf } from '../../feature/network/line'
 import { roleText } from './role'
@@ -25,6 +26,7 @@ export function MachinePage() {
           <LostFiles />
           <Connections peers={state.peers} />
           {state.role !== 'province' && state.peers.length > 0 && <Waiting node={state} />}
+          <ClockCard />
           <Keeping node={state} />
           <Facts />
         </>
