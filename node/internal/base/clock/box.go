@@ -56,7 +56,7 @@ func (c *Clock) reserveDailyStep() bool {
 func (c *Clock) serverStep() (time.Duration, bool) {
 	c.read()
 	server := c.bestPeer()
-	if server == nil || !server.IsServer || server.Heard > liveFor || c.Check(server.Time) != nil {
+	if server == nil || !server.IsServer || server.Heard > liveFor || server.Time.Sub(Built()) > century {
 		return 0, false
 	}
 	step := server.Time.Sub(c.state.Time)
