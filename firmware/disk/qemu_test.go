@@ -37,6 +37,7 @@ func TestUnderQemu(t *testing.T) {
 		{"installs itself", installsItself},
 		{"seals its key", sealsItsKey},
 		{"founds an office", foundsAnOffice},
+		{"keeps its time", keepsItsTime},
 		{"is stolen", isStolen},
 		{"is replaced", isReplaced},
 		{"updates", updates},
@@ -117,6 +118,8 @@ func sealsItsKey(t *testing.T) {
 			t.Fatalf("with the password %q, the menu admits: %v", typed, admitted)
 		}
 	}
+	m.typeIn(time.Now().Add(10 * time.Minute).In(vietnam).Format(clockLayout))
+	m.setsClocks(10 * time.Minute)
 	m.kill()
 
 	m = start(t, box)
@@ -260,11 +263,9 @@ func updates(t *testing.T) {
 	m := startAt(t, time.Now().Add(-2*time.Hour), box)
 	m.expect("Văn phòng đang chạy, bản 1.0.0")
 	hears(t, outcome{"1.1.0", "waiting", "interrupted"})
-	now := time.Now().UTC().Add(7 * time.Hour)
 	m.typeIn("8")
-	m.answer("Ngày giờ", now.Format("2/1/2006 15:04"))
-	m.expect(now.Format("02/01/2006 15:04"))
-	m.event("RTC_CHANGE")
+	m.answer("Ngày giờ", time.Now().In(vietnam).Format(clockLayout))
+	m.setsClocks(0)
 	m.plug("release", releaseStick(t, "1.1.0"))
 	m.answer("Đã nhận USB1", "5")
 	m.answer("Đã nhận bản 1.1.0", "khong")

@@ -27,7 +27,7 @@ kvm_works() {
 accelerator=kvm
 if ! kvm_works; then
   accelerator=tcg
-  echo "*** KVM is missing or doesn't work: the processor is emulated, and each of 20 starts takes a minute or more."
+  echo "*** KVM is missing or doesn't work: the processor is emulated, and each of 23 starts takes a minute or more."
 fi
 
 if [ -z "${STEPS:-}" ]; then

@@ -89,6 +89,8 @@ type Options struct {
 	// Uptime reads a clock that nobody can set and that counts sleep. With it the node checks Now, and doubts a wrong
 	// time. If it is nil, Now is taken as true, as a simulation needs.
 	Uptime func() time.Duration
+	// SetSystemClock sets the clock that Now reads. It is nil except on the box's image, which has no time service.
+	SetSystemClock func(time.Time) error
 	// Listen is the page's loopback address. If it is empty, node.json gives the address.
 	Listen string
 	// Network is the address on which this machine opens ports to the office's network. Empty means all addresses.

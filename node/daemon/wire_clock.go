@@ -44,6 +44,7 @@ func (d *Daemon) Timekeeper() *timekeeper.Service {
 	return &timekeeper.Service{
 		Clock: d.opts.clock, IsServer: d.self.Claims.Role == identity.RoleHub, Rights: d.pack.Rights,
 		Audit: d.acts().Note, ConsoleUser: d.atConsole, TellPeers: func() { d.replica.Speak() }, Log: d.opts.Log,
+		SetSystem: d.opts.SetSystemClock,
 	}
 }
 

@@ -48,7 +48,7 @@ func (d *Daemon) Diagnostics() *diagnostics.Service {
 			},
 		},
 	}
-	if d.opts.Slots == nil { // The box's image has no time zone to choose.
+	if cfg.IsBoxImage = d.opts.SetSystemClock != nil; !cfg.IsBoxImage { // The box's image has no time zone to choose.
 		cfg.Zone = time.Local
 	}
 	if d.self.Config.Province != nil {

@@ -15,7 +15,8 @@ import (
 )
 
 // testBox is a box whose paths all lie in a temporary directory, and which mounts nothing. Tests must not call what
-// leads to halt, to the installer or to watchdog.start, which act on the real machine. See firmware/disk for those.
+// leads to halt, to the installer, to setSystemClock or to watchdog.start, which act on the real machine. See
+// firmware/disk for those.
 type testBox struct {
 	*box
 	t        *testing.T

@@ -9,9 +9,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
-
-	"golang.org/x/sys/unix"
 
 	"github.com/vungxa/vungxa/firmware/update"
 	"github.com/vungxa/vungxa/node/store/keyring"
@@ -199,15 +196,4 @@ func (b *box) restoreProtected(from string) {
 		b.unlockWith(typed)
 	case <-b.lines:
 	}
-}
-
-func (b *box) setClock() {
-	typed := b.ask("Ngày giờ Việt Nam, ví dụ 25/12/2026 14:30:", "Date and time in Vietnam, such as 25/12/2026 14:30:")
-	now, err := time.ParseInLocation("2/1/2006 15:04", typed, vietnam)
-	if err != nil {
-		b.say("Không đọc được ngày giờ đó.", "That is no date and time.")
-		return
-	}
-	at := unix.NsecToTimeval(now.UnixNano())
-	b.fail(steps(func() error { return unix.Settimeofday(&at) }, func() error { return tool("", "hwclock", "-u", "-w") }))
 }

@@ -62,6 +62,8 @@ type box struct {
 	// command line may set it.
 	patience time.Duration
 
+	settingClock sync.Mutex // held while the clock is set, since only one process can open its device
+
 	mu      sync.Mutex // guards the slots and running; held for good once the machine goes down
 	running disk.Slot
 }
@@ -116,6 +118,7 @@ func (b *box) run() (err error) {
 	if b.obey(false) { // finish an order that a power cut interrupted, but don't install: the office may be open
 		b.restart()
 	}
+	b.fail(b.serveClock()) // The office can work without it.
 	b.startNode()
 	b.menu()
 	return nil

@@ -20,6 +20,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/firmware/update"
+	"github.com/vungxa/vungxa/internal/boxclock"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
 
@@ -41,7 +42,7 @@ func hasOffice() bool {
 // command returns one of the node's commands, to be run as the node's user.
 func (b *box) command(ctx context.Context, args ...string) *exec.Cmd {
 	cmd := exec.CommandContext(ctx, program, append(args, "--dir", officeDir, "--lang", b.text("vi", "en"))...)
-	cmd.Env = []string{update.SlotVariable + "=" + runningImage}
+	cmd.Env = []string{update.SlotVariable + "=" + runningImage, boxclock.SocketVariable + "=" + clockSocket}
 	cmd.SysProcAttr = &syscall.SysProcAttr{Credential: &syscall.Credential{Uid: officer, Gid: officer}}
 	cmd.Cancel = func() error { return cmd.Process.Signal(syscall.SIGTERM) }
 	cmd.WaitDelay = 2 * time.Minute

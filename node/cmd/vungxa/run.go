@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/deploy/roadmap"
 	"github.com/vungxa/vungxa/desktop/frontend"
 	"github.com/vungxa/vungxa/firmware/update"
+	"github.com/vungxa/vungxa/internal/boxclock"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/base/clock"
@@ -159,6 +160,9 @@ func untilEOF(ctx context.Context, in io.Reader) context.Context {
 func options(c *console, packs []string) daemon.Options {
 	o := daemon.Options{UI: frontend.Files(), Importer: importer(), Program: version, Now: time.Now, Rand: rand.Reader, Log: c.log}
 	o.Roadmap, o.Uptime = roadmap.File, clock.Uptime
+	if socket := os.Getenv(boxclock.SocketVariable); socket != "" {
+		o.SetSystemClock = func(t time.Time) error { return boxclock.Set(socket, t) }
+	}
 	for _, dir := range packs {
 		o.Packs = append(o.Packs, os.DirFS(dir))
 	}

@@ -155,3 +155,16 @@ func signed(d time.Duration) string {
 	}
 	return fmt.Sprintf("%s%dh%02d", sign, minutes/60, minutes%60)
 }
+
+// adviseBox replaces the advice about the clock on the box's image, which has no time service, time zone or shell.
+func (s *Service) adviseBox(d *Diagnosis) {
+	for i, c := range d.Checks {
+		if s.cfg.IsBoxImage && c.ID == "clock" && c.Advice != nil {
+			d.Checks[i] = c.advise(
+				"Nếu giờ của hộp sai, hãy sửa trên trang của hộp, hoặc chọn số 8 ở màn hình của hộp. "+
+					"Hộp chỉ tự chỉnh theo tỉnh khi lệch không quá 5 phút. Nếu cứ mất điện là lại sai, hãy thay pin đồng hồ.",
+				"If the box is wrong, correct the time on its page, or choose 8 in the box's menu. It follows the province "+
+					"only within five minutes. If it is wrong again after each power cut, replace the clock's battery.")
+		}
+	}
+}

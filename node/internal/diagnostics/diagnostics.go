@@ -69,6 +69,8 @@ type Config struct {
 
 	// Clock returns how far the node trusts its time. It may be nil.
 	Clock func() clock.Status
+	// IsBoxImage is set on the box's image, whose node sets the system's clock.
+	IsBoxImage bool
 	// Zone is the operating system's time zone, or nil if nobody reads this machine's clock.
 	Zone *time.Location
 	Now  func() time.Time
@@ -180,6 +182,7 @@ func (s *Service) Status(ctx context.Context) Diagnosis {
 	} else {
 		d.add(s.checkClockAlone(&d)...)
 	}
+	s.adviseBox(&d)
 	return d
 }
 
@@ -197,5 +200,6 @@ func (s *Service) Doctor(ctx context.Context) Diagnosis {
 	d.add(s.checkListening()...)
 	d.add(s.checkClock(&d, seen)...)
 	d.add(s.checkSystemClock()...)
+	s.adviseBox(&d)
 	return d
 }

@@ -40,6 +40,8 @@ type Service struct {
 	ConsoleUser func() string
 	TellPeers   func() // makes the sync sessions send what they have to say
 	Log         *slog.Logger
+	// SetSystem sets the system's clock. It is nil except on the box's image.
+	SetSystem func(time.Time) error
 
 	logged clock.Reason // the doubt that the log last named; only the loop uses it
 }
@@ -80,7 +82,8 @@ func (s *Service) Part() part.Part {
 		Name: "clock", Run: s.keep, Every: saveEvery, InStep: true, Changed: []func() <-chan struct{}{s.Clock.Changed},
 	}
 	return part.Part{
-		Name: "clock", Routes: Routes(s), Jobs: []part.Job{part.NewJob(Job, s.Command)}, Loops: []loop.Loop{keep},
+		Name: "clock", Routes: Routes(s), Jobs: []part.Job{part.NewJob(Job, s.Command)},
+		Loops: append(s.boxLoops(), keep),
 	}
 }
 
@@ -145,6 +148,11 @@ func (s *Service) set(ctx context.Context, t time.Time, by string) error {
 		return err
 	}
 	s.Log.Info("a person has set the node's time", "from", before.Now, "to", t, "system_time", before.System)
+	return errors.Join(s.correctSystem(), s.record(ctx, before, t, by))
+}
+
+// record writes a step of the node's time to the audit log, and stores the clock's state.
+func (s *Service) record(ctx context.Context, before clock.Status, t time.Time, by string) error {
 	about := fmt.Sprintf("%s → %s (%s)", show(before.Now), show(t), show(before.System))
 	err := s.Audit(context.WithoutCancel(ctx), acts.Act{Kind: acts.Clock, By: by, About: about})
 	if readonly.Is(err) { // The question must not keep her from reading on a full disk.
