@@ -111,6 +111,7 @@ function ClockDialog({ clock, onClose }: { clock: ClockState; onClose?: () => vo
     onClose?.()
   })
   const offers = offersOf(clock)
+  const day = offers[0] && longDay(offers[0].ms)
   const typedMs = readTyped(typed, clock.now_ms)
   const aheadMs = typedMs === null ? 0 : typedMs - clock.now_ms
   const facts = {
@@ -121,7 +122,7 @@ function ClockDialog({ clock, onClose }: { clock: ClockState; onClose?: () => vo
   }
   return (
     <Dialog
-      title={offers[0] === undefined ? t('clock.whatDay') : t('clock.isToday', { day: longDay(offers[0].ms) })}
+      title={day === undefined ? t('clock.whatDay') : t('clock.isToday', { day })}
       onClose={() => onClose?.()}
       withCloseButton={false}
       closeOnClickOutside={false}
@@ -143,11 +144,13 @@ function ClockDialog({ clock, onClose }: { clock: ClockState; onClose?: () => vo
             key={offer.source}
             variant="default"
             classNames={{ root: css.offer, label: css.lines }}
+            size="md"
             justify="start"
             disabled={answer.isPending}
             onClick={() => answer.mutate(offer)}
           >
-            <b>{longMoment(offer.ms)}</b> <span>{t(`clock.${offer.source}`, facts)}</span>
+            <b>{t(longDay(offer.ms) === day ? 'clock.yes' : 'clock.no', { time: longMoment(offer.ms) })}</b>{' '}
+            <span>{t(`clock.${offer.source}`, facts)}</span>
           </Button>
         ))}
         {/* The field takes the focus, so that a key meant for the form behind confirms no date. */}
