@@ -282,7 +282,9 @@ func (c *Clock) Set(t time.Time) error {
 	if t.Sub(c.state.System).Abs() <= typingError {
 		t = c.state.System
 	}
+	behind := c.setback(t)
 	c.settle(t.Round(0), true)
+	c.noteSetback(behind)
 	c.overrulePeers()
 	return nil
 }

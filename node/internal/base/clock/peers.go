@@ -52,6 +52,7 @@ func (c *Clock) Hear(p Peer) {
 		delete(c.peers, p.Device)
 	}
 	c.followPeers()
+	c.clearSetback()
 	if agreeing, differing, _ := c.poll(c.state.Time); c.doubt() != "" {
 		c.state.current().Witnessed = false
 	} else if agreeing > differing {

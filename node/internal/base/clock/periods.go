@@ -21,10 +21,14 @@ type Period struct {
 	Estimated bool `json:"estimated,omitempty"`
 	// Step is how far a person moved the time at the period's beginning. It is negative if she set it back.
 	Step time.Duration `json:"step_ns,omitempty"`
+	// Behind is how much later it would be but for a person's word that nothing has borne out.
+	Behind time.Duration `json:"behind_ns,omitempty"`
 
 	Restart   bool          `json:"restart,omitempty"`   // it began with a start of the node
 	Lag       time.Duration `json:"lag_ns,omitempty"`    // how far it began behind the system's corrected time
 	Witnessed bool          `json:"witnessed,omitempty"` // the peers agreed with it
+	Inherits  bool          `json:"inherits,omitempty"`  // the run before it is taken to have had the same error
+	CaughtUp  time.Time     `json:"caught_up,omitzero"`  // with Behind: when the time that was taken back has passed again
 }
 
 // Periods returns the latest periods, oldest first. The last one is going on.
@@ -55,11 +59,9 @@ func (s *state) add(p Period) {
 	p.Number, p.Until, p.Held, p.Lag = 1, p.From, s.Held != "", s.claimed().Sub(p.From)
 	if len(s.Periods) > 0 {
 		p.Number = s.current().Number + 1
+		s.carrySetback(&p)
 	}
 	if len(s.Periods) >= maxPeriods {
-		if oldest, next := s.Periods[0], &s.Periods[1]; oldest.Held && next.Held {
-			next.From, next.Estimated = oldest.From, true // A doubt may outlast any number of starts.
-		}
 		s.Periods = slices.Delete(s.Periods, 0, 1)
 	}
 	s.Periods = append(s.Periods, p)
@@ -77,18 +79,19 @@ func (s *state) revisePeriods(now time.Time) {
 	earlier, run := cutLastRun(s.Periods)
 	revise(run, shift, false)
 	for len(earlier) > 0 {
-		next, answer := run[0], lastStep(earlier, s.Time)
+		next, answer := &run[0], lastStep(earlier, s.Time)
 		earlier, run = cutLastRun(earlier)
 		last := run[len(run)-1]
 		wasAhead := last.Until.Add(last.Error).Sub(next.From.Add(next.Error)) > Tolerance
 		switch {
-		case last.Held && !run[0].Held && !wasAhead:
-			return // That run held a time that it knew.
-		case last.Held && systemWasRight && (last.Lag-shift).Abs() <= MaxDowntime:
-			revise(run, last.Lag, false)
+		case !wasAhead && !next.Inherits && (last.Witnessed || last.Held && !run[0].Held):
+			return // The peers agreed with that run, or it held a time that it knew.
+		case last.Held && systemWasRight && (last.Lag-next.Error).Abs() <= MaxDowntime:
+			revise(run, last.Lag-last.Error, false)
 		case wasAhead && answer != 0 && (answer+shift).Abs() < min(MaxDowntime, answer.Abs()/2):
 			revise(run, -answer, false) // The correction undoes a wrong answer, and the rest is downtime.
-		case wasAhead, last.Held, answer != 0 && !next.Held:
+		case wasAhead, next.Inherits, last.Held, answer != 0 && !next.Held:
+			next.Inherits = true
 			revise(run, shift, true)
 		default:
 			return
