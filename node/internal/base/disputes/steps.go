@@ -122,8 +122,14 @@ func (r Record) addedLines(writes []crdt.Write) (lines []string) {
 // later on the same machine, from a page that was out of date.
 func (r Record) stepsOf(writes []crdt.Write, other crdt.Write) []step {
 	known := r.list(r.stepsField(), other)
-	isKnown := func(line string) bool { return slices.Contains(known, line) }
+	isKnown := func(line string) bool { return slices.Contains(known, line) || isRedated(line) }
 	return parseSteps(slices.DeleteFunc(r.addedLines(writes), isKnown))
+}
+
+// isRedated reports whether a line's time was corrected. The write that ends with it has added no step.
+func isRedated(line string) bool {
+	var s struct{ Was int64 }
+	return json.Unmarshal([]byte(line), &s) == nil && s.Was != 0
 }
 
 // parseSteps returns the steps in some lines, without those that it can't read.

@@ -54,6 +54,9 @@ type Step struct {
 	// Settles marks the choice between steps that excluded each other. It comes with Back, so that an older program
 	// doesn't count the line as a step.
 	Settles bool `json:"settles,omitempty"`
+
+	// WasMS is the time that a wrong clock gave the step, once AtMS has been corrected.
+	WasMS int64 `json:"was,omitempty"`
 }
 
 // Label returns the name of a step's move, or of what was done without one.
@@ -99,7 +102,7 @@ func lines(f *schema.Field, v *engine.View) (all []string) {
 		y, _ := parse(b)
 		return cmp.Or(cmp.Compare(x.N, y.N), cmp.Compare(x.AtMS, y.AtMS), cmp.Compare(a, b))
 	})
-	return slices.Compact(all)
+	return withoutOutdated(slices.Compact(all))
 }
 
 // Standing returns the steps that were taken and not taken back, oldest first. The view must have its cells.
@@ -157,7 +160,7 @@ func Settle(c *schema.Collection, v *engine.View, change map[string]any, officer
 func OfSave(c *schema.Collection, save engine.Saved) (Step, bool) {
 	f, ok := c.Kept(schema.KeeperSteps)
 	for _, wrote := range save.Wrote {
-		if list, _ := wrote.Value.([]string); ok && wrote.Field == f.Name && len(list) > 0 {
+		if list, _ := wrote.Value.([]string); ok && wrote.Field == f.Name && len(list) > 0 && !onlyRedates(c, wrote) {
 			return parse(list[len(list)-1])
 		}
 	}

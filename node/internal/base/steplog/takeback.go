@@ -27,11 +27,14 @@ func Last(c *schema.Collection, v *engine.View, saves []engine.Saved) *Reversal 
 		return nil
 	}
 	var takenBack []Step
-	settled, standing := false, Standing(c, v)
+	settled, standing, now := false, Standing(c, v), maps.Clone(v.Values)
 	for _, save := range saves {
 		step, logged := OfSave(c, save)
 		switch {
-		case step.Settles, settled && logged && !slices.Contains(standing, step): // A choice has dropped that step.
+		case writes(save, func(w engine.Wrote) bool { return onlyRedates(c, w) }):
+			undoRedating(now, save)
+			continue
+		case step.Settles, settled && logged && !slices.ContainsFunc(standing, step.Is): // A choice has dropped it.
 			settled = true
 			continue
 		case step.Back:
@@ -49,7 +52,7 @@ func Last(c *schema.Collection, v *engine.View, saves []engine.Saved) *Reversal 
 		if !logged {
 			step = Step{Officer: save.Officer, AtMS: save.AtMS}
 		}
-		values, ok := restore(c, v.Values, save, logged)
+		values, ok := restore(c, now, save, logged)
 		if dispute := disputes.Of(v.Disputes, disputes.Steps); dispute != nil {
 			values, ok = concede(dispute.Sides, step)
 		}

@@ -240,7 +240,8 @@ func (o *Office) changesOfHolder(
 		for _, save := range history.Saves {
 			i := slices.IndexFunc(save.Wrote, func(w engine.Wrote) bool { return w.Field == c.AssignedField })
 			step, logged := steplog.OfSave(c, save)
-			if i < 0 || logged && !slices.Contains(standing, step) || save.Wrote[i].Why != crdt.Visible {
+			place := slices.IndexFunc(standing, step.Is)
+			if i < 0 || logged && place < 0 || save.Wrote[i].Why != crdt.Visible {
 				continue
 			}
 			wrote := save.Wrote[i]
@@ -253,8 +254,11 @@ func (o *Office) changesOfHolder(
 			} else if save.AtMS <= v.CreatedMS {
 				next.by = next.Officer // She has had it from its beginning.
 			}
+			if logged && standing[place].WasMS != 0 {
+				next.Since = standing[place].AtMS
+			}
 			changes = append(changes, next)
-			steps = slices.DeleteFunc(steps, func(other steplog.Step) bool { return other == step })
+			steps = slices.DeleteFunc(steps, step.Is)
 		}
 		cursor, more = history.Next, history.Next != ""
 	}
