@@ -36,6 +36,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/office/mergers"
 	"github.com/vungxa/vungxa/node/internal/office/numbering"
 	"github.com/vungxa/vungxa/node/internal/office/reading"
+	"github.com/vungxa/vungxa/node/internal/office/redating"
 	"github.com/vungxa/vungxa/node/internal/office/scores"
 	"github.com/vungxa/vungxa/node/internal/office/signatures"
 	"github.com/vungxa/vungxa/node/internal/office/templates"
@@ -127,6 +128,7 @@ func (d *Daemon) officeParts() []part.Part {
 		d.reportsPart(),
 		d.duplicatesPart(),
 		(&twins.Service{Engine: d.engine, Pack: d.Pack}).Part(),
+		d.redatingPart(),
 		d.householdListsPart(),
 		d.staffListPart(),
 		d.postersPart(),
@@ -229,6 +231,7 @@ func describedRoutes() []route.Route {
 		errands.Routes(nil),
 		numbering.Routes(nil),
 		reading.Routes(nil),
+		redating.Routes(nil),
 		proposal.Routes(proposal.Config{}),
 		handout.Routes(nil),
 		stafflist.Routes(nil),

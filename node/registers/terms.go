@@ -100,6 +100,17 @@ func (t terms) deadline(c *schema.Collection, values map[string]any) (any, error
 	return t.after(*received, hours)
 }
 
+// Deadline returns the deadline that a record has by its register's terms, in Unix milliseconds, or 0 if it has none.
+func Deadline(desk *reception.Desk, c *schema.Collection, values map[string]any) (int64, error) {
+	t, err := termsAt(desk)
+	if err != nil || c.Work == nil {
+		return 0, err
+	}
+	at, err := t.deadline(c, values)
+	ms, _ := at.(int64)
+	return ms, err
+}
+
 // codeOf returns the code of the one item that typed text names, or else the text.
 func codeOf(p *schema.Pack, c *schema.Collection, field, typed string) string {
 	f, ok := c.Field(field)

@@ -2,7 +2,7 @@
 # of its own. It follows no official form. Meetings, units and settings are the commune pack's.
 pack:
   id: front
-  version: 6
+  version: 7
   label: {vi: MTTQ, en: Fatherland Front}
   utc_offset: "+07:00"
 

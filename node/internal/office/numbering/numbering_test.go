@@ -128,6 +128,23 @@ func TestNewYearAndWrongClocksNeedTodaysDate(t *testing.T) {
 	equal(t, "numbers", []any{pc.arrival(late), pc.arrival(fresh)}, "[41 01]")
 }
 
+func TestNumberGivenInAWrongYearIsNeverGivenAgain(t *testing.T) {
+	o := newOffice(t)
+	pc := o.add("PC")
+	pc.confirm(outgoing, 40)
+	pc.ahead = 365 * day
+	check(t, pc.tryConfirm(outgoing, NumberConfirmation{Today: "2027-11-23"}))
+	misdated := pc.issue("TB")
+	pc.ahead = 0
+	pc.node.Edit(outgoing, misdated, map[string]any{"NgayBanHanh": "2026-11-23"})
+	check(t, pc.tryConfirm(outgoing, NumberConfirmation{Last: 40, Today: "2026-11-23"}))
+	equal(t, "this year", []any{pc.number(misdated), pc.number(pc.issue("TB"))}, "[01/TB-UBND 41/TB-UBND]")
+	o.Advance(40 * day)
+	refused(t, "starting at 1", pc.tryConfirm(outgoing, NumberConfirmation{Today: "2027-01-02"}), node.Invalid)
+	check(t, pc.tryConfirm(outgoing, NumberConfirmation{Last: 1, Today: "2027-01-02"}))
+	equal(t, "next year", pc.number(pc.issue("TB")), "02/TB-UBND")
+}
+
 func TestExternalSeriesGivesNothing(t *testing.T) {
 	pc := newOffice(t).add("PC")
 	pc.confirm(outgoing, 0)

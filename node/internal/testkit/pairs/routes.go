@@ -44,6 +44,8 @@ var excuses = map[string]string{
 		block-machine mark-machine set-password officer-code sign-in-slips renew-recovery-sheet`,
 	"Not paired: an erasure is meant to win over whatever was saved apart, without a question.": `
 		erase request-erasure dismiss-erasure-request`,
+	"Not paired: it needs a wrong clock. Package redating tests it on machines that are apart.": `
+		decide-dates`,
 	"Not paired: it needs a province that is connected to the national portal.": `prepare-submissions`,
 }
 

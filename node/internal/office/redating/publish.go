@@ -1,0 +1,152 @@
+package redating
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/internal/base/clock"
+	"github.com/vungxa/vungxa/node/internal/base/savetime"
+)
+
+// The kind and the name of the local item that holds the marks.
+const (
+	localKind = "redating"
+	localName = "marks"
+)
+
+// mark is where a period of this machine's clock begins in its log. Times can't tell, because periods may overlap.
+type mark struct {
+	Period  int    `json:"period"`
+	FromMS  int64  `json:"from_ms"` // tells the periods apart if their numbers have started again
+	Log     string `json:"log"`
+	After   uint64 `json:"after"`
+	Doubted bool   `json:"doubted,omitempty"` // a doubt about it is still open
+}
+
+func (m mark) isOf(p clock.Period) bool {
+	return m.Period == p.Number && m.FromMS == p.From.UnixMilli()
+}
+
+// Publish brings this machine's spans in line with what its clock knows now.
+func (s *Service) Publish(ctx context.Context) error {
+	logs, err := s.logs() // They are read first, so that no entry is of a later period.
+	periods := s.cfg.Clock.Periods()
+	if err != nil || len(periods) == 0 {
+		return err
+	}
+	stored, err := s.cfg.Engine.Local(localKind, localName)
+	var marks []mark
+	if err == nil && stored != nil {
+		err = json.Unmarshal(stored, &marks)
+	}
+	if err != nil {
+		return fmt.Errorf("read where the clock's periods begin: %w", err)
+	}
+	if marks, err = s.addMarks(marks, periods, logs); err != nil {
+		return err
+	}
+	noteDoubts(marks, periods, s.cfg.Clock.Doubted())
+	if err := s.publishSpans(ctx, marks, periods, logs); err != nil {
+		return err
+	}
+	encoded, err := json.Marshal(slices.DeleteFunc(marks, func(m mark) bool {
+		return !slices.ContainsFunc(periods, m.isOf)
+	}))
+	if err != nil || bytes.Equal(encoded, stored) {
+		return err
+	}
+	return s.cfg.Engine.StoreLocal(localKind, localName, encoded)
+}
+
+// addMarks marks the periods that have begun since the last pass. A few saves may have been made in them already.
+func (s *Service) addMarks(marks []mark, periods []clock.Period, logs map[string]crdt.Pos) ([]mark, error) {
+	own := crdt.LogID{
+		Device: s.cfg.Device, Incarnation: s.cfg.Engine.Incarnation(), Scope: s.cfg.Scope, Class: crdt.ClassRecords,
+	}
+	var last mark
+	if len(marks) > 0 {
+		last = marks[len(marks)-1]
+	}
+	first := slices.IndexFunc(periods, last.isOf) + 1
+	if last.Log != own.String() { // A period may go on in a new log.
+		first, last.After = min(first, len(periods)-1), 0
+	}
+	seq, end := logs[own.String()].Seq, len(marks)
+	for _, p := range slices.Backward(periods[first:]) {
+		for ; seq > last.After; seq-- {
+			entry, err := s.entry(crdt.Pos{Log: own, Seq: seq})
+			if err != nil {
+				return nil, err
+			}
+			if entry == nil || !isDuring(savetime.OfEntry(entry), p) {
+				break
+			}
+		}
+		marks = slices.Insert(marks, end, mark{p.Number, p.From.UnixMilli(), own.String(), seq, p.Held})
+	}
+	return marks, nil
+}
+
+func isDuring(at savetime.Time, p clock.Period) bool {
+	return at.MS >= p.From.UnixMilli() && at.MS <= p.Until.UnixMilli() && (at.Doubted || !p.Held)
+}
+
+// noteDoubts keeps a doubt open until it is answered or the peers agree. The clock forgets its peers at a restart.
+func noteDoubts(marks []mark, periods []clock.Period, doubtedNow bool) {
+	isWitnessed := func(p clock.Period) bool { return p.Witnessed }
+	for i := range marks {
+		m := &marks[i]
+		if at := slices.IndexFunc(periods, m.isOf); at >= 0 {
+			ended := slices.ContainsFunc(periods[at+1:], isSettled) || slices.ContainsFunc(periods[at:], isWitnessed)
+			m.Doubted = m.Doubted && !ended || doubtedNow && at == len(periods)-1
+		}
+	}
+}
+
+func (s *Service) publishSpans(
+	ctx context.Context, marks []mark, periods []clock.Period, logs map[string]crdt.Pos,
+) error {
+	published, err := s.spans()
+	if err != nil {
+		return err
+	}
+	for i, m := range marks {
+		sp, known := published[span{log: m.Log, after: m.After}.key()]
+		sp.log, sp.after = m.Log, m.After
+		if i+1 < len(marks) {
+			if sp.upTo = marks[i+1].After; marks[i+1].Log != m.Log {
+				sp.upTo = logs[m.Log].Seq
+			}
+			if sp.upTo <= sp.after {
+				continue
+			}
+		}
+		if at := slices.IndexFunc(periods, m.isOf); at >= 0 {
+			sp.verdict = judge(periods[at], periods[at+1:], m.Doubted)
+		}
+		needed := known && sp != published[sp.key()]
+		if !known && sp.reason != "" {
+			needed, err = s.hasDatedSave(ctx, sp, logs[m.Log])
+		}
+		if needed && err == nil {
+			err = spans.Save(ctx, s.cfg.Engine, "vungxa", sp.change())
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (s *Service) hasDatedSave(ctx context.Context, sp span, head crdt.Pos) (bool, error) {
+	found := &scan{upTo: s.lookedAt[sp]}
+	if err := s.extend(ctx, found, sp, head, 1); err != nil || len(found.saves) > 0 {
+		return err == nil, err
+	}
+	s.lookedAt[sp] = found.upTo
+	return false, nil
+}

@@ -1,0 +1,72 @@
+package redating
+
+import (
+	"slices"
+	"time"
+
+	"github.com/vungxa/vungxa/node/internal/base/clock"
+)
+
+// Reason is why dates are listed.
+type Reason string
+
+// The reasons. Only with Wrong is the proposal known to be better than the recorded date.
+const (
+	Wrong    Reason = "wrong"    // The clock was corrected afterwards.
+	SetBack  Reason = "set_back" // A person gave an earlier time, which nothing has borne out.
+	Possible Reason = "possible" // The clock was corrected, and may or may not have been wrong by then.
+	Doubted  Reason = "doubted"  // The clock was in doubt, and nobody has answered yet.
+)
+
+// verdict is what a machine makes of one period of its clock. It is zero if the dates are right.
+type verdict struct {
+	reason    Reason
+	shiftMS   int64 // what to add to the dates; 0 if that is unknown
+	estimated bool
+}
+
+// judge returns the verdict on a period, given the later ones, and whether a doubt about it is still open.
+func judge(p clock.Period, later []clock.Period, doubted bool) verdict {
+	switch {
+	case p.Behind > 0 && (p.Behind-p.Error).Abs() <= min(clock.Tolerance, p.Behind/2):
+		return verdict{Wrong, p.Error.Milliseconds(), p.Estimated}
+	case p.Behind > clock.MaxDowntime && p.Error == 0: // The other clock is too far off to propose its time.
+		return verdict{reason: SetBack}
+	case p.Behind > max(0, p.Error) && p.Behind <= clock.MaxDowntime:
+		return verdict{SetBack, p.Behind.Milliseconds(), true}
+	case p.Error < -clock.Tolerance && p.Error >= -clock.MaxDowntime && slices.ContainsFunc(later, isSetBack):
+		return verdict{Possible, p.Error.Milliseconds(), true}
+	case p.Error.Abs() > clock.Tolerance:
+		return verdict{Wrong, p.Error.Milliseconds(), p.Estimated}
+	case p.Behind > 0:
+		return verdict{reason: SetBack}
+	}
+	if lag := unnoticedLag(p, later); lag > 0 {
+		return verdict{Possible, lag.Milliseconds(), true}
+	}
+	if doubted {
+		return verdict{reason: Doubted}
+	}
+	return verdict{}
+}
+
+func isSetBack(p clock.Period) bool { return p.Behind > 0 && p.Behind-p.Error > clock.Tolerance }
+
+// isSettled reports whether a period began with the end of a doubt, or with a person's answer.
+func isSettled(p clock.Period) bool { return !p.Restart && !p.Held }
+
+// unnoticedLag returns how slow the clock was at a later start, if nothing shows that it was still right in p.
+func unnoticedLag(p clock.Period, later []clock.Period) time.Duration {
+	if p.Witnessed || !p.Restart || p.Held {
+		return 0
+	}
+	for _, next := range later {
+		if next.Witnessed || !next.Restart || next.Held || next.From.Sub(p.Until) > clock.MaxDowntime {
+			break
+		}
+		if next.Error > clock.Tolerance {
+			return next.Error
+		}
+	}
+	return 0
+}
