@@ -7,6 +7,7 @@ import { FromProvince } from '../office/asks/FromProvince'
 import { PendingRegisters } from '../office/definitions/PendingRegisters'
 import { useWords } from '../base/i18n'
 import { DuplicateNumbers } from '../office/numbering/Notes'
+import { DatesAlert } from '../office/redating/DatesAlert'
 import { Emergencies } from '../office/reports/Emergencies'
 import { UnreadNotices } from '../machine/signin/UnreadNotices'
 import { ProtectionAsked } from '../machine/protection/notices'
@@ -52,6 +53,7 @@ export function useAlerts(live: boolean): { above: ReactNode; indicator: Indicat
       <ClockQuestion />
       <RollbackNotice />
       <DuplicateNumbers />
+      <DatesAlert />
       <CollisionAlert />
       <ReviewAlert />
       <UnreadNotices />

@@ -39,6 +39,7 @@ import { CommunesPage } from '../joining/province/CommunesPage'
 import { NoticesPage } from '../office/hamlets/NoticesPage'
 import { ScoresPage } from '../office/scores/ScoresPage'
 import { SetupPage as ScoringPage } from '../office/scores/SetupPage'
+import { RedatingPage } from '../office/redating/RedatingPage'
 import { CashPage } from '../office/reception/CashPage'
 import { NewPage, RecordPage } from './record/RecordPage'
 import { ReportsPage } from '../office/reports/ReportsPage'
@@ -81,6 +82,7 @@ const routes = [
   route('households', '/households/import', () => withSchema((schema) => <ListImportPage schema={schema} />)),
   route('households', '/households', () => <HouseholdsPage />),
 
+  route('redating', '/redating', () => withSchema((schema) => <RedatingPage schema={schema} />)),
   route('cash', '/cash', () => withSchema((schema) => <CashPage schema={schema} />)),
   route('hamletNotices', '/hamlet-notices', () => withSchema((schema) => <NoticesPage schema={schema} />)),
   route('portal', '/portal', () => withSchema((schema) => <CopyPage schema={schema} first={undefined} />)),

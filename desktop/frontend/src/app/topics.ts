@@ -32,6 +32,7 @@ const byPage: Partial<Record<PageName, string>> = {
   kpi: figures,
   figure: figures,
   directives: figures,
+  redating: 'office/clock#correct-the-dates-of-a-wrong-clock',
   scores: 'leader/scores',
   settings: 'office/officers',
   access: 'office/officers#the-access-log',

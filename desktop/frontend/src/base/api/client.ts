@@ -46,6 +46,7 @@ import type {
   InboxKind,
   InviteOrder,
   OfficeOfficer,
+  DateDecision,
   OfficerFields,
   Page,
   PersonOf,
@@ -305,6 +306,9 @@ export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, on
       ).records,
     preview: (c: string, values: Values) =>
       run(client.POST('/api/v0/collections/{c}/preview', { ...at({ c }), body: { values } })),
+    datesWaiting: () => run(client.GET('/api/v0/redating/waiting')),
+    misdatedRecords: () => run(client.GET('/api/v0/redating')),
+    decideDates: (body: DateDecision) => run(client.POST('/api/v0/redating', { body })),
     cash: (from: string, to: string) => run(client.GET('/api/v0/cash', { params: { query: { from, to } } })),
     procedures: (q: string, signal?: AbortSignal) =>
       run(client.POST('/api/v0/procedures/search', { body: { q }, ...until(signal) })),

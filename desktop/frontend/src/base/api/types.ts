@@ -9,6 +9,8 @@ export type Values = Record<string, Value>
 
 export type Label = Schemas['Label']
 export type Preview = Schemas['Preview']
+export type DateDecision = Schemas['DateDecision']
+export type MisdatedRecord = Schemas['MisdatedRecord']
 export type Cash = Schemas['Cash']
 export type Officer = Schemas['OfficerBody']
 export type SignedIn = Schemas['SignedIn']

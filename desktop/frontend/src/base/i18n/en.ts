@@ -53,6 +53,7 @@ import type { vi } from './vi'
 import { officesEn } from './offices'
 import { watchEn } from './watch'
 import { papersEn } from './papers'
+import { redatingEn } from './redating'
 import { answersEn, cashEn, feeEn } from './counter'
 import { portalEn } from './portal'
 import { registersEn } from './registers'
@@ -405,6 +406,7 @@ export const en: typeof vi = {
   portal: portalEn,
   answers: answersEn,
   fee: feeEn,
+  redating: redatingEn,
   cash: cashEn,
   sheets: sheetsEn,
   lists: listsEn,

@@ -46,6 +46,7 @@ import { officeVi } from './office'
 import { officesVi } from './offices'
 import { watchVi } from './watch'
 import { papersVi } from './papers'
+import { redatingVi } from './redating'
 import { answersVi, cashVi, feeVi } from './counter'
 import { portalVi } from './portal'
 import { residentsVi } from './residents'
@@ -390,6 +391,7 @@ export const vi = {
   portal: portalVi,
   answers: answersVi,
   fee: feeVi,
+  redating: redatingVi,
   cash: cashVi,
   sheets: sheetsVi,
   lists: listsVi,

@@ -15,6 +15,7 @@ const urgencies = [
   'rollback',
   'numbers',
   'account',
+  'dates',
   'password',
 ] as const
 

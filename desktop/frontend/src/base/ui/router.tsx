@@ -23,6 +23,7 @@ export const paths = {
   heap: (heap: Heap) => `/today/${heap}`,
   /** Whom one of their records names. */
   person: (collection: string, id: string) => `/people/${encodeURIComponent(collection)}/${encodeURIComponent(id)}`,
+  redating: '/redating',
   cash: '/cash',
   scores: (...parts: string[]) => ['/scores', ...parts.map(encodeURIComponent)].join('/'),
   hamletNotices: '/hamlet-notices',
