@@ -4853,6 +4853,50 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/redating": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The records that were dated by a wrong or doubted clock, with proposed dates.
+         * @description Needs the right read.
+         */
+        get: operations["misdated-records"];
+        put?: never;
+        /**
+         * Accept the proposed dates of some records, give another date, or keep them. Only a leader may.
+         * @description Needs the right write.
+         */
+        post: operations["decide-dates"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/redating/waiting": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Whether the officer is a leader for whom such records wait.
+         * @description Needs the right read.
+         */
+        get: operations["dates-waiting"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/reminders": {
         parameters: {
             query?: never;
@@ -7075,6 +7119,28 @@ export interface components {
             /** Format: int64 */
             since_ms: number | null;
         };
+        DateDecision: {
+            /**
+             * Format: int64
+             * @description The true time of the first record's first date. The others move alike.
+             */
+            at_ms?: number;
+            /** @description The dates stay as they are. */
+            keep?: boolean;
+            keys: string[];
+        };
+        DateRefusal: {
+            id: string;
+            message: components["schemas"]["Label"];
+        };
+        DatesDecided: {
+            /** Format: int64 */
+            decided: number;
+            refused: components["schemas"]["DateRefusal"][];
+        };
+        DatesWaiting: {
+            waiting: boolean;
+        };
         Delay: {
             /**
              * Format: double
@@ -8914,6 +8980,19 @@ export interface components {
             /** @description Empty for the rows that don't say. */
             word: string;
         };
+        ListedDate: {
+            day_only?: boolean;
+            /** @description Empty for a step. */
+            field: string;
+            label: components["schemas"]["Label"];
+            /**
+             * Format: int64
+             * @description The same as recorded_ms if nothing is proposed.
+             */
+            proposed_ms: number;
+            /** Format: int64 */
+            recorded_ms: number;
+        };
         Load: {
             /**
              * Format: int64
@@ -9157,6 +9236,29 @@ export interface components {
         MetricsTokenOutputBody: {
             /** @description The bearer token for /metrics. It is shown only once. */
             token: string;
+        };
+        MisdatedRecord: {
+            code: string;
+            collection: string;
+            /** @description Those that the clock gave. */
+            dates: components["schemas"]["ListedDate"][];
+            deadlines: components["schemas"]["ListedDate"][];
+            estimated: boolean;
+            id: string;
+            /** @description Names the record with these dates and proposals, for a decision. */
+            key: string;
+            /** @enum {string} */
+            reason: "wrong" | "set_back" | "possible" | "doubted";
+            title: string;
+            /** @description It is recorded as finished on time, and would count as late. */
+            turns_late: boolean;
+        };
+        MisdatedRecords: {
+            may_decide: boolean;
+            /** @description Further records are listed once these are decided. */
+            more: boolean;
+            /** @description At most 100 for each reason. */
+            records: components["schemas"]["MisdatedRecord"][];
         };
         MissingRow: {
             about: string;
@@ -22880,6 +22982,97 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["RecoveryRequest"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "misdated-records": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["MisdatedRecords"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "decide-dates": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DateDecision"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DatesDecided"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "dates-waiting": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DatesWaiting"];
                 };
             };
             /** @description A problem */
