@@ -35,7 +35,18 @@ async function answerWronglyAndCorrect(office, dir) {
   await question.waitFor({ state: 'detached' })
   await page.goto(`${base}/settings/acts`)
   await page.getByText(`trước đó Vùng Xa tính là ${nextYear}`).waitFor()
+  await acceptProposedDates(office, nextYear)
   if (office.faults.length > 0) throw new Error(office.faults.join('\n'))
+}
+
+async function acceptProposedDates({ page }, wrongDay) {
+  await page.getByRole('link', { name: 'Ngày cần xem lại' }).click()
+  const row = page.locator('[data-reason="wrong"] tbody tr')
+  match(await row.innerText(), new RegExp(`Lý Thị Thử.*${wrongDay}.*→.*hẹn trả.*→`, 'si'))
+  await accessible(page, 'the dates to review')
+  if (process.env.PICTURES) await page.screenshot({ path: join(process.env.PICTURES, 'redating.png') })
+  await page.getByRole('button', { name: 'Sửa theo đề nghị (1)' }).press('Enter')
+  await page.getByText('Không có ngày nào cần xem lại.').waitFor()
 }
 
 export const scenes = [

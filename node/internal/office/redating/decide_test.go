@@ -2,6 +2,8 @@ package redating
 
 import (
 	"context"
+	"os"
+	"path/filepath"
 	"testing"
 	"time"
 
@@ -70,6 +72,22 @@ func TestAcceptingTwiceOrApartShiftsOnce(t *testing.T) {
 	pc.expectListed()
 	pc.expect(v, "NgayKetThucXuLy", "2026-11-26 10:30")
 	equal(t, "conflicts", pc.get(v).Conflicts, "[]")
+}
+
+func TestMachineWithAnOlderPackRelaysSpansAndShowsCorrections(t *testing.T) {
+	pc, _, v := lateDossier(t)
+	leaders, dir := pc.add(0), t.TempDir()
+	check(t, os.CopyFS(dir, os.DirFS("../../../packs/commune")))
+	check(t, os.Remove(filepath.Join(dir, "86-clock.yaml")))
+	older := pc.Box("03646")
+	older.RestartWith(testkit.Must(schema.Load(os.DirFS(dir))))
+	pc.Sync(pc.node, older)
+	pc.Sync(older, leaders.node)
+	leaders.acceptAll()
+	pc.Sync(older, leaders.node)
+	pc.Sync(pc.node, older)
+	pc.expectListed()
+	equal(t, "its record", testkit.Must(older.Get(t.Context(), "dossiers", v.ID)).Values, leaders.get(v).Values)
 }
 
 func TestStepTakenApartMergesWithTheCorrection(t *testing.T) {
@@ -234,10 +252,11 @@ func TestMachinesNumbersGoOnAfterAWrongYear(t *testing.T) {
 	var numbers []any
 	for _, ahead := range []time.Duration{0, year, 0, year} {
 		now = testkit.Start.Add(ahead)
-		ids := testkit.Must(e.Save(t.Context(), engine.Save{Officer: "Hoa", Class: crdt.ClassRecords, Changes: []engine.Change{
+		both := engine.Save{Officer: "Hoa", Class: crdt.ClassRecords, Changes: []engine.Change{
 			{Collection: "dossiers", Values: values{"MaTTHC": birth, "ChuHoSo": "Thử"}},
 			{Collection: "tasks", Values: values{"NoiDung": "Thử"}},
-		}}))
+		}}
+		ids := testkit.Must(e.Save(t.Context(), both))
 		numbers = append(numbers, testkit.Must(e.Get(t.Context(), "dossiers", ids[0])).Values["MaHoSo"],
 			testkit.Must(e.Get(t.Context(), "tasks", ids[1])).Values["So"])
 	}
