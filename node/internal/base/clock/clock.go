@@ -82,6 +82,9 @@ func Open(cfg Config) (*Clock, error) {
 	}
 	err := c.load()
 	c.start()
+	if c.state.FirstRun.IsZero() {
+		c.state.FirstRun = c.state.Time
+	}
 	return c, err
 }
 

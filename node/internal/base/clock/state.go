@@ -28,6 +28,7 @@ type state struct {
 	Overruled map[string]time.Duration `json:"overruled_ns,omitempty"`
 	Periods   []Period                 `json:"periods"`
 	Leaps     []leap                   `json:"leaps,omitempty"`
+	FirstRun  time.Time                `json:"first_run"`
 	// Followed is when a box last took its daily step from the province.
 	Followed time.Time `json:"followed,omitzero"`
 }
