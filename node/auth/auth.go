@@ -112,6 +112,8 @@ type Auth struct {
 
 	former map[string]int64 // by handle: the last sign-in of an officer before she was taken off the list
 
+	refusedAppCodes map[string]string // by handle: the last code, if it was refused
+
 	pace   pacer
 	policy *Policy // nil: none is enforced
 }
@@ -139,7 +141,7 @@ type stored struct {
 func New(storage Storage, now func() time.Time, rand io.Reader) (*Auth, error) {
 	a := &Auth{
 		storage: storage, now: now, rand: rand, gate: newGate(),
-		codes: map[digest]code{}, sessions: map[string]*Session{}, pace: pacer{},
+		codes: map[digest]code{}, sessions: map[string]*Session{}, pace: pacer{}, refusedAppCodes: map[string]string{},
 	}
 	b, err := storage.LoadOfficers()
 	if err != nil || b == nil {
@@ -157,12 +159,7 @@ func New(storage Storage, now func() time.Time, rand io.Reader) (*Auth, error) {
 }
 
 // steady returns the time by which sessions, codes and delays are measured. Correcting the date doesn't move it.
-func (a *Auth) steady() time.Time {
-	if a.Clock == nil {
-		return a.now()
-	}
-	return a.Clock.Steady()
-}
+func (a *Auth) steady() time.Time { return a.Clock.Or(a.now).Steady() }
 
 // Officers lists the officers who may sign in, sorted by handle.
 func (a *Auth) Officers() []Officer {

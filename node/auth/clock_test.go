@@ -58,3 +58,72 @@ func TestCorrectingTheDateChangesNoDelay(t *testing.T) {
 		d.wants(node.Unauthenticated, d.try("pc", "lan", "wrong"))
 	}
 }
+
+func (d *desk) giveAppCode(key []byte, phone time.Time) error {
+	s, _ := d.signInWith("lan", goodPassword)
+	return d.VerifySecondFactor(s, TOTP(key, phone))
+}
+
+func TestTheSecondFactorWorksWhileTheTimeIsHeld(t *testing.T) {
+	for name, c := range map[string]struct {
+		off, wrongBy time.Duration
+		needsTwo     bool
+	}{
+		"off for 30 days":         {off: 30 * oneDay},
+		"a leap":                  {wrongBy: year},
+		"a leap while it was off": {off: 3 * oneDay, wrongBy: year, needsTwo: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			d := protectedDesk(t)
+			m := d.onMachine()
+			key, _ := d.enrolLan()
+			m.Pass(time.Hour)
+			phone := m.Now().Add(c.off)
+			m.Reboot(phone.Add(c.wrongBy))
+			d.Clock = m.Clock
+			if c.needsTwo {
+				d.wants(node.Invalid, d.giveAppCode(key, phone.Add(-time.Hour)))
+				d.wants(node.Invalid, d.giveAppCode(key, phone.Add(-30*time.Second)))
+			}
+			d.must(d.giveAppCode(key, phone))
+			d.wants(node.Invalid, d.giveAppCode(key, phone.Add(-30*time.Second)))
+			d.wants(node.Invalid, d.giveAppCode(key, phone))
+		})
+	}
+}
+
+func TestASignInUnderNextYearsDateLocksNobodyOut(t *testing.T) {
+	d := protectedDesk(t)
+	m := d.onMachine()
+	key, _ := d.enrolLan()
+	d.must(m.Set(d.clock.Add(year)))
+	d.must(d.giveAppCode(key, m.Now()))
+	d.must(m.Set(d.clock))
+	d.wants(node.Invalid, d.giveAppCode(key, m.Now())) // She has enrolled with this one.
+	m.Pass(time.Minute)
+	d.must(d.giveAppCode(key, m.Now()))
+	d.wants(node.Invalid, d.giveAppCode(key, m.Now()))
+}
+
+func TestAnotherMachinesCodeWorksAfterLongDowntimeAndIsNotRevived(t *testing.T) {
+	box, laptop := newDesk(t), newDesk(t)
+	m := laptop.onMachine()
+	laptop.Neighbours = func() []Pair { return []Pair{boxToLaptop} }
+	signIn := func() error {
+		code, _, err := box.NewCodeElsewhere(boxToLaptop, "lan")
+		box.must(err)
+		_, _, err = laptop.SignInByCode("s", code)
+		return err
+	}
+	box.clock = box.clock.Add(30 * oneDay)
+	m.Reboot(box.clock)
+	laptop.Clock = m.Clock
+	laptop.must(signIn())
+
+	laptop.must(m.Set(box.clock))
+	m.Pass(3 * oneDay)
+	m.SetSystem(box.clock)
+	laptop.wants(node.Unauthenticated, signIn())
+	laptop.must(m.Set(box.clock))
+	laptop.wants(node.Unauthenticated, signIn())
+}

@@ -32,9 +32,11 @@ type Pair struct {
 const (
 	drawnSymbols = 2
 	oneDay       = 24 * time.Hour
+	// keepUsed is how many used codes are remembered even after their days, since the date may be set back.
+	keepUsed = 64
 )
 
-// usedCode is a code that was redeemed. It is remembered until it would have expired.
+// usedCode is a code that was redeemed.
 type usedCode struct {
 	Digest string `json:"digest"` // the code's SHA-256, in hexadecimal
 	Day    int64  `json:"day"`    // when it was issued, in days since 1970
@@ -74,12 +76,12 @@ func (a *Auth) fromElsewhere(symbols string) (owner account, from crdt.Device, f
 	if a.Neighbours == nil || len(symbols) != codeSymbols {
 		return owner, from, false, nil
 	}
-	today := dayOf(a.now())
+	days := a.validDays()
 	for _, pair := range a.Neighbours() {
 		for _, c := range a.accounts {
-			for day := today - 1; day <= today; day++ {
+			for _, day := range days {
 				if subtle.ConstantTimeCompare([]byte(pair.code(c.ID, day, symbols[:drawnSymbols])), []byte(symbols)) == 1 {
-					fresh, err := a.useUp(symbols, day, today)
+					fresh, err := a.useUp(symbols, day)
 					return c, pair.From, fresh, err
 				}
 			}
@@ -88,15 +90,32 @@ func (a *Auth) fromElsewhere(symbols string) (owner account, from crdt.Device, f
 	return owner, from, false, nil
 }
 
-// useUp durably marks a code issued on day as used, and forgets expired ones. It returns false if it was used before.
-func (a *Auth) useUp(symbols string, day, today int64) (bool, error) {
+// validDays returns the days whose codes are accepted now.
+func (a *Auth) validDays() []int64 {
+	c := a.Clock.Or(a.now)
+	status := c.Status()
+	days := []int64{dayOf(status.Now) - 1, dayOf(status.Now)}
+	if status.Held() { // The machine may only have been off for long, and somebody has to sign in to say so.
+		days = append(days, dayOf(status.Claimed)-1, dayOf(status.Claimed))
+	}
+	return slices.DeleteFunc(days, func(day int64) bool {
+		made := time.Unix(0, 0).Add(time.Duration(day) * oneDay)
+		return c.HasExpired(made, made.Add(2*oneDay))
+	})
+}
+
+// useUp durably marks a code issued on day as used, and forgets the oldest. It returns false if it was used before.
+func (a *Auth) useUp(symbols string, day int64) (bool, error) {
 	sum := sha256.Sum256([]byte(symbols))
 	used := usedCode{hex.EncodeToString(sum[:]), day}
 	if slices.Contains(a.used, used) {
 		return false, nil
 	}
 	before := a.used
-	a.used = append(slices.DeleteFunc(slices.Clone(before), func(u usedCode) bool { return u.Day < today-1 }), used)
+	a.used = append(slices.Clone(before), used)
+	for len(a.used) > keepUsed && !slices.Contains(a.validDays(), a.used[0].Day) {
+		a.used = a.used[1:]
+	}
 	if err := a.store(a.accounts); err != nil {
 		a.used = before
 		return false, err

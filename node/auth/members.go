@@ -72,6 +72,7 @@ func (c memberCopy) merged(other memberCopy) memberCopy {
 		isUsed := func(code string) bool { return !slices.Contains(other.Factor.Printed, code) }
 		c.Factor = &factor{
 			Key: own.Key, LastStep: max(own.LastStep, other.Factor.LastStep),
+			Spent:   latestSteps(own.Spent, other.Factor.Spent),
 			Printed: slices.DeleteFunc(slices.Clone(own.Printed), isUsed),
 		}
 	}

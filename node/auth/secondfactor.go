@@ -5,7 +5,6 @@ import (
 	"crypto/hmac"
 	"crypto/sha1"
 	"crypto/sha256"
-	"crypto/subtle"
 	"encoding/base32"
 	"encoding/binary"
 	"encoding/hex"
@@ -21,6 +20,7 @@ import (
 // of 30 seconds, and six digits. Printed codes stand in for a lost phone or a wrong clock.
 const (
 	totpStepSeconds = 30
+	totpDigits      = 6
 	totpKeyBytes    = 20
 	printedCodes    = 10
 )
@@ -28,14 +28,16 @@ const (
 // factor is an officer's second factor on this machine. Accounts share it, so it is replaced and never changed.
 type factor struct {
 	Key []byte `json:"key"`
-	// LastStep is the time step of the last accepted code. Only later ones are accepted, so no code works twice.
+	// LastStep is the latest time step of an accepted code.
 	LastStep int64 `json:"last_step"`
+	// Spent has the latest such steps in order, so that no code works twice even if the time is set back.
+	Spent []int64 `json:"spent,omitempty"`
 	// Printed has the SHA-256 of each printed code that is still unused.
 	Printed []string `json:"printed"`
 }
 
 // TOTP returns the code that an authenticator app with a key shows at a time.
-func TOTP(key []byte, at time.Time) string { return totp(key, at.Unix()/totpStepSeconds) }
+func TOTP(key []byte, at time.Time) string { return totp(key, stepOf(at)) }
 
 func totp(key []byte, step int64) string {
 	mac := hmac.New(sha1.New, key)
@@ -43,19 +45,6 @@ func totp(key []byte, step int64) string {
 	sum := mac.Sum(nil)
 	number := binary.BigEndian.Uint32(sum[sum[len(sum)-1]&0x0f:]) & 0x7fffffff
 	return fmt.Sprintf("%06d", number%1_000_000)
-}
-
-// afterAppCode returns the factor with an app's code used up, or nil if the code is wrong. The phone's clock may be one
-// step ahead or behind.
-func (f factor) afterAppCode(symbols string, now time.Time) *factor {
-	current := now.Unix() / totpStepSeconds
-	for step := max(current-1, f.LastStep+1); step <= current+1; step++ {
-		if subtle.ConstantTimeCompare([]byte(totp(f.Key, step)), []byte(symbols)) == 1 {
-			f.LastStep = step
-			return &f
-		}
-	}
-	return nil
 }
 
 // afterPrintedCode returns the factor with a printed code used up, or nil if the code is wrong.
@@ -104,7 +93,7 @@ func (a *Auth) useSecondFactor(officer, typed string) error {
 		return wrongSecondFactor()
 	}
 	before, symbols := a.accounts[i].Factor, symbolsOf(typed)
-	after := before.afterAppCode(symbols, a.now())
+	after := a.afterAppCode(officer, *before, symbols)
 	fromApp := after != nil
 	if !fromApp {
 		after = before.afterPrintedCode(symbols)
@@ -157,7 +146,7 @@ func (a *Auth) FinishEnrolment(s *Session, typed string) (printed []string, err 
 		return nil, node.Errorf(node.Conflict, "Hãy bắt đầu lại việc thiết lập xác thực hai bước.",
 			"start setting up the second factor again")
 	}
-	f := factor{Key: s.enrolling}.afterAppCode(symbolsOf(typed), a.now())
+	f := a.afterAppCode(s.Officer.ID, factor{Key: s.enrolling}, symbolsOf(typed))
 	if f == nil {
 		return nil, wrongSecondFactor()
 	}

@@ -24,7 +24,7 @@ func (d *Daemon) makeDesk() (err error) {
 		Meet:             func(ctx context.Context, proof []byte) error { return d.handback.Meet(ctx, proof) },
 		Forgotten:        func() (map[string]bool, error) { return d.handback.Forgotten() },
 		AcceptTunnel:     d.acceptTunnel,
-		Now:              d.opts.Now, Rand: d.opts.Rand, Log: d.opts.Log,
+		Now:              d.opts.Now, Clock: d.opts.clock, Rand: d.opts.Rand, Log: d.opts.Log,
 	})
 	if err == nil {
 		d.makeHandback()

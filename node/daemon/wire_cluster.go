@@ -44,7 +44,7 @@ func (d *Daemon) makeCluster() {
 	d.self.Directory.ObeyNames(d.checkpoints.IsNamed)
 	d.cluster = cluster.New(cluster.Config{
 		Dir: d.dir, Program: d.opts.Program, Self: d.self, Store: d.store, Engine: d.engine,
-		Sealer: home.RaftSealer{Keys: d.ring.Keys()}, Now: d.opts.Now, Log: d.opts.Log,
+		Sealer: home.RaftSealer{Keys: d.ring.Keys()}, Now: d.opts.Now, Clock: d.opts.clock, Log: d.opts.Log,
 		Raft: d.currentHub, Replica: d.currentReplica, Health: d.currentHealth,
 		RevokedAtMS: d.checkpoints.RevokedAtMS, Reopen: d.Reopen, AddToReport: d.addToMemberReport,
 		Handlers: map[string]cluster.Handler{

@@ -16,7 +16,9 @@ func (d *Daemon) integrationsPart() part.Part {
 }
 
 func (d *Daemon) newIntegrations() *integrations.Service {
-	book := &tokens.Book{Store: d.store, Pack: d.pack, Acts: d.acts(), Now: d.opts.Now, Rand: d.opts.Rand}
+	book := &tokens.Book{
+		Store: d.store, Pack: d.pack, Acts: d.acts(), Now: d.opts.Now, Clock: d.opts.clock, Rand: d.opts.Rand,
+	}
 	book.MakerDisabled, book.BeforeMake = d.makerDisabled, d.announceToken
 	if d.cluster.Clustered() {
 		book.Group = tokenGroup{d.cluster}

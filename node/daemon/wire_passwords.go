@@ -13,7 +13,7 @@ func (d *Daemon) passwordsPart() part.Part {
 		Auth:     func() *auth.Auth { return d.signIn.Auth },
 		KeyFile:  func() passwords.KeyFile { return d.protector },
 		Shares:   d.officeSheet.Shares,
-		IsMarked: d.vault.IsMarked, Now: d.opts.Now, Rand: d.opts.Rand,
+		IsMarked: d.vault.IsMarked, Now: d.opts.Now, Clock: d.opts.clock, Rand: d.opts.Rand,
 	})
 	return d.passwords.Part()
 }

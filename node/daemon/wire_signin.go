@@ -98,10 +98,11 @@ func (d *Daemon) AdmitAtRest(ctx context.Context, r cmdguard.Request) (cmdguard.
 		return cmdguard.Admission{}, err
 	}
 	accounts.Clock = d.opts.clock
-	book := &tokens.Book{Store: d.store, Now: d.opts.Now, MakerDisabled: func(t tokens.Token) (bool, error) {
+	book := &tokens.Book{Store: d.store, Now: d.opts.Now, Clock: d.opts.clock}
+	book.MakerDisabled = func(t tokens.Token) (bool, error) {
 		isMaker := func(o auth.Officer) bool { return o.ID == t.ByID }
 		return t.ByID != "" && !slices.ContainsFunc(accounts.Officers(), isMaker), nil
-	}}
+	}
 	admission, err := d.newGuard(func() *auth.Auth { return accounts }, book).Admit(ctx, r)
 	d.operator = admission.Operator
 	return admission, err

@@ -92,7 +92,7 @@ func (d *Desk) Open(key ed25519.PrivateKey) (certified int, err error) {
 		return 0, err
 	}
 	if admission.key == nil {
-		d.key, d.until = key, d.Now().Add(keyOpen)
+		d.key, d.until = key, d.Clock.Or(d.Now).Steady().Add(keyOpen)
 	}
 	all, err := d.invitations()
 	for _, i := range all {

@@ -12,6 +12,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/clock"
 	"github.com/vungxa/vungxa/node/internal/base/level"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/sync/join"
@@ -45,6 +46,7 @@ type Desk struct {
 	Believe  func(cert []byte) error // stores a certificate and trusts it from now on
 	IsCut    func(crdt.Device) bool  // reports revoked devices, as for identity.ObeyCuts; may be nil
 	Now      func() time.Time
+	Clock    *clock.Clock // if it is nil, Now is taken as true
 	Rand     io.Reader
 	// Renamed, unless nil, returns today's name of a commune, given its code and its name in the national list.
 	Renamed func(code, listed string) string
@@ -104,7 +106,8 @@ func (d *Desk) standing(c places.Commune, all []*Invitation) Standing {
 		if i.Used != nil && i.Used.JoinedMS != 0 && (s.JoinedMS == 0 || i.Used.JoinedMS < s.JoinedMS) {
 			s.JoinedMS = i.Used.JoinedMS
 		}
-		if !i.Cancelled {
+		isSuperseded := s.Newest != nil && i.Used != nil && !i.waits() && d.isMisdated(i)
+		if !i.Cancelled && !isSuperseded {
 			s.Newest = i
 		}
 	}
@@ -115,7 +118,7 @@ func (d *Desk) standing(c places.Commune, all []*Invitation) Standing {
 		s.State = Waits
 	case i.Used != nil:
 		s.State = Joined
-	case d.Now().After(time.UnixMilli(i.UntilMS)):
+	case d.hasExpired(i), d.isMisdated(i):
 		s.State = Old
 	case s.JoinedMS != 0:
 		s.State = Anew
@@ -269,6 +272,7 @@ func (d *Desk) Answer(request []byte) (answer []byte, waits bool, err error) {
 		return nil, false, fmt.Errorf("a request to join: %w", err)
 	}
 	a := &Answer{Format: format, TimeMS: d.Now().UnixMilli()}
+	i.Expired = i.Used == nil && d.hasExpired(i)
 	refused := i.admit(o, d.Now())
 	if refused == nil && d.wasCut(o) {
 		refused = ErrCut
@@ -323,7 +327,7 @@ func (d *Desk) admitted(i *Invitation, o office, r *Request, a *Answer) error {
 }
 
 func (d *Desk) opened() ed25519.PrivateKey {
-	if d.key != nil && d.Now().After(d.until) {
+	if d.key != nil && d.Clock.Or(d.Now).Steady().After(d.until) {
 		d.key = nil
 	}
 	return d.key

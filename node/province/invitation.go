@@ -22,6 +22,7 @@ type Invitation struct {
 	Cancelled bool   `json:"cancelled,omitempty"` // another one took its place
 	Used      *Used  `json:"used,omitempty"`      // nil: nobody has come with it yet
 	Others    uint   `json:"others,omitempty"`    // how often another office tried it afterwards
+	Expired   bool   `json:"expired,omitempty"`   // it has ended unused, whatever the date is now
 }
 
 // Used describes the office that has used an invitation, and has joined or waits to be certified.
@@ -61,7 +62,7 @@ func (i *Invitation) admit(o office, now time.Time) error {
 			"Máy chủ của {tỉnh} đang chạy sai ngày (%s). Hãy gọi {tỉnh} chỉnh lại ngày giờ ở đó, rồi thử lại.",
 			"the {province}'s server has the wrong date (%s); call the {province} to set it, then try again",
 			day(now.UnixMilli()))},
-		{now.After(time.UnixMilli(i.UntilMS)), level.Errorf(node.Conflict,
+		{i.Expired || now.After(time.UnixMilli(i.UntilMS)), level.Errorf(node.Conflict,
 			"Thư mời này đã hết hạn ngày %s. Hãy xin {tỉnh} thư mời mới.",
 			"this invitation ended on %s; ask the {province} for a new one", day(i.UntilMS))},
 		{!o.certifiesOnly(i.Commune), level.Errorf(node.Forbidden,

@@ -23,6 +23,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
+	"github.com/vungxa/vungxa/node/internal/base/clock"
 	"github.com/vungxa/vungxa/node/internal/machine/rollback"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
@@ -71,6 +72,7 @@ type Book struct {
 	Pack  *schema.Pack
 	Acts  *acts.Log
 	Now   func() time.Time
+	Clock *clock.Clock // if it is nil, Now is taken as true
 	Rand  io.Reader
 	Group Group // nil unless the machine is a member of a cluster
 	// MakerDisabled reports whether the officer who made a token no longer works here. It may be nil.
@@ -273,7 +275,7 @@ var (
 
 // checkEnded returns an error for a token that has ended by itself.
 func (b *Book) checkEnded(t Token) error {
-	if t.ExpiresMS != 0 && t.ExpiresMS <= b.Now().UnixMilli() {
+	if t.ExpiresMS != 0 && b.Clock.Or(b.Now).HasExpired(time.UnixMilli(t.MadeMS), time.UnixMilli(t.ExpiresMS).Add(-1)) {
 		return errExpired
 	}
 	if b.MakerDisabled == nil {

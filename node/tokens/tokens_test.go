@@ -9,6 +9,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
+	"github.com/vungxa/vungxa/node/internal/base/clock/clocktest"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
@@ -147,4 +148,23 @@ func TestNoTokenSignsAnyoneInOrMakesTokens(t *testing.T) {
 		_, err := book.Make(t.Context(), "Lan", tokens.Scope{Name: "a", Commands: []string{command}})
 		testkit.Refused(t, command, err, node.Invalid)
 	}
+}
+
+func TestATokenOutlastsALeapAndExpiresWhileTheTimeIsHeld(t *testing.T) {
+	w, book := newBook(t)
+	m := clocktest.New(t, w.Now())
+	book.Now, book.Clock = m.Now, m.Clock
+	s := scope("bao-cao", schema.Figures)
+	s.ExpiresMS = m.Now().Add(time.Hour).UnixMilli()
+	secret := testkit.Must(book.Make(t.Context(), "Lan", s))
+	m.SetSystem(w.Now().AddDate(1, 0, 0))
+	testkit.Check(t, book.RevokeEnded(t.Context()))
+	testkit.Must(book.Check(secret))
+
+	m.Pass(time.Hour)
+	_, err := book.Check(secret)
+	testkit.Refused(t, "an expired token", err, node.Unauthenticated)
+	testkit.Check(t, m.Set(w.Now().Add(time.Minute)))
+	_, err = book.Check(secret)
+	testkit.Refused(t, "the token, after the time was set back", err, node.Unauthenticated)
 }

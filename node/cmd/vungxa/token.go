@@ -52,7 +52,7 @@ func (t tokenNewCmd) scope(now time.Time) *tokens.Scope {
 
 // Run prints the secret alone on the standard output.
 func (t tokenNewCmd) Run(ctx context.Context, c *console) error {
-	made, err := t.do(ctx, c, daemon.TokenOrder{Make: t.scope(time.Now())})
+	made, err := t.do(ctx, c, daemon.TokenOrder{Make: t.scope(time.Now()), Days: int(t.Days)})
 	if err != nil {
 		return err
 	}

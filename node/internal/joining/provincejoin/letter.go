@@ -81,7 +81,7 @@ func Answer(desk *province.Desk, id [4]byte, message []byte) ([]byte, error) {
 		answer.Problem = "replaced"
 	case communes[i].Newest.Used != nil:
 		answer.Problem = "used"
-	case desk.Now().UnixMilli() > communes[i].Newest.UntilMS:
+	case communes[i].Newest.Expired, desk.Now().UnixMilli() > communes[i].Newest.UntilMS:
 		answer.Problem = "expired"
 	default:
 		answer.Commune = communes[i].Code

@@ -37,7 +37,8 @@ func (s *Service) Part() part.Part {
 		Items: []part.Item{{Kind: tokens.Kind, Apply: s.applyToken}},
 		Loops: []loop.Loop{{
 			Name: "tokens.end", Every: time.Hour, Watch: []string{officers.Collection}, LeaderOnly: true,
-			Run: func(ctx context.Context) error { return readonly.Ignore(s.Tokens.RevokeEnded(ctx)) },
+			Changed: []func() <-chan struct{}{s.Tokens.Clock.Or(s.Tokens.Now).Changed},
+			Run:     func(ctx context.Context) error { return readonly.Ignore(s.Tokens.RevokeEnded(ctx)) },
 		}},
 	}
 }
@@ -55,6 +56,8 @@ func (s *Service) applyToken(item hub.Item, store func() error) error {
 type TokenRequest struct {
 	Make   *tokens.Scope `json:"make"`
 	Revoke *string       `json:"revoke"`
+	// Days, unless zero, sets the new token's expiry by the node's time, which a command doesn't know.
+	Days int `json:"days,omitempty"`
 }
 
 // TokenList has the tokens after a request, and the secret of the one that it has created.
@@ -68,7 +71,11 @@ func (s *Service) ManageTokens(ctx context.Context, r TokenRequest) (list TokenL
 	operator := cmdguard.OperatorOf(ctx)
 	by := cmp.Or(operator.Name, s.Console)
 	if r.Make != nil {
-		list.Secret, err = s.Tokens.MakeAs(ctx, operator.ID, by, *r.Make)
+		scope := *r.Make
+		if r.Days > 0 {
+			scope.ExpiresMS = s.Tokens.Now().AddDate(0, 0, r.Days).UnixMilli()
+		}
+		list.Secret, err = s.Tokens.MakeAs(ctx, operator.ID, by, scope)
 	} else if r.Revoke != nil {
 		err = s.Tokens.Revoke(ctx, by, *r.Revoke)
 	}

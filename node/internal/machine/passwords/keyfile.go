@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
@@ -28,7 +29,8 @@ func (s *Service) usable(officer string, working []auth.Officer) []*credential {
 // hasLapsed reports whether a slip is too old, or comes from a machine that is lost or an administrator who has left.
 func (s *Service) hasLapsed(slip *credential, working []auth.Officer) bool {
 	_, issuerWorks := findOfficer(working, slip.Issuer)
-	return s.cfg.Now().UnixMilli()-slip.MadeMS > slipLifetime.Milliseconds() || s.isLost(slip.Machine) ||
+	made := time.UnixMilli(slip.MadeMS)
+	return s.cfg.Clock.Or(s.cfg.Now).HasExpired(made, made.Add(slipLifetime)) || s.isLost(slip.Machine) ||
 		slip.Issuer != "" && !issuerWorks
 }
 

@@ -24,6 +24,7 @@ import (
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/base/clock"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/base/readonly"
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
@@ -64,6 +65,7 @@ type Config struct {
 	Notices  *notices.Board
 	Audit    func(context.Context, acts.Act) error
 	Now      func() time.Time
+	Clock    *clock.Clock // if it is nil, Now is taken as true
 	Rand     io.Reader
 }
 

@@ -18,9 +18,11 @@ import (
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/base/clock"
 	"github.com/vungxa/vungxa/node/internal/base/level"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/base/ports"
+	"github.com/vungxa/vungxa/node/internal/base/readonly"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/joining/admission"
@@ -85,6 +87,7 @@ type DeskConfig struct {
 	// AcceptTunnel takes an office that comes to sync by WebSocket.
 	AcceptTunnel func(net.Conn) error
 	Now          func() time.Time
+	Clock        *clock.Clock // if it is nil, Now is taken as true
 	Rand         io.Reader
 	Log          *slog.Logger
 }
@@ -108,7 +111,7 @@ func NewDesk(cfg DeskConfig) (*Desk, error) {
 	d.Desk = &province.Desk{
 		Province: own, Communes: communes, Root: cfg.Self.Authority, Hub: [][]byte{cfg.Self.Certificate},
 		Items: invitationItems{cfg.Store, cfg.Cluster}, Believe: cfg.Cluster.Trust, IsCut: cfg.Checkpoints.IsRevoked,
-		Peers: d.peers, Now: cfg.Now, Rand: cfg.Rand, Renamed: d.communeName,
+		Peers: d.peers, Now: cfg.Now, Clock: cfg.Clock, Rand: cfg.Rand, Renamed: d.communeName,
 		AdmissionKey: d.admissionKey, Admitting: d.recordAdmission,
 	}
 	return d, nil
@@ -120,6 +123,11 @@ func (d *Desk) Part() part.Part {
 		Name:   "desk",
 		Items:  []part.Item{{Kind: kindInvitation}, {Kind: admission.ItemKind, Withheld: true}},
 		Routes: Routes(d),
+		Loops: []loop.Loop{{
+			Name: "invitations.expire", Every: time.Hour, LeaderOnly: true,
+			Changed: []func() <-chan struct{}{d.Clock.Or(d.Now).Changed},
+			Run:     func(context.Context) error { return readonly.Ignore(d.MarkExpired()) },
+		}},
 		Jobs: []part.Job{
 			newJob(jobCommunes, func(struct{}) (payload.ProvinceCommunes, error) { return d.Communes() }),
 			part.NewJob(jobInvite, func(ctx context.Context, r payload.InviteOrder) (payload.Invited, error) {

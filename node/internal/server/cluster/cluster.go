@@ -28,6 +28,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/health"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/base/clock"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/members"
@@ -61,6 +62,7 @@ type Config struct {
 	Engine  *engine.Engine
 	Sealer  hub.Sealer // encrypts Raft's files
 	Now     func() time.Time
+	Clock   *clock.Clock // if it is nil, Now is taken as true
 	Log     *slog.Logger
 
 	// These are opened after the Cluster is constructed. Raft returns nil in an office, and on a server that is opened

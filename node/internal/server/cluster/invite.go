@@ -64,13 +64,16 @@ func (a *Admin) Invite(ctx context.Context, request ChangeRequest) (InvitationCo
 	if err != nil {
 		return InvitationCode{}, err
 	}
-	invitation := &Invitation{admin: a, key: key, expires: a.cluster.cfg.Now().Add(invitationLifetime)}
+	invitation := &Invitation{admin: a, key: key, expires: a.steady().Add(invitationLifetime)}
 	if invitation.code, err = join.ParseCode(text); err != nil {
 		return InvitationCode{}, err
 	}
 	a.setInvitation(invitation)
-	return InvitationCode{Code: desk.JoinAddress() + "/" + text, UntilMS: invitation.expires.UnixMilli()}, nil
+	until := a.cluster.cfg.Now().Add(invitationLifetime)
+	return InvitationCode{Code: desk.JoinAddress() + "/" + text, UntilMS: until.UnixMilli()}, nil
 }
+
+func (a *Admin) steady() time.Time { return a.cluster.cfg.Clock.Or(a.cluster.cfg.Now).Steady() }
 
 func (a *Admin) setInvitation(invitation *Invitation) {
 	a.mu.Lock()
@@ -82,7 +85,7 @@ func (a *Admin) setInvitation(invitation *Invitation) {
 func (a *Admin) Invitation(id [4]byte) *Invitation {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	if a.invitation != nil && a.cluster.cfg.Now().After(a.invitation.expires) {
+	if a.invitation != nil && a.steady().After(a.invitation.expires) {
 		a.invitation = nil
 	}
 	if a.invitation != nil && a.invitation.code.ID == id {
