@@ -49,6 +49,7 @@ import (
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/access"
+	"github.com/vungxa/vungxa/node/internal/base/clock"
 	"github.com/vungxa/vungxa/node/internal/base/idempotency"
 	"github.com/vungxa/vungxa/node/internal/feature/findings"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
@@ -198,6 +199,7 @@ type Config struct {
 	Setup    *Setup  // nil once an office exists
 	Locked   *Locked // nil while the store is open
 	Now      func() time.Time
+	Clock    *clock.Clock // if it is nil, Now is taken as true
 	Log      *slog.Logger
 	Visit    func(ctx context.Context, to string) (Visited, error) // nil if viewed from another machine
 	// Access receives the events of the access log. It must not block. If it is nil, nothing is logged.

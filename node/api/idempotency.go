@@ -76,7 +76,7 @@ func (s *server) once(
 	if request == nil {
 		return f(ctx)
 	}
-	return s.answers.Do(ctx, *request, s.Now(), func() (any, error) {
+	return s.answers.Do(ctx, *request, s.Clock.Or(s.Now).Steady(), func() (any, error) {
 		// A lost connection must not stop the work halfway, or the repeat would do the first half again.
 		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), writeTimeout)
 		defer cancel()

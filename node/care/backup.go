@@ -77,6 +77,10 @@ func (n *Node) Backup(ctx context.Context, o BackupOrder) (r BackupReport, err e
 	if err := readBack(ctx, set, r.Number, n.rester(ctx)); err != nil {
 		return r, err
 	}
+	if o.Keep > 0 && n.Clock.Or(n.Now).Doubted() {
+		n.Log.Warn("no old backup is removed while this machine's date is in doubt; run `vungxa clock`")
+		return r, nil
+	}
 	if o.Keep > 0 && len(r.LeftOut) == 0 { // An older backup may be the only one that still has what is damaged.
 		r.Expired, err = set.Expire(o.Keep)
 	}

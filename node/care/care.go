@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/base/clock"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
@@ -20,6 +21,7 @@ import (
 type Options struct {
 	Secrets    []keyring.Secret // open the key file
 	Now        func() time.Time
+	Clock      *clock.Clock // if it is nil, Now is taken as true
 	Rand       io.Reader
 	Log        *slog.Logger
 	Busy       func() bool           // whether heavy writers should wait for memory

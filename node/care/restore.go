@@ -8,6 +8,7 @@ import (
 	"io"
 	"path/filepath"
 	"strings"
+	"time"
 
 	"filippo.io/age"
 
@@ -18,6 +19,7 @@ import (
 	"github.com/vungxa/vungxa/node/decisions/erasure"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/base/clock"
 	"github.com/vungxa/vungxa/node/internal/machine/rollback"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/backup"
@@ -178,7 +180,11 @@ func restoreStore(ctx context.Context, dir string, keys keyring.Keys, set *backu
 		return nil, err
 	}
 	err = s.Update(func(tx *store.Tx) error {
-		return errors.Join(BeginEpoch(tx, opts.Now().Unix()), rollback.RecordRestore(tx, m.MadeMS, opts.Now().UnixMilli()))
+		now := opts.Now()
+		if !clock.IsPossible(now) { // The backup's tokens must still count as older than the restore.
+			now = time.UnixMilli(m.MadeMS + 1)
+		}
+		return errors.Join(BeginEpoch(tx, now.Unix()), rollback.RecordRestore(tx, m.MadeMS, now.UnixMilli()))
 	})
 	return files, err
 }

@@ -17,7 +17,9 @@ import (
 var rotationStep = func(string) {}
 
 func (o Options) forCare(busy func() bool) care.Options {
-	return care.Options{Secrets: o.Secrets, Now: o.Now, Rand: o.Rand, Log: o.Log, Busy: busy, OnRotation: rotationStep}
+	return care.Options{
+		Secrets: o.Secrets, Now: o.Now, Clock: o.clock, Rand: o.Rand, Log: o.Log, Busy: busy, OnRotation: rotationStep,
+	}
 }
 
 // careNode bundles what is open of this node for maintenance tasks such as backup, verification and repair.

@@ -14,7 +14,7 @@ import (
 func (d *Daemon) accessLog() *accesslog.Log {
 	if d.access == nil {
 		d.access = accesslog.New(accesslog.Config{
-			Store: d.store, Engine: d.engine, Self: d.self, Pack: d.Pack, Now: d.opts.Now,
+			Store: d.store, Engine: d.engine, Self: d.self, Pack: d.Pack, Now: d.opts.Now, Clock: d.opts.clock,
 		})
 	}
 	return d.access

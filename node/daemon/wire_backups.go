@@ -16,7 +16,7 @@ import (
 // dailyBackups returns the scheduler of daily backups. A running node makes it with its parts, a command on first use.
 func (d *Daemon) dailyBackups() *backups.Scheduler {
 	if d.scheduler == nil {
-		service, halfSpeed := d.backups(), maintenance.HalfSpeed(d.opts.Now)
+		service, halfSpeed := d.backups(), maintenance.HalfSpeed(d.opts.clock.Steady)
 		service.Node.Rest = func(ctx context.Context) {
 			if d.forRunning && d.store.Large() {
 				halfSpeed(ctx)

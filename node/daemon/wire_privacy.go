@@ -19,7 +19,7 @@ import (
 func (d *Daemon) newPrivacy(accounts func() *auth.Auth) *privacy.Service {
 	cfg := privacy.Config{
 		Engine: d.engine, Pack: d.Pack, Erasures: d.erasures(), Machine: d.machineFacts, Merges: d.duplicates(),
-		Audit: d.acts().Note, Notify: d.noticeBoard().Post, Now: d.opts.Now,
+		Audit: d.acts().Note, Notify: d.noticeBoard().Post, Now: d.opts.Now, Clock: d.opts.clock,
 		Identify: func(ctx context.Context, among []string, password, secondFactor string) (auth.Officer, error) {
 			return accounts().Identify(ctx, among, password, secondFactor)
 		},

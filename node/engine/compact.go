@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"sort"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -29,9 +30,19 @@ const compactEntries = 64
 // Compact calls rest, if set, after each batch and without the write lock.
 func (e *Engine) Compact(ctx context.Context, retention time.Duration, rest func(context.Context)) (dropped int, err error) {
 	now := e.nowMS()
+	// Age leaves out the time that a correction has skipped, so the limit may lie further back than the retention.
+	oldUntil := int64(sort.Search(int(now)+1, func(ms int) bool { return e.age(int64(ms)) < retention })) - 1
 	return e.compactUntil(ctx, rest, func(a *crdt.Authority) int64 {
-		return min(now, a.TimeMS) - retention.Milliseconds() // a clock in 2099 makes nothing old
+		return min(oldUntil, a.TimeMS-retention.Milliseconds()) // a clock in 2099 makes nothing old
 	})
+}
+
+// age returns how old something is, for deciding whether to delete it.
+func (e *Engine) age(atMS int64) time.Duration {
+	if e.cfg.Age == nil {
+		return time.UnixMilli(e.nowMS()).Sub(time.UnixMilli(atMS))
+	}
+	return e.cfg.Age(time.UnixMilli(atMS))
 }
 
 func (e *Engine) compactUntil(ctx context.Context, rest func(context.Context), until func(*crdt.Authority) int64) (dropped int, err error) {

@@ -49,11 +49,10 @@ type StoredDraft struct {
 // encrypted to the first key from then on.
 func (e *Engine) Drafts(officer string, keys []*ecdh.PrivateKey) (drafts []StoredDraft, err error) {
 	var stored []StoredDraft
-	oldest := e.nowMS() - draftsLast.Milliseconds()
 	err = e.cfg.Store.View(func(tx *store.Tx) error {
 		return tx.Locals(localDraftAt, func(name string, at []byte) error {
 			key, own := strings.CutPrefix(name, draftName(officer, ""))
-			if !own || len(at) != 8 || int64(binary.BigEndian.Uint64(at)) < oldest {
+			if !own || len(at) != 8 || e.age(int64(binary.BigEndian.Uint64(at))) > draftsLast {
 				return nil
 			}
 			form, err := tx.Local(localDraft, name)
@@ -90,7 +89,7 @@ func replaceDraft(tx *store.Tx, name string, stored []byte) error {
 func (e *Engine) PutDraft(officer, key string, form []byte) error {
 	now := e.nowMS()
 	return e.cfg.Store.Update(func(tx *store.Tx) error {
-		if err := forgetDrafts(tx, officer, draftName(officer, key), now); err != nil || form == nil {
+		if err := e.forgetDrafts(tx, officer, draftName(officer, key)); err != nil || form == nil {
 			return err
 		}
 		if err := tx.PutLocal(localDraftAt, draftName(officer, key), binary.BigEndian.AppendUint64(nil, uint64(now))); err != nil {
@@ -102,7 +101,7 @@ func (e *Engine) PutDraft(officer, key string, form []byte) error {
 
 // forgetDrafts removes the draft named written, all expired drafts, and the officer's oldest ones as needed to make
 // room for one more.
-func forgetDrafts(tx *store.Tx, officer, written string, now int64) error {
+func (e *Engine) forgetDrafts(tx *store.Tx, officer, written string) error {
 	type draft struct {
 		name string
 		atMS int64
@@ -116,7 +115,7 @@ func forgetDrafts(tx *store.Tx, officer, written string, now int64) error {
 		}
 		switch {
 		case name == written:
-		case now-d.atMS > draftsLast.Milliseconds():
+		case e.age(d.atMS) > draftsLast:
 			gone = append(gone, name)
 		case strings.HasPrefix(name, draftName(officer, "")):
 			own = append(own, d)

@@ -58,6 +58,8 @@ type Config struct {
 	// Doubted reports whether Now is in doubt. A save carries Now's time while it is, or while the stamps are ahead of
 	// it. If Doubted is nil, the stamp is a save's only time.
 	Doubted func() bool
+	// Age returns how old something dated t is, for deciding whether to delete it. If it is nil, Now decides.
+	Age func(t time.Time) time.Duration
 	// Series returns the prefix of the record numbers that this machine issues. If it is nil, all codes are temporary.
 	// It must not save.
 	Series func() (Series, error)

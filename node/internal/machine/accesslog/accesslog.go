@@ -26,6 +26,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/access"
+	"github.com/vungxa/vungxa/node/internal/base/clock"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/base/readonly"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
@@ -48,6 +49,7 @@ type Config struct {
 	Self   *home.Self
 	Pack   func() *schema.Pack
 	Now    func() time.Time
+	Clock  *clock.Clock // if it is nil, Now is taken as true
 }
 
 // Log is one machine's access log. Its methods may be called from several goroutines.

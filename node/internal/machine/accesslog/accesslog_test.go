@@ -15,6 +15,7 @@ import (
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/access"
+	"github.com/vungxa/vungxa/node/internal/base/clock/clocktest"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
@@ -330,4 +331,18 @@ func TestEachSignInReadsTheSuccessfulOnesFromDigests(t *testing.T) {
 	testkit.Equal(t, "before a digest", signIns(), "false []")
 	testkit.Check(t, m.SendDigest(t.Context()))
 	testkit.Equal(t, "after it", signIns(), "true [officer-0 officer-1]")
+}
+
+func TestNeitherADoubtNorACorrectionExpiresLines(t *testing.T) {
+	m := newLaptop(t)
+	m.signIns(keepDays, day)
+	pc := clocktest.New(t, m.now)
+	m.cfg.Now, m.cfg.Clock = pc.Now, pc.Clock
+	testkit.Check(t, pc.Set(m.now.AddDate(1, 0, 0)))
+	testkit.Check(t, m.Expire())
+	m.wantIntact(keepDays)
+	pc.SetSystem(m.now.AddDate(-17, 0, 0))
+	pc.Pass(30 * day)
+	testkit.Check(t, m.Expire())
+	m.wantIntact(keepDays)
 }

@@ -199,7 +199,7 @@ func (l *Log) expiredBlocks(tx *store.Tx) (expired []uint64, start position, err
 	if err != nil {
 		return nil, start, err
 	}
-	start, oldest := e.Start, l.cfg.Now().Add(-keepDays*24*time.Hour).UnixMilli()/dayMS
+	start = e.Start
 	err = eachBlock(tx, false, func(first uint64, block []byte) bool {
 		at := start
 		for _, ln := range linesOf(first, block) {
@@ -207,7 +207,8 @@ func (l *Log) expiredBlocks(tx *store.Tx) (expired []uint64, start position, err
 				return false
 			}
 		}
-		if first >= keepFrom || dayOf(block) >= oldest || len(expired) == maxAppend {
+		age := l.cfg.Clock.Or(l.cfg.Now).Age(time.UnixMilli((dayOf(block) + 1) * dayMS))
+		if first >= keepFrom || age < keepDays*24*time.Hour || len(expired) == maxAppend {
 			return false
 		}
 		expired, start = append(expired, first), at

@@ -18,6 +18,8 @@ import (
 	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/due"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/base/clock"
+	"github.com/vungxa/vungxa/node/internal/base/clock/clocktest"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/joining/founding"
@@ -299,4 +301,26 @@ func TestOnlyTheFirstBackupIsAnnounced(t *testing.T) {
 	p.after(day)
 	p.wantBackups(drive, "[1 2]")
 	equal(t, "whether the backup could be read at each call", known, "[true]")
+}
+
+func TestBackupsGoOnUnderAWrongClockAndNoneIsRemovedForIt(t *testing.T) {
+	p, drive := newPC(t), t.TempDir()
+	m := clocktest.New(t, p.now)
+	p.cfg.Node.Now, p.cfg.Node.Clock = m.Now, m.Clock
+	wantAfter := func(d time.Duration, numbers string) {
+		t.Helper()
+		m.Pass(d)
+		check(t, p.RunDue(t.Context()))
+		p.wantBackups(drive, numbers)
+	}
+	p.configure(drive, 2)
+	m.SetSystem(p.now.AddDate(1, 0, 0))
+	wantAfter(day, "[1 2]")
+	wantAfter(day, "[1 2 3]")
+	check(t, m.Set(m.System()))
+	wantAfter(0, "[1 2 3 4]")
+	check(t, m.Set(p.now.Add(2*day)))
+	testkit.Equal(t, "next year's backup passes for a recent one", p.warning() == "", false)
+	wantAfter(0, "[1 2 3 4 5]")
+	wantAfter(clock.SettlingTime, "[4 5]")
 }

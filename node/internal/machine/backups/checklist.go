@@ -15,7 +15,7 @@ func (s *Scheduler) Checklist(context.Context) ([]protection.ChecklistItem, erro
 	plan, err := s.load()
 	var own time.Time
 	for _, d := range plan.Destinations {
-		if made := time.UnixMilli(d.GoodMS); d.GoodMS != 0 && made.After(own) {
+		if made := time.UnixMilli(d.GoodMS); d.GoodMS != 0 && made.After(own) && !s.isMisdated(made) {
 			own = made
 		}
 	}
@@ -39,3 +39,6 @@ func (s *Scheduler) Checklist(context.Context) ([]protection.ChecklistItem, erro
 	}
 	return []protection.ChecklistItem{item}, err
 }
+
+// isMisdated reports whether a backup was made under a date that is still to come. It must not pass for a recent one.
+func (s *Scheduler) isMisdated(made time.Time) bool { return made.Sub(s.cfg.Node.Now()) > 24*time.Hour }

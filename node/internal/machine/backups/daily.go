@@ -32,6 +32,8 @@ func (s *Scheduler) RunDue(ctx context.Context) error {
 			if _, err := s.backUp(ctx, d, root); err != nil && ctx.Err() == nil {
 				s.cfg.Node.Log.Warn("a daily backup has failed", "destination", d.ID, "error", err)
 			}
+		} else if connected {
+			s.catchUpRotation(d, root, plan.Keep)
 		}
 	}
 	return err
@@ -62,14 +64,14 @@ func (s *Scheduler) dayOf(t time.Time) string {
 
 // backUp makes one backup on a destination, and remembers how it went. s.working is held.
 func (s *Scheduler) backUp(ctx context.Context, d destination, root string) (report care.BackupReport, err error) {
-	written := false
+	written, postponed := false, false
 	s.mu.Lock()
 	s.running = d.ID
 	s.mu.Unlock()
 	defer func() {
 		s.mu.Lock()
 		defer s.mu.Unlock()
-		s.running, s.attempts[d.ID] = "", attempt{s.cfg.Node.Now(), err, written}
+		s.running, s.attempts[d.ID] = "", attempt{s.cfg.Node.Now(), err, written, postponed}
 	}()
 	plan, err := s.load()
 	if err != nil {
@@ -101,10 +103,33 @@ func (s *Scheduler) backUp(ctx context.Context, d destination, root string) (rep
 	if err := s.rememberGood(d.ID, root, report); err != nil {
 		return report, err
 	}
+	if postponed = !s.timeIsSettled(); postponed {
+		return report, nil
+	}
 	return report, s.withSet(folder, func(set *backup.Set) (err error) {
 		report.Expired, err = set.Expire(plan.Keep)
 		return err
 	})
+}
+
+func (s *Scheduler) timeIsSettled() bool { return s.cfg.Node.Clock.Or(s.cfg.Node.Now).IsSettled() }
+
+// catchUpRotation removes the old backups that today's has left in place because of the clock. s.working is held.
+func (s *Scheduler) catchUpRotation(d destination, root string, keep int) {
+	s.mu.Lock()
+	last := s.attempts[d.ID]
+	s.mu.Unlock()
+	if !last.postponed || !s.timeIsSettled() {
+		return
+	}
+	last.postponed = false
+	last.err = s.withSet(filepath.Join(root, dailyFolder, d.Folder), func(set *backup.Set) error {
+		_, err := set.Expire(keep)
+		return err
+	})
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.attempts[d.ID] = last
 }
 
 func (s *Scheduler) rememberGood(id, root string, report care.BackupReport) error {

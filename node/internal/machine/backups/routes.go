@@ -44,7 +44,7 @@ func (s *Scheduler) age(context.Context, route.Caller, *struct{}) (answer Backup
 	s.mu.Unlock()
 	colleagues := s.cfg.Colleagues()
 	newest := colleagues
-	if own, ok := s.cfg.LastTime(); ok && own.After(newest) {
+	if own, ok := s.cfg.LastTime(); ok && own.After(newest) && !s.isMisdated(own) {
 		newest = own
 	}
 	isOld := func(made time.Time) bool { return s.cfg.Node.Now().Sub(made) >= officestatus.BackupOldAfter }

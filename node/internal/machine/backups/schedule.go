@@ -87,9 +87,10 @@ type Scheduler struct {
 }
 
 type attempt struct {
-	at      time.Time
-	err     error
-	written bool // The backup was read back, so another one today would be no better.
+	at        time.Time
+	err       error
+	written   bool // The backup was read back, so another one today would be no better.
+	postponed bool // the old backups are still to be removed
 }
 
 // NewScheduler returns a Scheduler that does nothing until its loop runs.

@@ -19,6 +19,7 @@ import (
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/base/clock"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/store"
@@ -59,6 +60,7 @@ type Config struct {
 	// Writable is called whenever the disk is found to have room, to repeat writes that a full disk had refused.
 	Writable func()
 	Now      func() time.Time
+	Clock    *clock.Clock // if it is nil, Now is taken as true
 	Log      *slog.Logger
 }
 
@@ -70,7 +72,10 @@ type Service struct {
 }
 
 // New returns a Service that does nothing until its loops run.
-func New(cfg Config) *Service { return &Service{cfg: cfg} }
+func New(cfg Config) *Service {
+	cfg.Clock = cfg.Clock.Or(cfg.Now)
+	return &Service{cfg: cfg}
+}
 
 // Part returns what maintenance adds to a node.
 func (s *Service) Part() part.Part {
@@ -99,7 +104,7 @@ func (s *Service) daily(ctx context.Context) error {
 	if ctx.Err() != nil {
 		return err
 	}
-	if err = errors.Join(err, collect(ctx), s.Compact(ctx)); err == nil {
+	if err = errors.Join(err, collect(ctx), s.Compact(ctx)); err == nil && s.cfg.Clock.IsSettled() {
 		s.lastCleanUp = cleaned
 	}
 	return err
@@ -137,9 +142,13 @@ func (s *Service) readTime(file string) time.Time {
 	return at
 }
 
-// CollectAttachments finishes pending erasures, and removes attachments that no record refers to.
+// CollectAttachments finishes pending erasures, and removes attachments that no record refers to. It removes
+// none while the time is in doubt, or was just corrected.
 func (s *Service) CollectAttachments(ctx context.Context) error {
 	erasing := s.finishErasures(ctx)
+	if !s.cfg.Clock.IsSettled() {
+		return erasing
+	}
 	done, err := s.collect(ctx)
 	if err != nil {
 		return errors.Join(erasing, fmt.Errorf("remove unused attachments: %w", err))

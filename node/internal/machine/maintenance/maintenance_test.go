@@ -10,6 +10,8 @@ import (
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/base/clock"
+	"github.com/vungxa/vungxa/node/internal/base/clock/clocktest"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
@@ -66,4 +68,29 @@ func TestRestartCollectsAttachmentsOnlyWhenDue(t *testing.T) {
 			testkit.Equal(t, "kept a day after the first collection", keptAfter(24*time.Hour), false)
 		})
 	}
+}
+
+func TestUnusedAttachmentsStayUntilTheTimeIsSettled(t *testing.T) {
+	dir, m := t.TempDir(), clocktest.New(t, testkit.Start)
+	e := testkit.OpenEngine(t, filepath.Join(dir, home.DirStore), testkit.Key("box"), engine.Config{})
+	defer func() { testkit.Check(t, e.Close()) }()
+	open := func() *attach.Store {
+		options := attach.Options{Keys: keyring.Keys{Data: [32]byte{1}}}
+		return testkit.Must(attach.OpenStore(filepath.Join(dir, "scans"), options))
+	}
+	unused, _, err := open().Put(t.Context(), strings.NewReader("a scan of an unsaved form"))
+	testkit.Check(t, err)
+	m.Reboot(testkit.Start.AddDate(1, 0, 0))
+	s := New(Config{
+		Dir: dir, Store: e.Store, Engine: e.Engine, Log: testkit.Log, Now: m.Now, Clock: m.Clock, Attachments: open(),
+	})
+	isKept := func() bool {
+		testkit.Check(t, s.daily(t.Context()))
+		return testkit.Must(s.cfg.Attachments.Has(unused))
+	}
+	testkit.Equal(t, "kept in doubt", isKept(), true)
+	testkit.Check(t, m.Set(m.System()))
+	testkit.Equal(t, "kept at the correction", isKept(), true)
+	m.Pass(clock.SettlingTime)
+	testkit.Equal(t, "kept afterwards", isKept(), false)
 }

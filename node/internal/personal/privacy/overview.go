@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/clock"
 	"github.com/vungxa/vungxa/node/internal/personal/erasures"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -77,7 +78,7 @@ func (s *Service) retention() (terms []RetentionTerm, expired []RecordSummary, e
 	hasTerm := func(c *schema.Collection) bool { return c.Privacy.Years > 0 }
 	pack := s.cfg.Pack()
 	err = s.each(s.cfg.Scope, hasTerm, func(r record) {
-		if r.expiredAt(s.cfg.Now()) && r.refusal() == nil {
+		if r.expiredAt(s.cfg.Now()) && r.refusal() == nil && !s.cfg.Clock.Or(s.cfg.Now).Doubted() {
 			counts[r.c.ID]++
 			expired = append(expired, s.summary(r))
 		}
@@ -97,6 +98,9 @@ func (r record) expiredAt(now time.Time) bool {
 	since := r.MadeMS
 	if _, resolved, _ := r.c.Fact(r.Values); resolved != nil {
 		since = *resolved
+	}
+	if r.MadeMS != 0 && !clock.IsPossible(time.UnixMilli(r.MadeMS)) && !clock.IsPossible(time.UnixMilli(since)) {
+		return false // A clock without a battery has dated it.
 	}
 	return since != 0 && !r.unfinished() && time.UnixMilli(since).AddDate(r.c.Privacy.Years, 0, 0).Before(now)
 }

@@ -22,6 +22,7 @@ import (
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/clock"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
 	"github.com/vungxa/vungxa/node/internal/people/duplicates"
@@ -46,6 +47,7 @@ type Config struct {
 	Audit   func(context.Context, acts.Act) error
 	Notify  func(context.Context, notices.Notice) error
 	Now     func() time.Time
+	Clock   *clock.Clock // if it is nil, Now is taken as true
 }
 
 // Service does the duties of one node.

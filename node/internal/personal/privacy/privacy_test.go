@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/clock/clocktest"
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
 	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
 	"github.com/vungxa/vungxa/node/internal/personal/erasures"
@@ -218,6 +219,11 @@ func TestWhatIsPastItsTermIsOnlyProposed(t *testing.T) {
 	expired := testkit.Must(o.Overview()).Expired
 	equal(t, "proposed", []any{len(expired), expired[0].Ref}, []any{1, old})
 	equal(t, "the proposed record", o.record(old).Values["ChuHoSo"], name)
+
+	m := clocktest.New(t, o.cfg.Now())
+	m.SetSystem(m.Now().AddDate(1, 0, 0))
+	o.cfg.Clock = m.Clock
+	equal(t, "proposed while the time is in doubt", len(testkit.Must(o.Overview()).Expired), 0)
 }
 
 func TestTheReportCountsWhatALostMachineHeld(t *testing.T) {
