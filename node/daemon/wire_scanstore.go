@@ -24,7 +24,7 @@ func (d *Daemon) newScanStore() *scanstore.Service {
 		},
 		SameProgram: d.checkSameProgram,
 		Stored:      func(h attach.Hash) { d.currentReplica().Came(h) },
-		Now:         d.opts.Now, Rand: d.opts.Rand,
+		Now:         d.opts.Now, Clock: d.opts.clock, Rand: d.opts.Rand,
 	})
 }
 

@@ -48,7 +48,8 @@ var ErrVersioned = errors.New("the bucket has versioning")
 // Error is a refusal by the object store.
 type Error struct {
 	Status int
-	Code   string // such as SignatureDoesNotMatch; empty if the answer names none
+	Code   string    // such as SignatureDoesNotMatch; empty if the answer names none
+	at     time.Time // by the store's clock; zero if it didn't say
 }
 
 func (e *Error) Error() string {
@@ -124,8 +125,22 @@ func discard(response *http.Response, err error) error {
 	return response.Body.Close()
 }
 
-// send sends a request for what follows the bucket's name in the address: an object's path, or a query.
+// send sends a request for what follows the bucket's name in the address: an object's path, or a query. If a store
+// with another time refuses it, it is signed once more with that time, so that scans don't depend on this machine's.
 func (c Client) send(ctx context.Context, method, resource string, content []byte) (*http.Response, error) {
+	response, err := c.sendOnce(ctx, method, resource, content)
+	refusal, ok := errors.AsType[*Error](err)
+	if !ok || refusal.Status != http.StatusForbidden || refusal.at.IsZero() || refusal.at.Sub(c.Now()).Abs() < maxSkew {
+		return response, err
+	}
+	c.Now = func() time.Time { return refusal.at }
+	return c.sendOnce(ctx, method, resource, content)
+}
+
+// maxSkew is the difference between two clocks from which it may be the reason for a refusal.
+const maxSkew = 5 * time.Minute
+
+func (c Client) sendOnce(ctx context.Context, method, resource string, content []byte) (*http.Response, error) {
 	address := strings.TrimSuffix(c.Endpoint, "/") + "/" + c.Name + resource
 	request, err := http.NewRequestWithContext(ctx, method, address, bytes.NewReader(content))
 	if err != nil {
@@ -144,7 +159,8 @@ func (c Client) send(ctx context.Context, method, resource string, content []byt
 	defer response.Body.Close()
 	var refusal struct{ Code string }
 	_ = xml.NewDecoder(io.LimitReader(response.Body, 4<<10)).Decode(&refusal) // The status alone will do.
-	return nil, &Error{Status: response.StatusCode, Code: refusal.Code}
+	at, _ := http.ParseTime(response.Header.Get("Date"))
+	return nil, &Error{Status: response.StatusCode, Code: refusal.Code, at: at}
 }
 
 // sign adds the headers of Signature Version 4 to a request.

@@ -72,3 +72,20 @@ func TestClientSpeaksHTTP2(t *testing.T) {
 		t.Errorf("the client spoke %s", response.Proto)
 	}
 }
+
+func TestARequestIsSignedAgainWithTheStoresTime(t *testing.T) {
+	right := time.Date(2026, 11, 2, 8, 0, 0, 0, time.UTC)
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		w.Header().Set("Date", right.Format(http.TimeFormat))
+		if r.Header.Get("X-Amz-Date") != "20261102T080000Z" {
+			w.WriteHeader(http.StatusForbidden)
+		}
+	}))
+	defer server.Close()
+	held := func() time.Time { return right.AddDate(0, 0, -30) }
+	client := Client{Bucket: Bucket{Endpoint: server.URL, Name: "scans"}, HTTP: NewHTTPClient(), Now: held}
+	defer client.HTTP.CloseIdleConnections()
+	if err := client.Put(t.Context(), "key", []byte("content")); err != nil {
+		t.Error(err)
+	}
+}

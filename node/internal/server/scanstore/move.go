@@ -141,7 +141,8 @@ var errBatchFull = errors.New("the batch is full")
 // moveOld uploads a batch of the directory's older files, and removes their copies there.
 func (s *Service) moveOld(ctx context.Context, b bucket) error {
 	var moved []attach.Hash
-	failed := s.cfg.Attachments.EachBefore(ctx, s.cfg.Now().Add(-keepLocal), func(h attach.Hash) error {
+	before := s.cfg.Clock.Or(s.cfg.Now).System().Add(-keepLocal) // The system dates the files.
+	failed := s.cfg.Attachments.EachBefore(ctx, before, func(h attach.Hash) error {
 		stored, err := s.upload(ctx, b, h)
 		if errors.Is(err, errNotHere) {
 			return nil

@@ -21,6 +21,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/clock"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/base/s3"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
@@ -69,6 +70,7 @@ type Config struct {
 	// Stored is told of each attachment that the bucket is newly known to have.
 	Stored func(attach.Hash)
 	Now    func() time.Time
+	Clock  *clock.Clock // if it is nil, Now is taken as true
 	Rand   io.Reader
 }
 
