@@ -28,7 +28,7 @@ func (s *Sender) RaiseAlone(ctx context.Context, alarm Alarm) error {
 	}
 	attempts := s.alone[alarm.ID]
 	for _, ch := range channels.active() {
-		if last := attempts[ch.to]; !last.delivered && s.cfg.Now().Sub(last.at) >= retryAlone {
+		if last := attempts[ch.to]; !last.delivered && s.cfg.Now().Sub(last.at).Abs() >= retryAlone {
 			_, delivered := s.deliver(ctx, ch, []Alarm{alarm})
 			attempts[ch.to] = attempt{s.cfg.Now(), delivered}
 		}

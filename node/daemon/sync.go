@@ -178,7 +178,7 @@ func (d *Daemon) carrier(peers []replica.Peer) replica.Carrier {
 		}
 	}
 	thinLink := d.revocation.OverThinLink(replica.Over(d.thin), d.opts.Now)
-	both := carrier.NewFallback(fast, d.router.Thin(thinLink), thinAddresses, d.opts.clock.System, d.opts.Log)
+	both := carrier.NewFallback(fast, d.router.Thin(thinLink), thinAddresses, d.opts.clock.Steady, d.opts.Log)
 	both.Ways = d.router.Count
 	return both
 }

@@ -40,7 +40,7 @@ func (d *Daemon) newMaintenance() *maintenance.Service {
 	return maintenance.New(maintenance.Config{
 		Dir: d.dir, Store: d.store, Engine: d.engine, Attachments: d.attachments, ServerScopes: serverScopes,
 		RetentionDays: int(d.self.Config.RetentionDays), ReturnMemory: d.limitsMemory(), Writable: d.writeLater,
-		Now: d.opts.Now, Log: d.opts.Log,
+		Now: d.opts.Now, Clock: d.opts.clock, Log: d.opts.Log,
 	})
 }
 
@@ -48,7 +48,7 @@ func (d *Daemon) newMaintenance() *maintenance.Service {
 func (d *Daemon) openHealth() (err error) {
 	d.health, err = health.Open(health.Config{
 		Own: d.self.Claims.Device, Store: d.store, Sign: d.sign, Claims: d.self.Directory.ByDevice,
-		Boot: heartbeat.BootID(), Now: d.opts.Now, Log: d.opts.Log,
+		Boot: heartbeat.BootID(), Now: d.opts.Now, Clock: d.opts.clock, Log: d.opts.Log,
 		Revoked: func(c identity.Claims) bool { return d.checkpoints != nil && d.checkpoints.RevokedAtMS(c) != 0 },
 	})
 	if err != nil {
@@ -59,7 +59,7 @@ func (d *Daemon) openHealth() (err error) {
 		Device: d.self.Claims.Device, Version: d.opts.Program, Dir: d.dir, Engine: d.engine, Store: d.store,
 		Keeper: d.health, LastBackup: d.backups().LastTime, Peers: d.peerStates, Announce: func() { d.replica.Speak() },
 		LostFiles: func() (int, error) { return d.lostFiles().Count() },
-		Protected: d.self.Config.Protected, Now: d.opts.Now, Log: d.opts.Log,
+		Protected: d.self.Config.Protected, Now: d.opts.Now, Clock: d.opts.clock, Log: d.opts.Log,
 	})
 	d.monitoring = d.newMonitoring()
 	return nil

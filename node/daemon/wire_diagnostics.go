@@ -149,8 +149,9 @@ func (d *Daemon) knownMachines() (all []diagnostics.MachineFacts, err error) {
 		if device.LastHeardMS != nil {
 			heard[device.Device] = *device.LastHeardMS
 		}
-		if device.NewestEntryMS != nil { // A USB drive can bring saves without a heartbeat.
-			heard[device.Device] = max(heard[device.Device], min(*device.NewestEntryMS, d.opts.Now().UnixMilli()))
+		// A USB drive can bring saves without a heartbeat.
+		if device.NewestEntryMS != nil && *device.NewestEntryMS <= d.opts.Now().UnixMilli() {
+			heard[device.Device] = max(heard[device.Device], *device.NewestEntryMS)
 		}
 	}
 	heartbeats, relayed := d.health.Machines(), d.health.LastContacts() // by USB drive and through other machines too

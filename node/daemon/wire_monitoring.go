@@ -20,7 +20,7 @@ func (d *Daemon) newMonitoring() *monitoring.Service {
 			}
 			return err
 		},
-		Now: d.opts.Now, Rand: d.opts.Rand, Log: d.opts.Log,
+		Now: d.opts.Now, Clock: d.opts.clock, Rand: d.opts.Rand, Log: d.opts.Log,
 	})
 	service.Alarms.PageURL = d.self.Config.PublicURL()
 	return service

@@ -12,7 +12,7 @@ func (d *Daemon) submissionsPart() part.Part {
 	d.sender = submit.NewSender(submit.Config{
 		Engine: d.engine, SaveIn: d.SaveIn, Share: d.Share, Others: d.contactsElsewhere,
 		Scopes:   d.self.Config.Scopes[1:], // The first is the province's own.
-		Adapters: authorityAdapters(), Now: d.opts.Now, Rand: d.opts.Rand, Log: d.opts.Log,
+		Adapters: authorityAdapters(), Now: d.opts.Now, Clock: d.opts.clock, Rand: d.opts.Rand, Log: d.opts.Log,
 	})
 	return part.Part{
 		Name:  "submissions",

@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/health"
+	"github.com/vungxa/vungxa/node/internal/base/clock"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/sync/fleet"
@@ -42,11 +43,13 @@ func (v *valley) open(n byte, role identity.Role) (*health.Keeper, crdt.Device) 
 }
 
 // reopen reads a machine's store, as its next start does.
-func (v *valley) reopen(d crdt.Device) *health.Keeper {
+func (v *valley) reopen(d crdt.Device) *health.Keeper { return v.reopenWith(d, nil) }
+
+func (v *valley) reopenWith(d crdt.Device, c *clock.Clock) *health.Keeper {
 	v.t.Helper()
 	k, err := health.Open(health.Config{
 		Own: d, Store: v.stores[d], Sign: func(m []byte) []byte { return ed25519.Sign(v.keys[d], m) },
-		Now: func() time.Time { return v.now }, Log: slog.New(slog.DiscardHandler),
+		Now: c.Or(func() time.Time { return v.now }).Now, Clock: c, Log: slog.New(slog.DiscardHandler),
 		Revoked: func(c identity.Claims) bool { return c.Device == v.revoked },
 		Claims: func(d crdt.Device) (identity.Claims, bool) {
 			key, ok := v.keys[d]

@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/clock"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/sync/fleet"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -26,7 +27,8 @@ type Config struct {
 	Sign   func(message []byte) []byte // signs with this device's seal key
 	Claims func(crdt.Device) (identity.Claims, bool)
 	Now    func() time.Time
-	Boot   string // identifies this boot of the machine; "" if unknown
+	Clock  *clock.Clock // if it is nil, Now is taken as true
+	Boot   string       // identifies this boot of the machine; "" if unknown
 	Log    *slog.Logger
 
 	// Revoked, unless nil, reports whether a machine is revoked. Its old heartbeats may still be relayed.
@@ -35,12 +37,13 @@ type Config struct {
 
 // Keeper stores and exchanges heartbeats. It is safe for concurrent use.
 type Keeper struct {
-	cfg   Config
-	hub   bool // this machine is a province's hub
-	main  bool // it is an office's main machine
-	began time.Time
+	cfg          Config
+	hub          bool          // this machine is a province's hub
+	main         bool          // it is an office's main machine
+	beganElapsed time.Duration // the clock's Elapsed at this start
 
 	mu       sync.Mutex // guards what follows
+	began    time.Time
 	self     self
 	started  bool                                   // this start is counted in self
 	machines map[crdt.Device]*fleet.Machine         // others, and on a hub this one too
@@ -76,12 +79,13 @@ const (
 
 // Open loads the stored heartbeats, and returns their Keeper.
 func Open(cfg Config) (*Keeper, error) {
+	cfg.Clock = cfg.Clock.Or(cfg.Now)
 	own, _ := cfg.Claims(cfg.Own)
 	k := &Keeper{
 		cfg: cfg, hub: own.Role == identity.RoleHub, main: own.Role == identity.RoleBox, began: cfg.Now(),
 		machines: map[crdt.Device]*fleet.Machine{}, dirty: map[crdt.Device]bool{},
 		known: map[crdt.Device]map[crdt.Device]uint64{}, said: make(chan struct{}), digests: map[crdt.Device]string{},
-		touched: map[crdt.Device]bool{},
+		touched: map[crdt.Device]bool{}, beganElapsed: cfg.Clock.Elapsed(),
 	}
 	err := cfg.Store.View(func(tx *store.Tx) error {
 		b, err := tx.Local(kindOwn, nameSelf)
@@ -139,10 +143,10 @@ const (
 func (k *Keeper) Due() time.Duration {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	if k.self.Number == 0 || k.self.Last.Bye == 1 {
+	if k.self.Number == 0 || k.self.Last.Bye == 1 || k.cfg.Clock.Status().Held() != (k.self.Last.TimeHeld == 1) {
 		return 0
 	}
-	since := time.Duration(minutes(k.cfg.Now())-min(minutes(k.cfg.Now()), k.self.Last.AtMin)) * time.Minute
+	since := timeOf(minutes(k.cfg.Now())).Sub(timeOf(k.self.Last.AtMin)).Abs()
 	return max(0, Every-since)
 }
 
@@ -152,11 +156,15 @@ func (k *Keeper) Beat(b fleet.Beat) (bool, error) {
 	defer k.mu.Unlock()
 	k.start()
 	now := k.cfg.Now()
+	corrected := k.wasCorrected(now) // The province then has to measure this clock again.
+	if k.cfg.Clock.Status().Held() {
+		b.TimeHeld = 1
+	}
 	b.AtMin, b.UpMin = minutes(now), minutes(now)-min(minutes(now), minutes(k.began))
 	b.Starts, b.Cuts, b.OffMin = k.self.Starts, k.self.Cuts, k.self.OffMin
 	k.self.AliveMin = b.AtMin
-	quiet := time.Duration(b.AtMin-min(b.AtMin, k.self.Last.AtMin)) * time.Minute
-	if k.self.Number > 0 && !b.News(k.self.Last) && quiet < Repeat {
+	quiet := timeOf(b.AtMin).Sub(timeOf(k.self.Last.AtMin)).Abs()
+	if k.self.Number > 0 && !b.News(k.self.Last) && quiet < Repeat && !corrected {
 		return false, k.store()
 	}
 	k.self.Number++
@@ -267,9 +275,6 @@ func (k *Keeper) changed(d crdt.Device) {
 	delete(k.digests, d)
 }
 
-// oldestKept returns the minute before which heartbeats are deleted.
-func (k *Keeper) oldestKept() uint64 { return minutes(k.cfg.Now().AddDate(0, 0, -fleet.KeepDays)) }
-
 // Touch records a contact with machines. It does nothing except on a hub.
 func (k *Keeper) Touch(devices ...crdt.Device) {
 	if !k.hub {
@@ -279,7 +284,7 @@ func (k *Keeper) Touch(devices ...crdt.Device) {
 	defer k.mu.Unlock()
 	for _, d := range devices {
 		k.touched[d] = true
-		if k.machine(d).Touch(k.cfg.Now()) {
+		if k.touch(k.machine(d)) {
 			k.changed(d)
 		}
 	}
@@ -289,6 +294,7 @@ func (k *Keeper) Touch(devices ...crdt.Device) {
 func (k *Keeper) Flush() error {
 	k.mu.Lock()
 	defer k.mu.Unlock()
+	k.repairTimes()
 	maps.Copy(k.dirty, k.touched)
 	clear(k.touched)
 	if len(k.dirty) == 0 {
@@ -301,7 +307,6 @@ func (k *Keeper) Flush() error {
 func (k *Keeper) Tend() error {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	old := k.oldestKept()
 	var deletions []write
 	forget := func(kind, name string) {
 		deletions = append(deletions, func(tx *store.Tx) error { return tx.DeleteLocal(kind, name) })
@@ -311,7 +316,7 @@ func (k *Keeper) Tend() error {
 			kind := kindBeats + d.String()
 			err := tx.Locals(kind, func(name string, b []byte) error {
 				var r kept
-				if err := wire.Unmarshal(b, maxKept, &r); err != nil || r.GotMin < old {
+				if err := wire.Unmarshal(b, maxKept, &r); err != nil || k.isOld(r.GotMin) {
 					forget(kind, name)
 				}
 				return nil
@@ -322,7 +327,7 @@ func (k *Keeper) Tend() error {
 		}
 		return tx.Locals(kindOwn, func(name string, b []byte) error {
 			var own fleet.Beat
-			if name != nameSelf && (json.Unmarshal(b, &own) != nil || own.AtMin < old) {
+			if name != nameSelf && (json.Unmarshal(b, &own) != nil || k.isOld(own.AtMin)) {
 				forget(kindOwn, name)
 			}
 			return nil
@@ -334,15 +339,22 @@ func (k *Keeper) Tend() error {
 	return k.store(deletions...)
 }
 
-// Machines returns the records of all known machines, by device.
+// Machines returns the records of all known machines, by device. No contact is in the future, and no clock is
+// called wrong for differing from a time that is in doubt here.
 func (k *Keeper) Machines() map[crdt.Device]fleet.Machine {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	out := map[crdt.Device]fleet.Machine{}
+	now, periods, doubted := k.cfg.Now(), k.cfg.Clock.Periods(), k.cfg.Clock.Doubted()
 	for d, m := range k.machines {
 		c := *m
 		c.Held, c.CutsMin, c.Troubles = slices.Clone(c.Held), slices.Clone(c.CutsMin), maps.Clone(c.Troubles)
 		c.Touched.Bits = slices.Clone(c.Touched.Bits)
+		repair(&c, now, periods)
+		if doubted {
+			forgetClockError(&c)
+		}
+		c.TouchMS = min(c.TouchMS, now.UnixMilli())
 		out[d] = c
 	}
 	return out
@@ -351,9 +363,8 @@ func (k *Keeper) Machines() map[crdt.Device]fleet.Machine {
 // Beats returns a machine's stored heartbeats in order. Of a heartbeat that arrived twice it returns the first copy.
 func (k *Keeper) Beats(d crdt.Device) (all []fleet.Heard, err error) {
 	runs, err := k.storedRuns(d)
-	oldest := k.oldestKept()
 	for _, r := range runs {
-		if k.hub && r.GotMin < oldest {
+		if k.hub && k.isOld(r.GotMin) {
 			continue // members delete these at different hours
 		}
 		for i, beat := range r.run.Beats {

@@ -246,9 +246,9 @@ func (k *Keeper) missingRuns(d crdt.Device, asked pullRequest) (page [][]byte, n
 		have[s.span()] = s
 	}
 	held, err := k.storedRuns(d)
-	size, oldest := 0, k.oldestKept()
+	size := 0
 	for i, r := range held {
-		if theirs, has := have[r.span()]; i < asked.Skip || r.GotMin < oldest || has && !r.before(theirs) {
+		if theirs, has := have[r.span()]; i < asked.Skip || k.isOld(r.GotMin) || has && !r.before(theirs) {
 			continue
 		}
 		if size += len(r.encoded); size > pageBytes {
@@ -308,10 +308,11 @@ func (k *Keeper) TouchedAt(d crdt.Device, at time.Time) {
 func (k *Keeper) LastContacts() map[crdt.Device]int64 {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	all := map[crdt.Device]int64{}
-	for d, m := range k.machines {
-		if m.TouchMS > 0 {
-			all[d] = m.TouchMS
+	all, now := map[crdt.Device]int64{}, k.cfg.Now()
+	for d, stored := range k.machines {
+		if m := *stored; m.TouchMS > 0 {
+			dropFuture(&m, now)
+			all[d] = min(m.TouchMS, now.UnixMilli())
 		}
 	}
 	return all
@@ -340,8 +341,9 @@ func (k *Keeper) ProvinceHours() (ran fleet.Hours) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	for d, m := range k.machines {
-		if k.isMember(d) {
-			ran = ran.With(m.Touched)
+		if member := *m; k.isMember(d) {
+			dropFuture(&member, k.cfg.Now())
+			ran = ran.With(member.Touched)
 		}
 	}
 	return ran

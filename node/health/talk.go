@@ -243,7 +243,7 @@ func (k *Keeper) read(by crdt.Device, word []byte, live bool) (answer, gap fleet
 			m.Held, _ = m.Held.Add(1, w.From-1) // a relay starts with the first run that it gets
 		}
 		if m := k.machine(w.Device); k.hub && w.To() > m.Last.Number && (k.cfg.Revoked == nil || !k.cfg.Revoked(c)) {
-			m.Touch(k.cfg.Now()) // a heartbeat counts as a contact, even if relayed
+			k.touch(m) // a heartbeat counts as a contact, even if relayed
 			k.changed(w.Device)
 		}
 		fresh, err := k.take(w, live && w.Device == by)

@@ -106,9 +106,11 @@ func (m *Machine) Hear(held engine.Device, beats fleet.Machine, now time.Time) {
 		m.Single = last.Single == 1
 	}
 	// A heartbeat or a save that another machine relayed also counts as hearing from it.
-	heard := max(beats.TouchMS, orZero(held.LastHeardMS), orZero(held.NewestEntryMS), int64(min(last.AtMin, last.GotMin))*time.Minute.Milliseconds())
-	if heard > 0 {
-		m.HeardMS = new(min(heard, now.UnixMilli()))
+	beatMS := int64(min(last.AtMin, last.GotMin)) * time.Minute.Milliseconds()
+	heard := slices.DeleteFunc([]int64{beats.TouchMS, orZero(held.LastHeardMS), orZero(held.NewestEntryMS), beatMS},
+		func(ms int64) bool { return ms <= 0 || ms > now.Add(time.Hour).UnixMilli() }) // A wrong date is no contact.
+	if len(heard) > 0 {
+		m.HeardMS = new(min(slices.Max(heard), now.UnixMilli()))
 	}
 	m.CompleteMS = m.completeMS(orZero(held.NewestEntryMS), last, now)
 }

@@ -65,7 +65,7 @@ func (e *errand) step(ctx context.Context) error {
 	if e.official != "" || e.state == Confirmed || !e.wanted() && !e.state.mayBeThere() {
 		return e.write(ctx, dossiers.Wanted.Set(0)) // settled by hand, or a wish that is fulfilled already
 	}
-	if e.wanted() && e.Now().Before(e.handFrom) {
+	if e.wanted() && e.steady().Before(e.handFrom) {
 		return nil
 	}
 	over := e.over(e.set.wait()) // judged before the question: a "no" from within the wait proves nothing
@@ -95,6 +95,8 @@ func (e *errand) follow(ctx context.Context, over bool, asking error) error {
 		return nil
 	case e.state == Taken && errors.Is(asking, ErrCannotAsk): // accepted, so it is filed under our code
 		return e.confirm(ctx, Code(e.v))
+	case time.UnixMilli(e.atMS).Sub(e.Now()) > 24*time.Hour: // It was sent under a wrong date, so the wait is unknown.
+		return e.become(ctx, Undecided, "")
 	case waits && e.state == Handed: // the sender was interrupted
 		return e.become(ctx, Unknown, "")
 	case waits:
@@ -118,7 +120,7 @@ func (e *errand) rest() time.Duration {
 
 // ask looks the dossier up. It signs in again each time, so that an expired session is never mistaken for a refusal.
 func (e *errand) ask(ctx context.Context) (number string, err error) {
-	if e.adapter == nil || e.authority == nil && e.Now().Before(e.askFrom) {
+	if e.adapter == nil || e.authority == nil && e.steady().Before(e.askFrom) {
 		return "", errNoContact
 	}
 	ctx, cancel := context.WithTimeout(ctx, e.set.patience())
@@ -130,7 +132,7 @@ func (e *errand) ask(ctx context.Context) (number string, err error) {
 		number, err = e.authority.Ask(ctx, Code(e.v))
 	}
 	if e.heard(err); err != nil && !errors.Is(err, ErrCannotAsk) {
-		e.askFrom = e.Now().Add(e.set.patience())
+		e.askFrom = e.steady().Add(e.set.patience())
 	}
 	return number, err
 }
@@ -149,7 +151,7 @@ func (e *errand) hand(ctx context.Context) error {
 	}
 	answer, err := e.authority.Hand(sending, dossier)
 	if err != nil {
-		e.handFrom = e.Now().Add(e.set.patience())
+		e.handFrom = e.steady().Add(e.set.patience())
 		defer e.heard(err) // whatever asking brings, the administrator sees this
 	}
 	number, asking := e.ask(ctx) // also after a refusal, which may be that of a repeated request

@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/clock"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 )
 
@@ -32,6 +33,7 @@ type Config struct {
 	Others   func() []Contact                                                 // of the province's other servers; nil: there are none
 	Adapters Adapters
 	Now      func() time.Time
+	Clock    *clock.Clock // if it is nil, Now is taken as true
 	Rand     io.Reader
 	Log      *slog.Logger
 }
@@ -140,7 +142,7 @@ func (s *Sender) Pass(ctx context.Context) (again time.Duration, err error) {
 			if ctx.Err() != nil {
 				return 0, ctx.Err()
 			}
-			if t := rested[v.ID]; t.as == progressOf(v.Values) && s.Now().Before(t.at) {
+			if t := rested[v.ID]; t.as == progressOf(v.Values) && s.steady().Before(t.at) {
 				s.next[v.ID] = t
 			} else if err := s.advance(ctx, v.ID); failed == nil {
 				failed = err
@@ -152,9 +154,12 @@ func (s *Sender) Pass(ctx context.Context) (again time.Duration, err error) {
 	}
 }
 
+// steady returns the time by which pauses are measured. Correcting the date doesn't move it.
+func (s *Sender) steady() time.Time { return s.Clock.Or(s.Now).Steady() }
+
 func (s *Sender) soonest() (again time.Duration) {
 	for _, t := range s.next {
-		if in := max(t.at.Sub(s.Now()), time.Millisecond); again == 0 || in < again {
+		if in := max(t.at.Sub(s.steady()), time.Millisecond); again == 0 || in < again {
 			again = in
 		}
 	}
@@ -172,7 +177,7 @@ func (s *Sender) advance(ctx context.Context, id crdt.RecordID) error {
 		return nil
 	}
 	if err == nil && e.wish > 0 {
-		s.next[id] = turn{s.Now().Add(e.rest()), e.progress}
+		s.next[id] = turn{s.steady().Add(e.rest()), e.progress}
 	}
 	return err
 }

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"maps"
 	"slices"
+	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
@@ -17,10 +18,15 @@ import (
 func (t *Tracker) Heard(d crdt.Device, atMS int64) {
 	t.state.Lock()
 	defer t.state.Unlock()
-	if last, known := t.heard[d]; !known || atMS > last {
+	if last, known := t.heard[d]; !known || atMS > last || t.isFuture(last) {
 		t.heard[d] = atMS
 		t.unwritten[d] = true
 	}
+}
+
+// isFuture reports whether a contact was noted under a wrong date. Members' clocks may differ a little.
+func (t *Tracker) isFuture(ms int64) bool {
+	return t.NowMS != nil && ms > t.NowMS()+time.Hour.Milliseconds()
 }
 
 // WriteHeard stores what Heard has noted since the last time, and the receipts that StoreReceipt has deferred.
@@ -59,7 +65,9 @@ func (t *Tracker) Devices() ([]Device, error) {
 	}
 	t.state.Lock()
 	for d, ms := range t.heard {
-		get(d).LastHeardMS = &ms
+		if device := get(d); !t.isFuture(ms) {
+			device.LastHeardMS = &ms
+		}
 	}
 	t.state.Unlock()
 	err := t.Store.View(func(tx *store.Tx) error {

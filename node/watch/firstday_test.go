@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/internal/base/clock/clocktest"
 )
 
 // needs checks what the page shows for the province as a whole.
@@ -107,5 +108,20 @@ func TestLostMajorityIsOneAlarmAndWritesNothing(t *testing.T) {
 	after(true, time.Minute, 2)
 	if string(p.items[kindWatch+nameAlarms]) != stored {
 		t.Error("something was saved, which a member can't do without a leader")
+	}
+}
+
+func TestEachDoubtOfTheServersTimeIsOneAlarm(t *testing.T) {
+	p := newProvince(t)
+	p.listen()
+	m := clocktest.New(t, p.Now)
+	p.cfg.Clock = m.Clock
+	round := p.ClockLoop("Máy chủ 2").Run
+	for _, step := range []struct{ yearsAhead, alarms int }{{0, 0}, {1, 1}, {1, 1}, {0, 1}, {-1, 2}} {
+		m.SetSystem(p.Now.AddDate(step.yearsAhead, 0, 0))
+		p.must(round(t.Context()))
+		if len(p.sent) != step.alarms {
+			t.Fatalf("at %+v the alarms are %q", step, p.sent)
+		}
 	}
 }

@@ -31,7 +31,10 @@ func (w *Watch) read() (Facts, notes, error) {
 	if err == nil {
 		err = w.load(kindWatch, nameNotes, &n)
 	}
-	n.Notices = slices.DeleteFunc(n.Notices, func(old officestatus.Notice) bool { return f.Now.UnixMilli()-old.UntilMS > noticeStays*dayMS })
+	age := w.cfg.Clock.Or(func() time.Time { return f.Now }).Age
+	n.Notices = slices.DeleteFunc(n.Notices, func(old officestatus.Notice) bool {
+		return age(time.UnixMilli(old.UntilMS)).Milliseconds() > noticeStays*dayMS
+	})
 	return f, n, err
 }
 

@@ -97,7 +97,7 @@ func (w *Watch) MajorityLoop(member string, lost func() bool) loop.Loop {
 	var wasLost bool
 	var since time.Time // of the current state
 	return loop.Loop{Name: "monitoring.majority", Every: majorityEvery, Run: func(ctx context.Context) error {
-		now := w.cfg.Now()
+		now := w.cfg.Clock.Or(w.cfg.Now).Steady()
 		if isLost := lost(); isLost != wasLost {
 			wasLost, since = isLost, now
 		}
@@ -109,4 +109,26 @@ func (w *Watch) MajorityLoop(member string, lost func() bool) loop.Loop {
 		}
 		return nil
 	}}
+}
+
+// ClockLoop returns the loop with which the named server raises the alarm while its time is in doubt. Each member has a
+// clock of its own, so each sends its own alarm.
+func (w *Watch) ClockLoop(server string) loop.Loop {
+	alarm := alarms.Alarm{
+		ID: "server-clock/" + server, Kind: "server-clock", Communes: []string{},
+		Text: "Vùng Xa: ngày giờ của máy chủ " + server + " có thể sai. " +
+			"Hãy mở trang của máy đó để xác nhận hoặc sửa lại.",
+		English: "Vùng Xa: the date of the server " + server + " may be wrong. Open its page to confirm or correct it.",
+	}
+	c := w.cfg.Clock.Or(w.cfg.Now)
+	// The delay gives the system's time service a chance after a start.
+	return loop.Loop{Name: "monitoring.clock", Delay: time.Minute, Every: time.Minute,
+		Run: func(ctx context.Context) error {
+			if c.Doubted() {
+				return w.Alarms.RaiseAlone(ctx, alarm)
+			}
+			w.Alarms.ClearAlone(alarm.ID)
+			return nil
+		},
+	}
 }

@@ -84,6 +84,9 @@ func (s *survey) stillExcuses(e excuse, o *office) bool {
 			return false
 		}
 	}
+	if e.SeenMS > s.Now.Add(time.Hour).UnixMilli() { // It was noted under a wrong date.
+		return false
+	}
 	return o.since().UnixMilli() <= e.LastMS && s.Now.Before(o.contract.Deadline(o.known, time.UnixMilli(e.SeenMS), s.Now))
 }
 

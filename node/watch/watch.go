@@ -16,6 +16,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/alarms"
+	"github.com/vungxa/vungxa/node/internal/base/clock"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/sync/fleet"
 )
@@ -73,6 +74,7 @@ type Config struct {
 	Facts func() (Facts, error)
 	Beats func(crdt.Device) ([]fleet.Heard, error)
 	Now   func() time.Time
+	Clock *clock.Clock // if it is nil, Now is taken as true
 	Rand  io.Reader
 	Log   *slog.Logger
 }

@@ -27,7 +27,11 @@ func (r *Rollout) Hear(of map[string]Evidence, now time.Time) (events []RolloutE
 			next.Commune, next.Traits = c.Code, e.Traits
 			events, c.State = append(events, next), next.What
 		}
-		unheard := e.HeardMS < max(r.openedMS[c.Wave-1], now.UnixMilli()-int64(r.Policy.SilentDays)*dayMS)
+		openedMS := r.openedMS[c.Wave-1]
+		if openedMS > now.Add(time.Hour).UnixMilli() { // The wave was opened under a wrong date.
+			openedMS = 0
+		}
+		unheard := e.HeardMS < max(openedMS, now.UnixMilli()-int64(r.Policy.SilentDays)*dayMS)
 		r.Recipients[i].Silent = unheard && (c.State == Waiting || c.State == Took)
 	}
 	return events

@@ -10,7 +10,7 @@ const (
 	TroubleDisk    Trouble = "disk"    // it is nearly full
 	TroubleRefused Trouble = "refused" // another machine refuses its saves
 	TroubleFiles   Trouble = "files"   // attachments have vanished from it
-	TroubleClock   Trouble = "clock"   // it is wrong
+	TroubleClock   Trouble = "clock"   // it is wrong or in doubt
 	TroublePower   Trouble = "power"   // repeated power cuts
 	TroubleBackup  Trouble = "backup"  // the newest is old
 )
@@ -64,7 +64,7 @@ var allBounds = []bounds{
 	{TroubleDisk, func(h Heard) int64 { return int64(h.Full) }, 90, 85},
 	{TroubleRefused, func(h Heard) int64 { return int64(h.Refused) }, 1, 0},
 	{TroubleFiles, func(h Heard) int64 { return int64(h.LostFiles) }, 1, 0},
-	{TroubleClock, func(h Heard) int64 { return max(h.AheadMin, -h.AheadMin) }, 15, 5},
+	{TroubleClock, func(h Heard) int64 { return max(h.AheadMin, -h.AheadMin, 15*int64(min(h.TimeHeld, 1))) }, 15, 5},
 	{TroubleBackup, func(h Heard) int64 { return int64(h.BackupDay) }, 46, 30},
 }
 

@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/health"
+	"github.com/vungxa/vungxa/node/internal/base/clock"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/store"
@@ -42,6 +43,7 @@ type Config struct {
 	// Announce tells the open sync sessions that there is a new heartbeat.
 	Announce func()
 	Now      func() time.Time
+	Clock    *clock.Clock // if it is nil, Now is taken as true
 	Log      *slog.Logger
 }
 
@@ -86,7 +88,7 @@ func (s *Sender) ServerPart(connected func() []crdt.Device) part.Part {
 func (s *Sender) sendLoop(afterwards func() error) loop.Loop {
 	return loop.Loop{
 		Name: "heartbeats.send", Delay: s.cfg.Keeper.Due(), Every: health.Every, Wake: s.wake,
-		Backoff: loop.Backoff{Min: health.Every},
+		Backoff: loop.Backoff{Min: health.Every}, Changed: []func() <-chan struct{}{s.cfg.Clock.Or(s.cfg.Now).Changed},
 		Run: func(context.Context) error {
 			if err := s.send(false); err != nil {
 				return err

@@ -115,7 +115,7 @@ func (s *Signer) isDue(scope crdt.Scope) bool {
 	if signed == nil || s.SignedByFormerGroup(scope) {
 		return true
 	}
-	age := s.cfg.Now().Sub(time.UnixMilli(signed.TimeMS))
+	age := s.cfg.Now().Sub(time.UnixMilli(signed.TimeMS)).Abs() // A leap that was signed stays in the chain.
 	return signed.Newest.Epoch == s.cfg.Raft().Epoch() && age >= s.interval()
 }
 

@@ -16,6 +16,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/health"
+	"github.com/vungxa/vungxa/node/internal/base/clock"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/base/officestatus"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
@@ -55,6 +56,7 @@ type Config struct {
 	// MajorityLost reports whether this member can't reach most of the province's members.
 	MajorityLost func() bool
 	Now          func() time.Time
+	Clock        *clock.Clock // if it is nil, Now is taken as true
 	Rand         io.Reader
 	Log          *slog.Logger
 }
@@ -71,7 +73,7 @@ func New(cfg Config) *Service {
 	s := &Service{cfg: cfg}
 	s.Watch = watch.New(watch.Config{
 		Store: cfg.Store, Stale: func() bool { return s.notesChanged.Swap(false) },
-		Facts: s.Facts, Beats: cfg.Heartbeats.Beats, Now: cfg.Now, Rand: cfg.Rand, Log: cfg.Log,
+		Facts: s.Facts, Beats: cfg.Heartbeats.Beats, Now: cfg.Now, Clock: cfg.Clock, Rand: cfg.Rand, Log: cfg.Log,
 	})
 	return s
 }
@@ -81,7 +83,7 @@ func (s *Service) Part() part.Part {
 	self, _ := s.cfg.Directory.ByDevice(s.cfg.Device)
 	return part.Part{
 		Name:  "monitoring",
-		Loops: []loop.Loop{s.Loop(), s.MajorityLoop(self.Name, s.cfg.MajorityLost)},
+		Loops: []loop.Loop{s.Loop(), s.MajorityLoop(self.Name, s.cfg.MajorityLost), s.ClockLoop(self.Name)},
 		Items: []part.Item{
 			{Kind: kindWatch, Apply: func(_ hub.Item, store func() error) error {
 				defer s.notesChanged.Store(true)

@@ -59,6 +59,8 @@ export function needText(need: OfficeNeed, office: Office, now: number, t: Trans
         ? t('offices.need.disk', { value })
         : t('offices.need.diskDays', { value, days: need.days })
     case 'clock':
+      // A machine that holds its time may be right all the same.
+      if (value <= 5) return t('offices.need.clockHeld')
       if (value > yearMinutes) return t('watch.need.clockYear', { year: showDay(now + need.value * 60_000).slice(-4) })
       return t(need.value > 0 ? 'offices.need.clockAhead' : 'offices.need.clockBehind', { value })
     default:

@@ -1,0 +1,70 @@
+//go:build integration
+
+package daemon_test
+
+import (
+	"fmt"
+	"net/http"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/clock/clocktest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
+)
+
+// One session of the administrator lasts through all of it.
+func TestAServerSignsThroughALeapAWrongAnswerAndItsCorrection(t *testing.T) {
+	const scope, password = "c/01290", "mật khẩu quản trị"
+	t.Cleanup(http.DefaultClient.CloseIdleConnections)
+	serverDir, officeDir := filepath.Join(t.TempDir(), "province"), filepath.Join(t.TempDir(), "office")
+	testkit.Must(daemon.FoundProvince(t.Context(), serverDir, daemon.ProvinceFounding{
+		Province: "04", Officer: "Lò Thị Mẫu", Password: password, Passphrase: passphrase,
+		HTTP: "127.0.0.1:0", Listen: "127.0.0.1:0",
+	}, foundingOptions()))
+	testkit.Must(daemon.Found(t.Context(), officeDir, founding(), foundingOptions()))
+	config := testkit.Must(daemon.ReadConfig(officeDir))
+	config.Sync = nobodyThere(t) // Otherwise the first invitation reopens the node.
+	testkit.Check(t, config.Write(officeDir))
+
+	start := time.Now().Round(0)
+	machine, opts := clocktest.New(t, start), inviting()
+	opts.Now, opts.Uptime = machine.System, machine.Uptime
+	province, office := runningWith(t, serverDir, opts), running(t, officeDir)
+	laptop := second(t, signIn(t, office))
+	joinProvince(t, province, office)
+	page := signIn(t, province)
+	wantSignedAt := func(want time.Time) {
+		t.Helper()
+		id := saveText(t, office, "một đơn nữa")
+		wantTick(t, office, id, engine.Province)
+		testkit.Check(t, province.Decide(scope))
+		wantTick(t, office, id, engine.Covered)
+		testkit.Equal(t, "the checkpoint's time", office.Engine().Authority(scope).TimeMS, want.UnixMilli())
+	}
+
+	machine.SetSystem(start.AddDate(1, 0, 0))
+	machine.Pass(5 * time.Minute)
+	held := start.Add(5 * time.Minute)
+	wantSignedAt(held)
+	page.ask("POST", "province/machines/revoke",
+		map[string]any{"machine": "may hai", "reason": "mất", "password": password})
+	eventually(t, "the revocation at the office", func() error {
+		if at := office.Engine().Authority(scope).CutAtMS(laptop.ClaimsOf().Device); at != held.UnixMilli() {
+			return fmt.Errorf("it is dated %v", time.UnixMilli(at))
+		}
+		return nil
+	})
+
+	page.ask("POST", "node/clock", map[string]any{"time_ms": machine.System().UnixMilli()})
+	wantSignedAt(machine.System())
+	page.ask("POST", "node/clock", map[string]any{"time_ms": held.UnixMilli()})
+	wantSignedAt(machine.System()) // Every release refuses a chain whose time goes back.
+	for _, d := range testkit.Must(province.Engine().Devices()) {
+		if d.LastHeardMS != nil && *d.LastHeardMS > held.UnixMilli() {
+			t.Errorf("a contact is dated %v", time.UnixMilli(*d.LastHeardMS))
+		}
+	}
+}
