@@ -22,7 +22,7 @@ type historyInput struct {
 }
 
 type historyAnswer struct {
-	Saves   list[saved] `json:"saves" doc:"Newest claim first."`
+	Saves   list[saved] `json:"saves" doc:"The newest first."`
 	Total   int         `json:"total" doc:"How many are held here."`
 	Next    *string     `json:"next"`
 	Older   bool        `json:"older" doc:"Older saves may have been dropped here, which every device had acknowledged; the province has them."`
@@ -36,9 +36,10 @@ type saved struct {
 	Device      string      `json:"device"`
 	DeviceName  string      `json:"device_name"`
 	AtMS        int64       `json:"at_ms" doc:"As its device's clock claimed."`
-	EffectiveMS int64       `json:"effective_ms" doc:"The claim, held between what the device had heard of the province and the province's own time; 0: not believed."`
-	Witnessed   bool        `json:"witnessed" doc:"The province has committed it, so effective_ms is held by its time."`
+	EffectiveMS int64       `json:"effective_ms" doc:"The claim or, if that lies in the future, when the province committed it; 0: not believed."`
+	Witnessed   bool        `json:"witnessed" doc:"The province has committed it."`
 	Suspect     bool        `json:"suspect" doc:"Its clock was wrong."`
+	Uncertain   bool        `json:"uncertain,omitempty" doc:"Its clock was wrong or in doubt, or at_ms is to come."`
 	Tick        string      `json:"tick" enum:"here,office,province,covered"`
 	Wrote       list[wrote] `json:"wrote"`
 	Step        *takenStep  `json:"step,omitempty" doc:"The step that this save took, or took back."`
@@ -88,7 +89,8 @@ func (s *server) savedOf(c *schema.Collection, v engine.Saved) saved {
 	d := v.At.Log.Device
 	out := saved{
 		ID: fmt.Sprintf("%v/%d", v.At.Log, v.At.Seq), Officer: v.Officer, Device: d.String(), DeviceName: s.Node.DeviceName(d), AtMS: v.AtMS,
-		EffectiveMS: v.EffectiveMS, Witnessed: v.Witnessed, Suspect: v.Suspect, Tick: v.Tick.String(),
+		EffectiveMS: v.EffectiveMS, Witnessed: v.Witnessed, Suspect: v.Suspect, Uncertain: v.Uncertain,
+		Tick: v.Tick.String(),
 	}
 	if step, ok := steplog.OfSave(c, v); ok {
 		out.Step = new(s.takenStepOf(c, step))

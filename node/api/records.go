@@ -41,22 +41,26 @@ type pageAnswer struct {
 }
 
 type recordAnswer struct {
-	ID         string          `json:"id"`
-	Collection string          `json:"collection"`
-	Version    string          `json:"version" doc:"What a reader of this answer has seen."`
-	Title      string          `json:"title"`
-	Values     map[string]any  `json:"values" doc:"Every field of the collection's schema; null where it is missing."`
-	Flags      list[flag]      `json:"flags"`
-	Conflicts  list[string]    `json:"conflicts" doc:"Fields in which a person has to settle something. Where the pack lets a rule choose, differing values stand in cells alone."`
-	Tick       string          `json:"tick" enum:"here,office,province,covered"`
-	Carried    list[load]      `json:"carried" doc:"Who has some of it on the way to the province. None of it has arrived."`
-	CreatedMS  int64           `json:"created_ms"`
-	UpdatedMS  int64           `json:"updated_ms"`
-	UpdatedBy  string          `json:"updated_by"`
-	Damaged    bool            `json:"damaged,omitempty" doc:"The record is here and can't be read; only in lists, and nothing else is set."`
-	Edited     bool            `json:"edited,omitempty" doc:"It was deleted by someone who hadn't seen all of it; it is in no list."`
-	Deleted    *deletion       `json:"deleted,omitempty" doc:"It was deleted; restore takes that back. Values are what it said."`
-	Cells      map[string]cell `json:"cells,omitempty" doc:"Not in lists."`
+	ID         string         `json:"id"`
+	Collection string         `json:"collection"`
+	Version    string         `json:"version" doc:"What a reader of this answer has seen."`
+	Title      string         `json:"title"`
+	Values     map[string]any `json:"values" doc:"Every field of the collection's schema; null where it is missing."`
+	Flags      list[flag]     `json:"flags"`
+	Conflicts  list[string]   `json:"conflicts" doc:"Fields in which a person has to settle something. Where the pack lets a rule choose, differing values stand in cells alone."`
+	Tick       string         `json:"tick" enum:"here,office,province,covered"`
+	Carried    list[load]     `json:"carried" doc:"Who has some of it on the way to the province. None of it has arrived."`
+	CreatedMS  int64          `json:"created_ms"`
+	UpdatedMS  int64          `json:"updated_ms"`
+	UpdatedBy  string         `json:"updated_by"`
+
+	CreatedUncertain bool `json:"created_uncertain,omitempty" doc:"created_ms comes from a wrong or doubted clock."`
+	UpdatedUncertain bool `json:"updated_uncertain,omitempty" doc:"updated_ms comes from a wrong or doubted clock."`
+
+	Damaged bool            `json:"damaged,omitempty" doc:"The record is here and can't be read; only in lists, and nothing else is set."`
+	Edited  bool            `json:"edited,omitempty" doc:"It was deleted by someone who hadn't seen all of it; it is in no list."`
+	Deleted *deletion       `json:"deleted,omitempty" doc:"It was deleted; restore takes that back. Values are what it said."`
+	Cells   map[string]cell `json:"cells,omitempty" doc:"Not in lists."`
 
 	Commune string `json:"commune,omitempty" doc:"At a province: the name of the commune whose record it is."`
 	Whose   string `json:"whose,omitempty" doc:"Where the title field is a code: the title of the record that this one came from, or its person's name."`
@@ -105,8 +109,9 @@ type sibling struct {
 	Shown      bool   `json:"shown"`
 	Tick       string `json:"tick" enum:"here,office,province,covered"`
 
-	EffectiveMS int64          `json:"effective_ms,omitempty" doc:"The claim, held between what the device had heard of the province and the province's own time; 0: not believed."`
+	EffectiveMS int64          `json:"effective_ms,omitempty" doc:"The claim or, if that lies in the future, when the province committed it; 0: not believed."`
 	Suspect     bool           `json:"suspect,omitempty" doc:"Its clock was wrong."`
+	Uncertain   bool           `json:"uncertain,omitempty" doc:"Its clock was wrong or in doubt, or at_ms is to come."`
 	Erased      bool           `json:"erased,omitempty" doc:"Its value was erased by law."`
 	Replaced    list[replaced] `json:"replaced,omitempty" doc:"The values that it replaced."`
 }
@@ -452,6 +457,7 @@ func (s *server) recordOf(c *schema.Collection, v *engine.View) recordAnswer {
 	r := recordAnswer{
 		ID: v.ID.String(), Collection: v.Collection, Version: v.Version,
 		Title: s.titleOf(c, v.Values), Secret: c.IsSecret(v.Values),
+		CreatedUncertain: v.CreatedUncertain, UpdatedUncertain: v.UpdatedUncertain,
 		Conflicts: v.Conflicts, Damaged: v.Damaged, Edited: v.Edited, Tick: v.Tick.String(), Carried: s.loadsOf(v.Carried), CreatedMS: v.CreatedMS, UpdatedMS: v.UpdatedMS, UpdatedBy: v.UpdatedBy,
 	}
 	r.Erased, r.Values = v.Erased, make(map[string]any, len(c.Fields))
@@ -491,7 +497,7 @@ func (s *server) siblingOf(f *schema.Field, w engine.Sibling) sibling {
 	out := sibling{
 		Value: f.Present(w.Value), Officer: w.Officer, Device: w.Device.String(), DeviceName: s.Node.DeviceName(w.Device),
 		AtMS: w.AtMS, Shown: w.Shown, Tick: w.Tick.String(),
-		EffectiveMS: w.EffectiveMS, Suspect: w.Suspect, Erased: w.Erased,
+		EffectiveMS: w.EffectiveMS, Suspect: w.Suspect, Uncertain: w.Uncertain, Erased: w.Erased,
 	}
 	for _, r := range w.Replaced {
 		out.Replaced = append(out.Replaced, replaced{

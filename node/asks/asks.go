@@ -170,7 +170,7 @@ type replyKey struct {
 // replies returns all replies, the oldest first.
 func (r Reader) replies() (map[replyKey][]AskReply, error) {
 	records, err := replies.List(r.Records)
-	slices.SortFunc(records, func(a, b engine.Placed) int { return cmp.Compare(a.MadeMS, b.MadeMS) })
+	slices.SortFunc(records, func(a, b engine.Placed) int { return cmp.Compare(a.Stamp, b.Stamp) })
 	all := map[replyKey][]AskReply{}
 	for _, p := range records {
 		v := p.Values

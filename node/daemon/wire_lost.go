@@ -68,7 +68,8 @@ func (d *Daemon) lost(c identity.Claims) *api.Lost {
 	if err != nil {
 		d.opts.Log.Warn("the audit log can't be read for the reason of a revocation", "error", err)
 	}
-	lost := &api.Lost{AtMS: revokedAt, Reason: checkpoints.RevocationEvent(events, c.Device).Why}
+	revocation := checkpoints.RevocationEvent(events, c.Device)
+	lost := &api.Lost{AtMS: checkpoints.RevocationTime(revokedAt, revocation), Reason: revocation.Why}
 	if revokedAt == 0 {
 		lost.AtMS, lost.Blocked = blockedAt, true
 	}

@@ -21,6 +21,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/node/internal/base/savetime"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
 )
@@ -39,7 +40,8 @@ type Record struct {
 // Write is a field's value that no later write has replaced, with its author and time.
 type Write struct {
 	Value   any       `json:"value"`
-	At      time.Time `json:"at"` // as its device's clock claimed
+	At      time.Time `json:"at"`                // as its device's clock claimed
+	Doubted bool      `json:"doubted,omitempty"` // its device doubted its clock
 	Officer string    `json:"officer"`
 	Device  string    `json:"device"`
 	Entry   string    `json:"entry"` // LOG/SEQ
@@ -52,6 +54,7 @@ type Entry struct {
 	Seq     uint64    `json:"seq"`
 	Hash    string    `json:"hash"`
 	At      time.Time `json:"at"`
+	Doubted bool      `json:"doubted,omitempty"` // its device doubted its clock
 	Officer string    `json:"officer"`
 	Pack    string    `json:"pack"` // the pack that it was written with, as ID/VERSION
 	Ops     []Op      `json:"ops"`
@@ -129,12 +132,13 @@ func record(pack *schema.Pack, r *crdt.Record) Record {
 
 func write(w crdt.Write, f *schema.Field) Write {
 	return Write{
-		Value: value(w.Value, f), At: at(w.Stamp), Officer: w.Officer, Device: w.Dot.Log.Device.String(),
+		Value: value(w.Value, f), At: at(savetime.OfWrite(w)), Doubted: savetime.OfWrite(w).Doubted,
+		Officer: w.Officer, Device: w.Dot.Log.Device.String(),
 		Entry: place(w.Pos()), Erased: len(w.Value) == 0,
 	}
 }
 
-func at(s crdt.Stamp) time.Time { return time.UnixMilli(s.Millis()).UTC() }
+func at(t savetime.Time) time.Time { return time.UnixMilli(t.MS).UTC() }
 
 func place(p crdt.Pos) string { return fmt.Sprintf("%v/%d", p.Log, p.Seq) }
 
@@ -216,7 +220,8 @@ func Raw(pack *schema.Pack, raw []byte, tell func(Entry) error, skip func(error)
 	}
 	hash := wire.ChainHash(raw)
 	out := Entry{
-		Log: e.Log.String(), Seq: e.Seq, Hash: hash.String(), At: at(e.Stamp), Officer: e.Officer,
+		Log: e.Log.String(), Seq: e.Seq, Hash: hash.String(), Officer: e.Officer,
+		At: at(savetime.OfEntry(e)), Doubted: savetime.OfEntry(e).Doubted,
 		Pack: fmt.Sprintf("%s/%d", e.Pack.ID, e.Pack.Version), Ops: make([]Op, len(e.Ops)),
 	}
 	for i := range e.Ops {

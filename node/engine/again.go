@@ -139,7 +139,7 @@ func (places again) today(over []crdt.Pos, of *ledger.Aside) (all []crdt.Pos) {
 }
 
 // EachSavedAgain calls f with each record that this device created on the losing side of a fork and has saved again:
-// with the id that it had there, the time of its creation, and its id now.
+// with the id that it had there, the time in its creation's stamp (see RuleMadeMS), and its id now.
 func (e *Engine) EachSavedAgain(f func(former crdt.RecordID, madeMS int64, now crdt.RecordID)) error {
 	return e.eachCreatedAgain(func(former, now crdt.Ref, madeMS int64) { f(former.ID(), madeMS, now.ID()) })
 }

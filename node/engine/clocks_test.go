@@ -64,6 +64,11 @@ func TestCompactionWhateverTheClockSays(t *testing.T) {
 	h.ms += Retention.Milliseconds() + 1
 	p.checkpoint(h.checkpoint(crdt.Checkpoint{}))
 	p.now = testNow.Add(Retention + time.Hour)
+	p.cfg.Doubted = func() bool { return true }
+	if n, err := p.Compact(context.Background(), Retention, nil); n != 0 || err != nil {
+		t.Errorf("%d entries are dropped while the clock is in doubt, %v", n, err)
+	}
+	p.cfg.Doubted = nil
 	leaps := 0
 	n, err := p.Compact(context.Background(), Retention, func(context.Context) {
 		p.now = wild[leaps%len(wild)]

@@ -11,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/decisions"
+	"github.com/vungxa/vungxa/node/internal/base/savetime"
 	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -29,6 +30,9 @@ const compactEntries = 64
 // with a damaged record, which has to be rebuilt from its entries. A crash leaves each log at an entry boundary.
 // Compact calls rest, if set, after each batch and without the write lock.
 func (e *Engine) Compact(ctx context.Context, retention time.Duration, rest func(context.Context)) (dropped int, err error) {
+	if e.doubtsClock() {
+		return 0, nil
+	}
 	now := e.nowMS()
 	// Age leaves out the time that a correction has skipped, so the limit may lie further back than the retention.
 	oldUntil := int64(sort.Search(int(now)+1, func(ms int) bool { return e.age(int64(ms)) < retention })) - 1
@@ -264,7 +268,7 @@ func entryTime(a *crdt.Authority, entry *crdt.Entry) int64 {
 	if t.Witnessed {
 		return t.UntilMS
 	}
-	return entry.Stamp.Millis()
+	return savetime.OfEntry(entry).MS
 }
 
 // touchAll loads the records that an entry writes into the batch, before compaction drops the entry.

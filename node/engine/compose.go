@@ -141,6 +141,8 @@ type Placed struct {
 	// Forged is set if an office's machine has written a field that only the province writes. This program refuses to
 	// save that, but syncing takes whatever a certified machine has signed.
 	Forged bool
+	// Stamp is that of its creation. Unlike MadeMS, it keeps the order of one machine's records when a clock is set back.
+	Stamp crdt.Stamp
 }
 
 // EachPlaced calls f with every record of a collection: a province has those of all its communes.
@@ -153,7 +155,7 @@ func (e *Engine) EachPlaced(collection string, f func(Placed) error) error {
 			}
 			return f(Placed{
 				ID: r.Ref.ID(), Scope: r.Scope, MadeMS: madeMS(r), Values: read.Values,
-				Arrived: e.arrival.AtOffice(r), Forged: e.isForged(r),
+				Arrived: e.arrival.AtOffice(r), Forged: e.isForged(r), Stamp: creation(r).Stamp,
 			})
 		})
 	})

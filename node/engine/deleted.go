@@ -92,8 +92,8 @@ func (e *Engine) deleted(tx *store.Tx, c *schema.Collection, id crdt.RecordID) (
 	x.readDeleted(&d.View, c)
 	x.readSafely(c, d.Values)
 	d.Locked = x.reveal(c, d.Values)
-	setDates(&d.View, r)
-	d.CreatedMS = 0
+	e.setDates(&d.View, r)
+	d.CreatedMS, d.CreatedUncertain = 0, false
 	return d, x.err
 }
 

@@ -1,7 +1,6 @@
 package engine
 
 import (
-	"cmp"
 	"context"
 	"encoding/base64"
 	"errors"
@@ -11,12 +10,13 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/decisions"
+	"github.com/vungxa/vungxa/node/internal/base/savetime"
 	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// History is one page of a record's saves, newest first by their claimed time. It includes superseded saves as long as
+// History is one page of a record's saves, each before those that it saw. It includes superseded saves as long as
 // their entries are stored.
 type History struct {
 	Saves []Saved
@@ -33,9 +33,10 @@ type Saved struct {
 	At          crdt.Pos // the position of its entry
 	Officer     string
 	AtMS        int64 // as its device's clock claimed
-	EffectiveMS int64 // clamped between the cited checkpoint and the witness; 0: not trusted
+	EffectiveMS int64 // AtMS; if that lies in the future, when the hub committed it; 0: not trusted
 	Witnessed   bool  // the hub has committed it
 	Suspect     bool  // its clock was wrong
+	Uncertain   bool  // its clock was wrong or in doubt, or AtMS lies in the future
 	Tick        Tick  // its delivery status
 	Wrote       []Wrote
 }
@@ -77,7 +78,7 @@ func (e *Engine) History(_ context.Context, collection string, id crdt.RecordID,
 		if r == nil {
 			return notFound()
 		}
-		h := &history{engine: e, tx: tx, collection: c, record: r, under: e.authorities()}
+		h := &history{engine: e, tx: tx, collection: c, record: r, under: e.authorities(), horizonMS: e.horizonMS()}
 		if err := h.open(cursor); err != nil {
 			return err
 		}
@@ -94,6 +95,7 @@ type history struct {
 	collection *schema.Collection
 	record     *crdt.Record
 	under      decisions.Authorities
+	horizonMS  int64
 	logs       []*track
 	standing   map[crdt.Dot]stance // the record's current writes
 	total      int
@@ -218,7 +220,7 @@ func (h *history) page(limit int) (History, error) {
 
 // take consumes and returns the newest remaining entry that wrote the record, across all logs, or nil at the end.
 func (h *history) take() (*crdt.Entry, error) {
-	var newest *track
+	var remaining []crdt.Write
 	for _, t := range h.logs {
 		for t.next == nil && t.left > 0 {
 			entry, err := h.read(t, t.seqs[t.left-1])
@@ -230,20 +232,29 @@ func (h *history) take() (*crdt.Entry, error) {
 				h.damaged++
 			}
 		}
-		if t.next != nil && (newest == nil || later(t.next, newest.next)) {
-			newest = t
+		if t.next == nil {
+			continue
 		}
+		remaining = append(remaining, writeOf(t.next))
+		h.record.EachWrite(func(_ uint32, _ string, w crdt.Write) { // What its log had seen before, it has seen too.
+			if w.Dot.Log == t.log.ID && w.Dot.Seq < t.next.Seq && len(w.Over) > 0 {
+				remaining = append(remaining, w)
+			}
+		})
 	}
-	if newest == nil {
+	if len(remaining) == 0 {
 		return nil, nil
 	}
+	last := savetime.Last(slices.Values(remaining), h.horizonMS)
+	newest := h.logs[slices.IndexFunc(h.logs, func(t *track) bool { return t.log.ID == last.Dot.Log })]
 	entry := newest.next
 	newest.next, newest.left = nil, newest.left-1
 	return entry, nil
 }
 
-func later(a, b *crdt.Entry) bool {
-	return cmp.Or(cmp.Compare(a.Stamp, b.Stamp), a.Log.Compare(b.Log)) > 0
+// writeOf returns a write that stands for a whole entry, with all that the entry is known to have seen.
+func writeOf(e *crdt.Entry) crdt.Write {
+	return crdt.Write{Dot: e.Dot(0), Stamp: e.Stamp, Epoch: e.Epoch, Cite: e.Cites, Over: e.Named()}
 }
 
 // read returns a log's entry at seq, or nil if it is damaged or has been dropped.
@@ -280,9 +291,10 @@ func (h *history) stand() error {
 }
 
 func (h *history) saved(entry *crdt.Entry) (Saved, error) {
+	t := h.engine.timeOf(writeOf(entry), h.horizonMS)
 	out := Saved{
-		At: entry.Pos(), Officer: entry.Officer, AtMS: entry.Stamp.Millis(), EffectiveMS: entry.Stamp.Millis(),
-		Tick: h.engine.arrival.At(entry.Pos()),
+		At: entry.Pos(), Officer: entry.Officer, Tick: h.engine.arrival.At(entry.Pos()),
+		AtMS: t.atMS, EffectiveMS: t.effectiveMS, Witnessed: t.witnessed, Suspect: t.suspect, Uncertain: t.uncertain,
 	}
 	for i := range entry.Ops {
 		op := &entry.Ops[i]
@@ -293,9 +305,7 @@ func (h *history) saved(entry *crdt.Entry) (Saved, error) {
 		wrote := Wrote{Said: h.said(w)}
 		at := h.standing[entry.Dot(i)]
 		_, wrote.Stands = h.standing[entry.Dot(i)]
-		t, why := h.judge(w)
-		out.EffectiveMS, out.Witnessed, out.Suspect = t.At.Millis(), t.Witnessed, t.Suspect
-		wrote.Conflict, wrote.Why = at.conflict, max(why, at.why)
+		wrote.Conflict, wrote.Why = at.conflict, max(h.judge(w), at.why)
 		if err := h.replaced(&wrote, op); err != nil {
 			return out, err
 		}
@@ -308,17 +318,17 @@ func (h *history) ours(op *crdt.Op) bool {
 	return op.Collection == h.collection.ID && op.Record.ID() == h.record.Ref.ID()
 }
 
-// judge returns a single write's effective time and visibility under the checkpoints.
-func (h *history) judge(w written) (crdt.Time, crdt.Why) {
+// judge returns a single write's visibility under the checkpoints.
+func (h *history) judge(w written) crdt.Why {
 	a := h.under[h.record.Scope]
 	write := crdt.Write{
 		Dot: w.entry.Dot(w.index), Stamp: w.entry.Stamp, Officer: w.entry.Officer, Epoch: w.entry.Epoch, Cite: w.entry.Cites, Value: w.op().Value,
 	}
 	read := crdt.Reader{Authority: a}.Cell(crdt.Cell{Writes: []crdt.Write{write}}, crdt.LWW)
 	if len(read.Hidden) > 0 {
-		return a.Effective(write), read.Hidden[0].Why
+		return read.Hidden[0].Why
 	}
-	return a.Effective(write), crdt.Visible
+	return crdt.Visible
 }
 
 // replaced fills in the earlier values that an operation replaced: in each log that it names, the field's newest write
@@ -345,7 +355,7 @@ func (h *history) replaced(out *Wrote, op *crdt.Op) error {
 			continue
 		}
 		out.Replaced = append(out.Replaced, Past{
-			Said: h.said(w), Officer: w.entry.Officer, Device: w.entry.Log.Device, AtMS: w.entry.Stamp.Millis(),
+			Said: h.said(w), Officer: w.entry.Officer, Device: w.entry.Log.Device, AtMS: savetime.OfEntry(w.entry).MS,
 		})
 	}
 	return nil

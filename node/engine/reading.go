@@ -6,7 +6,6 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/decisions"
 	"github.com/vungxa/vungxa/node/schema"
-	"github.com/vungxa/vungxa/node/shown"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/views"
 )
@@ -42,7 +41,7 @@ func (e *Engine) readUnder(tx *store.Tx, r *crdt.Record, under decisions.Authori
 	v.ID, v.Hides = r.Ref.ID(), len(decisions.Hidden(r, under)) > 0
 	v.Disputed = x.isDisputed(c)
 	if v.Existence == crdt.Deleted {
-		v.DeletedMS = shown.DeletionOf(r).AtMS
+		v.DeletedMS = deletionKey(r)
 	}
 	return v, x.err
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/savetime"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
 )
@@ -68,14 +69,6 @@ func (e *Engine) EachInScope(
 	})
 }
 
-// madeMS is when a record was made, as its device claimed; 0 where that isn't known.
-func madeMS(r *crdt.Record) int64 {
-	if made := r.Cells[crdt.FieldExistence].Writes; len(made) > 0 {
-		return made[0].Stamp.Millis()
-	}
-	return 0
-}
-
 // listed returns a record for a list. A damaged one is returned as a placeholder with Damaged set.
 func (e *Engine) listed(tx *store.Tx, collection string, id crdt.RecordID) (*View, error) {
 	v, err := e.view(tx, collection, id, false)
@@ -110,7 +103,7 @@ func (e *Engine) view(tx *store.Tx, collection string, id crdt.RecordID, whole b
 		Conflicts: read.Conflicts, Provisional: read.Provisional, Tick: e.recordTick(r), Carried: e.arrival.LoadsOf(r),
 	}
 	v.Origin, v.Erased = originOf(r), e.closedFields(c, r)
-	setDates(v, r)
+	e.setDates(v, r)
 	x := e.reader(tx, r, e.authorities())
 	v.Locked = x.reveal(c, v.Values)
 	x.revealSignedText(c, v.Values)
@@ -146,26 +139,12 @@ func (x *reader) readDeleted(v *View, c *schema.Collection) {
 	x.keepRestricted(c, v.Values)
 }
 
-// setDates says when the record was made, and by whom and when it was last written.
-func setDates(v *View, r *crdt.Record) {
-	var newest crdt.Stamp
-	r.EachCell(func(c crdt.Cell) {
-		for _, w := range c.Writes {
-			if w.Stamp >= newest {
-				newest, v.UpdatedMS, v.UpdatedBy = w.Stamp, w.Stamp.Millis(), w.Officer
-			}
-		}
-	})
-	v.CreatedMS = madeMS(r)
-}
-
 func (e *Engine) cell(x *reader, f *schema.Field) CellView {
 	said := x.cell(f)
 	out := CellView{Conflict: said.Conflict, Review: said.Review}
 	for i, s := range said.Siblings {
 		shown := e.sibling(x, f, s.Write)
-		shown.Shown, shown.Rests, shown.Suspect, shown.Witnessed = i == 0, s.Rests, s.Time.Suspect, s.Time.Witnessed
-		shown.EffectiveMS = s.Time.At.Millis()
+		shown.Shown, shown.Rests = i == 0, s.Rests
 		out.Siblings = append(out.Siblings, shown)
 	}
 	for _, h := range said.Hidden {
@@ -177,9 +156,11 @@ func (e *Engine) cell(x *reader, f *schema.Field) CellView {
 }
 
 func (e *Engine) sibling(x *reader, f *schema.Field, w crdt.Write) Sibling {
+	t := e.timeOf(w, e.horizonMS())
 	s := Sibling{
-		Value: x.valueOf(f, w), Officer: w.Officer, Device: w.Dot.Log.Device, AtMS: w.Stamp.Millis(),
-		EffectiveMS: w.Stamp.Millis(), Erased: len(w.Value) == 0, Tick: e.arrival.At(w.Pos()), At: w.Pos(),
+		Value: x.valueOf(f, w), Officer: w.Officer, Device: w.Dot.Log.Device, Seen: w.Over,
+		AtMS: t.atMS, EffectiveMS: t.effectiveMS, Witnessed: t.witnessed, Suspect: t.suspect, Uncertain: t.uncertain,
+		Erased: len(w.Value) == 0, Tick: e.arrival.At(w.Pos()), At: w.Pos(),
 	}
 	if len(w.Over) == 0 {
 		return s
@@ -187,7 +168,8 @@ func (e *Engine) sibling(x *reader, f *schema.Field, w crdt.Write) Sibling {
 	for _, old := range x.prior(f.ID, "") {
 		if slices.Contains(w.Over, old.Pos()) {
 			s.Replaced = append(s.Replaced, Replaced{
-				Value: x.valueOf(f, old), Officer: old.Officer, Device: old.Dot.Log.Device, AtMS: old.Stamp.Millis(),
+				Value: x.valueOf(f, old), Officer: old.Officer, Device: old.Dot.Log.Device,
+				AtMS: savetime.OfWrite(old).MS,
 			})
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/savetime"
 	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/shown"
 	"github.com/vungxa/vungxa/node/store"
@@ -51,7 +52,8 @@ func (in *Inbox) asideRecord(tx *store.Tx, a *ledger.Aside, entry *crdt.Entry, r
 		return nil, nil
 	}
 	out := &Item{
-		Collection: ref.Collection, Officer: entry.Officer, Device: entry.Log.Device, AtMS: entry.Stamp.Millis(), Log: entry.Log,
+		Collection: ref.Collection, Officer: entry.Officer, Device: entry.Log.Device,
+		AtMS: savetime.OfEntry(entry).MS, Log: entry.Log,
 	}
 	var dots []crdt.Dot
 	for i := range entry.Ops {

@@ -8,6 +8,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/savetime"
 	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/shown"
 	"github.com/vungxa/vungxa/node/store"
@@ -102,7 +103,7 @@ func (in *Inbox) lateSave(tx *store.Tx, s lateSave) (Item, error) {
 	if err != nil {
 		return out, err
 	}
-	out.Officer, out.Device, out.AtMS = entry.Officer, entry.Log.Device, entry.Stamp.Millis()
+	out.Officer, out.Device, out.AtMS = entry.Officer, entry.Log.Device, savetime.OfEntry(entry).MS
 	c, known := in.Pack.Collection(s.item.Collection)
 	for _, i := range s.ops {
 		if int(i) >= len(entry.Ops) {

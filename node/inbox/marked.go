@@ -3,10 +3,12 @@ package inbox
 import (
 	"bytes"
 	"encoding/base64"
+	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/decisions"
+	"github.com/vungxa/vungxa/node/internal/base/savetime"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/shown"
 	"github.com/vungxa/vungxa/node/store"
@@ -59,11 +61,8 @@ func (in *Inbox) editedItem(tx *store.Tx, c *schema.Collection, id crdt.RecordID
 	}
 	item.Deletion = shown.DeletionOf(r)
 	edits, err := in.Edits(tx, r)
-	for _, w := range edits {
-		if ms := w.Stamp.Millis(); ms >= item.AtMS {
-			item.Officer, item.Device, item.AtMS = w.Officer, w.Dot.Log.Device, ms
-		}
-	}
+	last := savetime.Last(slices.Values(edits), savetime.Horizon(in.NowMS()))
+	item.Officer, item.Device, item.AtMS = last.Officer, last.Dot.Log.Device, savetime.OfWrite(last).MS
 	return item, err
 }
 
@@ -80,7 +79,7 @@ func (in *Inbox) hiddenRecord(tx *store.Tx, c *schema.Collection, id crdt.Record
 	for _, h := range decisions.Hidden(r, in.Decided.Current()) {
 		dots = append(dots, h.Dot)
 		out.Wrote = append(out.Wrote, shown.SaidIn(c, h.Field, h.Elem, h.Write))
-		if ms := h.Stamp.Millis(); ms >= out.AtMS {
+		if ms := savetime.OfWrite(h.Write).MS; ms >= out.AtMS {
 			out.Officer, out.Device, out.AtMS, out.Why, out.Log = h.Officer, h.Dot.Log.Device, ms, h.Why, h.Dot.Log
 		}
 	}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/savetime"
 	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/shown"
 	"github.com/vungxa/vungxa/node/store"
@@ -97,7 +98,7 @@ func (in *Inbox) refusedAt(tx *store.Tx, s stuckLog, seq uint64, after string, f
 		if r == nil {
 			continue
 		}
-		r.Officer, r.Device, r.AtMS, r.Log = entry.Officer, entry.Log.Device, entry.Stamp.Millis(), s.ID
+		r.Officer, r.Device, r.AtMS, r.Log = entry.Officer, entry.Log.Device, savetime.OfEntry(entry).MS, s.ID
 		if err := f(*r, at); err != nil {
 			return err
 		}

@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/savetime"
 	"github.com/vungxa/vungxa/node/store"
 )
 
@@ -124,7 +125,10 @@ func stampAt(tx *store.Tx, l store.Log, seq uint64) (int64, error) {
 	if err != nil {
 		return 0, err
 	}
-	return entry.Stamp.Millis(), nil
+	if saved := savetime.OfEntry(entry); !saved.Doubted {
+		return saved.MS, nil
+	}
+	return entry.Stamp.Millis(), nil // A held time lags, and would make a restored machine look like a twin.
 }
 
 // together returns when two of the spans last overlapped, or 0 if none did.

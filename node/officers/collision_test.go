@@ -125,3 +125,15 @@ func TestRetiredHandleLeavesAPCOnceSomebodyWithASharedPasswordSignsIn(t *testing
 	signIn("hoa-1")
 	testkit.Equal(t, "it stays after she has signed in", stays(), false)
 }
+
+func TestOldestRecordStaysTheOldestWhenTheClockIsSetBack(t *testing.T) {
+	d, box := newDesk(t), testkit.NewWorld(t).Box("01279")
+	d.Engine = box
+	box.Clock.Shift(365 * 24 * time.Hour)
+	first := d.store(nil, "mot-cua")
+	box.Clock.Shift(366 * 24 * time.Hour)
+	box.Create("meetings", map[string]any{"Ten": "Giao ban", "Ngay": "2026-11-02"})
+	box.Clock.Shift(0)
+	d.store(nil, "quan-tri")
+	testkit.Equal(t, "the oldest", *d.hoa().People[0].record, *first)
+}

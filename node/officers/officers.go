@@ -75,6 +75,11 @@ type Engine interface {
 	Revision(collection string) uint64
 }
 
+// placedReader is an [Engine] that also gives the stamps of records.
+type placedReader interface {
+	EachPlaced(collection string, f func(engine.Placed) error) error
+}
+
 // Office manages an office's list of officers. Its methods may be called from several goroutines.
 type Office struct {
 	Engine   Engine
@@ -120,7 +125,11 @@ func (o *Office) List() ([]Officer, error) {
 		return nil
 	}
 	var err error
-	switch {
+	switch placed, hasStamps := o.Engine.(placedReader); {
+	case !o.Province && hasStamps: // Every release must take the same record for the oldest.
+		err = placed.EachPlaced(Collection, func(p engine.Placed) error {
+			return read(p.ID, p.Stamp.Millis(), p.Values)
+		})
 	case !o.Province:
 		err = o.Engine.EachRecord(Collection, read)
 	case o.OwnRecords != nil:

@@ -157,13 +157,13 @@ func PeriodOf(r tally.Range) Period {
 // target is a goal for a figure that an office has set in its settings, valid from a given day.
 type target struct {
 	scope, figure, from string
-	madeMS              int64
+	made                crdt.Stamp
 	value               *float64
 }
 
 func (d *Desk) readTargets(records Records) error {
 	err := records.EachPlaced("targets", func(p engine.Placed) error {
-		t := target{scope: string(p.Scope), madeMS: p.MadeMS}
+		t := target{scope: string(p.Scope), made: p.Stamp}
 		t.figure = fields.Text("ChiSo").Get(p.Values)
 		t.from = fields.Text("TuNgay").Get(p.Values)
 		if n, ok := fields.Number("MucTieu").Lookup(p.Values); ok {
@@ -172,7 +172,7 @@ func (d *Desk) readTargets(records Records) error {
 		d.targets = append(d.targets, t)
 		return nil
 	})
-	slices.SortStableFunc(d.targets, func(a, b target) int { return cmp.Or(cmp.Compare(b.from, a.from), cmp.Compare(b.madeMS, a.madeMS)) })
+	slices.SortStableFunc(d.targets, func(a, b target) int { return cmp.Or(cmp.Compare(b.from, a.from), cmp.Compare(b.made, a.made)) })
 	return err
 }
 

@@ -42,7 +42,7 @@ func (p *Province) readRollouts() ([]*rollout, error) {
 	}
 	slices.SortFunc(records, func(a, b engine.Placed) int {
 		first := eventRecords.First
-		return cmp.Or(cmp.Compare(first.Get(a.Values), first.Get(b.Values)), cmp.Compare(a.MadeMS, b.MadeMS))
+		return cmp.Or(cmp.Compare(first.Get(a.Values), first.Get(b.Values)), cmp.Compare(a.Stamp, b.Stamp))
 	})
 	list, byID := []*rollout{}, map[string]*rollout{}
 	for _, record := range records {

@@ -9,8 +9,9 @@ import (
 )
 
 // edition returns a rule's version stamp, which changes whenever the province sends it again or ends it.
+// Offices with an earlier release compute it too, so it comes from the stamp.
 func edition(p engine.Placed) string {
-	return strconv.FormatInt(p.MadeMS, 36) + stored.Until.Get(p.Values)
+	return strconv.FormatInt(p.Stamp.Millis(), 36) + stored.Until.Get(p.Values)
 }
 
 func marked(p engine.Placed, field fields.Text) bool { return field.Get(p.Values) == edition(p) }

@@ -236,3 +236,17 @@ func TestAnEndedCodeItemStillNamesItsCode(t *testing.T) {
 		testkit.Equal(t, "ended on "+day, ended, want)
 	}
 }
+
+func TestRulesOfAProvinceThatOnceLeaptHaveTodaysDateAndKeepTheirOrder(t *testing.T) {
+	f := newFixture(t)
+	f.hub.Clock.Shift(365 * 24 * time.Hour)
+	f.send(dayOff("2026-12-24"))
+	f.hub.Clock.Shift(0)
+	for _, amount := range []int64{3000, 4000, 5000, 6000} {
+		id := f.send(fee(amount, "2026-12-01"))
+		testkit.Equal(t, "the fee", f.feeOn("2026-12-01"), amount)
+		all := testkit.Must(f.province.List())
+		sent := all[slices.IndexFunc(all, func(r *rules.Rule) bool { return r.ID == id })]
+		testkit.Equal(t, "sent at", sent.AtMS, f.Now().UnixMilli())
+	}
+}

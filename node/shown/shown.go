@@ -8,6 +8,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/disputes"
+	"github.com/vungxa/vungxa/node/internal/base/savetime"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/ticks"
 )
@@ -38,6 +39,8 @@ type View struct {
 	CreatedMS int64
 	UpdatedMS int64
 	UpdatedBy string
+	// These are [Sibling.Uncertain] for CreatedMS and UpdatedMS.
+	CreatedUncertain, UpdatedUncertain bool
 	// Disputes are the decisions that exclude each other. Only Get fills in their sides.
 	Disputes []disputes.Dispute
 }
@@ -56,9 +59,10 @@ type Sibling struct {
 	Officer     string
 	Device      crdt.Device
 	AtMS        int64      // as its device's clock claimed
-	EffectiveMS int64      // clamped between the cited checkpoint and the witness; 0: not trusted
+	EffectiveMS int64      // AtMS; if that lies in the future, when the hub committed it; 0: not trusted
 	Witnessed   bool       // the hub has committed it
 	Suspect     bool       // its clock was wrong
+	Uncertain   bool       // its clock was wrong or in doubt, or AtMS lies in the future
 	Erased      bool       // its value was erased by law
 	Rests       bool       // it replaced a value that is hidden
 	Shown       bool       // this is the value that the record displays
@@ -66,6 +70,7 @@ type Sibling struct {
 	Why         crdt.Why   // of a hidden one
 	Replaced    []Replaced // what it replaced
 	At          crdt.Pos   // the position of its entry, which the values of one save share
+	Seen        []crdt.Pos // how far its author had seen the logs that wrote this field
 }
 
 // Replaced is a value that another one has replaced.
@@ -86,7 +91,7 @@ type Deletion struct {
 // DeletionOf says who deleted a record.
 func DeletionOf(r *crdt.Record) Deletion {
 	by := newestOfExistence(r)
-	return Deletion{by.Officer, by.Dot.Log.Device, by.Stamp.Millis()}
+	return Deletion{by.Officer, by.Dot.Log.Device, savetime.OfWrite(by).MS}
 }
 
 func newestOfExistence(r *crdt.Record) (newest crdt.Write) {

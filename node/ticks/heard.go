@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/savetime"
 	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/store"
 )
@@ -81,7 +82,10 @@ func (t *Tracker) Devices() ([]Device, error) {
 			if err != nil {
 				return err
 			}
-			ms := entry.Stamp.Millis()
+			ms := savetime.OfEntry(entry).MS
+			if ms > savetime.Horizon(t.NowMS()) {
+				return nil // It would hide the later saves in the device's other logs.
+			}
 			if d.NewestEntryMS == nil || *d.NewestEntryMS < ms {
 				d.NewestEntryMS = &ms
 			}

@@ -11,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/decisions"
+	"github.com/vungxa/vungxa/node/internal/base/savetime"
 	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -243,7 +244,7 @@ func (t *Tracker) Unsent() (n int, oldestMS *int64, err error) {
 			if err != nil {
 				return err
 			}
-			if ms := first.Stamp.Millis(); oldestMS == nil || ms < *oldestMS {
+			if ms := savetime.OfEntry(first).MS; oldestMS == nil || ms < *oldestMS {
 				oldestMS = &ms
 			}
 			return nil

@@ -47,7 +47,7 @@ type Record struct {
 	Ref         crdt.Ref
 	ID          crdt.RecordID
 	Existence   crdt.Existence
-	DeletedMS   int64          // when it was deleted, as a device's clock claimed
+	DeletedMS   int64          // the time in its deletion's stamp, which orders deletions and dates nothing
 	Values      map[string]any // by field name; missing values are not there
 	Conflicts   []string       // fields in which a person has to settle something
 	Provisional []string       // fields that show a step which isn't confirmed

@@ -1,6 +1,7 @@
 package testkit
 
 import (
+	"cmp"
 	"context"
 	"crypto/ed25519"
 	"crypto/sha256"
@@ -40,6 +41,15 @@ func (n *Node) Restart() {
 	n.world.t.Helper()
 	Check(n.world.t, n.Close())
 	n.open()
+}
+
+// RestartWithStampsOnly is like Restart. With true, saves then carry no time, as those of earlier releases don't.
+func (n *Node) RestartWithStampsOnly(only bool) {
+	n.world.t.Helper()
+	if n.config.Doubted = n.Clock.doubted.Load; only {
+		n.config.Doubted = nil
+	}
+	n.Restart()
 }
 
 // RestartWith is like Restart, with another pack.
@@ -135,10 +145,11 @@ func (n *Node) Log() crdt.LogID {
 	return crdt.LogID{}
 }
 
-// Obey applies a checkpoint at an office, as the next one of its scope. It fills in the place and the time.
+// Obey applies a checkpoint at an office, as the next one of its scope. It fills in the place, and a missing time.
 func (n *Node) Obey(c crdt.Checkpoint) {
 	n.world.t.Helper()
-	c.Scope, c.At, c.TimeMS = n.config.Scopes[0], crdt.Cite{Epoch: 1, Index: 1}, n.world.Now().UnixMilli()
+	c.Scope, c.At = n.config.Scopes[0], crdt.Cite{Epoch: 1, Index: 1}
+	c.TimeMS = cmp.Or(c.TimeMS, n.world.Now().UnixMilli())
 	if held := n.Authority(c.Scope); held != nil {
 		c.At.Index, c.Prev = held.Newest.Index+1, held.Hash()
 	}

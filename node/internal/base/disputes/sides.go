@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/internal/base/savetime"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -13,7 +14,8 @@ func (r Record) Explain(d Dispute) Dispute {
 	if d.Kind == PassedOver {
 		last := r.current(d.key)[0]
 		values := map[string]any{d.key: r.list(d.key, last)}
-		d.Sides = []Side{{Officer: last.Officer, AtMS: last.Stamp.Millis(), Steps: r.passedOver(), Values: values}}
+		atMS := savetime.OfWrite(last).MS
+		d.Sides = []Side{{Officer: last.Officer, AtMS: atMS, Steps: r.passedOver(), Values: values}}
 		return d
 	}
 	heads := slices.SortedFunc(slices.Values(r.current(d.key)), byAge)
@@ -49,7 +51,7 @@ func (r Record) side(d Dispute, kept, opposed []crdt.Write) Side {
 			return slices.ContainsFunc(kept, func(k crdt.Write) bool { return follows(k, w) })
 		}))
 	}
-	side := Side{Officer: head.Officer, AtMS: head.Stamp.Millis(), Values: map[string]any{}}
+	side := Side{Officer: head.Officer, AtMS: savetime.OfWrite(head).MS, Values: map[string]any{}}
 	if fee := r.Collection.Fee; d.Kind == Fee {
 		r.fill(side, []string{fee.Amount, fee.Paid, fee.Officer, fee.Receipt, fee.Exemption}, own, lost)
 		return side

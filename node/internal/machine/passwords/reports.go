@@ -33,7 +33,7 @@ func (s *Service) reports() (map[string]engine.Placed, error) {
 	byMachine := map[string]engine.Placed{}
 	return byMachine, s.cfg.Engine.EachPlaced(reportCollection, func(record engine.Placed) error {
 		machine, _ := record.Values[fieldMachine].(string)
-		if other, twice := byMachine[machine]; !twice || record.MadeMS > other.MadeMS {
+		if other, twice := byMachine[machine]; !twice || record.Stamp > other.Stamp {
 			byMachine[machine] = record
 		}
 		return nil

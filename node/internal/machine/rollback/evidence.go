@@ -4,6 +4,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node/internal/base/readonly"
+	"github.com/vungxa/vungxa/node/internal/base/savetime"
 	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/sync/reconcile"
@@ -79,7 +80,7 @@ func (s *Service) examine(segment *wire.Segment) (lackedMS []int64, err error) {
 			}
 			var entry *crdt.Entry
 			if entry, err = wire.DecodeEntry(raw); err == nil {
-				lackedMS = append(lackedMS, entry.Stamp.Millis())
+				lackedMS = append(lackedMS, savetime.OfEntry(entry).MS)
 			}
 		}
 		return err

@@ -94,7 +94,7 @@ func (s *Service) eachOwnRecord(collection string, f func(crdt.RecordID, int64, 
 		if p.Scope != s.cfg.Self.Config.Scopes[0] {
 			return nil
 		}
-		return f(p.ID, p.MadeMS, p.Values)
+		return f(p.ID, p.Stamp.Millis(), p.Values) // Every release must put them in the same order.
 	})
 }
 

@@ -62,7 +62,7 @@ var periods = fields.Declare[struct {
 func (l changeLog) read(records fields.Records) ([]engine.Placed, error) {
 	all, err := l.List(records)
 	slices.SortFunc(all, func(a, b engine.Placed) int {
-		return cmp.Or(cmp.Compare(a.MadeMS, b.MadeMS), bytes.Compare(a.ID[:], b.ID[:]))
+		return cmp.Or(cmp.Compare(a.Stamp, b.Stamp), bytes.Compare(a.ID[:], b.ID[:]))
 	})
 	return all, err
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/base/savetime"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/reconcile"
 )
@@ -115,4 +116,13 @@ func RevocationEvent(events []acts.Act, device crdt.Device) acts.Act {
 		}
 	}
 	return acts.Act{}
+}
+
+// RevocationTime returns when a device was revoked, given the time of the checkpoint and the audit event. Checkpoints
+// stay in the future after a server's clock has leapt, and the event then has the right time.
+func RevocationTime(signedMS int64, event acts.Act) int64 {
+	if event.AtMS != 0 && signedMS > savetime.Horizon(event.AtMS) {
+		return event.AtMS
+	}
+	return signedMS
 }

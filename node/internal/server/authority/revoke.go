@@ -220,7 +220,8 @@ func (r *Revoker) Machines() (machines []payload.ProvinceMachine, err error) {
 				return nil, err
 			}
 			event := checkpoints.RevocationEvent(events, c.Device)
-			machine.CutOff(r.Checkpoints.RevokedAtMS(c), event.By, event.Why, heard, waiting)
+			atMS := checkpoints.RevocationTime(r.Checkpoints.RevokedAtMS(c), event)
+			machine.CutOff(atMS, event.By, event.Why, heard, waiting)
 		}
 		machines = append(machines, machine)
 	}

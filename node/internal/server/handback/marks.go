@@ -8,6 +8,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/savetime"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -93,7 +94,7 @@ func (s *Service) markEntries(ctx context.Context, entries []*crdt.Entry) error 
 				marks[id], creates[id] = m, isNew
 			}
 			m := marks[id]
-			m.AtMS, m.Last = max(m.AtMS, entry.Stamp.Millis()), entry.Pos()
+			m.AtMS, m.Last = max(m.AtMS, savetime.OfEntry(entry).MS), entry.Pos()
 			if field, ok := c.FieldByID(op.Field); ok && !creates[id] && !slices.Contains(m.Amended, field.Name) {
 				m.Amended = append(m.Amended, field.Name)
 			}
@@ -104,7 +105,7 @@ func (s *Service) markEntries(ctx context.Context, entries []*crdt.Entry) error 
 			return err
 		}
 	}
-	return s.notice(entries[0].Stamp.Millis())
+	return s.notice(savetime.OfEntry(entries[0]).MS)
 }
 
 // markOf returns the mark to which further writes are added, and whether the server lacks the record.

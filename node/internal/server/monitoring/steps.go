@@ -132,9 +132,10 @@ func (s *Steps) hasSignIn(ctx context.Context, scope crdt.Scope, staff []engine.
 	if _, seen := s.inUse.Load(scope); seen || len(staff) < 2 {
 		return seen, seen || len(staff) == 1, nil
 	}
-	foundedMS, madeMS := staff[0].MadeMS, map[string]int64{}
+	foundedMS, madeMS := staff[0].Stamp.Millis(), map[string]int64{}
 	for _, record := range staff {
-		foundedMS, madeMS[fields.Text("TenDangNhap").Get(record.Values)] = min(foundedMS, record.MadeMS), record.MadeMS
+		ms := record.Stamp.Millis()
+		foundedMS, madeMS[fields.Text("TenDangNhap").Get(record.Values)] = min(foundedMS, ms), ms
 	}
 	founder := ""
 	known, err = s.EachSignIn(ctx, scope, func(officer string) bool {
