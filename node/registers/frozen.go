@@ -91,7 +91,7 @@ func (s *saving) stepsField() string {
 
 // seal writes a record's text again as it is frozen. An edit that another machine has made meanwhile then conflicts
 // with what was signed, instead of replacing it unnoticed.
-func (s *saving) seal(context.Context) error {
+func (s *saving) seal(ctx context.Context) error {
 	if s.id == nil || s.c.IsFrozen(s.before) || !s.c.IsFrozen(s.after()) {
 		return nil
 	}
@@ -102,7 +102,7 @@ func (s *saving) seal(context.Context) error {
 			s.said[f.Name] = s.before[f.Name]
 		}
 	}
-	return nil
+	return s.noteQuoted(ctx)
 }
 
 // receive registers a document that the province has delivered, as if it were entered now. Passing it on, filing it,

@@ -28,7 +28,7 @@ type Engine interface {
 // Office applies the workflow rules for one request of one officer.
 type Office struct {
 	Engine   Engine
-	Whole    Engine // leaves out nothing; used only to pass secrecy on
+	Whole    Engine // leaves out nothing; used only to pass secrecy on, and to read versions
 	Desk     *reception.Desk
 	Officers []auth.Officer // all who work here today
 	Me       auth.Officer

@@ -172,6 +172,9 @@ collections:
       - {id: 51, name: DaySo, label: {vi: Dãy số, en: Series}, type: text, max: 80, kept_by: numbering}
       - {id: 60, name: TepDinhKem, label: {vi: Tệp, en: Files}, type: files, kind: set, kept_by: files}
       - {id: 63, name: CacBuoc, label: {vi: Các bước, en: Steps}, type: list, max: 8000, kept_by: steps}
+      # The version of the records that it quotes, as the signer's machine had them.
+      - {id: 64, name: PhienBanKhiKy, label: {vi: Phiên bản hồ sơ gốc khi ký, en: Version of its origin when signed},
+         type: text, max: 8000, kept_by: signature}
       # Why addressees have returned it, each as "DISPATCH REASON". Here erasure and restriction cover it; a set
       # wouldn't be encrypted.
       - {id: 70, name: BiTraLai, label: {vi: Lý do nơi nhận trả lại, en: Why addressees returned it}, type: list, max: 600, kept_by: dispatch, from: province}

@@ -22,6 +22,8 @@ func (r Record) Read(f *schema.Field, read crdt.Reading) crdt.Reading {
 		return read
 	case !read.Conflict:
 		return read
+	case f.KeptBy == schema.KeeperSignature && c.Signed == nil:
+		read.Review = false // Each signing has its own version of what it quotes, so there is nothing to choose.
 	case f.Policy == schema.PolicySerial:
 		return readSerial(read)
 	case r.isPapers(f.Name):

@@ -173,7 +173,7 @@ func (c *catalogue) addOrigins() {
 		}
 		if origin, ok := c.pack.Collection(f.Link.To); ok {
 			c.addFields(c.group(f.Name, f.Label, nil), origin, func(p *page, _ item) map[string]any {
-				return p.asSigned(p.origin(f, p.subject), p.signedMS).Values
+				return p.asSigned(p.origin(f, p.subject), p.signed).Values
 			})
 		}
 	}

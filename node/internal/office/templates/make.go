@@ -130,14 +130,14 @@ func (s *Service) makeOne(j *job, register *schema.Collection, o fileOrder) (Wor
 			return WordFile{}, err
 		}
 	}
-	subject, signedMS := record, j.signedAt(register, record)
+	subject, signed := record, j.signingOf(register, record)
 	if j.catalogue.register != register {
-		subject = j.asSigned(origin, signedMS)
+		subject = j.asSigned(origin, signed)
 	}
 	j.rows = []*engine.View{subject}
 	file := chosen.describe(j)
 	code := fields.Text(register.CodeField).Get(record.Values)
-	page := j.newPage(subject, outgoing, signedMS)
+	page := j.newPage(subject, outgoing, signed)
 	file.Name, file.Records = fileName(page.Stamp(), chosen.Name.VI, code), 1
 	file.Content, err = chosen.file.Fill(page)
 	file.Changed = j.changedLabels(chosen.file.Placeholders)
@@ -247,14 +247,14 @@ func (s *Service) makeList(j *job, register *schema.Collection, o fileOrder) (Wo
 	file.Partial = file.Records > min(len(j.rows), j.shownRows)
 	var pages []docx.Values
 	if j.coversList {
-		pages = append(pages, j.newPage(&engine.View{}, nil, 0))
+		pages = append(pages, j.newPage(&engine.View{}, nil, nil))
 	} else {
 		for _, row := range j.rows {
 			var outgoing *engine.View
 			if register.ID == outgoingRegister {
 				outgoing = row
 			}
-			pages = append(pages, j.newPage(row, outgoing, j.signedAt(register, row)))
+			pages = append(pages, j.newPage(row, outgoing, j.signingOf(register, row)))
 		}
 	}
 	file.Content, err = chosen.file.Fill(pages...)

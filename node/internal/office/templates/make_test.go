@@ -199,7 +199,7 @@ func TestAValueIsComposedOnceHoweverOftenATemplateHasIt(t *testing.T) {
 	o := newOffice(t)
 	j := testkit.Must(o.newJob(t.Context(), o.caller))
 	j.catalogue = newCatalogue(o.Pack(), testkit.Must(o.register("petitions")))
-	page := j.newPage(&engine.View{}, nil, 0)
+	page := j.newPage(&engine.View{}, nil, nil)
 	contains(t, page.Value("VanBan.NoiNhan").Text, "Lưu: VT")
 	if allocations := testing.AllocsPerRun(10, func() { page.Value("VanBan.NoiNhan") }); allocations > 0 {
 		t.Errorf("asking again made %v allocations", allocations)

@@ -106,7 +106,7 @@ func (s *Service) Try(ctx context.Context, caller route.Caller, registerID strin
 		return WordTried{}, err
 	}
 	j.query, j.rows = &engine.Query{}, []*engine.View{{}, {}}
-	content, err := c.file.Fill(sample{j.newPage(&engine.View{}, nil, 0)})
+	content, err := c.file.Fill(sample{j.newPage(&engine.View{}, nil, nil)})
 	return WordTried{content, findingsOf(c.file, j.catalogue)}, err
 }
 

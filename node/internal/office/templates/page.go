@@ -48,12 +48,12 @@ type page struct {
 	lists   map[*group][]item // the lists that have been read
 	values  map[*entry]any    // of the placeholders that belong to no list, once they were needed
 
-	signedMS int64 // when the outgoing document was signed; 0 for all else
+	signed *signing // of the outgoing document; nil for all else
 }
 
 // newPage returns the values for a record. outgoing is nil unless the file is made from the outgoing register.
-func (j *job) newPage(subject, outgoing *engine.View, signedMS int64) *page {
-	p := &page{job: j, subject: subject, signedMS: signedMS, lists: map[*group][]item{}, values: map[*entry]any{}}
+func (j *job) newPage(subject, outgoing *engine.View, signed *signing) *page {
+	p := &page{job: j, subject: subject, signed: signed, lists: map[*group][]item{}, values: map[*entry]any{}}
 	if outgoing != nil {
 		p.formal = outgoing.Values
 	} else {
@@ -141,10 +141,10 @@ func (p *page) derived(query engine.Query, link *schema.Field) []*engine.View {
 	found, err := p.search(query, MaxRows)
 	p.err = cmp.Or(p.err, err)
 	for i, row := range found.rows {
-		found.rows[i] = p.asSigned(row, p.signedMS)
+		found.rows[i] = p.asSigned(row, p.signed)
 	}
-	if p.signedMS != 0 {
-		return slices.DeleteFunc(found.rows, func(row *engine.View) bool { return row.CreatedMS > p.signedMS })
+	if p.signed != nil { // The link is written as a row is made.
+		return slices.DeleteFunc(found.rows, func(row *engine.View) bool { return row.Values[link.Name] == nil })
 	}
 	return found.rows
 }

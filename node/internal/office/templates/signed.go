@@ -3,8 +3,10 @@ package templates
 import (
 	"cmp"
 	"maps"
+	"reflect"
 	"slices"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/schema"
@@ -13,15 +15,45 @@ import (
 // A signed document is frozen, but the records that it quotes are not. This file keeps what was written in them after
 // the signing out of the document, so that it never stands above a signature. The officer is told what was left out.
 
-// signedAt returns when an outgoing document was signed, or 0 if it wasn't. Signing writes its kind again.
-func (j *job) signedAt(register *schema.Collection, document *engine.View) int64 {
-	if document.Version == "" || !register.IsFrozen(document.Values) {
-		return 0
-	}
-	return writtenAt(j.withCells(document), fieldKind)
+// signing is the save that signed an outgoing document.
+type signing struct {
+	engine.Sibling
+	quoted []crdt.Pos // the version of the records that it quotes; nil if an earlier release has signed
 }
 
-// withCells returns a record with the times of its values, which the rows of a search lack.
+// signingOf returns how an outgoing document was signed, or nil if it wasn't. Signing writes its kind again.
+func (j *job) signingOf(register *schema.Collection, document *engine.View) *signing {
+	if document.Version == "" || !register.IsFrozen(document.Values) {
+		return nil
+	}
+	cells := j.withCells(document).Cells
+	if len(cells[fieldKind].Siblings) == 0 {
+		return nil
+	}
+	s := &signing{Sibling: cells[fieldKind].Siblings[0]}
+	if f, ok := register.Kept(schema.KeeperSignature); ok {
+		for _, noted := range cells[f.Name].Siblings {
+			if version, ok := noted.Value.(string); ok && noted.At == s.At {
+				quoted, err := engine.ParseVersion(version)
+				s.quoted, j.err = quoted, cmp.Or(j.err, err)
+			}
+		}
+	}
+	return s
+}
+
+// saw reports whether the signer's machine had a value. Times decide only where no version tells.
+func (s *signing) saw(value engine.Sibling) bool {
+	switch {
+	case value.At.Log == s.At.Log:
+		return value.At.Seq <= s.At.Seq
+	case s.quoted != nil:
+		return crdt.Covers(s.quoted, value.At)
+	}
+	return crdt.Covers(s.Seen, value.At) || value.AtMS <= s.AtMS
+}
+
+// withCells returns a record with the saves of its values, which the rows of a search lack.
 func (j *job) withCells(record *engine.View) *engine.View {
 	if record.Cells != nil {
 		return record
@@ -31,24 +63,18 @@ func (j *job) withCells(record *engine.View) *engine.View {
 	return cmp.Or(whole, record)
 }
 
-// writtenAt returns when a record's value was written, or 0 if it never was.
-func writtenAt(record *engine.View, field string) int64 {
-	if siblings := record.Cells[field].Siblings; len(siblings) > 0 {
-		return siblings[0].AtMS
-	}
-	return 0
-}
-
-// asSigned returns a record without the values that were written after a signing. signedMS is 0 for a draft.
-func (j *job) asSigned(record *engine.View, signedMS int64) *engine.View {
+// asSigned returns a record without the values that were written after a signing. signed is nil for a draft.
+func (j *job) asSigned(record *engine.View, signed *signing) *engine.View {
 	register, ok := j.catalogue.pack.Collection(record.Collection)
-	if !ok || signedMS == 0 || record.UpdatedMS <= signedMS {
+	if !ok || signed == nil {
 		return record
 	}
 	earlier := *j.withCells(record)
 	earlier.Values = maps.Clone(earlier.Values)
 	for _, f := range register.Fields {
-		if writtenAt(&earlier, f.Name) > signedMS {
+		values := earlier.Cells[f.Name].Siblings
+		wasSigned := func(v engine.Sibling) bool { return signed.saw(v) && reflect.DeepEqual(v.Value, values[0].Value) }
+		if len(values) > 0 && !slices.ContainsFunc(values, wasSigned) {
 			delete(earlier.Values, f.Name)
 			j.changed[f] = true
 		}
