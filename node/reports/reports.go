@@ -15,6 +15,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/savetime"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/reports/sources"
 	"github.com/vungxa/vungxa/node/schema"
@@ -73,6 +74,8 @@ type report struct {
 
 // part holds one commune's state in a requested report, such as its deadline and its answers.
 type part struct {
+	answeredMS int64 // of the latest answer that isn't dated in the future; 0 if there is none
+
 	scope             crdt.Scope
 	dueMS, remindedMS int64
 	arrived           bool
@@ -163,12 +166,22 @@ func (d *Desk) all() ([]*report, error) {
 		}
 		return nil
 	})
+	nowMS := d.Now().UnixMilli()
+	horizonMS := savetime.Horizon(nowMS)
 	all := mergeEvents(slices.SortedFunc(maps.Values(byID), func(a, b *report) int { return cmp.Compare(a.id, b.id) }))
 	for _, r := range all {
 		for _, p := range r.parts { // by number first, as a clock may be wrong
 			slices.SortFunc(p.answers, func(a, b answer) int {
 				return cmp.Or(cmp.Compare(a.number, b.number), cmp.Compare(a.atMS, b.atMS), bytes.Compare(a.id[:], b.id[:]))
 			})
+			for _, a := range p.answers {
+				if a.atMS <= horizonMS {
+					p.answeredMS = a.atMS
+				}
+			}
+			if r.disaster && p.dueMS > horizonMS+disasterEvery.Milliseconds() { // It was begun under a wrong clock.
+				p.dueMS = nowMS
+			}
 		}
 	}
 	return all, err
@@ -211,8 +224,8 @@ func (r *report) due(p *part) int64 {
 	switch last := p.latest(); {
 	case r.closed || last.final || last.number > 0 && !r.disaster:
 		return 0
-	case last.number > 0:
-		return last.atMS + disasterEvery.Milliseconds()
+	case p.answeredMS > 0:
+		return p.answeredMS + disasterEvery.Milliseconds()
 	}
 	return p.dueMS
 }
@@ -247,7 +260,7 @@ func (d *Desk) summary(r *report) Report {
 		}
 		s.SentMS, s.Answered = max(s.SentMS, p.latest().atMS), s.Answered+min(len(p.answers), 1)
 		if d.owes(r, p) {
-			if s.Missing++; p.remindedMS > p.latest().atMS {
+			if s.Missing++; p.remindedMS > p.answeredMS {
 				s.RemindedMS = max(s.RemindedMS, p.remindedMS)
 			}
 		}
