@@ -8242,7 +8242,7 @@ export interface components {
             next: string | null;
             /** @description Older saves may have been dropped here, which every device had acknowledged; the province has them. */
             older: boolean;
-            /** @description Newest claim first. */
+            /** @description The newest first. */
             saves: components["schemas"]["Saved"][];
             /**
              * Format: int64
@@ -11063,6 +11063,8 @@ export interface components {
             conflicts: string[];
             /** Format: int64 */
             created_ms: number;
+            /** @description created_ms comes from a wrong or doubted clock. */
+            created_uncertain?: boolean;
             /** @description The record is here and can't be read; only in lists, and nothing else is set. */
             damaged?: boolean;
             /** @description It was deleted; restore takes that back. Values are what it said. */
@@ -11107,6 +11109,8 @@ export interface components {
             updated_by: string;
             /** Format: int64 */
             updated_ms: number;
+            /** @description updated_ms comes from a wrong or doubted clock. */
+            updated_uncertain?: boolean;
             /** @description Every field of the collection's schema; null where it is missing. */
             values: {
                 [key: string]: unknown;
@@ -12174,7 +12178,7 @@ export interface components {
             device_name: string;
             /**
              * Format: int64
-             * @description The claim, held between what the device had heard of the province and the province's own time; 0: not believed.
+             * @description The claim or, if that lies in the future, when the province committed it; 0: not believed.
              */
             effective_ms: number;
             id: string;
@@ -12185,7 +12189,9 @@ export interface components {
             suspect: boolean;
             /** @enum {string} */
             tick: "here" | "office" | "province" | "covered";
-            /** @description The province has committed it, so effective_ms is held by its time. */
+            /** @description Its clock was wrong or in doubt, or at_ms is to come. */
+            uncertain?: boolean;
+            /** @description The province has committed it. */
             witnessed: boolean;
             wrote: components["schemas"]["Wrote"][];
         };
@@ -12793,7 +12799,7 @@ export interface components {
             device_name: string;
             /**
              * Format: int64
-             * @description The claim, held between what the device had heard of the province and the province's own time; 0: not believed.
+             * @description The claim or, if that lies in the future, when the province committed it; 0: not believed.
              */
             effective_ms?: number;
             /** @description Its value was erased by law. */
@@ -12806,6 +12812,8 @@ export interface components {
             suspect?: boolean;
             /** @enum {string} */
             tick: "here" | "office" | "province" | "covered";
+            /** @description Its clock was wrong or in doubt, or at_ms is to come. */
+            uncertain?: boolean;
             value: unknown;
         };
         SignInBody: {
