@@ -34,6 +34,7 @@ import { SignatureNote } from '../../feature/record/SignatureNote'
 import { SlipsCard } from '../../feature/record/SlipsCard'
 import { StatusMoves } from '../../feature/record/StatusMoves'
 import { Fact, Ticks } from '../../feature/record/Facts'
+import { UncertainTime } from '../../feature/record/UncertainTime'
 
 type Props = CollectionProps & { record: Rec; readOnly: boolean }
 
@@ -174,12 +175,16 @@ function About({ record }: { record: Rec }) {
         <dt>{t('record.updated')}</dt>
         <dd>
           {showMoment(record.updated_ms)}
+          <UncertainTime uncertain={record.updated_uncertain} />
           {record.updated_by !== '' && <> {t('record.by', { who: record.updated_by })}</>}
         </dd>
         {record.deleted === undefined && (
           <>
             <dt>{t('record.created')}</dt>
-            <dd>{showMoment(record.created_ms)}</dd>
+            <dd>
+              {showMoment(record.created_ms)}
+              <UncertainTime uncertain={record.created_uncertain} />
+            </dd>
           </>
         )}
       </dl>

@@ -300,6 +300,7 @@ export const en: typeof vi = {
     effective: 'Recorded by the province, which counts it as saved at {{at}}.',
     notBelieved: 'This time is too far in the future, so it doesn’t count yet.',
     suspect: 'The machine’s clock was wrong.',
+    uncertain: 'date and time uncertain',
     older:
       'Older saves that every machine has received may have been cleared from this machine; the province keeps them all.',
     damaged:

@@ -290,6 +290,7 @@ export const vi = {
     effective: 'Tỉnh đã ghi nhận; giờ được công nhận: {{at}}.',
     notBelieved: 'Giờ này ở quá xa trong tương lai nên chưa được công nhận.',
     suspect: 'Đồng hồ của máy đã chạy sai.',
+    uncertain: 'ngày giờ chưa chắc đúng',
     older: 'Các lần lưu cũ hơn mà mọi máy đều đã nhận có thể đã được dọn khỏi máy này; tỉnh còn giữ đủ.',
     damaged: '{{count}} lần lưu bị hỏng trên máy này nên không hiện được. Chúng sẽ được lấy lại từ máy khác.',
     more: 'Hiện thêm {{count}} ô',

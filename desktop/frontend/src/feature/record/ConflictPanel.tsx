@@ -14,6 +14,7 @@ import { TickMark } from '../../base/ui/Tick'
 import { Finding } from './Finding'
 import css from './record.module.css'
 import { fieldText } from './said'
+import { UncertainTime } from './UncertainTime'
 
 type Props = CollectionProps & { record: Rec; readOnly: boolean }
 
@@ -92,7 +93,12 @@ function Siblings({ schema, collection, field, siblings, keep }: SiblingsProps) 
       header: t('conflict.at'),
       kind: 'moment',
       value: ({ at_ms }) => at_ms,
-      detail: ({ tick }) => <TickMark tick={tick} />,
+      detail: ({ tick, uncertain }) => (
+        <>
+          <TickMark tick={tick} />
+          <UncertainTime uncertain={uncertain} />
+        </>
+      ),
     },
     {
       id: 'keep',

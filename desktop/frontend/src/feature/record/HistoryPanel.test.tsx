@@ -148,3 +148,11 @@ it("doesn't show the id of a document's template", async () => {
   await screen.findByText(/Mẫu riêng/)
   expect(screen.queryByText(/9f86d081/)).toBeNull()
 })
+
+it('marks an uncertain time, and doesn’t say that the province vouches for it', async () => {
+  await open(
+    whole([saved('s2', [wrote('Ten', 'B')], { uncertain: true, witnessed: true }), saved('s1', [wrote('Ten', 'A')])]),
+  )
+  expect(screen.getByText(/ngày giờ chưa chắc đúng/).closest('li')?.dataset.save).toBe('s2')
+  expect(screen.queryByText(/giờ được công nhận/)).toBeNull()
+})

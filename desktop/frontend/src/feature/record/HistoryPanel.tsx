@@ -19,6 +19,7 @@ import { TickMark } from '../../base/ui/Tick'
 import css from './history.module.css'
 import page from './record.module.css'
 import { saidText, stepSentence } from './said'
+import { UncertainTime } from './UncertainTime'
 
 /** As many as the node gives of one page. */
 const pageSize = 20
@@ -104,6 +105,7 @@ function SaveItem({ schema, collection, save }: CollectionProps & { save: Saved 
     <li className={css.save} data-save={save.id}>
       <div className={css.head}>
         <strong>{showMoment(save.at_ms)}</strong>
+        <UncertainTime uncertain={save.uncertain} />
         <span>{save.officer === '' ? t('history.nobody') : save.officer}</span>
         <span className={css.device} title={save.device}>
           {save.device_name === '' ? save.device.slice(0, 8) : save.device_name}
@@ -132,8 +134,9 @@ function SaveItem({ schema, collection, save }: CollectionProps & { save: Saved 
 /** The claimed time is the device's own; what the province makes of it stands beside it where that is known. */
 function TimeRemark({ save }: { save: Saved }) {
   const { t } = useWords()
+  const isVouchedFor = save.witnessed && (save.uncertain !== true || save.effective_ms !== save.at_ms)
   const remarks = [
-    save.witnessed && save.effective_ms > 0 ? t('history.effective', { at: showMoment(save.effective_ms) }) : null,
+    isVouchedFor && save.effective_ms > 0 ? t('history.effective', { at: showMoment(save.effective_ms) }) : null,
     save.effective_ms === 0 ? t('history.notBelieved') : null,
     save.suspect ? t('history.suspect') : null,
   ].filter((remark) => remark !== null)
