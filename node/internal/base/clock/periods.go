@@ -91,6 +91,9 @@ func (s *state) revisePeriods(now time.Time) {
 		case wasAhead && answer != 0 && (answer+shift).Abs() < min(MaxDowntime, answer.Abs()/2):
 			revise(run, -answer, false) // The correction undoes a wrong answer, and the rest is downtime.
 		case wasAhead, next.Inherits, last.Held, answer != 0 && !next.Held:
+			if next.Inherits && next.Held && !last.Held && last.Error < 0 {
+				shift = min(shift, -last.Error) // That run only seemed ahead, and the rest is downtime.
+			}
 			next.Inherits = true
 			revise(run, shift, true)
 		default:

@@ -45,6 +45,8 @@ func TestPeriodsKnowTheirErrorsAndSetbacks(t *testing.T) {
 		"the held time after a jump": {[]event{system(nextYear), answer(0)}, nil, nil},
 		"a setback to before the last run, undone": {
 			[]event{boot(24), answer(-48), answer(24)}, []int{0, 0, 72, 0}, []int{0, 0, 72, 0}},
+		"a slow clock is confirmed after a weekend, and corrected": {
+			[]event{boot(24), boot(15), answer(15), answer(87)}, []int{0, 0, 63, 72, 0}, []int{0, 0, 0, 9, 0}},
 		"a setback outlasts a restart and an answer": {
 			[]event{answer(-5), boot(24), answer(19)}, []int{-5, 0, 0, 0}, []int{0, 5, 5, 5}},
 		"the system's clock is set back too": {
