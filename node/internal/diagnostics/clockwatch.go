@@ -48,7 +48,10 @@ func (w *clockWatch) plan(s *clockSession) {
 		s.period, s.mustAnswer, s.nextAsk = period, true, 0
 	}
 	if now := w.clock.Elapsed(); now >= s.nextAsk || s.mustAsk {
-		s.mustAsk, s.waiting, s.askedAt, s.nextAsk = true, true, now, now+askEvery
+		if !s.waiting { // Otherwise the next answer may be to the earlier question.
+			s.askedAt = now
+		}
+		s.mustAsk, s.waiting, s.nextAsk = true, true, now+askEvery
 	}
 }
 

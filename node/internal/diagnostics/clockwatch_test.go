@@ -68,6 +68,19 @@ func TestAgreeingPeerIsAskedEverySixHoursAndALateAnswerIsNotUsed(t *testing.T) {
 	testkit.Equal(t, "messages after sleep", exchange(t, session, older), 2)
 }
 
+func TestAnswerFromBeforeASleepIsNotTakenForTheNextQuestions(t *testing.T) {
+	m := clocktest.New(t, noon)
+	session, peer := watching(m).Talk(server), NewPeerClocks(silentAsides{}, func() {}, m.System).Talk(server)
+	testkit.Check(t, peer.Heard(testkit.Must(session.Next(true))))
+	late := testkit.Must(peer.Next(true))
+	m.Pass(2 * askEvery)
+	testkit.Check(t, peer.Heard(testkit.Must(session.Next(true))))
+	testkit.Check(t, session.Heard(late))
+	testkit.Equal(t, "a doubt after sleep", m.Doubted(), false)
+	exchange(t, session, peer)
+	testkit.Equal(t, "the peer's time is known", m.Status().Peer.Time.Equal(m.Now()), true)
+}
+
 func TestDoctorNamesADoubtACorrectionAndAForeignTimeZone(t *testing.T) {
 	s, m := healthy(), clocktest.New(t, noon)
 	s.Clock, s.Zone = m.Status, due.Vietnam
