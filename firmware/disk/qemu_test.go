@@ -256,11 +256,11 @@ func isReplaced(t *testing.T) {
 	}
 }
 
-// The cut has taken the clock, too. Once that is set, the hour's pause is over.
+// After the cut the clock is two hours ahead. Once it is set, the hour's pause is over.
 func updates(t *testing.T) {
 	box := at("second.img")
 	runNode(t, "province")
-	m := startAt(t, time.Now().Add(-2*time.Hour), box)
+	m := startAt(t, time.Now().Add(2*time.Hour), box)
 	m.expect("Văn phòng đang chạy, bản 1.0.0")
 	hears(t, outcome{"1.1.0", "waiting", "interrupted"})
 	m.typeIn("8")
