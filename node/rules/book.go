@@ -29,6 +29,7 @@ type Book struct {
 	// Only a province has these.
 	Communes []places.Commune // whether or not they have joined
 	SaveIn   func(context.Context, []engine.Save) ([][]crdt.RecordID, error)
+	Now      func() time.Time // may be nil
 }
 
 // Rule is a setting that the province has issued, with the codes of the communes that it applies to.

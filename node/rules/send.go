@@ -88,6 +88,9 @@ func (b *Book) Send(ctx context.Context, by string, d Draft) (string, error) {
 	}
 	rule := newEdition(append(values, stored.By.Set(by)))
 	id := listedID(rule.Values)
+	if err := b.refuseOutranked(d, rule.Values); err != nil {
+		return "", err
+	}
 	endings, err := b.endings(d, id)
 	if err != nil {
 		return "", err

@@ -44,7 +44,7 @@ type Config struct {
 func (c Config) reader() asks.Reader { return asks.Reader{Records: c.Engine, Pack: c.Pack, Now: c.Now} }
 
 // Rules returns the rules of a node that can't send any.
-func (c Config) Rules() *rules.Book { return &rules.Book{Pack: c.Pack, Engine: c.Engine} }
+func (c Config) Rules() *rules.Book { return &rules.Book{Pack: c.Pack, Engine: c.Engine, Now: c.Now} }
 
 // Province sends questions and rules to a province's communes.
 type Province struct {
