@@ -67,4 +67,14 @@ func TestAServerSignsThroughALeapAWrongAnswerAndItsCorrection(t *testing.T) {
 			t.Errorf("a contact is dated %v", time.UnixMilli(*d.LastHeardMS))
 		}
 	}
+
+	page.ask("POST", "province/machines/revoke",
+		map[string]any{"machine": office.ClaimsOf().Name, "reason": "mất", "password": password})
+	var revokedMS []int64
+	for _, m := range province.Certified() {
+		if m.Lost != nil {
+			revokedMS = append(revokedMS, m.Lost.AtMS)
+		}
+	}
+	testkit.Equal(t, "the revocations' dates", revokedMS, []int64{held.UnixMilli(), held.UnixMilli()})
 }
