@@ -7,8 +7,10 @@ import (
 	"flag"
 	"fmt"
 	"math/rand/v2"
+	"path/filepath"
 	"reflect"
 	"slices"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -24,8 +26,8 @@ var (
 )
 
 // TestYear plays a year in the life of a province with three communes. Each machine is a process with a clock of its
-// own. Officers work in all registers, and each of yearEvents happens at least once. yearchecks_test.go says what must
-// hold at the end.
+// own. Officers work in all registers, and each of yearEvents happens at least once. Meanwhile clocks go wrong, as
+// yearclocks_test.go plans it. yearchecks_test.go says what must hold at the end.
 //
 // A seed fixes the events, their days and their machines. It doesn't fix keys, or what has synced at a given moment,
 // so a failure may need several runs to come back.
@@ -44,7 +46,7 @@ func TestYear(t *testing.T) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			t.Logf("`make year SEED=%d SEEDS=1` plays this year again", seed)
 			y := newYear(t, seed)
-			y.play()
+			y.play(seed)
 			y.check()
 		})
 	}
@@ -64,6 +66,10 @@ type year struct {
 	// plan chooses the events. The officers' choices depend on what has synced, so they have a generator of their own.
 	plan, choices *rand.Rand
 
+	clockPlan *rand.Rand    // chooses what happens to the clocks
+	calendar  string        // the file of skipped
+	skipped   *atomic.Int64 // see sharedClock
+
 	today    time.Time
 	province *yearMachine
 	communes []*yearOffice
@@ -82,6 +88,7 @@ type yearOffice struct {
 	needsProvince bool
 
 	saves   []*acknowledgedSave
+	dates   []*givenDate
 	erased  map[string]bool // by the records' words
 	revoked []string        // the words that revoked laptops have saved
 }
@@ -94,9 +101,11 @@ func newYear(t *testing.T, seed uint64) *year {
 	y := &year{
 		cluster: &cluster{T: t}, plan: rand.New(rand.NewPCG(seed, 0)), choices: rand.New(rand.NewPCG(seed, 1)),
 		drive: otherDisk(t), register: housesAtRisk(),
+		clockPlan: rand.New(rand.NewPCG(seed, 2)), calendar: filepath.Join(t.TempDir(), "calendar"),
 	}
-	y.today = time.Date(2027, time.February, 1+y.plan.IntN(300), 9, 0, 0, 0, vietnam)
-	p := y.newMachine("the province", nil)
+	y.skipped = mapNumber(y.calendar)
+	y.skipTo(time.Date(2027, time.February, 1+y.plan.IntN(300), 9, 0, 0, 0, vietnam))
+	p := y.newMachine("the province", aServer, nil)
 	y.province, p.password = p, hoasPassword
 	testkit.Must(daemon.FoundProvince(t.Context(), p.dir, daemon.ProvinceFounding{
 		Province: smallProvince, Officer: yearAdministrator, Password: p.password, Passphrase: passphrase,
@@ -109,8 +118,8 @@ func newYear(t *testing.T, seed uint64) *year {
 	p.start()
 	p.do("POST", "province/certify", values{"passphrase": passphrase}, nil)
 	_, communes, _ := places.Members(smallProvince)
-	for _, commune := range communes[:3] {
-		y.foundOffice(commune.Code)
+	for i, kind := range []machineKind{aBox, aBox, aPC} {
+		y.foundOffice(communes[i].Code, kind)
 	}
 	for _, o := range y.communes[:2] {
 		y.addLaptop(o)
@@ -132,9 +141,9 @@ func newYear(t *testing.T, seed uint64) *year {
 	return y
 }
 
-func (y *year) foundOffice(code string) {
+func (y *year) foundOffice(code string, kind machineKind) {
 	o := &yearOffice{code: code, erased: map[string]bool{}}
-	m := y.newMachine("the main machine of "+code, o)
+	m := y.newMachine("the main machine of "+code, kind, o)
 	y.communes, o.machines, m.password = append(y.communes, o), []*yearMachine{m}, hoasPassword
 	founding := daemon.Founding{Commune: code, Officer: yearAdministrator, Password: m.password, HTTP: "127.0.0.1:0"}
 	testkit.Must(daemon.Found(y.Context(), m.dir, founding, m.clock.options()))
@@ -154,7 +163,7 @@ func (y *year) foundOffice(code string) {
 }
 
 func (y *year) addLaptop(o *yearOffice) *yearMachine {
-	m := y.newMachine(fmt.Sprintf("laptop %d of %s", len(o.revoked)+1, o.code), o)
+	m := y.newMachine(fmt.Sprintf("laptop %d of %s", len(o.revoked)+1, o.code), aPC, o)
 	var invitation struct {
 		Code      string
 		Addresses []string
@@ -189,25 +198,27 @@ func (y *year) say(format string, args ...any) {
 	y.Log(y.today.Format(time.DateOnly), fmt.Sprintf(format, args...))
 }
 
-func (y *year) setClocks(to time.Time) {
-	y.today = to
-	for _, m := range y.machines() {
-		m.clock.set(to.AddDate(m.yearsOff, 0, 0))
+// skipTo lets time pass on all machines at once.
+func (y *year) skipTo(to time.Time) {
+	if to.After(y.today) {
+		y.today = to
+		y.skipped.Store(int64(time.Until(to)))
 	}
 }
 
-func (y *year) play() {
+func (y *year) play(seed uint64) {
+	mornings := y.planMornings(seed)
 	events := slices.Clone(yearEvents)
 	for len(events) < workingDays {
 		events = append(events, oneOf(y.plan, yearEvents))
 	}
 	y.plan.Shuffle(len(events), reflect.Swapper(events))
-	for _, event := range events {
+	for i, event := range events {
 		next := y.today.AddDate(0, 0, daysApart)
 		if next.Year() != y.today.Year() {
 			y.turnYear()
 		}
-		y.setClocks(next)
+		mornings[i](next)
 		y.maintain(oneOf(y.plan, y.machines()))
 		y.work(y.officeMachines()...)
 		event(y)
@@ -222,8 +233,9 @@ func (y *year) maintain(m *yearMachine) {
 		return
 	}
 	y.say("%s has its clock and its links put right", m.name)
-	m.yearsOff = 0
-	m.clock.set(y.today)
+	if m.fault != nil && !m.fault.long { // A long fault has only begun this morning.
+		y.endFault(m)
+	}
 	if m.office != nil {
 		m.mendLinks()
 	}

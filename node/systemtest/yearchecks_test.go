@@ -21,15 +21,16 @@ import (
 func (y *year) check() {
 	y.say("the year is over")
 	for _, m := range y.machines() {
-		m.yearsOff = 0
+		y.endFault(m)
 	}
-	y.setClocks(y.today.AddDate(0, 0, 1))
+	y.skipTo(y.today.AddDate(0, 0, 1))
 	y.settle(y.communes...)
 	for _, o := range y.communes {
 		y.awaitNumbers(o.main())
 	}
 	y.settle(y.communes...)
 	y.awaitPurges()
+	y.checkClocks(y.machines()...)
 
 	bySuccessor := map[string]recount{}
 	for _, o := range y.communes {
@@ -51,6 +52,9 @@ func (y *year) check() {
 	}
 	for code, want := range bySuccessor {
 		y.checkFigures(y.province, code, want)
+	}
+	for _, o := range y.communes {
+		y.checkDates(o)
 	}
 	for _, m := range y.machines() {
 		finding := func(line json.RawMessage) error { return fmt.Errorf("verify at %s: %s", m.name, line) }
@@ -149,7 +153,7 @@ func (y *year) awaitNumbers(holder *yearMachine) {
 
 // awaitPurges lets two days go by, which ends the rest between two purges, and waits for each machine's next pass.
 func (y *year) awaitPurges() {
-	y.setClocks(y.today.AddDate(0, 0, 2))
+	y.skipTo(y.today.AddDate(0, 0, 2))
 	for _, m := range y.machines() {
 		eventually(y.T, "the purge at "+m.name, func() error {
 			var answer struct{ Loops []loopstatus.LoopStatus }
@@ -262,7 +266,7 @@ type recount map[string]map[string]float64
 
 func (all recount) add(m *yearMachine) {
 	// A wrong clock may have dated a record in the future. Figures count it only from then on, even in this month.
-	today := m.clock.now().In(vietnam).Format(time.DateOnly)
+	today := m.now().Format(time.DateOnly)
 	count := func(figure string, at, amount any) {
 		if month := monthOf(at); month != "" && amount != nil && dayOf(at) <= today {
 			if all[month] == nil {

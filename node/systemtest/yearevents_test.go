@@ -85,7 +85,7 @@ func (y *year) killProcess() {
 		writer.acknowledge("petitions", word, "NoiDung", r)
 	}
 	<-victim.process.ended
-	victim.start()
+	y.startFromOldState(victim)
 }
 
 type madeBackup struct {
@@ -164,8 +164,9 @@ func (y *year) rollBack(m *yearMachine, replace func()) {
 	for _, other := range others {
 		other.shutDown()
 	}
+	m.forgetFault()
 	replace()
-	m.start()
+	y.startFromOldState(m)
 	if others != nil {
 		y.giveNumbers(m)
 		y.work(m)
@@ -213,11 +214,11 @@ func (y *year) putBack(m *yearMachine) {
 	})
 }
 
+// upsetClock makes a clock jump by a year. Nobody answers the question, so it may stay open for months.
 func (y *year) upsetClock() {
 	m := oneOf(y.plan, y.machines())
-	m.yearsOff = oneOf(y.plan, []int{-1, 1})
-	y.say("the clock of %s is off by %+d year", m.name, m.yearsOff)
-	m.clock.set(y.today.AddDate(m.yearsOff, 0, 0))
+	y.endFault(m)
+	y.beginFault(m, clockFault{wrongBy: oneOf(y.plan, []time.Duration{-aYear, aYear}), answer: answersNever})
 	if m.office != nil {
 		y.giveNumbers(m)
 	}
@@ -231,6 +232,7 @@ func (y *year) revokeLaptop() {
 	y.say("%s is revoked and replaced", lost.name)
 	y.settle(o)
 	lost.cutLinks(true)
+	lost.forgetFault()
 	o.machines = o.machines[:1]
 	y.province.do("POST", "province/machines/revoke",
 		values{"machine": lost.device(), "password": y.province.password, "reason": "bị mất"}, nil)
@@ -239,11 +241,7 @@ func (y *year) revokeLaptop() {
 	lost.do("POST", "collections/petitions/records", values{"values": values{"NoiDung": word}}, nil)
 	y.settle(o)
 	lost.do("POST", "demo/lines/"+o.main().device(), values{"cut": false}, nil)
-	if main := o.main(); main.yearsOff != 0 { // A laptop refuses to join a machine whose clock differs from its own.
-		y.say("%s has its clock put right", main.name)
-		main.yearsOff = 0
-		main.clock.set(y.today)
-	}
+	y.endFault(o.main()) // A laptop refuses to join a machine whose clock differs from its own.
 	laptop := y.addLaptop(o)
 	y.settle(o)
 	lost.kill()
@@ -259,6 +257,13 @@ func (y *year) erase() {
 		if word == "" || register.id == "hamlets" { // A hamlet's name isn't personal.
 			continue
 		}
+		// A household's erasure covers only the values so far, so no other machine may write to it unseen.
+		settleIfReusable := func() {
+			if register.collection().Privacy.Reusable {
+				y.settle(m.office)
+			}
+		}
+		settleIfReusable()
 		request := values{"records": []string{register.id + "/" + r.ID}}
 		var plan struct {
 			Mark    string
@@ -272,6 +277,7 @@ func (y *year) erase() {
 		if !y.failed(m.try("POST", "erasures", request, nil)) {
 			m.office.erased[word] = true
 			erased++
+			settleIfReusable()
 		}
 	}
 }
@@ -322,7 +328,7 @@ func (y *year) changePassword() {
 func (y *year) turnYear() {
 	midnight := time.Date(y.today.Year()+1, time.January, 1, 0, 0, 0, 0, vietnam)
 	for _, moment := range []time.Time{midnight.Add(-10 * time.Minute), midnight} {
-		y.setClocks(moment)
+		y.skipTo(moment)
 		y.say("officers work at the turn of the year")
 		for _, m := range y.officeMachines() {
 			y.giveNumbers(m)

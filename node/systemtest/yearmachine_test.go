@@ -21,32 +21,44 @@ import (
 
 	"github.com/vungxa/vungxa/node/api/client"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/base/clock"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
-// sharedClock runs at the real pace, from wherever the test has set it. Its distance from the real time is in a mapped
-// file, so that a node's process sees a change at once.
-type sharedClock struct{ offset *atomic.Int64 }
-
-func openSharedClock(path string) (sharedClock, error) {
-	f, err := os.OpenFile(path, os.O_RDWR, 0)
-	if err != nil {
-		return sharedClock{}, err
-	}
-	defer f.Close()
-	memory, err := syscall.Mmap(int(f.Fd()), 0, 8, syscall.PROT_READ|syscall.PROT_WRITE, syscall.MAP_SHARED)
-	if err != nil {
-		return sharedClock{}, err
-	}
-	return sharedClock{(*atomic.Int64)(unsafe.Pointer(&memory[0]))}, nil
+// sharedClock is a machine's clocks, which run at the real pace from wherever the test has set them. Its distances are
+// in mapped files, so that a node's process sees a change at once.
+type sharedClock struct {
+	skipped *atomic.Int64 // how far the year is ahead of the real time; all machines share it
+	wrongBy *atomic.Int64 // how far this machine's system clock is ahead of the year
 }
 
-func (c sharedClock) now() time.Time   { return time.Now().Add(time.Duration(c.offset.Load())) }
-func (c sharedClock) set(to time.Time) { c.offset.Store(int64(time.Until(to))) }
+// mapNumber returns a number that is kept in a file, and creates the file if necessary.
+func mapNumber(path string) *atomic.Int64 {
+	f := testkit.Must(os.OpenFile(path, os.O_RDWR|os.O_CREATE, 0o600))
+	defer f.Close()
+	if err := f.Truncate(8); err != nil {
+		panic(err)
+	}
+	memory := testkit.Must(syscall.Mmap(int(f.Fd()), 0, 8, syscall.PROT_READ|syscall.PROT_WRITE, syscall.MAP_SHARED))
+	return (*atomic.Int64)(unsafe.Pointer(&memory[0]))
+}
+
+func (c sharedClock) right() time.Time  { return time.Now().Add(time.Duration(c.skipped.Load())) }
+func (c sharedClock) system() time.Time { return c.right().Add(time.Duration(c.wrongBy.Load())) }
+
+func (c sharedClock) uptime() time.Duration {
+	const base = 100 * aYear // The year may lie before the real time.
+	return base + clock.Uptime() + time.Duration(c.skipped.Load())
+}
+
+func (c sharedClock) setSystem(to time.Time) error {
+	c.wrongBy.Store(int64(to.Round(0).Sub(c.right())))
+	return nil
+}
 
 func (c sharedClock) options() daemon.Options {
 	opts := restOptions()
-	opts.Now = c.now
+	opts.Now, opts.Uptime = c.system, c.uptime
 	return opts
 }
 
@@ -54,14 +66,15 @@ func (c sharedClock) options() daemon.Options {
 func runWithClock(args []string) error {
 	flags := flag.NewFlagSet("run", flag.ExitOnError)
 	dir, clockFile, host := flags.String("dir", "", ""), flags.String("clock", "", ""), flags.String("network", "", "")
+	calendar, isBox := flags.String("calendar", "", ""), flags.Bool("box", false, "")
 	if err := flags.Parse(args); err != nil {
 		return err
 	}
-	clock, err := openSharedClock(*clockFile)
-	if err != nil {
-		return err
+	clocks := sharedClock{mapNumber(*calendar), mapNumber(*clockFile)}
+	opts := clocks.options()
+	if *isBox {
+		opts.SetSystemClock = clocks.setSystem
 	}
-	opts := clock.options()
 	opts.Network, opts.Listen, opts.Log = *host, "127.0.0.1:0", slog.Default()
 	ctx, stop := signal.NotifyContext(context.Background(), syscall.SIGTERM)
 	defer stop()
@@ -73,15 +86,24 @@ func runWithClock(args []string) error {
 	return errors.Join(d.Run(ctx), d.Close())
 }
 
+type machineKind int
+
+const (
+	aPC  machineKind = iota
+	aBox             // It runs the box's image, so its node may set the system's clock.
+	aServer
+)
+
 // yearMachine is a node of the year's province.
 type yearMachine struct {
 	*place
 	t        *testing.T
 	office   *yearOffice // nil at the province
+	kind     machineKind
 	host     string
 	clock    sharedClock
-	yearsOff int
-	password string // the administrator's; a laptop has none
+	fault    *clockFault // nil while its clock is right
+	password string      // the administrator's; a laptop has none
 
 	backup, image savedState
 	recoveryKey   string
@@ -92,18 +114,18 @@ type savedState struct{ dir, password string }
 
 var yearHosts atomic.Int32
 
-func (y *year) newMachine(name string, office *yearOffice) *yearMachine {
+func (y *year) newMachine(name string, kind machineKind, office *yearOffice) *yearMachine {
 	dir := y.TempDir()
 	clockFile := filepath.Join(dir, "clock")
-	y.must(os.WriteFile(clockFile, make([]byte, 8), 0o600))
 	// With a loopback address of its own, nobody takes its port while it is down.
 	host := fmt.Sprintf("127.%d.%d.%d", 1+os.Getpid()>>8%250, os.Getpid()%256, 1+yearHosts.Add(1)%250)
-	m := &yearMachine{t: y.T, office: office, host: host, clock: testkit.Must(openSharedClock(clockFile))}
+	m := &yearMachine{t: y.T, office: office, kind: kind, host: host, clock: sharedClock{y.skipped, mapNumber(clockFile)}}
 	m.place = &place{
 		name: name, dir: filepath.Join(dir, "node"), program: testkit.Must(os.Executable()),
-		flags: []string{"--clock", clockFile, "--network", host},
+		flags: []string{
+			"--calendar", y.calendar, "--clock", clockFile, "--network", host, fmt.Sprint("--box=", kind == aBox),
+		},
 	}
-	m.clock.set(y.today)
 	y.tellsAtLast(m.place)
 	y.Cleanup(m.kill)
 	return m

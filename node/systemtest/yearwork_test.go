@@ -63,7 +63,7 @@ type acknowledgedSave struct {
 func (m *yearMachine) acknowledge(register, word, field string, r record) {
 	m.office.saves = append(m.office.saves, &acknowledgedSave{
 		register: register, record: word, field: field, value: r.Values[field],
-		by: m.name + " on " + m.clock.now().In(vietnam).Format(time.DateOnly),
+		by: m.name + " on " + m.clock.right().In(vietnam).Format(time.DateOnly),
 	})
 }
 
@@ -93,15 +93,19 @@ func (y *year) work(machines ...*yearMachine) {
 // giveNumbers uses each kind of number: the day's, the year's and the consecutive ones.
 func (y *year) giveNumbers(m *yearMachine) {
 	m.confirmSeries()
-	for _, register := range yearRegisters {
-		if slices.Contains([]string{"dossiers", "copies", "documents", "outgoing"}, register.id) {
-			y.takeSteps(m, register, y.create(m, register))
-		}
+	for _, register := range numberedRegisters() {
+		y.takeSteps(m, register, y.create(m, register))
 	}
 }
 
+func numberedRegisters() []yearRegister {
+	return slices.DeleteFunc(slices.Clone(yearRegisters), func(r yearRegister) bool {
+		return !slices.Contains([]string{"dossiers", "copies", "documents", "outgoing"}, r.id)
+	})
+}
+
 func (y *year) create(m *yearMachine, register yearRegister) record {
-	word, now := y.newWord(), m.clock.now().In(vietnam)
+	word, now := y.newWord(), m.now()
 	v := values{register.name: word}
 	c := register.collection()
 	for _, f := range c.Fields {
@@ -129,6 +133,7 @@ func (y *year) create(m *yearMachine, register yearRegister) record {
 	m.do("POST", "collections/"+register.id+"/records", values{"values": v}, &r)
 	testkit.Equal(y.T, "the saved name", r.Values[register.name], any(word))
 	m.acknowledge(register.id, word, register.name, r)
+	m.noteDates(register, record{}, r)
 	if r.Values[c.CodeField] != nil {
 		m.acknowledge(register.id, word, c.CodeField, r)
 	}
@@ -173,7 +178,7 @@ func (y *year) takeSteps(m *yearMachine, register yearRegister, r record) {
 			if move.Next {
 				answers := values{}
 				for _, field := range move.Asks {
-					answers[field] = m.clock.now().In(vietnam).Format(time.DateOnly) // It fits a text and a date.
+					answers[field] = m.now().Format(time.DateOnly) // It fits a text and a date.
 				}
 				r = y.save(m, register, r, register.collection().StatusField, "POST", "/moves/"+move.ID, answers)
 				break
@@ -193,6 +198,7 @@ func (y *year) save(m *yearMachine, register yearRegister, before record, field,
 	for _, old := range m.office.saves {
 		old.replaced = old.replaced || old.record == word && old.field == field && before.holds(field, old.value)
 	}
+	m.noteDates(register, before, after)
 	maps.Copy(after.Values, v) // The answer may show another machine's value instead.
 	m.acknowledge(register.id, word, field, after)
 	return after
