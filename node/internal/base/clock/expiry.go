@@ -3,7 +3,7 @@ package clock
 import "time"
 
 // HasExpired reports whether a credential that was made at one time and lasts until another has ended, by now or before
-// the time was last set back.
+// the time was set back.
 //
 // Once the time has caught up with made again, the credential looks like a new one. So its owner should ask whenever
 // the clock has changed, and store the answer.
@@ -14,15 +14,25 @@ func (c *Clock) HasExpired(made, until time.Time) bool {
 	if now.After(until) {
 		return true
 	}
+	earliest, latest := now, now // The time has stayed between these since the setback in question.
 	for i := len(c.state.Periods) - 1; i > 0; i-- {
 		from, to := c.state.Periods[i-1].Until, c.state.Periods[i].From
 		if from.Sub(to) <= Tolerance {
 			continue
 		}
-		if now.Sub(to) > time.Minute {
-			now = now.Add(peerTolerance) // It may just have been made on a machine that is a little ahead.
+		if to.Before(earliest) {
+			earliest = to
 		}
-		return from.After(until) && (made.Before(to.Truncate(time.Millisecond)) || made.After(now))
+		var slack time.Duration
+		if latest.Sub(to) > time.Minute {
+			slack = peerTolerance // It may just have been made on a machine that is a little ahead.
+		}
+		if from.After(until) && (made.Before(earliest.Truncate(time.Millisecond)) || made.Sub(latest) > slack) {
+			return true
+		}
+		if from.After(latest) {
+			latest = from
+		}
 	}
 	return false
 }

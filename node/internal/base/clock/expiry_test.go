@@ -32,3 +32,20 @@ func TestAnImpossibleDateAgesFromTheFirstRun(t *testing.T) {
 		t.Errorf("the age is %v", age)
 	}
 }
+
+func TestASecondSetbackRevivesNoCredentialAndEndsNoNewOne(t *testing.T) {
+	m := clocktest.New(t, today)
+	m.Pass(30 * day)
+	answer(t, m, today.Add(3*day))
+	m.Pass(day)
+	between := m.Now()
+	answer(t, m, today.Add(2*day))
+	if !m.HasExpired(today, today.Add(7*day)) {
+		t.Error("the second setback revives what had expired before the first")
+	}
+	for _, made := range []time.Time{between, m.Now()} {
+		if m.HasExpired(made, made.Add(7*day)) {
+			t.Errorf("one that was made at %v has ended", made)
+		}
+	}
+}
