@@ -143,7 +143,7 @@ const (
 func (k *Keeper) Due() time.Duration {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	if k.self.Number == 0 || k.self.Last.Bye == 1 || k.cfg.Clock.Status().Held() != (k.self.Last.TimeHeld == 1) {
+	if k.self.Number == 0 || k.self.Last.Bye == 1 || k.cfg.Clock.Held() != (k.self.Last.TimeHeld == 1) {
 		return 0
 	}
 	since := timeOf(minutes(k.cfg.Now())).Sub(timeOf(k.self.Last.AtMin)).Abs()
@@ -157,7 +157,7 @@ func (k *Keeper) Beat(b fleet.Beat) (bool, error) {
 	k.start()
 	now := k.cfg.Now()
 	corrected := k.wasCorrected(now) // The province then has to measure this clock again.
-	if k.cfg.Clock.Status().Held() {
+	if k.cfg.Clock.Held() {
 		b.TimeHeld = 1
 	}
 	b.AtMin, b.UpMin = minutes(now), minutes(now)-min(minutes(now), minutes(k.began))

@@ -118,7 +118,7 @@ func (s *clockSession) due() *timeAside {
 	switch {
 	case s.mustAnswer:
 		s.mustAnswer = false
-		if watch != nil && watch.clock.Status().Held() {
+		if watch != nil && watch.clock.Held() {
 			return &timeAside{Kind: kindTimeHeld, TimeMS: s.clocks.now().UnixMilli()}
 		}
 		return &timeAside{Kind: kindTimeAnswer, TimeMS: s.clocks.now().UnixMilli()}

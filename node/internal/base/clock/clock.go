@@ -71,6 +71,9 @@ type Clock struct {
 	isServer bool
 	peers    map[string]reading // by device
 	changed  chan struct{}
+
+	outvoted bool      // what peersDisagree last found
+	polledAt time.Time // the node's time then; zero if the votes have changed since
 }
 
 // Open returns the clock of a node that starts now. The clock is usable even with an error, which means that the time
@@ -260,6 +263,14 @@ func (c *Clock) Doubted() bool {
 	defer c.mu.Unlock()
 	c.read()
 	return c.doubt() != ""
+}
+
+// Held is [Status.Held] without the cost of choosing a peer.
+func (c *Clock) Held() bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.read()
+	return c.state.Held != ""
 }
 
 func (c *Clock) doubt() Reason {

@@ -12,6 +12,8 @@ const (
 	peerTolerance = 59 * time.Minute
 	// readingLifetime is how long a peer's time counts after it was heard.
 	readingLifetime = day
+	// pollLifetime is how long a count of the peers is reused. A province has a thousand, and asks for each value shown.
+	pollLifetime = time.Second
 )
 
 // Peer is another machine's time, as heard on a live, authenticated connection.
@@ -47,7 +49,7 @@ func (c *Clock) Hear(p Peer) {
 	defer c.mu.Unlock()
 	c.read()
 	before := c.doubt()
-	c.peers[p.Device] = reading{p, c.uptime}
+	c.peers[p.Device], c.polledAt = reading{p, c.uptime}, time.Time{}
 	if p.Time.Before(Built()) {
 		delete(c.peers, p.Device)
 	}
@@ -58,7 +60,8 @@ func (c *Clock) Hear(p Peer) {
 	} else if agreeing > differing {
 		c.state.current().Witnessed = true
 	}
-	if before != "" || c.doubt() != "" {
+	// An office's question offers the new time at once. A server hears too many for that.
+	if after := c.doubt(); after != before || after != "" && !c.isServer {
 		c.announce()
 	}
 }
@@ -90,11 +93,15 @@ func (c *Clock) poll(t time.Time) (agreeing, differing int, serverDiffers bool) 
 }
 
 func (c *Clock) peersDisagree() bool {
-	agreeing, differing, serverDiffers := c.poll(c.state.Time)
-	if c.isServer {
-		return differing > agreeing && (differing > 1 || serverDiffers)
+	if c.state.Time.Sub(c.polledAt).Abs() < pollLifetime {
+		return c.outvoted
 	}
-	return differing > agreeing || serverDiffers
+	agreeing, differing, serverDiffers := c.poll(c.state.Time)
+	c.polledAt, c.outvoted = c.state.Time, differing > agreeing || serverDiffers
+	if c.isServer {
+		c.outvoted = differing > agreeing && (differing > 1 || serverDiffers)
+	}
+	return c.outvoted
 }
 
 // followPeers ends an office machine's hold if its peers bear out the system's clock, and not the held time.
@@ -113,6 +120,7 @@ func (c *Clock) followPeers() {
 
 // overrulePeers keeps the peers that a person has just contradicted from raising the same doubt again.
 func (c *Clock) overrulePeers() {
+	c.polledAt = time.Time{}
 	if c.state.Overruled == nil || c.state.current().Step.Abs() > Tolerance {
 		c.state.Overruled = map[string]time.Duration{}
 	}
