@@ -28,13 +28,22 @@ func (e *Engine) Each(collection string, f func(values map[string]any) error) er
 
 // EachRecord is Each with the record's id and when it was made. It leaves out what [Placed.Forged] describes.
 func (e *Engine) EachRecord(collection string, f func(id crdt.RecordID, madeMS int64, values map[string]any) error) error {
+	if e.holdsOwnSettings(collection) {
+		return e.eachSetting(collection, f)
+	}
+	return e.eachShown(collection, func(r *crdt.Record, values map[string]any) error {
+		return f(r.Ref.ID(), madeMS(r), values)
+	})
+}
+
+func (e *Engine) eachShown(collection string, f func(r *crdt.Record, values map[string]any) error) error {
 	return e.cfg.Store.View(func(tx *store.Tx) error {
 		return tx.Records(collection, func(r *crdt.Record) error {
 			read, err := e.read(tx, r)
 			if err != nil || !read.Shown() || e.isForged(r) {
 				return err
 			}
-			return f(r.Ref.ID(), madeMS(r), read.Values)
+			return f(r, read.Values)
 		})
 	})
 }
