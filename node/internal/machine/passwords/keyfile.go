@@ -29,9 +29,25 @@ func (s *Service) usable(officer string, working []auth.Officer) []*credential {
 // hasLapsed reports whether a slip is too old, or comes from a machine that is lost or an administrator who has left.
 func (s *Service) hasLapsed(slip *credential, working []auth.Officer) bool {
 	_, issuerWorks := findOfficer(working, slip.Issuer)
-	made := time.UnixMilli(slip.MadeMS)
-	return s.cfg.Clock.Or(s.cfg.Now).HasExpired(made, made.Add(slipLifetime)) || s.isLost(slip.Machine) ||
-		slip.Issuer != "" && !issuerWorks
+	return s.hasExpired(slip) || s.isLost(slip.Machine) || slip.Issuer != "" && !issuerWorks
+}
+
+func (s *Service) hasExpired(slip *credential) bool {
+	noted, made := s.expired.Load(), time.UnixMilli(slip.MadeMS)
+	return noted != nil && (*noted)[slip.Officer] == slip.MadeMS ||
+		s.cfg.Clock.Or(s.cfg.Now).HasExpired(made, made.Add(slipLifetime))
+}
+
+// noteExpiredSlips brings memory.ExpiredSlips up to date. The caller holds s.mu.
+func (s *Service) noteExpiredSlips() {
+	expired := map[string]int64{}
+	for officer, a := range *s.history.Load() {
+		if a.slip != nil && s.hasExpired(a.slip) {
+			expired[officer] = a.slip.MadeMS
+		}
+	}
+	s.memory.ExpiredSlips = expired
+	s.expired.Store(&expired)
 }
 
 func findOfficer(all []auth.Officer, handle string) (auth.Officer, bool) {

@@ -25,6 +25,8 @@ type memory struct {
 	Ordinary bool `json:"ordinary,omitempty"`
 	// CaughtUp is set once the records have brought all the credentials with which this machine was added.
 	CaughtUp bool `json:"caught_up,omitempty"`
+	// ExpiredSlips has, by officer, when her slip was made, if it has expired. No change of the date revives it.
+	ExpiredSlips map[string]int64 `json:"expired_slips,omitempty"`
 }
 
 func pageName(first int) string { return fmt.Sprint("credentials-", first/pageSize) }
@@ -35,6 +37,7 @@ func (s *Service) remember(local func(kind, name string) ([]byte, error)) error 
 	if s.stored = string(stored); json.Unmarshal(stored, &s.memory) != nil {
 		s.memory = memory{}
 	}
+	s.expired.Store(new(s.memory.ExpiredSlips))
 	for first := 0; err == nil && first < s.memory.Credentials && first == len(s.verified); first += pageSize {
 		var page [][]byte
 		if stored, err = local(keeper, pageName(first)); json.Unmarshal(stored, &page) == nil {

@@ -75,7 +75,8 @@ type Service struct {
 	protected bool
 	wake      loop.Signal
 
-	history atomic.Pointer[history] // package auth reads it while it holds its own lock
+	history atomic.Pointer[history]          // package auth reads it while it holds its own lock
+	expired atomic.Pointer[map[string]int64] // memory.ExpiredSlips, for the same reader
 
 	mu       sync.Mutex // held while credentials are read or written; guards the fields below
 	memory   memory
@@ -185,6 +186,7 @@ func (s *Service) follow(ctx context.Context) error {
 		s.followed = from
 		return nil
 	}
+	s.noteExpiredSlips()
 	done, err := s.followKeyFile(officers)
 	if err == nil {
 		err = s.store()

@@ -106,6 +106,22 @@ func TestSlipsLapseAndPasswordsDoNot(t *testing.T) {
 	}
 }
 
+func TestExpiredSlipStaysExpiredWhenTheTimeIsSetBack(t *testing.T) {
+	o, main, a, _ := newOffice(t)
+	code, made := main.slipFor(thang), o.now
+	meet(main, a)
+	o.now = made.Add(slipLifetime + time.Hour)
+	meet(main, a)
+	o.now = made.Add(time.Hour)
+	a.start(a.cfg)
+	meet(main, a)
+	a.want(thang, code, nothing)
+
+	code = main.slipFor(thang)
+	meet(main, a)
+	a.want(thang, code, both)
+}
+
 func TestOnlyAMainMachineThatSharesMakesSlips(t *testing.T) {
 	_, main, a, _ := newOffice(t)
 	for what, s := range map[string]*Service{"a PC": a.Service, "a server": nil} {
