@@ -56,6 +56,7 @@ const JoinPort = ports.OfficeJoin
 func NewNewcomer(dir, http string, opts Options) (*Newcomer, error) {
 	return officejoin.NewNewcomer(officejoin.NewcomerConfig{
 		Dir: dir, HTTP: http, Network: opts.Network, Now: opts.Now, Rand: opts.Rand, Log: opts.Log,
+		AsksForDate: opts.Uptime != nil,
 	})
 }
 

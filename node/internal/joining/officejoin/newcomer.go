@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/base/clock"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/base/ports"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
@@ -40,6 +41,8 @@ type NewcomerConfig struct {
 	Now     func() time.Time
 	Rand    io.Reader
 	Log     *slog.Logger
+	// AsksForDate is set if the node will doubt a time before the program's date, so that a dead battery needn't stop it.
+	AsksForDate bool
 }
 
 // Newcomer is a machine that joins an existing office. It keeps its keys between attempts, so that the inviter
@@ -190,7 +193,8 @@ func (n *Newcomer) checkWelcome(w join.Welcome) error {
 	if _, err := n.secretFor(w.Office); err != nil {
 		return err
 	}
-	if ours, theirs := n.cfg.Now(), time.UnixMilli(w.Office.NowMS); ours.Sub(theirs).Abs() > clockTolerance {
+	ours, theirs := n.cfg.Now(), time.UnixMilli(w.Office.NowMS)
+	if willAsk := n.cfg.AsksForDate && ours.Before(clock.Built()); !willAsk && ours.Sub(theirs).Abs() > clockTolerance {
 		return errClocksDiffer(ours, theirs)
 	}
 	if w.Admitted && n.confirmed == nil && n.sent != nil { // The program was stopped after the words.

@@ -93,6 +93,7 @@ func TestAddRefusesAMistypedCodeAndAnOfficeWithoutOneSheet(t *testing.T) {
 func TestMachineWithAWrongClockIsNotAdmittedByItsCode(t *testing.T) {
 	v, store := newInviter(t)
 	n := newNewcomer(t.TempDir())
+	n.cfg.AsksForDate = true
 	n.cfg.Now = func() time.Time { return time.Now().Add(-2 * clockTolerance) }
 	text, code := shownCode()
 	address := testkit.Must(v.Add(t.Context(), officer, NewMachine{text, "Máy hai"})).Addresses[0]
@@ -107,6 +108,18 @@ func TestMachineWithAWrongClockIsNotAdmittedByItsCode(t *testing.T) {
 	if testkit.SelfIn(n.Dir).Config.Protected || outcome(v).Shared {
 		t.Error("the PC of an unprotected office is protected")
 	}
+}
+
+func TestMachineWithADeadBatteryJoinsIfItWillAskForTheDate(t *testing.T) {
+	v, store := newInviter(t)
+	n := newNewcomer(t.TempDir())
+	n.cfg.AsksForDate = true
+	n.cfg.Now = func() time.Time { return time.Date(2009, 1, 1, 0, 0, 0, 0, time.UTC) }
+	text, code := shownCode()
+	address := testkit.Must(v.Add(t.Context(), officer, NewMachine{text, "Máy hai"})).Addresses[0]
+	call := CallInviter(t.Context(), n, code, address)
+	testkit.Check(t, errors.Join(call.Join(t.Context()), call.Close()))
+	testkit.Equal(t, "the certificates", len(store.certificates), 1)
 }
 
 func TestWordsAndDrivesNeedNoSheetInAnOfficeThatShares(t *testing.T) {
