@@ -217,9 +217,6 @@ type Config struct {
 	Done <-chan struct{}
 	// KeepAlive is the interval of keep-alive messages on event streams. Zero means 15 s.
 	KeepAlive time.Duration
-
-	// ClockChanged, unless nil, returns a channel that is closed when the node's time is doubted or set.
-	ClockChanged func() <-chan struct{}
 }
 
 // Limits of bodies, in bytes.

@@ -104,7 +104,7 @@ func (t *stream) run() {
 	defer func() { _ = t.control.SetWriteDeadline(time.Now().Add(eventTimeout)) }()
 	t.position = t.Engine.Position()
 	ok := t.noteUnsent() == nil && t.send(": open\n\n")
-	clock := t.clockChanged()
+	clock := t.Clock.Or(t.Now).Changed()
 	for ok {
 		// The channels are taken before anything is read, so that no change falls between.
 		records, peers := t.Engine.Changed(), t.Node.Changed()
@@ -117,7 +117,7 @@ func (t *stream) run() {
 		case <-peers:
 			ok = t.send("event: node\ndata: {}\n\n") && t.pause()
 		case <-clock:
-			clock = t.clockChanged()
+			clock = t.Clock.Or(t.Now).Changed()
 			ok = t.send("event: node\ndata: {}\n\n") && t.pause()
 		case <-alive.C:
 			ok = t.Auth.Live(t.session) && t.send(": alive\n\n")
@@ -129,13 +129,6 @@ func (t *stream) run() {
 			ok = false
 		}
 	}
-}
-
-func (t *stream) clockChanged() <-chan struct{} {
-	if t.ClockChanged == nil {
-		return nil
-	}
-	return t.ClockChanged()
 }
 
 // tell sends an event if records have changed since its last call. It returns false if the stream has to end.

@@ -67,5 +67,5 @@ func KeepForRescue(dir string, opts Options) error {
 	if err != nil {
 		return err
 	}
-	return errors.Join(d.revocation.Retire(opts.Now().UnixMilli()), d.Close())
+	return errors.Join(d.revocation.Retire(d.opts.Now().UnixMilli()), d.Close())
 }

@@ -62,7 +62,7 @@ func firstSteps(dir string, opts Options) func(context.Context, *home.Self, *key
 			return err
 		}
 		if f.Letter != "" {
-			err = provincejoin.FoundedBy(d.engine, f.Letter, opts.Now())
+			err = provincejoin.FoundedBy(d.engine, f.Letter, d.opts.Now())
 		}
 		if err == nil && f.Backups != "" {
 			err = d.dailyBackups().Begin(ctx, self.Config.Officers[0].Name, f.Backups)

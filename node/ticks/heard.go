@@ -4,7 +4,6 @@ import (
 	"errors"
 	"maps"
 	"slices"
-	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
@@ -27,7 +26,7 @@ func (t *Tracker) Heard(d crdt.Device, atMS int64) {
 
 // isFuture reports whether a contact was noted under a wrong date. Members' clocks may differ a little.
 func (t *Tracker) isFuture(ms int64) bool {
-	return t.NowMS != nil && ms > t.NowMS()+time.Hour.Milliseconds()
+	return t.NowMS != nil && ms > savetime.Horizon(t.NowMS())
 }
 
 // WriteHeard stores what Heard has noted since the last time, and the receipts that StoreReceipt has deferred.
@@ -83,7 +82,7 @@ func (t *Tracker) Devices() ([]Device, error) {
 				return err
 			}
 			ms := savetime.OfEntry(entry).MS
-			if ms > savetime.Horizon(t.NowMS()) {
+			if t.isFuture(ms) {
 				return nil // It would hide the later saves in the device's other logs.
 			}
 			if d.NewestEntryMS == nil || *d.NewestEntryMS < ms {
