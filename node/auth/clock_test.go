@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/clock"
 	"github.com/vungxa/vungxa/node/internal/base/clock/clocktest"
 )
 
@@ -126,4 +127,17 @@ func TestAnotherMachinesCodeWorksAfterLongDowntimeAndIsNotRevived(t *testing.T) 
 	laptop.wants(node.Unauthenticated, signIn())
 	laptop.must(m.Set(box.clock))
 	laptop.wants(node.Unauthenticated, signIn())
+}
+
+func TestAnotherMachinesCodeWorksWithADeadBatteryOnceConnected(t *testing.T) {
+	box, laptop := newDesk(t), newDesk(t)
+	m := laptop.onMachine()
+	m.Reboot(time.Date(2009, 1, 1, 0, 0, 0, 0, time.UTC))
+	laptop.Clock, laptop.Neighbours = m.Clock, func() []Pair { return []Pair{boxToLaptop} }
+	box.clock = box.clock.Add(3 * oneDay)
+	code, _, err := box.NewCodeElsewhere(boxToLaptop, "lan")
+	box.must(err)
+	m.Hear(clock.Peer{Device: "box", Time: box.clock})
+	_, _, err = laptop.SignInByCode("s", code)
+	laptop.must(err)
 }

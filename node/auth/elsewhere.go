@@ -97,6 +97,9 @@ func (a *Auth) validDays() []int64 {
 	days := []int64{dayOf(status.Now) - 1, dayOf(status.Now)}
 	if status.Held() { // The machine may only have been off for long, and somebody has to sign in to say so.
 		days = append(days, dayOf(status.Claimed)-1, dayOf(status.Claimed))
+		if peer := status.Peer; peer != nil { // After a dead battery, neither of its own times is today.
+			days = append(days, dayOf(peer.Time)-1, dayOf(peer.Time))
+		}
 	}
 	return slices.DeleteFunc(days, func(day int64) bool {
 		made := time.Unix(0, 0).Add(time.Duration(day) * oneDay)
