@@ -62,7 +62,7 @@ type Sender struct {
 
 type state struct {
 	Channels Channels            `json:"channels"`
-	Sent     map[string][]string `json:"sent"` // sorted IDs, by channel or by "channel/group"
+	Sent     map[string][]string `json:"sent"` // sorted IDs and keys of [settled], by channel or by "channel/group"
 	Last     map[string]Delivery `json:"last"`
 }
 
@@ -172,8 +172,15 @@ func (s *Sender) RaiseGroup(ctx context.Context, group string, open []Alarm) err
 		if len(fresh) == 0 {
 			return old, nil
 		}
-		d, ok := s.deliver(ctx, ch, fresh)
+		done := settled{}
+		for _, key := range sent {
+			done[key] = true
+		}
+		d, ok := s.deliver(ctx, ch, fresh, done)
 		if !ok {
+			for _, a := range fresh {
+				old = append(old, done.of(a)...)
+			}
 			return old, d
 		}
 		return all, d
@@ -187,7 +194,7 @@ func (s *Sender) Test(ctx context.Context) error {
 	}
 	test := Alarm{ID: "test", Kind: "test", Communes: []string{}, Text: "Tin thử: cảnh báo sẽ tới đây.", English: "A test: alarms will arrive here."}
 	return s.each("", func(ch channel, sent []string) ([]string, *Delivery) {
-		d, _ := s.deliver(ctx, ch, []Alarm{test})
+		d, _ := s.deliver(ctx, ch, []Alarm{test}, settled{})
 		return sent, d
 	})
 }
@@ -221,14 +228,14 @@ func (s *Sender) each(group string, round func(ch channel, sent []string) ([]str
 // patience is the timeout of one delivery.
 const patience = 12 * time.Second
 
-func (s *Sender) deliver(ctx context.Context, ch channel, all []Alarm) (*Delivery, bool) {
+func (s *Sender) deliver(ctx context.Context, ch channel, all []Alarm, done settled) (*Delivery, bool) {
 	ctx, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
 	now := s.cfg.Now()
 	d := &Delivery{Channel: ch.name, AtMS: now.UnixMilli()}
-	err := ch.send(ctx, s.withLinks(all), now)
+	delivered, err := ch.send(ctx, s.withLinks(all), now, done)
 	if err != nil {
 		d.Error = fmt.Sprintf("%.300s", err)
 	}
-	return d, delivered(err)
+	return d, delivered
 }

@@ -2,6 +2,7 @@ package alarms_test
 
 import (
 	"bytes"
+	"fmt"
 	"io"
 	"mime/quotedprintable"
 	"net"
@@ -9,6 +10,7 @@ import (
 	"net/http/httptest"
 	"net/mail"
 	"net/textproto"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -29,22 +31,24 @@ func sender(disk *[]byte) *alarms.Sender {
 	return alarms.New(alarms.Config{Load: func() ([]byte, error) { return *disk, nil }, Save: func(b []byte) error { *disk = b; return nil }, Now: time.Now})
 }
 
-// mailbox is a mail server without TLS.
+// mailbox is a mail server without TLS. It is strict about the greeting, and defers busy@ twice.
 func mailbox(t *testing.T) (alarms.Channels, chan []byte) {
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	must(t, err)
 	t.Cleanup(func() { must(t, l.Close()) })
 	got := make(chan []byte, 10)
 	go func() {
+		deferrals := 2
 		for conn, err := l.Accept(); err == nil; conn, err = l.Accept() {
-			receive(textproto.NewConn(conn), got)
+			receive(textproto.NewConn(conn), got, &deferrals)
 		}
 	}()
 	return alarms.Channels{Server: l.Addr().String(), Security: "none", From: "Vùng Xa <may@tinh.invalid>", To: "a@tinh.invalid, b@tinh.invalid"}, got
 }
 
-func receive(c *textproto.Conn, got chan []byte) {
+func receive(c *textproto.Conn, got chan []byte, deferrals *int) {
 	defer c.Close()
+	var accepted []byte
 	for answer := "220 hello"; c.PrintfLine("%s", answer) == nil; {
 		line, err := c.ReadLine()
 		if err != nil {
@@ -52,10 +56,16 @@ func receive(c *textproto.Conn, got chan []byte) {
 		}
 		if answer = "250 ok"; strings.Contains(line, "<gone@") {
 			answer = "550 no such mailbox"
+		} else if strings.Contains(line, "LO ") && !strings.Contains(line, ".") {
+			answer = "504 need fully-qualified hostname"
+		} else if strings.Contains(line, "<busy@") && *deferrals > 0 {
+			answer, *deferrals = "450 try again later", *deferrals-1
+		} else if to, ok := strings.CutPrefix(line, "RCPT TO:"); ok {
+			accepted = fmt.Appendf(accepted, "Delivered-To: %s\n", to)
 		}
 		if line == "DATA" && c.PrintfLine("354 go on") == nil {
 			b, _ := c.ReadDotBytes() // a broken message fails the test later
-			got <- b
+			got <- append(accepted, b...)
 		}
 	}
 }
@@ -137,5 +147,28 @@ func TestSettingsAndThePassword(t *testing.T) {
 		if spoil(&bad); node.CodeOf(s.Set(bad)) != node.Invalid {
 			t.Errorf("%s was accepted", name)
 		}
+	}
+}
+
+func TestADeferredRecipientGetsEachAlarmLaterAndNobodyTwice(t *testing.T) {
+	channels, mails := mailbox(t)
+	channels.From, channels.To = "may@localhost", "a@tinh.invalid, busy@tinh.invalid, gone@tinh.invalid"
+	var disk []byte
+	must(t, sender(&disk).Set(channels))
+	open := []alarms.Alarm{{ID: "1", Text: "first"}, {ID: "2", Text: "second"}}
+	for _, count := range []int{1, 2, 2, 2} {
+		must(t, sender(&disk).Raise(t.Context(), open[:count]))
+	}
+	var got []string
+	for len(mails) > 0 {
+		m, err := mail.ReadMessage(bytes.NewReader(<-mails))
+		must(t, err)
+		body, err := io.ReadAll(m.Body)
+		must(t, err)
+		got = append(got, fmt.Sprint(m.Header["Delivered-To"], strings.Fields(string(body))))
+	}
+	want := []string{"[<a@tinh.invalid>] [first]", "[<a@tinh.invalid>] [second]", "[<busy@tinh.invalid>] [first second]"}
+	if !slices.Equal(got, want) {
+		t.Errorf("got %q; want %q", got, want)
 	}
 }

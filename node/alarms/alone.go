@@ -2,6 +2,7 @@ package alarms
 
 import (
 	"context"
+	"maps"
 	"time"
 )
 
@@ -12,6 +13,7 @@ const retryAlone = time.Minute
 type attempt struct {
 	at        time.Time
 	delivered bool
+	done      settled
 }
 
 // RaiseAlone sends one alarm without saving anything, for a member that can't write because there is no leader. Each
@@ -29,8 +31,10 @@ func (s *Sender) RaiseAlone(ctx context.Context, alarm Alarm) error {
 	attempts := s.alone[alarm.ID]
 	for _, ch := range channels.active() {
 		if last := attempts[ch.to]; !last.delivered && s.cfg.Now().Sub(last.at).Abs() >= retryAlone {
-			_, delivered := s.deliver(ctx, ch, []Alarm{alarm})
-			attempts[ch.to] = attempt{s.cfg.Now(), delivered}
+			done := settled{}
+			maps.Copy(done, last.done)
+			_, delivered := s.deliver(ctx, ch, []Alarm{alarm}, done)
+			attempts[ch.to] = attempt{s.cfg.Now(), delivered, done}
 		}
 	}
 	return nil

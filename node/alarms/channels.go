@@ -33,7 +33,7 @@ const (
 type channel struct {
 	name string
 	to   string
-	send func(context.Context, []Alarm, time.Time) error
+	send func(context.Context, []Alarm, time.Time, settled) (delivered bool, err error)
 }
 
 func (c Channels) active() (all []channel) {
@@ -41,7 +41,11 @@ func (c Channels) active() (all []channel) {
 		all = append(all, channel{"mail", c.To, c.mail})
 	}
 	if c.Webhook != "" {
-		all = append(all, channel{"webhook", c.Webhook, c.post})
+		post := func(ctx context.Context, all []Alarm, now time.Time, _ settled) (bool, error) {
+			err := c.post(ctx, all, now)
+			return err == nil, err
+		}
+		all = append(all, channel{"webhook", c.Webhook, post})
 	}
 	return all
 }
