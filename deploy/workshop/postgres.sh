@@ -8,5 +8,7 @@ cd "$(dirname "$0")/../.."
 initdb() { type -P initdb || ls /usr/lib/postgresql/*/bin/initdb 2>/dev/null | tail -n 1; }
 
 installed openssl
+PATH=$PATH:/usr/sbin
+type -P pgbouncer >/dev/null || packages pgbouncer
 initdb >/dev/null || packages postgresql
 go test -vet=off -count=1 -timeout 0 -v ./node/postgres -postgres "$(dirname "$(realpath "$(initdb)")")" -vungxa "$(realpath "$1")" -rows "$2"

@@ -125,14 +125,15 @@ func (t *Target) failed(err error) error {
 }
 
 // keepalivesSQL has the server end the session, and so free its lock, 50 seconds after the export's machine
-// has fallen silent; by default that takes two hours. The last setting covers an answer that is never
+// has fallen silent; by default that takes two hours. tcp_user_timeout covers an answer that is never
 // acknowledged, during which no probes are sent. What the connection string sets stays, and a setting that
-// the server doesn't have is left out.
-const keepalivesSQL = `SELECT set_config(name, wanted, false) FROM pg_catalog.pg_settings JOIN (VALUES
+// the server doesn't have is left out. Behind a pool, which answers the probes, only the last setting helps.
+const keepalivesSQL = `SELECT set_config(name, wanted, true) FROM pg_catalog.pg_settings JOIN (VALUES
 	('tcp_keepalives_idle', '20'), ('tcp_keepalives_interval', '10'), ('tcp_keepalives_count', '3'),
-	('tcp_user_timeout', '50000')) AS w (name, wanted) USING (name) WHERE source <> 'client'`
+	('tcp_user_timeout', '50000'), ('idle_in_transaction_session_timeout', '10min'))
+	AS w (name, wanted) USING (name) WHERE source <> 'client'`
 
-// enter refuses a role with more privileges than the export needs, and a second concurrent export.
+// enter refuses a role with more privileges than the export needs, and begins the first transaction.
 func (db *database) enter(ctx context.Context) error {
 	rows, err := db.query(ctx, "SELECT 1 FROM pg_catalog.pg_roles WHERE rolname = session_user AND (rolsuper OR rolcreaterole)")
 	if err != nil {
@@ -142,18 +143,31 @@ func (db *database) enter(ctx context.Context) error {
 		return node.Errorf(node.Forbidden, "Tài khoản %s quản trị cả máy chủ. Hãy dùng tài khoản chỉ có quyền USAGE và CREATE trên schema %s.",
 			"the role %s administers the whole server; use one that has only USAGE and CREATE on the schema %s", db.config.User, db.schema)
 	}
-	if err := db.exec(ctx, keepalivesSQL); err != nil {
-		return err
-	}
-	rows, err = db.query(ctx, fmt.Sprintf("SELECT 1 WHERE pg_try_advisory_lock(%d)", 0x7678<<32|int64(crc32.ChecksumIEEE([]byte(db.schema)))))
+	return db.begin(ctx, "")
+}
+
+// commitAndBegin ends one transaction and begins the next in one message, so that the lock is hardly ever free.
+func (db *database) commitAndBegin(ctx context.Context) error { return db.begin(ctx, "COMMIT;") }
+
+// begin begins a transaction after the statements in before, and refuses a second concurrent export.
+//
+// The lock and the settings belong to the transaction, because a connection pool passes a session on to others. An
+// export therefore waits for changes inside a transaction. That has no snapshot yet, so it doesn't hold up VACUUM.
+func (db *database) begin(ctx context.Context, before string) error {
+	key := 0x7678<<32 | int64(crc32.ChecksumIEEE([]byte(db.schema)))
+	results, err := db.conn.Exec(ctx, before+strings.Join([]string{
+		"BEGIN ISOLATION LEVEL READ COMMITTED",
+		fmt.Sprintf("SELECT 1 WHERE pg_try_advisory_xact_lock(%d)", key),
+		keepalivesSQL,
+		"SET LOCAL lock_timeout = '30s'", // While a swap waits for a long query, all other queries wait for the swap.
+	}, ";")).ReadAll()
 	if err != nil {
-		return err
+		return db.failed(err)
 	}
-	if len(rows) == 0 {
+	if locked := results[len(results)-3]; len(locked.Rows) == 0 {
 		return node.Errorf(node.Unavailable, "Một lệnh xuất khác đang ghi vào %s. Mỗi lúc chỉ một lệnh được ghi, kể cả --rebuild.", "another export is writing to %s; only one writes at a time, --rebuild included", db)
 	}
-	// While a swap waits for a long query, all other queries wait for the swap.
-	return db.exec(ctx, "SET lock_timeout = '30s'")
+	return nil
 }
 
 func (db *database) query(ctx context.Context, sql string, values ...*string) ([][][]byte, error) {

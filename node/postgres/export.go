@@ -120,17 +120,20 @@ func (s *session) readState(ctx context.Context) error {
 		return node.Errorf(node.Damaged, "Bảng %s đã bị sửa. Hãy xuất vào một schema trống.", "the table %s was changed; export into an empty schema", table)
 	}
 	s.held.source, s.held.position = string(rows[0][0]), string(rows[0][1])
-	return s.requireAllRows(ctx, s.held.tables)
+	if err := s.requireAllRows(ctx, s.held.tables); err != nil {
+		return err
+	}
+	return s.commitAndBegin(ctx)
 }
 
 // commit stores the position of the transaction's last page, and commits. inStep records that the database has caught
-// up. It also detects a second export where session locks don't work, as behind a connection pool.
+// up. It also detects a second export that has written between two transactions.
 func (s *session) commit(ctx context.Context, page Page, inStep bool) error {
 	tables, err := json.Marshal(page.Tables)
 	if err != nil {
 		return err
 	}
-	rows, err := s.query(ctx, "UPDATE "+s.table(stateTable)+" SET source = $1, position = $2, tables = $3, in_step = CASE WHEN $4 THEN now() ELSE in_step END WHERE position = $5 RETURNING 1",
+	rows, err := s.query(ctx, "UPDATE "+s.table(stateTable)+" SET source = $1, position = $2, tables = $3, in_step = CASE WHEN $4 THEN statement_timestamp() ELSE in_step END WHERE position = $5 RETURNING 1",
 		&page.Source, &page.Position, new(string(tables)), new(fmt.Sprint(inStep)), &s.held.position)
 	if err != nil {
 		return err
@@ -139,14 +142,11 @@ func (s *session) commit(ctx context.Context, page Page, inStep bool) error {
 		return node.Errorf(node.Unavailable, "Một lệnh xuất khác đã ghi vào %s.", "another export has written to %s", s.database)
 	}
 	s.held = state{page.Source, page.Position, page.Tables}
-	return s.exec(ctx, "COMMIT")
+	return s.commitAndBegin(ctx)
 }
 
 // apply writes a page of changes.
 func (s *session) apply(ctx context.Context, page Page) error {
-	if err := s.exec(ctx, "BEGIN"); err != nil {
-		return err
-	}
 	for _, t := range page.Tables {
 		rows, gone := page.of(t)
 		if err := s.remove(ctx, t, gone); err != nil {

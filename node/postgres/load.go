@@ -16,7 +16,7 @@ func fresh(t Table) string { return "_new_" + t.Name }
 // load copies all records into new tables, which then replace the old ones or are merged into them. It is one
 // transaction: readers see the old rows until its end, and a crash leaves nothing.
 func (s *session) load(ctx context.Context, page Page) error {
-	statements := []string{"BEGIN"}
+	var statements []string
 	for _, t := range page.Tables {
 		columns := t.each(func(_ int, c Column) string { return quoted(c.Name) + " " + c.Type })
 		statements = append(statements, fmt.Sprintf("CREATE TABLE %s (%s, PRIMARY KEY (id))", s.table(fresh(t)), columns))
