@@ -9,6 +9,7 @@ import (
 	"image/png"
 	"math"
 	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -81,5 +82,21 @@ func TestWhatIsNoPictureIsRefused(t *testing.T) {
 		if _, err := Read(t.Context(), []byte(file)); node.CodeOf(err) != want {
 			t.Errorf("%.8q: got %v", file, err)
 		}
+	}
+}
+
+func TestTesseractIsFoundWhereItIsInstalledForOneUser(t *testing.T) {
+	home := t.TempDir()
+	t.Setenv("PATH", "")
+	t.Setenv("ProgramFiles", t.TempDir())
+	t.Setenv("LOCALAPPDATA", home)
+	want := filepath.Join(home, "Programs", "Tesseract-OCR", "tesseract")
+	err := errors.Join(os.MkdirAll(filepath.Dir(want), 0o700),
+		os.WriteFile(want, nil, 0o700), os.WriteFile(want+".exe", nil, 0o700))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got, err := program(); err != nil || strings.TrimSuffix(got, ".exe") != want {
+		t.Errorf("got %q, %v", got, err)
 	}
 }

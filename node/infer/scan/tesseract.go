@@ -4,8 +4,8 @@ import (
 	"bytes"
 	"context"
 	"errors"
-	"fmt"
 	"image"
+	"image/png"
 	"io"
 	"os"
 	"os/exec"
@@ -32,11 +32,13 @@ var ErrNoReader = node.Errorf(node.Conflict,
 	"Máy này chưa cài tesseract tiếng Việt (gói tesseract-ocr và tesseract-ocr-vie) nên chỉ đọc được mã QR của thẻ căn cước và chữ dán vào.",
 	"tesseract with Vietnamese (the packages tesseract-ocr and tesseract-ocr-vie) isn't installed, so this machine reads only an identity card's QR code and pasted text")
 
-// program finds tesseract on the path, or where its installer for Windows puts it.
+// program finds tesseract on the path, or where its installer for Windows puts it for all users or for one.
 func program() (string, error) {
 	path, err := exec.LookPath("tesseract")
-	if programs := os.Getenv("ProgramFiles"); err != nil && programs != "" {
-		path, err = exec.LookPath(filepath.Join(programs, "Tesseract-OCR", "tesseract"))
+	for _, place := range []struct{ variable, folder string }{{"ProgramFiles", ""}, {"LOCALAPPDATA", "Programs"}} {
+		if root := os.Getenv(place.variable); err != nil && root != "" {
+			path, err = exec.LookPath(filepath.Join(root, place.folder, "Tesseract-OCR", "tesseract"))
+		}
 	}
 	if err != nil {
 		return "", ErrNoReader
@@ -50,6 +52,11 @@ func recognize(ctx context.Context, g *image.Gray) (*Page, error) {
 	if err != nil {
 		return nil, err
 	}
+	// Tesseract decodes PNG in memory. On Windows it would write PGM to a temporary file, unencrypted.
+	var picture bytes.Buffer
+	if err := (&png.Encoder{CompressionLevel: png.NoCompression}).Encode(&picture, g); err != nil {
+		return nil, err
+	}
 	ctx, cancel := context.WithTimeout(ctx, maxTime)
 	defer cancel()
 	cmd := exec.CommandContext(ctx, path, "stdin", "stdout", "-l", "vie", "--psm", "6", "--dpi", "250", "-c", "tessedit_create_tsv=1", "-c", "tessedit_do_invert=0")
@@ -61,7 +68,7 @@ func recognize(ctx context.Context, g *image.Gray) (*Page, error) {
 	}
 	var table, complaints capped
 	cmd.Stdout, cmd.Stderr, cmd.WaitDelay = &table, &complaints, time.Second
-	err = run(cmd, io.MultiReader(strings.NewReader(fmt.Sprintf("P5 %d %d 255\n", g.Rect.Dx(), g.Rect.Dy())), bytes.NewReader(g.Pix)))
+	err = run(cmd, &picture)
 	switch {
 	case bytes.Contains(complaints, []byte("Failed loading language")):
 		return nil, ErrNoReader
