@@ -2,12 +2,14 @@
 
 package main
 
-import "github.com/wailsapp/go-webview2/webviewloader"
+import (
+	"github.com/wailsapp/go-webview2/webviewloader"
+)
 
 const startPage = "http://wails.localhost/"
 
-// oldestWebView is the oldest WebView2 that Wails works with.
-const oldestWebView = "94.0.992.31"
+// oldestWebView is the oldest WebView2 that the page works in. With an older one, the browser shows the page.
+const oldestWebView = "111.0.0.0"
 
 // canShow tells whether Windows has the WebView2 that shows a page in a window. Wails
 // would offer to download it.
