@@ -93,6 +93,9 @@ type Options struct {
 	SetSystemClock func(time.Time) error
 	// Listen is the page's loopback address. If it is empty, node.json gives the address.
 	Listen string
+	// SharedPC lets the node take free ports where those in node.json are in use, as by another account's node. A main
+	// machine or a server keeps its port for syncing, since others call it there.
+	SharedPC bool
 	// Network is the address on which this machine opens ports to the office's network. Empty means all addresses.
 	Network string
 	// Roadmap is the content of deploy/roadmap. Without it, a province runs no roadmap.

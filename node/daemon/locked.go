@@ -1,14 +1,12 @@
 package daemon
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"slices"
 
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/home"
-	"github.com/vungxa/vungxa/node/internal/base/ports"
 	"github.com/vungxa/vungxa/node/internal/machine/protection"
 )
 
@@ -27,7 +25,7 @@ func NewLocked(dir string, opts Options) (*Locked, error) {
 		if err != nil {
 			return err
 		}
-		l, err := ports.ListenPage(cmp.Or(opts.Listen, self.Config.HTTP), "node.json: http, --listen")
+		l, err := d.listenPage(self.Config.HTTP)
 		if err != nil {
 			return err
 		}

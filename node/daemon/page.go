@@ -5,17 +5,27 @@ import (
 	"errors"
 	"net"
 
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/internal/base/ports"
 )
 
-func (d *Daemon) listenHTTP() (err error) {
-	address, source := d.self.Config.HTTP, "node.json: http"
+// listenPage opens the page's port. stored is the address in node.json.
+func (d *Daemon) listenPage(stored string) (net.Listener, error) {
 	if d.opts.Listen != "" {
-		address, source = d.opts.Listen, "--listen"
+		return ports.ListenPage(d.opts.Listen, "--listen")
 	}
+	l, err := ports.ListenPage(stored, "node.json: http, --listen")
+	// Windows may deny access to a port that another account holds, or that it has reserved.
+	if err != nil && d.opts.SharedPC && node.CodeOf(err) != node.Invalid {
+		return ports.ListenFreePage()
+	}
+	return l, err
+}
+
+func (d *Daemon) listenHTTP() (err error) {
 	if d.front == nil {
-		l, err := ports.ListenPage(address, source)
+		l, err := d.listenPage(d.self.Config.HTTP)
 		if err != nil {
 			return err
 		}

@@ -5,6 +5,7 @@ import (
 	"crypto/ecdh"
 	"errors"
 	"fmt"
+	"net"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -12,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/health"
+	"github.com/vungxa/vungxa/node/internal/base/ports"
 	"github.com/vungxa/vungxa/node/internal/base/readonly"
 	"github.com/vungxa/vungxa/node/internal/diagnostics"
 	"github.com/vungxa/vungxa/node/internal/peers/carrier"
@@ -37,6 +39,11 @@ func (d *Daemon) listenSync() (err error) {
 		c.Streams = cluster.Streams
 	}
 	d.host, err = link.New(c)
+	isCalled := d.self.Claims.Role == identity.RoleBox || d.self.Claims.Role == identity.RoleHub
+	if errors.Is(err, link.ErrPortTaken) && d.opts.SharedPC && !isCalled {
+		c.Listen = net.JoinHostPort(ports.HostOf(address), "0")
+		d.host, err = link.New(c)
+	}
 	if errors.Is(err, link.ErrPortTaken) {
 		return PortTaken(address, "node.json: sync", err)
 	}

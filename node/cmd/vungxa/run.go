@@ -70,6 +70,7 @@ func (r runCmd) serve(ctx context.Context, c *console, opts daemon.Options) erro
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
 	opts.Network, opts.Listen, opts.Again = r.Network, r.Listen, func() { stop(update.ErrAgain) }
+	opts.SharedPC = r.Ask // Only the window passes that flag, and it shows whichever address it is told.
 	d, err := r.open(ctx, c, opts)
 	if d == nil || err != nil {
 		return daemon.FailTrial(r.Dir, opts, err)
