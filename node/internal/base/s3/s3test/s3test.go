@@ -68,10 +68,13 @@ func (s *Server) serveFromMemory(t testing.TB) {
 			}
 		}
 		content, exists := objects[r.URL.Path]
+		signed, _ := time.Parse("20060102T150405Z", r.Header.Get("X-Amz-Date"))
+		w.Header().Set("Date", s.Now().UTC().Format(http.TimeFormat))
 		switch {
 		case down:
 			panic(http.ErrAbortHandler)
-		case !strings.Contains(r.Header.Get("Authorization"), "Credential="+s.AccessKey+"/"):
+		case !strings.Contains(r.Header.Get("Authorization"), "Credential="+s.AccessKey+"/"),
+			s.Now().Sub(signed).Abs() > 15*time.Minute:
 			w.WriteHeader(http.StatusForbidden)
 		case r.Method == http.MethodPut:
 			objects[r.URL.Path], _ = io.ReadAll(r.Body)
