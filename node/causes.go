@@ -8,6 +8,7 @@ import (
 	"os"
 	"syscall"
 
+	"github.com/vungxa/vungxa/internal/drivefs"
 	"github.com/vungxa/vungxa/internal/oserr"
 )
 
@@ -27,6 +28,7 @@ var causes = []struct {
 	{syscall.ENOTDIR, "không phải thư mục"},
 	{syscall.ECONNREFUSED, "không ai nhận kết nối"},
 	{syscall.EADDRINUSE, "cổng đang có chương trình khác dùng"},
+	{drivefs.ErrStalled, "ổ đĩa không trả lời"},
 	{context.Canceled, "đã bị dừng"},
 	{context.DeadlineExceeded, "quá lâu không xong"},
 	{io.ErrUnexpectedEOF, "bị cắt cụt"},

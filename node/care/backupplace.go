@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 
+	"github.com/vungxa/vungxa/internal/drivefs"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/home"
 )
@@ -21,9 +22,12 @@ func BackupPlace(dir, to string) (sameDisk bool, err error) {
 			"a backup in the node's own directory is lost with it; choose another place, best another disk")
 	}
 	at := to
-	if _, err := os.Stat(at); errors.Is(err, os.ErrNotExist) {
+	if _, err := drivefs.Place(to).Stat(at); errors.Is(err, drivefs.ErrStalled) {
+		return false, node.Errorf(node.Unavailable, "%s không trả lời. Hãy rút ổ ra cắm lại, hoặc kiểm tra ổ mạng.",
+			"%s doesn't answer; plug the drive in again, or check the network share", to)
+	} else if errors.Is(err, os.ErrNotExist) {
 		at = filepath.Dir(at)
-		if _, err := os.Stat(at); err != nil {
+		if _, err := drivefs.Place(to).Stat(at); err != nil {
 			return false, node.Errorf(node.NotFound,
 				"Chưa có thư mục %s để đặt bản sao lưu: có lẽ ổ đĩa hay USB chưa được cắm, và sao lưu sẽ rơi vào ổ hệ thống. Hãy cắm nó, hoặc tự tạo thư mục này trước.",
 				"there is no directory %s for the backups: perhaps the disk or stick isn't plugged in, and they would go to the system's disk; plug it in, or make that directory first", at)
@@ -34,12 +38,13 @@ func BackupPlace(dir, to string) (sameDisk bool, err error) {
 
 // Inside reports whether a file lies below a directory, after following all links.
 func Inside(dir, file string) bool {
-	real := func(p string) string {
-		if r, err := filepath.EvalSymlinks(p); err == nil {
+	real := func(place drivefs.Place, p string) string {
+		if r, err := place.EvalSymlinks(p); err == nil {
 			return r
 		}
 		return filepath.Clean(p)
 	}
-	rel, err := filepath.Rel(real(dir), filepath.Join(real(filepath.Dir(file)), filepath.Base(file)))
+	parent := real(drivefs.Place(file), filepath.Dir(file))
+	rel, err := filepath.Rel(real(drivefs.Local, dir), filepath.Join(parent, filepath.Base(file)))
 	return err == nil && filepath.IsLocal(rel)
 }

@@ -5,13 +5,13 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"path/filepath"
 
 	"filippo.io/age"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/internal/drivefs"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
@@ -157,10 +157,10 @@ func kindOf(from string) (isSet, isNode bool, err error) {
 	if from == "" {
 		return false, false, nil
 	}
-	if _, err := os.Stat(filepath.Join(from, home.FileConfig)); err == nil {
+	if _, err := drivefs.Place(from).Stat(filepath.Join(from, home.FileConfig)); err == nil {
 		return false, true, nil
 	}
-	_, err = os.Stat(from)
+	_, err = drivefs.Place(from).Stat(from)
 	return err == nil, false, err
 }
 

@@ -11,6 +11,7 @@ import (
 	"sync"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/internal/drivefs"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/attach/refs"
@@ -114,7 +115,9 @@ func FindCopies(
 			break
 		}
 		m, err := set.Manifest(number)
-		if err != nil {
+		if errors.Is(err, drivefs.ErrStalled) {
+			return err
+		} else if err != nil {
 			continue // It is damaged, is on a bad sector, or has just expired. Another backup may have the files.
 		}
 		for h := range left {

@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 
+	"github.com/vungxa/vungxa/internal/drivefs"
 	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/level"
@@ -29,20 +30,23 @@ const (
 // KeyFiles returns the relative names of the files of a province's key in a directory, or none if the key is elsewhere.
 // The key counts as present once the last file is. They are useless without the passphrase.
 func KeyFiles(dir string) (names []string) {
-	if !HasKey(dir) {
+	if _, err := drivefs.Place(dir).Stat(filepath.Join(dir, KeyFolder, fileKey)); !mayExist(err) {
 		return nil
 	}
 	for _, name := range []string{keyring.FileName, keyring.CopyName, fileKey} {
-		if _, err := os.Stat(filepath.Join(dir, KeyFolder, name)); err == nil {
+		if _, err := drivefs.Place(dir).Stat(filepath.Join(dir, KeyFolder, name)); mayExist(err) {
 			names = append(names, filepath.Join(KeyFolder, name))
 		}
 	}
 	return names
 }
 
+// mayExist keeps the files of a drive that doesn't answer in the list, so that a copy fails rather than lacks them.
+func mayExist(statErr error) bool { return statErr == nil || errors.Is(statErr, drivefs.ErrStalled) }
+
 // HasKey reports whether a directory holds a province's key.
 func HasKey(dir string) bool {
-	_, err := os.Stat(filepath.Join(dir, KeyFolder, fileKey))
+	_, err := drivefs.Place(dir).Stat(filepath.Join(dir, KeyFolder, fileKey))
 	return err == nil
 }
 
@@ -115,6 +119,12 @@ func OpenKey(dirs []string, public ed25519.PublicKey, passphrase string, rand io
 }
 
 func openKey(folder, passphrase string, rand io.Reader) (ed25519.PrivateKey, error) {
+	// Hashing the passphrase must have no deadline, so the drive is first asked for the files that this will read.
+	for _, name := range []string{keyring.FileName, keyring.CopyName} {
+		if _, err := drivefs.Place(folder).ReadFile(filepath.Join(folder, name)); errors.Is(err, drivefs.ErrStalled) {
+			return nil, node.Errorf(node.Unavailable, "Không đọc được khóa: %w", "the key can't be read: %w", err)
+		}
+	}
 	ring, err := keyring.Open(folder, rand, keyring.TypedPassword(passphrase))
 	if node.CodeOf(err) == node.Unauthenticated {
 		return nil, level.Errorf(node.Forbidden,
@@ -126,7 +136,7 @@ func openKey(folder, passphrase string, rand io.Reader) (ed25519.PrivateKey, err
 	if err != nil {
 		return nil, err
 	}
-	b, err := os.ReadFile(filepath.Join(folder, fileKey))
+	b, err := drivefs.Place(folder).ReadFile(filepath.Join(folder, fileKey))
 	if err != nil {
 		return nil, fmt.Errorf("read the province's key: %w", err)
 	}
@@ -150,7 +160,9 @@ func MoveKey(from, to string) error {
 		return level.Errorf(node.NotFound, "Trong %s không có khóa của {tỉnh}.",
 			"there is no {province}'s key in %s", from)
 	}
-	if HasKey(to) {
+	if _, err := drivefs.Place(to).Stat(filepath.Join(to, KeyFolder, fileKey)); errors.Is(err, drivefs.ErrStalled) {
+		return err
+	} else if err == nil {
 		return level.Errorf(node.Conflict, "Trong %s đã có khóa của {tỉnh}. Không có gì bị ghi đè.",
 			"%s has {a province}'s key already; nothing is overwritten", to)
 	}
@@ -159,19 +171,20 @@ func MoveKey(from, to string) error {
 		err = sameKey(from, to)
 	}
 	if err != nil { // so that it can be tried again
-		return errors.Join(fmt.Errorf("move the province's key: %w; it is still in %s", err, from), os.RemoveAll(filepath.Join(to, KeyFolder)))
+		return errors.Join(fmt.Errorf("move the province's key: %w; it is still in %s", err, from),
+			drivefs.Place(to).RemoveAll(filepath.Join(to, KeyFolder)))
 	}
-	if err := os.RemoveAll(filepath.Join(from, KeyFolder)); err != nil {
+	if err := drivefs.Place(from).RemoveAll(filepath.Join(from, KeyFolder)); err != nil {
 		return fmt.Errorf("the province's key was copied, but is still here too: %w", err)
 	}
-	return durable.SyncDir(from)
+	return drivefs.Place(from).SyncDir(from)
 }
 
 func copyKey(from, to string) error {
 	for _, name := range KeyFiles(from) {
-		b, err := os.ReadFile(filepath.Join(from, name))
+		b, err := drivefs.Place(from).ReadFile(filepath.Join(from, name))
 		if err == nil {
-			err = durable.WriteFile(filepath.Join(to, name), b)
+			err = drivefs.Place(to).WriteFile(filepath.Join(to, name), b)
 		}
 		if err != nil {
 			return err
@@ -183,11 +196,11 @@ func copyKey(from, to string) error {
 // sameKey returns an error if the two copies of the key differ.
 func sameKey(from, to string) error {
 	for _, name := range KeyFiles(from) {
-		want, err := os.ReadFile(filepath.Join(from, name))
+		want, err := drivefs.Place(from).ReadFile(filepath.Join(from, name))
 		if err != nil {
 			return err
 		}
-		got, err := os.ReadFile(filepath.Join(to, name))
+		got, err := drivefs.Place(to).ReadFile(filepath.Join(to, name))
 		if err == nil && !bytes.Equal(want, got) {
 			err = fmt.Errorf("%s was written, but reads otherwise", filepath.Join(to, name))
 		}

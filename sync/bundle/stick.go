@@ -1,6 +1,7 @@
 package bundle
 
 import (
+	"cmp"
 	"crypto/hmac"
 	"crypto/sha256"
 	"encoding/base32"
@@ -9,19 +10,27 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
+	"math"
 	"os"
 	"regexp"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/internal/drivefs"
 	"github.com/vungxa/vungxa/internal/osfile"
 )
 
 // Stick is a directory of bundles, usually the root of a USB drive. It reads only regular files at the top level that
 // have a bundle's name or magic number, and writes only under fixed names.
-type Stick struct{ root *os.Root }
+//
+// If the drive stops answering, its methods fail after a deadline, and it has to be opened again.
+type Stick struct {
+	root    *os.Root
+	stalled atomic.Bool
+}
 
 // Limits on a drive's contents.
 const (
@@ -56,18 +65,41 @@ var ErrNotDirectory = errors.New("not a directory")
 
 // OpenStick opens a directory of bundles, such as the root of a USB drive.
 func OpenStick(dir string) (*Stick, error) {
-	if info, err := os.Stat(dir); err == nil && !info.IsDir() {
-		return nil, fmt.Errorf("open the stick: %w", ErrNotDirectory)
-	}
-	root, err := os.OpenRoot(dir)
+	root, err := drivefs.Get(drivefs.Place(dir), func(drivefs.Step) (*os.Root, error) {
+		if info, err := os.Stat(dir); err == nil && !info.IsDir() {
+			return nil, ErrNotDirectory
+		}
+		return os.OpenRoot(dir)
+	})
 	if err != nil {
 		return nil, fmt.Errorf("open the stick: %w", err)
 	}
-	return &Stick{root}, nil
+	return &Stick{root: root}, nil
 }
 
 // Close closes the directory.
-func (s *Stick) Close() error { return s.root.Close() }
+func (s *Stick) Close() error { return drivefs.Place(s.root.Name()).Close(s.root) }
+
+// onDrive runs an operation with a deadline. After one has missed it, all fail, because the caller may have taken a
+// file for absent.
+func onDrive[T any](s *Stick, run func(drivefs.Step) (T, error)) (result T, err error) {
+	if s.stalled.Load() {
+		return result, drivefs.ErrStalled
+	}
+	if result, err = drivefs.Get(drivefs.Place(s.root.Name()), run); errors.Is(err, drivefs.ErrStalled) {
+		s.stalled.Store(true)
+	}
+	return result, err
+}
+
+// Free returns the free space on the drive, in bytes.
+func (s *Stick) Free() int64 {
+	free, err := onDrive(s, func(drivefs.Step) (int64, error) { return s.free(), nil })
+	if err != nil {
+		return math.MaxInt64 // The write will say what is wrong.
+	}
+	return free
+}
 
 // Found is a file on a USB drive that may be a bundle, because it has a bundle's name or magic number.
 type Found struct {
@@ -79,19 +111,23 @@ type Found struct {
 }
 
 // List returns the drive's files that have a bundle's name or magic number, ordered by name.
-func (s *Stick) List() (all []Found, err error) {
+func (s *Stick) List() ([]Found, error) { return onDrive(s, s.list) }
+
+func (s *Stick) list(step drivefs.Step) (all []Found, err error) {
 	d, err := s.root.Open(".")
 	if err != nil {
 		return nil, fmt.Errorf("read the stick: %w", err)
 	}
 	defer func() { err = errors.Join(err, d.Close()) }()
-	entries, err := d.ReadDir(maxNames)
-	if err != nil && !errors.Is(err, io.EOF) {
+	entries, err := step.ReadDir(d, maxNames)
+	if err != nil {
 		return nil, fmt.Errorf("read the stick: %w", err)
 	}
-	slices.SortFunc(entries, func(a, b fs.DirEntry) int { return strings.Compare(a.Name(), b.Name()) })
 	looks := 0
 	for _, e := range entries {
+		if err := step(); err != nil {
+			return nil, err
+		}
 		partial := isPartial.MatchString(e.Name())
 		named := partial || isWhole.MatchString(e.Name())
 		if len(all) == maxFiles || !named && (!e.Type().IsRegular() || looks == maxLooks) {
@@ -131,7 +167,11 @@ func (s *Stick) begins(name string, info fs.FileInfo) bool {
 var errIrregular = errors.New("not a regular file")
 
 // Read reads a whole file. It returns ErrFormat if the file is too large for a bundle.
-func (s *Stick) Read(name string) (b []byte, err error) {
+func (s *Stick) Read(name string) ([]byte, error) {
+	return onDrive(s, func(step drivefs.Step) ([]byte, error) { return s.read(name, step) })
+}
+
+func (s *Stick) read(name string, step drivefs.Step) (b []byte, err error) {
 	before, err := s.root.Lstat(name)
 	if err != nil {
 		return nil, err
@@ -147,7 +187,7 @@ func (s *Stick) Read(name string) (b []byte, err error) {
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, f.Close()) }()
-	b, err = io.ReadAll(io.LimitReader(f, MaxFile+1))
+	b, err = step.ReadAll(io.LimitReader(f, MaxFile+1), before.Size())
 	if len(b) > MaxFile {
 		return nil, ErrFormat
 	}
@@ -171,24 +211,26 @@ func (s *Stick) open(name string, seen fs.FileInfo) (*os.File, error) {
 
 // Write writes a file. When it returns, the file is whole and durable, or there is none
 // under this name. Without enough room the error is ErrFull.
-func (s *Stick) Write(name string, b []byte) (err error) {
+func (s *Stick) Write(name string, b []byte) error {
+	b = slices.Clone(b)
+	_, err := onDrive(s, func(step drivefs.Step) (any, error) { return nil, s.write(name, b, step) })
+	return err
+}
+
+func (s *Stick) write(name string, b []byte, step drivefs.Step) error {
 	beside := strings.TrimSuffix(name, endWhole) + endPartial
-	if err := s.root.Remove(beside); err != nil && !errors.Is(err, fs.ErrNotExist) {
+	if err := cmp.Or(ignoreGone(s.root.Remove(beside)), step()); err != nil {
 		return s.trouble(err)
 	}
 	f, err := s.root.OpenFile(beside, os.O_WRONLY|os.O_CREATE|os.O_EXCL|noFollow, 0o600)
 	if err != nil {
 		return s.trouble(err)
 	}
-	_, err = f.Write(b)
-	if err == nil {
-		err = f.Sync()
-	}
-	if err = errors.Join(err, f.Close()); err == nil {
+	if err = errors.Join(step.Write(f, b), f.Close(), step()); err == nil {
 		err = osfile.Retry(func() error { return s.root.Rename(beside, name) })
 	}
 	if err == nil {
-		err = errors.Join(osfile.Retry(func() error { return s.syncRenamed(name) }), s.sync())
+		err = errors.Join(osfile.Retry(func() error { return s.syncRenamed(name) }), step(), s.sync())
 	}
 	if err != nil {
 		return errors.Join(s.trouble(err), ignoreGone(s.root.Remove(beside)))
@@ -224,12 +266,15 @@ func ignoreGone(err error) error {
 
 // Remove deletes a file.
 func (s *Stick) Remove(name string) error {
-	return errors.Join(ignoreGone(s.root.Remove(name)), s.sync())
+	_, err := onDrive(s, func(drivefs.Step) (any, error) {
+		return nil, errors.Join(ignoreGone(s.root.Remove(name)), s.sync())
+	})
+	return err
 }
 
 // Has reports whether the directory has an entry with this name.
 func (s *Stick) Has(name string) bool {
-	_, err := s.root.Lstat(name)
+	_, err := onDrive(s, func(drivefs.Step) (fs.FileInfo, error) { return s.root.Lstat(name) })
 	return err == nil
 }
 

@@ -30,8 +30,7 @@ func (s *Stick) sync() error {
 	return errors.Join(d.Sync(), d.Close())
 }
 
-// Free returns the free space on the drive, in bytes.
-func (s *Stick) Free() int64 {
+func (s *Stick) free() int64 {
 	d, err := s.root.Open(".")
 	if err != nil {
 		return 0

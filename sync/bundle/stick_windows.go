@@ -23,8 +23,7 @@ func isReadOnly(err error) bool {
 // sync makes the names on the drive durable.
 func (s *Stick) sync() error { return osfile.SyncDir(s.root.Name()) }
 
-// Free returns the free space on the drive, in bytes.
-func (s *Stick) Free() int64 {
+func (s *Stick) free() int64 {
 	name, err := windows.UTF16PtrFromString(s.root.Name())
 	if err != nil {
 		return 0

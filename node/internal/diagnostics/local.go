@@ -242,7 +242,10 @@ func (s *Service) checkBackup(d *Diagnosis) (checks []HealthCheck) {
 		return unreadable(id, err)
 	}
 	for _, to := range daily.Destinations {
-		if to.Problem != nil {
+		if to.Problem != nil && !to.Connected {
+			checks = append(checks, check(id, Warning, "Lúc này không tự sao lưu được: %s",
+				"No daily backup can be made just now: %s", *to.Problem))
+		} else if to.Problem != nil {
 			checks = append(checks, check(id, Warning, "Lần tự sao lưu gần nhất không thành: %s",
 				"The latest daily backup has failed: %s", *to.Problem))
 		}

@@ -36,6 +36,7 @@ import (
 	"lukechampine.com/blake3"
 
 	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/internal/drivefs"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/store/durable"
 	"github.com/vungxa/vungxa/node/store/keyring"
@@ -88,9 +89,10 @@ type setKey struct {
 // it. New recovery recipients (age1...) are added to the existing ones. Only one process at a time can have a set open
 // for writing.
 func Writable(dir string, keys keyring.Keys, recipients []string, random io.Reader) (_ *Set, err error) {
-	err = durable.MakeDir(dir)
-	if err == nil {
-		err = os.MkdirAll(filepath.Join(dir, dirParts), 0o700)
+	defer func() { err = explainStall(err) }()
+	place := drivefs.Place(dir)
+	if err = place.MakeDir(dir); err == nil {
+		err = place.Do(func(drivefs.Step) error { return os.MkdirAll(filepath.Join(dir, dirParts), 0o700) })
 	}
 	if err != nil {
 		return nil, explainWrite(fmt.Errorf("make the backup directory: %w", err))
@@ -124,13 +126,13 @@ func Open(dir string, who ...age.Identity) (*Set, error) {
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, node.Errorf(node.NotFound, "Thư mục %s không có bản sao lưu nào của chương trình này.", "there is no backup of this program in %s", dir)
 	}
-	return s, err
+	return s, explainStall(err)
 }
 
 // Exists reports whether a directory is a set of backups.
 func Exists(dir string) bool {
-	_, err := os.Stat(filepath.Join(dir, dirParts))
-	_, keyErr := os.Stat(filepath.Join(dir, fileKey))
+	_, err := drivefs.Place(dir).Stat(filepath.Join(dir, dirParts))
+	_, keyErr := drivefs.Place(dir).Stat(filepath.Join(dir, fileKey))
 	return err == nil && keyErr == nil
 }
 
@@ -154,31 +156,49 @@ func (s *Set) JournalKeys() keyring.Keys {
 // Recipients returns the public recovery keys (age1...) that the set is encrypted for, besides the store's key.
 func (s *Set) Recipients() []string { return s.recipients }
 
+func (s *Set) place() drivefs.Place { return drivefs.Place(s.dir) }
+
 func (s *Set) lock() error {
-	l := flock.New(filepath.Join(s.dir, fileLock))
-	held, err := l.TryLock()
+	l, err := drivefs.Get(s.place(), func(drivefs.Step) (*flock.Flock, error) {
+		l := flock.New(filepath.Join(s.dir, fileLock))
+		_, err := l.TryLock()
+		return l, err
+	})
 	if err != nil {
 		return fmt.Errorf("lock the backup directory: %w", err)
 	}
-	if !held {
+	if !l.Locked() {
 		return node.Errorf(node.Unavailable, "Một lệnh sao lưu khác đang ghi vào %s. Hãy đợi nó xong.",
 			"another backup is being written to %s; wait until it is done", s.dir)
 	}
-	s.unlock = l.Unlock
+	s.unlock = func() error { return explainStall(s.place().Close(l)) }
 	return nil
 }
 
 // clean removes the temporary files of an interrupted backup.
 func (s *Set) clean() error {
-	return filepath.WalkDir(s.dir, func(name string, d fs.DirEntry, err error) error {
-		if err == nil && d.IsDir() && name != s.dir && strings.HasPrefix(d.Name(), dirJournal) {
-			return fs.SkipDir // It is written without the lock.
-		}
-		if err == nil && !d.IsDir() && (strings.HasPrefix(d.Name(), fileNew) || durable.Unfinished(name)) {
-			err = os.Remove(name)
-		}
-		return err
+	return s.place().Do(func(step drivefs.Step) error {
+		return step.WalkDir(s.dir, func(name string, d fs.DirEntry, err error) error {
+			if err == nil && d.IsDir() && name != s.dir && strings.HasPrefix(d.Name(), dirJournal) {
+				return fs.SkipDir // It is written without the lock.
+			}
+			if err == nil && !d.IsDir() && (strings.HasPrefix(d.Name(), fileNew) || durable.Unfinished(name)) {
+				err = os.Remove(name)
+			}
+			return err
+		})
 	})
+}
+
+// explainStall tells the user what to do about a drive that doesn't answer, and leaves other errors as they are.
+func explainStall(err error) error {
+	if !errors.Is(err, drivefs.ErrStalled) {
+		return err
+	}
+	return &node.Error{Code: node.Unavailable, Err: err, Message: node.Text{
+		VI: "Ổ sao lưu không trả lời. Hãy rút ra cắm lại, hoặc kiểm tra ổ mạng.",
+		EN: "the drive for backups doesn't answer; plug it in again, or check the network share",
+	}}
 }
 
 // draw generates a new set's id and key.
@@ -194,19 +214,25 @@ func (s *Set) draw(random io.Reader) error {
 
 // read decrypts the set's key from set.key, or else from the newest manifest that has a copy which opens.
 func (s *Set) read(who ...age.Identity) error {
-	b, err := os.ReadFile(filepath.Join(s.dir, fileKey))
+	b, err := s.place().ReadFile(filepath.Join(s.dir, fileKey))
 	if err == nil {
 		err = s.open(b, who)
 	}
-	if err == nil {
-		return nil
+	if err == nil || errors.Is(err, drivefs.ErrStalled) {
+		return err
 	}
 	numbers, listErr := s.numbers()
 	if listErr != nil {
+		if errors.Is(listErr, drivefs.ErrStalled) {
+			return listErr // The set must not be taken for a new one.
+		}
 		return errors.Join(err, listErr)
 	}
 	for _, n := range slices.Backward(numbers) {
 		b, copyErr := s.keyCopy(n)
+		if errors.Is(copyErr, drivefs.ErrStalled) {
+			return copyErr
+		}
 		if copyErr == nil && s.open(b, who) == nil {
 			return nil
 		}
@@ -259,7 +285,7 @@ func wrongKey(err error) error {
 // wrapFor encrypts set.key to the store's key and to all recovery recipients, unless it already is.
 func (s *Set) wrapFor(keys keyring.Keys, more []string) error {
 	all := slices.Compact(slices.Sorted(slices.Values(append(slices.Clone(s.recipients), more...))))
-	current, err := os.ReadFile(filepath.Join(s.dir, fileKey))
+	current, err := s.place().ReadFile(filepath.Join(s.dir, fileKey))
 	if err == nil && string(current) == string(s.keyFile) && slices.Equal(all, s.recipients) {
 		return nil
 	}
@@ -286,7 +312,7 @@ func (s *Set) wrapFor(keys keyring.Keys, more []string) error {
 		return fmt.Errorf("wrap the backup's key: %w", err)
 	}
 	s.keyFile, s.recipients = []byte(b.String()), all
-	return explainWrite(durable.WriteFile(filepath.Join(s.dir, fileKey), s.keyFile))
+	return explainWrite(s.place().WriteFile(filepath.Join(s.dir, fileKey), s.keyFile))
 }
 
 // derive derives a subkey from the backup set's key for one purpose, such as naming parts.

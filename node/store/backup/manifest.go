@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"io/fs"
 	"iter"
-	"os"
 	"path/filepath"
 	"slices"
 	"strconv"
@@ -18,7 +17,6 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/store/durable"
 	"github.com/vungxa/vungxa/node/store/sealed"
 )
 
@@ -100,7 +98,7 @@ func manifestPurpose(number uint64) string { return fmt.Sprintf("backup 1 manife
 
 // numbers returns the numbers of the backups whose manifests are in the directory, ascending.
 func (s *Set) numbers() ([]uint64, error) {
-	entries, err := os.ReadDir(s.dir)
+	entries, err := s.place().ReadDir(s.dir)
 	if err != nil {
 		return nil, fmt.Errorf("read the backup directory: %w", err)
 	}
@@ -143,7 +141,7 @@ func (s *Set) Manifest(number uint64) (*Manifest, error) {
 		}
 		number = numbers[len(numbers)-1]
 	}
-	b, err := os.ReadFile(s.manifestFile(number))
+	b, err := s.place().ReadFile(s.manifestFile(number))
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, node.Errorf(node.NotFound, "Không có bản sao lưu số %d trong %s.", "there is no backup %d in %s", number, s.dir)
 	}
@@ -205,7 +203,7 @@ func splitManifest(b []byte) (key, body []byte, err error) {
 }
 
 func (s *Set) keyCopy(number uint64) ([]byte, error) {
-	b, err := os.ReadFile(s.manifestFile(number))
+	b, err := s.place().ReadFile(s.manifestFile(number))
 	if err != nil {
 		return nil, err
 	}
@@ -221,7 +219,7 @@ func (s *Set) writeManifest(about About, w *writer, latest *Manifest) error {
 		Certificate: about.Certificate, Items: w.report.Items, Bytes: w.report.Bytes, Table: w.table,
 	}
 	if latest != nil {
-		b, err := os.ReadFile(s.manifestFile(latest.Number))
+		b, err := s.place().ReadFile(s.manifestFile(latest.Number))
 		if err != nil {
 			return err
 		}
@@ -245,5 +243,5 @@ func (s *Set) writeManifest(about About, w *writer, latest *Manifest) error {
 	b := binary.BigEndian.AppendUint32([]byte(magic), uint32(len(s.keyFile)))
 	b = append(append(b, s.keyFile...), body...)
 	w.report.Number, w.report.MadeMS = m.Number, m.MadeMS
-	return durable.WriteFile(s.manifestFile(m.Number), b)
+	return s.place().WriteFile(s.manifestFile(m.Number), b)
 }

@@ -12,6 +12,7 @@ import (
 
 	"lukechampine.com/blake3"
 
+	"github.com/vungxa/vungxa/internal/drivefs"
 	"github.com/vungxa/vungxa/node"
 )
 
@@ -50,6 +51,9 @@ func partError(i int, m *Manifest, err error) error {
 	if errors.As(err, &stopped) {
 		return stopped.error
 	}
+	if errors.Is(err, drivefs.ErrStalled) {
+		return explainStall(err)
+	}
 	if errors.Is(err, fs.ErrNotExist) {
 		return node.Errorf(node.Damaged,
 			"Bản sao lưu số %[3]d thiếu phần %[1]d/%[2]d. Hãy dùng một bản khác (`vungxa restore --number`), hoặc một bản chép khác của thư mục này.",
@@ -67,7 +71,7 @@ func (s *Set) Present(m *Manifest) error {
 	i := 0
 	for row := range m.rows() {
 		i++
-		info, err := os.Stat(s.partFile(row.name))
+		info, err := s.place().Stat(s.partFile(row.name))
 		if err == nil && info.Size() != int64(row.sealed) {
 			err = errPart
 		}
@@ -79,7 +83,7 @@ func (s *Set) Present(m *Manifest) error {
 }
 
 func (s *Set) readPart(row part) ([]byte, error) {
-	b, err := os.ReadFile(s.partFile(row.name))
+	b, err := s.place().ReadFile(s.partFile(row.name))
 	if err != nil {
 		return nil, err
 	}
@@ -186,7 +190,7 @@ func (s *Set) follows(m *Manifest, before []uint64) error {
 		return nil // older ones have expired
 	}
 	previous := before[len(before)-1]
-	b, err := os.ReadFile(s.manifestFile(previous))
+	b, err := s.place().ReadFile(s.manifestFile(previous))
 	if err != nil {
 		return fmt.Errorf("read backup %d: %w", previous, err)
 	}
@@ -215,7 +219,7 @@ func (s *Set) Expire(keep int) (removed int, err error) {
 		}
 	}
 	for _, n := range old {
-		if err := os.Remove(s.manifestFile(n)); err != nil {
+		if err := s.place().Remove(s.manifestFile(n)); err != nil {
 			return 0, fmt.Errorf("remove backup %d: %w", n, err)
 		}
 	}
@@ -223,12 +227,15 @@ func (s *Set) Expire(keep int) (removed int, err error) {
 }
 
 func (s *Set) removeParts(needed map[string]bool) (removed int, err error) {
-	err = filepath.WalkDir(filepath.Join(s.dir, dirParts), func(name string, d fs.DirEntry, err error) error {
-		if err != nil || d.IsDir() || needed[name] || strings.HasPrefix(d.Name(), ".") {
-			return err
-		}
-		removed++
-		return os.Remove(name)
+	removed, err = drivefs.Get(s.place(), func(step drivefs.Step) (count int, err error) {
+		err = step.WalkDir(filepath.Join(s.dir, dirParts), func(name string, d fs.DirEntry, err error) error {
+			if err != nil || d.IsDir() || needed[name] || strings.HasPrefix(d.Name(), ".") {
+				return err
+			}
+			count++
+			return os.Remove(name)
+		})
+		return count, err
 	})
 	if err != nil {
 		return removed, fmt.Errorf("remove parts that no backup needs: %w", err)

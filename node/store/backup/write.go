@@ -6,15 +6,14 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"os"
 	"path/filepath"
 	"syscall"
 
 	"lukechampine.com/blake3"
 
+	"github.com/vungxa/vungxa/internal/drivefs"
 	"github.com/vungxa/vungxa/internal/oserr"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/store/durable"
 )
 
 // Items is a backup's source. It calls yield with a consistent snapshot of key-value pairs, keys strictly ascending.
@@ -130,7 +129,7 @@ func (w *writer) flush() error {
 func (w *writer) ensure(name Digest) (size uint32, err error) {
 	file := w.set.partFile(name)
 	w.touched[filepath.Dir(file)] = true // even if the part exists: an interrupted attempt may have left it
-	if sealedPart, err := os.ReadFile(file); err == nil {
+	if sealedPart, err := w.set.place().ReadFile(file); err == nil {
 		if _, err := w.set.openPart(part{name: name, plain: uint32(len(w.plain))}, sealedPart); err == nil {
 			w.report.PartsLeft++
 			return uint32(len(sealedPart)), nil
@@ -142,7 +141,7 @@ func (w *writer) ensure(name Digest) (size uint32, err error) {
 	}
 	w.report.PartsNew++
 	w.report.BytesNew += uint64(len(b))
-	return uint32(len(b)), durable.Put(file, b)
+	return uint32(len(b)), w.set.place().Put(file, b)
 }
 
 // end writes the backup's last part and syncs the directories, so that all its files survive a crash.
@@ -156,17 +155,19 @@ func (w *writer) end() error {
 		return nil
 	}
 	for dir := range w.touched {
-		if err := durable.SyncDir(dir); err != nil {
+		if err := w.set.place().SyncDir(dir); err != nil {
 			return err
 		}
 	}
-	return durable.SyncDir(filepath.Join(w.set.dir, dirParts))
+	return w.set.place().SyncDir(filepath.Join(w.set.dir, dirParts))
 }
 
 // explainWrite turns a disk error into a message for the user.
 func explainWrite(err error) error {
 	var failed *fs.PathError
 	switch {
+	case errors.Is(err, drivefs.ErrStalled):
+		return explainStall(err)
 	case oserr.Is(err, syscall.ENOSPC):
 		return node.Errorf(node.Unavailable,
 			"Đĩa chứa bản sao lưu đã đầy: %w. Các bản sao lưu trước vẫn nguyên. Hãy dọn đĩa hoặc dùng đĩa lớn hơn rồi chạy lại: lệnh sẽ tiếp tục phần còn lại.",

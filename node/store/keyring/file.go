@@ -13,8 +13,8 @@ import (
 
 	"github.com/gofrs/flock"
 
+	"github.com/vungxa/vungxa/internal/drivefs"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/store/durable"
 )
 
 // The names of the key file, its copy and its lock in a node's data directory.
@@ -98,7 +98,7 @@ var step = func(name string) {}
 
 // write durably replaces both copies of the key file with slots, under a new revision number. The first rename commits
 // the change: a crash before it leaves the old file, and one after it the new.
-func write(dir string, revision uint64, slots []*block) error {
+func write(place drivefs.Place, dir string, revision uint64, slots []*block) error {
 	var mask uint16
 	for _, b := range slots {
 		mask |= 1 << (b.Slot - 1)
@@ -112,13 +112,13 @@ func write(dir string, revision uint64, slots []*block) error {
 		}
 		raw = append(raw, e...)
 	}
-	return writeCopies(dir, raw)
+	return writeCopies(place, dir, raw)
 }
 
-func writeCopies(dir string, raw []byte) error {
+func writeCopies(place drivefs.Place, dir string, raw []byte) error {
 	for _, name := range []string{FileName, CopyName} {
 		step("before " + name)
-		if err := durable.WriteFile(filepath.Join(dir, name), raw); err != nil {
+		if err := place.WriteFile(filepath.Join(dir, name), raw); err != nil {
 			return fmt.Errorf("write the keys: %w", err)
 		}
 	}
@@ -140,7 +140,8 @@ func Copy(from, to string) (err error) {
 	if f.protection().Has(Beside) {
 		return errors.New("the key file opens without a secret, and must not be copied")
 	}
-	return f.readHolders(from).around(to, func() error { return write(to, f.revision, f.slots) })
+	place := drivefs.Place(to)
+	return f.readHolders(from).around(place, to, func() error { return write(place, to, f.revision, f.slots) })
 }
 
 // heal rewrites both copies of the key file if they differ or are damaged, provided that every slot is readable in one.
@@ -148,7 +149,7 @@ func (f *file) heal(dir string) error {
 	if f.sound || len(f.slots) != bits.OnesCount16(f.mask) {
 		return nil
 	}
-	err := write(dir, f.revision, f.slots)
+	err := write(drivefs.Local, dir, f.revision, f.slots)
 	f.sound = err == nil
 	return err
 }

@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"slices"
 
+	"github.com/vungxa/vungxa/internal/drivefs"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/store/durable"
 )
@@ -393,7 +394,7 @@ func (r *Ring) put(slots []*block) error {
 		c := *b
 		next[i] = &c
 	}
-	if err := write(r.dir, r.file.revision+1, next); err != nil {
+	if err := write(drivefs.Local, r.dir, r.file.revision+1, next); err != nil {
 		return err
 	}
 	r.file = merge(next)

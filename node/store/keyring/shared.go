@@ -19,6 +19,7 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
+	"github.com/vungxa/vungxa/internal/drivefs"
 	"github.com/vungxa/vungxa/internal/passhash"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/store/durable"
@@ -257,17 +258,18 @@ func (r *Ring) Share(holders []Holder, spare func(Slot) bool) error {
 		}
 		fallthrough
 	case len(holders) == 0:
-		return errors.Join(holderFile(nil).write(r.dir, sharedFile), holderFile(nil).write(r.dir, sharedCopy))
+		return errors.Join(holderFile(nil).write(drivefs.Local, r.dir, sharedFile),
+			holderFile(nil).write(drivefs.Local, r.dir, sharedCopy))
 	case at < 0 && r.free() == 0:
 		at = slices.IndexFunc(r.file.slots, func(b *block) bool { return spare(b.describe()) })
 	}
 	// Each copy is replaced only while the other one fits the key file.
-	if err := present.write(r.dir, sharedCopy); err != nil {
+	if err := present.write(drivefs.Local, r.dir, sharedCopy); err != nil {
 		return err
 	}
 	if present.has(holders) {
 		if _, isOurs := r.recipient(r.file.slots[at]); isOurs {
-			return present.write(r.dir, sharedFile)
+			return present.write(drivefs.Local, r.dir, sharedFile)
 		}
 	}
 	secret, next, err := newHolderFile(holders, r.rand)
@@ -278,34 +280,35 @@ func (r *Ring) Share(holders []Holder, spare func(Slot) bool) error {
 	if at >= 0 {
 		replaced = int(r.file.slots[at].Slot)
 	}
-	return next.around(r.dir, func() error {
+	return next.around(drivefs.Local, r.dir, func() error {
 		return r.Swap(secret, sharedLabel, func(s Slot) bool { return s.Number == replaced })
 	})
 }
 
 // around writes one copy before the key file is changed to fit it, and the other one afterwards.
-func (h holderFile) around(dir string, change func() error) error {
-	if err := h.write(dir, sharedFile); err != nil {
+func (h holderFile) around(place drivefs.Place, dir string, change func() error) error {
+	if err := h.write(place, dir, sharedFile); err != nil {
 		return err
 	}
 	if err := change(); err != nil {
 		return err
 	}
-	return h.write(dir, sharedCopy)
+	return h.write(place, dir, sharedCopy)
 }
 
 // write makes one copy equal to h, unless it is already.
-func (h holderFile) write(dir, name string) error {
+func (h holderFile) write(place drivefs.Place, dir, name string) error {
 	path := filepath.Join(dir, name)
-	there, err := os.ReadFile(path)
+	there, err := place.ReadFile(path)
 	switch {
 	case err == nil && h != nil && bytes.Equal(there, h), h == nil && errors.Is(err, fs.ErrNotExist):
 		return nil
 	case h == nil:
-		err = os.Remove(path)
+		err = place.Remove(path)
 	default:
 		step("before " + name)
-		err = errors.Join(durable.Sweep(path), durable.WriteFile(path, h))
+		sweep := func(drivefs.Step) error { return durable.Sweep(path) }
+		err = errors.Join(place.Do(sweep), place.WriteFile(path, h))
 	}
 	if err != nil {
 		return fmt.Errorf("write the keys of the shared passwords: %w", err)

@@ -3,7 +3,11 @@
 // or two file systems are often partitions of the same disk.
 package volumes
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/vungxa/vungxa/internal/drivefs"
+)
 
 // volume is a file system and the disks under it.
 type volume struct {
@@ -12,7 +16,13 @@ type volume struct {
 }
 
 // SameDisk reports whether two existing paths lie on one file system or share a physical disk.
-func SameDisk(a, b string) bool { return volumeOf(a).sharesDisk(volumeOf(b)) }
+func SameDisk(a, b string) bool { return ask(a, volumeOf).sharesDisk(ask(b, volumeOf)) }
+
+// ask returns the zero value, which means unknown, if the drive doesn't answer.
+func ask[T any](path string, about func(string) T) T {
+	answer, _ := drivefs.Get(drivefs.Place(path), func(drivefs.Step) (T, error) { return about(path), nil })
+	return answer
+}
 
 func (v volume) sharesDisk(other volume) bool {
 	if v.id != "" && v.id == other.id {

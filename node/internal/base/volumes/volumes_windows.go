@@ -29,7 +29,7 @@ func rootsOf(wanted func(d drive, system volume) bool) (roots []string) {
 		system = volumeOf(dir)
 	}
 	for i := range 26 {
-		if root := string(rune('A'+i)) + `:\`; letters&(1<<i) != 0 && wanted(driveAt(root), system) {
+		if root := string(rune('A'+i)) + `:\`; letters&(1<<i) != 0 && wanted(ask(root, driveAt), system) {
 			roots = append(roots, root)
 		}
 	}

@@ -9,7 +9,6 @@ import (
 	"fmt"
 	"io"
 	"maps"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -277,7 +276,7 @@ func (c *copying) copyAttachments(ctx context.Context) (err error) {
 
 func (c *copying) copyAttachment(h attach.Hash) error {
 	at := file{c.day, c.folder.attachmentName(h)}
-	if _, err := os.Stat(filepath.Join(c.folder.dayDir(at.day), at.name)); err == nil {
+	if _, err := c.folder.place().Stat(filepath.Join(c.folder.dayDir(at.day), at.name)); err == nil {
 		return nil
 	}
 	attachment, err := c.Attachments.Open(h)

@@ -5,16 +5,15 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
 	"strconv"
 
 	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/internal/drivefs"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/attach"
-	"github.com/vungxa/vungxa/node/store/durable"
 	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/node/store/sealed"
 )
@@ -63,10 +62,12 @@ func numberOf(name string) uint64 {
 	return number
 }
 
+func (f folder) place() drivefs.Place { return drivefs.Place(filepath.Dir(f.dir)) }
+
 func (f folder) dayDir(day uint64) string { return filepath.Join(f.dir, fmt.Sprintf("%06d", day)) }
 
 func (f folder) days() (days []uint64, err error) {
-	entries, err := os.ReadDir(f.dir)
+	entries, err := f.place().ReadDir(f.dir)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
 	}
@@ -83,7 +84,7 @@ func (f folder) days() (days []uint64, err error) {
 func (f folder) filesFrom(from string) (files []file, err error) {
 	days, err := f.days()
 	for _, day := range slices.Backward(days) {
-		entries, err := os.ReadDir(f.dayDir(day))
+		entries, err := f.place().ReadDir(f.dayDir(day))
 		if err != nil {
 			return nil, err
 		}
@@ -140,7 +141,7 @@ func (f folder) write(at file, plain []byte) error {
 	if err != nil {
 		return err
 	}
-	if err := durable.WriteFile(filepath.Join(f.dayDir(at.day), at.name), content); err != nil {
+	if err := f.place().WriteFile(filepath.Join(f.dayDir(at.day), at.name), content); err != nil {
 		return node.Errorf(node.Unavailable,
 			"Không ghi được vào nơi sao lưu. Hãy xem ổ có đầy hoặc bị khóa ghi không: %w",
 			"the place for backups can't be written; see whether the drive is full or read-only: %w", err)
@@ -149,7 +150,7 @@ func (f folder) write(at file, plain []byte) error {
 }
 
 func (f folder) read(at file) ([]byte, error) {
-	content, err := os.ReadFile(filepath.Join(f.dayDir(at.day), at.name))
+	content, err := f.place().ReadFile(filepath.Join(f.dayDir(at.day), at.name))
 	if err != nil {
 		return nil, err
 	}
@@ -165,7 +166,7 @@ func (f folder) dropBefore(first uint64) error {
 	days, err := f.days()
 	for _, day := range days {
 		if day < first {
-			err = errors.Join(err, os.RemoveAll(f.dayDir(day)))
+			err = errors.Join(err, f.place().RemoveAll(f.dayDir(day)))
 		}
 	}
 	return err

@@ -5,13 +5,11 @@ import (
 	"context"
 	"errors"
 	"maps"
-	"os"
 	"path/filepath"
 	"strconv"
 
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/store/durable"
 )
 
 // namePurge names the local item of kindVersion that changes with each purge.
@@ -125,13 +123,13 @@ func (c *copying) matchStore(segment *wire.Segment) (changed bool, err error) {
 func (f folder) keepOnly(names map[string]bool) error {
 	days, err := f.days()
 	for _, day := range days {
-		entries, listErr := os.ReadDir(f.dayDir(day))
+		entries, listErr := f.place().ReadDir(f.dayDir(day))
 		for _, entry := range entries {
 			if !names[entry.Name()] {
-				err = errors.Join(err, os.RemoveAll(filepath.Join(f.dayDir(day), entry.Name())))
+				err = errors.Join(err, f.place().RemoveAll(filepath.Join(f.dayDir(day), entry.Name())))
 			}
 		}
-		err = errors.Join(err, listErr, durable.SyncDir(f.dayDir(day)))
+		err = errors.Join(err, listErr, f.place().SyncDir(f.dayDir(day)))
 	}
 	return err
 }

@@ -19,6 +19,7 @@ import (
 
 	"filippo.io/age"
 
+	"github.com/vungxa/vungxa/internal/drivefs"
 	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/base/readonly"
@@ -126,7 +127,7 @@ func (s Service) FolderOn(drive string) string {
 	first := filepath.Join(drive, "vungxa-"+strings.Join(schema.Words(claims.Name), "-")+"-"+claims.Device.String()[:4])
 	for n, folder := 2, first; ; n, folder = n+1, fmt.Sprint(first, "-", n) {
 		set, err := backup.Open(folder, backup.Own(s.Node.Ring.Keys()))
-		if !backup.Exists(folder) || err == nil && set.Close() == nil {
+		if errors.Is(err, drivefs.ErrStalled) || !backup.Exists(folder) || err == nil && set.Close() == nil {
 			return folder
 		}
 	}

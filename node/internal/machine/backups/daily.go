@@ -9,6 +9,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/vungxa/vungxa/internal/drivefs"
 	"github.com/vungxa/vungxa/internal/oserr"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/care"
@@ -17,8 +18,9 @@ import (
 )
 
 const (
-	dayBegins  = 2 * time.Hour // A machine that is always on makes its backup at 02:00.
-	retryAfter = time.Hour
+	dayBegins         = 2 * time.Hour // A machine that is always on makes its backup at 02:00.
+	retryAfter        = time.Hour
+	retryStalledAfter = 5 * time.Minute
 )
 
 // RunDue makes a backup on each connected destination that has none of today. So a PC that was off, or a drive that
@@ -46,6 +48,8 @@ func (s *Scheduler) isDue(d destination, root string) bool {
 	s.mu.Unlock()
 	now := s.cfg.Node.Now()
 	switch {
+	case tried && errors.Is(last.err, drivefs.ErrStalled):
+		return now.Sub(last.at).Abs() >= retryStalledAfter
 	case tried && !last.written && last.err != nil:
 		return now.Sub(last.at).Abs() >= retryAfter
 	case tried: // The stored time may be older, if this machine's own disk is full.

@@ -2,11 +2,10 @@ package backups
 
 import (
 	"context"
-	"os"
 	"path/filepath"
 	"strconv"
 
-	"github.com/vungxa/vungxa/node/store/durable"
+	"github.com/vungxa/vungxa/internal/drivefs"
 )
 
 // A destination keeps the time of its latest backup in a file, which is written only once the store remembers that
@@ -19,12 +18,12 @@ func (d destination) latestFile(root string) string {
 
 // noteLatest writes that file. Without it a rollback is only noticed later, so a drive that is full now isn't an error.
 func (d destination) noteLatest(root string) {
-	_ = durable.WriteFile(d.latestFile(root), strconv.AppendInt(nil, d.GoodMS, 10))
+	_ = drivefs.Place(root).WriteFile(d.latestFile(root), strconv.AppendInt(nil, d.GoodMS, 10))
 }
 
 // compareLatest calls KnowsMore if a destination has a backup that the store has forgotten.
 func (s *Scheduler) compareLatest(d destination, root string) error {
-	text, _ := os.ReadFile(d.latestFile(root)) // A file that is missing or unreadable proves nothing.
+	text, _ := drivefs.Place(root).ReadFile(d.latestFile(root)) // A file that is missing or unreadable proves nothing.
 	if madeMS, err := strconv.ParseInt(string(text), 10, 64); err == nil && madeMS > d.GoodMS && s.cfg.KnowsMore != nil {
 		return s.cfg.KnowsMore(madeMS)
 	}

@@ -2,10 +2,10 @@ package backups
 
 import (
 	"context"
-	"os"
 	"path/filepath"
 	"slices"
 
+	"github.com/vungxa/vungxa/internal/drivefs"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 )
 
@@ -29,7 +29,7 @@ func Places(dir string, drives []payload.StickPlace, sameDisk func(a, b string) 
 }
 
 func exists(path string) bool {
-	_, err := os.Stat(path)
+	_, err := drivefs.Place(path).Stat(path)
 	return err == nil
 }
 

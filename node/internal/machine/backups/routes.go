@@ -7,6 +7,7 @@ import (
 
 	"filippo.io/age"
 
+	"github.com/vungxa/vungxa/internal/drivefs"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/base/officestatus"
@@ -105,6 +106,12 @@ func (s *Scheduler) Status() (DailyBackups, error) {
 			one.Problem = new(node.Reason(failure))
 		}
 		s.mu.Unlock()
+		if !one.Connected && drivefs.Place(d.Path).Stalled() {
+			one.Problem = &node.Text{
+				VI: "Ổ sao lưu không trả lời. Hãy rút ra cắm lại, hoặc kiểm tra ổ mạng.",
+				EN: "The drive for backups doesn't answer. Plug it in again, or check the network share.",
+			}
+		}
 		answer.Destinations = append(answer.Destinations, one)
 	}
 	for _, drive := range s.cfg.Drives() {

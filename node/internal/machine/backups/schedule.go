@@ -6,7 +6,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
-	"os"
 	"path/filepath"
 	"slices"
 	"sync"
@@ -14,13 +13,13 @@ import (
 
 	"filippo.io/age"
 
+	"github.com/vungxa/vungxa/internal/drivefs"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/machine/boxkey"
 	"github.com/vungxa/vungxa/node/store"
-	"github.com/vungxa/vungxa/node/store/durable"
 )
 
 const (
@@ -51,7 +50,10 @@ type destination struct {
 func (d destination) marker(root string) string { return filepath.Join(root, dailyFolder, d.ID+".txt") }
 
 func (d destination) isAt(root string) bool {
-	_, err := os.Stat(d.marker(root))
+	if drivefs.Place(filepath.Join(root, dailyFolder)).Stalled() { // The system may still have the marker in its cache.
+		return false
+	}
+	_, err := drivefs.Place(root).Stat(d.marker(root))
 	return err == nil
 }
 
@@ -170,9 +172,9 @@ func (s *Scheduler) add(plan *schedule, path string) (destination, error) {
 		return destination{}, err
 	}
 	d := destination{ID: hex.EncodeToString(id), Path: filepath.Clean(path)}
-	err := durable.MakeDir(filepath.Join(path, dailyFolder))
+	err := drivefs.Place(path).MakeDir(filepath.Join(path, dailyFolder))
 	if err == nil {
-		err = durable.WriteFile(d.marker(path), []byte("Vùng Xa tự sao lưu vào ổ này. Đừng xóa tệp này.\n"+
+		err = drivefs.Place(path).WriteFile(d.marker(path), []byte("Vùng Xa tự sao lưu vào ổ này. Đừng xóa tệp này.\n"+
 			"Vùng Xa makes daily backups on this drive. Do not delete this file.\n"))
 	}
 	if err != nil {
@@ -187,7 +189,7 @@ func (s *Scheduler) checkPlace(path string) error {
 	if _, err := care.BackupPlace(s.cfg.Node.Dir, path); err != nil {
 		return err
 	}
-	if info, err := os.Stat(path); err != nil || !info.IsDir() {
+	if info, err := drivefs.Place(path).Stat(path); err != nil || !info.IsDir() {
 		return node.Errorf(node.NotFound, "Không có thư mục %s. Hãy cắm ổ đĩa, hoặc tạo thư mục này trước.",
 			"there is no directory %s; connect the disk, or make the directory first", path)
 	}

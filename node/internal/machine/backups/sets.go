@@ -2,11 +2,11 @@ package backups
 
 import (
 	"errors"
-	"os"
 	"path/filepath"
 	"slices"
 	"time"
 
+	"github.com/vungxa/vungxa/internal/drivefs"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/store/backup"
 	"github.com/vungxa/vungxa/node/store/keyring"
@@ -74,7 +74,7 @@ func (s *Scheduler) otherSets(roots []string, own []Set) (dirs []string) {
 	}
 	slices.Sort(roots)
 	for _, root := range slices.Compact(roots) {
-		entries, _ := os.ReadDir(filepath.Join(root, dailyFolder)) // Most drives have no such folder.
+		entries, _ := drivefs.Place(root).ReadDir(filepath.Join(root, dailyFolder)) // Most drives have no such folder.
 		for _, entry := range entries {
 			dir := filepath.Join(root, dailyFolder, entry.Name())
 			if entry.IsDir() && !slices.ContainsFunc(own, func(set Set) bool { return set.Dir == dir }) {

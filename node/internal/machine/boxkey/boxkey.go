@@ -25,6 +25,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/vungxa/vungxa/internal/drivefs"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
 	"github.com/vungxa/vungxa/node/store/durable"
@@ -90,7 +91,7 @@ func (b Box) Secrets() ([]keyring.Secret, error) {
 		return []keyring.Secret{secret}, nil
 	case slices.ContainsFunc(slots.Slots, isDrive):
 		for _, drive := range b.Drives() {
-			if secret, ok := b.keyIn(drive, slots); ok {
+			if secret, err := b.keyIn(drivefs.Place(drive), drive, slots); err == nil {
 				return []keyring.Secret{secret}, nil
 			}
 		}
@@ -101,9 +102,12 @@ func (b Box) Secrets() ([]keyring.Secret, error) {
 
 // keyIn returns the box's key if a directory holds it. It tries other stores' files too, because a restored box has a
 // new store ID, and its key still has the name of the old one.
-func (b Box) keyIn(dir string, slots keyring.Protection) (keyring.Secret, bool) {
+func (b Box) keyIn(place drivefs.Place, dir string, slots keyring.Protection) (keyring.Secret, error) {
 	names := []string{driveFile(slots)}
-	entries, _ := os.ReadDir(dir) // A directory that can't be listed may still have the usual name.
+	entries, err := place.ReadDir(dir) // A directory that can't be listed may still have the usual name.
+	if errors.Is(err, drivefs.ErrStalled) {
+		return keyring.Secret{}, err
+	}
 	for _, entry := range entries {
 		// FAT can be mounted so that it shows short names in lower case.
 		isKey, _ := filepath.Match("VX??????.KEY", strings.ToUpper(entry.Name()))
@@ -112,11 +116,13 @@ func (b Box) keyIn(dir string, slots keyring.Protection) (keyring.Secret, bool) 
 		}
 	}
 	for _, name := range names {
-		if secret, err := readKey(filepath.Join(dir, name)); err == nil && b.opens(secret) {
-			return secret, true
+		if secret, err := readKey(place, filepath.Join(dir, name)); err == nil && b.opens(secret) {
+			return secret, nil
+		} else if errors.Is(err, drivefs.ErrStalled) {
+			return keyring.Secret{}, err
 		}
 	}
-	return keyring.Secret{}, false
+	return keyring.Secret{}, errNoDrive
 }
 
 func (b Box) opens(secret keyring.Secret) bool {
@@ -136,7 +142,9 @@ func (b Box) CheckBackupPlace(place string) error {
 		return nil
 	}
 	for dir := filepath.Clean(place); ; dir = filepath.Dir(dir) {
-		if _, ok := b.keyIn(dir, slots); ok {
+		if _, err := b.keyIn(drivefs.Place(place), dir, slots); errors.Is(err, drivefs.ErrStalled) {
+			return node.Errorf(node.Unavailable, "Không sao lưu được: %w", "no backup can be made: %w", err)
+		} else if err == nil {
 			return node.Errorf(node.Invalid,
 				"%s giữ khóa của máy này, nên ai nhặt được sẽ đọc được bản sao lưu trên đó. Hãy chọn một USB khác.",
 				"%s holds this machine's key, so whoever finds it could read a backup on it; choose another drive", dir)
@@ -171,8 +179,8 @@ func readSmall(name string) ([]byte, error) {
 	return content, errors.Join(err, f.Close())
 }
 
-func readKey(name string) (keyring.Secret, error) {
-	text, err := readSmall(name)
+func readKey(place drivefs.Place, name string) (keyring.Secret, error) {
+	text, err := drivefs.Get(place, func(drivefs.Step) ([]byte, error) { return readSmall(name) })
 	if err != nil {
 		return keyring.Secret{}, err
 	}
@@ -237,18 +245,20 @@ func (b Box) WriteToDrive(drive string) (Key, error) {
 		return Key{}, err
 	}
 	name := filepath.Join(drive, driveFile(slots))
-	if secret, err := readKey(name); err == nil && b.opens(secret) {
+	if secret, err := readKey(drivefs.Place(drive), name); err == nil && b.opens(secret) {
 		return Key{b.Dir, secret, labelDrive}, nil
+	} else if errors.Is(err, drivefs.ErrStalled) { // It may have the key, which must not be replaced.
+		return Key{}, usbdrive.Explain(err)
 	}
 	text, err := keyring.NewKeyText(b.Rand)
 	if err == nil {
-		err = durable.WriteFile(name, []byte(text+"\n"))
+		err = drivefs.Place(drive).WriteFile(name, []byte(text+"\n"))
 	}
 	if err != nil {
 		return Key{}, node.Errorf(node.Unavailable, "Không ghi được khóa vào USB: %w",
 			"the key can't be written to the USB drive: %w", err)
 	}
-	secret, err := readKey(name)
+	secret, err := readKey(drivefs.Place(drive), name)
 	return Key{b.Dir, secret, labelDrive}, err
 }
 

@@ -1,11 +1,11 @@
 package usbdrive
 
 import (
-	"os"
 	"path/filepath"
 	"regexp"
 	"strings"
 
+	"github.com/vungxa/vungxa/internal/drivefs"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/sync/bundle"
@@ -43,7 +43,7 @@ var (
 
 // Inside reports whether a path is a directory or lies below it, after following symbolic links.
 func Inside(dir, path string) bool {
-	if resolved, err := filepath.EvalSymlinks(path); err == nil {
+	if resolved, err := drivefs.Place(path).EvalSymlinks(path); err == nil {
 		path = resolved
 	}
 	if resolved, err := filepath.EvalSymlinks(dir); err == nil {
@@ -56,7 +56,7 @@ func Inside(dir, path string) bool {
 // Files returns the names of the regular files in a drive's root that match a pattern when written in capitals. Some
 // file systems change the case of names.
 func Files(path string, pattern *regexp.Regexp) (names []string, err error) {
-	entries, err := os.ReadDir(path)
+	entries, err := drivefs.Place(path).ReadDir(path)
 	for _, e := range entries {
 		if pattern.MatchString(strings.ToUpper(e.Name())) && e.Type().IsRegular() {
 			names = append(names, e.Name())
@@ -65,8 +65,11 @@ func Files(path string, pattern *regexp.Regexp) (names []string, err error) {
 	return names, err
 }
 
-// describe returns the drive at a mount point, if this user can open it.
+// describe returns the drive at a mount point, if it answers and this user can open it.
 func describe(path string) (payload.StickPlace, bool) {
+	if drivefs.Place(path).Stalled() {
+		return payload.StickPlace{}, false
+	}
 	drive, err := bundle.OpenStick(path)
 	if err != nil {
 		return payload.StickPlace{}, false

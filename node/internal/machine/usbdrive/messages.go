@@ -9,6 +9,7 @@ import (
 	"syscall"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/internal/drivefs"
 	"github.com/vungxa/vungxa/internal/oserr"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
@@ -58,6 +59,10 @@ var explanations = []struct {
 	code    node.Code
 	text    node.Text
 }{
+	{isOneOf(drivefs.ErrStalled), node.Unavailable, node.Text{
+		VI: "USB không trả lời. Hãy rút ra cắm lại rồi làm lại, hoặc dùng USB khác.",
+		EN: "The USB drive doesn't answer. Plug it in again and retry, or use another one.",
+	}},
 	{isOneOf(bundle.ErrFull), node.TooLarge, node.Text{
 		VI: "USB hết chỗ, chưa ghi được gì. Hãy xóa bớt tệp khác trên đó, hoặc dùng USB lớn hơn.",
 		EN: "The stick is full, and nothing was written. Remove other files from it, or use a larger one.",

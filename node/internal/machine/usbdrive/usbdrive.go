@@ -142,7 +142,7 @@ func (s *Service) withDrive(path string, use func(*bundle.Stick) error) error {
 	if err != nil {
 		return err
 	}
-	return errors.Join(use(drive), drive.Close())
+	return errors.Join(use(drive), Explain(drive.Close()))
 }
 
 // InspectStick lists what lies on a drive, and changes nothing.
