@@ -24,8 +24,8 @@ const compressAssets: Plugin = {
 export default defineConfig({
   plugins: [react(), compressAssets],
   build: {
-    // The oldest browsers. Safari stands for WebKitGTK, in the window on Linux. public/browser.js turns older ones away,
-    // and `lib` in tsconfig.json keeps out the functions of a newer JavaScript.
+    // The oldest browsers. Safari stands for WebKitGTK, in the window on Linux. public/browser.js turns older ones
+    // away, and `lib` in tsconfig.json keeps out the functions of a newer JavaScript.
     target: ['chrome111', 'edge111', 'firefox115', 'safari16.4'],
     // The page's policy is default-src 'self': no font or image may become a data: address.
     assetsInlineLimit: 0,

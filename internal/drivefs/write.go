@@ -55,7 +55,8 @@ func (p Place) Put(name string, b []byte) error {
 		if err != nil {
 			return errors.Join(err, os.RemoveAll(f.Name()))
 		}
-		// On FAT, Linux gives a file's new name no content until the file is synced again. So even a late rename is synced.
+		// On FAT, Linux gives a file's new name no content until the file is synced again.
+		// So even a late rename is synced.
 		return errors.Join(step(), osfile.SyncFile(name))
 	})
 }

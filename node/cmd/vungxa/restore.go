@@ -12,6 +12,7 @@ import (
 
 	"filippo.io/age"
 
+	"github.com/vungxa/vungxa/internal/drivefs"
 	"github.com/vungxa/vungxa/internal/oserr"
 	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
@@ -114,7 +115,12 @@ func refuseFolderAbove(dir string) error {
 	}
 	var found []string
 	for _, pattern := range []string{"*", "*/*"} {
-		names, _ := fs.Glob(os.DirFS(dir), pattern) // Only a malformed pattern is an error.
+		names, err := drivefs.Get(drivefs.Place(dir), func(drivefs.Step) ([]string, error) {
+			return fs.Glob(os.DirFS(dir), pattern)
+		})
+		if err != nil {
+			return node.Errorf(node.Unavailable, "Không đọc được bản sao lưu: %w", "the backups can't be read: %w", err)
+		}
 		for _, name := range names {
 			if below := filepath.Join(dir, name); backup.Exists(below) {
 				found = append(found, osfile.Quote(below))
