@@ -9,6 +9,7 @@ import (
 
 	"github.com/alecthomas/kong"
 
+	"github.com/vungxa/vungxa/internal/drivefs"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/level"
 )
@@ -132,7 +133,7 @@ func pathMapper(fits func(os.FileInfo) bool) kong.MapperFunc {
 		}
 		path = kong.ExpandPath(path)
 		if fits != nil {
-			info, err := os.Stat(path)
+			info, err := drivefs.Place(path).Stat(path)
 			if err != nil {
 				return node.Errorf(node.NotFound, "%s: không mở được %w. Hãy xem lại đường dẫn, hoặc thiết bị đã được gắn chưa.",
 					"%s: %w; check the path, and whether its disk is mounted", name, err)
