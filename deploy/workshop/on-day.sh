@@ -27,44 +27,36 @@ dir=$root/bin/on-day
 mkdir -p "$dir"
 draft=$dir/draft.$$ # Another run may be reading the finished files.
 # This line of time.Now comes after the return for testing/synctest, whose clock stays as it is.
-sed -e 's/mono -= startNano$/&; sec += clockOffset(mono)/' \
-  -e 's|^package time$|&; import ("internal/strconv"; "sync"; "syscall")|' "$original" >"$draft"
+sed -e 's/mono -= startNano$/&; sec += clockOffset.Load()/' \
+  -e 's|^package time$|&; import ("internal/strconv"; "sync/atomic"; "syscall")|' "$original" >"$draft"
 grep -q clockOffset "$draft" || { echo "time.Now has changed in $original; adapt $0" >&2; exit 1; }
 cat >>"$draft" <<'GO'
 
-var (
-	offsetFile, _ = syscall.Getenv("CLOCK_OFFSET_FILE")
-	offsetMu      sync.Mutex // guards offsetDue and offsetSeconds if there is a file
-	offsetDue     int64      // when to read the file again, by the monotonic clock
-)
+var clockOffset atomic.Int64 // seconds
 
-func clockOffset(mono int64) int64 {
-	if offsetFile == "" {
-		return offsetSeconds
-	}
-	offsetMu.Lock()
-	defer offsetMu.Unlock()
-	if mono >= offsetDue {
-		offsetDue = mono + int64(100*Millisecond)
-		text, _ := readFile(offsetFile) // It may not be there yet, and it is empty while a shell rewrites it.
-		for len(text) > 0 && text[len(text)-1] <= ' ' {
-			text = text[:len(text)-1]
-		}
-		if seconds, err := strconv.ParseInt(string(text), 10, 64); err == nil {
-			offsetSeconds = seconds
-		}
-	}
-	return offsetSeconds
-}
-
-var offsetSeconds = func() int64 {
+func init() {
 	text, set := syscall.Getenv("CLOCK_OFFSET_S")
 	seconds, err := strconv.ParseInt(text, 10, 64)
 	if set && err != nil {
 		panic("CLOCK_OFFSET_S is not a number of seconds")
 	}
-	return seconds
-}()
+	clockOffset.Store(seconds)
+	if file, _ := syscall.Getenv("CLOCK_OFFSET_FILE"); file != "" {
+		readClockOffset(file)
+	}
+}
+
+// Now can't read the file itself, because timers call it on the scheduler's stack.
+func readClockOffset(file string) {
+	text, _ := readFile(file) // It may not be there yet, and it is empty while a shell rewrites it.
+	for len(text) > 0 && text[len(text)-1] <= ' ' {
+		text = text[:len(text)-1]
+	}
+	if seconds, err := strconv.ParseInt(string(text), 10, 64); err == nil {
+		clockOffset.Store(seconds)
+	}
+	AfterFunc(100*Millisecond, func() { readClockOffset(file) })
+}
 GO
 mv "$draft" "$dir/time.txt"
 printf '{"Replace": {"%s": "%s"}}\n' "$original" "$dir/time.txt" >"$draft"
