@@ -44,6 +44,9 @@ func (k clockCmd) Run(ctx context.Context, c *console) error {
 		c.say("Ngày giờ chưa chắc đúng. Nếu đồng hồ của máy đúng, hãy thêm --confirm; nếu sai, thêm --set %q.",
 			"The time is in doubt. Add --confirm if the system's clock is right, and otherwise --set %q.",
 			"DD/MM/YYYY HH:MM")
+	} else if state.NowMS != state.SystemMS {
+		c.say("Vùng Xa đang không theo đồng hồ của máy. Hãy xem lại ngày và năm; --confirm quay về đồng hồ đó.",
+			"Vùng Xa isn't following the system's clock. Check the day and the year; --confirm returns to that clock.")
 	}
 	return nil
 }

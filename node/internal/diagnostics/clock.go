@@ -53,9 +53,11 @@ func (s *Service) checkDoubt() []HealthCheck {
 func (s *Service) checkSystemClock() (found []HealthCheck) {
 	if s.cfg.Clock != nil {
 		if status := s.cfg.Clock(); status.Doubt == "" && status.Now.Sub(status.System).Abs() > clockTolerance {
-			found = adviseOnClock(check("clock", Warning, "Đồng hồ của máy chỉ %s. Vùng Xa dùng giờ đã sửa: %s.",
+			found = append(found, check("clock", Warning, "Đồng hồ của máy chỉ %s. Vùng Xa dùng giờ đã sửa: %s.",
 				"The system's clock says %s. Vùng Xa uses the corrected time, %s.",
-				moment(status.System), moment(status.Now)))
+				moment(status.System), moment(status.Now)).advise(
+				"Nếu giờ đã sửa mới là sai, hãy chạy `vungxa clock --confirm`. Nếu không, hãy chỉnh đồng hồ của máy.",
+				"If the correction is wrong, run `vungxa clock --confirm`. Otherwise set the system's clock."))
 		}
 	}
 	if s.cfg.Zone == nil {

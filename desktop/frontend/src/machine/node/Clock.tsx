@@ -1,16 +1,17 @@
 // The node's time: the question while it is in doubt, and the way to correct it later.
-import { Button, TextInput } from '@mantine/core'
+import { Button, Checkbox, TextInput } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import type { ClockState } from '../../base/api/diagnosis'
 import { useApi, useWrite } from '../../base/api/queries'
-import { dayMs, inFull, officeOffsetMs, parseDateTime, showMoment } from '../../base/format/time'
+import { dayMs, inFull, isNoDay, officeOffsetMs, parseDateTime, showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { Alert } from '../../base/ui/alerts'
 import { Dialog } from '../../base/ui/Dialog'
 import { Form } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
 import { Card } from '../../base/ui/Page'
+import { Link, paths } from '../../base/ui/router'
 import css from './clock.module.css'
 
 const minuteMs = 60_000
@@ -62,11 +63,26 @@ function readTyped(typed: string, nowMs: number): number | null {
 export function ClockQuestion() {
   const { t } = useWords()
   const clock = useClock()
-  if (clock?.doubt === undefined) return null
+  if (clock === undefined) return null
+  if (clock.doubt === undefined) return <Disagreement clock={clock} />
   if (clock.may_set) return <ClockDialog clock={clock} />
   return (
     <Alert tone="wait" urgency="clock">
       {t('clock.waits')}
+    </Alert>
+  )
+}
+
+/** The question isn't repeated, but a wrong answer must not go unnoticed while another machine knows better. */
+function Disagreement({ clock: { peer, now_ms } }: { clock: ClockState }) {
+  const { t } = useWords()
+  if (peer === undefined || Math.abs(peer.time_ms - now_ms) < 60 * minuteMs) return null
+  return (
+    <Alert tone="wait" urgency="clock">
+      <p>
+        {t('clock.differs', { now: showMoment(now_ms), peer: peer.name, other: showMoment(peer.time_ms) })}{' '}
+        <Link to={paths.machine}>{t('clock.title')}</Link>
+      </p>
     </Alert>
   )
 }
@@ -98,6 +114,7 @@ function ClockDialog({ clock, onClose }: { clock: ClockState; onClose?: () => vo
   const { longDay, longMoment } = useLongDates()
   const api = useApi()
   const [typed, setTyped] = useState('')
+  const [checkedMs, setCheckedMs] = useState<number | null>(null)
   const [tried, setTried] = useState(false)
   // Everything is read again afterwards, because most pages depend on the date.
   const answer = useWrite([], async (chosen: Offer | number) => {
@@ -133,6 +150,7 @@ function ClockDialog({ clock, onClose }: { clock: ClockState; onClose?: () => vo
         submitLabel={t('clock.use')}
         submitProps={typed === '' && offers.length > 0 ? { variant: 'default' } : {}}
         mutation={answer}
+        disabled={aheadMs > farMs && checkedMs !== typedMs}
         onSubmit={() => (typedMs === null ? setTried(true) : answer.mutate(typedMs))}
         onCancel={onClose}
       >
@@ -161,10 +179,17 @@ function ClockDialog({ clock, onClose }: { clock: ClockState; onClose?: () => vo
           data-autofocus
           value={typed}
           onChange={(event) => setTyped(event.currentTarget.value)}
-          error={tried && typedMs === null && t('clock.needsBoth')}
+          error={tried && typedMs === null && t(isNoDay(typed) ? 'clock.noSuchDay' : 'clock.needsBoth')}
         />
         {typedMs !== null && <b>{longMoment(typedMs)}</b>}
         {aheadMs > farMs && <Note tone="wait">{t('clock.farAhead', { days: Math.round(aheadMs / dayMs) })}</Note>}
+        {aheadMs > farMs && (
+          <Checkbox
+            label={t('clock.sure')}
+            checked={checkedMs === typedMs}
+            onChange={(event) => setCheckedMs(event.currentTarget.checked ? typedMs : null)}
+          />
+        )}
         {aheadMs < -sameMs && <Note tone="wait">{t('clock.back')}</Note>}
       </Form>
     </Dialog>

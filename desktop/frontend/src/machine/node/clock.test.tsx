@@ -31,7 +31,7 @@ it('offers no date that it knows to be wrong, and takes a typed one', async () =
   const field = screen.getByLabelText('Ngày và giờ lúc này')
   await userEvent.type(field, '{Escape}30/12/2027{Enter}')
   await screen.findByText(/Hãy gõ đủ ngày/)
-  await userEvent.type(field, ' 8h15')
+  await userEvent.type(field, ' 8h15{Enter}')
   await screen.findByText(/tới 366 ngày/)
   await userEvent.clear(field)
   await userEvent.type(field, '30/12/2026 8h15{Enter}')
@@ -47,6 +47,13 @@ it('takes the peer’s time as it is at the click, and no stray Enter', async ()
   vi.mocked(api.clock).mockResolvedValueOnce(connected(today + 50_000))
   await userEvent.click(screen.getByRole('button', { name: /08:15.*Theo Máy chính/ }))
   await waitFor(() => expect(vi.mocked(api.setClock).mock.calls).toEqual([[today + 50_000]]))
+})
+
+it('goes on saying that another machine contradicts the answer', async () => {
+  const peer = { name: 'Máy chính', time_ms: today }
+  await draw(<ClockQuestion />, { api: nodeWith({ ...trusted, now_ms: at('2027-12-30T08:15'), peer }) })
+  await screen.findByText(/đang là 30.12.2027 08:15, nhưng ở Máy chính là 30.12.2026 08:15/)
+  expect(screen.queryByRole('dialog')).toBeNull()
 })
 
 it('only tells someone who may not answer', async () => {
