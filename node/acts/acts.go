@@ -4,9 +4,7 @@
 package acts
 
 import (
-	"cmp"
 	"context"
-	"slices"
 	"strings"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -111,17 +109,16 @@ func (l *Log) Note(ctx context.Context, a Act) error {
 	return err
 }
 
-// List returns all audit events that this machine holds, the newest first.
-func (l *Log) List() (all []Act, err error) {
-	err = l.Engine.EachPlaced(Collection, func(p engine.Placed) error {
+// List returns all audit events that this machine holds, the newest first. One machine's events are in the order in
+// which they happened, whatever its clock said.
+func (l *Log) List() ([]Act, error) {
+	var all []event
+	err := l.Engine.EachPlaced(Collection, func(p engine.Placed) error {
 		text := func(name string) string { return fields.Text(name).Get(p.Values) }
-		all = append(all, Act{
+		all = append(all, event{stamp: p.Stamp, Act: Act{
 			Record: p.ID, Scope: p.Scope, AtMS: p.MadeMS, By: text(fieldBy), Kind: text(fieldKind), About: text(fieldAbout), Why: text(fieldWhy), Device: text(fieldDevice), Where: text(fieldWhere),
-		})
+		}})
 		return nil
 	})
-	slices.SortFunc(all, func(a, b Act) int {
-		return cmp.Or(cmp.Compare(b.AtMS, a.AtMS), slices.Compare(b.Record[:], a.Record[:]))
-	})
-	return all, err
+	return newestFirst(all), err
 }

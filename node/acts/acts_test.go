@@ -61,3 +61,29 @@ func TestAnEventIsKeptForAConsoleUserWhoseNameIsTooLongForAnEntry(t *testing.T) 
 	testkit.Check(t, log.Note(t.Context(), acts.Act{Kind: acts.Backup, By: name}))
 	testkit.Equal(t, "by", testkit.Must(log.List())[0].By, name)
 }
+
+func TestEventsKeepTheirOrderUnderAWrongClock(t *testing.T) {
+	const day = 24 * time.Hour
+	w := testkit.NewWorld(t)
+	box, laptop := w.Box("00001"), w.Laptop("00001")
+	atBox, atLaptop := &acts.Log{Engine: box, Where: "box"}, &acts.Log{Engine: laptop, Where: "laptop"}
+	note := func(log *acts.Log, about string) {
+		w.Advance(time.Minute)
+		testkit.Check(t, log.Note(t.Context(), acts.Act{Kind: acts.Clock, About: about}))
+	}
+	note(atBox, "first")
+	laptop.Clock.Shift(365 * day)
+	note(atLaptop, "mistake")
+	laptop.Clock.Shift(0)
+	note(atLaptop, "correction")
+	laptop.Clock.Shift(-3 * day)
+	note(atLaptop, "setback")
+	note(atBox, "last")
+	w.Sync(box, laptop)
+
+	var order []string
+	for _, event := range testkit.Must(atBox.List()) {
+		order = append(order, event.About)
+	}
+	testkit.Equal(t, "order", order, []string{"last", "setback", "correction", "mistake", "first"})
+}
