@@ -53,6 +53,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/idempotency"
 	"github.com/vungxa/vungxa/node/internal/feature/findings"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/office/redating"
 	"github.com/vungxa/vungxa/node/internal/people/duplicates"
 	"github.com/vungxa/vungxa/node/officers"
 	"github.com/vungxa/vungxa/node/overview"
@@ -210,6 +211,8 @@ type Config struct {
 	Findings []findings.Rule
 	// Undecided, unless nil, returns the records that wait for a person's decision, by collection.
 	Undecided func(context.Context) (map[string][]crdt.RecordID, error)
+	// SaveTimes, unless nil, adds to a record's history what is known about wrong clocks.
+	SaveTimes func(context.Context, crdt.RecordID, []engine.Saved) ([]redating.SaveTime, error)
 	// EncryptedFiles may be nil. No attachment is then encrypted, or decrypted.
 	EncryptedFiles EncryptedFiles
 	// Done ends the event streams when it is closed, so that a shutdown need not

@@ -40,6 +40,8 @@ type saved struct {
 	Witnessed   bool        `json:"witnessed" doc:"The province has committed it."`
 	Suspect     bool        `json:"suspect" doc:"Its clock was wrong."`
 	Uncertain   bool        `json:"uncertain,omitempty" doc:"Its clock was wrong or in doubt, or at_ms is to come."`
+	CorrectedMS int64       `json:"corrected_ms,omitempty" doc:"The time that a leader has given in place of at_ms."`
+	Redates     bool        `json:"redates,omitempty" doc:"It corrects dates that a wrong clock gave."`
 	Tick        string      `json:"tick" enum:"here,office,province,covered"`
 	Wrote       list[wrote] `json:"wrote"`
 	Step        *takenStep  `json:"step,omitempty" doc:"The step that this save took, or took back."`
@@ -82,7 +84,14 @@ func (s *server) history(ctx context.Context, _ route.Caller, in *historyInput) 
 	for _, v := range h.Saves {
 		out.Saves = append(out.Saves, s.savedOf(c, v))
 	}
-	return out, nil
+	if s.SaveTimes == nil {
+		return out, nil
+	}
+	times, err := s.SaveTimes(ctx, id, h.Saves)
+	for i, t := range times {
+		out.Saves[i].CorrectedMS, out.Saves[i].Uncertain, out.Saves[i].Redates = t.CorrectedMS, t.Uncertain, t.Redates
+	}
+	return out, err
 }
 
 func (s *server) savedOf(c *schema.Collection, v engine.Saved) saved {

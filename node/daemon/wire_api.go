@@ -50,6 +50,7 @@ func (d *Daemon) configureOffice(cfg *api.Config) {
 	cfg.Firewall, cfg.Rules = firewall.New(d.dir, d.self.Config.Sync), d.errandsConfig().Rules()
 	if d.self.Claims.Role != identity.RoleHub {
 		cfg.Arriving = d.enrolment.firstSync.Progress
+		cfg.SaveTimes = d.redating().SaveTimes
 	}
 	if d.errands != nil {
 		cfg.Asked, cfg.OnRoad = d.errands.Asks, d.errands.Roadmap

@@ -6,8 +6,11 @@ import (
 )
 
 // redatingPart lets a leader correct the dates that a wrong clock gave.
-func (d *Daemon) redatingPart() part.Part {
+func (d *Daemon) redatingPart() part.Part { return d.redating().Part() }
+
+func (d *Daemon) redating() *redating.Service {
 	return redating.New(redating.Config{
 		Engine: d.engine, Pack: d.Pack, Clock: d.opts.clock, Scope: d.self.Config.Scopes[0], Device: d.self.Claims.Device,
-	}).Part()
+		DeviceName: d.DeviceName,
+	})
 }

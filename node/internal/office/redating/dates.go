@@ -23,6 +23,7 @@ type date struct {
 	field      *schema.Field // nil for a step
 	step       steplog.Step
 	originalMS int64
+	officer    string // who saved it
 }
 
 func (d date) recordedMS() int64 { return d.originalMS + d.appliedMS }
@@ -69,12 +70,13 @@ func (s *Service) datesOf(ctx context.Context, c *schema.Collection, v *engine.V
 		for _, w := range written[p.at].Wrote {
 			d, ok := fieldDate(c, v, p, w)
 			if ok && !slices.ContainsFunc(all, func(other date) bool { return other.field == d.field }) {
+				d.officer = written[p.at].Officer
 				all = append(all, d)
 			}
 		}
 		if step, ok := steplog.OfSave(c, written[p.at]); ok && p.gave(step.AtMS) {
 			if current, ok := steplog.Current(c, v, step); ok && current.AtMS == step.AtMS+p.appliedMS {
-				all = append(all, date{pending: p, step: current, originalMS: step.AtMS})
+				all = append(all, date{pending: p, step: current, originalMS: step.AtMS, officer: written[p.at].Officer})
 			}
 		}
 	}

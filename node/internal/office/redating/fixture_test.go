@@ -72,7 +72,7 @@ func (o *office) pass(d time.Duration) {
 }
 
 func (m *machine) start() {
-	m.Service = New(Config{m.node.Engine, m.desk.Pack, m.clock.Clock, "c/03646", m.node.ID})
+	m.Service = New(Config{m.node.Engine, m.desk.Pack, m.clock.Clock, "c/03646", m.node.ID, crdt.Device.String})
 	m.publish()
 }
 

@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/sha256"
 	"fmt"
+	"slices"
 
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
@@ -23,6 +24,12 @@ type ListedDate struct {
 	ProposedMS int64         `json:"proposed_ms" doc:"The same as recorded_ms if nothing is proposed."`
 }
 
+// DateAuthor is who saved a listed date, and on which machine.
+type DateAuthor struct {
+	Officer    string `json:"officer"`
+	DeviceName string `json:"device_name"`
+}
+
 // MisdatedRecord is a record with the dates that are listed for one reason.
 type MisdatedRecord struct {
 	Key        string       `json:"key" doc:"Names the record with these dates and proposals, for a decision."`
@@ -33,6 +40,7 @@ type MisdatedRecord struct {
 	Reason     Reason       `json:"reason" enum:"wrong,set_back,possible,doubted"`
 	Estimated  bool         `json:"estimated"`
 	Dates      []ListedDate `json:"dates" nullable:"false" doc:"Those that the clock gave."`
+	SavedBy    []DateAuthor `json:"saved_by" nullable:"false"`
 	Deadlines  []ListedDate `json:"deadlines" nullable:"false"`
 	TurnsLate  bool         `json:"turns_late" doc:"It is recorded as finished on time, and would count as late."`
 }
@@ -156,6 +164,9 @@ func (s *Service) present(r row) (MisdatedRecord, error) {
 			listed.Field, listed.DayOnly = d.field.Name, d.field.Type == schema.Date
 		}
 		out.Dates, out.Estimated = append(out.Dates, listed), out.Estimated || d.estimated
+		if by := (DateAuthor{d.officer, s.cfg.DeviceName(d.at.Log.Device)}); !slices.Contains(out.SavedBy, by) {
+			out.SavedBy = append(out.SavedBy, by)
+		}
 	}
 	for _, f := range c.Fields {
 		if c.IsDeadline(f.Name) && before[f.Name] != nil {

@@ -40,6 +40,18 @@ func TestImportsAreNotRead(t *testing.T) {
 	equal(t, "dossiers and spans", []int{len(pc.node.All("dossiers")), len(pc.node.All(spans.Name()))}, "[1 0]")
 }
 
+func TestImportTakesNoReceiptOrDeadlineFromTheClock(t *testing.T) {
+	pc := newOffice(t).add(year)
+	rows := []engine.Row{
+		{Key: "H1", Values: values{"MaTTHC": birth, "NgayTiepNhan": pc.Now().UnixMilli()}},
+		{Key: "H2", Values: values{"MaTTHC": birth}},
+	}
+	check(t, pc.desk.AddDeadlines("dossiers", rows))
+	c := pc.register("dossiers")
+	equal(t, "deadline", pc.show(momentOf(c, c.KPI.Due, rows[0].Defaults))[:len(time.DateOnly)], "2026-11-23")
+	equal(t, "defaults without a receipt", len(rows[1].Defaults), 0)
+}
+
 func TestSaveUnderAHeldTimeGetsItsProposalWithTheAnswer(t *testing.T) {
 	pc := newOffice(t).add(0)
 	pc.receive(nil)
@@ -101,6 +113,7 @@ func TestWorkAfterASetbackIsShownAtTheLeadersMachine(t *testing.T) {
 	pc.meet(leaders)
 	leaders.expectListed(Possible, SetBack)
 	equal(t, "it turns late", leaders.list()[1].TurnsLate, true)
+	equal(t, "saved by", leaders.list()[1].SavedBy, []DateAuthor{{chairman.Name, pc.node.ID.String()}})
 	pc.reboot(time.Hour, 0)
 	pc.receive(nil)
 	pc.expectListed(Possible, SetBack, SetBack)
@@ -131,4 +144,32 @@ func TestSetbackThatAPeerBearsOutLeavesOnlyTheWrongDates(t *testing.T) {
 	pc.expectListed(Possible, SetBack)
 	pc.hearProvince(0)
 	pc.expectListed(Wrong)
+}
+
+func TestSetbackIsLeftOutOfEarlierProposalsUntilItIsBorneOut(t *testing.T) {
+	pc := newOffice(t).add(0)
+	pc.answer(year)
+	pc.receive(nil)
+	pc.answer(0)
+	pc.reboot(time.Minute, 0)
+	pc.answer(-3 * day)
+	listed := pc.list()[0]
+	equal(t, "proposal", pc.show(listed.Dates[0].ProposedMS), "2026-11-23 09:30")
+	equal(t, "estimated", listed.Estimated, true)
+	leaders := pc.add(0)
+	pc.meet(leaders)
+	leaders.acceptAll()
+	pc.meet(leaders)
+	pc.expectListed()
+	pc.hearProvince(-3 * day)
+	equal(t, "once borne out", pc.show(pc.list()[0].Dates[0].ProposedMS), "2026-11-20 09:30")
+}
+
+func TestProposalThatRestsOnALongSetbackIsAnEstimate(t *testing.T) {
+	pc := newOffice(t).add(0)
+	pc.receive(nil)
+	pc.answer(-30 * day)
+	equal(t, "estimated", pc.list()[0].Estimated, true)
+	pc.hearProvince(-30 * day)
+	equal(t, "estimated once borne out", pc.list()[0].Estimated, false)
 }

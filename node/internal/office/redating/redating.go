@@ -49,6 +49,8 @@ type Config struct {
 	Clock  *clock.Clock
 	Scope  crdt.Scope
 	Device crdt.Device
+	// DeviceName returns a machine's name, or "" if it is unknown.
+	DeviceName func(crdt.Device) string
 }
 
 // Service publishes this machine's spans, and lists and corrects the dates of all machines' spans.

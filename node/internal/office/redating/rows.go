@@ -77,13 +77,8 @@ func (s *Service) undecided(ctx context.Context, sp span, head crdt.Pos) (waitin
 	}
 	var left []save
 	for _, sv := range sc.saves {
-		p, waits := pending{save: sv, verdict: sp.verdict}, sp.reason != ""
-		p.reason = cmp.Or(p.reason, Wrong) // The clock was right after all, so an accepted shift is wrong.
-		decision, err := s.cfg.Engine.Get(ctx, decisions.Name(), decisions.IDOf(s.cfg.Scope, sv.key()))
-		if err == nil {
-			p.appliedMS = decisions.Applied.Get(decision.Values)
-			waits = p.outdates(decision.Values)
-		} else if !isUnreadable(err) {
+		p, waits, err := s.withDecision(ctx, sv, sp.verdict)
+		if err != nil {
 			return nil, err
 		}
 		if waits {
@@ -92,6 +87,21 @@ func (s *Service) undecided(ctx context.Context, sp span, head crdt.Pos) (waitin
 	}
 	sc.saves = left
 	return waiting, nil
+}
+
+// withDecision adds to a save what a leader has decided, and reports whether it still waits for her.
+func (s *Service) withDecision(ctx context.Context, sv save, v verdict) (p pending, waits bool, err error) {
+	p = pending{save: sv, verdict: v}
+	p.reason = cmp.Or(p.reason, Wrong) // The clock was right after all, so an accepted shift is wrong.
+	decision, err := s.cfg.Engine.Get(ctx, decisions.Name(), decisions.IDOf(s.cfg.Scope, sv.key()))
+	if isUnreadable(err) {
+		return p, v.reason != "", nil
+	}
+	if err != nil {
+		return p, false, err
+	}
+	p.appliedMS = decisions.Applied.Get(decision.Values)
+	return p, p.outdates(decision.Values), nil
 }
 
 // outdates reports whether the clock has learnt something since a decision that calls for another.

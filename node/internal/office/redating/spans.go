@@ -25,6 +25,10 @@ type span struct {
 
 func (sp span) key() string { return fmt.Sprintf("%s/%012d", sp.log, sp.after) }
 
+func (sp span) has(at crdt.Pos) bool {
+	return at.Seq > sp.after && (sp.upTo == 0 || at.Seq <= sp.upTo) && at.Log.String() == sp.log
+}
+
 func (sp span) change() engine.Change {
 	return spans.Put(sp.key(), spans.Log.Set(sp.log), spans.After.Set(int64(sp.after)), spans.UpTo.Set(int64(sp.upTo)),
 		spans.Reason.Set(string(sp.reason)), spans.Shift.Set(sp.shiftMS), spans.Estimated.Set(sp.estimated))
@@ -105,10 +109,12 @@ func (s *Service) extend(ctx context.Context, sc *scan, sp span, head crdt.Pos, 
 	return nil
 }
 
+func isDecision(op crdt.Op) bool { return op.Collection == decisions.Name() }
+
 // datedSaves returns the records of registers in which an entry writes a field that the clock may have filled.
 func datedSaves(pack *schema.Pack, entry *crdt.Entry) (all []save) {
 	for _, op := range entry.Ops {
-		if op.Collection == decisions.Name() {
+		if isDecision(op) {
 			return nil // Its dates are a leader's.
 		}
 		c, ok := pack.Collection(op.Collection)

@@ -27,6 +27,8 @@ type verdict struct {
 
 // judge returns the verdict on a period, given the later ones, and whether a doubt about it is still open.
 func judge(p clock.Period, later []clock.Period, doubted bool) verdict {
+	setback, unproven := setbackIn(p, later)
+	p.Estimated = p.Estimated || unproven
 	switch {
 	case p.Behind > 0 && (p.Behind-p.Error).Abs() <= min(clock.Tolerance, p.Behind/2):
 		return verdict{Wrong, p.Error.Milliseconds(), p.Estimated}
@@ -34,6 +36,8 @@ func judge(p clock.Period, later []clock.Period, doubted bool) verdict {
 		return verdict{reason: SetBack}
 	case p.Behind > max(0, p.Error) && p.Behind <= clock.MaxDowntime:
 		return verdict{SetBack, p.Behind.Milliseconds(), true}
+	case setback != 0 && (p.Error-setback).Abs() > clock.Tolerance:
+		return verdict{Wrong, (p.Error - setback).Milliseconds(), true}
 	case p.Error < -clock.Tolerance && p.Error >= -clock.MaxDowntime && slices.ContainsFunc(later, isSetBack):
 		return verdict{Possible, p.Error.Milliseconds(), true}
 	case p.Error.Abs() > clock.Tolerance:
@@ -51,6 +55,24 @@ func judge(p clock.Period, later []clock.Period, doubted bool) verdict {
 }
 
 func isSetBack(p clock.Period) bool { return p.Behind > 0 && p.Behind-p.Error > clock.Tolerance }
+
+// setbackIn reports whether a period's error rests on a later setback that nothing has borne out, and returns that
+// setback's share of the error. One of over MaxDowntime has no share, since it more likely undoes a leap.
+func setbackIn(p clock.Period, later []clock.Period) (share time.Duration, unproven bool) {
+	for _, next := range later {
+		if p.Witnessed || next.Restart && !next.Inherits {
+			break // Later corrections haven't reached the period.
+		}
+		if isSetBack(next) {
+			unproven, share = true, max(next.Step, -next.Behind)+next.Error
+			if next.Step < 0 && share < 0 && share >= -clock.MaxDowntime {
+				return share, true
+			}
+		}
+		p = next
+	}
+	return 0, unproven
+}
 
 // isSettled reports whether a period began with the end of a doubt, or with a person's answer.
 func isSettled(p clock.Period) bool { return !p.Restart && !p.Held }
