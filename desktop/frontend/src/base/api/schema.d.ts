@@ -7119,6 +7119,10 @@ export interface components {
             /** Format: int64 */
             since_ms: number | null;
         };
+        DateAuthor: {
+            device_name: string;
+            officer: string;
+        };
         DateDecision: {
             /**
              * Format: int64
@@ -9249,6 +9253,7 @@ export interface components {
             key: string;
             /** @enum {string} */
             reason: "wrong" | "set_back" | "possible" | "doubted";
+            saved_by: components["schemas"]["DateAuthor"][];
             title: string;
             /** @description It is recorded as finished on time, and would count as late. */
             turns_late: boolean;
@@ -12174,6 +12179,11 @@ export interface components {
              * @description As its device's clock claimed.
              */
             at_ms: number;
+            /**
+             * Format: int64
+             * @description The time that a leader has given in place of at_ms.
+             */
+            corrected_ms?: number;
             device: string;
             device_name: string;
             /**
@@ -12183,6 +12193,8 @@ export interface components {
             effective_ms: number;
             id: string;
             officer: string;
+            /** @description It corrects dates that a wrong clock gave. */
+            redates?: boolean;
             /** @description The step that this save took, or took back. */
             step?: components["schemas"]["TakenStep"];
             /** @description Its clock was wrong. */
