@@ -43,11 +43,16 @@ async function answerWronglyAndCorrect(office, dir) {
 async function acceptProposedDates({ page }, wrongDay) {
   await page.getByRole('link', { name: 'Ngày cần xem lại' }).click()
   const row = page.locator('[data-reason="wrong"] tbody tr')
-  match(await row.innerText(), new RegExp(`Lý Thị Thử.*${wrongDay}.*→.*hẹn trả.*→`, 'si'))
+  match(await row.innerText(), new RegExp(`Lý Thị Thử.*Nông Thị Mẫu · .*${wrongDay}.*→.*hẹn trả.*→`, 'si'))
   await accessible(page, 'the dates to review')
   if (process.env.PICTURES) await page.screenshot({ path: join(process.env.PICTURES, 'redating.png') })
+  const dossier = await row.getByRole('link').evaluate((link) => link.href)
   await page.getByRole('button', { name: 'Sửa theo đề nghị (1)' }).press('Enter')
   await page.getByText('Không có ngày nào cần xem lại.').waitFor()
+  await page.goto(dossier)
+  await page.getByText('Sửa lại ngày giờ do đồng hồ của máy sai').waitFor()
+  await page.getByText(`đồng hồ sai ghi ${wrongDay}`).scrollIntoViewIfNeeded()
+  if (process.env.PICTURES) await page.screenshot({ path: join(process.env.PICTURES, 'redated.png') })
 }
 
 export const scenes = [

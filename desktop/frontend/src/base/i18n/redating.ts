@@ -16,6 +16,7 @@ export const redatingVi = {
   doubted: 'Ghi lúc ngày giờ chưa chắc đúng',
   doubtedHint: 'Sẽ có ngày đề nghị khi có người xác nhận ngày giờ trên máy đã ghi.',
   record: 'Mục',
+  savedBy: 'Người ghi · máy',
   dates: 'Đã ghi → đề nghị',
   deadline: 'Hạn',
   unchanged: 'không đổi',
@@ -31,6 +32,8 @@ export const redatingVi = {
   otherTitle: 'Ghi ngày khác cho {{n}} mục',
   otherHint: 'Các ngày còn lại của những mục đã chọn cũng dời theo chừng ấy.',
   noMoment: 'Hãy ghi ngày và giờ, ví dụ 30/12/2026 08:15.',
+  inHistory: 'Sửa lại ngày giờ do đồng hồ của máy sai',
+  corrected: 'đã sửa ngày giờ, đồng hồ sai ghi {{at}}',
   decided: 'Đã quyết định {{n}} mục.',
   refused: '{{n}} mục chưa sửa được. Lý do ghi ở từng dòng.',
 }
@@ -51,6 +54,7 @@ export const redatingEn: typeof redatingVi = {
   doubted: 'Saved while the time was in doubt',
   doubtedHint: 'Dates will be proposed when somebody confirms the time on the machine that saved them.',
   record: 'Record',
+  savedBy: 'Saved by · machine',
   dates: 'Recorded → proposed',
   deadline: 'Deadline',
   unchanged: 'unchanged',
@@ -66,6 +70,8 @@ export const redatingEn: typeof redatingVi = {
   otherTitle: 'Another date for {{n}} {{n, plural(one: record; other: records)}}',
   otherHint: 'The other dates of the selected records move by as much.',
   noMoment: 'Type the day and the hour, such as 30/12/2026 08:15.',
+  inHistory: 'Corrected the dates that a wrong clock gave',
+  corrected: 'time corrected; the wrong clock said {{at}}',
   decided: '{{n}} {{n, plural(one: record; other: records)}} decided.',
   refused: '{{n}} {{n, plural(one: record; other: records)}} couldn’t be corrected. Each row says why.',
 }

@@ -156,3 +156,9 @@ it('marks an uncertain time, and doesn’t say that the province vouches for it'
   expect(screen.getByText(/ngày giờ chưa chắc đúng/).closest('li')?.dataset.save).toBe('s2')
   expect(screen.queryByText(/giờ được công nhận/)).toBeNull()
 })
+
+it('shows a corrected time, what the clock said, and the correction', async () => {
+  await open(whole([saved('s2', [], { redates: true }), saved('s1', [], { corrected_ms: Date.UTC(2026, 10, 26) })]))
+  expect(screen.getByText(/đồng hồ sai ghi 23\/11/).closest('li')?.textContent).toMatch(/^26\/11\/2026/)
+  await screen.findByText('Sửa lại ngày giờ do đồng hồ của máy sai')
+})

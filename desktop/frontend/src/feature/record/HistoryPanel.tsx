@@ -104,7 +104,7 @@ function SaveItem({ schema, collection, save }: CollectionProps & { save: Saved 
   return (
     <li className={css.save} data-save={save.id}>
       <div className={css.head}>
-        <strong>{showMoment(save.at_ms)}</strong>
+        <strong>{showMoment(save.corrected_ms ?? save.at_ms)}</strong>
         <UncertainTime uncertain={save.uncertain} />
         <span>{save.officer === '' ? t('history.nobody') : save.officer}</span>
         <span className={css.device} title={save.device}>
@@ -112,6 +112,7 @@ function SaveItem({ schema, collection, save }: CollectionProps & { save: Saved 
         </span>
         <TickMark tick={save.tick} />
       </div>
+      {save.redates === true && <p>{t('redating.inHistory')}</p>}
       {save.step !== undefined && <p data-taken={save.step.move}>{stepSentence(save.step, t, language)}</p>}
       {save.wrote.some(({ field = '' }) => ['TepChinh', 'TepDaDoc', 'ChoDoc'].includes(field)) && (
         <p>{t('reading.inHistory')}</p>
@@ -134,6 +135,8 @@ function SaveItem({ schema, collection, save }: CollectionProps & { save: Saved 
 /** The claimed time is the device's own; what the province makes of it stands beside it where that is known. */
 function TimeRemark({ save }: { save: Saved }) {
   const { t } = useWords()
+  if (save.corrected_ms !== undefined)
+    return <p className={css.remark}>({t('redating.corrected', { at: showMoment(save.at_ms) })})</p>
   const isVouchedFor = save.witnessed && (save.uncertain !== true || save.effective_ms !== save.at_ms)
   const remarks = [
     isVouchedFor && save.effective_ms > 0 ? t('history.effective', { at: showMoment(save.effective_ms) }) : null,

@@ -4,6 +4,7 @@ import { showMoment } from '../../base/format/time'
 import { dotted } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
 import { Card, Loaded } from '../../base/ui/Page'
+import { UncertainTime } from '../../feature/record/UncertainTime'
 import css from './dossier.module.css'
 import { sentenceOf } from './sentences'
 import { useWhen } from './useWhen'
@@ -21,11 +22,13 @@ export function Story({ schema, collection, record }: DossierProps) {
             {saves.map((save, i) => {
               const earlier = saves.slice(i + 1)
               const { sentence, consequences } = sentenceOf({ schema, collection, t, language, earlier }, save)
+              const at = save.corrected_ms ?? save.at_ms
               return (
                 <li key={save.id}>
-                  <time title={showMoment(save.at_ms)}>{when(save.at_ms)}</time>
+                  <time title={showMoment(at)}>{when(at)}</time>
                   <div>
                     {sentence}
+                    <UncertainTime uncertain={save.uncertain} />
                     <small>{dotted(save.officer, save.device_name, ...consequences)}</small>
                   </div>
                 </li>

@@ -151,6 +151,20 @@ it('knows that the papers of an older dossier have come, unless they were listed
   expect(listedAt(3)).toEqual({ missing: ['Tờ khai'], received: [] })
 })
 
+it('shows corrected and uncertain times in the history', async () => {
+  const at_ms = Date.parse('2026-11-20T03:00:00Z')
+  const save = (id: string, more: Partial<Saved>) => ({ id, officer: 'Hoa', at_ms, wrote: [], ...more }) as Saved
+  const saves = [
+    save('3', { redates: true }),
+    save('2', { step: step('finish', 'Xử lý xong', 'Hoa'), corrected_ms: Date.parse('2026-11-23T03:00:00Z') }),
+    save('1', { step: step('assign', 'Phân công', 'Hoa', { to: 'Sơn' }), uncertain: true }),
+  ]
+  await open(dossier({}), { history: () => Promise.resolve({ saves, total: 3, next: null, older: false, damaged: 0 }) })
+  await screen.findByText('Sửa lại ngày giờ do đồng hồ của máy sai')
+  expect(screen.getByTitle('23/11/2026 10:00').closest('li')?.textContent).toMatch(/Xử lý xong.*sai ghi 20\/11\/2026/)
+  expect(screen.getByText(/chưa chắc đúng/).closest('li')?.textContent).toContain('Giao cho Sơn')
+})
+
 it('tells the history in sentences', async () => {
   const save = (id: string, wrote: Partial<Wrote>[], taken?: TakenStep) =>
     ({ id, officer: 'Hoa', at_ms: 0, step: taken, wrote: wrote.map((w) => ({ replaced: [], lost: 0, ...w })) }) as Saved

@@ -2,7 +2,7 @@
 import type { CollectionProps, Saved, Wrote } from '../../base/api/types'
 import { showCount } from '../../base/format/number'
 import { lowerFirst } from '../../base/format/text'
-import { officeDay, showDay } from '../../base/format/time'
+import { officeDay, showDay, showMoment } from '../../base/format/time'
 import { pick, type Language, type Translate } from '../../base/i18n'
 import { procedureText } from '../../base/i18n/procedures'
 import { saidText, stepSentence } from '../../feature/record/said'
@@ -30,15 +30,17 @@ export function sentenceOf(context: Context, save: Saved): { sentence: string; c
     missing !== null && pauses && t('dossier.story.missing', { what: lowerFirst(missing) }),
     pauses && t('dossier.story.paused'),
     due !== null && t('dossier.story.due', { at: due.replace(noHour, '') }),
+    save.corrected_ms !== undefined && t('redating.corrected', { at: showMoment(save.at_ms) }),
     save.wrote.some(({ hidden }) => hidden !== undefined) && t('dossier.story.hidden'),
   ].filter((part) => part !== false)
   return { sentence: mainSentence(context, save, written(fields.status)), consequences }
 }
 
-function mainSentence(context: Context, { step, wrote, at_ms }: Saved, status: string | null): string {
+function mainSentence(context: Context, { step, wrote, at_ms, redates }: Saved, status: string | null): string {
   const { t, language } = context
   const did = (what: Wrote['what']) => wrote.find((one) => one.what === what)
   const to = (name: string) => wrote.find(({ field }) => field === name)
+  if (redates === true) return t('redating.inHistory')
   if (step !== undefined) return stepSentence(step, t, language)
   if (did('created') && to(fields.preparedFor)) return t('dossier.story.prepared')
   const received = did('created') && to(fields.received)?.value

@@ -48,8 +48,7 @@ type GroupProps = { schema: Schema; reason: MisdatedRecord['reason']; rows: Misd
 function Group({ schema, reason, rows, mayDecide }: GroupProps) {
   const { t, label } = useWords()
   const notice = useNotice()
-  // A proposal that may be worse than the recorded date is never selected for her.
-  const [chosen, selectColumn] = useChosen(rows, reason === 'wrong')
+  const [chosen, selectColumn] = useChosen(rows)
   const [dialog, setDialog] = useState<'keep' | 'other' | null>(null)
   const decide = useWrite(['redating'], useApi().decideDates, {
     onSuccess: ({ decided }) => {
@@ -69,6 +68,11 @@ function Group({ schema, reason, rows, mayDecide }: GroupProps) {
       header: t('redating.record'),
       value: nameOf,
       detail: (row) => schema.collections.flatMap((one) => (one.id === row.collection ? label(one.label) : [])),
+    },
+    {
+      id: 'by',
+      header: t('redating.savedBy'),
+      cell: (row) => row.saved_by.map((by, i) => <div key={i}>{dotted(by.officer, by.device_name)}</div>),
     },
     {
       id: 'dates',
@@ -139,10 +143,12 @@ function Group({ schema, reason, rows, mayDecide }: GroupProps) {
   )
 }
 
-function useChosen(rows: MisdatedRecord[], allAtFirst: boolean): [MisdatedRecord[], Column<MisdatedRecord>] {
+function useChosen(rows: MisdatedRecord[]): [MisdatedRecord[], Column<MisdatedRecord>] {
   const { t } = useWords()
   const all = rows.map(({ key }) => key)
-  const [keys, setKeys] = useState(allAtFirst ? all : [])
+  // A proposal that may be worse than the recorded date is never selected for her.
+  const certain = rows.filter(({ reason, estimated }) => reason === 'wrong' && !estimated)
+  const [keys, setKeys] = useState(certain.map(({ key }) => key))
   const box = (name: string, some: string[]) => {
     const checked = some.every((key) => keys.includes(key))
     const toggle = () => setKeys(checked ? keys.filter((key) => !some.includes(key)) : [...keys, ...some])

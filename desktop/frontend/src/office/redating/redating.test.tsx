@@ -21,6 +21,7 @@ const record = (id: string, more: Partial<MisdatedRecord> = {}): MisdatedRecord 
   turns_late: false,
   dates: [{ field: 'At', label: { vi: 'Ngày nhận', en: '' }, recorded_ms: monday - 3 * dayMs, proposed_ms: monday }],
   deadlines: [],
+  saved_by: [{ officer: 'Hoa', device_name: 'Máy B' }],
   ...more,
 })
 
@@ -52,6 +53,17 @@ it('selects no uncertain proposal, and asks before it keeps the dates', async ()
   expect(decide).not.toHaveBeenCalled()
   await userEvent.click(button('Giữ nguyên'))
   expect(decide).toHaveBeenCalledWith({ keys: ['key-A1'], keep: true })
+})
+
+it('selects no estimate, even if the clock was certainly wrong', async () => {
+  const decide = await open([record('A1', { estimated: true }), record('B2')])
+  await userEvent.click(button('Sửa theo đề nghị (1)'))
+  expect(decide).toHaveBeenCalledWith({ keys: ['key-B2'] })
+})
+
+it('says who saved a record, and on which machine', async () => {
+  await open([record('A1')])
+  expect(screen.getByRole('table').textContent).toContain('Hoa · Máy B')
 })
 
 it('sends another date once it can be read', async () => {
