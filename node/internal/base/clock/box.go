@@ -1,6 +1,7 @@
 package clock
 
 import (
+	"errors"
 	"fmt"
 	"time"
 )
@@ -74,12 +75,17 @@ func (c *Clock) CorrectSystem(set func(time.Time) error) error {
 		c.mu.Unlock()
 		return nil
 	}
-	err := c.stepTo(c.state.Time, set)
+	c.state.PassingOn = true
 	c.mu.Unlock()
-	if err != nil {
-		return err
+	err := c.Save()
+
+	c.mu.Lock()
+	if c.read(); c.state.Held == "" {
+		err = errors.Join(err, c.stepTo(c.state.Time, set))
 	}
-	return c.Save()
+	c.state.PassingOn = false
+	c.mu.Unlock()
+	return errors.Join(err, c.Save())
 }
 
 // stepTo makes t both the system's time and the node's. The caller holds mu, so that nobody takes it for a jump.

@@ -3,6 +3,7 @@ package clock
 import (
 	"errors"
 	"os"
+	"path/filepath"
 	"testing"
 	"time"
 )
@@ -162,6 +163,20 @@ func TestBoxAppliesAPersonsCorrectionOnlyOnce(t *testing.T) {
 		b.powerOn(b.system)
 		b.wantAhead(by, "")
 	}
+}
+
+func TestPowerCutJustAfterTheHardwareWasSetDoesNotRepeatTheCorrection(t *testing.T) {
+	b := newTestBox(t)
+	b.must(errors.Join(b.Set(b.real.Add(2*time.Hour)), b.Save()))
+	file := filepath.Join(b.dir, File)
+	var stored []byte
+	b.must(b.CorrectSystem(func(to time.Time) (err error) {
+		stored, err = os.ReadFile(file)
+		return errors.Join(err, b.set(to))
+	}))
+	b.must(os.WriteFile(file, stored, 0o600))
+	b.powerOn(b.system)
+	b.wantAhead(2*time.Hour, "")
 }
 
 func TestBoxKeepsACorrectionThatTheSystemRefuses(t *testing.T) {

@@ -100,6 +100,9 @@ func (c *Clock) start() {
 	if system.Before(Built()) && (c.cfg.Boot == "" || c.cfg.Boot != s.Boot) {
 		s.Offset = 0
 	}
+	if s.PassingOn {
+		s.Offset, s.PassingOn = 0, false
+	}
 	s.System, s.Boot, s.Downtime, c.uptime = system, c.cfg.Boot, max(s.Downtime, MaxDowntime), c.cfg.Uptime()
 	if s.Time.IsZero() {
 		s.Time, s.Downtime = Built(), century

@@ -22,6 +22,8 @@ type state struct {
 	Boot   string        `json:"boot,omitempty"`
 	Offset time.Duration `json:"offset_ns,omitempty"` // a person's correction of the system's time
 	Held   Reason        `json:"held,omitempty"`
+	// PassingOn is set while a box moves Offset into its hardware clock, so that a power cut doesn't apply it twice.
+	PassingOn bool `json:"passing_on,omitempty"`
 	// Downtime is how far a held time may lag because the node was off. It is zero if the node has run throughout.
 	Downtime time.Duration `json:"downtime_ns,omitempty"`
 	// Overruled has the peers that a person has contradicted, with how far each was ahead.
