@@ -51,5 +51,8 @@ func (d *Daemon) Timekeeper() *timekeeper.Service {
 // describePeer returns what the clock needs to know of a device.
 func (d *Daemon) describePeer(device crdt.Device) clock.Peer {
 	claims, _ := d.self.Directory.ByDevice(device)
+	if d.self.Claims.Role == identity.RoleHub { // Every commune has a "main machine".
+		claims.Name += ", " + claims.Issuer
+	}
 	return clock.Peer{Device: device.String(), Name: claims.Name, IsServer: claims.Role == identity.RoleHub}
 }

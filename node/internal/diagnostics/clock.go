@@ -42,7 +42,7 @@ func (s *Service) checkDoubt() []HealthCheck {
 	found := check("clock", Failed, "Đồng hồ chỉ %s, chưa chắc đúng. Vùng Xa tạm tính là %s.",
 		"The clock says %s, which is in doubt. Meanwhile Vùng Xa takes it to be %s.",
 		moment(status.System), moment(status.Now))
-	if peer := status.Peer; !status.Held() {
+	if peer := status.Peer; peer != nil && !status.Held() {
 		found = compareClock(status.Now, clockReading{name: peer.Name, ahead: status.Now.Sub(peer.Time)})[0]
 	}
 	return []HealthCheck{found.advise("Hãy xác nhận hoặc sửa ngày giờ trên trang, hoặc bằng lệnh `vungxa clock`.",

@@ -60,6 +60,10 @@ func (c *Clock) Hear(p Peer) {
 	} else if agreeing > differing {
 		c.state.current().Witnessed = true
 	}
+	c.state.current().PeerAhead = 0
+	if !c.isServer && c.doubt() == DiffersFromPeer {
+		c.state.current().PeerAhead = c.bestPeer().Time.Sub(c.state.Time)
+	}
 	// An office's question offers the new time at once. A server hears too many for that.
 	if after := c.doubt(); after != before || after != "" && !c.isServer {
 		c.announce()

@@ -21,6 +21,8 @@ type Period struct {
 	Estimated bool `json:"estimated,omitempty"`
 	// Step is how far a person moved the time at the period's beginning. It is negative if she set it back.
 	Step time.Duration `json:"step_ns,omitempty"`
+	// PeerAhead is how far a peer was ahead, if that had put an office's clock in doubt when it was last heard.
+	PeerAhead time.Duration `json:"peer_ahead_ns,omitempty"`
 	// Behind is how much later it would be but for a person's word that nothing has borne out.
 	Behind time.Duration `json:"behind_ns,omitempty"`
 

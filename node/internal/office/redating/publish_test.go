@@ -101,6 +101,16 @@ func TestRunsBeforeASlowStartArePossiblyWrongBackToAWitness(t *testing.T) {
 	pc.expectListed(Possible, Wrong)
 }
 
+func TestSlowClockThatIsPutRightWhileOffStillListsItsWork(t *testing.T) {
+	pc := newOffice(t).add(0)
+	pc.reboot(7*day, -3*day)
+	pc.receive(nil)
+	pc.hearProvince(0)
+	pc.reboot(time.Minute, 0)
+	pc.hearProvince(0)
+	pc.expectListed(Possible)
+}
+
 func TestWorkAfterASetbackIsShownAtTheLeadersMachine(t *testing.T) {
 	o := newOffice(t)
 	pc, leaders := o.add(0), o.add(0)

@@ -48,6 +48,11 @@ func judge(p clock.Period, later []clock.Period, doubted bool) verdict {
 	if lag := unnoticedLag(p, later); lag > 0 {
 		return verdict{Possible, lag.Milliseconds(), true}
 	}
+	// Nobody answered the question, and the clock may have been put right while the node was off.
+	if p.PeerAhead > 0 && len(later) > 0 && later[0].Restart &&
+		later[0].From.Sub(p.Until) >= p.PeerAhead-clock.Tolerance {
+		return verdict{Possible, p.PeerAhead.Milliseconds(), true}
+	}
 	if doubted {
 		return verdict{reason: Doubted}
 	}
