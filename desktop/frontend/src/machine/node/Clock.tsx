@@ -47,7 +47,10 @@ function offersOf(clock: ClockState): Offer[] {
   const own: Offer[] = clock.lags === true ? [] : [{ source: 'byNode', ms: clock.now_ms }]
   const peer: Offer[] = clock.peer === undefined ? [] : [{ source: 'byPeer', ms: clock.peer.time_ms }]
   const system: Offer[] = [{ source: 'bySystem', ms: clock.system_ms }]
-  const all = Math.abs(clock.now_ms - clock.system_ms) < sameMs ? [...system, ...peer] : [...own, ...peer, ...system]
+  const isSystems = (ms: number) => Math.abs(ms - clock.system_ms) < sameMs
+  const all = peer.some(({ ms }) => isSystems(ms))
+    ? [...peer, ...own]
+    : [...(isSystems(clock.now_ms) ? system : own), ...peer, ...system]
   return all.filter(
     ({ ms }, i) => ms >= clock.earliest_ms && all.findIndex((other) => Math.abs(other.ms - ms) < sameMs) === i,
   )

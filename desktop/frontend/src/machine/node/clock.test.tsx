@@ -56,6 +56,13 @@ it('goes on saying that another machine contradicts the answer', async () => {
   expect(screen.queryByRole('dialog')).toBeNull()
 })
 
+it('leads with the date on which the system and a peer agree', async () => {
+  const peer = { name: 'Máy chính', time_ms: today }
+  const api = nodeWith({ ...trusted, doubt: 'jumped', now_ms: at('2027-12-30T08:15'), peer })
+  await draw(<ClockQuestion />, { api })
+  expect((await screen.findByRole('button', { name: /^Đúng/ })).textContent).toContain('năm 2026')
+})
+
 it('only tells someone who may not answer', async () => {
   await draw(<ClockQuestion />, { api: nodeWith({ ...noBattery, may_set: false }) })
   await screen.findByText(/Hãy báo người quản trị/)

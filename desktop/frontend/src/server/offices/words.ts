@@ -62,6 +62,7 @@ export function needText(need: OfficeNeed, office: Office, now: number, t: Trans
       // A machine that holds its time may be right all the same.
       if (value <= 5) return t('offices.need.clockHeld')
       if (value > yearMinutes) return t('watch.need.clockYear', { year: showDay(now + need.value * 60_000).slice(-4) })
+      if (value >= 24 * 60) return t('offices.need.clockDay', { day: showDay(now + need.value * 60_000) })
       return t(need.value > 0 ? 'offices.need.clockAhead' : 'offices.need.clockBehind', { value })
     default:
       return t(`offices.need.${need.kind}`, { value })
