@@ -20,6 +20,7 @@ var sentences = map[string]node.Text{
 	needVersion: {VI: "mất liên lạc ngay sau khi cập nhật phiên bản {name}", EN: "silent since the update to {name}"},
 	needSilent:  {VI: "mất liên lạc quá lâu, chưa rõ lý do", EN: "silent for too long, for no known reason"},
 	needMissing: {VI: "máy chính mất liên lạc, máy khác vẫn kết nối", EN: "the box is silent, while other machines are in touch"},
+	needLocked:  {VI: "máy chính đang khóa, chờ nhập mật khẩu", EN: "the main machine is locked, and waits for a password"},
 	"disk":      {VI: "đĩa đầy {n} %", EN: "a disk is {n} % full"},
 	"refused":   {VI: "máy khác không nhận việc lưu ở đây", EN: "other machines refuse its saves"},
 	"files":     {VI: "một máy bị mất {n} tệp đính kèm", EN: "attachments have vanished from a machine: {n}"},

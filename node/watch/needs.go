@@ -16,9 +16,11 @@ const (
 	needVersion = "version"
 	needSilent  = "silent"
 	needMissing = "missing"
+	needLocked  = "locked"
 )
 
-var urgency = append([]fleet.Trouble{needLost, needReplace, needVersion, needSilent, needMissing}, fleet.Order...)
+var urgency = append([]fleet.Trouble{needLost, needReplace, needVersion, needLocked, needSilent, needMissing},
+	fleet.Order...)
 
 func (s *survey) findNeeds() {
 	alike, supplied := map[fleet.Reason]int{}, map[officestatus.Site][]*office{}
@@ -83,11 +85,15 @@ func heardAfter(all []*office, t time.Time) (n int) {
 	return n
 }
 
-// whereabouts returns a warning if a machine was reported lost, or is a box whose silence a laptop's contacts hide.
+// whereabouts returns a warning if a machine was reported lost, or is a box that is locked or whose silence a laptop's
+// contacts hide.
 func (s *survey) whereabouts(o *office, m *Machine) []officestatus.OfficeNeed {
 	last := m.lastMS(s.Now)
 	if at := s.Lost[m.Device.String()]; at != 0 {
 		return []officestatus.OfficeNeed{{Kind: needLost, SinceMS: at, LastMS: last}}
+	}
+	if need, locked := o.lockedMain(m); locked {
+		return []officestatus.OfficeNeed{need}
 	}
 	if m.Role != "box" || last == 0 || o.since().UnixMilli()-last < dayMS {
 		return nil

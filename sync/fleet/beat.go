@@ -31,6 +31,8 @@ type Beat struct {
 	Single    uint64 // 1: none of its own unsent saves changes more than one record that figures count
 	LostFiles uint64 // attachments that have vanished, and whose loss nobody has accepted
 	TimeHeld  uint64 // 1: it doesn't believe its clock, and counts on from the last time that it trusted
+
+	MainLocked uint64 // 1: this PC sees that its office's main machine is on, and waits to be unlocked
 }
 
 // VersionMax is the longest version string in a heartbeat, in bytes.
@@ -79,6 +81,7 @@ func (b *Beat) fields() []any {
 	return []any{
 		&b.AtMin, &b.UpMin, &b.Starts, &b.Cuts, &b.OffMin, &b.Bye, &b.Unsent, &b.OldestMin, &b.Full, &b.FreeMiB, &b.BackupDay,
 		&b.Keys, &b.Conflicts, &b.Refused, &b.Saves, &b.Version, &b.Single, &b.LostFiles, &b.TimeHeld,
+		&b.MainLocked,
 	}
 }
 

@@ -40,6 +40,8 @@ type Config struct {
 	Peers      func() []replica.State
 	// LostFiles, unless nil, counts the vanished attachments that need attention.
 	LostFiles func() (int, error)
+	// MainLocked, unless nil, reports whether this PC sees that its main machine is locked.
+	MainLocked func() bool
 	// Announce tells the open sync sessions that there is a new heartbeat.
 	Announce func()
 	Now      func() time.Time

@@ -43,6 +43,9 @@ func (s *Sender) Measure() (fleet.Beat, error) {
 	if s.cfg.Protected {
 		beat.Keys = beat.Keys.Protect()
 	}
+	if s.cfg.MainLocked != nil && s.cfg.MainLocked() {
+		beat.MainLocked = 1
+	}
 	waiting, err := s.cfg.Engine.Waiting(maxConflicts)
 	if err != nil {
 		return beat, err

@@ -9599,13 +9599,13 @@ export interface components {
             /** @description Of the machine; empty: the whole office. */
             device: string;
             /**
-             * @description lost: reported lost and not cut off; replace: its main machine is revoked and has no successor; version: silent since an update, like others; missing: the box is silent and other machines aren't.
+             * @description lost: reported lost and not cut off; replace: its main machine is revoked and has no successor; version: silent since an update, like others; locked: a PC sees that the main machine waits to be unlocked; missing: the box is silent and other machines aren't.
              * @enum {string}
              */
-            kind: "lost" | "replace" | "version" | "silent" | "missing" | "disk" | "refused" | "files" | "clock" | "power" | "backup";
+            kind: "lost" | "replace" | "version" | "locked" | "silent" | "missing" | "disk" | "refused" | "files" | "clock" | "power" | "backup";
             /**
              * Format: int64
-             * @description When a lost or missing machine was last in touch.
+             * @description When a lost or missing machine was last in touch, or a locked one was last seen.
              */
             last_ms?: number;
             /** @description Its name. */

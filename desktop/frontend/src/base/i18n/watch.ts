@@ -27,9 +27,11 @@ export const watchVi = {
     over: 'có lẽ đã khắc phục, chờ tới giờ xã thường kết nối',
     neighbours: 'các xã lân cận vẫn kết nối, chưa rõ lý do',
     noReason: 'chưa rõ lý do',
+    unlockHow: 'cần một người ở xã nhập mật khẩu trên máy đó',
     need: {
       lost: 'Báo mất {{since}}; từ đó không kết nối',
       lostCalls: 'Báo mất {{since}}; còn kết nối lúc {{last}}',
+      locked: 'Máy chính đang khóa, theo tin lúc {{last}} của một máy khác',
       missing: 'Máy chính mất liên lạc từ {{last}}; máy khác vẫn kết nối',
       version: '{{value}} xã mất liên lạc ngay sau khi cập nhật {{version}}',
       clockYear: 'Đồng hồ chỉ năm {{year}}; có lẽ hết pin đồng hồ',
@@ -121,9 +123,11 @@ export const watchEn = {
     over: 'probably over; waiting for their usual hours',
     neighbours: 'its neighbours are in touch; no reason is known',
     noReason: 'no reason is known',
+    unlockHow: 'someone at the office has to type a password on it',
     need: {
       lost: 'Reported lost {{since}}; not in touch since',
       lostCalls: 'Reported lost {{since}}; still in touch at {{last}}',
+      locked: 'The main machine is locked, as another machine reported at {{last}}',
       missing: 'The main machine has been silent since {{last}}; the others are in touch',
       version: '{{value}} communes fell silent right after getting {{version}}',
       clockYear: 'Its clock says {{year}}; the clock’s battery may be flat',

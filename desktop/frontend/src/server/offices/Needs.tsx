@@ -22,6 +22,7 @@ const urgency = [
   'lost',
   'replace',
   'version',
+  'locked',
   'silent',
   'missing',
   'disk',
@@ -120,7 +121,9 @@ function needDetail(need: OfficeNeed, office: Office, now: number, t: Translate)
     ...(need.kind === 'silent'
       ? [t(need.value > 0 ? 'watch.neighbours' : 'watch.noReason'), office.expected.note]
       : []),
-    !['silent', 'lost', 'missing'].includes(need.kind) && t('offices.needSince', { at: showSince(need.since_ms, now) }),
+    need.kind === 'locked' && t('watch.unlockHow'),
+    !['silent', 'lost', 'missing', 'locked'].includes(need.kind) &&
+      t('offices.needSince', { at: showSince(need.since_ms, now) }),
     office.unsent > 0 && t('offices.waits', { n: office.unsent }),
     office.needs.length > 1 && t('offices.more', { n: office.needs.length - 1 }),
   )
@@ -142,7 +145,8 @@ function NeedButton({ office, need: { kind, device, machine }, cut }: { office: 
         {t('replace.open')}
       </Button>
     )
-  if (device !== '' && kind !== 'missing' && office.connected) return <OpenPage machine={{ device }} />
+  if (device !== '' && kind !== 'missing' && kind !== 'locked' && office.connected)
+    return <OpenPage machine={{ device }} />
   if (phone !== '')
     return (
       <Button component="a" variant="default" size="compact-sm" href={`tel:${phone.replace(/[^\d+]/g, '')}`}>

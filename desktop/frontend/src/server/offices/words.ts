@@ -46,6 +46,8 @@ export function needText(need: OfficeNeed, office: Office, now: number, t: Trans
       return t(need.value > 0 ? 'replace.need' : 'replace.needNone')
     case 'missing':
       return t('watch.need.missing', { last: showSince(last, now) })
+    case 'locked':
+      return t('watch.need.locked', { last: showSince(last, now) })
     case 'version':
       return t('watch.need.version', { value, version: need.version ?? '' })
     case 'silent':
