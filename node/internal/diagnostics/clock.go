@@ -126,7 +126,7 @@ func compareClock(now time.Time, other clockReading) []HealthCheck {
 	return adviseOnClock(check("clock", Failed,
 		"Đồng hồ máy này %[2]s %[1]s so với %[3]s: ở đây là %[4]s, ở đó là %[5]s.",
 		"This machine's clock is %[1]s %[2]s %[3]s: it is %[4]s here, and %[5]s there.",
-		span(other.ahead), direction, other.name, moment(now), moment(now.Add(-other.ahead))))
+		span(other.ahead), impersonal(direction), other.name, moment(now), moment(now.Add(-other.ahead))))
 }
 
 // checkServersClock blames the server only if several machines, and most of those that have answered, disagree with it.

@@ -290,7 +290,7 @@ func (s *Service) checkUpdate(d *Diagnosis) []HealthCheck {
 	found := check("update", Note, "Phiên bản %s chưa được cài.", "Version %s isn't installed yet.", standing.Offered)
 	if standing.Machines[i].State == updates.Failed {
 		found = check("update", Warning, "Không cài được phiên bản %s.",
-			"Version %s can't be installed.", standing.Offered)
+			"Version %s can't be installed.", constant(standing.Offered))
 	}
 	return []HealthCheck{found.advise("Lệnh vungxa update status cho biết lý do.", "vungxa update status says why.")}
 }
@@ -309,7 +309,7 @@ func (s *Service) checkLoops() (checks []HealthCheck) {
 			result = Failed
 		}
 		checks = append(checks, check("loops", result, "Việc nền %s đã lỗi %d lần liền, và đang được thử lại.",
-			"The background task %s has failed %d times in a row, and is being retried.", l.Name, l.Failures).
+			"The background task %s has failed %d times in a row, and is being retried.", constant(l.Name), l.Failures).
 			because(l.LastError).advise("Nếu kéo dài, hãy khởi động lại nút và gửi nhật ký cho người hỗ trợ.",
 			"If that lasts, restart the node, and send its log to whoever supports it."))
 	}

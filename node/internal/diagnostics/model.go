@@ -70,14 +70,18 @@ type HealthCheck struct {
 	Finding node.Text  `json:"finding"`
 	Advice  *node.Text `json:"advice,omitempty" doc:"What to do."`
 	Detail  string     `json:"detail,omitempty" doc:"The underlying error, in English. Only administrators get it."`
+
+	anonymousFinding, anonymousAdvice node.Text // for readers outside the office
 }
 
 func check(id, result, vi, en string, args ...any) HealthCheck {
-	return HealthCheck{ID: id, Result: result, Finding: node.Textf(vi, en, args...)}
+	finding := word(vi, en, args...)
+	return HealthCheck{ID: id, Result: result, Finding: finding.inside, anonymousFinding: finding.outside}
 }
 
 func (c HealthCheck) advise(vi, en string, args ...any) HealthCheck {
-	c.Advice = new(node.Textf(vi, en, args...))
+	advice := word(vi, en, args...)
+	c.Advice, c.anonymousAdvice = &advice.inside, advice.outside
 	return c
 }
 
@@ -93,19 +97,19 @@ func unreadable(id string, err error) []HealthCheck {
 	return []HealthCheck{check(id, Warning, "Không đọc được: %s", "It can't be read: %s", node.Reason(err))}
 }
 
-func moment(t time.Time) node.Text {
+func moment(t time.Time) phrase {
 	t = t.In(due.Vietnam)
-	return node.Text{VI: t.Format("15:04 02/01/2006"), EN: t.Format("2006-01-02 15:04")}
+	return impersonal(node.Text{VI: t.Format("15:04 02/01/2006"), EN: t.Format("2006-01-02 15:04")})
 }
 
-func span(d time.Duration) node.Text {
+func span(d time.Duration) phrase {
 	switch d = d.Abs().Round(time.Minute); {
 	case d >= 48*time.Hour:
-		return node.Textf("%d ngày", "%d days", int(d.Round(24*time.Hour).Hours()/24))
+		return impersonal(node.Textf("%d ngày", "%d days", int(d.Round(24*time.Hour).Hours()/24)))
 	case d >= 2*time.Hour:
-		return node.Textf("%d giờ", "%d hours", int(d.Round(time.Hour).Hours()))
+		return impersonal(node.Textf("%d giờ", "%d hours", int(d.Round(time.Hour).Hours())))
 	}
-	return node.Textf("%d phút", "%d minutes", int(d.Minutes()))
+	return impersonal(node.Textf("%d phút", "%d minutes", int(d.Minutes())))
 }
 
 // KindOf returns what kind of machine a certificate is for.

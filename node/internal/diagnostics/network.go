@@ -131,10 +131,14 @@ func excuse(d *Diagnosis, p *probe, all []*probe, reached bool) *node.Text {
 }
 
 func (s *Service) checkWay(d *Diagnosis, p *probe) HealthCheck {
-	where := node.Textf("%s tại %s", "%s at %s", p.name, p.Address)
+	peer := PeerStatus{Name: p.name}
+	if i := slices.IndexFunc(d.Peers, func(known PeerStatus) bool { return known.Device == p.Server }); i >= 0 {
+		peer.Kind = d.Peers[i].Kind
+	}
+	where := word("%s tại %s", "%s at %s", peer.label(), p.Address)
 	id := "port"
 	if p.Proxy != "" {
-		id, where = "proxy", node.Textf("%s qua proxy %s", "%s through the proxy %s", where, p.Proxy)
+		id, where = "proxy", word("%s qua proxy %s", "%s through the proxy %s", where, p.Proxy)
 	}
 	isAny := func(targets ...error) bool {
 		return slices.ContainsFunc(targets, func(target error) bool { return errors.Is(p.err, target) })
@@ -150,7 +154,7 @@ func (s *Service) checkWay(d *Diagnosis, p *probe) HealthCheck {
 	case isAny(link.ErrRefused) && (!d.StoreRead || d.RevokedMS != 0): // A probe without the key is always refused.
 		return check(id, OK, "%s trả lời.", "%s answers.", where)
 	case isAny(link.ErrRefused):
-		return refusedBy(id, p.name)
+		return refusedBy(id, peer)
 	case isAny(webport.ErrName):
 		found.ID = "dns"
 	case isAny(webport.ErrUnreachable):
@@ -164,7 +168,7 @@ func (s *Service) checkWay(d *Diagnosis, p *probe) HealthCheck {
 
 // adviseOnPort tells a port that is closed from one whose packets are dropped.
 func adviseOnPort(found HealthCheck, p *probe) HealthCheck {
-	port := strconv.Itoa(ports.Number(p.Address))
+	port := constant(strconv.Itoa(ports.Number(p.Address)))
 	switch {
 	case oserr.Is(p.err, syscall.ECONNREFUSED) && p.Kind == ways.WebSocket:
 		return found.advise(

@@ -26,10 +26,17 @@ func (s *Service) checkRollback(ctx context.Context) (checks []HealthCheck) {
 		for i := len(report.Checks) - 1; i >= 0; i-- {
 			advice = node.Textf("%s %s", "%s %s", report.Checks[i].Text, advice)
 		}
-		checks = append(checks, HealthCheck{ID: id, Result: Warning, Finding: finding, Advice: &advice})
+		found := check(id, Warning, "%s", "%s", phrase{finding, node.Text{
+			VI: "Dữ liệu của máy đã lùi về một thời điểm cũ, và quản trị viên chưa kiểm tra xong.",
+			EN: "The machine has gone back in time, and no administrator has finished checking it.",
+		}})
+		found.Advice = &advice
+		checks = append(checks, found)
 	}
 	if report.TemporaryCodes != nil {
-		checks = append(checks, HealthCheck{ID: id, Result: Warning, Finding: *report.TemporaryCodes})
+		checks = append(checks, check(id, Warning, "%s", "%s", phrase{*report.TemporaryCodes, node.Text{
+			VI: "Máy đang cấp mã hồ sơ tạm.", EN: "The machine gives temporary codes to dossiers.",
+		}}))
 	}
 	return checks
 }
