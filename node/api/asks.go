@@ -14,7 +14,7 @@ func (s *server) registerAsks() {
 	s.add(route.New(route.Get("/province/asks", schema.Manage, "province-asks",
 		"What the province has asked its offices, and their requests for help."), provinceOnly(s, s.provinceAsks)))
 	s.add(route.New(route.Post("/province/asks", schema.Manage, "ask-offices",
-		"Queue a question, a message, or a request for a backup or a log."), provinceOnly(s, s.askOffices)))
+		"Queue a question, a message, or a request for a backup, a log or a check."), provinceOnly(s, s.askOffices)))
 	s.add(route.New(route.Get("/province/asks/{id}", schema.Manage, "province-ask",
 		"One ask, with each office's state and replies."), provinceOnly(s, s.provinceAsk)))
 	s.add(route.Raw(route.Delete("/province/asks/{id}", schema.Manage, "withdraw-ask",
@@ -74,7 +74,7 @@ func (s *server) provinceAsks(_ context.Context, _ route.Caller, in *provinceAsk
 }
 
 type askOrder struct {
-	Kind     string   `json:"kind" enum:"question,message,backup,log"`
+	Kind     string   `json:"kind" enum:"question,message,backup,log,doctor,verify,files"`
 	Text     string   `json:"text,omitempty" maxLength:"2000"`
 	Due      string   `json:"due" format:"date" doc:"The last day for a reply."`
 	Communes []string `json:"communes,omitempty" maxItems:"256" nullable:"false" doc:"None: all that have joined."`

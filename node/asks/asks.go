@@ -1,9 +1,9 @@
 // Package asks carries requests and replies between a province and its offices.
 //
-// A [Province] sends an [Ask], which is a question, a message, or a request for a backup or a log. In an [Office],
-// people reply to the first two kinds and machines to the others. An officer's request for help goes in the other
-// direction. All of these are records in the commune's scope, so they wait as long as necessary and travel like any
-// other record: directly, through another machine of the office, or by USB drive.
+// A [Province] sends an [Ask], which is a question, a message, or a request for a backup, a log or a check. In an
+// [Office], people reply to the first two kinds and machines to the others. An officer's request for help goes in the
+// other direction. All of these are records in the commune's scope, so they wait as long as necessary and travel like
+// any other record: directly, through another machine of the office, or by USB drive.
 package asks
 
 import (
@@ -44,7 +44,7 @@ const (
 // Ask is a request or message that the province has sent to some offices.
 type Ask struct {
 	ID        string         `json:"id"`
-	Kind      string         `json:"kind" enum:"question,message,backup,log"`
+	Kind      string         `json:"kind" enum:"question,message,backup,log,doctor,verify,files"`
 	Text      string         `json:"text"`
 	By        string         `json:"by"`
 	AtMS      int64          `json:"at_ms"`
@@ -65,11 +65,12 @@ type AskedOffice struct {
 
 // AskReply is an officer's or a machine's reply to a province's request.
 type AskReply struct {
-	Outcome string        `json:"outcome" enum:"said,read,logged,backed-up,same-disk,no-place,unplugged,failed"`
+	Outcome string        `json:"outcome" enum:"said,read,logged,backed-up,same-disk,no-place,unplugged,failed,checked"`
 	Text    string        `json:"text"`
 	By      string        `json:"by"`
 	AtMS    int64         `json:"at_ms"`
 	Machine *MachineState `json:"machine,omitempty"`
+	Report  *CheckReport  `json:"report,omitempty" doc:"What a check has found."`
 
 	device, backupBefore string
 }
@@ -116,7 +117,8 @@ func (r Reader) Asks(commune string) ([]*Ask, error) {
 	}
 	records, err := requests.Where(r.Records, func(p engine.Placed) bool {
 		// A kind that this program doesn't know waits for a newer one.
-		known := slices.Contains([]string{Question, Message, Backup, Log}, requests.Kind.Get(p.Values))
+		kind := requests.Kind.Get(p.Values)
+		known := kind == Question || kind == Message || byMachine(kind)
 		return known && (commune == "" || downlink.CommuneOf(p.Scope) == commune)
 	})
 	var all []*Ask
@@ -175,11 +177,16 @@ func (r Reader) replies() (map[replyKey][]AskReply, error) {
 	for _, p := range records {
 		v := p.Values
 		key := replyKey{replies.Batch.Get(v), p.Scope}
-		all[key] = append(all[key], AskReply{
+		reply := AskReply{
 			Outcome: replies.Outcome.Get(v), Text: replies.Text.Get(v), By: replies.By.Get(v), AtMS: p.MadeMS,
-			Machine: decodeMachine(replies.Machine.Get(v)),
-			device:  replies.Device.Get(v), backupBefore: replies.BackupBefore.Get(v),
-		})
+			device: replies.Device.Get(v), backupBefore: replies.BackupBefore.Get(v),
+		}
+		if reply.Outcome == Checked {
+			reply.Report = decodeReport(replies.Machine.Get(v))
+		} else {
+			reply.Machine = decodeMachine(replies.Machine.Get(v))
+		}
+		all[key] = append(all[key], reply)
 	}
 	return all, err
 }

@@ -48,7 +48,7 @@ func (o *Office) Reply(ctx context.Context, by, id, words string) error {
 	switch {
 	case err != nil:
 		return err
-	case a.Kind == Backup || a.Kind == Log:
+	case byMachine(a.Kind):
 		return node.Errorf(node.Invalid, "Việc này do máy tự trả lời khi làm xong.", "the machine replies to this itself when it is done")
 	case blank(words) && a.Kind == Question:
 		return errNoText
@@ -59,7 +59,7 @@ func (o *Office) Reply(ctx context.Context, by, id, words string) error {
 		replies.Batch.Set(id), replies.Outcome.Set(outcome), replies.Text.Set(words), replies.By.Set(by))
 }
 
-// Work carries out the province's requests to the office's machines, each once. It reports whether a backup waits for a
+// Work carries out the province's requests for logs and backups, each once. It reports whether a backup waits for a
 // person, in which case Work must run again to notice that they made one.
 func (o *Office) Work(ctx context.Context) (waits bool, err error) {
 	all, err := o.Asks("")
@@ -67,11 +67,10 @@ func (o *Office) Work(ctx context.Context) (waits bool, err error) {
 		return false, err
 	}
 	for _, a := range all {
-		own := slices.DeleteFunc(a.Offices[0].Replies, func(r AskReply) bool { return r.device != o.Device })
-		over := a.Withdrawn || !a.Open && a.Due < o.today() // a new machine skips past requests
-		if over || slices.ContainsFunc(own, AskReply.settles) {
+		if !o.AwaitsReply(a, a.Offices[0], o.Device) {
 			continue
 		}
+		own := slices.DeleteFunc(a.Offices[0].Replies, func(r AskReply) bool { return r.device != o.Device })
 		switch a.Kind {
 		case Log:
 			err = o.sendLog(ctx, a)

@@ -59,8 +59,8 @@ func (p *Province) Send(ctx context.Context, a Ask, to []places.Commune) (id str
 }
 
 // worthRepeating reports whether sending a complete ask again means a new one. People are asked again only once all
-// have answered. Machines always are, because a log or a backup goes out of date and a second one troubles nobody.
-func worthRepeating(a *Ask) bool { return a.Kind == Backup || a.Kind == Log || !a.Open }
+// have answered. Machines always are, because their answers go out of date and a second one troubles nobody.
+func worthRepeating(a *Ask) bool { return byMachine(a.Kind) || !a.Open }
 
 // Withdraw cancels a request. An office that receives the request and its withdrawal together does nothing. Replies are
 // kept.

@@ -29,7 +29,7 @@ var replies = fields.Declare[struct {
 	Text         fields.Text `field:"NoiDung"`
 	By           fields.Text `field:"NguoiTraLoi"`
 	Device       fields.Text `field:"May"`
-	Machine      fields.Text `field:"TinhTrang"`   // a MachineState as JSON
+	Machine      fields.Text `field:"TinhTrang"`   // a MachineState or a CheckReport, as JSON
 	BackupBefore fields.Text `field:"SaoLuuTruoc"` // when the newest backup was made, before this attempt
 }]("ask_replies", keeper)
 

@@ -98,6 +98,7 @@ func TestAsksAndRulesByStick(t *testing.T) {
 	const replies = "offices.0.state offices.0.replies.0.outcome offices.0.replies.1.outcome"
 
 	question, log, backup, withdrawn := send("question"), send("log"), send("backup"), send("log")
+	doctor, verify, files := send("doctor"), send("verify"), send("files")
 	admin.ask("DELETE", withdrawn, nil)
 	admin.sees(question, "offices.0.state", "queued")
 	ride()
@@ -106,6 +107,10 @@ func TestAsksAndRulesByStick(t *testing.T) {
 	admin.sees(log, replies, "answered | logged | <nil>")
 	admin.sees(withdrawn, "open "+replies, "false | arrived | <nil> | <nil>")
 	admin.sees(backup, replies, "failed | no-place | <nil>")
+	const result = " offices.0.replies.0.report.findings.0.result"
+	admin.sees(doctor, replies, "answered | checked | <nil>")
+	admin.sees(verify, replies+result, "answered | checked | <nil> | ok")
+	admin.sees(files, replies+result, "answered | checked | <nil> | ok")
 
 	place := filepath.Join(t.TempDir(), "backups")
 	must(office.BackUp(ctx, api.BackupOrder{To: place}))

@@ -153,3 +153,15 @@ func (d *Daemon) Page() http.Handler { return d.page }
 
 // Loops returns the background work that Run would do.
 func (d *Daemon) Loops() []loop.Loop { return d.loops() }
+
+// DoDailyWork does at once what a running node's timers do in the course of a day: its backup, and a heartbeat.
+func (d *Daemon) DoDailyWork(ctx context.Context) error {
+	defer d.heartbeats.SendNow()
+	if d.hub != nil {
+		d.health.Touch(d.self.Claims.Device)
+	}
+	return d.dailyBackups().RunDue(ctx)
+}
+
+// RelayHeartbeats sends the heartbeats of colleagues, which otherwise wait for the next thing that the node sends.
+func (d *Daemon) RelayHeartbeats() { d.replica.Speak() }

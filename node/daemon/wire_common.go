@@ -58,8 +58,9 @@ func (d *Daemon) openHealth() (err error) {
 	d.heartbeats = heartbeat.New(heartbeat.Config{
 		Device: d.self.Claims.Device, Version: d.opts.Program, Dir: d.dir, Engine: d.engine, Store: d.store,
 		Keeper: d.health, LastBackup: d.backups().LastTime, Peers: d.peerStates, Announce: func() { d.replica.Speak() },
-		LostFiles: func() (int, error) { return d.lostFiles().Count() },
-		Protected: d.self.Config.Protected, Now: d.opts.Now, Clock: d.opts.clock, Log: d.opts.Log,
+		LostFiles:    func() (int, error) { return d.lostFiles().Count() },
+		BacksUpDaily: func() (bool, error) { return d.dailyBackups().IsSetUp() },
+		Protected:    d.self.Config.Protected, Now: d.opts.Now, Clock: d.opts.clock, Log: d.opts.Log,
 	})
 	d.monitoring = d.newMonitoring()
 	return nil
@@ -131,7 +132,7 @@ func (d *Daemon) stuckLogsPart() part.Part {
 }
 
 func (d *Daemon) backups() backups.Service {
-	return backups.Service{Node: d.careNode(), Version: d.opts.Program, Drives: usbdrive.Disks, AfterFirst: func() {
+	return backups.Service{Node: d.careNode(), Version: d.opts.Program, Drives: usbdrive.Disks, CaughtUp: func() {
 		if d.heartbeats != nil { // A command on a stopped node sends none.
 			d.heartbeats.SendNow()
 		}

@@ -39,8 +39,18 @@ func (d *Daemon) officeErrandsPart() part.Part {
 			_, err := d.Backup(ctx, BackupOrder{To: dir, Program: d.opts.Program})
 			return err
 		},
+		Doctor: d.doctorForProvince, Verify: d.Verify, RecoverFiles: d.lostFiles().Recover,
+		SendHeartbeat: d.heartbeats.SendNow,
 	}, &roadmap.Office{Engine: d.engine, Pack: d.pack, Map: monitoring.ShippedRoadmap(d.opts.Roadmap, d.pack), Now: d.opts.Now})
 	return d.errands.Part()
+}
+
+func (d *Daemon) doctorForProvince(ctx context.Context) (findings []asks.CheckFinding) {
+	diagnosis := d.Diagnostics().Doctor(ctx)
+	for _, c := range diagnosis.AnonymousProblems() {
+		findings = append(findings, asks.CheckFinding{ID: c.ID, Result: c.Result, Finding: c.Finding, Advice: c.Advice})
+	}
+	return findings
 }
 
 func (d *Daemon) provinceErrandsPart() part.Part {

@@ -1,8 +1,12 @@
 package daemon
 
 import (
+	"github.com/vungxa/vungxa/node/asks"
+	"github.com/vungxa/vungxa/node/internal/base/memo"
+	"github.com/vungxa/vungxa/node/internal/office/definitions"
 	"github.com/vungxa/vungxa/node/internal/server/monitoring"
 	"github.com/vungxa/vungxa/node/province"
+	"github.com/vungxa/vungxa/node/rules"
 	"github.com/vungxa/vungxa/node/watch"
 )
 
@@ -20,8 +24,20 @@ func (d *Daemon) newMonitoring() *monitoring.Service {
 			}
 			return err
 		},
-		Now: d.opts.Now, Clock: d.opts.clock, Rand: d.opts.Rand, Log: d.opts.Log,
+		Unusable: d.outdatedMachines().Count,
+		Now:      d.opts.Now, Clock: d.opts.clock, Rand: d.opts.Rand, Log: d.opts.Log,
 	})
 	service.Alarms.PageURL = d.self.Config.PublicURL()
 	return service
+}
+
+func (d *Daemon) outdatedMachines() *monitoring.Outdated {
+	return &monitoring.Outdated{
+		Asks:      asks.Reader{Records: d.engine, Pack: d.pack, Now: d.opts.Now},
+		Rules:     d.errandsConfig().Rules().List,
+		Registers: (&definitions.Book{Engine: d.engine, Program: d.opts.Program}).TooOld,
+		Revision: func() uint64 {
+			return memo.Revision(d.engine, asks.Collection, rules.Collection, definitions.Copies, definitions.Reports)
+		},
+	}
 }

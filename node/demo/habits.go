@@ -19,7 +19,7 @@ type habit struct {
 	valley  bool    // one of several neighbours that lost power in the same minute
 	newFor  int     // days since it joined; 0 means within the last months
 	fills   int     // percent of the disk that it fills in ten days
-	backup  int     // age of the newest backup in days; 0 means weekly backups
+	backup  int     // age of the newest backup in days; 0 means daily backups
 	cuts    bool    // it lost power every evening of the last week
 	version string  // program version; empty means the newest
 	update  string  // the version that it got on its last day

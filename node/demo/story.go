@@ -61,7 +61,7 @@ func (s *story) playDays(n *neighbour) error {
 		for i, m := range n.machines {
 			h := n.habit
 			if i > 0 { // a laptop goes home in the evening
-				h = habit{days: h.days, often: h.often, bye: h.bye, version: h.version, update: h.update}
+				h = habit{days: h.days, often: h.often, bye: h.bye, version: h.version, update: h.update, backup: h.backup}
 			}
 			for day := midnight(n.joined); day.Before(n.ends); day = day.AddDate(0, 0, 1) {
 				if h.on(day) && s.draw.Float64() < h.often {
@@ -140,7 +140,7 @@ func (s *story) say(h habit, m *machine, at time.Time, bye uint64) error {
 	b := fleet.Beat{
 		AtMin: minutesOf(at), UpMin: minutesOf(at) - minutesOf(m.began), Starts: m.starts, Cuts: m.cuts,
 		OffMin: max(0, minutesOf(m.began)-min(minutesOf(m.began), minutesOf(m.stopped))), Bye: bye, Unsent: uint64(saved - m.reached), Full: full,
-		FreeMiB: (100 - full) * diskMiB / 100, BackupDay: uint64(1 + at.YearDay()%7), Keys: m.protected, Saves: uint64(saved), Version: h.runs(),
+		FreeMiB: (100 - full) * diskMiB / 100, BackupDay: 1, Keys: m.protected, Saves: uint64(saved), Version: h.runs(),
 	}
 	if b.Unsent > 0 {
 		b.OldestMin = uint64(at.Sub(m.saved[m.reached]).Minutes())

@@ -28,6 +28,17 @@ var sentences = map[string]node.Text{
 	"power":     {VI: "mất điện nhiều lần trong tuần", EN: "several power cuts within a week"},
 	"backup":    {VI: "bản sao lưu đã cũ {n} ngày", EN: "the newest backup is {n} days old"},
 
+	"damage":     {VI: "kho dữ liệu của một máy bị hỏng", EN: "a machine's store is damaged"},
+	needNoBackup: {VI: "chưa sao lưu lần nào", EN: "it has never made a backup"},
+	needDrive: {
+		VI: "ổ sao lưu bị rút hoặc hỏng, đã {n} ngày chưa sao lưu",
+		EN: "a backup drive is missing or doesn't work; its last backup is {n} days old",
+	},
+	needOutdated: {
+		VI: "một máy chạy chương trình cũ, không dùng được thứ tỉnh đã gửi",
+		EN: "a machine's program is too old for what the province has sent",
+	},
+
 	"outage-power":    {VI: "{n} xã cùng mất liên lạc, có lẽ mất điện ({name})", EN: "{n} offices are silent, perhaps from a power cut ({name})"},
 	"outage-line":     {VI: "{n} xã cùng mất liên lạc, có lẽ đứt đường truyền ({name})", EN: "{n} offices are silent, perhaps from a broken line ({name})"},
 	"outage-together": {VI: "{n} xã mất liên lạc cùng một lúc", EN: "{n} offices fell silent at the same moment"},

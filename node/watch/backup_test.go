@@ -31,3 +31,69 @@ func TestBackupWarningJudgesTheOfficesNewestBackupAsOfItsLatestHeartbeat(t *test
 		}
 	}
 }
+
+// runs lets days pass, on each of which the first office reports at 08:00. Its backup grows older.
+func (p *province) runs(days int, beat fleet.Beat) {
+	for range days {
+		p.pass(8)
+		p.say(0, beat)
+		p.pass(16)
+		if beat.BackupDay > 0 {
+			beat.BackupDay++
+		}
+	}
+}
+
+func TestBackupNeeds(t *testing.T) {
+	daily := func(backupDay uint64) fleet.Beat { return fleet.Beat{BackupDay: backupDay, DailyBackup: 1} }
+	for name, play := range map[string]func(*province){
+		"a missing drive is named on the third day, until it is back": func(p *province) {
+			p.runs(3, daily(1))
+			p.shows()
+			p.runs(1, daily(4))
+			p.shows("0 drive")
+			if need := p.page().Offices[0].Needs; len(need) != 1 || need[0].Value != 3 || need[0].Device == "" {
+				p.t.Errorf("the needs are %+v", need)
+			}
+			p.runs(1, daily(1))
+			p.shows()
+		},
+		"the first heartbeat after Tết comes before the backup": func(p *province) {
+			p.runs(1, daily(1))
+			p.pass(9 * 24)
+			p.runs(1, daily(11))
+			p.shows()
+		},
+		"a program that doesn't tell of daily backups": func(p *province) {
+			p.runs(4, fleet.Beat{BackupDay: 1})
+			p.shows()
+			p.runs(1, fleet.Beat{BackupDay: 5})
+			p.shows("0 backup")
+		},
+		"an office that has never made one": func(p *province) {
+			p.Communes[0].JoinedMS = p.Now.UnixMilli()
+			p.runs(6, fleet.Beat{})
+			p.shows()
+			p.runs(1, fleet.Beat{})
+			p.shows("0 no-backup")
+		},
+		"a PC's old backup by hand beside a main machine's daily ones": func(p *province) {
+			p.runs(5, fleet.Beat{BackupDay: 50})
+			p.shows("0 backup")
+			pc := p.Communes[0].Machines[0]
+			pc.Device[15], pc.Role, pc.Troubles = 1, "laptop", fleet.Troubles{fleet.TroubleBackup: 1}
+			p.Communes[0].Machines = append(p.Communes[0].Machines, pc)
+			p.say(0, daily(1))
+			p.shows()
+		},
+		"days under a wrong date don't count": func(p *province) {
+			p.runs(1, daily(1))
+			m := &p.Communes[0].Machines[0]
+			today := uint64(p.Now.UnixMilli() / dayMS)
+			m.Days = append(m.Days, fleet.Day{Day: today + 30}, fleet.Day{Day: today + 31}, fleet.Day{Day: today + 32})
+			p.shows()
+		},
+	} {
+		t.Run(name, func(t *testing.T) { play(newProvince(t, always)) })
+	}
+}

@@ -17,10 +17,12 @@ const (
 	needSilent  = "silent"
 	needMissing = "missing"
 	needLocked  = "locked"
+
+	needOutdated = "outdated"
 )
 
-var urgency = append([]fleet.Trouble{needLost, needReplace, needVersion, needLocked, needSilent, needMissing},
-	fleet.Order...)
+var urgency = slices.Concat([]fleet.Trouble{needLost, needReplace, needVersion, needLocked, needSilent, needMissing},
+	fleet.Order, []fleet.Trouble{needDrive, needNoBackup, needOutdated})
 
 func (s *survey) findNeeds() {
 	alike, supplied := map[fleet.Reason]int{}, map[officestatus.Site][]*office{}
@@ -46,7 +48,13 @@ func (s *survey) findNeeds() {
 				need.Device, need.Machine = m.Device.String(), m.Name
 				o.Needs = append(o.Needs, need)
 			}
+			if unusable := s.unusable[m.Device]; unusable > 0 {
+				need := m.need(needOutdated, 0, unusable)
+				need.Version = m.Last.Version
+				o.Needs = append(o.Needs, need)
+			}
 		}
+		o.Needs = append(o.Needs, o.backupNeeds(s.Now)...)
 		slices.SortStableFunc(o.Needs, func(a, b officestatus.OfficeNeed) int {
 			return cmp.Compare(slices.Index(urgency, fleet.Trouble(a.Kind)), slices.Index(urgency, fleet.Trouble(b.Kind)))
 		})
@@ -124,8 +132,8 @@ func (m *Machine) troubles(now time.Time) (all []officestatus.OfficeNeed) {
 			}
 		case fleet.TroubleClock:
 			need.Value = int(m.Last.AheadMin)
-		case fleet.TroubleBackup:
-			need.Value = int(m.Last.BackupDay) - 1
+		case fleet.TroubleDamage:
+			need.Value = int(m.Last.Damaged)
 		case fleet.TroubleRefused:
 			need.Value = int(m.Last.Refused)
 		case fleet.TroubleFiles:

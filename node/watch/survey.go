@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/internal/base/officestatus"
 	"github.com/vungxa/vungxa/sync/fleet"
 )
@@ -15,6 +16,8 @@ type survey struct {
 	notes
 	excuses map[string]excuse // as of the last round, by commune
 	offices []*office
+
+	unusable map[crdt.Device]int // see [Config.Unusable]
 }
 
 // excuse is the remembered reason for an office's silence, which stays valid until the office is next due. Without it,
@@ -32,6 +35,11 @@ func (w *Watch) survey() (s *survey, err error) {
 	}
 	if err := w.load(kindWatch, nameExcuses, &s.excuses); err != nil {
 		return nil, err
+	}
+	if w.cfg.Unusable != nil {
+		if s.unusable, err = w.cfg.Unusable(s.Facts); err != nil {
+			return nil, err
+		}
 	}
 	for _, c := range s.Communes {
 		if c.JoinedMS == 0 {

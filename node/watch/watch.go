@@ -77,6 +77,9 @@ type Config struct {
 	Clock *clock.Clock // if it is nil, Now is taken as true
 	Rand  io.Reader
 	Log   *slog.Logger
+
+	// Unusable, unless nil, counts the things that each machine was sent and that its program is too old for.
+	Unusable func(Facts) (map[crdt.Device]int, error)
 }
 
 // Watch monitors a province's offices and raises alarms. It implements api.Offices and api.Watch, and is safe for

@@ -91,7 +91,7 @@ var scenes = []struct {
 		p.pass(16)
 		for range 4 {
 			p.pass(24)
-			p.say(4, fleet.Beat{Bye: 1})
+			p.say(4, fleet.Beat{Bye: 1, BackupDay: 1})
 		}
 		p.say(0, fleet.Beat{Bye: 1, Version: "v1.0.0"})
 		p.fail(0, 4)
@@ -122,7 +122,7 @@ var scenes = []struct {
 	}},
 	{"a disk that fills", "disk", func(p *province) {
 		for full := uint64(80); full <= 95; full++ {
-			p.say(0, fleet.Beat{Full: full, FreeMiB: 1000 * (100 - full)})
+			p.say(0, fleet.Beat{Full: full, FreeMiB: 1000 * (100 - full), BackupDay: 1})
 			p.pass(24)
 		}
 		if days := p.page().Offices[0].Needs[0].Days; days == nil || *days != 5 {

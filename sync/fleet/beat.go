@@ -32,8 +32,15 @@ type Beat struct {
 	LostFiles uint64 // attachments that have vanished, and whose loss nobody has accepted
 	TimeHeld  uint64 // 1: it doesn't believe its clock, and counts on from the last time that it trusted
 
-	MainLocked uint64 // 1: this PC sees that its office's main machine is on, and waits to be unlocked
+	MainLocked  uint64 // 1: this PC sees that its office's main machine is on, and waits to be unlocked
+	Damaged     uint64 // places in the store that are known to be damaged
+	DailyBackup uint64 // 1: daily backups are set up
+	Generation  uint64 // see the constant
 }
+
+// Generation is what this program reports in its heartbeats. Raise it with each new kind of request or rule, so that a
+// province can name the machines that won't understand it. Programs that report 0 answer no requests for checks.
+const Generation = 1
 
 // VersionMax is the longest version string in a heartbeat, in bytes.
 const VersionMax = 16
@@ -82,6 +89,7 @@ func (b *Beat) fields() []any {
 		&b.AtMin, &b.UpMin, &b.Starts, &b.Cuts, &b.OffMin, &b.Bye, &b.Unsent, &b.OldestMin, &b.Full, &b.FreeMiB, &b.BackupDay,
 		&b.Keys, &b.Conflicts, &b.Refused, &b.Saves, &b.Version, &b.Single, &b.LostFiles, &b.TimeHeld,
 		&b.MainLocked,
+		&b.Damaged, &b.DailyBackup, &b.Generation,
 	}
 }
 

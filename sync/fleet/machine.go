@@ -125,6 +125,7 @@ func (m *Machine) Touch(now time.Time) bool {
 // Needs returns the machine's troubles as of now, including repeated power cuts.
 func (m Machine) Needs(now time.Time) Troubles {
 	out := maps.Clone(m.Troubles)
+	delete(out, TroubleBackup) // An earlier release has stored it.
 	if len(m.CutsMin) == powerCuts && msOf(m.CutsMin[0]) > now.AddDate(0, 0, -powerDays).UnixMilli() {
 		if out == nil {
 			out = Troubles{}

@@ -8,11 +8,12 @@ type Trouble string
 // The troubles, the most urgent first.
 const (
 	TroubleDisk    Trouble = "disk"    // it is nearly full
+	TroubleDamage  Trouble = "damage"  // its store is damaged
 	TroubleRefused Trouble = "refused" // another machine refuses its saves
 	TroubleFiles   Trouble = "files"   // attachments have vanished from it
 	TroubleClock   Trouble = "clock"   // it is wrong or in doubt
 	TroublePower   Trouble = "power"   // repeated power cuts
-	TroubleBackup  Trouble = "backup"  // the newest is old
+	TroubleBackup  Trouble = "backup"  // the newest is old; it is judged for a whole office, and not for a machine
 )
 
 // Troubles maps each of a machine's current troubles to when it began.
@@ -62,14 +63,16 @@ type bounds struct {
 
 var allBounds = []bounds{
 	{TroubleDisk, func(h Heard) int64 { return int64(h.Full) }, 90, 85},
+	{TroubleDamage, func(h Heard) int64 { return int64(h.Damaged) }, 1, 0},
 	{TroubleRefused, func(h Heard) int64 { return int64(h.Refused) }, 1, 0},
 	{TroubleFiles, func(h Heard) int64 { return int64(h.LostFiles) }, 1, 0},
 	{TroubleClock, func(h Heard) int64 { return max(h.AheadMin, -h.AheadMin, 15*int64(min(h.TimeHeld, 1))) }, 15, 5},
-	{TroubleBackup, func(h Heard) int64 { return int64(h.BackupDay) }, 46, 30},
 }
 
 // Order lists the troubles, the most urgent first.
-var Order = []Trouble{TroubleDisk, TroubleRefused, TroubleFiles, TroubleClock, TroublePower, TroubleBackup}
+var Order = []Trouble{
+	TroubleDisk, TroubleDamage, TroubleRefused, TroubleFiles, TroubleClock, TroublePower, TroubleBackup,
+}
 
 // Then returns a machine's troubles after its next heartbeat.
 func (t Troubles) Then(h Heard) Troubles {

@@ -93,13 +93,13 @@ func (e Expected) Contract() fleet.Contract {
 
 // OfficeNeed is a problem of an office that needs attention.
 type OfficeNeed struct {
-	Kind    string `json:"kind" enum:"lost,replace,version,locked,silent,missing,disk,refused,files,clock,power,backup" doc:"lost: reported lost and not cut off; replace: its main machine is revoked and has no successor; version: silent since an update, like others; locked: a PC sees that the main machine waits to be unlocked; missing: the box is silent and other machines aren't."`
+	Kind    string `json:"kind" enum:"lost,replace,version,locked,silent,missing,disk,refused,files,clock,power,backup,damage,drive,no-backup,outdated" doc:"lost: reported lost and not cut off; replace: its main machine is revoked and has no successor; version: silent since an update, like others; locked: a PC sees that the main machine waits to be unlocked; missing: the box is silent and other machines aren't; drive: its daily backups have stopped; outdated: its program can't use what it was sent."`
 	Device  string `json:"device" doc:"Of the machine; empty: the whole office."`
 	Machine string `json:"machine" doc:"Its name."`
-	SinceMS int64  `json:"since_ms"`
-	Value   int    `json:"value" doc:"How full the disk is in percent; how many minutes the clock is ahead; how old the backup is in days; how many logs are refused; how many attachments are lost; how many offices a version has silenced; how many on a silent office's feeder or line were heard since; how many machines an office without a main one has left."`
+	SinceMS int64  `json:"since_ms" doc:"0: unknown."`
+	Value   int    `json:"value" doc:"How full the disk is in percent; how many minutes the clock is ahead; how old the backup is in days; how many logs are refused; how many attachments are lost; how many places are damaged; how many things an old program can't use; how many offices a version has silenced; how many on a silent office's feeder or line were heard since; how many machines an office without a main one has left."`
 	LastMS  int64  `json:"last_ms,omitempty" doc:"When a lost or missing machine was last in touch, or a locked one was last seen."`
-	Version string `json:"version,omitempty" doc:"The one that is suspected."`
+	Version string `json:"version,omitempty" doc:"The one that is suspected, or too old."`
 	Days    *int   `json:"days" doc:"In how many days a disk is full if it fills on as it did; null: unknown."`
 }
 

@@ -35,14 +35,17 @@ import (
 // The local item that describes the newest backup.
 const itemKind, itemName = "backup", "last"
 
+// behindAfter is the age from which the province may have begun to warn of a backup.
+const behindAfter = 2 * 24 * time.Hour
+
 // Service implements api.Care.
 type Service struct {
 	Node    *care.Node
 	Version string // of the program, which a backup names
 	// Drives lists the USB drives that are plugged in.
 	Drives func() []payload.StickPlace
-	// AfterFirst, unless nil, is called when the machine has made its first backup.
-	AfterFirst func()
+	// CaughtUp, unless nil, is called when the machine has made its first backup, or the first for some days.
+	CaughtUp func()
 	// FoundDamage, unless nil, is called when a backup has met files that are damaged or have vanished.
 	FoundDamage func()
 }
@@ -76,10 +79,11 @@ func (s Service) Make(ctx context.Context, request care.BackupOrder) (care.Backu
 	if err != nil {
 		return report, err
 	}
-	_, hadOne := s.LastTime()
+	previous, hadOne := s.LastTime()
+	wasBehind := !hadOne || time.UnixMilli(report.MadeMS).Sub(previous) >= behindAfter
 	err = s.Node.Store.Update(func(tx *store.Tx) error { return tx.PutLocal(itemKind, itemName, note) })
-	if err == nil && !hadOne && s.AfterFirst != nil {
-		s.AfterFirst()
+	if err == nil && wasBehind && s.CaughtUp != nil {
+		s.CaughtUp()
 	}
 	return report, readonly.Ignore(err)
 }

@@ -288,10 +288,10 @@ func TestNoBackupGoesToTheDriveThatHoldsTheBoxsKey(t *testing.T) {
 	p.wantBackups(other, "[1]")
 }
 
-func TestOnlyTheFirstBackupIsAnnounced(t *testing.T) {
+func TestOnlyTheFirstBackupAndOneAfterAGapAreAnnounced(t *testing.T) {
 	p, drive := newPC(t), t.TempDir()
 	var known []bool
-	p.cfg.AfterFirst = func() {
+	p.cfg.CaughtUp = func() {
 		_, ok := p.cfg.LastTime()
 		known = append(known, ok)
 	}
@@ -301,6 +301,8 @@ func TestOnlyTheFirstBackupIsAnnounced(t *testing.T) {
 	p.after(day)
 	p.wantBackups(drive, "[1 2]")
 	equal(t, "whether the backup could be read at each call", known, "[true]")
+	p.after(3 * day)
+	equal(t, "after a gap", known, "[true true]")
 }
 
 func TestBackupsGoOnUnderAWrongClockAndNoneIsRemovedForIt(t *testing.T) {

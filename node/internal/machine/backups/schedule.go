@@ -125,6 +125,12 @@ func (s *Scheduler) load() (plan schedule, err error) {
 	return plan, err
 }
 
+// IsSetUp reports whether daily backups have a destination. It touches no drive, which might not answer.
+func (s *Scheduler) IsSetUp() (bool, error) {
+	plan, err := s.load()
+	return len(plan.Destinations) > 0, err
+}
+
 func (s *Scheduler) edit(change func(*schedule) error) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -42,6 +42,8 @@ type Config struct {
 	LostFiles func() (int, error)
 	// MainLocked, unless nil, reports whether this PC sees that its main machine is locked.
 	MainLocked func() bool
+	// BacksUpDaily, unless nil, reports whether daily backups are set up.
+	BacksUpDaily func() (bool, error)
 	// Announce tells the open sync sessions that there is a new heartbeat.
 	Announce func()
 	Now      func() time.Time
@@ -103,7 +105,7 @@ func (s *Sender) sendLoop(afterwards func() error) loop.Loop {
 // send measures the machine, and announces the heartbeat if it says something new.
 func (s *Sender) send(stopping bool) error {
 	beat, err := s.Measure()
-	if err != nil {
+	if err != nil && beat.Damaged == 0 { // A damaged store may not be measurable, and that is the news.
 		return err
 	}
 	if stopping {

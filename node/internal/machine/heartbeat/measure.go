@@ -28,7 +28,8 @@ func BootID() string {
 
 // Measure returns the machine's state. With an error, it returns what was measured until then.
 func (s *Sender) Measure() (fleet.Beat, error) {
-	beat, now := fleet.Beat{Version: s.cfg.Version}, s.cfg.Now()
+	beat, now := fleet.Beat{Version: s.cfg.Version, Generation: fleet.Generation}, s.cfg.Now()
+	beat.Damaged = uint64(len(s.cfg.Store.Damage()))
 	room, err := s.cfg.Store.Room()
 	if err != nil {
 		return beat, err
@@ -45,6 +46,15 @@ func (s *Sender) Measure() (fleet.Beat, error) {
 	}
 	if s.cfg.MainLocked != nil && s.cfg.MainLocked() {
 		beat.MainLocked = 1
+	}
+	if s.cfg.BacksUpDaily != nil {
+		daily, err := s.cfg.BacksUpDaily()
+		if err != nil {
+			return beat, err
+		}
+		if daily {
+			beat.DailyBackup = 1
+		}
 	}
 	waiting, err := s.cfg.Engine.Waiting(maxConflicts)
 	if err != nil {

@@ -8,6 +8,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/machine/heartbeat"
 	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/sync/fleet"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/reconcile"
 	"github.com/vungxa/vungxa/sync/replica"
@@ -26,6 +27,8 @@ func TestHeartbeatTellsOfUnsentSavesAndTheBackupsAge(t *testing.T) {
 		LastBackup: func() (time.Time, bool) { return testkit.Now().AddDate(0, 0, -3), true },
 		Peers:      func() []replica.State { return peers },
 		Now:        func() time.Time { return testkit.Now().Add(90*time.Minute + time.Second) },
+
+		BacksUpDaily: func() (bool, error) { return true, nil },
 	})
 
 	beat, err := sender.Measure()
@@ -33,6 +36,8 @@ func TestHeartbeatTellsOfUnsentSavesAndTheBackupsAge(t *testing.T) {
 	if beat.Unsent != 1 || beat.OldestMin != 90 || beat.Single != 1 || beat.BackupDay != 4 || beat.Version != "1.2.0" {
 		t.Errorf("the heartbeat is %+v", beat)
 	}
+	testkit.Equal(t, "daily backups, damage and generation",
+		[]uint64{beat.DailyBackup, beat.Damaged, beat.Generation}, []uint64{1, 0, fleet.Generation})
 
 	// While a peer refuses a log, the province may count other saves, so the heartbeat promises no bounds.
 	peers = []replica.State{{Held: map[crdt.LogID]reconcile.Held{{}: {Code: reconcile.Seal}}}}

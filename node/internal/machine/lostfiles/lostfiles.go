@@ -90,14 +90,25 @@ func (s *Service) Check(ctx context.Context) error {
 	return err
 }
 
+// Recover looks at every file, restores what a connected backup has, and has peers asked for the rest. It counts the
+// files that had vanished, and those of them that it has restored.
+func (s *Service) Recover(ctx context.Context) (lost, restored int, err error) {
+	s.suspicious.Store(true)
+	return s.recoverFiles(ctx)
+}
+
 func (s *Service) recoverAll(ctx context.Context) error {
+	_, _, err := s.recoverFiles(ctx)
+	return err
+}
+
+func (s *Service) recoverFiles(ctx context.Context) (count, restored int, err error) {
 	s.recovering.Lock()
 	defer s.recovering.Unlock()
 	lost, err := s.search(ctx, s.suspicious.Swap(false))
 	if err != nil || len(lost) == 0 {
-		return err
+		return len(lost), 0, err
 	}
-	restored := 0
 	err = s.cfg.Copies(ctx, lost, func(h attach.Hash, content []byte) error {
 		if err := s.cfg.Restore(ctx, h, content); err != nil {
 			return err
@@ -107,7 +118,7 @@ func (s *Service) recoverAll(ctx context.Context) error {
 		return nil
 	})
 	s.cfg.Log.Warn("attachments have vanished from this machine", "count", len(lost), "restored", restored)
-	return err
+	return len(lost), restored, err
 }
 
 // report tells the province when the number of losses changes, and offers the files that have come back in any way.

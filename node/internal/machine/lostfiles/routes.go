@@ -67,8 +67,7 @@ func markOf(losses []refs.Loss) string {
 }
 
 func (s *Service) searchNow(ctx context.Context, caller route.Caller, _ *struct{}) (LostFiles, error) {
-	s.suspicious.Store(true)
-	if err := s.recoverAll(ctx); err != nil {
+	if _, _, err := s.Recover(ctx); err != nil {
 		return LostFiles{}, err
 	}
 	s.cfg.SendHeartbeat()

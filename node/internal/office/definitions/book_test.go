@@ -64,7 +64,10 @@ func TestTheProvinceSeesWhoHasWhichVersion(t *testing.T) {
 	equal(t, "after a contact", p.standing(houses), [][2]any{{Using, 1}, {TooOld, 0}, {"", 0}})
 	equal(t, "for the waves", value(p.Outcomes(houses+"/1")),
 		map[string]roadmap.Outcome{codes[0]: {InUse: true}, codes[1]: {}, codes[2]: {}})
+	tooOld := func() int { return len(value(p.TooOld(value(p.Communes())))) }
+	equal(t, "machines that are too old", tooOld(), 1)
 	p.contact(b)
+	equal(t, "machines that are too old, after the update", tooOld(), 0)
 	equal(t, "nothing new reopens the node", b.adopt(), false)
 
 	id := a.Create(houses, house("Giàng A Mẫu", 5, false))

@@ -57,6 +57,16 @@ type survey struct {
 type place struct{ register, commune string }
 
 func (b *Book) survey() (*survey, error) {
+	s, err := b.surveyRecords()
+	if err != nil {
+		return nil, err
+	}
+	s.communes, err = b.Communes()
+	return s, err
+}
+
+// surveyRecords returns a survey that has no communes yet.
+func (b *Book) surveyRecords() (*survey, error) {
 	s := &survey{
 		Book: b, newest: map[place]version{}, reports: map[place]map[string]engine.Placed{},
 		able: map[string]bool{b.Program: true},
@@ -80,8 +90,32 @@ func (b *Book) survey() (*survey, error) {
 		device := reportRecords.Device.Get(r.Values)
 		s.reports[at][device], s.able[device] = r, true
 	}
-	s.communes, err = b.Communes()
-	return s, err
+	return s, nil
+}
+
+// TooOld counts, for each machine of some communes, the registers whose newest version needs a later program. It needs
+// only the Book's Engine and Program.
+func (b *Book) TooOld(communes []roadmap.Commune) (map[crdt.Device]int, error) {
+	s, err := b.surveyRecords()
+	if err != nil {
+		return nil, err
+	}
+	byCode, counts := map[string]roadmap.Commune{}, map[crdt.Device]int{}
+	for _, c := range communes {
+		byCode[c.Code] = c
+	}
+	for at, sent := range s.newest {
+		holders, err := b.Engine.HeldBy(Copies, sent.record.ID)
+		if err != nil {
+			return nil, err
+		}
+		for device := range byCode[at.commune].Machines {
+			if s.machine(device, byCode[at.commune], sent, slices.Contains(holders, device)).State == TooOld {
+				counts[device]++
+			}
+		}
+	}
+	return counts, nil
 }
 
 // deliveries returns a row for every commune.
@@ -109,6 +143,7 @@ func (s *survey) fill(row *Delivery, c roadmap.Commune, sent version) error {
 	byGravity := []State{Waiting, Using, TooOld, Failed}
 	for device := range c.Machines {
 		m := s.machine(device, c, sent, slices.Contains(holders, device))
+		m.Name = cmp.Or(s.MachineName(device), device.String())
 		row.Machines, row.Using = append(row.Machines, m), max(row.Using, m.Using)
 		if slices.Index(byGravity, m.State) > slices.Index(byGravity, row.State) {
 			row.State = m.State
@@ -122,10 +157,7 @@ func (s *survey) fill(row *Delivery, c roadmap.Commune, sent version) error {
 // record, but never reports.
 func (s *survey) machine(device crdt.Device, c roadmap.Commune, sent version, holds bool) Machine {
 	f, report := reportRecords, s.reports[place{sent.Register, c.Code}][device.String()].Values
-	m := Machine{
-		Name: cmp.Or(s.MachineName(device), device.String()), Program: c.Machines[device].Last.Version,
-		Using: int(f.Using.Get(report)), State: Waiting,
-	}
+	m := Machine{Program: c.Machines[device].Last.Version, Using: int(f.Using.Get(report)), State: Waiting}
 	refused := int(f.Refused.Get(report)) >= sent.Number
 	switch {
 	case refused && !f.TooOld.Get(report): // It may use another version with that number, from before a restore.

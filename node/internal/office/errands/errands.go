@@ -2,8 +2,8 @@
 // Packages asks and rules define those records. This package serves them, and does the work that needs no person.
 //
 // An errand is such work: an office's machine confirms that a rule or a phase of the roadmap has arrived, reports its
-// state and its journal, or repeats its last backup. Errands run whenever a record arrives, and before a USB drive is
-// written, so that the drive that brought a request takes the reply back.
+// state and its journal, repeats its last backup, or checks itself. Errands run whenever a record arrives, and before a
+// USB drive is written, so that the drive that brought a request takes the reply back.
 package errands
 
 import (
@@ -31,6 +31,9 @@ const partName = "errands"
 
 // interval is how often the journal is stored, and the longest wait before an errand is tried again.
 const interval = 10 * time.Minute
+
+// driveWait is how long a USB drive waits for checks. The answer of a longer one goes with the next drive.
+const driveWait = time.Minute
 
 // Config is what both sides need.
 type Config struct {
@@ -74,11 +77,13 @@ type Office struct {
 
 	mu      sync.Mutex        // held while errands run; guards the next field
 	settled memo.Mark[uint64] // the revision at which nothing was left to do
+
+	checking chan struct{} // holds a value while checks run
 }
 
 // NewOffice returns an office's side.
 func NewOffice(cfg Config, m Machine, road *roadmap.Office) *Office {
-	return &Office{cfg: cfg, machine: m, Roadmap: road, Asks: &asks.Office{
+	return &Office{cfg: cfg, machine: m, Roadmap: road, checking: make(chan struct{}, 1), Asks: &asks.Office{
 		Reader: cfg.reader(), Engine: cfg.Engine, Machine: machine{m, cfg}, Device: m.Device.String(), Name: m.Name,
 	}}
 }
@@ -93,6 +98,10 @@ func (o *Office) Part() part.Part {
 				Name: "errands.run", Run: o.run, Every: interval,
 				Changed: []func() <-chan struct{}{o.cfg.Engine.Changed},
 				Backoff: loop.Backoff{Min: time.Minute, Max: interval},
+			},
+			{
+				Name: "errands.checks", Run: o.runChecks, Watch: []string{asks.Collection},
+				Backoff: loop.Backoff{Min: time.Hour}, // A verification is too much work to repeat soon.
 			},
 			{
 				Name: "errands.journal", Run: func(context.Context) error { return o.storeJournal() },
@@ -112,12 +121,26 @@ func (o *Office) storeJournal() error { return readonly.Ignore(o.machine.Journal
 
 // RunNow runs the errands that are due. It only logs a failure, which must not hold up the caller's own work.
 func (o *Office) RunNow(ctx context.Context) {
-	if err := o.run(ctx); err != nil && ctx.Err() == nil {
+	err := o.run(ctx)
+	ctx, cancel := context.WithTimeout(ctx, driveWait)
+	defer cancel()
+	if err := errors.Join(err, o.runChecks(ctx)); err != nil && ctx.Err() == nil {
 		o.cfg.Log.Warn("what the province has asked for is tried again later", "error", err)
 	}
 }
 
-// run runs every errand, even if an earlier one fails.
+// runChecks answers the requests for checks. It takes no lock that the quick errands need.
+func (o *Office) runChecks(ctx context.Context) error {
+	select {
+	case o.checking <- struct{}{}:
+		defer func() { <-o.checking }()
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+	return o.Asks.RunChecks(ctx, machine{o.machine, o.cfg}.check)
+}
+
+// run runs every quick errand, even if an earlier one fails.
 func (o *Office) run(ctx context.Context) error {
 	o.mu.Lock()
 	defer o.mu.Unlock()

@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/asks"
+	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/journal"
@@ -32,6 +33,14 @@ type Machine struct {
 	Recoverable func(dir string) bool
 	// BackUp adds a backup to a directory.
 	BackUp func(ctx context.Context, dir string) error
+
+	// Doctor returns the problems that the machine's diagnosis finds, without personal data.
+	Doctor func(context.Context) []asks.CheckFinding
+	// Verify reads all that is stored, and calls its argument with each fault.
+	Verify func(context.Context, func(care.Finding) error) (care.Verified, error)
+	// RecoverFiles counts the vanished attachments, and those of them that it has restored from a backup.
+	RecoverFiles  func(context.Context) (lost, restored int, err error)
+	SendHeartbeat func()
 }
 
 // machine implements [asks.Machine].

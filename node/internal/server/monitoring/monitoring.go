@@ -53,6 +53,8 @@ type Config struct {
 	RoleNames   map[identity.Role]string
 	// ClusterFacts adds what is known of the other members and of the uplink to the centre.
 	ClusterFacts func(*watch.Facts) error
+	// Unusable counts what each machine's program is too old for; see [Outdated]. It may be nil.
+	Unusable func(watch.Facts) (map[crdt.Device]int, error)
 	// MajorityLost reports whether this member can't reach most of the province's members.
 	MajorityLost func() bool
 	Now          func() time.Time
@@ -74,6 +76,7 @@ func New(cfg Config) *Service {
 	s.Watch = watch.New(watch.Config{
 		Store: cfg.Store, Stale: func() bool { return s.notesChanged.Swap(false) },
 		Facts: s.Facts, Beats: cfg.Heartbeats.Beats, Now: cfg.Now, Clock: cfg.Clock, Rand: cfg.Rand, Log: cfg.Log,
+		Unusable: cfg.Unusable,
 	})
 	return s
 }

@@ -3879,7 +3879,7 @@ export interface paths {
         get: operations["province-asks"];
         put?: never;
         /**
-         * Queue a question, a message, or a request for a backup or a log.
+         * Queue a question, a message, or a request for a backup, a log or a check.
          * @description Needs the right manage.
          */
         post: operations["ask-offices"];
@@ -6305,7 +6305,7 @@ export interface components {
             due: string;
             id: string;
             /** @enum {string} */
-            kind: "question" | "message" | "backup" | "log";
+            kind: "question" | "message" | "backup" | "log" | "doctor" | "verify" | "files";
             offices?: components["schemas"]["AskedOffice"][];
             /** @description An office still owes its reply. */
             open: boolean;
@@ -6328,7 +6328,7 @@ export interface components {
              */
             due: string;
             /** @enum {string} */
-            kind: "question" | "message" | "backup" | "log";
+            kind: "question" | "message" | "backup" | "log" | "doctor" | "verify" | "files";
             text?: string;
         };
         AskReply: {
@@ -6337,7 +6337,9 @@ export interface components {
             by: string;
             machine?: components["schemas"]["MachineState"];
             /** @enum {string} */
-            outcome: "said" | "read" | "logged" | "backed-up" | "same-disk" | "no-place" | "unplugged" | "failed";
+            outcome: "said" | "read" | "logged" | "backed-up" | "same-disk" | "no-place" | "unplugged" | "failed" | "checked";
+            /** @description What a check has found. */
+            report?: components["schemas"]["CheckReport"];
             text: string;
         };
         AskReplyInputBody: {
@@ -6691,6 +6693,24 @@ export interface components {
             /** @description The path of the page on which she does it. */
             page?: string;
             text: components["schemas"]["Text"];
+        };
+        CheckFinding: {
+            /** @description What to do. */
+            advice?: components["schemas"]["Text"];
+            finding: components["schemas"]["Text"];
+            /** @description What was checked, such as backup or attachments. */
+            id: string;
+            /** @enum {string} */
+            result: "ok" | "warning" | "failed";
+        };
+        CheckReport: {
+            /** @description The gravest first. */
+            findings: components["schemas"]["CheckFinding"][];
+            /**
+             * Format: int64
+             * @description How many further findings didn't fit.
+             */
+            omitted?: number;
         };
         Checking: {
             /**
@@ -9599,10 +9619,10 @@ export interface components {
             /** @description Of the machine; empty: the whole office. */
             device: string;
             /**
-             * @description lost: reported lost and not cut off; replace: its main machine is revoked and has no successor; version: silent since an update, like others; locked: a PC sees that the main machine waits to be unlocked; missing: the box is silent and other machines aren't.
+             * @description lost: reported lost and not cut off; replace: its main machine is revoked and has no successor; version: silent since an update, like others; locked: a PC sees that the main machine waits to be unlocked; missing: the box is silent and other machines aren't; drive: its daily backups have stopped; outdated: its program can't use what it was sent.
              * @enum {string}
              */
-            kind: "lost" | "replace" | "version" | "locked" | "silent" | "missing" | "disk" | "refused" | "files" | "clock" | "power" | "backup";
+            kind: "lost" | "replace" | "version" | "locked" | "silent" | "missing" | "disk" | "refused" | "files" | "clock" | "power" | "backup" | "damage" | "drive" | "no-backup" | "outdated";
             /**
              * Format: int64
              * @description When a lost or missing machine was last in touch, or a locked one was last seen.
@@ -9610,14 +9630,17 @@ export interface components {
             last_ms?: number;
             /** @description Its name. */
             machine: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description 0: unknown.
+             */
             since_ms: number;
             /**
              * Format: int64
-             * @description How full the disk is in percent; how many minutes the clock is ahead; how old the backup is in days; how many logs are refused; how many attachments are lost; how many offices a version has silenced; how many on a silent office's feeder or line were heard since; how many machines an office without a main one has left.
+             * @description How full the disk is in percent; how many minutes the clock is ahead; how old the backup is in days; how many logs are refused; how many attachments are lost; how many places are damaged; how many things an old program can't use; how many offices a version has silenced; how many on a silent office's feeder or line were heard since; how many machines an office without a main one has left.
              */
             value: number;
-            /** @description The one that is suspected. */
+            /** @description The one that is suspected, or too old. */
             version?: string;
         };
         OfficeNews: {

@@ -46,18 +46,27 @@ export function Checks() {
             ? t('machine.checked', { at: showMoment(doctor.data.now_ms) })
             : status.data !== undefined && t(checks.length === 0 ? 'machine.noProblem' : 'machine.unchecked')}
       </p>
-      <ul className={css.checks}>
-        {worstFirst
-          .flatMap((result) => checks.filter((check) => check.result === result))
-          .map((check) => (
-            <CheckRow key={check.id + check.finding.en} check={check} />
-          ))}
-      </ul>
+      <CheckList checks={checks} />
     </Card>
   )
 }
 
-function CheckRow({ check }: { check: HealthCheck }) {
+/** A finding of this machine, or of one that the province has asked. */
+type Check = Omit<HealthCheck, 'id'> & { id: string }
+
+export function CheckList({ checks }: { checks: Check[] }) {
+  return (
+    <ul className={css.checks}>
+      {worstFirst
+        .flatMap((result) => checks.filter((check) => check.result === result))
+        .map((check, i) => (
+          <CheckRow key={i} check={check} />
+        ))}
+    </ul>
+  )
+}
+
+function CheckRow({ check }: { check: Check }) {
   const { t, label } = useWords()
   return (
     <li data-check={check.id} data-result={check.result}>

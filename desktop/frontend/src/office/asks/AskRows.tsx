@@ -69,7 +69,7 @@ export function AskRows({ asks }: { asks: Ask[] }) {
 const tones = { answered: 'ok', failed: 'bad', arrived: 'wait', queued: 'plain' } as const
 
 function EachOffice({ id }: { id: string }) {
-  const { t } = useWords()
+  const { t, label } = useWords()
   const api = useApi()
   const nameOf = useCommuneName()
   const [find, setFind] = useState('')
@@ -107,7 +107,13 @@ function EachOffice({ id }: { id: string }) {
     {
       id: 'reply',
       header: t('asks.reply'),
-      value: ({ replies = [] }) => replies.map((reply) => replyText(reply, t)).join('\n'),
+      value: ({ replies = [] }) =>
+        replies
+          .flatMap((reply) => [
+            replyText(reply, t),
+            ...(reply.report?.findings.map(({ finding }) => label(finding)) ?? []),
+          ])
+          .join('\n'),
       cell: (office) => <Replies office={office} />,
     },
   ]

@@ -13,6 +13,7 @@ import { OwnHelp } from './AskHelp'
 import css from './asks.module.css'
 import { Due, Replies, Said } from './parts'
 import { useOfficeAsks } from './queries'
+import { isForPeople } from './words'
 import { Write } from './Write'
 
 export function AskedPage() {
@@ -46,7 +47,7 @@ function Asked({ ask }: { ask: Ask }) {
       <div className={css.replies}>
         <Replies office={office} />
       </div>
-      {(ask.kind === 'question' || ask.kind === 'message') && !ask.withdrawn && <Reply ask={ask} />}
+      {isForPeople(ask.kind) && !ask.withdrawn && <Reply ask={ask} />}
       {ask.open &&
         office?.state === 'failed' &&
         (may('manage') ? <Link to={paths.setting('backup')}>{t('asks.backUp')}</Link> : <p>{t('asks.tellAdmin')}</p>)}

@@ -8,7 +8,7 @@ import { ProblemNote } from '../../base/ui/ProblemNote'
 import css from './asks.module.css'
 import { Due } from './parts'
 import { useOfficeAsks, useSend } from './queries'
-import { brief } from './words'
+import { brief, isForPeople } from './words'
 
 export function FromProvince() {
   const { t } = useWords()
@@ -21,7 +21,7 @@ export function FromProvince() {
   const [ask, ...more] = data.asks
     .filter(
       ({ open, kind, counts }) =>
-        open && kind !== 'log' && (kind !== 'backup' || (may('manage') && 'failed' in counts)),
+        open && (isForPeople(kind) || (kind === 'backup' && may('manage') && 'failed' in counts)),
     )
     .sort((a, b) => a.due.localeCompare(b.due))
   const asked = ask !== undefined && page !== 'asks'

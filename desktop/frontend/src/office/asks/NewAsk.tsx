@@ -13,7 +13,7 @@ import { CommunePicker } from '../../feature/network/CommunePicker'
 import { useJoined } from '../../feature/network/useJoined'
 import { DateField } from '../../base/ui/DateField'
 import { Dialog } from '../../base/ui/Dialog'
-import { kinds } from './words'
+import { isForPeople, kinds } from './words'
 import { Write } from './Write'
 
 /** Long enough for an office that is in touch once a week. */
@@ -34,7 +34,7 @@ export function NewAsk({ communes, first }: { communes: string[]; first?: Ask['k
   useShortcuts({ n: () => setOpened(true) })
   const shownDue = typedDue ?? showDate(officeDay(now + usualMs))
   const due = readDay(shownDue, now)
-  const byMachine = kind === 'backup' || kind === 'log'
+  const byMachine = !isForPeople(kind)
   const send = async (key: string) => {
     await api.askOffices({ kind, text, due: due ?? '', communes: to }, key)
     setOpened(false)

@@ -3,6 +3,7 @@ import type { Ask, AskedOffice } from '../../base/api/asks'
 import { showDate, showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { Chip } from '../../base/ui/Chip'
+import { CheckList } from '../../machine/node/Checks'
 import css from './asks.module.css'
 import { MachineFacts } from './MachineFacts'
 import { replyText } from './words'
@@ -32,6 +33,8 @@ export function Replies({ office }: { office: AskedOffice | undefined }) {
     <div key={i}>
       <Said text={replyText(reply, t)} by={reply.by} at={reply.at_ms} />
       {reply.machine !== undefined && <MachineFacts machine={reply.machine} />}
+      {reply.report !== undefined && <CheckList checks={reply.report.findings} />}
+      {reply.report?.omitted !== undefined && <p>{t('asks.more', { n: reply.report.omitted })}</p>}
     </div>
   ))
 }

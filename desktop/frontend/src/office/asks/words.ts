@@ -2,16 +2,22 @@ import type { Ask, AskedOffice, AskReply } from '../../base/api/asks'
 import type { Translate } from '../../base/i18n'
 import { shortened } from '../../base/format/text'
 
-export const kinds = ['question', 'message', 'backup', 'log'] as const
+export const kinds = ['question', 'message', 'backup', 'log', 'doctor', 'verify', 'files'] as const
 export const states = ['failed', 'answered', 'arrived', 'queued'] as const
+
+/** Whether people reply to a kind of request. Machines answer the others by themselves. */
+export const isForPeople = (kind: Ask['kind']) => kind === 'question' || kind === 'message'
 
 export const brief = (text: string) => shortened(text, 120).replace(/\s+/g, ' ')
 
 export const stateText = (ask: Ask, state: AskedOffice['state'], t: Translate) =>
   t(state === 'answered' ? `asks.answered.${ask.kind}` : `asks.state.${state}`)
 
-export const replyText = ({ outcome, text }: AskReply, t: Translate) =>
-  outcome === 'said' ? text : t(`asks.outcome.${outcome}`)
+export function replyText({ outcome, text, report }: AskReply, t: Translate): string {
+  if (outcome === 'said') return text
+  const problems = (report?.findings.filter(({ result }) => result !== 'ok').length ?? 0) + (report?.omitted ?? 0)
+  return problems > 0 ? t('asks.problems', { n: problems }) : t(`asks.outcome.${outcome}`)
+}
 
 /** "12 xã · 9 đã làm, 3 chờ lần nối tới" */
 export function countsText(ask: Ask, t: Translate): string {

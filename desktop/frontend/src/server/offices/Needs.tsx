@@ -26,11 +26,15 @@ const urgency = [
   'silent',
   'missing',
   'disk',
+  'damage',
   'refused',
   'files',
   'clock',
   'power',
   'backup',
+  'drive',
+  'no-backup',
+  'outdated',
 ]
 
 /** So many leave room on the screen for who is silent and why. */
@@ -122,8 +126,9 @@ function needDetail(need: OfficeNeed, office: Office, now: number, t: Translate)
       ? [t(need.value > 0 ? 'watch.neighbours' : 'watch.noReason'), office.expected.note]
       : []),
     need.kind === 'locked' && t('watch.unlockHow'),
-    !['silent', 'lost', 'missing', 'locked'].includes(need.kind) &&
+    !['silent', 'lost', 'missing', 'locked', 'outdated'].includes(need.kind) &&
       t('offices.needSince', { at: showSince(need.since_ms, now) }),
+    need.kind === 'outdated' && t('offices.needsUpdate'),
     office.unsent > 0 && t('offices.waits', { n: office.unsent }),
     office.needs.length > 1 && t('offices.more', { n: office.needs.length - 1 }),
   )

@@ -67,7 +67,7 @@ export function needText(need: OfficeNeed, office: Office, now: number, t: Trans
       if (value >= 24 * 60) return t('offices.need.clockDay', { day: showDay(now + need.value * 60_000) })
       return t(need.value > 0 ? 'offices.need.clockAhead' : 'offices.need.clockBehind', { value })
     default:
-      return t(`offices.need.${need.kind}`, { value })
+      return t(`offices.need.${need.kind}`, { value, version: need.version ?? '' })
   }
 }
 
