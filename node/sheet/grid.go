@@ -53,7 +53,7 @@ func (g *grid) restart() {
 
 // stored is a cell as a file stores it.
 type stored struct {
-	kind    string // as .xlsx names it: "n" for a number, "b" for true or false, "e" for an error, or else a text
+	kind    string // as .xlsx names it: "n" for a number, "d" for a date, "b" for a truth, "e" for an error, or a text
 	runs    []run
 	style   int
 	formula bool
@@ -91,6 +91,8 @@ func (g *grid) cellOf(s stored, text string) (cell Cell) {
 		cell = Cell{Text: strconv.FormatBool(text == "1")}
 	case s.kind == "n":
 		cell = g.number(text, look)
+	case s.kind == "d":
+		cell = isoDate(text, look)
 	default:
 		cell = g.memo.textCell(s.runs, look.font)
 	}

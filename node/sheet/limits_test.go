@@ -97,6 +97,16 @@ func hostileFiles() map[string]struct {
 		"merges":         {parts{Sheet: repeat(`<mergeCell ref="A1:B1"/>`, 500_000)}.Bytes(), errTooMuchContent},
 		"a merged text in a web page": {
 			[]byte("<table><tr><td rowspan=1000>" + long + repeat("<tr><td>1", 999) + "</table>"), errTooMuchContent},
+		"a merged text in XML": {[]byte(xmlWorkbook(xmlTable("A",
+			"<Row>"+xmlCell(`ss:MergeDown="9999"`, "String", long)+
+				repeat("</Row><Row>"+xmlCell(`ss:Index="2"`, "Number", "1"), 999)+"</Row>"))), errTooMuchContent},
+		"far cells in XML": {
+			[]byte(xmlWorkbook(xmlTable("A", "<Row>"+xmlCell(`ss:Index="99999999999"`, "Number", "1")+"</Row>"))),
+			tooWide(1)},
+		"a long row in XML": {
+			[]byte(xmlWorkbook(xmlTable("A", "<Row>"+repeat("<Cell/>", 400_000)+"</Row>"))), errLongRow},
+		"sheets in XML": {[]byte(xmlWorkbook(repeat("<Worksheet/>", maxSheets+1))), errTooManySheets},
+		"styles in XML": {[]byte(xmlWorkbook(repeat("<Style/>", maxStyles+1))), errTooManyStyles},
 		"a shared text in .xls": {old{
 			Globals: biff(recordSST, uint32(1), uint32(1), len(testbook.Wide(long)), "\x01", testbook.Wide(long)),
 			Sheet:   oldCells,

@@ -1,6 +1,7 @@
 // Package sheet reads and writes tables in the formats that offices use: workbooks (.xlsx, and .xls for reading),
-// delimited text in Vietnam's encodings, and the HTML pages that some systems export with the extension .xls. A file's
-// format is detected from its content, never from its name. The package knows nothing about records.
+// delimited text in Vietnam's encodings, and the HTML pages and Excel's XML of 2003 that some systems export with the
+// extension .xls. A file's format is detected from its content, never from its name. The package knows nothing about
+// records.
 //
 // Rows are streamed when reading and writing, so memory use doesn't grow with their number; only an .xls file is held
 // in memory. Excelize lays out new workbooks, but the rows bypass it, because it holds a large sheet in memory or in
@@ -90,6 +91,7 @@ type Book struct {
 	Encoding  string // of a text; empty for a workbook
 	Delimiter byte   // of delimited text; else 0
 	Sheets    []*Sheet
+	Hidden    []string // the names of a workbook's hidden sheets, which aren't among Sheets
 	file      io.Closer
 }
 
@@ -146,10 +148,16 @@ func Open(open Opener, hint Hint) (*Book, error) {
 
 var errCompressed = refuse("tệp đang nén; hãy giải nén trước", "the file is compressed; unpack it first")
 
+// errWebWorkbook refuses Excel's own web pages, which keep each sheet in another part or file.
+var errWebWorkbook = refuse("tệp được lưu dạng trang web (Web Page); hãy mở bằng Excel rồi lưu thành .xlsx",
+	"the file was saved as a web page; open it in Excel and save it as .xlsx")
+
 // notTables are files that people bring by mistake, by their first bytes.
 var notTables = map[string]error{
 	// The first record of Excel 2, 3 and 4, and of later records without their container.
 	"\x09\x00\x04\x00": errTooOld, "\x09\x02\x06\x00": errTooOld, "\x09\x04\x06\x00": errTooOld, "\x09\x08": errTooOld,
+
+	"MIME-Ver": errWebWorkbook, "Mime-Ver": errWebWorkbook,
 
 	"%PDF":     refuse("đây là tệp PDF; hãy xuất danh sách ra Excel", "this is a PDF; export the list to Excel"),
 	"\x1f\x8b": errCompressed, "Rar!": errCompressed, "7z\xbc\xaf": errCompressed,

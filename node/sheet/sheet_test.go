@@ -83,6 +83,8 @@ func TestAnUploadIsSealedOnTheDisk(t *testing.T) {
 func FuzzRows(f *testing.F) {
 	f.Add([]byte(`<worksheet><row r="2"><c r="B2" t="s"><v>0</v></c><c s="0"><f/><v>1e4</v></c></row><row><c><v>1</v></c></row><mergeCell ref="B2:B3"/></worksheet>`))
 	f.Add([]byte(`<table><tr><td rowspan=2 colspan=2>a<td>b<tr><td>c</table>`))
+	f.Add([]byte(sameTableAsXML))
+	f.Add([]byte(sameTableAsHTML))
 	f.Add([]byte("a;\"b\r\n\";\xd4\r"))
 	f.Fuzz(func(t *testing.T, content []byte) {
 		shared := &catalog{

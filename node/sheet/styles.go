@@ -170,6 +170,23 @@ func (c *catalog) number(stored string, s style) Cell {
 	return Cell{Text: text, Kind: Number, Shown: s.shown(n, text)}
 }
 
+// isoDate reads a date that is stored as 2026-12-15T08:30:00.000, with or without its time.
+func isoDate(stored string, s style) Cell {
+	for _, layout := range []string{"2006-01-02T15:04:05", "2006-01-02 15:04:05", "2006-01-02T15:04", time.DateOnly} {
+		t, err := time.Parse(layout, strings.TrimSuffix(stored, "Z"))
+		switch {
+		case err != nil:
+			continue
+		case t.Year() == 1899 && t.YearDay() >= 364: // the day that a time alone is given
+			return Cell{Text: t.Format("15:04")}
+		case s.month && t.Day() == 1:
+			return Cell{Text: t.Format(DateLayout), Kind: Date, Shown: t.Format("1/2006")}
+		}
+		return Cell{Text: t.Format(DateLayout), Kind: Date}
+	}
+	return Cell{Text: stored}
+}
+
 // These convert between Unix time and a workbook's dates, which count days from the end of 1899.
 const (
 	serialOf1970 = 25569

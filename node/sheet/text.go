@@ -14,7 +14,7 @@ import (
 const delimiters = ",;\t|"
 
 var (
-	markupStart = regexp.MustCompile(`(?i)^\s*<(\?xml|!|html|head|meta|body|style|div|table|workbook|h[1-6]|p\b)`)
+	markupStart = regexp.MustCompile(`(?i)^\s*<(\?xml|!|html|head|meta|body|style|div|table|h[1-6]|p\b)`)
 	sepLine     = regexp.MustCompile(`^"?sep=([,;\t|])`) // tells Excel the delimiter
 )
 
@@ -33,6 +33,9 @@ func openText(open Opener, hint Hint) (*Book, error) {
 	}
 	if err != nil {
 		return nil, err
+	}
+	if xmlBookStart.Match(sample) {
+		return openXMLBook(open, set)
 	}
 	book, scan := &Book{Encoding: set.name}, scanMarkup
 	if !markupStart.Match(sample) {

@@ -22,6 +22,7 @@ var errBroken = refuse("không mở được bảng tính này: tệp hỏng ho�
 
 // workbook is an .xlsx file.
 type workbook struct {
+	hidden []string // the names of hidden sheets
 	catalog
 	parts       map[string]*zip.File // by name in lower case
 	folder      string               // of the main part, from which relative names count
@@ -37,6 +38,7 @@ func openWorkbook(open Opener) (*Book, error) {
 	book := &Book{file: file}
 	if err = w.unzip(file); err == nil {
 		book.Sheets, err = w.sheets()
+		book.Hidden = w.hidden
 	}
 	if err != nil {
 		return nil, errors.Join(broken(err), file.Close())
@@ -186,7 +188,11 @@ func (w *workbook) sheets() ([]*Sheet, error) {
 	taken := map[*zip.File]bool{}
 	for _, s := range index.Sheets {
 		name, ok := worksheets[s.ID]
-		if !ok || s.State != "" && s.State != "visible" {
+		if !ok {
+			continue
+		}
+		if s.State != "" && s.State != "visible" {
+			w.hidden = append(w.hidden, fmt.Sprintf("%.255s", s.Name))
 			continue
 		}
 		part := w.find(name)

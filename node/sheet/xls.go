@@ -50,7 +50,8 @@ type oldWorkbook struct {
 type sheetEntry struct {
 	name   string
 	offset int  // in the stream
-	shown  bool // it is a worksheet, and isn't hidden
+	table  bool // it is a worksheet, and no chart or macro
+	hidden bool
 }
 
 func openOldWorkbook(open Opener) (*Book, error) {
@@ -70,7 +71,13 @@ func openOldWorkbook(open Opener) (*Book, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Book{Sheets: sheets}, nil
+	book := &Book{Sheets: sheets}
+	for _, e := range w.entries {
+		if e.table && e.hidden {
+			book.Hidden = append(book.Hidden, e.name)
+		}
+	}
+	return book, nil
 }
 
 // readWhole reads an .xls file into memory. It measures the file first, so that it allocates no more than its size.
@@ -238,7 +245,7 @@ func (w *oldWorkbook) readSharedStrings(r *record) error {
 func (w *oldWorkbook) readSheetEntry(r *record) error {
 	const hiddenBits, worksheet = 3, 0
 	offset, state, kind := r.size(), r.uint8(), r.uint8()
-	w.entries = append(w.entries, sheetEntry{w.shortText(r), offset, state&hiddenBits == 0 && kind == worksheet})
+	w.entries = append(w.entries, sheetEntry{w.shortText(r), offset, kind == worksheet, state&hiddenBits != 0})
 	if len(w.entries) > maxSheets {
 		return errTooManySheets
 	}
@@ -248,7 +255,7 @@ func (w *oldWorkbook) readSheetEntry(r *record) error {
 // sheets lists the worksheets that a person sees. Each ends where the next begins, so no record is read for two.
 func (w *oldWorkbook) sheets(stream []byte) (sheets []*Sheet, err error) {
 	for i, e := range w.entries {
-		if !e.shown {
+		if !e.table || e.hidden {
 			continue
 		}
 		end := len(stream)

@@ -2,6 +2,7 @@ package sheet
 
 import (
 	"cmp"
+	"encoding/binary"
 	"math"
 	"slices"
 	"strconv"
@@ -151,6 +152,13 @@ func (s *oldWorksheet) readResult(r *record, style int) stored {
 	case kind == truth, kind == failure:
 		return storedTruth(int(bits>>16&0xff), kind == failure)
 	case kind != text:
+		const flagsAndChain = 6
+		if tokens := r.data[min(flagsAndChain, len(r.data)):]; s.book.version == excel97 && len(tokens) >= 2 {
+			length := int(binary.LittleEndian.Uint16(tokens))
+			if givesNumber(record{data: tokens[2:min(2+length, len(tokens))]}) {
+				return stored{}
+			}
+		}
 		return stored{kind: "str", runs: []run{{}}}
 	}
 	for next := recordAt(r.rest); ; next = recordAt(next.rest) {
