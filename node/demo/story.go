@@ -61,7 +61,8 @@ func (s *story) playDays(n *neighbour) error {
 		for i, m := range n.machines {
 			h := n.habit
 			if i > 0 { // a laptop goes home in the evening
-				h = habit{days: h.days, often: h.often, bye: h.bye, version: h.version, update: h.update, backup: h.backup}
+				h = habit{days: h.days, often: h.often, bye: h.bye, version: h.version, update: h.update,
+					backup: h.backup}
 			}
 			for day := midnight(n.joined); day.Before(n.ends); day = day.AddDate(0, 0, 1) {
 				if h.on(day) && s.draw.Float64() < h.often {

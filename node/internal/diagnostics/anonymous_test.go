@@ -43,7 +43,7 @@ func TestAnonymousProblemsKeepNumbersAndLoseNamesPathsAndErrors(t *testing.T) {
 			t.Errorf("%q is missing from %s", want, outside)
 		}
 	}
-	testkit.Equal(t, "the first and the last", problems[0].Result+" "+problems[len(problems)-1].Result, "failed warning")
+	testkit.Equal(t, "first and last", problems[0].Result+" "+problems[len(problems)-1].Result, "failed warning")
 }
 
 func TestAHealthyMachineHasNoAnonymousProblems(t *testing.T) {

@@ -60,8 +60,10 @@ var verifyGroups = map[string]struct {
 	result       string
 	what, advice node.Text
 }{
-	"store":   {resultFailed, node.Text{VI: "Số chỗ hỏng trong kho dữ liệu", EN: "Damaged places in the store"}, repair},
-	"records": {resultFailed, node.Text{VI: "Số lỗi trong hồ sơ và mục lục", EN: "Faults in records and indexes"}, repair},
+	"store": {resultFailed,
+		node.Text{VI: "Số chỗ hỏng trong kho dữ liệu", EN: "Damaged places in the store"}, repair},
+	"records": {resultFailed,
+		node.Text{VI: "Số lỗi trong hồ sơ và mục lục", EN: "Faults in records and indexes"}, repair},
 	"certificates": {resultFailed,
 		node.Text{VI: "Số tệp chứng thư bị mất hoặc hỏng", EN: "Missing or damaged certificates"}, repairFromBackup},
 	"attachments": {resultFailed,
@@ -71,7 +73,7 @@ var verifyGroups = map[string]struct {
 	"attachments/foreign": {resultWarning,
 		node.Text{VI: "Số tệp lạ nằm giữa các tệp đính kèm", EN: "Foreign files among the attachments"}, verifyThere},
 	"attachments/unknown": {resultWarning,
-		node.Text{VI: "Số phần tệp đính kèm chưa kiểm tra được", EN: "Parts of the attachments left unchecked"}, repair},
+		node.Text{VI: "Số phần đính kèm chưa kiểm tra được", EN: "Unchecked parts of the attachments"}, repair},
 	"erasure": {resultWarning,
 		node.Text{VI: "Số lệnh xóa chưa thực hiện trọn vẹn", EN: "Erasures that aren't complete"}, verifyThere},
 	"other": {resultFailed, node.Text{VI: "Số lỗi khác", EN: "Other faults"}, verifyThere},
@@ -79,7 +81,8 @@ var verifyGroups = map[string]struct {
 
 var (
 	repair = node.Text{
-		VI: "Nhờ xã dừng chương trình rồi chạy vungxa repair.", EN: "Have the office stop the node and run vungxa repair.",
+		VI: "Nhờ xã dừng chương trình rồi chạy vungxa repair.",
+		EN: "Have the office stop the node and run vungxa repair.",
 	}
 	repairFromBackup = node.Text{
 		VI: "Nhờ xã dừng chương trình rồi chạy vungxa repair --from BẢN_SAO_LƯU.",
@@ -124,7 +127,8 @@ func (m machine) recoverFiles(ctx context.Context) (found []asks.CheckFinding, e
 			"Files that are still missing: %d. The machine asks the office's other machines and the province for them.",
 			lost-restored)
 		missing.Advice = &node.Text{
-			VI: "Nếu trang Các xã vẫn báo mất tệp, hãy nhờ xã cắm ổ sao lưu và xem mục cách ly của phần mềm diệt vi-rút.",
+			VI: "Nếu trang Các xã vẫn báo mất tệp, hãy nhờ xã cắm ổ sao lưu " +
+				"và xem mục cách ly của phần mềm diệt vi-rút.",
 			EN: "If Communes goes on naming lost files, have the office connect its backup drive and look in the " +
 				"antivirus program's quarantine.",
 		}

@@ -231,8 +231,7 @@ export const officesEn = {
       drive:
         'Its backup drive is missing or doesn’t work; no backup for {{value}} {{value, plural(one: day; other: days)}}',
       'no-backup': 'None of its machines has ever made a backup',
-      outdated:
-        'Its program ({{version}}) is too old for {{value}} {{value, plural(one: item; other: items)}} that the province has sent',
+      outdated: 'Its program ({{version}}) is too old for {{value}} sent {{value, plural(one: item; other: items)}}',
     },
     needSince: 'since {{at}}',
     needsUpdate: 'send it a newer release',
