@@ -79,16 +79,23 @@ func readName(encoded element) (name pkix.Name) {
 
 // trust reports whether the signer's certificate leads to a trusted one at the time of the signature.
 func (s signedData) trust(trusted []*x509.Certificate, at time.Time) Trust {
-	roots, intermediates := poolOf(trusted), poolOf(issuedBy(trusted, s.certificates))
+	carried := issuedBy(trusted, s.certificates)
+	roots, intermediates, first := poolOf(trusted), poolOf(carried), s.signer
+	if isIssuedWithSHA1(s.signer) { // Package x509 refuses that step, so its chain begins with the issuer.
+		first = issuerBySHA1(s.signer, slices.Concat(trusted, carried))
+	}
 	chainsAt := func(at time.Time) bool {
-		_, err := s.signer.Verify(x509.VerifyOptions{
+		if at.Before(s.signer.NotBefore) || at.After(s.signer.NotAfter) {
+			return false
+		}
+		_, err := first.Verify(x509.VerifyOptions{
 			Roots: roots, Intermediates: intermediates, CurrentTime: at,
 			KeyUsages: []x509.ExtKeyUsage{x509.ExtKeyUsageAny},
 		})
 		return err == nil
 	}
 	switch {
-	case s.signer.Raw == nil, !maySign(s.signer):
+	case first == nil, s.signer.Raw == nil, !maySign(s.signer):
 		return Unconfirmed
 	case chainsAt(at):
 		return Confirmed
@@ -96,6 +103,22 @@ func (s signedData) trust(trusted []*x509.Certificate, at time.Time) Trust {
 		return OutOfTerm
 	}
 	return Unconfirmed
+}
+
+func isIssuedWithSHA1(c *x509.Certificate) bool {
+	return c.SignatureAlgorithm == x509.SHA1WithRSA || c.SignatureAlgorithm == x509.ECDSAWithSHA1
+}
+
+// issuerBySHA1 returns the authority that has signed a certificate with SHA-1, or nil.
+func issuerBySHA1(c *x509.Certificate, authorities []*x509.Certificate) *x509.Certificate {
+	for _, authority := range authorities {
+		mayIssue := authority.IsCA && (authority.KeyUsage == 0 || authority.KeyUsage&x509.KeyUsageCertSign != 0)
+		if mayIssue && bytes.Equal(c.RawIssuer, authority.RawSubject) && len(c.UnhandledCriticalExtensions) == 0 &&
+			authority.CheckSignature(c.SignatureAlgorithm, c.RawTBSCertificate, c.Signature) == nil {
+			return authority
+		}
+	}
+	return nil
 }
 
 // maySign reports whether a certificate is meant for signing documents, unlike that of a web server. Authorities name

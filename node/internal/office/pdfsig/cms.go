@@ -120,7 +120,8 @@ func (s signedData) verifyDigest(digest []byte, failure State) State {
 		valid = ecdsa.VerifyASN1(key, digest, s.signature)
 	case *rsa.PublicKey:
 		if s.algorithm.oid() != oidPSS {
-			valid = rsa.VerifyPKCS1v15(key, s.hash, digest, s.signature) == nil
+			valid = rsa.VerifyPKCS1v15(key, s.hash, digest, s.signature) == nil ||
+				rsa.VerifyPKCS1v15(key, 0, digestInfoWithoutNull(s.hash, digest), s.signature) == nil
 		} else if cmp.Or(hashes[s.algorithm.at(1).tagged(tagFirst).at(0).oid()], crypto.SHA1) == s.hash {
 			valid = rsa.VerifyPSS(key, s.hash, digest, s.signature, nil) == nil
 		} else {
@@ -135,10 +136,27 @@ func (s signedData) verifyDigest(digest []byte, failure State) State {
 	return Valid
 }
 
-// weak reports whether the signature relies on SHA-1 or on a short key.
+// digestInfoWithoutNull returns a digest as some signers' programs encode it: its algorithm lacks the NULL that stands
+// for no parameters. Comparing with exactly these bytes leaves no room for a forgery, as lenient parsing would.
+func digestInfoWithoutNull(hash crypto.Hash, digest []byte) []byte {
+	const sequence, octets = 0x30, 0x04
+	oid := encodedOIDs[hash]
+	algorithm := append([]byte{sequence, byte(len(oid))}, oid...)
+	content := slices.Concat(algorithm, []byte{octets, byte(len(digest))}, digest)
+	return append([]byte{sequence, byte(len(content))}, content...)
+}
+
+var encodedOIDs = map[crypto.Hash]string{
+	crypto.SHA1:   "\x06\x05\x2b\x0e\x03\x02\x1a",
+	crypto.SHA256: "\x06\x09\x60\x86\x48\x01\x65\x03\x04\x02\x01",
+	crypto.SHA384: "\x06\x09\x60\x86\x48\x01\x65\x03\x04\x02\x02",
+	crypto.SHA512: "\x06\x09\x60\x86\x48\x01\x65\x03\x04\x02\x03",
+}
+
+// weak reports whether the signature or its certificate relies on SHA-1, or on a short key.
 func (s signedData) weak() bool {
 	key, isRSA := s.signer.PublicKey.(*rsa.PublicKey)
-	return s.hash == crypto.SHA1 || isRSA && key.N.BitLen() < 2048
+	return s.hash == crypto.SHA1 || isIssuedWithSHA1(s.signer) || isRSA && key.N.BitLen() < 2048
 }
 
 func sum(algorithm crypto.Hash, parts ...[]byte) []byte {

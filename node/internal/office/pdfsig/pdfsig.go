@@ -53,6 +53,8 @@ type PDFCheck struct {
 
 	AddedBytes       int `json:"added_bytes" doc:"What follows the last valid signature, and is signed by nobody."`
 	AddedAnnotations int `json:"added_annotations" doc:"The notes, stamps and form fields among that."`
+	// AddedUnseen makes an addition a remark, and no reason to distrust the pages.
+	AddedUnseen bool `json:"added_unseen,omitempty" doc:"It changes nothing that is shown, as with validation data."`
 }
 
 // PDFSignature is one signature of a file. Its names are the certificate's, and count only if Trust confirms them.
@@ -66,7 +68,7 @@ type PDFSignature struct {
 	SignedMS    int64 `json:"signed_ms,omitempty" doc:"As the signer claims. Time stamps aren't checked."`
 	SignedBytes int   `json:"signed_bytes" doc:"The length that the file had when it was signed; 0 if unknown."`
 	Expired     bool  `json:"expired,omitempty" doc:"The certificate's term has ended by now."`
-	Weak        bool  `json:"weak,omitempty" doc:"It uses SHA-1, or an RSA key of fewer than 2048 bits."`
+	Weak        bool  `json:"weak,omitempty" doc:"It or its certificate uses SHA-1, or an RSA key below 2048 bits."`
 
 	PagesDiffer bool `json:"pages_differ,omitempty" doc:"Pages or notes have changed since, or can't be compared."`
 }
@@ -113,6 +115,7 @@ func Check(data []byte, trusted []*x509.Certificate, now time.Time) PDFCheck {
 	for i, signature := range result.Signatures {
 		result.Signatures[i].PagesDiffer = signature.State == Valid && !file.SamePagesAt(signature.SignedBytes)
 	}
+	result.AddedUnseen = result.AddedBytes > 0 && file.ShowsTheSameAt(signed)
 	return result
 }
 
@@ -133,9 +136,11 @@ func checkSignature(data []byte, field pdf.Signature, trusted []*x509.Certificat
 	if result.State = Changed; ok {
 		result.State = message.verify(before, after)
 	}
-	at := now
-	if claimed, ok := claimedTime(message, field, before, after); ok {
-		at, result.SignedMS = claimed, claimed.UnixMilli()
+	at, isDated := claimedTime(message, field, before, after)
+	if isDated {
+		result.SignedMS = at.UnixMilli()
+	} else {
+		at = now
 	}
 	if signer := message.signer; signer != nil {
 		result.Signer, result.Body = NameOf(signer.Subject), bodyOf(signer.Subject)
@@ -143,7 +148,10 @@ func checkSignature(data []byte, field pdf.Signature, trusted []*x509.Certificat
 		result.Expired, result.Weak = now.After(signer.NotAfter), message.weak()
 	}
 	if result.State == Valid {
-		result.Trust = message.trust(trusted, at)
+		// An unknown time doesn't show that the signature was made outside the certificate's term.
+		if result.Trust = message.trust(trusted, at); !isDated && result.Trust == OutOfTerm {
+			result.Trust = Confirmed
+		}
 	}
 	return result
 }
@@ -166,7 +174,7 @@ func claimedTime(message signedData, field pdf.Signature, before, after []byte) 
 	if at, ok := message.signingTime(); ok {
 		return at, true
 	}
-	text := strings.ReplaceAll(strings.TrimPrefix(field.Time, "D:"), "'", "")
+	text := strings.ReplaceAll(strings.TrimPrefix(pdf.Unescape(field.Time), "D:"), "'", "")
 	at, err := time.Parse("20060102150405Z0700", strings.Replace(text, "Z0000", "Z", 1))
 	return at, err == nil && (bytes.Contains(before, []byte(field.Time)) || bytes.Contains(after, []byte(field.Time)))
 }

@@ -10113,6 +10113,8 @@ export interface components {
              * @description What follows the last valid signature, and is signed by nobody.
              */
             added_bytes: number;
+            /** @description It changes nothing that is shown, as with validation data. */
+            added_unseen?: boolean;
             /** @description In the order in which they were made. */
             signatures: components["schemas"]["PDFSignature"][];
             /** @enum {string} */
@@ -10145,7 +10147,7 @@ export interface components {
              * @enum {string}
              */
             trust: "confirmed" | "unconfirmed" | "out_of_term";
-            /** @description It uses SHA-1, or an RSA key of fewer than 2048 bits. */
+            /** @description It or its certificate uses SHA-1, or an RSA key below 2048 bits. */
             weak?: boolean;
         };
         Pack: {

@@ -68,7 +68,7 @@ function Findings({ check, ...props }: Props & { check: SignatureCheck }) {
         {added > 0 && (
           <p>
             {t('signatures.added', { size: showBytes(added, language) })}{' '}
-            {count > 0 && t('signatures.annotations', { count })}
+            {check.added_unseen === true ? t('signatures.unseen') : count > 0 && t('signatures.annotations', { count })}
           </p>
         )}
         {unconfirmed && (
@@ -110,7 +110,7 @@ function Signers({ record, file, signatures }: Props & { signatures: Signature[]
       id: 'time',
       header: t('signatures.time'),
       width: 'fit',
-      value: ({ signed_ms: ms }) => (ms === undefined ? null : showMoment(ms)),
+      value: ({ signed_ms: ms }) => (ms === undefined ? t('signatures.nameless') : showMoment(ms)),
     },
     {
       id: 'result',

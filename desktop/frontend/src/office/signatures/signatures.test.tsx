@@ -46,6 +46,10 @@ test.each([
   ['unconfirmed', checkOf({}, { trust: 'out_of_term' }, {})],
   ['added', checkOf({ added_bytes: 1 }, {})],
   ['added', checkOf({ added_bytes: 1 }, { pages_differ: true })],
+  ['confirmed', checkOf({ added_bytes: 1, added_unseen: true }, {})],
+  ['weak', checkOf({ added_bytes: 1, added_unseen: true }, { weak: true })],
+  ['unconfirmed', checkOf({ added_bytes: 1, added_unseen: true }, { trust: 'unconfirmed' })],
+  ['edited', checkOf({ added_bytes: 1, added_unseen: true }, { pages_differ: true }, {})],
   ['edited', checkOf({}, { pages_differ: true }, {})],
   ['unchecked', checkOf({}, { state: 'damaged' }, {})],
   ['unchecked', checkOf({}, {}, { state: 'unsupported' })],
@@ -67,6 +71,13 @@ test('an addition is reported beside an unconfirmed signer, with the file as it 
   expect(findings.getByText(/được thêm 100 .* 2 ghi chú/)).toBeTruthy()
   expect(findings.getByText('Khớp, chưa xác nhận người ký')).toBeTruthy()
   expect(findings.getByRole('button', { name: 'Tải bản lúc ký' })).toBeTruthy()
+})
+
+test('an addition that shows nothing is a remark, and a weak signature is not called intact', async () => {
+  const check = checkOf({ added_bytes: 100, added_unseen: true }, { weak: true, signed_bytes: 800 })
+  const findings = await open(check, 'Ký bằng thuật toán cũ')
+  expect(findings.getByText(/được thêm 100 .* không làm đổi nội dung/)).toBeTruthy()
+  expect(findings.queryByText(/còn nguyên/)).toBeNull()
 })
 
 test('a change between two signatures is named at the first', async () => {

@@ -1,6 +1,7 @@
 package pdf
 
 import (
+	"bytes"
 	"crypto/sha256"
 	"fmt"
 	"maps"
@@ -26,6 +27,47 @@ func (f *File) SamePagesAt(length int) bool {
 	same := earlier.read() == nil && earlier.pagesDigest() == now
 	f.scanned = earlier.scanned
 	return same && !earlier.exhausted() && !f.exhausted()
+}
+
+// catalogKeys are the entries of the catalog, beside the pages, that can change what a viewer shows or does.
+var catalogKeys = []name{"AcroForm", "OCProperties", "OpenAction", "AA", "Names", "NeedsRendering", "Collection"}
+
+// ShowsTheSameAt reports whether all that follows a length is data that no viewer shows, such as the file's properties
+// or what is needed to validate its signatures. Nobody has signed that part, so unlike [File.SamePagesAt] it also
+// compares signatures' appearances, forms, layers and actions, and it requires a well-formed revision.
+func (f *File) ShowsTheSameAt(length int) bool {
+	added := bytes.Trim(f.data[length:], spaces)
+	if len(added) == 0 {
+		return true
+	}
+	if f.rebuilt || !bytes.Contains(added, []byte("startxref")) || !bytes.HasSuffix(added, []byte("%%EOF")) {
+		return false
+	}
+	// Some viewers search for the objects themselves, and so find those that the cross-references leave out.
+	for _, rebuild := range []bool{false, true} {
+		earlier, isRead := f.strictDigest(length, rebuild)
+		if now, isNowRead := f.strictDigest(len(f.data), rebuild); !isRead || !isNowRead || now != earlier {
+			return false
+		}
+	}
+	return true
+}
+
+// strictDigest sums up all that the file showed when it had a length. All revisions share the budget for reading.
+func (f *File) strictDigest(length int, rebuild bool) (sum digest, ok bool) {
+	revision := newFile(f.data[:length])
+	revision.strict, revision.scanned = true, f.scanned
+	if ok = revision.read() == nil; ok && rebuild {
+		revision.rebuildCrossReferences()
+	}
+	pages := revision.pagesDigest()
+	parts := pages[:]
+	for _, key := range catalogKeys {
+		part := revision.digestOf(revision.dict(revision.root)[key], false, 0)
+		parts = append(parts, part[:]...)
+	}
+	f.scanned = revision.scanned
+	return sha256.Sum256(parts), ok && !revision.exhausted()
 }
 
 type digest = [sha256.Size]byte
@@ -84,6 +126,11 @@ func (f *File) digestOfObject(id ref, isPage bool, depth int) digest {
 // shown returns an entry of a dictionary, or nil if it doesn't count.
 func (f *File) shown(entries dict, key name, isPage bool) any {
 	switch {
+	case f.strict: // Only the ways back up the tree, and to other pages, are left out.
+		if isPage && key == "Parent" || entries["Rect"] != nil && (key == "P" || key == "Dest") ||
+			entries["TransformMethod"] != nil && key == "Data" {
+			return nil
+		}
 	case isPage && key == "Annots":
 		all, _ := f.resolve(entries[key]).([]any)
 		if all = slices.DeleteFunc(slices.Clone(all), f.isSignature); len(all) > 0 {

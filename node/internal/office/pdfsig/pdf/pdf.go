@@ -30,7 +30,7 @@ type Signature struct {
 	Format    string // its SubFilter, such as "adbe.pkcs7.detached"
 	ByteRange []int  // pairs of an offset and a length; -1 stands for what isn't a whole number
 	Contents  []byte
-	Time      string // as the signer's program wrote it, such as "D:20260305093000+07'00'"
+	Time      string // as the signer's program wrote it, such as "D:20260305093000+07'00'"; see [Unescape]
 }
 
 // File is a PDF whose signatures were found.
@@ -44,7 +44,9 @@ type File struct {
 	streams map[ref]*objectStream
 	digests map[ref]digest
 
+	strict          bool // a digest covers signatures' appearances and links too
 	encrypted       bool
+	rebuilt         bool // the cross-references couldn't be used
 	damaged         bool // an object wasn't where the cross-references said
 	depth           int  // of the objects that are being loaded
 	memory, scanned int  // what has been spent
@@ -69,6 +71,7 @@ func (f *File) read() error {
 	}
 	found := f.readCrossReferences() && f.findSignatures()
 	if (!found || f.damaged) && !f.encrypted {
+		f.rebuilt = true
 		f.rebuildCrossReferences() // Viewers do the same, so the officer may well see a document.
 		found = f.findSignatures()
 	}
@@ -125,7 +128,7 @@ func (f *File) signature(value dict) Signature {
 	format, _ := f.resolve(value["SubFilter"]).(name)
 	contents, _ := f.resolve(value["Contents"]).([]byte)
 	time, _ := f.resolve(value["M"]).([]byte)
-	return Signature{string(format), f.numbers(value["ByteRange"]), contents, string(time[:min(len(time), 32)])}
+	return Signature{string(format), f.numbers(value["ByteRange"]), contents, string(time[:min(len(time), 128)])}
 }
 
 // AnnotationsFrom counts the notes, stamps and form fields that were added or rewritten at an offset or later. It

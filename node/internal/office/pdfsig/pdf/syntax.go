@@ -2,6 +2,7 @@ package pdf
 
 import (
 	"bytes"
+	"regexp"
 	"strconv"
 	"strings"
 )
@@ -202,4 +203,16 @@ func (p *parser) literalString() []byte {
 		}
 	}
 	return bytes.TrimSuffix(p.take(n), []byte(")"))
+}
+
+var stringEscape = regexp.MustCompile(`\\([0-7]{1,3}|.)`)
+
+// Unescape resolves the escapes of a date: octal codes, and a backslash before a plain character.
+func Unescape(date string) string {
+	return stringEscape.ReplaceAllStringFunc(date, func(escape string) string {
+		if code, err := strconv.ParseUint(escape[1:], 8, 8); err == nil {
+			return string(rune(code))
+		}
+		return escape[1:]
+	})
 }
