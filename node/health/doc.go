@@ -5,6 +5,7 @@
 // The newest heartbeat is sent with the first message of a sync session. The receiver replies with what it has and
 // which gap it wants filled, and those older heartbeats are sent when the connection is idle. A machine reports to the
 // province's hub. Only while it has no connection to the hub does it report to the office's other machines, which then
-// relay its heartbeats. The main machine always gives them its own, which is how they know of its backups.
+// relay its heartbeats. The main machine always gives them its own and the others' newest, which is how they know of
+// its backups and of a silent colleague.
 // A province's members merge what each of them has received (members.go).
 package health

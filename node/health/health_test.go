@@ -176,7 +176,45 @@ func TestOnlyTheMainMachineReportsToColleaguesWhileItReachesTheProvince(t *testi
 	v.meet(box, boxID, laptop, laptopID)
 	testkit.Equal(t, "the main machine's newest heartbeat", laptop.Machines()[boxID].Last.Number, 3)
 	testkit.Equal(t, "the laptop's heartbeats", v.held(box, laptopID), 0)
-	testkit.Equal(t, "another PC's heartbeats at the laptop", v.held(laptop, otherID), 0)
+	testkit.Equal(t, "another PC's heartbeats at the laptop", v.held(laptop, otherID), 1)
+}
+
+func TestOfficeRecordsWhenItRanAndHeardItsMachines(t *testing.T) {
+	v := newValley(t)
+	box, boxID := v.open(1, identity.RoleBox)
+	pc, pcID := v.open(2, identity.RoleLaptop)
+	added, addedID := v.open(3, identity.RoleLaptop)
+	_, hubID := v.open(9, identity.RoleHub)
+	v.beats(pc, 1)
+	v.meet(box, boxID, pc, pcID)
+	heard := v.now
+	v.beats(box, 1)
+	box.Touch(hubID)
+	stored := v.reopen(boxID).Machines()
+	testkit.Equal(t, "the PC's hour", stored[pcID].Touched.Has(heard), true)
+	testkit.Equal(t, "its own hour", stored[boxID].Touched.Has(v.now), true)
+	testkit.Equal(t, "contacts with the server", box.LastContacts()[hubID], 0)
+
+	v.meet(box, boxID, added, addedID)
+	testkit.Equal(t, "a contact by an old heartbeat, at a new PC", added.LastContacts()[pcID], 0)
+	v.beats(pc, 1)
+	v.meet(box, boxID, pc, pcID)
+	v.meet(box, boxID, added, addedID)
+	testkit.Equal(t, "a contact by the next one", added.LastContacts()[pcID], v.now.UnixMilli())
+}
+
+func TestColleaguesHeartbeatsGoBeforeALongPast(t *testing.T) {
+	v := newValley(t)
+	box, boxID := v.open(1, identity.RoleBox)
+	pc, pcID := v.open(2, identity.RoleLaptop)
+	hub, hubID := v.open(9, identity.RoleHub)
+	v.beats(box, 200)
+	v.beats(pc, 1)
+	v.meet(box, boxID, pc, pcID)
+	for _, word := range testkit.Must(box.Write(hubID, 2)) {
+		testkit.Check(t, hub.Read(boxID, word))
+	}
+	testkit.Equal(t, "the PC's heartbeats from a full drive", v.held(hub, pcID), 1)
 }
 
 func TestARevokedMachinesRelayedHeartbeatIsNoContact(t *testing.T) {

@@ -46,7 +46,7 @@ type Keeper struct {
 	began    time.Time
 	self     self
 	started  bool                                   // this start is counted in self
-	machines map[crdt.Device]*fleet.Machine         // others, and on a hub this one too
+	machines map[crdt.Device]*fleet.Machine         // this one too
 	dirty    map[crdt.Device]bool                   // machines with unstored changes
 	touched  map[crdt.Device]bool                   // whose time of contact waits for the next Flush
 	digests  map[crdt.Device]string                 // cached digests of what members share about each machine
@@ -163,6 +163,9 @@ func (k *Keeper) Beat(b fleet.Beat) (bool, error) {
 	b.AtMin, b.UpMin = minutes(now), minutes(now)-min(minutes(now), minutes(k.began))
 	b.Starts, b.Cuts, b.OffMin = k.self.Starts, k.self.Cuts, k.self.OffMin
 	k.self.AliveMin = b.AtMin
+	if !k.hub && k.touch(k.machine(k.cfg.Own)) { // The others' silence is counted in the days on which this one ran.
+		k.changed(k.cfg.Own)
+	}
 	quiet := timeOf(b.AtMin).Sub(timeOf(k.self.Last.AtMin)).Abs()
 	if k.self.Number > 0 && !b.News(k.self.Last) && quiet < Repeat && !corrected {
 		return false, k.store()
@@ -275,14 +278,14 @@ func (k *Keeper) changed(d crdt.Device) {
 	delete(k.digests, d)
 }
 
-// Touch records a contact with machines. It does nothing except on a hub.
+// Touch records a contact with machines. An office's machine records none with a server.
 func (k *Keeper) Touch(devices ...crdt.Device) {
-	if !k.hub {
-		return
-	}
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	for _, d := range devices {
+		if !k.hub && k.isMember(d) {
+			continue
+		}
 		k.touched[d] = true
 		if k.touch(k.machine(d)) {
 			k.changed(d)

@@ -89,19 +89,19 @@ func (t *talk) Next(idle bool) ([]byte, error) {
 	if !idle {
 		return nil, nil
 	}
+	// The other machines' heartbeats go before this one's past, against which the peer counts their silence.
+	for d, m := range k.machines {
+		if to := m.Held.To(); d != t.peer && to > max(k.known[t.peer][d], t.told[d]) {
+			t.told[d] = to
+			if word, err := k.carried(d, to, to); word != nil || err != nil {
+				return word, err
+			}
+		}
+	}
 	if len(t.wanted) > 0 {
 		gap := t.wanted[0]
 		t.wanted = t.wanted[1:]
 		return k.fill(gap)
-	}
-	if besideHub {
-		return nil, nil
-	}
-	for d, m := range k.machines { // relay those of the office's other machines
-		if to := m.Held.To(); d != t.peer && to > max(k.known[t.peer][d], t.told[d]) {
-			t.told[d] = to
-			return k.carried(d, to, to)
-		}
 	}
 	return nil, nil
 }
@@ -239,10 +239,12 @@ func (k *Keeper) read(by crdt.Device, word []byte, live bool) (answer, gap fleet
 			k.cfg.Log.Warn("a peer told of a machine that isn't known here, or didn't sign it", "peer", by, "device", w.Device)
 			return answer, gap, nil
 		}
-		if m := k.machine(w.Device); !k.hub && len(m.Held) == 0 && w.From > 1 {
+		m := k.machine(w.Device)
+		if !k.hub && len(m.Held) == 0 && w.From > 1 {
 			m.Held, _ = m.Held.Add(1, w.From-1) // a relay starts with the first run that it gets
 		}
-		if m := k.machine(w.Device); k.hub && w.To() > m.Last.Number && (k.cfg.Revoked == nil || !k.cfg.Revoked(c)) {
+		maybeOld := !k.hub && m.Last.Number == 0 && w.Device != by // A new PC is told of long-silent colleagues too.
+		if w.To() > m.Last.Number && !maybeOld && (k.cfg.Revoked == nil || !k.cfg.Revoked(c)) {
 			k.touch(m) // a heartbeat counts as a contact, even if relayed
 			k.changed(w.Device)
 		}
@@ -318,6 +320,15 @@ func (k *Keeper) Write(to crdt.Device, most int) (words [][]byte, err error) {
 		}
 		words = append(words, word)
 	}
+	for d, m := range k.machines { // A long past of this machine's own must not crowd these out.
+		if newest := m.Held.To(); d != to && newest > k.known[to][d] && len(words) < most {
+			word, err := k.carried(d, newest, newest)
+			if err != nil {
+				return nil, err
+			}
+			words = append(words, word)
+		}
+	}
 	for len(words) < most && from < k.self.Number {
 		word, err := k.fill(fleet.Held{Device: k.cfg.Own, First: from, Last: k.self.Number - 1})
 		if err != nil {
@@ -333,15 +344,6 @@ func (k *Keeper) Write(to crdt.Device, most int) (words [][]byte, err error) {
 			from = w.To() + 1
 		case *fleet.Gone:
 			from = w.Last + 1
-		}
-	}
-	for d, m := range k.machines {
-		if newest := m.Held.To(); d != to && newest > k.known[to][d] && len(words) < most {
-			word, err := k.carried(d, newest, newest)
-			if err != nil {
-				return nil, err
-			}
-			words = append(words, word)
 		}
 	}
 	return slices.DeleteFunc(words, func(w []byte) bool { return len(w) == 0 }), nil
