@@ -53,6 +53,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/idempotency"
 	"github.com/vungxa/vungxa/node/internal/feature/findings"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/machine/attendance"
 	"github.com/vungxa/vungxa/node/internal/office/redating"
 	"github.com/vungxa/vungxa/node/internal/people/duplicates"
 	"github.com/vungxa/vungxa/node/officers"
@@ -176,6 +177,8 @@ type Config struct {
 	OnRoad  *roadmap.Office
 	// Writers lists the machines whose saves belong in the figures. It is nil if none is known.
 	Writers func() ([]overview.Machine, error)
+	// Attendance, unless nil, says which machines aren't in use, and which have joined and sent nothing.
+	Attendance func() ([]attendance.Machine, error)
 	// RolledBack reports whether this machine has gone back in time, and nobody has checked it yet. It may be nil.
 	RolledBack func() bool
 	// FileLoss returns [RecordFile.Loss] for an attachment that isn't here. It may be nil.

@@ -58,7 +58,7 @@ func (s *server) contacts() (map[string]overview.Contact, error) {
 	for _, o := range all.Offices {
 		contacts[o.Code] = overview.Contact{
 			State: fleet.State(o.State), LastMS: o.LastMS, Unheard: slices.Contains(unheard, o.Code),
-			MachineMissing: slices.ContainsFunc(o.Needs, func(n OfficeNeed) bool { return n.Kind == "missing" }),
+			MachineMissing: slices.ContainsFunc(o.Needs, officestatus.LacksMachine),
 		}
 	}
 	return contacts, err

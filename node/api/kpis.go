@@ -209,19 +209,33 @@ func (s *server) firstMonth(ctx context.Context, c *schema.Collection) (kpi.Mont
 	return m, nil
 }
 
-// coverage lists the devices whose saves the figures may include: all that are certified here, except provinces. It is
-// complete only while all others are connected to this node or to another member of its province, since a disconnected
-// device may have saves that are unknown here. After a rollback, a whole device may be unknown.
+// coverage lists the devices whose saves the figures may include: all that are known here, except provinces. It is
+// complete only while all others that are in use are connected to this node or to another member of its province, since
+// a disconnected device may have saves that are unknown here. After a rollback, a whole device may be unknown.
 func (s *server) coverage() (coverage, error) {
 	all, err := s.devices()
-	out := coverage{Complete: s.RolledBack == nil || !s.RolledBack()}
+	if err != nil {
+		return coverage{}, err
+	}
+	out, spare := coverage{Complete: s.RolledBack == nil || !s.RolledBack()}, map[string]bool{}
+	if s.Attendance != nil {
+		machines, err := s.Attendance()
+		if err != nil {
+			return coverage{}, err
+		}
+		for _, m := range machines {
+			if spare[m.Device.String()] = m.NotInUse; !m.Certified {
+				all = append(all, coveredDevice{Device: m.Device.String(), Name: m.Name, Role: "laptop"})
+			}
+		}
+	}
 	for _, d := range all {
 		if d.Role != "province" {
-			out.Complete = out.Complete && (d.Self || d.Connected || d.Lost != nil)
+			out.Complete = out.Complete && (d.Self || d.Connected || d.Lost != nil || spare[d.Device])
 			out.Devices = append(out.Devices, d)
 		}
 	}
-	return out, err
+	return out, nil
 }
 
 // devices lists all devices that are certified here.

@@ -32,6 +32,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/machine/accesslog"
+	"github.com/vungxa/vungxa/node/internal/machine/attendance"
 	"github.com/vungxa/vungxa/node/internal/machine/backupjournal"
 	"github.com/vungxa/vungxa/node/internal/machine/backups"
 	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
@@ -155,6 +156,7 @@ type Daemon struct {
 	checkpoints *checkpoints.Follower
 	revocation  *checkpoints.Notices
 	blocks      *blocklist.List
+	attendance  *attendance.Service
 	vault       *restricted.Vault
 
 	protector    *protection.Service

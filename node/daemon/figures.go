@@ -38,24 +38,40 @@ func (d *Daemon) Figures(ctx context.Context, o overview.Order, _ func(any) erro
 	return desk.Answer(ctx, o)
 }
 
-// Writers returns the offices' machines that aren't revoked, each with the saves that its last heartbeat announced
-// and that haven't arrived here. At a province, a commune that has no other is represented by a revoked one.
+// Writers returns the offices' machines that are in use, each with the saves that its last heartbeat announced and
+// that haven't arrived here. At a province, a commune that has no other is represented by a revoked one.
 func (d *Daemon) Writers() (all []overview.Machine, err error) {
 	if d.isCentre() {
 		return d.provinces()
 	}
 	pack := d.Pack()
 	devices, err := d.engine.Devices()
+	if err != nil {
+		return nil, err
+	}
 	held, beats, connected := map[crdt.Device]engine.Device{}, d.health.Machines(), d.cluster.Connected()
 	for _, of := range devices {
 		held[of.Device] = of
+	}
+	attending, err := d.attendance.From(devices, beats)
+	if err != nil {
+		return nil, err
+	}
+	spare := map[crdt.Device]bool{}
+	for _, m := range attending {
+		spare[m.Device] = m.NotInUse
+		if code := m.Commune(); !m.Certified && !m.NotInUse && packs.Organisation(code) == "" {
+			all = append(all, overview.Machine{
+				Name: m.Name, Commune: code, Office: overview.OfficeName(pack, code), Laptop: true, CompleteMS: m.JoinedMS,
+			})
+		}
 	}
 	var revoked []overview.Machine
 	for _, c := range d.self.Directory.All() {
 		for _, scope := range c.Scopes {
 			code, ok := strings.CutPrefix(string(scope), "c/")
 			isOffice := ok && packs.Organisation(code) == "" && c.Role != identity.RoleHub
-			if !isOffice || !d.self.Claims.Covers(scope) {
+			if !isOffice || !d.self.Claims.Covers(scope) || spare[c.Device] {
 				continue
 			}
 			m := overview.Machine{
@@ -76,7 +92,7 @@ func (d *Daemon) Writers() (all []overview.Machine, err error) {
 		overview.ConnectRelayed(all, d.opts.Now())
 		all = overview.AddRevoked(all, revoked, pack.Successors.Communes.Successor)
 	}
-	return all, err
+	return all, nil
 }
 
 // provinces is Writers at the centre: it lists the provinces. One whose uplink was revoked keeps what it had sent.

@@ -15,6 +15,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/joining/refound"
 	"github.com/vungxa/vungxa/node/internal/joining/setup"
 	"github.com/vungxa/vungxa/node/internal/machine/accesslog"
+	"github.com/vungxa/vungxa/node/internal/machine/attendance"
 	"github.com/vungxa/vungxa/node/internal/machine/backups"
 	"github.com/vungxa/vungxa/node/internal/machine/loopstatus"
 	"github.com/vungxa/vungxa/node/internal/machine/lostfiles"
@@ -112,6 +113,7 @@ func (d *Daemon) officeParts() []part.Part {
 		d.officeSheet.Part(),
 		d.passwordsPart(),
 		d.blocks.Part(),
+		d.attendance.Part(),
 		d.refoundingPart(),
 		d.checkpoints.HandBackPart(),
 		d.numberingPart(),
@@ -259,6 +261,7 @@ func describedRoutes() []route.Route {
 		backups.Routes(nil),
 		lostfiles.Routes(nil),
 		blocklist.Routes(nil),
+		attendance.Routes(nil),
 		refound.Routes(nil),
 		privacy.Routes(nil),
 		residents.Routes(nil),

@@ -17,7 +17,7 @@ func (d *Daemon) apiConfig() api.Config {
 		Auth: d.signIn.Auth, Office: d.signIn.Office, Tokens: d.integrations.Tokens, Revoked: d.revocation.Revoked(),
 		Acts: d.acts(), Access: d.accessLog().Note, Care: d.backups(), BeforeBackup: d.guard.AnnounceBackup,
 		Sticks: d.usb, Inviting: d.inviter(), Joining: d.provinceJoiner(), Visit: d.remotePages.Visit,
-		Writers: d.Writers, Merges: d.duplicates(), Adapters: authorityAdapters(),
+		Writers: d.Writers, Attendance: d.attendance.Machines, Merges: d.duplicates(), Adapters: authorityAdapters(),
 		RolledBack: func() bool { return d.rollback.State() != nil },
 		FileLoss:   d.lostFiles().State, UnsentFiles: d.unsentFiles,
 		Control: api.Control{

@@ -62,6 +62,7 @@ func (d *Daemon) openHealth() (err error) {
 		BacksUpDaily: func() (bool, error) { return d.dailyBackups().IsSetUp() },
 		Protected:    d.self.Config.Protected, Now: d.opts.Now, Clock: d.opts.clock, Log: d.opts.Log,
 	})
+	d.attendance = d.newAttendance()
 	d.monitoring = d.newMonitoring()
 	return nil
 }

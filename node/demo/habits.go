@@ -57,7 +57,7 @@ var habits = []habit{
 	{of: 1, days: workDays, often: 1, backup: 52},
 	{of: 2, days: workDays, often: 1, newFor: 2},
 	{of: 3, days: workDays, often: 0.95, version: versionOld},
-	{of: 2, days: workDays, often: 1, silent: [2]int{7, 12}, bye: true, note: "Trụ sở đang sửa, máy cất trong tủ."},
+	{of: 2, days: workDays, often: 1, silent: [2]int{1, 1}, bye: true, note: "Trụ sở đang sửa, máy cất trong tủ."},
 	{of: 1, days: workDays, often: 1, silent: [2]int{8, 12}},
 	{of: 3, days: fridays, often: 1, note: "Xe máy mang USB ra thị trấn mỗi thứ Sáu."},
 	{of: 4, days: everyDay, often: 1, always: true, silent: [2]int{2, 2}, storm: true},

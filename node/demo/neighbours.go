@@ -96,7 +96,7 @@ func settle(ctx context.Context, dir string, home daemon.Commune, o Order, opts 
 	}
 	defer func() { err = errors.Join(err, p.Close()) }()
 	s := &story{past: p, clock: &clock, now: o.Now.In(pack.Zone()), draw: draw}
-	if err := s.ownPast(filepath.Join(dir, Nodes[founder].Name)); err != nil {
+	if err := s.ownPast(dir); err != nil {
 		return err
 	}
 	if o.Roadmap != nil {

@@ -66,10 +66,13 @@ func TestNeighbours(t *testing.T) {
 	if len(all.Offices) != o.Communes {
 		t.Errorf("%d offices", len(all.Offices))
 	}
-	for _, kind := range []string{"well", "silent", "new", "disk", "clock", "power", "backup", "lost", "version", "by power", "by notice", "by bye"} {
+	for _, kind := range []string{"well", "silent", "new", "disk", "clock", "power", "backup", "lost", "version", "by power", "by notice"} {
 		if seen[kind] == 0 {
 			t.Errorf("no office is or has %q", kind)
 		}
+	}
+	if seen["unheard"] > 0 {
+		t.Errorf("%d healthy machines count as unheard", seen["unheard"])
 	}
 	checkPhases(t, d)
 	checkFigures(t, d, o.Communes)

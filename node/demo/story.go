@@ -7,6 +7,7 @@ import (
 	"io"
 	"log/slog"
 	"math/rand/v2"
+	"path/filepath"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -181,16 +182,22 @@ const diskMiB = 120 << 10
 func minutesOf(t time.Time) uint64 { return uint64(t.Unix() / 60) }
 
 // ownPast records regular contact between the province and the demo's own office over the simulated period.
-func (s *story) ownPast(box string) error {
-	device, err := daemon.ReadDevice(box)
-	if err != nil {
-		return err
+func (s *story) ownPast(dir string) error {
+	var devices []crdt.Device
+	for _, n := range Nodes[founder:] {
+		device, err := daemon.ReadDevice(filepath.Join(dir, n.Name))
+		if err != nil {
+			return err
+		}
+		devices = append(devices, device)
 	}
 	for at := midnight(s.now).AddDate(0, 0, -daysKnown); at.Before(s.now); at = at.Add(time.Hour) {
 		*s.clock = at
 		s.past.Touch(crdt.Device{})
 		if usual.on(at) && at.Hour() >= 7 && at.Hour() < 17 {
-			s.past.Touch(device)
+			for _, device := range devices {
+				s.past.Touch(device)
+			}
 		}
 	}
 	return nil

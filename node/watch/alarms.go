@@ -21,6 +21,7 @@ var sentences = map[string]node.Text{
 	needSilent:  {VI: "mất liên lạc quá lâu, chưa rõ lý do", EN: "silent for too long, for no known reason"},
 	needMissing: {VI: "máy chính mất liên lạc, máy khác vẫn kết nối", EN: "the box is silent, while other machines are in touch"},
 	needLocked:  {VI: "máy chính đang khóa, chờ nhập mật khẩu", EN: "the main machine is locked, and waits for a password"},
+	needUnheard: {VI: "một máy vắng tin lâu hơn thường lệ", EN: "a machine has been unheard for longer than usual"},
 	"disk":      {VI: "đĩa đầy {n} %", EN: "a disk is {n} % full"},
 	"refused":   {VI: "máy khác không nhận việc lưu ở đây", EN: "other machines refuse its saves"},
 	"files":     {VI: "một máy bị mất {n} tệp đính kèm", EN: "attachments have vanished from a machine: {n}"},

@@ -45,7 +45,7 @@ func (s *survey) history(m Machine, beats []fleet.Heard) officestatus.OfficeMach
 		Device: m.Device.String(), Name: m.Name, Role: m.Role, Connected: m.Connected, Cut: m.CutMS != 0, Lost: s.Lost[m.Device.String()] != 0,
 		LastMS: orNil(m.TouchMS), SaidMS: orNil(minMS(last.GotMin)), Bye: m.FarewellMS() > 0, Unsent: m.unsent(), Full: int(last.Full), FreeMiB: int(last.FreeMiB),
 		BackupMS: m.backupMS(), Cuts: int(last.Cuts), Keys: cmp.Or(keyNames[last.Keys.Class()], "unknown"), Version: last.Version,
-		Protected: last.Keys.Protected(),
+		Protected: last.Keys.Protected(), NotInUse: m.NotInUse,
 	}
 	for i, b := range beats {
 		beats[i] = b.Dated()

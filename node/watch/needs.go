@@ -17,11 +17,13 @@ const (
 	needSilent  = "silent"
 	needMissing = "missing"
 	needLocked  = "locked"
+	needUnheard = "unheard"
 
 	needOutdated = "outdated"
 )
 
-var urgency = slices.Concat([]fleet.Trouble{needLost, needReplace, needVersion, needLocked, needSilent, needMissing},
+var urgency = slices.Concat(
+	[]fleet.Trouble{needLost, needReplace, needVersion, needLocked, needSilent, needMissing, needUnheard},
 	fleet.Order, []fleet.Trouble{needDrive, needNoBackup, needOutdated})
 
 func (s *survey) findNeeds() {
@@ -44,20 +46,41 @@ func (s *survey) findNeeds() {
 			o.Needs = append(o.Needs, officestatus.OfficeNeed{Kind: needSilent, SinceMS: o.SinceMS, Value: heardAfter(supplied[o.supply()], o.since().AddDate(0, 0, 1))})
 		}
 		for _, m := range o.alive {
-			for _, need := range append(s.whereabouts(o, m), m.troubles(s.Now)...) {
+			needs := s.whereabouts(o, m)
+			if !m.NotInUse { // What a spare last reported would stay for ever.
+				needs = append(needs, m.troubles(s.Now)...)
+			}
+			for _, need := range needs {
 				need.Device, need.Machine = m.Device.String(), m.Name
 				o.Needs = append(o.Needs, need)
 			}
-			if unusable := s.unusable[m.Device]; unusable > 0 {
+			if unusable := s.unusable[m.Device]; unusable > 0 && !m.NotInUse {
 				need := m.need(needOutdated, 0, unusable)
 				need.Version = m.Last.Version
 				o.Needs = append(o.Needs, need)
 			}
 		}
 		o.Needs = append(o.Needs, o.backupNeeds(s.Now)...)
+		o.addUnheard()
 		slices.SortStableFunc(o.Needs, func(a, b officestatus.OfficeNeed) int {
 			return cmp.Compare(slices.Index(urgency, fleet.Trouble(a.Kind)), slices.Index(urgency, fleet.Trouble(b.Kind)))
 		})
+	}
+}
+
+// addUnheard adds a need for each machine that has been unheard for too long, unless another need says why. A main
+// machine that was heard before is held to the office's own schedule instead, which an administrator may have entered.
+func (o *office) addUnheard() {
+	for _, m := range o.unheard {
+		device := m.Device.String()
+		named := slices.ContainsFunc(o.Needs, func(need officestatus.OfficeNeed) bool {
+			return need.Device == device && officestatus.LacksMachine(need)
+		})
+		if !named && (!m.Main || m.LastMS == 0) {
+			o.Needs = append(o.Needs, officestatus.OfficeNeed{
+				Kind: needUnheard, Device: device, Machine: m.Name, SinceMS: m.UnheardMS, LastMS: m.LastMS,
+			})
+		}
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"golang.org/x/mod/semver"
 
 	"github.com/vungxa/vungxa/node/internal/base/officestatus"
+	"github.com/vungxa/vungxa/node/internal/machine/attendance"
 	"github.com/vungxa/vungxa/sync/fleet"
 )
 
@@ -14,6 +15,7 @@ type office struct {
 	officestatus.Office
 	all      []Machine
 	alive    []*Machine             // not revoked
+	unheard  []attendance.Machine   // for too long
 	known    fleet.Known            // its past contacts
 	contract fleet.Contract         // the contact schedule that it is held to
 	proposed *officestatus.Expected // the schedule that its habits suggest, or nil
@@ -34,7 +36,8 @@ func (o *office) since() time.Time {
 func (s *survey) office(c Commune, said expected) *office {
 	o := &office{
 		Office: officestatus.Office{Code: c.Code, Name: c.Name, Set: said.Set, Site: s.Sites[c.Code].on(s.Now)}, all: c.Machines,
-		known: fleet.Known{Joined: time.UnixMilli(c.JoinedMS), Set: said.Set, DaysOff: s.DaysOff, Ran: s.Hub.Touched},
+		known:   fleet.Known{Joined: time.UnixMilli(c.JoinedMS), Set: said.Set, DaysOff: s.DaysOff, Ran: s.Hub.Touched},
+		unheard: c.Unheard,
 	}
 	var last, cut int64
 	for i := range c.Machines {
@@ -129,13 +132,23 @@ func (o *office) witness(now time.Time) fleet.Witness {
 	bye := m.FarewellMS() > 0
 	w := fleet.Witness{
 		Code: o.Code, Feeder: o.Site.Feeder, Line: o.Site.Line, Last: o.since(),
-		Bye: bye && !m.RoutineBye(), Version: m.Last.Version, Updated: time.UnixMilli(m.UpdatedMS),
+		Version: m.Last.Version, Updated: time.UnixMilli(m.UpdatedMS),
 	}
 	if deadline := o.contract.Deadline(o.known, w.Last, now); !now.Before(deadline) {
 		w.Missed = deadline
 	}
+	w.Bye = bye && !m.RoutineBye() && now.Before(o.reopens(time.UnixMilli(m.FarewellMS()).In(now.Location())))
 	w.Dropped = !bye && o.known.Dropped(now)
 	return w
+}
+
+// reopens returns when an office that was shut down should be running again: on the next working day's morning.
+func (o *office) reopens(shutdown time.Time) time.Time {
+	day := time.Date(shutdown.Year(), shutdown.Month(), shutdown.Day()+1, fleet.Usual.From, 0, 0, 0, shutdown.Location())
+	for !attendance.IsWorkingDay(day, o.known.DaysOff) {
+		day = day.AddDate(0, 0, 1)
+	}
+	return day.Add(lateStart)
 }
 
 func (m *Machine) lastMS(now time.Time) int64 {
@@ -147,7 +160,7 @@ func (m *Machine) lastMS(now time.Time) int64 {
 
 // unsent returns how many saves the machine reported as unsent, or 0 if the province has all of its saves by now.
 func (m *Machine) unsent() int {
-	if m.Last.Unsent <= m.Last.Saves && m.Entries >= m.Last.Saves {
+	if m.NotInUse || m.Last.Unsent <= m.Last.Saves && m.Entries >= m.Last.Saves {
 		return 0
 	}
 	return int(m.Last.Unsent)

@@ -18,6 +18,7 @@ import (
 	"github.com/vungxa/vungxa/node/alarms"
 	"github.com/vungxa/vungxa/node/internal/base/clock"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
+	"github.com/vungxa/vungxa/node/internal/machine/attendance"
 	"github.com/vungxa/vungxa/sync/fleet"
 )
 
@@ -38,6 +39,8 @@ type Commune struct {
 	Code, Name string
 	JoinedMS   int64 // 0 if it hasn't joined
 	Machines   []Machine
+	// Unheard are its machines that have been unheard for too long. Machines lacks those that have sent nothing.
+	Unheard []attendance.Machine
 }
 
 // Machine is what the province knows about one machine of an office.
@@ -48,6 +51,7 @@ type Machine struct {
 	Connected  bool
 	Direct     bool   // it has had a connection of its own, and not only USB drives or colleagues
 	CutMS      int64  // 0 unless it was revoked
+	NotInUse   bool   // its office has marked it as a spare
 	Entries    uint64 // its saves that the province holds
 }
 

@@ -1,6 +1,7 @@
 package watch
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -9,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/officestatus"
+	"github.com/vungxa/vungxa/node/internal/machine/attendance"
 	"github.com/vungxa/vungxa/sync/fleet"
 )
 
@@ -87,18 +89,52 @@ var scenes = []struct {
 		p.must(p.Withdraw("1"))
 		p.shows("0 silent", "1 silent")
 	}},
-	{"only an unusual goodbye explains, and not for ever", "silent silent", func(p *province) {
+	{"only an unusual goodbye explains, until the next working day", "silent silent", func(p *province) {
 		p.pass(16)
 		for range 4 {
 			p.pass(24)
 			p.say(4, fleet.Beat{Bye: 1, BackupDay: 1})
 		}
-		p.say(0, fleet.Beat{Bye: 1, Version: "v1.0.0"})
+		p.say(0, fleet.Beat{Bye: 1, Version: "v1.0.0"}) // on Friday at 16:00
 		p.fail(0, 4)
-		p.pass(5 * 24)
-		p.shows("bye of 1, sure", "4 silent")
-		p.pass(11 * 24)
+		p.pass(2*24 + 17)
+		p.shows("bye of 1, sure", "4 late")
+		p.pass(1)
+		p.shows("0 silent", "4 late")
+		p.pass(2 * 24)
 		p.shows("0 silent", "4 silent")
+	}},
+	{"a goodbye before a week of holidays", "silent", func(p *province) {
+		p.DaysOff = map[string]bool{}
+		for day := 9; day <= 13; day++ {
+			p.DaysOff[fmt.Sprintf("2026-11-%02d", day)] = true
+		}
+		p.pass(4*24 + 16)
+		p.say(0, fleet.Beat{Bye: 1, Version: "v1.0.0"})
+		p.fail(0)
+		p.pass(9*24 + 17)
+		p.shows("bye of 1, sure")
+		p.pass(24)
+		p.shows("0 silent")
+	}},
+	{"a PC that isn't heard", "unheard lost", func(p *province) {
+		c, pc := &p.Communes[0], crdt.Device{0, 0, 1}
+		c.Machines = append(c.Machines, Machine{Device: pc, Role: "laptop"})
+		c.Unheard = []attendance.Machine{{Device: pc, UnheardMS: p.Now.UnixMilli()}}
+		p.pass(2)
+		p.shows("0 unheard")
+		p.must(p.ReportLost(pc.String(), true))
+		p.pass(1)
+		if needs := p.page().Offices[0].Needs; len(needs) != 1 || !officestatus.LacksMachine(needs[0]) {
+			p.t.Errorf("a lost machine has the needs %+v, want one that is a gap in the figures", needs)
+		}
+	}},
+	{"a spare's last troubles", "", func(p *province) {
+		spare := Machine{Device: crdt.Device{0, 0, 1}, Role: "laptop", NotInUse: true}
+		spare.Troubles = fleet.Troubles{fleet.TroubleClock: 1}
+		p.Communes[0].Machines = append(p.Communes[0].Machines, spare)
+		p.pass(1)
+		p.shows()
 	}},
 	{"a stolen box", "missing lost", func(p *province) {
 		c := &p.Communes[0]

@@ -38,7 +38,7 @@ type Witness struct {
 	Last         time.Time // its last contact
 	Missed       time.Time // the first deadline that it missed; zero if none
 	Dropped      bool      // it fell silent at an hour when it is usually connected; see Known.Dropped
-	Bye          bool      // its last heartbeat was a goodbye at an unusual time
+	Bye          bool      // its last heartbeat was a recent goodbye at an unusual time
 	Version      string    // of the machine that was heard last
 	Updated      time.Time // when that machine got it
 }

@@ -13,12 +13,11 @@ const rows = (page, hasText) => page.getByRole('row').filter({ hasText })
 
 const scenes = [
   [
-    'a valley without power is one line; a storm and goodbyes have theirs',
+    'a valley without power is one line; a storm has its own',
     async (province) => {
       const { page } = province
       await rows(page, /Mất điện.* và 6 xã khác.*chung đường điện Lộ 371.*khá chắc/).waitFor()
       await rows(page, /Bão lũ.* và 1 xã khác.*dự kiến đến.*chắc chắn/).waitFor()
-      await rows(page, /Báo tắt máy/).waitFor()
       await accessible(page, 'communes')
     },
   ],

@@ -219,6 +219,21 @@ collections:
       - label: {vi: Máy tiếp nhận, en: Machine}
         fields: [May, So, LanGhi]
 
+  # The PCs that are marked as not in use. Package attendance explains the number.
+  - id: spare_machines
+    label: {vi: Máy không dùng, en: Machines not in use}
+    place: settings
+    kept_by: attendance
+    title: May
+    columns: [May, SoLanLuu]
+    sort: {field: May}
+    fields:
+      - {id: 1, name: May, label: {vi: Máy, en: Machine}, type: text, max: 32, required: true, sortable: true}
+      - {id: 2, name: SoLanLuu, label: {vi: Số lần đã lưu, en: Saves so far}, type: integer, policy: min}
+    sections:
+      - label: {vi: Máy không dùng, en: Machine not in use}
+        fields: [May, SoLanLuu]
+
   # A form of the office's own takes the place of the one that the program ships. Package
   # slips explains what may stand in it.
   - id: slip_forms

@@ -14,6 +14,7 @@ import { ProtectionAsked } from '../machine/protection/notices'
 import { ClockQuestion } from '../machine/node/Clock'
 import { RollbackNotice } from '../machine/node/Rollback'
 import { BackupWarning } from '../machine/settings/BackupWarning'
+import { UnheardAlert } from '../machine/settings/Attendance'
 import { CollisionAlert } from '../machine/settings/Collisions'
 import { ReviewAlert } from '../machine/settings/Reviews'
 import { Alert, AlertBoard, usePostedAlerts } from '../base/ui/alerts'
@@ -58,7 +59,7 @@ export function useAlerts(live: boolean): { above: ReactNode; indicator: Indicat
       <ReviewAlert />
       <UnreadNotices />
       <ProtectionAsked />
-      <OfficeBackups />
+      <OfOffice />
       <FromProvince />
       <PendingRegisters />
     </AlertBoard>
@@ -66,9 +67,16 @@ export function useAlerts(live: boolean): { above: ReactNode; indicator: Indicat
   return { above, indicator: { count, open } }
 }
 
-/** A server's first page says itself that backups are missing. */
-function OfficeBackups() {
-  return useHasToday() === true && <BackupWarning />
+/** A server's first page says itself that backups or machines are missing. */
+function OfOffice() {
+  return (
+    useHasToday() === true && (
+      <>
+        <BackupWarning />
+        <UnheardAlert />
+      </>
+    )
+  )
 }
 
 function OfThisMachine({ live }: { live: boolean }) {

@@ -202,6 +202,8 @@ const usualAnswers = (): Api => ({
   keys: () => Promise.resolve({ slots: [], protection: nodeState.protection }),
   backups: () => Promise.resolve({ last: null, places: [] }),
   backUp: refuse,
+  attendance: () => Promise.resolve([]),
+  setMachineUse: refuse,
   backupAge: () => Promise.resolve({ warning: '' as const }),
   dailyBackups: () => Promise.resolve({ destinations: [], drives: [], keep: 30 }),
   addDailyBackup: refuse,

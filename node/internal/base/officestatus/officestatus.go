@@ -3,6 +3,7 @@
 package officestatus
 
 import (
+	"slices"
 	"time"
 
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
@@ -93,14 +94,19 @@ func (e Expected) Contract() fleet.Contract {
 
 // OfficeNeed is a problem of an office that needs attention.
 type OfficeNeed struct {
-	Kind    string `json:"kind" enum:"lost,replace,version,locked,silent,missing,disk,refused,files,clock,power,backup,damage,drive,no-backup,outdated" doc:"lost: reported lost and not cut off; replace: its main machine is revoked and has no successor; version: silent since an update, like others; locked: a PC sees that the main machine waits to be unlocked; missing: the box is silent and other machines aren't; drive: its daily backups have stopped; outdated: its program can't use what it was sent."`
+	Kind    string `json:"kind" enum:"lost,replace,version,locked,silent,missing,unheard,disk,refused,files,clock,power,backup,damage,drive,no-backup,outdated" doc:"lost: reported lost and not cut off; replace: its main machine is revoked and has no successor; version: silent since an update, like others; locked: a PC sees that the main machine waits to be unlocked; missing: the box is silent and other machines aren't; unheard: a machine has been unheard for longer than it usually is; drive: its daily backups have stopped; outdated: its program can't use what it was sent."`
 	Device  string `json:"device" doc:"Of the machine; empty: the whole office."`
 	Machine string `json:"machine" doc:"Its name."`
 	SinceMS int64  `json:"since_ms" doc:"0: unknown."`
 	Value   int    `json:"value" doc:"How full the disk is in percent; how many minutes the clock is ahead; how old the backup is in days; how many logs are refused; how many attachments are lost; how many places are damaged; how many things an old program can't use; how many offices a version has silenced; how many on a silent office's feeder or line were heard since; how many machines an office without a main one has left."`
-	LastMS  int64  `json:"last_ms,omitempty" doc:"When a lost or missing machine was last in touch, or a locked one was last seen."`
+	LastMS  int64  `json:"last_ms,omitempty" doc:"When a lost, missing or unheard machine was last in touch, or a locked one was last seen."`
 	Version string `json:"version,omitempty" doc:"The one that is suspected, or too old."`
 	Days    *int   `json:"days" doc:"In how many days a disk is full if it fills on as it did; null: unknown."`
+}
+
+// LacksMachine reports whether a need means that one of the office's machines may have saves that don't arrive.
+func LacksMachine(need OfficeNeed) bool {
+	return slices.Contains([]string{"lost", "replace", "locked", "missing", "unheard"}, need.Kind)
 }
 
 // OfficeHistory is an office and its machines.
@@ -123,6 +129,7 @@ type OfficeMachine struct {
 	Connected bool                         `json:"connected"`
 	Cut       bool                         `json:"cut" doc:"The province has cut it off."`
 	Lost      bool                         `json:"lost" doc:"It was reported lost."`
+	NotInUse  bool                         `json:"not_in_use,omitempty" doc:"Its office has marked it as a spare."`
 	LastMS    *int64                       `json:"last_ms" doc:"When it was last in touch."`
 	SaidMS    *int64                       `json:"said_ms" doc:"When it last said how it is; null: never, as an older program."`
 	Bye       bool                         `json:"bye" doc:"It said that it stops."`

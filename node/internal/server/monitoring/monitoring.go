@@ -20,8 +20,8 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/base/officestatus"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/internal/machine/attendance"
 	"github.com/vungxa/vungxa/node/province"
-	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/watch"
 	"github.com/vungxa/vungxa/sync/fleet"
@@ -48,6 +48,9 @@ type Config struct {
 	Communes func() ([]province.Standing, error)
 	// Connected reports which machines have a session with any member.
 	Connected func() map[crdt.Device]bool
+	// Attendance says which machines have been unheard for too long, and which aren't in use.
+	Attendance func([]engine.Device, map[crdt.Device]fleet.Machine) ([]attendance.Machine, error)
+	DaysOff    func() (map[string]bool, error)
 	// RevokedAtMS returns when a machine was revoked, or 0.
 	RevokedAtMS func(identity.Claims) int64
 	RoleNames   map[identity.Role]string
@@ -100,41 +103,42 @@ func (s *Service) Part() part.Part {
 // Facts gathers what the province knows of its offices right now.
 func (s *Service) Facts() (watch.Facts, error) {
 	heard := s.cfg.Heartbeats.Machines()
-	facts := watch.Facts{Now: s.cfg.Now().In(s.cfg.Pack().Zone()), Hub: heard[s.cfg.Device], DaysOff: map[string]bool{}}
+	facts := watch.Facts{Now: s.cfg.Now().In(s.cfg.Pack().Zone()), Hub: heard[s.cfg.Device]}
 	facts.Hub.Touched = s.cfg.Heartbeats.ProvinceHours()
 	if err := s.cfg.ClusterFacts(&facts); err != nil {
 		return facts, err
 	}
-	calendar, err := (&reception.Desk{Engine: s.cfg.Engine, Pack: s.cfg.Pack, Now: s.cfg.Now}).Calendar()
+	var err error
+	if facts.DaysOff, err = s.cfg.DaysOff(); err != nil {
+		return facts, err
+	}
+	devices, err := s.cfg.Engine.Devices()
 	if err != nil {
 		return facts, err
 	}
-	for day, works := range calendar.Days {
-		facts.DaysOff[day] = !works
+	attending, err := s.cfg.Attendance(devices, heard)
+	if err != nil {
+		return facts, err
 	}
-	for ago, today := 0, s.cfg.Now().In(calendar.Zone); ago <= 366; ago++ { // These may be only proposed.
-		day := today.AddDate(0, 0, -ago)
-		if works, differs := calendar.Exception(day); differs {
-			facts.DaysOff[day.Format(time.DateOnly)] = !works
+	spare, unheard := map[crdt.Device]bool{}, map[string][]attendance.Machine{}
+	for _, m := range attending {
+		if spare[m.Device] = m.NotInUse; m.UnheardMS != 0 {
+			unheard[m.Commune()] = append(unheard[m.Commune()], m)
 		}
 	}
-	machines, err := s.machinesByCommune(heard)
-	if err != nil {
-		return facts, err
-	}
+	machines := s.machinesByCommune(devices, heard, spare)
 	communes, err := s.cfg.Communes()
 	for _, c := range communes {
-		facts.Communes = append(facts.Communes,
-			watch.Commune{Code: c.Code, Name: c.Name, JoinedMS: c.JoinedMS, Machines: machines[c.Code]})
+		facts.Communes = append(facts.Communes, watch.Commune{
+			Code: c.Code, Name: c.Name, JoinedMS: c.JoinedMS, Machines: machines[c.Code], Unheard: unheard[c.Code],
+		})
 	}
 	return facts, err
 }
 
-func (s *Service) machinesByCommune(heard map[crdt.Device]fleet.Machine) (map[string][]watch.Machine, error) {
-	devices, err := s.cfg.Engine.Devices()
-	if err != nil {
-		return nil, err
-	}
+func (s *Service) machinesByCommune(
+	devices []engine.Device, heard map[crdt.Device]fleet.Machine, spare map[crdt.Device]bool,
+) map[string][]watch.Machine {
 	entries, direct := map[crdt.Device]uint64{}, map[crdt.Device]bool{}
 	for _, d := range devices {
 		entries[d.Device], direct[d.Device] = d.Entries, d.LastHeardMS != nil
@@ -146,12 +150,12 @@ func (s *Service) machinesByCommune(heard map[crdt.Device]fleet.Machine) (map[st
 				machines[code] = append(machines[code], watch.Machine{
 					Machine: heard[c.Device], Device: c.Device, Name: c.Name, Role: s.cfg.RoleNames[c.Role],
 					Connected: connected[c.Device], CutMS: s.cfg.RevokedAtMS(c), Entries: entries[c.Device],
-					Direct: direct[c.Device],
+					Direct: direct[c.Device], NotInUse: spare[c.Device],
 				})
 			}
 		}
 	}
-	return machines, nil
+	return machines
 }
 
 // Expect sets when an office is expected to connect. The office must have joined.

@@ -46,6 +46,8 @@ var excuses = map[string]string{
 		erase request-erasure dismiss-erasure-request`,
 	"Not paired: it needs a wrong clock. Package redating tests it on machines that are apart.": `
 		decide-dates`,
+	"Not paired: taking a mark back is meant to win without a question. Package attendance tests that.": `
+		set-machine-use`,
 	"Not paired: it needs a province that is connected to the national portal.": `prepare-submissions`,
 }
 

@@ -178,6 +178,9 @@ export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, on
     officerCode: (id: string, device: string) =>
       run(client.POST('/api/v0/office/officers/{id}/code', { ...at({ id }), body: { device } })),
     machines: () => run(client.GET('/api/v0/office/machines')),
+    attendance: () => run(client.GET('/api/v0/office/attendance')),
+    setMachineUse: (device: string, inUse: boolean) =>
+      run(client.PUT('/api/v0/office/machines/{id}/use', { ...at({ id: device }), body: { in_use: inUse } })),
     giveDigit: (device: string, digit: number) =>
       run(client.PUT('/api/v0/office/machines/{id}/digit', { ...at({ id: device }), body: { digit } })),
     visit: (to: string) => run(client.POST('/api/v0/visits', { body: { to } })),

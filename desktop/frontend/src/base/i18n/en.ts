@@ -53,6 +53,7 @@ import type { vi } from './vi'
 import { officesEn } from './offices'
 import { watchEn } from './watch'
 import { papersEn } from './papers'
+import { attendanceEn } from './attendance'
 import { redatingEn } from './redating'
 import { answersEn, cashEn, feeEn } from './counter'
 import { portalEn } from './portal'
@@ -408,6 +409,7 @@ export const en: typeof vi = {
   answers: answersEn,
   fee: feeEn,
   redating: redatingEn,
+  attendance: attendanceEn,
   cash: cashEn,
   sheets: sheetsEn,
   lists: listsEn,

@@ -46,6 +46,7 @@ import { officeVi } from './office'
 import { officesVi } from './offices'
 import { watchVi } from './watch'
 import { papersVi } from './papers'
+import { attendanceVi } from './attendance'
 import { redatingVi } from './redating'
 import { answersVi, cashVi, feeVi } from './counter'
 import { portalVi } from './portal'
@@ -393,6 +394,7 @@ export const vi = {
   answers: answersVi,
   fee: feeVi,
   redating: redatingVi,
+  attendance: attendanceVi,
   cash: cashVi,
   sheets: sheetsVi,
   lists: listsVi,

@@ -4,7 +4,7 @@ import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import { asProblem } from '../../base/api/problem'
 import { useApi } from '../../base/api/queries'
-import type { CoveredDevice } from '../../base/api/types'
+import type { CoveredDevice, MachineAttendance } from '../../base/api/types'
 import { showMoment } from '../../base/format/time'
 import { useWords, type Translate } from '../../base/i18n'
 import { roleText } from '../node/role'
@@ -12,6 +12,7 @@ import { LostReportButton } from '../../personal/privacy/LostReport'
 import { ReplaceAtOffice } from '../../joining/replace/AtOffice'
 import { Table, type Column } from '../../base/ui/Table'
 import { AddMachine } from './AddMachine'
+import { UnheardNote, UseButton, useAttendance } from './Attendance'
 import { FirewallNote } from './FirewallNote'
 import { OpenPage } from './OpenPage'
 import { Part } from '../../base/ui/Part'
@@ -21,6 +22,10 @@ export function MachinesPage() {
   const { t } = useWords()
   const { data, error } = useSetting('machines')
   const [lost, setLost] = useState<CoveredDevice | null>(null)
+  const attendance = useAttendance()
+  const attending = ({ device }: CoveredDevice) => attendance.find((machine) => machine.device === device)
+  // Nothing has come from these, not even a certificate, so they can only be marked as not in use.
+  const unlisted = attendance.filter(({ device }) => !data?.some((listed) => listed.device === device)).map(rowOf)
   const taken = data?.map(({ digit }) => digit ?? 0) ?? []
   const columns: Column<CoveredDevice>[] = [
     {
@@ -33,40 +38,53 @@ export function MachinesPage() {
       id: 'digit',
       header: t('care.firstDigit'),
       cell: (machine) =>
-        machine.role !== 'province' && machine.lost === undefined && <DigitChoice machine={machine} taken={taken} />,
+        machine.role !== 'province' &&
+        machine.lost === undefined &&
+        !unlisted.includes(machine) && <DigitChoice machine={machine} taken={taken} />,
     },
-    { id: 'contact', header: t('care.contact'), value: (machine) => heardText(machine, t) },
+    {
+      id: 'contact',
+      header: t('care.contact'),
+      value: (machine) => heardText(machine, attending(machine), t),
+      detail: (machine) => stateText(attending(machine), t),
+    },
     {
       id: 'open',
       header: '',
       kind: 'actions',
       cell: (machine) =>
-        !machine.self && (
-          <Group gap="xs" justify="flex-end" wrap="nowrap">
-            {machine.lost === undefined && <OpenPage machine={machine} />}
-            {machine.role !== 'province' && <LostReportButton machine={machine} />}
-            {machine.role !== 'province' && (
-              <Button
-                size="compact-sm"
-                variant="subtle"
-                aria-label={`${t('replace.open')} ${machine.name}`}
-                onClick={() => setLost(machine)}
-              >
-                {t('replace.open')}
-              </Button>
-            )}
-          </Group>
+        unlisted.includes(machine) ? (
+          <UseButton machine={attending(machine)} />
+        ) : (
+          !machine.self && (
+            <Group gap="xs" justify="flex-end" wrap="nowrap">
+              {machine.lost === undefined && <OpenPage machine={machine} />}
+              <UseButton machine={attending(machine)} />
+              {machine.role !== 'province' && <LostReportButton machine={machine} />}
+              {machine.role !== 'province' && (
+                <Button
+                  size="compact-sm"
+                  variant="subtle"
+                  aria-label={`${t('replace.open')} ${machine.name}`}
+                  onClick={() => setLost(machine)}
+                >
+                  {t('replace.open')}
+                </Button>
+              )}
+            </Group>
+          )
         ),
     },
   ]
   return (
     <Part title={t('settings.machines')} hint={t('settings.machinesHint')} action={<AddMachine />}>
       <FirewallNote />
+      <UnheardNote />
       {lost !== null && <ReplaceAtOffice machine={lost} close={() => setLost(null)} />}
       <Table
         label={t('settings.machines')}
         columns={columns}
-        rows={data}
+        rows={data && [...data, ...unlisted]}
         error={error}
         rowKey={({ device }) => device}
         rowProps={({ device, lost }) => ({ 'data-machine': device, tone: lost && 'muted' })}
@@ -76,7 +94,18 @@ export function MachinesPage() {
   )
 }
 
-function heardText({ self, lost, last_heard_ms: heard }: CoveredDevice, t: Translate): string {
+function rowOf({ device, name }: MachineAttendance): CoveredDevice {
+  return { device, name, role: 'laptop', self: false, entries: 0, last_heard_ms: null, newest_entry_ms: null }
+}
+
+function stateText(machine: MachineAttendance | undefined, t: Translate): string | false {
+  if (machine?.not_in_use === true) return t('attendance.notInUse')
+  return machine?.unheard_ms !== undefined && t('attendance.unheard')
+}
+
+function heardText(machine: CoveredDevice, attendance: MachineAttendance | undefined, t: Translate): string {
+  const { self, lost } = machine
+  const heard = attendance?.last_ms ?? machine.last_heard_ms
   if (lost !== undefined) {
     const values = { at: showMoment(lost.at_ms), reason: lost.reason }
     if (lost.blocked === true) return t(lost.reason === '' ? 'block.was' : 'block.wasWhy', values)

@@ -25,6 +25,7 @@ const urgency = [
   'locked',
   'silent',
   'missing',
+  'unheard',
   'disk',
   'damage',
   'refused',
@@ -126,7 +127,7 @@ function needDetail(need: OfficeNeed, office: Office, now: number, t: Translate)
       ? [t(need.value > 0 ? 'watch.neighbours' : 'watch.noReason'), office.expected.note]
       : []),
     need.kind === 'locked' && t('watch.unlockHow'),
-    !['silent', 'lost', 'missing', 'locked', 'outdated'].includes(need.kind) &&
+    !['silent', 'lost', 'missing', 'locked', 'unheard', 'outdated'].includes(need.kind) &&
       t('offices.needSince', { at: showSince(need.since_ms, now) }),
     need.kind === 'outdated' && t('offices.needsUpdate'),
     office.unsent > 0 && t('offices.waits', { n: office.unsent }),
@@ -150,7 +151,7 @@ function NeedButton({ office, need: { kind, device, machine }, cut }: { office: 
         {t('replace.open')}
       </Button>
     )
-  if (device !== '' && kind !== 'missing' && kind !== 'locked' && office.connected)
+  if (device !== '' && !['missing', 'locked', 'unheard'].includes(kind) && office.connected)
     return <OpenPage machine={{ device }} />
   if (phone !== '')
     return (

@@ -6,6 +6,7 @@ import type { Office, OfficeMachine } from '../../base/api/types'
 import { Link, paths } from '../../base/ui/router'
 import { OfficeAsks } from '../../office/asks/cards'
 import { showBytes, showCount } from '../../base/format/number'
+import { dotted } from '../../base/format/text'
 import { dayMs, showDay, showSince } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { OpenPage } from '../../machine/settings/OpenPage'
@@ -45,6 +46,7 @@ export function OfficePage({ commune }: { commune: string }) {
       <b data-heap={heapOf(office)} className={css.state}>
         {reasonText(office, now, t)}
       </b>
+      {office.needs[0]?.kind === 'unheard' && ` (${office.needs[0].machine})`}
       {' · '}
       {office.connected ? t('offices.connectedNow') : t('offices.lastSeen', { at: lastText(office, now, t) })}
     </>
@@ -133,7 +135,7 @@ function Machine({ machine, from, now }: { machine: OfficeMachine; from: number;
         {!machine.cut && <ReportLost machine={machine} />}
         {machine.connected && !machine.cut && <OpenPage machine={machine} />}
       </div>
-      <p className={css.soft}>{facts.join(' · ')}</p>
+      <p className={css.soft}>{dotted(machine.not_in_use === true && t('attendance.notInUse'), ...facts)}</p>
       {machine.stretches.length > 0 && <TimelineGraph stretches={machine.stretches} from={from} until={now} />}
       <PointGraphs points={machine.points} />
     </article>

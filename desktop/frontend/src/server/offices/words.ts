@@ -48,6 +48,8 @@ export function needText(need: OfficeNeed, office: Office, now: number, t: Trans
       return t('watch.need.missing', { last: showSince(last, now) })
     case 'locked':
       return t('watch.need.locked', { last: showSince(last, now) })
+    case 'unheard':
+      return last === 0 ? t('watch.need.neverHeard') : t('watch.need.unheard', { last: showSince(last, now) })
     case 'version':
       return t('watch.need.version', { value, version: need.version ?? '' })
     case 'silent':
