@@ -33,6 +33,8 @@ type Config struct {
 
 	// Revoked, unless nil, reports whether a machine is revoked. Its old heartbeats may still be relayed.
 	Revoked func(identity.Claims) bool
+	// Relay, unless nil, wakes the sync sessions when a peer has brought a heartbeat that they may have to pass on.
+	Relay func()
 }
 
 // Keeper stores and exchanges heartbeats. It is safe for concurrent use.

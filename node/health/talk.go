@@ -179,12 +179,16 @@ func (k *Keeper) carried(d crdt.Device, first, last uint64) (word []byte, err er
 // Heard handles a message from the peer, and queues the reply and any gap that the peer wants filled.
 func (t *talk) Heard(word []byte) error {
 	k := t.k
+	said, _ := fleet.Read(word, t.peer, k.cfg.Own) // hear reports a message that can't be read.
+	run, isRun := said.(*fleet.Run)
+	if isRun && !k.hub && k.cfg.Relay != nil {
+		defer k.cfg.Relay() // An idle session would otherwise keep it until this machine's next heartbeat.
+	}
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	// A new PC's certificate travels with its first entry or receipt, so its relayed heartbeat can come first. The peer
 	// won't send that again, and the next one may be a day away.
-	said, _ := fleet.Read(word, t.peer, k.cfg.Own) // hear reports a message that can't be read.
-	if run, ok := said.(*fleet.Run); ok && len(t.early) < mostEarly {
+	if isRun && len(t.early) < mostEarly {
 		if _, known := k.cfg.Claims(run.Device); !known {
 			t.early[run.Device] = slices.Clone(word)
 			return nil
