@@ -26,7 +26,7 @@ const (
 func (o *office) backupNeeds(now time.Time) (needs []officestatus.OfficeNeed) {
 	for _, m := range o.alive {
 		last := m.backupMS()
-		if last == nil || m.Last.DailyBackup == 0 {
+		if last == nil || m.Last.DailyBackup == 0 || m.NotInUse {
 			continue
 		}
 		if since := m.missedSinceMS(*last); since != 0 {

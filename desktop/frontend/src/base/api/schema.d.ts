@@ -2433,6 +2433,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/office/attendance": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The office's machines: which have been unheard for too long, and which aren't in use.
+         * @description Needs the right manage.
+         */
+        get: operations["machine-attendance"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/office/backup": {
         parameters: {
             query?: never;
@@ -2801,6 +2821,26 @@ export interface paths {
          * @description Needs the right manage.
          */
         put: operations["machine-digit"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/office/machines/{id}/use": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Mark a spare PC as not in use until it saves again, or take that back.
+         * @description Needs the right manage.
+         */
+        put: operations["set-machine-use"];
         post?: never;
         delete?: never;
         options?: never;
@@ -9122,6 +9162,22 @@ export interface components {
              */
             unsent: number;
         };
+        MachineAttendance: {
+            device: string;
+            /**
+             * Format: int64
+             * @description When it was last heard, by any carrier; absent: never.
+             */
+            last_ms?: number;
+            main: boolean;
+            name: string;
+            not_in_use: boolean;
+            /**
+             * Format: int64
+             * @description Since when that is too long ago; absent: it isn't.
+             */
+            unheard_ms?: number;
+        };
         MachineRecovery: {
             code: string;
             /** @description It was reported lost, so a thief may be asking. */
@@ -9156,6 +9212,9 @@ export interface components {
             /** Format: int64 */
             unsent: number;
             version: string;
+        };
+        MachineUse: {
+            in_use: boolean;
         };
         Mark: {
             done: boolean;
@@ -9594,6 +9653,8 @@ export interface components {
             /** @description It was reported lost. */
             lost: boolean;
             name: string;
+            /** @description Its office has marked it as a spare. */
+            not_in_use?: boolean;
             points: components["schemas"]["OfficePoint"][];
             /** @description It has said that it is a protected machine. */
             protected?: boolean;
@@ -9619,13 +9680,13 @@ export interface components {
             /** @description Of the machine; empty: the whole office. */
             device: string;
             /**
-             * @description lost: reported lost and not cut off; replace: its main machine is revoked and has no successor; version: silent since an update, like others; locked: a PC sees that the main machine waits to be unlocked; missing: the box is silent and other machines aren't; drive: its daily backups have stopped; outdated: its program can't use what it was sent.
+             * @description lost: reported lost and not cut off; replace: its main machine is revoked and has no successor; version: silent since an update, like others; locked: a PC sees that the main machine waits to be unlocked; missing: the box is silent and other machines aren't; unheard: a machine has been unheard for longer than it usually is; drive: its daily backups have stopped; outdated: its program can't use what it was sent.
              * @enum {string}
              */
-            kind: "lost" | "replace" | "version" | "locked" | "silent" | "missing" | "disk" | "refused" | "files" | "clock" | "power" | "backup" | "damage" | "drive" | "no-backup" | "outdated";
+            kind: "lost" | "replace" | "version" | "locked" | "silent" | "missing" | "unheard" | "disk" | "refused" | "files" | "clock" | "power" | "backup" | "damage" | "drive" | "no-backup" | "outdated";
             /**
              * Format: int64
-             * @description When a lost or missing machine was last in touch, or a locked one was last seen.
+             * @description When a lost, missing or unheard machine was last in touch, or a locked one was last seen.
              */
             last_ms?: number;
             /** @description Its name. */
@@ -18438,6 +18499,35 @@ export interface operations {
             };
         };
     };
+    "machine-attendance": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["MachineAttendance"][];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     backups: {
         parameters: {
             query?: never;
@@ -19162,6 +19252,41 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["CoveredDevice"][];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "set-machine-use": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["MachineUse"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["MachineUse"];
                 };
             };
             /** @description A problem */
