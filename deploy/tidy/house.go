@@ -27,7 +27,8 @@ var httpServers = Excuses{
 
 // builtFiles may be in the repository although they are built, or heavy.
 var builtFiles = Excuses{
-	"node/infer/models/models.bin": "`go install` can't train it, and its corpus doesn't ship; `make models` keeps it under 15 MB",
+	"node/infer/models/models.bin":  "`go install` can't train it, and its corpus doesn't ship; `make models` keeps it under 15 MB",
+	"desktop/frontend/openapi.json": "the page is type-checked against it without Go, and a change adds only its own lines to the history",
 }
 
 // Rules are all rules of the house; std lists the import paths of the standard
