@@ -31,7 +31,7 @@ func (d *drive) shared() []crdt.Scope {
 func (d *drive) wonder(came [][32]byte) error {
 	files, knows := d.r.cfg.Files.(Arrivals)
 	scopes := d.shared()
-	if !knows || len(scopes) == 0 {
+	if !knows || len(scopes) == 0 || d.p.Terms.RecordsOnly {
 		return nil
 	}
 	unsure, err := files.Unsure(scopes, mostUnsure)

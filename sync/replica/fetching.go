@@ -181,7 +181,7 @@ func (f *fetching) came(d *drive) [][32]byte {
 // content carries out a session's requests about attachments: choosing one to fetch, and reading or storing a piece.
 func (d *drive) content(a reconcile.Action) {
 	files := d.r.cfg.Files
-	if files == nil {
+	if files == nil || d.p.Terms.RecordsOnly {
 		files = noFiles{}
 	}
 	switch a := a.(type) {

@@ -3,7 +3,10 @@ package replica
 import (
 	"bytes"
 	"crypto/ed25519"
+	"slices"
 	"time"
+
+	"github.com/vungxa/vungxa/crdt"
 )
 
 // Nearby reports a local address at which the device with this key was discovered. It is kept until the next start. A
@@ -19,8 +22,10 @@ func (r *Replica) Nearby(key ed25519.PublicKey, address string) error {
 		if err := r.add(met); err != nil {
 			return err
 		}
-		p = r.byKey(key)
 		r.announce()
+		if p = r.byKey(key); p == nil {
+			return nil // It was removed at once.
+		}
 	}
 	if p.Address == "" && bytes.Compare(r.ownKey, key) > 0 {
 		return nil // the peer dials
@@ -39,6 +44,25 @@ func (r *Replica) Add(p Peer) error {
 	}
 	r.announce()
 	return nil
+}
+
+// Remove ends the calls to a peer and its session, and takes it off the list. It waits until the session is over. The
+// device becomes a peer again if it connects and Config.Meets agrees.
+func (r *Replica) Remove(d crdt.Device) {
+	p := r.peer(d)
+	if p == nil {
+		return
+	}
+	r.listing.Lock()
+	end := p.end
+	r.listing.Unlock()
+	if end != nil {
+		end()
+	}
+	r.listing.Lock()
+	r.peers = slices.DeleteFunc(slices.Clone(r.peers), func(other *peer) bool { return other == p })
+	r.listing.Unlock()
+	r.announce()
 }
 
 func (r *Replica) meets(key ed25519.PublicKey) (Peer, bool) {

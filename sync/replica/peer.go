@@ -26,6 +26,8 @@ type peer struct {
 	Peer
 	wake chan struct{} // signals a change in the fields below
 
+	end func() // stops tend and waits for it; nil before it starts; guarded by Replica.listing
+
 	offered time.Time // when refused items were last offered again; only tend uses it
 
 	mu        sync.Mutex // guards what follows, and Cut

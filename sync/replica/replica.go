@@ -161,7 +161,7 @@ func (r *Replica) find(is func(*peer) bool) *peer {
 func (r *Replica) list() []*peer {
 	r.listing.Lock()
 	defer r.listing.Unlock()
-	return r.peers[:len(r.peers):len(r.peers)] // only ever appended to
+	return r.peers[:len(r.peers):len(r.peers)] // appended to or replaced, never changed
 }
 
 // Run syncs with the peers until ctx ends, and then returns nil, or until the carrier fails. When it returns, all
@@ -170,7 +170,15 @@ func (r *Replica) Run(ctx context.Context) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	var wg sync.WaitGroup
-	r.tendAll(func(p *peer) { wg.Go(func() { r.tend(ctx, p) }) })
+	r.tendAll(func(p *peer) {
+		tending, stop := context.WithCancel(ctx)
+		done := make(chan struct{})
+		p.end = func() { stop(); <-done }
+		wg.Go(func() {
+			defer close(done)
+			r.tend(tending, p)
+		})
+	})
 	err := r.accept(ctx)
 	r.tendAll(nil)
 	cancel()
@@ -272,6 +280,9 @@ func (r *Replica) Changed() <-chan struct{} {
 	defer r.mu.Unlock()
 	return r.changed
 }
+
+// Announce closes the channel of [Replica.Changed], for a caller whose own view of the peers has changed.
+func (r *Replica) Announce() { r.announce() }
 
 func (r *Replica) announce() {
 	r.mu.Lock()

@@ -21,6 +21,8 @@ type Terms struct {
 	Time   time.Duration
 	// Rest is the pause after a session that used up its budget or time; 0 means Config.RetryMax.
 	Rest time.Duration
+	// RecordsOnly keeps attachments and other files off the connection, in both directions.
+	RecordsOnly bool
 }
 
 // Hours is a daily period between two times since midnight. It wraps past midnight if To is before From.
@@ -36,6 +38,9 @@ func (t Terms) check() error {
 	}
 	return nil
 }
+
+// Allows reports whether the connection may be used at a time.
+func (t Terms) Allows(now time.Time) bool { return t.opens(now) == 0 }
 
 // opens returns how long it is until the connection may be used, or 0 if it may be now.
 func (t Terms) opens(now time.Time) time.Duration {
