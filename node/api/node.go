@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/batch"
 	"github.com/vungxa/vungxa/node/registers"
@@ -28,6 +29,8 @@ type Info struct {
 	Main     bool // it holds its office's key
 	Peers    []Peer
 	Stuck    []Stuck // logs that a peer refuses
+
+	MainAway *payload.MainMachine // nil except on a PC whose main machine is away
 
 	Protection Protection
 	Damage     Damage
@@ -98,6 +101,8 @@ type nodeAnswer struct {
 	NowMS     int64             `json:"now_ms"`
 	Peers     list[Peer]        `json:"peers"`
 	Unsent    unsent            `json:"unsent"`
+
+	MainAway *payload.MainMachine `json:"main_away,omitempty" doc:"Only on a PC whose main machine is away."`
 
 	Protection protection `json:"protection"`
 	Damage     damage     `json:"damage"`
@@ -246,7 +251,7 @@ func (s *server) node(ctx context.Context, _ route.Caller, _ *struct{}) (nodeAns
 		Name: i.Name, Role: i.Role, Device: i.Device, Scope: i.Scope, Commune: optional[Commune]{Value: i.Commune},
 		Province: i.Province,
 		Demo:     s.Lines != nil, ReadOnly: i.ReadOnly, Lost: i.Lost, Visited: s.Visit == nil, Pack: packRef{p.ID, strconv.FormatUint(uint64(p.Version), 10)},
-		NowMS: s.Now().UnixMilli(), Peers: i.Peers, Unsent: waiting,
+		NowMS: s.Now().UnixMilli(), Peers: i.Peers, Unsent: waiting, MainAway: i.MainAway,
 		Protection: protectionOf(i.Protection),
 		Damage:     damage(i.Damage),
 		Checking:   checking(i.Checking),

@@ -8,6 +8,7 @@ import (
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/machine/protection"
+	"github.com/vungxa/vungxa/node/internal/peers/discovery"
 )
 
 // Locked serves the page of a protected node that has no secret yet, and then opens the node at the same address.
@@ -36,6 +37,11 @@ func NewLocked(dir string, opts Options) (*Locked, error) {
 			Routes: gate.Routes(),
 			Locked: &api.Locked{Machine: self.Claims.Name, Office: self.Claims.Issuer},
 		})
+		if stop, err := discovery.ShowLocked(self, opts.Rand, opts.Log); err == nil {
+			d.onClose(stop)
+		} else { // Unlocking must stay possible.
+			opts.Log.Warn("the office's PCs can't be shown that this machine is locked", "error", err)
+		}
 		return nil
 	}
 	if _, err := d.open(d.lock, listen, d.writeControl); err != nil {
@@ -74,5 +80,9 @@ func (l *Locked) Run(ctx context.Context) (*Daemon, error) {
 		return nil, errors.Join(err, d.front.close())
 	}
 	opts.AwaitLock = max(opts.AwaitLock, shutdownTimeout) // A command may look at the directory just now.
-	return newAt(d.dir, opts, d.front)
+	opened, err := newAt(d.dir, opts, d.front)
+	if err == nil {
+		opened.heartbeats.SendNow() // The province may have been told of the lock.
+	}
+	return opened, err
 }

@@ -108,6 +108,7 @@ func (d *Daemon) officeParts() []part.Part {
 		scanstore.Unavailable(),
 		d.provinceJoiner().Part(),
 		d.officeAddressesPart(),
+		d.fallbackPart(),
 		d.officeLookupPart(),
 		d.firstSyncPart(),
 		d.officeSheet.Part(),

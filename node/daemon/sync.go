@@ -81,7 +81,8 @@ func (d *Daemon) openReplica() error {
 }
 
 func (d *Daemon) replicaConfig(peers []replica.Peer, carrier replica.Carrier) replica.Config {
-	d.peerClocks = diagnostics.NewPeerClocks(d.cluster.WrapAsides(d.health), func() { d.replica.Speak() }, d.opts.Now)
+	asides := d.withFallback(d.cluster.WrapAsides(d.health))
+	d.peerClocks = diagnostics.NewPeerClocks(asides, func() { d.replica.Speak() }, d.opts.Now)
 	if d.opts.Uptime != nil {
 		d.peerClocks.Watch(d.opts.clock, d.describePeer)
 	}
@@ -96,9 +97,7 @@ func (d *Daemon) replicaConfig(peers []replica.Peer, carrier replica.Carrier) re
 		DiskFull: func(err error) bool { return readonly.Is(err) && !d.store.ReadOnly() },
 
 		Cut: func(log crdt.LogID) (uint64, bool) { return d.engine.Authority(log.Scope).Cut(log) },
-		// A link's permitted hours are in office time.
-		Now:  func() time.Time { return d.opts.Now().In(d.Pack().Zone()) },
-		Rand: d.opts.Rand, Logger: d.opts.Log, RetryMax: retryMax,
+		Now: d.officeTime, Rand: d.opts.Rand, Logger: d.opts.Log, RetryMax: retryMax,
 	}
 }
 
@@ -150,14 +149,7 @@ func (d *Daemon) listenThin() (err error) {
 		d.opts.Log.Warn("no thin link: this device's certificate has no key for it; certify the device again")
 		return nil
 	}
-	keys := []*ecdh.PrivateKey{d.self.Keys.Noise}
-	if d.self.Keys.NoiseBefore != nil {
-		keys = append(keys, d.self.Keys.NoiseBefore)
-	}
-	d.thin, err = thin.NewHost(thin.HostConfig{
-		Keys: keys, Directory: d.self.Directory, Listen: d.self.Config.Thin, MaxLines: maxPeers,
-		Now: d.opts.clock.System, Rand: d.opts.Rand, AcceptRevoked: true,
-	})
+	d.thin, err = d.newThinHost()
 	if errors.Is(err, thin.ErrPortTaken) {
 		return PortTaken(d.self.Config.Thin, "node.json: thin", err)
 	}
@@ -170,12 +162,40 @@ func (d *Daemon) listenThin() (err error) {
 	return nil
 }
 
+func (d *Daemon) newThinHost() (*thin.Host, error) {
+	keys := []*ecdh.PrivateKey{d.self.Keys.Noise}
+	if d.self.Keys.NoiseBefore != nil {
+		keys = append(keys, d.self.Keys.NoiseBefore)
+	}
+	return thin.NewHost(thin.HostConfig{
+		Keys: keys, Directory: d.self.Directory, Listen: d.self.Config.Thin, MaxLines: maxPeers,
+		Now: d.opts.clock.System, Rand: d.opts.Rand, AcceptRevoked: true,
+	})
+}
+
+// thinCarrier returns the thin link, or nil. A PC opens it when it has to call in its main machine's place.
+func (d *Daemon) thinCarrier() replica.Carrier {
+	if d.thin != nil {
+		return replica.Over(d.thin)
+	}
+	if d.routing.caller == nil || d.self.Keys.Noise == nil {
+		return nil
+	}
+	later := &carrier.OnDemand{Open: func() (replica.Carrier, func() error, error) {
+		host, err := d.newThinHost()
+		return replica.Over(host), host.Close, err
+	}}
+	d.onClose(later.Close)
+	return later
+}
+
 // carrier returns libp2p, with the thin link as a fallback where there is one.
 func (d *Daemon) carrier(peers []replica.Peer) replica.Carrier {
 	d.refusals = carrier.CountRefusals(replica.Over(d.host))
 	d.refusals.AskWhy = d.askWhyRefused
 	fast := d.router.Fast(d.refusals)
-	if d.thin == nil {
+	slow := d.thinCarrier()
+	if slow == nil {
 		return fast
 	}
 	thinAddresses := map[string]string{}
@@ -184,9 +204,12 @@ func (d *Daemon) carrier(peers []replica.Peer) replica.Carrier {
 			thinAddresses[string(peers[i].PeerKey)] = p.Thin
 		}
 	}
-	thinLink := d.revocation.OverThinLink(replica.Over(d.thin), d.opts.Now)
+	thinLink := d.revocation.OverThinLink(slow, d.opts.Now)
 	both := carrier.NewFallback(fast, d.router.Thin(thinLink), thinAddresses, d.opts.clock.Steady, d.opts.Log)
 	both.Ways = d.router.Count
+	if d.routing.caller != nil {
+		both.ThinAddress = d.routing.caller.ThinAddress
+	}
 	return both
 }
 

@@ -61,6 +61,7 @@ func (d *Daemon) openHealth() (err error) {
 		Keeper: d.health, LastBackup: d.backups().LastTime, Peers: d.peerStates, Announce: func() { d.replica.Speak() },
 		LostFiles:    func() (int, error) { return d.lostFiles().Count() },
 		BacksUpDaily: func() (bool, error) { return d.dailyBackups().IsSetUp() },
+		MainLocked:   func() bool { return d.routing.caller.ReportsLocked() },
 		Protected:    d.self.Config.Protected, Now: d.opts.Now, Clock: d.opts.clock, Log: d.opts.Log,
 	})
 	d.attendance = d.newAttendance()
@@ -115,8 +116,11 @@ func (d *Daemon) discoveryPart() part.Part {
 	return discovery.Part(discovery.Config{
 		Key: d.self.Claims.PeerKey, Off: d.self.Config.MDNSOff, Known: d.neighbours,
 		Address: func() string { return d.host.Addr() },
-		Found:   func(key ed25519.PublicKey, address string) error { return d.replica.Nearby(key, address) },
-		Rand:    d.opts.Rand, Log: d.opts.Log,
+		Found: func(key ed25519.PublicKey, address string) error {
+			defer d.routing.caller.Found(key, address)
+			return d.replica.Nearby(key, address)
+		},
+		Rand: d.opts.Rand, Log: d.opts.Log,
 
 		Succession: discovery.Succession{
 			Self: d.self, Trust: d.cluster.Trust, Rand: d.opts.Rand,

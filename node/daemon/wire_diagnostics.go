@@ -15,6 +15,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/peers/addresses"
 	"github.com/vungxa/vungxa/node/internal/peers/ways"
 	"github.com/vungxa/vungxa/node/updates"
+	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/replica"
 )
 
@@ -120,9 +121,11 @@ func (d *Daemon) peerStatuses() (peers []diagnostics.PeerStatus) {
 
 func (d *Daemon) peerStatus(s replica.State) diagnostics.PeerStatus {
 	claims, _ := d.self.Directory.ByDevice(s.Device)
+	main := d.routing.caller.Status()
 	peer := diagnostics.Describe(s, diagnostics.Standing{
 		SelfRevoked: d.revokedAtMS() != 0, Revoked: d.checkpoints.RevokedAtMS(claims) != 0,
 		Blocked: d.blocks.IsBlocked(s.Device), HangsUp: d.refusals.RefusedBy(s.PeerKey),
+		Locked: claims.Role == identity.RoleBox && main != nil && main.Locked,
 	})
 	peer.Name, peer.Kind = d.displayName(claims), diagnostics.KindOf(claims)
 	if d.isUplink {

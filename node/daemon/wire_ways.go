@@ -11,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/peers/addresses"
+	"github.com/vungxa/vungxa/node/internal/peers/fallback"
 	"github.com/vungxa/vungxa/node/internal/peers/ways"
 	"github.com/vungxa/vungxa/node/internal/server/authority"
 )
@@ -22,16 +23,25 @@ type routing struct {
 	settings  ways.Settings          // an uplink is given those of its server, where they are entered
 	connected loop.Signal            // a server has been reached
 	uplink    atomic.Pointer[Daemon] // on a province's server: its uplink's node, once that is open
+	changed   loop.Signal            // an administrator has changed the settings
+	publisher *fallback.Publisher    // on a running main machine
+	caller    *fallback.Caller       // on a running PC
 }
 
 // makeRouter constructs the router, which chooses the address and proxy by which to reach the province or the centre.
 func (d *Daemon) makeRouter() {
 	if !d.isUplink {
-		d.routing.settings = ways.Settings{Items: d.engine}
+		d.routing.settings = ways.Settings{
+			Items: d.engine, Inherited: func() *ways.Inherited { return d.routing.caller.Inherited() },
+		}
 	}
-	d.routing.connected = loop.NewSignal()
+	d.routing.connected, d.routing.changed = loop.NewSignal(), loop.NewSignal()
 	d.router = ways.New(ways.Config{
-		Self: d.self, Settings: d.routing.settings, Peers: d.configuredPeers,
+		Self: d.self, Settings: d.routing.settings,
+		Peers: func() ([]home.Peer, error) {
+			peers, err := d.configuredPeers()
+			return append(peers, d.routing.caller.Calling()...), err
+		},
 		Announced: func(server crdt.Device) ([][]string, error) { return addresses.Announced(d.engine, server) },
 		Connected: d.routing.connected.Notify, Log: d.opts.Log,
 	})
@@ -53,6 +63,7 @@ func (d *Daemon) waysService() *ways.Service {
 		Changed: func() {
 			n := caller()
 			n.provinceJoiner().RetrySoon()
+			n.routing.changed.Notify()
 			if n.replica != nil {
 				n.replica.Kick()
 			}
@@ -70,8 +81,14 @@ func (d *Daemon) officeAddressesPart() part.Part {
 	if _, ok := d.pack.Collection(addresses.Collection); !ok { // This organisation never joins a province.
 		return part.Part{Name: "addresses"}
 	}
+	servers := func() (map[string]string, error) {
+		if len(d.routing.caller.Calling()) > 0 { // The province must not take it that the main machine knows them.
+			return nil, nil
+		}
+		return d.router.InUse()
+	}
 	return addresses.Office{
-		Engine: d.engine, Servers: d.router.InUse, Reaches: d.router.Reaches, Connected: d.routing.connected,
+		Engine: d.engine, Servers: servers, Reaches: d.router.Reaches, Connected: d.routing.connected,
 	}.Part()
 }
 

@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/peers/blocklist"
 	"github.com/vungxa/vungxa/node/internal/peers/checkpoints"
+	"github.com/vungxa/vungxa/node/internal/peers/ways"
 	"github.com/vungxa/vungxa/sync/link/thin"
 	"github.com/vungxa/vungxa/sync/reconcile"
 	"github.com/vungxa/vungxa/sync/replica"
@@ -38,7 +39,8 @@ type PeerStatus struct {
 	LastContactMS int64      `json:"last_contact_ms,omitempty"`
 	Why           *node.Text `json:"why,omitempty" doc:"Why there is no connection, or what the peer doesn't take."`
 
-	err error // of the latest call or session
+	err    error // of the latest call or session
+	locked bool
 }
 
 // IsServer reports whether the peer is a province's or the centre's.
@@ -50,6 +52,7 @@ type Standing struct {
 	Revoked     bool // the peer, by the province
 	Blocked     bool // the peer, by its office
 	HangsUp     bool // the peer has hung up on several calls in a row
+	Locked      bool // the peer is a main machine that waits to be unlocked
 }
 
 var (
@@ -91,6 +94,9 @@ func Describe(s replica.State, standing Standing) PeerStatus {
 		p.State, why = Refuses, whySelfRevoked
 	case s.Cut:
 		p.State = Paused
+	case standing.Locked:
+		why, _ = ways.Explain(ways.ErrLocked)
+		p.locked, p.err = true, nil
 	case standing.HangsUp || refusedAsRevoked(s.Err):
 		p.State, why = Refuses, whyRefused
 	case p.diskFull():
@@ -129,7 +135,7 @@ func checkConnections(d *Diagnosis) (checks []HealthCheck) {
 	reachesAny := slices.ContainsFunc(d.Peers, func(p PeerStatus) bool { return p.State == Connected })
 	hasServer := slices.ContainsFunc(d.Peers, PeerStatus.IsServer)
 	for _, p := range d.Peers {
-		needed := p.IsServer() || !d.IsServer() && !hasServer && !reachesAny && p.Address != ""
+		needed := p.IsServer() || p.locked || !d.IsServer() && !hasServer && !reachesAny && p.Address != ""
 		switch {
 		case p.State == Refuses:
 			checks = append(checks, refusedBy("connection", p))

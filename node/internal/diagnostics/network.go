@@ -117,7 +117,7 @@ func excuse(d *Diagnosis, p *probe, all []*probe, reached bool) *node.Text {
 	case p.Proxy == "" && peerHasWay(func(other *probe) bool { return other.Proxy != "" }):
 		return new(node.Textf("Đường này chỉ dùng ở mạng không cần proxy.",
 			"This way is only for a network that needs no proxy."))
-	case p.Source != ways.Configured:
+	case p.Source != ways.Configured && p.Source != ways.Main:
 		return nil
 	case peerHasWay(func(other *probe) bool { return other.Kind == ways.WebSocket }):
 		return new(node.Textf("Tỉnh dùng địa chỉ https:// thì không cần mở cổng này.",

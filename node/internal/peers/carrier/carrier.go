@@ -34,6 +34,8 @@ const (
 type Fallback struct {
 	// Ways, unless nil, returns how many addresses the fast carrier tries in turn. Each gets the whole timeout.
 	Ways func(address string, peer ed25519.PublicKey) int
+	// ThinAddress, unless nil, returns the address on the thin link of a peer that was added later, or "".
+	ThinAddress func(peer ed25519.PublicKey) string
 
 	fast, thin    replica.Carrier
 	thinAddresses map[string]string // by peer key; never changed
@@ -60,6 +62,9 @@ func NewFallback(
 // Dial implements replica.Carrier.
 func (f *Fallback) Dial(ctx context.Context, address string, peer ed25519.PublicKey) (replica.Conn, error) {
 	thinAt, fastAt := f.thinAddresses[string(peer)], address
+	if thinAt == "" && f.ThinAddress != nil {
+		thinAt = f.ThinAddress(peer)
+	}
 	if at, only := strings.CutPrefix(address, ThinOnly); only {
 		thinAt, fastAt = at, ""
 	}

@@ -16,7 +16,7 @@ import (
 )
 
 // An office that has lost its main machine is founded again, with a new key. Its other PCs know neither that key nor
-// the new machine, and they never call the province. So the new machine, the successor, adds an introduction to its
+// the new machine, and they may not reach the province. So the new machine, the successor, adds an introduction to its
 // announcements: its own certificate, and the province's certificate for the new key. A PC verifies both against the
 // province that it already trusts, and the two then find each other like any others.
 //

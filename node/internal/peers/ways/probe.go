@@ -13,13 +13,16 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/ports"
 	"github.com/vungxa/vungxa/node/internal/peers/carrier"
+	"github.com/vungxa/vungxa/node/internal/peers/discovery"
 	"github.com/vungxa/vungxa/node/internal/peers/webport"
+	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/link"
 )
 
 // Errors of [Router.Probe] that no other package defines.
 var (
 	ErrNotProbed = errors.New("the thin link can't be probed")
+	ErrLocked    = errors.New("the main machine is locked")
 	ErrHandshake = errors.New("something answers, but doesn't complete the handshake of a Vùng Xa server")
 )
 
@@ -43,6 +46,7 @@ type Findings struct {
 //   - [webport.ErrServerDown]: the reverse proxy answers with 502 or above, so the server behind it is down or busy.
 //   - [webport.ErrNoWebSocket]: a web server answers but doesn't pass /vungxa/ on, or it is a network's sign-in page.
 //   - [ErrHandshake]: the connection opens, but what answers isn't a Vùng Xa server, or is too slow.
+//   - [ErrLocked]: the office's main machine answers that it waits to be unlocked.
 //   - [link.ErrWrongPeer]: another Vùng Xa machine has this address.
 //   - [link.ErrRefused]: the right server answers, and refuses this machine, which is revoked or unknown there.
 //   - [ErrNotProbed]: the way is the thin link, so nothing was tried.
@@ -72,6 +76,9 @@ func (r *Router) Probe(ctx context.Context, way Way) (found Findings, err error)
 	}
 	err = link.Probe(ctx, r.cfg.Self.Keys.Peer, conn, server.PeerKey)
 	if err != nil && !errors.Is(err, link.ErrRefused) && !errors.Is(err, link.ErrWrongPeer) {
+		if server.Role == identity.RoleBox && discovery.IsLocked(ctx, way.Address, server.PeerKey) {
+			return found, ErrLocked
+		}
 		err = fmt.Errorf("%w: %w", ErrHandshake, err)
 	}
 	return found, err
@@ -139,6 +146,9 @@ var explanations = []struct {
 	{link.ErrRefused,
 		"Máy chủ trả lời nhưng từ chối máy này. Hãy hỏi người quản trị máy chủ xem máy có bị thu hồi không.",
 		"The server answers, but refuses this machine. Ask its administrator whether the machine was revoked."},
+	{ErrLocked,
+		"Máy chính đang khóa. Người có mật khẩu riêng của máy đó cần mở khóa tại đó.",
+		"The main machine is locked. Someone who has a password of that machine has to unlock it there."},
 	{ErrHandshake,
 		"Có máy trả lời, nhưng không phải máy chủ Vùng Xa, hoặc đường truyền quá chậm.",
 		"Something answers, but it isn't a Vùng Xa server, or the connection is too slow."},

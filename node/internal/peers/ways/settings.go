@@ -32,6 +32,18 @@ type Settings struct {
 	Items Items
 	// Environment returns the proxy that the environment names for a request. Nil means [http.ProxyFromEnvironment].
 	Environment func(*http.Request) (*url.URL, error)
+	// Inherited, unless it is nil or returns nil, has the settings of the main machine in whose place this PC calls.
+	Inherited func() *Inherited
+}
+
+// Inherited are a main machine's settings, without the proxy's user and password. A PC's own come first.
+type Inherited struct{ Address, Proxy string }
+
+func (s Settings) inherited() *Inherited {
+	if s.Inherited == nil {
+		return nil
+	}
+	return s.Inherited()
 }
 
 func (s Settings) get(name string) string {
@@ -78,7 +90,7 @@ func (s Settings) Proxy() *url.URL {
 }
 
 // ProxyFor returns the HTTP proxy for a web address: the one that was entered here, or else the one that HTTPS_PROXY
-// and NO_PROXY choose, or nil.
+// and NO_PROXY choose, or else the main machine's, or nil.
 func (s Settings) ProxyFor(address string) *url.URL {
 	if proxy := s.Proxy(); proxy != nil {
 		return proxy
@@ -92,6 +104,9 @@ func (s Settings) ProxyFor(address string) *url.URL {
 		environment = http.ProxyFromEnvironment
 	}
 	proxy, _ := environment(&http.Request{URL: target}) // A malformed variable names no proxy.
+	if main := s.inherited(); proxy == nil && main != nil && main.Proxy != "" {
+		return &url.URL{Scheme: "http", Host: main.Proxy}
+	}
 	return proxy
 }
 

@@ -36,6 +36,7 @@ type Source string
 // The sources of addresses, in the order in which they are tried.
 const (
 	Typed      Source = "typed"      // an administrator of this machine, or the invitation
+	Main       Source = "main"       // the main machine, for what is typed or configured there
 	Announced  Source = "announced"  // the server's newest announcement
 	Configured Source = "configured" // node.json
 	Earlier    Source = "earlier"    // an older announcement
@@ -47,7 +48,7 @@ type Way struct {
 	Address string `json:"address" doc:"host:port, or https://host for WebSocket."`
 	Kind    Kind   `json:"kind" enum:"tcp,websocket,thin"`
 	Proxy   string `json:"proxy,omitempty" doc:"The host and port of the HTTP proxy that it goes through."`
-	Source  Source `json:"source" enum:"typed,announced,configured,earlier"`
+	Source  Source `json:"source" enum:"typed,announced,configured,earlier,main"`
 	Worked  bool   `json:"worked" doc:"The latest connection to this server took this way, and it answers."`
 }
 
@@ -55,7 +56,7 @@ type Way struct {
 type Config struct {
 	Self     *home.Self
 	Settings Settings
-	// Peers returns the peers that node.json names now.
+	// Peers returns the peers that node.json names now, and the servers that are called in the main machine's place.
 	Peers func() ([]home.Peer, error)
 	// Announced returns the addresses of a server's announcements, the newest announcement first.
 	Announced func(server crdt.Device) ([][]string, error)
@@ -172,11 +173,16 @@ func (r *Router) addresses(server crdt.Device, configured string) (all []Way) {
 		r.cfg.Log.Debug("the server's announced addresses can't be read", "error", err)
 	}
 	add(Typed, r.cfg.Settings.Address())
+	origin := Configured
+	if main := r.cfg.Settings.inherited(); main != nil {
+		origin = Main
+		add(Main, main.Address)
+	}
 	if len(announcements) > 0 {
 		add(Announced, announcements[0]...)
 		announcements = announcements[1:]
 	}
-	add(Configured, configured)
+	add(origin, configured)
 	add(Earlier, slices.Concat(announcements...)...)
 	return all
 }

@@ -9216,6 +9216,19 @@ export interface components {
         MachineUse: {
             in_use: boolean;
         };
+        MainMachine: {
+            /** @description When the office may call, as 22:00-05:30. */
+            hours?: string[];
+            /** @description The main machine is on, and waits to be unlocked. */
+            locked: boolean;
+            /** @description The office is metered, so files wait for the main machine. */
+            records_only: boolean;
+            /**
+             * @description How saves get to the province.
+             * @enum {string}
+             */
+            sending: "waiting" | "calling" | "direct" | "closed" | "none";
+        };
         Mark: {
             done: boolean;
             en: string;
@@ -9448,6 +9461,8 @@ export interface components {
             device: string;
             /** @description The province has cut this machine off: nothing that is saved here reaches another one. */
             lost?: boolean;
+            /** @description Only on a PC whose main machine is away. */
+            main_away?: components["schemas"]["MainMachine"];
             name: string;
             /** Format: int64 */
             now_ms: number;
@@ -13740,7 +13755,7 @@ export interface components {
             /** @description The server's device ID. */
             server: string;
             /** @enum {string} */
-            source: "typed" | "announced" | "configured" | "earlier";
+            source: "typed" | "announced" | "configured" | "earlier" | "main";
             /** @description The latest connection to this server took this way, and it answers. */
             worked: boolean;
         };

@@ -4,6 +4,7 @@ import { showCount } from '../../base/format/number'
 import { showSince } from '../../base/format/time'
 import { useWords, type Translate } from '../../base/i18n'
 import { lineState, refuserOf } from './line'
+import { sendingText } from './mainAway'
 import { ageText } from './age'
 import { hasProvince } from '../../base/api/hasProvince'
 import { useNow } from '../../base/api/useNow'
@@ -40,16 +41,22 @@ export function Standing({ node }: { node: NodeState }) {
     carried.length === 0 ? '' : ` ${t('header.carriedBy', { who: carried.map(({ name }) => name).join(', ') })}`
   const noSaves = files > 0 ? t('files.unsent', { n: showCount(files, language) }) : t('standing.arrived')
   const alone = line === 'none' || node.role === 'province' || !hasProvince(node)
+  const away = refusal === null ? node.main_away : undefined
+  const sending = away === undefined ? '' : sendingText(away, t)
+  // "Online" would mislead on a PC that has only a colleague's.
+  const main = away?.locked === true ? 'locked' : away !== undefined && line === 'connected' ? 'unreachable' : null
   return (
     <Link to={paths.machine} data-line={line} data-unsent={alone ? undefined : count} title={t('standing.more')}>
       {refusal !== null && <b>{refusal}</b>}
-      {refusal === null && line !== 'none' && (
+      {main !== null && <b>{t(`mainAway.${main}`)}</b>}
+      {refusal === null && main === null && line !== 'none' && (
         <b>
           {last === 0 || now === null
             ? t(`standing.${line}`)
             : t(`standing.${line}Since`, { at: showSince(last, now) })}
         </b>
       )}
+      {sending !== '' && `${sending} `}
       {alone
         ? node.role !== 'province' && t('standing.alone')
         : count === 0

@@ -10,6 +10,7 @@ import { carriersText } from '../../base/ui/Tick'
 import { Checks, Facts } from './Checks'
 import { ClockCard } from './Clock'
 import { LostFiles } from './LostFiles'
+import { MainAway } from './MainAway'
 import { contactText, lineState, refuserOf } from '../../feature/network/line'
 import { roleText } from './role'
 import { ageText } from '../../feature/network/age'
@@ -22,6 +23,7 @@ export function MachinePage() {
     <Page title={node.data?.name ?? t('machine.title')} tabTitle={t('machine.title')} width="narrow" query={node}>
       {(state) => (
         <>
+          <MainAway node={state} />
           <Checks />
           <LostFiles />
           <Connections peers={state.peers} />

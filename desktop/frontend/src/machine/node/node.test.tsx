@@ -51,6 +51,22 @@ it.each<[string, Partial<NodeState>]>([
     },
   ],
   ['Mọi việc được lưu trên máy này.', { unsent }],
+  [
+    'Máy chính đang khóa. Máy này đang gửi thẳng lên tỉnh. Tệp đính kèm chờ máy chính. Mọi việc đã tới tỉnh.',
+    { peers: [peer({ role: 'province' })], main_away: { locked: true, sending: 'direct', records_only: true } },
+  ],
+  [
+    'Mất mạng từ 9:00. Máy này chỉ được tự gọi lên tỉnh trong khoảng 22:00-05:30. 12 việc đã lưu ở đây, chưa tới tỉnh.',
+    {
+      peers: [peer({ connected: false })],
+      unsent,
+      main_away: { locked: false, sending: 'closed', records_only: true, hours: ['22:00-05:30'] },
+    },
+  ],
+  [
+    'Không nối được máy chính. 12 việc đã lưu ở đây, chưa tới tỉnh.',
+    { peers: [peer({ role: 'laptop' })], unsent, main_away: { locked: false, sending: 'none', records_only: false } },
+  ],
 ])('says in a sentence how the line is and what waits: %s', async (words, more) => {
   const api = fakeApi()
   await draw(<Standing node={{ ...nodeState, ...more }} />, { api })
@@ -148,6 +164,16 @@ it('promises no delivery while the province refuses this machine, even if a coll
   expect(await screen.findByText('từ chối máy này')).toBeDefined()
   expect(screen.getByText(/Máy chủ tỉnh không nhận máy này nữa/)).toBeDefined()
   expect(screen.getByText(/sẽ không tự gửi/)).toBeDefined()
+})
+
+it('says who can unlock the main machine, and where saves wait meanwhile', async () => {
+  const away = { locked: true, sending: 'none', records_only: false } as const
+  const node = { ...nodeState, peers: [peer({ connected: false })], main_away: away }
+  const api = fakeApi({ node: () => Promise.resolve(node), nodeStatus: () => Promise.resolve(diagnosis) })
+  await draw(<MachinePage />, { api })
+  expect(await screen.findByText('Máy chính đang khóa.')).toBeDefined()
+  expect(screen.getByText(/mật khẩu riêng của máy chính.*tờ khôi phục/)).toBeDefined()
+  expect(screen.getByText(/việc đã lưu chờ máy chính, hoặc chuyển bằng USB/)).toBeDefined()
 })
 
 it('cuts a line of the demo and says that it is cut', async () => {

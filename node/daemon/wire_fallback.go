@@ -1,0 +1,42 @@
+package daemon
+
+import (
+	"time"
+
+	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/internal/peers/discovery"
+	"github.com/vungxa/vungxa/node/internal/peers/fallback"
+	"github.com/vungxa/vungxa/sync/identity"
+	"github.com/vungxa/vungxa/sync/replica"
+)
+
+// fallbackPart lets a main machine publish its servers, and a PC call them while that machine is away.
+func (d *Daemon) fallbackPart() part.Part {
+	revoked := func() bool { return d.revocation.RevokedAtMS() != 0 }
+	if d.self.Claims.Role == identity.RoleBox {
+		d.routing.publisher = &fallback.Publisher{
+			Directory: d.self.Directory, Settings: d.routing.settings, Peers: d.configuredPeers, Revoked: revoked,
+			PeersChanged: d.Changed, SettingsChanged: d.routing.changed, Speak: func() { d.replica.Speak() },
+		}
+		return d.routing.publisher.Part()
+	}
+	d.routing.caller = fallback.NewCaller(fallback.Config{
+		Self: d.self, Store: d.store, Engine: d.engine, Syncer: func() fallback.Syncer { return d.replica },
+		Revoked: revoked, IsLocked: discovery.IsLocked, SendHeartbeat: d.heartbeats.SendNow,
+		Elapsed: d.opts.clock.Elapsed, Now: d.officeTime, Log: d.opts.Log,
+	})
+	return d.routing.caller.Part()
+}
+
+// officeTime returns the time in which a link's permitted hours are given.
+func (d *Daemon) officeTime() time.Time { return d.opts.Now().In(d.Pack().Zone()) }
+
+func (d *Daemon) withFallback(asides replica.Asides) replica.Asides {
+	switch {
+	case d.routing.publisher != nil:
+		return d.routing.publisher.Asides(asides)
+	case d.routing.caller != nil:
+		return d.routing.caller.Asides(asides)
+	}
+	return asides
+}
