@@ -2,6 +2,7 @@ package signin
 
 import (
 	"context"
+	"errors"
 	"slices"
 
 	"github.com/vungxa/vungxa/node"
@@ -19,7 +20,8 @@ func (s *Service) Checklist(context.Context) ([]protection.ChecklistItem, error)
 	if s.Office.Province {
 		items = append(items, secondFactorItem(state))
 	}
-	return items, err
+	founder, founderErr := s.founderItem()
+	return append(items, founder...), errors.Join(err, founderErr)
 }
 
 // passwordsItem doesn't wait for every officer, since few work at each machine. It wants an administrator's password,
