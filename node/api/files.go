@@ -127,6 +127,7 @@ type attachInput struct {
 	ID          string `path:"id" maxLength:"64"`
 	Name        string `query:"name" maxLength:"1000" doc:"As the file is called."`
 	EncodedName string `header:"X-File-Name" maxLength:"2000" doc:"The name, percent-encoded, outside the address."`
+	Version     string `query:"version" doc:"Of the record that was seen, so that no other with its id gets the file."`
 	content     io.Reader
 	length      int64
 }
@@ -138,9 +139,20 @@ func (in *attachInput) Resolve(ctx huma.Context) []error {
 	return nil
 }
 
+var errUploadToOtherRecord = node.Errorf(node.Conflict,
+	"Chưa đính kèm: có máy đã bị đưa về trạng thái cũ, nên trang này nay trỏ tới một hồ sơ khác. "+
+		"Hãy tìm lại hồ sơ trong danh sách rồi đính kèm ở đó.",
+	"the file wasn't attached: a machine was put back to an earlier state, so this page now leads to a different "+
+		"record; find the record in its list again, and attach the file there")
+
 func (s *server) attach(ctx context.Context, _ route.Caller, in *attachInput) (recordAnswer, error) {
 	c, id, v, err := s.found(ctx, in.C, in.ID)
 	if err != nil {
+		return recordAnswer{}, err
+	}
+	if err := engine.CheckVersion(v, in.Version); node.CodeOf(err) == node.Conflict {
+		return recordAnswer{}, errUploadToOtherRecord
+	} else if err != nil {
 		return recordAnswer{}, err
 	}
 	f, files := kept(c, v.Values)

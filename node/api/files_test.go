@@ -122,3 +122,13 @@ func TestProgramsAndHugePicturesAreNotAttached(t *testing.T) {
 		t.Errorf("the record has the files %v", files)
 	}
 }
+
+func TestUploadWithAnEarlierVersionKeepsTheFilesAddedSince(t *testing.T) {
+	b := newOffice(t).signIn("lan")
+	r := b.received(nil)
+	b.attach(r, "a.txt&version="+r["version"].(string), []byte("a")).is(201)
+	if files := filesIn(b.attach(r, "b.txt&version="+r["version"].(string), []byte("b")).is(201)); len(files) != 2 {
+		t.Errorf("the record has %v; want both files", files)
+	}
+	b.attach(r, "c.txt&version=!", []byte("c")).is(422).problem(node.Invalid)
+}

@@ -156,6 +156,7 @@ type SessionAnswer struct {
 	NextStep     string `json:"next_step,omitempty" enum:"second_factor,password,enrol" doc:"To be done before any work."`
 	IdleSeconds  int    `json:"idle_seconds,omitempty" doc:"The session ends after this long without reported activity."`
 	PrintedCodes *int   `json:"printed_codes,omitempty" doc:"How many are unused. Absent without a second factor."`
+	StaleCodes   bool   `json:"stale_codes,omitempty" doc:"After a rollback, used printed codes may work again."`
 
 	Shared bool `json:"shared,omitempty" doc:"Her shared password or a slip has signed her in, and is what she changes."`
 	Reused bool `json:"reused,omitempty" doc:"Her password of this machine is also a shared one, and must be replaced."`
@@ -176,7 +177,7 @@ func (s *server) as(session *auth.Session) SessionAnswer {
 		answer.Withheld = officer.Withheld
 	}
 	if o.SecondFactorSet {
-		answer.PrintedCodes = &o.PrintedCodes
+		answer.PrintedCodes, answer.StaleCodes = &o.PrintedCodes, o.StaleCodes
 	}
 	return answer
 }

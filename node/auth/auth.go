@@ -61,7 +61,8 @@ type Officer struct {
 	SeenMS      int64 // the last sign-in at this device; 0 if never
 
 	SecondFactorSet bool
-	PrintedCodes    int // how many of the second factor's printed codes are unused
+	PrintedCodes    int  // how many of the second factor's printed codes are unused
+	StaleCodes      bool // see [Auth.MarkPrintedCodesStale]
 }
 
 // Storage persists the device's officer accounts as one blob.
@@ -293,7 +294,7 @@ func (a *Auth) find(id string) (int, bool) {
 func (c account) officer() Officer {
 	o := Officer{ID: c.ID, Name: c.Name, Roles: c.Roles, PasswordSet: c.Hash != "", SeenMS: c.SeenMS}
 	if c.Factor != nil {
-		o.SecondFactorSet, o.PrintedCodes = true, len(c.Factor.Printed)
+		o.SecondFactorSet, o.PrintedCodes, o.StaleCodes = true, len(c.Factor.Printed), c.Factor.Stale
 	}
 	return o
 }

@@ -73,7 +73,7 @@ func (c memberCopy) merged(other memberCopy) memberCopy {
 		c.Factor = &factor{
 			Key: own.Key, LastStep: max(own.LastStep, other.Factor.LastStep),
 			Spent:   latestSteps(own.Spent, other.Factor.Spent),
-			Printed: slices.DeleteFunc(slices.Clone(own.Printed), isUsed),
+			Printed: slices.DeleteFunc(slices.Clone(own.Printed), isUsed), Stale: own.Stale || other.Factor.Stale,
 		}
 	}
 	return c

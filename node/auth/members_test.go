@@ -1,7 +1,9 @@
 package auth
 
 import (
+	"encoding/base32"
 	"maps"
+	"slices"
 	"testing"
 	"time"
 
@@ -86,4 +88,27 @@ func TestDisabledOfficerDoesNotGetHerPasswordBack(t *testing.T) {
 	leavesAndReturns(late)
 	exchange(t, shared, one, late)
 	late.must(late.try("a", "lan", "after her return"))
+}
+
+func TestStaleCodesAreReportedByEveryMemberUntilTheyAreRenewed(t *testing.T) {
+	one, two, shared := protectedDesk(t), protectedDesk(t), map[string][]byte{}
+	_, printed := one.enrolLan()
+	exchange(t, shared, one, two)
+	one.must(one.MarkPrintedCodesStale())
+	exchange(t, shared, one, two)
+	s, _ := two.signInWith("lan", goodPassword)
+	two.must(two.VerifySecondFactor(s, printed[0]))
+	if !two.Officer(s).StaleCodes {
+		t.Fatal("the other member doesn't ask for new codes")
+	}
+
+	text, err := two.BeginEnrolment(t.Context(), s, goodPassword)
+	two.must(err)
+	key, _ := base32.StdEncoding.DecodeString(text)
+	_, err = two.FinishEnrolment(s, TOTP(key, two.clock))
+	two.must(err)
+	exchange(t, shared, one, two)
+	if slices.ContainsFunc(append(one.Officers(), two.Officers()...), func(o Officer) bool { return o.StaleCodes }) {
+		t.Error("a member still asks for new codes")
+	}
 }

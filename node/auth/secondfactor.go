@@ -34,6 +34,8 @@ type factor struct {
 	Spent []int64 `json:"spent,omitempty"`
 	// Printed has the SHA-256 of each printed code that is still unused.
 	Printed []string `json:"printed"`
+	// Stale says that the machine has gone back in time since they were printed, so some may have been used.
+	Stale bool `json:"stale,omitempty"`
 }
 
 // TOTP returns the code that an authenticator app with a key shows at a time.
@@ -114,6 +116,21 @@ func (a *Auth) useSecondFactor(officer, typed string) error {
 func (a *Auth) storeFactor(i int, f *factor) error {
 	next := slices.Clone(a.accounts)
 	next[i].Factor = f
+	return a.store(next)
+}
+
+// MarkPrintedCodesStale notes that the machine may have forgotten which printed codes were used. They go on working,
+// since an officer may have nothing else, and she is asked for new ones until she has enrolled again.
+func (a *Auth) MarkPrintedCodesStale() error {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	next := slices.Clone(a.accounts)
+	for i, c := range next {
+		if c.Factor != nil && len(c.Factor.Printed) > 0 {
+			stale := *c.Factor
+			stale.Stale, next[i].Factor = true, &stale
+		}
+	}
 	return a.store(next)
 }
 

@@ -234,6 +234,7 @@ func TestForgottenOfficeIsListedFromItsUSBDrive(t *testing.T) {
 	_, err := p.SwapStick(t.Context(), api.StickOrder{Path: drive, To: []string{office.ClaimsOf().Device.String()}})
 	testkit.Refused(t, "writing for it on request", err, node.NotFound)
 	p.admin.sees(handedBack, "offices.0.commune.code", thirdCommune)
+	testkit.Refused(t, "its save, which a rival would get from the server", says(p.Daemon, saved), node.NotFound)
 
 	p.admin.ask("PUT", handedBack+"/offices/"+pluck(p.admin.ask("GET", handedBack, nil), "offices.0.id"), object{"accept": true})
 	for _, d := range []*daemon.Daemon{p.Daemon, office, p.Daemon, office} {

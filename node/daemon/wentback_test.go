@@ -145,6 +145,29 @@ func TestAnOfficeWhoseImageWasPutBackGoesOnByItself(t *testing.T) {
 	testkit.Equal(t, "the status after it was closed", office.rollbackChecks(), "")
 }
 
+func TestUploadFromAPageLeftOpenDoesNotLandOnTheRecordThatHasItsIDNow(t *testing.T) {
+	province, office := joinedMachines(t)
+	putBack := office.snapshot()
+	first := saveText(t, office.Daemon, "của người thứ nhất")
+	office.flush()
+	province.stop()
+	putBack()
+	office.start()
+	second := saveText(t, office.Daemon, "của người thứ hai")
+	testkit.Equal(t, "the id that is given twice", second, first)
+	path := "collections/petitions/records/" + second.String()
+	stale := pluck(signIn(t, office.Daemon).ask("GET", path, nil), "version")
+
+	province.start()
+	office.awaitStatus("It has synced since")
+	page := signIn(t, office.Daemon)
+	page.sees(path, "values.NoiDung", "của người thứ nhất")
+	page.isRefused(http.StatusConflict, path+"/files?name=don.txt&version="+stale, "đơn")
+	page.sees(path, "files", "[]")
+	fresh := pluck(page.ask("GET", path, nil), "version")
+	page.gets(http.StatusCreated, "POST", path+"/files?name=don.txt&version="+fresh, "đơn")
+}
+
 func TestAProvinceWhoseImageWasPutBackLearnsItFromAnOffice(t *testing.T) {
 	province, office := joinedMachines(t)
 	putBack := province.snapshot()

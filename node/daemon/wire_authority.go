@@ -18,7 +18,8 @@ func (d *Daemon) makeDesk() (err error) {
 	}
 	d.desk, err = authority.NewDesk(authority.DeskConfig{
 		Dir: d.dir, Self: d.self, Store: d.store, Engine: d.engine, Cluster: d.cluster, Checkpoints: d.checkpoints,
-		Writer: d.writer, Console: d.atConsole(), Drives: usbdrive.Mounted, Pack: d.Pack, Audit: d.acts().Note,
+		Rollback: d.rollback,
+		Writer:   d.writer, Console: d.atConsole(), Drives: usbdrive.Mounted, Pack: d.Pack, Audit: d.acts().Note,
 		MemberInvitation: func(id [4]byte) *cluster.Invitation { return d.admin.Invitation(id) },
 		LastContacts:     func() map[crdt.Device]int64 { return d.health.LastContacts() },
 		Meet:             func(ctx context.Context, proof []byte) error { return d.handback.Meet(ctx, proof) },

@@ -7,6 +7,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/peers/addresses"
 	"github.com/vungxa/vungxa/node/internal/server/authority"
 	"github.com/vungxa/vungxa/node/internal/server/handback"
+	"github.com/vungxa/vungxa/node/province"
 	"github.com/vungxa/vungxa/sync/bundle"
 )
 
@@ -16,6 +17,9 @@ func (d *Daemon) makeHandback() {
 		Engine: d.engine, Store: d.store, Scope: d.self.Config.Scopes[0], Pack: d.Pack, Rollback: d.rollback,
 		Members: d.cluster, Desk: d.desk, Audit: d.acts().Note, Now: d.opts.Now,
 		IsServer: d.isServer,
+		RevokeRivals: func(ctx context.Context, by string, office *province.Invitation, c authority.RivalChoice) error {
+			return d.revoker().RevokeRivals(ctx, by, office, c)
+		},
 	}
 	if !d.isCentre() {
 		cfg.SaveIn = d.SaveIn

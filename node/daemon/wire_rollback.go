@@ -26,6 +26,7 @@ func (d *Daemon) openRollback() (err error) {
 		TemporaryCodes: func() (*node.Text, error) { return d.digit().WhyTemporary() },
 		EndSessions:    func(before time.Time, why error) { d.signIn.Auth.EndSessions(before, why) },
 		RevokeTokens:   func(ctx context.Context, ms int64) error { return d.integrations.Tokens.RevokeBefore(ctx, ms) },
+		MarkCodesStale: func() error { return d.signIn.Auth.MarkPrintedCodesStale() },
 		Audit: func(ctx context.Context, officer, about string) error {
 			return d.acts().Note(ctx, acts.Act{Kind: acts.Restore, By: officer, About: about})
 		},
@@ -36,6 +37,7 @@ func (d *Daemon) openRollback() (err error) {
 	if d.rollback, err = rollback.Load(cfg); err != nil {
 		return err
 	}
+	d.rollback.AddChecks(func(context.Context) ([]rollback.Check, error) { return d.signIn.RollbackChecks(), nil })
 	return d.orLater(func() error { return d.rollback.CheckPlace(d.dir) })
 }
 

@@ -63,6 +63,23 @@ func (e *Engine) parseVersionOf(record crdt.Ref, version string) ([]crdt.Pos, er
 	return seen, nil
 }
 
+// CheckVersion refuses a version that was read of another record, which had the id of v before a machine was put back
+// to an earlier state. Any earlier version of this record passes, and so does an empty one.
+func CheckVersion(v *View, version string) error {
+	seen, err := parseVersion(version)
+	if err != nil || seen == nil {
+		return err
+	}
+	current, err := parseVersion(v.Version)
+	for _, p := range current {
+		isLosingHistory := p.Log.Class&crdt.ClassBranch != 0
+		if isLosingHistory && !slices.ContainsFunc(seen, func(q crdt.Pos) bool { return q.Log == p.Log }) {
+			return errOtherRecord
+		}
+	}
+	return err
+}
+
 var errOtherRecord = node.Errorf(node.Conflict,
 	"Chưa lưu: có máy đã bị đưa về trạng thái cũ, nên trang này nay trỏ tới một hồ sơ khác. "+
 		"Hãy chép lại nội dung vừa gõ, hủy biểu mẫu, rồi tìm lại hồ sơ trong danh sách.",

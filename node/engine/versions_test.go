@@ -24,6 +24,9 @@ func (p *peer) wantOtherRecord(stale *View) {
 			p.t.Errorf("the change %+v gave %v; want it refused", change, err)
 		}
 	}
+	if err := CheckVersion(p.get(stale.ID), stale.Version); !errors.Is(err, errOtherRecord) {
+		p.t.Errorf("checking the losing record's version gave %v; want it refused", err)
+	}
 	if p.get(stale.ID).Version != before {
 		p.t.Error("the winning record was changed")
 	}

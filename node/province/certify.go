@@ -26,8 +26,18 @@ func (d *Desk) admissionKey() (s signer, err error) {
 	return s, err
 }
 
+func (d *Desk) holds(commune string, byPerson bool) (bool, error) {
+	if d.Holds == nil {
+		return false, nil
+	}
+	return d.Holds(commune, byPerson)
+}
+
 // signerFor returns the key that may admit a commune's office without a person. Its key is nil if there is none.
 func (d *Desk) signerFor(commune string) (signer, error) {
+	if held, err := d.holds(commune, false); err != nil || held {
+		return signer{}, err
+	}
 	s, err := d.admissionKey()
 	if err != nil || s.key == nil {
 		return signer{key: d.opened()}, err
@@ -79,8 +89,8 @@ func (d *Desk) sign(i *Invitation, by signer) error {
 	return d.Believe(cert)
 }
 
-// Open certifies all waiting offices with the province's key, after [Desk.SignAgain]. Without an admission key, the
-// province's key then stays unlocked for an hour.
+// Open certifies the waiting offices that Holds lets pass, with the province's key and after [Desk.SignAgain]. Without
+// an admission key, the province's key then stays unlocked for an hour.
 func (d *Desk) Open(key ed25519.PrivateKey) (certified int, err error) {
 	if err := d.SignAgain(key); err != nil {
 		return 0, err
@@ -96,7 +106,11 @@ func (d *Desk) Open(key ed25519.PrivateKey) (certified int, err error) {
 	}
 	all, err := d.invitations()
 	for _, i := range all {
-		if err == nil && i.waits() {
+		if err != nil || !i.waits() {
+			continue
+		}
+		var held bool
+		if held, err = d.holds(i.Commune, true); err == nil && !held {
 			err = d.certify(i, signer{key: key})
 			certified++
 		}

@@ -81,3 +81,18 @@ func TestUnrecordedAdmissionDoesNotHappen(t *testing.T) {
 		t.Errorf("the machine is trusted: %v, and the error is %v", known, err)
 	}
 }
+
+func TestHeldOfficeWaitsAndItsLetterWorksAfterwards(t *testing.T) {
+	for name, w := range map[string]*world{"admission key": newAdmittingWorld(t), "open key": newWorld(t, "04")} {
+		held := true
+		w.Holds = func(string, bool) (bool, error) { return held, nil }
+		testkit.Must(w.Open(w.key))
+		office, code := newCommune(t, baoLam), w.invite(t, baoLam)[0].Code
+		answer, certified := testkit.Must(office.ask(t, w, code)), testkit.Must(w.Open(w.key))
+		if _, known := w.dir.ByDevice(office.machine); known || !answer.Waiting() || certified != 0 {
+			t.Errorf("%s: trusted: %v, waits: %v, certified: %d", name, known, answer.Waiting(), certified)
+		}
+		held = false
+		authoritiesIn(t, testkit.Must(office.ask(t, w, code)), office)
+	}
+}

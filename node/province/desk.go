@@ -55,6 +55,9 @@ type Desk struct {
 	AdmissionKey func() (key ed25519.PrivateKey, certificate []byte, err error)
 	// Admitting, unless nil, is called before an office is admitted. An error keeps the office waiting.
 	Admitting func(commune, machine string, byAdmissionKey bool) error
+	// Holds, unless nil, reports whether a commune's office has to go on waiting although a key could admit it.
+	// byPerson says that somebody has just typed the passphrase for those who wait.
+	Holds func(commune string, byPerson bool) (bool, error)
 
 	mu    sync.Mutex         // guards what follows, and is held while invitations change
 	key   ed25519.PrivateKey // nil: sealed

@@ -51,6 +51,9 @@ func TestTwinOfAProtectedServerThatIsRestored(t *testing.T) {
 		"--new-password", "--password-stdin").says(t, 0, "The later decisions are back as far as")
 	unlock()
 	d.do("POST", "session/second-factor", values{"code": spareCode})
+	d.server.answersWith(t, "province", "It admits nobody by itself")
+	d.server.answersWith(t, "session", "stale_codes:true")
+	d.server.answersWith(t, "node/rollback", "Officers who have yet to renew theirs: 1.")
 	d.wantLike(twin)
 	testkit.Equal(t, "the journals, with the restored server's own", len(d.journals()), "2")
 
@@ -344,6 +347,7 @@ var volatile = map[string]string{
 	"deliveries": "the latest attempt to send an alarm",
 	"tick":       "the newest checkpoint", "witnessed": "the newest checkpoint",
 	"position": "a count of the store's own transactions",
+	"on_hold":  "the rollback, which stops admission",
 }
 
 // answers asks every GET route. A parameter is filled with what the day has made, if it has made something there.

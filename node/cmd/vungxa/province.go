@@ -262,6 +262,9 @@ func (p provinceList) Run(ctx context.Context, c *console) error {
 	for _, s := range all.Communes {
 		c.say("%s  %-28s %s", "%s  %-28s %s", s.Code, s.Name, communeState(c, s))
 	}
+	if all.Held != nil {
+		c.say("%s", "%s", c.text(*all.Held))
+	}
 	return nil
 }
 

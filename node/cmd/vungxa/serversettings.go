@@ -32,7 +32,9 @@ func (p provinceAdmission) Run(ctx context.Context, c *console) error {
 	if err != nil || p.JSON {
 		return firstOf(err, func() error { return json.NewEncoder(c.out).Encode(now) })
 	}
-	if change.On {
+	if change.On && now.Held != nil {
+		c.say("Đã tạo khóa tiếp nhận. %s", "The admission key is made. %s", c.text(*now.Held))
+	} else if change.On {
 		c.say("Từ nay {xã} được mời tự tham gia, không phải chờ. {Xã} tham gia lần thứ hai vẫn chờ lệnh certify.",
 			"Invited {communes} now join without waiting. One that joins a second time still waits for certify.")
 	} else {

@@ -9,6 +9,7 @@ import { useWords } from '../base/i18n'
 import { DuplicateNumbers } from '../office/numbering/Notes'
 import { DatesAlert } from '../office/redating/DatesAlert'
 import { Emergencies } from '../office/reports/Emergencies'
+import { StaleCodesAlert } from '../machine/signin/StaleCodes'
 import { UnreadNotices } from '../machine/signin/UnreadNotices'
 import { ProtectionAsked } from '../machine/protection/notices'
 import { ClockQuestion } from '../machine/node/Clock'
@@ -53,6 +54,7 @@ export function useAlerts(live: boolean): { above: ReactNode; indicator: Indicat
       <OfThisMachine live={live} />
       <ClockQuestion />
       <RollbackNotice />
+      <StaleCodesAlert />
       <DuplicateNumbers />
       <DatesAlert />
       <CollisionAlert />

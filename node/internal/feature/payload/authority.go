@@ -15,6 +15,8 @@ type ProvinceCommunes struct {
 	Communes jsontype.List[ProvinceCommune] `json:"communes"`
 	Requests int                            `json:"requests" doc:"Files on the sticks that are plugged in, by which offices ask to join."`
 	Admits   bool                           `json:"admits,omitempty" doc:"There is an admission key, so only a commune that joins again waits."`
+
+	Held *node.Text `json:"on_hold,omitempty" doc:"Why the server admits nobody by itself for now, whatever key it has."`
 }
 
 // ProvinceCommune is one commune's progress in joining the province.

@@ -133,3 +133,22 @@ func TestAnOfficeIsToldOfANumberThatWasGivenTwice(t *testing.T) {
 	w.Sync(laptop, box.Node)
 	equal(t, "a check afterwards", pointsToInbox(), true)
 }
+
+func TestPrintedCodesAreMarkedOnceForEachRollbackButNotForAMove(t *testing.T) {
+	w, marked := newWorld(t), 0
+	m := start(t, w, w.Box(testkit.Commune), func(cfg *rollback.Config) {
+		cfg.MarkCodesStale = func() error { marked++; return nil }
+	})
+	for _, step := range []struct {
+		cause     rollback.Cause
+		onlyMoved bool
+		want      int
+	}{{rollback.Copied, true, 0}, {rollback.Restored, false, 1}, {rollback.Copied, false, 2}} {
+		w.Advance(time.Hour)
+		check(t, m.Notice(step.cause, m.nowMS()-1))
+		check(t, m.EndCredentials(t.Context()))
+		check(t, m.EndCredentials(t.Context()))
+		check(t, m.settle(step.onlyMoved))
+		equal(t, "how often the codes were marked", marked, step.want)
+	}
+}

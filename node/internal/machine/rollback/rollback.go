@@ -37,8 +37,10 @@ type Config struct {
 	// EndSessions and RevokeTokens end those that are older than a moment.
 	EndSessions  func(before time.Time, why error)
 	RevokeTokens func(ctx context.Context, beforeMS int64) error
-	Audit        func(ctx context.Context, officer, about string) error
-	Now          func() time.Time
+	// MarkCodesStale has officers asked for new printed codes. It is called once for each rollback, and may be nil.
+	MarkCodesStale func() error
+	Audit          func(ctx context.Context, officer, about string) error
+	Now            func() time.Time
 }
 
 // Service keeps a machine's latest rollback. It is safe for concurrent use.

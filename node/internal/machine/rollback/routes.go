@@ -77,7 +77,19 @@ func (s *Service) EndCredentials(ctx context.Context) error {
 	if state.Cause == Copied {
 		return nil
 	}
-	return s.cfg.RevokeTokens(ctx, state.NoticedMS)
+	return s.distrustSecrets(ctx, state)
+}
+
+// distrustSecrets revokes the tokens from before a rollback, and marks the printed codes. Those that an officer prints
+// afterwards are left alone, whatever the clock says.
+func (s *Service) distrustSecrets(ctx context.Context, state *State) error {
+	if err := s.cfg.RevokeTokens(ctx, state.NoticedMS); err != nil || state.CodesMarked || s.cfg.MarkCodesStale == nil {
+		return err
+	}
+	if err := s.cfg.MarkCodesStale(); err != nil {
+		return err
+	}
+	return s.edit(func(now *State) { now.CodesMarked = now.CodesMarked || now.NoticedMS == state.NoticedMS })
 }
 
 // Close ends the open rollback on an administrator's word, if there is one.
@@ -97,7 +109,7 @@ func (s *Service) Close(ctx context.Context, officer string, onlyMoved bool) err
 	case onlyMoved:
 		about = "Chỉ chuyển chỗ, không mất gì"
 	default:
-		if err := s.cfg.RevokeTokens(ctx, state.NoticedMS); err != nil {
+		if err := s.distrustSecrets(ctx, state); err != nil {
 			return err
 		}
 	}

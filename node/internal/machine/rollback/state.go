@@ -36,6 +36,8 @@ type State struct {
 	CameBack  int       `json:"came_back,omitempty"`  // entries from the lost time that peers have brought
 	ClosedMS  int64     `json:"closed_ms,omitempty"`  // when an administrator closed it
 	OnlyMoved bool      `json:"only_moved,omitempty"` // she said that the directory was moved, and nothing was lost
+
+	CodesMarked bool `json:"codes_marked,omitempty"` // Config.MarkCodesStale was called
 }
 
 // Recovery says what has come back from the journal of decisions at the backup's place.

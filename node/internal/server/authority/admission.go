@@ -6,6 +6,7 @@ import (
 	"crypto/ed25519"
 	"fmt"
 
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/joining/admission"
@@ -25,14 +26,15 @@ type AdmissionChange struct {
 
 // AdmissionState reports whether there is an admission key.
 type AdmissionState struct {
-	On bool `json:"on"`
+	On   bool       `json:"on"`
+	Held *node.Text `json:"on_hold,omitempty" doc:"Why the server admits nobody by itself for now, even with that key."`
 }
 
 // Routes returns the desk's own routes. d may be nil if they are only described.
 func Routes(d *Desk) []route.Route {
 	op := route.Put("/province/admission", schema.Manage, "set-admission", "Make an admission key, or revoke it.")
 	set := func(ctx context.Context, caller route.Caller, in *struct{ Body AdmissionChange }) (AdmissionState, error) {
-		return AdmissionState{in.Body.On}, d.setAdmission(ctx, caller.Officer.Name, in.Body)
+		return d.admissionAfter(in.Body, d.setAdmission(ctx, caller.Officer.Name, in.Body))
 	}
 	return []route.Route{route.New(op, set)}
 }
@@ -40,7 +42,15 @@ func Routes(d *Desk) []route.Route {
 // SetAdmission carries out a request of the command line.
 func (d *Desk) SetAdmission(ctx context.Context, change AdmissionChange) (AdmissionState, error) {
 	by := cmp.Or(cmdguard.OperatorOf(ctx).Name, d.cfg.Console)
-	return AdmissionState{change.On}, d.setAdmission(ctx, by, change)
+	return d.admissionAfter(change, d.setAdmission(ctx, by, change))
+}
+
+func (d *Desk) admissionAfter(change AdmissionChange, err error) (AdmissionState, error) {
+	if err != nil {
+		return AdmissionState{}, err
+	}
+	held, err := d.Held()
+	return AdmissionState{On: change.On, Held: held}, err
 }
 
 // setAdmission replaces the admission key by a new one, or by none. The offices that it has admitted stay.

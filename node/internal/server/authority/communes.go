@@ -38,17 +38,18 @@ func (d *Desk) Communes() (payload.ProvinceCommunes, error) {
 	if slices.ContainsFunc(keyFolders(d.cfg.Dir, "", drives), province.HasKey) {
 		status.Key = "here"
 	}
-	if until := d.OpenUntil(); !until.IsZero() {
+	if status.Held, err = d.Held(); err != nil {
+		return status, err
+	}
+	if until := d.OpenUntil(); !until.IsZero() && status.Held == nil {
 		status.OpenMS = new(until.UnixMilli())
 	}
 	for _, drive := range drives {
 		status.Requests += len(provincejoin.RequestsOn(drive.Path))
 	}
-	var forgotten map[string]bool
-	if d.cfg.Forgotten != nil {
-		if forgotten, err = d.cfg.Forgotten(); err != nil {
-			return status, err
-		}
+	forgotten, err := d.forgotten()
+	if err != nil {
+		return status, err
 	}
 	offices := d.officeStates()
 	for _, standing := range all {
@@ -186,7 +187,11 @@ func (d *Desk) Certify(request payload.CertifyOrder) (result payload.Certifying,
 	}
 	defer func() { // Answering a request may certify too.
 		admitted, listErr := d.admittedSince(before)
-		result.Admitted, result.Certified, err = admitted, len(admitted), errors.Join(err, listErr)
+		reasons, explainErr := d.explainWaiting()
+		for _, why := range reasons {
+			result.Told(why)
+		}
+		result.Admitted, result.Certified, err = admitted, len(admitted), errors.Join(err, listErr, explainErr)
 	}()
 	drives := d.cfg.Drives()
 	isNamed := func(drive payload.StickPlace) bool { return drive.Path == request.Stick }

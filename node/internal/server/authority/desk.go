@@ -28,6 +28,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/joining/admission"
 	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
 	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
+	"github.com/vungxa/vungxa/node/internal/machine/rollback"
 	"github.com/vungxa/vungxa/node/internal/peers/checkpoints"
 	"github.com/vungxa/vungxa/node/internal/peers/webport"
 	"github.com/vungxa/vungxa/node/internal/server/cluster"
@@ -73,6 +74,7 @@ type DeskConfig struct {
 	Cluster     *cluster.Cluster
 	Checkpoints *checkpoints.Follower
 	Writer      *Writer
+	Rollback    *rollback.Service
 	Audit       func(context.Context, acts.Act) error
 	Console     string                      // the audit log's name for whoever uses the command line
 	Drives      func() []payload.StickPlace // returns the USB drives that are plugged in
@@ -112,8 +114,9 @@ func NewDesk(cfg DeskConfig) (*Desk, error) {
 		Province: own, Communes: communes, Root: cfg.Self.Authority, Hub: [][]byte{cfg.Self.Certificate},
 		Items: invitationItems{cfg.Store, cfg.Cluster}, Believe: cfg.Cluster.Trust, IsCut: cfg.Checkpoints.IsRevoked,
 		Peers: d.peers, Now: cfg.Now, Clock: cfg.Clock, Rand: cfg.Rand, Renamed: d.communeName,
-		AdmissionKey: d.admissionKey, Admitting: d.recordAdmission,
+		AdmissionKey: d.admissionKey, Admitting: d.recordAdmission, Holds: d.holds,
 	}
+	cfg.Rollback.AddChecks(d.rollbackChecks)
 	return d, nil
 }
 
@@ -127,7 +130,7 @@ func (d *Desk) Part() part.Part {
 			Name: "invitations.expire", Every: time.Hour, LeaderOnly: true,
 			Changed: []func() <-chan struct{}{d.Clock.Or(d.Now).Changed},
 			Run:     func(context.Context) error { return readonly.Ignore(d.MarkExpired()) },
-		}},
+		}, d.holdLoop()},
 		Jobs: []part.Job{
 			newJob(jobCommunes, func(struct{}) (payload.ProvinceCommunes, error) { return d.Communes() }),
 			part.NewJob(jobInvite, func(ctx context.Context, r payload.InviteOrder) (payload.Invited, error) {
@@ -140,7 +143,7 @@ func (d *Desk) Part() part.Part {
 		},
 	}
 	if d.cfg.Self.Config.Join != "" {
-		p.Open, p.Close, p.Loops = d.listen, d.stopListening, []loop.Loop{loop.Service("desk.serve", d.serve)}
+		p.Open, p.Close, p.Loops = d.listen, d.stopListening, append(p.Loops, loop.Service("desk.serve", d.serve))
 	}
 	return p
 }

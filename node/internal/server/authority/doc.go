@@ -2,7 +2,7 @@
 // records in its communes' scopes. The centre does the same for provinces, except for the writing.
 //
 //   - A [Desk] invites offices, and certifies them with the province's key. Package province has its rules.
-//     With an admission key, a commune's first office doesn't wait for that.
+//     With an admission key, a commune's first office doesn't wait for that, except after a rollback.
 //   - A [Signer] makes checkpoints, which say how far the province holds each log and which devices it has revoked. In
 //     a cluster, a majority of the members signs each one. Package checkpoints obeys them, on every node.
 //   - A [Revoker] has the Signer revoke a lost machine, and tracks which other machines have heard of it. It

@@ -11,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
+	"github.com/vungxa/vungxa/node/internal/machine/rollback"
 	"github.com/vungxa/vungxa/node/internal/peers/checkpoints"
 	"github.com/vungxa/vungxa/node/internal/server/cluster"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -51,9 +52,10 @@ func newServer(t *testing.T) *server {
 	})
 	desk, err := NewDesk(DeskConfig{
 		Dir: dir, Self: self, Store: bare.Store, Engine: bare.Engine, Cluster: c, Checkpoints: follower,
-		Writer: &Writer{Self: self, Engine: bare.Engine, Cluster: c, Raft: currentRaft},
-		Audit:  (&acts.Log{Engine: bare.Engine}).Note,
-		Drives: func() []payload.StickPlace { return nil }, Now: now, Rand: rand.Reader, Log: testkit.Log,
+		Writer:   &Writer{Self: self, Engine: bare.Engine, Cluster: c, Raft: currentRaft},
+		Rollback: testkit.Must(rollback.Load(rollback.Config{Store: bare.Store, Engine: bare.Engine, Now: now})),
+		Audit:    (&acts.Log{Engine: bare.Engine}).Note,
+		Drives:   func() []payload.StickPlace { return nil }, Now: now, Rand: rand.Reader, Log: testkit.Log,
 	})
 	testkit.Check(t, err)
 	keeper, err := health.Open(health.Config{

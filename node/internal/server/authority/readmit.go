@@ -54,6 +54,24 @@ func (d *Desk) Readmit(by string, office *province.Invitation) error {
 		}
 	}
 	invitation.Used = used
+	return d.putInvitation(invitation)
+}
+
+// Dismiss cancels the letter that a refused office had come with, if this server still takes that for unused.
+func (d *Desk) Dismiss(office *province.Invitation) error {
+	invitations, err := d.invitationsOf(office.Commune)
+	for _, i := range invitations {
+		isItsLetter := i.Used == nil && i.MadeMS <= office.Used.JoinedMS ||
+			i.Used != nil && i.Used.JoinedMS == 0 && slices.Equal(i.Used.Key, office.Used.Key)
+		if err == nil && isItsLetter {
+			i.Cancelled = true
+			err = d.putInvitation(i)
+		}
+	}
+	return err
+}
+
+func (d *Desk) putInvitation(invitation *province.Invitation) error {
 	code, err := join.ParseCode(invitation.Code)
 	if err != nil {
 		return err

@@ -20,6 +20,8 @@
 //
 // An office that joined after the backup is a stranger to the server. It presents the province's certificate for its
 // key, and is listed. The server trusts it only after an administrator's click, because its revocation may be lost.
+// If the server has another office for that commune, she chooses, and the other is revoked before this one sends
+// anything.
 package handback
 
 import (
@@ -37,6 +39,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/machine/rollback"
+	"github.com/vungxa/vungxa/node/internal/server/authority"
 	"github.com/vungxa/vungxa/node/province"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
@@ -58,6 +61,8 @@ type Config struct {
 	IsServer func(crdt.Device) bool
 	Audit    func(context.Context, acts.Act) error
 	Now      func() time.Time
+	// RevokeRivals is [authority.Revoker.RevokeRivals].
+	RevokeRivals func(ctx context.Context, by string, office *province.Invitation, choice authority.RivalChoice) error
 }
 
 // Members is what a Service needs of the province's cluster.
@@ -78,6 +83,10 @@ type Desk interface {
 	Recognize(proof []byte) (*province.Invitation, error)
 	// Readmit trusts an office that Recognize has returned.
 	Readmit(by string, office *province.Invitation) error
+	// Dismiss cancels the letter of such an office that is refused.
+	Dismiss(office *province.Invitation) error
+	// Rivalry returns what stands against taking such an office back.
+	Rivalry(office *province.Invitation) (authority.Rivalry, error)
 }
 
 // Source is a feature that keeps decisions in the province's own scope, and derives the communes' records from them.
@@ -187,6 +196,7 @@ func (s *Service) List() (all HandedBack, err error) {
 type HandBackVerdict struct {
 	Accept   bool     `json:"accept" doc:"Confirm the decision, or take the office back. Otherwise withdraw or refuse it."`
 	Communes []string `json:"communes,omitempty" maxItems:"500" doc:"Those that lack a confirmed decision and are to get it."`
+	authority.RivalChoice
 }
 
 type verdictInput struct {
@@ -208,7 +218,7 @@ func Routes(s *Service) []route.Route {
 		route.New(route.Put("/province/handed-back/offices/{id}", schema.Manage, "take-office-back",
 			"Take back an office that this server had forgotten, or refuse it."),
 			func(ctx context.Context, caller route.Caller, in *verdictInput) (HandedBack, error) {
-				return s.listAfter(s.TakeBack(ctx, caller.Officer.Name, in.ID, in.Body.Accept))
+				return s.listAfter(s.TakeBack(ctx, caller.Officer.Name, in.ID, in.Body))
 			}),
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/node/acts"
+	"github.com/vungxa/vungxa/node/internal/server/authority"
 	"github.com/vungxa/vungxa/node/province"
 	"github.com/vungxa/vungxa/sync/identity"
 )
@@ -24,8 +25,10 @@ type ForgottenOffice struct {
 	ID       string          `json:"id"`
 	Commune  HandBackCommune `json:"commune"`
 	Machine  string          `json:"machine" doc:"The name of its main machine."`
+	Device   string          `json:"device,omitempty" doc:"Its main machine's. Rivals often have the same name."`
 	JoinedMS int64           `json:"joined_ms" doc:"By its own word."`
 	Rival    bool            `json:"rival" doc:"The commune has another main machine, so one of them may be lost."`
+	authority.Rivalry
 }
 
 // Meet lists the office that presents a proof, unless the server knows it.
@@ -96,11 +99,20 @@ func (s *Service) offices() ([]ForgottenOffice, error) {
 		counts[office.Commune]++
 	}
 	for id, office := range waiting {
+		rivalry, err := s.cfg.Desk.Rivalry(office)
+		if err != nil {
+			return nil, err
+		}
+		main, err := authority.MainMachineOf(office.Used)
+		if err != nil {
+			return nil, err
+		}
 		for _, c := range communes {
 			if c.Code == office.Commune {
 				all = append(all, ForgottenOffice{
 					ID: id, Commune: HandBackCommune{c.Code, c.Name}, Machine: office.Used.Machine,
-					JoinedMS: office.Used.JoinedMS, Rival: c.JoinedMS != 0 || counts[c.Code] > 1,
+					Device: main.Device.String(), JoinedMS: office.Used.JoinedMS, Rivalry: rivalry,
+					Rival: c.JoinedMS != 0 || counts[c.Code] > 1 || len(rivalry.Rivals) > 0,
 				})
 			}
 		}
@@ -112,7 +124,7 @@ func (s *Service) offices() ([]ForgottenOffice, error) {
 }
 
 // TakeBack makes a listed office a member of the province again, or refuses it. A refused one needs a new letter.
-func (s *Service) TakeBack(ctx context.Context, by, id string, accept bool) error {
+func (s *Service) TakeBack(ctx context.Context, by, id string, verdict HandBackVerdict) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	waiting, err := s.waitingOffices()
@@ -120,14 +132,22 @@ func (s *Service) TakeBack(ctx context.Context, by, id string, accept bool) erro
 	if err != nil || office == nil {
 		return cmp.Or[error](err, errNotListed)
 	}
+	if verdict.Accept {
+		if err := s.cfg.RevokeRivals(ctx, by, office, verdict.RivalChoice); err != nil {
+			return err
+		}
+	}
 	event := acts.Act{Kind: acts.Restore, By: by, About: office.Commune + " (" + office.Used.Machine + ")"}
-	if event.Why = "Nhận lại văn phòng mà máy chủ đã quên"; !accept {
+	if event.Why = "Nhận lại văn phòng mà máy chủ đã quên"; !verdict.Accept {
 		event.Why = "Từ chối văn phòng mà máy chủ đã quên"
 	}
 	if err := s.cfg.Audit(ctx, event); err != nil {
 		return err
 	}
-	if !accept {
+	if !verdict.Accept {
+		if err := s.cfg.Desk.Dismiss(office); err != nil {
+			return err
+		}
 		return s.writeItem(ctx, kindForgotten, id, forgotten{Refused: true})
 	}
 	defer s.wake.Notify() // It needs a probe.

@@ -323,10 +323,10 @@ export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, on
     people: (q: string, signal?: AbortSignal) =>
       run(client.POST('/api/v0/people/search', { body: { q }, ...until(signal) })),
     ...draftCalls(client, run),
-    attachFile: (c: string, id: string, file: File) =>
+    attachFile: ({ collection: c, id, version }: Pick<Rec, 'collection' | 'id' | 'version'>, file: File) =>
       run<Rec>(
         client.POST('/api/v0/collections/{c}/records/{id}/files', {
-          params: { path: { c, id }, header: { 'X-File-Name': encodeURIComponent(file.name) } },
+          params: { path: { c, id }, query: { version }, header: { 'X-File-Name': encodeURIComponent(file.name) } },
           ...fileBody(file),
         }),
       ),

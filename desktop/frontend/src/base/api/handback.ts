@@ -4,6 +4,7 @@ import { at, type Http, type Run, type Schemas } from './calls'
 export type HandedBack = Schemas['HandedBack']
 export type ReturnedDecision = Schemas['ReturnedDecision']
 export type ForgottenOffice = Schemas['ForgottenOffice']
+export type RivalMachine = Schemas['RivalMachine']
 type HandBackVerdict = Schemas['HandBackVerdict'] & { id: string }
 
 export const handbackCalls = (client: Http, run: Run) => ({

@@ -6289,6 +6289,8 @@ export interface components {
         };
         AdmissionState: {
             on: boolean;
+            /** @description Why the server admits nobody by itself for now, even with that key. */
+            on_hold?: components["schemas"]["Text"];
         };
         Admitted: {
             /** @description The commune had joined before. */
@@ -8146,6 +8148,8 @@ export interface components {
         };
         ForgottenOffice: {
             commune: components["schemas"]["HandBackCommune"];
+            /** @description Its main machine's. Rivals often have the same name. */
+            device?: string;
             id: string;
             /**
              * Format: int64
@@ -8154,8 +8158,12 @@ export interface components {
             joined_ms: number;
             /** @description The name of its main machine. */
             machine: string;
+            /** @description Taking it back needs that of the province's key. */
+            needs_passphrase?: boolean;
             /** @description The commune has another main machine, so one of them may be lost. */
             rival: boolean;
+            /** @description The main machines first. An administrator has to choose. */
+            rivals?: components["schemas"]["RivalMachine"][] | null;
         };
         FoundProcedure: {
             code: string;
@@ -8240,6 +8248,12 @@ export interface components {
             accept: boolean;
             /** @description Those that lack a confirmed decision and are to get it. */
             communes?: string[] | null;
+            /** @description Rivals that are the office's own PCs, by device. */
+            keep?: string[] | null;
+            /** @description Of the province's key, if it is needed. */
+            passphrase?: string;
+            /** @description Needed to take back an office that has rivals. */
+            revoke_rivals?: boolean;
         };
         HandedBack: {
             /** @description The oldest first. */
@@ -10889,6 +10903,8 @@ export interface components {
              */
             key: "here" | "away";
             name: string;
+            /** @description Why the server admits nobody by itself for now, whatever key it has. */
+            on_hold?: components["schemas"]["Text"];
             /**
              * Format: int64
              * @description Until when the key is open; null: it is sealed, and who joins waits.
@@ -12047,6 +12063,21 @@ export interface components {
             /** @description It held the office's key, which certifies nothing further either: the office needs a new first machine, by a new invitation. */
             office_key: boolean;
         };
+        RivalMachine: {
+            device: string;
+            /** @description The forgotten machine seems to have replaced its main one. */
+            earlier?: boolean;
+            /**
+             * Format: int64
+             * @description When its office joined, or asked to.
+             */
+            joined_ms: number;
+            /** @description It holds an office's key, so it can't be kept. */
+            main?: boolean;
+            name: string;
+            /** @description It has only asked to join, and loses its letter. */
+            waiting?: boolean;
+        };
         Roadmap: {
             /** @description Those that have joined. */
             communes: components["schemas"]["CommunePhase"][];
@@ -12790,6 +12821,8 @@ export interface components {
             roles: string[];
             /** @description Her shared password or a slip has signed her in, and is what she changes. */
             shared?: boolean;
+            /** @description After a rollback, used printed codes may work again. */
+            stale_codes?: boolean;
             /** @description Refused too. */
             withheld?: ("export" | "delete" | "deleted" | "fee")[];
         };
@@ -12997,6 +13030,8 @@ export interface components {
             secret: string;
             /** @description Her shared password or a slip has signed her in, and is what she changes. */
             shared?: boolean;
+            /** @description After a rollback, used printed codes may work again. */
+            stale_codes?: boolean;
             /** @description Refused too. */
             withheld?: ("export" | "delete" | "deleted" | "fee")[];
         };
@@ -14983,6 +15018,8 @@ export interface operations {
             query?: {
                 /** @description As the file is called. */
                 name?: string;
+                /** @description Of the record that was seen, so that no other with its id gets the file. */
+                version?: string;
             };
             header?: {
                 /** @description The name, percent-encoded, outside the address. */

@@ -59,6 +59,8 @@ export const provinceVi = {
         effect:
           'Máy chủ sẽ tự nhận nơi có thư mời còn hạn và chưa từng tham gia, bằng một khóa riêng không mở được dữ liệu nào. Ai chép được thư mà dùng trước cũng được nhận, nên hãy gửi thư như gửi tài liệu mật.',
       },
+      heldHow:
+        'Máy chủ đã lùi về trạng thái cũ, nên thư mời của họ có thể đã được dùng. Hãy gọi hỏi từng nơi có đúng máy của họ không, rồi gõ câu mật khẩu để chứng nhận tất cả.',
       waitingHow:
         'Nơi tham gia lần thứ hai cần người chứng nhận. Hãy gọi điện hỏi cho chắc, rồi gõ câu mật khẩu một lần để chứng nhận tất cả.',
     },
@@ -179,6 +181,8 @@ export const provinceEn = {
         effect:
           'The server admits whoever has a valid letter and has never joined, with a separate key that opens no data. Someone who copies a letter and uses it first is admitted too, so send the letters as confidential mail.',
       },
+      heldHow:
+        'The server has gone back in time, so their letters may have been used before. Ask each by telephone whether the machine is theirs, and then type the passphrase to certify all who wait.',
       waitingHow:
         'A second admission needs a person. Call them to make sure, and then type the passphrase once to certify all who wait.',
     },

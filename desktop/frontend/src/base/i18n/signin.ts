@@ -54,6 +54,8 @@ export const signInVi = {
   whichPassword: {
     shared: 'Bạn đang đổi mật khẩu chung cho các máy thường. Mỗi máy vẫn nhận mật khẩu cũ cho tới khi nó đồng bộ.',
     own: 'Bạn đang đổi mật khẩu riêng của máy này. Nó phải khác mật khẩu chung của bạn.',
+    drafts:
+      'Bản nháp phản ánh, đơn thư, nhiệm vụ và văn bản đi của bạn ở các máy khác được mã hóa bằng mật khẩu hiện tại, nên sẽ không mở được sau khi đổi. Hãy làm xong chúng trước. Bản nháp ở máy này vẫn còn.',
     ownAtPC:
       'Bạn đang đổi mật khẩu riêng của máy này. Muốn đặt hay đổi mật khẩu chung, hãy đăng nhập bằng phiếu hoặc bằng mật khẩu chung.',
     several:
@@ -126,6 +128,8 @@ export const signInVi = {
     printedLeft_one: 'Bạn còn {{count}} mã dự phòng cho máy chủ này.',
     printedLeft_other: 'Bạn còn {{count}} mã dự phòng cho máy chủ này.',
     withoutFactor: 'Sẽ phải thiết lập ở lần đăng nhập tới: {{names}}.',
+    stale: 'Máy chủ đã lùi về trạng thái cũ, nên mã dự phòng mà bạn đã dùng có thể lại dùng được.',
+    renewStale: 'Lấy mã dự phòng mới',
     renew: 'Đổi điện thoại hoặc lấy mã dự phòng mới',
   },
 }
@@ -185,6 +189,8 @@ export const signInEn: typeof signInVi = {
   whichPassword: {
     shared: 'You are changing your shared password for the ordinary PCs. Each takes the old one until it has synced.',
     own: 'You are changing your password of this machine alone. It must differ from your shared one.',
+    drafts:
+      'Your drafts of petitions, letters, tasks and outgoing documents on other machines are encrypted with your present password, and won’t open after the change. Finish them first. Those on this machine are kept.',
     ownAtPC:
       'You are changing your password of this machine alone. To set or change the shared one, sign in with your slip or with that password.',
     several:
@@ -257,6 +263,8 @@ export const signInEn: typeof signInVi = {
     printedLeft_one: 'You have {{count}} printed code left for this server.',
     printedLeft_other: 'You have {{count}} printed codes left for this server.',
     withoutFactor: 'These must set it up at their next sign-in: {{names}}.',
+    stale: 'The server has gone back in time, so printed codes that you had used may work again.',
+    renewStale: 'Renew your printed codes',
     renew: 'Change phones or get new printed codes',
   },
 }

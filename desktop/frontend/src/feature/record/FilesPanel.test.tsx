@@ -40,7 +40,8 @@ it('shows pictures, and of each file whether the province has it', async () => {
 
 it('takes what is dropped anywhere, one after the other, and refuses what is too large at once', async () => {
   const attachFile = vi.fn(() => Promise.resolve(boat({}, { files: [scan] })))
-  await draw(<FilesPanel record={boat({}, { files: [] })} readOnly={false} />, { api: fakeApi({ attachFile }) })
+  const record = boat({}, { files: [] })
+  await draw(<FilesPanel record={record} readOnly={false} />, { api: fakeApi({ attachFile }) })
   const small = [new File(['1'], 'a.png', { type: 'image/png' }), new File(['2'], 'b.pdf')]
   const large = new File(['3'], 'phim.mp4')
   Object.defineProperty(large, 'size', { value: 50 * 1024 * 1024 + 1 })
@@ -48,8 +49,8 @@ it('takes what is dropped anywhere, one after the other, and refuses what is too
   expect(await screen.findByText(/phim.mp4 lớn quá 50 MB/)).toBeDefined()
   await waitFor(() =>
     expect(attachFile.mock.calls).toEqual([
-      ['boats', 'b1', small[0]],
-      ['boats', 'b1', small[1]],
+      [record, small[0]],
+      [record, small[1]],
     ]),
   )
 })

@@ -13,7 +13,6 @@ type Failed = { name: string; error: unknown }
 export function useUpload(record: Rec) {
   const api = useApi()
   const accept = useAcceptRecord()
-  const { collection, id } = record
   const last = useRef(Promise.resolve())
   const [saving, setSaving] = useState<File[]>([])
   const [refused, setRefused] = useState<string[]>([])
@@ -25,7 +24,7 @@ export function useUpload(record: Rec) {
     setSaving((now) => [...now, ...fits])
     for (const file of fits)
       last.current = last.current
-        .then(() => api.attachFile(collection, id, file))
+        .then(() => api.attachFile(record, file))
         .then(accept, (error: unknown) => setFailed((all) => [...all, { name: file.name, error }]))
         .then(() => setSaving((now) => now.filter((other) => other !== file)))
   }

@@ -2,17 +2,18 @@
 import { Button, PasswordInput } from '@mantine/core'
 import { useState } from 'react'
 import { useApi, useWrite } from '../../base/api/queries'
+import type { ProvinceCommunes } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
 import { FormDialog } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
 
-export function Admission({ admits }: { admits: boolean }) {
-  const { t } = useWords()
+export function Admission({ admits, held }: { admits: boolean; held: ProvinceCommunes['on_hold'] }) {
+  const { t, label } = useWords()
   const [changing, setChanging] = useState(false)
   const state = admits ? 'on' : 'off'
   return (
-    <Note tone="plain">
-      {t(`invite.admission.${state}.state`)}{' '}
+    <Note tone={held ? 'wait' : 'plain'}>
+      {held ? label(held) : t(`invite.admission.${state}.state`)}{' '}
       <Button variant="subtle" size="compact-sm" onClick={() => setChanging(true)}>
         {t(`invite.admission.${state}.change`)}
       </Button>

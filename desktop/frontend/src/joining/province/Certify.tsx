@@ -19,7 +19,7 @@ type CertifyProps = { province: ProvinceCommunes; waits: number }
 export function Certify({ province, waits }: CertifyProps) {
   return (
     <>
-      <Admission admits={province.admits === true} />
+      <Admission admits={province.admits === true} held={province.on_hold} />
       <CertifyForm province={province} waits={waits} />
     </>
   )
@@ -52,7 +52,8 @@ function CertifyForm({ province, waits, drive }: CertifyProps & { drive?: { stic
   const admits = province.admits === true
   // An office that needs a person counts as waiting once its request has been read from the drive.
   const needsKey = !admits || waits > 0
-  const how = admits ? 'invite.admission.waitingHow' : 'invite.waitingHow'
+  const usualHow = admits ? 'invite.admission.waitingHow' : 'invite.waitingHow'
+  const how = province.on_hold ? 'invite.admission.heldHow' : usualHow
   return (
     <>
       {certify.isSuccess && <Done done={certify.data} />}

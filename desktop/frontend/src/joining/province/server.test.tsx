@@ -70,3 +70,11 @@ it('founds a province with one printed document, and asks for no passphrase', as
     sheet: { code: '123456', typed: '123 456' },
   })
 })
+
+it('says why a server that was put back admits nobody, although it has an admission key', async () => {
+  const held = { vi: 'Máy chủ không tự tiếp nhận xã nào.', en: '' }
+  await draw(<Certify province={{ ...province, admits: true, on_hold: held }} waits={1} />, { api: fakeApi() })
+  expect(await screen.findByText(/không tự tiếp nhận xã nào/)).toBeTruthy()
+  expect(screen.getByText(/thư mời của họ có thể đã được dùng/)).toBeTruthy()
+  expect(screen.queryByText(/tham gia ngay bằng mã/)).toBeNull()
+})

@@ -161,6 +161,8 @@ it.each([
   await draw(<PasswordDialog opened passwordSet onDone={() => {}} onLater={() => {}} />, { api })
   await screen.findByText(/^Bạn đang đổi/)
   expect(screen.getByRole('dialog').textContent).toMatch(text)
+  // Only a shared password changes on other machines too.
+  expect(screen.queryByText(/ở các máy khác được mã hóa bằng mật khẩu hiện tại/) !== null).toBe(shared)
 })
 
 it("says where a slip's code belongs when it is typed as a one-time code", async () => {

@@ -8,7 +8,7 @@ import { useWords } from '../../base/i18n'
 import { countCharacters } from '../../base/schema/fields'
 import { Dialog } from '../../base/ui/Dialog'
 import { Form } from '../../base/ui/Form'
-import { WhichPassword } from './WhichPassword'
+import { DraftsOnOtherServers, WhichPassword } from './WhichPassword'
 
 /** The shortest password that a node takes. */
 export const shortestPassword = 8
@@ -27,6 +27,7 @@ export function PasswordDialog({ opened, passwordSet, onDone, onLater }: Props) 
     >
       <PasswordForm passwordSet={passwordSet} send={send} onDone={onDone} onLater={onLater}>
         <WhichPassword />
+        {passwordSet && <DraftsOnOtherServers />}
       </PasswordForm>
     </Dialog>
   )

@@ -1,17 +1,15 @@
 // The settings for signing in: when a screen locks, who has no password here yet, and one's own second factor.
 import { Button, TextInput } from '@mantine/core'
-import { useQuery, useQueryClient } from '@tanstack/react-query'
+import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi, useSignedIn, useWrite } from '../../base/api/queries'
 import { useNotice } from '../../base/ui/notices'
-import { useSession } from '../../base/ui/session'
 import { useWords } from '../../base/i18n'
 import { Part } from '../../base/ui/Part'
-import { Dialog } from '../../base/ui/Dialog'
 import { Form } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
 import { Card, Loaded } from '../../base/ui/Page'
-import { Enrolment } from './Enrolment'
+import { RenewalDialog } from './StaleCodes'
 
 const idleMinutes = { min: 5, max: 120 }
 
@@ -80,27 +78,20 @@ function IdleForm({ minutes }: { minutes: number }) {
 
 function SecondFactor({ missing }: { missing: string[] }) {
   const { t } = useWords()
-  const client = useQueryClient()
-  const { secret } = useSession().session
-  const left = useSignedIn()?.printed_codes
+  const { printed_codes: left, stale_codes: stale } = useSignedIn() ?? {}
   const [open, setOpen] = useState(false)
-  const close = () => {
-    setOpen(false)
-    void client.invalidateQueries({ queryKey: ['session'] })
-  }
   if (left === undefined) return null
   return (
     <Card title={t('steps.second_factor')}>
       <p>{t('signInRules.printedLeft', { count: left })}</p>
+      {stale === true && <Note tone="wait">{t('signInRules.stale')}</Note>}
       {missing.length > 0 && <p>{t('signInRules.withoutFactor', { names: missing.join(', ') })}</p>}
       <div>
         <Button variant="default" onClick={() => setOpen(true)}>
           {t('signInRules.renew')}
         </Button>
       </div>
-      <Dialog opened={open} onClose={close} title={t('signInRules.renew')} size="lg" closeOnClickOutside={false}>
-        <Enrolment secret={secret} replacing onDone={close} onCancel={close} />
-      </Dialog>
+      {open && <RenewalDialog title={t('signInRules.renew')} onClose={() => setOpen(false)} />}
     </Card>
   )
 }

@@ -1,5 +1,6 @@
 // In an office that shares passwords an officer may have several, so the dialog says which one it changes.
-import { useSignedIn } from '../../base/api/queries'
+import { useQuery } from '@tanstack/react-query'
+import { useApi, useAtProvince, useRights, useSignedIn } from '../../base/api/queries'
 import { useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
 import { useSetting } from '../../base/api/settings'
@@ -16,10 +17,20 @@ export function WhichPassword() {
   return (
     <>
       <p>{t('whichPassword.shared')}</p>
+      <Note tone="wait">{t('whichPassword.drafts')}</Note>
       {state.passwords > 1 && <Note tone="wait">{t('whichPassword.several', { count: state.passwords })}</Note>}
       {state.behind.length > 0 && (
         <Note tone="wait">{t('whichPassword.behind', { names: state.behind.join(', ') })}</Note>
       )}
     </>
   )
+}
+
+/** A province's servers share their officers' passwords, but not their drafts. */
+export function DraftsOnOtherServers() {
+  const { t } = useWords()
+  const [atProvince, manages] = [useAtProvince(), useRights().may('manage')]
+  const queryFn = useApi().provinceMembers
+  const { data } = useQuery({ queryKey: ['province', 'members'], queryFn, enabled: atProvince && manages })
+  return (data?.members.length ?? 0) > 1 && <Note tone="wait">{t('whichPassword.drafts')}</Note>
 }

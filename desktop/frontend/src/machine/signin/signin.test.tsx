@@ -8,6 +8,7 @@ import type { Session } from '../../base/api/types'
 import { SessionGate, type Phase } from '../../app/SessionGate'
 import { draw, fakeApi } from '../../testkit/render'
 import { Dialog } from '../../base/ui/Dialog'
+import { StaleCodesAlert } from './StaleCodes'
 import { UnreadNotices } from './UnreadNotices'
 
 const hoa = { id: 'hoa', name: 'Lò Thị Hòa' }
@@ -114,4 +115,26 @@ it('marks as read only the notices that it has shown', async () => {
   await userEvent.click(await screen.findByRole('button', { name: /Đã đọc/ }))
   await waitFor(() => expect(screen.queryByText(/tự cấp/)).toBeNull())
   expect(api.readNotices).toHaveBeenCalledWith(['n1'])
+})
+
+it('asks for new printed codes after a rollback, until she has them', async () => {
+  let stale = true
+  await gate(
+    { kind: 'in', session: stored },
+    {
+      session: () => Promise.resolve({ ...session, printed_codes: 9, stale_codes: stale }),
+      beginSecondFactor: answer({ key: 'ABCD', picture: 'data:,' }),
+      finishSecondFactor: () => {
+        stale = false
+        return Promise.resolve({ codes: ['AAAA-BBBB'] })
+      },
+    },
+    <StaleCodesAlert />,
+  )
+  await userEvent.click(await screen.findByRole('button', { name: 'Lấy mã dự phòng mới' }))
+  await userEvent.type(await screen.findByLabelText('Mật khẩu hiện tại'), 'mùa lúa chín{Enter}')
+  await userEvent.type(await screen.findByLabelText('Sáu chữ số mà ứng dụng đang hiện'), '123456{Enter}')
+  await userEvent.click(await screen.findByLabelText('Tôi đã in hoặc chép lại các mã này'))
+  await userEvent.click(screen.getByRole('button', { name: 'Tiếp tục' }))
+  await waitFor(() => expect(screen.queryByText(/có thể lại dùng được/)).toBeNull())
 })

@@ -40,7 +40,7 @@ async function drop(files: File[], answers: Partial<Api> = {}) {
   const api = fakeApi({
     search: () => found(),
     create: vi.fn(() => Promise.resolve(entry())),
-    attachFile: vi.fn<Api['attachFile']>((_c, _id, { name }) => Promise.resolve(entry(attached(name)))),
+    attachFile: vi.fn<Api['attachFile']>((_record, { name }) => Promise.resolve(entry(attached(name)))),
     keepText: vi.fn(() => Promise.resolve({ files: [], stale: false })),
     signatures: () => Promise.resolve(checked('valid')),
     ...answers,

@@ -62,7 +62,7 @@ const addedFile = (before: Rec, saved: Rec) =>
 
 /** Attaches a file with its text. One that wasn't read to its end is left to be read in the background. */
 export async function attach(api: Api, record: Rec, file: File, { text, partial }: Reading): Promise<Rec> {
-  const saved = await api.attachFile(incoming, record.id, file)
+  const saved = await api.attachFile(record, file)
   const added = addedFile(record, saved)
   if (added !== undefined) await api.keepText(record.id, { file: added.hash, ...(!partial && { text: shorten(text) }) })
   return saved

@@ -12,6 +12,7 @@ import { Card, Page } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { paths } from '../../base/ui/router'
 import { Table, type Column } from '../../base/ui/Table'
+import { ChooseOffice } from './ChooseOffice'
 
 /** A verdict changes what many pages show, so all queries are read again. */
 const everything: string[] = []
@@ -41,6 +42,10 @@ function Offices({ offices }: { offices: ForgottenOffice[] }) {
   const { t } = useWords()
   const [refused, setRefused] = useState<ForgottenOffice | null>(null)
   const answer = useWrite(everything, useApi().takeOfficeBack, { onSuccess: () => setRefused(null) })
+  const [choosing, setChoosing] = useState<string | null>(null)
+  const chosen = offices.find(({ id }) => id === choosing) // Its rivals may change while the dialog is open.
+  const takeBack = ({ id, rivals, needs_passphrase }: ForgottenOffice) =>
+    rivals?.length || needs_passphrase ? setChoosing(id) : answer.mutate({ id, accept: true })
   const nameOf = ({ commune, machine }: ForgottenOffice) => `${commune.name} · ${machine}`
   const columns: Column<ForgottenOffice>[] = [
     { id: 'office', header: t('handback.office'), value: nameOf, detail: ({ rival }) => rival && t('handback.rival') },
@@ -54,7 +59,7 @@ function Offices({ offices }: { offices: ForgottenOffice[] }) {
           <Button
             aria-label={`${t('handback.takeBack')}: ${nameOf(office)}`}
             disabled={answer.isPending}
-            onClick={() => answer.mutate({ id: office.id, accept: true })}
+            onClick={() => takeBack(office)}
           >
             {t('handback.takeBack')}
           </Button>
@@ -74,6 +79,7 @@ function Offices({ offices }: { offices: ForgottenOffice[] }) {
       <p>{t('handback.officesHint')}</p>
       {answer.isError && refused === null && <ProblemNote error={answer.error} />}
       <Table plain label={t('handback.offices')} columns={columns} rows={offices} rowKey={({ id }) => id} />
+      {chosen !== undefined && <ChooseOffice office={chosen} onClose={() => setChoosing(null)} />}
       {refused !== null && (
         <FormDialog
           title={t('handback.refuse')}
