@@ -81,3 +81,29 @@ func TestALockedMainMachineIsNamedUntilItRunsAgain(t *testing.T) {
 		})
 	}
 }
+
+// A PC calls the province whenever its main machine is off, so also on the weekends for which somebody leaves it on.
+func TestAPCThatIsLeftOnDoesNotChangeTheOfficesSchedule(t *testing.T) {
+	p := newProvince(t, workdays, always)
+	pc := p.Communes[1].Machines[0]
+	pc.Role = "laptop"
+	p.Communes, p.habits = p.Communes[:1], p.habits[:1]
+	p.Communes[0].Machines = append(p.Communes[0].Machines, pc)
+	week := func(pcRuns habit) {
+		for range 7 * 24 {
+			if p.hour(); pcRuns(p.Now) {
+				p.Communes[0].Machines[1].Touch(p.Now)
+			}
+			p.shows()
+		}
+	}
+	week(always)
+	week(workdays)
+
+	p.fail(0)
+	for range 3 * 24 {
+		p.hour()
+		p.Communes[0].Machines[1].Touch(p.Now)
+	}
+	p.shows("0 missing")
+}

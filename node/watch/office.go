@@ -82,7 +82,7 @@ func (o *office) backupWarning() string {
 // agree sets the office's expected contact schedule: the entered one, else its observed habits, else the default.
 func (o *office) agree(said expected, now time.Time) {
 	o.contract = fleet.Usual
-	if c, ok := fleet.Propose(o.known.Touched, o.known.Ran, now); ok {
+	if c, ok := o.habits(now); ok {
 		o.contract, o.proposed = c, new(expectedAs(c))
 	}
 	if said.Set {
@@ -90,6 +90,21 @@ func (o *office) agree(said expected, now time.Time) {
 	}
 	o.Expected = expectedAs(o.contract)
 	o.Expected.Phone, o.Expected.Note = said.Phone, said.Note
+}
+
+// habits returns the schedule that the main machine has kept, or that of all machines if too little is known of it. A PC
+// calls while the main machine is off, so one that is left on would make the office seem to be open at weekends.
+func (o *office) habits(now time.Time) (fleet.Contract, bool) {
+	var mainHours fleet.Hours
+	for _, m := range o.all {
+		if m.Role == "box" {
+			mainHours = mainHours.With(m.Touched)
+		}
+	}
+	if c, ok := fleet.Propose(mainHours, o.known.Ran, now); ok {
+		return c, true
+	}
+	return fleet.Propose(o.known.Touched, o.known.Ran, now)
 }
 
 func expectedAs(c fleet.Contract) officestatus.Expected {
