@@ -78,6 +78,16 @@ func TestACertificateWithSHA1NeedsItsOwnIssuerAndItsTerm(t *testing.T) {
 	}
 }
 
+// A string may hold any bytes, and so also those that a list's digest is made of.
+func TestAStringDoesNotPassForThePagesContent(t *testing.T) {
+	const page = "<</Type/Page/Parent 2 0 R/MediaBox[0 0 595 842]/Contents %s/Annots[10 0 R]>>"
+	signed := officer.Sign(pdftest.Append(pdftest.Unsigned(), pdftest.Objects{3: fmt.Sprintf(page, "[]")}, ""))
+	got := check(pdftest.Append(signed, pdftest.Objects{3: fmt.Sprintf(page, "()")}, ""))
+	if got.AddedUnseen || !only(t, got).PagesDiffer {
+		t.Errorf("got %+v", got)
+	}
+}
+
 func carrying(other signer) func(*signer) {
 	return func(s *signer) { s.Carries = certificatesOf(other) }
 }
@@ -111,6 +121,15 @@ func TestAnAdditionIsARemarkOnlyIfItShowsNothing(t *testing.T) {
 		"a layer switched off":  {adding(objects{1: fmt.Sprintf(catalog, "", "/OCProperties<</D<<>>>>")}), false},
 		"a script":              {adding(objects{1: fmt.Sprintf(catalog, "", "/OpenAction<</JS(x)>>")}), false},
 		"a form of XML":         {adding(objects{1: fmt.Sprintf(catalog, "/XFA 21 0 R", ""), 21: otherText}), false},
+
+		"another parent, whose crop the page inherits": {adding(objects{
+			3:  strings.Replace(fmt.Sprintf(page, ""), "2 0 R", "20 0 R", 1),
+			20: "<</Type/Pages/Kids[3 0 R]/Count 1/CropBox[0 0 595 100]>>",
+		}), false},
+		"a number behind many zeros": {
+			adding(objects{3: strings.Replace(fmt.Sprintf(page, ""), "[0 0 ", "[0 0000000000700.0 ", 1)}), false},
+		"a string in place of a name": {
+			adding(objects{3: strings.Replace(fmt.Sprintf(page, ""), "/Type/Page", "/Type(Page)", 1)}), false},
 
 		"text without a cross-reference":           {unlisted, false},
 		"text that the cross-references leave out": {pdftest.Append(unlisted, nil, ""), false},

@@ -82,12 +82,18 @@ func (f *File) digestOf(value any, isPage bool, depth int) digest {
 		return digest{}
 	}
 	var parts []byte
+	kind := fmt.Sprintf("%T:", value) // Otherwise a string could be made to have the digest of any other value.
 	add := func(part digest) { parts = append(parts, part[:]...) }
 	switch value := value.(type) {
 	case ref:
 		return f.digestOfObject(value, isPage, depth+1)
 	case []byte:
 		parts = value
+	case name:
+		parts = []byte(value)
+	case stream:
+		add(f.digestOf(value.head, isPage, depth+1))
+		parts = fmt.Append(parts, value.offset)
 	case []any:
 		for _, item := range value {
 			add(f.digestOf(item, isPage, depth+1))
@@ -100,23 +106,33 @@ func (f *File) digestOf(value any, isPage bool, depth int) digest {
 			}
 		}
 	default:
-		parts = fmt.Append(nil, value)
-		if n, err := strconv.ParseFloat(string(parts), 64); err == nil { // Programs write one number in different ways.
+		kind, parts = "word:", fmt.Append(nil, value)
+		// Programs that sign write one number in different ways.
+		if n, err := strconv.ParseFloat(string(parts), 64); err == nil && !f.strict {
 			parts = strconv.AppendFloat(nil, n, 'f', 2, 64)
 		}
 	}
-	return sha256.Sum256(parts)
+	return sha256.Sum256(append([]byte(kind), parts...))
 }
 
-// digestOfObject reads each object once. A stream's content counts by its place, since revisions only append.
+// stream stands for a stream in a digest. Its content counts by its place, since revisions only append.
+type stream struct {
+	head   any
+	offset int
+}
+
+// digestOfObject reads each object once.
 func (f *File) digestOfObject(id ref, isPage bool, depth int) digest {
 	if _, known := f.digests[id]; !known {
 		f.digests[id] = digest{} // This ends a cycle.
+		if f.strict {            // It matters which object a cycle leads back to.
+			f.digests[id] = sha256.Sum256(fmt.Append(nil, "cycle:", id))
+		}
 		f.memory += placeCost
 		p := f.parserOf(id)
 		value := p.value(0)
 		if p.skip("stream") {
-			value = []any{value, f.places[id].offset}
+			value = stream{value, f.places[id].offset}
 		}
 		f.digests[id] = f.digestOf(value, isPage, depth)
 	}
@@ -126,8 +142,8 @@ func (f *File) digestOfObject(id ref, isPage bool, depth int) digest {
 // shown returns an entry of a dictionary, or nil if it doesn't count.
 func (f *File) shown(entries dict, key name, isPage bool) any {
 	switch {
-	case f.strict: // Only the ways back up the tree, and to other pages, are left out.
-		if isPage && key == "Parent" || entries["Rect"] != nil && (key == "P" || key == "Dest") ||
+	case f.strict: // Only the ways to other pages are left out. Viewers follow Parent for what a page inherits.
+		if entries["Rect"] != nil && (key == "P" || key == "Dest") ||
 			entries["TransformMethod"] != nil && key == "Data" {
 			return nil
 		}
