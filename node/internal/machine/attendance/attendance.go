@@ -32,7 +32,6 @@ type Engine interface {
 // Config is what a Service works with.
 type Config struct {
 	Self      identity.Claims
-	Program   string // the version of this program
 	Engine    Engine
 	Certified func() []identity.Claims
 	// IsLost reports whether a machine is revoked or blocked. The claims may have only its device and scope.
@@ -143,7 +142,7 @@ func (m *Machine) hear(held engine.Device, heard fleet.Machine, now time.Time) {
 // and earlier releases don't pass them on while they reach the province.
 func (s *Service) canHear(m *Machine, office []*Machine) bool {
 	return m.Main || s.cfg.Self.Role != identity.RoleLaptop || slices.ContainsFunc(office, func(main *Machine) bool {
-		return main.Main && strings.HasPrefix(s.cfg.Program, main.heard.Last.Version)
+		return main.Main && (main.heard.Last.Number == 0 || main.heard.Last.Generation > 0)
 	})
 }
 

@@ -42,7 +42,7 @@ func newOffice(t *testing.T) *office {
 func (o *office) at(n *testkit.Node) *Service {
 	self := slices.IndexFunc(o.certified, func(c identity.Claims) bool { return c.Device == n.ID })
 	return New(Config{
-		Self: o.certified[self], Program: "v2", Engine: n, Now: o.Now,
+		Self: o.certified[self], Engine: n, Now: o.Now,
 		Certified:  func() []identity.Claims { return o.certified },
 		IsLost:     func(c identity.Claims) bool { return c.Device == o.lost },
 		Heartbeats: func() map[crdt.Device]fleet.Machine { return o.heard },
@@ -108,6 +108,11 @@ func TestPCDoesNotJudgeColleaguesBehindAnOlderMainMachine(t *testing.T) {
 	o.pass(o.main, o.pc)
 	o.shows(o.pc)
 	o.shows(o.province, "spare unheard")
+
+	updated := o.heard[o.main.ID]
+	updated.Last.Version, updated.Last.Generation = "v3", fleet.Generation // The PC's version needn't be the same.
+	o.heard[o.main.ID] = updated
+	o.shows(o.pc, "spare unheard")
 }
 
 func TestAuditLogNamesAMachineThatHasSentNothing(t *testing.T) {
