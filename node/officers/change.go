@@ -218,7 +218,8 @@ func (o *Office) NewCodeAs(ctx context.Context, by auth.Officer, id, device stri
 }
 
 // Console returns the officer whom a link from the machine's console signs in: the one with the given handle, or else
-// an administrator, preferably one from node.json. If no administrator is left, the first officer gets every role.
+// an administrator, preferably one from node.json. If no administrator is left, the first officer becomes one.
+// She gets no other role, and none back if she had left.
 func (o *Office) Console(ctx context.Context, id string) (Officer, error) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
@@ -265,8 +266,19 @@ func (o *Office) Console(ctx context.Context, id string) (Officer, error) {
 	}
 	first := candidates[max(0, slices.IndexFunc(candidates, func(f Officer) bool { return f.works(today) }))]
 	promoted := first
-	promoted.Roles, promoted.Left = o.everyRole(), ""
+	if promoted.Left = ""; !first.works(today) {
+		promoted.Roles = nil
+	}
+	promoted.Roles = append(slices.Clone(promoted.Roles), o.administratorRole()...)
 	return o.save(ctx, all, Change{By: auth.Officer{Name: program}, Before: first, After: promoted})
+}
+
+// administratorRole returns the role with the fewest rights that makes an administrator, if the pack has one.
+func (o *Office) administratorRole() []string {
+	roles := slices.DeleteFunc(o.everyRole(), func(role string) bool { return !o.isAdministrator(role) })
+	rights := func(role string) int { return len(o.Pack().Rights([]string{role})) }
+	slices.SortStableFunc(roles, func(a, b string) int { return rights(a) - rights(b) })
+	return roles[:min(1, len(roles))]
 }
 
 // place returns an officer's index in node.json. Officers that it doesn't name sort last.

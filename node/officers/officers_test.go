@@ -117,7 +117,17 @@ func TestNoAdministratorIsLeft(t *testing.T) {
 	if err != nil || who.ID != "lan" || !d.manages(who) {
 		t.Errorf("the console signs in %+v, %v", who, err)
 	}
+	testkit.Equal(t, "her roles", slices.Sorted(slices.Values(who.Roles)), []string{"mot-cua", "quan-tri"})
 	if who, err = d.Console(t.Context(), "hoa"); err != nil || who.ID != "hoa" || d.manages(who) {
 		t.Errorf("the console was asked for hoa, and signs in %+v, %v", who, err)
 	}
+}
+
+func TestAnOfficerWhoHadLeftComesBackOnlyAsAnAdministrator(t *testing.T) {
+	d := newDesk(t)
+	_, err := d.Add(t.Context(), "Lan", Officer{Name: "Lan", Roles: []string{"lanh-dao"}, Left: "2026-01-01"})
+	d.must(err)
+	who := testkit.Must(d.Console(t.Context(), ""))
+	testkit.Equal(t, "her roles", who.Roles, []string{"quan-tri"})
+	testkit.Equal(t, "who signs in", d.here(), "lan")
 }
