@@ -4,8 +4,8 @@
 // folders on USB drives, makes a recovery key for the first backup in a folder, and lists the keys that open the store.
 //
 // [Scheduler] makes one every day on each destination that an administrator has chosen, as soon as that destination is
-// connected. It removes old backups only after a complete new one has been read back, or, when a drive is full, after
-// the last good one has been.
+// connected, and another whenever a protected machine's keys have changed. It removes old backups only after a complete
+// new one has been read back, or, when a drive is full, after the last good one has been.
 package backups
 
 import (

@@ -23,8 +23,9 @@ const (
 	retryStalledAfter = 5 * time.Minute
 )
 
-// RunDue makes a backup on each connected destination that has none of today. So a PC that was off, or a drive that
-// was away, catches up within a minute. A destination's failure is shown on the page, and doesn't stop the others.
+// RunDue makes a backup on each connected destination that has none of today, or none with the present keys. So a PC
+// that was off, or a drive that was away, catches up within a minute. A destination's failure is shown on the page, and
+// doesn't stop the others.
 func (s *Scheduler) RunDue(ctx context.Context) error {
 	s.working.Lock()
 	defer s.working.Unlock()
@@ -46,16 +47,16 @@ func (s *Scheduler) isDue(d destination, root string) bool {
 	s.mu.Lock()
 	last, tried := s.attempts[d.ID]
 	s.mu.Unlock()
-	now := s.cfg.Node.Now()
+	now, keys := s.cfg.Node.Now(), s.keyStamp()
 	switch {
 	case tried && errors.Is(last.err, drivefs.ErrStalled):
 		return now.Sub(last.at).Abs() >= retryStalledAfter
 	case tried && !last.written && last.err != nil:
 		return now.Sub(last.at).Abs() >= retryAfter
 	case tried: // The stored time may be older, if this machine's own disk is full.
-		return s.dayOf(last.at) != s.dayOf(now)
+		return s.dayOf(last.at) != s.dayOf(now) || last.keys != keys
 	}
-	if d.GoodMS == 0 || s.dayOf(time.UnixMilli(d.GoodMS)) != s.dayOf(now) {
+	if d.GoodMS == 0 || s.dayOf(time.UnixMilli(d.GoodMS)) != s.dayOf(now) || d.Keys != keys {
 		return true
 	}
 	_, canAdd := s.ownSet(d, root)
@@ -68,14 +69,14 @@ func (s *Scheduler) dayOf(t time.Time) string {
 
 // backUp makes one backup on a destination, and remembers how it went. s.working is held.
 func (s *Scheduler) backUp(ctx context.Context, d destination, root string) (report care.BackupReport, err error) {
-	written, postponed := false, false
+	written, postponed, keys := false, false, s.keyStamp()
 	s.mu.Lock()
 	s.running = d.ID
 	s.mu.Unlock()
 	defer func() {
 		s.mu.Lock()
 		defer s.mu.Unlock()
-		s.running, s.attempts[d.ID] = "", attempt{s.cfg.Node.Now(), err, written, postponed}
+		s.running, s.attempts[d.ID] = "", attempt{s.cfg.Node.Now(), err, written, postponed, keys}
 	}()
 	plan, err := s.load()
 	if err != nil {
@@ -104,14 +105,15 @@ func (s *Scheduler) backUp(ctx context.Context, d destination, root string) (rep
 				"run `vungxa verify`",
 			len(report.LeftOut))
 	}
-	if err := s.rememberGood(d.ID, root, report); err != nil {
+	good := s.afterBackup(d, root, keys, report, plan.Keep)
+	if err := s.rememberGood(good); err != nil {
 		return report, err
 	}
 	if postponed = !s.timeIsSettled(); postponed {
 		return report, nil
 	}
 	return report, s.withSet(folder, func(set *backup.Set) (err error) {
-		report.Expired, err = set.Expire(plan.Keep)
+		report.Expired, err = set.Expire(plan.Keep + len(good.Extra))
 		return err
 	})
 }
@@ -128,7 +130,7 @@ func (s *Scheduler) catchUpRotation(d destination, root string, keep int) {
 	}
 	last.postponed = false
 	last.err = s.withSet(filepath.Join(root, dailyFolder, d.Folder), func(set *backup.Set) error {
-		_, err := set.Expire(keep)
+		_, err := set.Expire(keep + len(d.Extra))
 		return err
 	})
 	s.mu.Lock()
@@ -136,16 +138,15 @@ func (s *Scheduler) catchUpRotation(d destination, root string, keep int) {
 	s.attempts[d.ID] = last
 }
 
-func (s *Scheduler) rememberGood(id, root string, report care.BackupReport) error {
-	good := destination{id, root, filepath.Base(report.To), report.Number, report.MadeMS}
+func (s *Scheduler) rememberGood(good destination) error {
 	err := s.edit(func(plan *schedule) error {
-		if i := slices.IndexFunc(plan.Destinations, func(d destination) bool { return d.ID == id }); i >= 0 {
+		if i := slices.IndexFunc(plan.Destinations, func(d destination) bool { return d.ID == good.ID }); i >= 0 {
 			plan.Destinations[i] = good
 		}
 		return nil
 	})
 	if err == nil {
-		good.noteLatest(root)
+		good.noteLatest(good.Path)
 	}
 	return readonly.Ignore(err)
 }

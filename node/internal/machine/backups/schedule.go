@@ -45,6 +45,9 @@ type destination struct {
 	Folder string `json:"folder,omitempty"`  // the name of the set that holds the last good backup
 	Number uint64 `json:"number,omitempty"`  // that backup's number
 	GoodMS int64  `json:"good_ms,omitempty"` // and its time
+	Keys   string `json:"keys,omitempty"`    // and the stamp of the key file that it was made with
+	// Extra has the numbers of the backups that a change of keys has added to their day's. They don't count in Keep.
+	Extra []uint64 `json:"extra,omitempty"`
 }
 
 func (d destination) marker(root string) string { return filepath.Join(root, dailyFolder, d.ID+".txt") }
@@ -91,8 +94,9 @@ type Scheduler struct {
 type attempt struct {
 	at        time.Time
 	err       error
-	written   bool // The backup was read back, so another one today would be no better.
-	postponed bool // the old backups are still to be removed
+	written   bool   // The backup was read back, so another one today would be no better.
+	postponed bool   // the old backups are still to be removed
+	keys      string // the stamp of the key file when it began
 }
 
 // NewScheduler returns a Scheduler that does nothing until its loop runs.
