@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/joining/refound"
 	"github.com/vungxa/vungxa/node/internal/machine/protection"
 	"github.com/vungxa/vungxa/node/internal/peers/discovery"
 )
@@ -34,7 +35,7 @@ func NewLocked(dir string, opts Options) (*Locked, error) {
 		d.onClose(d.closePage)
 		d.page = api.New(api.Config{
 			Hosts: hosts(l), Proxy: self.Config.ProxyHost(), UI: opts.UI, Now: opts.Now, Log: opts.Log,
-			Routes: gate.Routes(),
+			Routes: append(gate.Routes(), refound.Locked{Dir: dir, Self: self, Unlock: gate.Unlock}.Routes()...),
 			Locked: &api.Locked{Machine: self.Claims.Name, Office: self.Claims.Issuer},
 		})
 		if stop, err := discovery.ShowLocked(self, opts.Rand, opts.Log); err == nil {

@@ -17,6 +17,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/machine/accesslog"
 	"github.com/vungxa/vungxa/node/internal/machine/attendance"
 	"github.com/vungxa/vungxa/node/internal/machine/backups"
+	"github.com/vungxa/vungxa/node/internal/machine/keyholders"
 	"github.com/vungxa/vungxa/node/internal/machine/loopstatus"
 	"github.com/vungxa/vungxa/node/internal/machine/lostfiles"
 	"github.com/vungxa/vungxa/node/internal/machine/officesheet"
@@ -76,6 +77,7 @@ func (d *Daemon) commonParts() []part.Part {
 		d.Timekeeper().Part(),
 		d.accessLog().Part(),
 		d.protectionPart(),
+		d.keyHolders().Part(),
 		d.usbDrivePart(),
 		d.inviter().Part(),
 		d.backups().Part(),
@@ -264,6 +266,7 @@ func describedRoutes() []route.Route {
 		blocklist.Routes(nil),
 		attendance.Routes(nil),
 		refound.Routes(nil),
+		keyholders.Routes(nil),
 		privacy.Routes(nil),
 		residents.Routes(nil),
 		restricted.Routes(nil),

@@ -5,9 +5,11 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/due"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/base/officestatus"
 	"github.com/vungxa/vungxa/node/internal/machine/backups"
 	"github.com/vungxa/vungxa/node/internal/machine/maintenance"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -47,6 +49,20 @@ func (d *Daemon) colleaguesBackup() (newest time.Time) {
 		}
 	}
 	return newest
+}
+
+// isBackedUp reports whether a machine of this office has a recent backup: this one a daily one, and another by its
+// last heartbeat.
+func (d *Daemon) isBackedUp(device crdt.Device) (bool, error) {
+	if device == d.self.Claims.Device {
+		return d.dailyBackups().HasRecent()
+	}
+	machine, heard := d.health.Machines()[device]
+	if !heard {
+		return false, nil
+	}
+	made, ok := machine.Last.BackupTime()
+	return ok && d.opts.Now().Sub(made).Abs() < officestatus.BackupOldAfter, nil
 }
 
 // ConfigureDailyBackups adds a destination for the daily backups and makes its first backup, or removes one.

@@ -20,7 +20,9 @@ import (
 
 // checklist lists what other features add to the checklist for real data, after the items about the keys.
 func (d *Daemon) checklist() []protection.Check {
-	return []protection.Check{d.checkBoxKey, d.signIn.Checklist, d.dailyBackups().Checklist, d.vault.Checklist}
+	return []protection.Check{
+		d.checkBoxKey, d.signIn.Checklist, d.checkKeyHolders, d.dailyBackups().Checklist, d.vault.Checklist,
+	}
 }
 
 // protectionPart turns a node into a protected one, and serves the checklist for real data. List it after signInPart.

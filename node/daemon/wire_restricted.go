@@ -12,7 +12,7 @@ func (d *Daemon) openVault() {
 	var err error
 	d.vault, err = restricted.Open(restricted.Config{
 		Self: d.self, Engine: d.engine, Pack: d.pack, Attachments: d.attachments, Erasures: d.erasures,
-		SaveIn: d.SaveIn, Audit: d.acts().Note, Rand: d.opts.Rand,
+		SaveIn: d.SaveIn, Audit: d.acts().Note, Rand: d.opts.Rand, IsBackedUp: d.isBackedUp,
 		Notify: func(ctx context.Context, n notices.Notice) error { return d.noticeBoard().Post(ctx, n) },
 	})
 	if err != nil {

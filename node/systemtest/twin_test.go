@@ -322,6 +322,7 @@ var notCompared = map[string]string{
 	"office/backup/daily":                  "each machine has its own backups",
 	"office/keys":                          "each machine has its own keys",
 	"protection/keys":                      "each machine has its own keys",
+	"protection/holders":                   "each machine has its own keys",
 	"protection/checklist":                 "it is about those keys and backups",
 	"recovery/new-code":                    "it is random",
 	"node":                                 "it describes the running program",

@@ -28,3 +28,20 @@ collections:
     sections:
       - label: {vi: Máy, en: Machine}
         fields: [May, DaNhan]
+
+  # Each protected machine's own word, for the checklist and for warnings (package keyholders).
+  - id: key_holders
+    label: {vi: Cán bộ mở được từng máy, en: Who unlocks each machine}
+    place: settings
+    kept_by: keyholders
+    title: May
+    columns: [May]
+    sort: {field: May}
+    fields:
+      - {id: 1, name: May, label: {vi: Máy, en: Machine}, type: text, max: 100, sortable: true, policy: lww}
+      - {id: 2, name: MoKhoa, label: {vi: Mở được máy, en: Can unlock it}, type: text, max: 2000, policy: lww}
+      - {id: 3, name: QuanTri, label: {vi: Người quản trị, en: Administrators}, type: text, max: 2000, policy: lww}
+      - {id: 4, name: MatKhauChung, label: {vi: Mật khẩu chung, en: Shared passwords}, type: bool, policy: lww}
+    sections:
+      - label: {vi: Máy, en: Machine}
+        fields: [May, MoKhoa, QuanTri, MatKhauChung]

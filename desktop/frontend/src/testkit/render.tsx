@@ -13,6 +13,7 @@ import { startI18n, type Language } from '../base/i18n'
 import { ListMemory } from '../feature/list/memory'
 import { fakeAsks } from './asks'
 import { boat, nodeState, schema } from './pack'
+import { fakeProtection } from './protection'
 
 const refuse = () => Promise.reject(new Problem('internal', 500, 'the test gave no answer'))
 
@@ -147,8 +148,6 @@ const usualAnswers = (): Api => ({
   firewall: () => Promise.resolve({ state: 'clear' as const, ports: [] }),
   openFirewall: refuse,
   blocking: () => Promise.resolve({}),
-  refounding: refuse,
-  refound: refuse,
   blockMachine: refuse,
   numbering: () => Promise.resolve({ today: '2026-11-23', series: [], duplicates: [], machines: [] }),
   appointHolder: refuse,
@@ -166,20 +165,7 @@ const usualAnswers = (): Api => ({
   marking: refuse,
   markMachine: refuse,
   recordEncryption: () => Promise.resolve({ encrypts: false, marked: [], waiting: [] }),
-  protection: () => Promise.resolve({ protected: true, demo: false }),
-  protect: refuse,
-  checklist: () => Promise.resolve({ items: [] }),
-  keyHolders: refuse,
-  renewSheet: refuse,
-  requireProtection: refuse,
-  answerRecovery: refuse,
-  lockState: () => Promise.resolve({ locked: false, protected: false, proxied: false }),
-  unlock: refuse,
-  newRecoveryCode: () => Promise.resolve('000014-006697'),
-  recoveryRequest: () => Promise.resolve({ request: '', own_sheet: true }),
-  officeSheet: () => Promise.resolve({ main: false, visited: false, shares: false, machines: [] }),
-  confirmOfficeSheet: refuse,
-  machineRecoveryCode: refuse,
+  ...fakeProtection(refuse),
   addMachine: refuse,
   joinCode: () =>
     Promise.resolve({ state: 'looking' as const, code: 'ABCD-EFGH', office: '', words: [], problem: null }),

@@ -4,6 +4,8 @@
 // stops trusting the old one. It keeps its store, and with it all records, files, officers and history. The new key
 // certifies the former machines only as the authors of that history (see [blocklist.AsFormer]). Other PCs that have
 // survived join the new office as new machines.
+//
+// An administrator who is signed in on the PC orders this. If none can sign in, the office's recovery sheet does.
 package refound
 
 import (

@@ -3,13 +3,18 @@ package refound
 import (
 	"context"
 	"io"
+	"slices"
+	"sync"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
+	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
+	"github.com/vungxa/vungxa/node/internal/base/loop"
+	"github.com/vungxa/vungxa/node/internal/feature/notices"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
@@ -21,38 +26,54 @@ import (
 
 // Config is what a Service needs.
 type Config struct {
+	Dir  string
 	Self *home.Self
 	Ring *keyring.Ring
 	// Connected reports whether a machine is syncing with this one now.
 	Connected func(crdt.Device) bool
 	// IsMarked reports whether a machine may read restricted records.
 	IsMarked func(crdt.Device) bool
+	// OfficeSheet returns the key of the office's present sheet and the day on which it was printed, if there is one.
+	OfficeSheet func() (key keyring.OfficeKey, day string, ok bool)
+	// Administrator returns the administrator with a handle, or the first one for "".
+	Administrator func(ctx context.Context, handle string) (auth.Officer, error)
 	// Reopen has the node close, calls change, and opens the node again.
 	Reopen func(ctx context.Context, change func(dir string) error) error
 	Audit  func(context.Context, acts.Act) error
+	Notify func(context.Context, notices.Notice) error
 	Now    func() time.Time
 	Rand   io.Reader
 }
 
 // Service lets an administrator found a new office on this PC.
-type Service struct{ cfg Config }
+type Service struct {
+	cfg Config
+
+	mu        sync.Mutex // guards announced
+	announced bool       // the leaders have been told that the office's sheet was typed here
+}
 
 // New returns a Service.
-func New(cfg Config) *Service { return &Service{cfg} }
+func New(cfg Config) *Service { return &Service{cfg: cfg} }
 
 // Part returns what refounding adds to an office's machine.
-func (s *Service) Part() part.Part { return part.Part{Name: "refounding", Routes: Routes(s)} }
+func (s *Service) Part() part.Part {
+	return part.Part{
+		Name: "refounding", Routes: Routes(s),
+		Loops: []loop.Loop{{Name: "refounding.announce", Run: s.announceUnlocking}},
+	}
+}
 
 // Routes returns the feature's routes. s may be nil if they are only described.
 func Routes(s *Service) []route.Route {
 	refound := route.Post("/office/refounding", schema.Manage, "refound-office",
 		"Found a new office on this PC, with its records, after the main machine was lost. It can't be undone.")
 	refound.Local = true
-	return []route.Route{
+	return append(s.sheetRoutes(),
 		route.New(route.Get("/office/refounding", schema.Manage, "refounding",
 			"Whether a new office can be founded on this PC, and what it would leave behind."), s.describe),
 		route.New(refound, s.refound),
-	}
+	)
 }
 
 // Refounding says what founding a new office on this PC would mean.
@@ -70,31 +91,48 @@ func (s *Service) describe(context.Context, route.Caller, *struct{}) (Refounding
 		answer.Obstacle = new(node.Reason(err))
 	}
 	for _, machine := range self.Directory.All() {
-		if machine.Device == self.Claims.Device || self.Directory.IsBlocked(machine.Device) {
-			continue
-		}
-		if machine.Role == identity.RoleLaptop {
+		isOther := machine.Device != self.Claims.Device && !self.Directory.IsBlocked(machine.Device)
+		if isOther && machine.Role == identity.RoleLaptop {
 			answer.Others = append(answer.Others, machine.Name)
 		}
-		if s.cfg.IsMarked(machine.Device) && !s.cfg.IsMarked(self.Claims.Device) {
-			answer.Readers = append(answer.Readers, machine.Name)
-		}
+	}
+	for _, machine := range s.readers() {
+		answer.Readers = append(answer.Readers, machine.Name)
 	}
 	return answer, nil
+}
+
+// readers returns the machines that read restricted records, unless this one does.
+func (s *Service) readers() []identity.Claims {
+	self := s.cfg.Self
+	return slices.DeleteFunc(self.Directory.All(), func(c identity.Claims) bool {
+		return s.cfg.IsMarked(self.Claims.Device) || !s.cfg.IsMarked(c.Device) || self.Directory.IsBlocked(c.Device)
+	})
+}
+
+var (
+	errIsMain = node.Errorf(node.Conflict, "Máy này đang là máy chính của văn phòng.",
+		"this is the office's main machine")
+	errHasProvince = node.Errorf(node.Conflict, "Văn phòng đã kết nối với tỉnh. Hãy xin tỉnh thư mời mới.",
+		"the office has joined its province; ask there for a new letter")
+	errNeedsNewSheet = node.Errorf(node.Invalid, "Văn phòng mới cần một tờ khôi phục mới.",
+		"the new office needs a new recovery sheet")
+)
+
+func hasProvince(self *home.Self) bool {
+	return slices.ContainsFunc(self.Directory.All(), func(c identity.Claims) bool { return c.Role == identity.RoleHub })
 }
 
 func (s *Service) obstacle() error {
 	self := s.cfg.Self
 	if self.Keys.Office != nil {
-		return node.Errorf(node.Conflict, "Máy này đang là máy chính của văn phòng.",
-			"this is the office's main machine")
+		return errIsMain
+	}
+	if hasProvince(self) {
+		return errHasProvince
 	}
 	for _, machine := range self.Directory.All() {
-		switch {
-		case machine.Role == identity.RoleHub:
-			return node.Errorf(node.Conflict, "Văn phòng đã kết nối với tỉnh. Hãy xin tỉnh thư mời mới.",
-				"the office has joined its province; ask there for a new letter")
-		case machine.Role == identity.RoleBox && s.cfg.Connected(machine.Device):
+		if machine.Role == identity.RoleBox && s.cfg.Connected(machine.Device) {
 			return node.Errorf(node.Conflict, "%s đang kết nối với máy này, nên chưa bị mất. Hãy tắt nó trước.",
 				"%s is connected to this machine, so it isn't lost; turn it off first", machine.Name)
 		}
@@ -121,16 +159,20 @@ func (s *Service) refound(ctx context.Context, caller route.Caller, in *struct{ 
 	if err := caller.Confirm(ctx, in.Body.Password); err != nil {
 		return begun, err
 	}
-	self := s.cfg.Self
-	p, err := newPlan(self, s.cfg.Ring.Keys(), s.cfg.Rand)
+	return begun, s.found(ctx, acts.Act{By: caller.Officer.Name, Why: "máy chính bị mất"}, sheet)
+}
+
+// found begins the founding, once it is allowed. event says who has allowed it, or what.
+func (s *Service) found(ctx context.Context, event acts.Act, sheet keyring.Secret) error {
+	p, err := newPlan(s.cfg.Self, s.cfg.Ring.Keys(), s.cfg.Rand)
 	if err != nil {
-		return begun, err
+		return err
 	}
-	event := acts.Act{Kind: acts.Found, By: caller.Officer.Name, About: self.Claims.Issuer, Why: "máy chính bị mất"}
+	event.Kind, event.About = acts.Found, s.cfg.Self.Claims.Issuer
 	if err := s.cfg.Audit(ctx, event); err != nil {
-		return begun, err
+		return err
 	}
-	return begun, s.cfg.Reopen(ctx, func(dir string) error {
+	return s.cfg.Reopen(ctx, func(dir string) error {
 		if err := s.keepSheet(dir, sheet); err != nil {
 			return err
 		}
@@ -144,8 +186,7 @@ func (s *Service) sheetOf(r RefoundRequest) (keyring.Secret, error) {
 	case !s.cfg.Self.Config.Protected:
 		return keyring.Secret{}, nil
 	case r.Sheet == nil:
-		return keyring.Secret{}, node.Errorf(node.Invalid, "Văn phòng mới cần một tờ khôi phục mới.",
-			"the new office needs a new recovery sheet")
+		return keyring.Secret{}, errNeedsNewSheet
 	}
 	return protection.SheetSecret(*r.Sheet)
 }

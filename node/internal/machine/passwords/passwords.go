@@ -117,6 +117,9 @@ func (s *Service) scope() crdt.Scope { return s.cfg.Self.Config.Scopes[0] }
 
 func (s *Service) account(officer string) account { return (*s.history.Load())[officer] }
 
+// HasPassword reports whether an officer has set a shared password.
+func (s *Service) HasPassword(officer string) bool { return len(s.account(officer).passwords) > 0 }
+
 // Shares reports whether the office shares its access. Passwords outlast the main machine that began that. It doesn't
 // block.
 func (s *Service) Shares() bool { return len(*s.history.Load()) > 0 || s.cfg.Shares() }

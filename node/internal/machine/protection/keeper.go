@@ -51,8 +51,9 @@ type KeeperConfig struct {
 // Keeper keeps the slots of a protected machine in step with its officers' passwords and with its province. It
 // implements auth.Observer.
 type Keeper struct {
-	cfg  KeeperConfig
-	wake loop.Signal
+	cfg    KeeperConfig
+	wake   loop.Signal
+	opened loop.Signal // notified after each call of change
 
 	mu sync.Mutex // held while the key file is changed
 
@@ -60,12 +61,15 @@ type Keeper struct {
 }
 
 // NewKeeper returns a Keeper.
-func NewKeeper(cfg KeeperConfig) *Keeper { return &Keeper{cfg: cfg, wake: loop.NewSignal()} }
+func NewKeeper(cfg KeeperConfig) *Keeper {
+	return &Keeper{cfg: cfg, wake: loop.NewSignal(), opened: loop.NewSignal()}
+}
 
 // change opens the key file again, because a command may have changed it since the node started.
 func (k *Keeper) change(apply func(*keyring.Ring) error) error {
 	k.mu.Lock()
 	defer k.mu.Unlock()
+	defer k.opened.Notify()
 	ring, err := keyring.Open(k.cfg.Dir, k.cfg.Rand, k.cfg.Key)
 	if err != nil {
 		return err

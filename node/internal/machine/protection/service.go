@@ -5,6 +5,7 @@ import (
 	"crypto/ed25519"
 	"io"
 	"log/slog"
+	"maps"
 	"net/http"
 	"slices"
 	"time"
@@ -105,6 +106,30 @@ func (cfg Config) keepsSlot(handle, stamp string) bool {
 
 // ChangeKeys opens the key file and lets apply change it, while nothing else in this process does.
 func (s *Service) ChangeKeys(apply func(*keyring.Ring) error) error { return s.keeper.change(apply) }
+
+// KeysOpened fires when this process may have changed the key file, as it does after each new password. It has room for
+// one reader.
+func (s *Service) KeysOpened() <-chan struct{} { return s.keeper.opened }
+
+// Passwords says which passwords open a machine. The lists have officers' handles, and are sorted.
+type Passwords struct {
+	Own       []string // they have a password of this machine, and on a server are administrators
+	Unlocking []string // that password has a slot
+	Shared    bool     // shared passwords unlock it too
+}
+
+// Passwords returns which passwords open this machine now.
+func (s *Service) Passwords() (Passwords, error) {
+	slots, err := keyring.Read(s.cfg.Dir)
+	stamps := s.keeper.cfg.Stamps()
+	p := Passwords{Own: slices.Sorted(maps.Keys(stamps)), Shared: slots.Has(keyring.Shared)}
+	for _, officer := range p.Own {
+		if slices.Contains(officerSlots(slots), stamps[officer]) {
+			p.Unlocking = append(p.Unlocking, officer)
+		}
+	}
+	return p, err
+}
 
 // Part returns what protection adds to a node. It must follow the part that signs officers in.
 func (s *Service) Part() part.Part {

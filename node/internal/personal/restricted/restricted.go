@@ -60,6 +60,8 @@ type Config struct {
 	Audit  func(context.Context, acts.Act) error
 	Notify func(context.Context, notices.Notice) error
 	Rand   io.Reader
+	// IsBackedUp reports whether a machine has a recent backup, which holds its keys. Only the checklist needs it.
+	IsBackedUp func(crdt.Device) (bool, error)
 }
 
 // memory is what a machine keeps of one office in a local item. Deleting a record takes none of it back.

@@ -31,10 +31,32 @@ func TestNothingIsEncryptedUntilAMachineIsMarked(t *testing.T) {
 	equal(t, "the checklist is done", testkit.Must(main.Checklist(t.Context()))[0].Done, false)
 
 	main.mark(main)
-	item := testkit.Must(main.Checklist(t.Context()))[0]
-	equal(t, "the checklist is done", item.Done, true)
-	equal(t, "it warns", strings.HasPrefix(item.Detail.EN, "only main holds the key"), true)
 	equal(t, "the leaders were told", w.told, []string{"Hoa has let the machine “main” read restricted records."})
+}
+
+func TestTheChecklistStaysOpenUntilTheKeyExistsTwice(t *testing.T) {
+	w, main := newWorld(t)
+	pc := w.laptop("pc")
+	var backedUp crdt.Device
+	main.Vault.cfg.IsBackedUp = func(device crdt.Device) (bool, error) { return device == backedUp, nil }
+	want := func(done bool, detail string) {
+		t.Helper()
+		item := testkit.Must(main.Checklist(t.Context()))[0]
+		if item.Done != done || !strings.Contains(item.Detail.EN, detail) {
+			t.Errorf("got %+v; want %t and %q", item, done, detail)
+		}
+	}
+	main.mark(main)
+	main.complain("one")
+	want(false, "only main holds the key")
+	backedUp = pc.Vault.cfg.Self.Claims.Device
+	want(false, "only main holds the key")
+	backedUp = main.Vault.cfg.Self.Claims.Device
+	want(true, "in its backup")
+	backedUp = crdt.Device{}
+	main.mark(pc)
+	w.meet(main, pc)
+	want(true, "marked machines: 2")
 }
 
 func TestAnUnmarkedMachineTakesAComplaintDownAndCannotReadIt(t *testing.T) {

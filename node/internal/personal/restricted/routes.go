@@ -205,9 +205,39 @@ func (v *Vault) Checklist(context.Context) ([]protection.ChecklistItem, error) {
 		item.Title = node.Text{VI: "Hồ sơ hạn chế được mã hóa", EN: "Restricted records are encrypted"}
 		item.Detail = node.Textf("cho %d máy được đánh dấu", "marked machines: %d", len(marked))
 	}
-	if len(marked) == 1 && !office.Province {
-		item.Detail = node.Textf("chỉ %s giữ khóa: hãy sao lưu máy đó, hoặc đánh dấu thêm một máy",
-			"only %s holds the key: back it up, or mark a second machine", marked[0].Name)
+	holders := slices.DeleteFunc(marked, func(m MarkingMachine) bool { return !m.AllKeys })
+	if !item.Done || len(holders) > 1 || len(holders) == 1 && office.Province {
+		return []protection.ChecklistItem{item}, nil
 	}
-	return []protection.ChecklistItem{item}, nil
+	item, err := v.secondKeyItem(item, holders)
+	return []protection.ChecklistItem{item}, err
+}
+
+// secondKeyItem keeps the item open while the loss of one disk would make the restricted records unreadable.
+func (v *Vault) secondKeyItem(item protection.ChecklistItem, holders []MarkingMachine) (
+	protection.ChecklistItem, error,
+) {
+	open := item
+	open.Done = false
+	open.Title = node.Text{VI: "Giữ thêm một bản khóa của hồ sơ hạn chế", EN: "Keep a second key to restricted records"}
+	if len(holders) == 0 {
+		open.Detail = node.Text{
+			VI: "chưa máy được đánh dấu nào có đủ khóa: hãy cho các máy đồng bộ",
+			EN: "no marked machine has all the keys yet: let the machines sync",
+		}
+		return open, nil
+	}
+	name := holders[0].Name
+	open.Detail = node.Textf("chỉ %s giữ khóa: hãy bật tự sao lưu ở máy đó, hoặc đánh dấu thêm một máy",
+		"only %s holds the key: set up daily backups there, or mark a second machine", name)
+	device, err := crdt.ParseDevice(holders[0].Device)
+	if err != nil {
+		return open, err
+	}
+	if backedUp, err := v.cfg.IsBackedUp(device); !backedUp || err != nil {
+		return open, err
+	}
+	item.Detail = node.Textf("khóa nằm ở %s và trong bản sao lưu của máy đó",
+		"the key is on %s and in its backup", name)
+	return item, nil
 }

@@ -36,7 +36,7 @@ var excuses = map[string]string{
 	"It founds or joins an office, which one machine does, or it is the sync itself.": `
 		uninvite-machine invite-machine add-machine invite-by-stick agree-words stop-joining join-province enter-province
 		join-by-stick refound-office found keep-setup-draft enter-office show-code enter-by-stick join-words setup-letter
-		setup-password-check found-province safe-document swap-stick`,
+		setup-password-check found-province safe-document swap-stick refound-by-sheet unlock-to-refound`,
 	"It is the officers' page's way to the choices that settle offers.": `settle-name-collision settle-officer-review`,
 	"It is the command line's way to what import-file does.":            `import`,
 	"It adds a message of its own, or notes that something was read.":   `ask-help read-help see-rules tell-trouble`,

@@ -11,6 +11,7 @@ export const protectionCalls = (client: Http, run: Run) => ({
   protect: (body: ProtectionChange) => run(client.POST('/api/v0/protection', { body })),
   checklist: () => run(client.GET('/api/v0/protection/checklist')),
   keyHolders: () => run(client.GET('/api/v0/protection/keys')),
+  machineHolders: async () => (await run(client.GET('/api/v0/protection/holders'))).machines,
   renewSheet: (body: ProtectionChange) => run(client.PUT('/api/v0/protection/sheet', { body })),
   officeSheet: () => run(client.GET('/api/v0/protection/office-sheet')),
   confirmOfficeSheet: (body: Schemas['SheetConfirmation']) =>
@@ -31,5 +32,10 @@ export const unlockCalls = (anonymous: Http, knock: Run) => ({
   unlock: (body: Schemas['UnlockRequest']) => knock(anonymous.POST('/api/v0/unlock', { body })),
   newRecoveryCode: async () => (await knock(anonymous.GET('/api/v0/recovery/new-code'))).code,
   recoveryRequest: () => knock(anonymous.GET('/api/v0/recovery/request')),
+  refoundingBySheet: () => knock(anonymous.GET('/api/v0/recovery/refounding')),
+  unlockToRefound: (body: Schemas['SheetUnlock']) =>
+    knock(anonymous.POST('/api/v0/recovery/refounding/unlock', { body })),
+  refoundBySheet: (body: Schemas['SheetRefoundRequest']) =>
+    knock(anonymous.POST('/api/v0/recovery/refounding', { body })),
   recover: (body: Schemas['Recovery']) => knock(anonymous.POST('/api/v0/recovery', { body })),
 })

@@ -3713,6 +3713,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/protection/holders": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Whose passwords unlock each of the office's machines, as each said when it last synced.
+         * @description Needs the right manage.
+         */
+        get: operations["machine-holders"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/protection/keys": {
         parameters: {
             query?: never;
@@ -4870,6 +4890,41 @@ export interface paths {
         get: operations["new-recovery-code"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/recovery/refounding": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Whether the office's recovery sheet can found a new office on this PC. */
+        get: operations["refounding-by-sheet"];
+        put?: never;
+        /** Found a new office on this PC with the office's recovery sheet. It can't be undone. */
+        post: operations["refound-by-sheet"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/recovery/refounding/unlock": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Unlock a PC with the office's recovery sheet, to found a new office. An open PC only checks the sheet. */
+        post: operations["unlock-to-refound"];
         delete?: never;
         options?: never;
         head?: never;
@@ -9192,6 +9247,12 @@ export interface components {
              */
             unheard_ms?: number;
         };
+        MachineHolders: {
+            here: boolean;
+            name: string;
+            /** @description The handles of those whose password unlocks it. */
+            unlocking: string[];
+        };
         MachineRecovery: {
             code: string;
             /** @description It was reported lost, so a thief may be asking. */
@@ -9645,6 +9706,9 @@ export interface components {
             proposed: components["schemas"]["Expected"] | null;
             /** @description The hours of the last 90 days in which it was in touch, in ms. */
             touched: number[];
+        };
+        OfficeHolders: {
+            machines: components["schemas"]["MachineHolders"][];
         };
         OfficeHours: {
             spans: components["schemas"]["OfficeSpan"][];
@@ -12917,6 +12981,34 @@ export interface components {
             lost: boolean;
             marked: boolean;
             name: string;
+        };
+        SheetRefoundRequest: {
+            /** @description No marked machine is left. */
+            lose_restricted?: boolean;
+            /** @description The code on the office's recovery sheet. */
+            office_sheet: string;
+            /** @description The administrator's handle. */
+            officer?: string;
+            /** @description The new office's, which then resets a password. */
+            sheet: components["schemas"]["RecoverySheet"];
+        };
+        SheetRefounding: {
+            /** @description The PC has to be unlocked first, and knows little until then. */
+            locked: boolean;
+            /** @description The machine is protected. */
+            needs_sheet: boolean;
+            /** @description Why it can't be done here. Absent if it can. */
+            obstacle?: components["schemas"]["Text"];
+            /** @description The other PCs, which have to be added again. */
+            others: string[];
+            /** @description The machines that read restricted records, if this can't. */
+            readers: string[];
+            /** @description When the sheet that it takes for this was printed. */
+            sheet_day?: string;
+        };
+        SheetUnlock: {
+            /** @description The code on the office's recovery sheet. */
+            office_sheet: string;
         };
         ShowCodeInputBody: {
             /** @description Of the main machine, or empty to search for it. */
@@ -21009,6 +21101,35 @@ export interface operations {
             };
         };
     };
+    "machine-holders": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OfficeHolders"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     "protection-keys": {
         parameters: {
             query?: never;
@@ -23175,6 +23296,101 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["NewRecoveryCode"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "refounding-by-sheet": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SheetRefounding"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "refound-by-sheet": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SheetRefoundRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Acknowledged"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "unlock-to-refound": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SheetUnlock"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Acknowledged"];
                 };
             };
             /** @description A problem */

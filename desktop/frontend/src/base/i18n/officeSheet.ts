@@ -44,7 +44,7 @@ export const officeSheetVi = {
   noSheetNeeded: 'Máy này không cần tờ khôi phục riêng, vì văn phòng đã có tờ chung.',
   recovery: {
     open: 'Quên mật khẩu?',
-    never: 'Đừng bao giờ gõ tờ khôi phục của văn phòng trên máy này.',
+    never: 'Đừng gõ tờ khôi phục của văn phòng vào đây.',
     locked:
       'Dễ nhất là nhờ một đồng nghiệp đăng nhập trước. Nếu không có ai, người quản trị cấp mã cho máy này ở máy chính, trong Cài đặt › Khóa dữ liệu.',
     unlocked: 'Hãy xin người quản trị một phiếu hoặc mã đăng nhập mới ở máy chính.',
@@ -103,7 +103,7 @@ export const officeSheetEn: typeof officeSheetVi = {
   noSheetNeeded: 'This machine needs no recovery sheet of its own, because the office has one.',
   recovery: {
     open: 'Forgotten your password?',
-    never: 'Never type the office’s recovery sheet on this machine.',
+    never: 'Don’t type the office’s recovery sheet here.',
     locked:
       'It is easiest to have a colleague sign in first. If there is none, an administrator gets a code for this machine on the main one, under Settings › Data keys.',
     unlocked: 'Ask an administrator for a new slip or sign-in code from the main machine.',

@@ -36,6 +36,12 @@ export const protectionVi = {
     open: 'Chưa xong',
     doIt: 'Làm ngay',
   },
+  leaving: {
+    last: '{{name}} là người cuối cùng mở được {{names}}.',
+    lastHow:
+      'Sau việc này, không còn mật khẩu nào mở được máy đó, và sẽ phải cần đến tờ khôi phục. Trước hết hãy để một đồng nghiệp đặt mật khẩu ở đó, bằng phiếu hoặc mã đăng nhập.',
+    untilSync: 'Cán bộ này vẫn mở khóa và đăng nhập được ở các máy sau cho tới khi chúng đồng bộ: {{names}}.',
+  },
   guessable: 'Mật khẩu này quá dễ đoán. Đừng dùng tên, ngày sinh hay từ quen thuộc; hãy chọn một câu riêng.',
   holders: {
     title: 'Cán bộ mở được máy này',
@@ -141,6 +147,12 @@ export const protectionEn: typeof protectionVi = {
     done: 'Done',
     open: 'Open',
     doIt: 'Do it now',
+  },
+  leaving: {
+    last: '{{name}} is the last person who unlocks {{names}}.',
+    lastHow:
+      'After this, no password opens it, and you will need the recovery sheet. First have a colleague set a password there, with a slip or a sign-in code.',
+    untilSync: 'This officer can still unlock these machines, and sign in there, until they have synced: {{names}}.',
   },
   guessable: 'This password is too easy to guess. Avoid names, dates and usual words; choose a phrase.',
   holders: {

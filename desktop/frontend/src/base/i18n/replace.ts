@@ -59,6 +59,22 @@ export const replaceVi = {
       lose: 'Vẫn làm, chấp nhận mất hồ sơ hạn chế người xem',
       forGood: 'Việc này không hoàn lại được.',
       password: 'Sau đó bạn sẽ đặt một mật khẩu riêng cho máy này, khác với mật khẩu chung.',
+      onlyOne: 'Chỉ lập lại ở một máy. Nếu máy khác đã làm rồi, hãy thêm máy này vào đó như một máy mới.',
+    },
+    bySheet: {
+      open: 'Máy chính đã hỏng hoặc mất?',
+      title: 'Lập lại văn phòng ở máy này',
+      when: 'Chỉ làm việc này khi máy chính không thể khôi phục từ bản sao lưu, và không người quản trị nào đăng nhập được ở máy khác. Ai còn đăng nhập được thì dùng Cài đặt › Các máy, không cần tờ khôi phục.',
+      locked:
+        'Hãy chọn máy đã đánh dấu, nếu còn. Nếu có đồng nghiệp mở khóa được máy này, hãy nhờ họ mở trước: khi đó máy sẽ cho biết có nên làm ở đây không.',
+      unlocked: 'Máy đã mở khóa. Văn phòng chưa được lập lại: hãy đọc kỹ rồi mới làm tiếp.',
+      learns: 'Máy này sẽ biết tờ khôi phục của văn phòng',
+      opensAll:
+        'Tờ đó mở được mọi ổ đĩa và bản sao lưu cũ của văn phòng, kể cả hồ sơ hạn chế trên đó, và người giữ máy này có thể ghi lại nó. Lãnh đạo sẽ nhận được thông báo.',
+      trust: 'Tôi hiểu, và tin tưởng máy này',
+      type: 'Mã trên tờ khôi phục của văn phòng, in ngày {{day}}',
+      afterwards:
+        'Sau đó bạn sẽ đặt mật khẩu quản trị cho máy này. Rồi hãy in phiếu mới, chọn nơi sao lưu và thêm lại các máy khác.',
     },
     trapped: 'Để văn phòng làm việc lại và không mất việc chưa gửi:',
     trappedPC: 'Đây không phải máy chính. Hãy lấy những việc chưa gửi ra, rồi thêm lại máy này như một máy mới:',
@@ -133,6 +149,22 @@ export const replaceEn: typeof replaceVi = {
       lose: 'Go on without the restricted records',
       forGood: 'This can’t be undone.',
       password: 'Afterwards you choose a password for this machine, which must differ from your shared one.',
+      onlyOne: 'Found again on one PC only. If another has done it already, add this PC there as a new machine.',
+    },
+    bySheet: {
+      open: 'Is the main machine broken or lost?',
+      title: 'Found the office again on this PC',
+      when: 'Do this only if the main machine can’t be restored from a backup, and no administrator can sign in on another machine. One who can uses Settings › Machines, and needs no sheet.',
+      locked:
+        'Choose a marked PC, if one is left. If a colleague can unlock this one, have her do that first: it then says whether it is the right one.',
+      unlocked: 'The PC is unlocked. The office hasn’t been founded again yet, so read this before you go on.',
+      learns: 'This PC will learn the office’s recovery sheet',
+      opensAll:
+        'That sheet opens all old disks and backups of the office, with the restricted records on them, and whoever controls this PC can record it. The leaders will be told.',
+      trust: 'I understand, and I trust this PC',
+      type: 'The code on the office’s recovery sheet of {{day}}',
+      afterwards:
+        'Afterwards you choose the administrator’s password for this machine. Then print new slips, choose a place for backups, and add the other PCs again.',
     },
     trapped: 'To get the office working again without losing unsent work:',
     trappedPC: 'This isn’t the main machine. Take its unsent work out, and then add it again as a new machine:',

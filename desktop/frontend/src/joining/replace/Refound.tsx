@@ -2,7 +2,6 @@
 import { Button, Checkbox } from '@mantine/core'
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
-import type { Api } from '../../base/api/client'
 import type { Schemas } from '../../base/api/calls'
 import { useApi, useNode } from '../../base/api/queries'
 import { pick, useWords } from '../../base/i18n'
@@ -10,12 +9,9 @@ import { Form } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
 import { Loaded } from '../../base/ui/Page'
 import { readSession } from '../../base/api/session'
-import { sleep } from '../../base/api/sleep'
 import { OwnPassword } from '../../machine/protection/OfficeSheet'
 import { SheetForm, useSheet } from '../../machine/protection/Sheet'
-
-const retryMs = 500
-const retries = 60
+import { codeBySheet } from './codeBySheet'
 
 export function Refound() {
   const { t, language } = useWords()
@@ -32,7 +28,11 @@ export function Refound() {
           return <Confirmation needsSheet={needs_sheet} done={() => setFounded(true)} cancel={() => setBegun(false)} />
         return (
           <>
-            {others.length > 0 && <p>{t('replace.refound.others', { names: others.join(', ') })}</p>}
+            {others.length > 0 && (
+              <p>
+                {t('replace.refound.others', { names: others.join(', ') })} {t('replace.refound.onlyOne')}
+              </p>
+            )}
             {readers.length > 0 && (
               <Note tone="bad">
                 <p>{t('replace.refound.readers', { names: readers.join(', ') })}</p>
@@ -51,18 +51,6 @@ export function Refound() {
       }}
     </Loaded>
   )
-}
-
-/** The new sheet gives her a sign-in code once the node has opened again, so she chooses this machine's password. */
-async function codeBySheet(api: Api, code: string, officer: string): Promise<string> {
-  for (let tried = 1; ; tried++) {
-    try {
-      return (await api.recover({ code, officer })).sign_in_code
-    } catch (error) {
-      if (tried === retries) throw error
-      await sleep(retryMs)
-    }
-  }
 }
 
 type ConfirmationProps = { needsSheet: boolean; done: () => void; cancel: () => void }

@@ -7,6 +7,7 @@ import type { Schemas } from '../../base/api/calls'
 import type { SignedIn } from '../../base/api/types'
 import { showDate } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
+import { RefoundBySheet } from '../../joining/replace/RefoundBySheet'
 import { Entrance, useWhose, wideButton } from '../signin/Entrance'
 import entrance from '../signin/signin.module.css'
 import type { Refusal } from '../signin/SignInPage'
@@ -161,6 +162,7 @@ function Recovery({ api, onEnter, ways, locked, proxied, onClose }: RecoveryProp
   const [code, setCode] = useState('')
   const [forgotten, setForgotten] = useState(false)
   const [officer, setOfficer] = useState('')
+  const [refounding, setRefounding] = useState(false)
   const resets = forgotten || !locked
   const recover = useMutation({
     mutationFn: async () => {
@@ -176,6 +178,13 @@ function Recovery({ api, onEnter, ways, locked, proxied, onClose }: RecoveryProp
     },
   })
   const { own_sheet: own = false, office, request } = ways
+  if (refounding) return <RefoundBySheet api={api} onEnter={onEnter} onClose={onClose} />
+  // An office that has a province asks there for a new main machine.
+  const mainIsLost = office !== undefined && request === '' && (
+    <button type="button" className={entrance.other} onClick={() => setRefounding(true)}>
+      {t('replace.bySheet.open')}
+    </button>
+  )
   // A code from the main machine only unlocks, and the office's sheet is never typed through another machine.
   const mayReset = own || (office !== undefined && request !== '')
   if (!locked && !mayReset)
@@ -186,6 +195,7 @@ function Recovery({ api, onEnter, ways, locked, proxied, onClose }: RecoveryProp
         <button type="button" className={entrance.other} onClick={onClose} autoFocus>
           {t('protect.sheet.back')}
         </button>
+        {mainIsLost}
       </Entrance>
     )
   return (
@@ -239,6 +249,7 @@ function Recovery({ api, onEnter, ways, locked, proxied, onClose }: RecoveryProp
           {t('protect.recovery.askProvince')}
         </Request>
       )}
+      {mainIsLost}
     </Entrance>
   )
 }

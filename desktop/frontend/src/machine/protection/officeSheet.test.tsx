@@ -94,7 +94,7 @@ it('tells whoever is at a locked PC not to type the sheet, and resets no passwor
     { api },
   )
   await press('Quên mật khẩu?')
-  await screen.findByText(/Đừng bao giờ gõ tờ khôi phục/)
+  await screen.findByText(/Đừng gõ tờ khôi phục/)
   await screen.findByText('444444')
   expect(screen.queryByRole('checkbox')).toBeNull()
   await userEvent.keyboard('000014')

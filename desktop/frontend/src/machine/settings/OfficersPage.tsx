@@ -1,6 +1,6 @@
 // Who works at the office. Nobody is taken away: who leaves keeps their name beside what they saved.
 import { Button, Checkbox, Select, TextInput } from '@mantine/core'
-import { useMutation, useQueryClient } from '@tanstack/react-query'
+import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useSendOnce } from '../../base/api/idempotency'
 import { useApi, useAtProvince, useNode } from '../../base/api/queries'
@@ -18,6 +18,7 @@ import { useWords } from '../../base/i18n'
 import { Dialog } from '../../base/ui/Dialog'
 import { Form } from '../../base/ui/Form'
 import { Icon } from '../../base/ui/icons'
+import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Table, type Column } from '../../base/ui/Table'
 import { OfficerLimits, type Limits } from './OfficerLimits'
 import { Part } from '../../base/ui/Part'
@@ -28,6 +29,7 @@ import { CollisionForm } from './Collisions'
 import { ReviewForm } from './Reviews'
 import { SlipsNote } from './Slips'
 import { StaffList } from './StaffList'
+import { StillUnlocks } from './StillUnlocks'
 import { Handover, useMayHandOver } from '../../feature/batch/Handover'
 
 type Open = {
@@ -316,15 +318,19 @@ function Leave({ schema, officer, onDone }: { schema: Schema; officer: OfficeOff
   const { t } = useWords()
   const now = useNode().data?.now_ms
   const change = useSaveOfficer()
+  const holders = useQuery({ queryKey: ['office', 'holders'], queryFn: useApi().machineHolders, gcTime: 0 })
   const { id, name, roles, fields, stand_in } = officer
   const left = officer.left === null && now !== undefined ? { left: officeDay(now) } : {}
   const save = (onSuccess: () => void) => change.mutate({ id, name, roles, fields, stand_in, ...left }, { onSuccess })
   if (officer.left !== null)
     return <Form onSubmit={() => save(onDone)} mutation={change} submitLabel={t('officers.back')} onCancel={onDone} />
-  const first = { label: t('officers.leave'), save, isPending: change.isPending, error: change.error }
+  const isPending = change.isPending || holders.isPending // The warning comes first.
+  const first = { label: t('officers.leave'), save, isPending, error: change.error }
   return (
     <Handover schema={schema} officer={id} why="left" standIn={stand_in} first={first} onClose={onDone}>
       <p>{t('officers.leaving', { name })}</p>
+      {holders.isError && <ProblemNote error={holders.error} />}
+      <StillUnlocks officer={officer} machines={holders.data ?? []} />
     </Handover>
   )
 }
