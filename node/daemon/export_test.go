@@ -163,8 +163,5 @@ func (d *Daemon) DoDailyWork(ctx context.Context) error {
 	return d.dailyBackups().RunDue(ctx)
 }
 
-// RelayHeartbeats sends the heartbeats of colleagues that the node hasn't sent yet.
-func (d *Daemon) RelayHeartbeats() { d.replica.Speak() }
-
 // MeasureNow has the machine make its heartbeat without waiting for the hour.
 func (d *Daemon) MeasureNow() { d.heartbeats.SendNow() }
