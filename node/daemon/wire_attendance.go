@@ -22,3 +22,13 @@ func (d *Daemon) daysOff() (map[string]bool, error) {
 	}
 	return attendance.DaysOff(calendar, d.opts.Now()), nil
 }
+
+func (d *Daemon) unheardMachines() (names []string, err error) {
+	machines, err := d.attendance.Machines()
+	for _, m := range machines {
+		if m.UnheardMS != 0 {
+			names = append(names, m.Name)
+		}
+	}
+	return names, err
+}

@@ -42,6 +42,7 @@ func (d *Daemon) Diagnostics() *diagnostics.Service {
 			Joining: d.provinceJoiner().Joining, LastBackup: d.backups().LastTime, Daily: d.dailyBackups().Status,
 			Rollback:   d.rollback.Report,
 			Files:      &diagnostics.Files{Search: d.lostFiles().Check, Lost: d.lostFiles().Count, Unsent: d.unsentFiles},
+			Unheard:    d.unheardMachines,
 			OfficeName: func() string { return d.Pack().Successors.OfficeName },
 			Conflicts: func() (int, error) {
 				waiting, err := d.engine.Waiting(maxConflictsCounted)

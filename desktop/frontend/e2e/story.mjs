@@ -319,7 +319,7 @@ const story = [
         (n) => n === 0,
         90_000,
       )
-      await laptop.page.getByText('Mọi việc đã tới tỉnh.').waitFor()
+      await laptop.page.getByText('Mọi việc ở đây đã tới tỉnh.').waitFor()
       await as.openRecord(laptop, known.created)
       await as.until(
         'the tick',

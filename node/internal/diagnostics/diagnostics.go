@@ -100,6 +100,8 @@ type Stored struct {
 	Machines    func() ([]MachineFacts, error)
 	Rollback    func(context.Context) (rollback.RollbackReport, error)
 	Files       *Files // may be nil
+	// Unheard returns the names of the office's machines that haven't been heard for longer than usual. It may be nil.
+	Unheard func() ([]string, error)
 	// OfficeName returns the name that the province has given the commune since the office was founded, or "".
 	OfficeName func() string
 	// PublicAddresses returns those that a server has announced. It is nil in an office.

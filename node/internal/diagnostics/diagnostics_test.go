@@ -130,6 +130,9 @@ func TestDoctorNamesEachFaultAndNothingElse(t *testing.T) {
 		want, says string // the checks that warn or fail, and words of theirs
 	}{
 		"healthy": {func(*situation) {}, "", ""},
+		"an unheard PC": {func(s *situation) {
+			s.Stored.Unheard = func() ([]string, error) { return []string{"Máy hai"}, nil }
+		}, "connection:warning", "longer than usual (1): Máy hai"},
 		"clock behind": {
 			func(s *situation) { s.ahead[server] = -72 * time.Hour }, "clock:failed", "3 days behind Server",
 		},

@@ -28,7 +28,7 @@ func (s *Service) localChecks(ctx context.Context, d *Diagnosis) []HealthCheck {
 	return slices.Concat(
 		s.checkNode(), s.checkCertificate(d), checkConnections(d), s.checkUnsent(d), s.checkMembers(ctx),
 		s.checkWaitingOffices(), s.checkDisk(d), s.checkStore(), s.checkBackup(d), s.checkUpdate(d), s.checkLoops(),
-		s.checkRollback(ctx), s.checkFiles(d),
+		s.checkRollback(ctx), s.checkFiles(d), s.checkUnheard(d),
 	)
 }
 
@@ -121,6 +121,25 @@ func (s *Service) checkUnsent(d *Diagnosis) []HealthCheck {
 	return []HealthCheck{check("unsent", Warning, "%d việc chưa tới tỉnh, lâu nhất %s.",
 		"%d saves haven't reached the province, the oldest for %s.", d.Unsent, span(age)).advise(
 		"Nếu chưa có mạng, hãy mang bằng USB.", "Until there is a connection, carry them on a USB drive.")}
+}
+
+// checkUnheard warns of colleagues whose work may be missing here. A server names them on its page of communes.
+func (s *Service) checkUnheard(d *Diagnosis) []HealthCheck {
+	const id = "connection"
+	if s.cfg.Stored == nil || s.cfg.Stored.Unheard == nil || d.IsServer() {
+		return nil
+	}
+	names, err := s.cfg.Stored.Unheard()
+	if err != nil {
+		return unreadable(id, err)
+	}
+	if len(names) == 0 {
+		return nil
+	}
+	return []HealthCheck{check(id, Warning, "Có %d máy vắng tin lâu hơn thường lệ: %s.",
+		"Machines that have been unheard for longer than usual (%d): %s.", len(names), someOf(names)).advise(
+		"Hãy bật máy đó trong mạng của văn phòng. Nếu là máy dự phòng, hãy đánh dấu ở Cài đặt › Các máy.",
+		"Switch each on in the office's network. If it is a spare, mark it under Settings › Machines.")}
 }
 
 // checkWaitingOffices warns of offices that can send nothing until an administrator certifies them.

@@ -116,7 +116,7 @@ export const en: typeof vi = {
     cut: 'The connection has been cut.',
     cutSince: 'The connection was cut at {{at}}.',
     alone: 'Everything is saved on this machine.',
-    arrived: 'Everything has reached the province.',
+    arrived: 'Everything here has reached the province.',
     waiting: 'Saved here, not yet at the province: {{count}}.',
     oldest: 'The oldest: {{age}}.',
     more: 'Show this machine’s connections',

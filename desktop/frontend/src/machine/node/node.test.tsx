@@ -32,13 +32,13 @@ const peer = (more: Partial<Peer> = {}): Peer => ({
 const unsent = { count: 12, oldest_ms: nodeState.now_ms - 3_600_000, carried: [] }
 
 it.each<[string, Partial<NodeState>]>([
-  ['Có mạng. Mọi việc đã tới tỉnh.', { peers: [peer()] }],
+  ['Có mạng. Mọi việc ở đây đã tới tỉnh.', { peers: [peer()] }],
   [
     'Có mạng. Tỉnh chưa xác nhận đã nhận 2 tệp đính kèm.',
     { peers: [peer()], unsent: { ...unsent, count: 0, files: 2 } },
   ],
   ['Mất mạng từ 9:00. 12 việc đã lưu ở đây, chưa tới tỉnh.', { peers: [peer({ connected: false })], unsent }],
-  ['Chưa nối được máy khác. Mọi việc đã tới tỉnh.', { peers: [peer({ connected: false, last_contact_ms: null })] }],
+  ['Chưa nối được máy khác. Mọi việc ở đây đã tới tỉnh.', { peers: [peer({ connected: false, last_contact_ms: null })] }],
   [
     'Có mạng. 12 việc đã lưu ở đây, chưa tới tỉnh. Lâu nhất: 3 ngày. Đang mang đi, chưa tới nơi: Máy của Páo.',
     {
@@ -52,7 +52,7 @@ it.each<[string, Partial<NodeState>]>([
   ],
   ['Mọi việc được lưu trên máy này.', { unsent }],
   [
-    'Máy chính đang khóa. Máy này đang gửi thẳng lên tỉnh. Tệp đính kèm chờ máy chính. Mọi việc đã tới tỉnh.',
+    'Máy chính đang khóa. Máy này đang gửi thẳng lên tỉnh. Tệp đính kèm chờ máy chính. Mọi việc ở đây đã tới tỉnh.',
     { peers: [peer({ role: 'province' })], main_away: { locked: true, sending: 'direct', records_only: true } },
   ],
   [
