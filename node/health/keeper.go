@@ -152,6 +152,13 @@ func (k *Keeper) Due() time.Duration {
 	return max(0, Every-since)
 }
 
+// Last returns this machine's newest heartbeat, which may be from before this start.
+func (k *Keeper) Last() fleet.Beat {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	return k.self.Last
+}
+
 // Beat records a measurement of this machine, and reports whether it is to be sent as a new heartbeat.
 func (k *Keeper) Beat(b fleet.Beat) (bool, error) {
 	k.mu.Lock()

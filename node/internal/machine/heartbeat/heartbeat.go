@@ -105,8 +105,11 @@ func (s *Sender) sendLoop(afterwards func() error) loop.Loop {
 // send measures the machine, and announces the heartbeat if it says something new.
 func (s *Sender) send(stopping bool) error {
 	beat, err := s.Measure()
-	if err != nil && beat.Damaged == 0 { // A damaged store may not be measurable, and that is the news.
-		return err
+	if err != nil {
+		if beat.Damaged == 0 { // A damaged store may not be measurable, and that is the news.
+			return err
+		}
+		repeatUnmeasured(&beat, s.cfg.Keeper.Last())
 	}
 	if stopping {
 		beat.Bye = 1

@@ -1,12 +1,16 @@
 package heartbeat_test
 
 import (
+	"errors"
 	"testing"
 	"time"
 
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/health"
 	"github.com/vungxa/vungxa/node/internal/machine/heartbeat"
 	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/replica"
 )
@@ -34,4 +38,40 @@ func TestSendNowAnnouncesABackupWithinTheHour(t *testing.T) {
 	testkit.Equal(t, "passes that are due after SendNow", len(send.Wake), 1)
 	testkit.Check(t, send.Run(t.Context()))
 	testkit.Equal(t, "heartbeats announced", announced, 2)
+}
+
+func TestADamagedMachineRepeatsWhatItCannotMeasure(t *testing.T) {
+	self := testkit.NewAuthority(t).Certify("Box", identity.RoleBox, "c/03646")
+	e := testkit.EngineOf(t, self)
+	testkit.Must(e.Save(t.Context(), engine.Save{Officer: "lan", Class: crdt.ClassRecords, Changes: []engine.Change{
+		{Collection: "petitions", Values: map[string]any{"NoiDung": "Đường hỏng"}},
+	}}))
+	var unreadable error
+	startAndSend := func() []uint64 {
+		keeper := testkit.Must(health.Open(health.Config{
+			Own: self.Claims.Device, Store: e.Store, Claims: self.Directory.ByDevice,
+			Now: testkit.Now, Log: testkit.Log,
+		}))
+		sender := heartbeat.New(heartbeat.Config{
+			Device: self.Claims.Device, Dir: t.TempDir(), Engine: e.Engine, Store: e.Store, Keeper: keeper,
+			LastBackup: func() (time.Time, bool) { return time.Time{}, false },
+			Peers:      func() []replica.State { return nil },
+			LostFiles:  func() (int, error) { return 2, unreadable },
+			Announce:   func() {}, Now: testkit.Now,
+		})
+		testkit.Check(t, sender.OfficePart().Loops[0].Run(t.Context()))
+		beat := keeper.Last()
+		return []uint64{beat.Saves, beat.Unsent, beat.LostFiles, beat.Single, min(1, beat.Damaged)}
+	}
+	const what = "saves, unsent saves, lost files, the promise of single records, and damage"
+	testkit.Equal(t, what, startAndSend(), []uint64{1, 1, 2, 1, 0})
+
+	for id := range testkit.Must(e.Heads("c/03646")) {
+		testkit.Check(t, e.Store.Update(func(tx *store.Tx) error {
+			return tx.PutEntry(testkit.Must(tx.Log(id)), 1, store.Stored{})
+		}))
+	}
+	testkit.Must(e.Store.Scrub(t.Context(), nil))
+	unreadable = errors.New("the list of lost files is damaged")
+	testkit.Equal(t, what, startAndSend(), []uint64{1, 1, 2, 0, 1})
 }

@@ -1,6 +1,7 @@
 package heartbeat
 
 import (
+	"cmp"
 	"os"
 	"strings"
 	"time"
@@ -99,6 +100,18 @@ func (s *Sender) measureSaves(beat *fleet.Beat, now time.Time) error {
 		}
 	}
 	return err
+}
+
+// repeatUnmeasured fills in what a failed measurement has left at zero, which the province would take for good news.
+// Single isn't repeated, since it is a promise about saves that may have been made since.
+func repeatUnmeasured(beat *fleet.Beat, last fleet.Beat) {
+	beat.Saves = cmp.Or(beat.Saves, last.Saves)
+	beat.Unsent = cmp.Or(beat.Unsent, last.Unsent)
+	beat.OldestMin = cmp.Or(beat.OldestMin, last.OldestMin)
+	beat.Refused = cmp.Or(beat.Refused, last.Refused)
+	beat.LostFiles = cmp.Or(beat.LostFiles, last.LostFiles)
+	beat.Conflicts = cmp.Or(beat.Conflicts, last.Conflicts)
+	beat.DailyBackup = cmp.Or(beat.DailyBackup, last.DailyBackup)
 }
 
 func percentFull(room store.Room) uint64 {
