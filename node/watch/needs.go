@@ -46,11 +46,7 @@ func (s *survey) findNeeds() {
 			o.Needs = append(o.Needs, officestatus.OfficeNeed{Kind: needSilent, SinceMS: o.SinceMS, Value: heardAfter(supplied[o.supply()], o.since().AddDate(0, 0, 1))})
 		}
 		for _, m := range o.alive {
-			needs := s.whereabouts(o, m)
-			if !m.NotInUse { // What a spare last reported would stay for ever.
-				needs = append(needs, m.troubles(s.Now)...)
-			}
-			for _, need := range needs {
+			for _, need := range append(s.whereabouts(o, m), m.troubles(s.Now)...) {
 				need.Device, need.Machine = m.Device.String(), m.Name
 				o.Needs = append(o.Needs, need)
 			}
@@ -144,8 +140,15 @@ func (s *survey) whereabouts(o *office, m *Machine) []officestatus.OfficeNeed {
 	return []officestatus.OfficeNeed{{Kind: needMissing, SinceMS: standing.Since.UnixMilli(), LastMS: last}}
 }
 
+// losses are the troubles that are named even for a spare PC. Its others harm nobody while it is off, and would stay
+// for ever.
+var losses = []fleet.Trouble{fleet.TroubleDamage, fleet.TroubleRefused, fleet.TroubleFiles}
+
 func (m *Machine) troubles(now time.Time) (all []officestatus.OfficeNeed) {
 	for kind, since := range m.Needs(now) {
+		if m.NotInUse && !slices.Contains(losses, kind) {
+			continue
+		}
 		need := officestatus.OfficeNeed{Kind: string(kind), SinceMS: since}
 		switch kind {
 		case fleet.TroubleDisk:

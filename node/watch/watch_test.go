@@ -136,6 +136,15 @@ var scenes = []struct {
 		p.pass(1)
 		p.shows()
 	}},
+	{"a spare's losses", "files refused damage", func(p *province) {
+		p.Communes[0].Machines = append(p.Communes[0].Machines,
+			Machine{Device: crdt.Device{0, 0, 1}, Role: "laptop", NotInUse: true})
+		for _, loss := range []fleet.Trouble{fleet.TroubleFiles, fleet.TroubleRefused, fleet.TroubleDamage} {
+			p.Communes[0].Machines[1].Troubles = fleet.Troubles{loss: 1}
+			p.pass(1)
+			p.shows("0 " + string(loss))
+		}
+	}},
 	{"a stolen box", "missing lost", func(p *province) {
 		c := &p.Communes[0]
 		c.Machines = append(c.Machines, c.Machines[0])
