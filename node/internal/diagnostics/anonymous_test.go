@@ -46,6 +46,17 @@ func TestAnonymousProblemsKeepNumbersAndLoseNamesPathsAndErrors(t *testing.T) {
 	testkit.Equal(t, "first and last", problems[0].Result+" "+problems[len(problems)-1].Result, "failed warning")
 }
 
+func TestAnonymousProblemsKeepTheAdviceAboutAWay(t *testing.T) {
+	s := healthy()
+	s.peer.State, s.ahead = Down, nil
+	s.probes = map[string]error{"Lan.example:8710": errors.Join(webport.ErrName, errors.New("lookup Lan.example"))}
+	diagnosis := New(s.Config).Doctor(t.Context())
+	outside := string(testkit.Must(json.Marshal(diagnosis.AnonymousProblems())))
+	if strings.Contains(outside, "Lan") || !strings.Contains(outside, "Check the network and the spelling") {
+		t.Errorf("the problems are %s", outside)
+	}
+}
+
 func TestAHealthyMachineHasNoAnonymousProblems(t *testing.T) {
 	diagnosis := New(healthy().Config).Doctor(t.Context())
 	testkit.Equal(t, "problems", len(diagnosis.AnonymousProblems()), 0)

@@ -161,7 +161,7 @@ func (s *Service) checkWay(d *Diagnosis, p *probe) HealthCheck {
 		return adviseOnPort(found, p)
 	}
 	if advice, ok := ways.Explain(p.err); ok {
-		found.Advice = new(advice)
+		return found.advise("%s", "%s", impersonal(advice)) // It is a fixed sentence, without the error's text.
 	}
 	return found
 }
