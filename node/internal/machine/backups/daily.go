@@ -90,7 +90,7 @@ func (s *Scheduler) backUp(ctx context.Context, d destination, root string) (rep
 	report, err = s.make(ctx, request)
 	// An earlier release called a backup good although it lacked a vanished file, so an older one may have the last copy.
 	mayExpire := filepath.Base(folder) == d.Folder && len(report.Carried) == 0
-	if oserr.Is(err, syscall.ENOSPC) && mayExpire && s.makeRoom(ctx, folder, d.Number) {
+	if oserr.Is(err, syscall.ENOSPC) && mayExpire && s.makeRoom(ctx, folder, d) {
 		report, err = s.make(ctx, request)
 	}
 	if err != nil {
@@ -151,19 +151,23 @@ func (s *Scheduler) rememberGood(good destination) error {
 	return readonly.Ignore(err)
 }
 
-// makeRoom removes the older half of a full drive's backups, and reports whether it did. It never removes the last good
-// one, and removes nothing unless that one can still be read.
-func (s *Scheduler) makeRoom(ctx context.Context, folder string, good uint64) (removed bool) {
+// makeRoom removes the older half of a full drive's days, and reports whether it did. It never removes the last good
+// backup, and removes nothing unless that one can still be read.
+func (s *Scheduler) makeRoom(ctx context.Context, folder string, d destination) (removed bool) {
 	err := s.withSet(folder, func(set *backup.Set) error {
 		numbers, err := set.Manifests()
 		if err != nil {
 			return err
 		}
-		older := min(slices.Index(numbers, good), len(numbers)/2)
+		days := slices.DeleteFunc(slices.Clone(numbers), func(n uint64) bool { return slices.Contains(d.Extra, n) })
+		older := slices.Index(numbers, d.Number)
+		if len(days) > 1 {
+			older = min(older, slices.Index(numbers, days[len(days)/2]))
+		}
 		if older <= 0 {
 			return nil
 		}
-		if err := care.ReadBack(ctx, set, good); err != nil {
+		if err := care.ReadBack(ctx, set, d.Number); err != nil {
 			return err
 		}
 		_, err = set.Expire(len(numbers) - older)

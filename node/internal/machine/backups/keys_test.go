@@ -1,11 +1,14 @@
 package backups
 
 import (
+	"context"
 	"crypto/rand"
 	"os"
+	"syscall"
 	"testing"
 	"time"
 
+	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
@@ -63,4 +66,22 @@ func TestChangesOfKeysPushNoEarlierDayOut(t *testing.T) {
 	p.wantBackups(drive, "[2 3 4 5 6]")
 	p.after(day)
 	p.wantBackups(drive, "[6 7]")
+}
+
+func TestAFullDriveLosesOnlyHalfOfItsDaysAfterManyChangesOfKeys(t *testing.T) {
+	p, drive := newPC(t), t.TempDir()
+	p.newSheet()
+	testkit.Must(p.Configure(t.Context(), DailyRequest{To: drive}))
+	for range 3 {
+		p.after(day)
+	}
+	for range 4 {
+		p.newSheet()
+		p.after(time.Minute)
+	}
+	p.make = func(context.Context, care.BackupOrder) (care.BackupReport, error) {
+		return care.BackupReport{}, syscall.ENOSPC
+	}
+	p.after(day)
+	p.wantBackups(drive, "[3 4 5 6 7 8]")
 }
