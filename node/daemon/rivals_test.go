@@ -221,8 +221,7 @@ func TestTakingBackAReplacementCanKeepTheOfficesPCs(t *testing.T) {
 	p.setOnline(false, replacement)
 	putBack()
 	p.setOnline(true, replacement)
-	p.admin.sees(handedBack, "offices.0.rivals.0.main offices.0.rivals.1.name offices.0.rivals.1.earlier",
-		"true | Máy thường | true")
+	p.admin.sees(handedBack, "offices.0.rivals.0.main offices.0.rivals.1.name", "true | Máy thường")
 	id := pluck(p.admin.ask("GET", handedBack, nil), "offices.0.id")
 	p.admin.ask("PUT", handedBack+"/offices/"+id,
 		object{"accept": true, "revoke_rivals": true, "keep": []string{pc.ClaimsOf().Device.String()}})

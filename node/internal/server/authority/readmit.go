@@ -59,6 +59,9 @@ func (d *Desk) Readmit(by string, office *province.Invitation) error {
 
 // Dismiss cancels the letter that a refused office had come with, if this server still takes that for unused.
 func (d *Desk) Dismiss(office *province.Invitation) error {
+	if err := d.cfg.Cluster.CatchUp(context.Background()); err != nil {
+		return err
+	}
 	invitations, err := d.invitationsOf(office.Commune)
 	for _, i := range invitations {
 		isItsLetter := i.Used == nil && i.MadeMS <= office.Used.JoinedMS ||

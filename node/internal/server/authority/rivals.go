@@ -20,7 +20,6 @@ type RivalMachine struct {
 	Name     string `json:"name"`
 	Main     bool   `json:"main,omitempty" doc:"It holds an office's key, so it can't be kept."`
 	Waiting  bool   `json:"waiting,omitempty" doc:"It has only asked to join, and loses its letter."`
-	Earlier  bool   `json:"earlier,omitempty" doc:"The forgotten machine seems to have replaced its main one."`
 	JoinedMS int64  `json:"joined_ms" doc:"When its office joined, or asked to."`
 }
 
@@ -52,17 +51,9 @@ func (d *Desk) invitationsOf(commune string) (all []*province.Invitation, err er
 	return all, err
 }
 
-// Rivalry returns what stands against an office that [Desk.Recognize] has returned. The PCs of a main machine that it
-// has replaced, and that is revoked already, don't by themselves.
+// Rivalry returns what stands against an office that [Desk.Recognize] has returned. That includes the PCs of a main
+// machine that it has replaced: only the server's clock could tell them from a rival's, and it may have gone back too.
 func (d *Desk) Rivalry(office *province.Invitation) (r Rivalry, err error) {
-	r, err = d.otherOffices(office)
-	if !slices.ContainsFunc(r.Rivals, func(m RivalMachine) bool { return m.Main || !m.Earlier }) {
-		r.Rivals = nil
-	}
-	return r, err
-}
-
-func (d *Desk) otherOffices(office *province.Invitation) (r Rivalry, err error) {
 	invitations, err := d.invitationsOf(office.Commune)
 	if err != nil {
 		return r, err
@@ -127,15 +118,12 @@ func (d *Desk) machinesOf(other, forgotten *province.Used) (machines []RivalMach
 			return nil, err
 		}
 	}
-	// An admission key admits only a commune's first office, so nothing came before one that it has admitted.
-	earlier := forgotten.Admission == nil && other.JoinedMS != 0 && other.JoinedMS < forgotten.JoinedMS
 	for _, c := range d.cfg.Self.Directory.All() {
 		cert, _ := d.cfg.Self.Directory.Certificate(c.Device)
 		_, isOwn := own.ByDevice(c.Device)
 		if _, err := issuer.Verify(cert); err == nil && !isOwn && !d.cfg.Checkpoints.IsRevoked(c.Device) {
 			machines = append(machines, RivalMachine{
-				Device: c.Device.String(), Name: c.Name, Main: c.Device == main.Device, Earlier: earlier,
-				JoinedMS: other.JoinedMS,
+				Device: c.Device.String(), Name: c.Name, Main: c.Device == main.Device, JoinedMS: other.JoinedMS,
 			})
 		}
 	}
@@ -174,7 +162,7 @@ func (r *Revoker) RevokeRivals(ctx context.Context, by string, office *province.
 	}
 	// A rival can add PCs until its key is revoked with its main machine. So they are listed again after that.
 	for _, mainOnly := range []bool{true, false} {
-		others, err := r.Desk.otherOffices(office)
+		others, err := r.Desk.Rivalry(office)
 		if err != nil {
 			return err
 		}

@@ -12129,8 +12129,6 @@ export interface components {
         };
         RivalMachine: {
             device: string;
-            /** @description The forgotten machine seems to have replaced its main one. */
-            earlier?: boolean;
             /**
              * Format: int64
              * @description When its office joined, or asked to.

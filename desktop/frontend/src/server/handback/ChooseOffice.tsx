@@ -17,7 +17,7 @@ export function ChooseOffice({ office, onClose }: { office: ForgottenOffice; onC
   const mains = rivals.filter(({ main }) => main === true)
   // Nothing is chosen for her, unless the rival is revoked already and only the passphrase is left to type.
   const [stays, setStays] = useState(rivals.length > 0 ? '' : 'forgotten')
-  const [keep, setKeep] = useState(pcs.filter(({ earlier }) => earlier === true).map(({ device }) => device))
+  const [keep, setKeep] = useState<string[]>([])
   const [passphrase, setPassphrase] = useState('')
   const answer = useWrite([], useApi().takeOfficeBack, { onSuccess: onClose })
   const accept = stays === 'forgotten'

@@ -73,7 +73,7 @@ const contested = waiting.offices.map((office) => ({
   rivals: [
     { device: 'm', name: 'Máy lạ', main: true, joined_ms },
     { device: 'p1', name: 'PC lạ', joined_ms },
-    { device: 'p2', name: 'PC cũ', earlier: true, joined_ms },
+    { device: 'p2', name: 'PC cũ', joined_ms },
   ],
 }))
 
@@ -89,6 +89,8 @@ async function choose(name: RegExp) {
 
 test('keeping the forgotten office names the machines that are revoked, and needs the passphrase', async () => {
   const { api, user } = await choose(/^Máy chính \(mã máy 0a1b2c3d…/)
+  expect(screen.getByText(/bị cắt vĩnh viễn: Máy lạ, PC lạ, PC cũ\./)).toBeTruthy()
+  await user.click(screen.getByRole('checkbox', { name: 'PC cũ' }))
   expect(screen.getByText(/bị cắt vĩnh viễn: Máy lạ, PC lạ\./)).toBeTruthy()
   await user.type(screen.getByLabelText(/Câu mật khẩu/), 'bí mật{Enter}')
   const verdict = { id: 'o1', accept: true, revoke_rivals: true, keep: ['p2'], passphrase: 'bí mật' }
