@@ -128,6 +128,8 @@ func TestAnAdditionIsARemarkOnlyIfItShowsNothing(t *testing.T) {
 		}), false},
 		"a number behind many zeros": {
 			adding(objects{3: strings.Replace(fmt.Sprintf(page, ""), "[0 0 ", "[0 0000000000700.0 ", 1)}), false},
+		"a reference to another generation": {
+			adding(objects{3: strings.Replace(fmt.Sprintf(page, ""), "4 0 R", "4 1 R", 1)}), false},
 		"a string in place of a name": {
 			adding(objects{3: strings.Replace(fmt.Sprintf(page, ""), "/Type/Page", "/Type(Page)", 1)}), false},
 

@@ -17,7 +17,7 @@ type objectStream struct {
 
 // objectHeader takes the words "12 0 obj", and returns the object's number, or -1.
 func (p *parser) objectHeader() ref {
-	if id := p.number(); id >= 0 && p.number() >= 0 && p.skip("obj") {
+	if id := p.number(); id >= 0 && p.skipGeneration("obj") {
 		return ref(id)
 	}
 	return -1

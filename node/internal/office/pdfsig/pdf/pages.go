@@ -67,7 +67,7 @@ func (f *File) strictDigest(length int, rebuild bool) (sum digest, ok bool) {
 		parts = append(parts, part[:]...)
 	}
 	f.scanned = revision.scanned
-	return sha256.Sum256(parts), ok && !revision.exhausted()
+	return sha256.Sum256(parts), ok && !revision.exhausted() && !revision.hasGenerations
 }
 
 type digest = [sha256.Size]byte

@@ -45,6 +45,7 @@ type File struct {
 	digests map[ref]digest
 
 	strict          bool // a digest covers signatures' appearances and links too
+	hasGenerations  bool // viewers differ on whether a reference finds an object of another generation
 	encrypted       bool
 	rebuilt         bool // the cross-references couldn't be used
 	damaged         bool // an object wasn't where the cross-references said

@@ -116,7 +116,7 @@ func (p *parser) value(depth int) any {
 // word takes a number, a reference or a keyword.
 func (p *parser) word() any {
 	if n := p.number(); n >= 0 {
-		if ahead := *p; ahead.number() >= 0 && ahead.skip("R") {
+		if ahead := *p; ahead.skipGeneration("R") {
 			*p = ahead
 			return ref(n)
 		}
@@ -127,6 +127,16 @@ func (p *parser) word() any {
 		word = p.take(1)
 	}
 	return keyword(word[:min(len(word), len("endstream"))])
+}
+
+// skipGeneration reads what follows an object's number: its generation and a keyword.
+func (p *parser) skipGeneration(word string) bool {
+	generation := p.number()
+	if generation < 0 || !p.skip(word) {
+		return false
+	}
+	p.file.hasGenerations = p.file.hasGenerations || generation > 0
+	return true
 }
 
 func (p *parser) dict(depth int) dict {
