@@ -195,7 +195,7 @@ export const asksEn: typeof asksVi = {
     backup: 'done',
     log: 'sent',
     doctor: 'checked',
-    verify: 'verified',
+    verify: 'checked',
     files: 'searched',
   },
   problems: 'It reports {{n}} {{n, plural(one: problem; other: problems)}}.',
