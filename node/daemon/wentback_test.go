@@ -160,6 +160,14 @@ func TestUploadFromAPageLeftOpenDoesNotLandOnTheRecordThatHasItsIDNow(t *testing
 
 	province.start()
 	office.awaitStatus("It has synced since")
+	// No record has the id after the second has given way, and before the first has come back.
+	eventually(t, "the first record", func() error {
+		view, err := office.Engine().Get(t.Context(), "petitions", first)
+		if err == nil && view.Values["NoiDung"] != "của người thứ nhất" {
+			err = errors.New("the second still has its id")
+		}
+		return err
+	})
 	page := signIn(t, office.Daemon)
 	page.sees(path, "values.NoiDung", "của người thứ nhất")
 	page.isRefused(http.StatusConflict, path+"/files?name=don.txt&version="+stale, "đơn")
