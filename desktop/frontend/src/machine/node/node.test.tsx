@@ -38,7 +38,10 @@ it.each<[string, Partial<NodeState>]>([
     { peers: [peer()], unsent: { ...unsent, count: 0, files: 2 } },
   ],
   ['Mất mạng từ 9:00. 12 việc đã lưu ở đây, chưa tới tỉnh.', { peers: [peer({ connected: false })], unsent }],
-  ['Chưa nối được máy khác. Mọi việc ở đây đã tới tỉnh.', { peers: [peer({ connected: false, last_contact_ms: null })] }],
+  [
+    'Chưa nối được máy khác. Mọi việc ở đây đã tới tỉnh.',
+    { peers: [peer({ connected: false, last_contact_ms: null })] },
+  ],
   [
     'Có mạng. 12 việc đã lưu ở đây, chưa tới tỉnh. Lâu nhất: 3 ngày. Đang mang đi, chưa tới nơi: Máy của Páo.',
     {
