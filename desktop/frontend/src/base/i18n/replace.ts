@@ -55,7 +55,8 @@ export const replaceVi = {
       others:
         'Trước hết hãy cho các máy sau đồng bộ với máy này, vì những gì chỉ chúng giữ sẽ không đi theo: {{names}}.',
       readers:
-        'Máy này không đọc được hồ sơ hạn chế người xem, và sau bước này không máy nào của văn phòng mới đọc được nữa. Hãy làm việc này ở {{names}}, nếu máy đó vẫn còn.',
+        'Máy này không đọc được hồ sơ hạn chế người xem, và sau bước này không máy nào của văn phòng mới đọc được nữa. Hãy làm việc này ở {{names}}, nếu máy đó vẫn còn. ' +
+        'Nếu không, hãy giữ bản sao lưu của máy đó và tờ khôi phục cũ: từ đó vẫn lấy ra được các hồ sơ này.',
       lose: 'Vẫn làm, chấp nhận mất hồ sơ hạn chế người xem',
       forGood: 'Việc này không hoàn lại được.',
       password: 'Sau đó bạn sẽ đặt một mật khẩu riêng cho máy này, khác với mật khẩu chung.',
@@ -145,7 +146,8 @@ export const replaceEn: typeof replaceVi = {
       founded: 'This PC is now the main machine. Go on with the steps below.',
       others: 'First let these PCs sync with this one, since what only they hold stays behind: {{names}}.',
       readers:
-        'This PC can’t read the restricted records, and after this step no machine of the new office can. Do it on {{names}}, if you still have that.',
+        'This PC can’t read the restricted records, and after this step no machine of the new office can. Do it on {{names}}, if you still have that. ' +
+        'Otherwise keep its backups and the old recovery sheet, from which they can be taken out.',
       lose: 'Go on without the restricted records',
       forGood: 'This can’t be undone.',
       password: 'Afterwards you choose a password for this machine, which must differ from your shared one.',
