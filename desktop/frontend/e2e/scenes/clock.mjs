@@ -28,7 +28,10 @@ async function answerWronglyAndCorrect(office, dir) {
   await question.waitFor({ state: 'detached' })
   await as.toSection(office, 'Hồ sơ')
   await as.receive(office, { what: 'khai sinh', name: 'Lý Thị Thử' })
-  await page.locator('main').getByText(nextYear).first().waitFor()
+  // The dossier's code has the day of its receipt. Its deadline is on that day only if that is a working day.
+  const [day, month, year] = nextYear.split('/')
+  const inCode = `-${year.slice(2)}${month}${day}-`
+  await page.locator('main').getByText(inCode).first().waitFor()
 
   await page.goto(`${base}/machine`)
   await page.getByRole('button', { name: 'Sửa ngày giờ…' }).click()
