@@ -33,7 +33,8 @@ export function showMoment(ms: number): string {
 export function showSince(ms: number, nowMs: number): string {
   const [then, now] = [officeParts(ms), officeParts(nowMs)]
   const clock = `${then.hour}:${two(then.minute)}`
-  if (then.year !== now.year) return `${then.day}/${then.month}/${then.year}`
+  const date = `${then.day}/${then.month}/${then.year}`
+  if (then.year !== now.year) return ms > nowMs ? `${clock}, ${date}` : date
   return then.month === now.month && then.day === now.day ? clock : `${clock}, ${then.day}/${then.month}`
 }
 
