@@ -22,7 +22,7 @@ func Routes(s *Service) []route.Route {
 	}
 }
 
-// MachineAttendance says whether a machine of the office is heard as it should be.
+// MachineAttendance reports whether a machine of the office is heard as it should be.
 type MachineAttendance struct {
 	Device    string `json:"device"`
 	Name      string `json:"name"`
@@ -40,7 +40,7 @@ func (s *Service) list(context.Context, route.Caller, *struct{}) (rows jsontype.
 	return rows, err
 }
 
-// MachineUse says whether a PC is in use.
+// MachineUse marks a PC as in use or not in use.
 type MachineUse struct {
 	InUse bool `json:"in_use"`
 }
