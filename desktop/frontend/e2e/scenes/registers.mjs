@@ -46,18 +46,29 @@ async function save(title) {
   await arrive(title)
 }
 
-async function step(name, values = {}, within = undefined) {
-  const button = (within ?? page.locator('main')).getByRole('button', { name, exact: true })
+async function confirm(name, values) {
+  await type(values)
+  await press(name, page.getByRole('dialog'))
+  await page.getByRole('dialog').waitFor({ state: 'hidden' })
+}
+
+/** Takes a step of the record's own, which is a button or an entry of the menu beside the buttons. */
+async function step(name, values = {}) {
+  const button = page.locator('main').getByRole('button', { name, exact: true })
   const more = page.locator('[data-more-steps]')
-  await (within === undefined ? button.or(more).first() : button).waitFor()
+  await button.or(more).first().waitFor()
   if ((await button.count()) > 0) await button.click()
   else {
     await more.click()
     await page.getByRole('menuitem', { name, exact: true }).click()
   }
-  await type(values)
-  await press(name, page.getByRole('dialog'))
-  await page.getByRole('dialog').waitFor({ state: 'hidden' })
+  await confirm(name, values)
+}
+
+/** Its button comes with the record's links, which may load after the steps. */
+async function makeTask(values = {}, within = undefined) {
+  await press('Giao việc', within)
+  await confirm('Giao việc', values)
 }
 
 export const scenes = [
@@ -80,8 +91,7 @@ export const scenes = [
       await save(meeting)
       await step('Ghi kết luận', { NoiDung: conclusions.map((text, i) => `${i + 1}. ${text}`).join('\n') })
       for (const i of [0, 4])
-        await step(
-          'Giao việc',
+        await makeTask(
           i === 0 ? { NguoiLam: ['Cán bộ một cửa'] } : {},
           page.locator('[data-links] li', { hasText: `${i + 1}.${conclusions[i]}` }),
         )
@@ -98,7 +108,7 @@ export const scenes = [
         if (text !== letters[0]) await page.getByRole('link', { name: letters[0] }).waitFor()
         await picture('letter')
         await save(text)
-        await step('Giao việc')
+        await makeTask()
         const left = await page
           .locator('[data-links]')
           .getByText(/Còn \d+ ngày/)
@@ -109,7 +119,7 @@ export const scenes = [
       await press('Thông tin khác')
       await type({ NgayTiepNhan: day(-45) })
       await save(petition)
-      await step('Giao việc')
+      await makeTask()
       await page
         .locator('[data-links]')
         .getByText(/^Quá \d+ ngày/)
