@@ -6,6 +6,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"github.com/vungxa/vungxa/node/internal/base/listrows"
 	"github.com/vungxa/vungxa/node/sheet"
 )
 
@@ -33,8 +34,8 @@ func (v *converter) produce(ctx context.Context, batches chan<- batch, surveyed 
 		b = batch{}
 	}
 	seen := map[digest]firstRow{}
-	sum, err := v.each(ctx, func(row sheet.Row, mark string, isFrame bool) error {
-		j := v.judge(row, mark, isFrame, seen)
+	sum, err := v.each(ctx, func(row listrows.Row, mark string) error {
+		j := v.judge(row, mark, seen)
 		size := v.size(j.Row)
 		if len(b.taken) == MaxBatchRows || len(b.all) == maxBatchSpan || b.size+size > MaxBatchSize {
 			send()
@@ -54,16 +55,16 @@ func (v *converter) produce(ctx context.Context, batches chan<- batch, surveyed 
 	return ctx.Err()
 }
 
-func (v *converter) judge(row sheet.Row, mark string, isFrame bool, seen map[digest]firstRow) judged {
-	if isFrame {
-		return passOver(row)
+func (v *converter) judge(row listrows.Row, mark string, seen map[digest]firstRow) judged {
+	if row.Kind.IsFrame() {
+		return passOver(row.Row)
 	}
 	j := v.convert(row, mark)
 	if j.fate == taken {
 		v.once(&j, seen)
 	}
 	if j.fate == taken {
-		v.addFormerKeys(&j, row, j.read, seen)
+		v.addFormerKeys(&j, row.Row, j.read, seen)
 	}
 	j.read = sheet.Row{} // a batch doesn't keep the cells
 	return j

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/listrows"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
 )
@@ -165,6 +166,16 @@ func (v *converter) notes() (notes []node.Text) {
 	if t := v.table; len(t.others) > 0 {
 		notes = append(notes, node.Textf("chỉ đọc trang tính %q; các trang %s cũng có danh sách và cần nhập riêng",
 			"only the sheet %q is read; %s also have lists, which need imports of their own", t.sheet.Name, quoted(t.others)))
+	}
+	var unread listrows.Summary
+	for _, name := range v.table.unread {
+		unread.LeaveOut(name, listrows.HasNoList)
+	}
+	for _, name := range v.book.Hidden {
+		unread.LeaveOut(name, listrows.IsHidden)
+	}
+	if v.Mapping == nil && v.table.marks < 0 { // A mapping chooses its sheet, and an export's others are our own.
+		notes = append(notes, unread.LeftOut...)
 	}
 	if v.book.Encoding == sheet.Western {
 		notes = append(notes, node.Textf(

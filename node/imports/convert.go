@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/vungxa/vungxa/node/internal/base/listrows"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
 )
@@ -24,6 +25,8 @@ type converter struct {
 	missing   map[string]bool // texts that mean no value
 
 	key *cell // a mapping's
+
+	summary listrows.Summary // of the last pass
 
 	basic      bool       // it reads by the basic rules, only to find former keys
 	allDates   dateColumn // what the dates in all columns show
@@ -77,16 +80,14 @@ func passOver(row sheet.Row) judged {
 }
 
 // convert turns a row into a record's values, or records why it is rejected. mark is an exported row's hidden cell.
-func (v *converter) convert(row sheet.Row, mark string) judged {
+func (v *converter) convert(classified listrows.Row, mark string) judged {
+	row := classified.Row
 	j := judged{Row: Row{Number: row.Number, Mark: mark, Values: make(map[string]any, len(v.cells)+len(v.constants)+1)}}
-	if v.isAside(row) {
-		return passOver(row)
-	}
 	if short := len(row.Cells) < len(v.table.headings); !v.table.fits(row) && (!short || !v.Sparse) {
 		j.note(wrongWidth.found(len(row.Cells), len(v.table.headings)), "", "")
 		return j
 	}
-	row = v.readByHand(row, &j)
+	row = v.readByHand(classified, &j)
 	v.assignCommune(row, &j)
 	if j.read = row; j.fate == rejected {
 		return j
@@ -111,24 +112,6 @@ func (v *converter) convert(row sheet.Row, mark string) judged {
 	}
 	v.addAccents(&j)
 	return j
-}
-
-// isAside reports whether a row is a subheading or a footnote: a lone serial number, a lone phrase in the first column
-// of a wider list, or a cell that is merged across most columns.
-func (v *converter) isAside(row sheet.Row) bool {
-	spansList := func(c sheet.Cell) bool { return c.Across > 1 && 2*int(c.Across) >= len(v.table.headings) }
-	if !v.basic && slices.ContainsFunc(row.Cells, spansList) && len(row.Filled()) <= 2 {
-		return true
-	}
-	first := slices.IndexFunc(v.table.header.Cells, func(c sheet.Cell) bool { return c.Text != "" })
-	if len(v.table.headings) < 3 || first < 0 || row.At(first).Text == "" || len(row.Filled()) > 1 {
-		return false
-	}
-	if title := v.cellOf(v.Collection.TitleField); title != nil && slices.Contains(title.from, first) {
-		return false
-	}
-	text := row.At(first).Text
-	return isSerial(v.table.headings[first]) || strings.Contains(text, " ") || len(schema.Words(text)) == 0
 }
 
 // empties reports whether an empty cell clears the field's stored value, instead of leaving it unchanged.

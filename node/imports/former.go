@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/vungxa/vungxa/node/internal/base/listrows"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
 )
@@ -69,7 +70,7 @@ func (v *converter) addFormerKeys(j *judged, written, read sheet.Row, seen map[d
 		return
 	}
 	keys := []string{v.keyWithStatusAsWritten(read, j.Row), v.keyAtProvince(read, j.Row)}
-	if was := v.former.convert(written, ""); was.fate == taken {
+	if was := v.former.convert(listrows.Row{Row: written}, ""); was.fate == taken {
 		keys = append(keys, was.Key, v.former.keyWithStatusAsWritten(written, was.Row))
 	}
 	for _, key := range keys {

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/vungxa/vungxa/node/internal/base/listrows"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
 )
@@ -49,6 +50,9 @@ var (
 		"the whole row is red or grey; if that means void, delete it from the file"}
 	calledVoid = cause{Doubtful, "called-void", "ghi chú cho thấy dòng này có thể đã hủy; nếu vậy, hãy xóa khỏi tệp",
 		"this remark suggests that the row is void; if so, delete it from the file"}
+	absentByContext = cause{Doubtful, "called-absent",
+		"tên trang tính, tiêu đề hoặc đề mục cho thấy dòng này đã hủy, đã mất hoặc đã chuyển đi; hãy xem lại",
+		"the sheet's name, its title or a section says that this entry is void, has died or has left; check it"}
 	misplaced = cause{Doubtful, "misplaced", "giá trị này không giống loại của cột; có thể thuộc cột bên cạnh",
 		"the value doesn't look like its column's; it may belong to the next one"}
 	strayCell = cause{Doubtful, "stray-cell",
@@ -67,7 +71,8 @@ var (
 
 // readByHand returns a row with its ditto marks resolved, and notes what its formatting and its remarks say. It has to
 // be given all rows of data in their order. A row of an export says exactly what its record has.
-func (v *converter) readByHand(row sheet.Row, j *judged) sheet.Row {
+func (v *converter) readByHand(classified listrows.Row, j *judged) sheet.Row {
+	row := classified.Row
 	if v.basic || j.Mark != "" {
 		return row
 	}
@@ -95,6 +100,13 @@ func (v *converter) readByHand(row sheet.Row, j *judged) sheet.Row {
 		}
 	}
 	v.above = row
+	if classified.Kind == listrows.Struck {
+		j.note(struckRow.found(), "", strings.Join(row.Filled(), " | "))
+		return row
+	}
+	if absence, text := classified.Absence(); absence != listrows.Present {
+		j.note(absentByContext.found(), "", text)
+	}
 	v.noteFormatting(row, j)
 	if v.Mapping == nil {
 		v.noteLayout(row, above, j)
@@ -147,10 +159,6 @@ func isTinted(row sheet.Row) bool {
 }
 
 func (v *converter) noteFormatting(row sheet.Row, j *judged) {
-	if some, all := share(row, func(c sheet.Cell) bool { return c.Struck == sheet.WhollyStruck }); 2*some > all {
-		j.note(struckRow.found(), "", strings.Join(row.Filled(), " | "))
-		return
-	}
 	if isTinted(row) && v.tintIsRare {
 		j.note(tintedRow.found(), "", "")
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/vungxa/vungxa/node/internal/base/listrows"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
 )
@@ -95,7 +96,7 @@ func continuesHeader(header []sheet.Row, row sheet.Row) bool {
 	for i, c := range row.Cells {
 		under := last.At(i).Text == "" && i > 0 && row.At(i-1).Text != ""
 		starts := last.At(i).Text != "" && last.At(i+1).Text == "" && row.At(i+1).Text != ""
-		if c.Text != "" && !under && !starts && !unit.MatchString(c.Text) {
+		if c.Text != "" && !under && !starts && !listrows.IsUnit(c.Text) {
 			return false
 		}
 		divides = divides || c.Text != "" && under
@@ -214,7 +215,7 @@ func (t *table) wordsAbout(column int) []string {
 		said = slices.Clone(t.paths[column])
 	}
 	for _, row := range t.sample[:min(2, len(t.sample))] {
-		if every(row.Filled(), unit.MatchString) {
+		if every(row.Filled(), listrows.IsUnit) {
 			said = append(said, row.At(column).Text)
 		}
 	}

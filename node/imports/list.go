@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"strings"
 
+	"github.com/vungxa/vungxa/node/internal/base/listrows"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
 )
@@ -103,8 +104,8 @@ func fullestSheet(book *sheet.Book) (name string) {
 }
 
 func (v *converter) fill(ctx context.Context, list *List, maxRows int) error {
-	return v.eachOfList(ctx, func(row sheet.Row, kind RowKind) error {
-		if kind != DataRow {
+	return v.eachOfList(ctx, func(row listrows.Row) error {
+		if row.Kind != listrows.Data {
 			list.Skipped++
 			return nil
 		}

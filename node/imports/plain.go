@@ -8,6 +8,7 @@ import (
 	"io"
 	"slices"
 
+	"github.com/vungxa/vungxa/node/internal/base/listrows"
 	"github.com/vungxa/vungxa/node/sheet"
 )
 
@@ -32,8 +33,8 @@ func Plain(content []byte, m *Mapping) (*Table, error) {
 	defer v.book.Close()
 	names := m.wanted()
 	t := &Table{v.table.columns, [][]string{names}, []int{1}}
-	_, err := v.each(context.Background(), func(row sheet.Row, _ string, isFrame bool) error {
-		if isFrame || len(row.Filled()) < 2 {
+	_, err := v.each(context.Background(), func(row listrows.Row, _ string) error {
+		if row.Kind.IsFrame() || len(row.Filled()) < 2 {
 			return nil
 		}
 		texts := make([]string, len(names))

@@ -121,7 +121,7 @@ func (j Job) open() (v *converter, err error) {
 	return v, v.openTable(names, 0, func() error {
 		v.stackHeadings(names)
 		v.proposeFully(names)
-		return cmp.Or(v.choose(), v.checkWords())
+		return cmp.Or(v.table.checkHalves(), v.choose(), v.checkWords())
 	})
 }
 

@@ -1,10 +1,13 @@
 package imports
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"time"
 
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/listrows"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
 )
@@ -14,7 +17,11 @@ type SheetList struct {
 	Name    string       // empty unless the file is a workbook
 	Above   []string     // the texts above the headings, such as the letterhead and the title
 	Columns []ListColumn // without Cells; none if no headings were found
+	// LeftOut may be set by the caller, to say why it doesn't take this sheet.
+	LeftOut node.Text
+
 	v       *converter
+	wasRead bool
 }
 
 // RowKind classifies a row below a list's headings, so that data can be told from the rows around it.
@@ -31,13 +38,20 @@ const (
 // EachSheetList calls f with the table of every sheet that isn't empty. The given headings tell a header from the
 // letterhead above it.
 func EachSheetList(file Opener, headings []string, f func(*SheetList) error) error {
+	_, err := ReadSheets(file, headings, f)
+	return err
+}
+
+// ReadSheets is like [EachSheetList], and also accounts for the whole file. A sheet whose rows f doesn't read counts as
+// left out.
+func ReadSheets(file Opener, headings []string, f func(*SheetList) error) (summary listrows.Summary, err error) {
 	names := lexicon{}
 	for _, heading := range append(entries(commonHeadings), headings...) {
 		names.add(heading, 0, heading)
 	}
 	book, err := sheet.Open(file, sheet.Hint{IsHeading: names.knows})
 	if err != nil {
-		return err
+		return summary, err
 	}
 	defer book.Close()
 	for _, s := range book.Sheets {
@@ -45,11 +59,22 @@ func EachSheetList(file Opener, headings []string, f func(*SheetList) error) err
 		if err == nil && list != nil {
 			err = f(list)
 		}
-		if err != nil {
-			return err
+		switch {
+		case err != nil:
+			return summary, err
+		case list == nil:
+		case !list.wasRead || list.LeftOut != node.Text{}:
+			summary.LeaveOut(s.Name, cmp.Or(list.LeftOut, listrows.HasNoList))
+		case len(book.Sheets) > 1:
+			summary.Add(s.Name, list.v.summary)
+		default:
+			summary.Add("", list.v.summary)
 		}
 	}
-	return nil
+	for _, name := range book.Hidden {
+		summary.LeaveOut(name, listrows.IsHidden)
+	}
+	return summary, nil
 }
 
 // sheetListOf returns the table in a book of one sheet, or nil if that is empty.
@@ -66,39 +91,49 @@ func sheetListOf(book *sheet.Book, names lexicon) (*SheetList, error) {
 		return nil, err
 	}
 	v.stackHeadings(names)
-	list := &SheetList{Name: v.table.sheet.Name, Columns: v.table.listColumns(), v: v}
-	for _, row := range head {
-		if len(v.table.headerRows) > 0 && row.Number < v.table.headerRows[0].Number {
-			list.Above = append(list.Above, row.Filled()...)
-		}
-	}
-	return list, nil
+	return &SheetList{Name: v.table.sheet.Name, Above: v.table.above(), Columns: v.table.listColumns(), v: v}, nil
 }
+
+// MoneyUnit returns how many đồng an amount in a column stands for, by its heading or a line above the list.
+func (l *SheetList) MoneyUnit(column int) float64 { return l.v.table.scaleOf(column) }
 
 // Each calls f with every row below the headings. A ditto mark is replaced by the value above it.
 func (l *SheetList) Each(ctx context.Context, f func(sheet.Row, RowKind) error) error {
+	return l.Rows(ctx, func(row listrows.Row) error {
+		switch {
+		case row.Kind.IsFrame():
+			return f(row.Row, FrameRow)
+		case row.Kind == listrows.Struck:
+			return f(row.Row, StruckRow)
+		case row.Kind == listrows.Shifted:
+			return f(row.Row, ShiftedRow)
+		}
+		return f(row.Row, DataRow)
+	})
+}
+
+// Rows is like [SheetList.Each], with all that is known of each row.
+func (l *SheetList) Rows(ctx context.Context, f func(listrows.Row) error) error {
+	l.wasRead = true
 	return l.v.eachOfList(ctx, f)
 }
 
-func (v *converter) eachOfList(ctx context.Context, f func(sheet.Row, RowKind) error) error {
+func (v *converter) eachOfList(ctx context.Context, f func(listrows.Row) error) error {
+	if err := v.table.checkHalves(); err != nil {
+		return err
+	}
 	var above sheet.Row
-	_, err := v.each(ctx, func(row sheet.Row, _ string, isFrame bool) error {
-		switch struck, all := share(row, func(c sheet.Cell) bool { return c.Struck == sheet.WhollyStruck }); {
-		case isFrame || v.isAside(row):
-			return f(row, FrameRow)
-		case 2*struck > all:
-			return f(row, StruckRow)
-		case !v.table.fits(row):
-			return f(row, ShiftedRow)
-		}
-		row.Cells = slices.Clone(row.Cells)
-		for i, c := range row.Cells {
-			if v.isDitto(nil, c.Text) {
-				row.Cells[i] = above.At(i)
+	_, err := v.each(ctx, func(row listrows.Row, _ string) error {
+		if row.Kind == listrows.Data {
+			row.Cells = slices.Clone(row.Cells)
+			for i, c := range row.Cells {
+				if v.isDitto(nil, c.Text) {
+					row.Cells[i] = above.At(i)
+				}
 			}
+			above = row.Row
 		}
-		above = row
-		return f(row, DataRow)
+		return f(row)
 	})
 	return err
 }

@@ -3,17 +3,19 @@ package imports
 import (
 	"context"
 	"hash/maphash"
+	"slices"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/listrows"
 	"github.com/vungxa/vungxa/node/sheet"
 )
 
 var checksumSeed = maphash.MakeSeed()
 
 // each calls f with every non-blank row below the header, and returns a checksum of the rows. mark is an exported row's
-// hidden cell, and isFrame means that the row is a total, a subheading or a signature.
-func (v *converter) each(ctx context.Context, f func(row sheet.Row, mark string, isFrame bool) error) (uint64, error) {
-	frame, sum := framing{table: v.table}, maphash.Hash{}
+// hidden cell. Afterwards, v.summary accounts for the rows that were no data.
+func (v *converter) each(ctx context.Context, f func(row listrows.Row, mark string) error) (uint64, error) {
+	rows, sum := v.classifier(), maphash.Hash{}
 	sum.SetSeed(checksumSeed)
 	for row, err := range v.table.sheet.Rows() {
 		if err == nil {
@@ -22,7 +24,7 @@ func (v *converter) each(ctx context.Context, f func(row sheet.Row, mark string,
 		if err == nil && row.Number > v.table.header.Number {
 			// A row of an export whose visible cells were all cleared is blank too.
 			if mark := v.table.takeMark(row); len(row.Filled()) > 0 && (mark != "" || !v.table.isLeftover(row)) {
-				err = f(row, mark, frame.isFrame(row))
+				err = f(rows.Classify(row), mark)
 			}
 		}
 		if err != nil {
@@ -32,6 +34,7 @@ func (v *converter) each(ctx context.Context, f func(row sheet.Row, mark string,
 			sum.WriteString(c.Text)
 		}
 	}
+	v.summary = rows.Summary()
 	return sum.Sum64(), nil
 }
 
@@ -41,7 +44,8 @@ const progressEvery = 1000
 // survey is the first pass over the file. It returns the number of rows and their checksum.
 func (v *converter) survey(ctx context.Context, report *Report) (rows int, sum uint64, err error) {
 	cells, tinted := 0, 0
-	sum, err = v.each(ctx, func(row sheet.Row, _ string, isFrame bool) error {
+	sum, err = v.each(ctx, func(classified listrows.Row, _ string) error {
+		row := classified.Row
 		if cells += len(row.Cells); v.MaxCells > 0 && cells > v.MaxCells {
 			return node.Errorf(node.TooLarge, "Danh sách có hơn %d ô. Hãy xuất từng khoảng thời gian ngắn hơn.",
 				"the list has more than %d cells; export a shorter period at a time", v.MaxCells)
@@ -49,7 +53,7 @@ func (v *converter) survey(ctx context.Context, report *Report) (rows int, sum u
 		if rows++; rows%progressEvery == 0 {
 			v.tell(Progress{Done: rows})
 		}
-		if isFrame {
+		if classified.Kind.IsFrame() {
 			return nil
 		}
 		if isTinted(row) {
@@ -57,13 +61,16 @@ func (v *converter) survey(ctx context.Context, report *Report) (rows int, sum u
 		}
 		v.observeDates(row)
 		v.observeCommune(row)
-		if row.Unended && !v.isAside(row) {
+		if row.Unended {
 			return v.unended(row, report)
 		}
 		return nil
 	})
 	v.tintIsRare = tinted == 1 || 3*tinted <= rows
-	report.Notes = append(report.Notes, v.dateNotes()...)
+	report.Notes = slices.Concat(report.Notes, v.dateNotes(), v.summary.Warnings)
+	if v.Mapping == nil {
+		report.Notes = append(report.Notes, v.summary.Agreeing...)
+	}
 	return rows, sum, err
 }
 

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/vungxa/vungxa/node/internal/base/listrows"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
 )
@@ -23,6 +24,8 @@ type table struct {
 	widths   []int          // how many values a row of delimited text may have; nil for other files
 	marks    int            // the hidden column of an export; -1: none
 	others   []string       // sheets that seem to hold such lists too
+	unread   []string       // the other sheets that aren't empty
+	basic    bool           // it is read by the first release's rules
 
 	head       []sheet.Row // the sheet's first rows
 	headerRows []sheet.Row // all rows of the header, once they are stacked
@@ -136,7 +139,7 @@ func findTable(book *sheet.Book, l lexicon, chosen Choices, basic bool) (*table,
 			continue
 		}
 		t := l.tableIn(head, chosen.Header, basic)
-		t.sheet, t.head, known[s.Name] = s, head, len(t.columns)
+		t.sheet, t.head, t.basic, known[s.Name] = s, head, basic, len(t.columns)
 		if best == nil || t.worth() > best.worth() {
 			best = t
 		}
@@ -151,6 +154,11 @@ func findTable(book *sheet.Book, l lexicon, chosen Choices, basic bool) (*table,
 	}
 	best.hideMarks()
 	best.dropLeftovers()
+	for _, name := range names {
+		if n, hasRows := known[name]; hasRows && name != best.sheet.Name && 2*n <= len(best.columns) {
+			best.unread = append(best.unread, name)
+		}
+	}
 	best.others = slices.DeleteFunc(names, func(name string) bool { return name == best.sheet.Name || 2*known[name] <= len(best.columns) })
 	return best, nil
 }
@@ -208,9 +216,10 @@ func (t *table) fits(row sheet.Row) bool {
 // samples returns the filled cells among the first rows of data, for each heading.
 func (t *table) samples() [][]sheet.Cell {
 	columns := make([][]sheet.Cell, len(t.headings))
-	frame := framing{table: t}
+	rows := listrows.New(t.rowHeader())
 	for _, row := range t.sample {
-		if frame.isFrame(row) {
+		// Whether a lone phrase is data depends on the fields, which these samples are to choose.
+		if kind := rows.Classify(row).Kind; kind.IsFrame() && kind != listrows.Remark {
 			continue
 		}
 		for i := range columns {

@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/listrows"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
 )
@@ -162,12 +163,12 @@ func (v *converter) findUnknownWords() error {
 	if len(asked) == 0 {
 		return nil
 	}
-	_, err := v.each(context.Background(), func(row sheet.Row, _ string, isFrame bool) error {
+	_, err := v.each(context.Background(), func(row listrows.Row, _ string) error {
 		if row.Number > maxAskedRows {
 			return errEnoughRows
 		}
 		for _, c := range asked {
-			if from := v.gather(c, row); !isFrame && v.isUnknown(c, from, row) && !v.isAside(row) {
+			if from := v.gather(c, row.Row); !row.Kind.IsFrame() && v.isUnknown(c, from, row.Row) {
 				v.proposed[c.from[0]].ask(c, clean(from.Text))
 			}
 		}

@@ -9,6 +9,7 @@
 package names
 
 import (
+	"regexp"
 	"strings"
 	"unicode"
 
@@ -63,13 +64,17 @@ func Same(a, b string) bool { return Key(a) == Key(b) }
 // SameWithAccents is like [Same], but the accents have to agree too.
 func SameWithAccents(a, b string) bool { return Same(a, b) && accentedLetters(a) == accentedLetters(b) }
 
+// earlyTone matches a tone on the first vowel of oa, oe or uy, where some write it and others don't: Hòa is Hoà.
+var earlyTone = regexp.MustCompile(`(?i)(o)([\x{300}\x{301}\x{303}\x{309}\x{323}])([ae])|` +
+	`(u)([\x{300}\x{301}\x{303}\x{309}\x{323}])(y)`)
+
 func accentedLetters(name string) string {
 	return strings.Map(func(r rune) rune {
 		if unicode.Is(unicode.Mn, r) || Key(string(r)) != "" {
 			return unicode.ToLower(r)
 		}
 		return -1
-	}, norm.NFD.String(name))
+	}, earlyTone.ReplaceAllString(norm.NFD.String(name), "$1$3$2$4$6$5"))
 }
 
 // Mentions reports whether a text has a name as whole words, however either of them divides it.

@@ -37,6 +37,8 @@ const (
 // StaffList is a list as the administrator sees it. She sends it back with her choices.
 type StaffList struct {
 	Rows jsontype.List[StaffRow] `json:"rows" maxItems:"2000"`
+	// Notes account for the rest of the file.
+	Notes []node.Text `json:"notes,omitempty" maxItems:"1000" doc:"The sheets and rows that are no people."`
 }
 
 // StaffRow is one person of a list.
@@ -51,6 +53,7 @@ type StaffRow struct {
 	Namesake bool                  `json:"namesake,omitempty" doc:"Another row or an officer has the same name."`
 	Reviewed bool                  `json:"reviewed,omitempty" doc:"The proposal was accepted or dismissed before."`
 	Fault    *node.Text            `json:"fault,omitempty" doc:"Why it is unusable."`
+	Doubt    *node.Text            `json:"doubt,omitempty" doc:"Why no role is proposed: she may have left."`
 
 	officer *officers.Officer // whom it describes, unless it is new
 }
@@ -61,10 +64,11 @@ const maxListed = 2000
 // Preview compares a file with the office's officers. It stores nothing.
 func (o *Office) Preview(ctx context.Context, file []byte) (list StaffList, err error) {
 	index := o.Communes()
-	entries, err := read(ctx, file, o.Officers.Pack(), index)
+	entries, summary, err := read(ctx, file, o.Officers.Pack(), index)
 	if err != nil {
 		return list, err
 	}
+	list.Notes = summary.All()
 	isShared := slices.ContainsFunc(entries, func(e entry) bool { return e.hasCommune && index.IsElsewhere(e.commune) })
 	for _, e := range entries {
 		if e.hasCommune && e.fault.VI == "" {
@@ -75,6 +79,8 @@ func (o *Office) Preview(ctx context.Context, file []byte) (list StaffList, err 
 		row := StaffRow{Row: e.row, Name: shorten(e.name), Post: shorten(e.post), Roles: e.roles}
 		if e.fault.VI != "" {
 			row.State, row.Fault = stateUnusable, &e.fault
+		} else if e.doubt.VI != "" {
+			row.Doubt = &e.doubt
 		}
 		list.Rows = append(list.Rows, row)
 	}

@@ -73,7 +73,7 @@ func (p *Province) Distribute(
 func (p *Province) divide(
 	ctx context.Context, file []byte, index *communes.Index, d *communes.Distribution,
 ) (map[string][]entry, error) {
-	entries, err := read(ctx, file, p.Pack(), index)
+	entries, summary, err := read(ctx, file, p.Pack(), index)
 	if err != nil {
 		return nil, err
 	}
@@ -81,10 +81,13 @@ func (p *Province) divide(
 		return nil, communes.ErrNoColumn
 	}
 	byCommune := map[string][]entry{}
+	d.Notes = summary.All()
 	for _, e := range entries {
 		switch code := e.commune.Code; {
 		case e.fault.VI != "":
 			d.Omit(e.row, "", e.fault)
+		case e.doubt.VI != "":
+			d.Omit(e.row, "", e.doubt)
 		case !e.hasCommune:
 			d.Omit(e.row, "", node.Text{VI: "trang tính này không có cột xã", EN: "its sheet has no column of communes"})
 		case code == "":

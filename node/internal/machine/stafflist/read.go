@@ -20,6 +20,7 @@ import (
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/internal/base/communes"
+	"github.com/vungxa/vungxa/node/internal/base/listrows"
 	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
@@ -42,13 +43,14 @@ type entry struct {
 	commune    communes.Match // the zero Match if the list has no such column
 	hasCommune bool
 	fault      node.Text // why the row can't be used
+	doubt      node.Text // why the person may not work here any more; then no role is proposed
 }
 
 // These patterns match the folded words of a heading.
 var (
 	nameHeading = regexp.MustCompile(`^(?:ho (?:va )?ten|ho|ho (?:va )?(?:ten |chu )?(?:dem|lot)|ten|ten dem|` +
 		`(?:ten )?can bo|(?:full )?name)(?: (?:can bo|cong chuc|vien chuc|cbcc|cbccvc|cb|cc|khai sinh|day du))*$`)
-	postHeading       = regexp.MustCompile(`^(?:chuc vu|chuc danh|vi tri|post$|position$)`)
+	postHeading       = regexp.MustCompile(`^(?:(?:cap bac |ngach |cap bac va )?(?:chuc vu|chuc danh)|vi tri|post$|position$)`)
 	otherPostHeading  = regexp.MustCompile(`\b(?:cu|truoc|dang|doan the|quy hoach|he so|phu cap)\b`)
 	departmentHeading = regexp.MustCompile(`^(?:phong|bo phan|don vi|co quan)\b`)
 	roleHeading       = regexp.MustCompile(`^(?:vai tro|quyen|phan quyen|roles?)\b`)
@@ -66,28 +68,33 @@ var errNoNames = node.Errorf(node.Invalid,
 type layout struct{ name, post, department, role, birth, commune []int }
 
 // read returns the rows of every sheet that has a column of names. index may be nil.
-func read(ctx context.Context, file []byte, pack *schema.Pack, index *communes.Index) (all []entry, err error) {
+func read(
+	ctx context.Context, file []byte, pack *schema.Pack, index *communes.Index,
+) (all []entry, summary listrows.Summary, err error) {
 	found := false
-	err = imports.EachSheetList(sheet.Bytes(file), knownHeadings, func(list *imports.SheetList) error {
+	summary, err = imports.ReadSheets(sheet.Bytes(file), knownHeadings, func(list *imports.SheetList) error {
 		l, headings := layoutOf(list.Columns)
 		if l.name == nil {
 			return nil
 		}
 		found = true
-		var rows []sheet.Row
-		var kinds []imports.RowKind
-		err := list.Each(ctx, func(row sheet.Row, kind imports.RowKind) error {
-			if rows, kinds = append(rows, row), append(kinds, kind); len(all)+len(rows) > maxRows {
+		var rows []listrows.Row
+		var sample []sheet.Row
+		err := list.Rows(ctx, func(row listrows.Row) error {
+			if len(sample) < sampleRows {
+				sample = append(sample, row.Row)
+			}
+			if rows = append(rows, row); len(all)+len(rows) > maxRows {
 				return node.Errorf(node.TooLarge, "Danh sách có hơn %d dòng.", "the list has over %d rows", maxRows)
 			}
 			return nil
 		})
 		if index != nil {
-			l.commune = index.Columns(headings, rows[:min(len(rows), sampleRows)])
+			l.commune = index.Columns(headings, sample)
 		}
-		for i, row := range rows {
-			if kinds[i] != imports.FrameRow || join(row, l.name, " ") != "" {
-				all = append(all, l.entryOf(row, kinds[i], pack, index))
+		for _, row := range rows {
+			if !row.Kind.IsFrame() || join(row.Row, l.name, " ") != "" {
+				all = append(all, l.entryOf(row, pack, index))
 			}
 		}
 		return err
@@ -96,7 +103,7 @@ func read(ctx context.Context, file []byte, pack *schema.Pack, index *communes.I
 		err = errNoNames
 	}
 	markRepeats(all)
-	return all, err
+	return all, summary, err
 }
 
 // layoutOf finds the columns by their headings, and returns those too.
@@ -145,26 +152,53 @@ func join(row sheet.Row, columns []int, separator string) string {
 	return strings.Join(texts, separator)
 }
 
-func (l layout) entryOf(row sheet.Row, kind imports.RowKind, pack *schema.Pack, index *communes.Index) entry {
+func (l layout) entryOf(classified listrows.Row, pack *schema.Pack, index *communes.Index) entry {
+	row := classified.Row
 	e := entry{row: row.Number, post: join(row, l.post, ", ")}
 	e.name, e.notes = tidyName(join(row, l.name, " "))
 	e.birth, e.hasCommune = join(row, l.birth, " "), l.commune != nil
 	if e.hasCommune {
 		e.commune = index.InRow(row, l.commune)
 	}
-	e.roles = proposeRoles(pack, join(row, l.role, ", "), e.post, join(row, l.department, ", "))
-	e.fault = faultOf(e, kind)
+	if e.doubt = l.doubtAbout(classified, e.notes); e.doubt == (node.Text{}) {
+		e.roles = proposeRoles(pack, join(row, l.role, ", "), e.post, join(row, l.department, ", "))
+	}
+	e.fault = faultOf(e, classified.Kind)
 	return e
 }
 
-func faultOf(e entry, kind imports.RowKind) node.Text {
+// doubtAbout returns why a row's person may no longer hold her post, or the zero Text. Any of its cells may say so.
+func (l layout) doubtAbout(row listrows.Row, besideName string) node.Text {
+	said := []string{besideName}
+	for i, cell := range row.Cells {
+		if !slices.Contains(l.name, i) {
+			said = append(said, cell.Text)
+		}
+	}
+	_, note := row.Absence()
+	if i := slices.IndexFunc(said, func(text string) bool { return hasGone.MatchString(names.Folded(text)) }); i >= 0 {
+		note = said[i]
+	}
+	isStruck := func(i int) bool { return row.At(i).Struck != sheet.NotStruck }
+	switch {
+	case note != "":
+		return node.Textf("danh sách ghi “%.60s”", "the list notes “%.60s”", note)
+	case row.Hidden:
+		return node.Text{VI: "dòng này đang bị ẩn trong Excel", EN: "the row is hidden in Excel"}
+	case slices.ContainsFunc(slices.Concat(l.name, l.post), isStruck):
+		return node.Text{VI: "họ tên hoặc chức vụ bị gạch", EN: "the name or the post is struck through"}
+	}
+	return node.Text{}
+}
+
+func faultOf(e entry, kind listrows.Kind) node.Text {
 	isOdd := func(r rune) bool { return unicode.IsDigit(r) || strings.ContainsRune("#@:/", r) }
 	switch {
-	case kind == imports.FrameRow:
+	case kind.IsFrame():
 		return node.Text{VI: "có vẻ là dòng tiêu đề, tổng hoặc chữ ký", EN: "it seems a heading, total or signature"}
-	case kind == imports.StruckRow:
+	case kind == listrows.Struck:
 		return node.Text{VI: "dòng đã bị gạch", EN: "the row is struck through"}
-	case kind == imports.ShiftedRow:
+	case kind == listrows.Shifted:
 		return node.Text{VI: "số ô không khớp với dòng tiêu đề", EN: "it has more or fewer cells than the header"}
 	case e.name == "":
 		return node.Text{VI: "thiếu họ tên", EN: "the name is missing"}
@@ -187,7 +221,7 @@ func markRepeats(all []entry) {
 	for i, e := range all {
 		key := strings.ToLower(strings.Join([]string{e.name, e.post, e.birth, e.notes, e.commune.Code}, "\n"))
 		switch row, seen := first[key]; {
-		case e.fault.VI != "" || e.hasCommune && e.commune.Code == "":
+		case e.fault.VI != "" || e.doubt.VI != "" || e.hasCommune && e.commune.Code == "":
 		case seen:
 			all[i].fault = node.Textf("trùng với dòng %d", "it repeats row %d", row)
 		default:

@@ -12,9 +12,15 @@ var (
 	chair          = regexp.MustCompile(`^(?:(?:pho|p|quyen|q) )?(?:chu tich|ct|pct)\b`)
 	committeeChair = regexp.MustCompile(`\b(?:chu tich|ct|pct) (?:thuong truc |tt )?(?:ubnd|uy ban nhan dan)\b`)
 	otherBody      = regexp.MustCompile(`\b(?:hdnd|hoi|mttq\w*|ubmttq\w*|mat tran|doan)\b`)
-	notInOffice    = regexp.MustCompile(`^nguyen\b|\b(?:giup viec|thu ky|nghi huu|lai xe|tap vu)\b|\bbao ve$`)
-	counter        = regexp.MustCompile(`\b(?:mot cua|1 cua|tiep nhan|van thu|hanh chinh cong|(?:tt)?(?:pv)?hcc)\b`)
-	specialist     = regexp.MustCompile(`\b(?:cong chuc|cc|chuyen vien|cv|can su|(?:truong|pho) phong|chanh van phong|` +
+	// bareChair has nothing after the title but the commune, or a duty. Any other word may be a body's short name.
+	bareChair = regexp.MustCompile(`^(?:(?:pho|p|quyen|q) )?(?:chu tich|ct|pct)(?: thuong truc| tt)?` +
+		`(?:$| (?:xa|phuong|dac khu|phu trach|kiem)\b)`)
+	hasGone = regexp.MustCompile(`\b(?:nghi (?:huu|viec|che do|cong tac)|ve huu|da (?:nghi|chuyen|mat|chet|thoi)|` +
+		`chuyen (?:cong tac|di|sang)|thoi (?:viec|giu|chuc)|(?:mien|bai) nhiem|cach chuc|dinh chi|tu tran|qua doi|` +
+		`dieu dong (?:di|sang))\b`)
+	notInOffice = regexp.MustCompile(`^nguyen\b|\b(?:giup viec|thu ky|nghi huu|lai xe|tap vu)\b|\bbao ve$`)
+	counter     = regexp.MustCompile(`\b(?:mot cua|1 cua|tiep nhan|van thu|hanh chinh cong|(?:tt)?(?:pv)?hcc)\b`)
+	specialist  = regexp.MustCompile(`\b(?:cong chuc|cc|chuyen vien|cv|can su|(?:truong|pho) phong|chanh van phong|` +
 		`van phong|thong ke|tu phap|ho tich|dia chinh|ke toan|tai chinh|van hoa|vh ?xh|kinh te|nong nghiep|xay dung)\b`)
 )
 
@@ -43,7 +49,7 @@ func roleOfPost(post, withDepartment string) string {
 		return ""
 	case committeeChair.MatchString(withDepartment):
 		return "lanh-dao"
-	case chair.MatchString(post) && !otherBody.MatchString(withDepartment):
+	case bareChair.MatchString(post) && !otherBody.MatchString(withDepartment):
 		return "lanh-dao"
 	case chair.MatchString(post):
 		return ""

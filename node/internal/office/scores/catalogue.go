@@ -2,13 +2,16 @@ package scores
 
 import (
 	"cmp"
+	"context"
 	"slices"
 	"strconv"
 	"strings"
 	"unicode/utf8"
 
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/listrows"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
 )
@@ -94,34 +97,29 @@ func (c catalogues) read(p *schema.Pack, file ScoreCatalogueFile) (ScoreCatalogu
 
 // readProducts reads every sheet of a workbook that has a catalogue's headings. One bad row refuses the whole file.
 func readProducts(workbook []byte) (products []ScoreProduct, err error) {
-	book, err := sheet.Open(sheet.Bytes(workbook), sheet.Hint{})
-	if err != nil {
-		return nil, err
-	}
-	defer book.Close()
 	var details []string
 	codes, names := map[string]bool{}, map[string]int{}
-	for _, s := range book.Sheets {
-		var at *columns
-		for row, err := range s.Rows() {
-			if err != nil {
-				return nil, err
-			}
-			if found := columnsOf(row); found != nil || at == nil {
-				at = found
-				continue
-			}
+	err = imports.EachSheetList(sheet.Bytes(workbook), knownHeadings, func(list *imports.SheetList) error {
+		at := columnsOf(list.Columns)
+		if at == nil {
+			return nil
+		}
+		return list.Rows(context.Background(), func(row listrows.Row) error {
 			p, vi, en := at.product(row, codes)
 			if vi != "" {
-				return nil, invalid("Trang “%[1]s”, dòng %[2]d: %[3]s. Chưa nhập gì.",
-					"sheet “%[1]s”, row %[2]d: %[4]s; nothing was imported", cmp.Or(s.Name, "1"), row.Number, vi, en)
+				return invalid("Trang “%[1]s”, dòng %[2]d: %[3]s. Chưa nhập gì.",
+					"sheet “%[1]s”, row %[2]d: %[4]s; nothing was imported", cmp.Or(list.Name, "1"), row.Number, vi, en)
 			}
 			if p.Code != "" {
 				products, details = append(products, p), append(details, row.At(at.detail).Text)
 				codes[p.Code] = true
 				names[p.Name]++
 			}
-		}
+			return nil
+		})
+	})
+	if err != nil {
+		return nil, err
 	}
 	if len(products) == 0 {
 		return nil, invalid("Không thấy sản phẩm nào. Tệp cần các cột “Mã CV”, “Nhiệm vụ” và “Hệ số quy đổi”.",
@@ -139,19 +137,27 @@ func readProducts(workbook []byte) (products []ScoreProduct, err error) {
 // columns says where a sheet has what.
 type columns struct{ code, name, detail, factor int }
 
-// columnsOf returns the columns that a row of headings names, or nil for any other row.
-func columnsOf(row sheet.Row) *columns {
+// knownHeadings help to find the header below a catalogue's letterhead.
+var knownHeadings = []string{
+	"Mã", "Mã CV", "Mã công việc", "Mã sản phẩm", "Mã SP", "Nhiệm vụ", "Tên", "Tên sản phẩm", "Tên công việc", "Sản phẩm",
+	"Công việc", "Công việc chi tiết", "Hệ số", "Hệ số quy đổi",
+}
+
+// columnsOf finds the columns by their headings, or returns nil if one is missing.
+func columnsOf(all []imports.ListColumn) *columns {
 	find := func(beginnings ...string) int {
 		for _, beginning := range beginnings {
-			for i, cell := range row.Cells {
-				if strings.HasPrefix(schema.Fold(cell.Text)+" ", beginning+" ") {
+			begins := func(heading string) bool { return strings.HasPrefix(schema.Fold(heading)+" ", beginning+" ") }
+			for i, column := range all {
+				if slices.ContainsFunc(column.Headings, begins) || begins(strings.Join(column.Headings, " ")) {
 					return i
 				}
 			}
 		}
 		return -1
 	}
-	c := columns{find("ma"), find("nhiem vu", "ten", "san pham", "cong viec"), find("cong viec chi tiet"), find("he so")}
+	c := columns{find("ma"), find("nhiem vu", "ten", "san pham", "cong viec"), find("cong viec chi tiet"),
+		find("he so quy doi", "he so")}
 	if c.code < 0 || c.name < 0 || c.factor < 0 {
 		return nil
 	}
@@ -162,18 +168,21 @@ func columnsOf(row sheet.Row) *columns {
 }
 
 // product returns a row's product, or what is wrong with it in both languages. A row with neither a code nor a factor,
-// such as a subheading, has no product. Nor has a total, the columns' numbers, or a row merged with the one above.
-func (c *columns) product(row sheet.Row, taken map[string]bool) (p ScoreProduct, vi, en string) {
+// such as a subheading, has no product. Nor has a group's row without a factor, or a row merged with the one above.
+func (c *columns) product(row listrows.Row, taken map[string]bool) (p ScoreProduct, vi, en string) {
 	p = ScoreProduct{Code: strings.Join(strings.Fields(row.At(c.code).Text), " "), Name: row.At(c.name).Text}
 	factor := row.At(c.factor).Text
 	number, err := strconv.ParseFloat(strings.Replace(factor, ",", ".", 1), 64)
 	switch {
-	case p.Code == "" && factor == "", isColumnNumber(p.Code) && isColumnNumber(p.Name),
-		(p.Code == "" || p.Name == "") && slices.ContainsFunc(row.Filled(), isTotal),
+	case row.Kind.IsFrame(), factor == "" && (p.Code == "" || row.IsLettered),
 		row.At(c.code).Repeated && row.At(c.factor).Repeated:
 		return ScoreProduct{}, "", ""
-	case row.At(c.name).Struck == sheet.WhollyStruck || row.At(c.factor).Struck != sheet.NotStruck:
+	case row.Kind == listrows.Struck || row.At(c.name).Struck == sheet.WhollyStruck ||
+		row.At(c.factor).Struck != sheet.NotStruck:
 		return p, "dòng này bị gạch; hãy xóa dòng hoặc bỏ gạch", "it is struck through; delete it, or remove the strike"
+	case row.Hidden, len(row.Context) > 0:
+		return p, "dòng này bị ẩn, hoặc nằm ở phần đã hủy; hãy xóa dòng hoặc cho hiện lại",
+			"it is hidden, or stands in a part that is void; delete it, or show it again"
 	case p.Code == "" || p.Name == "" || utf8.RuneCountInString(p.Code) > maxCode:
 		return p, "cần có mã (tối đa 64 ký tự) và tên", "it needs a code of at most 64 characters, and a name"
 	case taken[p.Code]:
@@ -183,15 +192,6 @@ func (c *columns) product(row sheet.Row, taken map[string]bool) (p ScoreProduct,
 	}
 	p.Factor, _ = strconv.ParseFloat(strconv.FormatFloat(number, 'f', 4, 64), 64) // A formula may leave 1.5999….
 	return p, "", ""
-}
-
-func isTotal(text string) bool {
-	return slices.Contains([]string{"tong", "cong", "tong cong", "tong so", "total"}, schema.Fold(text))
-}
-
-func isColumnNumber(text string) bool {
-	_, err := strconv.Atoi(strings.Trim(text, "()"))
-	return err == nil
 }
 
 // shorten returns a text on one line, with at most limit characters.

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/listrows"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/internal/testkit/testbook"
 	"github.com/vungxa/vungxa/node/places"
@@ -135,10 +136,10 @@ func TestTiesToANewCatalogueLeaveEarlierMonthsAlone(t *testing.T) {
 func TestAStruckRowIsRefusedAndAMergedOneIsReadOnce(t *testing.T) {
 	at := &columns{code: 0, name: 1, factor: 2}
 	struck := sheet.Row{Cells: []sheet.Cell{{Text: "A"}, {Text: "Việc", Struck: sheet.WhollyStruck}, {Text: "2"}}}
-	_, _, problem := at.product(struck, nil)
+	_, _, problem := at.product(listrows.Row{Row: struck}, nil)
 	testkit.Equal(t, "refused as struck", strings.Contains(problem, "struck"), true)
 	merged := sheet.Row{Cells: []sheet.Cell{{Text: "A", Repeated: true}, {Text: "Việc"}, {Text: "2", Repeated: true}}}
-	product, _, problem := at.product(merged, map[string]bool{"A": true})
+	product, _, problem := at.product(listrows.Row{Row: merged}, map[string]bool{"A": true})
 	testkit.Equal(t, "a product or a problem", product.Code+problem, "")
 }
 

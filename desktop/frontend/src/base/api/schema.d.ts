@@ -9041,6 +9041,8 @@ export interface components {
             who: string;
         };
         ListPreview: {
+            /** @description The sheets and rows that are no people, and totals that agree. */
+            account: components["schemas"]["Text"][];
             columns: components["schemas"]["ListFileColumn"][];
             counts: components["schemas"]["ListCounts"];
             /** @description The same for its date. */
@@ -13216,11 +13218,15 @@ export interface components {
             added: string[];
         };
         StaffList: {
+            /** @description The sheets and rows that are no people. */
+            notes?: components["schemas"]["Text"][] | null;
             rows: components["schemas"]["StaffRow"][];
         };
         StaffRow: {
             /** @description It has an effect only on a new person. */
             add: boolean;
+            /** @description Why no role is proposed: she may have left. */
+            doubt?: components["schemas"]["Text"];
             /** @description Why it is unusable. */
             fault?: components["schemas"]["Text"];
             name: string;

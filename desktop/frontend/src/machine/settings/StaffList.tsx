@@ -15,6 +15,7 @@ import { Table, type Column } from '../../base/ui/Table'
 import { useAtCentre } from '../../feature/network/level'
 import { DistributeButton } from '../../feature/sheets/DistributeDialog'
 import { FileChooser } from '../../feature/sheets/FileChooser'
+import { FileNotes } from '../../feature/sheets/FileNotes'
 import { listContent } from '../../feature/sheets/listContent'
 
 type Props = { schema: Schema; onAdded?: () => void }
@@ -106,6 +107,7 @@ function Review({ schema, start, onAdded, onClose }: Props & { start: StaffRow[]
       {preview.isPending && <Reading />}
       {preview.isError && <ProblemNote error={preview.error} title={t('sheets.unreadable')} />}
       {(fromProvince || preview.isSuccess) && <People schema={schema} rows={rows} setRows={setRows} />}
+      <FileNotes notes={preview.data?.notes ?? []} />
     </FormDialog>
   )
 }
@@ -114,9 +116,10 @@ function People({ schema, rows, setRows }: { schema: Schema; rows: StaffRow[]; s
   const { t, label } = useWords()
   const change = (row: StaffRow, to: Partial<StaffRow>) =>
     setRows(rows.map((other) => (other === row ? { ...row, ...to } : other)))
-  const remark = ({ state, fault, namesake, reviewed, roles }: StaffRow) =>
+  const remark = ({ state, fault, doubt, namesake, reviewed, roles }: StaffRow) =>
     dotted(
       fault !== undefined && capital(label(fault)),
+      doubt !== undefined && capital(label(doubt)),
       (state === 'present' || state === 'left') && t(`staffList.${state}`),
       state === 'new' && reviewed === true && t('staffList.dismissed'),
       state === 'new' && roles.length === 0 && t('staffList.noRole'),

@@ -11,6 +11,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -139,8 +140,31 @@ func (d *division) read(ctx context.Context, pack *schema.Pack, file sheet.Opene
 	if err != nil {
 		return err
 	}
-	d.Notes = append(report.Notes, d.unreadColumns(preview)...)
+	d.Notes = slices.Concat(warningsOf(report), report.Notes, d.unreadColumns(preview))
 	return nil
+}
+
+// warningsOf returns an import's warnings about rows that are sent, and the rows that it passes over as no entries.
+func warningsOf(report *imports.Report) (notes []node.Text) {
+	for _, group := range report.Groups {
+		first := group.First[0]
+		if first.Level != imports.Doubtful && first.Level != imports.Flagged && first.Kind != "passed-over" {
+			continue
+		}
+		var rows []string
+		for _, e := range group.First {
+			rows = append(rows, strconv.Itoa(e.Row))
+		}
+		if more := group.Count - len(rows); more > 0 {
+			rows = append(rows, fmt.Sprintf("… (+%d)", more))
+		}
+		where := strings.Join(rows, ", ")
+		if first.Column != "" {
+			where += " (" + first.Column + ")"
+		}
+		notes = append(notes, node.Textf("dòng %s: %s", "row %s: %s", where, first.Reason))
+	}
+	return notes
 }
 
 // faultOf returns the commune's name that a finding is about, or else its column. Other cells may be personal.

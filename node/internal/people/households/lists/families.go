@@ -70,11 +70,26 @@ func boundary(rows []*row) func(*row) string {
 		}
 	}
 	// A serial with a few gaps counts rows. One that skips a quarter of them counts households.
+	// But it can't where it numbers those who aren't heads, and only stops early.
 	serial := func(r *row) string { return r.marks.serial }
-	if filled, changes := share(serial); filled > 0 && 4*changes <= 3*len(rows) {
+	numbersMembers := func(r *row) bool { return r.marks.serial != "" && r.relation != "" && !r.isHead() }
+	filled, changes := share(serial)
+	if slices.ContainsFunc(rows, (*row).isHead) && changes == filled && 2*countFunc(rows, numbersMembers) > filled {
+		return nil
+	}
+	if filled > 0 && 4*changes <= 3*len(rows) {
 		return serial
 	}
 	return nil
+}
+
+func countFunc(rows []*row, is func(*row) bool) (n int) {
+	for _, r := range rows {
+		if is(r) {
+			n++
+		}
+	}
+	return n
 }
 
 // groupFamilies divides a table's rows into households. It returns false if nothing shows where they begin; each row

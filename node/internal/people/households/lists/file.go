@@ -12,6 +12,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/imports"
+	"github.com/vungxa/vungxa/node/internal/base/listrows"
 	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/sheet"
@@ -25,6 +26,7 @@ type file struct {
 	days    imports.Days
 	rows    int
 	digest  string // of the texts, so that saving the file again doesn't change it
+	summary listrows.Summary
 }
 
 // table is the list in one sheet.
@@ -33,6 +35,8 @@ type table struct {
 	above []string // the letterhead and the title
 	roles []Role   // of the cells that its rows keep
 	rows  []rawRow
+
+	moneyUnit float64 // of its amounts, in đồng
 
 	watched []int // the positions of the columns that are searched for a death, whatever their role
 	others  []int // of those in which a word for death is only pointed out
@@ -43,7 +47,10 @@ type table struct {
 type rawRow struct {
 	number   int // as a spreadsheet counts
 	position int // in the whole file
-	kind     imports.RowKind
+	kind     listrows.Kind
+	hidden   bool
+	absence  listrows.Absence // by its sheet, title or section
+	context  string           // the text that says so
 	cells    []sheet.Cell
 	label    []string // all its texts, if it has so few that it may be a heading
 
@@ -65,21 +72,26 @@ func readFile(ctx context.Context, content []byte, choices ListChoices) (*file, 
 		return nil, errTooLarge
 	}
 	f, sum := &file{days: imports.Days{Order: imports.Order(choices.Dates)}}, sha256.New()
-	err := imports.EachSheetList(sheet.Bytes(content), knownHeadings, func(list *imports.SheetList) error {
+	var err error
+	f.summary, err = imports.ReadSheets(sheet.Bytes(content), knownHeadings, func(list *imports.SheetList) error {
 		t, used, shown := f.addTable(list, choices)
 		if t == nil {
+			list.LeftOut = node.Text{VI: "bạn đã bỏ chọn", EN: "you have unticked it"}
 			return nil
 		}
-		return list.Each(ctx, func(row sheet.Row, kind imports.RowKind) error {
+		if len(used) == 0 {
+			list.LeftOut = listrows.HasNoList
+		}
+		return list.Rows(ctx, func(row listrows.Row) error {
 			if f.rows++; f.rows > MaxRows {
 				return errTooLarge
 			}
 			fmt.Fprintf(sum, "%q\n", row.Filled())
-			if kind == imports.DataRow && len(row.Filled()) > 2 {
-				addSamples(shown, row)
+			if row.Kind == listrows.Data && len(row.Filled()) > 2 {
+				addSamples(shown, row.Row)
 			}
 			if len(used) > 0 {
-				t.rows = append(t.rows, f.keep(t, row, kind, used))
+				t.rows = append(t.rows, f.keep(t, row, used))
 			}
 			return nil
 		})
@@ -115,6 +127,9 @@ func (f *file) addTable(list *imports.SheetList, choices ListChoices) (t *table,
 		}
 		if role == roleStatus && asksIfAlive(list.Columns[i]) {
 			t.alive = append(t.alive, i)
+		}
+		if role == roleAmount {
+			t.moneyUnit = list.MoneyUnit(i)
 		}
 		shown = append(shown, f.column(heading, role))
 		if role != "" && len(used) < maxUsedColumns {
@@ -153,19 +168,21 @@ var rolesWithoutMentions = []Role{roleName, roleGivenName, roleHead, roleHeadSta
 
 var birthRoles = []Role{roleBorn, roleMale, roleFemale, roleHeadBorn}
 
-func (f *file) keep(t *table, row sheet.Row, kind imports.RowKind, used []int) rawRow {
-	raw := rawRow{number: row.Number, position: f.rows, kind: kind, cells: make([]sheet.Cell, len(used))}
+func (f *file) keep(t *table, row listrows.Row, used []int) rawRow {
+	raw := rawRow{number: row.Number, position: f.rows, kind: row.Kind, hidden: row.Hidden}
+	raw.cells = make([]sheet.Cell, len(used))
+	raw.absence, raw.context = row.Absence()
 	for i, column := range used {
 		c := row.At(column)
 		raw.cells[i] = sheet.Cell{Text: tidy(c.Text), Kind: c.Kind, Repeated: c.Repeated}
 		if slices.Contains(t.alive, column) && answerNo.MatchString(names.Folded(c.Text)) {
 			raw.cells[i].Text = "Đã chết"
 		}
-		if kind == imports.DataRow && slices.Contains(birthRoles, t.roles[i]) {
+		if row.Kind == listrows.Data && slices.Contains(birthRoles, t.roles[i]) {
 			f.days.Observe(raw.cells[i])
 		}
 	}
-	raw.strayDeath, raw.mention = strayDeath(row, t.watched), mentionOfDeath(row, t.others)
+	raw.strayDeath, raw.mention = strayDeath(row.Row, t.watched), mentionOfDeath(row.Row, t.others)
 	if texts := row.Filled(); len(texts) <= maxLabelCells {
 		raw.label = texts
 	}

@@ -41,6 +41,7 @@ const (
 	roleNote            Role = "note"   // is stored with a resident, and may say that she has died or left
 	roleStatus          Role = "status" // may say that too, and isn't stored
 	roleDied            Role = "died"   // the date of a death, or a tick
+	roleLeft            Role = "left"   // when or where she has moved away, or a tick
 
 	// These describe the household's head, in whichever member's row they stand.
 	roleHeadNumber Role = "head_number"
@@ -88,7 +89,7 @@ const (
 // headingRules are tried in their order.
 var headingRules = []headingRule{
 	rule(roleNote, `^(ghi chu|chu thich|nhan xet)\b.*`, ""),
-	rule(roleRelation, `^(moi )?(quan he|qh)( voi| vs)? (chu ho|ch)\b.*|^(moi )?(quan he|qh)\b`, "voi"),
+	rule(roleRelation, `^(moi )?(quan he|m?qh)( voi| vs)? (chu ho|ch)\b.*|^(moi )?(quan he|m?qh)\b`, "voi"),
 	rule(roleHouseholdSerial, serialWords+` (ho|chu ho)\b|^ho so$|^ho$`, "ngheo can"),
 	rule(roleSerial, serialWords+`\b`, "chung danh sach"),
 	rule(roleHouseholdCode, `^ma (so |dinh danh )?ho\b|\b(so ho khau|shk|hshk)\b`, "so ma ngheo can"),
@@ -100,6 +101,7 @@ var headingRules = []headingRule{
 	rule(roleBorn, `\b(ngay|nam) sinh\b|^sinh (ngay|nam)\b|^(ns|ntns)\b`, "ngay thang nam tuoi dd mm yyyy duong lich"),
 	rule(roleDied, `\b(`+deathWords+`)\b|^(da|ngay|nam|thang|(ngay )?thang nam|thoi (gian|diem)) mat\b`,
 		"da ngay thang nam thoi gian diem mat"),
+	rule(roleLeft, `\b(chuyen (di|khau)|cat khau|xoa (dang ky )?thuong tru)\b`, "da ngay thang nam thoi gian diem noi"),
 	rule(roleSex, `^(gioi( tinh)?|gt|nam nu)\b`, "nam nu la"),
 	rule(roleName, `^(ho (va )?ten|ten) .*\b(thanh vien|nhan khau)\b|^(cac )?thanh vien\b`, "ngheo can"),
 	rule(roleHead, `^((ho (va )?)?ten (cua )?|la |thong tin (ve )?)?chu ho\b`, "ngheo can"),
@@ -180,11 +182,11 @@ func roleOfHeadings(path []string) Role {
 var headRoles = map[Role]Role{
 	roleNumber: roleHeadNumber, roleBorn: roleHeadBorn, roleMale: roleHeadBorn, roleFemale: roleHeadBorn,
 	roleSex: roleHeadSex, roleNote: roleHeadStatus, roleStatus: roleHeadStatus, rolePhone: roleHeadPhone,
-	roleDay: "", roleMonth: "", roleDied: "", roleGivenName: "", roleEthnicity: "",
+	roleDay: "", roleMonth: "", roleDied: "", roleLeft: "", roleGivenName: "", roleEthnicity: "",
 }
 
 // repeatable are the roles that several columns may have.
-var repeatable = []Role{roleBorn, roleNumber, roleNote, roleStatus, roleDied, roleHeadBorn, roleHeadNumber}
+var repeatable = []Role{roleBorn, roleNumber, roleNote, roleStatus, roleDied, roleLeft, roleHeadBorn, roleHeadNumber}
 
 // proposeRoles gives each column the role that its heading and its neighbours suggest.
 func proposeRoles(columns []imports.ListColumn) []Role {

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/imports"
+	"github.com/vungxa/vungxa/node/internal/base/listrows"
 	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/sheet"
@@ -83,20 +83,36 @@ func (rd *reader) readNotes(t *table, raw rawRow, r *row, remarks ...string) {
 		}
 	}
 	said := slices.Concat(notes, deaths, t.texts(raw, roleStatus), remarks, []string{raw.strayDeath})
+	if raw.absence == listrows.Died {
+		said = append(said, "Đã chết ("+short(raw.context)+")")
+	}
 	r.mention = raw.mention
 	for _, text := range said {
 		r.noteDeath(text)
 	}
 	switch left := slices.IndexFunc(said, moved.MatchString); {
 	case r.death != "": // Such a row is often struck through as well.
-	case raw.kind == imports.StruckRow:
+	case raw.kind == listrows.Struck:
 		r.crossedOut = true
 		r.refuse(new(node.Textf("Dòng này bị gạch.", "The row is struck through.")))
 	case left >= 0:
 		r.crossedOut = true
 		r.refuse(new(node.Textf("Danh sách ghi chú “%s”.", "The list notes “%s”.", short(said[left]))))
+	case raw.absence == listrows.Unclear:
+		r.doubt = new(node.Textf("Dòng này nằm dưới “%s”.", "The row stands under “%s”.", short(raw.context)))
+	case raw.absence != listrows.Present:
+		r.crossedOut = true
+		r.refuse(new(node.Textf("Dòng này nằm dưới “%s”.", "The row stands under “%s”.", short(raw.context))))
+	case slices.ContainsFunc(t.texts(raw, roleLeft), tellsOfLeaving):
+		r.doubt = new(node.Textf("Danh sách ghi người này đã chuyển đi: “%s”.",
+			"The list notes that this person has left: “%s”.", short(t.text(raw, roleLeft))))
+	case raw.hidden:
+		r.remark(new(node.Textf("Dòng này đang bị ẩn hoặc bị lọc trong Excel.",
+			"The row is hidden or filtered out in Excel.")))
 	}
 }
+
+func tellsOfLeaving(text string) bool { return !answerNo.MatchString(names.Folded(text)) }
 
 func namesTheHead(note string) bool { return names.Folded(note) == "chu ho" }
 

@@ -260,6 +260,7 @@ func (p *planner) plan() (err error) {
 	if p.preview.Problem = p.checkWords(); len(p.words) > maxWords {
 		return nil
 	}
+	p.holdDoubtfulRows()
 	if err := p.compareWithCopies(); err != nil {
 		return err
 	}
@@ -274,6 +275,16 @@ func (p *planner) plan() (err error) {
 	p.reportRows()
 	p.preview.Plan = fmt.Sprintf("%.12x", p.sum.Sum(nil))
 	return err
+}
+
+// holdDoubtfulRows sets aside the rows of people who may have died or left, unless the officer takes them. Such a row
+// changes nothing: it adds nobody, and doesn't make its person count as missing from the list.
+func (p *planner) holdDoubtfulRows() {
+	for r := range p.accepted {
+		if r.doubt != nil && !p.hold("doubt/"+strconv.Itoa(r.position), p.lineOf(r), *r.doubt) {
+			r.refuse(r.doubt)
+		}
+	}
 }
 
 // checkWords shows the list's words, and plans the hamlets that the officer adds.
@@ -303,6 +314,9 @@ func (p *planner) reportRows() {
 	for _, f := range p.families {
 		before := counts.People
 		for _, r := range f.rows {
+			if r.refusal != nil && r.refusal == r.doubt {
+				continue // It was reported as held.
+			}
 			if r.refusal != nil {
 				p.report(outcomeRefused, p.lineOf(r), r.refusal)
 				if r.death != "" && !r.crossedOut { // It can't be recorded from this row, but must be seen.

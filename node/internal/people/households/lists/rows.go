@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/imports"
+	"github.com/vungxa/vungxa/node/internal/base/listrows"
 	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/sheet"
@@ -35,8 +35,9 @@ type row struct {
 	ofHead           headCells
 	family           *family
 	refusal          *node.Text
-	crossedOut       bool // the list itself says that she no longer belongs to it
-	unmatched        bool // it is in a poverty list, and no household was found for it
+	doubt            *node.Text // why she may have died or left; an officer decides whether the row counts
+	crossedOut       bool       // the list itself says that she no longer belongs to it
+	unmatched        bool       // it is in a poverty list, and no household was found for it
 	remarks          []node.Text
 	match            *record
 	startsNewSection bool
@@ -85,6 +86,9 @@ func (rd *reader) firstSection(t *table) (s section) {
 		}
 	}
 	name, ofResidents := short(tidy(t.sheet)), rd.kind == households.ResidentList
+	if listrows.AbsenceIn(name) != listrows.Present {
+		return s
+	}
 	switch {
 	case rd.knownHamlet(name) != "", s.hamlet == "" && ofResidents && len(rd.tables) > 1:
 		s.hamlet = name
@@ -99,18 +103,13 @@ func (rd *reader) firstSection(t *table) (s section) {
 
 var (
 	sectionMark = regexp.MustCompile(`^(?:([IVXL]+|[A-H])|\d\d?)(?:[./)]\s*|\s+[-–]\s+|$)`)
-	totalRow    = regexp.MustCompile(`(?i)^(?:tổng|cộng)(?:[\s:]|$)`)
 	countCell   = regexp.MustCompile(`^[\d.,]+(?: \p{L}+){0,2}$`)
 )
 
 // readHeading reports whether a row is no person. If it heads a hamlet or a group, it changes the section.
 func (rd *reader) readHeading(t *table, raw rawRow, s *section) bool {
-	isFrame := raw.kind == imports.FrameRow
-	name := cmp.Or(t.text(raw, roleName), t.text(raw, roleHead))
-	if totalRow.MatchString(name) || totalRow.MatchString(t.text(raw, roleSerial)) {
-		return true
-	}
-	if raw.label == nil {
+	isFrame := raw.kind.IsFrame()
+	if raw.label == nil || raw.kind == listrows.Total {
 		return isFrame
 	}
 	texts := slices.Clone(raw.label)
@@ -130,7 +129,7 @@ func (rd *reader) readHeading(t *table, raw rawRow, s *section) bool {
 	text, lettered := tidy(texts[0]), mark != nil && mark[1] != ""
 	needsGroups := rd.topic() != "" && !t.has(roleKind) && !t.has(roleClass) && !t.has(rolePoor)
 	switch {
-	case totalRow.MatchString(text):
+	case isFrame && text == raw.context: // It says that they have died or left, and not where they lived.
 	case hamletPrefix.MatchString(text), rd.knownHamlet(rd.hamletIn(text)) != "":
 		s.hamlet = rd.hamletIn(text)
 	case rd.guess(rd.topic(), text) != "", lettered && needsGroups:
@@ -192,7 +191,7 @@ func (rd *reader) readPerson(t *table, raw rawRow, r *row) {
 	}
 	name, remark := splitRemark(name + " " + t.text(raw, roleGivenName))
 	relation, relationRemark := splitRemark(t.text(raw, roleRelation))
-	if raw.kind == imports.ShiftedRow {
+	if raw.kind == listrows.Shifted {
 		r.refuse(new(node.Textf("Dòng này thừa hoặc thiếu ô, nên các giá trị bị lệch cột.",
 			"The row has too many or too few values, so they aren't under their headings.")))
 	}
@@ -235,7 +234,7 @@ func (rd *reader) groupWord(t *table, raw rawRow) string {
 func (rd *reader) readPayment(t *table, raw rawRow, r *row) {
 	var fault *node.Text
 	r.payeeNumber = short(t.text(raw, rolePayeeNumber))
-	r.amount, fault = readAmount(t.text(raw, roleAmount))
+	r.amount, fault = readAmount(withUnit(t.cell(raw, roleAmount), t.moneyUnit))
 	r.remark(fault)
 	r.from, fault = readMonth(t.cell(raw, roleFrom), &rd.days, rd.today)
 	r.remark(fault)

@@ -87,6 +87,9 @@ func readBorn(c sheet.Cell, days *imports.Days, today time.Time) (households.Bor
 				"“%s” may have the day or the month first. Choose the order of dates.", short(c.Text)))
 		case !ok:
 			return "", new(node.Textf("Không đọc được ngày sinh “%s”.", "The birth “%s” can't be read.", short(c.Text)))
+		case c.Kind == sheet.Date && day.Year() < 1905: // a stray small number in a column of dates
+			return "", new(node.Textf("Ngày sinh “%s” không thể đúng.", "The birth “%s” can't be right.",
+				households.ShowDay(day.Format(time.DateOnly))))
 		case day.Year() == 1905: // Excel shows a year that is typed into a column of dates as a day of 1905.
 			born = strconv.Itoa(int(day.Sub(sheet.FromSerial(1900)).Hours()/24) + 1900)
 		default:
@@ -170,6 +173,23 @@ func readMonth(c sheet.Cell, days *imports.Days, today time.Time) (string, *node
 }
 
 var amountInDong = regexp.MustCompile(`^(\d{1,3}(?:[.,' ]\d{3})+|\d{5,9})(?:[.,]0{1,2})? ?(?:đ|đồng|vnđ|vnd)?$`)
+
+var smallAmount = regexp.MustCompile(`^\d{1,4}(?:[.,]\d{1,2})?$`)
+
+// withUnit applies a heading's unit to an amount. One that is too large for that unit stays as it is.
+func withUnit(c sheet.Cell, unit float64) string {
+	text := c.Text
+	if c.Kind == sheet.Text && unit == 1e3 {
+		text = thousands.ReplaceAllString(text, "$1$2")
+	}
+	n, err := strconv.ParseFloat(strings.Replace(text, ",", ".", 1), 64)
+	if unit <= 1 || err != nil || c.Kind != sheet.Number && !smallAmount.MatchString(text) || n*unit >= 1e8 {
+		return c.Text
+	}
+	return strconv.FormatFloat(n*unit, 'f', 0, 64)
+}
+
+var thousands = regexp.MustCompile(`^(\d)[.,](\d{3})$`)
 
 // readAmount reads đồng. A small amount may be meant in thousands, so it is left out.
 func readAmount(text string) (int64, *node.Text) {

@@ -38,6 +38,7 @@ type ListPreview struct {
 	Words   jsontype.List[ListWord]       `json:"words"`
 	Problem *node.Text                    `json:"problem,omitempty" doc:"Why the list can't be imported as it is."`
 	Notes   jsontype.List[node.Text]      `json:"notes"`
+	Account jsontype.List[node.Text]      `json:"account" doc:"The sheets and rows that are no people, and totals that agree."`
 	Counts  ListCounts                    `json:"counts"`
 	Lines   jsontype.List[ComparedLine]   `json:"lines" doc:"The first 1,000 of each outcome."`
 	Saves   int                           `json:"saves" doc:"Records to write; 0 if the list is imported already."`

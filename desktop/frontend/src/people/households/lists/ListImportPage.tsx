@@ -22,6 +22,8 @@ import { Reading } from '../../../base/ui/Reading'
 import { useSeesResidents } from '../rights'
 import { ListColumns, ListWords } from './ListColumns'
 import { ListLines } from './ListLines'
+import { capital } from '../../../base/format/text'
+import { FileNotes } from '../../../feature/sheets/FileNotes'
 import css from './lists.module.css'
 import { useListImport, type ListImport } from './useListImport'
 
@@ -69,11 +71,12 @@ function Steps({ schema }: { schema: Schema }) {
               {preview.problem !== undefined && <Note tone={asks ? 'wait' : 'bad'}>{label(preview.problem)}</Note>}
               {preview.notes.map((note) => (
                 <Note key={note.vi} tone="wait">
-                  {label(note)}
+                  {capital(label(note))}
                 </Note>
               ))}
               <ListWords schema={schema} preview={preview} steps={steps} />
               {!asks && <ListLines preview={preview} steps={steps} />}
+              <FileNotes notes={preview.account} />
               <ListColumns preview={preview} steps={steps} />
             </fieldset>
           </div>

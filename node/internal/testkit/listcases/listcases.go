@@ -1,0 +1,118 @@
+// Package listcases is the one suite of untidy lists that every importer has to read alike.
+//
+// An importer's test describes its columns in an [Importer], and calls [Run]. Each case builds a workbook with the same
+// three entries and one kind of clutter around them, such as subtotals or a hidden sheet. The importer must take those
+// three, and its preview must account for the rest. A new rule in package listrows gets a case here.
+package listcases
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/xuri/excelize/v2"
+
+	"github.com/vungxa/vungxa/node/internal/base/listrows"
+)
+
+// Importer describes the lists of one importer. Their columns are a serial number, a name, any others, and a number.
+type Importer struct {
+	Headings string // those after the serial's, divided by bars
+	// Between returns an entry's cells between its name and its number, divided by bars.
+	Between func(serial int) string
+	Number  int // of each entry
+	// Read returns the names that would be taken, and all that a preview says beside them, in English.
+	Read func(t *testing.T, file []byte) (names []string, said string, err error)
+	// HasNoPreview is set for an importer that takes a whole file or refuses it.
+	HasNoPreview bool
+}
+
+var people = []string{"Lò Văn Một", "Tống Thị Hai", "Công Văn Ba"}
+
+// Run tries each case on an importer.
+func Run(t *testing.T, im Importer) {
+	header := "STT|" + im.Headings
+	gap := strings.Repeat("|", strings.Count(header, "|")-1)
+	entry := func(n int) string { return fmt.Sprintf("%d|%s|%s|%d", n, people[n-1], im.Between(n), im.Number) }
+	sum := func(label string, entries int) string { return fmt.Sprintf("|%s%s%d", label, gap, entries*im.Number) }
+	for name, c := range map[string]struct {
+		rows []string
+		says string
+	}{
+		"a letterhead and signatures": {rows: []string{"UBND XÃ THỬ", "DANH SÁCH", header, entry(1), entry(2), entry(3),
+			"|Người lập", "|Vi Văn Ký"}},
+		"sections":           {rows: []string{header, "I|Nhóm một", entry(1), entry(2), "II|Nhóm hai", entry(3)}},
+		"the headings again": {rows: []string{header, entry(1), header, entry(2), entry(3)}},
+		"a subtotal with values filled down": {rows: []string{header, entry(1), entry(2),
+			fmt.Sprintf("|Cộng xã Cô Ba|%s|%d", im.Between(2), 2*im.Number), entry(3)}, says: "row 4 agree"},
+		"a total without a label": {rows: []string{header, entry(1), entry(2), entry(3), sum("", 3)}, says: "row 5 agree"},
+		"a total above the rows": {
+			rows: []string{header, sum("Tổng cộng", 3), entry(1), entry(2), entry(3)}, says: "row 2 agree"},
+		"a wrong total": {
+			rows: []string{header, entry(1), entry(2), entry(3), sum("Tổng cộng", 7)}, says: "row 5 gives the total"},
+		"a further sheet": {
+			rows: []string{header, entry(1), entry(2), entry(3), "#Ghi chú", "Lập theo mẫu"}, says: "“Ghi chú” isn't read"},
+		"a hidden sheet": {
+			rows: []string{header, entry(1), entry(2), entry(3), "#Ẩn", header, entry(1)}, says: "because it is hidden"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			names, said, err := im.Read(t, workbook(t, c.rows...))
+			if err != nil || !sameNames(names, people) || !im.HasNoPreview && !strings.Contains(said, c.says) {
+				t.Errorf("it takes %q, and says %q, %v; want all three, and %q", names, said, err, c.says)
+			}
+		})
+	}
+	t.Run("a struck row", func(t *testing.T) {
+		names, _, err := im.Read(t, workbook(t, header, entry(1), "~"+entry(2), entry(3)))
+		if slices.Contains(names, people[1]) || (err != nil) != im.HasNoPreview || err == nil && len(names) != 2 {
+			t.Errorf("it takes %q, %v", names, err)
+		}
+	})
+	t.Run("halves side by side", func(t *testing.T) {
+		_, _, err := im.Read(t, workbook(t, header+"|"+header, entry(1)+"|"+entry(2)))
+		if err == nil || !strings.Contains(err.Error(), listrows.ErrHalves.Message.EN) {
+			t.Errorf("got %v", err)
+		}
+	})
+}
+
+// workbook makes a file of rows whose cells are divided by bars. A row that begins with ~ is struck through. One that
+// begins with # starts a sheet, which is hidden if it is named Ẩn.
+func workbook(t *testing.T, rows ...string) []byte {
+	f := excelize.NewFile()
+	struck, err := f.NewStyle(&excelize.Style{Font: &excelize.Font{Strike: true}})
+	name, number := "Sheet1", 0
+	for _, row := range rows {
+		if next, begins := strings.CutPrefix(row, "#"); begins {
+			_, failed := f.NewSheet(next)
+			name, number, err = next, 0, errors.Join(err, failed, f.SetSheetVisible(next, next != "Ẩn"))
+			continue
+		}
+		number++
+		row, isStruck := strings.CutPrefix(row, "~")
+		var cells []any
+		for text := range strings.SplitSeq(row, "|") {
+			if n, notNumber := strconv.Atoi(text); notNumber == nil {
+				cells = append(cells, n)
+			} else {
+				cells = append(cells, text)
+			}
+		}
+		first := "A" + strconv.Itoa(number)
+		if err = errors.Join(err, f.SetSheetRow(name, first, &cells)); isStruck {
+			err = errors.Join(err, f.SetCellStyle(name, first, "Z"+strconv.Itoa(number), struck))
+		}
+	}
+	content, failed := f.WriteToBuffer()
+	if err := errors.Join(err, failed); err != nil {
+		t.Fatal(err)
+	}
+	return content.Bytes()
+}
+
+func sameNames(a, b []string) bool {
+	return slices.Equal(slices.Sorted(slices.Values(a)), slices.Sorted(slices.Values(b)))
+}
