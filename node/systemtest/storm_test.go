@@ -135,6 +135,12 @@ func TestADisasterReportGetsPastAMainMachineThatIsOffOrLocked(t *testing.T) {
 	wantLocked(t, province.page, "")
 
 	main.startLocked()
+	lockedMain := main.process
+	defer func() {
+		if t.Failed() { // It says there if another program took its port while it was off.
+			t.Logf("the locked main machine's log: %s", lockedMain.err.String())
+		}
+	}()
 	locked := payload.MainMachine{Locked: true, Sending: payload.SendingDirect, RecordsOnly: true}
 	wantMainAway(t, pc.page, locked, true)
 	wantLocked(t, province.page, "Máy chính")

@@ -106,7 +106,10 @@ func (c *Caller) Part() part.Part {
 			Changed: []func() <-chan struct{}{peersChanged, c.cfg.Engine.Changed},
 			Backoff: loop.Backoff{Max: grace},
 		},
-		{Name: "fallback.look", Run: c.look, Next: c.nextLook, Wake: c.wakeLook},
+		{
+			Name: "fallback.look", Run: c.look, Next: c.nextLook, Wake: c.wakeLook,
+			Changed: []func() <-chan struct{}{peersChanged},
+		},
 	}}
 }
 
@@ -163,9 +166,6 @@ func (c *Caller) follow(context.Context) error {
 	connected := slices.ContainsFunc(c.mains(), func(main replica.State) bool {
 		return isThere(main) && !(last.Revoked && last.From == main.Device.String())
 	})
-	if connected != c.timing.connected {
-		c.wakeLook.Notify()
-	}
 	due := c.timing.step(c.cfg.Elapsed(), connected, c.urgent)
 	usable := c.usable(last.Servers)
 	var wanted []home.Peer
