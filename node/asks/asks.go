@@ -53,14 +53,16 @@ type Ask struct {
 	Open      bool           `json:"open" doc:"An office still owes its reply."`
 	Overdue   bool           `json:"overdue" doc:"It is open after its last day."`
 	Counts    map[string]int `json:"counts" doc:"Offices by their state."`
+	Troubled  int            `json:"troubled,omitempty" doc:"How many offices' checks have found a problem."`
 	Offices   []AskedOffice  `json:"offices,omitempty" nullable:"false"`
 }
 
 // AskedOffice is the status of a province's request in one office.
 type AskedOffice struct {
-	Commune string     `json:"commune"`
-	State   string     `json:"state" enum:"queued,arrived,failed,answered" doc:"arrived: one of its machines has signed for it; failed: a machine tried, and needs a person."`
-	Replies []AskReply `json:"replies,omitempty" nullable:"false"`
+	Commune  string     `json:"commune"`
+	State    string     `json:"state" enum:"queued,arrived,failed,answered" doc:"arrived: one of its machines has signed for it; failed: a machine tried, and needs a person."`
+	Troubled bool       `json:"troubled,omitempty" doc:"A check on one of its machines has found a problem."`
+	Replies  []AskReply `json:"replies,omitempty" nullable:"false"`
 }
 
 // AskReply is an officer's or a machine's reply to a province's request.
@@ -77,6 +79,11 @@ type AskReply struct {
 
 func (r AskReply) settles() bool {
 	return r.Outcome != NoPlace && r.Outcome != Unplugged && r.Outcome != Failed
+}
+
+func (r AskReply) hasProblem() bool {
+	return r.Report != nil && (r.Report.Omitted > 0 ||
+		slices.ContainsFunc(r.Report.Findings, func(f CheckFinding) bool { return f.Result != "ok" }))
 }
 
 // MachineState describes a machine for the province's support staff. It has no personal data.
@@ -154,6 +161,9 @@ func askOf(copies []engine.Placed, replied map[replyKey][]AskReply, today string
 		office.State = string(downlink.StatusOf(p, answered))
 		if !answered && len(office.Replies) > 0 {
 			office.State = Failed
+		}
+		if office.Troubled = slices.ContainsFunc(office.Replies, AskReply.hasProblem); office.Troubled {
+			a.Troubled++
 		}
 		a.Offices = append(a.Offices, office)
 		a.Counts[office.State]++

@@ -47,6 +47,21 @@ func TestEachCheckRunsOnceAndAnswersAllRequestsOfItsKind(t *testing.T) {
 	}
 }
 
+func TestAnOfficeIsTroubledIfAnyOfItsMachinesFindsAProblem(t *testing.T) {
+	f := newFixture(t)
+	id := testkit.Must(f.send(asks.Doctor, "", both[0]))
+	f.sync()
+	for _, machine := range []struct{ name, result, want string }{
+		{"box", "ok", "[0 false]"}, {"laptop", "warning", "[1 true]"}, {"pc", "ok", "[1 true]"},
+	} {
+		f.office.Device = machine.name
+		f.runChecks(asks.CheckFinding{ID: "disk", Result: machine.result})
+		f.sync()
+		ask := testkit.Must(f.province.Ask(id))
+		testkit.Equal(t, "after the "+machine.name, []any{ask.Troubled, ask.Offices[0].Troubled}, machine.want)
+	}
+}
+
 func TestEveryMachineAnswersACheckUntilItsLastDay(t *testing.T) {
 	f := newFixture(t)
 	id := testkit.Must(f.send(asks.Doctor, "", both[0]))

@@ -6409,6 +6409,11 @@ export interface components {
             /** @description It is open after its last day. */
             overdue: boolean;
             text: string;
+            /**
+             * Format: int64
+             * @description How many offices' checks have found a problem.
+             */
+            troubled?: number;
             withdrawn: boolean;
         };
         AskHelpInputBody: {
@@ -6450,6 +6455,8 @@ export interface components {
              * @enum {string}
              */
             state: "queued" | "arrived" | "failed" | "answered";
+            /** @description A check on one of its machines has found a problem. */
+            troubled?: boolean;
         };
         Asks: {
             /** @description Open ones first, then the newest. They list their offices if the answer is about one commune. */

@@ -66,6 +66,7 @@ export const asksVi = {
     queued: 'chờ kết nối',
     arrived: 'đã nhận nhưng chưa trả lời',
     failed: 'chưa làm được',
+    troubled: 'có vấn đề',
   },
   answered: {
     question: 'đã trả lời',
@@ -188,6 +189,7 @@ export const asksEn: typeof asksVi = {
     queued: 'awaiting the next contact',
     arrived: 'received without a reply',
     failed: "couldn't do it",
+    troubled: 'with problems',
   },
   answered: {
     question: 'replied',

@@ -2,7 +2,7 @@
 import { Button } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import type { Ask } from '../../base/api/asks'
+import type { Ask, AskedOffice } from '../../base/api/asks'
 import { useApi } from '../../base/api/queries'
 import { paths } from '../../base/ui/router'
 import { folded } from '../../base/format/fold'
@@ -18,7 +18,7 @@ import { FilterInput } from '../../base/ui/FilterInput'
 import css from './asks.module.css'
 import { Due, Replies, Said } from './parts'
 import { useSend } from './queries'
-import { brief, countsText, replyText, states, stateText } from './words'
+import { brief, countsText, officeText, replyText, states } from './words'
 
 export function AskRows({ asks }: { asks: Ask[] }) {
   const { t } = useWords()
@@ -31,7 +31,7 @@ export function AskRows({ asks }: { asks: Ask[] }) {
       cell: (ask) => (
         <div className={css.said}>
           {brief(ask.text)}
-          <small>{ask.offices?.[0] === undefined ? countsText(ask, t) : stateText(ask, ask.offices[0].state, t)}</small>
+          <small>{ask.offices?.[0] === undefined ? countsText(ask, t) : officeText(ask, ask.offices[0], t)}</small>
           <div className={css.replies}>
             <Replies office={ask.offices?.[0]} />
           </div>
@@ -68,6 +68,8 @@ export function AskRows({ asks }: { asks: Ask[] }) {
 
 const tones = { answered: 'ok', failed: 'bad', arrived: 'wait', queued: 'plain' } as const
 
+const urgency = ({ state, troubled }: AskedOffice) => (troubled === true ? -1 : states.indexOf(state))
+
 function EachOffice({ id }: { id: string }) {
   const { t, label } = useWords()
   const api = useApi()
@@ -83,12 +85,11 @@ function EachOffice({ id }: { id: string }) {
     .map((office) => ({
       ...office,
       name: nameOf(office.commune),
+      standing: officeText(ask, office, t),
       late: ask.overdue && office.state !== 'answered' ? t('asks.overdue') : '',
     }))
-    .filter(({ name, state, late }) =>
-      folded(`${name} ${stateText(ask, state, t)} ${late}`).includes(folded(find.trim())),
-    )
-    .sort((a, b) => states.indexOf(a.state) - states.indexOf(b.state) || a.name.localeCompare(b.name, 'vi'))
+    .filter(({ name, standing, late }) => folded(`${name} ${standing} ${late}`).includes(folded(find.trim())))
+    .sort((a, b) => urgency(a) - urgency(b) || a.name.localeCompare(b.name, 'vi'))
   const columns: Column<(typeof rows)[number]>[] = [
     { id: 'name', header: t('asks.commune'), width: 'fit', sortable: 'asc', value: ({ name }) => name },
     {
@@ -97,10 +98,11 @@ function EachOffice({ id }: { id: string }) {
       kind: 'badge',
       width: 'fit',
       sortable: 'asc',
-      value: ({ state, late }) => `${stateText(ask, state, t)} ${late}`.trim(),
-      cell: ({ state, late }) => (
+      value: ({ standing, late }) => `${standing} ${late}`.trim(),
+      cell: ({ state, troubled, standing, late }) => (
         <>
-          <Chip tone={tones[state]}>{stateText(ask, state, t)}</Chip> {late !== '' && <Chip tone="bad">{late}</Chip>}
+          <Chip tone={troubled === true ? 'bad' : tones[state]}>{standing}</Chip>{' '}
+          {late !== '' && <Chip tone="bad">{late}</Chip>}
         </>
       ),
     },

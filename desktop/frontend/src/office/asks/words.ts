@@ -10,8 +10,12 @@ export const isForPeople = (kind: Ask['kind']) => kind === 'question' || kind ==
 
 export const brief = (text: string) => shortened(text, 120).replace(/\s+/g, ' ')
 
-export const stateText = (ask: Ask, state: AskedOffice['state'], t: Translate) =>
+const stateText = (ask: Ask, state: AskedOffice['state'], t: Translate) =>
   t(state === 'answered' ? `asks.answered.${ask.kind}` : `asks.state.${state}`)
+
+/** A check that has found a problem isn't merely done. */
+export const officeText = (ask: Ask, { state, troubled }: AskedOffice, t: Translate) =>
+  troubled === true ? t('asks.state.troubled') : stateText(ask, state, t)
 
 export function replyText({ outcome, text, report }: AskReply, t: Translate): string {
   if (outcome === 'said') return text
@@ -25,5 +29,6 @@ export function countsText(ask: Ask, t: Translate): string {
   const parts = states
     .filter((state) => state in ask.counts)
     .map((state) => `${ask.counts[state] ?? 0} ${stateText(ask, state, t)}`)
-  return `${t('asks.communes', { n: all })} · ${parts.join(', ')}`
+  const troubled = ask.troubled === undefined ? '' : ` · ${ask.troubled} ${t('asks.state.troubled')}`
+  return `${t('asks.communes', { n: all })} · ${parts.join(', ')}${troubled}`
 }
