@@ -44,6 +44,7 @@ type findItem struct {
 	Due        optional[mark] `json:"due"`
 	Suggested  *sureness      `json:"suggested,omitempty" doc:"Present if the machine has guessed it from the words."`
 	Unsure     bool           `json:"unsure,omitempty" doc:"It may well not be what was meant: don't preselect it."`
+	Passage    *passage       `json:"passage,omitempty" doc:"Where the record's files have the words."`
 }
 
 func (s *server) find(ctx context.Context, _ route.Caller, in *wordsInput) (findAnswer, error) {
@@ -73,7 +74,11 @@ func (s *server) find(ctx context.Context, _ route.Caller, in *wordsInput) (find
 	for _, r := range found.Records {
 		group := findGroup{Kind: groupRecords, Collection: r.Collection.ID, Total: r.Total}
 		for _, v := range r.Views {
-			group.Items = append(group.Items, s.foundRecord(r.Collection, v))
+			item := s.foundRecord(r.Collection, v)
+			if item.Passage, err = s.passageOf(r.Collection, v, words); err != nil {
+				return findAnswer{}, err
+			}
+			group.Items = append(group.Items, item)
 		}
 		groups = append(groups, group)
 	}

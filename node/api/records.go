@@ -66,6 +66,8 @@ type recordAnswer struct {
 	Whose   string `json:"whose,omitempty" doc:"Where the title field is a code: the title of the record that this one came from, or its person's name."`
 	Task    *task  `json:"task,omitempty" doc:"In lists that ask for it."`
 
+	Passage *passage `json:"passage,omitempty" doc:"In a search by text: where the record's files have it."`
+
 	OfficerNames map[string]string `json:"officer_names,omitempty" doc:"At a province, by sign-in name. Not in lists."`
 
 	Erased list[string] `json:"erased,omitempty" doc:"Fields that were erased for good, and take no value again."`
@@ -194,6 +196,9 @@ func (s *server) search(ctx context.Context, _ route.Caller, in *searchInput) (p
 	for _, v := range page.Items {
 		r := s.recordOf(c, v)
 		if err := s.addWhose(ctx, c, v, &r); err != nil {
+			return pageAnswer{}, err
+		}
+		if r.Passage, err = s.passageOf(c, v, q.Text); err != nil {
 			return pageAnswer{}, err
 		}
 		if in.Body.Progress {

@@ -127,7 +127,7 @@ func (d *Daemon) officeParts() []part.Part {
 		d.signaturesPart(),
 		d.templatesPart(),
 		(&cash.Service{Pack: d.Pack, Engine: d.engine}).Part(),
-		(&reading.Service{Engine: d.engine, HasFile: d.attachments.Has}).Part(),
+		(&reading.Service{Engine: d.engine, Store: d.store, Pack: d.Pack, HasFile: d.attachments.Has}).Part(),
 		d.benefitsPart(),
 		d.scoresPart(),
 		d.reportsPart(),

@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/attach/refs"
 	"github.com/vungxa/vungxa/node/decisions/erasure"
+	"github.com/vungxa/vungxa/node/internal/base/filetext"
 	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
@@ -16,8 +17,8 @@ import (
 
 // This file turns rules, which name fields, into the orders of erase.go, which name operations.
 
-// EraseFields erases what a rule covers from records, logs, indexes and drafts, and keeps the rule for entries that
-// arrive later. The caller has checked who gave it. Repeating a rule costs one read.
+// EraseFields erases what a rule covers from records, logs, indexes, drafts and files' texts, and keeps the rule for
+// later entries. The caller has checked who gave it. Repeating a rule costs one read.
 //
 // Attachments and older copies in the store's files stay until [Engine.Obey], which is slow and can finish many rules
 // at once. If an entry of the record is damaged, the rest is erased, the error is node.Damaged, and Obey tries again.
@@ -68,7 +69,8 @@ func (e *Engine) addErased(order Erasure) {
 // applyRule erases all that a stored erasure rule covers here. damage reports unreadable data, because of which the
 // rule stays unfinished. The caller holds e.write.
 func (e *Engine) applyRule(rule erasure.Rule) (damage, err error) {
-	if err := errors.Join(e.payOwed(), e.dropDrafts(rule)); err != nil {
+	err = errors.Join(e.payOwed(), e.dropDrafts(rule), unlessDamaged(filetext.Drop(e.cfg.Store, rule.Record)))
+	if err != nil {
 		return nil, err
 	}
 	var order Erasure

@@ -86,6 +86,10 @@ var localKinds = map[string]LocalKind{
 	"view":         {false, Dropped, Expires},
 	"view-log":     {false, Dropped, Expires},
 
+	// The whole texts of documents' files. Without them, the files are read again.
+	"text":       {false, Dropped, Obeys},
+	"text-words": {false, Dropped, Obeys},
+
 	// The attachments that have vanished from this machine, and whether an administrator has accepted that.
 	"filelost": {true, Kept, NoValues},
 

@@ -16,7 +16,8 @@ import (
 const MaxPage = 200
 
 // Query is a search for a page of a collection's records. A record must meet all of its conditions. A year that stands
-// by itself in Text also matches the records of that year, in a collection that is ordered by a date.
+// by itself in Text also matches the records of that year, in a collection that is ordered by a date. In the
+// text of a record's files, the words have to stand side by side, if this machine has read those files.
 type Query struct {
 	Collection string
 	Text       string // all words must match, the last as a prefix; ignores diacritics and how names are split
@@ -129,7 +130,7 @@ type search struct {
 	made  *parts // what the index is made of; nil: there is none yet
 	done  uint64 // records of the index that is being built
 
-	inYear      [][]crdt.RecordID // for a text with a year, one set of the records that it finds; it replaces the text
+	byText      [][]crdt.RecordID // for a phrase or a text with a year, one set of the records that it finds, in its place
 	anySpelling []crdt.RecordID   // unless nil, the records that have the text; it replaces the packed words' bands
 }
 
@@ -167,6 +168,9 @@ func (s *search) current(prefix []byte) error {
 // page returns the record ids on the query's page, and sets found's total count and next cursor.
 func (s *search) page(found *Found) (ids []crdt.RecordID, err error) {
 	if err := s.readYear(); err != nil {
+		return nil, err
+	}
+	if err := s.readPhrase(); err != nil {
 		return nil, err
 	}
 	if err := s.readSpellings(); err != nil {
@@ -229,7 +233,7 @@ func (s *search) page(found *Found) (ids []crdt.RecordID, err error) {
 // sets evaluates the query's conditions that aren't a single index range. A match must be in each of sets, and not in
 // without.
 func (s *search) sets() (sets [][]crdt.RecordID, without []crdt.RecordID, err error) {
-	sets = slices.Clone(s.inYear)
+	sets = slices.Clone(s.byText)
 	if s.anySpelling != nil {
 		sets = append(sets, s.anySpelling)
 	}

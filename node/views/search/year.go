@@ -32,7 +32,7 @@ func (s *search) readYear() error {
 	}
 	year, _ := strconv.Atoi(found[1]) // It has four digits.
 	dated, err := s.withText(strings.Replace(text, found[0], " ", 1), s.wholeYear(date, year)...)
-	s.q.Text, s.inYear = "", [][]crdt.RecordID{sorted(slices.Concat(written, dated))}
+	s.q.Text, s.byText = "", [][]crdt.RecordID{sorted(slices.Concat(written, dated))}
 	return err
 }
 
@@ -46,10 +46,10 @@ func (s *search) wholeYear(date *schema.Field, year int) []Filter {
 	return []Filter{{date.Name, From, start.UnixMilli()}, {date.Name, To, end.UnixMilli()}}
 }
 
-// withText returns the records that have a text and pass some filters, whatever else the query asks.
+// withText returns the records that have a text and pass the query's filters and some more.
 func (s *search) withText(text string, filters ...Filter) ([]crdt.RecordID, error) {
 	part := *s
-	part.q = Query{Text: strings.TrimSpace(text), Filters: filters}
+	part.q = Query{Text: strings.TrimSpace(text), Filters: slices.Concat(s.q.Filters, filters)}
 	if err := part.readSpellings(); err != nil {
 		return nil, err
 	}
@@ -65,9 +65,13 @@ func (s *search) withText(text string, filters ...Filter) ([]crdt.RecordID, erro
 		return nil, err
 	}
 	ids, but, err := part.all(bands, sets...)
-	if err != nil || !but {
-		return ids, err
+	if err == nil && but {
+		var every []crdt.RecordID
+		every, err = s.having(s.sortRows(s.by))
+		ids = those(every, ids, false)
 	}
-	every, err := s.having(s.sortRows(s.by))
-	return those(every, ids, false), err
+	if err != nil {
+		return nil, err
+	}
+	return s.withPhrase(part.q.Text, ids)
 }

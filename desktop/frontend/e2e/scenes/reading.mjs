@@ -84,12 +84,17 @@ export const scenes = [
       await page.locator('[data-files="1"]').getByText('19.pdf').waitFor()
 
       await page.goto(`${box.base}/c/documents`)
-      await as.search(box, 'day cap mo neo')
+      await as.search(box, 'day cap va mo neo')
       await as.until(
         'the documents with these words',
         () => as.total(box),
         (total) => total === 20,
       )
+      equal(await page.locator('main mark').first().textContent(), 'dây cáp và mố neo.')
+      await accessible(page, 'a list with passages')
+      await as.search(box, 'cap mo')
+      await page.locator('main mark').first().waitFor({ state: 'detached' })
+      equal(await page.getByRole('rowheader').filter({ hasText: 'cầu treo' }).count(), 0)
     },
   ],
   [

@@ -11,7 +11,7 @@ import (
 func (o *office) onLaptop() *office {
 	other := *o
 	other.box = o.Laptop("00001")
-	other.service, other.caller.Records = &Service{Engine: other.box.Engine, HasFile: o.service.HasFile}, other.box
+	other.start()
 	o.Sync(o.box, other.box)
 	return &other
 }
@@ -32,7 +32,7 @@ func TestDocumentStaysPendingIfTheLaterOfTwoReadingsIsIncomplete(t *testing.T) {
 	testkit.Check(t, laptop.keep(hashes[1], "Okapi"))
 	o.Sync(o.box, laptop.box)
 	for _, machine := range []*office{o, laptop} {
-		testkit.Equal(t, "found by both files", o.found(machine.box, "quagga okapi"), 1)
+		testkit.Equal(t, "found by both files", o.found(machine.box, "quagga")+o.found(machine.box, "okapi"), 2)
 		testkit.Equal(t, "pending in the end", machine.pending(), 0)
 	}
 }

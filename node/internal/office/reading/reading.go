@@ -2,23 +2,28 @@
 // recognises the words of a scan, keeps the document's words for searching, and finds a file that is registered
 // already.
 //
-// The words are a field of the record, so erasure and the rules on who may see a record cover them. They are saved in
-// the device's bulk log, which syncs after everything that officers save. A document that was dropped or delivered is
-// marked as pending, and any open page of the office then reads its PDFs in the background.
+// The distinct words are a field of the record, so erasure and the rules on who may see a record cover them. They are
+// saved in the device's bulk log, which syncs after everything that officers save. The whole text stays on the machine
+// that has read it (package filetext). So an open page of each machine reads, in the background, every PDF whose text
+// that machine lacks, including those of documents that an earlier release has registered.
 package reading
 
 import (
 	"context"
 	"sync"
+	"time"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/infer"
 	"github.com/vungxa/vungxa/node/infer/scan"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/views/search"
 )
 
@@ -30,24 +35,39 @@ var documents = fields.Declare[struct {
 	Pending fields.Flag `field:"ChoDoc"`
 }]("documents", "")
 
+// maxTextBody has room for the text of 500 full pages.
+const maxTextBody = 4 << 20
+
 const filesField = fields.List("TepDinhKem")
 
 // Service answers from the records that the caller may see.
 type Service struct {
 	Engine  *engine.Engine
+	Store   *store.Store // for the whole texts
+	Pack    func() *schema.Pack
 	HasFile func(attach.Hash) (bool, error) // reports whether an attachment is on this machine
 
-	keeping sync.Mutex // held from reading a document's words until more are saved
+	keeping  sync.Mutex              // held from reading a document's words until more are saved; guards what follows
+	waiting  map[crdt.RecordID]int64 // when each document was made that has files to read, here or on their way
+	counted  bool                    // Follow has looked at all documents
+	revision uint64                  // of the register, as far as Follow has seen it
 }
 
 // Part returns what the feature adds to a node.
-func (s *Service) Part() part.Part { return part.Part{Name: "reading", Routes: Routes(s)} }
+func (s *Service) Part() part.Part {
+	return part.Part{Name: "reading", Routes: Routes(s), Loops: []loop.Loop{
+		{Name: "reading.texts", Watch: []string{documents.Name()}, Delay: time.Minute, Run: s.Follow},
+	}}
+}
 
 // Routes returns the feature's routes. s may be nil if they are only described.
 func Routes(s *Service) []route.Route {
 	words := route.Post("/reading/words", schema.Write, "recognise-words",
 		"The words of a scanned page, with their places. Nothing is saved.")
 	words.MaxBodyBytes, words.Slow = scan.MaxBytes*4/3+1024, true
+	keep := route.Put("/reading/documents/{id}", schema.Write, "keep-document-text",
+		"Make an incoming document searchable by the text of one of its files.")
+	keep.MaxBodyBytes = maxTextBody
 	return []route.Route{
 		route.New(words, s.words),
 		route.New(route.Get("/reading/files/{hash}", schema.Read, "registered-file",
@@ -56,8 +76,7 @@ func Routes(s *Service) []route.Route {
 			"Some incoming documents whose files wait to be read for searching."), s.pending),
 		route.New(route.Get("/reading/documents/{id}", schema.Read, "unread-files",
 			"The PDFs of an incoming document that can't be searched yet."), s.unread),
-		route.New(route.Put("/reading/documents/{id}", schema.Write, "keep-document-text",
-			"Make an incoming document searchable by the text of one of its files."), s.keep),
+		route.New(keep, s.keep),
 	}
 }
 

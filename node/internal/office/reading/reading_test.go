@@ -38,11 +38,19 @@ func newOffice(t *testing.T) *office {
 	t.Parallel()
 	o := &office{World: testkit.NewWorld(t), t: t}
 	o.box = o.Box("00001")
-	o.service = &Service{Engine: o.box.Engine, HasFile: func(attach.Hash) (bool, error) { return !o.onTheirWay, nil }}
-	o.caller.Records, o.caller.Officer.Name = o.box, "Hoa"
+	o.start()
+	o.caller.Officer.Name = "Hoa"
 	o.document = o.box.Create("documents", map[string]any{"TrichYeu": "Báo cáo"})
 	o.hash = o.setFiles("a.pdf")[0]
 	return o
+}
+
+// start gives the machine a new service, as a start of the program does.
+func (o *office) start() {
+	o.caller.Records, o.service = o.box, &Service{
+		Engine: o.box.Engine, Store: o.box.Store, Pack: func() *schema.Pack { return testkit.Pack(o.t) },
+		HasFile: func(attach.Hash) (bool, error) { return !o.onTheirWay, nil },
+	}
 }
 
 // setFiles replaces the document's files, as a delivery would set them, and returns their hashes.
@@ -84,7 +92,7 @@ func TestSearchFindsADocumentByItsWordsOnEveryMachine(t *testing.T) {
 	testkit.Check(t, o.keep(o.hash, letter))
 	laptop := o.Laptop("00001")
 	o.Sync(o.box, laptop)
-	testkit.Equal(t, "found without accents", o.found(o.box, "cau treo quagga"), 1)
+	testkit.Equal(t, "found without accents", o.found(o.box, "cau treo o ban quag"), 1)
 	testkit.Equal(t, "found on the laptop", o.found(laptop, "cầu treo"), 1)
 	testkit.Equal(t, "found by other words", o.found(o.box, "cầu phao"), 0)
 }
@@ -115,7 +123,7 @@ func numbered(format string, n int) string {
 func TestLastWordOfALongTextIsFoundEvenAfterATable(t *testing.T) {
 	o := newOffice(t)
 	testkit.Check(t, o.keep(o.hash, strings.Repeat(numbered("đ%03x", 1500), 20)+numbered("7%05d", 5000)+"Quagga"))
-	for words, want := range map[string]int{"d000 d5db quagga": 1, "700001": 1, "704999": 0, "bao cao": 1} {
+	for words, want := range map[string]int{"d5da d5db": 1, "quagga": 1, "700001": 1, "704999": 0, "bao cao": 1} {
 		testkit.Equal(t, "found by "+words, o.found(o.box, words), want)
 	}
 }
@@ -144,7 +152,8 @@ func TestDocumentIsPendingWhileItHasUnreadPDFsHere(t *testing.T) {
 	testkit.Equal(t, "the unread files", o.unread().Files, hashes[1:2])
 	testkit.Check(t, o.keep(hashes[1], "Okapi"))
 	testkit.Equal(t, "pending in the end", o.pending(), 0)
-	testkit.Equal(t, "found by words of both", o.found(o.box, "quagga okapi"), 1)
+	testkit.Equal(t, "found by each file", o.found(o.box, "ban quagga")+o.found(o.box, "okapi"), 2)
+	testkit.Equal(t, "found by the end of one and the beginning of the other", o.found(o.box, "quagga okapi"), 0)
 
 	o.setFiles("a.pdf")
 	testkit.Equal(t, "without the annex", o.unread(), UnreadFiles{Files: hashes[:1], Stale: true})
@@ -187,10 +196,12 @@ func TestErasureRemovesTheTextForGood(t *testing.T) {
 		{Collection: "documents", Record: o.document, Fields: []string{"TrichYeu"}},
 	}}))
 	testkit.Check(t, service.Apply(t.Context()))
+	testkit.Equal(t, "texts after the erasure", o.texts(), 0)
 	testkit.Equal(t, "found after the erasure", o.found(o.box, "quagga"), 0)
 	testkit.Equal(t, "the file after the erasure", o.registered(), "")
 
 	testkit.Check(t, o.keep(o.hash, letter))
+	testkit.Equal(t, "texts after it is read again", o.texts(), 0)
 	testkit.Equal(t, "found after it is read again", o.found(o.box, "quagga"), 0)
 	testkit.Equal(t, "pending", o.pending(), 0)
 }

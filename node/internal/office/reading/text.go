@@ -10,35 +10,14 @@ import (
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/filetext"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// Pending returns the value that has a new document's files read in the background.
+// Pending returns the value that has an earlier release read a new document's files in the background.
 func Pending(files []string) fields.Value {
 	return documents.Pending.Set(len(hashesOf(files, pdf)) > 0)
-}
-
-// UnreadDocuments are incoming documents whose files wait to be read.
-type UnreadDocuments struct {
-	IDs []string `json:"ids" nullable:"false"`
-}
-
-// pending gives only IDs. It doesn't search as the caller, since every open page asks and would fill the access log.
-func (s *Service) pending(ctx context.Context, _ route.Caller, _ *struct{}) (UnreadDocuments, error) {
-	page, err := s.Engine.Search(ctx, engine.Query{
-		Collection: documents.Name(), Limit: engine.MaxPage,
-		Filters: []engine.Filter{{Field: documents.Pending.Name(), Op: engine.Equal, Value: true}},
-	})
-	found := UnreadDocuments{IDs: []string{}}
-	for _, document := range page.Items {
-		if unread, err := s.unreadOf(document.Values); err != nil {
-			return found, err
-		} else if unread.Stale || len(unread.Files) > 0 {
-			found.IDs = append(found.IDs, document.ID.String())
-		}
-	}
-	return found, err
 }
 
 type documentInput struct {
@@ -56,13 +35,16 @@ func (s *Service) unread(ctx context.Context, caller route.Caller, in *documentI
 	if err != nil {
 		return UnreadFiles{}, err
 	}
-	return s.unreadOf(document.Values)
+	return s.unreadOf(document.ID, document.Values)
 }
 
-func (s *Service) unreadOf(values map[string]any) (UnreadFiles, error) {
-	kept, stale := textOf(values)
+func (s *Service) unreadOf(id crdt.RecordID, values map[string]any) (UnreadFiles, error) {
+	names, stale, err := s.lacking(id, values)
 	unread := UnreadFiles{Files: []string{}, Stale: stale}
-	for _, name := range kept.unread(values) {
+	if err != nil {
+		return unread, err
+	}
+	for _, name := range names {
 		hash, _ := attach.ParseHash(name) // hashesOf has written it.
 		if here, err := s.HasFile(hash); err != nil {
 			return unread, err
@@ -71,6 +53,14 @@ func (s *Service) unreadOf(values map[string]any) (UnreadFiles, error) {
 		}
 	}
 	return unread, nil
+}
+
+// lacking returns a document's PDFs whose words it lacks, or whose text this machine does.
+func (s *Service) lacking(id crdt.RecordID, values map[string]any) (files []string, stale bool, err error) {
+	t, stale := textOf(values)
+	held, err := filetext.Held(s.Store, id)
+	t.read = slices.DeleteFunc(t.read, func(file string) bool { return !slices.Contains(held, file) })
+	return t.unread(values), stale, err
 }
 
 // text is what a document keeps from its files.
@@ -99,7 +89,7 @@ type textInput struct {
 	ID   string `path:"id" maxLength:"64"`
 	Body struct {
 		File string  `json:"file" maxLength:"64" doc:"SHA-256 of one of its files. Empty only removes stale words."`
-		Text *string `json:"text,omitempty" doc:"All of the file's text. If it is absent, the file is read later."`
+		Text *string `json:"text,omitempty" doc:"All of the file's text, in order. If absent, it is read later."`
 	}
 }
 
@@ -118,12 +108,16 @@ func (s *Service) keep(ctx context.Context, caller route.Caller, in *textInput) 
 	if t.main == "" && file != "" {
 		t.main, changed = file, true
 	}
-	if file != "" && in.Body.Text != nil && !slices.Contains(t.read, file) {
-		t.words, t.read, changed = distinctWords(t.words+" "+*in.Body.Text), append(t.read, file), true
+	if file != "" && in.Body.Text != nil {
+		grown, err := s.addText(document.ID, &t, file, *in.Body.Text)
+		if err != nil {
+			return UnreadFiles{}, err
+		}
+		changed = changed || grown
 	}
 	pending := len(t.unread(document.Values)) > 0
 	if !changed && pending == documents.Pending.Get(document.Values) {
-		return s.unreadOf(document.Values)
+		return s.unreadOf(document.ID, document.Values)
 	}
 	change := documents.Update(document.ID, documents.Words.Set(t.words), documents.Main.Set(t.main),
 		documents.Read.Set(t.read), documents.Pending.Set(pending))
@@ -132,6 +126,33 @@ func (s *Service) keep(ctx context.Context, caller route.Caller, in *textInput) 
 		return UnreadFiles{}, err
 	}
 	return s.unread(ctx, caller, &documentInput{in.ID})
+}
+
+// addText keeps a file's text on this machine, and reports whether it adds anything to what the document has. When a
+// file is read again, its words go before the earlier ones, which may be garbled and fill the field. Those stay as far
+// as there is room, since another machine may have read more.
+func (s *Service) addText(id crdt.RecordID, t *text, file, content string) (grown bool, err error) {
+	err = filetext.Put(s.Store, id, file, content)
+	if err == nil {
+		err = s.review(id) // An erasure may have come meanwhile.
+	}
+	if err != nil {
+		return false, err
+	}
+	if !slices.Contains(t.read, file) {
+		t.words, t.read = distinctWords(t.words+" "+content), append(t.read, file)
+		return true, nil
+	}
+	held, err := filetext.Open(s.Engine.Local, id, t.read)
+	had := map[string]bool{}
+	for word := range strings.FieldsSeq(t.words) {
+		had[word] = true
+	}
+	words := distinctWords(held.Words() + " " + content + " " + t.words)
+	if grown = slices.ContainsFunc(strings.Fields(words), func(word string) bool { return !had[word] }); grown {
+		t.words = words
+	}
+	return grown, err
 }
 
 // distinctWords returns each word of a text once, in the form in which it is searched, as far as one field holds them.

@@ -6639,11 +6639,13 @@ export interface components {
             at_ms: number;
             /** @description How the record describes the person. Not for administrators. */
             details?: string;
+            /** @description It is on a score sheet, and only a leader is shown the details. */
+            hidden?: boolean;
             /**
              * @description Why it is offered.
              * @enum {string}
              */
-            match: "record" | "same" | "mentioned" | "number_only" | "namesake";
+            match: "record" | "same" | "mentioned" | "number_only" | "namesake" | "unread";
             number: string;
             /** @description COLLECTION/ID. */
             ref: string;
@@ -6654,6 +6656,8 @@ export interface components {
         };
         Candidates: {
             records: components["schemas"]["Candidate"][];
+            /** @description What this machine couldn't look into. */
+            unsearched?: components["schemas"]["Text"][];
         };
         Cash: {
             /**
@@ -8085,6 +8089,8 @@ export interface components {
             due: components["schemas"]["Mark"] | null;
             /** @description The record's, or the procedure's code. */
             id: string;
+            /** @description Where the record's files have the words. */
+            passage?: components["schemas"]["Passage"];
             /** @description Present if the machine has guessed it from the words. */
             suggested?: components["schemas"]["Sureness"];
             title: string;
@@ -10355,6 +10361,12 @@ export interface components {
             name: string;
             papers: components["schemas"]["RequiredPaper"][];
         };
+        Passage: {
+            after: string;
+            before: string;
+            /** @description Empty if this machine hasn't read all of the files, so the words may stand apart. */
+            match: string;
+        };
         PasswordBody: {
             /** @description Needed if a password is set. */
             current?: string;
@@ -11282,6 +11294,8 @@ export interface components {
             officer_names?: {
                 [key: string]: string;
             };
+            /** @description In a search by text: where the record's files have it. */
+            passage?: components["schemas"]["Passage"];
             /** @description Slips that were printed of it, newest first. Not in lists; absent where none is printed of its collection. */
             printed?: components["schemas"]["PrintedSlip"][];
             /** @description How much of what came from it is done. In lists that ask for it. */
@@ -13607,7 +13621,7 @@ export interface components {
         TextInputBody: {
             /** @description SHA-256 of one of its files. Empty only removes stale words. */
             file: string;
-            /** @description All of the file's text. If it is absent, the file is read later. */
+            /** @description All of the file's text, in order. If absent, it is read later. */
             text?: string;
         };
         Tie: {

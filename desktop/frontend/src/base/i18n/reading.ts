@@ -34,6 +34,9 @@ export const readingVi = {
   next: 'Trang sau',
   notDrawn: 'Không hiện được trang này.',
   inHistory: 'Máy cập nhật nội dung tệp để tìm kiếm.',
+  again: 'Đọc lại tệp để tìm kiếm',
+  readAgain: 'Đã đọc lại.',
+  unchecked: 'Tệp có các từ này, nhưng máy này chưa đọc hết tệp nên chưa rõ chúng có đứng liền nhau không.',
   notSearchable: 'Chưa cập nhật được nội dung tệp để tìm kiếm',
   mark: { number: 'Số', date: 'Ngày', issuer: 'Cơ quan', kind: 'Loại', subject: 'Trích yếu' },
 }
@@ -73,6 +76,9 @@ export const readingEn: typeof readingVi = {
   next: 'Next page',
   notDrawn: 'This page can’t be shown.',
   inHistory: 'The program updated the file’s text for searching.',
+  again: 'Read the files again for searching',
+  readAgain: 'They were read again.',
+  unchecked: 'Its files have these words. This machine hasn’t read all of them, so the words may stand apart.',
   notSearchable: 'The file’s text wasn’t updated for searching',
   mark: { number: 'Number', date: 'Date', issuer: 'Issuer', kind: 'Kind', subject: 'Summary' },
 }

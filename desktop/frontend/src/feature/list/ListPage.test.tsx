@@ -42,6 +42,18 @@ describe('a list', () => {
     expect(screen.getByText('1–1 trên 2.013')).toBeDefined()
   })
 
+  it('shows the passage of a file, or says that this machine has not read it', async () => {
+    const passages = [
+      { before: 'đăng ký', match: 'hộ tịch', after: 'ở xã' },
+      { before: '', match: '', after: '' },
+    ]
+    const items = passages.map((passage) => boat({}, { id: `of ${passage.match}`, passage }))
+    const search = () => Promise.resolve({ items, total: 2, next: null, as_of_ms: nodeState.now_ms })
+    await draw(page, { api: fakeApi({ search }) })
+    expect((await screen.findByText('hộ tịch')).parentElement?.textContent).toBe('đăng ký hộ tịch ở xã')
+    expect(screen.getAllByText(/máy này chưa đọc hết tệp/)).toHaveLength(1)
+  })
+
   it('tells of delivery only where a record has not arrived, and a number tells its register', async () => {
     const items = (['here', 'province'] as const).map((tick) => boat({ So: '7-1/2026' }, { id: tick, tick }))
     const search = () => Promise.resolve({ items, total: 2, next: null, as_of_ms: nodeState.now_ms })

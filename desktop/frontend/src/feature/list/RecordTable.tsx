@@ -16,6 +16,7 @@ import { findField, shownCode } from '../../base/schema/fields'
 import { isNumber } from '../../base/schema/numbers'
 import type { FieldSort } from '../../base/schema/search'
 import { Chip, ProgressChip } from '../../base/ui/Chip'
+import { Passage } from '../../base/ui/Passage'
 import { Table, type Column } from '../../base/ui/Table'
 import { useUndelivered } from '../../base/ui/Tick'
 import { dotted } from '../../base/format/text'
@@ -165,6 +166,7 @@ function Facts({ record, facts, code }: { record: Rec; facts: (string | null)[];
       ))}
       {plain.length > 0 && amiss.length > 0 && ' · '}
       {amiss.length > 0 && <span className={css.amiss}>{amiss.join(' · ')}</span>}
+      <Passage passage={record.passage} />
     </>
   )
 }

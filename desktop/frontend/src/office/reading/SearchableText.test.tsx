@@ -1,6 +1,8 @@
 import { screen, waitFor } from '@testing-library/react'
+import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import type { Api } from '../../base/api/client'
+import type { RecordFile } from '../../base/api/types'
 import { boat, boats, schema } from '../../testkit/pack'
 import { letter, pdfOf } from '../../testkit/pdf'
 import { draw, fakeApi } from '../../testkit/render'
@@ -47,4 +49,15 @@ it('drops the words of a file that was taken off an open document', async () => 
 it('says if an open document could not be read', async () => {
   await draw(<SearchableText record={{ ...boat(), id: 'lost' }} />, { api: nodeWith('lost') })
   expect(await screen.findByText('Chưa cập nhật được nội dung tệp để tìm kiếm')).toBeDefined()
+})
+
+it('reads the PDFs that are here again when the officer asks', async () => {
+  const api = nodeWith()
+  const file = (name: string, here: boolean) => ({ name, hash: name, here }) as RecordFile
+  const files = [file('a.pdf', true), file('away.pdf', false), file('draft.docx', true)]
+  await draw(<SearchableText record={{ ...boat(), id: 'read', files }} />, { api })
+  await userEvent.click(screen.getByRole('button', { name: 'Đọc lại tệp để tìm kiếm' }))
+  expect(await screen.findByText('Đã đọc lại.')).toBeDefined()
+  const text = expect.stringContaining('dây cáp và mố neo') as string
+  expect(api.keepText).toHaveBeenCalledExactlyOnceWith('read', { file: 'a.pdf', text })
 })

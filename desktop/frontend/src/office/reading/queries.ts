@@ -68,8 +68,8 @@ export async function attach(api: Api, record: Rec, file: File, { text, partial 
   return saved
 }
 
-/** Leaves out repetitions, and what a request has no room for. */
-const shorten = (text: string) => [...new Set(text.split(/\s+/))].join(' ').slice(0, 150_000)
+/** Leaves out what a request has no room for. */
+const shorten = (text: string) => text.slice(0, 1_300_000)
 
 /** Returns the file that a save has added, if it may differ from what was signed. Its page tells all else. */
 export async function changedAfterSigning(api: Api, before: Rec, saved: Rec): Promise<RecordFile | undefined> {
@@ -79,11 +79,11 @@ export async function changedAfterSigning(api: Api, before: Rec, saved: Rec): Pr
   return ['changed', 'added', 'edited', 'unchecked'].includes(verdict) ? file : undefined
 }
 
-/** Reads a document's unread PDFs to their ends, and drops the words of those that were taken off. */
-export async function updateText(api: Api, id: string): Promise<void> {
+/** Reads a document's unread PDFs and any others named, and drops the words of those that were taken off. */
+export async function updateText(api: Api, id: string, again: string[] = []): Promise<void> {
   const { files, stale } = await api.unreadFiles(id)
   if (stale) await api.keepText(id, { file: '' })
-  for (const file of files) {
+  for (const file of new Set([...files, ...again])) {
     const { readText } = await import('./read')
     const text = await readText(await api.fileContent(incoming, id, file), api.scannedWords)
     await api.keepText(id, { file, text: shorten(text) })

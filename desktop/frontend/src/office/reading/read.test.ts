@@ -236,10 +236,33 @@ describe('the text for searching', () => {
     expect(await readText(new Blob([pdfOf(letter, { morePages })]), noOcr)).toContain('Quagga')
   })
 
+  it('has each page once, in its order', async () => {
+    const morePages = [last, ...Array.from({ length: 11 }, () => letter)]
+    expect((await readText(new Blob([pdfOf(letter, { morePages })]), noOcr)).match(/Quagga/g)).toHaveLength(1)
+  })
+
+  it('has what OCR sees in place of the text of a scanner that knows no Vietnamese', async () => {
+    const garbled = Array.from({ length: 6 }, (_, i): Run => [60, 60 + 20 * i, 'Ph lc: lirng thuc kh trng cp cho xm'])
+    const file = new Blob([pdfOf(letter, { morePages: [garbled] })])
+    const ocr = seeing([
+      [60, 60, 'Phụ lục: lượng thuốc'],
+      [60, 80, 'khử trùng'],
+    ])
+    expect((await readDocument(file, noOcr)).partial).toBe(true)
+    expect(await readText(file, ocr)).toMatch(/2026\.\s+Phụ lục: lượng thuốc\nkhử trùng$/)
+    expect(await readText(file, noOcr)).toContain('lirng')
+  })
+
+  it('keeps a typed page in another language', async () => {
+    const english = Array.from({ length: 6 }, (_, i): Run => [60, 60 + 20 * i, 'the quagga is a kind of plains zebra'])
+    const file = new Blob([pdfOf(letter, { morePages: [english] })])
+    expect(await readText(file, seeing([[60, 60, 'the guagga is']]))).toContain('the quagga is')
+  })
+
   it('has a scanned page among typed ones, and the typed ones even without OCR', async () => {
     const file = new Blob([pdfOf(letter, { morePages: [[], last] })])
     const ocr = seeing([[60, 60, 'Okapi']])
-    expect(await readText(file, ocr)).toMatch(/Quagga.*Okapi/s)
+    expect(await readText(file, ocr)).toMatch(/Okapi.*Quagga/s)
     expect(ocr).toHaveBeenCalledOnce()
     expect(await readText(file, noOcr)).toContain('Quagga')
   })

@@ -1,4 +1,5 @@
 // Reads an incoming document from its PDF. The page and `make read-documents` both call `readDocument`.
+import { isGarbled } from './garbled'
 import { wordsOn } from './glyphs'
 import { mottoIn, readHead, type Head } from './head'
 import { drawPage, TooSlow, withPdf, type Pdf } from './pdf'
@@ -76,29 +77,34 @@ async function read(pdf: Pdf, ocr: Ocr): Promise<Reading> {
   }
 }
 
-/** Returns a file's text for searching, or as much of it as could be read. */
+/** Returns a file's text for searching, in its order, or as much of it as could be read. */
 export async function readText(file: Blob, ocr: Ocr, signal = AbortSignal.timeout(searchLimitMs)): Promise<string> {
   const { text, partial, source } = await readDocument(file, ocr, signal)
   if (!partial) return text
-  const garbled = source === 'ocr'
-  const texts = [text]
+  const pages = source === 'ocr' || source === 'scan' ? [text] : []
   const readOn = async (pdf: Pdf) => {
+    const mostScans = mostPages.ocr - pages.length
     const scans: number[] = []
-    for (let number = 2; number <= Math.min(pdf.numPages, mostPages.search); number++) {
-      const typed = garbled ? '' : await textOn(pdf, number)
-      texts.push(typed)
-      if (looksScanned(typed)) scans.push(number)
+    while (pages.length < Math.min(pdf.numPages, mostPages.search)) {
+      const typed = await textOn(pdf, pages.length + 1)
+      pages.push(typed)
+      if (source === 'ocr' || looksScanned(typed)) scans.push(pages.length)
     }
-    // Page 1 may have been recognised already.
-    for (const number of scans.slice(0, mostPages.ocr - 1))
-      texts.push(...(await ocr(await pictureOf(pdf, number))).map((word) => word.text))
+    for (const number of scans.slice(0, mostScans)) {
+      const [typed = '', seen] = [pages[number - 1], inReadingOrder(await ocr(await pictureOf(pdf, number)))]
+      pages[number - 1] = isGarbled(typed) && seen !== '' && !isGarbled(seen) ? seen : `${typed}\n${seen}`
+    }
   }
   // A damaged page, the time limit or a machine without OCR ends the reading. What was read is still worth finding.
   await withPdf(file, signal, readOn).catch(() => undefined)
-  return texts.join('\n')
+  return pages.length > 0 ? pages.join('\n') : text
 }
 
-const looksScanned = (text: string) => text.split(/\s+/).length < fewestTypedWords
+/** A scanner may have laid its own text behind the picture. */
+const looksScanned = (text: string) => text.split(/\s+/).length < fewestTypedWords || isGarbled(text)
+
+const inReadingOrder = (words: Word[]) =>
+  words.map(({ text, left }, i) => (left < (words[i - 1]?.left ?? 0) ? '\n' : ' ') + tidy(text)).join('')
 
 const pictureOf = async (pdf: Pdf, number: number) => (await drawPage(pdf, number, 'ocr')).replace(/^[^,]*,/, '')
 

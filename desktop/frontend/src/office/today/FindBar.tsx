@@ -16,6 +16,7 @@ import { useListMemory } from '../../feature/list/memory'
 import { firstState } from '../../base/schema/search'
 import { whenUncovered } from '../../base/ui/focus'
 import { findByLabel, usePlaces, type Place } from '../../base/ui/places'
+import { Passage } from '../../base/ui/Passage'
 import css from './find.module.css'
 
 /** Something that Enter can take. */
@@ -185,6 +186,7 @@ function Group({ schema, group, first }: { schema: Schema; group: FoundGroup; fi
                     .map((part) => procedureText(part))
                     .join(' · ')}
                 </small>
+                <Passage passage={item.passage} />
                 {group.kind === 'procedures' && (item === group.items[0] || item.suggested !== undefined) && (
                   <ProcedureFacts code={item.id} suggested={item.suggested} />
                 )}
