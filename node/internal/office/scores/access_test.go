@@ -172,7 +172,8 @@ func TestAConfirmationHoldsFourThousandLines(t *testing.T) {
 	}
 	m, _ := newEncryptingOffice(t)
 	r := testkit.Must(m.read(t.Context(), december))
-	next := content{ScoreRequest{Kind: confirm, Assessment: &ScoreAssessment{}}, "head", &numbers{Entries: entries(4000)}}
+	next := content{By: "head", Kept: &numbers{Entries: entries(4000)}}
+	next.Kind, next.Assessment = confirm, &ScoreAssessment{}
 	change := testkit.Must(newStep(sheetID{r.period, "lan"}, r.state("lan").nextPosition(), next))
 	testkit.Check(t, storedSteps.Save(t.Context(), m.node, "head", change))
 	testkit.Equal(t, "lines", len(m.sheet("lan").Lines), 4000)

@@ -76,6 +76,14 @@ type content struct {
 	ScoreRequest
 	By   string   `json:"by"`
 	Kept *numbers `json:"kept,omitempty"` // of a confirmation
+	// Replaces is set in the copy of a statement whose words were erased.
+	Replaces *replaced `json:"replaces,omitempty"`
+}
+
+// replaced is what a copy keeps of the step whose place it has taken.
+type replaced struct {
+	Key    string `json:"key"`
+	MadeMS int64  `json:"made_ms"`
 }
 
 // step is a stored step. Its content is empty if this machine can't read it.
@@ -133,6 +141,9 @@ func (o *Office) replayAll(ctx context.Context, q engine.Query) (map[sheetID]sta
 				return nil, err
 			}
 		}
+		if s.Replaces != nil {
+			s.record.MadeMS = s.Replaces.MadeMS
+		}
 		steps[sheetOf(v.Values)] = append(steps[sheetOf(v.Values)], s)
 	}
 	states := map[sheetID]state{}
@@ -186,7 +197,12 @@ func replay(steps []step) state {
 	return st
 }
 
-func (s *step) key() string { return keyOf(stateWork, s.record.ID) }
+func (s *step) key() string {
+	if s.Replaces != nil {
+		return s.Replaces.Key
+	}
+	return keyOf(stateWork, s.record.ID)
+}
 
 func (s *step) assessment() ScoreAssessment {
 	if s == nil || s.Assessment == nil {

@@ -69,7 +69,12 @@ func (s *Service) recordsAbout(ref string, sees sight) ([]hit, error) {
 	if err == nil {
 		hits, err = s.withHouseholds(anchor.person(her), hits)
 	}
-	switch i := slices.IndexFunc(hits, func(h hit) bool { return !sees(h.record) }); {
+	for i, h := range hits {
+		if h.isStatement() && !sees(h.record) { // Its words might tell of a complaint.
+			hits[i].mentions, hits[i].hidden = nil, true
+		}
+	}
+	switch i := slices.IndexFunc(hits, func(h hit) bool { return !h.hidden && !sees(h.record) }); {
 	case i >= 0 && hits[i].c.Confidential:
 		return nil, node.Errorf(node.Forbidden,
 			"Có thể còn dữ liệu trong danh sách hộ. Hãy nhờ cán bộ có quyền xem hộ dân trả lời yêu cầu này.",
@@ -92,11 +97,11 @@ func (s *Service) Holdings(ref string, sees sight) (all []Candidate, err error) 
 	hits, err := s.recordsAbout(ref, sees)
 	for _, h := range hits {
 		var details []string
-		for _, fact := range append(s.facts(h.record, h.c.Details(h.as)), h.mentionsOf(h.name)...) {
+		for _, fact := range append(s.facts(h.record, h.c.Details(h.as)), h.mentions...) {
 			details = append(details, fact.Value)
 		}
 		candidate := s.candidate(h)
-		candidate.Details = strings.Join(details, " · ")
+		candidate.Details, candidate.Hidden = strings.Join(details, " · "), h.hidden
 		all = append(all, candidate)
 	}
 	return all, err
@@ -147,11 +152,14 @@ func (s *Service) Extract(ref string, refs []string, sees sight) (all []Disclose
 				}
 			}
 		}
+		if h.hidden {
+			disclosed.Withheld = append(disclosed.Withheld, statementLabel)
+		}
 		classes, err := s.povertyClasses(h.record)
 		if err != nil {
 			return nil, err
 		}
-		for _, fact := range slices.Concat(s.facts(h.record, names), classes, h.mentionsOf(h.name)) {
+		for _, fact := range slices.Concat(s.facts(h.record, names), classes, h.mentions) {
 			if !slices.Contains(disclosed.Facts, fact) {
 				disclosed.Facts = append(disclosed.Facts, fact)
 			}

@@ -1,16 +1,19 @@
 package privacy
 
 import (
+	"errors"
 	"slices"
 	"strings"
 
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/filetext"
 	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
 // This file finds the documents that are about a person without having fields for her: those that were made from her
-// records, and those whose texts have her name. Tasks, minutes and the like are documents here too.
+// records, and those whose texts or files have her name or number. Tasks, minutes and the like count as documents.
 
 // mentionFields returns the fields that are searched for a person's name. A register without fields for people can name
 // her only in its personal texts, so all of those are searched, whatever the pack lists.
@@ -18,7 +21,7 @@ func mentionFields(c *schema.Collection) []*schema.Field {
 	return slices.DeleteFunc(slices.Clone(c.Fields), func(f *schema.Field) bool {
 		isText := f.Type == schema.Text || f.Type == schema.Multiline || f.Type == schema.List
 		implied := len(c.People()) == 0 && isText && slices.Contains(c.Privacy.Personal, f.Name)
-		return !implied && !slices.Contains(c.Privacy.Mentions, f.Name)
+		return f.KeptBy == schema.KeeperReading || !implied && !slices.Contains(c.Privacy.Mentions, f.Name)
 	})
 }
 
@@ -33,38 +36,97 @@ func (s *Service) withDocuments(p person, hits []hit) ([]hit, error) {
 			origins[h.ref()] = h.match
 		}
 	}
+	var failed error
+	clues := p.clues()
 	mayMention := func(c *schema.Collection) bool { return len(mentionFields(c)) > 0 }
 	err := s.each(s.cfg.Scope, mayMention, func(r record) {
-		match := ""
-		if len(r.mentionsOf(p.written)) > 0 {
-			match = matchNamesake
+		if found[r.ref()] || r.restricted() || r.erased() {
+			return
 		}
+		h := hit{record: r}
+		for _, f := range mentionFields(r.c) {
+			for _, line := range r.lines(f) {
+				h.note(clues, f.Label, line)
+			}
+		}
+		failed = errors.Join(failed, s.noteFiles(clues, &h))
 		for _, f := range r.c.Fields {
 			if f.Link != nil && origins[f.Link.To+"/"+r.text(f.Name)] != "" {
-				match = origins[f.Link.To+"/"+r.text(f.Name)]
+				h.match = origins[f.Link.To+"/"+r.text(f.Name)]
 			}
 		}
-		if match != "" && !found[r.ref()] && !r.restricted() && !r.erased() {
-			hits = append(hits, hit{record: r, match: match, name: p.written})
+		if h.match != "" {
+			hits = append(hits, h)
 		}
 	})
-	return hits, err
+	stated, statedErr := s.inStatements(clues)
+	hits = append(hits, slices.DeleteFunc(stated, func(h hit) bool { return found[h.ref()] })...)
+	return hits, errors.Join(err, failed, statedErr)
 }
 
-// mentionsOf returns the texts of a record that have a name as whole words, each line or item by itself. A
-// name of one word is too common to look for.
-func (r record) mentionsOf(name string) (facts []DisclosedFact) {
-	if len(schema.Words(name)) < 2 {
-		return nil
+// clue is something by which a text names a person, with the match that it gives.
+type clue struct{ text, match string }
+
+// clues returns a person's name, identity number and telephone. A name of one word, or a short number, is too common to
+// look for.
+func (p person) clues() (all []clue) {
+	if len(schema.Words(p.written)) > 1 {
+		all = append(all, clue{p.written, matchNamesake})
 	}
-	for _, f := range mentionFields(r.c) {
-		for _, item := range r.lines(f) {
-			if names.Mentions(item, name) {
-				facts = append(facts, DisclosedFact{f.Label, item})
-			}
+	for _, number := range []string{p.number, p.phone} {
+		if len(number) >= shortestNumber {
+			all = append(all, clue{number, matchMentioned})
 		}
 	}
-	return facts
+	return all
+}
+
+// shortestNumber is the length of a passport's number.
+const shortestNumber = 8
+
+// note adds a line of a document to its mentions, if it has one of a person's clues as whole words.
+func (h *hit) note(clues []clue, label node.Text, line string) {
+	for _, c := range clues {
+		if names.Mentions(line, c.text) {
+			h.add(c.match, DisclosedFact{label, line})
+		}
+	}
+}
+
+func (h *hit) add(match string, mentions ...DisclosedFact) {
+	if h.match == "" || slices.Index(matchOrder, match) < slices.Index(matchOrder, h.match) {
+		h.match = match
+	}
+	for _, mention := range mentions {
+		if !slices.Contains(h.mentions, mention) {
+			h.mentions = append(h.mentions, mention)
+		}
+	}
+}
+
+// noteFiles is like note for the text of a document's files. Where this machine lacks that, it goes by their words.
+func (s *Service) noteFiles(clues []clue, h *hit) error {
+	words, _ := filetext.Fields(h.c)
+	if words == nil {
+		return nil
+	}
+	texts, err := filetext.Of(s.cfg.Engine.Local, h.c, h.ID, h.Values)
+	if err != nil {
+		return err
+	}
+	for _, c := range clues {
+		lines, err := texts.Lines(c.text)
+		if err != nil {
+			return err
+		}
+		for _, line := range lines {
+			h.add(c.match, DisclosedFact{words.Label, line})
+		}
+		if texts.MayLack(c.text, h.text(words.Name)) {
+			h.add(matchUnread)
+		}
+	}
+	return nil
 }
 
 // lines returns the items of a list, or the lines of a text that aren't empty.
@@ -80,7 +142,7 @@ func (h hit) isDocument() bool { return h.as == schema.PersonFields{} }
 
 // namesHerIn reports whether all that a field of a document says is among the lines that name the person.
 func (h hit) namesHerIn(f *schema.Field) bool {
-	naming := slices.DeleteFunc(h.mentionsOf(h.name), func(fact DisclosedFact) bool { return fact.Label != f.Label })
+	naming := slices.DeleteFunc(slices.Clone(h.mentions), func(fact DisclosedFact) bool { return fact.Label != f.Label })
 	return len(naming) >= max(1, len(h.lines(f)))
 }
 

@@ -1,9 +1,12 @@
 package privacy
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/filetext"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -40,4 +43,62 @@ func TestFileAndErasureCoverHerDocumentsAndLeaveTheirNumbers(t *testing.T) {
 		"Loai": "CV", "TrangThai": "issued", "SoDi": "07/UBND-VP", "NgayBanHanh": "2026-11-23",
 		"TuHoSo": o.record(dossier).ID.String(),
 	})
+}
+
+// letter saves an incoming document whose file has been read. Its text is kept here if here is set.
+func (o *office) letter(text string, here bool) string {
+	ref := o.add("documents", map[string]any{
+		"TrichYeu": "Công văn", "TepDaDoc": []string{"a"},
+		"NoiDungTep": strings.Join(slices.Compact(slices.Sorted(slices.Values(schema.Words(text)))), " "),
+	})
+	if here {
+		check(o.t, filetext.Put(o.box.Store, o.record(ref).ID, "a", text))
+	}
+	return ref
+}
+
+func matchesOf(found []Candidate) map[string]string {
+	matches := map[string]string{}
+	for _, c := range found {
+		matches[c.Ref] = c.Match
+	}
+	return matches
+}
+
+func TestARequestFindsHerInAFileByNameOrNumberAndAsAnAuthor(t *testing.T) {
+	o := newOffice(t)
+	dossier := o.dossier(name, "MaDoiTuong", number, "SoDienThoai", "0902222222")
+	const apart = "Bà Lò Thị Khác nộp theo mẫu"
+	byName := o.letter("Danh sách\n1. Vi Văn Khác\n2. LÒ THỊ\nMẪU, xóm Trên\n3. Ma Văn Khác", true)
+	byNumber := o.letter("Người có số 004 190 000 001", true)
+	byPhone := o.letter("Gọi 0902.222.222", true)
+	unread := o.letter(apart, false)
+	author := o.add("documents", map[string]any{"TrichYeu": "Đơn đề nghị", "CoQuan": "Bà " + name})
+	inSubject := o.add("documents", map[string]any{"TrichYeu": "Xác minh số " + number})
+	o.letter(apart, true)
+	o.letter("Về bà Vi Thị Khác", false)
+	o.box.Write(engine.Change{Collection: "documents", Record: new(o.record(byPhone).ID), Delete: true})
+
+	want := map[string]string{
+		dossier: matchSame, byName: matchNamesake, byNumber: matchMentioned, byPhone: matchMentioned,
+		unread: matchUnread, author: matchNamesake, inSubject: matchMentioned,
+	}
+	equal(t, "what an officer is offered", matchesOf(testkit.Must(o.Holdings(dossier, seesAll))), want)
+	equal(t, "what the administrator is offered", matchesOf(testkit.Must(o.Find(number))), want)
+	file := asJSON(testkit.Must(o.Extract(dossier, []string{byName, author, unread}, seesAll)))
+	disclosed := map[string]bool{"LÒ THỊ MẪU, xóm Trên": true, "Bà " + name: true, "hác": false, "hac": false}
+	for text, there := range disclosed {
+		equal(t, "her file has "+text, strings.Contains(file, text), there)
+	}
+
+	check(t, o.erase("theo đơn", byName, byNumber, byPhone, unread, author, inSubject))
+	equal(t, "what is left", matchesOf(testkit.Must(o.Holdings(dossier, seesAll))), map[string]string{dossier: matchSame})
+	equal(t, "the author", o.record(author).Values["CoQuan"], nil)
+	equal(t, "documents with a text", len(testkit.Must(filetext.Records(o.box.Store))), 1)
+}
+
+func TestANumberThatOnlyAFileHasIsFound(t *testing.T) {
+	o := newOffice(t)
+	letter := o.letter("Người có số "+number, true)
+	equal(t, "found", matchesOf(testkit.Must(o.Find(number))), map[string]string{letter: matchMentioned})
 }

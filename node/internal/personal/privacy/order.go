@@ -16,6 +16,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
+	"github.com/vungxa/vungxa/node/internal/office/scores"
 	"github.com/vungxa/vungxa/node/internal/personal/erasures"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -59,10 +60,15 @@ func (r record) refusal() *node.Text {
 		}
 	case keep == schema.KeepWhileOpen && r.unfinished():
 		return &node.Text{VI: "Chưa giải quyết xong nên chưa xóa được.", EN: "It is still open, so it can't be erased yet."}
-	case len(r.c.PersonalFields()) == 0:
+	case len(r.personalFields()) == 0:
 		return &node.Text{VI: "Sổ này không có ô dữ liệu cá nhân.", EN: "This register has no personal fields."}
 	case r.erased():
 		return &node.Text{VI: "Đã xóa rồi.", EN: "It is erased already."}
+	case r.locked:
+		return &node.Text{
+			VI: "Phiếu này đã được mã hóa. Hãy xóa ở một máy được đánh dấu.",
+			EN: "This sheet is encrypted. Erase it on a marked machine.",
+		}
 	}
 	return nil
 }
@@ -137,8 +143,10 @@ func (s *Service) derivedRecords() (map[string][]record, error) {
 func (s *Service) planRecord(r record) (PlannedRecord, error) {
 	planned := PlannedRecord{RecordSummary: s.summary(r), Fields: []node.Text{}, Open: r.unfinished() && !r.Deleted}
 	written, err := s.cfg.Engine.EverWritten(r.c.ID, r.ID)
-	for _, f := range r.c.PersonalFields() {
+	for _, f := range r.personalFields() {
 		switch {
+		case r.isStatement():
+			planned.Fields = append(planned.Fields, statementLabel)
 		case f.Type == schema.Files:
 			planned.Files += len(written[f.ID])
 		case len(written[f.ID]) > 0 || r.Values[f.Name] != nil:
@@ -178,6 +186,11 @@ func (s *Service) Order(
 	}
 	request := erasures.Request{Officer: by.ID, By: by.Name, Reason: reason}
 	for _, r := range plan.records {
+		if r.isStatement() {
+			if err := scores.ReplaceStatement(ctx, s.cfg.Engine, by.Name, r.ID); err != nil {
+				return done, err
+			}
+		}
 		request.Targets = append(request.Targets, r.target())
 	}
 	orders, err := s.cfg.Erasures.Order(ctx, request)
@@ -195,7 +208,7 @@ func (r record) target() erasures.Target {
 		t.Through = r.Version
 	}
 	counter, counts := r.c.Kept(schema.KeeperErasures)
-	for _, f := range r.c.PersonalFields() {
+	for _, f := range r.personalFields() {
 		t.Fields = append(t.Fields, f.Name)
 		files := fields.List(f.Name).Get(r.Values)
 		if f.Type == schema.Files && counts && len(files) > 0 && !r.Deleted {

@@ -41,6 +41,7 @@ const (
 	matchMentioned = "mentioned"   // the same, but the record is about someone else too
 	matchOtherName = "number_only" // the same identity number under another name
 	matchNamesake  = "namesake"    // the same name, and nothing that tells them apart
+	matchUnread    = "unread"      // a file has the words of her name or her number, and this machine lacks its text
 )
 
 // compare returns how surely two people are one, or "" if they aren't.
@@ -65,13 +66,15 @@ type hit struct {
 	record
 	match string
 	as    schema.PersonFields // where it names her; empty in a document
-	name  string              // hers, as it is written; only in a document
+
+	mentions []DisclosedFact // the lines of a document that have her name or number
+	hidden   bool            // the officer may not see those
 }
 
 // isSubject reports whether the record is hers, and doesn't only mention her.
 func (h hit) isSubject() bool { return !h.isDocument() && h.as == h.c.People()[0] }
 
-var matchOrder = []string{matchNumber, matchSame, matchMentioned, matchOtherName, matchNamesake}
+var matchOrder = []string{matchNumber, matchSame, matchMentioned, matchOtherName, matchNamesake, matchUnread}
 
 func surerFirst(a, b hit) int {
 	return cmp.Or(
@@ -105,10 +108,11 @@ func (s *Service) recordsOf(p person) (hits []hit, err error) {
 // Candidate is a record that a search offers.
 type Candidate struct {
 	RecordSummary
-	Match string `json:"match" enum:"record,same,mentioned,number_only,namesake" doc:"Why it is offered."`
+	Match string `json:"match" enum:"record,same,mentioned,number_only,namesake,unread" doc:"Why it is offered."`
 	Sure  bool   `json:"sure" doc:"Otherwise a person has to choose it."`
 	// Details is for officers only.
 	Details string `json:"details,omitempty" doc:"How the record describes the person. Not for administrators."`
+	Hidden  bool   `json:"hidden,omitempty" doc:"It is on a score sheet, and only a leader is shown the details."`
 }
 
 func (s *Service) candidate(h hit) Candidate {
@@ -133,8 +137,14 @@ func (s *Service) Find(text string) (found []Candidate, err error) {
 			}
 		}
 	})
+	if r, getErr := s.get(strings.TrimSpace(text)); getErr == nil && r.isStatement() {
+		found = append(found, s.candidate(hit{record: r, match: matchNumber}))
+	}
 	if len(found) == 1 {
 		found[0].Sure = true
+	}
+	if len(people) == 0 && schema.Number(text) != "" {
+		people = []person{{number: wanted}} // Only a text may have it.
 	}
 	if err != nil || len(people) == 0 {
 		return found, err

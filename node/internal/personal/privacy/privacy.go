@@ -25,6 +25,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/clock"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
+	"github.com/vungxa/vungxa/node/internal/office/scores"
 	"github.com/vungxa/vungxa/node/internal/people/duplicates"
 	"github.com/vungxa/vungxa/node/internal/personal/erasures"
 	"github.com/vungxa/vungxa/node/schema"
@@ -71,6 +72,9 @@ func (s *Service) atOffice() error {
 type record struct {
 	engine.Held
 	c *schema.Collection
+
+	statement []string // the words of work that was added to a score sheet
+	locked    bool     // they are encrypted, and this machine can't read them
 }
 
 // ref names the record in requests, as "COLLECTION/ID".
@@ -93,7 +97,7 @@ func (r record) unfinished() bool {
 }
 
 // erased reports whether all of the record's personal fields were erased for good.
-func (r record) erased() bool { return len(r.Erased) > 0 && len(r.Erased) >= len(r.c.PersonalFields()) }
+func (r record) erased() bool { return len(r.Erased) > 0 && len(r.Erased) >= len(r.personalFields()) }
 
 var errNoRecord = node.Errorf(node.NotFound, "Không có hồ sơ này trên máy này.",
 	"there is no such record on this machine")
@@ -102,14 +106,20 @@ func (s *Service) get(ref string) (record, error) {
 	collection, name, _ := strings.Cut(ref, "/")
 	c, known := s.cfg.Pack().Collection(collection)
 	id, err := crdt.ParseRecordID(name)
-	if !known || err != nil || !c.Erasable() {
+	if !known || err != nil || !c.Erasable() && c.ID != scores.StepsCollection {
 		return record{}, errNoRecord
 	}
 	held, err := s.cfg.Engine.GetHeld(c, id)
-	if err == nil && held.Scope != s.cfg.Scope {
-		err = errNoRecord
+	r := record{Held: held, c: c}
+	switch {
+	case err != nil:
+		return r, err
+	case held.Scope != s.cfg.Scope || !c.Erasable() && !r.isStatement():
+		return r, errNoRecord
+	case r.isStatement():
+		return s.readStatement(r)
 	}
-	return record{held, c}, err
+	return r, nil
 }
 
 // each calls f with the records of a scope, including deleted ones, in the chosen registers that have personal data.
@@ -118,7 +128,8 @@ func (s *Service) each(scope crdt.Scope, chosen func(*schema.Collection) bool, f
 		if len(c.PersonalFields()) == 0 || !chosen(c) {
 			continue
 		}
-		if err := s.cfg.Engine.EachHeld(c, scope, func(held engine.Held) { f(record{held, c}) }); err != nil {
+		err := s.cfg.Engine.EachHeld(c, scope, func(held engine.Held) { f(record{Held: held, c: c}) })
+		if err != nil {
 			return fmt.Errorf("read %s: %w", c.ID, err)
 		}
 	}

@@ -29,7 +29,7 @@ func (s *Service) EraseProvinceDocument(
 	if err := tell(); err != nil {
 		return err
 	}
-	about := "1 hồ sơ: " + c.Label.VI + " " + record{held, c}.text("SoVanBan")
+	about := "1 hồ sơ: " + c.Label.VI + " " + record{Held: held, c: c}.text("SoVanBan")
 	if err := s.cfg.Audit(ctx, acts.Act{Kind: acts.Erase, By: by.Name, About: about, Why: reason}); err != nil {
 		return err
 	}

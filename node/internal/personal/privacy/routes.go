@@ -5,6 +5,7 @@ import (
 	"errors"
 	"slices"
 
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
@@ -22,7 +23,8 @@ func (s *Service) Part() part.Part {
 
 // Candidates are the records that a search offers.
 type Candidates struct {
-	Records []Candidate `json:"records" nullable:"false"`
+	Records    []Candidate `json:"records" nullable:"false"`
+	Unsearched []node.Text `json:"unsearched,omitempty" nullable:"false" doc:"What this machine couldn't look into."`
 }
 
 // PersonExtract is what the office holds about a person.
@@ -69,8 +71,12 @@ type (
 	}
 )
 
-func candidates(found []Candidate, err error) (Candidates, error) {
-	return Candidates{append([]Candidate{}, found...)}, err
+func (s *Service) candidates(found []Candidate, err error) (Candidates, error) {
+	if err != nil {
+		return Candidates{}, err
+	}
+	unsearched, err := s.unsearched()
+	return Candidates{append([]Candidate{}, found...), unsearched}, err
 }
 
 // Routes returns the feature's routes. s may be nil if they are only described.
@@ -84,7 +90,7 @@ func administratorRoutes(s *Service) []route.Route {
 		route.New(route.Post("/erasures/search", schema.Manage, "erasure-search",
 			"The records with a number, or of the person with an identity number. They name nobody."),
 			func(_ context.Context, _ route.Caller, in *searchInput) (Candidates, error) {
-				return candidates(s.Find(in.Body.Text))
+				return s.candidates(s.Find(in.Body.Text))
 			}),
 		route.New(route.Post("/erasures/plan", schema.Manage, "erasure-plan",
 			"What an order for some records would erase. It changes nothing."),
@@ -138,7 +144,7 @@ func officerRoutes(s *Service) []route.Route {
 		route.New(route.Get(person+"/holdings", schema.Read, "person-holdings",
 			"The records that may be about the person of a record, without restricted ones."),
 			func(ctx context.Context, caller route.Caller, in *personInput) (Candidates, error) {
-				return candidates(s.Holdings(in.C+"/"+in.ID, sightOf(ctx, caller)))
+				return s.candidates(s.Holdings(in.C+"/"+in.ID, sightOf(ctx, caller)))
 			}),
 		route.New(route.Post(person+"/extract", schema.Read, "person-extract",
 			"What the chosen records hold about her, without other people's data."),

@@ -3,6 +3,7 @@ import type { Http, Run, Schemas } from './calls'
 
 export type RecordSummary = Schemas['RecordSummary']
 export type Candidate = Schemas['Candidate']
+export type Candidates = Schemas['Candidates']
 export type ErasurePlan = Schemas['ErasurePlan']
 export type ErasureOverview = Schemas['ErasureOverview']
 export type DisclosedRecord = Schemas['DisclosedRecord']

@@ -10,7 +10,7 @@ import { Note } from '../../base/ui/Note'
 import { Loaded } from '../../base/ui/Page'
 import { Sheet } from '../../base/ui/Paper'
 import { Printable } from './Printable'
-import { RecordChoice, useChoice } from './RecordChoice'
+import { RecordChoice, Unsearched, useChoice } from './RecordChoice'
 
 type Props = { collection: string; id: string; name: string; close: () => void }
 
@@ -24,6 +24,7 @@ export function CitizenRequest(props: Props) {
   })
   return (
     <Dialog onClose={props.close} title={t('privacy.request')} size="xl">
+      {holdings.isSuccess && <Unsearched found={holdings.data} />}
       <Loaded query={holdings}>{({ records }) => <Answer {...props} candidates={records} />}</Loaded>
     </Dialog>
   )

@@ -11,7 +11,7 @@ import { Note } from '../../base/ui/Note'
 import { Card, Loaded } from '../../base/ui/Page'
 import { Table, type Column } from '../../base/ui/Table'
 import { EraseDialog } from './EraseDialog'
-import { RecordChoice, useChoice, useRecordName } from './RecordChoice'
+import { RecordChoice, Unsearched, useChoice, useRecordName } from './RecordChoice'
 
 type Preview = (records: string[]) => void
 type Request = ErasureOverview['requests'][number]
@@ -80,6 +80,7 @@ function Search({ preview }: { preview: Preview }) {
           onChange={(event) => setText(event.currentTarget.value)}
         />
       </Form>
+      {search.isSuccess && <Unsearched found={search.data} />}
       {search.isSuccess ? (
         <Found key={search.submittedAt} candidates={search.data.records} preview={preview} />
       ) : (

@@ -1,9 +1,10 @@
 // Records to tick. Those that may be somebody else's begin unticked, and there is no way to tick them all at once.
 import { Checkbox } from '@mantine/core'
 import { useState } from 'react'
-import type { Candidate, RecordSummary } from '../../base/api/privacy'
+import type { Candidate, Candidates, RecordSummary } from '../../base/api/privacy'
 import { showDay } from '../../base/format/time'
 import { pick, useWords } from '../../base/i18n'
+import { Note } from '../../base/ui/Note'
 import { Table, type Column } from '../../base/ui/Table'
 import { dotted } from '../../base/format/text'
 
@@ -55,7 +56,7 @@ export function RecordChoice({ candidates, chosen, choose }: Props) {
       id: 'match',
       header: t('privacy.why'),
       value: ({ match }) => t(`privacy.match.${match}`),
-      detail: ({ details }) => details,
+      detail: ({ details, hidden }) => (hidden === true ? t('privacy.hidden') : details),
     },
   ]
   return (
@@ -69,4 +70,14 @@ export function RecordChoice({ candidates, chosen, choose }: Props) {
       empty={t('privacy.nothingFound')}
     />
   )
+}
+
+/** Says what this machine couldn't search. */
+export function Unsearched({ found: { unsearched = [] } }: { found: Candidates }) {
+  const { label } = useWords()
+  return unsearched.map((note) => (
+    <Note key={note.en} tone="wait">
+      {label(note)}
+    </Note>
+  ))
 }

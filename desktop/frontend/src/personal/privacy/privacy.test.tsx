@@ -43,3 +43,13 @@ it('includes a namesake in the extract once the officer ticks her', async () => 
   expect(await screen.findAllByText('Địa chỉ: Bản Mới')).toHaveLength(2) // on the screen and on paper
   expect(personExtract).toHaveBeenCalledWith('dossiers', '1', [own.ref, namesake.ref])
 })
+
+it('says what this machine could not search, and that only a leader sees added work', async () => {
+  const personHoldings = () =>
+    Promise.resolve({ records: [{ ...namesake, hidden: true }], unsearched: [text('Phiếu đã mã hóa')] })
+  await draw(<CitizenRequest collection="dossiers" id="1" name="Lò Thị Mẫu" close={vi.fn()} />, {
+    api: fakeApi({ personHoldings }),
+  })
+  expect(await screen.findByText('Phiếu đã mã hóa')).toBeDefined()
+  expect(screen.getByText(/Chỉ lãnh đạo xem được nội dung/)).toBeDefined()
+})

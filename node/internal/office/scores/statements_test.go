@@ -1,0 +1,67 @@
+package scores
+
+import (
+	"testing"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/personal/erasures"
+	"github.com/vungxa/vungxa/node/internal/testkit"
+)
+
+func (m *machine) firstStatement() crdt.RecordID {
+	return testkit.Must(storedSteps.Where(m.node, func(r engine.Placed) bool { return IsStatement(r.Values) }))[0].ID
+}
+
+// erase does to a statement what a citizen's erasure does.
+func (m *machine) erase(id crdt.RecordID) {
+	testkit.Check(m.t, ReplaceStatement(m.t.Context(), m.node.Engine, "minh", id))
+	eraser := erasures.New(erasures.Config{Engine: m.node.Engine, Pack: m.Pack(), Now: m.Now})
+	testkit.Must(eraser.Order(m.t.Context(), erasures.Request{Officer: "minh", Targets: []erasures.Target{
+		{Collection: StepsCollection, Record: id, Fields: []string{ContentField}},
+	}}))
+}
+
+func TestErasingAStatementKeepsAConfirmedSheetAsItIs(t *testing.T) {
+	m := newScoringOffice(t)
+	m.goTo(20)
+	m.take("lan", "lan", stating("DC.05", 2))
+	line := m.sheet("lan").Lines[0].Key
+	m.take("head", "lan", ScoreRequest{Kind: mark, Line: line, Mark: &ScoreMark{Errors: 1}, Reason: "x"})
+	m.settle(december, "lan")
+	want, id := m.sheet("lan"), m.firstStatement()
+	want.Lines[0].Title = erasedText
+	m.goTo(25)
+	m.erase(id)
+	m.erase(id)
+	got := m.sheet("lan")
+	testkit.Equal(t, "its lines, steps and version", []any{got.Lines, got.Later, got.Events, got.Version, got.Status},
+		[]any{want.Lines, want.Later, want.Events, want.Version, confirmed})
+	for _, step := range []crdt.RecordID{id, m.firstStatement()} {
+		testkit.Equal(t, "words", len(testkit.Must(StatementText(t.Context(), m.node, step))), 0)
+	}
+}
+
+func TestAStatementThatTwoMachinesEraseCountsOnce(t *testing.T) {
+	m := newScoringOffice(t)
+	m.goTo(20)
+	m.take("lan", "lan", stating("DC.05", 2))
+	id := m.firstStatement()
+	erase := func(on *machine) { on.erase(id) }
+	for _, on := range m.apart(erase, erase) {
+		testkit.Equal(t, "the lines", describe(on.sheet("lan").Lines), "[DC.05 24 finished]")
+	}
+}
+
+func TestAnEncryptedStatementIsReadAndErasedOnlyOnAMarkedMachine(t *testing.T) {
+	m, laptop := newEncryptingOffice(t)
+	m.push(laptop)
+	id := m.firstStatement()
+	testkit.Equal(t, "its words", testkit.Must(StatementText(t.Context(), m.node, id))[0], "Đi thôn")
+	testkit.Equal(t, "on the other", ReplaceStatement(t.Context(), laptop.node.Engine, "minh", id), engine.ErrLocked)
+	m.erase(id)
+	m.wantResult("afterwards", "hoa", 70)
+	testkit.Equal(t, "its title", m.sheet("hoa").Lines[0].Title, erasedText)
+	written := testkit.Must(m.node.EverWritten(StepsCollection, id))
+	testkit.Equal(t, "ciphertexts", len(written[7])+len(written[engine.FieldPast]), 0)
+}
