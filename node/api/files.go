@@ -126,7 +126,7 @@ type attachInput struct {
 	C           string `path:"c" maxLength:"48"`
 	ID          string `path:"id" maxLength:"64"`
 	Name        string `query:"name" maxLength:"1000" doc:"As the file is called."`
-	EncodedName string `header:"X-File-Name" maxLength:"2000" doc:"The name, percent-encoded, outside the address."`
+	EncodedName string `header:"X-File-Name" maxLength:"4000" doc:"The name, percent-encoded, outside the address."`
 	Version     string `query:"version" doc:"Of the record that was seen, so that no other with its id gets the file."`
 	content     io.Reader
 	length      int64
@@ -192,7 +192,7 @@ func (s *server) take(ctx context.Context, in *attachInput, restricted bool) (fi
 		return file, node.Errorf(node.Invalid, "X-File-Name phải được mã hóa như trong địa chỉ web.",
 			"X-File-Name must be percent-encoded")
 	}
-	parsed, fault := (&schema.Field{Name: "name", Type: schema.Text, Max: 200}).Parse(cmp.Or(encoded, in.Name))
+	parsed, fault := (&schema.Field{Name: "name", Type: schema.Text}).Parse(cmp.Or(encoded, in.Name))
 	if fault != nil {
 		return file, wrong(*fault)
 	}

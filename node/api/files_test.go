@@ -6,6 +6,7 @@ import (
 	"image/png"
 	"io"
 	"net/http"
+	"net/url"
 	"strings"
 	"testing"
 
@@ -131,4 +132,16 @@ func TestUploadWithAnEarlierVersionKeepsTheFilesAddedSince(t *testing.T) {
 		t.Errorf("the record has %v; want both files", files)
 	}
 	b.attach(r, "c.txt&version=!", []byte("c")).is(422).problem(node.Invalid)
+}
+
+func TestFileWithALongNameIsAttached(t *testing.T) {
+	b := newOffice(t).signIn("lan")
+	for _, length := range []int{154, 255} {
+		r := b.received(nil)
+		b.header.Set("X-File-Name", url.PathEscape(strings.Repeat("ệ", length-len(".pdf"))+".pdf"))
+		files := filesIn(b.attach(r, "", []byte("%PDF-1.7")).is(201))
+		if want := strings.Repeat("ệ", 44) + "…" + strings.Repeat("ệ", 12) + ".pdf"; files[0]["name"] != want {
+			t.Errorf("a name of %d characters is kept as %q; want %q", length, files[0]["name"], want)
+		}
+	}
 }

@@ -7,6 +7,8 @@ import (
 	"strings"
 	"unicode"
 
+	"golang.org/x/text/unicode/norm"
+
 	"github.com/vungxa/vungxa/node"
 )
 
@@ -21,13 +23,35 @@ var programEndings = strings.Fields(`
 	.jar .jnlp .js .jse .lnk .msc .msi .msix .msp .pif .ps1 .psm1 .py .pyw .reg .scf .scr .sh .url .vb .vbe .vbs .ws
 	.wsc .wsf .wsh .xll`)
 
-// CheckName returns the name under which a new file is kept, or ErrProgram.
+// maxNameBytes is what a file's hash, size and type leave of a set's element (crdt.MaxElem). A Vietnamese letter takes up
+// to three bytes.
+const maxNameBytes = 175
+
+// keptEndBytes is how much of a long name's end is kept. It has the file's ending, and often tells annexes apart.
+const keptEndBytes = 40
+
+// CheckName returns the name under which a new file is kept, or ErrProgram. A long name loses its middle.
 func CheckName(name string) (string, error) {
 	name = visibleName(name)
 	if isProgram(name) {
 		return "", ErrProgram
 	}
-	return name, nil
+	return shorten(norm.NFC.String(name)), nil
+}
+
+func shorten(name string) string {
+	if len(name) <= maxNameBytes {
+		return name
+	}
+	const gap = "…"
+	start, end := name[:maxNameBytes-keptEndBytes-len(gap)], name[len(name)-keptEndBytes:]
+	if i := strings.LastIndexByte(start, ' '); i > len(start)/2 {
+		start = start[:i]
+	}
+	if i := strings.IndexByte(end, ' '); i >= 0 && i < len(end)/2 {
+		end = end[i:]
+	}
+	return strings.ToValidUTF8(start+gap+end, "") // A cut may have split a letter.
 }
 
 // SafeName returns the name under which a stored file is shown and saved. A program gets an ending that nothing runs.

@@ -12,6 +12,12 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"unicode/utf8"
+
+	"golang.org/x/text/unicode/norm"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/schema"
 )
 
 // pngClaiming returns a PNG whose header states a size.
@@ -99,6 +105,38 @@ func TestAProgramIsRefusedAndOneStoredEarlierCannotBeRun(t *testing.T) {
 		}
 		if got := SafeName(given); got != want {
 			t.Errorf("%q is saved as %q; want %q", given, got, want)
+		}
+	}
+}
+
+func TestALongNameLosesItsMiddle(t *testing.T) {
+	subject := strings.Repeat("Về việc khơi thông mương nội đồng ", 5)
+	want := strings.Repeat("Về việc khơi thông mương nội đồng ", 2) + "Về việc khơi thông mương… nội đồng - phụ lục 2.pdf"
+	for _, form := range []norm.Form{norm.NFC, norm.NFD} {
+		if got, err := CheckName(form.String(subject + "- phụ lục 2.pdf")); got != want || err != nil {
+			t.Errorf("it is kept as %q (%v); want %q", got, err, want)
+		}
+	}
+	if _, err := CheckName(subject + ".exe"); !errors.Is(err, ErrProgram) {
+		t.Errorf("a program with a long name is accepted (%v)", err)
+	}
+}
+
+func TestANameOfAnyLengthFitsIntoARecord(t *testing.T) {
+	field := schema.Field{Type: schema.Files}
+	for _, part := range []string{"a", "đ", "ệ", "😀", "ệ a"} {
+		for n := range 256 {
+			given := "x" + strings.Repeat(part, n) + ".docx"
+			name, err := CheckName(given)
+			if err != nil || !utf8.ValidString(name) || !strings.HasSuffix(name, ".docx") ||
+				len(given) <= maxNameBytes && name != given {
+				t.Fatalf("%q is kept as %q (%v)", given, name, err)
+			}
+			// No type that Inspect finds is longer.
+			file := schema.File{Size: 50 << 20, Type: "application/vnd.ms-fontobject", Name: name}
+			if element, err := field.EncodeElem(file.Item()); err != nil || len(element) > crdt.MaxElem {
+				t.Fatalf("%q takes %d bytes (%v)", name, len(element), err)
+			}
 		}
 	}
 }

@@ -31,7 +31,7 @@ type ProvinceDocument struct {
 
 // DispatchFile is an attachment of a [ProvinceDocument].
 type DispatchFile struct {
-	Name    string `json:"name" maxLength:"200"`
+	Name    string `json:"name" maxLength:"1000" doc:"A long one is shortened."`
 	Content []byte `json:"content"`
 }
 

@@ -2,6 +2,7 @@ package dispatch
 
 import (
 	"context"
+	"strings"
 	"testing"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -10,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/node/schema"
 )
 
 func subject(text string) []fields.Value { return []fields.Value{incoming.Subject.Set(text)} }
@@ -45,6 +47,16 @@ func TestProvinceSeesTheAnswerBesideItsDocument(t *testing.T) {
 	n.call(n.a)
 	testkit.Equal(t, "afterwards", n.server.states(id), "01273 queued; 01290 registered 07 reply 30/BC-UBND")
 	testkit.Equal(t, "the reply", n.a.states(reply), "04 arrived")
+}
+
+func TestDecisionWithALongFileNameArrives(t *testing.T) {
+	n := newNetwork(t)
+	d := decision(second)
+	d.Files[0].Name = strings.Repeat("ệ", 150) + ".pdf"
+	testkit.Must(n.server.Issue(t.Context(), n.server.caller, d))
+	n.call(n.b)
+	arrived := testkit.Must(schema.ParseFile(files.Get(n.b.only().Values)[0]))
+	testkit.Equal(t, "the name", arrived.Name, strings.Repeat("ệ", 44)+"…"+strings.Repeat("ệ", 12)+".pdf")
 }
 
 func TestSendingADecisionAgainReachesOnlyThoseThatLackIt(t *testing.T) {
