@@ -9,28 +9,48 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 )
 
-// DispatchArrivals are the delivered documents that nobody has registered or returned.
+// DispatchArrivals are the delivered documents that nobody has registered, returned or withdrawn.
 type DispatchArrivals struct {
 	Total int              `json:"total"`
 	First []DispatchRecord `json:"first" nullable:"false" doc:"The five that have waited longest."`
 }
 
-// Arrivals returns the documents that wait for the clerk.
+// namedArrivals is how many of the waiting documents are named.
+const namedArrivals = 5
+
+// Arrivals returns the documents that wait for the clerk. A withdrawal leaves the addressee's record as it is, so each
+// one's notice is looked for.
 func (s *Service) Arrivals(ctx context.Context, caller route.Caller) (DispatchArrivals, error) {
-	page, err := caller.Records.Search(ctx, engine.Query{
-		Collection: incoming.Name(), Scope: s.Scope, SortField: incoming.Received.Name(), Limit: 5,
+	arrivals := DispatchArrivals{First: []DispatchRecord{}}
+	query := engine.Query{
+		Collection: incoming.Name(), Scope: s.Scope, SortField: incoming.Received.Name(), Limit: engine.MaxPage,
 		Filters: []engine.Filter{
 			{Field: incoming.Status.Name(), Op: engine.Equal, Value: statusNew},
 			{Field: incoming.Sender.Name(), Op: engine.From, Value: "0"},
 			{Field: incoming.Entered.Name(), Op: engine.Missing},
 			{Field: incoming.Consecutive.Name(), Op: engine.Missing},
 		},
-	})
-	arrivals := DispatchArrivals{Total: page.Total, First: []DispatchRecord{}}
-	for _, v := range page.Items {
-		arrivals.First = append(arrivals.First, incomingRecord(v))
 	}
-	return arrivals, err
+	for {
+		page, err := caller.Records.Search(ctx, query)
+		if err != nil {
+			return arrivals, err
+		}
+		for _, v := range page.Items {
+			d, _ := deliveryOf(v.Scope, v.Values)
+			if withdrawn, err := s.isTold(d, recallWithdrawn); err != nil {
+				return arrivals, err
+			} else if withdrawn {
+				continue
+			}
+			if arrivals.Total++; arrivals.Total <= namedArrivals {
+				arrivals.First = append(arrivals.First, incomingRecord(v))
+			}
+		}
+		if query.Cursor = page.Next; page.Next == "" {
+			return arrivals, nil
+		}
+	}
 }
 
 // DispatchOrigin says how an incoming document came. It is empty for one that was typed.

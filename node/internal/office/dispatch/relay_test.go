@@ -84,6 +84,36 @@ func TestArrivalsAreThoseThatWaitForTheClerk(t *testing.T) {
 		testkit.Must(n.b.Origin(t.Context(), n.b.caller, typed)).Sender != nil, false)
 }
 
+func TestWithdrawnDocumentsNoLongerWaitForTheClerk(t *testing.T) {
+	n := newNetwork(t)
+	ofProvince := n.server.sendDecision(second)
+	var ids []crdt.RecordID
+	for i := range 7 {
+		ids = append(ids, n.a.sent(values{"SoDi": fmt.Sprint(i+1, "/UBND")}, second))
+	}
+	n.call(n.a, n.b)
+	waiting := func() (total int, numbers []string) {
+		arrivals := testkit.Must(n.b.Arrivals(t.Context(), n.b.caller))
+		for _, record := range arrivals.First {
+			numbers = append(numbers, record.Number)
+		}
+		return arrivals.Total, slices.Sorted(slices.Values(numbers))
+	}
+	total, named := waiting()
+	testkit.Equal(t, "how many wait, and are named", []int{total, len(named)}, []int{8, 5})
+
+	testkit.Check(t, n.server.Withdraw(t.Context(), n.server.caller, ofProvince))
+	for _, id := range ids[:4] {
+		n.a.node.Edit("outgoing", id, values{"TrangThai": "withdrawn"})
+	}
+	n.a.node.Edit("outgoing", ids[4], values{"HanChe": true})
+	n.call(n.a, n.b)
+	total, named = waiting()
+	testkit.Equal(t, "how many are left", total, 3)
+	testkit.Equal(t, "which", named, []string{"5/UBND", "6/UBND", "7/UBND"})
+	testkit.Equal(t, "the entries", len(n.b.node.All("documents")), 8)
+}
+
 func TestReturnedDocumentCanBeSentAgain(t *testing.T) {
 	n := newNetwork(t)
 	id := n.a.sent(nil, second)
