@@ -23,6 +23,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/upload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	documents "github.com/vungxa/vungxa/node/internal/office/reading"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -66,6 +67,7 @@ type RecordFile struct {
 	There   bool   `json:"at_province" doc:"The province is known to have its content."`
 	Locked  bool   `json:"locked,omitempty" doc:"It is encrypted, and this machine can't read it or its name."`
 	Loss    string `json:"loss,omitempty" enum:"lost,accepted" doc:"It has vanished from this machine."`
+	Main    bool   `json:"main,omitempty" doc:"An incoming document was read from it first."`
 }
 
 // kept returns a record's attachments and their field, or nil if its collection has no such field.
@@ -117,6 +119,7 @@ func (s *server) filesOf(c *schema.Collection, v *engine.View) (*list[RecordFile
 		*out = append(*out, RecordFile{
 			Hash: attach.Hash(file.Hash).String(), Name: upload.SafeName(file.Name), Size: file.Size,
 			Picture: upload.IsPicture(file.Type), Here: here, There: there, Locked: locked, Loss: loss,
+			Main: attach.Hash(file.Hash).String() == documents.MainFile(c.ID, v.Values),
 		})
 	}
 	return out, nil

@@ -1,6 +1,7 @@
 // Dropped PDFs fill in the incoming register's form, under the page's content security policy.
-import { deepEqual, equal, match } from 'node:assert/strict'
+import { deepEqual, equal, match, ok } from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { runnerImport } from 'vite'
 import { accessible } from '../accessible.mjs'
@@ -8,6 +9,9 @@ import * as as from '../officer.mjs'
 
 const { module: made } = await runnerImport(join(import.meta.dirname, '../../src/testkit/pdf.ts'))
 const letter = (number) => made.pdfOf(made.letter, { stamps: made.stampsOf(String(number), '22') })
+
+const sample = (name) => readFileSync(join(import.meta.dirname, `../../src/office/reading/testdata/paper-${name}.pdf`))
+const hasOcr = /^vie$/m.test(spawnSync('tesseract', ['--list-langs']).stdout ?? '')
 
 function drop(page, files) {
   const contents = Object.entries(files).map(([name, bytes]) => [name, Buffer.from(bytes).toString('base64')])
@@ -123,13 +127,63 @@ export const scenes = [
       await openForm(box)
       await drop(page, { 'scan.pdf': await scanOfLetter(page) })
       await formOf(page, '1/1')
-      if (/^vie$/m.test(spawnSync('tesseract', ['--list-langs']).stdout ?? '')) {
+      if (hasOcr) {
         await page.getByText('Đây là bản quét').waitFor()
         match(await field(page, 'TrichYeu').inputValue(), /treo/)
       } else await page.getByText('chưa cài tesseract').waitFor()
       equal(await field(page, 'SoVanBan').inputValue(), '')
       await page.getByRole('button', { name: 'Bỏ qua tệp này', exact: true }).click()
       await page.locator('main [data-total]').waitFor()
+    },
+  ],
+  [
+    'a number that is a picture is read, scans leave theirs to the clerk, and waiting files are asked about',
+    async ({ box }) => {
+      const { page } = box
+      const expected = {
+        'number-as-picture': ['47-KH/ĐU', 'Kế hoạch'],
+        'scan-with-signer': ['', 'Kế hoạch'],
+        'faded-kind': ['', 'Quyết định'],
+      }
+      await openForm(box)
+      await drop(page, Object.fromEntries(Object.keys(expected).map((name) => [`${name}.pdf`, sample(name)])))
+      for (const [i, values] of Object.values(expected).entries()) {
+        if (i > 0) await page.getByRole('button', { name: 'Bỏ qua tệp này', exact: true }).click()
+        await formOf(page, `${i + 1}/3`)
+        if (!hasOcr) await page.getByText('chưa cài tesseract').waitFor()
+        else deepEqual([await field(page, 'SoVanBan').inputValue(), await field(page, 'Loai').inputValue()], values)
+      }
+      await page.keyboard.press('Escape')
+      await page.getByRole('dialog', { name: 'Còn 1 tệp chưa vào sổ' }).getByText('faded-kind.pdf').waitFor()
+      await accessible(page, 'the question about waiting files')
+      await page.getByRole('button', { name: 'Ở lại' }).click()
+      await formOf(page, '3/3')
+      await page.getByRole('main').getByRole('link', { name: 'Văn bản đến' }).click()
+      await page.getByRole('button', { name: 'Rời trang' }).click()
+      await page.locator('main [data-total]').waitFor()
+    },
+  ],
+  [
+    'a letter with a long file name is registered, and its page opens with it',
+    async ({ box }) => {
+      const { page } = box
+      const name = `${'Về việc rà soát cầu treo trước mùa mưa '.repeat(4).slice(0, 150)}.pdf`
+      await openForm(box)
+      await drop(page, { [name]: made.pdfOf(made.letter, { stamps: made.stampsOf('8001', '22'), morePages: [[]] }) })
+      await formOf(page, '1/1')
+      await page.keyboard.press('Control+Enter')
+      const shown = page.locator('[data-files="1"]')
+      await shown.getByRole('button', { name: /^Về việc.*….*\.pdf/ }).waitFor()
+      const { y, width } = await shown.getByRole('img', { name: 'Trang 1/2' }).boundingBox()
+      ok(y < page.viewportSize().height / 2 && width > 500, `the letter is at ${y}, and ${width} wide`)
+      equal(await page.locator('[data-links] h2').count(), 0)
+      await accessible(page, "a letter's page")
+      // A file that is added later doesn't take the letter's place, although its name comes first.
+      const later = { name: 'A.pdf', mimeType: 'application/pdf', buffer: Buffer.from(letter(8002)) }
+      await shown.locator('input[type="file"]').setInputFiles(later)
+      await page.locator('[data-files="2"]').waitFor()
+      await page.keyboard.press('ArrowRight')
+      await page.getByRole('img', { name: 'Trang 2/2' }).waitFor()
     },
   ],
 ]

@@ -14,6 +14,8 @@ type Options = {
   password?: boolean
   /** The width of a space, in thousandths of the size. It is narrow in condensed text. */
   space?: number
+  /** Grey pictures on the first page. Those that are `over` the text are painted after it. */
+  patches?: { left: number; top: number; width: number; height: number; over?: true }[]
   /** A JPEG file that fills the page. */
   picture?: { jpeg: Buffer; width: number; height: number }
 }
@@ -46,7 +48,7 @@ const hex = (code: number, digits: number) => code.toString(16).toUpperCase().pa
 const stream = (keys: string, data: string) => `<<${keys}/Length ${data.length}>>\nstream\n${data}\nendstream`
 
 export function pdfOf(first: Run[], options: Options = {}): Uint8Array<ArrayBuffer> {
-  const { stamps = [], morePages = [], picture } = options
+  const { stamps = [], morePages = [], patches = [], picture } = options
   const objects = ['<</Type/Catalog/Pages 2 0 R>>', 'the pages']
   const add = (object: string) => `${objects.push(object)} 0 R`
   const texts = [first, ...stamps, ...morePages].flat().map(([, , text]) => text)
@@ -72,6 +74,8 @@ export function pdfOf(first: Run[], options: Options = {}): Uint8Array<ArrayBuff
   const resources = `/Resources<</Font<</F ${font}>>${image ? `/XObject<</I ${image}>>` : ''}>>`
   const show = ([left, baseline, text]: Run) =>
     `BT /F ${size} Tf ${options.hidden ? 3 : 0} Tr ${left} ${pageHeight - baseline} Td <${text.replace(/./g, codeOf)}> Tj ET`
+  const paint = ({ left, top, width, height }: (typeof patches)[number]) =>
+    `q ${width} 0 0 ${height} ${left} ${pageHeight - top - height} cm BI /W 2 /H 2 /BPC 8 /CS /G ID xxxx EI Q`
   // An appearance is drawn around its own origin, and its field's rectangle moves it into place.
   const fields = stamps.map((runs) => {
     const [[left, baseline] = [0, 0]] = runs
@@ -83,9 +87,9 @@ export function pdfOf(first: Run[], options: Options = {}): Uint8Array<ArrayBuff
     )
   })
   const pages = [first, ...morePages].map((runs, i) => {
-    const content = add(
-      stream('', (image ? `q 595 0 0 ${pageHeight} 0 0 cm /I Do Q ` : '') + runs.map(show).join('\n')),
-    )
+    const painted = (over?: true) => patches.filter((patch) => i === 0 && patch.over === over).map(paint)
+    const scan = image ? [`q 595 0 0 ${pageHeight} 0 0 cm /I Do Q`] : []
+    const content = add(stream('', [...scan, ...painted(), ...runs.map(show), ...painted(true)].join('\n')))
     const annotations = i === 0 ? `/Annots[${fields.join(' ')}]` : ''
     return add(
       `<</Type/Page/Parent 2 0 R/MediaBox[0 0 595 ${pageHeight}]${resources}/Contents ${content}${annotations}>>`,

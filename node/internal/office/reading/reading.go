@@ -40,6 +40,14 @@ const maxTextBody = 4 << 20
 
 const filesField = fields.List("TepDinhKem")
 
+// MainFile returns the hash of the file that an incoming document was read from. Other records have none.
+func MainFile(collection string, values map[string]any) string {
+	if collection != documents.Name() {
+		return ""
+	}
+	return documents.Main.Get(values)
+}
+
 // Service answers from the records that the caller may see.
 type Service struct {
 	Engine  *engine.Engine

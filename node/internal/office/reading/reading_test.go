@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/infer/scan"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/personal/erasures"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -176,6 +177,12 @@ func TestAFileIsRecognisedUntilItIsTakenOff(t *testing.T) {
 	testkit.Equal(t, "after the removal", o.registered(), "")
 	testkit.Equal(t, "found after the removal", o.found(o.box, "quagga"), 0)
 	testkit.Equal(t, "stale after the removal", o.unread().Stale, false)
+}
+
+func TestOnlyAnIncomingDocumentHasAMainFile(t *testing.T) {
+	values := fields.Values(documents.Main.Set("ab"))
+	testkit.Equal(t, "a document's", MainFile("documents", values), "ab")
+	testkit.Equal(t, "that of an office's own register with such a field", MainFile("boats", values), "")
 }
 
 func TestTextOfAnotherFileOrDocumentIsRefused(t *testing.T) {

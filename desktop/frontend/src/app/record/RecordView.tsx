@@ -44,6 +44,7 @@ export function RecordView({ schema, collection, record, readOnly }: Props) {
   const deleted = record.deleted !== undefined
   const locked = record.locked === true
   const Related = showsHousehold(collection) ? HouseholdPanel : Links
+  const isLetter = collection.id === incoming || collection.id === provinceDocuments
   const all = layout(collection)
   const shown = (field: Field) =>
     (whole && field.retired !== true) ||
@@ -86,8 +87,8 @@ export function RecordView({ schema, collection, record, readOnly }: Props) {
         )}
         {record.secret === true && <RestrictedNote record={record} />}
         <SourceLine collection={collection.id} hamlet={textOf(record, 'Thon')} />
-        {!deleted && !locked && <Related schema={schema} collection={collection} record={record} />}
-        {!deleted && <FilesPanel record={record} readOnly={readOnly} />}
+        {!deleted && !locked && !isLetter && <Related schema={schema} collection={collection} record={record} />}
+        {!deleted && <FilesPanel record={record} readOnly={readOnly} letter={isLetter} />}
         {!deleted && !readOnly && collection.id === incoming && <SearchableText record={record} />}
         {sections.map((section, i) => (
           <section
@@ -122,6 +123,7 @@ export function RecordView({ schema, collection, record, readOnly }: Props) {
       </div>
       <aside className={css.aside}>
         {!readOnly && !deleted && !locked && <StatusMoves schema={schema} collection={collection} record={record} />}
+        {!deleted && !locked && isLetter && <Links schema={schema} collection={collection} record={record} brief />}
         {record.submission !== undefined && (
           <SubmissionCard dossier={record} submission={record.submission} readOnly={readOnly} />
         )}

@@ -7529,6 +7529,7 @@ export interface components {
         };
         DispatchFile: {
             content: string;
+            /** @description A long one is shortened. */
             name: string;
         };
         DispatchOffice: {
@@ -11350,6 +11351,8 @@ export interface components {
              * @enum {string}
              */
             loss?: "lost" | "accepted";
+            /** @description An incoming document was read from it first. */
+            main?: boolean;
             name: string;
             /** @description It can be shown. */
             picture: boolean;

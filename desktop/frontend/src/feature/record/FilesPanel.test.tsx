@@ -1,7 +1,7 @@
 import { fireEvent, screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { beforeEach, expect, it, vi } from 'vitest'
-import type { RecordFile } from '../../base/api/types'
+import type { Rec, RecordFile } from '../../base/api/types'
 import { boat } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { FilesPanel } from './FilesPanel'
@@ -66,4 +66,16 @@ it('takes a file off, and shows none where a register keeps none', async () => {
   unmount()
   await draw(<FilesPanel record={boat()} readOnly={false} />)
   expect(screen.queryByText('Ảnh và tệp')).toBeNull()
+})
+
+it('asks before the window is closed while a file is being saved', async () => {
+  let finish = () => {}
+  const attachFile = vi.fn(() => new Promise<Rec>((resolve) => (finish = () => resolve(boat()))))
+  const closingAsks = () => !window.dispatchEvent(new Event('beforeunload', { cancelable: true }))
+  await draw(<FilesPanel record={boat({}, { files: [] })} readOnly={false} />, { api: fakeApi({ attachFile }) })
+  fireEvent.drop(document.body, { dataTransfer: { types: ['Files'], files: [new File(['2'], 'b.pdf')] } })
+  await waitFor(() => expect(attachFile).toHaveBeenCalled())
+  expect(closingAsks()).toBe(true)
+  finish()
+  await waitFor(() => expect(closingAsks()).toBe(false))
 })

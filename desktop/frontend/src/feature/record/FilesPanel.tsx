@@ -5,6 +5,7 @@ import { useEffect, useMemo, useRef, useState } from 'react'
 import { useAcceptRecord, useApi } from '../../base/api/queries'
 import type { Rec, RecordFile } from '../../base/api/types'
 import { useNotice } from '../../base/ui/notices'
+import { folded } from '../../base/format/fold'
 import { showBytes } from '../../base/format/number'
 import { useWords } from '../../base/i18n'
 import dialog from '../../base/ui/dialog.module.css'
@@ -12,14 +13,23 @@ import { Note } from '../../base/ui/Note'
 import { Dialog } from '../../base/ui/Dialog'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { saveFile } from '../../base/ui/saveFile'
+import { Blank, Sheet } from '../../office/reading/Sheet'
 import { SignatureMark, Signatures } from '../../office/signatures/Signatures'
 import { AttachedWord } from '../../office/word/AttachedWord'
 import css from './files.module.css'
 import page from './record.module.css'
 import { useIncoming, useUpload } from './useUpload'
 
-/** With `keeps`, files can be added but not removed. */
-export function FilesPanel({ record, readOnly, keeps = false }: { record: Rec; readOnly: boolean; keeps?: boolean }) {
+type Props = {
+  record: Rec
+  readOnly: boolean
+  /** Files can be added but not removed. */
+  keeps?: boolean
+  /** For a record that stands for a letter: that is shown at full width, below the files' names. */
+  letter?: boolean
+}
+
+export function FilesPanel({ record, readOnly, keeps = false, letter = false }: Props) {
   const { t } = useWords()
   const { add, saving, refused, failed } = useUpload(record)
   const over = useIncoming(!readOnly && record.files !== undefined, add)
@@ -28,6 +38,7 @@ export function FilesPanel({ record, readOnly, keeps = false }: { record: Rec; r
   const files = record.files
   if (files === undefined || (readOnly && files.length === 0)) return null
   const opened = files.find(({ hash }) => hash === open)
+  const onShow = letter ? letterAmong(files) : []
   return (
     <section
       className={page.section}
@@ -73,11 +84,12 @@ export function FilesPanel({ record, readOnly, keeps = false }: { record: Rec; r
           </Note>
         ))}
       {files.length + saving.length === 0 && <p className={css.none}>{t('files.none')}</p>}
-      <ul className={css.tiles}>
+      <ul className={letter ? css.names : css.tiles}>
         {files.map((file) => (
           <li key={file.hash} data-file={file.hash} data-there={file.at_province}>
             <button type="button" onClick={() => setOpen(file.hash)} title={file.name}>
-              {file.picture && file.here ? <Picture record={record} file={file} /> : <Sheet name={file.name} />}
+              {!letter &&
+                (file.picture && file.here ? <Picture record={record} file={file} /> : <Ending name={file.name} />)}
               <span className={css.name}>{file.name}</span>
               <small>{t(whereabouts(file))}</small>
               <SignatureMark record={record} file={file} />
@@ -86,23 +98,47 @@ export function FilesPanel({ record, readOnly, keeps = false }: { record: Rec; r
         ))}
         {saving.map((file, i) => (
           <li key={i}>
-            {file.type.startsWith('image/') ? <Shown blob={file} name={file.name} /> : <Sheet name={file.name} />}
+            {!letter && <Shown blob={file} name={file.name} />}
             <span className={css.name}>{file.name}</span>
             <small>{t('files.saving')}</small>
           </li>
         ))}
       </ul>
+      {onShow.map((file) => (
+        <Whole key={file.hash} record={record} file={file} />
+      ))}
       <Dialog opened={opened !== undefined} onClose={() => setOpen(null)} size="xl" title={opened?.name}>
         {opened !== undefined && (
-          <Opened record={record} file={opened} readOnly={readOnly || keeps} close={() => setOpen(null)} />
+          <Opened
+            record={record}
+            file={opened}
+            readOnly={readOnly || keeps}
+            onShow={onShow.includes(opened)}
+            close={() => setOpen(null)}
+          />
         )}
       </Dialog>
     </section>
   )
 }
 
+const isPdf = ({ name }: RecordFile) => /\.pdf$/i.test(name)
+
+const canBeShown = (file: RecordFile) => file.here && file.locked !== true && (file.picture || isPdf(file))
+
+/** A letter is the file that it was registered from, or else its first PDF. Pictures are its pages, so all are taken. */
+function letterAmong(files: RecordFile[]): RecordFile[] {
+  const shown = files.filter(canBeShown)
+  // The files of a delivered document are read in no particular order, so an annex may be its main file.
+  const own = shown.filter(({ name }) => !/^[^a-z]*(phu.?luc|pl(?![a-z]))/.test(folded(name)))
+  const first = own.find(({ main }) => main) ?? own.find(isPdf) ?? shown.find(isPdf)
+  if (first !== undefined && !first.picture) return [first]
+  const pictures = shown.filter(({ picture }) => picture)
+  return pictures.toSorted((a, b) => a.name.localeCompare(b.name, 'vi', { numeric: true }))
+}
+
 /** What no browser shows, as a sheet with the end of its name. */
-function Sheet({ name }: { name: string }) {
+function Ending({ name }: { name: string }) {
   return <span className={css.sheet}>{/\.(\w{1,5})$/.exec(name)?.[1]?.toUpperCase() ?? ''}</span>
 }
 
@@ -111,41 +147,57 @@ function useContent(record: Rec, file: RecordFile) {
   return useQuery({
     queryKey: ['file', file.hash],
     queryFn: () => api.fileContent(record.collection, record.id, file.hash),
-    staleTime: Infinity,
-    enabled: file.here && file.picture,
+    staleTime: 'static',
+    ...(!file.picture && { gcTime: 0 }), // A PDF may have 50 MB.
   })
 }
 
 function Picture({ record, file }: { record: Rec; file: RecordFile }) {
   const content = useContent(record, file)
-  return content.data === undefined ? <Sheet name={file.name} /> : <Shown blob={content.data} name={file.name} />
+  return content.data === undefined ? <Ending name={file.name} /> : <Shown blob={content.data} name={file.name} />
+}
+
+/** A picture or a PDF, large enough to be read. */
+function Whole({ record, file }: { record: Rec; file: RecordFile }) {
+  const { t } = useWords()
+  const { data, error } = useContent(record, file)
+  if (error) return <ProblemNote error={error} title={t('files.unread')} />
+  return (
+    <div className={css.whole} role="group" aria-label={file.name}>
+      {data === undefined && !file.picture && <Blank />}
+      {data !== undefined && (file.picture ? <Shown blob={data} name={file.name} /> : <Sheet file={data} />)}
+    </div>
+  )
 }
 
 function Shown({ blob, name }: { blob: Blob; name: string }) {
   const url = useMemo(() => URL.createObjectURL(blob), [blob])
   useEffect(() => () => URL.revokeObjectURL(url), [url])
   // The node sends a picture that is too large to decode as a plain file.
-  return blob.type.startsWith('image/') ? <img src={url} alt={name} /> : <Sheet name={name} />
+  return blob.type.startsWith('image/') ? <img src={url} alt={name} /> : <Ending name={name} />
 }
 
 function Opened({
   record,
   file,
   readOnly,
+  onShow,
   close,
 }: {
   record: Rec
   file: RecordFile
   readOnly: boolean
+  /** The page behind the dialog shows the file already. */
+  onShow: boolean
   close: () => void
 }) {
   const { t, language } = useWords()
   const api = useApi()
   const accept = useAcceptRecord()
   const notice = useNotice()
-  const content = useContent(record, file)
+  const shows = canBeShown(file) && !onShow
   const download = useMutation({
-    mutationFn: async () => content.data ?? (await api.fileContent(record.collection, record.id, file.hash)),
+    mutationFn: () => api.fileContent(record.collection, record.id, file.hash),
     onSuccess: (blob) => saveFile(blob, file.name),
   })
   const remove = useMutation({
@@ -158,11 +210,9 @@ function Opened({
   })
   return (
     <div className={css.opened}>
-      {(content.isError || download.isError) && (
-        <ProblemNote error={content.error ?? download.error} title={t('files.unread')} />
-      )}
+      {download.isError && <ProblemNote error={download.error} title={t('files.unread')} />}
       {remove.isError && <ProblemNote error={remove.error} title={t('problem.notSaved')} />}
-      {file.picture && content.data !== undefined && <Shown blob={content.data} name={file.name} />}
+      {shows && file.picture && <Whole record={record} file={file} />}
       <AttachedWord record={record} file={file} />
       <Signatures record={record} file={file} />
       <p className={css.none}>
@@ -178,6 +228,7 @@ function Opened({
           </Button>
         )}
       </div>
+      {shows && !file.picture && <Whole record={record} file={file} />}
     </div>
   )
 }

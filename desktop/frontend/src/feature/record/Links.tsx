@@ -15,7 +15,13 @@ import page from './record.module.css'
 import { dotted } from '../../base/format/text'
 import { holderText } from './holder'
 
-export function Links({ schema, collection, record }: CollectionProps & { record: Pick<Rec, 'id'> & Partial<Rec> }) {
+type Props = CollectionProps & {
+  record: Pick<Rec, 'id'> & Partial<Rec>
+  /** A register that has nothing from this record yet gets only its button, and no card. */
+  brief?: boolean
+}
+
+export function Links({ schema, collection, record, brief = false }: Props) {
   const { t, label } = useWords()
   const targets = linksTo(schema, collection.id)
   const { data, error } = useLinks(
@@ -26,14 +32,19 @@ export function Links({ schema, collection, record }: CollectionProps & { record
   if (data === undefined) return error && <ProblemNote error={error} />
   const concluded = unrecordedConclusions(record.values, data.groups)
   const linesFor = ({ collection: { id } }: (typeof targets)[number]) => (id === conclusions ? concluded : [])
+  const childrenOf = ({ collection: { id }, name }: (typeof targets)[number]) =>
+    data.groups.find((group) => group.collection === id && group.field === name)?.children ?? []
+  const isBare = (target: (typeof targets)[number]) => brief && childrenOf(target).length === 0
   return (
     <>
       <OfferToClose schema={schema} collection={collection} id={record.id} origins={data.origins} />
       {data.origins.length > 0 && <Origins origins={data.origins} />}
       {targets.map((target, i) => (
-        <section key={i} className={page.section} data-links={target.collection.id}>
+        <section key={i} className={isBare(target) ? css.bare : page.section} data-links={target.collection.id}>
           <div className={css.head}>
-            <h2>{target.collection.id === collection.id ? t('links.parts') : label(target.collection.label)}</h2>
+            {!isBare(target) && (
+              <h2>{target.collection.id === collection.id ? t('links.parts') : label(target.collection.label)}</h2>
+            )}
             {i === 0 && <ProgressChip progress={data.progress} />}
             <DeriveButton schema={schema} target={target} origin={record.id} lines={linesFor(target)} />
           </div>
@@ -41,11 +52,9 @@ export function Links({ schema, collection, record }: CollectionProps & { record
             <p className={page.small}>{t('outgoing.fromMinutes', { n: concluded.length })}</p>
           )}
           <ul className={css.rows}>
-            {data.groups
-              .find((group) => group.collection === target.collection.id && group.field === target.name)
-              ?.children.map((child) => (
-                <Child key={child.record.id} schema={schema} {...child} />
-              ))}
+            {childrenOf(target).map((child) => (
+              <Child key={child.record.id} schema={schema} {...child} />
+            ))}
           </ul>
         </section>
       ))}

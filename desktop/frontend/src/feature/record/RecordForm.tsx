@@ -43,9 +43,20 @@ type Props = {
   onSaved: (record: Rec) => void
   onCancel: () => void
   cancelLabel?: string
+  /** Replaces what Escape does, which is to cancel. */
+  onEscape?: () => void
 }
 
-export function RecordForm({ schema, collection, record, onSaved, onCancel, cancelLabel, ...beginning }: Props) {
+export function RecordForm({
+  schema,
+  collection,
+  record,
+  onSaved,
+  onCancel,
+  cancelLabel,
+  onEscape,
+  ...beginning
+}: Props) {
   const { t } = useWords()
   const [openedOn] = useState(record)
   const form = useRecordForm(schema, collection, openedOn, onSaved, beginning)
@@ -53,7 +64,7 @@ export function RecordForm({ schema, collection, record, onSaved, onCancel, canc
   const ref = useFocusOnOpen()
   useKey(
     (event) => event.key === 'Escape' && !event.defaultPrevented && !isEscapeTaken(),
-    () => ref.current?.querySelector<HTMLElement>('[data-cancel]')?.click(),
+    onEscape ?? (() => ref.current?.querySelector<HTMLElement>('[data-cancel]')?.click()),
   )
   return (
     <Form

@@ -17,6 +17,14 @@ export function useUpload(record: Rec) {
   const [saving, setSaving] = useState<File[]>([])
   const [refused, setRefused] = useState<string[]>([])
   const [failed, setFailed] = useState<Failed[]>([])
+  // Uploads go on behind another page of the program, but not after the window is closed.
+  const isBusy = saving.length > 0
+  useEffect(() => {
+    if (!isBusy) return
+    const warn = (event: BeforeUnloadEvent) => event.preventDefault()
+    window.addEventListener('beforeunload', warn)
+    return () => window.removeEventListener('beforeunload', warn)
+  }, [isBusy])
   const add = (files: File[]) => {
     const fits = files.filter(({ size }) => size <= maxBytes)
     setRefused(files.filter((file) => !fits.includes(file)).map(({ name }) => name))

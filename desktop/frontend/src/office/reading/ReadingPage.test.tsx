@@ -1,4 +1,4 @@
-import { fireEvent, screen, waitFor } from '@testing-library/react'
+import { act, fireEvent, screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import { NewPage } from '../../app/record/RecordPage'
@@ -6,6 +6,7 @@ import type { Api } from '../../base/api/client'
 import { Problem } from '../../base/api/problem'
 import type { Signature, SignatureCheck } from '../../base/api/signatures'
 import type { Collection, Rec, RecordFile } from '../../base/api/types'
+import { navigate } from '../../base/ui/router'
 import { fakeDrafts, keptDraft, reopen } from '../../testkit/drafts'
 import { boat, boats, field, schema } from '../../testkit/pack'
 import { letter, pdfOf, stampsOf } from '../../testkit/pdf'
@@ -159,4 +160,37 @@ it('leaves a long file to be read in the background', async () => {
   ])
   await press('Lưu')
   await waitFor(() => expect(api.keepText).toHaveBeenCalledExactlyOnceWith(boat().id, { file: 'hash of a.pdf' }))
+})
+
+const closingAsks = () => !window.dispatchEvent(new Event('beforeunload', { cancelable: true }))
+
+it('asks before waiting files are left behind, and names them', async () => {
+  await drop([signed('11'), signed('12'), new File([pdfOf(letter)], `${'ệ'.repeat(150)}.pdf`)])
+  await press('Lưu')
+  await screen.findByDisplayValue('12/SXD-GT')
+  expect(closingAsks()).toBe(true)
+  act(() => navigate('/reports'))
+  const question = await screen.findByRole('dialog', { name: 'Còn 2 tệp chưa vào sổ' })
+  const named = within(question).getAllByRole('listitem')
+  expect(named.map((item) => item.textContent)).toEqual(['12.pdf', `${'ệ'.repeat(69)}…`])
+  await press('Ở lại')
+  expect(location.pathname).toBe('/')
+  act(() => navigate('/reports'))
+  await press('Rời trang')
+  expect(location.pathname).toBe('/reports')
+})
+
+it('skips no file for the Escape key', async () => {
+  await drop([signed('11'), signed('12')])
+  await screen.findByDisplayValue('11/SXD-GT')
+  await userEvent.keyboard('{Escape}')
+  await screen.findByRole('dialog', { name: 'Còn 2 tệp chưa vào sổ' })
+  expect(screen.getByText('Tệp 1/2: 11.pdf')).toBeDefined()
+})
+
+it('asks nothing once the last file is attached', async () => {
+  await drop([signed('11')], { signatures: () => Promise.resolve(checked('changed')) })
+  await press('Lưu')
+  await screen.findByRole('button', { name: 'Tiếp tục' })
+  expect(closingAsks()).toBe(false)
 })

@@ -4,12 +4,14 @@ import { useMutation, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useAcceptRecord, useApi, useRecord } from '../../base/api/queries'
 import type { CollectionProps, Rec } from '../../base/api/types'
+import { shortened } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
 import { textIn } from '../../base/schema/fields'
+import { LeaveDialog } from '../../base/ui/LeaveDialog'
 import { Note } from '../../base/ui/Note'
 import { Page } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
-import { navigate, paths } from '../../base/ui/router'
+import { navigate, paths, useLeaveGuard } from '../../base/ui/router'
 import { arrivalNumber } from '../numbering/doubts'
 import { RecordForm } from '../../feature/record/RecordForm'
 import { maxBytes, useIncoming } from '../../feature/record/useUpload'
@@ -30,6 +32,7 @@ type Props = CollectionProps & {
 export function ReadingPage({ schema, collection, files, add, onSaved }: Props) {
   const { t, label } = useWords()
   const [done, setDone] = useState(0)
+  const [attached, setAttached] = useState(-1) // The last file that was attached may still be on show.
   const [last, setLast] = useState<Rec | null>(null)
   const file = files[done]
   const { data: reading, error } = useReading(file)
@@ -47,7 +50,7 @@ export function ReadingPage({ schema, collection, files, add, onSaved }: Props) 
       title={t('record.new', { what: label(collection.label) })}
       lead={
         <span role="status">
-          {t('reading.place', { n: done + 1, total: files.length, name: file?.name })}
+          {t('reading.place', { n: done + 1, total: files.length, name: shortened(file?.name ?? '', longestName) })}
           {last !== null && <JustSaved record={last} />}
         </span>
       }
@@ -57,11 +60,36 @@ export function ReadingPage({ schema, collection, files, add, onSaved }: Props) 
     >
       {error && <ProblemNote error={error} />}
       {file && reading ? (
-        <OneFile key={done} {...{ schema, collection, file, reading, last, next }} />
+        <OneFile
+          key={done}
+          {...{ schema, collection, file, reading, last, next }}
+          onAttached={() => setAttached(done)}
+        />
       ) : (
         !error && <p aria-busy>{t('reading.busy')}</p>
       )}
+      <AskBeforeLosing files={files.slice(Math.max(done, attached + 1))} />
     </Page>
+  )
+}
+
+const longestName = 70
+const mostNamed = 5
+
+/** A browser can't keep dropped files for later, so leaving them behind asks first. */
+function AskBeforeLosing({ files }: { files: File[] }) {
+  const { t } = useWords()
+  const guard = useLeaveGuard(files.length > 0)
+  return (
+    <LeaveDialog guard={guard} title={t('reading.waiting', { n: files.length })} leaveLabel={t('reading.leave')}>
+      <ul className={css.waiting}>
+        {files.slice(0, mostNamed).map((file, i) => (
+          <li key={i}>{shortened(file.name, longestName)}</li>
+        ))}
+        {files.length > mostNamed && <li>{t('reading.more', { n: files.length - mostNamed })}</li>}
+      </ul>
+      <p>{t('reading.waitingHint')}</p>
+    </LeaveDialog>
   )
 }
 
@@ -73,9 +101,15 @@ function JustSaved({ record }: { record: Rec }) {
   return <strong> · {t('reading.saved', { name, number: arrivalNumber(now.values) })}</strong>
 }
 
-type FileProps = CollectionProps & { file: File; reading: Reading; last: Rec | null; next: (saved: Rec | null) => void }
+type FileProps = CollectionProps & {
+  file: File
+  reading: Reading
+  last: Rec | null
+  onAttached: () => void
+  next: (saved: Rec | null) => void
+}
 
-function OneFile({ schema, collection, file, reading, last, next }: FileProps) {
+function OneFile({ schema, collection, file, reading, last, onAttached, next }: FileProps) {
   const { t } = useWords()
   const api = useApi()
   const accept = useAcceptRecord()
@@ -93,6 +127,7 @@ function OneFile({ schema, collection, file, reading, last, next }: FileProps) {
     },
     onSuccess: ({ saved, changed }) => {
       accept(saved)
+      onAttached()
       if (changed === undefined) next(saved)
     },
   })
@@ -150,6 +185,7 @@ function OneFile({ schema, collection, file, reading, last, next }: FileProps) {
           file={`${file.size} ${file.name}`}
           onSaved={attaching.mutate}
           onCancel={() => next(null)}
+          onEscape={() => navigate(paths.list(collection.id))}
           cancelLabel={t('reading.skip')}
         />
       </>
@@ -158,7 +194,7 @@ function OneFile({ schema, collection, file, reading, last, next }: FileProps) {
   return (
     <div className={css.beside}>
       <div className={css.form}>{step()}</div>
-      {reading.sheet && <Sheet file={file} head={reading.head} sheet={reading.sheet} />}
+      {reading.sheet && <Sheet file={file} head={reading.head} />}
     </div>
   )
 }
@@ -179,7 +215,7 @@ function Choice(props: { first: string; onFirst: () => void; second: string; onS
 /** Says how the file was read, or why it wasn't, and quotes what may be its deadline. */
 function Remarks({
   file,
-  reading: { head, text, source = 'text', unread, ocrError },
+  reading: { head, text, source = 'text', pasted, unread, ocrError },
 }: {
   file: File
   reading: Reading
@@ -202,6 +238,7 @@ function Remarks({
   return (
     <>
       {source === 'text' ? <p>{t('reading.check')}</p> : <Note tone="wait">{t(`reading.source.${source}`)}</Note>}
+      {pasted === true && <Note tone="wait">{t('reading.pasted')}</Note>}
       {deadlines.length > 0 && (
         <Note tone="plain" title={t('reading.deadline')}>
           {deadlines.map((sentence, i) => (

@@ -1,7 +1,7 @@
-// Finds the words that a page draws, by following pdf.js's drawing operations. Its own text extraction leaves out the
-// appearances of signature fields, in which clerks add a document's number and day.
+// Finds the words and pictures that a page draws, by following pdf.js's drawing operations. Its own text extraction
+// leaves out the appearances of signature fields, in which clerks add a document's number and day.
 import { OPS, Util, type PDFPageProxy } from 'pdfjs-dist/legacy/build/pdf.mjs'
-import { boxAround, heightOf, rowsOf, type Word } from './words'
+import { boxAround, heightOf, rowsOf, type Box, type Word } from './words'
 
 type Matrix = number[]
 type Shown = number | { unicode: string; width: number; isSpace: boolean }
@@ -21,6 +21,8 @@ const firstState = (matrix: Matrix) => ({ matrix, size: 0, spacing: 0, wordSpaci
 class Pen {
   readonly printed: Word[] = []
   readonly annotations: Word[][] = []
+  /** Each has the number of glyphs that were printed before it, unless it belongs to an annotation. */
+  readonly pictures: (Box & { after?: number })[] = []
   private drawn = this.printed
   private readonly page: Matrix
   private readonly saved: Pen['state'][] = []
@@ -59,6 +61,18 @@ class Pen {
     [OPS.setHScale]: (percent: number) => (this.state.scale = percent / 100),
     [OPS.setTextRenderingMode]: (mode: number) => (this.state.mode = mode),
     [OPS.showText]: (all: Shown[]) => all.forEach((shown) => this.show(shown)),
+    [OPS.paintImageXObject]: () => this.paint(),
+    [OPS.paintInlineImageXObject]: () => this.paint(),
+    [OPS.paintImageMaskXObject]: () => this.paint(),
+  }
+
+  /** A picture fills the unit square. */
+  private paint() {
+    const corners = [0, 1].map((corner) => {
+      const [, , , , x = 0, y = 0] = shifted(this.state.matrix, corner, corner)
+      return { left: x, right: x, top: y, bottom: y }
+    })
+    this.pictures.push({ ...boxAround(corners), ...(this.drawn === this.printed && { after: this.printed.length }) })
   }
 
   private save(matrix: Matrix | null) {
@@ -118,9 +132,27 @@ function stampsIn(glyphs: Word[]): Word[] {
   return isStamp && rowsOf(glyphs, 0.5).length === 1 ? wordsOf(glyphs).map((word) => ({ ...word, stamped: true })) : []
 }
 
-export async function wordsOn(page: PDFPageProxy): Promise<{ printed: Word[]; stamps: Word[] }> {
+type Drawn = {
+  printed: Word[]
+  stamps: Word[]
+  pictures: Box[]
+  /** Pictures cover most of the page, as a scan's do, whether it is in one piece or in strips. */
+  pictured: boolean
+}
+
+export async function wordsOn(page: PDFPageProxy): Promise<Drawn> {
   const { fnArray, argsArray } = await page.getOperatorList()
-  const pen = new Pen(page.getViewport({ scale: 1 }).transform)
+  const { transform, width, height } = page.getViewport({ scale: 1 })
+  const pen = new Pen(transform)
   fnArray.forEach((operation, i) => pen.operations[operation]?.(...((argsArray[i] ?? []) as never[])))
-  return { printed: wordsOf(pen.printed), stamps: pen.annotations.flatMap(stampsIn) }
+  const shareOf = (box: Box) => ((box.right - box.left) * heightOf(box)) / (width * height)
+  const own = pen.pictures.filter(({ after }) => after !== undefined)
+  // Some scanners hide their own OCR's text by painting the picture over it.
+  const hidden = own.find((picture) => shareOf(picture) > 0.9)?.after ?? 0
+  return {
+    printed: wordsOf(pen.printed.slice(hidden)),
+    stamps: pen.annotations.flatMap(stampsIn),
+    pictures: pen.pictures,
+    pictured: own.reduce((sum, picture) => sum + shareOf(picture), 0) > 0.6,
+  }
 }

@@ -25,11 +25,11 @@ export const valuesOf = (head: Head): Values =>
 /** What is worked out from a file stays true, and is forgotten with its page. */
 export const once = { staleTime: 'static', gcTime: 0, retry: false, networkMode: 'always' } as const
 
-const ids = new WeakMap<File, number>()
+const ids = new WeakMap<Blob, number>()
 let lastId = 0
 
 /** Tells files apart in the keys of queries, where all of them would look alike. */
-export function idOf(file: File): number {
+export function idOf(file: Blob): number {
   if (!ids.has(file)) ids.set(file, ++lastId)
   return ids.get(file) ?? 0
 }

@@ -1,5 +1,6 @@
-import { describe, expect, it, vi } from 'vitest'
-import { letter, motto, pdfOf, size, stampsOf, type Run } from '../../testkit/pdf'
+import { describe, expect, it } from 'vitest'
+import { seeing } from '../../testkit/ocr'
+import { letter, motto, pdfOf, stampsOf, type Run } from '../../testkit/pdf'
 import { deadlinesIn } from './deadline'
 import { valuesOf } from './queries'
 import { readDocument, readText, type Ocr } from './read'
@@ -9,20 +10,6 @@ const noOcr: Ocr = () => Promise.reject(new Error('OCR was not expected'))
 const read = (pdf: BlobPart, ocr = noOcr) => readDocument(new Blob([pdf]), ocr)
 
 const valuesIn = async (...pdf: Parameters<typeof pdfOf>) => valuesOf((await read(pdfOf(...pdf))).head)
-
-/** What OCR gives for some runs: boxes that fit the ink, so a word with a dot below reaches further down. */
-const seeing = (runs: Run[]): Ocr =>
-  vi.fn<Ocr>().mockResolvedValue(
-    runs.flatMap(([left, baseline, text]) =>
-      [...text.matchAll(/\S+/g)].map(({ 0: word, index }) => ({
-        text: word.replace('Đ', 'Ð'),
-        left: (left + (index * size) / 2) / 595,
-        right: (left + ((index + word.length) * size) / 2) / 595,
-        top: (baseline - size) / 842,
-        bottom: (baseline + (word.normalize('NFD').includes('\u0323') ? 5 : 0)) / 842,
-      })),
-    ),
-  )
 
 function decision(number: string, date: string, ...below: Run[]): Run[] {
   const usual: Run[] = [
@@ -171,7 +158,7 @@ describe('a page without sound text', () => {
   ])('leaves number and date to the clerk in %s', async (_, pdf) => {
     const { head, source } = await read(pdf, seeing(printed))
     expect([source, Object.keys(valuesOf(head))]).toEqual(['scan', ['CoQuan', 'Loai', 'TrichYeu']])
-    expect(head.number?.box.left).toBeCloseTo(70)
+    expect(head.number?.box?.left).toBeCloseTo(70)
   })
 
   it('takes a scan’s number and day from its signature fields', async () => {

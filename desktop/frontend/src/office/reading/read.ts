@@ -2,6 +2,7 @@
 import { isGarbled } from './garbled'
 import { wordsOn } from './glyphs'
 import { mottoIn, readHead, type Head } from './head'
+import { readPasted } from './pasted'
 import { drawPage, TooSlow, withPdf, type Pdf } from './pdf'
 import { levelled, linesOf, tidy, type Word } from './words'
 
@@ -19,6 +20,8 @@ export type Reading = {
   sheet?: { pages: number; width: number; height: number }
   /** `ocr` is a typed page whose text is garbled, so that it was read from its picture like a `scan`. */
   source?: 'text' | 'ocr' | 'scan'
+  /** The number or the date is a small picture on a typed page, and was read by OCR. */
+  pasted?: boolean
   unread?: Unread
   ocrError?: unknown
 }
@@ -47,15 +50,17 @@ async function read(pdf: Pdf, ocr: Ocr): Promise<Reading> {
   const page = await pdf.getPage(1)
   const { width, height } = page.getViewport({ scale: 1 })
   const sheet = { pages: pdf.numPages, width, height }
-  const { printed, stamps } = await wordsOn(page)
+  const { printed, stamps, pictures, pictured } = await wordsOn(page)
   const pages: string[] = []
   while (pages.length < Math.min(pdf.numPages, mostPages.form)) pages.push(await textOn(pdf, pages.length + 1))
   const text = pages.join('\n')
   const partial = pages.length < pdf.numPages || pages.some(looksScanned)
-  if (mottoIn(printed))
-    return { sheet, source: 'text', text, partial, head: readHead([...printed, ...stamps], text, false) }
+  if (mottoIn(printed)) {
+    const head = readHead([...printed, ...stamps], text, false)
+    return { sheet, source: 'text', text, partial, ...(await readPasted(pdf, ocr, head, pictures)) }
+  }
 
-  const scanned = printed.length < fewestTypedWords
+  const scanned = pictured || printed.length < fewestTypedWords
   const picture = await pictureOf(pdf, 1)
   let words: Word[]
   try {

@@ -98,3 +98,11 @@ export function levelled(scanned: Word[], width: number, height: number): Word[]
     }))
   })
 }
+
+export const isCapitals = (text: string) => /\p{Lu}/u.test(text) && !/\p{Ll}{2}/u.test(text)
+
+/** Leaves out what stands further right on the same line, such as the addressee. */
+export function beforeGap(words: Word[]): Word[] {
+  const end = words.findIndex((word, i) => word.left - (words[i - 1] ?? word).right > 2.5 * heightOf(word))
+  return end < 0 ? words : words.slice(0, end)
+}
