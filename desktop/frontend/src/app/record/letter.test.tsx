@@ -51,6 +51,7 @@ it('opens with the file that it was registered from, and turns its pages by keys
   await screen.findByRole('img', { name: 'Trang 3/3' })
   await userEvent.click(screen.getByRole('button', { name: 'Trang trước' }))
   await screen.findByRole('img', { name: 'Trang 2/3' })
+  expect(screen.getByText('đang hiện bên dưới').closest('li')?.dataset.file).toBe('letter.pdf')
   expect(fetched()).toEqual(['letter.pdf'])
 })
 

@@ -93,6 +93,7 @@ export function FilesPanel({ record, readOnly, keeps = false, letter = false }: 
               <span className={css.name}>{file.name}</span>
               <small>{t(whereabouts(file))}</small>
               <SignatureMark record={record} file={file} />
+              {onShow.includes(file) && onShow.length < files.length && <small>{t('reading.onShow')}</small>}
             </button>
           </li>
         ))}
