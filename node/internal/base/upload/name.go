@@ -23,8 +23,8 @@ var programEndings = strings.Fields(`
 	.jar .jnlp .js .jse .lnk .msc .msi .msix .msp .pif .ps1 .psm1 .py .pyw .reg .scf .scr .sh .url .vb .vbe .vbs .ws
 	.wsc .wsf .wsh .xll`)
 
-// maxNameBytes is what a file's hash, size and type leave of a set's element (crdt.MaxElem). A Vietnamese letter takes up
-// to three bytes.
+// maxNameBytes is what a file's hash, size and type leave of a set's element (crdt.MaxElem). A Vietnamese letter takes
+// up to three bytes.
 const maxNameBytes = 175
 
 // keptEndBytes is how much of a long name's end is kept. It has the file's ending, and often tells annexes apart.

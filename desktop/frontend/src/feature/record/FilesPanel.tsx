@@ -127,7 +127,7 @@ const isPdf = ({ name }: RecordFile) => /\.pdf$/i.test(name)
 
 const canBeShown = (file: RecordFile) => file.here && file.locked !== true && (file.picture || isPdf(file))
 
-/** A letter is the file that it was registered from, or else its first PDF. Pictures are its pages, so all are taken. */
+/** A letter is the file that it was registered from, or else its first PDF. Pictures are all its pages. */
 function letterAmong(files: RecordFile[]): RecordFile[] {
   const shown = files.filter(canBeShown)
   // The files of a delivered document are read in no particular order, so an annex may be its main file.

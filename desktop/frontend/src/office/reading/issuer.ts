@@ -3,11 +3,18 @@ import { folded } from '../../base/format/fold'
 import { capital } from '../../base/format/text'
 
 /** The words with which a body's name begins. Any other line continues the one above it. */
-const body =
-  /^(ubnd|hdnd|uy ban|so|phong|ban|van phong|(tong |chi )?cuc|vu|vien|trung tam|truong|tram|doan|hoi|to|cong (an|ty)|dang (uy|doan)|(tinh|thanh|huyen|quan|thi) uy(?= \S)|chi bo|bcd|benh vien|thanh tra|bo chi huy) /
+const bodies = `ubnd, hdnd, uy ban, so, phong, ban, bcd, van phong, (tong |chi )?cuc, vu, vien, trung tam, truong, tram,
+  doan, hoi, to, cong (an|ty), benh vien, thanh tra, bo chi huy, dang (uy|doan), chi bo,
+  (tinh|thanh|huyen|quan|thi) uy(?= \\S)`.split(/,\s+/)
+const body = new RegExp(`^(${bodies.join('|')}) `)
+
 /** What stands before a place's name: a Party committee, a unit of administration, or the hamlet of a Party cell. */
-const unit =
-  /(?<=^| )((?:tỉnh|thành|huyện|quận|thị) (?:ủy|uỷ)|(?:tỉnh|huyện|quận)(?! ủy| uỷ)|thành phố|thị xã|thị trấn|xã(?! hội)|phường|đặc khu|(?<=bộ )(?:thôn|xóm|bản|ấp|buôn|làng|khu phố|tổ dân phố)) (.+)$/i
+const units = [
+  '(?:tỉnh|thành|huyện|quận|thị) (?:ủy|uỷ)',
+  '(?:tỉnh|huyện|quận)(?! ủy| uỷ)|thành phố|thị xã|thị trấn|xã(?! hội)|phường|đặc khu',
+  '(?<=bộ )(?:thôn|xóm|bản|ấp|buôn|làng|khu phố|tổ dân phố)',
+]
+const unit = new RegExp(`(?<=^| )(${units.join('|')}) (.+)$`, 'i')
 const properNames = `Đảng, Tỉnh ủy, Tỉnh uỷ, Thành ủy, Thành uỷ, Trung ương, Mặt trận Tổ quốc, Việt Nam,
   Hồ Chí Minh`.split(/,\s+/)
 const abbreviation = /(?<![\p{L}])([b-df-hj-np-tv-xđ]{2,}|ub\p{L}+|pvhcc)(?![\p{L}])/gu
