@@ -168,8 +168,12 @@ func (v *converter) notes() (notes []node.Text) {
 			"only the sheet %q is read; %s also have lists, which need imports of their own", t.sheet.Name, quoted(t.others)))
 	}
 	var unread listrows.Summary
+	why := listrows.HasNoList
+	if v.table.wasChosen {
+		why = listrows.NotChosen
+	}
 	for _, name := range v.table.unread {
-		unread.LeaveOut(name, listrows.HasNoList)
+		unread.LeaveOut(name, why)
 	}
 	for _, name := range v.book.Hidden {
 		unread.LeaveOut(name, listrows.IsHidden)

@@ -26,7 +26,7 @@ type converter struct {
 
 	key *cell // a mapping's
 
-	summary listrows.Summary // of the last pass
+	rows *listrows.Classifier // of the last pass
 
 	basic      bool       // it reads by the basic rules, only to find former keys
 	allDates   dateColumn // what the dates in all columns show

@@ -12,7 +12,7 @@ import (
 // rowHeader describes the table's header to package listrows, which tells the rows below it apart.
 func (t *table) rowHeader() listrows.Header {
 	h := listrows.Header{
-		Sheet: t.sheet.Name, Above: t.above(), Number: t.header.Number, Headings: t.headings, Basic: t.basic,
+		Sheet: t.sheet.Name, Above: t.rowsAbove(), Number: t.header.Number, Headings: t.headings, Basic: t.basic,
 		Rows:   append([]sheet.Row{t.header}, t.headerRows...),
 		First:  slices.IndexFunc(t.header.Cells, func(c sheet.Cell) bool { return c.Text != "" }),
 		Serial: slices.IndexFunc(t.headings, isSerial),
@@ -32,31 +32,26 @@ func (v *converter) classifier() *listrows.Classifier {
 	return listrows.New(h)
 }
 
-// above returns the texts above the headings, such as the letterhead and the title.
-func (t *table) above() (texts []string) {
+// rowsAbove returns the rows above the headings, such as the letterhead and the title.
+func (t *table) rowsAbove() []sheet.Row {
 	top := t.header.Number
 	if len(t.headerRows) > 0 {
 		top = t.headerRows[0].Number
 	}
-	for _, row := range t.head {
-		if row.Number < top {
-			texts = append(texts, row.Filled()...)
-		}
+	return slices.DeleteFunc(slices.Clone(t.head), func(row sheet.Row) bool { return row.Number >= top })
+}
+
+func (t *table) above() (texts []string) {
+	for _, row := range t.rowsAbove() {
+		texts = append(texts, row.Filled()...)
 	}
 	return texts
 }
 
 // checkHalves refuses a list that is set in two halves, if the right one has any entry.
 func (t *table) checkHalves() error {
-	var headings []string
-	last := -1
-	for i, path := range t.paths {
-		if _, leaf := split(path); leaf != "" && !isSerial(leaf) && !t.isMergedWithLeft(i) {
-			headings, last = append(headings, plainName(strings.Join(path, " "))), i
-		}
-	}
-	hasRightHalf := func(row sheet.Row) bool { return row.At(last).Text != "" || row.At(last-1).Text != "" }
-	if listrows.HasHalves(headings) && slices.ContainsFunc(t.sample, hasRightHalf) {
+	right := listrows.RightHalf(t.paths)
+	if right >= 0 && slices.ContainsFunc(t.sample, func(row sheet.Row) bool { return row.At(right).Text != "" }) {
 		return listrows.ErrHalves
 	}
 	return nil

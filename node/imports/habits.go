@@ -53,6 +53,8 @@ var (
 	absentByContext = cause{Doubtful, "called-absent",
 		"tên trang tính, tiêu đề hoặc đề mục cho thấy dòng này đã hủy, đã mất hoặc đã chuyển đi; hãy xem lại",
 		"the sheet's name, its title or a section says that this entry is void, has died or has left; check it"}
+	otherTable = cause{LeftOut, "other-table", "dòng này thuộc một bảng có các cột khác; hãy nhập bảng đó riêng",
+		"the row belongs to a table with other columns; import that table on its own"}
 	misplaced = cause{Doubtful, "misplaced", "giá trị này không giống loại của cột; có thể thuộc cột bên cạnh",
 		"the value doesn't look like its column's; it may belong to the next one"}
 	strayCell = cause{Doubtful, "stray-cell",
@@ -104,8 +106,13 @@ func (v *converter) readByHand(classified listrows.Row, j *judged) sheet.Row {
 		j.note(struckRow.found(), "", strings.Join(row.Filled(), " | "))
 		return row
 	}
-	if absence, text := classified.Absence(); absence != listrows.Present {
-		j.note(absentByContext.found(), "", text)
+	if classified.Kind == listrows.Shifted && v.table.fits(row) {
+		j.note(otherTable.found(), "", "")
+		return row
+	}
+	// A register may well be about deaths or pensions, so a heading that only mentions one says nothing here.
+	if absence := classified.Context.Absence(listrows.AnyCause &^ listrows.Retired); absence.IsPlain {
+		j.note(absentByContext.found(), "", absence.Text)
 	}
 	v.noteFormatting(row, j)
 	if v.Mapping == nil {

@@ -66,9 +66,9 @@ func ReadSheets(file Opener, headings []string, f func(*SheetList) error) (summa
 		case !list.wasRead || list.LeftOut != node.Text{}:
 			summary.LeaveOut(s.Name, cmp.Or(list.LeftOut, listrows.HasNoList))
 		case len(book.Sheets) > 1:
-			summary.Add(s.Name, list.v.summary)
+			summary.Add(s.Name, list.v.rows.Summary())
 		default:
-			summary.Add("", list.v.summary)
+			summary.Add("", list.v.rows.Summary())
 		}
 	}
 	for _, name := range book.Hidden {
@@ -96,6 +96,9 @@ func sheetListOf(book *sheet.Book, names lexicon) (*SheetList, error) {
 
 // MoneyUnit returns how many đồng an amount in a column stands for, by its heading or a line above the list.
 func (l *SheetList) MoneyUnit(column int) float64 { return l.v.table.scaleOf(column) }
+
+// PassOver notes, after [SheetList.Rows], that the caller has taken a row of data for a heading.
+func (l *SheetList) PassOver(row int) { l.v.rows.PassOver(row) }
 
 // Each calls f with every row below the headings. A ditto mark is replaced by the value above it.
 func (l *SheetList) Each(ctx context.Context, f func(sheet.Row, RowKind) error) error {

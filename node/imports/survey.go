@@ -13,9 +13,10 @@ import (
 var checksumSeed = maphash.MakeSeed()
 
 // each calls f with every non-blank row below the header, and returns a checksum of the rows. mark is an exported row's
-// hidden cell. Afterwards, v.summary accounts for the rows that were no data.
+// hidden cell. Afterwards, v.rows accounts for the rows that were no data.
 func (v *converter) each(ctx context.Context, f func(row listrows.Row, mark string) error) (uint64, error) {
-	rows, sum := v.classifier(), maphash.Hash{}
+	v.rows = v.classifier()
+	sum := maphash.Hash{}
 	sum.SetSeed(checksumSeed)
 	for row, err := range v.table.sheet.Rows() {
 		if err == nil {
@@ -24,7 +25,7 @@ func (v *converter) each(ctx context.Context, f func(row listrows.Row, mark stri
 		if err == nil && row.Number > v.table.header.Number {
 			// A row of an export whose visible cells were all cleared is blank too.
 			if mark := v.table.takeMark(row); len(row.Filled()) > 0 && (mark != "" || !v.table.isLeftover(row)) {
-				err = f(rows.Classify(row), mark)
+				err = f(v.rows.Classify(row), mark)
 			}
 		}
 		if err != nil {
@@ -34,7 +35,6 @@ func (v *converter) each(ctx context.Context, f func(row listrows.Row, mark stri
 			sum.WriteString(c.Text)
 		}
 	}
-	v.summary = rows.Summary()
 	return sum.Sum64(), nil
 }
 
@@ -67,9 +67,10 @@ func (v *converter) survey(ctx context.Context, report *Report) (rows int, sum u
 		return nil
 	})
 	v.tintIsRare = tinted == 1 || 3*tinted <= rows
-	report.Notes = slices.Concat(report.Notes, v.dateNotes(), v.summary.Warnings)
+	summary := v.rows.Summary()
+	report.Notes = slices.Concat(report.Notes, v.dateNotes(), summary.Warnings)
 	if v.Mapping == nil {
-		report.Notes = append(report.Notes, v.summary.Agreeing...)
+		report.Notes = append(report.Notes, summary.Agreeing...)
 	}
 	return rows, sum, err
 }

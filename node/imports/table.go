@@ -27,6 +27,7 @@ type table struct {
 	unread   []string       // the other sheets that aren't empty
 	basic    bool           // it is read by the first release's rules
 
+	wasChosen  bool        // a person chose its sheet
 	head       []sheet.Row // the sheet's first rows
 	headerRows []sheet.Row // all rows of the header, once they are stacked
 	paths      [][]string  // by column: its headings in those rows, from the top down
@@ -154,8 +155,10 @@ func findTable(book *sheet.Book, l lexicon, chosen Choices, basic bool) (*table,
 	}
 	best.hideMarks()
 	best.dropLeftovers()
+	best.wasChosen = chosen.Sheet != ""
 	for _, name := range names {
-		if n, hasRows := known[name]; hasRows && name != best.sheet.Name && 2*n <= len(best.columns) {
+		n, hasRows := known[name]
+		if (hasRows || best.wasChosen) && name != best.sheet.Name && 2*n <= len(best.columns) {
 			best.unread = append(best.unread, name)
 		}
 	}

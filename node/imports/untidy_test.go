@@ -2,9 +2,12 @@ package imports_test
 
 import (
 	"fmt"
+	"os"
+	"strings"
 	"testing"
 
 	"github.com/vungxa/vungxa/node/imports"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/internal/testkit/listcases"
 )
 
@@ -32,5 +35,31 @@ func TestARowBelowAVoidTitleIsImportedWithAWarning(t *testing.T) {
 	const file = "DANH SÁCH ĐÃ HỦY\nSTT;Người yêu cầu;Giấy tờ;Số bản\n1;Lò Thị An;Học bạ;2\n"
 	if got := list(t, "copies", file).shown("NguoiYeuCau"); got != "Lò Thị An; 3 called-absent" {
 		t.Errorf("got %s", got)
+	}
+}
+
+func TestAnImportKeepsToOneSheetAndTakesHiddenRows(t *testing.T) {
+	const header = "STT|Người yêu cầu|Giấy tờ|Số bản"
+	file := string(listcases.Workbook(t, header, "1|Lò Thị An|Học bạ|2", "?2|Lò Văn Bé|Học bạ|1",
+		"#Khai tử", header, "1|Lò Văn Ca|Học bạ|1"))
+	if got := list(t, "copies", file).shown("NguoiYeuCau"); got != "Lò Thị An; Lò Văn Bé; 3 hidden-row" {
+		t.Errorf("got %s", got)
+	}
+	job := jobFor(t, file, imports.Choices{Sheet: "Khai tử"})
+	job.Collection = collection(t, "copies")
+	report, err := job.Run(t.Context(), &listed{collection: job.Collection})
+	if err != nil || report.Rows != 1 || report.Doubtful != 0 ||
+		!strings.Contains(fmt.Sprint(report.Notes), "“Sheet1” isn't read, because you have chosen another") {
+		t.Errorf("got %+v, %v", report, err)
+	}
+}
+
+func TestRowsCountAlikeInEveryFileThatIsNamedXLS(t *testing.T) {
+	for name, want := range map[string]string{
+		"xml-struck": "Lò Thị An|2; 3 struck-row", "html-struck-by-class": "Lò Thị An|2; 3 struck-row",
+		"xml-two-sheets": "Lò Thị An|2", "xml-empty-style": "Lò Thị An|2", "biff-uncalculated": "2 failed-cell",
+	} {
+		file := string(testkit.Must(os.ReadFile("testdata/" + name + ".xls")))
+		testkit.Equal(t, name, list(t, "copies", file).shown("NguoiYeuCau SoBan"), want)
 	}
 }

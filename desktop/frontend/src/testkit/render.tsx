@@ -301,6 +301,8 @@ const usualAnswers = (): Api => ({
   scoresWaiting: () => Promise.resolve({ periods: [] }),
   scoreSetup: refuse,
   chooseScoring: refuse,
+  previewCatalogue: refuse,
+  previewProvinceCatalogue: refuse,
   importCatalogue: refuse,
   scoreCounts: refuse,
   sendCatalogue: refuse,

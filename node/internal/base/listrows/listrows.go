@@ -2,14 +2,13 @@
 // a note around the data.
 //
 // Package imports finds a sheet's header, and gives each row below it to a [Classifier], in order. The classifier also
-// compares the file's totals with its rows, and says in a [Summary] which rows were no data. [Row.Absence] is what a
-// sheet's name, a title or a section says about the people below it.
+// compares the file's totals with its rows, and says in a [Summary] which rows were no data. [Row.Context] is what a
+// sheet's name, a title or a section says about the people below it, and [Mentioned] reads a row's own notes alike.
 package listrows
 
 import (
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"unicode"
 
@@ -25,7 +24,7 @@ type Kind int
 const (
 	Data    Kind = iota
 	Struck       // most of it is struck through
-	Shifted      // of delimited text, with more or fewer values than there are headings
+	Shifted      // its values aren't under the headings: it has too many or too few, or belongs to another table
 	Heading      // the headings again, the legend below them, or a ruled line
 	Section      // it heads the rows below it
 	Remark       // a lone phrase, which may head the rows below it too
@@ -39,9 +38,10 @@ func (k Kind) IsFrame() bool { return k >= Heading }
 // Row is a row with its kind.
 type Row struct {
 	sheet.Row
-	Kind Kind
-	// Context has those of the sheet's name, the title and the sections that tell of an [Absence].
-	Context []string
+	Kind    Kind
+	Context Context
+	// Under has the texts above the headings, and the headings of the row's sections.
+	Under []string
 	// IsLettered is set if it is numbered by a Roman numeral or a letter, as groups are.
 	IsLettered bool
 }
@@ -49,7 +49,7 @@ type Row struct {
 // Header describes the list's headings.
 type Header struct {
 	Sheet    string
-	Above    []string    // the texts above the headings, such as the title
+	Above    []sheet.Row // the rows above the headings, such as the title
 	Number   int         // of its last row; 0 if the list has none
 	Rows     []sheet.Row // which a printed page may repeat
 	Headings []string    // by column
@@ -66,18 +66,29 @@ type Header struct {
 // Classifier tells a list's data from its frame. It must be given all rows in order, and no blank one.
 type Classifier struct {
 	Header
-	atFoot   bool      // a total or a signature has come, and no data since
-	above    sheet.Row // the last row of data
+	nameColumns []int
+	above       sheet.Row // the last row of data
+	previous    int       // the number of the last row
+	atFoot      bool      // a total or a signature has come, and no data since
+	signers     int       // how many cells the signatures at the foot have
+
+	top      Context   // what the sheet's name and the titles say
+	titles   []string  // the texts above the headings
 	sections []section // the open ones, the outermost first
-	context  []string
-	totals   totals
-	frame    rowNumbers
+	context  Context   // for the next row
+	under    []string  // likewise
+
+	isUnderOtherHeadings bool
+	totals               totals
+	// The rows that are no data; of those, the headers of other tables, and the notes that mention an absence.
+	frame, otherHeaders, telling rowNumbers
 }
 
 // New returns a Classifier for the rows below a header.
 func New(h Header) *Classifier {
-	c := &Classifier{Header: h, totals: totals{serial: h.Serial}}
-	c.renewContext()
+	c := &Classifier{Header: h, nameColumns: nameColumns(h.Headings), previous: h.Number}
+	c.totals = totals{headings: h.Headings, serial: h.Serial}
+	c.beginAtTheTop()
 	return c
 }
 
@@ -85,71 +96,123 @@ func New(h Header) *Classifier {
 var (
 	signLine = regexp.MustCompile(`(?i)^(?:người lập|nơi nhận|ghi chú:|tm\.|kt\.|\(ký|danh sách (?:này|trên|gồm|có)|` +
 		`(?:phó )?chủ tịch$|[^,]{0,40}, ngày[\s\d.…]+tháng[\s\d.…]+năm[\s\d.…]*$)`)
-	unit = regexp.MustCompile(`(?i)^(?:\(.*\)|\[.*\]|(?:nghìn |ngàn |triệu |t[ỷỉ] |1[.,]?000 ?)?` +
-		`(?:đồng|vn[dđ]|đ)|dd/mm/y+|mm/dd/y+|bản|trang|người|hộ|ngày|ha|k?m[23²³]?|kg|tấn|[-–%])$`)
+	signer = regexp.MustCompile(`(?i)^(?:người (?:lập|tổng hợp|kiểm tra|chi|duyệt|báo cáo)|lập biểu|kế toán|thủ quỹ|` +
+		`thủ trưởng|trưởng (?:thôn|xóm|bản|ấp|phòng|công an)|tổ trưởng|(?:phó )?(?:chủ tịch|giám đốc)|xác nhận của|` +
+		`cán bộ (?:lập|chi trả|phụ trách)|phụ trách|tm\.|t/m|kt\.|\(?ký[ ,]|\(đã ký)`)
+	footnote = regexp.MustCompile(`(?i)^[*(\s]*(?:(?:ghi chú|lưu ý|chú thích|trong đó)\s*(?::|$)|ấn định|` +
+		`(?:tổng )?(?:số tiền |viết |ghi |\()*bằng chữ|ngày[\s\d.…]+tháng[\s\d.…]+năm[\s\d.…]*$)`)
 	filler = regexp.MustCompile(`^[-–—_.…=]+$`)
 	roman  = regexp.MustCompile(`^[IVX]+\.?$`)
 	letter = regexp.MustCompile(`^[A-H]\.?$`)
 )
 
-// IsUnit reports whether a text is one that forms write below a heading, such as "(đồng)" or "dd/mm/yyyy".
-func IsUnit(text string) bool { return unit.MatchString(text) }
-
 // Classify returns the next row with its kind.
 func (c *Classifier) Classify(row sheet.Row) Row {
-	kind := c.kindOf(row)
-	switch {
-	case kind == Data:
+	texts := row.Filled()
+	kind := c.kindOf(row, texts)
+	isNote := kind == Foot
+	switch kind {
+	case Data:
 		c.totals.add(row)
-		c.above = row
-		if c.headsAPlace(row) {
-			c.beginSection(row)
+		if len(texts) == 1 && len(c.Headings) > 2 && !c.FirstIsEnough {
+			c.noteLoneCell(row)
 		}
-	case kind == Total:
-		c.totals.compare(row, c.Headings, c.sections)
-	case kind == Section, kind == Remark:
-		c.beginSection(row)
+		c.above = row
+	case Total, Foot:
+		c.totals.compare(row, c.sections, kind == Total)
+	case Section, Remark:
+		isNote = !c.beginSection(row)
 	}
-	if kind.IsFrame() {
+	if c.previous = row.Number; kind.IsFrame() {
 		c.frame.add(row.Number)
 	}
-	serial := row.At(max(c.Serial, 0)).Text
-	isLettered := c.Serial >= 0 && len(serial) < 6 && (roman.MatchString(serial) || letter.MatchString(serial))
-	return Row{Row: row, Kind: kind, Context: c.context, IsLettered: isLettered}
+	tells := func(text string) bool { return Mentioned(text)&(Died|Moved|Stopped) != 0 }
+	if isNote && slices.ContainsFunc(texts, tells) {
+		c.telling.add(row.Number)
+	}
+	return Row{Row: row, Kind: kind, Context: c.context, Under: c.under, IsLettered: c.isLettered(row)}
 }
 
-func (c *Classifier) kindOf(row sheet.Row) Kind {
-	texts := row.Filled()
+func (c *Classifier) isLettered(row sheet.Row) bool {
+	serial := row.At(max(c.Serial, 0)).Text
+	return c.Serial >= 0 && len(serial) < 6 && (roman.MatchString(serial) || letter.MatchString(serial))
+}
+
+func (c *Classifier) kindOf(row sheet.Row, texts []string) Kind {
 	few, first := len(texts) <= 3 && len(texts) < len(c.Headings), clean(texts[0])
 	switch {
 	case isGrandTotal(first, texts[1:]):
 		c.atFoot = true
 		return Total
-	case few && signLine.MatchString(first):
-		c.atFoot = true
+	case few && signLine.MatchString(first), !c.Basic && c.isSignature(row, texts):
+		c.atFoot, c.signers = true, max(c.signers, len(texts))
 		return Foot
 	case partTotal.MatchString(first) && len(texts) > 1 && every(texts[1:], amount.MatchString),
 		!c.Basic && c.isSubtotal(row):
 		return Total
 	case !c.Basic && c.isSection(row):
+		c.atFoot, c.signers = false, 0
 		return Section
-	case few && c.atFoot && !slices.ContainsFunc(texts, hasDigit):
+	case c.atFoot && !c.beginsTable(texts) && c.goesOnAtFoot(texts, few):
 		return Foot
-	case few && roman.MatchString(first):
+	case few && roman.MatchString(first) && (c.Basic || !c.hasBirth(row)):
 		return Section
-	case c.repeatsHeader(row), every(texts, filler.MatchString), row.Number <= c.Number+2 && explainsColumns(texts):
+	case c.repeatsHeader(row, texts), c.beginsTable(texts):
+		if c.noteHeader(row); !c.Basic {
+			c.atFoot, c.signers = false, 0
+		}
+		return Heading
+	case every(texts, filler.MatchString), row.Number <= c.Number+2 && explainsColumns(texts),
+		!c.Basic && c.above.Number < c.previous && !every(texts, IsUnit) && explainsColumns(texts):
 		return Heading
 	}
-	c.atFoot = false
+	c.atFoot, c.signers = false, 0
 	switch {
 	case c.isRemark(row, texts):
 		return Remark
 	case isStruck(row):
 		return Struck
-	case c.Fits != nil && !c.Fits(row):
+	case c.isUnderOtherHeadings, c.Fits != nil && !c.Fits(row):
 		return Shifted
 	}
 	return Data
+}
+
+// isSignature reports whether a row begins the foot, with a note or the titles of those who sign. One title alone may
+// also be a post that heads a section, so it needs an empty row above it, or a place right of the names.
+func (c *Classifier) isSignature(row sheet.Row, texts []string) bool {
+	switch {
+	case c.totals.rows() == 0 || len(texts) > 5:
+		return false
+	case footnote.MatchString(clean(texts[0])):
+		return len(texts) < len(c.Headings)
+	}
+	return every(texts, func(text string) bool { return signer.MatchString(clean(text)) }) &&
+		(len(texts) > 1 || row.Number > c.previous+1 || row.At(0).Text == "" && row.At(1).Text == "")
+}
+
+// goesOnAtFoot reports whether a row after a total or a signature is a signer's name or a further note.
+func (c *Classifier) goesOnAtFoot(texts []string, few bool) bool {
+	if !c.Basic && len(texts) == 1 &&
+		(markedText.MatchString(texts[0]) && c.signers == 0 || title.MatchString(texts[0])) {
+		return false // It heads the next part.
+	}
+	if !slices.ContainsFunc(texts, hasDigit) {
+		return few && (c.Basic || c.signers > 0 || !roman.MatchString(texts[0])) || !c.Basic && len(texts) <= c.signers
+	}
+	return !c.Basic && c.signers > 0 && len(texts) == 1 && len(c.Headings) > 2
+}
+
+var birthHeading = regexp.MustCompile(`(?i)(?:ngày|năm) sinh`)
+
+// hasBirth reports whether a row has a date or a year of birth, as a household's head with a Roman numeral does.
+func (c *Classifier) hasBirth(row sheet.Row) bool {
+	for i, heading := range c.Headings {
+		if text := row.At(i).Text; len(text) >= 4 && hasDigit(text) && birthHeading.MatchString(heading) {
+			return true
+		}
+	}
+	return false
 }
 
 // isRemark reports whether a row is a subheading or a footnote: a lone serial number, a lone phrase in the first column
@@ -178,47 +241,15 @@ func isStruck(row sheet.Row) bool {
 	return 2*struck > all
 }
 
-// repeatsHeader reports whether a row repeats the headings, as on a new printed page or in a two-row merged header.
-func (c *Classifier) repeatsHeader(row sheet.Row) bool {
-	return slices.ContainsFunc(c.Rows, func(header sheet.Row) bool {
-		same := 0
-		for i, cell := range row.Cells {
-			if cell.Text != "" && cell.Text == header.At(i).Text {
-				same++
-			}
-		}
-		return same > 1 && 3*same >= len(row.Filled())
-	})
-}
-
-// explainsColumns reports whether texts are the legend that forms have below their headings: A, B, 1, 2, or (đồng).
-func explainsColumns(texts []string) bool {
-	if every(texts, IsUnit) {
-		return true
-	}
-	column, number := 0, 1
-	for _, text := range texts {
-		switch strings.Trim(text, "()-") { // Excel reads (1) as -1.
-		case sheet.Letter(column):
-			column++
-		case strconv.Itoa(number):
-			number++
-		default:
-			return false
-		}
-	}
-	return len(texts) > 2
-}
-
 // label returns a row's only cell with words of its own. Amounts, a section's mark and the values that were filled
 // down from the row above don't count. column is -1 if there is none, and ok is false if there are several.
 func (c *Classifier) label(row sheet.Row) (column int, ok bool) {
 	column = -1
 	for i, cell := range row.Cells {
 		switch {
-		case cell.Text == "", cell.Repeated, cell.Text == c.above.At(i).Text:
+		case cell.Text == "", cell.Repeated, cell.Text == c.above.At(i).Text && !c.isNameColumn(i):
 		case cell.Kind == sheet.Number, amount.MatchString(cell.Text) && !markedText.MatchString(cell.Text):
-		case i == c.Serial && len(cell.Text) < 6 && (roman.MatchString(cell.Text) || letter.MatchString(cell.Text)):
+		case i == c.Serial && c.isLettered(row):
 		case column >= 0 && strings.HasSuffix(row.At(column).Text, " "+cell.Text): // Xã Cô Ba, and then Cô Ba
 		case column >= 0 || cell.Kind == sheet.Date:
 			return -1, false

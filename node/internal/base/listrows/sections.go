@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/sheet"
 )
 
@@ -13,7 +13,9 @@ import (
 type section struct {
 	level   string // how its heading is numbered
 	heading string
-	before  tally // of all rows above it
+	absence Absence
+	row     sheet.Row // which may have the sums of the rows below it
+	before  tally     // of all rows above it
 }
 
 // maxHeading is how many bytes a section's heading or a title may have. A longer text is a remark.
@@ -22,7 +24,16 @@ const maxHeading = 400
 var (
 	markedText  = regexp.MustCompile(`^(?:([IVX]+)|([A-H])|(\d\d?))(?:[./)]\s*|\s+[-–]\s+)\pL`)
 	place       = regexp.MustCompile(`(?i)^(?:xã|phường|đặc khu|thôn|xóm|bản|ấp|buôn|tổ dân phố|khu phố) \S`)
-	nameHeading = regexp.MustCompile(`^(?:ho (?:va )?ten|chu ho$)`)
+	nameHeading = regexp.MustCompile(`^(?:ho (?:va )?ten|chu ho$|ten (?:chu ho|doi tuong))`)
+	// group matches what stands in a column of names, and is no name.
+	group = regexp.MustCompile(`(?i)^(?:người|đối tượng|trợ cấp|nhóm|hộ|khối|phòng|trẻ em|cán bộ|công chức|lãnh đạo|` +
+		`văn phòng|trung tâm|hội|đợt|danh sách) \S`)
+	title = regexp.MustCompile(`(?i)^(?:danh sách|danh sach|ds|bảng|sổ|báo cáo|tổng hợp) `)
+	// aside matches a remark about one person, which heads no rows.
+	aside = regexp.MustCompile(`(?i)^(?:[*(]|(?:ông|bà|cụ|anh|chị|cháu|hộ ông|hộ bà|ghi chú|lưu ý|chú thích|trong ` +
+		`đó)[\s:])`)
+	// figure matches a line such as "Đã chết: 3 người".
+	figure = regexp.MustCompile(`:\s*\d+\s*\pL*\.?$`)
 )
 
 // headingOf returns the text of a section's row without its number, and how it is numbered.
@@ -31,138 +42,136 @@ func (c *Classifier) headingOf(row sheet.Row) (heading, level string) {
 	if !ok || column < 0 {
 		return "", ""
 	}
-	heading = clean(row.At(column).Text)
-	marked := heading
-	if column > 0 && row.At(0).Text != "" {
-		marked = strings.TrimSuffix(row.At(0).Text, ".") + ". " + heading
-	}
-	if m := markedText.FindStringSubmatch(marked); m != nil {
-		level = []string{"roman", "letter", "number"}[slices.IndexFunc(m[1:], func(s string) bool { return s != "" })]
-	}
-	if m := markedText.FindStringSubmatchIndex(heading); m != nil {
-		heading = strings.TrimLeft(heading[max(m[3], m[5], m[7]):], "./) -–")
+	heading, level = splitMark(clean(row.At(column).Text))
+	if mark := max(c.Serial, 0); column != mark && row.At(mark).Text != "" {
+		_, level = splitMark(strings.TrimSuffix(row.At(mark).Text, ".") + ". " + heading)
 	}
 	return heading, level
 }
 
+// splitMark divides "II. Thôn Hạ" into its text and the way in which it is numbered.
+func splitMark(text string) (rest, level string) {
+	m := markedText.FindStringSubmatch(text)
+	if m == nil {
+		return text, ""
+	}
+	i := slices.IndexFunc(m[1:], func(s string) bool { return s != "" })
+	return strings.TrimLeft(text[len(m[i+1]):], "./) -–"), []string{"roman", "letter", "number"}[i]
+}
+
 // isSection reports whether a row heads those below it, although it has numbers or stands in a column of data: it
-// says that they have died or left, or it has a place in the column of names.
+// says that they have died or left, or it has a place or a group in the column of names.
 func (c *Classifier) isSection(row sheet.Row) bool {
 	column, ok := c.label(row)
 	if !ok || column < 0 {
 		return false
 	}
-	heading, level := c.headingOf(row)
-	if nameHeading.MatchString(schema.Fold(c.headingAt(column))) && place.MatchString(heading) {
-		return level != "number" || len(row.Filled()) <= 2
-	}
-	isAlone := len(row.Filled()) == 1 && len(c.Headings) > 2 || level == "roman" || level == "letter"
-	return isAlone && !c.FirstIsEnough && AbsenceIn(heading) != Present && (level != "" || column <= c.First+1)
-}
-
-func (c *Classifier) headingAt(column int) string {
-	if column < len(c.Headings) {
-		return c.Headings[column]
-	}
-	return ""
-}
-
-// headsAPlace reports whether a row that may be data names only a place, and so ends the section before it.
-func (c *Classifier) headsAPlace(row sheet.Row) bool {
-	if len(c.sections) == 0 {
+	isAlone := len(row.Filled()) == 1 && len(c.Headings) > 2
+	isName := c.isNameColumn(column)
+	if !isAlone && !isName && !c.isLettered(row) {
 		return false
 	}
-	texts := row.Filled()
-	return len(texts) == 1 && (place.MatchString(clean(texts[0])) || markedText.MatchString(texts[0]))
+	heading, level := c.headingOf(row)
+	isLettered := level == "roman" || level == "letter"
+	switch {
+	case isName && place.MatchString(heading):
+		return level != "number" || len(row.Filled()) <= 2
+	case isName && group.MatchString(heading) && (isLettered || isAlone):
+		return true
+	case c.FirstIsEnough && !isName, !isAlone && !isLettered, level == "" && column > c.First+1:
+		return false
+	}
+	a := AbsenceIn(heading)
+	return a.IsPlain || a.Causes != 0 && isLettered && isName
 }
 
-// beginSection closes the section that is numbered like this one, with those inside it.
-func (c *Classifier) beginSection(row sheet.Row) {
-	heading, level := c.headingOf(row)
-	if heading == "" || len(heading) > maxHeading {
-		return
+func (c *Classifier) isNameColumn(column int) bool { return slices.Contains(c.nameColumns, column) }
+
+func nameColumns(headings []string) (columns []int) {
+	for i, heading := range headings {
+		if nameHeading.MatchString(names.Folded(heading)) {
+			columns = append(columns, i)
+		}
 	}
-	if i := slices.IndexFunc(c.sections, func(s section) bool { return s.level == level }); i >= 0 {
-		c.sections = c.sections[:i]
+	return columns
+}
+
+// beginAtTheTop takes in the sheet's name and the texts above the headings.
+func (c *Classifier) beginAtTheTop() {
+	c.top = Context{AbsenceIn(c.Sheet)}
+	for _, row := range c.Above {
+		for _, text := range row.Filled() {
+			heading, level := splitMark(clean(text))
+			a := AbsenceIn(heading)
+			switch {
+			case aside.MatchString(heading), level == "" && figure.MatchString(heading) && !title.MatchString(heading):
+			case level != "":
+				c.open(section{level: level, heading: heading, absence: a})
+			default:
+				a.IsPlain = a.IsPlain && title.MatchString(heading) // A bare "Đã chết" may explain a colour.
+				c.top, c.titles = append(c.top, a), append(c.titles, heading)
+			}
+		}
 	}
-	c.sections = append(c.sections, section{level, heading, slices.Clone(c.totals.all)})
 	c.renewContext()
 }
 
+// noteLoneCell takes in a row of data that has one cell. It may be an entry, or head the rows below it.
+func (c *Classifier) noteLoneCell(row sheet.Row) {
+	text := clean(row.Filled()[0])
+	if place.MatchString(text) || markedText.MatchString(text) {
+		c.beginSection(row)
+		return
+	}
+	for i := range c.sections { // Nobody knows whether they have ended here.
+		c.sections[i].absence.IsPlain = false
+	}
+	if a := AbsenceIn(text); a.Causes != 0 && !aside.MatchString(text) {
+		a.IsPlain = false
+		c.open(section{heading: text, absence: a})
+	}
+	c.renewContext()
+}
+
+// beginSection opens the section that a row heads. It reports whether the row is such a heading, and no aside.
+func (c *Classifier) beginSection(row sheet.Row) bool {
+	heading, level := c.headingOf(row)
+	if heading == "" || len(heading) > maxHeading || aside.MatchString(heading) && level == "" {
+		return false
+	}
+	if level == "" && title.MatchString(heading) { // Another list begins, to which the first title doesn't apply.
+		c.closeFrom(0)
+		c.top, c.titles, level = c.top[:1], nil, "title"
+	}
+	c.open(section{level: level, heading: heading, absence: AbsenceIn(heading), row: row})
+	c.renewContext()
+	return true
+}
+
+// open closes the section that is numbered like a new one, with those inside it, and opens the new one.
+func (c *Classifier) open(s section) {
+	if i := slices.IndexFunc(c.sections, func(other section) bool { return other.level == s.level }); i >= 0 {
+		c.closeFrom(i)
+	} else if last := len(c.sections) - 1; last >= 0 && c.totals.all.since(c.sections[last].before, -1).filled > 0 {
+		c.sections[last].absence.IsPlain = false // It has rows of its own, so the new one may well end it.
+	}
+	s.before = slices.Clone(c.totals.all)
+	c.sections = append(c.sections, s)
+}
+
+func (c *Classifier) closeFrom(first int) {
+	for _, s := range c.sections[first:] {
+		if c.totals.all.since(s.before, -1).filled > 0 {
+			c.totals.compareWith(s.row, []tally{s.before})
+		}
+	}
+	c.sections = c.sections[:first]
+}
+
 func (c *Classifier) renewContext() {
-	c.context = nil
-	for _, text := range append([]string{c.Sheet}, c.Above...) {
-		if text != "" && len(text) <= maxHeading && AbsenceIn(text) != Present {
-			c.context = append(c.context, clean(text))
-		}
-	}
+	c.context, c.under = slices.Clone(c.top), slices.Clone(c.titles)
 	for _, s := range c.sections {
-		if AbsenceIn(s.heading) != Present {
-			c.context = append(c.context, s.heading)
-		}
+		c.context, c.under = append(c.context, s.absence), append(c.under, s.heading)
 	}
-}
-
-// Absence is why the entries of a list may no longer belong to it.
-type Absence int
-
-// The absences.
-const (
-	Present Absence = iota
-	Died
-	Left // moved away, retired, or no longer paid
-	Void
-	Unclear // the text names several of those
-)
-
-// These patterns match folded words. A heading counts if it has nothing else but the words for a list, its people, its
-// place and its period. So "Thân nhân người đã chết" and "Không gồm người đã chuyển đi" don't.
-const (
-	diedWords = `(?:da |bi )?(?:chet|qua doi|tu tran|tu vong)|da (?:mat|khai tu|bao tu)|nguoi mat`
-	leftWords = `(?:da )?(?:chuyen (?:di|khau|cong tac|noi khac)(?: noi khac)?|cat khau|xoa (?:dang ky )?thuong tru|` +
-		`di khoi dia phuong|nghi (?:huu|viec|cong tac|che do)|ve huu|thoi (?:viec|huong|giu chuc vu)|` +
-		`(?:cat|dung|ngung|tam dung) (?:huong|tro cap|chi tra|che do)|cat giam|mien nhiem)`
-	voidWords = `(?:da |bi )?(?:huy(?: bo)?|thu hoi)|da xoa`
-	listWords = `danh sach|ds|bang|tong hop|theo doi|bao cao|so|cac|nhung|nhan khau|nguoi|cong dan|doi tuong|ho|` +
-		`truong hop|can bo|cong chuc|vien chuc|cbcc|cao tuoi|huong|tro cap|btxh|bao tro xa hoi|bao giam|giam|do|vi`
-	tailWords = `(?: (?:\d.*|t\d.*|(?:nam|thang|quy|trong|tu|den|tai|cua|tren|theo|thon|xom|ban|xa|phuong) .*))?$`
-)
-
-var (
-	absenceHeading = regexp.MustCompile(`^(?:(?:` + listWords + `) )*((?:` + diedWords + `|` + leftWords + `|` +
-		voidWords + `)(?: (?:va |hoac )?(?:` + diedWords + `|` + leftWords + `))*)` + tailWords)
-	absences = []*regexp.Regexp{
-		Died: regexp.MustCompile(`\b(?:` + diedWords + `)\b`), Left: regexp.MustCompile(`\b(?:` + leftWords + `)\b`),
-		Void: regexp.MustCompile(`^(?:` + voidWords + `)$`),
-	}
-	// Huy is a name, which folds to the word for void.
-	lookalike = regexp.MustCompile(`(?i)^huy(?: |$)|hưu trí|khai tử\s*$`)
-)
-
-// AbsenceIn returns what a sheet's name, a title or a section's heading says of the entries below it.
-func AbsenceIn(text string) Absence {
-	text = clean(text)
-	m := absenceHeading.FindStringSubmatch(strings.Join(schema.Words(text), " "))
-	if m == nil || lookalike.MatchString(text) {
-		return Present
-	}
-	found := Present
-	for kind := Died; kind <= Void; kind++ {
-		if absences[kind].MatchString(m[1]) {
-			if found != Present {
-				return Unclear
-			}
-			found = kind
-		}
-	}
-	return found
-}
-
-// Absence returns what the row's sheet, title or section says of it, with that text. The nearest one counts.
-func (r Row) Absence() (Absence, string) {
-	if len(r.Context) == 0 {
-		return Present, ""
-	}
-	text := r.Context[len(r.Context)-1]
-	return AbsenceIn(text), text
+	c.context = slices.DeleteFunc(c.context, func(a Absence) bool { return a.Causes == 0 })
 }

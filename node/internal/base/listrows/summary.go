@@ -10,13 +10,16 @@ import (
 
 // Summary accounts for what a file has beside its entries. Its sentences begin in lower case, and quote no entry.
 type Summary struct {
-	Warnings []node.Text // totals that differ from the rows
-	Agreeing []node.Text // totals that don't
+	Warnings []node.Text // totals that differ from the rows, and rows that are left out but may matter
+	Agreeing []node.Text // totals that agree with the rows
 	LeftOut  []node.Text // rows and sheets that weren't read as entries, each with its reason
 }
 
 // All returns every sentence, the warnings first.
-func (s Summary) All() []node.Text { return slices.Concat(s.Warnings, s.LeftOut, s.Agreeing) }
+func (s Summary) All() []node.Text { return slices.Concat(s.Warnings, s.Notes()) }
+
+// Notes returns the sentences that are no warnings.
+func (s Summary) Notes() []node.Text { return slices.Concat(s.LeftOut, s.Agreeing) }
 
 // Add adds the summary of a sheet. The name may be empty, if the file has no other.
 func (s *Summary) Add(sheet string, other Summary) {
@@ -42,63 +45,95 @@ func (s *Summary) LeaveOut(sheet string, why node.Text) {
 // Reasons for leaving out a sheet.
 var (
 	IsHidden  = node.Text{VI: "trang này đang ẩn", EN: "it is hidden"}
+	NotChosen = node.Text{VI: "bạn đã chọn trang khác", EN: "you have chosen another"}
 	HasNoList = node.Text{VI: "không có các cột cần thiết", EN: "it lacks the columns that are needed"}
 )
+
+// PassOver notes that the importer has taken a row of data for a heading.
+func (c *Classifier) PassOver(row int) { c.frame.add(row) }
 
 // Summary accounts for the rows so far. Call it after the last one.
 func (c *Classifier) Summary() (s Summary) {
 	t := &c.totals
-	if leading := t.leading; len(t.all) > 0 {
-		t.leading = nil
-		for _, row := range leading {
-			t.compare(row, c.Headings, nil)
-		}
+	c.closeFrom(0)
+	for _, row := range t.leading {
+		t.compareWith(row, []tally{nil})
 	}
-	s.Warnings = t.differences
+	s.Warnings, t.leading = slices.Concat(t.differences, c.warnings()), nil
 	if t.agreeing.count > 0 {
 		s.Agreeing = []node.Text{node.Textf("số tổng ở dòng %s khớp với các dòng dữ liệu",
 			"the totals in row %s agree with the rows of data", t.agreeing)}
 	}
+	all := rowNumbers{slices.Clone(c.frame.first), c.frame.count}
+	for _, row := range c.Above {
+		all.add(row.Number)
+	}
 	if c.frame.count > 0 {
-		s.LeftOut = []node.Text{node.Textf("không nhập dòng %s, vì là đề mục, dòng tổng, ghi chú hoặc chữ ký",
-			"left out as a heading, total, note or signature: row %s", c.frame)}
+		s.LeftOut = []node.Text{node.Textf("không nhập dòng %s, vì là tiêu đề, đề mục, dòng tổng, ghi chú hoặc chữ ký",
+			"left out as a title, heading, total, note or signature: row %s", all)}
+	} else if all.count > 0 {
+		s.LeftOut = []node.Text{node.Textf("bỏ qua tiêu đề ở dòng %s", "the title in row %s is passed over", all)}
 	}
 	return s
 }
 
+// warnings names the rows that are left out although they may matter.
+func (c *Classifier) warnings() (all []node.Text) {
+	var entries rowNumbers
+	for _, row := range c.Above {
+		if _, isNumbered := numberIn(row.At(max(c.Serial, 0))); isNumbered && c.Serial >= 0 && len(row.Filled()) > 2 {
+			entries.add(row.Number)
+		}
+	}
+	if entries.count > 0 {
+		all = append(all, node.Textf(
+			"không đọc dòng %s, vì nằm trên dòng tiêu đề; nếu đó là bảng khác, hãy chuyển sang trang tính riêng",
+			"row %s isn't read, because it is above the headings; if it is another table, give it its own sheet",
+			entries))
+	}
+	if c.otherHeaders.count > 0 {
+		all = append(all, node.Textf(
+			"dòng %s bắt đầu một bảng có các cột khác, nên không nhập bảng đó; hãy chuyển sang trang tính riêng",
+			"row %s begins a table with other columns, which isn't imported; give it its own sheet", c.otherHeaders))
+	}
+	if c.telling.count > 0 {
+		all = append(all, node.Textf(
+			"ghi chú ở dòng %s nhắc đến người đã mất, chuyển đi hoặc thôi hưởng; máy không biết là ai, hãy xem lại",
+			"the note in row %s mentions a death, a move or a stopped payment; it is applied to nobody, so check it",
+			c.telling))
+	}
+	return all
+}
+
 // rowNumbers counts rows, and keeps the numbers of the first ones.
 type rowNumbers struct {
-	first []string
+	first []int
 	count int
 }
 
 func (r *rowNumbers) add(number int) {
-	const listed = 30
+	const listed = 60
 	if r.count++; r.count <= listed {
-		r.first = append(r.first, strconv.Itoa(number))
+		r.first = append(r.first, number)
 	}
 }
 
+// String writes three or more rows in a run as a range.
 func (r rowNumbers) String() string {
-	if r.count > len(r.first) {
-		return strings.Join(r.first, ", ") + ", … (+" + strconv.Itoa(r.count-len(r.first)) + ")"
-	}
-	return strings.Join(r.first, ", ")
-}
-
-// ErrHalves refuses a list that is set in two halves. One of its rows would mix the values of two entries.
-var ErrHalves = node.Errorf(node.Invalid,
-	"danh sách được chia thành các nửa đặt cạnh nhau; hãy chép nửa bên phải xuống dưới nửa bên trái rồi chọn lại tệp",
-	"the list is set in halves side by side; move the right half below the left one, and choose the file again")
-
-// HasHalves reports whether a header consists of the same headings several times. Give it the headings with their
-// groups, without those of serial numbers and empty columns.
-func HasHalves(headings []string) bool {
-	for width := 2; 2*width <= len(headings); width++ {
-		if len(headings)%width == 0 && slices.Equal(headings[width:], headings[:len(headings)-width]) &&
-			headings[0] != headings[1] {
-			return true
+	var parts []string
+	for all := slices.Sorted(slices.Values(r.first)); len(all) > 0; {
+		run := 1
+		for run < len(all) && all[run] == all[0]+run {
+			run++
+		}
+		if run < 3 {
+			parts, all = append(parts, strconv.Itoa(all[0])), all[1:]
+		} else {
+			parts, all = append(parts, strconv.Itoa(all[0])+"–"+strconv.Itoa(all[run-1])), all[run:]
 		}
 	}
-	return false
+	if more := r.count - len(r.first); more > 0 {
+		parts = append(parts, "… (+"+strconv.Itoa(more)+")")
+	}
+	return strings.Join(parts, ", ")
 }

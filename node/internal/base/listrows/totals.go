@@ -7,6 +7,8 @@ import (
 	"strconv"
 	"strings"
 
+	"golang.org/x/text/unicode/norm"
+
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
@@ -18,11 +20,19 @@ var (
 		`(?:tổng cộng|tổng số|tong cong|tong so)(?:[\s:]|$))`)
 	partTotal = regexp.MustCompile(`(?i)^(?:toàn (?:xã|phường|đặc khu)$|` +
 		`(?:tổng|cộng) (?:toàn|chung|trang|ngày|tuần|tháng|quý|năm)(?:[\s:]|$))`)
-	// namedTotal is a total whatever its numbers are. maybeTotal also matches "Tổng hợp" and "Cộng đồng".
-	namedTotal = regexp.MustCompile(`(?i)^(?:(?:tổng cộng|tiểu cộng|tổng|cộng)\s*(?:[:(]|$|` +
-		` (?:xã|phường|thôn|xóm|bản|ấp|buôn|tổ|khu|tỉnh|nhóm|mục|phần|đợt|[IVX]+|[A-H]|\d+)(?:[\s:.+]|$)))`)
-	maybeTotal = regexp.MustCompile(`(?i)^(?:tổng|cộng|tiểu cộng)(?:[\s:]|$)| (?:total|tổng)$`)
-	amount     = regexp.MustCompile(`^(?:[-xX]|[=#].*|-?[\d.,]+[^/-]{0,12})$`)
+	// namedTotal is a total whatever its numbers are. maybeTotal may also be an entry, and noTotal is one.
+	namedTotal = regexp.MustCompile(`(?i)^(?:tổng cộng|tiểu cộng|t\. ?cộng|tổng(?: số)?(?: tiền| kinh phí)?|cộng)` +
+		`\s*(?:[:(]|$| (?:xã|phường|thôn|xóm|bản|ấp|buôn|tổ|khu|tỉnh|nhóm|mục|phần|đợt|[IVX]+|[A-H]|` +
+		`\d+)(?:[\s:.+]|$))|` +
+		`^(?:(?:cộng )?(?:mang sang|chuyển (?:sang )?trang)|(?:số )?trang trước|(?:tong )?cong (?:xa|thon|phuong) )|` +
+		`^toàn (?:tỉnh|huyện|thôn|thành phố)$|\((?:tổng cộng|tổng|cộng)\)$`)
+	maybeTotal = regexp.MustCompile(`(?i)^(?:tổng|cộng|tiểu cộng|toàn (?:xã|phường|thôn))(?:[\s:]|$)|` +
+		`^(?:tc|lũy kế|luỹ kế)$| total$`)
+	meanLine = regexp.MustCompile(`(?i)^(?:bình quân|trung bình)$`)
+	noTotal  = regexp.MustCompile(`(?i)^(?:tổng (?:công ty|cty|cục|đội|đài|kho|kết|vệ sinh)|cộng (?:đồng|tác|hòa|` +
+		`hoà)|` +
+		`\S+ (?:văn|thị))(?: |$)`)
+	amount = regexp.MustCompile(`^(?:[-xX]|[=#].*|-?[\d.,]+[^/-]{0,12})$`)
 )
 
 func isGrandTotal(first string, others []string) bool {
@@ -34,32 +44,47 @@ func isGrandTotal(first string, others []string) bool {
 // filled down. A label that could be an entry's, or none, needs a missing serial or the right sum as well.
 func (c *Classifier) isSubtotal(row sheet.Row) bool {
 	column, ok := c.label(row)
-	if !ok {
-		return false
+	lacksSerial := c.Serial >= 0 && !hasDigit(row.At(c.Serial).Text)
+	addsUp := func() bool { return (lacksSerial || c.Serial < 0) && c.totals.addsUp(row, c.sections) }
+	if !ok { // It has other words too, such as a remark.
+		i := slices.IndexFunc(row.Cells, func(cell sheet.Cell) bool { return cell.Text != "" })
+		return (lacksSerial || c.Serial < 0) && namedTotal.MatchString(row.At(i).Text) &&
+			(c.isNameColumn(i) || i == c.Serial || addsUp())
 	}
-	lacksSerial := c.Serial >= 0 && (row.At(c.Serial).Text == "" || column == c.Serial)
 	if column < 0 {
-		lacksText := func(i int) bool { _, isNumber := numberIn(c.above.At(i)); return !isNumber && row.At(i).Text == "" }
-		return (lacksSerial || c.Serial < 0) && c.totals.addsUp(row, c.sections) && slices.ContainsFunc(c.filled(), lacksText)
+		return c.lacksWordsOfAnEntry(row) && addsUp()
 	}
-	switch text := clean(row.At(column).Text); {
-	case namedTotal.MatchString(text), totalLine.MatchString(text) && lacksSerial:
+	text, _ := splitMark(clean(row.At(column).Text))
+	switch {
+	case namedTotal.MatchString(text), lacksSerial && (totalLine.MatchString(text) || meanLine.MatchString(text)):
 		return true
-	case !maybeTotal.MatchString(text):
-		return false
+	case !maybeTotal.MatchString(text) || noTotal.MatchString(text):
+		return c.namesGroupAbove(text, column) && addsUp()
 	}
-	return nameHeading.MatchString(schema.Fold(c.headingAt(column))) || c.totals.addsUp(row, c.sections) ||
+	return c.isNameColumn(column) || c.totals.addsUp(row, c.sections) ||
 		lacksSerial && c.above.At(c.Serial).Text != "" && len(row.Filled()) > 1
 }
 
-// filled returns the columns in which the last row of data has a value.
-func (c *Classifier) filled() (columns []int) {
+// lacksWordsOfAnEntry reports whether a row has nothing, or only a count, where the last row of data has words.
+func (c *Classifier) lacksWordsOfAnEntry(row sheet.Row) bool {
 	for i, cell := range c.above.Cells {
-		if cell.Text != "" {
-			columns = append(columns, i)
+		text := row.At(i).Text
+		if cell.Text != "" && cell.Kind == sheet.Text && !amount.MatchString(cell.Text) &&
+			(text == "" || amount.MatchString(text)) {
+			return true
 		}
 	}
-	return columns
+	return false
+}
+
+// namesGroupAbove reports whether a label ends with another value of the last row of data, such as its commune.
+func (c *Classifier) namesGroupAbove(label string, column int) bool {
+	for i, cell := range c.above.Cells {
+		if i != column && len(cell.Text) > 2 && strings.HasSuffix(label, cell.Text) {
+			return true
+		}
+	}
+	return false
 }
 
 var (
@@ -71,6 +96,9 @@ var (
 // numberIn reads a cell as a number. In a text, three digits after a point or a comma are thousands.
 func numberIn(c sheet.Cell) (float64, bool) {
 	text := c.Text
+	if strings.HasPrefix(text, "\xef") { // wide digits
+		text = norm.NFKC.String(text)
+	}
 	if text == "" || len(text) > 30 || c.Kind > sheet.Number || text[0] != '-' && (text[0] < '0' || text[0] > '9') {
 		return 0, false
 	}
@@ -106,6 +134,7 @@ func (t tally) since(earlier tally, column int) columnTally {
 
 // totals compares a list's totals with its rows.
 type totals struct {
+	headings         []string
 	serial           int // the column that counts the rows; its numbers add up to nothing
 	all, atLastTotal tally
 	leading          []sheet.Row // totals above all data, which wait for the list's end
@@ -115,6 +144,8 @@ type totals struct {
 
 // maxDifferences is how many differing totals are named. One wrong row makes each later total differ.
 const maxDifferences = 5
+
+func (t *totals) rows() int { return t.all.at(0).filled }
 
 func (t *totals) add(row sheet.Row) {
 	t.all = append(t.all, make(tally, max(0, len(row.Cells)+1-len(t.all)))...)
@@ -155,43 +186,101 @@ func (t *totals) addsUp(row sheet.Row, sections []section) bool {
 // agrees allows for a total that is shown with two decimals.
 func agrees(theirs, ours float64) bool { return math.Abs(theirs-ours) < 0.006 }
 
-// noSum matches the folded heading of a column whose total is a rate or a mean.
-var noSum = regexp.MustCompile(`%|\b(?:t[yi] le|binh quan|trung binh|he so|don gia|muc|nang suat|tuoi)\b`)
+// noSum matches the folded heading of a column whose total may be a rate or a mean, or whose numbers are no amounts.
+var noSum = regexp.MustCompile(`%|\b(?:t[yi] le|binh quan|trung binh|he so|don gia|muc|nang suat|tuoi|sinh|ngay|` +
+	`thang|nam|ma|cccd|dien thoai)\b`)
 
-// compare notes whether a total agrees with the rows. It may be a column's sum, or count its cells or the rows.
-func (t *totals) compare(row sheet.Row, headings []string, sections []section) {
-	if len(t.all) == 0 {
+// compare notes whether a total, or a count in a note at the foot, agrees with the rows.
+func (t *totals) compare(row sheet.Row, sections []section, isTotal bool) {
+	switch {
+	case slices.ContainsFunc(row.Filled(), meanLine.MatchString): // It has no sums.
+	case len(t.all) == 0 && isTotal:
 		t.leading = append(t.leading[:min(len(t.leading), maxDifferences)], row)
-		return
+	case len(t.all) == 0:
+	case isTotal:
+		t.compareWith(row, t.beginnings(sections))
+		t.atLastTotal = slices.Clone(t.all)
+	default:
+		t.note(row, t.compareWords(row, t.beginnings(sections)))
 	}
-	compared, differs := false, false
-	for i, cell := range row.Cells[:min(len(row.Cells), len(headings))] {
+}
+
+// verdict is the result of comparing a row. A greater one outweighs a lesser.
+type verdict int
+
+const (
+	notCompared verdict = iota
+	agreed
+	differed
+)
+
+func (t *totals) note(row sheet.Row, v verdict) {
+	if v == agreed {
+		t.agreeing.add(row.Number)
+	}
+}
+
+func (t *totals) differ(what node.Text) verdict {
+	if len(t.differences) < maxDifferences {
+		t.differences = append(t.differences, what)
+	}
+	return differed
+}
+
+// compareWith compares a row's numbers with the rows since any of some beginnings. Each number may be its column's sum,
+// or count its cells or the rows.
+func (t *totals) compareWith(row sheet.Row, beginnings []tally) {
+	result := t.compareWords(row, beginnings)
+	for i, cell := range row.Cells[:min(len(row.Cells), len(t.headings))] {
 		theirs, ok := numberIn(cell)
 		if !ok || t.all.since(nil, i).numbers == 0 {
 			continue
 		}
-		ours, matches := t.all.since(nil, i).sum, false
-		for _, from := range t.beginnings(sections) {
+		ours, matches := math.Inf(1), false
+		for _, from := range beginnings {
 			part := t.all.since(from, i)
-			counts := theirs == float64(part.filled) || theirs == float64(t.all.since(from, -1).filled)
-			if matches = matches || agrees(theirs, part.sum) || counts; math.Abs(part.sum-theirs) < math.Abs(ours-theirs) &&
-				part.numbers > 0 {
+			matches = matches || agrees(theirs, part.sum) || theirs == float64(part.filled) ||
+				theirs == float64(t.all.since(from, -1).filled)
+			if mean := part.sum / float64(part.numbers); mean > 1900 && part.largest < 2100 && theirs < 1900 {
+				part.sum = float64(part.filled) // Years of birth are counted, and not added.
+			}
+			if math.Abs(part.sum-theirs) < math.Abs(ours-theirs) && part.numbers > 0 {
 				ours = part.sum
 			}
 		}
-		if !matches && noSum.MatchString(schema.Fold(headings[i])) && theirs <= t.all.at(i+1).largest {
-			continue
-		}
-		if compared, differs = true, differs || !matches; !matches && len(t.differences) < maxDifferences {
-			t.differences = append(t.differences, node.Textf(
-				"dòng %d ghi tổng của cột %s là %s, nhưng các dòng dữ liệu cộng lại được %s",
+		switch {
+		case matches:
+			result = max(result, agreed)
+		case math.IsInf(ours, 0), theirs <= t.all.at(i+1).largest && noSum.MatchString(schema.Fold(t.headings[i])):
+		default:
+			result = t.differ(node.Textf("dòng %d ghi tổng của cột %s là %s, nhưng các dòng dữ liệu cộng lại được %s",
 				"row %d gives the total of column %s as %s, but the rows of data add up to %s",
-				row.Number, headings[i], showNumber(theirs), showNumber(ours)))
+				row.Number, t.headings[i], showNumber(theirs), showNumber(ours)))
 		}
 	}
-	if t.atLastTotal = slices.Clone(t.all); compared && !differs {
-		t.agreeing.add(row.Number)
+	t.note(row, result)
+}
+
+// statedCount matches "Tổng cộng: 25 người" and "Danh sách này có 25 đối tượng".
+var statedCount = regexp.MustCompile(`(?i)^[(*\s]*(?:tổng|cộng|danh sách|ấn định)[^\d,;]{0,40}?` +
+	`(\d{1,3}(?:\.\d{3})*|\d+) (?:người|đối tượng|nhân khẩu|khẩu|cán bộ|đồng chí|hồ sơ|trường hợp)`)
+
+// compareWords compares a count that a row states in words with the rows, or with any column's sum.
+func (t *totals) compareWords(row sheet.Row, beginnings []tally) verdict {
+	m := statedCount.FindStringSubmatch(clean(strings.Join(row.Filled(), " ")))
+	if m == nil {
+		return notCompared
 	}
+	theirs, _ := numberIn(sheet.Cell{Text: m[1]})
+	for _, from := range beginnings {
+		for i := -1; i < len(t.headings); i++ {
+			if part := t.all.since(from, i); theirs == part.sum || theirs == float64(part.filled) {
+				return agreed
+			}
+		}
+	}
+	return t.differ(node.Textf("dòng %d ghi tổng số là %s, nhưng danh sách có %d dòng dữ liệu",
+		"row %d gives the count as %s, but the list has %d rows of data", row.Number, showNumber(theirs), t.rows()))
 }
 
 // showNumber writes a number with groups of thousands, as each language does.

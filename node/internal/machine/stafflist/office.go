@@ -37,8 +37,9 @@ const (
 // StaffList is a list as the administrator sees it. She sends it back with her choices.
 type StaffList struct {
 	Rows jsontype.List[StaffRow] `json:"rows" maxItems:"2000"`
-	// Notes account for the rest of the file.
-	Notes []node.Text `json:"notes,omitempty" maxItems:"1000" doc:"The sheets and rows that are no people."`
+	// These account for the rest of the file.
+	Warnings []node.Text `json:"warnings,omitempty" doc:"Totals that differ, and rows that may matter."`
+	Notes    []node.Text `json:"notes,omitempty" doc:"The sheets and rows that are no people."`
 }
 
 // StaffRow is one person of a list.
@@ -68,7 +69,7 @@ func (o *Office) Preview(ctx context.Context, file []byte) (list StaffList, err 
 	if err != nil {
 		return list, err
 	}
-	list.Notes = summary.All()
+	list.Warnings, list.Notes = summary.Warnings, summary.Notes()
 	isShared := slices.ContainsFunc(entries, func(e entry) bool { return e.hasCommune && index.IsElsewhere(e.commune) })
 	for _, e := range entries {
 		if e.hasCommune && e.fault.VI == "" {

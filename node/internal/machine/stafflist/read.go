@@ -51,7 +51,8 @@ var (
 	nameHeading = regexp.MustCompile(`^(?:ho (?:va )?ten|ho|ho (?:va )?(?:ten |chu )?(?:dem|lot)|ten|ten dem|` +
 		`(?:ten )?can bo|(?:full )?name)(?: (?:can bo|cong chuc|vien chuc|cbcc|cbccvc|cb|cc|khai sinh|day du))*$`)
 	postHeading       = regexp.MustCompile(`^(?:(?:cap bac |ngach |cap bac va )?(?:chuc vu|chuc danh)|vi tri|post$|position$)`)
-	otherPostHeading  = regexp.MustCompile(`\b(?:cu|truoc|dang|doan the|quy hoach|he so|phu cap)\b`)
+	otherPostHeading  = regexp.MustCompile(`\b(?:cu|truoc|dang|doan the|quy hoach|du kien|he so|phu cap)\b`)
+	notNowHeading     = regexp.MustCompile(`\b(?:cu|truoc|quy hoach|du kien|dang|doan the)\b`)
 	departmentHeading = regexp.MustCompile(`^(?:phong|bo phan|don vi|co quan)\b`)
 	roleHeading       = regexp.MustCompile(`^(?:vai tro|quyen|phan quyen|roles?)\b`)
 	birthHeading      = regexp.MustCompile(`\b(?:ngay|nam) sinh\b|\b(?:cccd|can cuoc|dinh danh)\b`)
@@ -65,7 +66,13 @@ var errNoNames = node.Errorf(node.Invalid,
 	"no column of names was found; the list needs a header with “Họ và tên”, and should have “Chức vụ”")
 
 // layout has the indexes of a sheet's columns.
-type layout struct{ name, post, department, role, birth, commune []int }
+type layout struct {
+	name, post, department, role, birth, commune []int
+
+	gone      map[int]string // the headings of the columns that mark who has left, such as "Ngày nghỉ việc"
+	otherPost string         // the heading of the posts, if they aren't those that people hold in the office now
+	sheet     string
+}
 
 // read returns the rows of every sheet that has a column of names. index may be nil.
 func read(
@@ -92,6 +99,7 @@ func read(
 		if index != nil {
 			l.commune = index.Columns(headings, sample)
 		}
+		l.sheet, l.gone = list.Name, columnsOfTheGone(headings, rows)
 		for _, row := range rows {
 			if !row.Kind.IsFrame() || join(row.Row, l.name, " ") != "" {
 				all = append(all, l.entryOf(row, pack, index))
@@ -136,6 +144,11 @@ func layoutOf(columns []imports.ListColumn) (l layout, headings []string) {
 	}
 	if l.post == nil {
 		l.post = otherPosts
+		for _, i := range otherPosts {
+			if notNowHeading.MatchString(strings.Replace(names.Folded(headings[i]), "dang dam nhiem", "", 1)) {
+				l.otherPost = headings[i]
+			}
+		}
 	}
 	return l, headings
 }
@@ -161,34 +174,11 @@ func (l layout) entryOf(classified listrows.Row, pack *schema.Pack, index *commu
 		e.commune = index.InRow(row, l.commune)
 	}
 	if e.doubt = l.doubtAbout(classified, e.notes); e.doubt == (node.Text{}) {
-		e.roles = proposeRoles(pack, join(row, l.role, ", "), e.post, join(row, l.department, ", "))
+		e.roles = proposeRoles(pack, join(row, l.role, ", "), e.post, join(row, l.department, ", "),
+			append([]string{l.sheet}, classified.Under...))
 	}
 	e.fault = faultOf(e, classified.Kind)
 	return e
-}
-
-// doubtAbout returns why a row's person may no longer hold her post, or the zero Text. Any of its cells may say so.
-func (l layout) doubtAbout(row listrows.Row, besideName string) node.Text {
-	said := []string{besideName}
-	for i, cell := range row.Cells {
-		if !slices.Contains(l.name, i) {
-			said = append(said, cell.Text)
-		}
-	}
-	_, note := row.Absence()
-	if i := slices.IndexFunc(said, func(text string) bool { return hasGone.MatchString(names.Folded(text)) }); i >= 0 {
-		note = said[i]
-	}
-	isStruck := func(i int) bool { return row.At(i).Struck != sheet.NotStruck }
-	switch {
-	case note != "":
-		return node.Textf("danh sách ghi “%.60s”", "the list notes “%.60s”", note)
-	case row.Hidden:
-		return node.Text{VI: "dòng này đang bị ẩn trong Excel", EN: "the row is hidden in Excel"}
-	case slices.ContainsFunc(slices.Concat(l.name, l.post), isStruck):
-		return node.Text{VI: "họ tên hoặc chức vụ bị gạch", EN: "the name or the post is struck through"}
-	}
-	return node.Text{}
 }
 
 func faultOf(e entry, kind listrows.Kind) node.Text {
@@ -199,7 +189,7 @@ func faultOf(e entry, kind listrows.Kind) node.Text {
 	case kind == listrows.Struck:
 		return node.Text{VI: "dòng đã bị gạch", EN: "the row is struck through"}
 	case kind == listrows.Shifted:
-		return node.Text{VI: "số ô không khớp với dòng tiêu đề", EN: "it has more or fewer cells than the header"}
+		return node.Text{VI: "các ô không khớp với dòng tiêu đề", EN: "its cells don't match the header"}
 	case e.name == "":
 		return node.Text{VI: "thiếu họ tên", EN: "the name is missing"}
 	case imports.HasLostLetters(e.name):

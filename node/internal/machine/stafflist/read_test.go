@@ -73,7 +73,7 @@ func TestOnlyTheCommitteesChairsAreProposedAsLeaders(t *testing.T) {
 			"Giúp việc Chủ tịch UBND|Quản trị mạng|",
 	} {
 		for post := range strings.SplitSeq(posts, "|") {
-			testkit.Equal(t, post, strings.Join(proposeRoles(testkit.Pack(t), "", post, ""), ","), want)
+			testkit.Equal(t, post, strings.Join(proposeRoles(testkit.Pack(t), "", post, "", nil), ","), want)
 		}
 	}
 }

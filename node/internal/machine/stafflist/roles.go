@@ -2,6 +2,8 @@ package stafflist
 
 import (
 	"regexp"
+	"slices"
+	"strings"
 
 	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/schema"
@@ -11,23 +13,26 @@ import (
 var (
 	chair          = regexp.MustCompile(`^(?:(?:pho|p|quyen|q) )?(?:chu tich|ct|pct)\b`)
 	committeeChair = regexp.MustCompile(`\b(?:chu tich|ct|pct) (?:thuong truc |tt )?(?:ubnd|uy ban nhan dan)\b`)
-	otherBody      = regexp.MustCompile(`\b(?:hdnd|hoi|mttq\w*|ubmttq\w*|mat tran|doan)\b`)
+	// otherBody also has the short names of associations, such as CCB for the veterans'.
+	otherBody = regexp.MustCompile(`\b(?:hdnd|hoi|mttq\w*|ubmttq\w*|mat tran|doan|ccb|nct|h?lhpn|hpn|hnd|ctd|htx|` +
+		`hdqt|clb|phu nu|nong dan|cuu chien binh|cao tuoi|chu thap do|khuyen hoc|hop tac xa|cau lac bo)\b`)
 	// bareChair has nothing after the title but the commune, or a duty. Any other word may be a body's short name.
 	bareChair = regexp.MustCompile(`^(?:(?:pho|p|quyen|q) )?(?:chu tich|ct|pct)(?: thuong truc| tt)?` +
 		`(?:$| (?:xa|phuong|dac khu|phu trach|kiem)\b)`)
-	hasGone = regexp.MustCompile(`\b(?:nghi (?:huu|viec|che do|cong tac)|ve huu|da (?:nghi|chuyen|mat|chet|thoi)|` +
-		`chuyen (?:cong tac|di|sang)|thoi (?:viec|giu|chuc)|(?:mien|bai) nhiem|cach chuc|dinh chi|tu tran|qua doi|` +
-		`dieu dong (?:di|sang))\b`)
-	notInOffice = regexp.MustCompile(`^nguyen\b|\b(?:giup viec|thu ky|nghi huu|lai xe|tap vu)\b|\bbao ve$`)
-	counter     = regexp.MustCompile(`\b(?:mot cua|1 cua|tiep nhan|van thu|hanh chinh cong|(?:tt)?(?:pv)?hcc)\b`)
-	specialist  = regexp.MustCompile(`\b(?:cong chuc|cc|chuyen vien|cv|can su|(?:truong|pho) phong|chanh van phong|` +
+	notInOffice = regexp.MustCompile(`^(?:nguyen|cuu|co) (?:la |pho |chu tich|ct|pct|truong|van thu|cong chuc|can bo|` +
+		`chuyen vien|ke toan|bi thu)|\b(?:giup viec|thu ky|tro ly|nghi huu|lai xe|tap vu)\b|\bbao ve$`)
+	// notChairHere matches a former or a future chair, and one of another level.
+	notChairHere = regexp.MustCompile(`\b(?:(?:nguyen|cuu)(?: la)? (?:pho |p )?(?:chu tich|ct|pct)|du kien|quy hoach|` +
+		`ung cu|de cu|truoc (?:day|sap|khi)|(?:ubnd|nhan dan) (?:huyen|tinh|thanh pho|tp))\b|\b(?:cu|nguyen)$`)
+	counter    = regexp.MustCompile(`\b(?:mot cua|1 cua|tiep nhan|van thu|hanh chinh cong|(?:tt)?(?:pv)?hcc)\b`)
+	specialist = regexp.MustCompile(`\b(?:cong chuc|cc|chuyen vien|cv|can su|(?:truong|pho) phong|chanh van phong|` +
 		`van phong|thong ke|tu phap|ho tich|dia chinh|ke toan|tai chinh|van hoa|vh ?xh|kinh te|nong nghiep|xay dung)\b`)
 )
 
 // proposeRoles returns the roles that a list's own column names, or else the one that a post suggests, or none.
 // A post never suggests an administrator, and only the chairs of the People's Committee are proposed as leaders,
-// since leaders see restricted records.
-func proposeRoles(pack *schema.Pack, named, post, department string) (roles []string) {
+// since leaders see restricted records. under has the title and the sections, which may say whose chair somebody is.
+func proposeRoles(pack *schema.Pack, named, post, department string, under []string) (roles []string) {
 	known := pack.RolesAt(false)
 	for _, role := range known {
 		if names.Mentions(named, role.Label.VI) || names.Mentions(named, role.Label.EN) {
@@ -35,6 +40,10 @@ func proposeRoles(pack *schema.Pack, named, post, department string) (roles []st
 		}
 	}
 	suggested := roleOfPost(names.Folded(post), names.Folded(post+" "+department))
+	if suggested == "lanh-dao" && !committeeChair.MatchString(names.Folded(post+" "+department)) &&
+		slices.ContainsFunc(under, namesOtherBody) {
+		suggested = ""
+	}
 	for _, role := range known {
 		if role.ID == suggested && len(roles) == 0 {
 			roles = append(roles, role.ID)
@@ -43,9 +52,14 @@ func proposeRoles(pack *schema.Pack, named, post, department string) (roles []st
 	return roles
 }
 
+// namesOtherBody ignores the words for society, which stand in every letterhead.
+func namesOtherBody(heading string) bool {
+	return otherBody.MatchString(strings.ReplaceAll(names.Folded(heading), "xa hoi", ""))
+}
+
 func roleOfPost(post, withDepartment string) string {
 	switch {
-	case notInOffice.MatchString(post):
+	case notInOffice.MatchString(post), notChairHere.MatchString(post):
 		return ""
 	case committeeChair.MatchString(withDepartment):
 		return "lanh-dao"

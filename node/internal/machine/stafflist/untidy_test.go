@@ -3,6 +3,7 @@ package stafflist
 import (
 	"fmt"
 	"os"
+	"strings"
 	"testing"
 
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -21,7 +22,7 @@ func TestUntidyLists(t *testing.T) {
 					names = append(names, row.Name)
 				}
 			}
-			return names, fmt.Sprint(list.Notes), err
+			return names, fmt.Sprint(list.Warnings, list.Notes), err
 		},
 	})
 }
@@ -50,4 +51,41 @@ func TestInDoubtNobodyGetsARole(t *testing.T) {
 		"II;Cán bộ đã nghỉ hưu;\n1;Ma Văn Hai;Chủ tịch UBND\n")
 	testkit.Equal(t, "below a section", ticked(rows), onlyTheChair)
 	testkit.Equal(t, "the reason", rows[len(rows)-1].Doubt.EN, "the list notes “Cán bộ đã nghỉ hưu”")
+}
+
+func TestOnlyTheCommitteesPresentChairsAreLeaders(t *testing.T) {
+	o := newOffice(t, testkit.NewWorld(t), baoLam)
+	const header, chair = "STT;Họ và tên;Chức vụ", "\n1;Lò Văn Thử;Chủ tịch UBND xã"
+	for _, file := range []string{
+		header + chair + "\n2;Ma Văn Hai;Bí thư, nguyên Chủ tịch UBND\n3;Ma Văn Ba;Chủ tịch UBND xã (cũ)" +
+			"\n4;Ma Văn Tư;Dự kiến Phó Chủ tịch UBND\n5;Ma Văn Năm;Phó Chủ tịch UBND tỉnh\n6;Ma Văn Sáu;Trợ lý " +
+			"Chủ tịch UBND",
+		header + "\nI;Lãnh đạo;\n1;Lò Văn Thử;Chủ tịch\nII;Hội Cựu chiến binh;\n1;Ma Văn Hai;Chủ tịch",
+		header + "\n;Khối chính quyền;\n1;Lò Văn Thử;Chủ tịch\n;Khối đoàn thể;\n2;Ma Văn Hai;Phó Chủ tịch",
+		"CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM;;\n" + header + "\n1;Lò Văn Thử;Chủ tịch",
+		"DANH SÁCH BAN CHẤP HÀNH HỘI NÔNG DÂN;;\n" + header + chair + "\n2;Ma Văn Hai;Chủ tịch",
+		header + ";Đơn vị" + chair + ";\n2;Ma Văn Hai;Chủ tịch;CCB",
+		header + ";Đã nghỉ" + chair + ";không\n2;Ma Văn Hai;Chủ tịch UBND;x",
+		header + ";Ngày nghỉ hưu" + chair + ";\n2;Ma Văn Hai;Chủ tịch UBND;01/07/2025",
+		header + ";Thời điểm nghỉ hưu" + chair + ";2040",
+		header + ";Ghi chú" + chair + ";Kiêm bí thư\n2;Ma Văn Hai;PCT UBND;Nghỉ theo NĐ 178\n3;Ma Văn Ba;PCT " +
+			"UBND;Luân chuyển",
+		header + chair + "\nII;Nghỉ theo Nghị định 178;\n2;Ma Văn Hai;Chủ tịch UBND",
+	} {
+		testkit.Equal(t, file, ticked(o.preview(file+"\n")), "[Lò Văn Thử[lanh-dao]]")
+	}
+	testkit.Equal(t, "by former posts", ticked(o.preview(header+" trước sắp xếp"+chair+"\n")), "[]")
+}
+
+func TestOtherFormatsAndLayoutsAreReadOrRefusedWithAdvice(t *testing.T) {
+	o := newOffice(t, testkit.NewWorld(t), baoLam)
+	for name, want := range map[string]string{
+		"xml-comment-and-cdata.xls": "[Lò Văn Thử[lanh-dao] Ma Văn Hai[mot-cua]]",
+		"web-archive.xls":           "save it as .xlsx", "officers-side-by-side.xlsx": "move the right half",
+	} {
+		list, err := o.Preview(t.Context(), testkit.Must(os.ReadFile("testdata/"+name)))
+		if got := fmt.Sprint(ticked(list.Rows), err); !strings.Contains(got, want) {
+			t.Errorf("%s: got %s", name, got)
+		}
+	}
 }

@@ -92,13 +92,13 @@ func TestImportRefusesABadWorkbookAndKeepsTheCatalogue(t *testing.T) {
 }
 
 func TestStagesOfOneJobAreToldApartAndSubheadingsSkipped(t *testing.T) {
-	products := testkit.Must(readProducts(testbook.OfRows(`Mã CV|Nhiệm vụ|Công việc chi tiết|Hệ số quy đổi
+	products := previewOf(testbook.OfRows(`Mã CV|Nhiệm vụ|Công việc chi tiết|Hệ số quy đổi
 1|2|3|4
 (1)|(2)|(3)|(4)
 |I. HỘI NGHỊ
 HN.1|Tổ chức hội nghị|Soạn giấy mời|1,6
 HN.2|Tổ chức hội nghị|Thanh toán|9
-|Tổng cộng||10,6`)))
+|Tổng cộng||10,6`)).Products
 	testkit.Equal(t, "products", products,
 		"[{HN.1 Tổ chức hội nghị: Soạn giấy mời 1.6} {HN.2 Tổ chức hội nghị: Thanh toán 9}]")
 }
@@ -139,8 +139,7 @@ func TestAStruckRowIsRefusedAndAMergedOneIsReadOnce(t *testing.T) {
 	_, _, problem := at.product(listrows.Row{Row: struck}, nil)
 	testkit.Equal(t, "refused as struck", strings.Contains(problem, "struck"), true)
 	merged := sheet.Row{Cells: []sheet.Cell{{Text: "A", Repeated: true}, {Text: "Việc"}, {Text: "2", Repeated: true}}}
-	product, _, problem := at.product(listrows.Row{Row: merged}, map[string]bool{"A": true})
-	testkit.Equal(t, "a product or a problem", product.Code+problem, "")
+	testkit.Equal(t, "the merged row is no product", at.isNoProduct(listrows.Row{Row: merged}, nil), true)
 }
 
 func TestAProvinceSendsACatalogueAndCountsSheetsWithoutNames(t *testing.T) {

@@ -111,6 +111,12 @@ type (
 // maxWorkbookBody bounds a request with a catalogue's workbook in Base64.
 const maxWorkbookBody = 8 << 20
 
+func previewRoute(path, id string) route.Route {
+	op := route.Post(path, schema.Manage, id, "Read a catalogue's workbook. Nothing is stored.")
+	op.MaxBodyBytes = maxWorkbookBody
+	return route.New(op, previewWorkbook)
+}
+
 // Routes returns an office's routes. o may be nil if they are only described.
 func Routes(o *Office) []route.Route {
 	const sheet = "/scores/{period}/{officer}"
@@ -135,6 +141,7 @@ func Routes(o *Office) []route.Route {
 			func(ctx context.Context, caller route.Caller, in *choicesInput) (ScoreSetup, error) {
 				return o.Choose(ctx, caller, in.Body)
 			}),
+		previewRoute("/scoring/catalogue/preview", "preview-score-catalogue"),
 		route.New(upload, func(ctx context.Context, caller route.Caller, in *catalogueInput) (ScoreSetup, error) {
 			return o.Import(ctx, caller, in.Body)
 		}),
@@ -149,6 +156,7 @@ func ProvinceRoutes(p *Province) []route.Route {
 	return []route.Route{
 		route.New(route.Get("/province/scores/{period}", schema.Figures, "score-counts",
 			"Each commune's confirmed sheets and yearly grades, without names."), p.Counts),
+		previewRoute("/province/scoring/catalogue/preview", "preview-province-catalogue"),
 		route.New(upload, func(ctx context.Context, caller route.Caller, in *catalogueInput) (ScoreCatalogue, error) {
 			return p.Send(ctx, caller, in.Body)
 		}),

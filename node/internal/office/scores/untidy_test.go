@@ -1,24 +1,28 @@
 package scores
 
 import (
+	"context"
 	"fmt"
 	"os"
+	"strings"
 	"testing"
 
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/internal/testkit/listcases"
+	"github.com/vungxa/vungxa/node/internal/testkit/testbook"
 )
 
 func TestUntidyCatalogues(t *testing.T) {
 	listcases.Run(t, listcases.Importer{
 		Headings: "Nhiệm vụ|Mã CV|Hệ số quy đổi", Between: func(n int) string { return fmt.Sprint("GT.", n) }, Number: 5,
-		HasNoPreview: true,
+		RefusesBadRows: true,
 		Read: func(_ *testing.T, file []byte) (names []string, _ string, err error) {
-			products, err := readProducts(file)
+			products, summary, err := readProducts(file)
 			for _, p := range products {
 				names = append(names, p.Name)
 			}
-			return names, "", err
+			return names, fmt.Sprint(summary.All()), err
 		},
 	})
 }
@@ -26,9 +30,32 @@ func TestUntidyCatalogues(t *testing.T) {
 func TestGroupsAndOtherFactorsAreNotTakenForProducts(t *testing.T) {
 	for _, name := range []string{"catalogue-group-with-code", "catalogue-two-factors"} {
 		var factors []float64
-		for _, p := range testkit.Must(readProducts(testkit.Must(os.ReadFile("testdata/" + name + ".xlsx")))) {
+		for _, p := range previewOf(testkit.Must(os.ReadFile("testdata/" + name + ".xlsx"))).Products {
 			factors = append(factors, p.Factor)
 		}
 		testkit.Equal(t, name, factors, "[1 2.5 0.2]")
+	}
+}
+
+func previewOf(workbook []byte) ScoreWorkbookPreview {
+	in := &struct{ Body ScoreWorkbook }{ScoreWorkbook{workbook}}
+	return testkit.Must(previewWorkbook(context.Background(), route.Caller{}, in))
+}
+
+func TestAPreviewNamesTheRowsOfGroups(t *testing.T) {
+	preview := previewOf(testbook.OfRows(`TT|Mã nhóm|Tên nhóm|Mã CV|Tên công việc|Hệ số phức tạp|HS sản phẩm quy đổi
+1|N1|Hộ tịch|HT|Khai sinh, khai tử
+2|N1|Hộ tịch|HT.1|Đăng ký khai tử|3|2
+II|||||
+3|N2|Nội vụ|NV.1|Giải quyết nghỉ hưu|4|5`))
+	testkit.Equal(t, "products", preview.Products, "[{HT.1 Đăng ký khai tử 2} {NV.1 Giải quyết nghỉ hưu 5}]")
+	testkit.Equal(t, "the note", preview.Notes[0].EN,
+		"left out as a title, heading, total, note or signature: row 2, 4")
+}
+
+func TestACatalogueWithoutAClearFactorIsRefused(t *testing.T) {
+	_, _, err := readProducts(testbook.OfRows("Mã CV|Nhiệm vụ|Hệ số phức tạp|Hệ số thời gian\nA|Họp|3|1"))
+	if err == nil || !strings.Contains(err.Error(), "column C or D") {
+		t.Errorf("got %v", err)
 	}
 }

@@ -26,8 +26,8 @@ type Importer struct {
 	Number  int // of each entry
 	// Read returns the names that would be taken, and all that a preview says beside them, in English.
 	Read func(t *testing.T, file []byte) (names []string, said string, err error)
-	// HasNoPreview is set for an importer that takes a whole file or refuses it.
-	HasNoPreview bool
+	// RefusesBadRows is set for an importer that refuses a whole file because of one row.
+	RefusesBadRows bool
 }
 
 var people = []string{"Lò Văn Một", "Tống Thị Hai", "Công Văn Ba"}
@@ -53,35 +53,58 @@ func Run(t *testing.T, im Importer) {
 			rows: []string{header, sum("Tổng cộng", 3), entry(1), entry(2), entry(3)}, says: "row 2 agree"},
 		"a wrong total": {
 			rows: []string{header, entry(1), entry(2), entry(3), sum("Tổng cộng", 7)}, says: "row 5 gives the total"},
+		"a group with a wrong sum": {
+			rows: []string{header, "I" + sum("Xã Cô Ba", 7), entry(1), entry(2), entry(3)},
+			says: "row 2 gives the total"},
+		"a wrong count at the foot": {
+			rows: []string{header, entry(1), entry(2), entry(3), "|Danh sách này có 4 người"}, says: "the count as 4"},
+		"a death in a footnote": {
+			rows: []string{header, entry(1), entry(2), entry(3), "|Lưu ý: ông Ba đã chết"},
+			says: "row 5 mentions a death"},
+		"signatures in a row": {rows: []string{header, entry(1), entry(2), entry(3), "|Bằng chữ: đủ",
+			"KẾ TOÁN|THỦ QUỸ|TRƯỞNG THÔN|CHỦ TỊCH", "Vi Văn Ký|Vi Thị Tên|Ma Văn Dấu|Ma Thị Mực"}},
 		"a further sheet": {
 			rows: []string{header, entry(1), entry(2), entry(3), "#Ghi chú", "Lập theo mẫu"}, says: "“Ghi chú” isn't read"},
 		"a hidden sheet": {
 			rows: []string{header, entry(1), entry(2), entry(3), "#Ẩn", header, entry(1)}, says: "because it is hidden"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			names, said, err := im.Read(t, workbook(t, c.rows...))
-			if err != nil || !sameNames(names, people) || !im.HasNoPreview && !strings.Contains(said, c.says) {
+			names, said, err := im.Read(t, Workbook(t, c.rows...))
+			if err != nil || !sameNames(names, people) || !strings.Contains(said, c.says) {
 				t.Errorf("it takes %q, and says %q, %v; want all three, and %q", names, said, err, c.says)
 			}
 		})
 	}
 	t.Run("a struck row", func(t *testing.T) {
-		names, _, err := im.Read(t, workbook(t, header, entry(1), "~"+entry(2), entry(3)))
-		if slices.Contains(names, people[1]) || (err != nil) != im.HasNoPreview || err == nil && len(names) != 2 {
+		names, _, err := im.Read(t, Workbook(t, header, entry(1), "~"+entry(2), entry(3)))
+		if slices.Contains(names, people[1]) || (err != nil) != im.RefusesBadRows || err == nil && len(names) != 2 {
 			t.Errorf("it takes %q, %v", names, err)
 		}
 	})
-	t.Run("halves side by side", func(t *testing.T) {
-		_, _, err := im.Read(t, workbook(t, header+"|"+header, entry(1)+"|"+entry(2)))
-		if err == nil || !strings.Contains(err.Error(), listrows.ErrHalves.Message.EN) {
-			t.Errorf("got %v", err)
+	t.Run("a table with other columns", func(t *testing.T) {
+		other := "STT|Người nhận thay|" + im.Headings
+		names, said, err := im.Read(t, Workbook(t, header, entry(1), other, entry(2)))
+		if slices.Contains(names, people[1]) || (err != nil) != im.RefusesBadRows ||
+			err == nil && !strings.Contains(said, "row 3 begins a table") {
+			t.Errorf("it takes %q, and says %q, %v", names, said, err)
 		}
 	})
+	for name, rows := range map[string][]string{
+		"halves side by side": {header + "|" + header, entry(1) + "|" + entry(2)},
+		"unequal halves":      {header + "||TT|" + im.Headings + "|Ghi chú", entry(1) + "||" + entry(2)},
+	} {
+		t.Run(name, func(t *testing.T) {
+			_, _, err := im.Read(t, Workbook(t, rows...))
+			if err == nil || !strings.Contains(err.Error(), listrows.ErrHalves.Message.EN) {
+				t.Errorf("got %v", err)
+			}
+		})
+	}
 }
 
-// workbook makes a file of rows whose cells are divided by bars. A row that begins with ~ is struck through. One that
-// begins with # starts a sheet, which is hidden if it is named Ẩn.
-func workbook(t *testing.T, rows ...string) []byte {
+// Workbook makes a file of rows whose cells are divided by bars. A row that begins with ~ is struck through, with /
+// only its first cell is, and with ? it is hidden. A # starts a sheet, which is hidden if it is named Ẩn.
+func Workbook(t *testing.T, rows ...string) []byte {
 	f := excelize.NewFile()
 	struck, err := f.NewStyle(&excelize.Style{Font: &excelize.Font{Strike: true}})
 	name, number := "Sheet1", 0
@@ -93,6 +116,8 @@ func workbook(t *testing.T, rows ...string) []byte {
 		}
 		number++
 		row, isStruck := strings.CutPrefix(row, "~")
+		row, isFirstStruck := strings.CutPrefix(row, "/")
+		row, isHidden := strings.CutPrefix(row, "?")
 		var cells []any
 		for text := range strings.SplitSeq(row, "|") {
 			if n, notNumber := strconv.Atoi(text); notNumber == nil {
@@ -102,8 +127,11 @@ func workbook(t *testing.T, rows ...string) []byte {
 			}
 		}
 		first := "A" + strconv.Itoa(number)
-		if err = errors.Join(err, f.SetSheetRow(name, first, &cells)); isStruck {
+		err = errors.Join(err, f.SetSheetRow(name, first, &cells), f.SetRowVisible(name, number, !isHidden))
+		if isStruck {
 			err = errors.Join(err, f.SetCellStyle(name, first, "Z"+strconv.Itoa(number), struck))
+		} else if isFirstStruck {
+			err = errors.Join(err, f.SetCellStyle(name, first, first, struck))
 		}
 	}
 	content, failed := f.WriteToBuffer()

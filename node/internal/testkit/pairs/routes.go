@@ -18,7 +18,7 @@ var excuses = map[string]string{
 		word-list word-list-preview preview-directive due erasure-plan erasure-search export-table find-by-body
 		preview-merger person-by-body people-by-body compare-list figures-poster procedures-by-body recognise-words
 		preview-report resident-search score-form inspect-stick suggest-accents suggest-delays read-paper
-		suggest-sorting word-try probe-way node-doctor visit`,
+		suggest-sorting word-try probe-way node-doctor visit preview-score-catalogue preview-province-catalogue`,
 	"Only a province's server has it, where Raft puts all writes into one order.": `
 		check-definition save-definition propose-definition read-definition try-definition write-definition
 		discard-definition retire-definition hand-out-rows send-definition preview-open-data publish-open-data

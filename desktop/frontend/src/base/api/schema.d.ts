@@ -4674,6 +4674,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/province/scoring/catalogue/preview": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Read a catalogue's workbook. Nothing is stored.
+         * @description Needs the right manage.
+         */
+        post: operations["preview-province-catalogue"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/province/sites": {
         parameters: {
             query?: never;
@@ -5526,6 +5546,26 @@ export interface paths {
          * @description Needs the right manage.
          */
         post: operations["import-score-catalogue"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/scoring/catalogue/preview": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Read a catalogue's workbook. Nothing is stored.
+         * @description Needs the right manage.
+         */
+        post: operations["preview-score-catalogue"];
         delete?: never;
         options?: never;
         head?: never;
@@ -7075,7 +7115,7 @@ export interface components {
             head?: string;
             name: string;
             /** @enum {string} */
-            outcome: "new" | "changed" | "gone" | "held" | "refused" | "noted" | "died" | "unmatched";
+            outcome: "new" | "changed" | "gone" | "held" | "refused" | "noted" | "died" | "unmatched" | "doubtful";
             reason?: components["schemas"]["Text"];
             /**
              * Format: int64
@@ -7083,7 +7123,7 @@ export interface components {
              */
             row?: number;
             sheet?: string;
-            /** @description Names a held line or a death that can be taken. */
+            /** @description Names a line that can be taken. */
             take?: string;
         };
         Comparison: {
@@ -8993,6 +9033,8 @@ export interface components {
             changed: number;
             /** Format: int64 */
             died: number;
+            /** Format: int64 */
+            doubtful: number;
             /** Format: int64 */
             gone: number;
             /** Format: int64 */
@@ -12783,6 +12825,16 @@ export interface components {
             catalogue: string;
             rows: components["schemas"]["ScoreRow"][];
         };
+        ScoreWorkbook: {
+            content: string;
+        };
+        ScoreWorkbookPreview: {
+            /** @description The sheets and rows that are no products, and the totals. */
+            notes: components["schemas"]["Text"][];
+            products: components["schemas"]["ScoreProduct"][];
+            /** @description Totals that differ, and rows that may matter. */
+            warnings: components["schemas"]["Text"][];
+        };
         ScoresWaiting: {
             /** @description Of this and the last two months, and of two years. */
             periods: components["schemas"]["ScoresWaitingIn"][];
@@ -13245,6 +13297,8 @@ export interface components {
             /** @description The sheets and rows that are no people. */
             notes?: components["schemas"]["Text"][] | null;
             rows: components["schemas"]["StaffRow"][];
+            /** @description Totals that differ, and rows that may matter. */
+            warnings?: components["schemas"]["Text"][] | null;
         };
         StaffRow: {
             /** @description It has an effect only on a new person. */
@@ -22923,6 +22977,39 @@ export interface operations {
             };
         };
     };
+    "preview-province-catalogue": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ScoreWorkbook"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ScoreWorkbookPreview"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     "import-sites": {
         parameters: {
             query?: never;
@@ -24526,6 +24613,39 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["ScoreSetup"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "preview-score-catalogue": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ScoreWorkbook"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ScoreWorkbookPreview"];
                 };
             };
             /** @description A problem */

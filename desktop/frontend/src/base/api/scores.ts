@@ -9,6 +9,7 @@ export type ScoreSetup = Schemas['ScoreSetup']
 export type ScoreChoice = Schemas['ScoreChoice']
 export type ScoreCount = Schemas['ScoreCount']
 export type ScoreProduct = Schemas['ScoreProduct']
+export type CataloguePreview = Schemas['ScoreWorkbookPreview']
 export type CatalogueFile = Schemas['ScoreCatalogueFile']
 
 export const scoreCalls = (client: Http, run: Run) => ({
@@ -22,7 +23,10 @@ export const scoreCalls = (client: Http, run: Run) => ({
   scoresWaiting: () => run(client.GET('/api/v0/scoring/waiting')),
   scoreSetup: () => run(client.GET('/api/v0/scoring')),
   chooseScoring: (choices: Record<string, string>) => run(client.PUT('/api/v0/scoring', { body: { choices } })),
+  previewCatalogue: (content: string) => run(client.POST('/api/v0/scoring/catalogue/preview', { body: { content } })),
   importCatalogue: (body: CatalogueFile) => run(client.POST('/api/v0/scoring/catalogue', { body })),
   scoreCounts: (period: string) => run(client.GET('/api/v0/province/scores/{period}', at({ period }))),
+  previewProvinceCatalogue: (content: string) =>
+    run(client.POST('/api/v0/province/scoring/catalogue/preview', { body: { content } })),
   sendCatalogue: (body: CatalogueFile) => run(client.POST('/api/v0/province/scoring/catalogue', { body })),
 })

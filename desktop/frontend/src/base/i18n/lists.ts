@@ -37,6 +37,7 @@ export const listsVi = {
     new: 'mới',
     changed: 'có thay đổi',
     gone: 'không còn',
+    doubtful: 'chưa rõ',
     held: 'khác với sổ của xã',
     refused: 'không nhập được',
     noted: 'nên xem lại',
@@ -49,6 +50,8 @@ export const listsVi = {
     poverty: 'Những hộ này được ghi là không nghèo trong năm rà soát. Kết quả các năm trước vẫn còn.',
     payments: 'Những người này được ghi là hưởng đến hết tháng trước ngày của danh sách. Không ai bị xóa.',
   },
+  doubtfulHint:
+    'Những người này có thể đã mất, chuyển đi hoặc thôi hưởng, nên dòng của họ chưa được nhập và sổ của xã giữ nguyên. Chỉ đánh dấu người vẫn còn ở đây hoặc vẫn đang hưởng.',
   heldHint: 'Sổ của xã được giữ nguyên ở những chỗ này, trừ dòng bạn chọn theo danh sách.',
   diedHint: {
     residents:
@@ -59,6 +62,8 @@ export const listsVi = {
   unmatchedHint: 'Các dòng này được giữ lại. Sau khi nhập, hãy chọn hộ cho từng dòng ở trang Hộ dân.',
   recordDeath: 'Ghi là đã mất',
   recordDeaths: 'Ghi tất cả là đã mất',
+  takeAnyway: 'Vẫn nhập',
+  takeAllAnyway: 'Vẫn nhập tất cả',
   take: 'Theo danh sách',
   takeAll: 'Tất cả theo danh sách',
   absent: {
@@ -120,6 +125,7 @@ export const listsVi = {
     status: 'Tình trạng (đã chết, chuyển đi)',
     died: 'Ngày mất (hoặc dấu x)',
     left: 'Ngày chuyển đi (hoặc dấu x)',
+    stopped: 'Ngày thôi hưởng (hoặc dấu x)',
     head_number: 'Số định danh của chủ hộ',
     head_born: 'Ngày sinh của chủ hộ',
     head_sex: 'Giới tính của chủ hộ',
@@ -167,6 +173,7 @@ export const listsEn = {
     new: 'new',
     changed: 'changed',
     gone: 'gone',
+    doubtful: 'unclear',
     held: 'differ from the office’s records',
     refused: 'refused',
     noted: 'worth a look',
@@ -179,6 +186,8 @@ export const listsEn = {
     poverty: 'These households are recorded as not poor in the review’s year. Earlier years stay.',
     payments: 'These payments end with the month before the list’s date. Nobody is deleted.',
   },
+  doubtfulHint:
+    'These people may have died, left or stopped being paid, so their rows change nothing. Tick only those who are still here, or are still paid.',
   heldHint: 'The office’s records stay as they are here, except where you take the list’s side.',
   diedHint: {
     residents:
@@ -189,6 +198,8 @@ export const listsEn = {
   unmatchedHint: 'These rows are kept. After the import, choose a household for each on the page Households.',
   recordDeath: 'Record the death',
   recordDeaths: 'Record all these deaths',
+  takeAnyway: 'Import anyway',
+  takeAllAnyway: 'Import all anyway',
   take: 'Take the list’s',
   takeAll: 'Take the list’s for all',
   absent: {
@@ -250,6 +261,7 @@ export const listsEn = {
     status: 'Status (died, left)',
     died: 'Date of death (or a tick)',
     left: 'Date of moving away (or a tick)',
+    stopped: 'Date when the payment stopped (or a tick)',
     head_number: 'Head’s identity number',
     head_born: 'Head’s birth',
     head_sex: 'Head’s sex',

@@ -106,6 +106,7 @@ function Review({ schema, start, onAdded, onClose }: Props & { start: StaffRow[]
       )}
       {preview.isPending && <Reading />}
       {preview.isError && <ProblemNote error={preview.error} title={t('sheets.unreadable')} />}
+      <FileNotes notes={preview.data?.warnings ?? []} tone="wait" />
       {(fromProvince || preview.isSuccess) && <People schema={schema} rows={rows} setRows={setRows} />}
       <FileNotes notes={preview.data?.notes ?? []} />
     </FormDialog>

@@ -1,20 +1,31 @@
 // Asks for a catalogue's workbook, its first month and the decision that issued it.
 import { Input, NativeSelect, TextInput } from '@mantine/core'
+import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import { base64Of } from '../../base/api/base64'
 import { useWrite } from '../../base/api/queries'
-import type { CatalogueFile } from '../../base/api/scores'
+import type { CatalogueFile, CataloguePreview } from '../../base/api/scores'
+import { showDecimal } from '../../base/format/number'
 import { useWords } from '../../base/i18n'
 import { FormDialog } from '../../base/ui/Form'
+import { ProblemNote } from '../../base/ui/ProblemNote'
+import { Reading } from '../../base/ui/Reading'
 import { FileChooser } from '../../feature/sheets/FileChooser'
+import { FileNotes } from '../../feature/sheets/FileNotes'
 import { isYear, periodName, periodsUntil, useThisMonth } from './periods'
 
-type Props = { title: string; send: (file: CatalogueFile) => Promise<unknown>; onClose: () => void }
+type Props = {
+  title: string
+  look: (content: string) => Promise<CataloguePreview>
+  send: (file: CatalogueFile) => Promise<unknown>
+  onClose: () => void
+}
 
-export function CatalogueDialog({ title, send, onClose }: Props) {
+export function CatalogueDialog({ title, look, send, onClose }: Props) {
   const { t } = useWords()
   const thisMonth = useThisMonth() ?? ''
-  const [file, setFile] = useState<File>()
+  const preview = useMutation({ gcTime: 0, mutationFn: async (chosen: File) => look(await base64Of(chosen)) })
+  const file = preview.variables
   const [month, setMonth] = useState<string>()
   const [basis, setBasis] = useState('')
   const months = periodsUntil(`${Number(thisMonth.slice(0, 4)) + 1}-01`).filter((period) => !isYear(period))
@@ -28,15 +39,22 @@ export function CatalogueDialog({ title, send, onClose }: Props) {
       title={title}
       onClose={onClose}
       mutation={upload}
-      disabled={file === undefined || basis.trim() === ''}
+      disabled={!preview.isSuccess || basis.trim() === ''}
       onSubmit={() => file && upload.mutate(file)}
     >
       <Input.Wrapper label={t('scores.file')} description={t('scores.fileHint')} labelElement="div" required>
         <p>
-          <FileChooser pick={(chosen) => setFile(chosen ?? file)} first={file === undefined} disabled={false} />{' '}
+          <FileChooser
+            pick={(chosen) => chosen !== null && preview.mutate(chosen)}
+            first={file === undefined}
+            disabled={false}
+          />{' '}
           {file?.name}
         </p>
       </Input.Wrapper>
+      {preview.isPending && <Reading />}
+      {preview.isError && <ProblemNote error={preview.error} title={t('sheets.unreadable')} />}
+      {preview.isSuccess && <Found preview={preview.data} />}
       <NativeSelect
         label={t('scores.from')}
         value={month ?? thisMonth}
@@ -51,5 +69,19 @@ export function CatalogueDialog({ title, send, onClose }: Props) {
         onChange={(event) => setBasis(event.currentTarget.value)}
       />
     </FormDialog>
+  )
+}
+
+function Found({ preview: { products, warnings, notes } }: { preview: CataloguePreview }) {
+  const { t, language } = useWords()
+  const [first] = products
+  return (
+    <>
+      {first && (
+        <p>{t('scores.found', { ...first, n: products.length, factor: showDecimal(first.factor, language) })}</p>
+      )}
+      <FileNotes notes={warnings} tone="wait" />
+      <FileNotes notes={notes} />
+    </>
   )
 }

@@ -49,7 +49,14 @@ export function CountsPage({ period }: { period: string }) {
         empty={t('scores.noCounts')}
         exportable
       />
-      {sending && <CatalogueDialog title={t('scores.send')} send={send} onClose={() => setSending(false)} />}
+      {sending && (
+        <CatalogueDialog
+          title={t('scores.send')}
+          look={api.previewProvinceCatalogue}
+          send={send}
+          onClose={() => setSending(false)}
+        />
+      )}
     </Page>
   )
 }

@@ -36,6 +36,7 @@ export function SetupPage() {
           {importing && (
             <CatalogueDialog
               title={t('scores.import')}
+              look={api.previewCatalogue}
               send={api.importCatalogue}
               onClose={() => setImporting(false)}
             />

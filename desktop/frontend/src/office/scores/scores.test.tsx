@@ -228,3 +228,25 @@ it.each([
   await waitFor(() => expect(session).toHaveResolved())
   await waitFor(() => expect(screen.queryByRole('button', { name: /Word/ }) !== null).toBe(offered))
 })
+
+it('shows what a catalogue has and leaves out, and saves none that could not be read', async () => {
+  const previewCatalogue = vi
+    .fn<Api['previewCatalogue']>()
+    .mockRejectedValueOnce(new Problem('invalid', 400, 'Dòng 3 thiếu hệ số.'))
+    .mockResolvedValue({ products, warnings: [both('tổng không khớp')], notes: [both('không đọc trang “Bìa”')] })
+  const catalogue = { from: '', basis: '', province: false, products: [] }
+  const scoreSetup = () => Promise.resolve({ catalogue, officers: [], ties: [] })
+  await draw(<SetupPage />, { api: fakeApi({ scoreSetup, previewCatalogue }) })
+  await screen.findByText(/Hãy nhập danh mục/)
+  const dialog = await open('Nhập danh mục')
+  const input = screen.getByRole('dialog').querySelector('input[type=file]') as HTMLInputElement
+  await userEvent.type(dialog.getByLabelText(/Quyết định ban hành/), 'QĐ 283')
+  await userEvent.upload(input, new File(['a'], 'a.xlsx'))
+  await dialog.findByText('Dòng 3 thiếu hệ số.')
+  expect(dialog.getByRole<HTMLButtonElement>('button', { name: 'Lưu' }).disabled).toBe(true)
+  await userEvent.upload(input, new File(['b'], 'b.xlsx'))
+  await dialog.findByText('Tệp có 1 sản phẩm. Sản phẩm đầu tiên là DC.05 “Báo cáo định kỳ”, hệ số 12.')
+  expect(dialog.getByText('Tổng không khớp.')).toBeTruthy()
+  expect(dialog.getByText('Không đọc trang “Bìa”.')).toBeTruthy()
+  expect(dialog.getByRole<HTMLButtonElement>('button', { name: 'Lưu' }).disabled).toBe(false)
+})

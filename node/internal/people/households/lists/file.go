@@ -36,6 +36,7 @@ type table struct {
 	roles []Role   // of the cells that its rows keep
 	rows  []rawRow
 
+	hidden    int     // how many of its rows are
 	moneyUnit float64 // of its amounts, in đồng
 
 	watched []int // the positions of the columns that are searched for a death, whatever their role
@@ -49,12 +50,13 @@ type rawRow struct {
 	position int // in the whole file
 	kind     listrows.Kind
 	hidden   bool
-	absence  listrows.Absence // by its sheet, title or section
-	context  string           // the text that says so
+	struck   bool // its name is, whatever the other cells are
+	context  listrows.Context
 	cells    []sheet.Cell
 	label    []string // all its texts, if it has so few that it may be a heading
 
 	strayDeath, mention string
+	strayNotes          []string // the cells without a role that mention a move or a stopped payment
 }
 
 const (
@@ -171,10 +173,11 @@ var birthRoles = []Role{roleBorn, roleMale, roleFemale, roleHeadBorn}
 func (f *file) keep(t *table, row listrows.Row, used []int) rawRow {
 	raw := rawRow{number: row.Number, position: f.rows, kind: row.Kind, hidden: row.Hidden}
 	raw.cells = make([]sheet.Cell, len(used))
-	raw.absence, raw.context = row.Absence()
+	raw.context = row.Context
 	for i, column := range used {
 		c := row.At(column)
 		raw.cells[i] = sheet.Cell{Text: tidy(c.Text), Kind: c.Kind, Repeated: c.Repeated}
+		raw.struck = raw.struck || t.roles[i] == roleName && c.Struck == sheet.WhollyStruck
 		if slices.Contains(t.alive, column) && answerNo.MatchString(names.Folded(c.Text)) {
 			raw.cells[i].Text = "Đã chết"
 		}
@@ -183,6 +186,14 @@ func (f *file) keep(t *table, row listrows.Row, used []int) rawRow {
 		}
 	}
 	raw.strayDeath, raw.mention = strayDeath(row.Row, t.watched), mentionOfDeath(row.Row, t.others)
+	for _, i := range t.watched {
+		if text := row.At(i).Text; !slices.Contains(used, i) && listrows.Mentioned(text)&leaving != 0 {
+			raw.strayNotes = append(raw.strayNotes, tidy(text))
+		}
+	}
+	if raw.hidden {
+		t.hidden++
+	}
 	if texts := row.Filled(); len(texts) <= maxLabelCells {
 		raw.label = texts
 	}

@@ -38,10 +38,11 @@ const (
 	roleFrom            Role = "from"
 	roleUntil           Role = "until"
 	rolePayeeNumber     Role = "payee_number"
-	roleNote            Role = "note"   // is stored with a resident, and may say that she has died or left
-	roleStatus          Role = "status" // may say that too, and isn't stored
-	roleDied            Role = "died"   // the date of a death, or a tick
-	roleLeft            Role = "left"   // when or where she has moved away, or a tick
+	roleNote            Role = "note"    // is stored with a resident, and may say that she has died or left
+	roleStatus          Role = "status"  // may say that too, and isn't stored
+	roleDied            Role = "died"    // the date of a death, or a tick
+	roleLeft            Role = "left"    // when or where she has moved away, or a tick
+	roleStopped         Role = "stopped" // when her payment was stopped, or a tick
 
 	// These describe the household's head, in whichever member's row they stand.
 	roleHeadNumber Role = "head_number"
@@ -80,16 +81,17 @@ func (h headingRule) matches(heading string) bool {
 }
 
 const (
-	serialWords = `^(stt|tt|so tt|(so )?thu tu)`
-	deathWords  = `chet|qua doi|tu tran|tu vong|khai tu|bao tu`
-	placeWords  = "thon xom ban ap buon to pho khu xa phuong tinh so nha noi o cu tru thuong dang ky chi tiet the moi"
-	payWords    = "tro cap chi tra luong huu xa hoi bao btxh bhxh dang hang thang nam moi chinh sach"
+	serialWords   = `^(stt|tt|so tt|(so )?thu tu)`
+	relationWords = `^(moi |m )?(quan he|q ?he|m?q ?h)`
+	deathWords    = `chet|qua doi|tu tran|tu vong|khai tu|bao tu`
+	placeWords    = "thon xom ban ap buon to pho khu xa phuong tinh so nha noi o cu tru thuong dang ky chi tiet the moi"
+	payWords      = "tro cap chi tra luong huu xa hoi bao btxh bhxh dang hang thang nam moi chinh sach"
 )
 
 // headingRules are tried in their order.
 var headingRules = []headingRule{
 	rule(roleNote, `^(ghi chu|chu thich|nhan xet)\b.*`, ""),
-	rule(roleRelation, `^(moi )?(quan he|m?qh)( voi| vs)? (chu ho|ch)\b.*|^(moi )?(quan he|m?qh)\b`, "voi"),
+	rule(roleRelation, relationWords+`( voi| vs| v)? (chu ho|ch)\b.*|`+relationWords+`\b|^m?qh(vs?)?ch$`, "voi"),
 	rule(roleHouseholdSerial, serialWords+` (ho|chu ho)\b|^ho so$|^ho$`, "ngheo can"),
 	rule(roleSerial, serialWords+`\b`, "chung danh sach"),
 	rule(roleHouseholdCode, `^ma (so |dinh danh )?ho\b|\b(so ho khau|shk|hshk)\b`, "so ma ngheo can"),
@@ -101,7 +103,10 @@ var headingRules = []headingRule{
 	rule(roleBorn, `\b(ngay|nam) sinh\b|^sinh (ngay|nam)\b|^(ns|ntns)\b`, "ngay thang nam tuoi dd mm yyyy duong lich"),
 	rule(roleDied, `\b(`+deathWords+`)\b|^(da|ngay|nam|thang|(ngay )?thang nam|thoi (gian|diem)) mat\b`,
 		"da ngay thang nam thoi gian diem mat"),
-	rule(roleLeft, `\b(chuyen (di|khau)|cat khau|xoa (dang ky )?thuong tru)\b`, "da ngay thang nam thoi gian diem noi"),
+	rule(roleLeft, `\b(chuyen (di|khau|noi khac)|(cat|xoa) (ho )?khau|xoa (dang ky )?thuong tru|di khoi)\b|^(ngay|da) `+
+		`(di|chuyen)$`, "da ngay thang nam thoi gian diem noi khac den dia phuong"),
+	rule(roleStopped, `\b((thoi|cat|dung|ngung) (huong|tro cap|chi tra)|tam (dung|ngung)|cat giam)\b|`+
+		`^(ngay|thang|da) (cat|dung|ngung)$`, "da ngay thoi gian diem tu "+payWords),
 	rule(roleSex, `^(gioi( tinh)?|gt|nam nu)\b`, "nam nu la"),
 	rule(roleName, `^(ho (va )?ten|ten) .*\b(thanh vien|nhan khau)\b|^(cac )?thanh vien\b`, "ngheo can"),
 	rule(roleHead, `^((ho (va )?)?ten (cua )?|la |thong tin (ve )?)?chu ho\b`, "ngheo can"),
@@ -182,11 +187,14 @@ func roleOfHeadings(path []string) Role {
 var headRoles = map[Role]Role{
 	roleNumber: roleHeadNumber, roleBorn: roleHeadBorn, roleMale: roleHeadBorn, roleFemale: roleHeadBorn,
 	roleSex: roleHeadSex, roleNote: roleHeadStatus, roleStatus: roleHeadStatus, rolePhone: roleHeadPhone,
-	roleDay: "", roleMonth: "", roleDied: "", roleLeft: "", roleGivenName: "", roleEthnicity: "",
+	roleDay: "", roleMonth: "", roleDied: "", roleLeft: "", roleStopped: "",
+	roleGivenName: "", roleEthnicity: "",
 }
 
 // repeatable are the roles that several columns may have.
-var repeatable = []Role{roleBorn, roleNumber, roleNote, roleStatus, roleDied, roleLeft, roleHeadBorn, roleHeadNumber}
+var repeatable = []Role{
+	roleBorn, roleNumber, roleNote, roleStatus, roleDied, roleLeft, roleStopped, roleHeadBorn, roleHeadNumber,
+}
 
 // proposeRoles gives each column the role that its heading and its neighbours suggest.
 func proposeRoles(columns []imports.ListColumn) []Role {

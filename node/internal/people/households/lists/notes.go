@@ -21,6 +21,7 @@ const maxNote = 500
 var (
 	// moved matches a note about the person herself, and not "vợ đã chuyển đi".
 	moved         = regexp.MustCompile(`(?i)^(?:đã )?(?:chuyển đi|cắt khẩu)`)
+	mayReturn     = regexp.MustCompile(`(?i)\?|tạm|làm|học|về lại|quay|trở về|đã về|chưa|nhưng`)
 	trailingDeath = regexp.MustCompile(`(?i)(?:\s*[,–-]\s*(?:đã )?|\sđã )(?:chết|mất|qua đời|từ trần)(?:\s.*)?$`)
 	answerNo      = regexp.MustCompile(`^(?:khong|ko|k|0|false)(?: con(?: song)?)?$`)
 	lostWord      = regexp.MustCompile(`\bmat\b`)
@@ -83,14 +84,16 @@ func (rd *reader) readNotes(t *table, raw rawRow, r *row, remarks ...string) {
 		}
 	}
 	said := slices.Concat(notes, deaths, t.texts(raw, roleStatus), remarks, []string{raw.strayDeath})
-	if raw.absence == listrows.Died {
-		said = append(said, "Đã chết ("+short(raw.context)+")")
+	above := raw.context.Absence(rd.leaving() | listrows.Died | listrows.Void)
+	if above.Is(listrows.Died) {
+		// The heading is a clause of its own, because a date in it is the list's and not the death's.
+		said = append(said, "Đã chết; ghi dưới mục "+short(above.Text))
 	}
 	r.mention = raw.mention
 	for _, text := range said {
 		r.noteDeath(text)
 	}
-	switch left := slices.IndexFunc(said, moved.MatchString); {
+	switch left := slices.IndexFunc(said, hasMoved); {
 	case r.death != "": // Such a row is often struck through as well.
 	case raw.kind == listrows.Struck:
 		r.crossedOut = true
@@ -98,21 +101,64 @@ func (rd *reader) readNotes(t *table, raw rawRow, r *row, remarks ...string) {
 	case left >= 0:
 		r.crossedOut = true
 		r.refuse(new(node.Textf("Danh sách ghi chú “%s”.", "The list notes “%s”.", short(said[left]))))
-	case raw.absence == listrows.Unclear:
-		r.doubt = new(node.Textf("Dòng này nằm dưới “%s”.", "The row stands under “%s”.", short(raw.context)))
-	case raw.absence != listrows.Present:
+	case above.Is(listrows.Moved):
 		r.crossedOut = true
-		r.refuse(new(node.Textf("Dòng này nằm dưới “%s”.", "The row stands under “%s”.", short(raw.context))))
-	case slices.ContainsFunc(t.texts(raw, roleLeft), tellsOfLeaving):
-		r.doubt = new(node.Textf("Danh sách ghi người này đã chuyển đi: “%s”.",
-			"The list notes that this person has left: “%s”.", short(t.text(raw, roleLeft))))
-	case raw.hidden:
-		r.remark(new(node.Textf("Dòng này đang bị ẩn hoặc bị lọc trong Excel.",
-			"The row is hidden or filtered out in Excel.")))
+		r.refuse(standsUnder(above))
+	case above.Causes != 0:
+		r.doubt = standsUnder(above)
+	default:
+		rd.noteDoubt(t, raw, r, slices.Concat(said, raw.strayNotes))
 	}
 }
 
-func tellsOfLeaving(text string) bool { return !answerNo.MatchString(names.Folded(text)) }
+func hasMoved(note string) bool { return moved.MatchString(note) && !mayReturn.MatchString(note) }
+
+func standsUnder(above listrows.Absence) *node.Text {
+	return new(node.Textf("Dòng này nằm dưới “%s”.", "The row stands under “%s”.", short(above.Text)))
+}
+
+// leaving are the causes, other than death, for which somebody drops out of a list.
+const leaving = listrows.Moved | listrows.Stopped
+
+// leaving returns those of them that concern this kind of list.
+func (rd *reader) leaving() listrows.Cause {
+	if rd.kind == households.PaymentList {
+		return leaving
+	}
+	return listrows.Moved
+}
+
+// noteDoubt finds out whether a row's notes, its ticks or its formatting suggest that its person has dropped out.
+func (rd *reader) noteDoubt(t *table, raw rawRow, r *row, notes []string) {
+	causes := rd.leaving()
+	if t.text(raw, roleUntil) != "" { // The row says exactly when the payment ends.
+		causes &^= listrows.Stopped
+	}
+	isMarked := func(role Role) bool {
+		return slices.ContainsFunc(t.texts(raw, role), func(text string) bool {
+			return !answerNo.MatchString(names.Folded(text))
+		})
+	}
+	noted := slices.IndexFunc(notes, func(note string) bool { return listrows.Mentioned(note)&causes != 0 })
+	hidden := new(node.Textf("Dòng này đang bị ẩn hoặc bị lọc trong Excel.",
+		"The row is hidden or filtered out in Excel."))
+	switch {
+	case noted >= 0:
+		r.doubt = new(node.Textf("Danh sách ghi chú “%s”.", "The list notes “%s”.", short(notes[noted])))
+	case isMarked(roleLeft):
+		r.doubt = new(node.Textf("Danh sách ghi người này đã chuyển đi: “%s”.",
+			"The list notes that this person has left: “%s”.", short(t.text(raw, roleLeft))))
+	case isMarked(roleStopped) && causes&listrows.Stopped != 0:
+		r.doubt = new(node.Textf("Danh sách ghi người này đã thôi hưởng: “%s”.",
+			"The list notes that this payment has stopped: “%s”.", short(t.text(raw, roleStopped))))
+	case raw.struck:
+		r.doubt = new(node.Textf("Họ tên bị gạch.", "The name is struck through."))
+	case raw.hidden && 2*t.hidden <= len(t.rows):
+		r.doubt = hidden
+	case raw.hidden: // Most rows are, so a filter was left on.
+		r.remark(hidden)
+	}
+}
 
 func namesTheHead(note string) bool { return names.Folded(note) == "chu ho" }
 

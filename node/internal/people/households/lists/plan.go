@@ -105,7 +105,7 @@ func (p *planner) report(outcome string, line ComparedLine, why *node.Text) {
 	count := map[string]*int{
 		outcomeNew: &c.New, outcomeChanged: &c.Changed, outcomeGone: &c.Gone,
 		outcomeHeld: &c.Held, outcomeRefused: &c.Refused, outcomeNoted: &c.Noted,
-		outcomeDied: &c.Died, outcomeUnmatched: &c.Unmatched,
+		outcomeDied: &c.Died, outcomeUnmatched: &c.Unmatched, outcomeDoubtful: &c.Doubtful,
 	}[outcome]
 	line.Outcome, line.Reason = outcome, why
 	if *count++; *count <= maxLines {
@@ -281,7 +281,12 @@ func (p *planner) plan() (err error) {
 // changes nothing: it adds nobody, and doesn't make its person count as missing from the list.
 func (p *planner) holdDoubtfulRows() {
 	for r := range p.accepted {
-		if r.doubt != nil && !p.hold("doubt/"+strconv.Itoa(r.position), p.lineOf(r), *r.doubt) {
+		if r.doubt == nil {
+			continue
+		}
+		line := p.lineOf(r)
+		line.Take = "doubt/" + strconv.Itoa(r.position)
+		if p.report(outcomeDoubtful, line, r.doubt); !p.taken[line.Take] {
 			r.refuse(r.doubt)
 		}
 	}
@@ -315,7 +320,7 @@ func (p *planner) reportRows() {
 		before := counts.People
 		for _, r := range f.rows {
 			if r.refusal != nil && r.refusal == r.doubt {
-				continue // It was reported as held.
+				continue // It was reported as doubtful.
 			}
 			if r.refusal != nil {
 				p.report(outcomeRefused, p.lineOf(r), r.refusal)

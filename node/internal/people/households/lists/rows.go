@@ -86,7 +86,7 @@ func (rd *reader) firstSection(t *table) (s section) {
 		}
 	}
 	name, ofResidents := short(tidy(t.sheet)), rd.kind == households.ResidentList
-	if listrows.AbsenceIn(name) != listrows.Present {
+	if a := listrows.AbsenceIn(name); a.Causes&^listrows.Retired != 0 && rd.knownHamlet(name) == "" {
 		return s
 	}
 	switch {
@@ -129,7 +129,8 @@ func (rd *reader) readHeading(t *table, raw rawRow, s *section) bool {
 	text, lettered := tidy(texts[0]), mark != nil && mark[1] != ""
 	needsGroups := rd.topic() != "" && !t.has(roleKind) && !t.has(roleClass) && !t.has(rolePoor)
 	switch {
-	case isFrame && text == raw.context: // It says that they have died or left, and not where they lived.
+	case isFrame && listrows.AbsenceIn(text).Causes&^listrows.Retired != 0 && !hamletPrefix.MatchString(text):
+		// It says that they have died or left, and not where they lived.
 	case hamletPrefix.MatchString(text), rd.knownHamlet(rd.hamletIn(text)) != "":
 		s.hamlet = rd.hamletIn(text)
 	case rd.guess(rd.topic(), text) != "", lettered && needsGroups:
@@ -192,8 +193,9 @@ func (rd *reader) readPerson(t *table, raw rawRow, r *row) {
 	name, remark := splitRemark(name + " " + t.text(raw, roleGivenName))
 	relation, relationRemark := splitRemark(t.text(raw, roleRelation))
 	if raw.kind == listrows.Shifted {
-		r.refuse(new(node.Textf("Dòng này thừa hoặc thiếu ô, nên các giá trị bị lệch cột.",
-			"The row has too many or too few values, so they aren't under their headings.")))
+		r.refuse(new(node.Textf("Dòng này thừa ô, thiếu ô hoặc thuộc bảng khác, nên các giá trị bị lệch cột.",
+			"The row has too many or too few values, or belongs to another table, so they aren't under their "+
+				"headings.")))
 	}
 	rd.readNotes(t, raw, r, remark, relationRemark)
 	var fault *node.Text

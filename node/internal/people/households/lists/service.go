@@ -160,7 +160,7 @@ func (p *planner) describe(yearOfDate int) {
 	seems, view := p.likelyKind(), &p.preview
 	p.kind = cmp.Or(p.choices.Kind, seems, households.ResidentList)
 	view.Kind, view.Sheets = p.kind, p.sheets
-	view.Notes, view.Account = slices.Clone(p.summary.Warnings), slices.Concat(p.summary.LeftOut, p.summary.Agreeing)
+	view.Notes, view.Account = slices.Clone(p.summary.Warnings), p.summary.Notes()
 	for _, c := range p.columns {
 		view.Columns = append(view.Columns, *c)
 	}

@@ -42,7 +42,7 @@ func testFile(name string) ListUpload {
 
 func TestNobodyWhoHasDiedOrLeftIsTakenAsLivingHere(t *testing.T) {
 	for name, outcome := range map[string]string{
-		"sheet-of-the-dead": "died", "left-in-its-own-column": "held", "born-in-1900": "refused",
+		"sheet-of-the-dead": "died", "left-in-its-own-column": "doubtful", "born-in-1900": "refused",
 	} {
 		o := newOffice(t, "Thôn Hạ")
 		o.expect(o.take(testFile(name)), "new Lò Văn Thử", "new Lường Thị Mẫu", "new Lò Văn Ví", outcome+" Ma Văn Cụ")
@@ -58,9 +58,9 @@ func TestADoubtfulRowChangesNothingUntilAnOfficerTakesIt(t *testing.T) {
 	o.take(list("2026-11-01", heading+"Lò Văn Ví|21/07/1980|Con|Thôn Đông|"))
 	later := list("2026-12-01", heading+"Lò Văn Ví|21/07/1980|Con|Thôn Đông|23/11/2026\nLò Văn Út|1990|Con|Thôn Đông|x")
 	preview := o.look(later)
-	o.expect(preview, "held Lò Văn Ví", "held Lò Văn Út")
+	o.expect(preview, "doubtful Lò Văn Ví", "doubtful Lò Văn Út")
 	later.Choices.Take = []string{preview.Lines[1].Take}
-	o.expect(o.take(later), "held Lò Văn Ví", "held Lò Văn Út", "new Lò Văn Út")
+	o.expect(o.take(later), "doubtful Lò Văn Ví", "doubtful Lò Văn Út", "new Lò Văn Út")
 }
 
 func TestASectionSpeaksForItsRowsAndEndsWithTheNext(t *testing.T) {
@@ -94,4 +94,53 @@ Lò Văn Ba|1942|Trợ cấp hưu trí xã hội|750.000`))
 		amounts[p.Name] = p.Amount
 	}
 	testkit.Equal(t, "amounts", amounts, "map[Lò Văn Ba:750000 Lò Văn Hai:1250000 Lò Văn Một:500000]")
+}
+
+func TestANoteThatMayMeanAMoveWaitsForAnOfficer(t *testing.T) {
+	o := newOffice(t)
+	o.expect(o.look(list("2026-12-01", `Họ và tên|Năm sinh|Q.hệ|Thôn|Ghi chú|Công an đối chiếu
+Lò Văn Một|1940|Chủ hộ|Thôn Đông|Vợ đã chuyển đi|
+Lò Văn Hai|1971|Con|Thôn Đông|Chuyển vào Đắk Lắk|
+Lò Văn Ba|1972|Con|Thôn Đông|Chuyển đi làm ăn xa|
+Lò Văn Tư|1973|Con|Thôn Đông||Đã xóa thường trú
+Lò Văn Năm|1974|Con|Thôn Đông|Đã nghỉ hưu, thôi hưởng trợ cấp|`)),
+		"new Lò Văn Một", "doubtful Lò Văn Hai", "doubtful Lò Văn Ba", "doubtful Lò Văn Tư", "new Lò Văn Năm")
+}
+
+func TestAPaymentThatMayHaveStoppedIsNeitherAddedNorEnded(t *testing.T) {
+	const heading = "STT|Họ và tên|Năm sinh|Loại trợ cấp|Số tiền|Ngày cắt|Ghi chú\n"
+	payee := func(name, rest string) string {
+		return "1|Lò Văn " + name + "|1940|Trợ cấp hưu trí xã hội|500000|" + rest + "\n"
+	}
+	o := newOffice(t)
+	o.take(list("2026-11-01", heading+payee("Một", "|")+payee("Hai", "|")))
+	o.expect(o.take(list("2026-12-01", "DANH SÁCH CÁN BỘ ĐÃ NGHỈ VIỆC||||||\n"+heading+payee("Một", "|")+
+		payee("Hai", "|Tạm dừng chi trả")+payee("Ba", "11/2026|")+"II|Báo giảm|||||\n"+payee("Tư", "|"))),
+		"doubtful Lò Văn Hai", "doubtful Lò Văn Ba", "doubtful Lò Văn Tư")
+	for _, p := range o.payments() {
+		testkit.Equal(t, p.Name+" is paid until", p.Until, "")
+	}
+}
+
+func TestAFewHiddenRowsAndAStruckNameWaitForAnOfficer(t *testing.T) {
+	const heading = "Họ và tên|Năm sinh|Quan hệ|Thôn"
+	person := func(name string) string { return "Lò Văn " + name + "|1950|Chủ hộ|Thôn Đông" }
+	look := func(rows ...string) ListPreview {
+		upload := list("2026-12-01", "")
+		upload.Content = listcases.Workbook(t, rows...)
+		return newOffice(t).look(upload)
+	}
+	o := newOffice(t)
+	o.expect(look(heading, person("Một"), "?"+person("Hai"), "/"+person("Ba")),
+		"new Lò Văn Một", "doubtful Lò Văn Hai", "doubtful Lò Văn Ba")
+	o.expect(look(heading, "?"+person("Một")), "new Lò Văn Một", "noted Lò Văn Một")
+}
+
+func TestATitlesDateIsNoDateOfDeath(t *testing.T) {
+	o := newOffice(t)
+	o.take(list("2026-12-01", "DANH SÁCH NGƯỜI CHẾT ĐẾN 30/11/2026|||\nHọ và tên|Năm sinh|Quan hệ|Thôn\n"+
+		"Lò Văn Cụ|1930|Chủ hộ|Thôn Đông\nDANH SÁCH THƯỜNG TRÚ|||\nLò Văn Thử|1948|Chủ hộ|Thôn Đông"))
+	died, when := households.DeathIn(o.resident("Lò Văn Cụ").Note)
+	testkit.Equal(t, "his death and its date", []any{died, when}, "[true ]")
+	testkit.Equal(t, "the other's status", o.resident("Lò Văn Thử").Status, households.Present)
 }

@@ -81,6 +81,7 @@ type ListCounts struct {
 	Noted      int `json:"noted"`
 	Died       int `json:"died"`
 	Unmatched  int `json:"unmatched"`
+	Doubtful   int `json:"doubtful"`
 }
 
 // The outcomes of a [ComparedLine].
@@ -94,12 +95,13 @@ const (
 
 	outcomeDied      = "died"      // the list says so; the death is recorded only if the line is taken
 	outcomeUnmatched = "unmatched" // kept until an officer gives it to a household
+	outcomeDoubtful  = "doubtful"  // she may have died or left; the row changes nothing unless it is taken
 )
 
 // ComparedLine says what becomes of one person or household.
 type ComparedLine struct {
-	Outcome string                        `json:"outcome" enum:"new,changed,gone,held,refused,noted,died,unmatched"`
-	Take    string                        `json:"take,omitempty" doc:"Names a held line or a death that can be taken."`
+	Outcome string                        `json:"outcome" enum:"new,changed,gone,held,refused,noted,died,unmatched,doubtful"`
+	Take    string                        `json:"take,omitempty" doc:"Names a line that can be taken."`
 	Sheet   string                        `json:"sheet,omitempty"`
 	Row     int                           `json:"row,omitempty" doc:"Absent for somebody whom the list lacks."`
 	Name    string                        `json:"name"`

@@ -12,8 +12,15 @@ import css from './lists.module.css'
 import type { ListImport } from './useListImport'
 
 /** Those that need a look come first. */
-const outcomes = ['died', 'held', 'unmatched', 'refused', 'gone', 'changed', 'new', 'noted'] as const
+const outcomes = ['died', 'doubtful', 'held', 'unmatched', 'refused', 'gone', 'changed', 'new', 'noted'] as const
 type Outcome = (typeof outcomes)[number]
+
+/** The labels of the ticks for one line and for all. */
+const takeWords = {
+  died: ['lists.recordDeath', 'lists.recordDeaths'],
+  doubtful: ['lists.takeAnyway', 'lists.takeAllAnyway'],
+  held: ['lists.take', 'lists.takeAll'],
+} as const
 
 /** Without `steps` the list is imported, and nothing can be chosen any more. */
 export function ListLines({ preview, steps }: { preview: ListPreview; steps?: ListImport }) {
@@ -59,7 +66,8 @@ export function ListLines({ preview, steps }: { preview: ListPreview; steps?: Li
     },
   ]
   const takeable = lines.flatMap((line) => line.take ?? [])
-  const takeLabel = t(shown === 'died' ? 'lists.recordDeath' : 'lists.take')
+  const [takeOne, takeAll] = takeWords[shown === 'died' || shown === 'doubtful' ? shown : 'held']
+  const takeLabel = t(takeOne)
   if (takeable.length > 0 && steps !== undefined)
     columns.push({
       id: 'take',
@@ -79,6 +87,7 @@ export function ListLines({ preview, steps }: { preview: ListPreview; steps?: Li
   const hints: Partial<Record<Outcome, string>> = {
     gone: t(`lists.goneHint.${preview.kind}`),
     held: t('lists.heldHint'),
+    doubtful: t('lists.doubtfulHint'),
     unmatched: t('lists.unmatchedHint'),
     ...(steps === undefined ? {} : { died: t(`lists.diedHint.${preview.kind}`) }),
   }
@@ -110,7 +119,7 @@ export function ListLines({ preview, steps }: { preview: ListPreview; steps?: Li
           {steps !== undefined && takeable.length > 1 && (
             <Checkbox
               size="xs"
-              label={t(shown === 'died' ? 'lists.recordDeaths' : 'lists.takeAll')}
+              label={t(takeAll)}
               checked={takeable.every((id) => taken.includes(id))}
               onChange={(event) => take(takeable, event.currentTarget.checked)}
             />
