@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -175,4 +176,36 @@ func TestErasedWordsAreNowhere(t *testing.T) {
 	patiently(t, "the restored machine's purge", func() error { return purged(restored) })
 	stopRestored()
 	testkit.Equal(t, "the restored machine has the word in", strings.Join(found(t, oldImage, word), " "), "")
+}
+
+func TestADocumentsTextIsSealedAndGoneAfterItsErasure(t *testing.T) {
+	const phrase = "treo uaggamarker" // Only the whole text has it: the synced words begin with "treo cau".
+	t.Cleanup(http.DefaultClient.CloseIdleConnections)
+	dir := filepath.Join(t.TempDir(), "box")
+	testkit.Must(daemon.Found(t.Context(), dir, founding(), foundingOptions()))
+	box, stop := stoppable(t, dir)
+	file := schema.File{Hash: putFile(t, box, "a letter"), Size: 8, Type: "application/pdf", Name: "a.pdf"}
+	id := testkit.Must(box.Engine().Save(t.Context(), engine.Save{
+		Officer: "hoa", Class: crdt.ClassRecords, Changes: []engine.Change{{
+			Collection: "documents", Values: map[string]any{"TrichYeu": "Đơn", "TepDinhKem": []string{file.Item()}},
+		}},
+	}))[0].String()
+	text := map[string]any{"file": attach.Hash(file.Hash).String(), "text": "treo cầu " + phrase}
+	signIn(t, box).ask("PUT", "reading/documents/"+id, text)
+	key, backups := recoveryKey(t), filepath.Join(t.TempDir(), "backups")
+	backUp(t, box, backups, key.Recipient().String())
+	stop()
+	testkit.Equal(t, "places with the text: only the decrypted store", len(found(t, dir, phrase)), 1)
+	restored := filepath.Join(t.TempDir(), "restored")
+	testkit.Must(restore(restored, backups, key))
+	testkit.Equal(t, "a backup has it in", found(t, restored, phrase), []string{})
+
+	box, stop = stoppable(t, dir)
+	page, order := signIn(t, box), map[string]any{"records": []string{"documents/" + id}}
+	order["mark"] = page.ask("POST", "erasures/plan", order)["mark"]
+	order["reason"], order["password"] = "theo đơn đề nghị", founding().Password
+	page.ask("POST", "erasures", order)
+	patiently(t, "the purge", func() error { return purged(box) })
+	stop()
+	testkit.Equal(t, "after the erasure it is in", found(t, dir, "uaggamarker"), []string{})
 }
