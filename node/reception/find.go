@@ -40,13 +40,14 @@ func (d *Desk) Find(ctx context.Context, words string, limit int) (Found, error)
 		if c.Place != "" {
 			continue
 		}
-		page, err := d.Engine.Search(ctx, engine.Query{Collection: c.ID, Text: text, Limit: looked})
+		query := engine.Query{Collection: c.ID, Text: text, Limit: looked, Quick: true}
+		page, err := d.Engine.Search(ctx, query)
 		if err != nil {
 			return out, err
 		}
 		all = append(all, page.Items...)
-		if text != words {
-			if page, err = d.Engine.Search(ctx, engine.Query{Collection: c.ID, Text: words, Limit: looked}); err != nil {
+		if query.Text = words; text != words {
+			if page, err = d.Engine.Search(ctx, query); err != nil {
 				return out, err
 			}
 		}

@@ -34,6 +34,11 @@ func (s *search) withPhrase(text string, candidates []crdt.RecordID) (ids []crdt
 	if !s.isPhrase(text) {
 		return candidates, nil
 	}
+	if s.q.Quick && len(candidates) > MaxPage {
+		if candidates, err = s.newest(candidates); err != nil {
+			return nil, err
+		}
+	}
 	phrase := filetext.NewPhrase(text)
 	words, read := filetext.Fields(s.c)
 	needed := slices.DeleteFunc(slices.Clone(s.c.Fields), func(f *schema.Field) bool {
@@ -60,6 +65,14 @@ func (s *search) withPhrase(text string, candidates []crdt.RecordID) (ids []crdt
 		return ids, nil
 	}
 	return sorted(append(ids, begun...)), nil
+}
+
+// newest returns, sorted, those of some records that would be on the first page of the longest list.
+func (s *search) newest(ids []crdt.RecordID) ([]crdt.RecordID, error) {
+	part := *s
+	part.q = Query{IDs: ids, SortField: s.q.SortField, Desc: s.q.Desc, Limit: MaxPage}
+	first, err := part.page(&Found{})
+	return sorted(first), err
 }
 
 func (s *search) valuesOf(id crdt.RecordID, fields []*schema.Field) (map[string]any, error) {

@@ -36,6 +36,9 @@ type Query struct {
 	Desc       bool
 	Cursor     string // Page.Next of the page before
 	Limit      int
+	// Quick looks for a phrase in files only among the MaxPage newest records that have its words, and leaves out
+	// the older ones. It is for a search of all collections at every keystroke.
+	Quick bool
 }
 
 // Op is a Filter's comparison operator.

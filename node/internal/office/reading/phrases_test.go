@@ -38,6 +38,18 @@ func TestTheLastWordMayGoOnOnlyIfNoFileHasThePhraseAsTyped(t *testing.T) {
 	testkit.Equal(t, "found", []int{o.found(o.box, "cau tr"), o.found(o.box, "cau tre")}, []int{2, 1})
 }
 
+func TestAQuickSearchLooksOnlyIntoTheNewestFiles(t *testing.T) {
+	o := newOffice(t)
+	for i := range engine.MaxPage + 1 {
+		text := map[bool]string{true: "Hộ tịch", false: scattered}[i < 2]
+		o.document = o.box.Create("documents", map[string]any{"TrichYeu": "x", "NgayDen": o.Now().UnixMilli() + int64(i)})
+		testkit.Check(t, o.keep(o.setFiles("a.pdf")[0], text))
+	}
+	quick := engine.Query{Collection: "documents", Text: "hộ tịch", Limit: 10, Quick: true}
+	testkit.Equal(t, "found quickly", testkit.Must(o.box.Search(t.Context(), quick)).Total, 1)
+	testkit.Equal(t, "found in the list", o.found(o.box, "hộ tịch"), 2)
+}
+
 func TestAMachineWithoutTheTextGoesByTheWordsUntilItHasReadTheFile(t *testing.T) {
 	o := newOffice(t)
 	testkit.Check(t, o.keep(o.hash, scattered))
