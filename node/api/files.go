@@ -45,7 +45,7 @@ func (s *server) registerFiles() {
 		"Add a file to a record. It is seen at once, and goes to the province behind all records.")
 	op.Slow = true
 	op.Status = http.StatusCreated
-	op.Upload = true
+	op.Upload, op.MaxFileBytes = true, attach.MaxBytes
 	s.add(route.New(op, s.attach))
 	op = route.Get("/collections/{c}/records/{id}/files/{hash}", schema.Read, "file",
 		"What is in a file of a record. Only pictures come as what they are, all else is there to be saved.")

@@ -31,7 +31,7 @@ func (s *server) registerImportFile() {
 	upload := func(path, id, summary string) route.Operation {
 		op := route.Post(path, schema.Write, id, summary)
 		op.Slow = true
-		op.Upload = true
+		op.Upload, op.MaxFileBytes = true, sheet.MaxUpload
 		return op
 	}
 	s.add(route.New(upload("/collections/{c}/import/look", "look-at-file",

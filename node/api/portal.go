@@ -17,7 +17,7 @@ func (s *server) registerPortal() {
 	op := route.Post("/portal/list", schema.Write, "compare-list",
 		"What a list that the official system exported says beside the dossiers here. Nothing is changed.")
 	op.Slow = true
-	op.MaxBodyBytes = imports.MaxPlain
+	op.MaxFileBytes = imports.MaxPlain
 	op.Upload = true
 	s.add(route.New(op, s.compareList))
 	s.add(route.New(route.Post("/portal/take", schema.Write, "take-from-list",

@@ -144,7 +144,7 @@ func tellProblem(ctx huma.Context, _ string, v any) (any, error) {
 	case *refusal:
 		return problemOf(v.err, lang), nil
 	case *huma.ErrorModel:
-		p := problemOf(unread(v), lang)
+		p := problemOf(unread(v, ctx.Operation()), lang)
 		p.Status = v.Status
 		return p, nil
 	}

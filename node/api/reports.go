@@ -26,15 +26,16 @@ func (s *server) registerReports() {
 	r := reporting{s, sync.OnceValue(s.reportDesk)}
 	s.add(route.New(route.Get("/reports", schema.Read, "reports", "All reports, the most urgent first."), r.list))
 	s.add(route.New(route.Post("/reports", schema.Write, "request-report",
-		"Send an Excel template and a deadline to communes."), r.request))
+		"Send an Excel template and a deadline to communes.").WithFile(form.MaxBytes), r.request))
 	s.add(route.New(route.Post("/reports/preview", schema.Write, "preview-report",
-		"How a template is understood. Nothing is saved."), r.preview))
+		"How a template is understood. Nothing is saved.").WithFile(form.MaxBytes), r.preview))
 	s.add(route.New(route.Post("/reports/disaster", schema.Write, "begin-disaster",
 		"Begin a disaster report on the built-in form; a province asks communes for it."), r.disaster))
 	s.add(route.New(route.Get("/reports/{id}", schema.Read, "report",
 		"An office's draft or answer; at a province, the total and who is missing."), r.open))
 	s.add(route.New(route.Patch("/reports/{id}", schema.Write, "fill-report",
-		"Change the draft, which stays on this machine. An empty change reopens a sent report."), r.fill))
+		"Change the draft, which stays on this machine. An empty change reopens a sent report.").WithFile(form.MaxBytes),
+		r.fill))
 	s.add(route.Raw(route.Get("/reports/{id}/workbook", schema.Read, "report-workbook",
 		"The same as an Excel file."), r.workbook))
 	s.add(route.Raw(route.Get("/reports/{id}/rows", schema.Read, "report-rows",

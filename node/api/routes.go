@@ -83,6 +83,7 @@ func (s *server) operationOf(o route.Operation) huma.Operation {
 	} else {
 		s.needSession(&op, o.Right)
 	}
+	limitFile(&op, o)
 	if o.Guard.Check != nil {
 		op.Security = append(op.Security, map[string][]string{o.Guard.Scheme: {}})
 		op.Middlewares = append(op.Middlewares, o.Guard.Check)

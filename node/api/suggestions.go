@@ -24,7 +24,7 @@ func (s *server) registerSuggestions() {
 		"The chance of open records of being late."), s.suggestDelays))
 	op := route.Post("/suggestions/paper", schema.Write, "read-paper",
 		"A person and a procedure from a text or a picture. Nothing is saved.")
-	op.MaxBodyBytes, op.Slow = scan.MaxBytes*4/3+maxBody, true
+	op.MaxFileBytes, op.Slow = scan.MaxBytes, true
 	s.add(route.New(op, s.readPaper))
 }
 

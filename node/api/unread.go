@@ -11,13 +11,13 @@ import (
 
 // unread converts huma's validation error into a node.Error. It omits the value that huma repeats, which may be a
 // password.
-func unread(m *huma.ErrorModel) error {
+func unread(m *huma.ErrorModel, op *huma.Operation) error {
 	e := &node.Error{Code: node.Invalid, Message: node.Text{
 		VI: "Yêu cầu không đọc được: có chỗ không đúng dạng.", EN: "The request can't be read: something in it has the wrong form.",
 	}}
 	switch {
 	case m.Status == http.StatusRequestEntityTooLarge:
-		e.Code, e.Message = node.TooLarge, node.Text{VI: "Yêu cầu quá lớn. Hãy chia nhỏ ra.", EN: "The request is too large. Split it."}
+		e.Code, e.Message = node.TooLarge, tooLarge(op)
 	case m.Status == http.StatusRequestTimeout:
 		e.Code, e.Message = node.Unavailable, node.Text{VI: "Yêu cầu đến quá chậm. Hãy thử lại.", EN: "The request came too slowly. Try again."}
 	case m.Status == http.StatusUnsupportedMediaType:

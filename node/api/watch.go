@@ -65,8 +65,10 @@ func (s *server) registerWatch() {
 		withWatch(s, func(_ context.Context, _ route.Caller, in *siteInput) (*struct{}, error) {
 			return nil, s.Watch.SetSite(in.Commune, in.Body)
 		})))
-	s.add(route.New(route.Post("/province/sites", schema.Manage, "import-sites",
-		"Import regions, feeders and lines from Excel or CSV."),
+	sites := route.Post("/province/sites", schema.Manage, "import-sites",
+		"Import regions, feeders and lines from Excel or CSV.")
+	sites.Upload, sites.MaxFileBytes = true, maxBody
+	s.add(route.New(sites,
 		withWatch(s, func(_ context.Context, _ route.Caller, in *sitesInput) (SitesImported, error) {
 			return s.Watch.ImportSites(in.RawBody)
 		})))

@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"testing"
 
@@ -48,5 +49,39 @@ func TestEachKindOfNodeRunsAndDescribesItsOwnParts(t *testing.T) {
 			}
 			return nil
 		})
+	}
+}
+
+func TestEveryRouteThatTakesAFileStatesItsLimit(t *testing.T) {
+	document, err := daemon.Spec()
+	if err != nil {
+		t.Fatal(err)
+	}
+	var described struct {
+		Components struct{ Schemas map[string]json.RawMessage }
+		Paths      map[string]map[string]struct {
+			RequestBody json.RawMessage
+			Limit       int64 `json:"x-max-file-bytes"`
+		}
+	}
+	if err := json.Unmarshal(document, &described); err != nil {
+		t.Fatal(err)
+	}
+	file, reference := regexp.MustCompile(`"base64"|"binary"`), regexp.MustCompile(`/schemas/([^"]+)`)
+	var hasFile func(schema []byte, seen map[string]bool) bool
+	hasFile = func(schema []byte, seen map[string]bool) bool {
+		return file.Match(schema) || slices.ContainsFunc(reference.FindAllSubmatch(schema, -1), func(m [][]byte) bool {
+			name := string(m[1])
+			isNew := !seen[name]
+			seen[name] = true
+			return isNew && hasFile(described.Components.Schemas[name], seen)
+		})
+	}
+	for path, methods := range described.Paths {
+		for method, op := range methods {
+			if takesFile := hasFile(op.RequestBody, map[string]bool{}); takesFile != (op.Limit > 0) {
+				t.Errorf("%s %s: takes a file: %t, but its MaxFileBytes is %d", method, path, takesFile, op.Limit)
+			}
+		}
 	}
 }

@@ -7,8 +7,8 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 )
 
-// MaxUploadBody bounds a request with a [CommuneList]: 24 MiB in base64, and a little more.
-const MaxUploadBody = 33 << 20
+// MaxListBytes is the size of the largest file in a [CommuneList].
+const MaxListBytes = 24 << 20
 
 // CommuneList is a province's file with the rows of several communes.
 type CommuneList struct {

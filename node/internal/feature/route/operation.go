@@ -26,10 +26,20 @@ type Operation struct {
 	Local  bool // it is refused through a reverse proxy
 	Guard  Guard
 
-	MaxBodyBytes int64 // 0 means 1 MiB, or 8 KiB for a public route
+	// MaxFileBytes is the size of the file that a request may carry, as its body or in base64 within its JSON. The
+	// body's limit follows from it, and a refusal names it.
+	MaxFileBytes int64
+
+	MaxBodyBytes int64 // of a request without a file; 0 means 1 MiB, or 8 KiB for a public route
 	Upload       bool  // the request's body is a file
 	Slow         bool  // the answer has no deadline
 	Status       int   // of a success; 0 means 200, or 204 without a body
+}
+
+// WithFile returns the operation with a MaxFileBytes.
+func (o Operation) WithFile(maxBytes int64) Operation {
+	o.MaxFileBytes = maxBytes
+	return o
 }
 
 // Guard checks other credentials than a session, before the body is read.

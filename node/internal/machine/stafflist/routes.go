@@ -25,7 +25,7 @@ func Routes(o *Office) []route.Route {
 		"Compare a list of officers with those that the office has. Nothing is stored.")
 	accept := route.Post("/office/staff-list/accept", schema.Manage, "accept-staff-list",
 		"Add the ticked people of a previewed list. Repeating it adds nobody twice.")
-	preview.MaxBodyBytes, accept.Slow = communes.MaxUploadBody, true
+	preview.MaxFileBytes, accept.Slow = communes.MaxListBytes, true
 	return []route.Route{route.New(preview, o.servePreview), route.New(accept, o.serveAccept)}
 }
 
@@ -45,7 +45,7 @@ func (o *Office) serveAccept(ctx context.Context, by route.Caller, in *struct{ B
 func ProvinceRoutes(p *Province) []route.Route {
 	op := route.Post("/province/staff-lists", schema.Manage, "propose-staff",
 		"Propose to each commune the officers that a list gives for it. This creates no account.")
-	op.MaxBodyBytes, op.Slow = communes.MaxUploadBody, true
+	op.MaxFileBytes, op.Slow = communes.MaxListBytes, true
 	return []route.Route{route.New(op, p.serve)}
 }
 

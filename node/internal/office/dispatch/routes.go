@@ -8,8 +8,8 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// maxIssueBody is 24 MiB of files in base64, and a little more.
-const maxIssueBody = 33 << 20
+// maxIssueBytes bounds all files of a document together.
+const maxIssueBytes = 24 << 20
 
 var errNoDocument = node.Errorf(node.NotFound, "Không có văn bản này.", "there is no such document")
 
@@ -36,7 +36,7 @@ type ProvinceDocumentSent struct {
 func Routes(s *Service) []route.Route {
 	issue := route.Post("/province/documents", schema.Write, "send-province-document",
 		"Put a document into the incoming registers of communes. Repeating it reaches only those that lack it.")
-	issue.MaxBodyBytes, issue.Slow = maxIssueBody, true
+	issue.MaxFileBytes, issue.Slow = maxIssueBytes, true
 	return []route.Route{
 		route.New(route.Get("/dispatch/outgoing/{id}", schema.Read, "dispatch-status",
 			"Where an outgoing document was sent, and what has become of it there."), s.getStatus),

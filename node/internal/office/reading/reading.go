@@ -72,7 +72,7 @@ func (s *Service) Part() part.Part {
 func Routes(s *Service) []route.Route {
 	words := route.Post("/reading/words", schema.Write, "recognise-words",
 		"The words of a scanned page, with their places. Nothing is saved.")
-	words.MaxBodyBytes, words.Slow = scan.MaxBytes*4/3+1024, true
+	words.MaxFileBytes, words.Slow = scan.MaxBytes, true
 	keep := route.Put("/reading/documents/{id}", schema.Write, "keep-document-text",
 		"Make an incoming document searchable by the text of one of its files.")
 	keep.MaxBodyBytes = maxTextBody

@@ -108,8 +108,8 @@ type (
 	choicesInput   struct{ Body ScoreChoices }
 )
 
-// maxWorkbookBody bounds a request with a catalogue's workbook in Base64.
-const maxWorkbookBody = 8 << 20
+// maxWorkbookBytes bounds a catalogue's workbook.
+const maxWorkbookBytes = 6 << 20
 
 func previewRoute(path, id string) route.Route {
 	op := route.Post(path, schema.Manage, id, "Read a catalogue's workbook. Nothing is stored.")
@@ -122,7 +122,7 @@ func Routes(o *Office) []route.Route {
 	const sheet = "/scores/{period}/{officer}"
 	upload := route.Post("/scoring/catalogue", schema.Manage, "import-score-catalogue",
 		"Import the office's catalogue of products from its workbook.")
-	upload.MaxBodyBytes = maxWorkbookBody
+	upload.MaxFileBytes = maxWorkbookBytes
 	return []route.Route{
 		route.New(route.Get("/scores/{period}", schema.Read, "score-table",
 			"The work and scores of the officers whose sheets the caller may see."), o.Table),
@@ -152,7 +152,7 @@ func Routes(o *Office) []route.Route {
 func ProvinceRoutes(p *Province) []route.Route {
 	upload := route.Post("/province/scoring/catalogue", schema.Manage, "send-score-catalogue",
 		"Send a catalogue of products to all communes.")
-	upload.MaxBodyBytes, upload.Slow = maxWorkbookBody, true
+	upload.MaxFileBytes, upload.Slow = maxWorkbookBytes, true
 	return []route.Route{
 		route.New(route.Get("/province/scores/{period}", schema.Figures, "score-counts",
 			"Each commune's confirmed sheets and yearly grades, without names."), p.Counts),

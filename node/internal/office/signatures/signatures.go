@@ -76,7 +76,7 @@ func Routes(s *Service) []route.Route {
 		route.New(route.Get("/certificates", schema.Manage, "certificates",
 			"The certificates that confirm the signers of PDF files."), s.list),
 		route.New(route.Post("/certificates", schema.Manage, "add-certificates",
-			"Trust the certificates in a file. A province's go to all its communes."), s.add),
+			"Trust the certificates in a file. A province's go to all its communes.").WithFile(512<<10), s.add),
 		route.New(route.Delete("/certificates/{fingerprint}", schema.Manage, "remove-certificate",
 			"Stop trusting a certificate. A province's is withdrawn from all its communes."), s.remove),
 	}

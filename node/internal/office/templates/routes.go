@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/acts"
+	"github.com/vungxa/vungxa/node/internal/base/docx"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/findings"
@@ -132,14 +133,15 @@ func templateRoutes(s *Service) []route.Route {
 				return s.Placeholders(in.Register)
 			}),
 		route.New(op(http.MethodPost, register+"/try", anyone, "word-try",
-			"Check a template, and fill it with labels."),
+			"Check a template, and fill it with labels.").WithFile(docx.MaxBytes),
 			func(ctx context.Context, caller route.Caller, in *trialInput) (WordTried, error) {
 				return s.Try(ctx, caller, in.Register, in.Body)
 			}),
 		route.New(op(http.MethodGet, "/templates", anyone, "word-uploaded",
 			"The uploaded templates, and who has them."),
 			func(ctx context.Context, _ route.Caller, _ *struct{}) ([]WordUploaded, error) { return s.Uploaded(ctx) }),
-		route.New(op(http.MethodPost, "/templates", schema.Manage, "word-save", "Add a template, or replace its file."),
+		route.New(op(http.MethodPost, "/templates", schema.Manage, "word-save",
+			"Add a template, or replace its file.").WithFile(docx.MaxBytes),
 			func(ctx context.Context, caller route.Caller, in *uploadInput) (WordTemplate, error) {
 				return s.Save(ctx, caller, in.Body)
 			}),

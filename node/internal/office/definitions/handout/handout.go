@@ -62,7 +62,7 @@ type request struct {
 func Routes(s *Service) []route.Route {
 	op := route.Post("/definitions/{id}/rows", schema.Manage, "hand-out-rows",
 		"Send each commune its own rows of a list. Repeating it sends only what is missing.")
-	op.MaxBodyBytes, op.Slow = communes.MaxUploadBody, true
+	op.MaxFileBytes, op.Slow = communes.MaxListBytes, true
 	return []route.Route{route.New(op,
 		func(ctx context.Context, caller route.Caller, in *request) (communes.Distribution, error) {
 			return s.Distribute(ctx, caller.Officer.Name, in.ID, in.Body)

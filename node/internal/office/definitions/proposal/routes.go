@@ -26,7 +26,7 @@ func Routes(cfg Config) []route.Route {
 	op := func(path, id, summary string) route.Operation {
 		return route.Operation{
 			Method: http.MethodPost, Path: "/definitions/" + path, Right: schema.Manage, ID: id, Summary: summary,
-			MaxBodyBytes: maxBytes*4/3 + 1<<20, // the file in base64, and a definition
+			MaxFileBytes: maxBytes,
 		}
 	}
 	return []route.Route{

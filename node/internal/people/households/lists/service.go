@@ -53,7 +53,7 @@ func Routes(s *Service) []route.Route {
 	op := func(path string, right schema.Right, id, summary string) route.Operation {
 		return route.Operation{
 			Method: http.MethodPost, Path: "/households/lists/" + path, Right: right, ID: id, Summary: summary,
-			MaxBodyBytes: MaxBytes*4/3 + 1<<20, // the file in base64, and the choices
+			MaxFileBytes: MaxBytes,
 		}
 	}
 	type input struct{ Body ListUpload }
