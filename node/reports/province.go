@@ -74,7 +74,7 @@ func (d *Desk) Request(ctx context.Context, officer string, o Order) (id string,
 		return "", invalid("Hạn gửi phải nằm trong hai năm tới.", "the deadline must be within the next two years")
 	}
 	r := &report{
-		id: o.ID(), title: o.Title, template: downlink.Digest(o.Template), series: f.Series(), from: o.From, to: o.To,
+		id: o.ID(), title: o.Title, template: downlink.Digest(t.template), series: f.Series(), from: o.From, to: o.To,
 		disaster: o.Disaster,
 	}
 	if r.marks, r.ties, err = t.encode(); err != nil {
@@ -92,7 +92,7 @@ func (d *Desk) Request(ctx context.Context, officer string, o Order) (id string,
 			break
 		}
 	}
-	return r.id, d.ask(ctx, officer, r, o.Due, o.Communes, forms.Pieces(o.Template))
+	return r.id, d.ask(ctx, officer, r, o.Due, o.Communes, forms.Pieces(t.template))
 }
 
 // ask saves a report's template and request for each commune. The template is saved first, so that it arrives first.

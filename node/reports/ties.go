@@ -65,6 +65,8 @@ func (d *Desk) Listed(ctx context.Context, id string) ([]*schema.Collection, err
 
 // tying is a template with the clerk's choices, and with proposals for the lines that she hasn't decided.
 type tying struct {
+	template []byte // as it is sent: see [form.WithListRows]
+
 	form   *form.Form   // with her types
 	lines  []*form.Line // of the template without them, so that a line she took out can be put back
 	chosen map[string]sources.Tie
@@ -75,13 +77,19 @@ type tying struct {
 // tie parses a template with the clerk's corrections (marks), applies her ties, and proposes ties for the other lines.
 // If given is nil, it takes the ties of the last form of the same kind.
 func (d *Desk) tie(template []byte, marks form.Values, given []sources.Tie) (*tying, error) {
+	template, err := cached(&d.kept, "template with rows", downlink.Digest(template), func() ([]byte, error) {
+		return form.WithListRows(template)
+	})
+	if err != nil {
+		return nil, err
+	}
 	base, err := cached(&d.kept, "template", downlink.Digest(template)+marks.Encode(), func() (*form.Form, error) {
 		return form.Read(template, marks)
 	})
 	if err != nil {
 		return nil, err
 	}
-	t := &tying{chosen: map[string]sources.Tie{}, ties: map[string]sources.Tie{}}
+	t := &tying{template: template, chosen: map[string]sources.Tie{}, ties: map[string]sources.Tie{}}
 	if given == nil {
 		if given, t.kept, err = d.earlierTies(base); err != nil {
 			return nil, err
