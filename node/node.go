@@ -107,6 +107,16 @@ func (e *Error) in(language func(Text) string) string {
 	return s
 }
 
+// FieldsOf returns the names of the fields that the Error in err's chain is about.
+func FieldsOf(err error) (names []string) {
+	if e := (*Error)(nil); errors.As(err, &e) {
+		for _, f := range e.Fields {
+			names = append(names, f.Field)
+		}
+	}
+	return names
+}
+
 // CodeOf returns the Code of the Error in err's chain, or Internal if there is none.
 func CodeOf(err error) Code {
 	var e *Error

@@ -52,6 +52,7 @@ type ImportOutcome struct {
 	Result  string       `json:"result" enum:"created,changed,unchanged,refused"`
 	Flags   list[string] `json:"flags" doc:"Checks that mark the record."`
 	Refusal *label       `json:"refusal,omitempty" doc:"Why the row was refused; without values."`
+	Fields  []string     `json:"fields,omitempty" nullable:"false" doc:"Those that a refusal is about."`
 
 	Concerns []engine.Concern `json:"concerns,omitempty" nullable:"false" doc:"How the row might undo newer work."`
 	Held     bool             `json:"held,omitempty" doc:"The row has a mark, and was refused because of its concerns."`
@@ -165,7 +166,7 @@ func outcomeOf(number int, o engine.Outcome) ImportOutcome {
 		out.Result = "refused"
 		out.Refusal = &label{VI: "Dòng này có thể ghi đè việc mới hơn.", EN: "the row might undo newer work"}
 	case o.Err != nil:
-		out.Result, out.Refusal = "refused", reasonOf(o.Err)
+		out.Result, out.Refusal, out.Fields = "refused", reasonOf(o.Err), node.FieldsOf(o.Err)
 	case o.Created:
 		out.Result = "created"
 	case o.Changed:

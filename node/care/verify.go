@@ -181,15 +181,12 @@ func Unopened(err error) *Finding {
 	if node.CodeOf(err) != node.Damaged {
 		return nil
 	}
-	f := &Finding{Part: "store", Kind: "unopened", What: node.Reason(err)}
-	if strings.Contains(f.What.EN, "vungxa re") {
-		return f // it already says what to do
-	}
-	f.Do = node.Text{
-		VI: "Chạy `vungxa repair --from BẢN_SAO_LƯU`, hoặc khôi phục vào thư mục mới bằng `vungxa restore`.",
-		EN: "Run `vungxa repair --from BACKUP`, or rebuild the node in another directory with `vungxa restore`.",
-	}
-	return f
+	return &Finding{Part: "store", Kind: "unopened", What: node.Reason(err), Do: node.Text{
+		VI: "Nếu không còn cách nào khác, hãy chạy `vungxa repair --from BẢN_SAO_LƯU`, " +
+			"hoặc khôi phục vào thư mục mới bằng `vungxa restore`.",
+		EN: "If nothing else helps, run `vungxa repair --from BACKUP`, " +
+			"or rebuild the node in another directory with `vungxa restore`.",
+	}}
 }
 
 // VerifyBackups reads every backup in a set, and calls tell with each problem.

@@ -70,6 +70,7 @@ type Outcome struct {
 	State  State
 	Flags  []schema.Flag
 	Reason node.Text // of a refusal; without values
+	Fields []string  // those that a refusal is about
 
 	Concerns []engine.Concern // how the row might undo newer work, whether it was applied or not
 	Deleted  bool             // the row is as it was exported, and its record has been deleted since

@@ -2,6 +2,7 @@ package imports
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"github.com/vungxa/vungxa/node/infer/words"
@@ -111,10 +112,10 @@ func (v *converter) unrecognised(r Row, field string) *RowError {
 }
 
 // explainRefusal points at the name that wasn't recognised, if the sink has refused a row for lack of its code. Only
-// the sink knows whether the record exists and has a code already, and its reason names the fields at fault.
+// the sink knows whether the record exists and has a code already, and its outcome names the fields at fault.
 func (v *converter) explainRefusal(r Row, o Outcome, findings []RowError) []RowError {
 	for _, f := range v.Collection.Fields {
-		if o.State == Refused && strings.Contains(o.Reason.EN, " "+f.Name+": ") {
+		if o.State == Refused && slices.Contains(o.Fields, f.Name) {
 			if finding := v.unrecognised(r, f.Name); finding != nil {
 				return []RowError{*finding}
 			}

@@ -42,7 +42,7 @@ func (s EngineSink) Upsert(ctx context.Context, rows []Row) ([]Outcome, error) {
 		out[i] = Outcome{Flags: o.Flags, Concerns: o.Concerns, Deleted: o.Deleted}
 		switch {
 		case o.Err != nil:
-			out[i].State, out[i].Reason = Refused, node.Reason(o.Err)
+			out[i].State, out[i].Reason, out[i].Fields = Refused, node.Reason(o.Err), node.FieldsOf(o.Err)
 		case o.Held:
 			out[i].State = Held
 		case o.Created:

@@ -146,7 +146,7 @@ func (s *Sink) outcomes(answer []byte) ([]imports.Outcome, error) {
 			continue
 		}
 		if o.Refusal != nil {
-			out[i] = imports.Outcome{State: imports.Refused, Reason: node.Text(*o.Refusal)}
+			out[i] = imports.Outcome{State: imports.Refused, Reason: node.Text(*o.Refusal), Fields: o.Fields}
 			continue
 		}
 		state, known := states[o.Result]
