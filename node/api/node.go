@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/units"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/batch"
@@ -410,7 +411,7 @@ type field struct {
 	Source     *string         `json:"source"`
 	Confidence confidence      `json:"confidence"`
 	Hint       optional[label] `json:"hint"`
-	Form       string          `json:"form,omitempty" enum:"time,hours" doc:"time: an hour of the day, as 07:30; hours: a number of working hours."`
+	Form       string          `json:"form,omitempty" enum:"time,hours,year" doc:"time: an hour of the day, as 07:30; hours: a number of working hours; year: a calendar year."`
 	Deadline   bool            `json:"deadline,omitempty" doc:"It holds a deadline, or what becomes one in a linked record. At 00:00 office time it ends with that day. The record's own deadline may also be given as a day alone."`
 	Link       *fieldLink      `json:"link,omitempty" doc:"It holds the id of the record that this one came from."`
 	Max        int             `json:"max" doc:"Longest text in characters; 0 where it doesn't apply."`
@@ -526,6 +527,9 @@ func fieldOf(f *schema.Field) field {
 		Generated: f.Generated, Review: f.Review(), Filter: f.Filter, Sortable: f.Sortable, Person: f.Person,
 		Source: orNull(f.Source), Confidence: confidence(f.Confidence), Form: f.Form, Max: f.Max,
 		Answer: f.Answer, Year: f.Year, Unit: f.Unit, Retired: f.Retired,
+	}
+	if units.IsYear(f) {
+		out.Form, out.Unit = "year", ""
 	}
 	if l := f.Link; l != nil {
 		out.Link = &fieldLink{l.To, labelOf(l.Label), l.Asks, l.Counts != ""}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/vungxa/vungxa/node/internal/base/units"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
 )
@@ -28,10 +29,6 @@ func patterns(all ...string) (compiled []*regexp.Regexp) {
 
 func isText(f *schema.Field) bool { return f.Type == schema.Text }
 
-func isYear(f *schema.Field) bool {
-	return f.Type == schema.Integer && strings.HasPrefix(f.Label.VI, "Năm")
-}
-
 var (
 	nameParts = &wholeKind{patterns(
 		`ho(?:va)?(?:(?:ten|chu)?(?:dem|lot))?|ho(?:va)?ten|lastname`, `(?:ten|chu)?(?:dem|lot)`,
@@ -39,7 +36,7 @@ var (
 	), " ", isText}
 	// A date of birth often stands under Nam or under Nữ, by sex. Without accents, Nam is also the year.
 	dateParts = &wholeKind{patterns(`gio`, `ngay|ngaythang(?:nam)?`, `thang`, `nam`, `nu`), " ",
-		func(f *schema.Field) bool { return isDate(f) || isYear(f) }}
+		func(f *schema.Field) bool { return isDate(f) || units.IsYear(f) }}
 	addressParts = &wholeKind{patterns(
 		`sonha|duong|sonhaduong`, `(?:thon|xom|ban|ap|to|todanpho|tdp|khupho|khom|buon|lang)+`,
 		`(?:xa|phuong|thitran)+`,
@@ -132,7 +129,7 @@ func (v *converter) joinNeighbours(i int) {
 	endsName := f.Person && right.Heading == right.Letter && mostly(right.Samples, oneWord.MatchString) &&
 		!slices.ContainsFunc(right.Samples, isAnswer)
 	switch {
-	case f.Type.IsNumber() && !isYear(f): // two numbers side by side would read as one: 120 135
+	case f.Type.IsNumber() && !units.IsYear(f): // two numbers side by side would read as one: 120 135
 	case left.Field != "" && len(right.Samples) > 0 && (v.table.isMergedWithLeft(i) || endsName):
 		right.Field, right.By, right.place = f.Name, left.By, left.place
 	case f.Type == schema.Datetime && isHour(right) && !v.isHourOfNext(i):

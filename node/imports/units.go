@@ -1,7 +1,9 @@
 package imports
 
 import (
+	"cmp"
 	"math"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -26,22 +28,38 @@ func (c *cell) readUnit(t *table) {
 	switch {
 	case c.scale != 0:
 	case from.Base != "":
-		c.otherUnit = to.Base != "" || from.Base == units.Dong && from.Size > 1
+		// A field may count in a unit that only its register knows.
+		isOwnUnit := strings.Contains(schema.Fold(strings.Join(said, " ")), schema.Fold(c.field.Unit))
+		c.otherUnit = to.Base != "" || !isOwnUnit || from.Base == units.Dong && from.Size > 1
 		if c.field.IsMoney() && from.Base == units.Dong { // Thousands are thousands, per person or per month.
 			c.scale = from.Size
 		}
 	case c.field.IsMoney():
 		c.scale = t.scaleOf(c.from[0])
 	default:
-		for _, row := range t.head {
-			for _, text := range row.Filled() {
-				if c.scale == 0 && row.Number < t.header.Number && unitTitle.MatchString(schema.Fold(text)) {
-					c.scale = units.In(text).To(to)
-				}
-			}
+		for _, from := range t.statedUnits() {
+			c.scale = cmp.Or(c.scale, from.To(to))
+			c.otherUnit = c.scale == 0 && (c.otherUnit || from.IsArea() && to.IsArea())
 		}
 	}
 }
+
+// statedUnits returns the units of the lines above the table, such as "ĐVT: m2, triệu đồng".
+func (t *table) statedUnits() (all []units.Unit) {
+	for _, row := range t.head {
+		cells := row.Filled()
+		first := slices.IndexFunc(cells, func(text string) bool { return unitTitle.MatchString(schema.Fold(text)) })
+		if first < 0 || row.Number >= t.header.Number {
+			continue
+		}
+		for _, part := range strings.FieldsFunc(strings.Join(cells[first:], ";"), isUnitSeparator) {
+			all = append(all, cmp.Or(units.Parse(strings.Trim(part, " .")), units.In(part)))
+		}
+	}
+	return all
+}
+
+func isUnitSeparator(r rune) bool { return strings.ContainsRune(":;,()", r) }
 
 // number prepares a cell for a number field, in that field's unit.
 func (c *cell) number(from sheet.Cell) (to sheet.Cell, why *cause) {

@@ -31,7 +31,9 @@ collections:
       - {id: 7, name: Quy, label: {vi: Quỹ (triệu đồng), en: Fund}, type: integer}
       - {id: 8, name: TroCap, label: {vi: Trợ cấp (đồng/tháng), en: Benefit}, type: integer,
          also: [Trợ cấp (nghìn đồng/người)]}
-    sections: [{label: {vi: Vay, en: Loan}, fields: [Ten, Ho, DuNo, GiaTri, Dat, Von, Quy, TroCap]}]
+      - {id: 9, name: Rung, label: {vi: Đất rừng (ha), en: Forest}, type: decimal}
+      - {id: 10, name: Gao, label: {vi: Gạo, en: Rice}, type: integer, unit: bao}
+    sections: [{label: {vi: Vay, en: Loan}, fields: [Rung, Gao, Ten, Ho, DuNo, GiaTri, Dat, Von, Quy, TroCap]}]
 `
 
 func TestAHeadingsUnitIsConvertedOrAskedAbout(t *testing.T) {
@@ -49,6 +51,14 @@ func TestAHeadingsUnitIsConvertedOrAskedAbout(t *testing.T) {
 		{"Đơn vị tính: m2", "Diện tích", "500", "Dat", "0,05", `"unit-converted"`},
 		{"", "Diện tích (m2)", "2 ha", "Dat", "2", ""},
 		{"", "Diện tích (sào)", "3", "Dat", "3", `"unit-differs"`},
+		{"", "Diện tích m2", "15000", "Dat", "1,5", `"unit-converted"`},
+		{"", "Diện tích (nghìn m²)", "15", "Dat", "1,5", `"unit-converted"`},
+		{"", "Diện tích (công)", "3", "Dat", "3", `"unit-differs"`},
+		{"ĐVT: sào", "Diện tích", "3", "Dat", "3", `"unit-differs"`},
+		{"ĐVT: m2, triệu đồng", "Diện tích", "500", "Dat", "0,05", `"unit-converted"`},
+		{"ĐVT: triệu đồng", "Diện tích", "5", "Dat", "5", ""},
+		{"", "Đất rừng (m2)", "15000", "Rung", "1,5", `"unit-converted"`},
+		{"", "Gạo (kg)", "30", "Gao", "30", `"unit-differs"`},
 		{"", "Vốn (đồng)", "7.000.000", "Von", "7", `"unit-converted"`},
 		{"", "Vốn (tỷ đồng)", "2.500", "Von", "2500", `"unit-differs"`},
 		{"", "Quỹ (triệu đồng)", "7", "Quy", "7000000", `"unit"`},

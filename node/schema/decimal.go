@@ -50,6 +50,9 @@ func (n Fixed) MarshalJSON() ([]byte, error) { return []byte(n.Plain()), nil }
 // IsNumber reports whether the type is integer, decimal or money.
 func (t Type) IsNumber() bool { return t == Integer || t == Decimal || t == Money }
 
+// UnitYear is the Field.Unit of an integer that is a calendar year. It isn't shown beside the number.
+const UnitYear = "năm dương lịch"
+
 // LabelWithUnit returns the label for the heading of a column whose cells are bare numbers: "Diện tích (ha)".
 func (f *Field) LabelWithUnit() node.Text {
 	unit := f.Unit
@@ -57,7 +60,7 @@ func (f *Field) LabelWithUnit() node.Text {
 		unit = "đồng"
 	}
 	suffix := " (" + unit + ")"
-	if unit == "" {
+	if unit == "" || unit == UnitYear {
 		return f.Label
 	}
 	return node.Text{

@@ -22,11 +22,13 @@ type Unit struct {
 	Per  string // what follows a slash, as in "tạ/ha"
 }
 
-// measures are keyed by folded names. A sào and a mẫu differ by region, so they convert to nothing else.
+// measures are keyed by folded names. A sào, a mẫu and a công differ by region, so they convert to nothing else.
 var measures = map[string]Unit{
 	"m2": {"m2", 1, ""}, "met vuong": {"m2", 1, ""}, "ha": {"m2", 1e4, ""}, "hecta": {"m2", 1e4, ""},
-	"km2": {"m2", 1e6, ""}, "sao": {"sào", 1, ""}, "mau": {"mẫu", 1, ""},
+	"hec ta": {"m2", 1e4, ""}, "km2": {"m2", 1e6, ""},
+	"sao": {"sào", 1, ""}, "mau": {"mẫu", 1, ""}, "cong": {"công", 1, ""},
 	"cm": {"m", 0.01, ""}, "m": {"m", 1, ""}, "met": {"m", 1, ""}, "km": {"m", 1e3, ""},
+	"gam": {"kg", 1e-3, ""}, "yen": {"kg", 10, ""}, "ml": {"lít", 1e-3, ""}, "met khoi": {"lít", 1e3, ""},
 	"kg": {"kg", 1, ""}, "ta": {"kg", 100, ""}, "tan": {"kg", 1e3, ""},
 	"lit": {"lít", 1, ""}, "m3": {"lít", 1e3, ""},
 	"dong": {Dong, 1, ""}, "d": {Dong, 1, ""}, "vnd": {Dong, 1, ""}, "usd": {"USD", 1, ""},
@@ -34,14 +36,15 @@ var measures = map[string]Unit{
 }
 
 // lookalikes are subheadings that fold to a unit's name, such as the winter crop, dry crops, and a column's letter.
-var lookalikes = []string{"đông", "động", "đóng", "dòng", "màu", "tân", "tả", "hồ", "còn", "cấy", "d"}
+var lookalikes = []string{"đông", "động", "đóng", "dòng", "màu", "tân", "tả", "hồ", "còn", "cấy", "d", "cộng", "cống", "yên"}
 
 var (
 	multiple = regexp.MustCompile(`^(?:(nghin|ngan|1[., ]?000)|(trieu|tr\.?|1[., ]?000[., ]?000)|(t[yi])) ?([a-z].*)?$`)
 	powers   = strings.NewReplacer("²", "2", "³", "3")
-	// stated finds the places of a unit: in brackets, after a comma or a colon, and large money at a heading's end.
+	// stated finds the places of a unit: in brackets, after a comma or a colon, and at a heading's end.
 	stated = regexp.MustCompile(`(?i)[(\[](?:đvt|đơn vị(?: tính)?)?:?([^()\[\]]+)[)\]]|[,:] ([^,:()]+)$|` +
-		`((?:nghìn|ngàn|triệu|t[ỷỉ]) (?:đồng|vn[dđ])(?:/[^()]+)?)$`)
+		`((?:nghìn|ngàn|triệu|t[ỷỉ]) (?:đồng|vn[dđ])(?:/[^()]+)?)$|` +
+		`\pL[ /-]+((?:k?m[2²]|m[3³]|mét vuông|ha|kg|km|tấn|tạ|lít|sào)(?:/[^()]+)?)$`)
 	// A number after "năm" or a bracket isn't an amount: "năm 2026 triệu đồng", "(1 triệu đồng)". Nor is "1.000 đ".
 	notUnit = regexp.MustCompile(`(?i)(?:hợp|hội|cộng) đồng|đồng (?:bào|ý)|` +
 		`((?:năm|tháng|quý|đợt) [\d/]+|[(:] ?1 )|` +
@@ -75,7 +78,7 @@ func Parse(text string) Unit {
 // In returns the last unit that a heading states.
 func In(heading string) Unit {
 	for _, m := range slices.Backward(stated.FindAllStringSubmatch(WithoutMentions(heading), -1)) {
-		if u := Parse(m[1] + m[2] + m[3]); u.Base != "" {
+		if u := Parse(m[1] + m[2] + m[3] + m[4]); u.Base != "" {
 			return u
 		}
 	}
@@ -94,10 +97,28 @@ func Of(f *schema.Field) Unit {
 	return u
 }
 
+// IsArea reports whether the unit measures land, even if it converts to no other.
+func (u Unit) IsArea() bool { return slices.Contains([]string{"m2", "sào", "mẫu", "công"}, u.Base) }
+
 // To returns the factor that converts a number to another unit, or 0 if there is none.
 func (u Unit) To(other Unit) float64 {
 	if u.Base == "" || u.Base != other.Base || u.Per != other.Per && u.Per != "" && other.Per != "" {
 		return 0
 	}
 	return u.Size / other.Size
+}
+
+// yearLabel matches the label of a year, such as "Năm sinh". notYear matches a number of years, and a year's amount.
+var (
+	yearLabel = regexp.MustCompile(`^Năm(?:$|\PL)`)
+	notYear   = regexp.MustCompile(`^Năm (?:\d|(?:nay|trước|ngoái|sau|công tác|kinh nghiệm|thâm niên|tuổi)(?:$|\PL))`)
+)
+
+// IsYear reports whether a field holds a calendar year, which has no separator and no sum. The label counts only if
+// the field declares no unit, because older packs could say it nowhere else.
+func IsYear(f *schema.Field) bool {
+	if f.Type != schema.Integer || f.Unit != "" {
+		return f.Type == schema.Integer && f.Unit == schema.UnitYear
+	}
+	return yearLabel.MatchString(f.Label.VI) && !notYear.MatchString(f.Label.VI) && Of(f).Base == ""
 }

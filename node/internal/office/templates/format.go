@@ -11,6 +11,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/units"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -217,7 +218,7 @@ func numberValue(c *schema.Collection, f *schema.Field, n int64) any {
 
 // isYear reports whether an integer field holds a year, which has no separator and no sum.
 func isYear(c *schema.Collection, f *schema.Field) bool {
-	return strings.HasPrefix(f.Label.VI, "Năm") ||
+	return units.IsYear(f) ||
 		slices.ContainsFunc(c.Fields, func(date *schema.Field) bool { return date.Year == f.Name })
 }
 

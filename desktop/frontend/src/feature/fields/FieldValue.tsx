@@ -41,8 +41,8 @@ export function valueOrYear({ values }: Rec, { name, year }: Field): Value | und
   return values[name] ?? (typeof alone === 'number' ? String(alone) : undefined)
 }
 
-function isYear(schema: Schema, { name, type, label }: Field): boolean {
-  if (type === 'integer' && label.vi.startsWith('Năm ')) return true
+function isYear(schema: Schema, { name, form }: Field): boolean {
+  if (form === 'year') return true
   return schema.collections.some(({ fields }) => fields.some(({ year }) => year === name))
 }
 

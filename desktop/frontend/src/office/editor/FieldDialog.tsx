@@ -1,5 +1,5 @@
 // The rest of a field: its hint, unit, choices and place, and removing or retiring it.
-import { Button, NativeSelect, TextInput } from '@mantine/core'
+import { Button, Checkbox, NativeSelect, TextInput } from '@mantine/core'
 import type { DefinedField } from '../../base/api/editor'
 import { useWords } from '../../base/i18n'
 import { FieldGrid, FormDialog } from '../../base/ui/Form'
@@ -11,6 +11,9 @@ import type { Editing } from './useEditor'
 type Props = Editing & { field: DefinedField; close: () => void }
 
 type Edits = ChoiceEdits & Pick<DefinedField, 'label' | 'hint' | 'unit'> & { place: number }
+
+/** The unit by which the node knows a calendar year. */
+const yearUnit = 'năm dương lịch'
 
 export function FieldDialog({ definition, sent, change, field: opened, close }: Props) {
   const { t } = useWords()
@@ -76,7 +79,15 @@ export function FieldDialog({ definition, sent, change, field: opened, close }: 
         />
       </FieldGrid>
       <TextInput label={t('editor.hint')} {...text('hint')} />
-      {hasUnit(field.type) && (
+      {field.type === 'integer' && (
+        <Checkbox
+          label={t('editor.isYear')}
+          checked={field.unit === yearUnit}
+          disabled={before !== undefined}
+          onChange={({ currentTarget: { checked } }) => edit({ unit: checked ? yearUnit : '' })}
+        />
+      )}
+      {hasUnit(field.type) && field.unit !== yearUnit && (
         <TextInput
           label={t('editor.unit')}
           description={t('editor.unitHint')}

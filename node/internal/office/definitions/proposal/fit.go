@@ -6,6 +6,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
+	"github.com/vungxa/vungxa/node/schema"
 )
 
 // fit loosens a proposal until it refuses no row of its own list. It asks a real import, so no rule is written twice.
@@ -39,7 +40,7 @@ func (cfg Config) fit(ctx context.Context, d definitions.Definition, list import
 func makeOptional(f *definitions.Field) { f.Required = false }
 
 func makeText(f *definitions.Field) {
-	if f.Unit != "" { // Only a number has one.
+	if f.Unit != "" && f.Unit != schema.UnitYear { // Only a number has one.
 		f.Label = shorten(f.Label+" ("+f.Unit+")", definitions.MaxLabel)
 	}
 	f.Type, f.Unit, f.Choices = definitions.Text, "", nil

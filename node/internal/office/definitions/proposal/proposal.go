@@ -27,6 +27,7 @@ import (
 	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
+	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
 )
 
@@ -145,6 +146,9 @@ func (p *Proposal) add(c column, k kind) {
 		if m := countedNoun.FindStringSubmatch(c.label); m != nil && f.Unit == "" && k == kindInteger {
 			f.Unit = strings.ToLower(m[1])
 		}
+	}
+	if k == kindYear {
+		f.Unit = schema.UnitYear
 	}
 	f.Personal = c.isPersonal(k)
 	source := Source{Field: f.ID}
