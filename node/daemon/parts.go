@@ -136,6 +136,7 @@ func (d *Daemon) officeParts() []part.Part {
 		d.redatingPart(),
 		d.householdListsPart(),
 		d.staffListPart(),
+		d.officeHandoutsPart(),
 		d.postersPart(),
 		d.heartbeats.OfficePart(),
 		d.officeErrandsPart(),

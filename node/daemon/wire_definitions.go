@@ -110,5 +110,10 @@ func (d *Daemon) definitionsPart() part.Part {
 		Engine: d.engine, Pack: d.Pack, Communes: d.communeIndex, Detail: book.Detail, SaveIn: d.SaveIn,
 		Audit: d.acts(), Now: d.opts.Now,
 	})...)
+	p.Loops = append(p.Loops, handout.KeepEdited(d.engine, d.pack, d.SaveIn))
 	return p
+}
+
+func (d *Daemon) officeHandoutsPart() part.Part {
+	return part.Part{Name: "handouts", Loops: []loop.Loop{handout.KeepEdited(d.engine, d.pack, nil)}}
 }

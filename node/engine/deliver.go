@@ -1,8 +1,6 @@
 package engine
 
 import (
-	"strings"
-
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/schema"
@@ -27,39 +25,6 @@ func (w *writer) deliver(changes []Change) ([]crdt.RecordID, error) {
 		_, err := w.change(change)
 		return err
 	})
-}
-
-// KeeperHandout is the Save.Keeper with which [Engine.Compose] gives a commune the rows of a list, as new records in a
-// register that the province has defined. Each change needs a key. Only the commune can change these records.
-const KeeperHandout = "handout"
-
-var errNoHandout = node.Errorf(node.Forbidden,
-	"Tỉnh chỉ gửi được danh sách vào sổ do tỉnh tạo và không hạn chế người xem.",
-	"a province can send a list only into a register that it has made, and that isn't restricted")
-
-// handOut creates the records that an import of the same rows at the office would create, so that such an import later
-// changes nothing.
-func (w *writer) handOut(rows []Change) ([]crdt.RecordID, error) {
-	isOpen := func(c *schema.Collection) bool {
-		return strings.HasPrefix(c.ID, schema.ProvincePrefix) && c.Secret == nil
-	}
-	return w.createMissing(rows, isOpen, errNoHandout, w.createFromRow)
-}
-
-func (w *writer) createFromRow(c *schema.Collection, row Change) error {
-	said, err := digest(row.Values, false)
-	if err != nil {
-		return err
-	}
-	t, _, err := w.target(row)
-	if err != nil {
-		return err
-	}
-	outcome, err := w.applyRow(c, Row{}, t, row, said, Outcome{})
-	if err != nil {
-		return err
-	}
-	return outcome.Err
 }
 
 // createMissing calls create for each change whose key has no record, not even a deleted or erased one. It returns

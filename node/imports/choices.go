@@ -194,7 +194,8 @@ func (v *converter) notes() (notes []node.Text) {
 			"the file has no due dates, so new dossiers get one from their receipt if their procedure's term is known"))
 	}
 	notes = append(notes, v.communeNotes()...)
-	if v.keyColumn() == "" && v.table.marks < 0 {
+	isHandout := v.Communes != nil && v.Communes.Office == "" // That recognises an edited row by itself.
+	if v.keyColumn() == "" && v.table.marks < 0 && !isHandout {
 		notes = append(notes, node.Textf(
 			"không có cột mã hay số, nên dòng nào đã nhập mà sau đó sửa trong tệp sẽ thành mục mới khi nhập lại",
 			"no column has a code or number, so a row that is edited after this import will become a new record in the next"))

@@ -6,6 +6,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/reports"
+	"github.com/vungxa/vungxa/node/reports/form"
 	"github.com/vungxa/vungxa/node/reports/stock"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -44,4 +45,27 @@ func TestAnInterruptedRequestAndItsClosingAreCompletedByRetriesAfterRestarts(t *
 	d = restarted()
 	check(d.Close(ctx, "Lan", id, true))
 	testkit.Equal(t, "closed", must(d.List())[0].Closed, true)
+}
+
+func TestAFormOfOnlyHeadingsIsPreviewedAndSentAsAList(t *testing.T) {
+	t.Parallel()
+	w, ctx := testkit.NewWorld(t), t.Context()
+	province, box := w.Province("00001"), w.Box("00001")
+	pack := func() *schema.Pack { return testkit.Pack(t) }
+	asking := &reports.Desk{Engine: province, Pack: pack, Now: w.Now, SaveIn: province.SaveIn}
+	order := reports.Order{
+		Template: must(must(stock.Draw("DANH SÁCH\n!STT|Họ và tên|Số tiền")).WriteToBuffer()).Bytes(), Title: "Hỗ trợ",
+		From: "2026-10-15", To: "2026-11-14", Due: w.Now().AddDate(0, 0, 3), Communes: []crdt.Scope{"c/00001"},
+	}
+	testkit.Equal(t, "the preview's table", must(asking.Try(ctx, order)).Tying.Lines[0].Shape, "list")
+	id := must(asking.Request(ctx, "Lan", order))
+	w.Sync(province, box)
+	office := &reports.Desk{Engine: box, Pack: pack, Now: w.Now}
+	typed := must(form.Decode("B3=An|B5+1=Ba|C3=5"))
+	check(office.Type(ctx, id, typed, form.Ref{}))
+	filled := must(must(office.Open(ctx, id, "", 0)).Workbook())
+	taken := must(must(form.ReadStored(must(form.WithListRows(order.Template)), nil)).Take(filled))
+	for ref, want := range typed {
+		testkit.Equal(t, ref.String(), taken[ref], want)
+	}
 }

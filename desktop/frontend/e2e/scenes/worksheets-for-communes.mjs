@@ -46,6 +46,26 @@ async function handOutRows({ box, province }) {
     faults.splice(0, Infinity, ...faults.filter((fault) => !/status of (503|404.*rows$)/.test(fault)))
 }
 
+async function correctRows({ box, province }) {
+  const { page } = province
+  const dialog = page.getByRole('dialog')
+  const corrected = households(commune).replace('Vàng Thị Mẫu;3', 'Vàng Thị Mẫu;7')
+  await press(page, 'Gửi danh sách cho các xã')
+  await choose(dialog, corrected)
+  await dialog.getByRole('checkbox', { name: /Vẫn gửi 1 dòng/ }).waitFor()
+  await accessible(page, 'the preview of a changed row')
+  await press(dialog, 'Hủy')
+  await press(page, 'Rút lại danh sách đã gửi')
+  await dialog.getByRole('radio', { name: /2 dòng cho 1 xã/ }).check()
+  await accessible(page, 'taking back a hand-out')
+  await press(dialog, 'Rút lại 2 dòng')
+  await box.page.getByText('Vàng Thị Mẫu').waitFor({ state: 'detached' })
+  await press(page, 'Gửi danh sách cho các xã')
+  await choose(dialog, corrected)
+  await press(dialog, 'Gửi 2 dòng cho 1 xã')
+  await box.page.getByRole('row', { name: /Vàng Thị Mẫu.*7/ }).waitFor()
+}
+
 async function proposeOfficers({ box, province }) {
   await province.page.goto(`${province.base}/settings/officers`)
   await press(province.page, 'Gửi danh sách cán bộ cho các xã')
@@ -69,6 +89,7 @@ async function seeNextSteps({ province }) {
 
 export const scenes = [
   ["the province sends a commune its own rows of a department's list", handOutRows],
+  ['the province takes a list back, and sends its correction', correctRows],
   ['an office accepts an officer whom the province has proposed', proposeOfficers],
   ["the province sees each commune's next step", seeNextSteps],
 ]

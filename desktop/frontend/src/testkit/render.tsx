@@ -72,6 +72,8 @@ const usualAnswers = (): Api => ({
   acceptStaff: refuse,
   proposeStaff: refuse,
   handOutRows: refuse,
+  handouts: refuse,
+  withdrawHandout: refuse,
   nextSteps: () => Promise.resolve({ done: 0, communes: [] }),
   reportRows: refuse,
   fillReport: refuse,

@@ -14,6 +14,7 @@ const MaxListBytes = 24 << 20
 type CommuneList struct {
 	Content []byte `json:"content" doc:"A workbook or CSV of at most 24 MiB, with a column of communes."`
 	Send    bool   `json:"send,omitempty" doc:"Absent: only say what would be sent."`
+	Similar bool   `json:"similar,omitempty" doc:"Of a register's rows: also send those that resemble a record."`
 }
 
 // Distribution says what each commune gets of a [CommuneList].
@@ -21,6 +22,7 @@ type Distribution struct {
 	Communes jsontype.List[CommuneShare] `json:"communes"`
 	Omitted  jsontype.List[OmittedRows]  `json:"omitted"`
 	Notes    jsontype.List[node.Text]    `json:"notes"`
+	Similar  int                         `json:"similar,omitempty" doc:"Rows that may be a changed version of a record."`
 
 	omitted map[omission]int // indexes of Omitted
 }

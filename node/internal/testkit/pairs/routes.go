@@ -22,6 +22,7 @@ var excuses = map[string]string{
 	"Only a province's server has it, where Raft puts all writes into one order.": `
 		check-definition save-definition propose-definition read-definition try-definition write-definition
 		discard-definition retire-definition hand-out-rows send-definition preview-open-data publish-open-data
+		withdraw-handout
 		withdraw-open-data announce-addresses set-admission set-alarms test-alarms ask-offices withdraw-ask confirm-year
 		send-to-centre certify send-province-document withdraw-province-document erase-province-document
 		acknowledge-emergency decide-handed-back take-office-back answer-help invite letters revoke-machine report-lost

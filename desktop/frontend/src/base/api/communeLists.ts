@@ -4,6 +4,7 @@ import { at, type Http, type Run, type Schemas } from './calls'
 export type StaffRow = Schemas['StaffRow']
 export type CommuneList = Schemas['CommuneList']
 export type Distribution = Schemas['Distribution']
+export type Handout = Schemas['Handout']
 export type NextStep = Schemas['NextStep']
 
 export const communeListCalls = (client: Http, run: Run) => ({
@@ -13,5 +14,8 @@ export const communeListCalls = (client: Http, run: Run) => ({
   proposeStaff: (body: CommuneList) => run(client.POST('/api/v0/province/staff-lists', { body })),
   handOutRows: (id: string, body: CommuneList) =>
     run(client.POST('/api/v0/definitions/{id}/rows', { ...at({ id }), body })),
+  handouts: (id: string) => run(client.GET('/api/v0/definitions/{id}/handouts', at({ id }))),
+  withdrawHandout: (id: string, sent_ms: number) =>
+    run(client.POST('/api/v0/definitions/{id}/handouts/{sent_ms}/withdraw', at({ id, sent_ms }))),
   nextSteps: () => run(client.GET('/api/v0/province/next-steps')),
 })

@@ -1208,6 +1208,46 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/definitions/{id}/handouts": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The lists that were handed out for a register, the newest first.
+         * @description Needs the right manage.
+         */
+        get: operations["handouts"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/definitions/{id}/handouts/{sent_ms}/withdraw": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Take back the rows of a hand-out, except those that a commune has edited.
+         * @description Needs the right manage.
+         */
+        post: operations["withdraw-handout"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/definitions/{id}/retire": {
         parameters: {
             query?: never;
@@ -7058,6 +7098,8 @@ export interface components {
             content: string;
             /** @description Absent: only say what would be sent. */
             send?: boolean;
+            /** @description Of a register's rows: also send those that resemble a record. */
+            similar?: boolean;
         };
         CommunePensions: {
             /** @description Empty in the office itself. */
@@ -7606,6 +7648,11 @@ export interface components {
             communes: components["schemas"]["CommuneShare"][];
             notes: components["schemas"]["Text"][];
             omitted: components["schemas"]["OmittedRows"][];
+            /**
+             * Format: int64
+             * @description Rows that may be a changed version of a record.
+             */
+            similar?: number;
         };
         Doubt: {
             /**
@@ -7988,10 +8035,10 @@ export interface components {
             deadline?: boolean;
             filter: boolean;
             /**
-             * @description time: an hour of the day, as 07:30; hours: a number of working hours.
+             * @description time: an hour of the day, as 07:30; hours: a number of working hours; year: a calendar year.
              * @enum {string}
              */
-            form?: "time" | "hours";
+            form?: "time" | "hours" | "year";
             /**
              * @description The program fills it: with a temporary code, or where this machine has a digit with a number of the office, counted by the day or by the year.
              * @enum {string}
@@ -8369,6 +8416,30 @@ export interface components {
             decisions: components["schemas"]["ReturnedDecision"][];
             offices: components["schemas"]["ForgottenOffice"][];
         };
+        Handout: {
+            /** Format: int64 */
+            communes: number;
+            /**
+             * Format: int64
+             * @description They stay.
+             */
+            edited: number;
+            officer: string;
+            /**
+             * Format: int64
+             * @description Those below, and those that a commune has deleted.
+             */
+            rows: number;
+            /** Format: int64 */
+            sent_ms: number;
+            /**
+             * Format: int64
+             * @description They can be taken back, as far as the province knows.
+             */
+            untouched: number;
+            /** Format: int64 */
+            withdrawn: number;
+        };
         HealthCheck: {
             /** @description What to do. */
             advice?: components["schemas"]["Text"];
@@ -8523,6 +8594,8 @@ export interface components {
             concerns?: components["schemas"]["Concern"][];
             /** @description The row is as it was exported, and its record stays deleted. */
             deleted?: boolean;
+            /** @description Those that a refusal is about. */
+            fields?: string[];
             /** @description Checks that mark the record. */
             flags: string[];
             /** @description The row has a mark, and was refused because of its concerns. */
@@ -16334,6 +16407,69 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["RegisterCatalog"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    handouts: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Handout"][];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "withdraw-handout": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+                sent_ms: number;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Handout"];
                 };
             };
             /** @description A problem */

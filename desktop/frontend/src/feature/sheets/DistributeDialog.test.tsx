@@ -37,3 +37,16 @@ test('an empty file is refused with its cause', async () => {
   expect(await screen.findByText('Tệp này trống.')).toBeTruthy()
   expect(distribute).not.toHaveBeenCalled()
 })
+
+test('rows that resemble records are sent only after they were ticked and previewed', async () => {
+  const held = { communes: [{ ...share, new: 0 }], omitted: [], notes: [], similar: 2 }
+  const { distribute } = await choose(held)
+  const box = await screen.findByRole('checkbox', { name: /Vẫn gửi 2 dòng/ })
+  distribute.mockResolvedValue({ ...held, communes: [{ ...share, new: 2 }] })
+  await userEvent.click(box)
+  await userEvent.click(await screen.findByRole('button', { name: 'Gửi 2 dòng cho 1 xã' }))
+  expect(distribute.mock.calls.slice(1)).toEqual([
+    [{ content: 'eA==', similar: true }],
+    [{ content: 'eA==', similar: true, send: true }],
+  ])
+})

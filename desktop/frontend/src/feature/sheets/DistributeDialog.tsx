@@ -1,5 +1,5 @@
 // A province's list with a column of communes: choose the file, see what each commune would get, and send it.
-import { Button } from '@mantine/core'
+import { Button, Checkbox } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import type { CommuneList, Distribution } from '../../base/api/communeLists'
@@ -41,22 +41,25 @@ export function DistributeDialog({ kind, distribute, onClose }: Props) {
     rows: showCount(total(list, 'new'), language),
     communes: list.communes.filter((share) => share.new > 0).length,
   })
-  const send = useWrite([], (content: string) => distribute({ content, send: true }), {
+  const send = useWrite([], (asked: CommuneList) => distribute({ ...asked, send: true }), {
     gcTime: 0,
     onSuccess: (sent) => {
       notice(t('communeLists.sent', counts(sent)))
       onClose()
     },
   })
+  // The box stays while its preview is read again, so that it keeps the focus.
+  const [similarRows, setSimilarRows] = useState(0)
   const preview = useMutation({
     gcTime: 0,
-    mutationFn: async (file: File) => {
+    mutationFn: async ({ file, similar }: { file: File; similar: boolean }) => {
       send.reset()
-      const content = await listContent(file, t)
-      return { content, list: await distribute({ content }) }
+      const asked = { content: await listContent(file, t), ...(similar && { similar }) }
+      return { asked, list: await distribute(asked) }
     },
+    onSettled: (answer) => setSimilarRows(answer?.list.similar ?? 0),
   })
-  const list = preview.data?.list
+  const [list, chosen] = [preview.data?.list, preview.variables]
   // A list of officers also withdraws the proposals that it no longer has.
   const changes = list !== undefined && total(list, 'new') + (kind === 'staff' ? total(list, 'others') : 0) > 0
   return (
@@ -69,17 +72,26 @@ export function DistributeDialog({ kind, distribute, onClose }: Props) {
       submitLabel={
         changes && total(list, 'new') > 0 ? t('communeLists.sendRows', counts(list)) : t('communeLists.send')
       }
-      onSubmit={() => preview.data !== undefined && send.mutate(preview.data.content)}
+      onSubmit={() => preview.data !== undefined && send.mutate(preview.data.asked)}
     >
       <p>{t(`communeLists.${kind}.hint`)}</p>
       <div>
         <FileChooser
-          pick={(file) => file !== null && preview.mutate(file)}
+          pick={(file) => file !== null && preview.mutate({ file, similar: false })}
           first={list === undefined}
           disabled={send.isPending}
         />{' '}
-        {preview.variables?.name}
+        {chosen?.file.name}
       </div>
+      {similarRows > 0 && chosen !== undefined && (
+        <Checkbox
+          label={t('communeLists.similar', { n: similarRows })}
+          description={t('communeLists.similarHint')}
+          checked={chosen.similar}
+          disabled={send.isPending}
+          onChange={() => preview.mutate({ ...chosen, similar: !chosen.similar })}
+        />
+      )}
       {preview.isPending && <Reading />}
       {preview.isError && <ProblemNote error={preview.error} title={t('sheets.unreadable')} />}
       {list !== undefined && <Shares kind={kind} list={list} />}
@@ -124,7 +136,7 @@ function Shares({ kind, list }: { kind: Kind; list: Distribution }) {
       )}
       {mayDouble && <Note tone="wait">{t('communeLists.mayDouble')}</Note>}
       {list.notes.map((note) => (
-        <Note key={note.vi} tone="plain">
+        <Note key={note.vi} tone={kind === 'rows' ? 'wait' : 'plain'}>
           {capital(label(note))}
         </Note>
       ))}

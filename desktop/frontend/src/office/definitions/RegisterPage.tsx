@@ -14,6 +14,7 @@ import { Page } from '../../base/ui/Page'
 import { Table, type Column } from '../../base/ui/Table'
 import { DistributeButton } from '../../feature/sheets/DistributeDialog'
 import { definitionsKey, useDefinition } from './queries'
+import { WithdrawDialog } from './WithdrawDialog'
 
 type Action = 'retire' | 'reopen' | 'discard' | 'sendAll'
 
@@ -22,6 +23,7 @@ export function RegisterPage({ id }: { id: string }) {
   const api = useApi()
   const query = useDefinition(id)
   const [action, setAction] = useState<Action>()
+  const [withdrawing, setWithdrawing] = useState(false)
   const detail = query.data
   const sent = detail?.sent ?? undefined
   const offer = (one: Action) => (
@@ -46,6 +48,11 @@ export function RegisterPage({ id }: { id: string }) {
             {sent !== undefined && id.startsWith('tinh_') && sent.retired !== true && (
               <DistributeButton kind="rows" distribute={(list) => api.handOutRows(id, list)} />
             )}
+            {sent !== undefined && id.startsWith('tinh_') && sent.restricted !== true && (
+              <Button variant="default" onClick={() => setWithdrawing(true)}>
+                {t('communeLists.withdraw.title')}
+              </Button>
+            )}
             {sent !== undefined && id.startsWith('tinh_') && offer(sent.retired === true ? 'reopen' : 'retire')}
             {!detail.changed && detail.communes.some((row) => row.sent < detail.version) && offer('sendAll')}
             {detail.changed && offer('discard')}
@@ -59,6 +66,7 @@ export function RegisterPage({ id }: { id: string }) {
           {loaded.changed && loaded.version > 0 && <Note tone="plain">{t('definitions.changedNote')}</Note>}
           <InWaves detail={loaded} />
           <Communes detail={loaded} />
+          {withdrawing && <WithdrawDialog register={id} onClose={() => setWithdrawing(false)} />}
           {action !== undefined && <Confirm detail={loaded} action={action} onClose={() => setAction(undefined)} />}
         </>
       )}

@@ -2,8 +2,13 @@
 //
 // The province reads the file as an office's import would, and writes each row as an ordinary record in its commune's
 // scope, under the key that the import would give it. So the rows wait for a commune that is offline or hasn't joined,
-// are the commune's own to edit, count once in the totals, and are erased like any record. A row whose key has a record
-// is never written again. Sending a second time therefore finishes an interrupted attempt, and undoes nobody's work.
+// are the commune's own to edit, count once in the totals, and are erased like any record.
+//
+// A row that a commune has, or has deleted, is never written again (match.go). Sending a second time therefore finishes
+// an interrupted attempt, and undoes nobody's work.
+//
+// All rows of one hand-out get the same time of entry, so the records alone say which hand-outs there were. Taking one
+// back deletes the rows that no office has written in (withdraw.go). An edit that arrives later brings its row back.
 package handout
 
 import (
@@ -13,6 +18,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -21,6 +27,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/internal/base/communes"
+	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
@@ -38,7 +45,11 @@ var (
 	errRestricted = node.Errorf(node.Invalid,
 		"Sổ hạn chế người xem chỉ ghi được ở xã. Hãy gửi riêng cho từng xã phần của xã đó.",
 		"a restricted register is written only at the communes; give each its own part of the list")
-	notSent = node.Text{VI: "xã này chưa được gửi sổ", EN: "this commune hasn't been sent the register"}
+	notSent   = node.Text{VI: "xã này chưa được gửi sổ", EN: "this commune hasn't been sent the register"}
+	resembles = node.Text{
+		VI: "xã đã có một mục cùng tên hoặc cùng số định danh, nhưng nội dung khác",
+		EN: "the commune has a record with the same name or identity number, but other values",
+	}
 )
 
 // Service hands out lists at a province.
@@ -51,6 +62,8 @@ type Service struct {
 	SaveIn downlink.SaveIn
 	Audit  *acts.Log
 	Now    func() time.Time
+
+	mu sync.Mutex // lets one hand-out see the rows of the one before
 }
 
 type request struct {
@@ -58,15 +71,36 @@ type request struct {
 	Body communes.CommuneList
 }
 
+type registerInput struct {
+	ID string `path:"id" maxLength:"48"`
+}
+
+type handoutInput struct {
+	ID     string `path:"id" maxLength:"48"`
+	SentMS int64  `path:"sent_ms"`
+}
+
 // Routes returns the routes. s may be nil if they are only described.
 func Routes(s *Service) []route.Route {
 	op := route.Post("/definitions/{id}/rows", schema.Manage, "hand-out-rows",
 		"Send each commune its own rows of a list. Repeating it sends only what is missing.")
 	op.MaxFileBytes, op.Slow = communes.MaxListBytes, true
-	return []route.Route{route.New(op,
-		func(ctx context.Context, caller route.Caller, in *request) (communes.Distribution, error) {
+	list := route.Get("/definitions/{id}/handouts", schema.Manage, "handouts",
+		"The lists that were handed out for a register, the newest first.")
+	withdraw := route.Post("/definitions/{id}/handouts/{sent_ms}/withdraw", schema.Manage, "withdraw-handout",
+		"Take back the rows of a hand-out, except those that a commune has edited.")
+	list.Slow, withdraw.Slow = true, true
+	return []route.Route{
+		route.New(op, func(ctx context.Context, caller route.Caller, in *request) (communes.Distribution, error) {
 			return s.Distribute(ctx, caller.Officer.Name, in.ID, in.Body)
-		})}
+		}),
+		route.New(list, func(_ context.Context, _ route.Caller, in *registerInput) (jsontype.List[Handout], error) {
+			return s.Handouts(in.ID)
+		}),
+		route.New(withdraw, func(ctx context.Context, caller route.Caller, in *handoutInput) (Handout, error) {
+			return s.Withdraw(ctx, caller.Officer.Name, in.ID, in.SentMS)
+		}),
+	}
 }
 
 // division is an import's sink that divides the rows among the communes.
@@ -86,23 +120,32 @@ func (s *Service) Distribute(
 	if err == nil {
 		err = d.read(ctx, s.Pack(), sheet.Bytes(list.Content), s.Now())
 	}
-	if err == nil {
-		err = s.dropKnown(ctx, d)
-	}
-	if err == nil && list.Send {
-		err = s.send(ctx, officer, d)
-	}
 	if err != nil {
 		return communes.Distribution{}, err
 	}
-	return d.Distribution, nil
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	changes, err := s.plan(d, list.Similar)
+	if err == nil && list.Send {
+		err = s.send(ctx, officer, d.register, changes)
+	}
+	return d.Distribution, err
+}
+
+// register returns one of the province's own registers.
+func (s *Service) register(id string) (*schema.Collection, error) {
+	c, ok := s.Pack().Collection(id)
+	if !ok || !strings.HasPrefix(id, schema.ProvincePrefix) {
+		return nil, errNoRegister
+	}
+	return c, nil
 }
 
 func (s *Service) newDivision(register string) (*division, error) {
-	c, ok := s.Pack().Collection(register)
+	c, err := s.register(register)
 	switch {
-	case !ok || !strings.HasPrefix(register, schema.ProvincePrefix):
-		return nil, errNoRegister
+	case err != nil:
+		return nil, err
 	case c.Secret != nil:
 		return nil, errRestricted
 	case c.Retired:
@@ -144,11 +187,11 @@ func (d *division) read(ctx context.Context, pack *schema.Pack, file sheet.Opene
 	return nil
 }
 
-// warningsOf returns an import's warnings about rows that are sent, and the rows that it passes over as no entries.
+// warningsOf returns all that an import says about rows, except why it leaves some out.
 func warningsOf(report *imports.Report) (notes []node.Text) {
 	for _, group := range report.Groups {
 		first := group.First[0]
-		if first.Level != imports.Doubtful && first.Level != imports.Flagged && first.Kind != "passed-over" {
+		if first.Level == imports.LeftOut {
 			continue
 		}
 		var rows []string
@@ -194,7 +237,9 @@ func (d *division) unreadColumns(preview *imports.Preview) []node.Text {
 
 // Upsert implements imports.Sink. It stores nothing.
 func (d *division) Upsert(_ context.Context, rows []imports.Row) ([]imports.Outcome, error) {
-	for _, row := range rows {
+	outcomes := make([]imports.Outcome, len(rows))
+	for i, row := range rows {
+		outcomes[i].Flags = d.register.Flags(row.Values)
 		switch {
 		case row.Commune == "":
 			return nil, communes.ErrNoColumn
@@ -204,60 +249,49 @@ func (d *division) Upsert(_ context.Context, rows []imports.Row) ([]imports.Outc
 			d.Omit(row.Number, d.index.Name(row.Commune), notSent)
 		}
 	}
-	return make([]imports.Outcome, len(rows)), nil
+	return outcomes, nil
 }
 
-// dropKnown leaves only the rows that their communes don't have and haven't deleted, and counts each commune's share.
-func (s *Service) dropKnown(ctx context.Context, d *division) error {
-	stored, counts := map[crdt.RecordID]bool{}, map[crdt.Scope]int{}
-	err := s.Engine.EachPlaced(d.register.ID, func(record engine.Placed) error {
-		stored[record.ID] = true
-		counts[record.Scope]++
-		return nil
+// plan decides what each commune still needs, and counts its share. It returns the changes by the communes' codes.
+func (s *Service) plan(d *division, sendSimilar bool) (map[string][]engine.Change, error) {
+	records, times := map[crdt.Scope][]engine.HandoutRecord{}, map[int64]bool{}
+	err := s.Engine.EachHandoutRecord(d.register, func(r engine.HandoutRecord) {
+		if times[r.SentMS] = true; d.rows[downlink.CommuneOf(r.Scope)] != nil {
+			records[r.Scope] = append(records[r.Scope], r)
+		}
 	})
 	if err != nil {
-		return err
+		return nil, err
 	}
+	changes, sentMS := map[string][]engine.Change{}, freeTime(s.Now().UnixMilli(), times)
 	for _, code := range slices.Sorted(maps.Keys(d.rows)) {
 		scope := downlink.ScopeOf(code)
-		share := communes.CommuneShare{Code: code, Name: d.index.Name(code), Others: counts[scope]}
-		var missing []imports.Row
-		for _, row := range d.rows[code] {
-			id := crdt.RefByKey(scope, d.register.ID, row.Key).ID()
-			if stored[id] {
-				share.Others--
-			} else if _, err := s.Engine.DeletedRecord(ctx, d.register.ID, id); node.CodeOf(err) == node.NotFound {
-				missing = append(missing, row)
-			} else if err != nil {
-				return err
+		m, err := s.match(d.register, scope, d.rows[code], records[scope])
+		if err != nil {
+			return nil, err
+		}
+		share := communes.CommuneShare{Code: code, Name: d.index.Name(code), Others: m.others()}
+		for _, row := range m.rows {
+			if row.verdict == similar {
+				d.Similar++
+			}
+			switch {
+			case row.verdict == known:
+				share.Known++
+			case row.verdict == similar && !sendSimilar:
+				d.Omit(row.Number, "", resembles)
+			default:
+				share.New++
+				changes[code] = append(changes[code], row.change(d.register, sentMS))
 			}
 		}
-		share.New, share.Known = len(missing), len(d.rows[code])-len(missing)
-		d.rows[code], d.Communes = missing, append(d.Communes, share)
+		d.Communes = append(d.Communes, share)
 	}
-	return nil
+	return changes, nil
 }
 
-func (s *Service) send(ctx context.Context, officer string, d *division) error {
-	var saves []engine.Save
-	rows, recipients := 0, 0
-	for _, share := range d.Communes {
-		rows, recipients = rows+share.New, recipients+min(share.New, 1)
-		for _, changes := range d.batches(d.rows[share.Code]) {
-			saves = append(saves, engine.Save{
-				Officer: officer, Class: crdt.ClassBulk, Keeper: engine.KeeperHandout,
-				Scope: downlink.ScopeOf(share.Code), Changes: changes,
-			})
-		}
-	}
-	if rows == 0 {
-		return nil
-	}
-	about := fmt.Sprintf("%s: gửi %d dòng cho %d xã", d.register.Label.VI, rows, recipients)
-	if err := s.Audit.Note(ctx, acts.Act{Kind: acts.Register, By: officer, About: about}); err != nil {
-		return err
-	}
-	if _, err := s.SaveIn(ctx, saves); err != nil {
+func (s *Service) send(ctx context.Context, officer string, c *schema.Collection, all map[string][]engine.Change) error {
+	if err := s.commit(ctx, officer, c, all, "%s: gửi %d dòng cho %d xã"); err != nil {
 		return node.Errorf(node.Unavailable,
 			"Chưa gửi xong. Hãy gửi lại cùng tệp này; xã sẽ không nhận dòng nào hai lần. Nguyên nhân: %w",
 			"not everything was sent; send the same file again, and no commune will get a row twice: %w", err)
@@ -265,20 +299,46 @@ func (s *Service) send(ctx context.Context, officer string, d *division) error {
 	return nil
 }
 
-// batches divides rows so that each part fits into one entry.
-func (d *division) batches(rows []imports.Row) (all [][]engine.Change) {
+// commit saves changes by their communes' codes, after an audit event. Its text is a format for the register's label
+// and the numbers of rows and communes.
+func (s *Service) commit(
+	ctx context.Context, officer string, c *schema.Collection, all map[string][]engine.Change, event string,
+) error {
+	var saves []engine.Save
+	rows := 0
+	for _, code := range slices.Sorted(maps.Keys(all)) {
+		rows += len(all[code])
+		for _, changes := range batches(c, all[code]) {
+			saves = append(saves, engine.Save{
+				Officer: officer, Class: crdt.ClassBulk, Keeper: engine.KeeperHandout,
+				Scope: downlink.ScopeOf(code), Changes: changes,
+			})
+		}
+	}
+	if rows == 0 {
+		return nil
+	}
+	about := fmt.Sprintf(event, c.Label.VI, rows, len(all))
+	if err := s.Audit.Note(ctx, acts.Act{Kind: acts.Register, By: officer, About: about}); err != nil {
+		return err
+	}
+	_, err := s.SaveIn(ctx, saves)
+	return err
+}
+
+// batches divides changes so that each part fits into one entry.
+func batches(c *schema.Collection, changes []engine.Change) (all [][]engine.Change) {
 	const structure = 48 // bytes around each value, as package imports reckons
 	filled := 0
-	for _, row := range rows {
-		size := 3*structure + len(row.Key)
-		for name, value := range row.Values {
-			field, _ := d.register.Field(name)
+	for _, change := range changes {
+		size := 3*structure + len(change.Key)
+		for name, value := range change.Values {
+			field, _ := c.Field(name)
 			size += structure + len(field.Encode(value))
 		}
 		if len(all) == 0 || len(all[len(all)-1]) == imports.MaxBatchRows || filled+size > imports.MaxBatchSize {
 			all, filled = append(all, nil), 0
 		}
-		change := engine.Change{Collection: d.register.ID, Key: row.Key, Values: row.Values}
 		all[len(all)-1], filled = append(all[len(all)-1], change), filled+size
 	}
 	return all

@@ -22,6 +22,7 @@ import (
 const (
 	baoLam, lyBon, namQuang = "01290", "01294", "01297"
 	houses, secret          = "tinh_nha", "tinh_kin"
+	payments, coBa          = "tinh_chi_tra", "01327"
 	owner, people           = "tinh_chu_ho", "tinh_so_nguoi"
 )
 
@@ -54,10 +55,18 @@ func newFixture(t *testing.T) *fixture {
 	restricted := d
 	restricted.ID, restricted.Restricted = secret, true
 	f := &fixture{t: t, world: testkit.NewWorld(t)}
-	overlays := definitions.Files(string(definitions.Overlay(d)), string(definitions.Overlay(restricted)))
+	paid := definitions.Definition{ID: payments, Label: "Chi trả", Fields: []definitions.Field{
+		{ID: 1, Name: "tinh_ho_ten", Label: "Họ và tên", Type: definitions.Name},
+		{ID: 2, Name: "tinh_dien_tich", Label: "Diện tích", Type: definitions.Decimal, Unit: "ha"},
+		{ID: 3, Name: "tinh_so_tien", Label: "Số tiền", Type: definitions.Money},
+	}}
+	overlays := definitions.Files(
+		string(definitions.Overlay(d)), string(definitions.Overlay(restricted)), string(definitions.Overlay(paid)))
 	f.world.Pack = testkit.Must(packs.Commune(overlays))
-	f.province = f.world.Province(baoLam, lyBon, namQuang)
-	sent := definitions.Detail{Communes: []definitions.Delivery{{Code: baoLam, Sent: 1}, {Code: lyBon, Sent: 1}}}
+	f.province = f.world.Province(baoLam, lyBon, namQuang, coBa)
+	sent := definitions.Detail{Communes: []definitions.Delivery{
+		{Code: baoLam, Sent: 1}, {Code: lyBon, Sent: 1}, {Code: coBa, Sent: 1},
+	}}
 	f.Service = &Service{
 		Engine: f.province.Engine, Pack: func() *schema.Pack { return f.world.Pack }, SaveIn: f.province.SaveIn,
 		Communes: func() *communes.Index { return communes.AtProvince(testkit.ProvinceCode, nil) },
@@ -164,7 +173,7 @@ func TestListsAndRegistersThatCannotBeHandedOutAreRefused(t *testing.T) {
 	testkit.Equal(t, "a list without communes", node.Reason(err), node.Reason(communes.ErrNoColumn))
 }
 
-func TestEngineLetsAHandOutOnlyAddRecordsToAnOpenRegister(t *testing.T) {
+func TestEngineLetsAHandOutEditNothingAndReachOnlyAnOpenRegister(t *testing.T) {
 	f := newFixture(t)
 	save := func(change engine.Change) error {
 		_, err := f.province.SaveIn(t.Context(), []engine.Save{
@@ -177,7 +186,7 @@ func TestEngineLetsAHandOutOnlyAddRecordsToAnOpenRegister(t *testing.T) {
 	}
 	id := recordOf(f.province, "Nông Văn Mẫu")
 	for what, change := range map[string]engine.Change{
-		"a deletion":          {Collection: houses, Key: "1", Record: &id, Delete: true},
+		"an edit":             {Collection: houses, Key: "1", Record: &id, Values: map[string]any{people: int64(1)}},
 		"a restricted record": {Collection: secret, Key: "1"},
 		"an officer":          {Collection: "officers", Key: "1"},
 	} {
