@@ -8,9 +8,11 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/base/communes"
 	"github.com/vungxa/vungxa/node/internal/machine/stafflist"
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
+	"github.com/vungxa/vungxa/node/internal/office/definitions/handout"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/places"
 )
@@ -98,4 +100,42 @@ func eraseHandedOutRow(t *testing.T, office *place, register string) (id string)
 	testkit.Check(t, office.page.ask("POST", "erasures", order, nil))
 	awaitErasure(t, office.page)
 	return id
+}
+
+// TestARowThatIsEditedOfflineSurvivesItsWithdrawal has the edit and the withdrawal cross on USB drives.
+func TestARowThatIsEditedOfflineSurvivesItsWithdrawal(t *testing.T) {
+	t.Parallel()
+	server := &place{name: "province", dir: filepath.Join(t.TempDir(), "province")}
+	told(t, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--dir", server.dir, "--province", "04",
+		"--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", "127.0.0.1:0")
+	server.begun(t)
+	told(t, passphrase+"\n", "province", "certify", "--dir", server.dir, "--password-stdin")
+	office := founded(t, t.TempDir(), "office", "01294")
+	told(t, "", "join", server.invited(t, "01294"), "--yes", "--dir", office.dir)
+	server.define(t, housesAtRisk(), definitions.Sending{})
+	awaitTotal(t, server, atRisk, 0)
+	list := communes.CommuneList{Content: []byte("Xã,Chủ hộ\nLý Bôn,Hộ Một\nLý Bôn,Hộ Hai\n"), Send: true}
+	testkit.Check(t, server.page.ask("POST", "definitions/"+atRisk+"/rows", list, nil))
+	awaitTotal(t, office, atRisk, 2)
+	office.offline(t)
+
+	record := "collections/" + atRisk + "/records/" + testkit.Must(office.page.all(atRisk))[0].ID
+	var stored struct{ Version string }
+	testkit.Check(t, office.page.ask("GET", record, nil, &stored))
+	edit := values{"version": stored.Version, "values": values{"tinh_so_nguoi": 9}}
+	testkit.Check(t, office.page.ask("PATCH", record, edit, nil))
+	var sent []handout.Handout
+	path := "definitions/" + atRisk + "/handouts"
+	testkit.Check(t, server.page.ask("GET", path, nil, &sent))
+	testkit.Check(t, server.page.ask("POST", fmt.Sprint(path, "/", sent[0].SentMS, "/withdraw"), nil, nil))
+	awaitTotal(t, server, atRisk, 0)
+
+	drive := t.TempDir() // It leaves before the office has heard of the withdrawal.
+	told(t, "", "bundle", "export", "--to", drive, "--for", testkit.Must(daemon.ReadDevice(server.dir)).String(),
+		"--dir", office.dir)
+	carry(t, server, office)
+	awaitTotal(t, office, atRisk, 1)
+	told(t, "", "bundle", "import", "--from", drive, "--dir", server.dir)
+	awaitTotal(t, server, atRisk, 1)
+	server.addsUpTo(t, 9)
 }

@@ -22,6 +22,7 @@ import (
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/docx/docxtest"
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
+	"github.com/vungxa/vungxa/node/internal/office/definitions/handout"
 	"github.com/vungxa/vungxa/node/internal/server/emergencies"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/places"
@@ -280,6 +281,12 @@ func (d *workingDay) sendRegister() {
 	d.do("POST", "definitions/"+atRisk+"/rows", values{"content": []byte(rows), "send": true})
 	awaitTotal(d.T, d.online, atRisk, 1)
 	d.ids["definitions/"], d.ids["collections/"+atRisk+"/records/"] = atRisk, eraseHandedOutRow(d.T, d.online, atRisk)
+
+	rows = fmt.Sprintf("Xã,Chủ hộ\n%s,Lò Văn Nhầm\n", d.communes[offlineAt].Name)
+	d.do("POST", "definitions/"+atRisk+"/rows", values{"content": []byte(rows), "send": true})
+	var sent []handout.Handout
+	testkit.Check(d.T, d.server.page.ask("GET", "definitions/"+atRisk+"/handouts", nil, &sent))
+	d.do("POST", fmt.Sprint("definitions/", atRisk, "/handouts/", sent[0].SentMS, "/withdraw"), nil)
 }
 
 func (d *workingDay) changeSettings() {
