@@ -34,8 +34,8 @@ func (s *server) registerReports() {
 	s.add(route.New(route.Get("/reports/{id}", schema.Read, "report",
 		"An office's draft or answer; at a province, the total and who is missing."), r.open))
 	s.add(route.New(route.Patch("/reports/{id}", schema.Write, "fill-report",
-		"Change the draft, which stays on this machine. An empty change reopens a sent report.").WithFile(form.MaxBytes),
-		r.fill))
+		"Change the draft, which stays on this machine. An empty change reopens a sent report.").
+		WithFile(form.MaxBytes), r.fill))
 	s.add(route.Raw(route.Get("/reports/{id}/workbook", schema.Read, "report-workbook",
 		"The same as an Excel file."), r.workbook))
 	s.add(route.Raw(route.Get("/reports/{id}/rows", schema.Read, "report-rows",
