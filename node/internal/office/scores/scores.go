@@ -113,7 +113,7 @@ const maxWorkbookBytes = 6 << 20
 
 func previewRoute(path, id string) route.Route {
 	op := route.Post(path, schema.Manage, id, "Read a catalogue's workbook. Nothing is stored.")
-	op.MaxBodyBytes = maxWorkbookBody
+	op.MaxFileBytes = maxWorkbookBytes
 	return route.New(op, previewWorkbook)
 }
 
