@@ -12,7 +12,7 @@ import (
 // This file lets a citizen's request reach the work that officers add to their sheets in their own words.
 //
 // A step's words and numbers are one value, which an erasure removes as a whole. So a copy without the words first
-// takes the step's place, and the step is deleted, because no release can replay a sheet that has an empty one.
+// takes the step's place, and the step is deleted, because earlier releases fail on a sheet with an empty one.
 
 // The collection of the sheets' steps, and the field that has a statement's words.
 var (

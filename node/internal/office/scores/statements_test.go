@@ -16,6 +16,10 @@ func (m *machine) firstStatement() crdt.RecordID {
 // erase does to a statement what a citizen's erasure does.
 func (m *machine) erase(id crdt.RecordID) {
 	testkit.Check(m.t, ReplaceStatement(m.t.Context(), m.node.Engine, "minh", id))
+	m.order(id)
+}
+
+func (m *machine) order(id crdt.RecordID) {
 	eraser := erasures.New(erasures.Config{Engine: m.node.Engine, Pack: m.Pack(), Now: m.Now})
 	testkit.Must(eraser.Order(m.t.Context(), erasures.Request{Officer: "minh", Targets: []erasures.Target{
 		{Collection: StepsCollection, Record: id, Fields: []string{ContentField}},
@@ -64,4 +68,14 @@ func TestAnEncryptedStatementIsReadAndErasedOnlyOnAMarkedMachine(t *testing.T) {
 	testkit.Equal(t, "its title", m.sheet("hoa").Lines[0].Title, erasedText)
 	written := testkit.Must(m.node.EverWritten(StepsCollection, id))
 	testkit.Equal(t, "ciphertexts", len(written[7])+len(written[engine.FieldPast]), 0)
+}
+
+// Two machines' logs arrive in any order, so one's order may come before another's deletion.
+func TestAnErasedStatementThatIsNotDeletedYetLeavesTheSheetsReadable(t *testing.T) {
+	m := newScoringOffice(t)
+	m.goTo(20)
+	m.take("lan", "lan", stating("DC.05", 2))
+	m.take("son", "son", stating("DC.05", 2))
+	m.order(m.firstStatement())
+	testkit.Equal(t, "the lines", len(m.sheet("lan").Lines)+len(m.sheet("son").Lines), 1)
 }

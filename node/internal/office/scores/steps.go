@@ -135,6 +135,9 @@ func (o *Office) replayAll(ctx context.Context, q engine.Query) (map[sheetID]sta
 	}
 	steps := map[sheetID][]step{}
 	for _, v := range views {
+		if slices.Contains(v.Erased, ContentField) {
+			continue // The order has come before the save that puts a copy in its place.
+		}
 		s := stepOf(engine.Placed{ID: v.ID, MadeMS: v.CreatedMS, Values: v.Values})
 		if s.locked = v.Locked; !s.locked {
 			if err := unpack(storedSteps.Content.Get(v.Values), &s.content); err != nil {
