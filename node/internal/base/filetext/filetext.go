@@ -148,8 +148,17 @@ func Open(items Items, record crdt.RecordID, read []string) (Texts, error) {
 	return t, nil
 }
 
-// Words returns the folded words of all texts, separated by spaces.
-func (t Texts) Words() string { return strings.Join(t.words, "") }
+// All returns the texts as they were read, each on lines of its own.
+func (t Texts) All() (string, error) {
+	texts := make([]string, len(t.names))
+	for i := range texts {
+		var err error
+		if texts[i], err = t.text(i); err != nil {
+			return "", err
+		}
+	}
+	return strings.Join(texts, "\n"), nil
+}
 
 // covers reports whether nothing has been read elsewhere that is missing here, as far as some words can show. They are
 // given with a space before each, and after each that is complete.

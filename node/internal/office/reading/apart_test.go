@@ -1,6 +1,8 @@
 package reading
 
 import (
+	"crypto/sha256"
+	"fmt"
 	"testing"
 	"time"
 
@@ -46,4 +48,29 @@ func TestTextThatAnotherMachineHasKeptIsNotSentAgain(t *testing.T) {
 	before := o.box.Revision("documents")
 	testkit.Check(t, o.keep(o.hash, letter)) // Another page was reading it meanwhile.
 	testkit.Equal(t, "further saves", o.box.Revision("documents")-before, 0)
+}
+
+func TestAnAnnexThatIsNoPDFDoesNotKeepAnotherMachineInDoubt(t *testing.T) {
+	o := newOffice(t)
+	o.setFiles("a.pdf", "annex.xlsx")
+	annex := fmt.Sprintf("%x", sha256.Sum256([]byte("annex.xlsx")))
+	texts := map[string]string{o.hash: scattered, annex: ""}
+	testkit.Check(t, o.keep(o.hash, scattered))
+	testkit.Check(t, o.keep(annex, ""))
+	laptop := o.onLaptop()
+	for _, file := range laptop.unread().Files {
+		testkit.Check(t, laptop.keep(file, texts[file]))
+	}
+	testkit.Equal(t, "pending and found", []int{laptop.pending(), o.found(laptop.box, "hộ tịch")}, []int{0, 0})
+}
+
+func TestAMachineWithoutOCRCrowdsOutNoWordsWithAScannersText(t *testing.T) {
+	o := newOffice(t)
+	testkit.Check(t, o.keep(o.hash, "Số 47/QĐ-UBND\nLượng thuốc khử trùng"))
+	laptop := o.onLaptop()
+	testkit.Check(t, laptop.keep(o.hash, "Ký bởi Sở\n"+numbered("lirng%x", 3000)))
+	o.Sync(o.box, laptop.box)
+	for _, words := range []string{"thuốc khử trùng", "47/QĐ-UBND"} {
+		testkit.Equal(t, "found on both by "+words, o.found(o.box, words)+o.found(laptop.box, words), 2)
+	}
 }

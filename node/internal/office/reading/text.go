@@ -55,12 +55,18 @@ func (s *Service) unreadOf(id crdt.RecordID, values map[string]any) (UnreadFiles
 	return unread, nil
 }
 
-// lacking returns a document's PDFs whose words it lacks, or whose text this machine does.
+// lacking returns a document's PDFs whose words it lacks, and the files that were read elsewhere but not here. Those
+// may be of any type, since the page gives an empty text for a dropped file that is no PDF.
 func (s *Service) lacking(id crdt.RecordID, values map[string]any) (files []string, stale bool, err error) {
 	t, stale := textOf(values)
 	held, err := filetext.Held(s.Store, id)
-	t.read = slices.DeleteFunc(t.read, func(file string) bool { return !slices.Contains(held, file) })
-	return t.unread(values), stale, err
+	files = t.unread(values)
+	for _, file := range t.read {
+		if !slices.Contains(held, file) {
+			files = append(files, file)
+		}
+	}
+	return files, stale, err
 }
 
 // text is what a document keeps from its files.
@@ -129,8 +135,8 @@ func (s *Service) keep(ctx context.Context, caller route.Caller, in *textInput) 
 }
 
 // addText keeps a file's text on this machine, and reports whether it adds anything to what the document has. When a
-// file is read again, its words go before the earlier ones, which may be garbled and fill the field. Those stay as far
-// as there is room, since another machine may have read more.
+// file is read again, either reading may be garbled and fill the field, since only some machines have OCR. So the lines
+// that are surely Vietnamese come first, then the earlier words, and the rest as far as there is room.
 func (s *Service) addText(id crdt.RecordID, t *text, file, content string) (grown bool, err error) {
 	err = filetext.Put(s.Store, id, file, content)
 	if err == nil {
@@ -144,33 +150,52 @@ func (s *Service) addText(id crdt.RecordID, t *text, file, content string) (grow
 		return true, nil
 	}
 	held, err := filetext.Open(s.Engine.Local, id, t.read)
+	if err != nil {
+		return false, err
+	}
+	all, err := held.All()
 	had := map[string]bool{}
 	for word := range strings.FieldsSeq(t.words) {
 		had[word] = true
 	}
-	words := distinctWords(held.Words() + " " + content + " " + t.words)
+	words := distinctWords(vietnameseLines(all+"\n"+content)+t.words, content)
 	if grown = slices.ContainsFunc(strings.Fields(words), func(word string) bool { return !had[word] }); grown {
 		t.words = words
 	}
 	return grown, err
 }
 
-// distinctWords returns each word of a text once, in the form in which it is searched, as far as one field holds them.
-// Numbers come last, so that a long table can't crowd out the words after it.
-func distinctWords(text string) string {
-	var words, numbers []string
-	seen := map[string]bool{}
-	for _, word := range schema.Words(text) {
-		switch {
-		case seen[word]:
-		case word[0] <= '9':
-			numbers = append(numbers, word)
-		default:
-			words = append(words, word)
+// vietnameseLines returns the lines of a text that have a letter which only Vietnamese software writes.
+func vietnameseLines(text string) string {
+	isVietnamese := func(r rune) bool { return r >= 'Ạ' && r <= 'ỹ' || strings.ContainsRune("ăđơưĂĐƠƯ", r) }
+	var lines strings.Builder
+	for line := range strings.Lines(text) {
+		if strings.ContainsFunc(line, isVietnamese) {
+			lines.WriteString(line + " ")
 		}
-		seen[word] = true
 	}
-	words = append(words, numbers...)
+	return lines.String()
+}
+
+// distinctWords returns each word of some texts once, in the form in which it is searched, as far as one field holds
+// them. A text's numbers come after its words, so that a long table can't crowd those out.
+func distinctWords(texts ...string) string {
+	var words []string
+	seen := map[string]bool{}
+	for _, text := range texts {
+		var numbers []string
+		for _, word := range schema.Words(text) {
+			switch {
+			case seen[word]:
+			case word[0] <= '9':
+				numbers = append(numbers, word)
+			default:
+				words = append(words, word)
+			}
+			seen[word] = true
+		}
+		words = append(words, numbers...)
+	}
 	joined := strings.Join(words[:min(len(words), schema.MaxFileTokens)], " ")
 	if len(joined) > schema.MaxText {
 		joined = joined[:strings.LastIndexByte(joined[:schema.MaxText+1], ' ')]
