@@ -125,6 +125,11 @@ it.each([
   expect([values.Loai, values.TrichYeu]).toEqual([kind, 'Về việc nạo vét mương'])
 })
 
+it.each(['47/KL-QLBVR', '47/PC-TM'])('takes %s for a letter, whose symbol begins with its office', async (number) => {
+  const values = await valuesIn(state(`Số: ${number}`, underNumber('V/v phòng cháy rừng'), ['CHI CỤC KIỂM LÂM']))
+  expect([values.Loai, values.TrichYeu]).toEqual(['Công văn', 'V/v phòng cháy rừng'])
+})
+
 describe('a number or a day that is a picture', () => {
   const blank = party('Số    -KH/ĐU', title('KẾ HOẠCH', 'nạo vét mương'), commune, '  ')
   const number = { left: 130, top: 108, width: 14, height: 14 }

@@ -12,7 +12,7 @@ const kinds = `Báo cáo, Biên bản, Chỉ thị, Chương trình, Công đi�
 
 const letter = 'Công văn'
 
-/** CT and TT are left out, because each stands for several kinds and offices. */
+/** CT, KL, PC and TT are left out, because each stands for several kinds and offices. */
 const kindsBySymbol: Record<string, string | undefined> = {
   BB: 'Biên bản',
   BC: 'Báo cáo',
@@ -21,10 +21,8 @@ const kindsBySymbol: Record<string, string | undefined> = {
   GM: 'Giấy mời',
   HD: 'Hướng dẫn',
   KH: 'Kế hoạch',
-  KL: 'Kết luận',
   NĐ: 'Nghị định',
   NQ: 'Nghị quyết',
-  PC: 'Phiếu chuyển',
   QĐ: 'Quyết định',
   QĐi: 'Quy định',
   TB: 'Thông báo',
