@@ -148,6 +148,9 @@ func Open(items Items, record crdt.RecordID, read []string) (Texts, error) {
 	return t, nil
 }
 
+// Whole reports whether this machine has all of every text.
+func (t Texts) Whole() bool { return t.whole }
+
 // All returns the texts as they were read, each on lines of its own.
 func (t Texts) All() (string, error) {
 	texts := make([]string, len(t.names))

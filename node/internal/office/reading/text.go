@@ -20,6 +20,9 @@ func Pending(files []string) fields.Value {
 	return documents.Pending.Set(len(hashesOf(files, pdf)) > 0)
 }
 
+// PDFs returns the hashes of an incoming document's files that are read for searching.
+func PDFs(values map[string]any) []string { return hashesOf(filesField.Get(values), pdf) }
+
 type documentInput struct {
 	ID string `path:"id" maxLength:"64"`
 }
@@ -88,7 +91,7 @@ func textOf(values map[string]any) (t text, stale bool) {
 
 func (t text) unread(values map[string]any) []string {
 	isRead := func(hash string) bool { return slices.Contains(t.read, hash) }
-	return slices.DeleteFunc(hashesOf(filesField.Get(values), pdf), isRead)
+	return slices.DeleteFunc(PDFs(values), isRead)
 }
 
 type textInput struct {

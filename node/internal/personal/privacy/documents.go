@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/filetext"
 	"github.com/vungxa/vungxa/node/internal/base/names"
+	"github.com/vungxa/vungxa/node/internal/office/reading"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -127,6 +128,23 @@ func (s *Service) noteFiles(clues []clue, h *hit) error {
 		}
 	}
 	return nil
+}
+
+// unreadDocuments counts the documents with a PDF whose text this machine lacks. Their synced words may miss a person:
+// a long list loses its numbers there, and a file that no machine has read has none.
+func (s *Service) unreadDocuments() (count int, err error) {
+	var failed error
+	areRead := func(c *schema.Collection) bool {
+		words, _ := filetext.Fields(c)
+		return words != nil
+	}
+	err = s.each(s.cfg.Scope, areRead, func(r record) {
+		texts, err := filetext.Open(s.cfg.Engine.Local, r.ID, reading.PDFs(r.Values))
+		if failed = errors.Join(failed, err); !texts.Whole() {
+			count++
+		}
+	})
+	return count, errors.Join(err, failed)
 }
 
 // lines returns the items of a list, or the lines of a text that aren't empty.

@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/filetext"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -101,4 +103,19 @@ func TestANumberThatOnlyAFileHasIsFound(t *testing.T) {
 	o := newOffice(t)
 	letter := o.letter("Người có số "+number, true)
 	equal(t, "found", matchesOf(testkit.Must(o.Find(number))), map[string]string{letter: matchMentioned})
+}
+
+func TestARequestSaysHowManyDocumentsThisMachineHasNotRead(t *testing.T) {
+	o := newOffice(t)
+	dossier := o.dossier(name, "MaDoiTuong", number)
+	attach := func(file string) crdt.RecordID {
+		item := schema.File{Size: 1, Type: "a/b", Name: file}.Item()
+		return o.record(o.add("documents", map[string]any{"TrichYeu": "Danh sách", "TepDinhKem": []string{item}})).ID
+	}
+	notes := func() []node.Text { return testkit.Must(o.candidates(o.Holdings(dossier, seesAll))).Unsearched }
+	attach("a.xlsx")
+	list := attach("a.pdf")
+	equal(t, "the note has the count", strings.Contains(asJSON(notes()), "Documents: 1."), true)
+	check(t, filetext.Put(o.box.Store, list, strings.Repeat("0", 64), "Danh sách"))
+	equal(t, "notes once it is read", len(notes()), 0)
 }

@@ -78,5 +78,12 @@ func (s *Service) unsearched() (notes []node.Text, err error) {
 			EN: "This machine can't read the encrypted score sheets. Search on a marked machine too.",
 		})
 	}
-	return notes, err
+	unread, unreadErr := s.unreadDocuments()
+	if unread > 0 {
+		notes = append(notes, node.Textf(
+			"Có %d văn bản đến mà máy này chưa đọc hết tệp, nên danh sách có thể còn thiếu.",
+			"This machine hasn't read all files of the incoming documents, so the list may lack some. Documents: %d.",
+			unread))
+	}
+	return notes, errors.Join(err, unreadErr)
 }
