@@ -34,6 +34,10 @@ func (s *search) withPhrase(text string, candidates []crdt.RecordID) (ids []crdt
 	if !s.isPhrase(text) {
 		return candidates, nil
 	}
+	// A province has no text, so it could rule out none of its communes' many documents.
+	if has, err := filetext.Any(s.tx); err != nil || !has {
+		return candidates, err
+	}
 	if s.q.Quick && len(candidates) > MaxPage {
 		if candidates, err = s.newest(candidates); err != nil {
 			return nil, err

@@ -67,6 +67,18 @@ func Held(s *store.Store, record crdt.RecordID) (files []string, err error) {
 	return files, err
 }
 
+// Any reports whether this machine keeps any text.
+func Any(tx *store.Tx) (found bool, err error) {
+	err = tx.ScanLocals(kindWords, false, func(string, []byte) (bool, error) {
+		found = true
+		return false, nil
+	})
+	if node.CodeOf(err) == node.Damaged {
+		return true, nil
+	}
+	return found, err
+}
+
 // eachName calls f with the names of the texts after a given one, until it returns false. It reads no text.
 func eachName(s *store.Store, after string, f func(name string) bool) error {
 	for {

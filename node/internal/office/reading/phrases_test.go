@@ -48,6 +48,8 @@ func TestAQuickSearchLooksOnlyIntoTheNewestFiles(t *testing.T) {
 	quick := engine.Query{Collection: "documents", Text: "hộ tịch", Limit: 10, Quick: true}
 	testkit.Equal(t, "found quickly", testkit.Must(o.box.Search(t.Context(), quick)).Total, 1)
 	testkit.Equal(t, "found in the list", o.found(o.box, "hộ tịch"), 2)
+	withoutTexts := testkit.Must(o.onLaptop().box.Search(t.Context(), quick))
+	testkit.Equal(t, "found by the index alone", withoutTexts.Total, engine.MaxPage+1)
 }
 
 func TestAMachineWithoutTheTextGoesByTheWordsUntilItHasReadTheFile(t *testing.T) {
