@@ -88,6 +88,20 @@ func TestAStringDoesNotPassForThePagesContent(t *testing.T) {
 	}
 }
 
+// Programs that only touch a file's properties also write its first page again, with their own number of digits.
+func TestAPageThatIsWrittenAgainWithTheSameNumbersShowsNothingNew(t *testing.T) {
+	const page = "<</Type/Page/Parent 2 0 R/MediaBox[0 0 %s 842]/Contents 4 0 R/Annots[10 0 R]>>"
+	withWidth := func(file []byte, width string) []byte {
+		return pdftest.Append(file, pdftest.Objects{3: fmt.Sprintf(page, width)}, "")
+	}
+	signed := officer.Sign(withWidth(pdftest.Unsigned(), "595.34997559"))
+	for width, want := range map[string]bool{"595.35": true, "595.351": false, "-595.35": false, "5.9535e2": false} {
+		if got := check(withWidth(signed, width)).AddedUnseen; got != want {
+			t.Errorf("with a width of %s, unseen is %v", width, got)
+		}
+	}
+}
+
 func carrying(other signer) func(*signer) {
 	return func(s *signer) { s.Carries = certificatesOf(other) }
 }

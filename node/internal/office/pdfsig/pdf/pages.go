@@ -110,10 +110,16 @@ func (f *File) digestOf(value any, isPage bool, depth int) digest {
 		// Programs that sign write one number in different ways.
 		if n, err := strconv.ParseFloat(string(parts), 64); err == nil && !f.strict {
 			parts = strconv.AppendFloat(nil, n, 'f', 2, 64)
+		} else if err == nil && isDecimal(parts) { // PDF's fractions have single precision: 595.34997559 is 595.35.
+			parts = strconv.AppendFloat(nil, float64(float32(n)), 'e', -1, 32)
+			kind = "decimal:"
 		}
 	}
 	return sha256.Sum256(append([]byte(kind), parts...))
 }
+
+// isDecimal reports whether a number has a point and no exponent, on which viewers would disagree.
+func isDecimal(number []byte) bool { return string(bytes.Trim(number, "-0123456789")) == "." }
 
 // stream stands for a stream in a digest. Its content counts by its place, since revisions only append.
 type stream struct {
