@@ -181,7 +181,8 @@ func (b *block) equations() map[int][]equation {
 }
 
 // Findings returns the cells that are outside the limits of their validation, counts below zero, larger than the whole
-// of which they are a part, or not the sum that their column's number or their row of totals states.
+// of which they are a part, or not the sum that their column's number or their row of totals states. It also returns
+// the rows of totals that were typed into a list.
 func (b *Book) Findings() (all []Finding) {
 	cells := map[Ref]*Input{}
 	for _, in := range append(b.form.expand(b.form.sums, b.values), b.form.Inputs(b.values)...) {
@@ -202,6 +203,16 @@ func (b *Book) Findings() (all []Finding) {
 			point(in.Ref, "biểu chỉ nhận số đến "+most, "the form takes only numbers up to "+most)
 		} else if n < 0 && l == nil && in.Type == TypeCount && !changeName.MatchString(Plain(in.Name())) {
 			point(in.Ref, "số đếm đang nhỏ hơn 0", "the count is below zero")
+		}
+	}
+	for _, t := range b.form.Tables {
+		if !t.Grows() || b.isTotal {
+			continue
+		}
+		_, names := b.form.withoutOwnTotals(t, b.values)
+		for _, name := range names {
+			point(name, "dòng này lặp lại số của các dòng khác; hãy xóa đi, vì tỉnh tự cộng các dòng",
+				"this row repeats the other rows' numbers; remove it, since the province adds up the rows")
 		}
 	}
 	for _, rel := range b.form.relations {

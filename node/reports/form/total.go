@@ -143,7 +143,8 @@ func (f *Form) stackRows(t *Table, parts []Part, v Values) {
 		asked[in.Ref] = true
 	}
 	for _, p := range parts {
-		for _, row := range f.rowsOf(t, p.Values) {
+		rows, _ := f.withoutOwnTotals(t, p.Values)
+		for _, row := range rows {
 			for t.First+next < t.Last && slices.ContainsFunc(row, func(in *Input) bool {
 				return !asked[t.At(next, in.Col)]
 			}) {
@@ -165,7 +166,8 @@ func (f *Form) stackRows(t *Table, parts []Part, v Values) {
 func (f *Form) stack(t *Table, parts []Part, v Values, atLeast map[Ref]bool) {
 	for i, p := range parts {
 		columns, hamlets := map[int]*Input{}, map[int][]Part{}
-		for _, row := range f.rowsOf(t, p.Values) {
+		rows, _ := f.withoutOwnTotals(t, p.Values)
+		for _, row := range rows {
 			for _, in := range row {
 				columns[in.Col] = cmp.Or(columns[in.Col], in)
 				name, value := p.Values[t.At(t.Index(in.Ref), t.NameColumn)], p.Values[in.Ref]
