@@ -10,7 +10,7 @@ export const privacyVi = {
   match: {
     record: 'Đúng số hồ sơ',
     same: 'Đúng người này',
-    mentioned: 'Có ghi tên người này, nhưng là hồ sơ của người khác',
+    mentioned: 'Có ghi tên hoặc số của người này, nhưng là hồ sơ của người khác',
     number_only: 'Cùng số định danh, khác họ tên',
     namesake: 'Trùng họ tên, có thể là người khác',
     unread: 'Tệp có các chữ trong họ tên hoặc có số của người này. Máy này chưa đọc hết tệp; hãy mở tệp để xem',
@@ -97,7 +97,7 @@ export const privacyEn = {
   match: {
     record: 'It has this number',
     same: 'This person',
-    mentioned: 'Names her, but is somebody else’s',
+    mentioned: 'Has her name or number, but is somebody else’s',
     number_only: 'The same identity number, another name',
     namesake: 'The same name; may be somebody else',
     unread: 'A file has the words of her name, or her number. This machine hasn’t read all of it, so open it',

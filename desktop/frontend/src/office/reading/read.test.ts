@@ -240,6 +240,12 @@ describe('the text for searching', () => {
     expect(await readText(file, noOcr)).toContain('lirng')
   })
 
+  it('has a short typed page once, with what only OCR sees on it', async () => {
+    const annex: Run = [60, 60, 'Phụ lục về Quagga']
+    const file = new Blob([pdfOf(letter, { morePages: [[annex]] })])
+    expect(await readText(file, seeing([annex, [60, 80, 'Okapi']]))).toMatch(/2026\.\s+Phụ lục về Quagga\nOkapi$/)
+  })
+
   it('keeps a typed page in another language', async () => {
     const english = Array.from({ length: 6 }, (_, i): Run => [60, 60 + 20 * i, 'the quagga is a kind of plains zebra'])
     const file = new Blob([pdfOf(letter, { morePages: [english] })])

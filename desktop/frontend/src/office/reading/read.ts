@@ -1,4 +1,5 @@
 // Reads an incoming document from its PDF. The page and `make read-documents` both call `readDocument`.
+import { folded } from '../../base/format/fold'
 import { isGarbled } from './garbled'
 import { wordsOn } from './glyphs'
 import { mottoIn, readHead, type Head } from './head'
@@ -97,12 +98,18 @@ export async function readText(file: Blob, ocr: Ocr, signal = AbortSignal.timeou
     }
     for (const number of scans.slice(0, mostScans)) {
       const [typed = '', seen] = [pages[number - 1], inReadingOrder(await ocr(await pictureOf(pdf, number)))]
-      pages[number - 1] = isGarbled(typed) && seen !== '' && !isGarbled(seen) ? seen : `${typed}\n${seen}`
+      pages[number - 1] = isGarbled(typed) && seen !== '' && !isGarbled(seen) ? seen : withNewLines(typed, seen)
     }
   }
   // A damaged page, the time limit or a machine without OCR ends the reading. What was read is still worth finding.
   await withPdf(file, signal, readOn).catch(() => undefined)
   return pages.length > 0 ? pages.join('\n') : text
+}
+
+/** Adds what OCR has seen beyond a page's typed text, so that a short typed page doesn't stand twice in a passage. */
+function withNewLines(typed: string, seen: string): string {
+  const known = new Set(typed.split('\n').map(folded))
+  return [typed, ...seen.split('\n').filter((line) => !known.has(folded(line.trim())))].join('\n')
 }
 
 /** A scanner may have laid its own text behind the picture. */
