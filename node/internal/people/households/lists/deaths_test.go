@@ -128,10 +128,9 @@ func TestListOfOnlyTheDeadMakesNobodyElseGone(t *testing.T) {
 	t.Parallel()
 	o := newOffice(t)
 	o.take(couple("2026-09-01", "Ngày chết", ""))
-	preview := o.look(list("2026-12-01", "Họ và tên|Năm sinh|Thôn|Ngày chết\nLò Văn Inh|1950|Đông|5/10/2026"))
-	if preview.Counts.Gone != 0 || preview.Problem == nil {
-		t.Errorf("counts %+v, problem %v", preview.Counts, preview.Problem)
-	}
+	o.expect(o.take(list("2026-12-01", "Họ và tên|Năm sinh|Thôn|Ngày chết\nLò Văn Inh|1950|Đông|5/10/2026")),
+		"died Lò Văn Inh")
+	testkit.Equal(t, "his wife", o.resident("Vi Thị Lả").Status, households.Present)
 }
 
 func TestDeathInAPovertyListKeepsTheHouseholdPoor(t *testing.T) {

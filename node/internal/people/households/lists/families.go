@@ -16,6 +16,16 @@ type family struct {
 	head  *row
 	code  string
 	match *record // the stored household
+	// isUnknown is set for the one row of somebody who has died or left, from a sheet that shows no households.
+	isUnknown bool
+}
+
+// firstAccepted returns nil if all rows are refused.
+func (f *family) firstAccepted() *row {
+	if i := slices.IndexFunc(f.rows, func(r *row) bool { return r.refusal == nil }); i >= 0 {
+		return f.rows[i]
+	}
+	return nil
 }
 
 func (f *family) refuse(why *node.Text) {
@@ -161,13 +171,26 @@ func (rd *reader) readFamilies() (all []*family, problem *node.Text) {
 		} else {
 			families, marked = groupFamilies(rows)
 		}
-		if !marked && rd.kind == households.ResidentList && len(rows) > 1 {
+		switch {
+		case marked, rd.kind != households.ResidentList:
+		case !slices.ContainsFunc(rows, func(r *row) bool { return r.death == "" && !r.isListedAsAbsent() }):
+			for _, f := range families {
+				f.head, f.isUnknown = f.rows[0], true
+			}
+		case len(rows) > 1 && len(rd.tables) > 1:
+			return nil, new(node.Textf("Trang “%s”: %s Nếu không cần trang này, hãy bỏ chọn.",
+				"Sheet “%s”: %s If this sheet isn't needed, untick it.", t.sheet, errNoHouseholds))
+		case len(rows) > 1:
 			return nil, &errNoHouseholds
 		}
 		rd.place(families)
 		all = append(all, families...)
 	}
 	refuseRepeats(all)
+	shareFamilyDoubts(all)
+	if rd.kind == households.ResidentList {
+		applyAbsences(all)
+	}
 	return all, nil
 }
 

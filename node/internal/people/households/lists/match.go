@@ -1,6 +1,7 @@
 package lists
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -108,13 +109,32 @@ type vote struct {
 	heads     bool // the heads seem to be one person
 }
 
+// hasAllThatRemain reports whether the family has everybody in a household whose head was erased, deleted or never
+// imported. No head can show that it is theirs.
+func (v *vote) hasAllThatRemain() bool {
+	remaining := 0
+	for _, s := range v.household.members {
+		if s.isHead {
+			return false
+		}
+		if s.value.(households.Resident).Status == households.Present {
+			remaining++
+		}
+	}
+	return v.members >= remaining
+}
+
 // votes returns the stored households in which a family's people seem to be.
+// A head whose own row is held back still shows which household the others belong to.
 func (p *planner) votes(f *family, index candidates) (all []*vote) {
+	first := f.firstAccepted()
 	for _, r := range f.rows {
-		if r.refusal != nil {
+		if first == nil || r.refusal != nil && r != f.head {
 			continue
 		}
-		like, voted := index.like(&r.person), []*vote(nil)
+		who := r.person
+		who.hamletToday = cmp.Or(who.hamletToday, first.hamletToday)
+		like, voted := index.like(&who), []*vote(nil)
 		if r.match != nil {
 			like = []*record{r.match}
 		}
@@ -145,6 +165,9 @@ func (p *planner) votes(f *family, index candidates) (all []*vote) {
 func (p *planner) matchFamilies(index candidates) {
 	var claims []claim
 	for _, f := range p.families {
+		if f.isUnknown {
+			continue
+		}
 		if own := p.households.byID[p.idOf(households.Households, f.rows[0])]; own != nil && !own.deleted {
 			claims = append(claims, claim{f.head, own, byKey * MaxRows})
 		}
@@ -157,7 +180,7 @@ func (p *planner) matchFamilies(index candidates) {
 			if f.code != "" && f.code == home.code {
 				v.score += 2
 			}
-			if v.heads || v.members > 1 || remains {
+			if v.heads || v.members > 1 || remains || v.hasAllThatRemain() {
 				claims = append(claims, claim{f.head, home, v.score})
 			}
 		}
@@ -215,7 +238,8 @@ func (p *planner) matchResidents() {
 		}
 		like := slices.DeleteFunc(index.like(&r.person), func(s *record) bool { return s.matched })
 		for _, s := range like {
-			if score := evidence(&r.person, &s.person); score == byNumber || score == byDate && len(like) == 1 {
+			score := evidence(&r.person, &s.person)
+			if score == byNumber || len(like) == 1 && (score == byDate || r.family.isUnknown) {
 				moved = append(moved, claim{r, s, score})
 			}
 		}

@@ -85,7 +85,11 @@ func (rd *reader) readNotes(t *table, raw rawRow, r *row, remarks ...string) {
 	}
 	said := slices.Concat(notes, deaths, t.texts(raw, roleStatus), remarks, []string{raw.strayDeath})
 	above := raw.context.Absence(rd.leaving() | listrows.Died | listrows.Void)
-	if above.Is(listrows.Died) {
+	if above.Causes&(listrows.Died|listrows.Moved) != 0 {
+		r.absence = standsUnder(above)
+	}
+	if above.Is(listrows.Died) ||
+		rd.kind == households.ResidentList && registeredDeaths.MatchString(names.Folded(above.Text)) {
 		// The heading is a clause of its own, because a date in it is the list's and not the death's.
 		said = append(said, "Đã chết; ghi dưới mục "+short(above.Text))
 	}
@@ -93,6 +97,7 @@ func (rd *reader) readNotes(t *table, raw rawRow, r *row, remarks ...string) {
 	for _, text := range said {
 		r.noteDeath(text)
 	}
+	r.noteFamilyDoubt(slices.Concat(said, raw.strayNotes, t.texts(raw, roleLeft)))
 	switch left := slices.IndexFunc(said, hasMoved); {
 	case r.death != "": // Such a row is often struck through as well.
 	case raw.kind == listrows.Struck:

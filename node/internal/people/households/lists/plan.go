@@ -343,7 +343,8 @@ func (p *planner) reportRows() {
 			counts.Households++
 		}
 	}
-	if counts.People == 0 && p.preview.Problem == nil {
+	hasAccepted := func(f *family) bool { return f.firstAccepted() != nil }
+	if !slices.ContainsFunc(p.families, hasAccepted) && p.preview.Problem == nil {
 		p.preview.Problem = new(node.Textf("Không có dòng nào nhập được.", "No row can be imported."))
 	}
 }

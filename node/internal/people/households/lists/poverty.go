@@ -1,8 +1,6 @@
 package lists
 
 import (
-	"slices"
-
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/people/households"
@@ -25,11 +23,10 @@ func (p *planner) planPoverty() error {
 	latest := p.latestReviews(reviews)
 	index, listedAt, kept := indexOf(p.residents.live), map[*record]*row{}, p.keptRowsIn(reviews)
 	for _, f := range p.families {
-		at := slices.IndexFunc(f.rows, func(r *row) bool { return r.refusal == nil })
-		if at < 0 {
+		first := f.firstAccepted()
+		if first == nil {
 			continue
 		}
-		first := f.rows[at]
 		home, why := p.findHousehold(f, index)
 		var earlier *record
 		if home == nil {
@@ -135,7 +132,7 @@ func (p *planner) findHousehold(f *family, index candidates) (*record, *node.Tex
 		if v.heads {
 			v.score++
 		}
-		if v.heads || v.members > 1 || v.strongest >= byDate {
+		if v.heads || v.members > 1 || v.strongest >= byDate || v.hasAllThatRemain() {
 			claims = append(claims, claim{f.head, v.household, v.score})
 		}
 	}

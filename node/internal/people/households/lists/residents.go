@@ -21,7 +21,12 @@ func (p *planner) planResidents() error {
 		if len(members) == 0 {
 			continue
 		}
-		home := p.planHousehold(f, members)
+		var home households.ID
+		if !f.isUnknown {
+			home = p.planHousehold(f, members)
+		} else if r := f.head; r.match != nil { // She stays in her household.
+			home, r.relation = r.match.household, r.match.value.(households.Resident).Relation
+		}
 		for _, r := range members {
 			if r.death != "" {
 				p.planDeath(r, home)
@@ -38,6 +43,10 @@ func (p *planner) planResidents() error {
 func (p *planner) isTaken(r *row) bool {
 	switch {
 	case r.refusal != nil:
+		return false
+	case r.match == nil && r.family.isUnknown:
+		r.refuse(new(node.Textf("Không xác định được người này trong sổ, và danh sách không ghi thuộc hộ nào.",
+			"This person wasn't identified in the register, and the list doesn't name a household.")))
 		return false
 	case r.match == nil:
 		return p.admits(p.residents, r)

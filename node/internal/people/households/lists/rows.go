@@ -2,6 +2,7 @@ package lists
 
 import (
 	"cmp"
+	"fmt"
 	"regexp"
 	"slices"
 	"time"
@@ -36,6 +37,8 @@ type row struct {
 	family           *family
 	refusal          *node.Text
 	doubt            *node.Text // why she may have died or left; an officer decides whether the row counts
+	familyDoubt      *node.Text // its note says that the whole household has left
+	absence          *node.Text // the sheet, title or section by which she has died or left, or may have
 	crossedOut       bool       // the list itself says that she no longer belongs to it
 	unmatched        bool       // it is in a poverty list, and no household was found for it
 	remarks          []node.Text
@@ -229,6 +232,8 @@ func (rd *reader) groupWord(t *table, raw rawRow) string {
 		return "Hộ nghèo"
 	case nearPoor && !poor:
 		return "Hộ cận nghèo"
+	case poor && t.text(raw, roleClass) == "": // The officer is asked about each such row.
+		return fmt.Sprint("Đánh dấu cả nghèo và cận nghèo ở dòng ", raw.number)
 	}
 	return short(cmp.Or(t.text(raw, roleClass), t.text(raw, roleKind)))
 }
