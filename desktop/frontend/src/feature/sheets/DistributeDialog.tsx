@@ -14,6 +14,7 @@ import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
 import { Table, type Column } from '../../base/ui/Table'
 import { FileChooser } from './FileChooser'
+import { FileNotes } from './FileNotes'
 import { listContent } from './listContent'
 
 type Kind = 'staff' | 'rows'
@@ -135,11 +136,7 @@ function Shares({ kind, list }: { kind: Kind; list: Distribution }) {
         </>
       )}
       {mayDouble && <Note tone="wait">{t('communeLists.mayDouble')}</Note>}
-      {list.notes.map((note) => (
-        <Note key={note.vi} tone={kind === 'rows' ? 'wait' : 'plain'}>
-          {capital(label(note))}
-        </Note>
-      ))}
+      <FileNotes notes={list.notes} tone={kind === 'rows' ? 'wait' : 'plain'} />
       <Table
         plain
         label={t(`communeLists.${kind}.title`)}
