@@ -3,6 +3,7 @@ package imports
 import (
 	"math"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -49,6 +50,24 @@ var (
 
 // minAmount is the least that an office is likely to charge, in đồng.
 const minAmount = 500
+
+// From these numbers on, a fee and any other amount under a unit such as "nghìn đồng" seem to be in đồng. A grant of
+// 2000 thousand is usual, and a fee of that size is not.
+const largeFee, largeAmount = 1000, 100_000
+
+// farAboveUsual returns the number from which an amount stands out from the others in its column.
+func (t *table) farAboveUsual(column int) float64 {
+	var amounts []float64
+	for _, row := range t.sample {
+		if n, ok := wholeNumber(row.At(column).Text, row.At(column).Kind); ok && n > 0 {
+			amounts = append(amounts, float64(n))
+		}
+	}
+	if slices.Sort(amounts); len(amounts) == 0 {
+		return largeAmount
+	}
+	return max(largeFee, 200*amounts[(len(amounts)-1)/2])
+}
 
 // scaleIn returns how many đồng the unit in a folded text is, or 0 if it names none.
 func scaleIn(text string) float64 {
@@ -105,7 +124,7 @@ func (c *cell) amount(from sheet.Cell) (sheet.Cell, *cause) {
 	}
 	switch bare := strings.Trim(folded, "0123456789., ") == ""; {
 	case !ok || n == 0:
-	case c.scale > 1 && bare && n >= 1000:
+	case c.scale > 1 && bare && n >= c.likelyDong:
 		return cellOf(n * c.scale), &amountLarge
 	case c.scale > 1 && bare:
 		return cellOf(n * c.scale), &amountScaled

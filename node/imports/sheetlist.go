@@ -3,7 +3,9 @@ package imports
 import (
 	"cmp"
 	"context"
+	"regexp"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/vungxa/vungxa/node"
@@ -93,6 +95,31 @@ func sheetListOf(book *sheet.Book, names lexicon) (*SheetList, error) {
 	v.stackHeadings(names)
 	return &SheetList{Name: v.table.sheet.Name, Above: v.table.above(), Columns: v.table.listColumns(), v: v}, nil
 }
+
+// HasGivenNames reports whether a column without a heading seems to have the last words of the names on its left.
+func (l *SheetList) HasGivenNames(column int) bool {
+	if column < 1 || len(l.Columns[column].Headings) > 0 {
+		return false
+	}
+	filled, given, short := 0, 0, 0
+	for _, row := range l.v.table.sample {
+		if left, text := row.At(column-1).Text, row.At(column).Text; left != "" && text != "" {
+			if filled++; capitalWord.MatchString(text) && !noGivenName.MatchString(schema.Fold(text)) {
+				given++
+			}
+			if len(strings.Fields(left)) <= 2 {
+				short++
+			}
+		}
+	}
+	return 2*given > filled && 3*short >= filled
+}
+
+var (
+	capitalWord = regexp.MustCompile(`^\p{Lu}[\pL\pM'’]*$`)
+	// noGivenName matches, folded, the usual ticks, sexes, relations and ethnic groups.
+	noGivenName = regexp.MustCompile(`^(?:x|nam|nu|vo|chong|con|chau|bo|me|kinh|tay|nung|h?'?mong|dao|thai|muong)$`)
+)
 
 // MoneyUnit returns how many đồng an amount in a column stands for, by its heading or a line above the list.
 func (l *SheetList) MoneyUnit(column int) float64 { return l.v.table.scaleOf(column) }

@@ -24,7 +24,7 @@ var (
 func (c *cell) readUnit(t *table) {
 	said := t.wordsAbout(c.from[0])
 	from, to := units.In(strings.Join(said, ", ")), units.Of(c.field)
-	c.scale = from.To(to)
+	c.scale, c.likelyDong = from.To(to), min(c.likelyDong, t.farAboveUsual(c.from[0]))
 	switch {
 	case c.scale != 0:
 	case from.Base != "":

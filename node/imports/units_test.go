@@ -46,6 +46,9 @@ func TestAHeadingsUnitIsConvertedOrAskedAbout(t *testing.T) {
 		{"", "Dư nợ khoản trên 50 triệu đồng", "60000000", "DuNo", "60000000", ""},
 		{"ĐVT: tỷ đồng", "Giá trị hợp đồng", "5", "GiaTri", "5000000000", `"unit"`},
 		{"", "Giá trị hợp đồng (tỷ đồng)", "1,5", "GiaTri", "1500000000", `"unit"`},
+		{"", "Giá trị hợp đồng (nghìn đồng)", "2000", "GiaTri", "2000000", `"unit"`},
+		{"", "Giá trị hợp đồng (nghìn đồng)", "540.000", "GiaTri", "540000000", `"unit-large"`},
+		{"", "Giá trị hợp đồng (triệu đồng)", "8000\nKhác;5\nNữa;7", "GiaTri", "8000000000", `"unit-large"`},
 		{"", "Giá trị hợp đồng (USD)", "900", "GiaTri", "900", `"unit-differs"`},
 		{"", "Diện tích (m2)", "35.000", "Dat", "3,5", `"unit-converted"`},
 		{"Đơn vị tính: m2", "Diện tích", "500", "Dat", "0,05", `"unit-converted"`},
@@ -77,5 +80,17 @@ func TestAHeadingsUnitIsConvertedOrAskedAbout(t *testing.T) {
 		}))
 		finding := regexp.MustCompile(`"unit[a-z-]*"`).Find(testkit.Must(json.Marshal(report)))
 		testkit.Equal(t, c.heading, []any{got, string(finding)}, []any{c.want, c.finding})
+	}
+}
+
+func TestAFeeOfThousandsOfThousandsIsDoubted(t *testing.T) {
+	t.Parallel()
+	copies, _ := testkit.Pack(t).Collection("copies")
+	box := testkit.Engine(t, testkit.Key("box"), engine.Config{Pack: testkit.Pack(t)})
+	file := sheet.Bytes([]byte("Người yêu cầu;Giấy tờ;Số bản;Lệ phí (nghìn đồng)\nLò Văn An;Học bạ;2;8000\n"))
+	job := imports.Job{File: file, Collection: copies, Now: testkit.Start}
+	report := testkit.Must(job.Run(t.Context(), imports.EngineSink{Engine: box, Collection: copies.ID}))
+	if text := testkit.Must(json.Marshal(report)); !regexp.MustCompile(`"unit-large"`).Match(text) {
+		t.Errorf("the report is %s", text)
 	}
 }

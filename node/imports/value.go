@@ -32,10 +32,14 @@ type cell struct {
 	remembered  vocabulary          // the part of codes that earlier imports gave
 	scale       float64             // converts the column's unit to the field's; 0 if that isn't known
 	otherUnit   bool                // the column's unit can't be converted
+	likelyDong  float64             // from this number on, an amount under a larger unit seems to be in đồng
 }
 
 func (v *converter) newCell(f *schema.Field) *cell {
-	c := &cell{field: f, join: " ", split: "\n"}
+	c := &cell{field: f, join: " ", split: "\n", likelyDong: largeAmount}
+	if fee := v.Collection.Fee; fee != nil && fee.Amount == f.Name {
+		c.likelyDong = largeFee
+	}
 	if f.Type == schema.Date || f.Type == schema.Datetime {
 		c.dates = &dateColumn{}
 	}
