@@ -21,7 +21,7 @@ export const communeListsVi = {
       submitRows: 'Rút lại {{untouched}} dòng',
       done: 'Đã rút lại {{withdrawn}} dòng. Giữ {{edited}} dòng xã đã sửa.',
     },
-    similar: 'Vẫn gửi {{n}} dòng trùng tên hoặc số định danh, vì đó là người hay việc khác',
+    similar: 'Vẫn gửi {{n}} dòng giống mục đã có hoặc đã xóa, vì đó là người hay việc khác',
     similarHint: 'Nếu đó là các dòng cũ đã sửa trong tệp, đừng chọn ô này. Hãy rút lại lần gửi trước rồi gửi tệp này.',
     new: 'Dòng mới',
     known: 'Đã có',
@@ -104,7 +104,7 @@ export const communeListsEn: typeof communeListsVi = {
       submitRows: 'Take back (rows: {{untouched}})',
       done: 'Rows taken back: {{withdrawn}}. Edited rows that stay: {{edited}}.',
     },
-    similar: 'Also send the rows with a known name or identity number ({{n}}), as other people or matters',
+    similar: 'Also send the rows that resemble a known or erased record ({{n}}), as other people or matters',
     similarHint:
       'If they are corrections of earlier rows, don’t tick this. Take the earlier list back, then send this one.',
     new: 'New rows',

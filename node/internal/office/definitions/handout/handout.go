@@ -50,6 +50,10 @@ var (
 		VI: "xã đã có một mục cùng tên hoặc cùng số định danh, nhưng nội dung khác",
 		EN: "the commune has a record with the same name or identity number, but other values",
 	}
+	mayBeErased = node.Text{
+		VI: "dòng này giống một mục đã được xóa dữ liệu vĩnh viễn; chỉ gửi nếu đây là người khác",
+		EN: "the row resembles a record whose data were erased for good; send it only if it is somebody else",
+	}
 )
 
 // Service hands out lists at a province.
@@ -272,7 +276,7 @@ func (s *Service) plan(d *division, sendSimilar bool) (map[string][]engine.Chang
 		}
 		share := communes.CommuneShare{Code: code, Name: d.index.Name(code), Others: m.others()}
 		for _, row := range m.rows {
-			if row.verdict == similar {
+			if row.verdict == similar || row.verdict == erased {
 				d.Similar++
 			}
 			switch {
@@ -280,6 +284,8 @@ func (s *Service) plan(d *division, sendSimilar bool) (map[string][]engine.Chang
 				share.Known++
 			case row.verdict == similar && !sendSimilar:
 				d.Omit(row.Number, "", resembles)
+			case row.verdict == erased && !sendSimilar:
+				d.Omit(row.Number, "", mayBeErased)
 			default:
 				share.New++
 				changes[code] = append(changes[code], row.change(d.register, sentMS))

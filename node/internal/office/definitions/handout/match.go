@@ -21,6 +21,7 @@ const (
 	missing verdict = iota
 	known           // the commune has it, or has deleted it
 	similar         // it may be a changed version of a record, which only a person can tell
+	erased          // it may be that of a person who was erased
 )
 
 // content is the encoded values of a row or a record, without those that the program keeps.
@@ -133,8 +134,8 @@ func (m *matching) pair(v verdict, key func(item) string, fits func(item, *match
 
 // pairErased holds back the rows that agree with what is left of an erased record, so that nobody returns unseen.
 func (m *matching) pairErased() {
-	erased := slices.DeleteFunc(slices.Clone(m.records), func(r *matchedRecord) bool { return len(r.Erased) == 0 })
-	(&matching{m.rows, erased}).pair(similar, func(item) string { return "any" },
+	records := slices.DeleteFunc(slices.Clone(m.records), func(r *matchedRecord) bool { return len(r.Erased) == 0 })
+	(&matching{m.rows, records}).pair(erased, func(item) string { return "any" },
 		func(row item, r *matchedRecord) bool { return r.content.isWithin(row.content) })
 }
 

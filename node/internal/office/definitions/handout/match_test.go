@@ -89,9 +89,9 @@ func TestARowThatTheCommuneHasTypedItselfIsNotSent(t *testing.T) {
 func TestARowThatFitsAnErasedRecordWaits(t *testing.T) {
 	f := newFixture(t)
 	c, _ := f.world.Pack.Collection(houses)
-	erased := engine.Held{Values: map[string]any{people: int64(5)}, Erased: []string{owner}}
+	held := engine.Held{Values: map[string]any{people: int64(5)}, Erased: []string{owner}}
 	d := testkit.Must(f.newDivision(houses))
 	testkit.Check(t, d.read(t.Context(), f.world.Pack, sheet.Bytes([]byte(twoHouses)), f.Now()))
-	m := testkit.Must(f.match(c, testkit.CommuneScope, d.rows[baoLam], []engine.HandoutRecord{{Held: erased}}))
-	testkit.Equal(t, "verdicts", []verdict{m.rows[0].verdict, m.rows[1].verdict}, []verdict{missing, similar})
+	m := testkit.Must(f.match(c, testkit.CommuneScope, d.rows[baoLam], []engine.HandoutRecord{{Held: held}}))
+	testkit.Equal(t, "verdicts", []verdict{m.rows[0].verdict, m.rows[1].verdict}, []verdict{missing, erased})
 }
