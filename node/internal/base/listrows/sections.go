@@ -162,7 +162,7 @@ func (c *Classifier) open(s section) {
 func (c *Classifier) closeFrom(first int) {
 	for _, s := range c.sections[first:] {
 		if c.totals.all.since(s.before, -1).filled > 0 {
-			c.totals.compareWith(s.row, []tally{s.before})
+			c.totals.note(s.row, c.totals.compareNumbers(s.row, []tally{s.before}))
 		}
 	}
 	c.sections = c.sections[:first]

@@ -57,7 +57,7 @@ func (c *Classifier) Summary() (s Summary) {
 	t := &c.totals
 	c.closeFrom(0)
 	for _, row := range t.leading {
-		t.compareWith(row, []tally{nil})
+		t.compareTotal(row, []tally{nil})
 	}
 	s.Warnings, t.leading = slices.Concat(t.differences, c.warnings()), nil
 	if t.agreeing.count > 0 {
@@ -73,6 +73,10 @@ func (c *Classifier) Summary() (s Summary) {
 			"left out as a title, heading, total, note or signature: row %s", all)}
 	} else if all.count > 0 {
 		s.LeftOut = []node.Text{node.Textf("bỏ qua tiêu đề ở dòng %s", "the title in row %s is passed over", all)}
+	}
+	if t.unchecked.count > 0 {
+		s.LeftOut = append(s.LeftOut, node.Textf("máy không đối chiếu được số tổng ở dòng %s",
+			"the totals in row %s couldn't be checked", t.unchecked))
 	}
 	return s
 }

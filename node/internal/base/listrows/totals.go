@@ -117,6 +117,7 @@ type tally []columnTally
 type columnTally struct {
 	sum, largest    float64
 	numbers, filled int
+	ticks           int
 }
 
 func (t tally) at(i int) columnTally {
@@ -129,7 +130,9 @@ func (t tally) at(i int) columnTally {
 // since returns what a column has had since an earlier tally. Column -1 counts the rows.
 func (t tally) since(earlier tally, column int) columnTally {
 	now, then := t.at(column+1), earlier.at(column+1)
-	return columnTally{now.sum - then.sum, now.largest, now.numbers - then.numbers, now.filled - then.filled}
+	now.sum, now.numbers, now.filled = now.sum-then.sum, now.numbers-then.numbers, now.filled-then.filled
+	now.ticks -= then.ticks
+	return now
 }
 
 // totals compares a list's totals with its rows.
@@ -139,11 +142,14 @@ type totals struct {
 	all, atLastTotal tally
 	leading          []sheet.Row // totals above all data, which wait for the list's end
 	agreeing         rowNumbers
+	unchecked        rowNumbers // totals with nothing to be compared with
 	differences      []node.Text
 }
 
 // maxDifferences is how many differing totals are named. One wrong row makes each later total differ.
 const maxDifferences = 5
+
+var ticks = []string{"x", "X", "×", "✓", "✔"}
 
 func (t *totals) rows() int { return t.all.at(0).filled }
 
@@ -153,6 +159,9 @@ func (t *totals) add(row sheet.Row) {
 	for i, cell := range row.Cells {
 		if column := &t.all[i+1]; cell.Text != "" && !cell.Repeated {
 			column.filled++
+			if slices.Contains(ticks, cell.Text) {
+				column.ticks++
+			}
 			if n, ok := numberIn(cell); ok && i != t.serial {
 				column.sum, column.largest, column.numbers = column.sum+n, max(column.largest, n), column.numbers+1
 			}
@@ -198,7 +207,7 @@ func (t *totals) compare(row sheet.Row, sections []section, isTotal bool) {
 		t.leading = append(t.leading[:min(len(t.leading), maxDifferences)], row)
 	case len(t.all) == 0:
 	case isTotal:
-		t.compareWith(row, t.beginnings(sections))
+		t.compareTotal(row, t.beginnings(sections))
 		t.atLastTotal = slices.Clone(t.all)
 	default:
 		t.note(row, t.compareWords(row, t.beginnings(sections)))
@@ -227,20 +236,43 @@ func (t *totals) differ(what node.Text) verdict {
 	return differed
 }
 
-// compareWith compares a row's numbers with the rows since any of some beginnings. Each number may be its column's sum,
+// compareTotal is like compareNumbers, and leaves no total unmentioned. A number under names or births counts the rows.
+func (t *totals) compareTotal(row sheet.Row, beginnings []tally) {
+	result := t.compareNumbers(row, beginnings)
+	for i, cell := range row.Cells {
+		n, ok := numberIn(cell)
+		switch column := t.all.since(nil, i); {
+		case !ok || result != notCompared || i == t.serial:
+		case t.isCountOrSum(n, beginnings):
+			result = agreed
+		case n == math.Trunc(n) && n <= float64(2*t.rows()) && (column.numbers == 0 || column.largest > 1900):
+			result = t.differInCount(row, n)
+		}
+	}
+	if t.note(row, result); result == notCompared && slices.ContainsFunc(row.Filled(), hasDigit) {
+		t.unchecked.add(row.Number)
+	}
+}
+
+// compareNumbers compares a row's numbers with the rows since any of some beginnings. Each number may be its column's sum,
 // or count its cells or the rows.
-func (t *totals) compareWith(row sheet.Row, beginnings []tally) {
+func (t *totals) compareNumbers(row sheet.Row, beginnings []tally) verdict {
 	result := t.compareWords(row, beginnings)
 	for i, cell := range row.Cells[:min(len(row.Cells), len(t.headings))] {
 		theirs, ok := numberIn(cell)
-		if !ok || t.all.since(nil, i).numbers == 0 {
+		whole := t.all.since(nil, i)
+		isTicked := whole.numbers == 0 && 2*whole.ticks > whole.filled
+		if !ok || whole.numbers == 0 && !isTicked {
 			continue
 		}
 		ours, matches := math.Inf(1), false
 		for _, from := range beginnings {
 			part := t.all.since(from, i)
+			if isTicked { // Each tick counts as one.
+				part.sum, part.numbers = float64(part.ticks), part.ticks
+			}
 			matches = matches || agrees(theirs, part.sum) || theirs == float64(part.filled) ||
-				theirs == float64(t.all.since(from, -1).filled)
+				!isTicked && theirs == float64(t.all.since(from, -1).filled)
 			if mean := part.sum / float64(part.numbers); mean > 1900 && part.largest < 2100 && theirs < 1900 {
 				part.sum = float64(part.filled) // Years of birth are counted, and not added.
 			}
@@ -258,27 +290,49 @@ func (t *totals) compareWith(row sheet.Row, beginnings []tally) {
 				row.Number, t.headings[i], showNumber(theirs), showNumber(ours)))
 		}
 	}
-	t.note(row, result)
+	return result
 }
 
-// statedCount matches "Tổng cộng: 25 người" and "Danh sách này có 25 đối tượng".
-var statedCount = regexp.MustCompile(`(?i)^[(*\s]*(?:tổng|cộng|danh sách|ấn định)[^\d,;]{0,40}?` +
-	`(\d{1,3}(?:\.\d{3})*|\d+) (?:người|đối tượng|nhân khẩu|khẩu|cán bộ|đồng chí|hồ sơ|trường hợp)`)
+// statedCount matches "Tổng cộng: 25 người", "Cộng thôn 3: 4 hộ, 13 khẩu" and "Danh sách này có 25 đối tượng". Its
+// groups are the households and the entries.
+var statedCount = regexp.MustCompile(`(?i)^[(*\s]*(?:tổng|cộng|danh sách|ấn định)(?:[^\d,;]{0,40}?|[^:,;]{0,40}: )` +
+	`(?:(\d{1,3}(?:\.\d{3})*|\d+) hộ(?:$|[\s,;./=(–-]+)(?:với |và |gồm |có )?)?` +
+	`(?:(\d{1,3}(?:\.\d{3})*|\d+) (?:người|đối tượng|nhân khẩu|khẩu|cán bộ|đồng chí|hồ sơ|trường hợp|nhiệm vụ)|$)`)
 
-// compareWords compares a count that a row states in words with the rows, or with any column's sum.
+// compareWords compares the counts that a row states in words with the rows, or with any column's sum.
 func (t *totals) compareWords(row sheet.Row, beginnings []tally) verdict {
 	m := statedCount.FindStringSubmatch(clean(strings.Join(row.Filled(), " ")))
 	if m == nil {
 		return notCompared
 	}
-	theirs, _ := numberIn(sheet.Cell{Text: m[1]})
+	households, hasHouseholds := numberIn(sheet.Cell{Text: m[1]})
+	entries, hasEntries := numberIn(sheet.Cell{Text: m[2]})
+	isRowCount := func(from tally) bool { return households == float64(t.all.since(from, -1).filled) }
+	switch {
+	case !hasEntries && !hasHouseholds:
+	case !hasEntries || t.isCountOrSum(entries, beginnings):
+		if !hasHouseholds || t.isCountOrSum(households, beginnings) { // Not every list numbers its households.
+			return agreed
+		}
+	case !hasHouseholds || !slices.ContainsFunc(beginnings, isRowCount): // Otherwise the members have no rows.
+		return t.differInCount(row, entries)
+	}
+	return notCompared
+}
+
+// isCountOrSum reports whether a number counts the rows or any column's cells, or is any column's sum.
+func (t *totals) isCountOrSum(n float64, beginnings []tally) bool {
 	for _, from := range beginnings {
 		for i := -1; i < len(t.headings); i++ {
-			if part := t.all.since(from, i); theirs == part.sum || theirs == float64(part.filled) {
-				return agreed
+			if part := t.all.since(from, i); agrees(n, part.sum) || n == float64(part.filled) {
+				return true
 			}
 		}
 	}
+	return false
+}
+
+func (t *totals) differInCount(row sheet.Row, theirs float64) verdict {
 	return t.differ(node.Textf("dòng %d ghi tổng số là %s, nhưng danh sách có %d dòng dữ liệu",
 		"row %d gives the count as %s, but the list has %d rows of data", row.Number, showNumber(theirs), t.rows()))
 }

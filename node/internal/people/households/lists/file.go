@@ -113,6 +113,9 @@ func (f *file) addTable(list *imports.SheetList, choices ListChoices) (t *table,
 	for _, text := range list.Above {
 		t.above = append(t.above, tidy(text))
 	}
+	for i := range list.Columns {
+		list.Columns[i].Joined = list.Columns[i].Joined || list.HasGivenNames(i)
+	}
 	for i, role := range proposeRoles(list.Columns) {
 		heading := cmp.Or(tidy(strings.Join(list.Columns[i].Headings, " · ")), list.Columns[i].Letter)
 		if slices.ContainsFunc(shown, func(c *ListFileColumn) bool { return c.Heading == heading }) {

@@ -210,6 +210,8 @@ func proposeRoles(columns []imports.ListColumn) []Role {
 		switch {
 		case c.Joined && (roles[i] == roleName || roles[i] == roleHead):
 			roles[i] = roleGivenName
+		case c.Joined && len(c.Headings) == 0 && hasName(roles[i-1:i]):
+			roles[i] = roleGivenName
 		case leaf(i) == "ho" && leaf(i+1) == "ten":
 			roles[i] = roleName
 		case isAboutOthers(c.Headings):

@@ -3,6 +3,7 @@ package lists
 import (
 	"fmt"
 	"os"
+	"strings"
 	"testing"
 
 	"github.com/vungxa/vungxa/node/internal/people/households"
@@ -143,4 +144,17 @@ func TestATitlesDateIsNoDateOfDeath(t *testing.T) {
 	died, when := households.DeathIn(o.resident("Lò Văn Cụ").Note)
 	testkit.Equal(t, "his death and its date", []any{died, when}, "[true ]")
 	testkit.Equal(t, "the other's status", o.resident("Lò Văn Thử").Status, households.Present)
+}
+
+func TestANameGoesOnInAColumnWithoutAHeading(t *testing.T) {
+	o := newOffice(t)
+	o.take(notedCouple("2026-11-01", "", ""))
+	const heading = "TT|Họ và tên chủ hộ||Năm sinh|Hộ nghèo|Hộ cận nghèo\n"
+	preview := o.look(list("2026-12-01", heading+"1|LÝ VĂN|ĐI|1944|x|\n2|Mua Mí|Tủa|1938||x\n|Tổng|||2|1"))
+	o.expect(preview, "new Lý Văn Đi", "unmatched Mua Mí Tủa")
+	if notes := fmt.Sprint(preview.Notes); !strings.Contains(notes, "column Hộ nghèo as 2, but") {
+		t.Errorf("the notes are %s", notes)
+	}
+	o.expect(o.look(list("2026-12-01", heading+"1|Lý Văn Đi|Nam|1944|x|\n2|Y Tủa|Nữ|1938||x")),
+		"new Lý Văn Đi", "unmatched Y Tủa")
 }
