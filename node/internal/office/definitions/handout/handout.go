@@ -50,6 +50,10 @@ var (
 		VI: "xã đã có một mục cùng tên hoặc cùng số định danh, nhưng nội dung khác",
 		EN: "the commune has a record with the same name or identity number, but other values",
 	}
+	oneSheet = node.Text{
+		VI: "mỗi lần chỉ gửi một trang tính; muốn gửi trang khác, hãy chép trang đó sang một tệp riêng rồi gửi tệp ấy",
+		EN: "one sheet is sent at a time; to send another, copy it into a file of its own and send that",
+	}
 	mayBeErased = node.Text{
 		VI: "dòng này giống một mục đã được xóa dữ liệu vĩnh viễn; chỉ gửi nếu đây là người khác",
 		EN: "the row resembles a record whose data were erased for good; send it only if it is somebody else",
@@ -188,6 +192,9 @@ func (d *division) read(ctx context.Context, pack *schema.Pack, file sheet.Opene
 		return err
 	}
 	d.Notes = slices.Concat(warningsOf(report), report.Notes, d.unreadColumns(preview))
+	if len(preview.Sheets) > 1 {
+		d.Notes = append(d.Notes, oneSheet)
+	}
 	return nil
 }
 

@@ -2,6 +2,7 @@ package handout
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 
 	"github.com/vungxa/vungxa/node/internal/testkit/listcases"
@@ -19,4 +20,12 @@ func TestUntidyLists(t *testing.T) {
 			return names, fmt.Sprint(d.Notes), err
 		},
 	})
+}
+
+func TestThePreviewSaysHowToSendAFurtherSheet(t *testing.T) {
+	const headings = "Chủ hộ|Xã|Số người"
+	file := listcases.Workbook(t, headings, "Nông Văn Mẫu|Bảo Lâm|4", "#Bổ sung", headings, "Vàng A Mẫu|Bảo Lâm|5")
+	if d, err := newFixture(t).try(houses, string(file), false); err != nil || !slices.Contains(d.Notes, oneSheet) {
+		t.Errorf("the notes are %v; %v", d.Notes, err)
+	}
 }
