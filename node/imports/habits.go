@@ -53,8 +53,8 @@ var (
 	absentByContext = cause{Doubtful, "called-absent",
 		"tên trang tính, tiêu đề hoặc đề mục cho thấy dòng này đã hủy, đã mất hoặc đã chuyển đi; hãy xem lại",
 		"the sheet's name, its title or a section says that this entry is void, has died or has left; check it"}
-	otherTable = cause{LeftOut, "other-table", "dòng này thuộc một bảng có các cột khác; hãy nhập bảng đó riêng",
-		"the row belongs to a table with other columns; import that table on its own"}
+	otherTable = cause{LeftOut, "other-table", "dòng này thuộc một bảng khác cột hoặc khác đơn vị; hãy nhập riêng",
+		"the row belongs to a table with other columns or units; import that table on its own"}
 	misplaced = cause{Doubtful, "misplaced", "giá trị này không giống loại của cột; có thể thuộc cột bên cạnh",
 		"the value doesn't look like its column's; it may belong to the next one"}
 	strayCell = cause{Doubtful, "stray-cell",

@@ -50,7 +50,7 @@ func (c Context) Absence(causes Cause) Absence {
 const (
 	diedWords  = `(?:da |bi )?(?:chet|qua doi|tu tran|tu vong)|da (?:mat|khai tu|bao tu)|nguoi mat`
 	movedWords = `(?:da )?(?:chuyen (?:di|khau|ho khau|noi khac)(?: noi khac)?|(?:cat|xoa) (?:ho )?khau|` +
-		`xoa (?:dang ky )?thuong tru|di khoi dia phuong)`
+		`xoa (?:(?:dang ky |dk )?thuong tru|dktt|hktt)|di khoi dia phuong)`
 	stoppedWords = `(?:da |bi )?(?:(?:thoi|cat|ngung|tam dung|tam ngung) (?:huong|tro cap|chi tra|che do)|` +
 		`dung (?:huong|tro cap|chi tra)|cat giam)(?: tro cap)?`
 	retiredWords = `(?:da |bi )?(?:nghi (?:huu|viec|cong tac|che do)|ve huu|thoi (?:viec|giu chuc vu|cong tac)|` +
@@ -77,7 +77,7 @@ var causes = []struct {
 		`^(?:da )?dung (?:tu|t?\d+|thang)|da dung$|het (?:han )?huong|khong con huong|cham dut`)},
 	{Retired, words(retiredWords), words(`da (?:nghi|thoi|chuyen)|^nghi(?:$| tu| t?\d+| theo)|thoi (?:giu|chuc)|` +
 		`dinh chi|dieu dong|luan chuyen|biet phai|tinh gian|cham dut|het nhiem ky|khong con (?:cong tac|lam)|` +
-		`^nguyen (?:lanh dao|can bo)|^huu tri$`)},
+		`nguyen (?:lanh dao|can bo)|(?:^|can bo )huu(?: tri)?$|het hop dong|cho (?:phe chuan|bo nhiem)`)},
 	{Void, regexp.MustCompile(`^(?:` + voidWords + `)$`), regexp.MustCompile(`^(?:(?:ds|danh sach) cu|ban nhap|cu)$`)},
 }
 
@@ -96,9 +96,14 @@ var (
 		`\b(?:moi|khac) chuyen ve\b|\bchuyen ve tu\b|\bchua (?:chuyen di|nghi huu)\b`)
 	// lookalikes are the words that would be taken for a cause without their accents. Huy and Chét are names.
 	lookalikes = regexp.MustCompile(`(?i)^huy(?: |$)|chét|m[ắặậáạ]t|c[áạ]t|dũng|đúng|dùng|thời|giám`)
+	// joined finds where the words of a sheet's name run together, as in "DSChet", "DaChet" or "Chết2025".
+	joined = regexp.MustCompile(`(\p{Ll}|DS)(\p{Lu})|(\pL\pL)(\d)`)
 )
 
-func fold(text string) string { return names.Folded(lookalikes.ReplaceAllString(clean(text), " x ")) }
+func fold(text string) string {
+	apart := joined.ReplaceAllString(clean(text), "$1$3 $2$4")
+	return names.Folded(lookalikes.ReplaceAllString(apart, " x "))
+}
 
 // Mentioned returns the causes that a note or a heading mentions, unless it plainly speaks of somebody else.
 func Mentioned(text string) (found Cause) {

@@ -1,6 +1,7 @@
 package listrows
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strconv"
@@ -8,12 +9,15 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/names"
+	"github.com/vungxa/vungxa/node/internal/base/units"
 	"github.com/vungxa/vungxa/node/sheet"
 )
 
 var (
 	unit = regexp.MustCompile(`(?i)^(?:\(.*\)|\[.*\]|(?:nghìn |ngàn |triệu |t[ỷỉ] |1[.,]?000 ?)?` +
 		`(?:đồng|vn[dđ]|đ)|dd/mm/y+|mm/dd/y+|bản|trang|người|hộ|ngày|ha|k?m[23²³]?|kg|tấn|[-–%])$`)
+	unitInText    = regexp.MustCompile(`(?i)(?:đvt|đơn vị(?: tính)?) ?: ?([^():;]+)`)
+	unitLine      = regexp.MustCompile(`(?i)^\(?(?:đvt|đơn vị tính) ?:`)
 	serialHeading = regexp.MustCompile(`^(?:stt|tt|so tt|so thu tu)$`)
 	// member matches the group of columns about one of several people in an entry.
 	member = regexp.MustCompile(`\b(?:chu ho|thanh vien|nhan khau|vo|chong|cha|me|con|nguoi|ben)\b`)
@@ -71,11 +75,55 @@ func (c *Classifier) noteHeader(row sheet.Row) {
 			return first != "" && (strings.HasPrefix(first+" ", heading+" ") || strings.HasPrefix(heading, first+" "))
 		}
 		hasHeading := slices.ContainsFunc(c.Rows, func(header sheet.Row) bool { return header.At(i).Text != "" })
-		differs = differs || heading != "" && hasHeading && !slices.ContainsFunc(c.Rows, isLike)
+		differs = differs || heading != "" && hasHeading && !slices.ContainsFunc(c.Rows, isLike) ||
+			isOtherUnit(units.In(cell.Text), cmp.Or(c.unitOf(i), c.unitAbove()))
 	}
 	if c.isUnderOtherHeadings = differs; differs {
 		c.otherHeaders.add(row.Number)
 	}
+}
+
+// noteUnitLine finds out whether a line such as "ĐVT: triệu đồng" gives the rows below it another unit than the first.
+func (c *Classifier) noteUnitLine(row sheet.Row) {
+	stated := unitInLine(row.Filled()[0])
+	c.isInOtherUnit = isOtherUnit(stated, c.unitAbove())
+	for i := range c.Headings {
+		c.isInOtherUnit = c.isInOtherUnit && c.unitOf(i) != stated
+	}
+	if c.isInOtherUnit {
+		c.otherHeaders.add(row.Number)
+	}
+}
+
+// isOtherUnit reports whether a unit changes what numbers mean. Money is in đồng unless the first table says otherwise.
+func isOtherUnit(u, first units.Unit) bool {
+	if u.Base == units.Dong && first.Base != units.Dong {
+		return u.Size != 1
+	}
+	return u.Base != "" && (u.IsArea() && first.IsArea() || u.Base == first.Base) && u.To(first) != 1
+}
+
+// unitOf returns the unit that the first header gives a column.
+func (c *Classifier) unitOf(column int) (u units.Unit) {
+	for _, header := range c.Rows {
+		u = cmp.Or(u, units.In(header.At(column).Text))
+	}
+	return u
+}
+
+// unitAbove returns the unit of a line above the first header.
+func (c *Classifier) unitAbove() (u units.Unit) {
+	for _, row := range c.Above {
+		u = cmp.Or(u, unitInLine(strings.Join(row.Filled(), " ")))
+	}
+	return u
+}
+
+func unitInLine(text string) units.Unit {
+	if m := unitInText.FindStringSubmatch(clean(text)); m != nil {
+		return units.Parse(m[1])
+	}
+	return units.Unit{}
 }
 
 // explainsColumns reports whether texts are the legend that forms have below their headings: A, B, 1, 2, or (đồng).

@@ -66,11 +66,12 @@ type Header struct {
 // Classifier tells a list's data from its frame. It must be given all rows in order, and no blank one.
 type Classifier struct {
 	Header
-	nameColumns []int
-	above       sheet.Row // the last row of data
-	previous    int       // the number of the last row
-	atFoot      bool      // a total or a signature has come, and no data since
-	signers     int       // how many cells the signatures at the foot have
+	nameColumns, birthColumns []int
+
+	above    sheet.Row // the last row of data
+	previous int       // the number of the last row
+	atFoot   bool      // a total or a signature has come, and no data since
+	signers  int       // how many cells the signatures at the foot have
 
 	top      Context   // what the sheet's name and the titles say
 	titles   []string  // the texts above the headings
@@ -78,16 +79,22 @@ type Classifier struct {
 	context  Context   // for the next row
 	under    []string  // likewise
 
-	isUnderOtherHeadings bool
-	totals               totals
+	isUnderOtherHeadings, isInOtherUnit bool
+	totals                              totals
 	// The rows that are no data; of those, the headers of other tables, and the notes that mention an absence.
 	frame, otherHeaders, telling rowNumbers
+	sumLike                      rowNumbers // the rows of data that may be totals
 }
 
 // New returns a Classifier for the rows below a header.
 func New(h Header) *Classifier {
 	c := &Classifier{Header: h, nameColumns: nameColumns(h.Headings), previous: h.Number}
 	c.totals = totals{headings: h.Headings, serial: h.Serial}
+	for i, heading := range h.Headings {
+		if birthHeading.MatchString(heading) {
+			c.birthColumns = append(c.birthColumns, i)
+		}
+	}
 	c.beginAtTheTop()
 	return c
 }
@@ -113,6 +120,9 @@ func (c *Classifier) Classify(row sheet.Row) Row {
 	isNote := kind == Foot
 	switch kind {
 	case Data:
+		if c.mayBeTotal(row) {
+			c.sumLike.add(row.Number)
+		}
 		c.totals.add(row)
 		if len(texts) == 1 && len(c.Headings) > 2 && !c.FirstIsEnough {
 			c.noteLoneCell(row)
@@ -120,6 +130,9 @@ func (c *Classifier) Classify(row sheet.Row) Row {
 		c.above = row
 	case Total, Foot:
 		c.totals.compare(row, c.sections, kind == Total)
+		if kind == Foot && len(texts) == 1 {
+			c.noteFootLine(clean(texts[0]))
+		}
 	case Section, Remark:
 		isNote = !c.beginSection(row)
 	}
@@ -141,7 +154,7 @@ func (c *Classifier) isLettered(row sheet.Row) bool {
 func (c *Classifier) kindOf(row sheet.Row, texts []string) Kind {
 	few, first := len(texts) <= 3 && len(texts) < len(c.Headings), clean(texts[0])
 	switch {
-	case isGrandTotal(first, texts[1:]):
+	case isGrandTotal(first, texts[1:]) && (c.Basic || !givenName.MatchString(first) || !c.hasOwnBirth(row)):
 		c.atFoot = true
 		return Total
 	case few && signLine.MatchString(first), !c.Basic && c.isSignature(row, texts):
@@ -150,12 +163,15 @@ func (c *Classifier) kindOf(row sheet.Row, texts []string) Kind {
 	case partTotal.MatchString(first) && len(texts) > 1 && every(texts[1:], amount.MatchString),
 		!c.Basic && c.isSubtotal(row):
 		return Total
+	case !c.Basic && len(texts) == 1 && c.totals.rows() > 0 && unitLine.MatchString(first):
+		c.noteUnitLine(row)
+		return Heading
 	case !c.Basic && c.isSection(row):
 		c.atFoot, c.signers = false, 0
 		return Section
 	case c.atFoot && !c.beginsTable(texts) && c.goesOnAtFoot(texts, few):
 		return Foot
-	case few && roman.MatchString(first) && (c.Basic || !c.hasBirth(row)):
+	case few && roman.MatchString(first) && (c.Basic || c.birthIn(row) == ""):
 		return Section
 	case c.repeatsHeader(row, texts), c.beginsTable(texts):
 		if c.noteHeader(row); !c.Basic {
@@ -172,7 +188,7 @@ func (c *Classifier) kindOf(row sheet.Row, texts []string) Kind {
 		return Remark
 	case isStruck(row):
 		return Struck
-	case c.isUnderOtherHeadings, c.Fits != nil && !c.Fits(row):
+	case c.isUnderOtherHeadings, c.isInOtherUnit, c.Fits != nil && !c.Fits(row):
 		return Shifted
 	}
 	return Data
@@ -203,16 +219,19 @@ func (c *Classifier) goesOnAtFoot(texts []string, few bool) bool {
 	return !c.Basic && c.signers > 0 && len(texts) == 1 && len(c.Headings) > 2
 }
 
-var birthHeading = regexp.MustCompile(`(?i)(?:ngày|năm) sinh`)
+var (
+	birthHeading = regexp.MustCompile(`(?i)(?:ngày|năm) sinh`)
+	birth        = regexp.MustCompile(`(?:19|20)\d\d|\d[/.-]\d\d?[/.-]\d\d`)
+)
 
-// hasBirth reports whether a row has a date or a year of birth, as a household's head with a Roman numeral does.
-func (c *Classifier) hasBirth(row sheet.Row) bool {
-	for i, heading := range c.Headings {
-		if text := row.At(i).Text; len(text) >= 4 && hasDigit(text) && birthHeading.MatchString(heading) {
-			return true
+// birthIn returns a row's date or year of birth, or "". A total or a section has none of its own.
+func (c *Classifier) birthIn(row sheet.Row) string {
+	for _, i := range c.birthColumns {
+		if text := row.At(i).Text; birth.MatchString(text) {
+			return text
 		}
 	}
-	return false
+	return ""
 }
 
 // isRemark reports whether a row is a subheading or a footnote: a lone serial number, a lone phrase in the first column

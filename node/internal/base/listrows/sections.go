@@ -1,6 +1,7 @@
 package listrows
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -18,6 +19,9 @@ type section struct {
 	before  tally     // of all rows above it
 }
 
+// outer is the level of a section without a number, whose end the following ones don't show.
+const outer = "outer"
+
 // maxHeading is how many bytes a section's heading or a title may have. A longer text is a remark.
 const maxHeading = 400
 
@@ -32,8 +36,8 @@ var (
 	// aside matches a remark about one person, which heads no rows.
 	aside = regexp.MustCompile(`(?i)^(?:[*(]|(?:ông|bà|cụ|anh|chị|cháu|hộ ông|hộ bà|ghi chú|lưu ý|chú thích|trong ` +
 		`đó)[\s:])`)
-	// figure matches a line such as "Đã chết: 3 người".
-	figure = regexp.MustCompile(`:\s*\d+\s*\pL*\.?$`)
+	// figure matches a line such as "Đã chết: 3 người" or "Số người chuyển đi 2".
+	figure = regexp.MustCompile(`(?i)(?::\s*|^số \D*)\d+\s*\pL*\.?$`)
 )
 
 // headingOf returns the text of a section's row without its number, and how it is numbered.
@@ -76,7 +80,8 @@ func (c *Classifier) isSection(row sheet.Row) bool {
 	switch {
 	case isName && place.MatchString(heading):
 		return level != "number" || len(row.Filled()) <= 2
-	case isName && group.MatchString(heading) && (isLettered || isAlone):
+	case isName && group.MatchString(heading) && (isLettered || isAlone),
+		isName && c.isLettered(row) && len(row.Filled()) == 2 && len(c.Headings) > 2:
 		return true
 	case c.FirstIsEnough && !isName, !isAlone && !isLettered, level == "" && column > c.First+1:
 		return false
@@ -133,6 +138,15 @@ func (c *Classifier) noteLoneCell(row sheet.Row) {
 	c.renewContext()
 }
 
+// noteFootLine takes in a line below a total or a signature, which may be the title of a further table.
+func (c *Classifier) noteFootLine(text string) {
+	if a := AbsenceIn(text); a.Causes != 0 && !aside.MatchString(text) && !figure.MatchString(text) {
+		a.IsPlain = false
+		c.open(section{level: outer, heading: text, absence: a})
+		c.renewContext()
+	}
+}
+
 // beginSection opens the section that a row heads. It reports whether the row is such a heading, and no aside.
 func (c *Classifier) beginSection(row sheet.Row) bool {
 	heading, level := c.headingOf(row)
@@ -151,12 +165,25 @@ func (c *Classifier) beginSection(row sheet.Row) bool {
 // open closes the section that is numbered like a new one, with those inside it, and opens the new one.
 func (c *Classifier) open(s section) {
 	if i := slices.IndexFunc(c.sections, func(other section) bool { return other.level == s.level }); i >= 0 {
+		last := c.sections[len(c.sections)-1]
 		c.closeFrom(i)
+		if c.mayEnclose(last, s) {
+			last.level, last.absence.IsPlain = cmp.Or(last.level, outer), false
+			isAlike := func(other section) bool { return other.level == last.level }
+			c.sections = append(slices.DeleteFunc(c.sections, isAlike), last)
+		}
 	} else if last := len(c.sections) - 1; last >= 0 && c.totals.all.since(c.sections[last].before, -1).filled > 0 {
 		c.sections[last].absence.IsPlain = false // It has rows of its own, so the new one may well end it.
 	}
 	s.before = slices.Clone(c.totals.all)
 	c.sections = append(c.sections, s)
+}
+
+// mayEnclose reports whether a heading such as "Đã chết" may be meant for the section that follows it at once, although
+// their numbers don't say so. It may also head nobody.
+func (c *Classifier) mayEnclose(s, next section) bool {
+	return s.absence.Causes != 0 && (s.level == "" || s.level != next.level) && !figure.MatchString(s.heading) &&
+		c.totals.all.since(s.before, -1).filled == 0
 }
 
 func (c *Classifier) closeFrom(first int) {

@@ -42,6 +42,19 @@ func (s *Summary) LeaveOut(sheet string, why node.Text) {
 		node.Textf("không đọc trang tính “%s”, vì %s", "the sheet “%s” isn't read, because %s", sheet, why))
 }
 
+// PassOver notes rows of data that an importer has taken for headings after their sheet was read.
+func (s *Summary) PassOver(sheet string, rows []int) {
+	var all rowNumbers
+	for _, row := range rows {
+		all.add(row)
+	}
+	if all.count > 0 {
+		s.Add(sheet, Summary{LeftOut: []node.Text{
+			node.Textf("không nhập dòng %s, vì là đề mục", "left out as a heading: row %s", all),
+		}})
+	}
+}
+
 // Reasons for leaving out a sheet.
 var (
 	IsHidden  = node.Text{VI: "trang này đang ẩn", EN: "it is hidden"}
@@ -81,7 +94,7 @@ func (c *Classifier) Summary() (s Summary) {
 	return s
 }
 
-// warnings names the rows that are left out although they may matter.
+// warnings names the rows that are left out although they may matter, and those that are taken in doubt.
 func (c *Classifier) warnings() (all []node.Text) {
 	var entries rowNumbers
 	for _, row := range c.Above {
@@ -97,8 +110,15 @@ func (c *Classifier) warnings() (all []node.Text) {
 	}
 	if c.otherHeaders.count > 0 {
 		all = append(all, node.Textf(
-			"dòng %s bắt đầu một bảng có các cột khác, nên không nhập bảng đó; hãy chuyển sang trang tính riêng",
-			"row %s begins a table with other columns, which isn't imported; give it its own sheet", c.otherHeaders))
+			"dòng %s bắt đầu một bảng khác cột hoặc khác đơn vị, nên không nhập; hãy chuyển sang trang tính riêng",
+			"row %s begins a table with other columns or units, which isn't imported; give it its own sheet",
+			c.otherHeaders))
+	}
+	if c.sumLike.count > 0 {
+		all = append(all, node.Textf(
+			"dòng %s không có số thứ tự và có số bằng tổng các dòng trên; nếu đó là dòng cộng, hãy xóa khỏi tệp",
+			"row %s has no serial, and has the sum of the rows above it; if it is a total, delete it from the file",
+			c.sumLike))
 	}
 	if c.telling.count > 0 {
 		all = append(all, node.Textf(

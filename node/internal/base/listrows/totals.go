@@ -21,7 +21,8 @@ var (
 	partTotal = regexp.MustCompile(`(?i)^(?:toàn (?:xã|phường|đặc khu)$|` +
 		`(?:tổng|cộng) (?:toàn|chung|trang|ngày|tuần|tháng|quý|năm)(?:[\s:]|$))`)
 	// namedTotal is a total whatever its numbers are. maybeTotal may also be an entry, and noTotal is one.
-	namedTotal = regexp.MustCompile(`(?i)^(?:tổng cộng|tiểu cộng|t\. ?cộng|tổng(?: số)?(?: tiền| kinh phí)?|cộng)` +
+	namedTotal = regexp.MustCompile(`(?i)^(?:tổng cộng|tiểu (?:cộng|kế)|t\. ?cộng|` +
+		`tổng(?: số)?(?: tiền| kinh phí)?|cộng)` +
 		`\s*(?:[:(]|$| (?:xã|phường|thôn|xóm|bản|ấp|buôn|tổ|khu|tỉnh|nhóm|mục|phần|đợt|[IVX]+|[A-H]|` +
 		`\d+)(?:[\s:.+]|$))|` +
 		`^(?:(?:cộng )?(?:mang sang|chuyển (?:sang )?trang)|(?:số )?trang trước|(?:tong )?cong (?:xa|thon|phuong) )|` +
@@ -29,10 +30,11 @@ var (
 	maybeTotal = regexp.MustCompile(`(?i)^(?:tổng|cộng|tiểu cộng|toàn (?:xã|phường|thôn))(?:[\s:]|$)|` +
 		`^(?:tc|lũy kế|luỹ kế)$| total$`)
 	meanLine = regexp.MustCompile(`(?i)^(?:bình quân|trung bình)$`)
-	noTotal  = regexp.MustCompile(`(?i)^(?:tổng (?:công ty|cty|cục|đội|đài|kho|kết|vệ sinh)|cộng (?:đồng|tác|hòa|` +
-		`hoà)|` +
-		`\S+ (?:văn|thị))(?: |$)`)
-	amount = regexp.MustCompile(`^(?:[-xX]|[=#].*|-?[\d.,]+[^/-]{0,12})$`)
+	noTotal  = regexp.MustCompile(`(?i)^(?:tổng (?:công ty|cty|cục|đội|đài|kho|kết|vệ sinh|hợp \S+)|` +
+		`cộng (?:đồng|tác|hòa|hoà)|\S+ (?:văn|thị))(?: |$)`)
+	// givenName matches the words for a total that are also people's names.
+	givenName = regexp.MustCompile(`^(?:Tổng|Cộng)$`)
+	amount    = regexp.MustCompile(`^(?:[-xX]|[=#].*|-?[\d.,]+[^/-]{0,12})$`)
 )
 
 func isGrandTotal(first string, others []string) bool {
@@ -55,14 +57,42 @@ func (c *Classifier) isSubtotal(row sheet.Row) bool {
 		return c.lacksWordsOfAnEntry(row) && addsUp()
 	}
 	text, _ := splitMark(clean(row.At(column).Text))
+	isNumbered := c.Serial >= 0 && !lacksSerial
 	switch {
+	case givenName.MatchString(text):
+		isEntry := c.hasOwnBirth(row) || isNumbered && c.isWhole(row, column) && !c.totals.addsUp(row, c.sections)
+		return !isEntry
 	case namedTotal.MatchString(text), lacksSerial && (totalLine.MatchString(text) || meanLine.MatchString(text)):
 		return true
 	case !maybeTotal.MatchString(text) || noTotal.MatchString(text):
 		return c.namesGroupAbove(text, column) && addsUp()
+	case c.hasOwnBirth(row):
+		return false
+	case isNumbered && !c.lacksWordsOfAnEntry(row):
+		return c.namesGroupAbove(text, column) && c.totals.addsUp(row, c.sections)
 	}
-	return c.isNameColumn(column) || c.totals.addsUp(row, c.sections) ||
+	return c.isNameColumn(column) && !c.isWhole(row, column) || c.totals.addsUp(row, c.sections) ||
 		lacksSerial && c.above.At(c.Serial).Text != "" && len(row.Filled()) > 1
+}
+
+// hasOwnBirth reports whether a row has a birth that wasn't filled down from the row above.
+func (c *Classifier) hasOwnBirth(row sheet.Row) bool {
+	born := c.birthIn(row)
+	return born != "" && born != c.birthIn(c.above)
+}
+
+// isWhole reports whether a row has words beside its label, wherever the last row of data has.
+func (c *Classifier) isWhole(row sheet.Row, label int) bool {
+	isWords := func(cell sheet.Cell) bool {
+		return cell.Text != "" && cell.Text != row.At(label).Text && !amount.MatchString(cell.Text)
+	}
+	return slices.ContainsFunc(row.Cells, isWords) && !c.lacksWordsOfAnEntry(row)
+}
+
+// mayBeTotal reports whether a row of data interrupts the serial numbers, and has the sum of the rows above it.
+func (c *Classifier) mayBeTotal(row sheet.Row) bool {
+	return c.Serial >= 0 && row.At(c.Serial).Text == "" && c.above.At(c.Serial).Text != "" && !c.hasOwnBirth(row) &&
+		c.totals.addsUp(row, c.sections)
 }
 
 // lacksWordsOfAnEntry reports whether a row has nothing, or only a count, where the last row of data has words.

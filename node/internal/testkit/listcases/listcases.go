@@ -89,6 +89,13 @@ func Run(t *testing.T, im Importer) {
 			t.Errorf("it takes %q, and says %q, %v", names, said, err)
 		}
 	})
+	t.Run("a table in another unit", func(t *testing.T) {
+		names, said, err := im.Read(t, Workbook(t, header, entry(1), header+" (triệu đồng)", entry(2)))
+		if slices.Contains(names, people[1]) || (err != nil) != im.RefusesBadRows ||
+			err == nil && !strings.Contains(said, "row 3 begins a table") {
+			t.Errorf("it takes %q, and says %q, %v", names, said, err)
+		}
+	})
 	for name, rows := range map[string][]string{
 		"halves side by side": {header + "|" + header, entry(1) + "|" + entry(2)},
 		"unequal halves":      {header + "||TT|" + im.Headings + "|Ghi chú", entry(1) + "||" + entry(2)},

@@ -103,8 +103,8 @@ var headingRules = []headingRule{
 	rule(roleBorn, `\b(ngay|nam) sinh\b|^sinh (ngay|nam)\b|^(ns|ntns)\b`, "ngay thang nam tuoi dd mm yyyy duong lich"),
 	rule(roleDied, `\b(`+deathWords+`)\b|^(da|ngay|nam|thang|(ngay )?thang nam|thoi (gian|diem)) mat\b`,
 		"da ngay thang nam thoi gian diem mat"),
-	rule(roleLeft, `\b(chuyen (di|khau|noi khac)|(cat|xoa) (ho )?khau|xoa (dang ky )?thuong tru|di khoi)\b|^(ngay|da) `+
-		`(di|chuyen)$`, "da ngay thang nam thoi gian diem noi khac den dia phuong"),
+	rule(roleLeft, `\b(chuyen (di|khau|noi khac)|(cat|xoa) (ho )?khau|xoa ((dang ky |dk )?thuong tru|dktt|hktt)|`+
+		`di khoi)\b|^(ngay|da) (di|chuyen)$`, "da ngay thang nam thoi gian diem noi khac den dia phuong"),
 	rule(roleStopped, `\b((thoi|cat|dung|ngung) (huong|tro cap|chi tra)|tam (dung|ngung)|cat giam)\b|`+
 		`^(ngay|thang|da) (cat|dung|ngung)$`, "da ngay thoi gian diem tu "+payWords),
 	rule(roleSex, `^(gioi( tinh)?|gt|nam nu)\b`, "nam nu la"),

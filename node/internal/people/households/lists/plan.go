@@ -254,7 +254,8 @@ func (p *planner) refuseErased(r *row) {
 // plan fills in the preview and the saves.
 func (p *planner) plan() (err error) {
 	p.sum = sha256.New()
-	if p.families, p.preview.Problem = p.readFamilies(); p.preview.Problem != nil {
+	p.families, p.preview.Problem = p.readFamilies()
+	if p.preview.Account = p.summary.Notes(); p.preview.Problem != nil { // Reading has found further headings.
 		return nil
 	}
 	if p.preview.Problem = p.checkWords(); len(p.words) > maxWords {

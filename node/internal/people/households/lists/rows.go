@@ -151,8 +151,12 @@ func (rd *reader) readRows(t *table) (rows []*row) {
 	current := rd.firstSection(t)
 	previous := current
 	sexHasZero := slices.ContainsFunc(t.rows, func(raw rawRow) bool { return t.text(raw, roleSex) == "0" })
+	var headings []int
 	for _, raw := range t.rows {
 		if rd.readHeading(t, raw, &current) {
+			if !raw.kind.IsFrame() {
+				headings = append(headings, raw.number)
+			}
 			continue
 		}
 		r := &row{sheet: t.sheet, line: raw.number, position: raw.position, hamletAbove: current.hamlet}
@@ -168,6 +172,7 @@ func (rd *reader) readRows(t *table) (rows []*row) {
 		}
 		rows = append(rows, r)
 	}
+	rd.summary.PassOver(t.sheet, headings)
 	return rows
 }
 
@@ -241,8 +246,14 @@ func (rd *reader) groupWord(t *table, raw rawRow) string {
 func (rd *reader) readPayment(t *table, raw rawRow, r *row) {
 	var fault *node.Text
 	r.payeeNumber = short(t.text(raw, rolePayeeNumber))
-	r.amount, fault = readAmount(withUnit(t.cell(raw, roleAmount), t.moneyUnit))
+	written := t.cell(raw, roleAmount)
+	amount := withUnit(written, t.moneyUnit)
+	r.amount, fault = readAmount(amount)
 	r.remark(fault)
+	if r.amount > 0 && t.moneyUnit > 1 && amount == written.Text {
+		r.remark(new(node.Textf("“%s” được hiểu là đồng, dù danh sách ghi đơn vị lớn hơn.",
+			"“%s” is taken as đồng, although the list has a larger unit.", short(amount))))
+	}
 	r.from, fault = readMonth(t.cell(raw, roleFrom), &rd.days, rd.today)
 	r.remark(fault)
 	r.until, fault = readMonth(t.cell(raw, roleUntil), &rd.days, rd.today)

@@ -86,10 +86,11 @@ func TestHouseholdsAreFoundByRelationsWhereSerialsStopOrTheHeadingIsShort(t *tes
 
 func TestAPaymentListsUnitIsApplied(t *testing.T) {
 	o := newOffice(t)
-	o.take(list("2026-12-01", `Họ và tên|Năm sinh|Loại trợ cấp|Số tiền (nghìn đồng)
+	preview := o.take(list("2026-12-01", `Họ và tên|Năm sinh|Loại trợ cấp|Số tiền (nghìn đồng)
 Lò Văn Một|1940|Trợ cấp hưu trí xã hội|500
 Lò Văn Hai|1941|Trợ cấp hưu trí xã hội|1.250
 Lò Văn Ba|1942|Trợ cấp hưu trí xã hội|750.000`))
+	o.expect(preview, "new Lò Văn Một", "new Lò Văn Hai", "new Lò Văn Ba", "noted Lò Văn Ba")
 	amounts := map[string]int64{}
 	for _, p := range o.payments() {
 		amounts[p.Name] = p.Amount
@@ -157,4 +158,16 @@ func TestANameGoesOnInAColumnWithoutAHeading(t *testing.T) {
 	}
 	o.expect(o.look(list("2026-12-01", heading+"1|Lý Văn Đi|Nam|1944|x|\n2|Y Tủa|Nữ|1938||x")),
 		"new Lý Văn Đi", "unmatched Y Tủa")
+}
+
+func TestARemovedRegistrationWaitsAndABareHamletIsAccountedFor(t *testing.T) {
+	o := newOffice(t)
+	preview := o.look(list("2026-12-01", `STT|Họ và tên|Năm sinh|Quan hệ|Ngày xóa ĐKTT
+|Nà Ca|||
+1|Lò Văn Một|1950|Chủ hộ|
+2|Lò Văn Hai|1975|Con|01/02/2026`))
+	o.expect(preview, "new Lò Văn Một", "doubtful Lò Văn Hai")
+	if account := fmt.Sprint(preview.Account); !strings.Contains(account, "left out as a heading: row 2") {
+		t.Errorf("the account is %s", account)
+	}
 }
