@@ -173,7 +173,7 @@ func (l layout) entryOf(classified listrows.Row, pack *schema.Pack, index *commu
 	if e.hasCommune {
 		e.commune = index.InRow(row, l.commune)
 	}
-	if e.doubt = l.doubtAbout(classified, e.notes); e.doubt == (node.Text{}) {
+	if e.doubt = l.doubtAbout(classified, e.notes); e.doubt == (node.Text{}) && !classified.Kind.IsFrame() {
 		e.roles = proposeRoles(pack, join(row, l.role, ", "), e.post, join(row, l.department, ", "),
 			append([]string{l.sheet}, classified.Under...))
 	}

@@ -71,8 +71,16 @@ func TestOnlyTheCommitteesPresentChairsAreLeaders(t *testing.T) {
 		header + ";Ghi chú" + chair + ";Kiêm bí thư\n2;Ma Văn Hai;PCT UBND;Nghỉ theo NĐ 178\n3;Ma Văn Ba;PCT " +
 			"UBND;Luân chuyển",
 		header + chair + "\nII;Nghỉ theo Nghị định 178;\n2;Ma Văn Hai;Chủ tịch UBND",
+		header + chair + "\nII;Cán bộ hưu trí;\n2;Ma Văn Hai;Chủ tịch UBND",
+		header + chair + "\nII;Các tổ chức chính trị - xã hội;\n2;Ma Văn Hai;Chủ tịch",
+		header + chair + "\n2;Ma Văn Hai;Chủ tịch UBND nhiệm kỳ 2016-2021",
+		header + ";Ghi chú" + chair + ";\n2;Ma Văn Hai;PCT UBND;hưu\n3;Ma Văn Ba;PCT UBND;Chờ phê chuẩn" +
+			"\n4;Ma Văn Tư;Văn thư;Hết hợp đồng",
 	} {
 		testkit.Equal(t, file, ticked(o.preview(file+"\n")), "[Lò Văn Thử[lanh-dao]]")
+	}
+	for _, title := range []string{"DANH SÁCH QUY HOẠCH CÁN BỘ", "DANH SÁCH NGUYÊN LÃNH ĐẠO XÃ"} {
+		testkit.Equal(t, title, ticked(o.preview(title+";;\n"+header+chair+"\n")), "[]")
 	}
 	testkit.Equal(t, "by former posts", ticked(o.preview(header+" trước sắp xếp"+chair+"\n")), "[]")
 }
