@@ -113,7 +113,7 @@ func (s *Service) match(
 		}
 	}
 	m.pair(known, byContent, nil)
-	m.pair(known, byTitle, func(row item, r *matchedRecord) bool { return row.content.isWithin(r.content) })
+	m.pairWithFewerValues()
 	m.pair(similar, func(it item) string { return it.number }, nil)
 	m.pair(similar, byTitle, nil)
 	m.pairErased()
@@ -130,6 +130,36 @@ func (s *Service) match(
 func (m *matching) pair(v verdict, key func(item) string, fits func(item, *matchedRecord) bool) {
 	m.each(key, fits, func(row *matchedRow) bool { return row.verdict == missing },
 		func(row *matchedRow, _ *matchedRecord) { row.verdict = v })
+}
+
+// pairWithFewerValues recognises the rows of a list that has lost a column. Many records may share a title, so a row is
+// compared only with those that have its rarest value.
+func (m *matching) pairWithFewerValues() {
+	having := map[[2]string][]*matchedRecord{}
+	for _, r := range m.records {
+		for name, value := range r.content {
+			if key := [2]string{name, value}; !r.paired {
+				having[key] = append(having[key], r)
+			}
+		}
+	}
+	for _, row := range m.rows {
+		if row.verdict != missing || row.title == "" {
+			continue
+		}
+		var rarest [2]string
+		for _, name := range slices.Sorted(maps.Keys(row.content)) {
+			if key := [2]string{name, row.content[name]}; rarest[0] == "" || len(having[key]) < len(having[rarest]) {
+				rarest = key
+			}
+		}
+		all := having[rarest]
+		fits := func(r *matchedRecord) bool { return !r.paired && row.content.isWithin(r.content) }
+		if i := slices.IndexFunc(all, fits); i >= 0 {
+			all[i].paired, row.verdict = true, known
+			all[i], having[rarest] = all[0], all[1:]
+		}
+	}
 }
 
 // pairErased holds back the rows that agree with what is left of an erased record, so that nobody returns unseen.

@@ -95,3 +95,10 @@ func TestARowThatFitsAnErasedRecordWaits(t *testing.T) {
 	m := testkit.Must(f.match(c, testkit.CommuneScope, d.rows[baoLam], []engine.HandoutRecord{{Held: held}}))
 	testkit.Equal(t, "verdicts", []verdict{m.rows[0].verdict, m.rows[1].verdict}, []verdict{missing, erased})
 }
+
+func TestNamesakesAreRecognisedOneByOneInAListThatHasLostAColumn(t *testing.T) {
+	f := newFixture(t)
+	f.send("Xã,Chủ hộ,Thôn,Số người\nBảo Lâm,Vàng A Mẫu,Nà Pồng,4\nBảo Lâm,Vàng A Mẫu,Nà Ca,5\n")
+	d := f.send("Xã,Chủ hộ,Số người\nBảo Lâm,Vàng A Mẫu,6\nBảo Lâm,Vàng A Mẫu,5\nBảo Lâm,Vàng A Mẫu,4\n")
+	testkit.Equal(t, "shares", d.Communes, "[{01290 Xã Bảo Lâm 1 2 0}]")
+}

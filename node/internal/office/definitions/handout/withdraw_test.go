@@ -85,6 +85,21 @@ func TestARowStaysIfItsEditArrivesAfterItWasTakenBack(t *testing.T) {
 	}
 }
 
+func TestOfTheRowsThatAnOfficeHasImportedMeanwhileTheEditedOnesStay(t *testing.T) {
+	f := newFixture(t)
+	office := f.world.Box(baoLam)
+	f.importAt(office, baoLam, houses, twoHouses)
+	office.Edit(houses, recordOf(office, "Nông Văn Mẫu"), map[string]any{people: int64(9)})
+	f.send(twoHouses)
+	f.withdraw(0)
+	f.world.Sync(f.province, office)
+	f.keepEditedAt(f.province)
+	f.world.Sync(f.province, office)
+	for _, n := range []*testkit.Node{f.province, office} {
+		testkit.Equal(t, "records", owners(n), "[Nông Văn Mẫu 9]")
+	}
+}
+
 func TestARowThatAnOfficeHasDeletedStaysDeleted(t *testing.T) {
 	f := newFixture(t)
 	office, laptop := f.handOutTo(twoHouses), f.world.Box(baoLam)
