@@ -75,8 +75,11 @@ func (c *Classifier) noteHeader(row sheet.Row) {
 			return first != "" && (strings.HasPrefix(first+" ", heading+" ") || strings.HasPrefix(heading, first+" "))
 		}
 		hasHeading := slices.ContainsFunc(c.Rows, func(header sheet.Row) bool { return header.At(i).Text != "" })
-		differs = differs || heading != "" && hasHeading && !slices.ContainsFunc(c.Rows, isLike) ||
-			isOtherUnit(units.In(cell.Text), cmp.Or(c.unitOf(i), c.unitAbove()))
+		isSame := slices.ContainsFunc(c.Rows, func(header sheet.Row) bool { return header.At(i).Text == cell.Text })
+		if heading != "" && hasHeading && !isSame {
+			differs = differs || !slices.ContainsFunc(c.Rows, isLike) ||
+				isOtherUnit(units.In(cell.Text), cmp.Or(c.unitOf(i), c.unitAbove()))
+		}
 	}
 	if c.isUnderOtherHeadings = differs; differs {
 		c.otherHeaders.add(row.Number)
@@ -114,7 +117,10 @@ func (c *Classifier) unitOf(column int) (u units.Unit) {
 // unitAbove returns the unit of a line above the first header.
 func (c *Classifier) unitAbove() (u units.Unit) {
 	for _, row := range c.Above {
-		u = cmp.Or(u, unitInLine(strings.Join(row.Filled(), " ")))
+		texts := row.Filled()
+		for _, text := range append(texts, strings.Join(texts, " ")) { // The unit may have a cell of its own.
+			u = cmp.Or(u, unitInLine(text))
+		}
 	}
 	return u
 }

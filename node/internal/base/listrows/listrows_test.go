@@ -80,6 +80,8 @@ func TestRowsAreToldApart(t *testing.T) {
 		{"a section with nobody", people, "I|Đã chết\nII|Thôn Hạ\n1|An|X|1\nĐã chết: 0\n|Thôn Đông\n1|Bé|Y|1",
 			"CC.CC."},
 		{"a title and its period", people, "1|An|X|1\nNHÂN KHẨU ĐÃ CHẾT\nNăm 2026\n" + people + "\n1|Bé|Y|1", ".CRHu"},
+		{"a unit beside the form's number", "ĐVT: nghìn đồng|Mẫu 01\n" + people, "1|An|X|1\nĐVT: nghìn đồng\n1|Bé|Y|1",
+			".H."},
 		{"the same unit again", "ĐVT: nghìn đồng\n" + people,
 			"1|An|X|1\n|||ĐVT: 1.000 đồng\n" + people + " (nghìn đồng)\n1|Bé|Y|1", ".HH."},
 		{"a mean", people, twoRows + "|Bình quân||5,5", "..T"},
