@@ -5,11 +5,14 @@ import { useEffect, useRef, useState, type MouseEvent, type ReactNode } from 're
 import { useWords } from '../i18n'
 import { Loaded } from '../ui/Page'
 import css from './manual.module.css'
-import { Markdown } from './Markdown'
 import type * as Pages from './pages'
 
+/** Loads the manual's pages, with the library that draws them. */
+export const usePages = () =>
+  useQuery({ queryKey: ['manual'], queryFn: () => import('./pages'), structuralSharing: false })
+
 export function Manual({ topic }: { topic: string }) {
-  const query = useQuery({ queryKey: ['manual'], queryFn: () => import('./pages'), structuralSharing: false })
+  const query = usePages()
   return <Loaded query={query}>{(pages) => <Reader pages={pages} topic={topic} />}</Loaded>
 }
 
@@ -37,7 +40,7 @@ function Reader({ pages, topic }: { pages: typeof Pages; topic: string }) {
   return (
     <>
       <article ref={article} className={css.manual} lang={/\.vi\.md$|\/papers\//.test(place.path) ? 'vi' : 'en'}>
-        <Markdown key={place.path} blocks={pages.blocksOf(place.path)} link={link} />
+        <pages.Markdown key={place.path} text={pages.textOf(place.path)} link={link} />
       </article>
       <Group gap="xs">
         <Button variant="default" disabled={visited.length === 0} onClick={() => setVisited(visited.slice(0, -1))}>

@@ -1,54 +1,47 @@
 // Draws Markdown as elements, never as HTML. Its headings stand one level below the title of the page or dialog.
+// Pictures and comments are left out. Reach it through pages.ts, so that the library loads only on request.
+import { compiler, parser, RuleType, type MarkdownToJSX } from 'markdown-to-jsx/react'
 import { createElement, Fragment, type ReactNode } from 'react'
-import type { Block } from './blocks'
 
 type DrawLink = (target: string, text: ReactNode) => ReactNode
 
 const onlyText: DrawLink = (_, text) => text
 
-export function Markdown({ blocks, link = onlyText }: { blocks: Block[]; link?: DrawLink }) {
-  return blocks.map((block, i) => <Fragment key={i}>{drawBlock(block, link)}</Fragment>)
+const syntax = {
+  disableAutoLink: true,
+  disableParsingRawHTML: true,
+  forceBlock: true,
+  // The anchor is the one that GitHub gives a heading. The library's own would drop Vietnamese letters.
+  slugify: (heading: string) =>
+    heading
+      .toLowerCase()
+      .replace(/[^\p{L}\p{M}\p{N}_ -]/gu, '')
+      .replaceAll(' ', '-'),
 }
 
-function drawBlock(block: Block, link: DrawLink): ReactNode {
-  switch (block.kind) {
-    case 'heading':
-      return createElement(`h${block.level + 1}`, { 'data-anchor': block.anchor, tabIndex: -1 }, block.text)
-    case 'paragraph':
-      return <p>{inline(block.text, link)}</p>
-    case 'code':
-      return <pre>{block.text}</pre>
-    case 'list': {
-      const items = block.items.map((item, i) => (
-        <li key={i}>
-          <Markdown blocks={item} link={link} />
-        </li>
-      ))
-      return block.ordered ? <ol>{items}</ol> : <ul>{items}</ul>
+/** The anchors of a text's headings, in order. */
+export const anchorsIn = (text: string) =>
+  parser(text, syntax).flatMap((node) => (node.type === RuleType.heading ? [node.id] : []))
+
+export function Markdown({ text, link = onlyText }: { text: string; link?: DrawLink }) {
+  const renderRule: MarkdownToJSX.Options['renderRule'] = (next, node, draw, state) => {
+    const { key } = state
+    if (isLeftOut(node)) return null
+    if (node.type === RuleType.heading) {
+      const props = { key, 'data-anchor': node.id, tabIndex: -1 }
+      return createElement(`h${Math.min(node.level + 1, 6)}`, props, draw(node.children, state))
     }
-    case 'table': {
-      const [head, ...body] = block.rows.map((cells, row) => (
-        <tr key={row}>
-          {cells.map((cell, key) => createElement(row === 0 ? 'th' : 'td', { key }, inline(cell, link)))}
-        </tr>
-      ))
-      return (
-        <table>
-          <thead>{head}</thead>
-          <tbody>{body}</tbody>
-        </table>
-      )
+    if (node.type === RuleType.link) {
+      return <Fragment key={key}>{link(node.target ?? '', draw(node.children, state))}</Fragment>
     }
+    return next()
   }
+  return compiler(text, { ...syntax, renderRule, wrapper: Fragment })
 }
 
-function inline(text: string, link: DrawLink): ReactNode {
-  return text.split(/(`.+?`|\*\*.+?\*\*|\*\S.*?\*|\[[^\]]+\]\([^)]+\))/).map((part, i) => {
-    if (i % 2 === 0) return part
-    if (part.startsWith('`')) return <code key={i}>{part.slice(1, -1)}</code>
-    if (part.startsWith('**')) return <b key={i}>{inline(part.slice(2, -2), link)}</b>
-    if (part.startsWith('*')) return <em key={i}>{part.slice(1, -1)}</em>
-    const [words = '', target = ''] = part.slice(1, -1).split('](')
-    return <Fragment key={i}>{link(target, inline(words, link))}</Fragment>
-  })
+/** Reports whether a node is a picture, or a paragraph that is only pictures or a comment. */
+function isLeftOut(node: MarkdownToJSX.ASTNode): boolean {
+  if (node.type !== RuleType.paragraph) return node.type === RuleType.image
+  const [first] = node.children // Since HTML isn't parsed, a comment arrives as text.
+  return node.children.every(isLeftOut) || (first?.type === RuleType.text && first.text.startsWith('<!--'))
 }

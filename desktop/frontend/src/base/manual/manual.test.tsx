@@ -3,27 +3,35 @@ import userEvent from '@testing-library/user-event'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { describe, expect, it } from 'vitest'
 import { draw } from '../../testkit/render'
-import { parseBlocks } from './blocks'
 import { Manual } from './Manual'
-import { Markdown } from './Markdown'
-import { anchorsOf, blocksOf, follow, type Place } from './pages'
+import { anchorsIn, Markdown } from './Markdown'
+import { anchorsOf, follow, textOf, type Place } from './pages'
 
 describe('Markdown', () => {
   it.each([
-    ['One\r\n*long\r\nlabel*.', '<p>One <em>long label</em>.</p>'],
-    ['**See [`a`](b.md).** `*x*`', '<p><b>See <code>a</code>.</b> <code>*x*</code></p>'],
+    ['One\r\n*long\r\nlabel*.', '<p>One\n<em>long\nlabel</em>.</p>'],
+    ['**See [`a`](b.md).** `*x*`', '<p><strong>See <code>a</code>.</strong> <code>*x*</code></p>'],
     ['<img src=x> 2 * 3', '<p>&lt;img src=x&gt; 2 * 3</p>'],
+    ['<div>\n<script>a</script>\n</div>', '<p>&lt;div&gt;\n&lt;script&gt;a&lt;/script&gt;\n&lt;/div&gt;</p>'],
+    ['Open http://127.0.0.1:8700 now', '<p>Open http://127.0.0.1:8700 now</p>'],
     ['![A picture](a.png)\n\n<!-- a mark -->', ''],
-    ['Within\n20. Then', '<p>Within 20. Then</p>'],
-    ['Two:\n- a\n  b\n- c', '<p>Two:</p><ul><li><p>a b</p></li><li><p>c</p></li></ul>'],
-    ['1. a\n\n   ```\n   # b\n   ```\n\n2. c', '<ol><li><p>a</p><pre># b</pre></li><li><p>c</p></li></ol>'],
-    ['```\nnever closed', '<pre>never closed</pre>'],
+    ['Press ![a button](a.png)it.', '<p>Press it.</p>'],
+    ['Within\n20. Then', '<p>Within\n20. Then</p>'],
+    ['Two:\n- a\n- b', '<p>Two:</p><ul><li>a</li><li>b</li></ul>'],
     ['## Khóa, của hộp', '<h3 data-anchor="khóa-của-hộp" tabindex="-1">Khóa, của hộp</h3>'],
     [
       '| a |\n|---|\n| b \\| c |',
       '<table><thead><tr><th>a</th></tr></thead><tbody><tr><td>b | c</td></tr></tbody></table>',
     ],
-  ])('draws %j', (text, html) => expect(renderToStaticMarkup(<Markdown blocks={parseBlocks(text)} />)).toBe(html))
+  ])('draws %j', (text, html) => expect(renderToStaticMarkup(<Markdown text={text} />)).toBe(html))
+
+  it('gives each heading an anchor of its own, as GitHub does, and finds none in code', () => {
+    const text = '# Sao lưu\n\n```\n# no\n```\n\n## The `new` command\n\n## Sao lưu'
+    const anchors = ['sao-lưu', 'the-new-command', 'sao-lưu-1']
+    expect(anchorsIn(text)).toEqual(anchors)
+    const headings = render(<Markdown text={text} />).container.querySelectorAll<HTMLElement>('[data-anchor]')
+    expect([...headings].map(({ dataset }) => dataset.anchor)).toEqual(anchors)
+  })
 })
 
 describe('the pages of the manual', () => {
@@ -32,7 +40,7 @@ describe('the pages of the manual', () => {
   function read(path: string) {
     const links: (Place | null)[] = []
     const { container } = render(
-      <Markdown blocks={blocksOf(path)} link={(target) => void links.push(follow(path, target))} />,
+      <Markdown text={textOf(path)} link={(target) => void links.push(follow(path, target))} />,
     )
     for (const code of container.querySelectorAll('code, pre')) code.textContent = ''
     return { prose: container.textContent, links: links.filter((place) => place !== null) }

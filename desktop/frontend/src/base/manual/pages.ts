@@ -1,6 +1,8 @@
 // The manual's text, straight from the repository's docs. Import it dynamically, so that it loads only on request.
 import type { Language } from '../i18n'
-import { parseBlocks, type Block } from './blocks'
+import { anchorsIn } from './Markdown'
+
+export { Markdown } from './Markdown'
 
 const root = '../../../../..'
 const files = import.meta.glob<string>(
@@ -11,10 +13,9 @@ const files = import.meta.glob<string>(
 /** A page by its path in the repository, such as /docs/README.md, and a heading's anchor or '' for its top. */
 export type Place = { path: string; anchor: string }
 
-export const blocksOf = (path: string): Block[] => parseBlocks(files[root + path] ?? '')
+export const textOf = (path: string) => files[root + path] ?? ''
 
-export const anchorsOf = (path: string) =>
-  blocksOf(path).flatMap((block) => (block.kind === 'heading' ? [block.anchor] : []))
+export const anchorsOf = (path: string) => anchorsIn(textOf(path))
 
 /** Where a link on a page leads, or null if that isn't in the program. */
 export function follow(from: string, target: string): Place | null {

@@ -1,19 +1,15 @@
 // The three one-page papers of deploy/papers, to read and to print. They are in Vietnamese alone.
 import { Button } from '@mantine/core'
 import { useState } from 'react'
-import officer from '../../../../../deploy/papers/can-bo.md?raw'
-import helper from '../../../../../deploy/papers/nguoi-ho-tro.md?raw'
-import province from '../../../../../deploy/papers/quan-tri-tinh.md?raw'
 import { useWords } from '../../base/i18n'
 import { Switch } from '../../feature/list/ViewBar'
 import { Page } from '../../base/ui/Page'
 import { OnPaper } from '../../base/ui/Paper'
-import { parseBlocks } from '../../base/manual/blocks'
-import { Markdown } from '../../base/manual/Markdown'
+import { usePages } from '../../base/manual/Manual'
 import css from './papers.module.css'
 import { useSeat } from '../../base/api/seat'
 
-const papers = { officer, helper, province }
+const papers = { officer: 'can-bo', helper: 'nguoi-ho-tro', province: 'quan-tri-tinh' }
 type Reader = keyof typeof papers
 
 export function PapersPage() {
@@ -21,11 +17,7 @@ export function PapersPage() {
   const seat = useSeat()
   const [chosen, choose] = useState<Reader | null>(null)
   const reader = chosen ?? (seat === 'province' ? 'province' : 'officer')
-  const paper = (
-    <article lang="vi" className={css.paper}>
-      <Markdown blocks={parseBlocks(papers[reader])} />
-    </article>
-  )
+  const query = usePages()
   const actions = (
     <>
       <Switch
@@ -35,13 +27,26 @@ export function PapersPage() {
         words={(one) => t(`papers.${one}`)}
         choose={choose}
       />
-      <Button onClick={() => window.print()}>{t('papers.print')}</Button>
+      <Button disabled={query.data === undefined} onClick={() => window.print()}>
+        {t('papers.print')}
+      </Button>
     </>
   )
   return (
-    <Page title={t('papers.title')} actions={actions} width="narrow">
-      {paper}
-      <OnPaper>{paper}</OnPaper>
+    <Page title={t('papers.title')} actions={actions} width="narrow" query={query}>
+      {({ Markdown, textOf }) => {
+        const paper = (
+          <article lang="vi" className={css.paper}>
+            <Markdown text={textOf(`/deploy/papers/${papers[reader]}.md`)} />
+          </article>
+        )
+        return (
+          <>
+            {paper}
+            <OnPaper>{paper}</OnPaper>
+          </>
+        )
+      }}
     </Page>
   )
 }
