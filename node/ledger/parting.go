@@ -65,18 +65,22 @@ func (led *Ledger) Leaves(s *wire.Segment) (p *Parting, err error) {
 		if at >= l.Head.Seq {
 			return nil
 		}
+		err = tx.Logs(func(l store.Log) error {
+			if l.Dropped.Seq > 0 {
+				return reconcile.Refuse(reconcile.Fork, "log %v: this node has compacted what records would be made anew of", s.Log)
+			}
+			return nil
+		})
+		if err != nil {
+			return err
+		}
 		first, err := tx.HashAt(l, at+1)
 		if err != nil {
 			return err
 		}
 		is := partingOf(s.Log, at, first)
 		p = &is
-		return tx.Logs(func(l store.Log) error {
-			if l.Dropped.Seq > 0 {
-				return reconcile.Refuse(reconcile.Fork, "log %v: this node has compacted what records would be made anew of", s.Log)
-			}
-			return nil
-		})
+		return nil
 	})
 	return p, err
 }
