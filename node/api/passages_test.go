@@ -15,7 +15,8 @@ func TestASearchShowsThePassageOrSaysThatTheFileIsUnread(t *testing.T) {
 	b := o.signIn("clerk")
 	save := func(subject string) crdt.RecordID {
 		values := map[string]any{
-			"TrichYeu": subject, "NoiDungTep": "ve ho tich xa", "TepDaDoc": []string{"a"}, "NgayDen": o.Now().UnixMilli(),
+			"TrichYeu": subject, "NoiDungTep": "ve ho tich xa", "TepDaDoc": []string{"a"},
+			"NgayDen": o.Now().UnixMilli(),
 		}
 		return testkit.Must(o.engine.Save(t.Context(), engine.Save{
 			Officer: "lan", Class: crdt.ClassBulk, Keeper: schema.KeeperReading,

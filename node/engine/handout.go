@@ -201,7 +201,8 @@ func (e *Engine) EditedAfterWithdrawal(ctx context.Context) (map[crdt.Scope][]Ch
 					return err
 				}
 				if c != nil && r != nil && takesHandouts(c) && e.isDeletedByProvince(r) {
-					changes[r.Scope] = append(changes[r.Scope], Change{Collection: c.ID, Record: &item.Record, Restore: true})
+					changes[r.Scope] = append(changes[r.Scope],
+						Change{Collection: c.ID, Record: &item.Record, Restore: true})
 				}
 			}
 			return nil

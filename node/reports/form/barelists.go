@@ -93,7 +93,8 @@ func (b *block) lacksRows() bool {
 		case b.body > b.bottom:
 			return footWords.MatchString(Plain(c.text)) || strings.ContainsAny(c.text[:1], "*(")
 		default:
-			return b.body == b.bottom && c.worded() && b.totals(b.body) && serialHead.MatchString(b.columns[b.left].leaf)
+			return b.body == b.bottom && c.worded() && b.totals(b.body) &&
+				serialHead.MatchString(b.columns[b.left].leaf)
 		}
 	}
 	return b.body > b.bottom

@@ -28,7 +28,8 @@ func TestHeadingsWithoutRowsBecomeAList(t *testing.T) {
 		if got := kinds(f); got != c.want || f.Tables[0].Shape != List {
 			t.Errorf("%s: got %s, want a list with %s", c.name, got, c.want)
 		}
-		if !bytes.Equal(template, must(WithListRows(drawn(c.sketch)))) || !bytes.Equal(template, must(WithListRows(template))) {
+		if !bytes.Equal(template, must(WithListRows(drawn(c.sketch)))) ||
+			!bytes.Equal(template, must(WithListRows(template))) {
 			t.Errorf("%s: repeating it gives another template", c.name)
 		}
 	}
@@ -49,7 +50,8 @@ func TestAListOfOnlyHeadingsGrowsAndComesBackFromExcel(t *testing.T) {
 }
 
 func TestHeadingsAwayFromTheFirstColumnsBecomeAList(t *testing.T) {
-	moved := drawn("!Họ và tên|Thôn|Số tiền\n!^|^|^", func(f *excelize.File) { check(f.InsertCols(stock.Sheet, "A", 2)) })
+	moved := drawn("!Họ và tên|Thôn|Số tiền\n!^|^|^",
+		func(f *excelize.File) { check(f.InsertCols(stock.Sheet, "A", 2)) })
 	if got := kinds(must(Read(must(WithListRows(moved)), nil))); got != "C3=t;t;t|D3=t;t;t|E3=n;n;n" {
 		t.Errorf("got %s", got)
 	}

@@ -122,7 +122,8 @@ func (t Texts) Lines(wanted string) (lines []string, err error) {
 			line := wanted // The text is damaged.
 			if start, end, found := s.place(text); found {
 				rest, _, _ := strings.Cut(text[end:], "\n")
-				line = strings.Join(strings.Fields(text[strings.LastIndexByte(text[:start], '\n')+1:end+len(rest)]), " ")
+				lineStart := strings.LastIndexByte(text[:start], '\n') + 1
+				line = strings.Join(strings.Fields(text[lineStart:end+len(rest)]), " ")
 			}
 			if !slices.Contains(lines, line) {
 				lines = append(lines, line)

@@ -284,8 +284,8 @@ func (t *totals) compareTotal(row sheet.Row, beginnings []tally) {
 	}
 }
 
-// compareNumbers compares a row's numbers with the rows since any of some beginnings. Each number may be its column's sum,
-// or count its cells or the rows.
+// compareNumbers compares a row's numbers with the rows since any of some beginnings. Each number may be its column's
+// sum, or count its cells or the rows.
 func (t *totals) compareNumbers(row sheet.Row, beginnings []tally) verdict {
 	result := t.compareWords(row, beginnings)
 	for i, cell := range row.Cells[:min(len(row.Cells), len(t.headings))] {

@@ -36,7 +36,8 @@ var measures = map[string]Unit{
 }
 
 // lookalikes are subheadings that fold to a unit's name, such as the winter crop, dry crops, and a column's letter.
-var lookalikes = []string{"đông", "động", "đóng", "dòng", "màu", "tân", "tả", "hồ", "còn", "cấy", "d", "cộng", "cống", "yên"}
+var lookalikes = []string{"đông", "động", "đóng", "dòng", "màu", "tân", "tả", "hồ", "còn", "cấy", "d", "cộng",
+	"cống", "yên"}
 
 var (
 	multiple = regexp.MustCompile(`^(?:(nghin|ngan|1[., ]?000)|(trieu|tr\.?|1[., ]?000[., ]?000)|(t[yi])) ?([a-z].*)?$`)

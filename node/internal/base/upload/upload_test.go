@@ -111,7 +111,8 @@ func TestAProgramIsRefusedAndOneStoredEarlierCannotBeRun(t *testing.T) {
 
 func TestALongNameLosesItsMiddle(t *testing.T) {
 	subject := strings.Repeat("Về việc khơi thông mương nội đồng ", 5)
-	want := strings.Repeat("Về việc khơi thông mương nội đồng ", 2) + "Về việc khơi thông mương… nội đồng - phụ lục 2.pdf"
+	want := strings.Repeat("Về việc khơi thông mương nội đồng ", 2) +
+		"Về việc khơi thông mương… nội đồng - phụ lục 2.pdf"
 	for _, form := range []norm.Form{norm.NFC, norm.NFD} {
 		if got, err := CheckName(form.String(subject + "- phụ lục 2.pdf")); got != want || err != nil {
 			t.Errorf("it is kept as %q (%v); want %q", got, err, want)

@@ -42,7 +42,8 @@ func TestAQuickSearchLooksOnlyIntoTheNewestFiles(t *testing.T) {
 	o := newOffice(t)
 	for i := range engine.MaxPage + 1 {
 		text := map[bool]string{true: "Hộ tịch", false: scattered}[i < 2]
-		o.document = o.box.Create("documents", map[string]any{"TrichYeu": "x", "NgayDen": o.Now().UnixMilli() + int64(i)})
+		values := map[string]any{"TrichYeu": "x", "NgayDen": o.Now().UnixMilli() + int64(i)}
+		o.document = o.box.Create("documents", values)
 		testkit.Check(t, o.keep(o.setFiles("a.pdf")[0], text))
 	}
 	quick := engine.Query{Collection: "documents", Text: "hộ tịch", Limit: 10, Quick: true}

@@ -15,7 +15,8 @@ import (
 
 func TestUntidyCatalogues(t *testing.T) {
 	listcases.Run(t, listcases.Importer{
-		Headings: "Nhiệm vụ|Mã CV|Hệ số quy đổi", Between: func(n int) string { return fmt.Sprint("GT.", n) }, Number: 5,
+		Headings: "Nhiệm vụ|Mã CV|Hệ số quy đổi", Between: func(n int) string { return fmt.Sprint("GT.", n) },
+		Number:         5,
 		RefusesBadRows: true,
 		Read: func(_ *testing.T, file []byte) (names []string, _ string, err error) {
 			products, summary, err := readProducts(file)

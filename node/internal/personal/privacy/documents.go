@@ -160,7 +160,8 @@ func (h hit) isDocument() bool { return h.as == schema.PersonFields{} }
 
 // namesHerIn reports whether all that a field of a document says is among the lines that name the person.
 func (h hit) namesHerIn(f *schema.Field) bool {
-	naming := slices.DeleteFunc(slices.Clone(h.mentions), func(fact DisclosedFact) bool { return fact.Label != f.Label })
+	naming := slices.DeleteFunc(slices.Clone(h.mentions),
+		func(fact DisclosedFact) bool { return fact.Label != f.Label })
 	return len(naming) >= max(1, len(h.lines(f)))
 }
 

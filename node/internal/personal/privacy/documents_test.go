@@ -94,7 +94,8 @@ func TestARequestFindsHerInAFileByNameOrNumberAndAsAnAuthor(t *testing.T) {
 	}
 
 	check(t, o.erase("theo đơn", byName, byNumber, byPhone, unread, author, inSubject))
-	equal(t, "what is left", matchesOf(testkit.Must(o.Holdings(dossier, seesAll))), map[string]string{dossier: matchSame})
+	equal(t, "what is left", matchesOf(testkit.Must(o.Holdings(dossier, seesAll))),
+		map[string]string{dossier: matchSame})
 	equal(t, "the author", o.record(author).Values["CoQuan"], nil)
 	equal(t, "documents with a text", len(testkit.Must(filetext.Records(o.box.Store))), 1)
 }

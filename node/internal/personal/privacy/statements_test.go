@@ -44,7 +44,8 @@ func TestARequestFindsAndErasesHerInWorkThatAnOfficerAdded(t *testing.T) {
 	for who, sees := range map[string]sight{"a leader": seesAll, "a clerk": clerk} {
 		found := testkit.Must(o.Holdings(dossier, sees))
 		equal(t, "what "+who+" is offered", matchesOf(found), want)
-		for _, shown := range []string{asJSON(found), asJSON(testkit.Must(o.Extract(dossier, []string{stated}, sees)))} {
+		for _, shown := range []string{asJSON(found),
+			asJSON(testkit.Must(o.Extract(dossier, []string{stated}, sees)))} {
 			equal(t, who+" sees the words", strings.Contains(shown, "Thăm hộ"), who == "a leader")
 			equal(t, who+" sees whose sheet it is", strings.Contains(shown, `lan"`), false)
 		}

@@ -48,7 +48,8 @@ func Run(t *testing.T, im Importer) {
 		"the headings again": {rows: []string{header, entry(1), header, entry(2), entry(3)}},
 		"a subtotal with values filled down": {rows: []string{header, entry(1), entry(2),
 			fmt.Sprintf("|Cộng xã Cô Ba|%s|%d", im.Between(2), 2*im.Number), entry(3)}, says: "row 4 agree"},
-		"a total without a label": {rows: []string{header, entry(1), entry(2), entry(3), sum("", 3)}, says: "row 5 agree"},
+		"a total without a label": {rows: []string{header, entry(1), entry(2), entry(3), sum("", 3)},
+			says: "row 5 agree"},
 		"a total above the rows": {
 			rows: []string{header, sum("Tổng cộng", 3), entry(1), entry(2), entry(3)}, says: "row 2 agree"},
 		"a wrong total": {
@@ -64,9 +65,11 @@ func Run(t *testing.T, im Importer) {
 		"signatures in a row": {rows: []string{header, entry(1), entry(2), entry(3), "|Bằng chữ: đủ",
 			"KẾ TOÁN|THỦ QUỸ|TRƯỞNG THÔN|CHỦ TỊCH", "Vi Văn Ký|Vi Thị Tên|Ma Văn Dấu|Ma Thị Mực"}},
 		"a further sheet": {
-			rows: []string{header, entry(1), entry(2), entry(3), "#Ghi chú", "Lập theo mẫu"}, says: "“Ghi chú” isn't read"},
+			rows: []string{header, entry(1), entry(2), entry(3), "#Ghi chú", "Lập theo mẫu"},
+			says: "“Ghi chú” isn't read"},
 		"a hidden sheet": {
-			rows: []string{header, entry(1), entry(2), entry(3), "#Ẩn", header, entry(1)}, says: "because it is hidden"},
+			rows: []string{header, entry(1), entry(2), entry(3), "#Ẩn", header, entry(1)},
+			says: "because it is hidden"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			names, said, err := im.Read(t, Workbook(t, c.rows...))

@@ -303,7 +303,9 @@ func (s *Service) plan(d *division, sendSimilar bool) (map[string][]engine.Chang
 	return changes, nil
 }
 
-func (s *Service) send(ctx context.Context, officer string, c *schema.Collection, all map[string][]engine.Change) error {
+func (s *Service) send(
+	ctx context.Context, officer string, c *schema.Collection, all map[string][]engine.Change,
+) error {
 	if err := s.commit(ctx, officer, c, all, "%s: gửi %d dòng cho %d xã"); err != nil {
 		return node.Errorf(node.Unavailable,
 			"Chưa gửi xong. Hãy gửi lại cùng tệp này; xã sẽ không nhận dòng nào hai lần. Nguyên nhân: %w",

@@ -88,7 +88,8 @@ func (s *Service) match(
 ) (*matching, error) {
 	m := &matching{}
 	for _, row := range rows {
-		m.rows = append(m.rows, &matchedRow{Row: row, item: itemOf(c, crdt.RefByKey(scope, c.ID, row.Key).ID(), row.Values)})
+		m.rows = append(m.rows, &matchedRow{Row: row,
+			item: itemOf(c, crdt.RefByKey(scope, c.ID, row.Key).ID(), row.Values)})
 	}
 	var withdrawn []*matchedRecord
 	for _, r := range records {

@@ -145,7 +145,8 @@ func KeepEdited(e *engine.Engine, pack *schema.Pack, saveIn downlink.SaveIn) loo
 		for _, scope := range slices.Sorted(maps.Keys(edited)) {
 			for changes := range slices.Chunk(edited[scope], imports.MaxBatchRows) {
 				saves = append(saves, engine.Save{
-					Officer: program, Class: crdt.ClassRecords, Keeper: engine.KeeperHandout, Scope: scope, Changes: changes,
+					Officer: program, Class: crdt.ClassRecords, Keeper: engine.KeeperHandout, Scope: scope,
+					Changes: changes,
 				})
 			}
 		}

@@ -72,7 +72,8 @@ func applyAbsences(families []*family) {
 		}
 		for _, other := range same {
 			if other.death == "" && other.doubt == nil {
-				other.doubt = new(node.Textf("Người này có thể cũng ở dòng %s. %s", "This person may be in row %s too. %s",
+				other.doubt = new(node.Textf("Người này có thể cũng ở dòng %s. %s",
+					"This person may be in row %s too. %s",
 					r.place(other), *cmp.Or(r.absence, r.deathReason())))
 			}
 		}
@@ -81,5 +82,6 @@ func applyAbsences(families []*family) {
 
 // fits reports whether two rows that are alike have more in common than namesakes in different households do.
 func (r *row) fits(other *row) bool {
-	return evidence(&r.person, &other.person) > byYear || r.family.isUnknown || r.family.head.key == other.family.head.key
+	return evidence(&r.person, &other.person) > byYear || r.family.isUnknown ||
+		r.family.head.key == other.family.head.key
 }
