@@ -279,8 +279,13 @@ func (all recount) add(m *yearMachine) {
 		c := yearRegister{id: id}.collection()
 		for _, r := range m.records(id) {
 			count(id+".received", r.Values[c.KPI.Received], 1.0)
-			if slices.Contains(c.KPI.Closed, fmt.Sprint(r.Values[c.StatusField])) {
+			// Figures go by the date. If one machine has finished a record while another went on with it, the status
+			// that is shown may be an open one until a person decides.
+			isClosed := slices.Contains(c.KPI.Closed, fmt.Sprint(r.Values[c.StatusField]))
+			if isClosed || slices.Contains(r.Conflicts, c.StatusField) {
 				count(id+".resolved", r.Values[c.KPI.Resolved], 1.0)
+			} else if r.Values[c.KPI.Resolved] != nil {
+				m.t.Logf("%s has a resolved date in an open, undisputed record of %s: %+v", m.name, id, r)
 			}
 		}
 	}
