@@ -19,7 +19,7 @@ type changesInput struct {
 type changesAnswer struct {
 	Anew     bool                `json:"anew" doc:"Forget what you hold: this answer, and those up to the first without more, list all records."`
 	Changes  list[changedRecord] `json:"changes"`
-	Position string              `json:"position" doc:"Keep it together with the changes. Only this machine knows it: another answers anew."`
+	Position string              `json:"position" doc:"Keep it together with the changes. Only this machine knows it: another one answers as if for the first time."`
 	More     bool                `json:"more" doc:"Ask again at once."`
 }
 
@@ -34,7 +34,7 @@ type changedRecord struct {
 func (s *server) registerChanges() {
 	op := route.Get("/changes", schema.Read, "changes",
 		"The records that have changed since a position, as they are now.")
-	op.Description = "It covers the token's collections, and never restricted records. A record may come more than once."
+	op.Description = "It covers the token's registers, and never restricted records. A record may come more than once."
 	s.add(route.New(op, s.changes))
 }
 

@@ -105,7 +105,7 @@ func (s *server) fromCommandLine(r *http.Request) error {
 	}
 	for _, sign := range []string{"Origin", "Sec-Fetch-Site", "Sec-Fetch-Mode", "Cookie", sessionHeader} {
 		if r.Header.Get(sign) != "" {
-			return node.Errorf(node.Forbidden, "Đường này chỉ dành cho dòng lệnh, không dành cho trình duyệt.",
+			return node.Errorf(node.Forbidden, "Địa chỉ này chỉ dành cho dòng lệnh, không dành cho trình duyệt.",
 				"this address is for the command line, not for a browser")
 		}
 	}

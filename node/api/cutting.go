@@ -32,13 +32,13 @@ type revokeInput struct {
 
 func (s *server) registerCutting() {
 	s.add(route.New(route.Get("/province/machines", schema.Manage, "province-machines",
-		"The machines of the province's offices; of those that were cut off, who has heard of it."),
+		"The machines of the province's offices; for a revoked one, who has heard of its revocation."),
 		only(s.Cutting != nil, errNoProvince,
 			func(context.Context, route.Caller, *struct{}) (list[ProvinceMachine], error) {
 				return s.Cutting.Machines()
 			})))
 	s.add(route.New(route.Post("/province/machines/revoke", schema.Manage, "revoke-machine",
-		"Cut a lost machine off, for good. What it writes from now on is kept apart, for a person."),
+		"Revoke a lost machine permanently. What it writes from now on is set aside for review."),
 		only(s.Cutting != nil, errNoProvince,
 			func(ctx context.Context, _ route.Caller, in *revokeInput) (Revoked, error) {
 				session := sessionOf(ctx)

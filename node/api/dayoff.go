@@ -20,7 +20,7 @@ func (s *server) registerDayOff() {
 }
 
 type dayOffInput struct {
-	ID string `path:"id" maxLength:"64" doc:"Of the day's record in the collection office_days, or of the province's rule."`
+	ID string `path:"id" maxLength:"64" doc:"Of the day's record in the register office_days, or of the province's rule."`
 }
 
 type promise struct {

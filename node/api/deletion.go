@@ -41,7 +41,7 @@ type versionBody struct {
 func (s *server) registerDeletion() {
 	const record = "/collections/{c}/records/{id}"
 	s.add(route.New(route.Get("/collections/{c}/deleted", schema.Read, "deleted",
-		"A page of a collection's deleted records."), s.deleted))
+		"A page of a register's deleted records."), s.deleted))
 	s.add(route.New(route.Post(record+"/delete", schema.Write, "delete",
 		"Hide a record from every list. It can be restored."), s.remove))
 	s.add(route.New(route.Post(record+"/restore", schema.Write, "restore",

@@ -56,7 +56,8 @@ func (t *streams) leave(s *auth.Session) {
 
 func (s *server) registerEvents() {
 	op := route.Get("/events", route.Anyone, "events", "Says that something changed, until the session ends.")
-	op.Description = "Server-sent events, read by fetch. `change` with {\"position\": n} when records or their ticks changed; " +
+	op.Description = "Server-sent events, read by fetch. `change` with {\"position\": n} when records or their " +
+		"delivery status changed; " +
 		"`node` with {} when peers or what is unsent changed; a comment every 15 s. What changed is read again by the other operations."
 	s.add(route.Raw(op, func(ctx context.Context, _ route.Caller, _ *struct{}) (*huma.StreamResponse, error) {
 		session := sessionOf(ctx)

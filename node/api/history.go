@@ -50,7 +50,7 @@ type saved struct {
 // wrote is what a save did to one field of a record, with the values that it replaced, for the record's history.
 type wrote struct {
 	Said
-	Hidden   string     `json:"hidden,omitempty" enum:"device,officer,grant,rejected,built_on" doc:"Why it isn't shown: whose key was cut, or the province's ruling."`
+	Hidden   string     `json:"hidden,omitempty" enum:"device,officer,grant,rejected,built_on" doc:"Why it isn't shown: whose key was revoked, or the province's ruling."`
 	Stands   bool       `json:"stands" doc:"It stands in its field now."`
 	Conflict bool       `json:"conflict" doc:"It stands, and something that differs stands beside it."`
 	Replaced list[past] `json:"replaced" doc:"What stood there before, as far as its officer had seen it."`

@@ -89,7 +89,7 @@ type jobLines struct {
 func (l *jobLines) put(kind string, value any) error {
 	b, err := json.Marshal(value)
 	if err != nil {
-		return fmt.Errorf("tell a line: %w", err)
+		return fmt.Errorf("send a line of output: %w", err)
 	}
 	if kind == "line" {
 		return l.write(JobLine{Line: b})
@@ -102,7 +102,7 @@ func (l *jobLines) write(line JobLine) error {
 	e := json.NewEncoder(&b)
 	e.SetEscapeHTML(false)
 	if err := e.Encode(line); err != nil {
-		return fmt.Errorf("tell a line: %w", err)
+		return fmt.Errorf("send a line of output: %w", err)
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()

@@ -51,7 +51,7 @@ func (s *server) registerJoining() {
 		return s.Joining.Join(ctx, in.Body.Code)
 	}))
 	s.add(route.New(route.Post("/office/province/stick", schema.Manage, "join-by-stick",
-		"Take the province's answer from a stick, or write the request on it."),
+		"Take the province's answer from a USB drive, or write the request on it."),
 		func(ctx context.Context, _ route.Caller, in *joinStickInput) (JoiningState, error) {
 			return s.Joining.JoinByStick(ctx, in.Body.Path)
 		}))

@@ -55,8 +55,8 @@ type coveredDevice struct {
 	Entries       uint64 `json:"entries" doc:"Held here of it."`
 	Self          bool   `json:"self"`
 	Connected     bool   `json:"connected,omitempty"`
-	Cut           bool   `json:"cut,omitempty" doc:"The province has cut it off: what it saves is taken nowhere."`
-	Lost          *Lost  `json:"lost,omitempty" doc:"When and why it was cut off; absent: it wasn't."`
+	Cut           bool   `json:"cut,omitempty" doc:"The province has revoked it: no machine accepts what it saves."`
+	Lost          *Lost  `json:"lost,omitempty" doc:"When and why it was revoked; absent: it wasn't."`
 	Digit         int    `json:"digit,omitempty" doc:"With which the numbers begin that it gives to dossiers; absent: its codes are temporary. Only at /office/machines."`
 }
 

@@ -45,7 +45,8 @@ func (s *server) registerMachines() {
 			return s.Inviting.Invited(), err
 		}))
 	s.add(route.New(route.Post("/office/invitation/stick", schema.Manage, "invite-by-stick",
-		"Take a machine in whose request is on a stick, and write the answer and the records there. While the state is opening, ask again."),
+		"Add a machine whose request is on a USB drive, and write the answer and the records there. "+
+			"While the state is opening, ask again."),
 		func(ctx context.Context, caller route.Caller, in *struct{ Body StickInvite }) (Invitation, error) {
 			return s.Inviting.InviteByStick(ctx, caller.Officer.Name, in.Body)
 		}))

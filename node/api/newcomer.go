@@ -62,12 +62,12 @@ func (s *server) registerNewcomer() {
 			}
 			return s.Setup.ShowCode(in.Body.Address)
 		}))
-	s.add(route.New(s.atSetup(http.MethodGet, "/setup/sticks", "enter-sticks", "Sticks that are plugged in."),
+	s.add(route.New(s.atSetup(http.MethodGet, "/setup/sticks", "enter-sticks", "USB drives that are plugged in."),
 		func(context.Context, route.Caller, *struct{}) (list[StickPlace], error) {
 			return s.Setup.Newcomer.Sticks(), nil
 		}))
 	s.add(route.New(s.atSetup(http.MethodPost, "/setup/join/stick", "enter-by-stick",
-		"Join by a stick: write the request on it, or take the office's answer from it."),
+		"Join by a USB drive: write the request on it, or take the office's answer from it."),
 		func(ctx context.Context, _ route.Caller, in *struct{ Body EnterByStick }) (Entering, error) {
 			return s.Setup.Newcomer.EnterByStick(ctx, in.Body)
 		}))

@@ -79,10 +79,10 @@ type Peer struct {
 	Name          string  `json:"name"`
 	Role          string  `json:"role" doc:"box, laptop or province"`
 	Connected     bool    `json:"connected"`
-	Cut           bool    `json:"cut" doc:"The demonstration has cut the line to it."`
+	Cut           bool    `json:"cut" doc:"The demonstration has disconnected it."`
 	LastContactMS *int64  `json:"last_contact_ms"`
-	Lost          bool    `json:"lost,omitempty" doc:"The province has cut that machine off."`
-	Refuses       bool    `json:"refuses,omitempty" doc:"It hangs up on this machine, again and again: this one may have been cut off."`
+	Lost          bool    `json:"lost,omitempty" doc:"The province has revoked that machine."`
+	Refuses       bool    `json:"refuses,omitempty" doc:"It hangs up on this machine, again and again: this one may have been revoked."`
 	WhyNot        *string `json:"why_not" doc:"Why there is no connection, or what the peer does not take, as far as is known."`
 }
 
@@ -95,7 +95,7 @@ type nodeAnswer struct {
 	Province  string            `json:"province" doc:"The name of the province whose server this is, or that the office has joined; empty: none."`
 	Demo      bool              `json:"demo"`
 	ReadOnly  bool              `json:"read_only"`
-	Lost      bool              `json:"lost,omitempty" doc:"The province has cut this machine off: nothing that is saved here reaches another one."`
+	Lost      bool              `json:"lost,omitempty" doc:"The province has revoked this machine: nothing that is saved here reaches another one."`
 	Unflushed bool              `json:"unflushed,omitempty" doc:"This Windows program was built without the patch that writes saves to the disk: a power cut can destroy the store."`
 	Visited   bool              `json:"visited" doc:"The page is seen from another machine."`
 	Pack      packRef           `json:"pack"`
@@ -113,7 +113,7 @@ type nodeAnswer struct {
 
 type view struct {
 	Name     string `json:"name" enum:"kpi,search"`
-	State    string `json:"state" enum:"ready,computing,behind,failed" doc:"computing: it is being made anew behind the office; behind: it lacks the newest changes."`
+	State    string `json:"state" enum:"ready,computing,behind,failed" doc:"computing: it is being rebuilt in the background; behind: it lacks the newest changes."`
 	Done     uint64 `json:"done" doc:"Records read so far, while computing."`
 	Unread   uint64 `json:"unread" doc:"Records that are damaged and so not in it."`
 	Position uint64 `json:"position" doc:"How many changes of the store are in it."`
@@ -165,14 +165,14 @@ type unsent struct {
 	OldestMS *int64 `json:"oldest_ms"`
 	Files    int    `json:"files,omitempty" doc:"Once count is 0: the same for attachments, up to 1,000."`
 	// Carried lists who is carrying some of these saves.
-	Carried list[load] `json:"carried" doc:"Who has some of them on the way: a laptop that isn't connected now and has signed for them, a stick, a courier. None of it has arrived."`
+	Carried list[load] `json:"carried" doc:"Who has some of them on the way: a laptop that isn't connected now and has signed for them, a USB drive, a courier. None of it has arrived."`
 }
 
 // load counts the unsent saves that one laptop, USB drive or courier is carrying.
 type load struct {
 	Name    string `json:"name"`
 	Count   int    `json:"count" doc:"Saves; of a record its values."`
-	SinceMS int64  `json:"since_ms" doc:"When a stick or a courier was given it; 0: unknown."`
+	SinceMS int64  `json:"since_ms" doc:"When a USB drive or a courier was given it; 0: unknown."`
 }
 
 // loadsOf lists who carries unsent saves, for the page. It omits connected laptops, whose saves are here too.
@@ -223,12 +223,12 @@ func (s *server) registerNode() {
 	s.add(route.New(route.Get("/node", route.Anyone, "node",
 		"This node, its peers, and what the province has not received."), s.node))
 	s.add(route.New(route.Get("/schema", route.Anyone, "schema",
-		"The pack: collections that the officer may see, their fields, code lists, and roles."),
+		"The pack: registers that the officer may see, their fields, code lists, and roles."),
 		func(ctx context.Context, _ route.Caller, _ *struct{}) (schemaAnswer, error) {
 			return schemaOf(s.Pack(), s.rightsOf(ctx), s.basicInfo().Role == "province"), nil
 		}))
 	s.add(route.Raw(route.Post("/demo/lines/{device}", schema.Write, "cut-line",
-		"Cut or mend a line of the demonstration."), s.cutLine))
+		"Break or restore a connection in the demonstration."), s.cutLine))
 }
 
 func (s *server) node(ctx context.Context, _ route.Caller, _ *struct{}) (nodeAnswer, error) {
@@ -264,7 +264,7 @@ func (s *server) node(ctx context.Context, _ route.Caller, _ *struct{}) (nodeAns
 func (s *server) cutLine(_ context.Context, _ route.Caller, in *lineInput) (*struct{}, error) {
 	if s.Lines == nil {
 		return nil, node.Errorf(node.NotFound, "Đây không phải bản trình diễn nên không có đường truyền để cắt.",
-			"lines can be cut only in the demo")
+			"connections can be broken only in the demo")
 	}
 	return nil, s.Lines.Cut(in.Device, in.Body.Cut)
 }
@@ -422,7 +422,7 @@ type codeList struct {
 	Source     *string        `json:"source"`
 	Confidence confidence     `json:"confidence"`
 	Open       bool           `json:"open" doc:"No official text is known: any code is taken, items are suggestions."`
-	Records    string         `json:"records,omitempty" doc:"The collection whose records are its items."`
+	Records    string         `json:"records,omitempty" doc:"The register whose records are its items."`
 	Items      list[codeItem] `json:"items"`
 }
 

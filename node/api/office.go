@@ -95,13 +95,13 @@ func (s *server) registerOffice() {
 		"Change an officer. The last administrator stays one."), s.changeOfficer))
 	s.add(route.New(route.Post("/office/officers/{id}/code", schema.Manage, "officer-code",
 		"Make a one-time code for a first sign-in or a forgotten password, at this machine or another one of the "+
-			"office. Another one needs no line for it."),
+			"office. Another one needs no connection for it."),
 		s.officerCode))
 	s.add(route.New(route.Get("/office/machines", schema.Manage, "office-machines",
 		"The machines that have a certificate here, and when they were last heard from."),
 		s.machines))
 	s.add(route.New(route.Put("/office/machines/{id}/digit", schema.Manage, "machine-digit",
-		"Give a machine the digit with which its numbers begin. A machine that was copied or restored needs it anew."),
+		"Give a machine the digit with which its numbers begin. A machine that was copied or restored needs a new one."),
 		s.giveDigit))
 	s.add(route.New(route.Get("/office/calendar", route.Anyone, "office-calendar",
 		"Days of a year that aren't as their weekday: the national ones and the office's own."), s.calendar))
@@ -147,7 +147,7 @@ type calendarDay struct {
 	Basis      string     `json:"basis"`
 	Confidence confidence `json:"confidence"`
 	From       string     `json:"from" enum:"country,province,office" doc:"Whose day it is. The office's own takes the place of the country's."`
-	Record     string     `json:"record,omitempty" doc:"Of the collection office_days, where it is the office's."`
+	Record     string     `json:"record,omitempty" doc:"Of the register office_days, where it is the office's."`
 }
 
 type calendarAnswer struct {

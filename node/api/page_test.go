@@ -133,8 +133,8 @@ func TestProblemsSpeakBothLanguages(t *testing.T) {
 	o := newOffice(t)
 	b := o.signIn("lan")
 	for lang, want := range map[string]string{
-		"": "Không có loại hồ sơ này.", "vi": "Không có loại hồ sơ này.", "en": "There is no such collection.",
-		"en-US,en;q=0.9,vi;q=0.8": "There is no such collection.", "fr": "Không có loại hồ sơ này.", "%%%": "Không có loại hồ sơ này.",
+		"": "Không có loại hồ sơ này.", "vi": "Không có loại hồ sơ này.", "en": "There is no such register.",
+		"en-US,en;q=0.9,vi;q=0.8": "There is no such register.", "fr": "Không có loại hồ sơ này.", "%%%": "Không có loại hồ sơ này.",
 		strings.Repeat("a-b-c,", 400): "Không có loại hồ sơ này.",
 	} {
 		a := b.with("Accept-Language", lang).ask("POST", "/api/v0/collections/nothing/records", petition("x")).is(404)

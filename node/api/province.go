@@ -52,7 +52,7 @@ func (s *server) registerProvince() {
 			return lettersAnswer{html}, err
 		})))
 	s.add(route.New(route.Post("/province/certify", schema.Manage, "certify",
-		"Certify the offices that wait, also those that ask by a stick."),
+		"Certify the offices that wait, also those that ask by a USB drive."),
 		inviting(s, func(_ context.Context, _ route.Caller, in *struct{ Body CertifyOrder }) (Certifying, error) {
 			return s.Province.Certify(in.Body)
 		})))

@@ -45,7 +45,7 @@ type recordAnswer struct {
 	Collection string         `json:"collection"`
 	Version    string         `json:"version" doc:"What a reader of this answer has seen."`
 	Title      string         `json:"title"`
-	Values     map[string]any `json:"values" doc:"Every field of the collection's schema; null where it is missing."`
+	Values     map[string]any `json:"values" doc:"Every field of the register's schema; null where it is missing."`
 	Flags      list[flag]     `json:"flags"`
 	Conflicts  list[string]   `json:"conflicts" doc:"Fields in which a person has to settle something. Where the pack lets a rule choose, differing values stand in cells alone."`
 	Tick       string         `json:"tick" enum:"here,office,province,covered"`
@@ -83,8 +83,8 @@ type recordAnswer struct {
 	Requests list[pendingRequest] `json:"requests,omitempty" doc:"What waits for a leader. Not in lists."`
 	TakeBack *lastStep            `json:"take_back,omitempty" doc:"The step that the officer may take back. Not in lists."`
 
-	Files   *list[RecordFile]  `json:"files,omitempty" doc:"Its scans and other files, by name. Not in lists; absent where its collection keeps none."`
-	Printed *list[PrintedSlip] `json:"printed,omitempty" doc:"Slips that were printed of it, newest first. Not in lists; absent where none is printed of its collection."`
+	Files   *list[RecordFile]  `json:"files,omitempty" doc:"Its scans and other files, by name. Not in lists; absent where its register keeps none."`
+	Printed *list[PrintedSlip] `json:"printed,omitempty" doc:"Slips that were printed of it, newest first. Not in lists; absent where none is printed of its register."`
 
 	Submission *submission `json:"submission,omitempty" doc:"Its way to the authority. Not in lists; absent where there is nothing to tell."`
 }
@@ -155,7 +155,7 @@ type changeInput struct {
 
 func (s *server) registerRecords() {
 	s.add(route.New(route.Post("/collections/{c}/search", schema.Read, "search",
-		"A page of a collection's records."), s.search))
+		"A page of a register's records."), s.search))
 	op := route.Post("/collections/{c}/records", schema.Write, "create", "Save a new record.")
 	op.Status = http.StatusCreated
 	s.add(route.New(op, s.create))
@@ -172,7 +172,7 @@ func (s *server) collection(id string) (*schema.Collection, error) {
 	if c, ok := s.Pack().Collection(id); ok {
 		return c, nil
 	}
-	return nil, node.Errorf(node.NotFound, "Không có loại hồ sơ này.", "there is no such collection")
+	return nil, node.Errorf(node.NotFound, "Không có loại hồ sơ này.", "there is no such register")
 }
 
 func (s *server) search(ctx context.Context, _ route.Caller, in *searchInput) (pageAnswer, error) {

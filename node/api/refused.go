@@ -63,7 +63,7 @@ var asideWhy = label{
 }
 
 var hiddenWhys = map[crdt.Why]node.Text{
-	crdt.CutDevice:  {VI: "Máy đã lưu nội dung này bị thu hồi trước lần lưu đó, nên nội dung bị ẩn.", EN: "The device that saved this was revoked before, so it is hidden."},
+	crdt.CutDevice:  {VI: "Máy đã lưu nội dung này bị cắt trước lần lưu đó, nên nội dung bị ẩn.", EN: "The device that saved this was revoked before, so it is hidden."},
 	crdt.CutOfficer: {VI: "Khóa của cán bộ đã lưu bị thu hồi trước lần lưu đó, nên nội dung bị ẩn.", EN: "The key of the officer who saved this was revoked before, so it is hidden."},
 	crdt.CutGrant:   {VI: "Quyền làm việc này bị thu hồi trước lần lưu đó, nên nội dung bị ẩn.", EN: "The right to do this was revoked before it was saved, so it is hidden."},
 	crdt.RejectedBy: {VI: "Tỉnh đã bác bỏ nội dung này, nên nội dung bị ẩn.", EN: "The province has rejected this, so it is hidden."},

@@ -39,7 +39,7 @@ func (s *server) nameIn(c *schema.Collection, field string, values map[string]an
 }
 
 type fieldLink struct {
-	To     string       `json:"to" doc:"The collection of the record whose id the field holds."`
+	To     string       `json:"to" doc:"The register of the record whose id the field holds."`
 	Label  label        `json:"label" doc:"Of the button that makes a record from one of those."`
 	Asks   list[string] `json:"asks" doc:"Fields of that button's form."`
 	Counts bool         `json:"counts" doc:"The records of one origin are numbered."`
@@ -87,7 +87,7 @@ func progressOf(ctx context.Context, office *registers.Office, v *engine.View) (
 
 type linksAnswer struct {
 	Origins  list[linkOrigin] `json:"origins" doc:"The nearest first."`
-	Groups   list[linkGroup]  `json:"groups" doc:"One for each link that points at the record's collection."`
+	Groups   list[linkGroup]  `json:"groups" doc:"One for each link that points at the record's register."`
 	Progress *linkProgress    `json:"progress,omitempty"`
 }
 

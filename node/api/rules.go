@@ -18,13 +18,13 @@ func (s *server) registerRules() {
 	s.add(route.New(route.Post("/province/rules/try", schema.Manage, "try-rule",
 		"Try a rule on an example. Nothing is saved."), provinceOnly(s, s.tryRule)))
 	s.add(route.New(route.Post("/province/rules", schema.Manage, "send-rule",
-		"Send a rule with each office's next contact."), provinceOnly(s, s.sendRule)))
+		"Send a rule with each office's next sync session."), provinceOnly(s, s.sendRule)))
 	s.add(route.Raw(route.Post("/province/rules/{id}/end", schema.Manage, "end-rule",
 		"Give a rule its last day, or withdraw it."), provinceOnly(s, s.endRule)))
 }
 
 type ruleKind struct {
-	ID     string       `json:"id" doc:"A collection of the settings."`
+	ID     string       `json:"id" doc:"A register of the settings."`
 	Fields list[string] `json:"fields" doc:"Those that a rule has besides its days and basis."`
 	OneDay bool         `json:"one_day" doc:"A rule is about its first day alone."`
 }

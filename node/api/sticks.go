@@ -39,7 +39,7 @@ func (s *server) registerSticks() {
 			func(context.Context, route.Caller, *struct{}) (StickPlaces, error) {
 				return s.Sticks.Sticks()
 			})))
-	inspect := route.Post("/sticks/inspect", schema.Write, "inspect-stick", "What lies on a stick; nothing is changed.")
+	inspect := route.Post("/sticks/inspect", schema.Write, "inspect-stick", "What is on a USB drive; nothing is changed.")
 	inspect.Slow = true
 	s.add(route.New(inspect, func(ctx context.Context, _ route.Caller, in *stickInspectInput) (StickContents, error) {
 		if s.Sticks == nil {
@@ -48,7 +48,7 @@ func (s *server) registerSticks() {
 		return s.Sticks.InspectStick(ctx, in.Body.Path)
 	}))
 	swap := route.Post("/sticks/swap", schema.Write, "swap-stick",
-		"Take in what a stick brings for this node, and write what its readers lack.")
+		"Read what a USB drive brings for this node, and write what other nodes lack.")
 	swap.Slow = true
 	s.add(route.New(swap, func(ctx context.Context, _ route.Caller, in *stickSwapInput) (StickSwapped, error) {
 		if s.Sticks == nil {
@@ -58,7 +58,7 @@ func (s *server) registerSticks() {
 	}))
 }
 
-var errNoSticks = node.Errorf(node.Unavailable, "Nút này không dùng được USB.", "this node can't use sticks")
+var errNoSticks = node.Errorf(node.Unavailable, "Nút này không dùng được USB.", "this node can't use USB drives")
 
 type unhurriedKey struct{}
 

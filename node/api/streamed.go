@@ -20,7 +20,7 @@ func addStream[R any](s *server, r route.Route) {
 	line := &huma.MediaType{Schema: &huma.Schema{
 		Type: huma.TypeObject,
 		Description: "One of these a line. The last has a result or a problem; " +
-			"without one, the answer was cut off.",
+			"without one, the answer is incomplete.",
 		Properties: map[string]*huma.Schema{
 			"alive": {Type: huma.TypeBoolean}, "line": of(reflect.TypeFor[exports.Piece]()),
 			"result": of(reflect.TypeFor[R]()), "problem": of(problemType),

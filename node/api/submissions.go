@@ -14,7 +14,7 @@ func (s *server) registerSubmissions() {
 	s.add(route.New(route.Get("/submissions", schema.Manage, "submissions",
 		"The adapters with what each assumes; at a province also its settings, and what is under way."), s.submissions))
 	s.add(route.Raw(route.Post("/submissions", schema.Write, "prepare-submissions",
-		"Have the province hand dossiers to the authority: all of them, or none. It needs no line."),
+		"Have the province hand dossiers to the authority: all of them, or none. It needs no connection."),
 		s.prepareSubmissions))
 	s.add(route.Raw(route.Put("/province/submissions", schema.Manage, "set-submissions",
 		"Set where dossiers go, and try to sign in there."), s.setSubmissions))

@@ -30,7 +30,7 @@ type todayInput struct {
 
 type todayAnswer struct {
 	AsOfMS int64      `json:"as_of_ms"`
-	Heaps  list[heap] `json:"heaps" doc:"Those that the pack's collections have."`
+	Heaps  list[heap] `json:"heaps" doc:"Those that the pack's registers have."`
 	Tasks  list[task] `json:"tasks" doc:"The most urgent first."`
 	Total  int        `json:"total" doc:"Of the list that tasks begin."`
 }

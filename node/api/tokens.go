@@ -38,7 +38,7 @@ func programOf(ctx context.Context) *bearer {
 }
 
 var errNotForToken = node.Errorf(node.Forbidden, "Mã truy cập này không dùng được cho việc đó. Hãy xem quyền và các sổ của nó trong Cài đặt.",
-	"the token isn't good for this; see its rights and collections in the settings")
+	"the token isn't good for this; see its rights and registers in the settings")
 
 // orToken is like requireSession, but also admits API tokens. A program acts as an officer with its name and no roles.
 func (s *server) orToken(ctx huma.Context, next func(huma.Context)) {

@@ -23,7 +23,7 @@ type visitInput struct {
 
 func (s *server) registerVisits() {
 	s.add(route.New(route.Post("/visits", route.Anyone, "visit",
-		"Open the page of another node, over the lines that there are."),
+		"Open the page of another node, over the existing connections."),
 		func(ctx context.Context, _ route.Caller, in *visitInput) (Visited, error) {
 			if s.Visit == nil {
 				return Visited{}, node.Errorf(node.Unavailable,
@@ -43,7 +43,7 @@ func (s *server) registerVisits() {
 // Unreachable is the handler that answers for another node's page while the connection to that node is down.
 func Unreachable(w http.ResponseWriter, r *http.Request) {
 	err := node.Errorf(node.Unavailable, "Đường truyền tới máy kia đang đứt. Trang sẽ tiếp tục khi có lại đường truyền.",
-		"the line to the other machine is down; the page goes on when it is back")
+		"the connection to the other machine is down; the page goes on when it is back")
 	if strings.HasPrefix(r.URL.Path, "/api/") {
 		writeProblem(w, r, err)
 		return

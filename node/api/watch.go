@@ -61,19 +61,19 @@ func (s *server) registerWatch() {
 			return nil, s.Watch.Withdraw(in.ID)
 		})))
 	s.add(route.Raw(route.Put("/province/sites/{commune}", schema.Manage, "set-site",
-		"Set a commune's region, feeder and line."),
+		"Set a commune's region, power feeder and network connection."),
 		withWatch(s, func(_ context.Context, _ route.Caller, in *siteInput) (*struct{}, error) {
 			return nil, s.Watch.SetSite(in.Commune, in.Body)
 		})))
 	sites := route.Post("/province/sites", schema.Manage, "import-sites",
-		"Import regions, feeders and lines from Excel or CSV.")
+		"Import regions, power feeders and network connections from Excel or CSV.")
 	sites.Upload, sites.MaxFileBytes = true, maxBody
 	s.add(route.New(sites,
 		withWatch(s, func(_ context.Context, _ route.Caller, in *sitesInput) (SitesImported, error) {
 			return s.Watch.ImportSites(in.RawBody)
 		})))
 	s.add(route.Raw(route.Put("/province/machines/{device}/lost", schema.Manage, "report-lost",
-		"Note that a machine was reported lost, or found. This cuts nothing off."),
+		"Note that a machine was reported lost, or found. This doesn't revoke it."),
 		withWatch(s, func(_ context.Context, _ route.Caller, in *reportLostInput) (*struct{}, error) {
 			return nil, s.Watch.ReportLost(in.Device, in.Body.Lost)
 		})))

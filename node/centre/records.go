@@ -25,7 +25,7 @@ type List struct {
 	Waiting   []Item      `json:"waiting" nullable:"false" doc:"Records that go once somebody agrees, the newest first."`
 	More      int         `json:"more" doc:"How many wait besides."`
 	Sent      int         `json:"sent" doc:"Records that have gone, and weren't withdrawn."`
-	Connected bool        `json:"connected" doc:"The line to the centre is up."`
+	Connected bool        `json:"connected" doc:"The connection to the centre is up."`
 	Unsent    int         `json:"unsent" doc:"Saves that the centre hasn't signed for yet."`
 }
 

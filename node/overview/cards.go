@@ -42,7 +42,7 @@ type Card struct {
 // Frame describes the periods and machines that a set of cards covers.
 type Frame struct {
 	Period  Period   `json:"period"`
-	Before  Period   `json:"before" doc:"The period before, cut to as many days as have passed of this one."`
+	Before  Period   `json:"before" doc:"The period before, shortened to as many days as have passed of this one."`
 	Periods []Period `json:"periods" nullable:"false" doc:"Those of the graphs, ending with this one."`
 	Reach   Reach    `json:"reach"`
 }

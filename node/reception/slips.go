@@ -224,7 +224,7 @@ type Order struct {
 func (d *Desk) Print(v *engine.View, o Order) (s slips.Slip, saved map[string]any, err error) {
 	c, ok := d.Pack().Collection(v.Collection)
 	if !ok {
-		return s, nil, node.Errorf(node.NotFound, "Không có loại hồ sơ này.", "there is no such collection")
+		return s, nil, node.Errorf(node.NotFound, "Không có loại hồ sơ này.", "there is no such register")
 	}
 	for _, old := range Printed(c, v) {
 		if old.Form == o.Form && !o.Anew && (o.Of.IsZero() || o.Of.Equal(old.Printed)) {

@@ -35,7 +35,7 @@ type Book struct {
 // Rule is a setting that the province has issued, with the codes of the communes that it applies to.
 type Rule struct {
 	ID     string         `json:"id"`
-	Kind   string         `json:"kind" doc:"The collection of the settings whose fields it has."`
+	Kind   string         `json:"kind" doc:"The register of the settings whose fields it has."`
 	Values map[string]any `json:"values"`
 	From   string         `json:"from"`
 	Until  string         `json:"until" doc:"Its last day. Empty: none; before its first day: it was withdrawn."`

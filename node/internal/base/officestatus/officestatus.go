@@ -82,7 +82,7 @@ type Expected struct {
 	To          int    `json:"to" minimum:"1" maximum:"24" doc:"The hour until which."`
 	SilentHours int    `json:"silent_hours" minimum:"1" maximum:"2160" doc:"How long it may be silent before somebody asks."`
 	Phone       string `json:"phone" maxLength:"40"`
-	Note        string `json:"note" maxLength:"200" doc:"How its line is: market days, a motorbike on Fridays."`
+	Note        string `json:"note" maxLength:"200" doc:"What its connection is like: market days, a motorbike on Fridays."`
 	// Usual takes back what people have said.
 	Usual bool `json:"usual,omitempty" doc:"When asked for: forget days, hours and silence, and go by what the office does."`
 }
@@ -94,11 +94,11 @@ func (e Expected) Contract() fleet.Contract {
 
 // OfficeNeed is a problem of an office that needs attention.
 type OfficeNeed struct {
-	Kind    string `json:"kind" enum:"lost,replace,version,locked,silent,missing,unheard,disk,refused,files,clock,power,backup,damage,drive,no-backup,outdated" doc:"lost: reported lost and not cut off; replace: its main machine is revoked and has no successor; version: silent since an update, like others; locked: a PC sees that the main machine waits to be unlocked; missing: the box is silent and other machines aren't; unheard: a machine has been unheard for longer than it usually is; drive: its daily backups have stopped; outdated: its program can't use what it was sent."`
+	Kind    string `json:"kind" enum:"lost,replace,version,locked,silent,missing,unheard,disk,refused,files,clock,power,backup,damage,drive,no-backup,outdated" doc:"lost: reported lost and not revoked; replace: its main machine is revoked and has no successor; version: silent since an update, like others; locked: a PC sees that the main machine waits to be unlocked; missing: the box is silent and other machines aren't; unheard: a machine has been unheard for longer than it usually is; drive: its daily backups have stopped; outdated: its program can't use what it was sent."`
 	Device  string `json:"device" doc:"Of the machine; empty: the whole office."`
 	Machine string `json:"machine" doc:"Its name."`
 	SinceMS int64  `json:"since_ms" doc:"0: unknown."`
-	Value   int    `json:"value" doc:"How full the disk is in percent; how many minutes the clock is ahead; how old the backup is in days; how many logs are refused; how many attachments are lost; how many places are damaged; how many things an old program can't use; how many offices a version has silenced; how many on a silent office's feeder or line were heard since; how many machines an office without a main one has left."`
+	Value   int    `json:"value" doc:"How full the disk is in percent; how many minutes the clock is ahead; how old the backup is in days; how many logs are refused; how many attachments are lost; how many places are damaged; how many things an old program can't use; how many offices a version has silenced; how many on a silent office's feeder or connection were heard since; how many machines an office without a main one has left."`
 	LastMS  int64  `json:"last_ms,omitempty" doc:"When a lost, missing or unheard machine was last in touch, or a locked one was last seen."`
 	Version string `json:"version,omitempty" doc:"The one that is suspected, or too old."`
 	Days    *int   `json:"days" doc:"In how many days a disk is full if it fills on as it did; null: unknown."`
@@ -127,7 +127,7 @@ type OfficeMachine struct {
 	Name      string                       `json:"name"`
 	Role      string                       `json:"role" enum:"box,laptop,province"`
 	Connected bool                         `json:"connected"`
-	Cut       bool                         `json:"cut" doc:"The province has cut it off."`
+	Cut       bool                         `json:"cut" doc:"The province has revoked it."`
 	Lost      bool                         `json:"lost" doc:"It was reported lost."`
 	NotInUse  bool                         `json:"not_in_use,omitempty" doc:"Its office has marked it as a spare."`
 	LastMS    *int64                       `json:"last_ms" doc:"When it was last in touch."`
@@ -185,10 +185,10 @@ type Notice struct {
 // Silence is one reason and the offices that it explains.
 type Silence struct {
 	Cause    string                `json:"cause" enum:"notice,province,power,line,together,bye"`
-	Name     string                `json:"name" doc:"Of the feeder or line, or the notice's id."`
+	Name     string                `json:"name" doc:"Of the feeder or connection, or the notice's id."`
 	Sure     string                `json:"sure" enum:"sure,likely,possible"`
 	Over     bool                  `json:"over" doc:"The cause seems to have ended, but these offices haven't been due since."`
-	FirstMS  int64                 `json:"first_ms" doc:"The earliest of their last contacts."`
+	FirstMS  int64                 `json:"first_ms" doc:"The earliest of their last sync sessions."`
 	LastMS   int64                 `json:"last_ms" doc:"The latest."`
 	Communes jsontype.List[string] `json:"communes"`
 }

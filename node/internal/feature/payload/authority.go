@@ -10,10 +10,10 @@ type ProvinceCommunes struct {
 	Name     string                         `json:"name"`
 	Address  string                         `json:"address" doc:"Where offices call the province: a name or an IP address."`
 	Ports    jsontype.List[string]          `json:"ports" doc:"Those that a firewall has to let in, as tcp/8740."`
-	Key      string                         `json:"key" enum:"here,away" doc:"Where the province's key lies, sealed: on this machine or one of its sticks, or elsewhere."`
+	Key      string                         `json:"key" enum:"here,away" doc:"Where the province's key lies, sealed: on this machine or one of its USB drives, or elsewhere."`
 	OpenMS   *int64                         `json:"open_ms" doc:"Until when the key is open; null: it is sealed, and who joins waits."`
 	Communes jsontype.List[ProvinceCommune] `json:"communes"`
-	Requests int                            `json:"requests" doc:"Files on the sticks that are plugged in, by which offices ask to join."`
+	Requests int                            `json:"requests" doc:"Files on the USB drives that are plugged in, by which offices ask to join."`
 	Admits   bool                           `json:"admits,omitempty" doc:"There is an admission key, so only a commune that joins again waits."`
 
 	Held *node.Text `json:"on_hold,omitempty" doc:"Why the server admits nobody by itself for now, whatever key it has."`
@@ -49,15 +49,15 @@ type Invited struct {
 
 // CertifyOrder is a request to certify the offices that are waiting to join.
 type CertifyOrder struct {
-	Passphrase string `json:"passphrase,omitempty" maxLength:"256" doc:"Certifies all who wait. Without an admission key, it opens the province's key for an hour. Absent: only sticks are read."`
-	Stick      string `json:"stick,omitempty" maxLength:"4096" doc:"A directory that brings requests, besides the sticks that are plugged in."`
+	Passphrase string `json:"passphrase,omitempty" maxLength:"256" doc:"Certifies all who wait. Without an admission key, it opens the province's key for an hour. Absent: only USB drives are read."`
+	Stick      string `json:"stick,omitempty" maxLength:"4096" doc:"A directory that brings requests, besides the USB drives that are plugged in."`
 }
 
 // Certifying is the result of certifying the waiting offices.
 type Certifying struct {
 	Certified int                  `json:"certified" doc:"Offices that had waited."`
-	Answers   int                  `json:"answers" doc:"Answers that were written on sticks, for the way back."`
-	Problems  jsontype.List[Label] `json:"problems" doc:"What sticks brought and can't be taken."`
+	Answers   int                  `json:"answers" doc:"Answers that were written on USB drives, for the way back."`
+	Problems  jsontype.List[Label] `json:"problems" doc:"What USB drives brought and can't be taken."`
 	Admitted  []Admitted           `json:"admitted,omitempty" doc:"The offices that were certified."`
 }
 
@@ -87,7 +87,7 @@ type Cut struct {
 	By     string                `json:"by"`
 	Reason string                `json:"reason"`
 	Heard  jsontype.List[string] `json:"heard" doc:"The office's machines that refuse it already."`
-	Waits  jsontype.List[string] `json:"waits" doc:"Those that aren't known to have heard of it yet: the next line or stick tells them."`
+	Waits  jsontype.List[string] `json:"waits" doc:"Those that aren't known to have heard of it yet: the next connection or USB drive tells them."`
 }
 
 // RevokeOrder is a request to revoke a lost machine.
@@ -100,7 +100,7 @@ type RevokeOrder struct {
 type Revoked struct {
 	Machine   string `json:"machine"`
 	Office    string `json:"office"`
-	OfficeKey bool   `json:"office_key" doc:"It held the office's key, which certifies nothing further either: the office needs a new first machine, by a new invitation."`
+	OfficeKey bool   `json:"office_key" doc:"It held the office's key, which certifies nothing further either: the office needs a new main machine, by a new invitation."`
 }
 
 // Told adds a message to the result's problems.

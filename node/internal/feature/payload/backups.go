@@ -12,7 +12,7 @@ type KeySlot struct {
 // Backups describes a node's latest backup and the possible destinations for the next.
 type Backups struct {
 	Last   jsontype.Optional[BackupNote] `json:"last" doc:"The newest; null: none is known."`
-	Places jsontype.List[StickPlace]     `json:"places" doc:"Where a backup can go: a folder on each stick that is plugged in."`
+	Places jsontype.List[StickPlace]     `json:"places" doc:"Where a backup can go: a folder on each USB drive that is plugged in."`
 }
 
 // BackupNote is what a node remembers of its newest backup.
@@ -24,7 +24,7 @@ type BackupNote struct {
 
 // BackupOrder is a request to make a backup in a directory.
 type BackupOrder struct {
-	To     string `json:"to" minLength:"1" maxLength:"4096" doc:"A directory, best on a stick or another disk. It is made, but not what it lies in."`
+	To     string `json:"to" minLength:"1" maxLength:"4096" doc:"A directory, best on a USB drive or another disk. It is made, but not what it lies in."`
 	NewKey bool   `json:"new_key,omitempty" doc:"Hand out another recovery key, where the first is lost."`
 }
 

@@ -27,7 +27,7 @@ type FirstSlip struct {
 // StickInvite is a request to admit a new machine by USB drive.
 type StickInvite struct {
 	Code string `json:"code" maxLength:"64" doc:"As the new machine shows it."`
-	Path string `json:"path,omitempty" maxLength:"4096" doc:"Of the stick; left out: all that are plugged in are looked at."`
+	Path string `json:"path,omitempty" maxLength:"4096" doc:"Of the USB drive; absent: all that are plugged in are searched."`
 }
 
 // EnterOrder is a request to join this machine to an existing office.
@@ -49,10 +49,10 @@ type EnterByStick struct {
 
 // Entering is this machine's progress in joining an office.
 type Entering struct {
-	State   string                   `json:"state" enum:"none,looking,words,waiting,stick,joined,failed" doc:"words: compare them with those on the office's machine. waiting: for the person there. stick: the request is on a stick; take that to the office's machine, type the code there, and bring it back. joined: the node opens, ask /setup."`
+	State   string                   `json:"state" enum:"none,looking,words,waiting,stick,joined,failed" doc:"words: compare them with those on the office's machine. waiting: for the person there. USB drive: the request is on a USB drive; take that to the office's machine, type the code there, and bring it back. joined: the node opens, ask /setup."`
 	Office  string                   `json:"office" doc:"The commune's name, once the office's machine has answered."`
 	Words   jsontype.List[string]    `json:"words"`
-	Code    string                   `json:"code" doc:"To be typed on the office's machine, where a stick goes there."`
+	Code    string                   `json:"code" doc:"To be typed on the office's machine, where a USB drive goes there."`
 	Problem jsontype.Optional[Label] `json:"problem" doc:"Why it failed, and what to do."`
 
 	NeedsSheet bool `json:"needs_sheet,omitempty" doc:"The office is protected: send the request again with a sheet."`

@@ -13,7 +13,7 @@ type JoiningState struct {
 	SinceMS  *int64                   `json:"since_ms" doc:"Since when a code waits here; null: none does."`
 	Why      jsontype.Optional[Label] `json:"why" doc:"What it waits for. Without a code, at a province: that its way to the centre is another member's, or lost."`
 	Offer    string                   `json:"offer" doc:"The province that has answered, as its key names it, and that somebody has to agree to; else empty."`
-	OnStick  string                   `json:"on_stick" doc:"The stick on which the request was just written; else empty."`
+	OnStick  string                   `json:"on_stick" doc:"The USB drive on which the request was just written; else empty."`
 	Clock    jsontype.Optional[Label] `json:"clock" doc:"That this machine's clock is far from the province's."`
 }
 

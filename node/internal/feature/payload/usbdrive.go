@@ -22,7 +22,7 @@ type StickReader struct {
 	Name      string `json:"name"`
 	Role      string `json:"role" enum:"box,laptop,province"`
 	Connected bool   `json:"connected"`
-	Proposed  bool   `json:"proposed" doc:"A stick is for it: no line reaches it, or lines reach all. Where there are many, none is."`
+	Proposed  bool   `json:"proposed" doc:"A USB drive is for it: no connection reaches it, or connections reach all. Where there are many, none is."`
 	Key       bool   `json:"key" doc:"Its certificate names a key for bundles."`
 	Carried   uint64 `json:"carried" doc:"Saves that are on their way to it and not known to have arrived."`
 }
@@ -56,13 +56,13 @@ type StickFile struct {
 type StickOrder struct {
 	Path string   `json:"path" minLength:"1" maxLength:"4096"`
 	To   []string `json:"to" maxItems:"64" nullable:"false" doc:"Devices to write for, beside those whose bundles are on it."`
-	GoOn bool     `json:"go_on,omitempty" doc:"Write only what had no room on the last stick."`
+	GoOn bool     `json:"go_on,omitempty" doc:"Write only what had no room on the last USB drive."`
 }
 
 // StickSwapped is the result of a sync with a USB drive: what was imported and what was written.
 type StickSwapped struct {
 	Path     string                      `json:"path"`
-	Files    jsontype.List[StickFile]    `json:"files" doc:"What the stick brought."`
+	Files    jsontype.List[StickFile]    `json:"files" doc:"What the USB drive brought."`
 	Entries  int                         `json:"entries" doc:"Saves that were taken in."`
 	Receipts int                         `json:"receipts" doc:"Receipts that were."`
 	Written  jsontype.List[StickWritten] `json:"written"`
@@ -80,5 +80,5 @@ type StickWritten struct {
 	More        bool                     `json:"more" doc:"There was no room for all."`
 	Problem     jsontype.Optional[Label] `json:"problem"`
 	// ReadOnly doesn't prevent importing from the drive.
-	ReadOnly bool `json:"read_only" doc:"The stick can't be written on."`
+	ReadOnly bool `json:"read_only" doc:"The USB drive can't be written on."`
 }

@@ -40,7 +40,7 @@ type Payment struct {
 	Receipt    string `json:"receipt" doc:"The number of the electronic receipt; may be empty."`
 
 	// Every kind of doubt leaves the payment in the sums, because only an officer can tell what was really taken.
-	Repeats  string `json:"repeats,omitempty" doc:"The number of an entry in a book that may be the same payment."`
+	Repeats  string `json:"repeats,omitempty" doc:"The number of an entry in a register that may be the same payment."`
 	Conflict bool   `json:"conflict,omitempty" doc:"Machines recorded it differently. One version counts, unless twice."`
 	Twice    bool   `json:"twice,omitempty" doc:"Several machines took this fee. Each payment is listed and counted."`
 	Deleted  bool   `json:"deleted,omitempty" doc:"Another machine deleted the record. It waits in the inbox."`

@@ -88,7 +88,7 @@ type Laggard struct {
 type Checked struct {
 	Definition Definition             `json:"definition" doc:"With its id, names and codes."`
 	Problems   jsontype.List[Problem] `json:"problems"`
-	Preview    preview                `json:"preview" doc:"Its one collection; null while there are problems."`
+	Preview    preview                `json:"preview" doc:"Its one register; null while there are problems."`
 }
 
 // File is a definition as YAML.

@@ -93,7 +93,7 @@ type DraftRevision struct {
 type DraftRequest struct {
 	DraftContent
 	Key      string         `json:"key" minLength:"1" maxLength:"200" doc:"The page's own name of one open form."`
-	Register string         `json:"register,omitempty" doc:"The collection that the form writes to."`
+	Register string         `json:"register,omitempty" doc:"The register that the form writes to."`
 	Replaces *DraftRevision `json:"replaces,omitempty" doc:"The draft that this one continues. It goes if unchanged."`
 }
 

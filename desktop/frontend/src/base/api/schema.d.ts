@@ -345,7 +345,7 @@ export interface paths {
         };
         /**
          * The records that have changed since a position, as they are now.
-         * @description Needs the right read. It covers the token's collections, and never restricted records. A record may come more than once.
+         * @description Needs the right read. It covers the token's registers, and never restricted records. A record may come more than once.
          */
         get: operations["changes"];
         put?: never;
@@ -364,7 +364,7 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * A page of a collection's deleted records.
+         * A page of a register's deleted records.
          * @description Needs the right read.
          */
         get: operations["deleted"];
@@ -938,7 +938,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * A page of a collection's records.
+         * A page of a register's records.
          * @description Needs the right read.
          */
         post: operations["search"];
@@ -1318,7 +1318,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Cut or mend a line of the demonstration.
+         * Break or restore a connection in the demonstration.
          * @description Needs the right write.
          */
         post: operations["cut-line"];
@@ -1731,7 +1731,7 @@ export interface paths {
         };
         /**
          * Says that something changed, until the session ends.
-         * @description Server-sent events, read by fetch. `change` with {"position": n} when records or their ticks changed; `node` with {} when peers or what is unsent changed; a comment every 15 s. What changed is read again by the other operations.
+         * @description Server-sent events, read by fetch. `change` with {"position": n} when records or their delivery status changed; `node` with {} when peers or what is unsent changed; a comment every 15 s. What changed is read again by the other operations.
          */
         get: operations["events"];
         put?: never;
@@ -2758,7 +2758,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Take a machine in whose request is on a stick, and write the answer and the records there. While the state is opening, ask again.
+         * Add a machine whose request is on a USB drive, and write the answer and the records there. While the state is opening, ask again.
          * @description Needs the right manage.
          */
         post: operations["invite-by-stick"];
@@ -2857,7 +2857,7 @@ export interface paths {
         };
         get?: never;
         /**
-         * Give a machine the digit with which its numbers begin. A machine that was copied or restored needs it anew.
+         * Give a machine the digit with which its numbers begin. A machine that was copied or restored needs a new one.
          * @description Needs the right manage.
          */
         put: operations["machine-digit"];
@@ -3016,7 +3016,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Make a one-time code for a first sign-in or a forgotten password, at this machine or another one of the office. Another one needs no line for it.
+         * Make a one-time code for a first sign-in or a forgotten password, at this machine or another one of the office. Another one needs no connection for it.
          * @description Needs the right manage.
          */
         post: operations["officer-code"];
@@ -3085,7 +3085,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Take the province's answer from a stick, or write the request on it.
+         * Take the province's answer from a USB drive, or write the request on it.
          * @description Needs the right manage.
          */
         post: operations["join-by-stick"];
@@ -4067,7 +4067,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Certify the offices that wait, also those that ask by a stick.
+         * Certify the offices that wait, also those that ask by a USB drive.
          * @description Needs the right manage.
          */
         post: operations["certify"];
@@ -4326,7 +4326,7 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * The machines of the province's offices; of those that were cut off, who has heard of it.
+         * The machines of the province's offices; for a revoked one, who has heard of its revocation.
          * @description Needs the right manage.
          */
         get: operations["province-machines"];
@@ -4348,7 +4348,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Cut a lost machine off, for good. What it writes from now on is kept apart, for a person.
+         * Revoke a lost machine permanently. What it writes from now on is set aside for review.
          * @description Needs the right manage.
          */
         post: operations["revoke-machine"];
@@ -4367,7 +4367,7 @@ export interface paths {
         };
         get?: never;
         /**
-         * Note that a machine was reported lost, or found. This cuts nothing off.
+         * Note that a machine was reported lost, or found. This doesn't revoke it.
          * @description Needs the right manage.
          */
         put: operations["report-lost"];
@@ -4624,7 +4624,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Send a rule with each office's next contact.
+         * Send a rule with each office's next sync session.
          * @description Needs the right manage.
          */
         post: operations["send-rule"];
@@ -4744,7 +4744,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Import regions, feeders and lines from Excel or CSV.
+         * Import regions, power feeders and network connections from Excel or CSV.
          * @description Needs the right manage.
          */
         post: operations["import-sites"];
@@ -4763,7 +4763,7 @@ export interface paths {
         };
         get?: never;
         /**
-         * Set a commune's region, feeder and line.
+         * Set a commune's region, power feeder and network connection.
          * @description Needs the right manage.
          */
         put: operations["set-site"];
@@ -5458,7 +5458,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The pack: collections that the officer may see, their fields, code lists, and roles. */
+        /** The pack: registers that the officer may see, their fields, code lists, and roles. */
         get: operations["schema"];
         put?: never;
         post?: never;
@@ -5834,7 +5834,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Join by a stick: write the request on it, or take the office's answer from it. */
+        /** Join by a USB drive: write the request on it, or take the office's answer from it. */
         post: operations["enter-by-stick"];
         delete?: never;
         options?: never;
@@ -5951,7 +5951,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Sticks that are plugged in. */
+        /** USB drives that are plugged in. */
         get: operations["enter-sticks"];
         put?: never;
         post?: never;
@@ -5991,7 +5991,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * What lies on a stick; nothing is changed.
+         * What is on a USB drive; nothing is changed.
          * @description Needs the right write.
          */
         post: operations["inspect-stick"];
@@ -6011,7 +6011,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Take in what a stick brings for this node, and write what its readers lack.
+         * Read what a USB drive brings for this node, and write what other nodes lack.
          * @description Needs the right write.
          */
         post: operations["swap-stick"];
@@ -6035,7 +6035,7 @@ export interface paths {
         get: operations["submissions"];
         put?: never;
         /**
-         * Have the province hand dossiers to the authority: all of them, or none. It needs no line.
+         * Have the province hand dossiers to the authority: all of them, or none. It needs no connection.
          * @description Needs the right write.
          */
         post: operations["prepare-submissions"];
@@ -6171,7 +6171,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Open the page of another node, over the lines that there are. */
+        /** Open the page of another node, over the existing connections. */
         post: operations["visit"];
         delete?: never;
         options?: never;
@@ -6623,13 +6623,13 @@ export interface components {
         BackupOrder: {
             /** @description Hand out another recovery key, where the first is lost. */
             new_key?: boolean;
-            /** @description A directory, best on a stick or another disk. It is made, but not what it lies in. */
+            /** @description A directory, best on a USB drive or another disk. It is made, but not what it lies in. */
             to: string;
         };
         Backups: {
             /** @description The newest; null: none is known. */
             last: components["schemas"]["BackupNote"] | null;
-            /** @description Where a backup can go: a folder on each stick that is plugged in. */
+            /** @description Where a backup can go: a folder on each USB drive that is plugged in. */
             places: components["schemas"]["StickPlace"][];
         };
         Batch: {
@@ -6706,7 +6706,7 @@ export interface components {
              */
             from: "country" | "province" | "office";
             name: components["schemas"]["Label"];
-            /** @description Of the collection office_days, where it is the office's. */
+            /** @description Of the register office_days, where it is the office's. */
             record?: string;
             /** @description Worked in exchange; else a day off. */
             work: boolean;
@@ -6770,7 +6770,7 @@ export interface components {
             text: string;
         };
         CentreList: {
-            /** @description The line to the centre is up. */
+            /** @description The connection to the centre is up. */
             connected: boolean;
             /** @description What is sent by itself, as sums by day over the whole province. */
             counts: components["schemas"]["Text"][];
@@ -6810,9 +6810,9 @@ export interface components {
             preview?: boolean;
         };
         CertifyOrder: {
-            /** @description Certifies all who wait. Without an admission key, it opens the province's key for an hour. Absent: only sticks are read. */
+            /** @description Certifies all who wait. Without an admission key, it opens the province's key for an hour. Absent: only USB drives are read. */
             passphrase?: string;
-            /** @description A directory that brings requests, besides the sticks that are plugged in. */
+            /** @description A directory that brings requests, besides the USB drives that are plugged in. */
             stick?: string;
         };
         Certifying: {
@@ -6820,7 +6820,7 @@ export interface components {
             admitted?: components["schemas"]["Admitted"][] | null;
             /**
              * Format: int64
-             * @description Answers that were written on sticks, for the way back.
+             * @description Answers that were written on USB drives, for the way back.
              */
             answers: number;
             /**
@@ -6828,7 +6828,7 @@ export interface components {
              * @description Offices that had waited.
              */
             certified: number;
-            /** @description What sticks brought and can't be taken. */
+            /** @description What USB drives brought and can't be taken. */
             problems: components["schemas"]["Label"][];
         };
         ChangeBody: {
@@ -6860,7 +6860,7 @@ export interface components {
             changes: components["schemas"]["ChangedRecord"][];
             /** @description Ask again at once. */
             more: boolean;
-            /** @description Keep it together with the changes. Only this machine knows it: another answers anew. */
+            /** @description Keep it together with the changes. Only this machine knows it: another one answers as if for the first time. */
             position: string;
         };
         Channels: {
@@ -6996,7 +6996,7 @@ export interface components {
             label: components["schemas"]["Label"];
             /** @description No official text is known: any code is taken, items are suggestions. */
             open: boolean;
-            /** @description The collection whose records are its items. */
+            /** @description The register whose records are its items. */
             records?: string;
             source: string | null;
         };
@@ -7263,7 +7263,7 @@ export interface components {
         };
         CoveredDevice: {
             connected?: boolean;
-            /** @description The province has cut it off: what it saves is taken nowhere. */
+            /** @description The province has revoked it: no machine accepts what it saves. */
             cut?: boolean;
             device: string;
             /**
@@ -7278,7 +7278,7 @@ export interface components {
             entries: number;
             /** Format: int64 */
             last_heard_ms: number | null;
-            /** @description When and why it was cut off; absent: it wasn't. */
+            /** @description When and why it was revoked; absent: it wasn't. */
             lost?: components["schemas"]["Lost"];
             name: string;
             /**
@@ -7301,7 +7301,7 @@ export interface components {
             /** @description The office's machines that refuse it already. */
             heard: string[];
             reason: string;
-            /** @description Those that aren't known to have heard of it yet: the next line or stick tells them. */
+            /** @description Those that aren't known to have heard of it yet: the next connection or USB drive tells them. */
             waits: string[];
         };
         DailyBackupAdded: {
@@ -7689,7 +7689,7 @@ export interface components {
             key: string;
             /** @description It opens only when the officer chooses it. */
             parked?: boolean;
-            /** @description The collection that the form writes to. */
+            /** @description The register that the form writes to. */
             register?: string;
             /** @description The draft that this one continues. It goes if unchanged. */
             replaces?: components["schemas"]["DraftRevision"];
@@ -7888,7 +7888,7 @@ export interface components {
             province: string;
         };
         Entering: {
-            /** @description To be typed on the office's machine, where a stick goes there. */
+            /** @description To be typed on the office's machine, where a USB drive goes there. */
             code: string;
             /** @description The office is protected: send the request again with a sheet. */
             needs_sheet?: boolean;
@@ -7897,7 +7897,7 @@ export interface components {
             /** @description Why it failed, and what to do. */
             problem: components["schemas"]["Label"] | null;
             /**
-             * @description words: compare them with those on the office's machine. waiting: for the person there. stick: the request is on a stick; take that to the office's machine, type the code there, and bring it back. joined: the node opens, ask /setup.
+             * @description words: compare them with those on the office's machine. waiting: for the person there. USB drive: the request is on a USB drive; take that to the office's machine, type the code there, and bring it back. joined: the node opens, ask /setup.
              * @enum {string}
              */
             state: "none" | "looking" | "words" | "waiting" | "stick" | "joined" | "failed";
@@ -7980,7 +7980,7 @@ export interface components {
              * @description The hour from which it is expected on these days.
              */
             from: number;
-            /** @description How its line is: market days, a motorbike on Fridays. */
+            /** @description What its connection is like: market days, a motorbike on Fridays. */
             note: string;
             phone: string;
             /**
@@ -8081,7 +8081,7 @@ export interface components {
             counts: boolean;
             /** @description Of the button that makes a record from one of those. */
             label: components["schemas"]["Label"];
-            /** @description The collection of the record whose id the field holds. */
+            /** @description The register of the record whose id the field holds. */
             to: string;
         };
         FieldQuestion: {
@@ -8822,7 +8822,7 @@ export interface components {
             clock: components["schemas"]["Label"] | null;
             /** @description The province that has answered, as its key names it, and that somebody has to agree to; else empty. */
             offer: string;
-            /** @description The stick on which the request was just written; else empty. */
+            /** @description The USB drive on which the request was just written; else empty. */
             on_stick: string;
             /** @description The province that the office has joined; empty: none. */
             province: string;
@@ -9055,7 +9055,7 @@ export interface components {
             total: number;
         };
         Links: {
-            /** @description One for each link that points at the record's collection. */
+            /** @description One for each link that points at the record's register. */
             groups: components["schemas"]["LinkGroup"][];
             /** @description The nearest first. */
             origins: components["schemas"]["LinkOrigin"][];
@@ -9266,7 +9266,7 @@ export interface components {
             name: string;
             /**
              * Format: int64
-             * @description When a stick or a courier was given it; 0: unknown.
+             * @description When a USB drive or a courier was given it; 0: unknown.
              */
             since_ms: number;
         };
@@ -9665,7 +9665,7 @@ export interface components {
             damage: components["schemas"]["Damage"];
             demo: boolean;
             device: string;
-            /** @description The province has cut this machine off: nothing that is saved here reaches another one. */
+            /** @description The province has revoked this machine: nothing that is saved here reaches another one. */
             lost?: boolean;
             /** @description Only on a PC whose main machine is away. */
             main_away?: components["schemas"]["MainMachine"];
@@ -9852,7 +9852,7 @@ export interface components {
             /** @description It said that it stops. */
             bye: boolean;
             connected: boolean;
-            /** @description The province has cut it off. */
+            /** @description The province has revoked it. */
             cut: boolean;
             /**
              * Format: int64
@@ -9904,7 +9904,7 @@ export interface components {
             /** @description Of the machine; empty: the whole office. */
             device: string;
             /**
-             * @description lost: reported lost and not cut off; replace: its main machine is revoked and has no successor; version: silent since an update, like others; locked: a PC sees that the main machine waits to be unlocked; missing: the box is silent and other machines aren't; unheard: a machine has been unheard for longer than it usually is; drive: its daily backups have stopped; outdated: its program can't use what it was sent.
+             * @description lost: reported lost and not revoked; replace: its main machine is revoked and has no successor; version: silent since an update, like others; locked: a PC sees that the main machine waits to be unlocked; missing: the box is silent and other machines aren't; unheard: a machine has been unheard for longer than it usually is; drive: its daily backups have stopped; outdated: its program can't use what it was sent.
              * @enum {string}
              */
             kind: "lost" | "replace" | "version" | "locked" | "silent" | "missing" | "unheard" | "disk" | "refused" | "files" | "clock" | "power" | "backup" | "damage" | "drive" | "no-backup" | "outdated";
@@ -9922,7 +9922,7 @@ export interface components {
             since_ms: number;
             /**
              * Format: int64
-             * @description How full the disk is in percent; how many minutes the clock is ahead; how old the backup is in days; how many logs are refused; how many attachments are lost; how many places are damaged; how many things an old program can't use; how many offices a version has silenced; how many on a silent office's feeder or line were heard since; how many machines an office without a main one has left.
+             * @description How full the disk is in percent; how many minutes the clock is ahead; how old the backup is in days; how many logs are refused; how many attachments are lost; how many places are damaged; how many things an old program can't use; how many offices a version has silenced; how many on a silent office's feeder or connection were heard since; how many machines an office without a main one has left.
              */
             value: number;
             /** @description The one that is suspected, or too old. */
@@ -10170,7 +10170,7 @@ export interface components {
             value: number | null;
         };
         OverviewBoard: {
-            /** @description The period before, cut to as many days as have passed of this one. */
+            /** @description The period before, shortened to as many days as have passed of this one. */
             before: components["schemas"]["OverviewPeriod"];
             cards: components["schemas"]["OverviewCard"][];
             confidence: string;
@@ -10258,7 +10258,7 @@ export interface components {
             gaps: components["schemas"]["OverviewGap"][];
         };
         OverviewExplanation: {
-            /** @description The period before, cut to as many days as have passed of this one. */
+            /** @description The period before, shortened to as many days as have passed of this one. */
             before: components["schemas"]["OverviewPeriod"];
             card: components["schemas"]["OverviewCard"];
             confidence: string;
@@ -10536,7 +10536,7 @@ export interface components {
             paid_ms: number;
             /** @description The number of the electronic receipt; may be empty. */
             receipt: string;
-            /** @description The number of an entry in a book that may be the same payment. */
+            /** @description The number of an entry in a register that may be the same payment. */
             repeats?: string;
             /** @description Several machines took this fee. Each payment is listed and counted. */
             twice?: boolean;
@@ -10556,15 +10556,15 @@ export interface components {
         };
         Peer: {
             connected: boolean;
-            /** @description The demonstration has cut the line to it. */
+            /** @description The demonstration has disconnected it. */
             cut: boolean;
             device: string;
             /** Format: int64 */
             last_contact_ms: number | null;
-            /** @description The province has cut that machine off. */
+            /** @description The province has revoked that machine. */
             lost?: boolean;
             name: string;
-            /** @description It hangs up on this machine, again and again: this one may have been cut off. */
+            /** @description It hangs up on this machine, again and again: this one may have been revoked. */
             refuses?: boolean;
             /** @description box, laptop or province */
             role: string;
@@ -11099,7 +11099,7 @@ export interface components {
             admits?: boolean;
             communes: components["schemas"]["ProvinceCommune"][];
             /**
-             * @description Where the province's key lies, sealed: on this machine or one of its sticks, or elsewhere.
+             * @description Where the province's key lies, sealed: on this machine or one of its USB drives, or elsewhere.
              * @enum {string}
              */
             key: "here" | "away";
@@ -11115,7 +11115,7 @@ export interface components {
             ports: string[];
             /**
              * Format: int64
-             * @description Files on the sticks that are plugged in, by which offices ask to join.
+             * @description Files on the USB drives that are plugged in, by which offices ask to join.
              */
             requests: number;
         };
@@ -11398,7 +11398,7 @@ export interface components {
             edited?: boolean;
             /** @description Fields that were erased for good, and take no value again. */
             erased?: string[];
-            /** @description Its scans and other files, by name. Not in lists; absent where its collection keeps none. */
+            /** @description Its scans and other files, by name. Not in lists; absent where its register keeps none. */
             files?: components["schemas"]["RecordFile"][];
             flags: components["schemas"]["Flag"][];
             id: string;
@@ -11412,7 +11412,7 @@ export interface components {
             };
             /** @description In a search by text: where the record's files have it. */
             passage?: components["schemas"]["Passage"];
-            /** @description Slips that were printed of it, newest first. Not in lists; absent where none is printed of its collection. */
+            /** @description Slips that were printed of it, newest first. Not in lists; absent where none is printed of its register. */
             printed?: components["schemas"]["PrintedSlip"][];
             /** @description How much of what came from it is done. In lists that ask for it. */
             progress?: components["schemas"]["LinkProgress"];
@@ -11436,7 +11436,7 @@ export interface components {
             updated_ms: number;
             /** @description updated_ms comes from a wrong or doubted clock. */
             updated_uncertain?: boolean;
-            /** @description Every field of the collection's schema; null where it is missing. */
+            /** @description Every field of the register's schema; null where it is missing. */
             values: {
                 [key: string]: unknown;
             };
@@ -11574,7 +11574,7 @@ export interface components {
         RegisterChecked: {
             /** @description With its id, names and codes. */
             definition: components["schemas"]["RegisterDefinition"];
-            /** @description Its one collection; null while there are problems. */
+            /** @description Its one register; null while there are problems. */
             preview: components["schemas"]["Schema"] | null;
             problems: components["schemas"]["RegisterProblem"][];
         };
@@ -11647,7 +11647,7 @@ export interface components {
             code: string;
             /**
              * Format: int64
-             * @description Its last contact.
+             * @description Its last sync session.
              */
             heard_ms?: number;
             joined: boolean;
@@ -12265,7 +12265,7 @@ export interface components {
         Revoked: {
             machine: string;
             office: string;
-            /** @description It held the office's key, which certifies nothing further either: the office needs a new first machine, by a new invitation. */
+            /** @description It held the office's key, which certifies nothing further either: the office needs a new main machine, by a new invitation. */
             office_key: boolean;
         };
         RivalMachine: {
@@ -12403,7 +12403,7 @@ export interface components {
             everyone: boolean;
             from: string;
             id: string;
-            /** @description The collection of the settings whose fields it has. */
+            /** @description The register of the settings whose fields it has. */
             kind: string;
             /** @description Communes with a later setting of their own for the same thing. */
             own: string[];
@@ -12454,7 +12454,7 @@ export interface components {
         RuleKind: {
             /** @description Those that a rule has besides its days and basis. */
             fields: string[];
-            /** @description A collection of the settings. */
+            /** @description A register of the settings. */
             id: string;
             /** @description A rule is about its first day alone. */
             one_day: boolean;
@@ -13282,7 +13282,7 @@ export interface components {
             communes: string[];
             /**
              * Format: int64
-             * @description The earliest of their last contacts.
+             * @description The earliest of their last sync sessions.
              */
             first_ms: number;
             /**
@@ -13290,7 +13290,7 @@ export interface components {
              * @description The latest.
              */
             last_ms: number;
-            /** @description Of the feeder or line, or the notice's id. */
+            /** @description Of the feeder or connection, or the notice's id. */
             name: string;
             /** @description The cause seems to have ended, but these offices haven't been due since. */
             over: boolean;
@@ -13329,7 +13329,7 @@ export interface components {
             form: "receipt" | "missing" | "refusal" | "apology" | "stop-request" | "stopped";
             /** @description A whole document of A5, or of what the office's form says. It asks nobody for anything. */
             html: string;
-            /** @description It was printed before, and the record says something else by now: anew prints that. */
+            /** @description It was printed before, and the record says something else by now: set the field anew to print that. */
             outdated: boolean;
             title: components["schemas"]["Label"];
         };
@@ -13472,11 +13472,11 @@ export interface components {
         StickInvite: {
             /** @description As the new machine shows it. */
             code: string;
-            /** @description Of the stick; left out: all that are plugged in are looked at. */
+            /** @description Of the USB drive; absent: all that are plugged in are searched. */
             path?: string;
         };
         StickOrder: {
-            /** @description Write only what had no room on the last stick. */
+            /** @description Write only what had no room on the last USB drive. */
             go_on?: boolean;
             path: string;
             /** @description Devices to write for, beside those whose bundles are on it. */
@@ -13509,7 +13509,7 @@ export interface components {
             /** @description Its certificate names a key for bundles. */
             key: boolean;
             name: string;
-            /** @description A stick is for it: no line reaches it, or lines reach all. Where there are many, none is. */
+            /** @description A USB drive is for it: no connection reaches it, or connections reach all. Where there are many, none is. */
             proposed: boolean;
             /** @enum {string} */
             role: "box" | "laptop" | "province";
@@ -13520,7 +13520,7 @@ export interface components {
              * @description Saves that were taken in.
              */
             entries: number;
-            /** @description What the stick brought. */
+            /** @description What the USB drive brought. */
             files: components["schemas"]["StickFile"][];
             path: string;
             /**
@@ -13546,7 +13546,7 @@ export interface components {
             more: boolean;
             name: string;
             problem: components["schemas"]["Label"] | null;
-            /** @description The stick can't be written on. */
+            /** @description The USB drive can't be written on. */
             read_only: boolean;
         };
         Submission: {
@@ -13833,7 +13833,7 @@ export interface components {
         Today: {
             /** Format: int64 */
             as_of_ms: number;
-            /** @description Those that the pack's collections have. */
+            /** @description Those that the pack's registers have. */
             heaps: components["schemas"]["Heap"][];
             /** @description The most urgent first. */
             tasks: components["schemas"]["Task"][];
@@ -13930,7 +13930,7 @@ export interface components {
             notices: components["schemas"]["UnreadNotice"][];
         };
         Unsent: {
-            /** @description Who has some of them on the way: a laptop that isn't connected now and has signed for them, a stick, a courier. None of it has arrived. */
+            /** @description Who has some of them on the way: a laptop that isn't connected now and has signed for them, a USB drive, a courier. None of it has arrived. */
             carried: components["schemas"]["Load"][];
             /**
              * Format: int64
@@ -13978,7 +13978,7 @@ export interface components {
              */
             position: number;
             /**
-             * @description computing: it is being made anew behind the office; behind: it lacks the newest changes.
+             * @description computing: it is being rebuilt in the background; behind: it lacks the newest changes.
              * @enum {string}
              */
             state: "ready" | "computing" | "behind" | "failed";
@@ -14181,7 +14181,7 @@ export interface components {
             /** @description Absent: the record itself, or a field that this pack doesn't know. */
             field?: string;
             /**
-             * @description Why it isn't shown: whose key was cut, or the province's ruling.
+             * @description Why it isn't shown: whose key was revoked, or the province's ruling.
              * @enum {string}
              */
             hidden?: "device" | "officer" | "grant" | "rejected" | "built_on";
@@ -19169,7 +19169,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description Of the day's record in the collection office_days, or of the province's rule. */
+                /** @description Of the day's record in the register office_days, or of the province's rule. */
                 id: string;
             };
             cookie?: never;
@@ -19201,7 +19201,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description Of the day's record in the collection office_days, or of the province's rule. */
+                /** @description Of the day's record in the register office_days, or of the province's rule. */
                 id: string;
             };
             cookie?: never;
