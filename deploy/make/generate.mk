@@ -2,9 +2,10 @@
 
 .PHONY: write-api write-commands page screenshots translated models
 
-write-api: build ## regenerate the API's description and the page's types
+write-api: build ## regenerate the API's description, the page's types and the golden table of operations
 	@./bin/vungxa openapi >$(UI)/openapi.json
 	@cd $(UI) && npm run --silent gen:api
+	@go test -count=1 -vet=off -tags integration -run '^TestOperationsAndTheir' ./node/daemon -update-operations
 
 write-commands: ## rewrite docs/commands.md from the program's commands and flags
 	@go test -count=1 -vet=off -run '^TestCommandReferenceIsCurrent$$' $(MAIN) -write-commands

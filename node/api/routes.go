@@ -71,7 +71,7 @@ func (s *server) operationOf(o route.Operation) huma.Operation {
 	problem := s.api.OpenAPI().Components.Schemas.Schema(problemType, true, "")
 	op := huma.Operation{
 		Method: o.Method, Path: prefix + o.Path, OperationID: o.ID, Summary: o.Summary, Description: o.Description,
-		DefaultStatus: o.Status, Hidden: o.Hidden,
+		DefaultStatus: o.Status, Hidden: o.Hidden, Extensions: map[string]any{policyKey: describePolicy(o)},
 		MaxBodyBytes: cmp.Or(o.MaxBodyBytes, maxBody), BodyReadTimeout: bodyTimeout,
 		Responses: map[string]*huma.Response{"default": {
 			Description: "A problem",

@@ -18,7 +18,7 @@ func limitFile(op *huma.Operation, o route.Operation) {
 	if o.MaxFileBytes == 0 {
 		return
 	}
-	op.Extensions, op.MaxBodyBytes = map[string]any{maxFileKey: o.MaxFileBytes}, o.MaxFileBytes
+	op.Extensions[maxFileKey], op.MaxBodyBytes = o.MaxFileBytes, o.MaxFileBytes
 	if !o.Upload {
 		op.MaxBodyBytes = int64(base64.StdEncoding.EncodedLen(int(o.MaxFileBytes))) + maxBody
 	}

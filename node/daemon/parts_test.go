@@ -13,15 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/daemon"
 )
 
-func TestEachKindOfNodeRunsAndDescribesItsOwnParts(t *testing.T) {
-	document, err := daemon.Spec()
-	if err != nil {
-		t.Fatal(err)
-	}
-	var described struct{ Paths map[string]any }
-	if err := json.Unmarshal(document, &described); err != nil {
-		t.Fatal(err)
-	}
+func TestEachKindOfNodeRunsItsOwnLoops(t *testing.T) {
 	dir := provision(t)
 	for kind, loops := range map[string]struct{ has, lacks string }{
 		"box":      {"numbers.follow", "heartbeats.contacts"},
@@ -30,11 +22,6 @@ func TestEachKindOfNodeRunsAndDescribesItsOwnParts(t *testing.T) {
 		d, _ := told(t, filepath.Join(dir, kind))
 		serve(t, d)
 		b := signIn(t, d)
-		for path := range b.ask("GET", "openapi.json", nil)["paths"].(map[string]any) {
-			if described.Paths[path] == nil {
-				t.Errorf("the %s serves %s, but describedRoutes in parts.go lacks it", kind, path)
-			}
-		}
 		eventually(t, "the loops of the "+kind, func() error {
 			var names, hasRun []string
 			for _, status := range b.ask("GET", "node/loops", nil)["loops"].([]any) {
