@@ -10,8 +10,10 @@ import (
 )
 
 func (s *server) registerAccents() {
-	s.add(route.New(route.Post("/suggestions/accents", schema.Read, "suggest-accents",
-		"Accents for a text that has none. Nothing is saved."), s.suggestAccents))
+	add := s.group(route.TagSuggestions, route.Everywhere)
+	add(route.New(route.Post("/suggestions/accents", schema.Read, "suggest-accents",
+		"Accents for a text that has none. Nothing is saved.").
+		With(route.Policy{Impersonal: true}), s.suggestAccents))
 }
 
 // sureness is the confidence score and the explanation that accompany an automatic suggestion.

@@ -19,28 +19,13 @@ import (
 
 // This file feeds the access log. Handlers don't take part: every request carries a trail, the checks of session and
 // right and the guarded engine leave their marks on it, and ServeHTTP turns it into events when the answer is written.
-// So a new route is logged unless it is added to impersonalOperations.
-
-// operationKinds gives the access log's event kind for operations where it doesn't follow from the path and the right.
-var operationKinds = map[string]access.Kind{
-	"export-list": access.Export, "export-table": access.Export, "report-workbook": access.Export,
-	"word-record": access.Export, "word-list": access.Export, "score-form": access.Export,
-	"file": access.Download, "print": access.Download,
-	"back-up": access.Export, "add-daily-backup": access.Export, // Whoever has its key can read all of a backup.
-	"person-extract": access.Export, "erasure-search": access.Search, "erasure-plan": access.Search,
-	"inbox": access.Search, // It needs the right to write, and quotes records that it reads from the logs.
-}
-
-// impersonalOperations lists the operations that need the right to read, but show no citizen's data.
-var impersonalOperations = []string{
-	"procedures", "procedure", "due", "next", "suggest-accents", "reports", "preview", "record-encryption",
-	"resident-sources",
-}
+// So a new route is logged unless its policy says that it is impersonal.
 
 // trail collects the facts about one request for the access log. Its methods may be called from several goroutines.
 type trail struct {
 	mu         sync.Mutex
 	operation  string
+	policy     route.Policy
 	right      schema.Right       // the right that the operation needs
 	collection *schema.Collection // the collection that the path names
 	record     string             // the record ID that the path names
@@ -68,18 +53,23 @@ func (t *trail) update(change func()) {
 	change()
 }
 
-// beginTrail is a middleware of all operations. It keeps only those parts of the path that name a known collection or
-// have the form of a record's id, because a caller can put any text there.
-func (s *server) beginTrail(ctx huma.Context, next func(huma.Context)) {
-	t := trailOf(ctx.Context())
-	t.update(func() {
-		t.operation = ctx.Operation().OperationID
-		t.collection, _ = s.Pack().Collection(ctx.Param("c"))
-		if id, err := crdt.ParseRecordID(ctx.Param("id")); err == nil && t.collection != nil {
-			t.record = id.String()
-		}
-	})
-	next(ctx)
+// beginTrail returns an operation's first middleware. It keeps only those parts of the path that name a known
+// collection or have the form of a record's id, because a caller can put any text there.
+func (s *server) beginTrail(op route.Operation) middleware {
+	return func(ctx huma.Context, next func(huma.Context)) {
+		t := trailOf(ctx.Context())
+		t.update(func() {
+			t.operation, t.policy = op.ID, op.Policy
+			if op.Public {
+				return // It may be served before there is a pack.
+			}
+			t.collection, _ = s.Pack().Collection(ctx.Param("c"))
+			if id, err := crdt.ParseRecordID(ctx.Param("id")); err == nil && t.collection != nil {
+				t.record = id.String()
+			}
+		})
+		next(ctx)
+	}
 }
 
 func (t *trail) admitted(officer auth.Officer, right schema.Right) {
@@ -172,15 +162,15 @@ func (t *trail) kind(status int, header http.Header) access.Kind {
 		return access.Refused
 	case failed:
 		return ""
-	case operationKinds[t.operation] != "":
-		return operationKinds[t.operation]
+	case t.policy.Access != "":
+		return t.policy.Access
 	case header.Get("Content-Disposition") != "":
 		return access.Download
 	case t.collection != nil && t.collection.Place == schema.PlaceSettings:
 		return ""
 	case t.record != "":
 		return access.Open
-	case t.listed || isReading && !slices.Contains(impersonalOperations, t.operation):
+	case t.listed || isReading && !t.policy.Impersonal:
 		return access.Search
 	}
 	return ""

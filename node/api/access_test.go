@@ -11,6 +11,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"github.com/vungxa/vungxa/node/internal/base/access"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -40,57 +41,37 @@ func (l *accessEvents) take() (events []access.Event) {
 	return events
 }
 
-// Every route is tried, since TestSpec keeps the table of rights complete. So a new one needs no change here.
 func TestEveryRouteLogsItsRefusalsAndItsReads(t *testing.T) {
 	o, log := loggedOffice(t)
 	o.must(o.auth.Follow(o.staff("tinh-xem")))
 	viewer := o.signIn("thu")
 	fill := strings.NewReplacer("{c}", "petitions", "{", "", "}", "")
-	// Packages backups, restricted and residents declare these.
-	known := map[string]bool{"add-daily-backup": true, "record-encryption": true, "resident-sources": true}
-	for _, item := range o.doc.Paths {
+	for path, item := range o.doc.Paths {
 		for _, op := range []*huma.Operation{item.Get, item.Post, item.Put, item.Patch, item.Delete} {
-			if op != nil {
-				known[op.OperationID] = true
+			if op == nil {
+				continue
 			}
-		}
-	}
-	known["person-extract"], known["erasure-search"], known["erasure-plan"] = true, true, true // package privacy
-	known["word-record"], known["word-list"] = true, true                                      // package templates
-	known["score-form"] = true                                                                 // package scores
-	for operation, right := range needs {
-		method, path, _ := strings.Cut(operation, " ")
-		item := o.doc.Paths[path]
-		op := map[string]*huma.Operation{
-			"GET": item.Get, "POST": item.Post, "PUT": item.Put, "PATCH": item.Patch, "DELETE": item.Delete,
-		}[method]
-		if right != schema.Read && right != schema.Write && right != schema.Manage {
-			continue
-		}
-		log.take()
-		viewer.ask(method, fill.Replace(path), nil).is(403)
-		if got := log.take(); len(got) != 1 || got[0].Kind != access.Refused || got[0].Officer != "thu" ||
-			got[0].Reason != string(right) || got[0].Operation != op.OperationID {
-			t.Errorf("the refusal of %s is logged as %+v", operation, got)
-		}
-		answered := &trail{operation: op.OperationID, right: right, officer: o.auth.Officers()[0]}
-		if right == schema.Read && len(answered.events(200, nil)) == 0 && strings.Contains(path, "{id}") {
-			t.Errorf("%s reads something by its id, and isn't logged", operation)
-		}
-		if ok := op.Responses["200"]; right == schema.Read && ok != nil && ok.Content["application/json"] == nil {
-			if kind := operationKinds[op.OperationID]; kind != access.Export && kind != access.Download {
-				t.Errorf("%s hands out a file; add it to operationKinds", operation)
+			policy := op.Extensions[policyKey].(describedPolicy)
+			if len(policy.Rights) == 0 || policy.Rights[0] == route.Anyone || policy.Rights[0] == schema.Figures {
+				continue
 			}
-		}
-	}
-	for id := range operationKinds {
-		if !known[id] {
-			t.Errorf("operationKinds names the unknown operation %s", id)
-		}
-	}
-	for _, id := range impersonalOperations {
-		if !known[id] {
-			t.Errorf("impersonalOperations names the unknown operation %s", id)
+			right := policy.Rights[0]
+			log.take()
+			viewer.ask(op.Method, fill.Replace(path), nil).is(403)
+			if got := log.take(); len(got) != 1 || got[0].Kind != access.Refused || got[0].Officer != "thu" ||
+				got[0].Reason != string(right) || got[0].Operation != op.OperationID {
+				t.Errorf("the refusal of %s is logged as %+v", op.OperationID, got)
+			}
+			if right != schema.Read {
+				continue
+			}
+			if policy.AccessLog == "impersonal" && strings.Contains(path, "{id}") {
+				t.Errorf("%s reads something by its id, and isn't logged", op.OperationID)
+			}
+			isFile := op.Responses["200"] != nil && op.Responses["200"].Content["application/json"] == nil
+			if isFile && policy.AccessLog != access.Export && policy.AccessLog != access.Download {
+				t.Errorf("%s hands out a file; set Access in its policy", op.OperationID)
+			}
 		}
 	}
 }

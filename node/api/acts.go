@@ -33,7 +33,8 @@ type act struct {
 }
 
 func (s *server) registerActs() {
-	s.add(route.New(route.Get("/office/acts", schema.Manage, "acts",
+	add := s.group(route.TagOfficers, route.Everywhere)
+	add(route.New(route.Get("/office/acts", schema.Manage, "acts",
 		"What administrators have done. Nobody changes that or takes it away."), s.acts))
 }
 
@@ -50,58 +51,6 @@ func (s *server) acts(context.Context, route.Caller, *struct{}) (actsAnswer, err
 		out.Acts = append(out.Acts, shown)
 	}
 	return out, err
-}
-
-// deed describes the audit event that an operation produces.
-type deed struct {
-	kind string
-	// about returns the event's subject, or "" if nothing was done and so nothing is logged.
-	about func(in, out any) string
-}
-
-func deedOf[I, O any](kind string, about func(*I, O) string) deed {
-	return deed{kind, func(in, out any) string { return about(in.(*I), out.(O)) }}
-}
-
-// deeds are the audit events that no other code records, by operation ID.
-var deeds = map[string]deed{
-	"add-officer": deedOf(acts.Officer, func(_ *addOfficerInput, out addedOfficer) string {
-		return rolesOf(&out.Officer)
-	}),
-	"change-officer": deedOf(acts.Officer, func(_ *changeOfficerInput, out officeOfficer) string {
-		return rolesOf(&out)
-	}),
-	"officer-code": deedOf(acts.OfficerCode, func(in *codeInput, out CodeAnswer) string {
-		return strings.Trim(in.ID+", "+out.DeviceName, ", ")
-	}),
-	"join-province":   deedOf(acts.Join, func(_ *joinInput, out JoiningState) string { return out.Province }),
-	"enter-province":  deedOf(acts.Join, func(_ *enterProvinceInput, out JoiningState) string { return out.Province }),
-	"join-by-stick":   deedOf(acts.Join, func(_ *joinStickInput, out JoiningState) string { return out.Province }),
-	"set-alarms":      deedOf(acts.Export, func(*alarmsInput, *struct{}) string { return "e-mail, webhook" }),
-	"set-submissions": deedOf(acts.Export, func(in *setSubmissionsInput, _ *struct{}) string { return "liên thông: " + in.Body.Where() }),
-	"open-metrics":    deedOf(acts.Export, func(*struct{}, *metricsTokenOutput) string { return "/metrics" }),
-	"update-now":      deedOf(acts.Update, func(_ *struct{}, out officeUpdate) string { return out.Offered }),
-	"back-up":         deedOf(acts.Backup, func(in *backupInput, _ BackupMade) string { return in.Body.To }),
-	"invite":          deedOf(acts.Invite, func(_ *inviteInput, out Invited) string { return communes(out.Communes) }),
-	"certify": deedOf(acts.Certify, func(_ *struct{ Body CertifyOrder }, out Certifying) string {
-		if out.Certified == 0 {
-			return ""
-		}
-		return fmt.Sprint(out.Certified)
-	}),
-}
-
-// note records an operation in the audit log, if deeds lists it. in and out are the operation's request and response.
-func (s *server) note(ctx context.Context, operation string, in, out any) error {
-	d, noted := deeds[operation]
-	if !noted || s.Acts == nil {
-		return nil
-	}
-	about := d.about(in, out)
-	if about == "" {
-		return nil
-	}
-	return s.Acts.Note(ctx, acts.Act{Kind: d.kind, By: sessionOf(ctx).Officer.Name, About: about})
 }
 
 func rolesOf(o *officeOfficer) string {

@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"strings"
 
+	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/alarms"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
@@ -25,28 +26,31 @@ type metricsTokenOutput struct {
 }
 
 func (s *server) registerAlarms() {
-	s.add(route.New(route.Get("/province/alarms", schema.Manage, "alarms",
-		"Where alarms go, and how the last attempts went."), withWatch(s, s.alarmSettings)))
-	s.add(route.Raw(route.Put("/province/alarms", schema.Manage, "set-alarms", "Set where alarms go."),
-		withWatch(s, func(_ context.Context, _ route.Caller, in *alarmsInput) (*struct{}, error) {
+	add := s.groupIf(s.Watch != nil, route.TagFleet, route.Servers)
+	add(route.New(route.Get("/province/alarms", schema.Manage, "alarms",
+		"Where alarms go, and how the last attempts went."), s.alarmSettings))
+	add(route.Raw(route.Put("/province/alarms", schema.Manage, "set-alarms", "Set where alarms go."),
+		func(_ context.Context, _ route.Caller, in *alarmsInput) (*struct{}, error) {
 			return nil, s.Alarms.Set(in.Body)
-		})))
-	s.add(route.Raw(route.Post("/province/alarms/test", schema.Manage, "test-alarms",
+		},
+		route.Audit(acts.Export, func(*alarmsInput, *struct{}) string { return "e-mail, webhook" })))
+	add(route.Raw(route.Post("/province/alarms/test", schema.Manage, "test-alarms",
 		"Send a test on each channel. The deliveries show the outcome."),
-		withWatch(s, func(ctx context.Context, _ route.Caller, _ *struct{}) (*struct{}, error) {
+		func(ctx context.Context, _ route.Caller, _ *struct{}) (*struct{}, error) {
 			return nil, s.Alarms.Test(ctx)
-		})))
-	s.add(route.Raw(route.Post("/province/metrics", schema.Manage, "open-metrics",
+		}))
+	add(route.Raw(route.Post("/province/metrics", schema.Manage, "open-metrics",
 		"Make a token for /metrics, in place of the last one."),
-		withWatch(s, func(context.Context, route.Caller, *struct{}) (out *metricsTokenOutput, err error) {
+		func(context.Context, route.Caller, *struct{}) (out *metricsTokenOutput, err error) {
 			out = &metricsTokenOutput{}
 			out.Body.Token, err = s.Watch.OpenMetrics()
 			return out, err
-		})))
-	s.add(route.Raw(route.Delete("/province/metrics", schema.Manage, "close-metrics", "End the token for /metrics."),
-		withWatch(s, func(context.Context, route.Caller, *struct{}) (*struct{}, error) {
+		},
+		route.Audit(acts.Export, func(*struct{}, *metricsTokenOutput) string { return "/metrics" })))
+	add(route.Raw(route.Delete("/province/metrics", schema.Manage, "close-metrics", "End the token for /metrics."),
+		func(context.Context, route.Caller, *struct{}) (*struct{}, error) {
 			return nil, s.Watch.CloseMetrics()
-		})))
+		}))
 }
 
 func (s *server) alarmSettings(context.Context, route.Caller, *struct{}) (alarmsAnswer, error) {

@@ -70,8 +70,10 @@ type preview struct {
 }
 
 func (s *server) registerPreview() {
-	s.add(route.New(route.Post("/collections/{c}/preview", schema.Read, "preview",
-		"The warnings and the fee of a record with these values. Nothing is saved."), s.preview))
+	add := s.group(route.TagRecords, route.Everywhere)
+	add(route.New(route.Post("/collections/{c}/preview", schema.Read, "preview",
+		"The warnings and the fee of a record with these values. Nothing is saved.").
+		With(route.Policy{Impersonal: true}), s.preview))
 }
 
 func (s *server) preview(_ context.Context, _ route.Caller, in *createInput) (preview, error) {

@@ -208,6 +208,8 @@ type Config struct {
 	Visit    func(ctx context.Context, to string) (Visited, error) // nil if viewed from another machine
 	// Access receives the events of the access log. It must not block. If it is nil, nothing is logged.
 	Access func(access.Event)
+	// Kind is this node's kind. If it is zero, a route is refused only if its service is missing from the Config.
+	Kind route.Nodes
 	// Routes are served beside those that this package declares.
 	Routes []route.Route
 	// Findings are the features' rules about merged records.
@@ -301,7 +303,6 @@ func (s *server) register() {
 		s.registerParts()
 		return
 	}
-	s.api.UseMiddleware(s.beginTrail)
 	s.registerSession()
 	s.registerNode()
 	s.registerRecords()

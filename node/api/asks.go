@@ -3,7 +3,6 @@ package api
 import (
 	"context"
 
-	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/asks"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/roadmap"
@@ -11,35 +10,30 @@ import (
 )
 
 func (s *server) registerAsks() {
-	s.add(route.New(route.Get("/province/asks", schema.Manage, "province-asks",
-		"What the province has asked its offices, and their requests for help."), provinceOnly(s, s.provinceAsks)))
-	s.add(route.New(route.Post("/province/asks", schema.Manage, "ask-offices",
-		"Queue a question, a message, or a request for a backup, a log or a check."), provinceOnly(s, s.askOffices)))
-	s.add(route.New(route.Get("/province/asks/{id}", schema.Manage, "province-ask",
-		"One ask, with each office's state and replies."), provinceOnly(s, s.provinceAsk)))
-	s.add(route.Raw(route.Delete("/province/asks/{id}", schema.Manage, "withdraw-ask",
-		"Withdraw an ask. Its replies stay."), provinceOnly(s, s.withdrawAsk)))
-	s.add(route.Raw(route.Put("/province/help/{id}", schema.Manage, "answer-help",
-		"Answer a request for help."), provinceOnly(s, s.answerHelp)))
-	s.add(route.New(route.Get("/asks", route.Anyone, "office-asks",
-		"What the province has asked this office, and this officer's requests for help."), officeOnly(s, s.officeAsks)))
-	s.add(route.Raw(route.Post("/asks/{id}/replies", route.Anyone, "reply-to-province",
-		"Answer a question, or confirm a message."), officeOnly(s, s.replyToProvince)))
-	s.add(route.Raw(route.Post("/help", route.Anyone, "ask-help",
-		"Send the province an officer's words and this machine's state."), officeOnly(s, s.askHelp)))
-	s.add(route.Raw(route.Post("/help/{id}/read", route.Anyone, "read-help",
-		"Note that the officer has read the answer."), officeOnly(s, s.readHelp)))
+	atServer := s.groupIf(s.Asking != nil, route.TagReports, route.Servers)
+	atOffice := s.groupIf(s.Asked != nil, route.TagReports, route.Office)
+	atServer(route.New(route.Get("/province/asks", schema.Manage, "province-asks",
+		"What the province has asked its offices, and their requests for help."), s.provinceAsks))
+	atServer(route.New(route.Post("/province/asks", schema.Manage, "ask-offices",
+		"Queue a question, a message, or a request for a backup, a log or a check.").
+		With(route.Policy{Idempotency: route.CachedKey}), s.askOffices))
+	atServer(route.New(route.Get("/province/asks/{id}", schema.Manage, "province-ask",
+		"One ask, with each office's state and replies."), s.provinceAsk))
+	atServer(route.Raw(route.Delete("/province/asks/{id}", schema.Manage, "withdraw-ask",
+		"Withdraw an ask. Its replies stay."), s.withdrawAsk))
+	atServer(route.Raw(route.Put("/province/help/{id}", schema.Manage, "answer-help",
+		"Answer a request for help."), s.answerHelp))
+	atOffice(route.New(route.Get("/asks", route.Anyone, "office-asks",
+		"What the province has asked this office, and this officer's requests for help."), s.officeAsks))
+	atOffice(route.Raw(route.Post("/asks/{id}/replies", route.Anyone, "reply-to-province",
+		"Answer a question, or confirm a message.").
+		With(route.Policy{Idempotency: route.CachedKey}), s.replyToProvince))
+	atOffice(route.Raw(route.Post("/help", route.Anyone, "ask-help",
+		"Send the province an officer's words and this machine's state.").
+		With(route.Policy{Idempotency: route.CachedKey}), s.askHelp))
+	atOffice(route.Raw(route.Post("/help/{id}/read", route.Anyone, "read-help",
+		"Note that the officer has read the answer."), s.readHelp))
 }
-
-func provinceOnly[I, O any](s *server, handle handler[I, O]) handler[I, O] {
-	return only(s.Asking != nil, errNoProvince, handle)
-}
-
-func officeOnly[I, O any](s *server, handle handler[I, O]) handler[I, O] {
-	return only(s.Asked != nil, errNoOffice, handle)
-}
-
-var errNoOffice = node.Errorf(node.NotFound, "Việc này chỉ làm ở máy của xã.", "this is done at an office's machine")
 
 // maxAsks is the maximum number of the province's requests, or of requests for help, in one response.
 const maxAsks = 500

@@ -3,6 +3,8 @@ package api
 import (
 	"context"
 
+	"github.com/vungxa/vungxa/node/acts"
+	"github.com/vungxa/vungxa/node/internal/base/access"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -25,23 +27,26 @@ type keysAnswer struct {
 type backupInput struct{ Body BackupOrder }
 
 func (s *server) registerCare() {
-	s.add(route.New(route.Get("/office/keys", schema.Manage, "office-keys",
+	add := s.group(route.TagMachine, route.Everywhere)
+	add(route.New(route.Get("/office/keys", schema.Manage, "office-keys",
 		"What opens the store, and what that is worth."),
 		func(context.Context, route.Caller, *struct{}) (keysAnswer, error) {
 			slots, err := s.Care.KeySlots()
 			return keysAnswer{protectionOf(s.Node.Info().Protection), slots}, err
 		}))
-	s.add(route.New(route.Get("/office/backup", schema.Manage, "backups",
+	add(route.New(route.Get("/office/backup", schema.Manage, "backups",
 		"When and where the node was last backed up, and where it can be."),
 		func(context.Context, route.Caller, *struct{}) (Backups, error) { return s.Care.Backups() }))
-	op := route.Post("/office/backup", schema.Manage, "back-up", "Back the node up; it works meanwhile.")
+	op := route.Post("/office/backup", schema.Manage, "back-up", "Back the node up; it works meanwhile.").
+		With(route.Policy{Access: access.Export})
 	op.Slow = true
-	s.add(route.New(op, func(ctx context.Context, caller route.Caller, in *backupInput) (BackupMade, error) {
+	add(route.New(op, func(ctx context.Context, caller route.Caller, in *backupInput) (BackupMade, error) {
 		if s.BeforeBackup != nil {
 			if err := s.BeforeBackup(ctx, caller.Officer.Name); err != nil {
 				return BackupMade{}, err
 			}
 		}
 		return s.Care.BackUp(ctx, in.Body)
-	}))
+	},
+		route.Audit(acts.Backup, func(in *backupInput, _ BackupMade) string { return in.Body.To })))
 }

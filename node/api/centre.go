@@ -17,16 +17,15 @@ type Upwards interface {
 }
 
 func (s *server) registerCentre() {
-	s.add(route.New(route.Get("/province/centre", schema.Manage, "for-centre",
+	add := s.groupIf(s.Upwards != nil, route.TagFleet, route.Province)
+	add(route.New(route.Get("/province/centre", schema.Manage, "for-centre",
 		"What goes to the centre, and the records that wait for an administrator."),
-		only(s.Upwards != nil, ErrNoProvince,
-			func(context.Context, route.Caller, *struct{}) (centre.List, error) {
-				return s.Upwards.ForCentre()
-			})))
-	s.add(route.New(route.Post("/province/centre", schema.Manage, "send-to-centre",
+		func(context.Context, route.Caller, *struct{}) (centre.List, error) {
+			return s.Upwards.ForCentre()
+		}))
+	add(route.New(route.Post("/province/centre", schema.Manage, "send-to-centre",
 		"Send records of the list to the centre."),
-		only(s.Upwards != nil, ErrNoProvince,
-			func(ctx context.Context, caller route.Caller, in *struct{ Body SendOrder }) (SentUp, error) {
-				return s.Upwards.SendToCentre(ctx, caller.Officer.Name, in.Body)
-			})))
+		func(ctx context.Context, caller route.Caller, in *struct{ Body SendOrder }) (SentUp, error) {
+			return s.Upwards.SendToCentre(ctx, caller.Officer.Name, in.Body)
+		}))
 }

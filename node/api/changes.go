@@ -32,10 +32,12 @@ type changedRecord struct {
 }
 
 func (s *server) registerChanges() {
+	add := s.group(route.TagRecords, route.Everywhere)
 	op := route.Get("/changes", schema.Read, "changes",
-		"The records that have changed since a position, as they are now.")
+		"The records that have changed since a position, as they are now.").
+		With(route.Policy{Tokens: true})
 	op.Description = "It covers the token's registers, and never restricted records. A record may come more than once."
-	s.add(route.New(op, s.changes))
+	add(route.New(op, s.changes))
 }
 
 func (s *server) changes(ctx context.Context, _ route.Caller, in *changesInput) (changesAnswer, error) {

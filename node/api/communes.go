@@ -35,7 +35,8 @@ func (s *server) unconfirmed(collection string) (map[string][]crdt.Scope, error)
 }
 
 func (s *server) registerCommunes() {
-	s.add(route.New(route.Get("/province/joined", route.Anyone, "joined-communes",
+	add := s.group(route.TagFigures, route.Everywhere)
+	add(route.New(route.Get("/province/joined", route.Anyone, "joined-communes",
 		"The communes that the province can write to."),
 		func(context.Context, route.Caller, *struct{}) (list[Commune], error) {
 			all, err := s.chosen(nil)

@@ -65,10 +65,11 @@ type importInput struct {
 }
 
 func (s *server) registerControl() {
+	add := s.group(route.TagTransfers, route.Everywhere)
 	op := route.Open(http.MethodPost, "/import/{collection}", "import", "Import rows; for the command line only.")
 	op.MaxBodyBytes = maxImport
 	op.Guard = route.Guard{Scheme: "control", Check: s.requireControl}
-	s.add(route.New(op, s.importRows))
+	add(route.New(op, s.importRows))
 }
 
 // requireControl is a middleware that admits only the command line.

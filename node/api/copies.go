@@ -10,11 +10,13 @@ import (
 
 // registerCopies registers the routes that the page needs before it saves the next certified copy.
 func (s *server) registerCopies() {
-	s.add(route.New(route.Get("/collections/{c}/next", schema.Read, "next",
+	add := s.group(route.TagReception, route.Everywhere)
+	add(route.New(route.Get("/collections/{c}/next", schema.Read, "next",
 		"What the next certified copies get that are saved at this machine: their number and the fee of today; who "+
-			"usually signs, and what the office is called on paper."),
+			"usually signs, and what the office is called on paper.").
+		With(route.Policy{Impersonal: true}),
 		s.next))
-	s.add(route.New(route.Put("/collections/{c}/next", schema.Write, "count-on",
+	add(route.New(route.Put("/collections/{c}/next", schema.Write, "count-on",
 		"Go on with the count of this year's register on paper. Numbers that are taken are passed over."), s.countOn))
 }
 

@@ -3,7 +3,6 @@ package api
 import (
 	"context"
 
-	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -31,22 +30,19 @@ type revokeInput struct {
 }
 
 func (s *server) registerCutting() {
-	s.add(route.New(route.Get("/province/machines", schema.Manage, "province-machines",
+	add := s.groupIf(s.Cutting != nil, route.TagFleet, route.Servers)
+	add(route.New(route.Get("/province/machines", schema.Manage, "province-machines",
 		"The machines of the province's offices; for a revoked one, who has heard of its revocation."),
-		only(s.Cutting != nil, errNoProvince,
-			func(context.Context, route.Caller, *struct{}) (list[ProvinceMachine], error) {
-				return s.Cutting.Machines()
-			})))
-	s.add(route.New(route.Post("/province/machines/revoke", schema.Manage, "revoke-machine",
+		func(context.Context, route.Caller, *struct{}) (list[ProvinceMachine], error) {
+			return s.Cutting.Machines()
+		}))
+	add(route.New(route.Post("/province/machines/revoke", schema.Manage, "revoke-machine",
 		"Revoke a lost machine permanently. What it writes from now on is set aside for review."),
-		only(s.Cutting != nil, errNoProvince,
-			func(ctx context.Context, _ route.Caller, in *revokeInput) (Revoked, error) {
-				session := sessionOf(ctx)
-				if err := s.Auth.Confirm(ctx, session, in.Body.Password); err != nil {
-					return Revoked{}, err
-				}
-				return s.Cutting.Revoke(ctx, session.Officer.Name, in.Body.RevokeOrder)
-			})))
+		func(ctx context.Context, _ route.Caller, in *revokeInput) (Revoked, error) {
+			session := sessionOf(ctx)
+			if err := s.Auth.Confirm(ctx, session, in.Body.Password); err != nil {
+				return Revoked{}, err
+			}
+			return s.Cutting.Revoke(ctx, session.Officer.Name, in.Body.RevokeOrder)
+		}))
 }
-
-var errNoProvince = node.Errorf(node.NotFound, "Việc này làm ở máy chủ của tỉnh. Hãy gọi cho quản trị viên của tỉnh.", "this is done at the province's server; call its administrator")

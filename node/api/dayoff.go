@@ -13,9 +13,10 @@ import (
 
 // registerDayOff registers the routes that list and move the due dates that a day off affects.
 func (s *server) registerDayOff() {
-	s.add(route.New(route.Get("/office/days/{id}/promised", schema.Read, "promised",
+	add := s.group(route.TagReception, route.Everywhere)
+	add(route.New(route.Get("/office/days/{id}/promised", schema.Read, "promised",
 		"Open dossiers whose due date a day off of the office's own moves."), s.promised))
-	s.add(route.New(route.Post("/office/days/{id}/promised", schema.Write, "redate",
+	add(route.New(route.Post("/office/days/{id}/promised", schema.Write, "redate",
 		"Move the due dates of these dossiers, each with its reason; the answer is what is left."), s.redate))
 }
 

@@ -39,13 +39,17 @@ type versionBody struct {
 }
 
 func (s *server) registerDeletion() {
+	add := s.group(route.TagRecords, route.Everywhere)
 	const record = "/collections/{c}/records/{id}"
-	s.add(route.New(route.Get("/collections/{c}/deleted", schema.Read, "deleted",
-		"A page of a register's deleted records."), s.deleted))
-	s.add(route.New(route.Post(record+"/delete", schema.Write, "delete",
-		"Hide a record from every list. It can be restored."), s.remove))
-	s.add(route.New(route.Post(record+"/restore", schema.Write, "restore",
-		"Take the deletion of a record back."), s.restore))
+	add(route.New(route.Get("/collections/{c}/deleted", schema.Read, "deleted",
+		"A page of a register's deleted records.").
+		With(route.Policy{Tokens: true, Also: []schema.Right{schema.SeeDeleted}}), s.deleted))
+	add(route.New(route.Post(record+"/delete", schema.Write, "delete",
+		"Hide a record from every list. It can be restored.").
+		With(route.Policy{Tokens: true, Also: []schema.Right{schema.Delete}}), s.remove))
+	add(route.New(route.Post(record+"/restore", schema.Write, "restore",
+		"Take the deletion of a record back.").
+		With(route.Policy{Tokens: true, Also: []schema.Right{schema.Delete, schema.SeeDeleted}}), s.restore))
 }
 
 func (s *server) deleted(ctx context.Context, _ route.Caller, in *deletedInput) (deletedAnswer, error) {

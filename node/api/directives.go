@@ -12,15 +12,17 @@ import (
 )
 
 func (s *server) registerDirectives() {
-	s.add(route.New(route.Get("/directives", schema.Read, "directives",
+	add := s.group(route.TagReports, route.Everywhere)
+	add(route.New(route.Get("/directives", schema.Read, "directives",
 		"The newest directives, each with its figures before and after."), withBook(s, s.listDirectives)))
-	s.add(route.New(route.Get("/directives/{id}", schema.Read, "directive",
+	add(route.New(route.Get("/directives/{id}", schema.Read, "directive",
 		"One directive."), withBook(s, getDirective)))
-	s.add(route.New(route.Post("/directives/preview", schema.Write, "preview-directive",
+	add(route.New(route.Post("/directives/preview", schema.Write, "preview-directive",
 		"A draft's baselines, and the units that it may go to."), withBook(s, s.previewDirective)))
-	s.add(route.New(route.Post("/directives", schema.Write, "issue-directive",
-		"Issue a directive. At a commune, only leaders may."), withBook(s, s.issueDirective)))
-	s.add(route.New(route.Patch("/directives/{id}", schema.Write, "step-directive",
+	add(route.New(route.Post("/directives", schema.Write, "issue-directive",
+		"Issue a directive. At a commune, only leaders may.").
+		With(route.Policy{Idempotency: route.CachedKey}), withBook(s, s.issueDirective)))
+	add(route.New(route.Patch("/directives/{id}", schema.Write, "step-directive",
 		"Acknowledge or withdraw a directive, or send its communes the comparison with the others."),
 		withBook(s, s.stepDirective)))
 }

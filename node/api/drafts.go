@@ -12,14 +12,15 @@ import (
 const maxDraft = 64 << 10
 
 func (s *server) registerDrafts() {
-	s.add(route.New(route.Get("/drafts/{key}", route.Anyone, "draft",
+	add := s.group(route.TagWork, route.Everywhere)
+	add(route.New(route.Get("/drafts/{key}", route.Anyone, "draft",
 		"What the officer has typed into a form and hasn't saved yet."), s.draft))
 	op := route.Put("/drafts/{key}", route.Anyone, "keep-draft",
 		"Keep what the officer has typed, on this machine alone: it is there after a crash, and when they sign in "+
 			"again. The newest 50 are kept, for 30 days.")
 	op.MaxBodyBytes = maxDraft
-	s.add(route.Raw(op, s.keepDraft))
-	s.add(route.Raw(route.Delete("/drafts/{key}", route.Anyone, "drop-draft",
+	add(route.Raw(op, s.keepDraft))
+	add(route.Raw(route.Delete("/drafts/{key}", route.Anyone, "drop-draft",
 		"Forget it: the form is saved, or given up."),
 		func(_ context.Context, caller route.Caller, in *draftInput) (*struct{}, error) {
 			return nil, s.Engine.PutDraft(caller.Officer.ID, in.Key, nil)

@@ -55,11 +55,12 @@ func (t *streams) leave(s *auth.Session) {
 }
 
 func (s *server) registerEvents() {
+	add := s.group(route.TagRecords, route.Everywhere)
 	op := route.Get("/events", route.Anyone, "events", "Says that something changed, until the session ends.")
 	op.Description = "Server-sent events, read by fetch. `change` with {\"position\": n} when records or their " +
 		"delivery status changed; " +
 		"`node` with {} when peers or what is unsent changed; a comment every 15 s. What changed is read again by the other operations."
-	s.add(route.Raw(op, func(ctx context.Context, _ route.Caller, _ *struct{}) (*huma.StreamResponse, error) {
+	add(route.Raw(op, func(ctx context.Context, _ route.Caller, _ *struct{}) (*huma.StreamResponse, error) {
 		session := sessionOf(ctx)
 		if !s.streams.enter(session) {
 			return nil, node.Errorf(node.Unavailable, "Có quá nhiều trang đang mở. Hãy đóng bớt rồi tải lại.", "too many pages are open; close some and load again")

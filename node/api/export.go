@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/exports"
+	"github.com/vungxa/vungxa/node/internal/base/access"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/overview"
@@ -19,12 +20,15 @@ import (
 )
 
 func (s *server) registerExport() {
-	addStream[exports.Written](s, route.Raw(route.Post("/collections/{c}/export", schema.Read, "export-list",
-		"All pages of a list, as the pieces of a file. It is noted in the log of administration."), s.exportList))
+	add := s.group(route.TagTransfers, route.Everywhere)
+	addStream[exports.Written](s, add, route.Raw(route.Post("/collections/{c}/export", schema.Read, "export-list",
+		"All pages of a list, as the pieces of a file. It is noted in the log of administration.").
+		With(route.Policy{Also: []schema.Right{schema.Export}, Access: access.Export}), s.exportList))
 	op := route.Post("/export", route.Anyone, "export-table",
-		"A table that the page already has, as the pieces of a file. It is noted too.")
+		"A table that the page already has, as the pieces of a file. It is noted too.").
+		With(route.Policy{Also: []schema.Right{schema.Export}, Access: access.Export})
 	op.MaxBodyBytes = 2 * maxImport // 10,000 rows of work
-	addStream[exports.Written](s, route.Raw(op, s.exportTable))
+	addStream[exports.Written](s, add, route.Raw(op, s.exportTable))
 }
 
 type exportListInput struct {

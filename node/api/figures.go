@@ -17,19 +17,23 @@ import (
 )
 
 func (s *server) registerFigures() {
-	s.add(route.New(route.Get("/overview/sets/{id}", schema.Figures, "figure-set",
-		"A set of figures, each with the period before, its target and its trend."), s.figureSet))
-	s.add(route.New(route.Get("/overview/communes", schema.Figures, "figures-by-commune",
-		"Communes side by side, each with what is missing of it."), s.figuresByCommune))
-	s.add(route.New(route.Get("/figures/{id}", schema.Figures, "explain-figure",
-		"A figure with its definition and parts, split by one dimension if asked."), s.explainFigure))
-	s.add(route.New(route.Get("/figures/{id}/rows", schema.Read, "figure-rows",
+	add := s.group(route.TagFigures, route.Everywhere)
+	add(route.New(route.Get("/overview/sets/{id}", schema.Figures, "figure-set",
+		"A set of figures, each with the period before, its target and its trend.").
+		With(route.Policy{Tokens: true}), s.figureSet))
+	add(route.New(route.Get("/overview/communes", schema.Figures, "figures-by-commune",
+		"Communes side by side, each with what is missing of it.").
+		With(route.Policy{Tokens: true}), s.figuresByCommune))
+	add(route.New(route.Get("/figures/{id}", schema.Figures, "explain-figure",
+		"A figure with its definition and parts, split by one dimension if asked.").
+		With(route.Policy{Tokens: true}), s.explainFigure))
+	add(route.New(route.Get("/figures/{id}/rows", schema.Read, "figure-rows",
 		"The records behind a figure that the officer may see, the oldest first."), s.figureRows))
-	s.add(route.New(route.Get("/overview/overdue", schema.Read, "longest-overdue",
+	add(route.New(route.Get("/overview/overdue", schema.Read, "longest-overdue",
 		"What is overdue the longest over all registers, and who holds it."), s.longestOverdue))
-	s.add(route.New(route.Get("/overview/urgent", schema.Read, "urgent",
+	add(route.New(route.Get("/overview/urgent", schema.Read, "urgent",
 		"What is open and marked as urgent, the earliest due first."), s.urgent))
-	s.add(route.New(route.Get("/overview/approvals", schema.Read, "approvals",
+	add(route.New(route.Get("/overview/approvals", schema.Read, "approvals",
 		"What waits for approval, over all registers."), s.approvals))
 	s.registerDirectives()
 }

@@ -20,6 +20,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/access"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/upload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
@@ -41,20 +42,24 @@ type Files interface {
 const uploadTimeout = 15 * time.Minute
 
 func (s *server) registerFiles() {
+	add := s.group(route.TagRecords, route.Everywhere)
 	op := route.Post("/collections/{c}/records/{id}/files", schema.Write, "attach",
-		"Add a file to a record. It is seen at once, and goes to the province behind all records.")
+		"Add a file to a record. It is seen at once, and goes to the province behind all records.").
+		With(route.Policy{Tokens: true})
 	op.Slow = true
 	op.Status = http.StatusCreated
 	op.Upload, op.MaxFileBytes = true, attach.MaxBytes
-	s.add(route.New(op, s.attach))
+	add(route.New(op, s.attach))
 	op = route.Get("/collections/{c}/records/{id}/files/{hash}", schema.Read, "file",
-		"What is in a file of a record. Only pictures come as what they are, all else is there to be saved.")
+		"What is in a file of a record. Only pictures come as what they are, all else is there to be saved.").
+		With(route.Policy{Tokens: true, Access: access.Download})
 	op.Slow = true
-	s.add(route.Raw(op, s.content))
+	add(route.Raw(op, s.content))
 	doc := s.api.OpenAPI()
 	doc.Paths[prefix+"/collections/{c}/records/{id}/files/{hash}"].Get.Responses["200"].Content = anyBytes()
-	s.add(route.New(route.Delete("/collections/{c}/records/{id}/files/{hash}", schema.Write, "detach",
-		"Take a file off a record. Its history still names it."), s.detach))
+	add(route.New(route.Delete("/collections/{c}/records/{id}/files/{hash}", schema.Write, "detach",
+		"Take a file off a record. Its history still names it.").
+		With(route.Policy{Tokens: true}), s.detach))
 }
 
 // RecordFile describes a file that is attached to a record.

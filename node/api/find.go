@@ -12,9 +12,10 @@ import (
 
 // registerFind registers the combined search for people, records and procedures, and the page about a person.
 func (s *server) registerFind() {
-	s.add(route.New(route.Get("/find", schema.Read, "find",
+	add := s.group(route.TagRecords, route.Everywhere)
+	add(route.New(route.Get("/find", schema.Read, "find",
 		"People, records and procedures by any words or digits, the likeliest group first."), s.find))
-	s.add(route.New(route.Get("/collections/{c}/records/{id}/person", schema.Read, "person-of",
+	add(route.New(route.Get("/collections/{c}/records/{id}/person", schema.Read, "person-of",
 		"Whom a record is about, and all that they have here."), s.personOf))
 }
 

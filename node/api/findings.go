@@ -52,9 +52,10 @@ type settleBody struct {
 }
 
 func (s *server) registerFindings() {
-	s.add(route.New(route.Get("/collections/{c}/records/{id}/findings", schema.Read, "findings",
+	add := s.group(route.TagRecords, route.Everywhere)
+	add(route.New(route.Get("/collections/{c}/records/{id}/findings", schema.Read, "findings",
 		"What a person has to decide about a record, because machines worked apart."), s.recordFindings))
-	s.add(route.Raw(route.Post("/collections/{c}/records/{id}/settle", schema.Write, "settle",
+	add(route.Raw(route.Post("/collections/{c}/records/{id}/settle", schema.Write, "settle",
 		"Settle one of a record's findings by one of its choices."), s.settle))
 }
 

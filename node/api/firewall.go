@@ -25,9 +25,10 @@ type firewallStatus struct {
 }
 
 func (s *server) registerFirewall() {
-	s.add(route.New(route.Get("/office/firewall", route.Anyone, "firewall",
+	add := s.group(route.TagMachine, route.Everywhere)
+	add(route.New(route.Get("/office/firewall", route.Anyone, "firewall",
 		"Whether Windows Firewall lets the office's other machines call this one."), s.firewall))
-	s.add(route.New(route.Post("/office/firewall", schema.Manage, "open-firewall",
+	add(route.New(route.Post("/office/firewall", schema.Manage, "open-firewall",
 		"Have Windows ask for an administrator, and open the ports for the local subnet."), s.openFirewall))
 }
 

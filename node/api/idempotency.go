@@ -2,7 +2,6 @@ package api
 
 import (
 	"context"
-	"slices"
 
 	"github.com/danielgtaylor/huma/v2"
 	"github.com/danielgtaylor/huma/v2/adapters/humago"
@@ -11,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/idempotency"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 )
 
 const (
@@ -19,20 +19,11 @@ const (
 	createRecord      = "create"
 )
 
-// creates are the operations that make something new at each call, and therefore take an idempotency key.
-var creates = []string{
-	createRecord, "add-officer", "make-token", "ask-help", "reply-to-province", "run-batch", "take-back-batch",
-	"ask-offices", "send-rule", "issue-directive", "request-report", "begin-disaster", "announce-outage",
-}
-
 // idempotencyKey is the context key under which a request's idempotency key is stored.
 type idempotencyKey struct{}
 
 // acceptIdempotencyKey documents the header for an operation that creates, and passes it on in the context.
 func acceptIdempotencyKey(op *huma.Operation) {
-	if !slices.Contains(creates, op.OperationID) {
-		return
-	}
 	op.Parameters = append(op.Parameters, &huma.Param{
 		Name: idempotencyHeader, In: "header",
 		Schema: &huma.Schema{Type: huma.TypeString, MaxLength: new(maxIdempotencyKey)},
@@ -62,14 +53,14 @@ func requestOf(ctx context.Context, operation string, in any) (*idempotency.Requ
 }
 
 // once runs the handler f, or returns its earlier answer if the request repeats an idempotency key. in is the request's
-// input. Records need no cache, because the engine stores their keys.
+// input.
 func (s *server) once(
-	ctx context.Context, operation string, in any, f func(context.Context) (any, error),
+	ctx context.Context, op route.Operation, in any, f func(context.Context) (any, error),
 ) (any, error) {
-	if operation == createRecord {
+	if op.Idempotency != route.CachedKey {
 		return f(ctx)
 	}
-	request, err := requestOf(ctx, operation, in)
+	request, err := requestOf(ctx, op.ID, in)
 	if err != nil {
 		return nil, err
 	}

@@ -2,8 +2,6 @@ package api
 
 import (
 	"bytes"
-	"encoding/json"
-	"fmt"
 	"slices"
 	"strings"
 	"sync"
@@ -89,20 +87,5 @@ func TestRepeatedRequestForATokenOrOfficerGetsTheFirstAnswer(t *testing.T) {
 		if !bytes.Equal(first.raw, again.raw) || bytes.Contains(first.raw, []byte(`"detail"`)) {
 			t.Errorf("%s answered\n%s and then\n%s", path, first.raw, again.raw)
 		}
-	}
-}
-
-func TestEveryListedCreateDocumentsTheKey(t *testing.T) {
-	var found []string
-	for _, path := range describeRoutes(Config{}).Paths {
-		if op := path.Post; op != nil {
-			if described, _ := json.Marshal(op.Parameters); bytes.Contains(described, []byte(idempotencyHeader)) {
-				found = append(found, op.OperationID)
-			}
-		}
-	}
-	slices.Sort(found)
-	if want := slices.Sorted(slices.Values(creates)); fmt.Sprint(found) != fmt.Sprint(want) {
-		t.Errorf("got %v, want %v", found, want)
 	}
 }

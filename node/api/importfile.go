@@ -28,15 +28,16 @@ import (
 // registerImportFile registers the steps of an import. Each step uploads the file again, so the node keeps nothing
 // between them.
 func (s *server) registerImportFile() {
+	add := s.group(route.TagTransfers, route.Everywhere)
 	upload := func(path, id, summary string) route.Operation {
 		op := route.Post(path, schema.Write, id, summary)
 		op.Slow = true
 		op.Upload, op.MaxFileBytes = true, sheet.MaxUpload
 		return op
 	}
-	s.add(route.New(upload("/collections/{c}/import/look", "look-at-file",
+	add(route.New(upload("/collections/{c}/import/look", "look-at-file",
 		"How a workbook or CSV file would be read: its columns, and the fields proposed for them."), s.lookAtFile))
-	addStream[importReport](s, route.Raw(upload("/collections/{c}/import", "import-file",
+	addStream[importReport](s, add, route.Raw(upload("/collections/{c}/import", "import-file",
 		"Import a file. The pieces are a workbook with every finding. Hanging up stops it; sending the file again goes on."),
 		s.importFile))
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/access"
 	"github.com/vungxa/vungxa/node/internal/feature/findings"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
@@ -76,12 +77,14 @@ type dismissInput struct {
 }
 
 func (s *server) registerInbox() {
-	s.add(route.New(route.Get("/inbox/counts", schema.Write, "inbox-counts",
+	add := s.group(route.TagWork, route.Everywhere)
+	add(route.New(route.Get("/inbox/counts", schema.Write, "inbox-counts",
 		"How much waits for a person."), s.inboxCounts))
-	s.add(route.New(route.Get("/inbox", schema.Write, "inbox", "What waits for a person, kind by kind."), s.inbox))
+	add(route.New(route.Get("/inbox", schema.Write, "inbox", "What waits for a person, kind by kind.").
+		With(route.Policy{Access: access.Search}), s.inbox))
 	op := route.Post("/inbox/{id}/dismiss", schema.Write, "dismiss",
 		"Take a late save, or something refused, off this device's list. The save itself stays.")
-	s.add(route.Raw(op, s.dismiss))
+	add(route.Raw(op, s.dismiss))
 	s.registerFindings()
 }
 

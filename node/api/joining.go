@@ -3,6 +3,7 @@ package api
 import (
 	"context"
 
+	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -41,26 +42,30 @@ type enterProvinceInput struct {
 }
 
 func (s *server) registerJoining() {
-	s.add(route.New(route.Get("/office/province", schema.Manage, "joining",
+	add := s.group(route.TagJoining, route.Everywhere)
+	add(route.New(route.Get("/office/province", schema.Manage, "joining",
 		"The province that the office has joined, or how far that has come."),
 		func(context.Context, route.Caller, *struct{}) (JoiningState, error) {
 			return s.Joining.Joining()
 		}))
 	op := route.Post("/office/province", schema.Manage, "join-province", "Join the province by the code on its letter.")
-	s.add(route.New(op, func(ctx context.Context, _ route.Caller, in *joinInput) (JoiningState, error) {
+	add(route.New(op, func(ctx context.Context, _ route.Caller, in *joinInput) (JoiningState, error) {
 		return s.Joining.Join(ctx, in.Body.Code)
-	}))
-	s.add(route.New(route.Post("/office/province/stick", schema.Manage, "join-by-stick",
+	},
+		route.Audit(acts.Join, func(_ *joinInput, out JoiningState) string { return out.Province })))
+	add(route.New(route.Post("/office/province/stick", schema.Manage, "join-by-stick",
 		"Take the province's answer from a USB drive, or write the request on it."),
 		func(ctx context.Context, _ route.Caller, in *joinStickInput) (JoiningState, error) {
 			return s.Joining.JoinByStick(ctx, in.Body.Path)
-		}))
-	s.add(route.New(route.Put("/office/province", schema.Manage, "enter-province",
+		},
+		route.Audit(acts.Join, func(_ *joinStickInput, out JoiningState) string { return out.Province })))
+	add(route.New(route.Put("/office/province", schema.Manage, "enter-province",
 		"Agree to the province that has answered: the office's records go to it from then on."),
 		func(_ context.Context, _ route.Caller, in *enterProvinceInput) (JoiningState, error) {
 			return s.Joining.EnterProvince(in.Body.Province)
-		}))
-	s.add(route.New(route.Delete("/office/province", schema.Manage, "stop-joining", "Forget the code that waits here."),
+		},
+		route.Audit(acts.Join, func(_ *enterProvinceInput, out JoiningState) string { return out.Province })))
+	add(route.New(route.Delete("/office/province", schema.Manage, "stop-joining", "Forget the code that waits here."),
 		func(context.Context, route.Caller, *struct{}) (JoiningState, error) {
 			if err := s.Joining.StopJoining(); err != nil {
 				return JoiningState{}, err

@@ -72,7 +72,9 @@ var figureLabels = map[kpi.Measure]label{
 }
 
 func (s *server) registerKPIs() {
-	s.add(route.New(route.Get("/kpis", schema.Figures, "kpis", "The figures of a month, and what they cover."), s.kpis))
+	add := s.group(route.TagFigures, route.Everywhere)
+	add(route.New(route.Get("/kpis", schema.Figures, "kpis", "The figures of a month, and what they cover.").
+		With(route.Policy{Tokens: true}), s.kpis))
 }
 
 func (s *server) kpis(ctx context.Context, _ route.Caller, in *kpisInput) (kpisAnswer, error) {

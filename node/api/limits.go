@@ -21,16 +21,6 @@ import (
 // fieldsOfWork is the code list that officers' and dossiers' fields of work come from.
 const fieldsOfWork = "LinhVuc"
 
-// separateRights are the rights that an operation needs beside the one that it is registered with.
-// Package privacy checks those of a citizen's request, which depend on her records.
-var separateRights = map[string][]schema.Right{
-	"export-list":  {schema.Export},
-	"export-table": {schema.Export},
-	"deleted":      {schema.SeeDeleted},
-	"delete":       {schema.Delete},
-	"restore":      {schema.Delete, schema.SeeDeleted},
-}
-
 var withheldErrors = map[schema.Right]error{
 	schema.Export:     withheldError("xuất dữ liệu", "export data"),
 	schema.Delete:     withheldError("xóa hoặc khôi phục hồ sơ", "delete or restore records"),
@@ -62,7 +52,7 @@ func limitsOf(ctx context.Context) callerLimits {
 }
 
 // withLimits adds the caller's limits to a request, and refuses an operation that needs a withheld right.
-func (s *server) withLimits(ctx huma.Context, c *schema.Collection) (huma.Context, error) {
+func (s *server) withLimits(ctx huma.Context, also []schema.Right, c *schema.Collection) (huma.Context, error) {
 	limits, err := s.findLimits(ctx.Context())
 	if err != nil {
 		return nil, err
@@ -71,7 +61,7 @@ func (s *server) withLimits(ctx huma.Context, c *schema.Collection) (huma.Contex
 		limits.withheld = append(slices.Clone(limits.withheld), schema.SeeResidents)
 	}
 	ctx = huma.WithValue(ctx, limitsKey{}, limits)
-	for _, right := range separateRights[ctx.Operation().OperationID] {
+	for _, right := range also {
 		if err := need(ctx.Context(), right, c); err != nil {
 			return nil, err
 		}
@@ -173,7 +163,8 @@ type workField struct {
 }
 
 func (s *server) registerLimits() {
-	s.add(route.New(route.Get("/office/fields", schema.Manage, "work-fields",
+	add := s.group(route.TagOfficers, route.Everywhere)
+	add(route.New(route.Get("/office/fields", schema.Manage, "work-fields",
 		"The fields of work: the items of the list LinhVuc, and the fields of all procedures."), s.workFields))
 }
 

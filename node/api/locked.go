@@ -18,7 +18,8 @@ var errLocked = node.Errorf(node.Unauthenticated,
 	"Máy đang khóa. Hãy mở trang của nó và gõ mật khẩu.", "the machine is locked; open its page and type a password")
 
 func (s *server) registerLocked() {
-	s.add(route.New(route.Open(http.MethodGet, "/setup", "setup", "Says that the node is locked."),
+	add := s.group(route.TagJoining, route.Everywhere)
+	add(route.New(route.Open(http.MethodGet, "/setup", "setup", "Says that the node is locked."),
 		func(ctx context.Context, _ route.Caller, _ *struct{}) (setupAnswer, error) {
 			return setupAnswer{
 				Machine: s.Locked.Machine, Office: s.Locked.Office, Locked: true, Proxied: isProxied(ctx),

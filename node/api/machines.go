@@ -28,29 +28,30 @@ type sameWordsInput struct {
 }
 
 func (s *server) registerMachines() {
+	add := s.group(route.TagJoining, route.Everywhere)
 	s.registerFirewall()
-	s.add(route.New(route.Post("/office/invitation", schema.Manage, "invite-machine",
+	add(route.New(route.Post("/office/invitation", schema.Manage, "invite-machine",
 		"Invite another machine into the office, or see how that is doing. The first time the machine opens its port for others: ask again while the state is opening."),
 		func(ctx context.Context, caller route.Caller, _ *struct{}) (Invitation, error) {
 			return s.Inviting.Invite(ctx, caller.Officer.Name)
 		}))
-	s.add(route.New(route.Get("/office/invitation", schema.Manage, "invitation", "How the invited machine is doing."),
+	add(route.New(route.Get("/office/invitation", schema.Manage, "invitation", "How the invited machine is doing."),
 		func(context.Context, route.Caller, *struct{}) (Invitation, error) {
 			return s.Inviting.Invited(), nil
 		}))
-	s.add(route.New(route.Put("/office/invitation/words", schema.Manage, "agree-words",
+	add(route.New(route.Put("/office/invitation/words", schema.Manage, "agree-words",
 		"Say whether the new machine shows the same words."),
 		func(_ context.Context, _ route.Caller, in *sameWordsInput) (Invitation, error) {
 			err := s.Inviting.AgreeWords(in.Body.Same)
 			return s.Inviting.Invited(), err
 		}))
-	s.add(route.New(route.Post("/office/invitation/stick", schema.Manage, "invite-by-stick",
+	add(route.New(route.Post("/office/invitation/stick", schema.Manage, "invite-by-stick",
 		"Add a machine whose request is on a USB drive, and write the answer and the records there. "+
 			"While the state is opening, ask again."),
 		func(ctx context.Context, caller route.Caller, in *struct{ Body StickInvite }) (Invitation, error) {
 			return s.Inviting.InviteByStick(ctx, caller.Officer.Name, in.Body)
 		}))
-	s.add(route.Raw(route.Delete("/office/invitation", schema.Manage, "uninvite-machine",
+	add(route.Raw(route.Delete("/office/invitation", schema.Manage, "uninvite-machine",
 		"End the invitation. A machine that has joined stays."),
 		func(context.Context, route.Caller, *struct{}) (*struct{}, error) {
 			s.Inviting.Uninvite()

@@ -13,10 +13,10 @@ type Members interface {
 }
 
 func (s *server) registerMembers() {
-	s.add(route.New(route.Get("/province/members", schema.Manage, "province-members",
+	add := s.groupIf(s.Members != nil, route.TagFleet, route.Servers)
+	add(route.New(route.Get("/province/members", schema.Manage, "province-members",
 		"The province's own machines, and whether they have a majority."),
-		only(s.Members != nil, errNoProvince,
-			func(ctx context.Context, _ route.Caller, _ *struct{}) (ProvinceMembers, error) {
-				return s.Members.Members(ctx)
-			})))
+		func(ctx context.Context, _ route.Caller, _ *struct{}) (ProvinceMembers, error) {
+			return s.Members.Members(ctx)
+		}))
 }

@@ -11,10 +11,12 @@ import (
 
 // registerMoves registers the routes for moves, which are the steps of a record's workflow.
 func (s *server) registerMoves() {
-	s.add(route.New(route.Post("/collections/{c}/records/{id}/moves/{move}", schema.Write, "move",
-		"Take a step with a record: its status, the moments that go with it and the due date are saved at once."),
+	add := s.group(route.TagRecords, route.Everywhere)
+	add(route.New(route.Post("/collections/{c}/records/{id}/moves/{move}", schema.Write, "move",
+		"Take a step with a record: its status, the moments that go with it and the due date are saved at once.").
+		With(route.Policy{Tokens: true}),
 		s.move))
-	s.add(route.New(route.Post("/collections/{c}/records/{id}/take-back", schema.Write, "takeBack",
+	add(route.New(route.Post("/collections/{c}/records/{id}/take-back", schema.Write, "takeBack",
 		"Take a record's last step back, with a reason that stays in its history."), s.takeBack))
 }
 

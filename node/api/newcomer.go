@@ -43,18 +43,19 @@ func (s *server) untilOpened(op route.Operation) route.Operation {
 }
 
 func (s *server) registerNewcomer() {
+	add := s.group(route.TagJoining, route.Everywhere)
 	answer := func(err error) (Entering, error) {
 		if err != nil {
 			return Entering{}, err
 		}
 		return s.Setup.Newcomer.Entering(), nil
 	}
-	s.add(route.New(s.atSetup(http.MethodPost, "/setup/join", "enter-office",
+	add(route.New(s.atSetup(http.MethodPost, "/setup/join", "enter-office",
 		"Have this machine join an office that is there, by a code that the office's machine shows."),
 		func(_ context.Context, _ route.Caller, in *struct{ Body EnterOrder }) (Entering, error) {
 			return answer(s.Setup.Newcomer.Enter(in.Body))
 		}))
-	s.add(route.New(s.untilOpened(s.atSetup(http.MethodPost, "/setup/join/code", "show-code",
+	add(route.New(s.untilOpened(s.atSetup(http.MethodPost, "/setup/join/code", "show-code",
 		"The code to type on an office's main machine. From the first request on, this machine looks for that one.")),
 		func(_ context.Context, _ route.Caller, in *showCodeInput) (Entering, error) {
 			if s.Setup == nil {
@@ -62,24 +63,24 @@ func (s *server) registerNewcomer() {
 			}
 			return s.Setup.ShowCode(in.Body.Address)
 		}))
-	s.add(route.New(s.atSetup(http.MethodGet, "/setup/sticks", "enter-sticks", "USB drives that are plugged in."),
+	add(route.New(s.atSetup(http.MethodGet, "/setup/sticks", "enter-sticks", "USB drives that are plugged in."),
 		func(context.Context, route.Caller, *struct{}) (list[StickPlace], error) {
 			return s.Setup.Newcomer.Sticks(), nil
 		}))
-	s.add(route.New(s.atSetup(http.MethodPost, "/setup/join/stick", "enter-by-stick",
+	add(route.New(s.atSetup(http.MethodPost, "/setup/join/stick", "enter-by-stick",
 		"Join by a USB drive: write the request on it, or take the office's answer from it."),
 		func(ctx context.Context, _ route.Caller, in *struct{ Body EnterByStick }) (Entering, error) {
 			return s.Setup.Newcomer.EnterByStick(ctx, in.Body)
 		}))
 	op := s.atSetup(http.MethodGet, "/setup/join", "entering",
 		"How the joining is doing. Once the node has opened, everybody is told that it has.")
-	s.add(route.New(s.untilOpened(op), func(context.Context, route.Caller, *struct{}) (Entering, error) {
+	add(route.New(s.untilOpened(op), func(context.Context, route.Caller, *struct{}) (Entering, error) {
 		if s.Setup == nil {
 			return Entering{State: "joined"}, nil
 		}
 		return answer(nil)
 	}))
-	s.add(route.New(s.atSetup(http.MethodPut, "/setup/join/words", "join-words",
+	add(route.New(s.atSetup(http.MethodPut, "/setup/join/words", "join-words",
 		"Say whether the office's machine shows the same words."),
 		func(_ context.Context, _ route.Caller, in *sameWordsInput) (Entering, error) {
 			return answer(s.Setup.Newcomer.SameWords(in.Body.Same))

@@ -220,14 +220,16 @@ type lineBody struct {
 }
 
 func (s *server) registerNode() {
-	s.add(route.New(route.Get("/node", route.Anyone, "node",
+	add := s.group(route.TagMachine, route.Everywhere)
+	add(route.New(route.Get("/node", route.Anyone, "node",
 		"This node, its peers, and what the province has not received."), s.node))
-	s.add(route.New(route.Get("/schema", route.Anyone, "schema",
-		"The pack: registers that the officer may see, their fields, code lists, and roles."),
+	add(route.New(route.Get("/schema", route.Anyone, "schema",
+		"The pack: registers that the officer may see, their fields, code lists, and roles.").
+		With(route.Policy{Tokens: true}),
 		func(ctx context.Context, _ route.Caller, _ *struct{}) (schemaAnswer, error) {
 			return schemaOf(s.Pack(), s.rightsOf(ctx), s.basicInfo().Role == "province"), nil
 		}))
-	s.add(route.Raw(route.Post("/demo/lines/{device}", schema.Write, "cut-line",
+	add(route.Raw(route.Post("/demo/lines/{device}", schema.Write, "cut-line",
 		"Break or restore a connection in the demonstration."), s.cutLine))
 }
 

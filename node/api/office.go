@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/holidays"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
@@ -85,25 +86,32 @@ type codeOrder struct {
 }
 
 func (s *server) registerOffice() {
-	s.add(route.New(route.Get("/office/officers", schema.Manage, "office-officers",
+	add := s.group(route.TagOfficers, route.Everywhere)
+	add(route.New(route.Get("/office/officers", schema.Manage, "office-officers",
 		"Who works at the office, and who has left, by name."), s.listOfficers))
 	op := route.Post("/office/officers", schema.Manage, "add-officer",
-		"Add an officer, with a one-time code for the first sign-in at this machine.")
+		"Add an officer, with a one-time code for the first sign-in at this machine.").
+		With(route.Policy{Idempotency: route.CachedKey})
 	op.Status = http.StatusCreated
-	s.add(route.New(op, s.addOfficer))
-	s.add(route.New(route.Put("/office/officers/{id}", schema.Manage, "change-officer",
-		"Change an officer. The last administrator stays one."), s.changeOfficer))
-	s.add(route.New(route.Post("/office/officers/{id}/code", schema.Manage, "officer-code",
+	add(route.New(op, s.addOfficer,
+		route.Audit(acts.Officer, func(_ *addOfficerInput, out addedOfficer) string { return rolesOf(&out.Officer) })))
+	add(route.New(route.Put("/office/officers/{id}", schema.Manage, "change-officer",
+		"Change an officer. The last administrator stays one."), s.changeOfficer,
+		route.Audit(acts.Officer, func(_ *changeOfficerInput, out officeOfficer) string { return rolesOf(&out) })))
+	add(route.New(route.Post("/office/officers/{id}/code", schema.Manage, "officer-code",
 		"Make a one-time code for a first sign-in or a forgotten password, at this machine or another one of the "+
 			"office. Another one needs no connection for it."),
-		s.officerCode))
-	s.add(route.New(route.Get("/office/machines", schema.Manage, "office-machines",
+		s.officerCode,
+		route.Audit(acts.OfficerCode, func(in *codeInput, out CodeAnswer) string {
+			return strings.Trim(in.ID+", "+out.DeviceName, ", ")
+		})))
+	add(route.New(route.Get("/office/machines", schema.Manage, "office-machines",
 		"The machines that have a certificate here, and when they were last heard from."),
 		s.machines))
-	s.add(route.New(route.Put("/office/machines/{id}/digit", schema.Manage, "machine-digit",
+	add(route.New(route.Put("/office/machines/{id}/digit", schema.Manage, "machine-digit",
 		"Give a machine the digit with which its numbers begin. A machine that was copied or restored needs a new one."),
 		s.giveDigit))
-	s.add(route.New(route.Get("/office/calendar", route.Anyone, "office-calendar",
+	add(route.New(route.Get("/office/calendar", route.Anyone, "office-calendar",
 		"Days of a year that aren't as their weekday: the national ones and the office's own."), s.calendar))
 }
 

@@ -44,22 +44,20 @@ type expectInput struct {
 }
 
 func (s *server) registerOffices() {
-	s.add(route.New(route.Get("/province/offices", schema.Manage, "province-offices",
+	add := s.groupIf(s.Offices != nil, route.TagFleet, route.Servers)
+	add(route.New(route.Get("/province/offices", schema.Manage, "province-offices",
 		"How the province's offices are: who is late, who is silent and why, what needs a hand."),
-		only(s.Offices != nil, errNoProvince,
-			func(context.Context, route.Caller, *struct{}) (ProvinceOffices, error) {
-				return s.Offices.Offices()
-			})))
-	s.add(route.New(route.Get("/province/offices/{commune}", schema.Manage, "province-office",
+		func(context.Context, route.Caller, *struct{}) (ProvinceOffices, error) {
+			return s.Offices.Offices()
+		}))
+	add(route.New(route.Get("/province/offices/{commune}", schema.Manage, "province-office",
 		"One office: its machines and the last 90 days."),
-		only(s.Offices != nil, errNoProvince,
-			func(_ context.Context, _ route.Caller, in *officeHistoryInput) (OfficeHistory, error) {
-				return s.Offices.Office(in.Commune)
-			})))
-	s.add(route.Raw(route.Put("/province/offices/{commune}", schema.Manage, "expect-office",
+		func(_ context.Context, _ route.Caller, in *officeHistoryInput) (OfficeHistory, error) {
+			return s.Offices.Office(in.Commune)
+		}))
+	add(route.Raw(route.Put("/province/offices/{commune}", schema.Manage, "expect-office",
 		"Say when an office is expected, how long it may be silent, and whom to call."),
-		only(s.Offices != nil, errNoProvince,
-			func(_ context.Context, caller route.Caller, in *expectInput) (*struct{}, error) {
-				return nil, s.Offices.Expect(caller.Officer.Name, in.Commune, in.Body)
-			})))
+		func(_ context.Context, caller route.Caller, in *expectInput) (*struct{}, error) {
+			return nil, s.Offices.Expect(caller.Officer.Name, in.Commune, in.Body)
+		}))
 }

@@ -81,10 +81,11 @@ type specOutput struct {
 }
 
 func (s *server) registerSpec() {
+	add := s.group(route.TagMachine, route.Everywhere)
 	op := route.Open(http.MethodGet, "/openapi.json", "spec", "This document.")
 	op.Hidden = true
 	spec := sync.OnceValues(func() ([]byte, error) { return specOf(s.Config) })
-	s.add(route.Raw(op, func(context.Context, route.Caller, *struct{}) (*specOutput, error) {
+	add(route.Raw(op, func(context.Context, route.Caller, *struct{}) (*specOutput, error) {
 		b, err := spec()
 		return &specOutput{"application/openapi+json", b}, err
 	}))

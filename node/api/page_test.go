@@ -5,8 +5,6 @@ import (
 	"compress/gzip"
 	"encoding/json"
 	"io"
-	"maps"
-	"slices"
 	"strings"
 	"testing"
 	"testing/fstest"
@@ -100,8 +98,7 @@ func TestSpec(t *testing.T) {
 		}
 	}
 	var doc struct {
-		OpenAPI    string                                `json:"openapi"`
-		Paths      map[string]map[string]json.RawMessage `json:"paths"`
+		OpenAPI    string `json:"openapi"`
 		Components struct {
 			Schemas map[string]any `json:"schemas"`
 		} `json:"components"`
@@ -111,16 +108,6 @@ func TestSpec(t *testing.T) {
 	}
 	if doc.OpenAPI != "3.1.0" || doc.Components.Schemas["ErrorModel"] != nil || doc.Components.Schemas["Problem"] == nil {
 		t.Errorf("version %s, schemas %v", doc.OpenAPI, doc.Components.Schemas)
-	}
-	var got []string
-	for path, ops := range doc.Paths {
-		for method := range ops {
-			got = append(got, strings.ToUpper(method)+" "+path)
-		}
-	}
-	slices.Sort(got)
-	if want := slices.Sorted(maps.Keys(needs)); !slices.Equal(got, want) {
-		t.Errorf("operations %v; want %v", got, want)
 	}
 	o := newOffice(t)
 	served := o.stranger().ask("GET", "/api/v0/openapi.json", nil).is(200)

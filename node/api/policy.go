@@ -1,9 +1,10 @@
 package api
 
 import (
-	"cmp"
-	"slices"
+	"context"
 
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/internal/base/access"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
@@ -15,6 +16,7 @@ const policyKey = "x-policy"
 
 // describedPolicy is the part of a policy for which OpenAPI has no words of its own.
 type describedPolicy struct {
+	Nodes     []string       `json:"nodes"`
 	Rights    []schema.Right `json:"rights,omitempty"`
 	Audit     string         `json:"audit,omitempty"`
 	AccessLog access.Kind    `json:"access_log,omitempty"`
@@ -22,18 +24,45 @@ type describedPolicy struct {
 	Local     bool           `json:"local,omitempty"`
 }
 
-func describePolicy(o route.Operation) describedPolicy {
-	p := describedPolicy{Audit: deeds[o.ID].kind, AccessLog: operationKinds[o.ID], Local: o.Local}
-	if !o.Public {
-		p.Rights = append([]schema.Right{cmp.Or(o.Right, "anyone")}, separateRights[o.ID]...)
+func describePolicy(r route.Route) describedPolicy {
+	p := describedPolicy{Nodes: r.On.Names(), Audit: r.AuditKind, AccessLog: r.Access, Steps: r.Steps, Local: r.Local}
+	if !r.Public {
+		p.Rights = append([]schema.Right{r.Right}, r.Also...)
 	}
-	if slices.Contains(impersonalOperations, o.ID) {
+	if r.Impersonal {
 		p.AccessLog = "impersonal"
 	}
-	for _, step := range []auth.Step{auth.StepSecondFactor, auth.StepPassword, auth.StepEnrol} {
-		if o.ID == "session" || o.ID == "sign-out" || slices.Contains(operationsOfStep[step], o.ID) {
-			p.Steps = append(p.Steps, step)
-		}
-	}
 	return p
+}
+
+var (
+	errNoProvince = node.Errorf(node.NotFound,
+		"Việc này làm ở máy chủ của tỉnh. Hãy gọi cho quản trị viên của tỉnh.",
+		"this is done at the province's server; call its administrator")
+	errNoOffice = node.Errorf(node.NotFound, "Việc này chỉ làm ở máy của xã.", "this is done at an office's machine")
+	errNoCentre = node.Errorf(node.NotFound,
+		"Việc này làm ở máy chủ trung ương.", "this is done at the centre's server")
+)
+
+// notServedHere says where to go for a route that only some other kinds of node serve.
+func notServedHere(on route.Nodes) error {
+	switch {
+	case on&route.Province != 0:
+		return errNoProvince
+	case on == route.Centre:
+		return errNoCentre
+	}
+	return errNoOffice
+}
+
+// audit records a route's success in the audit log, if its declaration asks for that.
+func (s *server) audit(ctx context.Context, r route.Route, in, out any) error {
+	if r.AuditKind == "" || s.Acts == nil {
+		return nil
+	}
+	about := r.AuditSubject(in, out)
+	if about == "" {
+		return nil
+	}
+	return s.Acts.Note(ctx, acts.Act{Kind: r.AuditKind, By: sessionOf(ctx).Officer.Name, About: about})
 }

@@ -14,13 +14,14 @@ import (
 
 // registerPortal registers the routes that reconcile records with the official portal, where they are entered again.
 func (s *server) registerPortal() {
+	add := s.group(route.TagReception, route.Everywhere)
 	op := route.Post("/portal/list", schema.Write, "compare-list",
 		"What a list that the official system exported says beside the dossiers here. Nothing is changed.")
 	op.Slow = true
 	op.MaxFileBytes = imports.MaxPlain
 	op.Upload = true
-	s.add(route.New(op, s.compareList))
-	s.add(route.New(route.Post("/portal/take", schema.Write, "take-from-list",
+	add(route.New(op, s.compareList))
+	add(route.New(route.Post("/portal/take", schema.Write, "take-from-list",
 		"Save what an officer chose of a list. Each dossier is saved or refused by itself; a date that isn't given is none."),
 		s.takeFromList))
 }

@@ -2,8 +2,9 @@ package api
 
 import (
 	"context"
+	"fmt"
 
-	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -35,31 +36,33 @@ type lettersAnswer struct {
 }
 
 func (s *server) registerProvince() {
-	s.add(route.New(route.Get("/province", schema.Manage, "province",
+	add := s.groupIf(s.Province != nil, route.TagFleet, route.Servers)
+	add(route.New(route.Get("/province", schema.Manage, "province",
 		"The province's communes: who has joined, who waits, whose invitation is old."),
-		inviting(s, func(context.Context, route.Caller, *struct{}) (ProvinceCommunes, error) {
+		func(context.Context, route.Caller, *struct{}) (ProvinceCommunes, error) {
 			return s.Province.Communes()
-		})))
-	s.add(route.New(route.Post("/province/invitations", schema.Manage, "invite",
+		}))
+	add(route.New(route.Post("/province/invitations", schema.Manage, "invite",
 		"Invite communes, each by a code of its own. One that nobody has used is replaced."),
-		inviting(s, func(_ context.Context, caller route.Caller, in *inviteInput) (Invited, error) {
+		func(_ context.Context, caller route.Caller, in *inviteInput) (Invited, error) {
 			return s.Province.Invite(caller.Officer.Name, in.Body)
-		})))
-	s.add(route.New(route.Post("/province/letters", schema.Manage, "letters",
+		},
+		route.Audit(acts.Invite, func(_ *inviteInput, out Invited) string { return communes(out.Communes) })))
+	add(route.New(route.Post("/province/letters", schema.Manage, "letters",
 		"The letters of invitations that still hold, to print."),
-		inviting(s, func(_ context.Context, _ route.Caller, in *lettersInput) (lettersAnswer, error) {
+		func(_ context.Context, _ route.Caller, in *lettersInput) (lettersAnswer, error) {
 			html, err := s.Province.Letters(in.Body.Communes)
 			return lettersAnswer{html}, err
-		})))
-	s.add(route.New(route.Post("/province/certify", schema.Manage, "certify",
+		}))
+	add(route.New(route.Post("/province/certify", schema.Manage, "certify",
 		"Certify the offices that wait, also those that ask by a USB drive."),
-		inviting(s, func(_ context.Context, _ route.Caller, in *struct{ Body CertifyOrder }) (Certifying, error) {
+		func(_ context.Context, _ route.Caller, in *struct{ Body CertifyOrder }) (Certifying, error) {
 			return s.Province.Certify(in.Body)
+		},
+		route.Audit(acts.Certify, func(_ *struct{ Body CertifyOrder }, out Certifying) string {
+			if out.Certified == 0 {
+				return ""
+			}
+			return fmt.Sprint(out.Certified)
 		})))
-}
-
-// inviting refuses a request unless this node is a province's server.
-func inviting[I, O any](s *server, handle handler[I, O]) handler[I, O] {
-	return only(s.Province != nil, node.Errorf(node.NotFound,
-		"Chỉ máy chủ của tỉnh mời được các xã.", "only a province's server invites communes"), handle)
 }

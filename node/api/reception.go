@@ -17,17 +17,22 @@ import (
 
 // registerReception registers the counter's routes: procedures, due dates and earlier applicants.
 func (s *server) registerReception() {
-	s.add(route.New(route.Get("/procedures", schema.Read, "procedures",
-		"Procedures by any words of them, the office's own first, then the most used, and guesses from a citizen's own words."),
+	add := s.group(route.TagReception, route.Everywhere)
+	add(route.New(route.Get("/procedures", schema.Read, "procedures",
+		"Procedures by any words of them, the office's own first, then the most used, and "+
+			"guesses from a citizen's own words.").
+		With(route.Policy{Impersonal: true}),
 		s.procedures))
-	s.add(route.New(route.Get("/procedures/{code}", schema.Read, "procedure",
-		"One procedure, with its terms, fees, papers and what has to be asked."), s.procedure))
-	s.add(route.New(route.Post("/due", schema.Read, "due", "Until when a dossier is due, and why."), s.due))
-	s.add(route.New(route.Get("/people", schema.Read, "people",
+	add(route.New(route.Get("/procedures/{code}", schema.Read, "procedure",
+		"One procedure, with its terms, fees, papers and what has to be asked.").
+		With(route.Policy{Impersonal: true}), s.procedure))
+	add(route.New(route.Post("/due", schema.Read, "due", "Until when a dossier is due, and why.").
+		With(route.Policy{Impersonal: true}), s.due))
+	add(route.New(route.Get("/people", schema.Read, "people",
 		"Who was here before, by any words or digits of them, each once, the newest first."), s.people))
-	s.add(route.New(route.Get("/people/one", schema.Read, "person",
+	add(route.New(route.Get("/people/one", schema.Read, "person",
 		"Everything that a person has here, newest first."), s.person))
-	s.add(route.New(route.Post("/collections/{c}/similar", schema.Write, "similar",
+	add(route.New(route.Post("/collections/{c}/similar", schema.Write, "similar",
 		"Records in which the person of a form that is being filled asks for the same: open ones, and those of the "+
 			"last 30 days."),
 		s.similar))

@@ -154,17 +154,23 @@ type changeInput struct {
 }
 
 func (s *server) registerRecords() {
-	s.add(route.New(route.Post("/collections/{c}/search", schema.Read, "search",
-		"A page of a register's records."), s.search))
-	op := route.Post("/collections/{c}/records", schema.Write, "create", "Save a new record.")
+	add := s.group(route.TagRecords, route.Everywhere)
+	add(route.New(route.Post("/collections/{c}/search", schema.Read, "search",
+		"A page of a register's records.").
+		With(route.Policy{Tokens: true}), s.search))
+	op := route.Post("/collections/{c}/records", schema.Write, "create", "Save a new record.").
+		With(route.Policy{Tokens: true, Idempotency: route.StoredKey})
 	op.Status = http.StatusCreated
-	s.add(route.New(op, s.create))
-	s.add(route.New(route.Get("/collections/{c}/records/{id}", schema.Read, "record",
-		"One record, with all that stands in its fields."), s.record))
-	s.add(route.New(route.Get("/collections/{c}/records/{id}/history", schema.Read, "history",
-		"What was ever saved of a record, newest first."), s.history))
-	s.add(route.New(route.Patch("/collections/{c}/records/{id}", schema.Write, "change",
-		"Save fields of a record."), s.change))
+	add(route.New(op, s.create))
+	add(route.New(route.Get("/collections/{c}/records/{id}", schema.Read, "record",
+		"One record, with all that stands in its fields.").
+		With(route.Policy{Tokens: true}), s.record))
+	add(route.New(route.Get("/collections/{c}/records/{id}/history", schema.Read, "history",
+		"What was ever saved of a record, newest first.").
+		With(route.Policy{Tokens: true}), s.history))
+	add(route.New(route.Patch("/collections/{c}/records/{id}", schema.Write, "change",
+		"Save fields of a record.").
+		With(route.Policy{Tokens: true}), s.change))
 	s.registerDeletion()
 }
 

@@ -13,9 +13,10 @@ import (
 
 // registerRegisters registers the routes for links between records, and for reminders.
 func (s *server) registerRegisters() {
-	s.add(route.New(route.Get("/collections/{c}/records/{id}/links", schema.Read, "links",
+	add := s.group(route.TagRecords, route.Everywhere)
+	add(route.New(route.Get("/collections/{c}/records/{id}/links", schema.Read, "links",
 		"Where a record came from, and what came from it."), s.links))
-	s.add(route.New(route.Get("/reminders", schema.Read, "reminders",
+	add(route.New(route.Get("/reminders", schema.Read, "reminders",
 		"What is soon due, overdue or with nobody, as far as it has reached the officer."), s.reminders))
 }
 

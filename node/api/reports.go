@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/access"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/reports"
@@ -23,28 +24,33 @@ type reporting struct {
 }
 
 func (s *server) registerReports() {
+	add := s.group(route.TagReports, route.Everywhere)
 	r := reporting{s, sync.OnceValue(s.reportDesk)}
-	s.add(route.New(route.Get("/reports", schema.Read, "reports", "All reports, the most urgent first."), r.list))
-	s.add(route.New(route.Post("/reports", schema.Write, "request-report",
-		"Send an Excel template and a deadline to communes.").WithFile(form.MaxBytes), r.request))
-	s.add(route.New(route.Post("/reports/preview", schema.Write, "preview-report",
+	add(route.New(route.Get("/reports", schema.Read, "reports", "All reports, the most urgent first.").
+		With(route.Policy{Impersonal: true}), r.list))
+	add(route.New(route.Post("/reports", schema.Write, "request-report",
+		"Send an Excel template and a deadline to communes.").
+		With(route.Policy{Idempotency: route.CachedKey}).WithFile(form.MaxBytes), r.request))
+	add(route.New(route.Post("/reports/preview", schema.Write, "preview-report",
 		"How a template is understood. Nothing is saved.").WithFile(form.MaxBytes), r.preview))
-	s.add(route.New(route.Post("/reports/disaster", schema.Write, "begin-disaster",
-		"Begin a disaster report on the built-in form; a province asks communes for it."), r.disaster))
-	s.add(route.New(route.Get("/reports/{id}", schema.Read, "report",
+	add(route.New(route.Post("/reports/disaster", schema.Write, "begin-disaster",
+		"Begin a disaster report on the built-in form; a province asks communes for it.").
+		With(route.Policy{Idempotency: route.CachedKey}), r.disaster))
+	add(route.New(route.Get("/reports/{id}", schema.Read, "report",
 		"An office's draft or answer; at a province, the total and who is missing."), r.open))
-	s.add(route.New(route.Patch("/reports/{id}", schema.Write, "fill-report",
+	add(route.New(route.Patch("/reports/{id}", schema.Write, "fill-report",
 		"Change the draft, which stays on this machine. An empty change reopens a sent report.").
 		WithFile(form.MaxBytes), r.fill))
-	s.add(route.Raw(route.Get("/reports/{id}/workbook", schema.Read, "report-workbook",
-		"The same as an Excel file."), r.workbook))
-	s.add(route.Raw(route.Get("/reports/{id}/rows", schema.Read, "report-rows",
+	add(route.Raw(route.Get("/reports/{id}/workbook", schema.Read, "report-workbook",
+		"The same as an Excel file.").
+		With(route.Policy{Access: access.Export}), r.workbook))
+	add(route.Raw(route.Get("/reports/{id}/rows", schema.Read, "report-rows",
 		"The records that a cell counts."), r.rows))
-	s.add(route.New(route.Post("/reports/{id}/send", schema.Write, "send-report",
+	add(route.New(route.Post("/reports/{id}/send", schema.Write, "send-report",
 		"Send the draft by whatever carrier comes next."), r.send))
-	s.add(route.New(route.Post("/reports/{id}/remind", schema.Write, "remind-report",
+	add(route.New(route.Post("/reports/{id}/remind", schema.Write, "remind-report",
 		"Ask the communes that are missing."), r.remind))
-	s.add(route.New(route.Put("/reports/{id}/closed", schema.Write, "close-report",
+	add(route.New(route.Put("/reports/{id}/closed", schema.Write, "close-report",
 		"Stop asking for a report, or ask again."), r.close))
 }
 

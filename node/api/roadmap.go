@@ -9,28 +9,24 @@ import (
 )
 
 func (s *server) registerRoadmap() {
-	s.add(route.New(route.Get("/province/roadmap", schema.Manage, "roadmap",
+	atServer := s.groupIf(s.Roadmap != nil, route.TagFleet, route.Servers)
+	atOffice := s.groupIf(s.Asked != nil, route.TagFleet, route.Office)
+	atServer(route.New(route.Get("/province/roadmap", schema.Manage, "roadmap",
 		"Each commune's phase and what it lacks, and what goes out in waves."), s.readRoadmap))
-	s.add(route.Raw(route.Post("/province/roadmap", schema.Manage, "steer-roadmap",
+	atServer(route.Raw(route.Post("/province/roadmap", schema.Manage, "steer-roadmap",
 		"Set phases, begin waves, pause them or go back."), s.steerRoadmap))
-	s.add(route.Raw(route.Put("/roadmap/{id}/trouble", route.Anyone, "tell-trouble",
+	atOffice(route.Raw(route.Put("/roadmap/{id}/trouble", route.Anyone, "tell-trouble",
 		"Tell the province what is wrong with a rule or a phase that came in a wave. No text: all is well again."),
-		officeOnly(s, s.tellTrouble)))
+		s.tellTrouble))
 }
 
 func (s *server) readRoadmap(ctx context.Context, _ route.Caller, _ *struct{}) (roadmap.Roadmap, error) {
-	if s.Roadmap == nil {
-		return roadmap.Roadmap{}, errNoProvince
-	}
 	return s.Roadmap.Read(ctx)
 }
 
 type steerRoadmapInput struct{ Body roadmap.RoadmapOrder }
 
 func (s *server) steerRoadmap(ctx context.Context, caller route.Caller, in *steerRoadmapInput) (*struct{}, error) {
-	if s.Roadmap == nil {
-		return nil, errNoProvince
-	}
 	return nil, s.Roadmap.Do(ctx, caller.Officer.Name, in.Body)
 }
 

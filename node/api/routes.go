@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"crypto/ecdh"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -18,40 +19,64 @@ import (
 func (s *server) registerParts() {
 	for _, r := range s.Routes {
 		if r.Guard.Scheme == route.SetupScheme {
-			r.Operation = s.atSetup(r.Method, r.Path, r.ID, r.Summary)
+			guarded := s.atSetup(r.Method, r.Path, r.ID, r.Summary)
+			r.Guard, r.MaxBodyBytes = guarded.Guard, guarded.MaxBodyBytes
 		}
 		s.add(r)
 	}
 }
 
-// add serves a route, of this package or of a feature, behind the checks that its operation asks for.
-func (s *server) add(r route.Route) {
-	r.Register(s.api, s.operationOf(r.Operation), func(ctx context.Context, in any, handle route.Handler) (any, error) {
-		if err := bodyRead(ctx); err != nil {
-			return nil, err // the connection is gone
+// group returns the function that serves routes under a tag, on some kinds of node.
+func (s *server) group(tag route.Tag, on route.Nodes) func(route.Route) {
+	return s.groupIf(true, tag, on)
+}
+
+// groupIf is like group, for routes whose service a Config may lack.
+func (s *server) groupIf(available bool, tag route.Tag, on route.Nodes) func(route.Route) {
+	return func(r route.Route) { s.addIf(available, route.Group(tag, on, r)...) }
+}
+
+// add serves routes, of this package or of a feature, behind the checks that their policies ask for.
+func (s *server) add(routes ...route.Route) { s.addIf(true, routes...) }
+
+// addIf is like add, for routes whose service a Config may lack. Without it they are refused, as they are on a kind of
+// node that doesn't serve them.
+func (s *server) addIf(available bool, routes ...route.Route) {
+	for _, r := range routes {
+		if err := r.Check(); err != nil {
+			panic(fmt.Sprintf("the route %s can't be served: %v", r.ID, err)) // as huma does for a mistaken declaration
 		}
-		out, err := s.serve(ctx, r.Operation, in, handle)
-		if err != nil {
-			trailOf(ctx).failed(err)
-			return nil, s.refuse(r.ID, err)
-		}
-		return out, nil
-	})
+		served := available && (s.Kind == 0 || r.On&s.Kind != 0)
+		r.Register(s.api, s.operationOf(r), func(ctx context.Context, in any, handle route.Handler) (any, error) {
+			if err := bodyRead(ctx); err != nil {
+				return nil, err // the connection is gone
+			}
+			if !served {
+				handle = func(context.Context, route.Caller) (any, error) { return nil, notServedHere(r.On) }
+			}
+			out, err := s.serve(ctx, r, in, handle)
+			if err != nil {
+				trailOf(ctx).failed(err)
+				return nil, s.refuse(r.ID, err)
+			}
+			return out, nil
+		})
+	}
 }
 
 // serve runs a route's handler on the decoded input in, once for each idempotency key, and records it in the audit log
 // where required. It refuses a local-only operation that came through a proxy.
-func (s *server) serve(ctx context.Context, op route.Operation, in any, handle route.Handler) (any, error) {
-	if op.Local && isProxied(ctx) {
+func (s *server) serve(ctx context.Context, r route.Route, in any, handle route.Handler) (any, error) {
+	if r.Local && isProxied(ctx) {
 		return nil, errOnlyAtMachine
 	}
-	if op.Public {
+	if r.Public {
 		return handle(ctx, route.Caller{})
 	}
-	return s.once(ctx, op.ID, in, func(ctx context.Context) (any, error) {
+	return s.once(ctx, r.Operation, in, func(ctx context.Context) (any, error) {
 		out, err := handle(ctx, s.caller(sessionOf(ctx)))
 		if err == nil {
-			err = s.note(ctx, op.ID, in, out)
+			err = s.audit(ctx, r, in, out)
 		}
 		return out, err
 	})
@@ -67,11 +92,13 @@ func (s *server) caller(session *auth.Session) route.Caller {
 }
 
 // operationOf gives an operation its checks, its limits and the error response that all operations share.
-func (s *server) operationOf(o route.Operation) huma.Operation {
+func (s *server) operationOf(r route.Route) huma.Operation {
+	o := r.Operation
 	problem := s.api.OpenAPI().Components.Schemas.Schema(problemType, true, "")
 	op := huma.Operation{
 		Method: o.Method, Path: prefix + o.Path, OperationID: o.ID, Summary: o.Summary, Description: o.Description,
-		DefaultStatus: o.Status, Hidden: o.Hidden, Extensions: map[string]any{policyKey: describePolicy(o)},
+		DefaultStatus: o.Status, Hidden: o.Hidden, Tags: []string{string(o.Tag)},
+		Extensions:   map[string]any{policyKey: describePolicy(r)},
 		MaxBodyBytes: cmp.Or(o.MaxBodyBytes, maxBody), BodyReadTimeout: bodyTimeout,
 		Responses: map[string]*huma.Response{"default": {
 			Description: "A problem",
@@ -81,7 +108,7 @@ func (s *server) operationOf(o route.Operation) huma.Operation {
 	if o.Public {
 		op.MaxBodyBytes = cmp.Or(o.MaxBodyBytes, maxSignIn)
 	} else {
-		s.needSession(&op, o.Right)
+		s.needSession(&op, o)
 	}
 	limitFile(&op, o)
 	if o.Guard.Check != nil {
@@ -94,32 +121,30 @@ func (s *server) operationOf(o route.Operation) huma.Operation {
 	if o.Upload {
 		op.RequestBody = &huma.RequestBody{Required: true, Content: anyBytes()}
 	}
-	acceptIdempotencyKey(&op)
+	if o.Idempotency != route.NoKey {
+		acceptIdempotencyKey(&op)
+	}
+	op.Middlewares = slices.Insert(op.Middlewares, 0, s.beginTrail(o))
 	return op
 }
 
 // needSession makes an operation need a session with a right, or a token where programs may call it.
-func (s *server) needSession(op *huma.Operation, right schema.Right) {
+func (s *server) needSession(op *huma.Operation, o route.Operation) {
 	op.Security = []map[string][]string{{"session": {}}}
-	op.Middlewares = huma.Middlewares{s.unlessRevoked, s.orToken, s.require(right)}
-	if slices.Contains(forPrograms, op.OperationID) {
+	op.Middlewares = huma.Middlewares{s.unlessRevoked, s.authenticate(o.Policy), s.require(o.Right, o.Also)}
+	if o.Tokens {
 		op.Security = append(op.Security, map[string][]string{"token": {}})
 	}
-	if right != route.Anyone {
-		op.Description = strings.TrimSpace("Needs the right " + string(right) + ". " + op.Description)
+	if o.Right != route.Anyone {
+		op.Description = strings.TrimSpace("Needs the right " + string(o.Right) + ". " + op.Description)
 	}
 }
 
 // handler answers a route's decoded request.
 type handler[In, Out any] = func(context.Context, route.Caller, *In) (Out, error)
 
-// only returns a handler if this node has the service behind it, and otherwise one that refuses.
-func only[In, Out any](available bool, refusal error, handle handler[In, Out]) handler[In, Out] {
-	if available {
-		return handle
-	}
-	return func(context.Context, route.Caller, *In) (none Out, _ error) { return none, refusal }
-}
+// middleware is a check that runs before a request's body is read.
+type middleware = func(ctx huma.Context, next func(huma.Context))
 
 // anyBytes describes a body that is a file.
 func anyBytes() map[string]*huma.MediaType {

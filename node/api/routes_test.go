@@ -2,7 +2,8 @@ package api
 
 import (
 	"context"
-	"net/http"
+	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/vungxa/vungxa/node"
@@ -28,9 +29,8 @@ func officeWithCountRoute(t *testing.T) *office {
 		page, err := caller.Records.Search(ctx, engine.Query{Collection: in.Body.Collection, Limit: 10})
 		return countAnswer{Officer: caller.Officer.ID, Records: len(page.Items)}, err
 	}
-	routes := []route.Route{
-		route.New(route.Operation{Method: http.MethodPost, Path: "/count", Right: schema.Read, ID: "count"}, count),
-	}
+	routes := route.Group(route.TagRecords, route.Office,
+		route.New(route.Post("/count", schema.Read, "count", ""), count))
 	o := newOffice(t, func(cfg *Config) { cfg.Routes = routes })
 	o.doc = describeRoutes(Config{Routes: routes})
 	return o
@@ -61,4 +61,24 @@ func TestAFeaturesRouteSeesOnlyWhatItsCallerMay(t *testing.T) {
 			t.Errorf("%s got %v, want %v records", role, got, want)
 		}
 	}
+}
+
+func TestARouteIsRefusedOnAnotherKindOfNode(t *testing.T) {
+	hello := func(context.Context, route.Caller, *struct{}) (string, error) { return "hello", nil }
+	for on, want := range map[route.Nodes]int{route.Office: 200, route.Everywhere: 200, route.Servers: 404} {
+		routes := route.Group(route.TagWork, on, route.New(route.Get("/hello", route.Anyone, "hello", ""), hello))
+		o := newOffice(t, func(cfg *Config) { cfg.Routes, cfg.Kind = routes, route.Office })
+		o.doc = describeRoutes(Config{Routes: routes})
+		o.signIn("lan").ask("GET", "/api/v0/hello", nil).is(want)
+	}
+}
+
+func TestARouteWithoutAPolicyIsNeverServed(t *testing.T) {
+	defer func() {
+		if fault := fmt.Sprint(recover()); !strings.Contains(fault, "route.Group") {
+			t.Errorf("the route was refused with %s", fault)
+		}
+	}()
+	hello := func(context.Context, route.Caller, *struct{}) (string, error) { return "hello", nil }
+	describeRoutes(Config{Routes: []route.Route{route.New(route.Get("/hello", schema.Read, "hello", ""), hello)}})
 }

@@ -12,15 +12,20 @@ import (
 )
 
 func (s *server) registerRules() {
-	s.add(route.New(route.Get("/rules", route.Anyone, "rules", "The province's rules, and who has them."), s.listRules))
-	s.add(route.Raw(route.Post("/rules/seen", route.Anyone, "see-rules",
-		"Note that an officer has looked at the rules."), officeOnly(s, s.seeRules)))
-	s.add(route.New(route.Post("/province/rules/try", schema.Manage, "try-rule",
-		"Try a rule on an example. Nothing is saved."), provinceOnly(s, s.tryRule)))
-	s.add(route.New(route.Post("/province/rules", schema.Manage, "send-rule",
-		"Send a rule with each office's next sync session."), provinceOnly(s, s.sendRule)))
-	s.add(route.Raw(route.Post("/province/rules/{id}/end", schema.Manage, "end-rule",
-		"Give a rule its last day, or withdraw it."), provinceOnly(s, s.endRule)))
+	atServer := s.groupIf(s.Asking != nil, route.TagRules, route.Servers)
+	atOffice := s.groupIf(s.Asked != nil, route.TagRules, route.Office)
+	anywhere := s.groupIf(s.Asking != nil || s.Asked != nil, route.TagRules, route.Office|route.Servers)
+	anywhere(route.New(route.Get("/rules", route.Anyone, "rules",
+		"The province's rules, and who has them."), s.listRules))
+	atOffice(route.Raw(route.Post("/rules/seen", route.Anyone, "see-rules",
+		"Note that an officer has looked at the rules."), s.seeRules))
+	atServer(route.New(route.Post("/province/rules/try", schema.Manage, "try-rule",
+		"Try a rule on an example. Nothing is saved."), s.tryRule))
+	atServer(route.New(route.Post("/province/rules", schema.Manage, "send-rule",
+		"Send a rule with each office's next sync session.").
+		With(route.Policy{Idempotency: route.CachedKey}), s.sendRule))
+	atServer(route.Raw(route.Post("/province/rules/{id}/end", schema.Manage, "end-rule",
+		"Give a rule its last day, or withdraw it."), s.endRule))
 }
 
 type ruleKind struct {
@@ -36,9 +41,6 @@ type rulesAnswer struct {
 }
 
 func (s *server) listRules(ctx context.Context, _ route.Caller, _ *struct{}) (out rulesAnswer, err error) {
-	if s.Asking == nil && s.Asked == nil {
-		return rulesAnswer{}, errNoProvince
-	}
 	out = rulesAnswer{}
 	for _, k := range rules.Kinds {
 		c, _ := s.Rules.Pack.Collection(k.Collection)

@@ -11,13 +11,14 @@ import (
 // each search that takes its words from the address has a twin that takes them from the body. The page uses the twins.
 
 func (s *server) registerSearchesByBody() {
+	add := s.group(route.TagReception, route.Everywhere)
 	post := func(path, id, twin string) route.Operation {
 		return route.Post(path, schema.Read, id, "Like GET "+twin+", with the words in the body.")
 	}
-	s.add(route.New(post("/find", "find-by-body", "/find"), withWordsInBody(s.find)))
-	s.add(route.New(post("/people/search", "people-by-body", "/people"), withWordsInBody(s.people)))
-	s.add(route.New(post("/procedures/search", "procedures-by-body", "/procedures"), withWordsInBody(s.procedures)))
-	s.add(route.New(post("/people/one", "person-by-body", "/people/one"), s.personByBody))
+	add(route.New(post("/find", "find-by-body", "/find"), withWordsInBody(s.find)))
+	add(route.New(post("/people/search", "people-by-body", "/people"), withWordsInBody(s.people)))
+	add(route.New(post("/procedures/search", "procedures-by-body", "/procedures"), withWordsInBody(s.procedures)))
+	add(route.New(post("/people/one", "person-by-body", "/people/one"), s.personByBody))
 }
 
 type searchWords struct {

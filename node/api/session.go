@@ -47,8 +47,8 @@ func sessionOf(ctx context.Context) *auth.Session {
 	return s
 }
 
-// requireSession is a middleware that admits only requests with both the cookie and the header of a session.
-func (s *server) requireSession(ctx huma.Context, next func(huma.Context)) {
+// requireSession admits only requests with both the cookie and the header of a session.
+func (s *server) requireSession(ctx huma.Context, steps []auth.Step, next func(huma.Context)) {
 	r, w := humago.Unwrap(ctx)
 	tag, secret, _ := strings.Cut(r.Header.Get(sessionHeader), ".")
 	p := auth.Proof{Tag: tag, Secret: secret}
@@ -57,7 +57,7 @@ func (s *server) requireSession(ctx huma.Context, next func(huma.Context)) {
 	}
 	session, err := s.Auth.Check(p)
 	if err == nil {
-		err = s.checkStep(session, ctx.Operation().OperationID)
+		err = s.checkStep(session, steps)
 	}
 	if err != nil {
 		s.noteEndedSession(ctx.Context(), tag)
@@ -88,8 +88,8 @@ func (s *server) officerRights(o auth.Officer) []schema.Right {
 	return rights
 }
 
-// require returns a middleware that admits only officers with the given right.
-func (s *server) require(right schema.Right) func(huma.Context, func(huma.Context)) {
+// require returns a middleware that admits only officers with a right, and with the separate rights in also.
+func (s *server) require(right schema.Right, also []schema.Right) middleware {
 	return func(ctx huma.Context, next func(huma.Context)) {
 		c, _ := s.Pack().Collection(ctx.Param("c"))
 		trailOf(ctx.Context()).admitted(sessionOf(ctx.Context()).Officer, right)
@@ -106,7 +106,7 @@ func (s *server) require(right schema.Right) func(huma.Context, func(huma.Contex
 			writeProblem(w, r, refusal)
 			return
 		}
-		limited, err := s.withLimits(ctx, c)
+		limited, err := s.withLimits(ctx, also, c)
 		if err != nil {
 			r, w := humago.Unwrap(ctx)
 			writeProblem(w, r, err)
@@ -239,22 +239,26 @@ type passwordBody struct {
 }
 
 func (s *server) registerSession() {
+	add := s.group(route.TagSessions, route.Everywhere)
 	s.registerSessionSteps()
 	op := route.Open(http.MethodPost, "/session", "sign-in", "Sign in by a one-time code or by a password.")
 	op.MaxBodyBytes = maxSignIn
-	s.add(route.Raw(op, s.signIn))
-	s.add(route.New(route.Get("/session", route.Anyone, "session", "Who is signed in."),
+	add(route.Raw(op, s.signIn))
+	add(route.New(route.Get("/session", route.Anyone, "session", "Who is signed in.").
+		With(route.Policy{Steps: everyStep}),
 		func(ctx context.Context, _ route.Caller, _ *struct{}) (SessionAnswer, error) {
 			return s.as(sessionOf(ctx)), nil
 		}))
-	s.add(route.Raw(route.Delete("/session", route.Anyone, "sign-out", "Sign out."), s.signOut))
+	add(route.Raw(route.Delete("/session", route.Anyone, "sign-out", "Sign out.").
+		With(route.Policy{Steps: everyStep}), s.signOut))
 	op = route.Put("/session/password", route.Anyone, "set-password",
-		"Set or change the password. Other sessions of the officer end.")
+		"Set or change the password. Other sessions of the officer end.").
+		With(route.Policy{Steps: []auth.Step{auth.StepPassword}})
 	op.MaxBodyBytes = maxSignIn
-	s.add(route.Raw(op, func(ctx context.Context, _ route.Caller, in *struct{ Body passwordBody }) (*struct{}, error) {
+	add(route.Raw(op, func(ctx context.Context, _ route.Caller, in *struct{ Body passwordBody }) (*struct{}, error) {
 		return nil, s.Auth.SetPassword(ctx, sessionOf(ctx), in.Body.Password, in.Body.Current)
 	}))
-	s.add(route.New(route.Open(http.MethodGet, "/officers", "officers",
+	add(route.New(route.Open(http.MethodGet, "/officers", "officers",
 		"Who may sign in here. A protected machine lists nobody, nor does a proxy."),
 		func(ctx context.Context, _ route.Caller, _ *struct{}) (list[officerBody], error) {
 			out := list[officerBody]{}

@@ -16,19 +16,13 @@ import (
 
 // This file has what a protected machine adds to sessions: steps that come before any work, and signs of activity.
 
-// operationsOfStep lists the operations allowed to a session whose sign-in has a step left, such as setting a password
-// or a second factor. Reading the session and signing out are always allowed.
-var operationsOfStep = map[auth.Step][]string{
-	auth.StepSecondFactor: {"verify-second-factor"},
-	auth.StepPassword:     {"set-password"},
-	auth.StepEnrol:        {"begin-second-factor", "finish-second-factor"},
-}
+// everyStep is for the routes that an unfinished sign-in can always call.
+var everyStep = []auth.Step{auth.StepSecondFactor, auth.StepPassword, auth.StepEnrol}
 
 // checkStep refuses an operation if the officer must first complete a sign-in step, such as the second factor.
-func (s *server) checkStep(session *auth.Session, operation string) error {
+func (s *server) checkStep(session *auth.Session, allowed []auth.Step) error {
 	step := s.Auth.NextStep(session)
-	if step == "" || operation == "session" || operation == "sign-out" ||
-		slices.Contains(operationsOfStep[step], operation) {
+	if step == "" || slices.Contains(allowed, step) {
 		return nil
 	}
 	return node.Errorf(node.Unauthenticated,
@@ -54,21 +48,27 @@ type printedCodesAnswer struct {
 }
 
 func (s *server) registerSessionSteps() {
+	add := s.group(route.TagSessions, route.Everywhere)
 	operation := func(method, path, id, summary string) route.Operation {
-		return route.Operation{Method: method, Path: path, ID: id, Summary: summary, MaxBodyBytes: maxSignIn}
+		return route.Operation{
+			Method: method, Path: path, Right: route.Anyone, ID: id, Summary: summary, MaxBodyBytes: maxSignIn,
+		}
 	}
-	s.add(route.Raw(operation(http.MethodPost, "/session/activity", "session-activity",
+	add(route.Raw(operation(http.MethodPost, "/session/activity", "session-activity",
 		"Report a person's action. On a protected machine, nothing else keeps a session alive."),
 		func(ctx context.Context, _ route.Caller, _ *struct{}) (*struct{}, error) {
 			s.Auth.Touch(sessionOf(ctx))
 			return nil, nil
 		}))
-	s.add(route.Raw(operation(http.MethodPost, "/session/second-factor", "verify-second-factor",
-		"Complete a sign-in with the second factor."), s.verifySecondFactor))
-	s.add(route.New(operation(http.MethodPost, "/session/second-factor/key", "begin-second-factor",
-		"Get a new key for an authenticator app."), s.beginEnrolment))
-	s.add(route.New(operation(http.MethodPut, "/session/second-factor/key", "finish-second-factor",
-		"Confirm the new key with the app's code, and get the printed codes."),
+	add(route.Raw(operation(http.MethodPost, "/session/second-factor", "verify-second-factor",
+		"Complete a sign-in with the second factor.").
+		With(route.Policy{Steps: []auth.Step{auth.StepSecondFactor}}), s.verifySecondFactor))
+	add(route.New(operation(http.MethodPost, "/session/second-factor/key", "begin-second-factor",
+		"Get a new key for an authenticator app.").
+		With(route.Policy{Steps: []auth.Step{auth.StepEnrol}}), s.beginEnrolment))
+	add(route.New(operation(http.MethodPut, "/session/second-factor/key", "finish-second-factor",
+		"Confirm the new key with the app's code, and get the printed codes.").
+		With(route.Policy{Steps: []auth.Step{auth.StepEnrol}}),
 		func(ctx context.Context, _ route.Caller, in *struct{ Body secondFactorCode }) (printedCodesAnswer, error) {
 			codes, err := s.Auth.FinishEnrolment(sessionOf(ctx), in.Body.Code)
 			return printedCodesAnswer{codes}, err

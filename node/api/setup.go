@@ -78,7 +78,8 @@ type passwordVerdict struct {
 const communesShown = 20
 
 func (s *server) registerSetup() {
-	s.add(route.New(route.Open(http.MethodGet, "/setup", "setup", "Whether an office is still to be founded here."),
+	add := s.group(route.TagJoining, route.Everywhere)
+	add(route.New(route.Open(http.MethodGet, "/setup", "setup", "Whether an office is still to be founded here."),
 		func(ctx context.Context, _ route.Caller, _ *struct{}) (setupAnswer, error) {
 			out := setupAnswer{Needed: s.Setup != nil, NamesHidden: s.hidesNames() || isProxied(ctx)}
 			out.Proxied, out.Demo = isProxied(ctx), s.Lines != nil
@@ -98,7 +99,7 @@ func (s *server) registerSetup() {
 			}
 			return out, nil
 		}))
-	s.add(route.New(s.atSetup(http.MethodGet, "/setup/communes", "setup-communes",
+	add(route.New(s.atSetup(http.MethodGet, "/setup/communes", "setup-communes",
 		"Communes of the national list, the best first."),
 		func(_ context.Context, _ route.Caller, in *communesInput) (list[setupCommune], error) {
 			out := list[setupCommune]{}
@@ -110,13 +111,13 @@ func (s *server) registerSetup() {
 	check := s.atSetup(http.MethodPost, "/setup/password-check", "setup-password-check",
 		"Whether the first officer's password is too easy to guess. Nothing is stored.")
 	check.MaxBodyBytes = maxSignIn
-	s.add(route.New(check, func(_ context.Context, _ route.Caller, in *firstPasswordInput) (passwordVerdict, error) {
+	add(route.New(check, func(_ context.Context, _ route.Caller, in *firstPasswordInput) (passwordVerdict, error) {
 		return passwordVerdict{auth.RefuseCommon(in.Body.Password, in.Body.Name) != nil}, nil
 	}))
 	s.registerSetupProvince()
 	op := s.atSetup(http.MethodPost, "/setup", "found", "Found an office on this machine.")
 	op.MaxBodyBytes = maxSignIn
-	s.add(route.New(op, func(ctx context.Context, _ route.Caller, in *struct{ Body Founding }) (foundedAnswer, error) {
+	add(route.New(op, func(ctx context.Context, _ route.Caller, in *struct{ Body Founding }) (foundedAnswer, error) {
 		officer, err := s.Setup.Found(ctx, in.Body)
 		return foundedAnswer{officer}, err
 	}))

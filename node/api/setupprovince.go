@@ -24,7 +24,8 @@ type safeDocumentInput struct {
 }
 
 func (s *server) registerSetupProvince() {
-	s.add(route.New(s.atSetup(http.MethodGet, "/setup/provinces", "setup-provinces",
+	add := s.group(route.TagJoining, route.Everywhere)
+	add(route.New(s.atSetup(http.MethodGet, "/setup/provinces", "setup-provinces",
 		"The provinces of the national list."),
 		func(context.Context, route.Caller, *struct{}) (list[setupProvince], error) {
 			out := list[setupProvince]{}
@@ -35,7 +36,7 @@ func (s *server) registerSetupProvince() {
 			}
 			return out, nil
 		}))
-	s.add(route.New(s.atSetup(http.MethodPost, "/setup/safe-document", "safe-document",
+	add(route.New(s.atSetup(http.MethodPost, "/setup/safe-document", "safe-document",
 		"The document to print before a province's server is founded. Its secrets stay the same until then."),
 		func(_ context.Context, _ route.Caller, in *safeDocumentInput) (payload.SafeDocument, error) {
 			if s.Setup.SafeDocument == nil {
@@ -46,7 +47,7 @@ func (s *server) registerSetupProvince() {
 		}))
 	op := s.atSetup(http.MethodPost, "/setup/province", "found-province", "Found a province's server on this machine.")
 	op.MaxBodyBytes = maxSignIn
-	s.add(route.New(op, func(ctx context.Context, _ route.Caller, in *foundProvinceInput) (foundedAnswer, error) {
+	add(route.New(op, func(ctx context.Context, _ route.Caller, in *foundProvinceInput) (foundedAnswer, error) {
 		officer, err := s.Setup.FoundProvince(ctx, in.Body)
 		return foundedAnswer{officer}, err
 	}))

@@ -5,6 +5,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/access"
 	"github.com/vungxa/vungxa/node/internal/citizens/lookup/slipcode"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/reception"
@@ -14,8 +15,10 @@ import (
 
 // registerSlips registers the routes that print slips for citizens.
 func (s *server) registerSlips() {
-	s.add(route.New(route.Post("/collections/{c}/records/{id}/slips/{form}", schema.Write, "print",
-		"A slip to print: as it was printed the last time, or the first one from the record as it stands."), s.print))
+	add := s.group(route.TagReception, route.Everywhere)
+	add(route.New(route.Post("/collections/{c}/records/{id}/slips/{form}", schema.Write, "print",
+		"A slip to print: as it was printed the last time, or the first one from the record as it stands.").
+		With(route.Policy{Access: access.Download}), s.print))
 }
 
 // PrintedSlip is a slip that was printed for a record.

@@ -33,15 +33,18 @@ type stickInspectInput struct {
 type stickSwapInput struct{ Body StickOrder }
 
 func (s *server) registerSticks() {
-	s.add(route.New(route.Get("/sticks", schema.Write, "sticks",
+	add := s.group(route.TagJoining, route.Everywhere)
+	add(route.New(route.Get("/sticks", schema.Write, "sticks",
 		"Removable disks, and the devices that they can carry to."),
-		only(s.Sticks != nil, errNoSticks,
-			func(context.Context, route.Caller, *struct{}) (StickPlaces, error) {
-				return s.Sticks.Sticks()
-			})))
+		func(context.Context, route.Caller, *struct{}) (StickPlaces, error) {
+			if s.Sticks == nil {
+				return StickPlaces{}, errNoSticks
+			}
+			return s.Sticks.Sticks()
+		}))
 	inspect := route.Post("/sticks/inspect", schema.Write, "inspect-stick", "What is on a USB drive; nothing is changed.")
 	inspect.Slow = true
-	s.add(route.New(inspect, func(ctx context.Context, _ route.Caller, in *stickInspectInput) (StickContents, error) {
+	add(route.New(inspect, func(ctx context.Context, _ route.Caller, in *stickInspectInput) (StickContents, error) {
 		if s.Sticks == nil {
 			return StickContents{}, errNoSticks
 		}
@@ -50,7 +53,7 @@ func (s *server) registerSticks() {
 	swap := route.Post("/sticks/swap", schema.Write, "swap-stick",
 		"Read what a USB drive brings for this node, and write what other nodes lack.")
 	swap.Slow = true
-	s.add(route.New(swap, func(ctx context.Context, _ route.Caller, in *stickSwapInput) (StickSwapped, error) {
+	add(route.New(swap, func(ctx context.Context, _ route.Caller, in *stickSwapInput) (StickSwapped, error) {
 		if s.Sticks == nil {
 			return StickSwapped{}, errNoSticks
 		}

@@ -13,8 +13,8 @@ import (
 )
 
 // addStream registers an operation that answers in the lines of a job, with a result of type R.
-func addStream[R any](s *server, r route.Route) {
-	s.add(r)
+func addStream[R any](s *server, add func(route.Route), r route.Route) {
+	add(r)
 	doc := s.api.OpenAPI()
 	of := func(t reflect.Type) *huma.Schema { return doc.Components.Schemas.Schema(t, true, "") }
 	line := &huma.MediaType{Schema: &huma.Schema{

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
@@ -11,13 +12,17 @@ import (
 )
 
 func (s *server) registerSubmissions() {
-	s.add(route.New(route.Get("/submissions", schema.Manage, "submissions",
+	add := s.group(route.TagReception, route.Everywhere)
+	add(route.New(route.Get("/submissions", schema.Manage, "submissions",
 		"The adapters with what each assumes; at a province also its settings, and what is under way."), s.submissions))
-	s.add(route.Raw(route.Post("/submissions", schema.Write, "prepare-submissions",
+	add(route.Raw(route.Post("/submissions", schema.Write, "prepare-submissions",
 		"Have the province hand dossiers to the authority: all of them, or none. It needs no connection."),
 		s.prepareSubmissions))
-	s.add(route.Raw(route.Put("/province/submissions", schema.Manage, "set-submissions",
-		"Set where dossiers go, and try to sign in there."), s.setSubmissions))
+	add(route.Raw(route.Put("/province/submissions", schema.Manage, "set-submissions",
+		"Set where dossiers go, and try to sign in there."), s.setSubmissions,
+		route.Audit(acts.Export, func(in *setSubmissionsInput, _ *struct{}) string {
+			return "liên thông: " + in.Body.Where()
+		})))
 }
 
 // submission is the status of a dossier's submission to the authority. Sendable means an officer may request it now.

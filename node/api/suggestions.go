@@ -17,15 +17,16 @@ import (
 )
 
 func (s *server) registerSuggestions() {
+	add := s.group(route.TagSuggestions, route.Everywhere)
 	s.registerAccents()
-	s.add(route.New(route.Post("/suggestions/petition", schema.Read, "suggest-sorting",
+	add(route.New(route.Post("/suggestions/petition", schema.Read, "suggest-sorting",
 		"How a petition would be sorted, and who has reported the same. Nothing is saved."), s.suggestSorting))
-	s.add(route.New(route.Post("/suggestions/late", schema.Read, "suggest-delays",
+	add(route.New(route.Post("/suggestions/late", schema.Read, "suggest-delays",
 		"The chance of open records of being late."), s.suggestDelays))
 	op := route.Post("/suggestions/paper", schema.Write, "read-paper",
 		"A person and a procedure from a text or a picture. Nothing is saved.")
 	op.MaxFileBytes, op.Slow = scan.MaxBytes, true
-	s.add(route.New(op, s.readPaper))
+	add(route.New(op, s.readPaper))
 }
 
 type sortingInput struct {

@@ -17,7 +17,8 @@ import (
 
 // registerToday registers the routes of the officer's to-do page.
 func (s *server) registerToday() {
-	s.add(route.New(route.Get("/today", schema.Read, "today",
+	add := s.group(route.TagWork, route.Everywhere)
+	add(route.New(route.Get("/today", schema.Read, "today",
 		"What the officer has to do: how much of each kind, and the most urgent with their next steps."), s.today))
 }
 

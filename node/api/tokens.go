@@ -2,7 +2,6 @@ package api
 
 import (
 	"context"
-	"slices"
 	"strings"
 
 	"github.com/danielgtaylor/huma/v2"
@@ -14,14 +13,6 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/tokens"
 )
-
-// forPrograms are the operations that accept an API token. Each either uses only the collection that its path names,
-// checks the token itself, or names no record.
-var forPrograms = []string{
-	"schema", "changes", "search", "record", "history", "deleted", "file",
-	"create", "change", "move", "delete", "restore", "attach", "detach",
-	"kpis", "figure-set", "figures-by-commune", "explain-figure",
-}
 
 type bearerKey struct{}
 
@@ -40,16 +31,23 @@ func programOf(ctx context.Context) *bearer {
 var errNotForToken = node.Errorf(node.Forbidden, "Mã truy cập này không dùng được cho việc đó. Hãy xem quyền và các sổ của nó trong Cài đặt.",
 	"the token isn't good for this; see its rights and registers in the settings")
 
-// orToken is like requireSession, but also admits API tokens. A program acts as an officer with its name and no roles.
-func (s *server) orToken(ctx huma.Context, next func(huma.Context)) {
-	r, w := humago.Unwrap(ctx)
-	secret, shown := strings.CutPrefix(r.Header.Get("Authorization"), "Bearer ")
-	if !shown || s.Tokens == nil || r.Header.Get(sessionHeader) != "" {
-		s.requireSession(ctx, next)
-		return
+// authenticate returns a middleware that admits sessions, and API tokens where the policy allows them.
+func (s *server) authenticate(policy route.Policy) middleware {
+	return func(ctx huma.Context, next func(huma.Context)) {
+		secret, shown := strings.CutPrefix(ctx.Header("Authorization"), "Bearer ")
+		if shown && s.Tokens != nil && ctx.Header(sessionHeader) == "" {
+			s.requireToken(ctx, secret, policy.Tokens, next)
+		} else {
+			s.requireSession(ctx, policy.Steps, next)
+		}
 	}
+}
+
+// requireToken admits a program, which acts as an officer with its name and no roles.
+func (s *server) requireToken(ctx huma.Context, secret string, allowed bool, next func(huma.Context)) {
+	r, w := humago.Unwrap(ctx)
 	t, err := s.Tokens.Check(secret)
-	if err == nil && !slices.Contains(forPrograms, ctx.Operation().OperationID) {
+	if err == nil && !allowed {
 		err = errNotForToken
 	}
 	if c, named := s.Pack().Collection(ctx.Param("c")); err == nil && named && !t.Covers(c) {
@@ -89,15 +87,17 @@ type tokenName struct {
 }
 
 func (s *server) registerTokens() {
-	s.add(route.New(route.Get("/office/tokens", schema.Manage, "tokens",
+	add := s.group(route.TagOfficers, route.Everywhere)
+	add(route.New(route.Get("/office/tokens", schema.Manage, "tokens",
 		"The tokens of this machine, the revoked ones last."), s.listTokens))
-	s.add(route.New(route.Post("/office/tokens", schema.Manage, "make-token", "Let a program use this machine."),
+	add(route.New(route.Post("/office/tokens", schema.Manage, "make-token", "Let a program use this machine.").
+		With(route.Policy{Idempotency: route.CachedKey}),
 		func(ctx context.Context, caller route.Caller, in *struct{ Body tokens.Scope }) (tokenMade, error) {
 			maker := caller.Officer
 			secret, err := s.Tokens.MakeAs(ctx, maker.ID, maker.Name, in.Body)
 			return tokenMade{secret}, err
 		}))
-	s.add(route.Raw(route.Delete("/office/tokens/{name}", schema.Manage, "revoke-token",
+	add(route.Raw(route.Delete("/office/tokens/{name}", schema.Manage, "revoke-token",
 		"End a program's token, at once."),
 		func(ctx context.Context, caller route.Caller, in *tokenName) (*struct{}, error) {
 			return nil, s.Tokens.Revoke(ctx, caller.Officer.Name, in.Name)

@@ -1,14 +1,10 @@
 package api
 
 import (
-	"slices"
 	"strings"
 	"testing"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/schema"
 )
 
 func (b *tab) program(name, rights, collections string) *tab {
@@ -64,32 +60,6 @@ func TestAProgramWorksByItsToken(t *testing.T) {
 	} {
 		if a := admin.ask("POST", "/api/v0/office/tokens", fieldValues{"name": bad[0], "rights": strings.Fields(bad[1]), "collections": strings.Fields(bad[2])}); a.StatusCode/100 != 4 {
 			t.Errorf("%q: status %d", bad, a.StatusCode)
-		}
-	}
-}
-
-// Every operation is tried with a token of each right.
-func TestRightsOfEveryToken(t *testing.T) {
-	o := newOffice(t)
-	admin := o.signIn("lan")
-	for name, collections := range map[string]string{"read": "petitions", "write": "petitions", "figures": ""} {
-		p := admin.program(name, name, collections)
-		for operation, right := range needs {
-			if right == openDoor {
-				continue
-			}
-			method, path, _ := strings.Cut(operation, " ")
-			op := o.doc.Paths[path].Get
-			for m, other := range map[string]*huma.Operation{"POST": o.doc.Paths[path].Post, "PUT": o.doc.Paths[path].Put, "PATCH": o.doc.Paths[path].Patch, "DELETE": o.doc.Paths[path].Delete} {
-				if m == method {
-					op = other
-				}
-			}
-			may := slices.Contains(forPrograms, op.OperationID) && (right == anyone || string(right) == name || right == schema.Read && name == "write")
-			a := p.ask(method, strings.ReplaceAll(path, "{c}", "petitions"), nil)
-			if refused := a.StatusCode == 401 || a.StatusCode == 403; refused == may {
-				t.Errorf("%s, by a token to %s: status %d", operation, name, a.StatusCode)
-			}
 		}
 	}
 }

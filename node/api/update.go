@@ -3,6 +3,7 @@ package api
 import (
 	"context"
 
+	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/updates"
@@ -30,9 +31,10 @@ type updatingMachine struct {
 }
 
 func (s *server) registerUpdate() {
-	s.add(route.New(route.Get("/office/update", schema.Manage, "update",
+	add := s.group(route.TagMachine, route.Everywhere)
+	add(route.New(route.Get("/office/update", schema.Manage, "update",
 		"Which program runs, what the province offers, and how far the office's machines are."), s.update))
-	s.add(route.New(route.Post("/office/update", schema.Manage, "update-now",
+	add(route.New(route.Post("/office/update", schema.Manage, "update-now",
 		"Update this machine now, also in office hours. Everybody has to sign in again."),
 		func(ctx context.Context, caller route.Caller, in *struct{}) (officeUpdate, error) {
 			out, err := s.update(ctx, caller, in)
@@ -40,7 +42,8 @@ func (s *server) registerUpdate() {
 				return officeUpdate{}, err
 			}
 			return out, s.Updating.Ask()
-		}))
+		},
+		route.Audit(acts.Update, func(_ *struct{}, out officeUpdate) string { return out.Offered })))
 }
 
 func (s *server) update(context.Context, route.Caller, *struct{}) (officeUpdate, error) {

@@ -22,7 +22,8 @@ type visitInput struct {
 }
 
 func (s *server) registerVisits() {
-	s.add(route.New(route.Post("/visits", route.Anyone, "visit",
+	add := s.group(route.TagMachine, route.Everywhere)
+	add(route.New(route.Post("/visits", route.Anyone, "visit",
 		"Open the page of another node, over the existing connections."),
 		func(ctx context.Context, _ route.Caller, in *visitInput) (Visited, error) {
 			if s.Visit == nil {

@@ -45,36 +45,33 @@ type reportLostInput struct {
 	}
 }
 
-// withWatch refuses a request unless this node is a province's server.
-func withWatch[I, O any](s *server, handle handler[I, O]) handler[I, O] {
-	return only(s.Watch != nil, errNoProvince, handle)
-}
-
 func (s *server) registerWatch() {
-	s.add(route.Raw(route.Post("/province/notices", schema.Manage, "announce-outage",
-		"Enter or change works or a storm, which then explain silences."),
-		withWatch(s, func(_ context.Context, _ route.Caller, in *struct{ Body Notice }) (*struct{}, error) {
+	add := s.groupIf(s.Watch != nil, route.TagFleet, route.Servers)
+	add(route.Raw(route.Post("/province/notices", schema.Manage, "announce-outage",
+		"Enter or change works or a storm, which then explain silences.").
+		With(route.Policy{Idempotency: route.CachedKey}),
+		func(_ context.Context, _ route.Caller, in *struct{ Body Notice }) (*struct{}, error) {
 			return nil, s.Watch.Announce(in.Body)
-		})))
-	s.add(route.Raw(route.Delete("/province/notices/{id}", schema.Manage, "withdraw-outage", "Take a notice back."),
-		withWatch(s, func(_ context.Context, _ route.Caller, in *withdrawNoticeInput) (*struct{}, error) {
+		}))
+	add(route.Raw(route.Delete("/province/notices/{id}", schema.Manage, "withdraw-outage", "Take a notice back."),
+		func(_ context.Context, _ route.Caller, in *withdrawNoticeInput) (*struct{}, error) {
 			return nil, s.Watch.Withdraw(in.ID)
-		})))
-	s.add(route.Raw(route.Put("/province/sites/{commune}", schema.Manage, "set-site",
+		}))
+	add(route.Raw(route.Put("/province/sites/{commune}", schema.Manage, "set-site",
 		"Set a commune's region, power feeder and network connection."),
-		withWatch(s, func(_ context.Context, _ route.Caller, in *siteInput) (*struct{}, error) {
+		func(_ context.Context, _ route.Caller, in *siteInput) (*struct{}, error) {
 			return nil, s.Watch.SetSite(in.Commune, in.Body)
-		})))
+		}))
 	sites := route.Post("/province/sites", schema.Manage, "import-sites",
 		"Import regions, power feeders and network connections from Excel or CSV.")
 	sites.Upload, sites.MaxFileBytes = true, maxBody
-	s.add(route.New(sites,
-		withWatch(s, func(_ context.Context, _ route.Caller, in *sitesInput) (SitesImported, error) {
+	add(route.New(sites,
+		func(_ context.Context, _ route.Caller, in *sitesInput) (SitesImported, error) {
 			return s.Watch.ImportSites(in.RawBody)
-		})))
-	s.add(route.Raw(route.Put("/province/machines/{device}/lost", schema.Manage, "report-lost",
+		}))
+	add(route.Raw(route.Put("/province/machines/{device}/lost", schema.Manage, "report-lost",
 		"Note that a machine was reported lost, or found. This doesn't revoke it."),
-		withWatch(s, func(_ context.Context, _ route.Caller, in *reportLostInput) (*struct{}, error) {
+		func(_ context.Context, _ route.Caller, in *reportLostInput) (*struct{}, error) {
 			return nil, s.Watch.ReportLost(in.Device, in.Body.Lost)
-		})))
+		}))
 }

@@ -4,6 +4,7 @@ import (
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/sync/identity"
 )
@@ -17,17 +18,29 @@ func (d *Daemon) makeParts() error {
 		return err
 	}
 	d.runner = loop.Runner{Log: d.opts.Log, Now: d.opts.Now, Records: d.engine, WhileLeading: d.WhileLeading}
-	switch {
-	case d.self.Claims.Role != identity.RoleHub:
+	switch d.kind() {
+	case route.Office:
 		d.parts = d.officeParts()
-	case d.self.Config.Province == nil:
+	case route.Hub:
 		d.parts = d.plainHubParts()
-	case d.isCentre():
+	case route.Centre:
 		d.parts = d.centreParts()
 	default:
 		d.parts = d.provinceParts()
 	}
 	return nil
+}
+
+func (d *Daemon) kind() route.Nodes {
+	switch {
+	case d.self.Claims.Role != identity.RoleHub:
+		return route.Office
+	case d.self.Config.Province == nil:
+		return route.Hub
+	case d.isCentre():
+		return route.Centre
+	}
+	return route.Province
 }
 
 func (d *Daemon) openParts() error {

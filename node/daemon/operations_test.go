@@ -73,6 +73,7 @@ func describedOperations(t *testing.T, document []byte) map[string]operationRow 
 			Security    []map[string]any
 			Parameters  []struct{ Name string }
 			Policy      struct {
+				Nodes     []string
 				Rights    []string
 				Audit     string
 				AccessLog string   `json:"access_log"`
@@ -90,6 +91,7 @@ func describedOperations(t *testing.T, document []byte) map[string]operationRow 
 				"operation": op.OperationID, "rights": strings.Join(op.Policy.Rights, " "), "audit": op.Policy.Audit,
 				"access log": op.Policy.AccessLog, "sign-in steps": strings.Join(op.Policy.Steps, " "),
 			}
+			row["served on"] = strings.Join(op.Policy.Nodes, " ")
 			var schemes []string
 			for _, requirement := range op.Security {
 				schemes = slices.AppendSeq(schemes, maps.Keys(requirement))
@@ -126,6 +128,11 @@ func TestOperationsAndTheirPoliciesAreThoseOfTheGoldenTable(t *testing.T) {
 	got := []string{strings.Join(operationColumns, "\t")}
 	for _, key := range slices.Sorted(maps.Keys(rows)) {
 		rows[key]["routed on"] = strings.Join(routedOn[key], " ")
+		for kind := range strings.FieldsSeq(rows[key]["served on"]) {
+			if !rows[key].has("routed on", kind) && !rows[key].has("credentials", "setup") {
+				t.Errorf("%s is declared for the %s, which has no such route; list its part in parts.go", key, kind)
+			}
+		}
 		var cells []string
 		for _, column := range operationColumns {
 			cells = append(cells, cmp.Or(rows[key][column], "-"))

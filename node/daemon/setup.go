@@ -8,6 +8,7 @@ import (
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/ports"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
 	"github.com/vungxa/vungxa/node/internal/joining/setup"
 	"github.com/vungxa/vungxa/node/internal/machine/backups"
@@ -86,7 +87,8 @@ func (s *Setup) Run(ctx context.Context) (*Daemon, error) {
 			ShowCode:     s.wizard.ShowCode,
 			SafeDocument: s.wizard.SafeDocument,
 		},
-		Routes: append(setup.Routes(s.wizard), protection.SheetRoute(s.opts.Rand)),
+		Routes: append(setup.Routes(s.wizard),
+			route.Group(route.TagMachine, route.Everywhere, protection.SheetRoute(s.opts.Rand))...),
 	}))
 	defer s.wizard.Close()
 	select {

@@ -23,7 +23,7 @@ func (d *Daemon) apiConfig() api.Config {
 		Control: api.Control{
 			Secret: d.control.Secret, Officer: d.opts.Importer, Jobs: d.jobs(), Authorize: d.guard.Authorize,
 		},
-		Now: d.opts.Now, Clock: d.opts.clock, Log: d.opts.Log, Done: d.closing,
+		Kind: d.kind(), Now: d.opts.Now, Clock: d.opts.clock, Log: d.opts.Log, Done: d.closing,
 	}
 	if d.self.Config.Demo {
 		cfg.Lines = d

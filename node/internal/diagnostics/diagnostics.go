@@ -166,13 +166,13 @@ func Routes(s *Service) []route.Route {
 			return diagnosis, nil
 		}
 	}
-	return []route.Route{
+	return route.Group(route.TagMachine, route.Everywhere,
 		route.New(route.Get("/node/status", route.Anyone, "node-status",
 			"Who this node is, whom it reaches, and the checks that need no network."), serve(s.Status)),
 		route.New(route.Post("/node/doctor", route.Anyone, "node-doctor",
 			"The status, after trying each address of the node's peers and comparing clocks with them."),
 			serve(s.Doctor)),
-	}
+	)
 }
 
 // Status returns the facts, and the checks that need no network.

@@ -66,7 +66,7 @@ func (p *Province) Part() part.Part {
 
 // Routes returns the feature's routes. p may be nil if they are only described.
 func Routes(p *Province) []route.Route {
-	return []route.Route{
+	return route.Group(route.TagPublic, route.Province,
 		route.New(route.Get("/province/public", schema.Manage, "public-side",
 			"Whether the public side is on, its address, and which communes know that."),
 			func(context.Context, route.Caller, *struct{}) (PublicSide, error) { return p.Status() }),
@@ -78,7 +78,7 @@ func Routes(p *Province) []route.Route {
 				}
 				return p.Status()
 			}),
-	}
+	)
 }
 
 // maxAddress keeps a slip's QR code coarse enough for a cheap camera.

@@ -28,7 +28,7 @@ func (p *Publisher) Part() part.Part { return part.Part{Name: "open data", Route
 
 // Routes returns a province's routes. p may be nil if they are only described.
 func Routes(p *Publisher) []route.Route {
-	return []route.Route{
+	return route.Group(route.TagPublic, route.Province,
 		route.New(route.Get("/open-data", schema.Manage, "open-data",
 			"What a province can publish as open data, and what it has published."),
 			func(context.Context, route.Caller, *struct{}) (OpenData, error) { return p.Status() }),
@@ -52,7 +52,7 @@ func Routes(p *Publisher) []route.Route {
 			func(ctx context.Context, caller route.Caller, in *idInput) (OpenData, error) {
 				return p.Withdraw(ctx, caller.Officer.Name, in.ID)
 			}),
-	}
+	)
 }
 
 // Part returns what the notice board adds to an office.
@@ -60,7 +60,7 @@ func (p *Posters) Part() part.Part { return part.Part{Name: "posters", Routes: P
 
 // PosterRoutes returns an office's routes. p may be nil if they are only described.
 func PosterRoutes(p *Posters) []route.Route {
-	return []route.Route{
+	return route.Group(route.TagPublic, route.Office,
 		route.New(route.Get("/posters", schema.Figures, "posters",
 			"The figures and procedures that an office is offered for its notice board."),
 			func(context.Context, route.Caller, *struct{}) (PosterOffer, error) { return p.Offer() }),
@@ -74,5 +74,5 @@ func PosterRoutes(p *Posters) []route.Route {
 			func(_ context.Context, _ route.Caller, in *idInput) (PostedProcedure, error) {
 				return p.Procedure(in.ID)
 			}),
-	}
+	)
 }

@@ -241,10 +241,10 @@ func Routes(b *Board) []route.Route {
 		}
 		return list(ctx, caller, nil)
 	}
-	return []route.Route{
+	return route.Group(route.TagWork, route.Everywhere,
 		route.New(route.Get("/notices", route.Anyone, "unread-notices",
 			"The notices that the officer hasn't read on this machine."), list),
 		route.New(route.Post("/notices/read", route.Anyone, "read-notices",
 			"Mark some of the officer's own notices as read."), mark),
-	}
+	)
 }

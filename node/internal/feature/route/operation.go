@@ -9,7 +9,7 @@ import (
 )
 
 // Anyone is the right of a route that every signed-in officer may call.
-const Anyone schema.Right = ""
+const Anyone schema.Right = "anyone"
 
 // Operation describes a route. Make one with [Get] or its like, and then set what is unusual about it.
 type Operation struct {
@@ -18,6 +18,9 @@ type Operation struct {
 	Right   schema.Right // what the officer needs
 	ID      string       // the operation's unique name in the OpenAPI document
 	Summary string
+	Tag     Tag // set by [Group]
+
+	Policy
 
 	Description string // what the summary has no room for
 	Hidden      bool   // it is left out of the OpenAPI document

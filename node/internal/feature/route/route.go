@@ -1,9 +1,11 @@
 // Package route is how every HTTP route is declared, by a feature or by package api:
 //
-//	route.New(route.Get("/senders", schema.Read, "senders", "People who sent several letters."), list)
+//	route.Group(route.TagWork, route.Office,
+//		route.New(route.Get("/senders", schema.Read, "senders", "People who sent several letters."), list),
+//	)
 //
-// Package api serves them below /api/v0. It checks the session and the right, bounds the body, honours idempotency
-// keys, and turns errors of package node into problems.
+// The declaration holds all of a route's rules: its right, its [Policy] and its [Audit] event. Package api serves the
+// routes below /api/v0. It applies those rules, bounds the body, and turns errors of package node into problems.
 package route
 
 import (
@@ -49,6 +51,10 @@ type Records interface {
 // Route is an operation with its handler. Make one with [New] or [Raw].
 type Route struct {
 	Operation
+	// AuditKind is the kind of the event that a success adds to the audit log, or "". See [Audit].
+	AuditKind string
+	// AuditSubject returns that event's subject from the handler's input and result.
+	AuditSubject func(in, out any) string
 	// Register is called by package api, with the completed operation and the code that surrounds every handler.
 	Register func(api huma.API, op huma.Operation, serve Middleware)
 }
@@ -61,22 +67,27 @@ type Middleware func(ctx context.Context, in any, handle Handler) (any, error)
 
 // New returns a route that answers with the handler's result as JSON. In is a huma input: a struct whose fields are
 // tagged as path or query parameters, and whose field Body is the request's JSON.
-func New[In, Out any](op Operation, handle func(context.Context, Caller, *In) (Out, error)) Route {
+func New[In, Out any](
+	op Operation, handle func(context.Context, Caller, *In) (Out, error), audit ...AuditRule[In, Out],
+) Route {
 	type output struct{ Body Out }
-	return newRoute(op, handle, func(out Out) *output { return &output{out} })
+	return newRoute(op, handle, func(out Out) *output { return &output{out} }, audit)
 }
 
 // Raw is like [New], for a handler that returns a huma output: a struct with headers, a stream, or a nil *struct{} for
 // an answer without a body.
-func Raw[In, Output any](op Operation, handle func(context.Context, Caller, *In) (*Output, error)) Route {
-	return newRoute(op, handle, func(out *Output) *Output { return out })
+func Raw[In, Output any](
+	op Operation, handle func(context.Context, Caller, *In) (*Output, error), audit ...AuditRule[In, *Output],
+) Route {
+	return newRoute(op, handle, func(out *Output) *Output { return out }, audit)
 }
 
 // newRoute registers a handler with huma. The middleware sees the handler's own result, which outputOf then wraps.
 func newRoute[In, Out, Output any](
 	op Operation, handle func(context.Context, Caller, *In) (Out, error), outputOf func(Out) *Output,
+	audit []AuditRule[In, Out],
 ) Route {
-	return Route{Operation: op, Register: func(api huma.API, op huma.Operation, serve Middleware) {
+	r := Route{Operation: op, Register: func(api huma.API, op huma.Operation, serve Middleware) {
 		huma.Register(api, op, func(ctx context.Context, in *In) (*Output, error) {
 			result, err := serve(ctx, in, func(ctx context.Context, caller Caller) (any, error) {
 				return handle(ctx, caller, in)
@@ -84,11 +95,19 @@ func newRoute[In, Out, Output any](
 			if err != nil {
 				return nil, err
 			}
-			var out Out
-			if result != nil { // It is nil if Out is an interface and the handler returned nil.
-				out = result.(Out)
-			}
+			out, _ := result.(Out) // The result is nil if Out is an interface and the handler returned nil.
 			return outputOf(out), nil
 		})
 	}}
+	if len(audit) > 1 {
+		panic("the route " + op.ID + " has more than one audit rule")
+	}
+	for _, rule := range audit {
+		r.AuditKind = rule.kind
+		r.AuditSubject = func(in, result any) string {
+			out, _ := result.(Out)
+			return rule.about(in.(*In), out)
+		}
+	}
+	return r
 }

@@ -25,11 +25,13 @@ type NewMachine struct {
 
 // Routes returns the inviter's routes that package api doesn't have. v may be nil if they are only described.
 func Routes(v *Inviter) []route.Route {
-	return []route.Route{route.New(route.Post("/office/invitation/code", schema.Manage, "add-machine",
-		"Add the machine that shows a code, as soon as it calls. While the state is opening, ask again."),
-		func(ctx context.Context, caller route.Caller, in *struct{ Body NewMachine }) (payload.Invitation, error) {
-			return v.Add(ctx, caller.Officer.Name, in.Body)
-		})}
+	return route.Group(route.TagJoining, route.Everywhere,
+		route.New(route.Post("/office/invitation/code", schema.Manage, "add-machine",
+			"Add the machine that shows a code, as soon as it calls. While the state is opening, ask again."),
+			func(ctx context.Context, caller route.Caller, in *struct{ Body NewMachine }) (payload.Invitation, error) {
+				return v.Add(ctx, caller.Officer.Name, in.Body)
+			}),
+	)
 }
 
 // Add waits for the machine that shows a code, in place of any other invitation, and admits it without a question.

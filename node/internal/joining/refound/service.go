@@ -69,11 +69,11 @@ func Routes(s *Service) []route.Route {
 	refound := route.Post("/office/refounding", schema.Manage, "refound-office",
 		"Found a new office on this PC, with its records, after the main machine was lost. It can't be undone.")
 	refound.Local = true
-	return append(s.sheetRoutes(),
+	return route.Group(route.TagJoining, route.Office, append(s.sheetRoutes(),
 		route.New(route.Get("/office/refounding", schema.Manage, "refounding",
 			"Whether a new office can be founded on this PC, and what it would leave behind."), s.describe),
 		route.New(refound, s.refound),
-	)
+	)...)
 }
 
 // Refounding says what founding a new office on this PC would mean.

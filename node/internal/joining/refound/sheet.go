@@ -101,7 +101,9 @@ type Locked struct {
 }
 
 // Routes returns what refounding adds to a locked node.
-func (l Locked) Routes() []route.Route { return lockedRoutes(l.describe, l.unlock) }
+func (l Locked) Routes() []route.Route {
+	return route.Group(route.TagJoining, route.Office, lockedRoutes(l.describe, l.unlock)...)
+}
 
 func (l Locked) describe(context.Context) (SheetRefounding, error) {
 	answer := SheetRefounding{Refounding: Refounding{NeedsSheet: true}, Locked: true}

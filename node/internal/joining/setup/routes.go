@@ -13,7 +13,7 @@ import (
 
 // Routes returns the wizard's routes that package api doesn't declare. w may be nil if they are only described.
 func Routes(w *Wizard) []route.Route {
-	return []route.Route{
+	return route.Group(route.TagJoining, route.Everywhere,
 		route.New(route.Setup(http.MethodGet, "/setup/draft", "setup-draft",
 			"What has been entered into the wizard so far."), w.loadDraft),
 		route.New(route.Setup(http.MethodPut, "/setup/draft", "keep-setup-draft",
@@ -22,7 +22,7 @@ func Routes(w *Wizard) []route.Route {
 			"Ask the province which commune a letter of invitation is for."), w.readLetter),
 		route.New(route.Setup(http.MethodGet, "/setup/backup-places", "setup-backup-places",
 			"The other disks and the drives on which this machine could make daily backups."), w.backupPlaces),
-	}
+	)
 }
 
 // SetupDraft has the values of the wizard's fields, by names that the page chooses.

@@ -23,14 +23,14 @@ const maxLines = 500
 
 // Routes returns the access log's routes. l may be nil if they are only described.
 func Routes(l *Log) []route.Route {
-	return []route.Route{
+	return route.Group(route.TagPrivacy, route.Everywhere,
 		route.New(route.Get("/access", route.Anyone, "access-log",
 			"The access log, the newest first. For leaders and administrators."), l.list),
 		route.New(route.Get("/access/check", route.Anyone, "check-access-log",
 			"Whether this machine's access log is as it was written. For leaders and administrators."), l.verify),
 		route.New(route.Get("/collections/{c}/records/{id}/readers", schema.Read, "readers",
 			"Who has opened a record on this machine. For leaders and administrators."), l.readers),
-	}
+	)
 }
 
 func (l *Log) admit(caller route.Caller) error {

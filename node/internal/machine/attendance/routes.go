@@ -14,12 +14,12 @@ func (s *Service) Part() part.Part { return part.Part{Name: "attendance", Routes
 
 // Routes returns the feature's routes. s may be nil if they are only described.
 func Routes(s *Service) []route.Route {
-	return []route.Route{
+	return route.Group(route.TagMachine, route.Office,
 		route.New(route.Get("/office/attendance", schema.Manage, "machine-attendance",
 			"The office's machines: which have been unheard for too long, and which aren't in use."), s.list),
 		route.New(route.Put("/office/machines/{id}/use", schema.Manage, "set-machine-use",
 			"Mark a spare PC as not in use until it saves again, or take that back."), s.setUse),
-	}
+	)
 }
 
 // MachineAttendance reports whether a machine of the office is heard as it should be.

@@ -9,6 +9,7 @@ import (
 
 	"github.com/vungxa/vungxa/internal/drivefs"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/access"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/base/officestatus"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
@@ -18,17 +19,18 @@ import (
 // Routes returns the routes of daily backups. s may be nil if they are only described.
 func Routes(s *Scheduler) []route.Route {
 	const daily = "/office/backup/daily"
-	return []route.Route{
+	return route.Group(route.TagMachine, route.Everywhere,
 		route.New(route.Get("/office/backup/age", route.Anyone, "backup-age",
 			"Whether any machine of this office, or any server of this province, has a recent backup."), s.age),
 		route.New(route.Get(daily, schema.Manage, "daily-backups", "Where this machine makes daily backups."), s.status),
 		route.New(route.Post(daily, schema.Manage, "add-daily-backup",
-			"Make daily backups on a USB drive or another disk. The first one begins at once."), s.addPlace),
+			"Make daily backups on a USB drive or another disk. The first one begins at once.").
+			With(route.Policy{Access: access.Export}), s.addPlace),
 		route.New(route.Delete(daily+"/{id}", schema.Manage, "stop-daily-backup",
 			"Stop the daily backups on one destination. Those that are there stay."), s.removePlace),
 		route.New(route.Post(daily+"/run", schema.Manage, "run-daily-backups",
 			"Begin a backup on every connected destination."), s.runNow),
-	}
+	)
 }
 
 // BackupAge says how recent the newest backup is.

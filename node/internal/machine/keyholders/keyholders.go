@@ -208,10 +208,12 @@ type OfficeHolders struct {
 
 // Routes returns the feature's routes. s may be nil if they are only described.
 func Routes(s *Service) []route.Route {
-	return []route.Route{route.New(route.Get("/protection/holders", schema.Manage, "machine-holders",
-		"Whose passwords unlock each of the office's machines, as each said when it last synced."),
-		func(context.Context, route.Caller, *struct{}) (OfficeHolders, error) {
-			machines, err := s.Machines()
-			return OfficeHolders{machines}, err
-		})}
+	return route.Group(route.TagMachine, route.Everywhere,
+		route.New(route.Get("/protection/holders", schema.Manage, "machine-holders",
+			"Whose passwords unlock each of the office's machines, as each said when it last synced."),
+			func(context.Context, route.Caller, *struct{}) (OfficeHolders, error) {
+				machines, err := s.Machines()
+				return OfficeHolders{machines}, err
+			}),
+	)
 }

@@ -38,8 +38,10 @@ func (s *Service) Part() part.Part { return part.Part{Name: "loop status", Route
 
 // Routes returns the feature's routes. s may be nil if they are only described.
 func Routes(s *Service) []route.Route {
-	return []route.Route{route.New(route.Get("/node/loops", schema.Manage, "loops",
-		"When each background loop last ran, and its last error."), s.list)}
+	return route.Group(route.TagMachine, route.Everywhere,
+		route.New(route.Get("/node/loops", schema.Manage, "loops",
+			"When each background loop last ran, and its last error."), s.list),
+	)
 }
 
 func (s *Service) list(context.Context, route.Caller, *struct{}) (LoopStatuses, error) {

@@ -18,13 +18,13 @@ func Routes(s *Service) []route.Route {
 	search := route.Post(path+"/search", schema.Manage, "search-lost-files",
 		"Look for vanished attachments, and restore those that a connected backup has.")
 	search.Slow = true
-	return []route.Route{
+	return route.Group(route.TagMachine, route.Everywhere,
 		route.New(route.Get(path, schema.Manage, "lost-files",
 			"The attachments that have vanished from this machine, and whose loss nobody has accepted."), s.list),
 		route.New(search, s.searchNow),
 		route.New(route.Post(path+"/accept", schema.Manage, "accept-lost-files",
 			"Accept the loss of these attachments, which ends the warnings."), s.accept),
-	}
+	)
 }
 
 // maxListed is how many losses are looked up for the page. A whole folder may have vanished.

@@ -38,7 +38,7 @@ func Routes(s *Service) []route.Route {
 	confirm := route.Put("/protection/office-sheet", schema.Manage, "confirm-office-sheet",
 		"On a marked machine: let the office's newest recovery sheet open it.")
 	code.Local, confirm.Local = true, true
-	return []route.Route{
+	return route.Group(route.TagMachine, route.Office,
 		route.New(route.Get("/protection/office-sheet", schema.Manage, "office-sheet",
 			"Whether the office has one recovery sheet, and which machines take it."),
 			func(ctx context.Context, _ route.Caller, _ *struct{}) (OfficeSheet, error) { return s.State(ctx) }),
@@ -49,7 +49,7 @@ func Routes(s *Service) []route.Route {
 			}
 			return s.Answer(ctx, caller.Officer.Name, in.Body.CodeRequest)
 		}),
-	}
+	)
 }
 
 type codeInput struct {

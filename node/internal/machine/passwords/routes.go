@@ -11,12 +11,12 @@ import (
 
 // Routes returns the feature's routes. s is nil on a server, and if they are only described.
 func Routes(s *Service) []route.Route {
-	return []route.Route{
+	return route.Group(route.TagOfficers, route.Everywhere,
 		route.New(route.Get("/office/passwords", route.Anyone, "shared-passwords",
 			"Where the officer's shared password works, and for an administrator who has one."), s.state),
 		route.New(route.Post("/office/slips", schema.Manage, "sign-in-slips",
 			"Make sign-in slips, on the main machine. Their codes are shown only now."), s.serveSlips),
-	}
+	)
 }
 
 // Unavailable returns the part of a server, which has no shared passwords and refuses to make slips.

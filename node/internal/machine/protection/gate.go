@@ -42,7 +42,9 @@ func (g *Gate) Opened() <-chan []keyring.Secret { return g.opened }
 
 // Routes returns all that a locked node serves.
 func (g *Gate) Routes() []route.Route {
-	return []route.Route{unlockRoute(g.Unlock), requestRoute(g.dir)}
+	return route.Group(route.TagMachine, route.Everywhere,
+		unlockRoute(g.Unlock), requestRoute(g.dir),
+	)
 }
 
 // UnlockRequest has a password or a recovery code.

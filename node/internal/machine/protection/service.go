@@ -149,7 +149,7 @@ func Routes(s *Service) []route.Route {
 	if s == nil {
 		s = &Service{}
 	}
-	return []route.Route{
+	return route.Group(route.TagMachine, route.Everywhere,
 		route.New(route.Get("/protection", route.Anyone, "protection",
 			"Whether this machine is protected, and who asks for that."), s.status),
 		route.New(route.Post("/protection", schema.Manage, "protect",
@@ -171,7 +171,7 @@ func Routes(s *Service) []route.Route {
 		unlockRoute(func(UnlockRequest) error { return nil }),
 		requestRoute(s.cfg.Dir),
 		SheetRoute(s.cfg.Rand),
-	}
+	)
 }
 
 // Acknowledged answers a request that has no result.

@@ -31,7 +31,7 @@ func Routes(s *Service) []route.Route {
 		"Whether this machine has gone back in time, what has come back, and what is left to check.")
 	closing := route.Post("/node/rollback/close", schema.Manage, "close-rollback",
 		"Say that all has been checked after a rollback.")
-	return []route.Route{
+	return route.Group(route.TagMachine, route.Everywhere,
 		route.New(report, func(ctx context.Context, _ route.Caller, _ *struct{}) (RollbackReport, error) {
 			return s.Report(ctx)
 		}),
@@ -41,7 +41,7 @@ func Routes(s *Service) []route.Route {
 			}
 			return s.Report(ctx)
 		}),
-	}
+	)
 }
 
 // sessionEnded returns the error for a session from before a rollback. The sign-in page shows what it says of the field

@@ -179,7 +179,7 @@ func Routes(s *Service) []route.Route {
 		}
 		return s.State()
 	}
-	return []route.Route{
+	return route.Group(route.TagOfficers, route.Everywhere,
 		route.New(route.Get("/office/sign-in", schema.Manage, "sign-in-rules",
 			"The rules for signing in, and who has yet to meet them on this machine."), get),
 		route.New(route.Put("/office/sign-in", schema.Manage, "set-sign-in-rules",
@@ -192,5 +192,5 @@ func Routes(s *Service) []route.Route {
 			"Sign-in names that were given more than once. Only administrators get those of others."), s.collisions),
 		route.New(route.Post("/office/name-collisions/{id}", schema.Manage, "settle-name-collision",
 			"Separate the people who were given one sign-in name, or say that they are one person."), s.settle),
-	}
+	)
 }

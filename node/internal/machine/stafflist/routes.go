@@ -26,7 +26,9 @@ func Routes(o *Office) []route.Route {
 	accept := route.Post("/office/staff-list/accept", schema.Manage, "accept-staff-list",
 		"Add the ticked people of a previewed list. Repeating it adds nobody twice.")
 	preview.MaxFileBytes, accept.Slow = communes.MaxListBytes, true
-	return []route.Route{route.New(preview, o.servePreview), route.New(accept, o.serveAccept)}
+	return route.Group(route.TagOfficers, route.Office,
+		route.New(preview, o.servePreview), route.New(accept, o.serveAccept),
+	)
 }
 
 func (o *Office) servePreview(ctx context.Context, _ route.Caller, in *struct{ Body StaffSource }) (StaffList, error) {
@@ -46,7 +48,9 @@ func ProvinceRoutes(p *Province) []route.Route {
 	op := route.Post("/province/staff-lists", schema.Manage, "propose-staff",
 		"Propose to each commune the officers that a list gives for it. This creates no account.")
 	op.MaxFileBytes, op.Slow = communes.MaxListBytes, true
-	return []route.Route{route.New(op, p.serve)}
+	return route.Group(route.TagOfficers, route.Province,
+		route.New(op, p.serve),
+	)
 }
 
 func (p *Province) serve(

@@ -89,11 +89,11 @@ func (s *Service) Part() part.Part {
 
 // Routes returns the feature's routes. s may be nil if they are only described.
 func Routes(s *Service) []route.Route {
-	return []route.Route{
+	return route.Group(route.TagMachine, route.Everywhere,
 		route.New(route.Get("/node/clock", route.Anyone, "clock", "The node's time, and whether it is in doubt."), s.get),
 		route.New(route.Post("/node/clock", route.Anyone, "set-clock",
 			"Confirm or correct the node's time. The audit log records it."), s.post),
-	}
+	)
 }
 
 func (s *Service) keep(context.Context) error {

@@ -32,16 +32,19 @@ func Routes(runner func(context.Context) Runner) []route.Route {
 		op.Slow = true // Each row is synced to the disk by itself.
 		return op
 	}
-	return []route.Route{
+	return route.Group(route.TagWork, route.Everywhere,
 		route.New(post("/batches/preview", "preview-batch", "What a batch would do to each row. Nothing is saved."),
 			func(ctx context.Context, _ route.Caller, in *requestInput) (batchAnswer, error) {
 				return answer(runner(ctx).Preview(ctx, in.Body))
 			}),
-		route.New(post("/batches", "run-batch", "Assign or submit several records, each by the rules of a single save."),
+		route.New(post("/batches", "run-batch",
+			"Assign or submit several records, each by the rules of a single save.").
+			With(route.Policy{Idempotency: route.CachedKey}),
 			func(ctx context.Context, _ route.Caller, in *requestInput) (batchAnswer, error) {
 				return answer(runner(ctx).Run(ctx, in.Body))
 			}),
-		route.New(post("/batches/take-back", "take-back-batch", "Take a batch back, given the rows that it answered."),
+		route.New(post("/batches/take-back", "take-back-batch", "Take a batch back, given the rows that it answered.").
+			With(route.Policy{Idempotency: route.CachedKey}),
 			func(ctx context.Context, _ route.Caller, in *struct{ Body batchRows }) (batchAnswer, error) {
 				return answer(runner(ctx).TakeBack(ctx, in.Body.Rows))
 			}),
@@ -55,5 +58,5 @@ func Routes(runner func(context.Context) Runner) []route.Route {
 				rows, err := runner(ctx).OpenWork(ctx, in.Officer)
 				return batchRows{rows}, err
 			}),
-	}
+	)
 }

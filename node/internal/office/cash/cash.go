@@ -77,8 +77,10 @@ func (s *Service) Part() part.Part { return part.Part{Name: "cash", Routes: Rout
 
 // Routes returns the feature's routes. s may be nil if they are only described.
 func Routes(s *Service) []route.Route {
-	return []route.Route{route.New(route.Get("/cash", schema.Read, "cash",
-		"The fees that were taken in all registers, by day and officer."), s.Count)}
+	return route.Group(route.TagReception, route.Office,
+		route.New(route.Get("/cash", schema.Read, "cash",
+			"The fees that were taken in all registers, by day and officer."), s.Count),
+	)
 }
 
 // Count adds up a period's payments.

@@ -127,9 +127,11 @@ func (l *Loader) report(ctx context.Context, using Selection) error {
 
 // NodeRoutes returns the route that every node has. l may be nil if it is only described.
 func NodeRoutes(l *Loader) []route.Route {
-	return []route.Route{route.New(route.Get("/node/registers", route.Anyone, "node-registers",
-		"The versions of the province's registers that this node can't use, and records that wait for one."),
-		func(context.Context, route.Caller, *struct{}) (Pending, error) { return l.Pending() })}
+	return route.Group(route.TagRules, route.Everywhere,
+		route.New(route.Get("/node/registers", route.Anyone, "node-registers",
+			"The versions of the province's registers that this node can't use, and records that wait for one."),
+			func(context.Context, route.Caller, *struct{}) (Pending, error) { return l.Pending() }),
+	)
 }
 
 // Pending is what a node can't show.

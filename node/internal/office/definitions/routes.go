@@ -26,7 +26,7 @@ func Routes(b *Book) []route.Route {
 	const get, post = http.MethodGet, http.MethodPost
 	behind := op(get, "/{id}/behind", "communes-behind", "The communes that don't use a register's latest version.")
 	behind.Right = schema.Figures
-	return []route.Route{
+	return route.Group(route.TagRules, route.Province,
 		route.New(behind, b.behind),
 		route.New(op(get, "", "definitions", "The province's registers, and the built-in ones that it can add to."), b.list),
 		route.New(op(get, "/{id}", "definition", "A register's draft and latest version, and who has which."), b.get),
@@ -37,7 +37,7 @@ func Routes(b *Book) []route.Route {
 		route.New(op(post, "/read-yaml", "read-definition", "The definition in the YAML of an overlay."), b.readYAML),
 		route.New(op(post, "/{id}/send", "send-definition", "Send the draft, as a new version if it has changed."), b.send),
 		route.New(op(post, "/{id}/retire", "retire-definition", "Close a register to new records, or reopen it."), b.retire),
-	}
+	)
 }
 
 // Catalog lists a province's registers.

@@ -37,7 +37,7 @@ func Routes(s *Service) []route.Route {
 	issue := route.Post("/province/documents", schema.Write, "send-province-document",
 		"Put a document into the incoming registers of communes. Repeating it reaches only those that lack it.")
 	issue.MaxFileBytes, issue.Slow = maxIssueBytes, true
-	return []route.Route{
+	return route.Group(route.TagDocuments, route.Office|route.Province,
 		route.New(route.Get("/dispatch/outgoing/{id}", schema.Read, "dispatch-status",
 			"Where an outgoing document was sent, and what has become of it there."), s.getStatus),
 		route.New(route.Post("/dispatch/outgoing/{id}", schema.Write, "dispatch",
@@ -59,7 +59,7 @@ func Routes(s *Service) []route.Route {
 			"Tell the communes that a province's document is withdrawn. Their records stay."), s.deleteIssue),
 		route.New(route.Post("/province/documents/{id}/erasure", schema.Manage, "erase-province-document",
 			"Erase the subject and files of a province's document for good, and tell the communes."), s.postErasure),
-	}
+	)
 }
 
 func (s *Service) getStatus(ctx context.Context, caller route.Caller, in *documentInput) (DispatchStatus, error) {

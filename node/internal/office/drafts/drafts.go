@@ -112,7 +112,7 @@ func Routes(s *Service) []route.Route {
 		"Keep an unsaved form for the officer, on this machine alone: up to 40, of 64 KB each, for 30 days.")
 	drop := route.Post("/drafts/drop", route.Anyone, "drop-form",
 		"Forget a form that was saved or given up, unless another window has changed it since that revision.")
-	return []route.Route{
+	return route.Group(route.TagWork, route.Everywhere,
 		route.Raw(drop, func(_ context.Context, caller route.Caller, in *struct{ Body DraftRevision }) (*struct{}, error) {
 			return nil, s.Drop(caller.Officer.ID, caller.Keys(), in.Body)
 		}),
@@ -123,7 +123,7 @@ func Routes(s *Service) []route.Route {
 		route.Raw(keep, func(_ context.Context, caller route.Caller, in *struct{ Body DraftRequest }) (*struct{}, error) {
 			return nil, s.Keep(caller.Officer.ID, caller.Keys(), in.Body)
 		}),
-	}
+	)
 }
 
 // List returns an officer's drafts, the newest first. The keys are those of her session.

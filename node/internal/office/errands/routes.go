@@ -21,9 +21,11 @@ type confirmYearInput struct {
 
 // Routes returns a province's routes. book may be nil if they are only described.
 func Routes(book *rules.Book) []route.Route {
-	return []route.Route{route.New(route.Put("/province/calendar/{year}", schema.Manage, "confirm-year",
-		"Confirm a year's days off for all communes, in place of the proposed ones."),
-		func(ctx context.Context, caller route.Caller, in *confirmYearInput) (YearCalendar, error) {
-			return in.Body, book.ConfirmYear(ctx, caller.Officer.Name, in.Year, in.Body.Days, in.Body.Basis)
-		})}
+	return route.Group(route.TagRules, route.Servers,
+		route.New(route.Put("/province/calendar/{year}", schema.Manage, "confirm-year",
+			"Confirm a year's days off for all communes, in place of the proposed ones."),
+			func(ctx context.Context, caller route.Caller, in *confirmYearInput) (YearCalendar, error) {
+				return in.Body, book.ConfirmYear(ctx, caller.Officer.Name, in.Year, in.Body.Days, in.Body.Basis)
+			}),
+	)
 }

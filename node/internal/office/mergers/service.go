@@ -73,7 +73,7 @@ func (s *Service) Part() part.Part {
 
 // Routes returns the feature's routes. s may be nil if they are only described.
 func Routes(s *Service) []route.Route {
-	return []route.Route{
+	return route.Group(route.TagRules, route.Office|route.Province,
 		route.New(route.Get("/mergers", schema.Manage, "mergers",
 			"A province's communes or an office's hamlets, and the decisions to rename and merge them."),
 			func(context.Context, route.Caller, *struct{}) (Mergers, error) { return s.List() }),
@@ -93,7 +93,7 @@ func Routes(s *Service) []route.Route {
 			func(ctx context.Context, caller route.Caller, in *withdrawInput) (Mergers, error) {
 				return s.Withdraw(ctx, caller.Officer.Name, in.ID)
 			}),
-	}
+	)
 }
 
 type withdrawInput struct {

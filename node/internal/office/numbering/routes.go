@@ -111,7 +111,7 @@ func describeDuplicates(c *schema.Collection, found *index) (all []DuplicateNumb
 
 // Routes returns the feature's routes. s may be nil if they are only described.
 func Routes(s *Service) []route.Route {
-	return []route.Route{
+	return route.Group(route.TagDocuments, route.Office,
 		route.New(route.Get("/numbering", route.Anyone, "numbering",
 			"The series of consecutive numbers, and the numbers that several documents have."),
 			func(context.Context, route.Caller, *struct{}) (NumberingStatus, error) { return s.Status() }),
@@ -123,7 +123,7 @@ func Routes(s *Service) []route.Route {
 			"Confirm a series' last number at its holder. It needs the right write or manage."), s.postConfirmation),
 		route.New(route.Post("/numbering/documents/{register}/{id}", schema.Write, "numbering-renumber",
 			"Ask for a document's number, or replace one that is shared or was typed."), s.postNumber),
-	}
+	)
 }
 
 // NumberHolder names a series' holder.

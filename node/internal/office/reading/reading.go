@@ -76,7 +76,7 @@ func Routes(s *Service) []route.Route {
 	keep := route.Put("/reading/documents/{id}", schema.Write, "keep-document-text",
 		"Make an incoming document searchable by the text of one of its files.")
 	keep.MaxBodyBytes = maxTextBody
-	return []route.Route{
+	return route.Group(route.TagDocuments, route.Office,
 		route.New(words, s.words),
 		route.New(route.Get("/reading/files/{hash}", schema.Read, "registered-file",
 			"The incoming document that was read from a file, if there is one."), s.registered),
@@ -85,7 +85,7 @@ func Routes(s *Service) []route.Route {
 		route.New(route.Get("/reading/documents/{id}", schema.Read, "unread-files",
 			"The PDFs of an incoming document that can't be searched yet."), s.unread),
 		route.New(keep, s.keep),
-	}
+	)
 }
 
 type pictureInput struct {

@@ -59,14 +59,14 @@ type DatesWaiting struct {
 
 // Routes returns the feature's routes. s may be nil if they are only described.
 func Routes(s *Service) []route.Route {
-	return []route.Route{
+	return route.Group(route.TagWork, route.Office,
 		route.New(route.Get("/redating", schema.Read, "misdated-records",
 			"The records that were dated by a wrong or doubted clock, with proposed dates."), s.List),
 		route.New(route.Get("/redating/waiting", schema.Read, "dates-waiting",
 			"Whether the officer is a leader for whom such records wait."), s.Waiting),
 		route.New(route.Post("/redating", schema.Write, "decide-dates",
 			"Accept the proposed dates of some records, give another date, or keep them. Only a leader may."), s.Decide),
-	}
+	)
 }
 
 // List returns the waiting records that the caller may read.

@@ -23,6 +23,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/access"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/memo"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
@@ -123,7 +124,7 @@ func Routes(o *Office) []route.Route {
 	upload := route.Post("/scoring/catalogue", schema.Manage, "import-score-catalogue",
 		"Import the office's catalogue of products from its workbook.")
 	upload.MaxFileBytes = maxWorkbookBytes
-	return []route.Route{
+	return route.Group(route.TagWork, route.Office,
 		route.New(route.Get("/scores/{period}", schema.Read, "score-table",
 			"The work and scores of the officers whose sheets the caller may see."), o.Table),
 		route.New(route.Get(sheet, schema.Read, "score-sheet", "An officer's month or year."), o.Sheet),
@@ -132,7 +133,8 @@ func Routes(o *Office) []route.Route {
 				return o.Take(ctx, caller, &in.SheetPath, in.Body)
 			}),
 		route.New(route.Post(sheet+"/form", schema.Read, "score-form",
-			"A month as form 01, or a year as form 02, in a Word file. It counts as an export."), o.Form),
+			"A month as form 01, or a year as form 02, in a Word file. It counts as an export.").
+			With(route.Policy{Access: access.Export}), o.Form),
 		route.New(route.Get("/scoring/waiting", schema.Read, "scores-waiting",
 			"How many submitted sheets wait for the caller to confirm them."), o.Waiting),
 		route.New(route.Get("/scoring", schema.Manage, "score-setup",
@@ -145,7 +147,7 @@ func Routes(o *Office) []route.Route {
 		route.New(upload, func(ctx context.Context, caller route.Caller, in *catalogueInput) (ScoreSetup, error) {
 			return o.Import(ctx, caller, in.Body)
 		}),
-	}
+	)
 }
 
 // ProvinceRoutes returns a province's routes. p may be nil if they are only described.
@@ -153,12 +155,12 @@ func ProvinceRoutes(p *Province) []route.Route {
 	upload := route.Post("/province/scoring/catalogue", schema.Manage, "send-score-catalogue",
 		"Send a catalogue of products to all communes.")
 	upload.MaxFileBytes, upload.Slow = maxWorkbookBytes, true
-	return []route.Route{
+	return route.Group(route.TagWork, route.Province,
 		route.New(route.Get("/province/scores/{period}", schema.Figures, "score-counts",
 			"Each commune's confirmed sheets and yearly grades, without names."), p.Counts),
 		previewRoute("/province/scoring/catalogue/preview", "preview-province-catalogue"),
 		route.New(upload, func(ctx context.Context, caller route.Caller, in *catalogueInput) (ScoreCatalogue, error) {
 			return p.Send(ctx, caller, in.Body)
 		}),
-	}
+	)
 }

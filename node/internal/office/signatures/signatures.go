@@ -71,7 +71,7 @@ func Routes(s *Service) []route.Route {
 	check := route.Get("/collections/{c}/records/{id}/files/{hash}/signatures", schema.Read, "file-signatures",
 		"Check the digital signatures of a record's PDF file. Revocation and time stamps aren't checked.")
 	check.Slow = true
-	return []route.Route{
+	return route.Group(route.TagDocuments, route.Office|route.Province,
 		route.New(check, s.check),
 		route.New(route.Get("/certificates", schema.Manage, "certificates",
 			"The certificates that confirm the signers of PDF files."), s.list),
@@ -79,7 +79,7 @@ func Routes(s *Service) []route.Route {
 			"Trust the certificates in a file. A province's go to all its communes.").WithFile(512<<10), s.add),
 		route.New(route.Delete("/certificates/{fingerprint}", schema.Manage, "remove-certificate",
 			"Stop trusting a certificate. A province's is withdrawn from all its communes."), s.remove),
-	}
+	)
 }
 
 func (s *Service) check(ctx context.Context, caller route.Caller, in *fileInput) (none pdfsig.PDFCheck, err error) {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/acts"
+	"github.com/vungxa/vungxa/node/internal/base/access"
 	"github.com/vungxa/vungxa/node/internal/base/docx"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
@@ -78,7 +79,9 @@ type WordRecipients struct {
 }
 
 // Routes returns the feature's routes. s may be nil if they are only described.
-func Routes(s *Service) []route.Route { return append(fileRoutes(s), templateRoutes(s)...) }
+func Routes(s *Service) []route.Route {
+	return route.Group(route.TagDocuments, route.Office|route.Servers, append(fileRoutes(s), templateRoutes(s)...)...)
+}
 
 // fileRoutes make files. Package api logs those that aren't previews as exports, by their ids.
 func fileRoutes(s *Service) []route.Route {
@@ -98,11 +101,13 @@ func fileRoutes(s *Service) []route.Route {
 		}
 	}
 	return []route.Route{
-		route.New(post("/records/{id}/word", "word-record", "A record as a Word file. It counts as an export."),
+		route.New(post("/records/{id}/word", "word-record", "A record as a Word file. It counts as an export.").
+			With(route.Policy{Access: access.Export}),
 			ofRecord(false)),
 		route.New(post("/records/{id}/word/preview", "word-record-preview", "That file with its values highlighted."),
 			ofRecord(true)),
-		route.New(post("/word", "word-list", "A list, or unsaved values, as a Word file. It counts as an export."),
+		route.New(post("/word", "word-list", "A list, or unsaved values, as a Word file. It counts as an export.").
+			With(route.Policy{Access: access.Export}),
 			ofOthers(false)),
 		route.New(post("/word/preview", "word-list-preview",
 			"The beginning of that file, with its values highlighted."),
@@ -114,7 +119,7 @@ func templateRoutes(s *Service) []route.Route {
 	op := func(method, path string, right schema.Right, id, summary string) route.Operation {
 		return route.Operation{Method: method, Path: "/word" + path, Right: right, ID: id, Summary: summary}
 	}
-	const anyone, register = "", "/registers/{register}"
+	const anyone, register = route.Anyone, "/registers/{register}"
 	return []route.Route{
 		route.New(op(http.MethodGet, register+"/templates", anyone, "word-offered", "A register's templates."),
 			func(_ context.Context, _ route.Caller, in *registerInput) ([]WordTemplate, error) {

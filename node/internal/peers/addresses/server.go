@@ -76,7 +76,7 @@ func (s *Server) Part() part.Part {
 
 // Routes returns the feature's routes. s may be nil if they are only described.
 func Routes(s *Server) []route.Route {
-	return []route.Route{
+	return route.Group(route.TagFleet, route.Servers,
 		route.New(route.Get("/province/addresses", schema.Manage, "server-addresses",
 			"This server's public addresses, and which communes have learned them."),
 			func(context.Context, route.Caller, *struct{}) (ServerAddresses, error) { return s.Status() }),
@@ -85,7 +85,7 @@ func Routes(s *Server) []route.Route {
 			func(ctx context.Context, caller route.Caller, in *struct{ Body AddressRequest }) (ServerAddresses, error) {
 				return s.Announce(ctx, caller.Officer.Name, in.Body.Addresses)
 			}),
-	}
+	)
 }
 
 // Do carries out a request of the command line. Without addresses it only returns the status.

@@ -48,7 +48,7 @@ type blockInput struct {
 
 // Routes returns the routes for blocking. The list may be nil if they are only described.
 func Routes(l *List) []route.Route {
-	return []route.Route{
+	return route.Group(route.TagMachine, route.Office,
 		route.New(route.Get("/office/blocking", schema.Manage, "blocking",
 			"Whether a lost machine of the office can be blocked from this one."),
 			func(context.Context, route.Caller, *struct{}) (Blocking, error) {
@@ -66,7 +66,7 @@ func Routes(l *List) []route.Route {
 				}
 				return l.Block(ctx, caller.Officer, in.ID, in.Body.Reason)
 			}),
-	}
+	)
 }
 
 // obstacle returns why this machine can't block others, or nil.

@@ -61,7 +61,7 @@ func (s *Service) Part() part.Part {
 
 // Routes returns the feature's routes. s may be nil if they are only described.
 func Routes(s *Service) []route.Route {
-	return []route.Route{
+	return route.Group(route.TagMachine, route.Everywhere,
 		route.New(route.Get("/node/connection", schema.Manage, "connection",
 			"This machine's proxy, and its ways to the province or the centre."),
 			func(context.Context, route.Caller, *struct{}) (ConnectionSettings, error) { return s.Status() }),
@@ -75,7 +75,7 @@ func Routes(s *Service) []route.Route {
 			func(ctx context.Context, _ route.Caller, in *struct{ Body Way }) (WayProbe, error) {
 				return s.probe(ctx, in.Body)
 			}),
-	}
+	)
 }
 
 // Do carries out a request of the command line. An empty change only returns the settings.

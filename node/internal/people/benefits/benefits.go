@@ -90,7 +90,7 @@ func (s *Service) Part() part.Part {
 
 // Routes returns an office's routes. s may be nil if they are only described.
 func Routes(s *Service) []route.Route {
-	return []route.Route{
+	return route.Group(route.TagPeople, route.Office,
 		route.New(route.Get("/benefits", schema.SeeResidents, "benefits",
 			"Who is owed the social pension, and whose payment should be looked at."), s.list),
 		route.New(route.Post("/benefits/residents/{id}", schema.Write, "decide-pension",
@@ -100,7 +100,7 @@ func Routes(s *Service) []route.Route {
 		route.New(route.Post("/benefits/reviews/{id}", schema.Write, "decide-review",
 			"Give a poverty list's row to a resident's household, or take that back."), s.decideReview),
 		countsRoute(s.Counts),
-	}
+	)
 }
 
 // Kind says what a finding is.

@@ -68,7 +68,8 @@ type PensionCounts struct {
 
 func countsRoute(counts func(context.Context) (PensionCounts, error)) route.Route {
 	return route.New(route.Get("/benefits/counts", schema.Figures, "pension-counts",
-		"How many are eligible for the social pension and not yet served, by commune and hamlet."),
+		"How many are eligible for the social pension and not yet served, by commune and hamlet.").
+		With(route.Policy{On: route.Office | route.Province}),
 		func(ctx context.Context, _ route.Caller, _ *struct{}) (PensionCounts, error) { return counts(ctx) })
 }
 
@@ -207,7 +208,7 @@ type Province struct {
 
 // Part returns what the feature adds to a province's node.
 func (p Province) Part() part.Part {
-	return part.Part{Name: "benefits", Routes: []route.Route{countsRoute(p.Counts)}}
+	return part.Part{Name: "benefits", Routes: route.Group(route.TagPeople, route.Province, countsRoute(p.Counts))}
 }
 
 // Counts returns every commune's counts. Each office has its own list, so merged communes stay apart here.

@@ -133,9 +133,10 @@ func Routes(s *Service) []route.Route {
 	reading := func(method, path, id, summary string) route.Operation {
 		return route.Operation{Method: method, Path: path, Right: schema.SeeResidents, ID: id, Summary: summary}
 	}
-	return []route.Route{
+	return route.Group(route.TagPeople, route.Office,
 		route.New(reading(http.MethodGet, "/residents/sources", "resident-sources",
-			"The sources and dates of the imported lists that still hold."),
+			"The sources and dates of the imported lists that still hold.").
+			With(route.Policy{Impersonal: true}),
 			func(_ context.Context, _ route.Caller, in *sourcesInput) (ListSources, error) {
 				return s.sources(in.Hamlet)
 			}),
@@ -165,7 +166,7 @@ func Routes(s *Service) []route.Route {
 				}
 				return s.Events(ctx, caller.Records, in.Dossier)
 			}),
-	}
+	)
 }
 
 // reader reads the copy on behalf of one request.

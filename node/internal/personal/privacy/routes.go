@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
+	"github.com/vungxa/vungxa/node/internal/base/access"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
@@ -80,7 +81,9 @@ func (s *Service) candidates(found []Candidate, err error) (Candidates, error) {
 }
 
 // Routes returns the feature's routes. s may be nil if they are only described.
-func Routes(s *Service) []route.Route { return append(administratorRoutes(s), officerRoutes(s)...) }
+func Routes(s *Service) []route.Route {
+	return route.Group(route.TagPrivacy, route.Everywhere, append(administratorRoutes(s), officerRoutes(s)...)...)
+}
 
 func administratorRoutes(s *Service) []route.Route {
 	return []route.Route{
@@ -88,12 +91,14 @@ func administratorRoutes(s *Service) []route.Route {
 			"Citizens' requests, retention terms, and the orders to erase with the machines that haven't obeyed."),
 			func(context.Context, route.Caller, *struct{}) (ErasureOverview, error) { return s.Overview() }),
 		route.New(route.Post("/erasures/search", schema.Manage, "erasure-search",
-			"The records with a number, or of the person with an identity number. They name nobody."),
+			"The records with a number, or of the person with an identity number. They name nobody.").
+			With(route.Policy{Access: access.Search}),
 			func(_ context.Context, _ route.Caller, in *searchInput) (Candidates, error) {
 				return s.candidates(s.Find(in.Body.Text))
 			}),
 		route.New(route.Post("/erasures/plan", schema.Manage, "erasure-plan",
-			"What an order for some records would erase. It changes nothing."),
+			"What an order for some records would erase. It changes nothing.").
+			With(route.Policy{Access: access.Search}),
 			func(_ context.Context, _ route.Caller, in *planInput) (ErasurePlan, error) {
 				return s.Plan(in.Body.Records)
 			}),
@@ -147,7 +152,8 @@ func officerRoutes(s *Service) []route.Route {
 				return s.candidates(s.Holdings(in.C+"/"+in.ID, sightOf(ctx, caller)))
 			}),
 		route.New(route.Post(person+"/extract", schema.Read, "person-extract",
-			"What the chosen records hold about her, without other people's data."),
+			"What the chosen records hold about her, without other people's data.").
+			With(route.Policy{Access: access.Export}),
 			func(ctx context.Context, caller route.Caller, in *choiceInput) (PersonExtract, error) {
 				if err := needToAnswer(ctx, caller, schema.Export); err != nil {
 					return PersonExtract{}, err

@@ -74,7 +74,7 @@ type recordInput struct {
 
 // Routes returns the feature's routes. v may be nil if they are only described.
 func Routes(v *Vault) []route.Route {
-	return []route.Route{
+	return route.Group(route.TagPrivacy, route.Everywhere,
 		route.New(route.Get("/restricted", schema.Manage, "marking",
 			"Which machines can read restricted records."),
 			func(context.Context, route.Caller, *struct{}) (Marking, error) { return v.Marking() }),
@@ -91,11 +91,12 @@ func Routes(v *Vault) []route.Route {
 				return v.Marking()
 			}),
 		route.New(route.Get("/restricted/records/{record}", schema.Read, "record-encryption",
-			"On which machines a restricted record can be read."),
+			"On which machines a restricted record can be read.").
+			With(route.Policy{Impersonal: true}),
 			func(_ context.Context, _ route.Caller, in *recordInput) (RecordEncryption, error) {
 				return v.encryptionOf(in.Record)
 			}),
-	}
+	)
 }
 
 // Marking returns what the page of the settings shows.

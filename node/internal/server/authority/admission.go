@@ -36,7 +36,9 @@ func Routes(d *Desk) []route.Route {
 	set := func(ctx context.Context, caller route.Caller, in *struct{ Body AdmissionChange }) (AdmissionState, error) {
 		return d.admissionAfter(in.Body, d.setAdmission(ctx, caller.Officer.Name, in.Body))
 	}
-	return []route.Route{route.New(op, set)}
+	return route.Group(route.TagFleet, route.Servers,
+		route.New(op, set),
+	)
 }
 
 // SetAdmission carries out a request of the command line.

@@ -86,12 +86,12 @@ type SeenEmergency struct {
 
 // Routes returns the feature's routes. s may be nil if they are only described.
 func Routes(s *Service) []route.Route {
-	return []route.Route{
+	return route.Group(route.TagReports, route.Province,
 		route.New(route.Get("/province/emergencies", schema.Figures, "emergencies",
 			"The dead, the missing and the requests for help that nobody has acknowledged."), s.show),
 		route.New(route.Post("/province/emergencies/acknowledge", schema.Write, "acknowledge-emergency",
 			"Tell a commune that its news has been seen. Worse news alerts again."), s.acknowledge),
-	}
+	)
 }
 
 func (s *Service) show(ctx context.Context, caller route.Caller, _ *struct{}) (OpenEmergencies, error) {

@@ -206,7 +206,7 @@ type verdictInput struct {
 
 // Routes returns the feature's routes. s may be nil if they are only described.
 func Routes(s *Service) []route.Route {
-	return []route.Route{
+	return route.Group(route.TagFleet, route.Servers,
 		route.New(route.Get("/province/handed-back", schema.Manage, "handed-back",
 			"The decisions and offices that this server had lost, and that wait for an administrator."),
 			func(context.Context, route.Caller, *struct{}) (HandedBack, error) { return s.List() }),
@@ -220,7 +220,7 @@ func Routes(s *Service) []route.Route {
 			func(ctx context.Context, caller route.Caller, in *verdictInput) (HandedBack, error) {
 				return s.listAfter(s.TakeBack(ctx, caller.Officer.Name, in.ID, in.Body))
 			}),
-	}
+	)
 }
 
 func (s *Service) listAfter(err error) (HandedBack, error) {

@@ -47,9 +47,11 @@ type Steps struct {
 func StepRoutes(s *Steps) []route.Route {
 	op := route.Get("/province/next-steps", schema.Manage, "next-steps",
 		"The next missing step of each commune that isn't fully set up.")
-	return []route.Route{route.New(op, func(ctx context.Context, _ route.Caller, _ *struct{}) (NextSteps, error) {
-		return s.List(ctx)
-	})}
+	return route.Group(route.TagFleet, route.Province,
+		route.New(op, func(ctx context.Context, _ route.Caller, _ *struct{}) (NextSteps, error) {
+			return s.List(ctx)
+		}),
+	)
 }
 
 // List returns the next steps. It leaves out the communes that were merged into others.

@@ -53,12 +53,12 @@ func Routes(s *Service) []route.Route {
 	set := func(ctx context.Context, caller route.Caller, in *struct{ Body WebSettings }) (WebSettings, error) {
 		return s.change(ctx, caller.Officer.Name, in.Body)
 	}
-	return []route.Route{
+	return route.Group(route.TagFleet, route.Servers,
 		route.New(route.Get("/province/web", schema.Manage, "web-settings",
 			"The name of this server's page, and the port of its public side."), get),
 		route.New(route.Patch("/province/web", schema.Manage, "change-web-settings",
 			"Change them. The server then reopens itself, which takes a moment."), set),
-	}
+	)
 }
 
 // Do carries out a request of the command line.

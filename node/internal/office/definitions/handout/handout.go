@@ -98,7 +98,7 @@ func Routes(s *Service) []route.Route {
 	withdraw := route.Post("/definitions/{id}/handouts/{sent_ms}/withdraw", schema.Manage, "withdraw-handout",
 		"Take back the rows of a hand-out, except those that a commune has edited.")
 	list.Slow, withdraw.Slow = true, true
-	return []route.Route{
+	return route.Group(route.TagRules, route.Province,
 		route.New(op, func(ctx context.Context, caller route.Caller, in *request) (communes.Distribution, error) {
 			return s.Distribute(ctx, caller.Officer.Name, in.ID, in.Body)
 		}),
@@ -108,7 +108,7 @@ func Routes(s *Service) []route.Route {
 		route.New(withdraw, func(ctx context.Context, caller route.Caller, in *handoutInput) (Handout, error) {
 			return s.Withdraw(ctx, caller.Officer.Name, in.ID, in.SentMS)
 		}),
-	}
+	)
 }
 
 // division is an import's sink that divides the rows among the communes.

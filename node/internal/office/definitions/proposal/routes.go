@@ -29,11 +29,11 @@ func Routes(cfg Config) []route.Route {
 			MaxFileBytes: maxBytes,
 		}
 	}
-	return []route.Route{
+	return route.Group(route.TagRules, route.Province,
 		route.New(op("propose", "propose-definition", "Propose a register from a list. Nothing is stored."),
 			cfg.propose),
 		route.New(op("try", "try-definition", "Import a list in memory, and count it. Nothing is stored."), cfg.try),
-	}
+	)
 }
 
 // List is a file that a person has dropped.

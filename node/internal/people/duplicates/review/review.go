@@ -57,7 +57,7 @@ func Routes(s *Service) []route.Route {
 	operation := func(method, path string, right schema.Right, id, summary string) route.Operation {
 		return route.Operation{Method: method, Path: "/duplicates" + path, Right: right, ID: id, Summary: summary}
 	}
-	return []route.Route{
+	return route.Group(route.TagPeople, route.Office,
 		route.New(operation(http.MethodGet, "", schema.Read, "duplicates",
 			"People who may be recorded twice, and merges on which machines disagree."), s.Pairs),
 		route.New(operation(http.MethodGet, "/comparison", schema.Read, "compare-duplicates",
@@ -70,7 +70,7 @@ func Routes(s *Service) []route.Route {
 			"Take a decision back."), s.Undo),
 		route.New(operation(http.MethodGet, "/residents", schema.Read, "merged-residents",
 			"The residents' records that were merged into another, and aren't counted."), s.MergedResidents),
-	}
+	)
 }
 
 // DuplicatePerson names one side of a pair.

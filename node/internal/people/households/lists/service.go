@@ -57,7 +57,7 @@ func Routes(s *Service) []route.Route {
 		}
 	}
 	type input struct{ Body ListUpload }
-	return []route.Route{
+	return route.Group(route.TagPeople, route.Office,
 		route.New(op("preview", schema.SeeResidents, "preview-household-list", "Who is new, gone or changed."),
 			func(ctx context.Context, _ route.Caller, in *input) (ListPreview, error) {
 				return s.Preview(ctx, in.Body)
@@ -69,7 +69,7 @@ func Routes(s *Service) []route.Route {
 				}
 				return s.Import(ctx, caller.Officer.Name, in.Body)
 			}),
-	}
+	)
 }
 
 // Preview says what importing a list would do.
