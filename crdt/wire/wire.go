@@ -98,7 +98,7 @@ func checkFormat(format uint) error {
 	case format == Format:
 		return nil
 	case format < Format:
-		return fmt.Errorf("%w: format %d came before the first that is kept, %d; it was written by a trial version, save its data anew", ErrFormat, format, Format)
+		return fmt.Errorf("%w: format %d came before the first that is kept, %d; it was written by a trial version, save its data again", ErrFormat, format, Format)
 	}
 	return fmt.Errorf("%w: format %d is newer than this program, which knows %d; update it", ErrFormat, format, Format)
 }

@@ -30,7 +30,7 @@ func BackupPlace(dir, to string) (sameDisk bool, err error) {
 		if _, err := drivefs.Place(to).Stat(at); err != nil {
 			return false, node.Errorf(node.NotFound,
 				"Chưa có thư mục %s để đặt bản sao lưu: có lẽ ổ đĩa hay USB chưa được cắm, và sao lưu sẽ rơi vào ổ hệ thống. Hãy cắm nó, hoặc tự tạo thư mục này trước.",
-				"there is no directory %s for the backups: perhaps the disk or stick isn't plugged in, and they would go to the system's disk; plug it in, or make that directory first", at)
+				"there is no directory %s for the backups: perhaps the disk or USB drive isn't plugged in, and they would go to the system's disk; plug it in, or make that directory first", at)
 		}
 	}
 	return home.SameDisk(dir, at), nil

@@ -75,7 +75,8 @@ func (n *Node) verifyCertificates(count func(Finding)) error {
 		if _, known := now.Directory.ByDevice(device); !known {
 			count(Finding{Part: "certificates", Kind: "missing", Place: device.String(), Do: certificateDo, What: node.Text{
 				VI: "Không có chứng thư của máy này, nên không kết nối được với nó và không kiểm được chữ ký niêm phong của nó.",
-				EN: "There is no certificate for this device, so no line to it opens and its seals can't be checked.",
+				EN: "There is no certificate for this device, so no connection to it opens " +
+					"and its seals can't be checked.",
 			}})
 		}
 	}

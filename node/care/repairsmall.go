@@ -209,7 +209,7 @@ func OlderSays(kind string) node.Text {
 
 var olderWords = map[string]node.Text{
 	"officers":   {VI: "danh sách cán bộ và mật khẩu", EN: "the officers and their passwords"},
-	"cut":        {VI: "các đường truyền đã ngắt", EN: "the lines that were cut"},
+	"cut":        {VI: "các đường truyền đã ngắt", EN: "the connections that were switched off"},
 	"watch":      {VI: "thông báo, khu vực của các xã và cài đặt cảnh báo", EN: "notices, the communes' regions and the settings of alarms"},
 	"expected":   {VI: "lịch liên lạc của các xã", EN: "the times when communes are expected"},
 	"invitation": {VI: "thư mời các xã", EN: "the invitations to communes"},

@@ -38,7 +38,7 @@ func (d *Daemon) Dump(ctx context.Context, o DumpOrder, tell func(any) error) (d
 		}
 	}
 	if _, known := d.pack.Collection(o.Collection); o.Collection != "" && !known {
-		return done, node.Errorf(node.NotFound, "Không có loại hồ sơ %q.", "there is no collection %q", o.Collection)
+		return done, node.Errorf(node.NotFound, "Không có sổ %q.", "there is no register %q", o.Collection)
 	}
 	if o.Log {
 		err = dump.Entries(ctx, d.store, d.pack, func(e dump.Entry) error { done.Lines++; return tell(e) }, skip)

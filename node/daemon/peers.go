@@ -53,7 +53,7 @@ func (d *Daemon) Cut(device string, cut bool) error {
 	}
 	if err := d.replica.SetCut(id, cut); err != nil {
 		return node.Errorf(node.NotFound, "Nút này không có đường truyền tới máy đó: %w",
-			"this node has no line to that device: %w", err)
+			"this node has no connection to that device: %w", err)
 	}
 	state := "whole"
 	if cut {

@@ -82,7 +82,7 @@ func (d *Daemon) shutDownServer(s *http.Server) error {
 	if !errors.Is(err, context.DeadlineExceeded) {
 		return err
 	}
-	d.opts.Log.Debug("connections to the page were cut off")
+	d.opts.Log.Debug("connections to the page were closed")
 	return ignoreClosed(s.Close())
 }
 

@@ -42,7 +42,7 @@ func joinProvince(ctx context.Context, dir string, home daemon.Commune, opts dae
 	}
 	stick, err := os.MkdirTemp("", "vungxa-demo-")
 	if err != nil {
-		return fmt.Errorf("make room for a stick: %w", err)
+		return fmt.Errorf("make room for a USB drive: %w", err)
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(stick)) }()
 	hub, err := daemon.OpenDesk(at, opts)

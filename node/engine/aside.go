@@ -97,7 +97,7 @@ func (e *Engine) makeAnew() error {
 		}
 	}
 	if err != nil {
-		return fmt.Errorf("make a record anew: %w", err)
+		return fmt.Errorf("rebuild a record: %w", err)
 	}
 	return nil
 }

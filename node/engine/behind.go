@@ -121,7 +121,7 @@ func (e *Engine) tendGenerations() error {
 	for {
 		done, err := e.behindStep(e.rebuild.ctx)
 		if err != nil {
-			return fmt.Errorf("make the index anew: %w", err)
+			return fmt.Errorf("rebuild the index: %w", err)
 		}
 		if done {
 			return nil

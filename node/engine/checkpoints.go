@@ -126,7 +126,7 @@ func (e *Engine) flip(old, now decisions.Authorities, c *crdt.Checkpoint, from [
 			err = e.flipSome(old, now, c, reach, places)
 		}
 		if err != nil {
-			return fmt.Errorf("read anew what a checkpoint changes: %w", err)
+			return fmt.Errorf("read again what a checkpoint changes: %w", err)
 		}
 		at = places[len(places)-1]
 	}

@@ -77,7 +77,7 @@ func (e *Engine) Erase(er Erasure) error {
 // unfinished returns the error for an order that ran into damaged data.
 func unfinished(er Erasure, damage error) error {
 	return node.Errorf(node.Damaged,
-		"Lệnh xoá %s đã được ghi và sẽ thực hiện tiếp khi chỗ hỏng được sửa (đồng bộ, hoặc `vungxa repair`): %w",
+		"Lệnh xóa %s đã được ghi và sẽ thực hiện tiếp khi chỗ hỏng được sửa (đồng bộ, hoặc `vungxa repair`): %w",
 		"the order to erase %s is kept, and will be applied to the damaged data once they are repaired (by syncing, or `vungxa repair`): %w", er.Number, damage)
 }
 

@@ -180,7 +180,7 @@ func (e *Engine) mendRecords() error {
 	}
 	for _, place := range places {
 		if err := e.mendRecord(place); err != nil {
-			return fmt.Errorf("make a record anew: %w", err)
+			return fmt.Errorf("rebuild a record: %w", err)
 		}
 	}
 	if err := e.cfg.Store.Recheck(); err != nil {

@@ -175,7 +175,7 @@ func (e *Engine) CountOn(collection string, next uint32) error {
 func (e *Engine) numberedBy(collection string) (*schema.Collection, *schema.Field, error) {
 	c, ok := e.cfg.Pack.Collection(collection)
 	if !ok || numbered(c) == nil {
-		return nil, nil, node.Errorf(node.NotFound, "Loại hồ sơ này không được đánh số.", "these records have no numbers")
+		return nil, nil, node.Errorf(node.NotFound, "Sổ này không được đánh số.", "these records have no numbers")
 	}
 	return c, numbered(c), nil
 }

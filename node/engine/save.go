@@ -285,7 +285,7 @@ func (w *writer) encode() ([]byte, error) {
 func (w *writer) change(c Change) (crdt.RecordID, error) {
 	collection, ok := w.engine.cfg.Pack.Collection(c.Collection)
 	if !ok {
-		return crdt.RecordID{}, node.Errorf(node.NotFound, "Không có loại hồ sơ %q.", "there is no collection %q", c.Collection)
+		return crdt.RecordID{}, node.Errorf(node.NotFound, "Không có sổ %q.", "there is no register %q", c.Collection)
 	}
 	if c.Delete || c.Restore {
 		return w.existence(collection, c)
@@ -470,7 +470,7 @@ func (w *writer) target(c Change) (*touched, bool, error) {
 // would reach none of them.
 func closed() error {
 	return node.Errorf(node.Conflict,
-		"Không khôi phục được nữa: mọi máy đều đã nhận việc xoá này và có thể đã bỏ hồ sơ. Hãy mở hồ sơ đã xoá, chép các nội dung cần giữ và lập hồ sơ mới.",
+		"Không khôi phục được nữa: mọi máy đều đã nhận việc xóa này và có thể đã bỏ hồ sơ. Hãy mở hồ sơ đã xóa, chép các nội dung cần giữ và lập hồ sơ mới.",
 		"it can't be restored any more: every device has acknowledged the deletion and may have forgotten the record; open the deleted record, and save what you need from it as a new one")
 }
 

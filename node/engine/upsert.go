@@ -65,7 +65,7 @@ func (e *Engine) Upsert(ctx context.Context, officer, collection string, rows []
 	}
 	c, ok := e.cfg.Pack.Collection(collection)
 	if !ok {
-		return nil, node.Errorf(node.NotFound, "Không có loại hồ sơ %q.", "there is no collection %q", collection)
+		return nil, node.Errorf(node.NotFound, "Không có sổ %q.", "there is no register %q", collection)
 	}
 	if err := e.mayWriteAll(Save{Changes: []Change{{Collection: collection}}}, schema.FromOffice); err != nil {
 		return nil, err
@@ -227,7 +227,7 @@ func repeatedKey() error {
 }
 
 func deletedHere() error {
-	return node.Errorf(node.Conflict, "Hồ sơ này đã bị xoá ở đây; hãy khôi phục trước nếu cần nhập lại.",
+	return node.Errorf(node.Conflict, "Hồ sơ này đã bị xóa ở đây; hãy khôi phục trước nếu cần nhập lại.",
 		"the record was deleted here; restore it first if it is to be imported again")
 }
 

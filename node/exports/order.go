@@ -26,7 +26,7 @@ type Order struct {
 func (o Order) List(pack *schema.Pack, now time.Time) (List, error) {
 	c, ok := pack.Collection(o.Query.Collection)
 	if !ok {
-		return List{}, node.Errorf(node.NotFound, "Không có loại hồ sơ %q.", "there is no collection %q", o.Query.Collection)
+		return List{}, node.Errorf(node.NotFound, "Không có sổ %q.", "there is no register %q", o.Query.Collection)
 	}
 	l := List{Pack: pack, Collection: c, Query: o.Query, Columns: o.fields(c), Format: o.Format, English: o.English, SkipSecret: !o.Restricted}
 	l.printed = strings.Join(o.Columns, ",") == "printed"

@@ -33,7 +33,7 @@ func (t *Terms) Parse() (out replica.Terms, err error) {
 		h, err := parseHours(s)
 		if err != nil {
 			return out, node.Errorf(node.Invalid, "node.json: giờ dùng đường truyền %q phải có dạng 22:00-05:30: %w",
-				"node.json: the hours of a line %q must look like 22:00-05:30: %w", s, err)
+				"node.json: the hours of a connection %q must look like 22:00-05:30: %w", s, err)
 		}
 		out.Hours = append(out.Hours, h)
 	}

@@ -17,11 +17,11 @@ func (v *converter) bind() error {
 		return unusable(m.file.Problem(key, format, args...))
 	}
 	if c.ID != m.Collection {
-		return fault("collection", "the mapping is for %q, not for %q; choose the mapping or the collection that fits", m.Collection, c.ID)
+		return fault("collection", "the mapping is for %q, not for %q; choose the mapping or the register that fits", m.Collection, c.ID)
 	}
 	key, ok := c.Field(cmp.Or(c.KeyField, c.CodeField))
 	if !ok {
-		return fault("collection", "%s has neither a natural key nor a number; import without a mapping, or give the collection a key in its pack", c.ID)
+		return fault("collection", "%s has neither a natural key nor a number; import without a mapping, or give the register a key in its pack", c.ID)
 	}
 	v.zone, v.key = m.zone, &cell{field: key, join: "/"}
 	for _, s := range m.Missing {

@@ -394,7 +394,7 @@ func TestMemoryIsBounded(t *testing.T) {
 func TestMappingMistakes(t *testing.T) {
 	for name, c := range map[string]struct{ old, new, says string }{
 		"unknown key":         {"missing:", "mising:", "map.yaml:3: unknown field"},
-		"no collection":       {"collection: petitions\n", "", "collection: name the collection"},
+		"no collection":       {"collection: petitions\n", "", "collection: name the register"},
 		"another collection":  {"collection: petitions", "collection: dossiers", "the mapping is for \"dossiers\", not for \"petitions\""},
 		"no zone":             {"time_zone: America/New_York\n", "", "time_zone: name the time zone"},
 		"this machine's zone": {"America/New_York", "Local", "name the time zone"},

@@ -106,7 +106,7 @@ func (m *Mapping) verify() *yamlfile.Problem {
 	var err error
 	switch {
 	case m.Collection == "":
-		return m.file.Problem("collection", "name the collection that the rows go into")
+		return m.file.Problem("collection", "name the register that the rows go into")
 	case m.TimeZone == "" || m.TimeZone == "Local":
 		return m.file.Problem("time_zone", "name the time zone of the file's dates, as Asia/Ho_Chi_Minh")
 	case len(m.Key.From) == 0:

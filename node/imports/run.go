@@ -108,7 +108,7 @@ func (j Job) open() (v *converter, err error) {
 		return nil, refuse("thứ tự ngày tháng là dmy hoặc mdy", "the order of dates is dmy or mdy")
 	}
 	if j.Collection.Single {
-		return nil, refuse("sổ này chỉ có một mục; hãy sửa trên trang của mục đó", "this collection has a single record; change it on its page")
+		return nil, refuse("sổ này chỉ có một mục; hãy sửa trên trang của mục đó", "this register has a single record; change it on its page")
 	}
 	v = j.converter()
 	if m := j.Mapping; m != nil {

@@ -68,7 +68,7 @@ func (led *Ledger) Leaves(s *wire.Segment) (p *Parting, err error) {
 		err = tx.Logs(func(l store.Log) error {
 			if l.Dropped.Seq > 0 {
 				return reconcile.Refuse(reconcile.Fork,
-					"log %v: this node has compacted what records would be made anew of", s.Log)
+					"log %v: this node has compacted what records would be rebuilt from", s.Log)
 			}
 			return nil
 		})

@@ -22,7 +22,7 @@ func TestAMistakeInAFigureIsNamedByFileLineAndReason(t *testing.T) {
 		{`of: [dossiers], where: 'matches(Email, "[")'`, "missing closing ]"},
 		{`of: [dossiers], at: ChuHoSo`, "sortable date field"},
 		{`of: [dossiers], at: received, until: resolved`, "keep one or the other"},
-		{`of: [boats]`, `no collection "boats"`},
+		{`of: [boats]`, `no register "boats"`},
 		{`value: f11 + 1`, "no figure f11 is defined before"},
 		{`value: Phi * 2`, "no figure Phi"},
 		{`value: "1", target: 3`, "want high or low"},

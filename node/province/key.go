@@ -114,8 +114,8 @@ func OpenKey(dirs []string, public ed25519.PublicKey, passphrase string, rand io
 	return nil, level.Errorf(node.NotFound,
 		"Khóa của {tỉnh} không ở máy này. Hãy cắm USB giữ khóa, hoặc gõ lại khóa từ tờ giấy trong két: vungxa "+
 			"{province} key enter.",
-		"the {province}'s key isn't on this machine; plug in the stick that holds it, or type it from the paper in "+
-			"the safe: vungxa {province} key enter")
+		"the {province}'s key isn't on this machine; plug in the USB drive that holds it, or type it from "+
+			"the paper in the safe: vungxa {province} key enter")
 }
 
 func openKey(folder, passphrase string, rand io.Reader) (ed25519.PrivateKey, error) {

@@ -89,7 +89,7 @@ func (d *Desk) Move(v *engine.View, seen, id, officer string, said map[string]an
 		i = slices.IndexFunc(c.Moves, func(m *schema.Move) bool { return m.ID == id })
 	}
 	if i < 0 {
-		return nil, node.Errorf(node.NotFound, "Loại hồ sơ này không có bước đó.", "there is no such step for these records")
+		return nil, node.Errorf(node.NotFound, "Sổ này không có bước đó.", "there is no such step for these records")
 	}
 	m := c.Moves[i]
 	// An officer who saw another status isn't turned away: both are kept, and a person settles it.

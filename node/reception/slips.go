@@ -57,7 +57,7 @@ func (d *Desk) Slip(c *schema.Collection, values map[string]any, form, officer s
 		return slips.Slip{}, err
 	}
 	if c.Slips == nil {
-		return slips.Slip{}, node.Errorf(node.NotFound, "Loại hồ sơ này không có phiếu để in.", "no slips are printed of these records")
+		return slips.Slip{}, node.Errorf(node.NotFound, "Sổ này không có phiếu để in.", "no slips are printed of these records")
 	}
 	zone := d.Pack().Zone()
 	s := slips.Slip{
@@ -224,7 +224,7 @@ type Order struct {
 func (d *Desk) Print(v *engine.View, o Order) (s slips.Slip, saved map[string]any, err error) {
 	c, ok := d.Pack().Collection(v.Collection)
 	if !ok {
-		return s, nil, node.Errorf(node.NotFound, "Không có loại hồ sơ này.", "there is no such register")
+		return s, nil, node.Errorf(node.NotFound, "Không có sổ này.", "there is no such register")
 	}
 	for _, old := range Printed(c, v) {
 		if old.Form == o.Form && !o.Anew && (o.Of.IsZero() || o.Of.Equal(old.Printed)) {

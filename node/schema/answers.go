@@ -191,7 +191,7 @@ func (v *verifier) answers(key string, c *Collection, fields map[string]*Field) 
 		v.optional(fields, f.Year, at+".year", Integer)
 		v.want(f.Year == "" || f.Type == Date, at+".year", "only a date has a year beside it; delete this key")
 		v.want(!f.Answer || a != nil && slices.Contains([]Type{Text, Code, Date, Integer}, f.Type), at+".answer",
-			"an answer is a text, code, date or integer of a collection that has the key answers")
+			"an answer is a text, code, date or integer of a register that has the key answers")
 		v.want(!f.Answer || !slices.Contains(slices.Concat(c.Centre, c.Database), f.Name), at+".answer",
 			"an answer is personal data; take the field out of centre and database")
 	}

@@ -59,7 +59,7 @@ func (v *verifier) database(key string, c *Collection, fields map[string]*Field)
 		v.want(!slices.Contains(taken, column), at, "the table has a column %s already; leave this one out", column)
 		taken = append(taken, column)
 		if _, counted := figureColumns[name]; counted {
-			v.want(c.KPI != nil, at, "%s follows from kpi, which the collection lacks; leave it out", name)
+			v.want(c.KPI != nil, at, "%s follows from kpi, which the register lacks; leave it out", name)
 			continue
 		}
 		v.named(fields, name, at)

@@ -59,7 +59,7 @@ func (v *verifier) figures(key string, d FigureDefinition) {
 		"a figure either counts records or has a value; make it two figures")
 	v.want(d.At == "" || d.After+d.Until == "", key+".at", "at counts a record once; after and until count it while it lasts; keep one or the other")
 	if len(d.Of) == 0 {
-		v.want(d.Value != "", key, "name the collections to count in of, or give a value")
+		v.want(d.Value != "", key, "name the registers to count in of, or give a value")
 		v.figure(key, d, "")
 	}
 	for _, of := range d.Of {
@@ -79,7 +79,7 @@ func headingOf(heading, register string) string {
 func (v *verifier) figure(key string, d FigureDefinition, of string) {
 	f := &Figure{FigureDefinition: d, Name: d.Label, File: v.src.file.Name}
 	c, found := v.pack.Collection(of)
-	v.want(found || of == "" || of == AllRegisters && len(d.Of) > 1, key+".of", "there is no collection %q", of)
+	v.want(found || of == "" || of == AllRegisters && len(d.Of) > 1, key+".of", "there is no register %q", of)
 	if of != "" {
 		register := node.Text{VI: "Công việc", EN: "Work"}
 		if found {
@@ -164,7 +164,7 @@ func (v *verifier) workedOut(key string, f *Figure, of string) {
 }
 
 func (v *verifier) counting(key string, f *Figure, c *Collection) {
-	v.want(!c.Confidential, key, "%s is confidential, so a province couldn't count it; count another collection", c.ID)
+	v.want(!c.Confidential, key, "%s is confidential, so a province couldn't count it; count another register", c.ID)
 	if v.pack.Counted[c.ID] == nil {
 		v.pack.Counted[c.ID] = newCounted(c)
 	}

@@ -207,7 +207,7 @@ func TestOverlayChangesNothing(t *testing.T) {
 	base := files("a.yaml", goodPack, "b.yaml", goodFruit)
 	for name, c := range map[string]struct{ file, says string }{
 		"a pack of its own":      {goodPack, "only the base pack"},
-		"a collection once more": {goodFruit[strings.Index(goodFruit, "collections:"):], "the collection \"fruit\" exists already"},
+		"a collection once more": {goodFruit[strings.Index(goodFruit, "collections:"):], "the register \"fruit\" exists already"},
 		"roles":                  {"roles: []", "only the base pack has this key"},
 		"a list once more":       {goodFruit[:strings.Index(goodFruit, "collections:")], "the list exists already"},
 	} {

@@ -121,20 +121,20 @@ func (v *verifier) handling(key string, c *Collection, m *Move, fields map[strin
 	v.want(slices.Contains([]string{"", ByHolder, ByLeader}, m.By), key+".by",
 		"want %s, %s or nothing, not %q", ByHolder, ByLeader, m.By)
 	v.want(c.AssignedField != "" || m.By != ByHolder && !m.Assigns && !m.Optional, key,
-		"by: holder, assigns and optional need the collection's key assigned")
+		"by: holder, assigns and optional need the register's key assigned")
 	for i := range m.If {
 		v.condition(fmt.Sprintf("%s.if[%d]", key, i), &m.If[i], fields)
 	}
 	for _, id := range m.Excludes {
 		known := slices.ContainsFunc(c.Moves, func(o *Move) bool { return o != nil && o != m && o.ID == id })
-		v.want(known, key+".excludes", "%q is no other move of this collection", id)
+		v.want(known, key+".excludes", "%q is no other move of this register", id)
 	}
 	v.optional(fields, m.Signs, key+".signs", Text)
 	if m.Requests != "" {
 		f := fields[m.Requests]
 		v.want(f != nil && f.Type == Datetime && f.Sortable && f.KeptBy == KeeperRequests, key+".requests",
 			"want a datetime field with sortable: true and kept_by: %s", KeeperRequests)
-		v.want(c.KPI != nil, key+".requests", "a request needs the collection's key kpi")
+		v.want(c.KPI != nil, key+".requests", "a request needs the register's key kpi")
 		decided := slices.ContainsFunc(c.Moves, func(o *Move) bool { return o != nil && o.Decides == m.Requests })
 		v.want(decided, key+".requests", "nothing ends this request; add a move with decides: %s", m.Requests)
 	}

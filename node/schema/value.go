@@ -75,7 +75,7 @@ func (f *Field) parseText(s string) (string, *node.FieldError) {
 		if s[i] == '\n' {
 			return "", f.fault("chỉ được một dòng; hãy bỏ dấu xuống dòng", "one line only; take the line breaks out")
 		}
-		return "", f.fault("có ký tự điều khiển không đọc được; hãy xoá và nhập lại", "holds a control character that can't be read; delete it and type again")
+		return "", f.fault("có ký tự điều khiển không đọc được; hãy xóa và nhập lại", "holds a control character that can't be read; delete it and type again")
 	}
 	if n := utf8.RuneCountInString(s); f.Max > 0 && n > f.Max {
 		return "", f.fault("dài %d ký tự, tối đa %d; hãy viết ngắn lại", "%d characters, at most %d; make it shorter", n, f.Max)

@@ -121,15 +121,15 @@ func cleanCode(s string) bool {
 
 func (v *verifier) collection(key string, c *Collection, seen map[string]bool) {
 	if c == nil {
-		v.want(false, key, "the collection is empty; describe it or delete the line")
+		v.want(false, key, "the register is empty; describe it or delete the line")
 		return
 	}
 	v.want(idForm.MatchString(c.ID), key+".id", "want 1 to 48 of a-z, 0-9, - and _, beginning with a letter, not %q", c.ID)
-	v.want(!seen[c.ID], key+".id", "the collection %q exists already; an overlay adds collections and changes none: choose another id", c.ID)
+	v.want(!seen[c.ID], key+".id", "the register %q exists already; an overlay adds registers and changes none: choose another id", c.ID)
 	seen[c.ID] = true
 	v.label(c.Label, key+".label")
 	v.founded(c.Source, c.Confidence, key)
-	v.want(len(c.Fields) > 0, key+".fields", "a collection has at least one field")
+	v.want(len(c.Fields) > 0, key+".fields", "a register has at least one field")
 	fields := v.fields(key, c)
 	v.roles(key, c, fields)
 	v.codePrefix(key+".code_prefix", c, fields)

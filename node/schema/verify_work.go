@@ -15,7 +15,7 @@ func (v *verifier) optional(fields map[string]*Field, name, key string, types ..
 // find returns the collection that key refers to and its fields by name, or notes a problem. It tolerates nil entries.
 func (v *verifier) find(id, key string) (*Collection, map[string]*Field) {
 	i := slices.IndexFunc(v.pack.Collections, func(c *Collection) bool { return c != nil && c.ID == id })
-	v.want(i >= 0, key, "no collection is called %q", id)
+	v.want(i >= 0, key, "no register is called %q", id)
 	if i < 0 {
 		return nil, nil
 	}

@@ -224,7 +224,7 @@ func (h *headsFile) restart(f frame) (err error) {
 		return err
 	}
 	if err := replaceFile(h.name, append(b, make([]byte, space)...)); err != nil {
-		return fmt.Errorf("write the heads anew: %w", err)
+		return fmt.Errorf("rewrite the heads: %w", err)
 	}
 	h.f, err = osfile.OpenFile(h.name, os.O_RDWR, 0)
 	return err

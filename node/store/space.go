@@ -318,7 +318,7 @@ func (s *Store) change(rest bool) error {
 		err = s.noteWithRoom(nil)
 	}
 	if err != nil {
-		return s.stop(fmt.Errorf("open the store anew: %w", err))
+		return s.stop(fmt.Errorf("reopen the store: %w", err))
 	}
 	return s.space.restock(s.dir)
 }

@@ -133,7 +133,7 @@ func TestProvince(t *testing.T) {
 	province.has(t, first)
 	command(t, "join", code, "--dir", near.dir, "--lang", "en").says(t, 0, "has joined")
 
-	command(t, "join", province.invited(t, "01273"), "--stick", stick, "--dir", far.dir, "--lang", "en").says(t, 0, "The request is on the stick")
+	command(t, "join", province.invited(t, "01273"), "--stick", stick, "--dir", far.dir, "--lang", "en").says(t, 0, "The request is on the USB drive")
 	told(t, passphrase+"\n", "province", "certify", "--dir", province.dir, "--stick", stick, "--password-stdin")
 	command(t, "join", "--stick", stick, "--dir", far.dir, "--lang", "en").says(t, 0, "Join Tỉnh Cao Bằng? This office's records will go to it")
 	command(t, "join", "--yes", "--dir", far.dir, "--lang", "en").says(t, 0, "has joined Tỉnh Cao Bằng")

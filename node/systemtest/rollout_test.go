@@ -69,7 +69,7 @@ func TestGuidedSetupFoundsServerThatAdmitsByItself(t *testing.T) {
 	join(founded(t, t.TempDir(), "near", "01290"), letter("01290"), "--yes").says(t, 0, "has joined")
 	far := founded(t, t.TempDir(), "far", "01273")
 	join(far, letter("01273"), "--stick", drive).says(t, 0, "")
-	atServer([]string{""}, "province", "certify", "--stick", drive).says(t, 0, "answers written on sticks: 1")
+	atServer([]string{""}, "province", "certify", "--stick", drive).says(t, 0, "answers written on USB drives: 1")
 	join(far, "--stick", drive).says(t, 0, "")
 	join(far, "--yes").says(t, 0, "has joined")
 

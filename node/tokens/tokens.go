@@ -191,10 +191,10 @@ func (b *Book) checked(s Scope) (Scope, error) {
 	}
 	reads := slices.Contains(rights, schema.Read)
 	if !reads && len(s.Collections) > 0 {
-		return s, node.Errorf(node.Invalid, "Quyền số liệu áp dụng cho mọi sổ: hãy bỏ danh sách sổ, hoặc thêm quyền đọc.", "figures are those of all collections: name none, or add the right read")
+		return s, node.Errorf(node.Invalid, "Quyền số liệu áp dụng cho mọi sổ: hãy bỏ danh sách sổ, hoặc thêm quyền đọc.", "figures are those of all registers: name none, or add the right read")
 	}
 	if reads && (len(s.Collections) == 0 || slices.ContainsFunc(s.Collections, func(id string) bool { return !slices.Contains(offered, id) })) {
-		return s, node.Errorf(node.Invalid, "Hãy chọn các sổ mà chương trình được dùng, trong số: %s.", "choose the collections that the program may use, among: %s", strings.Join(offered, ", "))
+		return s, node.Errorf(node.Invalid, "Hãy chọn các sổ mà chương trình được dùng, trong số: %s.", "choose the registers that the program may use, among: %s", strings.Join(offered, ", "))
 	}
 	return s, nil
 }

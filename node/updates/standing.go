@@ -91,7 +91,7 @@ func (m *Machine) Add(folder string) (Release, []update.Part, error) {
 	parts := manifest.Parts()
 	if _, scopes := m.Carrier.Part(parts[0].Hash); scopes == nil {
 		return Release{}, nil, node.Errorf(node.NotFound, "Tỉnh chưa gửi bản %s cho xã này. Hãy trao đổi dữ liệu với tỉnh trước, qua đường truyền hoặc USB.",
-			"the province hasn't offered %s to this office; exchange data with it first, by a line or a stick", manifest.Version)
+			"the province hasn't offered %s to this office; exchange data with it first, over the network or by USB drive", manifest.Version)
 	}
 	parts = slices.DeleteFunc(parts, func(p update.Part) bool { offered, _ := m.Carrier.Part(p.Hash); return offered != p })
 	defer m.Wake()

@@ -105,7 +105,7 @@ func readReports(r Records) (all []Report, err error) {
 
 var reasons = map[Reason]node.Text{
 	update.Hours:       {VI: "chờ hết giờ làm việc", EN: "it waits for the office to close"},
-	update.Metered:     {VI: "phải tải cả chương trình qua đường truyền tính theo dung lượng", EN: "the whole program would have to come over a metered line"},
+	update.Metered:     {VI: "phải tải cả chương trình qua đường truyền tính theo dung lượng", EN: "the whole program would have to come over a metered connection"},
 	update.Locked:      {VI: "khóa của kho đã đổi từ khi chương trình chạy; hãy khởi động lại chương trình", EN: "the store's keys have changed since the program was started; start it again"},
 	update.Trying:      {VI: "đang thử chương trình mới", EN: "the new program is being tried"},
 	update.Packaged:    {VI: "bản này do bộ cài đặt, nên không có bản trước để quay về", EN: "a package has installed it, so there is no former program"},
@@ -139,7 +139,7 @@ func (r Report) Save(version string, round int64) engine.Save {
 }
 
 var states = map[State]node.Text{
-	Queued:   {VI: "chờ kết nối", EN: "waits for the next contact"},
+	Queued:   {VI: "chờ kết nối", EN: "waits for the next sync"},
 	Arrived:  {VI: "đã tới xã, chưa có trả lời", EN: "has arrived, without an answer yet"},
 	Fetching: {VI: "đang tải", EN: "is fetching it"},
 	Waiting:  {VI: "chưa cài", EN: "not installed yet"},

@@ -41,9 +41,9 @@ var sentences = map[string]node.Text{
 	},
 
 	"outage-power":    {VI: "{n} xã cùng mất liên lạc, có lẽ mất điện ({name})", EN: "{n} offices are silent, perhaps from a power cut ({name})"},
-	"outage-line":     {VI: "{n} xã cùng mất liên lạc, có lẽ đứt đường truyền ({name})", EN: "{n} offices are silent, perhaps from a broken line ({name})"},
+	"outage-line":     {VI: "{n} xã cùng mất liên lạc, có lẽ đứt đường truyền ({name})", EN: "{n} offices are silent, perhaps from a broken connection ({name})"},
 	"outage-together": {VI: "{n} xã mất liên lạc cùng một lúc", EN: "{n} offices fell silent at the same moment"},
-	"outage-province": {VI: "không xã nào kết nối được; hãy kiểm tra đường truyền của tỉnh", EN: "no office is heard; check the province's own line"},
+	"outage-province": {VI: "không xã nào kết nối được; hãy kiểm tra đường truyền của tỉnh", EN: "no office is heard; check the province's own connection"},
 	"server-disk":     {VI: "đĩa của máy chủ tỉnh đầy {n} %", EN: "the disk of the province's server is {n} % full"},
 	"member":          {VI: "máy chủ {name} của tỉnh không làm việc", EN: "the province's member {name} isn't at work"},
 	"centre":          {VI: "không có gì lên trung ương; hãy xem Cài đặt → Trung ương", EN: "nothing goes to the centre; see Settings → The centre"},

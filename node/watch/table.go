@@ -21,7 +21,7 @@ var headings = map[string]string{
 	"tu ngay": "from", "from": "from",
 	"den ngay": "until", "until": "until",
 	"duong dien": "feeder", "feeder": "feeder",
-	"duong truyen": "line", "line": "line",
+	"duong truyen": "line", "connection": "line", "line": "line",
 }
 
 var regions = map[string]int{"i": 1, "ii": 2, "iii": 3, "1": 1, "2": 2, "3": 3, "0": 0, "khong": 0, "none": 0}
@@ -35,7 +35,7 @@ const (
 
 var errNoTable = node.Errorf(node.Invalid,
 	"Bảng cần có cột “Mã xã” hoặc “Xã”, và ít nhất một cột “Khu vực”, “Đường điện”, “Đường truyền”.",
-	"the table needs a column “Code” or “Commune”, and at least one of “Region”, “Feeder”, “Line”")
+	"the table needs a column “Code” or “Commune”, and at least one of “Region”, “Feeder”, “Connection”")
 
 // table holds the state while ImportSites reads a spreadsheet of the communes' regions, power feeders and lines.
 type table struct {
@@ -148,7 +148,7 @@ func (t *table) take(row sheet.Row) (vi, en string) {
 	case !goodFrom || !goodUntil || until != "" && until < from:
 		return "ngày cần có dạng 31/12/2026, ngày đầu trước ngày cuối", "write days as 31/12/2026, the first before the last"
 	case max(utf8.RuneCountInString(cell("feeder")), utf8.RuneCountInString(cell("line"))) > longestName:
-		return "tên đường điện hoặc đường truyền quá dài", "the name of the feeder or line is too long"
+		return "tên đường điện hoặc đường truyền quá dài", "the name of the feeder or connection is too long"
 	case known && (from+until != "" || region != s.on(t.now).Region):
 		s.add(period{region, from, until})
 	}

@@ -55,9 +55,9 @@ const (
 // Errors of writing to a drive.
 var (
 	// ErrFull means that the drive has no room for a whole part.
-	ErrFull = errors.New("no room on the stick")
+	ErrFull = errors.New("no room on the USB drive")
 	// ErrReadOnly means that the drive is write-protected, or belongs to another user.
-	ErrReadOnly = errors.New("the stick can't be written on")
+	ErrReadOnly = errors.New("the USB drive can't be written on")
 )
 
 // ErrNotDirectory means that the path given to OpenStick names a file.
@@ -72,7 +72,7 @@ func OpenStick(dir string) (*Stick, error) {
 		return os.OpenRoot(dir)
 	})
 	if err != nil {
-		return nil, fmt.Errorf("open the stick: %w", err)
+		return nil, fmt.Errorf("open the USB drive: %w", err)
 	}
 	return &Stick{root: root}, nil
 }
@@ -116,12 +116,12 @@ func (s *Stick) List() ([]Found, error) { return onDrive(s, s.list) }
 func (s *Stick) list(step drivefs.Step) (all []Found, err error) {
 	d, err := s.root.Open(".")
 	if err != nil {
-		return nil, fmt.Errorf("read the stick: %w", err)
+		return nil, fmt.Errorf("read the USB drive: %w", err)
 	}
 	defer func() { err = errors.Join(err, d.Close()) }()
 	entries, err := step.ReadDir(d, maxNames)
 	if err != nil {
-		return nil, fmt.Errorf("read the stick: %w", err)
+		return nil, fmt.Errorf("read the USB drive: %w", err)
 	}
 	looks := 0
 	for _, e := range entries {
@@ -254,7 +254,7 @@ func (s *Stick) trouble(err error) error {
 	case isReadOnly(err):
 		return fmt.Errorf("%w: %w", ErrReadOnly, err)
 	}
-	return fmt.Errorf("write on the stick: %w", err)
+	return fmt.Errorf("write on the USB drive: %w", err)
 }
 
 func ignoreGone(err error) error {

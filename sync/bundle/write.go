@@ -144,7 +144,7 @@ func (b *Bundles) writePart(s *Stick, to []crdt.Device, keys []*ecdh.PublicKey, 
 	out.Files, out.Bytes, out.Entries = append(out.Files, name), out.Bytes+int64(len(sealed)), out.Entries+w.Entries
 	out.Whole += w.Whole
 	if err := b.cfg.Exchange.Carry(to, w); err != nil {
-		return fmt.Errorf("note what the stick carries: %w", err)
+		return fmt.Errorf("note what the USB drive carries: %w", err)
 	}
 	return nil
 }

@@ -197,7 +197,7 @@ func readRun(word []byte, by crdt.Device) (*Run, error) {
 	}
 	d, ok := deviceOr(w.Device, by)
 	if !ok || w.From == 0 || w.From > maxNumber || len(w.Beats) == 0 || len(w.Beats) > MaxBeats || len(w.Signature) != ed25519.SignatureSize {
-		return nil, fmt.Errorf("%w: a run of %d beats", ErrWord, len(w.Beats))
+		return nil, fmt.Errorf("%w: a run of %d heartbeats", ErrWord, len(w.Beats))
 	}
 	r := &Run{Device: d, From: w.From, AgoMin: w.Ago}
 	before := written{}

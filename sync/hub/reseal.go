@@ -22,7 +22,7 @@ func Reseal(from, to string, open, seal Sealer, log *slog.Logger) (err error) {
 	}
 	defer func() {
 		if err != nil {
-			err = fmt.Errorf("hub: seal %s anew: %w", from, err)
+			err = fmt.Errorf("hub: seal %s again: %w", from, err)
 		}
 	}()
 	if err := makeDir(to); err != nil {

@@ -8,7 +8,7 @@ import (
 )
 
 // ErrCut is wrapped by the errors for anything refused because a device or an authority's key was revoked.
-var ErrCut = errors.New("it was cut off")
+var ErrCut = errors.New("it was revoked")
 
 // ObeyCuts sets the function that reports which devices the checkpoints have revoked. Those are never accepted as
 // peers. An authority's key is looked up by its [DeviceOf]. Once it is revoked, its certificates that are already

@@ -57,7 +57,7 @@ const (
 // Errors of this package, for errors.Is.
 var (
 	ErrFrameSize  = errors.New("frame too large")
-	ErrStalled    = errors.New("the line stands still")
+	ErrStalled    = errors.New("the connection has stalled")
 	ErrRefused    = errors.New("the other side refused or dropped the connection; does it hold this device's certificate?")
 	ErrNotAllowed = errors.New("no certificate for the peer's key")
 	ErrPortTaken  = errors.New("the port is taken: another program, or another copy of this one, listens there; stop it or choose another port")

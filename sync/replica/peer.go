@@ -16,7 +16,7 @@ var (
 	whyWaiting = reconcile.Text{VI: "Đang chờ máy kia gọi tới.", EN: "Waiting for the other machine to call."}
 	whyCalling = reconcile.Text{VI: "Đang gọi máy kia.", EN: "Calling the other machine."}
 	whyMissed  = reconcile.Text{VI: "Không gọi được máy kia; sẽ thử lại.", EN: "The other machine could not be reached; it will be called again."}
-	whyLost    = reconcile.Text{VI: "Đường nối đã đứt; sẽ nối lại.", EN: "The line was lost; it will be connected again."}
+	whyLost    = reconcile.Text{VI: "Đường truyền đã đứt; sẽ nối lại.", EN: "The connection was lost; it will be tried again."}
 	whyLocal   = reconcile.Text{VI: "Máy này chưa đọc hoặc lưu được dữ liệu; sẽ thử lại.", EN: "This machine can't read or store data just now; it will try again."}
 	whyRemote  = reconcile.Text{VI: "Máy kia từ chối: %s", EN: "The other machine refused: %s"}
 )

@@ -150,7 +150,7 @@ func (r *Replica) recallLine(p *peer) {
 		err = wire.Unmarshal(b, 64, &l)
 	}
 	if err != nil {
-		r.cfg.Logger.Info("the notes on a line can't be read and are dropped", "peer", p.Device, "error", err)
+		r.cfg.Logger.Info("the notes on a connection can't be read and are dropped", "peer", p.Device, "error", err)
 		return
 	}
 	p.mu.Lock()
@@ -177,6 +177,6 @@ func (r *Replica) keepLine(p *peer) {
 		err = r.cfg.Notes.PutNote(p.Device, noteLine, b)
 	}
 	if err != nil {
-		r.cfg.Logger.Info("the notes on a line can't be kept", "peer", p.Device, "error", err)
+		r.cfg.Logger.Info("the notes on a connection can't be kept", "peer", p.Device, "error", err)
 	}
 }

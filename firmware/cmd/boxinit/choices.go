@@ -44,7 +44,7 @@ func (b *box) admission() string {
 }
 
 func (b *box) enter() {
-	code := b.ask("Trên máy đã lập văn phòng: Cài đặt, Các máy, Thêm máy. Gõ mã hiện ở đó:", "On the office's first machine: Settings, Machines, Add a machine. Type its code:")
+	code := b.ask("Trên máy đã lập văn phòng: Cài đặt, Các máy, Thêm máy. Gõ mã hiện ở đó:", "On the office's main machine: Settings, Machines, Add a machine. Type its code:")
 	address := b.ask("Địa chỉ máy kia (bỏ trống cũng được):", "The other machine's address (may be empty):")
 	if code != "" && b.talk("", "new", "--join="+code, "--address="+address, "--machine=Hộp văn phòng") {
 		if isProtected() {
@@ -147,7 +147,7 @@ func foldersWith(name string) (folders []string) {
 func (b *box) updateFromStick() {
 	release := b.pick(foldersWith(update.ManifestFile))
 	if release == "" {
-		b.say("Hãy cắm USB có bản cập nhật của tỉnh, rồi chọn lại.", "Plug in the stick with the province's release, and choose again.")
+		b.say("Hãy cắm USB có bản cập nhật của tỉnh, rồi chọn lại.", "Plug in the USB drive with the province's release, and choose again.")
 	} else if b.isUp() && b.talk("", "update", "add", release) &&
 		b.agrees("Hộp sẽ tự cập nhật ngoài giờ làm việc. Cập nhật ngay?", "The box updates itself outside office hours. Update now?") {
 		b.talk("", "update", "now")
@@ -157,7 +157,7 @@ func (b *box) updateFromStick() {
 func (b *box) restore() {
 	from := b.pick(foldersWith("set.key"))
 	if from == "" {
-		b.say("Hãy cắm USB có bản sao lưu (FAT32 hoặc exFAT), rồi chọn lại.", "Plug in the stick with the backup (FAT32 or exFAT), and choose again.")
+		b.say("Hãy cắm USB có bản sao lưu (FAT32 hoặc exFAT), rồi chọn lại.", "Plug in the USB drive with the backup (FAT32 or exFAT), and choose again.")
 		return
 	}
 	if protected, _ := keyring.Exists(from); protected { // Otherwise the command says what is wrong with the drive.

@@ -27,7 +27,7 @@ func (b *box) install(stick table) error {
 	if err := b.installOn(target.Name); err != nil {
 		return err
 	}
-	b.say("Đã cài xong. Hãy rút USB ra: hộp sẽ tự khởi động lại.", "Installed. Take the stick out: the box will start again by itself.")
+	b.say("Đã cài xong. Hãy rút USB ra: hộp sẽ tự khởi động lại.", "Installed. Take the USB drive out: the box will start again by itself.")
 	for changed := b.devices.next(); slices.Contains(drives(), stick.name); changed = b.devices.next() {
 		<-changed
 	}
@@ -52,7 +52,7 @@ func (b *box) choose(stick string) disk.Target {
 		b.list(all)
 		answer := strings.Fields(strings.ToLower(b.ask(
 			"Chưa ghi gì cả. Muốn giữ nguyên máy này: rút USB ra và tắt máy.\nMuốn XÓA HẾT một ổ để cài Vùng Xa: gõ XOA và tên ổ, rồi Enter. (English: e)",
-			"Nothing has been written. To leave this machine as it is, take the stick out and turn it off.\nTo ERASE a whole disk and install Vùng Xa, type ERASE and the disk's name, then Enter.")))
+			"Nothing has been written. To leave this machine as it is, take the USB drive out and turn it off.\nTo ERASE a whole disk and install Vùng Xa, type ERASE and the disk's name, then Enter.")))
 		for _, t := range all {
 			if t.Bytes >= disk.MinBytes && (slices.Equal(answer, []string{"xoa", t.Name}) || slices.Equal(answer, []string{"erase", t.Name})) {
 				return t

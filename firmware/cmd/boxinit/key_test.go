@@ -72,7 +72,7 @@ func TestABoxWaitsForItsOwnKeyWithoutAlarmingTheWatchdog(t *testing.T) {
 		equal(t, "the command", keyed("run"), "[run]")
 		b.plugIn("USB1", "VXOTHER.KEY", key)
 		equal(t, "it waits with another box's drive", waits(), true)
-		equal(t, "the screen", b.shown(), "Plug in the stick with this box's key.")
+		equal(t, "the screen", b.shown(), "Plug in the USB drive with this box's key.")
 
 		b.plugIn("USB2", keyName(), key+"\r\n")
 		equal(t, "it waits with its own drive", waits(), false)

@@ -35,7 +35,7 @@ var (
 		{"2", "Mã đăng nhập", "Sign-in code", guarded((*box).signIn)},
 		{"3", "Kết nối với tỉnh", "Join the province", guarded((*box).joinProvince)},
 		{"4", "Bảo vệ hộp, hoặc đổi khóa", "Protect the box, or change its key", guarded((*box).protect)},
-		{"5", "Cập nhật từ USB", "Update from a stick", guarded((*box).updateFromStick)},
+		{"5", "Cập nhật từ USB", "Update from a USB drive", guarded((*box).updateFromStick)},
 		{"6", "Mở khóa", "Unlock", (*box).unlock},
 		{"7", "Tờ khôi phục của văn phòng", "The office's recovery sheet", guarded((*box).officeSheet)},
 	}

@@ -104,7 +104,7 @@ func (b *box) waitForKey(ctx context.Context) {
 		}
 		b.watchdog.rest()
 		if !told {
-			b.say("Hãy cắm USB giữ khóa của hộp này.", "Plug in the stick with this box's key.")
+			b.say("Hãy cắm USB giữ khóa của hộp này.", "Plug in the USB drive with this box's key.")
 		}
 		select {
 		case <-changed:

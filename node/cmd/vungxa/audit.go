@@ -13,7 +13,7 @@ import (
 
 type auditCmd struct {
 	Dir    string `required:"" type:"path" help:"The directory of the node; it may be running or not." vi:"Thư mục của nút; nút có thể đang chạy hoặc không."`
-	JSON   bool   `help:"Print one JSON object a line: each act, then what was found." vi:"In mỗi dòng một đối tượng JSON: từng việc, rồi kết quả kiểm."`
+	JSON   bool   `help:"Print one JSON object a line: each event, then what was found." vi:"In mỗi dòng một đối tượng JSON: từng việc, rồi kết quả kiểm."`
 	Access bool   `help:"List this machine's access log instead: sign-ins, records opened, searches, exports and refusals." vi:"In nhật ký truy cập của máy này: đăng nhập, mở hồ sơ, tìm, xuất dữ liệu và các lần bị từ chối."`
 	Days   int    `help:"With --access, list only the last so many days. The whole log is checked all the same." vi:"Dùng với --access: chỉ in chừng này ngày gần nhất. Cả nhật ký vẫn được kiểm."`
 	unlock
@@ -65,10 +65,10 @@ func (a auditCmd) Run(ctx context.Context, c *console) error {
 	}
 	if err != nil {
 		c.warn("Nhật ký đã bị sửa: %d việc bị đổi hoặc xóa, %d chỗ không khớp chuỗi niêm phong. Hãy báo tỉnh, và giữ nguyên máy này.",
-			"The log was tampered with: acts changed or deleted: %d; places that don't fit the sealed chain: %d. Tell the province, and leave this machine as it is.", done.Changed, len(done.Broken))
+			"The log was tampered with: events changed or deleted: %d; places that don't fit the sealed chain: %d. Tell the province, and leave this machine as it is.", done.Changed, len(done.Broken))
 		return err
 	}
-	c.say("%d việc, đúng như khi được ghi.", "%d acts, as they were written.", done.Acts)
+	c.say("%d việc, đúng như khi được ghi.", "%d events, as they were written.", done.Acts)
 	return nil
 }
 

@@ -39,7 +39,7 @@ func (b backupCmd) Run(ctx context.Context, c *console) error {
 	}
 	if same {
 		c.warn("Chú ý: %s nằm cùng ổ đĩa với dữ liệu (hoặc USB chưa được gắn vào đó). Ổ này hỏng hay mất thì mất cả hai; hãy có thêm bản sao lưu ở ổ khác.",
-			"Note: %s is on the node's own disk (or the stick is not mounted there). Both are lost with that disk; have backups on another one too.", b.To)
+			"Note: %s is on the node's own disk (or the USB drive is not mounted there). Both are lost with that disk; have backups on another one too.", b.To)
 	}
 	order := daemon.BackupOrder{To: b.To, Recipients: b.Recipient, Keep: b.Keep, Program: version}
 	if b.NewRecovery != "" {

@@ -81,7 +81,7 @@ type benchSync struct {
 	Dir     string   `default:"." type:"existingdir" help:"A temporary directory is made in it." vi:"Một thư mục tạm được tạo trong đó."`
 	Records int      `default:"10000" help:"Records of the first exchange." vi:"Số hồ sơ của lần đồng bộ đầu."`
 	Over    []string `placeholder:"NAME,..." help:"Only these carriers: bundle, libp2p, thin." vi:"Chỉ các cách truyền này: bundle, libp2p, thin."`
-	Lines   []string `placeholder:"NAME,..." help:"Only these lines: ruler, lan, 64kbit_300ms_5pct, 64kbit_1500ms_10pct, umts_drive." vi:"Chỉ các đường truyền này: ruler, lan, 64kbit_300ms_5pct, 64kbit_1500ms_10pct, umts_drive."`
+	Lines   []string `placeholder:"NAME,..." help:"Only these connections: ruler, lan, 64kbit_300ms_5pct, 64kbit_1500ms_10pct, umts_drive." vi:"Chỉ các đường truyền này: ruler, lan, 64kbit_300ms_5pct, 64kbit_1500ms_10pct, umts_drive."`
 	Up      string   `type:"existingfile" help:"For umts_drive, a mobile uplink recorded in a moving vehicle: in milliseconds (mahimahi), or in seconds and Mbit/s." vi:"Vết đo đường lên của chuyến xe: mili giây (mahimahi), hoặc giây và Mbit/s."`
 	Down    string   `type:"existingfile" help:"The same for the downlink." vi:"Như vậy, đường xuống."`
 	Seed    uint64   `default:"1" help:"Random seed of losses and records." vi:"Mầm ngẫu nhiên của mất gói và hồ sơ."`

@@ -17,9 +17,9 @@ import (
 )
 
 type bundleCmd struct {
-	Export  bundleExportCmd  `cmd:"" help:"Write what other devices lack onto a stick, encrypted to them." vi:"Ghi lên USB những gì máy khác còn thiếu, mã hóa cho riêng các máy đó."`
-	Import  bundleImportCmd  `cmd:"" help:"Receive what a stick brings for this node, and write the receipt to it." vi:"Nhận những gì USB mang tới cho nút này, và để biên nhận lại trên đó."`
-	Inspect bundleInspectCmd `cmd:"" help:"Say what lies on a stick; nothing is changed." vi:"Cho biết USB đang mang gì; không thay đổi gì."`
+	Export  bundleExportCmd  `cmd:"" help:"Write what other devices lack onto a USB drive, encrypted to them." vi:"Ghi lên USB những gì máy khác còn thiếu, mã hóa cho riêng các máy đó."`
+	Import  bundleImportCmd  `cmd:"" help:"Receive what a USB drive brings for this node, and write the receipt to it." vi:"Nhận những gì USB mang tới cho nút này, và để biên nhận lại trên đó."`
+	Inspect bundleInspectCmd `cmd:"" help:"Say what is on a USB drive; nothing is changed." vi:"Cho biết USB đang mang gì; không thay đổi gì."`
 }
 
 // carrying are the flags that all of them have.
@@ -30,10 +30,10 @@ type carrying struct {
 }
 
 type bundleExportCmd struct {
-	To       string   `required:"" type:"existingdir" help:"The stick: an existing directory." vi:"USB: một thư mục đã có."`
-	For      []string `placeholder:"DEVICE" help:"Names or ids of the devices that will read it; by default those that the page for sticks has marked." vi:"Tên hoặc mã các máy nhận; không có thì các máy mà trang Mang bằng USB đánh dấu sẵn."`
+	To       string   `required:"" type:"existingdir" help:"The USB drive: an existing directory." vi:"USB: một thư mục đã có."`
+	For      []string `placeholder:"DEVICE" help:"Names or ids of the devices that will read it; by default those that the page for USB drives has marked." vi:"Tên hoặc mã các máy nhận; không có thì các máy mà trang Mang bằng USB đánh dấu sẵn."`
 	Together bool     `help:"Write one bundle for all of them, with what all of them may read." vi:"Một tệp chung cho tất cả, gồm những gì máy nào cũng được đọc."`
-	GoOn     bool     `help:"Only what didn't fit on the last stick." vi:"Chỉ ghi phần mà USB trước không còn chỗ."`
+	GoOn     bool     `help:"Only what didn't fit on the last USB drive." vi:"Chỉ ghi phần mà USB trước không còn chỗ."`
 	Part     int      `placeholder:"BYTES" help:"Largest size of a file, in bytes." vi:"Mỗi tệp tối đa chừng này byte."`
 	carrying
 }
@@ -48,8 +48,8 @@ func (b bundleExportCmd) Run(ctx context.Context, c *console) error {
 }
 
 type bundleImportCmd struct {
-	From     string `required:"" type:"existingdir" help:"The stick." vi:"USB."`
-	NoAnswer bool   `help:"Write nothing to the stick: it is write-protected, or goes elsewhere." vi:"Không ghi gì lên USB: USB bị khóa ghi, hoặc còn đi nơi khác."`
+	From     string `required:"" type:"existingdir" help:"The USB drive." vi:"USB."`
+	NoAnswer bool   `help:"Write nothing to the USB drive: it is write-protected, or goes elsewhere." vi:"Không ghi gì lên USB: USB bị khóa ghi, hoặc còn đi nơi khác."`
 	carrying
 }
 
@@ -84,7 +84,7 @@ func (b bundleImportCmd) Run(ctx context.Context, c *console) error {
 }
 
 type bundleInspectCmd struct {
-	From string `required:"" type:"existingdir" help:"The stick." vi:"USB."`
+	From string `required:"" type:"existingdir" help:"The USB drive." vi:"USB."`
 	carrying
 }
 
@@ -106,7 +106,7 @@ func (b bundleInspectCmd) Run(ctx context.Context, c *console) error {
 		c.say("%s: câu trả lời cho một yêu cầu tham gia.", "%s: an answer to a request to join.", name)
 	}
 	if len(found.Files)+len(requests)+len(answers) == 0 {
-		c.say("USB không mang gì của chương trình này. Còn trống %s.", "The stick has no files from this program. %s are free.", c.bytes(uint64(found.Free)))
+		c.say("USB không mang gì của chương trình này. Còn trống %s.", "The USB drive has no files from this program. %s are free.", c.bytes(uint64(found.Free)))
 	}
 	c.stickFiles(found.Files)
 	return nil
@@ -166,7 +166,7 @@ func (c *console) stickWritten(w api.StickWritten, imported bool) {
 	switch {
 	case bad && imported && w.ReadOnly:
 		c.say("Gửi %s: chưa để lại được biên nhận vì USB bị khóa ghi; nó đi ở lần ghi USB sau, hoặc khi có đường truyền. Muốn ghi ngay thì gạt chốt khóa ghi rồi chạy lại lệnh này.",
-			"For %s: no receipt was written, because the stick is write-protected; it goes with the next stick, or over a line. To write it now, move the stick's switch and run this again.", w.Name)
+			"For %s: no receipt was written, because the USB drive is write-protected; it goes with the next USB drive, or over a connection. To write it now, move the USB drive's switch and run this again.", w.Name)
 	case len(w.Files) == 0 && (bad || w.More):
 	case len(w.Files) == 0:
 		c.say("Gửi %s: không có gì mới.", "For %s: nothing new.", w.Name)
@@ -180,7 +180,7 @@ func (c *console) stickWritten(w api.StickWritten, imported bool) {
 		c.say("    cùng %d tệp đính kèm", "    attachments: %d", w.Attachments)
 	}
 	if w.More && !bad {
-		c.say("Chưa đủ chỗ cho tất cả. Cắm USB khác rồi chạy lại với --go-on.", "Not everything fitted. Plug in another stick and run this again with --go-on.")
+		c.say("Chưa đủ chỗ cho tất cả. Cắm USB khác rồi chạy lại với --go-on.", "Not everything fitted. Plug in another USB drive and run this again with --go-on.")
 	}
 }
 
@@ -225,4 +225,4 @@ func notTaken(files []api.StickFile) error {
 }
 
 var errNothingOnDrive = node.Errorf(node.NotFound,
-	"USB không mang gì cho máy này.", "the stick has nothing for this device")
+	"USB không mang gì cho máy này.", "the USB drive has nothing for this device")

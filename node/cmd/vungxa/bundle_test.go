@@ -100,7 +100,7 @@ func TestInspectListsRequestsToJoinAndAnswers(t *testing.T) {
 	for name, want := range map[string]string{
 		"VXABCD.ASK": "VXABCD.ASK: a request to join.",
 		"vxabcd.ans": "vxabcd.ans: an answer to a request to join.",
-		"letter.txt": "The stick has no files from this program.",
+		"letter.txt": "The USB drive has no files from this program.",
 	} {
 		command := bundleInspectCmd{From: t.TempDir(), carrying: carrying{Dir: p.dir}}
 		p.output(os.WriteFile(filepath.Join(command.From, name), []byte("content"), 0o600))

@@ -28,7 +28,7 @@ type centreCmd struct {
 	Admission provinceAdmission `cmd:"" help:"Admit invited {communes} without a person, or stop that." vi:"Tự tiếp nhận các {xã} được mời, hoặc thôi."`
 	Web       provinceWeb       `cmd:"" help:"Set the name of the page behind a reverse proxy." vi:"Đặt tên miền của trang sau reverse proxy."`
 	Address   provinceAddress   `cmd:"" help:"Set the server's address, which is printed on invitations." vi:"Đặt địa chỉ của máy chủ, để in trên thư mời."`
-	Key       provinceKey       `cmd:"" help:"The centre's key: on this machine, a stick, or paper." vi:"Khóa của trung ương: ở máy này, trên USB, hay trên giấy."`
+	Key       provinceKey       `cmd:"" help:"The centre's key: on this machine, a USB drive, or paper." vi:"Khóa của trung ương: ở máy này, trên USB, hay trên giấy."`
 }
 
 type centreNew struct{ serverNew }
@@ -119,7 +119,7 @@ func (p provinceSend) Run(ctx context.Context, c *console) error {
 	if err != nil || p.JSON {
 		return firstOf(err, func() error { return json.NewEncoder(c.out).Encode(done) })
 	}
-	c.say("%d hồ sơ sẽ tới trung ương khi máy chủ chạy và có đường truyền.", "Records that go to the centre while the server runs and has a line: %d.", done.Sent)
+	c.say("%d hồ sơ sẽ tới trung ương khi máy chủ chạy và có đường truyền.", "Records that go to the centre while the server runs and has a connection: %d.", done.Sent)
 	return nil
 }
 

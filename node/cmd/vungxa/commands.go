@@ -19,11 +19,11 @@ type cli struct {
 	Connection connectionCmd `cmd:"" group:"office" help:"List the ways to the province, or enter a proxy or the server's new address." vi:"Xem các đường tới tỉnh, hoặc nhập proxy hay địa chỉ mới của máy chủ."`
 	Machines   machinesCmd   `cmd:"" group:"office" help:"List the machines that a node knows, with their states." vi:"Liệt kê các máy mà nút biết, cùng trạng thái của chúng."`
 	Officers   officersCmd   `cmd:"" group:"office" help:"List the officers, with their sign-in names and roles." vi:"Liệt kê cán bộ, cùng tên đăng nhập và vai trò."`
-	Bundle     bundleCmd     `cmd:"" group:"office" help:"Carry data on a USB stick where there is no line." vi:"Mang dữ liệu bằng USB nơi không có đường truyền."`
+	Bundle     bundleCmd     `cmd:"" group:"office" help:"Carry data on a USB drive where there is no connection." vi:"Mang dữ liệu bằng USB nơi không có đường truyền."`
 	Firewall   firewallCmd   `cmd:"" group:"office" help:"On Windows, as an administrator: let the office's other machines call this one." vi:"Trên Windows, với quyền quản trị: cho các máy khác của văn phòng gọi vào máy này."`
 	BoxMenu    boxMenuCmd    `cmd:"" group:"office" hidden:"" help:"Check a password for the menu of the box's image." vi:"Kiểm tra mật khẩu cho bảng chọn của hộp."`
 
-	Import importCmd  `cmd:"" group:"data" help:"Import an Excel or CSV file into a collection." vi:"Nhập một tệp Excel hoặc CSV vào một loại hồ sơ."`
+	Import importCmd  `cmd:"" group:"data" help:"Import an Excel or CSV file into a register." vi:"Nhập một tệp Excel hoặc CSV vào một sổ."`
 	Export exportsCmd `cmd:"" group:"data" help:"Write a list as an Excel or CSV file, or keep a database in step." vi:"Xuất một danh sách ra tệp Excel hoặc CSV, hoặc giữ một cơ sở dữ liệu luôn khớp."`
 	KPI    kpiCmd     `cmd:"" group:"data" name:"kpi" help:"Figures: list them, work them out, explain one, check definitions." vi:"Chỉ số: liệt kê, tính, giải thích, kiểm định nghĩa."`
 	Token  tokenCmd   `cmd:"" group:"data" help:"Tokens by which other programs use the HTTP interface." vi:"Mã truy cập để chương trình khác dùng giao diện HTTP."`
@@ -43,7 +43,7 @@ type cli struct {
 	Centre   centreCmd   `cmd:"" group:"province" help:"The centre's server: found it, invite provinces, certify them." vi:"Máy chủ trung ương: lập, mời và chứng nhận các tỉnh."`
 	Revoke   revokeCmd   `cmd:"" group:"province" help:"Revoke a lost machine, for good." vi:"Cắt một máy bị mất, vĩnh viễn."`
 	Update   updateCmd   `cmd:"" group:"province" help:"Signed updates: make a release, give it to a province, see what became of it." vi:"Cập nhật có chữ ký: tạo bản phát hành, đưa cho tỉnh, xem kết quả."`
-	Open     openCmd     `cmd:"" group:"province" help:"Open the page of another node, over the lines of the one that runs here." vi:"Mở trang của một nút khác, qua đường truyền của nút đang chạy ở đây."`
+	Open     openCmd     `cmd:"" group:"province" help:"Open the page of another node, over the connections of the one that runs here." vi:"Mở trang của một nút khác, qua đường truyền của nút đang chạy ở đây."`
 
 	Dump          dumpCmd          `cmd:"" group:"developer" help:"Write what a node has stored as lines of JSON. Not encrypted." vi:"Ghi những gì nút lưu ra các dòng JSON. Không mã hóa."`
 	AI            aiCmd            `cmd:"" group:"developer" name:"ai" help:"Suggest something for each line of standard input, as one JSON object a line." vi:"Gợi ý cho từng dòng của đầu vào chuẩn, mỗi dòng một đối tượng JSON."`

@@ -37,7 +37,7 @@ type demoCmd struct {
 	Communes int      `help:"Communes of the province, with the one that runs. The others have a past of up to 90 days. Used when the demo is first made." vi:"Số xã của tỉnh, kể cả xã đang chạy. Các xã khác có lịch sử đến 90 ngày. Dùng khi tạo lần đầu."`
 	Roadmap  bool     `help:"The other communes get a good release, a bad one and a phase, in waves. Used when the demo is first made; 60 communes unless --communes says otherwise." vi:"Các xã khác nhận một bản tốt, một bản lỗi và một bước mới, theo đợt. Dùng khi tạo lần đầu; 60 xã nếu không có --communes."`
 	Tour     bool     `help:"Show the whole program: twelve communes, their province, the centre and the citizens' page. Prints one link, to a page that chooses a role and offers a tour. Not with --apart, --communes or --roadmap." vi:"Cho xem toàn bộ chương trình: mười hai xã, tỉnh, trung ương và trang của người dân. In ra một liên kết tới trang chọn vai và tham quan. Không dùng cùng --apart, --communes hay --roadmap."`
-	Packs    []string `type:"existingdir" help:"Directories of further collections (YAML)." vi:"Các thư mục loại hồ sơ thêm (YAML)."`
+	Packs    []string `type:"existingdir" help:"Directories of further registers (YAML)." vi:"Các thư mục chứa sổ bổ sung (YAML)."`
 
 	tourPort net.Listener // nil without a tour
 }

@@ -16,7 +16,7 @@ import (
 
 type dumpCmd struct {
 	Dir        string `required:"" type:"path" help:"The node's directory; the node may be running or not." vi:"Thư mục của nút; nút có thể đang chạy hoặc không."`
-	Collection string `xor:"what" help:"The records of one collection, such as petitions; by default all." vi:"Hồ sơ của một loại, ví dụ petitions; không có thì tất cả."`
+	Collection string `xor:"what" help:"The records of one register, such as petitions; by default all." vi:"Hồ sơ của một loại, ví dụ petitions; không có thì tất cả."`
 	Log        bool   `xor:"what" help:"The entries of all logs instead of the records: who wrote what, when. Works even if the store can't be opened." vi:"Các mục nhật ký thay cho hồ sơ: ai ghi gì, lúc nào. Cả với kho không mở được."`
 	Out        string `type:"path" placeholder:"FILE" help:"A new file that only this user can read; by default standard output." vi:"Một tệp mới, chỉ người dùng này đọc được; không có thì in ra màn hình."`
 	unlock

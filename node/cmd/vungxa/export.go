@@ -18,7 +18,7 @@ import (
 
 type exportCmd struct {
 	Dir        string   `default:"./var/box" type:"path" help:"The node's directory; the node may be running or not." vi:"Thư mục của nút; nút có thể đang chạy hoặc không."`
-	Collection string   `required:"" help:"The collection, such as petitions." vi:"Loại hồ sơ, ví dụ petitions."`
+	Collection string   `required:"" help:"The register, such as petitions." vi:"Sổ, ví dụ petitions."`
 	Search     string   `placeholder:"WORDS" help:"Only records with these words." vi:"Chỉ các hồ sơ có những chữ này."`
 	Where      []string `sep:"none" placeholder:"FIELD=VALUE" help:"Only records with this value; also with >= and <=. May be repeated." vi:"Chỉ các hồ sơ có giá trị này; dùng được cả >= và <=. Có thể lặp lại."`
 	Open       bool     `help:"Only what isn't finished." vi:"Chỉ việc chưa xong."`

@@ -24,7 +24,7 @@ import (
 
 type importCmd struct {
 	Dir        string            `default:"./var/box" type:"path" help:"The node's directory; the node may be running or not." vi:"Thư mục của nút; nút có thể đang chạy hoặc không."`
-	Collection string            `required:"" help:"The collection that takes the rows, such as petitions." vi:"Loại hồ sơ nhận các dòng, ví dụ petitions."`
+	Collection string            `required:"" help:"The register that takes the rows, such as petitions." vi:"Sổ nhận các dòng, ví dụ petitions."`
 	Map        string            `type:"path" xor:"column,set,accents,word" help:"A mapping, a YAML file. Without one, columns are recognised by name and content." vi:"Bảng ánh xạ, một tệp YAML (xem node/imports/MAPPING.md). Không có thì tự nhận cột theo tên và nội dung."`
 	Column     map[string]string `xor:"column" mapsep:"none" placeholder:"COLUMN=FIELD" help:"The field of a column (its heading or letter); no field leaves it out. May be repeated." vi:"Trường của một cột (tên hoặc chữ cái của cột); không ghi trường thì bỏ cột. Có thể lặp lại."`
 	Set        map[string]string `xor:"set" mapsep:"none" placeholder:"FIELD=VALUE" help:"A value for all rows that have none. May be repeated." vi:"Giá trị cho mọi dòng còn thiếu. Có thể lặp lại."`
@@ -36,7 +36,7 @@ type importCmd struct {
 	Report     string            `type:"path" placeholder:"FILE" help:"Write every finding to a new .xlsx or .csv file. It has values, and is not encrypted." vi:"Ghi mọi lỗi và lưu ý ra một tệp .xlsx hoặc .csv mới. Tệp có dữ liệu và không được mã hóa."`
 	DryRun     bool              `help:"Say what would happen, and change nothing." vi:"Chỉ nói sẽ làm gì, không ghi gì."`
 	Overwrite  bool              `help:"Also apply rows of an export whose records have changed in the same cells since." vi:"Vẫn ghi cả những dòng của tệp đã xuất mà hồ sơ cũng đã được sửa ở cùng ô."`
-	Packs      []string          `type:"existingdir" help:"Directories of further collections (YAML), beside the program's own." vi:"Các thư mục loại hồ sơ thêm (YAML)."`
+	Packs      []string          `type:"existingdir" help:"Directories of further registers (YAML), beside the program's own." vi:"Các thư mục chứa sổ bổ sung (YAML)."`
 	unlock
 	File string `arg:"" type:"path" help:"The file: .xlsx, .xls, CSV or Unicode text." vi:"Tệp .xlsx, .xls, CSV hoặc Unicode Text."`
 }
@@ -224,7 +224,7 @@ func (r importCmd) runningTarget(ctx context.Context, opts daemon.Options, job *
 func (r importCmd) aim(job *imports.Job, pack *schema.Pack) error {
 	collection, ok := pack.Collection(r.Collection)
 	if !ok {
-		return node.Errorf(node.NotFound, "Không có loại hồ sơ %q.", "there is no collection %q", r.Collection)
+		return node.Errorf(node.NotFound, "Không có sổ %q.", "there is no register %q", r.Collection)
 	}
 	job.Collection, job.CodeLists, job.Now = collection, pack.CodeLists, time.Now().In(pack.Zone())
 	config, err := home.ReadConfig(r.Dir)

@@ -17,8 +17,8 @@ import (
 
 type joinCmd struct {
 	Code  string `arg:"" optional:"" help:"What stands on the province's letter: the address, a slash, the letters." vi:"Dòng mã trên thư mời của tỉnh: địa chỉ, dấu gạch chéo, các chữ."`
-	Stick string `type:"existingdir" help:"Where there is no line: a stick that takes the request to the province and brings the answer." vi:"Nơi không có mạng: USB mang yêu cầu lên tỉnh và mang câu trả lời về."`
-	Dir   string `required:"" type:"path" help:"The directory of the office's first machine, or of the province's server; it may be running or not." vi:"Thư mục của máy đầu tiên của văn phòng, hoặc của máy chủ tỉnh; nút có thể đang chạy hoặc không."`
+	Stick string `type:"existingdir" help:"Where there is no connection: a USB drive that takes the request to the province and brings the answer." vi:"Nơi không có mạng: USB mang yêu cầu lên tỉnh và mang câu trả lời về."`
+	Dir   string `required:"" type:"path" help:"The directory of the office's main machine, or of the province's server; it may be running or not." vi:"Thư mục của máy chính của văn phòng, hoặc của máy chủ tỉnh; nút có thể đang chạy hoặc không."`
 	Yes   bool   `help:"Join whichever province the code leads to, without a question: for scripts." vi:"Kết nối với tỉnh mà mã dẫn tới, không hỏi lại: dùng cho kịch bản."`
 	Proxy string `placeholder:"[USER@]HOST:PORT" help:"The HTTP proxy of this machine's network; remembered. With a user, the password is asked for." vi:"Proxy HTTP của mạng nơi đặt máy này; được nhớ lại. Có tên đăng nhập thì mật khẩu sẽ được hỏi."`
 	JSON  bool   `help:"Print one JSON object." vi:"In một đối tượng JSON."`
@@ -61,7 +61,7 @@ func (j joinCmd) Run(ctx context.Context, c *console) error {
 	}
 	if state.OnStick != "" {
 		c.say("Đã ghi yêu cầu vào USB. Hãy gửi USB đến tỉnh. Khi USB về, cắm lại ở đây và gõ: vungxa join --stick %s --dir %s",
-			"The request is on the stick. Send it to the province. When it is back, plug it in here and type: "+
+			"The request is on the USB drive. Send it to the province. When it is back, plug it in here and type: "+
 				"vungxa join --stick %s --dir %s", osfile.Quote(j.Stick), osfile.Quote(j.Dir))
 		return nil
 	}
@@ -80,7 +80,7 @@ func (j joinCmd) Run(ctx context.Context, c *console) error {
 		return nil
 	}
 	c.say("Văn phòng đã kết nối với %s. Những gì đã lưu được gửi lên khi nút chạy; nơi không có mạng thì mang bằng USB (vungxa bundle export).",
-		"The office has joined %s. What it has saved goes up while the node runs; where there is no line, a stick carries it (vungxa bundle export).", state.Province)
+		"The office has joined %s. What it has saved goes up while the node runs; where there is no connection, a USB drive carries it (vungxa bundle export).", state.Province)
 	return nil
 }
 

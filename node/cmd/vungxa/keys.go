@@ -202,7 +202,7 @@ func (k keysAdd) keyFile() (keyring.Secret, error) {
 	if daemon.Inside(k.Dir, k.NewKeyFile) {
 		return keyring.Secret{}, node.Errorf(node.Invalid,
 			"Tệp khóa nằm trong thư mục của nút thì không bảo vệ gì. Hãy chọn nơi khác, tốt nhất là một thiết bị tháo ra được.",
-			"a key file in the node's own directory protects nothing; choose another place, best on a stick that you can take out")
+			"a key file in the node's own directory protects nothing; choose another place, best on a USB drive that you can take out")
 	}
 	_, err := os.Stat(k.NewKeyFile)
 	if errors.Is(err, os.ErrNotExist) {

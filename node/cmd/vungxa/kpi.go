@@ -27,7 +27,7 @@ type kpiCmd struct {
 }
 
 type kpiCommon struct {
-	Packs []string `type:"existingdir" help:"Directories of further collections and figures (YAML). A running node uses its own." vi:"Các thư mục loại hồ sơ và chỉ số thêm (YAML). Nút đang chạy dùng thư mục của nó."`
+	Packs []string `type:"existingdir" help:"Directories of further registers and figures (YAML). A running node uses its own." vi:"Các thư mục chứa sổ và chỉ số bổ sung (YAML). Nút đang chạy dùng thư mục của nó."`
 	JSON  bool     `help:"One JSON object a line." vi:"Mỗi dòng một đối tượng JSON."`
 }
 

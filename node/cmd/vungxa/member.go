@@ -50,7 +50,7 @@ func (a atMember) status(ctx context.Context, c *console) (all api.ProvinceMembe
 // withKey are the flags of a change of members, which the province's key signs.
 type withKey struct {
 	atMember
-	Stick         string `type:"existingdir" help:"Where the key lies, if that is neither the directory nor a stick that is mounted as usual." vi:"Nơi có khóa, nếu không phải thư mục của tỉnh hay USB gắn ở nơi thường dùng."`
+	Stick         string `type:"existingdir" help:"Where the key lies, if that is neither the directory nor a USB drive that is mounted as usual." vi:"Nơi có khóa, nếu không phải thư mục của tỉnh hay USB gắn ở nơi thường dùng."`
 	PasswordStdin bool   `help:"Read the passphrase from standard input." vi:"Đọc câu mật khẩu từ đầu vào."`
 }
 
@@ -230,7 +230,7 @@ func (m memberRemove) Run(ctx context.Context, c *console) error {
 }
 
 type memberRecover struct {
-	Yes bool `help:"The members that don't answer are gone for good, and none of them is only cut off." vi:"Các máy chủ không trả lời đã mất hẳn, không phải chỉ đứt mạng."`
+	Yes bool `help:"The members that don't answer are gone for good, and none of them is merely disconnected." vi:"Các máy chủ không trả lời đã mất hẳn, không phải chỉ đứt mạng."`
 	withKey
 }
 

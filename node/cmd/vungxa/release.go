@@ -25,7 +25,7 @@ import (
 )
 
 type releaseKey struct {
-	Key           string `required:"" type:"path" placeholder:"FOLDER" help:"The folder of the release key; best on a stick." vi:"Thư mục của khóa phát hành; tốt nhất là trên USB."`
+	Key           string `required:"" type:"path" placeholder:"FOLDER" help:"The folder of the release key; best on a USB drive." vi:"Thư mục của khóa phát hành; tốt nhất là trên USB."`
 	PasswordStdin bool   `help:"Read the passphrase from standard input." vi:"Đọc câu mật khẩu từ đầu vào."`
 }
 
@@ -152,7 +152,7 @@ func (s updateSign) pack(c *console, pair string) (update.File, error) {
 		}
 		c.say("%s: chênh lệch %d byte", "%s: a delta of %d bytes", system, uint64(p.Size))
 		if p.Size > f.Size/10 {
-			c.warn("Tệp chênh lệch này lớn hơn một phần mười chương trình: đường truyền chậm sẽ mất nhiều thời gian.", "This delta is more than a tenth of the program: slow lines will take long.")
+			c.warn("Tệp chênh lệch này lớn hơn một phần mười chương trình: đường truyền chậm sẽ mất nhiều thời gian.", "This delta is more than a tenth of the program: slow connections will take long.")
 		}
 	}
 	return f, nil

@@ -42,17 +42,17 @@ func (r revokeCmd) Run(ctx context.Context, c *console) error {
 		return json.NewEncoder(c.out).Encode(done)
 	}
 	c.say(
-		"Đã cắt %s, %s. Máy chủ này từ chối nó từ bây giờ; các máy khác của {văn phòng} nghe tin ở lần kết nối hoặc "+
+		"Đã cắt %s, %s. Máy chủ này từ chối nó từ bây giờ; các máy khác của {văn phòng} nghe tin ở lần đồng bộ hoặc "+
 			"USB tới.",
 		"Revoked %s, %s. This server refuses it from now on; the {office}'s other machines hear of it by the next "+
-			"line or stick.", done.Machine, done.Office)
+			"connection or USB drive.", done.Machine, done.Office)
 	if done.OfficeKey {
 		c.warn(
 			"Máy đó giữ khóa của {văn phòng}, nên khóa ấy cũng không chứng nhận thêm máy nào nữa. Nếu chưa có máy "+
-				"thay thế, hãy gửi {văn phòng} một thư mời mới (vungxa {province} invite) để lập máy đầu tiên mới.",
+				"thay thế, hãy gửi {văn phòng} một thư mời mới (vungxa {province} invite) để lập máy chính mới.",
 			"That machine held the {office}'s key, which certifies no further machines either. Unless it has been "+
 				"replaced already, send the {office} a new invitation (vungxa {province} invite), to found a new "+
-				"first machine.")
+				"main machine.")
 	}
 	return nil
 }

@@ -25,7 +25,7 @@ type runCmd struct {
 	Dir      string   `required:"" type:"path" help:"The node's directory." vi:"Thư mục của nút."`
 	Listen   string   `placeholder:"ADDRESS" help:"Loopback address of the page, in place of the one in node.json. An office that is founded here keeps it; else it takes the first free port from 8700 on." vi:"Địa chỉ loopback của trang, thay cho địa chỉ trong node.json. Văn phòng lập ở đây sẽ giữ địa chỉ này; nếu không ghi thì lấy cổng trống đầu tiên từ 8700."`
 	JSON     bool     `help:"Print one JSON object when ready; before it, where there is no office yet, one with the link that founds it." vi:"In một đối tượng JSON khi sẵn sàng; trước đó, nếu chưa có văn phòng, một đối tượng có liên kết để lập văn phòng."`
-	Packs    []string `type:"existingdir" help:"Directories of further collections (YAML)." vi:"Các thư mục loại hồ sơ thêm (YAML)."`
+	Packs    []string `type:"existingdir" help:"Directories of further registers (YAML)." vi:"Các thư mục chứa sổ bổ sung (YAML)."`
 	Network  string   `placeholder:"ADDRESS" help:"This machine's address on the office's network, where it has several; used when it first opens a port for the office's other machines." vi:"Địa chỉ của máy này trên mạng văn phòng, nếu có nhiều; dùng khi lần đầu mở cổng cho các máy khác của văn phòng."`
 	UntilEOF bool     `hidden:"" help:"End when standard input does: with the process that holds its other end." vi:"Dừng khi đầu vào đóng: cùng với tiến trình giữ đầu kia của nó."`
 	Ask      bool     `hidden:"" help:"Where the store wants its password, print {\"ask\": \"password\"} and read it from standard input." vi:"Khi kho cần mật khẩu: in {\"ask\": \"password\"} rồi đọc từ đầu vào."`

@@ -14,7 +14,7 @@ import (
 
 type provinceAdmission struct {
 	State string `arg:"" enum:"on,off" help:"on makes a new admission key, and off revokes it." vi:"on tạo khóa tiếp nhận mới, off thu hồi nó."`
-	Stick string `type:"existingdir" help:"Where the key lies, if that is neither the directory nor a stick that is mounted as usual." vi:"Nơi có khóa, nếu không phải thư mục của {tỉnh} hay USB gắn ở nơi thường dùng."`
+	Stick string `type:"existingdir" help:"Where the key lies, if that is neither the directory nor a USB drive that is mounted as usual." vi:"Nơi có khóa, nếu không phải thư mục của {tỉnh} hay USB gắn ở nơi thường dùng."`
 	atProvince
 }
 

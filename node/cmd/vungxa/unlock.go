@@ -21,7 +21,7 @@ import (
 
 // unlock are the flags by which a command opens a node's key file.
 type unlock struct {
-	KeyFile       string `type:"path" placeholder:"FILE" help:"The key file that opens the store, on a token or a stick." vi:"Tệp khóa mở kho, trên thiết bị giữ khóa hoặc USB."`
+	KeyFile       string `type:"path" placeholder:"FILE" help:"The key file that opens the store, on a token or a USB drive." vi:"Tệp khóa mở kho, trên thiết bị giữ khóa hoặc USB."`
 	KeyEnv        string `placeholder:"NAME" default:"VUNGXA_KEY" help:"The variable that holds the key; where it is not set, the systemd credential vungxa-key." vi:"Biến môi trường giữ khóa; không có thì systemd credential vungxa-key."`
 	PasswordStdin bool   `help:"Read passwords from standard input, one a line, in the order in which they are asked for." vi:"Đọc mật khẩu từ đầu vào, mỗi dòng một mật khẩu, theo thứ tự được hỏi."`
 

@@ -56,7 +56,7 @@ func (a atRunning) order(ctx context.Context, c *console, o daemon.UpdateOrder, 
 
 type updateTrust struct {
 	Keys          []string `arg:"" help:"Public keys, as vungxa update key prints them. Keys that aren't named are trusted no longer." vi:"Các khóa công khai, như lệnh vungxa update key in ra. Khóa không được nêu thì không còn được tin."`
-	Stick         string   `type:"existingdir" help:"Where the province's key lies, if that is neither the directory nor a stick that is mounted as usual." vi:"Nơi có khóa của tỉnh, nếu không phải thư mục của tỉnh hay USB gắn ở nơi thường dùng."`
+	Stick         string   `type:"existingdir" help:"Where the province's key lies, if that is neither the directory nor a USB drive that is mounted as usual." vi:"Nơi có khóa của tỉnh, nếu không phải thư mục của tỉnh hay USB gắn ở nơi thường dùng."`
 	PasswordStdin bool     `help:"Read the passphrase from standard input." vi:"Đọc câu mật khẩu từ đầu vào."`
 	atRunning
 }
@@ -124,7 +124,7 @@ func (t toCommunes) order(ctx context.Context, c *console, o daemon.UpdateOrder)
 
 type updateOffer struct {
 	toCommunes
-	Now bool `help:"Also in office hours, and over metered lines." vi:"Kể cả trong giờ làm việc, và qua đường truyền tính theo dung lượng."`
+	Now bool `help:"Also in office hours, and over metered connections." vi:"Kể cả trong giờ làm việc, và qua đường truyền tính theo dung lượng."`
 }
 
 // Run offers a version.

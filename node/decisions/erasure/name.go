@@ -18,7 +18,7 @@ func NameAll(tx *store.Tx, er *Order, name ledger.RecordName, asked func(field u
 	damaged, err := nameReadable(tx, er, name, asked)
 	if err == nil && damaged {
 		err = node.Errorf(node.Unavailable,
-			"Có mục nhật ký của hồ sơ này không đọc được nên lệnh xoá sẽ thiếu. Hãy đồng bộ hoặc chạy `vungxa repair` rồi ra lệnh lại.",
+			"Có mục nhật ký của hồ sơ này không đọc được nên lệnh xóa sẽ thiếu. Hãy đồng bộ hoặc chạy `vungxa repair` rồi ra lệnh lại.",
 			"an entry that wrote this record can't be read, so an order to erase would be incomplete; sync, or run `vungxa repair`, and order it again")
 	}
 	return err
@@ -139,7 +139,7 @@ func Widen(s *store.Store, under decisions.Authorities, er Order) (Order, error)
 	})
 	if err == nil && len(missing) > 0 {
 		err = node.Errorf(node.Unavailable,
-			"Lệnh xoá có mục của nhật ký %v chưa về tới máy này. Hãy đồng bộ rồi ra lệnh lại, kẻo nội dung đã bỏ hiện lại.",
+			"Lệnh xóa có mục của nhật ký %v chưa về tới máy này. Hãy đồng bộ rồi ra lệnh lại, kẻo nội dung đã bỏ hiện lại.",
 			"the order would erase what replaced something in log %v that hasn't reached this device yet, and that would be shown again; sync, then order it again", missing[0].Log)
 	}
 	return er, err

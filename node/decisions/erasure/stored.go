@@ -47,7 +47,7 @@ func Each(s *store.Store, f func(er Order, state byte)) error {
 		return tx.Locals(Kind, func(name string, b []byte) error {
 			er, err := decodeErasure(b[min(1, len(b)):])
 			if err != nil {
-				return node.Errorf(node.Damaged, "Lệnh xoá dữ liệu %s đã lưu bị hỏng: %w", "the stored order to erase %s is damaged: %w", name, err)
+				return node.Errorf(node.Damaged, "Lệnh xóa dữ liệu %s đã lưu bị hỏng: %w", "the stored order to erase %s is damaged: %w", name, err)
 			}
 			f(er, b[0])
 			return nil

@@ -133,7 +133,7 @@ collections:
 
     # The columns follow one province's software of 2025. Those of TT 13/2026/TT-BTP were not found.
     printed:
-      title: {vi: Sổ theo dõi hồ sơ, en: Tracking book of dossiers}
+      title: {vi: Sổ theo dõi hồ sơ, en: Tracking register of dossiers}
       paper_only: true
       columns:
         - {serial: true, label: {vi: STT, en: "No."}}

@@ -52,7 +52,7 @@ collections:
     columns: [Viec, VeGi, NguoiLam, Noi, LyDo]
     sort: {field: VeGi}
     fields:
-      - {id: 1, name: Viec, label: {vi: Việc, en: Act}, type: code, list: ViecQuanTri, required: true}
+      - {id: 1, name: Viec, label: {vi: Việc, en: Event}, type: code, list: ViecQuanTri, required: true}
       - {id: 2, name: VeGi, label: {vi: Về, en: About}, type: text, max: 300, sortable: true}
       - {id: 3, name: NguoiLam, label: {vi: Người làm, en: By}, type: text, max: 100, person: true}
       - {id: 4, name: LyDo, label: {vi: Lý do, en: Reason}, type: text, max: 300}

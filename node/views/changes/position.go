@@ -30,7 +30,7 @@ func parse(text string) (p position, err error) {
 	b, err := base64.RawURLEncoding.DecodeString(text)
 	if err != nil || wire.Unmarshal(b, 256, &p) != nil || p.Done > p.Seen {
 		return p, node.Errorf(node.Invalid, "Vị trí không đọc được. Hãy gửi nguyên vị trí của câu trả lời trước, hoặc để trống để bắt đầu lại.",
-			"the position can't be read; send that of the last answer as it was, or none to begin anew")
+			"the position can't be read; send that of the last answer as it was, or none to start again")
 	}
 	return p, nil
 }

@@ -88,7 +88,7 @@ func (f *Found) add(collection string, ids []crdt.RecordID) {
 func (x *Index) Find(tx *store.Tx, q Query, nowMS int64) (found Found, err error) {
 	c, ok := x.cfg.Pack.Collection(q.Collection)
 	if !ok {
-		return found, node.Errorf(node.NotFound, "Không có loại hồ sơ %q.", "there is no collection %q", q.Collection)
+		return found, node.Errorf(node.NotFound, "Không có sổ %q.", "there is no register %q", q.Collection)
 	}
 	if !q.Viewer.MayOpen(c) {
 		return found, nil
@@ -154,7 +154,7 @@ func (s *search) current(prefix []byte) error {
 	}
 	stopped := s.index.cfg.Stopped()
 	if stopped != nil && node.CodeOf(stopped) != node.ReadOnly {
-		return fmt.Errorf("the index can't be made anew: %w", stopped)
+		return fmt.Errorf("the index can't be rebuilt: %w", stopped)
 	}
 	if stopped != nil { // a full disk: report it as unavailable, not as a refused write
 		return node.Errorf(node.Unavailable,

@@ -47,7 +47,7 @@ func (x *Index) Work(tx *store.Tx, w Work) (out Found, err error) {
 	for _, id := range w.Collections {
 		c, ok := x.cfg.Pack.Collection(id)
 		if !ok || c.KPI == nil {
-			return out, node.Errorf(node.NotFound, "Loại hồ sơ %q không có hạn.", "the collection %q has no due dates", id)
+			return out, node.Errorf(node.NotFound, "Sổ %q không có hạn.", "the register %q has no due dates", id)
 		}
 		s, err := x.search(tx, c)
 		if err != nil {

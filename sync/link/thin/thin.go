@@ -68,11 +68,11 @@ const DefaultStall = 120 * time.Second
 // Errors of this package, for errors.Is.
 var (
 	ErrFrameSize = errors.New("a frame that is empty or too large")
-	ErrStalled   = errors.New("the line stands still")
+	ErrStalled   = errors.New("the connection has stalled")
 	ErrNoAnswer  = errors.New("no answer; is the other machine on, does its address hold, and does it hold this device's certificate?")
 	ErrReset     = errors.New("the other side gave the connection up")
 	ErrBusy      = errors.New("too many connections")
-	ErrNoKey     = errors.New("the device's certificate has no key for the thin link; certify it anew")
+	ErrNoKey     = errors.New("the device's certificate has no key for the thin link; certify it again")
 	ErrNotOurs   = errors.New("no certificate for the peer's key")
 )
 

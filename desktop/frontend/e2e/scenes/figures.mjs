@@ -132,7 +132,7 @@ export const scenes = [
       await picture(province.page, 'province')
       await province.page.getByRole('link', { name: 'xem chi tiết' }).click()
       await issue(province.page, ofProvince)
-      await province.page.getByText('sẽ tới ở lần liên lạc sau').first().waitFor()
+      await province.page.getByText('sẽ tới ở lần đồng bộ tới').first().waitFor()
       for (const office of [box, laptop]) await as.setLines(office, 'restore')
 
       const { page } = chairman

@@ -47,7 +47,7 @@ func (c Collection) Name() string { return c.name }
 func (c Collection) Check(pack *schema.Pack) error {
 	inPack, ok := pack.Collection(c.name)
 	if !ok {
-		return fmt.Errorf("the pack has no collection %q", c.name)
+		return fmt.Errorf("the pack has no register %q", c.name)
 	}
 	var errs []error
 	if inPack.KeptBy != c.keeper {
@@ -115,7 +115,7 @@ func (c Collection) Update(id crdt.RecordID, values ...Value) engine.Change {
 func (c Collection) Parse(pack *schema.Pack, values ...Value) ([]Value, error) {
 	inPack, ok := pack.Collection(c.name)
 	if !ok {
-		return nil, fmt.Errorf("the pack has no collection %q", c.name)
+		return nil, fmt.Errorf("the pack has no register %q", c.name)
 	}
 	parsed := make([]Value, len(values))
 	for i, v := range values {

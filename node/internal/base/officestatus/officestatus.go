@@ -188,7 +188,7 @@ type Silence struct {
 	Name     string                `json:"name" doc:"Of the feeder or connection, or the notice's id."`
 	Sure     string                `json:"sure" enum:"sure,likely,possible"`
 	Over     bool                  `json:"over" doc:"The cause seems to have ended, but these offices haven't been due since."`
-	FirstMS  int64                 `json:"first_ms" doc:"The earliest of their last sync sessions."`
+	FirstMS  int64                 `json:"first_ms" doc:"The earliest of their last contacts."`
 	LastMS   int64                 `json:"last_ms" doc:"The latest."`
 	Communes jsontype.List[string] `json:"communes"`
 }

@@ -19,8 +19,8 @@ import (
 const pieceBytes = 42_000
 
 // ErrIncomplete says that some of a file's pieces are missing.
-var ErrIncomplete = node.Errorf(node.Unavailable, "Biểu mẫu chưa về đủ; phần còn lại tới ở lần kết nối sau.",
-	"the template hasn't arrived whole; the rest comes with the next contact")
+var ErrIncomplete = node.Errorf(node.Unavailable, "Biểu mẫu chưa về đủ; phần còn lại tới ở lần đồng bộ tới.",
+	"the template hasn't arrived whole; the rest comes with the next sync")
 
 // Files is a collection that holds small files, such as templates, in pieces. Unlike attachments, they travel with the
 // records, by every kind of connection. Pieces are named by their file's [Digest], so each file travels only once.

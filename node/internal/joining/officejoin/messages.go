@@ -22,7 +22,7 @@ var errWordsDiffer = node.Errorf(node.Forbidden,
 	"Bốn từ không giống nhau: có thể có máy lạ chen vào giữa. Mã này đã bị hủy. Hãy lấy mã mới và thử lại; "+
 		"nếu vẫn khác, hãy thêm máy bằng USB.",
 	"the four words differ: a strange machine may stand between the two. The code is void. "+
-		"Get a new one and try again; if they still differ, add the machine by stick")
+		"Get a new one and try again; if they still differ, add the machine by USB drive")
 
 // Errors that are shown on the inviter.
 var (
@@ -44,13 +44,13 @@ var (
 		"this machine was revoked as lost, and can't come back; remove its directory, and add it as a new one")
 	errWrongDriveCode = node.Errorf(node.Invalid,
 		"Mã không khớp với tệp trên USB. Hãy xem lại 12 chữ và số trên máy mới và gõ lại.",
-		"the code doesn't fit the file on the stick; look at the 12 letters and digits on the new machine "+
+		"the code doesn't fit the file on the USB drive; look at the 12 letters and digits on the new machine "+
 			"and type them again")
 	errNoRequest = node.Errorf(node.NotFound,
 		"Không thấy USB nào có tệp của máy mới. Trên máy mới, hãy cắm USB và bấm “Dùng USB” trước, "+
 			"rồi mang USB đó sang đây.",
-		"no stick has the new machine's file; on the new machine plug a stick in and press “Use a stick” first, "+
-			"then bring it here")
+		"no USB drive has the new machine's file; on the new machine plug in a USB drive and press "+
+			"“Use a USB drive” first, then bring it here")
 )
 
 // Errors that are shown on the newcomer.
@@ -65,10 +65,10 @@ var (
 			"and type the address that stands under the code there as well")
 	errKeepsBreaking = node.Errorf(node.Unavailable,
 		"Đường truyền tới máy kia cứ bị ngắt. Hãy xem dây mạng hoặc Wi-Fi rồi thử lại với cùng mã đó.",
-		"the line to the other machine keeps breaking; look at the cable or the Wi-Fi, "+
+		"the connection to the other machine keeps breaking; look at the cable or the Wi-Fi, "+
 			"and try again with the same code")
 	errNotDrive = node.Errorf(node.Invalid, "Đó không phải là USB. Hãy chọn USB đã cắm.",
-		"that isn't a stick; choose one that is plugged in")
+		"that isn't a USB drive; choose one that is plugged in")
 )
 
 func errClocksDiffer(ours, theirs time.Time) error {
@@ -83,7 +83,7 @@ func errClocksDiffer(ours, theirs time.Time) error {
 func errDamagedAnswer(err error) error {
 	return node.Errorf(node.Damaged,
 		"Tệp trả lời trên USB hỏng hoặc bị sửa (%w). Hãy làm lại từ đầu trên máy của văn phòng.",
-		"the answer on the stick is damaged, or was changed (%w); do it again at the office's machine", err)
+		"the answer on the USB drive is damaged, or was changed (%w); do it again at the office's machine", err)
 }
 
 // refusals explain the inviter's codes of refusal.
@@ -149,5 +149,5 @@ func explain(err error) error {
 	}
 	return node.Errorf(node.Unavailable,
 		"Đường truyền tới máy kia bị ngắt giữa chừng. Hãy thử lại với cùng mã đó. (%w)",
-		"the line to the other machine broke; try again with the same code (%w)", err)
+		"the connection to the other machine broke; try again with the same code (%w)", err)
 }

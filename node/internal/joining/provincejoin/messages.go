@@ -20,10 +20,10 @@ var (
 		"Sổ của tổ chức này ở lại trên các máy của nó; chỉ văn phòng xã mới kết nối với tỉnh.",
 		"this organisation's registers stay on its own machines; only offices of communes join a province")
 	errNoOfficeKey = node.Errorf(node.Forbidden,
-		"Khóa của văn phòng không ở máy này. Hãy gõ mã trên máy đầu tiên của văn phòng. Nếu máy đó đã mất, "+
+		"Khóa của văn phòng không ở máy này. Hãy gõ mã trên máy chính của văn phòng. Nếu máy đó đã mất, "+
 			"hãy xin tỉnh một thư mời mới, lập văn phòng trên một máy mới (vungxa new), rồi gõ mã ở đó: "+
 			"hồ sơ tự về từ tỉnh.",
-		"the office's key isn't on this machine; type the code on the office's first machine. If that is lost, "+
+		"the office's key isn't on this machine; type the code on the office's main machine. If that is lost, "+
 			"ask the province for a new invitation, found the office on a new machine (vungxa new) and type the "+
 			"code there: the records come back from the province")
 )
@@ -87,7 +87,7 @@ func errNoOffer(province string) error {
 
 var textAwaitingDrive = node.Text{
 	VI: "Yêu cầu đang ở trên USB. Khi USB từ tỉnh về, hãy cắm vào đây và bấm nút.",
-	EN: "The request is on the stick. When it is back from the province, plug it in here and press the button.",
+	EN: "The request is on the USB drive. When it is back from the province, plug it in here and press the button.",
 }
 
 func textAwaitingKey(l level.Level) node.Text {
@@ -100,7 +100,7 @@ func textAwaitingKey(l level.Level) node.Text {
 
 func textUnreachable(l level.Level, address string, cause error) node.Text {
 	text := l.Textf("Chưa gọi được máy chủ của {tỉnh} ở %s. Máy này tự gọi lại; hoặc dùng USB.",
-		"The {province}'s server at %s can't be reached yet. This machine calls again by itself; or use a stick.",
+		"The {province}'s server at %s can't be reached yet. This machine calls again by itself; or use a USB drive.",
 		address)
 	if why, known := ways.Explain(cause); known {
 		text = node.Text{VI: text.VI + " " + why.VI, EN: text.EN + " " + why.EN}

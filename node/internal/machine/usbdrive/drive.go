@@ -36,9 +36,9 @@ func Open(dataDir, path string) (*bundle.Stick, error) {
 var (
 	errRelativePath = node.Errorf(node.Invalid,
 		"Hãy viết đường dẫn đầy đủ của USB, chẳng hạn /media/ten/USB hay E:\\.",
-		"write the whole path of the stick, such as /media/name/STICK or E:\\")
+		"write the whole path of the USB drive, such as /media/name/USB or E:\\")
 	errDataDirectory = node.Errorf(node.Invalid,
-		"Đó là thư mục dữ liệu của máy này, không phải USB.", "that is this node's own directory, not a stick")
+		"Đó là thư mục dữ liệu của máy này, không phải USB.", "that is this node's own directory, not a USB drive")
 )
 
 // Inside reports whether a path is a directory or lies below it, after following symbolic links.

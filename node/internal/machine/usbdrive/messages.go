@@ -24,8 +24,8 @@ var OwnDisk = node.Text{
 	VI: "Chú ý: đường dẫn này nằm cùng ổ đĩa với dữ liệu (hoặc USB chưa được gắn vào đó). " +
 		"Những gì ghi ở đó vẫn còn trên " +
 		"máy này: hãy chọn đúng USB, hoặc tự chép các tệp đi.",
-	EN: "Note: this path is on the node's own disk (or the stick is not mounted there). What is written there is " +
-		"still on this machine: choose the stick, or copy the files from there yourself.",
+	EN: "Note: this path is on the node's own disk (or the USB drive is not mounted there). What is written there is " +
+		"still on this machine: choose the USB drive, or copy the files from there yourself.",
 }
 
 // Explain turns a drive's error into one that tells the user what to do. The system's error stays in the chain, for
@@ -65,18 +65,18 @@ var explanations = []struct {
 	}},
 	{isOneOf(bundle.ErrFull), node.TooLarge, node.Text{
 		VI: "USB hết chỗ, chưa ghi được gì. Hãy xóa bớt tệp khác trên đó, hoặc dùng USB lớn hơn.",
-		EN: "The stick is full, and nothing was written. Remove other files from it, or use a larger one.",
+		EN: "The USB drive is full, and nothing was written. Remove other files from it, or use a larger one.",
 	}},
 	{isOneOf(bundle.ErrReadOnly), node.Forbidden, node.Text{
 		VI: "Không ghi được lên USB: nó bị khóa ghi, hoặc thuộc người dùng khác. Hãy gạt chốt khóa ghi trên USB, " +
 			"hoặc dùng USB khác, rồi làm lại. Những gì USB mang tới thì vẫn nhận được.",
-		EN: "The stick can't be written to: it is write-protected, or belongs to another user. Move its switch or " +
-			"use another stick, and try again. What it brings can still be received.",
+		EN: "The USB drive can't be written to: it is write-protected, or belongs to another user. " +
+			"Move its switch or use another USB drive, and try again. What it brings can still be received.",
 	}},
 	{isOneOf(bundle.ErrNoKey), node.Invalid, node.Text{
 		VI: "Chứng thư của máy này hoặc máy kia được cấp trước khi có cách mang bằng USB. Hãy đề nghị tỉnh cấp lại " +
 			"chứng thư.",
-		EN: "The certificate of this device or of the other is too old for sticks. Have it issued again.",
+		EN: "The certificate of this device or of the other is too old for USB drives. Have it issued again.",
 	}},
 	{isOutOfScope, node.Forbidden, node.Text{
 		VI: "Máy kia không có quyền đọc dữ liệu của máy này.",
@@ -85,22 +85,22 @@ var explanations = []struct {
 	{isOneOf(bundle.ErrNotDirectory), node.Invalid, node.Text{
 		VI: "Đường dẫn đó là một tệp, không phải thư mục. Hãy viết đường dẫn tới thư mục gốc của USB, chẳng hạn " +
 			"/media/ten/USB hay E:\\.",
-		EN: "That path is a file, not a directory. Write the path of the stick's root, such as /media/name/STICK or " +
-			"E:\\.",
+		EN: "That path is a file, not a directory. Write the path of the USB drive's root, such as " +
+			"/media/name/USB or E:\\.",
 	}},
 	{isOneOf(fs.ErrNotExist, syscall.ENOTDIR), node.NotFound, node.Text{
 		VI: "Không thấy USB ở đường dẫn đó. Hãy cắm lại và chọn lại.",
-		EN: "There is no stick at that path. Plug it in again and choose again.",
+		EN: "There is no USB drive at that path. Plug it in again and choose again.",
 	}},
 	{isOneOf(fs.ErrPermission), node.Forbidden, node.Text{
 		VI: "Không đọc được USB: nó thuộc người dùng khác của máy tính này. Hãy rút ra và cắm lại với tài khoản đang " +
 			"dùng, hoặc dùng USB khác.",
-		EN: "The stick can't be read: it belongs to another user of this computer. Pull it out and plug it in again " +
-			"as the user who is signed in, or use another.",
+		EN: "The USB drive can't be read: it belongs to another user of this computer. Pull it out and " +
+			"plug it in again as the user who is signed in, or use another.",
 	}},
 	{isOneOf(syscall.EIO), node.Damaged, node.Text{
 		VI: "USB báo lỗi khi đọc hoặc ghi; có lẽ đã bị rút ra hoặc hỏng. Hãy cắm lại hoặc dùng USB khác.",
-		EN: "The stick gives errors; perhaps it was pulled out, or is broken. Plug it in again or use another.",
+		EN: "The USB drive gives errors; perhaps it was pulled out, or is broken. Plug it in again or use another.",
 	}},
 }
 
@@ -179,7 +179,7 @@ var stateTexts = map[bundle.State]node.Text{
 	bundle.Ours:    {VI: "Do máy này ghi, chưa có biên nhận.", EN: "Written by this device; on its way."},
 	bundle.Arrived: {
 		VI: "Do máy này ghi; không cần mang đi nữa, nên đã xóa khỏi USB.",
-		EN: "Written by this device; it no longer has to be carried, so it was removed from the stick.",
+		EN: "Written by this device; it no longer has to be carried, so it was removed from the USB drive.",
 	},
 	bundle.Foreign: {
 		VI: "Gửi cho máy khác, hoặc bị hỏng; máy này không đọc được và để nguyên.",
@@ -187,7 +187,7 @@ var stateTexts = map[bundle.State]node.Text{
 	},
 	bundle.Partial: {
 		VI: "Ghi dở: USB bị rút khi đang ghi. Bỏ qua; nơi gửi sẽ ghi lại.",
-		EN: "Half written, because the stick was pulled out. Skipped; its sender will write it again.",
+		EN: "Half written, because the USB drive was pulled out. Skipped; its sender will write it again.",
 	},
 	bundle.Short: {
 		VI: "Thiếu phần cuối của tệp. Bỏ qua; nơi gửi sẽ ghi lại.",
@@ -209,12 +209,12 @@ var stateTexts = map[bundle.State]node.Text{
 		VI: "Máy ghi tệp này chưa có chứng thư được máy này tin cậy; không nhận.",
 		EN: "This device trusts no certificate of the device that wrote it; not accepted.",
 	},
-	bundle.Unread: {VI: "USB báo lỗi khi đọc tệp này.", EN: "The stick gives an error when this file is read."},
+	bundle.Unread: {VI: "USB báo lỗi khi đọc tệp này.", EN: "The USB drive gives an error when this file is read."},
 	bundle.Stuck: {
 		VI: "Phần này đang chờ ở máy này, không phải trên USB, và ổ đĩa của máy báo lỗi khi đọc. Vẫn giữ, lần sau " +
 			"đọc lại. Nếu vẫn vậy, ổ đĩa có lẽ đang hỏng: hãy nhờ nơi gửi ghi lại, rồi xóa tệp này khỏi thư mục " +
 			"waiting của nút.",
-		EN: "This part is waiting on this device, not on the stick, and the device's disk gives an error when " +
+		EN: "This part is waiting on this device, not on the USB drive, and the device's disk gives an error when " +
 			"reading it. It is kept and tried again next time. If this continues, the disk may be failing: have its " +
 			"sender write it again, and delete this file from the directory waiting inside the node's.",
 	},

@@ -29,7 +29,7 @@ type Delivery struct {
 	Code     string                 `json:"code"`
 	Name     string                 `json:"name"`
 	Joined   bool                   `json:"joined"`
-	HeardMS  int64                  `json:"heard_ms,omitempty" doc:"Its last sync session."`
+	HeardMS  int64                  `json:"heard_ms,omitempty" doc:"Its last contact."`
 	Sent     int                    `json:"sent" doc:"The newest version that it was sent; 0: none."`
 	Using    int                    `json:"using" doc:"The newest version that one of its machines uses; 0: none."`
 	State    State                  `json:"state" enum:",using,waiting,too_old,failed" doc:"Empty if nothing was sent."`

@@ -197,6 +197,6 @@ func explain(err error, name string, found []visit.Found) error {
 	return node.Errorf(node.Unavailable,
 		"Chưa tới được máy nào tên là “%[1]s”. "+
 			"Máy đó phải đang chạy và có đường truyền nhanh tới máy này hoặc tới tỉnh.",
-		"no machine called %q can be reached: it has to run, with a fast line to this one or to the province; "+
+		"no machine called %q can be reached: it has to run, with a fast connection to this one or to the province; "+
 			"the settings list the machines' names: %w", name, err)
 }

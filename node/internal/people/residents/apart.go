@@ -106,7 +106,7 @@ func (s *Service) outcome(d dispute, side findings.Side) (node.Text, map[string]
 		return node.Textf("Bỏ qua, không sửa sổ", "Dismiss it, and change nobody"), values
 	case decided.verdict != Accepted || i < 0:
 		values["QuyetDinh"], values["NhanKhau"] = string(Open), nil
-		return node.Textf("Mở lại đề xuất để chọn từ đầu", "Open the proposal again, to decide afresh"), values
+		return node.Textf("Mở lại đề xuất để chọn từ đầu", "Open the proposal again, to decide again"), values
 	}
 	p := d.changed[i]
 	who := p.Name

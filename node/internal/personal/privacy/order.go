@@ -56,7 +56,7 @@ func (r record) refusal() *node.Text {
 	case keep == schema.KeepForever:
 		return &node.Text{
 			VI: "Sổ này phải lưu vĩnh viễn (" + r.c.Privacy.Source + ").",
-			EN: "This book must be kept for ever (" + r.c.Privacy.Source + ").",
+			EN: "This register must be kept for ever (" + r.c.Privacy.Source + ").",
 		}
 	case keep == schema.KeepWhileOpen && r.unfinished():
 		return &node.Text{VI: "Chưa giải quyết xong nên chưa xóa được.", EN: "It is still open, so it can't be erased yet."}

@@ -71,7 +71,7 @@ func NoRevoker(province func() string) part.Part {
 func CannotRevoke(province string) error {
 	if province != "" {
 		return node.Errorf(node.Conflict, "Máy mất do tỉnh cắt. Hãy gọi ngay cho quản trị viên của %s và đọc tên máy.",
-			"the province cuts lost machines off; call the administrator of %s at once, and say the machine's name",
+			"only the province revokes lost machines; call the administrator of %s at once, and say the machine's name",
 			province)
 	}
 	return node.Errorf(node.Conflict,

@@ -14,7 +14,7 @@ import (
 
 var errNoDrives = node.Errorf(node.Conflict,
 	"Tỉnh kết nối với trung ương bằng đường truyền, không bằng USB.",
-	"a province joins the centre over a line, not by stick")
+	"a province joins the centre over the network, not by USB drive")
 
 // Do carries out a request of `vungxa join`. The first code creates the uplink's node.
 func (u *Uplink) Do(ctx context.Context, r provincejoin.Request) (state payload.JoiningState, err error) {

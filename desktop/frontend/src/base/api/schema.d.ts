@@ -11647,7 +11647,7 @@ export interface components {
             code: string;
             /**
              * Format: int64
-             * @description Its last sync session.
+             * @description Its last contact.
              */
             heard_ms?: number;
             joined: boolean;
@@ -13282,7 +13282,7 @@ export interface components {
             communes: string[];
             /**
              * Format: int64
-             * @description The earliest of their last sync sessions.
+             * @description The earliest of their last contacts.
              */
             first_ms: number;
             /**

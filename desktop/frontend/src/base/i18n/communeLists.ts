@@ -8,12 +8,12 @@ export const communeListsVi = {
     },
     rows: {
       title: 'Gửi danh sách cho các xã',
-      hint: 'Chọn tệp danh sách có cột Xã hoặc Mã xã. Mỗi xã chỉ nhận các dòng của mình, ở lần kết nối tới. Gửi rồi thì chỉ xã mới sửa được; tỉnh rút lại được những dòng xã chưa sửa.',
+      hint: 'Chọn tệp danh sách có cột Xã hoặc Mã xã. Mỗi xã chỉ nhận các dòng của mình, ở lần đồng bộ tới. Gửi rồi thì chỉ xã mới sửa được; tỉnh rút lại được những dòng xã chưa sửa.',
       others: 'Mục khác xã đang có',
     },
     withdraw: {
       title: 'Rút lại danh sách đã gửi',
-      hint: 'Chọn lần gửi cần rút lại. Các dòng của lần đó bị xóa ở xã vào lần kết nối tới. Dòng xã đã sửa vẫn được giữ, kể cả khi tỉnh chưa nhận được chỗ sửa.',
+      hint: 'Chọn lần gửi cần rút lại. Các dòng của lần đó bị xóa ở xã vào lần đồng bộ tới. Dòng xã đã sửa vẫn được giữ, kể cả khi tỉnh chưa nhận được chỗ sửa.',
       none: 'Chưa gửi danh sách nào cho sổ này.',
       sent: '{{rows}} dòng cho {{communes}} xã',
       standing: 'Rút lại được: {{untouched}} · Xã đã sửa: {{edited}} · Đã rút lại: {{withdrawn}}',

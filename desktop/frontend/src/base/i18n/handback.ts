@@ -38,7 +38,7 @@ export const handbackVi = {
   passOnHint: 'Máy chủ không còn biết việc này dành cho những xã nào. Bỏ chọn xã không liên quan.',
   all: 'Tất cả',
   withdraw: 'Thu hồi',
-  withdrawHint: 'Việc này sẽ bị thu hồi ở các xã đang giữ, vào lần liên lạc sau.',
+  withdrawHint: 'Việc này sẽ bị thu hồi ở các xã đang giữ, vào lần đồng bộ tới.',
   unconfirmed: 'chưa rõ đã gửi chưa; chờ quản trị viên xác nhận',
 }
 
@@ -81,6 +81,6 @@ export const handbackEn: typeof handbackVi = {
   passOnHint: "The server no longer knows which communes it was for. Untick those that it doesn't concern.",
   all: 'All',
   withdraw: 'Withdraw',
-  withdrawHint: 'It is withdrawn in the communes that hold it, at their next contact.',
+  withdrawHint: 'It is withdrawn in the communes that hold it, at their next sync.',
   unconfirmed: 'not known to have been sent; waits for an administrator',
 }

@@ -121,7 +121,7 @@ export const membersEn: typeof membersVi = {
     },
     recover: {
       title: 'If most members are gone',
-      back: 'First try to bring the others back, and open this page there: perhaps only this machine is cut off.',
+      back: 'First try to bring the others back, and open this page there: perhaps only this machine is disconnected.',
       off: 'If they are gone for good, make sure that none of them starts again.',
       alone: 'Go on with this machine alone. The command asks for the passphrase of the province’s key.',
       again: 'Offices send again what this machine lacks. Then add members until there are three.',

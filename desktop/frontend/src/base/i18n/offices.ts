@@ -289,7 +289,7 @@ export const officesEn = {
     hourUnit: 'h',
     silent: 'May be silent for',
     phone: 'Telephone',
-    note: 'About its line',
+    note: 'About its connection',
     noteHint: 'Such as: 2G for two hours each evening; a motorbike on Fridays.',
     saved: 'Saved.',
     habit: 'Go by its habits',

@@ -52,7 +52,7 @@ export const outgoingEn: typeof outgoingVi = {
   text: 'Text',
   textHint: 'For a long text, open it in Word, and drop the file on this page',
   empty: 'The document has no text, and no file either.',
-  emptyAgain: 'To leave it empty all the same, press that button once more.',
+  emptyAgain: 'To leave it empty all the same, press that button again.',
   openInWord: 'Open in Word',
   progress: "The document's stages",
   stage: { draft: 'Draft', sign: 'A leader signs', issue: 'Number and issue' },

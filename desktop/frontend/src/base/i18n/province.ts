@@ -68,7 +68,7 @@ export const provinceVi = {
     answers: 'Đã ghi {{n}} câu trả lời lên USB: hãy gửi USB về xã.',
     open: 'Khóa của tỉnh đang mở đến {{until}}: xã nào gửi yêu cầu cũng được chứng nhận ngay.',
     lostTitle: 'Thay máy đã mất của {{name}}',
-    lostIntro: 'Máy đầu tiên của văn phòng giữ khóa của văn phòng. Nếu nó mất hoặc hỏng:',
+    lostIntro: 'Máy chính của văn phòng giữ khóa của văn phòng. Nếu nó mất hoặc hỏng:',
     lostBackup:
       'Xã còn bản sao lưu: khôi phục vào máy mới (vungxa restore). Khóa trở lại cùng bản sao lưu, không cần mã mới. Nếu bản sao lưu có từ trước khi kết nối với tỉnh, xã gõ lại mã cũ.',
     lostNew:
@@ -89,8 +89,7 @@ export const provinceVi = {
     codeHint: 'Cả địa chỉ, dấu gạch chéo và các chữ. Chữ hoa hay thường đều được.',
     submit: 'Kết nối với tỉnh',
     working: 'Đang kết nối…',
-    cannot:
-      'Khóa của văn phòng không ở máy này. Hãy làm việc này trên máy đầu tiên của văn phòng, máy đã lập văn phòng.',
+    cannot: 'Khóa của văn phòng không ở máy này. Hãy làm việc này trên máy chính của văn phòng, máy đã lập văn phòng.',
     cannotLost:
       'Nếu máy đó đã mất: gọi tỉnh xin thư mời mới, lập lại văn phòng trên một máy mới, rồi gõ mã ở đó. Hồ sơ đã tới tỉnh tự về.',
     waiting: 'Đang chờ tỉnh chấp nhận, từ {{since}}',
@@ -190,7 +189,7 @@ export const provinceEn = {
     answers: 'Answers written on the USB drive: {{n}}. Send the drive back to the commune.',
     open: 'The province’s key is open until {{until}}: whoever joins is certified at once.',
     lostTitle: 'Replace the lost machine of {{name}}',
-    lostIntro: 'An office’s first machine holds the office’s key. If it is lost or broken:',
+    lostIntro: 'An office’s main machine holds the office’s key. If it is lost or broken:',
     lostBackup:
       'There is a backup: restore it on a new machine (vungxa restore). The key comes back with it, and no new code is needed. If the backup is older than the joining, the office types its old code again.',
     lostNew:
@@ -213,7 +212,7 @@ export const provinceEn = {
     submit: 'Join the province',
     working: 'Calling the province…',
     cannot:
-      'The office’s key isn’t on this machine. Do this on the office’s first machine, where the office was founded.',
+      'The office’s key isn’t on this machine. Do this on the office’s main machine, where the office was founded.',
     cannotLost:
       'If that is lost: ask the province for a new invitation, found the office again on a new machine, and type the code there. Records that had reached the province come back.',
     waiting: 'Waiting to join since {{since}}',

@@ -25,7 +25,7 @@ export const publicSideVi = {
     open: 'Mở trang tra cứu',
     learned: '{{learned}}/{{all}} xã đã nhận địa chỉ này để in lên phiếu',
     ended: '{{learned}}/{{all}} xã đã ngừng in mã tra cứu',
-    behind: 'Các xã còn lại sẽ nhận ở lần kết nối tới, hoặc qua USB.',
+    behind: 'Các xã còn lại sẽ nhận ở lần đồng bộ tới, hoặc qua USB.',
     older: 'Nếu lâu không xác nhận, xã cần cập nhật chương trình.',
     communes: 'Các xã và địa chỉ tra cứu',
     states: { queued: 'Chưa nhận', arrived: 'Đã nhận, chưa xác nhận', answered: 'Đã áp dụng' },
@@ -63,7 +63,7 @@ export const publicSideEn: typeof publicSideVi = {
       '{{learned}} of {{all}} {{all, plural(one: commune; other: communes)}} {{learned, plural(one: prints; other: print)}} this address',
     ended:
       '{{learned}} of {{all}} {{all, plural(one: commune; other: communes)}} {{learned, plural(one: has; other: have)}} stopped printing look-up codes',
-    behind: 'The others get it at their next contact, or by USB drive.',
+    behind: 'The others get it at their next sync, or by USB drive.',
     older: 'If it doesn’t confirm soon, its program needs an update.',
     communes: 'Communes and the look-up address',
     states: { queued: 'Not received', arrived: 'Received, not confirmed', answered: 'Applied' },

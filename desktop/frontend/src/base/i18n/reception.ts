@@ -158,7 +158,7 @@ export const receptionEn = {
   notPrinted: 'The slip wasn’t printed. Print it from this dossier.',
   look: 'Please check:',
   lookAbove: 'There is something to check at the top of the page.',
-  lookAgain: 'To save anyway, save once more.',
+  lookAgain: 'To save anyway, save again.',
   odd: {
     number: 'An identity number has 12 digits; this one hasn’t.',
     phone: 'A telephone number has 10 digits; this one hasn’t.',

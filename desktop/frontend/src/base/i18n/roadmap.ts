@@ -58,7 +58,7 @@ export const roadmapVi = {
   onwardAsk:
     'Chưa đủ xã báo tốt. Vẫn mở đợt sau, hoặc kết thúc nếu đây là đợt cuối? Việc này được ghi lại cùng tên bạn.',
   back: 'Thu hồi',
-  backAsk: 'Mọi xã đã nhận sẽ trở lại như trước ở lần kết nối tới. Dữ liệu đã lưu vẫn giữ nguyên.',
+  backAsk: 'Mọi xã đã nhận sẽ trở lại như trước ở lần đồng bộ tới. Dữ liệu đã lưu vẫn giữ nguyên.',
   register: {
     back: 'Ngừng gửi',
     backAsk:
@@ -168,7 +168,7 @@ export const roadmapEn: typeof roadmapVi = {
   onwardAsk:
     'Too few offices have said that they are well. Open the next wave anyway, or end if this is the last? It is noted with your name.',
   back: 'Go back',
-  backAsk: 'Every commune that has it returns to what it had, at its next contact. What was saved stays.',
+  backAsk: 'Every commune that has it returns to what it had, at its next sync. What was saved stays.',
   register: {
     back: 'Stop sending',
     backAsk: "Later waves won't get this version. Communes that were sent it keep it; to correct it, send a new one.",
@@ -194,7 +194,7 @@ export const roadmapEn: typeof roadmapVi = {
     memory: 'a machine with {{value}} GB of memory',
     system: 'the system {{value}}',
     region: 'region {{value}}',
-    line: 'the line {{value}}',
+    line: 'the connection {{value}}',
   },
   sendRule: 'Send in waves',
   sendRuleHint:

@@ -76,7 +76,7 @@ export const wordVi = {
     optional: 'bỏ cả đoạn nếu chưa có',
   },
   send: 'Gửi',
-  sendHint: 'Mẫu tới từng xã ở lần kết nối sau. Nếu gửi cho cả tỉnh, xã kết nối về sau cũng nhận được.',
+  sendHint: 'Mẫu tới từng xã ở lần đồng bộ tới. Nếu gửi cho cả tỉnh, xã kết nối về sau cũng nhận được.',
   sent: 'Đã gửi cho {{n}} xã.',
   sentAlready: 'Bản này đã được gửi cho các xã đó.',
   holders: 'Các xã',
@@ -136,7 +136,7 @@ export const wordEn: typeof wordVi = {
   removeHint: 'No machine of the office will offer this template. Documents that were made with it stay.',
   withdraw: 'Withdraw',
   withdrawHint:
-    'The template is removed here, and in each commune at its next contact. Documents that were made with it stay.',
+    'The template is removed here, and in each commune at its next sync. Documents that were made with it stay.',
   choose: 'Choose a Word file',
   limit: 'A .docx file of at most 512 KB',
   unreadable: 'This file cannot be read. Close it in Word, and choose it again.',
@@ -171,7 +171,7 @@ export const wordEn: typeof wordVi = {
     optional: 'leaves out the paragraph if it is missing',
   },
   send: 'Send',
-  sendHint: 'It reaches each commune at its next contact. If you send it to all, those that join later get it too.',
+  sendHint: 'It reaches each commune at its next sync. If you send it to all, those that join later get it too.',
   sent: 'It was sent to {{n}} {{n, plural(one: commune; other: communes)}}.',
   sentAlready: 'This version has been sent to those communes already.',
   holders: 'Communes',
@@ -182,7 +182,7 @@ export const wordEn: typeof wordVi = {
   state: {
     none: 'Not sent',
     older: 'The new version is not sent',
-    queued: 'Waits for a contact',
+    queued: 'Waits for a sync',
     arrived: 'Has it',
   },
 }
