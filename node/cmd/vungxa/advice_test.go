@@ -83,7 +83,7 @@ func TestAuditLogShowsFailuresAndNoQuestions(t *testing.T) {
 
 func TestRestoredProvinceGetsItsOwnAdviceWithQuotedPaths(t *testing.T) {
 	p := newTypist(t)
-	if said := p.foundProvince(); strings.Count(said, "--dir "+osfile.Quote(p.dir)) != 4 {
+	if said := p.foundProvince(); strings.Count(said, "--dir "+osfile.Quote(p.dir)) != 5 {
 		t.Errorf("province new doesn't quote the path:\n%s", said)
 	}
 	to, key, dir := filepath.Join(t.TempDir(), "backups"), filepath.Join(t.TempDir(), "key"), p.dir+" 2"

@@ -101,6 +101,9 @@ func (c *console) writeHelp(options kong.HelpOptions, ctx *kong.Context, forDeve
 	if !c.english {
 		text = vietnameseHeadings.Replace(text)
 	}
+	if !firstPage {
+		text += c.examplesHelp(ctx.Selected())
+	}
 	_, err := fmt.Fprint(out, text)
 	return err
 }

@@ -63,11 +63,18 @@ func (n newCmd) Run(ctx context.Context, c *console) error {
 	c.say("Đã lập văn phòng %s (%s) trong %s.", "Founded the office of %s (%s) in %s.", founded.Office.Commune.Name, commune.Province.Name, n.Dir)
 	c.say("Chạy nó:            vungxa run --dir %s", "Run it:              vungxa run --dir %s", osfile.Quote(n.Dir))
 	c.say("Tên đăng nhập:      %s", "Sign in as:          %s", founded.Officer)
-	c.say("Để dùng thật:       vungxa protect --dir %s", "Before real data:    vungxa protect --dir %s",
-		osfile.Quote(n.Dir))
 	c.say("Nên làm ngay:       vungxa backup --dir %s --to USB --new-recovery TỆP_KHÓA",
-		"Do that soon:        vungxa backup --dir %s --to STICK --new-recovery KEY_FILE", osfile.Quote(n.Dir))
+		"Do that soon:        vungxa backup --dir %s --to USB_DRIVE --new-recovery KEY_FILE", osfile.Quote(n.Dir))
+	sayUnprotected(c, n.Dir)
 	return nil
+}
+
+// sayUnprotected tells whoever has just made a node that it isn't fit for real data, and how to change that.
+func sayUnprotected(c *console, dir string) {
+	c.say("\nMáy này chưa được bảo vệ: khóa nằm cạnh dữ liệu, nên ai chép được thư mục là đọc được.",
+		"\nThis machine is unprotected: its key lies beside its data, so whoever copies the directory can read it.")
+	c.say("Trước khi nhập dữ liệu thật, hãy chạy: vungxa protect --dir %s",
+		"Before you enter real data, run: vungxa protect --dir %s", osfile.Quote(dir))
 }
 
 // password is the first officer's: from where the flags say, or the terminal.
@@ -156,5 +163,8 @@ func (n newCmd) join(ctx context.Context, c *console) error {
 	}
 	c.say("Chạy nó để nhận hồ sơ:   vungxa run --dir %s",
 		"Run it to get the records:   vungxa run --dir %s", osfile.Quote(n.Dir))
+	if !protection.MayBeLocked(n.Dir) {
+		sayUnprotected(c, n.Dir)
+	}
 	return nil
 }

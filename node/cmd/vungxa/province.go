@@ -37,7 +37,7 @@ type provinceCmd struct {
 	Send      provinceSend      `cmd:"" help:"See what goes to the centre, and send the records that wait." vi:"Xem những gì gửi lên trung ương, và gửi các hồ sơ đang chờ."`
 	Member    memberCmd         `cmd:"" help:"Several machines for one province, so that one may fail." vi:"Nhiều máy chủ cho một tỉnh, để hỏng một máy vẫn làm việc."`
 	Scans     scansCmd          `cmd:"" help:"Keep attachments in an object store." vi:"Lưu tệp đính kèm trong kho đối tượng."`
-	Key       provinceKey       `cmd:"" help:"The province's key: on this machine, a stick, or paper." vi:"Khóa của tỉnh: ở máy này, trên USB, hay trên giấy."`
+	Key       provinceKey       `cmd:"" help:"The province's key: on this machine, a USB drive, or paper." vi:"Khóa của tỉnh: ở máy này, trên USB, hay trên giấy."`
 }
 
 type provinceNew struct {
@@ -112,6 +112,7 @@ func (n serverNew) found(ctx context.Context, c *console, p places.Province) err
 	recommendName(c)
 	c.say("Địa chỉ https:// cần một reverse proxy như nginx; khi đó tường lửa chỉ cần mở tcp/443.",
 		"An https:// address needs a reverse proxy such as nginx. The firewall then needs only tcp/443.")
+	sayUnprotected(c, n.Dir)
 	return nil
 }
 
@@ -302,7 +303,7 @@ func firstOf(err error, next func() error) error {
 }
 
 type provinceCertify struct {
-	Stick string `type:"existingdir" help:"A stick with requests of {offices}; the answers are written on it. Sticks that are mounted as usual are found without it." vi:"USB có yêu cầu của các {xã}; câu trả lời được ghi lên đó. USB gắn ở nơi thường dùng thì tự được tìm thấy."`
+	Stick string `type:"existingdir" help:"A USB drive with requests of {offices}; the answers are written on it. USB drives that are mounted as usual are found without it." vi:"USB có yêu cầu của các {xã}; câu trả lời được ghi lên đó. USB gắn ở nơi thường dùng thì tự được tìm thấy."`
 	atProvince
 }
 
@@ -327,7 +328,7 @@ func (p provinceCertify) Run(ctx context.Context, c *console) (err error) {
 		return firstOf(err, func() error { return json.NewEncoder(c.out).Encode(done) })
 	}
 	c.say("Đã chứng nhận %d {văn phòng}; đã ghi %d câu trả lời lên USB.",
-		"{Offices} certified: %d; answers written on sticks: %d.", done.Certified, done.Answers)
+		"{Offices} certified: %d; answers written on USB drives: %d.", done.Certified, done.Answers)
 	for _, office := range done.Admitted {
 		if office.Again {
 			c.say("  %s  %s, từ máy %q (tham gia lại)", "  %s  %s, from the machine %q (joins again)",
@@ -355,13 +356,13 @@ func (c *console) askPassphrase() (string, error) {
 }
 
 type provinceKey struct {
-	Move  provinceKeyMove  `cmd:"" help:"Move the sealed key to a stick, or back." vi:"Chuyển khóa đã niêm phong sang USB, hoặc đưa về."`
+	Move  provinceKeyMove  `cmd:"" help:"Move the sealed key to a USB drive, or back." vi:"Chuyển khóa đã niêm phong sang USB, hoặc đưa về."`
 	Print provinceKeyPrint `cmd:"" help:"Write a page with the key, to be printed for the safe." vi:"Ghi một trang có khóa, để in và cất trong két."`
 	Enter provinceKeyEnter `cmd:"" help:"Type the key from the paper, with a new passphrase." vi:"Gõ lại khóa từ giấy, với câu mật khẩu mới."`
 }
 
 type provinceKeyMove struct {
-	Dir string `required:"" type:"existingdir" help:"Where the key is: the {province}'s directory, or the stick." vi:"Nơi đang có khóa: thư mục của {tỉnh}, hoặc USB."`
+	Dir string `required:"" type:"existingdir" help:"Where the key is: the {province}'s directory, or the USB drive." vi:"Nơi đang có khóa: thư mục của {tỉnh}, hoặc USB."`
 	To  string `required:"" type:"existingdir" help:"Where it goes." vi:"Nơi chuyển tới."`
 }
 
@@ -371,14 +372,15 @@ func (k provinceKeyMove) Run(c *console) error {
 		return err
 	}
 	c.say("Khóa của {tỉnh} đã nằm trong %s. Khi chứng nhận {văn phòng} mới, hãy để USB đó cắm ở máy chủ.",
-		"The {province}'s key is in %s. Have that stick plugged in at the server when you certify new {offices}.", k.To)
+		"The {province}'s key is in %s. Have that USB drive plugged in at the server "+
+			"when you certify new {offices}.", k.To)
 	return nil
 }
 
 type provinceKeyPrint struct {
 	Dir           string `required:"" type:"existingdir" help:"The {province}'s directory." vi:"Thư mục của {tỉnh}."`
 	To            string `required:"" type:"path" placeholder:"FILE.html" help:"The page: open it in a browser, print it, and remove it." vi:"Trang để in: mở bằng trình duyệt, in, rồi xóa tệp."`
-	Stick         string `type:"existingdir" help:"Where the key lies, if that is neither the directory nor a stick that is mounted as usual." vi:"Nơi có khóa, nếu không phải thư mục của {tỉnh} hay USB gắn ở nơi thường dùng."`
+	Stick         string `type:"existingdir" help:"Where the key lies, if that is neither the directory nor a USB drive that is mounted as usual." vi:"Nơi có khóa, nếu không phải thư mục của {tỉnh} hay USB gắn ở nơi thường dùng."`
 	PasswordStdin bool   `help:"Read the passphrase from standard input." vi:"Đọc câu mật khẩu từ đầu vào."`
 }
 

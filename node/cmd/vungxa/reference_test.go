@@ -36,7 +36,7 @@ const referenceIntroduction = `# Commands
 <!-- Generated from the program by "make write-commands". Don't edit it by hand. -->
 
 This page lists every command with the program's own help texts, which ` + "`--help`" + ` also prints. The
-[glossary](glossary.md) explains their words: a stick is a USB drive, and a line is a network connection.
+[glossary](glossary.md) explains their words.
 
 ## Exit codes
 
@@ -95,6 +95,9 @@ func writeCommand(page *strings.Builder, command *kong.Node, heading string, sto
 		text += " It takes the [flags that open the store](#common-flags)."
 	}
 	fmt.Fprintf(page, "%s %s\n\n%s\n\n", heading, command.FullPath(), wrapProse(text))
+	if lines := (&console{english: true}).examplesOf(command); lines != nil && command.Leaf() {
+		fmt.Fprintf(page, "```sh\n%s\n```\n\n", strings.Join(lines, "\n"))
+	}
 	writeTable(page, "Argument or flag", append(argumentRows(command), rows...))
 	for _, child := range command.Children {
 		writeCommand(page, child, heading+"#", storeFlags)
