@@ -1,6 +1,6 @@
 # Files that are generated and committed. CONTRIBUTING.md says when to renew each.
 
-.PHONY: write-api write-commands page screenshots translated models
+.PHONY: write-api write-commands page screenshots translated messages models
 
 write-api: build ## regenerate the API's description, the page's types and the golden table of operations
 	@./bin/vungxa openapi >$(UI)/openapi.json
@@ -18,6 +18,10 @@ screenshots: build ## take the manual's screenshots on the demo, into docs/image
 
 translated: ## mark the Vietnamese PAGES of the manual as current, after you have translated a change
 	@go run ./deploy/cmd/translated $(or $(PAGES),$(error name the pages, as in PAGES=README.vi.md))
+
+messages: $(UI)/node_modules/.stamp ## write all Vietnamese and English texts into bin/messages.xlsx, for review
+	@mkdir -p bin
+	@go run ./deploy/cmd/messages bin/messages.xlsx
 
 models: ## train the on-device models again from CORPUS=DIR, bit for bit (ONLY=TASK: one of them)
 	@go run ./node/cmd/makemodels "$(CORPUS)" node/infer/models $(ONLY)

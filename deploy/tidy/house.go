@@ -43,6 +43,7 @@ func Rules(std []string) []Rule {
 		{"purity", Purity},
 		{"package comments", PackageComments},
 		{"wording of package comments", PackageWording},
+		{"words of messages", Vocabulary},
 		{"standard names", StandardNames(std)},
 		{"empty names", EmptyNames},
 		{"peers apart", Peers},

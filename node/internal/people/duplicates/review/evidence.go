@@ -172,9 +172,9 @@ func (e evidence) isLikely() bool {
 // reason says in one sentence what speaks for one person.
 func (e evidence) reason() node.Text {
 	var vi, en []string
-	say := func(holds bool, inVietnamese, inEnglish string) {
+	say := func(holds bool, reasonVI, reasonEN string) {
 		if holds {
-			vi, en = append(vi, inVietnamese), append(en, inEnglish)
+			vi, en = append(vi, reasonVI), append(en, reasonEN)
 		}
 	}
 	say(e.number, "cùng số định danh", "same identity number")
