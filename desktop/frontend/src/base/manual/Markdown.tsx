@@ -34,6 +34,8 @@ export function Markdown({ text, link = onlyText }: { text: string; link?: DrawL
     if (node.type === RuleType.link) {
       return <Fragment key={key}>{link(node.target ?? '', draw(node.children, state))}</Fragment>
     }
+    // The library would turn the words after a fence's language into attributes, such as a style.
+    if (node.type === RuleType.codeBlock) return createElement('pre', { key }, <code>{node.text}</code>)
     return next()
   }
   return compiler(text, { ...syntax, renderRule, wrapper: Fragment })
@@ -42,6 +44,7 @@ export function Markdown({ text, link = onlyText }: { text: string; link?: DrawL
 /** Reports whether a node is a picture, or a paragraph that is only pictures or a comment. */
 function isLeftOut(node: MarkdownToJSX.ASTNode): boolean {
   if (node.type !== RuleType.paragraph) return node.type === RuleType.image
-  const [first] = node.children // Since HTML isn't parsed, a comment arrives as text.
-  return node.children.every(isLeftOut) || (first?.type === RuleType.text && first.text.startsWith('<!--'))
+  // Since HTML isn't parsed, a comment arrives as text.
+  const text = node.children.map((child) => (child.type === RuleType.text ? child.text : ' ')).join('')
+  return node.children.every(isLeftOut) || /^<!--(?:(?!-->).)*-->\s*$/s.test(text)
 }

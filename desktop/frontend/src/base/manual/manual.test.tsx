@@ -15,6 +15,8 @@ describe('Markdown', () => {
     ['<div>\n<script>a</script>\n</div>', '<p>&lt;div&gt;\n&lt;script&gt;a&lt;/script&gt;\n&lt;/div&gt;</p>'],
     ['Open http://127.0.0.1:8700 now', '<p>Open http://127.0.0.1:8700 now</p>'],
     ['![A picture](a.png)\n\n<!-- a mark -->', ''],
+    ['<!-- a mark -->\nText', '<p>&lt;!-- a mark --&gt;\nText</p>'],
+    ['```sh style="color:red"\n<b>a</b>\n```', '<pre><code>&lt;b&gt;a&lt;/b&gt;</code></pre>'],
     ['Press ![a button](a.png)it.', '<p>Press it.</p>'],
     ['Within\n20. Then', '<p>Within\n20. Then</p>'],
     ['Two:\n- a\n- b', '<p>Two:</p><ul><li>a</li><li>b</li></ul>'],
