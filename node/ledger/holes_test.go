@@ -4,10 +4,12 @@ import (
 	"fmt"
 	"testing"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/ledger"
+	"github.com/vungxa/vungxa/node/store"
 )
 
 func TestNothingFromAHoleOnIsOfferedOrSent(t *testing.T) {
@@ -62,4 +64,33 @@ func TestAHoleIsFilledFromItsFirstEntryOnAndOnlyFromTheSameHistory(t *testing.T)
 	testkit.Equal(t, "filled in order", testkit.Must(fill(h, 2)) && testkit.Must(fill(h, 3)), true)
 	testkit.Equal(t, "the entries", testkit.Must(m.Segment(peerLog, 0, 0)).Entries, h.raw)
 	testkit.Equal(t, "the head on offer", m.heads()[peerLog], h.head(4))
+}
+
+func TestALostEntryIsNotHeld(t *testing.T) {
+	m := newMachine(t)
+	h := m.hold(newHistory(peerLog, 4), 4)
+	m.damage(entryItem, peerLog, 2)
+	m.withLog(peerLog, func(tx *store.Tx, l *store.Log) error {
+		for seq, want := range map[uint64][]any{2: {crdt.Hash{}, false, nil}, 4: {h.hash(4), true, nil}} {
+			hash, held, err := ledger.HashHeld(tx, *l, seq)
+			testkit.Equal(t, fmt.Sprint("entry ", seq), []any{hash, held, err}, want)
+		}
+		return nil
+	})
+}
+
+func TestASegmentThatEndsInsideAHoleIsNoFork(t *testing.T) {
+	m := newMachine(t)
+	h := m.hold(newHistory(peerLog, 5), 5)
+	m.damage(entryItem, peerLog, 2)
+	m.damage(entryItem, peerLog, 3)
+	testkit.Check(t, m.Fits(h.segment(1, 2)))
+}
+
+func TestDamageIsClearedOnceTheLastEntryOfALogIsBack(t *testing.T) {
+	m := newMachine(t)
+	h := m.hold(newHistory(peerLog, 3), 3)
+	m.damage(entryItem, peerLog, 3)
+	testkit.Must(m.FillEntry(m.state(peerLog), h.entry(3), h.raw[2]))
+	testkit.Equal(t, "what is still wanted", len(m.Store.Wants()), 0)
 }

@@ -78,3 +78,13 @@ func TestARepairRebuildsAnUnreadableLateItemFromItsNameAndEntry(t *testing.T) {
 	testkit.Equal(t, "the inbox", m.inbox(), want)
 	testkit.Equal(t, "an item with an unreadable name", ledger.ReadableLate("a/b", []byte{0xff}), []byte(nil))
 }
+
+func TestTheCreationOfARecordIsNeverLate(t *testing.T) {
+	m := newMachine(t)
+	creation := m.hold(newHistory(peerLog, 1)).entry(1)
+	m.noteLate(creation)
+	m.update(func(tx *store.Tx) error {
+		testkit.Equal(t, "late", testkit.Must(ledger.IsLate(tx, creation, 0)), false)
+		return nil
+	})
+}

@@ -72,3 +72,10 @@ func TestEachEntryNamesTheHashOfTheOneBeforeAndNothingLiesPastTheHead(t *testing
 		}
 	}
 }
+
+func TestAnEntryNamesEachOfItsRecordsOnce(t *testing.T) {
+	ref := newHistory(peerLog, 1).ref()
+	petition, task := crdt.Op{Collection: "petitions", Record: ref}, crdt.Op{Collection: "tasks", Record: ref}
+	got := ledger.RecordsOf(&crdt.Entry{Ops: []crdt.Op{petition, petition, task, petition}})
+	testkit.Equal(t, "the records", got, []ledger.RecordName{ledger.RecordOf(&petition), ledger.RecordOf(&task)})
+}

@@ -133,6 +133,7 @@ func TestOfAnOlderProgramsTwoHistoriesTheOneWithTheSmallerHashStays(t *testing.T
 			m.checkAsides(loser, 2)
 		}
 		m.update(ledger.ForgetForks)
+		testkit.Equal(t, "the notes of forks", len(m.items(ledger.KindFork)), 0)
 		testkit.Equal(t, "it still has forks", testkit.Must(m.JoinForks()), false)
 		testkit.Equal(t, "the heads", m.heads(), map[crdt.LogID]crdt.Head{peerLog: winner.head(4)})
 	}

@@ -110,3 +110,11 @@ func TestANoticeExplainsItsOfficesWhileInForceButHidesNoOlderSilence(t *testing.
 	onFeeder := offices(times(3, missing.on("F", "")))
 	equal(t, "beside an inferred reason", Explain(onFeeder, storm, askingAt)["0"].Cause, CauseNotice)
 }
+
+func TestTheBusiestMomentIsFoundInAnyOrderOfOffices(t *testing.T) {
+	long := Witness{Last: at(1, 9), Missed: at(9, 9)}
+	early, late := Witness{Last: at(2, 9), Missed: at(3, 9)}, Witness{Last: at(5, 9), Missed: at(6, 9)}
+	for _, all := range [][]Witness{{early, early, late, long}, {long, late, early, early}, {early, long, late, early}} {
+		equal(t, "the moment", busiest(all), at(2, 9))
+	}
+}

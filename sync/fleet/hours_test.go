@@ -87,3 +87,42 @@ func TestTheOldestGapIsGivenUpWhenThereAreTooMany(t *testing.T) {
 	first, last := s.Gap()
 	equal(t, "the spans, the lowest gap and the end", []any{len(s), first, last, s.To()}, []any{64, 4, 4, 129})
 }
+
+func TestTheLastHourIgnoresMarksInTheFuture(t *testing.T) {
+	h := marked(at(2, 8), at(2, 12), at(9, 9))
+	last, ok := h.last(hourOf(at(3, 9)))
+	equal(t, "the last hour", []any{last, ok}, []any{hourOf(at(2, 12)), true})
+}
+
+func TestTheFirstHourThatIsKeptCanBeMarked(t *testing.T) {
+	h := marked(at(2, 9))
+	first := time.Unix(h.First*3600, 0)
+	equal(t, "new, and then marked", []any{h.Mark(first), h.Has(first)}, []any{true, true})
+}
+
+func TestAnOfficeIsSteadyIfBothFollowingHoursWereMarkedInMostWeeks(t *testing.T) {
+	for name, c := range map[string]struct {
+		weeks int
+		hours []int
+		want  bool
+	}{
+		"three weeks of four": {3, []int{10, 11}, true},
+		"two weeks of four":   {2, []int{10, 11}, false},
+		"only the next hour":  {4, []int{10}, false},
+		"only the one after":  {4, []int{11}, false},
+	} {
+		h := marked(at(1, 9))
+		for week := range c.weeks {
+			for _, hour := range c.hours {
+				h.Mark(at(2+7*week, hour))
+			}
+		}
+		equal(t, name, h.steadyAfter(at(30, 9)), c.want)
+	}
+}
+
+func TestAGapAtTheStartEndsBeforeTheFirstNumberHeld(t *testing.T) {
+	s := Spans{{First: 4, Last: 6}, {First: 9, Last: 9}}
+	first, last := s.Gap()
+	equal(t, "the gap, and how many are held", []any{first, last, s.count()}, []any{1, 3, 4})
+}

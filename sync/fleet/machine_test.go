@@ -193,3 +193,16 @@ func TestATimelineShowsAMachineOffFromItsGoodbye(t *testing.T) {
 	equal(t, "until its next start", Timeline([]Heard{back, bye}, 1600, 1600),
 		[]Stretch{{On, 900, 1000}, {Off, 1000, 1500}, {On, 1500, 1600}})
 }
+
+func TestTakingAHeartbeatLeavesTheEarlierSummaryAsItWas(t *testing.T) {
+	m := hear(t, Machine{}, at(2, 9), Beat{Full: 10})
+	before := slices.Clone(m.Days)
+	hear(t, m, at(2, 10), Beat{Full: 90})
+	equal(t, "its days", m.Days, before)
+}
+
+func TestTheFirstContactIsTheEarliestThatEitherMemberKnows(t *testing.T) {
+	for _, c := range [][3]int64{{0, 5, 5}, {5, 0, 5}, {5, 3, 3}, {3, 5, 3}} {
+		equal(t, fmt.Sprint(c[:2]), Machine{FirstMS: c[0]}.WithContacts(Machine{FirstMS: c[1]}).FirstMS, c[2])
+	}
+}

@@ -103,3 +103,14 @@ func TestAContractWithImpossibleValuesIsNotGood(t *testing.T) {
 		equal(t, fmt.Sprint(c), c.Good(), false)
 	}
 }
+
+func TestAContractsHoursSpanThoseOfAllItsDays(t *testing.T) {
+	lateOnMondays := func(t time.Time) bool {
+		if t.Weekday() == time.Monday {
+			return t.Hour() == 15
+		}
+		return Usual.on(t) && t.Hour() == 8
+	}
+	c, _ := Propose(hoursOf(2, 30, lateOnMondays), Hours{}, at(30, 9))
+	equal(t, "its hours", []any{c.From, c.To}, []any{8, 16})
+}
