@@ -77,13 +77,13 @@ func (s *server) registerPreview() {
 }
 
 func (s *server) preview(_ context.Context, _ route.Caller, in *createInput) (preview, error) {
-	c, err := s.collection(in.C)
+	c, err := route.Collection(s.Pack(), in.C)
 	if err != nil {
 		return preview{}, err
 	}
-	values, err := parseValues(c, in.Body.Values)
+	values, err := route.ParseValues(c, in.Body.Values)
 	if err != nil {
-		return preview{}, at("values.", err)
+		return preview{}, route.At("values.", err)
 	}
 	fee, err := s.desk().Fee(c, values)
 	out := preview{Fee: fee.Amount, FeeBasis: fee.Basis}

@@ -229,8 +229,8 @@ type Config struct {
 
 // Limits of bodies, in bytes.
 const (
-	maxBody   = 1 << 20
-	maxSignIn = 8 << 10
+	maxBody   = route.MaxJSONBytes
+	maxSignIn = route.MaxPublicBytes
 	maxImport = 4 << 20
 )
 
@@ -300,7 +300,7 @@ func (s *server) register() {
 	}
 	s.registerSetup()
 	if s.Setup != nil {
-		s.registerParts()
+		s.add(s.Routes...)
 		return
 	}
 	s.registerSession()
@@ -327,31 +327,15 @@ func (s *server) register() {
 	s.registerInbox()
 	s.registerKPIs()
 	s.registerFigures()
-	s.registerSticks()
 	s.registerOffice()
 	s.registerLimits()
-	s.registerMachines()
-	s.registerCare()
-	s.registerUpdate()
-	s.registerJoining()
-	s.registerProvince()
 	s.registerCommunes()
-	s.registerCentre()
-	s.registerAsks()
-	s.registerRules()
-	s.registerRoadmap()
-	s.registerOffices()
-	s.registerWatch()
-	s.registerAlarms()
-	s.registerCutting()
-	s.registerMembers()
-	s.registerActs()
-	s.registerTokens()
 	s.registerChanges()
 	s.registerVisits()
 	s.registerEvents()
 	s.registerControl()
-	s.registerParts()
+	s.registerAdministration()
+	s.add(s.Routes...)
 	s.registerSpec()
 }
 

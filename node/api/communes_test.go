@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node/internal/base/succession"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -35,7 +36,7 @@ func TestMergedCommuneStandsForEachOfItsJoinedOfficesOnce(t *testing.T) {
 		{[]string{"a"}, "a b "}, {[]string{"a", "b"}, "a b "}, {[]string{"b"}, "b "},
 		{[]string{"d"}, "e "}, {nil, "a b e f "}, {[]string{"c"}, ""},
 	} {
-		communes, err := s.chosen(s.officesOf(c.named))
+		communes, err := downlink.Chosen(s.Communes, downlink.OfficesOf(s.Communes, s.Pack(), c.named))
 		got := ""
 		for _, commune := range communes {
 			got += fmt.Sprint(commune.Code, " ")

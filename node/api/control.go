@@ -101,7 +101,7 @@ func (s *server) authorizeCommand(r *http.Request, job string) (context.Context,
 // fromCommandLine returns an error unless a request may use the control endpoint. A request that appears to come from a
 // browser is refused, whatever its credentials.
 func (s *server) fromCommandLine(r *http.Request) error {
-	if isProxied(r.Context()) {
+	if route.IsProxied(r.Context()) {
 		return errOnlyAtMachine
 	}
 	for _, sign := range []string{"Origin", "Sec-Fetch-Site", "Sec-Fetch-Mode", "Cookie", sessionHeader} {
@@ -124,7 +124,7 @@ func (s *server) fromCommandLine(r *http.Request) error {
 
 // importRows stores the valid rows as one bulk save. Invalid rows are reported, and don't affect the others.
 func (s *server) importRows(ctx context.Context, _ route.Caller, in *importInput) (ImportOutcomes, error) {
-	c, err := s.collection(in.Collection)
+	c, err := route.Collection(s.Pack(), in.Collection)
 	if err != nil {
 		return ImportOutcomes{}, err
 	}
@@ -132,8 +132,8 @@ func (s *server) importRows(ctx context.Context, _ route.Caller, in *importInput
 	var rows []engine.Row
 	var places []int // each row's index in the outcomes
 	for i, row := range in.Body.Rows {
-		values, err := parseValues(c, row.Values)
-		defaults, also := parseValues(c, row.Defaults)
+		values, err := route.ParseValues(c, row.Values)
+		defaults, also := route.ParseValues(c, row.Defaults)
 		if err := cmp.Or(err, also); err != nil {
 			out.Outcomes[i] = ImportOutcome{Number: row.Number, Result: "refused", Refusal: reasonOf(err)}
 			continue

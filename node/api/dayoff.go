@@ -36,7 +36,7 @@ type promise struct {
 }
 
 func (s *server) dayOff(ctx context.Context, id string) ([]reception.Redated, error) {
-	record, err := recordID(id)
+	record, err := route.RecordID(id)
 	if err != nil {
 		return nil, err
 	}

@@ -5,6 +5,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -53,7 +54,7 @@ func (s *server) registerDeletion() {
 }
 
 func (s *server) deleted(ctx context.Context, _ route.Caller, in *deletedInput) (deletedAnswer, error) {
-	c, err := s.collection(in.C)
+	c, err := route.Collection(s.Pack(), in.C)
 	if err != nil {
 		return deletedAnswer{}, err
 	}
@@ -61,7 +62,7 @@ func (s *server) deleted(ctx context.Context, _ route.Caller, in *deletedInput) 
 	if err != nil {
 		return deletedAnswer{}, err
 	}
-	out := deletedAnswer{Total: page.Total, Next: orNull(page.Next)}
+	out := deletedAnswer{Total: page.Total, Next: jsontype.OrNull(page.Next)}
 	for _, d := range page.Items {
 		out.Items = append(out.Items, s.deletedOf(c, &d))
 	}

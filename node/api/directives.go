@@ -7,6 +7,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/directives"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -35,7 +36,7 @@ func withBook[I, O any](s *server, do func(context.Context, *directives.Book, *I
 		}
 		book := &directives.Book{Desk: desk, Records: s.Engine, Officer: caller.Officer.Name}
 		if s.Communes != nil {
-			book.SaveIn, book.Unconfirmed = s.Communes.SaveIn, s.unconfirmed
+			book.SaveIn, book.Unconfirmed = s.Communes.SaveIn, downlink.Unconfirmed(s.Communes)
 		}
 		return do(ctx, book, in)
 	}
@@ -75,12 +76,12 @@ type directiveDraftInput struct{ Body directives.Draft }
 // addressed checks the right to issue a directive, and at a province expands its recipients into commune codes.
 func (s *server) addressed(ctx context.Context, draft directives.Draft) (directives.Draft, error) {
 	if !s.directs(ctx) {
-		return draft, errNoRight
+		return draft, route.ErrNoRight
 	}
 	if s.Communes == nil {
 		return draft, nil
 	}
-	communes, err := s.chosen(s.officesOf(draft.Units))
+	communes, err := downlink.Chosen(s.Communes, downlink.OfficesOf(s.Communes, s.Pack(), draft.Units))
 	draft.Units = nil
 	for _, c := range communes {
 		draft.Units = append(draft.Units, c.Code)
@@ -130,7 +131,7 @@ type directiveStep struct {
 
 func (s *server) stepDirective(ctx context.Context, book *directives.Book, in *directiveStepInput) (d directives.Directive, err error) {
 	if !s.directs(ctx) && (in.Body.Step != "acknowledge" || !s.mayStep(ctx)) {
-		return d, errNoRight
+		return d, route.ErrNoRight
 	}
 	if d, err = book.Get(ctx, in.ID); err != nil {
 		return d, err

@@ -42,7 +42,7 @@ type exportListInput struct {
 }
 
 func (s *server) exportList(ctx context.Context, _ route.Caller, in *exportListInput) (*huma.StreamResponse, error) {
-	c, err := s.collection(in.C)
+	c, err := route.Collection(s.Pack(), in.C)
 	if err != nil {
 		return nil, err
 	}
@@ -72,12 +72,12 @@ func (s *server) exportList(ctx context.Context, _ route.Caller, in *exportListI
 
 // listQuery converts the "search" part of an export request into a query for the records to export.
 func (s *server) listQuery(ctx context.Context, collection string, search searchBody) (q engine.Query, err error) {
-	c, err := s.collection(collection)
+	c, err := route.Collection(s.Pack(), collection)
 	if err != nil {
 		return q, err
 	}
 	if q, err = s.queryOf(c, search); err != nil {
-		return q, at("search.", err)
+		return q, route.At("search.", err)
 	}
 	q.Tags, err = s.registers(ctx).Tags(registers.Whose(search.Whose))
 	return q, err

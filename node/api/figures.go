@@ -72,7 +72,7 @@ func (s *server) contacts() (map[string]overview.Contact, error) {
 // officer to a caller who may see only figures, which name nobody.
 func (s *server) question(ctx context.Context, ask overview.Question) (desk *overview.Desk, q figures.Query, err error) {
 	if ask.By == "officer" && (programOf(ctx) != nil || !slices.Contains(s.rightsOf(ctx), schema.Read)) {
-		return nil, q, errNoRight
+		return nil, q, route.ErrNoRight
 	}
 	if desk, err = s.overview(); err == nil {
 		if s.seesOnlyFigures(ctx) {

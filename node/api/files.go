@@ -202,7 +202,7 @@ func (s *server) take(ctx context.Context, in *attachInput, restricted bool) (fi
 	}
 	parsed, fault := (&schema.Field{Name: "name", Type: schema.Text}).Parse(cmp.Or(encoded, in.Name))
 	if fault != nil {
-		return file, wrong(*fault)
+		return file, route.Invalid(*fault)
 	}
 	name, _ := parsed.(string)
 	if file.Name, err = upload.CheckName(name); err != nil {
@@ -232,11 +232,11 @@ func (s *server) keep(ctx context.Context, c *schema.Collection, id crdt.RecordI
 
 // found loads an existing record and its collection.
 func (s *server) found(ctx context.Context, collection, record string) (*schema.Collection, crdt.RecordID, *engine.View, error) {
-	c, err := s.collection(collection)
+	c, err := route.Collection(s.Pack(), collection)
 	if err != nil {
 		return nil, crdt.RecordID{}, nil, err
 	}
-	id, err := recordID(record)
+	id, err := route.RecordID(record)
 	if err != nil {
 		return nil, id, nil, err
 	}

@@ -135,7 +135,7 @@ func (s *server) presentFindings(ctx context.Context, open []findings.Finding) (
 		out := openFinding{ID: f.ID(), Kind: f.Kind, Question: labelOf(f.Question), Fields: f.Fields}
 		for _, r := range f.Records {
 			v, errRecord := involvedRecord(ctx, s.Engine, r)
-			c, errCollection := s.collection(r.Collection)
+			c, errCollection := route.Collection(s.Pack(), r.Collection)
 			if err := errors.Join(errRecord, errCollection); err != nil {
 				return nil, err
 			}

@@ -20,7 +20,7 @@ type (
 // confidence is a schema.Confidence in JSON: how well a definition is backed by its source ("V", "S", "?" or null).
 type confidence schema.Confidence
 
-func (c confidence) MarshalJSON() ([]byte, error) { return json.Marshal(orNull(string(c))) }
+func (c confidence) MarshalJSON() ([]byte, error) { return json.Marshal(jsontype.OrNull(string(c))) }
 
 // Schema describes the type in the OpenAPI document as a nullable enumeration.
 func (confidence) Schema(huma.Registry) *huma.Schema {
@@ -28,11 +28,3 @@ func (confidence) Schema(huma.Registry) *huma.Schema {
 }
 
 func labelOf(t node.Text) label { return label(t) }
-
-// orNull returns a pointer to s, or nil if s is empty, so that JSON shows null.
-func orNull(s string) *string {
-	if s == "" {
-		return nil
-	}
-	return &s
-}

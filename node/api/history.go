@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/base/steplog"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/people/households"
@@ -80,7 +81,7 @@ func (s *server) history(ctx context.Context, _ route.Caller, in *historyInput) 
 	if err != nil {
 		return historyAnswer{}, err
 	}
-	out := historyAnswer{Total: h.Total, Next: orNull(h.Next), Older: h.Older, Damaged: h.Damaged}
+	out := historyAnswer{Total: h.Total, Next: jsontype.OrNull(h.Next), Older: h.Older, Damaged: h.Damaged}
 	for _, v := range h.Saves {
 		out.Saves = append(out.Saves, s.savedOf(c, v))
 	}

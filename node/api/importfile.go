@@ -66,11 +66,11 @@ func (s *server) receive(ctx context.Context, in *uploadInput) (job imports.Job,
 	if len(s.Scopes) == 1 {
 		job.Communes = communeindex.AtOffice(downlink.CommuneOf(s.Scopes[0]), s.Pack().Successors)
 	}
-	if job.Collection, err = s.collection(in.C); err != nil {
+	if job.Collection, err = route.Collection(s.Pack(), in.C); err != nil {
 		return job, nil, err
 	}
 	if json.Unmarshal([]byte(cmp.Or(in.Choices, "{}")), &job.Choices) != nil {
-		return job, nil, wrong(node.FieldError{Field: "choices", Message: node.Text{VI: "không đọc được", EN: "can't be read"}})
+		return job, nil, route.Invalid(node.FieldError{Field: "choices", Message: node.Text{VI: "không đọc được", EN: "can't be read"}})
 	}
 	if job.Remembered, err = s.importMemory().Words(); err != nil {
 		return job, nil, err

@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/access"
+	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/feature/findings"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
@@ -179,12 +180,12 @@ func (s *server) inbox(ctx context.Context, _ route.Caller, in *inboxInput) (inb
 		}
 		out.Items = append(out.Items, s.sight.inbox(ctx, items)...)
 		if next != "" {
-			out.Next = orNull(place{at.source, next}.String())
+			out.Next = jsontype.OrNull(place{at.source, next}.String())
 			return out, nil
 		}
 	}
 	if at.source < len(sources) {
-		out.Next = orNull(at.String())
+		out.Next = jsontype.OrNull(at.String())
 	}
 	return out, nil
 }
@@ -205,7 +206,7 @@ func parsePlace(s string) (place, error) {
 }
 
 func (s *server) conflicts(ctx context.Context, collection, cursor string, limit int) (items []inboxItem, next string, err error) {
-	c, err := s.collection(collection)
+	c, err := route.Collection(s.Pack(), collection)
 	if err != nil {
 		return nil, "", err
 	}

@@ -83,7 +83,7 @@ func (s *server) kpis(ctx context.Context, _ route.Caller, in *kpisInput) (kpisA
 		m, err := kpi.ParseMonth(in.Month)
 		if err != nil {
 			text := node.Text{VI: "viết tháng theo dạng 2026-11", EN: "write the month as 2026-11"}
-			return kpisAnswer{}, wrong(node.FieldError{Field: "month", Message: text})
+			return kpisAnswer{}, route.Invalid(node.FieldError{Field: "month", Message: text})
 		}
 		month = m
 	}

@@ -11,7 +11,6 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/saving"
-	"github.com/vungxa/vungxa/node/officers"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -118,43 +117,6 @@ func need(ctx context.Context, right schema.Right, c *schema.Collection) error {
 // isKeptOut reports whether a collection is confidential, and the caller lacks the right to it.
 func isKeptOut(ctx context.Context, c *schema.Collection) bool {
 	return c.Confidential && slices.Contains(limitsOf(ctx).withheld, schema.SeeResidents)
-}
-
-// OfficerLimits is what an administrator withholds from an officer. What a request leaves out stays as it is. A new
-// officer then has all four rights, except on a protected machine, where she lacks those that her roles withhold.
-type OfficerLimits struct {
-	Withheld   []schema.Right `json:"withheld,omitempty" enum:"export,delete,deleted,fee" nullable:"false"`
-	FieldsOnly *bool          `json:"fields_only,omitempty" doc:"She sees only her fields' dossiers, and her own."`
-
-	SeesResidents *bool `json:"sees_residents,omitempty" doc:"She sees households. A new officer doesn't, unless it is said."`
-}
-
-// over returns an officer's limits after a request that may leave some of them out.
-func (l OfficerLimits) over(before officers.Limits) officers.Limits {
-	if l.Withheld != nil {
-		before.Withheld = l.Withheld
-	}
-	if l.FieldsOnly != nil {
-		before.FieldsOnly = *l.FieldsOnly
-	}
-	if l.SeesResidents != nil {
-		before.SeesResidents = *l.SeesResidents
-	}
-	return before
-}
-
-// limitsText describes an officer's limits for the audit log.
-func limitsText(l OfficerLimits) (text string) {
-	for _, right := range l.Withheld {
-		text += " −" + string(right)
-	}
-	if l.SeesResidents != nil && *l.SeesResidents {
-		text += " +" + string(schema.SeeResidents)
-	}
-	if l.FieldsOnly != nil && *l.FieldsOnly {
-		text += " (theo lĩnh vực)"
-	}
-	return text
 }
 
 type workField struct {

@@ -22,10 +22,10 @@ func (s *server) registerLocked() {
 	add(route.New(route.Open(http.MethodGet, "/setup", "setup", "Says that the node is locked."),
 		func(ctx context.Context, _ route.Caller, _ *struct{}) (setupAnswer, error) {
 			return setupAnswer{
-				Machine: s.Locked.Machine, Office: s.Locked.Office, Locked: true, Proxied: isProxied(ctx),
+				Machine: s.Locked.Machine, Office: s.Locked.Office, Locked: true, Proxied: route.IsProxied(ctx),
 			}, nil
 		}))
-	s.registerParts()
+	s.add(s.Routes...)
 }
 
 // refuseLocked refuses an API request while the node is locked, so that a page left open asks for the password.

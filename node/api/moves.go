@@ -78,20 +78,20 @@ func (s *server) move(ctx context.Context, _ route.Caller, in *moveInput) (recor
 	if err != nil {
 		return recordAnswer{}, err
 	}
-	said, err := parseValues(c, in.Body.Values)
+	said, err := route.ParseValues(c, in.Body.Values)
 	if err != nil {
-		return recordAnswer{}, at("values.", err)
+		return recordAnswer{}, route.At("values.", err)
 	}
 	v, err := s.saver(ctx).Move(ctx, c, in.Move, engine.Change{Record: &id, Seen: in.Body.Version, Values: said})
 	if err != nil {
-		return recordAnswer{}, at("values.", err)
+		return recordAnswer{}, route.At("values.", err)
 	}
 	return s.whole(ctx, c, v)
 }
 
 // moveRecord takes a step for a feature's route.
 func (s *server) moveRecord(ctx context.Context, v *engine.View, move string, values map[string]any) error {
-	c, err := s.collection(v.Collection)
+	c, err := route.Collection(s.Pack(), v.Collection)
 	if err == nil {
 		_, err = s.saver(ctx).Move(ctx, c, move, engine.Change{Record: &v.ID, Seen: v.Version, Values: values})
 	}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/base/units"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
@@ -151,6 +152,11 @@ type protection struct {
 	Rotating bool   `json:"rotating" doc:"A change of the data key is unfinished."`
 }
 
+type keysAnswer struct {
+	Protection protection    `json:"protection"`
+	Slots      list[KeySlot] `json:"slots"`
+}
+
 func protectionOf(p Protection) protection {
 	return protection{p.Class, labelOf(p.Says), p.Damaged, p.Rotating}
 }
@@ -228,6 +234,12 @@ func (s *server) registerNode() {
 		With(route.Policy{Tokens: true}),
 		func(ctx context.Context, _ route.Caller, _ *struct{}) (schemaAnswer, error) {
 			return schemaOf(s.Pack(), s.rightsOf(ctx), s.basicInfo().Role == "province"), nil
+		}))
+	add(route.New(route.Get("/office/keys", schema.Manage, "office-keys",
+		"What opens the store, and what that is worth."),
+		func(context.Context, route.Caller, *struct{}) (keysAnswer, error) {
+			slots, err := s.Care.KeySlots()
+			return keysAnswer{protectionOf(s.Node.Info().Protection), slots}, err
 		}))
 	add(route.Raw(route.Post("/demo/lines/{device}", schema.Write, "cut-line",
 		"Break or restore a connection in the demonstration."), s.cutLine))
@@ -470,8 +482,8 @@ func becomesDeadline(p *schema.Pack, origin *schema.Collection, field string) bo
 
 func collectionOf(p *schema.Pack, c *schema.Collection) collection {
 	out := collection{
-		ID: c.ID, Label: labelOf(c.Label), Title: c.TitleField, Code: orNull(c.CodeField), Status: orNull(c.StatusField),
-		Columns: c.Columns, Sort: sort(c.Sort), Source: orNull(c.Source), Confidence: confidence(c.Confidence),
+		ID: c.ID, Label: labelOf(c.Label), Title: c.TitleField, Code: jsontype.OrNull(c.CodeField), Status: jsontype.OrNull(c.StatusField),
+		Columns: c.Columns, Sort: sort(c.Sort), Source: jsontype.OrNull(c.Source), Confidence: confidence(c.Confidence),
 		CodePrefix: c.CodePrefix, Asks: c.Asks,
 		Place: c.Place, KeptBy: c.KeptBy, Single: c.Single, Defaults: c.Defaults, Retired: c.Retired,
 		Assigned: c.AssignedField, FirstDue: c.Working().First, Urgent: c.Working().Urgent,
@@ -525,9 +537,9 @@ func moveOf(m *schema.Move) move {
 
 func fieldOf(f *schema.Field) field {
 	out := field{
-		Name: f.Name, Label: labelOf(f.Label), Type: string(f.Type), List: orNull(f.List), LabelOf: orNull(f.LabelOf), Required: f.Required,
+		Name: f.Name, Label: labelOf(f.Label), Type: string(f.Type), List: jsontype.OrNull(f.List), LabelOf: jsontype.OrNull(f.LabelOf), Required: f.Required,
 		Generated: f.Generated, Review: f.Review(), Filter: f.Filter, Sortable: f.Sortable, Person: f.Person,
-		Source: orNull(f.Source), Confidence: confidence(f.Confidence), Form: f.Form, Max: f.Max,
+		Source: jsontype.OrNull(f.Source), Confidence: confidence(f.Confidence), Form: f.Form, Max: f.Max,
 		Answer: f.Answer, Year: f.Year, Unit: f.Unit, Retired: f.Retired,
 	}
 	if units.IsYear(f) {
@@ -544,7 +556,7 @@ func fieldOf(f *schema.Field) field {
 }
 
 func codeListOf(l *schema.CodeList) codeList {
-	out := codeList{Label: labelOf(l.Label), Source: orNull(l.Source), Confidence: confidence(l.Confidence), Open: l.Open, Records: l.Records}
+	out := codeList{Label: labelOf(l.Label), Source: jsontype.OrNull(l.Source), Confidence: confidence(l.Confidence), Open: l.Open, Records: l.Records}
 	for _, i := range l.Items {
 		out.Items = append(out.Items, codeItem{i.Code, labelOf(i.Label), i.Ended, i.Successor, i.Listed})
 	}
@@ -558,4 +570,11 @@ func (s *server) basicInfo() Info {
 		return n.BasicInfo()
 	}
 	return s.Node.Info()
+}
+
+// Lost is when and why a machine was revoked or blocked.
+type Lost struct {
+	AtMS    int64  `json:"at_ms"`
+	Reason  string `json:"reason" doc:"Empty where it isn't known: the province alone keeps it."`
+	Blocked bool   `json:"blocked,omitempty" doc:"Its office has blocked it, and no province has revoked it yet."`
 }

@@ -1,110 +1,23 @@
 package api
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"fmt"
 	"maps"
-	"net/http"
 	"slices"
 	"strings"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/holidays"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
-	"github.com/vungxa/vungxa/node/officers"
 	"github.com/vungxa/vungxa/node/rules"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// officeOfficer is an officer as the office's administrators see her.
-type officeOfficer struct {
-	ID          string       `json:"id" doc:"The handle by which they sign in."`
-	Name        string       `json:"name"`
-	Post        string       `json:"post,omitempty"`
-	Roles       list[string] `json:"roles"`
-	Fields      list[string] `json:"fields" doc:"Fields of work: codes of the list LinhVuc."`
-	StandIn     string       `json:"stand_in" doc:"Handle of who stands in for them; empty: nobody."`
-	Left        *string      `json:"left" doc:"The day from which they don't work here, and don't sign in; null: they do."`
-	PasswordSet bool         `json:"password_set" doc:"At this machine."`
-	LastSeenMS  *int64       `json:"last_seen_ms" doc:"When they last signed in at this machine."`
-	OfficerLimits
-}
-
-// OfficerFields is what an administrator enters about an officer. Fields are her fields of work, and StandIn is the
-// handle of the officer who covers for her.
-type OfficerFields struct {
-	Name    string   `json:"name" maxLength:"200"`
-	Post    *string  `json:"post,omitempty" maxLength:"200" doc:"Absent: it stays as it is."`
-	Roles   []string `json:"roles" maxItems:"16" nullable:"false"`
-	Fields  []string `json:"fields,omitempty" maxItems:"64" nullable:"false"`
-	StandIn string   `json:"stand_in,omitempty" maxLength:"64"`
-	OfficerLimits
-}
-
-// officer returns the officer that a request describes. post is hers unless the request has one.
-func (f OfficerFields) officer(id, post string) officers.Officer {
-	post = *cmp.Or(f.Post, &post)
-	return officers.Officer{ID: id, Name: f.Name, Post: post, Roles: f.Roles, Fields: f.Fields, StandIn: f.StandIn}
-}
-
-type officerChange struct {
-	OfficerFields
-	Left string `json:"left,omitempty" maxLength:"10" doc:"As 2026-11-23; absent: they work here."`
-}
-
-// CodeAnswer is the response with a one-time sign-in code for an officer, which expires at UntilMS.
-type CodeAnswer struct {
-	Code       string `json:"code" doc:"For one sign-in. Who signs in by it may set a password without the old one."`
-	UntilMS    int64  `json:"until_ms"`
-	DeviceName string `json:"device_name" doc:"The machine at which it is good. Another machine takes it once the officer is known there."`
-	Link       string `json:"link,omitempty" doc:"It signs in with the code at the public address, if the page has one."`
-}
-
-type addOfficerInput struct{ Body OfficerFields }
-
-type addedOfficer struct {
-	Officer officeOfficer `json:"officer"`
-	CodeAnswer
-}
-
-type changeOfficerInput struct {
-	ID   string `path:"id" maxLength:"64"`
-	Body officerChange
-}
-
-type codeInput struct {
-	ID   string `path:"id" maxLength:"64"`
-	Body codeOrder
-}
-
-type codeOrder struct {
-	Device string `json:"device,omitempty" maxLength:"64" doc:"Another machine of the office; empty: this one."`
-}
-
 func (s *server) registerOffice() {
 	add := s.group(route.TagOfficers, route.Everywhere)
-	add(route.New(route.Get("/office/officers", schema.Manage, "office-officers",
-		"Who works at the office, and who has left, by name."), s.listOfficers))
-	op := route.Post("/office/officers", schema.Manage, "add-officer",
-		"Add an officer, with a one-time code for the first sign-in at this machine.").
-		With(route.Policy{Idempotency: route.CachedKey})
-	op.Status = http.StatusCreated
-	add(route.New(op, s.addOfficer,
-		route.Audit(acts.Officer, func(_ *addOfficerInput, out addedOfficer) string { return rolesOf(&out.Officer) })))
-	add(route.New(route.Put("/office/officers/{id}", schema.Manage, "change-officer",
-		"Change an officer. The last administrator stays one."), s.changeOfficer,
-		route.Audit(acts.Officer, func(_ *changeOfficerInput, out officeOfficer) string { return rolesOf(&out) })))
-	add(route.New(route.Post("/office/officers/{id}/code", schema.Manage, "officer-code",
-		"Make a one-time code for a first sign-in or a forgotten password, at this machine or another one of the "+
-			"office. Another one needs no connection for it."),
-		s.officerCode,
-		route.Audit(acts.OfficerCode, func(in *codeInput, out CodeAnswer) string {
-			return strings.Trim(in.ID+", "+out.DeviceName, ", ")
-		})))
 	add(route.New(route.Get("/office/machines", schema.Manage, "office-machines",
 		"The machines that have a certificate here, and when they were last heard from."),
 		s.machines))
@@ -204,92 +117,4 @@ func (s *server) calendar(_ context.Context, _ route.Caller, in *calendarInput) 
 		out.Weeks, err = s.workingWeeks()
 	}
 	return out, err
-}
-
-func (s *server) listOfficers(context.Context, route.Caller, *struct{}) (list[officeOfficer], error) {
-	all, err := s.Office.List()
-	if err != nil {
-		return nil, err
-	}
-	if c, ok := s.Pack().Collection(officers.Collection); ok {
-		name, _ := c.Field(c.TitleField)
-		slices.SortStableFunc(all, func(a, b officers.Officer) int {
-			return bytes.Compare(name.SortKey(a.Name), name.SortKey(b.Name))
-		})
-	}
-	out := list[officeOfficer]{}
-	for _, o := range all {
-		out = append(out, s.officerOf(o))
-	}
-	return out, nil
-}
-
-func (s *server) officerOf(o officers.Officer) officeOfficer {
-	out := officeOfficer{ID: o.ID, Name: o.Name, Roles: o.Roles, Fields: o.Fields, StandIn: o.StandIn, Left: orNull(o.Left)}
-	out.Post, out.OfficerLimits = o.Post, OfficerLimits{o.Withheld, &o.FieldsOnly, &o.SeesResidents}
-	for _, here := range s.Auth.Officers() {
-		if here.ID == o.ID {
-			out.PasswordSet = here.PasswordSet
-		}
-	}
-	if seen := s.Auth.LastSeenMS(o.ID); seen != 0 {
-		out.LastSeenMS = &seen
-	}
-	return out
-}
-
-func (s *server) addOfficer(ctx context.Context, caller route.Caller, in *addOfficerInput) (addedOfficer, error) {
-	by := caller.Officer.Name
-	o := in.Body.officer("", "")
-	if _, protected := s.Auth.Policy(); protected {
-		o.Withheld = s.Pack().WithheldAtFirst(o.Roles)
-	}
-	o.Limits = in.Body.over(o.Limits)
-	o, err := s.Office.Add(ctx, by, o)
-	if err != nil {
-		return addedOfficer{}, err
-	}
-	out := addedOfficer{}
-	out.Officer = s.officerOf(o)
-	out.CodeAnswer, err = s.newCode(ctx, o.ID, "")
-	return out, err
-}
-
-func (s *server) changeOfficer(ctx context.Context, _ route.Caller, in *changeOfficerInput) (officeOfficer, error) {
-	before, err := s.Office.Find(in.ID)
-	if err != nil {
-		return officeOfficer{}, err
-	}
-	o := in.Body.officer(in.ID, before.Post)
-	o.Left, o.Limits = in.Body.Left, in.Body.over(before.Limits)
-	o, err = s.Office.ChangeAs(ctx, s.Auth.Officer(sessionOf(ctx)), o)
-	if err != nil {
-		return officeOfficer{}, err
-	}
-	return s.officerOf(o), nil
-}
-
-func (s *server) officerCode(ctx context.Context, _ route.Caller, in *codeInput) (CodeAnswer, error) {
-	return s.newCode(ctx, in.ID, in.Body.Device)
-}
-
-func (s *server) newCode(ctx context.Context, officer, device string) (CodeAnswer, error) {
-	here := s.Node.Info()
-	if device == here.Device {
-		device = ""
-	}
-	c, err := s.Office.NewCodeAs(ctx, sessionOf(ctx).Officer, officer, device)
-	if err != nil {
-		return CodeAnswer{}, err
-	}
-	out := CodeAnswer{Code: c.Code, UntilMS: c.Until.UnixMilli(), DeviceName: here.Name}
-	if s.Proxy != "" && device == "" {
-		out.Link = "https://" + s.Proxy + "/#code=" + c.Code
-	}
-	for _, d := range s.Node.Certified() {
-		if d.Device == cmp.Or(device, here.Device) {
-			out.DeviceName = d.Name
-		}
-	}
-	return out, nil
 }

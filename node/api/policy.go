@@ -3,7 +3,6 @@ package api
 import (
 	"context"
 
-	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/internal/base/access"
@@ -33,26 +32,6 @@ func describePolicy(r route.Route) describedPolicy {
 		p.AccessLog = "impersonal"
 	}
 	return p
-}
-
-var (
-	errNoProvince = node.Errorf(node.NotFound,
-		"Việc này làm ở máy chủ của tỉnh. Hãy gọi cho quản trị viên của tỉnh.",
-		"this is done at the province's server; call its administrator")
-	errNoOffice = node.Errorf(node.NotFound, "Việc này chỉ làm ở máy của xã.", "this is done at an office's machine")
-	errNoCentre = node.Errorf(node.NotFound,
-		"Việc này làm ở máy chủ trung ương.", "this is done at the centre's server")
-)
-
-// notServedHere says where to go for a route that only some other kinds of node serve.
-func notServedHere(on route.Nodes) error {
-	switch {
-	case on&route.Province != 0:
-		return errNoProvince
-	case on == route.Centre:
-		return errNoCentre
-	}
-	return errNoOffice
 }
 
 // audit records a route's success in the audit log, if its declaration asks for that.

@@ -166,11 +166,11 @@ func (s *server) takeFromList(ctx context.Context, _ route.Caller, in *takeInput
 
 // takeRow saves the values that an officer has accepted from a row of the portal's list.
 func (s *server) takeRow(ctx context.Context, r takenRecord) error {
-	c, err := s.collection(r.Collection)
+	c, err := route.Collection(s.Pack(), r.Collection)
 	if err != nil {
 		return err
 	}
-	id, err := recordID(r.ID)
+	id, err := route.RecordID(r.ID)
 	if err != nil {
 		return err
 	}

@@ -92,21 +92,6 @@ func sentence(s string) string {
 	return s
 }
 
-// at prefixes the field names in an error with their place in the request, so that MaHoSo becomes values.MaHoSo.
-func at(place string, err error) error {
-	var e *node.Error
-	if !errors.As(err, &e) || len(e.Fields) == 0 {
-		return err
-	}
-	moved := *e
-	moved.Fields = nil
-	for _, f := range e.Fields {
-		f.Field = place + f.Field
-		moved.Fields = append(moved.Fields, f)
-	}
-	return &moved
-}
-
 // refusal carries an error through huma, which asks it for status and headers.
 type refusal struct{ err error }
 

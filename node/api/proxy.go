@@ -6,13 +6,12 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
 // The page listens on loopback only, so a request from a reverse proxy has the same source address as one from a
 // browser at the machine. This file tells them apart.
-
-type proxiedKey struct{}
 
 var errOnlyAtMachine = node.Errorf(node.Forbidden,
 	"Việc này không làm được qua địa chỉ công khai. Hãy làm ngay tại máy chạy chương trình, hoặc qua SSH tới máy đó.",
@@ -29,18 +28,15 @@ func (s *server) markProxied(r *http.Request) *http.Request {
 	if !forwarded && r.ProtoAtLeast(1, 1) && (s.Proxy == "" || r.Host != s.Proxy) {
 		return r
 	}
-	r = r.WithContext(context.WithValue(r.Context(), proxiedKey{}, true))
+	r = r.WithContext(route.WithProxy(r.Context()))
 	if s.Proxy != "" {
 		r.RemoteAddr = forwardedFor(r)
 	}
 	return r
 }
 
-// isProxied reports whether a request came through a proxy, and thus not from someone at this machine.
-func isProxied(ctx context.Context) bool { return ctx.Value(proxiedKey{}) != nil }
-
 // overHTTPS reports whether a request came through the proxy that node.json names.
-func (s *server) overHTTPS(ctx context.Context) bool { return s.Proxy != "" && isProxied(ctx) }
+func (s *server) overHTTPS(ctx context.Context) bool { return s.Proxy != "" && route.IsProxied(ctx) }
 
 // seesOnlyFigures reports whether the caller is a province's officer who may see figures and nothing else. She is told
 // no names of machines, which people call after their owners.

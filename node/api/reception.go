@@ -312,7 +312,7 @@ type similarAnswer struct {
 }
 
 func (s *server) similar(ctx context.Context, _ route.Caller, in *createInput) (similarAnswer, error) {
-	c, err := s.collection(in.C)
+	c, err := route.Collection(s.Pack(), in.C)
 	if err != nil {
 		return similarAnswer{}, err
 	}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 )
 
 // saved saves a record of a collection.
@@ -127,7 +128,7 @@ func TestTheSameRequestAgain(t *testing.T) {
 	o := newOffice(t)
 	b := o.signIn("lan")
 	dossier := func(procedure, name, number, phone, born string, more ...any) map[string]any {
-		v := map[string]any{"MaTTHC": procedure, "ChuHoSo": name, "MaDoiTuong": orNull(number), "SoDienThoai": orNull(phone), "NgaySinh": orNull(born)}
+		v := map[string]any{"MaTTHC": procedure, "ChuHoSo": name, "MaDoiTuong": jsontype.OrNull(number), "SoDienThoai": jsontype.OrNull(phone), "NgaySinh": jsontype.OrNull(born)}
 		for i := 0; i < len(more); i += 2 {
 			v[more[i].(string)] = more[i+1]
 		}

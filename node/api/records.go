@@ -11,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/saving"
@@ -174,15 +175,8 @@ func (s *server) registerRecords() {
 	s.registerDeletion()
 }
 
-func (s *server) collection(id string) (*schema.Collection, error) {
-	if c, ok := s.Pack().Collection(id); ok {
-		return c, nil
-	}
-	return nil, node.Errorf(node.NotFound, "Không có loại hồ sơ này.", "there is no such register")
-}
-
 func (s *server) search(ctx context.Context, _ route.Caller, in *searchInput) (pageAnswer, error) {
-	c, err := s.collection(in.C)
+	c, err := route.Collection(s.Pack(), in.C)
 	if err != nil {
 		return pageAnswer{}, err
 	}
@@ -198,7 +192,7 @@ func (s *server) search(ctx context.Context, _ route.Caller, in *searchInput) (p
 	if err != nil {
 		return pageAnswer{}, err
 	}
-	out := pageAnswer{Total: page.Total, Next: orNull(page.Next), AsOfMS: page.AsOfMS}
+	out := pageAnswer{Total: page.Total, Next: jsontype.OrNull(page.Next), AsOfMS: page.AsOfMS}
 	for _, v := range page.Items {
 		r := s.recordOf(c, v)
 		if err := s.addWhose(ctx, c, v, &r); err != nil {
@@ -242,7 +236,7 @@ func (s *server) queryOf(c *schema.Collection, b searchBody) (engine.Query, erro
 		q.Tick = &t
 	}
 	for _, given := range b.IDs {
-		id, err := recordID(given)
+		id, err := route.RecordID(given)
 		if err != nil {
 			return q, err
 		}
@@ -251,7 +245,7 @@ func (s *server) queryOf(c *schema.Collection, b searchBody) (engine.Query, erro
 	for i, f := range b.Filters {
 		value, err := filterValue(c, f)
 		if err != nil {
-			return q, at(fmt.Sprintf("filters[%d].", i), err)
+			return q, route.At(fmt.Sprintf("filters[%d].", i), err)
 		}
 		asked := engine.Filter{Field: f.Field, Op: engine.Op(f.Op), Value: value}
 		if asked.Op == engine.Missing && f.Field == c.AssignedField && registers.IsWork(c) {
@@ -265,49 +259,19 @@ func (s *server) queryOf(c *schema.Collection, b searchBody) (engine.Query, erro
 func filterValue(c *schema.Collection, f filter) (any, error) {
 	spec, ok := c.Field(f.Field)
 	if !ok {
-		return nil, wrong(node.FieldError{Field: "field", Message: node.Text{VI: "mẫu không có trường này", EN: "the pack has no such field"}})
+		return nil, route.Invalid(node.FieldError{Field: "field", Message: node.Text{VI: "mẫu không có trường này", EN: "the pack has no such field"}})
 	}
 	value, fault := spec.Parse(f.Value)
 	switch {
 	case fault != nil:
 		fault.Field = "value"
-		return nil, wrong(*fault)
+		return nil, route.Invalid(*fault)
 	case (value == nil) != (engine.Op(f.Op) == engine.Missing):
-		return nil, wrong(node.FieldError{Field: "value", Message: node.Text{
+		return nil, route.Invalid(node.FieldError{Field: "value", Message: node.Text{
 			VI: "cần một giá trị, trừ khi lọc “để trống”", EN: "give a value, unless you filter for empty fields",
 		}})
 	}
 	return value, nil
-}
-
-// wrong returns the error for a request with invalid fields.
-func wrong(fields ...node.FieldError) error {
-	return &node.Error{Code: node.Invalid, Fields: fields, Message: node.Text{
-		VI: "Có chỗ cần sửa rồi gửi lại.", EN: "Something has to be corrected before it is sent again.",
-	}}
-}
-
-// parseValues parses the values of a save, and reports all invalid ones together.
-func parseValues(c *schema.Collection, given map[string]any) (map[string]any, error) {
-	values := make(map[string]any, len(given))
-	var faults []node.FieldError
-	for name, v := range given {
-		f, ok := c.Field(name)
-		if !ok || f.KeptBy != "" {
-			faults = append(faults, node.FieldError{Field: name, Message: node.Text{VI: "mẫu không có trường này", EN: "the pack has no such field"}})
-			continue
-		}
-		value, fault := c.Parse(f, v)
-		if fault != nil {
-			faults = append(faults, *fault)
-			continue
-		}
-		values[name] = value
-	}
-	if len(faults) > 0 {
-		return nil, wrong(faults...)
-	}
-	return values, nil
 }
 
 func (s *server) create(ctx context.Context, _ route.Caller, in *createInput) (recordAnswer, error) {
@@ -325,7 +289,7 @@ func (s *server) create(ctx context.Context, _ route.Caller, in *createInput) (r
 }
 
 func (s *server) change(ctx context.Context, _ route.Caller, in *changeInput) (recordAnswer, error) {
-	id, err := recordID(in.ID)
+	id, err := route.RecordID(in.ID)
 	if err != nil {
 		return recordAnswer{}, err
 	}
@@ -350,16 +314,16 @@ func (s *server) saver(ctx context.Context) saving.Saver {
 func (s *server) save(
 	ctx context.Context, saver saving.Saver, collection string, change engine.Change, given map[string]any,
 ) (recordAnswer, error) {
-	c, err := s.collection(collection)
+	c, err := route.Collection(s.Pack(), collection)
 	if err != nil {
 		return recordAnswer{}, err
 	}
-	if change.Values, err = parseValues(c, given); err != nil {
-		return recordAnswer{}, at("values.", err)
+	if change.Values, err = route.ParseValues(c, given); err != nil {
+		return recordAnswer{}, route.At("values.", err)
 	}
 	v, err := saver.Save(ctx, c, change)
 	if err != nil {
-		return recordAnswer{}, at("values.", err)
+		return recordAnswer{}, route.At("values.", err)
 	}
 	if change.Record == nil && !c.Single {
 		return s.wholeNew(ctx, c, v)
@@ -381,8 +345,8 @@ func (s *server) record(ctx context.Context, _ route.Caller, in *recordInput) (r
 
 // address returns the collection and the ID of the record that a path names.
 func (s *server) address(collection, record string) (*schema.Collection, crdt.RecordID, error) {
-	c, errCollection := s.collection(collection)
-	id, errID := recordID(record)
+	c, errCollection := route.Collection(s.Pack(), collection)
+	id, errID := route.RecordID(record)
 	return c, id, cmp.Or(errCollection, errID)
 }
 
@@ -394,14 +358,6 @@ func (s *server) view(ctx context.Context, collection, record string) (*schema.C
 	}
 	v, err := s.Engine.Get(ctx, c.ID, id)
 	return c, v, err
-}
-
-func recordID(s string) (crdt.RecordID, error) {
-	id, err := crdt.ParseRecordID(s)
-	if err != nil {
-		return id, errNoRecord
-	}
-	return id, nil
 }
 
 func (s *server) read(ctx context.Context, c *schema.Collection, id crdt.RecordID) (recordAnswer, error) {

@@ -57,7 +57,7 @@ func (s *server) registerReports() {
 func (s *server) reportDesk() *reports.Desk {
 	d := &reports.Desk{Engine: s.Engine, Pack: s.Pack, Now: s.Now, Undecided: s.Undecided}
 	if s.Communes != nil {
-		d.SaveIn, d.Unconfirmed = s.Communes.SaveIn, s.unconfirmed
+		d.SaveIn, d.Unconfirmed = s.Communes.SaveIn, downlink.Unconfirmed(s.Communes)
 		d.Scoped, _ = s.sight.Engine.(reports.ScopedRecords)
 	} else if c := s.basicInfo().Commune; c != nil {
 		d.Office = c.Name
@@ -88,7 +88,7 @@ func cellValues(cells map[string]string) (form.Values, error) {
 }
 
 func (r reporting) scopes(codes []string) (all []crdt.Scope, err error) {
-	communes, err := r.chosen(codes)
+	communes, err := downlink.Chosen(r.Communes, codes)
 	for _, c := range communes {
 		all = append(all, downlink.ScopeOf(c.Code))
 	}

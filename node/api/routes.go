@@ -15,25 +15,9 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// registerParts registers the routes that features declare themselves.
-func (s *server) registerParts() {
-	for _, r := range s.Routes {
-		if r.Guard.Scheme == route.SetupScheme {
-			guarded := s.atSetup(r.Method, r.Path, r.ID, r.Summary)
-			r.Guard, r.MaxBodyBytes = guarded.Guard, guarded.MaxBodyBytes
-		}
-		s.add(r)
-	}
-}
-
 // group returns the function that serves routes under a tag, on some kinds of node.
 func (s *server) group(tag route.Tag, on route.Nodes) func(route.Route) {
-	return s.groupIf(true, tag, on)
-}
-
-// groupIf is like group, for routes whose service a Config may lack.
-func (s *server) groupIf(available bool, tag route.Tag, on route.Nodes) func(route.Route) {
-	return func(r route.Route) { s.addIf(available, route.Group(tag, on, r)...) }
+	return func(r route.Route) { s.add(route.Group(tag, on, r)...) }
 }
 
 // add serves routes, of this package or of a feature, behind the checks that their policies ask for.
@@ -52,7 +36,7 @@ func (s *server) addIf(available bool, routes ...route.Route) {
 				return nil, err // the connection is gone
 			}
 			if !served {
-				handle = func(context.Context, route.Caller) (any, error) { return nil, notServedHere(r.On) }
+				handle = func(context.Context, route.Caller) (any, error) { return nil, r.On.Refusal() }
 			}
 			out, err := s.serve(ctx, r, in, handle)
 			if err != nil {
@@ -67,7 +51,7 @@ func (s *server) addIf(available bool, routes ...route.Route) {
 // serve runs a route's handler on the decoded input in, once for each idempotency key, and records it in the audit log
 // where required. It refuses a local-only operation that came through a proxy.
 func (s *server) serve(ctx context.Context, r route.Route, in any, handle route.Handler) (any, error) {
-	if r.Local && isProxied(ctx) {
+	if r.Local && route.IsProxied(ctx) {
 		return nil, errOnlyAtMachine
 	}
 	if r.Public {
@@ -86,8 +70,9 @@ func (s *server) caller(session *auth.Session) route.Caller {
 	return route.Caller{
 		Officer: session.Officer, Records: s.sight, Query: s.listQuery, OpenFile: s.openAttachment, Move: s.moveRecord,
 		Confirm: func(ctx context.Context, password string) error { return s.Auth.Confirm(ctx, session, password) },
-		Keys:    func() []*ecdh.PrivateKey { return s.Auth.PersonalKeys(session) },
-		Need:    func(ctx context.Context, right schema.Right) error { return need(ctx, right, nil) },
+		Current: func() auth.Officer { return s.Auth.Officer(session) }, SeesOnlyFigures: s.seesOnlyFigures,
+		Keys: func() []*ecdh.PrivateKey { return s.Auth.PersonalKeys(session) },
+		Need: func(ctx context.Context, right schema.Right) error { return need(ctx, right, nil) },
 	}
 }
 
@@ -111,6 +96,9 @@ func (s *server) operationOf(r route.Route) huma.Operation {
 		s.needSession(&op, o)
 	}
 	limitFile(&op, o)
+	if o.Guard.Scheme == route.SetupScheme {
+		o.Guard.Check = s.requireSetupLink(o.Guard.OpenAfterSetup)
+	}
 	if o.Guard.Check != nil {
 		op.Security = append(op.Security, map[string][]string{o.Guard.Scheme: {}})
 		op.Middlewares = append(op.Middlewares, o.Guard.Check)

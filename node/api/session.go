@@ -94,7 +94,7 @@ func (s *server) require(right schema.Right, also []schema.Right) middleware {
 		c, _ := s.Pack().Collection(ctx.Param("c"))
 		trailOf(ctx.Context()).admitted(sessionOf(ctx.Context()).Officer, right)
 		if rights := s.rightsOf(ctx.Context()); right != route.Anyone && !may(rights, right, c) {
-			missing, refusal := right, error(errNoRight)
+			missing, refusal := right, error(route.ErrNoRight)
 			switch {
 			case programOf(ctx.Context()) != nil:
 				refusal = errNotForToken
@@ -115,9 +115,6 @@ func (s *server) require(right schema.Right, also []schema.Right) middleware {
 		next(limited)
 	}
 }
-
-var errNoRight = node.Errorf(node.Forbidden, "Vai trò của bạn không có quyền làm việc này. Hãy hỏi người quản trị của văn phòng.",
-	"your role has no right to do this; ask the office's administrator")
 
 // keptPasswords keeps the officers' credentials, against which a reader could guess their passwords.
 const keptPasswords = "passwords"
@@ -262,7 +259,7 @@ func (s *server) registerSession() {
 		"Who may sign in here. A protected machine lists nobody, nor does a proxy."),
 		func(ctx context.Context, _ route.Caller, _ *struct{}) (list[officerBody], error) {
 			out := list[officerBody]{}
-			if s.hidesNames() || isProxied(ctx) {
+			if s.hidesNames() || route.IsProxied(ctx) {
 				return out, nil
 			}
 			for _, o := range s.Auth.Officers() {

@@ -8,6 +8,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/access"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/registers"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -51,8 +52,6 @@ type guarded struct {
 	s *server
 }
 
-var errNoRecord = node.Errorf(node.NotFound, "Không có hồ sơ này trên máy này.", "there is no such record on this device")
-
 func (g guarded) sees(ctx context.Context, collection string, values map[string]any) bool {
 	c, ok := g.s.Pack().Collection(collection)
 	if !ok {
@@ -67,7 +66,7 @@ func isLimited(ctx context.Context, c *schema.Collection) bool {
 	return limitsOf(ctx).fields != nil && c.Working().Field != ""
 }
 
-// admit returns errNoRecord for a record that is kept from the officer, and notes the outcome for the access log.
+// admit returns route.ErrNoRecord for a record that is kept from the officer, and notes the outcome for the access log.
 func (g guarded) admit(ctx context.Context, v *engine.View) error {
 	if !g.sees(ctx, v.Collection, v.Values) {
 		reason := access.ReasonRestricted
@@ -78,13 +77,13 @@ func (g guarded) admit(ctx context.Context, v *engine.View) error {
 			reason = access.ReasonField
 		}
 		trailOf(ctx).hid(v.ID, reason)
-		return errNoRecord
+		return route.ErrNoRecord
 	}
 	trailOf(ctx).saw(g.s.Pack(), false, v)
 	return nil
 }
 
-// check returns errNoRecord for a record, deleted or not, that is kept from the officer. One
+// check returns route.ErrNoRecord for a record, deleted or not, that is kept from the officer. One
 // that can't be read is taken for secret.
 func (g guarded) check(ctx context.Context, collection string, id crdt.RecordID) error {
 	c, ok := g.s.Pack().Collection(collection)
@@ -116,7 +115,7 @@ func (g guarded) check(ctx context.Context, collection string, id crdt.RecordID)
 func (g guarded) Get(ctx context.Context, collection string, id crdt.RecordID) (*engine.View, error) {
 	v, err := g.Engine.Get(ctx, collection, id)
 	if err == nil && g.admit(ctx, v) != nil {
-		return nil, errNoRecord
+		return nil, route.ErrNoRecord
 	}
 	return v, err
 }
@@ -163,7 +162,7 @@ func (g guarded) Deleted(ctx context.Context, collection, cursor string, limit i
 func (g guarded) DeletedRecord(ctx context.Context, collection string, id crdt.RecordID) (*engine.Deleted, error) {
 	d, err := g.Engine.DeletedRecord(ctx, collection, id)
 	if err == nil && g.admit(ctx, &d.View) != nil {
-		return nil, errNoRecord
+		return nil, route.ErrNoRecord
 	}
 	return d, err
 }

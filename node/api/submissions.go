@@ -67,7 +67,7 @@ func (s *server) prepareSubmissions(
 ) (_ *struct{}, err error) {
 	ids := make([]crdt.RecordID, len(in.Body.Dossiers))
 	for i, id := range in.Body.Dossiers {
-		if ids[i], err = recordID(id); err != nil {
+		if ids[i], err = route.RecordID(id); err != nil {
 			return nil, err
 		}
 	}
@@ -78,7 +78,7 @@ type setSubmissionsInput struct{ Body submit.Settings }
 
 func (s *server) setSubmissions(ctx context.Context, caller route.Caller, in *setSubmissionsInput) (*struct{}, error) {
 	if s.Sender == nil {
-		return nil, errNoProvince
+		return nil, route.ErrServerOnly
 	}
 	// A closed tab must not leave half the communes untold.
 	if err := s.Sender.Configure(context.WithoutCancel(ctx), caller.Officer.Name, in.Body); err != nil {

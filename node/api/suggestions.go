@@ -50,13 +50,13 @@ type suggestedField struct {
 }
 
 func (s *server) suggestSorting(ctx context.Context, _ route.Caller, in *sortingInput) (sortingAnswer, error) {
-	c, err := s.collection(suggest.Petitions)
+	c, err := route.Collection(s.Pack(), suggest.Petitions)
 	if err = cmp.Or(err, infer.Petition.Require(s.Engine)); err != nil {
 		return sortingAnswer{}, err
 	}
 	var self crdt.RecordID
 	if in.Body.ID != "" {
-		if self, err = recordID(in.Body.ID); err != nil {
+		if self, err = route.RecordID(in.Body.ID); err != nil {
 			return sortingAnswer{}, err
 		}
 	}
@@ -123,11 +123,11 @@ func (s *server) suggestDelays(ctx context.Context, _ route.Caller, in *delaysIn
 		return out, nil
 	}
 	for _, name := range in.Body.Records {
-		c, err := s.collection(name.Collection)
+		c, err := route.Collection(s.Pack(), name.Collection)
 		if err != nil {
 			return delaysAnswer{}, err
 		}
-		id, err := recordID(name.ID)
+		id, err := route.RecordID(name.ID)
 		if err != nil {
 			return delaysAnswer{}, err
 		}

@@ -31,7 +31,7 @@ func (s *server) registerVisits() {
 					"Trang này đang được xem từ máy khác. Hãy mở trang của máy thứ ba từ chính máy của bạn.",
 					"this page is being seen from another machine; open a third one's from your own")
 			}
-			if isProxied(ctx) { // it would open at this node's machine, where the browser isn't
+			if route.IsProxied(ctx) { // it would open at this node's machine, where the browser isn't
 				return Visited{}, node.Errorf(node.Unavailable,
 					"Trang này đang mở qua mạng. "+
 						"Trang của máy khác chỉ mở được khi ngồi ở chính máy chạy chương trình.",

@@ -48,3 +48,11 @@ func (o *Optional[T]) UnmarshalJSON(b []byte) error { return json.Unmarshal(b, &
 func (Optional[T]) Schema(r huma.Registry) *huma.Schema {
 	return &huma.Schema{AnyOf: []*huma.Schema{r.Schema(reflect.TypeFor[T](), true, ""), {Type: "null"}}}
 }
+
+// OrNull returns a pointer to s, or nil if s is empty, so that JSON shows null.
+func OrNull(s string) *string {
+	if s == "" {
+		return nil
+	}
+	return &s
+}

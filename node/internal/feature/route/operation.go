@@ -11,6 +11,12 @@ import (
 // Anyone is the right of a route that every signed-in officer may call.
 const Anyone schema.Right = "anyone"
 
+// The usual limits of a request's body.
+const (
+	MaxJSONBytes   = 1 << 20
+	MaxPublicBytes = 8 << 10 // for a route that needs no session
+)
+
 // Operation describes a route. Make one with [Get] or its like, and then set what is unusual about it.
 type Operation struct {
 	Method  string
@@ -33,7 +39,7 @@ type Operation struct {
 	// body's limit follows from it, and a refusal names it.
 	MaxFileBytes int64
 
-	MaxBodyBytes int64 // of a request without a file; 0 means 1 MiB, or 8 KiB for a public route
+	MaxBodyBytes int64 // of a request without a file; 0 means MaxJSONBytes, or MaxPublicBytes
 	Upload       bool  // the request's body is a file
 	Slow         bool  // the answer has no deadline
 	Status       int   // of a success; 0 means 200, or 204 without a body
@@ -49,6 +55,8 @@ func (o Operation) WithFile(maxBytes int64) Operation {
 type Guard struct {
 	Scheme string // their name in the OpenAPI document
 	Check  func(ctx huma.Context, next func(huma.Context))
+	// OpenAfterSetup admits everybody to a [Setup] route once the node is founded. Otherwise nobody is admitted then.
+	OpenAfterSetup bool
 }
 
 // Get describes a GET route for officers with a right.
@@ -82,7 +90,7 @@ const SetupScheme = "setup"
 // Setup describes a route of the first start's wizard, which needs that secret.
 func Setup(method, path, id, summary string) Operation {
 	op := Open(method, path, id, summary)
-	op.Guard.Scheme = SetupScheme
+	op.Guard.Scheme, op.MaxBodyBytes = SetupScheme, MaxJSONBytes
 	return op
 }
 

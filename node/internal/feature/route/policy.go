@@ -4,6 +4,7 @@ import (
 	"errors"
 	"slices"
 
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/internal/base/access"
 	"github.com/vungxa/vungxa/node/schema"
@@ -69,6 +70,27 @@ func (n Nodes) Names() (names []string) {
 		}
 	}
 	return names
+}
+
+// ErrServerOnly refuses what only the server of a province or of the centre can do.
+var ErrServerOnly = node.Errorf(node.NotFound,
+	"Việc này làm ở máy chủ của tỉnh. Hãy gọi cho quản trị viên của tỉnh.",
+	"this is done at the province's server; call its administrator")
+
+// ErrNoRight refuses an officer whose roles lack a right.
+var ErrNoRight = node.Errorf(node.Forbidden,
+	"Vai trò của bạn không có quyền làm việc này. Hãy hỏi người quản trị của văn phòng.",
+	"your role has no right to do this; ask the office's administrator")
+
+// Refusal returns the error that says where to go for a route that only these kinds of node serve.
+func (n Nodes) Refusal() error {
+	switch {
+	case n&Province != 0:
+		return ErrServerOnly
+	case n == Centre:
+		return node.Errorf(node.NotFound, "Việc này làm ở máy chủ trung ương.", "this is done at the centre's server")
+	}
+	return node.Errorf(node.NotFound, "Việc này chỉ làm ở máy của xã.", "this is done at an office's machine")
 }
 
 // AuditRule has a route's successes recorded in the audit log. Make one with [Audit].

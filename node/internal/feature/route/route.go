@@ -26,6 +26,11 @@ type Caller struct {
 	Officer auth.Officer
 	// Records leaves out the restricted records that she may not see. Pass it the handler's context.
 	Records Records
+	// Current returns her with the name and roles that she has now, which may have changed since she signed in.
+	Current func() auth.Officer
+	// SeesOnlyFigures reports whether she works at a server and may see figures alone. She is told no names of people,
+	// nor of machines, which people call after their owners.
+	SeesOnlyFigures func(context.Context) bool
 	// Confirm checks her password again, before something that can't be undone.
 	Confirm func(ctx context.Context, password string) error
 	// Need refuses her if an administrator has withheld one of the separate rights from her.

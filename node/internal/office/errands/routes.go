@@ -2,11 +2,28 @@ package errands
 
 import (
 	"context"
+	"time"
 
+	"github.com/vungxa/vungxa/node/asks"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/roadmap"
 	"github.com/vungxa/vungxa/node/rules"
 	"github.com/vungxa/vungxa/node/schema"
 )
+
+// Handlers has what the routes of requests, rules and the roadmap need. A server has Communes, Asking and Roadmap, an
+// office has Asked and OnRoad, and both have the rest.
+type Handlers struct {
+	Pack     func() *schema.Pack
+	Now      func() time.Time
+	Rules    *rules.Book
+	Communes downlink.Communes
+	Asking   *asks.Province
+	Roadmap  *roadmap.Province
+	Asked    *asks.Office
+	OnRoad   *roadmap.Office
+}
 
 // YearCalendar is a year's days off as the government has announced them.
 type YearCalendar struct {

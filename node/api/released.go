@@ -2,7 +2,20 @@ package api
 
 import (
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/officestatus"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
+	"github.com/vungxa/vungxa/node/internal/joining/officejoin"
+	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
+	"github.com/vungxa/vungxa/node/internal/joining/setup"
+	"github.com/vungxa/vungxa/node/internal/machine/backups"
+	"github.com/vungxa/vungxa/node/internal/machine/signin"
+	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
+	"github.com/vungxa/vungxa/node/internal/peers/firewallports"
+	"github.com/vungxa/vungxa/node/internal/server/authority"
+	"github.com/vungxa/vungxa/node/internal/server/cluster"
+	"github.com/vungxa/vungxa/node/internal/server/monitoring"
+	"github.com/vungxa/vungxa/node/internal/server/uplink"
 )
 
 // The requests and answers of the features that back a [Config]. Package payload describes them.
@@ -54,6 +67,47 @@ type (
 
 	SendOrder = payload.SendOrder
 	SentUp    = payload.SentUp
+)
+
+// These view models describe how offices are doing. See package officestatus.
+type (
+	ProvinceOffices = officestatus.ProvinceOffices
+	Office          = officestatus.Office
+	Expected        = officestatus.Expected
+	OfficeNeed      = officestatus.OfficeNeed
+	OfficeHistory   = officestatus.OfficeHistory
+	OfficeMachine   = officestatus.OfficeMachine
+	OfficeStretch   = officestatus.OfficeStretch
+	OfficePoint     = officestatus.OfficePoint
+	Site            = officestatus.Site
+	SitesImported   = officestatus.SitesImported
+	Notice          = officestatus.Notice
+	Silence         = officestatus.Silence
+)
+
+// The services that a [Config] holds. Each is described beside the routes that use it.
+type (
+	Communes = downlink.Communes
+	Care     = backups.Maker
+	Sticks   = usbdrive.Drives
+	Firewall = firewallports.Firewall
+	Inviting = officejoin.Inviting
+	Joining  = provincejoin.Joining
+	Setup    = setup.FirstStart
+	Newcomer = setup.Newcomer
+	Province = authority.Invitations
+	Cutting  = authority.Revocations
+	Members  = cluster.MemberReporter
+	Offices  = monitoring.Offices
+	Watch    = monitoring.Watch
+	Upwards  = uplink.Upwards
+)
+
+// The requests and answers of the routes that manage officers.
+type (
+	OfficerFields = signin.OfficerFields
+	OfficerLimits = signin.OfficerLimits
+	CodeAnswer    = signin.CodeAnswer
 )
 
 // ErrNoProvince is returned when a node other than a province's server is asked to send to the centre.

@@ -1,0 +1,79 @@
+package route
+
+import (
+	"errors"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// This file has what handlers share for reading a request.
+
+// ErrNoRecord answers for a record that doesn't exist, and for one that the caller may not see.
+var ErrNoRecord = node.Errorf(node.NotFound,
+	"Không có hồ sơ này trên máy này.", "there is no such record on this device")
+
+// Collection returns the collection that a request names.
+func Collection(pack *schema.Pack, id string) (*schema.Collection, error) {
+	if c, ok := pack.Collection(id); ok {
+		return c, nil
+	}
+	return nil, node.Errorf(node.NotFound, "Không có loại hồ sơ này.", "there is no such register")
+}
+
+// At prefixes the field names in an error with their place in the request, so that MaHoSo becomes values.MaHoSo.
+func At(place string, err error) error {
+	var e *node.Error
+	if !errors.As(err, &e) || len(e.Fields) == 0 {
+		return err
+	}
+	moved := *e
+	moved.Fields = nil
+	for _, f := range e.Fields {
+		f.Field = place + f.Field
+		moved.Fields = append(moved.Fields, f)
+	}
+	return &moved
+}
+
+// Invalid returns the error for a request with invalid fields.
+func Invalid(fields ...node.FieldError) error {
+	return &node.Error{Code: node.Invalid, Fields: fields, Message: node.Text{
+		VI: "Có chỗ cần sửa rồi gửi lại.", EN: "Something has to be corrected before it is sent again.",
+	}}
+}
+
+// ParseValues parses the values of a save, and reports all invalid ones together.
+func ParseValues(c *schema.Collection, given map[string]any) (map[string]any, error) {
+	values := make(map[string]any, len(given))
+	var faults []node.FieldError
+	for name, v := range given {
+		f, ok := c.Field(name)
+		if !ok || f.KeptBy != "" {
+			faults = append(faults, node.FieldError{
+				Field: name, Message: node.Text{VI: "mẫu không có trường này", EN: "the pack has no such field"},
+			})
+			continue
+		}
+		value, fault := c.Parse(f, v)
+		if fault != nil {
+			faults = append(faults, *fault)
+			continue
+		}
+		values[name] = value
+	}
+	if len(faults) > 0 {
+		return nil, Invalid(faults...)
+	}
+	return values, nil
+}
+
+// RecordID parses the id in a request. A malformed one is answered like an unknown one.
+func RecordID(s string) (crdt.RecordID, error) {
+	id, err := crdt.ParseRecordID(s)
+	if err != nil {
+		return id, ErrNoRecord
+	}
+	return id, nil
+}

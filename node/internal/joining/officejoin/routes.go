@@ -1,0 +1,66 @@
+package officejoin
+
+import (
+	"context"
+
+	"github.com/vungxa/vungxa/node/internal/feature/payload"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// Inviting adds another machine to the office.
+type Inviting interface {
+	// Invite creates an invitation code, or returns the state of the current invitation.
+	Invite(ctx context.Context, officer string) (payload.Invitation, error)
+	// Invited returns the state of the current invitation.
+	Invited() payload.Invitation
+	// AgreeWords records whether the user sees the same confirmation words on the new machine.
+	AgreeWords(same bool) error
+	// InviteByStick admits a machine whose request is on a USB drive, and writes the answer and the records there.
+	InviteByStick(ctx context.Context, officer string, o payload.StickInvite) (payload.Invitation, error)
+	// Uninvite ends the invitation.
+	Uninvite()
+}
+
+// InvitationRoutes returns the routes by which an office invites another machine.
+func InvitationRoutes(inviter Inviting) []route.Route {
+	return route.Group(route.TagJoining, route.Everywhere,
+		route.New(route.Post("/office/invitation", schema.Manage, "invite-machine",
+			"Invite another machine into the office, or see how that is doing. "+
+				"The first time the machine opens its port for others: ask again while the state is opening."),
+			func(ctx context.Context, caller route.Caller, _ *struct{}) (payload.Invitation, error) {
+				return inviter.Invite(ctx, caller.Officer.Name)
+			}),
+		route.New(route.Get("/office/invitation", schema.Manage, "invitation", "How the invited machine is doing."),
+			func(context.Context, route.Caller, *struct{}) (payload.Invitation, error) {
+				return inviter.Invited(), nil
+			}),
+		route.New(route.Put("/office/invitation/words", schema.Manage, "agree-words",
+			"Say whether the new machine shows the same words."),
+			func(_ context.Context, _ route.Caller, in *SameWordsInput) (payload.Invitation, error) {
+				err := inviter.AgreeWords(in.Body.Same)
+				return inviter.Invited(), err
+			}),
+		route.New(route.Post("/office/invitation/stick", schema.Manage, "invite-by-stick",
+			"Add a machine whose request is on a USB drive, and write the answer and the records there. "+
+				"While the state is opening, ask again."),
+			func(
+				ctx context.Context, caller route.Caller, in *struct{ Body payload.StickInvite },
+			) (payload.Invitation, error) {
+				return inviter.InviteByStick(ctx, caller.Officer.Name, in.Body)
+			}),
+		route.Raw(route.Delete("/office/invitation", schema.Manage, "uninvite-machine",
+			"End the invitation. A machine that has joined stays."),
+			func(context.Context, route.Caller, *struct{}) (*struct{}, error) {
+				inviter.Uninvite()
+				return nil, nil
+			}),
+	)
+}
+
+// SameWordsInput is what the person at either machine says about the confirmation words.
+type SameWordsInput struct {
+	Body struct {
+		Same bool `json:"same" doc:"The four words are the same on both machines."`
+	}
+}

@@ -1,0 +1,91 @@
+package setup
+
+import (
+	"context"
+	"net/http"
+	"slices"
+
+	"github.com/vungxa/vungxa/node/auth"
+	"github.com/vungxa/vungxa/node/internal/base/jsontype"
+	"github.com/vungxa/vungxa/node/internal/feature/payload"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/places"
+)
+
+// FirstStart founds an office where there is none yet. With it the API's Config needs only UI, Now,
+// Log and Hosts, and only the page and the routes for founding are served.
+type FirstStart struct {
+	Secret string
+	// Found creates the office, and returns its first officer's handle.
+	Found func(context.Context, payload.Founding) (officer string, err error)
+	// Newcomer joins an existing office instead.
+	Newcomer Newcomer
+	// ShowCode returns the code by which an office can add this machine. address is nil unless it has changed.
+	ShowCode func(address *string) (payload.Entering, error)
+	// FoundProvince creates a province's server, and returns its first administrator's handle.
+	FoundProvince func(context.Context, payload.ProvinceFounding) (officer string, err error)
+	// SafeDocument returns what the keeper of that server prints beforehand. It may be nil.
+	SafeDocument func(province string) (payload.SafeDocument, error)
+}
+
+type setupCommune struct {
+	Code     string `json:"code"`
+	Name     string `json:"name"`
+	Province string `json:"province"`
+}
+
+type communesInput struct {
+	Q string `query:"q" maxLength:"200" doc:"Of the name, the province or the code; without accents too."`
+}
+
+type foundedAnswer struct {
+	Officer string `json:"officer" doc:"The handle by which the first officer signs in, with the password, as soon as needed is false."`
+}
+
+type firstPassword struct {
+	Name     string `json:"name" maxLength:"256" doc:"The first officer's."`
+	Password string `json:"password" maxLength:"256"`
+}
+
+type firstPasswordInput struct{ Body firstPassword }
+
+type passwordVerdict struct {
+	Guessable bool `json:"guessable" doc:"A protected machine refuses it."`
+}
+
+// communesShown is the maximum number of communes that setup suggests.
+const communesShown = 20
+
+// FirstStartRoutes returns the routes that found a node or join one. f is nil once there is an office, and their
+// guard then refuses them.
+func FirstStartRoutes(f *FirstStart) []route.Route {
+	return slices.Concat(officeRoutes(f), provinceRoutes(f), newcomerRoutes(f))
+}
+
+func officeRoutes(f *FirstStart) []route.Route {
+	check := route.Setup(http.MethodPost, "/setup/password-check", "setup-password-check",
+		"Whether the first officer's password is too easy to guess. Nothing is stored.")
+	check.MaxBodyBytes = route.MaxPublicBytes
+	op := route.Setup(http.MethodPost, "/setup", "found", "Found an office on this machine.")
+	op.MaxBodyBytes = route.MaxPublicBytes
+	return route.Group(route.TagJoining, route.Everywhere,
+		route.New(route.Setup(http.MethodGet, "/setup/communes", "setup-communes",
+			"Communes of the national list, the best first."),
+			func(_ context.Context, _ route.Caller, in *communesInput) (jsontype.List[setupCommune], error) {
+				out := jsontype.List[setupCommune]{}
+				for _, c := range places.Search(in.Q, communesShown) {
+					out = append(out, setupCommune{c.Code, c.Name, c.Province.Name})
+				}
+				return out, nil
+			}),
+		route.New(check, func(_ context.Context, _ route.Caller, in *firstPasswordInput) (passwordVerdict, error) {
+			return passwordVerdict{auth.RefuseCommon(in.Body.Password, in.Body.Name) != nil}, nil
+		}),
+		route.New(op, func(
+			ctx context.Context, _ route.Caller, in *struct{ Body payload.Founding },
+		) (foundedAnswer, error) {
+			officer, err := f.Found(ctx, in.Body)
+			return foundedAnswer{officer}, err
+		}),
+	)
+}

@@ -1,0 +1,60 @@
+package auditlog
+
+import (
+	"context"
+
+	"github.com/vungxa/vungxa/node/acts"
+	"github.com/vungxa/vungxa/node/internal/base/jsontype"
+	"github.com/vungxa/vungxa/node/internal/feature/payload"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/machine/audittext"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// maxActs is the maximum number of audit events in one response.
+const maxActs = 1000
+
+type actsAnswer struct {
+	Acts  jsontype.List[act] `json:"acts" doc:"The newest first."`
+	Total int                `json:"total"`
+}
+
+type act struct {
+	AtMS  int64         `json:"at_ms" doc:"As the machine's clock said."`
+	By    string        `json:"by" doc:"A name, or the user at the console; empty: the program noticed it."`
+	Kind  payload.Label `json:"kind"`
+	About string        `json:"about"`
+	Why   string        `json:"why"`
+	Where string        `json:"where" doc:"The machine at which it was done, and its office."`
+
+	Sentence payload.Label `json:"sentence" doc:"Who did what, in words."`
+	Reason   payload.Label `json:"reason" doc:"Why, in words; empty if no reason was given."`
+}
+
+// Routes returns the route that lists the audit log.
+func Routes(log *acts.Log, pack func() *schema.Pack) []route.Route {
+	return route.Group(route.TagOfficers, route.Everywhere,
+		route.New(route.Get("/office/acts", schema.Manage, "acts",
+			"What administrators have done. Nobody changes that or takes it away."),
+			func(context.Context, route.Caller, *struct{}) (actsAnswer, error) { return listEvents(log, pack()) }),
+	)
+}
+
+func listEvents(log *acts.Log, pack *schema.Pack) (actsAnswer, error) {
+	all, err := log.List()
+	out := actsAnswer{Total: len(all)}
+	kinds := pack.CodeLists[acts.Kinds]
+	for _, a := range all[:min(len(all), maxActs)] {
+		shown := act{
+			AtMS: a.AtMS, By: a.By, Kind: payload.Label{VI: a.Kind, EN: a.Kind},
+			About: a.About, Why: a.Why, Where: a.Where,
+		}
+		shown.Sentence = payload.Label(audittext.Sentence(pack, a))
+		shown.Reason = payload.Label(audittext.Reason(a))
+		if item, known := kinds.Item(a.Kind); known {
+			shown.Kind = payload.Label(item.Label)
+		}
+		out.Acts = append(out.Acts, shown)
+	}
+	return out, err
+}
