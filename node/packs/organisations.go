@@ -9,11 +9,15 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// front is the pack of a commune's Fatherland Front, and shared is what it takes over from the
-// commune's pack.
+// front and party are the packs of a commune's Fatherland Front and of its Party committee. shared is what both take
+// over from the commune's pack, and documents has the register of outgoing documents that both keep.
 var (
-	//go:embed front/*.yaml
+	//go:embed front/*.yaml commune/37-kinds.yaml
 	front embed.FS
+	//go:embed party/*.yaml
+	party embed.FS
+	//go:embed commune/36-documents.yaml commune/37-series.yaml organisation/*.yaml
+	documents embed.FS
 	//go:embed commune/32-meetings.yaml commune/38-units.yaml commune/80-office.yaml commune/81-terms.yaml commune/83-suggestions.yaml
 	//go:embed commune/84-province-rules.yaml commune/85-days.yaml commune/86-acts.yaml commune/90-code-items.yaml
 	//go:embed commune/72-templates.yaml commune/86-erasures.yaml commune/86-passwords.yaml commune/86-office-sheet.yaml
@@ -34,8 +38,11 @@ func Of(office string, overlays ...fs.FS) (*schema.Pack, error) {
 	case "":
 		return Commune(overlays...)
 	case "front":
-		return schema.Load(front, append([]fs.FS{shared}, overlays...)...)
+		return schema.Load(front, append([]fs.FS{documents, shared}, overlays...)...)
+	case "party":
+		return schema.Load(party, append([]fs.FS{documents, shared}, overlays...)...)
 	}
-	return nil, node.Errorf(node.Invalid, "Chương trình chưa có bộ sổ cho tổ chức %q; hiện chỉ có front (Mặt trận).",
-		"there is no pack for the organisation %q; the only one is front", Organisation(office))
+	return nil, node.Errorf(node.Invalid,
+		"Chương trình chưa có bộ sổ cho tổ chức %q; hãy chọn party (Đảng ủy) hoặc front (Mặt trận).",
+		"there is no pack for the organisation %q; choose party or front", Organisation(office))
 }

@@ -9,7 +9,7 @@ import (
 )
 
 func TestBuiltInPacksLeaveTheProvincesNamesAndIDsFree(t *testing.T) {
-	for _, office := range []string{"03646", "03646/front"} {
+	for _, office := range []string{"03646", "03646/front", "03646/party"} {
 		pack, err := packs.Of(office)
 		if err != nil {
 			t.Fatal(err)

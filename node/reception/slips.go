@@ -148,6 +148,9 @@ func Money(v int64) string {
 // position.
 func (d *Desk) Office() (map[string]string, error) {
 	office := map[string]string{"name": strings.ToUpper("Ủy ban nhân dân " + d.Commune), "place": placeOf(d.Commune)}
+	if commune, isOther := strings.CutPrefix(d.Commune, d.Pack().Label.VI+" "); isOther { // such as "Đảng ủy Xã Bảo Lâm"
+		office["name"], office["place"] = strings.ToUpper(d.Commune), placeOf(commune)
+	}
 	err := d.Engine.EachRecord(officeCollection, func(_ crdt.RecordID, _ int64, values map[string]any) error {
 		for name, field := range map[string]string{
 			"name": "TenCoQuan", "above": "CoQuanCapTren", "place": "DiaDanh", "address": "DiaChi", "phone": "DienThoai", "signer": "NguoiKy", "position": "ChucVuNguoiKy",

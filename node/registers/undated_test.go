@@ -60,7 +60,7 @@ func (r *record) monthly(measure kpi.Measure) int64 {
 }
 
 func TestRecordsWithoutADateOfReceiptAreOpenInEveryRegister(t *testing.T) {
-	for _, office := range []string{"00001", "00001/front"} {
+	for _, office := range []string{"00001", "00001/front", "00001/party"} {
 		pack := testkit.Must(packs.Of(office))
 		for _, c := range pack.Collections {
 			if c.KPI == nil || c.KPI.Due == "" {

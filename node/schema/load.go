@@ -35,6 +35,7 @@ type head struct {
 	Version   uint32    `yaml:"version"`
 	Label     node.Text `yaml:"label"`
 	UTCOffset string    `yaml:"utc_offset"`
+	Layout    string    `yaml:"layout"`
 }
 
 // source is a parsed file of a pack, with what is needed to report the position of a mistake.
@@ -137,7 +138,7 @@ func join(files []*source) (*Pack, []*yamlfile.Problem) {
 			if !ok {
 				problems = append(problems, s.file.Problem("pack.utc_offset", "want the office's offset from UTC as \"+07:00\", in quotes"))
 			}
-			p.ID, p.Version, p.Label, p.OffsetMinutes = h.ID, h.Version, h.Label, offset
+			p.ID, p.Version, p.Label, p.OffsetMinutes, p.Layout = h.ID, h.Version, h.Label, offset, h.Layout
 		}
 		if s.overlay && s.Roles != nil {
 			problems = append(problems, s.file.Problem("roles", "only the base pack has this key; delete it here"))

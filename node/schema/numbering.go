@@ -15,6 +15,9 @@ const KeeperNumbering = "numbering"
 // KeeperDispatch is the KeptBy value of what the program writes about documents that travel between offices.
 const KeeperDispatch = "dispatch"
 
+// LayoutParty is the Layout of a pack whose documents have the Party's letterhead, and numbers such as 47-KH/ĐU.
+const LayoutParty = "party"
+
 // Numbering names the fields of a register whose records get consecutive numbers, counted by the year.
 type Numbering struct {
 	Number string `yaml:"number"` // the number as it is printed, with the symbol if there is one

@@ -18,6 +18,7 @@ type Pack struct {
 	// OffsetMinutes is the office's time zone, east of UTC, without summer time.
 	// It says where a day begins for a date that has no hour.
 	OffsetMinutes int
+	Layout        string // of its documents: LayoutParty, or empty for the state's
 	Collections   []*Collection
 	CodeLists     map[string]*CodeList
 	Roles         []*Role

@@ -75,6 +75,7 @@ func (v *verifier) head() {
 	v.want(idForm.MatchString(h.ID), "pack.id", "want 1 to 48 of a-z, 0-9, - and _, beginning with a letter, not %q", h.ID)
 	v.want(h.Version > 0, "pack.version", "want a number from 1 that goes up with every change")
 	v.label(h.Label, "pack.label")
+	v.want(h.Layout == "" || h.Layout == LayoutParty, "pack.layout", "want %s or nothing, not %q", LayoutParty, h.Layout)
 }
 
 func (v *verifier) codeList(key, id string, l *CodeList) {

@@ -21,7 +21,7 @@ type newCmd struct {
 	Dir           string `required:"" type:"path" help:"A new directory for the office." vi:"Một thư mục mới cho văn phòng."`
 	Commune       string `help:"The commune: its code in the national list, or its name and province." vi:"Xã nào: mã trong danh mục quốc gia, hoặc tên xã và tỉnh."`
 	Officer       string `placeholder:"NAME" help:"The first officer's name." vi:"Họ tên cán bộ đầu tiên."`
-	Organisation  string `placeholder:"front" help:"Found another organisation of the commune, with registers of its own: front." vi:"Lập cho một tổ chức khác của xã, có bộ sổ riêng: front (Mặt trận)."`
+	Organisation  string `placeholder:"NAME" help:"Found another organisation of the commune, with registers of its own: party or front." vi:"Lập cho một tổ chức khác của xã, có bộ sổ riêng: party (Đảng ủy) hoặc front (Mặt trận)."`
 	Join          string `placeholder:"CODE" help:"Instead of founding an office, join the one whose machine shows this code (vungxa invite)." vi:"Không lập văn phòng mà vào văn phòng có máy đang hiện mã này (vungxa invite)."`
 	Address       string `placeholder:"ADDRESS" help:"With --join: of that machine, where it isn't found on the local network." vi:"Cùng --join: địa chỉ của máy đó, nếu không tự tìm thấy trên mạng."`
 	Network       string `placeholder:"ADDRESS" help:"With --join: this machine's own address on the office's network, where it has several." vi:"Cùng --join: địa chỉ của chính máy này trên mạng văn phòng, nếu có nhiều."`

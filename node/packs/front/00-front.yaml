@@ -1,8 +1,8 @@
-# The Fatherland Front of a commune: an example of another organisation, with roles and registers
-# of its own. It follows no official form. Meetings, units and settings are the commune pack's.
+# The Fatherland Front of a commune. It follows no official form. Incoming documents, meetings, units and settings are
+# the commune pack's, and outgoing documents are in ../organisation.
 pack:
   id: front
-  version: 7
+  version: 8
   label: {vi: MTTQ, en: Fatherland Front}
   utc_offset: "+07:00"
 
@@ -24,6 +24,12 @@ roles:
 code_lists:
   LinhVuc: {label: {vi: Lĩnh vực phụ trách, en: Fields of work}, confidence: "?", open: true}
   LinhVucPhanAnh: {label: {vi: Lĩnh vực của ý kiến, en: Subjects}, confidence: "?", open: true}
+  VietTatCoQuan:
+    label: {vi: Chữ viết tắt trong ký hiệu văn bản, en: Abbreviation in the symbols of documents}
+    source: Chữ viết tắt thông dụng; chưa có văn bản gốc
+    confidence: S
+    items:
+      - {code: MTTQ, label: {vi: Mặt trận Tổ quốc, en: Fatherland Front}}
   TrangThaiViec:
     label: {vi: Trạng thái, en: Status}
     confidence: "?"
@@ -78,6 +84,9 @@ collections:
          link: {to: opinions, label: {vi: Giao việc, en: Make a task}, asks: [NoiDung, NguoiLam, Han], copies: {NoiDung: NoiDung}}}
       - {id: 10, name: TuKetLuan, label: {vi: Từ kết luận, en: From the conclusion}, type: text, filter: true,
          link: {to: conclusions, label: {vi: Giao việc, en: Make a task}, asks: [NoiDung, NguoiLam, Han], copies: {NoiDung: NoiDung, Han: Han}, date_in: NoiDung}}
+      - {id: 11, name: TuVanBan, label: {vi: Từ văn bản đến, en: From the document}, type: text, filter: true,
+         link: {to: documents, label: {vi: Giao việc, en: Make a task}, asks: [NoiDung, NguoiLam, Han], marks: assigned,
+           copies: {NoiDung: TrichYeu, Han: Han, NguoiLam: NguoiLam}}}
       - {id: 63, name: CacBuoc, label: {vi: Các bước, en: Steps}, type: list, max: 8000, kept_by: steps}
     sections:
       - label: {vi: Công việc, en: Task}

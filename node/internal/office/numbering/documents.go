@@ -48,9 +48,12 @@ func documentOf(c *schema.Collection, held engine.Held) document {
 }
 
 // format returns a number as it is printed. Numbers below 10 have a leading zero (Nghị định 30/2020, annex I).
-func format(number int64, symbol string) string {
+func (s *Service) format(number int64, symbol string) string {
 	if symbol == "" {
 		return fmt.Sprintf("%02d", number)
+	}
+	if s.cfg.Pack().Layout == schema.LayoutParty {
+		return fmt.Sprintf("%02d-%s", number, symbol)
 	}
 	return fmt.Sprintf("%02d/%s", number, symbol)
 }
@@ -70,6 +73,7 @@ func (d document) claims() []string {
 	}
 	claims := []string{printedKey(d.year, d.number)}
 	digits, _, _ := strings.Cut(d.number, "/")
+	digits, _, _ = strings.Cut(digits, "-") // The Party writes 47-KH/ĐU.
 	if place, err := strconv.ParseInt(digits, 10, 64); err == nil && d.run != "" {
 		claims = append(claims, placeKey(d.run, place))
 	}

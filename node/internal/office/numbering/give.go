@@ -59,11 +59,11 @@ func (s *Service) giveIn(ctx context.Context, all []series, sr series, today str
 		run := sr.run(year)
 		next := counts[run].last() + 1
 		// A number may have been typed, or given before the last number was corrected.
-		for found.isTaken(printedKey(year, format(next, d.symbol)), placeKey(run, next)) {
+		for found.isTaken(printedKey(year, s.format(next, d.symbol)), placeKey(run, next)) {
 			next++
 		}
 		if d.number == "" {
-			values[c.Numbering.Number], values[c.Numbering.Series] = format(next, d.symbol), run
+			values[c.Numbering.Number], values[c.Numbering.Series] = s.format(next, d.symbol), run
 			if c.Numbering.Waits != "" {
 				values[c.Numbering.Date] = today
 			}

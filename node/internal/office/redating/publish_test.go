@@ -10,7 +10,7 @@ import (
 )
 
 func TestEveryPackHasTheCollections(t *testing.T) {
-	for _, office := range []string{"03646", "03646/front"} {
+	for _, office := range []string{"03646", "03646/front", "03646/party"} {
 		pack := testkit.Must(packs.Of(office))
 		check(t, spans.Check(pack))
 		check(t, decisions.Check(pack))

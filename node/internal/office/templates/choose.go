@@ -147,7 +147,7 @@ func (s *Service) content(ctx context.Context, t WordTemplate, drafted bool) ([]
 	// Over a list of outgoing documents, a report has the list's figures and rows like any other.
 	drafted = drafted || register.ID == outgoingRegister && t.ID != stock.Report
 	return stock.Build(t.ID, stock.Register{
-		ID: register.ID, Drafted: drafted,
+		ID: register.ID, Drafted: drafted, Party: s.Pack().Layout == schema.LayoutParty,
 		Details: stockFields(register, detailsOf(register)), Columns: fitted(stockFields(register, register.Columns)),
 	})
 }

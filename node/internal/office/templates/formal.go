@@ -126,9 +126,11 @@ func (p *page) formalLabel(field string) string {
 	return ""
 }
 
-// committee matches the name of a People's Committee or Council: the body, the kind of place, and the place.
+// committee matches the name of a People's Committee or Council, a Party committee or the Front: the body, the kind of
+// place, and the place.
 var committee = regexp.MustCompile(
-	`(?i)^(ủy ban nhân dân|uỷ ban nhân dân|hội đồng nhân dân|ubnd|hđnd) (xã|phường|đặc khu|tỉnh|thành phố) (.+)$`)
+	`(?i)^(ủy ban nhân dân|uỷ ban nhân dân|hội đồng nhân dân|ubnd|hđnd|đảng ủy|đảng uỷ|mttq) ` +
+		`(xã|phường|đặc khu|tỉnh|thành phố) (.+)$`)
 
 // officeName returns the name as it stands in a sentence. The settings usually have it in capitals.
 func (p *page) officeName() string {
@@ -174,15 +176,26 @@ func (p *page) number() any {
 	if number := p.formalText(fieldNumber); number != "" {
 		return number
 	}
-	issuer := shortGap
-	if m := committee.FindStringSubmatch(p.office["name"]); m != nil {
-		issuer = map[byte]string{'u': "UBND", 'h': "HĐND"}[schema.Fold(m[1])[0]]
+	kind, issuer := cmp.Or(p.formalText(fieldKind), shortGap), cmp.Or(p.issuer(), shortGap)
+	if p.catalogue.pack.Layout == schema.LayoutParty {
+		return blank(shortGap + "-" + cmp.Or(p.formalText(fieldSymbol), kind+"/"+issuer))
 	}
-	symbol := cmp.Or(p.formalText(fieldKind), shortGap) + "-" + issuer
+	symbol := kind + "-" + issuer
 	if p.formalText(fieldKind) == kindLetter {
 		symbol = issuer + "-" + shortGap
 	}
 	return blank(shortGap + "/" + cmp.Or(p.formalText(fieldSymbol), symbol))
+}
+
+// issuer returns the office's abbreviation in a symbol, or "" if neither the pack nor its name tells.
+func (p *page) issuer() string {
+	if list := p.catalogue.pack.CodeLists["VietTatCoQuan"]; list != nil && len(list.Items) > 0 {
+		return list.Items[0].Code
+	}
+	if m := committee.FindStringSubmatch(p.office["name"]); m != nil {
+		return map[byte]string{'u': "UBND", 'h': "HĐND"}[schema.Fold(m[1])[0]]
+	}
+	return ""
 }
 
 func (p *page) date() any {
@@ -254,7 +267,7 @@ func (p *page) signerTitle() any {
 func (p *page) authority() any {
 	head := cmp.Or(p.formalText(fieldSignsFor), p.formalText(fieldTitle))
 	switch {
-	case p.formalText(fieldAuthority) == "TM.":
+	case p.formalText(fieldAuthority) == "TM.", p.formalText(fieldAuthority) == "T/M":
 		return strings.ToUpper(p.office["name"])
 	case schema.Fold(head) == "chu tich":
 		return strings.ToUpper(head + " " + p.office["name"])

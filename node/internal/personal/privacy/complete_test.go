@@ -52,7 +52,7 @@ func placesToName(c *schema.Collection) (places []map[string]any) {
 }
 
 func TestARequestOffersEveryRegistersRecordThatNamesHer(t *testing.T) {
-	for _, office := range []string{"00001", "00001/front"} {
+	for _, office := range []string{"00001", "00001/front", "00001/party"} {
 		pack := testkit.Must(packs.Of(office))
 		t.Run(pack.ID, func(t *testing.T) {
 			o := newOffice(t)

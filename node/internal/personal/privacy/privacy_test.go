@@ -242,7 +242,7 @@ func TestTheReportCountsWhatALostMachineHeld(t *testing.T) {
 }
 
 func TestEveryBuiltInRegisterMarksItsPersonalFields(t *testing.T) {
-	for _, office := range []string{"00001", "00001/front"} {
+	for _, office := range []string{"00001", "00001/front", "00001/party"} {
 		for _, c := range testkit.Must(packs.Of(office)).Collections {
 			if c.Erasable() && len(c.Privacy.Personal)+len(c.Privacy.People) == 0 {
 				t.Errorf("%s marks no personal field", c.ID)

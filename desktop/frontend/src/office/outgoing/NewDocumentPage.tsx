@@ -77,7 +77,7 @@ function Opened({ given, ...props }: OpenedProps) {
     const mine = props.recent.find(({ values }) => values.NguoiSoan === me)
     const unit = textIn(given, 'BoPhan') || textIn(mine?.values, 'BoPhan')
     const [signer] = signersOf(props.recent, props.office)
-    return { ...given, ...signer, Loai: kind, BoPhan: unit, KyHieu: symbolFor(kind, unit, props.recent) }
+    return { ...given, ...signer, Loai: kind, BoPhan: unit, KyHieu: symbolFor(kind, unit, props.recent, props.schema) }
   })
   const above = given.HanChe === true && <Note tone="plain" title={t('outgoing.restricted')} />
   return <DraftForm {...props} record={null} initial={initial} above={above} />

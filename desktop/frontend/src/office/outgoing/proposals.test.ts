@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { CodeList, Rec, Values } from '../../base/api/types'
+import type { CodeList, Rec, Schema, Values } from '../../base/api/types'
 import { boat } from '../../testkit/pack'
 import {
   answerIn,
@@ -19,6 +19,15 @@ it("proposes the decree's symbol, until the office has used its own", () => {
   expect(symbolFor('CV', 'Phòng Văn hóa - Xã hội', [])).toBe('UBND-VHXH')
   const recent = [document({ Loai: 'CV', BoPhan: 'Kinh tế', KyHieu: 'HĐND-KTNS' }), document({ KyHieu: 'NQ-HĐND' })]
   expect(['CV', 'TB'].map((kind) => symbolFor(kind, 'Kinh tế', recent))).toEqual(['HĐND-KTNS', 'TB-HĐND'])
+})
+
+it("proposes the Party's and the Front's own symbols", () => {
+  const pack = (id: string, code: string) =>
+    ({ pack: { id }, code_lists: { VietTatCoQuan: { items: [{ code }] } } }) as unknown as Schema
+  const [party, front] = [pack('party', 'ĐU'), pack('front', 'MTTQ')]
+  expect(['KH', 'CV'].map((kind) => symbolFor(kind, 'Văn phòng', [], party))).toEqual(['KH/ĐU', 'CV/ĐU'])
+  expect(symbolFor('TB', '', [document({ Loai: 'KH', KyHieu: 'KH/VPĐU' })], party)).toBe('TB/VPĐU')
+  expect(symbolFor('KH', '', [], front)).toBe('KH-MTTQ')
 })
 
 it('offers each way of signing once, and a chairman also for his committee', () => {

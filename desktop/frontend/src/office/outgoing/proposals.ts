@@ -1,5 +1,5 @@
 // What a new outgoing document is given without asking, learned from the office's settings and its recent documents.
-import type { CodeList, Collection, Rec, Values } from '../../base/api/types'
+import type { CodeList, Collection, Rec, Schema, Values } from '../../base/api/types'
 import { folded } from '../../base/format/fold'
 import { lowerFirst } from '../../base/format/text'
 import { splitLines, textIn } from '../../base/schema/fields'
@@ -18,12 +18,17 @@ function initials(unit: string): string {
   return words.map((word) => word.charAt(0).toUpperCase()).join('')
 }
 
-/** The symbol that the office last used for such a document, or else the one by annex I of Nghị định 30/2020. */
-export function symbolFor(kind: string, unit: string, recent: Rec[]): string {
+/**
+ * The symbol that the office last used for such a document, or else the one by annex I of Nghị định 30/2020. The Party
+ * writes KH/ĐU instead, also for a letter.
+ */
+export function symbolFor(kind: string, unit: string, recent: Rec[], schema?: Schema): string {
   const symbols = (wanted: (values: Values) => boolean) =>
     recent.filter(({ values }) => wanted(values)).flatMap(({ values }) => textIn(values, 'KyHieu') || [])
   const [used] = symbols((values) => values.Loai === kind && (kind !== letter || textIn(values, 'BoPhan') === unit))
-  const issuer = symbols((values) => values.Loai !== letter)[0]?.split('-')[1] ?? 'UBND'
+  const usual = schema?.code_lists.VietTatCoQuan?.items[0]?.code ?? 'UBND'
+  if (schema?.pack.id === 'party') return used ?? `${kind}/${symbols(() => true)[0]?.split('/')[1] ?? usual}`
+  const issuer = symbols((values) => values.Loai !== letter)[0]?.split('-')[1] ?? usual
   return used ?? (kind === letter ? `${issuer}-${initials(unit) || 'VP'}` : `${kind}-${issuer}`)
 }
 

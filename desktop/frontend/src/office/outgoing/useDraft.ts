@@ -47,7 +47,7 @@ export function useDraft({ schema, collection, record, initial = {}, recent }: D
   const dirty = changedFields(opened, draft).length > 0
 
   const type = (changes: Draft) => {
-    const symbol = (of: Draft) => symbolFor(of.Loai ?? '', of.BoPhan ?? '', recent)
+    const symbol = (of: Draft) => symbolFor(of.Loai ?? '', of.BoPhan ?? '', recent, schema)
     const follows = 'Loai' in changes || ('BoPhan' in changes && draft.KyHieu === symbol(draft))
     const next = { ...edits, ...changes }
     if (follows) next.KyHieu = symbol({ ...draft, ...changes })

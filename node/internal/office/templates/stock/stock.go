@@ -88,6 +88,8 @@ type Register struct {
 	ID string
 	// Drafted is set for a document of the outgoing register, whose text an officer has typed.
 	Drafted bool
+	// Party is set in an office whose documents have the Party's letterhead.
+	Party bool
 	// Details are the fields that describe one record, and Columns those of a list.
 	Details, Columns []Field
 }

@@ -1,0 +1,119 @@
+# The outgoing documents of the Party committee and of the Fatherland Front. It is the commune's register, which explains
+# the fields, without what refers to dossiers, petitions, restricted records or a province. No official form was read.
+
+collections:
+  - id: outgoing
+    label: {vi: Văn bản đi, en: Outgoing documents}
+    title: TrichYeu
+    code: SoDi
+    status: TrangThai
+    assigned: NguoiSoan
+    columns: [SoDi, NgayBanHanh, Loai, TrichYeu, NguoiKy, TrangThai]
+    sort: {field: SoanLuc, desc: true}
+    asks: [Loai, TrichYeu, NguoiKy, KinhGui, NoiNhan, NoiDung]
+    starts: draft
+    work: {department: BoPhan, by: NguoiSoan, approval: [submitted]}
+    numbering:
+      {number: SoDi, date: NgayBanHanh, asked: XinSoLuc, series: DaySo, kind: Loai, symbol: KyHieu, waits: numbering,
+         then: issued}
+    frozen:
+      statuses: [signed, numbering, issued, withdrawn]
+      except: [NoiLuu, SoBan, NgayChuyen, KyNhan, GhiChu, LyDo]
+    printed:
+      title: {vi: Sổ đăng ký văn bản đi, en: Register of outgoing documents}
+      paper_only: true
+      columns:
+        - {field: SoDi, label: {vi: "Số, ký hiệu văn bản", en: Number and symbol}}
+        - {field: NgayBanHanh, label: {vi: Ngày tháng văn bản, en: Date}}
+        - {field: TrichYeu, after: Loai, label: {vi: Tên loại và trích yếu nội dung văn bản, en: Kind and subject}}
+        - {field: NguoiKy}
+        - {field: NoiNhan, after: KinhGui, label: {vi: Nơi nhận văn bản, en: Recipients}}
+        - {field: NoiLuu}
+        - {field: SoBan}
+        - {field: NgayChuyen}
+        - {field: KyNhan}
+        - {field: GhiChu}
+    moves:
+      - {id: submit, label: {vi: Trình ký, en: Submit}, from: [draft], to: submitted}
+      - {id: sign, label: {vi: Ký duyệt, en: Sign}, from: [draft, submitted], to: signed, by: leader, approves: true}
+      - {id: issue, label: {vi: "Cấp số, ban hành", en: Number and issue}, from: [signed], to: numbering}
+      - {id: record, label: {vi: Ghi số do nơi khác cấp, en: Record a number given elsewhere},
+         from: [signed, numbering], to: issued, asks: [SoDi, NgayBanHanh]}
+      - {id: return, label: {vi: Trả lại để sửa, en: Send back}, from: [submitted, signed, numbering], to: draft,
+         asks: [LyDo], approves: true}
+      - {id: send, label: {vi: Ghi việc gửi, en: Note the dispatch}, from: [issued], asks: [NgayChuyen],
+         offers: [SoBan, NoiLuu, KyNhan, GhiChu]}
+      - {id: withdraw, label: {vi: Thu hồi văn bản, en: Withdraw}, from: [issued], to: withdrawn, asks: [LyDo],
+         by: leader}
+    database: [SoDi, NgayBanHanh, Loai, TrangThai, BoPhan, NgayChuyen]
+    privacy:
+      personal: [TrichYeu, KinhGui, NoiNhan, NoiDung, CanCu, KyNhan, GhiChu, LyDo]
+      mentions: [TrichYeu, KinhGui, NoiNhan]
+      disclosed: [SoDi, NgayBanHanh, Loai, TrangThai]
+    fields:
+      - {id: 1, name: Loai, label: {vi: Loại, en: Kind}, type: code, list: LoaiVanBanDi, required: true, filter: true,
+         sortable: true, search: true, policy: review}
+      - {id: 2, name: TrichYeu, label: {vi: Trích yếu, en: Subject}, type: text, max: 500, required: true,
+         search: true, policy: review}
+      - {id: 3, name: NguoiKy, label: {vi: Người ký, en: Signer}, type: text, max: 50, person: true, filter: true,
+         sortable: true, search: true, policy: review}
+      - {id: 4, name: ChucVu, label: {vi: Chức vụ, en: Signer's title}, type: text, max: 100, policy: review}
+      - {id: 5, name: QuyenHan, label: {vi: Quyền hạn, en: Authority to sign}, type: code, list: QuyenHanKy,
+         policy: review}
+      - {id: 6, name: ThayCho, label: {vi: Ký cho, en: Signs for}, type: text, max: 100, policy: review,
+         hint: {vi: "Tập thể hoặc chức vụ, ví dụ Ban Thường vụ, Ban Thường trực",
+         en: "The body or the office, such as the standing committee"}}
+      - {id: 7, name: KinhGui, label: {vi: Kính gửi, en: Addressees}, type: list, max: 300, search: true,
+         policy: review}
+      - {id: 8, name: NoiNhan, label: {vi: Nơi nhận, en: Recipients}, type: list, max: 300, search: true,
+         policy: review}
+      - {id: 9, name: BoPhan, label: {vi: Đơn vị soạn, en: Drafting unit}, type: code, list: BoPhan, filter: true,
+         sortable: true}
+      - {id: 10, name: KyHieu, label: {vi: Ký hiệu, en: Symbol}, type: text, max: 30, policy: review}
+      - {id: 11, name: SoDi, label: {vi: "Số, ký hiệu", en: Number}, type: text, max: 48, consecutive: true,
+         filter: true, sortable: true, search: true, policy: review}
+      - {id: 12, name: NgayBanHanh, label: {vi: Ngày văn bản, en: Date}, type: date, filter: true, sortable: true,
+         policy: min}
+      - {id: 13, name: NoiDung, label: {vi: Nội dung, en: Text}, type: multiline, max: 8000, search: true,
+         policy: review}
+      - {id: 14, name: CanCu, label: {vi: Căn cứ, en: Legal grounds}, type: list, max: 500, policy: review}
+      - {id: 15, name: TrangThai, label: {vi: Trạng thái, en: Status}, type: code, list: TrangThaiVanBanDi,
+         filter: true, sortable: true, policy: review}
+      - {id: 16, name: NguoiSoan, label: {vi: Người soạn, en: Drafted by}, type: code, list: CanBo, filter: true,
+         sortable: true}
+      - {id: 17, name: SoanLuc, label: {vi: Ngày soạn, en: Drafted}, type: datetime, filter: true, sortable: true,
+         policy: min}
+      - {id: 18, name: NoiLuu, label: {vi: "Đơn vị, người nhận bản lưu", en: File copy kept by}, type: text}
+      - {id: 19, name: SoBan, label: {vi: Số lượng bản, en: Copies}, type: integer}
+      - {id: 20, name: NgayChuyen, label: {vi: Ngày chuyển, en: Sent}, type: date, filter: true, sortable: true}
+      - {id: 21, name: KyNhan, label: {vi: Ký nhận, en: Received by}, type: text}
+      - {id: 22, name: GhiChu, label: {vi: Ghi chú, en: Note}, type: text, max: 500, search: true}
+      - {id: 23, name: LyDo, label: {vi: Lý do, en: Reason}, type: text, max: 500}
+      - {id: 26, name: Mau, label: {vi: Mẫu, en: Template}, type: text, max: 128, policy: review}
+      - {id: 30, name: TuVanBan, label: {vi: Từ văn bản đến, en: From the document}, type: text, max: 64, filter: true,
+         link: {to: documents, label: {vi: Soạn văn bản trả lời, en: Draft a reply}, asks: [Loai, TrichYeu],
+           copies: {TrichYeu: TrichYeu, KinhGui: CoQuan, BoPhan: BoPhan}}}
+      - {id: 33, name: TuCuocHop, label: {vi: Từ cuộc họp, en: From the meeting}, type: text, max: 64, filter: true,
+         link: {to: meetings, label: {vi: Soạn thông báo kết luận, en: Draft a notice of conclusions},
+         asks: [Loai, TrichYeu],
+           copies: {TrichYeu: Ten}}}
+      - {id: 50, name: XinSoLuc, label: {vi: Xin cấp số lúc, en: Number asked for at}, type: datetime, filter: true,
+         sortable: true, kept_by: numbering}
+      - {id: 51, name: DaySo, label: {vi: Dãy số, en: Series}, type: text, max: 80, kept_by: numbering}
+      - {id: 60, name: TepDinhKem, label: {vi: Tệp, en: Files}, type: files, kind: set, kept_by: files}
+      - {id: 63, name: CacBuoc, label: {vi: Các bước, en: Steps}, type: list, max: 8000, kept_by: steps}
+      - {id: 64, name: PhienBanKhiKy, label: {vi: Phiên bản hồ sơ gốc khi ký, en: Version of its origin when signed},
+         type: text, max: 8000, kept_by: signature}
+    sections:
+      - label: {vi: Văn bản, en: Document}
+        fields: [SoDi, NgayBanHanh, Loai, KyHieu, TrichYeu, KinhGui, NoiNhan, CanCu, NoiDung, Mau]
+      - label: {vi: Ký, en: Signature}
+        fields: [NguoiKy, ChucVu, QuyenHan, ThayCho, TrangThai, LyDo]
+      - label: {vi: Soạn và gửi, en: Drafting and dispatch}
+        fields: [BoPhan, NguoiSoan, SoanLuc, NgayChuyen, SoBan, NoiLuu, KyNhan, GhiChu]
+    checks:
+      - id: signer-missing
+        when: {field: TrangThai, in: [submitted, signed]}
+        then: {field: NguoiKy, set: true}
+        severity: refuse
+        message: {vi: "Hãy chọn người ký trước khi trình", en: "Choose the signer first"}

@@ -1,0 +1,28 @@
+package packs
+
+import "testing"
+
+// The page and the Word templates know the outgoing register by its fields' names.
+func TestOrganisationsKeepTheCommunesDocumentFields(t *testing.T) {
+	model, _ := commune(t).Collection("outgoing")
+	for _, office := range []string{"03646/front", "03646/party"} {
+		pack, err := Of(office)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for id, want := range map[string]bool{
+			"documents": true, "outgoing": true, "meetings": true, "conclusions": true, "tasks": true,
+			"dossiers": false, "residents": false, "dispatches": false,
+		} {
+			if _, has := pack.Collection(id); has != want {
+				t.Fatalf("%s has %s: %v", office, id, has)
+			}
+		}
+		outgoing, _ := pack.Collection("outgoing")
+		for _, f := range outgoing.Fields {
+			if same, ok := model.Field(f.Name); !ok || same.ID != f.ID || same.Type != f.Type || same.Kind != f.Kind {
+				t.Errorf("%s: the field %s differs from the commune's", office, f.Name)
+			}
+		}
+	}
+}
