@@ -2,13 +2,16 @@ package daemon
 
 import (
 	"context"
+	"slices"
 	"strings"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/centre"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/officestatus"
 	"github.com/vungxa/vungxa/node/overview"
 	"github.com/vungxa/vungxa/node/packs"
+	"github.com/vungxa/vungxa/sync/fleet"
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
@@ -23,6 +26,14 @@ func OpenFigures(dir string, opts Options) (*Daemon, error) {
 
 // Figures computes the figures that `vungxa kpi` asks for. It waits until the records have been indexed and counted.
 func (d *Daemon) Figures(ctx context.Context, o overview.Order, _ func(any) error) ([]overview.Answer, error) {
+	desk, err := d.countedOverview(ctx)
+	if err != nil {
+		return nil, err
+	}
+	return desk.Answer(ctx, o)
+}
+
+func (d *Daemon) countedOverview(ctx context.Context) (*overview.Desk, error) {
 	if err := d.engine.AwaitIndex(ctx); err != nil { // a figure's records are found by the index
 		return nil, err
 	}
@@ -31,11 +42,34 @@ func (d *Daemon) Figures(ctx context.Context, o overview.Order, _ func(any) erro
 	if err != nil {
 		return nil, err
 	}
-	desk, err := overview.Open(d.engine, d.Pack(), machines)
-	if err != nil {
-		return nil, err
+	return overview.Open(d.engine, d.Pack(), machines)
+}
+
+// serverOverview returns a server's figures for a database. Only a running province knows which communes are complete.
+func (d *Daemon) serverOverview(ctx context.Context) (*overview.Desk, error) {
+	if d.health == nil { // The node isn't running.
+		if err := d.openHealth(); err != nil {
+			return nil, err
+		}
 	}
-	return desk.Answer(ctx, o)
+	desk, err := d.countedOverview(ctx)
+	if err != nil || !d.forRunning || d.isCentre() {
+		return desk, err
+	}
+	offices, err := d.monitoring.Offices()
+	desk.Contacts = contactsOf(offices)
+	return desk, err
+}
+
+func contactsOf(all officestatus.ProvinceOffices) map[string]overview.Contact {
+	contacts, unheard := map[string]overview.Contact{}, officestatus.Unheard(all)
+	for _, o := range all.Offices {
+		contacts[o.Code] = overview.Contact{
+			State: fleet.State(o.State), LastMS: o.LastMS, Unheard: slices.Contains(unheard, o.Code),
+			MachineMissing: slices.ContainsFunc(o.Needs, officestatus.LacksMachine),
+		}
+	}
+	return contacts
 }
 
 // Writers returns the offices' machines that are in use, each with the saves that its last heartbeat announced and

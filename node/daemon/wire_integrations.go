@@ -8,6 +8,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/server/cluster"
 	"github.com/vungxa/vungxa/node/postgres"
 	"github.com/vungxa/vungxa/node/tokens"
+	"github.com/vungxa/vungxa/sync/identity"
 )
 
 func (d *Daemon) integrationsPart() part.Part {
@@ -23,12 +24,16 @@ func (d *Daemon) newIntegrations() *integrations.Service {
 	if d.cluster.Clustered() {
 		book.Group = tokenGroup{d.cluster}
 	}
-	return &integrations.Service{
+	s := &integrations.Service{
 		Tokens: book, Console: d.atConsole(), Serves: d.cluster.CheckServing,
 		Records: postgres.Records{
 			Source: string(d.self.Config.Scopes[0]), Pack: d.pack, Changes: d.engine.Changes, Stop: d.closing,
 		},
 	}
+	if d.self.Claims.Role == identity.RoleHub {
+		s.Records.Overview = d.serverOverview
+	}
+	return s
 }
 
 // tokenGroup replicates API tokens among a province's members. It adapts the cluster to tokens.Group.

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/vungxa/vungxa/node"
 )
@@ -18,6 +19,8 @@ type Export struct {
 	Follow  bool // go on until the context ends
 	// InStep is called when the database has first caught up, and after each later load.
 	InStep func(Done)
+
+	interval time.Duration // between two computations of the figures; 0 is figuresInterval
 }
 
 // Done counts the rows that were committed since the last call of InStep.
@@ -43,6 +46,8 @@ type session struct {
 	held state // the bookmark that the database holds
 	done Done
 	told bool // InStep has been called since the last load
+
+	figuresAt *string // when the figures were last written, in seconds by the database's clock
 }
 
 // Run connects and brings the database up to date. After node.Unavailable it may be run again.
@@ -83,6 +88,11 @@ func (s *session) step(ctx context.Context) error {
 	}
 	if err := s.apply(ctx, page); err != nil {
 		return err
+	}
+	if !page.More {
+		if err := s.refreshFigures(ctx, page); err != nil {
+			return err
+		}
 	}
 	if !page.More && !s.told {
 		s.done.Position = page.Position

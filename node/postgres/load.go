@@ -16,16 +16,14 @@ func fresh(t Table) string { return "_new_" + t.Name }
 // load copies all records into new tables, which then replace the old ones or are merged into them. It is one
 // transaction: readers see the old rows until its end, and a crash leaves nothing.
 func (s *session) load(ctx context.Context, page Page) error {
-	var statements []string
-	for _, t := range page.Tables {
-		columns := t.each(func(_ int, c Column) string { return quoted(c.Name) + " " + c.Type })
-		statements = append(statements, fmt.Sprintf("CREATE TABLE %s (%s, PRIMARY KEY (id))", s.table(fresh(t)), columns))
-	}
-	if err := s.exec(ctx, statements...); err != nil {
+	if err := s.createFresh(ctx, page.Tables); err != nil {
 		return err
 	}
 	last, err := s.copyAll(ctx, page)
 	if err != nil {
+		return err
+	}
+	if err := s.copyFigures(ctx, page.Tables); err != nil {
 		return err
 	}
 	if err := s.settle(ctx, page.Tables); err != nil {
@@ -36,6 +34,15 @@ func (s *session) load(ctx context.Context, page Page) error {
 	}
 	s.Rebuild = false
 	return nil
+}
+
+func (s *session) createFresh(ctx context.Context, tables []Table) error {
+	var statements []string
+	for _, t := range tables {
+		columns := t.each(func(_ int, c Column) string { return quoted(c.Name) + " " + c.Type })
+		statements = append(statements, fmt.Sprintf("CREATE TABLE %s (%s, PRIMARY KEY (id))", s.table(fresh(t)), columns))
+	}
+	return s.exec(ctx, statements...)
 }
 
 func (s *session) copyAll(ctx context.Context, page Page) (last Page, err error) {

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/overview"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/views/changes"
 )
@@ -21,6 +22,8 @@ type Order struct {
 	Since    string `json:"since"`    // the last page's Position; empty starts from the beginning
 	Wait     bool   `json:"wait"`     // long poll: wait for a change or a timeout
 	Database string `json:"database"` // the destination, for the audit log
+	// Figures asks for a page of figures instead. Since is then the Position of the previous such page.
+	Figures bool `json:"figures,omitempty"`
 }
 
 // Page is a page of changes, as rows.
@@ -65,6 +68,8 @@ type Records struct {
 	Pack    *schema.Pack
 	Changes func(context.Context, changes.Query) (changes.Page, error)
 	Stop    <-chan struct{} // ends all waiting
+	// Overview returns the figures of a province or of the centre. It is nil at an office.
+	Overview func(context.Context) (*overview.Desk, error)
 }
 
 const (
@@ -74,6 +79,9 @@ const (
 
 // Page returns the next page of changes, with only the columns that the pack marks for export.
 func (r Records) Page(ctx context.Context, o Order) (Page, error) {
+	if o.Figures && r.Overview != nil {
+		return r.figuresPage(ctx, o.Since)
+	}
 	out, q, marked := Page{Source: r.Source}, changes.Query{Since: o.Since, Limit: pageRows, Stop: r.Stop}, map[string][]schema.Column{}
 	for _, c := range r.Pack.Collections {
 		if len(c.Database) > 0 {
@@ -83,6 +91,9 @@ func (r Records) Page(ctx context.Context, o Order) (Page, error) {
 	}
 	if len(marked) == 0 {
 		return out, node.Errorf(node.Invalid, "Gói biểu mẫu của nút này không đánh dấu cột nào cho cơ sở dữ liệu (khóa database).", "this node's pack marks no column for a database (the key database)")
+	}
+	if r.Overview != nil {
+		out.Tables = append(out.Tables, valuesTable, coverageTable, namesTable)
 	}
 	if o.Wait {
 		q.Wait = patience
