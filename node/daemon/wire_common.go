@@ -89,8 +89,26 @@ func (d *Daemon) signInPart() part.Part {
 		IsMarked: func(device crdt.Device) bool { return d.vault.IsMarked(device) },
 		Shares:   func() bool { return d.officeSheet != nil && d.officeSheet.Shares() },
 		Revoked:  func() error { return d.revocation.Err() },
+		Outdated: d.machinesOfLastRelease,
 	})
 	return d.signIn.Part()
+}
+
+// machinesOfLastRelease returns the names of an office's machines whose heartbeats tell no generation, as was so
+// before the role for figures existed. A server returns none.
+func (d *Daemon) machinesOfLastRelease() (names []string) {
+	if d.self.Config.Commune == nil || d.health == nil {
+		return nil
+	}
+	beats := d.health.Machines()
+	for _, c := range d.self.Directory.All() {
+		last := beats[c.Device].Last
+		isOther := c.Device != d.self.Claims.Device && c.Role != identity.RoleHub && !d.isLost(c)
+		if isOther && last.Number > 0 && last.Generation == 0 {
+			names = append(names, c.Name)
+		}
+	}
+	return names
 }
 
 // numberingPart lets an office's machine number dossiers as soon as it is given a digit, or may renew its own.

@@ -110,6 +110,8 @@ func (o *Office) worksAsAdministrator(f Officer) bool {
 	return o.Works(f) && o.isAdministrator(f.Roles...)
 }
 
+func (o *Office) seesOnlyFigures(f Officer) bool { return o.Pack().OnlyFigures(f.Roles) }
+
 // admitted returns the accounts that sign in at this machine, with the roles that they have here.
 func (o *Office) admitted(all []Officer) (admitted []Officer, err error) {
 	before, passwords := map[string]auth.Officer{}, o.Auth.PasswordStamps()
@@ -117,10 +119,11 @@ func (o *Office) admitted(all []Officer) (admitted []Officer, err error) {
 		before[account.ID] = account
 	}
 	unlocks := func(f Officer) bool {
-		return o.Works(f) && passwords[f.ID] != "" && (!o.Province || o.isAdministrator(f.Roles...))
+		return o.Works(f) && passwords[f.ID] != "" && !o.seesOnlyFigures(f) &&
+			(!o.Province || o.isAdministrator(f.Roles...))
 	}
 	users := o.usersOfThisPC()
-	unlocksByShared := func(f Officer) bool { return o.Works(f) && slices.Contains(users, f.ID) }
+	unlocksByShared := func(f Officer) bool { return o.Works(f) && !o.seesOnlyFigures(f) && slices.Contains(users, f.ID) }
 	managesHere := func(f Officer) bool { return o.worksAsAdministrator(f) && (!o.Protected || unlocks(f)) }
 	for _, f := range all {
 		if !o.Works(f) {
@@ -145,7 +148,12 @@ func (o *Office) admitted(all []Officer) (admitted []Officer, err error) {
 			}
 			f.Roles = slices.Compact(slices.Sorted(slices.Values(slices.Concat(f.Roles, kept))))
 		}
-		admitted = append(admitted, f)
+		// An account without roles unlocks machines, which one that was meant for figures alone must never do.
+		mayBeForFigures := f.mayBe(o.seesOnlyFigures) || slices.ContainsFunc(f.People, o.seesOnlyFigures)
+		wasForFigures := o.Pack().OnlyFigures(before[f.ID].Roles) || before[f.ID].ID == "" && mayBeForFigures
+		if o.Province || len(f.Roles) > 0 || !wasForFigures {
+			admitted = append(admitted, f)
+		}
 	}
 	return admitted, nil
 }

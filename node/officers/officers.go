@@ -192,9 +192,13 @@ func find(all []Officer, id string) int {
 	return slices.IndexFunc(all, func(o Officer) bool { return o.ID == id })
 }
 
+// everyRole returns the first officer's roles. In an office it leaves out those that give only figures: they would add
+// nothing, and the last release can't change an officer who has one.
 func (o *Office) everyRole() (ids []string) {
 	for _, r := range o.Pack().RolesAt(o.Province) {
-		ids = append(ids, r.ID)
+		if o.Province || !o.Pack().OnlyFigures([]string{r.ID}) {
+			ids = append(ids, r.ID)
+		}
 	}
 	return ids
 }

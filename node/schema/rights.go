@@ -27,6 +27,12 @@ func (p *Pack) WithheldAtFirst(roles []string) []Right {
 	})
 }
 
+// OnlyFigures reports whether the roles give the right to figures and no other. Their holder may see no record, so her
+// password unlocks no disk.
+func (p *Pack) OnlyFigures(roles []string) bool {
+	return slices.Equal(p.Rights(roles), []Right{Figures})
+}
+
 // Limit narrows a viewer to her fields of work, in the collections that say which field a record belongs to. She also
 // sees the records that name her.
 type Limit struct{ tags []Tag }

@@ -7,7 +7,7 @@
 # imports it into the collection code_items when it has the text.
 pack:
   id: commune
-  version: 25
+  version: 26
   label: {vi: Văn phòng xã, en: Commune office}
   # Vietnam has kept UTC+7 without summer time since 1975-06-13 (IANA time zone
   # database, Asia/Ho_Chi_Minh). Days, months and due dates are judged in it.
@@ -36,6 +36,10 @@ roles:
     hint: {vi: "Quản lý cán bộ, danh mục, khóa và sao lưu; không xem được hồ sơ", en: "Manages officers, lists, keys and backups, and sees no dossiers"}
     rights: [manage]
     withholds: [delete, deleted, fee]
+  - id: dang-mat-tran
+    label: {vi: "Thường trực Đảng ủy, Mặt trận", en: Head of the Party committee or the Front}
+    hint: {vi: "Xem số liệu; không xem hồ sơ, không mở khóa máy", en: "Sees figures and no records, and unlocks no machine"}
+    rights: [figures]
   - id: tinh-quan-tri
     province: true
     label: {vi: Quản trị tỉnh, en: Administrator of the province}

@@ -92,11 +92,11 @@ func (s *Service) Part() part.Part {
 }
 
 // staying returns the officers on whom the office can rely, and the administrators among them. One whose last day is
-// already set doesn't count.
+// already set doesn't count, nor does one who may see only figures.
 func (s *Service) staying() (all, administrators []string, err error) {
 	listed, err := s.cfg.Officers()
 	for _, o := range listed {
-		if o.Left != "" || o.Retired {
+		if o.Left != "" || o.Retired || s.cfg.Pack.OnlyFigures(o.Roles) {
 			continue
 		}
 		all = append(all, o.ID)

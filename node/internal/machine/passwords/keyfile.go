@@ -72,6 +72,9 @@ func (s *Service) administratorsFirst(officers []auth.Officer) (ordered []auth.O
 // holders returns what unlocks an ordinary PC.
 func (s *Service) holders(officers []auth.Officer) (holders []keyring.Holder) {
 	for _, o := range s.administratorsFirst(officers) {
+		if s.cfg.Pack.OnlyFigures(o.Roles) {
+			continue
+		}
 		for _, c := range s.usable(o.ID, officers) {
 			holders = append(holders, keyring.Holder{
 				Names: [2]string{o.ID, schema.Fold(o.Name)}, IsSlip: c.isSlip(), Salt: c.Salt, Key: c.Unlock,

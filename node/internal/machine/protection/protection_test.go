@@ -127,6 +127,29 @@ func TestOnlyAdministratorsUnlockAServer(t *testing.T) {
 	m.wantUnlocks(false, UnlockRequest{Password: password})
 }
 
+func TestAnOfficerWhoSeesOnlyFiguresUnlocksNoMachine(t *testing.T) {
+	m, password := newMachine(t), "mùa lúa chín vàng"
+	cfg := Config{
+		Dir: m.dir, Pack: testkit.Pack(t), Auth: func() *auth.Auth { return m.auth },
+		Collided: func(string) bool { return false },
+	}
+	m.keeper.cfg.Stamps = func() map[string]string { return cfg.unlockingStamps(identity.RoleBox) }
+	become := func(roles ...string) {
+		testkit.Check(t, m.auth.Follow([]auth.Officer{{ID: hoa.ID, Name: hoa.Name, Roles: roles}}))
+	}
+	become("dang-mat-tran")
+	testkit.Check(t, m.auth.SetPassword(t.Context(), m.useCode(hoa.ID), password, ""))
+	m.wantUnlocks(false, UnlockRequest{Password: password})
+
+	become("dang-mat-tran", "lanh-dao")
+	_, _, err := m.auth.SignInByPassword(t.Context(), "test", hoa.ID, password)
+	testkit.Check(t, err)
+	m.wantUnlocks(true, UnlockRequest{Password: password})
+
+	m.wantRemoval(func() { become("dang-mat-tran") })
+	m.wantUnlocks(false, UnlockRequest{Password: password})
+}
+
 func TestAPasswordFromBeforeTheConversionGetsItsSlotAtSignIn(t *testing.T) {
 	m, password := newMachine(t), "mùa lúa chín vàng"
 	m.auth.Observer = nil

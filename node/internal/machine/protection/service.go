@@ -78,24 +78,23 @@ func New(cfg Config) *Service {
 }
 
 // unlockingStamps returns the stamps of the passwords that may unlock a machine, by handle. A server of a province or
-// the centre holds many offices' data, so there only administrators' passwords do.
+// the centre holds many offices' data, so there only administrators' passwords do. In an office, all do but those of
+// officers who may see only figures.
 func (cfg Config) unlockingStamps(machine identity.Role) map[string]string {
 	accounts := cfg.Auth()
 	stamps := accounts.PasswordStamps()
-	if machine != identity.RoleHub {
-		return stamps
-	}
-	administrators := map[string]string{}
+	unlocking := map[string]string{}
 	for _, officer := range accounts.Officers() {
 		manages := slices.Contains(cfg.Pack.Rights(officer.Roles), schema.Manage)
-		if stamp, ok := stamps[officer.ID]; ok && (manages || cfg.keepsSlot(officer.ID, stamp)) {
-			administrators[officer.ID] = stamp
+		inOffice := machine != identity.RoleHub && !cfg.Pack.OnlyFigures(officer.Roles)
+		if stamp, ok := stamps[officer.ID]; ok && (inOffice || manages || cfg.keepsSlot(officer.ID, stamp)) {
+			unlocking[officer.ID] = stamp
 		}
 	}
-	return administrators
+	return unlocking
 }
 
-// keepsSlot reports whether a password unlocked the server before its account collided. It goes on doing so.
+// keepsSlot reports whether a password unlocked the machine before its account collided. It goes on doing so.
 func (cfg Config) keepsSlot(handle, stamp string) bool {
 	if !cfg.Collided(handle) {
 		return false
@@ -295,7 +294,8 @@ func (s *Service) holders(context.Context, route.Caller, *struct{}) (KeyHolders,
 	holders.Shared = slots.Has(keyring.Shared)
 	for _, officer := range s.cfg.Auth().Officers() {
 		stamp, hasOwn := stamps[officer.ID]
-		if byShared := holders.Shared && officer.PasswordSet && !hasOwn; hasOwn || byShared {
+		byShared := holders.Shared && officer.PasswordSet && !hasOwn && !s.cfg.Pack.OnlyFigures(officer.Roles)
+		if hasOwn || byShared {
 			holder := KeyHolder{officer.ID, officer.Name, byShared || slices.Contains(unlocking, stamp)}
 			holders.Officers = append(holders.Officers, holder)
 		}

@@ -15,6 +15,7 @@ import (
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/officers"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
 )
@@ -56,7 +57,12 @@ func (s *Service) openPolicy() error {
 		return nil
 	}
 	s.Auth.BeforeReset, s.Auth.BeforeReused = s.announceCode, s.announceReused
-	s.Office.BeforeChange = s.announceChange
+	s.Office.BeforeChange = func(ctx context.Context, c officers.Change) error {
+		if err := refuseAmongOutdated(s.cfg, c); err != nil {
+			return err
+		}
+		return s.announceChange(ctx, c)
+	}
 	if err := s.followRules(); err != nil {
 		return err
 	}

@@ -62,6 +62,8 @@ type Config struct {
 	Now     func() time.Time
 	Clock   *clock.Clock // may be nil
 	Rand    io.Reader
+	// Outdated returns the names of the office's machines that are known to run the last release. It may be nil.
+	Outdated func() []string
 }
 
 // Service holds a machine's sessions and officers. Its exported fields are set when its part is opened.
