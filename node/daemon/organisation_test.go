@@ -45,3 +45,20 @@ func TestTheFrontHasItsOwnPackAndScope(t *testing.T) {
 		t.Errorf("joining a province: %v", err)
 	}
 }
+
+func TestOtherOrganisationsHaveAnInboxAndJoinNoServer(t *testing.T) {
+	for _, organisation := range []string{"party", "front"} {
+		dir, f := t.TempDir(), founding()
+		f.Organisation = organisation
+		_, err := daemon.Found(t.Context(), dir, f, foundingOptions())
+		noError(t, err)
+		d := running(t, dir)
+		b := signIn(t, d)
+		for _, path := range []string{"/inbox", "/inbox/counts", "/today", "/numbering"} {
+			b.gets(200, "GET", path, nil)
+		}
+		if _, err := d.Join(t.Context(), "any code"); node.CodeOf(err) != node.Conflict {
+			t.Errorf("the %s joins a province: %v", organisation, err)
+		}
+	}
+}

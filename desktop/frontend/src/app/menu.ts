@@ -368,7 +368,10 @@ export function useMenu(route: Route): { menu: Entry[]; others: Entry[]; later: 
   }
   const choice = [...rows, ...documentsRow(rows, t('outgoing.documents'))]
   const wanted = menus[seat].flatMap((id) => choice.filter((row) => row.id === id && unwanted[id] !== true))
-  const spare = rows.filter((row) => row.id.startsWith('c/') && !wanted.includes(row))
+  const covered = wanted.some(({ id }) => id === 'documents') ? documentRegisters : []
+  const spare = rows.filter(
+    (row) => row.id.startsWith('c/') && !wanted.includes(row) && !covered.includes(row.collection ?? ''),
+  )
   const room = entries - 1 - pinned.length // The last entry is "other registers".
   const menu = [...[...(isOfficer ? fitted(wanted, room) : wanted), ...spare].slice(0, room), ...pinned]
   const others = rows.filter((row) => !menu.includes(row))

@@ -83,7 +83,11 @@ type Province struct {
 
 // Part returns what the feature adds to an office's machine.
 func (o *Office) Part() part.Part {
-	return part.Part{Name: "scores", Routes: Routes(o), Findings: []findings.Rule{o.contested}}
+	p := part.Part{Name: "scores", Routes: Routes(o)}
+	if _, keeps := o.Pack().Collection(storedSteps.Name()); keeps { // The Party committee and the Front don't.
+		p.Findings = []findings.Rule{o.contested}
+	}
+	return p
 }
 
 // Part returns what the feature adds to a province's server.
