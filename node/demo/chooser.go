@@ -51,7 +51,7 @@ type tourAnswer struct {
 func (c chooser) handler(host string, opts daemon.Options) http.Handler {
 	enter := route.Open(http.MethodPost, "/tour", "tour", "What the tour refers to, and a way in for a role.")
 	return api.New(api.Config{
-		Locked: &api.Locked{}, Routes: []route.Route{route.New(enter, c.enter)},
+		Locked: &api.Locked{}, Routes: route.Group(route.TagSessions, route.Office, route.New(enter, c.enter)),
 		Hosts: []string{host}, UI: opts.UI, Now: opts.Now, Log: opts.Log,
 	})
 }
