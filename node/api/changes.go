@@ -11,8 +11,8 @@ import (
 )
 
 type changesInput struct {
-	Since string `query:"since" maxLength:"400" doc:"position of the last answer; absent: from the beginning."`
-	Limit int    `query:"limit" minimum:"1" maximum:"1000" default:"200" doc:"An answer may have more, to end a transaction."`
+	Since string `query:"since" maxLength:"400" doc:"The position of the previous answer. Without it, all records are listed."`
+	Limit int    `query:"limit" minimum:"1" maximum:"1000" default:"200" doc:"The most records in an answer. It may have more, to complete a transaction."`
 	Wait  int    `query:"wait" minimum:"0" maximum:"25" doc:"Seconds to wait while nothing has happened."`
 }
 

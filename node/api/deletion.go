@@ -49,7 +49,7 @@ func (s *server) registerDeletion() {
 		"Hide a record from every list. It can be restored.").
 		With(route.Policy{Tokens: true, Also: []schema.Right{schema.Delete}}), s.remove))
 	add(route.New(route.Post(record+"/restore", schema.Write, "restore",
-		"Take the deletion of a record back.").
+		"Restore a deleted record.").
 		With(route.Policy{Tokens: true, Also: []schema.Right{schema.Delete, schema.SeeDeleted}}), s.restore))
 }
 

@@ -44,21 +44,21 @@ const uploadTimeout = 15 * time.Minute
 func (s *server) registerFiles() {
 	add := s.group(route.TagRecords, route.Everywhere)
 	op := route.Post("/collections/{c}/records/{id}/files", schema.Write, "attach",
-		"Add a file to a record. It is seen at once, and goes to the province behind all records.").
+		"Add a file to a record. It goes to the province after all waiting records.").
 		With(route.Policy{Tokens: true})
 	op.Slow = true
 	op.Status = http.StatusCreated
 	op.Upload, op.MaxFileBytes = true, attach.MaxBytes
 	add(route.New(op, s.attach))
 	op = route.Get("/collections/{c}/records/{id}/files/{hash}", schema.Read, "file",
-		"What is in a file of a record. Only pictures come as what they are, all else is there to be saved.").
+		"The content of a record's file. Only a picture has its own media type; anything else is a download.").
 		With(route.Policy{Tokens: true, Access: access.Download})
 	op.Slow = true
 	add(route.Raw(op, s.content))
 	doc := s.api.OpenAPI()
 	doc.Paths[prefix+"/collections/{c}/records/{id}/files/{hash}"].Get.Responses["200"].Content = anyBytes()
 	add(route.New(route.Delete("/collections/{c}/records/{id}/files/{hash}", schema.Write, "detach",
-		"Take a file off a record. Its history still names it.").
+		"Remove a file from a record. Its history still names it.").
 		With(route.Policy{Tokens: true}), s.detach))
 }
 
@@ -133,9 +133,9 @@ func (s *server) filesOf(c *schema.Collection, v *engine.View) (*list[RecordFile
 type attachInput struct {
 	C           string `path:"c" maxLength:"48"`
 	ID          string `path:"id" maxLength:"64"`
-	Name        string `query:"name" maxLength:"1000" doc:"As the file is called."`
+	Name        string `query:"name" maxLength:"1000" doc:"The file's name."`
 	EncodedName string `header:"X-File-Name" maxLength:"4000" doc:"The name, percent-encoded, outside the address."`
-	Version     string `query:"version" doc:"Of the record that was seen, so that no other with its id gets the file."`
+	Version     string `query:"version" doc:"The version of the record that you read, so that no other record with its id gets the file."`
 	content     io.Reader
 	length      int64
 }

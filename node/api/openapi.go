@@ -46,8 +46,13 @@ func describeRoutes(cfg Config) *huma.OpenAPI {
 
 func newHumaAPI(mux *http.ServeMux) huma.API {
 	registry := huma.NewMapRegistry("#/components/schemas/", schemaName)
+	var tags []*huma.Tag
+	for _, t := range route.Tags {
+		tags = append(tags, &huma.Tag{Name: string(t.Tag), Description: t.Description})
+	}
 	return humago.New(mux, huma.Config{
 		OpenAPI: &huma.OpenAPI{
+			Tags: tags,
 			OpenAPI: "3.1.0",
 			Info:    &huma.Info{Title: "Vùng Xa node", Version: "0", Description: description},
 			Components: &huma.Components{Schemas: registry, SecuritySchemes: map[string]*huma.SecurityScheme{

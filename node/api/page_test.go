@@ -120,9 +120,9 @@ func TestProblemsSpeakBothLanguages(t *testing.T) {
 	o := newOffice(t)
 	b := o.signIn("lan")
 	for lang, want := range map[string]string{
-		"": "Không có loại hồ sơ này.", "vi": "Không có loại hồ sơ này.", "en": "There is no such register.",
-		"en-US,en;q=0.9,vi;q=0.8": "There is no such register.", "fr": "Không có loại hồ sơ này.", "%%%": "Không có loại hồ sơ này.",
-		strings.Repeat("a-b-c,", 400): "Không có loại hồ sơ này.",
+		"": "Không có sổ này.", "vi": "Không có sổ này.", "en": "There is no such register.",
+		"en-US,en;q=0.9,vi;q=0.8": "There is no such register.", "fr": "Không có sổ này.", "%%%": "Không có sổ này.",
+		strings.Repeat("a-b-c,", 400): "Không có sổ này.",
 	} {
 		a := b.with("Accept-Language", lang).ask("POST", "/api/v0/collections/nothing/records", petition("x")).is(404)
 		a.problem(node.NotFound)

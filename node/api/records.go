@@ -164,13 +164,13 @@ func (s *server) registerRecords() {
 	op.Status = http.StatusCreated
 	add(route.New(op, s.create))
 	add(route.New(route.Get("/collections/{c}/records/{id}", schema.Read, "record",
-		"One record, with all that stands in its fields.").
+		"One record, with every field's values and their authors.").
 		With(route.Policy{Tokens: true}), s.record))
 	add(route.New(route.Get("/collections/{c}/records/{id}/history", schema.Read, "history",
-		"What was ever saved of a record, newest first.").
+		"A record's saves, the newest first.").
 		With(route.Policy{Tokens: true}), s.history))
 	add(route.New(route.Patch("/collections/{c}/records/{id}", schema.Write, "change",
-		"Save fields of a record.").
+		"Change some fields of a record.").
 		With(route.Policy{Tokens: true}), s.change))
 	s.registerDeletion()
 }

@@ -95,6 +95,7 @@ func (s *server) operationOf(r route.Route) huma.Operation {
 	} else {
 		s.needSession(&op, o)
 	}
+	describeExample(&op, o.Example)
 	limitFile(&op, o)
 	if o.Guard.Scheme == route.SetupScheme {
 		o.Guard.Check = s.requireSetupLink(o.Guard.OpenAfterSetup)

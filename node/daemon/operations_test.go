@@ -162,15 +162,15 @@ func goldenLines(t *testing.T) []string {
 	return strings.Split(strings.TrimSpace(strings.ReplaceAll(string(text), "\r\n", "\n")), "\n")
 }
 
-// goldenOperations returns the table's rows for one kind of node.
-func goldenOperations(t *testing.T, kind string) (rows []operationRow) {
+// goldenOperations returns the table's rows for some kinds of node.
+func goldenOperations(t *testing.T, kinds ...string) (rows []operationRow) {
 	t.Helper()
 	for _, line := range goldenLines(t)[1:] {
 		row := operationRow{}
 		for i, cell := range strings.Split(line, "\t") {
 			row[operationColumns[i]] = cell
 		}
-		if row.has("routed on", kind) {
+		if slices.ContainsFunc(kinds, func(kind string) bool { return row.has("routed on", kind) }) {
 			rows = append(rows, row)
 		}
 	}

@@ -19,7 +19,7 @@ func Collection(pack *schema.Pack, id string) (*schema.Collection, error) {
 	if c, ok := pack.Collection(id); ok {
 		return c, nil
 	}
-	return nil, node.Errorf(node.NotFound, "Không có loại hồ sơ này.", "there is no such register")
+	return nil, node.Errorf(node.NotFound, "Không có sổ này.", "there is no such register")
 }
 
 // At prefixes the field names in an error with their place in the request, so that MaHoSo becomes values.MaHoSo.

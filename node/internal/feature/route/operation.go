@@ -29,6 +29,7 @@ type Operation struct {
 	Policy
 
 	Description string // what the summary has no room for
+	Example Example // set by [Operation.WithExample]
 	Hidden      bool   // it is left out of the OpenAPI document
 
 	Public bool // it needs no session, so it must have a Guard, check a secret itself, or give nothing away
@@ -48,6 +49,18 @@ type Operation struct {
 // WithFile returns the operation with a MaxFileBytes.
 func (o Operation) WithFile(maxBytes int64) Operation {
 	o.MaxFileBytes = maxBytes
+	return o
+}
+
+// Example is a request that an integrator can try. $ID, $VERSION and $HASH stand for values from earlier answers.
+type Example struct {
+	Target string // the path and the query, below /api/v0
+	Body   string // JSON, or @NAME for a file, or ""
+}
+
+// WithExample returns the operation with an example, which every route that admits tokens needs.
+func (o Operation) WithExample(target, body string) Operation {
+	o.Example = Example{target, body}
 	return o
 }
 

@@ -129,6 +129,8 @@ func (r Route) Check() error {
 		return errors.New("it names no right; route.Anyone admits everyone who is signed in")
 	case r.Public && (r.Right != "" || needsSession):
 		return errors.New("it is public, but has rules that need a session")
+	case r.Tokens && r.Example.Target == "":
+		return errors.New("it admits tokens, but has no example for an integrator")
 	case r.Impersonal && r.Access != "":
 		return errors.New("it is impersonal, but has an event in the access log")
 	}

@@ -18,6 +18,8 @@ export type Shape = {
 }
 export type Content = { content?: Record<string, { schema?: Shape }> }
 export type Operation = {
+  tags?: string[]
+  'x-codeSamples'?: { source: string }[]
   summary?: string
   description?: string
   security?: Record<string, unknown>[]
@@ -26,6 +28,7 @@ export type Operation = {
   responses: Record<string, Content>
 }
 export type Description = {
+  tags: { name: string; description: string }[]
   paths: Record<string, Record<string, Operation>>
   components: { schemas: Record<string, Shape> }
 }

@@ -56,20 +56,29 @@ function Operations({ doc }: { doc: Description }) {
         <Checkbox label={t('programs.all')} checked={all} onChange={(e) => setAll(e.currentTarget.checked)} />
       </div>
       {found.length === 0 && <p>{t('programs.nothing')}</p>}
-      <div className={css.operations}>
-        {found.map(({ address, op }) => (
-          <Opens
-            key={address}
-            head={
-              <span lang="en">
-                <code>{address}</code> {op.summary}
-              </span>
-            }
-          >
-            <Details doc={doc} op={op} />
-          </Opens>
-        ))}
-      </div>
+      {doc.tags.map((tag) => {
+        const tagged = found.filter(({ op }) => op.tags?.includes(tag.name))
+        return (
+          tagged.length > 0 && (
+            <section key={tag.name} className={css.operations}>
+              <h2 lang="en">{tag.name}</h2>
+              <p lang="en">{tag.description}</p>
+              {tagged.map(({ address, op }) => (
+                <Opens
+                  key={address}
+                  head={
+                    <span lang="en">
+                      <code>{address}</code> {op.summary}
+                    </span>
+                  }
+                >
+                  <Details doc={doc} op={op} />
+                </Opens>
+              ))}
+            </section>
+          )
+        )
+      })}
     </>
   )
 }
@@ -89,24 +98,29 @@ function Details({ doc, op }: { doc: Description; op: Operation }) {
   const { t } = useWords()
   const parameters = op.parameters ?? []
   const asShape: Shape = {
-    properties: Object.fromEntries(parameters.map((p) => [p.name, p.schema])),
+    properties: Object.fromEntries(parameters.map((p) => [p.name, { ...p.schema, description: p.description ?? '' }])),
     required: parameters.filter((p) => p.required).map((p) => p.name),
   }
   const part = (title: string, of: Content | undefined) =>
     Object.entries(of?.content ?? {}).map(([type, { schema = {} }]) => (
       <section key={title + type}>
-        <h2>
+        <h3>
           {title} <small>{`${type}, ${typeOf(doc, schema)}`}</small>
-        </h2>
+        </h3>
         <Fields doc={doc} shape={inner(doc, schema)} />
       </section>
     ))
   return (
     <div className={css.details}>
       {op.description !== undefined && <p lang="en">{op.description}</p>}
+      {op['x-codeSamples']?.map(({ source }) => (
+        <pre key={source} className={css.example}>
+          {source}
+        </pre>
+      ))}
       {parameters.length > 0 && (
         <section>
-          <h2>{t('programs.parameters')}</h2>
+          <h3>{t('programs.parameters')}</h3>
           <Fields doc={doc} shape={asShape} />
         </section>
       )}
