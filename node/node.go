@@ -37,8 +37,8 @@ type Error struct {
 
 // Text is a user-facing message in Vietnamese and English.
 type Text struct {
-	VI string `json:"vi" yaml:"vi"`
-	EN string `json:"en" yaml:"en"`
+	VI string `json:"vi" yaml:"vi" doc:"In Vietnamese."`
+	EN string `json:"en" yaml:"en" doc:"In English."`
 }
 
 // Textf formats a Text from the same arguments in both languages. An argument that is a Text gives each language its

@@ -9,13 +9,13 @@ import (
 
 // feeFields names the fields of a collection that hold a dossier's fee.
 type feeFields struct {
-	Amount    string `json:"amount"`
+	Amount    string `json:"amount" doc:"The field with the fee, in đồng."`
 	Paid      string `json:"paid" doc:"When it was paid."`
 	Officer   string `json:"officer" doc:"Who took it."`
 	Receipt   string `json:"receipt" doc:"Empty, as the next ones, where there is no such field."`
-	Exemption string `json:"exemption"`
-	Copies    string `json:"copies"`
-	Pages     string `json:"pages"`
+	Exemption string `json:"exemption" doc:"The field with the reason for waiving it."`
+	Copies    string `json:"copies" doc:"The field with the number of copies."`
+	Pages     string `json:"pages" doc:"The field with the number of pages."`
 }
 
 type answersLayout struct {
@@ -25,23 +25,23 @@ type answersLayout struct {
 
 type questionnaire struct {
 	Applicant list[applicantRole] `json:"applicant" doc:"Who the applicant may be, the likeliest first."`
-	Questions list[fieldQuestion] `json:"questions"`
+	Questions list[fieldQuestion] `json:"questions" doc:"What the procedure asks, in order."`
 }
 
 type fieldQuestion struct {
 	ID       string `json:"id" doc:"Its name among the procedure's asks."`
-	Field    string `json:"field"`
+	Field    string `json:"field" doc:"The field that holds the answer."`
 	Label    string `json:"label" doc:"In Vietnamese."`
-	Required bool   `json:"required"`
+	Required bool   `json:"required" doc:"It has to be answered."`
 	Formerly string `json:"formerly,omitempty" doc:"An earlier label, which stored lines may have."`
 }
 
 type applicantRole struct {
-	Label  label  `json:"label"`
+	Label  label  `json:"label" doc:"Its name for people."`
 	Name   string `json:"name" doc:"The field with this person's name."`
-	Number string `json:"number"`
-	Born   string `json:"born"`
-	Sex    string `json:"sex" enum:",female,male"`
+	Number string `json:"number" doc:"The field with this person's identity number."`
+	Born   string `json:"born" doc:"The field with this person's date of birth."`
+	Sex    string `json:"sex" enum:",female,male" doc:"This person's sex, if the role implies it."`
 }
 
 func answersLayoutOf(c *schema.Collection) *answersLayout {

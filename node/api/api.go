@@ -241,8 +241,8 @@ const prefix = "/api/v0"
 
 const description = "The HTTP interface of a node. " +
 	"Released routes and fields keep working; later versions may add more. " +
-"In the examples, $API is the node's address followed by /api/v0, and $TOKEN is a token from vungxa token new. " +
-"$ID, $VERSION and $HASH are a record's id and version, and the hash of one of its files."
+	"In the examples, $API is the node's address followed by /api/v0, and $TOKEN is a token from vungxa token new. " +
+	"$ID, $VERSION and $HASH are a record's id and version, and the hash of one of its files."
 
 type server struct {
 	Config

@@ -17,15 +17,15 @@ type changesInput struct {
 }
 
 type changesAnswer struct {
-	Anew     bool                `json:"anew" doc:"Forget what you hold: this answer, and those up to the first without more, list all records."`
-	Changes  list[changedRecord] `json:"changes"`
+	Anew     bool                `json:"anew" doc:"Discard what you hold. This answer, and those up to the first without more, list all records."`
+	Changes  list[changedRecord] `json:"changes" doc:"The records that have changed, each as it is now."`
 	Position string              `json:"position" doc:"Keep it together with the changes. Only this machine knows it: another one answers as if for the first time."`
 	More     bool                `json:"more" doc:"Ask again at once."`
 }
 
 type changedRecord struct {
-	Collection string         `json:"collection"`
-	ID         string         `json:"id"`
+	Collection string         `json:"collection" doc:"The id of its register."`
+	ID         string         `json:"id" doc:"The record's id."`
 	Gone       bool           `json:"gone,omitempty" doc:"It was deleted, hidden by the province, or restricted: remove your copy."`
 	Scope      string         `json:"scope,omitempty" doc:"Whose it is: c/ and the commune's code."`
 	Values     map[string]any `json:"values,omitempty" doc:"Every field as the record shows it now; null where it is missing or erased."`
@@ -35,7 +35,8 @@ func (s *server) registerChanges() {
 	add := s.group(route.TagRecords, route.Everywhere)
 	op := route.Get("/changes", schema.Read, "changes",
 		"The records that have changed since a position, as they are now.").
-		With(route.Policy{Tokens: true})
+		With(route.Policy{Tokens: true}).
+		WithExample("/changes?limit=100", "")
 	op.Description = "It covers the token's registers, and never restricted records. A record may come more than once."
 	add(route.New(op, s.changes))
 }

@@ -12,31 +12,31 @@ import (
 
 // deletion describes who deleted a record. Of several deletions it shows the newest.
 type deletion struct {
-	Officer    string `json:"officer"`
-	DeviceName string `json:"device_name"`
+	Officer    string `json:"officer" doc:"The name of the officer or the program that deleted it."`
+	DeviceName string `json:"device_name" doc:"The name of the machine on which it was deleted."`
 	AtMS       int64  `json:"at_ms" doc:"As its device's clock claimed."`
 }
 
 type deletedInput struct {
-	C      string `path:"c" maxLength:"48"`
-	Cursor string `query:"cursor" maxLength:"4096" doc:"next of the page before."`
-	Limit  int    `query:"limit" minimum:"1" maximum:"200" default:"50"`
+	C      string `path:"c" maxLength:"48" doc:"The register's id."`
+	Cursor string `query:"cursor" maxLength:"4096" doc:"The value of next in the previous page."`
+	Limit  int    `query:"limit" minimum:"1" maximum:"200" default:"50" doc:"The most items on a page."`
 }
 
 type deletedAnswer struct {
 	Items list[recordAnswer] `json:"items" doc:"Newest deletion first."`
-	Total int                `json:"total"`
-	Next  *string            `json:"next"`
+	Total int                `json:"total" doc:"How many deleted records the register has."`
+	Next  *string            `json:"next" doc:"Send this as cursor to get the next page. It is null on the last page."`
 }
 
 type versionInput struct {
-	C    string `path:"c" maxLength:"48"`
-	ID   string `path:"id" maxLength:"64"`
+	C    string `path:"c" maxLength:"48" doc:"The register's id."`
+	ID   string `path:"id" maxLength:"64" doc:"The record's id."`
 	Body versionBody
 }
 
 type versionBody struct {
-	Version string `json:"version" minLength:"1" doc:"Of the record that was looked at: what came since is not deleted unseen."`
+	Version string `json:"version" minLength:"1" doc:"The version of the record that you read, so that later changes aren't deleted unseen."`
 }
 
 func (s *server) registerDeletion() {
@@ -44,13 +44,16 @@ func (s *server) registerDeletion() {
 	const record = "/collections/{c}/records/{id}"
 	add(route.New(route.Get("/collections/{c}/deleted", schema.Read, "deleted",
 		"A page of a register's deleted records.").
-		With(route.Policy{Tokens: true, Also: []schema.Right{schema.SeeDeleted}}), s.deleted))
+		With(route.Policy{Tokens: true, Also: []schema.Right{schema.SeeDeleted}}).
+		WithExample("/collections/petitions/deleted", ""), s.deleted))
 	add(route.New(route.Post(record+"/delete", schema.Write, "delete",
 		"Hide a record from every list. It can be restored.").
-		With(route.Policy{Tokens: true, Also: []schema.Right{schema.Delete}}), s.remove))
+		With(route.Policy{Tokens: true, Also: []schema.Right{schema.Delete}}).
+		WithExample("/collections/petitions/records/$ID/delete", `{"version": "$VERSION"}`), s.remove))
 	add(route.New(route.Post(record+"/restore", schema.Write, "restore",
 		"Restore a deleted record.").
-		With(route.Policy{Tokens: true, Also: []schema.Right{schema.Delete, schema.SeeDeleted}}), s.restore))
+		With(route.Policy{Tokens: true, Also: []schema.Right{schema.Delete, schema.SeeDeleted}}).
+		WithExample("/collections/petitions/records/$ID/restore", `{"version": "$VERSION"}`), s.restore))
 }
 
 func (s *server) deleted(ctx context.Context, _ route.Caller, in *deletedInput) (deletedAnswer, error) {

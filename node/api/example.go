@@ -22,7 +22,9 @@ func describeExample(op *huma.Operation, example route.Example) {
 	if example.Target == "" {
 		return
 	}
-	lines := []string{fmt.Sprintf(`curl -X %s "$API%s"`, op.Method, example.Target), `-H "Authorization: Bearer $TOKEN"`}
+	lines := []string{
+		fmt.Sprintf(`curl -X %s "$API%s"`, op.Method, example.Target), `-H "Authorization: Bearer $TOKEN"`,
+	}
 	switch {
 	case strings.HasPrefix(example.Body, "@"):
 		lines = append(lines, "-H 'Content-Type: application/octet-stream' --data-binary "+example.Body)

@@ -20,13 +20,16 @@ func (s *server) registerFigures() {
 	add := s.group(route.TagFigures, route.Everywhere)
 	add(route.New(route.Get("/overview/sets/{id}", schema.Figures, "figure-set",
 		"A set of figures, each with the period before, its target and its trend.").
-		With(route.Policy{Tokens: true}), s.figureSet))
+		With(route.Policy{Tokens: true}).
+		WithExample("/overview/sets/operations?period=2026-Q4", ""), s.figureSet))
 	add(route.New(route.Get("/overview/communes", schema.Figures, "figures-by-commune",
 		"Communes side by side, each with what is missing of it.").
-		With(route.Policy{Tokens: true}), s.figuresByCommune))
+		With(route.Policy{Tokens: true}).
+		WithExample("/overview/communes?figures=dossiers.received,dossiers.on_time", ""), s.figuresByCommune))
 	add(route.New(route.Get("/figures/{id}", schema.Figures, "explain-figure",
 		"A figure with its definition and parts, split by one dimension if asked.").
-		With(route.Policy{Tokens: true}), s.explainFigure))
+		With(route.Policy{Tokens: true}).
+		WithExample("/figures/dossiers.on_time?period=2026-11&by=hamlet", ""), s.explainFigure))
 	add(route.New(route.Get("/figures/{id}/rows", schema.Read, "figure-rows",
 		"The records behind a figure that the officer may see, the oldest first."), s.figureRows))
 	add(route.New(route.Get("/overview/overdue", schema.Read, "longest-overdue",
@@ -84,7 +87,7 @@ func (s *server) question(ctx context.Context, ask overview.Question) (desk *ove
 }
 
 type figureInput struct {
-	ID string `path:"id" maxLength:"64"`
+	ID string `path:"id" maxLength:"64" doc:"The id of the set or the figure."`
 	overview.Question
 }
 
@@ -105,8 +108,8 @@ func (s *server) explainFigure(ctx context.Context, _ route.Caller, in *figureIn
 }
 
 type byCommuneInput struct {
-	Figures []string `query:"figures" required:"true" minItems:"1" maxItems:"20"`
-	Period  string   `query:"period" maxLength:"24"`
+	Figures []string `query:"figures" required:"true" minItems:"1" maxItems:"20" doc:"The figures' ids, separated by commas."`
+	Period  string   `query:"period" maxLength:"24" doc:"As for one figure. The default is this month."`
 }
 
 func (s *server) figuresByCommune(

@@ -45,27 +45,30 @@ func (s *server) registerFiles() {
 	add := s.group(route.TagRecords, route.Everywhere)
 	op := route.Post("/collections/{c}/records/{id}/files", schema.Write, "attach",
 		"Add a file to a record. It goes to the province after all waiting records.").
-		With(route.Policy{Tokens: true})
+		With(route.Policy{Tokens: true}).
+		WithExample("/collections/petitions/records/$ID/files?name=don.pdf", "@don.pdf")
 	op.Slow = true
 	op.Status = http.StatusCreated
 	op.Upload, op.MaxFileBytes = true, attach.MaxBytes
 	add(route.New(op, s.attach))
 	op = route.Get("/collections/{c}/records/{id}/files/{hash}", schema.Read, "file",
 		"The content of a record's file. Only a picture has its own media type; anything else is a download.").
-		With(route.Policy{Tokens: true, Access: access.Download})
+		With(route.Policy{Tokens: true, Access: access.Download}).
+		WithExample("/collections/petitions/records/$ID/files/$HASH", "")
 	op.Slow = true
 	add(route.Raw(op, s.content))
 	doc := s.api.OpenAPI()
 	doc.Paths[prefix+"/collections/{c}/records/{id}/files/{hash}"].Get.Responses["200"].Content = anyBytes()
 	add(route.New(route.Delete("/collections/{c}/records/{id}/files/{hash}", schema.Write, "detach",
 		"Remove a file from a record. Its history still names it.").
-		With(route.Policy{Tokens: true}), s.detach))
+		With(route.Policy{Tokens: true}).
+		WithExample("/collections/petitions/records/$ID/files/$HASH", ""), s.detach))
 }
 
 // RecordFile describes a file that is attached to a record.
 type RecordFile struct {
 	Hash    string `json:"hash" doc:"SHA-256 of its content."`
-	Name    string `json:"name"`
+	Name    string `json:"name" doc:"The file's name."`
 	Size    int64  `json:"size" doc:"In bytes."`
 	Picture bool   `json:"picture" doc:"It can be shown."`
 	Here    bool   `json:"here" doc:"Its content is on this machine. Else it comes behind the records."`
@@ -131,8 +134,8 @@ func (s *server) filesOf(c *schema.Collection, v *engine.View) (*list[RecordFile
 }
 
 type attachInput struct {
-	C           string `path:"c" maxLength:"48"`
-	ID          string `path:"id" maxLength:"64"`
+	C           string `path:"c" maxLength:"48" doc:"The register's id."`
+	ID          string `path:"id" maxLength:"64" doc:"The record's id."`
 	Name        string `query:"name" maxLength:"1000" doc:"The file's name."`
 	EncodedName string `header:"X-File-Name" maxLength:"4000" doc:"The name, percent-encoded, outside the address."`
 	Version     string `query:"version" doc:"The version of the record that you read, so that no other record with its id gets the file."`
@@ -166,7 +169,7 @@ func (s *server) attach(ctx context.Context, _ route.Caller, in *attachInput) (r
 	f, files := kept(c, v.Values)
 	switch {
 	case f == nil:
-		return recordAnswer{}, node.Errorf(node.NotFound, "Loại hồ sơ này không giữ tệp.",
+		return recordAnswer{}, node.Errorf(node.NotFound, "Sổ này không giữ tệp.",
 			"these records keep no files")
 	case in.length > attach.MaxBytes:
 		return recordAnswer{}, node.Errorf(node.TooLarge, "Tệp quá lớn (tối đa %d MB).",
@@ -245,9 +248,9 @@ func (s *server) found(ctx context.Context, collection, record string) (*schema.
 }
 
 type fileInput struct {
-	C    string `path:"c" maxLength:"48"`
-	ID   string `path:"id" maxLength:"64"`
-	Hash string `path:"hash" maxLength:"64"`
+	C    string `path:"c" maxLength:"48" doc:"The register's id."`
+	ID   string `path:"id" maxLength:"64" doc:"The record's id."`
+	Hash string `path:"hash" maxLength:"64" doc:"The file's hash, as the record lists it."`
 }
 
 // which returns the index of a file among a record's attachments. A hash alone never gives access to a file.

@@ -16,26 +16,26 @@ import (
 )
 
 type historyInput struct {
-	C      string `path:"c" maxLength:"48"`
-	ID     string `path:"id" maxLength:"64"`
-	Cursor string `query:"cursor" maxLength:"16384" doc:"next of the page before."`
-	Limit  int    `query:"limit" minimum:"1" maximum:"100" default:"20"`
+	C      string `path:"c" maxLength:"48" doc:"The register's id."`
+	ID     string `path:"id" maxLength:"64" doc:"The record's id."`
+	Cursor string `query:"cursor" maxLength:"16384" doc:"The value of next in the previous page."`
+	Limit  int    `query:"limit" minimum:"1" maximum:"100" default:"20" doc:"The most items on a page."`
 }
 
 type historyAnswer struct {
 	Saves   list[saved] `json:"saves" doc:"The newest first."`
 	Total   int         `json:"total" doc:"How many are held here."`
-	Next    *string     `json:"next"`
+	Next    *string     `json:"next" doc:"Send this as cursor to get the next page. It is null on the last page."`
 	Older   bool        `json:"older" doc:"Older saves may have been dropped here, which every device had acknowledged; the province has them."`
 	Damaged int         `json:"damaged" doc:"Saves that belong to this page and can't be read here."`
 }
 
 // saved is the part of one save that concerns a record, as its history shows it. Tick is the save's delivery status.
 type saved struct {
-	ID          string      `json:"id"`
-	Officer     string      `json:"officer"`
-	Device      string      `json:"device"`
-	DeviceName  string      `json:"device_name"`
+	ID          string      `json:"id" doc:"The save's id."`
+	Officer     string      `json:"officer" doc:"The name of the officer or the program that saved it."`
+	Device      string      `json:"device" doc:"The id of the machine on which it was saved."`
+	DeviceName  string      `json:"device_name" doc:"The name of the machine on which it was saved."`
 	AtMS        int64       `json:"at_ms" doc:"As its device's clock claimed."`
 	EffectiveMS int64       `json:"effective_ms" doc:"The claim or, if that lies in the future, when the province committed it; 0: not believed."`
 	Witnessed   bool        `json:"witnessed" doc:"The province has committed it."`
@@ -43,8 +43,8 @@ type saved struct {
 	Uncertain   bool        `json:"uncertain,omitempty" doc:"Its clock was wrong or in doubt, or at_ms is to come."`
 	CorrectedMS int64       `json:"corrected_ms,omitempty" doc:"The time that a leader has given in place of at_ms."`
 	Redates     bool        `json:"redates,omitempty" doc:"It corrects dates that a wrong clock gave."`
-	Tick        string      `json:"tick" enum:"here,office,province,covered"`
-	Wrote       list[wrote] `json:"wrote"`
+	Tick        string      `json:"tick" enum:"here,office,province,covered" doc:"How far it has got: this machine, another of the office, the province, or a checkpoint that the province signed."`
+	Wrote       list[wrote] `json:"wrote" doc:"What it wrote, field by field."`
 	Step        *takenStep  `json:"step,omitempty" doc:"The step that this save took, or took back."`
 }
 
@@ -67,9 +67,9 @@ type Said struct {
 
 type past struct {
 	Said
-	Officer    string `json:"officer"`
-	DeviceName string `json:"device_name"`
-	AtMS       int64  `json:"at_ms"`
+	Officer    string `json:"officer" doc:"The name of the officer or the program that saved it."`
+	DeviceName string `json:"device_name" doc:"The name of the machine on which it was saved."`
+	AtMS       int64  `json:"at_ms" doc:"When it was saved, in Unix milliseconds by that machine's clock."`
 }
 
 func (s *server) history(ctx context.Context, _ route.Caller, in *historyInput) (historyAnswer, error) {

@@ -37,7 +37,7 @@ type inboxCounts struct {
 
 type inboxInput struct {
 	Kind   string `query:"kind" enum:"fork,refused,edited,late,number,conflict" doc:"Only this kind."`
-	Cursor string `query:"cursor" maxLength:"4096" doc:"next of the page before."`
+	Cursor string `query:"cursor" maxLength:"4096" doc:"The value of next in the previous page."`
 	Limit  int    `query:"limit" minimum:"1" maximum:"100" default:"20"`
 }
 

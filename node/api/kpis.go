@@ -18,43 +18,43 @@ type kpisAnswer struct {
 	State    string       `json:"state" enum:"ready,computing" doc:"computing: the records are being read, and no figure is known yet."`
 	Position uint64       `json:"position" doc:"How many changes of the store are in the figures."`
 	Unread   uint64       `json:"unread" doc:"Records that are damaged, and so in none of the figures."`
-	AsOfMS   int64        `json:"as_of_ms"`
-	Month    string       `json:"month"`
+	AsOfMS   int64        `json:"as_of_ms" doc:"The moment of the answer, in Unix milliseconds."`
+	Month    string       `json:"month" doc:"The month that the figures are about, such as 2026-11."`
 	Months   list[string] `json:"months" doc:"Months that can be asked for, newest first."`
-	Sets     list[kpiSet] `json:"sets"`
-	Coverage coverage     `json:"coverage"`
+	Sets     list[kpiSet] `json:"sets" doc:"The figures of each register."`
+	Coverage coverage     `json:"coverage" doc:"Which machines' saves are in the figures."`
 }
 
 type kpiSet struct {
-	Collection string       `json:"collection"`
-	Label      label        `json:"label"`
-	Figures    list[figure] `json:"figures"`
+	Collection string       `json:"collection" doc:"The id of its register."`
+	Label      label        `json:"label" doc:"Its name for people."`
+	Figures    list[figure] `json:"figures" doc:"The register's figures."`
 	DueSource  label        `json:"due_source" doc:"Where the due moment comes from."`
 }
 
 type figure struct {
 	ID          string   `json:"id" doc:"received, resolved, open, overdue, on_time or undated. resolved includes dropped."`
-	Label       label    `json:"label"`
-	Unit        string   `json:"unit" enum:"count,share"`
+	Label       label    `json:"label" doc:"Its name for people."`
+	Unit        string   `json:"unit" enum:"count,share" doc:"A count of records, or a share between 0 and 1."`
 	Value       *float64 `json:"value" doc:"null: not known, which is not 0."`
-	Numerator   *int64   `json:"numerator,omitempty"`
-	Denominator *int64   `json:"denominator,omitempty"`
+	Numerator   *int64   `json:"numerator,omitempty" doc:"Of a share: how many records meet the condition."`
+	Denominator *int64   `json:"denominator,omitempty" doc:"Of a share: how many records were considered."`
 }
 
 type coverage struct {
 	Complete bool                `json:"complete" doc:"Every device that may write is connected; no rollback is open."`
-	Devices  list[coveredDevice] `json:"devices"`
+	Devices  list[coveredDevice] `json:"devices" doc:"The machines that may write."`
 }
 
 type coveredDevice struct {
-	Device        string `json:"device"`
-	Name          string `json:"name"`
-	Role          string `json:"role"`
-	LastHeardMS   *int64 `json:"last_heard_ms"`
+	Device        string `json:"device" doc:"The machine's id."`
+	Name          string `json:"name" doc:"The machine's name."`
+	Role          string `json:"role" doc:"box, laptop or province."`
+	LastHeardMS   *int64 `json:"last_heard_ms" doc:"When it was last in touch, in Unix milliseconds, or null."`
 	NewestEntryMS *int64 `json:"newest_entry_ms" doc:"As its clock claimed."`
 	Entries       uint64 `json:"entries" doc:"Held here of it."`
-	Self          bool   `json:"self"`
-	Connected     bool   `json:"connected,omitempty"`
+	Self          bool   `json:"self" doc:"It is the machine that answers."`
+	Connected     bool   `json:"connected,omitempty" doc:"It is connected now."`
 	Cut           bool   `json:"cut,omitempty" doc:"The province has revoked it: no machine accepts what it saves."`
 	Lost          *Lost  `json:"lost,omitempty" doc:"When and why it was revoked; absent: it wasn't."`
 	Digit         int    `json:"digit,omitempty" doc:"With which the numbers begin that it gives to dossiers; absent: its codes are temporary. Only at /office/machines."`
@@ -74,7 +74,8 @@ var figureLabels = map[kpi.Measure]label{
 func (s *server) registerKPIs() {
 	add := s.group(route.TagFigures, route.Everywhere)
 	add(route.New(route.Get("/kpis", schema.Figures, "kpis", "The figures of a month, and what they cover.").
-		With(route.Policy{Tokens: true}), s.kpis))
+		With(route.Policy{Tokens: true}).
+		WithExample("/kpis?month=2026-11", ""), s.kpis))
 }
 
 func (s *server) kpis(ctx context.Context, _ route.Caller, in *kpisInput) (kpisAnswer, error) {

@@ -14,24 +14,25 @@ func (s *server) registerMoves() {
 	add := s.group(route.TagRecords, route.Everywhere)
 	add(route.New(route.Post("/collections/{c}/records/{id}/moves/{move}", schema.Write, "move",
 		"Take a step with a record: its status, the moments that go with it and the due date are saved at once.").
-		With(route.Policy{Tokens: true}),
+		With(route.Policy{Tokens: true}).
+		WithExample("/collections/petitions/records/$ID/moves/accept", `{"version": "$VERSION"}`),
 		s.move))
 	add(route.New(route.Post("/collections/{c}/records/{id}/take-back", schema.Write, "takeBack",
 		"Take a record's last step back, with a reason that stays in its history."), s.takeBack))
 }
 
 type dueState struct {
-	VI   string `json:"vi"`
-	EN   string `json:"en"`
-	Late bool   `json:"late"`
+	VI   string `json:"vi" doc:"In Vietnamese."`
+	EN   string `json:"en" doc:"In English."`
+	Late bool   `json:"late" doc:"The deadline has been missed."`
 }
 
 // possibleMove is a workflow step that is available for a record in its current state.
 type possibleMove struct {
-	ID     string         `json:"id"`
-	Label  label          `json:"label"`
-	Asks   list[string]   `json:"asks" doc:"Fields that have to be said with it."`
-	Offers list[string]   `json:"offers" doc:"Fields that may be."`
+	ID     string         `json:"id" doc:"The step's id, for the path of /moves/{move}."`
+	Label  label          `json:"label" doc:"Its name for people."`
+	Asks   list[string]   `json:"asks" doc:"The fields that the step needs values for."`
+	Offers list[string]   `json:"offers" doc:"The fields that it may be given values for."`
 	Values map[string]any `json:"values" doc:"What it writes into the fields that it offers, unless something else is said; null: nothing."`
 	Slip   string         `json:"slip" doc:"The form to print with it; empty: none."`
 	Next   bool           `json:"next,omitempty" doc:"It is the record's next step. No step has this while the next is somebody else's."`
@@ -62,15 +63,15 @@ func moveTo(c *schema.Collection, step reception.Step) possibleMove {
 }
 
 type moveInput struct {
-	C    string `path:"c" maxLength:"48"`
-	ID   string `path:"id" maxLength:"64"`
-	Move string `path:"move" maxLength:"48"`
+	C    string `path:"c" maxLength:"48" doc:"The register's id."`
+	ID   string `path:"id" maxLength:"64" doc:"The record's id."`
+	Move string `path:"move" maxLength:"48" doc:"The step's id, as the record's moves list it."`
 	Body moveBody
 }
 
 type moveBody struct {
-	Version string         `json:"version" minLength:"1" doc:"Of the record that was looked at: what came since is not overwritten."`
-	Values  map[string]any `json:"values,omitempty" doc:"What the step asks for, and what it offers and is to be otherwise."`
+	Version string         `json:"version" minLength:"1" doc:"The version of the record that you read. What others have saved since then isn't overwritten."`
+	Values  map[string]any `json:"values,omitempty" doc:"Values for the fields that the step asks for or offers."`
 }
 
 func (s *server) move(ctx context.Context, _ route.Caller, in *moveInput) (recordAnswer, error) {

@@ -176,8 +176,8 @@ type unsent struct {
 
 // load counts the unsent saves that one laptop, USB drive or courier is carrying.
 type load struct {
-	Name    string `json:"name"`
-	Count   int    `json:"count" doc:"Saves; of a record its values."`
+	Name    string `json:"name" doc:"The name of the laptop, the USB drive or the courier."`
+	Count   int    `json:"count" doc:"How many saves it carries or, within a record, how many of the record's values."`
 	SinceMS int64  `json:"since_ms" doc:"When a USB drive or a courier was given it; 0: unknown."`
 }
 
@@ -231,7 +231,8 @@ func (s *server) registerNode() {
 		"This node, its peers, and what the province has not received."), s.node))
 	add(route.New(route.Get("/schema", route.Anyone, "schema",
 		"The pack: registers that the officer may see, their fields, code lists, and roles.").
-		With(route.Policy{Tokens: true}),
+		With(route.Policy{Tokens: true}).
+		WithExample("/schema", ""),
 		func(ctx context.Context, _ route.Caller, _ *struct{}) (schemaAnswer, error) {
 			return schemaOf(s.Pack(), s.rightsOf(ctx), s.basicInfo().Role == "province"), nil
 		}))
@@ -284,40 +285,40 @@ func (s *server) cutLine(_ context.Context, _ route.Caller, in *lineInput) (*str
 }
 
 type schemaAnswer struct {
-	Pack        packAnswer          `json:"pack"`
-	Collections list[collection]    `json:"collections"`
-	CodeLists   map[string]codeList `json:"code_lists"`
+	Pack        packAnswer          `json:"pack" doc:"Which pack, or set of definitions, this node runs."`
+	Collections list[collection]    `json:"collections" doc:"The registers that the caller may see."`
+	CodeLists   map[string]codeList `json:"code_lists" doc:"The lists that fields take their codes from, by the list's id."`
 	Roles       list[role]          `json:"roles" doc:"What an officer may be here."`
 }
 
 type role struct {
-	ID     string             `json:"id"`
-	Label  label              `json:"label"`
+	ID     string             `json:"id" doc:"The role's id."`
+	Label  label              `json:"label" doc:"Its name for people."`
 	Hint   label              `json:"hint" doc:"What the role is for."`
-	Rights list[schema.Right] `json:"rights" enum:"read,write,figures,manage"`
+	Rights list[schema.Right] `json:"rights" enum:"read,write,figures,manage" doc:"What the role allows."`
 
 	Withholds []schema.Right `json:"withholds,omitempty" enum:"export,delete,deleted,fee" nullable:"false" doc:"From a new officer."`
 }
 
 type packAnswer struct {
-	ID      string `json:"id"`
-	Version string `json:"version"`
-	Label   label  `json:"label"`
+	ID      string `json:"id" doc:"The pack's id, such as commune."`
+	Version string `json:"version" doc:"The pack's version."`
+	Label   label  `json:"label" doc:"Its name for people."`
 }
 
 type collection struct {
-	ID         string                 `json:"id"`
-	Label      label                  `json:"label"`
+	ID         string                 `json:"id" doc:"The register's id, for {c} in a path."`
+	Label      label                  `json:"label" doc:"Its name for people."`
 	Title      string                 `json:"title" doc:"The field that names a record."`
-	Code       *string                `json:"code"`
-	Status     *string                `json:"status"`
-	Columns    list[string]           `json:"columns"`
-	Sort       sort                   `json:"sort"`
-	Source     *string                `json:"source"`
-	Confidence confidence             `json:"confidence"`
-	Fields     list[field]            `json:"fields"`
-	Sections   list[section]          `json:"sections"`
-	Statuses   optional[statuses]     `json:"statuses"`
+	Code       *string                `json:"code" doc:"The field with a record's number, or null."`
+	Status     *string                `json:"status" doc:"The field with a record's status, or null."`
+	Columns    list[string]           `json:"columns" doc:"The fields that a list shows."`
+	Sort       sort                   `json:"sort" doc:"The usual order of a list."`
+	Source     *string                `json:"source" doc:"The legal text or other source that it follows."`
+	Confidence confidence             `json:"confidence" doc:"V: read in the primary text. S: from a secondary source. ?: looked for and not found."`
+	Fields     list[field]            `json:"fields" doc:"The register's fields."`
+	Sections   list[section]          `json:"sections" doc:"How a form groups the fields."`
+	Statuses   optional[statuses]     `json:"statuses" doc:"Which statuses may follow each other. It is null if the register has no status."`
 	Person     optional[personFields] `json:"person" doc:"Fields that say whom a record is about; null: nobody."`
 	Copies     optional[copiesFields] `json:"copies" doc:"Fields of certified copies, which have a page of their own; null: these are none."`
 	Moves      list[move]             `json:"moves" doc:"Steps that an officer is offered. Which are possible now, a record says."`
@@ -350,50 +351,50 @@ type collection struct {
 }
 
 type frozenRules struct {
-	Statuses list[string] `json:"statuses"`
+	Statuses list[string] `json:"statuses" doc:"The statuses in which a record is frozen."`
 	Except   list[string] `json:"except" doc:"The fields that can still be changed."`
 }
 
 type section struct {
-	Label  label        `json:"label"`
-	Fields list[string] `json:"fields"`
+	Label  label        `json:"label" doc:"Its name for people."`
+	Fields list[string] `json:"fields" doc:"The names of its fields."`
 }
 
 type personFields struct {
-	Name    string `json:"name"`
-	Number  string `json:"number" doc:"Empty, as the next ones, where there is no such field."`
-	Phone   string `json:"phone"`
-	Address string `json:"address"`
-	Email   string `json:"email"`
-	Born    string `json:"born"`
+	Name    string `json:"name" doc:"The field with the person's name."`
+	Number  string `json:"number" doc:"The field with her identity number. This and the following are empty if there is no such field."`
+	Phone   string `json:"phone" doc:"The field with her telephone number."`
+	Address string `json:"address" doc:"The field with her address."`
+	Email   string `json:"email" doc:"The field with her e-mail address."`
+	Born    string `json:"born" doc:"The field with her date of birth."`
 }
 
 type copiesFields struct {
-	Name    string `json:"name"`
-	Paper   string `json:"paper"`
-	Pages   string `json:"pages"`
-	Copies  string `json:"copies"`
-	Fee     string `json:"fee"`
-	At      string `json:"at"`
+	Name    string `json:"name" doc:"The field with the applicant's name."`
+	Paper   string `json:"paper" doc:"The field that names the paper."`
+	Pages   string `json:"pages" doc:"The field with the number of pages."`
+	Copies  string `json:"copies" doc:"The field with the number of copies."`
+	Fee     string `json:"fee" doc:"The field with the fee."`
+	At      string `json:"at" doc:"The field with the moment of certification."`
 	Officer string `json:"officer" doc:"Who took the fee."`
-	Signer  string `json:"signer"`
-	Note    string `json:"note"`
+	Signer  string `json:"signer" doc:"The field that names who signed."`
+	Note    string `json:"note" doc:"The field for a remark."`
 }
 
 type move struct {
-	ID     string       `json:"id"`
-	Label  label        `json:"label"`
-	From   list[string] `json:"from" doc:"Statuses."`
+	ID     string       `json:"id" doc:"The step's id, for the path of /moves/{move}."`
+	Label  label        `json:"label" doc:"Its name for people."`
+	From   list[string] `json:"from" doc:"The statuses from which it can be taken."`
 	To     string       `json:"to" doc:"The status after it; empty: it stays."`
-	Asks   list[string] `json:"asks" doc:"Fields that have to be said with it."`
-	Offers list[string] `json:"offers" doc:"Fields that may be."`
+	Asks   list[string] `json:"asks" doc:"The fields that the step needs values for."`
+	Offers list[string] `json:"offers" doc:"The fields that it may be given values for."`
 	Sets   list[string] `json:"sets" doc:"Moments that are now, unless they are said with it."`
 	Clock  string       `json:"clock" enum:",pause,resume,extend,start" doc:"What it does to the due date."`
 	Slip   string       `json:"slip" doc:"The form to print with it; empty: none."`
 }
 
 type statuses struct {
-	Next nextOf `json:"next"`
+	Next nextOf `json:"next" doc:"For each status, those that may follow it."`
 }
 
 // nextOf maps each status to those that may follow it. It is null if no source defines that.
@@ -407,24 +408,24 @@ func (nextOf) Schema(huma.Registry) *huma.Schema {
 }
 
 type field struct {
-	Name       string          `json:"name"`
-	Label      label           `json:"label"`
-	Type       string          `json:"type" enum:"text,multiline,code,date,datetime,bool,integer,list,decimal,money"`
+	Name       string          `json:"name" doc:"The field's key in a record's values."`
+	Label      label           `json:"label" doc:"Its name for people."`
+	Type       string          `json:"type" enum:"text,multiline,code,date,datetime,bool,integer,list,decimal,money" doc:"What it holds."`
 	Unit       string          `json:"unit,omitempty" doc:"What an integer or a decimal counts, such as ha."`
 	List       *string         `json:"list" doc:"Code list of a code or list field."`
 	LabelOf    *string         `json:"label_of" doc:"Code field whose label a form writes here when the code is chosen."`
-	Required   bool            `json:"required"`
+	Required   bool            `json:"required" doc:"A new record must have it."`
 	Generated  string          `json:"generated" enum:",temporary,number,yearly" doc:"The program fills it: with a temporary code, or where this machine has a digit with a number of the office, counted by the day or by the year."`
 	Review     bool            `json:"review" doc:"Differing values wait for a person."`
-	Filter     bool            `json:"filter"`
-	Sortable   bool            `json:"sortable"`
+	Filter     bool            `json:"filter" doc:"A search can filter by it."`
+	Sortable   bool            `json:"sortable" doc:"A search can sort by it."`
 	Person     bool            `json:"person,omitempty" doc:"It holds a person's name."`
 	Answer     bool            `json:"answer,omitempty" doc:"It holds the answer to a procedure's question, which is personal data."`
 	Retired    bool            `json:"retired,omitempty" doc:"A form shows it only if it has a value."`
 	Year       string          `json:"year,omitempty" doc:"The field that holds this date's year, if only that is known."`
-	Source     *string         `json:"source"`
-	Confidence confidence      `json:"confidence"`
-	Hint       optional[label] `json:"hint"`
+	Source     *string         `json:"source" doc:"The legal text or other source that it follows."`
+	Confidence confidence      `json:"confidence" doc:"V: read in the primary text. S: from a secondary source. ?: looked for and not found."`
+	Hint       optional[label] `json:"hint" doc:"A sentence that helps to fill it in, or null."`
 	Form       string          `json:"form,omitempty" enum:"time,hours,year" doc:"time: an hour of the day, as 07:30; hours: a number of working hours; year: a calendar year."`
 	Deadline   bool            `json:"deadline,omitempty" doc:"It holds a deadline, or what becomes one in a linked record. At 00:00 office time it ends with that day. The record's own deadline may also be given as a day alone."`
 	Link       *fieldLink      `json:"link,omitempty" doc:"It holds the id of the record that this one came from."`
@@ -432,17 +433,17 @@ type field struct {
 }
 
 type codeList struct {
-	Label      label          `json:"label"`
-	Source     *string        `json:"source"`
-	Confidence confidence     `json:"confidence"`
+	Label      label          `json:"label" doc:"Its name for people."`
+	Source     *string        `json:"source" doc:"The legal text or other source that it follows."`
+	Confidence confidence     `json:"confidence" doc:"V: read in the primary text. S: from a secondary source. ?: looked for and not found."`
 	Open       bool           `json:"open" doc:"No official text is known: any code is taken, items are suggestions."`
 	Records    string         `json:"records,omitempty" doc:"The register whose records are its items."`
-	Items      list[codeItem] `json:"items"`
+	Items      list[codeItem] `json:"items" doc:"The list's codes, in their order."`
 }
 
 type codeItem struct {
-	Code  string `json:"code"`
-	Label label  `json:"label"`
+	Code  string `json:"code" doc:"The value that a record stores."`
+	Label label  `json:"label" doc:"Its name for people."`
 	Ended bool   `json:"ended,omitempty" doc:"It names a code in old records, and is no longer suggested."`
 
 	Successor string `json:"successor,omitempty" doc:"The code of the hamlet that this one was merged into."`
@@ -574,7 +575,7 @@ func (s *server) basicInfo() Info {
 
 // Lost is when and why a machine was revoked or blocked.
 type Lost struct {
-	AtMS    int64  `json:"at_ms"`
+	AtMS    int64  `json:"at_ms" doc:"When it was revoked or blocked, in Unix milliseconds."`
 	Reason  string `json:"reason" doc:"Empty where it isn't known: the province alone keeps it."`
 	Blocked bool   `json:"blocked,omitempty" doc:"Its office has blocked it, and no province has revoked it yet."`
 }

@@ -52,7 +52,7 @@ func newHumaAPI(mux *http.ServeMux) huma.API {
 	}
 	return humago.New(mux, huma.Config{
 		OpenAPI: &huma.OpenAPI{
-			Tags: tags,
+			Tags:    tags,
 			OpenAPI: "3.1.0",
 			Info:    &huma.Info{Title: "Vùng Xa node", Version: "0", Description: description},
 			Components: &huma.Components{Schemas: registry, SecuritySchemes: map[string]*huma.SecurityScheme{

@@ -10,9 +10,9 @@ import (
 
 // passage is the place in a record's files by which a search has found it.
 type passage struct {
-	Before string `json:"before"`
+	Before string `json:"before" doc:"The words before the match."`
 	Match  string `json:"match" doc:"Empty if this machine hasn't read all of the files, so the words may stand apart."`
-	After  string `json:"after"`
+	After  string `json:"after" doc:"The words after the match."`
 }
 
 // localItems is what an engine needs for passages to be shown.

@@ -20,16 +20,16 @@ import (
 type Problem struct {
 	Type   string        `json:"type" doc:"urn:vungxa:problem: and the code."`
 	Title  string        `json:"title" doc:"What kind of problem it is, in the language asked for."`
-	Status int           `json:"status"`
+	Status int           `json:"status" doc:"The HTTP status."`
 	Detail string        `json:"detail" doc:"A whole sentence, in the language asked for."`
-	Code   string        `json:"code" enum:"invalid,not_found,conflict,unauthenticated,forbidden,rate_limited,read_only,too_large,unavailable,damaged,internal"`
+	Code   string        `json:"code" enum:"invalid,not_found,conflict,unauthenticated,forbidden,rate_limited,read_only,too_large,unavailable,damaged,internal" doc:"The kind of problem. Programs should rely on this, and not on the texts."`
 	Errors []ProblemItem `json:"errors,omitempty" nullable:"false" doc:"What is wrong with the request, place by place."`
 }
 
 // ProblemItem describes an error in one field or parameter of a request.
 type ProblemItem struct {
 	Location string `json:"location" doc:"As values.NAME, filters[0].value or limit."`
-	Message  string `json:"message"`
+	Message  string `json:"message" doc:"What is wrong there."`
 	Value    string `json:"value,omitempty" doc:"What stood there; never where it could be personal."`
 }
 

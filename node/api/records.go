@@ -30,30 +30,30 @@ type (
 const defaultLimit = 50
 
 type searchInput struct {
-	C    string `path:"c" maxLength:"48"`
+	C    string `path:"c" maxLength:"48" doc:"The register's id."`
 	Body searchBody
 }
 
 type pageAnswer struct {
-	Items  list[recordAnswer] `json:"items"`
-	Total  int                `json:"total"`
-	Next   *string            `json:"next"`
-	AsOfMS int64              `json:"as_of_ms"`
+	Items  list[recordAnswer] `json:"items" doc:"The records of this page."`
+	Total  int                `json:"total" doc:"How many records match, on all pages."`
+	Next   *string            `json:"next" doc:"Send this as cursor to get the next page. It is null on the last page."`
+	AsOfMS int64              `json:"as_of_ms" doc:"The moment of the answer, in Unix milliseconds."`
 }
 
 type recordAnswer struct {
-	ID         string         `json:"id"`
-	Collection string         `json:"collection"`
-	Version    string         `json:"version" doc:"What a reader of this answer has seen."`
-	Title      string         `json:"title"`
+	ID         string         `json:"id" doc:"The record's id, which is the same on all machines."`
+	Collection string         `json:"collection" doc:"The id of its register."`
+	Version    string         `json:"version" doc:"The state that this answer shows. Send it back with a change."`
+	Title      string         `json:"title" doc:"What people call the record, taken from its register's title field."`
 	Values     map[string]any `json:"values" doc:"Every field of the register's schema; null where it is missing."`
-	Flags      list[flag]     `json:"flags"`
+	Flags      list[flag]     `json:"flags" doc:"Checks that the record fails. They mark it, and don't refuse a save."`
 	Conflicts  list[string]   `json:"conflicts" doc:"Fields in which a person has to settle something. Where the pack lets a rule choose, differing values stand in cells alone."`
-	Tick       string         `json:"tick" enum:"here,office,province,covered"`
+	Tick       string         `json:"tick" enum:"here,office,province,covered" doc:"How far it has got: this machine, another of the office, the province, or a checkpoint that the province signed."`
 	Carried    list[load]     `json:"carried" doc:"Who has some of it on the way to the province. None of it has arrived."`
-	CreatedMS  int64          `json:"created_ms"`
-	UpdatedMS  int64          `json:"updated_ms"`
-	UpdatedBy  string         `json:"updated_by"`
+	CreatedMS  int64          `json:"created_ms" doc:"When it was first saved, in Unix milliseconds."`
+	UpdatedMS  int64          `json:"updated_ms" doc:"When it was last saved, in Unix milliseconds."`
+	UpdatedBy  string         `json:"updated_by" doc:"The name of the officer or the program that saved it last."`
 
 	CreatedUncertain bool `json:"created_uncertain,omitempty" doc:"created_ms comes from a wrong or doubted clock."`
 	UpdatedUncertain bool `json:"updated_uncertain,omitempty" doc:"updated_ms comes from a wrong or doubted clock."`
@@ -61,11 +61,11 @@ type recordAnswer struct {
 	Damaged bool            `json:"damaged,omitempty" doc:"The record is here and can't be read; only in lists, and nothing else is set."`
 	Edited  bool            `json:"edited,omitempty" doc:"It was deleted by someone who hadn't seen all of it; it is in no list."`
 	Deleted *deletion       `json:"deleted,omitempty" doc:"It was deleted; restore takes that back. Values are what it said."`
-	Cells   map[string]cell `json:"cells,omitempty" doc:"Not in lists."`
+	Cells   map[string]cell `json:"cells,omitempty" doc:"Each field's values with their authors, by the field's name. Not in lists."`
 
 	Commune string `json:"commune,omitempty" doc:"At a province: the name of the commune whose record it is."`
 	Whose   string `json:"whose,omitempty" doc:"Where the title field is a code: the title of the record that this one came from, or its person's name."`
-	Task    *task  `json:"task,omitempty" doc:"In lists that ask for it."`
+	Task    *task  `json:"task,omitempty" doc:"The record as a line of a to-do list, in searches that ask for tasks."`
 
 	Passage *passage `json:"passage,omitempty" doc:"In a search by text: where the record's files have it."`
 
@@ -91,26 +91,26 @@ type recordAnswer struct {
 }
 
 type flag struct {
-	Check   string       `json:"check"`
-	Message label        `json:"message"`
-	Fields  list[string] `json:"fields"`
+	Check   string       `json:"check" doc:"The id of the check."`
+	Message label        `json:"message" doc:"What is wrong."`
+	Fields  list[string] `json:"fields" doc:"The fields that the check is about."`
 }
 
 type cell struct {
-	Conflict bool          `json:"conflict"`
+	Conflict bool          `json:"conflict" doc:"Machines have saved different values without knowing of each other."`
 	Review   bool          `json:"review,omitempty" doc:"A person has to settle it."`
-	Siblings list[sibling] `json:"siblings"`
+	Siblings list[sibling] `json:"siblings" doc:"The field's current values. There are several while they conflict."`
 	Hidden   list[sibling] `json:"hidden,omitempty" doc:"What a revocation or a ruling of the province hides."`
 }
 
 type sibling struct {
-	Value      any    `json:"value"`
-	Officer    string `json:"officer"`
-	Device     string `json:"device"`
-	DeviceName string `json:"device_name"`
+	Value      any    `json:"value" doc:"The value, in the same form as in the record's values."`
+	Officer    string `json:"officer" doc:"The name of the officer or the program that saved it."`
+	Device     string `json:"device" doc:"The id of the machine on which it was saved."`
+	DeviceName string `json:"device_name" doc:"The name of the machine on which it was saved."`
 	AtMS       int64  `json:"at_ms" doc:"As its device's clock claimed."`
-	Shown      bool   `json:"shown"`
-	Tick       string `json:"tick" enum:"here,office,province,covered"`
+	Shown      bool   `json:"shown" doc:"It is the one that the record's values show."`
+	Tick       string `json:"tick" enum:"here,office,province,covered" doc:"How far it has got: this machine, another of the office, the province, or a checkpoint that the province signed."`
 
 	EffectiveMS int64          `json:"effective_ms,omitempty" doc:"The claim or, if that lies in the future, when the province committed it; 0: not believed."`
 	Suspect     bool           `json:"suspect,omitempty" doc:"Its clock was wrong."`
@@ -120,37 +120,37 @@ type sibling struct {
 }
 
 type replaced struct {
-	Value      any    `json:"value"`
-	Officer    string `json:"officer"`
-	DeviceName string `json:"device_name"`
-	AtMS       int64  `json:"at_ms"`
+	Value      any    `json:"value" doc:"The earlier value."`
+	Officer    string `json:"officer" doc:"The name of the officer or the program that saved it."`
+	DeviceName string `json:"device_name" doc:"The name of the machine on which it was saved."`
+	AtMS       int64  `json:"at_ms" doc:"When it was saved, in Unix milliseconds by that machine's clock."`
 }
 
 type createBody struct {
-	Values map[string]any `json:"values"`
+	Values map[string]any `json:"values" doc:"The record's values by field name, in the forms that /schema describes."`
 }
 
 type createInput struct {
-	C    string `path:"c" maxLength:"48"`
+	C    string `path:"c" maxLength:"48" doc:"The register's id."`
 	Body createBody
 }
 
 type changeBody struct {
-	Version string         `json:"version" minLength:"1" doc:"Of the record that the form was opened on: what came since is not overwritten."`
-	Values  map[string]any `json:"values"`
-	Again   bool           `json:"again,omitempty" doc:"Write what is named also where that stands already: for what is refused."`
+	Version string         `json:"version" minLength:"1" doc:"The version of the record that you read. What others have saved since then isn't overwritten."`
+	Values  map[string]any `json:"values" doc:"The fields to change, by name. null empties a field, and the others stay as they are."`
+	Again   bool           `json:"again,omitempty" doc:"Save the values even if the record already shows them. This repeats a save that a peer refused."`
 
 	KeepSignature bool `json:"keep_signature,omitempty" doc:"Refuse a change to what was signed, with an error at keep_signature. Otherwise it sends the record back for signature."`
 }
 
 type recordInput struct {
-	C  string `path:"c" maxLength:"48"`
-	ID string `path:"id" maxLength:"64"`
+	C  string `path:"c" maxLength:"48" doc:"The register's id."`
+	ID string `path:"id" maxLength:"64" doc:"The record's id."`
 }
 
 type changeInput struct {
-	C    string `path:"c" maxLength:"48"`
-	ID   string `path:"id" maxLength:"64"`
+	C    string `path:"c" maxLength:"48" doc:"The register's id."`
+	ID   string `path:"id" maxLength:"64" doc:"The record's id."`
 	Body changeBody
 }
 
@@ -158,20 +158,27 @@ func (s *server) registerRecords() {
 	add := s.group(route.TagRecords, route.Everywhere)
 	add(route.New(route.Post("/collections/{c}/search", schema.Read, "search",
 		"A page of a register's records.").
-		With(route.Policy{Tokens: true}), s.search))
+		With(route.Policy{Tokens: true}).
+		WithExample("/collections/petitions/search",
+			`{"text": "den duong", "open": true, "limit": 20}`), s.search))
 	op := route.Post("/collections/{c}/records", schema.Write, "create", "Save a new record.").
-		With(route.Policy{Tokens: true, Idempotency: route.StoredKey})
+		With(route.Policy{Tokens: true, Idempotency: route.StoredKey}).
+		WithExample("/collections/petitions/records", `{"values": {"NoiDung": "Đèn đường bị hỏng"}}`)
 	op.Status = http.StatusCreated
 	add(route.New(op, s.create))
 	add(route.New(route.Get("/collections/{c}/records/{id}", schema.Read, "record",
 		"One record, with every field's values and their authors.").
-		With(route.Policy{Tokens: true}), s.record))
+		With(route.Policy{Tokens: true}).
+		WithExample("/collections/petitions/records/$ID", ""), s.record))
 	add(route.New(route.Get("/collections/{c}/records/{id}/history", schema.Read, "history",
 		"A record's saves, the newest first.").
-		With(route.Policy{Tokens: true}), s.history))
+		With(route.Policy{Tokens: true}).
+		WithExample("/collections/petitions/records/$ID/history?limit=5", ""), s.history))
 	add(route.New(route.Patch("/collections/{c}/records/{id}", schema.Write, "change",
 		"Change some fields of a record.").
-		With(route.Policy{Tokens: true}), s.change))
+		With(route.Policy{Tokens: true}).
+		WithExample("/collections/petitions/records/$ID",
+			`{"version": "$VERSION", "values": {"NoiDung": "Hai đèn đường bị hỏng"}}`), s.change))
 	s.registerDeletion()
 }
 

@@ -47,13 +47,13 @@ type fieldLink struct {
 }
 
 type printedRegister struct {
-	Title   label               `json:"title"`
-	Columns list[printedColumn] `json:"columns"`
+	Title   label               `json:"title" doc:"The heading of the printed register."`
+	Columns list[printedColumn] `json:"columns" doc:"Its columns, from left to right."`
 }
 
 type printedColumn struct {
 	Field  string `json:"field" doc:"Empty in a column with serial or text."`
-	Label  label  `json:"label"`
+	Label  label  `json:"label" doc:"Its name for people."`
 	Serial bool   `json:"serial,omitempty" doc:"The column numbers the rows."`
 	Text   string `json:"text,omitempty" doc:"What stands in every row."`
 	After  string `json:"after,omitempty" doc:"A second field, whose value the cell begins with."`
@@ -73,8 +73,8 @@ func printedRegisterOf(c *schema.Collection) *printedRegister {
 }
 
 type linkProgress struct {
-	Done  int `json:"done"`
-	Total int `json:"total"`
+	Done  int `json:"done" doc:"How many of the records that came from it are finished."`
+	Total int `json:"total" doc:"How many records came from it."`
 }
 
 // progressOf returns the progress of the records that were created from v, or nil if there are none.

@@ -23,10 +23,10 @@ func (s *server) registerSlips() {
 
 // PrintedSlip is a slip that was printed for a record.
 type PrintedSlip struct {
-	Form  string `json:"form" enum:"receipt,missing,refusal,apology,stop-request,stopped"`
-	Title label  `json:"title"`
-	AtMS  int64  `json:"at_ms"`
-	By    string `json:"by"`
+	Form  string `json:"form" enum:"receipt,missing,refusal,apology,stop-request,stopped" doc:"Which slip it was."`
+	Title label  `json:"title" doc:"The slip's title."`
+	AtMS  int64  `json:"at_ms" doc:"When it was printed, in Unix milliseconds."`
+	By    string `json:"by" doc:"The name of the officer who printed it."`
 }
 
 func slipOf(p slips.Slip) PrintedSlip {

@@ -14,9 +14,9 @@ import (
 // takenStep is a workflow step that was taken with a record.
 type takenStep struct {
 	Move    string `json:"move" doc:"Empty for a change of status without a move."`
-	Label   label  `json:"label"`
-	AtMS    int64  `json:"at_ms"`
-	Officer string `json:"officer"`
+	Label   label  `json:"label" doc:"Its name for people."`
+	AtMS    int64  `json:"at_ms" doc:"When the step was taken, in Unix milliseconds."`
+	Officer string `json:"officer" doc:"The name of the officer or the program that took it."`
 	To      string `json:"to,omitempty" doc:"The name of the officer to whom it gave the record."`
 	Note    string `json:"note,omitempty" doc:"The reason or remark."`
 	Back    bool   `json:"back,omitempty" doc:"The move was taken back here."`
@@ -26,14 +26,14 @@ type takenStep struct {
 }
 
 type lastStep struct {
-	ID   string    `json:"id"`
-	Step takenStep `json:"step"`
+	ID   string    `json:"id" doc:"The id of the save that took the step."`
+	Step takenStep `json:"step" doc:"The step that would be taken back."`
 }
 
 type pendingRequest struct {
-	Field   string      `json:"field"`
-	Label   label       `json:"label"`
-	SinceMS int64       `json:"since_ms"`
+	Field   string      `json:"field" doc:"The field that holds the request."`
+	Label   label       `json:"label" doc:"Its name for people."`
+	SinceMS int64       `json:"since_ms" doc:"When it was requested, in Unix milliseconds."`
 	Details list[label] `json:"details" doc:"What is asked for, and why."`
 }
 

@@ -29,11 +29,11 @@ func (s *server) registerSubmissions() {
 type submission struct {
 	State    string      `json:"state" enum:"unsent,prepared,held,handed,taken,confirmed,refused,unknown,undecided" doc:"held: it wasn't ready when its turn came; taken: accepted, without a number yet; unknown: the answer was lost, and the authority is being asked; undecided: that settles nothing, and a person decides."`
 	On       bool        `json:"on" doc:"The province takes submissions, as far as this machine has heard."`
-	Sendable bool        `json:"sendable"`
+	Sendable bool        `json:"sendable" doc:"An officer can ask now for it to be submitted."`
 	Code     string      `json:"code" doc:"Ours, by which the authority is asked."`
 	Number   string      `json:"number,omitempty" doc:"The authority's."`
 	Reason   string      `json:"reason,omitempty" doc:"In the authority's words."`
-	Adapter  string      `json:"adapter,omitempty"`
+	Adapter  string      `json:"adapter,omitempty" doc:"The id of the adapter through which it went."`
 	AtMS     int64       `json:"at_ms,omitempty" doc:"Of the last handover."`
 	Lacks    list[label] `json:"lacks" doc:"Why it can't go as it is."`
 }

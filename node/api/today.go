@@ -43,32 +43,32 @@ type heap struct {
 
 // task is a record in the list of what has to be done.
 type task struct {
-	Collection string                 `json:"collection"`
-	ID         string                 `json:"id"`
-	Version    string                 `json:"version"`
+	Collection string                 `json:"collection" doc:"The id of its register."`
+	ID         string                 `json:"id" doc:"The record's id."`
+	Version    string                 `json:"version" doc:"The record's version, to send back with a step."`
 	Who        string                 `json:"who" doc:"Whom it is about; empty: unknown."`
-	Code       string                 `json:"code"`
+	Code       string                 `json:"code" doc:"The record's number, if it has one."`
 	About      string                 `json:"about" doc:"What was asked for, or how it begins."`
-	Status     optional[label]        `json:"status"`
+	Status     optional[label]        `json:"status" doc:"The record's status, or null."`
 	Missing    list[string]           `json:"missing" doc:"Papers that the citizen still has to bring."`
 	Holder     string                 `json:"holder,omitempty" doc:"The name of who holds it."`
 	HolderLeft string                 `json:"holder_left,omitempty" doc:"Instead of holder: the name of an officer who has left it open."`
-	Department string                 `json:"department,omitempty"`
+	Department string                 `json:"department,omitempty" doc:"The department that holds it."`
 	Secret     bool                   `json:"secret,omitempty" doc:"Only a few may see it."`
 	Urgent     bool                   `json:"urgent,omitempty" doc:"An officer has marked it as urgent."`
-	Phone      string                 `json:"phone"`
-	DueMS      *int64                 `json:"due_ms,omitempty"`
+	Phone      string                 `json:"phone" doc:"The telephone number of the person whom it is about, if it is known."`
+	DueMS      *int64                 `json:"due_ms,omitempty" doc:"Its deadline, in Unix milliseconds."`
 	Due        optional[mark]         `json:"due" doc:"null: nothing is due."`
 	Next       optional[possibleMove] `json:"next" doc:"The step that is most likely next; null: there is none, or the officer may take none. With an empty id, the fields that it asks for are saved as any."`
 	Submission *submission            `json:"submission,omitempty" doc:"Its way to the authority; only in the heap official."`
 }
 
 type mark struct {
-	VI     string `json:"vi"`
-	EN     string `json:"en"`
-	Late   bool   `json:"late"`
+	VI     string `json:"vi" doc:"In Vietnamese."`
+	EN     string `json:"en" doc:"In English."`
+	Late   bool   `json:"late" doc:"The deadline has been missed."`
 	Urgent bool   `json:"urgent" doc:"It is due today."`
-	Done   bool   `json:"done"`
+	Done   bool   `json:"done" doc:"The work is finished."`
 }
 
 func (s *server) today(ctx context.Context, caller route.Caller, in *todayInput) (todayAnswer, error) {

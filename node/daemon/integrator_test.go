@@ -87,7 +87,8 @@ func TestEveryExampleWorksInAShellAsItIsWritten(t *testing.T) {
 	_, admin := startKind(t, "office")
 	scope := object{"name": "mau", "rights": []string{"read", "write", "figures"}, "collections": []string{"petitions"}}
 	variables := map[string]string{
-		"API": strings.TrimSuffix(admin.url, "/"), "TOKEN": admin.ask("POST", "office/tokens", scope)["secret"].(string),
+		"API":   strings.TrimSuffix(admin.url, "/"),
+		"TOKEN": admin.ask("POST", "office/tokens", scope)["secret"].(string),
 	}
 	dir := t.TempDir()
 	noError(t, os.WriteFile(filepath.Join(dir, "don.pdf"), []byte("%PDF-1.4\n"), 0o600))

@@ -15,12 +15,12 @@ import (
 
 // About describes a figure for display: its label, its unit, whether high or low is better, and any maximum.
 type About struct {
-	ID     string    `json:"id"`
-	Label  node.Text `json:"label"`
+	ID     string    `json:"id" doc:"The figure's id."`
+	Label  node.Text `json:"label" doc:"Its name for people."`
 	Name   node.Text `json:"name" doc:"The label without the register."`
-	Unit   string    `json:"unit" enum:"count,percent,points,days,minutes,dong,decimal"`
-	Better string    `json:"better,omitempty" enum:"high,low"`
-	Max    *float64  `json:"max"`
+	Unit   string    `json:"unit" enum:"count,percent,points,days,minutes,dong,decimal" doc:"What its value is measured in."`
+	Better string    `json:"better,omitempty" enum:"high,low" doc:"Whether a high or a low value is good. Absent: neither is."`
+	Max    *float64  `json:"max" doc:"The highest possible value, or null if there is none."`
 }
 
 // AboutOf describes a figure.
@@ -32,19 +32,19 @@ func AboutOf(f *schema.Figure) About {
 // Card is a figure's value together with its previous value and its target.
 type Card struct {
 	About
-	Now    Amount     `json:"now"`
-	Before Amount     `json:"before"`
-	Target *float64   `json:"target"`
-	Band   string     `json:"band,omitempty" enum:"good,fair,poor"`
+	Now    Amount     `json:"now" doc:"Its value in the period."`
+	Before Amount     `json:"before" doc:"Its value in the period before."`
+	Target *float64   `json:"target" doc:"The value to reach, or null if there is none."`
+	Band   string     `json:"band,omitempty" enum:"good,fair,poor" doc:"How its value is rated, if the pack gives limits for that."`
 	Trend  []*float64 `json:"trend" nullable:"false" doc:"Its value in each of the frame's periods, or null."`
 }
 
 // Frame describes the periods and machines that a set of cards covers.
 type Frame struct {
-	Period  Period   `json:"period"`
+	Period  Period   `json:"period" doc:"The period that the figures are about."`
 	Before  Period   `json:"before" doc:"The period before, shortened to as many days as have passed of this one."`
 	Periods []Period `json:"periods" nullable:"false" doc:"Those of the graphs, ending with this one."`
-	Reach   Reach    `json:"reach"`
+	Reach   Reach    `json:"reach" doc:"Which machines or communes the figures cover, and what is missing."`
 }
 
 // trend is how many periods a graph has.
@@ -118,23 +118,23 @@ func (d *Desk) cards(ctx context.Context, q figures.Query, ids ...string) ([]Car
 type Board struct {
 	Frame
 	Sets       []Unit    `json:"sets" nullable:"false" doc:"All that the pack has."`
-	Note       node.Text `json:"note"`
-	Source     string    `json:"source"`
-	Confidence string    `json:"confidence"`
-	Cards      []Card    `json:"cards" nullable:"false"`
-	Groups     []Group   `json:"groups" nullable:"false"`
+	Note       node.Text `json:"note" doc:"What a reader should know about these figures."`
+	Source     string    `json:"source" doc:"The legal text or other source that it follows."`
+	Confidence string    `json:"confidence" doc:"V: read in the primary text. S: from a secondary source. ?: looked for and not found."`
+	Cards      []Card    `json:"cards" nullable:"false" doc:"The set's main figures."`
+	Groups     []Group   `json:"groups" nullable:"false" doc:"Its further figures, under their headings."`
 }
 
 // Unit is a key with its display label, such as one value of a dimension.
 type Unit struct {
-	Key   string    `json:"key"`
-	Label node.Text `json:"label"`
+	Key   string    `json:"key" doc:"The value by which requests name it."`
+	Label node.Text `json:"label" doc:"Its name for people."`
 }
 
 // Group is a table of figures.
 type Group struct {
-	Label node.Text `json:"label"`
-	Cards []Card    `json:"cards" nullable:"false"`
+	Label node.Text `json:"label" doc:"Its name for people."`
+	Cards []Card    `json:"cards" nullable:"false" doc:"The figures under this heading."`
 }
 
 // Board returns the figures of a set.
@@ -164,10 +164,10 @@ func (d *Desk) Board(ctx context.Context, q figures.Query, id string) (b Board, 
 
 // Office is one commune's row in a comparison of communes.
 type Office struct {
-	Code   string   `json:"code"`
-	Name   string   `json:"name"`
+	Code   string   `json:"code" doc:"The commune's code."`
+	Name   string   `json:"name" doc:"The commune's name."`
 	Values []Amount `json:"values" nullable:"false" doc:"In the order in which the figures were asked for."`
-	Reach  Reach    `json:"reach"`
+	Reach  Reach    `json:"reach" doc:"Which of its machines the figures cover."`
 }
 
 // Offices returns some figures for each of today's communes.

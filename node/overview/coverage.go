@@ -24,9 +24,9 @@ type Coverage struct {
 
 // Gap is a commune whose figures are incomplete.
 type Gap struct {
-	Code   string `json:"code"`
-	Name   string `json:"name"`
-	Reason string `json:"reason" enum:"never,late,explained,silent,cut,machine,unsent,restored"`
+	Code   string `json:"code" doc:"The commune's code."`
+	Name   string `json:"name" doc:"The commune's name."`
+	Reason string `json:"reason" enum:"never,late,explained,silent,cut,machine,unsent,restored" doc:"Why it is incomplete. never: no contact yet; late, silent: out of touch; explained: out of touch for a known reason; cut: revoked; machine: one of its machines is long absent; unsent: declared saves haven't arrived; restored: no contact since the server was restored."`
 	LastMS *int64 `json:"last_ms" doc:"When it was last in touch; null: never."`
 	Unsent int    `json:"unsent" doc:"Saves that its machines declared and that aren't here."`
 }

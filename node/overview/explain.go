@@ -15,31 +15,31 @@ import (
 // Explanation breaks a figure's value down into the parts that it is computed from.
 type Explanation struct {
 	Frame
-	Card       Card      `json:"card"`
-	Note       node.Text `json:"note"`
+	Card       Card      `json:"card" doc:"The figure with its value, target and trend."`
+	Note       node.Text `json:"note" doc:"What a reader should know about these figures."`
 	Source     string    `json:"source" doc:"Of the set that it belongs to."`
-	Confidence string    `json:"confidence"`
+	Confidence string    `json:"confidence" doc:"V: read in the primary text. S: from a secondary source. ?: looked for and not found."`
 	Pack       uint32    `json:"pack" doc:"The version of the pack that defines it."`
 	Parts      []Part    `json:"parts" nullable:"false" doc:"The figure itself, then all that it is made of."`
 	Listed     Part      `json:"listed" doc:"The figure whose records are listed behind it."`
 	Dimensions []string  `json:"dimensions" nullable:"false" doc:"Those that it can be split by."`
-	Split      []Slice   `json:"split" nullable:"false"`
+	Split      []Slice   `json:"split" nullable:"false" doc:"Its value for each value of the dimension that the parameter by names."`
 }
 
 // Part is the explained figure, or one that it is computed from, with its value and its definition in the pack's File.
 type Part struct {
 	About
-	Now        Amount   `json:"now"`
+	Now        Amount   `json:"now" doc:"Its value in the period."`
 	Direct     bool     `json:"direct" doc:"The explained figure's formula names it."`
 	Counts     bool     `json:"counts" doc:"There are records behind it."`
-	File       string   `json:"file"`
-	Definition []string `json:"definition" nullable:"false"`
+	File       string   `json:"file" doc:"The file of the pack that defines it."`
+	Definition []string `json:"definition" nullable:"false" doc:"Its definition, one clause a line."`
 }
 
 // Slice is a figure for one value of a dimension.
 type Slice struct {
 	Unit
-	Now Amount `json:"now"`
+	Now Amount `json:"now" doc:"Its value in the period."`
 }
 
 // Explain returns a figure with its parts, split by the query's dimension if it has one.

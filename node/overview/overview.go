@@ -57,7 +57,7 @@ func Open(records Records, pack *schema.Pack, machines []Machine) (d *Desk, err 
 type Question struct {
 	Period  string `json:"period" query:"period" maxLength:"24" doc:"2026-11-05, 2026-W45, 2026-11, 2026-Q4, 2026-H2, 2026, or FIRST..LAST. Absent: this month. recent: this month or, in its first ten days, the last 30 days."`
 	Commune string `json:"commune" query:"commune" maxLength:"8" doc:"A commune's code, with those merged into it. Absent: all that are here."`
-	By      string `json:"by" query:"by" enum:"hamlet,department,kind,officer"`
+	By      string `json:"by" query:"by" enum:"hamlet,department,kind,officer" doc:"The dimension by which a figure is split."`
 	Key     string `json:"key" query:"key" maxLength:"300" doc:"Only records with this value of the dimension; a hyphen for those without one."`
 }
 
@@ -126,10 +126,10 @@ const scopePrefix = "c/"
 
 // Amount is the value of a figure.
 type Amount struct {
-	State string   `json:"state" enum:"known,unknown,not_applicable"`
+	State string   `json:"state" enum:"known,unknown,not_applicable" doc:"Whether there is a value. Neither unknown nor not_applicable means 0."`
 	Value *float64 `json:"value" doc:"null unless it is known."`
 	Low   *float64 `json:"low" doc:"With high, where the true value lies given the saves that were declared unsent. null: nothing bounds it."`
-	High  *float64 `json:"high"`
+	High  *float64 `json:"high" doc:"The upper end of the range that begins at low."`
 }
 
 // AmountOf returns a value as JSON can hold it.
@@ -145,8 +145,8 @@ func AmountOf(v formula.Value) Amount {
 
 // Period is a range of days, both included.
 type Period struct {
-	From string `json:"from"`
-	To   string `json:"to"`
+	From string `json:"from" doc:"Its first day, such as 2026-11-01."`
+	To   string `json:"to" doc:"Its last day."`
 }
 
 // PeriodOf writes a range's days as 2026-11-05.

@@ -14,10 +14,10 @@ import (
 
 // Machine is an office's machine whose saves belong in the figures.
 type Machine struct {
-	Name      string `json:"name"`
-	Commune   string `json:"commune"`
+	Name      string `json:"name" doc:"The machine's name."`
+	Commune   string `json:"commune" doc:"Its commune's code."`
 	Office    string `json:"office" doc:"The commune's name."`
-	Connected bool   `json:"connected"`
+	Connected bool   `json:"connected" doc:"It is connected now."`
 	HeardMS   *int64 `json:"heard_ms" doc:"When it was last heard from; null: never."`
 	Unsent    *int   `json:"unsent" doc:"Saves that it declared and that aren't here; null: it has declared nothing."`
 	Single    bool   `json:"-"` // each of those changes at most one counted record
@@ -29,8 +29,8 @@ type Machine struct {
 
 // Reach describes how complete the data behind some figures is: which machines and saves are missing.
 type Reach struct {
-	AsOfMS   int64     `json:"as_of_ms"`
-	Machines int       `json:"machines"`
+	AsOfMS   int64     `json:"as_of_ms" doc:"The moment of the answer, in Unix milliseconds."`
+	Machines int       `json:"machines" doc:"How many machines' saves belong in the figures."`
 	Missing  []Machine `json:"missing" nullable:"false" doc:"Out of touch, or with saves that aren't here; the longest silent first."`
 	Unsent   int       `json:"unsent" doc:"Declared saves that aren't here. Nobody knows what was saved after the declarations."`
 	Unread   uint64    `json:"unread" doc:"Damaged records, which are in no figure."`

@@ -13,8 +13,8 @@ import (
 
 // Label is a text in both languages.
 type Label struct {
-	VI string `json:"vi"`
-	EN string `json:"en"`
+	VI string `json:"vi" doc:"In Vietnamese."`
+	EN string `json:"en" doc:"In English."`
 }
 
 // Text converts a label back to a node.Text, for callers outside the page.

@@ -28,9 +28,9 @@ type Operation struct {
 
 	Policy
 
-	Description string // what the summary has no room for
-	Example Example // set by [Operation.WithExample]
-	Hidden      bool   // it is left out of the OpenAPI document
+	Description string  // what the summary has no room for
+	Example     Example // set by [Operation.WithExample]
+	Hidden      bool    // it is left out of the OpenAPI document
 
 	Public bool // it needs no session, so it must have a Guard, check a secret itself, or give nothing away
 	Local  bool // it is refused through a reverse proxy

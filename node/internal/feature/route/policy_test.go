@@ -19,14 +19,14 @@ func TestARouteWithoutAWholePolicyFailsItsCheck(t *testing.T) {
 		route Route
 		valid bool
 	}{
-		"a right in a group":    {grouped(get), true},
-		"a public route":        {grouped(open), true},
-		"outside a group":       {New(get, greet), false},
-		"no right":              {grouped(Operation{Method: http.MethodGet, Path: "/x", ID: "x"}), false},
-		"public, with tokens":   {grouped(open.With(Policy{Tokens: true})), false},
+		"a right in a group":         {grouped(get), true},
+		"a public route":             {grouped(open), true},
+		"outside a group":            {New(get, greet), false},
+		"no right":                   {grouped(Operation{Method: http.MethodGet, Path: "/x", ID: "x"}), false},
+		"public, with tokens":        {grouped(open.With(Policy{Tokens: true})), false},
 		"tokens, without an example": {grouped(get.With(Policy{Tokens: true})), false},
-"tokens, with an example": {grouped(get.With(Policy{Tokens: true}).WithExample("/x", "")), true},
-		"impersonal and logged": {grouped(get.With(Policy{Impersonal: true, Access: access.Export})), false},
+		"tokens, with an example":    {grouped(get.With(Policy{Tokens: true}).WithExample("/x", "")), true},
+		"impersonal and logged":      {grouped(get.With(Policy{Impersonal: true, Access: access.Export})), false},
 	} {
 		if err := c.route.Check(); (err == nil) != c.valid {
 			t.Errorf("%s: %v", name, err)

@@ -508,7 +508,7 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * One record, with all that stands in its fields.
+         * One record, with every field's values and their authors.
          * @description Needs the right read.
          */
         get: operations["record"];
@@ -518,7 +518,7 @@ export interface paths {
         options?: never;
         head?: never;
         /**
-         * Save fields of a record.
+         * Change some fields of a record.
          * @description Needs the right write.
          */
         patch: operations["change"];
@@ -554,7 +554,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Add a file to a record. It is seen at once, and goes to the province behind all records.
+         * Add a file to a record. It goes to the province after all waiting records.
          * @description Needs the right write.
          */
         post: operations["attach"];
@@ -572,14 +572,14 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * What is in a file of a record. Only pictures come as what they are, all else is there to be saved.
+         * The content of a record's file. Only a picture has its own media type; anything else is a download.
          * @description Needs the right read.
          */
         get: operations["file"];
         put?: never;
         post?: never;
         /**
-         * Take a file off a record. Its history still names it.
+         * Remove a file from a record. Its history still names it.
          * @description Needs the right write.
          */
         delete: operations["detach"];
@@ -636,7 +636,7 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * What was ever saved of a record, newest first.
+         * A record's saves, the newest first.
          * @description Needs the right read.
          */
         get: operations["history"];
@@ -818,7 +818,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Take the deletion of a record back.
+         * Restore a deleted record.
          * @description Needs the right write.
          */
         post: operations["restore"];
@@ -6450,12 +6450,18 @@ export interface components {
             };
         };
         ApplicantRole: {
+            /** @description The field with this person's date of birth. */
             born: string;
+            /** @description Its name for people. */
             label: components["schemas"]["Label"];
             /** @description The field with this person's name. */
             name: string;
+            /** @description The field with this person's identity number. */
             number: string;
-            /** @enum {string} */
+            /**
+             * @description This person's sex, if the role implies it.
+             * @enum {string}
+             */
             sex: "" | "female" | "male";
         };
         Arriving: {
@@ -6753,11 +6759,13 @@ export interface components {
             total: number;
         };
         Cell: {
+            /** @description Machines have saved different values without knowing of each other. */
             conflict: boolean;
             /** @description What a revocation or a ruling of the province hides. */
             hidden?: components["schemas"]["Sibling"][];
             /** @description A person has to settle it. */
             review?: boolean;
+            /** @description The field's current values. There are several while they conflict. */
             siblings: components["schemas"]["Sibling"][];
         };
         CentreItem: {
@@ -6832,20 +6840,23 @@ export interface components {
             problems: components["schemas"]["Label"][];
         };
         ChangeBody: {
-            /** @description Write what is named also where that stands already: for what is refused. */
+            /** @description Save the values even if the record already shows them. This repeats a save that a peer refused. */
             again?: boolean;
             /** @description Refuse a change to what was signed, with an error at keep_signature. Otherwise it sends the record back for signature. */
             keep_signature?: boolean;
+            /** @description The fields to change, by name. null empties a field, and the others stay as they are. */
             values: {
                 [key: string]: unknown;
             };
-            /** @description Of the record that the form was opened on: what came since is not overwritten. */
+            /** @description The version of the record that you read. What others have saved since then isn't overwritten. */
             version: string;
         };
         ChangedRecord: {
+            /** @description The id of its register. */
             collection: string;
             /** @description It was deleted, hidden by the province, or restricted: remove your copy. */
             gone?: boolean;
+            /** @description The record's id. */
             id: string;
             /** @description Whose it is: c/ and the commune's code. */
             scope?: string;
@@ -6855,8 +6866,9 @@ export interface components {
             };
         };
         Changes: {
-            /** @description Forget what you hold: this answer, and those up to the first without more, list all records. */
+            /** @description Discard what you hold. This answer, and those up to the first without more, list all records. */
             anew: boolean;
+            /** @description The records that have changed, each as it is now. */
             changes: components["schemas"]["ChangedRecord"][];
             /** @description Ask again at once. */
             more: boolean;
@@ -6980,9 +6992,11 @@ export interface components {
             sheet: string;
         };
         CodeItem: {
+            /** @description The value that a record stores. */
             code: string;
             /** @description It names a code in old records, and is no longer suggested. */
             ended?: boolean;
+            /** @description Its name for people. */
             label: components["schemas"]["Label"];
             /** @description A hamlet's name in its register, where a decision may have renamed it. */
             listed?: string;
@@ -6990,14 +7004,20 @@ export interface components {
             successor?: string;
         };
         CodeList: {
-            /** @enum {string|null} */
+            /**
+             * @description V: read in the primary text. S: from a secondary source. ?: looked for and not found.
+             * @enum {string|null}
+             */
             confidence: "V" | "S" | "?" | null;
+            /** @description The list's codes, in their order. */
             items: components["schemas"]["CodeItem"][];
+            /** @description Its name for people. */
             label: components["schemas"]["Label"];
             /** @description No official text is known: any code is taken, items are suggestions. */
             open: boolean;
             /** @description The register whose records are its items. */
             records?: string;
+            /** @description The legal text or other source that it follows. */
             source: string | null;
         };
         CodeOrder: {
@@ -7013,11 +7033,16 @@ export interface components {
             assignable?: boolean;
             /** @description The field with who holds a record. */
             assigned?: string;
+            /** @description The field with a record's number, or null. */
             code: string | null;
             /** @description Shown before a yearly number, to tell its register. */
             code_prefix?: string;
+            /** @description The fields that a list shows. */
             columns: string[];
-            /** @enum {string|null} */
+            /**
+             * @description V: read in the primary text. S: from a secondary source. ?: looked for and not found.
+             * @enum {string|null}
+             */
             confidence: "V" | "S" | "?" | null;
             /** @description The field with its consecutive number of the year. */
             consecutive?: string;
@@ -7031,6 +7056,7 @@ export interface components {
             due?: string;
             /** @description The fields of a record's fee. */
             fee?: components["schemas"]["FeeFields"];
+            /** @description The register's fields. */
             fields: components["schemas"]["Field"][];
             /** @description The field in which the node keeps the first deadline; no form changes it. */
             first_due?: string;
@@ -7038,9 +7064,11 @@ export interface components {
             frozen?: components["schemas"]["FrozenRules"];
             /** @description The field with a record's hamlet. */
             hamlet?: string;
+            /** @description The register's id, for {c} in a path. */
             id: string;
             /** @description It is written by routes of its own alone, as /office/officers. */
             kept_by?: string;
+            /** @description Its name for people. */
             label: components["schemas"]["Label"];
             /** @description Steps that an officer is offered. Which are possible now, a record says. */
             moves: components["schemas"]["Move"][];
@@ -7057,12 +7085,17 @@ export interface components {
             printed?: components["schemas"]["PrintedRegister"];
             /** @description It takes no new records. */
             retired?: boolean;
+            /** @description How a form groups the fields. */
             sections: components["schemas"]["Section"][];
             /** @description It has one record: creating another changes that. */
             single?: boolean;
+            /** @description The usual order of a list. */
             sort: components["schemas"]["Sort"];
+            /** @description The legal text or other source that it follows. */
             source: string | null;
+            /** @description The field with a record's status, or null. */
             status: string | null;
+            /** @description Which statuses may follow each other. It is null if the register has no status. */
             statuses: components["schemas"]["Statuses"] | null;
             /** @description The step by which a batch can submit its records. */
             submit?: components["schemas"]["Label"];
@@ -7222,15 +7255,23 @@ export interface components {
             ways: components["schemas"]["Way"][];
         };
         CopiesFields: {
+            /** @description The field with the moment of certification. */
             at: string;
+            /** @description The field with the number of copies. */
             copies: string;
+            /** @description The field with the fee. */
             fee: string;
+            /** @description The field with the applicant's name. */
             name: string;
+            /** @description The field for a remark. */
             note: string;
             /** @description Who took the fee. */
             officer: string;
+            /** @description The field with the number of pages. */
             pages: string;
+            /** @description The field that names the paper. */
             paper: string;
+            /** @description The field that names who signed. */
             signer: string;
         };
         CopyFee: {
@@ -7259,12 +7300,15 @@ export interface components {
         Coverage: {
             /** @description Every device that may write is connected; no rollback is open. */
             complete: boolean;
+            /** @description The machines that may write. */
             devices: components["schemas"]["CoveredDevice"][];
         };
         CoveredDevice: {
+            /** @description It is connected now. */
             connected?: boolean;
             /** @description The province has revoked it: no machine accepts what it saves. */
             cut?: boolean;
+            /** @description The machine's id. */
             device: string;
             /**
              * Format: int64
@@ -7276,20 +7320,27 @@ export interface components {
              * @description Held here of it.
              */
             entries: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description When it was last in touch, in Unix milliseconds, or null.
+             */
             last_heard_ms: number | null;
             /** @description When and why it was revoked; absent: it wasn't. */
             lost?: components["schemas"]["Lost"];
+            /** @description The machine's name. */
             name: string;
             /**
              * Format: int64
              * @description As its clock claimed.
              */
             newest_entry_ms: number | null;
+            /** @description box, laptop or province. */
             role: string;
+            /** @description It is the machine that answers. */
             self: boolean;
         };
         CreateBody: {
+            /** @description The record's values by field name, in the forms that /schema describes. */
             values: {
                 [key: string]: unknown;
             };
@@ -7378,8 +7429,12 @@ export interface components {
         Deleted: {
             /** @description Newest deletion first. */
             items: components["schemas"]["Record"][];
+            /** @description Send this as cursor to get the next page. It is null on the last page. */
             next: string | null;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description How many deleted records the register has.
+             */
             total: number;
         };
         Deletion: {
@@ -7388,7 +7443,9 @@ export interface components {
              * @description As its device's clock claimed.
              */
             at_ms: number;
+            /** @description The name of the machine on which it was deleted. */
             device_name: string;
+            /** @description The name of the officer or the program that deleted it. */
             officer: string;
         };
         Delivery: {
@@ -7741,8 +7798,11 @@ export interface components {
             term?: number;
         };
         DueState: {
+            /** @description In English. */
             en: string;
+            /** @description The deadline has been missed. */
             late: boolean;
+            /** @description In Vietnamese. */
             vi: string;
         };
         DuplicateComparison: {
@@ -8015,11 +8075,15 @@ export interface components {
             when: string;
         };
         FeeFields: {
+            /** @description The field with the fee, in đồng. */
             amount: string;
+            /** @description The field with the number of copies. */
             copies: string;
+            /** @description The field with the reason for waiving it. */
             exemption: string;
             /** @description Who took it. */
             officer: string;
+            /** @description The field with the number of pages. */
             pages: string;
             /** @description When it was paid. */
             paid: string;
@@ -8029,10 +8093,14 @@ export interface components {
         Field: {
             /** @description It holds the answer to a procedure's question, which is personal data. */
             answer?: boolean;
-            /** @enum {string|null} */
+            /**
+             * @description V: read in the primary text. S: from a secondary source. ?: looked for and not found.
+             * @enum {string|null}
+             */
             confidence: "V" | "S" | "?" | null;
             /** @description It holds a deadline, or what becomes one in a linked record. At 00:00 office time it ends with that day. The record's own deadline may also be given as a day alone. */
             deadline?: boolean;
+            /** @description A search can filter by it. */
             filter: boolean;
             /**
              * @description time: an hour of the day, as 07:30; hours: a number of working hours; year: a calendar year.
@@ -8044,7 +8112,9 @@ export interface components {
              * @enum {string}
              */
             generated: "" | "temporary" | "number" | "yearly";
+            /** @description A sentence that helps to fill it in, or null. */
             hint: components["schemas"]["Label"] | null;
+            /** @description Its name for people. */
             label: components["schemas"]["Label"];
             /** @description Code field whose label a form writes here when the code is chosen. */
             label_of: string | null;
@@ -8057,17 +8127,24 @@ export interface components {
              * @description Longest text in characters; 0 where it doesn't apply.
              */
             max: number;
+            /** @description The field's key in a record's values. */
             name: string;
             /** @description It holds a person's name. */
             person?: boolean;
+            /** @description A new record must have it. */
             required: boolean;
             /** @description A form shows it only if it has a value. */
             retired?: boolean;
             /** @description Differing values wait for a person. */
             review: boolean;
+            /** @description A search can sort by it. */
             sortable: boolean;
+            /** @description The legal text or other source that it follows. */
             source: string | null;
-            /** @enum {string} */
+            /**
+             * @description What it holds.
+             * @enum {string}
+             */
             type: "text" | "multiline" | "code" | "date" | "datetime" | "bool" | "integer" | "list" | "decimal" | "money";
             /** @description What an integer or a decimal counts, such as ha. */
             unit?: string;
@@ -8085,6 +8162,7 @@ export interface components {
             to: string;
         };
         FieldQuestion: {
+            /** @description The field that holds the answer. */
             field: string;
             /** @description An earlier label, which stored lines may have. */
             formerly?: string;
@@ -8092,17 +8170,28 @@ export interface components {
             id: string;
             /** @description In Vietnamese. */
             label: string;
+            /** @description It has to be answered. */
             required: boolean;
         };
         Figure: {
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description Of a share: how many records were considered.
+             */
             denominator?: number;
             /** @description received, resolved, open, overdue, on_time or undated. resolved includes dropped. */
             id: string;
+            /** @description Its name for people. */
             label: components["schemas"]["Label"];
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description Of a share: how many records meet the condition.
+             */
             numerator?: number;
-            /** @enum {string} */
+            /**
+             * @description A count of records, or a share between 0 and 1.
+             * @enum {string}
+             */
             unit: "count" | "share";
             /**
              * Format: double
@@ -8146,8 +8235,12 @@ export interface components {
             workbook?: string;
         };
         Filter: {
+            /** @description The field's name. */
             field: string;
-            /** @enum {string} */
+            /**
+             * @description The field equals the value, is at least the value, is at most the value, or is empty.
+             * @enum {string}
+             */
             op: "eq" | "from" | "to" | "empty";
             /** @description As in a record; none for empty. */
             value?: unknown;
@@ -8298,8 +8391,11 @@ export interface components {
             officer: string;
         };
         Flag: {
+            /** @description The id of the check. */
             check: string;
+            /** @description The fields that the check is about. */
             fields: string[];
+            /** @description What is wrong. */
             message: components["schemas"]["Label"];
         };
         ForgottenOffice: {
@@ -8369,6 +8465,7 @@ export interface components {
         FrozenRules: {
             /** @description The fields that can still be changed. */
             except: string[];
+            /** @description The statuses in which a record is frozen. */
             statuses: string[];
         };
         HamletPensions: {
@@ -8497,6 +8594,7 @@ export interface components {
              * @description Saves that belong to this page and can't be read here.
              */
             damaged: number;
+            /** @description Send this as cursor to get the next page. It is null on the last page. */
             next: string | null;
             /** @description Older saves may have been dropped here, which every device had acknowledged; the province has them. */
             older: boolean;
@@ -8908,16 +9006,24 @@ export interface components {
             slots: components["schemas"]["KeySlot"][];
         };
         KpiSet: {
+            /** @description The id of its register. */
             collection: string;
             /** @description Where the due moment comes from. */
             due_source: components["schemas"]["Label"];
+            /** @description The register's figures. */
             figures: components["schemas"]["Figure"][];
+            /** @description Its name for people. */
             label: components["schemas"]["Label"];
         };
         Kpis: {
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The moment of the answer, in Unix milliseconds.
+             */
             as_of_ms: number;
+            /** @description Which machines' saves are in the figures. */
             coverage: components["schemas"]["Coverage"];
+            /** @description The month that the figures are about, such as 2026-11. */
             month: string;
             /** @description Months that can be asked for, newest first. */
             months: string[];
@@ -8926,6 +9032,7 @@ export interface components {
              * @description How many changes of the store are in the figures.
              */
             position: number;
+            /** @description The figures of each register. */
             sets: components["schemas"]["KpiSet"][];
             /**
              * @description computing: the records are being read, and no figure is known yet.
@@ -8939,7 +9046,9 @@ export interface components {
             unread: number;
         };
         Label: {
+            /** @description In English. */
             en: string;
+            /** @description In Vietnamese. */
             vi: string;
         };
         Lack: {
@@ -8953,7 +9062,9 @@ export interface components {
             value: number | null;
         };
         LastStep: {
+            /** @description The id of the save that took the step. */
             id: string;
+            /** @description The step that would be taken back. */
             step: components["schemas"]["TakenStep"];
         };
         LeaderRow: {
@@ -9049,9 +9160,15 @@ export interface components {
             record: components["schemas"]["Task"] | null;
         };
         LinkProgress: {
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description How many of the records that came from it are finished.
+             */
             done: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description How many records came from it.
+             */
             total: number;
         };
         Links: {
@@ -9260,9 +9377,10 @@ export interface components {
         Load: {
             /**
              * Format: int64
-             * @description Saves; of a record its values.
+             * @description How many saves it carries or, within a record, how many of the record's values.
              */
             count: number;
+            /** @description The name of the laptop, the USB drive or the courier. */
             name: string;
             /**
              * Format: int64
@@ -9308,7 +9426,10 @@ export interface components {
             mark: string;
         };
         Lost: {
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description When it was revoked or blocked, in Unix milliseconds.
+             */
             at_ms: number;
             /** @description Its office has blocked it, and no province has revoked it yet. */
             blocked?: boolean;
@@ -9436,11 +9557,15 @@ export interface components {
             sending: "waiting" | "calling" | "direct" | "closed" | "none";
         };
         Mark: {
+            /** @description The work is finished. */
             done: boolean;
+            /** @description In English. */
             en: string;
+            /** @description The deadline has been missed. */
             late: boolean;
             /** @description It is due today. */
             urgent: boolean;
+            /** @description In Vietnamese. */
             vi: string;
         };
         MarkRequest: {
@@ -9571,18 +9696,20 @@ export interface components {
             who: string;
         };
         Move: {
-            /** @description Fields that have to be said with it. */
+            /** @description The fields that the step needs values for. */
             asks: string[];
             /**
              * @description What it does to the due date.
              * @enum {string}
              */
             clock: "" | "pause" | "resume" | "extend" | "start";
-            /** @description Statuses. */
+            /** @description The statuses from which it can be taken. */
             from: string[];
+            /** @description The step's id, for the path of /moves/{move}. */
             id: string;
+            /** @description Its name for people. */
             label: components["schemas"]["Label"];
-            /** @description Fields that may be. */
+            /** @description The fields that it may be given values for. */
             offers: string[];
             /** @description Moments that are now, unless they are said with it. */
             sets: string[];
@@ -9592,11 +9719,11 @@ export interface components {
             to: string;
         };
         MoveBody: {
-            /** @description What the step asks for, and what it offers and is to be otherwise. */
+            /** @description Values for the fields that the step asks for or offers. */
             values?: {
                 [key: string]: unknown;
             };
-            /** @description Of the record that was looked at: what came since is not overwritten. */
+            /** @description The version of the record that you read. What others have saved since then isn't overwritten. */
             version: string;
         };
         NameCollision: {
@@ -10142,26 +10269,43 @@ export interface components {
             when: string;
         };
         OverviewAbout: {
-            /** @enum {string} */
+            /**
+             * @description Whether a high or a low value is good. Absent: neither is.
+             * @enum {string}
+             */
             better?: "high" | "low";
+            /** @description The figure's id. */
             id: string;
+            /** @description Its name for people. */
             label: components["schemas"]["Text"];
-            /** Format: double */
+            /**
+             * Format: double
+             * @description The highest possible value, or null if there is none.
+             */
             max: number | null;
             /** @description The label without the register. */
             name: components["schemas"]["Text"];
-            /** @enum {string} */
+            /**
+             * @description What its value is measured in.
+             * @enum {string}
+             */
             unit: "count" | "percent" | "points" | "days" | "minutes" | "dong" | "decimal";
         };
         OverviewAmount: {
-            /** Format: double */
+            /**
+             * Format: double
+             * @description The upper end of the range that begins at low.
+             */
             high: number | null;
             /**
              * Format: double
              * @description With high, where the true value lies given the saves that were declared unsent. null: nothing bounds it.
              */
             low: number | null;
-            /** @enum {string} */
+            /**
+             * @description Whether there is a value. Neither unknown nor not_applicable means 0.
+             * @enum {string}
+             */
             state: "known" | "unknown" | "not_applicable";
             /**
              * Format: double
@@ -10172,36 +10316,62 @@ export interface components {
         OverviewBoard: {
             /** @description The period before, shortened to as many days as have passed of this one. */
             before: components["schemas"]["OverviewPeriod"];
+            /** @description The set's main figures. */
             cards: components["schemas"]["OverviewCard"][];
+            /** @description V: read in the primary text. S: from a secondary source. ?: looked for and not found. */
             confidence: string;
+            /** @description Its further figures, under their headings. */
             groups: components["schemas"]["OverviewGroup"][];
+            /** @description What a reader should know about these figures. */
             note: components["schemas"]["Text"];
+            /** @description The period that the figures are about. */
             period: components["schemas"]["OverviewPeriod"];
             /** @description Those of the graphs, ending with this one. */
             periods: components["schemas"]["OverviewPeriod"][];
+            /** @description Which machines or communes the figures cover, and what is missing. */
             reach: components["schemas"]["OverviewReach"];
             /** @description All that the pack has. */
             sets: components["schemas"]["OverviewUnit"][];
+            /** @description The legal text or other source that it follows. */
             source: string;
         };
         OverviewCard: {
-            /** @enum {string} */
+            /**
+             * @description How its value is rated, if the pack gives limits for that.
+             * @enum {string}
+             */
             band?: "good" | "fair" | "poor";
+            /** @description Its value in the period before. */
             before: components["schemas"]["OverviewAmount"];
-            /** @enum {string} */
+            /**
+             * @description Whether a high or a low value is good. Absent: neither is.
+             * @enum {string}
+             */
             better?: "high" | "low";
+            /** @description The figure's id. */
             id: string;
+            /** @description Its name for people. */
             label: components["schemas"]["Text"];
-            /** Format: double */
+            /**
+             * Format: double
+             * @description The highest possible value, or null if there is none.
+             */
             max: number | null;
             /** @description The label without the register. */
             name: components["schemas"]["Text"];
+            /** @description Its value in the period. */
             now: components["schemas"]["OverviewAmount"];
-            /** Format: double */
+            /**
+             * Format: double
+             * @description The value to reach, or null if there is none.
+             */
             target: number | null;
             /** @description Its value in each of the frame's periods, or null. */
             trend: (number | null)[];
-            /** @enum {string} */
+            /**
+             * @description What its value is measured in.
+             * @enum {string}
+             */
             unit: "count" | "percent" | "points" | "days" | "minutes" | "dong" | "decimal";
         };
         OverviewCover: {
@@ -10260,12 +10430,15 @@ export interface components {
         OverviewExplanation: {
             /** @description The period before, shortened to as many days as have passed of this one. */
             before: components["schemas"]["OverviewPeriod"];
+            /** @description The figure with its value, target and trend. */
             card: components["schemas"]["OverviewCard"];
+            /** @description V: read in the primary text. S: from a secondary source. ?: looked for and not found. */
             confidence: string;
             /** @description Those that it can be split by. */
             dimensions: string[];
             /** @description The figure whose records are listed behind it. */
             listed: components["schemas"]["OverviewPart"];
+            /** @description What a reader should know about these figures. */
             note: components["schemas"]["Text"];
             /**
              * Format: int32
@@ -10274,23 +10447,31 @@ export interface components {
             pack: number;
             /** @description The figure itself, then all that it is made of. */
             parts: components["schemas"]["OverviewPart"][];
+            /** @description The period that the figures are about. */
             period: components["schemas"]["OverviewPeriod"];
             /** @description Those of the graphs, ending with this one. */
             periods: components["schemas"]["OverviewPeriod"][];
+            /** @description Which machines or communes the figures cover, and what is missing. */
             reach: components["schemas"]["OverviewReach"];
             /** @description Of the set that it belongs to. */
             source: string;
+            /** @description Its value for each value of the dimension that the parameter by names. */
             split: components["schemas"]["OverviewSlice"][];
         };
         OverviewGap: {
+            /** @description The commune's code. */
             code: string;
             /**
              * Format: int64
              * @description When it was last in touch; null: never.
              */
             last_ms: number | null;
+            /** @description The commune's name. */
             name: string;
-            /** @enum {string} */
+            /**
+             * @description Why it is incomplete. never: no contact yet; late, silent: out of touch; explained: out of touch for a known reason; cut: revoked; machine: one of its machines is long absent; unsent: declared saves haven't arrived; restored: no contact since the server was restored.
+             * @enum {string}
+             */
             reason: "never" | "late" | "explained" | "silent" | "cut" | "machine" | "unsent" | "restored";
             /**
              * Format: int64
@@ -10299,17 +10480,22 @@ export interface components {
             unsent: number;
         };
         OverviewGroup: {
+            /** @description The figures under this heading. */
             cards: components["schemas"]["OverviewCard"][];
+            /** @description Its name for people. */
             label: components["schemas"]["Text"];
         };
         OverviewMachine: {
+            /** @description Its commune's code. */
             commune: string;
+            /** @description It is connected now. */
             connected: boolean;
             /**
              * Format: int64
              * @description When it was last heard from; null: never.
              */
             heard_ms: number | null;
+            /** @description The machine's name. */
             name: string;
             /** @description The commune's name. */
             office: string;
@@ -10320,43 +10506,68 @@ export interface components {
             unsent: number | null;
         };
         OverviewOffice: {
+            /** @description The commune's code. */
             code: string;
+            /** @description The commune's name. */
             name: string;
+            /** @description Which of its machines the figures cover. */
             reach: components["schemas"]["OverviewReach"];
             /** @description In the order in which the figures were asked for. */
             values: components["schemas"]["OverviewAmount"][];
         };
         OverviewPart: {
-            /** @enum {string} */
+            /**
+             * @description Whether a high or a low value is good. Absent: neither is.
+             * @enum {string}
+             */
             better?: "high" | "low";
             /** @description There are records behind it. */
             counts: boolean;
+            /** @description Its definition, one clause a line. */
             definition: string[];
             /** @description The explained figure's formula names it. */
             direct: boolean;
+            /** @description The file of the pack that defines it. */
             file: string;
+            /** @description The figure's id. */
             id: string;
+            /** @description Its name for people. */
             label: components["schemas"]["Text"];
-            /** Format: double */
+            /**
+             * Format: double
+             * @description The highest possible value, or null if there is none.
+             */
             max: number | null;
             /** @description The label without the register. */
             name: components["schemas"]["Text"];
+            /** @description Its value in the period. */
             now: components["schemas"]["OverviewAmount"];
-            /** @enum {string} */
+            /**
+             * @description What its value is measured in.
+             * @enum {string}
+             */
             unit: "count" | "percent" | "points" | "days" | "minutes" | "dong" | "decimal";
         };
         OverviewPeriod: {
+            /** @description Its first day, such as 2026-11-01. */
             from: string;
+            /** @description Its last day. */
             to: string;
         };
         OverviewReach: {
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The moment of the answer, in Unix milliseconds.
+             */
             as_of_ms: number;
             /** @description Only at the centre, where the machines are provinces. */
             cover?: components["schemas"]["OverviewCover"];
             /** @description Only at a province, where communes are counted. */
             coverage?: components["schemas"]["OverviewCoverage"];
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description How many machines' saves belong in the figures.
+             */
             machines: number;
             /** @description Mergers by which the figures are grouped, in earlier periods too. */
             mergers?: components["schemas"]["Text"][] | null;
@@ -10379,12 +10590,17 @@ export interface components {
             unsent: number;
         };
         OverviewSlice: {
+            /** @description The value by which requests name it. */
             key: string;
+            /** @description Its name for people. */
             label: components["schemas"]["Text"];
+            /** @description Its value in the period. */
             now: components["schemas"]["OverviewAmount"];
         };
         OverviewUnit: {
+            /** @description The value by which requests name it. */
             key: string;
+            /** @description Its name for people. */
             label: components["schemas"]["Text"];
         };
         PDFCheck: {
@@ -10436,8 +10652,11 @@ export interface components {
             weak?: boolean;
         };
         Pack: {
+            /** @description The pack's id, such as commune. */
             id: string;
+            /** @description Its name for people. */
             label: components["schemas"]["Label"];
+            /** @description The pack's version. */
             version: string;
         };
         PackRef: {
@@ -10445,11 +10664,19 @@ export interface components {
             version: string;
         };
         Page: {
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The moment of the answer, in Unix milliseconds.
+             */
             as_of_ms: number;
+            /** @description The records of this page. */
             items: components["schemas"]["Record"][];
+            /** @description Send this as cursor to get the next page. It is null on the last page. */
             next: string | null;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description How many records match, on all pages.
+             */
             total: number;
         };
         PaperField: {
@@ -10478,7 +10705,9 @@ export interface components {
             papers: components["schemas"]["RequiredPaper"][];
         };
         Passage: {
+            /** @description The words after the match. */
             after: string;
+            /** @description The words before the match. */
             before: string;
             /** @description Empty if this machine hasn't read all of the files, so the words may stand apart. */
             match: string;
@@ -10502,11 +10731,16 @@ export interface components {
             guessable: boolean;
         };
         Past: {
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description When it was saved, in Unix milliseconds by that machine's clock.
+             */
             at_ms: number;
+            /** @description The name of the machine on which it was saved. */
             device_name: string;
             /** @description Absent: the record itself, or a field that this pack doesn't know. */
             field?: string;
+            /** @description The name of the officer or the program that saved it. */
             officer: string;
             /** @description What was written; of a set, the item. */
             value?: unknown;
@@ -10593,9 +10827,14 @@ export interface components {
         PendingRequest: {
             /** @description What is asked for, and why. */
             details: components["schemas"]["Label"][];
+            /** @description The field that holds the request. */
             field: string;
+            /** @description Its name for people. */
             label: components["schemas"]["Label"];
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description When it was requested, in Unix milliseconds.
+             */
             since_ms: number;
         };
         PensionCount: {
@@ -10663,12 +10902,17 @@ export interface components {
             records: components["schemas"]["DisclosedRecord"][];
         };
         PersonFields: {
+            /** @description The field with her address. */
             address: string;
+            /** @description The field with her date of birth. */
             born: string;
+            /** @description The field with her e-mail address. */
             email: string;
+            /** @description The field with the person's name. */
             name: string;
-            /** @description Empty, as the next ones, where there is no such field. */
+            /** @description The field with her identity number. This and the following are empty if there is no such field. */
             number: string;
+            /** @description The field with her telephone number. */
             phone: string;
         };
         PersonOf: {
@@ -10784,13 +11028,15 @@ export interface components {
             serving: boolean;
         };
         PossibleMove: {
-            /** @description Fields that have to be said with it. */
+            /** @description The fields that the step needs values for. */
             asks: string[];
+            /** @description The step's id, for the path of /moves/{move}. */
             id: string;
+            /** @description Its name for people. */
             label: components["schemas"]["Label"];
             /** @description It is the record's next step. No step has this while the next is somebody else's. */
             next?: boolean;
-            /** @description Fields that may be. */
+            /** @description The fields that it may be given values for. */
             offers: string[];
             /** @description The form to print with it; empty: none. */
             slip: string;
@@ -10847,6 +11093,7 @@ export interface components {
             after?: string;
             /** @description Empty in a column with serial or text. */
             field: string;
+            /** @description Its name for people. */
             label: components["schemas"]["Label"];
             /** @description The column numbers the rows. */
             serial?: boolean;
@@ -10854,25 +11101,41 @@ export interface components {
             text?: string;
         };
         PrintedRegister: {
+            /** @description Its columns, from left to right. */
             columns: components["schemas"]["PrintedColumn"][];
+            /** @description The heading of the printed register. */
             title: components["schemas"]["Label"];
         };
         PrintedSlip: {
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description When it was printed, in Unix milliseconds.
+             */
             at_ms: number;
+            /** @description The name of the officer who printed it. */
             by: string;
-            /** @enum {string} */
+            /**
+             * @description Which slip it was.
+             * @enum {string}
+             */
             form: "receipt" | "missing" | "refusal" | "apology" | "stop-request" | "stopped";
+            /** @description The slip's title. */
             title: components["schemas"]["Label"];
         };
         Problem: {
-            /** @enum {string} */
+            /**
+             * @description The kind of problem. Programs should rely on this, and not on the texts.
+             * @enum {string}
+             */
             code: "invalid" | "not_found" | "conflict" | "unauthenticated" | "forbidden" | "rate_limited" | "read_only" | "too_large" | "unavailable" | "damaged" | "internal";
             /** @description A whole sentence, in the language asked for. */
             detail: string;
             /** @description What is wrong with the request, place by place. */
             errors?: components["schemas"]["ProblemItem"][];
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The HTTP status.
+             */
             status: number;
             /** @description What kind of problem it is, in the language asked for. */
             title: string;
@@ -10882,6 +11145,7 @@ export interface components {
         ProblemItem: {
             /** @description As values.NAME, filters[0].value or limit. */
             location: string;
+            /** @description What is wrong there. */
             message: string;
             /** @description What stood there; never where it could be personal. */
             value?: string;
@@ -11315,6 +11579,7 @@ export interface components {
         Questionnaire: {
             /** @description Who the applicant may be, the likeliest first. */
             applicant: components["schemas"]["ApplicantRole"][];
+            /** @description What the procedure asks, in order. */
             questions: components["schemas"]["FieldQuestion"][];
         };
         Reached: {
@@ -11375,16 +11640,20 @@ export interface components {
         Record: {
             /** @description Who has some of it on the way to the province. None of it has arrived. */
             carried: components["schemas"]["Load"][];
-            /** @description Not in lists. */
+            /** @description Each field's values with their authors, by the field's name. Not in lists. */
             cells?: {
                 [key: string]: components["schemas"]["Cell"];
             };
+            /** @description The id of its register. */
             collection: string;
             /** @description At a province: the name of the commune whose record it is. */
             commune?: string;
             /** @description Fields in which a person has to settle something. Where the pack lets a rule choose, differing values stand in cells alone. */
             conflicts: string[];
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description When it was first saved, in Unix milliseconds.
+             */
             created_ms: number;
             /** @description created_ms comes from a wrong or doubted clock. */
             created_uncertain?: boolean;
@@ -11400,7 +11669,9 @@ export interface components {
             erased?: string[];
             /** @description Its scans and other files, by name. Not in lists; absent where its register keeps none. */
             files?: components["schemas"]["RecordFile"][];
+            /** @description Checks that the record fails. They mark it, and don't refuse a save. */
             flags: components["schemas"]["Flag"][];
+            /** @description The record's id, which is the same on all machines. */
             id: string;
             /** @description It is encrypted, and can't be read or changed here. */
             locked?: boolean;
@@ -11426,13 +11697,21 @@ export interface components {
             submission?: components["schemas"]["Submission"];
             /** @description The step that the officer may take back. Not in lists. */
             take_back?: components["schemas"]["LastStep"];
-            /** @description In lists that ask for it. */
+            /** @description The record as a line of a to-do list, in searches that ask for tasks. */
             task?: components["schemas"]["Task"];
-            /** @enum {string} */
+            /**
+             * @description How far it has got: this machine, another of the office, the province, or a checkpoint that the province signed.
+             * @enum {string}
+             */
             tick: "here" | "office" | "province" | "covered";
+            /** @description What people call the record, taken from its register's title field. */
             title: string;
+            /** @description The name of the officer or the program that saved it last. */
             updated_by: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description When it was last saved, in Unix milliseconds.
+             */
             updated_ms: number;
             /** @description updated_ms comes from a wrong or doubted clock. */
             updated_uncertain?: boolean;
@@ -11440,7 +11719,7 @@ export interface components {
             values: {
                 [key: string]: unknown;
             };
-            /** @description What a reader of this answer has seen. */
+            /** @description The state that this answer shows. Send it back with a change. */
             version: string;
             /** @description Where the title field is a code: the title of the record that this one came from, or its person's name. */
             whose?: string;
@@ -11468,6 +11747,7 @@ export interface components {
             loss?: "lost" | "accepted";
             /** @description An incoming document was read from it first. */
             main?: boolean;
+            /** @description The file's name. */
             name: string;
             /** @description It can be shown. */
             picture: boolean;
@@ -11869,10 +12149,16 @@ export interface components {
             total: number;
         };
         Replaced: {
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description When it was saved, in Unix milliseconds by that machine's clock.
+             */
             at_ms: number;
+            /** @description The name of the machine on which it was saved. */
             device_name: string;
+            /** @description The name of the officer or the program that saved it. */
             officer: string;
+            /** @description The earlier value. */
             value: unknown;
         };
         ReplacementOf: {
@@ -12129,7 +12415,9 @@ export interface components {
             workbook: string;
         };
         ReportText: {
+            /** @description In English. */
             en: string;
+            /** @description In Vietnamese. */
             vi: string;
         };
         ReportTie: {
@@ -12317,8 +12605,11 @@ export interface components {
         Role: {
             /** @description What the role is for. */
             hint: components["schemas"]["Label"];
+            /** @description The role's id. */
             id: string;
+            /** @description Its name for people. */
             label: components["schemas"]["Label"];
+            /** @description What the role allows. */
             rights: ("read" | "write" | "figures" | "manage")[];
             /** @description From a new officer. */
             withholds?: ("export" | "delete" | "deleted" | "fee")[];
@@ -12519,14 +12810,18 @@ export interface components {
              * @description The time that a leader has given in place of at_ms.
              */
             corrected_ms?: number;
+            /** @description The id of the machine on which it was saved. */
             device: string;
+            /** @description The name of the machine on which it was saved. */
             device_name: string;
             /**
              * Format: int64
              * @description The claim or, if that lies in the future, when the province committed it; 0: not believed.
              */
             effective_ms: number;
+            /** @description The save's id. */
             id: string;
+            /** @description The name of the officer or the program that saved it. */
             officer: string;
             /** @description It corrects dates that a wrong clock gave. */
             redates?: boolean;
@@ -12534,22 +12829,29 @@ export interface components {
             step?: components["schemas"]["TakenStep"];
             /** @description Its clock was wrong. */
             suspect: boolean;
-            /** @enum {string} */
+            /**
+             * @description How far it has got: this machine, another of the office, the province, or a checkpoint that the province signed.
+             * @enum {string}
+             */
             tick: "here" | "office" | "province" | "covered";
             /** @description Its clock was wrong or in doubt, or at_ms is to come. */
             uncertain?: boolean;
             /** @description The province has committed it. */
             witnessed: boolean;
+            /** @description What it wrote, field by field. */
             wrote: components["schemas"]["Wrote"][];
         };
         ScannedWords: {
             words: components["schemas"]["PlacedWord"][];
         };
         Schema: {
+            /** @description The lists that fields take their codes from, by the list's id. */
             code_lists: {
                 [key: string]: components["schemas"]["CodeList"];
             };
+            /** @description The registers that the caller may see. */
             collections: components["schemas"]["Collection"][];
+            /** @description Which pack, or set of definitions, this node runs. */
             pack: components["schemas"]["Pack"];
             /** @description What an officer may be here. */
             roles: components["schemas"]["Role"][];
@@ -12920,29 +13222,37 @@ export interface components {
         SearchBody: {
             /** @description At a province: only the records of the commune with this code. */
             commune?: string;
+            /** @description Only records in which a person has to settle something. */
             conflicted?: boolean;
-            /** @description next of the page before. */
+            /** @description The value of next in the previous page. */
             cursor?: string;
+            /** @description Conditions that all have to hold. */
             filters?: components["schemas"]["Filter"][];
+            /** @description Only records that fail a check. */
             flagged?: boolean;
             /** @description Only these records. */
             ids?: string[];
             /**
              * Format: int64
-             * @description 50 if absent.
+             * @description The most records on a page. The default is 50.
              */
             limit?: number;
+            /** @description Only records that aren't finished. */
             open?: boolean;
-            /** @description Judged at as_of_ms. */
+            /** @description Only open records whose deadline had passed at the answer's as_of_ms. */
             overdue?: boolean;
             /** @description Count what came from each record. */
             progress?: boolean;
+            /** @description The order. Without it, the register's own order applies. */
             sort?: components["schemas"]["Sort"];
             /** @description Give each record as a task too, with its next step. */
             tasks?: boolean;
-            /** @description Words, with or without diacritics; the last as far as it goes. */
+            /** @description Words to find, with or without accents. The last may be incomplete. */
             text?: string;
-            /** @enum {string} */
+            /**
+             * @description Only records that have got exactly this far: this machine, the office, or the province.
+             * @enum {string}
+             */
             tick?: "here" | "office" | "province";
             /**
              * @description Given to the officer; or naming them, their department or their hamlet. Absent: the whole office.
@@ -12970,7 +13280,9 @@ export interface components {
             code: string;
         };
         Section: {
+            /** @description The names of its fields. */
             fields: string[];
+            /** @description Its name for people. */
             label: components["schemas"]["Label"];
         };
         SeenEmergency: {
@@ -13182,7 +13494,9 @@ export interface components {
              * @description As its device's clock claimed.
              */
             at_ms: number;
+            /** @description The id of the machine on which it was saved. */
             device: string;
+            /** @description The name of the machine on which it was saved. */
             device_name: string;
             /**
              * Format: int64
@@ -13191,16 +13505,22 @@ export interface components {
             effective_ms?: number;
             /** @description Its value was erased by law. */
             erased?: boolean;
+            /** @description The name of the officer or the program that saved it. */
             officer: string;
             /** @description The values that it replaced. */
             replaced?: components["schemas"]["Replaced"][];
+            /** @description It is the one that the record's values show. */
             shown: boolean;
             /** @description Its clock was wrong. */
             suspect?: boolean;
-            /** @enum {string} */
+            /**
+             * @description How far it has got: this machine, another of the office, the province, or a checkpoint that the province signed.
+             * @enum {string}
+             */
             tick: "here" | "office" | "province" | "covered";
             /** @description Its clock was wrong or in doubt, or at_ms is to come. */
             uncertain?: boolean;
+            /** @description The value, in the same form as in the record's values. */
             value: unknown;
         };
         SignInBody: {
@@ -13322,15 +13642,23 @@ export interface components {
             taken: number;
         };
         Slip: {
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description When it was printed, in Unix milliseconds.
+             */
             at_ms: number;
+            /** @description The name of the officer who printed it. */
             by: string;
-            /** @enum {string} */
+            /**
+             * @description Which slip it was.
+             * @enum {string}
+             */
             form: "receipt" | "missing" | "refusal" | "apology" | "stop-request" | "stopped";
             /** @description A whole document of A5, or of what the office's form says. It asks nobody for anything. */
             html: string;
             /** @description It was printed before, and the record says something else by now: set the field anew to print that. */
             outdated: boolean;
+            /** @description The slip's title. */
             title: components["schemas"]["Label"];
         };
         SlipsRequest: {
@@ -13338,7 +13666,9 @@ export interface components {
             officers: string[];
         };
         Sort: {
+            /** @description The highest or latest comes first. */
             desc: boolean;
+            /** @description The name of a field that /schema marks as sortable. */
             field: string;
         };
         Sorting: {
@@ -13409,6 +13739,7 @@ export interface components {
             text: string;
         };
         Statuses: {
+            /** @description For each status, those that may follow it. */
             next: {
                 [key: string]: string[];
             } | null;
@@ -13550,6 +13881,7 @@ export interface components {
             read_only: boolean;
         };
         Submission: {
+            /** @description The id of the adapter through which it went. */
             adapter?: string;
             /**
              * Format: int64
@@ -13566,6 +13898,7 @@ export interface components {
             on: boolean;
             /** @description In the authority's words. */
             reason?: string;
+            /** @description An officer can ask now for it to be submitted. */
             sendable: boolean;
             /**
              * @description held: it wasn't ready when its turn came; taken: accepted, without a number yet; unknown: the answer was lost, and the authority is being asked; undecided: that settles nothing, and a person decides.
@@ -13684,7 +14017,10 @@ export interface components {
             reason: components["schemas"]["Label"];
         };
         TakenStep: {
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description When the step was taken, in Unix milliseconds.
+             */
             at_ms: number;
             /** @description The move was taken back here. */
             back?: boolean;
@@ -13695,11 +14031,13 @@ export interface components {
              * @enum {string}
              */
             handover?: "left" | "away";
+            /** @description Its name for people. */
             label: components["schemas"]["Label"];
             /** @description Empty for a change of status without a move. */
             move: string;
             /** @description The reason or remark. */
             note?: string;
+            /** @description The name of the officer or the program that took it. */
             officer: string;
             /** @description The name of the officer to whom it gave the record. */
             to?: string;
@@ -13716,36 +14054,48 @@ export interface components {
         Task: {
             /** @description What was asked for, or how it begins. */
             about: string;
+            /** @description The record's number, if it has one. */
             code: string;
+            /** @description The id of its register. */
             collection: string;
+            /** @description The department that holds it. */
             department?: string;
             /** @description null: nothing is due. */
             due: components["schemas"]["Mark"] | null;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description Its deadline, in Unix milliseconds.
+             */
             due_ms?: number;
             /** @description The name of who holds it. */
             holder?: string;
             /** @description Instead of holder: the name of an officer who has left it open. */
             holder_left?: string;
+            /** @description The record's id. */
             id: string;
             /** @description Papers that the citizen still has to bring. */
             missing: string[];
             /** @description The step that is most likely next; null: there is none, or the officer may take none. With an empty id, the fields that it asks for are saved as any. */
             next: components["schemas"]["PossibleMove"] | null;
+            /** @description The telephone number of the person whom it is about, if it is known. */
             phone: string;
             /** @description Only a few may see it. */
             secret?: boolean;
+            /** @description The record's status, or null. */
             status: components["schemas"]["Label"] | null;
             /** @description Its way to the authority; only in the heap official. */
             submission?: components["schemas"]["Submission"];
             /** @description An officer has marked it as urgent. */
             urgent?: boolean;
+            /** @description The record's version, to send back with a step. */
             version: string;
             /** @description Whom it is about; empty: unknown. */
             who: string;
         };
         Text: {
+            /** @description In English. */
             en: string;
+            /** @description In Vietnamese. */
             vi: string;
         };
         TextInputBody: {
@@ -13827,7 +14177,9 @@ export interface components {
             timed: boolean;
         };
         TieText: {
+            /** @description In English. */
             en: string;
+            /** @description In Vietnamese. */
             vi: string;
         };
         Today: {
@@ -13961,7 +14313,7 @@ export interface components {
             state: string;
         };
         VersionBody: {
-            /** @description Of the record that was looked at: what came since is not deleted unseen. */
+            /** @description The version of the record that you read, so that later changes aren't deleted unseen. */
             version: string;
         };
         View: {
@@ -14816,9 +15168,9 @@ export interface operations {
     changes: {
         parameters: {
             query?: {
-                /** @description position of the last answer; absent: from the beginning. */
+                /** @description The position of the previous answer. Without it, all records are listed. */
                 since?: string;
-                /** @description An answer may have more, to end a transaction. */
+                /** @description The most records in an answer. It may have more, to complete a transaction. */
                 limit?: number;
                 /** @description Seconds to wait while nothing has happened. */
                 wait?: number;
@@ -14852,12 +15204,14 @@ export interface operations {
     deleted: {
         parameters: {
             query?: {
-                /** @description next of the page before. */
+                /** @description The value of next in the previous page. */
                 cursor?: string;
+                /** @description The most items on a page. */
                 limit?: number;
             };
             header?: never;
             path: {
+                /** @description The register's id. */
                 c: string;
             };
             cookie?: never;
@@ -15088,6 +15442,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
+                /** @description The register's id. */
                 c: string;
             };
             cookie?: never;
@@ -15126,6 +15481,7 @@ export interface operations {
                 "Idempotency-Key"?: string;
             };
             path: {
+                /** @description The register's id. */
                 c: string;
             };
             cookie?: never;
@@ -15161,7 +15517,9 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
+                /** @description The register's id. */
                 c: string;
+                /** @description The record's id. */
                 id: string;
             };
             cookie?: never;
@@ -15193,7 +15551,9 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
+                /** @description The register's id. */
                 c: string;
+                /** @description The record's id. */
                 id: string;
             };
             cookie?: never;
@@ -15229,7 +15589,9 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
+                /** @description The register's id. */
                 c: string;
+                /** @description The record's id. */
                 id: string;
             };
             cookie?: never;
@@ -15263,9 +15625,9 @@ export interface operations {
     attach: {
         parameters: {
             query?: {
-                /** @description As the file is called. */
+                /** @description The file's name. */
                 name?: string;
-                /** @description Of the record that was seen, so that no other with its id gets the file. */
+                /** @description The version of the record that you read, so that no other record with its id gets the file. */
                 version?: string;
             };
             header?: {
@@ -15273,7 +15635,9 @@ export interface operations {
                 "X-File-Name"?: string;
             };
             path: {
+                /** @description The register's id. */
                 c: string;
+                /** @description The record's id. */
                 id: string;
             };
             cookie?: never;
@@ -15309,8 +15673,11 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
+                /** @description The register's id. */
                 c: string;
+                /** @description The record's id. */
                 id: string;
+                /** @description The file's hash, as the record lists it. */
                 hash: string;
             };
             cookie?: never;
@@ -15342,8 +15709,11 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
+                /** @description The register's id. */
                 c: string;
+                /** @description The record's id. */
                 id: string;
+                /** @description The file's hash, as the record lists it. */
                 hash: string;
             };
             cookie?: never;
@@ -15408,7 +15778,9 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
+                /** @description The register's id. */
                 c: string;
+                /** @description The record's id. */
                 id: string;
             };
             cookie?: never;
@@ -15438,13 +15810,16 @@ export interface operations {
     history: {
         parameters: {
             query?: {
-                /** @description next of the page before. */
+                /** @description The value of next in the previous page. */
                 cursor?: string;
+                /** @description The most items on a page. */
                 limit?: number;
             };
             header?: never;
             path: {
+                /** @description The register's id. */
                 c: string;
+                /** @description The record's id. */
                 id: string;
             };
             cookie?: never;
@@ -15512,7 +15887,9 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
+                /** @description The register's id. */
                 c: string;
+                /** @description The record's id. */
                 id: string;
             };
             cookie?: never;
@@ -15544,8 +15921,11 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
+                /** @description The register's id. */
                 c: string;
+                /** @description The record's id. */
                 id: string;
+                /** @description The step's id, as the record's moves list it. */
                 move: string;
             };
             cookie?: never;
@@ -15581,7 +15961,9 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
+                /** @description The register's id. */
                 c: string;
+                /** @description The record's id. */
                 id: string;
             };
             cookie?: never;
@@ -15749,7 +16131,9 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
+                /** @description The register's id. */
                 c: string;
+                /** @description The record's id. */
                 id: string;
             };
             cookie?: never;
@@ -15965,6 +16349,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
+                /** @description The register's id. */
                 c: string;
             };
             cookie?: never;
@@ -16000,6 +16385,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
+                /** @description The register's id. */
                 c: string;
             };
             cookie?: never;
@@ -17558,12 +17944,14 @@ export interface operations {
                 period?: string;
                 /** @description A commune's code, with those merged into it. Absent: all that are here. */
                 commune?: string;
+                /** @description The dimension by which a figure is split. */
                 by?: "hamlet" | "department" | "kind" | "officer";
                 /** @description Only records with this value of the dimension; a hyphen for those without one. */
                 key?: string;
             };
             header?: never;
             path: {
+                /** @description The id of the set or the figure. */
                 id: string;
             };
             cookie?: never;
@@ -17597,6 +17985,7 @@ export interface operations {
                 period?: string;
                 /** @description A commune's code, with those merged into it. Absent: all that are here. */
                 commune?: string;
+                /** @description The dimension by which a figure is split. */
                 by?: "hamlet" | "department" | "kind" | "officer";
                 /** @description Only records with this value of the dimension; a hyphen for those without one. */
                 key?: string;
@@ -17868,7 +18257,7 @@ export interface operations {
             query?: {
                 /** @description Only this kind. */
                 kind?: "fork" | "refused" | "edited" | "late" | "number" | "conflict";
-                /** @description next of the page before. */
+                /** @description The value of next in the previous page. */
                 cursor?: string;
                 limit?: number;
             };
@@ -20707,7 +21096,9 @@ export interface operations {
     "figures-by-commune": {
         parameters: {
             query: {
+                /** @description The figures' ids, separated by commas. */
                 figures: string[] | null;
+                /** @description As for one figure. The default is this month. */
                 period?: string;
             };
             header?: never;
@@ -20774,12 +21165,14 @@ export interface operations {
                 period?: string;
                 /** @description A commune's code, with those merged into it. Absent: all that are here. */
                 commune?: string;
+                /** @description The dimension by which a figure is split. */
                 by?: "hamlet" | "department" | "kind" | "officer";
                 /** @description Only records with this value of the dimension; a hyphen for those without one. */
                 key?: string;
             };
             header?: never;
             path: {
+                /** @description The id of the set or the figure. */
                 id: string;
             };
             cookie?: never;
