@@ -45,7 +45,8 @@ func TestJudgeComparesAMergeWithEveryOrder(t *testing.T) {
 func TestAWritingRouteNeedsAnActionOrAnExcuse(t *testing.T) {
 	routes := newRouteUse(t, []byte(`{"paths": {"/api/v0/things/{id}": {
 		"get": {"operationId": "read"}, "put": {"operationId": "used"}, "patch": {"operationId": "excused"},
-		"post": {"operationId": "both"}, "delete": {"operationId": "forgotten"}}}}`))
+		"post": {"operationId": "both"}, "delete": {"operationId": "forgotten"}},
+		"/api/v0/province": {"put": {"operationId": "ordered", "x-policy": {"nodes": ["province"]}}}}}`))
 	routes.note("PUT", "things/1")
 	routes.note("POST", "things/1?dry=false")
 	testkit.Equal(t, "problems", routes.problems(map[string]string{"A reason.": "excused both gone"}), []string{

@@ -11,24 +11,17 @@ import (
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
-// excuses name the operations other than GET that no action uses, by the reason.
+// excuses name an office's operations other than GET that no action uses, by the reason.
 var excuses = map[string]string{
 	"It changes no record. At most it adds an event to the audit log, which nothing contradicts.": `
-		preview-batch export-list look-at-file preview household person-extract word-record word-record-preview search
-		word-list word-list-preview preview-directive due erasure-plan erasure-search export-table find-by-body
-		preview-merger person-by-body people-by-body compare-list figures-poster procedures-by-body recognise-words
-		preview-report resident-search score-form inspect-stick suggest-accents suggest-delays read-paper
-		suggest-sorting word-try probe-way node-doctor visit preview-score-catalogue preview-province-catalogue`,
+		preview-batch export-list look-at-file preview household person-extract word-record word-record-preview
+		search word-list word-list-preview preview-directive due erasure-plan erasure-search export-table
+		find-by-body preview-merger person-by-body people-by-body compare-list figures-poster procedures-by-body
+		recognise-words preview-report resident-search score-form inspect-stick suggest-accents suggest-delays
+		read-paper suggest-sorting word-try probe-way node-doctor visit preview-score-catalogue`,
 	"Only a province's server has it, where Raft puts all writes into one order.": `
-		check-definition save-definition propose-definition read-definition try-definition write-definition
-		discard-definition retire-definition hand-out-rows send-definition preview-open-data publish-open-data
-		withdraw-handout
-		withdraw-open-data announce-addresses set-admission set-alarms test-alarms ask-offices withdraw-ask confirm-year
-		send-to-centre certify send-province-document withdraw-province-document erase-province-document
-		acknowledge-emergency decide-handed-back take-office-back answer-help invite letters revoke-machine report-lost
-		close-metrics open-metrics announce-outage withdraw-outage expect-office require-protection set-public-address
-		answer-recovery steer-roadmap send-rule try-rule end-rule send-score-catalogue import-sites set-site
-		propose-staff set-submissions change-web-settings request-report close-report remind-report word-send`,
+		send-province-document withdraw-province-document erase-province-document require-protection answer-recovery
+		set-submissions request-report close-report remind-report word-send`,
 	"It concerns one machine's own drafts, sessions, keys, disks, program or connections.": `
 		cut-line keep-form drop-form drop-draft keep-draft dismiss change-connection accept-lost-files search-lost-files
 		close-rollback read-notices back-up add-daily-backup run-daily-backups stop-daily-backup open-firewall make-token
@@ -63,13 +56,19 @@ type routeUse struct {
 
 func newRouteUse(t testing.TB, spec []byte) *routeUse {
 	var document struct {
-		Paths map[string]map[string]struct{ OperationID string }
+		Paths map[string]map[string]struct {
+			OperationID string
+			Policy      struct{ Nodes []string } `json:"x-policy"`
+		}
 	}
 	testkit.Check(t, json.Unmarshal(spec, &document))
 	r := &routeUse{used: map[string]bool{}}
 	for path, methods := range document.Paths {
 		delete(methods, "get")
 		for method, op := range methods {
+			if len(op.Policy.Nodes) > 0 && !slices.Contains(op.Policy.Nodes, "office") {
+				continue // Raft puts all of a server's writes into one order.
+			}
 			r.used[op.OperationID] = slices.Contains(settling, op.OperationID)
 			r.mux.HandleFunc(strings.ToUpper(method)+" "+path, func(http.ResponseWriter, *http.Request) {
 				r.used[op.OperationID] = true
