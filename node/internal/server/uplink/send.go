@@ -98,7 +98,7 @@ func (u *Uplink) send(ctx context.Context, n *openNode) error {
 	if errors.Is(errFigures, figures.ErrCounting) {
 		errFigures = nil // That is no failure: the figures are sent with the next change.
 	}
-	return errors.Join(errWithdraw, errFigures)
+	return errors.Join(errWithdraw, errFigures, u.runSenders(ctx, n.Engine()))
 }
 
 // joinedNode returns the node if it may send. It returns nil and no error if the province hasn't joined the centre.

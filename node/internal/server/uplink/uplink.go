@@ -118,7 +118,8 @@ type Config struct {
 // A nil Uplink is that of a node which isn't a province's server. Its methods ForCentre, SendToCentre, Holder, Present,
 // Outage and Close may be called.
 type Uplink struct {
-	cfg Config
+	cfg     Config
+	senders []Sender
 
 	opening sync.Mutex // held while the node is opened or closed; guards closed
 	closed  bool
