@@ -16,13 +16,10 @@ func (d *Daemon) makeHandback() {
 	cfg := handback.Config{
 		Engine: d.engine, Store: d.store, Scope: d.self.Config.Scopes[0], Pack: d.Pack, Rollback: d.rollback,
 		Members: d.cluster, Desk: d.desk, Audit: d.acts().Note, Now: d.opts.Now,
-		IsServer: d.isServer,
+		IsServer: d.isServer, SaveIn: d.SaveIn,
 		RevokeRivals: func(ctx context.Context, by string, office *province.Invitation, c authority.RivalChoice) error {
 			return d.revoker().RevokeRivals(ctx, by, office, c)
 		},
-	}
-	if !d.isCentre() {
-		cfg.SaveIn = d.SaveIn
 	}
 	d.handback = handback.New(cfg)
 	d.handback.AddKnown(addresses.Collection, addresses.Own{Self: d.self, Engine: d.engine}.Repeats)

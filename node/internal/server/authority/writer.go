@@ -2,6 +2,7 @@ package authority
 
 import (
 	"context"
+	"slices"
 	"sync"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -20,11 +21,32 @@ import (
 const maxAttempts = 3
 
 var (
-	errCentre = node.Errorf(node.ReadOnly, "Trung ương chỉ nhận từ các tỉnh, không gửi gì xuống.",
-		"the centre only receives from provinces, and sends nothing down")
+	errCentre = node.Errorf(node.ReadOnly,
+		"Trung ương không gửi được loại này. Tỉnh chỉ nhận chỉ đạo, yêu cầu báo cáo, quy định và mốc lộ trình.",
+		"the centre can't send this; provinces take only directives, report requests, rules and target dates")
 	errNoServer = node.Errorf(node.ReadOnly, "Chỉ máy chủ của tỉnh mới ghi được cho các xã.",
 		"only the province's server writes for communes")
 )
+
+// sentByCentre lists the collections that a province's uplink acts on. Anything else would arrive and be ignored.
+var sentByCentre = []string{
+	"province_directives",
+	"province_rules",
+	"report_forms",
+	"report_requests",
+	"restore_probes",
+}
+
+func centreMaySend(saves []engine.Save) bool {
+	for _, save := range saves {
+		for _, change := range save.Changes {
+			if !slices.Contains(sentByCentre, change.Collection) {
+				return false
+			}
+		}
+	}
+	return true
+}
 
 // Writer saves records in the scopes of a province's communes.
 type Writer struct {
@@ -42,7 +64,7 @@ type Writer struct {
 // their next sync. Only collections and fields that the pack marks `from: province` can be written. After an error
 // some of the saves may be committed, each of them whole.
 func (w *Writer) SaveIn(ctx context.Context, saves []engine.Save) ([][]crdt.RecordID, error) {
-	if p := w.Self.Config.Province; p != nil && p.Code == places.Country.Code {
+	if p := w.Self.Config.Province; p != nil && p.Code == places.Country.Code && !centreMaySend(saves) {
 		return nil, errCentre
 	}
 	if w.Raft() == nil {

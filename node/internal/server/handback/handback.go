@@ -57,7 +57,7 @@ type Config struct {
 	Rollback *rollback.Service
 	Members  Members
 	Desk     Desk
-	SaveIn   downlink.SaveIn // nil at the centre, which sends nothing down
+	SaveIn   downlink.SaveIn
 	IsServer func(crdt.Device) bool
 	Audit    func(context.Context, acts.Act) error
 	Now      func() time.Time
