@@ -49,11 +49,11 @@ const entries = 6
 const menus: Record<Seat, string[]> = {
   officer: ['today', 'c/dossiers', 'c/copies', 'c/petitions', 'documents', 'households', 'reports', 'overview'],
   leader: ['morning', 'approvals', 'c/tasks', 'overview', 'today', 'households'],
-  province: ['offices', 'reports', 'directives', 'rules', 'overview', 'provinces', 'sent'],
+  province: ['offices', 'reports', 'directives', 'rules', 'overview', 'roadmap', 'sent'],
 }
 
 /** The centre has these rows and no others. */
-const ofCentre = ['overview', 'provinces', 'sent', 'machine', 'settings']
+const ofCentre = [...menus.province, 'machine', 'settings']
 
 /** Whether the first page is the officer's work: not at a province, nor without the right to read. Null if unknown. */
 export function useHasToday(): boolean | null {
@@ -62,11 +62,11 @@ export function useHasToday(): boolean | null {
   return known && role !== undefined ? may('read') && role !== 'province' : null
 }
 
-/** Whether the first page shows a province's offices. */
+/** Whether the first page shows a province's offices, or the centre's provinces. */
 export function useHasOffices(): boolean {
   const { may } = useRights()
   const node = useNode().data
-  return !useAtCentre() && node?.role === 'province' && node.province !== '' && may('manage')
+  return node?.role === 'province' && node.province !== '' && may('manage')
 }
 
 /** A province's supervisor reads the communes' records, and has neither the offices' page nor work of her own. */
@@ -183,14 +183,7 @@ function useRows(route: Route): Row[] {
       to: paths.kpi,
       label: t('app.kpi'),
       hint: t('other.overviewHint'),
-      current: at('kpi', 'figure') || (atCentre && at('home')),
-    },
-    {
-      id: 'provinces',
-      shown: atCentre && may('manage'),
-      to: paths.communes,
-      label: t('centre.provinces'),
-      current: at('communes'),
+      current: at('kpi', 'figure') || (atCentre && !hasOffices && at('home')),
     },
     {
       id: 'sent',
@@ -372,7 +365,8 @@ export function useMenu(route: Route): { menu: Entry[]; others: Entry[]; later: 
   const spare = rows.filter(
     (row) => row.id.startsWith('c/') && !wanted.includes(row) && !covered.includes(row.collection ?? ''),
   )
-  const room = entries - 1 - pinned.length // The last entry is "other registers".
+  // The last entry is "other registers". At the centre it comes on top, since guiding the roadmap is daily work there.
+  const room = entries - (useAtCentre() ? 0 : 1) - pinned.length
   const menu = [...[...(isOfficer ? fitted(wanted, room) : wanted), ...spare].slice(0, room), ...pinned]
   const others = rows.filter((row) => !menu.includes(row))
   const countOf = (id: string) => others.find((row) => row.id === id)?.count

@@ -189,8 +189,8 @@ function Home({ heap }: { heap?: string | undefined }) {
   if (hasNoRights) return <Page title={t('officerReview.noRights')} lead={t('officerReview.noRightsHint')} />
   if (seat === 'leader' && atRoot) return <ToMorning />
   if (supervises && atRoot) return <ToFirstEntry />
-  if (atCentre) return <KpiPage />
   if (hasOffices) return <OfficesPage />
+  if (atCentre) return <KpiPage />
   if (hasToday === null) return <Reading />
   return withSchema((schema) => {
     if (hasToday) return <TodayPage key={known} schema={schema} heap={known} />

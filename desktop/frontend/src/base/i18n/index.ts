@@ -34,7 +34,8 @@ export function currentLanguage(): Language {
 export async function startI18n(language: Language = chosenLanguage() ?? 'vi'): Promise<void> {
   await i18next.use(initReactI18next).init({
     lng: language,
-    resources: { vi: { translation: vi }, en: { translation: en } },
+    // These are copies, because i18next writes the centre's wording into them.
+    resources: structuredClone({ vi: { translation: vi }, en: { translation: en } }),
     // A missing English text shows Vietnamese, never a bare key. The unit test keeps both sets equal.
     fallbackLng: 'vi',
     interpolation: { escapeValue: false },

@@ -3,7 +3,7 @@ import i18next from 'i18next'
 import { useLayoutEffect } from 'react'
 import { useNode } from '../../base/api/queries'
 import { languages } from '../../base/i18n'
-import { raised } from '../../base/i18n/centre'
+import { centreTexts } from '../../base/i18n/level'
 
 /** The register of the records that provinces have sent. */
 export const sentRecords = 'province_records'
@@ -15,7 +15,8 @@ export function useCentreWords() {
   const atCentre = useAtCentre()
   useLayoutEffect(() => {
     if (!atCentre) return
-    for (const language of languages) i18next.addResourceBundle(language, 'translation', raised[language], true, true)
+    for (const language of languages)
+      for (const texts of centreTexts(language)) i18next.addResourceBundle(language, 'translation', texts, true, true)
     void i18next.changeLanguage(i18next.language)
   }, [atCentre])
 }

@@ -1,0 +1,67 @@
+// The centre has a province's pages, one level up: where they say commune and province, it says province and centre.
+// Only the page's own texts are reworded, before names and users' texts are inserted into them.
+import type { Language } from '.'
+import { raised } from './centre'
+import { en } from './en'
+import { vi } from './vi'
+
+export type Texts = { [key: string]: string | Texts }
+
+/** The sections whose texts both levels share. */
+const shared: (keyof typeof vi)[] = [
+  'attention',
+  'directives',
+  'members',
+  'offices',
+  'picker',
+  'reports',
+  'rules',
+  'watch',
+]
+
+/** A phrase stands before the words that it contains. One that maps to itself is no level of government. */
+const vocabulary: Record<Language, Record<string, string>> = {
+  vi: {
+    'xã hội': 'xã hội',
+    'cả tỉnh': 'cả nước',
+    'toàn tỉnh': 'cả nước',
+    'xã, phường': 'tỉnh, thành phố',
+    xã: 'tỉnh',
+    tỉnh: 'trung ương',
+  },
+  en: {
+    'whole province': 'whole country',
+    'a province': 'the centre',
+    province: 'centre',
+    provincial: 'central',
+    communes: 'provinces',
+    commune: 'province',
+    'an office': 'a province',
+    offices: 'provinces',
+  },
+}
+
+/** Rewords one text. The names of its placeholders stay. */
+export function raise(text: string, language: Language): string {
+  const words = vocabulary[language]
+  const pattern = new RegExp(`(?<!\\p{L}|\\{\\{)(?:${Object.keys(words).join('|')})(?!\\p{L})`, 'giu')
+  return text.replace(pattern, (found) => {
+    const word = words[found.toLowerCase()] ?? found
+    return found === found.toLowerCase() ? word : word.charAt(0).toUpperCase() + word.slice(1)
+  })
+}
+
+/** Whatever has "centre" in its key was written with the centre in mind, and stays as it is. */
+function raiseAll(texts: Texts, language: Language): Texts {
+  return Object.fromEntries(
+    Object.entries(texts)
+      .filter(([key]) => !/centre/i.test(key))
+      .map(([key, text]) => [key, typeof text === 'string' ? raise(text, language) : raiseAll(text, language)]),
+  )
+}
+
+/** The texts that replace a province's at the centre, in the order in which to apply them. */
+export function centreTexts(language: Language): Texts[] {
+  const texts = { vi, en }[language]
+  return [raiseAll(Object.fromEntries(shared.map((section) => [section, texts[section]])), language), raised[language]]
+}
