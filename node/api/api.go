@@ -40,7 +40,6 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/kpi"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/alarms"
@@ -55,6 +54,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/machine/attendance"
 	"github.com/vungxa/vungxa/node/internal/office/redating"
+	"github.com/vungxa/vungxa/node/internal/office/workspace"
 	"github.com/vungxa/vungxa/node/internal/people/duplicates"
 	"github.com/vungxa/vungxa/node/officers"
 	"github.com/vungxa/vungxa/node/overview"
@@ -66,44 +66,7 @@ import (
 	"github.com/vungxa/vungxa/node/suggest"
 	"github.com/vungxa/vungxa/node/tokens"
 	"github.com/vungxa/vungxa/node/updates"
-	"github.com/vungxa/vungxa/node/views/changes"
-	"github.com/vungxa/vungxa/node/views/figures"
 )
-
-// Engine is the access to records that this package needs. *engine.Engine implements it.
-type Engine interface {
-	Save(context.Context, engine.Save) ([]crdt.RecordID, error)
-	Upsert(ctx context.Context, officer, collection string, rows []engine.Row, dry bool) ([]engine.Outcome, error)
-	Get(ctx context.Context, collection string, id crdt.RecordID) (*engine.View, error)
-	EachRecord(collection string, f func(id crdt.RecordID, madeMS int64, values map[string]any) error) error
-	History(ctx context.Context, collection string, id crdt.RecordID, cursor string, limit int) (engine.History, error)
-	Deleted(ctx context.Context, collection, cursor string, limit int) (engine.DeletedPage, error)
-	DeletedRecord(ctx context.Context, collection string, id crdt.RecordID) (*engine.Deleted, error)
-	Waiting(limit int) (engine.Waiting, error)
-	Inbox(ctx context.Context, kind engine.InboxKind, cursor string, limit int) (items []engine.InboxItem, next string, err error)
-	Dismiss(id string) error
-	Twins() ([]engine.Twin, error)
-	NextNumber(collection string) (string, error)
-	CountOn(collection string, next uint32) error
-	Refused(ctx context.Context, stuck []engine.Stuck, cursor string, limit int) (items []engine.Refused, next string, err error)
-	Hidden(ctx context.Context, cursor string, limit int) (items []engine.Refused, next string, err error)
-	Asides(ctx context.Context, cursor string, limit int) (items []engine.Refused, next string, err error)
-	WaitingRefused(stuck []engine.Stuck, limit int) (int, error)
-	Loads() ([]engine.Load, error)
-	Search(context.Context, engine.Query) (engine.Page, error)
-	Work(context.Context, engine.Work) (engine.Page, error)
-	Draft(officer, key string) (form []byte, atMS int64, err error)
-	PutDraft(officer, key string, form []byte) error
-	KPIs(kpi.Month) (engine.KPIs, error)
-	EachPlaced(collection string, f func(engine.Placed) error) error
-	Figures() *figures.Figures
-	Views() ([]engine.ViewState, error)
-	Devices() ([]engine.Device, error)
-	Unsent() (n int, oldestMS *int64, err error)
-	Position() uint64
-	Changed() <-chan struct{}
-	Changes(context.Context, changes.Query) (changes.Page, error)
-}
 
 // Node is what this package needs of the node besides its records.
 type Node interface {
@@ -250,7 +213,8 @@ type server struct {
 	mux     *http.ServeMux
 	api     huma.API // adds its routes to mux
 	streams streams
-	sight   guarded      // the same value as Config.Engine
+	sight   guarded // the same value as Config.Engine
+	ws      *workspace.Workspace
 	uploads atomic.Int32 // the number of uploads in progress
 	delays  suggest.Delays
 	answers idempotency.Cache
@@ -296,6 +260,7 @@ func New(cfg Config) http.Handler {
 
 // register declares all routes that the node has in its present state.
 func (s *server) register() {
+	s.ws = s.newWorkspace()
 	if s.Locked != nil {
 		s.registerLocked()
 		return
@@ -324,11 +289,10 @@ func (s *server) register() {
 	s.registerBatches()
 	s.registerSlips()
 	s.registerCopies()
-	s.registerReports()
 	s.registerFiles()
 	s.registerInbox()
 	s.registerKPIs()
-	s.registerFigures()
+	s.registerLeadership()
 	s.registerOffice()
 	s.registerLimits()
 	s.registerCommunes()

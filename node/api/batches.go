@@ -19,6 +19,6 @@ func (s *server) registerBatches() {
 }
 
 func (s *server) rowName(c *schema.Collection, v *engine.View) string {
-	t := s.taskWords(c, v)
+	t := s.ws.TaskWords(c, v)
 	return joined(t.Code, joined(t.Who, t.About))
 }

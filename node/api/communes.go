@@ -2,12 +2,9 @@ package api
 
 import (
 	"context"
-	"strings"
 
-	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
-	"github.com/vungxa/vungxa/node/overview"
 )
 
 func (s *server) registerCommunes() {
@@ -26,13 +23,4 @@ func (s *server) registerCommunes() {
 			}
 			return out, err
 		}))
-}
-
-// communeOf returns the name of the office whose record it is. It is empty for a province's own record.
-func (s *server) communeOf(v *engine.View) string {
-	code, ok := strings.CutPrefix(string(v.Scope), "c/")
-	if !ok {
-		return ""
-	}
-	return overview.OfficeName(s.Pack(), code)
 }

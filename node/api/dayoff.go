@@ -61,7 +61,7 @@ func (s *server) promised(ctx context.Context, _ route.Caller, in *dayOffInput) 
 	out := list[promise]{}
 	for _, r := range all {
 		c, _ := s.Pack().Collection(r.View.Collection)
-		t := s.taskWords(c, r.View)
+		t := s.ws.TaskWords(c, r.View)
 		out = append(out, promise{c.ID, t.ID, t.Who, t.Code, t.About, t.Phone, r.Was, r.Due})
 	}
 	return out, err

@@ -90,7 +90,7 @@ func TestADirectiveAndItsEffectAMonthLater(t *testing.T) {
 
 	o.pass(30 * 24 * time.Hour)
 	work(map[string]int{"east": 4, "west": 3, "north": 0})
-	o.signIn("thu").ask("PATCH", "/api/v0/directives/"+d.ID, directiveStep{"withdraw"}).is(200).read(&d)
+	o.signIn("thu").ask("PATCH", "/api/v0/directives/"+d.ID, fieldValues{"step": "withdraw"}).is(200).read(&d)
 	e := d.Effects[0]
 	got := fmt.Sprintln(d.Early, *e.Baseline, *e.Directed.Before.Value, *e.Directed.After.Value, e.Directed.Few, e.Others.Units, *e.Others.Before.Value, *e.Others.After.Value, d.Copies[0].Tasks, d.Copies[0].Done, d.Withdrawn)
 	if want := "false 25 50 100 true 1 50 75 1 0 2026-12-23\n"; got != want {

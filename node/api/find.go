@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/office/workspace"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -38,14 +39,14 @@ type findGroup struct {
 }
 
 type findItem struct {
-	Collection string         `json:"collection" doc:"Of the record; of a person, of their newest."`
-	ID         string         `json:"id" doc:"The record's, or the procedure's code."`
-	Title      string         `json:"title"`
-	Detail     string         `json:"detail"`
-	Due        optional[mark] `json:"due"`
-	Suggested  *sureness      `json:"suggested,omitempty" doc:"Present if the machine has guessed it from the words."`
-	Unsure     bool           `json:"unsure,omitempty" doc:"It may well not be what was meant: don't preselect it."`
-	Passage    *passage       `json:"passage,omitempty" doc:"Where the record's files have the words."`
+	Collection string                   `json:"collection" doc:"Of the record; of a person, of their newest."`
+	ID         string                   `json:"id" doc:"The record's, or the procedure's code."`
+	Title      string                   `json:"title"`
+	Detail     string                   `json:"detail"`
+	Due        optional[workspace.Mark] `json:"due"`
+	Suggested  *sureness                `json:"suggested,omitempty" doc:"Present if the machine has guessed it from the words."`
+	Unsure     bool                     `json:"unsure,omitempty" doc:"It may well not be what was meant: don't preselect it."`
+	Passage    *passage                 `json:"passage,omitempty" doc:"Where the record's files have the words."`
 }
 
 func (s *server) find(ctx context.Context, _ route.Caller, in *wordsInput) (findAnswer, error) {
@@ -113,7 +114,7 @@ func (s *server) receives() string {
 }
 
 func (s *server) foundRecord(c *schema.Collection, v *engine.View) findItem {
-	t := s.taskWords(c, v)
+	t := s.ws.TaskWords(c, v)
 	item := findItem{Collection: c.ID, ID: t.ID, Title: t.Who, Detail: joined(t.About, t.Code), Due: t.Due}
 	if item.Title == "" {
 		item.Title, item.Detail = t.About, t.Code
@@ -126,13 +127,13 @@ func joined(parts ...string) string {
 }
 
 type personOfAnswer struct {
-	Name    string     `json:"name"`
-	Number  string     `json:"number"`
-	Phone   string     `json:"phone"`
-	Address string     `json:"address"`
-	Email   string     `json:"email"`
-	Born    string     `json:"born" doc:"As 1996-12-23, or the year alone; empty: unknown."`
-	Tasks   list[task] `json:"tasks" doc:"Everything that they have here, newest first."`
+	Name    string               `json:"name"`
+	Number  string               `json:"number"`
+	Phone   string               `json:"phone"`
+	Address string               `json:"address"`
+	Email   string               `json:"email"`
+	Born    string               `json:"born" doc:"As 1996-12-23, or the year alone; empty: unknown."`
+	Tasks   list[workspace.Task] `json:"tasks" doc:"Everything that they have here, newest first."`
 }
 
 func (s *server) personOf(ctx context.Context, _ route.Caller, in *recordInput) (personOfAnswer, error) {
@@ -146,7 +147,7 @@ func (s *server) personOf(ctx context.Context, _ route.Caller, in *recordInput) 
 	}
 	out := personOfAnswer{Name: p.Name, Number: p.Number, Phone: p.Phone, Address: p.Address, Email: p.Email, Born: p.Born}
 	for _, v := range views {
-		t, err := s.taskOf(ctx, v)
+		t, err := s.ws.TaskOf(ctx, v)
 		if err != nil {
 			return personOfAnswer{}, err
 		}

@@ -139,7 +139,7 @@ func (s *server) presentFindings(ctx context.Context, open []findings.Finding) (
 			if err := errors.Join(errRecord, errCollection); err != nil {
 				return nil, err
 			}
-			out.Records = append(out.Records, findingRecord{c.ID, r.ID.String(), s.titleOf(c, v.Values)})
+			out.Records = append(out.Records, findingRecord{c.ID, r.ID.String(), s.ws.TitleOf(c, v.Values)})
 		}
 		for _, choice := range f.Choices {
 			offered := findingChoice{ID: choice.ID, Text: labelOf(choice.Text), Values: choice.Values}

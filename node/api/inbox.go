@@ -295,7 +295,7 @@ func (s *server) itemOf(i engine.InboxItem) inboxItem {
 		return out
 	}
 	if i.View != nil {
-		out.Title, out.Version, out.Damaged = s.titleOf(c, i.View.Values), i.View.Version, i.View.Damaged
+		out.Title, out.Version, out.Damaged = s.ws.TitleOf(c, i.View.Values), i.View.Version, i.View.Damaged
 		out.Frozen = i.View.Edited && c.IsFrozen(i.View.Values)
 	}
 	if i.Kind == engine.InboxEdited && i.View != nil && c.Fee != nil && i.View.Values[c.Fee.Paid] != nil {

@@ -153,3 +153,8 @@ func (s *server) feeGuard(ctx context.Context) *saving.FeeGuard {
 	refuse := func(c *schema.Collection) error { return need(ctx, schema.ChangeFee, c) }
 	return &saving.FeeGuard{Desk: s.desk(), Records: s.sight.Engine, Refuse: refuse}
 }
+
+// mayStep reports whether the officer may take workflow steps on this node.
+func (s *server) mayStep(ctx context.Context) bool {
+	return !s.basicInfo().ReadOnly && slices.Contains(s.rightsOf(ctx), schema.Write)
+}

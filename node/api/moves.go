@@ -5,7 +5,6 @@ import (
 
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
-	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -25,41 +24,6 @@ type dueState struct {
 	VI   string `json:"vi" doc:"In Vietnamese."`
 	EN   string `json:"en" doc:"In English."`
 	Late bool   `json:"late" doc:"The deadline has been missed."`
-}
-
-// possibleMove is a workflow step that is available for a record in its current state.
-type possibleMove struct {
-	ID     string         `json:"id" doc:"The step's id, for the path of /moves/{move}."`
-	Label  label          `json:"label" doc:"Its name for people."`
-	Asks   list[string]   `json:"asks" doc:"The fields that the step needs values for."`
-	Offers list[string]   `json:"offers" doc:"The fields that it may be given values for."`
-	Values map[string]any `json:"values" doc:"What it writes into the fields that it offers, unless something else is said; null: nothing."`
-	Slip   string         `json:"slip" doc:"The form to print with it; empty: none."`
-	Next   bool           `json:"next,omitempty" doc:"It is the record's next step. No step has this while the next is somebody else's."`
-}
-
-// movesOf returns the workflow steps that are available for a record, or none if it can't be changed here.
-func (s *server) movesOf(ctx context.Context, c *schema.Collection, v *engine.View) (*list[possibleMove], error) {
-	out := &list[possibleMove]{}
-	if v.Edited || s.basicInfo().ReadOnly {
-		return out, nil
-	}
-	steps, next, err := s.registers(ctx).Steps(v)
-	for _, step := range steps {
-		move := moveTo(c, step)
-		move.Next = next != nil && next.ID == step.ID
-		*out = append(*out, move)
-	}
-	return out, err
-}
-
-func moveTo(c *schema.Collection, step reception.Step) possibleMove {
-	m := possibleMove{ID: step.ID, Label: labelOf(step.Label), Asks: step.Asks, Offers: step.May, Values: map[string]any{}, Slip: step.Slip}
-	for name, value := range step.Values {
-		f, _ := c.Field(name)
-		m.Values[name] = f.Present(value)
-	}
-	return m
 }
 
 type moveInput struct {

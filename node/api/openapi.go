@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"net/http"
+	"path"
 	"reflect"
 	"strings"
 	"sync"
@@ -94,4 +95,15 @@ func (s *server) registerSpec() {
 		b, err := spec()
 		return &specOutput{"application/openapi+json", b}, err
 	}))
+}
+
+// packagePrefix keeps the short names of these packages' types apart in the OpenAPI document.
+func packagePrefix(t reflect.Type) string {
+	if t.Kind() == reflect.Pointer {
+		t = t.Elem()
+	}
+	return map[string]string{
+		"overview": "Overview", "directives": "Directives", "submit": "Submit", "centre": "Centre",
+		"definitions": "Register", "proposal": "Proposal",
+	}[path.Base(t.PkgPath())]
 }

@@ -107,7 +107,7 @@ func (s *server) compareList(ctx context.Context, _ route.Caller, in *compareLis
 
 func (s *server) listLineOf(l portal.Line) listLine {
 	c, _ := s.Pack().Collection(l.Record.Collection)
-	words := s.taskWords(c, l.Record)
+	words := s.ws.TaskWords(c, l.Record)
 	out := listLine{
 		Row: l.Row, Code: l.Code, By: string(l.By), Doubt: string(l.Doubt), Collection: c.ID, ID: words.ID, Version: words.Version,
 		Who: words.Who, About: words.About, Number: words.Code,

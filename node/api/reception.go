@@ -7,8 +7,6 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/due"
-	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/procedures"
 	"github.com/vungxa/vungxa/node/reception"
@@ -268,23 +266,10 @@ func (s *server) people(ctx context.Context, _ route.Caller, in *wordsInput) (li
 	for _, p := range found {
 		out = append(out, personAnswer{
 			p.Name, p.Number, p.Phone, p.Address, p.Email, p.Born, p.Times, p.Last.CreatedMS,
-			recordName{p.Last.Collection, p.Last.ID.String(), s.about(p.Last)},
+			recordName{p.Last.Collection, p.Last.ID.String(), s.ws.About(p.Last)},
 		})
 	}
 	return out, err
-}
-
-// about returns a record's subject: its procedure, or else its first value in a list.
-func (s *server) about(v *engine.View) string {
-	c, _ := s.Pack().Collection(v.Collection)
-	if c.Clock != nil {
-		for _, f := range c.Fields {
-			if f.LabelOf == c.Clock.Procedure {
-				return fields.Text(f.Name).Get(v.Values)
-			}
-		}
-	}
-	return s.titleOf(c, v.Values)
 }
 
 type personInput struct {

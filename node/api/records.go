@@ -15,6 +15,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/saving"
+	"github.com/vungxa/vungxa/node/internal/office/workspace"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/registers"
 	"github.com/vungxa/vungxa/node/schema"
@@ -63,9 +64,9 @@ type recordAnswer struct {
 	Deleted *deletion       `json:"deleted,omitempty" doc:"It was deleted; restore takes that back. Values are what it said."`
 	Cells   map[string]cell `json:"cells,omitempty" doc:"Each field's values with their authors, by the field's name. Not in lists."`
 
-	Commune string `json:"commune,omitempty" doc:"At a province: the name of the commune whose record it is."`
-	Whose   string `json:"whose,omitempty" doc:"Where the title field is a code: the title of the record that this one came from, or its person's name."`
-	Task    *task  `json:"task,omitempty" doc:"The record as a line of a to-do list, in searches that ask for tasks."`
+	Commune string          `json:"commune,omitempty" doc:"At a province: the name of the commune whose record it is."`
+	Whose   string          `json:"whose,omitempty" doc:"Where the title field is a code: the title of the record that this one came from, or its person's name."`
+	Task    *workspace.Task `json:"task,omitempty" doc:"The record as a line of a to-do list, in searches that ask for tasks."`
 
 	Passage *passage `json:"passage,omitempty" doc:"In a search by text: where the record's files have it."`
 
@@ -77,8 +78,8 @@ type recordAnswer struct {
 	Locked   bool          `json:"locked,omitempty" doc:"It is encrypted, and can't be read or changed here."`
 	Progress *linkProgress `json:"progress,omitempty" doc:"How much of what came from it is done. In lists that ask for it."`
 
-	Due   *dueState           `json:"due,omitempty" doc:"How it stands to its due date; absent: nothing is due."`
-	Moves *list[possibleMove] `json:"moves,omitempty" doc:"Steps that are possible now. Not in lists."`
+	Due   *dueState                     `json:"due,omitempty" doc:"How it stands to its due date; absent: nothing is due."`
+	Moves *list[workspace.PossibleMove] `json:"moves,omitempty" doc:"Steps that are possible now. Not in lists."`
 
 	Steps    list[takenStep]      `json:"steps,omitempty" doc:"The steps that were taken, oldest first, without those taken back. Not in lists."`
 	Requests list[pendingRequest] `json:"requests,omitempty" doc:"What waits for a leader. Not in lists."`
@@ -87,7 +88,7 @@ type recordAnswer struct {
 	Files   *list[RecordFile]  `json:"files,omitempty" doc:"Its scans and other files, by name. Not in lists; absent where its register keeps none."`
 	Printed *list[PrintedSlip] `json:"printed,omitempty" doc:"Slips that were printed of it, newest first. Not in lists; absent where none is printed of its register."`
 
-	Submission *submission `json:"submission,omitempty" doc:"Its way to the authority. Not in lists; absent where there is nothing to tell."`
+	Submission *workspace.Submission `json:"submission,omitempty" doc:"Its way to the authority. Not in lists; absent where there is nothing to tell."`
 }
 
 type flag struct {
@@ -214,7 +215,7 @@ func (s *server) search(ctx context.Context, _ route.Caller, in *searchInput) (p
 			}
 		}
 		if in.Body.Tasks {
-			t, err := s.taskOf(ctx, v)
+			t, err := s.ws.TaskOf(ctx, v)
 			if err != nil {
 				return pageAnswer{}, err
 			}
@@ -392,15 +393,15 @@ func (s *server) wholeNew(ctx context.Context, c *schema.Collection, v *engine.V
 	if err := s.addWhose(ctx, c, v, &out); err != nil {
 		return recordAnswer{}, err
 	}
-	if out.Moves, err = s.movesOf(ctx, c, v); err != nil {
+	if out.Moves, err = s.ws.MovesOf(ctx, c, v); err != nil {
 		return recordAnswer{}, err
 	}
 	if v.Locked {
-		out.Moves = &list[possibleMove]{}
+		out.Moves = &list[workspace.PossibleMove]{}
 	}
 	s.addSteps(c, v, &out)
 	if s.Communes != nil {
-		out.OfficerNames = s.officerNames(ctx, c, v)
+		out.OfficerNames = s.ws.OfficerNames(ctx, c, v)
 	}
 	if out.Submission, err = s.submissionOf(ctx, v); err != nil {
 		return recordAnswer{}, err
@@ -430,7 +431,7 @@ func (s *server) wholeNew(ctx context.Context, c *schema.Collection, v *engine.V
 func (s *server) recordOf(c *schema.Collection, v *engine.View) recordAnswer {
 	r := recordAnswer{
 		ID: v.ID.String(), Collection: v.Collection, Version: v.Version,
-		Title: s.titleOf(c, v.Values), Secret: c.IsSecret(v.Values),
+		Title: s.ws.TitleOf(c, v.Values), Secret: c.IsSecret(v.Values),
 		CreatedUncertain: v.CreatedUncertain, UpdatedUncertain: v.UpdatedUncertain,
 		Conflicts: v.Conflicts, Damaged: v.Damaged, Edited: v.Edited, Tick: v.Tick.String(), Carried: s.loadsOf(v.Carried), CreatedMS: v.CreatedMS, UpdatedMS: v.UpdatedMS, UpdatedBy: v.UpdatedBy,
 	}
@@ -442,7 +443,7 @@ func (s *server) recordOf(c *schema.Collection, v *engine.View) recordAnswer {
 	}
 	r.Locked = v.Locked
 	if s.Communes != nil {
-		r.Commune = s.communeOf(v)
+		r.Commune = s.ws.CommuneOf(v)
 	}
 	if standing := s.desk().Standing(c, v.Values); standing != nil {
 		r.Due = &dueState{standing.Says.VI, standing.Says.EN, standing.Late}

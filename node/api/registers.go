@@ -1,12 +1,11 @@
 package api
 
 import (
-	"cmp"
 	"context"
 
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/office/workspace"
 	"github.com/vungxa/vungxa/node/registers"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -27,16 +26,6 @@ func (s *server) registers(ctx context.Context) *registers.Office {
 		o.Me, o.Relays = s.Auth.Officer(session), programOf(ctx) != nil
 	}
 	return o
-}
-
-// nameIn returns the name of the officer or department that a field holds.
-func (s *server) nameIn(c *schema.Collection, field string, values map[string]any) string {
-	code := fields.Text(field).Get(values)
-	if f, ok := c.Field(field); ok && f.List != "" {
-		item, _ := s.Pack().CodeLists[f.List].Item(code)
-		return cmp.Or(item.Label.VI, code)
-	}
-	return code
 }
 
 type fieldLink struct {
@@ -93,8 +82,8 @@ type linksAnswer struct {
 }
 
 type linkOrigin struct {
-	Label  label          `json:"label"`
-	Record optional[task] `json:"record" doc:"null: deleted, not here yet, or not for this officer."`
+	Label  label                    `json:"label"`
+	Record optional[workspace.Task] `json:"record" doc:"null: deleted, not here yet, or not for this officer."`
 }
 
 type linkGroup struct {
@@ -105,9 +94,9 @@ type linkGroup struct {
 }
 
 type linkChild struct {
-	Record   task          `json:"record"`
-	Ordinal  int64         `json:"ordinal" doc:"0: they aren't numbered."`
-	Progress *linkProgress `json:"progress,omitempty"`
+	Record   workspace.Task `json:"record"`
+	Ordinal  int64          `json:"ordinal" doc:"0: they aren't numbered."`
+	Progress *linkProgress  `json:"progress,omitempty"`
 }
 
 func (s *server) links(ctx context.Context, _ route.Caller, in *recordInput) (linksAnswer, error) {
@@ -123,7 +112,7 @@ func (s *server) links(ctx context.Context, _ route.Caller, in *recordInput) (li
 	for _, o := range origins {
 		origin := linkOrigin{Label: labelOf(o.Field.Label)}
 		if from, _ := s.Pack().Collection(o.Field.Link.To); o.View != nil {
-			origin.Record.Value = new(s.taskWords(from, o.View))
+			origin.Record.Value = new(s.ws.TaskWords(from, o.View))
 		}
 		out.Origins = append(out.Origins, origin)
 	}
@@ -153,7 +142,7 @@ func (s *server) linkGroupOf(ctx context.Context, office *registers.Office, link
 		if err != nil {
 			return g, err
 		}
-		g.Children = append(g.Children, linkChild{s.taskWords(link.Collection, child), registers.Ordinal(link, child), progress})
+		g.Children = append(g.Children, linkChild{s.ws.TaskWords(link.Collection, child), registers.Ordinal(link, child), progress})
 	}
 	return g, err
 }
@@ -172,10 +161,10 @@ type remindersAnswer struct {
 }
 
 type reminder struct {
-	Record task   `json:"record"`
-	Reason string `json:"reason" enum:"overdue,nobody,unaccepted,approval,soon,undated"`
-	Level  string `json:"level" enum:"holder,head,chairman" doc:"How far up it has gone."`
-	DueMS  *int64 `json:"due_ms"`
+	Record workspace.Task `json:"record"`
+	Reason string         `json:"reason" enum:"overdue,nobody,unaccepted,approval,soon,undated"`
+	Level  string         `json:"level" enum:"holder,head,chairman" doc:"How far up it has gone."`
+	DueMS  *int64         `json:"due_ms"`
 }
 
 var reminderLevels = [...]string{registers.Holder: "holder", registers.Head: "head", registers.Chairman: "chairman"}
@@ -186,7 +175,7 @@ func (s *server) reminders(ctx context.Context, _ route.Caller, in *remindersInp
 	for i, r := range all {
 		if out.Counts[string(r.Reason)]++; i < in.Limit {
 			c, _ := s.Pack().Collection(r.View.Collection)
-			out.Items = append(out.Items, reminder{s.taskWords(c, r.View), string(r.Reason), reminderLevels[r.Level], c.Moment(c.KPI.Due, r.View.Values)})
+			out.Items = append(out.Items, reminder{s.ws.TaskWords(c, r.View), string(r.Reason), reminderLevels[r.Level], c.Moment(c.KPI.Due, r.View.Values)})
 		}
 	}
 	return out, err

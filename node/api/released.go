@@ -11,6 +11,8 @@ import (
 	"github.com/vungxa/vungxa/node/internal/machine/backups"
 	"github.com/vungxa/vungxa/node/internal/machine/signin"
 	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
+	"github.com/vungxa/vungxa/node/internal/office/reporting"
+	"github.com/vungxa/vungxa/node/internal/office/workspace"
 	"github.com/vungxa/vungxa/node/internal/peers/firewallports"
 	"github.com/vungxa/vungxa/node/internal/server/authority"
 	"github.com/vungxa/vungxa/node/internal/server/cluster"
@@ -85,6 +87,9 @@ type (
 	Silence         = officestatus.Silence
 )
 
+// Engine is the access to records that the handlers need. *engine.Engine implements it.
+type Engine = workspace.Engine
+
 // The services that a [Config] holds. Each is described beside the routes that use it.
 type (
 	Communes = downlink.Communes
@@ -108,6 +113,11 @@ type (
 	OfficerFields = signin.OfficerFields
 	OfficerLimits = signin.OfficerLimits
 	CodeAnswer    = signin.CodeAnswer
+)
+
+// The requests and answers of the routes of an office's daily work.
+type (
+	ReportTemplate = reporting.ReportTemplate
 )
 
 // ErrNoProvince is returned when a node other than a province's server is asked to send to the centre.

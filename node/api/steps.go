@@ -41,7 +41,7 @@ func (s *server) takenStepOf(c *schema.Collection, step steplog.Step) takenStep 
 	return takenStep{
 		Move: step.Move, Label: labelOf(step.Label(c)),
 		AtMS: step.AtMS, Officer: step.Officer, To: step.To, Note: step.Note, Back: step.Back && !step.Settles,
-		Handover: step.Handover, From: s.nameIn(c, c.AssignedField, map[string]any{c.AssignedField: step.From}),
+		Handover: step.Handover, From: s.ws.NameIn(c, c.AssignedField, map[string]any{c.AssignedField: step.From}),
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/office/workspace"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/submit"
 )
@@ -25,30 +26,17 @@ func (s *server) registerSubmissions() {
 		})))
 }
 
-// submission is the status of a dossier's submission to the authority. Sendable means an officer may request it now.
-type submission struct {
-	State    string      `json:"state" enum:"unsent,prepared,held,handed,taken,confirmed,refused,unknown,undecided" doc:"held: it wasn't ready when its turn came; taken: accepted, without a number yet; unknown: the answer was lost, and the authority is being asked; undecided: that settles nothing, and a person decides."`
-	On       bool        `json:"on" doc:"The province takes submissions, as far as this machine has heard."`
-	Sendable bool        `json:"sendable" doc:"An officer can ask now for it to be submitted."`
-	Code     string      `json:"code" doc:"Ours, by which the authority is asked."`
-	Number   string      `json:"number,omitempty" doc:"The authority's."`
-	Reason   string      `json:"reason,omitempty" doc:"In the authority's words."`
-	Adapter  string      `json:"adapter,omitempty" doc:"The id of the adapter through which it went."`
-	AtMS     int64       `json:"at_ms,omitempty" doc:"Of the last handover."`
-	Lacks    list[label] `json:"lacks" doc:"Why it can't go as it is."`
-}
-
 func (s *server) submitting() submit.Office {
 	return submit.Office{Records: s.Engine, Save: s.Engine.Save, Adapters: s.Adapters}
 }
 
 // submissionOf returns the state of a dossier's submission, or nil if there is nothing to show.
-func (s *server) submissionOf(ctx context.Context, v *engine.View) (*submission, error) {
+func (s *server) submissionOf(ctx context.Context, v *engine.View) (*workspace.Submission, error) {
 	st, err := s.submitting().Standing(ctx, v)
 	if st == nil {
 		return nil, err
 	}
-	out := &submission{State: string(st.State), On: st.On, Sendable: st.Sendable() && s.mayStep(ctx), Code: st.Code, Number: st.Number, Reason: st.Reason, Adapter: st.Adapter, AtMS: st.AtMS}
+	out := &workspace.Submission{State: string(st.State), On: st.On, Sendable: st.Sendable() && s.mayStep(ctx), Code: st.Code, Number: st.Number, Reason: st.Reason, Adapter: st.Adapter, AtMS: st.AtMS}
 	for _, why := range st.Lacks {
 		out.Lacks = append(out.Lacks, labelOf(why))
 	}

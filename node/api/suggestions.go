@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/infer/late"
 	"github.com/vungxa/vungxa/node/infer/scan"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/office/workspace"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/suggest"
 )
@@ -39,7 +40,7 @@ type sortingInput struct {
 type sortingAnswer struct {
 	Fields    list[suggestedField] `json:"fields" doc:"Topic, department, and whether it is urgent."`
 	Elsewhere optional[sureness]   `json:"elsewhere" doc:"Instead of a department: the commune may not be competent."`
-	Earlier   list[task]           `json:"earlier" doc:"The newest petitions about the same matter."`
+	Earlier   list[workspace.Task] `json:"earlier" doc:"The newest petitions about the same matter."`
 	People    int                  `json:"people" doc:"Who have reported it; each anonymous petition counts."`
 }
 
@@ -76,7 +77,7 @@ func (s *server) suggestSorting(ctx context.Context, _ route.Caller, in *sorting
 	}
 	out.Fields = append(out.Fields, suggestedField{suggest.Urgent, got.Urgent.Value, *surenessOf(&got.Urgent)})
 	for _, v := range got.Earlier[:min(5, len(got.Earlier))] {
-		out.Earlier = append(out.Earlier, s.taskWords(c, v))
+		out.Earlier = append(out.Earlier, s.ws.TaskWords(c, v))
 	}
 	return out, nil
 }

@@ -1,4 +1,5 @@
-package api
+// Package reporting serves the routes by which reports are requested, filled in and sent. Package reports has the rules.
+package reporting
 
 import (
 	"context"
@@ -9,58 +10,65 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/access"
+	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/office/workspace"
 	"github.com/vungxa/vungxa/node/reports"
 	"github.com/vungxa/vungxa/node/reports/form"
 	"github.com/vungxa/vungxa/node/reports/sources"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// reporting serves the routes of reports.
-type reporting struct {
-	*server
+// Handlers has what the routes of reports need.
+type Handlers struct {
+	*workspace.Workspace
+	// Undecided, unless nil, returns the records that wait for a person's decision, by collection.
+	Undecided func(context.Context) (map[string][]crdt.RecordID, error)
+
 	desk func() *reports.Desk
 }
 
-func (s *server) registerReports() {
-	add := s.group(route.TagReports, route.Everywhere)
-	r := reporting{s, sync.OnceValue(s.reportDesk)}
-	add(route.New(route.Get("/reports", schema.Read, "reports", "All reports, the most urgent first.").
-		With(route.Policy{Impersonal: true}), r.list))
-	add(route.New(route.Post("/reports", schema.Write, "request-report",
-		"Send an Excel template and a deadline to communes.").
-		With(route.Policy{Idempotency: route.CachedKey}).WithFile(form.MaxBytes), r.request))
-	add(route.New(route.Post("/reports/preview", schema.Write, "preview-report",
-		"How a template is understood. Nothing is saved.").WithFile(form.MaxBytes), r.preview))
-	add(route.New(route.Post("/reports/disaster", schema.Write, "begin-disaster",
-		"Begin a disaster report on the built-in form; a province asks communes for it.").
-		With(route.Policy{Idempotency: route.CachedKey}), r.disaster))
-	add(route.New(route.Get("/reports/{id}", schema.Read, "report",
-		"An office's draft or answer; at a province, the total and who is missing."), r.open))
-	add(route.New(route.Patch("/reports/{id}", schema.Write, "fill-report",
-		"Change the draft, which stays on this machine. An empty change reopens a sent report.").
-		WithFile(form.MaxBytes), r.fill))
-	add(route.Raw(route.Get("/reports/{id}/workbook", schema.Read, "report-workbook",
-		"The same as an Excel file.").
-		With(route.Policy{Access: access.Export}), r.workbook))
-	add(route.Raw(route.Get("/reports/{id}/rows", schema.Read, "report-rows",
-		"The records that a cell counts."), r.rows))
-	add(route.New(route.Post("/reports/{id}/send", schema.Write, "send-report",
-		"Send the draft by whatever carrier comes next."), r.send))
-	add(route.New(route.Post("/reports/{id}/remind", schema.Write, "remind-report",
-		"Ask the communes that are missing."), r.remind))
-	add(route.New(route.Put("/reports/{id}/closed", schema.Write, "close-report",
-		"Stop asking for a report, or ask again."), r.close))
+// Routes returns the routes of reports.
+func (h Handlers) Routes() []route.Route {
+	h.desk = sync.OnceValue(h.reportDesk)
+	return route.Group(route.TagReports, route.Everywhere,
+		route.New(route.Get("/reports", schema.Read, "reports", "All reports, the most urgent first.").
+			With(route.Policy{Impersonal: true}), h.list),
+		route.New(route.Post("/reports", schema.Write, "request-report",
+			"Send an Excel template and a deadline to communes.").
+			With(route.Policy{Idempotency: route.CachedKey}).WithFile(form.MaxBytes), h.request),
+		route.New(route.Post("/reports/preview", schema.Write, "preview-report",
+			"How a template is understood. Nothing is saved.").WithFile(form.MaxBytes), h.preview),
+		route.New(route.Post("/reports/disaster", schema.Write, "begin-disaster",
+			"Begin a disaster report on the built-in form; a province asks communes for it.").
+			With(route.Policy{Idempotency: route.CachedKey}), h.disaster),
+		route.New(route.Get("/reports/{id}", schema.Read, "report",
+			"An office's draft or answer; at a province, the total and who is missing."), h.open),
+		route.New(route.Patch("/reports/{id}", schema.Write, "fill-report",
+			"Change the draft, which stays on this machine. An empty change reopens a sent report.").
+			WithFile(form.MaxBytes), h.fill),
+		route.Raw(route.Get("/reports/{id}/workbook", schema.Read, "report-workbook",
+			"The same as an Excel file.").
+			With(route.Policy{Access: access.Export}), h.workbook),
+		route.Raw(route.Get("/reports/{id}/rows", schema.Read, "report-rows",
+			"The records that a cell counts."), h.rows),
+		route.New(route.Post("/reports/{id}/send", schema.Write, "send-report",
+			"Send the draft by whatever carrier comes next."), h.send),
+		route.New(route.Post("/reports/{id}/remind", schema.Write, "remind-report",
+			"Ask the communes that are missing."), h.remind),
+		route.New(route.Put("/reports/{id}/closed", schema.Write, "close-report",
+			"Stop asking for a report, or ask again."), h.close),
+	)
 }
 
-func (s *server) reportDesk() *reports.Desk {
-	d := &reports.Desk{Engine: s.Engine, Pack: s.Pack, Now: s.Now, Undecided: s.Undecided}
-	if s.Communes != nil {
-		d.SaveIn, d.Unconfirmed = s.Communes.SaveIn, downlink.Unconfirmed(s.Communes)
-		d.Scoped, _ = s.sight.Engine.(reports.ScopedRecords)
-	} else if c := s.basicInfo().Commune; c != nil {
-		d.Office = c.Name
+func (h Handlers) reportDesk() *reports.Desk {
+	d := &reports.Desk{Engine: h.Engine, Pack: h.Pack, Now: h.Now, Undecided: h.Undecided}
+	if h.Communes != nil {
+		d.SaveIn, d.Unconfirmed = h.Communes.SaveIn, downlink.Unconfirmed(h.Communes)
+		d.Scoped, _ = h.Unguarded.(reports.ScopedRecords)
+	} else {
+		d.Office = h.Desk().Commune
 	}
 	return d
 }
@@ -71,8 +79,8 @@ type (
 	}
 )
 
-func (r reporting) list(context.Context, route.Caller, *struct{}) (list[reports.Report], error) {
-	return r.desk().List()
+func (h Handlers) list(context.Context, route.Caller, *struct{}) (jsontype.List[reports.Report], error) {
+	return h.desk().List()
 }
 
 func cellValues(cells map[string]string) (form.Values, error) {
@@ -87,8 +95,8 @@ func cellValues(cells map[string]string) (form.Values, error) {
 	return v, nil
 }
 
-func (r reporting) scopes(codes []string) (all []crdt.Scope, err error) {
-	communes, err := downlink.Chosen(r.Communes, codes)
+func (h Handlers) scopes(codes []string) (all []crdt.Scope, err error) {
+	communes, err := downlink.Chosen(h.Communes, codes)
 	for _, c := range communes {
 		all = append(all, downlink.ScopeOf(c.Code))
 	}
@@ -111,7 +119,7 @@ type reportTrial struct {
 	To      string `json:"to,omitempty" maxLength:"10"`
 }
 
-func (r reporting) preview(
+func (h Handlers) preview(
 	ctx context.Context, _ route.Caller, in *struct{ Body ReportTemplate },
 ) (*reports.ReportPage, error) {
 	marks, err := cellValues(in.Body.Marks)
@@ -121,11 +129,11 @@ func (r reporting) preview(
 	o := reports.Order{Template: in.Body.Workbook, Marks: marks, Ties: in.Body.Ties}
 	if trial := in.Body.Trial; trial != nil {
 		o.From, o.To = trial.From, trial.To
-		if o.Communes, err = r.scopes([]string{trial.Commune}); err != nil {
+		if o.Communes, err = h.scopes([]string{trial.Commune}); err != nil {
 			return nil, err
 		}
 	}
-	return r.desk().Try(ctx, o)
+	return h.desk().Try(ctx, o)
 }
 
 type reportOrder struct {
@@ -138,19 +146,19 @@ type reportOrder struct {
 	Communes []string  `json:"communes,omitempty" maxItems:"500" doc:"None: all."`
 }
 
-func (r reporting) request(
+func (h Handlers) request(
 	ctx context.Context, caller route.Caller, in *struct{ Body reportOrder },
 ) (_ reportBegun, err error) {
 	b := in.Body
 	o := reports.Order{Template: b.Workbook, Title: b.Title, From: b.From, To: b.To, Due: b.Due, Disaster: b.Disaster}
 	o.Ties = b.Ties
-	if o.Communes, err = r.scopes(b.Communes); err != nil {
+	if o.Communes, err = h.scopes(b.Communes); err != nil {
 		return reportBegun{}, err
 	}
 	if o.Marks, err = cellValues(b.Marks); err != nil {
 		return reportBegun{}, err
 	}
-	id, err := r.desk().Request(context.WithoutCancel(ctx), caller.Officer.Name, o)
+	id, err := h.desk().Request(context.WithoutCancel(ctx), caller.Officer.Name, o)
 	return reportBegun{id}, err
 }
 
@@ -161,14 +169,14 @@ type disasterInput struct {
 	}
 }
 
-func (r reporting) disaster(ctx context.Context, caller route.Caller, in *disasterInput) (_ reportBegun, err error) {
+func (h Handlers) disaster(ctx context.Context, caller route.Caller, in *disasterInput) (_ reportBegun, err error) {
 	var communes []crdt.Scope
-	if r.Communes != nil {
-		if communes, err = r.scopes(in.Body.Communes); err != nil {
+	if h.Communes != nil {
+		if communes, err = h.scopes(in.Body.Communes); err != nil {
 			return reportBegun{}, err
 		}
 	}
-	id, err := r.desk().BeginDisaster(ctx, caller.Officer.Name, in.Body.Began, communes)
+	id, err := h.desk().BeginDisaster(ctx, caller.Officer.Name, in.Body.Began, communes)
 	return reportBegun{id}, err
 }
 
@@ -183,34 +191,34 @@ var errListsOthers = node.Errorf(node.Forbidden,
 	"this report lists dossiers outside your fields too; ask an officer who sees all of them to send it")
 
 // admit keeps a report from an officer who is limited to some fields of work, if it lists the records of all.
-func (r reporting) admit(ctx context.Context, id string) error {
-	if limitsOf(ctx).fields == nil {
+func (h Handlers) admit(ctx context.Context, id string) error {
+	if h.FieldLimit(ctx) == nil {
 		return nil
 	}
-	listed, err := r.desk().Listed(ctx, id)
-	if slices.ContainsFunc(listed, func(c *schema.Collection) bool { return isLimited(ctx, c) }) {
+	listed, err := h.desk().Listed(ctx, id)
+	if slices.ContainsFunc(listed, func(c *schema.Collection) bool { return h.IsLimited(ctx, c) }) {
 		return errListsOthers
 	}
 	return err
 }
 
-func (r reporting) open(ctx context.Context, _ route.Caller, in *reportInput) (*reports.ReportPage, error) {
-	return r.report(ctx, in)
+func (h Handlers) open(ctx context.Context, _ route.Caller, in *reportInput) (*reports.ReportPage, error) {
+	return h.report(ctx, in)
 }
 
-func (r reporting) report(ctx context.Context, in *reportInput) (*reports.ReportPage, error) {
-	if err := r.admit(ctx, in.ID); err != nil {
+func (h Handlers) report(ctx context.Context, in *reportInput) (*reports.ReportPage, error) {
+	if err := h.admit(ctx, in.ID); err != nil {
 		return nil, err
 	}
-	return r.desk().Open(ctx, in.ID, in.Commune, in.Sending)
+	return h.desk().Open(ctx, in.ID, in.Commune, in.Sending)
 }
 
 // after returns the updated report as the response to a change, or err if the change failed.
-func (r reporting) after(ctx context.Context, id string, err error) (*reports.ReportPage, error) {
+func (h Handlers) after(ctx context.Context, id string, err error) (*reports.ReportPage, error) {
 	if err != nil {
 		return nil, err
 	}
-	return r.report(ctx, &reportInput{ID: id})
+	return h.report(ctx, &reportInput{ID: id})
 }
 
 type reportWorkbookOutput struct {
@@ -219,8 +227,8 @@ type reportWorkbookOutput struct {
 	Body        []byte `contentType:"application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"`
 }
 
-func (r reporting) workbook(ctx context.Context, _ route.Caller, in *reportInput) (*reportWorkbookOutput, error) {
-	page, err := r.report(ctx, in)
+func (h Handlers) workbook(ctx context.Context, _ route.Caller, in *reportInput) (*reportWorkbookOutput, error) {
+	page, err := h.report(ctx, in)
 	if err != nil {
 		return nil, err
 	}
@@ -237,12 +245,12 @@ type fillReportInput struct {
 	}
 }
 
-func (r reporting) fill(ctx context.Context, _ route.Caller, in *fillReportInput) (*reports.ReportPage, error) {
-	if err := r.admit(ctx, in.ID); err != nil {
+func (h Handlers) fill(ctx context.Context, _ route.Caller, in *fillReportInput) (*reports.ReportPage, error) {
+	if err := h.admit(ctx, in.ID); err != nil {
 		return nil, err
 	}
 	if in.Body.Workbook != nil {
-		return r.after(ctx, in.ID, r.desk().TakeWorkbook(ctx, in.ID, in.Body.Workbook))
+		return h.after(ctx, in.ID, h.desk().TakeWorkbook(ctx, in.ID, in.Body.Workbook))
 	}
 	typed, err := cellValues(in.Body.Cells)
 	var reset form.Ref
@@ -252,7 +260,7 @@ func (r reporting) fill(ctx context.Context, _ route.Caller, in *fillReportInput
 	if err != nil {
 		return nil, err
 	}
-	return r.after(ctx, in.ID, r.desk().Type(ctx, in.ID, typed, reset))
+	return h.after(ctx, in.ID, h.desk().Type(ctx, in.ID, typed, reset))
 }
 
 type sendReportInput struct {
@@ -263,21 +271,21 @@ type sendReportInput struct {
 	}
 }
 
-func (r reporting) send(ctx context.Context, caller route.Caller, in *sendReportInput) (*reports.ReportPage, error) {
-	if err := r.admit(ctx, in.ID); err != nil {
+func (h Handlers) send(ctx context.Context, caller route.Caller, in *sendReportInput) (*reports.ReportPage, error) {
+	if err := h.admit(ctx, in.ID); err != nil {
 		return nil, err
 	}
-	return r.after(ctx, in.ID, r.desk().Send(ctx, caller.Officer.Name, in.ID, in.Body.Version, in.Body.Final))
+	return h.after(ctx, in.ID, h.desk().Send(ctx, caller.Officer.Name, in.ID, in.Body.Version, in.Body.Final))
 }
 
 type remindReportInput struct {
 	ID string `path:"id" maxLength:"64"`
 }
 
-func (r reporting) remind(
+func (h Handlers) remind(
 	ctx context.Context, caller route.Caller, in *remindReportInput,
 ) (*reports.ReportPage, error) {
-	return r.after(ctx, in.ID, r.desk().Remind(ctx, caller.Officer.Name, in.ID))
+	return h.after(ctx, in.ID, h.desk().Remind(ctx, caller.Officer.Name, in.ID))
 }
 
 type closeReportInput struct {
@@ -287,8 +295,8 @@ type closeReportInput struct {
 	}
 }
 
-func (r reporting) close(ctx context.Context, caller route.Caller, in *closeReportInput) (*reports.ReportPage, error) {
-	return r.after(ctx, in.ID, r.desk().Close(ctx, caller.Officer.Name, in.ID, in.Body.Closed))
+func (h Handlers) close(ctx context.Context, caller route.Caller, in *closeReportInput) (*reports.ReportPage, error) {
+	return h.after(ctx, in.ID, h.desk().Close(ctx, caller.Officer.Name, in.ID, in.Body.Closed))
 }
 
 type reportRowsInput struct {
@@ -298,31 +306,31 @@ type reportRowsInput struct {
 }
 
 type reportRows struct {
-	Rows   list[reportRecord] `json:"rows"`
-	Hidden int                `json:"hidden" doc:"Records of this page that the officer may not see."`
-	Left   int                `json:"left" doc:"Records after this page."`
-	Next   int                `json:"next" doc:"Where the next page begins."`
+	Rows   jsontype.List[reportRecord] `json:"rows"`
+	Hidden int                         `json:"hidden" doc:"Records of this page that the officer may not see."`
+	Left   int                         `json:"left" doc:"Records after this page."`
+	Next   int                         `json:"next" doc:"Where the next page begins."`
 }
 
 type reportRecord struct {
-	Task       task   `json:"task"`
-	ReceivedMS *int64 `json:"received_ms"`
-	ResolvedMS *int64 `json:"resolved_ms"`
+	Task       workspace.Task `json:"task"`
+	ReceivedMS *int64         `json:"received_ms"`
+	ResolvedMS *int64         `json:"resolved_ms"`
 }
 
 const reportRowsPage = 30
 
-func (r reporting) rows(ctx context.Context, _ route.Caller, in *reportRowsInput) (*struct{ Body reportRows }, error) {
+func (h Handlers) rows(ctx context.Context, _ route.Caller, in *reportRowsInput) (*struct{ Body reportRows }, error) {
 	cell, err := form.ParseRef(in.Cell)
 	if err != nil {
 		return nil, err
 	}
-	all, err := r.desk().Rows(ctx, in.ID, cell)
+	all, err := h.desk().Rows(ctx, in.ID, cell)
 	from := min(in.From, len(all))
 	next := min(from+reportRowsPage, len(all))
 	out := reportRows{Left: len(all) - next, Next: next}
 	for _, row := range all[from:next] {
-		v, err := r.Engine.Get(ctx, row.Collection, row.ID)
+		v, err := h.Engine.Get(ctx, row.Collection, row.ID)
 		if node.CodeOf(err) == node.NotFound {
 			out.Hidden++
 			continue
@@ -330,9 +338,9 @@ func (r reporting) rows(ctx context.Context, _ route.Caller, in *reportRowsInput
 		if err != nil {
 			return nil, err
 		}
-		c, _ := r.Pack().Collection(row.Collection)
+		c, _ := h.Pack().Collection(row.Collection)
 		received, resolved, _ := c.Fact(v.Values)
-		t, err := r.taskOf(ctx, v)
+		t, err := h.TaskOf(ctx, v)
 		if err != nil {
 			return nil, err
 		}

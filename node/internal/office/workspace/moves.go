@@ -1,0 +1,46 @@
+package workspace
+
+import (
+	"context"
+
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/jsontype"
+	"github.com/vungxa/vungxa/node/internal/feature/payload"
+	"github.com/vungxa/vungxa/node/reception"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// PossibleMove is a workflow step that is available for a record in its current state.
+type PossibleMove struct {
+	ID     string                `json:"id" doc:"The step's id, for the path of /moves/{move}."`
+	Label  payload.Label         `json:"label" doc:"Its name for people."`
+	Asks   jsontype.List[string] `json:"asks" doc:"The fields that the step needs values for."`
+	Offers jsontype.List[string] `json:"offers" doc:"The fields that it may be given values for."`
+	Values map[string]any        `json:"values" doc:"What it writes into the fields that it offers, unless something else is said; null: nothing."`
+	Slip   string                `json:"slip" doc:"The form to print with it; empty: none."`
+	Next   bool                  `json:"next,omitempty" doc:"It is the record's next step. No step has this while the next is somebody else's."`
+}
+
+// MovesOf returns the workflow steps that are available for a record, or none if it can't be changed here.
+func (w *Workspace) MovesOf(ctx context.Context, c *schema.Collection, v *engine.View) (*jsontype.List[PossibleMove], error) {
+	out := &jsontype.List[PossibleMove]{}
+	if v.Edited || w.ReadOnly() {
+		return out, nil
+	}
+	steps, next, err := w.Registers(ctx).Steps(v)
+	for _, step := range steps {
+		move := moveTo(c, step)
+		move.Next = next != nil && next.ID == step.ID
+		*out = append(*out, move)
+	}
+	return out, err
+}
+
+func moveTo(c *schema.Collection, step reception.Step) PossibleMove {
+	m := PossibleMove{ID: step.ID, Label: payload.Label(step.Label), Asks: step.Asks, Offers: step.May, Values: map[string]any{}, Slip: step.Slip}
+	for name, value := range step.Values {
+		f, _ := c.Field(name)
+		m.Values[name] = f.Present(value)
+	}
+	return m
+}

@@ -1,0 +1,94 @@
+package workspace
+
+import (
+	"cmp"
+	"context"
+	"strings"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/officers"
+	"github.com/vungxa/vungxa/node/overview"
+	"github.com/vungxa/vungxa/node/registers"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// TitleOf returns a record's title, or its code if it has none. A title from a code list is given in words.
+func (w *Workspace) TitleOf(c *schema.Collection, values map[string]any) string {
+	title := fields.Text(c.TitleField).Get(values)
+	if f, ok := c.Field(c.TitleField); ok && w.Pack().CodeLists[f.List] != nil {
+		item, _ := w.Pack().CodeLists[f.List].Item(title)
+		title = cmp.Or(item.Label.VI, title)
+	}
+	return cmp.Or(title, fields.Text(c.CodeField).Get(values))
+}
+
+// About returns a record's subject: its procedure, or else its first value in a list.
+func (w *Workspace) About(v *engine.View) string {
+	c, _ := w.Pack().Collection(v.Collection)
+	if c.Clock != nil {
+		for _, f := range c.Fields {
+			if f.LabelOf == c.Clock.Procedure {
+				return fields.Text(f.Name).Get(v.Values)
+			}
+		}
+	}
+	return w.TitleOf(c, v.Values)
+}
+
+// NameIn returns the name of the officer or department that a field holds.
+func (w *Workspace) NameIn(c *schema.Collection, field string, values map[string]any) string {
+	code := fields.Text(field).Get(values)
+	if f, ok := c.Field(field); ok && f.List != "" {
+		item, _ := w.Pack().CodeLists[f.List].Item(code)
+		return cmp.Or(item.Label.VI, code)
+	}
+	return code
+}
+
+// CommuneOf returns the name of the office whose record it is. It is empty for a province's own record.
+func (w *Workspace) CommuneOf(v *engine.View) string {
+	code, ok := strings.CutPrefix(string(v.Scope), "c/")
+	if !ok {
+		return ""
+	}
+	return overview.OfficeName(w.Pack(), code)
+}
+
+// CommuneOfficer returns the name of a commune's officer, or her sign-in name if that can't be found. A province's code
+// list of officers is empty, because two communes can use the same sign-in name.
+func (w *Workspace) CommuneOfficer(ctx context.Context, commune crdt.Scope, signInName string) string {
+	c, known := w.Pack().Collection(officers.Collection)
+	if !known || signInName == "" {
+		return signInName
+	}
+	// The guarded engine would log this as the viewer's reading of the list of officers.
+	page, err := w.Unguarded.Search(ctx, engine.Query{Collection: c.ID, Scope: commune, Limit: engine.MaxPage})
+	if err != nil {
+		w.Log.Warn("a commune's officers can't be read", "error", err)
+	}
+	for _, officer := range page.Items {
+		if item := registers.ItemOf(c, officer.Values); item.Code == signInName {
+			return item.Label.VI
+		}
+	}
+	return signInName
+}
+
+// OfficerNames returns the names of the commune's officers whom a record's fields name, by their sign-in names.
+func (w *Workspace) OfficerNames(ctx context.Context, c *schema.Collection, v *engine.View) map[string]string {
+	names, lists := map[string]string{}, w.Pack().CodeLists
+	for _, f := range c.Fields {
+		if list := lists[f.List]; list == nil || list.Records != officers.Collection || f.KeptBy != "" {
+			continue
+		}
+		one, several := fields.Text(f.Name).Get(v.Values), fields.List(f.Name).Get(v.Values)
+		for _, id := range append([]string{one}, several...) {
+			if id != "" && names[id] == "" {
+				names[id] = w.CommuneOfficer(ctx, v.Scope, id)
+			}
+		}
+	}
+	return names
+}

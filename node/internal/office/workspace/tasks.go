@@ -1,0 +1,116 @@
+package workspace
+
+import (
+	"context"
+	"strings"
+
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/jsontype"
+	"github.com/vungxa/vungxa/node/internal/feature/payload"
+	"github.com/vungxa/vungxa/node/registers"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// Task is a record in the list of what has to be done.
+type Task struct {
+	Collection string                           `json:"collection" doc:"The id of its register."`
+	ID         string                           `json:"id" doc:"The record's id."`
+	Version    string                           `json:"version" doc:"The record's version, to send back with a step."`
+	Who        string                           `json:"who" doc:"Whom it is about; empty: unknown."`
+	Code       string                           `json:"code" doc:"The record's number, if it has one."`
+	About      string                           `json:"about" doc:"What was asked for, or how it begins."`
+	Status     jsontype.Optional[payload.Label] `json:"status" doc:"The record's status, or null."`
+	Missing    jsontype.List[string]            `json:"missing" doc:"Papers that the citizen still has to bring."`
+	Holder     string                           `json:"holder,omitempty" doc:"The name of who holds it."`
+	HolderLeft string                           `json:"holder_left,omitempty" doc:"Instead of holder: the name of an officer who has left it open."`
+	Department string                           `json:"department,omitempty" doc:"The department that holds it."`
+	Secret     bool                             `json:"secret,omitempty" doc:"Only a few may see it."`
+	Urgent     bool                             `json:"urgent,omitempty" doc:"An officer has marked it as urgent."`
+	Phone      string                           `json:"phone" doc:"The telephone number of the person whom it is about, if it is known."`
+	DueMS      *int64                           `json:"due_ms,omitempty" doc:"Its deadline, in Unix milliseconds."`
+	Due        jsontype.Optional[Mark]          `json:"due" doc:"null: nothing is due."`
+	Next       jsontype.Optional[PossibleMove]  `json:"next" doc:"The step that is most likely next; null: there is none, or the officer may take none. With an empty id, the fields that it asks for are saved as any."`
+	Submission *Submission                      `json:"submission,omitempty" doc:"Its way to the authority; only in the heap official."`
+}
+
+// Mark says how a task stands to its deadline.
+type Mark struct {
+	VI     string `json:"vi" doc:"In Vietnamese."`
+	EN     string `json:"en" doc:"In English."`
+	Late   bool   `json:"late" doc:"The deadline has been missed."`
+	Urgent bool   `json:"urgent" doc:"It is due today."`
+	Done   bool   `json:"done" doc:"The work is finished."`
+}
+
+// Submission is the status of a dossier's submission to the authority. Sendable means an officer may request it now.
+type Submission struct {
+	State    string                       `json:"state" enum:"unsent,prepared,held,handed,taken,confirmed,refused,unknown,undecided" doc:"held: it wasn't ready when its turn came; taken: accepted, without a number yet; unknown: the answer was lost, and the authority is being asked; undecided: that settles nothing, and a person decides."`
+	On       bool                         `json:"on" doc:"The province takes submissions, as far as this machine has heard."`
+	Sendable bool                         `json:"sendable" doc:"An officer can ask now for it to be submitted."`
+	Code     string                       `json:"code" doc:"Ours, by which the authority is asked."`
+	Number   string                       `json:"number,omitempty" doc:"The authority's."`
+	Reason   string                       `json:"reason,omitempty" doc:"In the authority's words."`
+	Adapter  string                       `json:"adapter,omitempty" doc:"The id of the adapter through which it went."`
+	AtMS     int64                        `json:"at_ms,omitempty" doc:"Of the last handover."`
+	Lacks    jsontype.List[payload.Label] `json:"lacks" doc:"Why it can't go as it is."`
+}
+
+// TaskOf returns a record as a task, with its next step if the officer may take one.
+func (w *Workspace) TaskOf(ctx context.Context, v *engine.View) (Task, error) {
+	c, _ := w.Pack().Collection(v.Collection)
+	t := w.TaskWords(c, v)
+	if v.Damaged || !w.MayStep(ctx) {
+		return t, nil
+	}
+	_, next, err := w.Registers(ctx).Steps(v)
+	if next != nil {
+		move := moveTo(c, *next)
+		t.Next.Value = &move
+	}
+	return t, err
+}
+
+// TaskWords returns a record as a task, without its next step.
+func (w *Workspace) TaskWords(c *schema.Collection, v *engine.View) Task {
+	said := func(field string) string { return fields.Text(field).Get(v.Values) }
+	t := Task{
+		Collection: c.ID, ID: v.ID.String(), Version: v.Version, Code: c.ShownCode(v.Values),
+		About: Beginning(w.About(v)),
+	}
+	t.Holder, t.Department, t.Secret = w.NameIn(c, c.AssignedField, v.Values), w.NameIn(c, c.Working().Department, v.Values), c.IsSecret(v.Values)
+	if registers.HolderLeft(w.Pack(), c, v.Values) {
+		t.Holder, t.HolderLeft = "", t.Holder
+	}
+	_, _, t.DueMS = c.Fact(v.Values)
+	t.Urgent = c.IsUrgent(v.Values)
+	if c.Person != nil {
+		t.Who, t.Phone = said(c.Person.Name), said(c.Person.Phone)
+	}
+	if f, ok := c.Field(c.StatusField); ok {
+		if item, ok := w.Pack().CodeLists[f.List].Item(said(f.Name)); ok {
+			words := payload.Label(item.Label)
+			t.Status.Value = &words
+		}
+	}
+	if pending := c.Pending(v.Values); len(pending) > 0 {
+		t.Status.Value = new(payload.Label(pending[0].Label))
+	}
+	if c.Waiting(v.Values) {
+		t.Missing = fields.List(c.Slips["missing"]).Get(v.Values)
+	}
+	if m := w.Desk().Mark(c, v.Values); m != nil {
+		t.Due.Value = &Mark{m.Says.VI, m.Says.EN, m.Late, m.Urgent, m.Done}
+	}
+	return t
+}
+
+// Beginning shortens a text to one line that fits into a row.
+func Beginning(text string) string {
+	const most = 160
+	runes := []rune(strings.Join(strings.Fields(text), " "))
+	if len(runes) <= most {
+		return string(runes)
+	}
+	return string(runes[:most-1]) + "…"
+}

@@ -1,0 +1,54 @@
+// Package workspace has what the handlers of an office's daily work share: the records as the caller may see them, and
+// the view models that several features answer with.
+//
+// Package api decides what a caller may see and do. It fills one [Workspace] with those decisions and hands it to each
+// feature, so that no feature repeats a guard.
+package workspace
+
+import (
+	"context"
+	"log/slog"
+	"time"
+
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
+	"github.com/vungxa/vungxa/node/reception"
+	"github.com/vungxa/vungxa/node/registers"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// Workspace gives handlers the node's records. Its functions find the caller in the handler's context.
+type Workspace struct {
+	// Engine leaves out the records that the caller may not see, and notes those that it returns in the access log.
+	// That holds for Get, Search, Work, History, Deleted, DeletedRecord and Save. With other methods, ask Viewer.
+	Engine Engine
+	// Unguarded hides nothing and logs nothing. Don't show a caller the records that it returns.
+	Unguarded Engine
+	Pack      func() *schema.Pack
+	Now       func() time.Time
+	Log       *slog.Logger
+	// Communes is nil except on a server.
+	Communes downlink.Communes
+	// ReadOnly reports whether this node refuses officers' saves.
+	ReadOnly func() bool
+
+	// Viewer returns the filter for the records that the caller may see.
+	Viewer func(context.Context) *schema.Viewer
+	// Rights returns the rights of the caller's roles or token.
+	Rights func(context.Context) []schema.Right
+	// Permits reports whether a caller with these rights may use one of them on a collection.
+	Permits func([]schema.Right, schema.Right, *schema.Collection) bool
+	// IsProgram reports whether the request came with an API token.
+	IsProgram func(context.Context) bool
+	// FieldLimit returns the fields of work to which the caller is limited, or nil if she sees all of them.
+	FieldLimit func(context.Context) *schema.Limit
+	// IsLimited reports whether that limit applies to a collection.
+	IsLimited func(context.Context, *schema.Collection) bool
+	// SeesOnlyFigures is [route.Caller.SeesOnlyFigures].
+	SeesOnlyFigures func(context.Context) bool
+	// MayStep reports whether the caller may take workflow steps on this node.
+	MayStep func(context.Context) bool
+
+	// Desk and Registers return the services of reception and of the registers, which read through Engine.
+	Desk      func() *reception.Desk
+	Registers func(context.Context) *registers.Office
+}
