@@ -104,6 +104,6 @@ func packagePrefix(t reflect.Type) string {
 	}
 	return map[string]string{
 		"overview": "Overview", "directives": "Directives", "submit": "Submit", "centre": "Centre",
-		"definitions": "Register", "proposal": "Proposal",
+		"definitions": "Register", "proposal": "Proposal", "relay": "Relay",
 	}[path.Base(t.PkgPath())]
 }

@@ -57,6 +57,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/server/emergencies"
 	"github.com/vungxa/vungxa/node/internal/server/handback"
 	"github.com/vungxa/vungxa/node/internal/server/monitoring"
+	"github.com/vungxa/vungxa/node/internal/server/relay"
 	"github.com/vungxa/vungxa/node/internal/server/scanstore"
 	"github.com/vungxa/vungxa/node/internal/server/uplink"
 	"github.com/vungxa/vungxa/node/internal/server/websettings"
@@ -160,6 +161,7 @@ func (d *Daemon) provinceParts() []part.Part {
 		d.templatesPart(),
 		d.dispatchPart(),
 		d.uplinkPart(),
+		d.relayPart(),
 	})
 }
 
@@ -168,6 +170,7 @@ func (d *Daemon) centreParts() []part.Part {
 	return slices.Concat(d.serverParts(), d.authorityParts(), d.commonParts(), []part.Part{
 		d.provinceJoiner().Part(),
 		d.templatesPart(),
+		(&relay.Centre{Records: d.engine, Joined: d.desk.JoinedCommunes}).Part(),
 		uplink.Unavailable(),
 	})
 }
@@ -235,6 +238,8 @@ func describedRoutes() []route.Route {
 		drafts.Routes(nil),
 		emergencies.Routes(nil),
 		errands.Routes(nil),
+		relay.ProvinceRoutes(nil),
+		relay.CentreRoutes(nil),
 		numbering.Routes(nil),
 		reading.Routes(nil),
 		redating.Routes(nil),

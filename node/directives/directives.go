@@ -56,6 +56,7 @@ type Directive struct {
 	Early      bool            `json:"early" doc:"The period after it isn't over, so nothing is concluded."`
 	Effects    []Effect        `json:"effects" nullable:"false"`
 	Reach      overview.Reach  `json:"reach"`
+	FromCentre bool            `json:"from_centre,omitempty" doc:"The province has passed it on from the centre."`
 
 	issued, deadline tally.Day
 	records          []engine.Placed // one for each of Copies
@@ -108,6 +109,8 @@ func (b *Book) read(collection string, records []engine.Placed) *Directive {
 		Units: []overview.Unit{}, Effects: []Effect{}, records: records, keys: ofCommune.Units.Get(v),
 		aims:   decode[[]keptAim](common.Aims.Get(v)),
 		shared: decode[map[string]Comparison](ofProvince.Comparisons.Get(v)),
+
+		FromCentre: ofProvince.FromCentre.Get(v),
 	}
 	if downlink.Withdrawn(records, common.WithdrawnOn) {
 		d.Withdrawn = common.WithdrawnOn.Get(v)
@@ -152,13 +155,22 @@ func (b *Book) all() (all []*Directive, err error) {
 	for _, p := range local {
 		all = append(all, b.read(OfCommune, []engine.Placed{p}))
 	}
-	for _, copies := range downlink.Group(sent, ofProvince.Batch.Get) {
+	for _, copies := range downlink.Group(sent, listedBatch) {
 		all = append(all, b.read(OfProvince, copies))
 	}
 	slices.SortStableFunc(all, func(x, y *Directive) int {
 		return cmp.Or(cmp.Compare(y.issued, x.issued), cmp.Compare(y.records[0].MadeMS, x.records[0].MadeMS))
 	})
 	return all, nil
+}
+
+// listedBatch identifies the copies that are listed as one directive. A province can withdraw the centre's directive and
+// pass it on to other communes, so its withdrawn copies are listed apart.
+func listedBatch(values map[string]any) string {
+	if ofProvince.FromCentre.Get(values) {
+		return ofProvince.Batch.Get(values) + "/" + common.WithdrawnOn.Get(values)
+	}
+	return ofProvince.Batch.Get(values)
 }
 
 // own reports whether this node's level issued a directive: the province at a province, or the commune at an office.
@@ -186,7 +198,7 @@ func (b *Book) Get(ctx context.Context, id string) (Directive, error) {
 			if err := b.follow(ctx, d, all); err != nil {
 				return *d, err
 			}
-			err := cmp.Or(b.addLines(ctx, d), b.addUnconfirmed(d))
+			err := cmp.Or(b.addLines(ctx, d), b.addProvinces(ctx, d), b.addUnconfirmed(d))
 			return *d, err
 		}
 	}

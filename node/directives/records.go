@@ -37,6 +37,7 @@ var ofProvince = fields.Declare[struct {
 	commonFields
 	Batch       fields.Text `field:"Ma"`
 	Comparisons fields.Text `field:"SoSanh"` // a Comparison for each figure, as JSON
+	FromCentre  fields.Flag `field:"TrungUong"`
 }](OfProvince, keeper)
 
 // common reads and writes the common fields in either collection.

@@ -35,6 +35,7 @@ var requests = fields.Declare[struct {
 	Disaster   fields.Flag   `field:"ThienTai"`
 	RemindedMS fields.Number `field:"Nhac"`
 	Closed     fields.Flag   `field:"Dong"`
+	FromCentre fields.Flag   `field:"TrungUong"`
 }]("report_requests", Keeper)
 
 // answers is the collection of submitted reports, with one record for each time that a commune has sent one.

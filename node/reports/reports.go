@@ -67,6 +67,7 @@ type report struct {
 	askedMS         int64 // 0: a commune began it
 	disaster        bool
 	closed          bool
+	fromCentre      bool
 	aliases         []string
 	parts           map[crdt.Scope]*part
 	draw            func() ([]byte, error) // makes the template of a periodic report; nil for all others
@@ -131,6 +132,7 @@ func requested(copies []engine.Placed) *report {
 	}
 	for _, record := range copies {
 		p := r.part(record.Scope, requests.DueMS.Get(record.Values))
+		r.fromCentre = r.fromCentre || requests.FromCentre.Get(record.Values)
 		p.remindedMS, p.arrived = requests.RemindedMS.Get(record.Values), record.Arrived
 	}
 	return r
@@ -250,10 +252,12 @@ type Report struct {
 	Communes   int    `json:"communes"`
 	Answered   int    `json:"answered" doc:"Communes that have answered at least once."`
 	Missing    int    `json:"missing" doc:"Communes that owe an answer; at an office, 0 or 1."`
+	FromCentre bool   `json:"from_centre,omitempty" doc:"The province has passed it on from the centre."`
 }
 
 func (d *Desk) summary(r *report) Report {
 	s := Report{ID: r.id, Title: r.title, From: r.from, To: r.to, Disaster: r.disaster, Closed: r.closed, AskedMS: r.askedMS, Communes: len(r.parts)}
+	s.FromCentre = r.fromCentre
 	for _, p := range r.parts {
 		if due := r.due(p); due > 0 {
 			s.DueMS = min(cmp.Or(s.DueMS, due), due)

@@ -43,6 +43,8 @@ type Rule struct {
 	By     string         `json:"by"`
 	AtMS   int64          `json:"at_ms"`
 
+	FromCentre bool `json:"from_centre,omitempty" doc:"The province has passed it on from the centre."`
+
 	Everyone bool     `json:"everyone" doc:"It is for the whole province, including offices that join later."`
 	Applied  []string `json:"applied" nullable:"false" doc:"Communes in which a machine has confirmed that it follows the rule as it now stands."`
 	Arrived  []string `json:"arrived" nullable:"false" doc:"Communes that have only signed for it, as a program from before rules does."`
@@ -119,7 +121,7 @@ func (b *Book) ruleOf(copies []engine.Placed, own map[string]string) *Rule {
 		ID: listedID(first.Values), Kind: c.ID, Values: w.Values, From: w.From, Until: w.Until, Basis: w.Basis,
 		By: stored.By.Get(first.Values), AtMS: first.MadeMS, Everyone: len(copies) == len(b.Communes),
 		Applied: []string{}, Arrived: []string{}, Queued: []string{}, Own: []string{},
-		Unseen: !marked(first, stored.Seen), Record: first.ID.String(),
+		Unseen: !marked(first, stored.Seen), Record: first.ID.String(), FromCentre: stored.FromCentre.Get(first.Values),
 	}
 	for _, p := range copies {
 		commune := downlink.CommuneOf(p.Scope)

@@ -18,6 +18,8 @@ var stored = fields.Declare[struct {
 	Content fields.Text `field:"NoiDung"` // values of that collection's fields, as JSON
 	By      fields.Text `field:"NguoiGui"`
 
+	FromCentre fields.Flag `field:"TrungUong"`
+
 	// An office notes which edition of a rule its program follows, and which one an officer has seen. A receipt
 	// wouldn't do, because a program also signs for what it can't read.
 	Applied fields.Text `field:"DaApDung"`

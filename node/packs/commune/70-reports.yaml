@@ -36,9 +36,10 @@ collections:
       - {id: 10, name: Nhac, label: {vi: Nhắc lúc, en: Reminded at}, type: datetime}
       - {id: 11, name: Dong, label: {vi: Đã kết thúc, en: Closed}, type: bool}
       - {id: 12, name: CachDien, label: {vi: Cách điền đã xác nhận, en: Confirmed ties}, type: list, max: 8000}
+      - {id: 13, name: TrungUong, label: {vi: Của trung ương, en: From the centre}, type: bool}
     sections:
       - {label: {vi: Báo cáo, en: Report},
-         fields: [Ma, Ten, Mau, Sua, CachDien, Loai, Tu, Den, Han, ThienTai, Nhac, Dong]}
+         fields: [Ma, Ten, Mau, Sua, CachDien, Loai, Tu, Den, Han, ThienTai, Nhac, Dong, TrungUong]}
 
   - id: report_answers
     label: {vi: Báo cáo đã gửi, en: Sent reports}

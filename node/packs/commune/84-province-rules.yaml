@@ -21,6 +21,7 @@ collections:
       - {id: 6, name: NguoiGui, label: {vi: Người gửi, en: Sent by}, type: text, max: 100}
       - {id: 7, name: DaApDung, label: {vi: Bản mà máy đã áp dụng, en: Edition that the program follows}, type: text, max: 32, from: office, policy: lww}
       - {id: 8, name: DaXem, label: {vi: Bản mà cán bộ đã xem, en: Edition that an officer has seen}, type: text, max: 32, from: office, policy: lww}
+      - {id: 9, name: TrungUong, label: {vi: Của trung ương, en: From the centre}, type: bool}
     sections:
       - label: {vi: Quy định, en: Rule}
-        fields: [Loai, TuNgay, DenNgay, CanCu, NoiDung, NguoiGui, DaApDung, DaXem]
+        fields: [Loai, TuNgay, DenNgay, CanCu, NoiDung, NguoiGui, DaApDung, DaXem, TrungUong]

@@ -44,8 +44,9 @@ func TestSaveInWritesNothingForAnUncoveredScopeAtTheCentreOrWithoutRaft(t *testi
 		t.Errorf("without Raft: %v", err)
 	}
 	s.Self.Config.Province.Code = places.Country.Code
+	one[0].Changes = append(one[0].Changes, engine.Change{Collection: "province_asks"})
 	if _, err := w.SaveIn(t.Context(), one); !errors.Is(err, errCentre) {
-		t.Errorf("at the centre: %v", err)
+		t.Errorf("at the centre, with something that no province takes: %v", err)
 	}
 	if n := s.countTemplates(); n != 0 {
 		t.Errorf("%d records were saved", n)

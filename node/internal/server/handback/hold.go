@@ -79,7 +79,7 @@ func (s *Service) unheard() (map[crdt.Scope]bool, error) {
 // unprobed returns the scopes of the communes that have joined, and lack the probe of the latest rollback.
 func (s *Service) unprobed() (scopes []crdt.Scope, err error) {
 	noticedMS := s.gapMS()
-	if noticedMS == 0 || s.cfg.SaveIn == nil {
+	if noticedMS == 0 {
 		return nil, nil
 	}
 	communes, err := s.cfg.Desk.List()

@@ -28,7 +28,7 @@ func (s *Service) Ingest(
 	ctx context.Context, segments []*wire.Segment, commit func(context.Context, []*wire.Segment) error,
 ) error {
 	for _, segment := range segments {
-		if s.cfg.SaveIn == nil || segment.Log.Scope == s.cfg.Scope || !s.cfg.IsServer(segment.Log.Device) {
+		if segment.Log.Scope == s.cfg.Scope || !s.cfg.IsServer(segment.Log.Device) {
 			continue
 		}
 		lost, err := s.lacking(segment)

@@ -22,6 +22,7 @@ import { mergerCalls } from './mergers'
 import { scoreCalls } from './scores'
 import { openDataCalls } from './opendata'
 import { protectionCalls, unlockCalls, type RecoverySheet } from './protection'
+import { relayCalls } from './relay'
 import { reportCalls } from './reports'
 import { roadmapCalls } from './roadmap'
 import type { paths } from './schema'
@@ -332,6 +333,7 @@ export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, on
       ),
     detachFile: (c: string, id: string, hash: string) =>
       run<Rec>(client.DELETE('/api/v0/collections/{c}/records/{id}/files/{hash}', at({ c, id, hash }))),
+    ...relayCalls(client, run),
     ...reportCalls(client, run),
     fileContent: (c: string, id: string, hash: string) =>
       run<Blob>(

@@ -292,6 +292,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/centre/deliveries": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * How far a directive, report request or rule has come in each province.
+         * @description Needs the right figures.
+         */
+        get: operations["centre-deliveries"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/certificates": {
         parameters: {
             query?: never;
@@ -4181,6 +4201,50 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/province/from-centre": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The centre's directives, report requests and rules, and what the province has done with each.
+         * @description Needs the right read.
+         */
+        get: operations["from-centre"];
+        put?: never;
+        /**
+         * Pass one of them on to communes, or decline it. A rule needs the right to manage.
+         * @description Needs the right write.
+         */
+        post: operations["pass-on"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/province/from-centre/template": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The empty form of the centre's report request.
+         * @description Needs the right read.
+         */
+        get: operations["centre-template"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/province/handed-back": {
         parameters: {
             query?: never;
@@ -7571,6 +7635,8 @@ export interface components {
             /** @description The period after it isn't over, so nothing is concluded. */
             early: boolean;
             effects: components["schemas"]["DirectivesEffect"][];
+            /** @description The province has passed it on from the centre. */
+            from_centre?: boolean;
             id: string;
             issued: string;
             issued_by: string;
@@ -7608,6 +7674,8 @@ export interface components {
             line?: components["schemas"]["DirectivesLine"];
             /** @description The units that had no directive on this figure. Absent: there are none, or they aren't known here. */
             others?: components["schemas"]["DirectivesComparison"];
+            /** @description At the centre, and absent in a list of directives. */
+            provinces?: components["schemas"]["DirectivesProvinceEffect"][] | null;
             /** Format: double */
             target: number;
         };
@@ -7630,6 +7698,20 @@ export interface components {
             figures: components["schemas"]["OverviewAbout"][];
             /** @description Those to choose from. */
             units: components["schemas"]["OverviewUnit"][];
+        };
+        DirectivesProvinceEffect: {
+            after: components["schemas"]["OverviewAmount"];
+            before: components["schemas"]["OverviewAmount"];
+            code: string;
+            /** @description One side rests on fewer than 20 records. */
+            few: boolean;
+            name: string;
+            /** @description It has sent no figures for a week, so the later value may lack work. */
+            silent: boolean;
+            /** Format: int64 */
+            units: number;
+            /** @description The last day that after covers. */
+            until: string;
         };
         DisasterInputBody: {
             /** Format: date-time */
@@ -12122,6 +12204,111 @@ export interface components {
             /** @description Empty if there is none. */
             id: string;
         };
+        RelayDecision: {
+            /** @description None: all, or for an amendment those that have it. */
+            communes?: string[] | null;
+            /** @description Pass nothing on. The centre sees that. */
+            decline?: boolean;
+            /**
+             * Format: int64
+             * @description The communes' deadline for a report. Absent: the listed one.
+             */
+            due_ms?: number;
+            /** @description The one that the officer has read. */
+            edition: string;
+            id: string;
+        };
+        RelayDelivery: {
+            /**
+             * Format: int64
+             * @description How many of them have signed for it, as the province last wrote it.
+             */
+            arrived: number;
+            code: string;
+            /**
+             * Format: int64
+             * @description How many joined communes it was passed on to.
+             */
+            communes: number;
+            /** @description Changes when the centre amends or withdraws the message. */
+            edition: string;
+            name: string;
+            /**
+             * @description Of this edition.
+             * @enum {string}
+             */
+            state: "queued" | "unable" | "waiting" | "passed" | "declined" | "ended" | "dropped";
+            /** @description The state is that of the withdrawal. */
+            withdrawn: boolean;
+        };
+        RelayDeliveryList: {
+            provinces: components["schemas"]["RelayDelivery"][];
+        };
+        RelayMessage: {
+            /** @description Communes have an earlier edition. */
+            amended: boolean;
+            /**
+             * Format: int64
+             * @description How many of them have signed for it, as the province last wrote it.
+             */
+            arrived: number;
+            /**
+             * Format: int64
+             * @description How many joined communes it was passed on to.
+             */
+            communes: number;
+            /**
+             * Format: int64
+             * @description The deadline that communes keep or would get.
+             */
+            communes_due_ms?: number;
+            decided_by?: string;
+            /**
+             * Format: int64
+             * @description The centre's deadline.
+             */
+            due_ms?: number;
+            /** @description Changes when the centre amends or withdraws the message. */
+            edition: string;
+            /** @description The first day of a report's period. */
+            from?: string;
+            /** @description The codes of the communes in which it stands. */
+            holders?: string[] | null;
+            id: string;
+            /** @enum {string} */
+            kind: "directive" | "report" | "rule" | "calendar";
+            /** @description The ID of the province's directive or report, once passed on. */
+            opens?: string;
+            owner?: string;
+            /** Format: int64 */
+            reminded_ms?: number;
+            /** @description The rule, or the days of a calendar. */
+            rules?: components["schemas"]["Rule"][] | null;
+            /**
+             * Format: int64
+             * @description By the centre's clock.
+             */
+            sent_ms: number;
+            /**
+             * @description Of this edition.
+             * @enum {string}
+             */
+            state: "queued" | "unable" | "waiting" | "passed" | "declined" | "ended" | "dropped";
+            targets?: components["schemas"]["RelayTarget"][] | null;
+            /** @description For a calendar, its year. */
+            title: string;
+            to?: string;
+            /** @description The centre has withdrawn or closed it. */
+            withdrawn: boolean;
+        };
+        RelayMessageList: {
+            messages: components["schemas"]["RelayMessage"][];
+        };
+        RelayTarget: {
+            figure: components["schemas"]["OverviewAbout"];
+            /** Format: double */
+            value: number;
+        };
         Reminder: {
             /** Format: int64 */
             due_ms: number | null;
@@ -12189,6 +12376,8 @@ export interface components {
             due_ms: number;
             /** @description The period's first day. */
             from: string;
+            /** @description The province has passed it on from the centre. */
+            from_centre?: boolean;
             id: string;
             /**
              * Format: int64
@@ -12693,6 +12882,8 @@ export interface components {
             /** @description It is for the whole province, including offices that join later. */
             everyone: boolean;
             from: string;
+            /** @description The province has passed it on from the centre. */
+            from_centre?: boolean;
             id: string;
             /** @description The register of the settings whose fields it has. */
             kind: string;
@@ -15059,6 +15250,38 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Cash"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "centre-deliveries": {
+        parameters: {
+            query: {
+                /** @description A directive's id, a rule's record, or report/ID. */
+                id: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RelayDeliveryList"];
                 };
             };
             /** @description A problem */
@@ -22546,6 +22769,100 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["OpenEmergencies"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "from-centre": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RelayMessageList"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "pass-on": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RelayDecision"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RelayMessageList"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "centre-template": {
+        parameters: {
+            query: {
+                /** @description The message's id. */
+                id: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": string;
                 };
             };
             /** @description A problem */

@@ -16,6 +16,7 @@ import { duplicatesEn } from './duplicates'
 import { editorEn } from './editor'
 import { communeListsEn } from './communeLists'
 import { tourEn } from './tour'
+import { relayEn } from './relay'
 import { handbackEn } from './handback'
 import { batchEn } from './batch'
 import { draftsEn } from './drafts'
@@ -438,6 +439,7 @@ export const en: typeof vi = {
   update: updateEn,
   editor: editorEn,
   tour: tourEn,
+  relay: relayEn,
   handback: handbackEn,
   batch: batchEn,
   drafts: draftsEn,

@@ -16,6 +16,7 @@ import { duplicatesVi } from './duplicates'
 import { editorVi } from './editor'
 import { communeListsVi } from './communeLists'
 import { tourVi } from './tour'
+import { relayVi } from './relay'
 import { handbackVi } from './handback'
 import { batchVi } from './batch'
 import { draftsVi } from './drafts'
@@ -422,6 +423,7 @@ export const vi = {
   update: updateVi,
   editor: editorVi,
   tour: tourVi,
+  relay: relayVi,
   handback: handbackVi,
   batch: batchVi,
   drafts: draftsVi,

@@ -7,6 +7,7 @@ import { useApi, useAtProvince, useRights } from '../../base/api/queries'
 import type { Collection, Schema } from '../../base/api/types'
 import { useNotice } from '../../base/ui/notices'
 import { Link, paths } from '../../base/ui/router'
+import { dotted } from '../../base/format/text'
 import { showDate, showMoment } from '../../base/format/time'
 import { Value } from '../kpi/Cards'
 import css from '../kpi/kpi.module.css'
@@ -15,6 +16,8 @@ import { useDirectives, useFigures, withQuery } from '../kpi/queries'
 import { ReachLine } from '../kpi/Reach'
 import { Awaited, Panel, Sheet } from '../kpi/Sheet'
 import { useFigureWords } from '../kpi/words'
+import { useAtCentre } from '../../feature/network/level'
+import { Deliveries } from '../relay/Deliveries'
 import { Links } from '../../feature/record/Links'
 import { Dialog } from '../../base/ui/Dialog'
 import { Card } from '../../base/ui/Page'
@@ -29,10 +32,11 @@ export function DirectivePage({ schema, collection, id }: { schema: Schema; coll
   const { t, label } = useFigureWords()
   const found = useFigures(['directive', id], (api) => api.directive(id))
   const directive = found.data
+  const atCentre = useAtCentre()
   const units = directive?.units.map((unit) => label(unit.label)).join(', ')
   return (
     <Sheet
-      title={label(collection.label)}
+      title={atCentre || directive?.from_centre ? t('relay.directive') : label(collection.label)}
       lead={directive && <ReachLine reach={directive.reach} />}
       tools={directive && <Steps directive={directive} />}
     >
@@ -57,8 +61,16 @@ export function DirectivePage({ schema, collection, id }: { schema: Schema; coll
           {directive.effects.map((effect) => (
             <EffectPanel key={effect.figure.id} directive={directive} effect={effect} />
           ))}
-          <Copies directive={directive} open={id} />
-          <Links schema={schema} collection={collection} record={{ id }} />
+          {atCentre ? (
+            <Panel title={t('relay.deliveries')}>
+              <Deliveries id={id} />
+            </Panel>
+          ) : (
+            <>
+              <Copies directive={directive} open={id} />
+              <Links schema={schema} collection={collection} record={{ id }} />
+            </>
+          )}
         </>
       )}
     </Sheet>
@@ -71,6 +83,7 @@ function Steps({ directive }: Props) {
   const client = useQueryClient()
   const notice = useNotice()
   const province = useAtProvince()
+  const atCentre = useAtCentre()
   const writes = useRights().may('write')
   const own = useDirectives(0).data?.may_issue === true && province === (directive.collection === 'province_directives')
   const [asking, setAsking] = useState(false)
@@ -92,7 +105,12 @@ function Steps({ directive }: Props) {
     <>
       {step.isError && <ProblemNote error={step.error} />}
       {!province && writes && directive.copies[0]?.acknowledged_ms === null && button('acknowledge')}
-      {province && own && !directive.early && directive.effects.some(({ others }) => others) && button('share')}
+      {province &&
+        !atCentre &&
+        own &&
+        !directive.early &&
+        directive.effects.some(({ others }) => others) &&
+        button('share')}
       {own && (
         <Button variant="default" onClick={() => setAsking(true)}>
           {t('directives.withdraw')}
@@ -110,27 +128,42 @@ function Steps({ directive }: Props) {
   )
 }
 
+/** A group of units, or at the centre one province. */
+type EffectRow = Comparison & { name: string; code?: string; silent?: boolean }
+
 function EffectPanel({ directive, effect }: Props & { effect: Effect }) {
   const words = useFigureWords()
   const { t, label, number } = words
   const { figure, baseline, directed, others } = effect
-  const rows = [
+  const rows: EffectRow[] = [
     { name: t('directives.directed', { n: directed.units }), ...directed },
     ...(others ? [{ name: t('directives.others', { n: others.units }), ...others }] : []),
+    ...(effect.provinces ?? []),
   ]
-  const columns: Column<Comparison & { name: string }>[] = [
+  const columns: Column<EffectRow>[] = [
     {
       id: 'name',
       header: t('directives.units'),
       value: ({ name }) => name,
-      detail: ({ until }) => until !== directed.until && t('directives.sharedUntil', { day: showDate(until) }),
+      detail: ({ until, code, silent, few }) =>
+        dotted(
+          until !== directed.until && t('directives.sharedUntil', { day: showDate(until) }),
+          silent && t('relay.silent'),
+          code !== undefined && few && t('relay.few'),
+        ),
     },
     ...(['before', 'after'] as const).map((side) => ({
       id: side,
       header: t(`directives.${side}`, { period: showPeriod(directive[side]) }),
       kind: 'number' as const,
-      cell: (row: Comparison) => (
-        <Link to={withQuery(paths.figure(figure.id), { period: periodText(directive[side]), by: directive.by })}>
+      cell: (row: EffectRow) => (
+        <Link
+          to={withQuery(paths.figure(figure.id), {
+            period: periodText(directive[side]),
+            by: directive.by,
+            commune: row.code,
+          })}
+        >
           <Value of={figure} amount={row[side]} />
         </Link>
       ),

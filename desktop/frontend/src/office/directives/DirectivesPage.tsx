@@ -4,6 +4,7 @@ import type { Directive } from '../../base/api/figures'
 import { Link, paths } from '../../base/ui/router'
 import { showDate } from '../../base/format/time'
 import { dotted } from '../../base/format/text'
+import { useAtCentre } from '../../feature/network/level'
 import css from '../kpi/kpi.module.css'
 import { useDirectives } from '../kpi/queries'
 import { Awaited, Panel, Sheet } from '../kpi/Sheet'
@@ -46,15 +47,17 @@ export function DirectiveList({ limit, aside }: { limit: number; aside?: ReactNo
 
 function Row({ directive }: { directive: Directive }) {
   const { t, label, amount } = useFigureWords()
+  const atCentre = useAtCentre()
   const { copies, early, withdrawn } = directive
   const [effect] = directive.effects
   const sum = (of: 'tasks' | 'done') => copies.reduce((total, copy) => total + copy[of], 0)
   // A copy without a record is a restored server's guess: the directive may never have gone to that commune.
   const waiting =
-    withdrawn === '' && directive.collection === 'province_directives'
+    !atCentre && withdrawn === '' && directive.collection === 'province_directives'
       ? copies.filter((copy) => copy.record !== '' && copy.acknowledged_ms === null).length
       : 0
   const facts = [
+    directive.from_centre && t('relay.origin'),
     t('directives.issuedOn', { day: showDate(directive.issued) }),
     sum('tasks') > 0 && t('directives.tasks', { n: sum('tasks'), done: sum('done') }),
     withdrawn && t('directives.withdrawn', { day: showDate(withdrawn) }),
@@ -69,7 +72,9 @@ function Row({ directive }: { directive: Directive }) {
           {dotted(...facts)}{' '}
           {waiting > 0 && (
             <b data-tone="fair">
-              {copies.length > 1 ? t('directives.waitingAt', { n: waiting }) : t('directives.waiting')}
+              {copies.length > 1
+                ? t('directives.waitingAt', { n: waiting })
+                : t(directive.from_centre ? 'relay.unconfirmed' : 'directives.waiting')}
             </b>
           )}
         </small>

@@ -18,6 +18,7 @@ export function Facts({ report, children }: { report: Report; children?: ReactNo
       <span>
         {report.asked_ms === 0 ? t('reports.unasked') : t('reports.asked', { day: showDay(report.asked_ms) })}
       </span>
+      {report.from_centre && <span>{t('relay.origin')}</span>}
       {!province && report.sent_ms > 0 && <span>{t('reports.sentAt', { at: showMoment(report.sent_ms) })}</span>}
       {report.due_ms > 0 && (
         <b data-late={late}>{t(late ? 'reports.overdue' : 'reports.due', { at: showMoment(report.due_ms) })}</b>

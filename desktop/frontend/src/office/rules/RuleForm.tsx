@@ -13,6 +13,7 @@ import { FieldInput, inputId } from '../../feature/fields/FieldInput'
 import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import offices from '../../server/offices/offices.module.css'
+import { useAtCentre } from '../../feature/network/level'
 import { CommunePicker } from '../../feature/network/CommunePicker'
 import { useJoined } from '../../feature/network/useJoined'
 import { ProcedureFinder, type Choice } from '../reception/ProcedureFinder'
@@ -28,6 +29,7 @@ import { useRuleForm, type RuleFormProps } from './useRuleForm'
 export function RuleForm(props: RuleFormProps) {
   const { schema, collection, kind, old, close } = props
   const { t } = useWords()
+  const atCentre = useAtCentre()
   const form = useRuleForm(props)
   const communes = (useJoined().data ?? []).filter(
     ({ code }) => form.communes.length === 0 || form.communes.includes(code),
@@ -95,7 +97,7 @@ export function RuleForm(props: RuleFormProps) {
             <Button disabled={form.tried === undefined || form.sending} onClick={form.submit}>
               {form.communes.length === 0 ? t('rules.sendAll') : t('asks.sendTo', { n: form.communes.length })}
             </Button>
-            {form.replaces === '' && (
+            {form.replaces === '' && !atCentre && (
               <Button
                 variant="default"
                 title={t('roadmap.sendRuleHint')}

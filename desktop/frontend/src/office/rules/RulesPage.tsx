@@ -8,6 +8,7 @@ import type { Schema } from '../../base/api/types'
 import { Link, paths } from '../../base/ui/router'
 import { useInOffice, useSend } from '../asks/queries'
 import { folded } from '../../base/format/fold'
+import { dotted } from '../../base/format/text'
 import { officeDay } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { useNow } from '../../base/api/useNow'
@@ -95,7 +96,7 @@ export function RulesPage({ schema }: { schema: Schema }) {
       header: t('rules.basis'),
       width: '24%',
       value: ({ rule }) => rule.basis,
-      detail: ({ rule }) => rule.by,
+      detail: ({ rule }) => dotted(rule.by, rule.from_centre && t('relay.origin')),
     },
     { id: 'days', header: t('rules.when'), width: 'fit', value: ({ kind, rule }) => days(kind, rule, t) },
     {

@@ -5,6 +5,8 @@ import { Link, paths } from '../../base/ui/router'
 import noteCss from '../../base/ui/note.module.css'
 import css from '../asks/asks.module.css'
 import { useWords } from '../../base/i18n'
+import { useAtCentre } from '../../feature/network/level'
+import { DeliveriesButton } from '../relay/Deliveries'
 import { useJoined } from '../../feature/network/useJoined'
 import { Dialog } from '../../base/ui/Dialog'
 
@@ -14,6 +16,7 @@ export function WhoHas({ rule, title }: { rule: Rule; title: string }) {
   const { t } = useWords()
   const joined = useJoined().data
   const [opened, setOpened] = useState(false)
+  if (useAtCentre()) return <DeliveriesButton id={rule.record} title={title} />
   if (joined === undefined) return null
   const of = (group: (typeof groups)[number]) => joined.filter(({ code }) => rule[group].includes(code))
   const all = rule.applied.length + rule.arrived.length + of('queued').length

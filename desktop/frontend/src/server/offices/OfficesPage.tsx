@@ -5,6 +5,7 @@ import { useEffect, useMemo, useRef, type KeyboardEvent } from 'react'
 import type { Office, ProvinceOffices } from '../../base/api/types'
 import { Link, paths } from '../../base/ui/router'
 import { Awaited } from '../../office/asks/cards'
+import { FromCentre } from '../../office/relay/FromCentre'
 import { useShortcuts } from '../../base/ui/shortcuts'
 import find from '../../office/today/find.module.css'
 import { useWords } from '../../base/i18n'
@@ -38,6 +39,7 @@ export function OfficesPage() {
   return (
     <Page title={t('offices.none')} tabTitle={t('offices.title')}>
       <Needs province={offices.data} />
+      <FromCentre />
       <p className={css.soft}>{t('offices.noneHint')}</p>
       <div>
         <Button component={Link} to={paths.communes}>
@@ -126,6 +128,7 @@ function Province({ province }: { province: ProvinceOffices }) {
       ) : (
         <div className={css.columns}>
           <div className={css.left}>
+            <FromCentre />
             <Needs province={province} />
             <NextSteps offices={offices} show={(q) => change({ q })} />
             <OpenDataReminder />

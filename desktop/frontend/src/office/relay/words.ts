@@ -1,0 +1,27 @@
+import type { Delivery, Message } from '../../base/api/relay'
+import { dotted } from '../../base/format/text'
+import { showDay, showMoment } from '../../base/format/time'
+import type { Translate } from '../../base/i18n'
+
+export const titleOf = ({ kind, title }: Message, t: Translate) =>
+  kind === 'calendar' ? t('relay.calendar', { year: title }) : title
+
+export const factsOf = ({ kind, sent_ms: sent, due_ms: due, reminded_ms: reminded }: Message, t: Translate) =>
+  dotted(
+    t(`relay.kind.${kind}`),
+    t('relay.sent', { day: showDay(sent) }),
+    due !== undefined && t('relay.due', { at: showMoment(due) }),
+    reminded !== undefined && t('relay.reminded', { at: showMoment(reminded) }),
+  )
+
+export function stateOf({ state, withdrawn }: Message | Delivery, t: Translate): string {
+  const text = t(`relay.state.${state}`)
+  return withdrawn ? t('relay.withdrawal', { state: text }) : text
+}
+
+/** The counts are left out while they are about an earlier edition. */
+export const countsOf = ({ state, arrived, communes }: Message | Delivery, t: Translate) =>
+  state === 'passed' ? t('relay.have', { n: arrived, of: communes }) : ''
+
+export const changeOf = ({ withdrawn, amended }: Message, t: Translate) =>
+  withdrawn ? t('relay.withdrawn') : amended ? t('relay.amended') : ''
