@@ -59,6 +59,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/server/monitoring"
 	"github.com/vungxa/vungxa/node/internal/server/relay"
 	"github.com/vungxa/vungxa/node/internal/server/scanstore"
+	"github.com/vungxa/vungxa/node/internal/server/totals"
 	"github.com/vungxa/vungxa/node/internal/server/uplink"
 	"github.com/vungxa/vungxa/node/internal/server/websettings"
 )
@@ -162,6 +163,7 @@ func (d *Daemon) provinceParts() []part.Part {
 		d.dispatchPart(),
 		d.uplinkPart(),
 		d.relayPart(),
+		d.totalsPart(),
 	})
 }
 
@@ -237,6 +239,7 @@ func describedRoutes() []route.Route {
 		dispatch.Routes(nil),
 		drafts.Routes(nil),
 		emergencies.Routes(nil),
+		totals.Routes(nil),
 		errands.Routes(nil),
 		relay.ProvinceRoutes(nil),
 		relay.CentreRoutes(nil),

@@ -32,6 +32,9 @@ type ReportPage struct {
 
 	Undecided int64 `json:"undecided,omitempty" doc:"Counted records that wait for a decision, or did at the sending."`
 
+	Coverage *ReportCoverage  `json:"coverage,omitempty" doc:"At the centre."`
+	Withheld []ReportWithheld `json:"withheld,omitempty" doc:"At the centre: what provinces never send."`
+
 	book *form.Book
 }
 
@@ -107,6 +110,8 @@ type ReportCommune struct {
 	SentMS     int64  `json:"sent_ms"`
 	RemindedMS int64  `json:"reminded_ms"`
 	Final      bool   `json:"final"`
+
+	Coverage *ReportCoverage `json:"coverage,omitempty" doc:"At the centre, where this is a province that has answered."`
 }
 
 func newInput(in *form.Input, value string) *ReportInput {
@@ -154,7 +159,12 @@ func (d *Desk) Open(ctx context.Context, id, commune string, sending int) (*Repo
 	if err != nil {
 		return nil, err
 	}
-	if d.SaveIn != nil && commune == "" {
+	switch {
+	case d.Centre && commune == "":
+		return d.nationalPage(ctx, r)
+	case d.Centre:
+		return d.provincePage(ctx, r, commune, sending)
+	case d.SaveIn != nil && commune == "":
 		return d.totalPage(ctx, r)
 	}
 	p, w := r.parts[downlink.ScopeOf(commune)], &filling{}
@@ -194,14 +204,19 @@ func (d *Desk) Open(ctx context.Context, id, commune string, sending int) (*Repo
 	if !page.Editing {
 		page.Undecided = p.answers[cmp.Or(sending, len(p.answers))-1].undecided
 	}
+	page.Sendings, err = d.sendings(ctx, p)
+	return page, err
+}
+
+func (d *Desk) sendings(ctx context.Context, p *part) (all []ReportSending, err error) {
 	for _, a := range p.answers {
 		v, err := d.Engine.Get(ctx, answersCollection, a.id)
 		if err != nil {
 			return nil, err
 		}
-		page.Sendings = append(page.Sendings, ReportSending{a.atMS, v.UpdatedBy, v.Tick.String(), a.final})
+		all = append(all, ReportSending{a.atMS, v.UpdatedBy, v.Tick.String(), a.final})
 	}
-	return page, nil
+	return all, nil
 }
 
 func (d *Desk) draftPage(w *filling) (*ReportPage, error) {

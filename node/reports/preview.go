@@ -97,7 +97,7 @@ func (d *Desk) Try(ctx context.Context, o Order) (*ReportPage, error) {
 		out.Lines[i] = t.line(l, onLine[l.Key])
 		out.Lines[i].Counts = describe(trial.OfLine(l), &out.Lines[i].Trial)
 	}
-	if len(o.Communes) > 0 && d.Scoped != nil {
+	if len(o.Communes) > 0 && d.Scoped != nil && !d.Centre {
 		// While the search index is being built, the clerk can go on without the numbers.
 		err := d.tryOut(ctx, trial, &report{from: out.From, to: out.To}, o.Communes[0], numbers)
 		if err != nil && node.CodeOf(err) != node.Unavailable {
@@ -121,6 +121,9 @@ func (d *Desk) templatePage(f *form.Form, cells map[form.Ref]*ReportInput, tying
 		Disaster: strings.Contains(form.Plain(f.Title), "thiet hai")}
 	page := newPage(named, book, cells)
 	page.Tying, page.Doubts, page.Findings = tying, nil, nil
+	if d.Centre {
+		page.Withheld = withheldParts(f)
+	}
 	return page, nil
 }
 

@@ -66,6 +66,8 @@ func (d *Desk) Request(ctx context.Context, officer string, o Order) (id string,
 	switch o.Title = strings.Join(strings.Fields(o.Title), " "); {
 	case len(f.Inputs(nil)) == 0:
 		return "", invalid("Biểu không có ô nào để xã điền. Hãy kẻ khung cho bảng, hoặc chọn từng ô.", "the form has no cell to fill in; give its table borders, or choose the cells")
+	case d.Centre && !hasSums(f):
+		return "", errNoSums
 	case o.Title == "":
 		return "", invalid("Hãy đặt tên cho báo cáo.", "give the report a title")
 	case badFrom != nil || badTo != nil || to.Before(from) || from.Year() < 2000 || to.Year() > from.Year()+5:
@@ -99,6 +101,9 @@ func (d *Desk) Request(ctx context.Context, officer string, o Order) (id string,
 func (d *Desk) ask(ctx context.Context, officer string, r *report, due time.Time, communes []crdt.Scope, template []engine.Change) error {
 	if d.SaveIn == nil {
 		return errOnlyProvince
+	}
+	if len(communes) == 0 && d.Centre {
+		return invalid("Chưa có tỉnh nào kết nối với trung ương.", "no province has joined the centre yet")
 	}
 	if len(communes) == 0 {
 		return invalid("Chưa có xã nào kết nối với tỉnh.", "no commune has joined the province yet")

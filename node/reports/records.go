@@ -38,13 +38,30 @@ var requests = fields.Declare[struct {
 	FromCentre fields.Flag   `field:"TrungUong"`
 }]("report_requests", Keeper)
 
-// answers is the collection of submitted reports, with one record for each time that a commune has sent one.
-var answers = fields.Declare[struct {
-	fields.Collection
+// totalFields are the fields that a province's approval shares with the answer that is made of it.
+type totalFields struct {
 	Report fields.Text   `field:"Ma"`
 	Number fields.Number `field:"Lan"` // counted from 1; a record without one only announces a disaster
 	Cells  fields.List   `field:"So"`  // encoded form.Values, in chunks
-	Final  fields.Flag   `field:"Cuoi"`
+
+	// The coverage, which a commune's answer doesn't have.
+	Answered fields.Number `field:"SoXaGui"`
+	Asked    fields.Number `field:"SoXaGiao"`
+}
+
+// approvals is the collection of the totals that a province has approved for the centre. They are never changed.
+var approvals = fields.Declare[struct {
+	fields.Collection
+	totalFields
+	Basis     fields.Text `field:"CanCu"`   // see report.basis
+	Confirmed fields.List `field:"XacNhan"` // the keys of long numbers, separated by spaces, in chunks
+}]("report_approvals", Keeper)
+
+// answers is the collection of submitted reports, with one record for each time that a commune has sent one.
+var answers = fields.Declare[struct {
+	fields.Collection
+	totalFields
+	Final fields.Flag `field:"Cuoi"`
 
 	// Older programs neither write nor read these.
 	Seen    fields.List `field:"DaXem"` // the IDs of answers, separated by spaces, in chunks

@@ -11,5 +11,6 @@ func TestDeclaredFieldsMatchThePack(t *testing.T) {
 	testkit.Check(t, forms.Check(pack))
 	testkit.Check(t, requests.Check(pack))
 	testkit.Check(t, answers.Check(pack))
+	testkit.Check(t, approvals.Check(pack))
 	testkit.Check(t, acknowledgements.Check(pack))
 }

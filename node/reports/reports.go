@@ -51,6 +51,8 @@ type Desk struct {
 	Unconfirmed func(collection string) (map[string][]crdt.Scope, error)
 	// Undecided, unless nil, returns the records that wait for a person's decision, by collection.
 	Undecided func(context.Context) (map[string][]crdt.RecordID, error)
+	// Centre is set beside SaveIn at the centre, where provinces take the place of communes.
+	Centre bool
 
 	editing sync.Mutex // held from reading a draft to writing it
 	kept    cache
@@ -253,6 +255,8 @@ type Report struct {
 	Answered   int    `json:"answered" doc:"Communes that have answered at least once."`
 	Missing    int    `json:"missing" doc:"Communes that owe an answer; at an office, 0 or 1."`
 	FromCentre bool   `json:"from_centre,omitempty" doc:"The province has passed it on from the centre."`
+
+	Approval string `json:"approval,omitempty" enum:"approved,outdated" doc:"In the list: of its total for the centre."`
 }
 
 func (d *Desk) summary(r *report) Report {
@@ -275,9 +279,14 @@ func (d *Desk) summary(r *report) Report {
 // List is all reports: running disasters, then what is due by its deadline, then the newest.
 func (d *Desk) List() ([]Report, error) {
 	all, err := d.all()
+	if err != nil {
+		return nil, err
+	}
+	approved, err := d.latestApprovals()
 	list := make([]Report, len(all))
 	for i, r := range all {
 		list[i] = d.summary(r)
+		list[i].Approval = r.approvalState(approved)
 	}
 	rank := func(r Report) int {
 		return slices.Index([]bool{r.DueMS > 0 && r.Disaster, r.DueMS > 0, true}, true)

@@ -24,8 +24,7 @@ func (d *Desk) totalPage(ctx context.Context, r *report) (*ReportPage, error) {
 	var differences []ReportDifference
 	for _, scope := range slices.Sorted(maps.Keys(r.parts)) {
 		p := r.parts[scope]
-		c := ReportCommune{Missing: d.owes(r, p), Arrived: p.arrived, RemindedMS: p.remindedMS, Final: p.latest().final}
-		c.Code, c.Name = p.commune(d.Pack())
+		c := d.progress(r, p)
 		switch s, err := d.summand(ctx, r, p, c.Name); {
 		case len(p.answers) == 0 || node.CodeOf(err) == node.Invalid:
 			missing = append(missing, c.Name)
@@ -65,6 +64,12 @@ func (d *Desk) totalPage(ctx context.Context, r *report) (*ReportPage, error) {
 		}
 	}
 	return page, nil
+}
+
+func (d *Desk) progress(r *report, p *part) ReportCommune {
+	c := ReportCommune{Missing: d.owes(r, p), Arrived: p.arrived, RemindedMS: p.remindedMS, Final: p.latest().final}
+	c.Code, c.Name = p.commune(d.Pack())
+	return c
 }
 
 // summand is what a total needs of a commune's merged answers.

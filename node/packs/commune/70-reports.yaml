@@ -56,8 +56,30 @@ collections:
       - {id: 5, name: DaXem, label: {vi: Các lần gửi đã xem, en: Answers seen}, type: list, max: 8000}
       - {id: 6, name: DaSua, label: {vi: Các ô đã sửa, en: Changed cells}, type: list, max: 8000}
       - {id: 7, name: ChoQuyet, label: {vi: Số mục chờ quyết định, en: Undecided records}, type: integer}
+      - {id: 8, name: SoXaGui, label: {vi: Số xã có số liệu, en: Communes included}, type: integer}
+      - {id: 9, name: SoXaGiao, label: {vi: Số xã được giao, en: Communes asked}, type: integer}
     sections:
-      - {label: {vi: Báo cáo, en: Report}, fields: [Ma, Lan, So, Cuoi, DaXem, DaSua, ChoQuyet]}
+      - {label: {vi: Báo cáo, en: Report}, fields: [Ma, Lan, So, Cuoi, DaXem, DaSua, ChoQuyet, SoXaGui, SoXaGiao]}
+
+  # These stay in the province's own scope.
+  - id: report_approvals
+    label: {vi: Số tổng hợp đã duyệt gửi trung ương, en: Totals approved for the centre}
+    place: settings
+    kept_by: reports
+    from: province
+    title: Ma
+    columns: [Ma, Lan]
+    sort: {field: Ma}
+    fields:
+      - {id: 1, name: Ma, label: {vi: Mã, en: Code}, type: text, sortable: true}
+      - {id: 2, name: Lan, label: {vi: Lần, en: Number}, type: integer}
+      - {id: 3, name: So, label: {vi: Số liệu, en: Values}, type: list, max: 8000}
+      - {id: 4, name: SoXaGui, label: {vi: Số xã có số liệu, en: Communes included}, type: integer}
+      - {id: 5, name: SoXaGiao, label: {vi: Số xã được giao, en: Communes asked}, type: integer}
+      - {id: 6, name: CanCu, label: {vi: Mã các lần gửi của xã, en: Digest of the answers}, type: text}
+      - {id: 7, name: XacNhan, label: {vi: Các số dài đã xác nhận, en: Confirmed long numbers}, type: list, max: 8000}
+    sections:
+      - {label: {vi: Báo cáo, en: Report}, fields: [Ma, Lan, So, SoXaGui, SoXaGiao, CanCu, XacNhan]}
 
   - id: report_acknowledgements
     label: {vi: Tin thiên tai tỉnh đã xác nhận, en: Acknowledged disaster reports}

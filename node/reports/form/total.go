@@ -18,15 +18,29 @@ type Part struct {
 	At      time.Time
 	Values  Values
 
-	atLeast map[Ref]bool // sums of merged offices, one of which doesn't know its number yet
+	atLeast map[Ref]bool  // sums of merged offices, one of which doesn't know its number yet
+	choices map[Ref][]int // of a province: how many communes made each choice, and how many were counted
 }
 
 // Total is the template with the communes' reports added up. Each number is a formula over
 // one added sheet that has a column for every commune, an empty one for those that are missing,
 // so a figure that comes by telephone can be typed in there.
 func (f *Form) Total(day time.Time, parts []Part, missing []string) (*Book, error) {
+	name := fmt.Sprintf("Toàn tỉnh (%d/%d xã, phường)", len(parts), len(parts)+len(missing))
+	return f.total(totalKind{name: name, details: "Từng xã"}, day, parts, missing)
+}
+
+// totalKind has what differs between a province's total and the centre's.
+type totalKind struct {
+	name    string // stands in place of the office's
+	details string // the title of the sheet with a column for each part
+	ofSums  bool   // the parts have nothing in the withheld inputs
+}
+
+func (f *Form) total(kind totalKind, day time.Time, parts []Part, missing []string) (*Book, error) {
 	v, atLeast := Values{}, map[Ref]bool{}
-	for _, t := range f.Tables {
+	tables := slices.DeleteFunc(slices.Clone(f.Tables), func(t *Table) bool { return kind.ofSums && t.Grows() })
+	for _, t := range tables {
 		if t.Shape == List {
 			f.stackRows(t, parts, v)
 		} else if t.Shape != Fixed {
@@ -34,7 +48,12 @@ func (f *Form) Total(day time.Time, parts []Part, missing []string) (*Book, erro
 		}
 	}
 	fixed := slices.DeleteFunc(f.Inputs(nil), func(in *Input) bool { return in.Table != nil && in.Table.Shape != Fixed })
+	withheld := func(in *Input) bool { return kind.ofSums && in.Withheld() != "" }
 	for _, in := range fixed {
+		if withheld(in) {
+			v[in.Ref] = in.Preset
+			continue
+		}
 		if v[in.Ref] = combine(in, parts); in.Kind == Number {
 			v[in.Ref] = cmp.Or(v[in.Ref], "0")
 		}
@@ -48,11 +67,14 @@ func (f *Form) Total(day time.Time, parts []Part, missing []string) (*Book, erro
 	}
 	maps.Copy(b.atLeast, atLeast)
 	b.isTotal = true
-	b.name(fmt.Sprintf("Toàn tỉnh (%d/%d xã, phường)", len(parts), len(parts)+len(missing)), day)
-	for _, t := range f.Tables {
-		b.finishStack(t, parts)
+	if kind.ofSums {
+		b.markWithheld()
 	}
-	b.addDetails(fixed, parts, missing)
+	b.name(kind.name, day)
+	for _, t := range tables {
+		b.finishStack(kind, t, parts)
+	}
+	b.addDetails(kind.details, slices.DeleteFunc(fixed, withheld), parts, missing)
 	b.fill()
 	for _, in := range f.Inputs(v) {
 		b.makeRoom(in.Ref)
@@ -91,6 +113,8 @@ func combine(in *Input, parts []Part) string {
 			return x.Compare(y)
 		})
 		return strings.Join(slices.Compact([]string{values[0], values[len(values)-1]}), " – ")
+	case in.tallied() && parts[0].choices != nil:
+		return addChoices(in, parts)
 	case in.Type == TypeYesNo || in.Type == TypeChoice:
 		return tally(in, values, len(parts))
 	}
@@ -108,6 +132,10 @@ func tally(in *Input, answers []string, asked int) string {
 	if len(in.Choices) > 1 {
 		asked = len(answers)
 	}
+	return formatTally(in, counts, asked)
+}
+
+func formatTally(in *Input, counts map[string]int, asked int) string {
 	var said []string
 	for _, choice := range slices.Concat(in.Choices, slices.Sorted(maps.Keys(counts))) {
 		switch yesNo := in.Type == TypeYesNo && slices.Contains(in.Choices, choice); {
@@ -201,13 +229,15 @@ func (f *Form) stack(t *Table, parts []Part, v Values, atLeast map[Ref]bool) {
 }
 
 // finishStack names the rows of a table of communes, and adds them up if the template doesn't.
-func (b *Book) finishStack(t *Table, parts []Part) {
+func (b *Book) finishStack(kind totalKind, t *Table, parts []Part) {
 	if t.Shape != Hamlets && t.Shape != OwnRow || len(parts) == 0 {
 		return
 	}
 	s := b.form.sheets[t.Sheet]
 	if t.Shape == Hamlets {
 		b.set(s.ref(s.at(t.top, t.NameColumn)), "Xã, phường")
+	} else if kind.ofSums {
+		b.set(s.ref(s.at(t.top, t.NameColumn)), "Tỉnh, thành phố")
 	}
 	for i, p := range parts {
 		b.set(t.At(i, t.NameColumn), p.Commune)
@@ -257,8 +287,8 @@ func (b *Book) AddSheet(title string, rows [][]string) {
 }
 
 // addDetails adds the sheet with every commune's answers, and points the total's numbers at it.
-func (b *Book) addDetails(inputs []*Input, parts []Part, missing []string) {
-	name := b.newSheet("Từng xã")
+func (b *Book) addDetails(title string, inputs []*Input, parts []Part, missing []string) {
+	name := b.newSheet(title)
 	rows := [][]any{{"Ô", "Chỉ tiêu"}, {nil, "Gửi lúc"}}
 	for _, p := range parts {
 		rows[0], rows[1] = append(rows[0], p.Commune), append(rows[1], p.At.Format(MomentLayout))

@@ -85,6 +85,7 @@ var wordings = map[string][]wording{
 		when(`.*`, "đã thay đổi dữ liệu mở: $0", "changed the open data: $0"),
 	},
 	acts.Export: {
+		when(`số tổng hợp (“.*”)`, "đã duyệt gửi trung ương số tổng hợp $1", "approved the total of $1 for the centre"),
 		when(`(.*): 1 dòng, \w+`, "đã xuất 1 dòng của “$1” ra tệp", "exported 1 row of “$1” to a file"),
 		when(`(.*): (\d+) dòng, \w+`, "đã xuất $2 dòng của “$1” ra tệp", "exported $2 rows of “$1” to a file"),
 		when(`e-mail, webhook`, "đã đổi nơi nhận cảnh báo", "changed where alarms are sent"),

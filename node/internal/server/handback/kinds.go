@@ -70,6 +70,7 @@ var kinds = map[string]kind{
 	"lookup_address":     {title: []string{"DiaChi"}, key: keyOf("DiaChi")},
 
 	"report_acknowledgements":    {noDecision: true},
+	"report_approvals":           {noDecision: true},
 	"report_forms":               {noDecision: true},
 	"province_template_files":    {noDecision: true},
 	"province_erasure_receipts":  {noDecision: true},

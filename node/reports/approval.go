@@ -1,0 +1,319 @@
+package reports
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
+	"github.com/vungxa/vungxa/node/reports/form"
+)
+
+// Totals lets a province answer the centre's reports. An approval is kept in the province's own scope, and Send copies
+// it to the uplink.
+type Totals struct {
+	Desk     *Desk
+	Province string                // its name
+	Scope    crdt.Scope            // its own, which no commune holds
+	Uplink   func() *engine.Engine // returns nil while there is none
+}
+
+// TotalPreview is exactly what the centre gets if the province approves it.
+type TotalPreview struct {
+	Request     Report            `json:"request" doc:"As the centre asked for it, with its deadline and reminder."`
+	Blocks      []ReportBlock     `json:"blocks" nullable:"false"`
+	Coverage    ReportCoverage    `json:"coverage"`
+	Withheld    []ReportWithheld  `json:"withheld,omitempty"`
+	LongNumbers []TotalLongNumber `json:"long_numbers,omitempty"`
+	Version     string            `json:"version" doc:"Approving needs it."`
+	Approved    *TotalApproval    `json:"approved,omitempty" doc:"The total that the centre has, or is about to get."`
+}
+
+// TotalLongNumber is a commune's number that could be an identity number. Sums leave it out unless it is confirmed.
+type TotalLongNumber struct {
+	Key       string `json:"key"`
+	Commune   string `json:"commune"`
+	Name      string `json:"name" doc:"Of its cell."`
+	Value     string `json:"value"`
+	Confirmed bool   `json:"confirmed"`
+}
+
+// TotalApproval describes an approved total.
+type TotalApproval struct {
+	AtMS     int64          `json:"at_ms"`
+	By       string         `json:"by" doc:"Empty if a restore has lost the approval."`
+	Coverage ReportCoverage `json:"coverage"`
+	Arrived  bool           `json:"arrived" doc:"The centre has signed a receipt for it."`
+	Outdated bool           `json:"outdated" doc:"The answers or the total have changed since."`
+}
+
+var (
+	errNotFromCentre = node.Errorf(node.NotFound,
+		"Máy chủ này chưa nhận được yêu cầu nào của trung ương về báo cáo này.",
+		"this server has no request from the centre for this report")
+	errStalePreview = node.Errorf(node.Conflict,
+		"Số liệu của các xã vừa thay đổi nên chưa gửi gì. Hãy xem bản mới rồi duyệt lại.",
+		"the communes' answers have just changed, so nothing was sent; look at the new total and approve that")
+	errNoAnswers = invalid("Chưa có xã nào gửi báo cáo này.", "no commune has answered this report yet")
+)
+
+// proposal is a total that can be approved.
+type proposal struct {
+	TotalPreview
+	total  provinceTotal
+	basis  string
+	number int64 // above that of every approval which the province or the centre is known to have
+}
+
+// basis returns a digest of who was asked and of all their answers.
+func (r *report) basis() string {
+	var text []byte
+	for _, scope := range slices.Sorted(maps.Keys(r.parts)) {
+		text = append(text, scope...)
+		for _, a := range r.parts[scope].answers {
+			text = append(text, a.id[:]...)
+		}
+	}
+	return downlink.Digest(text)
+}
+
+func (r *report) ids() []string { return append([]string{r.id}, r.aliases...) }
+
+// latestApprovals returns the last approval of each report, by the centre's ID for it.
+func (d *Desk) latestApprovals() (map[string]engine.Placed, error) {
+	all, err := approvals.List(d.Engine)
+	slices.SortFunc(all, func(a, b engine.Placed) int {
+		return cmp.Or(cmp.Compare(approvals.Number.Get(a.Values), approvals.Number.Get(b.Values)),
+			cmp.Compare(a.MadeMS, b.MadeMS), bytes.Compare(a.ID[:], b.ID[:]))
+	})
+	latest := map[string]engine.Placed{}
+	for _, record := range all {
+		latest[approvals.Report.Get(record.Values)] = record
+	}
+	return latest, err
+}
+
+// approvalState returns the value of Report.Approval.
+func (r *report) approvalState(latest map[string]engine.Placed) string {
+	for _, id := range r.ids() {
+		if record, ok := latest[id]; ok && approvals.Basis.Get(record.Values) == r.basis() {
+			return "approved"
+		} else if ok {
+			return "outdated"
+		}
+	}
+	return ""
+}
+
+// Preview returns what approving a report's total would send. confirmed has the keys of the long numbers that a person
+// has found to be real figures. If it is nil, those of the last approval apply.
+func (t *Totals) Preview(ctx context.Context, id string, confirmed []string) (*TotalPreview, error) {
+	p, err := t.propose(ctx, id, confirmed)
+	if err != nil {
+		return nil, err
+	}
+	return &p.TotalPreview, nil
+}
+
+// Approve stores the total that an officer has previewed, unless an answer has arrived since. Repeating it changes
+// nothing, except on another day of a disaster.
+func (t *Totals) Approve(ctx context.Context, officer, id, version string, confirmed []string) error {
+	p, err := t.propose(ctx, id, confirmed)
+	switch {
+	case err != nil:
+		return err
+	case version != p.Version:
+		return errStalePreview
+	case p.Coverage.Answered == 0:
+		return errNoAnswers
+	case p.Approved != nil && !p.Approved.Outdated && (!p.Request.Disaster || p.Request.Missing == 0):
+		return nil
+	}
+	var keys []string
+	for _, n := range filter(p.LongNumbers, func(n TotalLongNumber) bool { return n.Confirmed }) {
+		keys = append(keys, n.Key)
+	}
+	values := append(approvals.write(p.Request.ID, p.number, p.total),
+		approvals.Basis.Set(p.basis), approvals.Confirmed.Set(chunks(strings.Join(keys, " "))))
+	out := downlink.NewOutbox(approvals, officer)
+	out.Add(t.Scope, approvals.Put(fmt.Sprintf("%s/%d/%s", p.Request.ID, p.number, p.Version), values...))
+	return out.Send(ctx, t.Desk.SaveIn)
+}
+
+func (c totalFields) write(id string, number int64, total provinceTotal) []fields.Value {
+	return []fields.Value{
+		c.Report.Set(id), c.Number.Set(number), c.Cells.Set(chunks(total.sums)),
+		c.Answered.Set(total.coverage.Answered), c.Asked.Set(total.coverage.Asked),
+	}
+}
+
+// Send saves each report's last approval in the uplink, as the province's answer. The answer's key is the approval's
+// ID, so two members that both send it write one record.
+func (t *Totals) Send(ctx context.Context, up *engine.Engine) error {
+	latest, err := t.Desk.latestApprovals()
+	if err != nil || len(latest) == 0 {
+		return err
+	}
+	asked, err := t.deskOf(up).all()
+	if err != nil {
+		return err
+	}
+	for _, r := range asked {
+		if approval, ok := latest[r.id]; ok && r.own().awaits(approval) {
+			values := answers.write(r.id, approvals.Number.Get(approval.Values), approvals.read(approval.Values))
+			save := answers.NewSave(t.Province, answers.Put(approval.ID.String(), values...))
+			save.Class = r.class()
+			_, failed := up.Save(ctx, save)
+			err = errors.Join(err, failed)
+		}
+	}
+	return err
+}
+
+// awaits reports whether an uplink has neither an approval's answer nor a later one.
+func (p *part) awaits(approval engine.Placed) bool {
+	id := answers.IDOf(p.scope, approval.ID.String())
+	return p.latest().number <= approvals.Number.Get(approval.Values) &&
+		!slices.ContainsFunc(p.answers, func(a answer) bool { return a.id == id })
+}
+
+// deskOf reads an uplink as an office reads its own records.
+func (t *Totals) deskOf(up *engine.Engine) *Desk {
+	return &Desk{Engine: up, Pack: t.Desk.Pack, Now: t.Desk.Now}
+}
+
+// centreRequest returns the centre's request for a province's report, with the totals that were sent.
+func (t *Totals) centreRequest(up *engine.Engine, r *report) (*report, error) {
+	if up == nil {
+		return nil, errNotFromCentre
+	}
+	all, err := t.deskOf(up).all()
+	if err != nil {
+		return nil, err
+	}
+	for _, asked := range all {
+		shared := slices.ContainsFunc(asked.ids(), func(id string) bool { return slices.Contains(r.ids(), id) })
+		if shared && asked.template == r.template {
+			return asked, nil
+		}
+	}
+	return nil, errNotFromCentre
+}
+
+func (t *Totals) propose(ctx context.Context, id string, confirmed []string) (*proposal, error) {
+	d, up := t.Desk, t.Uplink()
+	r, err := d.find(id)
+	if err != nil {
+		return nil, err
+	}
+	asked, err := t.centreRequest(up, r)
+	if err != nil {
+		return nil, err
+	}
+	r.marks = asked.marks // The centre reads the sums with its own types of cells.
+	f, err := d.form(ctx, r)
+	if err != nil {
+		return nil, err
+	}
+	latest, err := d.latestApprovals()
+	if err != nil {
+		return nil, err
+	}
+	last := latest[asked.id]
+	if confirmed == nil {
+		confirmed = strings.Fields(joined(approvals.Confirmed.Get(last.Values)))
+	}
+	parts, long, err := d.screenedAnswers(ctx, r, f, confirmed)
+	if err != nil {
+		return nil, err
+	}
+	sums := f.Sums(d.bySuccessor(f, parts))
+	book, err := f.FillSums(t.Province, d.now(), sums)
+	if err != nil {
+		return nil, err
+	}
+	p := &proposal{
+		total:  provinceTotal{sums.Encode(), ReportCoverage{int64(len(parts)), int64(len(r.parts))}},
+		basis:  r.basis(),
+		number: max(approvals.Number.Get(last.Values), asked.own().latest().number) + 1,
+	}
+	p.TotalPreview = TotalPreview{
+		Request: d.summary(asked), Blocks: newPage(Report{}, book, nil).Blocks, Coverage: p.total.coverage,
+		Withheld: withheldParts(f), LongNumbers: long, Version: downlink.Digest(fmt.Append(nil, p.total, p.basis)),
+	}
+	p.Approved, err = t.approved(ctx, up, asked.own(), last, p)
+	return p, err
+}
+
+// approved describes the total that counts at the centre once all is sent, or returns nil if there is none. After a
+// restore of the province, that can be a later one than its last approval.
+func (t *Totals) approved(
+	ctx context.Context, up *engine.Engine, sent *part, last engine.Placed, now *proposal,
+) (*TotalApproval, error) {
+	waiting := last.Values != nil && sent.awaits(last)
+	if !waiting && len(sent.answers) == 0 {
+		return nil, nil
+	}
+	out, total := &TotalApproval{}, approvals.read(last.Values)
+	if !waiting {
+		record, err := up.Get(ctx, answersCollection, sent.latest().id)
+		if err != nil {
+			return nil, err
+		}
+		total, out.AtMS, out.Arrived = answers.read(record.Values), sent.latest().atMS, record.Tick >= engine.TickProvince
+	}
+	if waiting || sent.latest().id == answers.IDOf(sent.scope, last.ID.String()) {
+		record, err := t.Desk.Engine.Get(ctx, approvals.Name(), last.ID)
+		if err != nil {
+			return nil, err
+		}
+		out.AtMS, out.By = last.MadeMS, record.UpdatedBy
+	}
+	out.Coverage, out.Outdated = total.coverage, total != now.total || approvals.Basis.Get(last.Values) != now.basis
+	return out, nil
+}
+
+// unconfirmedNumber replaces a long number. Like any words for a number still to come, it marks the sum with ≥.
+const unconfirmedNumber = "chưa xác nhận"
+
+// screenedAnswers returns the readable answers by their offices' codes, without the long numbers that aren't confirmed.
+func (d *Desk) screenedAnswers(
+	ctx context.Context, r *report, f *form.Form, confirmed []string,
+) (parts map[string]form.Part, long []TotalLongNumber, err error) {
+	parts = map[string]form.Part{}
+	inputs := filter(f.Inputs(nil), func(in *form.Input) bool { return in.Withheld() == "" })
+	for _, scope := range slices.Sorted(maps.Keys(r.parts)) {
+		p := r.parts[scope]
+		code, name := p.commune(d.Pack())
+		s, err := d.summand(ctx, r, p, name)
+		if len(p.answers) == 0 || node.CodeOf(err) == node.Invalid {
+			continue
+		}
+		if err != nil {
+			return nil, nil, err
+		}
+		values := form.Values{}
+		for _, in := range inputs {
+			value := s.values[in.Ref]
+			if in.MayIdentify(value) {
+				key := downlink.Digest(fmt.Appendln(nil, code, in.Ref, value))[:10]
+				n := TotalLongNumber{key, name, cmp.Or(in.Name(), in.Cell()), value, slices.Contains(confirmed, key)}
+				if long = append(long, n); !n.Confirmed {
+					value = unconfirmedNumber
+				}
+			}
+			values[in.Ref] = value
+		}
+		parts[code] = form.Part{Commune: name, Values: values}
+	}
+	return parts, long, nil
+}
