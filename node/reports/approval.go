@@ -269,7 +269,7 @@ func (t *Totals) approved(
 		if err != nil {
 			return nil, err
 		}
-		total, out.AtMS, out.Arrived = answers.read(record.Values), sent.latest().atMS, record.Tick >= engine.TickProvince
+		total, out.AtMS, out.Arrived = answers.read(record.Values), sent.latest().atMS, record.Tick >= engine.Province
 	}
 	if waiting || sent.latest().id == answers.IDOf(sent.scope, last.ID.String()) {
 		record, err := t.Desk.Engine.Get(ctx, approvals.Name(), last.ID)

@@ -17,6 +17,7 @@ export type Tie = Schemas['Tie']
 export type TieCondition = Schemas['TieCondition']
 export type TieField = Schemas['TieField']
 export type TieRegister = Schemas['TieRegister']
+export type TotalPreview = Schemas['TotalPreview']
 type ReportChange = Schemas['FillReportInputBody']
 
 /** One commune's answer instead of the total; an earlier answer instead of the latest. */
@@ -36,6 +37,11 @@ export const reportCalls = (client: Http, run: Run) => ({
   remindReport: (id: string) => run(client.POST('/api/v0/reports/{id}/remind', at({ id }))),
   closeReport: (id: string, closed: boolean) =>
     run(client.PUT('/api/v0/reports/{id}/closed', { ...at({ id }), body: { closed } })),
+  reportTotal: (id: string) => run(client.GET('/api/v0/reports/{id}/total', at({ id }))),
+  previewReportTotal: (id: string, confirmed: string[]) =>
+    run(client.POST('/api/v0/reports/{id}/total/preview', { ...at({ id }), body: { confirmed } })),
+  approveReportTotal: (id: string, version: string, confirmed: string[]) =>
+    run(client.POST('/api/v0/reports/{id}/total', { ...at({ id }), body: { version, confirmed } })),
   emergencies: () => run(client.GET('/api/v0/province/emergencies')),
   acknowledgeEmergency: (body: Schemas['SeenEmergency']) =>
     run(client.POST('/api/v0/province/emergencies/acknowledge', { body })),

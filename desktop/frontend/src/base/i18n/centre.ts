@@ -1,4 +1,5 @@
 // A province's way up to the centre, and the centre's own pages, in both languages.
+import { aboutCommunes, reportsEn, reportsVi } from './reports'
 
 export const centreVi = {
   provinces: 'Các tỉnh',
@@ -94,6 +95,7 @@ export const centreEn: typeof centreVi = {
 }
 
 const raisedVi = {
+  reports: { ...aboutCommunes(reportsVi), remindDone: 'Đã nhắc. Lời nhắc tới tỉnh ở lần đồng bộ tới.', arrived: 'tỉnh đã nhận', onWay: 'chưa tới tỉnh' },
   role: { box: 'Tỉnh', province: 'Trung ương' },
   tick: {
     province: 'trung ương đã nhận',
@@ -140,6 +142,7 @@ const raisedVi = {
 }
 
 const raisedEn: typeof raisedVi = {
+  reports: { ...aboutCommunes(reportsEn), remindDone: 'The reminder reaches them with the next sync.', arrived: 'has reached the province', onWay: 'hasn’t reached the province' },
   role: { box: 'Province', province: 'Centre' },
   tick: {
     province: 'received by the centre',

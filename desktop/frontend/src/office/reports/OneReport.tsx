@@ -17,6 +17,7 @@ import { Page } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
 import { saveFile } from '../../base/ui/saveFile'
+import { Approval } from './Approval'
 import { CellCard, Communes, Sendings } from './cards'
 import { Differences } from './Differences'
 import { Acknowledgement } from './Emergencies'
@@ -26,6 +27,7 @@ import { cellsOf, encoded, tally, useReport, useReportChange } from './queries'
 import css from './reports.module.css'
 import { SendButton, Warnings } from './SendButton'
 import { Sheets } from './Sheets'
+import { Withheld } from './Withheld'
 
 export function OneReport({ id }: { id: string }) {
   const { t, label } = useWords()
@@ -54,6 +56,7 @@ export function OneReport({ id }: { id: string }) {
   ) : (
     <Facts report={report}>
       {editing && counts.register > 0 && <span>{t('reports.filled', { n: counts.register, of: counts.all })}</span>}
+      {page.coverage && page.coverage.asked > 0 && <span>{t(current ? 'reports.centre.national' : 'reports.centre.coverage', page.coverage)}</span>}
     </Facts>
   )
   const actions = kind ? (
@@ -124,6 +127,7 @@ export function OneReport({ id }: { id: string }) {
           onType={types ? (typed) => change.mutateAsync(() => api.fillReport(id, { cells: typed })) : undefined}
         />
         <aside className={css.side}>
+          {province && current && report.from_centre && <Approval id={id} />}
           <Warnings page={page} />
           {cells.some(({ text }) => text.startsWith('≥ ')) && <Note tone="plain">{t('reports.atLeast')}</Note>}
           {cells.some(({ input }) => input !== undefined) && (
@@ -135,6 +139,7 @@ export function OneReport({ id }: { id: string }) {
           )}
           <Sendings page={page} shown={which.sending} onOpen={(sending) => setWhich({ ...which, sending })} />
           <Communes page={page} onOpen={(commune) => setWhich({ commune })} />
+          <Withheld parts={page.withheld} />
         </aside>
       </div>
     </Page>

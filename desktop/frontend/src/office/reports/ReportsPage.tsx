@@ -4,6 +4,7 @@ import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useSendOnce } from '../../base/api/idempotency'
 import { useApi, useNode, useRights, useSchema } from '../../base/api/queries'
+import type { Report } from '../../base/api/reports'
 import { navigate, paths } from '../../base/ui/router'
 import { officeDay, readMoment, showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
@@ -37,7 +38,7 @@ function List() {
   const [disaster, setDisaster] = useState(false)
   const columns: Column<NonNullable<typeof reports.data>[number]>[] = [
     { id: 'title', header: t('reports.name'), cell: ({ title, missing }) => (missing > 0 ? <b>{title}</b> : title) },
-    { id: 'facts', header: t('asks.standing'), cell: (report) => <Facts report={report} /> },
+    { id: 'facts', header: t('asks.standing'), cell: (report) => <Facts report={report}>{province && <ApprovalState report={report} />}</Facts> },
   ]
   const actions = may('write') && joined && (
     <>
@@ -66,6 +67,12 @@ function List() {
       {disaster && now !== null && <BeginDisaster now={now} province={province} close={() => setDisaster(false)} />}
     </Page>
   )
+}
+
+function ApprovalState({ report }: { report: Report }) {
+  const { t } = useWords()
+  if (report.approval === 'approved') return <span>{t('reports.centre.approved')}</span>
+  return report.from_centre && report.answered > 0 && <b>{t(`reports.centre.${report.approval ?? 'waiting'}`)}</b>
 }
 
 function Periodic({ today }: { today: string }) {

@@ -12,6 +12,7 @@ import { fingerprint } from '../../base/format/fingerprint'
 import { useWords } from '../../base/i18n'
 import { useNow } from '../../base/api/useNow'
 import { CommunePicker } from '../../feature/network/CommunePicker'
+import { useAtCentre } from '../../feature/network/level'
 import { useJoined } from '../../feature/network/useJoined'
 import { DateField } from '../../base/ui/DateField'
 import { Form } from '../../base/ui/Form'
@@ -24,6 +25,7 @@ import { Picker } from './Picker'
 import { cellsOf, encoded, tally } from './queries'
 import css from './reports.module.css'
 import { Sheets } from './Sheets'
+import { Withheld } from './Withheld'
 import { nextWaiting, useTying, type Template } from './useTying'
 
 export function RequestPage() {
@@ -92,7 +94,8 @@ function Tying({ template, now }: { template: Template; now: number }) {
   )
   const set = (change: Typing) => setTyping((last) => ({ ...last, ...change }))
   const [focus, setFocus] = useState<Focus>({ after: null })
-  const commune = picked ?? joined[0]?.code
+  // The centre has no records in which to try a tie.
+  const commune = useAtCentre() ? undefined : picked ?? joined[0]?.code
   const { page, ties, lines, error, counting, choose } = useTying(
     template,
     commune === undefined ? undefined : { commune, ...typing.period },
@@ -183,6 +186,7 @@ function Tying({ template, now }: { template: Template; now: number }) {
               )}
             </Picker>
           )}
+          <Withheld parts={page.withheld} asking />
           <Order
             template={template}
             report={page.report}

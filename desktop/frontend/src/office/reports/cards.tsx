@@ -128,6 +128,7 @@ export function Communes({ page, onOpen }: { page: ReportPage; onOpen: (code: st
   const lacks = (c: ReportCommune) => c.missing || c.sent_ms === 0
   const standing = (c: ReportCommune) => [
     c.sent_ms > 0 && t('reports.sentAt', { at: showMoment(c.sent_ms) }),
+    c.coverage !== undefined && t('reports.centre.coverage', c.coverage),
     c.final && t('reports.isFinal'),
     c.missing && c.reminded_ms > c.sent_ms && t('reports.reminded', { at: showMoment(c.reminded_ms) }),
     c.missing && t(c.arrived ? 'reports.arrived' : 'reports.onWay'),

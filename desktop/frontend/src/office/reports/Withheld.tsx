@@ -1,0 +1,27 @@
+import type { ReportPage } from '../../base/api/reports'
+import { useWords } from '../../base/i18n'
+import { Note } from '../../base/ui/Note'
+
+const namesShown = 4
+
+/** The parts of a form that never leave a province. */
+export function Withheld({ parts, asking = false }: { parts: ReportPage['withheld']; asking?: boolean }) {
+  const { t, label } = useWords()
+  if (!parts) return null
+  return (
+    <Note tone={asking ? 'wait' : 'plain'} title={t('reports.centre.withheld')}>
+      {parts.map(({ why, names }) => (
+        <div key={why.en}>
+          <b>{label(why)}:</b> {names.slice(0, namesShown).join('; ')}
+          {names.length > namesShown && (
+            <details>
+              <summary>{t('reports.centre.more', { n: names.length - namesShown })}</summary>
+              {names.slice(namesShown).join('; ')}
+            </details>
+          )}
+        </div>
+      ))}
+      {asking && <p>{t('reports.centre.withheldHint')}</p>}
+    </Note>
+  )
+}
