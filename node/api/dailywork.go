@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/leadership"
 	"github.com/vungxa/vungxa/node/internal/office/reporting"
 	"github.com/vungxa/vungxa/node/internal/office/workspace"
@@ -24,7 +25,7 @@ func (s *server) newWorkspace() *workspace.Workspace {
 
 // registerLeadership serves the routes of reports, figures and directives.
 func (s *server) registerLeadership() {
-	s.add(reporting.Handlers{Workspace: s.ws, Undecided: s.Undecided}.Routes()...)
+	s.add(reporting.Handlers{Workspace: s.ws, Undecided: s.Undecided, Centre: s.Kind == route.Centre}.Routes()...)
 	leaders := leadership.Handlers{
 		Workspace: s.ws, Auth: s.Auth, Offices: s.Offices, Writers: s.Writers, Undecided: s.Undecided,
 		Create: func(ctx context.Context, collection string, values map[string]any) error {

@@ -25,6 +25,8 @@ type Handlers struct {
 	*workspace.Workspace
 	// Undecided, unless nil, returns the records that wait for a person's decision, by collection.
 	Undecided func(context.Context) (map[string][]crdt.RecordID, error)
+	// Centre is set at the centre, which asks provinces instead of communes.
+	Centre bool
 
 	desk func() *reports.Desk
 }
@@ -63,7 +65,7 @@ func (h Handlers) Routes() []route.Route {
 }
 
 func (h Handlers) reportDesk() *reports.Desk {
-	d := &reports.Desk{Engine: h.Engine, Pack: h.Pack, Now: h.Now, Undecided: h.Undecided}
+	d := &reports.Desk{Engine: h.Engine, Pack: h.Pack, Now: h.Now, Undecided: h.Undecided, Centre: h.Centre}
 	if h.Communes != nil {
 		d.SaveIn, d.Unconfirmed = h.Communes.SaveIn, downlink.Unconfirmed(h.Communes)
 		d.Scoped, _ = h.Unguarded.(reports.ScopedRecords)
