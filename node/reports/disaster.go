@@ -49,6 +49,7 @@ func mergeEvents(all []*report) (merged []*report) {
 		if first.aliases = append(first.aliases, r.id); first.askedMS == 0 {
 			first.askedMS, first.closed = r.askedMS, r.closed
 		}
+		first.fromCentre = first.fromCentre || r.fromCentre
 		for scope, p := range r.parts {
 			into := first.part(scope, p.dueMS)
 			into.answers, into.remindedMS, into.arrived = append(into.answers, p.answers...), max(into.remindedMS, p.remindedMS), cmp.Or(into.arrived, p.arrived)

@@ -12,7 +12,8 @@ import (
 func TestSumsByShapeOfTable(t *testing.T) {
 	for _, c := range []struct{ name, sketch, answer, sums, national string }{
 		{
-			"a row for the office becomes a row for each province", "!TT|Tên xã|Số hộ|Có điện (có/không)|Ghi chú\n|1||||",
+			"a row for the office becomes a row for each province",
+			"!TT|Tên xã|Số hộ|Có điện (có/không)|Ghi chú\n|1||||",
 			"C2=5|D2=Có|E2=ông A", "C2=10|D2=2/0/2", "B1=Tỉnh, thành phố;Tỉnh A|C2=10|C2+2=20|D2+2=Có: 4/4|E2=",
 		},
 		{

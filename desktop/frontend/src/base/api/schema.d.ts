@@ -5304,6 +5304,50 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/reports/{id}/total": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * What the centre would get of a report that it asked for, and what was approved.
+         * @description Needs the right read.
+         */
+        get: operations["report-total"];
+        put?: never;
+        /**
+         * Send the previewed total to the centre. It is refused if an answer has arrived since.
+         * @description Needs the right write.
+         */
+        post: operations["approve-report-total"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/reports/{id}/total/preview": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * The total for the centre with some long numbers confirmed. Nothing is saved.
+         * @description Needs the right write.
+         */
+        post: operations["preview-report-total"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/reports/{id}/workbook": {
         parameters: {
             query?: never;
@@ -6527,6 +6571,12 @@ export interface components {
              * @enum {string}
              */
             sex: "" | "female" | "male";
+        };
+        ApproveTotalInputBody: {
+            /** @description Keys of long numbers. Left out: as last time. */
+            confirmed?: string[] | null;
+            /** @description Of the preview that the officer checked. */
+            version: string;
         };
         Arriving: {
             /**
@@ -12360,6 +12410,11 @@ export interface components {
              */
             answered: number;
             /**
+             * @description In the list: of its total for the centre.
+             * @enum {string}
+             */
+            approval?: "approved" | "outdated";
+            /**
              * Format: int64
              * @description 0: a commune began it.
              */
@@ -12432,6 +12487,8 @@ export interface components {
             /** @description The office has signed for the request and any reminder. */
             arrived: boolean;
             code: string;
+            /** @description At the centre, where this is a province that has answered. */
+            coverage?: components["schemas"]["ReportCoverage"];
             final: boolean;
             missing: boolean;
             name: string;
@@ -12439,6 +12496,18 @@ export interface components {
             reminded_ms: number;
             /** Format: int64 */
             sent_ms: number;
+        };
+        ReportCoverage: {
+            /**
+             * Format: int64
+             * @description Communes whose answers are included.
+             */
+            answered: number;
+            /**
+             * Format: int64
+             * @description Communes that were asked by the provinces which are included.
+             */
+            asked: number;
         };
         ReportDifference: {
             commune: string;
@@ -12529,6 +12598,8 @@ export interface components {
             communes?: components["schemas"]["ReportCommune"][] | null;
             /** @description False: some formulas are left for Excel. */
             computable: boolean;
+            /** @description At the centre. */
+            coverage?: components["schemas"]["ReportCoverage"];
             /** @description The commune's next answer settles them. */
             differences?: components["schemas"]["ReportDifference"][] | null;
             /** @description Rows that fail the template's own checks. */
@@ -12555,6 +12626,8 @@ export interface components {
             undecided?: number;
             /** @description Of the draft; sending needs it. */
             version?: string;
+            /** @description At the centre: what provinces never send. */
+            withheld?: components["schemas"]["ReportWithheld"][] | null;
         };
         ReportRecord: {
             /** Format: int64 */
@@ -12639,6 +12712,12 @@ export interface components {
             /** @description Empty for this machine's draft. */
             by: string;
             value: string;
+        };
+        ReportWithheld: {
+            /** @description Of tables or cells, in the template's words. */
+            names: string[];
+            refs: string[];
+            why: components["schemas"]["ReportText"];
         };
         RequestSaved: Record<string, never>;
         RequiredPaper: {
@@ -14422,6 +14501,41 @@ export interface components {
             /** @description Those that a token can be for. */
             collections: components["schemas"]["TokenCollection"][];
             tokens: components["schemas"]["Token"][];
+        };
+        TotalApproval: {
+            /** @description The centre has signed a receipt for it. */
+            arrived: boolean;
+            /** Format: int64 */
+            at_ms: number;
+            /** @description Empty if a restore has lost the approval. */
+            by: string;
+            coverage: components["schemas"]["ReportCoverage"];
+            /** @description The answers or the total have changed since. */
+            outdated: boolean;
+        };
+        TotalChoices: {
+            /** @description Keys of long numbers. Left out: as last time. */
+            confirmed?: string[] | null;
+        };
+        TotalLongNumber: {
+            commune: string;
+            confirmed: boolean;
+            key: string;
+            /** @description Of its cell. */
+            name: string;
+            value: string;
+        };
+        TotalPreview: {
+            /** @description The total that the centre has, or is about to get. */
+            approved?: components["schemas"]["TotalApproval"];
+            blocks: components["schemas"]["ReportBlock"][];
+            coverage: components["schemas"]["ReportCoverage"];
+            long_numbers?: components["schemas"]["TotalLongNumber"][] | null;
+            /** @description As the centre asked for it, with its deadline and reminder. */
+            request: components["schemas"]["Report"];
+            /** @description Approving needs it. */
+            version: string;
+            withheld?: components["schemas"]["ReportWithheld"][] | null;
         };
         TrustedCertificate: {
             /**
@@ -24845,6 +24959,107 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["ReportPage"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "report-total": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TotalPreview"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "approve-report-total": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ApproveTotalInputBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TotalPreview"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "preview-report-total": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["TotalChoices"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TotalPreview"];
                 };
             };
             /** @description A problem */

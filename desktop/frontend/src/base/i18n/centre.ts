@@ -95,7 +95,12 @@ export const centreEn: typeof centreVi = {
 }
 
 const raisedVi = {
-  reports: { ...aboutCommunes(reportsVi), remindDone: 'Đã nhắc. Lời nhắc tới tỉnh ở lần đồng bộ tới.', arrived: 'tỉnh đã nhận', onWay: 'chưa tới tỉnh' },
+  reports: {
+    ...aboutCommunes(reportsVi),
+    remindDone: 'Đã nhắc. Lời nhắc tới tỉnh ở lần đồng bộ tới.',
+    arrived: 'tỉnh đã nhận',
+    onWay: 'chưa tới tỉnh',
+  },
   role: { box: 'Tỉnh', province: 'Trung ương' },
   tick: {
     province: 'trung ương đã nhận',
@@ -142,7 +147,12 @@ const raisedVi = {
 }
 
 const raisedEn: typeof raisedVi = {
-  reports: { ...aboutCommunes(reportsEn), remindDone: 'The reminder reaches them with the next sync.', arrived: 'has reached the province', onWay: 'hasn’t reached the province' },
+  reports: {
+    ...aboutCommunes(reportsEn),
+    remindDone: 'The reminder reaches them with the next sync.',
+    arrived: 'has reached the province',
+    onWay: 'hasn’t reached the province',
+  },
   role: { box: 'Province', province: 'Centre' },
   tick: {
     province: 'received by the centre',

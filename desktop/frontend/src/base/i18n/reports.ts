@@ -92,7 +92,8 @@ export const reportsVi = {
     long: 'Số dài, có thể là số định danh cá nhân',
     longHint: 'Chỉ đánh dấu số nào đúng là số liệu. Số không đánh dấu sẽ không được cộng, và tổng có dấu ≥.',
     withheld: 'Những phần không gửi lên trung ương',
-    withheldHint: 'Xã vẫn điền và tỉnh vẫn xem được các phần này. Trung ương chỉ nhận số cộng, số đếm của các bảng có dòng cố định.',
+    withheldHint:
+      'Xã vẫn điền và tỉnh vẫn xem được các phần này. Trung ương chỉ nhận số cộng, số đếm của các bảng có dòng cố định.',
     more: 'và {{n}} mục nữa',
   },
   fallen: 'Số lũy kế thấp hơn lần trước: {{rows}}',
@@ -304,12 +305,14 @@ export const reportsEn: typeof reportsVi = {
     approve: 'Approve and send',
     coverage: 'covers {{answered}} of {{asked}} {{asked, plural(one: commune; other: communes)}} asked',
     national: 'their totals cover {{answered}} of {{asked}} {{asked, plural(one: commune; other: communes)}} asked',
-    exactly: 'The centre gets exactly these figures, and their coverage: {{answered}} of {{asked}} {{asked, plural(one: commune; other: communes)}} asked.',
+    exactly:
+      'The centre gets exactly these figures, and their coverage: {{answered}} of {{asked}} {{asked, plural(one: commune; other: communes)}} asked.',
     atLeast: '≥: some commune’s number isn’t included, so the real number may be larger.',
     long: 'Long numbers that could be identity numbers',
     longHint: 'Tick only those that are real figures. The others are left out, and their sums are marked with ≥.',
     withheld: 'Parts that don’t reach the centre',
-    withheldHint: 'Communes still fill them in for their province. The centre gets only sums and counts of tables with fixed rows.',
+    withheldHint:
+      'Communes still fill them in for their province. The centre gets only sums and counts of tables with fixed rows.',
     more: 'and {{n}} more',
   },
   fallen: 'Running totals are lower than last time: {{rows}}',

@@ -43,7 +43,8 @@ it('points out a change, and shows the sum with a long number before that is app
   const number = { key: 'k', commune: 'Xã Thử', name: 'Kinh phí', value: '2000000000', confirmed: false }
   const approveReportTotal = vi.fn<Api['approveReportTotal']>().mockResolvedValue(total(''))
   const api = fakeApi({
-    reportTotal: () => Promise.resolve(total('≥ 5', { long_numbers: [number], approved: { ...approved, outdated: true } })),
+    reportTotal: () =>
+      Promise.resolve(total('≥ 5', { long_numbers: [number], approved: { ...approved, outdated: true } })),
     previewReportTotal: () => Promise.resolve(total('2000000005', { long_numbers: [{ ...number, confirmed: true }] })),
     approveReportTotal,
   })

@@ -45,7 +45,9 @@ export function Approval({ id }: { id: string }) {
       <li role="status">
         {t(`reports.centre.${approved === undefined ? 'unsent' : approved.arrived ? 'arrived' : 'onWay'}`)}
         {approved && (
-          <small>{dotted(showMoment(approved.at_ms), approved.by, t('reports.centre.coverage', approved.coverage))}</small>
+          <small>
+            {dotted(showMoment(approved.at_ms), approved.by, t('reports.centre.coverage', approved.coverage))}
+          </small>
         )}
         {approved?.outdated && <Note tone="wait">{t('reports.centre.changed')}</Note>}
       </li>

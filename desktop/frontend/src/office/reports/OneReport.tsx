@@ -17,6 +17,8 @@ import { Page } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
 import { saveFile } from '../../base/ui/saveFile'
+import { useAtCentre } from '../../feature/network/level'
+import { DeliveriesButton } from '../relay/Deliveries'
 import { Approval } from './Approval'
 import { CellCard, Communes, Sendings } from './cards'
 import { Differences } from './Differences'
@@ -33,6 +35,7 @@ export function OneReport({ id }: { id: string }) {
   const { t, label } = useWords()
   const api = useApi()
   const province = useSeat() === 'province'
+  const atCentre = useAtCentre()
   const [which, setWhich] = useState<Which>({})
   const [chosen, setChosen] = useState<string | null>(null)
   const { data: page, error } = useReport(id, which)
@@ -56,7 +59,9 @@ export function OneReport({ id }: { id: string }) {
   ) : (
     <Facts report={report}>
       {editing && counts.register > 0 && <span>{t('reports.filled', { n: counts.register, of: counts.all })}</span>}
-      {page.coverage && page.coverage.asked > 0 && <span>{t(current ? 'reports.centre.national' : 'reports.centre.coverage', page.coverage)}</span>}
+      {page.coverage && page.coverage.asked > 0 && (
+        <span>{t(current ? 'reports.centre.national' : 'reports.centre.coverage', page.coverage)}</span>
+      )}
     </Facts>
   )
   const actions = kind ? (
@@ -73,6 +78,7 @@ export function OneReport({ id }: { id: string }) {
     </>
   ) : (
     <>
+      {atCentre && current && <DeliveriesButton id={`report/${id}`} title={report.title} />}
       {!current && (
         <Button variant="subtle" onClick={() => setWhich({})}>
           {t(province ? 'reports.toTotal' : 'reports.current')}

@@ -38,7 +38,11 @@ function List() {
   const [disaster, setDisaster] = useState(false)
   const columns: Column<NonNullable<typeof reports.data>[number]>[] = [
     { id: 'title', header: t('reports.name'), cell: ({ title, missing }) => (missing > 0 ? <b>{title}</b> : title) },
-    { id: 'facts', header: t('asks.standing'), cell: (report) => <Facts report={report}>{province && <ApprovalState report={report} />}</Facts> },
+    {
+      id: 'facts',
+      header: t('asks.standing'),
+      cell: (report) => <Facts report={report}>{province && <ApprovalState report={report} />}</Facts>,
+    },
   ]
   const actions = may('write') && joined && (
     <>

@@ -95,7 +95,7 @@ function Tying({ template, now }: { template: Template; now: number }) {
   const set = (change: Typing) => setTyping((last) => ({ ...last, ...change }))
   const [focus, setFocus] = useState<Focus>({ after: null })
   // The centre has no records in which to try a tie.
-  const commune = useAtCentre() ? undefined : picked ?? joined[0]?.code
+  const commune = useAtCentre() ? undefined : (picked ?? joined[0]?.code)
   const { page, ties, lines, error, counting, choose } = useTying(
     template,
     commune === undefined ? undefined : { commune, ...typing.period },
