@@ -19,8 +19,8 @@
 // language, Vietnamese by default. The log contains route templates and error codes, but never a path, a value or a
 // name.
 //
-// Routes are declared with package route, here as in the features. Those of this package are the ones that [New] has
-// served from a [Config] since their release; a new route belongs beside its feature.
+// Routes are declared with package route, here as in the features. This package has those of sessions, records and the
+// node itself. [New] also serves the older features' routes from a [Config] (administration.go and dailywork.go).
 //
 // The OpenAPI document ([Spec]) is generated from the same registrations that serve requests, and the page's types are
 // generated from that document.
@@ -34,7 +34,6 @@ import (
 	"net/http"
 	"strings"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"github.com/danielgtaylor/huma/v2"
@@ -63,7 +62,6 @@ import (
 	"github.com/vungxa/vungxa/node/rules"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/submit"
-	"github.com/vungxa/vungxa/node/suggest"
 	"github.com/vungxa/vungxa/node/tokens"
 	"github.com/vungxa/vungxa/node/updates"
 )
@@ -194,7 +192,6 @@ type Config struct {
 const (
 	maxBody   = route.MaxJSONBytes
 	maxSignIn = route.MaxPublicBytes
-	maxImport = 4 << 20
 )
 
 // bodyTimeout limits the time for reading a request body. The handler's context ends then too.
@@ -215,8 +212,6 @@ type server struct {
 	streams streams
 	sight   guarded // the same value as Config.Engine
 	ws      *workspace.Workspace
-	uploads atomic.Int32 // the number of uploads in progress
-	delays  suggest.Delays
 	answers idempotency.Cache
 	holders sessionHolders
 
@@ -273,33 +268,19 @@ func (s *server) register() {
 	s.registerSession()
 	s.registerNode()
 	s.registerRecords()
-	s.registerReception()
-	s.registerDayOff()
-	s.registerToday()
-	s.registerRegisters()
-	s.registerFind()
-	s.registerSearchesByBody()
-	s.registerPortal()
-	s.registerSubmissions()
-	s.registerSuggestions()
-	s.registerImportFile()
-	s.registerExport()
-	s.registerDrafts()
+	s.registerPeople()
+	s.registerPreview()
 	s.registerMoves()
 	s.registerBatches()
-	s.registerSlips()
-	s.registerCopies()
 	s.registerFiles()
-	s.registerInbox()
-	s.registerKPIs()
 	s.registerLeadership()
-	s.registerOffice()
+	s.registerMachines()
 	s.registerLimits()
 	s.registerCommunes()
 	s.registerChanges()
 	s.registerVisits()
 	s.registerEvents()
-	s.registerControl()
+	s.registerDailyWork()
 	s.registerAdministration()
 	s.add(s.Routes...)
 	s.registerSpec()

@@ -270,6 +270,7 @@ func TestSessionFixation(t *testing.T) {
 func TestOversizedBodies(t *testing.T) {
 	o := newOffice(t)
 	b := o.signIn("lan")
+	const maxImport = 4 << 20
 	long := strings.Repeat("x", maxImport)
 	for _, c := range []struct {
 		b            *tab

@@ -5,6 +5,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/office/batch"
+	"github.com/vungxa/vungxa/node/internal/office/workspace"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -20,5 +21,5 @@ func (s *server) registerBatches() {
 
 func (s *server) rowName(c *schema.Collection, v *engine.View) string {
 	t := s.ws.TaskWords(c, v)
-	return joined(t.Code, joined(t.Who, t.About))
+	return workspace.Joined(t.Code, workspace.Joined(t.Who, t.About))
 }

@@ -2,13 +2,26 @@ package api
 
 import (
 	"context"
+	"net/http"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/citizens/lookup/slipcode"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/office/conflicts"
+	"github.com/vungxa/vungxa/node/internal/office/counter"
+	"github.com/vungxa/vungxa/node/internal/office/drafts"
 	"github.com/vungxa/vungxa/node/internal/office/leadership"
 	"github.com/vungxa/vungxa/node/internal/office/reporting"
+	"github.com/vungxa/vungxa/node/internal/office/saving"
+	"github.com/vungxa/vungxa/node/internal/office/suggestions"
+	"github.com/vungxa/vungxa/node/internal/office/transfers"
+	"github.com/vungxa/vungxa/node/internal/office/worklist"
 	"github.com/vungxa/vungxa/node/internal/office/workspace"
+	"github.com/vungxa/vungxa/node/reception"
+	"github.com/vungxa/vungxa/node/registers"
 	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/suggest"
 )
 
 // newWorkspace gives the features the guarded engine, and this package's decisions about a caller.
@@ -17,10 +30,57 @@ func (s *server) newWorkspace() *workspace.Workspace {
 		Engine: s.sight, Unguarded: s.sight.Engine, Pack: s.Pack, Now: s.Now, Log: s.Log, Communes: s.Communes,
 		Viewer: s.viewer, Rights: s.rightsOf, Permits: may, IsLimited: isLimited,
 		SeesOnlyFigures: s.seesOnlyFigures, MayStep: s.mayStep, Desk: s.desk, Registers: s.registers,
+		Saver: s.saver, Adapters: s.Adapters,
+		DeviceName: func(d crdt.Device) string { return s.Node.DeviceName(d) },
 		ReadOnly:   func() bool { return s.basicInfo().ReadOnly },
 		IsProgram:  func(ctx context.Context) bool { return programOf(ctx) != nil },
 		FieldLimit: func(ctx context.Context) *schema.Limit { return limitsOf(ctx).fields },
 	}
+}
+
+func (s *server) desk() *reception.Desk {
+	d := &reception.Desk{Engine: s.Engine, Pack: s.Pack, Now: s.Now, Merges: s.Merges}
+	if c := s.basicInfo().Commune; c != nil {
+		d.Commune = c.Name
+	}
+	return d
+}
+
+func (s *server) registers(ctx context.Context) *registers.Office {
+	o := &registers.Office{Engine: s.Engine, Whole: s.sight.Engine, Desk: s.desk(), Officers: s.Auth.Officers()}
+	o.History = s.sight.Engine.History // only read for a record that the officer is saving
+	if session := sessionOf(ctx); session != nil {
+		o.Me, o.Relays = s.Auth.Officer(session), programOf(ctx) != nil
+	}
+	return o
+}
+
+// registerDailyWork serves the routes of an office's daily work. Each is declared beside its feature.
+func (s *server) registerDailyWork() {
+	suggesting := suggestions.Handlers{Workspace: s.ws, Delays: new(suggest.Delays)}
+	s.add(suggesting.Routes()...)
+	s.add(worklist.Handlers{Workspace: s.ws, ByRisk: suggesting.ByRisk}.Routes()...)
+	s.add(drafts.ReleasedHandlers{Engine: s.sight}.Routes()...)
+	s.add(leadership.KPIHandlers{Workspace: s.ws, Coverage: s.coverage}.Routes()...)
+	s.add(counter.Handlers{
+		Workspace: s.ws, Sender: s.Sender, Explain: s.explain,
+		ResolveCode: s.resolveCode, RegisterCode: s.registerCode, CodeKeeper: slipcode.Keeper,
+		IsProvince: func() bool { return s.basicInfo().Role == "province" },
+		Save: func(ctx context.Context, by saving.Saver, c string, change engine.Change, values map[string]any) error {
+			_, err := s.save(ctx, by, c, change, values)
+			return err
+		},
+	}.Routes()...)
+	s.add(conflicts.Handlers{
+		Workspace: s.ws, Findings: s.Findings, Sees: s.sight.sees, IsKeptOut: isKeptOut, HidesSave: s.sight.hidesSave,
+		Stuck:  func() []Stuck { return s.Node.Info().Stuck },
+		Caller: func(ctx context.Context) route.Caller { return s.caller(sessionOf(ctx)) },
+	}.Routes()...)
+	s.add(transfers.Handlers{
+		Workspace: s.ws, Acts: s.Acts, Scopes: s.Scopes, FeeGuard: s.feeGuard, Spool: spool, Stream: s.streamed,
+		CommandLine: route.Guard{Scheme: "control", Check: s.requireControl}, Importer: importerOf,
+		InEnglish: func(r *http.Request) bool { return tongueOf(r.Header.Get("Accept-Language")) == english },
+	}.Routes()...)
 }
 
 // registerLeadership serves the routes of reports, figures and directives.

@@ -10,13 +10,6 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// deletion describes who deleted a record. Of several deletions it shows the newest.
-type deletion struct {
-	Officer    string `json:"officer" doc:"The name of the officer or the program that deleted it."`
-	DeviceName string `json:"device_name" doc:"The name of the machine on which it was deleted."`
-	AtMS       int64  `json:"at_ms" doc:"As its device's clock claimed."`
-}
-
 type deletedInput struct {
 	C      string `path:"c" maxLength:"48" doc:"The register's id."`
 	Cursor string `query:"cursor" maxLength:"4096" doc:"The value of next in the previous page."`
@@ -81,7 +74,7 @@ func (s *server) restore(ctx context.Context, _ route.Caller, in *versionInput) 
 }
 
 func (s *server) exist(ctx context.Context, in *versionInput, change engine.Change) (recordAnswer, error) {
-	c, id, err := s.address(in.C, in.ID)
+	c, id, err := s.ws.Address(in.C, in.ID)
 	if err != nil {
 		return recordAnswer{}, err
 	}
@@ -108,10 +101,6 @@ func (s *server) readDeleted(ctx context.Context, c *schema.Collection, id crdt.
 func (s *server) deletedOf(c *schema.Collection, d *engine.Deleted) recordAnswer {
 	r := s.recordOf(c, &d.View)
 	r.Conflicts = nil // they are settled when it is restored
-	r.Deleted = s.deletionOf(d.Deletion)
+	r.Deleted = s.ws.DeletionOf(d.Deletion)
 	return r
-}
-
-func (s *server) deletionOf(d engine.Deletion) *deletion {
-	return &deletion{d.Officer, s.Node.DeviceName(d.Device), d.AtMS}
 }

@@ -32,7 +32,7 @@ func TestUnfinishedForms(t *testing.T) {
 	if got := typed(o.signIn("hung"), "new"); got != nil {
 		t.Errorf("another officer sees %v", got)
 	}
-	b.ask("PUT", "/api/v0/drafts/new", map[string]any{"form": map[string]any{"ChuHoSo": strings.Repeat("x", maxDraft)}}).is(413).problem(node.TooLarge)
+	b.ask("PUT", "/api/v0/drafts/new", map[string]any{"form": map[string]any{"ChuHoSo": strings.Repeat("x", 64<<10)}}).is(413).problem(node.TooLarge)
 	for i := range 50 {
 		o.pass(time.Minute)
 		keep(fmt.Sprint(i), "x")

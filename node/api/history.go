@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/base/steplog"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/office/workspace"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/submit"
@@ -58,13 +59,6 @@ type wrote struct {
 	Lost     int        `json:"lost" doc:"How many replaced values are no longer held here."`
 }
 
-// Said describes what one operation did to a record or field, for the record's history.
-type Said struct {
-	Field string `json:"field,omitempty" doc:"Absent: the record itself, or a field that this pack doesn't know."`
-	What  string `json:"what" enum:"created,restored,deleted,written,added,removed,unread,erased,printed,attached,detached,submitted" doc:"submitted: a submission's state, which value is; unread: in a form of another pack; erased: by law; printed: a slip, whose title value is; attached, detached: a file, whose name it is."`
-	Value any    `json:"value,omitempty" doc:"What was written; of a set, the item."`
-}
-
 type past struct {
 	Said
 	Officer    string `json:"officer" doc:"The name of the officer or the program that saved it."`
@@ -73,7 +67,7 @@ type past struct {
 }
 
 func (s *server) history(ctx context.Context, _ route.Caller, in *historyInput) (historyAnswer, error) {
-	c, id, err := s.address(in.C, in.ID)
+	c, id, err := s.ws.Address(in.C, in.ID)
 	if err != nil {
 		return historyAnswer{}, err
 	}
@@ -112,7 +106,7 @@ func (s *server) savedOf(c *schema.Collection, v engine.Saved) saved {
 		if c.ID == households.Copies && w.Field == households.FieldPaidRows {
 			continue // Its marks mean nothing to a reader.
 		}
-		answer := wrote{Said: saidOf(c, w.Said), Hidden: whys[w.Why], Stands: w.Stands, Conflict: w.Conflict, Lost: w.Lost}
+		answer := wrote{Said: workspace.SaidOf(c, w.Said), Hidden: whys[w.Why], Stands: w.Stands, Conflict: w.Conflict, Lost: w.Lost}
 		if answer.What == "submitted" && answer.Value == submit.State("") {
 			continue
 		}
@@ -120,7 +114,7 @@ func (s *server) savedOf(c *schema.Collection, v engine.Saved) saved {
 			w.Replaced, answer.Lost = nil, 0 // it stands beside those before
 		}
 		for _, p := range w.Replaced {
-			answer.Replaced = append(answer.Replaced, past{saidOf(c, p.Said), p.Officer, s.Node.DeviceName(p.Device), p.AtMS})
+			answer.Replaced = append(answer.Replaced, past{workspace.SaidOf(c, p.Said), p.Officer, s.Node.DeviceName(p.Device), p.AtMS})
 		}
 		out.Wrote = append(out.Wrote, answer)
 	}
@@ -129,45 +123,6 @@ func (s *server) savedOf(c *schema.Collection, v engine.Saved) saved {
 
 var whys = map[crdt.Why]string{
 	crdt.CutDevice: "device", crdt.CutOfficer: "officer", crdt.CutGrant: "grant", crdt.RejectedBy: "rejected", crdt.BuiltOnOne: "built_on",
-}
-
-func saidOf(c *schema.Collection, v engine.Said) Said {
-	out := Said{Field: v.Field}
-	out.What, out.Value = whatOf(c, v)
-	return out
-}
-
-// whatOf returns the kind of an operation and its value.
-func whatOf(c *schema.Collection, v engine.Said) (what string, value any) {
-	present, _ := v.Value.(bool)
-	f, known := c.Field(v.Field)
-	switch {
-	case v.Erased:
-		return "erased", nil
-	case v.FieldID == crdt.FieldExistence && present && v.Again:
-		return "restored", nil
-	case v.FieldID == crdt.FieldExistence && present:
-		return "created", nil
-	case v.FieldID == crdt.FieldExistence:
-		return "deleted", nil
-	case v.Unread || !known:
-		return "unread", nil
-	case f.KeptBy == schema.KeeperSlips:
-		return "printed", slipTitle(v.Value)
-	case f.KeptBy == schema.KeeperReading:
-		return "written", nil // The text is long, and the file itself shows it better.
-	case f.KeptBy == submit.Keeper:
-		return "submitted", submit.Step(v.Field, v.Value)
-	case f.Type == schema.Files:
-		item, _ := v.Elem.(string)
-		file, _ := schema.ParseFile(item) // an unreadable item has no name
-		return map[bool]string{true: "attached", false: "detached"}[present], file.Name
-	case v.Elem != nil && present:
-		return "added", v.Elem
-	case v.Elem != nil:
-		return "removed", v.Elem
-	}
-	return "written", f.Present(v.Value)
 }
 
 // untoldKeepers selects the program-kept fields that a record's history omits, since the save's step or the

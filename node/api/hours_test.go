@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"testing"
 	"time"
+
+	"github.com/vungxa/vungxa/node/internal/office/counter"
 )
 
 // setHours saves a morning's hours for some weekdays.
@@ -15,7 +17,7 @@ func setHours(b *tab, since, from string, weekdays ...string) {
 
 func workingWeeksOf(t *testing.T, b *tab) string {
 	t.Helper()
-	var answer struct{ Weeks []officeWeek }
+	var answer struct{ Weeks []counter.OfficeWeek }
 	if err := json.Unmarshal(b.ask("GET", "/api/v0/office/calendar", nil).is(200).raw, &answer); err != nil {
 		t.Fatal(err)
 	}

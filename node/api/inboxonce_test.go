@@ -5,6 +5,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/office/conflicts"
 	"github.com/vungxa/vungxa/node/internal/people/benefits"
 	"github.com/vungxa/vungxa/node/internal/people/duplicates"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -33,13 +34,13 @@ func TestInboxAsksOnceAboutADeathAndThenStopsHerDossier(t *testing.T) {
 
 	count := func(b *tab) any { return b.ask("GET", "/api/v0/inbox/counts", nil).is(200).json["conflicts"] }
 	for _, kind := range []string{"presence", "pension_request"} {
-		var inbox inboxAnswer
+		var inbox conflicts.InboxAnswer
 		b.ask("GET", "/api/v0/inbox", nil).is(200).read(&inbox)
 		testkit.Equal(t, "listed, counted, and counted without the right",
 			[]any{len(inbox.Items), count(b), count(lan)}, []any{1, 1, 0})
 		f := inbox.Items[0].Findings[0]
 		testkit.Equal(t, "the question", f.Kind, kind)
-		b.ask("POST", her.path()+"/settle", settleBody{Finding: f.ID, Choice: f.Choices[0].ID}).is(204)
+		b.ask("POST", her.path()+"/settle", fieldValues{"finding": f.ID, "choice": f.Choices[0].ID}).is(204)
 	}
 	dossier := testkit.Must(o.engine.Get(t.Context(), "dossiers", testkit.Must(crdt.ParseRecordID(prepared.Dossier))))
 	testkit.Equal(t, "the status, and what is left", []any{dossier.Values["TrangThaiHoSo"], count(b)}, []any{"3", 0})

@@ -39,7 +39,7 @@ type moveBody struct {
 }
 
 func (s *server) move(ctx context.Context, _ route.Caller, in *moveInput) (recordAnswer, error) {
-	c, id, err := s.address(in.C, in.ID)
+	c, id, err := s.ws.Address(in.C, in.ID)
 	if err != nil {
 		return recordAnswer{}, err
 	}

@@ -6,6 +6,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/filetext"
+	"github.com/vungxa/vungxa/node/internal/office/workspace"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -30,18 +31,20 @@ func TestASearchShowsThePassageOrSaysThatTheFileIsUnread(t *testing.T) {
 
 	type item struct {
 		Title   string
-		Passage *passage
+		Passage *workspace.Passage
 	}
-	passages := func(items []item) map[string]passage {
-		all := map[string]passage{}
+	passages := func(items []item) map[string]workspace.Passage {
+		all := map[string]workspace.Passage{}
 		for _, found := range items {
-			if all[found.Title] = (passage{Match: "none"}); found.Passage != nil {
+			if all[found.Title] = (workspace.Passage{Match: "none"}); found.Passage != nil {
 				all[found.Title] = *found.Passage
 			}
 		}
 		return all
 	}
-	want := map[string]passage{"Read": {"Về", "Hộ tịch", "xã"}, "Unread": {}, "Tịch của hộ": {Match: "none"}}
+	want := map[string]workspace.Passage{
+		"Read": {Before: "Về", Match: "Hộ tịch", After: "xã"}, "Unread": {}, "Tịch của hộ": {Match: "none"},
+	}
 	for _, text := range []string{"ho tich", "hộ tịch năm " + o.Now().Format("2006")} {
 		var list struct{ Items []item }
 		b.ask("POST", "/api/v0/collections/documents/search", fieldValues{"text": text}).is(200).read(&list)
@@ -49,6 +52,6 @@ func TestASearchShowsThePassageOrSaysThatTheFileIsUnread(t *testing.T) {
 	}
 	var bar struct{ Groups []struct{ Items []item } }
 	b.ask("POST", "/api/v0/find", fieldValues{"q": "ho tich xa"}).is(200).read(&bar)
-	want = map[string]passage{"Read": {"Về", "Hộ tịch xã", ""}, "Unread": {}, "Tịch của hộ": {}}
+	want = map[string]workspace.Passage{"Read": {Before: "Về", Match: "Hộ tịch xã"}, "Unread": {}, "Tịch của hộ": {}}
 	testkit.Equal(t, "the search bar", passages(bar.Groups[len(bar.Groups)-1].Items), want)
 }

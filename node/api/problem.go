@@ -175,3 +175,9 @@ func (t tongue) say(text node.Text) string {
 	}
 	return text.VI
 }
+
+// explain logs an error that a handler reports within its answer, and returns what the caller may be told of it.
+func (s *server) explain(operation string, err error) *label {
+	_ = s.refuse(operation, err) // for the log
+	return &label{VI: problemOf(err, vietnamese).Detail, EN: problemOf(err, english).Detail}
+}

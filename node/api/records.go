@@ -1,7 +1,6 @@
 package api
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -59,24 +58,24 @@ type recordAnswer struct {
 	CreatedUncertain bool `json:"created_uncertain,omitempty" doc:"created_ms comes from a wrong or doubted clock."`
 	UpdatedUncertain bool `json:"updated_uncertain,omitempty" doc:"updated_ms comes from a wrong or doubted clock."`
 
-	Damaged bool            `json:"damaged,omitempty" doc:"The record is here and can't be read; only in lists, and nothing else is set."`
-	Edited  bool            `json:"edited,omitempty" doc:"It was deleted by someone who hadn't seen all of it; it is in no list."`
-	Deleted *deletion       `json:"deleted,omitempty" doc:"It was deleted; restore takes that back. Values are what it said."`
-	Cells   map[string]cell `json:"cells,omitempty" doc:"Each field's values with their authors, by the field's name. Not in lists."`
+	Damaged bool                `json:"damaged,omitempty" doc:"The record is here and can't be read; only in lists, and nothing else is set."`
+	Edited  bool                `json:"edited,omitempty" doc:"It was deleted by someone who hadn't seen all of it; it is in no list."`
+	Deleted *workspace.Deletion `json:"deleted,omitempty" doc:"It was deleted; restore takes that back. Values are what it said."`
+	Cells   map[string]cell     `json:"cells,omitempty" doc:"Each field's values with their authors, by the field's name. Not in lists."`
 
 	Commune string          `json:"commune,omitempty" doc:"At a province: the name of the commune whose record it is."`
 	Whose   string          `json:"whose,omitempty" doc:"Where the title field is a code: the title of the record that this one came from, or its person's name."`
 	Task    *workspace.Task `json:"task,omitempty" doc:"The record as a line of a to-do list, in searches that ask for tasks."`
 
-	Passage *passage `json:"passage,omitempty" doc:"In a search by text: where the record's files have it."`
+	Passage *workspace.Passage `json:"passage,omitempty" doc:"In a search by text: where the record's files have it."`
 
 	OfficerNames map[string]string `json:"officer_names,omitempty" doc:"At a province, by sign-in name. Not in lists."`
 
 	Erased list[string] `json:"erased,omitempty" doc:"Fields that were erased for good, and take no value again."`
 
-	Secret   bool          `json:"secret,omitempty" doc:"Only a few may see it."`
-	Locked   bool          `json:"locked,omitempty" doc:"It is encrypted, and can't be read or changed here."`
-	Progress *linkProgress `json:"progress,omitempty" doc:"How much of what came from it is done. In lists that ask for it."`
+	Secret   bool                    `json:"secret,omitempty" doc:"Only a few may see it."`
+	Locked   bool                    `json:"locked,omitempty" doc:"It is encrypted, and can't be read or changed here."`
+	Progress *workspace.LinkProgress `json:"progress,omitempty" doc:"How much of what came from it is done. In lists that ask for it."`
 
 	Due   *dueState                     `json:"due,omitempty" doc:"How it stands to its due date; absent: nothing is due."`
 	Moves *list[workspace.PossibleMove] `json:"moves,omitempty" doc:"Steps that are possible now. Not in lists."`
@@ -144,11 +143,6 @@ type changeBody struct {
 	KeepSignature bool `json:"keep_signature,omitempty" doc:"Refuse a change to what was signed, with an error at keep_signature. Otherwise it sends the record back for signature."`
 }
 
-type recordInput struct {
-	C  string `path:"c" maxLength:"48" doc:"The register's id."`
-	ID string `path:"id" maxLength:"64" doc:"The record's id."`
-}
-
 type changeInput struct {
 	C    string `path:"c" maxLength:"48" doc:"The register's id."`
 	ID   string `path:"id" maxLength:"64" doc:"The record's id."`
@@ -206,11 +200,11 @@ func (s *server) search(ctx context.Context, _ route.Caller, in *searchInput) (p
 		if err := s.addWhose(ctx, c, v, &r); err != nil {
 			return pageAnswer{}, err
 		}
-		if r.Passage, err = s.passageOf(c, v, q.Text); err != nil {
+		if r.Passage, err = s.ws.PassageOf(c, v, q.Text); err != nil {
 			return pageAnswer{}, err
 		}
 		if in.Body.Progress {
-			if r.Progress, err = progressOf(ctx, office, v); err != nil {
+			if r.Progress, err = workspace.ProgressOf(ctx, office, v); err != nil {
 				return pageAnswer{}, err
 			}
 		}
@@ -339,8 +333,8 @@ func (s *server) save(
 	return s.whole(ctx, c, v)
 }
 
-func (s *server) record(ctx context.Context, _ route.Caller, in *recordInput) (recordAnswer, error) {
-	c, id, err := s.address(in.C, in.ID)
+func (s *server) record(ctx context.Context, _ route.Caller, in *workspace.RecordInput) (recordAnswer, error) {
+	c, id, err := s.ws.Address(in.C, in.ID)
 	if err != nil {
 		return recordAnswer{}, err
 	}
@@ -349,23 +343,6 @@ func (s *server) record(ctx context.Context, _ route.Caller, in *recordInput) (r
 		err = need(ctx, schema.SeeDeleted, c)
 	}
 	return out, err
-}
-
-// address returns the collection and the ID of the record that a path names.
-func (s *server) address(collection, record string) (*schema.Collection, crdt.RecordID, error) {
-	c, errCollection := route.Collection(s.Pack(), collection)
-	id, errID := route.RecordID(record)
-	return c, id, cmp.Or(errCollection, errID)
-}
-
-// view reads the record that a path names.
-func (s *server) view(ctx context.Context, collection, record string) (*schema.Collection, *engine.View, error) {
-	c, id, err := s.address(collection, record)
-	if err != nil {
-		return nil, nil, err
-	}
-	v, err := s.Engine.Get(ctx, c.ID, id)
-	return c, v, err
 }
 
 func (s *server) read(ctx context.Context, c *schema.Collection, id crdt.RecordID) (recordAnswer, error) {
@@ -403,11 +380,11 @@ func (s *server) wholeNew(ctx context.Context, c *schema.Collection, v *engine.V
 	if s.Communes != nil {
 		out.OfficerNames = s.ws.OfficerNames(ctx, c, v)
 	}
-	if out.Submission, err = s.submissionOf(ctx, v); err != nil {
+	if out.Submission, err = s.ws.SubmissionOf(ctx, v); err != nil {
 		return recordAnswer{}, err
 	}
 	if c.Slips != nil {
-		out.Printed = printedOf(c, v)
+		out.Printed = workspace.PrintedOf(c, v)
 	}
 	if out.Files, err = s.filesOf(c, v); err != nil {
 		return recordAnswer{}, err
@@ -417,7 +394,7 @@ func (s *server) wholeNew(ctx context.Context, c *schema.Collection, v *engine.V
 		if err != nil {
 			return recordAnswer{}, err
 		}
-		out.Deleted = s.deletionOf(d.Deletion)
+		out.Deleted = s.ws.DeletionOf(d.Deletion)
 	}
 	out.Cells = map[string]cell{}
 	for name, view := range v.Cells {
@@ -480,4 +457,17 @@ func (s *server) siblingOf(f *schema.Field, w engine.Sibling) sibling {
 		})
 	}
 	return out
+}
+
+// listQuery converts the "search" part of an export request into a query for the records to export.
+func (s *server) listQuery(ctx context.Context, collection string, search searchBody) (q engine.Query, err error) {
+	c, err := route.Collection(s.Pack(), collection)
+	if err != nil {
+		return q, err
+	}
+	if q, err = s.queryOf(c, search); err != nil {
+		return q, route.At("search.", err)
+	}
+	q.Tags, err = s.registers(ctx).Tags(registers.Whose(search.Whose))
+	return q, err
 }

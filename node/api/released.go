@@ -11,7 +11,10 @@ import (
 	"github.com/vungxa/vungxa/node/internal/machine/backups"
 	"github.com/vungxa/vungxa/node/internal/machine/signin"
 	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
+	"github.com/vungxa/vungxa/node/internal/office/conflicts"
+	"github.com/vungxa/vungxa/node/internal/office/counter"
 	"github.com/vungxa/vungxa/node/internal/office/reporting"
+	"github.com/vungxa/vungxa/node/internal/office/transfers"
 	"github.com/vungxa/vungxa/node/internal/office/workspace"
 	"github.com/vungxa/vungxa/node/internal/peers/firewallports"
 	"github.com/vungxa/vungxa/node/internal/server/authority"
@@ -118,6 +121,16 @@ type (
 // The requests and answers of the routes of an office's daily work.
 type (
 	ReportTemplate = reporting.ReportTemplate
+	ReportTrial    = reporting.ReportTrial
+	FoundProcedure = counter.FoundProcedure
+	PrintedSlip    = workspace.PrintedSlip
+	Said           = workspace.Said
+	Stuck          = conflicts.Stuck
+	Lost           = payload.Lost
+	ImportBody     = transfers.ImportBody
+	ImportRow      = transfers.ImportRow
+	ImportOutcomes = transfers.ImportOutcomes
+	ImportOutcome  = transfers.ImportOutcome
 )
 
 // ErrNoProvince is returned when a node other than a province's server is asked to send to the centre.

@@ -45,6 +45,9 @@ func (s *server) addIf(available bool, routes ...route.Route) {
 			}
 			return out, nil
 		})
+		if r.StreamResult != nil {
+			s.describeStream(r)
+		}
 	}
 }
 
@@ -128,9 +131,6 @@ func (s *server) needSession(op *huma.Operation, o route.Operation) {
 		op.Description = strings.TrimSpace("Needs the right " + string(o.Right) + ". " + op.Description)
 	}
 }
-
-// handler answers a route's decoded request.
-type handler[In, Out any] = func(context.Context, route.Caller, *In) (Out, error)
 
 // middleware is a check that runs before a request's body is read.
 type middleware = func(ctx huma.Context, next func(huma.Context))

@@ -188,24 +188,22 @@ func (g guarded) Save(ctx context.Context, save engine.Save) ([]crdt.RecordID, e
 	return g.Engine.Save(ctx, save)
 }
 
-// inbox omits the items whose record, or whose own values, the officer may not see.
-func (g guarded) inbox(ctx context.Context, items []inboxItem) []inboxItem {
-	return slices.DeleteFunc(items, func(item inboxItem) bool {
-		wrote := map[string]any{}
-		for _, said := range item.Wrote {
-			wrote[said.Field] = said.Value
-		}
-		id, err := crdt.ParseRecordID(item.Record)
-		c, known := g.s.Pack().Collection(item.Collection)
-		if known && isKeptOut(ctx, c) || g.s.Pack().IsSafeCopy(item.Collection) {
-			return true
-		}
-		if err != nil || !known {
-			return false
-		}
-		// One save's values don't show a record's field of work, so they count only while there is no record.
-		_, missing := g.Engine.Get(ctx, c.ID, id)
-		byWords := c.IsSecret(wrote) || missing != nil
-		return g.check(ctx, c.ID, id) != nil || byWords && !g.sees(ctx, c.ID, wrote)
-	})
+// hidesSave reports whether a record, or the values that one save wrote to it, are kept from the officer.
+func (g guarded) hidesSave(ctx context.Context, collection, record string, values []Said) bool {
+	wrote := map[string]any{}
+	for _, said := range values {
+		wrote[said.Field] = said.Value
+	}
+	id, err := crdt.ParseRecordID(record)
+	c, known := g.s.Pack().Collection(collection)
+	if known && isKeptOut(ctx, c) || g.s.Pack().IsSafeCopy(collection) {
+		return true
+	}
+	if err != nil || !known {
+		return false
+	}
+	// One save's values don't show a record's field of work, so they count only while there is no record.
+	_, missing := g.Engine.Get(ctx, c.ID, id)
+	byWords := c.IsSecret(wrote) || missing != nil
+	return g.check(ctx, c.ID, id) != nil || byWords && !g.sees(ctx, c.ID, wrote)
 }

@@ -2,11 +2,14 @@ package api
 
 import (
 	"context"
+	"io"
 	"net/http"
 	"time"
 
 	"github.com/danielgtaylor/huma/v2"
 	"github.com/danielgtaylor/huma/v2/adapters/humago"
+
+	"github.com/vungxa/vungxa/node/sheet"
 )
 
 type unhurriedKey struct{}
@@ -27,4 +30,14 @@ func bodyRead(ctx context.Context) error {
 		return control.SetReadDeadline(time.Time{})
 	}
 	return nil
+}
+
+// spool stores an uploaded table temporarily, and allows the upload more time than other bodies get.
+func spool(ctx context.Context, body io.Reader) (sheet.Opener, func(), error) {
+	if control, ok := ctx.Value(unhurriedKey{}).(*http.ResponseController); ok {
+		if err := control.SetReadDeadline(time.Now().Add(uploadTimeout)); err != nil {
+			return nil, nil, err
+		}
+	}
+	return sheet.Spool(body)
 }

@@ -87,7 +87,7 @@ type takeBackBody struct {
 }
 
 func (s *server) takeBack(ctx context.Context, caller route.Caller, in *takeBackInput) (recordAnswer, error) {
-	c, v, err := s.view(ctx, in.C, in.ID)
+	c, v, err := s.ws.View(ctx, in.C, in.ID)
 	if err != nil {
 		return recordAnswer{}, err
 	}

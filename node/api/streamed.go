@@ -12,9 +12,8 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 )
 
-// addStream registers an operation that answers in the lines of a job, with a result of type R.
-func addStream[R any](s *server, add func(route.Route), r route.Route) {
-	add(r)
+// describeStream adds the lines of a streamed answer to the OpenAPI document.
+func (s *server) describeStream(r route.Route) {
 	doc := s.api.OpenAPI()
 	of := func(t reflect.Type) *huma.Schema { return doc.Components.Schemas.Schema(t, true, "") }
 	line := &huma.MediaType{Schema: &huma.Schema{
@@ -23,7 +22,7 @@ func addStream[R any](s *server, add func(route.Route), r route.Route) {
 			"without one, the answer is incomplete.",
 		Properties: map[string]*huma.Schema{
 			"alive": {Type: huma.TypeBoolean}, "line": of(reflect.TypeFor[exports.Piece]()),
-			"result": of(reflect.TypeFor[R]()), "problem": of(problemType),
+			"result": of(r.StreamResult), "problem": of(problemType),
 		},
 	}}
 	doc.Paths[prefix+r.Path].Post.Responses["200"].Content = map[string]*huma.MediaType{

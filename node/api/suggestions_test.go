@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/infer"
+	"github.com/vungxa/vungxa/node/internal/office/counter"
 )
 
 func TestSortingLearnsFromACorrection(t *testing.T) {
@@ -51,8 +52,8 @@ func TestAQuestionIsReadAndCounted(t *testing.T) {
 	for _, code := range []string{"1.001193", "1.000656"} {
 		b.saved("dossiers", map[string]any{"MaTTHC": code, "ChuHoSo": "Lò Thị Mẫu"})
 	}
-	readings := func(words string) []reading {
-		var got struct{ Readings []reading }
+	readings := func(words string) []counter.Reading {
+		var got struct{ Readings []counter.Reading }
 		b.ask("GET", "/api/v0/find?q="+url.QueryEscape(words), nil).is(200).read(&got)
 		return got.Readings
 	}

@@ -5,6 +5,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/office/workspace"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -24,6 +25,6 @@ func (s *server) addWhose(ctx context.Context, c *schema.Collection, v *engine.V
 	} else if people := c.People(); len(people) > 0 {
 		r.Whose = fields.Text(people[0].Name).Get(v.Values)
 	}
-	r.Title = joined(r.Whose, r.Title)
+	r.Title = workspace.Joined(r.Whose, r.Title)
 	return nil
 }

@@ -1,6 +1,10 @@
 package api
 
-import "testing"
+import (
+	"testing"
+
+	"github.com/vungxa/vungxa/node/internal/office/counter"
+)
 
 func TestTwoNamesWithOneNumberStayTwoPeople(t *testing.T) {
 	const number = "004196000123"
@@ -20,7 +24,7 @@ func TestTwoNamesWithOneNumberStayTwoPeople(t *testing.T) {
 	}
 
 	other := receive(fieldValues{"ChuHoSo": "Vàng Thị Mai"})
-	var hers, owners personOfAnswer
+	var hers, owners counter.PersonOfAnswer
 	b.ask("GET", dossierRecords+"/"+other.ID+"/person", nil).is(200).read(&hers)
 	if hers.Born != "" || hers.Phone != "" || len(hers.Tasks) != 1 {
 		t.Errorf("the newcomer has born %q, phone %q and %d dossiers", hers.Born, hers.Phone, len(hers.Tasks))
@@ -30,7 +34,7 @@ func TestTwoNamesWithOneNumberStayTwoPeople(t *testing.T) {
 		t.Errorf("the number's owner has born %q and %d dossiers", owners.Born, len(owners.Tasks))
 	}
 
-	var people []personAnswer
+	var people []counter.PersonAnswer
 	b.ask("GET", "/api/v0/people?q="+number, nil).is(200).read(&people)
 	for _, p := range people {
 		if p.Name == "Vàng Thị Mai" && p.Born+p.Phone != "" {
@@ -48,7 +52,7 @@ func TestNamesakesWithOtherBirthdaysStayTwoPeople(t *testing.T) {
 		values := fieldValues{"MaTTHC": "1.001193", "ChuHoSo": "Lò Thị Hòa", "DiaChi": "Thôn Nà Mẫu", "NgaySinh": born}
 		b.newDossier(fieldValues{"values": values})
 	}
-	var people []personAnswer
+	var people []counter.PersonAnswer
 	b.ask("GET", "/api/v0/people?q=hoa", nil).is(200).read(&people)
 	if len(people) != 2 {
 		t.Errorf("found %d people, want 2", len(people))

@@ -12,6 +12,7 @@ import (
 	"context"
 	"crypto/ecdh"
 	"io"
+	"reflect"
 
 	"github.com/danielgtaylor/huma/v2"
 
@@ -60,6 +61,8 @@ type Route struct {
 	AuditKind string
 	// AuditSubject returns that event's subject from the handler's input and result.
 	AuditSubject func(in, out any) string
+	// StreamResult is the type of the result that ends a streamed answer, or nil. See [Streamed].
+	StreamResult reflect.Type
 	// Register is called by package api, with the completed operation and the code that surrounds every handler.
 	Register func(api huma.API, op huma.Operation, serve Middleware)
 }
@@ -85,6 +88,12 @@ func Raw[In, Output any](
 	op Operation, handle func(context.Context, Caller, *In) (*Output, error), audit ...AuditRule[In, *Output],
 ) Route {
 	return newRoute(op, handle, func(out *Output) *Output { return out }, audit)
+}
+
+// Streamed marks a POST route that answers in lines of JSON: the pieces of a file, and then a Result.
+func Streamed[Result any](r Route) Route {
+	r.StreamResult = reflect.TypeFor[Result]()
+	return r
 }
 
 // newRoute registers a handler with huma. The middleware sees the handler's own result, which outputOf then wraps.

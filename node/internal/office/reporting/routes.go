@@ -1,4 +1,6 @@
-// Package reporting serves the routes by which reports are requested, filled in and sent. Package reports has the rules.
+// Package reporting serves the routes by which reports are requested, filled in and sent.
+// Package reports has the rules. An officer who is limited to some fields of work is refused a report that lists
+// the records of others.
 package reporting
 
 import (
@@ -112,10 +114,11 @@ type ReportTemplate struct {
 	Marks    map[string]string `json:"marks,omitempty" maxProperties:"2000" doc:"By cell: fixed, number, rate, text or moment; with a figure, as rate:dossiers.on_time."`
 
 	Ties  []sources.Tie `json:"ties,omitempty" maxItems:"1000" doc:"Only confirmed ties, and marks with a figure, fill cells. Left out: the ties of the last form of the same kind, if any; the built-in forms need none. Headings alone fill nothing."`
-	Trial *reportTrial  `json:"trial,omitempty" doc:"For a preview: whose records the ties are counted in."`
+	Trial *ReportTrial  `json:"trial,omitempty" doc:"For a preview: whose records the ties are counted in."`
 }
 
-type reportTrial struct {
+// ReportTrial chooses the commune and the period in which a template is tried.
+type ReportTrial struct {
 	Commune string `json:"commune" maxLength:"32"`
 	From    string `json:"from,omitempty" maxLength:"10" doc:"Left out: the template's period, or this month."`
 	To      string `json:"to,omitempty" maxLength:"10"`

@@ -10,10 +10,13 @@ import (
 	"log/slog"
 	"time"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
+	"github.com/vungxa/vungxa/node/internal/office/saving"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/registers"
 	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/submit"
 )
 
 // Workspace gives handlers the node's records. Its functions find the caller in the handler's context.
@@ -28,6 +31,10 @@ type Workspace struct {
 	Log       *slog.Logger
 	// Communes is nil except on a server.
 	Communes downlink.Communes
+	// Adapters connect to the authorities' systems.
+	Adapters submit.Adapters
+	// DeviceName returns a device's display name, or "" if the device is unknown.
+	DeviceName func(crdt.Device) string
 	// ReadOnly reports whether this node refuses officers' saves.
 	ReadOnly func() bool
 
@@ -51,4 +58,6 @@ type Workspace struct {
 	// Desk and Registers return the services of reception and of the registers, which read through Engine.
 	Desk      func() *reception.Desk
 	Registers func(context.Context) *registers.Office
+	// Saver returns the service that saves in the caller's name, and within her limits.
+	Saver func(context.Context) saving.Saver
 }

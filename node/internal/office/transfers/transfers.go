@@ -1,0 +1,53 @@
+// Package transfers serves the import and export of tables. Packages imports and exports read and write the files.
+//
+// The page uploads a whole file at each step of an import, while the command line sends batches of rows. An export is
+// noted in the audit log before its first byte is sent.
+package transfers
+
+import (
+	"context"
+	"io"
+	"net/http"
+	"slices"
+	"sync/atomic"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/acts"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/office/saving"
+	"github.com/vungxa/vungxa/node/internal/office/workspace"
+	"github.com/vungxa/vungxa/node/sheet"
+)
+
+// maxImport limits the body of one batch of rows, in bytes.
+const maxImport = 4 << 20
+
+// Handlers has what the routes of imports and exports need.
+type Handlers struct {
+	*workspace.Workspace
+	// Acts is the audit log. It may be nil.
+	Acts *acts.Log
+	// Scopes are those of this node's records. An office has one.
+	Scopes []crdt.Scope
+	// CommandLine admits only the command line, and Importer then returns the name under which its rows are saved.
+	CommandLine route.Guard
+	Importer    func(context.Context) string
+	// FeeGuard returns the check that refuses changes of fees, or nil if the caller may make them.
+	FeeGuard func(context.Context) *saving.FeeGuard
+	// Spool stores an upload temporarily.
+	Spool func(context.Context, io.Reader) (_ sheet.Opener, discard func(), _ error)
+	// Stream runs long work and streams its output, until the client disconnects or the node stops.
+	Stream func(context.Context, func(ctx context.Context, send func(any) error) (any, error)) *huma.StreamResponse
+	// InEnglish reports whether a request asks for English.
+	InEnglish func(*http.Request) bool
+
+	uploads *atomic.Int32 // the number of uploads in progress
+}
+
+// Routes returns the routes of imports and exports.
+func (h Handlers) Routes() []route.Route {
+	h.uploads = new(atomic.Int32)
+	return slices.Concat(h.fileRoutes(), h.rowRoutes(), h.exportRoutes())
+}
