@@ -120,12 +120,17 @@ func othersOf(home daemon.Commune) []places.Commune {
 
 // found creates the neighbouring offices with their keys and machines.
 func found(home daemon.Commune, o Order, draw *rand.Rand, random io.Reader, pack *schema.Pack) (all []*neighbour, err error) {
-	communes := othersOf(home)
-	now := o.Now.In(pack.Zone())
 	dealt := tourHabits
 	if !o.Tour {
 		dealt = deal(o.Communes-1, draw)
 	}
+	return foundOffices(othersOf(home), dealt, o.Now.In(pack.Zone()), draw, random)
+}
+
+// foundOffices creates one office for each habit, in the first of the communes.
+func foundOffices(
+	communes []places.Commune, dealt []habit, now time.Time, draw *rand.Rand, random io.Reader,
+) (all []*neighbour, err error) {
 	for i, h := range dealt {
 		n := &neighbour{habit: h, ends: h.until(now, draw), joined: midnight(now).AddDate(0, 0, -30-draw.IntN(daysKnown-30)).Add(9 * time.Hour)}
 		if h.newFor > 0 {

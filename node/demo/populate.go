@@ -121,6 +121,9 @@ func (p *population) work(ctx context.Context, seed uint64) error {
 
 // instruct sends the province's instructions, and collects the replies of the offices that have been in touch since.
 func (p *population) instruct(ctx context.Context, home daemon.Commune) error {
+	if home.Code == "" { // No visitor looks at this province.
+		return nil
+	}
 	orders := instructions{asked: []string{home.Code}, directed: []string{home.Code}}
 	slowest := slices.SortedStableFunc(slices.Values(p.offices), func(a, b *neighbour) int {
 		return cmp.Compare(b.workload.Late, a.workload.Late)

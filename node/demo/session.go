@@ -64,6 +64,7 @@ type answer struct {
 	Criteria   []struct{ Max float64 }
 	Peers      []struct{ Device string }
 	Waiting    []struct{ Mark string }
+	Messages   []struct{ ID, Edition string }
 	Directives []struct{ ID string }
 }
 

@@ -191,6 +191,12 @@ func (s *story) ownPast(dir string) error {
 		}
 		devices = append(devices, device)
 	}
+	s.keepRunning(devices)
+	return nil
+}
+
+// keepRunning records that the province's server has always run, and that some machines were on in office hours.
+func (s *story) keepRunning(devices []crdt.Device) {
 	for at := midnight(s.now).AddDate(0, 0, -daysKnown); at.Before(s.now); at = at.Add(time.Hour) {
 		*s.clock = at
 		s.past.Touch(crdt.Device{})
@@ -200,7 +206,6 @@ func (s *story) ownPast(dir string) error {
 			}
 		}
 	}
-	return nil
 }
 
 // open gives the office's first machine a store in dir, or opens it again. The only

@@ -6,11 +6,9 @@ import (
 	"fmt"
 	"path"
 	"regexp"
-	"strconv"
 	"strings"
 	"time"
 
-	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/sample"
 )
 
@@ -37,8 +35,8 @@ func playToday(s *script, now time.Time) (tourState, error) {
 	t.submitForSignature()
 	dossier := t.receive("1.000894", "Đăng ký kết hôn", "Giàng Thị Mai")
 	t.province.version(dossier)
-	t.joinCentre()
 	t.followDirective()
+	t.joinCountry()
 	t.publishOpenData()
 	// The laptop restarts to take up the province's register. That must be over before it is used.
 	t.laptop.until(func(a answer) bool { return a.Total > 0 }, "POST collections/"+repairsID+"/search", "{}")
@@ -149,23 +147,4 @@ func (t today) publishOpenData() {
 		lastMonth.AddDate(0, 0, -45).Format("2006-01"), lastMonth.Format("2006-01"))
 	preview := t.province.do("POST open-data/preview", "%s", choice)
 	t.province.do("POST open-data/publications", `{"choice": %s, "digest": %q}`, choice, preview.Digest)
-}
-
-var codeOnLetter = regexp.MustCompile(`[^<>]+/<br>[A-Z0-9-]+`)
-
-// joinCentre takes the province into the centre by an invitation, and sends up half of the records that wait.
-func (t today) joinCentre() {
-	at, _ := places.Find(commune.Code)
-	t.centre.do("POST province/invitations", `{"communes": [%q], "days": 1}`, at.Province.Code)
-	letter := t.centre.do("POST province/letters", `{"communes": []}`).HTML
-	code := strings.Replace(codeOnLetter.FindString(letter), "<br>", "", 1)
-	t.province.do("POST office/province", `{"code": %q}`, code)
-	t.centre.do("POST province/certify", `{"passphrase": %q}`, Passphrase)
-	offer := t.province.do("POST office/province", `{"code": %q}`, code).Offer
-	t.province.do("PUT office/province", `{"province": %s}`, offer)
-	marks := []string{}
-	for _, record := range t.province.do("GET province/centre", "").Waiting {
-		marks = append(marks, strconv.Quote(record.Mark))
-	}
-	t.province.do("POST province/centre", `{"marks": [%s]}`, strings.Join(marks[:len(marks)/2], ","))
 }

@@ -37,10 +37,14 @@ type tourState struct {
 	LookupCode string `json:"lookup_code"` // on that dossier's slip
 }
 
-// makeTour creates the four nodes and their past.
+// makeTour creates the nodes and their past.
 func makeTour(ctx context.Context, dir string, o Order, opts daemon.Options) error {
 	o.Communes, o.Roadmap = TourCommunes, nil
-	if err := vacant(dir, Centre); err != nil {
+	further := []Node{Centre}
+	for _, code := range otherProvinces {
+		further = append(further, provinceNode(code))
+	}
+	if err := vacant(dir, further...); err != nil {
 		return err
 	}
 	if err := provision(dir, commune, Nodes[founder:], opts.Rand); err != nil {
@@ -54,6 +58,9 @@ func makeTour(ctx context.Context, dir string, o Order, opts daemon.Options) err
 		return fmt.Errorf("found the sample province and centre: %w", err)
 	}
 	group.Go(func() error { return replayOffice(ctx, dir, Scope(), o, opts) })
+	for i, code := range otherProvinces {
+		group.Go(func() error { return makeOtherProvince(ctx, dir, code, uint64(1+i), o, opts) })
+	}
 	if err := errors.Join(settle(ctx, dir, commune, o, opts), group.Wait()); err != nil {
 		return fmt.Errorf("replay the sample communes' work: %w", err)
 	}
@@ -78,8 +85,8 @@ func ListenTour(listen string) (net.Listener, error) {
 	return ports.ListenPage(net.JoinHostPort(host, strconv.Itoa(port)), "--listen")
 }
 
-// ServeTour serves the page that chooses a role, until ctx ends. The nodes in dir must be running, with [Centre]. At
-// the first start it completes the demo. It calls ready with the page's link, which signs anyone in.
+// ServeTour serves the page that chooses a role, until ctx ends. The nodes in dir must be running, with [TourNodes].
+// At the first start it completes the demo. It calls ready with the page's link, which signs anyone in.
 func ServeTour(
 	ctx context.Context, dir string, l net.Listener, opts daemon.Options, ready func(link string) error,
 ) error {

@@ -140,7 +140,7 @@ func (r demoCmd) together(ctx context.Context, c *console) (err error) {
 	var daemons []*daemon.Daemon
 	all := slices.Clone(demo.Nodes)
 	if r.tourPort != nil {
-		all = append(all, demo.Centre)
+		all = append(all, demo.TourNodes(r.Dir)...)
 	}
 	for _, n := range all {
 		dir := filepath.Join(r.Dir, n.Name)

@@ -6,8 +6,22 @@ import { shareClock } from '../clock.mjs'
 import { startDemo } from '../demo.mjs'
 
 const words = {
-  en: { birth: 'Birth registration', later: /^Later/, sendBack: 'Send back', next: 'Next', data: /figures/ },
-  vi: { birth: 'đăng ký khai sinh', later: /^Để sau/, sendBack: /^Trả lại/, next: 'Tiếp', data: /Số liệu/ },
+  en: {
+    birth: 'Birth registration',
+    later: /^Later/,
+    sendBack: 'Send back',
+    next: 'Next',
+    data: /figures/,
+    directive: 'Trả kết quả hồ sơ đúng hẹn',
+  },
+  vi: {
+    birth: 'đăng ký khai sinh',
+    later: /^Để sau/,
+    sendBack: /^Trả lại/,
+    next: 'Tiếp',
+    data: /Số liệu/,
+    directive: 'Clear the overdue dossiers', // The English tour has issued it.
+  },
 }
 
 async function fillAndSave({ page, text }, input) {
@@ -53,7 +67,7 @@ const stops = {
       .waitFor()
   },
   async morning({ page, text, say }) {
-    await page.getByRole('link', { name: 'Trả kết quả hồ sơ đúng hẹn' }).waitFor()
+    await page.getByRole('link', { name: say.directive }).waitFor()
     await page.getByRole('button', { name: say.sendBack }).first().click()
     const dialog = page.getByRole('dialog')
     await dialog.getByRole('textbox').first().fill(text)
@@ -70,6 +84,38 @@ const stops = {
     await page.getByRole('searchbox').fill(text)
     await page.keyboard.press('Enter')
     await page.locator('main tbody tr').first().getByText(/Rác/).first().waitFor()
+  },
+  async direct({ page, text, names }) {
+    await page.getByRole('button', { name: /^(Ra chỉ đạo|Issue a directive)$/ }).click()
+    const dialog = page.getByRole('dialog')
+    await dialog.locator('textarea').fill(text)
+    await dialog.locator('input').first().fill('Chủ tịch UBND')
+    await dialog.locator('button[type="submit"]').click()
+    await page.getByRole('row', { name: /Cao Bằng.*(chờ chuyển|waits to be)/ }).waitFor()
+    names.push(text)
+  },
+  async pass({ page, text, names }) {
+    await page
+      .getByRole('row', { name: names.at(-1) })
+      .getByRole('button')
+      .click()
+    const dialog = page.getByRole('dialog')
+    await dialog.locator('input').first().fill(text)
+    await page.getByRole('option', { name: 'Bảo Lâm' }).click()
+    await page.keyboard.press('Control+Enter')
+    await dialog.waitFor({ state: 'detached' })
+  },
+  async acknowledge({ page, names }) {
+    await page.getByRole('link', { name: names.at(-1) }).click()
+    await page.getByRole('heading', { level: 1, name: /trung ương|centre/ }).waitFor()
+    const button = page.getByRole('button', { name: /^(Xác nhận đã nhận|Acknowledge)/ })
+    await button.click()
+    await button.waitFor({ state: 'detached' })
+  },
+  async follow({ page, names }) {
+    await page.getByRole('link', { name: names.at(-1) }).click()
+    await page.getByRole('row', { name: /Cao Bằng.*1 (trên|of) 1/ }).waitFor()
+    await page.getByRole('row', { name: /Lai Châu.*(chờ chuyển|waits to be)/ }).waitFor()
   },
 }
 

@@ -109,9 +109,11 @@ func TestAnInterruptedAttemptStillWaitsAndItsRetryDoublesNothing(t *testing.T) {
 func TestTwoMembersWithWrongClocksPassOnOneDirective(t *testing.T) {
 	c := newCountry(t)
 	c.centre.Clock.Shift(200 * day)
+	c.centre.Restart()
 	c.issueDirective()
 	other, m := c.Province(near, far, absent), c.receive()
 	other.Clock.Shift(-200 * day)
+	other.Restart()
 	testkit.Check(t, c.member(other, c.uplink).Decide(t.Context(), "hoa", Decision{ID: m.ID, Edition: m.Edition}))
 	c.passOn(near)
 	c.Sync(c.province, other)

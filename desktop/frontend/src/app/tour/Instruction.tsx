@@ -8,7 +8,7 @@ export function Instruction({ stop: { id }, code = '' }: { stop: Stop; code?: st
   return (
     <p>
       {t(`tour.stops.${id}.text`)}{' '}
-      {id !== 'merge' && (
+      {id !== 'merge' && id !== 'acknowledge' && id !== 'follow' && (
         <span className={css.type}>
           {t('tour.type')} <samp>{t(`tour.stops.${id}.type`, { code })}</samp>
         </span>

@@ -7,7 +7,7 @@ export type Delivery = Schemas['RelayDelivery']
 export type Decision = Schemas['RelayDecision']
 
 export const relayCalls = (client: Http, run: Run) => ({
-  fromCentre: () => run(client.GET('/api/v0/province/from-centre')) as Promise<{ messages: Message[] }>,
+  fromCentre: () => run<{ messages: Message[] }>(client.GET('/api/v0/province/from-centre')),
   passOn: (body: Decision) => run(client.POST('/api/v0/province/from-centre', { body })),
   centreTemplate: (id: string) =>
     run<Blob>(client.GET('/api/v0/province/from-centre/template', { params: { query: { id } }, parseAs: 'blob' })),

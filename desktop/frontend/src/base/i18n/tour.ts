@@ -14,7 +14,7 @@ export const tourVi = {
     officer: { name: 'Cán bộ xã', does: 'Tiếp dân, giải quyết hồ sơ' },
     chairman: { name: 'Chủ tịch xã', does: 'Ký duyệt, chỉ đạo, xem việc trễ' },
     province: { name: 'Tỉnh', does: 'Theo dõi mười hai xã' },
-    centre: { name: 'Trung ương', does: 'Xem số liệu tỉnh gửi lên' },
+    centre: { name: 'Trung ương', does: 'Chỉ đạo và theo dõi ba tỉnh' },
     citizen: { name: 'Người dân', does: 'Tra cứu hồ sơ, xem dữ liệu mở' },
   },
   steps: {
@@ -25,6 +25,7 @@ export const tourVi = {
     communes: 'Xã nào cần giúp',
     register: 'Sổ do tỉnh tự tạo',
     centre: 'Những gì lên tới trung ương',
+    loop: 'Một chỉ đạo từ trung ương tới xã',
     citizen: 'Người dân tra cứu từ nhà',
   },
   stops: {
@@ -72,6 +73,24 @@ export const tourVi = {
       text: 'Trung ương nhận số liệu, ở mục Tổng quan, và chỉ những hồ sơ tỉnh chọn gửi. Hãy tìm phản ánh về rác.',
       type: 'rac',
     },
+    direct: {
+      go: 'Ra chỉ đạo',
+      text: 'Bấm Ra chỉ đạo, ghi nội dung và người chịu trách nhiệm, rồi ban hành cho các tỉnh.',
+      type: 'Không để hồ sơ quá hạn',
+    },
+    pass: {
+      go: 'Chuyển xuống xã',
+      text: 'Chỉ đạo chờ tỉnh quyết định. Bấm Xem và chuyển, chọn xã của bạn rồi chuyển.',
+      type: 'bao lam',
+    },
+    acknowledge: {
+      go: 'Nhận ở xã',
+      text: 'Chỉ đạo đã tới xã, ghi rõ là của trung ương. Hãy mở ra và xác nhận đã nhận.',
+    },
+    follow: {
+      go: 'Trở lại trung ương',
+      text: 'Mở chỉ đạo của bạn để xem tỉnh nào đã chuyển. Chỉ đạo tháng trước có số liệu trước và sau của từng tỉnh.',
+    },
     citizen: {
       go: 'Tra cứu hồ sơ',
       text: 'Mã trên phiếu hẹn cho biết hồ sơ đã tới đâu, không lộ tên ai. Hãy chép mã này trước khi mở trang.',
@@ -95,7 +114,7 @@ export const tourEn: typeof tourVi = {
     officer: { name: 'Officer', does: 'Receives citizens and handles dossiers' },
     chairman: { name: 'Chairman', does: 'Signs, directs and sees what is late' },
     province: { name: 'Province', does: 'Looks after twelve communes' },
-    centre: { name: 'Centre', does: 'Reads the figures that provinces send' },
+    centre: { name: 'Centre', does: 'Directs and follows three provinces' },
     citizen: { name: 'Citizen', does: 'Looks up a dossier, or open data' },
   },
   steps: {
@@ -106,6 +125,7 @@ export const tourEn: typeof tourVi = {
     communes: 'See which commune needs help',
     register: "Use a register of the province's own",
     centre: 'See what reaches the centre',
+    loop: 'Follow a directive to a commune and back',
     citizen: 'Look up a dossier from home',
   },
   stops: {
@@ -152,6 +172,24 @@ export const tourEn: typeof tourVi = {
       go: 'Go to the centre',
       text: 'The centre gets figures, under Overview, and only the records that a province chooses to send. Search them for “rác” (waste).',
       type: 'rac',
+    },
+    direct: {
+      go: 'Direct the provinces',
+      text: 'Begin a directive on this figure, say what to do and who answers for it, and issue it.',
+      type: 'Clear the overdue dossiers',
+    },
+    pass: {
+      go: 'Pass it on',
+      text: 'It waits for the province to decide. Press Read and pass on, choose your commune, and pass it on.',
+      type: 'bao lam',
+    },
+    acknowledge: {
+      go: 'Receive it',
+      text: "It has reached the commune, marked as the centre's. Open it, and acknowledge it.",
+    },
+    follow: {
+      go: 'Return to the centre',
+      text: "Open your directive to see who has passed it on. Last month's shows each province before and after.",
     },
     citizen: {
       go: 'Look it up',
