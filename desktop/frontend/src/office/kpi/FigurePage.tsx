@@ -44,9 +44,7 @@ export function FigurePage({ id }: { id: string }) {
   const tools = (
     <>
       <PeriodPicker period={figure.period} asOfMs={figure.reach.as_of_ms} ask={ask} />
-      {card.better !== undefined && figure.reach.cover === undefined && (
-        <IssueButton figure={card} question={question} />
-      )}
+      {card.better !== undefined && <IssueButton figure={card} question={question} />}
     </>
   )
   return (
