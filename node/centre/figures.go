@@ -50,6 +50,8 @@ type Post struct {
 	Machines func() ([]overview.Machine, error)
 	Envoy    *engine.Engine
 	Now      func() time.Time
+	// Contacts, unless nil, lets the centre count complete communes as the province's own overview does.
+	Contacts func() (map[string]overview.Contact, error)
 	// Erase, unless nil, has the text of withdrawn copies erased from the centre's history.
 	Erase func(ctx context.Context, copies []crdt.RecordID) error
 
@@ -102,6 +104,11 @@ func (p *Post) statement() (s statement, err error) {
 	desk, err := overview.Open(p.From, p.Pack(), machines)
 	if err != nil {
 		return s, err
+	}
+	if p.Contacts != nil {
+		if desk.Contacts, err = p.Contacts(); err != nil {
+			return s, err
+		}
 	}
 	s.Cover, s.Unsent, s.Single = desk.Cover()
 	s.Definitions = figures.Definitions(p.Pack())
@@ -175,6 +182,9 @@ func Provinces(in overview.Records, pack *schema.Pack, connected map[string]bool
 		m := overview.Machine{Name: name, Commune: code, Office: name}
 		if s, ok := said[code]; ok {
 			s.AsOfMS, s.Provinces, s.Differs = min(s.AsOfMS, now.UnixMilli()), 1, s.Definitions != own
+			if s.Joined < s.Heard { // An earlier release doesn't say how many have joined.
+				s.Outdated = 1
+			}
 			m.Cover, m.HeardMS, m.Unsent, m.Single = &s.Cover, &s.AsOfMS, new(max(s.Unsent, 0)), s.Single
 			m.Connected = connected[code] && now.Sub(time.UnixMilli(s.AsOfMS)) < 2*Refresh
 		}

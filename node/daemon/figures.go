@@ -56,9 +56,13 @@ func (d *Daemon) serverOverview(ctx context.Context) (*overview.Desk, error) {
 	if err != nil || !d.forRunning || d.isCentre() {
 		return desk, err
 	}
-	offices, err := d.monitoring.Offices()
-	desk.Contacts = contactsOf(offices)
+	desk.Contacts, err = d.contacts()
 	return desk, err
+}
+
+func (d *Daemon) contacts() (map[string]overview.Contact, error) {
+	offices, err := d.monitoring.Offices()
+	return contactsOf(offices), err
 }
 
 func contactsOf(all officestatus.ProvinceOffices) map[string]overview.Contact {

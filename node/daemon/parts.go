@@ -57,6 +57,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/server/emergencies"
 	"github.com/vungxa/vungxa/node/internal/server/handback"
 	"github.com/vungxa/vungxa/node/internal/server/monitoring"
+	"github.com/vungxa/vungxa/node/internal/server/progress"
 	"github.com/vungxa/vungxa/node/internal/server/relay"
 	"github.com/vungxa/vungxa/node/internal/server/scanstore"
 	"github.com/vungxa/vungxa/node/internal/server/totals"
@@ -164,12 +165,14 @@ func (d *Daemon) provinceParts() []part.Part {
 		d.uplinkPart(),
 		d.relayPart(),
 		d.totalsPart(),
+		d.progressPart(),
 	})
 }
 
 // centreParts returns the features that each server of the centre runs.
 func (d *Daemon) centreParts() []part.Part {
 	return slices.Concat(d.serverParts(), d.authorityParts(), d.commonParts(), []part.Part{
+		d.progressPart(),
 		d.provinceJoiner().Part(),
 		d.templatesPart(),
 		(&relay.Centre{Records: d.engine, Joined: d.desk.JoinedCommunes}).Part(),
@@ -251,6 +254,7 @@ func describedRoutes() []route.Route {
 		stafflist.Routes(nil),
 		stafflist.ProvinceRoutes(nil),
 		monitoring.StepRoutes(nil),
+		progress.Routes(nil),
 		mergers.Routes(nil),
 		lists.Routes(nil),
 		opendata.Routes(nil),

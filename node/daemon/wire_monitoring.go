@@ -13,7 +13,7 @@ import (
 func (d *Daemon) newMonitoring() *monitoring.Service {
 	service := monitoring.New(monitoring.Config{
 		Device: d.self.Claims.Device, Directory: d.self.Directory, Engine: d.engine, Pack: d.Pack, Heartbeats: d.health,
-		Store: d.cluster.SharingEngine(), Connected: d.cluster.Connected,
+		Store: d.cluster.SharingEngine(), Connected: d.cluster.Connected, AtCentre: d.isCentre(),
 		Attendance: d.attendance.From, DaysOff: d.daysOff,
 		RevokedAtMS: d.checkpoints.RevokedAtMS, RoleNames: roleNames, MajorityLost: d.cluster.MajorityLost,
 		Communes: func() ([]province.Standing, error) { return d.desk.List() },

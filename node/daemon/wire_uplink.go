@@ -17,7 +17,8 @@ import (
 func (d *Daemon) uplinkPart() part.Part {
 	d.uplink = uplink.New(uplink.Config{
 		Dir: d.dir, Self: d.self, Engine: d.engine, Pack: d.Pack, Audit: d.acts(), Console: d.atConsole(),
-		Open: d.openUplinkNode, Machines: d.Writers, MachinesChanged: d.Changed, DeviceName: d.DeviceName,
+		Contacts: d.contacts,
+		Open:     d.openUplinkNode, Machines: d.Writers, MachinesChanged: d.Changed, DeviceName: d.DeviceName,
 		Serves: d.cluster.CheckServing, Reports: d.cluster.Reports, IsOtherMember: d.isOtherMember,
 		Now: d.opts.Now, Rand: d.opts.Rand,
 	})

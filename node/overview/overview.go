@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/level"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/views/figures"
 )
@@ -87,7 +88,12 @@ func (d *Desk) Query(ask Question) (q figures.Query, err error) {
 	}
 	members := d.Pack.Successors.Communes.Members(ask.Commune)
 	if !slices.ContainsFunc(d.machines, func(m Machine) bool { return slices.Contains(members, m.Commune) }) {
-		return q, node.Errorf(node.NotFound, "Máy này không có số liệu của xã %q.", "this machine has no figures of the commune %q", ask.Commune)
+		err = level.Errorf(node.NotFound, "Máy này không có số liệu của {xã} %q.",
+			"this machine has no figures of the {commune} %q", ask.Commune)
+		if d.Figures.Summed() {
+			err = level.Centre.Select(err)
+		}
+		return q, err
 	}
 	return d.Within(q, members), nil
 }

@@ -126,6 +126,9 @@ func coverageRow(desk *overview.Desk, u unit) Row {
 	asOfMS, silentMS := reach.AsOfMS, int64(0)
 	if c := reach.Cover; c != nil {
 		communes, complete, differs, asOfMS, silentMS = c.Communes, c.Heard-c.Behind, c.Differs, c.AsOfMS, c.SinceMS
+		if c.Outdated > 0 {
+			complete = nil
+		}
 	} else if c := reach.Coverage; c != nil {
 		communes, complete = c.Communes, c.Communes-len(c.Gaps)
 		if i := slices.IndexFunc(c.Gaps, func(g overview.Gap) bool { return g.LastMS != nil }); i >= 0 {

@@ -44,8 +44,8 @@ var sentences = map[string]node.Text{
 	"outage-line":     {VI: "{n} xã cùng mất liên lạc, có lẽ đứt đường truyền ({name})", EN: "{n} offices are silent, perhaps from a broken connection ({name})"},
 	"outage-together": {VI: "{n} xã mất liên lạc cùng một lúc", EN: "{n} offices fell silent at the same moment"},
 	"outage-province": {VI: "không xã nào kết nối được; hãy kiểm tra đường truyền của tỉnh", EN: "no office is heard; check the province's own connection"},
-	"server-disk":     {VI: "đĩa của máy chủ tỉnh đầy {n} %", EN: "the disk of the province's server is {n} % full"},
-	"member":          {VI: "máy chủ {name} của tỉnh không làm việc", EN: "the province's member {name} isn't at work"},
+	"server-disk":     {VI: "đĩa của máy chủ {tỉnh} đầy {n} %", EN: "the disk of the {province}'s server is {n} % full"},
+	"member":          {VI: "máy chủ {name} của {tỉnh} không làm việc", EN: "the {province}'s member {name} isn't at work"},
 	"centre":          {VI: "không có gì lên trung ương; hãy xem Cài đặt → Trung ương", EN: "nothing goes to the centre; see Settings → The centre"},
 }
 
@@ -53,6 +53,7 @@ var sentences = map[string]node.Text{
 func (s *survey) alarms() (all []alarms.Alarm) {
 	raise := func(kind, of, where, name string, n int, communes []string) {
 		if text, known := sentences[kind]; known {
+			text = node.Text{VI: s.level.Fill(text.VI), EN: s.level.Fill(text.EN)}
 			fill := strings.NewReplacer("{name}", name, "{n}", strconv.Itoa(n)).Replace
 			all = append(all, alarms.Alarm{ID: kind + "/" + of, Kind: kind, Communes: communes, Text: where + ": " + fill(text.VI) + ".", English: where + ": " + fill(text.EN) + "."})
 		}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/vungxa/vungxa/node/internal/base/level"
 	"github.com/vungxa/vungxa/node/internal/base/officestatus"
 	"github.com/vungxa/vungxa/sync/fleet"
 )
@@ -58,6 +59,9 @@ func (s *survey) findNeeds() {
 		}
 		o.Needs = append(o.Needs, o.backupNeeds(s.Now)...)
 		o.addUnheard()
+		if s.level == level.Centre {
+			o.keepCentreNeeds()
+		}
 		slices.SortStableFunc(o.Needs, func(a, b officestatus.OfficeNeed) int {
 			return cmp.Compare(slices.Index(urgency, fleet.Trouble(a.Kind)), slices.Index(urgency, fleet.Trouble(b.Kind)))
 		})

@@ -5,6 +5,7 @@ import (
 
 	"golang.org/x/mod/semver"
 
+	"github.com/vungxa/vungxa/node/internal/base/level"
 	"github.com/vungxa/vungxa/node/internal/base/officestatus"
 	"github.com/vungxa/vungxa/node/internal/machine/attendance"
 	"github.com/vungxa/vungxa/sync/fleet"
@@ -54,7 +55,7 @@ func (s *survey) office(c Commune, said expected) *office {
 	if o.Machines == 0 && cut > 0 {
 		o.known.Cut = time.UnixMilli(cut)
 	}
-	o.agree(said, s.Now)
+	o.agree(said, s.level, s.Now)
 	o.BackupWarning = o.backupWarning()
 	return o
 }
@@ -80,9 +81,11 @@ func (o *office) backupWarning() string {
 }
 
 // agree sets the office's expected contact schedule: the entered one, else its observed habits, else the default.
-func (o *office) agree(said expected, now time.Time) {
+func (o *office) agree(said expected, at level.Level, now time.Time) {
 	o.contract = fleet.Usual
-	if c, ok := o.habits(now); ok {
+	if at == level.Centre {
+		o.contract, o.known.Set, o.known.DaysOff = alwaysConnected, true, nil
+	} else if c, ok := o.habits(now); ok {
 		o.contract, o.proposed = c, new(expectedAs(c))
 	}
 	if said.Set {

@@ -89,9 +89,11 @@ const (
 func (w *Watch) MajorityLoop(member string, lost func() bool) loop.Loop {
 	alarm := alarms.Alarm{
 		ID: "majority/" + member, Kind: "majority", Communes: []string{},
-		Text: "Vùng Xa: máy chủ " + member + " không thấy đa số máy chủ của tỉnh, nên ngừng nhận dữ liệu. " +
+		Text: "Vùng Xa: máy chủ " + member +
+			w.level().Fill(" không thấy đa số máy chủ của {tỉnh}, nên ngừng nhận dữ liệu. ") +
 			"Các máy đó tắt, mất mạng hoặc đầy ổ đĩa.",
-		English: "Vùng Xa: the member " + member + " can't reach most of the province's members, and takes no saves. " +
+		English: "Vùng Xa: the member " + member +
+			w.level().Fill(" can't reach most of the {province}'s members, and takes no saves. ") +
 			"They are off, out of reach, or have full disks.",
 	}
 	var wasLost bool

@@ -76,3 +76,13 @@ func (w *Watch) SetSite(commune string, to officestatus.Site) error {
 		return f.has(commune)
 	})
 }
+
+// Regions returns today's region of every commune, joined or not, by its code. It is 0 where none was entered.
+func (w *Watch) Regions() (map[string]int, error) {
+	f, n, err := w.read()
+	regions := map[string]int{}
+	for _, c := range f.Communes {
+		regions[c.Code] = n.Sites[c.Code].on(f.Now).Region
+	}
+	return regions, err
+}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/internal/base/level"
 	"github.com/vungxa/vungxa/node/internal/base/officestatus"
 	"github.com/vungxa/vungxa/sync/fleet"
 )
@@ -16,6 +17,7 @@ type survey struct {
 	notes
 	excuses map[string]excuse // as of the last round, by commune
 	offices []*office
+	level   level.Level
 
 	unusable map[crdt.Device]int // see [Config.Unusable]
 }
@@ -29,7 +31,7 @@ type excuse struct {
 }
 
 func (w *Watch) survey() (s *survey, err error) {
-	s = &survey{}
+	s = &survey{level: w.level()}
 	if s.Facts, s.notes, err = w.read(); err != nil {
 		return nil, err
 	}
@@ -65,7 +67,10 @@ func (s *survey) explain() {
 	}
 	reasons := fleet.Explain(witnesses, s.outages(), s.Now)
 	for _, o := range s.offices {
-		o.reason = reasons[o.Code]
+		// Provinces share no power feeder or mast, so several that fall silent together don't excuse each other.
+		if s.level == level.Province || reasons[o.Code].Cause == fleet.CauseNotice {
+			o.reason = reasons[o.Code]
+		}
 		// Offices that are still silent after an outage keep its reason, and don't count as a new outage.
 		if old := s.excuses[o.Code]; o.reason.Cause != old.Cause && !overrules(o.reason, old.Reason) && s.stillExcuses(old, o) {
 			o.reason, o.over = old.Reason, true

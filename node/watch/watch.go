@@ -82,6 +82,8 @@ type Config struct {
 	Rand  io.Reader
 	Log   *slog.Logger
 
+	// AtCentre says that provinces are watched, and not the offices of communes.
+	AtCentre bool
 	// Unusable, unless nil, counts the things that each machine was sent and that its program is too old for.
 	Unusable func(Facts) (map[crdt.Device]int, error)
 }

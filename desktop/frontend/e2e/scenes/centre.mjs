@@ -20,8 +20,8 @@ const received = (page) =>
 
 async function play(centre, { page, base }) {
   await as.signInByLink(centre)
-  await centre.page.getByText('Chưa có tỉnh nào gửi số liệu.').waitFor()
-  await as.toSection(centre, 'Các tỉnh')
+  await centre.page.getByText('Chưa có tỉnh nào tham gia').waitFor()
+  await centre.page.getByRole('link', { name: 'Mời các tỉnh' }).click()
   await centre.page.getByRole('button', { name: 'Mời: Tỉnh Cao Bằng' }).click()
   const [, address, letters] = (await centre.page.locator('iframe[data-slip]').getAttribute('srcdoc')).match(
     /<b>([^<]+\/)<br>([A-Z0-9-]+)<\/b>/,
@@ -34,7 +34,11 @@ async function play(centre, { page, base }) {
   await ask()
   await page.getByText(/^Trung ương đã nhận được yêu cầu/).waitFor()
   await page.getByRole('button', { name: 'Bỏ mã này' }).click() // quicker than waiting until it asks again
-  await centre.page.reload()
+  await centre.page.goto(centre.base)
+  await centre.page
+    .getByRole('row', { name: /1 tỉnh đang chờ chứng nhận/ })
+    .getByRole('link')
+    .click()
   await centre.page.getByLabel('Câu mật khẩu của khóa trung ương').fill(passphrase)
   await centre.page.keyboard.press('Enter')
   await centre.page.locator('tr[data-state="joined"]').waitFor()
@@ -55,7 +59,61 @@ async function play(centre, { page, base }) {
     ([there, here]) => there === here,
   )
   await look(centre.page, 'centre-overview')
+  const complete = async (at) => (await at.locator('main').innerText()).match(/ủ số liệu của (\d+ trên \d+) xã/)?.[1]
+  await as.until(
+    'the same complete communes at both',
+    async () => [await complete(centre.page), await complete(page)],
+    ([there, here]) => here !== undefined && there === here,
+  )
+  await guideRoadmap(centre, { page, base })
+  await checkWords(centre)
   deepEqual(centre.faults, [])
+}
+
+async function guideRoadmap(centre, { page, base }) {
+  await as.toSection(centre, 'Lộ trình')
+  await centre.page.getByRole('button', { name: 'Đặt mốc' }).click()
+  const dialog = centre.page.getByRole('dialog')
+  await dialog.getByLabel('Bước', { exact: true }).selectOption('2')
+  await dialog.getByLabel('Khu vực III').fill('31/12/2098')
+  await dialog.getByLabel('Các xã khác').fill('30/06/2098')
+  await look(centre.page, 'centre-target')
+  await centre.page.keyboard.press('Enter')
+  await centre.page.getByRole('row', { name: /Cao Bằng.*Bước 2 · 30\/06\/2098/ }).waitFor()
+  await look(centre.page, 'centre-roadmap')
+  await page.goto(`${base}/roadmap`)
+  await page.getByRole('row', { name: /31\/12\/2098.*30\/06\/2098/ }).waitFor({ timeout: 90_000 })
+  await look(page, 'centre-targets-received')
+  await page.getByRole('link', { name: 'Xem những gì gửi lên trung ương' }).click()
+  await page.getByText(/^Đếm ngày/).click()
+  const joined = (at) => at.getByRole('row', { name: /^Xã đã tham gia \d/ }).textContent()
+  equal(await joined(page), await joined(centre.page))
+}
+
+/** These pages of the centre count no communes, so the word has no place on them. */
+async function checkWords({ page, base }) {
+  const settings = ['', '/lost', '/addresses', '/officers', '/backup', '/members', '/alarms'].map(
+    (part) => `settings${part}`,
+  )
+  const found = []
+  for (const path of [
+    '',
+    '?view=table',
+    'offices/04',
+    'reports',
+    'directives',
+    'rules',
+    'other',
+    'machine',
+    ...settings,
+  ]) {
+    await page.goto(`${base}/${path}`)
+    await page.getByRole('heading', { level: 1 }).waitFor()
+    await look(page, `centre-at-${path.replace(/\W/g, '-')}`)
+    const lines = (await page.locator('body').innerText()).split('\n')
+    found.push(...lines.filter((line) => /xã(?! hội)/i.test(line)).map((line) => `/${path}: ${line}`))
+  }
+  deepEqual(found, [])
 }
 
 export const scenes = [

@@ -276,7 +276,7 @@ function useRows(route: Route): Row[] {
     },
     {
       id: 'roadmap',
-      shown: hasOffices || road !== undefined,
+      shown: atCentre ? may('figures') : hasOffices || road !== undefined,
       to: paths.roadmap,
       label: t('roadmap.title'),
       hint: t('roadmap.menuHint'),

@@ -44,6 +44,7 @@ import { CashPage } from '../office/reception/CashPage'
 import { NewPage, RecordPage } from './record/RecordPage'
 import { ReportsPage } from '../office/reports/ReportsPage'
 import { OfficeRoadmap } from '../server/roadmap/OfficeRoadmap'
+import { CountryRoadmap } from '../server/roadmap/CountryRoadmap'
 import { RoadmapPage } from '../server/roadmap/RoadmapPage'
 import { RulesPage } from '../office/rules/RulesPage'
 import { TemplatesPage } from '../office/word/TemplatesPage'
@@ -234,8 +235,10 @@ function Machine() {
 
 function Roadmap() {
   const { later } = useMenu({ page: 'roadmap' })
+  const node = useNode()
+  if (useAtCentre()) return <CountryRoadmap />
   return (
-    <Loaded query={useNode()}>
+    <Loaded query={node}>
       {({ role }) => (role === 'province' ? <RoadmapPage /> : <OfficeRoadmap later={later} />)}
     </Loaded>
   )

@@ -215,6 +215,8 @@ const usualAnswers = (): Api => ({
   ...fakeAsks(refuse),
   roadmap: refuse,
   steerRoadmap: refuse,
+  roadmapProgress: refuse,
+  setPhaseTarget: refuse,
   tellTrouble: refuse,
   offices: refuse,
   office: refuse,

@@ -7,6 +7,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/level"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/schema"
@@ -48,8 +49,8 @@ func Chosen(from Communes, codes []string) ([]places.Commune, error) {
 	}
 	for _, code := range codes {
 		if !slices.ContainsFunc(all, func(c places.Commune) bool { return c.Code == code }) {
-			return nil, node.Errorf(node.Invalid, "Không có xã nào mang mã %q đã kết nối với tỉnh.",
-				"no office with the code %q has joined the province", code)
+			return nil, level.Errorf(node.Invalid, "Không có {xã} nào mang mã %q đã kết nối với {tỉnh}.",
+				"no {office} with the code %q has joined the {province}", code)
 		}
 	}
 	return slices.DeleteFunc(all, func(c places.Commune) bool { return !slices.Contains(codes, c.Code) }), nil

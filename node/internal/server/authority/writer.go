@@ -35,6 +35,7 @@ var sentByCentre = []string{
 	"report_forms",
 	"report_requests",
 	"restore_probes",
+	"roadmap_targets",
 }
 
 func centreMaySend(saves []engine.Save) bool {

@@ -38,6 +38,7 @@ const kindExpected = "expected"
 // Config is what monitoring works with.
 type Config struct {
 	Device     crdt.Device // this server
+	AtCentre   bool
 	Directory  *identity.Directory
 	Engine     *engine.Engine
 	Pack       func() *schema.Pack
@@ -79,7 +80,7 @@ func New(cfg Config) *Service {
 	s.Watch = watch.New(watch.Config{
 		Store: cfg.Store, Stale: func() bool { return s.notesChanged.Swap(false) },
 		Facts: s.Facts, Beats: cfg.Heartbeats.Beats, Now: cfg.Now, Clock: cfg.Clock, Rand: cfg.Rand, Log: cfg.Log,
-		Unusable: cfg.Unusable,
+		Unusable: cfg.Unusable, AtCentre: cfg.AtCentre,
 	})
 	return s
 }

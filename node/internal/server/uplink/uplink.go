@@ -99,6 +99,7 @@ type Config struct {
 	// Machines returns the offices' machines, which tell how complete the figures are. MachinesChanged is closed when
 	// their connections may next differ.
 	Machines        func() ([]overview.Machine, error)
+	Contacts        func() (map[string]overview.Contact, error)
 	MachinesChanged func() <-chan struct{}
 
 	// Serves returns an error while this server may be out of date.
@@ -243,7 +244,7 @@ func (u *Uplink) node(create bool) (*openNode, error) {
 	n := &openNode{inner, &centre.Post{
 		Province: places.Province{Code: province.Code, Name: province.Name}, Pack: u.cfg.Pack,
 		From: u.cfg.Engine, Machines: u.cfg.Machines, Envoy: inner.Engine(), Now: u.cfg.Now,
-		Erase: inner.Erasures().EraseCopies,
+		Erase: inner.Erasures().EraseCopies, Contacts: u.cfg.Contacts,
 	}}
 	u.current.Store(n)
 	close(u.opened)

@@ -10,10 +10,18 @@ export type Lack = Schemas['Lack']
 export type Rollout = Schemas['RolloutShown']
 export type RolloutEvent = Schemas['RolloutEvent']
 export type OfficeNews = Schemas['OfficeNews']
+export type RoadmapProgress = Schemas['RoadmapProgress']
+export type ProvinceProgress = Schemas['ProvinceProgress']
+export type RegionSplit = Schemas['RegionSplit']
+export type CommuneCounts = Schemas['CommuneCounts']
+export type SplitFigure = Schemas['SplitFigure']
+export type PhaseTarget = Schemas['PhaseTarget']
 
 export const roadmapCalls = (client: Http, run: Run) => ({
   roadmap: () => run(client.GET('/api/v0/province/roadmap')),
   steerRoadmap: (body: RoadmapOrder) => run(client.POST('/api/v0/province/roadmap', { body })),
+  roadmapProgress: () => run(client.GET('/api/v0/province/progress')),
+  setPhaseTarget: (body: Schemas['TargetRequest']) => run(client.POST('/api/v0/centre/targets', { body })),
   tellTrouble: (id: string, text: string) =>
     run(client.PUT('/api/v0/roadmap/{id}/trouble', { ...at({ id }), body: { text } })),
 })

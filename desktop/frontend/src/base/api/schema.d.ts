@@ -312,6 +312,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/centre/targets": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Send provinces the target dates for a phase of the roadmap, or withdraw them.
+         * @description Needs the right manage.
+         */
+        post: operations["set-phase-target"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/certificates": {
         parameters: {
             query?: never;
@@ -4590,6 +4610,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/province/progress": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Counts of communes on the roadmap, as provinces send them to the centre, and the centre's target dates.
+         * @description Needs the right figures.
+         */
+        get: operations["roadmap-progress"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/province/protection": {
         parameters: {
             query?: never;
@@ -7240,6 +7280,31 @@ export interface components {
             successor?: string;
             successor_name?: string;
         };
+        CommuneCounts: {
+            /**
+             * Format: int64
+             * @description All of today's communes, whether or not they have joined.
+             */
+            communes: number;
+            /** Format: int64 */
+            joined: number;
+            /** @description How many fail each check. own: any of the province's own checks. */
+            lacks: {
+                [key: string]: number;
+            };
+            /** @description How many are in each phase. */
+            phases: number[];
+            /**
+             * Format: int64
+             * @description Those that are silent, with or without a reason, or revoked.
+             */
+            silent: number;
+            /**
+             * Format: int64
+             * @description Those that keep to their schedule of contact.
+             */
+            well: number;
+        };
         CommuneList: {
             /** @description A workbook or CSV of at most 24 MiB, with a column of communes. */
             content: string;
@@ -8330,6 +8395,12 @@ export interface components {
              * @description null: not known, which is not 0.
              */
             value: number | null;
+        };
+        FigureChange: {
+            /** @description In the 30 days before those. */
+            before: components["schemas"]["OverviewAmount"];
+            /** @description In the 30 days before the day of counting. */
+            now: components["schemas"]["OverviewAmount"];
         };
         FigureChoice: {
             figures: string[];
@@ -10514,7 +10585,7 @@ export interface components {
             as_of_ms: number;
             /**
              * Format: int64
-             * @description Of those heard from, communes with a machine that was out of touch or had unsent saves.
+             * @description Of those heard from, communes whose figures their province calls incomplete.
              */
             behind: number;
             /**
@@ -10522,6 +10593,11 @@ export interface components {
              * @description Of how many in the national list, less the merged ones.
              */
             communes: number;
+            /**
+             * Format: int64
+             * @description Those of them that their province's own overview calls complete.
+             */
+            complete?: number;
             /** @description The province's pack defines its counts otherwise than the centre's. */
             differs: boolean;
             /**
@@ -10531,9 +10607,19 @@ export interface components {
             heard: number;
             /**
              * Format: int64
+             * @description Communes that have joined, in the provinces that aren't outdated.
+             */
+            joined?: number;
+            /**
+             * Format: int64
              * @description Communes that were merged into others.
              */
             merged?: number;
+            /**
+             * Format: int64
+             * @description Provinces whose earlier release calls every offline commune behind.
+             */
+            outdated?: number;
             /**
              * Format: int64
              * @description Those that have sent sums.
@@ -10541,7 +10627,7 @@ export interface components {
             provinces: number;
             /**
              * Format: int64
-             * @description When the longest silent of those machines was last heard from; 0: not known.
+             * @description When the longest silent of those was last heard from; 0: not known.
              */
             since_ms: number;
             /**
@@ -11072,6 +11158,15 @@ export interface components {
             id: string;
             label: components["schemas"]["Text"];
             measure?: string;
+        };
+        PhaseTarget: {
+            /** @description At the centre: the province has signed a receipt for them. */
+            arrived: boolean;
+            others: string;
+            /** Format: int64 */
+            phase: number;
+            /** @description Such as 2027-06-30. Empty: none. */
+            region_iii: string;
         };
         PictureInputBody: {
             /** @description A JPEG or PNG file of at most 12 MB and 13 megapixels. */
@@ -11623,6 +11718,19 @@ export interface components {
             /** @description How many saves had not reached the province on each of the last 30 days, as the machines said; the last is today. */
             unsent: number[];
         };
+        ProvinceProgress: {
+            code: string;
+            /** @description The day on which it counted. */
+            day: string;
+            name: string;
+            /** @description Its phases or checks aren't the national ones. */
+            own_roadmap: boolean;
+            /** @description Absent: it doesn't report, as with an earlier release. */
+            split?: components["schemas"]["RegionSplit"];
+            /** @description That is over a week from today, so the total's figures leave it out. */
+            stale: boolean;
+            targets: components["schemas"]["PhaseTarget"][];
+        };
         PublicAddressRequest: {
             /** @description https://host or https://host/path. Empty: slips name none. */
             address: string;
@@ -11964,6 +12072,12 @@ export interface components {
             ref: string;
             register: components["schemas"]["Text"];
             status: components["schemas"]["Text"];
+        };
+        RegionSplit: {
+            /** @description The main figures. */
+            figures: components["schemas"]["SplitFigure"][];
+            others: components["schemas"]["CommuneCounts"];
+            region_iii: components["schemas"]["CommuneCounts"];
         };
         RegisterAddition: {
             choices: components["schemas"]["RegisterChoice"][];
@@ -12869,6 +12983,17 @@ export interface components {
              * @description For onward: how many waves were open when the person looked.
              */
             wave?: number;
+        };
+        RoadmapProgress: {
+            /** @description Those of the national roadmap. */
+            phases: components["schemas"]["Phase"][];
+            /** @description At a province: nothing has been sent yet. */
+            preview: boolean;
+            /** @description Those that have joined. */
+            provinces: components["schemas"]["ProvinceProgress"][];
+            today: string;
+            /** @description Of the provinces that report. Absent: none does. */
+            total?: components["schemas"]["RegionSplit"];
         };
         Role: {
             /** @description What the role is for. */
@@ -13962,6 +14087,31 @@ export interface components {
                 [key: string]: string;
             };
         };
+        SplitFigure: {
+            /**
+             * @description Whether a high or a low value is good. Absent: neither is.
+             * @enum {string}
+             */
+            better?: "high" | "low";
+            /** @description The figure's id. */
+            id: string;
+            /** @description Its name for people. */
+            label: components["schemas"]["Text"];
+            /**
+             * Format: double
+             * @description The highest possible value, or null if there is none.
+             */
+            max: number | null;
+            /** @description The label without the register. */
+            name: components["schemas"]["Text"];
+            others: components["schemas"]["FigureChange"];
+            region_iii: components["schemas"]["FigureChange"];
+            /**
+             * @description What its value is measured in.
+             * @enum {string}
+             */
+            unit: "count" | "percent" | "points" | "days" | "minutes" | "dong" | "decimal";
+        };
         StaffAdded: {
             /** @description The handles of the new officers. */
             added: string[];
@@ -14320,6 +14470,15 @@ export interface components {
             };
             day: string;
             officer: string;
+        };
+        TargetRequest: {
+            others: string;
+            /** Format: int64 */
+            phase: number;
+            /** @description Their codes. Empty: all that have joined. */
+            provinces: string[];
+            /** @description Such as 2027-06-30. Empty: none. */
+            region_iii: string;
         };
         Task: {
             /** @description What was asked for, or how it begins. */
@@ -15397,6 +15556,37 @@ export interface operations {
                 content: {
                     "application/json": components["schemas"]["RelayDeliveryList"];
                 };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "set-phase-target": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["TargetRequest"];
+            };
+        };
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
             };
             /** @description A problem */
             default: {
@@ -23570,6 +23760,35 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content?: never;
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "roadmap-progress": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RoadmapProgress"];
+                };
             };
             /** @description A problem */
             default: {

@@ -36,6 +36,7 @@ import { signaturesEn } from './signatures'
 import { hamletsEn } from './hamlets'
 import { pickerEn } from './picker'
 import { asksEn } from './asks'
+import { progressEn } from './progress'
 import { roadmapEn } from './roadmap'
 import { rulesEn } from './rules'
 import { inboxEn } from './inbox'
@@ -482,6 +483,7 @@ export const en: typeof vi = {
   programs: programsEn,
   asks: asksEn,
   rules: rulesEn,
+  progress: progressEn,
   roadmap: roadmapEn,
   ...signInEn,
   ai: aiEn,

@@ -36,6 +36,7 @@ import { signaturesVi } from './signatures'
 import { hamletsVi } from './hamlets'
 import { pickerVi } from './picker'
 import { asksVi } from './asks'
+import { progressVi } from './progress'
 import { roadmapVi } from './roadmap'
 import { rulesVi } from './rules'
 import { inboxVi } from './inbox'
@@ -466,6 +467,7 @@ export const vi = {
   programs: programsVi,
   asks: asksVi,
   rules: rulesVi,
+  progress: progressVi,
   roadmap: roadmapVi,
   ...signInVi,
   ai: aiVi,

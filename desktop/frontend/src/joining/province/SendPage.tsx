@@ -6,6 +6,7 @@ import type { CentreList } from '../../base/api/centre'
 import { useApi } from '../../base/api/queries'
 import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
+import { SentProgress } from '../../server/roadmap/Split'
 import { Join } from './JoinPage'
 import css from './province.module.css'
 import { Note } from '../../base/ui/Note'
@@ -34,6 +35,7 @@ export function SendPage() {
     <Join>
       {!elsewhere && list.isError && <ProblemNote error={list.error} />}
       {!elsewhere && list.data && <Figures list={list.data} />}
+      {!elsewhere && list.data && <SentProgress />}
       {!elsewhere && list.data && <Records list={list.data} renew={list.refetch} />}
     </Join>
   )

@@ -15,14 +15,15 @@ function useCoverWords() {
     all: showCount(all, language),
   })
   const doubts = ({ missing, unsent }: Reach, cover: Cover, one: boolean) => {
+    const { complete = 0, joined = 0, outdated = 0 } = cover
     const silent = missing.filter(({ connected }) => !connected).map(({ name }) => name)
     return [
       silent.length > 0 &&
         (one ? t('centre.cover.silent') : t('centre.cover.silentOnes', { names: silent.join(', ') })),
-      cover.behind > 0 &&
-        (cover.since_ms > 0
-          ? t('centre.cover.behindSince', { n: cover.behind, at: showMoment(cover.since_ms) })
-          : t('centre.cover.behind', { n: cover.behind })),
+      complete < joined &&
+        t('centre.cover.complete', { n: showCount(complete, language), all: showCount(joined, language) }),
+      outdated === 0 && cover.since_ms > 0 && t('centre.cover.since', { at: showMoment(cover.since_ms) }),
+      outdated > 0 && (one ? t('centre.cover.outdated') : t('centre.cover.outdatedOnes', { n: outdated })),
       unsent > 0 && t('centre.cover.unsent', { n: showCount(unsent, language) }),
       cover.unread > 0 && t('centre.cover.unread', { n: cover.unread }),
       cover.differs && t('centre.cover.differs'),

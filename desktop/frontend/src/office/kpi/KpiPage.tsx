@@ -4,6 +4,7 @@ import { useAtProvince, useNode, useRights } from '../../base/api/queries'
 import { useAtCentre } from '../../feature/network/level'
 import { CommunesBehind, registerOfFigure } from '../definitions/CommunesBehind'
 import { Unserved } from '../../people/households/Unserved'
+import { CatchingUp } from '../../server/roadmap/Split'
 import { useWords } from '../../base/i18n'
 import { CardTable, Tiles } from './Cards'
 import { Communes, OneCommune } from './Communes'
@@ -84,6 +85,7 @@ export function KpiPage() {
           <Source of={data} />
           <CommunesBehind register={registerOfFigure(data.cards[0]?.id)} commune={question.commune} />
           <Tiles cards={data.cards} periods={data.periods} question={question} />
+          {atCentre && set === 'operations' && <CatchingUp province={question.commune} />}
           {whole && <Communes key={data.cards[0]?.id} cards={data.cards} period={data.period} ask={ask} />}
           {may('read') && !atCentre && set === 'operations' && Object.keys(asked).length === 0 && <Overdue />}
           {set === 'operations' ? (

@@ -8,6 +8,7 @@ import { useWaitingAsks } from '../../office/asks/queries'
 import { showSince } from '../../base/format/time'
 import { dotted } from '../../base/format/text'
 import { useWords, type Translate } from '../../base/i18n'
+import { useAtCentre } from '../../feature/network/level'
 import { machinesOf } from '../../joining/province/machinesOf'
 import { OpenPage } from '../../machine/settings/OpenPage'
 import { Card } from '../../base/ui/Page'
@@ -138,6 +139,7 @@ function needDetail(need: OfficeNeed, office: Office, now: number, t: Translate)
 /** The one thing that helps most: the machine's own page while there is a line, else the telephone. */
 function NeedButton({ office, need: { kind, device, machine }, cut }: { office: Office; need: OfficeNeed; cut: Cut }) {
   const { t } = useWords()
+  const atCentre = useAtCentre()
   const { phone } = office.expected
   if (kind === 'lost')
     return (
@@ -147,8 +149,13 @@ function NeedButton({ office, need: { kind, device, machine }, cut }: { office: 
     )
   if (kind === 'replace')
     return (
-      <Button component={Link} to={machinesOf(office.name)} variant="default" size="compact-sm">
-        {t('replace.open')}
+      <Button
+        component={Link}
+        to={atCentre ? paths.communes : machinesOf(office.name)}
+        variant="default"
+        size="compact-sm"
+      >
+        {t(atCentre ? 'offices.open' : 'replace.open')}
       </Button>
     )
   if (device !== '' && !['missing', 'locked', 'unheard'].includes(kind) && office.connected)

@@ -19,6 +19,7 @@ import { PointGraphs, TimelineGraph, TouchedGraph } from './graphs'
 import { ReportLost } from './Lost'
 import css from './offices.module.css'
 import { SiteForm } from './Sites'
+import { useAtCentre } from '../../feature/network/level'
 import { useOffices } from '../../feature/network/useOffices'
 import { heapOf, lastText, needText, oldestText, silenceText } from './words'
 
@@ -27,6 +28,7 @@ const shownMs = 90 * dayMs
 
 export function OfficePage({ commune }: { commune: string }) {
   const { t } = useWords()
+  const atCentre = useAtCentre()
   const api = useApi()
   const history = useQuery({
     queryKey: ['offices', commune],
@@ -56,8 +58,8 @@ export function OfficePage({ commune }: { commune: string }) {
       <Why commune={commune} />
       <div className={css.columns}>
         <div className={css.left}>
-          <Waiting office={office} now={now} />
-          <OfficeAsks commune={commune} />
+          {!atCentre && <Waiting office={office} now={now} />}
+          {!atCentre && <OfficeAsks commune={commune} />}
           <Card flush title={t('offices.machines')} aside={<Link to={paths.setting('lost')}>{t('offices.lost')}</Link>}>
             {machines.map((machine) => (
               <Machine key={machine.device} machine={machine} from={from} now={now} />
@@ -66,7 +68,7 @@ export function OfficePage({ commune }: { commune: string }) {
         </div>
         <div className={css.right}>
           <ContractForm key={office.code} office={office} proposed={proposed} />
-          <SiteForm office={office} />
+          {!atCentre && <SiteForm office={office} />}
           <Card flush>
             <TouchedGraph hours={touched} now={now} />
           </Card>
@@ -110,6 +112,7 @@ function Waiting({ office, now }: { office: Office; now: number }) {
 
 function Machine({ machine, from, now }: { machine: OfficeMachine; from: number; now: number }) {
   const { t, language } = useWords()
+  const atCentre = useAtCentre() // A province's uplink has no page, and sends no heartbeats.
   const { said_ms: said } = machine
   const facts =
     said === null
@@ -133,9 +136,11 @@ function Machine({ machine, from, now }: { machine: OfficeMachine; from: number;
           {machine.name} <small>{machine.cut ? t('offices.wasCut') : lastText(machine, now, t)}</small>
         </h3>
         {!machine.cut && <ReportLost machine={machine} />}
-        {machine.connected && !machine.cut && <OpenPage machine={machine} />}
+        {!atCentre && machine.connected && !machine.cut && <OpenPage machine={machine} />}
       </div>
-      <p className={css.soft}>{dotted(machine.not_in_use === true && t('attendance.notInUse'), ...facts)}</p>
+      {!atCentre && (
+        <p className={css.soft}>{dotted(machine.not_in_use === true && t('attendance.notInUse'), ...facts)}</p>
+      )}
       {machine.stretches.length > 0 && <TimelineGraph stretches={machine.stretches} from={from} until={now} />}
       <PointGraphs points={machine.points} />
     </article>

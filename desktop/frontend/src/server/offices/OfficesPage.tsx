@@ -27,8 +27,12 @@ import css from './offices.module.css'
 import { Quiet } from './Quiet'
 import { needsHand, readSearch } from './search'
 import { colourings, Tiles } from './Tiles'
+import { useAtCentre } from '../../feature/network/level'
 import { useOffices } from '../../feature/network/useOffices'
 import { heapOf } from './words'
+
+/** A province sends no heartbeats, so the centre knows nothing of its disks, backups or unsent saves. */
+const centreColumns = ['name', 'state', 'last', 'machines', 'phone']
 
 export function OfficesPage() {
   const { t } = useWords()
@@ -57,7 +61,11 @@ function Province({ province }: { province: ProvinceOffices }) {
   useShortcuts({ '/': () => bar.current?.focus() })
   useEffect(() => whenUncovered(() => bar.current?.focus({ preventScroll: true })), [])
   const { offices, now_ms: now } = province
-  const columns = useMemo(() => officeColumns(now, t), [now, t])
+  const atCentre = useAtCentre()
+  const columns = useMemo(
+    () => officeColumns(now, t).filter(({ id }) => !atCentre || centreColumns.includes(id)),
+    [now, t, atCentre],
+  )
   const found = useMemo(() => {
     const fits = readSearch(shown.q)
     return sortRows(byName(offices.filter((office) => fits(office, now))), columns, {
@@ -131,7 +139,7 @@ function Province({ province }: { province: ProvinceOffices }) {
             <FromCentre />
             <Needs province={province} />
             <NextSteps offices={offices} show={(q) => change({ q })} />
-            <OpenDataReminder />
+            {!atCentre && <OpenDataReminder />}
             <Quiet province={province} show={(q) => change({ q })} />
             <Awaited />
           </div>
@@ -140,13 +148,15 @@ function Province({ province }: { province: ProvinceOffices }) {
               flush
               title={t('offices.joined', { n: offices.length })}
               aside={
-                <NativeSelect
-                  size="xs"
-                  aria-label={t('offices.by')}
-                  value={shown.by}
-                  onChange={(event) => change({ by: event.currentTarget.value })}
-                  data={colourings.map((id) => ({ value: id, label: t(`offices.column.${id}`) }))}
-                />
+                !atCentre && (
+                  <NativeSelect
+                    size="xs"
+                    aria-label={t('offices.by')}
+                    value={shown.by}
+                    onChange={(event) => change({ by: event.currentTarget.value })}
+                    data={colourings.map((id) => ({ value: id, label: t(`offices.column.${id}`) }))}
+                  />
+                )
               }
             >
               <Tiles offices={offices} now={now} by={shown.by} />
@@ -157,8 +167,8 @@ function Province({ province }: { province: ProvinceOffices }) {
                 <Link to={paths.communes}>{t('offices.notJoined')}</Link>
               </p>
             </Card>
-            <UnsentGraph days={province.unsent} />
-            <Notices province={province} />
+            {!atCentre && <UnsentGraph days={province.unsent} />}
+            {!atCentre && <Notices province={province} />}
           </div>
         </div>
       )}

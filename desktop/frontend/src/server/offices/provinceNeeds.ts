@@ -6,6 +6,8 @@ import { paths } from '../../base/ui/router'
 import { showDay, showSince } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { useRollback } from '../../feature/network/useRollback'
+import { useAtCentre } from '../../feature/network/level'
+import { useReports } from '../../office/reports/queries'
 import { namesText } from './words'
 
 export type ProvinceNeed = { id: string; who: string; text: string; detail?: string; to: string; action: string }
@@ -16,14 +18,17 @@ const refetchInterval = 30_000
 export function useProvinceNeeds({ needs, now_ms: now }: ProvinceOffices): ProvinceNeed[] | null {
   const { t, label } = useWords()
   const api = useApi()
-  const enabled = useRights().may('manage')
+  const { may } = useRights()
+  const enabled = may('manage')
+  const atCentre = useAtCentre()
+  const ofReports = useReports(atCentre && may('read'))
   const ofMembers = useQuery({ queryKey: ['province', 'members'], queryFn: api.provinceMembers, refetchInterval })
   const ofProvince = useQuery({ queryKey: ['province'], queryFn: api.province, refetchInterval, enabled })
   const ofBackup = useQuery({ queryKey: ['office', 'backupAge'], queryFn: api.backupAge, refetchInterval })
   const lostFiles = useLostFiles().data?.count ?? 0
   const rollback = useRollback()
   const [members, communes, backup] = [ofMembers.data, ofProvince.data?.communes, ofBackup.data]
-  const loading = ofMembers.isLoading || ofProvince.isLoading || ofBackup.isLoading
+  const loading = ofMembers.isLoading || ofProvince.isLoading || ofBackup.isLoading || ofReports.isLoading
   const [who, whole] = [t('attention.server'), t('attention.whole')]
   const rows: ProvinceNeed[] = []
 
@@ -54,6 +59,12 @@ export function useProvinceNeeds({ needs, now_ms: now }: ProvinceOffices): Provi
   if (waiting.length > 0) {
     const [text, detail] = [t('invite.waiting', { n: waiting.length }), namesText(waiting, t)]
     rows.push({ id: 'waiting', who: whole, text, detail, to: paths.communes, action: t('invite.certify') })
+  }
+
+  for (const { id, title, missing, closed, due_ms: due } of ofReports.data ?? []) {
+    if (!atCentre || closed || missing === 0 || due === 0 || due > now) continue
+    const detail = t('progress.lateReport', { n: missing, at: showSince(due, now) })
+    rows.push({ id, who: t('reports.title'), text: title, detail, to: paths.report(id), action: t('offices.open') })
   }
 
   if (backup !== undefined && (backup.warning !== '' || backup.decisions_at_risk === true)) {

@@ -1,17 +1,18 @@
 // The province's roadmap: how many communes are in each phase, what each lacks, and what goes out in waves.
 import { Button } from '@mantine/core'
-import { useState, type CSSProperties } from 'react'
+import { useState } from 'react'
 import { flushSync } from 'react-dom'
-import type { Roadmap } from '../../base/api/roadmap'
 import { useWords } from '../../base/i18n'
 import { Page } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
 import { Communes } from './Communes'
+import { Phases } from './Phases'
 import { useRoadmap } from './queries'
 import css from './roadmap.module.css'
 import { Rollouts } from './Rollouts'
-import { bounds, checkOf } from './words'
+import { ReceivedTargets } from './Targets'
+import { checkOf } from './words'
 
 export function RoadmapPage() {
   const { t } = useWords()
@@ -46,32 +47,15 @@ export function RoadmapPage() {
       }
     >
       {error !== null && <ProblemNote error={error} />}
-      <Phases page={data} />
+      <Phases
+        phases={data.phases}
+        counts={data.phases.map((_, i) => data.communes.filter(({ phase }) => phase === i + 1).length)}
+      />
+      <ReceivedTargets />
       <div className={css.halves}>
         <Communes page={data} all={all} showAll={() => setAll(true)} />
         <Rollouts page={data} />
       </div>
     </Page>
-  )
-}
-
-function Phases({ page: { phases, communes } }: { page: Roadmap }) {
-  const { t, label } = useWords()
-  return (
-    <ol className={css.phases}>
-      {phases.map((phase, i) => {
-        const n = communes.filter((c) => c.phase === i + 1).length
-        return (
-          <li key={i}>
-            <h2>{`${i + 1} · ${label(phase.label)}`}</h2>
-            <small>{phase.proof.map((check) => `${label(check.label)}: ${bounds(check, t)}`).join(' · ')}</small>
-            <p>
-              <b>{n}</b> {t('roadmap.communes', { count: n })}
-            </p>
-            <i style={{ '--share': `${(100 * n) / Math.max(1, communes.length)}%` } as CSSProperties} />
-          </li>
-        )
-      })}
-    </ol>
   )
 }

@@ -13,3 +13,14 @@ export function useOrder() {
   const api = useApi()
   return useWrite(['roadmap'], api.steerRoadmap)
 }
+
+/** The counts that provinces send to the centre: at the centre all, and at a province its own. */
+export function useProgress() {
+  const api = useApi()
+  return useQuery({
+    queryKey: ['roadmap', 'progress'],
+    queryFn: api.roadmapProgress,
+    refetchInterval: lookMs,
+    staleTime: 0,
+  })
+}

@@ -3,7 +3,7 @@ import type { Lack, Phase, PhaseCheck, Roadmap, Rollout, RolloutEvent } from '..
 import { pick, type Language, type Translate } from '../../base/i18n'
 import { regionText } from '../offices/words'
 
-export const checkOf = (phases: Phase[], { check }: Lack) =>
+export const checkOf = (phases: Phase[], { check }: Pick<Lack, 'check'>) =>
   phases.flatMap(({ needs, proof }) => [...needs, ...proof]).find(({ id }) => id === check)
 
 export function bounds({ at_least, at_most }: PhaseCheck, t: Translate): string {

@@ -1,0 +1,151 @@
+// The roadmap at the centre, which knows no single commune: the provinces' counts, and their target dates.
+import { Button } from '@mantine/core'
+import { useState } from 'react'
+import { useRights } from '../../base/api/queries'
+import type { CommuneCounts, ProvinceProgress, RoadmapProgress } from '../../base/api/roadmap'
+import { dotted } from '../../base/format/text'
+import { showDate } from '../../base/format/time'
+import { useWords } from '../../base/i18n'
+import { Dialog } from '../../base/ui/Dialog'
+import { Card, Page } from '../../base/ui/Page'
+import { ProblemNote } from '../../base/ui/ProblemNote'
+import { Reading } from '../../base/ui/Reading'
+import { Table, type Column } from '../../base/ui/Table'
+import { TableExport } from '../../base/ui/TableExport'
+import { Phases } from './Phases'
+import { checkText, lacking, nextTarget } from './progress'
+import { useProgress } from './queries'
+import css from './roadmap.module.css'
+import { CatchingUp, SplitTable } from './Split'
+import { TargetDialog, TargetTable } from './Targets'
+
+export function CountryRoadmap() {
+  const { t } = useWords()
+  const { data, error } = useProgress()
+  const manages = useRights().may('manage')
+  const [openCode, setOpenCode] = useState('')
+  const [targeted, setTargeted] = useState<string[] | null>(null)
+  if (data === undefined) return error === null ? <Reading /> : <ProblemNote error={error} />
+  const { total, phases, provinces } = data
+  if (provinces.length === 0) return <Page title={t('roadmap.title')} lead={t('progress.nobody')} />
+  const open = provinces.find(({ code }) => code === openCode)
+  const inPhases = total?.region_iii.phases.map((hardest, i) => ({ hardest, others: total.others.phases[i] ?? 0 }))
+  const targetButton = (codes: string[]) =>
+    manages && <Button onClick={() => setTargeted(codes)}>{t('progress.setTarget')}</Button>
+  return (
+    <Page title={t('roadmap.title')} width="full" className={css.page} actions={targetButton([])}>
+      {error !== null && <ProblemNote error={error} />}
+      <CatchingUp />
+      {inPhases && (
+        <Phases
+          phases={phases}
+          counts={inPhases.map(({ hardest, others }) => hardest + others)}
+          details={inPhases.map((counts) => t('progress.both', counts))}
+        />
+      )}
+      <Provinces page={data} open={setOpenCode} />
+      {total && (
+        <Card flush title={t('progress.country')}>
+          <SplitTable title={t('progress.country')} split={total} phases={phases} />
+        </Card>
+      )}
+      {open && targeted === null && (
+        <Dialog title={open.name} size="xl" onClose={() => setOpenCode('')}>
+          <CatchingUp province={open.code} />
+          {open.targets.length > 0 && <TargetTable page={data} province={open} />}
+          <div>{targetButton([open.code])}</div>
+          {open.split && <SplitTable title={open.name} split={open.split} phases={phases} />}
+        </Dialog>
+      )}
+      {targeted !== null && <TargetDialog page={data} chosen={targeted} close={() => setTargeted(null)} />}
+    </Page>
+  )
+}
+
+function Provinces({ page, open }: { page: RoadmapProgress; open: (code: string) => void }) {
+  const { t, language } = useWords()
+  /** All communes, with those of region III in a second line, or in an export in a second column. */
+  const count = (id: string, header: string, of: (counts: CommuneCounts) => number): Column<ProvinceProgress>[] => [
+    {
+      id,
+      header,
+      kind: 'number',
+      sortable: 'desc',
+      value: ({ split }) => split && of(split.region_iii) + of(split.others),
+      detail: ({ split }) => split && split.region_iii.communes > 0 && `III: ${of(split.region_iii)}`,
+    },
+    {
+      id: `${id}/hardest`,
+      header: dotted(header, t('progress.region_iii')),
+      only: 'export',
+      value: ({ split }) => split && of(split.region_iii),
+    },
+  ]
+  const lacksMost = (...counts: CommuneCounts[]) => {
+    const [most] = lacking(...counts)
+    return most && `${checkText(page.phases, most.check, t, language)} (${most.n})`
+  }
+  const columns: Column<ProvinceProgress>[] = [
+    {
+      id: 'name',
+      header: t('progress.province'),
+      sortable: 'asc',
+      value: ({ name }) => name,
+      detail: ({ split, day, stale, own_roadmap: own }) =>
+        split === undefined
+          ? t('progress.notReporting')
+          : dotted(
+              day !== page.today && t('progress.countedOn', { day: showDate(day) }),
+              stale && t('progress.stale'),
+              own && t('progress.ownRoadmap'),
+              split.region_iii.communes === 0 && t('progress.noRegion'),
+            ),
+    },
+    ...(['communes', 'joined', 'well', 'silent'] as const).flatMap((id) =>
+      count(id, t(`progress.${id}`), (counts) => counts[id]),
+    ),
+    ...page.phases.flatMap((_, i) =>
+      count(`phase/${i}`, t('progress.phase', { n: i + 1 }), ({ phases }) => phases[i] ?? 0),
+    ),
+    {
+      id: 'lacks',
+      header: t('progress.lacksMost'),
+      value: ({ split }) => split && lacksMost(split.region_iii, split.others),
+      detail: ({ split }) => {
+        const value = split && lacksMost(split.region_iii)
+        return value !== undefined && `III: ${value}`
+      },
+    },
+    {
+      id: 'target',
+      header: t('progress.nextTarget'),
+      value: (province) => {
+        const next = nextTarget(province)
+        if (next === undefined) return province.targets.length > 0 ? t('progress.met') : ''
+        const overdue = province.split !== undefined && next.day < page.today
+        return dotted(t('progress.phase', { n: next.phase }), showDate(next.day), overdue && t('progress.overdue'))
+      },
+      detail: ({ targets, split }) =>
+        targets.some(({ arrived }) => !arrived)
+          ? t('progress.queued')
+          : targets.length > 0 && !split && t('progress.unreadable'),
+    },
+  ]
+  return (
+    <Card
+      flush
+      title={t('progress.provinces')}
+      aside={<TableExport title={t('roadmap.title')} columns={columns} rows={page.provinces} />}
+    >
+      <Table
+        plain
+        label={t('progress.provinces')}
+        columns={columns}
+        rows={page.provinces}
+        rowKey={({ code }) => code}
+        onOpen={({ code }) => open(code)}
+        footer={t('progress.legend')}
+      />
+    </Card>
+  )
+}

@@ -1,0 +1,109 @@
+// Region III beside the other communes. A province sees its own counts in the table in which the centre sees them.
+import type { CommuneCounts, Phase, RegionSplit } from '../../base/api/roadmap'
+import { capital } from '../../base/format/text'
+import { showDate } from '../../base/format/time'
+import { useWords } from '../../base/i18n'
+import { Card } from '../../base/ui/Page'
+import { ProblemNote } from '../../base/ui/ProblemNote'
+import { Table, type Column } from '../../base/ui/Table'
+import { useFigureWords } from '../../office/kpi/words'
+import { checkText, gapOf, groups, lacking, type Group } from './progress'
+import { useProgress } from './queries'
+import css from './roadmap.module.css'
+
+type Row = { id: string; name: string; value: (group: Group) => string; detail?: (group: Group) => string }
+
+export function SplitTable({ title, split, phases }: { title: string; split: RegionSplit; phases: Phase[] }) {
+  const { t, label, language, plain, amount } = useFigureWords()
+  const count = (id: string, name: string, of: (counts: CommuneCounts) => number | undefined): Row => ({
+    id,
+    name,
+    value: (group) => plain(of(split[group]) ?? 0),
+  })
+  const rows: Row[] = [
+    {
+      id: 'joined',
+      name: t('progress.joined'),
+      value: (group) => t('progress.of', { n: plain(split[group].joined), all: plain(split[group].communes) }),
+    },
+    ...(['well', 'silent'] as const).map((id) => count(id, t(`progress.${id}`), (counts) => counts[id])),
+    ...phases.map((_, i) => count(`phase/${i}`, t('progress.phase', { n: i + 1 }), (counts) => counts.phases[i])),
+    ...split.figures.map((figure): Row => ({
+      id: figure.id,
+      name: t('progress.figure', { name: label(figure.label) }),
+      value: (group) => amount(figure[group].now, figure.unit),
+      detail: (group) => t('progress.before', { value: amount(figure[group].before, figure.unit) }),
+    })),
+    ...lacking(split.region_iii, split.others).map(({ check }) =>
+      count(
+        `lack/${check}`,
+        t('progress.lacks', { check: checkText(phases, check, t, language) }),
+        ({ lacks }) => lacks[check],
+      ),
+    ),
+  ]
+  const columns: Column<Row>[] = [
+    { id: 'name', header: t('progress.what'), value: ({ name }) => name },
+    ...groups.map((group): Column<Row> => ({
+      id: group,
+      header: t(`progress.${group}`),
+      kind: 'number',
+      value: ({ value }) => value(group),
+      detail: ({ detail }) => detail?.(group),
+    })),
+  ]
+  return <Table plain label={title} columns={columns} rows={rows} rowKey={({ id }) => id} />
+}
+
+/** One line on whether the hardest places are catching up, in the country or in the province with a code. */
+export function CatchingUp({ province }: { province?: string | undefined }) {
+  const { t, label, plain, amount } = useFigureWords()
+  const { data } = useProgress()
+  if (data === undefined || data.provinces.length === 0) return null
+  const fresh = data.provinces.filter(({ split, stale }) => split !== undefined && !stale)
+  const split = province === undefined ? data.total : fresh.find(({ code }) => code === province)?.split
+  // Only a share compares groups of different sizes.
+  const figure = split?.figures.find(({ unit, better }) => unit === 'percent' && better === 'high')
+  const gap = figure && gapOf(figure)
+  return (
+    <p data-gap={gap?.trend ?? 'unknown'}>
+      {figure && gap ? (
+        <>
+          <b className={gap.trend === 'widening' ? css.waiting : undefined}>
+            {t(`progress.gap.${gap.trend}`, { now: plain(gap.now), before: plain(gap.before) })}
+          </b>{' '}
+          {t('progress.line', {
+            name: label(figure.label),
+            hardest: amount(figure.region_iii.now, figure.unit),
+            others: amount(figure.others.now, figure.unit),
+          })}
+        </>
+      ) : (
+        t('progress.gap.unknown')
+      )}{' '}
+      {province === undefined &&
+        fresh.length < data.provinces.length &&
+        t('progress.reporting', { n: fresh.length, all: data.provinces.length })}
+    </p>
+  )
+}
+
+/** At a province: what the centre is told about its roadmap. */
+export function SentProgress() {
+  const { t } = useWords()
+  const { data, error } = useProgress()
+  const own = data?.provinces[0]
+  if (data === undefined || own?.split === undefined) return error && <ProblemNote error={error} />
+  return (
+    <Card title={t('progress.sent')}>
+      <p>{t('progress.sentHow')}</p>
+      <details>
+        <summary>
+          {data.preview ? t('progress.preview') : capital(t('progress.countedOn', { day: showDate(own.day) }))}
+          {own.own_roadmap && ` · ${t('progress.ownRoadmap')}`}
+        </summary>
+        <SplitTable title={t('progress.sent')} split={own.split} phases={data.phases} />
+      </details>
+    </Card>
+  )
+}

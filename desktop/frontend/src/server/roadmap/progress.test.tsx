@@ -1,0 +1,76 @@
+import { screen, within } from '@testing-library/react'
+import userEvent from '@testing-library/user-event'
+import { expect, it, vi } from 'vitest'
+import type { ProvinceProgress, RoadmapProgress, SplitFigure } from '../../base/api/roadmap'
+import { draw, fakeApi } from '../../testkit/render'
+import { CountryRoadmap } from './CountryRoadmap'
+import { gapOf } from './progress'
+import { TargetDialog } from './Targets'
+
+const label = { vi: 'Đúng hạn', en: 'On time' }
+const amount = (value: number | null) =>
+  ({ state: value === null ? 'unknown' : 'known', value, low: value, high: value }) as const
+
+/** Region III's share, while the others stay at 90. */
+const share = (before: number | null, now: number | null): SplitFigure => ({
+  id: 'all.on_time',
+  label,
+  name: label,
+  unit: 'percent',
+  better: 'high',
+  max: 100,
+  region_iii: { before: amount(before), now: amount(now) },
+  others: { before: amount(90), now: amount(90) },
+})
+
+const counts = { communes: 5, joined: 5, well: 4, silent: 1, phases: [5], lacks: {} }
+const split = { region_iii: { ...counts, communes: 6 }, others: counts, figures: [share(70, 85)] }
+const outdated: ProvinceProgress = {
+  code: '96',
+  name: 'Tỉnh Cà Mau',
+  day: '',
+  stale: false,
+  own_roadmap: false,
+  targets: [],
+}
+const targets = [{ phase: 1, region_iii: '2026-11-30', others: '2026-06-30', arrived: true }]
+const page: RoadmapProgress = {
+  today: '2026-12-23',
+  preview: false,
+  total: split,
+  phases: [{ label: { vi: 'Đã lắp', en: 'Installed' }, needs: [], proof: [] }],
+  provinces: [{ ...outdated, code: '04', name: 'Tỉnh Cao Bằng', day: '2026-12-23', split, targets }, outdated],
+}
+
+it.each([
+  [70, 85, 'closing'],
+  [95, 85, 'widening'],
+  [85.01, 85, 'steady'],
+  [70, 90, 'none'],
+  [null, 85, 'first'],
+  [70, null, undefined],
+])('calls the gap from %s to %s %s', (before, now, trend) => {
+  expect(gapOf(share(before, now))?.trend).toBe(trend)
+})
+
+it('shows no number for a province that does not report, and the first target that is missed', async () => {
+  await draw(<CountryRoadmap />, { api: fakeApi({ roadmapProgress: () => Promise.resolve(page) }) })
+  expect((await screen.findByRole('row', { name: /Cà Mau.*chưa báo tiến độ/ })).textContent).not.toContain('0')
+  within(screen.getByRole('row', { name: /Cao Bằng/ })).getByText('Bước 1 · 30/11/2026 · quá mốc')
+  screen.getByText('Khu vực III đang bắt kịp: còn kém 5 điểm, trước đó 20.')
+  screen.getByText(/1 trên 2 tỉnh/)
+})
+
+it('refuses a day that does not exist, and keeps the date that was not edited', async () => {
+  const setPhaseTarget = vi.fn(() => Promise.resolve(undefined))
+  await draw(<TargetDialog page={page} chosen={['04']} close={() => {}} />, { api: fakeApi({ setPhaseTarget }) })
+  const field = await screen.findByLabelText('Khu vực III')
+  await userEvent.clear(field)
+  await userEvent.type(field, '31/02/2027{Enter}')
+  await screen.findByText('Hãy gõ ngày như 30/06/2027.')
+  await userEvent.clear(field)
+  await userEvent.type(field, '31/03/2027{Enter}')
+  expect(setPhaseTarget.mock.calls.map((call) => call.at(0))).toEqual([
+    { provinces: ['04'], phase: 1, region_iii: '2027-03-31', others: '2026-06-30' },
+  ])
+})

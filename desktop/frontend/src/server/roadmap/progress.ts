@@ -1,0 +1,59 @@
+// What follows from the counts that provinces send to the centre.
+import type {
+  CommuneCounts,
+  Phase,
+  PhaseTarget,
+  ProvinceProgress,
+  RegionSplit,
+  SplitFigure,
+} from '../../base/api/roadmap'
+import { pick, type Language, type Translate } from '../../base/i18n'
+import { difference } from '../../office/kpi/words'
+import { bounds, checkOf } from './words'
+
+export const groups = ['region_iii', 'others'] as const
+export type Group = (typeof groups)[number]
+
+/** How many communes are in a phase or beyond it. */
+export const reached = ({ phases }: CommuneCounts, phase: number) => phases.slice(phase - 1).reduce((a, b) => a + b, 0)
+
+/** The checks that the groups' communes fail, the most frequent first. */
+export function lacking(...all: CommuneCounts[]): { check: string; n: number }[] {
+  const sums = new Map<string, number>()
+  for (const [check, n] of all.flatMap(({ lacks }) => Object.entries(lacks)))
+    sums.set(check, (sums.get(check) ?? 0) + n)
+  return [...sums].map(([check, n]) => ({ check, n })).sort((a, b) => b.n - a.n)
+}
+
+export function checkText(phases: Phase[], id: string, t: Translate, language: Language): string {
+  const check = checkOf(phases, { check: id })
+  return check === undefined ? t('progress.ownCheck') : `${pick(check.label, language)}, ${bounds(check, t)}`
+}
+
+/** Whether a group has a date, and isn't known to have reached its phase. */
+export const isOpen = (target: PhaseTarget, group: Group, split: RegionSplit | undefined) =>
+  target[group] !== '' && (split === undefined || reached(split[group], target.phase) < split[group].communes)
+
+export function nextTarget({ targets, split }: ProvinceProgress) {
+  return targets
+    .flatMap((target) =>
+      groups
+        .filter((group) => isOpen(target, group, split))
+        .map((group) => ({ phase: target.phase, day: target[group] })),
+    )
+    .sort((a, b) => a.day.localeCompare(b.day))[0]
+}
+
+type Gap = { trend: 'none' | 'closing' | 'widening' | 'steady' | 'first'; now: number; before: number }
+
+/** By how many points region III is behind in a share, and how that has changed. Null if it isn't known. */
+export function gapOf({ region_iii: hardest, others, unit }: SplitFigure): Gap | null {
+  const now = difference(hardest.now, others.now, unit)
+  const before = difference(hardest.before, others.before, unit)
+  if (now === null) return null
+  const points = { now, before: Math.max(0, before ?? 0) }
+  if (now <= 0) return { trend: 'none', ...points }
+  if (before === null) return { trend: 'first', ...points }
+  if (now.toFixed(1) === before.toFixed(1)) return { trend: 'steady', ...points }
+  return { trend: now < before ? 'closing' : 'widening', ...points }
+}
