@@ -303,9 +303,10 @@ func TestTheCentreIsToldWhatCannotComeBack(t *testing.T) {
 	c := newCountry(t)
 	var told []string
 	for _, w := range testkit.Must(c.centre.Try(t.Context(), c.order)).Withheld {
-		told = append(told, fmt.Sprint(w.Why.EN, w.Refs))
+		told = append(told, fmt.Sprint(w.Why.EN, w.Names, w.Refs))
 	}
-	testkit.Equal(t, "withheld", strings.Join(told, " "), "Texts[F4 F5 C13] Lists and tables by hamlet[B9 C9 B10 C10]")
+	testkit.Equal(t, "withheld", strings.Join(told, " "),
+		"Texts[Ghi chú Người lập] [F4 F5 C13] Lists and tables by hamlet[Họ và tên Số ngày công] [B9 C9 B10 C10]")
 	c.order.Template = testkit.Must(stock.Bytes("!TT|Họ và tên|Số con\n|1||\n|2||"))
 	_, err := c.centre.Request(t.Context(), "bộ", c.order)
 	testkit.Equal(t, "a form with only a list", err, errNoSums)

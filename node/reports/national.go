@@ -36,7 +36,14 @@ var whyWithheld = map[string]ReportText{
 	"text":     {VI: "Ô ghi chữ", EN: "Texts"},
 }
 
+// withheldParts names a whole table or column where it can, and otherwise single cells.
 func withheldParts(f *form.Form) (all []ReportWithheld) {
+	summed := map[string]bool{} // by the key of a column
+	for _, in := range f.Inputs(nil) {
+		if in.Withheld() == "" {
+			summed[in.Key(form.Column)] = true
+		}
+	}
 	for _, in := range f.Inputs(nil) {
 		if in.Withheld() == "" || in.Hidden {
 			continue
@@ -44,6 +51,8 @@ func withheldParts(f *form.Form) (all []ReportWithheld) {
 		why, name := whyWithheld[in.Withheld()], cmp.Or(in.Name(), in.Cell())
 		if in.Table.Grows() || in.Commune != "" {
 			name = cmp.Or(in.Table.Caption, strings.Join(in.Heads, ", "), name)
+		} else if !summed[in.Key(form.Column)] {
+			name = cmp.Or(strings.Join(in.Heads, ", "), name)
 		}
 		i := slices.IndexFunc(all, func(w ReportWithheld) bool { return w.Why == why })
 		if i < 0 {

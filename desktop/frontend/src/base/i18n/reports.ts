@@ -89,8 +89,10 @@ export const reportsVi = {
     national: 'số của các tỉnh này gồm {{answered}} trên {{asked}} xã được giao',
     exactly: 'Trung ương nhận đúng các số dưới đây, kèm phạm vi: {{answered}} trên {{asked}} xã được giao đã gửi.',
     atLeast: '≥: còn số của xã chưa được cộng, số thật có thể lớn hơn.',
+    round: 'Đánh dấu {{n}} số tròn nghìn',
     long: 'Số dài, có thể là số định danh cá nhân',
-    longHint: 'Chỉ đánh dấu số nào đúng là số liệu. Số không đánh dấu sẽ không được cộng, và tổng có dấu ≥.',
+    longHint:
+      'Các chữ số 0 ở đầu đã bị bỏ. Chỉ đánh dấu số nào đúng là số liệu. Số không đánh dấu sẽ không được cộng, và tổng có dấu ≥.',
     withheld: 'Những phần không gửi lên trung ương',
     withheldHint:
       'Xã vẫn điền và tỉnh vẫn xem được các phần này. Trung ương chỉ nhận số cộng, số đếm của các bảng có dòng cố định.',
@@ -308,8 +310,10 @@ export const reportsEn: typeof reportsVi = {
     exactly:
       'The centre gets exactly these figures, and their coverage: {{answered}} of {{asked}} {{asked, plural(one: commune; other: communes)}} asked.',
     atLeast: '≥: some commune’s number isn’t included, so the real number may be larger.',
+    round: 'Tick the {{n}} that end in 000',
     long: 'Long numbers that could be identity numbers',
-    longHint: 'Tick only those that are real figures. The others are left out, and their sums are marked with ≥.',
+    longHint:
+      'Leading zeros have been dropped. Tick only those that are real figures. The others are left out, and their sums are marked with ≥.',
     withheld: 'Parts that don’t reach the centre',
     withheldHint:
       'Communes still fill them in for their province. The centre gets only sums and counts of tables with fixed rows.',

@@ -56,3 +56,19 @@ it('points out a change, and shows the sum with a long number before that is app
   await press('Duyệt và gửi')
   expect(approveReportTotal).toHaveBeenCalledWith('r', 'of 2000000005', ['k'])
 })
+
+it('ticks the round amounts at once, and no other long number', async () => {
+  const numbers = ['2000000000', '4195001234', '1250300000'].map((value) => ({
+    key: value,
+    commune: '',
+    name: '',
+    value,
+    confirmed: false,
+  }))
+  const previewReportTotal = vi.fn<Api['previewReportTotal']>().mockResolvedValue(total(''))
+  const api = fakeApi({ reportTotal: () => Promise.resolve(total('', { long_numbers: numbers })), previewReportTotal })
+  await draw(<Approval id="r" />, { api })
+  await press('Xem bản gửi trung ương')
+  await press('Đánh dấu 2 số tròn nghìn')
+  expect(previewReportTotal).toHaveBeenCalledWith('r', ['2000000000', '1250300000'])
+})

@@ -49,8 +49,12 @@ export function Approval({ id }: { id: string }) {
             {dotted(showMoment(approved.at_ms), approved.by, t('reports.centre.coverage', approved.coverage))}
           </small>
         )}
-        {approved?.outdated && <Note tone="wait">{t('reports.centre.changed')}</Note>}
       </li>
+      {approved?.outdated && (
+        <li>
+          <Note tone="wait">{t('reports.centre.changed')}</Note>
+        </li>
+      )}
       {writes && coverage.answered > 0 && (
         <li>
           <Button variant={needed ? 'filled' : 'default'} onClick={() => setOpened(true)}>
@@ -85,6 +89,8 @@ function Preview({ id, first, close }: { id: string; first: TotalPreview; close:
     onError: () => recount.mutate(confirmed),
   })
   const ticked = recount.isPending ? recount.variables : confirmed
+  // A budget in đồng has hundreds of long numbers. Most are round, and only one identity number in a thousand is.
+  const round = long.filter(({ value }) => value.endsWith('000')).map(({ key }) => key)
   const { answered, asked } = total.coverage
   return (
     <FormDialog
@@ -101,6 +107,13 @@ function Preview({ id, first, close }: { id: string; first: TotalPreview; close:
       {long.length > 0 && (
         <Note tone="wait" title={t('reports.centre.long')}>
           <p>{t('reports.centre.longHint')}</p>
+          {round.length > 1 && (
+            <div>
+              <Button variant="default" my="xs" onClick={() => recount.mutate([...new Set([...ticked, ...round])])}>
+                {t('reports.centre.round', { n: round.length })}
+              </Button>
+            </div>
+          )}
           {long.map(({ key, commune, name, value }) => (
             <Checkbox
               key={key}
