@@ -172,7 +172,8 @@ func valueOf(pack *schema.Pack, f *schema.Field, value any) string {
 }
 
 // Send sends the records with the given marks, and returns their number. A record that has changed since it was listed
-// has another mark, and isn't sent.
+// has another mark, and isn't sent. A copy is replaced and never edited, because an edit could conflict with another
+// uplink's withdrawal.
 func (p *Post) Send(ctx context.Context, marks []string) (sent int, err error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -181,12 +182,19 @@ func (p *Post) Send(ctx context.Context, marks []string) (sent int, err error) {
 		return 0, err
 	}
 	var changes []engine.Change
+	var replaced []crdt.RecordID
 	for _, item := range waiting {
 		if slices.Contains(marks, item.Mark) {
-			changes = append(changes, engine.Change{Collection: Records, Record: item.copy, Values: map[string]any{
+			if item.copy != nil {
+				replaced = append(replaced, *item.copy)
+			}
+			changes = append(changes, engine.Change{Collection: Records, Values: map[string]any{
 				"Tinh": p.Province.Name, "Xa": item.Commune, "Loai": item.Register, "NoiDung": item.Text, "GuiLuc": p.Now().UnixMilli(), "Goc": item.origin,
 			}})
 		}
+	}
+	if err := p.retract(ctx, replaced); err != nil {
+		return 0, err
 	}
 	return len(changes), p.save(ctx, changes)
 }
@@ -204,27 +212,43 @@ func (p *Post) Withdraw(ctx context.Context) error {
 }
 
 func (p *Post) withdraw(ctx context.Context, pack *schema.Pack) error {
-	var emptied, deleted []engine.Change
-	var withdrawn []crdt.RecordID
-	seen := map[string]bool{} // an uplink that replaces a lost one may have sent a record again
+	var copies []engine.Placed
 	err := p.Envoy.EachPlaced(Records, func(r engine.Placed) error {
-		origin := fields.Text("Goc").Get(r.Values)
-		text := fields.Text("NoiDung").Get(r.Values)
-		stands, err := p.stands(ctx, pack, origin, text)
-		if err == nil && (!stands || seen[origin] || text == "") {
-			withdrawn = append(withdrawn, r.ID)
-			emptied = append(emptied, engine.Change{Collection: Records, Record: &r.ID, Values: map[string]any{"NoiDung": nil}})
-			deleted = append(deleted, engine.Change{Collection: Records, Record: &r.ID, Delete: true})
-			return nil
-		}
-		seen[origin] = true
-		return err
+		copies = append(copies, r)
+		return nil
 	})
-	if err == nil {
-		err = p.save(ctx, emptied) // for a centre with an older program, which ignores erasure orders
+	if err != nil {
+		return err
 	}
-	if err == nil && p.Erase != nil && len(withdrawn) > 0 {
-		err = p.Erase(ctx, withdrawn)
+	// Two uplinks may have sent the same record. Each of them keeps the same copy: the later one.
+	slices.SortStableFunc(copies, func(a, b engine.Placed) int { return cmp.Compare(b.MadeMS, a.MadeMS) })
+	var withdrawn []crdt.RecordID
+	kept := map[string]bool{}
+	for _, r := range copies {
+		origin, text := fields.Text("Goc").Get(r.Values), fields.Text("NoiDung").Get(r.Values)
+		stands, err := p.stands(ctx, pack, origin, text)
+		if err != nil {
+			return err
+		}
+		if stands && !kept[origin] && text != "" {
+			kept[origin] = true
+		} else {
+			withdrawn = append(withdrawn, r.ID)
+		}
+	}
+	return p.retract(ctx, withdrawn)
+}
+
+// retract erases and deletes copies.
+func (p *Post) retract(ctx context.Context, copies []crdt.RecordID) error {
+	var emptied, deleted []engine.Change
+	for _, id := range copies {
+		emptied = append(emptied, engine.Change{Collection: Records, Record: &id, Values: map[string]any{"NoiDung": nil}})
+		deleted = append(deleted, engine.Change{Collection: Records, Record: &id, Delete: true})
+	}
+	err := p.save(ctx, emptied) // for a centre with an older program, which ignores erasure orders
+	if err == nil && p.Erase != nil && len(copies) > 0 {
+		err = p.Erase(ctx, copies)
 	}
 	if err == nil {
 		err = p.save(ctx, deleted)

@@ -122,9 +122,12 @@ type Options struct {
 type Daemon struct {
 	dir        string
 	opts       Options
-	forRunning bool              // it is opened to run, and not for a command
-	isUplink   bool              // it is a province's uplink, which lives in the server's process
-	operator   cmdguard.Operator // who runs the command for which a protected node is opened
+	forRunning bool // it is opened to run, and not for a command
+	isUplink   bool // it is a province's uplink, which lives in the server's process
+
+	catchUp *uplink.CatchUpWatch // nil unless it is an uplink
+
+	operator cmdguard.Operator // who runs the command for which a protected node is opened
 
 	// Identity and storage.
 	self        *home.Self

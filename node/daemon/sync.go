@@ -82,6 +82,9 @@ func (d *Daemon) openReplica() error {
 
 func (d *Daemon) replicaConfig(peers []replica.Peer, carrier replica.Carrier) replica.Config {
 	asides := d.withFallback(d.cluster.WrapAsides(d.health))
+	if d.catchUp != nil {
+		d.catchUp.Asides, asides = asides, d.catchUp
+	}
 	d.peerClocks = diagnostics.NewPeerClocks(asides, func() { d.replica.Speak() }, d.opts.Now)
 	if d.opts.Uptime != nil {
 		d.peerClocks.Watch(d.opts.clock, d.describePeer)

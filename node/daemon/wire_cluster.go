@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/peers/checkpoints"
 	"github.com/vungxa/vungxa/node/internal/server/authority"
 	"github.com/vungxa/vungxa/node/internal/server/cluster"
+	"github.com/vungxa/vungxa/node/internal/server/uplink"
 	"github.com/vungxa/vungxa/node/members"
 	"github.com/vungxa/vungxa/sync/hub"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -51,6 +52,9 @@ func (d *Daemon) makeCluster() {
 			authority.TopicSign: func(ctx context.Context, request []byte) ([]byte, error) {
 				return d.signer.Countersign(ctx, request)
 			},
+			uplink.Topic: func(ctx context.Context, request []byte) ([]byte, error) {
+				return d.uplink.Answer(ctx, request)
+			},
 			topicMissingParts: func(_ context.Context, request []byte) ([]byte, error) {
 				return d.updater.CountMissing(request)
 			},
@@ -62,7 +66,7 @@ func (d *Daemon) makeCluster() {
 }
 
 func (d *Daemon) addToMemberReport(report *members.Report) {
-	report.Envoy, _ = d.uplink.Present() // An uplink whose key can't be read sends nothing.
+	d.uplink.AddToReport(report)
 	if d.sender != nil {
 		contact := d.sender.Contact()
 		report.AuthorityMS, report.AuthorityTrouble = contact.AtMS, contact.Trouble
@@ -84,7 +88,7 @@ func (d *Daemon) accountsPart() part.Part {
 func (d *Daemon) clusterAdminPart() part.Part {
 	d.admin = cluster.NewAdmin(cluster.AdminConfig{
 		Cluster: d.cluster, Desk: d.desk, Rand: d.opts.Rand,
-		UplinkDevice:  func() (string, error) { return d.uplink.Holder() },
+		UplinkDevice:  func() (string, error) { return d.uplink.SoleMember() },
 		UplinkProblem: func() (*node.Text, error) { return d.uplink.Outage() },
 		WhileClosed: func(dir string, change func(*cluster.Cluster, []part.Item) error) error {
 			n := unopened(dir, d.opts)

@@ -28,7 +28,7 @@ func (d *Daemon) provinceJoiner() *provincejoin.Joiner {
 	e.joinerOnce.Do(func() {
 		e.joiner = provincejoin.New(provincejoin.Config{
 			Dir: d.dir, Self: d.self, Items: d.engine, Trust: d.cluster.Trust, Connect: d.connect,
-			Revoked: d.revocation.Err, Drives: usbdrive.Mounted,
+			Revoked: d.revocation.Err, Drives: usbdrive.Mounted, Announced: d.announcedAddresses,
 			Ways: d.routing.settings, Level: d.level(), Zone: d.pack.Zone(), Now: d.opts.Now, Rand: d.opts.Rand,
 		})
 	})

@@ -2,14 +2,12 @@ package daemon
 
 import (
 	"context"
-	"slices"
+	"crypto/ed25519"
 
-	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/internal/base/level"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/personal/erasures"
-	"github.com/vungxa/vungxa/node/internal/server/cluster"
 	"github.com/vungxa/vungxa/node/internal/server/uplink"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
@@ -17,19 +15,10 @@ import (
 func (d *Daemon) uplinkPart() part.Part {
 	d.uplink = uplink.New(uplink.Config{
 		Dir: d.dir, Self: d.self, Engine: d.engine, Pack: d.Pack, Audit: d.acts(), Console: d.atConsole(),
-		Contacts: d.contacts,
-		Open:     d.openUplinkNode, Machines: d.Writers, MachinesChanged: d.Changed, DeviceName: d.DeviceName,
-		Serves: d.cluster.CheckServing, Reports: d.cluster.Reports, IsOtherMember: d.isOtherMember,
-		Now: d.opts.Now, Rand: d.opts.Rand,
+		Open: d.openUplinkNode, Machines: d.Writers, MachinesChanged: d.Changed, DeviceName: d.DeviceName,
+		Contacts: d.contacts, Members: d.cluster, Now: d.opts.Now, Rand: d.opts.Rand,
 	})
 	return d.uplink.Part()
-}
-
-// isOtherMember reports whether a device is another server of this cluster. Until Raft is open, node.json decides.
-func (d *Daemon) isOtherMember(device crdt.Device) bool {
-	return slices.ContainsFunc(d.cluster.Others(), func(p cluster.Peer) bool { return p.Device == device }) ||
-		d.hub == nil && d.cluster.Clustered() &&
-			slices.ContainsFunc(d.self.Config.Group.Members, func(p Peer) bool { return p.Device == device.String() })
 }
 
 func (d *Daemon) openUplinkNode(dir string, secret keyring.Secret) (uplink.Node, error) {
@@ -37,6 +26,7 @@ func (d *Daemon) openUplinkNode(dir string, secret keyring.Secret) (uplink.Node,
 	opts.Secrets, opts.Log = []keyring.Secret{secret}, d.opts.Log.With("of", "uplink")
 	n := unopened(dir, opts)
 	n.isUplink, n.routing.settings = true, d.routing.settings
+	n.catchUp = &uplink.CatchUpWatch{Changed: func() { n.replica.Announce() }}
 	_, err := n.open(n.lock, n.openKeys, n.readSelf, n.loadPack, n.openStore, n.openAttachments, n.openEngine,
 		n.openHealth, n.listenSync, n.openReplica)
 	if err == nil {
@@ -50,10 +40,13 @@ type uplinkNode struct{ *Daemon }
 
 func (n uplinkNode) Joiner() uplink.Joiner { return n.provinceJoiner() }
 
+func (n uplinkNode) OfficeKey() ed25519.PrivateKey { return n.self.Keys.Office }
+
 func (n uplinkNode) Erasures() *erasures.Service { return n.erasures() }
 
 func (n uplinkNode) Connection() uplink.Connection {
 	c := uplink.Connection{Revoked: n.checkpoints.IsRevoked(n.self.Claims.Device) || n.revocation.RevokedAtMS() != 0}
+	c.CaughtUp = n.catchUp.CaughtUp()
 	for _, peer := range n.replica.Peers() {
 		c.Connected, c.Refused = c.Connected || peer.Connected, c.Refused || n.refusals.RefusedBy(peer.PeerKey)
 	}
@@ -62,7 +55,7 @@ func (n uplinkNode) Connection() uplink.Connection {
 
 func (n uplinkNode) Run(ctx context.Context) error {
 	n.parts = []part.Part{n.newMaintenance().Part(), n.stuckLogsPart(), n.provinceJoiner().Part(), n.erasures().Part()}
-	n.parts = append(n.parts, n.connectionLogPart())
+	n.parts = append(n.parts, n.connectionLogPart(), n.cluster.OfficePart(addressOf), n.officeAddressesPart())
 	runner := loop.Runner{Log: n.opts.Log, Now: n.opts.Now, Records: n.engine}
 	return runner.Run(ctx, append(n.loops(), loop.Service("sync", n.replica.Run))...)
 }

@@ -4,12 +4,14 @@ import (
 	"cmp"
 	"context"
 	"net"
+	"slices"
 	"sync/atomic"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
 	"github.com/vungxa/vungxa/node/internal/peers/addresses"
 	"github.com/vungxa/vungxa/node/internal/peers/fallback"
 	"github.com/vungxa/vungxa/node/internal/peers/ways"
@@ -42,9 +44,22 @@ func (d *Daemon) makeRouter() {
 			peers, err := d.configuredPeers()
 			return append(peers, d.routing.caller.Calling()...), err
 		},
-		Announced: func(server crdt.Device) ([][]string, error) { return addresses.Announced(d.engine, server) },
+		Announced: d.announcedAddresses,
 		Connected: d.routing.connected.Notify, Log: d.opts.Log,
 	})
+}
+
+// announcedAddresses returns the addresses of a server's announcements, the newest first.
+func (d *Daemon) announcedAddresses(server crdt.Device) ([][]string, error) {
+	announced, err := addresses.Announced(d.engine, server)
+	if err != nil || !d.isUplink {
+		return announced, err
+	}
+	adopted, err := provincejoin.AdoptedAddresses(d.engine, server)
+	if adopted != nil && !slices.ContainsFunc(announced, func(a []string) bool { return slices.Equal(a, adopted) }) {
+		announced = append(announced, adopted)
+	}
+	return announced, err
 }
 
 // configuredPeers reads node.json again, because joining and new members change it while the node runs.
@@ -93,14 +108,11 @@ func (d *Daemon) officeAddressesPart() part.Part {
 }
 
 func (d *Daemon) addressServer() *addresses.Server {
-	s := &addresses.Server{
+	return &addresses.Server{
 		Own:     addresses.Own{Self: d.self, Engine: d.engine, Now: d.opts.Now},
 		Default: d.desk.SyncAddress, SaveIn: d.SaveIn, Audit: d.acts().Note, Console: d.atConsole(),
+		Joined: d.desk.JoinedCommunes,
 	}
-	if !d.isCentre() {
-		s.Joined = d.desk.JoinedCommunes
-	}
-	return s
 }
 
 // Addresses announces a server's public addresses, if the request has any, and returns who has learned them.

@@ -14,6 +14,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/level"
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
@@ -78,15 +79,15 @@ func (r Roster) first(is func(Member) bool) (Member, bool) {
 // MayAdd returns an error if no member can be added now.
 func (r Roster) MayAdd() error {
 	if len(r.Members) >= Max {
-		return node.Errorf(node.Conflict, "Tỉnh đã có %d máy chủ. Hãy bỏ bớt một máy trước.", "the province has %d members already; remove one first", len(r.Members))
+		return level.Errorf(node.Conflict, "{Tỉnh} đã có %d máy chủ. Hãy bỏ bớt một máy trước.", "the {province} has %d members already; remove one first", len(r.Members))
 	}
 	return r.mayChange("")
 }
 
 func (r Roster) mayChange(but string) error {
 	if m, changing := r.Changing(); changing && m.Device != but {
-		return node.Errorf(node.Conflict, "%q đang được thêm vào hoặc bỏ ra. Hãy chờ xong, hoặc bỏ máy đó: vungxa province member remove.",
-			"%q is still being added or removed; wait for that, or remove it: vungxa province member remove", m.Name)
+		return level.Errorf(node.Conflict, "%q đang được thêm vào hoặc bỏ ra. Hãy chờ xong, hoặc bỏ máy đó: vungxa {province} member remove.",
+			"%q is still being added or removed; wait for that, or remove it: vungxa {province} member remove", m.Name)
 	}
 	return nil
 }
@@ -121,10 +122,10 @@ func (r Roster) Without(device string, there func(Member) bool) (Roster, error) 
 	}
 	switch {
 	case stay == 0:
-		return r, node.Errorf(node.Conflict, "Đó là máy chủ duy nhất của tỉnh.", "that is the province's only member")
+		return r, level.Errorf(node.Conflict, "Đó là máy chủ duy nhất của {tỉnh}.", "that is the {province}'s only member")
 	case here <= stay/2:
-		return r, node.Errorf(node.Conflict, "Trong %[2]d máy còn lại chỉ có %[1]d máy đang làm việc, nên tỉnh sẽ ngừng nhận. Hãy bật máy đang vắng lên, hoặc bỏ máy đó trước.",
-			"only %d of the %d members that would stay are at work, so the province would stop; start the one that is away, or remove that one first", here, stay)
+		return r, level.Errorf(node.Conflict, "Trong %[2]d máy còn lại chỉ có %[1]d máy đang làm việc, nên {tỉnh} sẽ ngừng nhận. Hãy bật máy đang vắng lên, hoặc bỏ máy đó trước.",
+			"only %d of the %d members that would stay are at work, so the {province} would stop; start the one that is away, or remove that one first", here, stay)
 	}
 	return next, nil
 }
@@ -200,8 +201,11 @@ type Report struct {
 	Serves  bool          `json:"serves"`           // it accepts offices
 	Lines   []crdt.Device `json:"lines"`            // offices' machines that it has a session with
 	Roster  *Roster       `json:"roster,omitempty"` // set if the requester's is older
-	Envoy   bool          `json:"envoy"`            // it has the uplink to the centre
+	Envoy   bool          `json:"envoy"`            // it has an uplink to the centre
 	Kinds   []string      `json:"kinds,omitempty"`  // of the shared items that it knows; older programs don't say
+
+	// UplinkReady is set once its uplink has caught up with the centre, so that it could send.
+	UplinkReady bool `json:"uplink_ready,omitempty"`
 
 	// Its last dealing with the authority that takes submissions.
 	AuthorityMS      int64     `json:"authority_ms"`

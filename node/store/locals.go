@@ -143,6 +143,7 @@ var localKinds = map[string]LocalKind{
 	"submit":      {true, Newest, NoValues},
 	"joining":     {true, Kept, NoValues},
 	"envoy":       {true, Kept, NoValues},
+	"uplink":      {true, Kept, NoValues},
 	"refused":     {true, Kept, NoValues},
 	"draft":       {true, Kept, Obeys},
 	"draft-at":    {true, Kept, NoValues},

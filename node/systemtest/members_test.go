@@ -3,6 +3,7 @@
 package systemtest
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -24,7 +25,8 @@ type cluster struct {
 	*testing.T
 	where            func() string // gives a place for a member's directory
 	members, offices []*place
-	named            int // members, so far
+	level            string // "centre" if these are the centre's members
+	named            int    // members, so far
 
 	mu    sync.Mutex // guards acked
 	acked []string   // petitions for which an office has the province's receipt
@@ -80,10 +82,13 @@ func (c *cluster) must(err error) {
 	}
 }
 
+// command returns the first word of the commands for these servers.
+func (c *cluster) command() string { return cmp.Or(c.level, "province") }
+
 // change gives a command about members, with the passphrase.
 func (c *cluster) change(at *place, args ...string) *process {
 	c.Helper()
-	p, err := beginWith(passphrase+"\n", slices.Concat([]string{"province", "member"}, args, []string{"--dir", at.dir, "--password-stdin", "--lang", "en"})...)
+	p, err := beginWith(passphrase+"\n", slices.Concat([]string{c.command(), "member"}, args, []string{"--dir", at.dir, "--password-stdin", "--lang", "en"})...)
 	c.must(err)
 	c.Cleanup(p.kill)
 	p.code(c.T)
@@ -102,7 +107,7 @@ func (c *cluster) code(at *place) string {
 }
 
 func (c *cluster) join(p *place, code string) *process {
-	return command(c.T, "province", "member", "join", code, "--dir", p.dir, "--machine", p.name, "--listen", "127.0.0.1:0", "--lang", "en")
+	return command(c.T, c.command(), "member", "join", code, "--dir", p.dir, "--machine", p.name, "--listen", "127.0.0.1:0", "--lang", "en")
 }
 
 // add adds a member, and waits until all are at work.

@@ -350,63 +350,6 @@ func TestMembersAttachment(t *testing.T) {
 	shown(at)
 }
 
-// TestMembersCentre loses the member that sends to the centre, and then all members. Each time the
-// administrator is told, and after a new invitation nothing counts twice.
-func TestMembersCentre(t *testing.T) {
-	c := three(t)
-	centre, office := server(t, t.TempDir(), "centre", "centre", "new"), c.offices[0]
-	petitions := 0
-	counted := func() {
-		t.Helper()
-		petitions++
-		office.petition(t, fmt.Sprint("PA-", petitions), "resolved", "2026-03-05", false)
-		centre.shows(t, fmt.Sprintf("100%% in 1/3321; Tỉnh Lai Châu %d, 100%% in 1/38, silent 0", petitions))
-	}
-	joins := func(p *place) {
-		t.Helper()
-		command(t, "join", centre.letterTo(t, smallProvince), "--yes", "--dir", p.dir, "--lang", "en").says(t, 0, "The province has joined")
-		counted()
-	}
-	says := func(p *place, sentence string, command ...string) {
-		t.Helper()
-		eventually(t, sentence+" at "+p.name, func() error {
-			said := spawn(t, append(command, "--dir", p.dir, "--lang", "en")...)
-			if said.code(t); !strings.Contains(said.out.String()+said.err.String(), sentence) {
-				return errors.New(said.out.String() + said.err.String())
-			}
-			return nil
-		})
-	}
-	status := []string{"province", "member", "status"}
-	first, second, third := c.members[0], c.members[1], c.members[2]
-	joins(first)
-	says(second, "sends to the centre from the member member-1", "province", "send")
-
-	first.kill()
-	says(second, "Nothing goes to the centre while member-1 doesn't answer", status...)
-	joins(second)
-	c.back(first)
-	says(first, "sends to the centre from the member member-2", "join")
-	counted()
-
-	c.wipe(second)
-	c.back(second)
-	says(third, "lost with the data of member-2", status...)
-	joins(second)
-
-	key, backups := filepath.Join(t.TempDir(), "recovery.key"), t.TempDir()
-	told(t, "", "backup", "--dir", second.dir, "--to", backups, "--new-recovery", key)
-	for _, p := range c.members {
-		p.kill()
-	}
-	restored := c.place()
-	told(t, "", "restore", "--dir", restored.dir, "--from", backups, "--identity", key)
-	restored.begun(t)
-	c.recover(restored)
-	says(restored, "lost with the data of member-2", status...)
-	joins(restored)
-}
-
 // TestMembersRefuseOlder gives the older program a member's directory. Each command says why it does nothing,
 // and changes no file.
 func TestMembersRefuseOlder(t *testing.T) {

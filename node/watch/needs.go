@@ -126,7 +126,7 @@ func (s *survey) whereabouts(o *office, m *Machine) []officestatus.OfficeNeed {
 	if need, locked := o.lockedMain(m); locked {
 		return []officestatus.OfficeNeed{need}
 	}
-	if m.Role != "box" || last == 0 || o.since().UnixMilli()-last < dayMS {
+	if m.Role != "box" || m.Redundant || last == 0 || o.since().UnixMilli()-last < dayMS {
 		return nil
 	}
 	own := o.known

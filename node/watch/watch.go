@@ -30,7 +30,7 @@ type Facts struct {
 	Communes []Commune
 
 	MembersOut   []string // the province's other members that don't serve, by name
-	CentreSilent bool     // the member that has sent to the centre is away or gone
+	CentreSilent bool     // nothing goes to the centre until an administrator acts
 	RestoredMS   int64    // when this server noticed that it has gone back in time; 0 if it hasn't, or that is settled
 }
 
@@ -52,6 +52,7 @@ type Machine struct {
 	Direct     bool   // it has had a connection of its own, and not only USB drives or colleagues
 	CutMS      int64  // 0 unless it was revoked
 	NotInUse   bool   // its office has marked it as a spare
+	Redundant  bool   // another machine of its office does its work while it is away
 	Entries    uint64 // its saves that the province holds
 }
 

@@ -145,6 +145,14 @@ var scenes = []struct {
 			p.shows("0 " + string(loss))
 		}
 	}},
+	{"a dead uplink beside a live one", "", func(p *province) {
+		c := &p.Communes[0]
+		c.Machines[0].Redundant = true
+		c.Machines = append(c.Machines, c.Machines[0])
+		c.Machines[0] = Machine{Device: crdt.Device{0, 0, 1}, Role: "box", Redundant: true}
+		p.pass(48)
+		p.shows()
+	}},
 	{"a stolen box", "missing lost", func(p *province) {
 		c := &p.Communes[0]
 		c.Machines = append(c.Machines, c.Machines[0])

@@ -27,7 +27,8 @@ type centreCmd struct {
 	Certify   provinceCertify   `cmd:"" help:"Certify the provinces that wait, by the passphrase of the centre's key." vi:"Chứng nhận các tỉnh đang chờ, bằng câu mật khẩu của khóa trung ương."`
 	Admission provinceAdmission `cmd:"" help:"Admit invited {communes} without a person, or stop that." vi:"Tự tiếp nhận các {xã} được mời, hoặc thôi."`
 	Web       provinceWeb       `cmd:"" help:"Set the name of the page behind a reverse proxy." vi:"Đặt tên miền của trang sau reverse proxy."`
-	Address   provinceAddress   `cmd:"" help:"Set the server's address, which is printed on invitations." vi:"Đặt địa chỉ của máy chủ, để in trên thư mời."`
+	Address   provinceAddress   `cmd:"" help:"Set the server's addresses, and announce them to the provinces." vi:"Đặt địa chỉ của máy chủ, và báo cho các tỉnh."`
+	Member    memberCmd         `cmd:"" help:"Run the centre on three machines, so that one may fail." vi:"Chạy trung ương trên ba máy, để hỏng một máy vẫn không gián đoạn."`
 	Key       provinceKey       `cmd:"" help:"The centre's key: on this machine, a USB drive, or paper." vi:"Khóa của trung ương: ở máy này, trên USB, hay trên giấy."`
 }
 

@@ -114,7 +114,7 @@ type provinceAddress struct {
 
 var learnerStates = map[string]node.Text{
 	addresses.Queued:  {VI: "chưa xác nhận", EN: "not confirmed"},
-	addresses.Arrived: {VI: "đã tới xã, chưa áp dụng", EN: "arrived, not applied"},
+	addresses.Arrived: {VI: "đã tới nơi, chưa áp dụng", EN: "arrived, not applied"},
 	addresses.Learned: {VI: "đã biết", EN: "has learned it"},
 	addresses.Reached: {VI: "đã kết nối được", EN: "has connected to it"},
 }
@@ -136,7 +136,11 @@ func (p provinceAddress) Run(ctx context.Context, c *console) error {
 			behind++
 		}
 	}
-	if behind > 0 {
+	if behind > 0 && c.level == level.Centre {
+		c.say("Còn %d tỉnh chưa xác nhận. Hãy giữ địa chỉ cũ tới khi đủ, hoặc nhờ tỉnh tự nhập địa chỉ mới.",
+			"Provinces that haven't confirmed: %d. Keep the old address until all have, or have them enter the new one.",
+			behind)
+	} else if behind > 0 {
 		c.say("Còn %d xã chưa xác nhận. Hãy giữ địa chỉ cũ tới khi đủ; nếu nó đã ngừng, "+
 			"gửi USB (vungxa bundle export) hoặc nhờ xã tự nhập địa chỉ mới.",
 			"Communes that haven't confirmed: %d. Keep the old address until all have. If it is gone, send a USB "+

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"path/filepath"
 	"strconv"
 	"strings"
 	"time"
@@ -13,25 +14,34 @@ import (
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/api/client"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/base/level"
 	"github.com/vungxa/vungxa/node/internal/base/ports"
+	"github.com/vungxa/vungxa/node/internal/server/uplink"
 	"github.com/vungxa/vungxa/node/province"
 )
 
 type memberCmd struct {
-	Status  memberStatus  `cmd:"" help:"Which members there are, who leads, and what to do." vi:"Tỉnh có những máy chủ nào, máy nào điều phối, và cần làm gì."`
-	Add     memberAdd     `cmd:"" help:"Make the code by which one more machine becomes a member." vi:"Tạo mã để thêm một máy làm máy chủ của tỉnh."`
-	Join    memberJoin    `cmd:"" help:"On the new machine: become a member by that code." vi:"Trên máy mới: trở thành máy chủ của tỉnh bằng mã đó."`
+	Status  memberStatus  `cmd:"" help:"Which members there are, who leads, and what to do." vi:"{Tỉnh} có những máy chủ nào, máy nào điều phối, và cần làm gì."`
+	Add     memberAdd     `cmd:"" help:"Make the code by which one more machine becomes a member." vi:"Tạo mã để thêm một máy làm máy chủ của {tỉnh}."`
+	Join    memberJoin    `cmd:"" help:"On the new machine: become a member by that code." vi:"Trên máy mới: trở thành máy chủ của {tỉnh} bằng mã đó."`
 	Remove  memberRemove  `cmd:"" help:"Take a member out, whether it runs or not." vi:"Bỏ một máy chủ, dù nó còn chạy hay không."`
 	Recover memberRecover `cmd:"" help:"Where most members are gone for good: go on with this one alone." vi:"Khi đa số máy chủ đã mất hẳn: tiếp tục chỉ với máy này."`
 }
 
 // atMember are the flags of who works at a member that runs.
 type atMember struct {
-	Dir  string `required:"" type:"path" help:"The directory of a member that runs here." vi:"Thư mục của một máy chủ tỉnh đang chạy ở đây."`
+	Dir  string `required:"" type:"path" help:"The directory of a member that runs here." vi:"Thư mục của một máy chủ {tỉnh} đang chạy ở đây."`
 	JSON bool   `help:"Print one JSON object." vi:"In một đối tượng JSON."`
 }
 
 func (a atMember) door(ctx context.Context, c *console, job string) (client.Door, error) {
+	if level.Of(serverIn(a.Dir)) == level.Centre {
+		c.level = level.Centre // `vungxa province member` has always worked there too.
+	}
+	if err := checkLevel(c, a.Dir); err != nil {
+		return client.Door{}, err
+	}
 	running, err := requireRunning(a.Dir)
 	if err != nil {
 		return client.Door{}, err
@@ -50,7 +60,7 @@ func (a atMember) status(ctx context.Context, c *console) (all api.ProvinceMembe
 // withKey are the flags of a change of members, which the province's key signs.
 type withKey struct {
 	atMember
-	Stick         string `type:"existingdir" help:"Where the key lies, if that is neither the directory nor a USB drive that is mounted as usual." vi:"Nơi có khóa, nếu không phải thư mục của tỉnh hay USB gắn ở nơi thường dùng."`
+	Stick         string `type:"existingdir" help:"Where the key lies, if that is neither the directory nor a USB drive that is mounted as usual." vi:"Nơi có khóa, nếu không phải thư mục của {tỉnh} hay USB gắn ở nơi thường dùng."`
 	PasswordStdin bool   `help:"Read the passphrase from standard input." vi:"Đọc câu mật khẩu từ đầu vào."`
 }
 
@@ -59,7 +69,7 @@ func (k withKey) do(ctx context.Context, c *console, job string, o daemon.Member
 	if err != nil {
 		return err
 	}
-	if o.Passphrase, err = newAsker(c, k.PasswordStdin).line("Câu mật khẩu của khóa tỉnh: ", "Passphrase of the province's key: "); err != nil {
+	if o.Passphrase, err = newAsker(c, k.PasswordStdin).line("Câu mật khẩu của khóa {tỉnh}: ", "Passphrase of the {province}'s key: "); err != nil {
 		return err
 	}
 	o.Stick = k.Stick
@@ -81,8 +91,8 @@ var memberStates = map[string]node.Text{
 
 var groupStates = map[string]node.Text{
 	"alone": {
-		VI: "Tỉnh có một máy chủ. Với ba máy, hỏng một máy vẫn không gián đoạn: vungxa province member add.",
-		EN: "The province has one member. With three, one may fail and offices go on: vungxa province member add.",
+		VI: "{Tỉnh} có một máy chủ. Với ba máy, hỏng một máy vẫn không gián đoạn: vungxa {province} member add.",
+		EN: "The {province} has one member. With three, one may fail and {offices} go on: vungxa {province} member add.",
 	},
 	"whole": {VI: "Mọi máy chủ đều làm việc.", EN: "All members are at work."},
 	"changing": {
@@ -92,25 +102,25 @@ var groupStates = map[string]node.Text{
 			"other directly. If it runs and makes no progress, run vungxa doctor there.",
 	},
 	"short": {
-		VI: "Có máy chủ không làm việc; các máy khác vẫn phục vụ các xã. Hãy bật nó lại; nếu đã mất hẳn: vungxa province member remove, rồi add.",
-		EN: "A member isn't at work; the others serve the offices. Bring it back; if it is gone for good: vungxa province member remove, then add.",
+		VI: "Có máy chủ không làm việc; các máy khác vẫn phục vụ các {xã}. Hãy bật nó lại; nếu đã mất hẳn: vungxa {province} member remove, rồi add.",
+		EN: "A member isn't at work; the others serve the {offices}. Bring it back; if it is gone for good: vungxa {province} member remove, then add.",
 	},
 	"full": {
-		VI: "Ổ đĩa đầy nên tỉnh không nhận gì; các xã vẫn giữ những gì đã lưu. Hãy xóa bớt tệp khác hoặc tăng " +
+		VI: "Ổ đĩa đầy nên {tỉnh} không nhận gì; các {xã} vẫn giữ những gì đã lưu. Hãy xóa bớt tệp khác hoặc tăng " +
 			"dung lượng ổ. Sau đó máy chủ tự làm việc tiếp.",
-		EN: "A full disk keeps the province from taking anything; offices keep what they save. Remove other files " +
+		EN: "A full disk keeps the {province} from taking anything; {offices} keep what they save. Remove other files " +
 			"or enlarge the disk. The server then goes on by itself.",
 	},
 	"lost": {
-		VI: "Từ máy này không thấy đa số máy chủ, nên nó không nhận gì; các xã vẫn giữ những gì đã lưu. " +
+		VI: "Từ máy này không thấy đa số máy chủ, nên nó không nhận gì; các {xã} vẫn giữ những gì đã lưu. " +
 			"Hãy xem các máy kia có chạy không, và tường lửa có chặn cổng TCP ghi ở trên không: vungxa doctor. " +
-			"Chỉ khi chúng đã mất hẳn, và chỉ ở máy đã có dữ liệu của tỉnh: vungxa province member recover.",
-		EN: "This machine reaches no majority, so it takes nothing; offices keep what they save. " +
+			"Chỉ khi chúng đã mất hẳn, và chỉ ở máy đã có dữ liệu của {tỉnh}: vungxa {province} member recover.",
+		EN: "This machine reaches no majority, so it takes nothing; {offices} keep what they save. " +
 			"Check that the others run, and that no firewall blocks their TCP ports above: vungxa doctor. " +
-			"Only if they are gone for good, and only on a member that already holds the province's data: " +
-			"vungxa province member recover.",
+			"Only if they are gone for good, and only on a member that already holds the {province}'s data: " +
+			"vungxa {province} member recover.",
 	},
-	"removed": {VI: "Máy này không còn là máy chủ của tỉnh. Hãy dừng nó và xóa thư mục của nó.", EN: "This machine is no member any more. Stop it, and remove its directory."},
+	"removed": {VI: "Máy này không còn là máy chủ của {tỉnh}. Hãy dừng nó và xóa thư mục của nó.", EN: "This machine is no member any more. Stop it, and remove its directory."},
 }
 
 // Run lists the members.
@@ -128,12 +138,12 @@ func (c *console) members(all api.ProvinceMembers) {
 		if state := c.text(memberStates[m.State]); m.Index == 0 && m.Program == "" {
 			c.say("%-20s %-22s %s", "%-20s %-22s %s", m.Name, m.Address, state)
 		} else {
-			c.say("%-20s %-22s %-21s đã ghi tới %d, %d máy của xã, bản %s", "%-20s %-22s %-21s applied %d, offices' machines %d, program %s", m.Name, m.Address, state, m.Index, m.Lines, m.Program)
+			c.say("%-20s %-22s %-21s đã ghi tới %d, %d máy của {xã}, bản %s", "%-20s %-22s %-21s applied %d, {offices}' machines %d, program %s", m.Name, m.Address, state, m.Index, m.Lines, m.Program)
 		}
 	}
-	c.say("%s", "%s", c.text(groupStates[all.State]))
+	c.say("%s", "%s", c.level.Fill(c.text(groupStates[all.State])))
 	if all.Spare == 0 && (all.State == "whole" || all.State == "short") {
-		c.say("Hỏng thêm một máy là tỉnh ngừng nhận.", "If one more fails, the province takes nothing.")
+		c.say("Hỏng thêm một máy là {tỉnh} ngừng nhận.", "If one more fails, the {province} takes nothing.")
 	}
 	if silent, ok := all.Centre.Get(); ok {
 		c.say("%s", "%s", c.text(silent.Text()))
@@ -141,7 +151,7 @@ func (c *console) members(all api.ProvinceMembers) {
 }
 
 type memberAdd struct {
-	Address string `placeholder:"HOST" help:"The name or IP address at which offices reach this server; remembered." vi:"Tên miền hoặc địa chỉ IP để các xã gọi tới máy chủ này; được nhớ lại."`
+	Address string `placeholder:"HOST" help:"The name or IP address at which {offices} reach this server; remembered." vi:"Tên miền hoặc địa chỉ IP để các {xã} gọi tới máy chủ này; được nhớ lại."`
 	withKey
 }
 
@@ -151,9 +161,9 @@ func (m memberAdd) Run(ctx context.Context, c *console) error {
 	if err := m.do(ctx, c, "province-member-add", daemon.MemberOrder{Address: m.Address}, &made); err != nil || m.JSON {
 		return firstOf(err, func() error { return json.NewEncoder(c.out).Encode(made) })
 	}
-	c.say("Trong vòng một giờ, hãy gõ trên máy mới:\n\n    vungxa province member join %s --dir THƯ_MỤC --machine TÊN\n",
-		"Within an hour, type on the new machine:\n\n    vungxa province member join %s --dir DIRECTORY --machine NAME\n", made.Code)
-	c.say("Ai có mã này sẽ nhận được mọi hồ sơ của tỉnh. Mã dùng được một lần.", "Whoever has this code gets all the province's records. It serves once.")
+	c.say("Trong vòng một giờ, hãy gõ trên máy mới:\n\n    vungxa {province} member join %s --dir THƯ_MỤC --machine TÊN\n",
+		"Within an hour, type on the new machine:\n\n    vungxa {province} member join %s --dir DIRECTORY --machine NAME\n", made.Code)
+	c.say("Ai có mã này sẽ nhận được mọi hồ sơ của {tỉnh}. Mã dùng được một lần.", "Whoever has this code gets all the {province}'s records. It serves once.")
 	return nil
 }
 
@@ -161,8 +171,8 @@ type memberJoin struct {
 	Code    string `arg:"" help:"The code, with the address before its slash." vi:"Mã, kèm địa chỉ đứng trước dấu gạch chéo."`
 	Dir     string `required:"" type:"path" help:"A new directory for this member." vi:"Một thư mục mới cho máy chủ này."`
 	Machine string `required:"" placeholder:"NAME" help:"What people call this machine." vi:"Tên gọi của máy này."`
-	Listen  string `placeholder:"IP:PORT" help:"Where offices and members call; machines join at the port after it. Without it, all networks and port 8740." vi:"Nơi các xã và máy chủ khác gọi tới; cổng kế tiếp dành cho máy mới vào. Không có thì mọi mạng, cổng 8740."`
-	Address string `placeholder:"HOST" help:"The name or IP address at which offices and members reach this machine." vi:"Tên miền hoặc địa chỉ IP để các xã và máy chủ khác gọi tới máy này."`
+	Listen  string `placeholder:"IP:PORT" help:"Where {offices} and members call; machines join at the port after it. Without it, all networks and port 8740." vi:"Nơi các {xã} và máy chủ khác gọi tới; cổng kế tiếp dành cho máy mới vào. Không có thì mọi mạng, cổng 8740."`
+	Address string `placeholder:"HOST" help:"The name or IP address at which {offices} and members reach this machine." vi:"Tên miền hoặc địa chỉ IP để các {xã} và máy chủ khác gọi tới máy này."`
 	JSON    bool   `help:"Print one JSON object." vi:"In một đối tượng JSON."`
 }
 
@@ -180,14 +190,15 @@ func (m memberJoin) Run(ctx context.Context, c *console) error {
 			return json.NewEncoder(c.out).Encode(map[string]any{"dir": m.Dir, "province": config.Province.Code, "ports": daemon.Ports(config)})
 		})
 	}
-	c.say("Máy này đang được thêm vào %s. Khi chạy, nó tự lấy dữ liệu rồi phục vụ các xã.", "This machine is being added to %s. When it runs it fills itself, and then serves offices.", config.Province.Name)
+	c.level = level.Of(config.Province.Code)
+	c.say("Máy này đang được thêm vào %s. Khi chạy, nó tự lấy dữ liệu rồi phục vụ các {xã}.", "This machine is being added to %s. When it runs it fills itself, and then serves {offices}.", config.Province.Name)
 	c.say("Chạy nó:             vungxa run --dir %s", "Run it:               vungxa run --dir %s", osfile.Quote(m.Dir))
 	c.say("Mở trong tường lửa:  %s", "Open in the firewall: %s", strings.Join(daemon.Ports(config), ", "))
 	if ports.IsWeb(m.Code) || ports.IsWeb(m.Address) {
 		m.explainReverseProxy(c, ports.Number(config.Sync))
 	}
 	if province.HasKey(m.Dir) {
-		c.say("Khóa của tỉnh, niêm phong bằng câu mật khẩu, nay cũng nằm ở đây.", "The province's key, sealed by its passphrase, lies here too now.")
+		c.say("Khóa của {tỉnh}, niêm phong bằng câu mật khẩu, nay cũng nằm ở đây.", "The {province}'s key, sealed by its passphrase, lies here too now.")
 	}
 	return nil
 }
@@ -198,15 +209,15 @@ func (m memberJoin) explainReverseProxy(c *console, syncPort int) {
 	if !ports.IsWeb(address) {
 		address = ports.HTTPS + cmp.Or(address, "DNS-NAME")
 	}
-	c.say("Nếu dùng proxy ngược, chỉ cần mở tcp/443, và tcp/%s giữa các máy chủ. Khi máy đã chạy, hãy báo cho các xã:",
-		"Behind a reverse proxy, open only tcp/443, and tcp/%s between the members. Once it runs, tell the offices:",
+	c.say("Nếu dùng proxy ngược, chỉ cần mở tcp/443, và tcp/%s giữa các máy chủ. Khi máy đã chạy, hãy báo cho các {xã}:",
+		"Behind a reverse proxy, open only tcp/443, and tcp/%s between the members. Once it runs, tell the {offices}:",
 		strconv.Itoa(syncPort)) // As a number, its digits would be grouped.
-	command := "    vungxa province address --dir " + osfile.Quote(m.Dir) + " " + address
+	command := c.level.Fill("    vungxa {province} address --dir ") + osfile.Quote(m.Dir) + " " + address
 	c.say("%s", "%s", command)
 }
 
 type memberRemove struct {
-	Member string `arg:"" help:"The member: its name or its number. If it is the one that sends to the centre, the province needs a new invitation." vi:"Máy chủ cần bỏ: tên hoặc mã máy. Nếu đó là máy gửi lên trung ương, tỉnh cần một thư mời mới."`
+	Member string `arg:"" help:"The member: its name or its number." vi:"Máy chủ cần bỏ: tên hoặc mã máy."`
 	withKey
 }
 
@@ -220,12 +231,16 @@ func (m memberRemove) Run(ctx context.Context, c *console) error {
 		defer c.say("Đường lên trung ương nằm ở máy đó. Hãy xin thư mời mới và gõ mã ở máy khác: vungxa join.", "That machine has sent to the centre. Ask for a new invitation, and type its code at another: vungxa join.")
 	}
 	if !r.Done {
-		c.say("%s đang được bỏ. Đừng tắt máy nào cho tới khi vungxa province member status không còn ghi nó.", "%s is being removed. Switch nothing off until vungxa province member status lists it no more.", r.Name)
+		c.say("%s đang được bỏ. Đừng tắt máy nào cho tới khi vungxa {province} member status không còn ghi nó.", "%s is being removed. Switch nothing off until vungxa {province} member status lists it no more.", r.Name)
 		return nil
 	}
 	c.say("Đã bỏ %s; còn %d máy chủ. Hãy dừng nó và xóa thư mục của nó; nếu máy bị mất cắp: vungxa revoke %s.",
 		"%s is removed; members left: %d. Stop it and remove its directory; if it was stolen: vungxa revoke %s.", r.Name, r.Stay, r.Device)
-	c.say("Xã nào chỉ biết địa chỉ của máy đó thì cần một thư mời mới.", "An office that knows no other member's address needs a new invitation.")
+	if home.IsNode(filepath.Join(m.Dir, uplink.NodeDir)) {
+		c.say("Nếu máy bị mất cắp, hãy báo cả trung ương để cắt các đường lên của tỉnh, rồi xin thư mời mới.",
+			"If it was stolen, also have the centre revoke the province's uplinks, and then ask for a new invitation.")
+	}
+	c.say("{Xã} nào chỉ biết địa chỉ của máy đó thì cần một thư mời mới.", "Any {office} that knows no other member's address needs a new invitation.")
 	return nil
 }
 
@@ -258,11 +273,11 @@ func (m memberRecover) Run(ctx context.Context, c *console) error {
 	if err != nil || m.JSON {
 		return firstOf(err, func() error { return json.NewEncoder(c.out).Encode(all) })
 	}
-	c.say("Máy này nay là máy chủ duy nhất và lại phục vụ các xã; các xã tự gửi lại những gì nó thiếu.", "This machine is now the only member, and serves offices again; they send what it lacks by themselves.")
-	c.say("Nếu nó được khôi phục từ bản sao lưu: hãy cắt lại các máy đã cắt sau đó, và mời lại các xã vào sau đó.",
-		"If it is from a backup: repeat the revocations since then, and invite again the offices that have "+
+	c.say("Máy này nay là máy chủ duy nhất và lại phục vụ các {xã}; các {xã} tự gửi lại những gì nó thiếu.", "This machine is now the only member, and serves {offices} again; they send what it lacks by themselves.")
+	c.say("Nếu nó được khôi phục từ bản sao lưu: hãy cắt lại các máy đã cắt sau đó, và mời lại các {xã} vào sau đó.",
+		"If it is from a backup: repeat the revocations since then, and invite again the {offices} that have "+
 			"joined since.")
-	c.say("Rồi thêm máy chủ mới: vungxa province member add.", "Then add new members: vungxa province member add.")
+	c.say("Rồi thêm máy chủ mới: vungxa {province} member add.", "Then add new members: vungxa {province} member add.")
 	return nil
 }
 

@@ -41,6 +41,12 @@ func (r revokeCmd) Run(ctx context.Context, c *console) error {
 	if r.JSON {
 		return json.NewEncoder(c.out).Encode(done)
 	}
+	if c.level == level.Centre && done.OfficeKey {
+		c.say("Đã cắt mọi đường lên của %s, cùng khóa chung của chúng. Hãy gửi tỉnh thư mời mới: vungxa centre invite.",
+			"Revoked all uplinks of %s, and the key that they share. Send it a new invitation: vungxa centre invite.",
+			done.Office)
+		return nil
+	}
 	c.say(
 		"Đã cắt %s, %s. Máy chủ này từ chối nó từ bây giờ; các máy khác của {văn phòng} nghe tin ở lần đồng bộ hoặc "+
 			"USB tới.",

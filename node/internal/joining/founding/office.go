@@ -60,7 +60,7 @@ func Office(ctx context.Context, cfg Config, r OfficeRequest) (OfficeResult, err
 	if err := errors.Join(err, CheckMachineName(machine)); err != nil {
 		return OfficeResult{}, err
 	}
-	office, n, err := newOffice(commune, machine, cfg.Rand)
+	office, n, err := newOffice(OfficeKey{Commune: commune}, machine, cfg.Rand)
 	if err != nil {
 		return OfficeResult{}, err
 	}
@@ -73,9 +73,9 @@ func Office(ctx context.Context, cfg Config, r OfficeRequest) (OfficeResult, err
 }
 
 // Uplink founds the node through which a province joins the centre. To the centre it is an office, but it has no
-// officers and no page. secret protects its store's key.
-func Uplink(dir string, province home.Commune, secret keyring.Secret, rand io.Reader) error {
-	_, n, err := newOffice(province, defaultProvinceMachine, rand)
+// officers and no page. If office has no key, it gets a new one. secret protects its store's key.
+func Uplink(dir string, office OfficeKey, machine string, secret keyring.Secret, rand io.Reader) error {
+	_, n, err := newOffice(office, machine, rand)
 	if err != nil {
 		return err
 	}
@@ -102,12 +102,14 @@ func findCommune(code, organisation string) (home.Commune, error) {
 	return home.Commune{Code: code, Name: pack.Label.VI + " " + listed.Name}, nil
 }
 
-// newOffice generates the keys and certificates of an office and its first machine.
-func newOffice(commune home.Commune, machine string, rand io.Reader) (office OfficeKey, n firstNode, err error) {
-	office.Commune = commune
-	if office.Key, err = identity.NewKey(rand); err != nil {
-		return office, n, err
+// newOffice generates the keys and certificates of a main machine, and the office's key unless it has one.
+func newOffice(office OfficeKey, machine string, rand io.Reader) (_ OfficeKey, n firstNode, err error) {
+	if office.Key == nil {
+		if office.Key, err = identity.NewKey(rand); err != nil {
+			return office, n, err
+		}
 	}
+	commune := office.Commune
 	n.config = &home.Config{
 		Scopes: []crdt.Scope{downlink.ScopeOf(commune.Code)}, Commune: &commune, Authority: office.Authority(),
 		Sync: ports.LocalOnly,

@@ -14,6 +14,7 @@ const (
 
 	itemCertificate = "certificate" // the province's certificate for this office's key
 	itemMembership  = "membership"  // a membership
+	itemAnnounced   = "announced"   // Credentials.Announced, as adopted
 )
 
 // pending is an attempt to join that hasn't finished.

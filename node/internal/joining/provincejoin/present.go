@@ -10,6 +10,7 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/vungxa/vungxa/node/internal/base/level"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/base/ports"
 	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
@@ -32,6 +33,7 @@ func (j *Joiner) Refused(address string) {
 // PresentLoop returns the loop that presents the office's proof to a province that refuses it.
 func (j *Joiner) PresentLoop() loop.Loop {
 	return loop.Service("provincejoin.present", func(ctx context.Context) error {
+		uplinkPause := retryMin
 		for {
 			select {
 			case <-ctx.Done():
@@ -40,6 +42,9 @@ func (j *Joiner) PresentLoop() loop.Loop {
 				pause := presentEvery
 				if j.present(ctx, address) != nil { // The page already shows that the server refuses this machine.
 					pause = time.Minute
+				}
+				if j.cfg.Level == level.Centre { // A new uplink sends nothing until a proof has got through.
+					pause, uplinkPause = min(pause, uplinkPause), min(2*uplinkPause, presentEvery)
 				}
 				loop.Sleep(ctx, pause)
 			}

@@ -20,6 +20,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/level"
@@ -54,6 +55,8 @@ type Config struct {
 	Revoked func() error
 	// Connect starts syncing with a server of the province.
 	Connect func(replica.Peer) error
+	// Announced returns the addresses of a server's announcements, the newest first. Only Credentials calls it.
+	Announced func(server crdt.Device) ([][]string, error)
 	// Drives, unless nil, returns the USB drives that are plugged in. An answer on one of them is taken by itself.
 	Drives func() []payload.StickPlace
 	Zone   *time.Location // for dates in messages

@@ -7,8 +7,8 @@
 // An office confirms two things in its copy: that it has learned the addresses, and that it has connected at one of
 // them. An older program confirms neither, and goes on calling the address in its node.json.
 //
-// Each member of a province announces its own addresses. The centre sends nothing down, so its addresses appear only
-// on its invitations.
+// Each member of a province announces its own addresses. The centre's members announce theirs to the provinces'
+// uplinks in the same way.
 package addresses
 
 import (

@@ -30,7 +30,7 @@ type Server struct {
 	Own
 	// Default returns the address that offices are given while nobody has set one.
 	Default func() string
-	// Joined returns the communes to announce to. It is nil at the centre.
+	// Joined returns the communes to announce to.
 	Joined  func() ([]places.Commune, error)
 	SaveIn  downlink.SaveIn
 	Audit   func(context.Context, acts.Act) error
@@ -145,7 +145,7 @@ func (s *Server) Publish(ctx context.Context) error {
 
 // recipients returns the communes that should have an announcement, and its copies by commune.
 func (s *Server) recipients(a announcement) ([]places.Commune, map[string]engine.Placed, error) {
-	if s.Joined == nil || a.AtMS == 0 {
+	if a.AtMS == 0 {
 		return nil, nil, nil
 	}
 	all, err := copiesOf(s.Engine, s.Self.Claims.Device.String())

@@ -207,7 +207,7 @@ func (d *Desk) answerOver(ctx context.Context, conn *join.Conn) (err error) {
 		return err
 	}
 	if conn.ID() == provincejoin.ProofCode(d.Root).ID {
-		answer, err = []byte{}, d.cfg.Meet(ctx, request)
+		answer, err = []byte{}, d.meet(ctx, request)
 	} else if invitation := d.cfg.MemberInvitation(conn.ID()); invitation != nil {
 		answer, err = invitation.Answer(ctx, request)
 	} else if err = d.catchUpToAdmit(ctx); err == nil {

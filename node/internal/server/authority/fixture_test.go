@@ -31,10 +31,13 @@ type server struct {
 	now         time.Time
 }
 
-func newServer(t *testing.T) *server {
+func newServer(t *testing.T) *server { return newServerOf(t, testkit.ProvinceCode) }
+
+// newServerOf returns the server of a province, or of the centre for the country's code.
+func newServerOf(t *testing.T, code string) *server {
 	root := testkit.NewAuthority(t)
 	self := root.Certify("Server", identity.RoleHub, testkit.ProvinceScope, commune)
-	self.Config.Province, self.Config.Join = &home.Commune{Code: testkit.ProvinceCode}, "127.0.0.1:8741"
+	self.Config.Province, self.Config.Join = &home.Commune{Code: code}, "127.0.0.1:8741"
 	testkit.Check(t, self.Directory.Learn(root.Group(1, self)))
 	s := &server{
 		t: t, root: root, now: testkit.Now(),

@@ -7,7 +7,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
 	calendar "github.com/vungxa/vungxa/node/due"
@@ -98,8 +97,7 @@ func (r *Revoker) Revoke(
 		return result, err
 	}
 	result = payload.Revoked{Machine: machine.Name, Office: machine.Issuer}
-	devices := []crdt.Device{machine.Device}
-	officeKey, err := r.Desk.KeyHeldBy(machine.Device)
+	officeKey, devices, err := r.Desk.keyHolders(machine)
 	if err != nil {
 		return result, err
 	}
@@ -119,7 +117,7 @@ func (r *Revoker) Revoke(
 			return result, err
 		}
 	}
-	return result, nil
+	return result, r.revokeLateUplinks(context.WithoutCancel(ctx), machine)
 }
 
 // findMachine returns the one machine that a person means by a name or a device ID. Of servers, only former members can
@@ -137,6 +135,16 @@ func (r *Revoker) findMachine(text string) (none identity.Claims, err error) {
 	isRevoked := func(c identity.Claims) bool { return r.Checkpoints.IsRevoked(c.Device) }
 	if working := slices.DeleteFunc(slices.Clone(found), isRevoked); len(working) > 0 {
 		found = working // A replacement often has the name of the machine before it.
+	}
+	if len(found) > 1 && r.Desk.isCentre() { // A province's name means all of its uplinks.
+		_, together, err := r.Desk.keyHolders(found[0])
+		if err != nil {
+			return none, err
+		}
+		isApart := func(c identity.Claims) bool { return !isRevoked(c) && !slices.Contains(together, c.Device) }
+		if !slices.ContainsFunc(found, isApart) {
+			found = found[:1]
+		}
 	}
 	switch {
 	case len(found) == 0:

@@ -36,6 +36,7 @@ var sentByCentre = []string{
 	"report_requests",
 	"restore_probes",
 	"roadmap_targets",
+	"server_addresses",
 }
 
 func centreMaySend(saves []engine.Save) bool {

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/level"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/members"
@@ -45,9 +46,9 @@ type AdminConfig struct {
 	Cluster *Cluster
 	Desk    Desk
 	Rand    io.Reader
-	// UplinkDevice returns the member that sends to the centre, or "".
+	// UplinkDevice returns the only member that has an uplink, or "" if all have one or none has.
 	UplinkDevice func() (string, error)
-	// UplinkProblem explains why nothing goes to the centre for lack of that member. It returns nil if all is well.
+	// UplinkProblem explains why nothing goes to the centre. It returns nil if all is well.
 	UplinkProblem func() (*node.Text, error)
 	// WhileClosed opens the closed node in dir without Raft, calls change with its Cluster and the items of its parts,
 	// and closes it again.
@@ -98,7 +99,7 @@ type Removal struct {
 	Device string `json:"device"`
 	Done   bool   `json:"done"`  // if false, the removal goes on in the background
 	Stay   int    `json:"stay"`  // how many members remain
-	Envoy  bool   `json:"envoy"` // whether it had the uplink, so that nothing goes to the centre now
+	Envoy  bool   `json:"envoy"` // whether it had the only uplink, so that nothing goes to the centre now
 }
 
 // removalTimeout is how long Remove waits for the removal to finish.
@@ -165,14 +166,14 @@ func findMember(roster members.Roster, text string) (members.Member, error) {
 		}
 		names = append(names, m.Name)
 	}
-	return members.Member{}, node.Errorf(node.NotFound, "Không có máy chủ nào là %q. Tỉnh có: %s.",
-		"no member is %q; the province has: %s", text, strings.Join(names, ", "))
+	return members.Member{}, level.Errorf(node.NotFound, "Không có máy chủ nào là %q. {Tỉnh} có: %s.",
+		"no member is %q; the {province} has: %s", text, strings.Join(names, ", "))
 }
 
 func (a *Admin) openKey(request ChangeRequest) (ed25519.PrivateKey, error) {
 	if a.cluster.Clustered() && a.cluster.removed() {
-		return nil, node.Errorf(node.Conflict,
-			"Máy này không còn là máy chủ của tỉnh. Hãy làm việc này ở một máy chủ khác.",
+		return nil, level.Errorf(node.Conflict,
+			"Máy này không còn là máy chủ của {tỉnh}. Hãy làm việc này ở một máy chủ khác.",
 			"this machine is no member any more; do this at one that is")
 	}
 	return a.cfg.Desk.OpenKey(request.Stick, request.Passphrase)

@@ -19,9 +19,9 @@ var ErrNotRunning = level.Errorf(node.Unavailable,
 // ErrOutdated refuses work on a server that is [Cluster.Outdated].
 var ErrOutdated = level.Errorf(node.Conflict,
 	"Máy này được khôi phục từ trước khi {tỉnh} có thêm máy chủ. Nếu các máy đó còn chạy, hãy thêm một máy mới ở đó; "+
-		"nếu đã mất hết: vungxa province member recover.",
+		"nếu đã mất hết: vungxa {province} member recover.",
 	"this machine is from a backup of before the {province} got further members. If they run, add a new machine "+
-		"there; if they are gone: vungxa province member recover")
+		"there; if they are gone: vungxa {province} member recover")
 
 // ErrNotServing refuses a request to a member whose data may be out of date.
 var ErrNotServing = level.Errorf(node.Unavailable,
@@ -36,9 +36,9 @@ func Explain(err error) error {
 	case errors.Is(err, hub.ErrAway):
 		away := level.Errorf(node.Unavailable,
 			"Máy này không liên lạc được với đa số máy chủ của {tỉnh}, "+
-				"nên chưa biết việc này đã được ghi hay chưa. Hãy xem: vungxa province member status.",
+				"nên chưa biết việc này đã được ghi hay chưa. Hãy xem: vungxa {province} member status.",
 			"this machine reaches no majority of the {province}'s members, so it isn't known whether that was done; "+
-				"see vungxa province member status")
+				"see vungxa {province} member status")
 		return level.WithCause(away, err)
 	case errors.Is(err, hub.ErrReadOnly):
 		return &node.Error{Code: node.ReadOnly, Err: err, Message: node.Text{
@@ -65,13 +65,13 @@ func ProgramTooOld(err error) error {
 
 // storeTooOld explains why a single server refuses an old copy of its store (hub.ErrStoreBehind).
 func storeTooOld(err error) error {
-	return node.Errorf(node.Damaged,
+	return level.Errorf(node.Damaged,
 		"Kho dữ liệu của máy chủ này cũ hơn những gì máy đã nhận, và không có máy chủ nào khác để lấy lại. "+
 			"Hãy đặt lại kho mới nhất. Nếu kho đó đã mất, hãy chạy `vungxa repair --from BẢN_SAO_LƯU`; "+
-			"các xã sẽ gửi lại phần còn thiếu. (%w)",
+			"các {xã} sẽ gửi lại phần còn thiếu. (%w)",
 		"this server's store is older than what the server has received, and there is no other member to fill it. "+
 			"Put the newest store back. If that is lost, run `vungxa repair --from BACKUP`; "+
-			"the offices then send what is missing (%w)", err)
+			"the {offices} then send what is missing (%w)", err)
 }
 
 // markReadOnly tells Raft to retry a write that failed only because the store takes nothing at the moment.

@@ -13,6 +13,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/base/level"
 	"github.com/vungxa/vungxa/node/internal/base/ports"
 	"github.com/vungxa/vungxa/node/members"
 	"github.com/vungxa/vungxa/node/province"
@@ -111,22 +112,30 @@ type joinAnswer struct {
 	Key         map[string][]byte `json:"key,omitempty"` // the files of the province's key, sealed by its passphrase
 }
 
-var errNotAServer = node.Errorf(node.Invalid,
-	"Mã này dành cho một máy chủ mới của tỉnh: vungxa province member join.",
-	"this code is for a new member of the province: vungxa province member join")
+var errNotAServer = level.Errorf(node.Invalid,
+	"Mã này dành cho một máy chủ mới của {tỉnh}: vungxa {province} member join.",
+	"this code is for a new member of the {province}: vungxa {province} member join")
 
 // Answer admits or refuses a server that has proved the code. Only an admission uses the invitation up.
 func (i *Invitation) Answer(ctx context.Context, message []byte) ([]byte, error) {
 	var request joinRequest
 	if json.Unmarshal(message, &request) != nil {
-		return json.Marshal(joinAnswer{Refused: new(node.Reason(errNotAServer))})
+		return json.Marshal(joinAnswer{Refused: new(i.admin.reason(errNotAServer))})
 	}
 	answer, err := i.admin.admit(ctx, i.key, request)
 	if err != nil {
-		return json.Marshal(joinAnswer{Refused: new(node.Reason(err))})
+		return json.Marshal(joinAnswer{Refused: new(i.admin.reason(err))})
 	}
 	i.admin.setInvitation(nil)
 	return json.Marshal(answer)
+}
+
+// reason words a refusal for a province or for the centre.
+func (a *Admin) reason(err error) node.Text {
+	if own := a.cluster.self.Config.Province; own != nil {
+		err = level.Of(own.Code).Select(err)
+	}
+	return node.Reason(err)
 }
 
 // admit certifies a server, and commits a roster in which it is joining.

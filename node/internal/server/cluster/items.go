@@ -46,6 +46,14 @@ func (c *Cluster) Share(ctx context.Context, kind, name string, value []byte) er
 	return Explain(raft.Share(ctx, hub.Item{Kind: kind, Name: name, Value: value}))
 }
 
+// Swap is like [Cluster.Share], but fails if another member has changed the item, so that it is no longer old.
+func (c *Cluster) Swap(ctx context.Context, kind, name string, old, value []byte) error {
+	if raft := c.cfg.Raft(); raft != nil && c.Clustered() {
+		return Explain(raft.Swap(ctx, hub.Item{Kind: kind, Name: name, Value: value}, old))
+	}
+	return c.Share(ctx, kind, name, value)
+}
+
 // SharingEngine is an engine whose local items and certificates are written on every member.
 type SharingEngine struct {
 	*engine.Engine

@@ -15,6 +15,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/base/level"
 	"github.com/vungxa/vungxa/node/internal/base/ports"
 	"github.com/vungxa/vungxa/node/internal/joining/founding"
 	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
@@ -99,12 +100,11 @@ func apply(ctx context.Context, typedCode string, request joinRequest) (*joinAns
 			"Không gọi được máy chủ ở %s. Hãy xem nó có chạy và tường lửa có mở cổng đó không.",
 			"the server at %s can't be reached; see that it runs, and that the firewall lets that port in", address)
 	case err != nil, answer.Refused == nil && (answer.Config == nil || answer.Config.Group == nil):
-		return nil, &node.Error{Code: node.Forbidden, Err: err, Message: node.Text{
-			VI: "Máy chủ không nhận mã này: gõ sai, đã dùng, hoặc quá một giờ. " +
-				"Hãy lấy mã mới: vungxa province member add.",
-			EN: "the server doesn't take this code: it is mistyped, used, or more than an hour old; " +
-				"get another by vungxa province member add",
-		}}
+		return nil, level.WithCause(level.Errorf(node.Forbidden,
+			"Máy chủ không nhận mã này: gõ sai, đã dùng, hoặc quá một giờ. "+
+				"Hãy lấy mã mới: vungxa {province} member add.",
+			"the server doesn't take this code: it is mistyped, used, or more than an hour old; "+
+				"get another by vungxa {province} member add"), err)
 	case answer.Refused != nil:
 		return nil, &node.Error{Code: node.Conflict, Message: *answer.Refused}
 	}

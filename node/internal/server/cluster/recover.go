@@ -11,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/level"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/machine/rollback"
@@ -60,11 +61,11 @@ func (a *Admin) checkRecoverable(ctx context.Context, status payload.ProvinceMem
 		}
 	}
 	if status.State != stateLost {
-		return node.Errorf(node.Conflict,
-			"Tỉnh vẫn còn đa số máy chủ, nên không cần việc này. "+
-				"Máy nào đã mất thì bỏ bằng: vungxa province member remove.",
-			"the province has its majority, so there is no need for that; "+
-				"remove a member that is gone by vungxa province member remove")
+		return level.Errorf(node.Conflict,
+			"{Tỉnh} vẫn còn đa số máy chủ, nên không cần việc này. "+
+				"Máy nào đã mất thì bỏ bằng: vungxa {province} member remove.",
+			"the {province} has its majority, so there is no need for that; "+
+				"remove a member that is gone by vungxa {province} member remove")
 	}
 	for _, m := range status.Members {
 		if m.Index > status.Members[0].Index {
@@ -74,9 +75,9 @@ func (a *Admin) checkRecoverable(ctx context.Context, status payload.ProvinceMem
 	}
 	_, stored, err := a.cluster.storedRoster()
 	if err == nil && stored == nil {
-		return node.Errorf(node.Conflict,
-			"Máy này chưa giữ gì của tỉnh. Hãy dùng máy chủ khác, hoặc khôi phục bản sao lưu: vungxa restore.",
-			"this machine holds nothing of the province yet; use another member, or restore a backup: vungxa restore")
+		return level.Errorf(node.Conflict,
+			"Máy này chưa giữ gì của {tỉnh}. Hãy dùng máy chủ khác, hoặc khôi phục bản sao lưu: vungxa restore.",
+			"this machine holds nothing of the {province} yet; use another member, or restore a backup: vungxa restore")
 	}
 	return err
 }

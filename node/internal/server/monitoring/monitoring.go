@@ -123,7 +123,7 @@ func (s *Service) Facts() (watch.Facts, error) {
 	}
 	spare, unheard := map[crdt.Device]bool{}, map[string][]attendance.Machine{}
 	for _, m := range attending {
-		if spare[m.Device] = m.NotInUse; m.UnheardMS != 0 {
+		if spare[m.Device] = m.NotInUse; m.UnheardMS != 0 && !s.cfg.AtCentre { // One uplink is enough.
 			unheard[m.Commune()] = append(unheard[m.Commune()], m)
 		}
 	}
@@ -151,7 +151,7 @@ func (s *Service) machinesByCommune(
 				machines[code] = append(machines[code], watch.Machine{
 					Machine: heard[c.Device], Device: c.Device, Name: c.Name, Role: s.cfg.RoleNames[c.Role],
 					Connected: connected[c.Device], CutMS: s.cfg.RevokedAtMS(c), Entries: entries[c.Device],
-					Direct: direct[c.Device], NotInUse: spare[c.Device],
+					Direct: direct[c.Device], NotInUse: spare[c.Device], Redundant: s.cfg.AtCentre,
 				})
 			}
 		}

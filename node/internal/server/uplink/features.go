@@ -17,7 +17,7 @@ type Sender func(ctx context.Context, up *engine.Engine) error
 func (u *Uplink) OnSend(send Sender) { u.senders = append(u.senders, send) }
 
 // Records returns the engine of this member's uplink, for reading what the centre has sent. It returns nil while there
-// is no uplink.
+// is no uplink. Call it for each use: a new invitation replaces the engine, and its revisions start again.
 func (u *Uplink) Records() *engine.Engine {
 	if u == nil {
 		return nil

@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
 	"github.com/vungxa/vungxa/node/internal/peers/checkpoints"
+	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/province"
 )
 
@@ -24,28 +25,13 @@ func (u *Uplink) Do(ctx context.Context, r provincejoin.Request) (state payload.
 	if _, _, err := provincejoin.ParseLetter(r.Code); err != nil && r.Code != "" {
 		return state, err // A mistyped code creates nothing.
 	}
-	state.Can = true
-	n, err := u.node(r.Code != "")
-	if err != nil {
-		return state, err
+	if r.Code != "" || r.Into != "" {
+		state, err = u.enter(ctx, r)
+	} else {
+		state, err = u.status(ctx, r)
 	}
-	if n != nil {
-		state, err = u.forward(ctx, n, r)
-	}
-	if errors.Is(err, province.ErrCut) || errors.Is(err, checkpoints.ErrRevoked) {
-		return state, u.unusable(errRevoked)
-	}
-	if err == nil && state.SinceMS == nil { // No code is waiting, so the user needs to hear of any other trouble.
-		other, err := u.elsewhere()
-		if other != nil {
-			return payload.JoiningState{Can: true, Why: payload.Trouble(&node.Error{Message: other.advice})}, nil
-		}
-		if err == nil && n != nil && r.Code == "" { // A new code may mend a refusal.
-			err = u.rejected(n)
-		}
-		if err != nil {
-			return state, err
-		}
+	if isRevocation(err) {
+		return state, errRevoked
 	}
 	if state.Offer != "" {
 		state.Why = payload.Trouble(node.Errorf(node.Conflict,
@@ -57,21 +43,74 @@ func (u *Uplink) Do(ctx context.Context, r provincejoin.Request) (state payload.
 	return state, level.Centre.Select(err)
 }
 
-// forward passes a request to the node. Once the centre accepts a new code, this server holds the uplink.
-func (u *Uplink) forward(ctx context.Context, n Node, r provincejoin.Request) (payload.JoiningState, error) {
-	state, err := n.Joiner().Do(ctx, r)
-	if err != nil || r.Code == "" && r.Into == "" {
-		return state, err
-	}
-	if err := n.Engine().StoreLocal(itemKind, itemRecorded, []byte{}); err != nil {
-		return state, err
-	}
-	return state, u.recordHolder(ctx, n)
+// isRevocation reports whether joining has failed because the node or its office key is revoked. The centre's refusal
+// arrives as text.
+func isRevocation(err error) bool {
+	return errors.Is(err, checkpoints.ErrRevoked) || err != nil && node.Reason(err) == province.ErrCut.Message
 }
 
-// Joining returns how far the province has come.
+// enter passes a code or a confirmation to the node. After a revocation, the code gets a node with a new office key.
+func (u *Uplink) enter(ctx context.Context, r provincejoin.Request) (state payload.JoiningState, err error) {
+	u.changing.Lock()
+	defer u.changing.Unlock()
+	defer u.wakeShare.Notify()
+	n, err := u.keptNode()
+	if err != nil || n == nil && r.Code == "" {
+		return payload.JoiningState{Can: true}, err
+	}
+	if n != nil {
+		state, err = n.Joiner().Do(ctx, r)
+	}
+	if n == nil || r.Code != "" && (isRevocation(err) || err == nil && n.Connection().Revoked) {
+		if n, err = u.replace(nil); err != nil {
+			return state, err
+		}
+		state, err = n.Joiner().Do(ctx, r)
+	}
+	if err != nil {
+		return state, err
+	}
+	err = n.Engine().StoreLocal(itemKind, itemRecorded, []byte{})
+	if err != nil || u.cfg.Members.CheckServing() != nil { // The loop announces it once this member serves.
+		return state, err
+	}
+	return state, u.announce(ctx, n, state)
+}
+
+// status returns how far the province has come.
+func (u *Uplink) status(ctx context.Context, r provincejoin.Request) (state payload.JoiningState, err error) {
+	n, err := u.acquire()
+	if n != nil {
+		defer n.release()
+		state, err = n.Joiner().Do(ctx, r)
+	}
+	if state.Can = true; err != nil || state.SinceMS != nil {
+		return state, err
+	}
+	advice, _, err := u.unshared()
+	switch {
+	case err != nil:
+		return state, err
+	case advice != nil:
+		return payload.JoiningState{Can: true, Why: payload.Trouble(advice)}, nil
+	case n != nil:
+		return state, u.rejected(n)
+	}
+	shared, _, err := u.shared()
+	if shared != nil { // This member creates its node as soon as it serves.
+		state.Province = places.Country.Name
+	}
+	return state, err
+}
+
+// Joining returns how far the province has come. A rejected province counts as not joined, so that the page offers to
+// enter a new code.
 func (u *Uplink) Joining() (payload.JoiningState, error) {
-	return u.Do(context.Background(), provincejoin.Request{})
+	state, err := u.Do(context.Background(), provincejoin.Request{})
+	if errors.Is(err, errRevoked) || errors.Is(err, errRefused) {
+		return payload.JoiningState{Can: true, Why: payload.Trouble(err)}, nil
+	}
+	return state, err
 }
 
 // Join calls the centre with the code of its invitation.
@@ -91,13 +130,15 @@ func (u *Uplink) EnterProvince(name string) (payload.JoiningState, error) {
 
 // StopJoining forgets the code that is waiting.
 func (u *Uplink) StopJoining() error {
-	n, err := u.node(false)
+	u.changing.Lock()
+	defer u.changing.Unlock()
+	n, err := u.keptNode()
 	if n == nil {
 		return err
 	}
 	joined, err := hasJoined(n)
-	if joined { // An abandoned code must not move the uplink to this server.
-		err = errors.Join(err, n.Engine().StoreLocal(itemKind, itemRecorded, []byte{1}))
+	if joined { // An abandoned code must not be announced as accepted.
+		err = errors.Join(err, markAnnounced(n))
 	}
 	return errors.Join(err, n.Joiner().StopJoining())
 }

@@ -1,130 +1,31 @@
 package uplink
 
 import (
-	"context"
-	"crypto/rand"
 	"errors"
+	"fmt"
 	"os"
+	"slices"
 	"strings"
 	"testing"
-	"testing/fstest"
 	"time"
 
-	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
+	"github.com/vungxa/vungxa/node/centre"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/feature/part/parttest"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
 	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
 	"github.com/vungxa/vungxa/node/internal/peers/checkpoints"
-	"github.com/vungxa/vungxa/node/internal/personal/erasures"
+	"github.com/vungxa/vungxa/node/internal/server/cluster"
 	"github.com/vungxa/vungxa/node/internal/testkit"
-	"github.com/vungxa/vungxa/node/members"
-	"github.com/vungxa/vungxa/node/overview"
-	"github.com/vungxa/vungxa/node/packs"
-	"github.com/vungxa/vungxa/node/places"
-	"github.com/vungxa/vungxa/node/schema"
-	"github.com/vungxa/vungxa/node/store/keyring"
-	"github.com/vungxa/vungxa/sync/identity"
-	"github.com/vungxa/vungxa/sync/join"
+	"github.com/vungxa/vungxa/node/province"
+	"github.com/vungxa/vungxa/node/views/figures"
 )
 
-// scriptedNode has a real engine, and plays the centre's side of joining. `make centre` tests the real exchange.
-type scriptedNode struct {
-	engine     *engine.Engine
-	state      payload.JoiningState
-	connection Connection
-	runs       int
-	refusal    error // of every request to join
-}
-
-func (n *scriptedNode) Engine() *engine.Engine { return n.engine }
-func (n *scriptedNode) Erasures() *erasures.Service {
-	pack, _ := packs.Commune() // The engine was opened with it.
-	return erasures.New(erasures.Config{Engine: n.Engine(), Pack: pack})
-}
-
-func (n *scriptedNode) Joiner() Joiner           { return n }
-func (n *scriptedNode) Connection() Connection   { return n.connection }
-func (n *scriptedNode) Changed() <-chan struct{} { return nil }
-func (n *scriptedNode) Run(context.Context) error {
-	n.runs++
-	return errors.New("the store is damaged")
-}
-func (n *scriptedNode) Close() error                           { return nil }
-func (n *scriptedNode) Joining() (payload.JoiningState, error) { return n.state, nil }
-func (n *scriptedNode) StopJoining() error                     { n.state.SinceMS = nil; return nil }
-func (n *scriptedNode) accept()                                { n.state = payload.JoiningState{Province: places.Country.Name} }
-
-func (n *scriptedNode) Do(_ context.Context, r provincejoin.Request) (payload.JoiningState, error) {
-	if r.Code != "" {
-		n.state.SinceMS = new(int64)
-	}
-	return n.state, n.refusal
-}
-
-type fixture struct {
-	*testing.T
-	*Uplink
-	inner   *scriptedNode
-	other   string // the device of the province's second server
-	reports map[string]*members.Report
-}
-
-func newFixture(t *testing.T) *fixture {
-	authority := testkit.NewAuthority(t)
-	self := authority.Certify("Server", identity.RoleHub, testkit.ProvinceScope)
-	self.Config.Province = &home.Commune{Code: testkit.ProvinceCode, Name: "Tỉnh Cao Bằng"}
-	other := authority.Certify("Second", identity.RoleHub, testkit.ProvinceScope).Claims.Device
-	e := testkit.EngineOf(t, self)
-	inner := testkit.EngineOf(t, authority.Certify("Uplink", identity.RoleBox, "c/"+testkit.ProvinceCode))
-	f := &fixture{T: t, inner: &scriptedNode{engine: inner.Engine}, other: other.String()}
-	f.Uplink = New(Config{
-		Dir: t.TempDir(), Self: self, Engine: e.Engine, Audit: &acts.Log{Engine: e},
-		Rand: rand.Reader, Now: testkit.Now,
-		Pack:          func() *schema.Pack { return testkit.Pack(t) },
-		Open:          func(string, keyring.Secret) (Node, error) { return f.inner, nil },
-		Machines:      func() ([]overview.Machine, error) { return nil, nil },
-		IsOtherMember: func(device crdt.Device) bool { return device == other },
-		Reports:       func() map[string]*members.Report { return f.reports },
-		DeviceName:    func(crdt.Device) string { return "Tỉnh ủy 2" },
-	})
-	return f
-}
-
-func (f *fixture) enterCode() {
-	f.Helper()
-	_, err := f.Join(f.Context(), "127.0.0.1/"+strings.Repeat("A", join.Long))
-	testkit.Check(f.T, err)
-}
-
-// sends makes one pass of sending, and reports whether the node has the figures afterwards.
-func (f *fixture) sends() bool {
-	f.Helper()
-	f.cfg.Engine.Figures().Wait()
-	n := f.current.Load()
-	testkit.Check(f.T, f.send(f.Context(), n))
-	list, err := n.post.List()
-	testkit.Check(f.T, err)
-	return list.FiguresMS != 0
-}
-
-func (f *fixture) holds() bool {
-	holder, err := f.Holder()
-	testkit.Check(f.T, err)
-	return holder == f.cfg.Self.Claims.Device.String()
-}
-
-func (f *fixture) moveTo(device string) {
-	joined := acts.Act{Kind: acts.Join, About: places.Country.Name, Device: device}
-	testkit.Check(f.T, f.cfg.Audit.Note(f.Context(), joined))
-}
-
 func TestOnlyAWellFormedCodeCreatesTheNode(t *testing.T) {
-	f := newFixture(t)
+	f := newFixture(t).first
 	if state, err := f.Joining(); err != nil || !state.Can {
 		t.Errorf("before any code: %+v, %v", state, err)
 	}
@@ -137,123 +38,212 @@ func TestOnlyAWellFormedCodeCreatesTheNode(t *testing.T) {
 		t.Fatalf("the node's directory exists: %v", err)
 	}
 	f.enterCode()
-	if present, err := f.Present(); err != nil || !present || len(f.start) == 0 {
+	if present, err := f.present(); err != nil || !present || len(f.start) == 0 {
 		t.Errorf("after a code, present is %v, %v, with %d signals to start", present, err, len(f.start))
 	}
 }
 
-func TestNothingIsSentUntilTheCentreAcceptsTheCode(t *testing.T) {
+func TestNothingIsSentOrSharedUntilTheCentreAcceptsTheCode(t *testing.T) {
 	f := newFixture(t)
-	f.enterCode()
-	if _, err := f.SendToCentre(t.Context(), "Lan", payload.SendOrder{}); !errors.Is(err, errNotJoined) || f.sends() {
+	f.first.enterCode()
+	f.wantSenders("while the code waits", false, false)
+	_, err := f.first.SendToCentre(t.Context(), "Lan", payload.SendOrder{})
+	if !errors.Is(err, errNotJoined) || f.second.Records() != nil {
 		t.Fatalf("while the code waits: %v", err)
 	}
-	f.inner.accept()
-	first, second := f.sends(), f.sends() // The second pass must not record the joining again.
-	if !first || !second || !f.holds() {
-		t.Error("the server that has joined doesn't send")
+	f.first.inner.accept()
+	for range 2 { // The second pass must not record the joining again.
+		f.wantSenders("after joining", true, false)
 	}
-	if events, err := f.cfg.Audit.List(); err != nil || len(events) != 1 {
-		t.Errorf("the audit log has %+v, %v", events, err)
-	}
+	testkit.Equal(t, "the audit events", len(testkit.Must(f.first.cfg.Audit.List())), 1)
 }
 
-func TestSendCommandIsAuditedUnderItsOperator(t *testing.T) {
-	f, pack := newFixture(t), testkit.Must(packs.Commune(fstest.MapFS{})) // With an overlay, it is not the shared one.
-	petitions, _ := pack.Collection("petitions")
-	petitions.CentreWhen = nil // A new petition can be sent at once.
-	f.cfg.Pack = func() *schema.Pack { return pack }
-	box := testkit.NewAuthority(t).Certify("Box", identity.RoleBox, testkit.ProvinceScope)
-	testkit.Check(t, f.cfg.Engine.Ingest(t.Context(), testkit.Petition(t, box)))
-	f.enterCode()
-	f.inner.accept()
-	f.sends()
+func TestMembersShareTheOfficeKeyAndNoDeviceKey(t *testing.T) {
+	f := newJoinedFixture(t)
+	a, b := f.first.inner.self, f.second.inner.self
+	if !a.Keys.Office.Equal(b.Keys.Office) || a.Keys.Seal.Equal(b.Keys.Seal) || a.Keys.Peer.Equal(b.Keys.Peer) {
+		t.Error("the uplinks must have the same office key, and device keys of their own")
+	}
+	testkit.Equal(t, "the second uplink's name", b.Claims.Name, "Second")
+}
+
+func TestOnlyTheLeaderSendsAndOnlyAfterCatchingUp(t *testing.T) {
+	f := newJoinedFixture(t)
+	f.wantSenders("at first", true, false)
+	f.leader, f.second.inner.connection = f.second, Connection{Connected: true}
+	f.wantSenders("while the new leader's uplink catches up", false, false)
+	f.second.inner.connection = online
+	f.wantSenders("afterwards", false, true)
+	f.first.lagging, f.second.lagging = cluster.ErrNotServing, cluster.ErrNotServing
+	f.wantSenders("without a majority", false, false)
+}
+
+func TestMemberStandsInForALeaderThatTheCentreHasNotAdmitted(t *testing.T) {
+	f := newFixture(t)
+	f.second.join()
+	f.first.settle()
+	f.first.inner.connection = Connection{Refused: true}
+	f.wantSenders("while the leader is refused", false, true)
+	if outage := testkit.Must(f.first.Outage()); outage != nil {
+		t.Errorf("an outage is reported: %s", outage.EN)
+	}
+	f.first.inner.connection = online
+	f.wantSenders("once it is admitted", true, false)
+}
+
+func TestDisconnectedUplinkLearnsTheCentresAddressFromTheSender(t *testing.T) {
+	f := newJoinedFixture(t)
+	f.first.inner.address, f.second.inner.connection = "moved.example.org", Connection{}
+	f.wantSenders("after the move", true, false)
+	testkit.Equal(t, "the address", f.second.inner.address, "moved.example.org")
+}
+
+func TestApprovalAtAFollowerIsSentByTheLeaderAndAuditedUnderItsOperator(t *testing.T) {
+	f := newJoinedFixture(t)
+	f.addPetition()
 	ctx := cmdguard.WithOperator(t.Context(), cmdguard.Operator{ID: "thu", Name: "Trần Văn Thử"})
-	request := payload.SendOrder{Marks: []string{testkit.Must(f.ForCentre()).Waiting[0].Mark}}
-	testkit.Must(parttest.RunWith[payload.SentUp](ctx, t, f.Part(), "centre-send", request))
+	request := payload.SendOrder{Marks: []string{testkit.Must(f.second.ForCentre()).Waiting[0].Mark}}
+	for _, m := range []*member{f.second, f.first} { // Two administrators have the same list open.
+		testkit.Must(parttest.RunWith[payload.SentUp](ctx, t, m.Part(), "centre-send", request))
+	}
+	copies := []int{len(f.first.inner.records.All(centre.Records)), len(f.second.inner.records.All(centre.Records))}
+	testkit.Equal(t, "the copies in each uplink", copies, []int{1, 0})
 	var actors []string
-	for _, event := range testkit.Must(f.cfg.Audit.List()) {
+	for _, event := range testkit.Must(f.first.cfg.Audit.List()) {
 		if event.Kind == acts.Export {
 			actors = append(actors, event.By)
 		}
 	}
 	testkit.Equal(t, "the actors", actors, []string{"Trần Văn Thử"})
+
+	f.first.inner.connection = Connection{Revoked: true}
+	_, err := f.second.ForCentre()
+	testkit.Equal(t, "the leader's refusal", node.Reason(err), errRevoked.Message)
 }
 
-func TestFormerHolderSendsOnlyAfterANewCodeIsAccepted(t *testing.T) {
-	f := newFixture(t)
-	f.enterCode()
-	f.inner.accept()
-	testkit.Check(t, f.recordHolder(t.Context(), f.inner))
-	f.moveTo(f.other)
-	if f.sends() {
-		t.Fatal("two servers send")
+func TestTwoSendersAroundAnElectionEndWithTheRightValuesAndNoQuestion(t *testing.T) {
+	f := newJoinedFixture(t)
+	f.addPetition()
+	approval := payload.SendOrder{Marks: []string{testkit.Must(f.first.ForCentre()).Waiting[0].Mark}}
+	leadAndSend := func(m *member) {
+		f.leader = m
+		testkit.Must(m.SendToCentre(t.Context(), "Lan", approval))
+		m.sends()
 	}
-	f.enterCode()
-	testkit.Check(t, f.StopJoining())
-	if f.sends() || f.holds() {
-		t.Fatal("an abandoned code has moved the uplink")
+	sums := func(n *testkit.Node) (days []string) {
+		for _, day := range n.All(figures.Sums) {
+			days = append(days, fmt.Sprint(day.Values))
+		}
+		return days
 	}
-	f.enterCode()
-	f.inner.accept()
-	if !f.sends() || !f.holds() {
-		t.Error("an accepted code hasn't moved the uplink")
+	f.world.Advance(time.Minute) // The former leader's clock is ahead, so its outdated sums win the merge.
+	leadAndSend(f.first)
+	f.world.Advance(-time.Minute)
+	f.addPetition()
+	leadAndSend(f.second)
+	outdated, want := sums(f.first.inner.records), sums(f.second.inner.records)
+	f.syncUplinks()
+	if slices.Equal(outdated, want) || !slices.Equal(sums(f.centre), outdated) {
+		t.Fatalf("the writes haven't collided: %v, %v, %v", outdated, want, sums(f.centre))
 	}
-}
 
-func TestOutageIsReportedWhenTheHolderIsSilentOrHasLostItsNode(t *testing.T) {
-	f := newFixture(t)
-	for _, c := range []struct {
-		holder  string
-		reports map[string]*members.Report
-		advice  string
-		outage  bool
-	}{
-		{f.other, nil, "from the member Tỉnh ủy 2.", false},
-		{f.other, map[string]*members.Report{f.other: {Envoy: true}}, "from the member Tỉnh ủy 2.", false},
-		{f.other, map[string]*members.Report{}, "while Tỉnh ủy 2 doesn't answer", true},
-		{f.other, map[string]*members.Report{f.other: {}}, "was lost", true},
-		{crdt.Device{1}.String(), nil, "was lost", true},           // It is no longer a member.
-		{f.cfg.Self.Claims.Device.String(), nil, "was lost", true}, // This server was restored from a backup.
-	} {
-		f.moveTo(c.holder)
-		f.reports = c.reports
-		outage, errOutage := f.Outage()
-		_, err := f.ForCentre()
-		if errOutage != nil || (outage != nil) != c.outage || err == nil || !strings.Contains(err.Error(), c.advice) {
-			t.Errorf("%+v: the outage is %v, %v, and the list says %v", c, outage, errOutage, err)
+	testkit.Check(t, f.first.current.Load().post.Withdraw(t.Context())) // Both remove the surplus copy at once.
+	f.wantSenders("after the election", false, true)
+	f.syncUplinks()
+	testkit.Equal(t, "the sums", sums(f.centre), want)
+	testkit.Equal(t, "the copies", len(f.centre.All(centre.Records)), 1)
+	for _, name := range []string{figures.Sums, "province_covers"} {
+		for _, record := range f.centre.All(name) {
+			view := testkit.Must(f.centre.Get(t.Context(), name, record.ID))
+			testkit.Equal(t, "the conflicts in "+name, len(view.Conflicts), 0)
+		}
+	}
+	for _, kind := range []engine.InboxKind{engine.InboxEdited, engine.InboxLate} {
+		if items, _, err := f.centre.Inbox(t.Context(), kind, "", 10); err != nil || len(items) > 0 {
+			t.Errorf("the centre's inbox has %+v, %v", items, err)
 		}
 	}
 }
 
-func TestRejectedNodeIsReportedWithItsDirectory(t *testing.T) {
+func TestSoleUplinkKeepsSendingBesideAnEarlierReleaseAndThenMigrates(t *testing.T) {
 	f := newFixture(t)
-	f.enterCode()
-	f.inner.accept()
+	f.unknownKind = errors.New("a member runs an earlier release")
+	f.first.join()
+	f.second.join() // The later invitation supersedes the first member's uplink.
+	superseded, sole := f.first.inner, f.second.inner
+	f.wantSenders("before the migration", false, true)
+	if _, err := f.first.ForCentre(); err == nil || !strings.Contains(err.Error(), "Only Tỉnh ủy 2 has an uplink") {
+		t.Errorf("the list at the other member: %v", err)
+	}
+	for _, f.second.silent = range []bool{true, false} {
+		testkit.Equal(t, "the outage", testkit.Must(f.first.Outage()) != nil, f.second.silent)
+	}
+
+	f.unknownKind = nil
+	for range 2 {
+		f.wantSenders("during the migration", false, true)
+	}
+	if f.second.inner != sole || !superseded.closed || !f.first.inner.OfficeKey().Equal(sole.OfficeKey()) {
+		t.Fatal("the sole uplink must stay, and the superseded one must be replaced")
+	}
+	f.first.inner.connection = online
+	f.wantSenders("after the migration", true, false)
+}
+
+func TestNewCodeKeepsTheOfficeKeyUnlessItIsRevoked(t *testing.T) {
+	for name, revoke := range map[string]func(*scriptedNode){
+		"not revoked":        nil,
+		"told by a notice":   func(n *scriptedNode) { n.connection = Connection{Revoked: true} },
+		"told in the answer": func(n *scriptedNode) { n.refusal = &node.Error{Message: province.ErrCut.Message} },
+	} {
+		f := newJoinedFixture(t)
+		old := f.first.inner.OfficeKey()
+		if revoke != nil {
+			revoke(f.second.inner)
+		}
+		f.second.enterCode()
+		f.second.settle() // The shared credentials must not replace a node whose code waits.
+		f.second.inner.accept()
+		f.second.settle()
+		f.first.settle()
+		key := f.first.inner.OfficeKey()
+		if !key.Equal(f.second.inner.OfficeKey()) || key.Equal(old) != (revoke == nil) {
+			t.Errorf("%s: the members have the wrong office keys", name)
+		}
+	}
+}
+
+func TestAbandonedCodeLeavesTheSharedKeyInUse(t *testing.T) {
+	f := newFixture(t)
+	f.second.enterCode()
+	f.first.join()
+	testkit.Check(t, f.second.StopJoining())
+	f.second.settle()
+	if !f.second.inner.OfficeKey().Equal(f.first.inner.OfficeKey()) {
+		t.Error("the member has kept the key of its abandoned code")
+	}
+}
+
+func TestRejectedProvinceIsAlarmedAndOfferedToEnterANewCode(t *testing.T) {
+	m := newFixture(t).first
+	m.join()
 	for connection, rejected := range map[Connection]bool{
 		{}: false, {Refused: true, Connected: true}: false, {Refused: true}: true, {Revoked: true}: true,
 	} {
-		f.inner.connection = connection
-		_, err := f.Joining()
-		if (err != nil) != rejected || rejected && !strings.Contains(node.Reason(err).VI, f.dir()) {
-			t.Errorf("%+v: got %v", connection, err)
+		m.inner.connection = connection
+		state, outage := testkit.Must(m.Joining()), testkit.Must(m.Outage())
+		if _, explained := state.Why.Get(); explained != rejected || (outage != nil) != rejected || !state.Can {
+			t.Errorf("%+v: got %+v and the outage %v", connection, state, outage)
 		}
 	}
-}
-
-func TestRevokedNodeGetsTheAdviceForAProvinceAndNotThatForAnOffice(t *testing.T) {
-	f := newFixture(t)
-	f.enterCode()
-	f.inner.accept()
-	f.inner.refusal = checkpoints.ErrRevoked
-	_, err := f.Joining()
-	if err == nil || !strings.Contains(err.Error(), "join again") || strings.Contains(err.Error(), "vungxa rescue") {
+	m.inner.refusal = checkpoints.ErrRevoked // Its advice is for an office.
+	if _, err := m.Do(t.Context(), provincejoin.Request{Refresh: true}); !errors.Is(err, errRevoked) {
 		t.Errorf("got %v", err)
 	}
 }
 
 func TestFailedNodeIsReportedAndNotRunAgain(t *testing.T) {
-	f := newFixture(t)
+	f := newFixture(t).first
 	testkit.Check(t, f.runNode(t.Context()))
 	f.enterCode()
 	for range 2 {

@@ -62,7 +62,7 @@ export const parts = {
   suggestions: { Page: SwitchesPage, State: states.SuggestionsState, at: offices },
   addresses: { Page: AddressesPage, State: AddressesState, at: ['province', 'centre'] },
   public: { Page: PublicPage, State: PublicState, at: ['province'] },
-  members: { Page: MembersPage, State: states.MembersState, at: ['province'] },
+  members: { Page: MembersPage, State: states.MembersState, at: ['province', 'centre'] },
   centre: { Page: SendPage, State: states.CentreState, at: ['province'] },
   submissions: { Page: SubmissionsPage, State: states.SubmissionsState, at: ['province'] },
   lost: { Page: LostPage, State: states.FleetState, at: ['province', 'centre'] },
