@@ -90,7 +90,7 @@ try {
   await add('two', 'Văn phòng UBND')
   await sees('two members are told to go on', 'hai máy không an toàn hơn một')
   const third = await add('three', 'Trung tâm dữ liệu')
-  await found('centre', 'centre', 'new')
+  const centre = await found('centre', 'centre', 'new')
   withKey('centre', 'certify', '--dir', at('centre'))
   vungxa('', 'centre', 'invite', '12', '--dir', at('centre'), '--to', at('letter.html'))
   vungxa(
@@ -114,7 +114,6 @@ try {
     'one is away',
     'Có máy chủ không làm việc.',
     'Không phản hồi',
-    'không có gì lên trung ương',
     /member remove/,
   )
   await end(running.get('two'))
@@ -123,7 +122,7 @@ try {
   await page.getByRole('link', { name: 'Xem cần làm gì' }).click()
   await sees('the steps for that', 'Chờ các máy khác')
   await recover('three')
-  await sees('the survivor goes on alone', 'Tỉnh có một máy chủ.', 'Tỉnh không còn gửi gì lên trung ương')
+  await sees('the survivor goes on alone', 'Tỉnh có một máy chủ.')
 
   await page.getByText('Nếu mọi máy chủ đã mất').click()
   await page.getByText(/^vungxa restore/).scrollIntoViewIfNeeded()
@@ -135,8 +134,13 @@ try {
   await sees('a restored member', 'không thấy đa số máy chủ', 'Chờ các máy khác')
   await recover('new')
   await page.getByText('Tỉnh có một máy chủ.').waitFor()
-  await page.getByRole('link', { name: 'Gõ mã mới' }).click()
-  await sees('it is led to join the centre again', 'Tỉnh không còn gửi gì lên trung ương', 'Mã trên thư mời')
+  await page.goto(`${base}/settings/centre`)
+  await sees('it sends to the centre without a new letter', 'Trung ương đã')
+
+  vungxa('', 'revoke', 'Tỉnh Lai Châu', '--reason', 'mất cắp', '--dir', at('centre'))
+  await sees('a revoked province is led to join again', 'xin thư mời mới', 'Mã trên thư mời')
+  await open(centre)
+  await sees('the centre has the same page', 'Trung ương có một máy chủ.', /centre member add/)
 } finally {
   await browser.close()
   await Promise.all([...running.values()].map(end))

@@ -71,7 +71,7 @@ export const parts = {
   templates: { Page: TemplatesPage, State: TemplatesState, at: belowCentre },
   openData: { Page: OpenDataPage, State: OpenDataState, at: ['province'] },
   sites: { Page: SitesPage, State: states.SitesState, at: ['province'] },
-  alarms: { Page: AlarmsPage, State: states.AlarmsState, at: ['province'] },
+  alarms: { Page: AlarmsPage, State: states.AlarmsState, at: ['province', 'centre'] },
   tokens: { Page: TokensPage, State: states.TokensState, at: belowCentre },
   api: { Page: ApiPage, State: states.ApiState, at: belowCentre },
 } satisfies Record<string, Part>

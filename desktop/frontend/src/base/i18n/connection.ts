@@ -44,7 +44,6 @@ export const connectionVi = {
     goOn: 'Vẫn làm việc bình thường trên máy này được.',
   },
   addresses: {
-    hintCentre: 'Địa chỉ in trên thư mời. Nếu đổi, tỉnh đã tham gia phải tự nhập địa chỉ mới.',
     field: 'Địa chỉ, mỗi dòng một',
     fieldHint:
       'Dạng https://tên-miền (qua reverse proxy), tên-miền, hoặc tên-miền:cổng. Tối đa bốn dòng; dòng đầu được in trên thư mời.',
@@ -112,7 +111,6 @@ export const connectionEn: typeof connectionVi = {
     goOn: 'You can go on working on this PC.',
   },
   addresses: {
-    hintCentre: 'The address on invitations. If it changes, provinces that have joined enter the new one themselves.',
     field: 'Addresses, one on each line',
     fieldHint: 'https://name (a reverse proxy), name, or name:port. Up to four; the first is printed on invitations.',
     announce: 'Send to the communes',

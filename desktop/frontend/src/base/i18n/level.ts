@@ -9,6 +9,7 @@ export type Texts = { [key: string]: string | Texts }
 
 /** The sections whose texts both levels share. */
 const shared: (keyof typeof vi)[] = [
+  'addresses',
   'attention',
   'directives',
   'members',

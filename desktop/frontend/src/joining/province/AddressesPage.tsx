@@ -3,7 +3,6 @@ import { Textarea } from '@mantine/core'
 import { useState } from 'react'
 import { useApi, useWrite } from '../../base/api/queries'
 import type { components } from '../../base/api/schema'
-import { useAtCentre } from '../../feature/network/level'
 import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { Part } from '../../base/ui/Part'
@@ -25,10 +24,9 @@ const hasLearned = (state: Learner['state']) => state === 'learned' || state ===
 
 export function AddressesPage() {
   const { t } = useWords()
-  const atCentre = useAtCentre()
   const status = useSetting('serverAddresses', lookMs)
   return (
-    <Part title={t('settings.addresses')} hint={t(atCentre ? 'addresses.hintCentre' : 'settings.addressesHint')}>
+    <Part title={t('settings.addresses')} hint={t('settings.addressesHint')}>
       {status.isError && <ProblemNote error={status.error} />}
       {status.isPending && <Reading />}
       {status.data !== undefined && <AddressForm status={status.data} />}
@@ -46,7 +44,6 @@ export function AddressesState() {
 function AddressForm({ status }: { status: Addresses }) {
   const { t } = useWords()
   const api = useApi()
-  const atCentre = useAtCentre()
   const [typed, setTyped] = useState<string>()
   const announce = useWrite([], api.announceAddresses, { onSuccess: () => setTyped(undefined) })
   const text = typed ?? status.addresses.join('\n')
@@ -55,7 +52,7 @@ function AddressForm({ status }: { status: Addresses }) {
       <Form
         mutation={announce}
         dirty={typed !== undefined}
-        submitLabel={atCentre ? undefined : t('addresses.announce')}
+        submitLabel={t('addresses.announce')}
         onSubmit={() => announce.mutate(text.split(/[\s,;]+/).filter((address) => address !== ''))}
         actions={announce.isSuccess && typed === undefined && <span role="status">{t('connection.saved')}</span>}
       >

@@ -1,4 +1,4 @@
-// A province's own machines, and the steps for when some or all of them are gone. Those that fit how
+// A province's or the centre's own machines, and the steps for when some or all of them are gone. Those that fit how
 // things stand are open.
 import { useQuery } from '@tanstack/react-query'
 import { useApi } from '../../base/api/queries'
@@ -11,6 +11,7 @@ import { Note } from '../../base/ui/Note'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
 import { Table, type Column } from '../../base/ui/Table'
+import { useAtCentre } from '../../feature/network/level'
 import css from './members.module.css'
 
 type Members = components['schemas']['ProvinceMembers']
@@ -52,6 +53,7 @@ export function MembersPage() {
 
 function Standing({ all }: { all: Members }) {
   const { t, language } = useWords()
+  const level = useAtCentre() ? 'centre' : 'province'
   const programs = new Set(all.members.map(({ program }) => program).filter((program) => program !== ''))
   const columns: Column<Members['members'][number]>[] = [
     {
@@ -83,7 +85,7 @@ function Standing({ all }: { all: Members }) {
         </Note>
       )}
       <Table label={t('settings.members')} columns={columns} rows={all.members} rowKey={({ device }) => device} />
-      {guides(all, t).map(({ title, fits, steps }) => (
+      {guides(all, level, t).map(({ title, fits, steps }) => (
         <details key={title} className={css.guide} open={fits}>
           <summary>{title}</summary>
           <ol>
@@ -105,7 +107,7 @@ const quoted = (path: string) => (/^[\w/.:\\-]+$/.test(path) ? path : `'${path.r
 
 type Guide = { title: string; fits: boolean; steps: [text: string, command?: string][] }
 
-function guides({ state, dir, members }: Members, t: Translate): Guide[] {
+function guides({ state, dir, members }: Members, level: 'centre' | 'province', t: Translate): Guide[] {
   const here = `--dir ${quoted(dir)}`
   const there = `--dir ${t('members.folder')}`
   const away = members.find((m) => m.state === 'away')
@@ -114,8 +116,8 @@ function guides({ state, dir, members }: Members, t: Translate): Guide[] {
       title: t('members.add.title'),
       fits: state !== 'lost' && state !== 'short' && state !== 'full' && members.length < 3,
       steps: [
-        [t('members.add.code'), `province member add ${here}`],
-        [t('members.add.join'), `province member join ${t('members.code')} ${there} --machine ${t('members.name')}`],
+        [t('members.add.code'), `${level} member add ${here}`],
+        [t('members.add.join'), `${level} member join ${t('members.code')} ${there} --machine ${t('members.name')}`],
         [t('members.add.run'), `run ${there}`],
         [t('members.add.password')],
       ],
@@ -127,7 +129,7 @@ function guides({ state, dir, members }: Members, t: Translate): Guide[] {
         [t('members.replace.back')],
         [
           t('members.replace.remove', { name: away?.name ?? t('members.it') }),
-          `province member remove ${away?.device ?? t('members.name')} ${here}`,
+          `${level} member remove ${away?.device ?? t('members.name')} ${here}`,
         ],
       ],
     },
@@ -137,7 +139,7 @@ function guides({ state, dir, members }: Members, t: Translate): Guide[] {
       steps: [
         [t('members.recover.back')],
         [t('members.recover.off')],
-        [t('members.recover.alone'), `province member recover --yes ${here}`],
+        [t('members.recover.alone'), `${level} member recover --yes ${here}`],
         [t('members.recover.again')],
         [t('members.since')],
       ],
@@ -148,7 +150,7 @@ function guides({ state, dir, members }: Members, t: Translate): Guide[] {
       steps: [
         [t('members.restore.from'), `restore --from ${t('members.backups')} --identity ${t('members.key')} ${there}`],
         [t('members.restore.run'), `run ${there}`],
-        [t('members.restore.alone'), `province member recover --yes ${there}`],
+        [t('members.restore.alone'), `${level} member recover --yes ${there}`],
         [t('members.since')],
       ],
     },
