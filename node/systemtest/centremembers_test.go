@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"path/filepath"
 	"slices"
+	"syscall"
 	"testing"
 	"time"
 
@@ -118,6 +119,21 @@ func TestUplinkSurvivesTheLossOfEitherLeader(t *testing.T) {
 	province.back(sender) // Its new uplink is admitted while one of the centre's members is dead.
 	province.uplinksKnow(centre)
 	province.countsAt(survivor, 4)
+}
+
+// A machine that loses its power closes no connection, so the uplink has to notice the silence.
+func TestUplinkLeavesAMemberOfTheCentreThatHangs(t *testing.T) {
+	t.Parallel()
+	centre, province := centreOfThree(t), newCluster(t, 1, t.TempDir)
+	province.joinCentre(centre, province.members[0])
+	province.uplinksKnow(centre)
+	last := centre.members[2]
+	told(t, "", "centre", "address", testkit.Must(home.ReadConfig(last.dir)).Sync, "--dir", last.dir)
+	eventuallySays(t, "has connected to it", "centre", "address", "--dir", last.dir)
+
+	hanging := centre.serving()
+	testkit.Check(t, hanging.process.cmd.Process.Signal(syscall.SIGSTOP))
+	province.countsAt(centre.but(hanging)[0], 1)
 }
 
 func TestUplinkSurvivesARestoreWithoutALetter(t *testing.T) {

@@ -66,7 +66,8 @@ func (u *Uplink) reconcile(ctx context.Context) error {
 	case shared == nil:
 		return u.migrate(ctx, n)
 	case n != nil && shared.OfficeKey.Equal(n.OfficeKey()):
-	case state.SinceMS != nil: // Its new key waits for the centre.
+	case state.SinceMS != nil: // Its code waits for the centre, or for a person.
+		n.ready.Store(false)
 		return nil
 	default:
 		if n, err = u.replace(shared.OfficeKey); err != nil {

@@ -224,6 +224,14 @@ func TestAbandonedCodeLeavesTheSharedKeyInUse(t *testing.T) {
 	}
 }
 
+func TestLeaderWithAnOutdatedKeyAndAWaitingCodeLeavesTheSendingToAnother(t *testing.T) {
+	f := newJoinedFixture(t)
+	f.first.enterCode()
+	f.first.inner.connection, f.second.inner.connection = Connection{}, Connection{Revoked: true}
+	f.second.join()
+	f.wantSenders("with the new key", false, true)
+}
+
 func TestRejectedProvinceIsAlarmedAndOfferedToEnterANewCode(t *testing.T) {
 	m := newFixture(t).first
 	m.join()
