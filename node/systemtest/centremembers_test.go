@@ -132,7 +132,7 @@ func TestUplinkLeavesAMemberOfTheCentreThatHangs(t *testing.T) {
 	eventuallySays(t, "has connected to it", "centre", "address", "--dir", last.dir)
 
 	hanging := centre.serving()
-	testkit.Check(t, hanging.process.cmd.Process.Signal(syscall.SIGSTOP))
+	testkit.Check(t, hanging.process.Process.Signal(syscall.SIGSTOP))
 	province.countsAt(centre.but(hanging)[0], 1)
 }
 
