@@ -72,8 +72,8 @@ postgres: build ## keep a real PostgreSQL in step: the page's figures in SQL, cr
 office-files: ## validate each kind of Word and Excel file that we write with the Open XML SDK; ONLY is one folder of packages
 	@$(WORKSHOP)/office-files.sh $(ONLY)
 
-centre: ## a centre, two provinces and an office each, as processes: what goes up, and what never does
-	@go test -tags integration -count=1 -run '^TestCentre$$' -v ./node/systemtest -centre
+centre: ## a centre, two provinces and their offices, as processes: what goes up, and what never does
+	@go test -tags integration -count=1 -run '^Test(Centre|NationalReport)$$' -v ./node/systemtest -centre
 	@go test -tags integration -count=1 -run '^TestAnOfficeIsFoundedAgain$$' -v ./node/daemon -refounded
 
 monitoring: ## try /metrics, the alert rules and the dashboard's queries with Prometheus (Debian: prometheus)
