@@ -110,12 +110,7 @@ try {
   await sees('three members', 'Mọi máy chủ đều làm việc.')
 
   await end(running.get('one'))
-  await sees(
-    'one is away',
-    'Có máy chủ không làm việc.',
-    'Không phản hồi',
-    /member remove/,
-  )
+  await sees('one is away', 'Có máy chủ không làm việc.', 'Không phản hồi', /member remove/)
   await end(running.get('two'))
   await page.goto(base)
   await sees('the first page says that the majority is lost', 'không thấy đa số máy chủ')

@@ -143,10 +143,19 @@ const raisedVi = {
     open: 'Khóa của trung ương đang mở đến {{until}}: tỉnh nào gửi yêu cầu cũng được chứng nhận ngay.',
     lostIntro: 'Nếu máy chủ của tỉnh mất hoặc hỏng:',
     lostBackup: 'Tỉnh khôi phục máy chủ từ bản sao lưu (vungxa restore). Máy tự kết nối lại, không cần thư mời.',
-    lostNew: 'Nếu máy bị mất cắp, hãy cắt nó trước. Khi đó, hoặc khi máy không tự kết nối lại, bấm nút dưới đây để in thư có mã mới, và tỉnh gõ mã đó. Không có gì bị tính hai lần.',
+    lostNew:
+      'Nếu máy bị mất cắp, hãy cắt nó trước. Khi đó, hoặc khi máy không tự kết nối lại, bấm nút dưới đây để in thư có mã mới, và tỉnh gõ mã đó. Không có gì bị tính hai lần.',
   },
-  settings: { lost: 'Máy của các tỉnh', lostHint: 'Cắt máy chủ bị mất cắp của một tỉnh.', members: 'Các máy chủ của trung ương', membersHint: 'Có ba máy chủ thì hỏng một máy các tỉnh vẫn gửi được. Trang này có các bước xử lý khi mất máy chủ.' },
-  addresses: { behind: 'Hãy giữ địa chỉ cũ tới khi mọi tỉnh đã biết địa chỉ mới, hoặc nhờ tỉnh nhập ở Cài đặt › Trung ương.', older: 'Nếu kéo dài, có thể tỉnh cần cập nhật chương trình.' },
+  settings: {
+    lost: 'Máy của các tỉnh',
+    lostHint: 'Cắt máy chủ bị mất cắp của một tỉnh.',
+    members: 'Các máy chủ của trung ương',
+    membersHint: 'Có ba máy chủ thì hỏng một máy các tỉnh vẫn gửi được. Trang này có các bước xử lý khi mất máy chủ.',
+  },
+  addresses: {
+    behind: 'Hãy giữ địa chỉ cũ tới khi mọi tỉnh đã biết địa chỉ mới, hoặc nhờ tỉnh nhập ở Cài đặt › Trung ương.',
+    older: 'Nếu kéo dài, có thể tỉnh cần cập nhật chương trình.',
+  },
   lost: {
     find: 'Tìm máy hoặc tỉnh',
     none: 'Chưa có tỉnh nào tham gia, nên chưa có máy nào ở đây.',
@@ -209,12 +218,22 @@ const raisedEn: typeof raisedVi = {
     lostNew:
       'If it was stolen, revoke it first. Then, or if it doesn’t connect again, press the button below to print a letter with a new code, which the province types. Nothing is counted twice.',
   },
-  settings: { lost: 'The provinces’ machines', lostHint: 'Revoke a province’s stolen server.', members: 'The centre’s servers', membersHint: 'With three servers, provinces go on sending when one fails. This page has the steps for a lost one.' },
-  addresses: { behind: 'Keep the old address until all provinces have learned the new one, or ask them to enter it under Settings › The centre.', older: 'If this lasts, the province may need a newer program.' },
+  settings: {
+    lost: 'The provinces’ machines',
+    lostHint: 'Revoke a province’s stolen server.',
+    members: 'The centre’s servers',
+    membersHint: 'With three servers, provinces go on sending when one fails. This page has the steps for a lost one.',
+  },
+  addresses: {
+    behind:
+      'Keep the old address until all provinces have learned the new one, or ask them to enter it under Settings › The centre.',
+    older: 'If this lasts, the province may need a newer program.',
+  },
   lost: {
     find: 'Find a machine or a province',
     none: 'No province has joined, so there is no machine here.',
-    effect: 'All servers of this province are revoked with it, because they share a key. A server that is only broken needs no revocation.',
+    effect:
+      'All servers of this province are revoked with it, because they share a key. A server that is only broken needs no revocation.',
     later: 'What the province has sent stays. It and its communes go on as always.',
     forGood: 'This can’t be undone.',
     key: 'Send the province a new invitation, on the page Provinces.',

@@ -89,7 +89,12 @@ it.each([
     ['submissions', 'members'],
     ['hours', 'calendar', 'machines', 'portal'],
   ],
-  ['the centre', { role: 'province' as const, scope: 'n' }, ['officers', 'lost', 'members', 'alarms'], ['centre', 'tokens']],
+  [
+    'the centre',
+    { role: 'province' as const, scope: 'n' },
+    ['officers', 'lost', 'members', 'alarms'],
+    ['centre', 'tokens'],
+  ],
 ])('shows %s only the settings that it can use', async (_, node, has, lacks) => {
   const api = fakeApi({ node: () => Promise.resolve({ ...nodeState, ...node }) })
   await draw(<SettingsPage schema={office} part={undefined} />, { api })
