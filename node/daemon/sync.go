@@ -38,6 +38,9 @@ func (d *Daemon) listenSync() (err error) {
 	if d.cluster.Clustered() {
 		c.Streams = cluster.Streams
 	}
+	if d.isUplink {
+		c.KeepAlive, c.Stall = uplinkKeepAlive, uplinkStall
+	}
 	d.host, err = link.New(c)
 	isCalled := d.self.Claims.Role == identity.RoleBox || d.self.Claims.Role == identity.RoleHub
 	if errors.Is(err, link.ErrPortTaken) && d.opts.SharedPC && !isCalled {

@@ -3,6 +3,7 @@ package daemon
 import (
 	"context"
 	"crypto/ed25519"
+	"time"
 
 	"github.com/vungxa/vungxa/node/internal/base/level"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
@@ -10,6 +11,12 @@ import (
 	"github.com/vungxa/vungxa/node/internal/personal/erasures"
 	"github.com/vungxa/vungxa/node/internal/server/uplink"
 	"github.com/vungxa/vungxa/node/store/keyring"
+)
+
+// An uplink has a better line than an office, and gives up a silent member of the centre within the sum of these.
+const (
+	uplinkKeepAlive = 10 * time.Second
+	uplinkStall     = 20 * time.Second
 )
 
 func (d *Daemon) uplinkPart() part.Part {

@@ -96,6 +96,10 @@ type Config struct {
 	Stall    time.Duration                     // timeout without progress; DefaultStall when 0
 	Log      *slog.Logger                      // slog.Default() when nil
 
+	// KeepAlive is the silence after which this host probes a peer that it has dialled. A peer that doesn't answer
+	// within Stall is given up. When it is 0, the interval suits a metered link.
+	KeepAlive time.Duration
+
 	// Tunnel opens a byte stream to an address with a scheme, such as "https://host". It may be nil.
 	Tunnel func(ctx context.Context, address string) (net.Conn, error)
 }

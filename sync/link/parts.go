@@ -75,10 +75,10 @@ func assemble(c Config) (*parts, error) {
 	if err != nil {
 		return nil, errors.Join(err, p.Close())
 	}
-	if err := p.addTCP(key, c.Stall); err != nil {
+	if err := p.addTCP(key, newMuxer(c, keepAliveDialler)); err != nil {
 		return nil, errors.Join(err, p.Close())
 	}
-	if err := p.addTunnels(c.Stall); err != nil {
+	if err := p.addTunnels(newMuxer(c, keepAliveTunnel)); err != nil {
 		return nil, errors.Join(err, p.Close())
 	}
 	return p, nil
@@ -86,8 +86,8 @@ func assemble(c Config) (*parts, error) {
 
 // addTCP adds TCP with Noise and yamux. Port reuse is off, or a second copy of the program could silently listen on the
 // same port.
-func (p *parts) addTCP(key crypto.PrivKey, stall time.Duration) error {
-	muxers := []upgrader.StreamMuxer{{ID: yamux.ID, Muxer: newMuxer(stall)}}
+func (p *parts) addTCP(key crypto.PrivKey, mux muxer) error {
+	muxers := []upgrader.StreamMuxer{{ID: yamux.ID, Muxer: mux}}
 	secure, err := noise.New(noise.ID, key, muxers)
 	if err != nil {
 		return err
@@ -104,9 +104,8 @@ func (p *parts) addTCP(key crypto.PrivKey, stall time.Duration) error {
 	return p.swarm.AddTransport(t)
 }
 
-// addTunnels adds tunnels, with the Noise of addTCP and more frequent keep-alives.
-func (p *parts) addTunnels(stall time.Duration) error {
-	mux := muxer{dialler: newYamux(stall, keepAliveTunnel), listener: newYamux(stall, keepAliveListener)}
+// addTunnels adds tunnels, with the Noise of addTCP.
+func (p *parts) addTunnels(mux muxer) error {
 	up, err := upgrader.New([]sec.SecureTransport{p.secure}, []upgrader.StreamMuxer{{ID: yamux.ID, Muxer: mux}}, nil,
 		p.limits, p.gate, upgrader.WithAcceptTimeout(dialTimeout))
 	if err != nil {

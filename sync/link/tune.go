@@ -1,6 +1,7 @@
 package link
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"net"
@@ -55,8 +56,9 @@ type muxer struct {
 	dialler, listener *yamux.Transport
 }
 
-func newMuxer(stall time.Duration) muxer {
-	return muxer{dialler: newYamux(stall, keepAliveDialler), listener: newYamux(stall, keepAliveListener)}
+func newMuxer(c Config, defaultKeepAlive time.Duration) muxer {
+	keepAlive := cmp.Or(c.KeepAlive, defaultKeepAlive)
+	return muxer{dialler: newYamux(c.Stall, keepAlive), listener: newYamux(c.Stall, keepAliveListener)}
 }
 
 // NewConn starts yamux on a connection, with the listener's or the dialler's keep-alive settings.

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"net"
 	"regexp"
+	"slices"
 	"strconv"
 	"time"
 
@@ -73,7 +74,11 @@ func (j *Joiner) present(ctx context.Context, refusedAt string) error {
 	if err != nil || m == nil {
 		return err
 	}
-	for _, address := range append(m.Addresses, joinAddressOf(refusedAt)) {
+	addresses := append(m.Addresses, joinAddressOf(refusedAt))
+	if j.cfg.Level == level.Centre { // A new uplink shouldn't wait for a dead member, and this one is alive.
+		slices.Reverse(addresses)
+	}
+	for _, address := range addresses {
 		if _, err = j.exchange(ctx, address, ProofCode(m.Root), sealed); err == nil {
 			break
 		}

@@ -22,6 +22,12 @@ func TestAWithdrawnCopyIsErasedFromTheCentresHistory(t *testing.T) {
 	o.Sync(uplink, hub)
 	equal(t, "the centre has the copy", o.holds(hub, "Okapi"), true)
 
+	commune.Edit("petitions", id, map[string]any{"HaiLong": "good"})
+	testkit.Must(post.Send(t.Context(), []string{testkit.Must(post.List()).Waiting[0].Mark}))
+	o.Sync(uplink, hub)
+	equal(t, "the copies after a second approval", len(hub.All(centre.Records)), 1)
+	equal(t, "the records that still wait", len(testkit.Must(post.List()).Waiting), 0)
+
 	commune.Edit("petitions", id, map[string]any{"HanChe": true})
 	check(t, post.Withdraw(t.Context()))
 	o.Sync(uplink, hub)
