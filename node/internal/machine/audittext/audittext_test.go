@@ -38,7 +38,7 @@ func TestStoredSubjectsBecomeSentences(t *testing.T) {
 		{acts.Export, "vungxa dump", "đã xuất toàn bộ dữ liệu", "exported all the data"},
 		{acts.Certify, "3", "đã chứng nhận 3 văn phòng", "certified 3 offices"},
 		{acts.Certify, "vungxa province member remove",
-			"đã bỏ một máy chủ của tỉnh", "removed a server from the province"},
+			"đã bỏ một máy chủ", "removed a server"},
 		{acts.Invite, "38 xã", "đã mời 38 xã kết nối", "invited 38 communes to connect"},
 		{acts.DailyBackup, "− /mnt/usb", "đã thôi tự sao lưu hằng ngày vào /mnt/usb", "turned off daily backups to /mnt/usb"},
 		{acts.Failed, "vungxa backup", "đã thử sao lưu dữ liệu nhưng không thành công", "failed to back up the data"},
