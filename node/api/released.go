@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/office/conflicts"
 	"github.com/vungxa/vungxa/node/internal/office/counter"
 	"github.com/vungxa/vungxa/node/internal/office/reporting"
+	"github.com/vungxa/vungxa/node/internal/office/suggestions"
 	"github.com/vungxa/vungxa/node/internal/office/transfers"
 	"github.com/vungxa/vungxa/node/internal/office/workspace"
 	"github.com/vungxa/vungxa/node/internal/peers/firewallports"
@@ -121,7 +122,6 @@ type (
 // The requests and answers of the routes of an office's daily work.
 type (
 	ReportTemplate = reporting.ReportTemplate
-	ReportTrial    = reporting.ReportTrial
 	FoundProcedure = counter.FoundProcedure
 	PrintedSlip    = workspace.PrintedSlip
 	Said           = workspace.Said
@@ -131,6 +131,18 @@ type (
 	ImportRow      = transfers.ImportRow
 	ImportOutcomes = transfers.ImportOutcomes
 	ImportOutcome  = transfers.ImportOutcome
+)
+
+// Released fields have these types. The comparison with the release recognises a moved type by its alias.
+type (
+	confidence  = workspace.Confidence
+	reportTrial = reporting.ReportTrial
+	sureness    = suggestions.Sureness
+)
+
+var (
+	_ *reportTrial = ReportTemplate{}.Trial
+	_ *sureness    = FoundProcedure{}.Suggested
 )
 
 // ErrNoProvince is returned when a node other than a province's server is asked to send to the centre.
