@@ -75,6 +75,9 @@ office-files: ## validate each kind of Word and Excel file that we write with th
 centre: ## a centre, two provinces and their offices, as processes: what goes up, and what never does
 	@go test -tags integration -count=1 -run '^Test(Centre|NationalReport)$$' -v ./node/systemtest -centre
 	@go test -tags integration -count=1 -run '^TestAnOfficeIsFoundedAgain$$' -v ./node/daemon -refounded
+	@$(MAKE) --no-print-directory bin/releases/a8faf07
+	@go test -tags integration -count=1 -run '^TestMixedReleases' -v ./node/systemtest \
+	  -before-progress '$(abspath bin/releases/a8faf07)'
 
 monitoring: ## try /metrics, the alert rules and the dashboard's queries with Prometheus (Debian: prometheus)
 	@bash -c '. $(WORKSHOP)/install.sh && installed prometheus'

@@ -2,12 +2,16 @@ package main
 
 import (
 	"context"
+	"crypto/rand"
 	"errors"
 	"fmt"
+	"log/slog"
 	"maps"
+	"os"
 	"path/filepath"
 	"time"
 
+	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/testkit/loadgen"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/views/figures"
@@ -25,6 +29,9 @@ func measureCentre(ctx context.Context, program, dir string, sums map[string][]s
 	}
 	defer c.Close()
 	server, days := c.Members[0], wholeYear(sums)
+	if err := markJoined(ctx, server, provinces); err != nil {
+		return err
+	}
 	for i, uplink := range c.Offices {
 		if err := saveSums(uplink, provinces[i], days); err != nil {
 			return err
@@ -36,6 +43,15 @@ func measureCentre(ctx context.Context, program, dir string, sums map[string][]s
 	page, err := signIn(ctx, server)
 	if err != nil {
 		return err
+	}
+	work, err := sendWork(ctx, page)
+	if err != nil {
+		return err
+	}
+	for i, uplink := range c.Offices {
+		if err := errors.Join(work.answer(uplink, places.Count(provinces[i].Code)), uplink.AwaitReceipt(ctx)); err != nil {
+			return err
+		}
 	}
 	var board struct {
 		Reach struct {
@@ -50,12 +66,32 @@ func measureCentre(ctx context.Context, program, dir string, sums map[string][]s
 		return fmt.Errorf("the centre's overview covers %d of %d provinces", cover.Provinces, len(provinces))
 	}
 	results.add("The centre", "%d provinces, %s communes, %d days", cover.Provinces, grouped(cover.Heard), len(days))
-	err = page.measure(ctx, results, []request{
-		{"The overview", overview, ""}, {"Its table of provinces", byCommune, ""},
-	})
+	err = errors.Join(page.measure(ctx, results, work.pages()), work.check(ctx, page, cover.Heard))
 	results.add("Memory", "%d MiB", ownMemory(server.PID())>>20)
 	results.add("Disk", "%d MB", diskUsage(server.Dir)/1e6)
 	return err
+}
+
+// markJoined stores a used invitation for each province. The simulated uplinks were certified without one, and the
+// centre neither watches nor writes to a province that hasn't joined.
+func markJoined(ctx context.Context, server *loadgen.Server, provinces []places.Commune) error {
+	if err := server.Stop(); err != nil {
+		return err
+	}
+	d, err := daemon.New(server.Dir, daemon.Options{
+		UI: os.DirFS(server.Dir), Now: time.Now, Rand: rand.Reader, Log: slog.New(slog.DiscardHandler),
+	})
+	if err != nil {
+		return err
+	}
+	for _, p := range provinces {
+		used := fmt.Appendf(nil, `{"commune": %q, "used": {"joined_ms": %d}}`, p.Code, time.Now().UnixMilli())
+		err = errors.Join(err, d.Engine().StoreLocal("invitation", p.Code, used))
+	}
+	if err := errors.Join(err, d.Close()); err != nil {
+		return err
+	}
+	return server.Start(ctx)
 }
 
 func wholeYear(sums map[string][]string) map[string][]string {

@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"net/http"
@@ -18,6 +19,7 @@ import (
 const (
 	search    = "/collections/dossiers/search"
 	overview  = "/overview/sets/operations"
+	roadmap   = "/province/progress"
 	byCommune = "/overview/communes?figures=all.received,all.open,all.overdue,all.on_time"
 
 	repeats = 9 // of each request, after the first
@@ -69,6 +71,9 @@ func (p *page) ask(ctx context.Context, path, body string, answer any) error {
 	if response.StatusCode >= http.StatusMultipleChoices {
 		return fmt.Errorf("%s: %s: %s", path, response.Status, b)
 	}
+	if response.StatusCode == http.StatusNoContent {
+		return nil
+	}
 	return json.Unmarshal(b, answer)
 }
 
@@ -91,14 +96,20 @@ func (p *page) received(ctx context.Context) (int, error) {
 	return int(figure.Card.Now.Value), err
 }
 
-type request struct{ row, path, body string }
+// request is one row of the results. Several paths are separated by spaces, and their costs add up.
+type request struct{ row, paths, body string }
 
 // measure reports what each request costs the server the first time, and the median after that.
 func (p *page) measure(ctx context.Context, results *table, requests []request) error {
 	for _, r := range requests {
 		var used []time.Duration
 		for range 1 + repeats {
-			one, err := cost(p.pid, func() error { return p.ask(ctx, r.path, r.body, new(any)) })
+			one, err := cost(p.pid, func() (err error) {
+				for path := range strings.FieldsSeq(r.paths) {
+					err = errors.Join(err, p.ask(ctx, path, r.body, new(any)))
+				}
+				return err
+			})
 			if err != nil {
 				return err
 			}

@@ -81,8 +81,16 @@ async function guideRoadmap(centre, { page, base }) {
   await centre.page.keyboard.press('Enter')
   await centre.page.getByRole('row', { name: /Cao Bằng.*Bước 2 · 30\/06\/2098/ }).waitFor()
   await look(centre.page, 'centre-roadmap')
+  await as.until(
+    'the target at the province',
+    async () => {
+      await centre.page.reload()
+      return centre.page.getByRole('row', { name: /Cao Bằng/ }).innerText()
+    },
+    (row) => !row.includes('chưa tới tỉnh'),
+  )
   await page.goto(`${base}/roadmap`)
-  await page.getByRole('row', { name: /31\/12\/2098.*30\/06\/2098/ }).waitFor({ timeout: 90_000 })
+  await page.getByRole('row', { name: /31\/12\/2098.*30\/06\/2098/ }).waitFor()
   await look(page, 'centre-targets-received')
   await page.getByRole('link', { name: 'Xem những gì gửi lên trung ương' }).click()
   await page.getByText(/^Đếm ngày/).click()

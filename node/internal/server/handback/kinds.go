@@ -63,6 +63,10 @@ var kinds = map[string]kind{
 	"protection_policy":  {key: func(values) string { return "policy" }, everyone: true},
 	"officer_proposals":  {withdrawal: flag("DaRut")},
 
+	"roadmap_targets": {
+		title:      []string{"HanKhuVucIII", "HanXaKhac"},
+		withdrawal: func(values, string) values { return values{"HanKhuVucIII": nil, "HanXaKhac": nil} },
+	},
 	"province_catalogues": {title: []string{"CanCu"}, key: keyOf("TuNgay"), everyone: true},
 
 	// These have a Source, which passes them on. Their key only tells which copies belong together.

@@ -9,14 +9,22 @@ export type Texts = { [key: string]: string | Texts }
 
 /** The sections whose texts both levels share. */
 const shared: (keyof typeof vi)[] = [
+  'access',
   'addresses',
   'attention',
   'directives',
+  'figures',
+  'handback',
+  'invite',
+  'lost',
   'members',
   'offices',
+  'other',
   'picker',
   'reports',
+  'rollback',
   'rules',
+  'settings',
   'watch',
 ]
 

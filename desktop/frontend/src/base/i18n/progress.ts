@@ -26,7 +26,7 @@ export const progressVi = {
   ownCheck: 'điều kiện riêng của tỉnh',
   figure: '{{name}}, 30 ngày qua',
   before: '30 ngày trước đó: {{value}}',
-  line: '{{name}} trong 30 ngày qua: khu vực III {{hardest}}, các xã khác {{others}}.',
+  line: '{{name}} (30 ngày qua): khu vực III {{hardest}}, các xã khác {{others}}.',
   gap: {
     none: 'Khu vực III không kém các xã khác.',
     closing: 'Khu vực III đang bắt kịp: còn kém {{now}} điểm, trước đó {{before}}.',
@@ -81,7 +81,7 @@ export const progressEn: typeof progressVi = {
   ownCheck: 'a check of the province’s own',
   figure: '{{name}}, last 30 days',
   before: 'the 30 days before: {{value}}',
-  line: '{{name}} in the last 30 days: {{hardest}} in region III, {{others}} elsewhere.',
+  line: '{{name}} (last 30 days): {{hardest}} in region III, {{others}} elsewhere.',
   gap: {
     none: 'Region III isn’t behind the others.',
     closing: 'Region III is catching up: the gap in points is {{now}}, down from {{before}}.',

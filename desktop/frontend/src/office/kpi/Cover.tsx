@@ -14,14 +14,16 @@ function useCoverWords() {
     n: showCount(heard, language),
     all: showCount(all, language),
   })
+  const completeness = ({ complete = 0, joined = 0 }: Cover) =>
+    joined === 0
+      ? ''
+      : t('centre.cover.complete', { n: showCount(complete, language), all: showCount(joined, language) })
   const doubts = ({ missing, unsent }: Reach, cover: Cover, one: boolean) => {
-    const { complete = 0, joined = 0, outdated = 0 } = cover
+    const { outdated = 0 } = cover
     const silent = missing.filter(({ connected }) => !connected).map(({ name }) => name)
     return [
       silent.length > 0 &&
         (one ? t('centre.cover.silent') : t('centre.cover.silentOnes', { names: silent.join(', ') })),
-      complete < joined &&
-        t('centre.cover.complete', { n: showCount(complete, language), all: showCount(joined, language) }),
       outdated === 0 && cover.since_ms > 0 && t('centre.cover.since', { at: showMoment(cover.since_ms) }),
       outdated > 0 && (one ? t('centre.cover.outdated') : t('centre.cover.outdatedOnes', { n: outdated })),
       unsent > 0 && t('centre.cover.unsent', { n: showCount(unsent, language) }),
@@ -29,31 +31,34 @@ function useCoverWords() {
       cover.differs && t('centre.cover.differs'),
     ].filter((doubt) => doubt !== false)
   }
-  return { t, communes, doubts }
+  return { t, communes, completeness, doubts }
 }
 
 /** One province in a line of its table; empty but at the centre. */
 export function useCoverText() {
-  const { t, communes, doubts } = useCoverWords()
+  const { t, communes, completeness, doubts } = useCoverWords()
   return (reach: Reach) => {
     const { cover } = reach
     if (cover === undefined) return ''
     if (cover.provinces === 0) return t('centre.cover.nothing')
     return [
       t('centre.cover.one', { ...communes(cover), at: showMoment(cover.as_of_ms) }),
+      completeness(cover),
       ...doubts(reach, cover, true),
-    ].join('; ')
+    ]
+      .filter(Boolean)
+      .join('; ')
   }
 }
 
 export function CoverLine({ reach, cover, children }: { reach: Reach; cover: Cover; children?: string | undefined }) {
-  const { t, communes, doubts } = useCoverWords()
+  const { t, communes, completeness, doubts } = useCoverWords()
   const open = doubts(reach, cover, false)
   const doubt = useRollbackDoubt()
   return (
     <p
       className={css.reach}
-      data-coverage={open.length === 0 && !doubt && cover.heard === cover.communes ? 'complete' : 'incomplete'}
+      data-coverage={open.length === 0 && !doubt && cover.complete === cover.communes ? 'complete' : 'incomplete'}
     >
       {cover.provinces === 0
         ? t('centre.cover.none')
@@ -62,6 +67,7 @@ export function CoverLine({ reach, cover, children }: { reach: Reach; cover: Cov
             ...communes(cover),
             at: showMoment(cover.as_of_ms),
           })}{' '}
+      {completeness(cover) !== '' && `${capital(completeness(cover))}. `}
       {children} {open.length > 0 && <b className={css.doubt}>{capital(open.join('; '))}.</b>}
       {doubt && <b className={css.doubt}> {doubt}</b>}
     </p>

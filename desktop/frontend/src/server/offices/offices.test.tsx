@@ -4,7 +4,7 @@ import { beforeEach, expect, it, vi } from 'vitest'
 import type { Api } from '../../base/api/client'
 import type { Expected, OfficeHistory, ProvinceCommunes, ProvinceOffices } from '../../base/api/types'
 import { office } from '../../testkit/offices'
-import { draw, fakeApi } from '../../testkit/render'
+import { draw, fakeApi, nodeState } from '../../testkit/render'
 import { toExport } from '../../base/ui/columns'
 import { officeColumns } from './columns'
 import { OfficePage } from './OfficePage'
@@ -102,6 +102,21 @@ it('names a full disk of the server', async () => {
   const api = fakeApi({ offices: () => Promise.resolve(province), provinceMembers: () => Promise.resolve(members) })
   await draw(<OfficesPage />, { api })
   await screen.findByRole('row', { name: /Ổ đĩa đầy nên tạm ngừng nhận dữ liệu/ })
+})
+
+it('names at the centre the reports whose answers are late, and no others', async () => {
+  const late = { id: 'late', title: 'Cầu dân sinh', missing: 2, closed: false, due_ms: now - dayMs }
+  const others = [{ closed: true }, { missing: 0 }, { due_ms: now + dayMs }]
+  const reports = [late, ...others.map((other, i) => ({ ...late, id: String(i), ...other }))]
+  const api = fakeApi({
+    node: () => Promise.resolve({ ...nodeState, role: 'province', scope: 'n' }),
+    offices: () => Promise.resolve(province),
+    reports: () => Promise.resolve(reports as Awaited<ReturnType<Api['reports']>>),
+  })
+  await draw(<OfficesPage />, { api })
+  const row = await screen.findByRole('row', { name: /Cầu dân sinh/ })
+  within(row).getByText(/^2 tỉnh chưa trả lời/)
+  expect(within(row).getByRole('link').getAttribute('href')).toBe('/reports/late')
 })
 
 it('leads to what waits for confirmation after a restore', async () => {
