@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/level"
 	"github.com/vungxa/vungxa/node/internal/base/officestatus"
 	"github.com/vungxa/vungxa/sync/fleet"
 )
@@ -18,7 +19,8 @@ func (w *Watch) Office(commune string) (out officestatus.OfficeHistory, err erro
 	}
 	at := slices.IndexFunc(s.offices, func(o *office) bool { return o.Code == commune })
 	if at < 0 {
-		return out, node.Errorf(node.NotFound, "Không có xã nào mang mã %q đã kết nối với tỉnh.", "no office with the code %q has joined the province", commune)
+		return out, s.level.Select(level.Errorf(node.NotFound, "Không có {xã} nào mang mã %q đã kết nối với {tỉnh}.",
+			"no {office} with the code %q has joined the {province}", commune))
 	}
 	o := s.offices[at]
 	out.Office, out.NowMS = o.Office, s.Now.UnixMilli()

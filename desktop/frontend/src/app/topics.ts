@@ -114,6 +114,7 @@ const lookUp = (table: Record<string, string>, key = '') => (Object.hasOwn(table
 /** A page that has no topic of its own gets the table of contents. */
 export function topicOf({ page, collection, part }: Route, seat: Seat, atCentre = false): string {
   if (atCentre && page === 'home') return 'province/growing#the-centre'
+  if (atCentre && page === 'roadmap') return 'centre/roadmap#how-far-the-communes-are'
   if (page === 'record' && collection === 'dossiers') return 'officer/dossiers#work-on-a-dossier'
   const ofServer = seat === 'province' ? lookUp(atProvince, part ?? page) : undefined
   const ofRegister = byPage[page] === anyRegister ? lookUp(byRegister, collection) : undefined

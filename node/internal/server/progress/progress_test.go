@@ -186,9 +186,16 @@ func TestProvinceSeesWhatWasSent(t *testing.T) {
 	c := newCountry(t)
 	p := c.province("04")
 	p.join(hard, "well", 2)
+	p.resolve(hard, 5, true, false)
 	preview := p.read()
 	p.send()
 	p.join(hardToo, "well", 1)
+	shown, sent := map[string]int64{}, testkit.Must(readShared(c)).reports["04"].sums[regionIII].Now
+	for _, f := range p.read().Provinces[0].Split.Figures[len(mainFigures(p.Pack())):] {
+		shown[f.ID] = int64(*f.RegionIII.Now.Value)
+	}
+	testkit.Equal(t, "petitions", sent["petitions.received"], int64(2))
+	testkit.Equal(t, "the sums", shown, sent)
 	testkit.Equal(t, "previews", []bool{preview.Preview, p.read().Preview}, []bool{true, false})
 	testkit.Equal(t, "the preview", preview.Total.RegionIII, c.read().Total.RegionIII)
 	testkit.Equal(t, "before the next sending", p.read().Total.RegionIII, c.read().Total.RegionIII)

@@ -51,7 +51,7 @@ func (p *Province) Send(ctx context.Context, up *engine.Engine) error {
 }
 
 // Read returns what the province has sent, with the centre's target dates. Until it has sent anything, Read returns
-// what it would send.
+// what it would send. The province's main figures are followed by every sum that goes up for them.
 func (p *Province) Read(ctx context.Context) (view RoadmapProgress, err error) {
 	var held shared
 	if up := p.Uplink(); up != nil {
@@ -69,8 +69,13 @@ func (p *Province) Read(ctx context.Context) (view RoadmapProgress, err error) {
 	}
 	self, _ := places.Member(p.Code)
 	view, err = p.view([]places.Commune{self}, held)
+	if err != nil {
+		return view, err
+	}
 	view.Preview = preview
-	return view, err
+	sent, own := held.reports[p.Code], view.Provinces[0].Split
+	own.Figures = append(own.Figures, splitFigures(sent.summed(p.Pack()), sent)...)
+	return view, nil
 }
 
 func (p *Province) count(ctx context.Context) (*report, error) {

@@ -129,6 +129,17 @@ func decode(values map[string]any, communes int) *report {
 	return r
 }
 
+// summed returns the counts of which a report has a sum.
+func (r *report) summed(pack *schema.Pack) (counts []*schema.Figure) {
+	for _, figure := range pack.Figures {
+		has := func(sums periodSums) bool { return sums.Now[figure.ID] != 0 || sums.Before[figure.ID] != 0 }
+		if slices.ContainsFunc(r.sums[:], has) {
+			counts = append(counts, figure)
+		}
+	}
+	return counts
+}
+
 // mainFigures returns the figures with which the centre's overview opens.
 func mainFigures(pack *schema.Pack) (main []*schema.Figure) {
 	for _, set := range pack.FigureSets {

@@ -141,7 +141,7 @@ function Province({ province }: { province: ProvinceOffices }) {
             <NextSteps offices={offices} show={(q) => change({ q })} />
             {!atCentre && <OpenDataReminder />}
             <Quiet province={province} show={(q) => change({ q })} />
-            <Awaited />
+            {!atCentre && <Awaited />}
           </div>
           <div className={css.right}>
             <Card
