@@ -20,6 +20,9 @@ func (b *Book) addProvinces(ctx context.Context, d *Directive) error {
 	if !b.Figures.Summed() {
 		return nil
 	}
+	for i := range d.Effects {
+		d.Effects[i].Provinces = &[]ProvinceEffect{}
+	}
 	for _, c := range d.Copies {
 		q := b.Within(figures.Query{Range: d.after(b.Clock.Today())}, []string{c.Commune})
 		reach := b.Reach(q)
@@ -31,7 +34,7 @@ func (b *Book) addProvinces(ctx context.Context, d *Directive) error {
 			if err != nil {
 				return err
 			}
-			effect.Provinces = append(effect.Provinces, ProvinceEffect{compared, c.Commune, c.Name, silent})
+			*effect.Provinces = append(*effect.Provinces, ProvinceEffect{compared, c.Commune, c.Name, silent})
 		}
 	}
 	return nil

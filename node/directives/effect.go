@@ -32,7 +32,8 @@ type Effect struct {
 	Others   *Comparison    `json:"others,omitempty" doc:"The units that had no directive on this figure. Absent: there are none, or they aren't known here."`
 	Line     *Line          `json:"line,omitempty" doc:"Absent in a list of directives."`
 
-	Provinces []ProvinceEffect `json:"provinces,omitempty" doc:"At the centre, and absent in a list of directives."`
+	// Provinces is a pointer, because an Effect was released as comparable.
+	Provinces *[]ProvinceEffect `json:"provinces,omitempty" doc:"At the centre, and absent in a list of directives."`
 }
 
 // Comparison is a figure's value before and after a directive, for a group of units such as hamlets or communes.

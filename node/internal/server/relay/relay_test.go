@@ -70,7 +70,7 @@ func TestEachLevelSeesItsOwnFigureBeforeAndAfter(t *testing.T) {
 	testkit.Equal(t, "the province's baseline", *c.listDirectives(c.province)[0].Effects[0].Baseline, 50.0)
 	c.Advance(29 * day)
 	resolve(c.near, 1)
-	p := testkit.Must(c.directives(c.centre).Get(t.Context(), id)).Effects[0].Provinces[0]
+	p := (*testkit.Must(c.directives(c.centre).Get(t.Context(), id)).Effects[0].Provinces)[0]
 	testkit.Equal(t, "at the centre", fmt.Sprintln(p.Code, *p.Before.Value, *p.After.Value), "04 50 100\n")
 }
 
