@@ -126,7 +126,7 @@ func (w centreWork) pages() []request {
 		{"One province", "/province/offices/04", ""},
 		{"The reports", "/reports", ""},
 		{"A national total", "/reports/" + report + " /centre/deliveries?id=report/" + report, ""},
-		{"The directives", "/directives", ""},
+		{"The directives", "/directives?limit=20", ""},
 		{"One directive", "/directives/" + w.directive, ""},
 		{"The rules", "/rules", ""},
 		{"The overview", overview + " " + byCommune + " " + roadmap, ""},

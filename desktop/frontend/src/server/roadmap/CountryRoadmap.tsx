@@ -83,7 +83,10 @@ function Provinces({ page, open }: { page: RoadmapProgress; open: (code: string)
   ]
   const lacksMost = (...counts: CommuneCounts[]) => {
     const [most] = lacking(...counts)
-    return most && `${checkText(page.phases, most.check, t, language)} (${most.n} ${t('roadmap.communes', { count: most.n })})`
+    return (
+      most &&
+      `${checkText(page.phases, most.check, t, language)} (${most.n} ${t('roadmap.communes', { count: most.n })})`
+    )
   }
   const columns: Column<ProvinceProgress>[] = [
     {
