@@ -31,6 +31,10 @@ func programOf(ctx context.Context) *bearer {
 var errNotForToken = node.Errorf(node.Forbidden, "Mã truy cập này không dùng được cho việc đó. Hãy xem quyền và các sổ của nó trong Cài đặt.",
 	"the token isn't good for this; see its rights and registers in the settings")
 
+var errSessionOnly = node.Errorf(node.Forbidden,
+	"Việc này cần cán bộ đăng nhập, nên không dùng mã truy cập được.",
+	"this route needs an officer's session, so a token can't call it")
+
 // authenticate returns a middleware that admits sessions, and API tokens where the policy allows them.
 func (s *server) authenticate(policy route.Policy) middleware {
 	return func(ctx huma.Context, next func(huma.Context)) {
@@ -48,7 +52,7 @@ func (s *server) requireToken(ctx huma.Context, secret string, allowed bool, nex
 	r, w := humago.Unwrap(ctx)
 	t, err := s.Tokens.Check(secret)
 	if err == nil && !allowed {
-		err = errNotForToken
+		err = errSessionOnly
 	}
 	if c, named := s.Pack().Collection(ctx.Param("c")); err == nil && named && !t.Covers(c) {
 		err = errNotForToken

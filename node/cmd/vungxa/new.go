@@ -64,7 +64,7 @@ func (n newCmd) Run(ctx context.Context, c *console) error {
 	c.say("Chạy nó:            vungxa run --dir %s", "Run it:              vungxa run --dir %s", osfile.Quote(n.Dir))
 	c.say("Tên đăng nhập:      %s", "Sign in as:          %s", founded.Officer)
 	c.say("Nên làm ngay:       vungxa backup --dir %s --to USB --new-recovery TỆP_KHÓA",
-		"Do that soon:        vungxa backup --dir %s --to USB_DRIVE --new-recovery KEY_FILE", osfile.Quote(n.Dir))
+		"Back it up soon:     vungxa backup --dir %s --to USB_DRIVE --new-recovery KEY_FILE", osfile.Quote(n.Dir))
 	sayUnprotected(c, n.Dir)
 	return nil
 }

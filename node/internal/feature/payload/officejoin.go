@@ -49,7 +49,7 @@ type EnterByStick struct {
 
 // Entering is this machine's progress in joining an office.
 type Entering struct {
-	State   string                   `json:"state" enum:"none,looking,words,waiting,stick,joined,failed" doc:"words: compare them with those on the office's machine. waiting: for the person there. USB drive: the request is on a USB drive; take that to the office's machine, type the code there, and bring it back. joined: the node opens, ask /setup."`
+	State   string                   `json:"state" enum:"none,looking,words,waiting,stick,joined,failed" doc:"words: compare them with those on the office's machine. waiting: for the person there. stick: the request is on a USB drive; take that to the office's machine, type the code there, and bring it back. joined: the node opens, ask /setup."`
 	Office  string                   `json:"office" doc:"The commune's name, once the office's machine has answered."`
 	Words   jsontype.List[string]    `json:"words"`
 	Code    string                   `json:"code" doc:"To be typed on the office's machine, where a USB drive goes there."`

@@ -32,7 +32,7 @@ type printInput struct {
 type slipAnswer struct {
 	workspace.PrintedSlip
 	HTML     string `json:"html" doc:"A whole document of A5, or of what the office's form says. It asks nobody for anything."`
-	Outdated bool   `json:"outdated" doc:"It was printed before, and the record says something else by now: set the field anew to print that."`
+	Outdated bool   `json:"outdated" doc:"It was printed before, and the record says something else by now: ask with anew=true to print that."`
 }
 
 func (h Handlers) print(ctx context.Context, caller route.Caller, in *printInput) (slipAnswer, error) {
