@@ -23,8 +23,8 @@ var (
 	}}
 	coverageTable = Table{"_coverage", []Column{
 		{"id", "text"}, {"level", "text"}, {"unit", "text"}, {"name", "text"}, {"as_of", "timestamptz"},
-		{"communes", "bigint"}, {"complete", "bigint"}, {"gap", "text"}, {"silent_since", "timestamptz"},
-		{"unsent", "bigint"}, {"damaged", "bigint"}, {"differs", "boolean"},
+		{"communes", "bigint"}, {"joined", "bigint"}, {"complete", "bigint"}, {"gap", "text"},
+		{"silent_since", "timestamptz"}, {"unsent", "bigint"}, {"damaged", "bigint"}, {"differs", "boolean"},
 	}}
 	namesTable = Table{"_figure_names", []Column{
 		{"id", "text"}, {"name_vi", "text"}, {"name_en", "text"}, {"measured_in", "text"}, {"better", "text"},
@@ -122,15 +122,15 @@ func valueRow(u unit, month tally.Range, figure string, a overview.Amount) Row {
 func coverageRow(desk *overview.Desk, u unit) Row {
 	u.query.Range = desk.Clock.Today().Month()
 	reach := desk.Reach(u.query)
-	var communes, complete, gap, differs any // A stopped province doesn't know them.
+	var communes, joined, complete, gap, differs any // A stopped province doesn't know them.
 	asOfMS, silentMS := reach.AsOfMS, int64(0)
 	if c := reach.Cover; c != nil {
-		communes, complete, differs, asOfMS, silentMS = c.Communes, c.Heard-c.Behind, c.Differs, c.AsOfMS, c.SinceMS
-		if c.Outdated > 0 {
-			complete = nil
+		communes, differs, asOfMS, silentMS = c.Communes, c.Differs, c.AsOfMS, c.SinceMS
+		if c.Outdated == 0 {
+			joined, complete = c.Joined, c.Complete
 		}
 	} else if c := reach.Coverage; c != nil {
-		communes, complete = c.Communes, c.Communes-len(c.Gaps)
+		communes, joined, complete = c.Communes, c.Communes, c.Communes-len(c.Gaps)
 		if i := slices.IndexFunc(c.Gaps, func(g overview.Gap) bool { return g.LastMS != nil }); i >= 0 {
 			silentMS = *c.Gaps[i].LastMS
 		}
@@ -144,7 +144,7 @@ func coverageRow(desk *overview.Desk, u unit) Row {
 	}
 	return Row{coverageTable.Name, []*string{
 		&u.code, &u.level, &u.code, literal(schema.Text, u.name), moment(asOfMS), literal(schema.Integer, communes),
-		literal(schema.Integer, complete), literal(schema.Text, gap), moment(silentMS),
+		literal(schema.Integer, joined), literal(schema.Integer, complete), literal(schema.Text, gap), moment(silentMS),
 		literal(schema.Integer, reach.Unsent), literal(schema.Integer, damaged), literal(schema.Bool, differs),
 	}}
 }

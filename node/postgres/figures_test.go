@@ -32,7 +32,7 @@ func asSQL(a overview.Amount) string {
 // coverageAsSQL returns how many communes the API's figures are about, how many are complete, and the unsent saves.
 func coverageAsSQL(r overview.Reach) string {
 	if r.Cover != nil {
-		return fmt.Sprintf("%d|%d|%d", r.Cover.Communes, r.Cover.Heard-r.Cover.Behind, r.Unsent)
+		return fmt.Sprintf("%d|%d|%d", r.Cover.Joined, r.Cover.Complete, r.Unsent)
 	}
 	return fmt.Sprintf("%d|%d|%d", r.Coverage.Communes, r.Coverage.Communes-len(r.Coverage.Gaps), r.Unsent)
 }
@@ -60,7 +60,7 @@ func differences(s *server, schema string, api caller) (wrong []string, compared
 		api.ask("GET", "/figures/"+id+"?period="+all[1][:7], "", &e)
 		want[total], want[total+" "+all[1]+" "+id] = coverageAsSQL(e.Reach), asSQL(e.Card.Now)
 	}
-	for _, line := range slices.Concat(lines("SELECT unit, communes, complete, unsent FROM _coverage"),
+	for _, line := range slices.Concat(lines("SELECT unit, joined, complete, unsent FROM _coverage"),
 		lines(`SELECT unit || ' ' || month || ' ' || figure, state, value, low, high FROM _figures`)) {
 		key, rest, _ := strings.Cut(line, "|")
 		if cells := strings.Split(rest, "|"); len(cells) == 4 {
