@@ -30,7 +30,7 @@ var (
 	nodeKinds        = []string{"office", "province", "centre", "hub"}
 	operationColumns = []string{
 		"path", "method", "operation", "credentials", "rights", "audit", "access log", "idempotency", "sign-in steps",
-		"reach", "routed on",
+		"reach", "routed on", "served on",
 	}
 )
 

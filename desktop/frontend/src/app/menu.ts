@@ -210,7 +210,8 @@ function useRows(route: Route): Row[] {
     },
     {
       id: 'directives',
-      shown: may('read') && may('figures'),
+      shown: may('figures') && (may('read') || seat !== 'province'),
+      pinned: !may('read'),
       to: paths.directives,
       label: t('directives.title'),
       hint: t('other.directivesHint'),

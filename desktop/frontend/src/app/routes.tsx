@@ -215,10 +215,10 @@ function Register({ name, show, id }: RegisterProps) {
   const manages = useRights().may('manage')
   return withSchema((schema) => {
     const collection = schema.collections.find((known) => known.id === name)
+    if (name === 'directives' || name === 'province_directives')
+      return id === undefined ? <DirectivesPage /> : <DirectivePage key={id} {...{ schema, collection, id }} />
     if (collection === undefined) return <NotFound />
     const pack = { schema, collection }
-    if (collection.kept_by === 'directives')
-      return id === undefined ? <DirectivesPage /> : <DirectivePage key={id} {...pack} id={id} />
     if (id !== undefined) return <RecordPage key={id} {...pack} id={id} editing={show === 'edit'} />
     if (show === 'new' && writes) return <NewPage key={name} {...pack} />
     if (show === 'import' && writes) return <ImportPage key={name} {...pack} />

@@ -355,6 +355,8 @@ const usualAnswers = (): Api => ({
   leaderRows: refuse,
   directives: refuse,
   directive: refuse,
+  overviewDirectives: refuse,
+  overviewDirective: refuse,
   previewDirective: refuse,
   issueDirective: refuse,
   stepDirective: refuse,

@@ -119,6 +119,11 @@ func (h Handlers) answerHelp(ctx context.Context, caller route.Caller, in *askRe
 	return nil, h.Asking.Answer(ctx, caller.Officer.Name, in.ID, in.Body.Text)
 }
 
+// observes reports whether the caller only follows the office's figures, and so doesn't speak for the office.
+func (h Handlers) observes(caller route.Caller) bool {
+	return h.Pack().OnlyFigures(caller.Current().Roles)
+}
+
 func (h Handlers) officeAsks(ctx context.Context, caller route.Caller, _ *struct{}) (asksAnswer, error) {
 	all, err := h.Asked.Asks("")
 	if err != nil {
@@ -132,12 +137,18 @@ func (h Handlers) officeAsks(ctx context.Context, caller route.Caller, _ *struct
 	if err != nil {
 		return asksAnswer{}, err
 	}
+	if h.observes(caller) { // A question or a reply may name a citizen.
+		all, unseen = nil, 0
+	}
 	out := asksOf(all, helps, unseen)
 	out.Roadmap, err = h.OnRoad.Read()
 	return out, err
 }
 
 func (h Handlers) replyToProvince(ctx context.Context, caller route.Caller, in *askReplyInput) (*struct{}, error) {
+	if h.observes(caller) {
+		return nil, route.ErrNoRight
+	}
 	return nil, h.Asked.Reply(ctx, caller.Officer.Name, in.ID, in.Body.Text)
 }
 

@@ -38,5 +38,8 @@ func (h Handlers) steerRoadmap(ctx context.Context, caller route.Caller, in *ste
 }
 
 func (h Handlers) tellTrouble(ctx context.Context, caller route.Caller, in *askReplyInput) (*struct{}, error) {
+	if h.observes(caller) {
+		return nil, route.ErrNoRight
+	}
 	return nil, h.OnRoad.Tell(ctx, caller.Officer.Name, in.ID, in.Body.Text)
 }

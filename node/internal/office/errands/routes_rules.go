@@ -74,6 +74,9 @@ func (h Handlers) listRules(ctx context.Context, caller route.Caller, _ *struct{
 }
 
 func (h Handlers) seeRules(ctx context.Context, caller route.Caller, _ *struct{}) (*struct{}, error) {
+	if h.observes(caller) {
+		return nil, route.ErrNoRight
+	}
 	return nil, h.Rules.MarkSeen(ctx, caller.Officer.Name)
 }
 

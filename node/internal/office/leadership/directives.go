@@ -14,7 +14,7 @@ import (
 
 // DirectiveRoutes returns the routes of directives.
 func (h Handlers) DirectiveRoutes() []route.Route {
-	return route.Group(route.TagReports, route.Everywhere,
+	routes := route.Group(route.TagReports, route.Everywhere,
 		route.New(route.Get("/directives", schema.Read, "directives",
 			"The newest directives, each with its figures before and after."), withBook(h, h.listDirectives)),
 		route.New(route.Get("/directives/{id}", schema.Read, "directive",
@@ -28,6 +28,7 @@ func (h Handlers) DirectiveRoutes() []route.Route {
 			"Acknowledge or withdraw a directive, or send its communes the comparison with the others."),
 			withBook(h, h.stepDirective)),
 	)
+	return append(routes, h.observerRoutes()...)
 }
 
 func withBook[I, O any](

@@ -38,6 +38,9 @@ export const figureCalls = (client: Http, run: Run) => ({
     run<LeaderRows>(client.GET(`/api/v0/overview/${of}`, { params: { query: { limit } } })),
   directives: (limit: number) => run(client.GET('/api/v0/directives', { params: { query: { limit } } })),
   directive: (id: string) => run(client.GET('/api/v0/directives/{id}', at({ id }))),
+  overviewDirectives: (limit: number) =>
+    run(client.GET('/api/v0/overview/directives', { params: { query: { limit } } })),
+  overviewDirective: (id: string) => run(client.GET('/api/v0/overview/directives/{id}', at({ id }))),
   previewDirective: (body: DirectiveDraft) => run(client.POST('/api/v0/directives/preview', { body })),
   issueDirective: (body: DirectiveDraft, key: string) =>
     run(client.POST('/api/v0/directives', { body, ...keyed(key) })),

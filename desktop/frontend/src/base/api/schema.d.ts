@@ -3468,6 +3468,46 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/overview/directives": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The newest directives, without those to chosen officers.
+         * @description Needs the right figures.
+         */
+        get: operations["overview-directives"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/overview/directives/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * One of those directives.
+         * @description Needs the right figures.
+         */
+        get: operations["overview-directive"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/overview/overdue": {
         parameters: {
             query?: never;
@@ -7790,7 +7830,7 @@ export interface components {
             /** @description The units that had no directive on this figure. Absent: there are none, or they aren't known here. */
             others?: components["schemas"]["DirectivesComparison"];
             /** @description At the centre, and absent in a list of directives. */
-            provinces?: components["schemas"]["DirectivesProvinceEffect"][] | null;
+            provinces?: components["schemas"]["DirectivesProvinceEffect"][];
             /** Format: double */
             target: number;
         };
@@ -8154,7 +8194,7 @@ export interface components {
             /** @description Why it failed, and what to do. */
             problem: components["schemas"]["Label"] | null;
             /**
-             * @description words: compare them with those on the office's machine. waiting: for the person there. USB drive: the request is on a USB drive; take that to the office's machine, type the code there, and bring it back. joined: the node opens, ask /setup.
+             * @description words: compare them with those on the office's machine. waiting: for the person there. stick: the request is on a USB drive; take that to the office's machine, type the code there, and bring it back. joined: the node opens, ask /setup.
              * @enum {string}
              */
             state: "none" | "looking" | "words" | "waiting" | "stick" | "joined" | "failed";
@@ -14051,7 +14091,7 @@ export interface components {
             form: "receipt" | "missing" | "refusal" | "apology" | "stop-request" | "stopped";
             /** @description A whole document of A5, or of what the office's form says. It asks nobody for anything. */
             html: string;
-            /** @description It was printed before, and the record says something else by now: set the field anew to print that. */
+            /** @description It was printed before, and the record says something else by now: ask with anew=true to print that. */
             outdated: boolean;
             /** @description The slip's title. */
             title: components["schemas"]["Label"];
@@ -21641,6 +21681,68 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["OverviewOffice"][];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "overview-directives": {
+        parameters: {
+            query: {
+                limit: number;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DirectiveList"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "overview-directive": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DirectivesDirective"];
                 };
             };
             /** @description A problem */

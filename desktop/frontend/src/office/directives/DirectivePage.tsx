@@ -28,15 +28,25 @@ import { verdict } from './verdict'
 
 type Props = { directive: Directive }
 
-export function DirectivePage({ schema, collection, id }: { schema: Schema; collection: Collection; id: string }) {
+/** Somebody who may see only figures has no `collection`, and sees no tasks. */
+type PageProps = { schema: Schema; collection: Collection | undefined; id: string }
+
+export function DirectivePage({ schema, collection, id }: PageProps) {
   const { t, label } = useFigureWords()
-  const found = useFigures(['directive', id], (api) => api.directive(id))
+  const call = collection ? 'directive' : 'overviewDirective'
+  const found = useFigures([call, id], (api) => api[call](id))
   const directive = found.data
   const atCentre = useAtCentre()
   const units = directive?.units.map((unit) => label(unit.label)).join(', ')
   return (
     <Sheet
-      title={atCentre || directive?.from_centre ? t('relay.directive') : label(collection.label)}
+      title={
+        atCentre || directive?.from_centre
+          ? t('relay.directive')
+          : collection
+            ? label(collection.label)
+            : t('directives.title')
+      }
       lead={directive && <ReachLine reach={directive.reach} />}
       tools={directive && <Steps directive={directive} />}
     >
@@ -68,7 +78,7 @@ export function DirectivePage({ schema, collection, id }: { schema: Schema; coll
           ) : (
             <>
               <Copies directive={directive} open={id} />
-              <Links schema={schema} collection={collection} record={{ id }} />
+              {collection && <Links schema={schema} collection={collection} record={{ id }} />}
             </>
           )}
         </>

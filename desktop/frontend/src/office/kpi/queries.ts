@@ -3,7 +3,7 @@ import { navigate, useSearch } from 'wouter/use-browser-location'
 import type { Api } from '../../base/api/client'
 import { dimensions, type Question } from '../../base/api/figures'
 import { asProblem } from '../../base/api/problem'
-import { useApi } from '../../base/api/queries'
+import { useApi, useRights } from '../../base/api/queries'
 
 /** Reads again after every change, and every minute, since time alone moves figures. */
 export function useFigures<T>(key: unknown[], read: (api: Api) => Promise<T>, enabled = true) {
@@ -21,8 +21,11 @@ export function useFigures<T>(key: unknown[], read: (api: Api) => Promise<T>, en
 export const useLeaderRows = (of: 'overdue' | 'urgent' | 'approvals', limit: number, enabled = true) =>
   useFigures([of, limit], (api) => api.leaderRows(of, limit), enabled)
 
-export const useDirectives = (limit: number, enabled = true) =>
-  useFigures(['directives', limit], (api) => api.directives(limit), enabled)
+export function useDirectives(limit: number, enabled = true) {
+  const { may, known } = useRights()
+  const call = may('read') ? 'directives' : 'overviewDirectives'
+  return useFigures([call, limit], (api) => api[call](limit), enabled && known)
+}
 
 /** What a leader's pages open with: this month or, in its first ten days, the last 30 days. */
 export const recent: Question = { period: 'recent' }
