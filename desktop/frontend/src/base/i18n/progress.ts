@@ -27,6 +27,7 @@ export const progressVi = {
   figure: '{{name}}, 30 ngày qua',
   before: '30 ngày trước đó: {{value}}',
   line: '{{name}} (30 ngày qua): khu vực III {{hardest}}, các xã khác {{others}}.',
+  partial: 'Chỉ {{n}} trên {{all}} xã khu vực III gửi số liệu đều.',
   gap: {
     none: 'Khu vực III không kém các xã khác.',
     closing: 'Khu vực III đang bắt kịp: còn kém {{now}} điểm, trước đó {{before}}.',
@@ -82,6 +83,7 @@ export const progressEn: typeof progressVi = {
   figure: '{{name}}, last 30 days',
   before: 'the 30 days before: {{value}}',
   line: '{{name}} (last 30 days): {{hardest}} in region III, {{others}} elsewhere.',
+  partial: 'Region III communes that send their figures regularly: only {{n}} of {{all}}.',
   gap: {
     none: 'Region III isn’t behind the others.',
     closing: 'Region III is catching up: the gap in points is {{now}}, down from {{before}}.',

@@ -64,6 +64,7 @@ export function CatchingUp({ province }: { province?: string | undefined }) {
   const split = province === undefined ? data.total : fresh.find(({ code }) => code === province)?.split
   // Only a share compares groups of different sizes.
   const figure = split?.figures.find(({ unit, better }) => unit === 'percent' && better === 'high')
+  const hardest = split?.region_iii
   const gap = figure && gapOf(figure)
   return (
     <p data-gap={gap?.trend ?? 'unknown'}>
@@ -76,7 +77,10 @@ export function CatchingUp({ province }: { province?: string | undefined }) {
             name: label(figure.label),
             hardest: amount(figure.region_iii.now, figure.unit),
             others: amount(figure.others.now, figure.unit),
-          })}
+          })}{' '}
+          {hardest &&
+            hardest.well < hardest.communes &&
+            t('progress.partial', { n: hardest.well, all: hardest.communes })}
         </>
       ) : (
         t('progress.gap.unknown')

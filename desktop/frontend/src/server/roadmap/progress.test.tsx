@@ -58,7 +58,7 @@ it('shows no number for a province that does not report, and the first target th
   expect((await screen.findByRole('row', { name: /Cà Mau.*chưa báo tiến độ/ })).textContent).not.toContain('0')
   within(screen.getByRole('row', { name: /Cao Bằng/ })).getByText('Bước 1 · 30/11/2026 · quá mốc')
   screen.getByText('Khu vực III đang bắt kịp: còn kém 5 điểm, trước đó 20.')
-  screen.getByText(/1 trên 2 tỉnh/)
+  screen.getByText(/Chỉ 4 trên 6 xã khu vực III.*1 trên 2 tỉnh/)
 })
 
 it('refuses a day that does not exist, and keeps the date that was not edited', async () => {
