@@ -73,13 +73,14 @@ func sqlFigures() map[string]string {
 		"all.stale":                   n("all", "open and coalesce(promised + 30*86400000, began + 90*86400000) < $to"),
 		"qd766.synced":                "0.06 * " + share("dossiers", "came", "v->>'MaTrenCong' notnull"),
 		"qd766.on_time":               "0.2 * " + kept("dossiers"),
-		"qd766.results":               "0.06 * " + share("dossiers", "solved", "v->>'MaKetQua' notnull"),
-		"qd766.scanned":               "min(4, 0.05 * " + share("dossiers", "came", "v->>'TepDinhKem' notnull") + ")",
+		"qd766.results":               "0.06 * " + share("dossiers", "went or open", "solved and v->>'MaKetQua' notnull"),
+		"qd766.scanned":               "0.04 * " + share("dossiers", "came", "v->>'TepDinhKem' notnull"),
 		"qd766.petitions":             "coalesce(0.06 * " + kept("petitions") + ", 6)",
 	}
 	for _, of := range append([]string{"all"}, registers...) {
 		f[of+".received"], f[of+".resolved"], f[of+".open"], f[of+".overdue"] = n(of, "came"), n(of, "solved"), n(of, "open"), n(of, "open and promised < $to")
 		f[of+".on_time"] = share(of, "went and promised notnull", "ended <= promised")
+		f[of+".punctual"] = share(of, "went and promised notnull or open and promised < $to", "went and ended <= promised")
 		f[of+".extended"] = n(of, "went and extended notnull or open and extended < $to")
 		f[of+".days"] = "avg(iif(c = '" + of + "' and solved and ended >= began, (ended - began) / 60000, null)) / 1440"
 	}

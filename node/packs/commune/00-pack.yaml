@@ -38,7 +38,7 @@ roles:
     withholds: [delete, deleted, fee]
   - id: dang-mat-tran
     label: {vi: "Thường trực Đảng ủy, Mặt trận", en: Head of the Party committee or the Front}
-    hint: {vi: "Xem số liệu; không xem hồ sơ, không mở khóa máy", en: "Sees figures and no records, and unlocks no machine"}
+    hint: {vi: "Xem số liệu và chỉ đạo; không xem hồ sơ, không mở khóa máy", en: "Sees figures and directives but no records, and unlocks no machine"}
     rights: [figures]
   - id: tinh-quan-tri
     province: true

@@ -70,6 +70,24 @@ figures:
     better: high
     target: 95
     bands: [75, 90]
+  - id: behind
+    of: [dossiers, petitions, tasks, letters, documents, all]
+    label: {vi: xong trễ hoặc đang quá hạn, en: late or overdue}
+    value: late + overdue
+  # Rankings use this share, because leaving late work unfinished improves on_time.
+  - id: punctual
+    of: [dossiers, petitions, tasks, letters, documents, all]
+    label: {vi: "đúng hạn, tính cả việc quá hạn", en: "on time, counting overdue work"}
+    heading: {vi: "{register} đúng hạn, tính cả việc quá hạn", en: "{register} on time, counting overdue work"}
+    note:
+      vi: Số việc xong trong hạn ban đầu, chia cho số việc có hạn đã kết thúc trong kỳ cộng số việc đang quá hạn lúc cuối kỳ. Việc chưa xong mà còn trong hạn không tính.
+      en: What ended by its first deadline, of all that had a deadline and ended in the period or was overdue at its end. Open work that isn't due yet doesn't count.
+    value: share(in_time, in_time + late + overdue)
+    rows: behind
+    unit: percent
+    better: high
+    target: 95
+    bands: [75, 95]
   - id: extended_resolved
     of: [dossiers, petitions, tasks, letters, documents, all]
     rare: true
@@ -129,10 +147,10 @@ figure_sets:
     figures: [all.received, all.open, all.overdue, all.on_time]
     groups:
       - label: {vi: Hồ sơ, en: Dossiers}
-        figures: [dossiers.received, dossiers.resolved, dossiers.open, dossiers.overdue, dossiers.on_time, dossiers.extended, dossiers.days, dossiers.online_share, dossiers.supplement_share,
+        figures: [dossiers.received, dossiers.resolved, dossiers.open, dossiers.overdue, dossiers.on_time, dossiers.punctual, dossiers.extended, dossiers.days, dossiers.online_share, dossiers.supplement_share,
           dossiers.withdrawn, dossiers.refused, dossiers.stopped]
       - label: {vi: Phản ánh, en: Petitions}
-        figures: [petitions.received, petitions.resolved, petitions.open, petitions.overdue, petitions.on_time, petitions.extended, petitions.days, petitions.satisfaction]
+        figures: [petitions.received, petitions.resolved, petitions.open, petitions.overdue, petitions.on_time, petitions.punctual, petitions.extended, petitions.days, petitions.satisfaction]
       - {label: {vi: Nhiệm vụ, en: Tasks}, figures: [tasks.received, tasks.open, tasks.overdue, tasks.on_time, tasks.extended]}
       - {label: {vi: Đơn thư, en: Letters}, figures: [letters.received, letters.open, letters.overdue, letters.on_time, letters.extended]}
       - {label: {vi: Văn bản đến, en: Incoming documents}, figures: [documents.received, documents.open, documents.overdue, documents.on_time, documents.extended]}

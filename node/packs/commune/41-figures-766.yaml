@@ -6,7 +6,7 @@ figures:
   - {id: scanned, of: [dossiers], label: {vi: có tệp đính kèm, en: with a file}, at: received, where: has(TepDinhKem)}
   - {id: with_result, of: [dossiers], label: {vi: có mã kết quả, en: with a result code}, at: resolved, where: has(MaKetQua) && !dropped}
   - {id: online_result, of: [dossiers], label: {vi: trực tuyến và có mã kết quả, en: online and with a result code}, at: received, where: KenhThucHien == "2" && has(MaKetQua)}
-  - {id: behind, of: [dossiers, petitions], label: {vi: xong trễ hoặc đang quá hạn, en: late or overdue}, value: late + overdue}
+  - {id: handled, of: [dossiers], label: {vi: đã kết thúc hoặc đang giải quyết, en: ended or still open}, value: resolved + withdrawn + refused + stopped + open}
   - {id: kept_share, of: [dossiers, petitions], label: {vi: "tỷ lệ không trễ, kể cả việc chưa xong", en: "share not late, including open work"}, value: "100 - share(behind, in_time + late + open)", rows: behind, unit: percent}
 
   - {id: qd766.published, label: {vi: Thủ tục công bố đúng hạn, en: Procedures announced on time}, unit: points, max: 6, value: not_applicable,
@@ -38,11 +38,13 @@ figures:
   - {id: qd766.payment, label: {vi: Cộng nhóm thanh toán trực tuyến, en: Online payment in total}, unit: points, max: 10, value: "total(qd766.paid, qd766.payable, qd766.payments)"}
 
   - {id: qd766.results, label: {vi: Hồ sơ có kết quả điện tử, en: Dossiers with an electronic result}, unit: points, max: 6, better: high,
-     value: "6 * share(dossiers.with_result, dossiers.resolved) / 100", rows: dossiers.with_result,
-     note: {vi: Coi là có khi hồ sơ ghi mã kết quả., en: A result code counts as an electronic result.}}
+     value: "6 * share(dossiers.with_result, dossiers.handled) / 100", rows: dossiers.with_result,
+     note: {vi: "Coi là có khi hồ sơ ghi mã kết quả. Tính trên mọi hồ sơ, kể cả chưa xong, theo điểm Cổng đã chấm cho một tỉnh trong tháng 8/2026.",
+       en: "A result code counts as an electronic result. The share is of all dossiers, open ones too, as in the portal's points for one province in August 2026."}}
   - {id: qd766.scanned, label: {vi: Hồ sơ được số hóa, en: Dossiers digitised}, unit: points, max: 4, better: high,
-     value: "min(4, 4 * share(dossiers.scanned, dossiers.received) / 80)", rows: dossiers.scanned,
-     note: {vi: "Coi là đã số hóa khi có tệp đính kèm; đủ điểm từ 80 %.", en: "A dossier with a file counts as digitised; full points from 80%."}}
+     value: "4 * share(dossiers.scanned, dossiers.received) / 100", rows: dossiers.scanned,
+     note: {vi: "Coi là đã số hóa khi có tệp đính kèm. Điểm tăng đều theo tỷ lệ, không có ngưỡng 80 %, theo điểm Cổng đã chấm cho một tỉnh trong tháng 8/2026.",
+       en: "A dossier with a file counts as digitised. There is no threshold at 80%, as in the portal's points for one province in August 2026."}}
   - {id: qd766.copies, label: {vi: Chứng thực bản sao điện tử, en: Electronic certified copies}, unit: points, max: 2, value: unknown}
   - {id: qd766.reused, label: {vi: Dùng lại dữ liệu số hóa, en: Digitised data reused}, unit: points, max: 2, value: unknown}
   - {id: qd766.stored, label: {vi: Kết quả vào kho dữ liệu cá nhân, en: Results in personal storage}, unit: points, max: 4, value: unknown}

@@ -78,4 +78,4 @@ figure_sets:
     figures: [dossiers.on_time, dossiers.open, petitions.on_time, all.overdue, quality.score]
   - id: province
     label: {vi: Xếp hạng, en: Ranking}
-    figures: [dossiers.on_time, dossiers.received, dossiers.overdue, petitions.on_time]
+    figures: [dossiers.punctual, dossiers.received, dossiers.overdue, petitions.punctual]
