@@ -124,6 +124,12 @@ func (d *Desk) at(ms int64) time.Time { return time.UnixMilli(ms).In(d.Pack().Zo
 
 // requested puts a report together from its requests, without the answers.
 func requested(copies []engine.Placed) *report {
+	// A commune that the centre's request was taken back from has a closed copy without the centre's mark.
+	if slices.ContainsFunc(copies, func(c engine.Placed) bool { return requests.FromCentre.Get(c.Values) }) {
+		copies = slices.DeleteFunc(copies, func(c engine.Placed) bool {
+			return requests.Closed.Get(c.Values) && !requests.FromCentre.Get(c.Values)
+		})
+	}
 	v := copies[0].Values
 	r := &report{
 		id: requests.Report.Get(v), title: requests.Title.Get(v), template: requests.Template.Get(v),

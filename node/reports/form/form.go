@@ -56,6 +56,7 @@ type Input struct {
 	Mark    string // the clerk's correction, if any
 
 	whole, percent, formatted bool
+	unnamed                   bool     // the commune names its row
 	goal                      bool     // the template has a target here: see Retyped
 	prefix                    string   // the words before the dots that the answer replaces
 	former                    *rowName // nil unless a unit was taken out of its row's name

@@ -15,13 +15,13 @@ import (
 
 const lowerBound = "≥"
 
-// Withheld returns why an input's answers never leave the province: "list", "communes" (its row is one commune's),
+// Withheld returns why an input's answers never leave the province: "list", "communes" (it is about one commune),
 // "outside" (it is in no table), "rate", "moment" or "text". It returns "" if their sum or count may leave.
 func (in *Input) Withheld() string {
 	switch t := in.Table; {
-	case t.Grows():
+	case t.Grows() || in.unnamed:
 		return "list"
-	case in.Commune != "":
+	case in.Commune != "" || slices.ContainsFunc(in.Heads, communeName.MatchString):
 		return "communes"
 	case in.Kind != Number && !in.tallied():
 		return string(in.Kind)

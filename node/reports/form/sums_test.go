@@ -21,6 +21,11 @@ func TestSumsByShapeOfTable(t *testing.T) {
 			"C2=5", "", "C2=;;chưa có số",
 		},
 		{"rows of communes without numbers stay", "!Xã|Số hộ\n|Một|\n|Hai|", "B2=5", "", "B2="},
+		{"columns of communes stay", "!Loại|Xã Một|Xã Hai\n|Trâu||\n|Bò||", "B2=5", "", "B2="},
+		{
+			"rows that communes name stay", "!TT|Loại|Số con\n|1|Trâu|\n|2|Bò|\n|3||",
+			"B4=Dê|C2=1;2;5", "C2=2;4", "C2=4;8;",
+		},
 		{"hamlets stay", "!TT|Thôn|Số hộ\n|1||\n|2||", "B2=Nà Một|C2=5", "", "B1=Thôn;|C2="},
 		{
 			"only a formula's rate is known", "!Loại|Số hộ|Số hộ nghèo|Tỷ lệ (%)\n|Kinh|||=C2/B2*100\n|Tày|||{0.0}",

@@ -359,7 +359,7 @@ func (b *block) input(t *Table, c *cell, path []line) *Input {
 	case t.Shape != Fixed:
 		in.Preset = "" // an example row
 	case len(own.labels) == 0 && b.first(label) > 0:
-		in.Labels = []string{"dòng " + strconv.Itoa(c.top)} // for the commune to name
+		in.Labels, in.unnamed = []string{"dòng " + strconv.Itoa(c.top)}, true // for the commune to name
 	default:
 		in.Section, in.Labels = nameRow(path)
 	}

@@ -62,7 +62,7 @@ func (p *Province) Decide(ctx context.Context, officer string, d Decision) error
 	switch {
 	case d.Edition != r.edition():
 		return errAmended
-	case d.Decline && r.state() == statePassed:
+	case d.Decline && (r.state() == statePassed || r.decision == nil && len(r.held()) > 0 && !r.withdrawn()):
 		return errDecided
 	case d.Decline:
 	case r.withdrawn():
@@ -193,6 +193,13 @@ func (p *Province) prepareReport(
 		dueMS = r.communesDueMS()
 	} else if due := time.UnixMilli(dueMS); due.Before(p.Now()) || due.After(p.Now().AddDate(2, 0, 0)) {
 		return nil, errDeadline
+	}
+	// The answers of a commune that is no longer asked must stay out of the total. Those of a request that the province
+	// had sent by itself stay in.
+	for _, c := range slices.Concat(r.copies, r.source.standing(r.own)) {
+		if !slices.Contains(to, downlink.CommuneOf(c.Scope)) {
+			out.Add(c.Scope, requestRecords.Update(c.ID, fromCentre.Set(!r.source.withdrawn(c.Values))))
+		}
 	}
 	setDeadline := func(_ string, v values) { v[requestRecords.DueMS.Name()] = dueMS }
 	if r.hasBuiltInTemplate() {

@@ -22,6 +22,7 @@ type Message struct {
 	Amended   bool     `json:"amended" doc:"Communes have an earlier edition."`
 	DecidedBy string   `json:"decided_by,omitempty"`
 	Holders   []string `json:"holders,omitempty" doc:"The codes of the communes in which it stands."`
+	Chosen    []string `json:"chosen,omitempty" doc:"The communes that it last went to, unless that was all."`
 	Opens     string   `json:"opens,omitempty" doc:"The ID of the province's directive or report, once passed on."`
 
 	DueMS         int64         `json:"due_ms,omitempty" doc:"The centre's deadline."`
@@ -60,6 +61,9 @@ func (p *Province) List() ([]Message, error) {
 	for i, r := range all {
 		list[i] = p.describe(r, byRecord)
 		list[i].Status = r.status(joined)
+		if list[i].Communes < len(joined) && r.kind() != kindCalendar {
+			list[i].Chosen = communesOf(r.latest())
+		}
 	}
 	slices.SortFunc(list, func(a, b Message) int {
 		return cmp.Or(cmp.Compare(b.SentMS, a.SentMS), cmp.Compare(a.ID, b.ID))

@@ -77,7 +77,8 @@ type message struct {
 // readMessages returns the messages in an uplink, or those to all provinces at the centre.
 func readMessages(in fields.Records) (all []message, err error) {
 	for _, s := range sources {
-		records, err := s.List(in)
+		// A stolen member's uplink could otherwise speak to its own province in the centre's name.
+		records, err := s.Where(in, func(r engine.Placed) bool { return !r.Forged })
 		if err != nil {
 			return nil, err
 		}
@@ -91,10 +92,7 @@ func readMessages(in fields.Records) (all []message, err error) {
 			all[index[key]].records = append(all[index[key]].records, record)
 		}
 	}
-	// A stolen member's uplink could otherwise speak to its own province in the centre's name.
-	return slices.DeleteFunc(all, func(m message) bool {
-		return slices.ContainsFunc(m.records, func(r engine.Placed) bool { return r.Forged })
-	}), nil
+	return all, nil
 }
 
 func (m message) kind() string {

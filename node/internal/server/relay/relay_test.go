@@ -100,6 +100,7 @@ func TestAnInterruptedAttemptStillWaitsAndItsRetryDoublesNothing(t *testing.T) {
 	}
 	c.wantAtCentre("waiting 0/1")
 	c.province.FailAfter(-1)
+	testkit.Refused(t, "declining what a commune has", c.decide(Decision{Decline: true}), node.Conflict)
 	c.passOn()
 	c.passOn()
 	c.wantAtCentre("passed 1/2")
@@ -175,13 +176,29 @@ func TestStatusesNameNobodyAndAreSavedOnlyWhenTheyChange(t *testing.T) {
 	}
 }
 
-func TestAReportRequestKeepsItsFormAndTheProvincesDeadline(t *testing.T) {
-	c := newCountry(t)
-	template := testkit.Must(stock.Bytes("ĐÀN GIA SÚC\n!Loại|Số con\n|Trâu|\n|Bò|"))
-	id := testkit.Must(c.reports(c.centre).Request(t.Context(), "minh", reports.Order{
+func (c *country) requestReport() (id string, template []byte) {
+	template = testkit.Must(stock.Bytes("ĐÀN GIA SÚC\n!Loại|Số con\n|Trâu|\n|Bò|"))
+	id = testkit.Must(c.reports(c.centre).Request(c.t.Context(), "minh", reports.Order{
 		Template: template, Title: "Đàn gia súc", From: "2026-11-01", To: "2026-11-30", Due: c.Now().Add(10 * day),
 		Communes: []crdt.Scope{"c/04"},
 	}))
+	return id, template
+}
+
+func TestACommuneThatWasAskedByMistakeNoLongerCounts(t *testing.T) {
+	c := newCountry(t)
+	id, _ := c.requestReport()
+	for _, commune := range []string{far, near} {
+		c.passOn(commune)
+		testkit.Check(t, c.reports(c.province).Close(t.Context(), "lan", id, true))
+		testkit.Equal(t, "communes asked", testkit.Must(c.reports(c.province).List())[0].Communes, 1)
+		testkit.Equal(t, "proposed for the next time", c.receive().Chosen, []string{commune})
+	}
+}
+
+func TestAReportRequestKeepsItsFormAndTheProvincesDeadline(t *testing.T) {
+	c := newCountry(t)
+	id, template := c.requestReport()
 	testkit.Refused(t, "a past deadline", c.decide(Decision{DueMS: c.Now().Add(-day).UnixMilli()}), node.Invalid)
 	dueMS := c.Now().Add(7 * day).UnixMilli()
 	testkit.Check(t, c.decide(Decision{Communes: []string{near}, DueMS: dueMS}))

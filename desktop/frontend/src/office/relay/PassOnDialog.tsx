@@ -28,7 +28,7 @@ export function PassOnDialog({ message, close }: { message: Message; close: () =
   const now = useNow()
   const { id, edition, kind, withdrawn, amended, holders, communes_due_ms: listedMs } = message
   const listedDue = listedMs === undefined ? '' : showDateTime(new Date(listedMs).toISOString())
-  const [communes, setCommunes] = useState<string[]>([])
+  const [communes, setCommunes] = useState(message.chosen ?? [])
   const [due, setDue] = useState(listedDue)
   const [badDue, setBadDue] = useState(false)
   const decide = useWrite(
