@@ -135,27 +135,37 @@ func (w *filling) cell(in *form.Input, sent, last string) *ReportInput {
 // earlier returns the office's filled-in workbook for the same report in the previous period, or nil if there is none.
 func (d *Desk) earlier(ctx context.Context, r *report) (*form.Book, error) {
 	all, err := d.all()
-	order := func(a, b *report) int { return cmp.Or(cmp.Compare(a.to, b.to), cmp.Compare(a.askedMS, b.askedMS)) }
-	var best *report
-	for _, o := range all {
-		if o.series == r.series && len(o.own().answers) > 0 && order(o, r) < 0 && (best == nil || order(o, best) > 0) {
-			best = o
-		}
-	}
+	best := r.predecessor(all, r.own().scope)
 	if err != nil || best == nil || r.disaster {
 		return nil, err
 	}
 	return cached(&d.kept, "earlier", fmt.Sprint(best.own().answers), func() (*form.Book, error) {
-		f, err := d.form(ctx, best)
-		if err != nil {
-			return nil, err
-		}
-		m, err := d.merge(ctx, best, best.own())
-		if err != nil {
-			return nil, err
-		}
-		return f.Fill("", d.now(), m.values)
+		return d.answeredBook(ctx, best, best.own())
 	})
+}
+
+// predecessor returns the latest earlier report of the same series that a commune has answered, or nil.
+func (r *report) predecessor(all []*report, commune crdt.Scope) (best *report) {
+	order := func(a, b *report) int { return cmp.Or(cmp.Compare(a.to, b.to), cmp.Compare(a.askedMS, b.askedMS)) }
+	for _, o := range all {
+		answered := o.parts[commune] != nil && len(o.parts[commune].answers) > 0
+		if o.series == r.series && answered && order(o, r) < 0 && (best == nil || order(o, best) > 0) {
+			best = o
+		}
+	}
+	return best
+}
+
+func (d *Desk) answeredBook(ctx context.Context, r *report, p *part) (*form.Book, error) {
+	f, err := d.form(ctx, r)
+	if err != nil {
+		return nil, err
+	}
+	m, err := d.merge(ctx, r, p)
+	if err != nil {
+		return nil, err
+	}
+	return f.Fill("", d.now(), m.values)
 }
 
 // count computes cells from the registers and the figures. known has the values so far, which name the rows of lists. A

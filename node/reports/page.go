@@ -226,6 +226,7 @@ func (d *Desk) draftPage(w *filling) (*ReportPage, error) {
 	}
 	page := newPage(d.summary(w.report), book, w.cells)
 	page.Editing, page.Version = true, w.version()
+	page.Findings = append(page.Findings, w.outliers()...)
 	page.setDifferences(w.differences())
 	for _, in := range w.inputs {
 		now, _ := form.ParseNumber(w.values[in.Ref])

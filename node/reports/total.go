@@ -63,7 +63,9 @@ func (d *Desk) totalPage(ctx context.Context, r *report) (*ReportPage, error) {
 			page.Doubts = append(page.Doubts, c.Name+" ("+strings.Join(rows, ", ")+")")
 		}
 	}
-	return page, nil
+	unusual, err := d.outliers(ctx, r, f, parts)
+	page.Findings = append(page.Findings, unusual...)
+	return page, err
 }
 
 func (d *Desk) progress(r *report, p *part) ReportCommune {

@@ -60,7 +60,7 @@ export function SendButton({ id, page, saving }: { id: string; page: ReportPage;
   )
 }
 
-/** The others are marked in the form, and come up as these are corrected. */
+/** The others are marked in the form, and come up as these are corrected. A province corrects none, and sees all. */
 const findingsShown = 3
 
 export function Warnings({ page }: { page: ReportPage }) {
@@ -76,8 +76,8 @@ export function Warnings({ page }: { page: ReportPage }) {
       {page.doubts && <Note tone="wait">{t('reports.doubts', { rows: page.doubts.join('; ') })}</Note>}
       {page.findings && (
         <Note tone="wait" title={t('reports.findings', { n: page.findings.length })}>
-          {page.findings.slice(0, findingsShown).map(({ ref, name, says }) => (
-            <p key={ref}>{`${name}: ${label(says)}.`}</p>
+          {page.findings.slice(0, page.communes ? undefined : findingsShown).map(({ ref, name, says }) => (
+            <p key={ref + name + says.en}>{`${name}: ${label(says)}.`}</p>
           ))}
         </Note>
       )}
