@@ -198,7 +198,7 @@ func (b *Book) Get(ctx context.Context, id string) (Directive, error) {
 			if err := b.follow(ctx, d, all); err != nil {
 				return *d, err
 			}
-			err := cmp.Or(b.addLines(ctx, d), b.addProvinces(ctx, d), b.addUnconfirmed(d))
+			err := cmp.Or(b.addLines(ctx, d), b.addProvinces(ctx, d), b.addRebounds(ctx, d, all), b.addUnconfirmed(d))
 			return *d, err
 		}
 	}

@@ -43,6 +43,8 @@ type Comparison struct {
 	Until  string          `json:"until" doc:"The last day that after covers."`
 	Units  int             `json:"units"`
 	Few    bool            `json:"few" doc:"One side rests on fewer than 20 records."`
+
+	Rebound *Rebound `json:"rebound,omitempty" doc:"Only with the others, in one directive that isn't early."`
 }
 
 func (d *Directive) before() tally.Range {

@@ -155,7 +155,7 @@ async function tryRoles(page) {
     officer: 'input[name="find"]',
     chairman: '[data-figure="dossiers.on_time"] [data-state="known"]',
     province: 'a[href^="/offices/"]',
-    centre: 'tr[data-commune="04"]',
+    centre: 'a[href="/offices/04"]',
   }
   for (const [role, content] of Object.entries(firstPages)) {
     await page.locator(`button[data-role="${role}"]`).click()

@@ -7757,6 +7757,8 @@ export interface components {
             before: components["schemas"]["OverviewAmount"];
             /** @description One side rests on fewer than 20 records. */
             few: boolean;
+            /** @description Only with the others, in one directive that isn't early. */
+            rebound?: components["schemas"]["DirectivesRebound"];
             /** Format: int64 */
             units: number;
             /** @description The last day that after covers. */
@@ -7861,12 +7863,33 @@ export interface components {
             /** @description One side rests on fewer than 20 records. */
             few: boolean;
             name: string;
+            /** @description Only with the others, in one directive that isn't early. */
+            rebound?: components["schemas"]["DirectivesRebound"];
             /** @description It has sent no figures for a week, so the later value may lack work. */
             silent: boolean;
             /** Format: int64 */
             units: number;
             /** @description The last day that after covers. */
             until: string;
+        };
+        DirectivesRebound: {
+            /** Format: double */
+            gain: number;
+            /**
+             * Format: double
+             * @description The largest of those.
+             */
+            most: number;
+            /**
+             * Format: double
+             * @description The mean gain in six earlier periods.
+             */
+            usual: number;
+            /**
+             * @description short: too little history.
+             * @enum {string}
+             */
+            verdict: "beyond" | "within" | "short" | "unknown";
         };
         DisasterInputBody: {
             /** Format: date-time */
@@ -12456,6 +12479,8 @@ export interface components {
              * @description How many of them have signed for it, as the province last wrote it.
              */
             arrived: number;
+            /** @description The communes that it last went to, unless that was all. */
+            chosen?: string[] | null;
             /**
              * Format: int64
              * @description How many joined communes it was passed on to.

@@ -198,6 +198,14 @@ export const figuresVi = {
       missed: 'Chưa đạt mục tiêu, theo số liệu máy này đang có.',
       unsure: 'Còn thiếu số liệu nên chưa biết đã đạt mục tiêu chưa.',
       few: 'Ít hồ sơ, nên chênh lệch có thể chỉ do ngẫu nhiên.',
+      gain: 'Tính bình quân, mức tiến bộ so với nơi khác là {{gain}}; trong sáu kỳ trước, các đơn vị cùng thứ hạng đạt nhiều nhất {{most}}.',
+      rebound: {
+        beyond: 'Chỉ đạo có vẻ đã có tác dụng.',
+        within: 'Chưa thấy tác dụng vượt mức tự khá lên thường gặp.',
+        short:
+          'Nơi kém nhất thường tự khá lên; cần ít nhất bảy tháng số liệu trước chỉ đạo mới biết có hơn mức đó không.',
+        unknown: 'Sau một kỳ kém, chỉ số thường tự khá lên; số liệu ở đây chưa đủ để biết có hơn mức đó không.',
+      },
       noCause: 'Số trước và sau không chứng minh rằng thay đổi là do chỉ đạo.',
     },
   },
@@ -402,6 +410,14 @@ export const figuresEn = {
       missed: 'The target isn’t met, by the records on this machine.',
       unsure: 'With saves still missing, the target may or may not be met.',
       few: 'With so few records, the difference may be chance.',
+      gain: 'On average, the gain on the others is {{gain}}. In six earlier periods, units of the same rank gained at most {{most}}.',
+      rebound: {
+        beyond: 'The directive seems to have helped.',
+        within: 'No effect shows beyond the usual recovery.',
+        short:
+          'The worst usually recover by themselves. The history is too short to allow for that, which takes at least seven months.',
+        unknown: 'A figure usually recovers after a bad period, and the data here are too few to allow for that.',
+      },
       noCause: 'Before and after don’t prove that the directive caused a change.',
     },
   },

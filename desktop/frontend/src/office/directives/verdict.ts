@@ -9,22 +9,26 @@ export function verdict(
   { t, plain, number }: ReturnType<typeof useFigureWords>,
 ): string {
   if (early) return t('directives.says.early', { day: showDate(after.to) })
+  const amount = (n: number) =>
+    figure.unit === 'percent' ? t('directives.says.points', { n: plain(n) }) : number(n, figure.unit)
   const change = (of: Comparison) => {
     const by = difference(of.before, of.after, figure.unit)
     if (by === null) return null
-    const size =
-      figure.unit === 'percent'
-        ? t('directives.says.points', { n: plain(Math.abs(by)) })
-        : number(Math.abs(by), figure.unit)
+    const size = amount(Math.abs(by))
     return by === 0 ? t('directives.says.same') : t(by > 0 ? 'directives.says.rose' : 'directives.says.fell', { size })
   }
   const [here, there] = [change(directed), others && change(others)]
   if (here === null) return t('directives.says.nothing')
+  const rebound = others?.rebound
   const { low, high } = directed.after
   const sure = low !== null && high !== null && meets(low, target, figure) === meets(high, target, figure)
   return [
     t('directives.says.here', { change: here }),
     there ? t('directives.says.there', { change: there }) : t('directives.says.alone'),
+    rebound &&
+      (rebound.verdict === 'beyond' || rebound.verdict === 'within') &&
+      t('directives.says.gain', { gain: amount(rebound.gain), most: amount(rebound.most) }),
+    t(`directives.says.rebound.${rebound?.verdict ?? 'unknown'}`),
     t(!sure ? 'directives.says.unsure' : meets(low, target, figure) ? 'directives.says.met' : 'directives.says.missed'),
     (directed.few || (there && others?.few)) && t('directives.says.few'),
     t('directives.says.noCause'),

@@ -93,7 +93,7 @@ function Verdict({ early, after }: { early: boolean; after: Amount }) {
 
 it.each([
   [/^It is too early to say: four full weeks end on 28\/12\/2026.$/, true, known(99)],
-  [/rose by 13 percentage points.*fell by 2 .*The target is met.*don’t prove/, false, known(84)],
+  [/rose by 13 percentage points.*fell by 2 .*usually recovers.*The target is met.*don’t prove/, false, known(84)],
   [/may or may not be met/, false, known(84, 78, 90)],
   [/^There is nothing to compare/, false, none('not_applicable')],
 ])('claims no more than %s', async (said, early, after) => {

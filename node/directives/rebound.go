@@ -1,0 +1,110 @@
+package directives
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"github.com/vungxa/vungxa/kpi/formula"
+	"github.com/vungxa/vungxa/kpi/rebound"
+	"github.com/vungxa/vungxa/kpi/tally"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/views/figures"
+)
+
+// Rebound says whether the directed units gained more on the others than units of their rank do without a directive. A
+// positive gain is an improvement. That of a count or a sum is for one unit.
+type Rebound struct {
+	Verdict string  `json:"verdict" enum:"beyond,within,short,unknown" doc:"short: too little history."`
+	Gain    float64 `json:"gain"`
+	Usual   float64 `json:"usual" doc:"The mean gain in six earlier periods."`
+	Most    float64 `json:"most" doc:"The largest of those."`
+}
+
+// addRebounds judges each effect that this node has compared with other units.
+func (b *Book) addRebounds(ctx context.Context, d *Directive, all []*Directive) error {
+	if d.Early || !b.own(d) {
+		return nil
+	}
+	after := d.after(b.Clock.Today())
+	directed := b.Within(figures.Query{Range: after, By: d.By, Keys: d.keys}, d.communes())
+	for _, e := range d.Effects {
+		if e.Others == nil {
+			continue
+		}
+		if e.Directed.Few || b.lacksData(d, after) {
+			e.Others.Rebound = &Rebound{Verdict: string(rebound.Unknown)}
+			continue
+		}
+		figure, _ := b.Pack.Figure(e.Figure.ID) // Only known figures have an effect.
+		others, _, err := b.others(ctx, d, directed, figure, alongside(d, all, figure.ID, after.To))
+		if err != nil {
+			return err
+		}
+		if e.Others.Rebound, err = b.judge(ctx, d, figure, directed, others); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// lacksData reports whether a directed unit was last heard from long before the end of the days compared.
+func (b *Book) lacksData(d *Directive, after tally.Range) bool {
+	return b.SaveIn != nil && slices.ContainsFunc(d.communes(), func(code string) bool {
+		reach := b.Reach(b.Within(figures.Query{Range: after}, []string{code}))
+		return reach.SilentSince(reach.AsOfMS - silence.Milliseconds())
+	})
+}
+
+func (b *Book) judge(ctx context.Context, d *Directive, f *schema.Figure, q, others figures.Query) (*Rebound, error) {
+	directed, rest, selected := q.Scopes, others.Scopes, &q.Scopes
+	if d.By != "" {
+		directed, rest, selected = q.Keys, others.Keys, &q.Keys
+	}
+	afterDays, ids := q.Range, append([]string{f.ID}, b.activity(f)...)
+	q.Unsent, q.UnsentIn = 0, nil // No bounds are needed.
+	var failed error
+	r := rebound.Judge(directed, rest, func(units []string, comparison int, after bool) (float64, bool) {
+		if *selected, q.Range = units, d.before(); after {
+			q.Range = afterDays
+		}
+		if comparison > 0 { // The latest placebo ends on the day before the directive.
+			back := afterDays.To - d.before().To + tally.Day(comparison-1)*window
+			q.Range = tally.Range{From: q.Range.From - back, To: q.Range.To - back}
+		}
+		values, err := b.Figures.Values(ctx, q, ids...)
+		if failed = cmp.Or(failed, err); err != nil {
+			return 0, false
+		}
+		active := slices.ContainsFunc(values, func(v formula.Value) bool { return v.State == formula.Known && v.N != 0 })
+		return score(f, values[0].N, len(units)), active && values[0].State == formula.Known
+	})
+	return &Rebound{string(r.Verdict), r.Gain, r.Usual, r.Most}, failed
+}
+
+// activity returns the IDs of all counts in a figure's registers. If all are zero, a unit wasn't using those registers
+// yet, and its "none overdue" is no history.
+func (b *Book) activity(f *schema.Figure) (ids []string) {
+	counts := f.Counts()
+	for _, other := range b.Pack.Figures {
+		sameRegister := func(count *schema.Figure) bool { return count.Counted == other.Counted }
+		if slices.Contains(counts, other) || isTotal(f) && slices.ContainsFunc(counts, sameRegister) {
+			ids = append(ids, other.ID)
+		}
+	}
+	return ids
+}
+
+// isTotal reports whether a figure grows with the number of units, unlike a share or a mean.
+func isTotal(f *schema.Figure) bool { return f.Counted != nil || f.Unit == "count" }
+
+// score turns the value of a group of units into one that is higher if it is better, whatever the group's size.
+func score(f *schema.Figure, value float64, units int) float64 {
+	if isTotal(f) {
+		value /= float64(units)
+	}
+	if f.Better == "low" {
+		return -value
+	}
+	return value
+}

@@ -1,0 +1,70 @@
+package directives_test
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/directives"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/node/overview"
+)
+
+// resolve saves forty petitions that ended some periods of four weeks ago, some of them late.
+func resolve(t *testing.T, office *testkit.Node, periodsAgo, late int) {
+	at := testkit.Start.AddDate(0, 0, -14-28*periodsAgo).UnixMilli()
+	save := engine.Save{Officer: "thu", Class: crdt.ClassRecords}
+	for i := range 40 {
+		save.Changes = append(save.Changes, engine.Change{Collection: "petitions", Values: map[string]any{
+			"NoiDung": "Đèn hỏng", "NgayTiepNhan": at - 99, "HanGiaiQuyet": at + int64(i-late), "NgayGiaiQuyet": at,
+		}})
+	}
+	testkit.Must(office.Save(t.Context(), save))
+}
+
+// Two communes take turns at being the worse one, with eight and four late petitions.
+func TestADirectiveHasToBeatTheUsualRecovery(t *testing.T) {
+	for _, c := range []struct {
+		name                           string
+		periods, lateAfter, silentDays int
+		share, count                   string
+	}{
+		{"the usual recovery", 7, 4, 0, "within 20 20", "within 8 8"},
+		{"more than that", 7, 0, 0, "beyond 30 20", "beyond 12 8"},
+		{"a short history", 6, 0, 0, "short 30 0", "short 12 0"},
+		{"a silent commune", 7, 0, 12, "unknown 0 0", "unknown 0 0"},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			w := testkit.NewWorld(t)
+			province, directed, other := w.Province("00001", "00002"), w.Box("00001"), w.Box("00002")
+			resolve(t, directed, 0, c.lateAfter)
+			resolve(t, other, 0, 8)
+			for ago := 1; ago <= c.periods; ago++ {
+				resolve(t, directed, ago, 4+4*(ago%2))
+				resolve(t, other, ago, 8-4*(ago%2))
+			}
+			w.Sync(province, directed)
+			w.Sync(province, other)
+			desk := testkit.Must(overview.Open(province, testkit.Pack(t), []overview.Machine{
+				{Commune: "00001", HeardMS: new(w.Now().AddDate(0, 0, -c.silentDays).UnixMilli())},
+				{Commune: "00002", Connected: true},
+			}))
+			book := directives.Book{Desk: desk, Records: province, Officer: "lan", SaveIn: province.SaveIn}
+			id := testkit.Must(book.Issue(t.Context(), directives.Draft{
+				Text: "Trả lời đúng hạn", Owner: "Chủ tịch", Issued: "2026-10-26", Deadline: "2026-12-31",
+				Units: []string{"00001"},
+				Aims:  []directives.Aim{{Figure: "petitions.on_time", Target: 90}, {Figure: "petitions.late"}},
+			}))
+			testkit.Check(t, book.Share(t.Context(), testkit.Must(book.Get(t.Context(), id))))
+			w.Sync(province, directed)
+
+			// The commune is told the province's verdict with the comparison.
+			book = directives.Book{Desk: testkit.Must(overview.Open(directed, testkit.Pack(t), nil)), Records: directed}
+			for i, want := range []string{c.share, c.count} {
+				r := testkit.Must(book.Get(t.Context(), id)).Effects[i].Others.Rebound
+				testkit.Equal(t, "verdict, gain and usual", fmt.Sprintf("%s %.0f %.0f", r.Verdict, r.Gain, r.Usual), want)
+			}
+		})
+	}
+}
