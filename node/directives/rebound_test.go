@@ -2,6 +2,7 @@ package directives_test
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -20,7 +21,9 @@ func resolve(t *testing.T, office *testkit.Node, periodsAgo, late int) {
 			"NoiDung": "Đèn hỏng", "NgayTiepNhan": at - 99, "HanGiaiQuyet": at + int64(i-late), "NgayGiaiQuyet": at,
 		}})
 	}
-	testkit.Must(office.Save(t.Context(), save))
+	for save.Changes = range slices.Chunk(save.Changes, 20) {
+		testkit.Must(office.Save(t.Context(), save))
+	}
 }
 
 // Two communes take turns at being the worse one, with eight and four late petitions.

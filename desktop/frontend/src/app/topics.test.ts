@@ -35,6 +35,6 @@ it.each<[Route, Seat, string, string]>([
 )
 
 it("help on the centre's first page is about the centre, and on its settings about a server", () => {
-  expect(topicOf({ page: 'home' }, 'province', true)).toBe('province/growing#the-centre')
+  expect(topicOf({ page: 'home' }, 'province', true)).toBe('centre/README')
   expect(topicOf({ page: 'settings', part: 'backup' }, 'province', true)).toBe('province/backups')
 })

@@ -3,6 +3,16 @@ import type { Seat } from '../base/api/seat'
 import type { PageName, Route } from '../base/ui/router'
 import type { parts } from './settings/parts'
 
+const directing = 'centre/README#directives-and-rules'
+const centreTopics = {
+  home: 'centre/README',
+  roadmap: 'centre/roadmap#how-far-the-communes-are',
+  reports: 'centre/reports',
+  directives: directing,
+  province_directives: directing,
+  rules: directing,
+}
+
 const figures = 'leader/README#figures-and-directives'
 const anyRegister = 'officer/registers#petitions-tasks-and-other-registers'
 const certification = 'officer/registers#certification'
@@ -113,8 +123,8 @@ const lookUp = (table: Record<string, string>, key = '') => (Object.hasOwn(table
 
 /** A page that has no topic of its own gets the table of contents. */
 export function topicOf({ page, collection, part }: Route, seat: Seat, atCentre = false): string {
-  if (atCentre && page === 'home') return 'province/growing#the-centre'
-  if (atCentre && page === 'roadmap') return 'centre/roadmap#how-far-the-communes-are'
+  const ofCentre = atCentre ? lookUp(centreTopics, collection ?? page) : undefined
+  if (ofCentre !== undefined) return ofCentre
   if (page === 'record' && collection === 'dossiers') return 'officer/dossiers#work-on-a-dossier'
   const ofServer = seat === 'province' ? lookUp(atProvince, part ?? page) : undefined
   const ofRegister = byPage[page] === anyRegister ? lookUp(byRegister, collection) : undefined
