@@ -33,6 +33,8 @@ func TestTourIsRightOnAnyDay(t *testing.T) {
 			checkCards(t, chairman, "morning")
 			checkCards(t, province, "province")
 			checkRanking(t, province)
+			checkFinding(t, chairman, "Đất đai")
+			checkFinding(t, province, commune.Code)
 
 			last := get[scores.ScoreRow](t, chairman, "scores/"+day.lastMonth+"/dia-chinh")
 			if last.Status != "confirmed" || last.Outdated || last.Finished == 0 {
@@ -106,6 +108,15 @@ func checkRanking(t *testing.T, province *session) {
 	ranked := slices.DeleteFunc(all, func(o overview.Office) bool { return o.Values[0].Value == nil })
 	if len(ranked) < TourCommunes*3/4 {
 		t.Errorf("only %d of %d communes have a place in the ranking", len(ranked), TourCommunes)
+	}
+}
+
+func checkFinding(t *testing.T, s *session, key string) {
+	all := get[overview.Findings](t, s, "overview/findings")
+	if !slices.ContainsFunc(all.Findings, func(f overview.Finding) bool {
+		return f.Worse && (f.Only != nil && f.Only.Key == key || f.Part != nil && f.Part.Key == key)
+	}) {
+		t.Errorf("no finding names %s: %+v", key, all)
 	}
 }
 

@@ -37,6 +37,7 @@ type Card struct {
 	Target *float64   `json:"target" doc:"The value to reach, or null if there is none."`
 	Band   string     `json:"band,omitempty" enum:"good,fair,poor" doc:"How its value is rated, if the pack gives limits for that."`
 	Trend  []*float64 `json:"trend" nullable:"false" doc:"Its value in each of the frame's periods, or null."`
+	Usual  *Usual     `json:"usual,omitempty" doc:"Whether its value is unusual. Absent without a value, and for one key at a province."`
 }
 
 // Frame describes the periods and machines that a set of cards covers.
@@ -69,8 +70,11 @@ func (d *Desk) frame(ctx context.Context, q figures.Query, ids ...string) (Frame
 
 // before returns the previous period, shortened to the days elapsed in r, so that a partial month isn't compared with a
 // whole one.
-func (d *Desk) before(r tally.Range) tally.Range {
-	before := r.Shift(-1)
+func (d *Desk) before(r tally.Range) tally.Range { return d.earlierPeriod(r, 1) }
+
+// earlierPeriod is like before, for the nth period before r.
+func (d *Desk) earlierPeriod(r tally.Range, n int) tally.Range {
+	before := r.Shift(-n)
 	if today := d.Clock.Today(); r.From <= today && today < r.To {
 		before.To = min(before.To, before.From+today-r.From)
 	}
@@ -111,7 +115,7 @@ func (d *Desk) cards(ctx context.Context, q figures.Query, ids ...string) ([]Car
 			c.Band = f.Band(*c.Now.Value)
 		}
 	}
-	return cards, nil
+	return cards, d.addUsual(ctx, q, cards)
 }
 
 // Board is the view model of a set of figures.

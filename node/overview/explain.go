@@ -24,6 +24,8 @@ type Explanation struct {
 	Listed     Part      `json:"listed" doc:"The figure whose records are listed behind it."`
 	Dimensions []string  `json:"dimensions" nullable:"false" doc:"Those that it can be split by."`
 	Split      []Slice   `json:"split" nullable:"false" doc:"Its value for each value of the dimension that the parameter by names."`
+
+	Change *Breakdown `json:"change,omitempty" doc:"Where its change arose. Absent if a period has no value, or the formula is no sum or ratio."`
 }
 
 // Part is the explained figure, or one that it is computed from, with its value and its definition in the pack's File.
@@ -53,6 +55,9 @@ func (d *Desk) Explain(ctx context.Context, q figures.Query, id string) (e Expla
 	if e.Frame, err = d.frame(ctx, q, id); err != nil {
 		return e, err
 	}
+	if hasSectors(f) {
+		e.Dimensions = append(e.Dimensions, figures.BySector)
+	}
 	if d.Figures.Summed() {
 		e.Dimensions = []string{}
 	}
@@ -67,6 +72,9 @@ func (d *Desk) Explain(ctx context.Context, q figures.Query, id string) (e Expla
 		return e, err
 	}
 	e.Listed, e.Parts = parts[0], parts[1:]
+	if e.Change, err = d.locate(ctx, q, f); err != nil {
+		return e, err
+	}
 	e.Split, err = d.Split(ctx, q, f)
 	return e, err
 }
@@ -117,6 +125,9 @@ func Dimensions(f *schema.Figure) []string {
 
 // UnitOf names a value of a dimension by the code lists of a figure's registers.
 func (d *Desk) UnitOf(f *schema.Figure, by, key string) Unit {
+	if key == "" && by == figures.BySector {
+		return Unit{NoKey, node.Text{VI: "(việc khác)", EN: "(other work)"}}
+	}
 	if key == "" {
 		return Unit{NoKey, node.Text{VI: "(chưa ghi)", EN: "(not given)"}}
 	}

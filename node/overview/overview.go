@@ -35,6 +35,7 @@ type Desk struct {
 	// Undecided, unless nil, returns the records that wait for a person's decision, by collection.
 	Undecided func(context.Context) (map[string][]crdt.RecordID, error)
 
+	source   Records
 	machines []Machine
 	targets  []target
 	unread   uint64
@@ -42,7 +43,7 @@ type Desk struct {
 
 // Open returns a desk for one request, or figures.ErrCounting until the records have been counted.
 func Open(records Records, pack *schema.Pack, machines []Machine) (d *Desk, err error) {
-	d = &Desk{Figures: records.Figures(), Pack: pack, machines: machines}
+	d = &Desk{Figures: records.Figures(), Pack: pack, source: records, machines: machines}
 	if d.Clock, err = d.Figures.Clock(); err != nil {
 		return nil, err
 	}
@@ -58,7 +59,7 @@ func Open(records Records, pack *schema.Pack, machines []Machine) (d *Desk, err 
 type Question struct {
 	Period  string `json:"period" query:"period" maxLength:"24" doc:"2026-11-05, 2026-W45, 2026-11, 2026-Q4, 2026-H2, 2026, or FIRST..LAST. Absent: this month. recent: this month or, in its first ten days, the last 30 days."`
 	Commune string `json:"commune" query:"commune" maxLength:"8" doc:"A commune's code, with those merged into it. Absent: all that are here."`
-	By      string `json:"by" query:"by" enum:"hamlet,department,kind,officer" doc:"The dimension by which a figure is split."`
+	By      string `json:"by" query:"by" enum:"hamlet,department,kind,officer,sector" doc:"The dimension by which a figure is split."`
 	Key     string `json:"key" query:"key" maxLength:"300" doc:"Only records with this value of the dimension; a hyphen for those without one."`
 }
 
@@ -77,6 +78,9 @@ func (d *Desk) Query(ask Question) (q figures.Query, err error) {
 	}
 	if ask.By != "" && d.Figures.Summed() {
 		return q, node.Errorf(node.Invalid, "Trung ương chỉ có tổng của từng tỉnh, không chia nhỏ hơn được.", "the centre has only each province's sums, and can't split them further")
+	}
+	if q, err = d.groupSectors(q); err != nil {
+		return q, err
 	}
 	if ask.Key == NoKey {
 		q.Keys = []string{""}

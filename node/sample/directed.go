@@ -38,7 +38,7 @@ func tasksOfDirectives(given time.Time) (tasks []Record) {
 }
 
 // DirectedOffice is like [Office], for a smaller office whose chairman asked for punctuality at the time directed.
-// Far fewer of its dossiers have been late since, but more of its petitions.
+// Far fewer of its dossiers have ended late since, but more of its petitions. Its land dossiers are piling up.
 func DirectedOffice(seed uint64, now, directed time.Time, pack *schema.Pack, scope crdt.Scope) []Record {
 	const stream, dossiers, petitions, copies = 6, 450, 160, 40
 	m := &maker{Rand: rand.New(rand.NewPCG(seed, stream)), hours: newHours(now.In(pack.Zone())), turn: directed}
@@ -54,5 +54,5 @@ func DirectedOffice(seed uint64, now, directed time.Time, pack *schema.Pack, sco
 	for range copies {
 		work = append(work, m.copies(feesOf(pack)))
 	}
-	return officeWith(work, seed, now, pack, scope)
+	return officeWith(append(work, m.landBacklog()...), seed, now, pack, scope)
 }

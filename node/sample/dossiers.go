@@ -66,8 +66,7 @@ func (m *maker) dossier(names *schema.CodeList) Record {
 	}
 	handedIn := m.handIn(v, p, at)
 	if v["KenhThucHien"] == "2" || m.hours.reached-received > dayMinutes { // it came from the national portal, or was typed in there since
-		m.official++
-		v["MaTrenCong"] = fmt.Sprintf("Z99.99-%s-%04d", at.Format("060102"), m.official)
+		v["MaTrenCong"] = m.officialCode(at)
 	}
 	switch recent := m.hours.reached-received < dayMinutes/2; {
 	case recent && v["KenhThucHien"] == "2" && m.chance(0.7): // not looked at yet
@@ -80,6 +79,12 @@ func (m *maker) dossier(names *schema.CodeList) Record {
 	}
 	v["NgayTiepNhan"] = at.UnixMilli()
 	return m.record("dossiers", v, append(m.process(v, p, received), at)...)
+}
+
+// officialCode makes up the national portal's code of a dossier.
+func (m *maker) officialCode(received time.Time) string {
+	m.official++
+	return fmt.Sprintf("Z99.99-%s-%04d", received.Format("060102"), m.official)
 }
 
 // handIn draws the channel and when the dossier was handed in: at the desk some

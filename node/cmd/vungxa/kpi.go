@@ -114,7 +114,7 @@ type kpiQuestion struct {
 	Dir     string `required:"" type:"path" help:"The directory of the node; it may be running or not." vi:"Thư mục của nút; nút có thể đang chạy hoặc không."`
 	Period  string `help:"2026-11-05, 2026-W45, 2026-11, 2026-Q4, 2026-H2, 2026, or FIRST..LAST; this month if left out." vi:"2026-11-05, 2026-W45, 2026-11, 2026-Q4, 2026-H2, 2026, hoặc ĐẦU..CUỐI; bỏ trống là tháng này."`
 	Commune string `placeholder:"CODE" help:"At a province: only this commune." vi:"Ở tỉnh: chỉ xã này."`
-	By      string `help:"Split by hamlet, department, kind or officer." vi:"Chia theo hamlet (thôn), department (bộ phận), kind (loại) hoặc officer (cán bộ)."`
+	By      string `help:"Split by sector, hamlet, department, kind or officer." vi:"Chia theo sector (lĩnh vực), hamlet (thôn), department (bộ phận), kind (loại) hoặc officer (cán bộ)."`
 	Key     string `name:"only" placeholder:"KEY" help:"Only records with this value of --by." vi:"Chỉ các hồ sơ có giá trị này của --by."`
 	kpiCommon
 	unlock

@@ -17,7 +17,7 @@ import (
 type Query struct {
 	Range  tally.Range
 	Scopes []string // as "c/03646"; nil means all that are here
-	By     string   // one of tally.Dimensions, or empty
+	By     string   // one of tally.Dimensions, BySector, or empty
 	Keys   []string // only records with one of these values of By; "" stands for none
 	// Unsent is how many saves are known to be missing here. It gives values their bounds.
 	Unsent int
@@ -53,7 +53,15 @@ type Part struct {
 	Value formula.Value
 }
 
-func (q Query) dimension() int { return slices.Index(tally.Dimensions[:], q.By) }
+// BySector splits by kind, for a query whose Regroup turns procedures into their sectors.
+const BySector = "sector"
+
+func (q Query) dimension() int {
+	if q.By == BySector && q.Regroup != nil {
+		q.By = "kind"
+	}
+	return slices.Index(tally.Dimensions[:], q.By)
+}
 
 func (q Query) takes(key string) bool {
 	return len(q.Keys) == 0 || slices.Contains(q.Keys, key)

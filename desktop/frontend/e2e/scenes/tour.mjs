@@ -67,6 +67,7 @@ const stops = {
       .waitFor()
   },
   async morning({ page, text, say }) {
+    await page.locator('[data-finding="Đất đai"]').first().waitFor()
     await page.getByRole('link', { name: say.directive }).waitFor()
     await page.getByRole('button', { name: say.sendBack }).first().click()
     const dialog = page.getByRole('dialog')
@@ -161,6 +162,20 @@ async function tryRoles(page) {
     await page.locator(`button[data-role="${role}"]`).click()
     await page.locator(content).first().waitFor()
     await look(page, 'en', `as-${role}`)
+    if (role === 'chairman') {
+      await page.locator('[data-finding="Đất đai"]').getByRole('button').first().click()
+      await page
+        .getByRole('dialog')
+        .getByText(/^Đính chính/)
+        .first()
+        .waitFor()
+      await page.getByRole('dialog').getByRole('button', { name: 'Cancel' }).click()
+      await page.locator('[data-finding="Đất đai"] a').first().click()
+      await page.locator('[data-parts="named"]', { hasText: 'Đất đai' }).waitFor()
+      await page.locator('[data-task]').first().waitFor()
+      await page.locator('[data-large] canvas').waitFor()
+      await look(page, 'en', 'finding')
+    }
     if (role === 'province') {
       await page.getByRole('link', { name: 'Overview', exact: true }).click()
       await page.getByRole('region', { name: 'Lowest' }).locator('[data-commune]').first().waitFor()

@@ -351,6 +351,7 @@ const usualAnswers = (): Api => ({
   figureSet: refuse,
   explainFigure: refuse,
   figureRows: refuse,
+  figureFindings: refuse,
   figuresByCommune: refuse,
   leaderRows: refuse,
   directives: refuse,

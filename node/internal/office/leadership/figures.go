@@ -28,6 +28,8 @@ func (h Handlers) FigureRoutes() []route.Route {
 			"Communes side by side, each with what is missing of it.").
 			With(route.Policy{Tokens: true}).
 			WithExample("/overview/communes?figures=dossiers.received,dossiers.on_time", ""), h.figuresByCommune),
+		route.New(route.Get("/overview/findings", schema.Figures, "figure-findings",
+			"At most three figures that have changed by much more than usual."), h.figureFindings),
 		route.New(route.Get("/figures/{id}", schema.Figures, "explain-figure",
 			"A figure with its definition and parts, split by one dimension if asked.").
 			With(route.Policy{Tokens: true}).
@@ -107,6 +109,14 @@ func (h Handlers) explainFigure(ctx context.Context, _ route.Caller, in *figureI
 		return overview.Explanation{}, err
 	}
 	return desk.Explain(ctx, q, in.ID)
+}
+
+func (h Handlers) figureFindings(ctx context.Context, _ route.Caller, _ *struct{}) (overview.Findings, error) {
+	desk, err := h.overview()
+	if err != nil {
+		return overview.Findings{}, err
+	}
+	return desk.Findings(ctx)
 }
 
 type byCommuneInput struct {

@@ -7,6 +7,10 @@ export type About = Schemas['OverviewAbout']
 export type Amount = Schemas['OverviewAmount']
 export type Board = Schemas['OverviewBoard']
 export type Card = Schemas['OverviewCard']
+export type Usual = Schemas['OverviewUsual']
+export type Breakdown = Schemas['OverviewBreakdown']
+export type Contribution = Schemas['OverviewContribution']
+export type Finding = Schemas['OverviewFinding']
 export type Coverage = Schemas['OverviewCoverage']
 export type Gap = Schemas['OverviewGap']
 export type Explanation = Schemas['OverviewExplanation']
@@ -22,7 +26,9 @@ export type LeaderRow = Omit<Schemas['LeaderRow'], 'task' | 'steps'> & { task: T
 type LeaderRows = Omit<Schemas['LeaderRows'], 'rows'> & { rows: LeaderRow[] }
 
 export const dimensions = ['hamlet', 'department', 'kind', 'officer'] as const
-type Dimension = (typeof dimensions)[number]
+/** A figure can be split by sector too, but a directive goes to a sector's procedures. */
+export const splits = ['sector', ...dimensions] as const
+type Dimension = (typeof splits)[number]
 export type Question = { period?: string; commune?: string; by?: Dimension; key?: string }
 
 export const figureCalls = (client: Http, run: Run) => ({
@@ -30,6 +36,7 @@ export const figureCalls = (client: Http, run: Run) => ({
     run(client.GET('/api/v0/overview/sets/{id}', { params: { path: { id }, query } })),
   explainFigure: (id: string, query: Question) =>
     run(client.GET('/api/v0/figures/{id}', { params: { path: { id }, query } })),
+  figureFindings: () => run(client.GET('/api/v0/overview/findings')),
   figureRows: (id: string, query: Question & { skip: number; limit: number }) =>
     run<LeaderRows>(client.GET('/api/v0/figures/{id}/rows', { params: { path: { id }, query } })),
   figuresByCommune: (figures: string[], period: string) =>

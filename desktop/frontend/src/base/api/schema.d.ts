@@ -3508,6 +3508,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/overview/findings": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * At most three figures that have changed by much more than usual.
+         * @description Needs the right figures.
+         */
+        get: operations["figure-findings"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/overview/overdue": {
         parameters: {
             query?: never;
@@ -10601,6 +10621,29 @@ export interface components {
             /** @description The legal text or other source that it follows. */
             source: string;
         };
+        OverviewBreakdown: {
+            /**
+             * @description What the parts are. At the centre, commune stands for province.
+             * @enum {string}
+             */
+            by: "sector" | "kind" | "hamlet" | "department" | "officer" | "commune";
+            /** @description The part that stands out. */
+            named?: components["schemas"]["OverviewContribution"];
+            /** @description The largest contribution first. */
+            parts: components["schemas"]["OverviewContribution"][];
+            /**
+             * Format: double
+             * @description The whole change, in the figure's unit.
+             */
+            total: number;
+            /**
+             * @description Whether a part stands out. few, incomplete: there are too few cases or data to tell. untested: officers, sums and averages are never named.
+             * @enum {string}
+             */
+            verdict: "named" | "none" | "few" | "incomplete" | "untested";
+            /** @description With few cases, a longer period to try. */
+            wider?: components["schemas"]["OverviewPeriod"];
+        };
         OverviewCard: {
             /**
              * @description How its value is rated, if the pack gives limits for that.
@@ -10639,6 +10682,25 @@ export interface components {
              * @enum {string}
              */
             unit: "count" | "percent" | "points" | "days" | "minutes" | "dong" | "decimal";
+            /** @description Whether its value is unusual. Absent without a value, and for one key at a province. */
+            usual?: components["schemas"]["OverviewUsual"];
+        };
+        OverviewContribution: {
+            /** @description The part's own value in the period before. */
+            before: components["schemas"]["OverviewAmount"];
+            /**
+             * Format: double
+             * @description How much of the whole change falls to it.
+             */
+            change: number;
+            /** @description It is a commune or a province whose data are incomplete. */
+            incomplete?: boolean;
+            /** @description The value by which requests name it. */
+            key: string;
+            /** @description Its name for people. */
+            label: components["schemas"]["Text"];
+            /** @description Its own value in the period. */
+            now: components["schemas"]["OverviewAmount"];
         };
         OverviewCover: {
             /**
@@ -10713,6 +10775,8 @@ export interface components {
             before: components["schemas"]["OverviewPeriod"];
             /** @description The figure with its value, target and trend. */
             card: components["schemas"]["OverviewCard"];
+            /** @description Where its change arose. Absent if a period has no value, or the formula is no sum or ratio. */
+            change?: components["schemas"]["OverviewBreakdown"];
             /** @description V: read in the primary text. S: from a secondary source. ?: looked for and not found. */
             confidence: string;
             /** @description Those that it can be split by. */
@@ -10738,6 +10802,51 @@ export interface components {
             source: string;
             /** @description Its value for each value of the dimension that the parameter by names. */
             split: components["schemas"]["OverviewSlice"][];
+        };
+        OverviewFinding: {
+            /**
+             * @description What only or part is.
+             * @enum {string}
+             */
+            by?: "sector" | "kind" | "hamlet" | "department" | "commune";
+            /** @description The figure, with its usual range. */
+            card: components["schemas"]["OverviewCard"];
+            /** @description The part that the card is about. Absent: the whole. */
+            only?: components["schemas"]["OverviewUnit"];
+            /** @description The part that stands out in a change of the whole. */
+            part?: components["schemas"]["OverviewContribution"];
+            /** @description Three months, if one has too few cases. */
+            period: components["schemas"]["OverviewPeriod"];
+            /** @description Those of the sector, to which a directive can go. */
+            procedures?: string[] | null;
+            /** @description It is a change for the worse. */
+            worse: boolean;
+        };
+        OverviewFindings: {
+            /** @description At most three: changes for the worse first, then by the records affected. */
+            findings: components["schemas"]["OverviewFinding"][];
+            /**
+             * Format: int64
+             * @description Communes, or at the centre provinces, that were left out for incomplete data.
+             */
+            incomplete: number;
+            /**
+             * Format: int64
+             * @description How many figures were compared with their past, counting each commune's.
+             */
+            judged: number;
+            /**
+             * Format: int64
+             * @description How many further findings there are.
+             */
+            more: number;
+            /** @description This month or, in its first ten days, the last. */
+            period: components["schemas"]["OverviewPeriod"];
+            /**
+             * Format: int64
+             * @description How many had too few cases or too short a history.
+             */
+            unjudged: number;
         };
         OverviewGap: {
             /** @description The commune's code. */
@@ -10835,6 +10944,17 @@ export interface components {
             /** @description Its last day. */
             to: string;
         };
+        OverviewPeriodValue: {
+            /** @description Its first day, such as 2026-11-01. */
+            from: string;
+            /** @description Its last day. */
+            to: string;
+            /**
+             * Format: double
+             * @description The figure's value.
+             */
+            value: number;
+        };
         OverviewReach: {
             /**
              * Format: int64
@@ -10883,6 +11003,35 @@ export interface components {
             key: string;
             /** @description Its name for people. */
             label: components["schemas"]["Text"];
+        };
+        OverviewUsual: {
+            /**
+             * Format: int64
+             * @description 1 if it is unusually high, -1 if it is unusually low, and otherwise 0.
+             */
+            direction: number;
+            /**
+             * Format: double
+             * @description The upper end of that range.
+             */
+            high: number | null;
+            /**
+             * Format: int64
+             * @description Communes, or at the centre provinces, that aren't in the points because their data are incomplete.
+             */
+            left_out: number;
+            /**
+             * Format: double
+             * @description With high, the range that chance or its usual movement explains; null if it wasn't judged.
+             */
+            low: number | null;
+            /** @description The periods compared, ending with this one. Each has as many days as have passed of this one. */
+            points: components["schemas"]["OverviewPeriodValue"][];
+            /**
+             * @description outside: beyond the usual range. run: beyond chance, and the seventh period on one side of the mean or in one direction. few, short, incomplete: not judged, for lack of cases, history or data.
+             * @enum {string}
+             */
+            verdict: "usual" | "outside" | "run" | "few" | "short" | "incomplete";
         };
         PDFCheck: {
             /**
@@ -18537,7 +18686,7 @@ export interface operations {
                 /** @description A commune's code, with those merged into it. Absent: all that are here. */
                 commune?: string;
                 /** @description The dimension by which a figure is split. */
-                by?: "hamlet" | "department" | "kind" | "officer";
+                by?: "hamlet" | "department" | "kind" | "officer" | "sector";
                 /** @description Only records with this value of the dimension; a hyphen for those without one. */
                 key?: string;
             };
@@ -18578,7 +18727,7 @@ export interface operations {
                 /** @description A commune's code, with those merged into it. Absent: all that are here. */
                 commune?: string;
                 /** @description The dimension by which a figure is split. */
-                by?: "hamlet" | "department" | "kind" | "officer";
+                by?: "hamlet" | "department" | "kind" | "officer" | "sector";
                 /** @description Only records with this value of the dimension; a hyphen for those without one. */
                 key?: string;
                 skip?: number;
@@ -21781,6 +21930,35 @@ export interface operations {
             };
         };
     };
+    "figure-findings": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OverviewFindings"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     "longest-overdue": {
         parameters: {
             query?: {
@@ -21820,7 +21998,7 @@ export interface operations {
                 /** @description A commune's code, with those merged into it. Absent: all that are here. */
                 commune?: string;
                 /** @description The dimension by which a figure is split. */
-                by?: "hamlet" | "department" | "kind" | "officer";
+                by?: "hamlet" | "department" | "kind" | "officer" | "sector";
                 /** @description Only records with this value of the dimension; a hyphen for those without one. */
                 key?: string;
             };

@@ -1,4 +1,6 @@
 // Words of the overview, the chairman's morning and directives.
+import { changesEn, changesVi } from './changes'
+
 export const figuresVi = {
   figures: {
     morning: 'Sáng nay',
@@ -115,7 +117,10 @@ export const figuresVi = {
       year: 'Năm',
       range: 'Tự chọn',
     },
+    changes: changesVi,
     by: {
+      commune: 'Xã',
+      sector: 'Lĩnh vực',
       hamlet: 'Thôn',
       department: 'Bộ phận',
       kind: 'Loại việc',
@@ -327,7 +332,10 @@ export const figuresEn = {
       year: 'Year',
       range: 'Any range',
     },
+    changes: changesEn,
     by: {
+      commune: 'Commune',
+      sector: 'Sector',
       hamlet: 'Hamlet',
       department: 'Department',
       kind: 'Kind',

@@ -55,7 +55,7 @@ export const tourVi = {
     },
     morning: {
       go: 'Vào vai chủ tịch',
-      text: 'Một chỉ đạo đã có kết quả, một chỉ đạo thì chưa. Ở mục Chờ duyệt, hãy trả lại một việc kèm ý kiến.',
+      text: 'Đầu trang cho thấy hồ sơ đất đai đang dồn lại. Ở mục Chờ duyệt, hãy trả lại một việc kèm ý kiến.',
       type: 'Cần bổ sung số liệu',
     },
     communes: {
@@ -155,7 +155,7 @@ export const tourEn: typeof tourVi = {
     },
     morning: {
       go: 'Be the chairman',
-      text: "One directive raised its figure, and one didn't. Under To approve, send something back with a note.",
+      text: 'The page has found that land dossiers are piling up. Under To approve, send something back with a note.',
       type: 'Please add the figures',
     },
     communes: {

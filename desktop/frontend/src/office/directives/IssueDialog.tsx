@@ -28,15 +28,17 @@ type Typed = {
   targets: Record<string, string>
 }
 
-/** With `communes`, the directive is proposed for those. */
+/** With `communes`, the directive is proposed for those. For a sector, it is proposed for its `procedures`. */
 export function IssueButton({
   figure,
   question,
   communes,
+  procedures = [],
 }: {
   figure?: Card
   question: Question
   communes?: string[]
+  procedures?: string[]
 }) {
   const { t } = useFigureWords()
   const now = useNow()
@@ -52,6 +54,7 @@ export function IssueButton({
     deadline: showDate(plusDays(officeDay(now), 30)),
     by: province || unit === undefined ? '' : (question.by ?? ''),
     units: communes ?? (unit === undefined ? [] : [unit]),
+    ...(!province && question.by === 'sector' && { by: procedures.length > 0 ? 'kind' : '', units: procedures }),
     figures: figure ? [figure.id] : [],
     targets: figure ? { [figure.id]: String(figure.target ?? '') } : {},
   }

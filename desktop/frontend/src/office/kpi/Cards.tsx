@@ -3,6 +3,7 @@ import type { About, Amount, Card, Period, Question } from '../../base/api/figur
 import { Link, paths } from '../../base/ui/router'
 import { capital } from '../../base/format/text'
 import { Table, type Column } from '../../base/ui/Table'
+import { useChangeWords } from './changeWords'
 import { Graph } from './Graph'
 import css from './kpi.module.css'
 import { withQuery } from './queries'
@@ -25,6 +26,12 @@ export function Value({ of, amount, bounds: bounded = true }: { of: About; amoun
   )
 }
 
+/** Only what is more than usual gets a colour. */
+function toneOf({ usual, better }: Card) {
+  if (!usual?.direction || better === undefined) return undefined
+  return usual.direction > 0 === (better === 'high') ? 'good' : 'poor'
+}
+
 function Change({ card }: { card: Card }) {
   const { t, plain, amount } = useFigureWords()
   const by = difference(card.before, card.now, card.unit)
@@ -35,7 +42,7 @@ function Change({ card }: { card: Card }) {
     <small>
       {by !== null && (
         <b
-          data-tone={card.better && (by > 0 === (card.better === 'high') ? 'good' : 'poor')}
+          data-tone={Math.sign(by) === card.usual?.direction ? toneOf(card) : undefined}
         >{`${by > 0 ? '▲' : '▼'} ${plain(Math.abs(by))} · `}</b>
       )}
       {t('figures.before', { value: amount(card.before, card.unit) })}
@@ -44,10 +51,15 @@ function Change({ card }: { card: Card }) {
 }
 
 export function Judged({ card }: { card: Card }) {
-  const { t, number } = useFigureWords()
+  const { t, number, direction } = useChangeWords()
   return (
     <span className={css.judged}>
       <Change card={card} />
+      {card.usual && card.usual.direction !== 0 && (
+        <small>
+          <b data-tone={toneOf(card)}>{direction(card.usual)}</b>
+        </small>
+      )}
       <small>
         {card.band !== undefined && <b data-tone={card.band}>{t(`figures.band.${card.band}`)}</b>}
         {card.band !== undefined && card.target !== null && ' · '}

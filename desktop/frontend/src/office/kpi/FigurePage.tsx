@@ -1,7 +1,7 @@
 // One figure: its trend, its split, the records behind it, and why it is what it is.
 import { Button } from '@mantine/core'
 import { useState } from 'react'
-import { dimensions, type Explanation, type Question } from '../../base/api/figures'
+import type { Card, Explanation, Question } from '../../base/api/figures'
 import { Problem } from '../../base/api/problem'
 import { useApi, useAtProvince, useRights } from '../../base/api/queries'
 import { paths } from '../../base/ui/router'
@@ -11,16 +11,18 @@ import { capital, dotted } from '../../base/format/text'
 import { ExportTasks } from '../../feature/sheets/ExportTasks'
 import { Table, type Column } from '../../base/ui/Table'
 import { Judged, Value } from './Cards'
+import { sentences, useChangeWords } from './changeWords'
 import { Communes, OneCommune } from './Communes'
 import { Graph } from './Graph'
 import css from './kpi.module.css'
 import { PeriodPicker } from './PeriodPicker'
 import { showPeriod } from './periods'
-import { useFigures, useQuestion, withQuery, type Ask } from './queries'
+import { useFigures, useQuestion, withQuery } from './queries'
 import { ReachLine } from './Reach'
 import { Rows } from './Rows'
 import { Awaited, Panel, Sheet } from './Sheet'
 import { Source } from './Source'
+import { Split } from './Split'
 import { useFigureWords } from './words'
 
 type Props = { figure: Explanation; question: Question }
@@ -40,7 +42,7 @@ export function FigurePage({ id }: { id: string }) {
     )
   const { card } = figure
   const whole = province && question.commune === undefined
-  const only = figure.split.find(({ key }) => key === question.key)
+  const only = (figure.change?.parts ?? figure.split).find(({ key }) => key === question.key)
   const tools = (
     <>
       <PeriodPicker period={figure.period} asOfMs={figure.reach.as_of_ms} ask={ask} />
@@ -67,12 +69,10 @@ export function FigurePage({ id }: { id: string }) {
             <Value of={card} amount={card.now} />
             <Judged card={card} />
             <Graph card={card} periods={figure.periods} large />
+            <UsualRange card={card} />
           </div>
-          {whole ? (
-            <Communes cards={[card]} period={figure.period} ask={ask} />
-          ) : (
-            figure.dimensions.length > 0 && <Split figure={figure} question={question} ask={ask} />
-          )}
+          <Split figure={figure} question={question} whole={whole} ask={ask} />
+          {whole && question.key === undefined && <Communes cards={[card]} period={figure.period} ask={ask} />}
           <Why figure={figure} question={question} />
         </div>
         {figure.listed.counts &&
@@ -86,52 +86,20 @@ export function FigurePage({ id }: { id: string }) {
   )
 }
 
-function Split({ figure: { card, split, dimensions: possible }, question, ask }: Props & { ask: Ask }) {
-  const { t, label } = useFigureWords()
-  const { may } = useRights()
-  const most = split.reduce((max, { now }) => Math.max(max, now.value ?? 0), 0)
-  const rank = (value: number | null) => (value === null ? Number.MAX_VALUE : card.better === 'high' ? value : -value)
-  const buttons = dimensions
-    .filter((by) => possible.includes(by) && (by !== 'officer' || may('read')))
-    .map((by) => (
-      <Button
-        key={by}
-        size="compact-sm"
-        variant={by === question.by ? 'filled' : 'default'}
-        aria-pressed={by === question.by}
-        onClick={() => ask({ by: by === question.by ? '' : by, key: '' })}
-      >
-        {t(`figures.by.${by}`)}
-      </Button>
-    ))
-  const columns: Column<(typeof split)[number]>[] = [
-    { id: 'name', header: t('directives.units'), value: (slice) => label(slice.label) },
-    { id: 'now', header: t('figures.value'), kind: 'badge', cell: ({ now }) => <Value of={card} amount={now} /> },
-    {
-      id: 'bar',
-      header: t('figures.trend'),
-      width: '31%',
-      only: 'wide',
-      cell: ({ now }) => (
-        <span className={css.bar} style={{ width: `${(100 * Math.max(0, now.value ?? 0)) / (most || 1)}%` }} />
-      ),
-    },
-  ]
+function UsualRange({ card }: { card: Card }) {
+  const { t, range } = useChangeWords()
+  const { usual } = card
+  if (usual === undefined) return null
+  const judged = usual.low !== null
   return (
-    <Panel title={t('figures.split')} aside={<div className={css.sets}>{buttons}</div>}>
-      {question.by !== undefined && (
-        <Table
-          plain
-          hideHeader
-          label={t('figures.split')}
-          columns={columns}
-          rows={[...split].sort((a, b) => rank(a.now.value) - rank(b.now.value))}
-          rowKey={({ key }) => key}
-          rowProps={({ key }) => ({ 'data-key': key, tone: key === question.key ? 'current' : undefined })}
-          onOpen={({ key }) => ask({ key: key === question.key ? '' : key })}
-        />
+    <small data-usual={usual.verdict}>
+      {sentences(
+        t(`figures.changes.usual.${usual.verdict}`),
+        range(usual, card),
+        judged && t('figures.changes.chart'),
+        judged && usual.left_out > 0 && t('figures.changes.leftOut', { n: usual.left_out }),
       )}
-    </Panel>
+    </small>
   )
 }
 

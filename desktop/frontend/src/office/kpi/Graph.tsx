@@ -9,10 +9,13 @@ import { useFigureWords } from './words'
 // Figures stay readable if the library can't be loaded, or fails on the browser's locale.
 const Plot = lazy<ComponentType<Line>>(() => import('./Plot').catch(() => ({ default: () => null })))
 
-/** A figure over the last periods. Its name tells all its values. */
-export function Graph({ card, periods, large = false }: { card: Card; periods: Period[]; large?: boolean }) {
+/** A figure over the last periods, or if it is large, over those that it was judged by. Its name tells all its values. */
+export function Graph({ card, periods: last, large = false }: { card: Card; periods: Period[]; large?: boolean }) {
   const { number, language } = useFigureWords()
-  const values: (number | null)[] = card.trend
+  const { low = null, high = null, points = [] } = card.usual ?? {}
+  const band = large && low !== null && high !== null && { low, high }
+  const periods = band ? points : last
+  const values: (number | null)[] = band ? points.map(({ value }) => value) : card.trend
   if (values.every((value) => value === null)) return null
   const names = periods.map(showPeriod)
   const told = values.map((value, i) => `${names[i]}: ${value === null ? '–' : number(value, card.unit)}`).join('; ')
@@ -24,6 +27,7 @@ export function Graph({ card, periods, large = false }: { card: Card; periods: P
       description={told}
       values={values}
       target={card.target}
+      {...(band && { band })}
       {...(large && { axes: { labels, locale: language } })}
     />
   )

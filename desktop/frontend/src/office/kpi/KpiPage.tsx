@@ -8,6 +8,7 @@ import { CatchingUp } from '../../server/roadmap/Split'
 import { useWords } from '../../base/i18n'
 import { CardTable, Tiles } from './Cards'
 import { Communes, OneCommune } from './Communes'
+import { Findings } from './Findings'
 import { Folded } from './Folded'
 import css from './kpi.module.css'
 import { Overdue } from './MorningPage'
@@ -76,6 +77,7 @@ export function KpiPage() {
       }
       tools={data && <PeriodPicker period={data.period} asOfMs={data.reach.as_of_ms} ask={ask} />}
     >
+      {whole && Object.keys(asked).length === 0 && <Findings />}
       {sets}
       {province && question.commune !== undefined && <OneCommune code={question.commune} ask={ask} />}
       <Awaited query={board} />

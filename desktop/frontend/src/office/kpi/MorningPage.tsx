@@ -8,6 +8,7 @@ import { useWords } from '../../base/i18n'
 import { useAtProvince } from '../../base/api/queries'
 import { Approvals } from './Approvals'
 import { Tiles } from './Cards'
+import { Findings } from './Findings'
 import css from './kpi.module.css'
 import { lengthOf, showPeriod } from './periods'
 import { recent, useFigures, useLeaderRows } from './queries'
@@ -42,6 +43,7 @@ export function MorningPage() {
       }
     >
       <Urgent />
+      <Findings />
       <Awaited query={board} />
       {data && <Tiles cards={data.cards} periods={data.periods} question={recent} />}
       <div className={css.columns}>

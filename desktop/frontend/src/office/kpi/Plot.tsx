@@ -13,6 +13,8 @@ export type Line = {
   axes?: { labels: string[]; locale: string }
   /** A vertical line. `at` counts in points from the first, and may lie between two. */
   mark?: Mark
+  /** A range of values to shade. */
+  band?: { low: number; high: number }
 }
 
 // A canvas keeps its colours in print, so these stand out from both white and dark grounds.
@@ -38,7 +40,7 @@ function drawMark(plot: UPlot, { at, label }: Mark) {
 }
 
 /** The figure is a solid line with points and its target a dashed one, so colour tells nothing. */
-function draw(into: HTMLElement, width: number, height: number, { values, target, axes, mark }: Line) {
+function draw(into: HTMLElement, width: number, height: number, { values, target, axes, mark, band }: Line) {
   const axis = {
     show: axes !== undefined,
     stroke: grey,
@@ -52,6 +54,7 @@ function draw(into: HTMLElement, width: number, height: number, { values, target
   const labelPx = 7 * Math.max(0, ...labels.map((label) => label.length)) + 8
   const every = Math.max(1, Math.ceil((labelPx * (xs.length - 1)) / Math.max(1, width - marginsPx)))
   const written = labels.map((label, i) => ((labels.length - 1 - i) % every === 0 ? label : ''))
+  const limits = band ? [band.high, band.low] : []
   const options: UPlot.Options = {
     width,
     height,
@@ -72,9 +75,11 @@ function draw(into: HTMLElement, width: number, height: number, { values, target
       {},
       { stroke: grey, dash: [4, 4], points: { show: false } },
       { stroke: ink, width: 2, points: { show: true, size: axes ? 7 : 4, fill: ink } },
+      ...limits.map(() => ({ stroke: `${ink}55`, points: { show: false } })),
     ],
+    bands: band ? [{ series: [3, 4], fill: `${ink}22` }] : [],
   }
-  return new UPlot(options, [xs, xs.map(() => target), values], into)
+  return new UPlot(options, [xs, xs.map(() => target), values, ...limits.map((limit) => xs.map(() => limit))], into)
 }
 
 export default function Plot(line: Line) {

@@ -1,7 +1,7 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { navigate, useSearch } from 'wouter/use-browser-location'
 import type { Api } from '../../base/api/client'
-import { dimensions, type Question } from '../../base/api/figures'
+import { splits, type Question } from '../../base/api/figures'
 import { asProblem } from '../../base/api/problem'
 import { useApi, useRights } from '../../base/api/queries'
 
@@ -44,7 +44,7 @@ export function withQuery(path: string, parts: Record<string, string | undefined
 /** The page's question lives in its address, so that Back returns to it. */
 export function useQuestion(): { question: Question; set: string | undefined; ask: Ask } {
   const parts: Record<string, string | undefined> = Object.fromEntries(new URLSearchParams(useSearch()))
-  const by = dimensions.find((known) => known === parts.by)
+  const by = splits.find((known) => known === parts.by)
   return {
     question: Object.fromEntries(given({ period: parts.period, commune: parts.commune, by, key: by && parts.key })),
     set: parts.set,

@@ -4,7 +4,15 @@ import { useWords } from '../../base/i18n'
 
 type Unit = About['unit']
 
-const decimals: Record<Unit, number> = { count: 0, percent: 1, points: 2, days: 1, minutes: 0, dong: 0, decimal: 4 }
+export const decimals: Record<Unit, number> = {
+  count: 0,
+  percent: 1,
+  points: 2,
+  days: 1,
+  minutes: 0,
+  dong: 0,
+  decimal: 4,
+}
 const places = { maximumFractionDigits: decimals.decimal }
 const formats = { vi: new Intl.NumberFormat('vi-VN', places), en: new Intl.NumberFormat('en-GB', places) }
 

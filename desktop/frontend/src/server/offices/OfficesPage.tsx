@@ -5,6 +5,7 @@ import { useEffect, useMemo, useRef, type KeyboardEvent } from 'react'
 import type { Office, ProvinceOffices } from '../../base/api/types'
 import { Link, paths } from '../../base/ui/router'
 import { Awaited } from '../../office/asks/cards'
+import { Findings } from '../../office/kpi/Findings'
 import { FromCentre } from '../../office/relay/FromCentre'
 import { useShortcuts } from '../../base/ui/shortcuts'
 import find from '../../office/today/find.module.css'
@@ -136,6 +137,7 @@ function Province({ province }: { province: ProvinceOffices }) {
       ) : (
         <div className={css.columns}>
           <div className={css.left}>
+            <Findings />
             <FromCentre />
             <Needs province={province} />
             <NextSteps offices={offices} show={(q) => change({ q })} />

@@ -1,0 +1,128 @@
+// A figure's parts, and how much of its change falls to each. A row opens that part's records.
+import { Button } from '@mantine/core'
+import {
+  splits,
+  type Breakdown,
+  type Card,
+  type Contribution,
+  type Explanation,
+  type Question,
+} from '../../base/api/figures'
+import { useRights } from '../../base/api/queries'
+import { dotted } from '../../base/format/text'
+import { Table, type Column } from '../../base/ui/Table'
+import { Value } from './Cards'
+import { roundTogether, sentences, useChangeWords } from './changeWords'
+import css from './kpi.module.css'
+import { periodText } from './periods'
+import type { Ask } from './queries'
+import { Panel } from './Sheet'
+import { decimals } from './words'
+
+type Row = Explanation['split'][number] & Partial<Contribution>
+type Props = { figure: Explanation; question: Question; whole: boolean; ask: Ask }
+
+const sign = (n: number) => (n > 0 ? '+' : n < 0 ? '−' : '')
+
+function rowsOf({ card, change, split }: Explanation): Row[] {
+  if (change === undefined) {
+    const rank = ({ now: { value } }: Row) =>
+      value === null ? Number.MAX_VALUE : card.better === 'high' ? value : -value
+    return [...split].sort((a, b) => rank(a) - rank(b))
+  }
+  const rounded = roundTogether(
+    change.parts.map((part) => part.change),
+    decimals[card.unit],
+  )
+  return change.parts.map((part, i) => ({ ...part, change: rounded[i] ?? 0 }))
+}
+
+/** `whole` says that the figure is a whole province's, in which hamlets and officers of one name would be mixed up. */
+export function Split({ figure, question, whole, ask }: Props) {
+  const { t, label, plain, amount } = useChangeWords()
+  const { may } = useRights()
+  const { card, change, dimensions } = figure
+  const shown = change?.by ?? question.by
+  const offered = splits.filter(
+    (by) => dimensions.includes(by) && (whole ? by === 'sector' || by === 'kind' : by !== 'officer' || may('read')),
+  )
+  if (offered.length === 0 && change === undefined) return null
+  const buttons = (whole ? (['commune', ...offered] as const) : offered).map((by) => (
+    <Button
+      key={by}
+      size="compact-sm"
+      variant={by === shown ? 'filled' : 'default'}
+      aria-pressed={by === shown}
+      onClick={() => ask({ by: by === 'commune' ? '' : by, key: '' })}
+    >
+      {t(`figures.by.${by}`)}
+    </Button>
+  ))
+  const name: Column<Row> = {
+    id: 'name',
+    header: t(`figures.by.${shown ?? 'kind'}`),
+    value: (row) => dotted(label(row.label), row.incomplete ? t('figures.coverage.incomplete') : ''),
+  }
+  const before: Column<Row> = {
+    id: 'before',
+    header: t('figures.earlier'),
+    kind: 'number',
+    cell: (row) => row.before && amount(row.before, card.unit),
+  }
+  const now: Column<Row> = {
+    id: 'now',
+    header: t('figures.changes.now'),
+    kind: 'number',
+    cell: (row) => <Value of={card} amount={row.now} bounds={!whole} />,
+  }
+  const part: Column<Row> = {
+    id: 'change',
+    header: t('figures.changes.contribution'),
+    kind: 'number',
+    cell: ({ change: n = 0 }) => sign(n) + plain(Math.abs(n)),
+  }
+  return (
+    <Panel title={t('figures.split')} aside={<div className={css.sets}>{buttons}</div>}>
+      {change && <Verdict change={change} card={card} ask={ask} />}
+      {shown !== undefined && (
+        <div className={css.scrolls}>
+          <Table
+            plain
+            label={t('figures.split')}
+            columns={change ? [name, before, now, part] : [name, now]}
+            rows={rowsOf(figure)}
+            rowKey={({ key }) => key}
+            rowProps={({ key }) => ({ 'data-key': key, tone: key === question.key ? 'current' : undefined })}
+            onOpen={({ key }) =>
+              ask(shown === 'commune' ? { commune: key } : { by: shown, key: key === question.key ? '' : key })
+            }
+          />
+        </div>
+      )}
+    </Panel>
+  )
+}
+
+function Verdict({ change, card, ask }: { change: Breakdown; card: Card; ask: Ask }) {
+  const { t, number, plain, named } = useChangeWords()
+  const { verdict, wider } = change
+  const [total = 0] = roundTogether([change.total], decimals[card.unit])
+  const size =
+    card.unit === 'percent'
+      ? t('figures.changes.points', { n: plain(Math.abs(total)) })
+      : number(Math.abs(total), card.unit)
+  return (
+    <p className={css.prose} data-parts={verdict}>
+      {sentences(
+        t('figures.changes.total', { change: sign(total) + size }),
+        change.named && named(change.by, change.named, card),
+        verdict !== 'named' && verdict !== 'untested' && t(`figures.changes.parts.${verdict}`),
+      )}{' '}
+      {wider && (
+        <button type="button" className={css.link} onClick={() => ask({ period: periodText(wider) })}>
+          {t('figures.changes.widen')}
+        </button>
+      )}
+    </p>
+  )
+}

@@ -1,0 +1,39 @@
+// The sentences that the findings and a figure's page share.
+import type { Card, Contribution, Usual } from '../../base/api/figures'
+import { useFigureWords } from './words'
+
+export const sentences = (...all: (string | false | undefined)[]) => all.filter(Boolean).join(' ')
+
+export function useChangeWords() {
+  const words = useFigureWords()
+  const { t, label, number, amount } = words
+  const partName = (by: string | undefined, part: Pick<Contribution, 'label'>) =>
+    by === 'sector' ? t('figures.changes.sector', { name: label(part.label) }) : label(part.label)
+  return {
+    ...words,
+    partName,
+    direction: ({ direction }: Usual) => t(direction > 0 ? 'figures.changes.higher' : 'figures.changes.lower'),
+    range: ({ low, high, points }: Usual, { unit }: Card) =>
+      low !== null &&
+      high !== null &&
+      t('figures.changes.range', { low: number(low, unit), high: number(high, unit), n: points.length - 1 }),
+    named: (by: string | undefined, part: Contribution, { unit }: Card) =>
+      t('figures.changes.named', {
+        part: partName(by, part),
+        before: amount(part.before, unit),
+        now: amount(part.now, unit),
+      }),
+  }
+}
+
+/** Rounds numbers so that they still add up to their rounded sum: the largest remainders are rounded up. */
+export function roundTogether(values: number[], places: number): number[] {
+  const scale = 10 ** places
+  const parts = values.map((value) => {
+    const whole = Math.floor(value * scale)
+    return { whole, rest: value * scale - whole }
+  })
+  const missing = Math.round(parts.reduce((sum, { rest }) => sum + rest, 0))
+  for (const part of [...parts].sort((a, b) => b.rest - a.rest).slice(0, missing)) part.whole++
+  return parts.map(({ whole }) => whole / scale)
+}

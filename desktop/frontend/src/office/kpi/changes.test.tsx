@@ -1,0 +1,58 @@
+import { screen } from '@testing-library/react'
+import { expect, it } from 'vitest'
+import type { Amount, Card, Finding } from '../../base/api/figures'
+import { draw, fakeApi } from '../../testkit/render'
+import { Judged } from './Cards'
+import { roundTogether } from './changeWords'
+import { Findings } from './Findings'
+
+const period = { from: '2026-11-01', to: '2026-11-30' }
+const text = (words: string) => ({ vi: words, en: words })
+const known = (value: number): Amount => ({ state: 'known', value, low: value, high: value })
+const card = (direction: number, before = 4): Card => ({
+  id: 'all.overdue',
+  label: text('Overdue'),
+  name: text('overdue'),
+  unit: 'count',
+  better: 'low',
+  max: null,
+  target: null,
+  trend: [],
+  now: known(30),
+  before: known(before),
+  usual: {
+    verdict: direction === 0 ? 'usual' : 'outside',
+    direction,
+    low: 0,
+    high: 12,
+    left_out: 0,
+    points: [3, 5, 4, 30].map((value) => ({ ...period, value })),
+  },
+})
+
+it.each([
+  [0, 4, []],
+  [1, 4, ['▲ 26 · ', 'higher than usual']],
+  [1, 35, ['higher than usual']],
+])('colours only what is unusual: direction %i after %i', async (direction, before, coloured) => {
+  await draw(<Judged card={card(direction, before)} />, { language: 'en' })
+  expect([...document.querySelectorAll('[data-tone]')].map((b) => b.textContent)).toEqual(coloured)
+})
+
+it('rounds parts so that they still add up', () => {
+  expect(roundTogether([0.14, 0.13, 0.12, 0, -1], 1)).toEqual([0.2, 0.1, 0.1, 0, -1])
+})
+
+const part = { key: 'Land', label: text('Land'), before: known(0), now: known(24), change: 24 }
+const finding: Finding = { card: card(1), period, worse: true, by: 'sector', part }
+
+it.each([
+  [/aren’t enough data/, 0, []],
+  [/no large change is unusual/, 3, []],
+  [/0 to 12, judging by 3 earlier periods. Of this, the sector Land stands out: from 0 .* to 24/, 3, [finding]],
+])('opens with %s', async (said, judged, findings) => {
+  const answer = { period, findings, judged, more: 0, unjudged: 0, incomplete: 0 }
+  await draw(<Findings />, { api: fakeApi({ figureFindings: () => Promise.resolve(answer) }), language: 'en' })
+  await screen.findByText(said)
+  expect(screen.queryAllByRole('link')).toHaveLength(findings.length)
+})

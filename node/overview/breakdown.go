@@ -1,0 +1,172 @@
+package overview
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"math"
+	"slices"
+
+	"github.com/vungxa/vungxa/kpi/change"
+	"github.com/vungxa/vungxa/kpi/tally"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/views/figures"
+)
+
+// Breakdown splits a figure's change since the period before into parts that add up to it.
+type Breakdown struct {
+	By      string         `json:"by" enum:"sector,kind,hamlet,department,officer,commune" doc:"What the parts are. At the centre, commune stands for province."`
+	Total   float64        `json:"total" doc:"The whole change, in the figure's unit."`
+	Parts   []Contribution `json:"parts" nullable:"false" doc:"The largest contribution first."`
+	Verdict string         `json:"verdict" enum:"named,none,few,incomplete,untested" doc:"Whether a part stands out. few, incomplete: there are too few cases or data to tell. untested: officers, sums and averages are never named."`
+	Named   *Contribution  `json:"named,omitempty" doc:"The part that stands out."`
+	Wider   *Period        `json:"wider,omitempty" doc:"With few cases, a longer period to try."`
+
+	evidence float64 // for Named, in standard deviations
+}
+
+// Contribution is one part of a change.
+type Contribution struct {
+	Unit
+	Before     Amount  `json:"before" doc:"The part's own value in the period before."`
+	Now        Amount  `json:"now" doc:"Its own value in the period."`
+	Change     float64 `json:"change" doc:"How much of the whole change falls to it."`
+	Incomplete bool    `json:"incomplete,omitempty" doc:"It is a commune or a province whose data are incomplete."`
+}
+
+const byCommune = "commune"
+
+// wider returns a range with the two before it.
+func wider(r tally.Range) tally.Range { return tally.Range{From: r.Shift(-2).From, To: r.To} }
+
+// splitBy returns a query by another dimension, for only some of its values if any are given.
+func (d *Desk) splitBy(q figures.Query, by string, keys ...string) (figures.Query, error) {
+	q.By, q.Keys, q.Regroup = by, keys, nil
+	return d.groupSectors(d.groupHamlets(q))
+}
+
+// locate splits a change by the query's dimension. Without one, a server splits by commune, and an office by the
+// dimension in which a part stands out most. It returns nil if the change can't be split.
+func (d *Desk) locate(ctx context.Context, q figures.Query, f *schema.Figure) (best *Breakdown, err error) {
+	if q.Keys = nil; q.By != "" || d.isServer() && q.Scopes == nil {
+		return d.breakdown(ctx, q, f)
+	}
+	if !d.Figures.KeepsSplits() {
+		return nil, nil
+	}
+	for _, by := range []string{figures.BySector, "kind", byHamlet, "department"} {
+		if !slices.Contains(Dimensions(f), by) && (by != figures.BySector || !hasSectors(f)) {
+			continue
+		}
+		if q, err = d.splitBy(q, by); err != nil {
+			return nil, err
+		}
+		b, err := d.breakdown(ctx, q, f)
+		if b == nil || err != nil {
+			return nil, err
+		}
+		if best == nil || b.evidence > best.evidence {
+			best = b
+		}
+	}
+	return best, nil
+}
+
+func (d *Desk) breakdown(ctx context.Context, q figures.Query, f *schema.Figure) (*Breakdown, error) {
+	h, r := d.history(q, 1), ratioOf(f)
+	if r.events == nil || q.Range.From > d.Clock.Today() || d.unknown(q) {
+		return nil, nil
+	}
+	groups, err := h.grouped(ctx, f.Counts(), h.partOf)
+	keys, pairs := pairsOf(groups, f, r)
+	all := change.Total(r.kind, pairs)
+	if err != nil || len(keys) == 0 || all.Before.Cases <= 0 || all.Now.Cases <= 0 {
+		return nil, err
+	}
+	b := &Breakdown{By: cmp.Or(q.By, byCommune), Total: r.scale * all.Contribution(all), Verdict: "untested"}
+	for i, key := range keys {
+		b.Parts = append(b.Parts, Contribution{
+			Unit: d.partName(f, b.By, key), Change: r.scale * pairs[i].Contribution(all),
+			Before: AmountOf(groups[key].value(f, 0)), Now: AmountOf(groups[key].value(f, 1)),
+			Incomplete: b.By == byCommune && h.incomplete[key],
+		})
+	}
+	for i := range b.Parts {
+		if p := &b.Parts[i]; p.Incomplete || b.By != byCommune && q.Unsent > 0 {
+			p.Before.Low, p.Before.High, p.Now.Low, p.Now.High = nil, nil, nil, nil
+		}
+	}
+	slices.SortStableFunc(b.Parts, func(x, y Contribution) int {
+		return cmp.Compare(math.Abs(y.Change), math.Abs(x.Change))
+	})
+	if q.By == "officer" || !r.kind.Counted() {
+		return b, nil
+	}
+	return b, h.nameStandout(ctx, b, f, r)
+}
+
+func (h *history) partOf(cell figures.Cell) string {
+	if h.q.By == "" {
+		return h.communeOf(cell)
+	}
+	return cmp.Or(cell.Key, NoKey)
+}
+
+func (d *Desk) partName(f *schema.Figure, by, key string) Unit {
+	if by == byCommune {
+		name := SuccessorName(d.Pack, key)
+		return Unit{key, node.Text{VI: name, EN: name}}
+	}
+	if key == NoKey {
+		key = ""
+	}
+	return d.UnitOf(f, by, key)
+}
+
+func pairsOf(groups map[string]sums, f *schema.Figure, r ratio) (keys []string, pairs []change.Pair) {
+	keys = slices.Sorted(maps.Keys(groups))
+	for _, key := range keys {
+		pairs = append(pairs, change.Pair{Before: groups[key].point(f, r, 0), Now: groups[key].point(f, r, 1)})
+	}
+	return keys, pairs
+}
+
+// nameStandout gives a breakdown its verdict, on the evidence of the complete communes alone.
+func (h *history) nameStandout(ctx context.Context, b *Breakdown, f *schema.Figure, r ratio) error {
+	groups, err := h.grouped(ctx, f.Counts(), func(cell figures.Cell) string {
+		if h.incomplete[h.communeOf(cell)] {
+			return ""
+		}
+		return h.partOf(cell)
+	})
+	var communes past
+	if err == nil && b.By == byCommune {
+		communes, err = h.history(h.q, pastPeriods).pastOf(ctx, f)
+	}
+	if err != nil {
+		return err
+	}
+	keys, pairs := pairsOf(groups, f, r)
+	for i, z := range change.Evidence(r.kind, pairs) {
+		// Communes move by more than chance all the time, so one must be unusual by its own past too.
+		if math.Abs(z) <= b.evidence || keys[i] == NoKey || b.By == byCommune && communes.judge(keys[i]).Direction == 0 {
+			continue
+		}
+		b.evidence = math.Abs(z)
+		b.Named = &b.Parts[slices.IndexFunc(b.Parts, func(c Contribution) bool { return c.Key == keys[i] })]
+	}
+	switch {
+	case b.Named != nil:
+		b.Verdict = "named"
+	case len(keys) == 0:
+		b.Verdict = verdictIncomplete
+	case change.Total(r.kind, pairs).Sparse(r.kind):
+		if b.Verdict = "few"; h.q.Range.Days() <= 31 {
+			b.Wider = new(PeriodOf(wider(h.q.Range)))
+		}
+	default:
+		b.Verdict = "none"
+	}
+	return nil
+}
