@@ -130,7 +130,7 @@ try {
   await recover('new')
   await page.getByText('Tỉnh có một máy chủ.').waitFor()
   await page.goto(`${base}/settings/centre`)
-  await sees('it sends to the centre without a new letter', 'Trung ương đã')
+  await sees('it sends to the centre without a new letter', 'Trung ương đã nhận tất cả.')
 
   vungxa('', 'revoke', 'Tỉnh Lai Châu', '--reason', 'mất cắp', '--dir', at('centre'))
   await sees('a revoked province is led to join again', 'xin thư mời mới', 'Mã trên thư mời')
