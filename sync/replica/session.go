@@ -414,6 +414,9 @@ func (d *drive) certify(cert []byte) error {
 	if err := d.r.cfg.Directory.CheckFrom(d.p.Device, cert); errors.Is(err, identity.ErrCut) {
 		return reconcile.Refuse(reconcile.Certificate, "%v", err)
 	}
+	if err := d.r.cfg.Directory.CheckTakeover(cert); err != nil {
+		return reconcile.Refuse(reconcile.Certificate, "%v", err)
+	}
 	if err := d.r.cfg.Log.StoreCertificate(cert); err != nil {
 		return err
 	}

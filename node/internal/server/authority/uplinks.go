@@ -54,8 +54,11 @@ func (d *Desk) admitUplink(ctx context.Context, proof []byte) error {
 	if err != nil {
 		return err
 	}
+	if _, known := d.cfg.Self.Directory.ByDevice(device); known { // A proof never replaces a certificate.
+		return nil
+	}
 	known, err := d.certifiedBy(office.Key)
-	if err != nil || slices.Contains(known, device) {
+	if err != nil {
 		return err
 	}
 	if len(known) >= maxUplinks {

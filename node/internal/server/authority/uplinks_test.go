@@ -1,6 +1,7 @@
 package authority
 
 import (
+	"bytes"
 	"context"
 	"crypto/rand"
 	"encoding/json"
@@ -45,10 +46,16 @@ func (k provinceKey) join() provinceKey {
 }
 
 // present presents the proof of a new uplink, and reports whether the server trusts that uplink afterwards.
-func (k provinceKey) present() (crdt.Device, bool) {
+func (k provinceKey) present() (crdt.Device, bool) { return k.presentAs(nil) }
+
+// presentAs is like present. The proof has cert in place of the uplink's own, unless that is nil.
+func (k provinceKey) presentAs(cert []byte) (crdt.Device, bool) {
 	t, dir, drivePath := k.t, k.t.TempDir(), k.t.TempDir()
 	testkit.Check(t, founding.Uplink(dir, k.office, "Máy chủ", keyring.BesideSecret(), rand.Reader))
 	self := testkit.Must(home.ReadSelf(dir, testkit.Must(keyring.Open(dir, rand.Reader)).Keys()))
+	if cert != nil {
+		self.Certificate = cert
+	}
 	joiner := provincejoin.New(provincejoin.Config{Dir: dir, Self: self, Items: k.Engine})
 	credentials := &provincejoin.Credentials{OfficeKey: k.office.Key}
 	credentials.Membership.Root, credentials.Membership.Authorities = k.Desk.Root, [][]byte{k.cert}
@@ -93,5 +100,24 @@ func TestRevokingOneUplinkRevokesItsKeyAndAllThatShareIt(t *testing.T) {
 		[]bool{true, true, true, false})
 	if _, trusted := stolen.present(); trusted {
 		t.Error("the revoked key has added an uplink")
+	}
+}
+
+func TestOfficeKeyCannotReplaceTheCertificateOfAnotherMachine(t *testing.T) {
+	s := newServerOf(t, places.Country.Code)
+	key := s.newProvinceKey("North").join()
+	neighbour := s.root.Certify("Neighbour", identity.RoleBox, "c/96")
+	for _, machine := range []*home.Self{s.Self, neighbour, s.box} {
+		claims := machine.Claims
+		claims.Role, claims.Epoch = identity.RoleBox, claims.Epoch+1
+		cert := testkit.Must(key.office.Issue(claims, rand.Reader))
+		key.presentAs(cert)
+		if current, _ := s.Self.Directory.Certificate(claims.Device); !bytes.Equal(current, machine.Certificate) {
+			t.Errorf("a proof has replaced the certificate of %s", claims.Name)
+		}
+		// An office that is founded again does certify the machines of its own scope again.
+		if err := s.Cluster.Trust(cert); (err == nil) != (machine == s.box) {
+			t.Errorf("trusting a new certificate for %s: %v", claims.Name, err)
+		}
 	}
 }

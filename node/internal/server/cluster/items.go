@@ -80,6 +80,9 @@ func (s SharingEngine) StoreCertificate(cert []byte) error {
 
 // Trust verifies a certificate and keeps it for good, on every member.
 func (c *Cluster) Trust(cert []byte) error {
+	if err := c.self.Directory.CheckTakeover(cert); err != nil {
+		return err
+	}
 	if err := c.self.Directory.Learn(cert); err != nil {
 		return err
 	}
