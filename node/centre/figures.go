@@ -2,7 +2,7 @@
 //
 // No record of a commune's scope ever goes to the centre. Instead, a province runs an uplink (`envoy` in identifiers):
 // a small separate node that has joined the centre the way an office joins a province. The centre receives whatever is
-// saved on the uplink, and only a [Post] saves there. DESIGN.md gives the reasons.
+// saved on the uplink, by a [Post] or by a feature's registered sender. DESIGN.md gives the reasons.
 package centre
 
 import (

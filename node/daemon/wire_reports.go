@@ -21,6 +21,6 @@ func (d *Daemon) totalsPart() part.Part {
 	}
 	config := d.self.Config
 	t := &reports.Totals{Desk: desk, Province: config.Province.Name, Scope: config.Scopes[0], Uplink: d.uplink.Records}
-	d.uplink.OnSend(t.Send)
+	d.uplink.OnSendUrgent(t.Send)
 	return part.Part{Name: "totals", Routes: totals.Routes(t)}
 }

@@ -204,7 +204,7 @@ type Report struct {
 	Envoy   bool          `json:"envoy"`            // it has an uplink to the centre
 	Kinds   []string      `json:"kinds,omitempty"`  // of the shared items that it knows; older programs don't say
 
-	// UplinkReady is set once its uplink has caught up with the centre, so that it could send.
+	// UplinkReady is set while its uplink is connected and has caught up with the centre, so that it could send.
 	UplinkReady bool `json:"uplink_ready,omitempty"`
 
 	// Its last dealing with the authority that takes submissions.

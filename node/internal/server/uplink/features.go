@@ -16,6 +16,9 @@ type Sender func(ctx context.Context, up *engine.Engine) error
 // the node runs.
 func (u *Uplink) OnSend(send Sender) { u.senders = append(u.senders, send) }
 
+// OnSendUrgent is like OnSend, without the rate limit. It suits a cheap sender that saves only when a person has acted.
+func (u *Uplink) OnSendUrgent(send Sender) { u.urgentSenders = append(u.urgentSenders, send) }
+
 // Records returns the engine of this member's uplink, for reading what the centre has sent. It returns nil while there
 // is no uplink. Call it for each use: a new invitation replaces the engine, and its revisions start again.
 func (u *Uplink) Records() *engine.Engine {
@@ -30,8 +33,8 @@ func (u *Uplink) Records() *engine.Engine {
 
 // runSenders runs every sender, even if one fails. One that finds the figures still being counted runs again with the
 // next change.
-func (u *Uplink) runSenders(ctx context.Context, up *engine.Engine) (failed error) {
-	for _, send := range u.senders {
+func runSenders(ctx context.Context, up *engine.Engine, senders []Sender) (failed error) {
+	for _, send := range senders {
 		if err := send(ctx, up); !errors.Is(err, figures.ErrCounting) {
 			failed = errors.Join(failed, err)
 		}

@@ -11,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/peers/checkpoints"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/province"
+	"github.com/vungxa/vungxa/sync/identity"
 )
 
 var errNoDrives = node.Errorf(node.Conflict,
@@ -70,7 +71,11 @@ func (u *Uplink) enter(ctx context.Context, r provincejoin.Request) (state paylo
 	if err != nil {
 		return state, err
 	}
-	err = n.Engine().StoreLocal(itemKind, itemRecorded, []byte{})
+	shared, _, err := u.shared()
+	if shared != nil {
+		err = n.Engine().StoreLocal(itemKind, itemReplaces, identity.Public(shared.OfficeKey))
+	}
+	err = errors.Join(err, n.Engine().StoreLocal(itemKind, itemRecorded, []byte{}))
 	if err != nil || u.cfg.Members.CheckServing() != nil { // The loop announces it once this member serves.
 		return state, err
 	}

@@ -25,7 +25,7 @@ type openNode struct {
 	life  context.Context // ends before the node is closed
 	stop  context.CancelFunc
 
-	// ready is set once the node has caught up with the centre, and for as long as it may speak for the province.
+	// ready is set while the node is connected, has caught up with the centre, and may speak for the province.
 	ready   atomic.Bool
 	adopted []byte // the shared credentials that it has taken; guarded by Uplink.changing
 	failure error  // why it has stopped running; only runNode uses it

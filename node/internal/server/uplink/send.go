@@ -1,6 +1,7 @@
 package uplink
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"time"
@@ -12,7 +13,7 @@ import (
 )
 
 // Everything that is sent stays in the centre's log, so sending is rate limited. A change is sent after sendDelay.
-// After a burst of sendBurst, a busy province sends once in sendEvery.
+// After a burst of sendBurst, a busy province sends once in sendEvery. Withdrawals and urgent senders don't wait.
 const (
 	sendDelay = time.Second
 	sendEvery = 5 * time.Minute
@@ -44,7 +45,7 @@ func (u *Uplink) sendLoop() loop.Loop {
 			if u.current.Load() == nil {
 				return nil
 			}
-			if loop.Sleep(ctx, u.pace.pause(u.cfg.Now())); ctx.Err() != nil {
+			if loop.Sleep(ctx, sendDelay); ctx.Err() != nil {
 				return nil
 			}
 			return u.send(ctx)
@@ -53,7 +54,7 @@ func (u *Uplink) sendLoop() loop.Loop {
 			if !u.sending && u.current.Load() != nil { // It may have to take over.
 				return cluster.PollInterval
 			}
-			return centre.Refresh
+			return cmp.Or(u.postponed, centre.Refresh)
 		},
 		Changed: []func() <-chan struct{}{
 			u.onceOpen(func(Node) <-chan struct{} { return u.cfg.Engine.Changed() }),
@@ -68,7 +69,7 @@ func (u *Uplink) sendLoop() loop.Loop {
 // send withdraws the records that may not stay, and sends the figures, if this member is the sender.
 func (u *Uplink) send(ctx context.Context) error {
 	wasSending := u.sending
-	u.sending = false
+	u.sending, u.postponed = false, 0
 	if u.cfg.Members.CheckServing() != nil || u.sender() != nil {
 		return nil
 	}
@@ -90,10 +91,26 @@ func (u *Uplink) send(ctx context.Context) error {
 	if !n.ready.Load() || !n.Connection().CaughtUp {
 		return errWithdraw
 	}
-	u.pace.sent()
+	return errors.Join(errWithdraw, runSenders(ctx, n.Engine(), u.urgentSenders), u.sendPaced(ctx, n))
+}
+
+// sendPaced sends the figures and runs the ordinary senders, unless the rate limit holds them back. A pass that saves
+// nothing doesn't count towards it.
+func (u *Uplink) sendPaced(ctx context.Context, n *openNode) error {
+	if pause := u.pace.pause(u.cfg.Now()); pause > sendDelay {
+		u.postponed = pause
+		return nil
+	}
+	saved := n.Engine().Changed()
 	errFigures := n.post.SendFigures(ctx)
 	if errors.Is(errFigures, figures.ErrCounting) {
 		errFigures = nil // That is no failure: the figures are sent with the next change.
 	}
-	return errors.Join(errWithdraw, errFigures, u.runSenders(ctx, n.Engine()))
+	errSenders := runSenders(ctx, n.Engine(), u.senders)
+	select {
+	case <-saved:
+		u.pace.sent()
+	default:
+	}
+	return errors.Join(errFigures, errSenders)
 }

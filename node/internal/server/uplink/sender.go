@@ -11,9 +11,8 @@ import (
 
 // sender returns the other member that sends to the centre, or nil if this one does.
 //
-// That is the leader. But the leader's uplink may never have reached the centre: a centre with an earlier release
-// admits only the uplink that came with the letter, and a firewall may let only that member out. A member whose uplink
-// is ready then stands in.
+// That is the leader. But the leader's uplink may not reach the centre: its route may be down, and a centre with an
+// earlier release admits only the uplink that came with the letter. A member whose uplink is ready then stands in.
 func (u *Uplink) sender() *cluster.Peer {
 	n := u.current.Load()
 	best := candidate{u.cfg.Self.Claims.Device, n != nil && n.ready.Load(), u.cfg.Members.Leads()}
@@ -57,13 +56,12 @@ func (u *Uplink) anotherIsReady() bool {
 	})
 }
 
-// updateReady follows the connection of a node that may speak for the province. A connection that merely breaks changes
-// nothing, so that trouble at the centre doesn't move the sending from member to member.
+// updateReady follows the connection of a node that may speak for the province.
 func (u *Uplink) updateReady(n *openNode) {
 	switch c := n.Connection(); {
-	case c.Revoked, c.Refused && !c.Connected:
+	case c.Revoked, !c.CaughtUp:
 		n.ready.Store(false)
-	case c.CaughtUp && !n.ready.Swap(true):
+	case !n.ready.Swap(true):
 		u.wakeSend.Notify()
 	}
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
 	"github.com/vungxa/vungxa/node/internal/server/cluster"
 	"github.com/vungxa/vungxa/node/places"
+	"github.com/vungxa/vungxa/sync/identity"
 )
 
 // The shared item with the credentials from which every member creates its node. Backups and their journal have it.
@@ -66,10 +67,15 @@ func (u *Uplink) reconcile(ctx context.Context) error {
 	case shared == nil:
 		return u.migrate(ctx, n)
 	case n != nil && shared.OfficeKey.Equal(n.OfficeKey()):
-	case state.SinceMS != nil: // Its code waits for the centre, or for a person.
-		n.ready.Store(false)
-		return nil
 	default:
+		if state.SinceMS != nil { // Its code waits or was refused. It stays until the province joins at another member.
+			n.ready.Store(false)
+			replaces, err := n.Engine().Local(itemKind, itemReplaces)
+			if err != nil || bytes.Equal(replaces, identity.Public(shared.OfficeKey)) {
+				return err
+			}
+			state.SinceMS = nil
+		}
 		if n, err = u.replace(shared.OfficeKey); err != nil {
 			return err
 		}

@@ -51,6 +51,8 @@ const (
 	// itemRecorded, in the node's store, is empty from when a code is entered until the other members are told that
 	// the centre has accepted it.
 	itemRecorded = "noted"
+	// itemReplaces, in the node's store, is the public office key that was shared when a code was last entered.
+	itemReplaces = "replaces"
 )
 
 // Node is the uplink's own node.
@@ -130,8 +132,8 @@ type Config struct {
 // A nil Uplink is that of a node which isn't a province's server. Its methods ForCentre, SendToCentre, Answer, Records,
 // SoleMember, AddToReport, Outage and Close may be called.
 type Uplink struct {
-	cfg     Config
-	senders []Sender
+	cfg                    Config
+	senders, urgentSenders []Sender
 
 	changing sync.Mutex // held while a code is entered, and while the node is compared with the shared credentials
 	opening  sync.Mutex // held while the node is opened or closed; guards closed
@@ -142,8 +144,9 @@ type Uplink struct {
 	start, wakeShare, wakeSend loop.Signal // each wakes one loop
 
 	// Only the sending loop uses these.
-	pace    pacer
-	sending bool // this member was the sender in the last pass
+	pace      pacer
+	sending   bool          // this member was the sender in the last pass
+	postponed time.Duration // for how long that pass has held the figures back
 }
 
 // New returns a province's Uplink.

@@ -1,6 +1,7 @@
 package uplink
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"os"
@@ -71,14 +72,17 @@ func TestOnlyTheLeaderSendsAndOnlyAfterCatchingUp(t *testing.T) {
 	f := newJoinedFixture(t)
 	f.wantSenders("at first", true, false)
 	f.leader, f.second.inner.connection = f.second, Connection{Connected: true}
-	f.wantSenders("while the new leader's uplink catches up", false, false)
+	if f.second.sends() {
+		t.Error("the new leader sends before its uplink has caught up")
+	}
 	f.second.inner.connection = online
+	f.second.settle()
 	f.wantSenders("afterwards", false, true)
 	f.first.lagging, f.second.lagging = cluster.ErrNotServing, cluster.ErrNotServing
 	f.wantSenders("without a majority", false, false)
 }
 
-func TestMemberStandsInForALeaderThatTheCentreHasNotAdmitted(t *testing.T) {
+func TestMemberStandsInForALeaderThatDoesNotReachTheCentre(t *testing.T) {
 	f := newFixture(t)
 	f.second.join()
 	f.first.settle()
@@ -89,6 +93,8 @@ func TestMemberStandsInForALeaderThatTheCentreHasNotAdmitted(t *testing.T) {
 	}
 	f.first.inner.connection = online
 	f.wantSenders("once it is admitted", true, false)
+	f.first.inner.connection = Connection{}
+	f.wantSenders("while its route is down", false, true)
 }
 
 func TestDisconnectedUplinkLearnsTheCentresAddressFromTheSender(t *testing.T) {
@@ -224,12 +230,28 @@ func TestAbandonedCodeLeavesTheSharedKeyInUse(t *testing.T) {
 	}
 }
 
-func TestLeaderWithAnOutdatedKeyAndAWaitingCodeLeavesTheSendingToAnother(t *testing.T) {
+func TestWaitingCodeGivesWayWhenTheProvinceJoinsAtAnotherMember(t *testing.T) {
 	f := newJoinedFixture(t)
 	f.first.enterCode()
 	f.first.inner.connection, f.second.inner.connection = Connection{}, Connection{Revoked: true}
 	f.second.join()
 	f.wantSenders("with the new key", false, true)
+	if n := f.first.inner; !n.OfficeKey().Equal(f.second.inner.OfficeKey()) || n.state.Province == "" {
+		t.Error("the member whose code waited hasn't adopted the new key")
+	}
+}
+
+func TestRateLimitCountsOnlySavesAndSparesUrgentSenders(t *testing.T) {
+	m, urgent := newJoinedFixture(t).first, 0
+	m.OnSendUrgent(func(context.Context, *engine.Engine) error { urgent++; return nil })
+	for range 3 {
+		m.sends()
+	}
+	testkit.Equal(t, "the debt after one pass that saved", m.pace.debt, sendEvery)
+	m.pace.debt = (sendBurst + 1) * sendEvery
+	if m.sends() || urgent != 4 || m.sendLoop().Next() != sendEvery {
+		t.Errorf("at the limit, the urgent sender has run %d times and the rest waits %v", urgent, m.postponed)
+	}
 }
 
 func TestRejectedProvinceIsAlarmedAndOfferedToEnterANewCode(t *testing.T) {
