@@ -64,6 +64,7 @@ func (s *server) registerDailyWork() {
 	s.add(leadership.KPIHandlers{Workspace: s.ws, Coverage: s.coverage}.Routes()...)
 	s.add(counter.Handlers{
 		Workspace: s.ws, Sender: s.Sender, Explain: s.explain,
+		Leader: s.leadership().Leader, CountFigure: s.leadership().Count,
 		ResolveCode: s.resolveCode, RegisterCode: s.registerCode, CodeKeeper: slipcode.Keeper,
 		IsProvince: func() bool { return s.basicInfo().Role == "province" },
 		Save: func(ctx context.Context, by saving.Saver, c string, change engine.Change, values map[string]any) error {
@@ -86,13 +87,17 @@ func (s *server) registerDailyWork() {
 // registerLeadership serves the routes of reports, figures and directives.
 func (s *server) registerLeadership() {
 	s.add(reporting.Handlers{Workspace: s.ws, Undecided: s.Undecided, Centre: s.Kind == route.Centre}.Routes()...)
-	leaders := leadership.Handlers{
+	leaders := s.leadership()
+	s.add(leaders.FigureRoutes()...)
+	s.add(leaders.DirectiveRoutes()...)
+}
+
+func (s *server) leadership() leadership.Handlers {
+	return leadership.Handlers{
 		Workspace: s.ws, Auth: s.Auth, Offices: s.Offices, Writers: s.Writers, Undecided: s.Undecided,
 		Create: func(ctx context.Context, collection string, values map[string]any) error {
 			_, err := s.save(ctx, s.saver(ctx), collection, engine.Change{}, values)
 			return err
 		},
 	}
-	s.add(leaders.FigureRoutes()...)
-	s.add(leaders.DirectiveRoutes()...)
 }

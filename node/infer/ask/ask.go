@@ -4,6 +4,9 @@
 // It matches phrases rather than using a trained model. The phrases are the names of the office's own registers, lists
 // and figures, and fixed words for states (phrases.go) and periods (periods.go). The longest match wins. If a question
 // is ambiguous or has unmatched words, each interpretation gets a low score and the page asks the user.
+//
+// A leader's question is parsed in the same way, with more words (vocabulary.txt). It may also compare, name a commune,
+// lead to a page, or be refused (leader.go, pages.go).
 package ask
 
 import (
@@ -25,9 +28,15 @@ type Office struct {
 	Now  time.Time
 	// Procedure returns the code and name of the procedure that some words name, or "".
 	Procedure func(words string) (code, name string)
+	// Sectors has the names of the procedures' sectors.
+	Sectors []string
+	// Leader is nil at the counter, where the same words more often describe what a citizen needs.
+	Leader *Leader
 }
 
-// Reading is one interpretation of a question: a filtered list of a collection, or a figure if Figure is set.
+func (o Office) today() tally.Day { return tally.DayOf(o.Now.In(o.Pack.Zone())) }
+
+// Reading is one interpretation of a question: a filtered list of a Collection, a Figure, a Page or a Refusal.
 type Reading struct {
 	Collection    string
 	Equal         map[string]any // by field
@@ -37,8 +46,14 @@ type Reading struct {
 	Dated         string // the field that has to lie in Period
 	Period        *tally.Range
 
-	Figure  string
-	By, Key string // the dimension by which it is split, and the only value of it that counts
+	Figure   string
+	By, Key  string // the dimension by which it is split, and the only value of it that counts
+	Commune  string // the code of the only commune that counts or, at the centre, of the province
+	Compares bool   // the answer is a comparison, and not one number
+
+	Page    string
+	Refusal string // why there is no answer
+	Partial bool   // some words weren't understood, so no count may be shown
 }
 
 // Sure is the score of a question's only reading, if every word of it was understood.
@@ -52,23 +67,60 @@ const (
 // Read returns the interpretations of a question, each explained in its Why. It returns none for a text that isn't a
 // question, such as a name.
 func (o Office) Read(text string) (all []infer.Suggestion[Reading]) {
-	q := o.parse(words.Split(text, maxWords))
+	if o.Leader != nil {
+		return o.readForLeader(text)
+	}
+	q := o.parse(words.Split(text, maxWords), question{})
+	for _, further := range q.periods[min(1, len(q.periods)):] {
+		q.ignored = append(q.ignored, further.typed)
+	}
+	q.settle(o.today())
+	if q.period == nil && q.state == resolved && !q.wantsFigure() {
+		q.period = new(o.today().Month())
+	}
 	if !q.isQuestion() {
 		return nil
+	}
+	if all = o.readAsAny(q); len(all) > 0 && all[0].Value.Partial {
+		q.asFigure = true // No list can be filtered by sector.
+		if figures := o.readAsAny(q); len(figures) > 0 && !figures[0].Value.Partial {
+			return figures
+		}
+	}
+	return all
+}
+
+// readAsAny returns the best readings over all registers that the question may be about.
+func (o Office) readAsAny(q question) (all []infer.Suggestion[Reading]) {
+	if strings.Contains(q.figure, ".") { // It belongs to no register.
+		return best(o.readAs(nil, q))
 	}
 	for _, c := range o.Pack.Collections {
 		if c.Place == "" && c.KPI != nil && (q.register == c.ID || q.register == "" && (c.KPI.Due != "" || q.figure != "")) {
 			all = append(all, o.readAs(c, q)...)
 		}
 	}
-	if q.register == "" && q.wantsFigure() { // of all registers together, if there is such a figure
-		if together := o.readAs(nil, q); len(together) > 0 {
-			all = together
-		}
+	if q.register != "" || !q.wantsFigure() {
+		return best(all)
 	}
-	// Only the readings with the best score are kept.
-	best := slices.MaxFunc(append(all, infer.Suggestion[Reading]{}), func(a, b infer.Suggestion[Reading]) int { return cmp.Compare(a.Score, b.Score) })
-	all = slices.DeleteFunc(all, func(s infer.Suggestion[Reading]) bool { return s.Score < best.Score })
+	// Without a register, a figure is of all together. But leaders' rates, sectors and procedures are those of dossiers.
+	var usual *schema.Collection
+	if q.by == bySector || slices.ContainsFunc(q.mentions, mention.isSector) ||
+		o.Leader != nil && !q.has("work") && (q.figure != "" || q.by == "kind") {
+		usual, _ = o.Pack.Collection(dossiers)
+	}
+	likeliest := o.readAs(usual, q)
+	isBetter := func(s infer.Suggestion[Reading]) bool { return s.Score > likeliest[0].Score }
+	if len(likeliest) == 0 || slices.ContainsFunc(all, isBetter) {
+		return best(all)
+	}
+	return best(likeliest)
+}
+
+// best keeps the readings with the highest score. If there are several, none of them is sure.
+func best(all []infer.Suggestion[Reading]) []infer.Suggestion[Reading] {
+	top := slices.MaxFunc(append(all, infer.Suggestion[Reading]{}), func(a, b infer.Suggestion[Reading]) int { return cmp.Compare(a.Score, b.Score) })
+	all = slices.DeleteFunc(all, func(s infer.Suggestion[Reading]) bool { return s.Score < top.Score })
 	for i := range all {
 		if len(all) > 1 {
 			all[i].Score = min(all[i].Score, 0.5)
@@ -113,7 +165,7 @@ func (o Office) readAs(c *schema.Collection, q question) (all []infer.Suggestion
 		for _, rest := range q.rest {
 			d = o.withRest(c, d, rest)
 		}
-		all = append(all, d.during(c, q).finished())
+		all = append(all, o.within(d.during(c, q), q).finished())
 	}
 	return all
 }
@@ -136,6 +188,7 @@ func (o Office) withRest(c *schema.Collection, d draft, rest string) draft {
 
 func (d draft) finished() infer.Suggestion[Reading] {
 	score := Sure
+	d.Partial = d.Text != "" || len(d.left) > 0
 	if d.Text != "" {
 		d, score = d.saying("có chữ “"+d.Text+"”", "with the words “"+d.Text+"”"), 0.45
 	}

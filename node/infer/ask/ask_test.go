@@ -1,12 +1,15 @@
 package ask
 
 import (
+	"maps"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/packs"
+	"github.com/vungxa/vungxa/node/procedures"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -19,7 +22,13 @@ func office(t testing.TB) Office {
 	for _, one := range [][2]string{{"Thon", "Thôn Nà Mẫu"}, {"Thon", "Thôn Đông"}, {"BoPhan", "Phòng Kinh tế"}, {"CanBo", "Lò Thị Lan"}, {"CanBo", "Vi Thị Lan"}} {
 		items = append(items, schema.ListItem{List: one[0], Item: schema.Item{Code: one[1], Label: node.Text{VI: one[1], EN: one[1]}}})
 	}
-	return Office{pack.WithItems(items), time.Date(2026, 11, 23, 5, 0, 0, 0, time.UTC), func(words string) (code, name string) {
+	list, err := procedures.All()
+	if err != nil {
+		t.Fatal(err)
+	}
+	sectors := slices.Compact(slices.Sorted(maps.Values(list.Fields())))
+	now := time.Date(2026, 11, 23, 5, 0, 0, 0, time.UTC)
+	return Office{Pack: pack.WithItems(items), Now: now, Sectors: sectors, Procedure: func(words string) (code, name string) {
 		return map[string]string{"khai sinh": "1.001193"}[schema.Fold(words)], "Khai sinh"
 	}}
 }
@@ -54,6 +63,9 @@ func TestRead(t *testing.T) {
 		"số hồ sơ của xã từ tháng 9":                            "Hồ sơ · nhận từ 01/09/2026 đến 23/11/2026",
 		"tổng lệ phí từ tháng 9 đến tháng 10":                   "Chứng thực: phí đã thu · từ 01/09/2026 đến 31/10/2026",
 
+		"Hồ sơ đất đai quá hạn": "Hồ sơ: đang quá hạn · lĩnh vực: Đất đai · tháng này",
+
+		"hộ nghèo": "", "đất đai": "", "làm sổ đỏ": "",
 		"căn cước hết hạn": "", "hộ chiếu của tôi sắp hết hạn": "", "Nguyễn Thị Ái": "",
 		"Lò Thị Hoa": "", "con tôi mới sinh": "", "con tôi mới sinh hôm qua": "", "khai sinh": "", "0912 000 118": "", "thôn Đông": "", "hồ sơ": "", "Trần Văn Tồn": "", "": "",
 	} {

@@ -15,6 +15,17 @@ type mention struct {
 	meanings []meaning
 }
 
+func (m mention) isSector() bool {
+	return slices.ContainsFunc(m.meanings, func(one meaning) bool { return one.list == bySector })
+}
+
+// namedPeriod is a period in a question.
+type namedPeriod struct {
+	tally.Range
+	typed    string
+	baseline bool // it follows a word such as "than"
+}
+
 // question is a parsed question.
 type question struct {
 	register, state, figure, by string
@@ -27,6 +38,16 @@ type question struct {
 	mentions                    []mention
 	ignored                     []string // phrases that no list or figure can express
 	rest                        []string // runs of words that aren't in the book
+	periods                     []namedPeriod
+	states, cues                map[string]string // the words that said each
+	asFigure                    bool              // a list won't do
+
+	// Only a leader's question has these.
+	pages, topics, asides []string // see vocabulary.txt
+	units                 []string // the codes of communes or provinces
+	sideBySide            bool     // it compares those units
+	names                 []string // words that were capitalised
+	noTopics              bool     // topics count as unknown words
 }
 
 // isQuestion reports whether enough was understood that the words aren't a name or a request.
@@ -52,15 +73,23 @@ func (q question) isQuestion() bool {
 
 const maxPhrase = 8
 
-func (o Office) parse(all []words.Word) (q question) {
-	book, today := o.book(), tally.DayOf(o.Now.In(o.Pack.Zone()))
+// parse adds what some words say to q.
+func (o Office) parse(all []words.Word, q question) question {
+	book, today := o.book(), o.today()
+	q.states, q.cues = map[string]string{}, map[string]string{}
 	unknown := 0 // where the run of unknown words began
 	for at := 0; at < len(all); {
 		n, meanings := phraseAt(book, all[at:])
 		period, length := readPeriod(all[at:], today)
 		switch {
-		case length > 0 && length >= n && q.period == nil:
-			q.period, n = &period, length
+		case length > 0 && length >= n:
+			q.period, n = cmp.Or(q.period, &period), length
+			baseline := at > 0 && slices.Contains([]string{"voi", "hon", "so", "bang", "vs"}, all[at-1].Plain)
+			q.periods = append(q.periods, namedPeriod{period, words.Typed(all[at : at+n]), baseline})
+		case n == 1 && slices.Contains(q.names, all[at].Typed) && slices.Contains([]string{"filler", "cue"}, meanings[0].list),
+			n > 0 && at > unknown && meanings[0].list == bySector && o.namesProcedure(words.Typed(all[unknown:at+n])):
+			at += n // It is part of a person's or a procedure's name.
+			continue
 		case n == 0 || n == 1 && at > unknown && meanings[0].list != "state" && at+1 < len(all) && isUnknown(book, all[at+1:], today), !q.take(meanings, words.Typed(all[at:at+n])):
 			at += max(n, 1) // a small word between unknown ones belongs to them
 			continue
@@ -70,7 +99,6 @@ func (o Office) parse(all []words.Word) (q question) {
 		unknown = at
 	}
 	q.noteRest(all[unknown:])
-	q.settle(today)
 	return q
 }
 
@@ -89,15 +117,17 @@ func (q *question) settle(today tally.Day) {
 	if ahead, due := map[string]tally.Day{dueThen: 0, expires: 0, soon: 3, running: 365}[q.state]; due {
 		q.state, q.period = dueThen, cmp.Or(q.period, &tally.Range{From: today, To: today + ahead})
 	}
-	if q.period == nil && q.state == resolved && !q.wantsFigure() {
-		q.period = new(today.Month())
-	}
 }
 
 // phraseAt is the longest phrase with which some words begin. "Không" or "chưa" turns the next
 // into its opposite; at the end, it only makes a question.
 func phraseAt(book map[string][]meaning, all []words.Word) (n int, meanings []meaning) {
 	n, meanings = longest(book, all)
+	if following, _ := longest(book, all[n:]); n > 1 && following == 0 {
+		if overlapping, _ := longest(book, all[n-1:]); overlapping > 1 { // Its last word begins the next phrase.
+			n, meanings = longest(book, all[:n-1])
+		}
+	}
 	if n == 0 || meanings[0].list != "not" {
 		return n, meanings
 	}
@@ -107,6 +137,10 @@ func phraseAt(book map[string][]meaning, all []words.Word) (n int, meanings []me
 	more, denied := longest(book, all[n:])
 	if more == 0 {
 		return 0, nil
+	}
+	if next := denied[0]; next.list == "page" || next.list == "topic" ||
+		slices.Contains([]any{"particle", "change", "why", "quality", "general", "report"}, next.value) {
+		return n + more, denied // The same page answers the question and its opposite.
 	}
 	if state, _ := denied[0].value.(string); denied[0].list == "state" && opposites[state] != "" {
 		return n + more, []meaning{{list: "state", value: opposites[state]}}
@@ -122,6 +156,9 @@ func isUnknown(book map[string][]meaning, all []words.Word, today tally.Day) boo
 
 func longest(book map[string][]meaning, all []words.Word) (n int, meanings []meaning) {
 	for n := min(maxPhrase, len(all)); n > 0; n-- {
+		if n == 1 && book[spelling(all[0])] != nil {
+			return 1, book[spelling(all[0])]
+		}
 		if meanings := book[words.Plain(all[:n])]; meanings != nil && (n > 1 || !onlyResembles(all[0])) {
 			return n, meanings
 		}
@@ -140,6 +177,22 @@ func (q *question) take(meanings []meaning, typed string) bool {
 	value, _ := meanings[0].value.(string)
 	switch kind := meanings[0].list; kind {
 	case "filler":
+	case "unknown":
+		return false
+	case "cue":
+		q.cues[value] = typed
+	case "aside":
+		q.asides = append(q.asides, typed)
+	case "page", "topic", "unit":
+		if kind == "topic" && q.noTopics {
+			return false
+		}
+		named := map[string]*[]string{"page": &q.pages, "topic": &q.topics, "unit": &q.units}[kind]
+		for _, m := range meanings {
+			if id, _ := m.value.(string); !slices.Contains(*named, id) {
+				*named = append(*named, id)
+			}
+		}
 	case "asking":
 		q.asking = true
 	case "mine":
@@ -149,7 +202,7 @@ func (q *question) take(meanings []meaning, typed string) bool {
 	case "not":
 		q.ignored = append(q.ignored, typed)
 	case "state":
-		q.state = together(q.state, value)
+		q.state, q.states[value] = together(q.state, value), typed
 		q.long = q.long || value != received && strings.Contains(typed, " ")
 		q.expiry = q.expiry || strings.HasSuffix(plain(typed), "het han") || plain(typed) == "con han"
 	case "register", "figure", "by":

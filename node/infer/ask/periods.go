@@ -34,8 +34,10 @@ var periods = []struct {
 	{starts(`tu thang (\d\d?)` + year + `(?: (?:den|toi) nay)?`), func(s []string, today tally.Day) tally.Range {
 		return tally.Range{From: month(s[1], s[2], today).From, To: today}
 	}},
-	{starts(`tu dau (tuan|thang|quy|nam)(?: (?:den|toi) nay)?`), func(s []string, today tally.Day) tally.Range { return around(s[1], today) }},
-	{starts(`(?:6|sau) thang (dau|cuoi)(?: nam)?` + year), func(s []string, today tally.Day) tally.Range {
+	{starts(`tu dau (tuan|thang|quy|nam)(?: nay)?(?: (?:den|toi) nay)?`), current},
+	{starts(`dau (tuan|thang|quy|nam) (?:den|toi) (?:nay|gio)`), current},
+	{starts(`ca (tuan|thang|quy|nam)$`), current},
+	{starts(`(?:6 thang|sau thang|nua) (dau|cuoi)(?: nam)?` + year), func(s []string, today tally.Day) tally.Range {
 		return parsed("%d-H%d", yearOf(s[2], today), map[string]int{"dau": 1, "cuoi": 2}[s[1]])
 	}},
 	{starts(`(\d\d?) thang dau(?: nam)?` + year), func(s []string, today tally.Day) tally.Range {
@@ -61,9 +63,11 @@ var periods = []struct {
 		}
 		return around(s[1], today).Shift(steps)
 	}},
-	{starts(`trong (ngay|tuan|thang|quy|nam)$`), func(s []string, today tally.Day) tally.Range { return around(s[1], today) }},
+	{starts(`trong (ngay|tuan|thang|quy|nam)$`), current},
 	{starts(day), func(s []string, today tally.Day) tally.Range { return around("ngay", date(s[1:], today)) }},
 }
+
+func current(said []string, today tally.Day) tally.Range { return around(said[1], today) }
 
 func starts(pattern string) *regexp.Regexp { return regexp.MustCompile(`^` + pattern + `\b`) }
 
@@ -72,10 +76,18 @@ func readPeriod(all []words.Word, today tally.Day) (_ tally.Range, n int) {
 	text := words.Plain(all)
 	for _, p := range periods {
 		if said := p.says.FindStringSubmatch(text); said != nil {
+			if strings.HasSuffix(said[0], " qua") && strings.HasPrefix(text[len(said[0]):]+" ", " han ") {
+				break // "Quá hạn" is no past month.
+			}
 			if r := p.is(said, today); r.From > 0 && r.From <= r.To {
 				return r, len(strings.Fields(said[0]))
 			}
 			break
+		}
+	}
+	if len(all) > 2 && (all[0].Plain == "trong" || all[0].Plain == "ca") && number(all[2].Plain) == 0 {
+		if _, n := readPeriod(all[1:], today); n == 0 {
+			return readPeriod(all[:2], today) // "Trong tháng" is this month, unless a month follows.
 		}
 	}
 	return tally.Range{}, 0

@@ -55,7 +55,8 @@ share -: ty le|ti le|phan tram
 not -: khong|chua|khong duoc|chua duoc|khong bi|chua bi|khong phai
 by hamlet: theo thon|tung thon|moi thon|cac thon|thon nao|theo ban|ban nao|theo xom|theo ap|theo to dan pho
 by department: theo bo phan|tung bo phan|bo phan nao|theo phong|phong nao|tung phong
-by kind: theo loai|tung loai|loai nao|theo thu tuc|tung thu tuc|thu tuc nao|theo linh vuc|linh vuc nao|tung linh vuc
+by kind: theo loai|tung loai|loai nao|theo thu tuc|tung thu tuc|thu tuc nao
+by sector: theo linh vuc|linh vuc nao|tung linh vuc
 by officer: theo can bo|tung can bo|can bo nao|theo nguoi|tung nguoi|cua ai|ai
 mine me: cua toi|viec cua toi|cua minh|cua em|giao cho toi|giao toi|toi dang giu|toi phu trach|toi dang lam
 flag Khan: khan|khan cap|gap
@@ -131,6 +132,9 @@ func (o Office) book() map[string][]meaning {
 			continue
 		}
 		add(plain(c.Label.VI), meaning{list: "register", value: c.ID})
+		if o.Leader != nil && !o.Leader.may(schema.Read) {
+			listed[listOf(c, c.AssignedField)] = true // A reading would tell her the officers' names.
+		}
 		for _, f := range c.Fields {
 			if list := o.Pack.CodeLists[f.List]; f.Filter && list != nil && !listed[f.List] {
 				listed[f.List] = true
@@ -155,6 +159,7 @@ func (o Office) book() map[string][]meaning {
 			book[phrase] = []meaning{m}
 		}
 	}
+	o.addVocabulary(book)
 	return book
 }
 

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/vungxa/vungxa/kpi/tally"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -18,7 +19,7 @@ var stateWords = map[string]node.Text{
 }
 
 func (q question) wantsFigure() bool {
-	return q.figure != "" || q.by != "" || q.state == doneLate || q.state == inTime
+	return q.asFigure || q.figure != "" || q.by != "" || q.state == doneLate || q.state == inTime
 }
 
 // begin starts the interpretation of a question, as either a list of records or a figure.
@@ -38,14 +39,30 @@ func (o Office) begin(c *schema.Collection, q question) (d draft, ok bool) {
 	if c != nil {
 		id = c.ID + strings.TrimPrefix(id, "all")
 	}
+	if strings.Contains(q.figure, ".") {
+		id = q.figure
+	}
+	// Units are compared as in the ranking, where overdue open work counts against them.
+	if of, found := strings.CutSuffix(id, ".on_time"); found && (q.sideBySide || q.has("rank")) {
+		if _, has := o.Pack.Figure(of + ".punctual"); has {
+			id = of + ".punctual"
+		}
+	}
 	i := slices.IndexFunc(o.Pack.Figures, func(f *schema.Figure) bool { return f.ID == id })
 	if i < 0 {
 		return d, false
 	}
 	d.Figure, d.By = id, q.by
 	d = d.saying(o.Pack.Figures[i].Label.VI, o.Pack.Figures[i].Label.EN)
-	if q.by != "" {
-		d = d.saying(splitWords[q.by].VI, splitWords[q.by].EN)
+	if d.By == bySector && c != nil && (c.Clock == nil || c.Clock.Procedure == "") {
+		d.By = "kind"
+	}
+	if at := slices.Index(tally.Dimensions[:], d.By); at >= 0 && !slices.ContainsFunc(o.Pack.Figures[i].Counts(),
+		func(count *schema.Figure) bool { return count.Counted.Dimensions[at] != "" }) {
+		d.By = ""
+		d = d.leaving(splitWords[q.by].VI)
+	} else if d.By != "" {
+		d = d.saying(splitWords[d.By].VI, splitWords[d.By].EN)
 	}
 	if q.mine != "" {
 		d = d.leaving(q.mine)
@@ -56,6 +73,7 @@ func (o Office) begin(c *schema.Collection, q question) (d draft, ok bool) {
 var splitWords = map[string]node.Text{
 	"hamlet": {VI: "theo thôn", EN: "by hamlet"}, "department": {VI: "theo bộ phận", EN: "by department"},
 	"kind": {VI: "theo loại", EN: "by kind"}, "officer": {VI: "theo cán bộ", EN: "by officer"},
+	bySector: {VI: "theo lĩnh vực", EN: "by sector"},
 }
 
 // narrowed returns a draft for each meaning of a phrase that fits the register.
@@ -65,6 +83,12 @@ func (d draft) narrowed(p *schema.Pack, c *schema.Collection, m mention) (all []
 		c = p.Collections[max(i, 0)]
 	}
 	for _, meaning := range m.meanings {
+		if meaning.list == bySector && d.Figure != "" && d.By == "" && c.Clock != nil && c.Clock.Procedure != "" {
+			with := d
+			with.By = bySector
+			with.Key, _ = meaning.value.(string)
+			all = append(all, with.saying("lĩnh vực: "+with.Key, "sector: "+with.Key))
+		}
 		i := slices.IndexFunc(c.Fields, func(f *schema.Field) bool {
 			return f.Name == meaning.list || f.List == meaning.list && (f.List != listOf(c, c.AssignedField) || f.Name == c.AssignedField)
 		})

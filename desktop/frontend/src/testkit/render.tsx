@@ -365,6 +365,7 @@ const usualAnswers = (): Api => ({
   stick: refuse,
   swapStick: refuse,
   today: () => Promise.resolve({ as_of_ms: nodeState.now_ms, heaps: [], tasks: [], total: 0 }),
+  question: () => Promise.resolve({ readings: [] }),
   find: () => Promise.resolve({ groups: [], readings: [] }),
   links: refuse,
   reminders: () => Promise.resolve({ as_of_ms: nodeState.now_ms, items: [], counts: {}, total: 0, partial: false }),

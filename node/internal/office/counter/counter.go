@@ -9,10 +9,12 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/infer/ask"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/saving"
 	"github.com/vungxa/vungxa/node/internal/office/workspace"
+	"github.com/vungxa/vungxa/node/overview"
 	"github.com/vungxa/vungxa/node/slips"
 	"github.com/vungxa/vungxa/node/submit"
 )
@@ -24,6 +26,10 @@ type Handlers struct {
 	Sender *submit.Sender
 	// IsProvince reports whether this node is a province's server.
 	IsProvince func() bool
+	// Leader describes the caller for the parser of questions.
+	Leader func(context.Context) (*ask.Leader, error)
+	// CountFigure returns a figure's value, or nil unless that is a known count.
+	CountFigure func(ctx context.Context, id string, _ overview.Question) (*int, error)
 	// ResolveCode replaces a slip's look-up code by its dossier's number, and returns other words as they are.
 	ResolveCode func(ctx context.Context, words string) (string, error)
 	// RegisterCode returns the changes, if any, that link a slip's look-up code to its dossier. CodeKeeper saves them.

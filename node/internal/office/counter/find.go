@@ -17,6 +17,8 @@ func (h Handlers) findRoutes() []route.Route {
 	return route.Group(route.TagRecords, route.Everywhere,
 		route.New(route.Get("/find", schema.Read, "find",
 			"People, records and procedures by any words or digits, the likeliest group first."), h.find),
+		route.New(route.Post("/questions", schema.Figures, "read-question",
+			"The figure, list or page that answers a leader's question. It saves nothing."), h.question),
 		route.New(route.Get("/collections/{c}/records/{id}/person", schema.Read, "person-of",
 			"Whom a record is about, and all that they have here."), h.personOf),
 	)
@@ -94,7 +96,7 @@ func (h Handlers) find(ctx context.Context, _ route.Caller, in *wordsInput) (Fin
 		groups = slices.Insert(groups, 1, asked)
 	}
 	groups = slices.DeleteFunc(groups, func(g findGroup) bool { return len(g.Items) == 0 })
-	readings, err := h.readings(ctx, in.Q)
+	readings, err := h.readings(ctx, in.Q, nil)
 	return FindAnswer{groups, readings}, err
 }
 

@@ -2,6 +2,7 @@ package counter
 
 import (
 	"context"
+	"maps"
 	"slices"
 
 	"github.com/vungxa/vungxa/node"
@@ -9,18 +10,21 @@ import (
 	"github.com/vungxa/vungxa/node/infer"
 	"github.com/vungxa/vungxa/node/infer/ask"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/suggestions"
+	"github.com/vungxa/vungxa/node/overview"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/registers"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
 // Reading is one interpretation of the search bar's text as a question. It asks either for a Figure, split as By and
-// Key say, or for the records of a Collection that match the filters from Equal to To.
+// Key say, or for the records of a Collection that match the filters from Equal to To. A leader's question may also
+// get a Page or a Refusal.
 type Reading struct {
 	Suggested suggestions.Sureness `json:"suggested" doc:"Its reason says how it was understood."`
 	Sure      bool                 `json:"sure" doc:"It is the only reading, and uses every word."`
-	Total     *int                 `json:"total,omitempty" doc:"Of a list."`
+	Total     *int                 `json:"total,omitempty" doc:"Of a list or a counted figure, if every word was understood."`
 
 	Collection string         `json:"collection,omitempty" doc:"Of a list."`
 	Equal      map[string]any `json:"equal,omitempty" doc:"Values by field."`
@@ -35,31 +39,78 @@ type Reading struct {
 	Figure string `json:"figure,omitempty"`
 	By     string `json:"by,omitempty"`
 	Key    string `json:"key,omitempty"`
+
+	Commune string `json:"commune,omitempty" doc:"The code of the commune or, at the centre, the province that was named."`
+	Page    string `json:"page,omitempty" doc:"The page that has the answer, such as approvals or ranking."`
+	Refusal string `json:"refusal,omitempty" enum:"future,outside,judgement,others,summed,commune,rights" doc:"Why there is no answer."`
+}
+
+type questionInput struct{ Body leaderQuestion }
+
+type leaderQuestion struct {
+	Q string `json:"q" maxLength:"200" doc:"A question in Vietnamese, with or without accents."`
+}
+
+// InterpretationAnswer says how a leader's question was understood.
+type InterpretationAnswer struct {
+	Readings jsontype.List[Reading] `json:"readings" doc:"The likeliest first. Empty: it wasn't understood."`
+}
+
+func (h Handlers) question(ctx context.Context, _ route.Caller, in *questionInput) (InterpretationAnswer, error) {
+	if err := infer.Ask.Require(h.Engine); err != nil {
+		return InterpretationAnswer{}, err
+	}
+	leader, err := h.Leader(ctx)
+	if err != nil {
+		return InterpretationAnswer{}, err
+	}
+	readings, err := h.readings(ctx, in.Body.Q, leader)
+	return InterpretationAnswer{readings}, err
 }
 
 // readings returns the interpretations of the search bar's text as a question. It omits a text search that finds
-// nothing, since those words weren't a question.
-func (h Handlers) readings(ctx context.Context, words string) (all jsontype.List[Reading], err error) {
+// nothing, since those words were misread.
+func (h Handlers) readings(ctx context.Context, words string, leader *ask.Leader) (all []Reading, err error) {
 	if on, err := infer.Ask.On(h.Engine); !on || err != nil {
 		return nil, err
 	}
-	office := ask.Office{Pack: h.Pack(), Now: h.Now(), Procedure: h.Desk().Named}
+	sectors, err := h.Desk().ProceduresByField()
+	if err != nil {
+		return nil, err
+	}
+	office := ask.Office{Pack: h.Pack(), Now: h.Now(), Sectors: slices.Sorted(maps.Keys(sectors)), Leader: leader}
+	if leader == nil || leader.Level != ask.Centre {
+		office.Procedure = h.Desk().Named
+	}
 	for _, got := range office.Read(words) {
 		q := got.Value
 		r := Reading{
 			Suggested: *suggestions.SurenessOf(&got), Sure: got.Score >= ask.Sure, Figure: q.Figure, By: q.By, Key: q.Key,
 			Collection: q.Collection, Equal: q.Equal, Open: q.Open, Overdue: q.Overdue, Mine: q.Mine, Text: q.Text, Dated: q.Dated,
+			Commune: q.Commune, Page: q.Page, Refusal: q.Refusal,
 		}
+		asked := overview.Question{Commune: q.Commune, By: q.By, Key: q.Key}
 		if q.Period != nil {
 			r.From, r.To = q.Period.From.String(), q.Period.To.String()
+			asked.Period = r.From + ".." + r.To
 		}
-		if q.Figure == "" {
-			if r.Total, err = h.countOf(ctx, q); err != nil {
-				return nil, err
-			}
+		var total *int
+		switch c, isList := h.Pack().Collection(q.Collection); {
+		case isList && !h.Permits(h.Rights(ctx), schema.Read, c),
+			q.Figure != "" && !slices.Contains(h.Rights(ctx), schema.Figures):
+			continue
+		case isList:
+			total, err = h.countOf(ctx, q)
+		case q.Figure != "" && !q.Partial && !q.Compares:
+			total, err = h.CountFigure(ctx, q.Figure, asked)
 		}
-		empty := r.Total != nil && *r.Total == 0 && q.Text != "" && !q.Open && !q.Overdue && q.Period == nil && q.Equal == nil
-		if !empty && (q.Figure == "" || slices.Contains(h.Rights(ctx), schema.Figures)) {
+		if err != nil {
+			return nil, err
+		}
+		if !q.Partial {
+			r.Total = total
+		}
+		if q.Text == "" || total == nil || *total > 0 {
 			all = append(all, r)
 		}
 	}

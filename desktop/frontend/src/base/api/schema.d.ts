@@ -5002,6 +5002,26 @@ export interface paths {
         patch: operations["change-web-settings"];
         trace?: never;
     };
+    "/api/v0/questions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * The figure, list or page that answers a leader's question. It saves nothing.
+         * @description Needs the right figures.
+         */
+        post: operations["read-question"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/reading/documents": {
         parameters: {
             query?: never;
@@ -9152,6 +9172,10 @@ export interface components {
             /** @description Of a late or a refused one: what it says. */
             wrote: components["schemas"]["Said"][];
         };
+        Interpretation: {
+            /** @description The likeliest first. Empty: it wasn't understood. */
+            readings: components["schemas"]["Reading"][];
+        };
         Invitation: {
             /** @description Of this machine, the likeliest first, where the new one doesn't find it by itself. */
             addresses: string[];
@@ -9352,6 +9376,10 @@ export interface components {
             id: string;
             /** @description The step that would be taken back. */
             step: components["schemas"]["TakenStep"];
+        };
+        LeaderQuestion: {
+            /** @description A question in Vietnamese, with or without accents. */
+            q: string;
         };
         LeaderRow: {
             /** @description Its name, at a province. */
@@ -12047,6 +12075,8 @@ export interface components {
             by?: string;
             /** @description Of a list. */
             collection?: string;
+            /** @description The code of the commune or, at the centre, the province that was named. */
+            commune?: string;
             /** @description The field that lies in the period. */
             dated?: string;
             /** @description Values by field. */
@@ -12060,6 +12090,13 @@ export interface components {
             mine?: boolean;
             open?: boolean;
             overdue?: boolean;
+            /** @description The page that has the answer, such as approvals or ranking. */
+            page?: string;
+            /**
+             * @description Why there is no answer.
+             * @enum {string}
+             */
+            refusal?: "future" | "outside" | "judgement" | "others" | "summed" | "commune" | "rights";
             /** @description Its reason says how it was understood. */
             suggested: components["schemas"]["Sureness"];
             /** @description It is the only reading, and uses every word. */
@@ -12069,7 +12106,7 @@ export interface components {
             to?: string;
             /**
              * Format: int64
-             * @description Of a list.
+             * @description Of a list or a counted figure, if every word was understood.
              */
             total?: number;
         };
@@ -24673,6 +24710,39 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["WebSettings"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "read-question": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["LeaderQuestion"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Interpretation"];
                 };
             };
             /** @description A problem */

@@ -55,6 +55,14 @@ export const aiVi = {
   understood: 'Đang tìm theo',
   didYouMean: 'Bạn muốn xem gì?',
   figure: 'số liệu',
+  page: 'mở trang',
+  ask: {
+    label: 'Hỏi về số liệu',
+    hint: 'Hỏi, ví dụ: {{example}}',
+    filterHint: 'Gõ tên, tình trạng, hoặc hỏi: {{example}}',
+    none: 'Máy chưa hiểu câu này. Hãy thử hỏi như: “{{example}}”',
+    unsure: 'Máy chưa chắc đã hiểu đúng. Hãy chọn một dòng, hoặc hỏi cách khác.',
+  },
 }
 
 export const aiEn: typeof aiVi = {
@@ -113,4 +121,12 @@ export const aiEn: typeof aiVi = {
   understood: 'Understood as',
   didYouMean: 'Which do you mean?',
   figure: 'figure',
+  page: 'page',
+  ask: {
+    label: 'Ask about the figures',
+    hint: 'Ask in Vietnamese: {{example}}',
+    filterHint: 'A name, a state, or a question: {{example}}',
+    none: 'That wasn’t understood. Ask in Vietnamese, such as “{{example}}”',
+    unsure: 'This may not be what you meant. Choose a row, or ask in other words.',
+  },
 }

@@ -36,6 +36,7 @@ export const officesVi = {
     unsentGraph: 'Trong 30 ngày, nhiều nhất {{most}}; hôm nay {{today}}.',
     found: 'Tìm thấy {{n}} xã',
     nothing: 'Không tìm thấy xã nào.',
+    noName: 'Không có tên xã nào khớp với chữ đã gõ.',
     clear: 'Xem tất cả',
     state: {
       well: 'bình thường',
@@ -183,6 +184,7 @@ export const officesEn = {
     unsentGraph: 'In 30 days {{most}} at most; {{today}} today.',
     found: '{{n}} {{n, plural(one: commune; other: communes)}} found',
     nothing: 'No commune was found.',
+    noName: 'No commune’s name matches those words.',
     clear: 'Show all',
     state: {
       well: 'well',

@@ -1,7 +1,6 @@
 // A question in the bar: how it was understood, and where each reading leads.
 import { Combobox } from '@mantine/core'
 import type { QuestionReading } from '../../base/api/suggestions'
-import type { Schema } from '../../base/api/types'
 import { navigate, paths } from '../../base/ui/router'
 import css from '../today/find.module.css'
 import { showCount } from '../../base/format/number'
@@ -14,13 +13,40 @@ import { SuggestionMark } from './Suggested'
 
 export const readingKey = ({ suggested }: QuestionReading) => `reading ${suggested.why.vi}`
 
-export function useOpenReading(schema: Schema) {
+/** The addresses of the pages that the node names. */
+const pages: Record<string, [path: string, query?: Record<string, string>]> = {
+  overview: [paths.kpi, { set: 'operations' }],
+  qd766: [paths.kpi, { set: 'qd766' }],
+  quality: [paths.kpi, { set: 'quality' }],
+  ranking: [paths.kpi],
+  coverage: [paths.kpi],
+  unserved: [paths.kpi],
+  morning: [paths.morning],
+  approvals: [paths.approvals],
+  reminders: [paths.reminders],
+  meetings: [paths.list('meetings')],
+  conclusions: [paths.list('conclusions')],
+  reports: [paths.reports],
+  directives: [paths.directives],
+  scores: [paths.scores()],
+  rules: [paths.rules],
+  roadmap: [paths.roadmap],
+  asks: [paths.asks],
+  offices: [paths.home, { view: 'table' }],
+  silent: [paths.home, { q: 'mất liên lạc' }],
+  households: [paths.households],
+  benefits: [paths.households],
+}
+
+export function useOpenReading() {
   const { remember } = useListMemory()
   return ({
+    page = '',
+    commune,
     figure,
     by,
     key,
-    collection: id,
+    collection,
     equal = {},
     open,
     overdue,
@@ -31,13 +57,15 @@ export function useOpenReading(schema: Schema) {
     to,
     suggested,
   }: QuestionReading) => {
-    if (figure !== undefined)
-      return navigate(withQuery(paths.figure(figure), { by, key, period: from && `${from}..${to ?? from}` }))
-    const collection = schema.collections.find((known) => known.id === id)
+    const scope = { commune, period: from && `${from}..${to ?? from}` }
+    if (figure !== undefined) return navigate(withQuery(paths.figure(figure), { by, key, ...scope }))
+    const [path, query] = pages[page] ?? []
+    if (path === paths.home && commune !== undefined) return navigate(paths.office(commune))
+    if (path !== undefined) return navigate(withQuery(path, { ...query, ...scope }))
     if (collection === undefined) return
     const conditions = Object.fromEntries(Object.entries(equal).map(([field, value]) => [field, { eq: String(value) }]))
     const period = dated === undefined ? {} : { [dated]: { from: showDate(from ?? ''), to: showDate(to ?? '') } }
-    remember(collection.id, {
+    remember(collection, {
       ...firstState(),
       text,
       conditions: { ...conditions, ...period },
@@ -45,7 +73,7 @@ export function useOpenReading(schema: Schema) {
       whose: mine ? 'mine' : null,
       understood: suggested.why,
     })
-    navigate(paths.list(collection.id))
+    navigate(paths.list(collection))
   }
 }
 
@@ -64,9 +92,9 @@ export function Readings({ readings, first }: { readings: QuestionReading[]; fir
             <b>{label(reading.suggested.why)}</b> <SuggestionMark score={reading.suggested.score} />
           </span>
           <span className={css.due}>
-            {reading.figure !== undefined
-              ? t('ai.figure')
-              : reading.total !== undefined && t('list.total', { total: showCount(reading.total, language) })}
+            {reading.total !== undefined
+              ? t('list.total', { total: showCount(reading.total, language) })
+              : reading.collection === undefined && t(reading.page === undefined ? 'ai.figure' : 'ai.page')}
           </span>
         </Combobox.Option>
       ))}

@@ -5,6 +5,7 @@ import { useAtCentre } from '../../feature/network/level'
 import { CommunesBehind, registerOfFigure } from '../definitions/CommunesBehind'
 import { Unserved } from '../../people/households/Unserved'
 import { CatchingUp } from '../../server/roadmap/Split'
+import { AskBar } from '../today/FindBar'
 import { useWords } from '../../base/i18n'
 import { CardTable, Tiles } from './Cards'
 import { Communes, OneCommune } from './Communes'
@@ -77,6 +78,7 @@ export function KpiPage() {
       }
       tools={data && <PeriodPicker period={data.period} asOfMs={data.reach.as_of_ms} ask={ask} />}
     >
+      <AskBar />
       {whole && Object.keys(asked).length === 0 && <Findings />}
       {sets}
       {province && question.commune !== undefined && <OneCommune code={question.commune} ask={ask} />}

@@ -4,6 +4,7 @@ import { Link, navigate, paths } from '../../base/ui/router'
 import { DirectiveList } from '../directives/DirectivesPage'
 import { officeDay } from '../../base/format/time'
 import { Unserved } from '../../people/households/Unserved'
+import { AskBar } from '../today/FindBar'
 import { useWords } from '../../base/i18n'
 import { useAtProvince } from '../../base/api/queries'
 import { Approvals } from './Approvals'
@@ -42,6 +43,7 @@ export function MorningPage() {
         )
       }
     >
+      <AskBar />
       <Urgent />
       <Findings />
       <Awaited query={board} />

@@ -7,6 +7,7 @@ import { useApi, useNode, useRights, useSchema } from '../../base/api/queries'
 import type { Report } from '../../base/api/reports'
 import { navigate, paths } from '../../base/ui/router'
 import { officeDay, readMoment, showMoment } from '../../base/format/time'
+import { AskBar } from '../today/FindBar'
 import { useWords } from '../../base/i18n'
 import { around } from '../kpi/periods'
 import { useNow } from '../../base/api/useNow'
@@ -54,6 +55,8 @@ function List() {
   )
   return (
     <Page title={t('reports.title')} actions={actions}>
+      {/* This is the first page of a province's supervisor. */}
+      {province && !may('manage') && <AskBar />}
       {(joined || Boolean(reports.data?.length)) && (
         <Table
           pageKeys

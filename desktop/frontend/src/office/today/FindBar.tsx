@@ -5,7 +5,9 @@ import { useQuery } from '@tanstack/react-query'
 import { useEffect, useRef, useState, type KeyboardEvent } from 'react'
 import { ProcedureFacts } from '../ai/ProcedureFacts'
 import { readingKey, Readings, useOpenReading } from '../ai/Readings'
-import { useApi } from '../../base/api/queries'
+import { useAnswer, useExampleQuestion } from '../ai/questions'
+import { ProblemNote } from '../../base/ui/ProblemNote'
+import { useApi, useAtProvince, useRights, useSchema } from '../../base/api/queries'
 import type { FoundGroup, FoundItem, Schema } from '../../base/api/types'
 import { navigate, paths } from '../../base/ui/router'
 import { useShortcuts } from '../../base/ui/shortcuts'
@@ -29,21 +31,53 @@ const pagesAtMost = 4
 
 const pageKey = ({ to, label }: Place) => `page ${to} ${label}`
 
-export function FindBar({ schema }: { schema: Schema }) {
-  const { t } = useWords()
+/** A page's own filter, which shares the bar. Only a text that matches none of its rows is read as a question. */
+type Filter = {
+  label: string
+  hint: string
+  text: string
+  matches: boolean
+  onText: (text: string) => void
+  onOpened: () => void
+}
+
+/** The bar of a leader's first pages. */
+export function AskBar() {
+  const schema = useSchema().data
+  if (!useRights().may('figures')) return null
+  return (
+    <div className={css.row}>
+      <FindBar schema={schema} leads />
+    </div>
+  )
+}
+
+type Props = { schema?: Schema | undefined; leads?: boolean; filter?: Filter }
+
+export function FindBar({ schema, leads = false, filter }: Props) {
+  const { t, label } = useWords()
+  const { may } = useRights()
+  const atProvince = useAtProvince()
+  const example = useExampleQuestion()
   const api = useApi()
   const input = useRef<HTMLInputElement>(null)
-  const [typed, setTyped] = useState('')
+  const [own, setOwn] = useState('')
+  const [typed, setTyped] = [filter?.text ?? own, filter?.onText ?? setOwn]
   const asked = typed.trim()
   const combobox = useCombobox({ onDropdownClose: () => combobox.resetSelectedOption() })
-  const ready = asked.length >= shortest
+  const ready = asked.length >= shortest && filter?.matches !== true
+  const searches = !leads || (may('read') && !atProvince)
+  const answer = useAnswer(asked, leads && ready)
   const found = useQuery({
     queryKey: ['records', 'find', asked],
     queryFn: ({ signal }) => api.find(asked, signal),
-    enabled: ready && combobox.dropdownOpened,
+    enabled: searches && ready && combobox.dropdownOpened,
     placeholderData: (last) => last,
   })
-  const { groups, readings } = (ready ? found.data : undefined) ?? { groups: [], readings: [] }
+  const result = ready ? found.data : undefined
+  const readings = leads ? answer.readings : (result?.readings ?? [])
+  // A leader doesn't begin receptions here.
+  const groups = result?.groups.filter(({ kind }) => !leads || kind !== 'procedures') ?? []
   const choices = groups.flatMap(choicesOf)
   const places = usePlaces()
   const pages = ready ? findByLabel(places, asked).slice(0, pagesAtMost) : []
@@ -51,15 +85,27 @@ export function FindBar({ schema }: { schema: Schema }) {
   const asking = groups.length === 0 || (readings[0]?.suggested.score ?? 0) >= 0.5
   const isUnsure = choices[0] === undefined || choices[0].item?.unsure === true
   const sureKey = isUnsure ? pages.map(pageKey)[0] : choices[0]?.key
-  const firstKey = asking && readings[0] !== undefined ? readingKey(readings[0]) : sureKey
+  const firstReading = asking ? readings[0] : undefined
+  const doubted = leads && firstReading?.sure === false
+  const firstKey = doubted ? undefined : firstReading === undefined ? sureKey : readingKey(firstReading)
+  const name = filter?.label ?? t(leads ? 'ai.ask.label' : 'find.label')
+  const takesFocus = !leads || filter !== undefined
   const understood = readings.length > 0 && <Readings readings={readings} first={firstKey} />
   const showList = useShowList()
-  const openReading = useOpenReading(schema)
+  const openReading = useOpenReading()
   useShortcuts({ '/': () => input.current?.focus() })
-  useEffect(() => whenUncovered(() => input.current?.focus({ preventScroll: true })), [])
+  useEffect(
+    () => (takesFocus ? whenUncovered(() => input.current?.focus({ preventScroll: true })) : undefined),
+    [takesFocus],
+  )
   const take = (key: string | undefined) => {
     const reading = readings.find((one) => readingKey(one) === key)
-    if (reading !== undefined) return openReading(reading)
+    if (reading !== undefined) {
+      combobox.closeDropdown()
+      filter?.onText('') // A question doesn't stay in the browser's history.
+      openReading(reading)
+      return filter?.onOpened()
+    }
     const page = pages.find((one) => pageKey(one) === key)
     if (page !== undefined) return navigate(page.to)
     const choice = choices.find((one) => one.key === key)
@@ -71,13 +117,15 @@ export function FindBar({ schema }: { schema: Schema }) {
   const onKey = (event: KeyboardEvent) => {
     if (event.nativeEvent.isComposing) return
     if (typed === '' && event.key === '/') return event.preventDefault() // it only leads here
-    if (typed === '' && event.key === 'ArrowDown') {
+    if ((typed === '' || filter?.matches === true) && event.key === 'ArrowDown') {
       event.preventDefault()
-      document.querySelector<HTMLElement>('[data-next]')?.focus() // what is to be done first
+      document.querySelector<HTMLElement>(filter ? '[data-row]' : '[data-next]')?.focus()
     }
+    if (event.key === 'Escape' && filter !== undefined) return setTyped('')
     if (event.key === 'Escape' && (typed === '' || !combobox.dropdownOpened)) input.current?.blur()
     // What was typed a moment ago isn't answered yet: what stands there is of other words.
-    if (event.key === 'Enter' && combobox.getSelectedOptionIndex() < 0 && !found.isPlaceholderData) take(firstKey)
+    const stale = answer.stale || (found.isPlaceholderData && !(leads && firstReading?.sure))
+    if (event.key === 'Enter' && combobox.getSelectedOptionIndex() < 0 && !stale) take(firstKey)
   }
   return (
     <Combobox store={combobox} transitionProps={{ duration: 0 }} onOptionSubmit={take}>
@@ -91,9 +139,11 @@ export function FindBar({ schema }: { schema: Schema }) {
               type="text"
               role="combobox"
               autoComplete="off"
-              aria-label={t('find.label')}
+              aria-label={name}
+              title={filter?.hint}
+              maxLength={200}
               aria-keyshortcuts="/"
-              placeholder={t('find.hint')}
+              placeholder={leads ? t(filter ? 'ai.ask.filterHint' : 'ai.ask.hint', { example }) : t('find.hint')}
               value={typed}
               onChange={(event) => {
                 setTyped(event.currentTarget.value)
@@ -106,11 +156,14 @@ export function FindBar({ schema }: { schema: Schema }) {
           </Combobox.EventsTarget>
         </label>
       </Combobox.DropdownTarget>
-      <Combobox.Dropdown hidden={!ready || found.data === undefined}>
-        {firstKey === undefined && choices.length > 0 && (
+      <Combobox.Dropdown hidden={!ready || (leads ? !answer.arrived : found.data === undefined)}>
+        {answer.error !== null && <ProblemNote error={answer.error} />}
+        {answer.refusal && <Combobox.Header role="status">{label(answer.refusal)}</Combobox.Header>}
+        {doubted && <Combobox.Header role="status">{t('ai.ask.unsure')}</Combobox.Header>}
+        {!leads && firstKey === undefined && choices.length > 0 && (
           <Combobox.Header role="status">{t('ai.chooseProcedure')}</Combobox.Header>
         )}
-        <Combobox.Options mah={520} style={{ overflowY: 'auto' }} aria-label={t('find.label')}>
+        <Combobox.Options mah={520} style={{ overflowY: 'auto' }} aria-label={leads ? t('ai.understood') : name}>
           {asking && understood}
           {isUnsure && <Pages pages={pages} first={firstKey} />}
           {groups.map((group) => (
@@ -118,7 +171,9 @@ export function FindBar({ schema }: { schema: Schema }) {
           ))}
           {!isUnsure && <Pages pages={pages} first={firstKey} />}
           {!asking && understood}
-          {groups.length + readings.length + pages.length === 0 && <Combobox.Empty>{t('find.none')}</Combobox.Empty>}
+          {groups.length + readings.length + pages.length === 0 && !answer.refusal && !answer.error && (
+            <Combobox.Empty>{leads ? t('ai.ask.none', { example }) : t('find.none')}</Combobox.Empty>
+          )}
         </Combobox.Options>
       </Combobox.Dropdown>
     </Combobox>
@@ -165,9 +220,9 @@ function Pages({ pages, first }: { pages: Place[]; first: string | undefined }) 
   )
 }
 
-function Group({ schema, group, first }: { schema: Schema; group: FoundGroup; first: string | undefined }) {
+function Group({ schema, group, first }: { schema: Schema | undefined; group: FoundGroup; first: string | undefined }) {
   const { t, label, language } = useWords()
-  const collection = schema.collections.find(({ id }) => id === group.collection)
+  const collection = schema?.collections.find(({ id }) => id === group.collection)
   const name =
     group.kind === 'records' ? (collection === undefined ? '' : label(collection.label)) : t(`find.${group.kind}`)
   return (

@@ -1,18 +1,17 @@
 // The first page of a province's administrator: what needs a hand, who is silent and why, and all
 // offices at a glance.
 import { Button, NativeSelect } from '@mantine/core'
-import { useEffect, useMemo, useRef, type KeyboardEvent } from 'react'
+import { useMemo } from 'react'
 import type { Office, ProvinceOffices } from '../../base/api/types'
 import { Link, paths } from '../../base/ui/router'
 import { Awaited } from '../../office/asks/cards'
 import { Findings } from '../../office/kpi/Findings'
 import { FromCentre } from '../../office/relay/FromCentre'
-import { useShortcuts } from '../../base/ui/shortcuts'
-import find from '../../office/today/find.module.css'
+import { useAnswer } from '../../office/ai/questions'
+import { FindBar } from '../../office/today/FindBar'
 import { useWords } from '../../base/i18n'
 import { OpenDataReminder } from '../../citizens/opendata/Reminder'
 import { sortRows } from '../../base/ui/columns'
-import { whenUncovered } from '../../base/ui/focus'
 import { Card, Page } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
@@ -26,7 +25,7 @@ import { NextSteps } from './NextSteps'
 import { Notices } from './Notices'
 import css from './offices.module.css'
 import { Quiet } from './Quiet'
-import { needsHand, readSearch } from './search'
+import { isFilter, needsHand, readSearch } from './search'
 import { colourings, Tiles } from './Tiles'
 import { useAtCentre } from '../../feature/network/level'
 import { useOffices } from '../../feature/network/useOffices'
@@ -57,10 +56,7 @@ export function OfficesPage() {
 
 function Province({ province }: { province: ProvinceOffices }) {
   const { t } = useWords()
-  const [shown, change] = useShown()
-  const bar = useRef<HTMLInputElement>(null)
-  useShortcuts({ '/': () => bar.current?.focus() })
-  useEffect(() => whenUncovered(() => bar.current?.focus({ preventScroll: true })), [])
+  const [shown, change, reread] = useShown()
   const { offices, now_ms: now } = province
   const atCentre = useAtCentre()
   const columns = useMemo(
@@ -74,15 +70,11 @@ function Province({ province }: { province: ProvinceOffices }) {
       desc: shown.desc,
     })
   }, [offices, columns, now, shown.q, shown.sort, shown.desc])
-  const onKey = (event: KeyboardEvent) => {
-    if (event.nativeEvent.isComposing) return
-    if (shown.q === '' && event.key === '/') event.preventDefault() // it only leads here
-    if (event.key === 'Escape') change({ q: '' })
-    if (event.key === 'ArrowDown') {
-      event.preventDefault()
-      document.querySelector<HTMLElement>('[data-row]')?.focus()
-    }
-  }
+  const text = shown.q.trim()
+  // The name of a state stays a filter, even if no office is in that state.
+  const matches = found.length > 0 || isFilter(text)
+  const answer = useAnswer(text, !matches)
+  const isQuestion = answer.readings.length > 0 || answer.refusal !== undefined
   return (
     <Page
       title={t('offices.title')}
@@ -92,26 +84,22 @@ function Province({ province }: { province: ProvinceOffices }) {
       className={css.page}
     >
       <div className={css.top}>
-        <label className={find.bar}>
-          <kbd aria-hidden="true">/</kbd>
-          <input
-            ref={bar}
-            name="find"
-            type="search"
-            autoComplete="off"
-            aria-label={t('offices.find')}
-            aria-keyshortcuts="/"
-            placeholder={t('offices.hint')}
-            value={shown.q}
-            onChange={(event) => change({ q: event.currentTarget.value })}
-            onKeyDown={onKey}
-          />
-        </label>
+        <FindBar
+          leads
+          filter={{
+            label: t('offices.find'),
+            hint: t('offices.hint'),
+            text: shown.q,
+            matches,
+            onText: (q) => change({ q }),
+            onOpened: reread,
+          }}
+        />
       </div>
-      {shown.q.trim() !== '' || shown.view === 'table' ? (
+      {!isQuestion && (text !== '' || shown.view === 'table') ? (
         <Card
           flush
-          title={<span role="status">{t('offices.found', { n: found.length })}</span>}
+          title={<span role="status">{matches ? t('offices.found', { n: found.length }) : t('offices.title')}</span>}
           aside={
             <span className={css.tools}>
               {found.length > 0 && <TableExport title={t('offices.title')} columns={columns} rows={found} />}
@@ -126,7 +114,7 @@ function Province({ province }: { province: ProvinceOffices }) {
             label={t('offices.title')}
             columns={columns}
             rows={found}
-            empty={t('offices.nothing')}
+            empty={t(matches ? 'offices.nothing' : 'offices.noName')}
             rowKey={({ code }) => code}
             href={({ code }) => paths.office(code)}
             rowProps={(office) => ({ 'data-heap': heapOf(office) })}

@@ -25,14 +25,13 @@ function write({ q, view, by, sort, desc }: Shown) {
   history.replaceState(null, '', location.pathname + (text === '' ? '' : `?${text}`))
 }
 
-export function useShown(): [Shown, (change: Partial<Shown>) => void] {
+/** The third value reads the address again, after something else has changed it. */
+export function useShown(): [Shown, (change: Partial<Shown>) => void, () => void] {
   const [shown, setShown] = useState(read)
   const change = useCallback((part: Partial<Shown>) => {
-    setShown((before) => {
-      const after = { ...before, ...part }
-      write(after)
-      return after
-    })
+    const after = { ...read(), ...part }
+    write(after)
+    setShown(after)
   }, [])
-  return [shown, change]
+  return [shown, change, () => setShown(read())]
 }

@@ -86,6 +86,9 @@ export function needsHand({ needs }: Office): boolean {
 const anyUnit = ['%', ...Object.keys(units)].join('|')
 const endOfBound = new RegExp(`([<>=≤≥] ?v?[\\d.]+(?: ?(?:${anyUnit}))?) (?!(?:${anyUnit})(?: |$))`, 'g')
 
+/** Whether a line is a state or has a bound, and so is no question. */
+export const isFilter = (line: string) => /[·<>=≤≥]/.test(line) || words.some(([names]) => names.includes(folded(line)))
+
 /** Which offices a line means. */
 export function readSearch(line: string): Test {
   const tests = line

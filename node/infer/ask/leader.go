@@ -1,0 +1,275 @@
+package ask
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"golang.org/x/text/unicode/norm"
+
+	"github.com/vungxa/vungxa/kpi/tally"
+	"github.com/vungxa/vungxa/node/infer"
+	"github.com/vungxa/vungxa/node/infer/words"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// Level is the level of government at which a question is asked.
+type Level int
+
+// The levels, from the lowest.
+const (
+	Commune Level = iota
+	Province
+	Centre
+)
+
+// Leader describes somebody who asks how the work is going, rather than for a citizen or a procedure.
+type Leader struct {
+	Level  Level
+	Rights []schema.Right
+	Home   string            // the name of her own commune or province
+	Units  map[string]string // the names of a province's communes or the centre's provinces, by code
+}
+
+func (l *Leader) may(right schema.Right) bool { return slices.Contains(l.Rights, right) }
+
+const (
+	bySector = "sector"
+	dossiers = "dossiers"
+)
+
+// readForLeader answers with a refusal, a page, or else a figure or a list.
+func (o Office) readForLeader(text string) []infer.Suggestion[Reading] {
+	text = norm.NFC.String(text)
+	all, names := words.Split(writeOut(text), 2*maxWords), properNames(text)
+	q := o.parse(all, question{names: names})
+	if q.register != "" && len(q.topics) > 0 {
+		q = o.parse(all, question{names: names, noTopics: true})
+	}
+	q.compare(o.today())
+	q.chooseFigure(o.today())
+	q.settle(o.today())
+	if reason := o.reasonToRefuse(q); reason != "" {
+		return refuse(reason)
+	}
+	o.chooseSplit(&q)
+	if ids := o.pagesFor(q); len(ids) > 0 {
+		return o.readAsPages(ids, q)
+	}
+	if q.isGeneral() && !q.has("work", "quality", "rank", "handling") && (q.by == "" || !q.has("most", "change")) {
+		if len(q.rest) != 1 || !q.has("count", "change", "most") || !o.namesProcedure(q.rest[0]) {
+			return nil
+		}
+	}
+	return o.readAsWork(q)
+}
+
+func (o Office) namesProcedure(text string) bool {
+	if o.Procedure == nil {
+		return false
+	}
+	code, _ := o.Procedure(text)
+	return code != ""
+}
+
+// has reports whether the question has any of some cues, which vocabulary.txt lists.
+func (q question) has(cues ...string) bool {
+	return slices.ContainsFunc(cues, func(cue string) bool { return q.cues[cue] != "" })
+}
+
+// isGeneral reports whether the question names nothing that is counted.
+func (q question) isGeneral() bool {
+	return q.register == "" && q.figure == "" && q.state == "" && len(q.mentions) == 0
+}
+
+// compare chooses the period to show. A figure's page compares that with the one before it, and with no other.
+func (q *question) compare(today tally.Day) {
+	if len(q.periods) == 0 {
+		return
+	}
+	latest := slices.MaxFunc(q.periods, func(a, b namedPeriod) int { return cmp.Compare(a.From, b.From) })
+	shown := latest.Range
+	if len(q.periods) == 1 && latest.baseline {
+		if shown = shown.Shift(1); shown.To < today || shown.From > today {
+			shown = today.Month()
+		}
+	}
+	q.period = &shown
+	for _, p := range q.periods {
+		if p.Range == shown.Shift(-1) {
+			q.cues["change"] = p.typed
+		} else if p.Range != shown {
+			q.ignored = append(q.ignored, p.typed)
+		}
+	}
+}
+
+// itemFigures are the count and the share, if any, of the dossiers that have an item of a list.
+var itemFigures = map[[2]any][2]string{
+	{"KenhThucHien", "2"}:  {"online", "online_share"},
+	{"TrangThaiHoSo", "5"}: {"", "supplement_share"},
+	{"TrangThaiHoSo", "3"}: {"refused", ""},
+	{"TrangThaiHoSo", "7"}: {"withdrawn", ""},
+}
+
+// chooseFigure finds the figure that a question implies without naming it.
+func (q *question) chooseFigure(today tally.Day) {
+	neutral := q.state == "" || q.state == received || q.state == resolved
+	if neutral && (q.register == "" || q.register == dossiers) {
+		q.mentions = slices.DeleteFunc(q.mentions, q.takeAsFigure)
+	}
+	switch {
+	case q.figure == "satisfaction" && q.register == dossiers: // Only petitions are rated.
+		q.register, q.ignored = "", append(q.ignored, "hồ sơ")
+	case q.figure != "":
+		if !neutral && q.figure != "on_time" {
+			q.ignored = append(q.ignored, cmp.Or(q.states[q.state], q.states[overdue]))
+		}
+	case neutral && q.has("duration") && (!q.isGeneral() || q.by != "" || q.has("handling", "average")):
+		q.figure = "days"
+	case q.state == inTime && (!q.has("count") || q.states[overdue] != ""), q.state == running && q.share != "":
+		q.figure, q.state = "on_time", inTime
+	case q.state == overdue && q.period != nil && q.period.To < today && !strings.Contains(plain(q.states[overdue]), "qua"):
+		q.state = doneLate
+	}
+	if q.has("average") && q.figure == "" && q.share == "" {
+		q.ignored = append(q.ignored, q.cues["average"])
+	}
+	if q.figure == "" && q.state == resolved { // One figure can't count two states.
+		if other := cmp.Or(q.states[open], q.states[received]); other != "" {
+			q.ignored = append(q.ignored, other)
+		}
+	}
+	if q.share != "" && slices.Contains([]string{"extended", "withdrawn", "made", "fees"}, q.figure) {
+		q.ignored = append(q.ignored, q.share)
+	}
+	// Neither "tăng bao nhiêu phần trăm" nor "đạt mục tiêu 95 %" asks for a share of something.
+	if q.has("change") && q.has("count") && neutral || q.has("quality") && q.isGeneral() {
+		q.share = ""
+	}
+}
+
+// takeAsFigure replaces an item by the figure that counts it, and reports whether there is one.
+func (q *question) takeAsFigure(m mention) bool {
+	for _, item := range m.meanings {
+		ids := itemFigures[[2]any{item.list, item.value}]
+		id := ids[0]
+		if q.share != "" || q.has("quality", "general") || id == "" && (q.by != "" || q.has("why", "change")) {
+			id = ids[1]
+		}
+		if id != "" && (q.figure == "" || q.figure == id) {
+			q.figure = id
+			return true
+		}
+	}
+	return false
+}
+
+// chooseSplit decides what "which unit" and "where" mean at the leader's level.
+func (o Office) chooseSplit(q *question) {
+	above := o.Leader.Level > Commune && len(q.units) != 1
+	if q.by == "" && q.has("where") && !q.has("why", "change") {
+		q.by = "unit"
+		if q.register == "petitions" {
+			q.by = "place"
+		}
+	}
+	switch {
+	case q.by == "commune" || q.by == "province", above && (q.by == "unit" || q.by == "place"):
+		q.by, q.sideBySide = "", true
+	case q.by == "unit":
+		q.by = "department"
+	case q.by == "place":
+		q.by = "hamlet"
+	case q.by == "" && o.Leader.Level > Commune:
+		q.sideBySide = q.has("rank") && !q.has("why") ||
+			above && q.has("most") && !q.has("duration") || !above && q.has("change") && q.has("province", "country")
+	}
+	if len(q.mentions) == 2 && q.by == "" && q.has("change") { // Two of a kind are compared in the split that has both.
+		splits := map[string]string{bySector: bySector, "Thon": "hamlet", "BoPhan": "department"}
+		if list := q.mentions[0].meanings[0].list; splits[list] != "" && list == q.mentions[1].meanings[0].list {
+			q.by, q.mentions = splits[list], nil
+		}
+	}
+	if q.sideBySide = q.sideBySide || len(q.units) > 1; q.sideBySide {
+		q.units = nil
+	}
+}
+
+// readAsWork prefers a figure, whose page also has the records. It takes a list if only that uses every word.
+func (o Office) readAsWork(q question) []infer.Suggestion[Reading] {
+	l := o.Leader
+	switch {
+	case l.Level == Centre && (q.by != "" || len(q.mentions) > 0):
+		return refuse("summed")
+	case !l.may(schema.Read) && (q.by == "officer" || q.state == dueThen):
+		return refuse("rights")
+	case l.Level == Province && len(q.units) == 0 && slices.Contains([]string{"hamlet", "department", "officer"}, q.by):
+		return refuse("commune") // Those of one name in different communes would be added up.
+	case q.figure != "" || q.state != "":
+	case q.has("remaining"):
+		q.state = open
+	case q.has("quality", "rank") && !q.has("count") && q.register != "copies",
+		q.has("handling") && q.has("general"),
+		q.register == "" && q.has("general", "change") && len(q.rest) == 0 && !q.has("most", "count"):
+		q.figure = "on_time"
+	case q.has("handling"):
+		q.state = resolved
+	case q.register == "tasks" && q.has("general"), q.has("work") && q.register == "" && q.period == nil:
+		q.state = open
+	}
+	if q.ignored = append(q.ignored, q.asides...); q.has("points") && !strings.Contains(q.figure, ".") {
+		q.ignored = append(q.ignored, q.cues["points"])
+	}
+	if q.figure == "" && q.state == "" && !q.has("count", "change", "most") && q.by == "" {
+		for _, vague := range []string{"news", "why"} { // What was received doesn't answer these.
+			if q.has(vague) && q.register != "petitions" && q.register != "letters" {
+				q.ignored = append(q.ignored, q.cues[vague])
+			}
+		}
+	}
+	var lists []infer.Suggestion[Reading]
+	if l.may(schema.Read) && l.Level != Centre && !q.wantsFigure() && !q.sideBySide && len(q.units) == 0 &&
+		!q.has("why", "change") {
+		asList := q
+		if q.state == resolved && q.period == nil {
+			asList.period = new(o.today().Month())
+		}
+		lists = o.readAsAny(asList)
+	}
+	if q.states[received] != "" && q.period != nil && (q.state == open || q.state == overdue) {
+		q.ignored = append(slices.Clip(q.ignored), q.states[received]) // The figure counts whatever is open.
+	}
+	q.asFigure = true
+	figures := o.readAsAny(q)
+	switch {
+	case len(lists) == 0:
+		return figures
+	case lists[0].Value.Text != "" && len(figures) > 0:
+		return append(figures, lists[0])
+	case len(figures) == 0 || lists[0].Score > figures[0].Score,
+		len(q.rest) > 0 && lists[0].Score >= Sure: // Only a list includes a procedure's former codes.
+		return lists
+	}
+	return figures
+}
+
+// within adds a question's commune or province, and its comparison, to a figure or a page.
+func (o Office) within(d draft, q question) draft {
+	switch {
+	case len(q.units) == 1:
+		d.Commune = q.units[0]
+		d = d.saying(o.Leader.Units[d.Commune], o.Leader.Units[d.Commune])
+	case q.sideBySide && o.Leader.Level == Centre:
+		d = d.saying("theo tỉnh", "by province")
+	case q.sideBySide:
+		d = d.saying("theo xã", "by commune")
+	}
+	if q.has("why") && d.Figure != "" {
+		d = d.saying("thay đổi nằm ở đâu", "where it changed")
+	} else if q.has("change") && !q.sideBySide && q.by == "" {
+		d = d.saying("so với kỳ trước", "against the period before")
+	}
+	d.Compares = q.sideBySide || q.by != "" || q.has("why", "change", "most", "duration")
+	return d
+}
