@@ -35,7 +35,7 @@ type Card struct {
 	Now    Amount     `json:"now" doc:"Its value in the period."`
 	Before Amount     `json:"before" doc:"Its value in the period before."`
 	Target *float64   `json:"target" doc:"The value to reach, or null if there is none."`
-	Band   string     `json:"band,omitempty" enum:"good,fair,poor" doc:"How its value is rated, if the pack gives limits for that."`
+	Band   string     `json:"band,omitempty" enum:"good,fair,poor" doc:"Its rating, if it has bands. good meets the target."`
 	Trend  []*float64 `json:"trend" nullable:"false" doc:"Its value in each of the frame's periods, or null."`
 	Usual  *Usual     `json:"usual,omitempty" doc:"Whether its value is unusual. Absent without a value, and for one key at a province."`
 }
@@ -112,7 +112,7 @@ func (d *Desk) cards(ctx context.Context, q figures.Query, ids ...string) ([]Car
 		c := &cards[i]
 		c.About, c.Before, c.Target = AboutOf(f), AmountOf(before[i]), d.target(f, q)
 		if c.Now.Value != nil {
-			c.Band = f.Band(*c.Now.Value)
+			c.Band = band(f, c.Target, *c.Now.Value)
 		}
 	}
 	return cards, d.addUsual(ctx, q, cards)
@@ -164,31 +164,6 @@ func (d *Desk) Board(ctx context.Context, q figures.Query, id string) (b Board, 
 		b.Groups, cards = append(b.Groups, Group{g.Label, cards[:len(g.Figures)]}), cards[len(g.Figures):]
 	}
 	return b, nil
-}
-
-// Office is one commune's row in a comparison of communes.
-type Office struct {
-	Code   string   `json:"code" doc:"The commune's code."`
-	Name   string   `json:"name" doc:"The commune's name."`
-	Values []Amount `json:"values" nullable:"false" doc:"In the order in which the figures were asked for."`
-	Reach  Reach    `json:"reach" doc:"Which of its machines the figures cover."`
-}
-
-// Offices returns some figures for each of today's communes.
-func (d *Desk) Offices(ctx context.Context, r tally.Range, ids []string) (offices []Office, err error) {
-	for _, code := range d.successors() {
-		q := d.Within(figures.Query{Range: r}, d.Pack.Successors.Communes.Members(code))
-		values, err := d.Values(ctx, q, r, ids...)
-		if err != nil {
-			return nil, err
-		}
-		office := Office{Code: code, Name: SuccessorName(d.Pack, code), Reach: d.Reach(q)}
-		for _, v := range values {
-			office.Values = append(office.Values, AmountOf(v))
-		}
-		offices = append(offices, office)
-	}
-	return offices, nil
 }
 
 // CommuneName returns the name in the national list, or else the code.

@@ -30,6 +30,8 @@ func (h Handlers) FigureRoutes() []route.Route {
 			WithExample("/overview/communes?figures=dossiers.received,dossiers.on_time", ""), h.figuresByCommune),
 		route.New(route.Get("/overview/findings", schema.Figures, "figure-findings",
 			"At most three figures that have changed by much more than usual."), h.figureFindings),
+		route.New(route.Get("/overview/tiles", schema.Figures, "unit-tiles",
+			"Where each commune of the province, or each province, stands in a diagram of tiles."), h.unitTiles),
 		route.New(route.Get("/figures/{id}", schema.Figures, "explain-figure",
 			"A figure with its definition and parts, split by one dimension if asked.").
 			With(route.Policy{Tokens: true}).
@@ -122,16 +124,18 @@ func (h Handlers) figureFindings(ctx context.Context, _ route.Caller, _ *struct{
 type byCommuneInput struct {
 	Figures []string `query:"figures" required:"true" minItems:"1" maxItems:"20" doc:"The figures' ids, separated by commas."`
 	Period  string   `query:"period" maxLength:"24" doc:"As for one figure. The default is this month."`
+	By      string   `query:"by" enum:"hamlet,department,kind,officer,sector" doc:"The dimension of key."`
+	Key     string   `query:"key" maxLength:"300" doc:"Only records with this value of the dimension."`
 }
 
 func (h Handlers) figuresByCommune(
 	ctx context.Context, _ route.Caller, in *byCommuneInput,
 ) (jsontype.List[overview.Office], error) {
-	desk, q, err := h.question(ctx, overview.Question{Period: in.Period})
+	desk, q, err := h.question(ctx, overview.Question{Period: in.Period, By: in.By, Key: in.Key})
 	if err != nil {
 		return nil, err
 	}
-	return desk.Offices(ctx, q.Range, in.Figures)
+	return desk.OfficesWithin(ctx, q, in.Figures)
 }
 
 type figureRowsInput struct {

@@ -3568,6 +3568,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/overview/tiles": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Where each commune of the province, or each province, stands in a diagram of tiles.
+         * @description Needs the right figures.
+         */
+        get: operations["unit-tiles"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/overview/urgent": {
         parameters: {
             query?: never;
@@ -10674,7 +10694,7 @@ export interface components {
         };
         OverviewCard: {
             /**
-             * @description How its value is rated, if the pack gives limits for that.
+             * @description Its rating, if it has bands. good meets the target.
              * @enum {string}
              */
             band?: "good" | "fair" | "poor";
@@ -10930,6 +10950,8 @@ export interface components {
             name: string;
             /** @description Which of its machines the figures cover. */
             reach: components["schemas"]["OverviewReach"];
+            /** @description How each of the values compares, in their order. */
+            standings: components["schemas"]["OverviewStanding"][];
             /** @description In the order in which the figures were asked for. */
             values: components["schemas"]["OverviewAmount"][];
         };
@@ -11025,6 +11047,28 @@ export interface components {
             label: components["schemas"]["Text"];
             /** @description Its value in the period. */
             now: components["schemas"]["OverviewAmount"];
+        };
+        OverviewStanding: {
+            /**
+             * @description Why it isn't ranked. few: under 20 cases.
+             * @enum {string}
+             */
+            apart?: "incomplete" | "no_value" | "few";
+            /**
+             * @description Its rating against the common target, if ranked.
+             * @enum {string}
+             */
+            band?: "good" | "fair" | "poor";
+            /**
+             * Format: int64
+             * @description How many records a share or an average rests on.
+             */
+            cases?: number;
+            /**
+             * Format: double
+             * @description The commune's own target, if it isn't the common one.
+             */
+            own_target?: number;
         };
         OverviewUnit: {
             /** @description The value by which requests name it. */
@@ -14968,6 +15012,26 @@ export interface components {
         TryRuleInputBody: {
             example?: components["schemas"]["RuleExample"];
             rule: components["schemas"]["RuleDraft"];
+        };
+        UnitTile: {
+            /** @description The code of the commune or province. */
+            code: string;
+            /**
+             * Format: int64
+             * @description From 0 in the west.
+             */
+            column: number;
+            /** @description The name of a far island or archipelago, drawn closer than it lies. */
+            island?: string;
+            /** @description Its name in the national list. */
+            name: string;
+            /**
+             * Format: int64
+             * @description From 0 in the north.
+             */
+            row: number;
+            /** @description The code of the commune that it was merged into, or else its own. */
+            successor: string;
         };
         UnlockRequest: {
             /** @description the recovery sheet's code, or an answer of the province or the main machine. */
@@ -21878,6 +21942,10 @@ export interface operations {
                 figures: string[] | null;
                 /** @description As for one figure. The default is this month. */
                 period?: string;
+                /** @description The dimension of key. */
+                by?: "hamlet" | "department" | "kind" | "officer";
+                /** @description Only records with this value of the dimension. */
+                key?: string;
             };
             header?: never;
             path?: never;
@@ -22055,6 +22123,35 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["OverviewBoard"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "unit-tiles": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["UnitTile"][];
                 };
             };
             /** @description A problem */
