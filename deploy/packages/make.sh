@@ -32,7 +32,7 @@ licences() {
   CGO_ENABLED=${CGO_ENABLED:-0} GOOS=$1 GOARCH=$2 GOFLAGS=-tags=desktop,production,webkit2_41 \
     "$stage/licences" "${@:3}"
   printf '==== The page\n\n'
-  gzip -dcf desktop/frontend/dist/licences.txt.gz node/infer/models/NOTICE
+  gzip -dcf desktop/frontend/dist/licences.txt.gz node/infer/models/NOTICE node/internal/base/tilemap/NOTICE
   printf '\n==== The font Be Vietnam Pro\n\n'
   cat desktop/frontend/node_modules/@fontsource/be-vietnam-pro/LICENSE
 }

@@ -100,7 +100,7 @@ system() {
 # licences are those of everybody whose work the stick carries.
 licences() {
   CGO_ENABLED=0 GOOS=linux GOARCH=amd64 go run ./deploy/cmd/licences ./node/cmd/vungxa ./firmware/cmd/boxinit
-  gzip -dcf desktop/frontend/dist/licences.txt.gz node/infer/models/NOTICE
+  gzip -dcf desktop/frontend/dist/licences.txt.gz node/infer/models/NOTICE node/internal/base/tilemap/NOTICE
   printf '\nFrom Debian, unchanged; "apt-get source NAME=VERSION" gives their sources:\n\n'
   cat "$debian/packages.txt"
   find "$debian/usr/share/doc" -name copyright | sort | xargs cat /usr/share/common-licenses/{GPL-2,GPL-3,LGPL-2.1}

@@ -22,6 +22,19 @@ const scenes = [
     },
   ],
   [
+    'the tiles don’t overlap, and an arrow key leads to the south',
+    async ({ page }) => {
+      const tiles = page.locator('a[data-heap]')
+      await tiles.first().focus()
+      const boxes = await tiles.evaluateAll((all) => all.map((tile) => tile.getBoundingClientRect().toJSON()))
+      equal(boxes.length, 120)
+      const overlap = (a, b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom
+      for (const box of boxes) equal(boxes.filter((other) => overlap(box, other)).length, 1)
+      await page.keyboard.press('ArrowDown')
+      ok((await page.locator('a[data-heap]:focus').boundingBox()).y > (await tiles.first().boundingBox()).y)
+    },
+  ],
+  [
     'the line opens its nine offices',
     async ({ page }) => {
       await rows(page, /Lộ 371/)
@@ -72,6 +85,8 @@ const scenes = [
         if (state === 'well' && unsent + needs.length === 0) ok(!gaps.includes(code), `${name} is well`)
       }
       await page.keyboard.press('Escape')
+      const apart = page.getByRole('region', { name: /^Chưa xếp hạng/ })
+      for (const code of gaps) await apart.locator(`[data-commune="${code}"]`).waitFor()
       await page.getByText(`Đủ số liệu của ${120 - gaps.length} trên 120 xã`).waitFor()
       await page.goto(`${base}/roadmap`)
       for (const phase of [1, 2, 3, 4])

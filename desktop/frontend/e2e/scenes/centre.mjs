@@ -52,6 +52,10 @@ async function play(centre, { page, base }) {
   await look(centre.page, 'centre-records')
   await as.toSection(centre, 'Tổng quan')
   await centre.page.locator('tr[data-commune="04"]', { hasText: /\d+ trên 56 xã, tới/ }).waitFor()
+  for (const name of ['Hoàng Sa', 'Trường Sa']) await centre.page.getByText(name, { exact: true }).waitFor()
+  await centre.page.getByRole('link', { name: /^Tỉnh Cao Bằng · / }).focus()
+  await look(centre.page, 'centre-tiles')
+  await centre.page.getByRole('button', { name: 'Công việc', exact: true }).click()
   await page.goto(`${base}/kpi?set=operations`)
   await as.until(
     'the same figure at both',

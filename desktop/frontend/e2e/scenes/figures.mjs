@@ -132,7 +132,10 @@ export const scenes = [
       await as.toSection(province, 'Tổng quan')
       // A line that has just been cut is no gap: the commune is still within its rhythm of contact.
       await province.page.getByText(/Đủ số liệu của [01] trên 1 xã/).waitFor()
-      await panel(province.page, 'Cao nhất').locator('[data-commune="01290"]').waitFor()
+      await province.page
+        .getByRole('region', { name: /^(Cao nhất|Chưa xếp hạng)/ })
+        .locator('[data-commune="01290"]')
+        .waitFor()
       await accessible(province.page, 'ranking')
       await picture(province.page, 'province')
       await province.page.getByRole('link', { name: 'xem chi tiết' }).click()

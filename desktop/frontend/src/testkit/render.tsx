@@ -353,6 +353,7 @@ const usualAnswers = (): Api => ({
   figureRows: refuse,
   figureFindings: refuse,
   figuresByCommune: refuse,
+  unitTiles: () => Promise.resolve([]),
   leaderRows: refuse,
   directives: refuse,
   directive: refuse,

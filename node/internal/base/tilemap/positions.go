@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math"
 	"strings"
+	"sync"
 
 	"github.com/vungxa/vungxa/node/places"
 )
@@ -13,6 +14,16 @@ import (
 //
 //go:embed positions.csv
 var positions string
+
+// coordinates returns the rest of each commune's line, by its code.
+var coordinates = sync.OnceValue(func() map[string]string {
+	byCode := map[string]string{}
+	for line := range strings.Lines(positions) {
+		code, rest, _ := strings.Cut(line, ",")
+		byCode[code] = rest
+	}
+	return byCode
+})
 
 // point is a position, with x growing to the east and y to the south.
 type point struct{ x, y float64 }
@@ -40,8 +51,7 @@ func communeSites(province string) (mainland, islands []site, err error) {
 	var all []site
 	for _, c := range communes {
 		var latitude, longitude float64
-		_, line, _ := strings.Cut(positions, "\n"+c.Code+",")
-		if _, err := fmt.Sscanf(line, "%f,%f", &latitude, &longitude); err != nil {
+		if _, err := fmt.Sscanf(coordinates()[c.Code], "%f,%f", &latitude, &longitude); err != nil {
 			return nil, nil, fmt.Errorf("reading the position of commune %s: %w", c.Code, err)
 		}
 		all = append(all, site{Tile{Code: c.Code, Name: c.Name}, project(latitude, longitude)})

@@ -44,8 +44,8 @@ func TestEveryUnitHasItsOwnCellNearItsNeighbours(t *testing.T) {
 			}
 			reversed, separated := distortion(mainland, tiles)
 			t.Logf("%.1f%% of directions reversed, %.1f%% of neighbours separated", reversed, separated)
-			if reversed > 6 || separated > 10 {
-				t.Error("want at most 6% and 10%")
+			if reversed > 5 || separated > 3 {
+				t.Error("want at most 5% and 3%")
 			}
 		})
 	}

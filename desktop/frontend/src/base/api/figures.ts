@@ -15,6 +15,7 @@ export type Coverage = Schemas['OverviewCoverage']
 export type Gap = Schemas['OverviewGap']
 export type Explanation = Schemas['OverviewExplanation']
 export type CommuneFigures = Schemas['OverviewOffice']
+export type UnitTile = Schemas['UnitTile']
 export type Period = Schemas['OverviewPeriod']
 export type Reach = Schemas['OverviewReach']
 export type Directive = Schemas['DirectivesDirective']
@@ -39,8 +40,9 @@ export const figureCalls = (client: Http, run: Run) => ({
   figureFindings: () => run(client.GET('/api/v0/overview/findings')),
   figureRows: (id: string, query: Question & { skip: number; limit: number }) =>
     run<LeaderRows>(client.GET('/api/v0/figures/{id}/rows', { params: { path: { id }, query } })),
-  figuresByCommune: (figures: string[], period: string) =>
-    run(client.GET('/api/v0/overview/communes', { params: { query: { figures: [figures.join(',')], period } } })),
+  figuresByCommune: (figures: string[], query: Omit<Question, 'commune'>) =>
+    run(client.GET('/api/v0/overview/communes', { params: { query: { ...query, figures: [figures.join(',')] } } })),
+  unitTiles: () => run(client.GET('/api/v0/overview/tiles')),
   leaderRows: (of: 'overdue' | 'urgent' | 'approvals', limit: number) =>
     run<LeaderRows>(client.GET(`/api/v0/overview/${of}`, { params: { query: { limit } } })),
   directives: (limit: number) => run(client.GET('/api/v0/directives', { params: { query: { limit } } })),

@@ -21943,7 +21943,7 @@ export interface operations {
                 /** @description As for one figure. The default is this month. */
                 period?: string;
                 /** @description The dimension of key. */
-                by?: "hamlet" | "department" | "kind" | "officer";
+                by?: "hamlet" | "department" | "kind" | "officer" | "sector";
                 /** @description Only records with this value of the dimension. */
                 key?: string;
             };

@@ -80,7 +80,11 @@ export const figuresVi = {
     },
     ranking: {
       title: '{{figure}} ở {{n}} xã',
-      unranked: '{{n}} xã không có số liệu',
+      unranked: 'Chưa xếp hạng: {{n}} xã',
+      apart: { few: 'chỉ có {{n}} việc', incomplete: 'chưa đủ số liệu', no_value: 'không có số để so' },
+      whyApart:
+        'Xã có quá ít việc hoặc chưa đủ số liệu không được xếp hạng, và không bị đề xuất chỉ đạo theo chỉ số này.',
+      longer: 'Kỳ dài hơn sẽ có nhiều việc hơn.',
       details: 'xem chi tiết',
       bars: 'mỗi cột một xã, theo thứ hạng',
       met: '{{n}} xã đạt mục tiêu {{target}}',
@@ -92,7 +96,16 @@ export const figuresVi = {
       done: '{{all}} đã xong',
       all: 'Xem cả {{n}} xã',
       fewer: 'Thu gọn',
-      none: 'Chưa xã nào có số liệu trong kỳ này.',
+      none: 'Kỳ này chưa xếp hạng được xã nào.',
+    },
+    tiles: {
+      title: 'Sơ đồ các xã',
+      hint: 'Vị trí gần đúng, không thể hiện địa giới. Dùng phím mũi tên để sang ô bên cạnh.',
+      failed: 'Chưa đọc được vị trí, nên các ô xếp theo danh sách.',
+      absent: 'chưa tham gia',
+      apart: 'chưa xếp hạng',
+      met: 'đạt mục tiêu chung {{value}}',
+      own: 'mục tiêu riêng {{value}}',
     },
     unit: {
       count: '{{n}}',
@@ -295,7 +308,15 @@ export const figuresEn = {
     },
     ranking: {
       title: '{{figure}}, by commune ({{n}})',
-      unranked: '{{n}} without a value',
+      unranked: 'Not ranked: {{n}}',
+      apart: {
+        few: 'only {{n}} {{n, plural(one: case; other: cases)}}',
+        incomplete: 'incomplete data',
+        no_value: 'nothing to compare',
+      },
+      whyApart:
+        'A commune with too few cases or incomplete data has no rank, and isn’t proposed for a directive on this figure.',
+      longer: 'A longer period has more cases.',
       details: 'details',
       bars: 'one bar for each commune, in order of rank',
       met: 'At the target of {{target}}: {{n}}',
@@ -307,7 +328,16 @@ export const figuresEn = {
       done: '{{all}} finished',
       all: 'Show all ({{n}})',
       fewer: 'Show fewer',
-      none: 'No commune has a value for this period.',
+      none: 'No commune can be ranked for this period.',
+    },
+    tiles: {
+      title: 'Where the communes lie',
+      hint: 'Positions are approximate, and no borders are shown. Arrow keys move to the next tile.',
+      failed: 'The positions couldn’t be read, so the tiles are in the order of the list.',
+      absent: 'not joined',
+      apart: 'not ranked',
+      met: 'at the common target of {{value}}',
+      own: 'its own target is {{value}}',
     },
     unit: {
       count: '{{n}}',
@@ -320,7 +350,7 @@ export const figuresEn = {
     },
     band: {
       good: 'good',
-      fair: 'fair',
+      fair: 'needs attention',
       poor: 'poor',
     },
     length: {

@@ -9,11 +9,13 @@ import css from './kpi.module.css'
 import { withQuery } from './queries'
 import { difference, useFigureWords } from './words'
 
+type ValueProps = { of: About & Partial<Pick<Card, 'target'>>; amount: Amount; bounds?: boolean }
+
 /** Without `bounds`, the caller shows them behind a mark. */
-export function Value({ of, amount, bounds: bounded = true }: { of: About; amount: Amount; bounds?: boolean }) {
+export function Value({ of, amount, bounds: bounded = true }: ValueProps) {
   const words = useFigureWords()
   const bounds = bounded ? words.bounds(amount, of.unit) : ''
-  const text = words.amount(amount, of.unit)
+  const text = words.amount(amount, of.unit, of.target)
   const long = amount.value !== null && text.length > 9
   return (
     <>

@@ -1,7 +1,7 @@
 // A province's communes side by side, each with what is missing of it.
-import { Button, TextInput } from '@mantine/core'
+import { Button, NativeSelect, TextInput } from '@mantine/core'
 import { useState } from 'react'
-import type { Card, CommuneFigures, Period } from '../../base/api/figures'
+import type { Card, CommuneFigures, Period, Question } from '../../base/api/figures'
 import { Link, paths } from '../../base/ui/router'
 import { useCoverText } from './Cover'
 import { useAtCentre } from '../../feature/network/level'
@@ -11,16 +11,25 @@ import { useJoined, useSuccessors } from '../../feature/network/useJoined'
 import { Table, type Column } from '../../base/ui/Table'
 import { Value } from './Cards'
 import { GapMark, gapText } from './Coverage'
+import { FigureMap } from './FigureMap'
 import css from './kpi.module.css'
 import { periodText, showPeriod } from './periods'
 import { useFigures, withQuery, type Ask } from './queries'
+import { rankedValue } from './rank'
+import own from './ranking.module.css'
 import { Panel } from './Sheet'
+import { apartText } from './standing'
 import { useFigureWords } from './words'
 
-export function Communes({ cards, period, ask }: { cards: Card[]; period: Period; ask: Ask }) {
+/** With a key in `only`, just that part of each commune's records is counted. */
+type Props = { cards: Card[]; period: Period; ask: Ask; only?: Question; withMap?: boolean }
+
+export function Communes({ cards, period, ask, only, withMap = true }: Props) {
   const { t, label, amount } = useFigureWords()
   const ids = cards.map(({ id }) => id)
-  const communes = useFigures(['communes', ids, period], (api) => api.figuresByCommune(ids, periodText(period)))
+  const question = { ...(only?.key !== undefined && only), period: periodText(period) }
+  const communes = useFigures(['communes', ids, question], (api) => api.figuresByCommune(ids, question))
+  const [mappedId, setMappedId] = useState('')
   const [words, setWords] = useState('')
   const atCentre = useAtCentre()
   const covers = useCoverText()
@@ -38,15 +47,16 @@ export function Communes({ cards, period, ask }: { cards: Card[]; period: Period
     header: label(card.label),
     kind: 'number',
     sortable: worstFirst(card),
-    sortValue: ({ values }) => values[i]?.value,
+    sortValue: (commune) => rankedValue(commune, i),
     value: ({ values: { [i]: one } }) =>
       one && (one.value === null ? amount(one, 'count') : Number(one.value.toFixed(card.unit === 'decimal' ? 4 : 2))),
-    cell: ({ code, values }) => (
+    cell: (commune) => (
       <Link
-        to={withQuery(paths.figure(card.id), { commune: code, period: periodText(period) })}
-        onClick={() => location.pathname === paths.figure(card.id) && ask({ commune: code })}
+        to={withQuery(paths.figure(card.id), { ...question, commune: commune.code })}
+        onClick={() => location.pathname === paths.figure(card.id) && ask({ commune: commune.code })}
       >
-        {values[i] && <Value of={card} amount={values[i]} bounds={atCentre} />}
+        {commune.values[i] && <Value of={card} amount={commune.values[i]} bounds={atCentre} />}
+        {commune.values[i]?.state === 'known' && <small className={own.apart}>{apartText(commune, i, t)}</small>}
       </Link>
     ),
   })
@@ -72,6 +82,16 @@ export function Communes({ cards, period, ask }: { cards: Card[]; period: Period
     { id: 'missing', header: t('figures.missing'), value: missing, ...(!atCentre && { only: 'export' }) },
   ]
   const first = cards.find((card) => card.better !== undefined) ?? cards[0]
+  const mapped = cards.find(({ id }) => id === mappedId) ?? first
+  const choice = cards.length > 1 && (
+    <NativeSelect
+      size="xs"
+      aria-label={t('figures.figure')}
+      value={mapped?.id}
+      data={cards.map((card) => ({ value: card.id, label: label(card.label) }))}
+      onChange={(event) => setMappedId(event.currentTarget.value)}
+    />
+  )
   const search = (
     <TextInput
       className={css.tools}
@@ -83,23 +103,34 @@ export function Communes({ cards, period, ask }: { cards: Card[]; period: Period
     />
   )
   return (
-    <Panel title={t('figures.communes')} aside={search}>
-      <div className={css.scrolls}>
-        <Table
-          plain
-          exportable
-          label={`${t('figures.communes')} ${showPeriod(period)}`}
-          columns={columns}
-          rows={communes.data?.filter(({ name }) => folded(name).includes(folded(words.trim())))}
-          error={communes.error}
-          empty={t('offices.nothing')}
-          sort={first && { column: first.id, desc: worstFirst(first) === 'desc' }}
-          rowKey={({ code }) => code}
-          rowProps={({ code }) => ({ 'data-commune': code })}
+    <>
+      <Panel title={t('figures.communes')} aside={search}>
+        <div className={css.scrolls}>
+          <Table
+            plain
+            exportable
+            label={`${t('figures.communes')} ${showPeriod(period)}`}
+            columns={columns}
+            rows={communes.data?.filter(({ name }) => folded(name).includes(folded(words.trim())))}
+            error={communes.error}
+            empty={t('offices.nothing')}
+            sort={first && { column: first.id, desc: worstFirst(first) === 'desc' }}
+            rowKey={({ code }) => code}
+            rowProps={({ code }) => ({ 'data-commune': code })}
+          />
+        </div>
+        {unheard && <p>{t('figures.unheard')}</p>}
+      </Panel>
+      {withMap && mapped && communes.data?.[0] && (
+        <FigureMap
+          card={mapped}
+          communes={communes.data}
+          index={cards.indexOf(mapped)}
+          question={question}
+          aside={choice}
         />
-      </div>
-      {unheard && <p>{t('figures.unheard')}</p>}
-    </Panel>
+      )}
+    </>
   )
 }
 

@@ -72,7 +72,7 @@ export function FigurePage({ id }: { id: string }) {
             <UsualRange card={card} />
           </div>
           <Split figure={figure} question={question} whole={whole} ask={ask} />
-          {whole && question.key === undefined && <Communes cards={[card]} period={figure.period} ask={ask} />}
+          {whole && <Communes cards={[card]} only={question} period={figure.period} ask={ask} />}
           <Why figure={figure} question={question} />
         </div>
         {figure.listed.counts &&

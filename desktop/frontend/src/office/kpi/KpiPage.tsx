@@ -32,9 +32,8 @@ export function KpiPage() {
   const { question: asked, set: chosen, ask } = useQuestion()
   const question = { ...recent, ...asked }
   const whole = province && question.commune === undefined
-  const ranks = whole && !atCentre
   const set =
-    chosen !== undefined && chosen !== '' && chosen !== rankingSet ? chosen : ranks ? rankingSet : 'operations'
+    chosen !== undefined && chosen !== '' && chosen !== rankingSet ? chosen : whole ? rankingSet : 'operations'
   const board = useFigures(['set', set, question], (api) => api.figureSet(set, question), useNode().data !== undefined)
   const { data } = board
   const ranking = set === rankingSet
@@ -42,7 +41,7 @@ export function KpiPage() {
   const sets = (
     <div className={css.sets}>
       {data?.sets
-        .filter(({ key }) => key !== 'morning' && (ranks || key !== rankingSet))
+        .filter(({ key }) => key !== 'morning' && (whole || key !== rankingSet))
         .sort((a, b) => Number(b.key === rankingSet) - Number(a.key === rankingSet))
         .map((one) => (
           <Button
@@ -68,7 +67,7 @@ export function KpiPage() {
   )
   return (
     <Sheet
-      title={`${t(ranks ? 'figures.province' : 'app.kpi')} ${period}`.trim()}
+      title={`${t(whole ? 'figures.province' : 'app.kpi')} ${period}`.trim()}
       lead={
         data && (
           <ReachLine reach={data.reach} cards={data.cards}>
@@ -84,6 +83,7 @@ export function KpiPage() {
       {province && question.commune !== undefined && <OneCommune code={question.commune} ask={ask} />}
       <Awaited query={board} />
       {data && ranking && <Ranking board={data} ask={ask} />}
+      {data && ranking && atCentre && <CatchingUp province={undefined} />}
       {data && !ranking && (
         <>
           <Source of={data} />

@@ -1,25 +1,28 @@
 // A provincial leader's overview: four figures and, for the chosen one, all communes, the best and the worst.
 import { Button } from '@mantine/core'
 import { useState, type CSSProperties, type ReactNode } from 'react'
-import type { Board, Card } from '../../base/api/figures'
+import type { Board, Card, CommuneFigures } from '../../base/api/figures'
 import { Link, paths } from '../../base/ui/router'
+import { useAtCentre } from '../../feature/network/level'
 import { IssueButton } from '../directives/IssueDialog'
 import { Table, type Column } from '../../base/ui/Table'
 import { Judged, Value } from './Cards'
 import { Communes } from './Communes'
 import { GapMark } from './Coverage'
+import { FigureMap } from './FigureMap'
 import css from './kpi.module.css'
 import { periodText } from './periods'
 import { useFigures, withQuery, type Ask } from './queries'
-import { ends, figuresFor, rank, type Ranked } from './rank'
+import { ends, figuresFor, rank, rankedValue, type Ranked } from './rank'
 import own from './ranking.module.css'
 import { Awaited, Panel } from './Sheet'
+import { apartText } from './standing'
 import { meets, useFigureWords } from './words'
 
 export function Ranking({ board, ask }: { board: Board; ask: Ask }) {
   const { label } = useFigureWords()
   const [chosen, setChosen] = useState(0)
-  const [all, setAll] = useState(false)
+  const [all, setAll] = useState(useAtCentre()) // Only the table says what each province's sums cover.
   const card = board.cards[chosen]
   return (
     <>
@@ -40,7 +43,7 @@ export function Ranking({ board, ask }: { board: Board; ask: Ask }) {
         ))}
       </div>
       {card && <RankedBy key={card.id} card={card} board={board} all={all} setAll={setAll} />}
-      {all && <Communes cards={board.cards} period={board.period} ask={ask} />}
+      {all && <Communes cards={board.cards} period={board.period} ask={ask} withMap={false} />}
     </>
   )
 }
@@ -51,12 +54,12 @@ function RankedBy({ card, board, all, setAll }: Props) {
   const { t, label } = useFigureWords()
   const ids = figuresFor(card)
   const period = periodText(board.period)
-  const communes = useFigures(['communes', ids, period], (api) => api.figuresByCommune(ids, period))
+  const communes = useFigures(['communes', ids, period], (api) => api.figuresByCommune(ids, { period }))
   if (communes.data === undefined) return <Awaited query={communes} />
   const ranked = rank(communes.data, card)
   const { best, worst } = ends(ranked)
   const behind = worst.filter((row) => missesTarget(row, card)).map(({ commune }) => commune.code)
-  const unranked = communes.data.length - ranked.length
+  const unranked = communes.data.filter((commune) => rankedValue(commune, 0) === null)
   const list = { card, period, most: card.unit === 'percent' ? 100 : Math.max(1, ...ranked.map(({ value }) => value)) }
   const figure = label(card.label)
   const title = ranked.length === 0 ? figure : t('figures.ranking.title', { figure, n: ranked.length })
@@ -65,7 +68,7 @@ function RankedBy({ card, board, all, setAll }: Props) {
     <>
       <Awaited query={communes} />
       <Panel
-        title={unranked > 0 ? `${title} (${t('figures.ranking.unranked', { n: unranked })})` : title}
+        title={title}
         aside={<Link to={withQuery(paths.figure(card.id), { period })}>{t('figures.ranking.details')}</Link>}
       >
         {ranked.length > 1 && <Spread card={card} ranked={ranked} />}
@@ -75,11 +78,6 @@ function RankedBy({ card, board, all, setAll }: Props) {
           <Button variant="subtle" size="compact-sm" aria-expanded={all} onClick={() => setAll(!all)}>
             {t(all ? 'figures.ranking.fewer' : 'figures.ranking.all', { n: communes.data.length })}
           </Button>
-          {board.reach.coverage?.gaps.length !== 0 && (
-            <span>
-              <i className={css.mark} /> {t('figures.coverage.incomplete')}
-            </span>
-          )}
         </End>
         {worst.length > 0 && (
           <End {...list} title={t(low ? 'figures.ranking.highest' : 'figures.ranking.lowest')} rows={worst}>
@@ -88,7 +86,58 @@ function RankedBy({ card, board, all, setAll }: Props) {
           </End>
         )}
       </div>
+      {communes.data.length > 0 && (
+        <div className={own.ends}>
+          <FigureMap card={card} communes={communes.data} index={0} question={{ period }} />
+          {unranked.length > 0 && <Unranked card={card} communes={unranked} period={period} />}
+        </div>
+      )}
     </>
+  )
+}
+
+function Unranked({ card, communes, period }: { card: Card; communes: CommuneFigures[]; period: string }) {
+  const { t, label } = useFigureWords()
+  const title = t('figures.ranking.unranked', { n: communes.length })
+  const columns: Column<CommuneFigures>[] = [
+    {
+      id: 'name',
+      header: t('figures.commune'),
+      primary: true,
+      cell: ({ code, name, reach, values: [amount] }) => (
+        <>
+          <Link to={withQuery(paths.figure(card.id), { commune: code, period })}>{name}</Link>
+          <GapMark gap={reach.coverage?.gaps[0]} values={amount ? [{ figure: card, amount }] : []} />
+        </>
+      ),
+    },
+    { id: 'reason', header: t('offices.column.reason'), value: (commune) => apartText(commune, 0, t) },
+    {
+      id: 'value',
+      header: label(card.label),
+      kind: 'badge',
+      width: 'fit',
+      cell: ({ values: [amount] }) => amount && <Value of={card} amount={amount} bounds={false} />,
+    },
+  ]
+  return (
+    <Panel title={title}>
+      <p className={css.remark}>
+        {t('figures.ranking.whyApart')}{' '}
+        {communes.some(({ standings }) => standings[0]?.apart === 'few') && t('figures.ranking.longer')}
+      </p>
+      <div className={css.scrolls}>
+        <Table
+          plain
+          hideHeader
+          label={title}
+          columns={columns}
+          rows={communes}
+          rowKey={({ code }) => code}
+          rowProps={({ code }) => ({ 'data-commune': code })}
+        />
+      </div>
+    </Panel>
   )
 }
 
@@ -137,11 +186,8 @@ function End({ title, rows, card, period, most, children }: EndProps) {
       id: 'name',
       header: t('figures.commune'),
       primary: true,
-      cell: ({ commune, amount }) => (
-        <>
-          <Link to={withQuery(paths.figure(card.id), { commune: commune.code, period })}>{commune.name}</Link>
-          <GapMark gap={commune.reach.coverage?.gaps[0]} values={[{ figure: card, amount }]} />
-        </>
+      cell: ({ commune }) => (
+        <Link to={withQuery(paths.figure(card.id), { commune: commune.code, period })}>{commune.name}</Link>
       ),
     },
     {

@@ -72,7 +72,8 @@ it('says that the total includes the rows handed out to a commune whose figures 
   const coverage = { communes: 1, gaps: [never] }
   const reach = { as_of_ms: 0, machines: 1, missing: [], unsent: 0, unread: 0, coverage }
   const api = fakeApi({
-    figuresByCommune: () => Promise.resolve([{ code: '1', name: 'Lũng Cú', reach, values: [none('unknown')] }]),
+    figuresByCommune: () =>
+      Promise.resolve([{ code: '1', name: 'Lũng Cú', reach, values: [none('unknown')], standings: [] }]),
   })
   const period = { from: '2026-12-01', to: '2026-12-31' }
   await draw(<Communes cards={[]} period={period} ask={() => {}} />, { api, language: 'en' })

@@ -3,11 +3,11 @@ import type { About, CommuneFigures } from '../../base/api/figures'
 import { ends, figuresFor, rank } from './rank'
 
 const onTime = { id: 'dossiers.on_time', better: 'high' } as About
-const commune = (name: string, ...values: (number | null)[]) =>
-  ({ name, values: values.map((value) => ({ value })) }) as CommuneFigures
+const commune = (name: string, value: number | null, late = 0, inTime = 0) =>
+  ({ name, values: [{ value }, { value: inTime }], standings: [{ cases: late + inTime }] }) as CommuneFigures
 
 it('gives equal communes one place, lists the busier first, and leaves out those without a value', () => {
-  expect(figuresFor(onTime)).toEqual(['dossiers.on_time', 'dossiers.late', 'dossiers.in_time'])
+  expect(figuresFor(onTime)).toEqual(['dossiers.on_time', 'dossiers.in_time'])
   const communes = [commune('A', 100, 0, 3), commune('B', 80, 2, 8), commune('C', null), commune('D', 100, 0, 40)]
   expect(rank(communes, onTime).map((row) => [row.commune.name, row.place, row.sample?.all])).toEqual([
     ['D', 1, 40],

@@ -11,21 +11,27 @@ export type Ranked = {
   sample: { late: number; all: number } | null
 }
 
-/** The figures to ask for: the ranked one and, for a share of work done on time, the two counts behind it. */
+/** The figures to ask for: the ranked one and, for a share of work done on time, the count of what was on time. */
 export function figuresFor({ id }: About): string[] {
-  const register = /^(\w+)\.on_time$/.exec(id)?.[1]
-  return register === undefined ? [id] : [id, `${register}.late`, `${register}.in_time`]
+  const register = /^(\w+)\.(on_time|punctual)$/.exec(id)?.[1]
+  return register === undefined ? [id] : [id, `${register}.in_time`]
 }
 
-/** The best come first, and of equals the one with more work. Communes without a value have no place. */
+/** One of a commune's values, or null if the node has set it apart. */
+export const rankedValue = ({ values, standings }: CommuneFigures, index: number) =>
+  standings[index]?.apart === undefined ? (values[index]?.value ?? null) : null
+
+/** The best come first, and of equals the one with more work. Communes that stand apart have no place. */
 export function rank(communes: CommuneFigures[], { better }: About): Ranked[] {
   const sign = better === 'low' ? 1 : -1
   const rows = communes
     .flatMap((commune) => {
-      const [amount, late, inTime] = commune.values
-      if (amount === undefined || amount.value === null) return []
-      const sample = late && inTime ? { late: late.value ?? 0, all: (late.value ?? 0) + (inTime.value ?? 0) } : null
-      return [{ commune, amount, value: amount.value, sample }]
+      const [amount, inTime] = commune.values
+      const value = rankedValue(commune, 0)
+      if (amount === undefined || value === null) return []
+      const all = commune.standings[0]?.cases
+      const sample = inTime && all !== undefined ? { late: all - (inTime.value ?? 0), all } : null
+      return [{ commune, amount, value, sample }]
     })
     .sort(
       (a, b) =>

@@ -23,6 +23,11 @@ function rounded(n: number, unit: Unit, round = Math.round): number {
   return unit === 'percent' && round === Math.round && n > 0 && n < 100 ? Math.min(Math.max(near, 0.1), 99.9) : near
 }
 
+/** A value isn't rounded onto its target, because 94.96 would then seem to meet 95. */
+function besideTarget(n: number, unit: Unit, target: number | null): number {
+  return rounded(n, unit) === target ? rounded(n, unit, n < target ? Math.floor : Math.ceil) : n
+}
+
 /** The difference between two values as they are shown; null if either is missing. */
 export function difference(before: Amount, after: Amount, unit: Unit): number | null {
   return before.value === null || after.value === null ? null : rounded(after.value, unit) - rounded(before.value, unit)
@@ -40,8 +45,10 @@ export function useFigureWords() {
     ...words,
     plain,
     number,
-    amount: ({ state, value }: Amount, unit: Unit) =>
-      value !== null ? number(value, unit) : t(state === 'unknown' ? 'figures.unknown' : 'figures.notApplicable'),
+    amount: ({ state, value }: Amount, unit: Unit, target: number | null = null) =>
+      value !== null
+        ? number(besideTarget(value, unit, target), unit)
+        : t(state === 'unknown' ? 'figures.unknown' : 'figures.notApplicable'),
     /** Empty where nothing is known to be missing. Bounds are rounded outwards. */
     bounds: ({ value, low, high }: Amount, unit: Unit) => {
       if (value === null || (low !== null && low === high)) return ''

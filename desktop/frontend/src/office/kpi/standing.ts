@@ -1,0 +1,9 @@
+// Why a commune isn't ranked, in words.
+import type { CommuneFigures } from '../../base/api/figures'
+import type { Translate } from '../../base/i18n'
+
+/** Empty if the commune is ranked by the figure with this index. */
+export function apartText({ standings }: CommuneFigures, index: number, t: Translate): string {
+  const standing = standings[index]
+  return standing?.apart === undefined ? '' : t(`figures.ranking.apart.${standing.apart}`, { n: standing.cases })
+}
