@@ -25,6 +25,11 @@ var httpServers = Excuses{
 	"node/internal/peers/remotepage/proxy.go":      "it runs an HTTP server that shows another node's page here",
 }
 
+// newPublicPackages are meant to be public from the next release on.
+var newPublicPackages = Excuses{"kpi/change": statistics, "kpi/outlier": statistics, "kpi/rebound": statistics}
+
+const statistics = "statistics belong to the pure layer kpi, and node can't import from kpi/internal"
+
 // builtFiles may be in the repository although they are built, or heavy.
 var builtFiles = Excuses{
 	"node/infer/models/models.bin":  "`go install` can't train it, and its corpus doesn't ship; `make models` keeps it under 15 MB",
@@ -39,7 +44,7 @@ func Rules(std []string) []Rule {
 		{"floors of a node", Floors},
 		{"groups of a node", Groups},
 		{"features without HTTP", func(t *Tree) []Finding { return httpServers.apply(httpLayer(t)) }},
-		{"new public packages", PublicPackages},
+		{"new public packages", func(t *Tree) []Finding { return newPublicPackages.apply(PublicPackages(t)) }},
 		{"purity", Purity},
 		{"package comments", PackageComments},
 		{"wording of package comments", PackageWording},
