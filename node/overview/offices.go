@@ -41,27 +41,30 @@ func (d *Desk) Offices(ctx context.Context, r tally.Range, ids []string) (office
 
 // OfficesWithin is like [Desk.Offices], and counts only the records that have the query's keys.
 func (d *Desk) OfficesWithin(ctx context.Context, all figures.Query, ids []string) (offices []Office, err error) {
-	counter := caseCounter{ids: slices.Clone(ids)}
+	needed := slices.Clone(ids)
 	criteria := make([]criterion, len(ids))
 	for i, id := range ids {
 		c := &criteria[i]
 		if c.figure, err = d.Figures.Find(id); err != nil {
 			return nil, err
 		}
-		if c.denominators, err = counter.denominators(c.figure); err != nil {
+		if c.denominators, err = denominators(c.figure); err != nil {
 			return nil, err
+		}
+		for _, count := range c.figure.Counts() {
+			needed = append(needed, count.ID)
 		}
 		c.target = d.target(c.figure, all)
 	}
 	for _, code := range d.successors() {
 		q := d.Within(all, d.Pack.Successors.Communes.Members(code))
-		values, err := d.Values(ctx, q, q.Range, counter.ids...)
+		values, err := d.Values(ctx, q, q.Range, needed...)
 		if err != nil {
 			return nil, err
 		}
 		office := Office{Code: code, Name: SuccessorName(d.Pack, code), Reach: d.Reach(q)}
 		for i, c := range criteria {
-			standing := c.judge(values[i], countCases(c.denominators, values), office.Reach)
+			standing := c.judge(values[i], countCases(c.denominators, needed, values), office.Reach)
 			if own := d.target(c.figure, q); c.target == nil || orZero(own) != *c.target {
 				standing.OwnTarget = own
 			}
@@ -76,7 +79,7 @@ func (d *Desk) OfficesWithin(ctx context.Context, all figures.Query, ids []strin
 // criterion is a figure by which communes are compared.
 type criterion struct {
 	figure       *schema.Figure
-	denominators []formula.Formula
+	denominators []terms
 	target       *float64
 }
 

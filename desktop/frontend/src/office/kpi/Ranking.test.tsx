@@ -32,9 +32,12 @@ it('shows communes with few cases or incomplete data apart, and proposes no dire
     commune('Silent', 20, { cases: 100, apart: 'incomplete' }),
   ]
   const board = { cards: [card], period: { from: '2026-12-01', to: '2026-12-31' } } as Board
-  const api = fakeApi({ figuresByCommune: () => Promise.resolve(communes), directives: () => Promise.resolve({ may_issue: true, directives: [], more: false }) })
+  const api = fakeApi({
+    figuresByCommune: () => Promise.resolve(communes),
+    directives: () => Promise.resolve({ may_issue: true, directives: [] }),
+  })
   await draw(<Ranking board={board} ask={() => {}} />, { api, language: 'en' })
-  expect(await screen.findByRole('button', { name: /directive.*\b1\b/ })).toBeDefined()
+  expect(await screen.findByRole('button', { name: 'Direct these communes (1)' })).toBeDefined()
   const apart = within(screen.getByRole('table', { name: /^Not ranked/ }))
   expect(apart.getByRole('row', { name: /Small/ }).textContent).toContain('only 10 cases')
   expect(apart.getByRole('row', { name: /Silent/ }).textContent).toContain('incomplete data')
