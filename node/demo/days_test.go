@@ -105,8 +105,14 @@ func checkCards(t *testing.T, s *session, set string) {
 
 func checkRanking(t *testing.T, province *session) {
 	all := get[[]overview.Office](t, province, "overview/communes?figures=dossiers.punctual&period=recent")
-	ranked := slices.DeleteFunc(all, func(o overview.Office) bool { return o.Standings[0].Apart != "" })
-	if len(ranked) < TourCommunes*3/4 {
+	valued := slices.DeleteFunc(all, func(o overview.Office) bool { return o.Values[0].Value == nil })
+	if len(valued) < TourCommunes*3/4 {
+		t.Errorf("only %d of %d communes have a value", len(valued), TourCommunes)
+	}
+	// The tour's silent communes stand apart.
+	ranked := slices.DeleteFunc(valued, func(o overview.Office) bool { return o.Standings[0].Apart != "" })
+	t.Logf("%d communes are ranked", len(ranked))
+	if len(ranked) < TourCommunes/3 {
 		t.Errorf("only %d of %d communes have a place in the ranking", len(ranked), TourCommunes)
 	}
 }

@@ -42,6 +42,7 @@ func (d *Desk) Offices(ctx context.Context, r tally.Range, ids []string) (office
 // OfficesWithin is like [Desk.Offices], and counts only the records that have the query's keys.
 func (d *Desk) OfficesWithin(ctx context.Context, all figures.Query, ids []string) (offices []Office, err error) {
 	needed := slices.Clone(ids)
+	var counts []*schema.Figure
 	criteria := make([]criterion, len(ids))
 	for i, id := range ids {
 		c := &criteria[i]
@@ -52,15 +53,28 @@ func (d *Desk) OfficesWithin(ctx context.Context, all figures.Query, ids []strin
 			return nil, err
 		}
 		for _, count := range c.figure.Counts() {
-			needed = append(needed, count.ID)
+			if !slices.Contains(counts, count) {
+				counts, needed = append(counts, count), append(needed, count.ID)
+			}
 		}
 		c.target = d.target(c.figure, all)
 	}
+	var keyed keyedCounts
+	if all.By != "" && len(all.Keys) > 0 {
+		if keyed, err = d.countKeyed(ctx, all, counts); err != nil {
+			return nil, err
+		}
+	}
 	for _, code := range d.successors() {
-		q := d.Within(all, d.Pack.Successors.Communes.Members(code))
+		q := d.Within(figures.Query{Range: all.Range}, d.Pack.Successors.Communes.Members(code))
 		values, err := d.Values(ctx, q, q.Range, needed...)
 		if err != nil {
 			return nil, err
+		}
+		for i, id := range needed {
+			if f, ok := d.Pack.Figure(id); ok && keyed != nil && values[i].State != formula.Unknown {
+				values[i] = keyed.value(f, code, q.Unsent)
+			}
 		}
 		office := Office{Code: code, Name: SuccessorName(d.Pack, code), Reach: d.Reach(q)}
 		for i, c := range criteria {

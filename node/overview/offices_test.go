@@ -2,6 +2,7 @@ package overview_test
 
 import (
 	"fmt"
+	"reflect"
 	"slices"
 	"testing"
 
@@ -72,6 +73,34 @@ func TestOfficesCountOverdueWorkAndSetFewCasesApart(t *testing.T) {
 		o.must(err)
 		if f.Unit == "percent" && offices[0].Standings[0].Cases == nil {
 			t.Errorf("the share %s has no number of cases", f.ID)
+		}
+	}
+}
+
+func TestOfficesWithAKeyAgreeWithTheCommunesOwnFigures(t *testing.T) {
+	o := newOffice(t)
+	for range 40 {
+		o.now.Add(12 * hourMS)
+		o.happen()
+	}
+	desk, ids := o.desk(connectedBox), []string{"all.received", "all.punctual"}
+	for _, by := range []string{"sector", "kind", "hamlet"} {
+		question := overview.Question{By: by}
+		answers, err := desk.Answer(t.Context(), overview.Order{Question: question, IDs: ids[:1]})
+		o.must(err)
+		for _, part := range answers[0].Split {
+			question.Key = part.Key
+			q, err := desk.Query(question)
+			o.must(err)
+			want, err := desk.Values(t.Context(), q, q.Range, ids...)
+			o.must(err)
+			offices, err := desk.OfficesWithin(t.Context(), q, ids)
+			o.must(err)
+			for i, got := range offices[0].Values {
+				if !reflect.DeepEqual(got, overview.AmountOf(want[i])) {
+					t.Errorf("%s of %s %s is %v, want %v", ids[i], by, part.Key, shown(got.Value), want[i])
+				}
+			}
 		}
 	}
 }
