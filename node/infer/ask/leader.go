@@ -174,6 +174,11 @@ func (o Office) chooseSplit(q *question) {
 			q.by = "place"
 		}
 	}
+	// "Thủ tục đất đai nào trễ nhất" and "dân phản ánh gì" ask for a kind in words that stand apart.
+	if q.by == "" && (q.has("procedure") && q.has("most") ||
+		q.has("what") && q.register == "petitions" && q.state == "" && len(q.mentions) == 0 && !q.has("why")) {
+		q.by = "kind"
+	}
 	switch {
 	case q.by == "commune" || q.by == "province", above && (q.by == "unit" || q.by == "place"):
 		q.by, q.sideBySide = "", true

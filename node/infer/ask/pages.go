@@ -20,7 +20,7 @@ var pages = map[string]page{
 	"overview":    {"Tổng quan", "Overview", Commune, Centre, schema.Figures, ""},
 	"qd766":       {"Điểm 766 ước tính", "Estimated Decision 766 score", Commune, Centre, schema.Figures, ""},
 	"quality":     {"Chất lượng dữ liệu", "Data quality", Commune, Centre, schema.Figures, ""},
-	"ranking":     {"Xếp hạng", "Ranking", Province, Province, schema.Figures, "overview"},
+	"ranking":     {"Xếp hạng", "Ranking", Province, Centre, schema.Figures, ""},
 	"morning":     {"Sáng nay", "This morning", Commune, Commune, schema.Read, "overview"},
 	"approvals":   {"Chờ duyệt", "To approve", Commune, Commune, schema.Read, ""},
 	"reminders":   {"Nhắc việc", "Reminders", Commune, Commune, schema.Read, ""},
