@@ -23,7 +23,23 @@ type Breakdown struct {
 	Named   *Contribution  `json:"named,omitempty" doc:"The part that stands out."`
 	Wider   *Period        `json:"wider,omitempty" doc:"With few cases, a longer period to try."`
 
-	evidence float64 // for Named, in standard deviations
+	standouts []standout
+}
+
+// standout is a part for whose change there is strong evidence.
+type standout struct {
+	*Contribution
+	in *Breakdown
+	z  float64
+}
+
+// strongestFirst returns the parts that stand out in any of some breakdowns.
+func strongestFirst(all ...*Breakdown) (parts []standout) {
+	for _, b := range all {
+		parts = append(parts, b.standouts...)
+	}
+	slices.SortStableFunc(parts, func(a, b standout) int { return cmp.Compare(b.z, a.z) })
+	return parts
 }
 
 // Contribution is one part of a change.
@@ -48,9 +64,25 @@ func (d *Desk) splitBy(q figures.Query, by string, keys ...string) (figures.Quer
 
 // locate splits a change by the query's dimension. Without one, a server splits by commune, and an office by the
 // dimension in which a part stands out most. It returns nil if the change can't be split.
-func (d *Desk) locate(ctx context.Context, q figures.Query, f *schema.Figure) (best *Breakdown, err error) {
+func (d *Desk) locate(ctx context.Context, q figures.Query, f *schema.Figure) (*Breakdown, error) {
+	all, err := d.breakdowns(ctx, q, f)
+	if err != nil || len(all) == 0 {
+		return nil, err
+	}
+	if parts := strongestFirst(all...); len(parts) > 0 {
+		return parts[0].in, nil
+	}
+	return all[0], nil
+}
+
+// breakdowns returns the splits that locate chooses from.
+func (d *Desk) breakdowns(ctx context.Context, q figures.Query, f *schema.Figure) (all []*Breakdown, err error) {
 	if q.Keys = nil; q.By != "" || d.isServer() && q.Scopes == nil {
-		return d.breakdown(ctx, q, f)
+		b, err := d.breakdown(ctx, q, f)
+		if b == nil {
+			return nil, err
+		}
+		return []*Breakdown{b}, err
 	}
 	if !d.Figures.KeepsSplits() {
 		return nil, nil
@@ -66,11 +98,9 @@ func (d *Desk) locate(ctx context.Context, q figures.Query, f *schema.Figure) (b
 		if b == nil || err != nil {
 			return nil, err
 		}
-		if best == nil || b.evidence > best.evidence {
-			best = b
-		}
+		all = append(all, b)
 	}
-	return best, nil
+	return all, nil
 }
 
 func (d *Desk) breakdown(ctx context.Context, q figures.Query, f *schema.Figure) (*Breakdown, error) {
@@ -150,19 +180,20 @@ func (h *history) nameStandout(ctx context.Context, b *Breakdown, f *schema.Figu
 	keys, pairs := pairsOf(groups, f, r)
 	for i, z := range change.Evidence(r.kind, pairs) {
 		// Communes move by more than chance all the time, so one must be unusual by its own past too.
-		if math.Abs(z) <= b.evidence || keys[i] == NoKey || b.By == byCommune && communes.judge(keys[i]).Direction == 0 {
+		if z == 0 || keys[i] == NoKey || b.By == byCommune && communes.judge(keys[i]).Direction == 0 {
 			continue
 		}
-		b.evidence = math.Abs(z)
-		b.Named = &b.Parts[slices.IndexFunc(b.Parts, func(c Contribution) bool { return c.Key == keys[i] })]
+		part := &b.Parts[slices.IndexFunc(b.Parts, func(c Contribution) bool { return c.Key == keys[i] })]
+		b.standouts = append(b.standouts, standout{part, b, math.Abs(z)})
 	}
 	switch {
-	case b.Named != nil:
-		b.Verdict = "named"
+	case len(b.standouts) > 0:
+		b.Verdict, b.Named = "named", strongestFirst(b)[0].Contribution
 	case len(keys) == 0:
 		b.Verdict = verdictIncomplete
 	case change.Total(r.kind, pairs).Sparse(r.kind):
-		if b.Verdict = "few"; h.q.Range.Days() <= 31 {
+		grows := slices.ContainsFunc(f.Counts(), func(count *schema.Figure) bool { return !count.Measure.Stock })
+		if b.Verdict = "few"; grows && h.q.Range.Days() <= 31 {
 			b.Wider = new(PeriodOf(wider(h.q.Range)))
 		}
 	default:

@@ -88,7 +88,12 @@ func (d *Desk) watched() (all []*schema.Figure) {
 		name = "province"
 	}
 	for _, id := range d.expand([]string{name}) {
-		if f, ok := d.Pack.Figure(id); ok && f.Better != "" && ratioOf(f).kind.Counted() {
+		f, ok := d.Pack.Figure(id)
+		if !ok || f.Better == "" {
+			continue
+		}
+		// The centre can't tell whether a count has grown only because more communes have joined.
+		if kind := ratioOf(f).kind; kind == change.Share || kind == change.Count && !d.Figures.Summed() {
 			all = append(all, f)
 		}
 	}
@@ -124,28 +129,30 @@ func (d *Desk) candidates(ctx context.Context, f *schema.Figure, month, quarter 
 
 // narrow adds the part that stands out to a finding. If the whole hides a part's change, the part takes its place.
 func (d *Desk) narrow(ctx context.Context, c *Finding) error {
-	b, err := d.locate(ctx, c.q, c.figure)
-	if err != nil || b == nil || b.Named == nil {
-		return err
-	}
-	if c.usual.judgement.Notable(1) && b.Named.Change*float64(c.usual.Direction) > 0 {
-		c.By, c.Part = b.By, b.Named
-		return nil
-	}
-	if b.By == byCommune { // Each is a candidate anyway.
-		return nil
-	}
-	q, err := d.splitBy(c.q, b.By, b.Named.Key)
+	all, err := d.breakdowns(ctx, c.q, c.figure)
 	if err != nil {
 		return err
 	}
-	p, err := d.history(q, pastPeriods).pastOf(ctx, c.figure)
-	if err != nil {
-		return err
-	}
-	part := Finding{By: b.By, Only: &b.Named.Unit, figure: c.figure, q: q, usual: p.whole()}
-	if part.usual.judgement.Notable(len(b.Parts)) && (part.isWorse() || !c.usual.judgement.Notable(1)) {
-		*c = part
+	for _, s := range strongestFirst(all...) {
+		notable := c.usual.judgement.Notable(1)
+		if notable && c.By == "" && s.Change*float64(c.usual.Direction) > 0 {
+			c.By, c.Part = s.in.By, s.Contribution
+		}
+		if notable && c.isWorse() || s.in.By == byCommune { // Each commune is a candidate anyway.
+			continue
+		}
+		q, err := d.splitBy(c.q, s.in.By, s.Key)
+		if err != nil {
+			return err
+		}
+		p, err := d.history(q, pastPeriods).pastOf(ctx, c.figure)
+		if err != nil {
+			return err
+		}
+		part := Finding{By: s.in.By, Only: &s.Unit, figure: c.figure, q: q, usual: p.whole()}
+		if part.usual.judgement.Notable(len(s.in.Parts)) && (part.isWorse() || !notable) {
+			*c = part
+		}
 	}
 	return nil
 }

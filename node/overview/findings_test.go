@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/overview"
@@ -137,7 +138,7 @@ func TestAnOfficeFindsTheSectorButNamesNoOfficer(t *testing.T) {
 
 func TestAPartIsFoundThatTheWholeHidesAlsoEarlyInTheNextMonth(t *testing.T) {
 	r := newRegion(t, 1, lateNovember.AddDate(0, 0, 6))
-	r.work(0, births, 60, 20, 30, 15, 25, 15)
+	r.work(0, births, 60, 20, 50, 15, 55, 15) // Its swing is larger, but usual.
 	r.work(0, land, 20, 0, 1, 0, 0, 12)
 	found := r.findings()
 	testkit.Equal(t, "period", found.Period, overview.Period{From: "2026-11-01", To: "2026-11-30"})
@@ -164,6 +165,37 @@ func TestAProvinceNamesOnlyCompleteCommunes(t *testing.T) {
 	testkit.Equal(t, "the largest part is incomplete", e.Change.Parts[0].Incomplete, true)
 	testkit.Equal(t, "left out", e.Card.Usual.LeftOut, 1)
 	testkit.Equal(t, "sector", r.onTime(overview.Question{By: "sector"}).Change.Named.Key, landSector)
+}
+
+func TestTheCentreNamesAProvinceFromItsSumsUnlessTheyAreOld(t *testing.T) {
+	now := func() time.Time { return lateNovember }
+	up := testkit.Engine(t, testkit.Key("centre"), engine.Config{Scopes: []crdt.Scope{"n", "c/04", "c/08"}, Now: now})
+	var provinces []overview.Machine
+	for code, late := range map[string][]int{"04": {90, 110, 100, 95, 400}, "08": {90, 110, 100, 95, 105}} {
+		scope := crdt.Scope("c/" + code)
+		uplink := testkit.Engine(t, testkit.Key(code), engine.Config{Scopes: []crdt.Scope{scope}, Now: now})
+		sums, _ := testkit.Pack(t).Collection(figures.Sums)
+		save := engine.Save{Officer: "thu", Class: crdt.ClassRecords, Keeper: sums.KeptBy}
+		for i, n := range late {
+			save.Changes = append(save.Changes, engine.Change{Collection: sums.ID, Values: map[string]any{
+				"Ngay": fmt.Sprintf("2026-%02d-15", 7+i),
+				"So":   []string{fmt.Sprintf("dossiers.received=1000 dossiers.in_time=%d dossiers.late=%d", 1000-n, n)},
+			}})
+		}
+		testkit.Must(uplink.Save(t.Context(), save))
+		for log, head := range testkit.Must(uplink.Heads(scope)) {
+			testkit.Check(t, up.Ingest(t.Context(), []*wire.Segment{testkit.Must(uplink.Segment(log, 0, head.Seq))}))
+		}
+		provinces = append(provinces, overview.Machine{Commune: code, Cover: &overview.Cover{Heard: 50}})
+	}
+	up.Figures().Wait()
+	for ageMS, want := range map[int64][]string{hourMS: {"04"}, 72 * hourMS: nil} {
+		for _, p := range provinces {
+			p.Cover.AsOfMS = lateNovember.UnixMilli() - ageMS
+		}
+		desk := testkit.Must(overview.Open(up, testkit.Pack(t), provinces))
+		testkit.Equal(t, "findings", worsened(testkit.Must(desk.Findings(t.Context()))), want)
+	}
 }
 
 func TestACommuneThatJoinsIsNoChange(t *testing.T) {
@@ -216,17 +248,17 @@ func TestTheToursBacklogIsFoundOnAnyDay(t *testing.T) {
 	}
 }
 
-// BenchmarkFindings has 100,800 dossiers of 15 months, in one office or spread over a province.
+// BenchmarkFindings has 100,800 dossiers of 15 months, in one office, or half as many in a province.
 func BenchmarkFindings(b *testing.B) {
 	for _, communes := range []int{1, 168} {
 		b.Run(fmt.Sprint("communes=", communes), func(b *testing.B) {
-			r := newRegion(b, communes, lateNovember)
+			r, monthly := newRegion(b, communes, lateNovember), 40/min(communes, 2)
 			for i := range 168 {
 				procedure, late := fmt.Sprint("9.", i), slices.Repeat([]int{4, 6, 5}, 5)
 				if i < 5 {
 					procedure, late[14] = land, 30
 				}
-				r.work(i%communes, procedure, 40, late...)
+				r.work(i%communes, procedure, monthly, late...)
 			}
 			for b.Loop() {
 				if len(r.findings().Findings) == 0 {

@@ -2,7 +2,6 @@ package overview
 
 import (
 	"context"
-	"slices"
 	"strings"
 	"time"
 
@@ -120,13 +119,11 @@ func (d *Desk) incompleteUnits(q figures.Query) map[string]bool {
 	switch {
 	case d.Figures.Summed():
 		for _, m := range d.machinesOf(q) {
-			c := orZero(m.Cover)
-			mark(m.Commune, c.Heard == 0 || c.AsOfMS < since || c.Behind > c.Heard/10)
+			mark(m.Commune, Reach{AsOfMS: reach.AsOfMS, Cover: new(orZero(m.Cover))}.incomplete())
 		}
 	case reach.Coverage != nil:
 		for _, gap := range reach.Coverage.Gaps {
-			absent := slices.Contains([]string{"late", "silent", "explained"}, gap.Reason)
-			mark(gap.Code, !absent || gap.Unsent > 0 || orZero(gap.LastMS) < since || reach.AsOfMS > since)
+			mark(gap.Code, true)
 		}
 	default:
 		for _, m := range reach.Missing {

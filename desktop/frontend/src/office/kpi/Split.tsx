@@ -17,14 +17,20 @@ import css from './kpi.module.css'
 import { periodText } from './periods'
 import type { Ask } from './queries'
 import { Panel } from './Sheet'
-import { decimals } from './words'
+import { decimals, difference } from './words'
 
 type Row = Explanation['split'][number] & Partial<Contribution>
 type Props = { figure: Explanation; question: Question; whole: boolean; ask: Ask }
 
 const sign = (n: number) => (n > 0 ? '+' : n < 0 ? '−' : '')
 
-function rowsOf({ card, change, split }: Explanation): Row[] {
+/** The whole change as the figure's tile shows it, unless that is about one part. */
+function totalOf({ card, change }: Explanation, question: Question): number {
+  const shown = question.key === undefined ? difference(card.before, card.now, card.unit) : null
+  return Number((shown ?? change?.total ?? 0).toFixed(decimals[card.unit]))
+}
+
+function rowsOf({ card, change, split }: Explanation, total: number): Row[] {
   if (change === undefined) {
     const rank = ({ now: { value } }: Row) =>
       value === null ? Number.MAX_VALUE : card.better === 'high' ? value : -value
@@ -32,6 +38,7 @@ function rowsOf({ card, change, split }: Explanation): Row[] {
   }
   const rounded = roundTogether(
     change.parts.map((part) => part.change),
+    total,
     decimals[card.unit],
   )
   return change.parts.map((part, i) => ({ ...part, change: rounded[i] ?? 0 }))
@@ -43,6 +50,7 @@ export function Split({ figure, question, whole, ask }: Props) {
   const { may } = useRights()
   const { card, change, dimensions } = figure
   const shown = change?.by ?? question.by
+  const total = totalOf(figure, question)
   const offered = splits.filter(
     (by) => dimensions.includes(by) && (whole ? by === 'sector' || by === 'kind' : by !== 'officer' || may('read')),
   )
@@ -83,14 +91,14 @@ export function Split({ figure, question, whole, ask }: Props) {
   }
   return (
     <Panel title={t('figures.split')} aside={<div className={css.sets}>{buttons}</div>}>
-      {change && <Verdict change={change} card={card} ask={ask} />}
+      {change && <Verdict total={total} change={change} card={card} ask={ask} />}
       {shown !== undefined && (
         <div className={css.scrolls}>
           <Table
             plain
             label={t('figures.split')}
             columns={change ? [name, before, now, part] : [name, now]}
-            rows={rowsOf(figure)}
+            rows={rowsOf(figure, total)}
             rowKey={({ key }) => key}
             rowProps={({ key }) => ({ 'data-key': key, tone: key === question.key ? 'current' : undefined })}
             onOpen={({ key }) =>
@@ -103,10 +111,9 @@ export function Split({ figure, question, whole, ask }: Props) {
   )
 }
 
-function Verdict({ change, card, ask }: { change: Breakdown; card: Card; ask: Ask }) {
+function Verdict({ total, change, card, ask }: { total: number; change: Breakdown; card: Card; ask: Ask }) {
   const { t, number, plain, named } = useChangeWords()
   const { verdict, wider } = change
-  const [total = 0] = roundTogether([change.total], decimals[card.unit])
   const size =
     card.unit === 'percent'
       ? t('figures.changes.points', { n: plain(Math.abs(total)) })

@@ -26,14 +26,14 @@ export function useChangeWords() {
   }
 }
 
-/** Rounds numbers so that they still add up to their rounded sum: the largest remainders are rounded up. */
-export function roundTogether(values: number[], places: number): number[] {
+/** Rounds numbers so that they still add up to their sum as it is shown: the largest remainders are rounded up. */
+export function roundTogether(values: number[], total: number, places: number): number[] {
   const scale = 10 ** places
   const parts = values.map((value) => {
     const whole = Math.floor(value * scale)
     return { whole, rest: value * scale - whole }
   })
-  const missing = Math.round(parts.reduce((sum, { rest }) => sum + rest, 0))
-  for (const part of [...parts].sort((a, b) => b.rest - a.rest).slice(0, missing)) part.whole++
+  const missing = Math.round(parts.reduce((left, { whole }) => left - whole, total * scale))
+  for (const part of [...parts].sort((a, b) => b.rest - a.rest).slice(0, Math.max(0, missing))) part.whole++
   return parts.map(({ whole }) => whole / scale)
 }

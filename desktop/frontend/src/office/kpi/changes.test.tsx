@@ -40,7 +40,7 @@ it.each([
 })
 
 it('rounds parts so that they still add up', () => {
-  expect(roundTogether([0.14, 0.13, 0.12, 0, -1], 1)).toEqual([0.2, 0.1, 0.1, 0, -1])
+  expect(roundTogether([0.14, 0.13, 0.12, 0, -1], -0.6, 1)).toEqual([0.2, 0.1, 0.1, 0, -1])
 })
 
 const part = { key: 'Land', label: text('Land'), before: known(0), now: known(24), change: 24 }
