@@ -42,15 +42,14 @@ export function Ranking({ board, ask }: { board: Board; ask: Ask }) {
           </button>
         ))}
       </div>
-      {card && <RankedBy key={card.id} card={card} board={board} all={all} setAll={setAll} />}
-      {all && <Communes cards={board.cards} period={board.period} ask={ask} withMap={false} />}
+      {card && <RankedBy key={card.id} card={card} board={board} ask={ask} all={all} setAll={setAll} />}
     </>
   )
 }
 
-type Props = { card: Card; board: Board; all: boolean; setAll: (all: boolean) => void }
+type Props = { card: Card; board: Board; ask: Ask; all: boolean; setAll: (all: boolean) => void }
 
-function RankedBy({ card, board, all, setAll }: Props) {
+function RankedBy({ card, board, ask, all, setAll }: Props) {
   const { t, label } = useFigureWords()
   const ids = figuresFor(card)
   const period = periodText(board.period)
@@ -86,6 +85,7 @@ function RankedBy({ card, board, all, setAll }: Props) {
           </End>
         )}
       </div>
+      {all && <Communes cards={board.cards} period={board.period} ask={ask} withMap={false} />}
       {communes.data.length > 0 && (
         <div className={own.ends}>
           <FigureMap card={card} communes={communes.data} index={0} question={{ period }} />
