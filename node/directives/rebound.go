@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"time"
 
 	"github.com/vungxa/vungxa/kpi/formula"
 	"github.com/vungxa/vungxa/kpi/rebound"
@@ -28,11 +29,12 @@ func (b *Book) addRebounds(ctx context.Context, d *Directive, all []*Directive) 
 	}
 	after := d.after(b.Clock.Today())
 	directed := b.Within(figures.Query{Range: after, By: d.By, Keys: d.keys}, d.communes())
+	incomplete := func(scope string) bool { return b.lacksData(scope, after) }
 	for _, e := range d.Effects {
 		if e.Others == nil {
 			continue
 		}
-		if e.Directed.Few || b.lacksData(d, after) {
+		if e.Directed.Few || slices.ContainsFunc(directed.Scopes, incomplete) {
 			e.Others.Rebound = &Rebound{Verdict: string(rebound.Unknown)}
 			continue
 		}
@@ -41,6 +43,7 @@ func (b *Book) addRebounds(ctx context.Context, d *Directive, all []*Directive) 
 		if err != nil {
 			return err
 		}
+		others.Scopes = slices.DeleteFunc(slices.Clone(others.Scopes), incomplete)
 		if e.Others.Rebound, err = b.judge(ctx, d, figure, directed, others); err != nil {
 			return err
 		}
@@ -48,13 +51,23 @@ func (b *Book) addRebounds(ctx context.Context, d *Directive, all []*Directive) 
 	return nil
 }
 
-// lacksData reports whether a directed unit was last heard from long before the end of the days compared.
-func (b *Book) lacksData(d *Directive, after tally.Range) bool {
-	return b.SaveIn != nil && slices.ContainsFunc(d.communes(), func(code string) bool {
-		reach := b.Reach(b.Within(figures.Query{Range: after}, []string{code}))
-		return reach.SilentSince(reach.AsOfMS - silence.Milliseconds())
-	})
+// lacksData reports whether a server may lack work that a unit did in some days. That work would look overdue, but only
+// in the latest comparison and in no placebo.
+func (b *Book) lacksData(scope string, days tally.Range) bool {
+	if b.SaveIn == nil {
+		return false
+	}
+	reach := b.Reach(figures.Query{Range: days, Scopes: []string{scope}})
+	sinceMS := reach.AsOfMS - weekend.Milliseconds()
+	if reach.Cover != nil { // Some commune of a province is always out of touch.
+		return reach.SilentSince(sinceMS)
+	}
+	hasGap := reach.Coverage != nil && len(reach.Coverage.Gaps) > 0
+	return hasGap || reach.Unsent > 0 || reach.SilentSince(sinceMS)
 }
+
+// weekend is the longest time for which an office that syncs every working day is silent.
+const weekend = 64 * time.Hour
 
 func (b *Book) judge(ctx context.Context, d *Directive, f *schema.Figure, q, others figures.Query) (*Rebound, error) {
 	directed, rest, selected := q.Scopes, others.Scopes, &q.Scopes

@@ -36,7 +36,7 @@ func TestADirectiveHasToBeatTheUsualRecovery(t *testing.T) {
 		{"the usual recovery", 7, 4, 0, "within 20 20", "within 8 8"},
 		{"more than that", 7, 0, 0, "beyond 30 20", "beyond 12 8"},
 		{"a short history", 6, 0, 0, "short 30 0", "short 12 0"},
-		{"a silent commune", 7, 0, 12, "unknown 0 0", "unknown 0 0"},
+		{"a silent commune", 7, 0, 4, "unknown 0 0", "unknown 0 0"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			w := testkit.NewWorld(t)
