@@ -217,12 +217,13 @@ func (o Office) readAsWork(q question) []infer.Suggestion[Reading] {
 	case q.has("quality", "rank") && !q.has("count") && q.register != "copies",
 		q.has("handling") && q.has("general"),
 		q.register == "" && q.has("general", "change") && len(q.rest) == 0 && !q.has("most", "count"):
-		q.figure = "on_time"
+		q.figure, q.withOverdue = "on_time", true
 	case q.has("handling"):
 		q.state = resolved
 	case q.register == "tasks" && q.has("general"), q.has("work") && q.register == "" && q.period == nil:
 		q.state = open
 	}
+	q.qualifyFigure()
 	if q.ignored = append(q.ignored, q.asides...); q.has("points") && !strings.Contains(q.figure, ".") {
 		q.ignored = append(q.ignored, q.cues["points"])
 	}
@@ -259,6 +260,15 @@ func (o Office) readAsWork(q question) []infer.Suggestion[Reading] {
 	return figures
 }
 
+// qualifyFigure notes where a figure would answer less than was asked.
+func (q *question) qualifyFigure() {
+	named := plain(q.typed["figure"])
+	q.withOverdue = q.withOverdue || q.state == overdue || named == "ty le qua han" || named == "ty le tre han"
+	if q.figure == "fees" && q.register == "" { // Only the fees of certification have a figure.
+		q.ignored = append(q.ignored, "lệ phí hồ sơ")
+	}
+}
+
 // within adds a question's commune or province, and its comparison, to a figure or a page.
 func (o Office) within(d draft, q question) draft {
 	switch {
@@ -271,6 +281,9 @@ func (o Office) within(d draft, q question) draft {
 		d = d.saying("theo xã", "by commune")
 	}
 	if q.has("why") && d.Figure != "" {
+		if o.Leader.Level == Province && d.Commune != "" && d.By == "" && strings.HasPrefix(d.Figure, dossiers) {
+			d.By = bySector // A province's page doesn't choose a commune's split by itself.
+		}
 		d = d.saying("thay đổi nằm ở đâu", "where it changed")
 	} else if q.has("change") && !q.sideBySide && q.by == "" {
 		d = d.saying("so với kỳ trước", "against the period before")

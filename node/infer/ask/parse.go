@@ -40,6 +40,7 @@ type question struct {
 	rest                        []string // runs of words that aren't in the book
 	periods                     []namedPeriod
 	states, cues                map[string]string // the words that said each
+	typed                       map[string]string // the words that named the register, the figure and the split
 	asFigure                    bool              // a list won't do
 
 	// Only a leader's question has these.
@@ -47,6 +48,7 @@ type question struct {
 	units                 []string // the codes of communes or provinces
 	sideBySide            bool     // it compares those units
 	names                 []string // words that were capitalised
+	withOverdue           bool     // a share on time has to count overdue open work
 	noTopics              bool     // topics count as unknown words
 }
 
@@ -76,7 +78,7 @@ const maxPhrase = 8
 // parse adds what some words say to q.
 func (o Office) parse(all []words.Word, q question) question {
 	book, today := o.book(), o.today()
-	q.states, q.cues = map[string]string{}, map[string]string{}
+	q.states, q.cues, q.typed = map[string]string{}, map[string]string{}, map[string]string{}
 	unknown := 0 // where the run of unknown words began
 	for at := 0; at < len(all); {
 		n, meanings := phraseAt(book, all[at:])
@@ -210,7 +212,7 @@ func (q *question) take(meanings []meaning, typed string) bool {
 		if *part != "" {
 			return *part == value
 		}
-		*part = value
+		*part, q.typed[kind] = value, typed
 	default:
 		q.mentions = append(q.mentions, mention{typed, meanings})
 	}

@@ -32,7 +32,8 @@ var opposites = map[string]string{resolved: open, overdue: running, dueThen: run
 const phraseBook = `register dossiers: hs|so ho so|thu tuc hanh chinh|tthc
 register petitions: so phan anh|kien nghi|phan anh kien nghi|pakn
 register tasks: cong viec|viec duoc giao
-register letters: don khieu nai|khieu nai to cao
+register letters: khieu nai to cao|don khieu nai to cao
+LoaiDon complaint: don khieu nai
 register documents: van ban|cong van|cong van den
 register copies: so chung thuc
 state received: tiep nhan|da tiep nhan|nhan|da nhan|moi nhan|nop|da nop|moi nop|moi|phat sinh

@@ -43,7 +43,7 @@ func (o Office) begin(c *schema.Collection, q question) (d draft, ok bool) {
 		id = q.figure
 	}
 	// Units are compared as in the ranking, where overdue open work counts against them.
-	if of, found := strings.CutSuffix(id, ".on_time"); found && (q.sideBySide || q.has("rank")) {
+	if of, found := strings.CutSuffix(id, ".on_time"); found && (q.sideBySide || q.has("rank") || q.withOverdue) {
 		if _, has := o.Pack.Figure(of + ".punctual"); has {
 			id = of + ".punctual"
 		}

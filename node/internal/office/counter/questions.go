@@ -1,6 +1,7 @@
 package counter
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"slices"
@@ -13,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/suggestions"
 	"github.com/vungxa/vungxa/node/overview"
+	"github.com/vungxa/vungxa/node/procedures"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/registers"
 	"github.com/vungxa/vungxa/node/schema"
@@ -74,11 +76,11 @@ func (h Handlers) readings(ctx context.Context, words string, leader *ask.Leader
 	if on, err := infer.Ask.On(h.Engine); !on || err != nil {
 		return nil, err
 	}
-	sectors, err := h.Desk().ProceduresByField()
+	sectors, err := h.sectors()
 	if err != nil {
 		return nil, err
 	}
-	office := ask.Office{Pack: h.Pack(), Now: h.Now(), Sectors: slices.Sorted(maps.Keys(sectors)), Leader: leader}
+	office := ask.Office{Pack: h.Pack(), Now: h.Now(), Sectors: sectors, Leader: leader}
 	if leader == nil || leader.Level != ask.Centre {
 		office.Procedure = h.Desk().Named
 	}
@@ -115,6 +117,22 @@ func (h Handlers) readings(ctx context.Context, words string, leader *ask.Leader
 		}
 	}
 	return all, nil
+}
+
+// sectors returns the names under which figures count procedures. There the national list decides, so an office's own
+// name for national procedures would count nothing.
+func (h Handlers) sectors() ([]string, error) {
+	list, err := procedures.All()
+	if err != nil {
+		return nil, err
+	}
+	byCode := list.Fields()
+	own, err := h.Desk().OwnProcedures()
+	for _, p := range own {
+		byCode[p.Code] = cmp.Or(byCode[p.Code], p.Field)
+	}
+	maps.DeleteFunc(byCode, func(_, sector string) bool { return sector == "" })
+	return slices.Compact(slices.Sorted(maps.Values(byCode))), err
 }
 
 // countOf counts the records that match an interpreted question. It returns nil while an index is being built.

@@ -33,7 +33,8 @@ func (h Handlers) Leader(ctx context.Context) (*ask.Leader, error) {
 	return leader, nil
 }
 
-// Count returns the value that a figure's page shows, or nil unless that is a known count.
+// Count returns the value that a figure's page shows, or nil unless that is a known count. A named commune's
+// count is left out while its data are incomplete, since only the page can say so.
 func (h Handlers) Count(ctx context.Context, id string, asked overview.Question) (*int, error) {
 	if f, found := h.Pack().Figure(id); !found || overview.AboutOf(f).Unit != "count" {
 		return nil, nil
@@ -43,6 +44,9 @@ func (h Handlers) Count(ctx context.Context, id string, asked overview.Question)
 		return nil, nil // The figure's page says why.
 	} else if err != nil {
 		return nil, err
+	}
+	if c := desk.Reach(q).Coverage; asked.Commune != "" && c != nil && len(c.Gaps) > 0 {
+		return nil, nil
 	}
 	values, err := desk.Values(ctx, q, q.Range, id)
 	if err != nil {
