@@ -71,7 +71,7 @@ func runTour(t *testing.T, start time.Time) *script {
 	testkit.Check(t, Make(t.Context(), dir, order, opts.Rand, opts.Log))
 	testkit.Check(t, Certify(dir, opts.Rand))
 	testkit.Check(t, Address(dir, "127.0.0.1:0"))
-	for _, n := range append(slices.Clone(Nodes), Centre) {
+	for _, n := range append(slices.Clone(Nodes), TourNodes(dir)...) {
 		d, err := daemon.New(filepath.Join(dir, n.Name), opts)
 		testkit.Check(t, err)
 		stopped := make(chan error, 1)
