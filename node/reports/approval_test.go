@@ -159,6 +159,33 @@ func TestTheCentreAddsUpApprovedTotalsWithTheirCoverage(t *testing.T) {
 		"[[Tỉnh Cao Bằng 2 3] [Tỉnh Tuyên Quang 1 1] [Tỉnh Điện Biên chưa gửi] [Tổng cộng 3 4]]")
 }
 
+func TestTheNationalWorkbookNamesItsLowerBounds(t *testing.T) {
+	c := newCountry(t)
+	p := c.join("04", "00001", "00002")
+	p.answer(0, "C4=3;Đang thống kê|D4=2")
+	p.answer(1, "C4=Đang thống kê")
+	p.approve()
+	p.deliver()
+	file := testkit.Must(excelize.OpenReader(bytes.NewReader(testkit.Must(c.page("").Workbook()))))
+	listed, details := map[string]string{}, map[string]string{}
+	for _, row := range testkit.Must(file.GetRows("Phạm vi")) {
+		if len(row) == 3 {
+			listed[row[1]] = row[2]
+		}
+	}
+	for _, row := range testkit.Must(file.GetRows("Từng tỉnh")) {
+		if len(row) == 3 {
+			details[row[0]] = row[2]
+		}
+	}
+	for cell, want := range map[string]string{"C4": "≥ 3", "C5": "chưa có số", "C6": "≥ 3", "D4": ""} {
+		testkit.Equal(t, cell, listed[stock.Sheet+"!"+cell], want)
+	}
+	testkit.Equal(t, "the province's unknown number", details[stock.Sheet+"!C5"], "chưa có số")
+	style := testkit.Must(file.GetStyle(testkit.Must(file.GetCellStyle("Từng tỉnh", "C3"))))
+	testkit.Equal(t, "its lower bound's format", *style.CustomNumFmt, `"≥ "General;"≥ "-General;"chưa có số"`)
+}
+
 func TestALateAnswerRefusesTheApprovalOrOutdatesIt(t *testing.T) {
 	p := newCountry(t).join("04", "00001", "00002")
 	state := func() string { return testkit.Must(p.Desk.List())[0].Approval }

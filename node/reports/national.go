@@ -173,7 +173,11 @@ func (p *ReportPage) setCoverage(f *form.Form, all ReportCoverage, provinces []R
 	for _, province := range provinces {
 		rows = append(rows, row(province.Name, province.Coverage))
 	}
-	rows = append(rows, row("Tổng cộng", &all), nil)
+	rows = append(rows, row("Tổng cộng", &all), []string{"Nơi chưa gửi không được tính vào ô nào."}, nil)
+	// In its own cell ≥ is only a number format, which some viewers and a copied value lose.
+	for _, cell := range p.book.LowerBounds() {
+		rows = append(rows, append([]string{"Chưa đủ, số thật có thể lớn hơn"}, cell...))
+	}
 	for _, w := range p.Withheld {
 		for _, name := range w.Names {
 			rows = append(rows, []string{"Không gửi lên trung ương", w.Why.VI, name})

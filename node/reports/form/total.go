@@ -305,7 +305,14 @@ func (b *Book) addDetails(title string, inputs []*Input, parts []Part, missing [
 			if in.Kind == Number || in.Kind == Rate {
 				plain.Kind = Number
 			}
-			row = append(row, plain.typed(p.Values[in.Ref]))
+			value := plain.typed(p.Values[in.Ref])
+			if p.atLeast[in.Ref] {
+				b.markLowerBound(name, address(len(rows)+1, len(row)+1))
+				if value == 0.0 {
+					value = notCounted
+				}
+			}
+			row = append(row, value)
 		}
 		rows = append(rows, row)
 		if _, added := ParseNumber(b.values[in.Ref]); added && in.Kind == Number {
@@ -326,6 +333,28 @@ func (b *Book) addDetails(title string, inputs []*Input, parts []Part, missing [
 	b.try(b.file.SetColWidth(name, "B", "B", 70))
 	panes := &excelize.Panes{Freeze: true, XSplit: 2, YSplit: 2, TopLeftCell: "C3", ActivePane: "bottomRight"}
 	b.try(b.file.SetPanes(name, panes))
+}
+
+// markLowerBound shows ≥ before the number in a cell of an added sheet.
+func (b *Book) markLowerBound(sheet, cell string) {
+	if b.hasStyles() {
+		style, err := b.file.NewStyle(&excelize.Style{CustomNumFmt: lowerBoundFormat("General")})
+		b.try(err)
+		b.try(b.file.SetCellStyle(sheet, cell, cell, style))
+	}
+}
+
+// LowerBounds returns the address and the text of each number that lacks a part, in reading order.
+func (b *Book) LowerBounds() (cells [][]string) {
+	for _, r := range slices.SortedFunc(maps.Keys(b.atLeast), func(x, y Ref) int {
+		return cmp.Or(x.Sheet-y.Sheet, x.Row-y.Row, x.Extra-y.Extra, x.Col-y.Col)
+	}) {
+		if _, isNumber := b.shown[r].(float64); isNumber && b.atLeast[r] {
+			sheet, cell := b.place(r)
+			cells = append(cells, []string{sheet + "!" + cell, b.Text(r)})
+		}
+	}
+	return cells
 }
 
 // makeRoom wraps a text that is wider than its cell, and makes the row high enough.

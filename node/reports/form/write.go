@@ -42,7 +42,7 @@ func (b *Book) Bytes() ([]byte, error) {
 		if _, number := b.shown[r].(float64); is && number {
 			b.restyle(r, func(s *excelize.Style) {
 				format := cmp.Or(b.form.cell(r).format, "General")
-				s.CustomNumFmt, s.DecimalPlaces = new(fmt.Sprintf(`"≥ "%s;"≥ "-%[1]s;"%s"`, format, notCounted)), nil
+				s.CustomNumFmt, s.DecimalPlaces = lowerBoundFormat(format), nil
 			})
 		}
 	}
@@ -52,6 +52,11 @@ func (b *Book) Bytes() ([]byte, error) {
 		return nil, b.err
 	}
 	return b.correctParts(out.Bytes())
+}
+
+// lowerBoundFormat returns a number format that shows a lower bound as the page does.
+func lowerBoundFormat(format string) *string {
+	return new(fmt.Sprintf(`"≥ "%s;"≥ "-%[1]s;"%s"`, format, notCounted))
 }
 
 var (
