@@ -88,3 +88,15 @@ func TestOnlyTheProgramsOwnReasonsAreTranslated(t *testing.T) {
 		testkit.Equal(t, why, Reason(acts.Act{Why: why}).EN, want)
 	}
 }
+
+func TestEventsThatTheCentreSharesWithProvincesNameNoCommunes(t *testing.T) {
+	for kind := range wordings {
+		for _, about := range []string{"vungxa province invite", "Tạo khóa tiếp nhận", "Thu hồi khóa tiếp nhận"} {
+			got := Sentence(testkit.Pack(t), acts.Act{Kind: kind, By: "Lan", About: about})
+			recognized := !strings.Contains(got.EN, about)
+			if recognized && (strings.Contains(got.EN, "commune") || strings.Contains(got.VI, "xã")) {
+				t.Errorf("%s %q reads %v", kind, about, got)
+			}
+		}
+	}
+}

@@ -84,11 +84,11 @@ export function BackupState() {
 }
 
 export function AuditState() {
-  const { t, label } = useWords()
+  const { t } = useWords()
   const events = useSetting('acts').data?.acts
   const last = events?.[0]
   if (last === undefined) return events && t('settings.state.none')
-  return t('settings.state.latest', { what: `${label(last.kind)}, ${showDay(last.at_ms)}` })
+  return t('settings.state.latest', { what: showDay(last.at_ms) })
 }
 
 export function AccessState() {
