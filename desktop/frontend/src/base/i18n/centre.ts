@@ -102,8 +102,12 @@ const raisedVi = {
   reports: {
     ...aboutCommunes(reportsVi),
     remindDone: 'Đã nhắc. Lời nhắc tới tỉnh ở lần đồng bộ tới.',
-    arrived: 'tỉnh đã nhận',
-    onWay: 'chưa tới tỉnh',
+  },
+  rules: {
+    about: 'Tỉnh nhận ở lần đồng bộ tới. Quy định chỉ áp dụng ở xã sau khi tỉnh chuyển xuống.',
+    endHint:
+      'Các xã vẫn áp dụng quy định này cho tới khi tỉnh chuyển việc ngừng hoặc thu hồi xuống. Hồ sơ đã tiếp nhận vẫn giữ ngày hẹn trả.',
+    replaces: 'Bản này chỉ thay bản cũ ở xã sau khi tỉnh chuyển xuống. Hồ sơ đã tiếp nhận vẫn giữ ngày hẹn trả.',
   },
   offices: {
     hint: 'tên tỉnh · mất liên lạc',
@@ -171,8 +175,13 @@ const raisedEn: typeof raisedVi = {
   reports: {
     ...aboutCommunes(reportsEn),
     remindDone: 'The reminder reaches them with the next sync.',
-    arrived: 'has reached the province',
-    onWay: 'hasn’t reached the province',
+  },
+  rules: {
+    about: 'A province gets a rule with its next sync. It applies in communes only once the province has passed it on.',
+    endHint:
+      'The rule holds in communes until their province passes on its end or withdrawal. Dossiers already received keep their due dates.',
+    replaces:
+      'This replaces the old rule in communes only once their province has passed it on. Dossiers already received keep their due dates.',
   },
   offices: {
     hint: 'a province’s name · silent',

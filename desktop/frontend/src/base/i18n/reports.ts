@@ -88,7 +88,8 @@ export const reportsVi = {
     coverage: 'gồm {{answered}} trên {{asked}} xã được giao',
     national: 'số của các tỉnh này gồm {{answered}} trên {{asked}} xã được giao',
     exactly: 'Trung ương nhận đúng các số dưới đây, kèm phạm vi: {{answered}} trên {{asked}} xã được giao đã gửi.',
-    atLeast: '≥: còn số của xã chưa được cộng, số thật có thể lớn hơn.',
+    atLeast:
+      '≥: có xã đã gửi nhưng số chưa cộng được, số thật có thể lớn hơn. Mọi tổng, dù không có dấu ≥, đều chưa tính nơi chưa gửi.',
     round: 'Đánh dấu {{n}} số tròn nghìn',
     long: 'Số dài, có thể là số định danh cá nhân',
     longHint:
@@ -309,7 +310,8 @@ export const reportsEn: typeof reportsVi = {
     national: 'their totals cover {{answered}} of {{asked}} {{asked, plural(one: commune; other: communes)}} asked',
     exactly:
       'The centre gets exactly these figures, and their coverage: {{answered}} of {{asked}} {{asked, plural(one: commune; other: communes)}} asked.',
-    atLeast: '≥: some commune’s number isn’t included, so the real number may be larger.',
+    atLeast:
+      '≥: a commune’s answer couldn’t be added, so the real number may be larger. No sum, with or without ≥, includes those that haven’t answered.',
     round: 'Tick the {{n}} that end in 000',
     long: 'Long numbers that could be identity numbers',
     longHint:

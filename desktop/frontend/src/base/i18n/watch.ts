@@ -137,7 +137,7 @@ export const watchEn = {
       clockYear: 'Its clock says {{year}}; the clock’s battery may be flat',
     },
     showMore: 'Show {{n}} more',
-    cut: 'Revoked',
+    cut: 'Revoke',
     reportLost: 'Report lost',
     found: 'It was found',
     notices: 'Outages, storms, works',

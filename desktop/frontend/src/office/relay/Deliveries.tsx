@@ -10,11 +10,15 @@ import { Table, type Column } from '../../base/ui/Table'
 import { countsOf, stateOf } from './words'
 
 /** `id` is a directive's id, a rule's record, or "report/" and a report's id. */
-export function Deliveries({ id }: { id: string }) {
-  const { t } = useWords()
+export function useDeliveries(id: string, enabled = true) {
   const api = useApi()
   // A receipt changes no record, and is announced like a change of the figures.
-  const { data, error } = useQuery({ queryKey: ['kpis', 'deliveries', id], queryFn: () => api.centreDeliveries(id) })
+  return useQuery({ queryKey: ['kpis', 'deliveries', id], queryFn: () => api.centreDeliveries(id), enabled })
+}
+
+export function Deliveries({ id }: { id: string }) {
+  const { t } = useWords()
+  const { data, error } = useDeliveries(id)
   const columns: Column<Delivery>[] = [
     { id: 'name', header: t('relay.province'), value: ({ name }) => name, sortable: 'asc' },
     { id: 'state', header: t('asks.standing'), value: (delivery) => stateOf(delivery, t), sortable: 'asc' },

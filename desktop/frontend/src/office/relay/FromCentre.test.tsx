@@ -60,3 +60,13 @@ it('folds away what has been decided', async () => {
   await press('xem tất cả (1)')
   expect(screen.getByText(/2 trên 3 xã đã nhận/)).toBeDefined()
 })
+
+it('warns of a deadline that is later than the centre’s', async () => {
+  await show({ ...request, due_ms: Date.parse('2026-12-20T17:00+07:00') })
+  await press('Xem và chuyển')
+  const due = await screen.findByLabelText('Hạn của các xã')
+  expect(screen.queryByText(/muộn hơn hạn của trung ương/)).toBeNull()
+  await userEvent.clear(due)
+  await userEvent.paste('21/12/2026 08:00')
+  await screen.findByText(/muộn hơn hạn của trung ương/)
+})

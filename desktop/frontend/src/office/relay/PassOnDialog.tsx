@@ -7,7 +7,7 @@ import { useApi, useSchema, useWrite } from '../../base/api/queries'
 import type { Decision, Message } from '../../base/api/relay'
 import { useNow } from '../../base/api/useNow'
 import { dotted } from '../../base/format/text'
-import { readMoment, showDate, showDateTime } from '../../base/format/time'
+import { readMoment, showDate, showDateTime, showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { DateField } from '../../base/ui/DateField'
 import { FormDialog } from '../../base/ui/Form'
@@ -39,9 +39,9 @@ export function PassOnDialog({ message, close }: { message: Message; close: () =
     },
     { onSuccess: close },
   )
+  const moment = now === null ? null : readMoment(due, 'deadline', now)
   const submit = () => {
     if (due === listedDue) return decide.mutate({ communes })
-    const moment = now === null ? null : readMoment(due, 'deadline', now)
     setBadDue(moment === null)
     if (moment !== null) decide.mutate({ communes, due_ms: Date.parse(moment) })
   }
@@ -80,6 +80,9 @@ export function PassOnDialog({ message, close }: { message: Message; close: () =
           error={badDue && t('directives.needs.day')}
           onType={setDue}
         />
+      )}
+      {!withdrawn && moment !== null && message.due_ms !== undefined && Date.parse(moment) > message.due_ms && (
+        <Note tone="wait">{t('relay.afterCentre', { at: showMoment(message.due_ms) })}</Note>
       )}
     </FormDialog>
   )

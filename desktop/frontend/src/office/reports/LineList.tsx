@@ -3,11 +3,13 @@ import type { ReportLine } from '../../base/api/reports'
 import { useWords } from '../../base/i18n'
 import { Chip } from '../../base/ui/Chip'
 import { Table, type Column } from '../../base/ui/Table'
+import { useAtCentre } from '../../feature/network/level'
 
 type Props = { lines: ReportLine[]; current: string | undefined; onOpen: (key: string) => void }
 
 export function LineList({ lines, current, onOpen }: Props) {
   const { t, label } = useWords()
+  const atCentre = useAtCentre()
   const counts = ({ tie, waits, counts: words }: ReportLine) => {
     if (tie.hand === true || (!waits && tie.confirmed !== true)) return t('reports.tie.hand')
     return words ? label(words) : t('reports.tie.combined')
@@ -39,7 +41,7 @@ export function LineList({ lines, current, onOpen }: Props) {
   return (
     <Table
       label={t('reports.tie.title')}
-      columns={columns}
+      columns={columns.filter(({ id }) => !atCentre || id !== 'trial')}
       rows={lines}
       rowKey={({ tie }) => tie.line}
       rowProps={({ tie }) => ({ tone: tie.line === current ? 'current' : undefined })}

@@ -214,9 +214,11 @@ function ProvinceActions({ id, page: { report }, change }: Actions) {
   const { t } = useWords()
   const api = useApi()
   const say = useNotice()
+  // A province that has sent a total may still be collecting from its communes.
+  const atCentre = useAtCentre()
   return (
     <>
-      {(report.closed || report.due_ms > 0) && (
+      {(atCentre || report.closed || report.due_ms > 0) && (
         <Button variant="default" onClick={() => change.mutate(() => api.closeReport(id, !report.closed))}>
           {t(report.closed ? 'reports.reopen' : 'reports.close')}
         </Button>

@@ -9,6 +9,9 @@ import { useWords } from '../../base/i18n'
 import { procedureText } from '../../base/i18n/procedures'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { TickMark } from '../../base/ui/Tick'
+import { useAtCentre } from '../../feature/network/level'
+import { useDeliveries } from '../relay/Deliveries'
+import { stateOf } from '../relay/words'
 import css from './reports.module.css'
 
 export function CellCard({
@@ -126,12 +129,19 @@ export function Communes({ page, onOpen }: { page: ReportPage; onOpen: (code: st
   const { t } = useWords()
   const all = [...(page.communes ?? [])].sort((a, b) => a.name.localeCompare(b.name, 'vi'))
   const lacks = (c: ReportCommune) => c.missing || c.sent_ms === 0
+  const atCentre = useAtCentre()
+  const deliveries = useDeliveries(`report/${page.report.id}`, atCentre).data?.provinces
+  const arrival = (c: ReportCommune) => {
+    if (!atCentre) return t(c.arrived ? 'reports.arrived' : 'reports.onWay')
+    const delivery = deliveries?.find(({ code }) => code === c.code)
+    return delivery !== undefined && stateOf(delivery, t)
+  }
   const standing = (c: ReportCommune) => [
     c.sent_ms > 0 && t('reports.sentAt', { at: showMoment(c.sent_ms) }),
     c.coverage !== undefined && t('reports.centre.coverage', c.coverage),
     c.final && t('reports.isFinal'),
     c.missing && c.reminded_ms > c.sent_ms && t('reports.reminded', { at: showMoment(c.reminded_ms) }),
-    c.missing && t(c.arrived ? 'reports.arrived' : 'reports.onWay'),
+    c.missing && arrival(c),
   ]
   const groups = [
     [page.report.disaster ? 'missingToday' : 'missing', all.filter(lacks)],

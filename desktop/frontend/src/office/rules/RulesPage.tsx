@@ -63,13 +63,13 @@ export function RulesPage({ schema }: { schema: Schema }) {
           ...describe(schema, kind, rule, language, t),
         })),
     )
-    .map((row) => ({ ...row, past: tones[row.state] === 'plain' }))
+    .map((row) => ({ ...row, past: tones[row.state] === 'plain', day: row.kind.one_day ? row.rule.from : '' }))
     .filter(({ rule, title, facts, state }) =>
       folded([title, facts, rule.basis, kindName(rule.kind, t), t(`rules.standing.${state}`)].join(' ')).includes(
         folded(find.trim()),
       ),
     )
-    .sort((a, b) => Number(a.past) - Number(b.past))
+    .sort((a, b) => Number(a.past) - Number(b.past) || a.day.localeCompare(b.day))
   const heading = t(inOffice ? 'rules.titleOffice' : 'rules.title')
   type Row = (typeof rows)[number]
   const buttons = ({ rule, kind, title, state, past }: Row) => (

@@ -8,6 +8,7 @@ import { readDay, showDate } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { DateField } from '../../base/ui/DateField'
 import { FieldGrid, FormDialog } from '../../base/ui/Form'
+import { Note } from '../../base/ui/Note'
 import { Card } from '../../base/ui/Page'
 import { Link, paths } from '../../base/ui/router'
 import { Table, type Column } from '../../base/ui/Table'
@@ -86,6 +87,7 @@ export function TargetDialog({ page, chosen, close }: DialogProps) {
   const day = (group: Group) => (typed(group).trim() === '' ? '' : readDay(typed(group), Date.parse(page.today)))
   const [hardest, others] = [day('region_iii'), day('others')]
   const empty = hardest === '' && others === ''
+  const past = [hardest, others].some((date) => date !== null && date !== '' && date < page.today)
   const submit = () => {
     setTried(true)
     if (hardest !== null && others !== null)
@@ -120,6 +122,7 @@ export function TargetDialog({ page, chosen, close }: DialogProps) {
           />
         ))}
       </FieldGrid>
+      {past && <Note tone="wait">{t('progress.pastDay')}</Note>}
     </FormDialog>
   )
 }

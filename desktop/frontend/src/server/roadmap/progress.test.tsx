@@ -74,3 +74,11 @@ it('refuses a day that does not exist, and keeps the date that was not edited', 
     { provinces: ['04'], phase: 1, region_iii: '2027-03-31', others: '2026-06-30' },
   ])
 })
+
+it('warns of a target date before today', async () => {
+  await draw(<TargetDialog page={page} chosen={['96']} close={() => {}} />, { api: fakeApi({}) })
+  await userEvent.type(await screen.findByLabelText('Khu vực III'), '23/12/2026')
+  expect(screen.queryByText(/Có ngày đã qua/)).toBeNull()
+  await userEvent.type(screen.getByLabelText('Các xã khác'), '22/12/2026')
+  screen.getByText(/Có ngày đã qua/)
+})

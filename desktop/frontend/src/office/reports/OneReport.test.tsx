@@ -1,0 +1,36 @@
+import { screen } from '@testing-library/react'
+import userEvent from '@testing-library/user-event'
+import { expect, it, vi } from 'vitest'
+import type { Api } from '../../base/api/client'
+import type { Delivery } from '../../base/api/relay'
+import type { ReportCommune, ReportPage } from '../../base/api/reports'
+import { reportsVi } from '../../base/i18n/reports'
+import { nodeState } from '../../testkit/pack'
+import { draw, fakeApi } from '../../testkit/render'
+import { OneReport } from './OneReport'
+
+async function showAtCentre(...communes: Partial<ReportCommune>[]) {
+  const report = { id: 'r', title: 'Bến đò', asked_ms: 1, due_ms: 0, closed: false, answered: 1, communes: 1 }
+  const blocks: ReportPage['blocks'] = []
+  const page = { report, blocks, communes } as ReportPage
+  const closeReport = vi.fn<Api['closeReport']>().mockResolvedValue(page)
+  const api = fakeApi({
+    node: () => Promise.resolve({ ...nodeState, role: 'province', scope: 'n' }),
+    report: () => Promise.resolve(page),
+    centreDeliveries: () => Promise.resolve({ provinces: [{ code: '96', state: 'unable' } as Delivery] }),
+    closeReport,
+  })
+  await draw(<OneReport id="r" />, { api })
+  return closeReport
+}
+
+it('lets the centre close a report when no answer is due', async () => {
+  const closeReport = await showAtCentre()
+  await userEvent.click(await screen.findByRole('button', { name: reportsVi.close }))
+  expect(closeReport.mock.calls).toEqual([['r', true]])
+})
+
+it('says that a province on an earlier release cannot take the request', async () => {
+  await showAtCentre({ code: '96', name: 'Tỉnh Cà Mau', missing: true, arrived: true, sent_ms: 0 })
+  expect(await screen.findByText(/tỉnh cần cập nhật chương trình/)).toBeDefined()
+})
