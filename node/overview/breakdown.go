@@ -69,6 +69,11 @@ func (d *Desk) locate(ctx context.Context, q figures.Query, f *schema.Figure) (*
 	if err != nil || len(all) == 0 {
 		return nil, err
 	}
+	if b := all[0]; b.By == byCommune {
+		for i := range b.Parts {
+			d.nameCommune(&b.Parts[i].Unit)
+		}
+	}
 	if parts := strongestFirst(all...); len(parts) > 0 {
 		return parts[0].in, nil
 	}
@@ -145,13 +150,18 @@ func (h *history) partOf(cell figures.Cell) string {
 
 func (d *Desk) partName(f *schema.Figure, by, key string) Unit {
 	if by == byCommune {
-		name := SuccessorName(d.Pack, key)
-		return Unit{key, node.Text{VI: name, EN: name}}
+		return Unit{Key: key} // See nameCommune.
 	}
 	if key == NoKey {
 		key = ""
 	}
 	return d.UnitOf(f, by, key)
+}
+
+// nameCommune gives a commune its label. Looking that up costs more than judging it, so only those shown get one.
+func (d *Desk) nameCommune(u *Unit) {
+	name := SuccessorName(d.Pack, u.Key)
+	u.Label = node.Text{VI: name, EN: name}
 }
 
 func pairsOf(groups map[string]sums, f *schema.Figure, r ratio) (keys []string, pairs []change.Pair) {

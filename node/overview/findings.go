@@ -120,7 +120,7 @@ func (d *Desk) candidates(ctx context.Context, f *schema.Figure, month, quarter 
 	for _, code := range slices.Sorted(maps.Keys(short.units)) {
 		if d.isServer() && len(short.units) > 1 && !month.incomplete[code] {
 			c := candidate(func(p past) *Usual { return p.judge(code) })
-			c.By, c.Only = byCommune, new(d.partName(f, byCommune, code))
+			c.By, c.Only = byCommune, &Unit{Key: code}
 			all = append(all, c)
 		}
 	}
@@ -186,6 +186,9 @@ func distinct(all []Finding) (kept []Finding) {
 func (d *Desk) describe(ctx context.Context, f *Finding) error {
 	if f.Only != nil && f.By == byCommune {
 		f.q = d.Within(f.q, d.Pack.Successors.Communes.Members(f.Only.Key))
+		d.nameCommune(f.Only)
+	} else if f.By == byCommune {
+		d.nameCommune(&f.Part.Unit)
 	}
 	cards, err := d.cards(ctx, f.q, f.figure.ID)
 	if err != nil {

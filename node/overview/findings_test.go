@@ -161,7 +161,7 @@ func TestAProvinceNamesOnlyCompleteCommunes(t *testing.T) {
 	r.contacts[codeOf(2)] = overview.Contact{State: fleet.Silent, LastMS: new(lateNovember.UnixMilli() - 48*hourMS)}
 	testkit.Equal(t, "findings", worsened(r.findings()), []string{codeOf(1)})
 	e := r.onTime(overview.Question{})
-	testkit.Equal(t, "named", e.Change.Named.Key, codeOf(1))
+	testkit.Equal(t, "named", e.Change.Named.Label.VI, overview.CommuneName(codeOf(1)))
 	testkit.Equal(t, "the largest part is incomplete", e.Change.Parts[0].Incomplete, true)
 	testkit.Equal(t, "left out", e.Card.Usual.LeftOut, 1)
 	testkit.Equal(t, "sector", r.onTime(overview.Question{By: "sector"}).Change.Named.Key, landSector)
