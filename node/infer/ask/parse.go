@@ -109,6 +109,9 @@ func (q *question) settle(today tally.Day) {
 	if q.state == expires && q.period == nil {
 		q.state = overdue
 	}
+	if q.state == overdue {
+		q.mentions = slices.DeleteFunc(q.mentions, q.takeFinalStatus)
+	}
 	if q.share != "" && q.figure == "" {
 		if slices.Contains([]string{inTime, doneLate, overdue}, q.state) {
 			q.figure = "on_time"
@@ -119,6 +122,29 @@ func (q *question) settle(today tally.Day) {
 	if ahead, due := map[string]tally.Day{dueThen: 0, expires: 0, soon: 3, running: 365}[q.state]; due {
 		q.state, q.period = dueThen, cmp.Or(q.period, &tally.Range{From: today, To: today + ahead})
 	}
+}
+
+// takeFinalStatus reports whether a phrase names a status that no overdue dossier can have, and notes what it means.
+func (q *question) takeFinalStatus(m mention) bool {
+	for _, item := range m.meanings {
+		if item.list != "TrangThaiHoSo" {
+			continue
+		}
+		switch item.value {
+		case "10": // handed over
+			q.state = doneLate
+		case "9": // "Not handed over yet" is true of all overdue work.
+			if !strings.HasPrefix(plain(m.typed), "chua tra") {
+				q.ignored = append(q.ignored, m.typed)
+			}
+		case "3", "7", "8":
+			q.ignored = append(q.ignored, m.typed)
+		default:
+			return false
+		}
+		return true
+	}
+	return false
 }
 
 // phraseAt is the longest phrase with which some words begin. "Không" or "chưa" turns the next
