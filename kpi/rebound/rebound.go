@@ -2,7 +2,7 @@
 //
 // Directives go to the worst units, and those tend to recover by themselves (regression to the mean). So their gain on
 // the other units is compared with that of placebos: the units that held the same ranks in each of six earlier periods.
-// A directive that does nothing still beats all six about one time in seven. It proves no cause.
+// A directive that does nothing still beats all six up to one time in seven. It proves no cause.
 package rebound
 
 import (
@@ -24,7 +24,7 @@ type Verdict string
 
 // The verdicts.
 const (
-	Beyond   Verdict = "beyond"  // the directed units gained on the others, and by more than every placebo
+	Beyond   Verdict = "beyond"  // the directed units gained on the others by more than chance and every placebo
 	Within   Verdict = "within"  // their gain can't be told from the usual recovery
 	TooShort Verdict = "short"   // there isn't enough history
 	Unknown  Verdict = "unknown" // one of the two groups has no value
@@ -38,8 +38,9 @@ type Result struct {
 	Most    float64 // their largest
 }
 
-// Judge compares the gain of the directed units with those of the placebos.
-func Judge(directed, others []string, value Value) Result {
+// Judge compares the gain of the directed units with those of the placebos. The gain also has to exceed chance, which
+// is how far the directed units' figure moves by sampling noise alone.
+func Judge(directed, others []string, chance float64, value Value) Result {
 	gain, ok := value.gain(directed, others, 0)
 	if !ok {
 		return Result{Verdict: Unknown}
@@ -57,11 +58,20 @@ func Judge(directed, others []string, value Value) Result {
 		result.Usual, result.Most = result.Usual+placebo/Placebos, max(result.Most, placebo)
 	}
 	const roundingError = 1e-9
-	if gain > max(result.Most, 0)+roundingError {
+	if gain > max(result.Most, chance)+roundingError {
 		result.Verdict = Beyond
 	}
 	return result
 }
+
+// ShareChance returns two standard errors of the change in a percentage, with some cases in each of the two periods.
+func ShareChance(before, after, cases float64) float64 {
+	mean := (before + after) / 2
+	return 2 * math.Sqrt(2*math.Abs(mean*(100-mean))/cases)
+}
+
+// CountChance returns two standard errors of the change in a count.
+func CountChance(before, after float64) float64 { return 2 * math.Sqrt(math.Abs(before+after)) }
 
 func (value Value) gain(chosen, rest []string, comparison int) (float64, bool) {
 	var changes [2]float64

@@ -55,7 +55,13 @@ func directWorstFive(all map[string][]month, last int, planted float64) Result {
 	})
 	ranked := value.rank(slices.Collect(maps.Keys(all)), 0)
 	directed = ranked[:5]
-	return Judge(directed, ranked[5:], value)
+	before, _ := value(directed, 0, false)
+	after, _ := value(directed, 0, true)
+	cases := 0.0
+	for _, unit := range directed {
+		cases += all[unit][last].cases
+	}
+	return Judge(directed, ranked[5:], ShareChance(before, after, cases), value)
 }
 
 func TestImaginaryDirectivesSeldomWorkAndPlantedOnesMostlyDo(t *testing.T) {
@@ -80,7 +86,7 @@ func TestVerdictsWithoutAGain(t *testing.T) {
 	flat := func([]string, int, bool) (float64, bool) { return 100, true }
 	falling := func(units []string, comparison int, after bool) (float64, bool) {
 		if units[0] == "a" && after {
-			return -1 - float64(comparison), true
+			return 0.8 - float64(comparison), true
 		}
 		return 0, true
 	}
@@ -91,10 +97,10 @@ func TestVerdictsWithoutAGain(t *testing.T) {
 		want   Verdict
 	}{
 		{"nothing moves", []string{"b"}, flat, Within},
-		{"it loses less than before", []string{"b"}, falling, Within},
+		{"it beats the placebos by less than one case", []string{"b"}, falling, Within},
 		{"all units were directed", nil, flat, Unknown},
 	} {
-		if got := Judge([]string{"a"}, c.others, c.value).Verdict; got != c.want {
+		if got := Judge([]string{"a"}, c.others, ShareChance(98, 92, 55), c.value).Verdict; got != c.want {
 			t.Errorf("%s: got %s; want %s", c.name, got, c.want)
 		}
 	}

@@ -3,6 +3,7 @@ package directives
 import (
 	"cmp"
 	"context"
+	"math"
 	"slices"
 	"time"
 
@@ -45,6 +46,8 @@ type Comparison struct {
 	Few    bool            `json:"few" doc:"One side rests on fewer than 20 records."`
 
 	Rebound *Rebound `json:"rebound,omitempty" doc:"Only with the others, in one directive that isn't early."`
+
+	records float64 // of the side that has fewer
 }
 
 func (d *Directive) before() tally.Range {
@@ -179,6 +182,7 @@ func (b *Book) Units(ctx context.Context, q figures.Query, f *schema.Figure) (un
 
 func (b *Book) compare(ctx context.Context, d *Directive, q figures.Query, f *schema.Figure) (Comparison, error) {
 	c := Comparison{Until: min(q.Range.To, b.Clock.Today()).String(), Units: cmp.Or(len(q.Keys), len(q.Scopes))}
+	c.records = math.Inf(1)
 	ids := []string{f.ID}
 	for _, count := range f.Counts() {
 		if count.Sum == "" {
@@ -194,6 +198,7 @@ func (b *Book) compare(ctx context.Context, d *Directive, q figures.Query, f *sc
 		for _, v := range values[1:] {
 			records = max(records, v.N)
 		}
+		c.records = min(c.records, records)
 		*amount, c.Few = overview.AmountOf(values[0]), c.Few || f.Unit != "count" && records < few
 	}
 	return c, nil

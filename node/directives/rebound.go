@@ -44,7 +44,7 @@ func (b *Book) addRebounds(ctx context.Context, d *Directive, all []*Directive) 
 			return err
 		}
 		others.Scopes = slices.DeleteFunc(slices.Clone(others.Scopes), incomplete)
-		if e.Others.Rebound, err = b.judge(ctx, d, figure, directed, others); err != nil {
+		if e.Others.Rebound, err = b.judge(ctx, d, figure, directed, others, e.Directed); err != nil {
 			return err
 		}
 	}
@@ -69,7 +69,21 @@ func (b *Book) lacksData(scope string, days tally.Range) bool {
 // weekend is the longest time for which an office that syncs every working day is silent.
 const weekend = 64 * time.Hour
 
-func (b *Book) judge(ctx context.Context, d *Directive, f *schema.Figure, q, others figures.Query) (*Rebound, error) {
+// chance returns how far a figure moves by sampling noise. That of a mean isn't known, so only the placebos judge it.
+func (c Comparison) chance(f *schema.Figure) float64 {
+	switch before, after := c.Before.Value, c.After.Value; {
+	case before == nil || after == nil:
+	case f.Unit == "percent":
+		return rebound.ShareChance(*before, *after, c.records)
+	case f.Unit == "count":
+		return rebound.CountChance(*before, *after) / float64(c.Units)
+	}
+	return 0
+}
+
+func (b *Book) judge(
+	ctx context.Context, d *Directive, f *schema.Figure, q, others figures.Query, c Comparison,
+) (*Rebound, error) {
 	directed, rest, selected := q.Scopes, others.Scopes, &q.Scopes
 	if d.By != "" {
 		directed, rest, selected = q.Keys, others.Keys, &q.Keys
@@ -77,7 +91,7 @@ func (b *Book) judge(ctx context.Context, d *Directive, f *schema.Figure, q, oth
 	afterDays, ids := q.Range, append([]string{f.ID}, b.activity(f)...)
 	q.Unsent, q.UnsentIn = 0, nil // No bounds are needed.
 	var failed error
-	r := rebound.Judge(directed, rest, func(units []string, comparison int, after bool) (float64, bool) {
+	r := rebound.Judge(directed, rest, c.chance(f), func(units []string, comparison int, after bool) (float64, bool) {
 		if *selected, q.Range = units, d.before(); after {
 			q.Range = afterDays
 		}

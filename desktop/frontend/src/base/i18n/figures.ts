@@ -88,7 +88,8 @@ export const figuresVi = {
       details: 'xem chi tiết',
       bars: 'mỗi cột một xã, theo thứ hạng',
       met: '{{n}} xã đạt mục tiêu {{target}}',
-      missed: '{{n}} xã chưa đạt mục tiêu',
+      missed: '{{n}} xã được xếp hạng chưa đạt mục tiêu',
+      missedHere: 'Trong số này, {{n}} xã chưa đạt mục tiêu',
       highest: 'Cao nhất',
       lowest: 'Thấp nhất',
       place: 'Hạng',
@@ -219,7 +220,7 @@ export const figuresVi = {
       gain: 'Tính bình quân, mức tiến bộ so với nơi khác là {{gain}}; trong sáu kỳ trước, các đơn vị cùng thứ hạng đạt nhiều nhất {{most}}.',
       rebound: {
         beyond: 'Chỉ đạo có vẻ đã có tác dụng.',
-        within: 'Chưa thấy tác dụng vượt mức tự khá lên thường gặp.',
+        within: 'Chưa thấy tác dụng vượt dao động ngẫu nhiên và mức tự khá lên thường gặp.',
         short:
           'Nơi kém nhất thường tự khá lên; cần ít nhất bảy tháng số liệu trước chỉ đạo mới biết có hơn mức đó không.',
         unknown: 'Sau một kỳ kém, chỉ số thường tự khá lên; số liệu ở đây chưa đủ để biết có hơn mức đó không.',
@@ -320,7 +321,8 @@ export const figuresEn = {
       details: 'details',
       bars: 'one bar for each commune, in order of rank',
       met: 'At the target of {{target}}: {{n}}',
-      missed: 'Short of the target: {{n}}',
+      missed: 'Ranked and short of the target: {{n}}',
+      missedHere: 'Of these, short of the target: {{n}}',
       highest: 'Highest',
       lowest: 'Lowest',
       place: 'Rank',
@@ -451,7 +453,7 @@ export const figuresEn = {
       gain: 'On average, the gain on the others is {{gain}}. In six earlier periods, units of the same rank gained at most {{most}}.',
       rebound: {
         beyond: 'The directive seems to have helped.',
-        within: 'No effect shows beyond the usual recovery.',
+        within: 'No effect shows beyond chance and the usual recovery.',
         short:
           'The worst usually recover by themselves. The history is too short to allow for that, which takes at least seven months.',
         unknown: 'A figure usually recovers after a bad period, and the data here are too few to allow for that.',

@@ -162,7 +162,8 @@ function EffectPanel({ directive, effect }: Props & { effect: Effect }) {
           code !== undefined && few && t('relay.few'),
         ),
     },
-    ...(['before', 'after'] as const).map((side) => ({
+    // A few days' work says nothing about the four weeks that the heading names.
+    ...(directive.early ? (['before'] as const) : (['before', 'after'] as const)).map((side) => ({
       id: side,
       header: t(`directives.${side}`, { period: showPeriod(directive[side]) }),
       kind: 'number' as const,

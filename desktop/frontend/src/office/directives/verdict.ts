@@ -10,7 +10,9 @@ export function verdict(
 ): string {
   if (early) return t('directives.says.early', { day: showDate(after.to) })
   const amount = (n: number) =>
-    figure.unit === 'percent' ? t('directives.says.points', { n: plain(n) }) : number(n, figure.unit)
+    figure.unit === 'percent'
+      ? t('directives.says.points', { n: plain(Number(n.toFixed(1)) + 0) })
+      : number(n, figure.unit)
   const change = (of: Comparison) => {
     const by = difference(of.before, of.after, figure.unit)
     if (by === null) return null

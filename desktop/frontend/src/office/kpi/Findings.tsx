@@ -11,6 +11,7 @@ import css from './kpi.module.css'
 import { periodText, showPeriod } from './periods'
 import { useFigures, withQuery } from './queries'
 import { Panel } from './Sheet'
+import { meets } from './words'
 
 export function Findings() {
   const { t } = useChangeWords()
@@ -56,6 +57,11 @@ function Row({ finding: { card, by, only, part, period, worse, procedures } }: {
   }
   // A province splits a commune's figure only when it is asked to, because it has to read the records.
   const split = only && !atCentre ? (card.id.startsWith('dossiers.') ? 'sector' : 'kind') : undefined
+  const stillShort =
+    !worse &&
+    card.target !== null &&
+    !meets(now.value, card.target, card) &&
+    t('figures.changes.stillShort', { target: words.number(card.target, card.unit) })
   return (
     <li data-finding={(only ?? part)?.key ?? ''}>
       <Chip tone={worse ? 'bad' : 'plain'}>{t(worse ? 'figures.changes.worse' : 'figures.changes.better')}</Chip>
@@ -68,7 +74,9 @@ function Row({ finding: { card, by, only, part, period, worse, procedures } }: {
             direction: words.direction(usual),
           })}
         </Link>
-        <p className={css.reach}>{sentences(words.range(usual, card), part && words.named(by, part, card))}</p>
+        <p className={css.reach}>
+          {sentences(words.range(usual, card), part && words.named(by, part, card), stillShort)}
+        </p>
       </div>
       <div className={css.tools}>
         <IssueButton figure={card} question={about(only ?? part)} procedures={procedures ?? []} />

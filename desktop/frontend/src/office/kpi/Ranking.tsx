@@ -80,7 +80,7 @@ function RankedBy({ card, board, ask, all, setAll }: Props) {
         </End>
         {worst.length > 0 && (
           <End {...list} title={t(low ? 'figures.ranking.highest' : 'figures.ranking.lowest')} rows={worst}>
-            <span>{behind.length > 0 && t('figures.ranking.missed', { n: behind.length })}</span>
+            <span>{behind.length > 0 && t('figures.ranking.missedHere', { n: behind.length })}</span>
             {behind.length > 0 && <IssueButton figure={card} question={{}} communes={behind} />}
           </End>
         )}
