@@ -104,7 +104,7 @@ const raisedVi = {
     remindDone: 'Đã nhắc. Lời nhắc tới tỉnh ở lần đồng bộ tới.',
   },
   rules: {
-    about: 'Tỉnh nhận ở lần đồng bộ tới. Quy định chỉ áp dụng ở xã sau khi tỉnh chuyển xuống.',
+    about: 'Tỉnh nhận ở lần đồng bộ tới. Quy định chỉ được áp dụng sau khi tỉnh chuyển xuống.',
     endHint:
       'Các xã vẫn áp dụng quy định này cho tới khi tỉnh chuyển việc ngừng hoặc thu hồi xuống. Hồ sơ đã tiếp nhận vẫn giữ ngày hẹn trả.',
     replaces: 'Bản này chỉ thay bản cũ ở xã sau khi tỉnh chuyển xuống. Hồ sơ đã tiếp nhận vẫn giữ ngày hẹn trả.',
