@@ -24,6 +24,16 @@ func (k Kind) Counted() bool { return k == Count || k == Share }
 // Divided reports whether the kind's cases are records, and not periods.
 func (k Kind) Divided() bool { return k == Mean || k == Share }
 
+// fitting returns Mean for a share that lies outside 0 to 100% in any point, since its events aren't among its cases.
+func (k Kind) fitting(points ...Point) Kind {
+	for _, p := range points {
+		if k == Share && (p.Events < 0 || p.Events > p.Cases) {
+			return Mean
+		}
+	}
+	return k
+}
+
 // Point is a figure in one period. For a Count or an Amount, Cases is 1. Without cases it has no value.
 type Point struct{ Events, Cases float64 }
 

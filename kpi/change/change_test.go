@@ -35,6 +35,8 @@ func TestJudge(t *testing.T) {
 		"large but restless":       {Share, points(1e4, 1000, 2000, 1200, 2400), Usual, 0},
 		"beyond both":              {Share, points(100, 10, 12, 9, 30), Outside, +1},
 		"always perfect":           {Share, points(100, 0, 0, 0, 0), Usual, 0},
+		"usually above 100%":       {Share, points(100, 110, 120, 105, 115, 110, 120, 112), Usual, 0},
+		"far above 100%":           {Share, points(100, 110, 120, 105, 115, 110, 120, 190), Outside, +1},
 		"a first event":            {Count, points(1, 0, 0, 0, 1), Usual, 0},
 		"a fall":                   {Count, points(1, 50, 55, 48, 10), Outside, -1},
 		"seven rising":             {Count, points(1, 900, 500, 900, 500, 600, 700, 750, 800, 850, 900), Run, +1},
@@ -93,6 +95,25 @@ func TestAPartIsRarelyNamedIfAllMoveAlike(t *testing.T) {
 		}
 		if t.Logf("from 0.15 to %v late: %d of 1000 name a part", late, named); named > 70 {
 			t.Error("want at most 70")
+		}
+	}
+}
+
+func TestADominantPartIsNotBlamedForAGeneralChange(t *testing.T) {
+	pair := func(cases, before, now float64) Pair { return Pair{Point{before, cases}, Point{now, cases}} }
+	for name, c := range map[string]struct {
+		kind  Kind
+		parts []Pair
+		named bool
+	}{
+		"all shares double": {Share, []Pair{pair(800, 80, 160), pair(50, 5, 10)}, false},
+		"all counts double": {Count, []Pair{pair(1, 80, 160), pair(1, 5, 10)}, false},
+		"the only part":     {Count, []Pair{pair(1, 8, 160)}, false},
+		"the rest is empty": {Share, []Pair{pair(800, 80, 160), {}}, false},
+		"its own fault":     {Share, []Pair{pair(800, 80, 320), pair(50, 5, 5)}, true},
+	} {
+		if z := Evidence(c.kind, c.parts)[0]; z > 0 != c.named {
+			t.Errorf("%s: the evidence is %v", name, z)
 		}
 	}
 }

@@ -36,6 +36,7 @@ type Judgement struct {
 
 // Judge compares now with the periods before it, which are given oldest first.
 func Judge(k Kind, history []Point, now Point) Judgement {
+	k = k.fitting(history...).fitting(now)
 	var past Point
 	var rates []float64
 	for _, p := range history {

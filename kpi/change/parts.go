@@ -35,7 +35,7 @@ func (p Pair) Sparse(k Kind) bool {
 // Otherwise a general decline would be blamed on the largest part.
 func Evidence(k Kind, parts []Pair) []float64 {
 	evidence, all := make([]float64, len(parts)), Total(k, parts)
-	if !k.Counted() {
+	if !k.fitting(all.Before, all.Now).Counted() || len(parts) < 2 {
 		return evidence
 	}
 	for i, p := range parts {
@@ -53,8 +53,17 @@ func Evidence(k Kind, parts []Pair) []float64 {
 func (p Pair) leadsRest(k Kind, all Pair, direction int) bool {
 	less := func(whole, part Point) Point { return whole.plus(Point{-part.Events, -part.Cases}) }
 	rest := Total(k, []Pair{{less(all.Before, p.Before), less(all.Now, p.Now)}})
+	limit := float64(sigmas)
 	if side(k.z(rest.Before, rest.Now), -2, 2) != direction {
-		return true
+		// The rest seems to stand still, but beside a dominant part it may be too small to show the same change.
+		dominant := p.Before.Cases > rest.Before.Cases
+		if k == Count {
+			dominant = p.Before.Events > max(rest.Before.Events, minCases)
+		}
+		if !dominant {
+			return true
+		}
+		limit = 2
 	}
 	z := Share.z(Point{p.Before.Events, all.Before.Events}, Point{p.Now.Events, all.Now.Events})
 	if k == Share {
@@ -64,5 +73,5 @@ func (p Pair) leadsRest(k Kind, all Pair, direction int) bool {
 		gain := p.Now.Rate() - p.Before.Rate() - (rest.Now.Rate() - rest.Before.Rate())
 		z = gain / math.Sqrt(variance(all.Before, p.Before, rest.Before)+variance(all.Now, p.Now, rest.Now))
 	}
-	return side(z, -sigmas, sigmas) == direction
+	return side(z, -limit, limit) == direction
 }
