@@ -120,11 +120,12 @@ func (d *Desk) breakdown(ctx context.Context, q figures.Query, f *schema.Figure)
 		return nil, err
 	}
 	b := &Breakdown{By: cmp.Or(q.By, byCommune), Total: r.scale * all.Contribution(all), Verdict: "untested"}
+	apart := h.apart(f)
 	for i, key := range keys {
 		b.Parts = append(b.Parts, Contribution{
 			Unit: d.partName(f, b.By, key), Change: r.scale * pairs[i].Contribution(all),
 			Before: AmountOf(groups[key].value(f, 0)), Now: AmountOf(groups[key].value(f, 1)),
-			Incomplete: b.By == byCommune && h.incomplete[key],
+			Incomplete: b.By == byCommune && apart[key],
 		})
 	}
 	for i := range b.Parts {
@@ -135,7 +136,7 @@ func (d *Desk) breakdown(ctx context.Context, q figures.Query, f *schema.Figure)
 	slices.SortStableFunc(b.Parts, func(x, y Contribution) int {
 		return cmp.Compare(math.Abs(y.Change), math.Abs(x.Change))
 	})
-	if q.By == "officer" || !r.kind.Counted() {
+	if q.By == "officer" || !r.kind.Counted() || !d.canJudge(f) {
 		return b, nil
 	}
 	return b, h.nameStandout(ctx, b, f, r)
@@ -174,8 +175,9 @@ func pairsOf(groups map[string]sums, f *schema.Figure, r ratio) (keys []string, 
 
 // nameStandout gives a breakdown its verdict, on the evidence of the complete communes alone.
 func (h *history) nameStandout(ctx context.Context, b *Breakdown, f *schema.Figure, r ratio) error {
+	apart := h.apart(f)
 	groups, err := h.grouped(ctx, f.Counts(), func(cell figures.Cell) string {
-		if h.incomplete[h.communeOf(cell)] {
+		if apart[h.communeOf(cell)] {
 			return ""
 		}
 		return h.partOf(cell)
@@ -189,6 +191,9 @@ func (h *history) nameStandout(ctx context.Context, b *Breakdown, f *schema.Figu
 	}
 	keys, pairs := pairsOf(groups, f, r)
 	for i, z := range change.Evidence(r.kind, pairs) {
+		if h.underAWeek() {
+			break
+		}
 		// Communes move by more than chance all the time, so one must be unusual by its own past too.
 		if z == 0 || keys[i] == NoKey || b.By == byCommune && communes.judge(keys[i]).Direction == 0 {
 			continue
@@ -201,7 +206,7 @@ func (h *history) nameStandout(ctx context.Context, b *Breakdown, f *schema.Figu
 		b.Verdict, b.Named = "named", strongestFirst(b)[0].Contribution
 	case len(keys) == 0:
 		b.Verdict = verdictIncomplete
-	case change.Total(r.kind, pairs).Sparse(r.kind):
+	case h.underAWeek(), change.Total(r.kind, pairs).Sparse(r.kind):
 		grows := slices.ContainsFunc(f.Counts(), func(count *schema.Figure) bool { return !count.Measure.Stock })
 		if b.Verdict = "few"; grows && h.q.Range.Days() <= 31 {
 			b.Wider = new(PeriodOf(wider(h.q.Range)))

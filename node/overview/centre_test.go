@@ -44,6 +44,9 @@ func TestSumsGiveTheSameFigures(t *testing.T) {
 		want, _ := o.cards(here, q)
 		got, _ := o.cards(there, q)
 		for i := range want {
+			if got[i].Usual == nil && want[i].Unit != "percent" { // The centre judges no counts or sums.
+				want[i].Usual = nil
+			}
 			if !reflect.DeepEqual(got[i], want[i]) {
 				t.Errorf("%s of %s is %v at the centre; want %v", want[i].ID, period, shown(got[i].Now.Value), shown(want[i].Now.Value))
 			}

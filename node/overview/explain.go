@@ -26,6 +26,8 @@ type Explanation struct {
 	Split      []Slice   `json:"split" nullable:"false" doc:"Its value for each value of the dimension that the parameter by names."`
 
 	Change *Breakdown `json:"change,omitempty" doc:"Where its change arose. Absent if a period has no value, or the formula is no sum or ratio."`
+
+	Procedures []string `json:"procedures,omitempty" doc:"Those of the sector, to which a directive can go."`
 }
 
 // Part is the explained figure, or one that it is computed from, with its value and its definition in the pack's File.
@@ -74,6 +76,11 @@ func (d *Desk) Explain(ctx context.Context, q figures.Query, id string) (e Expla
 	e.Listed, e.Parts = parts[0], parts[1:]
 	if e.Change, err = d.locate(ctx, q, f); err != nil {
 		return e, err
+	}
+	if q.By == figures.BySector && len(q.Keys) == 1 && !d.isServer() {
+		if e.Procedures, err = d.proceduresIn(ctx, q, f, q.Keys[0]); err != nil {
+			return e, err
+		}
 	}
 	e.Split, err = d.Split(ctx, q, f)
 	return e, err

@@ -52,7 +52,7 @@ func FindingsPeriod(today tally.Day) tally.Range {
 func (d *Desk) Findings(ctx context.Context) (Findings, error) {
 	q := d.Within(figures.Query{Range: FindingsPeriod(d.Clock.Today())}, nil)
 	month := d.history(q, pastPeriods)
-	out := Findings{Period: PeriodOf(q.Range), Findings: []Finding{}, Incomplete: len(month.incomplete)}
+	out := Findings{Period: PeriodOf(q.Range), Findings: []Finding{}}
 	q.Range = wider(q.Range)
 	quarter := d.history(q, pastPeriods)
 	var all []Finding
@@ -62,6 +62,7 @@ func (d *Desk) Findings(ctx context.Context) (Findings, error) {
 			return out, err
 		}
 		all = append(all, some...)
+		out.Incomplete = max(out.Incomplete, len(month.apart(f)))
 	}
 	for _, c := range all {
 		if c.usual.Low != nil {
@@ -92,8 +93,7 @@ func (d *Desk) watched() (all []*schema.Figure) {
 		if !ok || f.Better == "" {
 			continue
 		}
-		// The centre can't tell whether a count has grown only because more communes have joined.
-		if kind := ratioOf(f).kind; kind == change.Share || kind == change.Count && !d.Figures.Summed() {
+		if ratioOf(f).kind.Counted() && d.canJudge(f) {
 			all = append(all, f)
 		}
 	}
@@ -116,9 +116,9 @@ func (d *Desk) candidates(ctx context.Context, f *schema.Figure, month, quarter 
 		}
 		return Finding{figure: f, q: long.q, usual: judge(long)}
 	}
-	all := []Finding{candidate(past.whole)}
+	all, apart := []Finding{candidate(past.whole)}, month.apart(f)
 	for _, code := range slices.Sorted(maps.Keys(short.units)) {
-		if d.isServer() && len(short.units) > 1 && !month.incomplete[code] {
+		if d.isServer() && len(short.units) > 1 && !apart[code] {
 			c := candidate(func(p past) *Usual { return p.judge(code) })
 			c.By, c.Only = byCommune, &Unit{Key: code}
 			all = append(all, c)

@@ -119,6 +119,8 @@ func TestAnOfficeFindsTheSectorButNamesNoOfficer(t *testing.T) {
 	r.work(0, land, 30, 2, 3, 2, 3, 24)
 	testkit.Equal(t, "findings", worsened(r.findings()), []string{landSector})
 	testkit.Equal(t, "procedures", r.findings().Findings[0].Procedures, []string{land})
+	sector := r.onTime(overview.Question{By: "sector", Key: landSector})
+	testkit.Equal(t, "procedures on the sector's page", sector.Procedures, []string{land})
 	testkit.Equal(t, "direction", r.onTime(overview.Question{}).Card.Usual.Direction, -1)
 	if b := r.onTime(overview.Question{By: "officer"}).Change; b.Named != nil || len(b.Parts) != 2 {
 		t.Errorf("by officer: %+v", b)
@@ -144,6 +146,16 @@ func TestAPartIsFoundThatTheWholeHidesAlsoEarlyInTheNextMonth(t *testing.T) {
 	testkit.Equal(t, "period", found.Period, overview.Period{From: "2026-11-01", To: "2026-11-30"})
 	testkit.Equal(t, "the whole", r.onTime(overview.Question{Period: "2026-11"}).Card.Usual.Verdict, "usual")
 	testkit.Equal(t, "findings", worsened(found), []string{landSector})
+}
+
+func TestNoPartIsNamedInUnderAWeek(t *testing.T) {
+	r := newRegion(t, 1, lateNovember)
+	r.work(0, births, 24, 24, 24)
+	r.work(0, land, 96, 96)
+	for period, want := range map[string]string{"2026-11-02..2026-11-07": "few", "2026-11-02..2026-11-08": "named"} {
+		q := testkit.Must(r.desk().Query(overview.Question{Period: period, By: "sector"}))
+		testkit.Equal(t, period, testkit.Must(r.desk().Explain(t.Context(), q, "dossiers.late")).Change.Verdict, want)
+	}
 }
 
 func TestASmallOfficeIsJudgedOnThreeMonths(t *testing.T) {
@@ -195,6 +207,10 @@ func TestTheCentreNamesAProvinceFromItsSumsUnlessTheyAreOld(t *testing.T) {
 		}
 		desk := testkit.Must(overview.Open(up, testkit.Pack(t), provinces))
 		testkit.Equal(t, "findings", worsened(testkit.Must(desk.Findings(t.Context()))), want)
+		count := testkit.Must(desk.Explain(t.Context(), testkit.Must(desk.Query(overview.Question{})), "dossiers.late"))
+		if count.Card.Usual != nil || count.Change.Named != nil {
+			t.Errorf("the centre judges a count: %+v, %+v", count.Card.Usual, count.Change)
+		}
 	}
 }
 

@@ -2,6 +2,7 @@ package overview
 
 import (
 	"context"
+	"maps"
 	"strings"
 	"time"
 
@@ -60,17 +61,31 @@ type history struct {
 	q          figures.Query
 	periods    []tally.Range   // oldest first; the last is the query's
 	incomplete map[string]bool // by the code of today's commune, or at the centre of the province
+	stale      map[string]bool // those, and the communes whose data are too old for a stock
 	read       map[*schema.Figure]map[figures.Cell][]int64
 }
 
 func (d *Desk) history(q figures.Query, earlier int) *history {
 	h := &history{Desk: d, q: q, incomplete: d.incompleteUnits(q), read: map[*schema.Figure]map[figures.Cell][]int64{}}
+	h.stale = d.staleUnits(q)
+	maps.Copy(h.stale, h.incomplete)
 	for n := earlier; n > 0; n-- {
 		h.periods = append(h.periods, d.earlierPeriod(q.Range, n))
 	}
 	h.periods = append(h.periods, q.Range)
 	return h
 }
+
+// apart returns the communes or provinces that mustn't be judged by a figure.
+func (h *history) apart(f *schema.Figure) map[string]bool {
+	if hasStock(f) {
+		return h.stale
+	}
+	return h.incomplete
+}
+
+// underAWeek reports whether so few days of the period have passed that they may all be days off.
+func (h *history) underAWeek() bool { return min(h.q.Range.To, h.Clock.Today())-h.q.Range.From+1 < 7 }
 
 // grouped adds up counts under the name that group gives to each cell. It leaves out a cell whose name is empty.
 func (h *history) grouped(

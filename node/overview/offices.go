@@ -65,6 +65,7 @@ func (d *Desk) OfficesWithin(ctx context.Context, all figures.Query, ids []strin
 			return nil, err
 		}
 	}
+	stale := d.staleUnits(figures.Query{Range: all.Range})
 	for _, code := range d.successors() {
 		q := d.Within(figures.Query{Range: all.Range}, d.Pack.Successors.Communes.Members(code))
 		values, err := d.Values(ctx, q, q.Range, needed...)
@@ -78,7 +79,8 @@ func (d *Desk) OfficesWithin(ctx context.Context, all figures.Query, ids []strin
 		}
 		office := Office{Code: code, Name: SuccessorName(d.Pack, code), Reach: d.Reach(q)}
 		for i, c := range criteria {
-			standing := c.judge(values[i], countCases(c.denominators, needed, values), office.Reach)
+			incomplete := office.Reach.incomplete() || stale[code] && hasStock(c.figure)
+			standing := c.judge(values[i], countCases(c.denominators, needed, values), incomplete)
 			if own := d.target(c.figure, q); c.target == nil || orZero(own) != *c.target {
 				standing.OwnTarget = own
 			}
@@ -97,10 +99,10 @@ type criterion struct {
 	target       *float64
 }
 
-func (c criterion) judge(value formula.Value, cases *int, reach Reach) Standing {
+func (c criterion) judge(value formula.Value, cases *int, incomplete bool) Standing {
 	s := Standing{Cases: cases}
 	switch {
-	case reach.incomplete():
+	case incomplete:
 		s.Apart = "incomplete"
 	case value.State != formula.Known:
 		s.Apart = "no_value"

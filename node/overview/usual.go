@@ -61,12 +61,13 @@ func (h *history) pastOf(ctx context.Context, f *schema.Figure) (p past, err err
 
 // whole judges all complete communes together.
 func (p past) whole() *Usual {
-	complete := slices.DeleteFunc(slices.Sorted(maps.Keys(p.units)), func(code string) bool { return p.incomplete[code] })
-	if len(complete) == 0 && len(p.incomplete) > 0 {
+	apart := p.apart(p.figure)
+	complete := slices.DeleteFunc(slices.Sorted(maps.Keys(p.units)), func(code string) bool { return apart[code] })
+	if len(complete) == 0 && len(apart) > 0 {
 		return &Usual{Verdict: verdictIncomplete, Points: []PeriodValue{}}
 	}
 	u := p.judge(complete...)
-	u.LeftOut = len(p.incomplete)
+	u.LeftOut = len(apart)
 	return u
 }
 
@@ -88,7 +89,7 @@ func (p past) judge(codes ...string) *Usual {
 		}
 	}
 	j := change.Judge(p.ratio.kind, points[:len(points)-1], points[len(points)-1])
-	if days := min(p.q.Range.To, p.Clock.Today()) - p.q.Range.From + 1; days < 7 { // They may all be days off.
+	if p.underAWeek() {
 		j = change.Judgement{Verdict: change.Few}
 	}
 	u := &Usual{Verdict: string(j.Verdict), Direction: j.Direction, Points: []PeriodValue{}, judgement: j}
@@ -119,6 +120,12 @@ func (p past) firstComparable(codes []string) int {
 	return last
 }
 
+// canJudge is false for counts and sums at the centre, where they may have grown only because more communes joined.
+func (d *Desk) canJudge(f *schema.Figure) bool {
+	r := ratioOf(f)
+	return !d.Figures.Summed() || r.events == nil || r.cases != nil
+}
+
 // addUsual judges each card. A province doesn't for a part, since it would have to read a year of records.
 func (d *Desk) addUsual(ctx context.Context, q figures.Query, cards []Card) error {
 	if len(q.Keys) == 0 {
@@ -128,7 +135,7 @@ func (d *Desk) addUsual(ctx context.Context, q figures.Query, cards []Card) erro
 	}
 	h := d.history(q, pastPeriods)
 	for i, card := range cards {
-		if f, ok := d.Pack.Figure(card.ID); ok && card.Now.Value != nil {
+		if f, ok := d.Pack.Figure(card.ID); ok && card.Now.Value != nil && d.canJudge(f) {
 			p, err := h.pastOf(ctx, f)
 			if err != nil {
 				return err

@@ -10844,6 +10844,8 @@ export interface components {
             period: components["schemas"]["OverviewPeriod"];
             /** @description Those of the graphs, ending with this one. */
             periods: components["schemas"]["OverviewPeriod"][];
+            /** @description Those of the sector, to which a directive can go. */
+            procedures?: string[] | null;
             /** @description Which machines or communes the figures cover, and what is missing. */
             reach: components["schemas"]["OverviewReach"];
             /** @description Of the set that it belongs to. */

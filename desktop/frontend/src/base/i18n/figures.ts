@@ -83,7 +83,7 @@ export const figuresVi = {
       unranked: 'Chưa xếp hạng: {{n}} xã',
       apart: { few: 'chỉ có {{n}} việc', incomplete: 'chưa đủ số liệu', no_value: 'không có số để so' },
       whyApart:
-        'Xã có quá ít việc hoặc chưa đủ số liệu không được xếp hạng, và không bị đề xuất chỉ đạo theo chỉ số này.',
+        'Xã có quá ít việc hoặc chưa đủ số liệu không được xếp hạng, và không bị đề xuất chỉ đạo theo chỉ số này. Chỉ số có tính việc tồn hay quá hạn cần số liệu tới ngày làm việc liền trước.',
       longer: 'Kỳ dài hơn sẽ có nhiều việc hơn.',
       details: 'xem chi tiết',
       bars: 'mỗi cột một xã, theo thứ hạng',
@@ -316,7 +316,7 @@ export const figuresEn = {
         no_value: 'nothing to compare',
       },
       whyApart:
-        'A commune with too few cases or incomplete data has no rank, and isn’t proposed for a directive on this figure.',
+        'A commune with too few cases or incomplete data has no rank, and isn’t proposed for a directive on this figure. A figure that counts open or overdue work needs data of the previous working day.',
       longer: 'A longer period has more cases.',
       details: 'details',
       bars: 'one bar for each commune, in order of rank',

@@ -44,7 +44,7 @@ function Change({ card }: { card: Card }) {
     <small>
       {by !== null && (
         <b
-          data-tone={Math.sign(by) === card.usual?.direction ? toneOf(card) : undefined}
+          data-tone={Math.sign(by) === card.usual?.direction && card.usual.left_out === 0 ? toneOf(card) : undefined}
         >{`${by > 0 ? '▲' : '▼'} ${plain(Math.abs(by))} · `}</b>
       )}
       {t('figures.before', { value: amount(card.before, card.unit) })}
@@ -53,12 +53,14 @@ function Change({ card }: { card: Card }) {
 }
 
 export function Judged({ card }: { card: Card }) {
-  const { t, number, direction } = useChangeWords()
+  const { t, number, direction, judgedValue } = useChangeWords()
+  const value = card.usual && judgedValue(card.usual, card)
   return (
     <span className={css.judged}>
       <Change card={card} />
       {card.usual && card.usual.direction !== 0 && (
         <small>
+          {value && `${value}, `}
           <b data-tone={toneOf(card)}>{direction(card.usual)}</b>
         </small>
       )}

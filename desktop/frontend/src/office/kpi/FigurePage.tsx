@@ -46,7 +46,9 @@ export function FigurePage({ id }: { id: string }) {
   const tools = (
     <>
       <PeriodPicker period={figure.period} asOfMs={figure.reach.as_of_ms} ask={ask} />
-      {card.better !== undefined && <IssueButton figure={card} question={question} />}
+      {card.better !== undefined && (
+        <IssueButton figure={card} question={question} procedures={figure.procedures ?? []} />
+      )}
     </>
   )
   return (
@@ -87,13 +89,15 @@ export function FigurePage({ id }: { id: string }) {
 }
 
 function UsualRange({ card }: { card: Card }) {
-  const { t, range } = useChangeWords()
+  const { t, range, judgedValue } = useChangeWords()
   const { usual } = card
   if (usual === undefined) return null
+  const value = judgedValue(usual, card)
   const judged = usual.low !== null
   return (
     <small data-usual={usual.verdict}>
       {sentences(
+        value && `${value}.`,
         t(`figures.changes.usual.${usual.verdict}`),
         range(usual, card),
         judged && t('figures.changes.chart'),

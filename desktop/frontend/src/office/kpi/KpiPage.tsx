@@ -1,6 +1,7 @@
 // Tổng quan: the pack's sets of figures, for any period.
 import { Button } from '@mantine/core'
 import { useAtProvince, useNode, useRights } from '../../base/api/queries'
+import { useSeat } from '../../base/api/seat'
 import { useAtCentre } from '../../feature/network/level'
 import { CommunesBehind, registerOfFigure } from '../definitions/CommunesBehind'
 import { Unserved } from '../../people/households/Unserved'
@@ -28,6 +29,7 @@ export function KpiPage() {
   const { t, label } = useWords()
   const { may } = useRights()
   const province = useAtProvince()
+  const seat = useSeat()
   const atCentre = useAtCentre()
   const { question: asked, set: chosen, ask } = useQuestion()
   const question = { ...recent, ...asked }
@@ -78,7 +80,8 @@ export function KpiPage() {
       tools={data && <PeriodPicker period={data.period} asOfMs={data.reach.as_of_ms} ask={ask} />}
     >
       <AskBar />
-      {whole && Object.keys(asked).length === 0 && <Findings />}
+      {/* A chairman has the findings on the morning page. */}
+      {(whole || seat !== 'leader') && Object.keys(asked).length === 0 && <Findings />}
       {sets}
       {province && question.commune !== undefined && <OneCommune code={question.commune} ask={ask} />}
       <Awaited query={board} />

@@ -13,6 +13,11 @@ export function useChangeWords() {
     ...words,
     partName,
     direction: ({ direction }: Usual) => t(direction > 0 ? 'figures.changes.higher' : 'figures.changes.lower'),
+    /** The value that a verdict is about, if that isn't the card's own. */
+    judgedValue: ({ left_out, points }: Usual, { unit }: Card) => {
+      const now = points.at(-1)
+      return left_out > 0 && now !== undefined && t('figures.changes.ofComplete', { value: number(now.value, unit) })
+    },
     range: ({ low, high, points }: Usual, { unit }: Card) =>
       low !== null &&
       high !== null &&

@@ -5,6 +5,7 @@ import { draw, fakeApi } from '../../testkit/render'
 import { Judged } from './Cards'
 import { roundTogether } from './changeWords'
 import { Findings } from './Findings'
+import { KpiPage } from './KpiPage'
 
 const period = { from: '2026-11-01', to: '2026-11-30' }
 const text = (words: string) => ({ vi: words, en: words })
@@ -55,4 +56,18 @@ it.each([
   await draw(<Findings />, { api: fakeApi({ figureFindings: () => Promise.resolve(answer) }), language: 'en' })
   await screen.findByText(said)
   expect(screen.queryAllByRole('link')).toHaveLength(findings.length)
+})
+
+it('gives the value that was judged when communes are left out', async () => {
+  const all = { ...card(1), now: known(90) }
+  if (all.usual) all.usual.left_out = 2
+  await draw(<Judged card={all} />, { language: 'en' })
+  expect(document.body.textContent).toContain('with complete data: 30, higher than usual')
+  expect(document.querySelectorAll('[data-tone]')).toHaveLength(1)
+})
+
+it('opens an office’s overview with the findings', async () => {
+  const answer = { period, findings: [finding], judged: 3, more: 0, unjudged: 0, incomplete: 0 }
+  await draw(<KpiPage />, { api: fakeApi({ figureFindings: () => Promise.resolve(answer) }), language: 'en' })
+  expect(await screen.findByText(/the sector Land stands out/)).toBeTruthy()
 })

@@ -9,6 +9,7 @@ import { navigate, paths } from '../../base/ui/router'
 import { officeDay, readMoment, showMoment } from '../../base/format/time'
 import { AskBar } from '../today/FindBar'
 import { useWords } from '../../base/i18n'
+import { Findings } from '../kpi/Findings'
 import { around } from '../kpi/periods'
 import { useNow } from '../../base/api/useNow'
 import { useSeat } from '../../base/api/seat'
@@ -57,6 +58,7 @@ function List() {
     <Page title={t('reports.title')} actions={actions}>
       {/* This is the first page of a province's supervisor. */}
       {province && !may('manage') && <AskBar />}
+      {province && !may('manage') && <Findings />}
       {(joined || Boolean(reports.data?.length)) && (
         <Table
           pageKeys
