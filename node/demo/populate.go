@@ -57,6 +57,9 @@ func (s *story) populate(
 	for i, n := range all {
 		if n.plan(i, s.draw); p.replays {
 			n.workload.Dossiers, n.workload.Petitions = min(n.workload.Dossiers/2, 1), n.workload.Petitions/2
+			if i < TourCommunes/3-1 { // These are always in touch, and need 20 cases for a rank even around Tết.
+				n.workload.Dossiers = 2.5
+			}
 		}
 		if err := s.join(n); err != nil {
 			return fmt.Errorf("let %s join: %w", n.office.Commune.Name, err)
