@@ -136,13 +136,8 @@ type (
 // Released fields have these types. The comparison with the release recognises a moved type by its alias.
 type (
 	confidence  = workspace.Confidence
-	reportTrial = reporting.ReportTrial
-	sureness    = suggestions.Sureness
-)
-
-var (
-	_ *reportTrial = ReportTemplate{}.Trial
-	_ *sureness    = FoundProcedure{}.Suggested
+	ReportTrial = reporting.ReportTrial
+	Sureness    = suggestions.Sureness
 )
 
 // ErrNoProvince is returned when a node other than a province's server is asked to send to the centre.
