@@ -90,6 +90,9 @@ func IsPack(file string) bool {
 
 // speaksToUsers reports whether a Go file is part of what users run, and not of a library, a test or a tool.
 func speaksToUsers(f *File) bool {
+	if f.Path == "sync/reconcile/refusal.go" { // Its texts are bytes of the released protocol.
+		return false
+	}
 	folder := top(f.Path)
 	return folder != "crdt" && folder != "kpi" && folder != "deploy" &&
 		!f.Test() && !strings.HasSuffix(f.Dir(), "test") && !strings.Contains(f.Path, "/testkit/")

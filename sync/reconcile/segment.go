@@ -107,7 +107,7 @@ func (s *Session) vouched(seg *wire.Segment, sealed bool) *Refusal {
 		return Refuse(Seal, "log %s, seq %d", seg.Log, seg.Seal.Seq)
 	}
 	if at, cut := s.cutAt(seg.Log); cut && seg.Last() > at {
-		return Refuse(Ended, "log %s, seq %d; revoked at %d", seg.Log, seg.Last(), at)
+		return Refuse(Ended, "log %s, seq %d; cut at %d", seg.Log, seg.Last(), at)
 	}
 	return nil
 }
