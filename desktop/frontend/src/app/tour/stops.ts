@@ -26,7 +26,7 @@ export const stops = [
   { id: 'communes', step: 'communes', role: 'province' },
   { id: 'register', step: 'register', role: 'officer', path: ({ register }) => `${paths.list(register)}/new` },
   { id: 'centre', step: 'centre', role: 'centre', path: () => paths.list(sentRecords) },
-  { id: 'direct', step: 'loop', role: 'centre', path: () => paths.figure('dossiers.on_time') },
+  { id: 'direct', step: 'loop', role: 'centre', path: () => paths.figure('dossiers.overdue') },
   { id: 'pass', step: 'loop', role: 'province' },
   { id: 'acknowledge', step: 'loop', role: 'chairman', path: () => paths.directives },
   { id: 'follow', step: 'loop', role: 'centre', path: () => paths.directives },

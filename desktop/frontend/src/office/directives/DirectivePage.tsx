@@ -159,7 +159,7 @@ function EffectPanel({ directive, effect }: Props & { effect: Effect }) {
         dotted(
           until !== directed.until && t('directives.sharedUntil', { day: showDate(until) }),
           silent && t('relay.silent'),
-          code !== undefined && few && t('relay.few'),
+          code !== undefined && few && !directive.early && t('relay.few'),
         ),
     },
     // A few days' work says nothing about the four weeks that the heading names.
