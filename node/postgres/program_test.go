@@ -118,6 +118,10 @@ var figuresInSQL = map[string]string{
 	"supplement_share": "100 * avg((NgayYeuCauBoSung IS NOT NULL)::int) FILTER (WHERE _received IN_YEAR)",
 	"made":             "sum(SoBan) FILTER (WHERE _received IN_YEAR)",
 	"fees":             "sum(Phi) FILTER (WHERE _received IN_YEAR)",
+
+	"punctual": `100 * avg(coalesce(_resolved <= _first_due, false)::int) FILTER (
+		WHERE _resolved IN_YEAR AND _first_due IS NOT NULL
+		OR _first_due < now() AND (_resolved > now() OR _resolved IS NULL AND NOT _closed))`,
 }
 
 func TestSQLGivesTheFiguresOfTheProvincesPage(t *testing.T) {
