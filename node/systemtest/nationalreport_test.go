@@ -137,8 +137,9 @@ func TestNationalReport(t *testing.T) {
 		for _, register := range registers {
 			testkit.Equal(t, register+" at "+member.name, strings.Count(all, `"collection":"`+register+`"`), 0)
 		}
+		// Two members may both write one total around an election, so records are counted, and not their values.
 		totals := dumpText(t, member, "--collection", "report_answers")
-		testkit.Equal(t, "totals at "+member.name, strings.Count(totals, id), 3)
+		testkit.Equal(t, "totals at "+member.name, strings.Count(totals, `"collection":"report_answers"`), 3)
 	}
 }
 

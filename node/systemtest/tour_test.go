@@ -23,7 +23,7 @@ func startTour(t *testing.T, dir string) (p *process, secret string, pages []*pa
 	}
 	testkit.Check(t, p.tell(&told))
 	_, secret, _ = strings.Cut(told.Tour, "#key=")
-	if len(told.Nodes) != 4 || len(secret) != 32 {
+	if len(told.Nodes) != 6 || len(secret) != 32 {
 		t.Fatalf("it printed %s", p.out.String())
 	}
 	return p, secret, told.pages(t)

@@ -372,18 +372,23 @@ func (d *workingDay) answers() map[string]string {
 		if err := d.server.page.ask("GET", filled+queries[path], nil, &answer); err != nil {
 			answer = err.Error()
 		}
-		all[path] = string(testkit.Must(json.MarshalIndent(withoutVolatile(answer), "", " ")))
+		var ofGaps []string
+		if strings.HasPrefix(path, "overview/") || strings.HasPrefix(path, "figures/") {
+			// These follow from the gap of an office that hasn't called since the rollback.
+			ofGaps = []string{"left_out", "apart", "incomplete", "unjudged"}
+		}
+		all[path] = string(testkit.Must(json.MarshalIndent(withoutVolatile(answer, ofGaps...), "", " ")))
 	}
 	return all
 }
 
 // withoutVolatile also drops the gaps and needs that only say that an office hasn't called since the rollback.
-func withoutVolatile(answer any) any {
+func withoutVolatile(answer any, more ...string) any {
 	switch answer := answer.(type) {
 	case values:
 		for key, inner := range answer {
-			answer[key] = withoutVolatile(inner)
-			if volatile[key] != "" || key == "needs" && fmt.Sprint(answer[key]) == "[]" {
+			answer[key] = withoutVolatile(inner, more...)
+			if volatile[key] != "" || slices.Contains(more, key) || key == "needs" && fmt.Sprint(answer[key]) == "[]" {
 				delete(answer, key)
 			}
 		}
@@ -391,7 +396,7 @@ func withoutVolatile(answer any) any {
 		kept := []any{}
 		for _, inner := range answer {
 			if object, _ := inner.(values); object["reason"] != "restored" && object["kind"] != "restored" {
-				kept = append(kept, withoutVolatile(inner))
+				kept = append(kept, withoutVolatile(inner, more...))
 			}
 		}
 		return kept

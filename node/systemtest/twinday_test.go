@@ -321,6 +321,8 @@ var notOfTheDay = map[string]string{
 	"PATCH province/web":        "it changes node.json, which is in no journal",
 	"PUT province/admission":    "the key is withheld from backups",
 	"POST province/centre":      "it needs a centre",
+	"POST province/from-centre": "it needs a centre",
+	"POST reports/{id}/total":   "it needs a centre",
 	"POST province/roadmap":     "it needs a release, and backups have none",
 	"POST province/sites":       "it stores the same as PUT province/sites/{commune}",
 	"PUT province/addresses":    "the offices would call another address",
