@@ -449,6 +449,7 @@ var kindsNotBack = map[string]string{
 	"account":   "passwords and second factors are withheld",
 	"admission": "the key is withheld",
 	"release":   "backups have no releases",
+	"uplink":    "it needs a centre, so the tests of the uplink restore it",
 
 	"handed-back":      "only a restore without a journal makes these",
 	"forgotten-office": "only a restore without a journal makes these",
