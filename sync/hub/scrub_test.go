@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+	"testing/synctest"
 
 	"github.com/hashicorp/raft"
 )
@@ -35,6 +36,21 @@ func TestScrubRemovesTheLogsFilesAndTheOldSnapshot(t *testing.T) {
 	}
 	n.propose(log.next(t))
 	n.holds(5)
+}
+
+func TestSnapshotsCanFollowEachOtherAtOnce(t *testing.T) {
+	n := start(t, t.TempDir(), nil)
+	n.propose(newTestLog(1).next(t))
+	store := must(raft.NewFileSnapshotStore(t.TempDir(), snapshotsKept, io.Discard))
+	synctest.Test(t, func(t *testing.T) { // Writing takes no time here.
+		for range 2 {
+			snapshot := must(n.fsm.Snapshot())
+			if err := snapshot.Persist(must(store.Create(1, n.Index(), 1, raft.Configuration{}, 0, nil))); err != nil {
+				t.Fatal(err)
+			}
+			snapshot.Release()
+		}
+	})
 }
 
 // A program from before markers reads the snapshot if commandAbove says so, and would refuse to start.

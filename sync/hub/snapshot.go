@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"time"
 
 	"github.com/hashicorp/raft"
 
@@ -67,7 +68,9 @@ func (f *fsm) Snapshot() (raft.FSMSnapshot, error) {
 	}}, nil
 }
 
-func (s *snapshot) Release() {}
+// Release holds back the next snapshot. Raft names a snapshot's directory by its index and its millisecond, and fails
+// if that name is taken.
+func (s *snapshot) Release() { time.Sleep(time.Millisecond) }
 
 // Persist writes the snapshot. It may include later commands' effects, which are skipped when they are applied again.
 func (s *snapshot) Persist(sink raft.SnapshotSink) error {
