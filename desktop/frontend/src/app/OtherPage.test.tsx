@@ -21,17 +21,15 @@ const many = Array.from({ length: 30 }, (_, i) => ({ ...boats, id: `r${i}`, labe
 const crowded = () => fakeApi({ schema: () => Promise.resolve({ ...schema, collections: many }) })
 const addresses = () => screen.getAllByRole('link').map((link) => link.getAttribute('href'))
 
-it('shows at most ten entries however many registers there are, and unfolds the rest', async () => {
+it('shows every entry unfolded, however many registers there are', async () => {
   await draw(<OtherPage route={{ page: 'other' }} />, { api: crowded() })
-  const more = await screen.findByRole('button', { name: /^Xem thêm: .*Sổ số 29$/ })
-  expect(addresses().length).toBeLessThanOrEqual(10)
-  expect(addresses()).not.toContain('/c/r29')
-  await userEvent.click(more)
-  expect(addresses()).toContain('/c/r29')
+  await screen.findByText('Sổ số 29')
+  expect(addresses()).toEqual(expect.arrayContaining(many.slice(5).map(({ id }) => `/c/${id}`)))
+  expect(screen.queryByRole('button', { name: /^Xem thêm/ })).toBeNull()
 })
 
 it.each([
-  ['a folded register', 'so so 29', '/c/r29'],
+  ['a register', 'so so 29', '/c/r29'],
   ['a register of the menu', 'so so 0', '/c/r0'],
   ['a setting', 'sao luu', '/settings/backup'],
   ['a setting by its keywords', 'tet', '/settings/calendar'],
@@ -42,7 +40,7 @@ it.each([
     </AllPlaces>
   )
   await draw(page, { api: crowded() })
-  await screen.findByRole('button', { name: /Sổ số 29$/ })
+  await screen.findByText('Sổ số 29')
   await userEvent.type(screen.getByRole('searchbox'), typed)
   expect(addresses()).toContain(address)
 })

@@ -7,49 +7,51 @@ import { Directory } from '../base/ui/Directory'
 import { useMenu, type Entry } from './menu'
 import type { Route } from '../base/ui/router'
 
-/**
- * The groups, their topics, and each topic's entries, the most used first. There are ten topics, so nobody sees more
- * entries than that. "*" stands for the registers that aren't named here, and "?" for any other page.
- */
+/** The groups and their entries, in order. "*" stands for the registers that aren't named here, "?" for other pages. */
 const groups = {
   registers: [
-    ['c/dossiers', 'c/copies'],
-    ['c/petitions', 'c/letters'],
-    ['c/tasks', 'c/meetings', 'c/conclusions'],
-    ['provinceDocuments', 'c/documents', 'c/outgoing'],
-    ['households', 'c/households', 'c/residents', 'c/payments', 'c/hamlets', 'duplicates'],
-    ['registers', '*'],
+    'c/dossiers',
+    'c/copies',
+    'provinceDocuments',
+    'c/documents',
+    'c/outgoing',
+    'c/petitions',
+    'c/letters',
+    'c/tasks',
+    'c/meetings',
+    'c/conclusions',
+    'registers',
+    '*',
   ],
+  people: ['households', 'c/households', 'c/residents', 'c/payments', 'c/hamlets', 'duplicates'],
   work: [
-    ['today', 'morning', 'reminders', 'approvals', 'inbox'],
-    ['overview', 'scores', 'reports', 'directives', 'posters'],
-    ['asks', 'rules', 'roadmap'],
+    'today',
+    'morning',
+    'reminders',
+    'approvals',
+    'inbox',
+    'overview',
+    'scores',
+    'reports',
+    'directives',
+    'posters',
+    'asks',
+    'rules',
+    'roadmap',
   ],
-  tools: [['demo', 'machine', 'stick', 'papers', 'access', 'settings', '?']],
+  tools: ['demo', 'machine', 'stick', 'papers', 'access', 'settings', '?'],
 }
 
-const named = Object.values(groups).flat(2)
+const named = Object.values(groups).flat()
 const groupIds = Object.keys(groups) as (keyof typeof groups)[]
 
-/** So few entries are all shown. */
-const unfoldedAtMost = 10
-
 const nameOf = ({ id, collection }: Entry) => (named.includes(id) ? id : collection === undefined ? '?' : '*')
-
-/** What has work waiting is never folded away behind what has none. */
-const waitingFirst = (entries: Entry[]) => [
-  ...entries.filter(({ count }) => count !== undefined),
-  ...entries.filter(({ count }) => count === undefined),
-]
 
 export function OtherPage({ route }: { route: Route }) {
   const { t } = useWords()
   const { others } = useMenu(route)
-  const rowOf = (entry: Entry) => ({ ...entry, keywords: entry.hint, state: <State {...entry} /> })
-  const topicsOf = (names: string[]) => {
-    const rows = waitingFirst(names.flatMap((name) => others.filter((entry) => nameOf(entry) === name))).map(rowOf)
-    return others.length > unfoldedAtMost ? [rows] : rows.map((row) => [row])
-  }
+  const topicOf = (entry: Entry) => [{ ...entry, keywords: entry.hint, state: <State {...entry} /> }]
+  const topicsOf = (name: string) => others.filter((entry) => nameOf(entry) === name).map(topicOf)
   return (
     <Directory
       title={t('app.other')}
