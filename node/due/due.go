@@ -3,13 +3,14 @@
 // A term is a number of hours, working days, days or months, or "the same day". It starts at receipt, or on the next
 // working day if the dossier arrived after the cut-off time or while the office was closed. Days are counted from the
 // day after that. Time spent waiting for the citizen doesn't count. The answer lists every rule that was applied as a
-// [Step], so that a person can check it.
+// [Step], so that a person can check it. Clock hours, unlike office hours, also start and run at night.
 //
 // No law is hard-coded. Terms, cut-off times, office hours and days off are data from the pack and the office.
 package due
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -26,7 +27,16 @@ const (
 	WorkingDays Unit = "working_days"
 	Days        Unit = "days"
 	Months      Unit = "months"
+
+	// Clock hours also run at night. It isn't known whether the law counts days off, so a rule chooses.
+	ClockHours            Unit = "clock_hours"
+	ClockHoursLessDaysOff Unit = "clock_hours_less_days_off"
 )
+
+// RunsAtNight reports whether a unit counts clock hours.
+func (u Unit) RunsAtNight() bool { return u == ClockHours || u == ClockHoursLessDaysOff }
+
+func (u Unit) inHours() bool { return u == Hours || u.RunsAtNight() }
 
 // Term is the time that an office has to process a dossier.
 type Term struct {
@@ -87,7 +97,7 @@ func Resume(t Term, began, was, paused, came time.Time, c *Calendar) (Answer, er
 	if err := a.begin(began.In(c.Zone)); err != nil {
 		return Answer{}, err
 	}
-	if t.Unit != Hours && sameDay(paused.In(c.Zone), came.In(c.Zone)) {
+	if !t.Unit.inHours() && sameDay(paused.In(c.Zone), came.In(c.Zone)) {
 		back := &account{term: t, calendar: c}
 		if err := back.begin(came.In(c.Zone)); err != nil {
 			return Answer{}, err
@@ -132,8 +142,8 @@ func (a *account) last(was time.Time) time.Time {
 }
 
 func (t Term) check() error {
-	known := map[Unit]bool{SameDay: true, Hours: true, WorkingDays: true, Days: true, Months: true}
-	if !known[t.Unit] || t.Amount < 0 || t.Amount > 1000 || (t.Unit != SameDay && t.Amount == 0) {
+	known := t.Unit.inHours() || slices.Contains([]Unit{SameDay, WorkingDays, Days, Months}, t.Unit)
+	if !known || t.Amount < 0 || t.Amount > 1000 || (t.Unit != SameDay && t.Amount == 0) {
 		return node.Errorf(node.Invalid, "Thời hạn %d %q không tính được.", "a term of %d %q can't be counted", t.Amount, string(t.Unit))
 	}
 	return nil
@@ -141,7 +151,7 @@ func (t Term) check() error {
 
 // size returns the factor from a unit to its internal one: hours are counted in minutes.
 func (u Unit) size() int {
-	if u == Hours {
+	if u.inHours() {
 		return 60
 	}
 	return 1
@@ -195,6 +205,8 @@ const maxBreaks = 4
 func (a *account) daysOff(from, end time.Time) string {
 	c := a.calendar
 	switch a.term.Unit {
+	case ClockHours:
+		return ""
 	case Days:
 		from = a.from.AddDate(0, 0, a.left)
 	case Months:
@@ -220,11 +232,20 @@ func (a *account) daysOff(from, end time.Time) string {
 	return strings.Join(breaks, ", ")
 }
 
+// counted returns the parts of a day in which the term runs.
+func (a *account) counted(day time.Time) []Span {
+	open := a.calendar.open(day)
+	if a.term.Unit == ClockHours || a.term.Unit == ClockHoursLessDaysOff && len(open) > 0 {
+		return []Span{{From: 0, To: 24 * 60}}
+	}
+	return open
+}
+
 // begin starts the term at a time, or when the office next works.
 func (a *account) begin(at time.Time) error {
 	c := a.calendar
 	late := a.term.CutOff > 0 && clockOf(at) >= a.term.CutOff
-	spans := c.open(at)
+	spans := a.counted(at)
 	if len(spans) > 0 && !late && (a.term.Unit == Hours || clockOf(at) < spans[len(spans)-1].To) {
 		a.from = at
 		a.say(at, node.Textf("Nhận lúc %s", "Received at %s", show(at)))
@@ -250,7 +271,7 @@ func (a *account) begin(at time.Time) error {
 func (a *account) end() (time.Time, error) {
 	c, day := a.calendar, a.from
 	switch a.term.Unit {
-	case Hours:
+	case Hours, ClockHours, ClockHoursLessDaysOff:
 		return a.endOfHours()
 	case WorkingDays:
 		for range a.left {
@@ -280,23 +301,19 @@ func (a *account) end() (time.Time, error) {
 func (a *account) endOfHours() (time.Time, error) {
 	c, day, left := a.calendar, a.from, a.left
 	for range maxDays {
-		for _, s := range c.open(day) {
+		for _, s := range a.counted(day) {
 			from := s.From
 			if sameDay(day, a.from) {
 				from = max(from, clockOf(a.from))
 			}
 			if there := int(s.To - from); there >= left {
-				a.answer.Provisional = a.answer.Provisional || !c.known(a.from, day)
+				a.answer.Provisional = a.term.Unit != ClockHours && !c.known(a.from, day)
 				return c.at(day, from+Clock(left)), nil
 			} else if there > 0 {
 				left -= there
 			}
 		}
-		next, err := c.next(day)
-		if err != nil {
-			return time.Time{}, err
-		}
-		day = next
+		day = day.AddDate(0, 0, 1)
 	}
 	return time.Time{}, neverOpen()
 }
@@ -304,11 +321,10 @@ func (a *account) endOfHours() (time.Time, error) {
 // between returns how much of the term lies between two times. A day that had begun counts in the office's favour, so
 // that nobody is late on the day on which the papers come.
 func (a *account) between(from, to time.Time) (left int) {
-	c := a.calendar
 	for day := dayOf(from); !day.After(to); day = day.AddDate(0, 0, 1) {
-		spans := c.open(day)
+		spans := a.counted(day)
 		switch a.term.Unit {
-		case Hours:
+		case Hours, ClockHours, ClockHoursLessDaysOff:
 			for _, s := range spans {
 				left += max(0, int(min(s.To, until(day, to))-max(s.From, since(day, from))))
 			}

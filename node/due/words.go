@@ -16,6 +16,8 @@ var units = []struct {
 	text node.Text
 }{
 	{Hours, node.Text{VI: "giờ làm việc", EN: "office hours"}},
+	{ClockHours, node.Text{VI: "giờ kể cả ngày nghỉ", EN: "clock hours including days off"}},
+	{ClockHoursLessDaysOff, node.Text{VI: "giờ không kể ngày nghỉ", EN: "clock hours excluding days off"}},
 	{WorkingDays, node.Text{VI: "ngày làm việc", EN: "working days"}},
 	{Days, node.Text{VI: "ngày", EN: "days"}},
 	{Months, node.Text{VI: "tháng", EN: "months"}},

@@ -78,6 +78,9 @@ func redate(c *schema.Collection, values map[string]any, off time.Time, calendar
 	if !dated || c.Closed(values) {
 		return 0, nil
 	}
+	if term, ok := due.ParseTerm(fields.Text(c.Clock.Term).Get(values)); ok && term.Unit == due.ClockHours {
+		return 0, nil // It runs through days off.
+	}
 	dayOf := func(t time.Time) string { return t.In(calendar.Zone).Format(time.DateOnly) }
 	was := time.UnixMilli(ms)
 	first, err := byTerm(c, values, off, usual)

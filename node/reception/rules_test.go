@@ -51,6 +51,9 @@ func TestTheProvincesWord(t *testing.T) {
 		"taken back before it began":   {settings{"province_rules": {rule("own_procedures", "2026-11-01", "2026-10-31", births)}}, "2026-11-25", "trong ngày, nhận trước 15:00 25/11 17:00"},
 		"over an older one of its own": {settings{"province_rules": {rule("own_procedures", "2026-11-01", "", births)}, "own_procedures": {own}}, "2026-11-25", "2 ngày làm việc 27/11 17:00"},
 		"under a newer one of its own": {settings{"province_rules": {rule("own_procedures", "2026-05-01", "", births)}, "own_procedures": {own}}, "2026-11-25", "1 ngày làm việc 26/11 17:00"},
+		"in clock hours": {settings{"province_rules": {
+			rule("own_procedures", "2026-11-01", "", `{"Ma":"1.001193","DonVi":"clock_hours","ThoiHan":24}`),
+		}}, "2026-11-27", "24 giờ kể cả ngày nghỉ 28/11 09:00"},
 		"a day off and hours for a while": {settings{"province_rules": {
 			rule("own_procedures", "2026-11-01", "", births), rule("office_days", "2026-11-26", "", `{"Ten":"Mưa lũ"}`),
 			rule("office_hours", "2026-11-30", "2026-11-30", `{"Thu":["1"],"SangTu":"08:00","SangDen":"11:00"}`),

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/due"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
@@ -44,6 +45,7 @@ type Rule struct {
 	AtMS   int64          `json:"at_ms"`
 
 	FromCentre bool `json:"from_centre,omitempty" doc:"The province has passed it on from the centre."`
+	ClockHours bool `json:"clock_hours,omitempty" doc:"Older programs confirm such a term, but keep their earlier one."`
 
 	Everyone bool     `json:"everyone" doc:"It is for the whole province, including offices that join later."`
 	Applied  []string `json:"applied" nullable:"false" doc:"Communes in which a machine has confirmed that it follows the rule as it now stands."`
@@ -122,6 +124,7 @@ func (b *Book) ruleOf(copies []engine.Placed, own map[string]string) *Rule {
 		By: stored.By.Get(first.Values), AtMS: first.MadeMS, Everyone: len(copies) == len(b.Communes),
 		Applied: []string{}, Arrived: []string{}, Queued: []string{}, Own: []string{},
 		Unseen: !marked(first, stored.Seen), Record: first.ID.String(), FromCentre: stored.FromCentre.Get(first.Values),
+		ClockHours: due.Unit(fields.Text("DonVi").Get(w.Values)).RunsAtNight(),
 	}
 	for _, p := range copies {
 		commune := downlink.CommuneOf(p.Scope)

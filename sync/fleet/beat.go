@@ -39,8 +39,9 @@ type Beat struct {
 }
 
 // Generation is what this program reports in its heartbeats. Raise it with each new kind of request or rule, so that a
-// province can name the machines that won't understand it. Programs that report 0 answer no requests for checks.
-const Generation = 1
+// province can name the machines that won't understand it. Programs that report 0 answer no requests for checks,
+// and those below 2 count no clock hours.
+const Generation = 2
 
 // VersionMax is the longest version string in a heartbeat, in bytes.
 const VersionMax = 16

@@ -28,6 +28,9 @@ code_lists:
       - {code: working_days, label: {vi: Ngày làm việc, en: Working days}}
       - {code: days, label: {vi: Ngày, en: Days}}
       - {code: months, label: {vi: Tháng, en: Months}}
+      - {code: clock_hours, label: {vi: "Giờ đồng hồ, kể cả ngày nghỉ", en: Clock hours including days off}}
+      - code: clock_hours_less_days_off
+        label: {vi: "Giờ đồng hồ, không kể ngày nghỉ", en: Clock hours excluding days off}
 
   MauPhieu:
     label: {vi: Mẫu phiếu, en: Slips}
@@ -188,7 +191,8 @@ collections:
          hint: {vi: "Nhập mã đã có để sửa thủ tục đó, hoặc mã mới để thêm thủ tục", en: "A known code changes that procedure, a new one adds one"}}
       - {id: 2, name: Ten, label: {vi: Tên, en: Name}, type: text, max: 300, required: true, sortable: true, search: true}
       - {id: 3, name: LinhVuc, label: {vi: Lĩnh vực, en: Field}, type: text, max: 100, sortable: true}
-      - {id: 4, name: DonVi, label: {vi: Thời hạn tính theo, en: Term in}, type: code, list: DonViThoiHan}
+      - {id: 4, name: DonVi, label: {vi: Thời hạn tính theo, en: Term in}, type: code, list: DonViThoiHan,
+         hint: {vi: Máy chưa cập nhật không tính được giờ đồng hồ, en: Only updated machines can count clock hours}}
       - {id: 5, name: ThoiHan, label: {vi: Số ngày hoặc giờ, en: How many}, type: integer}
       - {id: 6, name: GioChot, label: {vi: Nhận sau giờ này thì tính từ hôm sau, en: What comes later counts from the next day}, type: text, form: time, max: 5}
       - {id: 7, name: Phi, label: {vi: "Phí, lệ phí", en: Fee}, type: text, max: 300}

@@ -28,6 +28,26 @@ type Outdated struct {
 	counts memo.Cache[outdatedKey, map[crdt.Device]int]
 }
 
+// The values of [fleet.Generation] from which a program understands something.
+const (
+	sinceChecks     = 1 // and every kind of rule
+	sinceClockHours = 2
+)
+
+// olderMachines holds the machines that run an older program, by commune.
+type olderMachines map[string][]watch.Machine
+
+func (o olderMachines) before(generation uint64, communes ...string) (devices []crdt.Device) {
+	for _, commune := range communes {
+		for _, m := range o[commune] {
+			if m.Last.Generation < generation {
+				devices = append(devices, m.Device)
+			}
+		}
+	}
+	return devices
+}
+
 // outdatedKey has the minute, because receipts change no revision.
 type outdatedKey struct {
 	revision, heartbeats uint64
@@ -38,7 +58,7 @@ type outdatedKey struct {
 func (o *Outdated) Count(facts watch.Facts) (map[crdt.Device]int, error) {
 	key := outdatedKey{revision: o.Revision(), minute: facts.Now.Truncate(time.Minute).Unix()}
 	var communes []roadmap.Commune
-	older := map[string][]crdt.Device{} // by commune
+	older := olderMachines{}
 	for _, c := range facts.Communes {
 		machines := map[crdt.Device]fleet.Machine{}
 		for _, m := range c.Machines {
@@ -47,7 +67,7 @@ func (o *Outdated) Count(facts watch.Facts) (map[crdt.Device]int, error) {
 			}
 			machines[m.Device], key.heartbeats = m.Machine, key.heartbeats+m.Last.Number
 			if m.Last.Number > 0 && m.Last.Generation < fleet.Generation {
-				older[c.Code] = append(older[c.Code], m.Device)
+				older[c.Code] = append(older[c.Code], m)
 			}
 		}
 		communes = append(communes, roadmap.Commune{Code: c.Code, Machines: machines})
@@ -66,14 +86,14 @@ func (o *Outdated) Count(facts watch.Facts) (map[crdt.Device]int, error) {
 	})
 }
 
-func (o *Outdated) countChecks(older map[string][]crdt.Device, counts map[crdt.Device]int) error {
+func (o *Outdated) countChecks(older olderMachines, counts map[crdt.Device]int) error {
 	all, err := o.Asks.Asks("")
 	for _, a := range all {
 		if !slices.Contains([]string{asks.Doctor, asks.Verify, asks.Files}, a.Kind) {
 			continue
 		}
 		for _, office := range a.Offices {
-			for _, device := range older[office.Commune] {
+			for _, device := range older.before(sinceChecks, office.Commune) {
 				if o.Asks.AwaitsReply(a, office, device.String()) {
 					counts[device]++
 				}
@@ -86,18 +106,22 @@ func (o *Outdated) countChecks(older map[string][]crdt.Device, counts map[crdt.D
 // confirmWithin is far more than an office needs to confirm a rule of a kind that it knows.
 const confirmWithin = time.Hour
 
-// countRules counts the rules that have reached an office, and that none of its machines has confirmed.
-func (o *Outdated) countRules(older map[string][]crdt.Device, now time.Time, counts map[crdt.Device]int) error {
+// countRules counts the rules that have reached an office, and that none of its machines has confirmed. An older
+// program confirms a term in clock hours without following it, so that counts wherever it was sent.
+func (o *Outdated) countRules(older olderMachines, now time.Time, counts map[crdt.Device]int) error {
 	all, err := o.Rules()
 	for _, rule := range all {
 		hasEnded := rule.Until != "" && rule.Until < max(rule.From, now.Format(time.DateOnly))
-		if hasEnded || now.Sub(time.UnixMilli(rule.AtMS)) < confirmWithin {
-			continue
+		var unable []crdt.Device
+		switch {
+		case hasEnded:
+		case rule.ClockHours:
+			unable = older.before(sinceClockHours, slices.Concat(rule.Applied, rule.Arrived, rule.Queued)...)
+		case now.Sub(time.UnixMilli(rule.AtMS)) >= confirmWithin:
+			unable = older.before(sinceChecks, rule.Arrived...)
 		}
-		for _, commune := range rule.Arrived {
-			for _, device := range older[commune] {
-				counts[device]++
-			}
+		for _, device := range unable {
+			counts[device]++
 		}
 	}
 	return err

@@ -81,3 +81,19 @@ func TestARuleThatArrivesAndIsNotConfirmedNamesTheOlderProgram(t *testing.T) {
 	o.Advance(time.Hour)
 	testkit.Equal(t, "after an hour", o.counts(), "[0 1 0 0]")
 }
+
+func TestATermInClockHoursNamesOlderProgramsAtOnceThoughTheyConfirmIt(t *testing.T) {
+	o := newMixedOffice(t)
+	o.machines[1].Last.Generation = sinceChecks
+	o.send(asks.Doctor)
+	here, sentMS := []string{"00001"}, o.Now().UnixMilli()
+	o.rules = []*rules.Rule{
+		{ClockHours: true, AtMS: sentMS, From: "2030-03-01", Applied: here},
+		{ClockHours: true, AtMS: sentMS, From: "2030-03-01", Queued: here},
+		{ClockHours: true, AtMS: sentMS, From: "2030-03-01", Applied: []string{"00002"}},
+		{ClockHours: true, AtMS: sentMS, From: "2030-03-01", Until: "2030-02-28", Applied: here}, // withdrawn
+	}
+	testkit.Equal(t, "before its update", o.counts(), "[0 2 0 0]")
+	o.machines[1].Last.Number, o.machines[1].Last.Generation = 2, fleet.Generation
+	testkit.Equal(t, "after its update", o.counts(), "[0 0 0 0]")
+}

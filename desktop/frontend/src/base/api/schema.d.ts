@@ -13380,6 +13380,8 @@ export interface components {
             at_ms: number;
             basis: string;
             by: string;
+            /** @description Older programs confirm such a term, but keep their earlier one. */
+            clock_hours?: boolean;
             /** @description It is for the whole province, including offices that join later. */
             everyone: boolean;
             from: string;

@@ -12,6 +12,7 @@ export const rulesVi = {
   here: 'Ở xã',
   ownHere: 'xã có quy định riêng',
   ownCount: '{{n}} xã có quy định riêng',
+  outdatedCount: '{{n}} xã có máy cần cập nhật',
   new: 'Thêm quy định',
   year: {
     title: 'Lịch nghỉ cả năm',
@@ -79,6 +80,7 @@ export const rulesVi = {
     withdrawn: 'đã thu hồi',
   },
   group: {
+    outdated: 'Có máy chạy chương trình cũ, vẫn tính theo thời hạn trước đó',
     queued: 'Chờ kết nối',
     arrived: 'Đã nhận, chưa xác nhận áp dụng: có thể cần cập nhật chương trình',
     own: 'Đang áp dụng quy định riêng có hiệu lực sau',
@@ -101,6 +103,7 @@ export const rulesEn: typeof rulesVi = {
   here: 'In this office',
   ownHere: 'the office has its own',
   ownCount: '{{n}} with their own',
+  outdatedCount: '{{n}} with a machine to update',
   new: 'Add a rule',
   year: {
     title: 'A year’s days off',
@@ -170,6 +173,7 @@ export const rulesEn: typeof rulesVi = {
     withdrawn: 'withdrawn',
   },
   group: {
+    outdated: 'Have a machine whose older program keeps the earlier term',
     queued: 'Awaiting the next sync',
     arrived: 'Received but not confirmed: the program may need an update',
     own: 'Have a later setting of their own, which counts',

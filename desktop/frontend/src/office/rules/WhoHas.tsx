@@ -1,6 +1,8 @@
 // How many offices have a rule as it now stands, and behind that, which.
 import { useState } from 'react'
 import type { Rule } from '../../base/api/asks'
+import { useRights } from '../../base/api/queries'
+import { useOffices } from '../../feature/network/useOffices'
 import { Link, paths } from '../../base/ui/router'
 import noteCss from '../../base/ui/note.module.css'
 import css from '../asks/asks.module.css'
@@ -10,22 +12,39 @@ import { DeliveriesButton } from '../relay/Deliveries'
 import { useJoined } from '../../feature/network/useJoined'
 import { Dialog } from '../../base/ui/Dialog'
 
-const groups = ['queued', 'arrived', 'own', 'applied'] as const
+const groups = ['outdated', 'queued', 'arrived', 'own', 'applied'] as const
+
+/** The names of the machines that are too old for a rule, by commune. They confirm it all the same. */
+function useOutdated(rule: Rule): Map<string, string[]> {
+  const atCentre = useAtCentre()
+  const matters = useRights().may('manage') && rule.clock_hours === true && !atCentre
+  const offices = useOffices(matters).data?.offices ?? []
+  const sentTo = new Set(matters ? [...rule.applied, ...rule.arrived, ...rule.queued] : [])
+  const outdated = new Map<string, string[]>()
+  for (const { code, needs } of offices) {
+    const names = needs.filter(({ kind }) => kind === 'outdated').map(({ machine }) => machine)
+    if (sentTo.has(code) && names.length > 0) outdated.set(code, names)
+  }
+  return outdated
+}
 
 export function WhoHas({ rule, title }: { rule: Rule; title: string }) {
   const { t } = useWords()
   const joined = useJoined().data
   const [opened, setOpened] = useState(false)
+  const outdated = useOutdated(rule)
   if (useAtCentre()) return <DeliveriesButton id={rule.record} title={title} />
   if (joined === undefined) return null
-  const of = (group: (typeof groups)[number]) => joined.filter(({ code }) => rule[group].includes(code))
+  const codes = { ...rule, applied: rule.applied.filter((code) => !outdated.has(code)), outdated: [...outdated.keys()] }
+  const of = (group: (typeof groups)[number]) => joined.filter(({ code }) => codes[group].includes(code))
   const all = rule.applied.length + rule.arrived.length + of('queued').length
   return (
     <>
       <button type="button" className={noteCss.inNote} onClick={() => setOpened(true)}>
-        {t('rules.have', { n: rule.applied.length, of: all })}
+        {t('rules.have', { n: codes.applied.length, of: all })}
       </button>
       <small>{t(rule.everyone ? 'rules.everyone' : 'rules.some')}</small>
+      {outdated.size > 0 && <small>{t('rules.outdatedCount', { n: outdated.size })}</small>}
       {rule.own.length > 0 && <small>{t('rules.ownCount', { n: rule.own.length })}</small>}
       <Dialog size={900} opened={opened} onClose={() => setOpened(false)} title={title}>
         {opened &&
@@ -38,6 +57,7 @@ export function WhoHas({ rule, title }: { rule: Rule; title: string }) {
                   {of(group).map(({ code, name }) => (
                     <li key={code}>
                       <Link to={paths.office(code)}>{name}</Link>
+                      {group === 'outdated' && `: ${outdated.get(code)?.join(', ')}`}
                     </li>
                   ))}
                 </ul>
