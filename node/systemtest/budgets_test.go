@@ -36,6 +36,7 @@ func TestBudgets(t *testing.T) {
 	t.Run("size", measureSize)
 	t.Run("figures", measureFigures)
 	t.Run("suggestions", measureSuggestions)
+	t.Run("photo", measurePhoto)
 	t.Run("imports", measureImports)
 	t.Run("households", measureHouseholds)
 	t.Run("office", measureOffice)

@@ -26,6 +26,14 @@ export const filesVi = {
     consequence:
       'Máy này và tỉnh sẽ thôi cảnh báo, và các bản sao lưu cũ lại được xóa dần. Trên máy này, hồ sơ vẫn ghi là tệp đã mất. Việc này được ghi vào nhật ký cùng tên của bạn.',
   },
+  photos: {
+    title: 'Thu nhỏ ảnh trước khi đính kèm',
+    why: 'Ảnh thu nhỏ lên tỉnh nhanh hơn và không còn ghi vị trí chụp. Bấm vào ảnh để xem lại. Với bản đồ hay giấy lớn hơn khổ A4, hãy giữ ảnh gốc.',
+    enlarge: 'Xem to {{name}}',
+    keep: 'Giữ ảnh gốc',
+    unchanged: 'Giữ nguyên {{size}}, kể cả vị trí chụp nếu có',
+    attach: 'Đính kèm',
+  },
   tooLarge: '{{name}} lớn quá 50 MB nên không lưu được.',
   failed: 'Chưa lưu được {{name}}',
   pasted: 'ảnh dán.png',
@@ -62,6 +70,14 @@ export const filesEn: typeof filesVi = {
     accept: 'Accept the loss',
     consequence:
       'The warnings end here and at the province, and old backups expire again. On this machine, the records still say that the files are lost. The audit log records your name.',
+  },
+  photos: {
+    title: 'Make photos smaller before attaching them',
+    why: 'A smaller photo reaches the province sooner, and no longer says where it was taken. Press one to check it. Keep the original of a map, or of a paper larger than A4.',
+    enlarge: 'Enlarge {{name}}',
+    keep: 'Keep the original',
+    unchanged: 'Stays at {{size}}, with its location if it has one',
+    attach: 'Attach',
   },
   tooLarge: '{{name}} is larger than 50 MB and can’t be kept.',
   failed: '{{name}} isn’t saved',

@@ -1,7 +1,7 @@
 // Scans, photos and other files of a record: dropped, pasted or chosen, and seen at once.
 import { Button } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
-import { useEffect, useMemo, useRef, useState } from 'react'
+import { useRef, useState } from 'react'
 import { useAcceptRecord, useApi } from '../../base/api/queries'
 import type { Rec, RecordFile } from '../../base/api/types'
 import { useNotice } from '../../base/ui/notices'
@@ -18,6 +18,8 @@ import { SignatureMark, Signatures } from '../../office/signatures/Signatures'
 import { AttachedWord } from '../../office/word/AttachedWord'
 import css from './files.module.css'
 import page from './record.module.css'
+import { PhotosDialog } from './PhotosDialog'
+import { Ending, Shown } from './Shown'
 import { useIncoming, useUpload } from './useUpload'
 
 type Props = {
@@ -31,7 +33,7 @@ type Props = {
 
 export function FilesPanel({ record, readOnly, keeps = false, letter = false }: Props) {
   const { t } = useWords()
-  const { add, saving, refused, failed } = useUpload(record)
+  const { add, saving, refused, failed, offer } = useUpload(record)
   const over = useIncoming(!readOnly && record.files !== undefined, add)
   const [open, setOpen] = useState<string | null>(null)
   const input = useRef<HTMLInputElement>(null)
@@ -108,6 +110,7 @@ export function FilesPanel({ record, readOnly, keeps = false, letter = false }: 
       {onShow.map((file) => (
         <Whole key={file.hash} record={record} file={file} />
       ))}
+      {offer.photos.length > 0 && <PhotosDialog {...offer} />}
       <Dialog opened={opened !== undefined} onClose={() => setOpen(null)} size="xl" title={opened?.name}>
         {opened !== undefined && (
           <Opened
@@ -138,11 +141,6 @@ function letterAmong(files: RecordFile[]): RecordFile[] {
   return pictures.toSorted((a, b) => a.name.localeCompare(b.name, 'vi', { numeric: true }))
 }
 
-/** What no browser shows, as a sheet with the end of its name. */
-function Ending({ name }: { name: string }) {
-  return <span className={css.sheet}>{/\.(\w{1,5})$/.exec(name)?.[1]?.toUpperCase() ?? ''}</span>
-}
-
 function useContent(record: Rec, file: RecordFile) {
   const api = useApi()
   return useQuery({
@@ -169,13 +167,6 @@ function Whole({ record, file }: { record: Rec; file: RecordFile }) {
       {data !== undefined && (file.picture ? <Shown blob={data} name={file.name} /> : <Sheet file={data} />)}
     </div>
   )
-}
-
-function Shown({ blob, name }: { blob: Blob; name: string }) {
-  const url = useMemo(() => URL.createObjectURL(blob), [blob])
-  useEffect(() => () => URL.revokeObjectURL(url), [url])
-  // The node sends a picture that is too large to decode as a plain file.
-  return blob.type.startsWith('image/') ? <img src={url} alt={name} /> : <Ending name={name} />
 }
 
 function Opened({

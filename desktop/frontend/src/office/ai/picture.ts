@@ -1,4 +1,5 @@
 // A dropped file as the node wants it: upright, small enough, and a JPEG in base64.
+import { drawPicture } from '../../base/ui/drawPicture'
 
 const longestSide = 2500
 const largestFile = 50 << 20
@@ -16,17 +17,7 @@ async function firstPicture(file: Blob): Promise<Blob> {
 
 /** Null if the browser can't show it as a picture. */
 export async function pictureOf(file: Blob): Promise<string | null> {
-  const bitmap = file.size > largestFile ? null : await createImageBitmap(await firstPicture(file)).catch(() => null)
-  const canvas = document.createElement('canvas')
-  const context = canvas.getContext('2d')
-  if (bitmap === null || context === null) return null
-  const scale = Math.min(1, longestSide / Math.max(bitmap.width, bitmap.height))
-  canvas.width = Math.ceil(bitmap.width * scale)
-  canvas.height = Math.ceil(bitmap.height * scale)
-  context.fillStyle = 'white'
-  context.fillRect(0, 0, canvas.width, canvas.height)
-  context.imageSmoothingQuality = 'high'
-  context.drawImage(bitmap, 0, 0, canvas.width, canvas.height)
-  bitmap.close()
-  return canvas.toDataURL('image/jpeg', 0.92).replace(/^[^,]*,/, '')
+  if (file.size > largestFile) return null
+  const canvas = await drawPicture(await firstPicture(file), (longer) => longestSide / longer)
+  return canvas?.toDataURL('image/jpeg', 0.92).replace(/^[^,]*,/, '') ?? null
 }

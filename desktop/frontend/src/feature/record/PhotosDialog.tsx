@@ -1,0 +1,73 @@
+// Shows what photos weigh before and after they are made small, and lets the officer keep an original.
+import { Button, Checkbox } from '@mantine/core'
+import { useEffect, useState } from 'react'
+import { showBytes } from '../../base/format/number'
+import { useWords } from '../../base/i18n'
+import { Dialog } from '../../base/ui/Dialog'
+import dialog from '../../base/ui/dialog.module.css'
+import css from './files.module.css'
+import { Shown } from './Shown'
+import type { Photo } from './useUpload'
+
+type Props = { photos: Photo[]; onAttach: (originals: Photo[]) => void; onCancel: () => void }
+
+export function PhotosDialog({ photos, onAttach, onCancel }: Props) {
+  const { t } = useWords()
+  const [originals, setOriginals] = useState<Photo[]>([])
+  const keep = (photo: Photo, kept: boolean) =>
+    setOriginals(kept ? [...originals, photo] : originals.filter((other) => other !== photo))
+  return (
+    <Dialog size="xl" title={t('files.photos.title')} onClose={onCancel} closeOnClickOutside={false}>
+      <p className={css.none}>{t('files.photos.why')}</p>
+      <ul className={css.photos}>
+        {photos.map((photo, i) => (
+          <Row key={i} photo={photo} kept={originals.includes(photo)} onKeep={(kept) => keep(photo, kept)} />
+        ))}
+      </ul>
+      <div className={dialog.buttons}>
+        <Button data-autofocus onClick={() => onAttach(originals)}>
+          {t('files.photos.attach')}
+        </Button>
+        <Button variant="default" onClick={onCancel}>
+          {t('form.cancel')}
+        </Button>
+      </div>
+    </Dialog>
+  )
+}
+
+function Row({ photo, kept, onKeep }: { photo: Photo; kept: boolean; onKeep: (kept: boolean) => void }) {
+  const { t, language } = useWords()
+  const [small, setSmall] = useState<File>()
+  const [enlarged, setEnlarged] = useState(false)
+  useEffect(() => void photo.small.then(setSmall), [photo])
+  const { name, size } = photo.original
+  const isUnchanged = small === photo.original
+  const before = showBytes(size, language)
+  const after = small === undefined ? '…' : showBytes(small.size, language)
+  const shown = kept ? photo.original : small
+  return (
+    <li aria-busy={small === undefined}>
+      <button
+        type="button"
+        aria-label={t('files.photos.enlarge', { name })}
+        aria-expanded={enlarged}
+        onClick={() => setEnlarged(!enlarged)}
+      >
+        {shown !== undefined && <Shown blob={shown} name="" />}
+      </button>
+      <div>
+        <span className={css.name}>{name}</span>
+        <b>{kept || isUnchanged ? t('files.photos.unchanged', { size: before }) : `${before} → ${after}`}</b>
+      </div>
+      {!isUnchanged && (
+        <Checkbox
+          label={t('files.photos.keep')}
+          checked={kept}
+          onChange={(event) => onKeep(event.currentTarget.checked)}
+        />
+      )}
+      {enlarged && shown !== undefined && <Shown blob={shown} name={name} />}
+    </li>
+  )
+}

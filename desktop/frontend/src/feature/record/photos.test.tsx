@@ -1,0 +1,85 @@
+import { fireEvent, screen, waitFor } from '@testing-library/react'
+import userEvent from '@testing-library/user-event'
+import { beforeEach, expect, it, vi } from 'vitest'
+import type { Api } from '../../base/api/client'
+import { boat } from '../../testkit/pack'
+import { drawPictures } from '../../testkit/pictures'
+import { draw, fakeApi } from '../../testkit/render'
+import { FilesPanel } from './FilesPanel'
+import { isPhoto, shrink } from './photos'
+
+const gps = new Uint8Array([0x88, 0x25, 0, 4, 0, 0, 0, 1])
+const copyBytes = 450_000
+const jpeg = (name: string, bytes: number, head = new Uint8Array()) =>
+  new File([head, new Uint8Array(bytes)], name, { type: 'image/jpeg' })
+
+/** jsdom has no encoder. The scene "photos" tries the browser's. Returns the sizes that were encoded. */
+function camera(width = 4000, height = 3000): string[] {
+  const encoded: string[] = []
+  drawPictures()
+  globalThis.createImageBitmap = () => Promise.resolve({ width, height, close: vi.fn() })
+  vi.spyOn(HTMLCanvasElement.prototype, 'toBlob').mockImplementation(function (this: HTMLCanvasElement, done) {
+    encoded.push(`${this.width}x${this.height}`)
+    done(jpeg('', copyBytes))
+  })
+  return encoded
+}
+
+async function drop(...files: File[]) {
+  const attachFile = vi.fn<Api['attachFile']>(() => Promise.resolve(boat({}, { files: [] })))
+  await draw(<FilesPanel record={boat({}, { files: [] })} readOnly={false} />, { api: fakeApi({ attachFile }) })
+  fireEvent.drop(document.body, { dataTransfer: { types: ['Files'], files } })
+  await screen.findByRole('dialog')
+  return () => attachFile.mock.calls.map(([, file]) => `${file.name} ${file.size}`)
+}
+
+beforeEach(() => {
+  URL.createObjectURL = vi.fn(() => 'blob:x')
+  URL.revokeObjectURL = vi.fn()
+})
+
+it.each([
+  ['a large photo', jpeg('a.jpg', 600_000), [], true],
+  ['a small one', jpeg('a.jpg', 9000), [], false],
+  ['a small one with a location', jpeg('a.jpg', 9000, gps), [], true],
+  ['a signed one', jpeg('a.jpg', 600_000), ['a.jpg.p7s'], false],
+  ["one beside another's signature", jpeg('a.jpg', 600_000), ['b.sig'], true],
+  ['a PDF', new File([new Uint8Array(600_000)], 'a.pdf', { type: 'application/pdf' }), [], false],
+])('knows whether to offer a copy of %s', async (_, file, names, offered) => {
+  expect(await isPhoto(file, names)).toBe(offered)
+})
+
+it.each([
+  [4000, 3000, '2730x2048'],
+  [2988, 5312, '1930x3431'],
+  [1200, 1600, '1200x1600'],
+])('keeps 200 dpi on both sides of %i by %i, and enlarges nothing', async (width, height, size) => {
+  const encoded = camera(width, height)
+  await shrink(jpeg('a.jpg', 600_000))
+  expect(encoded).toEqual([size])
+})
+
+it('leaves a photo alone if a copy saves little and removes no location, or if it is damaged', async () => {
+  camera()
+  expect((await shrink(jpeg('a.jpg', 510_000))).size).toBe(510_000)
+  expect((await shrink(jpeg('a.jpg', 510_000, gps))).size).toBe(copyBytes)
+  globalThis.createImageBitmap = () => Promise.reject(new Error('damaged'))
+  expect((await shrink(jpeg('a.jpg', 900_000))).size).toBe(900_000)
+})
+
+it('shows both sizes, and attaches the original only where she asks for it', async () => {
+  camera()
+  const attached = await drop(jpeg('a.jpg', 3e6), jpeg('b.jpg', 4e6), new File(['x'], 'c.pdf'))
+  await waitFor(() => expect(screen.getAllByText(/MB → 4\d\d/)).toHaveLength(2))
+  await userEvent.click(screen.getAllByLabelText('Giữ ảnh gốc')[1] as HTMLElement)
+  await userEvent.click(screen.getByRole('button', { name: 'Đính kèm' }))
+  await waitFor(() => expect(attached()).toEqual(['c.pdf 1', 'a.jpg 450000', 'b.jpg 4000000']))
+})
+
+it('attaches no photo when she cancels', async () => {
+  camera()
+  const attached = await drop(jpeg('a.jpg', 3e6))
+  await userEvent.keyboard('{Escape}')
+  expect(screen.queryByRole('dialog')).toBeNull()
+  expect(attached()).toEqual([])
+})

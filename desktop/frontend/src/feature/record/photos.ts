@@ -1,0 +1,46 @@
+// Makes a photographed paper small enough for a slow connection. Drawing it anew drops all of the camera's metadata.
+import { drawPicture } from '../../base/ui/drawPicture'
+
+/** A4 at 200 dpi has 2339 by 1654 pixels. The rest is for the table around the paper, a seventh of each side. */
+const leastSides = { longer: 2730, shorter: 1930 }
+const quality = 0.55
+
+/** A smaller file isn't worth a question, unless it tells where it was taken. */
+const smallBytes = 500_000
+
+/** Encoding loses detail, so a copy must save at least this share of the bytes. */
+const leastSaving = 0.2
+
+/** The Exif entry that points to GPS data, in both byte orders, and a latitude in XMP. */
+const locationMarks = ['\x88\x25\0\x04\0\0\0\x01', '\x25\x88\x04\0\x01\0\0\0', 'GPSLatitude']
+const metadataBytes = 128 * 1024
+
+async function hasLocation(file: Blob): Promise<boolean> {
+  const bytes = new Uint8Array(await file.slice(0, metadataBytes).arrayBuffer())
+  const text = Array.from(bytes, (byte) => String.fromCharCode(byte)).join('')
+  return locationMarks.some((mark) => text.includes(mark))
+}
+
+const withoutEnding = (name: string) => name.replace(/\.[^.]*$/, '')
+
+/** A picture is signed by a file beside it, such as a.jpg.p7s or a.sig. */
+const isSignedBy = ({ name }: File, other: string) =>
+  /\.(p7s|sig|asc)$/i.test(other) && [name, withoutEnding(name)].includes(withoutEnding(other))
+
+/** Whether to offer a smaller copy of a file. `names` are those of the files that it is attached with. */
+export async function isPhoto(file: File, names: string[]): Promise<boolean> {
+  if (file.type !== 'image/jpeg' || names.some((name) => isSignedBy(file, name))) return false
+  return file.size > smallBytes || hasLocation(file)
+}
+
+/** Returns a smaller copy, or the photo itself if it can't be decoded or a copy would gain nothing. */
+export async function shrink(photo: File): Promise<File> {
+  const canvas = await drawPicture(photo, (longer, shorter) =>
+    Math.max(leastSides.longer / longer, leastSides.shorter / shorter),
+  )
+  if (canvas === null) return photo
+  const copy = await new Promise<Blob | null>((resolve) => canvas.toBlob(resolve, 'image/jpeg', quality))
+  canvas.width = 0 // This frees its pixels before the next photo is decoded.
+  const gains = copy !== null && (copy.size <= photo.size * (1 - leastSaving) || (await hasLocation(photo)))
+  return gains ? new File([copy], photo.name, { type: copy.type }) : photo
+}
