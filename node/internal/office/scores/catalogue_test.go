@@ -51,7 +51,7 @@ func TestImportProposesTiesAndAppliesNoneUntilTheyAreConfirmed(t *testing.T) {
 	testkit.Equal(t, "a product", setup.Catalogue.Products[6], "{VP.39 Chứng thực bản sao từ bản chính 1.6}")
 	testkit.Equal(t, "ties", proposals(setup.Ties), "dossiers=none dossiers:reception=HCC.04 dossiers/1.001193=VP.34 "+
 		"dossiers/1.004222=none copies=VP.39 signatures=none transactions=none petitions=DC.22 tasks=none "+
-		"letters=DC.22 documents=DC.15 outgoing=DC.01")
+		"letters=DC.22 documents=DC.15 documents:reception=none outgoing=DC.01 outgoing:issue=none")
 	testkit.Equal(t, "officers", proposals(setup.Officers),
 		"officer:chair=none officer:head=head officer:lan=officer officer:son=officer officer:hoa=officer")
 	if sheet := m.sheet("lan"); sheet.Score != nil || len(sheet.May) > 0 || sheet.Lines[0].Weight != 0 {

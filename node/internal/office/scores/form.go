@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -119,14 +120,25 @@ func (r *reading) formValues(row ScoreRow, letterhead map[string]string) formVal
 		r.addCriteria(&f, r.shown(row.Officer).Maxima, st.own.General)
 		return f
 	}
+	scored := 0
 	for i, total := range row.Months {
-		if total != nil {
+		scored += count(total != nil)
+		if slices.Contains(row.OnPaper, i+1) {
+			f.addRow(strconv.Itoa(i+1), points(total), "Chấm trên giấy")
+		} else if total != nil {
 			f.addRow(strconv.Itoa(i+1), points(total), "")
 		} else if r.states[sheetID{r.period + period(i+1), row.Officer}].confirmation != nil {
 			f.addRow(strconv.Itoa(i+1), "", "Không có việc được tính")
 		} else {
 			f.addRow(strconv.Itoa(i+1), "", "Chưa xác nhận")
 		}
+	}
+	f.texts["TrungBinh"] = "Tổng điểm trung bình cả năm"
+	if scored == 0 {
+		f.texts["Tong"], f.texts["SoThang"] = gap, "Chưa tháng nào có điểm"
+	} else if scored < len(row.Months) {
+		f.texts["TrungBinh"] = fmt.Sprintf("Điểm trung bình của %d tháng có điểm", scored)
+		f.texts["SoThang"] = "Chưa đủ 12 tháng"
 	}
 	f.texts["YKien"] = cmp.Or(decided.Comment, gap) // The reason for a grade is no proposed measure.
 	f.texts["TuXepLoai"], f.texts["XepLoai"] = r.gradeBoxes(st.own.Grade), r.gradeBoxes(decided.Grade)

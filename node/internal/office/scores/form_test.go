@@ -38,7 +38,7 @@ func TestOfficeFilesOfBothFormsHaveTheSheetsNumbers(t *testing.T) {
 		"thực thi công vụ 10 9 1", "cơ quan, tổ chức, đơn vị 2,5 1,25", "Tổng cộng 30 27,75", "nhiệm vụ: 64,17",
 		"công chức: 91,92", "Đúng giờ <&> {{HoTen}}", "Vàng Thị Trưởng", "!Chưa được xác nhận", "!{{Dong")
 
-	m.wantForm("2026", "11 Chưa xác nhận 12 91,92", "cả năm 91,92", "!☒", "!{{")
+	m.wantForm("2026", "11 Chưa xác nhận 12 91,92", "của 1 tháng có điểm 91,92", "!cả năm", "!☒", "!{{")
 	own := ScoreRequest{Kind: submit, Assessment: &ScoreAssessment{Grade: "good"}}
 	testkit.Check(t, m.try("lan", "2026", "lan", own))
 	m.wantForm("2026", "☒ Hoàn thành tốt nhiệm vụ", "QUYỀN ☐ Hoàn thành xuất sắc nhiệm vụ ☐ Hoàn thành tốt")
@@ -46,6 +46,37 @@ func TestOfficeFilesOfBothFormsHaveTheSheetsNumbers(t *testing.T) {
 	decision.Reason, decision.Assessment.Comment = "Theo biên bản họp", "Cử đi học"
 	testkit.Check(t, m.try("head", "2026", "lan", decision))
 	m.wantForm("2026", "XỬ LÝ Cử đi học", "!Theo biên bản họp")
+}
+
+func TestAYearTakesMonthsThatWereScoredOnPaper(t *testing.T) {
+	m := newScoringOffice(t)
+	submitting := func(paper ...ScoreOnPaper) error {
+		own := &ScoreAssessment{Grade: "good", Paper: paper}
+		return m.try("lan", "2026", "lan", ScoreRequest{Kind: submit, Assessment: own})
+	}
+	m.wantForm("2026", "Chưa tháng nào có điểm")
+	for name, paper := range map[string][]ScoreOnPaper{
+		"too many points": {{1, 101}}, "no month": {{0, 80}}, "the future": {{12, 80}}, "twice": {{1, 8}, {2, 8}, {1, 9}},
+	} {
+		testkit.Refused(t, name, submitting(paper...), node.Invalid)
+	}
+	m.goTo(35)
+	var paper []ScoreOnPaper
+	for month := range 12 {
+		paper = append(paper, ScoreOnPaper{month + 1, 88})
+	}
+	testkit.Check(t, submitting(paper...))
+	m.task("lan", "DC.01", 1, 5, 4)
+	m.settle(december, "lan")
+	m.wantForm("2026", "11 88 Chấm trên giấy 12 100 Tổng điểm trung bình cả năm 89", "Chưa được xác nhận")
+
+	decision := m.confirmation("2026", "lan")
+	decision.Assessment.Paper[0].Total = 76
+	testkit.Refused(t, "a correction without a reason", m.try("head", "2026", "lan", decision), node.Invalid)
+	decision.Reason = "Theo phiếu tháng 1"
+	testkit.Check(t, m.try("head", "2026", "lan", decision))
+	m.wantForm("2026", "1 76 Chấm trên giấy", "cả năm 88", "!Chưa")
+	testkit.Equal(t, "outdated", m.sheetIn("2026", "lan").Outdated, false)
 }
 
 func TestOnlyAnotherOfficersFormNeedsTheRightToExport(t *testing.T) {

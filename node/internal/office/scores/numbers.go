@@ -20,11 +20,14 @@ type ScoreEntry struct {
 	Received bool            `json:"received,omitempty" doc:"She got it in this month."`
 	Stated   bool            `json:"stated,omitempty" doc:"It is her own statement."`
 	AsTask   bool            `json:"as_task,omitempty" doc:"Her task that was made from it counts instead."`
+	// HandedLate isn't derived from Delays, because the sheets of earlier releases were confirmed without it.
+	HandedLate bool `json:"handed_late,omitempty" doc:"Handed over late: it is unfinished, unless that is excused."`
 	ScoreMark
 }
 
 func (e ScoreEntry) counts() bool {
-	return e.Outcome.Counts() && !e.Omitted && !e.AsTask && e.Weight > 0
+	stays := e.HandedLate && !e.DelaysExcused || e.Outcome == formula.HandedOver && e.HandoverRefused
+	return (e.Outcome.Counts() || stays) && !e.Omitted && !e.AsTask && e.Weight > 0
 }
 
 func (e ScoreEntry) item() formula.Item {
@@ -43,6 +46,7 @@ type numbers struct {
 	Entries   []ScoreEntry  `json:"entries,omitempty"`
 	Score     formula.Score `json:"score"` // a year has only its total
 	Months    []*float64    `json:"months,omitempty"`
+	OnPaper   []int         `json:"on_paper,omitempty"`
 	Maxima    []float64     `json:"maxima,omitempty"`
 	Fault     float64       `json:"fault"`
 	Basis     string        `json:"basis"`
@@ -94,7 +98,7 @@ func (o *Office) read(ctx context.Context, text string) (r *reading, err error) 
 		for _, share := range p.Shares(r.span) {
 			e := ScoreEntry{
 				Key: p.key, Percent: share.Percent, Outcome: share.Outcome, Delays: share.Delays, Extra: share.Extra,
-				Received: share.Received, AsTask: r.countsAsTask(p, share.Officer),
+				Received: share.Received, AsTask: r.countsAsTask(p, share.Officer), HandedLate: share.HandedLate,
 			}
 			code, quantity := p.product(r.staff)
 			r.work[share.Officer] = append(r.work[share.Officer], r.weigh(e, code, quantity))
@@ -103,12 +107,15 @@ func (o *Office) read(ctx context.Context, text string) (r *reading, err error) 
 	return r, err
 }
 
-// countsAsTask reports whether an officer has a task with a product that was made from a piece of work.
+// countsAsTask reports whether an officer answers for a task with a product that was made from a piece of work.
 func (r *reading) countsAsTask(p piece, officer string) bool {
 	return slices.ContainsFunc(p.tasks, func(task piece) bool {
 		code, _ := task.product(r.staff)
 		_, listed := r.catalogue.product(code)
-		return listed && !task.Dropped && task.Holders[len(task.Holders)-1].Officer == officer
+		counts := slices.ContainsFunc(task.Shares(r.span), func(share formula.Share) bool {
+			return share.Officer == officer && (share.Outcome.Counts() || share.HandedLate)
+		})
+		return listed && (counts || !task.Dropped && task.Holders[len(task.Holders)-1].Officer == officer)
 	})
 }
 
@@ -127,6 +134,9 @@ func (r *reading) live(officer string, a ScoreAssessment) numbers {
 	if r.period.isYear() {
 		for month := range period(12) {
 			n.Months = append(n.Months, r.confirmedTotal(sheetID{r.period + month + 1, officer}))
+		}
+		for _, paper := range r.complete(officer, a).Paper {
+			n.Months[paper.Month-1], n.OnPaper = &paper.Total, append(n.OnPaper, paper.Month)
 		}
 		n.Score.Total = formula.Mean(n.Months)
 		return n
@@ -171,9 +181,13 @@ func (r *reading) confirmedTotal(id sheetID) *float64 {
 }
 
 // complete fills in what a month's assessment leaves open with full marks. A head's first term isn't met if the
-// confirmed month of somebody under her has failed (art. 15.3.a), whatever the assessment says.
+// confirmed month of somebody under her has failed (art. 15.3.a), whatever the assessment says. In a year, a score
+// that was confirmed here takes the place of one from paper.
 func (r *reading) complete(officer string, a ScoreAssessment) ScoreAssessment {
 	if r.period.isYear() {
+		a.Paper = slices.DeleteFunc(slices.Clone(a.Paper), func(paper ScoreOnPaper) bool {
+			return !paper.isValid() || r.confirmedTotal(sheetID{r.period + period(paper.Month), officer}) != nil
+		})
 		return a
 	}
 	if len(a.General) == 0 {

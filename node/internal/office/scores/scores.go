@@ -1,7 +1,8 @@
 // Package scores fills in the score sheets of Decree 335/2025/NĐ-CP from an office's registers.
 //
 // Package formula has the arithmetic, and decides whose month a piece of work belongs to. This package reads the work
-// (work.go), weighs it by a catalogue (catalogue.go, setup.go), and keeps what people decide (steps.go).
+// (work.go, holders.go, clerical.go), weighs it by a catalogue (catalogue.go, setup.go), and keeps what people decide
+// (steps.go).
 //
 // # Sheets
 //
@@ -140,7 +141,7 @@ func Routes(o *Office) []route.Route {
 			"A month as form 01, or a year as form 02, in a Word file. It counts as an export.").
 			With(route.Policy{Access: access.Export}), o.Form),
 		route.New(route.Get("/scoring/waiting", schema.Read, "scores-waiting",
-			"How many submitted sheets wait for the caller to confirm them."), o.Waiting),
+			"How many submitted sheets wait for the caller to confirm them, and which of her own were changed."), o.Waiting),
 		route.New(route.Get("/scoring", schema.Manage, "score-setup",
 			"The newest catalogue, who is scored, and which product each kind of work counts as."), o.Setup),
 		route.New(route.Put("/scoring", schema.Manage, "choose-scoring", "Confirm who is scored, and the products."),

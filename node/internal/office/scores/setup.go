@@ -35,14 +35,16 @@ type ScoreChoices struct {
 
 // usualNames has the words by which a catalogue usually names the work of a register.
 var usualNames = map[string]string{
-	"dossiers" + reception: "Tiếp nhận hồ sơ trực tiếp",
-	"copies":               "Chứng thực bản sao",
-	"signatures":           "Chứng thực chữ ký",
-	"transactions":         "Chứng thực giao dịch",
-	"petitions":            "Xử lý phản ánh kiến nghị đơn thư",
-	"letters":              "Xử lý đơn thư",
-	"documents":            "Xử lý văn bản đến",
-	"outgoing":             "Soạn thảo văn bản hành chính",
+	"dossiers" + reception:  "Tiếp nhận hồ sơ trực tiếp",
+	"copies":                "Chứng thực bản sao",
+	"signatures":            "Chứng thực chữ ký",
+	"transactions":          "Chứng thực giao dịch",
+	"petitions":             "Xử lý phản ánh kiến nghị đơn thư",
+	"letters":               "Xử lý đơn thư",
+	"documents":             "Xử lý văn bản đến",
+	"outgoing":              "Soạn thảo văn bản hành chính",
+	"documents" + reception: "Quản lý văn bản đến",
+	"outgoing" + issuing:    "Phát hành văn bản đi",
 }
 
 // Setup returns the administrator's questions, with a proposal for each that the program can make one for.
@@ -77,10 +79,12 @@ func (o *Office) Setup(context.Context, route.Caller, *struct{}) (ScoreSetup, er
 	}
 	for _, c := range registersOf(s.pack) {
 		tie(c.ID, c.Label, usualNames[c.ID])
+		if kind, label, ok := clericalKind(c); ok {
+			tie(kind, label, usualNames[kind])
+		}
 		if c.Clock == nil {
 			continue
 		}
-		tie(c.ID+reception, receptionLabel, usualNames[c.ID+reception])
 		used, err := o.proceduresOf(c)
 		if err != nil {
 			return setup, err

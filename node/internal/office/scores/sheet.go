@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/scores/formula"
 )
@@ -28,15 +27,20 @@ type ScoreLine struct {
 	Collection string      `json:"collection,omitempty"`
 	Record     string      `json:"record,omitempty" doc:"Absent if the caller may not see it."`
 	SelfSet    []node.Text `json:"self_set,omitempty" nullable:"false" doc:"Scored fields that she set herself."`
+
+	Subject   string          `json:"subject,omitempty" doc:"What it is about; absent for a restricted record."`
+	DayMS     int64           `json:"day_ms,omitempty" doc:"When she finished it, or else when it was received."`
+	Handovers []ScoreHandover `json:"handovers,omitempty" nullable:"false"`
 }
 
 // ScoreEvent is a step in a sheet's history.
 type ScoreEvent struct {
-	Kind   string `json:"kind" enum:"state,retract,submit,mark,split,confirm,reopen,object"`
-	By     string `json:"by"`
-	AtMS   int64  `json:"at_ms"`
-	Line   string `json:"line,omitempty"`
-	Reason string `json:"reason,omitempty"`
+	Kind    string `json:"kind" enum:"state,retract,submit,mark,split,confirm,reopen,object"`
+	By      string `json:"by"`
+	AtMS    int64  `json:"at_ms"`
+	Line    string `json:"line,omitempty"`
+	Reason  string `json:"reason,omitempty"`
+	Changes bool   `json:"changes,omitempty" doc:"A head has changed the sheet by it."`
 }
 
 // ScoreCriterion is a general criterion.
@@ -137,7 +141,9 @@ func (o *Office) sheetOf(ctx context.Context, caller route.Caller, r *reading, o
 			s.Kind = reopen
 		}
 		by, _ := r.officer(s.By)
-		sheet.Events = append(sheet.Events, ScoreEvent{s.Kind, cmp.Or(by.Name, s.By), s.record.MadeMS, s.Line, s.Reason})
+		sheet.Events = append(sheet.Events, ScoreEvent{
+			s.Kind, cmp.Or(by.Name, s.By), s.record.MadeMS, s.Line, s.Reason, s.changes,
+		})
 	}
 	return sheet, nil
 }
@@ -196,14 +202,16 @@ func (r *reading) line(ctx context.Context, caller route.Caller, officer string,
 	}
 	c, v := p.register, p.record
 	line.Kind, line.SelfSet = &p.label, p.setBy(r.staff, officer)
+	line.Handovers = r.handoversFrom(p, officer)
 	if c.IsSecret(v.Values) || c.Working().Field != "" { // Only such records are kept from some officers.
 		if _, err := caller.Records.Get(ctx, c.ID, v.ID); err != nil {
 			return line
 		}
 	}
 	line.Collection, line.Record, line.Title = c.ID, v.ID.String(), c.ShownCode(v.Values)
-	if c.ID == tasks.Name() && !c.IsSecret(v.Values) {
-		line.Title = shorten(line.Title+" "+fields.Text(c.TitleField).Get(v.Values), 100)
+	line.Subject, line.DayMS = p.subject(r.staff), p.Holders[0].Since
+	if e.Outcome == formula.Finished && p.Ended != 0 && p.Ended <= r.span.To {
+		line.DayMS = p.Ended
 	}
 	return line
 }

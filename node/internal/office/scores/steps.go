@@ -46,6 +46,18 @@ type ScoreMark struct {
 	ErrorsExcused bool `json:"errors_excused,omitempty" doc:"They had an outside cause."`
 	DelaysExcused bool `json:"delays_excused,omitempty"`
 	Omitted       bool `json:"omitted,omitempty" doc:"It doesn't count for this officer."`
+
+	HandoverRefused bool `json:"handover_refused,omitempty" doc:"Its handover had no good reason, so it is unfinished."`
+}
+
+// ScoreOnPaper is a month that was scored outside the program.
+type ScoreOnPaper struct {
+	Month int     `json:"month" minimum:"1" maximum:"12"`
+	Total float64 `json:"total" minimum:"0" maximum:"100"`
+}
+
+func (p ScoreOnPaper) isValid() bool {
+	return p.Month >= 1 && p.Month <= 12 && p.Total >= 0 && p.Total <= 100
 }
 
 // ScoreAssessment is what a person says of a period: the officer when she submits, or her head when she confirms.
@@ -56,6 +68,14 @@ type ScoreAssessment struct {
 	Strengths  string    `json:"strengths,omitempty" maxLength:"2000"`
 	Weaknesses string    `json:"weaknesses,omitempty" maxLength:"2000"`
 	Comment    string    `json:"comment,omitempty" maxLength:"2000" doc:"The head's; of a year, what she proposes."`
+
+	Paper []ScoreOnPaper `json:"paper,omitempty" maxItems:"12" nullable:"false" doc:"Of a year."`
+}
+
+// agrees reports whether two assessments give the same points and grade.
+func (a ScoreAssessment) agrees(b ScoreAssessment) bool {
+	return slices.Equal(a.General, b.General) && slices.Equal(a.Met, b.Met) && a.Grade == b.Grade &&
+		slices.Equal(a.Paper, b.Paper)
 }
 
 // ScoreRequest is a step that somebody takes. Which fields it needs depends on its kind.
@@ -92,6 +112,7 @@ type step struct {
 	record   engine.Placed
 	position int64
 	locked   bool
+	changes  bool // somebody other than its officer has changed the sheet by it
 }
 
 func stepOf(record engine.Placed) step {
@@ -133,6 +154,10 @@ func (o *Office) replayAll(ctx context.Context, q engine.Query) (map[sheetID]sta
 	if err != nil {
 		return nil, err
 	}
+	return replayViews(views)
+}
+
+func replayViews(views []*engine.View) (map[sheetID]state, error) {
 	steps := map[sheetID][]step{}
 	for _, v := range views {
 		if slices.Contains(v.Erased, ContentField) {
@@ -178,6 +203,7 @@ func replay(steps []step) state {
 	for i := range steps {
 		s := &steps[i]
 		st.locked = st.locked || s.locked
+		s.changes = st.isChangedBy(s)
 		switch {
 		case s.Kind == stateWork && s.Statement != nil:
 			st.statements = append(st.statements, *s)
@@ -198,6 +224,17 @@ func replay(steps []step) state {
 		return retracted[stated.key()] && st.marks[stated.key()] == ScoreMark{}
 	})
 	return st
+}
+
+// isChangedBy reports whether the next step is known to be a head's, and to do more than agree with the officer.
+func (st state) isChangedBy(s *step) bool {
+	switch s.Kind {
+	case withdraw:
+		return !s.locked && s.By != sheetOf(s.record.Values).officer
+	case confirm:
+		return st.confirmation == nil && (st.submission == nil || !st.locked && !st.own.agrees(s.assessment()))
+	}
+	return s.Kind == mark || s.Kind == split || s.Kind == reopen
 }
 
 func (s *step) key() string {

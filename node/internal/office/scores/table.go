@@ -28,6 +28,7 @@ type ScoreRow struct {
 
 	Score    *formula.Score `json:"score,omitempty" doc:"Absent if she isn't scored. A year has only its total."`
 	Months   []*float64     `json:"months,omitempty" nullable:"false" doc:"Of a year: the confirmed totals, or null."`
+	OnPaper  []int          `json:"on_paper,omitempty" nullable:"false" doc:"The months, from 1, scored on paper."`
 	Quarters []*float64     `json:"quarters,omitempty" nullable:"false"`
 	Grade    string         `json:"grade,omitempty" enum:"excellent,good,complete,failed"`
 }
@@ -73,6 +74,7 @@ func (r *reading) row(officer Officer) ScoreRow {
 	}
 	shown := r.shown(officer.ID)
 	row.Score, row.Months, row.Grade = &shown.Score, shown.Months, st.confirmation.assessment().Grade
+	row.OnPaper = shown.OnPaper
 	for quarter := range slices.Chunk(shown.Months, 3) {
 		row.Quarters = append(row.Quarters, formula.Mean(quarter))
 	}

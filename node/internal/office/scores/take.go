@@ -178,7 +178,18 @@ func (r *reading) assess(officer string, in *ScoreAssessment) (*ScoreAssessment,
 		if a.General, a.Met = nil, nil; !r.pack.CodeLists["XepLoai"].Has(a.Grade) {
 			return nil, invalid("Hãy chọn mức xếp loại.", "choose a grade")
 		}
-		return &a, nil
+		a.Paper = slices.SortedFunc(slices.Values(a.Paper), func(x, y ScoreOnPaper) int { return x.Month - y.Month })
+		for i, paper := range a.Paper {
+			begins := (r.period + period(paper.Month)).span(r.pack.Zone()).From
+			if !paper.isValid() || begins > r.span.To || i > 0 && a.Paper[i-1].Month == paper.Month {
+				return nil, invalid("Tháng %d: chỉ ghi một điểm từ 0 đến 100, và không ghi cho tháng chưa tới.",
+					"month %d: give one score from 0 to 100, and none for a month that hasn't begun", paper.Month)
+			}
+		}
+		return new(r.complete(officer, a)), nil
+	}
+	if len(a.Paper) > 0 {
+		return nil, invalid("Điểm chấm trên giấy được ghi ở phiếu năm.", "scores from paper belong on the year's sheet")
 	}
 	if a.Grade != "" {
 		return nil, invalid("Tháng chỉ có điểm; xếp loại theo năm.", "a month has a score, and only a year has a grade")
@@ -218,8 +229,7 @@ func (r *reading) confirmInto(next *content, officer string, in ScoreRequest) (e
 		return err
 	}
 	own, decided := r.complete(officer, r.state(officer).own), *next.Assessment
-	agrees := slices.Equal(own.General, decided.General) && slices.Equal(own.Met, decided.Met) &&
-		own.Grade == decided.Grade && r.state(officer).submission != nil
+	agrees := own.agrees(decided) && r.state(officer).submission != nil
 	if next.Reason == "" && r.scoredAs(officer) == asOutsideHead {
 		return invalid("Phiếu này do cơ quan cấp trên đánh giá. Hãy ghi văn bản báo kết quả vào ô lý do.",
 			"a body outside the office judges this sheet; give the document with its result as the reason")

@@ -12,15 +12,9 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
-	"github.com/vungxa/vungxa/node/internal/base/steplog"
 	"github.com/vungxa/vungxa/node/internal/office/scores/formula"
 	"github.com/vungxa/vungxa/node/schema"
 )
-
-// reception follows a register's id in the kind of work that receiving one of its records is.
-const reception = ":reception"
-
-var receptionLabel = node.Text{VI: "Tiếp nhận hồ sơ", EN: "Receiving a dossier"}
 
 // withoutResult has the statuses, besides a register's own kpi.dropped, in which work has ended without a product.
 var withoutResult = map[string]string{"tasks": "passed", "documents": "kept", "outgoing": "withdrawn"}
@@ -33,7 +27,8 @@ type piece struct {
 	record   *engine.View
 	kinds    []string // the kinds of work that it is, the narrowest first
 	label    node.Text
-	tasks    []piece // those that were made from it, in any month
+	tasks    []piece  // those that were made from it, in any month
+	changes  []change // of its holder
 }
 
 func keyOf(kind string, id crdt.RecordID) string {
@@ -86,8 +81,8 @@ func (o *Office) pieces(ctx context.Context, s staff, month formula.Month) (all 
 			}
 			p.Parts = parts[p.key]
 			all = append(all, p)
-			if received, ok := receptionOf(s, c, v); ok {
-				all = append(all, received)
+			if clerical, ok := clericalWork(s, c, v); ok {
+				all = append(all, clerical)
 			}
 		}
 	}
@@ -106,11 +101,19 @@ func (o *Office) tasksFrom(ctx context.Context, s staff, from *schema.Collection
 	}
 	link := engine.Filter{Field: c.Fields[i].Name, Op: engine.Equal, Value: id.String()}
 	found, err := searchAll(ctx, o.Engine, engine.Query{Collection: c.ID, Filters: []engine.Filter{link}})
-	made := make([]piece, len(found))
-	for i, v := range found {
-		if made[i], err = o.pieceOf(ctx, s, c, v); err != nil {
+	var made []piece
+	for _, listed := range found {
+		v, err := o.Engine.Get(ctx, c.ID, listed.ID)
+		if node.CodeOf(err) == node.NotFound {
+			continue
+		} else if err != nil {
 			return nil, err
 		}
+		task, err := o.pieceOf(ctx, s, c, v)
+		if err != nil {
+			return nil, err
+		}
+		made = append(made, task)
 	}
 	return made, err
 }
@@ -176,130 +179,32 @@ func (o *Office) pieceOf(ctx context.Context, s staff, c *schema.Collection, v *
 		p.Dropped = true
 	}
 	p.Unplanned = c.ID == tasks.Name() && tasks.Unplanned.Get(v.Values)
-	changes, err := o.changesOfHolder(ctx, s, c, v)
-	p.Holders = []formula.Holder{{Since: receivedAt(c, v)}}
-	for _, change := range changes {
-		last := &p.Holders[len(p.Holders)-1]
-		if last.Officer = cmp.Or(last.Officer, change.from); p.Ended != 0 && change.Since > p.Ended {
-			wasLate := p.FirstDue != 0 && p.Ended > p.FirstDue
-			if wasLate && last.Officer != "" && changes[len(changes)-1].by == last.Officer {
-				return p, err // She can't rid herself of a delay by naming a colleague afterwards.
-			}
-			break // It corrects who did the work.
-		}
-		// Who takes work that nobody has, answers for it from its receipt.
-		if change.Officer == last.Officer || last.Officer == "" && change.by == change.Officer {
-			last.Officer = change.Officer
-		} else {
-			p.Holders = append(p.Holders, change.Holder)
-		}
-	}
-	p.Holders[len(p.Holders)-1].Officer = holderOf(s, c, v)
+	p.changes, err = o.changesOfHolder(ctx, s, c, v)
+	p.Holders = holdersOf(s, p)
 	return p, err
 }
 
-// holderOf returns who has a record now. One that was never assigned is the work of whoever finished it.
-func holderOf(s staff, c *schema.Collection, v *engine.View) (holder string) {
-	if name := v.Values[c.AssignedField]; name != nil {
-		return s.idOf(name)
-	}
-	if len(c.Moves) == 0 && c.StatusField == "" && !v.Imported { // An entry in a book is finished by entering it.
-		return s.idOf(enteredBy(v, endField(c).Name))
-	}
-	for _, step := range steplog.Standing(c, v) {
-		m, ok := c.Move(step.Move)
-		if ok && holder == "" && !m.Approves && !m.ForLeader() && slices.Contains(m.Sets, endField(c).Name) {
-			holder = s.idOf(step.Officer)
-		}
-	}
-	return holder
+// subjectFields says what the work is about in the registers whose title is a citizen's name.
+var subjectFields = map[string]string{
+	"dossiers": "TenTTHC", "copies": "GiayTo", "signatures": "GiayTo", "transactions": "GiayTo",
 }
 
-// change is a change of a record's holder.
-type change struct {
-	formula.Holder
-	from, by string
-}
-
-// changesOfHolder reads a record's changes of holder, oldest first. Its history has them all, including those made in
-// the form, until old entries are compacted. Its steps last, but say less.
-func (o *Office) changesOfHolder(
-	ctx context.Context, s staff, c *schema.Collection, v *engine.View,
-) (changes []change, err error) {
-	writes := decidingWrites(v, c.AssignedField)
-	steps := slices.DeleteFunc(steplog.Standing(c, v), func(step steplog.Step) bool { return step.To == "" })
-	if len(writes) == 0 || len(steps) == 0 && len(writes[0].Replaced) == 0 && writes[0].AtMS <= v.CreatedMS {
-		return nil, nil
+// subject returns what a piece is about. That of a restricted record stays in the record.
+func (p piece) subject(s staff) string {
+	c, values := p.register, p.record.Values
+	if c.IsSecret(values) {
+		return ""
 	}
-	standing := steplog.Standing(c, v)
-	for cursor, more := "", true; more; {
-		history, err := o.Engine.History(ctx, c.ID, v.ID, cursor, engine.MaxPage)
-		if err != nil {
-			return nil, err
-		}
-		for _, save := range history.Saves {
-			i := slices.IndexFunc(save.Wrote, func(w engine.Wrote) bool { return w.Field == c.AssignedField })
-			step, logged := steplog.OfSave(c, save)
-			place := slices.IndexFunc(standing, step.Is)
-			if i < 0 || logged && place < 0 || save.Wrote[i].Why != crdt.Visible {
-				continue
+	subject := fields.Text(cmp.Or(subjectFields[c.ID], c.TitleField)).Get(values)
+	if subject == "" && c.Clock != nil {
+		f, _ := c.Field(c.Clock.Procedure)
+		if list := s.pack.CodeLists[f.List]; list != nil {
+			if procedure, ok := list.Item(fields.Text(f.Name).Get(values)); ok {
+				subject = procedure.Label.VI
 			}
-			wrote := save.Wrote[i]
-			if step.To == "" && len(wrote.Replaced) == 1 && wrote.Replaced[0].Value == wrote.Value {
-				continue // Finishing work writes its holder again.
-			}
-			next := change{formula.Holder{Officer: s.idOf(wrote.Value), Since: save.AtMS}, "", s.idOf(save.Officer)}
-			if next.Handover = step.Handover != ""; len(wrote.Replaced) > 0 {
-				next.from = s.idOf(wrote.Replaced[0].Value)
-			} else if save.AtMS <= v.CreatedMS {
-				next.by = next.Officer // She has had it from its beginning.
-			}
-			if logged && standing[place].WasMS != 0 {
-				next.Since = standing[place].AtMS
-			}
-			changes = append(changes, next)
-			steps = slices.DeleteFunc(steps, step.Is)
-		}
-		cursor, more = history.Next, history.Next != ""
-	}
-	slices.Reverse(changes)
-	for _, step := range steps {
-		holder := formula.Holder{Officer: s.idOf(step.To), Since: step.AtMS, Handover: step.Handover != ""}
-		changes = append(changes, change{holder, s.idOf(step.From), s.idOf(step.Officer)})
-	}
-	slices.SortStableFunc(changes, func(a, b change) int { return cmp.Compare(a.Since, b.Since) })
-	return changes, nil
-}
-
-// decidingWrites returns the current writes of a field that is no list. One that only repeats a value, as finishing
-// work does with its holder, has the author and the time of the write that it repeats.
-func decidingWrites(v *engine.View, field string) []engine.Sibling {
-	writes := slices.Clone(v.Cells[field].Siblings)
-	for i, w := range writes {
-		if len(w.Replaced) == 0 {
-			continue
-		}
-		last := slices.MaxFunc(w.Replaced, func(a, b engine.Replaced) int { return cmp.Compare(a.AtMS, b.AtMS) })
-		if last.Value == w.Value {
-			writes[i] = engine.Sibling{Value: w.Value, Officer: last.Officer, AtMS: last.AtMS}
 		}
 	}
-	return writes
-}
-
-// receptionOf returns the work of the officer who received a dossier. Importing one isn't that.
-func receptionOf(s staff, c *schema.Collection, v *engine.View) (piece, bool) {
-	if c.Clock == nil || c.KPI == nil || v.Imported || v.Values[c.KPI.Received] == nil {
-		return piece{}, false
-	}
-	by, at, kind := enteredBy(v, c.KPI.Received), receivedAt(c, v), c.ID+reception
-	if by == "" {
-		return piece{}, false
-	}
-	return piece{
-		Work: formula.Work{Holders: []formula.Holder{{Officer: s.idOf(by), Since: at}}, Ended: at},
-		key:  keyOf(kind, v.ID), register: c, record: v, kinds: []string{kind}, label: receptionLabel,
-	}, true
+	return shorten(subject, 100)
 }
 
 // enteredBy returns the name of the officer who entered a field. Correcting it doesn't make it one's own.
@@ -347,6 +252,12 @@ func (p piece) product(s staff) (code string, quantity int64) {
 // leaves out her ordinary work: registering a record other than a task, taking open work, and finishing it that day.
 func (p piece) setBy(s staff, officer string) (labels []node.Text) {
 	c, v := p.register, p.record
+	if f, ok := c.Field(c.Working().By); ok && c.Clock == nil && p.kinds[0] == c.ID+reception {
+		tookCredit := func(w engine.Sibling) bool { return len(w.Replaced) > 0 && s.idOf(w.Officer) == officer }
+		if slices.ContainsFunc(decidingWrites(v, f.Name), tookCredit) {
+			return []node.Text{f.Label}
+		}
+	}
 	if c.KPI == nil || p.kinds[0] == c.ID+reception {
 		return nil
 	}

@@ -1,6 +1,7 @@
 package scores
 
 import (
+	"cmp"
 	"fmt"
 	"testing"
 	"time"
@@ -149,6 +150,7 @@ func TestARestrictedRecordCountsButIsNamedOnlyToItsReaders(t *testing.T) {
 	m.goTo(9)
 	id := m.task("lan", "DC.05", 1, 5, 4, values{"HanChe": true})
 	testkit.Equal(t, "to its holder", m.sheet("lan").Lines[0].Record, id)
+	testkit.Equal(t, "its subject", m.sheet("lan").Lines[0].Subject, "")
 	line := testkit.Must(m.Sheet(t.Context(), m.as("head"), path(december, "lan"))).Lines[0]
 	testkit.Equal(t, "to her head", fmt.Sprintf("%q %q %v", line.Record, line.Title, line.Weight), `"" "" 12`)
 }
@@ -261,4 +263,36 @@ func TestADeadlineBeforeTheAssignmentIsNoDelay(t *testing.T) {
 	late := m.task("son", "DC.05", 1, 5, 0)
 	m.save("son", engine.Change{Collection: "tasks", Record: &late, Values: values{"NgayGiao": day(9)}})
 	testkit.Equal(t, "a date that he moved himself", len(m.sheet("son").Lines[0].SelfSet), 1)
+}
+
+func TestRegisteringAndIssuingDocumentsCountForTheClerk(t *testing.T) {
+	m := newScoringOffice(t)
+	m.choose(map[string]string{"documents:reception": "DC.01", "outgoing:issue": "HCC.04"})
+	m.goTo(2)
+	in := m.node.Create("documents", values{"TrichYeu": "Chống rét", "NgayDen": day(2), "NguoiVaoSo": "hoa"})
+	out := m.node.Create("outgoing", values{
+		"Loai": m.Pack().CodeLists["LoaiVanBanDi"].Items[0].Code, "TrichYeu": "Lịch trực", "NguoiSoan": "lan",
+	})
+	m.goTo(4)
+	m.step("hoa", "outgoing", out, values{"TrangThai": "numbering"}, steplog.Step{Move: "issue"})
+	testkit.Equal(t, "before it has a number", describe(m.sheet("hoa").Lines), "[DC.01 1 finished]")
+	m.node.Edit("outgoing", out, values{"TrangThai": "issued", "SoDi": "05/TB-UBND", "NgayBanHanh": "2026-12-04"})
+	m.goTo(40)
+	var named []string
+	for _, line := range m.sheet("hoa").Lines {
+		named = append(named, fmt.Sprintf("%s %s %v", line.Subject, dayOf(line.DayMS, m.Pack().Zone()), line.Weight))
+	}
+	testkit.Equal(t, "the clerk", named, "[Chống rét 2026-12-02 1 Lịch trực 2026-12-04 3]")
+	testkit.Equal(t, "her next month", describe(m.sheetIn("2027-01", "hoa").Lines), "")
+	testkit.Equal(t, "the drafter", describe(m.sheet("lan").Lines), "[DC.01 1 finished]")
+	m.save("son", engine.Change{Collection: "documents", Record: &in, Values: values{"NguoiVaoSo": "son"}})
+	testkit.Equal(t, "who names himself as the clerk", m.sheet("son").Lines[0].SelfSet[0].EN, "Entered by")
+}
+
+func TestEveryRegisterHasASubjectThatIsNoCitizensName(t *testing.T) {
+	for _, c := range registersOf(testkit.Pack(t)) {
+		if f, ok := c.Field(cmp.Or(subjectFields[c.ID], c.TitleField)); !ok || f.Person {
+			t.Errorf("%s has none", c.ID)
+		}
+	}
 }

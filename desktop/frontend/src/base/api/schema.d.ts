@@ -5868,7 +5868,7 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * How many submitted sheets wait for the caller to confirm them.
+         * How many submitted sheets wait for the caller to confirm them, and which of her own were changed.
          * @description Needs the right read.
          */
         get: operations["scores-waiting"];
@@ -13608,6 +13608,8 @@ export interface components {
             grade?: "excellent" | "good" | "complete" | "failed";
             /** @description Of a head's month: d, đ and e. */
             met?: boolean[];
+            /** @description Of a year. */
+            paper?: components["schemas"]["ScoreOnPaper"][];
             strengths?: string;
             weaknesses?: string;
         };
@@ -13625,6 +13627,13 @@ export interface components {
             content: string;
             /** @description Its first day. It replaces a catalogue with the same one. */
             from: string;
+        };
+        ScoreChange: {
+            /** @description It differs after each further change. */
+            key: string;
+            period: string;
+            /** @description It was confirmed or reopened, and this machine can't read how. */
+            unsure?: boolean;
         };
         ScoreChoice: {
             /** @description Empty until it is confirmed. */
@@ -13667,6 +13676,8 @@ export interface components {
             /** Format: int64 */
             at_ms: number;
             by: string;
+            /** @description A head has changed the sheet by it. */
+            changes?: boolean;
             /** @enum {string} */
             kind: "state" | "retract" | "submit" | "mark" | "split" | "confirm" | "reopen" | "object";
             line?: string;
@@ -13677,12 +13688,27 @@ export interface components {
             /** @description A name for the file. It has no personal data. */
             name: string;
         };
+        ScoreHandover: {
+            /** Format: int64 */
+            at_ms: number;
+            /** @description She made the change herself. */
+            own?: boolean;
+            /** @description A name; empty if it went to nobody. */
+            to: string;
+            /** @description It says that she has left, and she hasn't. */
+            untrue?: boolean;
+        };
         ScoreLine: {
             /** @description Her task that was made from it counts instead. */
             as_task?: boolean;
             collection?: string;
             /** @description It is part of the score. */
             counts: boolean;
+            /**
+             * Format: int64
+             * @description When she finished it, or else when it was received.
+             */
+            day_ms?: number;
             /** Format: int64 */
             delays?: number;
             delays_excused?: boolean;
@@ -13694,6 +13720,11 @@ export interface components {
             /** @description They had an outside cause. */
             errors_excused?: boolean;
             extra?: boolean;
+            /** @description Handed over late: it is unfinished, unless that is excused. */
+            handed_late?: boolean;
+            /** @description Its handover had no good reason, so it is unfinished. */
+            handover_refused?: boolean;
+            handovers?: components["schemas"]["ScoreHandover"][];
             key: string;
             /** @description Absent for a statement, and if its record has left the month. */
             kind?: components["schemas"]["Text"];
@@ -13716,6 +13747,8 @@ export interface components {
             self_set?: components["schemas"]["Text"][];
             /** @description It is her own statement. */
             stated?: boolean;
+            /** @description What it is about; absent for a restricted record. */
+            subject?: string;
             /** @description The record's number, or the statement. */
             title?: string;
             /** Format: double */
@@ -13738,8 +13771,16 @@ export interface components {
             errors?: number;
             /** @description They had an outside cause. */
             errors_excused?: boolean;
+            /** @description Its handover had no good reason, so it is unfinished. */
+            handover_refused?: boolean;
             /** @description It doesn't count for this officer. */
             omitted?: boolean;
+        };
+        ScoreOnPaper: {
+            /** Format: int64 */
+            month: number;
+            /** Format: double */
+            total: number;
         };
         ScoreProduct: {
             code: string;
@@ -13791,6 +13832,8 @@ export interface components {
             objected?: boolean;
             /** @description Her sign-in name. */
             officer: string;
+            /** @description The months, from 1, scored on paper. */
+            on_paper?: number[];
             /**
              * Format: int64
              * @description At the month's end.
@@ -13855,6 +13898,8 @@ export interface components {
             objected?: boolean;
             /** @description Her sign-in name. */
             officer: string;
+            /** @description The months, from 1, scored on paper. */
+            on_paper?: number[];
             /**
              * Format: int64
              * @description At the month's end.
@@ -13905,8 +13950,11 @@ export interface components {
             warnings: components["schemas"]["Text"][];
         };
         ScoresWaiting: {
+            changed?: components["schemas"]["ScoreChange"][];
             /** @description Of this and the last two months, and of two years. */
             periods: components["schemas"]["ScoresWaitingIn"][];
+            /** @description For a leader: the other sheets. */
+            with_heads?: components["schemas"]["ScoresWaitingIn"][];
         };
         ScoresWaitingIn: {
             period: string;

@@ -40,7 +40,7 @@ func (m Month) has(at int64) bool { return at != 0 && m.From <= at && at <= m.To
 // Outcome is what became of a piece of work in one officer's month.
 type Outcome string
 
-// The outcomes. Only the first three count towards a score.
+// The outcomes. The first three count towards a score, and so does work that was handed over late.
 const (
 	Finished   Outcome = "finished"
 	Overdue    Outcome = "overdue"
@@ -61,6 +61,8 @@ type Share struct {
 	Delays   int  // the deadlines that were missed while she had it
 	Extra    bool // she took it over, or it was unplanned
 	Received bool // she got it in this month
+	// HandedLate is set if she handed it over when it was overdue, or after she had missed a deadline.
+	HandedLate bool
 }
 
 // Shares returns what a piece of work means for each officer in a month, with at most one share for each.
@@ -127,7 +129,7 @@ func (w Work) shareOf(i int, m Month) (Share, bool) {
 		Officer: holder.Officer, Percent: w.unsplit(), Received: m.has(holder.Since),
 		Delays: w.missed(holder.Officer, min(until, m.To)), Extra: w.Unplanned || w.tookOver(i),
 	}
-	cameLate := share.Received && share.Delays == 0 && w.Due < holder.Since
+	cameLate := share.Received && share.Delays == 0 && w.Due < holder.Since && !w.beganOverdue(holder.Officer, m)
 	switch {
 	case until > m.To && w.Due != 0 && w.Due < m.To && !cameLate:
 		share.Outcome = Overdue
@@ -135,6 +137,8 @@ func (w Work) shareOf(i int, m Month) (Share, bool) {
 		share.Outcome = Running
 	case passed && (w.Holders[i+1].Handover || w.isCorrected(i)):
 		share.Outcome = HandedOver
+		share.HandedLate = share.Delays > 0 || w.Due != 0 && w.Due < until && !cameLate && !w.isCorrected(i) ||
+			share.Received && w.beganOverdue(holder.Officer, m)
 	case passed:
 		share.Outcome = GivenBack
 	case w.Dropped:
@@ -143,6 +147,17 @@ func (w Work) shareOf(i int, m Month) (Share, bool) {
 		share.Outcome = Finished
 	}
 	return share, true
+}
+
+// beganOverdue reports whether an officer had the work overdue when a month began. Passing it to a colleague and back
+// doesn't make it new to her.
+func (w Work) beganOverdue(officer string, m Month) bool {
+	for i, holder := range w.Holders {
+		if until, _ := w.until(i); holder.Officer == officer && holder.Since < m.From && m.From <= until {
+			return w.Due != 0 && w.Due < m.From
+		}
+	}
+	return false
 }
 
 // missed counts the deadlines before a time that passed while an officer had the work.
@@ -163,10 +178,12 @@ func (w Work) missed(officer string, before int64) (delays int) {
 	return delays
 }
 
-// isCorrected reports whether a holder, who isn't the last, lost the work at once and before it was due.
+// isCorrected reports whether a holder, who isn't the last, lost the work at once, and it didn't fall due with her.
 func (w Work) isCorrected(i int) bool {
 	until, _ := w.until(i)
-	return until-max(w.Holders[i].Since, w.Entered) < correctionMS && (w.FirstDue == 0 || until <= w.FirstDue)
+	since := w.Holders[i].Since
+	return until-max(since, w.Entered) < correctionMS &&
+		(w.FirstDue == 0 || until <= w.FirstDue || i > 0 && w.FirstDue < since)
 }
 
 // tookOver reports whether the work was first another officer's.
@@ -200,7 +217,7 @@ func (w Work) withPart(shares []Share, part Part, m Month) []Share {
 	for _, share := range shares {
 		if share.Officer == part.Officer {
 			own.Received, own.Extra = share.Received, share.Extra
-			if share.Outcome.Counts() {
+			if share.Outcome.Counts() || share.HandedLate {
 				own = share
 				own.Percent += part.Percent
 			}

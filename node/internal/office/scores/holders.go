@@ -1,0 +1,184 @@
+package scores
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/steplog"
+	"github.com/vungxa/vungxa/node/internal/office/scores/formula"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+const (
+	dayMS = 24 * 60 * 60 * 1000
+	// noticeMS is how long before an officer leaves her work may be handed over for that reason.
+	noticeMS = 31 * dayMS
+)
+
+// holdersOf returns who has had a piece of work, from its changes of holder.
+func holdersOf(s staff, p piece) []formula.Holder {
+	holders := []formula.Holder{{Since: receivedAt(p.register, p.record)}}
+	for _, change := range p.changes {
+		last := &holders[len(holders)-1]
+		if last.Officer = cmp.Or(last.Officer, change.from); p.Ended != 0 && change.Since > p.Ended {
+			// She can't rid herself of a delay by naming a colleague afterwards. Nor does a handover move finished work:
+			// its machine hadn't heard of the end.
+			wasLate, latest := p.FirstDue != 0 && p.Ended > p.FirstDue, p.changes[len(p.changes)-1]
+			if last.Officer != "" && (wasLate && latest.by == last.Officer || latest.why != "") {
+				return holders
+			}
+			break // It corrects who did the work.
+		}
+		// Who takes work that nobody has, answers for it from its receipt.
+		if change.Officer == last.Officer || last.Officer == "" && change.by == change.Officer {
+			last.Officer = change.Officer
+			continue
+		}
+		if left, ok := s.leftAt(last.Officer); ok && last.Since < left && left < change.Since {
+			holders = append(holders, formula.Holder{Since: left, Handover: true}) // Nobody had it in between.
+		}
+		change.Handover = change.why != "" && !change.isUntrue(s)
+		holders = append(holders, change.Holder)
+	}
+	holders[len(holders)-1].Officer = holderOf(s, p.register, p.record)
+	return holders
+}
+
+// isUntrue reports whether a handover says that its officer has left, while the list of officers doesn't.
+func (c change) isUntrue(s staff) bool {
+	left, ok := s.leftAt(c.from)
+	return c.why == steplog.Left && (!ok || left > c.Since+noticeMS)
+}
+
+// leftAt returns an officer's last millisecond at the office, if she has left or will.
+func (s staff) leftAt(id string) (int64, bool) {
+	officer, _ := s.officer(id)
+	day, err := time.ParseInLocation(time.DateOnly, officer.Left, s.pack.Zone())
+	return day.UnixMilli() - 1, err == nil
+}
+
+// ScoreHandover is a change by which work went from a sheet's officer to another.
+type ScoreHandover struct {
+	AtMS   int64  `json:"at_ms"`
+	To     string `json:"to" doc:"A name; empty if it went to nobody."`
+	Own    bool   `json:"own,omitempty" doc:"She made the change herself."`
+	Untrue bool   `json:"untrue,omitempty" doc:"It says that she has left, and she hasn't."`
+}
+
+// handoversFrom returns each time that a piece went from an officer to another until the period's end.
+func (r *reading) handoversFrom(p piece, officer string) (all []ScoreHandover) {
+	for _, c := range p.changes {
+		if c.from == officer && c.Officer != officer && c.Since <= r.span.To {
+			to, _ := r.officer(c.Officer)
+			all = append(all, ScoreHandover{AtMS: c.Since, To: to.Name, Own: c.by == officer, Untrue: c.isUntrue(r.staff)})
+		}
+	}
+	return all
+}
+
+// holderOf returns who has a record now. One that was never assigned is the work of whoever finished it.
+func holderOf(s staff, c *schema.Collection, v *engine.View) (holder string) {
+	if name := v.Values[c.AssignedField]; name != nil {
+		return s.idOf(name)
+	}
+	if len(c.Moves) == 0 && c.StatusField == "" && !v.Imported { // An entry in a book is finished by entering it.
+		return s.idOf(enteredBy(v, endField(c).Name))
+	}
+	for _, step := range steplog.Standing(c, v) {
+		m, ok := c.Move(step.Move)
+		if ok && holder == "" && !m.Approves && !m.ForLeader() && slices.Contains(m.Sets, endField(c).Name) {
+			holder = s.idOf(step.Officer)
+		}
+	}
+	return holder
+}
+
+// change is a change of a record's holder.
+type change struct {
+	formula.Holder
+	from, by string
+	why      steplog.Handover
+}
+
+// changesOfHolder reads a record's changes of holder, oldest first. Its history has them all, including those made in
+// the form, until old entries are compacted. Its steps last, but say less.
+func (o *Office) changesOfHolder(
+	ctx context.Context, s staff, c *schema.Collection, v *engine.View,
+) (changes []change, err error) {
+	writes := decidingWrites(v, c.AssignedField)
+	steps := slices.DeleteFunc(steplog.Standing(c, v), func(step steplog.Step) bool { return step.To == "" })
+	if len(writes) == 0 || len(steps) == 0 && len(writes[0].Replaced) == 0 && writes[0].AtMS <= v.CreatedMS {
+		return nil, nil
+	}
+	standing := steplog.Standing(c, v)
+	// A change whose time can't be true takes effect with the record's next save, and until then not at all.
+	earliest, now := min(v.CreatedMS, receivedAt(c, v))-dayMS, o.nowMS()
+	nextSave := now + 1
+	for cursor, more := "", true; more; {
+		history, err := o.Engine.History(ctx, c.ID, v.ID, cursor, engine.MaxPage)
+		if err != nil {
+			return nil, err
+		}
+		for _, save := range history.Saves {
+			at := cmp.Or(save.EffectiveMS, save.AtMS)
+			if at < earliest || at > now {
+				at = min(nextSave, cmp.Or(endedAt(c, v), nextSave))
+			}
+			nextSave = at
+			i := slices.IndexFunc(save.Wrote, func(w engine.Wrote) bool { return w.Field == c.AssignedField })
+			step, logged := steplog.OfSave(c, save)
+			place := slices.IndexFunc(standing, step.Is)
+			if i < 0 || logged && place < 0 || save.Wrote[i].Why != crdt.Visible {
+				continue
+			}
+			wrote := save.Wrote[i]
+			if step.To == "" && len(wrote.Replaced) == 1 && wrote.Replaced[0].Value == wrote.Value {
+				continue // Finishing work writes its holder again.
+			}
+			next := change{formula.Holder{Officer: s.idOf(wrote.Value), Since: at}, "", s.idOf(save.Officer), step.Handover}
+			if next.from = s.idOf(step.From); len(wrote.Replaced) > 0 {
+				next.from = s.idOf(wrote.Replaced[0].Value)
+			} else if save.AtMS <= v.CreatedMS {
+				next.by = next.Officer // She has had it from its beginning.
+			}
+			if logged && standing[place].WasMS != 0 {
+				next.Since = standing[place].AtMS
+			}
+			changes = append(changes, next)
+			steps = slices.DeleteFunc(steps, step.Is)
+		}
+		cursor, more = history.Next, history.Next != ""
+	}
+	slices.Reverse(changes)
+	for i := 1; i < len(changes); i++ {
+		if before := changes[i-1]; changes[i].from == before.Officer && before.from != "" {
+			changes[i].Since = max(changes[i].Since, before.Since) // Two machines' clocks may differ a little.
+		}
+	}
+	for _, step := range steps {
+		holder := formula.Holder{Officer: s.idOf(step.To), Since: step.AtMS}
+		changes = append(changes, change{holder, s.idOf(step.From), s.idOf(step.Officer), step.Handover})
+	}
+	slices.SortStableFunc(changes, func(a, b change) int { return cmp.Compare(a.Since, b.Since) })
+	return changes, nil
+}
+
+// decidingWrites returns the current writes of a field that is no list. One that only repeats a value, as finishing
+// work does with its holder, has the author and the time of the write that it repeats.
+func decidingWrites(v *engine.View, field string) []engine.Sibling {
+	writes := slices.Clone(v.Cells[field].Siblings)
+	for i, w := range writes {
+		if len(w.Replaced) == 0 {
+			continue
+		}
+		last := slices.MaxFunc(w.Replaced, func(a, b engine.Replaced) int { return cmp.Compare(a.AtMS, b.AtMS) })
+		if last.Value == w.Value {
+			writes[i] = engine.Sibling{Value: w.Value, Officer: last.Officer, AtMS: last.AtMS}
+		}
+	}
+	return writes
+}
