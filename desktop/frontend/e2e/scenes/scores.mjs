@@ -21,6 +21,13 @@ async function signIn(box, officer) {
 
 const button = (within, name) => within.getByRole('button', { name, exact: true })
 
+/** In a month's first days the page opens on the month before, and this scene's work is of today. */
+async function chooseThisMonth(page) {
+  const periods = page.getByRole('combobox', { name: 'Kỳ', exact: true })
+  const [month] = await periods.selectOption({ index: 1 })
+  await page.waitForURL(new RegExp(month))
+}
+
 async function download(page, control) {
   const [file] = await Promise.all([page.waitForEvent('download'), control.click()])
   return file.suggestedFilename()
@@ -64,7 +71,11 @@ async function submit({ page }) {
   const actions = [
     () => page.getByRole('navigation', { name: 'Các mục' }).locator('a[href="/other"]').click(),
     () => page.getByRole('searchbox', { name: /^Tìm sổ/ }).fill('Kết quả'),
-    () => page.locator('main a[href="/scores"]').click(),
+    () =>
+      page
+        .locator('main a[href="/scores"]')
+        .click()
+        .then(() => chooseThisMonth(page)),
     () => button(page, 'Thêm việc tự khai').click(),
     () => dialog.getByLabel('Công việc').fill('Báo cáo tháng của tổ'),
     () => dialog.getByRole('combobox', { name: 'Sản phẩm' }).click(),
@@ -80,6 +91,24 @@ async function submit({ page }) {
   assert.equal(await button(page, 'Xác nhận phiếu').count(), 0)
 }
 
+/** She hands a task over as if she had left. */
+async function handOver(chairman, officer) {
+  const values = { NoiDung: 'Rà soát mốc giới', NguoiLam: 'dia-chinh', MaSanPham: 'DC.05' }
+  const { id, version } = await as.post(chairman, 'collections/tasks/records', { values })
+  const rows = [{ collection: 'tasks', id, version }]
+  await as.post(officer, 'batches', { action: 'assign', to: 'nong-nghiep', handover: 'left', rows })
+}
+
+/** Her first page tells her of the chairman's mark until she has opened the sheet. */
+async function readChange({ page }) {
+  const notice = page.getByRole('link', { name: /đã điều chỉnh phiếu chấm điểm của bạn/ })
+  await notice.click()
+  await page.getByText('Cấp trên đã điều chỉnh phiếu này').waitFor()
+  await page.goBack()
+  await page.getByText('Cấp trên đã điều chỉnh phiếu này').waitFor({ state: 'detached' })
+  assert.equal(await notice.count(), 0)
+}
+
 async function scoreAMonth({ box }) {
   const chairman = await signIn(box, 'chu-tich')
   const { page, base } = chairman
@@ -93,14 +122,20 @@ async function scoreAMonth({ box }) {
   await as.post(chairman, `collections/tasks/records/${task.id}/moves/approve`, { version: task.version })
   const officer = await signIn(box, 'dia-chinh')
   await giveTask(officer)
+  await handOver(chairman, officer)
   await submit(officer)
 
+  await page.goto(`${base}/approvals`)
+  await page.getByRole('link', { name: 'Xem phiếu' }).click()
   await page
     .getByRole('row', { name: /Chờ xác nhận/ })
     .getByRole('link')
     .first()
     .click()
+  await page.getByRole('row', { name: /Rà soát mốc giới.*Tự chuyển ngày.*không khớp danh sách/ }).waitFor()
   const line = page.getByRole('table', { name: 'Công việc' }).getByRole('row', { name: /Báo cáo đất công/ })
+  const sheet = officer.page.url()
+  await officer.page.goto(officer.base)
   await button(line, 'Nhận xét').click()
   await page.getByLabel('Số lần sai sót lớn').fill('1')
   await page.getByRole('textbox', { name: 'Lý do' }).fill('Sai diện tích')
@@ -109,13 +144,17 @@ async function scoreAMonth({ box }) {
   await button(page, 'Xác nhận phiếu').click()
   await page.getByRole('dialog').getByText('Số việc do chính người này ghi').waitFor()
   await page.getByText(/Do chính người này ghi hoặc sửa: .*Số đơn vị tính điểm/).waitFor()
+  await page.getByRole('dialog').getByText('Số việc người này tự chuyển').waitFor()
   await accessible(page, 'confirming a score sheet')
   await button(page.getByRole('dialog'), 'Xác nhận phiếu').click()
+  await readChange(officer)
+  await officer.page.goto(sheet)
   await officer.page.locator('[data-status="confirmed"]').waitFor()
   await accessible(officer.page, 'a confirmed score sheet')
   assert.match(await download(officer.page, button(officer.page, 'Tải mẫu số 01 (Word)')), /^mau-01-.*\.docx$/)
 
   await page.goto(`${base}/scores`)
+  await chooseThisMonth(page)
   await page.getByRole('row', { name: /Đã xác nhận/ }).waitFor()
   await button(page, 'In, Excel').click()
   assert.match(await download(page, page.getByRole('menuitem', { name: /Excel/ })), /\.xlsx$/)

@@ -67,6 +67,9 @@ export function officeDay(ms: number): string {
 export const plusDays = (day: string, days: number) =>
   new Date(Date.parse(day) + days * dayMs).toISOString().slice(0, 10)
 
+/** The month on which a page opens: this one or, in its first ten days, the last. The leader's findings do the same. */
+export const openingMonth = (ms: number) => plusDays(officeDay(ms), -10).slice(0, 7)
+
 /** "2026-11" as "11/2026". */
 export function showMonth(month: string): string {
   const [year, m] = month.split('-')

@@ -3,7 +3,7 @@ import { useNode } from '../../base/api/queries'
 import { Link, paths } from '../../base/ui/router'
 import { useWords } from '../../base/i18n'
 import { useReports } from '../reports/queries'
-import { useWaitingSheets } from '../scores/waiting'
+import { useChangedSheets, useWaitingSheets } from '../scores/waiting'
 import css from './kpi.module.css'
 import { useLeaderRows } from './queries'
 import { Rows } from './Rows'
@@ -20,6 +20,7 @@ export function Approvals({ limit, counted = false }: { limit: number; counted?:
       ({ missing }) => missing > 0 && node?.role !== 'province',
     ) ?? []
   const sheets = useWaitingSheets()
+  const uncounted = [...useWaitingSheets('with_heads'), ...useChangedSheets()]
   const others = reports.length + sheets.length
   return (
     <Panel
@@ -42,8 +43,8 @@ export function Approvals({ limit, counted = false }: { limit: number; counted?:
             </Button>
           </li>
         ))}
-        {sheets.map(({ to, text }) => (
-          <li key={to}>
+        {[...sheets, ...uncounted].map(({ to, text }) => (
+          <li key={text}>
             <span className={css.what}>{text}</span>
             <Button component={Link} to={to} variant="default" className={css.tools}>
               {t('scores.review')}

@@ -1,13 +1,15 @@
 // The pieces of work on a sheet, and which of them stand behind each number.
 import { Button, NativeSelect } from '@mantine/core'
-import type { ScoreLine, ScoreSheet } from '../../base/api/scores'
+import type { ScoreLine, ScoreRequest, ScoreSheet } from '../../base/api/scores'
 import { useWords } from '../../base/i18n'
 import { Card } from '../../base/ui/Page'
 import { navigate, paths } from '../../base/ui/router'
 import { Table, type Column } from '../../base/ui/Table'
 import { dotted } from '../../base/format/text'
+import { showDay } from '../../base/format/time'
 import { usePoints } from './periods'
-import type { Step } from './StepDialog'
+
+export type Step = { kind: ScoreRequest['kind']; line?: ScoreLine }
 
 const isFinished = (line: ScoreLine) => line.outcome === 'finished'
 const isScored = (line: ScoreLine) => line.counts && (!line.extra || isFinished(line))
@@ -32,11 +34,17 @@ const filterNames = Object.keys(filters) as Filter[]
 
 export const filterOf = (name: string | undefined) => filterNames.find((known) => known === name) ?? 'all'
 
-export function lineName({ kind, title, stated, record }: ScoreLine, { t, label }: ReturnType<typeof useWords>) {
+export function lineName(
+  { kind, title, subject, stated, record }: ScoreLine,
+  { t, label }: ReturnType<typeof useWords>,
+) {
   if (stated) return `${t('scores.stated')}: ${title ?? ''}`
   if (kind === undefined) return t('scores.gone')
-  return record === undefined ? t('scores.hidden') : `${label(kind)} ${title ?? ''}`.trim()
+  return record === undefined ? t('scores.hidden') : (subject ?? `${label(kind)} ${title ?? ''}`.trim())
 }
+
+export const ownHandovers = (sheet: ScoreSheet) =>
+  sheet.lines.filter((line) => line.handovers?.some(({ own }) => own)).length
 
 type WorkProps = { period: string; sheet: ScoreSheet; filter: Filter; onStep: (step: Step) => void }
 
@@ -70,6 +78,11 @@ export function Lines({ label, sheet, lines, onStep }: LinesProps) {
     line.percent !== 100 && t('scores.part', { n: line.percent }),
     line.delays && fault(t('scores.delays', { n: line.delays }), line.delays_excused),
     line.errors && fault(t('scores.errors', { n: line.errors }), line.errors_excused),
+    line.handover_refused && t('scores.handoverRefused'),
+    ...(line.handovers ?? []).flatMap(({ own, untrue, to, at_ms: at }) => [
+      t(own ? 'scores.ownHandover' : 'scores.handover', { to: to || t('scores.nobody'), day: showDay(at) }),
+      untrue && t('scores.hasNotLeft'),
+    ]),
     line.as_task && t('scores.asTask'),
     line.self_set && t('scores.selfSet', { fields: line.self_set.map((field) => words.label(field)).join(', ') }),
     line.omitted && t('scores.omitted'),
@@ -91,13 +104,26 @@ export function Lines({ label, sheet, lines, onStep }: LinesProps) {
     },
   ]
   const columns: Column<ScoreLine>[] = [
-    { id: 'work', header: t('scores.work'), value: (line) => lineName(line, words) },
+    {
+      id: 'work',
+      header: t('scores.work'),
+      value: (line) => lineName(line, words),
+      detail: ({ subject, kind, title }) => subject && kind && dotted(words.label(kind), title),
+    },
+    {
+      id: 'day',
+      header: t('scores.day'),
+      sortable: 'asc',
+      value: (line) => line.day_ms,
+      cell: (line) => line.day_ms && showDay(line.day_ms),
+    },
     ...(sheet.score === undefined ? [] : weighed),
     {
       id: 'outcome',
       header: t('scores.outcomeOf'),
       sortable: 'asc',
-      value: ({ outcome }) => t(`scores.outcome.${outcome}`),
+      value: ({ outcome, counts }) =>
+        t(outcome === 'handed_over' && counts ? 'scores.handedUnfinished' : `scores.outcome.${outcome}`),
       detail: (line) => dotted(...remarks(line)),
     },
     {

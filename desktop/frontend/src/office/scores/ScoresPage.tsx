@@ -3,6 +3,8 @@ import { Button } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useApi, useNode, useRights } from '../../base/api/queries'
 import type { ScoreRow } from '../../base/api/scores'
+import { useNow } from '../../base/api/useNow'
+import { openingMonth } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
 import { Page } from '../../base/ui/Page'
@@ -10,7 +12,7 @@ import { Link, navigate, paths } from '../../base/ui/router'
 import { Table, type Column } from '../../base/ui/Table'
 import { dotted } from '../../base/format/text'
 import { CountsPage } from './CountsPage'
-import { isYear, periodName, PeriodSelect, usePoints, useThisMonth } from './periods'
+import { isYear, periodName, PeriodSelect, scoredMonths, usePoints } from './periods'
 import { SetupPage } from './SetupPage'
 import { SheetPage } from './SheetPage'
 
@@ -19,8 +21,8 @@ type Props = { period?: string | undefined; officer?: string | undefined; show?:
 export function ScoresPage({ period: named, officer, show }: Props) {
   const { may, known } = useRights()
   const role = useNode().data?.role
-  const thisMonth = useThisMonth()
-  const period = named ?? thisMonth
+  const now = useNow()
+  const period = named ?? (now === null ? null : openingMonth(now))
   if (period === null || !known || role === undefined) return null
   if (role === 'province') return <CountsPage period={period} />
   if (!may('read')) return <SetupPage />
@@ -88,6 +90,7 @@ function useColumns(period: string, scored: boolean): Column<ScoreRow>[] {
   ]
   const ofYear: Column<ScoreRow>[] = [
     ...[1, 2, 3, 4].map((n) => number(`q${n}`, t('scores.quarter', { n }), (row) => row.quarters?.[n - 1])),
+    number('months', t('scores.monthCount'), (row) => row.months && scoredMonths(row)),
     number('mean', t('scores.mean'), ({ score }) => score?.total),
     { id: 'grade', header: t('scores.grade'), value: ({ grade }) => grade && t(`scores.grades.${grade}`) },
   ]

@@ -1,9 +1,10 @@
 // One officer's month or year: its numbers, the work behind them, and the steps that the viewer may take.
-import { Button } from '@mantine/core'
+import { Button, Text } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi, useSignedIn, useWithheld } from '../../base/api/queries'
 import type { ScoreSheet } from '../../base/api/scores'
+import { dotted } from '../../base/format/text'
 import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
@@ -12,9 +13,10 @@ import { ProblemNote } from '../../base/ui/ProblemNote'
 import { navigate, paths } from '../../base/ui/router'
 import { Table, type Column } from '../../base/ui/Table'
 import { saveWordFile } from '../word/files'
-import { filterOf, lineName, Lines, Work } from './Lines'
-import { isYear, monthOf, periodName, PeriodSelect, usePoints } from './periods'
-import { headsTerms, StepDialog, type Step } from './StepDialog'
+import { filterOf, lineName, Lines, ownHandovers, Work, type Step } from './Lines'
+import { isYear, monthOf, periodName, PeriodSelect, scoredMonths, usePoints } from './periods'
+import { headsTerms, StepDialog } from './StepDialog'
+import { useMarkSeen } from './waiting'
 
 type Props = { period: string; officer: string; show?: string | undefined }
 
@@ -28,6 +30,7 @@ export function SheetPage({ period, officer, show }: Props) {
   })
   const form = useMutation({ mutationFn: () => api.scoreForm(period, officer), onSuccess: saveWordFile })
   const isOwn = useSignedIn()?.officer.id === officer
+  useMarkSeen(period, isOwn && query.isSuccess)
   const mayExport = !useWithheld(null, 'export') || isOwn
   const offered = (['state', 'object', 'reopen', 'submit', 'confirm'] as const).filter((kind) =>
     query.data?.may.includes(kind),
@@ -64,6 +67,8 @@ export function SheetPage({ period, officer, show }: Props) {
       {(sheet) => (
         <>
           {form.error !== null && <ProblemNote error={form.error} />}
+          {sheet.score !== undefined && <Total period={period} sheet={sheet} />}
+          <Changes period={period} sheet={sheet} />
           <Notes sheet={sheet} />
           {sheet.score !== undefined && <Numbers period={period} sheet={sheet} />}
           {sheet.later.length > 0 && (
@@ -82,6 +87,62 @@ export function SheetPage({ period, officer, show }: Props) {
 }
 
 const stepsOf = (sheet: ScoreSheet, kind: Step['kind']) => sheet.events.filter((event) => event.kind === kind)
+
+function Total({ period, sheet }: { period: string; sheet: ScoreSheet }) {
+  const { t } = useWords()
+  const points = usePoints()
+  const n = scoredMonths(sheet)
+  const mean = n === 12 ? t('scores.yearMean') : t('scores.meanOf', { n })
+  const isProvisional = !isYear(period) && !sheet.decided && stepsOf(sheet, 'submit').length === 0
+  return (
+    <Card
+      title={isYear(period) ? mean : t('scores.total')}
+      aside={t(`scores.status.${sheet.status}`)}
+      data-status={sheet.status}
+    >
+      <Text fz="h1" fw={700}>
+        {sheet.score?.total === null ? t('scores.none') : `${points(sheet.score?.total)} / 100`}
+      </Text>
+      {isProvisional && <p>{t('scores.provisional')}</p>}
+      {isYear(period) && n < 12 && sheet.status !== 'confirmed' && <p>{t('scores.paperHint')}</p>}
+    </Card>
+  )
+}
+
+/** What heads have changed, and where the confirmed points differ from the officer's own. */
+function Changes({ period, sheet }: { period: string; sheet: ScoreSheet }) {
+  const words = useWords()
+  const { t, label } = words
+  const points = usePoints()
+  const events = sheet.events.filter(({ changes }) => changes)
+  if (events.length === 0) return null
+  const assessed = ({ general, paper }: ScoreSheet['own']) =>
+    isYear(period)
+      ? (sheet.months ?? []).map((_, i) => ({
+          name: periodName(monthOf(period, i + 1), t),
+          value: paper?.find(({ month }) => month === i + 1)?.total,
+        }))
+      : sheet.criteria.map((criterion, i) => ({ name: label(criterion.label), value: general?.[i] }))
+  const own = assessed(sheet.own)
+  return (
+    <Note tone="plain" title={t('scores.changed')}>
+      {events.map(({ kind, by, line, reason }, i) => (
+        <p key={i}>
+          {dotted(
+            by,
+            t(`scores.steps.${kind}`),
+            ...sheet.lines.filter(({ key }) => key === line).map((found) => lineName(found, words)),
+            reason,
+          )}
+        </p>
+      ))}
+      {assessed(sheet.decided ?? sheet.own).map(
+        ({ name, value }, i) =>
+          value !== own[i]?.value && <p key={name}>{`${name}: ${points(own[i]?.value)} → ${points(value)}`}</p>,
+      )}
+    </Note>
+  )
+}
 
 function Notes({ sheet }: { sheet: ScoreSheet }) {
   const { t } = useWords()
@@ -103,6 +164,9 @@ function Notes({ sheet }: { sheet: ScoreSheet }) {
         unweighed > 0 && <Note tone="wait">{t('scores.unweighed', { n: unweighed })}</Note>
       )}
       {sheet.scored_as === 'head_outside' && <Note tone="plain">{t('scores.outside')}</Note>}
+      {sheet.may.includes('mark') && ownHandovers(sheet) > 0 && (
+        <Note tone="wait">{t('scores.ownHandovers', { n: ownHandovers(sheet) })}</Note>
+      )}
       {sheet.objected && (
         <Note tone="wait" title={t('scores.objected')}>
           {stepsOf(sheet, 'object').at(-1)?.reason}
@@ -128,20 +192,19 @@ function Numbers({ period, sheet }: { period: string; sheet: ScoreSheet }) {
   const { t } = useWords()
   const points = usePoints()
   const { score, own, decided, officer } = sheet
-  const total = score?.total === null ? t('scores.none') : points(score?.total)
   const grade = (given: ScoreSheet['grade']) => (given === undefined ? '–' : t(`scores.grades.${given}`))
   const unmet = headsTerms.filter((_, i) => (decided ?? own).met?.[i] === false)
   const terms: Term[] = isYear(period)
     ? [
         ...(sheet.months ?? []).map((value, i) => {
           const month = monthOf(period, i + 1)
-          return { name: periodName(month, t), value: points(value), to: paths.scores(month, officer) }
+          const detail = sheet.on_paper?.includes(i + 1) ? t('scores.onPaper') : undefined
+          return { name: periodName(month, t), value: points(value), to: paths.scores(month, officer), detail }
         }),
         ...(sheet.quarters ?? []).map((value, i) => ({
           name: t('scores.quarter', { n: i + 1 }),
           value: points(value),
         })),
-        { name: t('scores.mean'), value: total },
         { name: t('scores.ownGrade'), value: grade(own.grade) },
         { name: t('scores.grade'), value: grade(sheet.grade) },
       ]
@@ -157,11 +220,6 @@ function Numbers({ period, sheet }: { period: string; sheet: ScoreSheet }) {
           detail: unmet.map((term) => t('scores.termUnmet', { term: t(`scores.terms.${term}`) })).join(' · '),
         },
         { name: t('scores.general'), value: points(score?.general) },
-        {
-          name: t('scores.total'),
-          value: total,
-          detail: decided || sheet.events.some(({ kind }) => kind === 'submit') ? undefined : t('scores.provisional'),
-        },
       ]
   const columns: Column<Term>[] = [
     { id: 'name', header: t('scores.what'), value: (term) => term.name, detail: (term) => term.detail },
@@ -173,7 +231,7 @@ function Numbers({ period, sheet }: { period: string; sheet: ScoreSheet }) {
     [t(isYear(period) ? 'scores.proposal' : 'scores.comment'), decided?.comment],
   ]
   return (
-    <Card title={t('scores.points')} aside={t(`scores.status.${sheet.status}`)} data-status={sheet.status}>
+    <Card title={t('scores.points')}>
       <Table
         label={t('scores.points')}
         columns={columns}
@@ -222,7 +280,7 @@ function Choices({ sheet: { basis, catalogue, fault } }: { sheet: ScoreSheet }) 
     <Card title={t('scores.how')}>
       <p>{t('scores.basis', { basis, catalogue, fault })}</p>
       <ul>
-        {(['delay', 'months', 'back', 'extra', 'empty'] as const).map((choice) => (
+        {(['delay', 'months', 'back', 'handover', 'extra', 'empty'] as const).map((choice) => (
           <li key={choice}>{t(`scores.choices.${choice}`)}</li>
         ))}
       </ul>

@@ -1,17 +1,16 @@
 // The form of each step that is taken with a sheet.
-import { Checkbox, NativeSelect, Select, Textarea, TextInput } from '@mantine/core'
+import { Checkbox, Fieldset, NativeSelect, Select, SimpleGrid, Textarea, TextInput } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { Fragment, useState } from 'react'
 import { useApi, useWrite } from '../../base/api/queries'
-import type { ScoreLine, ScoreProduct, ScoreRequest, ScoreSheet } from '../../base/api/scores'
+import type { ScoreProduct, ScoreRequest, ScoreSheet } from '../../base/api/scores'
 import { useKeptDraft } from '../../base/drafts/useKeptDraft'
 import { useWords } from '../../base/i18n'
 import { FormDialog } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
 import { paths } from '../../base/ui/router'
-import { isYear, periodName, usePoints } from './periods'
-
-export type Step = { kind: ScoreRequest['kind']; line?: ScoreLine }
+import { ownHandovers, type Step } from './Lines'
+import { isYear, monthOf, periodName, usePoints, useThisMonth } from './periods'
 
 /** A head's terms d, đ and e. */
 export const headsTerms = ['unit', 'organising', 'unity'] as const
@@ -24,10 +23,11 @@ export const productOptions = (products: ScoreProduct[]) =>
 /** What a form starts with. A confirmation is tied to the numbers that were on show when it was opened. */
 function firstRequest(sheet: ScoreSheet, { kind, line }: Step): ScoreRequest {
   const { errors = 0, errors_excused = false, delays_excused = false, omitted = false, key = '' } = line ?? {}
+  const handover = line?.outcome === 'handed_over' && { handover_refused: line.handover_refused === true }
   const more: Partial<Record<Step['kind'], Partial<ScoreRequest>>> = {
     state: { statement: { text: '', product: '', quantity: 1 } },
     retract: { line: key },
-    mark: { line: key, mark: { errors, errors_excused, delays_excused, omitted } },
+    mark: { line: key, mark: { errors, errors_excused, delays_excused, omitted, ...handover } },
     split: { line: key, to: sheet.officer, percent: 0 },
     submit: { assessment: sheet.own },
     confirm: { assessment: sheet.own, version: sheet.version },
@@ -62,6 +62,7 @@ export function StepDialog({ period, sheet, step, onClose }: Props) {
     },
   })
   const amounts = [request.statement?.quantity, request.mark?.errors, request.percent, request.assessment?.general]
+  amounts.push(request.assessment?.paper?.map(({ total }) => total))
   const selfSet = sheet.lines.filter((line) => line.self_set).length
   const fields = {
     period,
@@ -81,7 +82,10 @@ export function StepDialog({ period, sheet, step, onClose }: Props) {
       }}
       submitLabel={request.assessment === undefined && kind !== 'retract' ? undefined : t(`scores.steps.${kind}`)}
     >
-      {step.line?.title !== undefined && <p>{step.line.title}</p>}
+      {step.line !== undefined && <p>{step.line.subject ?? step.line.title}</p>}
+      {kind === 'confirm' && ownHandovers(sheet) > 0 && (
+        <Note tone="wait">{t('scores.ownHandovers', { n: ownHandovers(sheet) })}</Note>
+      )}
       {kind === 'confirm' && selfSet > 0 && <Note tone="wait">{t('scores.selfSetCount', { n: selfSet })}</Note>}
       {kind === 'submit' && sheet.locked && sheet.events.some((event) => event.kind === 'submit') && (
         <Note tone="wait">{t('scores.submitAgain')}</Note>
@@ -90,6 +94,7 @@ export function StepDialog({ period, sheet, step, onClose }: Props) {
         <StatementFields {...fields} />
         <MarkFields {...fields} />
         {kind === 'split' && <SplitFields {...fields} />}
+        {isYear(period) && <PaperFields {...fields} />}
         <AssessmentFields {...fields} />
       </Fragment>
       {!['state', 'retract', 'submit'].includes(kind) && (
@@ -116,13 +121,23 @@ function Tick({ label, on, set }: { label: string; on: boolean | undefined; set:
   return <Checkbox label={label} checked={on === true} onChange={(event) => set(event.currentTarget.checked)} />
 }
 
-type AmountProps = { label: string; hint?: string; value: number; min?: number; max: number; places?: number }
+type AmountProps = {
+  label: string
+  hint?: string
+  value: number | undefined
+  min?: number
+  max: number
+  places?: number
+  set: (n: number) => void
+  /** With it, the amount may be left empty. */
+  clear?: () => void
+}
 
 /** It keeps what is typed while the form has the number, and never turns a mistake into another number. */
-function Amount({ label, hint, value, min = 0, max, places = 0, set }: AmountProps & { set: (n: number) => void }) {
+function Amount({ label, hint, value, min = 0, max, places = 0, set, clear }: AmountProps) {
   const { t, language } = useWords()
   const show = (n: number) => String(n).replace('.', language === 'vi' ? ',' : '.')
-  const [first] = useState(value === mistyped ? '' : show(value))
+  const [first] = useState(value === undefined || value === mistyped ? '' : show(value))
   const read = (typed: string) => {
     const n = Number(typed.replace(',', '.'))
     return new RegExp(`^\\d+([.,]\\d{0,${places}})?$`).test(typed) && n >= min && n <= max ? n : mistyped
@@ -134,7 +149,11 @@ function Amount({ label, hint, value, min = 0, max, places = 0, set }: AmountPro
       inputMode="decimal"
       defaultValue={first}
       error={value === mistyped && t(places === 0 ? 'scores.wholeRange' : 'scores.range', { min, max: show(max) })}
-      onChange={(event) => set(read(event.currentTarget.value.trim()))}
+      onChange={(event) => {
+        const typed = event.currentTarget.value.trim()
+        if (typed === '' && clear) clear()
+        else set(read(typed))
+      }}
     />
   )
 }
@@ -190,6 +209,13 @@ function MarkFields({ request: { mark }, change }: Fields) {
       />
       <Tick label={t('scores.errorsExcused')} on={mark.errors_excused} set={(on) => set({ errors_excused: on })} />
       <Tick label={t('scores.delaysExcused')} on={mark.delays_excused} set={(on) => set({ delays_excused: on })} />
+      {mark.handover_refused !== undefined && (
+        <Tick
+          label={t('scores.handoverRefused')}
+          on={mark.handover_refused}
+          set={(on) => set({ handover_refused: on })}
+        />
+      )}
       <Tick label={t('scores.omitted')} on={mark.omitted} set={(omitted) => set({ omitted })} />
     </>
   )
@@ -215,6 +241,36 @@ function SplitFields({ period, request, change }: Fields) {
         set={(percent) => change({ percent })}
       />
     </>
+  )
+}
+
+/** The totals of a year's months that have begun, and have no confirmed score here. */
+function PaperFields({ period, sheet, request: { assessment }, change }: Fields) {
+  const { t } = useWords()
+  const thisMonth = useThisMonth() ?? period
+  const months = Array.from({ length: 12 }, (_, i) => i + 1)
+    .filter((month) => monthOf(period, month) <= thisMonth)
+    .filter((month) => typeof sheet.months?.[month - 1] !== 'number' || sheet.on_paper?.includes(month))
+  if (assessment === undefined || months.length === 0) return null
+  const { paper = [] } = assessment
+  const replace = (month: number, ...added: typeof paper) =>
+    change({ assessment: { ...assessment, paper: [...paper.filter((old) => old.month !== month), ...added] } })
+  return (
+    <Fieldset legend={t('scores.paperMonths')}>
+      <SimpleGrid cols={{ base: 2, xs: 4 }}>
+        {months.map((month) => (
+          <Amount
+            key={month}
+            label={periodName(monthOf(period, month), t)}
+            value={paper.find((old) => old.month === month)?.total}
+            max={100}
+            places={2}
+            set={(total) => replace(month, { month, total })}
+            clear={() => replace(month)}
+          />
+        ))}
+      </SimpleGrid>
+    </Fieldset>
   )
 }
 

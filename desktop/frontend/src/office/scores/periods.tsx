@@ -1,5 +1,6 @@
 // A period is a month such as 2026-11, or a year such as 2026.
 import { NativeSelect } from '@mantine/core'
+import type { ScoreRow } from '../../base/api/scores'
 import { useNow } from '../../base/api/useNow'
 import { showDecimal } from '../../base/format/number'
 import { officeDay, showMonth } from '../../base/format/time'
@@ -14,6 +15,8 @@ export const periodName = (period: string, t: Translate) =>
   isYear(period) ? t('scores.year', { year: period }) : t('scores.month', { month: showMonth(period) })
 
 export const monthOf = (year: number | string, month: number) => `${year}-${String(month).padStart(2, '0')}`
+
+export const scoredMonths = ({ months = [] }: ScoreRow) => months.filter((total) => typeof total === 'number').length
 
 /** The years and months up to a month, the latest first. */
 export function periodsUntil(last: string): string[] {

@@ -4,6 +4,7 @@ import { expect, it, vi } from 'vitest'
 import type { Api } from '../../base/api/client'
 import { Problem } from '../../base/api/problem'
 import type { ScoreLine, ScoreRow, ScoreSetup, ScoreSheet } from '../../base/api/scores'
+import { openingMonth } from '../../base/format/time'
 import { fakeDrafts, reopen } from '../../testkit/drafts'
 import { draw, fakeApi } from '../../testkit/render'
 import { CountsPage } from './CountsPage'
@@ -134,6 +135,33 @@ it('keeps an earlier finding when a head excuses a delay', async () => {
   const mark = { errors: 2, errors_excused: false, delays_excused: true, omitted: false }
   const sent = { kind: 'mark', line: 'two', mark, reason: 'Lũ' }
   await waitFor(() => expect(api.scoreStep).toHaveBeenCalledWith('2026-11', 'lan', sent))
+})
+
+it.each([
+  ['2026-12-31T23:59', '2026-12'],
+  ['2027-01-10T23:59', '2026-12'],
+  ['2027-01-11T00:00', '2027-01'],
+])('opens at %s on %s', (now, month) => expect(openingMonth(Date.parse(`${now}+07:00`))).toBe(month))
+
+it('leads with the total, names work by its subject and day, and says what a head has changed', async () => {
+  const lines = [line('one', { subject: 'Báo cáo đất công', day_ms: Date.parse('2026-11-05') })]
+  const events = [{ kind: 'confirm' as const, by: 'Trưởng', at_ms: 1, reason: 'Đi muộn', changes: true }]
+  await drawSheet(sheet({ lines, events, status: 'confirmed', decided: { general: [4, 2.5] } }))
+  expect(screen.getAllByRole('heading', { level: 2 })[0]?.closest('section')?.textContent).toContain('74,58 / 100')
+  expect(screen.getByRole('row', { name: /Báo cáo đất công/ }).textContent).toContain('05/11/2026')
+  expect(screen.getByText(/→/).textContent).toBe('Phẩm chất: 5 → 4')
+})
+
+it('takes and removes scores from paper, only for months that have begun and have none', async () => {
+  const own = { paper: [{ month: 2, total: 80 }] }
+  const api = await drawSheet(sheet({ may: ['submit'], own, months: [91.5, 80], on_paper: [2] }), { period: '2026' })
+  expect(screen.getByText('Trung bình của 2/12 tháng có điểm')).toBeTruthy()
+  const dialog = await open('Gửi phiếu')
+  await userEvent.clear(await dialog.findByLabelText('Tháng 02/2026'))
+  expect(dialog.queryByLabelText(/Tháng (01|12)/)).toBeNull()
+  await userEvent.type(dialog.getByLabelText('Tháng 03/2026'), '885{Enter}{Backspace},5{Enter}')
+  const sent = { kind: 'submit', assessment: { paper: [{ month: 3, total: 88.5 }] } }
+  await waitFor(() => expect(api.scoreStep).toHaveBeenCalledExactlyOnceWith('2026', 'lan', sent))
 })
 
 it('proposes no grade for a year', async () => {

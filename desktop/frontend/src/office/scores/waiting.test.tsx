@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { boats, schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { Approvals } from '../kpi/Approvals'
-import { ReminderLine } from '../today/Reminders'
+import { SheetNotices } from './SheetNotices'
 
 const text = '2 phiếu chấm điểm chờ bạn xác nhận (Tháng 11/2026)'
 
@@ -15,7 +15,7 @@ const withSheets = () =>
   })
 
 it('reminds a head of the sheets that wait for her, even if nothing else does', async () => {
-  await draw(<ReminderLine />, { api: withSheets() })
+  await draw(<SheetNotices />, { api: withSheets() })
   expect((await screen.findByRole('link', { name: text })).getAttribute('href')).toBe('/scores/2026-11')
 })
 

@@ -14,7 +14,6 @@ import { ExportTasks } from '../../feature/sheets/ExportTasks'
 import { Card, Page } from '../../base/ui/Page'
 import { OnPaper, Sheet } from '../../base/ui/Paper'
 import { ProblemNote } from '../../base/ui/ProblemNote'
-import { useWaitingSheets } from '../scores/waiting'
 import css from './today.module.css'
 import { holderText } from '../../feature/record/holder'
 import { AwayButton } from '../../feature/batch/Handover'
@@ -47,8 +46,7 @@ const urgentAtMost = 50
 export function ReminderLine() {
   const { t } = useWords()
   const { data, error } = useReminders(false, urgentAtMost)
-  const sheets = useWaitingSheets()
-  if (data === undefined || data.total + sheets.length === 0) return error && <ProblemNote error={error} />
+  if (data === undefined || data.total === 0) return error && <ProblemNote error={error} />
   const others = groupsOf(data).flatMap(({ reason, count }) =>
     reason === 'urgent' || reason === 'overdue' || reason === 'soon'
       ? []
@@ -57,13 +55,7 @@ export function ReminderLine() {
   return (
     <section className={css.reminders} aria-label={t('remind.title')}>
       {others.length > 0 && t('remind.line', { what: dotted(...others) })}{' '}
-      {data.total > 0 && <Link to={paths.reminders}>{t('remind.open')}</Link>}
-      {sheets.map(({ to, text }, i) => (
-        <Fragment key={to}>
-          {data.total + i > 0 && ' · '}
-          <Link to={to}>{text}</Link>
-        </Fragment>
-      ))}
+      <Link to={paths.reminders}>{t('remind.open')}</Link>
     </section>
   )
 }

@@ -22,6 +22,7 @@ import { SendReady } from '../submit/SendReady'
 import { Loaded, Page } from '../../base/ui/Page'
 import { FirstSteps } from './FirstSteps'
 import { ProvinceRegisters } from './ProvinceRegisters'
+import { SheetNotices } from '../scores/SheetNotices'
 import { ReminderLine } from './Reminders'
 import { Tasks } from './Tasks'
 import { Unfinished } from './Unfinished'
@@ -105,6 +106,7 @@ export function TodayPage({ schema, heap }: { schema: Schema; heap: Heap | null 
           <>
             <Heaps heaps={heaps} shown={heap} />
             {heap === null && <Unfinished />}
+            {heap === null && <SheetNotices />}
             {heap === null && <ReminderLine />}
             {heap === null && <WaitingDocuments schema={schema} />}
             {heap === null && <FirstSteps schema={schema} />}
