@@ -1,5 +1,5 @@
 // One officer's month or year: its numbers, the work behind them, and the steps that the viewer may take.
-import { Button, Text } from '@mantine/core'
+import { Button } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi, useSignedIn, useWithheld } from '../../base/api/queries'
@@ -15,6 +15,7 @@ import { Table, type Column } from '../../base/ui/Table'
 import { saveWordFile } from '../word/files'
 import { filterOf, lineName, Lines, ownHandovers, Work, type Step } from './Lines'
 import { isYear, monthOf, periodName, PeriodSelect, scoredMonths, usePoints } from './periods'
+import css from './scores.module.css'
 import { headsTerms, StepDialog } from './StepDialog'
 import { useMarkSeen } from './waiting'
 
@@ -100,9 +101,9 @@ function Total({ period, sheet }: { period: string; sheet: ScoreSheet }) {
       aside={t(`scores.status.${sheet.status}`)}
       data-status={sheet.status}
     >
-      <Text fz="h1" fw={700}>
+      <strong className={css.total}>
         {sheet.score?.total === null ? t('scores.none') : `${points(sheet.score?.total)} / 100`}
-      </Text>
+      </strong>
       {isProvisional && <p>{t('scores.provisional')}</p>}
       {isYear(period) && n < 12 && sheet.status !== 'confirmed' && <p>{t('scores.paperHint')}</p>}
     </Card>

@@ -1,5 +1,5 @@
 // The form of each step that is taken with a sheet.
-import { Checkbox, Fieldset, NativeSelect, Select, SimpleGrid, Textarea, TextInput } from '@mantine/core'
+import { Checkbox, NativeSelect, Select, Textarea, TextInput } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { Fragment, useState } from 'react'
 import { useApi, useWrite } from '../../base/api/queries'
@@ -11,6 +11,7 @@ import { Note } from '../../base/ui/Note'
 import { paths } from '../../base/ui/router'
 import { ownHandovers, type Step } from './Lines'
 import { isYear, monthOf, periodName, usePoints, useThisMonth } from './periods'
+import css from './scores.module.css'
 
 /** A head's terms d, đ and e. */
 export const headsTerms = ['unit', 'organising', 'unity'] as const
@@ -256,21 +257,20 @@ function PaperFields({ period, sheet, request: { assessment }, change }: Fields)
   const replace = (month: number, ...added: typeof paper) =>
     change({ assessment: { ...assessment, paper: [...paper.filter((old) => old.month !== month), ...added] } })
   return (
-    <Fieldset legend={t('scores.paperMonths')}>
-      <SimpleGrid cols={{ base: 2, xs: 4 }}>
-        {months.map((month) => (
-          <Amount
-            key={month}
-            label={periodName(monthOf(period, month), t)}
-            value={paper.find((old) => old.month === month)?.total}
-            max={100}
-            places={2}
-            set={(total) => replace(month, { month, total })}
-            clear={() => replace(month)}
-          />
-        ))}
-      </SimpleGrid>
-    </Fieldset>
+    <fieldset className={css.months}>
+      <legend>{t('scores.paperMonths')}</legend>
+      {months.map((month) => (
+        <Amount
+          key={month}
+          label={periodName(monthOf(period, month), t)}
+          value={paper.find((old) => old.month === month)?.total}
+          max={100}
+          places={2}
+          set={(total) => replace(month, { month, total })}
+          clear={() => replace(month)}
+        />
+      ))}
+    </fieldset>
   )
 }
 
