@@ -73,6 +73,9 @@ func (d *Desk) fill(ctx context.Context, r *report) (w *filling, err error) {
 	if w.counted, err = d.count(ctx, r, w.form, known); err != nil {
 		return nil, err
 	}
+	if err := d.addDamages(w, known); err != nil {
+		return nil, err
+	}
 	for ref, f := range w.found {
 		known[ref] = cmp.Or(known[ref], f.Value)
 	}
@@ -111,12 +114,16 @@ func (w *filling) cell(in *form.Input, sent, last string) *ReportInput {
 		if c.Counted = share.Value; c.Counted != "" {
 			c.Counts = new(ReportText(share.Says))
 		}
+	} else if c.Counted != "" && w.countsHouseholds() {
+		c.Counts = &fromDamages
 	} else if c.Counted != "" {
 		c.Counts = new(ReportText(w.plan.Describe(w.plan.Of(in.Ref))))
 	}
 	switch typed, is := w.typed[in.Ref]; {
 	case is && (typed != c.Counted || typed == ""):
 		c.Value, c.Origin = typed, fromOfficer
+	case w.countsHouseholds() && !is && c.Counted != "" && last != "" && last != c.Counted:
+		c.Value, c.Origin = last, fromLast
 	case c.Counted != "":
 		c.Value, c.Origin = c.Counted, fromRegister
 	case asOf(in):
@@ -268,15 +275,15 @@ func (d *Desk) Rows(ctx context.Context, id string, cell form.Ref) (rows []Row, 
 			return node.Errorf(node.NotFound, "Ô này không lấy từ sổ.", "this cell doesn't come from a register")
 		}
 		rows = rowsOf(found)
-		figure := w.plan.Of(cell).Figure
-		if figure == nil {
+		source := w.plan.Of(cell)
+		if source == nil || source.Figure == nil {
 			return nil
 		}
 		q, err := w.query()
 		if err != nil {
 			return err
 		}
-		return d.Engine.Figures().Rows(ctx, q, figure.ID, func(x *views.Record) bool {
+		return d.Engine.Figures().Rows(ctx, q, source.Figure.ID, func(x *views.Record) bool {
 			rows = append(rows, Row{x.Collection.ID, x.ID})
 			return true
 		})

@@ -41,7 +41,9 @@ func (d *Desk) Type(ctx context.Context, id string, typed form.Values, reset ...
 			return invalid("Xã không điền được ô này.", "this cell isn't the commune's to fill in")
 		}
 		for _, r := range reset {
-			if _, ok := w.typed[r]; ok {
+			if found, ok := w.found[r]; ok && w.countsHouseholds() {
+				w.take(form.Values{r: found.Value}) // Otherwise the number that was last sent would stay.
+			} else if _, ok := w.typed[r]; ok {
 				delete(w.typed, r)
 				w.typedOver[r] = w.sent.values[r]
 			}
@@ -112,7 +114,7 @@ func (d *Desk) Send(ctx context.Context, officer, id, seen string, final bool) e
 			if c.Value == "" && asOf(in) {
 				w.values[in.Ref] = d.now().Format(form.MomentLayout)
 			}
-			if w.disaster && c.Counted == "" {
+			if w.disaster && c.Counted == "" || w.countsHouseholds() {
 				delete(w.typed, in.Ref) // tomorrow it is yesterday's number, to be checked again
 			}
 		}
@@ -148,7 +150,10 @@ func (d *Desk) Send(ctx context.Context, officer, id, seen string, final bool) e
 func (w *filling) changed() string {
 	changed := form.Values{}
 	for ref, c := range w.cells {
-		if _, typed := w.typed[ref]; typed && c.Origin != fromRegister && c.Value != w.sent.values[ref] {
+		// A count of households is news like a typed number, so another machine's answer must not silently win.
+		_, typed := w.typed[ref]
+		if counted := c.Origin == fromRegister; (typed && !counted || counted && w.countsHouseholds()) &&
+			c.Value != w.sent.values[ref] {
 			changed[ref] = "x"
 		}
 	}

@@ -1,6 +1,7 @@
 package reports
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -13,7 +14,7 @@ import (
 )
 
 // This file questions numbers that are far from the usual ones. Nothing is refused. A disaster's numbers are never
-// questioned, since they do leap, and do differ between communes.
+// compared, since they do leap, and do differ between communes.
 
 // leastPeers is how many communes must have a number in a cell before one is compared with the others.
 const leastPeers = 5
@@ -35,11 +36,36 @@ func farFromLast(in *form.Input, value, last string) *ReportText {
 		"%s is far from the last period's %s; check its digits and its unit", value, last)))
 }
 
+// leastDong is the least number that is taken for đồng in a column of millions, where it would be 500 billion.
+const leastDong = 500_000
+
+// typedInDong returns a question about a sum that seems to be in đồng where millions or billions are asked for, or nil.
+func typedInDong(f *form.Form, in *form.Input, value string) *ReportText {
+	n, ok := numberIn(in, value)
+	if !ok || n < leastDong {
+		return nil
+	}
+	unit := f.MoneyUnit(in)
+	name, ok := map[int64]node.Text{1e6: {VI: "triệu", EN: "millions"}, 1e9: {VI: "tỷ", EN: "billions"}}[unit]
+	if !ok {
+		return nil
+	}
+	meant := form.FormatNumber(n / float64(unit))
+	return &ReportText{
+		VI: fmt.Sprintf("ô này tính bằng %s đồng; nếu là %s đồng thì cần ghi %s", name.VI, value, meant),
+		EN: fmt.Sprintf("this cell is in %s of đồng; for %s đồng it should be %s", name.EN, value, meant),
+	}
+}
+
 // outliers returns the questions about the numbers that an officer has typed into her draft.
 func (w *filling) outliers() (found []ReportFinding) {
 	for _, in := range w.inputs {
 		c := w.cells[in.Ref]
-		if says := farFromLast(in, c.Value, c.Last); says != nil && c.Origin == fromOfficer && !w.disaster {
+		says := typedInDong(w.form, in, c.Value)
+		if says == nil && !w.disaster {
+			says = farFromLast(in, c.Value, c.Last)
+		}
+		if says != nil && (c.Origin == fromOfficer || w.disaster) {
 			found = append(found, ReportFinding{in.Ref.String(), in.Name(), *says})
 		}
 	}
@@ -51,19 +77,19 @@ func (w *filling) outliers() (found []ReportFinding) {
 func (d *Desk) outliers(
 	ctx context.Context, r *report, f *form.Form, parts map[string]form.Part,
 ) (found []ReportFinding, err error) {
-	if r.disaster {
-		return nil, nil
+	var last map[string]form.Values
+	var peers map[form.Ref]outlier.Usual
+	if !r.disaster {
+		if last, err = d.lastValues(ctx, r, f, parts); err != nil {
+			return nil, err
+		}
+		peers = usualByCell(f, parts)
 	}
-	last, err := d.lastValues(ctx, r, f, parts)
-	if err != nil {
-		return nil, err
-	}
-	peers := usualByCell(f, parts)
 	for _, code := range slices.Sorted(maps.Keys(parts)) {
 		p := parts[code]
 		for _, in := range f.Inputs(p.Values) {
 			value, usual := p.Values[in.Ref], peers[in.Ref]
-			says := farFromLast(in, value, last[code][in.Ref])
+			says := cmp.Or(typedInDong(f, in, value), farFromLast(in, value, last[code][in.Ref]))
 			if n, ok := numberIn(in, value); says == nil && ok && n > 0 && usual.Excludes(n) {
 				says = new(ReportText(node.Textf("%s khác xa các xã khác (thường khoảng %s)",
 					"%s is far from the other communes' (usually about %s)", value, form.FormatNumber(usual.Median))))

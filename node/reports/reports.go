@@ -261,13 +261,14 @@ type Report struct {
 	Answered   int    `json:"answered" doc:"Communes that have answered at least once."`
 	Missing    int    `json:"missing" doc:"Communes that owe an answer; at an office, 0 or 1."`
 	FromCentre bool   `json:"from_centre,omitempty" doc:"The province has passed it on from the centre."`
+	Households bool   `json:"households,omitempty" doc:"An office's list of affected households offers it numbers."`
 
 	Approval string `json:"approval,omitempty" enum:"approved,outdated" doc:"In the list: of its total for the centre."`
 }
 
 func (d *Desk) summary(r *report) Report {
 	s := Report{ID: r.id, Title: r.title, From: r.from, To: r.to, Disaster: r.disaster, Closed: r.closed, AskedMS: r.askedMS, Communes: len(r.parts)}
-	s.FromCentre = r.fromCentre
+	s.FromCentre, s.Households = r.fromCentre, r.countsHouseholds()
 	for _, p := range r.parts {
 		if due := r.due(p); due > 0 {
 			s.DueMS = min(cmp.Or(s.DueMS, due), due)

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"regexp"
 	"slices"
+	"strings"
 )
 
 // A column headed just "Đơn vị" may hold organisations or units of measure. The first release always read it as a part
@@ -26,6 +27,25 @@ func (b *block) holdsUnits(col int, rows []int) bool {
 		}
 	}
 	return b.columns[col].leaf == "don vi" && 2*units > texts
+}
+
+var numberWithUnit = regexp.MustCompile(`^(\d(?:[\d., ]*\d)?) ?(\pL[\pL ]*)$`)
+
+// withoutUnit returns the number in a text such as "2 người", if that is the cell's own unit. Any other text is returned
+// as it is, since "3 sào" are not 3 ha.
+func (in *Input) withoutUnit(typed string) string {
+	m := numberWithUnit.FindStringSubmatch(typed)
+	if m == nil || in.Kind != Number {
+		return typed
+	}
+	// A column of money doesn't have its row's unit.
+	unit, own := Plain(m[2]), cmp.Or(moneyUnit.FindString(Plain(in.Name())), Plain(in.Unit))
+	inHeading := own == "" && usualUnit.MatchString(unit) &&
+		strings.Contains(strings.ToLower(in.Name()), "("+strings.ToLower(m[2])+")")
+	if inHeading || own != "" && (unit == own || unit+" dong" == own) {
+		return m[1]
+	}
+	return typed
 }
 
 // rowName is what the template says about an input's row.

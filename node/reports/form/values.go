@@ -160,7 +160,7 @@ func oneLine(s string) string {
 }
 
 // Clean brings what was typed into its usual form, or says what is wrong with it. Words may
-// stand for a number, but not "12 con", which a sum would silently leave out.
+// stand for a number, but not "12 con", which a sum would silently leave out, unless "con" is the cell's own unit.
 func (in *Input) Clean(typed string) (string, *node.Text) {
 	s := oneLine(typed)
 	choice, chosen := in.choice(s)
@@ -184,6 +184,7 @@ func (in *Input) Clean(typed string) (string, *node.Text) {
 	case in.Kind == Rate:
 		s = strings.TrimSuffix(s, "%")
 	}
+	s = in.withoutUnit(s)
 	n, ok := ParseNumber(s)
 	switch {
 	case english.MatchString(s):

@@ -57,6 +57,8 @@ func (h Handlers) Routes() []route.Route {
 			With(route.Policy{Access: access.Export}), h.workbook),
 		route.Raw(route.Get("/reports/{id}/rows", schema.Read, "report-rows",
 			"The records that a cell counts."), h.rows),
+		route.New(route.Get("/reports/{id}/households", schema.SeeResidents, "relief-list",
+			"The households that a disaster has hit, each once.").With(route.Policy{On: route.Office}), h.households),
 		route.New(route.Post("/reports/{id}/send", schema.Write, "send-report",
 			"Send the draft by whatever carrier comes next."), h.send),
 		route.New(route.Post("/reports/{id}/remind", schema.Write, "remind-report",

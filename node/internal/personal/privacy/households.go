@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/internal/people/damages"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -42,10 +43,10 @@ func (s *Service) withHouseholds(p person, hits []hit) ([]hit, error) {
 	}
 	var followed []hit
 	for _, h := range hits {
-		switch {
-		case h.c.ID == households.Households && matches[h.ID] != "":
-			h.match = matches[h.ID]
-		case h.c.ID == households.Households && namesakesHomes[h.ID]:
+		switch home, ok := h.household(); {
+		case ok && matches[home] != "":
+			h.match = matches[home]
+		case ok && namesakesHomes[home]:
 			continue
 		case h.match == matchNamesake && h.isSubject() && h.text(residentFields[h.c.ID]) != "":
 			continue // It comes back below if it is hers.
@@ -63,6 +64,15 @@ func (s *Service) withHouseholds(p person, hits []hit) ([]hit, error) {
 		}
 	})
 	return followed, err
+}
+
+// household returns the household as whose head a record names her.
+func (h hit) household() (households.ID, bool) {
+	if h.c.ID == damages.Collection && h.isSubject() {
+		id, err := crdt.ParseRecordID(h.text(households.FieldHousehold))
+		return id, err == nil
+	}
+	return h.ID, h.c.ID == households.Households
 }
 
 // residentFields name, for each collection, the field that says which resident a record is about.

@@ -168,3 +168,21 @@ func TestANoticeCutsItsListBetweenRecords(t *testing.T) {
 	equal(t, "a short list", joinWithin([]string{"Hồ sơ 1", "Văn bản 2"}, 18), "Hồ sơ 1, Văn bản 2")
 	equal(t, "a long list", joinWithin([]string{"Hồ sơ 1", "Văn bản 2"}, 17), "Hồ sơ 1, …")
 }
+
+func TestAHeadsErasureCoversHerDamageAndLeavesItsNumbers(t *testing.T) {
+	o := newOffice(t)
+	_, _, home, _ := o.head(number)
+	_, _, namesakesHome, _ := o.head("004190000002")
+	damage := func(home households.ID) string {
+		return "damages/" + o.box.Create("damages", map[string]any{
+			"ChuHo": name, "Ngay": "2026-07-20", "Ho": home.String(), "PhanLoai": "poor", "Nha": "5",
+		}).String()
+	}
+	hers, namesakes := damage(home), damage(namesakesHome)
+	sure, _, err := o.findAll([]string{number})
+	check(t, err)
+	check(t, o.erase("theo đơn", sure...))
+	left := o.record(hers)
+	equal(t, "what is left", left.text("ChuHo")+left.text("PhanLoai")+left.text("Nha"), "5")
+	equal(t, "her namesake", o.record(namesakes).text("ChuHo"), name)
+}

@@ -5384,6 +5384,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/reports/{id}/households": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The households that a disaster has hit, each once.
+         * @description Needs the right residents.
+         */
+        get: operations["relief-list"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/reports/{id}/remind": {
         parameters: {
             query?: never;
@@ -6683,6 +6703,21 @@ export interface components {
             machine: string;
             name: string;
         };
+        AffectedHousehold: {
+            /** @description The fields in which its entries contradict each other. */
+            differing?: string[] | null;
+            entries: components["schemas"]["DamageEntry"][];
+            /** @description Its name today. */
+            hamlet: string;
+            /** @description Of its first entry. */
+            id: string;
+            /** @description Another head in the hamlet has the same name. */
+            namesake?: boolean;
+            /** @description As in a record. Of numbers that differ, the greatest. */
+            values: {
+                [key: string]: unknown;
+            };
+        };
         Alarms: {
             /** @description Without the password. */
             channels: components["schemas"]["Channels"];
@@ -7658,6 +7693,15 @@ export interface components {
             read_only: boolean;
             /** Format: int64 */
             since_ms: number | null;
+        };
+        DamageEntry: {
+            /** @description Who saved it last. */
+            by: string;
+            id: string;
+            values: {
+                [key: string]: unknown;
+            };
+            version: string;
         };
         DateAuthor: {
             device_name: string;
@@ -12770,6 +12814,16 @@ export interface components {
             /** Format: double */
             value: number;
         };
+        ReliefList: {
+            /** @description The disaster's first day, which new entries get. */
+            day: string;
+            households: components["schemas"]["AffectedHousehold"][];
+            /**
+             * Format: int64
+             * @description Entries of the register whose day belongs to no disaster.
+             */
+            strays: number;
+        };
         Reminder: {
             /** Format: int64 */
             due_ms: number | null;
@@ -12844,6 +12898,8 @@ export interface components {
             from: string;
             /** @description The province has passed it on from the centre. */
             from_centre?: boolean;
+            /** @description An office's list of affected households offers it numbers. */
+            households?: boolean;
             id: string;
             /**
              * Format: int64
@@ -25602,6 +25658,37 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["ReportPage"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "relief-list": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ReliefList"];
                 };
             };
             /** @description A problem */

@@ -1,0 +1,82 @@
+package damages
+
+import (
+	"maps"
+	"testing"
+
+	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+type values = map[string]any
+
+const july, august = "2026-07-20", "2026-08-02"
+
+// enterApart saves entries on two machines in turn, and returns the list that both have after a sync.
+func enterApart(t *testing.T, entries ...values) List {
+	w := testkit.NewWorld(t)
+	machines := []*testkit.Node{w.Box("00001"), w.Laptop("00001")}
+	for i, own := range entries {
+		v := values{"ChuHo": "Lò Văn Hòa", "Thon": "Nà Pò", "Ngay": july}
+		maps.Copy(v, own)
+		machines[i%2].Create(Collection, v)
+	}
+	w.Sync(machines[0], machines[1])
+	read := func(n *testkit.Node) List {
+		return testkit.Must(Read(n, testkit.Pack(t), july, []string{july, august}))
+	}
+	testkit.Equal(t, "the other machine's totals", read(machines[1]).Totals(), read(machines[0]).Totals())
+	return read(machines[0])
+}
+
+func TestWhichEntriesAreOneHousehold(t *testing.T) {
+	older, younger := values{"NamSinh": int64(1950)}, values{"NamSinh": int64(1984)}
+	for name, c := range map[string]struct {
+		entries    []values
+		households int
+		namesakes  bool
+	}{
+		"picked twice":                 {[]values{{"Ho": "1"}, {"Ho": "1", "ChuHo": "Lò Thị Vợ"}}, 1, false},
+		"picked and typed":             {[]values{{"Ho": "1", "NamSinh": int64(1950)}, {}}, 1, false},
+		"other accents":                {[]values{{}, {"ChuHo": "lo van hoà", "Thon": "Na Po"}}, 1, false},
+		"no hamlet":                    {[]values{{}, {"Thon": nil}}, 1, false},
+		"other hamlets":                {[]values{{}, {"Thon": "Bản Mới"}}, 2, false},
+		"picked namesakes":             {[]values{{"Ho": "1"}, {"Ho": "2"}}, 2, true},
+		"other years":                  {[]values{older, younger, younger}, 2, true},
+		"separated by an officer":      {[]values{{}, {}, {"HoKhac": true}}, 2, true},
+		"an entry that fits two heads": {[]values{{}, older, younger}, 3, true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			list := enterApart(t, c.entries...)
+			testkit.Equal(t, "households", len(list.Households), c.households)
+			for _, h := range list.Households {
+				testkit.Equal(t, "marked as a namesake", h.Namesake, c.namesakes)
+			}
+		})
+	}
+}
+
+func TestDifferingEntriesCountWithTheGreaterDamage(t *testing.T) {
+	list := enterApart(t,
+		values{"ChuHo": "lo van hoa", "Nha": "5", "GiaSuc": int64(2), "Lua": schema.Fixed(2500), "SoTan": true},
+		values{"Nha": "3", "GiaSuc": int64(3), "GiaTriNha": int64(45_500_000)},
+		values{"ChuHo": "Vàng A Chu", "Nha": "1", "GiaSuc": int64(1)})
+	testkit.Equal(t, "the second name", head.Get(list.Households[1].Values), "Lò Văn Hòa")
+	testkit.Equal(t, "differing", list.Households[1].Differing, []string{"GiaSuc", "Nha"})
+	want := map[string]float64{"D11": 2, "D12": 1, "D15": 1, "E15": 45.5, "D19": 1, "D21": 0.25, "D24": 4}
+	for cell, total := range list.Totals() {
+		testkit.Equal(t, cell, total.Value, want[cell])
+	}
+}
+
+func TestAnEntryBelongsToTheLastDisasterBeforeItsDay(t *testing.T) {
+	list := enterApart(t, values{}, values{"Ngay": "2026-08-01"}, values{"Ngay": august},
+		values{"Ngay": "2026-07-19"}, values{"Ngay": "2026-10-01"})
+	testkit.Equal(t, "entries of July's disaster", len(list.Households[0].Entries), 2)
+	testkit.Equal(t, "strays", list.Strays, 2)
+}
+
+func TestErasedHeadsAreNotOneHousehold(t *testing.T) {
+	erased := Entry{Values: values{"Thon": "Nà Pò"}}
+	testkit.Equal(t, "households", len(combine(testkit.Pack(t), []Entry{erased, erased})), 2)
+}

@@ -1,0 +1,106 @@
+package reports_test
+
+import (
+	"testing"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/node/reports"
+	"github.com/vungxa/vungxa/node/reports/form"
+)
+
+func (w *apart) listMissing(p peer, head string, missing int64) crdt.RecordID {
+	return p.node.Create("damages", map[string]any{"ChuHo": head, "Ngay": w.page(p).Report.From, "MatTich": missing})
+}
+
+// draftCell reopens the report, and returns one of its inputs.
+func (w *apart) draftCell(p peer, ref string) (input reports.ReportInput) {
+	w.enter(p, "")
+	for _, block := range w.page(p).Blocks {
+		for _, row := range block.Rows {
+			for _, c := range row.Cells {
+				if c.Ref == ref {
+					input = *c.Input
+				}
+			}
+		}
+	}
+	return input
+}
+
+func (w *apart) wantOffer(p peer, ref, value, counted string) {
+	w.Helper()
+	c := w.draftCell(p, ref)
+	testkit.Equal(w.T, "the value and the count of "+ref, []string{c.Value, c.Counted}, []string{value, counted})
+}
+
+func TestHouseholdsFillEmptyCellsAndNeverReplaceAQuickTotal(t *testing.T) {
+	w, missing := newStorm(t), must(form.ParseRef("D9"))
+	w.play("a D9=2 người, meet")
+	w.acknowledge(w.emergencies()[0])
+	w.listMissing(w.a, "Lò Văn Hòa", 1)
+	w.listMissing(w.b, "lo van hoa", 1)
+	w.meet()
+	for _, p := range []peer{w.a, w.b} {
+		w.wantOffer(p, "D9", "2", "1")
+		w.wantOffer(p, "D11", "1", "1")
+		w.wantOffer(p, "D8", "", "")
+	}
+	testkit.Equal(t, "records behind the cell", len(must(w.a.Rows(t.Context(), w.id, missing))), 1)
+
+	check(w.a.Type(t.Context(), w.id, nil, missing))
+	w.play("a, meet")
+	w.wantOffer(w.b, "D9", "1", "1")
+	testkit.Equal(t, "alerts after one was found", len(w.emergencies()), 0)
+}
+
+func TestAMissingPersonWhoIsFoundDeadAlertsAgain(t *testing.T) {
+	w := newStorm(t)
+	id := w.listMissing(w.a, "Lò Văn Hòa", 1)
+	w.play("a, meet")
+	w.acknowledge(w.emergencies()[0])
+	w.a.node.Edit("damages", id, map[string]any{"MatTich": nil, "Chet": int64(1)})
+	w.wantOffer(w.a, "D9", "1", "0")
+	w.play("a D9=0, meet")
+	testkit.Equal(t, "the alert", w.emergencies()[0].Summary.EN, "1 dead")
+}
+
+func TestEachDisasterCountsItsOwnHouseholds(t *testing.T) {
+	w := newStorm(t)
+	first := w.id
+	w.listMissing(w.a, "Lò Văn Hòa", 1)
+	w.nodes.Advance(10 * 24 * time.Hour)
+	w.id = must(w.a.BeginDisaster(t.Context(), "Hoa", w.nodes.Now(), nil))
+	w.wantOffer(w.a, "D9", "", "")
+	w.listMissing(w.a, "Lò Văn Hòa", 3)
+	w.wantOffer(w.a, "D9", "3", "3")
+	w.id = first
+	w.wantOffer(w.a, "D9", "1", "1")
+}
+
+func TestANumberMayBeTypedWithItsCellsOwnUnit(t *testing.T) {
+	w := newStorm(t)
+	for _, c := range []struct{ ref, typed, want string }{
+		{"D8", "2 người", "2"}, {"D8", "02 Nguoi", "2"}, {"D15", "1 nhà", "1"}, {"D21", "1,5ha", "1,5"},
+		{"D28", "1.200 m", "1200"}, {"E15", "450 triệu", "450"}, {"E15", "450 triệu đồng", "450"},
+		{"D8", "2 hộ", ""}, {"D21", "3 sào", ""}, {"D28", "2 km", ""}, {"D28", "5 m²", ""}, {"D28", "2,000 m", ""},
+		{"E15", "1 nhà", ""}, {"E15", "2 tỷ", ""}, {"E15", "450.000.000 đồng", ""},
+	} {
+		w.enter(w.a, c.ref+"="+c.typed)
+		if got := w.draftCell(w.a, c.ref); (got.Fault != nil) != (c.want == "") || c.want != "" && got.Value != c.want {
+			t.Errorf("%q in %s became %q, %v", c.typed, c.ref, got.Value, got.Fault)
+		}
+	}
+}
+
+func TestDongInAColumnOfMillionsAreQuestionedButSent(t *testing.T) {
+	w := newStorm(t)
+	w.play("a E15=450.000.000|E28=120.000|D25=600.000, meet")
+	w.enter(w.a, "")
+	for _, p := range []peer{w.a, w.hub} {
+		if found := w.page(p).Findings; len(found) != 1 || found[0].Ref != "E15" {
+			t.Errorf("got %+v, want a question about E15", found)
+		}
+	}
+}
