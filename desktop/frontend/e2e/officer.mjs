@@ -322,9 +322,13 @@ export const dayFromNow = (days) =>
   new Date(Date.now() + days * 86_400_000).toLocaleDateString('en-GB', { timeZone: 'Asia/Ho_Chi_Minh' })
 
 /** Calls the API in the page's session, for what a test only sets up. */
-export async function post({ page, base }, path, data) {
+export async function post({ page, base }, path, data, method = 'POST') {
   const secret = await page.evaluate(() => JSON.parse(globalThis.sessionStorage.getItem('vungxa.session')).secret)
-  const answer = await page.request.post(`${base}/api/v0/${path}`, { headers: { 'X-Vungxa-Session': secret }, data })
+  const answer = await page.request.fetch(`${base}/api/v0/${path}`, {
+    method,
+    headers: { 'X-Vungxa-Session': secret },
+    data,
+  })
   if (!answer.ok()) throw new Error(`${path}: ${await answer.text()}`)
   return answer.json()
 }

@@ -9,7 +9,7 @@ import * as as from './officer.mjs'
 const password = 'mùa lúa chín vàng'
 
 /** A machine on which nothing is yet; its page is to be opened at `url`. */
-async function newMachine(binary, dir) {
+export async function newMachine(binary, dir) {
   // Its other machine is called on the loopback: nothing of this leaves the computer.
   const child = spawn(binary, ['run', '--json', '--until-eof', '--network', '127.0.0.1', '--dir', dir], {
     stdio: ['pipe', 'pipe', 'inherit'],
@@ -31,7 +31,7 @@ async function typeSheetBack(page) {
   await page.keyboard.press('Control+Enter')
 }
 
-async function found({ page }, setup, accessible) {
+export async function found({ page }, setup, accessible) {
   await page.goto(setup)
   await page.locator('input[name="commune"]').fill('bao lam cao bang')
   await page.getByRole('option', { name: /Xã Bảo Lâm/ }).click()

@@ -8,6 +8,7 @@ import { PendingRegisters } from '../office/definitions/PendingRegisters'
 import { useWords } from '../base/i18n'
 import { DuplicateNumbers } from '../office/numbering/Notes'
 import { DatesAlert } from '../office/redating/DatesAlert'
+import { RunningDisasters } from '../office/reports/Disasters'
 import { Emergencies } from '../office/reports/Emergencies'
 import { StaleCodesAlert } from '../machine/signin/StaleCodes'
 import { UnreadNotices } from '../machine/signin/UnreadNotices'
@@ -51,6 +52,7 @@ export function useAlerts(live: boolean): { above: ReactNode; indicator: Indicat
         />
       </Dialog>
       <Emergencies />
+      <RunningDisasters />
       <OfThisMachine live={live} />
       <ClockQuestion />
       <RollbackNotice />

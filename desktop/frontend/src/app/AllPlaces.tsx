@@ -1,10 +1,12 @@
 // Gathers every page that this officer can open, for the search boxes.
 import type { ReactNode } from 'react'
 import { useNode, useRights, useSchema } from '../base/api/queries'
+import { showDate } from '../base/format/time'
 import { useWords } from '../base/i18n'
 import { Places, type Place } from '../base/ui/places'
 import { paths, type Route } from '../base/ui/router'
 import { receives } from '../office/reception/state'
+import { useOwnDisasters } from '../office/reports/queries'
 import { useHasOffices, useHasToday, useMenu } from './menu'
 import { useSettings } from './settings/useSettings'
 
@@ -13,6 +15,7 @@ export function AllPlaces({ route, children }: { route: Route; children: ReactNo
   const all: Place[] = [
     ...[...menu, ...others].map(({ to, label, hint }) => ({ to, label, keywords: hint })),
     ...useSubpages(),
+    ...useDisasterPages(),
     ...useSettings(useSchema().data).flatMap(({ topics }) =>
       topics.flat().map(({ to, label, keywords }) => ({ to, label, keywords })),
     ),
@@ -21,6 +24,19 @@ export function AllPlaces({ route, children }: { route: Route; children: ReactNo
     (place) => all.find(({ to, label }) => to === place.to && label === place.label) === place,
   )
   return <Places value={distinct}>{children}</Places>
+}
+
+function useDisasterPages(): Place[] {
+  const { t } = useWords()
+  const disasters = useOwnDisasters()
+  if (disasters === null) return []
+  return [
+    { to: paths.reports, label: t('reports.disaster') },
+    ...disasters.flatMap(({ id, title, from, households }) => [
+      { to: paths.report(id), label: title },
+      ...(households ? [{ to: paths.relief(id), label: t('relief.place', { day: showDate(from) }) }] : []),
+    ]),
+  ]
 }
 
 /** The pages that are in no menu, because a button on another page leads to them. */

@@ -42,6 +42,7 @@ import { SetupPage as ScoringPage } from '../office/scores/SetupPage'
 import { RedatingPage } from '../office/redating/RedatingPage'
 import { CashPage } from '../office/reception/CashPage'
 import { NewPage, RecordPage } from './record/RecordPage'
+import { ReliefPage } from '../office/relief/ReliefPage'
 import { ReportsPage } from '../office/reports/ReportsPage'
 import { OfficeRoadmap } from '../server/roadmap/OfficeRoadmap'
 import { CountryRoadmap } from '../server/roadmap/CountryRoadmap'
@@ -99,6 +100,9 @@ const routes = [
     <ScoresPage period={period} officer={officer} show={show} />
   )),
   route('directives', '/directives', () => <DirectivesPage />),
+  route('reports', '/reports/:id/households', ({ id }) =>
+    withSchema((schema) => <ReliefPage key={id} schema={schema} id={id} />),
+  ),
   route('reports', '/reports/:id?', ({ id }) => <ReportsPage id={id} />),
 
   route('communes', '/communes', () => <CommunesPage />),

@@ -100,6 +100,7 @@ const byRegister: Record<string, string> = {
   outgoing: 'officer/documents#the-outgoing-register',
   households: 'officer/households#the-registers',
   residents: 'officer/households#the-registers',
+  damages: 'officer/disasters#affected-households',
   poverty_reviews: 'officer/households#the-registers',
   payments: 'officer/households#the-registers',
   pension_rules: 'officer/households#the-rules',

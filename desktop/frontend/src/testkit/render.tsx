@@ -79,6 +79,7 @@ const usualAnswers = (): Api => ({
   centreDeliveries: refuse,
   withdrawHandout: refuse,
   nextSteps: () => Promise.resolve({ done: 0, communes: [] }),
+  reliefList: refuse,
   reportRows: refuse,
   fillReport: refuse,
   sendReport: refuse,

@@ -3,6 +3,8 @@ import { at, type Http, type Run, type Schemas } from './calls'
 import { canOutlivePage } from './drafts'
 import { keyed } from './idempotency'
 
+export type AffectedHousehold = Schemas['AffectedHousehold']
+export type ReliefList = Schemas['ReliefList']
 export type Emergency = Schemas['Emergency']
 export type Report = Schemas['Report']
 export type ReportPage = Schemas['ReportPage']
@@ -30,6 +32,7 @@ export const reportCalls = (client: Http, run: Run) => ({
     run<Blob>(client.GET('/api/v0/reports/{id}/workbook', { params: { path: { id }, query }, parseAs: 'blob' })),
   reportRows: (id: string, cell: string, from: number) =>
     run(client.GET('/api/v0/reports/{id}/rows', { params: { path: { id }, query: { cell, from } } })),
+  reliefList: (id: string) => run(client.GET('/api/v0/reports/{id}/households', at({ id }))),
   fillReport: (id: string, body: ReportChange) =>
     run(client.PATCH('/api/v0/reports/{id}', { ...at({ id }), body, keepalive: canOutlivePage(body) })),
   sendReport: (id: string, version: string, final: boolean) =>

@@ -63,6 +63,7 @@ import { registersEn } from './registers'
 import { dossierEn } from './dossier'
 import { listsEn } from './lists'
 import { sheetsEn } from './sheets'
+import { reliefEn } from './relief'
 import { reportsEn } from './reports'
 import { signInEn } from './signin'
 import { stickEn } from './stick'
@@ -477,6 +478,7 @@ export const en: typeof vi = {
   signatures: signaturesEn,
   reading: readingEn,
   word: wordEn,
+  relief: reliefEn,
   reports: reportsEn,
   hamlets: hamletsEn,
   picker: pickerEn,

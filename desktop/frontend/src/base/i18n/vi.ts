@@ -61,6 +61,7 @@ import { registersVi } from './registers'
 import { dossierVi } from './dossier'
 import { listsVi } from './lists'
 import { sheetsVi } from './sheets'
+import { reliefVi } from './relief'
 import { reportsVi } from './reports'
 import { signInVi } from './signin'
 import { stickVi } from './stick'
@@ -461,6 +462,7 @@ export const vi = {
   signatures: signaturesVi,
   reading: readingVi,
   word: wordVi,
+  relief: reliefVi,
   reports: reportsVi,
   hamlets: hamletsVi,
   picker: pickerVi,

@@ -17,6 +17,7 @@ const urgencies = [
   'account',
   'dates',
   'password',
+  'report',
 ] as const
 
 type Urgency = (typeof urgencies)[number]

@@ -33,6 +33,7 @@ export const paths = {
   portalOf: (collection: string, id: string) => `/portal/${encodeURIComponent(collection)}/${encodeURIComponent(id)}`,
   portalList: '/portal/list',
   reports: '/reports',
+  relief: (id: string) => `/reports/${encodeURIComponent(id)}/households`,
   report: (id: string) => `/reports/${encodeURIComponent(id)}`,
   kpi: '/kpi',
   morning: '/morning',

@@ -59,7 +59,7 @@ function Actions({ collection, selected, select, search, total, children, onDone
   const { cursor: _cursor, tasks: _tasks, progress: _progress, ...firstPage } = search
   const selectAll = useMutation({
     mutationFn: () => api.search(collection.id, { ...firstPage, limit: maxBatch }),
-    onSuccess: ({ items }) => select(items.map(({ id }) => id)),
+    onSuccess: ({ items }) => select([...new Set([...selected, ...items.map(({ id }) => id)])].slice(0, maxBatch)),
   })
   const bar = useRef<HTMLElement>(null)
   useShortcuts({ g: () => bar.current?.querySelector('button')?.focus() })

@@ -42,8 +42,8 @@ const press = async (name: string) => userEvent.click(await screen.findByRole('b
 const at = (version: string, ...some: string[]) => some.map((id) => ({ collection: boats.id, id, version }))
 
 describe('a selection', () => {
-  it('takes a range with Shift, and is cleared by a search', async () => {
-    await draw(<ListPage schema={schema} collection={work} />, { api: office() })
+  it('takes a range with Shift, and survives a search', async () => {
+    const { api } = await draw(<ListPage schema={schema} collection={work} />, { api: office() })
     const user = userEvent.setup()
     await user.click(await box('b1'))
     await user.keyboard('{Shift>}')
@@ -51,7 +51,10 @@ describe('a selection', () => {
     await user.keyboard('{/Shift}')
     expect(ticked()).toEqual([true, true, true, false])
     await user.type(screen.getByRole('searchbox'), 'sao{Enter}')
-    await waitFor(() => expect(screen.queryByText(/Đã chọn/)).toBeNull())
+    await waitFor(() =>
+      expect(api.search).toHaveBeenCalledWith(work.id, expect.objectContaining({ text: 'sao' }), expect.anything()),
+    )
+    await screen.findByText('Đã chọn 3 dòng')
   })
 
   it('works by keys alone', async () => {

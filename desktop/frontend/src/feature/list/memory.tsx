@@ -60,8 +60,8 @@ export function useListMemory(): Memory {
 }
 
 /**
- * The list's state, and a setter. Any change but of the page goes back to the first page, and other conditions clear
- * the selection, so that no batch acts on rows that the list no longer shows.
+ * The list's state, and a setter. Any change but of the page goes back to the first page. The selection survives a
+ * search, so that rows can be gathered name by name. Other conditions clear it.
  */
 export function useListState(collection: Collection) {
   const { lists, remember } = useListMemory()
@@ -70,7 +70,7 @@ export function useListState(collection: Collection) {
     remember(collection.id, {
       ...state,
       cursors: [],
-      selected: 'cursors' in change || 'sort' in change ? state.selected : [],
+      selected: 'cursors' in change || 'sort' in change || 'text' in change ? state.selected : [],
       understood: 'cursors' in change ? state.understood : undefined,
       ...change,
     })

@@ -10,7 +10,10 @@ import type { Column } from '../../base/ui/Table'
 export type Selection = { selected: string[]; select: (ids: string[]) => void }
 
 /** The selection may also hold rows of the list's other pages. */
-export function useSelection(records: Rec[], { selected, select }: Selection): Column<Rec> {
+export function useSelection<Row extends Pick<Rec, 'id' | 'title' | 'task'>>(
+  records: Row[],
+  { selected, select }: Selection,
+): Column<Row> {
   const { t } = useWords()
   const ids = records.map(({ id }) => id)
   const anchor = useRef('')

@@ -11,6 +11,7 @@ import { Note } from '../../base/ui/Note'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Link, paths } from '../../base/ui/router'
 import { useAtCentre } from '../../feature/network/level'
+import { useHasProvince } from './queries'
 import css from './reports.module.css'
 
 const queryKey = ['records', 'emergencies']
@@ -77,7 +78,9 @@ function Details({ emergency: { report, commune, answers, title, help, sent_ms: 
 export function Acknowledgement({ page: { acknowledgement } }: { page: ReportPage }) {
   const { t } = useWords()
   const province = useAtProvince()
+  const joined = useHasProvince()
   if (!acknowledgement) return null
+  if (!joined) return <Note tone="wait">{t('relief.keepHint')}</Note>
   const { waiting, by, at_ms: at = 0 } = acknowledgement
   if (!waiting) return <Note tone="plain">{t('reports.emergency.acknowledged', { by, at: showMoment(at) })}</Note>
   return !province && <Note tone="wait">{`${t('reports.emergency.waiting')} ${t('reports.emergency.call')}`}</Note>

@@ -5,12 +5,14 @@ import { useWords } from '../../base/i18n'
 import { useNow } from '../../base/api/useNow'
 import { useSeat } from '../../base/api/seat'
 import { useRollbackDoubt } from '../../feature/network/useRollback'
+import { useHasProvince } from './queries'
 import css from './reports.module.css'
 
 /** One line on how a report stands. */
 export function Facts({ report, children }: { report: Report; children?: ReactNode }) {
   const { t } = useWords()
   const province = useSeat() === 'province'
+  const unsent = !useHasProvince() && report.disaster
   const doubt = useRollbackDoubt()
   const late = report.due_ms < (useNow() ?? 0)
   return (
@@ -19,7 +21,9 @@ export function Facts({ report, children }: { report: Report; children?: ReactNo
         {report.asked_ms === 0 ? t('reports.unasked') : t('reports.asked', { day: showDay(report.asked_ms) })}
       </span>
       {report.from_centre && <span>{t('relay.origin')}</span>}
-      {!province && report.sent_ms > 0 && <span>{t('reports.sentAt', { at: showMoment(report.sent_ms) })}</span>}
+      {!province && report.sent_ms > 0 && (
+        <span>{t(unsent ? 'relief.keptAt' : 'reports.sentAt', { at: showMoment(report.sent_ms) })}</span>
+      )}
       {report.due_ms > 0 && (
         <b data-late={late}>{t(late ? 'reports.overdue' : 'reports.due', { at: showMoment(report.due_ms) })}</b>
       )}
@@ -28,7 +32,7 @@ export function Facts({ report, children }: { report: Report; children?: ReactNo
       )}
       {province && <span>{t('reports.answered', { n: report.answered, of: report.communes })}</span>}
       {doubt && <b data-late>{doubt}</b>}
-      {report.disaster && report.due_ms > 0 && <span>{t('reports.urgent')}</span>}
+      {report.disaster && !unsent && report.due_ms > 0 && <span>{t('reports.urgent')}</span>}
       {report.closed && <span>{t('reports.closed')}</span>}
       {children}
     </p>

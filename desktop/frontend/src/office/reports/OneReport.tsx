@@ -19,9 +19,11 @@ import { Reading } from '../../base/ui/Reading'
 import { saveFile } from '../../base/ui/saveFile'
 import { useAtCentre } from '../../feature/network/level'
 import { DeliveriesButton } from '../relay/Deliveries'
+import { Signers } from '../relief/ReliefSheets'
 import { Approval } from './Approval'
 import { CellCard, Communes, Sendings } from './cards'
 import { Differences } from './Differences'
+import { Offers } from './Disasters'
 import { Acknowledgement } from './Emergencies'
 import { Facts } from './Facts'
 import { periodicId, periodicKindOf, type PeriodicKind } from './periodic'
@@ -53,6 +55,7 @@ export function OneReport({ id }: { id: string }) {
   const cells = cellsOf(page)
   const failure = download.error ?? error
   const types = editing && writes
+  const onReset = types ? (reset: string) => change.mutate(() => api.fillReport(id, { reset })) : undefined
   const kind = periodicKindOf(id)
   const lead = kind ? (
     <PeriodicFacts kind={kind} report={report} />
@@ -87,6 +90,16 @@ export function OneReport({ id }: { id: string }) {
       <Button variant="default" loading={download.isPending} onClick={() => download.mutate(report.title)}>
         {t(province && current ? 'reports.totalExcel' : 'reports.excel')}
       </Button>
+      {report.disaster && (
+        <Button variant="default" onClick={() => window.print()}>
+          {t('reports.periodic.print')}
+        </Button>
+      )}
+      {report.households && !province && (
+        <Button variant="default" onClick={() => navigate(paths.relief(id))}>
+          {t('relief.title')}
+        </Button>
+      )}
       {writes &&
         (province ? (
           <ProvinceActions id={id} page={page} change={change} />
@@ -104,6 +117,7 @@ export function OneReport({ id }: { id: string }) {
       width="full"
       className={css.page}
       data-periodic={kind}
+      data-disaster={report.disaster || undefined}
     >
       {editing && (
         <ul className={css.legend}>
@@ -116,7 +130,9 @@ export function OneReport({ id }: { id: string }) {
       {change.isError && <ProblemNote error={change.error} title={t('problem.notSaved')} />}
       {failure !== null && <ProblemNote error={failure} />}
       {page.no_total && <Note tone="wait">{label(page.no_total)}</Note>}
-      <Acknowledgement page={page} />
+      <div className={css.onScreen}>
+        <Acknowledgement page={page} />
+      </div>
       {page.merged && <Note tone="plain">{t('reports.merged')}</Note>}
       {page.undecided !== undefined && (
         <p className={css.facts}>
@@ -135,19 +151,17 @@ export function OneReport({ id }: { id: string }) {
         <aside className={css.side}>
           {province && current && report.from_centre && <Approval id={id} />}
           <Warnings page={page} />
+          <Offers page={page} onTake={onReset} />
           {cells.some(({ text }) => text.startsWith('≥ ')) && <Note tone="plain">{t('reports.atLeast')}</Note>}
           {cells.some(({ input }) => input !== undefined) && (
-            <CellCard
-              id={id}
-              cell={cells.find(({ ref }) => ref === chosen)}
-              onReset={types ? (reset) => change.mutate(() => api.fillReport(id, { reset })) : undefined}
-            />
+            <CellCard id={id} cell={cells.find(({ ref }) => ref === chosen)} onReset={onReset} />
           )}
           <Sendings page={page} shown={which.sending} onOpen={(sending) => setWhich({ ...which, sending })} />
           <Communes page={page} onOpen={(commune) => setWhich({ commune })} />
           <Withheld parts={page.withheld} />
         </aside>
       </div>
+      {report.households && !province && <Signers titles={['Người lập biểu', 'Chủ tịch UBND']} />}
     </Page>
   )
 }

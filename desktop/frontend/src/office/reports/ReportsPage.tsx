@@ -21,7 +21,7 @@ import { Table, type Column } from '../../base/ui/Table'
 import { Facts } from './Facts'
 import { OneReport } from './OneReport'
 import { periodicId, periodicKindOf, periodicKinds } from './periodic'
-import { useReports } from './queries'
+import { useOwnDisasters, useReports } from './queries'
 import { RequestPage } from './RequestPage'
 
 export function ReportsPage({ id }: { id: string | undefined }) {
@@ -46,7 +46,8 @@ function List() {
       cell: (report) => <Facts report={report}>{province && <ApprovalState report={report} />}</Facts>,
     },
   ]
-  const actions = may('write') && joined && (
+  const atCommune = useOwnDisasters() !== null
+  const actions = may('write') && (joined || atCommune) && (
     <>
       <Button variant="default" onClick={() => setDisaster(true)}>
         {t('reports.disaster')}

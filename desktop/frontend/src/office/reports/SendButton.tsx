@@ -9,7 +9,8 @@ import { useNow } from '../../base/api/useNow'
 import { FormDialog } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
 import { Differences } from './Differences'
-import { answeredInWords, cellsOf, tally, useReportChange } from './queries'
+import { Offers } from './Disasters'
+import { answeredInWords, cellsOf, tally, useHasProvince, useReportChange } from './queries'
 
 export function SendButton({ id, page, saving }: { id: string; page: ReportPage; saving: boolean }) {
   const { t } = useWords()
@@ -21,33 +22,36 @@ export function SendButton({ id, page, saving }: { id: string; page: ReportPage;
   const { last, empty, register } = tally(page)
   const inWords = answeredInWords(page)
   const { disaster, to } = page.report
+  const unsent = !useHasProvince() && disaster
+  const name = t(unsent ? 'relief.keep' : 'reports.send')
   const close = () => {
     setOpened(false)
     send.reset()
   }
   return (
     <>
-      <Button onClick={() => setOpened(true)}>{t('reports.send')}</Button>
+      <Button onClick={() => setOpened(true)}>{name}</Button>
       <FormDialog
         opened={opened}
         onClose={close}
-        title={t('reports.send')}
+        title={name}
         busy={saving || send.isPending}
         error={send.error}
-        submitLabel={t('reports.sendNow')}
+        submitLabel={unsent ? name : t('reports.sendNow')}
         submitProps={{ 'data-autofocus': true, loading: saving }}
         cancelLabel={t('reports.back')}
         onSubmit={() => send.mutate(() => api.sendReport(id, page.version ?? '', final))}
       >
         <Differences page={page} />
         <Warnings page={page} />
+        <Offers page={page} />
         {inWords.length > 0 && <Note tone="wait">{t('reports.inWords', { n: inWords.length, name: inWords[0] })}</Note>}
         {last > 0 && <Note tone="wait">{t('reports.stillLast', { n: last })}</Note>}
-        {empty > 0 && <Note tone="plain">{t('reports.stillEmpty', { n: empty })}</Note>}
+        {empty > 0 && !unsent && <Note tone="plain">{t('reports.stillEmpty', { n: empty })}</Note>}
         {!disaster && register > 0 && now !== null && officeDay(now) <= to && (
           <Note tone="plain">{t('reports.running')}</Note>
         )}
-        <p>{t('reports.sendHint')}</p>
+        <p>{t(unsent ? 'relief.keepHint' : 'reports.sendHint')}</p>
         {disaster && (
           <Checkbox
             label={t('reports.final')}

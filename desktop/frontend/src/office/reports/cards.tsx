@@ -12,6 +12,7 @@ import { TickMark } from '../../base/ui/Tick'
 import { useAtCentre } from '../../feature/network/level'
 import { useDeliveries } from '../relay/Deliveries'
 import { stateOf } from '../relay/words'
+import { useHasProvince } from './queries'
 import css from './reports.module.css'
 
 export function CellCard({
@@ -96,7 +97,7 @@ function Rows({ id, cell }: { id: string; cell: string }) {
 }
 
 export function Sendings({
-  page: { sendings },
+  page: { sendings, report },
   shown,
   onOpen,
 }: {
@@ -105,6 +106,7 @@ export function Sendings({
   onOpen: (sending: number) => void
 }) {
   const { t } = useWords()
+  const unsent = !useHasProvince() && report.disaster
   if (!sendings) return null
   const rows = sendings.map(({ at_ms: at, by, tick, final }, i) => (
     <li key={i} aria-current={shown === i + 1}>
@@ -118,7 +120,7 @@ export function Sendings({
   return (
     <ul className={css.card} data-card="sendings">
       <li>
-        <h2>{t('reports.sendings')}</h2>
+        <h2>{t(unsent ? 'relief.kept' : 'reports.sendings')}</h2>
       </li>
       {rows.reverse()}
     </ul>

@@ -1,13 +1,28 @@
 import { keepPreviousData, useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import { base64Of } from '../../base/api/base64'
 import { Problem } from '../../base/api/problem'
-import { useApi } from '../../base/api/queries'
+import { useApi, useNode, useRights } from '../../base/api/queries'
 import type { ReportPage, Which } from '../../base/api/reports'
 import type { Translate } from '../../base/i18n'
+import { useKeepsHouseholds } from '../../people/households/rights'
 
 export function useReports(enabled = true) {
   const api = useApi()
   return useQuery({ queryKey: ['records', 'reports'], queryFn: () => api.reports(), enabled })
+}
+
+/** False at an office that is known to work alone, where a report is recorded and printed instead of sent. */
+export function useHasProvince() {
+  const node = useNode().data
+  return node?.province !== '' || node.role === 'province'
+}
+
+/** A commune's disaster reports, or null for somebody who can't have any. */
+export function useOwnDisasters() {
+  const { may } = useRights()
+  const enabled = useKeepsHouseholds() && may('read')
+  const { data = [] } = useReports(enabled)
+  return enabled ? data.filter(({ disaster }) => disaster) : null
 }
 
 export function useReport(id: string, which: Which) {

@@ -1,0 +1,114 @@
+// A storm in a new office without a province: quick totals, the affected households, the update and the relief list.
+import assert from 'node:assert/strict'
+import { mkdtemp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { accessible } from '../accessible.mjs'
+import * as as from '../officer.mjs'
+import { found, newMachine } from '../secondmachine.mjs'
+
+const press = (within, name) => within.getByRole('button', { name, exact: true }).click()
+const input = (page, name) => page.locator(`input[name="${name}"]`)
+
+async function submit(page, name) {
+  await press(page.getByRole('dialog'), name)
+  await page.getByRole('dialog').waitFor({ state: 'detached' })
+}
+
+async function addHouseholds(office) {
+  const officer = { name: 'Nông Thị Thử', roles: ['quan-tri', 'mot-cua'], sees_residents: true }
+  await as.post(office, 'office/officers/nong-thi-thu', officer, 'PUT')
+  const create = (register, values) => as.post(office, `collections/${register}/records`, { values })
+  for (const [ChuHo, Thon] of Object.entries({ 'Lò Văn Hòa': 'Nà Pò', 'Vàng A Chu': 'Bản Mới' })) {
+    await create('hamlets', { Ten: Thon })
+    const { id: Ho } = await create('households', { ChuHo, Thon })
+    await create('residents', { Ho, HoTen: ChuHo, QuanHe: 'Chủ hộ', NamSinh: 1961 })
+    await create('poverty_reviews', { Ho, Nam: 2026, PhanLoai: 'poor' })
+  }
+}
+
+async function reportQuickTotals({ page, base }) {
+  await page.goto(`${base}/today`)
+  await input(page, 'find').fill('thien tai')
+  await page.getByRole('option', { name: 'Báo cáo thiên tai' }).click()
+  await press(page, 'Báo cáo thiên tai')
+  await submit(page, 'Bắt đầu')
+  const type = (cell, text) =>
+    input(page, cell)
+      .fill(text)
+      .then(() => page.keyboard.press('Enter'))
+  await type('D9', '2 người')
+  await type('E15', '450.000.000')
+  await page.getByText(/thì cần ghi 450\./).waitFor()
+  await type('E15', '450 triệu')
+  await page.getByText(/thì cần ghi/).waitFor({ state: 'detached' })
+  await press(page, 'Chốt số liệu')
+  await submit(page, 'Chốt số liệu')
+}
+
+async function listHouseholds({ page }) {
+  await press(page, 'Hộ bị thiệt hại')
+  await press(page, 'Nhập tay một hộ')
+  await input(page, 'ChuHo').fill('lo van hoa')
+  await input(page, 'SoKhau').fill('5')
+  await input(page, 'MatTich').fill('2')
+  await submit(page, 'Lưu')
+  await press(page, 'Chọn từ danh sách hộ')
+  for (const head of ['Lò Văn Hòa', 'Vàng A Chu']) {
+    await page.getByLabel('Tìm chủ hộ').fill(head)
+    await page.getByRole('dialog').getByRole('checkbox', { name: head }).check()
+  }
+  await submit(page, 'Thêm 2 hộ')
+  await page.getByText('ghi 2 lần, tính một hộ · khác nhau: Số khẩu').waitFor()
+  await press(page, 'Lò Văn Hòa')
+  await input(page, 'MatTich').fill('1')
+  await submit(page, 'Lưu')
+  await page.getByText('ghi 2 lần, tính một hộ', { exact: true }).waitFor()
+}
+
+async function printRelief({ page }) {
+  await page.getByRole('checkbox', { name: 'mọi dòng' }).check()
+  await press(page, 'Ghi cho 2 hộ đã chọn')
+  await input(page, 'HoTro').fill('5')
+  await press(page, 'Lưu')
+  await page.getByText(/xem lại con số và đơn vị tính/).waitFor()
+  await input(page, 'HoTro').fill('5.000.000')
+  await submit(page, 'Lưu')
+  await page.getByText(/2 hộ, hỗ trợ 10\.000\.000 đồng/).waitFor()
+  await accessible(page, 'affected households')
+  await press(page, 'In, Excel')
+  await page.getByRole('menuitem').first().click()
+  const row = page.locator('[data-paper] tr', { hasText: 'Lò Văn Hòa' })
+  assert.match(await row.textContent(), /1961Hộ nghèoNgười mất tích: 1\D+55\.000\.000$/)
+}
+
+async function update({ page, base }) {
+  await page.goto(`${base}/today`)
+  await page.getByText(/^lần cập nhật tới, hạn/).waitFor()
+  await page.getByRole('link', { name: /^Thiệt hại do thiên tai/ }).click()
+  await press(page, 'Cập nhật số liệu')
+  await page.getByText(/báo cáo 2, danh sách 1\./).waitFor()
+  assert.equal(await input(page, 'D11').inputValue(), '2')
+  await press(page, 'Dùng số 1')
+  await page.locator('[data-offer="D9"]').waitFor({ state: 'detached' })
+  await press(page, 'Chốt số liệu')
+  await submit(page, 'Chốt số liệu')
+  await page.locator('[data-cell="D9"]').getByText('1', { exact: true }).waitFor()
+}
+
+async function storm({ laptop }) {
+  const dir = await mkdtemp(join(tmpdir(), 'vungxa-storm-'))
+  const machine = await newMachine(process.env.VUNGXA, join(dir, 'office'))
+  const office = await as.openOffice(laptop.page.context().browser(), machine.node)
+  try {
+    await found(office, machine.setup, accessible)
+    for (const step of [addHouseholds, reportQuickTotals, listHouseholds, printRelief, update]) await step(office)
+    assert.deepEqual(office.faults, [])
+  } finally {
+    await office.page.context().close()
+    await machine.stop()
+    await rm(dir, { recursive: true, force: true })
+  }
+}
+
+export const scenes = [['a new office reports a storm, counts each household once, and prints the relief list', storm]]

@@ -1,0 +1,34 @@
+// What the list of affected households, its dialogs and its printed sheets share.
+import type { AffectedHousehold } from '../../base/api/reports'
+import type { Collection, Schema, Values } from '../../base/api/types'
+import { useWords } from '../../base/i18n'
+import { findField } from '../../base/schema/fields'
+import { valueText } from '../../feature/fields/FieldValue'
+
+export const damages = 'damages'
+
+export type Pack = { schema: Schema; collection: Collection }
+
+export const valuesOf = ({ values }: { values: unknown }) => values as Values
+
+export const sumOf = (homes: AffectedHousehold[], field: string) =>
+  homes.reduce((sum, { values }) => sum + Number(values[field] ?? 0), 0)
+
+export const damageFields = 'Chet MatTich BiThuong Nha SoTan Lua HoaMau Ao GiaSuc GiaCam'.split(' ')
+
+/** Writes out a household's or an entry's values. Paper is in Vietnamese, whatever the page's language. */
+export function useTexts({ schema, collection }: Pack, onPaper = false) {
+  const words = useWords()
+  const language = onPaper ? 'vi' : words.language
+  const heading = (name: string) => findField(collection, name)?.label[language] ?? name
+  const text = (of: { values: unknown }, name: string) => {
+    const field = findField(collection, name)
+    return (field && valueText(schema, field, valuesOf(of)[name], language, words.t)) ?? ''
+  }
+  const describe = (of: { values: unknown }, names: string[]) =>
+    names
+      .filter((name) => Boolean(valuesOf(of)[name]))
+      .map((name) => (valuesOf(of)[name] === true ? heading(name) : `${heading(name)}: ${text(of, name)}`))
+      .join('; ')
+  return { heading, text, describe }
+}
