@@ -14,6 +14,7 @@ type fieldLink struct {
 type printedRegister struct {
 	Title   label               `json:"title" doc:"The heading of the printed register."`
 	Columns list[printedColumn] `json:"columns" doc:"Its columns, from left to right."`
+	Yearly  bool                `json:"yearly,omitempty" doc:"An office keeps it as one book a year, which can be closed."`
 }
 
 type printedColumn struct {
@@ -25,7 +26,7 @@ type printedColumn struct {
 }
 
 func printedRegisterOf(c *schema.Collection) *printedRegister {
-	out := &printedRegister{Title: labelOf(c.Label)}
+	out := &printedRegister{Title: labelOf(c.Label), Yearly: c.Book != nil}
 	if c.Printed != nil {
 		out.Title = labelOf(c.Printed.Title)
 	}

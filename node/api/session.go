@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/internal/base/access"
+	"github.com/vungxa/vungxa/node/internal/base/closing"
 	"github.com/vungxa/vungxa/node/internal/base/naturalkey"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/people/duplicates"
@@ -122,7 +123,7 @@ const keptPasswords = "passwords"
 // may reports whether rights suffice for an operation that needs right, on the collection c unless that is nil. In the
 // settings, administrators see everything, and only they may write.
 func may(rights []schema.Right, right schema.Right, c *schema.Collection) bool {
-	unlisted := []string{access.Digests, duplicates.Collection, naturalkey.Decisions}
+	unlisted := []string{access.Digests, duplicates.Collection, naturalkey.Decisions, closing.Collection}
 	if c != nil && (slices.Contains(unlisted, c.ID) || c.KeptBy == keptPasswords) {
 		return false
 	}

@@ -28,6 +28,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/machine/stafflist"
 	"github.com/vungxa/vungxa/node/internal/machine/timekeeper"
 	"github.com/vungxa/vungxa/node/internal/machine/updater"
+	"github.com/vungxa/vungxa/node/internal/office/books"
 	"github.com/vungxa/vungxa/node/internal/office/cash"
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
 	"github.com/vungxa/vungxa/node/internal/office/definitions/handout"
@@ -137,6 +138,7 @@ func (d *Daemon) officeParts() []part.Part {
 		d.duplicatesPart(),
 		(&twins.Service{Engine: d.engine, Pack: d.Pack}).Part(),
 		d.redatingPart(),
+		d.booksPart(),
 		d.householdListsPart(),
 		d.staffListPart(),
 		d.officeHandoutsPart(),
@@ -233,6 +235,7 @@ func (d *Daemon) withoutAuthority() []part.Part {
 func describedRoutes() []route.Route {
 	return slices.Concat(
 		benefits.Routes(nil),
+		books.Routes(nil),
 		cash.Routes(nil),
 		scores.Routes(nil),
 		scores.ProvinceRoutes(nil),

@@ -131,6 +131,7 @@ type Engine struct {
 	figures *figures.Figures
 	rebuild rebuild
 	gaps    gapCache
+	books   bookCache
 }
 
 // Open starts an engine on a store, and begins to compute the KPIs in the background.

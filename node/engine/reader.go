@@ -32,9 +32,14 @@ type reader struct {
 }
 
 func (e *Engine) reader(tx *store.Tx, r *crdt.Record, under decisions.Authorities) *reader {
+	return e.readerOf(tx, r, under, nil)
+}
+
+// readerOf returns a reader that takes past for the record's whole history, unless it is nil.
+func (e *Engine) readerOf(tx *store.Tx, r *crdt.Record, under decisions.Authorities, past []*crdt.Entry) *reader {
 	x := &reader{
 		Reader: crdt.Reader{Authority: under[r.Scope], Same: sameValue},
-		engine: e, tx: tx, record: r, under: under,
+		engine: e, tx: tx, record: r, under: under, past: past, read: past != nil,
 	}
 	x.collection, _ = e.cfg.Pack.Collection(r.Collection)
 	x.dropRepeats()

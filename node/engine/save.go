@@ -83,6 +83,7 @@ func (e *Engine) saveEntry(ctx context.Context, s Save) (ids []crdt.RecordID, en
 		return nil, nil, err
 	}
 	err = e.compose(s.Officer, s.Class, func(w *writer) (err error) {
+		w.erases = s.Keeper == schema.KeeperErasures
 		ids, err = w.changesWithKnownPairs(s.Changes)
 		entry = w.entry
 		if s.Request != nil && len(ids) > 0 {
@@ -132,6 +133,7 @@ type writer struct {
 	created *createdBy // nil unless the save has an idempotency key
 	// delivers leaves generated fields empty, so that the office that gets a record can give it its own number.
 	delivers bool
+	erases   bool // the entry orders an erasure, which a closed book doesn't prevent
 
 	deletedKeys *deletedKeys // nil until an imported row would create a record
 
@@ -319,6 +321,9 @@ func (w *writer) change(c Change) (crdt.RecordID, error) {
 	if err := check(collection, t, secret, values, creating); err != nil {
 		return id, err
 	}
+	if err := w.refuseClosedEdit(collection, t, secret, values); err != nil {
+		return id, err
+	}
 	if err := w.refuseNamesake(collection, t, values); err != nil {
 		return id, err
 	}
@@ -424,6 +429,9 @@ func (w *writer) existence(collection *schema.Collection, c Change) (crdt.Record
 	case w.engine.reader(w.tx, t.record, w.now).reveal(collection, map[string]any{}):
 		return *c.Record, ErrLocked
 	case c.Delete && (t.before.Shown() || t.before.Existence == crdt.EditedAfter):
+		if err := w.refuseClosed(collection, t, t.before.Values, nil); err != nil {
+			return *c.Record, err
+		}
 		w.add(t.record.Delete(seen))
 	case c.Restore && !t.before.Shown() && t.record.Closed(w.now[t.record.Scope].Passed()):
 		return *c.Record, closed()
@@ -431,6 +439,9 @@ func (w *writer) existence(collection *schema.Collection, c Change) (crdt.Record
 		last, x := &View{Values: map[string]any{}}, w.engine.reader(w.tx, t.record, w.now)
 		x.readDeleted(last, collection)
 		if err := cmp.Or(x.err, w.refuseNamesake(collection, t, last.Values)); err != nil {
+			return *c.Record, err
+		}
+		if err := w.refuseClosed(collection, t, nil, last.Values); err != nil {
 			return *c.Record, err
 		}
 		w.add(t.record.Create(seen))

@@ -21,7 +21,7 @@ var (
 	//go:embed commune/32-meetings.yaml commune/38-units.yaml commune/80-office.yaml commune/81-terms.yaml commune/83-suggestions.yaml
 	//go:embed commune/84-province-rules.yaml commune/85-days.yaml commune/86-acts.yaml commune/90-code-items.yaml
 	//go:embed commune/72-templates.yaml commune/86-erasures.yaml commune/86-passwords.yaml commune/86-office-sheet.yaml
-	//go:embed commune/74-certificates.yaml commune/86-clock.yaml commune/89-twins.yaml
+	//go:embed commune/74-certificates.yaml commune/86-clock.yaml commune/89-twins.yaml commune/89-books.yaml
 	shared embed.FS
 )
 

@@ -56,3 +56,18 @@ func TestShareOnTimeFollowsTheReportsCells(t *testing.T) {
 		w.shows(w.open(w.office, id), c.after)
 	}
 }
+
+func TestSentReportKeepsItsNumbersWhenALateEntryArrives(t *testing.T) {
+	w := newWorld(t)
+	entry := map[string]any{
+		"NguoiYeuCau": "Người Mẫu", "GiayTo": "Học bạ", "SoBan": int64(1),
+		"NgayChungThuc": start.AddDate(0, 0, -8).UnixMilli(),
+	}
+	w.save("copies", entry)
+	id := w.request(must(stock.Monthly(2026, 12)))
+	check(w.send(id, "D10=4", false))
+	w.save("copies", entry)
+	w.carry(w.office, w.province)
+	w.shows(w.open(w.office, id), "C7=1|C12=5")
+	w.shows(w.open(w.province, id), "C7=1|C12=5")
+}

@@ -178,6 +178,7 @@ type Collection struct {
 
 	Numbering *Numbering `yaml:"numbering" json:"-"` // nil: the records get no consecutive numbers
 	Frozen    *Frozen    `yaml:"frozen" json:"-"`    // nil: the records can always be changed
+	Book      *Book      `yaml:"book" json:"-"`      // nil: it has no years that can be closed
 	Signed    *Signed    `yaml:"signed" json:"-"`    // nil: no signature covers what can still be changed
 
 	Fee     *FeeFields `yaml:"fee"`     // nil: the records have no fee

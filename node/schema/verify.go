@@ -151,6 +151,7 @@ func (v *verifier) collection(key string, c *Collection, seen map[string]bool) {
 	v.confidential(key, c)
 	v.privacy(key+".privacy", c, fields)
 	v.numbering(key+".numbering", c, fields)
+	v.book(key+".book", c, fields)
 	v.frozen(key+".frozen", c, fields)
 	v.signed(key+".signed", c, fields)
 	v.defaults(key, c, fields)

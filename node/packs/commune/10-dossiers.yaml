@@ -132,6 +132,7 @@ collections:
       term: ThoiHan, received: NgayTiepNhan, due: NgayHenTra, first_due: HenTraLanDau, fee: Phi, reason: LyDo, stopped: NgayKetThucXuLy}
 
     # The columns follow one province's software of 2025. Those of TT 13/2026/TT-BTP were not found.
+    book: {date: NgayTiepNhan, open: ["9"], later: [MaTrenCong]}
     printed:
       title: {vi: Sổ theo dõi hồ sơ, en: Tracking register of dossiers}
       paper_only: true

@@ -46,6 +46,7 @@ collections:
     kpi: {received: NgayChungThuc, resolved: NgayChungThuc}
     copies: {name: NguoiYeuCau, paper: GiayTo, pages: SoTrang, copies: SoBan, fee: Phi, at: NgayChungThuc, officer: NguoiThu, signer: NguoiKy, note: GhiChu}
     fee: {amount: Phi, paid: NgayChungThuc, officer: NguoiThu}
+    book: {date: NgayChungThuc, later: [NguoiKy]}
     printed:
       title: {vi: Sổ chứng thực bản sao từ bản chính, en: Register of certified copies}
       columns:

@@ -28,6 +28,7 @@ collections:
     copies:
       {name: NguoiYeuCau, paper: GiayTo, fee: Phi, at: NgayChungThuc, officer: NguoiThu, signer: NguoiKy, note: GhiChu}
     fee: {amount: Phi, paid: NgayChungThuc, officer: NguoiThu}
+    book: {date: NgayChungThuc, later: [NguoiKy]}
     printed:
       title: {vi: "Sổ chứng thực chữ ký, điểm chỉ", en: Register of attested signatures}
       columns:
@@ -85,6 +86,7 @@ collections:
     kpi: {received: NgayChungThuc, resolved: NgayChungThuc}
     copies: {name: BenA, paper: GiayTo, fee: Phi, at: NgayChungThuc, officer: NguoiThu, signer: NguoiKy, note: GhiChu}
     fee: {amount: Phi, paid: NgayChungThuc, officer: NguoiThu}
+    book: {date: NgayChungThuc, later: [NguoiKy]}
     printed:
       title: {vi: Sổ chứng thực giao dịch, en: Register of attested transactions}
       columns:

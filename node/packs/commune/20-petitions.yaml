@@ -84,6 +84,7 @@ collections:
     # Our own proposal, and no decree's: published petitions, without any name or free text.
     centre: [MaPhanAnh, LinhVuc, NgayTiepNhan, NgayGiaiQuyet, HaiLong]
     centre_when: {field: TrangThai, in: [published]}
+    book: {date: NgayTiepNhan, open: [resolved, confirming], later: [BoPhan, CanBoXuLy]}
     printed:
       title: {vi: "Sổ theo dõi phản ánh, kiến nghị", en: Register of petitions}
       columns:

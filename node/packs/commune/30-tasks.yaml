@@ -36,6 +36,7 @@ collections:
     starts: new
     work: {department: BoPhan, hamlet: Thon, by: NguoiGiao, with: PhoiHop, first: HanDau, approval: [approval]}
     secret: {flag: HanChe, about: VeCanBo, roles: [lanh-dao, tinh-giam-sat]}
+    book: {date: NgayGiao}
     printed:
       title: {vi: Sổ theo dõi nhiệm vụ, en: Register of tasks}
       columns:

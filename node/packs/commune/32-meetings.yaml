@@ -11,6 +11,7 @@ collections:
     asks: [Ten, Ngay, Gio, DiaDiem, ChuTri, PhoiHop, BienBan]
     sort: {field: Ngay, desc: true}
     work: {by: ThuKy, with: PhoiHop}
+    book: {date: Ngay, later: [BienBan]}
     printed:
       title: {vi: Sổ biên bản họp, en: Register of meetings}
       columns:

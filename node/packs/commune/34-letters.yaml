@@ -38,6 +38,7 @@ collections:
     person: {name: NguoiGui, phone: SoDienThoai, address: DiaChi}
     work: {department: BoPhan, hamlet: Thon, kind: Loai, by: NguoiVaoSo, with: PhoiHop, first: HanDau}
     secret: {flag: HanChe, about: VeCanBo, when: [{field: Loai, in: [denunciation]}], roles: [lanh-dao, tinh-giam-sat]}
+    book: {date: NgayNhan, later: [BoPhan, NguoiLam]}
     printed:
       title: {vi: Sổ theo dõi đơn thư, en: Register of letters}
       columns:

@@ -54,8 +54,24 @@ collections:
     starts: new
     work: {department: BoPhan, kind: DoKhan, type: Loai, by: NguoiVaoSo, with: PhoiHop, first: HanDau}
     numbering: {number: SoDen, date: NgayDen, asked: XinSoLuc, series: DaySo, sender: NoiGui, entered: VaoSoLuc}
+    book:
+      date: NgayDen
+      later: [SoDen, BoPhan, NguoiLam]
+      printed: # Nghị định 30/2020/NĐ-CP, Phụ lục IV, mục VI
+        title: {vi: Sổ đăng ký văn bản đến, en: Register of incoming documents}
+        columns:
+          - {field: NgayDen}
+          - {field: So}
+          - {field: CoQuan, label: {vi: Tác giả, en: Issuer}}
+          - {field: SoVanBan, label: {vi: "Số, ký hiệu văn bản", en: Number and symbol}}
+          - {field: NgayVanBan, label: {vi: Ngày tháng văn bản, en: Date}}
+          - {field: TrichYeu, after: Loai, label: {vi: Tên loại và trích yếu nội dung văn bản, en: Kind and subject}}
+          - {field: NguoiLam, after: BoPhan, label: {vi: Đơn vị hoặc người nhận, en: Unit or officer who received it}}
+          - {field: NgayChuyen}
+          - {text: " ", label: {vi: Ký nhận, en: Signature}}
+          - {field: YKien, label: {vi: Ghi chú, en: Note}}
     printed:
-      title: {vi: Sổ đăng ký văn bản đến, en: Register of incoming documents}
+      title: {vi: Bảng theo dõi văn bản đến, en: Tracking list of incoming documents}
       columns:
         - {field: NgayDen}
         - {field: SoDen}

@@ -40,6 +40,7 @@ import { NoticesPage } from '../office/hamlets/NoticesPage'
 import { ScoresPage } from '../office/scores/ScoresPage'
 import { SetupPage as ScoringPage } from '../office/scores/SetupPage'
 import { RedatingPage } from '../office/redating/RedatingPage'
+import { BookPage } from '../office/books/BookPage'
 import { CashPage } from '../office/reception/CashPage'
 import { NewPage, RecordPage } from './record/RecordPage'
 import { ReliefPage } from '../office/relief/ReliefPage'
@@ -72,6 +73,7 @@ const routes = [
 
   route('list', '/c/:collection', ({ collection }) => <Register name={collection} show="list" />),
   route('new', '/c/:collection/new', ({ collection }) => <Register name={collection} show="new" />),
+  route('book', '/c/:collection/book/:year?', ({ collection, year }) => <BookPage register={collection} year={year} />),
   route('import', '/c/:collection/import', ({ collection }) => <Register name={collection} show="import" />),
   route('record', '/c/:collection/r/:id', ({ collection, id }) => <Register name={collection} show="view" id={id} />),
   route('record', '/c/:collection/r/:id/edit', ({ collection, id }) => (

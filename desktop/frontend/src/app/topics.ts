@@ -42,6 +42,7 @@ const byPage: Partial<Record<PageName, string>> = {
   kpi: figures,
   figure: figures,
   directives: figures,
+  book: 'leader/books',
   redating: 'office/clock#correct-the-dates-of-a-wrong-clock',
   scores: 'leader/scores',
   settings: 'office/officers',

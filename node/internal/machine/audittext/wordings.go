@@ -85,6 +85,8 @@ var wordings = map[string][]wording{
 		when(`.*`, "đã thay đổi dữ liệu mở: $0", "changed the open data: $0"),
 	},
 	acts.Export: {
+		when(`(.*) năm (\d+), bản in`, "đã in “$1” năm $2", "printed “$1” of $2"),
+		when(`(.*) năm (\d+), thư mục`, "đã xuất thư mục lưu trữ “$1” năm $2", "exported the folder of “$1” of $2"),
 		when(`số tổng hợp (“.*”)`, "đã duyệt gửi trung ương số tổng hợp $1", "approved the total of $1 for the centre"),
 		when(`(.*): 1 dòng, \w+`, "đã xuất 1 dòng của “$1” ra tệp", "exported 1 row of “$1” to a file"),
 		when(`(.*): (\d+) dòng, \w+`, "đã xuất $2 dòng của “$1” ra tệp", "exported $2 rows of “$1” to a file"),

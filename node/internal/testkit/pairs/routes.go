@@ -14,6 +14,7 @@ import (
 // excuses name an office's operations other than GET that no action uses, by the reason.
 var excuses = map[string]string{
 	"It changes no record. At most it adds an event to the audit log, which nothing contradicts.": `
+		print-book book-folder
 		preview-batch export-list look-at-file preview household person-extract word-record word-record-preview
 		search word-list word-list-preview preview-directive due erasure-plan erasure-search export-table
 		find-by-body preview-merger person-by-body people-by-body compare-list figures-poster procedures-by-body
@@ -40,6 +41,8 @@ var excuses = map[string]string{
 		erase request-erasure dismiss-erasure-request`,
 	"Not paired: it needs a wrong clock. Package redating tests it on machines that are apart.": `
 		decide-dates`,
+	"Not paired: it needs a year that is over. Package books tests it on machines that are apart.": `
+		decide-book`,
 	"Not paired: taking a mark back is meant to win without a question. Package attendance tests that.": `
 		set-machine-use`,
 	"Not paired: it needs a province that is connected to the national portal.": `prepare-submissions`,

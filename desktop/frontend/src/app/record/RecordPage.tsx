@@ -8,6 +8,7 @@ import type { Collection, CollectionProps, Rec, Values } from '../../base/api/ty
 import { useNotice } from '../../base/ui/notices'
 import { navigate, paths } from '../../base/ui/router'
 import { useShortcuts } from '../../base/ui/shortcuts'
+import { BookLock } from '../../office/books/BookLock'
 import { DossierPage } from '../../office/dossier/DossierPage'
 import { useWords } from '../../base/i18n'
 import { hasProvince } from '../../base/api/hasProvince'
@@ -141,6 +142,7 @@ export function RecordPage({ schema, collection, id, editing }: RecordPageProps)
   if (editing && !fixed)
     return (
       <Frame collection={collection} title={`${t('record.edit')}: ${record.data.title}`} focus={false}>
+<BookLock collection={collection} record={record.data} />
         <EditForm
           key={id}
           schema={schema}

@@ -35,6 +35,7 @@ import { SlipsCard } from '../../feature/record/SlipsCard'
 import { StatusMoves } from '../../feature/record/StatusMoves'
 import { Fact, Ticks } from '../../feature/record/Facts'
 import { UncertainTime } from '../../feature/record/UncertainTime'
+import { BookLock } from '../../office/books/BookLock'
 
 type Props = CollectionProps & { record: Rec; readOnly: boolean }
 
@@ -65,7 +66,8 @@ export function RecordView({ schema, collection, record, readOnly }: Props) {
   return (
     <div className={css.view}>
       <div className={css.main}>
-        <ErasedNote record={record} />
+        <BookLock collection={collection} record={record} />
+<ErasedNote record={record} />
         <DeletedNote record={record} readOnly={readOnly} />
         {!deleted && !locked && (
           <ConflictPanel schema={schema} collection={collection} record={record} readOnly={readOnly} />

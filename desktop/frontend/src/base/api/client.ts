@@ -64,6 +64,7 @@ import type {
 import { submissionCalls } from './submissions'
 import { blockingCalls } from './blocking'
 import { dispatchCalls } from './dispatch'
+import { bookCalls } from './books'
 import { numberingCalls } from './numbering'
 import { signatureCalls } from './signatures'
 import { restrictedCalls } from './restricted'
@@ -221,6 +222,7 @@ export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, on
     ...privacyCalls(client, run),
     ...residentCalls(client, run),
     ...restrictedCalls(client, run),
+    ...bookCalls(client, run),
     ...numberingCalls(client, run),
     ...signatureCalls(client, run),
     ...dispatchCalls(client, run),

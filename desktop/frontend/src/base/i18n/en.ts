@@ -56,6 +56,7 @@ import { officesEn } from './offices'
 import { watchEn } from './watch'
 import { papersEn } from './papers'
 import { attendanceEn } from './attendance'
+import { booksEn } from './books'
 import { redatingEn } from './redating'
 import { answersEn, cashEn, feeEn } from './counter'
 import { portalEn } from './portal'
@@ -411,6 +412,7 @@ export const en: typeof vi = {
   portal: portalEn,
   answers: answersEn,
   fee: feeEn,
+  books: booksEn,
   redating: redatingEn,
   attendance: attendanceEn,
   cash: cashEn,

@@ -49,6 +49,7 @@ import { officesVi } from './offices'
 import { watchVi } from './watch'
 import { papersVi } from './papers'
 import { attendanceVi } from './attendance'
+import { booksVi } from './books'
 import { redatingVi } from './redating'
 import { answersVi, cashVi, feeVi } from './counter'
 import { portalVi } from './portal'
@@ -396,6 +397,7 @@ export const vi = {
   portal: portalVi,
   answers: answersVi,
   fee: feeVi,
+  books: booksVi,
   redating: redatingVi,
   attendance: attendanceVi,
   cash: cashVi,

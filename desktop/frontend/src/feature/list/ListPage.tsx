@@ -36,6 +36,7 @@ import { Pager } from './Pager'
 import { RecordTable } from './RecordTable'
 import { Register } from './Register'
 import { SelectionBar } from '../batch/SelectionBar'
+import { BookButton } from '../../office/books/BookLock'
 
 export function ListPage({ schema, collection }: CollectionProps) {
   const { t, label } = useWords()
@@ -99,7 +100,8 @@ export function ListPage({ schema, collection }: CollectionProps) {
       actions={
         <>
           <DirectionSwitch {...pack} />
-          {state.deleted ? <ExportDeleted {...pack} /> : selected.length === 0 && <ListMenu {...pack} state={state} />}
+          <BookButton collection={collection} />
+{state.deleted ? <ExportDeleted {...pack} /> : selected.length === 0 && <ListMenu {...pack} state={state} />}
           {collection.id === provinceDocuments && <IssueButton {...pack} />}
           {mayCreate && (
             <Button onClick={create} aria-keyshortcuts="n">

@@ -25,6 +25,7 @@ import { NewAttestation } from './NewAttestation'
 import { NewCopy } from './NewCopy'
 import { PrintedRegister } from './PrintedRegister'
 import { SignDialog } from './SignDialog'
+import { BookButton } from '../books/BookLock'
 
 type Props = CollectionProps & { fields: CopiesFields }
 
@@ -72,7 +73,8 @@ function DayPage({ schema, collection, fields, openWhole }: Props & { openWhole:
           {waiting.length > 0 && ` (${waiting.length})`}
         </Button>
       )}
-      {day !== null && <PrintMenu day={day} print={print.ask} />}
+      <BookButton collection={collection} />
+{day !== null && <PrintMenu day={day} print={print.ask} />}
     </>
   )
   return (

@@ -33,6 +33,7 @@ import { Progress } from './Progress'
 import { Story } from './Story'
 import { useDeadline, useWhen } from './useWhen'
 import { dotted } from '../../base/format/text'
+import { BookLock } from '../books/BookLock'
 
 export function DossierPage({ readOnly, ...dossier }: DossierProps & { readOnly: boolean }) {
   const { t, label, language } = useWords()
@@ -62,7 +63,8 @@ export function DossierPage({ readOnly, ...dossier }: DossierProps & { readOnly:
     >
       {step.asking}
       <ErasedNote record={record} />
-      <ConflictPanel {...dossier} readOnly={readOnly} />
+      <BookLock {...dossier} />
+<ConflictPanel {...dossier} readOnly={readOnly} />
       <SignatureNote record={record} readOnly={readOnly} />
       <div className={css.columns}>
         <div className={css.column}>

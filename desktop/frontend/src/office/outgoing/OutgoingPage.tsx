@@ -27,6 +27,7 @@ import { Beside, useOpenInWord } from './Beside'
 import { DraftForm } from './DraftForm'
 import { outgoing } from './proposals'
 import { Stages } from './Stages'
+import { BookLock } from '../books/BookLock'
 
 /** The office's settings and its latest documents, from which a draft's proposals come. Null while they are read. */
 export function usePrecedents(): { recent: Rec[]; office: Values | undefined } | null {
@@ -49,7 +50,8 @@ export function OutgoingPage(props: Props) {
   const above = (
     <>
       <ErasedNote record={record} />
-      <ConflictPanel {...props} />
+      <BookLock {...props} />
+<ConflictPanel {...props} />
       <NumberNote {...props} />
       {record.secret === true && <RestrictedNote record={record} />}
     </>

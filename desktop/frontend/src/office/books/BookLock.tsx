@@ -1,0 +1,54 @@
+// What a list and a record show of their register's yearly books.
+import { Button } from '@mantine/core'
+import { useQuery } from '@tanstack/react-query'
+import { useState } from 'react'
+import { useApi, useNode } from '../../base/api/queries'
+import type { Collection, Rec } from '../../base/api/types'
+import { useWords } from '../../base/i18n'
+import { Note } from '../../base/ui/Note'
+import { ProblemNote } from '../../base/ui/ProblemNote'
+import { Link, navigate, paths } from '../../base/ui/router'
+import { ReasonDialog } from './Dialogs'
+
+const useHasBooks = (collection: Collection) => Boolean(useNode().data?.commune) && collection.printed?.yearly === true
+
+export function BookButton({ collection }: { collection: Collection }) {
+  const { t } = useWords()
+  if (!useHasBooks(collection)) return null
+  return (
+    <Button variant="default" onClick={() => navigate(paths.book(collection.id))}>
+      {t('books.title')}
+    </Button>
+  )
+}
+
+export function BookLock({ collection, record }: { collection: Collection; record: Rec }) {
+  const { t } = useWords()
+  const api = useApi()
+  const [asking, setAsking] = useState(false)
+  const { data, error } = useQuery({
+    queryKey: ['records', 'lock', collection.id, record.id],
+    queryFn: () => api.bookLock(collection.id, record.id),
+    enabled: useHasBooks(collection),
+  })
+  if (error !== null) return <ProblemNote error={error} />
+  if (data === undefined || data.year === 0) return null
+  const { year } = data
+  return (
+    <Note tone="plain">
+      <p>
+        <Link to={paths.book(collection.id, year)}>{t('books.closed', { year })}</Link>
+        {'. '}
+        {t(data.unfinished ? 'books.goesOn' : 'books.locked')}
+      </p>
+      {data.leads && (
+        <div>
+          <Button variant="default" onClick={() => setAsking(true)}>
+            {t('books.action.unlock')}…
+          </Button>
+        </div>
+      )}
+      {asking && <ReasonDialog register={collection.id} year={year} entry={record.id} close={() => setAsking(false)} />}
+    </Note>
+  )
+}

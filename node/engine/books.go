@@ -1,0 +1,152 @@
+package engine
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"sync"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/internal/base/closing"
+	"github.com/vungxa/vungxa/node/internal/base/memo"
+	"github.com/vungxa/vungxa/node/ledger"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/store"
+	"github.com/vungxa/vungxa/sync/identity"
+)
+
+// bookCache spares each write the reading of the books' events.
+type bookCache struct {
+	mu    sync.Mutex // guards state
+	state memo.Cache[uint64, closing.Books]
+}
+
+// Books returns what an office's leaders have decided about its yearly books.
+func (e *Engine) Books() (books closing.Books, err error) {
+	revision := e.Revision(closing.Collection)
+	err = e.cfg.Store.View(func(tx *store.Tx) error {
+		books, err = e.booksAt(tx, revision)
+		return err
+	})
+	return books, err
+}
+
+// booksAt is Books within a transaction that sees at least that revision of the events.
+func (e *Engine) booksAt(tx *store.Tx, revision uint64) (closing.Books, error) {
+	e.books.mu.Lock()
+	defer e.books.mu.Unlock()
+	return e.books.state.Get(revision, func() (closing.Books, error) {
+		var events []closing.Event
+		// A damaged event must not stop all work. The store reports it, and it counts again once it is repaired.
+		err := tx.Sound(closing.Collection, func(r *crdt.Record) error {
+			read, err := e.read(tx, r)
+			if event, ok := closing.Parse(r.Ref.ID(), read.Values); ok {
+				events = append(events, event)
+			}
+			return err
+		}, func([]byte, error) {})
+		return closing.Replay(events), err
+	})
+}
+
+// EachBookEntry calls f with the given records of a register that has books, or with all if none is given. Deleted ones
+// are included, and all are read at one moment.
+func (e *Engine) EachBookEntry(c *schema.Collection, f func(closing.Entry), ids ...crdt.RecordID) error {
+	return e.cfg.Store.View(func(tx *store.Tx) error {
+		visit := func(r *crdt.Record) error {
+			read, err := e.read(tx, r)
+			if err == nil {
+				f(e.bookEntry(tx, c, r, read.Values, &err))
+			}
+			return err
+		}
+		if len(ids) == 0 {
+			return tx.Records(c.ID, visit)
+		}
+		for _, id := range ids {
+			r, err := tx.Record(c.ID, id)
+			if err == nil && r != nil {
+				err = visit(r)
+			}
+			if err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+}
+
+// bookEntry describes a record that now has these values. The entry's functions store their first error in failed.
+func (e *Engine) bookEntry(
+	tx *store.Tx, c *schema.Collection, r *crdt.Record, values map[string]any, failed *error,
+) closing.Entry {
+	entry := closing.Entry{Register: c, ID: r.Ref.ID(), Values: values, Known: sync.OnceValue(r.Known)}
+	entry.At = func(seen []crdt.Pos) map[string]any {
+		covered := func(p crdt.Pos) bool { return crdt.Covers(seen, p) }
+		if !r.Ref.ByKey() && !covered(crdt.Pos{Log: r.Ref.Dot.Log, Seq: r.Ref.Dot.Seq}) {
+			return nil
+		}
+		if !slices.ContainsFunc(entry.Known(), func(p crdt.Pos) bool { return !covered(p) }) {
+			return values
+		}
+		then, err := e.valuesAt(tx, c, r, seen)
+		*failed = cmp.Or(*failed, err)
+		return then
+	}
+	entry.WrittenAfter = func(f *schema.Field, seen []crdt.Pos) (written bool) {
+		r.EachWrite(func(field uint32, _ string, w crdt.Write) {
+			written = written || field == f.ID && w.Officer != CopyAuthor && !crdt.Covers(seen, w.Pos())
+		})
+		return written
+	}
+	return entry
+}
+
+// valuesAt merges a record again from its entries up to seen. What has been erased is missing there too.
+func (e *Engine) valuesAt(tx *store.Tx, c *schema.Collection, r *crdt.Record, seen []crdt.Pos) (map[string]any, error) {
+	now := e.reader(tx, r, e.authorities())
+	entries := slices.DeleteFunc(now.entries(), func(entry *crdt.Entry) bool { return !crdt.Covers(seen, entry.Pos()) })
+	past, held := crdt.NewRecord(r.Scope, r.Collection, r.Ref), ledger.HeldIn(tx, &now.err)
+	for _, entry := range entries {
+		for i := range entry.Ops {
+			if entry.Ops[i].Record == r.Ref {
+				past.Apply(entry, i, now.under[r.Scope].Past(entry.Pos(), held))
+			}
+		}
+	}
+	then := e.readerOf(tx, past, now.under, entries)
+	values := then.reading(c).Values
+	then.readSafely(c, values)
+	return values, cmp.Or(now.err, then.err)
+}
+
+// refuseClosedEdit is refuseClosed for a change that writes some values.
+func (w *writer) refuseClosedEdit(c *schema.Collection, t *touched, secret secrecy, values map[string]any) error {
+	if c.Book == nil {
+		return nil
+	}
+	if secret.stored == nil || !t.before.Shown() {
+		return w.refuseClosed(c, t, t.before.Values, t.valuesWith(values))
+	}
+	before := maps.Clone(t.before.Values)
+	secret.stored.reveal(c, before)
+	after := maps.Clone(before)
+	maps.Copy(after, values)
+	return w.refuseClosed(c, t, before, after)
+}
+
+// refuseClosed refuses a write that would change a closed book. What a province writes reaches the office by sync, and
+// is pointed out there.
+func (w *writer) refuseClosed(c *schema.Collection, t *touched, before, after map[string]any) error {
+	e := w.engine
+	if c.Book == nil || w.erases || e.cfg.Role == identity.RoleHub {
+		return nil
+	}
+	books, err := e.booksAt(w.tx, e.Revision(closing.Collection))
+	if err != nil || len(books) == 0 {
+		return err
+	}
+	var failed error
+	refusal := books.Refuse(e.bookEntry(w.tx, c, t.record, t.before.Values, &failed), before, after)
+	return cmp.Or(failed, refusal)
+}

@@ -1,0 +1,209 @@
+// Package books lets a leader close the year of a numbered register, points out what has changed in it since, and hands
+// the book out on paper and as a folder. Package closing has the rules, and DESIGN.md the reasons and limits.
+package books
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/closing"
+	"github.com/vungxa/vungxa/node/internal/feature/findings"
+	"github.com/vungxa/vungxa/node/internal/feature/notices"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// Service keeps the books of one office. It is safe for concurrent use.
+type Service struct {
+	Engine *engine.Engine
+	Pack   func() *schema.Pack
+	Now    func() time.Time
+	// Doubted reports whether Now is in doubt.
+	Doubted func() bool
+	// Machines returns the office's other machines. It needn't set Unheard.
+	Machines func() ([]BookMachine, error)
+	// Letterhead returns the office's "name", and the body "above" it.
+	Letterhead func() (map[string]string, error)
+	Notify     func(context.Context, notices.Notice) error
+
+	deciding sync.Mutex // held from reading a book's state to saving an event
+	watching sync.Mutex // guards watches
+	watches  map[string]*watch
+}
+
+// Part returns what books add to an office's machine.
+func (s *Service) Part() part.Part {
+	return part.Part{Name: "books", Routes: Routes(s), Findings: []findings.Rule{s.findings}}
+}
+
+// BookMachine is another machine of the office.
+type BookMachine struct {
+	Name    string `json:"name"`
+	LastMS  int64  `json:"last_ms" doc:"When it was last heard; 0: never."`
+	Unheard bool   `json:"unheard" doc:"It isn't known to have been heard since the year ended."`
+}
+
+// BookDecision is a leader's request.
+type BookDecision struct {
+	Action closing.Action `json:"action" enum:"close,reopen,unlock"`
+	Total  int            `json:"total,omitempty" doc:"To close: the number of entries that she has seen."`
+	Entry  string         `json:"entry,omitempty" maxLength:"64" doc:"To unlock: the record's id."`
+	Reason string         `json:"reason,omitempty" doc:"Needed to reopen and to unlock."`
+}
+
+var (
+	errNotLeader = node.Errorf(node.Forbidden, "Chỉ lãnh đạo mới khóa sổ, mở khóa và xác nhận thay đổi trong sổ.",
+		"only a leader closes a book, unlocks it and confirms changes in it")
+	errNotClosed = node.Errorf(node.Conflict, "Sổ của năm này chưa khóa.", "this year's book isn't closed")
+)
+
+func (s *Service) checkLeader(_ context.Context, caller route.Caller) error {
+	if !s.Pack().Oversees(caller.Current().Roles) {
+		return errNotLeader
+	}
+	return nil
+}
+
+// book returns a register, and the state of one of its years.
+func (s *Service) book(key closing.Key) (*schema.Collection, closing.Book, error) {
+	c, ok := s.Pack().Collection(key.Register)
+	if !ok || c.Book == nil {
+		return nil, closing.Book{}, node.Errorf(node.NotFound,
+			"Sổ này không lập theo năm.", "this register isn't kept by the year")
+	}
+	all, err := s.Engine.Books()
+	b := all[key]
+	b.Key = key
+	return c, b, err
+}
+
+// decide closes or reopens a book, or unlocks one of its entries.
+func (s *Service) decide(ctx context.Context, caller route.Caller, key closing.Key, d BookDecision) error {
+	s.deciding.Lock()
+	defer s.deciding.Unlock()
+	c, b, err := s.book(key)
+	if err := cmp.Or(s.checkLeader(ctx, caller), err); err != nil {
+		return err
+	}
+	if d.Action == closing.Close {
+		return s.close(ctx, caller, c, b, d.Total)
+	}
+	if !b.Closed() {
+		return errNotClosed
+	}
+	event := closing.Event{Action: d.Action}
+	if event.Reason, err = s.parseReason(d.Reason); err != nil {
+		return err
+	}
+	if d.Action == closing.Reopen {
+		err = s.Notify(ctx, notices.Notice{Leaders: true, Text: node.Textf(
+			"%s đã mở lại sổ “%s” năm %d. Lý do ghi ở trang Sổ theo năm.",
+			"%s has reopened the book “%s” of %d. The reason is under Book by year.",
+			caller.Current().Name, c.Label, b.Year)})
+	} else if event.Entry, err = route.RecordID(d.Entry); err == nil {
+		_, err = lastView(ctx, caller.Records, c, event.Entry)
+	}
+	if err != nil {
+		return err
+	}
+	return s.save(ctx, caller, b, event)
+}
+
+func (s *Service) parseReason(typed string) (string, error) {
+	events, err := route.Collection(s.Pack(), closing.Collection)
+	if err != nil {
+		return "", err
+	}
+	field, _ := events.Field("LyDo")
+	value, fault := field.Parse(typed)
+	reason, _ := value.(string)
+	if fault != nil || reason == "" {
+		return "", node.Errorf(node.Invalid, "Hãy ghi lý do trên một dòng, tối đa %d ký tự.",
+			"give a reason on one line, of at most %d characters", field.Max)
+	}
+	return reason, nil
+}
+
+func (s *Service) close(ctx context.Context, caller route.Caller, c *schema.Collection, b closing.Book, total int) error {
+	found, err := s.scan(c, b.Year)
+	switch {
+	case err != nil:
+		return err
+	case b.Closed():
+		return node.Errorf(node.Conflict, "%s đã khóa sổ này.", "%s has already closed this book", b.Closings[0].Leader)
+	case s.Doubted():
+		return node.Errorf(node.Conflict, "Ngày giờ của máy chưa chắc đúng. Hãy xác nhận ngày giờ rồi khóa sổ.",
+			"this machine's time is in doubt; confirm it before you close a book")
+	case b.Year >= s.now().Year():
+		return node.Errorf(node.Conflict, "Năm %d chưa hết nên chưa khóa sổ được.",
+			"%d isn't over, so its book can't be closed yet", b.Year)
+	case len(found.entries) == 0:
+		return node.Errorf(node.Conflict, "Sổ năm %d không có mục nào.", "the book of %d has no entries", b.Year)
+	case len(found.entries) != total:
+		return node.Errorf(node.Conflict, "Sổ vừa thay đổi, nay có %d mục. Hãy xem lại rồi khóa.",
+			"the book has just changed, and its total is now %d; look at it again", len(found.entries))
+	}
+	machines, err := s.machines(b.Year)
+	if err != nil {
+		return err
+	}
+	event := closing.Event{Action: closing.Close, Seen: found.seen, Total: total, Unfinished: found.unfinished}
+	for _, m := range machines {
+		if m.Unheard {
+			event.Unheard = append(event.Unheard, m.Name)
+		}
+	}
+	return s.save(ctx, caller, b, event)
+}
+
+// machines returns the other machines, and which of them may still hold entries of a year.
+func (s *Service) machines(year int) ([]BookMachine, error) {
+	all, err := s.Machines()
+	all = slices.Clone(all)
+	for i, m := range all {
+		last := time.UnixMilli(m.LastMS).In(s.Pack().Zone())
+		all[i].Unheard = last.Year() <= year
+	}
+	return all, err
+}
+
+// save adds an event to a book. The caller holds s.deciding.
+func (s *Service) save(ctx context.Context, caller route.Caller, b closing.Book, event closing.Event) error {
+	event.Key, event.Seq, event.Leader, event.AtMS = b.Key, b.NextSeq(), caller.Current().Name, s.Now().UnixMilli()
+	values, err := event.Values()
+	if err != nil {
+		return err
+	}
+	_, err = s.Engine.Save(ctx, engine.Save{
+		Officer: event.Leader, Class: crdt.ClassRecords, Keeper: closing.Keeper,
+		Changes: []engine.Change{{Collection: closing.Collection, Values: values}},
+	})
+	return err
+}
+
+func (s *Service) now() time.Time { return s.Now().In(s.Pack().Zone()) }
+
+// lastView returns a record, or its last values if it is deleted.
+func lastView(ctx context.Context, from route.Records, c *schema.Collection, id crdt.RecordID) (*engine.View, error) {
+	v, err := from.Get(ctx, c.ID, id)
+	if node.CodeOf(err) != node.NotFound {
+		return v, err
+	}
+	deleted, err := from.DeletedRecord(ctx, c.ID, id)
+	if err != nil {
+		return nil, err
+	}
+	return &deleted.View, nil
+}
+
+// isHidden reports whether an error means that the officer may not see a record.
+func isHidden(err error) bool {
+	return node.CodeOf(err) == node.NotFound || node.CodeOf(err) == node.Forbidden
+}

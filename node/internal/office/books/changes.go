@@ -1,0 +1,165 @@
+package books
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/closing"
+	"github.com/vungxa/vungxa/node/internal/feature/findings"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// change is an entry of a closed book that waits for a leader, because it differs or is unlocked.
+type change struct {
+	closing.Key
+	closing.Difference
+	id       crdt.RecordID
+	known    []crdt.Pos
+	unlocked bool
+}
+
+// watch has the changes of one register, as of a revision of the events and of its records.
+type watch struct {
+	events, records uint64
+	changes         []change
+}
+
+// changes returns what waits in all closed years of a register. After a save it reads only the saved records.
+func (s *Service) changes(c *schema.Collection) ([]change, error) {
+	s.watching.Lock()
+	defer s.watching.Unlock()
+	next := &watch{events: s.Engine.Revision(closing.Collection), records: s.Engine.Revision(c.ID)}
+	all, err := s.Engine.Books()
+	closed := slices.DeleteFunc(slices.Collect(maps.Values(all)), func(b closing.Book) bool {
+		return b.Register != c.ID || !b.Closed()
+	})
+	if err != nil || len(closed) == 0 {
+		return nil, err
+	}
+	var stale []crdt.RecordID // none means all
+	if last := s.watches[c.ID]; last != nil {
+		if ids, known := s.staleSince(c, last, all); known {
+			if len(ids) == 0 {
+				return last.changes, nil
+			}
+			stale = ids
+			next.changes = slices.DeleteFunc(slices.Clone(last.changes), func(old change) bool {
+				return slices.Contains(ids, old.id)
+			})
+		}
+	}
+	err = s.Engine.EachBookEntry(c, func(e closing.Entry) {
+		for _, b := range closed {
+			_, unlocked := b.Unlocked[e.ID]
+			if d, differs := b.Compare(e); differs || unlocked {
+				next.changes = append(next.changes, change{b.Key, d, e.ID, e.Known(), unlocked})
+			}
+		}
+	}, stale...)
+	if err != nil {
+		return nil, err
+	}
+	slices.SortFunc(next.changes, func(a, b change) int { return cmp.Or(a.Year-b.Year, compareIDs(a.id, b.id)) })
+	if s.watches == nil {
+		s.watches = map[string]*watch{}
+	}
+	s.watches[c.ID] = next
+	return next.changes, nil
+}
+
+// staleSince returns the entries that were saved, unlocked or accepted since a watch was made. If known is false, any
+// entry may be affected.
+func (s *Service) staleSince(c *schema.Collection, last *watch, all closing.Books) (ids []crdt.RecordID, known bool) {
+	ids, _, knowsRecords := s.Engine.ChangedSince(c.ID, last.records)
+	events, _, knowsEvents := s.Engine.ChangedSince(closing.Collection, last.events)
+	for _, b := range all {
+		for _, e := range b.Events {
+			if i := slices.Index(events, e.ID); i >= 0 && b.Register != c.ID {
+				events = slices.Delete(events, i, i+1)
+			} else if i >= 0 && (e.Action == closing.Unlock || e.Action == closing.Accept) {
+				events, ids = slices.Delete(events, i, i+1), append(ids, e.Entry)
+			}
+		}
+	}
+	slices.SortFunc(ids, compareIDs)
+	return slices.Compact(ids), knowsRecords && knowsEvents && len(events) == 0
+}
+
+func compareIDs(a, b crdt.RecordID) int { return bytes.Compare(a[:], b[:]) }
+
+// text says what has happened to the entry. It names fields, and never their values.
+func (ch change) text() node.Text {
+	var vi, en []string
+	for _, f := range ch.Fields {
+		vi, en = append(vi, f.Label.VI), append(en, f.Label.EN)
+	}
+	switch {
+	case ch.Added:
+		return node.Text{VI: "vào sổ sau khi khóa", EN: "arrived after the closing"}
+	case ch.Removed:
+		return node.Text{
+			VI: "bị xóa hoặc chuyển khỏi năm này sau khi khóa", EN: "was deleted or moved out of the year after the closing",
+		}
+	case len(vi) > 0:
+		return node.Textf("được sửa sau khi khóa (%s)", "was changed after the closing (%s)",
+			node.Text{VI: strings.Join(vi, ", "), EN: strings.Join(en, ", ")})
+	}
+	return node.Text{VI: "đang được mở khóa để sửa", EN: "is unlocked for a correction"}
+}
+
+// findings asks a leader about every change in a closed book.
+func (s *Service) findings(context.Context) (all []findings.Finding, err error) {
+	for _, c := range s.Pack().Collections {
+		if c.Book == nil {
+			continue
+		}
+		changes, err := s.changes(c)
+		if err != nil {
+			return nil, err
+		}
+		for _, ch := range changes {
+			// The ID names the entry's version, so that nobody accepts a further change unseen.
+			choice := findings.Choice{
+				ID:    fmt.Sprintf("%.8x", sha256.Sum256(fmt.Append(nil, ch.known))),
+				Text:  node.Text{VI: "Xác nhận và khóa mục như hiện tại", EN: "Confirm and lock the entry as it is"},
+				Check: s.checkLeader,
+				Apply: func(ctx context.Context, caller route.Caller) error { return s.accept(ctx, caller, ch) },
+			}
+			advice := node.Text{VI: "Nếu sai, lãnh đạo mở khóa mục để sửa.", EN: "If that is wrong, a leader unlocks it."}
+			if ch.unlocked {
+				advice = node.Text{VI: "Sửa xong, lãnh đạo khóa lại.", EN: "A leader locks it when it is right."}
+			}
+			all = append(all, findings.Finding{
+				Kind: "closed_book", Records: []findings.Record{{Collection: c.ID, ID: ch.id}},
+				Question: node.Textf("Sổ năm %d đã khóa. Mục này %s. %s", "The book of %d is closed. This entry %s. %s",
+					ch.Year, ch.text(), advice),
+				Choices: []findings.Choice{choice},
+			})
+		}
+	}
+	return all, nil
+}
+
+// accept locks an entry as the leader has seen it. What had happened to it is noted as the event's reason.
+func (s *Service) accept(ctx context.Context, caller route.Caller, ch change) error {
+	s.deciding.Lock()
+	defer s.deciding.Unlock()
+	_, b, err := s.book(ch.Key)
+	if err != nil {
+		return err
+	}
+	event := closing.Event{Action: closing.Accept, Entry: ch.id, Seen: ch.known}
+	if ch.Added || ch.Removed || len(ch.Fields) > 0 {
+		event.Reason = fmt.Sprintf("Mục %.280s", ch.text().VI)
+	}
+	return s.save(ctx, caller, b, event)
+}

@@ -1,0 +1,95 @@
+package books
+
+import (
+	"cmp"
+	"context"
+	_ "embed"
+	"html/template"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/closing"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+//go:embed paper.html
+var paperHTML string
+
+// paper is a whole book, ready to be printed or packed. The template reads its exported fields.
+type paper struct {
+	*reading
+	Office               map[string]string
+	FromMS, ToMS, MadeMS int64
+	Volumes              []volume
+	Cells                [][]any
+	Withheld             int  // entries that aren't restricted, but outside the officer's fields of work
+	Certifies            bool // whoever signs the certifications also signs the closing
+
+	files []attachment
+}
+
+// volume is a run of numbers. A machine with its own series keeps a volume of its own.
+type volume struct {
+	Name, First, Last string
+	Total             int
+}
+
+// attachment is a file of the entry in a row of the book.
+type attachment struct {
+	schema.File
+	record crdt.RecordID
+	row    int
+	number string
+}
+
+func (s *Service) paper(ctx context.Context, caller route.Caller, key closing.Key) (*paper, error) {
+	r, err := s.read(ctx, caller, key)
+	if err != nil {
+		return nil, err
+	}
+	c := r.form.register
+	p := &paper{reading: r, MadeMS: s.Now().UnixMilli(), Certifies: c.Copies != nil}
+	if p.Office, err = s.Letterhead(); err != nil {
+		return nil, err
+	}
+	printed := map[crdt.RecordID]bool{}
+	var badFile error
+	err = r.eachRow(ctx, 0, r.Total, func(v *engine.View, cells []any) {
+		p.Cells, printed[v.ID] = append(p.Cells, cells), true
+		if field, ok := c.Kept(schema.KeeperFiles); ok {
+			for _, item := range fields.List(field.Name).Get(v.Values) {
+				file, err := schema.ParseFile(item)
+				badFile = cmp.Or(badFile, err)
+				p.files = append(p.files, attachment{file, v.ID, len(p.Cells), numberOf(c, v.Values)})
+			}
+		}
+	})
+	p.Withheld = r.Total - r.Restricted - len(p.Cells)
+	for i, e := range slices.DeleteFunc(r.listed(), func(e entry) bool { return !printed[e.id] }) {
+		if i == 0 || p.Volumes[len(p.Volumes)-1].Name != e.volume {
+			p.Volumes = append(p.Volumes, volume{Name: e.volume, First: e.number})
+		}
+		last := &p.Volumes[len(p.Volumes)-1]
+		last.Last, last.Total = e.number, last.Total+1
+		p.FromMS, p.ToMS = min(cmp.Or(p.FromMS, e.atMS), e.atMS), max(p.ToMS, e.atMS)
+	}
+	return p, cmp.Or(err, badFile)
+}
+
+// writeHTML writes the cover, the register and, of a closed book, the closing statement.
+func (p *paper) writeHTML(w io.Writer) error {
+	t, err := template.New("book").Funcs(template.FuncMap{
+		"day": p.form.day, "show": show, "ordinal": func(i int) int { return i + 1 },
+		"isNumber": func(cell any) bool { _, is := cell.(int64); return is },
+		"isWord":   func(cell any) bool { return len(show(cell)) <= 18 && !strings.Contains(show(cell), " ") },
+	}).Parse(paperHTML)
+	if err != nil {
+		return err
+	}
+	return t.Execute(w, p)
+}

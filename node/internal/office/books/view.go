@@ -1,0 +1,215 @@
+package books
+
+import (
+	"context"
+	"maps"
+	"slices"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/closing"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
+)
+
+const pageRows = 100
+
+// YearBook is a book as an officer sees it.
+type YearBook struct {
+	Title      string        `json:"title"`
+	Year       int           `json:"year"`
+	Years      []int         `json:"years" nullable:"false" doc:"Those that have a book, and the present one."`
+	Over       bool          `json:"over" doc:"The year has ended, by this machine's clock."`
+	Leads      bool          `json:"leads" doc:"The officer may close and reopen it."`
+	Total      int           `json:"total"`
+	Unfinished int           `json:"unfinished"`
+	Restricted int           `json:"restricted" doc:"These count in the total, and have no row."`
+	Closings   []BookEvent   `json:"closings,omitempty" nullable:"false" doc:"Those in force; absent: it is open."`
+	Events     []BookEvent   `json:"events,omitempty" nullable:"false"`
+	Changes    []BookChange  `json:"changes,omitempty" nullable:"false" doc:"What waits for a leader."`
+	Machines   []BookMachine `json:"machines,omitempty" nullable:"false"`
+	Headings   []string      `json:"headings" nullable:"false"`
+	Rows       []BookRow     `json:"rows,omitempty" nullable:"false" doc:"Those of one page that she may see."`
+	Next       int           `json:"next,omitempty" doc:"The offset of the next page."`
+}
+
+// BookEvent is a leader's decision. One about a restricted entry has no number and no reason.
+type BookEvent struct {
+	Action     closing.Action `json:"action" enum:"close,reopen,unlock,accept"`
+	Leader     string         `json:"leader"`
+	AtMS       int64          `json:"at_ms"`
+	Number     string         `json:"number,omitempty"`
+	Reason     string         `json:"reason,omitempty"`
+	Total      int            `json:"total,omitempty"`
+	Unfinished int            `json:"unfinished,omitempty"`
+	Unheard    []string       `json:"unheard,omitempty" nullable:"false"`
+}
+
+// BookChange is an entry that waits for a leader. A restricted one has no id and no number.
+type BookChange struct {
+	ID     string `json:"id,omitempty"`
+	Number string `json:"number,omitempty"`
+	VI     string `json:"vi"`
+	EN     string `json:"en"`
+}
+
+// BookRow is an entry in the book's columns.
+type BookRow struct {
+	ID    string   `json:"id"`
+	Cells []string `json:"cells" nullable:"false"`
+}
+
+// reading is one officer's reading of a book.
+type reading struct {
+	YearBook
+	form    form
+	entries []entry
+	caller  route.Caller
+}
+
+// read returns a book without its rows.
+func (s *Service) read(ctx context.Context, caller route.Caller, key closing.Key) (*reading, error) {
+	c, b, err := s.book(key)
+	if err != nil {
+		return nil, err
+	}
+	found, err := s.scan(c, key.Year)
+	if err != nil {
+		return nil, err
+	}
+	found.years[key.Year], found.years[s.now().Year()] = true, true
+	r := &reading{form: s.formOf(c), entries: found.entries, caller: caller}
+	r.YearBook = YearBook{
+		Title: r.form.Title.VI, Year: key.Year, Years: slices.Sorted(maps.Keys(found.years)),
+		Over: key.Year < s.now().Year(), Leads: s.checkLeader(ctx, caller) == nil,
+		Total: len(found.entries), Unfinished: found.unfinished, Headings: r.form.headings(),
+	}
+	r.Restricted = r.Total - len(r.listed())
+	if r.Machines, err = s.machines(key.Year); err != nil {
+		return nil, err
+	}
+	if err := r.addEvents(ctx, b); err != nil {
+		return nil, err
+	}
+	changes, err := s.changes(c)
+	for _, ch := range changes {
+		if ch.Key != key {
+			continue
+		}
+		v, err := r.quotable(ctx, ch.id)
+		if err != nil {
+			return nil, err
+		}
+		shown := BookChange{VI: ch.text().VI, EN: ch.text().EN}
+		if v != nil {
+			shown.ID, shown.Number = v.ID.String(), numberOf(c, v.Values)
+		}
+		r.Changes = append(r.Changes, shown)
+	}
+	return r, err
+}
+
+func (r *reading) addEvents(ctx context.Context, b closing.Book) error {
+	for _, e := range b.Events {
+		shown := BookEvent{e.Action, e.Leader, e.AtMS, "", e.Reason, e.Total, e.Unfinished, e.Unheard}
+		if e.Action == closing.Unlock || e.Action == closing.Accept {
+			v, err := r.quotable(ctx, e.Entry)
+			if err != nil {
+				return err
+			}
+			if v != nil {
+				shown.Number = numberOf(r.form.register, v.Values)
+			}
+			if v == nil || len(v.Erased) > 0 { // A reason may repeat what the entry said.
+				shown.Reason = ""
+			}
+		}
+		r.Events = append(r.Events, shown)
+		if slices.ContainsFunc(b.Closings, func(inForce closing.Event) bool { return inForce.ID == e.ID }) {
+			r.Closings = append(r.Closings, shown)
+		}
+	}
+	return nil
+}
+
+// quotable returns a record, or nil if it is restricted or the officer may not see it.
+func (r *reading) quotable(ctx context.Context, id crdt.RecordID) (*engine.View, error) {
+	v, err := lastView(ctx, r.caller.Records, r.form.register, id)
+	if isHidden(err) || err == nil && (v.Locked || r.form.register.IsSecret(v.Values)) {
+		return nil, nil
+	}
+	return v, err
+}
+
+// listed returns the entries that aren't restricted.
+func (r *reading) listed() []entry {
+	return slices.DeleteFunc(slices.Clone(r.entries), func(e entry) bool { return e.restricted })
+}
+
+// eachRow calls f with those of the listed entries from..to that the officer may see.
+func (r *reading) eachRow(ctx context.Context, from, to int, f func(v *engine.View, cells []any)) error {
+	listed := r.listed()
+	for i := from; i < min(to, len(listed)) && ctx.Err() == nil; i++ {
+		v, err := r.quotable(ctx, listed[i].id)
+		if err != nil {
+			return err
+		}
+		if v != nil {
+			f(v, r.form.row(v, i+1))
+		}
+	}
+	return ctx.Err()
+}
+
+// page returns a book with the rows from an offset on.
+func (s *Service) page(ctx context.Context, caller route.Caller, key closing.Key, offset int) (YearBook, error) {
+	r, err := s.read(ctx, caller, key)
+	if err != nil {
+		return YearBook{}, err
+	}
+	if offset+pageRows < r.Total-r.Restricted {
+		r.Next = offset + pageRows
+	}
+	err = r.eachRow(ctx, offset, offset+pageRows, func(v *engine.View, cells []any) {
+		row := BookRow{ID: v.ID.String()}
+		for _, cell := range cells {
+			row.Cells = append(row.Cells, show(cell))
+		}
+		r.Rows = append(r.Rows, row)
+	})
+	return r.YearBook, err
+}
+
+// BookLock says whether a closed book holds a record.
+type BookLock struct {
+	Year       int  `json:"year" doc:"Of the book; 0 if there is none, or the entry is unlocked."`
+	Unfinished bool `json:"unfinished" doc:"Work on it goes on, but it can't leave the book."`
+	Leads      bool `json:"leads" doc:"The officer may unlock it."`
+}
+
+func (s *Service) lockOf(ctx context.Context, caller route.Caller, register string, id crdt.RecordID) (BookLock, error) {
+	lock := BookLock{Leads: s.checkLeader(ctx, caller) == nil}
+	c, _, err := s.book(closing.Key{Register: register})
+	if err != nil {
+		return lock, err
+	}
+	v, err := lastView(ctx, caller.Records, c, id)
+	if err != nil {
+		return lock, err
+	}
+	all, err := s.Engine.Books()
+	if err != nil {
+		return lock, err
+	}
+	err = s.Engine.EachBookEntry(c, func(e closing.Entry) {
+		for _, b := range all {
+			if _, unlocked := b.Unlocked[id]; unlocked || b.Register != c.ID || !b.Closed() || b.Year < lock.Year {
+				continue
+			}
+			// An entry that was moved out of a book has to be unlocked there before it can return.
+			if d, _ := b.Compare(e); d.Removed || b.Year == closing.YearOf(c, v.Values) {
+				lock.Year, lock.Unfinished = b.Year, b.Year == closing.YearOf(c, e.Values) && !b.Locks(e)
+			}
+		}
+	}, id)
+	return lock, err
+}
