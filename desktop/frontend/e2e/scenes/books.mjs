@@ -16,7 +16,10 @@ export const scenes = [
     'the chairman closes a book, confirms a late entry, and hands the book out',
     async ({ box, laptop }) => {
       const { code } = await as.post(box, 'office/officers/chu-tich/code', {})
-      const chairman = await as.openOffice(box.page.context().browser(), { ...box.node, sign_in: `${box.base}/#code=${code}` })
+      const chairman = await as.openOffice(box.page.context().browser(), {
+        ...box.node,
+        sign_in: `${box.base}/#code=${code}`,
+      })
       const { page } = chairman
       const { PICTURES } = process.env
       const press = (name) => page.getByRole('button', { name, exact: true }).click()
@@ -33,7 +36,11 @@ export const scenes = [
       await press('Sổ theo năm')
       await page.getByRole('combobox', { name: 'Năm' }).selectOption(String(year))
       await press('Khóa sổ…')
-      await page.getByRole('dialog').getByText(/liên lạc lần cuối/).first().waitFor()
+      await page
+        .getByRole('dialog')
+        .getByText(/liên lạc lần cuối/)
+        .first()
+        .waitFor()
       await look('book-closing')
       for (const anyway of await page.getByRole('checkbox').all()) await anyway.check()
       await press(`Khóa sổ năm ${year}`)

@@ -142,7 +142,7 @@ export function RecordPage({ schema, collection, id, editing }: RecordPageProps)
   if (editing && !fixed)
     return (
       <Frame collection={collection} title={`${t('record.edit')}: ${record.data.title}`} focus={false}>
-<BookLock collection={collection} record={record.data} />
+        <BookLock collection={collection} record={record.data} />
         <EditForm
           key={id}
           schema={schema}

@@ -67,7 +67,7 @@ export function RecordView({ schema, collection, record, readOnly }: Props) {
     <div className={css.view}>
       <div className={css.main}>
         <BookLock collection={collection} record={record} />
-<ErasedNote record={record} />
+        <ErasedNote record={record} />
         <DeletedNote record={record} readOnly={readOnly} />
         {!deleted && !locked && (
           <ConflictPanel schema={schema} collection={collection} record={record} readOnly={readOnly} />

@@ -10,7 +10,8 @@ export const bookCalls = (client: Http, run: Run) => ({
   decideBook: (c: string, year: number, body: BookDecision) =>
     run(client.POST('/api/v0/collections/{c}/books/{year}', { ...at({ c, year }), body })),
   bookLock: (c: string, id: string) => run(client.GET('/api/v0/collections/{c}/records/{id}/lock', at({ c, id }))),
-  printBook: (c: string, year: number) => run(client.POST('/api/v0/collections/{c}/books/{year}/print', at({ c, year }))),
+  printBook: (c: string, year: number) =>
+    run(client.POST('/api/v0/collections/{c}/books/{year}/print', at({ c, year }))),
   bookFolder: async (c: string, year: number) => {
     const call = client.POST('/api/v0/collections/{c}/books/{year}/folder', { ...at({ c, year }), parseAs: 'blob' })
     const file = await run<Blob>(call)

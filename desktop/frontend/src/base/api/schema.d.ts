@@ -396,6 +396,70 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/collections/{c}/books/{year}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * One year of a register, with its closing and a page of rows.
+         * @description Needs the right read.
+         */
+        get: operations["year-book"];
+        put?: never;
+        /**
+         * A leader closes or reopens a book, or unlocks an entry.
+         * @description Needs the right write.
+         */
+        post: operations["decide-book"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/collections/{c}/books/{year}/folder": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * A closed book as a ZIP file. The header X-Missing-Files counts the attachments that it lacks.
+         * @description Needs the right read.
+         */
+        post: operations["book-folder"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/collections/{c}/books/{year}/print": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * A book with its cover and its closing statement.
+         * @description Needs the right read.
+         */
+        post: operations["print-book"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/collections/{c}/deleted": {
         parameters: {
             query?: never;
@@ -720,6 +784,26 @@ export interface paths {
          * @description Needs the right read.
          */
         get: operations["links"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/collections/{c}/records/{id}/lock": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Whether a closed book holds a record.
+         * @description Needs the right read.
+         */
+        get: operations["book-lock"];
         put?: never;
         post?: never;
         delete?: never;
@@ -6981,6 +7065,64 @@ export interface components {
             /** @description Why they can't, and what to do instead. Absent if they can. */
             obstacle?: components["schemas"]["Text"];
         };
+        BookChange: {
+            en: string;
+            id?: string;
+            number?: string;
+            vi: string;
+        };
+        BookDecision: {
+            /** @enum {string} */
+            action: "close" | "reopen" | "unlock";
+            /** @description To unlock: the record's id. */
+            entry?: string;
+            /** @description Needed to reopen and to unlock. */
+            reason?: string;
+            /**
+             * Format: int64
+             * @description To close: the number of entries that she has seen.
+             */
+            total?: number;
+        };
+        BookEvent: {
+            /** @enum {string} */
+            action: "close" | "reopen" | "unlock" | "accept";
+            /** Format: int64 */
+            at_ms: number;
+            leader: string;
+            number?: string;
+            reason?: string;
+            /** Format: int64 */
+            total?: number;
+            /** Format: int64 */
+            unfinished?: number;
+            unheard?: string[];
+        };
+        BookLock: {
+            /** @description The officer may unlock it. */
+            leads: boolean;
+            /** @description Work on it goes on, but it can't leave the book. */
+            unfinished: boolean;
+            /**
+             * Format: int64
+             * @description Of the book; 0 if there is none, or the entry is unlocked.
+             */
+            year: number;
+        };
+        BookMachine: {
+            /**
+             * Format: int64
+             * @description When it was last heard; 0: never.
+             */
+            last_ms: number;
+            name: string;
+            /** @description It isn't known to have been heard since the year ended. */
+            unheard: boolean;
+        };
+        BookRow: {
+            cells: string[];
+            id: string;
+        };
         Calendar: {
             days: components["schemas"]["CalendarDay"][];
             /** @description The year is announced or confirmed. Otherwise the country's days are proposed. */
@@ -11641,6 +11783,9 @@ export interface components {
             /** @description About what the citizen said. None of them refuses a save. */
             warnings: components["schemas"]["Flag"][];
         };
+        PrintedBook: {
+            html: string;
+        };
         PrintedCodes: {
             /** @description Each replaces the app's code once. They are shown only now. */
             codes: string[];
@@ -11662,6 +11807,8 @@ export interface components {
             columns: components["schemas"]["PrintedColumn"][];
             /** @description The heading of the printed register. */
             title: components["schemas"]["Label"];
+            /** @description An office keeps it as one book a year, which can be closed. */
+            yearly?: boolean;
         };
         PrintedSlip: {
             /**
@@ -15441,6 +15588,40 @@ export interface components {
              */
             what: "created" | "restored" | "deleted" | "written" | "added" | "removed" | "unread" | "erased" | "printed" | "attached" | "detached" | "submitted";
         };
+        YearBook: {
+            /** @description What waits for a leader. */
+            changes?: components["schemas"]["BookChange"][];
+            /** @description Those in force; absent: it is open. */
+            closings?: components["schemas"]["BookEvent"][];
+            events?: components["schemas"]["BookEvent"][];
+            headings: string[];
+            /** @description The officer may close and reopen it. */
+            leads: boolean;
+            machines?: components["schemas"]["BookMachine"][];
+            /**
+             * Format: int64
+             * @description The offset of the next page.
+             */
+            next?: number;
+            /** @description The year has ended, by this machine's clock. */
+            over: boolean;
+            /**
+             * Format: int64
+             * @description These count in the total, and have no row.
+             */
+            restricted: number;
+            /** @description Those of one page that she may see. */
+            rows?: components["schemas"]["BookRow"][];
+            title: string;
+            /** Format: int64 */
+            total: number;
+            /** Format: int64 */
+            unfinished: number;
+            /** Format: int64 */
+            year: number;
+            /** @description Those that have a book, and the present one. */
+            years: number[];
+        };
         YearCalendar: {
             /** @description The number, date and issuer of the announcement. */
             basis: string;
@@ -16138,6 +16319,136 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Changes"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "year-book": {
+        parameters: {
+            query?: {
+                offset?: number;
+            };
+            header?: never;
+            path: {
+                c: string;
+                year: number;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["YearBook"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "decide-book": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                c: string;
+                year: number;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["BookDecision"];
+            };
+        };
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "book-folder": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                c: string;
+                year: number;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "print-book": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                c: string;
+                year: number;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PrintedBook"];
                 };
             };
             /** @description A problem */
@@ -16853,6 +17164,38 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Links"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "book-lock": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                c: string;
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BookLock"];
                 };
             };
             /** @description A problem */

@@ -10,7 +10,8 @@ export const booksVi = {
   restricted: '{{n}} mục hạn chế người xem được tính vào tổng số, nhưng không hiện, không in và không xuất.',
   print: 'In sổ',
   folder: 'Tải thư mục lưu trữ',
-  missing: 'Thư mục thiếu {{n}} tệp mà máy này chưa có hoặc bị hỏng; mục lục ghi tên từng tệp. Hãy đồng bộ rồi tải lại.',
+  missing:
+    'Thư mục thiếu {{n}} tệp mà máy này chưa có hoặc bị hỏng; mục lục ghi tên từng tệp. Hãy đồng bộ rồi tải lại.',
   closeYear: 'Khóa sổ năm {{year}}',
   closeHint: 'Sổ năm {{year}} có {{n}} mục. Sau khi khóa, muốn thêm, sửa hay xóa phải có lý do của lãnh đạo.',
   unfinished: '{{n}} mục chưa xong vẫn được giải quyết tiếp.',
@@ -25,7 +26,8 @@ export const booksVi = {
   locked: 'Muốn thay đổi mục này, lãnh đạo cần mở khóa và ghi lý do.',
   goesOn: 'Việc này vẫn giải quyết tiếp được, nhưng không xóa hay chuyển sang năm khác được.',
   unlockHint: 'Mục này sẽ sửa, xóa hoặc khôi phục được, cho đến khi lãnh đạo khóa lại.',
-  reopenHint: 'Cả sổ sẽ ghi thêm và sửa được, cho đến khi khóa lại. Nếu chỉ sửa một mục, hãy mở khóa ở trang của mục đó.',
+  reopenHint:
+    'Cả sổ sẽ ghi thêm và sửa được, cho đến khi khóa lại. Nếu chỉ sửa một mục, hãy mở khóa ở trang của mục đó.',
   reason: 'Lý do',
   reasonHint: 'Lý do được lưu mãi và in cùng sổ. Đừng ghi tên hay thông tin của công dân.',
   waiting: 'Chờ lãnh đạo xác nhận',
@@ -35,7 +37,7 @@ export const booksVi = {
   when: 'Lúc',
   leader: 'Lãnh đạo',
   what: 'Việc',
-action: { close: 'Khóa sổ', reopen: 'Mở lại sổ', unlock: 'Mở khóa mục', accept: 'Xác nhận và khóa mục' },
+  action: { close: 'Khóa sổ', reopen: 'Mở lại sổ', unlock: 'Mở khóa mục', accept: 'Xác nhận và khóa mục' },
 }
 
 export const booksEn: typeof booksVi = {
@@ -46,12 +48,15 @@ export const booksEn: typeof booksVi = {
   running: 'A leader can close it when the year is over.',
   open: 'No leader has closed it yet.',
   none: 'There are no entries to show.',
-  restricted: 'Restricted, and so counted but neither shown, printed nor exported: {{n}} {{n, plural(one: entry; other: entries)}}.',
+  restricted:
+    'Restricted, and so counted but neither shown, printed nor exported: {{n}} {{n, plural(one: entry; other: entries)}}.',
   print: 'Print the book',
   folder: 'Download the folder',
-  missing: 'The folder lacks {{n}} {{n, plural(one: file; other: files)}}, missing or damaged on this machine. Its list of contents names each. Sync, and download it again.',
+  missing:
+    'The folder lacks {{n}} {{n, plural(one: file; other: files)}}, missing or damaged on this machine. Its list of contents names each. Sync, and download it again.',
   closeYear: 'Close the book of {{year}}',
-  closeHint: 'The book of {{year}} has {{n}} {{n, plural(one: entry; other: entries)}}. Once it is closed, adding, changing or deleting one needs a leader’s reason.',
+  closeHint:
+    'The book of {{year}} has {{n}} {{n, plural(one: entry; other: entries)}}. Once it is closed, adding, changing or deleting one needs a leader’s reason.',
   unfinished: 'Unfinished work goes on: {{n}} {{n, plural(one: entry; other: entries)}}.',
   heard: '{{name}}: last heard {{at}}.',
   neverHeard: '{{name}}: never heard.',
@@ -64,7 +69,8 @@ export const booksEn: typeof booksVi = {
   locked: 'A leader has to unlock this entry with a reason before it is changed.',
   goesOn: 'Work on this entry goes on, but it can’t be deleted or moved to another year.',
   unlockHint: 'This entry can then be changed, deleted or restored, until a leader locks it again.',
-  reopenHint: 'The whole book can then be added to and changed, until it is closed again. To correct one entry, unlock it on its own page.',
+  reopenHint:
+    'The whole book can then be added to and changed, until it is closed again. To correct one entry, unlock it on its own page.',
   reason: 'Reason',
   reasonHint: 'It is kept for good and printed with the book. Don’t name or describe a citizen.',
   waiting: 'Waiting for a leader',
@@ -74,5 +80,10 @@ export const booksEn: typeof booksVi = {
   when: 'When',
   leader: 'Leader',
   what: 'Action',
-action: { close: 'Close the book', reopen: 'Reopen the book', unlock: 'Unlock the entry', accept: 'Confirm and lock the entry' },
+  action: {
+    close: 'Close the book',
+    reopen: 'Reopen the book',
+    unlock: 'Unlock the entry',
+    accept: 'Confirm and lock the entry',
+  },
 }

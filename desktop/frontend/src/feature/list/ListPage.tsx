@@ -101,7 +101,7 @@ export function ListPage({ schema, collection }: CollectionProps) {
         <>
           <DirectionSwitch {...pack} />
           <BookButton collection={collection} />
-{state.deleted ? <ExportDeleted {...pack} /> : selected.length === 0 && <ListMenu {...pack} state={state} />}
+          {state.deleted ? <ExportDeleted {...pack} /> : selected.length === 0 && <ListMenu {...pack} state={state} />}
           {collection.id === provinceDocuments && <IssueButton {...pack} />}
           {mayCreate && (
             <Button onClick={create} aria-keyshortcuts="n">

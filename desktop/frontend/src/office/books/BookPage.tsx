@@ -42,7 +42,10 @@ function Book({ register, year }: { register: string; year: number }) {
   const closed = book?.closings !== undefined
   const mayExport = !useWithheld(register, 'export')
   const [asking, setAsking] = useState<'close' | 'reopen' | null>(null)
-  const print = useMutation({ mutationFn: () => api.printBook(register, year), onSuccess: ({ html }) => printHtml(html) })
+  const print = useMutation({
+    mutationFn: () => api.printBook(register, year),
+    onSuccess: ({ html }) => printHtml(html),
+  })
   const folder = useMutation({
     mutationFn: () => api.bookFolder(register, year),
     onSuccess: ({ file, name }) => saveFile(file, name),
@@ -58,13 +61,23 @@ function Book({ register, year }: { register: string; year: number }) {
         onChange={(event) => navigate(paths.book(register, Number(event.currentTarget.value)))}
       />
       {book.leads && closed && (
-        <Button variant="default" onClick={() => setAsking('reopen')}>{t('books.action.reopen')}…</Button>
+        <Button variant="default" onClick={() => setAsking('reopen')}>
+          {t('books.action.reopen')}…
+        </Button>
       )}
       {mayExport && book.total > 0 && (
-        <Button variant="default" loading={print.isPending} onClick={() => print.mutate()}>{t('books.print')}</Button>
+        <Button variant="default" loading={print.isPending} onClick={() => print.mutate()}>
+          {t('books.print')}
+        </Button>
       )}
-      {mayExport && closed && <Button loading={folder.isPending} onClick={() => folder.mutate()}>{t('books.folder')}</Button>}
-      {book.leads && !closed && book.over && book.total > 0 && <Button onClick={askToClose}>{t('books.action.close')}…</Button>}
+      {mayExport && closed && (
+        <Button loading={folder.isPending} onClick={() => folder.mutate()}>
+          {t('books.folder')}
+        </Button>
+      )}
+      {book.leads && !closed && book.over && book.total > 0 && (
+        <Button onClick={askToClose}>{t('books.action.close')}…</Button>
+      )}
     </>
   )
   return (
@@ -72,13 +85,18 @@ function Book({ register, year }: { register: string; year: number }) {
       title={book?.title ?? t('books.title')}
       width="full"
       back={{ to: paths.list(register), label: t('books.back') }}
-      lead={book && `${t('books.total', { year, n: book.total })} ${closed ? '' : t(book.over ? 'books.open' : 'books.running')}`}
+      lead={
+        book &&
+        `${t('books.total', { year, n: book.total })} ${closed ? '' : t(book.over ? 'books.open' : 'books.running')}`
+      }
       actions={actions}
     >
       {print.isError && <ProblemNote error={print.error} />}
       {folder.isError && <ProblemNote error={folder.error} />}
       {folder.isSuccess && folder.data.missing > 0 && (
-        <Note alert tone="wait">{t('books.missing', { n: folder.data.missing })}</Note>
+        <Note alert tone="wait">
+          {t('books.missing', { n: folder.data.missing })}
+        </Note>
       )}
       <Loaded query={query}>
         {(data) => (
@@ -134,7 +152,11 @@ function Closing({ register, book }: { register: string; book: YearBook }) {
         <Note tone="wait" title={t('books.waiting')}>
           {book.changes.map(({ id, number, ...text }, i) => (
             <p key={i}>
-              {id === undefined ? t('books.anEntry') : <Link to={paths.record(register, id)}>{number ?? t('books.anEntry')}</Link>}{' '}
+              {id === undefined ? (
+                t('books.anEntry')
+              ) : (
+                <Link to={paths.record(register, id)}>{number ?? t('books.anEntry')}</Link>
+              )}{' '}
               {label(text)}.
             </p>
           ))}
@@ -158,7 +180,11 @@ function Events({ book: { events = [], closings = [] } }: { book: YearBook }) {
         columns={[
           { id: 'at', header: t('books.when'), kind: 'moment', value: ({ at_ms }) => at_ms },
           { id: 'leader', header: t('books.leader'), value: ({ leader }) => leader },
-          { id: 'action', header: t('books.what'), value: ({ action, number = '' }) => `${t(`books.action.${action}`)} ${number}` },
+          {
+            id: 'action',
+            header: t('books.what'),
+            value: ({ action, number = '' }) => `${t(`books.action.${action}`)} ${number}`,
+          },
           { id: 'reason', header: t('books.reason'), value: ({ reason = '' }) => reason },
         ]}
       />

@@ -24,7 +24,9 @@ export function CloseDialog({ book, ...props }: Props & { book: YearBook }) {
     machines
       .filter((machine) => machine.unheard === unheard)
       .map(({ name, last_ms }, i) => (
-        <p key={i}>{last_ms === 0 ? t('books.neverHeard', { name }) : t('books.heard', { name, at: showMoment(last_ms) })}</p>
+        <p key={i}>
+          {last_ms === 0 ? t('books.neverHeard', { name }) : t('books.heard', { name, at: showMoment(last_ms) })}
+        </p>
       ))
   const unheard = lines(true)
   return (

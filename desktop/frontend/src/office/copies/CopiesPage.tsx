@@ -74,7 +74,7 @@ function DayPage({ schema, collection, fields, openWhole }: Props & { openWhole:
         </Button>
       )}
       <BookButton collection={collection} />
-{day !== null && <PrintMenu day={day} print={print.ask} />}
+      {day !== null && <PrintMenu day={day} print={print.ask} />}
     </>
   )
   return (

@@ -64,7 +64,7 @@ export function DossierPage({ readOnly, ...dossier }: DossierProps & { readOnly:
       {step.asking}
       <ErasedNote record={record} />
       <BookLock {...dossier} />
-<ConflictPanel {...dossier} readOnly={readOnly} />
+      <ConflictPanel {...dossier} readOnly={readOnly} />
       <SignatureNote record={record} readOnly={readOnly} />
       <div className={css.columns}>
         <div className={css.column}>

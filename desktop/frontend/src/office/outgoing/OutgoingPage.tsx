@@ -51,7 +51,7 @@ export function OutgoingPage(props: Props) {
     <>
       <ErasedNote record={record} />
       <BookLock {...props} />
-<ConflictPanel {...props} />
+      <ConflictPanel {...props} />
       <NumberNote {...props} />
       {record.secret === true && <RestrictedNote record={record} />}
     </>
