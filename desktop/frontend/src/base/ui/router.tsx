@@ -68,7 +68,8 @@ export const paths = {
   setting: (part: string) => `/settings/${encodeURIComponent(part)}`,
   list: (collection: string) => `/c/${encodeURIComponent(collection)}`,
   new: (collection: string) => `/c/${encodeURIComponent(collection)}/new`,
-  book: (collection: string, year?: number) => `${paths.list(collection)}/book${year === undefined ? '' : `/${year}`}`,
+  book: (collection: string, year?: number | string) =>
+    `${paths.list(collection)}/book${year === undefined ? '' : `/${year}`}`,
   import: (collection: string) => `${paths.list(collection)}/import`,
   /** A new record that asks for a procedure. */
   receive: (collection: string, procedure: string) =>

@@ -6,7 +6,7 @@ import { useSendOnce } from '../../base/api/idempotency'
 import { useApi, useNode, useRights, useSchema } from '../../base/api/queries'
 import type { Report } from '../../base/api/reports'
 import { navigate, paths } from '../../base/ui/router'
-import { officeDay, readMoment, showMoment } from '../../base/format/time'
+import { openingMonth, readMoment, showMoment } from '../../base/format/time'
 import { AskBar } from '../today/FindBar'
 import { useWords } from '../../base/i18n'
 import { Findings } from '../kpi/Findings'
@@ -73,7 +73,7 @@ function List() {
           href={({ id }) => paths.report(id)}
         />
       )}
-      {!province && now !== null && <Periodic today={officeDay(now)} />}
+      {!province && now !== null && <Periodic month={openingMonth(now)} />}
       {disaster && now !== null && <BeginDisaster now={now} province={province} close={() => setDisaster(false)} />}
     </Page>
   )
@@ -85,7 +85,7 @@ function ApprovalState({ report }: { report: Report }) {
   return report.from_centre && report.answered > 0 && <b>{t(`reports.centre.${report.approval ?? 'waiting'}`)}</b>
 }
 
-function Periodic({ today }: { today: string }) {
+function Periodic({ month }: { month: string }) {
   const { t } = useWords()
   const collections = useSchema().data?.collections ?? []
   const kinds = periodicKinds.filter(({ register }) => collections.some(({ id }) => id === register))
@@ -102,7 +102,7 @@ function Periodic({ today }: { today: string }) {
         rows={kinds}
         empty={t('reports.periodic.none')}
         rowKey={({ kind }) => kind}
-        href={({ kind }) => paths.report(periodicId(kind, around(today, 'month')))}
+        href={({ kind }) => paths.report(periodicId(kind, around(`${month}-01`, 'month')))}
       />
     </Card>
   )
