@@ -67,7 +67,7 @@ func Routes(s *Service) []route.Route {
 				return nil, s.decide(ctx, caller, in.key(), in.Body)
 			}),
 		route.New(route.Get("/collections/{c}/records/{id}/lock", schema.Read, "book-lock",
-			"Whether a closed book holds a record.").With(route.Policy{Impersonal: true}),
+			"Whether a closed book holds a record."),
 			func(ctx context.Context, caller route.Caller, in *lockInput) (BookLock, error) {
 				id, err := route.RecordID(in.ID)
 				if err != nil {
