@@ -10,7 +10,6 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/internal/base/closing"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/views/search"
@@ -200,7 +199,7 @@ func (w *writer) applyRow(
 	}
 	before := len(w.entry.Ops)
 	if _, err := w.change(change); err != nil {
-		if node.CodeOf(err) != node.Invalid && !errors.Is(err, closing.ErrClosed) {
+		if node.CodeOf(err) != node.Invalid {
 			return o, err
 		}
 		w.entry.Ops = w.entry.Ops[:before]

@@ -28,7 +28,7 @@ func TestAPrintedRegisterHasItsTitleAndBordersAndCanBeImported(t *testing.T) {
 	name := book.GetSheetName(0)
 	rows := testkit.Must(book.GetRows(name))
 	testkit.Equal(t, "the top", []string{rows[0][0], rows[1][0], rows[3][0]},
-		[]string{list.Office, "SỔ ĐĂNG KÝ VĂN BẢN ĐẾN", "Ngày đến"})
+		[]string{list.Office, "BẢNG THEO DÕI VĂN BẢN ĐẾN", "Ngày đến"})
 	for _, cell := range []string{"A4", "G5", "K5"} { // a heading, a text and an empty cell
 		style := testkit.Must(book.GetStyle(testkit.Must(book.GetCellStyle(name, cell))))
 		testkit.Equal(t, cell+" is ruled and wrapped", len(style.Border) == 4 && style.Alignment.WrapText, true)

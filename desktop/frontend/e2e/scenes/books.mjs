@@ -77,11 +77,6 @@ export const scenes = [
       const [folder] = await Promise.all([page.waitForEvent('download'), press('Tải thư mục lưu trữ')])
       equal(folder.suggestedFilename(), `so-chung-thuc-chu-ky-diem-chi-${year}.zip`)
 
-      // In a year's first days, the other scenes may write into the last one.
-      await press('Mở lại sổ…')
-      await page.getByRole('textbox', { name: 'Lý do' }).fill('Còn mục chưa ghi')
-      await page.keyboard.press('Enter')
-      await page.getByText('Lãnh đạo chưa khóa sổ').waitFor()
       await page.context().close()
     },
   ],

@@ -79,13 +79,13 @@ func (all Books) Refuse(e Entry, before, after map[string]any) error {
 		switch _, unlocked := b.Unlocked[e.ID]; {
 		case !b.Closed() || unlocked:
 		case year != from:
-			return &node.Error{Code: node.Conflict, Err: ErrClosed, Message: node.Textf(
+			return &node.Error{Code: node.Invalid, Err: ErrClosed, Message: node.Textf(
 				"Sổ “%s” năm %d đã khóa nên không ghi thêm được. Hãy xem lại ngày đã ghi và ngày giờ của máy; "+
 					"nếu đúng, hãy đề nghị lãnh đạo mở lại sổ ở trang Sổ theo năm.",
 				"the book “%s” of %d is closed, so nothing can be added; check the date and this machine's clock, "+
 					"or ask a leader to reopen it under Book by year", c.Label, year)}
 		case year != to || slices.ContainsFunc(c.Fields, changes) && b.Locks(e):
-			return &node.Error{Code: node.Conflict, Err: ErrClosed, Message: node.Textf(
+			return &node.Error{Code: node.Invalid, Err: ErrClosed, Message: node.Textf(
 				"Sổ “%s” năm %d đã khóa. Muốn sửa hay xóa mục này, lãnh đạo cần mở khóa mục và ghi lý do.",
 				"the book “%s” of %d is closed; before this entry is changed or deleted, a leader has to unlock it "+
 					"with a reason", c.Label, year)}

@@ -137,7 +137,7 @@ func (s *Service) close(ctx context.Context, caller route.Caller, c *schema.Coll
 	case err != nil:
 		return err
 	case b.Closed():
-		return node.Errorf(node.Conflict, "%s đã khóa sổ này.", "%s has already closed this book", b.Closings[0].Leader)
+		return node.Errorf(node.Conflict, "%s đã khóa sổ này.", "%s has already closed it", b.Closings[0].Leader)
 	case s.Doubted():
 		return node.Errorf(node.Conflict, "Ngày giờ của máy chưa chắc đúng. Hãy xác nhận ngày giờ rồi khóa sổ.",
 			"this machine's time is in doubt; confirm it before you close a book")

@@ -39,7 +39,7 @@ export function Item({ schema, item, readOnly }: Props) {
       <Icon name={icons[item.kind]} size={16} />
       <div className={css.words}>
         <span className={css.small}>
-          {t(`inbox.kind.${item.kind}`)}
+          {t(item.findings?.[0]?.kind === 'closed_book' ? 'books.waiting' : `inbox.kind.${item.kind}`)}
           {item.kind !== 'fork' && ` · ${what}`}
         </span>
         <Sentence item={item} collection={collection} />
