@@ -51,8 +51,9 @@ async function listHouseholds({ page }) {
   await press(page, 'Nhập tay một hộ')
   await input(page, 'ChuHo').fill('lo van hoa')
   await input(page, 'SoKhau').fill('5')
-  await input(page, 'MatTich').fill('2')
+  await input(page, 'MatTich').fill('3')
   await submit(page, 'Lưu')
+  await page.getByText(/mất tích chưa được báo cáo/).waitFor()
   await press(page, 'Chọn từ danh sách hộ')
   for (const head of ['Lò Văn Hòa', 'Vàng A Chu']) {
     await page.getByLabel('Tìm chủ hộ').fill(head)
@@ -64,6 +65,7 @@ async function listHouseholds({ page }) {
   await input(page, 'MatTich').fill('1')
   await submit(page, 'Lưu')
   await page.getByText('ghi 2 lần, tính một hộ', { exact: true }).waitFor()
+  await page.getByText(/mất tích chưa được báo cáo/).waitFor({ state: 'detached' })
 }
 
 async function printRelief({ page }) {

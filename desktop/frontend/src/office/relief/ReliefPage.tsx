@@ -19,6 +19,7 @@ import { Link, paths } from '../../base/ui/router'
 import { Table, type Column } from '../../base/ui/Table'
 import { SearchBox } from '../../feature/list/SearchBox'
 import { useSelection } from '../../feature/list/useSelection'
+import { Unreported } from '../reports/Disasters'
 import { DamageDialog } from './DamageDialog'
 import { PickDialog } from './PickDialog'
 import { damageFields, damages, sumOf, useTexts, type Pack } from './relief'
@@ -36,12 +37,12 @@ export function ReliefPage({ schema, id }: { schema: Schema; id: string }) {
   })
   const back = { to: paths.report(id), label: t('reports.disaster') }
   if (collection === undefined) return <Page title={t('relief.title')} lead={t('benefits.noRight')} back={back} />
-  return <Loaded query={query}>{(list) => <Households pack={{ schema, collection }} list={list} back={back} />}</Loaded>
+  return <Loaded query={query}>{(list) => <Households pack={{ schema, collection }} list={list} report={id} />}</Loaded>
 }
 
 type Row = AffectedHousehold & { title: string }
 
-function Households({ pack, list, back }: { pack: Pack; list: ReliefList; back: { to: string; label: string } }) {
+function Households({ pack, list, report }: { pack: Pack; list: ReliefList; report: string }) {
   const { t, language } = useWords()
   const api = useApi()
   const { text, describe } = useTexts(pack)
@@ -84,10 +85,11 @@ function Households({ pack, list, back }: { pack: Pack; list: ReliefList; back: 
     <Page
       title={title}
       lead={t('relief.lead', { day: showDate(list.day), n: all.length, money })}
-      back={back}
+      back={{ to: paths.report(report), label: t('reports.disaster') }}
       actions={actions}
       width="full"
     >
+      <Unreported id={report} />
       {differing > 0 && <Note tone="wait">{t('relief.differing', { n: differing })}</Note>}
       {list.strays > 0 && (
         <Note tone="plain">

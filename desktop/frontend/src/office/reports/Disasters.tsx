@@ -26,7 +26,8 @@ export function RunningDisasters() {
 
 function Running({ report: { id, title, due_ms: due, sent_ms: sent } }: { report: Report }) {
   const { t } = useWords()
-  const seen = useReport(id, {}).data?.acknowledgement
+  const page = useReport(id, {}).data
+  const seen = page?.acknowledgement
   const late = due < (useNow() ?? 0)
   const joined = useHasProvince()
   const when = t(late ? 'reports.overdue' : 'reports.due', { at: showMoment(due) })
@@ -34,8 +35,30 @@ function Running({ report: { id, title, due_ms: due, sent_ms: sent } }: { report
     <p>
       <Link to={paths.report(id)}>{title}</Link>: <b>{t(sent > 0 ? 'relief.nextDue' : 'relief.firstDue', { when })}</b>{' '}
       {joined && seen?.waiting === true && t('reports.emergency.waiting')}
-      {seen?.waiting === false && t('reports.emergency.acknowledged', { by: seen.by, at: showMoment(seen.at_ms ?? 0) })}
+      {seen?.waiting === false &&
+        t('reports.emergency.acknowledged', { by: seen.by, at: showMoment(seen.at_ms ?? 0) })}{' '}
+      {hasUnreported(page) && <b>{t('relief.unreported')}</b>}
     </p>
+  )
+}
+
+/** The built-in form's cells for the dead and the missing. */
+const casualtyCells = ['D8', 'D9']
+
+const hasUnreported = (page: ReportPage | undefined) =>
+  page?.report.households === true &&
+  cellsOf(page).some(
+    ({ ref, input }) => casualtyCells.includes(ref) && Number(input?.counted) > (Number(input?.last) || 0),
+  )
+
+/** The list of households alerts nobody, so an officer who enters a death there is led to the report. */
+export function Unreported({ id }: { id: string }) {
+  const { t } = useWords()
+  if (!hasUnreported(useReport(id, {}).data)) return null
+  return (
+    <Note tone="bad">
+      <Link to={paths.report(id)}>{t('relief.unreported')}</Link>
+    </Note>
   )
 }
 

@@ -90,7 +90,7 @@ export function OneReport({ id }: { id: string }) {
       <Button variant="default" loading={download.isPending} onClick={() => download.mutate(report.title)}>
         {t(province && current ? 'reports.totalExcel' : 'reports.excel')}
       </Button>
-      {report.disaster && (
+      {report.disaster && !editing && (
         <Button variant="default" onClick={() => window.print()}>
           {t('reports.periodic.print')}
         </Button>
