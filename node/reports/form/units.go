@@ -31,8 +31,8 @@ func (b *block) holdsUnits(col int, rows []int) bool {
 
 var numberWithUnit = regexp.MustCompile(`^(\d(?:[\d., ]*\d)?) ?(\pL[\pL ]*)$`)
 
-// withoutUnit returns the number in a text such as "2 người", if that is the cell's own unit. Any other text is returned
-// as it is, since "3 sào" are not 3 ha.
+// withoutUnit returns the number in a text such as "2 người", if that is the cell's own unit. Any other text is
+// returned as it is, since "3 sào" are not 3 ha.
 func (in *Input) withoutUnit(typed string) string {
 	m := numberWithUnit.FindStringSubmatch(typed)
 	if m == nil || in.Kind != Number {
