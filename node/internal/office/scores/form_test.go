@@ -91,3 +91,33 @@ func TestOnlyAnotherOfficersFormNeedsTheRightToExport(t *testing.T) {
 	_, err = m.Form(t.Context(), m.as("chair"), path(december, "chair"))
 	testkit.Refused(t, "of somebody who isn't scored", err, node.Invalid)
 }
+
+func (m *machine) submitDecemberOnPaper() error {
+	own := &ScoreAssessment{Grade: "good", Paper: []ScoreOnPaper{{12, 95}}}
+	return m.try("lan", "2026", "lan", ScoreRequest{Kind: submit, Assessment: own})
+}
+
+func TestPaperHidesNoSubmittedMonth(t *testing.T) {
+	m, _ := withOpenTask(t, 35)
+	testkit.Check(t, m.submitDecemberOnPaper())
+	m.take("lan", "lan", m.submission(december, "lan"))
+	testkit.Equal(t, "with the paper first", show(m.sheetIn("2026", "lan").Score.Total), "-")
+	testkit.Check(t, m.try("lan", "2026", "lan", ScoreRequest{Kind: reopen, Reason: "Ghi lại"}))
+	testkit.Refused(t, "with the month first", m.submitDecemberOnPaper(), node.Invalid)
+}
+
+func TestAYearIsOutdatedIfItsHeadCouldNotSeeItsPaper(t *testing.T) {
+	m, _ := withOpenTask(t, 35)
+	testkit.Check(t, m.submitDecemberOnPaper())
+	released := content{By: "head", Kept: &numbers{Months: make([]*float64, 12)}}
+	released.Kind, released.Assessment = confirm, &ScoreAssessment{Grade: "good"}
+	change := testkit.Must(newStep(sheetID{202600, "lan"}, 2, released))
+	testkit.Check(t, storedSteps.Save(t.Context(), m.Engine, "head", change))
+	testkit.Equal(t, "confirmed by an earlier release", m.sheetIn("2026", "lan").Outdated, true)
+
+	testkit.Check(t, m.try("head", "2026", "lan", ScoreRequest{Kind: reopen, Reason: "Xem lại"}))
+	decision := m.confirmation("2026", "lan")
+	decision.Assessment.Paper, decision.Reason = nil, "Không có phiếu giấy"
+	testkit.Check(t, m.try("head", "2026", "lan", decision))
+	testkit.Equal(t, "removed on purpose", m.sheetIn("2026", "lan").Outdated, false)
+}

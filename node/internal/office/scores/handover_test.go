@@ -171,3 +171,61 @@ func TestASheetConfirmedBeforeLateHandoversCountedKeepsItsScore(t *testing.T) {
 	testkit.Equal(t, "the line counts", m.sheet("lan").Lines[1].Counts, false)
 	testkit.Equal(t, "what would differ", describe(m.sheet("lan").Later), "[DC.01 3 handed_over late]")
 }
+
+func TestATaskWithADistantDeadlineHidesNoLateDocument(t *testing.T) {
+	m := newScoringOffice(t)
+	m.goTo(1)
+	document := m.node.Create("documents", values{"TrichYeu": "Thử", "NguoiLam": "lan", "NgayDen": day(1), "Han": day(5)})
+	m.goTo(8)
+	m.task("lan", "DC.05", 8, 90, 0, values{"TuVanBan": document.String()})
+	m.wantResult("while she has it", "lan", 0)
+	m.step("lan", "documents", document, values{"NguoiLam": "son"},
+		steplog.Step{Move: steplog.Assign, From: "lan", To: "son", Handover: steplog.Away})
+	m.wantResult("handed over", "lan", 0)
+}
+
+func TestARefusedHandoverOfWorkThatCameBackIsADelay(t *testing.T) {
+	m, id := withOpenTask(t, 4)
+	m.handOver("lan", id, "lan", "son", steplog.Away)
+	m.goTo(6)
+	m.handOver("lan", id, "son", "lan", "")
+	m.goTo(12)
+	m.finish(id)
+	m.wantTotal("unmarked", "lan", 100)
+	m.take("head", "lan", marking(id, ScoreMark{HandoverRefused: true}))
+	m.wantTotal("refused", "lan", 95.63)
+}
+
+func TestAHandoverStaysBetweenTheSavesAroundIt(t *testing.T) {
+	for days, want := range map[time.Duration]int64{10: day(12), -6: day(8)} {
+		box := newScoringOffice(t)
+		box.goTo(8)
+		box.task("lan", "DC.01", 0, 5, 1)
+		id := box.task("lan", "DC.01", 1, 5, 0, values{"SoSanPham": int64(3)})
+		box.apart(func(*machine) {}, func(m *machine) {
+			m.node.Clock.Shift(days * 24 * time.Hour)
+			m.Now = m.node.Clock.Now
+			m.handOver("lan", id, "lan", "son", steplog.Away)
+		})
+		box.goTo(12)
+		box.finish(id)
+		box.goTo(25)
+		testkit.Equal(t, "its time", box.sheet("lan").Lines[1].Handovers[0].AtMS, want)
+		box.wantTotal("hers", "lan", 47.5)
+		box.wantTotal("the receiver", "son", 100)
+	}
+}
+
+func TestADraftThatIsHandedOverOnTheDayOfItsIssueIsTheReceivers(t *testing.T) {
+	m := newScoringOffice(t)
+	m.goTo(1)
+	id := m.node.Create("outgoing", values{
+		"Loai": m.Pack().CodeLists["LoaiVanBanDi"].Items[0].Code, "TrichYeu": "Lịch trực", "NguoiSoan": "lan",
+	})
+	m.goTo(4)
+	m.step("head", "outgoing", id, values{"NguoiSoan": "son"},
+		steplog.Step{Move: steplog.Assign, From: "lan", To: "son", Handover: steplog.Away})
+	m.node.Edit("outgoing", id, values{"TrangThai": "issued", "SoDi": "05/TB-UBND", "NgayBanHanh": "2026-12-04"})
+	testkit.Equal(t, "hers", m.sheet("lan").Lines[0].Outcome, "handed_over")
+	testkit.Equal(t, "his", m.sheet("son").Lines[0].Outcome, "finished")
+}

@@ -24,7 +24,7 @@ func holdersOf(s staff, p piece) []formula.Holder {
 	holders := []formula.Holder{{Since: receivedAt(p.register, p.record)}}
 	for _, change := range p.changes {
 		last := &holders[len(holders)-1]
-		if last.Officer = cmp.Or(last.Officer, change.from); p.Ended != 0 && change.Since > p.Ended {
+		if last.Officer = cmp.Or(last.Officer, change.from); p.Ended != 0 && change.Since > endedBy(p.register, p.record) {
 			// She can't rid herself of a delay by naming a colleague afterwards. Nor does a handover move finished work:
 			// its machine hadn't heard of the end.
 			wasLate, latest := p.FirstDue != 0 && p.Ended > p.FirstDue, p.changes[len(p.changes)-1]
@@ -118,40 +118,42 @@ func (o *Office) changesOfHolder(
 	// A change whose time can't be true takes effect with the record's next save, and until then not at all.
 	earliest, now := min(v.CreatedMS, receivedAt(c, v))-dayMS, o.nowMS()
 	nextSave := now + 1
-	for cursor, more := "", true; more; {
-		history, err := o.Engine.History(ctx, c.ID, v.ID, cursor, engine.MaxPage)
-		if err != nil {
-			return nil, err
+	saves, err := o.savesOf(ctx, c, v)
+	if err != nil {
+		return nil, err
+	}
+	for n, save := range saves {
+		at, latest := timeOfSave(c, standing, save), min(now, nextSave)
+		if at < earliest || at > latest {
+			at = min(nextSave, cmp.Or(endedBy(c, v), nextSave))
 		}
-		for _, save := range history.Saves {
-			at := cmp.Or(save.EffectiveMS, save.AtMS)
-			if at < earliest || at > now {
-				at = min(nextSave, cmp.Or(endedAt(c, v), nextSave))
-			}
-			nextSave = at
-			i := slices.IndexFunc(save.Wrote, func(w engine.Wrote) bool { return w.Field == c.AssignedField })
-			step, logged := steplog.OfSave(c, save)
-			place := slices.IndexFunc(standing, step.Is)
-			if i < 0 || logged && place < 0 || save.Wrote[i].Why != crdt.Visible {
-				continue
-			}
-			wrote := save.Wrote[i]
-			if step.To == "" && len(wrote.Replaced) == 1 && wrote.Replaced[0].Value == wrote.Value {
-				continue // Finishing work writes its holder again.
-			}
-			next := change{formula.Holder{Officer: s.idOf(wrote.Value), Since: at}, "", s.idOf(save.Officer), step.Handover}
-			if next.from = s.idOf(step.From); len(wrote.Replaced) > 0 {
-				next.from = s.idOf(wrote.Replaced[0].Value)
-			} else if save.AtMS <= v.CreatedMS {
-				next.by = next.Officer // She has had it from its beginning.
-			}
-			if logged && standing[place].WasMS != 0 {
-				next.Since = standing[place].AtMS
-			}
-			changes = append(changes, next)
-			steps = slices.DeleteFunc(steps, step.Is)
+		nextSave = at
+		i := slices.IndexFunc(save.Wrote, func(w engine.Wrote) bool { return w.Field == c.AssignedField })
+		step, logged := steplog.OfSave(c, save)
+		place := slices.IndexFunc(standing, step.Is)
+		if i < 0 || logged && place < 0 || save.Wrote[i].Why != crdt.Visible {
+			continue
 		}
-		cursor, more = history.Next, history.Next != ""
+		wrote := save.Wrote[i]
+		if step.To == "" && len(wrote.Replaced) == 1 && wrote.Replaced[0].Value == wrote.Value {
+			continue // Finishing work writes its holder again.
+		}
+		next := change{formula.Holder{Officer: s.idOf(wrote.Value), Since: at}, "", s.idOf(save.Officer), step.Handover}
+		if next.from = s.idOf(step.From); len(wrote.Replaced) > 0 {
+			next.from = s.idOf(wrote.Replaced[0].Value)
+		} else if save.AtMS <= v.CreatedMS {
+			next.by = next.Officer // She has had it from its beginning.
+		}
+		if n+1 < len(saves) { // Nor does it take effect before the save that it follows.
+			if previous := timeOfSave(c, standing, saves[n+1]); at < previous && previous <= latest {
+				next.Since = previous
+			}
+		}
+		if logged && standing[place].WasMS != 0 {
+			next.Since = standing[place].AtMS
+		}
+		changes, nextSave = append(changes, next), next.Since
+		steps = slices.DeleteFunc(steps, step.Is)
 	}
 	slices.Reverse(changes)
 	for i := 1; i < len(changes); i++ {
@@ -165,6 +167,28 @@ func (o *Office) changesOfHolder(
 	}
 	slices.SortStableFunc(changes, func(a, b change) int { return cmp.Compare(a.Since, b.Since) })
 	return changes, nil
+}
+
+// savesOf returns a record's saves, each before those that it saw.
+func (o *Office) savesOf(ctx context.Context, c *schema.Collection, v *engine.View) (saves []engine.Saved, err error) {
+	for cursor := ""; ; {
+		history, err := o.Engine.History(ctx, c.ID, v.ID, cursor, engine.MaxPage)
+		if err != nil {
+			return nil, err
+		}
+		if saves, cursor = append(saves, history.Saves...), history.Next; cursor == "" {
+			return saves, nil
+		}
+	}
+}
+
+// timeOfSave returns when a save was made, or the time to which its step has been corrected.
+func timeOfSave(c *schema.Collection, standing []steplog.Step, save engine.Saved) int64 {
+	step, logged := steplog.OfSave(c, save)
+	if i := slices.IndexFunc(standing, step.Is); logged && i >= 0 && standing[i].WasMS != 0 {
+		return standing[i].AtMS
+	}
+	return cmp.Or(save.EffectiveMS, save.AtMS)
 }
 
 // decidingWrites returns the current writes of a field that is no list. One that only repeats a value, as finishing

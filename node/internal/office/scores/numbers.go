@@ -26,7 +26,7 @@ type ScoreEntry struct {
 }
 
 func (e ScoreEntry) counts() bool {
-	stays := e.HandedLate && !e.DelaysExcused || e.Outcome == formula.HandedOver && e.HandoverRefused
+	stays := e.HandedLate && !e.DelaysExcused || e.HandoverRefused && e.Outcome != formula.Dropped
 	return (e.Outcome.Counts() || stays) && !e.Omitted && !e.AsTask && e.Weight > 0
 }
 
@@ -34,6 +34,9 @@ func (e ScoreEntry) item() formula.Item {
 	item := formula.Item{Weight: e.Weight, Done: e.Outcome == formula.Finished, Extra: e.Extra}
 	if !e.DelaysExcused {
 		item.Delays = e.Delays
+	}
+	if e.HandoverRefused && item.Done { // It came back to her.
+		item.Delays = max(item.Delays, 1)
 	}
 	if !e.ErrorsExcused {
 		item.Errors = e.Errors
@@ -98,7 +101,7 @@ func (o *Office) read(ctx context.Context, text string) (r *reading, err error) 
 		for _, share := range p.Shares(r.span) {
 			e := ScoreEntry{
 				Key: p.key, Percent: share.Percent, Outcome: share.Outcome, Delays: share.Delays, Extra: share.Extra,
-				Received: share.Received, AsTask: r.countsAsTask(p, share.Officer), HandedLate: share.HandedLate,
+				Received: share.Received, AsTask: r.countsAsTask(p, share), HandedLate: share.HandedLate,
 			}
 			code, quantity := p.product(r.staff)
 			r.work[share.Officer] = append(r.work[share.Officer], r.weigh(e, code, quantity))
@@ -108,8 +111,15 @@ func (o *Office) read(ctx context.Context, text string) (r *reading, err error) 
 }
 
 // countsAsTask reports whether an officer answers for a task with a product that was made from a piece of work.
-func (r *reading) countsAsTask(p piece, officer string) bool {
+// Only a task with which she was late too takes the place of a late share.
+func (r *reading) countsAsTask(p piece, own formula.Share) bool {
+	officer := own.Officer
+	isLate := func(share formula.Share) bool { return share.Officer == officer && share.IsLate() }
 	return slices.ContainsFunc(p.tasks, func(task piece) bool {
+		untilNow := slices.Concat(task.Shares(formula.Month{To: r.span.From - 1}), task.Shares(r.span))
+		if own.IsLate() && !slices.ContainsFunc(untilNow, isLate) {
+			return false
+		}
 		code, _ := task.product(r.staff)
 		_, listed := r.catalogue.product(code)
 		counts := slices.ContainsFunc(task.Shares(r.span), func(share formula.Share) bool {
@@ -156,8 +166,10 @@ func (r *reading) live(officer string, a ScoreAssessment) numbers {
 	}
 	var items []formula.Item
 	for i := range n.Entries {
-		if n.Entries[i].ScoreMark = st.marks[n.Entries[i].Key]; n.Entries[i].counts() {
-			items = append(items, n.Entries[i].item())
+		e := &n.Entries[i]
+		e.ScoreMark = st.marks[e.Key]
+		if e.AsTask = e.AsTask && !e.HandoverRefused; e.counts() {
+			items = append(items, e.item())
 		}
 	}
 	a = r.complete(officer, a)
@@ -182,11 +194,12 @@ func (r *reading) confirmedTotal(id sheetID) *float64 {
 
 // complete fills in what a month's assessment leaves open with full marks. A head's first term isn't met if the
 // confirmed month of somebody under her has failed (art. 15.3.a), whatever the assessment says. In a year, a score
-// that was confirmed here takes the place of one from paper.
+// that was submitted or confirmed here takes the place of one from paper.
 func (r *reading) complete(officer string, a ScoreAssessment) ScoreAssessment {
 	if r.period.isYear() {
 		a.Paper = slices.DeleteFunc(slices.Clone(a.Paper), func(paper ScoreOnPaper) bool {
-			return !paper.isValid() || r.confirmedTotal(sheetID{r.period + period(paper.Month), officer}) != nil
+			month := sheetID{r.period + period(paper.Month), officer}
+			return !paper.isValid() || r.confirmedTotal(month) != nil || r.states[month].status() == submitted
 		})
 		return a
 	}

@@ -185,7 +185,11 @@ func (r *reading) isOutdated(officer string) bool {
 	if st.kept() == nil {
 		return false
 	}
-	live := r.live(officer, st.confirmation.assessment())
+	decided := st.confirmation.assessment()
+	if len(decided.Paper) == 0 && !st.confirmation.DropsPaper {
+		decided.Paper = st.own.Paper // An earlier release confirms a year without seeing them.
+	}
+	live := r.live(officer, decided)
 	return len(differences(st.kept().Entries, live.Entries)) > 0 || !reflect.DeepEqual(live.Months, st.kept().Months) ||
 		!reflect.DeepEqual(live.Score.Total, st.kept().Score.Total)
 }
@@ -210,6 +214,9 @@ func (r *reading) line(ctx context.Context, caller route.Caller, officer string,
 	}
 	line.Collection, line.Record, line.Title = c.ID, v.ID.String(), c.ShownCode(v.Values)
 	line.Subject, line.DayMS = p.subject(r.staff), p.Holders[0].Since
+	if c.ID == tasks.Name() && line.Subject != "" {
+		line.Title = shorten(line.Title+" "+line.Subject, 100)
+	}
 	if e.Outcome == formula.Finished && p.Ended != 0 && p.Ended <= r.span.To {
 		line.DayMS = p.Ended
 	}

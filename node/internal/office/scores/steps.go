@@ -47,7 +47,7 @@ type ScoreMark struct {
 	DelaysExcused bool `json:"delays_excused,omitempty"`
 	Omitted       bool `json:"omitted,omitempty" doc:"It doesn't count for this officer."`
 
-	HandoverRefused bool `json:"handover_refused,omitempty" doc:"Its handover had no good reason, so it is unfinished."`
+	HandoverRefused bool `json:"handover_refused,omitempty" doc:"It had no good reason: the work is unfinished or late."`
 }
 
 // ScoreOnPaper is a month that was scored outside the program.
@@ -96,6 +96,8 @@ type content struct {
 	ScoreRequest
 	By   string   `json:"by"`
 	Kept *numbers `json:"kept,omitempty"` // of a confirmation
+	// DropsPaper is set in a confirmation whose author saw the months from paper, and removed them all.
+	DropsPaper bool `json:"drops_paper,omitempty"`
 	// Replaces is set in the copy of a statement whose words were erased.
 	Replaces *replaced `json:"replaces,omitempty"`
 }

@@ -185,6 +185,10 @@ func (r *reading) assess(officer string, in *ScoreAssessment) (*ScoreAssessment,
 				return nil, invalid("Tháng %d: chỉ ghi một điểm từ 0 đến 100, và không ghi cho tháng chưa tới.",
 					"month %d: give one score from 0 to 100, and none for a month that hasn't begun", paper.Month)
 			}
+			if r.states[sheetID{r.period + period(paper.Month), officer}].status() == submitted {
+				return nil, invalid("Phiếu tháng %d đã gửi và đang chờ xác nhận, nên không ghi điểm trên giấy cho tháng đó.",
+					"month %d was submitted here and awaits confirmation, so it takes no score from paper", paper.Month)
+			}
 		}
 		return new(r.complete(officer, a)), nil
 	}
@@ -237,6 +241,7 @@ func (r *reading) confirmInto(next *content, officer string, in ScoreRequest) (e
 	if next.Reason == "" && !agrees {
 		return errNoReason
 	}
+	next.DropsPaper = len(own.Paper) > 0 && len(decided.Paper) == 0
 	next.Kept = new(r.live(officer, decided))
 	return nil
 }

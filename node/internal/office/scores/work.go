@@ -151,6 +151,15 @@ func endedAt(c *schema.Collection, v *engine.View) int64 {
 	return 0
 }
 
+// endedBy returns the latest time at which a record's work may have ended: for a date, the end of that day.
+func endedBy(c *schema.Collection, v *engine.View) int64 {
+	at := endedAt(c, v)
+	if at != 0 && endField(c).Type == schema.Date {
+		return at + dayMS - 1
+	}
+	return at
+}
+
 // receivedAt returns when a record's work began. Without a date, that is when it was entered, or ended if earlier.
 func receivedAt(c *schema.Collection, v *engine.View) int64 {
 	received, _, _ := c.Fact(v.Values)

@@ -296,3 +296,10 @@ func TestEveryRegisterHasASubjectThatIsNoCitizensName(t *testing.T) {
 		}
 	}
 }
+
+func TestATasksTitleHasItsText(t *testing.T) {
+	m, id := withOpenTask(t, 2)
+	c, _ := m.Pack().Collection("tasks")
+	code := c.ShownCode(testkit.Must(m.node.Get(t.Context(), c.ID, id)).Values)
+	testkit.Equal(t, "its title", m.sheet("lan").Lines[1].Title, code+" Việc thử")
+}

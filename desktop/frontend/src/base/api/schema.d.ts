@@ -13925,7 +13925,7 @@ export interface components {
             extra?: boolean;
             /** @description Handed over late: it is unfinished, unless that is excused. */
             handed_late?: boolean;
-            /** @description Its handover had no good reason, so it is unfinished. */
+            /** @description It had no good reason: the work is unfinished or late. */
             handover_refused?: boolean;
             handovers?: components["schemas"]["ScoreHandover"][];
             key: string;
@@ -13974,7 +13974,7 @@ export interface components {
             errors?: number;
             /** @description They had an outside cause. */
             errors_excused?: boolean;
-            /** @description Its handover had no good reason, so it is unfinished. */
+            /** @description It had no good reason: the work is unfinished or late. */
             handover_refused?: boolean;
             /** @description It doesn't count for this officer. */
             omitted?: boolean;

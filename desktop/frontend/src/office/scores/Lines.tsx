@@ -108,7 +108,9 @@ export function Lines({ label, sheet, lines, onStep }: LinesProps) {
       id: 'work',
       header: t('scores.work'),
       value: (line) => lineName(line, words),
-      detail: ({ subject, kind, title }) => subject && kind && dotted(words.label(kind), title),
+      // A task's title is its number and then its subject.
+      detail: ({ subject, kind, title, collection }) =>
+        subject && kind && dotted(words.label(kind), collection === 'tasks' ? title?.split(' ')[0] : title),
     },
     {
       id: 'day',

@@ -24,7 +24,9 @@ export const productOptions = (products: ScoreProduct[]) =>
 /** What a form starts with. A confirmation is tied to the numbers that were on show when it was opened. */
 function firstRequest(sheet: ScoreSheet, { kind, line }: Step): ScoreRequest {
   const { errors = 0, errors_excused = false, delays_excused = false, omitted = false, key = '' } = line ?? {}
-  const handover = line?.outcome === 'handed_over' && { handover_refused: line.handover_refused === true }
+  const refused = line?.handover_refused === true
+  const canRefuse = refused || line?.outcome === 'handed_over' || line?.handovers?.some(({ own }) => own) === true
+  const handover = canRefuse && { handover_refused: refused }
   const more: Partial<Record<Step['kind'], Partial<ScoreRequest>>> = {
     state: { statement: { text: '', product: '', quantity: 1 } },
     retract: { line: key },

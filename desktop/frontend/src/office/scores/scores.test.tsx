@@ -278,3 +278,17 @@ it('shows what a catalogue has and leaves out, and saves none that could not be 
   expect(dialog.getByText('Không đọc trang “Bìa”.')).toBeTruthy()
   expect(dialog.getByRole<HTMLButtonElement>('button', { name: 'Lưu' }).disabled).toBe(false)
 })
+
+it('names a task once, and lets a head refuse its handover after it came back', async () => {
+  const handovers = [{ at_ms: 1, to: 'Sơn', own: true }]
+  const task = line('one', {
+    collection: 'tasks',
+    title: 'NV-1 Đo đất',
+    subject: 'Đo đất',
+    outcome: 'finished',
+    handovers,
+  })
+  await drawSheet(sheet({ may: ['mark'], lines: [task] }))
+  expect(screen.getByRole('row', { name: /Đo đất/ }).textContent.match(/Đo đất/g)).toHaveLength(1)
+  expect((await open('Nhận xét')).getByLabelText('Bàn giao không có lý do chính đáng')).toBeTruthy()
+})

@@ -65,6 +65,9 @@ type Share struct {
 	HandedLate bool
 }
 
+// IsLate reports whether the officer has missed a deadline, or has left the work overdue.
+func (s Share) IsLate() bool { return s.Delays > 0 || s.HandedLate || s.Outcome == Overdue }
+
 // Shares returns what a piece of work means for each officer in a month, with at most one share for each.
 func (w Work) Shares(m Month) (shares []Share) {
 	w = w.asOf(m)
