@@ -7,7 +7,7 @@ import { Dialog } from '../../base/ui/Dialog'
 import dialog from '../../base/ui/dialog.module.css'
 import css from './files.module.css'
 import { Shown } from './Shown'
-import type { Photo } from './useUpload'
+import type { Photo } from './usePhotoOffer'
 
 type Props = { photos: Photo[]; onAttach: (originals: Photo[]) => void; onCancel: () => void }
 

@@ -4,27 +4,24 @@ import { useAcceptRecord, useApi } from '../../base/api/queries'
 import type { Rec } from '../../base/api/types'
 import { isQuiet } from '../../base/ui/shortcuts'
 import { useWords } from '../../base/i18n'
-import { isPhoto, shrink } from './photos'
+import { isPhoto } from './photos'
+import { usePhotoOffer } from './usePhotoOffer'
 
 /** As much as the node keeps of one. */
 export const maxBytes = 50 * 1024 * 1024
 
 type Failed = { name: string; error: unknown }
 
-/** A photo that waits for the officer to choose between it and its smaller copy. */
-export type Photo = { record: Rec; original: File; small: Promise<File> }
-
 export function useUpload(record: Rec) {
   const api = useApi()
   const accept = useAcceptRecord()
   const last = useRef(Promise.resolve())
-  const lastShrunk = useRef<Promise<unknown>>(Promise.resolve())
-  const [photos, setPhotos] = useState<Photo[]>([])
+  const { offerCopy, offer } = usePhotoOffer()
   const [saving, setSaving] = useState<File[]>([])
   const [refused, setRefused] = useState<string[]>([])
   const [failed, setFailed] = useState<Failed[]>([])
   // Uploads go on behind another page of the program, but not after the window is closed.
-  const isBusy = saving.length + photos.length > 0
+  const isBusy = saving.length + offer.photos.length > 0
   useEffect(() => {
     if (!isBusy) return
     const warn = (event: BeforeUnloadEvent) => event.preventDefault()
@@ -39,12 +36,6 @@ export function useUpload(record: Rec) {
       .then(accept, (error: unknown) => fail(file, error))
       .then(() => setSaving((now) => now.filter((other) => other !== file)))
   }
-  // A decoded photo takes 50 MB, so they take turns. One that has become unreadable fails when it is uploaded.
-  const offerCopy = (original: File) => {
-    const small = lastShrunk.current.then(() => shrink(original)).catch(() => original)
-    lastShrunk.current = small
-    setPhotos((all) => [...all, { record, original, small }])
-  }
   const add = (files: File[]) => {
     const fits = files.filter(({ size }) => size <= maxBytes)
     setRefused(files.filter((file) => !fits.includes(file)).map(({ name }) => name))
@@ -52,16 +43,12 @@ export function useUpload(record: Rec) {
     const names = [...files, ...(record.files ?? [])].map(({ name }) => name)
     for (const file of fits)
       isPhoto(file, names).then(
-        (is) => (is ? offerCopy(file) : upload(record, file)),
+        (is) =>
+          is ? offerCopy(file, (content) => content !== null && upload(record, file, content)) : upload(record, file),
         (error: unknown) => fail(file, error),
       )
   }
-  const onAttach = (originals: Photo[]) => {
-    for (const photo of photos)
-      upload(photo.record, photo.original, originals.includes(photo) ? photo.original : photo.small)
-    setPhotos([])
-  }
-  return { add, saving, refused, failed, offer: { photos, onAttach, onCancel: () => setPhotos([]) } }
+  return { add, saving, refused, failed, offer }
 }
 
 /** Files that are dropped anywhere or pasted; says whether some hover over the page. */

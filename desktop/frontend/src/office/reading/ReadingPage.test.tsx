@@ -10,6 +10,7 @@ import { navigate } from '../../base/ui/router'
 import { fakeDrafts, keptDraft, reopen } from '../../testkit/drafts'
 import { boat, boats, field, schema } from '../../testkit/pack'
 import { letter, pdfOf, stampsOf } from '../../testkit/pdf'
+import { drawPictures } from '../../testkit/pictures'
 import { draw, fakeApi } from '../../testkit/render'
 import { incoming } from '../numbering/doubts'
 import { ReadingPage } from './ReadingPage'
@@ -193,4 +194,21 @@ it('asks nothing once the last file is attached', async () => {
   await press('Lưu')
   await screen.findByRole('button', { name: 'Tiếp tục' })
   expect(closingAsks()).toBe(false)
+})
+
+it('attaches the smaller copy of a photo, and skips one that she cancels', async () => {
+  const jpeg = (name: string, bytes: number) => new File([new Uint8Array(bytes)], name, { type: 'image/jpeg' })
+  drawPictures()
+  URL.createObjectURL = vi.fn(() => 'blob:x')
+  URL.revokeObjectURL = vi.fn()
+  globalThis.createImageBitmap = () => Promise.resolve({ width: 4000, height: 3000, close: vi.fn() })
+  vi.spyOn(HTMLCanvasElement.prototype, 'toBlob').mockImplementation((done) => done(jpeg('', 1000)))
+  const { api, onSaved } = await drop([jpeg('a.jpg', 900_000), jpeg('b.jpg', 900_000)])
+  await press('Đính kèm')
+  await userEvent.type(await screen.findByLabelText(/TrichYeu/), 'Giấy mời')
+  await press('Lưu')
+  await screen.findByText('b.jpg')
+  await userEvent.keyboard('{Escape}')
+  await waitFor(() => expect(onSaved).toHaveBeenCalledOnce())
+  expect(vi.mocked(api.attachFile).mock.calls.map(([, file]) => file.size)).toEqual([1000])
 })

@@ -13,7 +13,10 @@ import { Page } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { navigate, paths, useLeaveGuard } from '../../base/ui/router'
 import { arrivalNumber } from '../numbering/doubts'
+import { isPhoto } from '../../feature/record/photos'
+import { PhotosDialog } from '../../feature/record/PhotosDialog'
 import { RecordForm } from '../../feature/record/RecordForm'
+import { usePhotoOffer } from '../../feature/record/usePhotoOffer'
 import { maxBytes, useIncoming } from '../../feature/record/useUpload'
 import { Signatures } from '../signatures/Signatures'
 import { deadlinesIn } from './deadline'
@@ -60,8 +63,9 @@ export function ReadingPage({ schema, collection, files, add, onSaved }: Props) 
     >
       {error && <ProblemNote error={error} />}
       {file && reading ? (
-        <OneFile
+        <ChosenFile
           key={done}
+          names={files.map(({ name }) => name)}
           {...{ schema, collection, file, reading, last, next }}
           onAttached={() => setAttached(done)}
         />
@@ -107,6 +111,28 @@ type FileProps = CollectionProps & {
   last: Rec | null
   onAttached: () => void
   next: (saved: Rec | null) => void
+}
+
+/** Offers a photo's smaller copy first, so that an earlier entry is looked up by what would be attached. */
+function ChosenFile({ names, file, ...rest }: FileProps & { names: string[] }) {
+  const { offerCopy, offer } = usePhotoOffer()
+  const chosen = useQuery({
+    ...once,
+    queryKey: ['reading', idOf(file), 'chosen'],
+    queryFn: async () =>
+      file.size <= maxBytes && (await isPhoto(file, names))
+        ? new Promise<File | null>((resolve) => offerCopy(file, resolve))
+        : file,
+  })
+  const { t } = useWords()
+  const skip = () => {
+    offer.onCancel()
+    rest.next(null)
+  }
+  if (offer.photos.length > 0) return <PhotosDialog {...offer} onCancel={skip} />
+  if (chosen.isPending || chosen.data === null) return <p aria-busy>{t('reading.busy')}</p>
+  // A file that can't be read fails when it is attached.
+  return <OneFile {...rest} file={chosen.data ?? file} />
 }
 
 function OneFile({ schema, collection, file, reading, last, onAttached, next }: FileProps) {
