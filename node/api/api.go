@@ -140,6 +140,8 @@ type Config struct {
 	Writers func() ([]overview.Machine, error)
 	// Attendance, unless nil, says which machines aren't in use, and which have joined and sent nothing.
 	Attendance func() ([]attendance.Machine, error)
+	// OlderMachines, unless nil, names the office's other machines whose heartbeats report less than a generation.
+	OlderMachines func(generation uint64) []string
 	// RolledBack reports whether this machine has gone back in time, and nobody has checked it yet. It may be nil.
 	RolledBack func() bool
 	// FileLoss returns [RecordFile.Loss] for an attachment that isn't here. It may be nil.

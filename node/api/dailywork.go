@@ -79,7 +79,8 @@ func (s *server) registerDailyWork() {
 	}.Routes()...)
 	s.add(transfers.Handlers{
 		Workspace: s.ws, Acts: s.Acts, Scopes: s.Scopes, FeeGuard: s.feeGuard, Spool: spool, Stream: s.streamed,
-		CommandLine: route.Guard{Scheme: "control", Check: s.requireControl}, Importer: importerOf,
+		OlderMachines: s.OlderMachines,
+		CommandLine:   route.Guard{Scheme: "control", Check: s.requireControl}, Importer: importerOf,
 		InEnglish: func(r *http.Request) bool { return tongueOf(r.Header.Get("Accept-Language")) == english },
 	}.Routes()...)
 }

@@ -309,6 +309,7 @@ func (s *server) change(ctx context.Context, _ route.Caller, in *changeInput) (r
 func (s *server) saver(ctx context.Context) saving.Saver {
 	return saving.Saver{
 		Office: s.registers(ctx), Store: s.sight.Engine.Save, Author: sessionOf(ctx).Officer.Name, Fees: s.feeGuard(ctx),
+		OlderMachines: s.OlderMachines,
 	}
 }
 

@@ -89,14 +89,14 @@ func (d *Daemon) signInPart() part.Part {
 		IsMarked: func(device crdt.Device) bool { return d.vault.IsMarked(device) },
 		Shares:   func() bool { return d.officeSheet != nil && d.officeSheet.Shares() },
 		Revoked:  func() error { return d.revocation.Err() },
-		Outdated: d.machinesOfLastRelease,
+		Outdated: func() []string { return d.olderMachines(1) }, // They lack the role for figures.
 	})
 	return d.signIn.Part()
 }
 
-// machinesOfLastRelease returns the names of an office's machines whose heartbeats tell no generation, as was so
-// before the role for figures existed. A server returns none.
-func (d *Daemon) machinesOfLastRelease() (names []string) {
+// olderMachines returns the names of an office's other machines whose heartbeats report less than a generation. A
+// server returns none.
+func (d *Daemon) olderMachines(generation uint64) (names []string) {
 	if d.self.Config.Commune == nil || d.health == nil {
 		return nil
 	}
@@ -104,7 +104,7 @@ func (d *Daemon) machinesOfLastRelease() (names []string) {
 	for _, c := range d.self.Directory.All() {
 		last := beats[c.Device].Last
 		isOther := c.Device != d.self.Claims.Device && c.Role != identity.RoleHub && !d.isLost(c)
-		if isOther && last.Number > 0 && last.Generation == 0 {
+		if isOther && last.Number > 0 && last.Generation < generation {
 			names = append(names, c.Name)
 		}
 	}

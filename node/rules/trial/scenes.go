@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/due"
+	"github.com/vungxa/vungxa/node/internal/base/clockhours"
 	"github.com/vungxa/vungxa/node/internal/people/benefits/pension"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/procedures"
@@ -36,6 +37,9 @@ func (v *visit) procedure() error {
 		why := node.Text{VI: "Hãy chọn thời hạn tính theo gì.", EN: "choose the unit of the term"}
 		fault := node.FieldError{Field: procedureRule.Unit.Name(), Message: why}
 		return &node.Error{Code: node.Invalid, Message: why, Fields: []node.FieldError{fault}}
+	}
+	if err := clockhours.Check(procedureRule.Name(), nil, rule, nil); err != nil {
+		return err
 	}
 	code := procedureRule.Code.Get(rule)
 	p, err := v.desk.Procedure(code)

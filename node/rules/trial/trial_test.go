@@ -93,6 +93,9 @@ func TestARuleThatACounterCouldNotWorkWithIsRefused(t *testing.T) {
 		"a term without a unit": draft("own_procedures", map[string]any{"Ma": "9.1", "Ten": "A", "ThoiHan": int64(3)}),
 		"a broken slip":         draft("slip_forms", map[string]any{"Phieu": slip, "NoiDung": "{{if}"}),
 		"an unknown kind":       draft("dossiers", nil),
+		"clock hours with a cut-off": draft("own_procedures", map[string]any{
+			"Ma": "9.1", "Ten": "A", "ThoiHan": int64(24), "DonVi": "clock_hours", "GioChot": "15:00",
+		}),
 	} {
 		_, err := trial.Try(book, d, trial.Example{})
 		testkit.Refused(t, name, err, node.Invalid)

@@ -12,7 +12,8 @@
 //  7. A change to a fee needs its right.
 //  8. All changes are stored as one entry.
 //
-// An import reports what has happened elsewhere, so of these steps it shares only the [FeeGuard].
+// An import reports what has happened elsewhere, so of these steps it shares only the [FeeGuard] and the check
+// of clock hours.
 package saving
 
 import (
@@ -24,6 +25,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/clockhours"
 	"github.com/vungxa/vungxa/node/internal/base/steplog"
 	"github.com/vungxa/vungxa/node/portal"
 	"github.com/vungxa/vungxa/node/reception"
@@ -42,6 +44,8 @@ type Saver struct {
 	Author string
 	// Fees is nil if she may change fees.
 	Fees *FeeGuard
+	// OlderMachines, unless nil, names the office's other machines whose heartbeats report less than a generation.
+	OlderMachines func(generation uint64) []string
 	// Request is stored with the save, and the engine refuses another save with its key. It may be nil.
 	Request *engine.Request
 }
@@ -50,6 +54,9 @@ type Saver struct {
 // just handed it over and will not see it again.
 func (s Saver) Save(ctx context.Context, c *schema.Collection, change engine.Change) (*engine.View, error) {
 	if err := reception.CheckForm(c, change.Values); err != nil {
+		return nil, err
+	}
+	if err := s.checkClockHours(ctx, c, change); err != nil {
 		return nil, err
 	}
 	if change.Record == nil {
@@ -65,6 +72,17 @@ func (s Saver) Save(ctx context.Context, c *schema.Collection, change engine.Cha
 		change.Key = c.ID
 	}
 	return s.complete(ctx, c, change)
+}
+
+func (s Saver) checkClockHours(ctx context.Context, c *schema.Collection, change engine.Change) error {
+	if c.ID != clockhours.Collection {
+		return nil
+	}
+	before, err := stored(ctx, s.Office.Engine, c, change.Record)
+	if err != nil {
+		return err
+	}
+	return clockhours.Check(c.ID, before, change.Values, s.OlderMachines)
 }
 
 // Move takes a step of a record's workflow. The change names the record, the version that the officer saw, and what

@@ -3,6 +3,7 @@ package saving
 import (
 	"errors"
 	"maps"
+	"strings"
 	"testing"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -183,4 +184,21 @@ func TestOnlyAnOfficerWithTheRightChangesAFee(t *testing.T) {
 
 	v = testkit.Must(o.edit(o.as(clerk), v, values{"Phi": int64(0)}))
 	testkit.Equal(t, "the fee, waived with the right", v.Values["Phi"], 0)
+}
+
+func TestClockHoursNeedUpdatedMachinesAndNoCutOff(t *testing.T) {
+	o, older := newOffice(t), []string{"Máy một cửa"}
+	s := o.as(chairman)
+	s.OlderMachines = func(uint64) []string { return older }
+	v := testkit.Must(o.create(s, "own_procedures",
+		values{"Ma": birth, "Ten": "Khai sinh", "DonVi": "working_days", "ThoiHan": int64(24), "GioChot": "15:00"}))
+	_, err := o.edit(s, v, values{"DonVi": "clock_hours"})
+	refusedAt(t, err, "GioChot")
+	_, err = o.edit(s, v, values{"DonVi": "clock_hours", "GioChot": nil})
+	refusedAt(t, err, "DonVi")
+	testkit.Equal(t, "the machine is named", strings.Contains(err.Error(), older[0]), true)
+	older = nil
+	v = testkit.Must(o.edit(s, v, values{"DonVi": "clock_hours", "GioChot": nil}))
+	_, err = o.edit(s, v, values{"GioChot": "15:00"})
+	refusedAt(t, err, "GioChot")
 }

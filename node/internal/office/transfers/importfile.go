@@ -16,6 +16,7 @@ import (
 	"github.com/vungxa/vungxa/node/exports"
 	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/infer"
+	"github.com/vungxa/vungxa/node/internal/base/clockhours"
 	communeindex "github.com/vungxa/vungxa/node/internal/base/communes"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
@@ -211,6 +212,9 @@ func (h Handlers) importFile(ctx context.Context, caller route.Caller, in *uploa
 	allowed, fees := job.Allow(h.Viewer(ctx)), h.FeeGuard(ctx)
 	allow := func(stored, after map[string]any) error {
 		if err := allowed(stored, after); err != nil {
+			return err
+		}
+		if err := clockhours.Check(in.C, stored, after, h.OlderMachines); err != nil {
 			return err
 		}
 		return fees.Check(job.Collection, stored, after)

@@ -34,6 +34,8 @@ type Handlers struct {
 	// CommandLine admits only the command line, and Importer then returns the name under which its rows are saved.
 	CommandLine route.Guard
 	Importer    func(context.Context) string
+	// OlderMachines, unless nil, names the office's other machines whose heartbeats report less than a generation.
+	OlderMachines func(generation uint64) []string
 	// FeeGuard returns the check that refuses changes of fees, or nil if the caller may make them.
 	FeeGuard func(context.Context) *saving.FeeGuard
 	// Spool stores an upload temporarily.

@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/asks"
+	"github.com/vungxa/vungxa/node/internal/base/clockhours"
 	"github.com/vungxa/vungxa/node/internal/base/memo"
 	"github.com/vungxa/vungxa/node/roadmap"
 	"github.com/vungxa/vungxa/node/rules"
@@ -31,7 +32,7 @@ type Outdated struct {
 // The values of [fleet.Generation] from which a program understands something.
 const (
 	sinceChecks     = 1 // and every kind of rule
-	sinceClockHours = 2
+	sinceClockHours = clockhours.Generation
 )
 
 // olderMachines holds the machines that run an older program, by commune.
