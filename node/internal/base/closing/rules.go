@@ -44,7 +44,7 @@ func Finished(c *schema.Collection, values map[string]any) bool {
 	return (c.KPI == nil || c.Done(values)) && !slices.Contains(c.Book.Open, get[string](values, c.StatusField))
 }
 
-// protects reports whether a closing covers a field. It doesn't cover the program's own notes, nor who may see a record.
+// protects reports whether a closing covers a field. It doesn't cover the program's own notes, nor a restriction.
 func protects(c *schema.Collection, f *schema.Field, before map[string]any) bool {
 	restricts := c.Secret != nil && (f.Name == c.Secret.Flag || f.Name == c.Secret.About)
 	awaited := before[f.Name] == nil && slices.Contains(c.Book.Later, f.Name)

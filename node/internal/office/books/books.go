@@ -131,7 +131,9 @@ func (s *Service) parseReason(typed string) (string, error) {
 	return reason, nil
 }
 
-func (s *Service) close(ctx context.Context, caller route.Caller, c *schema.Collection, b closing.Book, total int) error {
+func (s *Service) close(
+	ctx context.Context, caller route.Caller, c *schema.Collection, b closing.Book, total int,
+) error {
 	found, err := s.scan(c, b.Year)
 	switch {
 	case err != nil:

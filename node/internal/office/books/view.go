@@ -186,7 +186,9 @@ type BookLock struct {
 	Leads      bool `json:"leads" doc:"The officer may unlock it."`
 }
 
-func (s *Service) lockOf(ctx context.Context, caller route.Caller, register string, id crdt.RecordID) (BookLock, error) {
+func (s *Service) lockOf(
+	ctx context.Context, caller route.Caller, register string, id crdt.RecordID,
+) (BookLock, error) {
 	lock := BookLock{Leads: s.checkLeader(ctx, caller) == nil}
 	c, _, err := s.book(closing.Key{Register: register})
 	if err != nil {
