@@ -40,6 +40,7 @@ func TestBudgets(t *testing.T) {
 	t.Run("imports", measureImports)
 	t.Run("households", measureHouseholds)
 	t.Run("office", measureOffice)
+	t.Run("page", measurePage)
 	t.Run("box", measureSmallBox)
 	var link sync.WaitGroup // These two mostly wait, and measure no times.
 	link.Go(func() { t.Run("link", measureLink) })

@@ -40,9 +40,7 @@ func measurePhoto(t *testing.T) {
 	}
 	paper := testkit.Must(json.Marshal(map[string]any{"lines": photoLines, "modules": modules}))
 	testkit.Check(t, os.WriteFile(filepath.Join(dir, "paper.json"), paper, 0o600))
-	chromium := strings.TrimSpace(toolOutput(t, "", "deploy/workshop/chromium.sh"))
-	toolOutput(t, "", "env", "VUNGXA="+testkit.Must(program()), "CHROMIUM="+chromium,
-		"node", "desktop/frontend/e2e/shrink-photos.mjs", dir)
+	browserScript(t, "", "shrink-photos.mjs", dir)
 
 	original, small := filepath.Join(dir, "paper.jpg"), filepath.Join(dir, "paper.jpg.small")
 	budget{"A generated photo of a paper, 12 megapixels, once it is attached", 20, "%"}.report(t,

@@ -18,6 +18,7 @@ const exif = Buffer.from(
 function drawPhoto({ lines, modules }) {
   const canvas = Object.assign(globalThis.document.createElement('canvas'), { width: 4000, height: 3000 })
   const pen = canvas.getContext('2d')
+  pen.textRendering = 'geometricPrecision'
   pen.fillStyle = '#6b4a2f'
   pen.fillRect(0, 0, 4000, 3000)
   pen.translate(200, 2770)

@@ -1,6 +1,6 @@
 // Every page and its address. To add a page, add a row to `routes`; the first row that matches is taken.
-import { useEffect, type ReactNode } from 'react'
-import { matchRoute, useRouter, type StringRouteParams } from 'wouter'
+import { useEffect, useMemo, type ReactNode } from 'react'
+import { matchRoute, useRouter, type Parser, type StringRouteParams } from 'wouter'
 import { usePathname } from 'wouter/use-browser-location'
 import { AccessPage } from '../machine/access/AccessPage'
 import { useNode, useRights, useSchema, useSignedIn } from '../base/api/queries'
@@ -142,10 +142,14 @@ function route<Path extends string>(
   return { page, path, draw: (params) => draw(params as StringRouteParams<Path>) }
 }
 
-/** The route of the current address, and its page. */
+/** The route of the current address, and its page. They stay the same while only the frame around them changes. */
 export function useMatchedRoute(): { route: Route; page: ReactNode } {
   const { parser } = useRouter()
   const pathname = usePathname()
+  return useMemo(() => matched(parser, pathname), [parser, pathname])
+}
+
+function matched(parser: Parser, pathname: string): { route: Route; page: ReactNode } {
   for (const { page, path, draw } of routes) {
     const [matches, escaped] = matchRoute<Params>(parser, path, pathname)
     if (!matches) continue

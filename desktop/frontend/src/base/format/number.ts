@@ -4,13 +4,21 @@ import type { Language } from '../i18n'
 
 const locales: Record<Language, string> = { vi: 'vi-VN', en: 'en-GB' }
 
+/** Making a format costs far more than using it. */
+const formats: Record<Language, Intl.NumberFormat[]> = { vi: [], en: [] }
+
+function show(n: number, language: Language, maximumFractionDigits: number): string {
+  formats[language][maximumFractionDigits] ??= new Intl.NumberFormat(locales[language], { maximumFractionDigits })
+  return formats[language][maximumFractionDigits].format(n)
+}
+
 export function showCount(n: number, language: Language): string {
-  return new Intl.NumberFormat(locales[language], { maximumFractionDigits: 0 }).format(n)
+  return show(n, language, 0)
 }
 
 /** A decimal field's value, with all of its places. */
 export function showDecimal(n: number, language: Language): string {
-  return new Intl.NumberFormat(locales[language], { maximumFractionDigits: 4 }).format(n)
+  return show(n, language, 4)
 }
 
 /** Bytes as people know sizes of files: units of 1024. */
@@ -19,5 +27,5 @@ export function showBytes(n: number, language: Language): string {
   let at = 0
   for (; n >= 1024 && at < units.length - 1; at++) n /= 1024
   const maximumFractionDigits = n < 10 && at > 0 ? 1 : 0
-  return `${new Intl.NumberFormat(locales[language], { maximumFractionDigits }).format(n)} ${units[at]}`
+  return `${show(n, language, maximumFractionDigits)} ${units[at]}`
 }

@@ -1,7 +1,7 @@
 // Vietnamese first, English by a switch. Words of the pack (labels of fields,
 // codes, figures) come from the node in both languages; only the page's own words are here.
-import i18next from 'i18next'
-import { initReactI18next, useTranslation } from 'react-i18next'
+import i18next, { type TFunction } from 'i18next'
+import { useSyncExternalStore } from 'react'
 import type { Label } from '../api/types'
 import { en } from './en'
 import { vi } from './vi'
@@ -32,14 +32,13 @@ export function currentLanguage(): Language {
 }
 
 export async function startI18n(language: Language = chosenLanguage() ?? 'vi'): Promise<void> {
-  await i18next.use(initReactI18next).init({
+  await i18next.init({
     lng: language,
     // These are copies, because i18next writes the centre's wording into them.
     resources: structuredClone({ vi: { translation: vi }, en: { translation: en } }),
     // A missing English text shows Vietnamese, never a bare key. The unit test keeps both sets equal.
     fallbackLng: 'vi',
     interpolation: { escapeValue: false },
-    react: { useSuspense: false },
   })
   i18next.services.formatter?.add('plural', (value, _, forms: { one: string; other: string }) =>
     String(value) === '1' ? forms.one : forms.other,
@@ -58,11 +57,34 @@ export function pick(label: Label, language: Language): string {
   return label[language] === '' ? label.vi : label[language]
 }
 
-/** The words of the page (`t`), of the pack (`label`), and the language. */
-export function useWords() {
-  const { t, i18n } = useTranslation()
-  const language: Language = i18n.language === 'en' ? 'en' : 'vi'
-  return { t, language, label: (label: Label) => pick(label, language) }
+/** A page asks for the same plain texts hundreds of times, and i18next is slow to look one up. */
+function withCache(translate: TFunction): TFunction {
+  const lookUp = translate as (key: string, options?: object) => string
+  const texts = new Map<string, string>()
+  return ((key: string, options?: object) => {
+    if (options !== undefined) return lookUp(key, options)
+    if (!texts.has(key)) texts.set(key, lookUp(key))
+    return texts.get(key)
+  }) as TFunction
 }
 
-export type Translate = ReturnType<typeof useWords>['t']
+function wordsOf(language: Language) {
+  return { t: withCache(i18next.getFixedT(language)), language, label: (label: Label) => pick(label, language) }
+}
+
+let words = wordsOf('vi')
+i18next.on('languageChanged', () => {
+  words = wordsOf(currentLanguage())
+})
+
+const currentWords = () => words
+
+function subscribe(listener: () => void) {
+  i18next.on('languageChanged', listener)
+  return () => i18next.off('languageChanged', listener)
+}
+
+/** The words of the page (`t`), of the pack (`label`), and the language. */
+export const useWords = () => useSyncExternalStore(subscribe, currentWords)
+
+export type Translate = TFunction

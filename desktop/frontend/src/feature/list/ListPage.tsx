@@ -1,6 +1,6 @@
 // The list of one register. The node searches, filters, sorts and pages it.
 import { Button } from '@mantine/core'
-import { useEffect, useRef, type RefObject } from 'react'
+import { useDeferredValue, useEffect, useRef, type RefObject } from 'react'
 import { useDeletedPage, useReadOnly, useSearchPage } from '../../base/api/queries'
 import type { Collection, CollectionProps, DeletedPage, Page as Found, Rec, Search } from '../../base/api/types'
 import { navigate, paths } from '../../base/ui/router'
@@ -63,7 +63,9 @@ export function ListPage({ schema, collection }: CollectionProps) {
   const create = () => navigate(paths.new(collection.id))
   const rows = useRef<HTMLDivElement>(null)
   useShortcuts({ ...useRowKeys(rows), ...(mayCreate ? { n: create } : {}) })
-  useReturnToRow(rows, takeOpened, query.data !== undefined)
+  // When the rows arrive, those that fit on the screen are painted first.
+  const whole = useDeferredValue(query.data !== undefined)
+  useReturnToRow(rows, takeOpened, whole)
 
   const draw = (page: Found | DeletedPage) => {
     const footer = (page.total > 0 || state.cursors.length > 0) && <Footer page={page} state={state} set={set} />
@@ -83,6 +85,7 @@ export function ListPage({ schema, collection }: CollectionProps) {
     return (
       <RecordTable
         {...shared}
+        whole={whole}
         records={inWorkOrder(page.items)}
         sort={search.sort ?? collection.sort}
         selection={{ selected, select }}

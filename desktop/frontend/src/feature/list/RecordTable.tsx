@@ -26,6 +26,8 @@ import { holderText } from '../record/holder'
 
 type Props = CollectionProps & {
   records: Rec[]
+  /** False draws only the rows that fill a screen. */
+  whole: boolean
   selection: Selection
   sort: FieldSort
   onSort: (sort: FieldSort) => void
@@ -34,14 +36,17 @@ type Props = CollectionProps & {
   footer: ReactNode
 }
 
-export function RecordTable({ schema, collection, records, selection, sort, onSort, onOpen, empty, footer }: Props) {
+const screenful = 12
+
+export function RecordTable(props: Props) {
+  const { schema, collection, records, whole, selection, sort, onSort, onOpen, empty, footer } = props
   const { label } = useWords()
   const columns = [useSelection(records, selection), ...useColumns({ schema, collection }, records)]
   return (
     <Table
       label={label(collection.label)}
       columns={columns}
-      rows={records}
+      rows={whole ? records : records.slice(0, screenful)}
       rowKey={({ id }) => id}
       href={({ id }) => paths.record(collection.id, id)}
       onOpen={({ id }) => onOpen(id)}

@@ -3,7 +3,7 @@ import { drawPicture } from '../../base/ui/drawPicture'
 
 /** A4 at 200 dpi has 2339 by 1654 pixels. The rest is for the table around the paper, a seventh of each side. */
 const leastSides = { longer: 2730, shorter: 1930 }
-const quality = 0.55
+const quality = 0.7
 
 /** A smaller file isn't worth a question, unless it tells where it was taken. */
 const smallBytes = 500_000

@@ -4,6 +4,7 @@ import type { ReactNode } from 'react'
 import { useWords } from '../../base/i18n'
 import { useNow } from '../../base/api/useNow'
 import { DateField } from '../../base/ui/DateField'
+import { Deferred } from '../../base/ui/Deferred'
 import { Finder } from '../../base/ui/Finder'
 import { nameInput, offering } from '../../base/ui/offers'
 import { Card } from '../../base/ui/Page'
@@ -77,7 +78,7 @@ export function PersonCard({ person, set, wrong, hamlet }: Props) {
           onType={(born) => change({ born })}
           error={isToCome(person.born, now) ? t('reception.toCome') : undefined}
         />
-        {hamlet}
+        <Deferred>{hamlet}</Deferred>
         <div className={css.wide}>
           <TextInput
             label={t('reception.address')}

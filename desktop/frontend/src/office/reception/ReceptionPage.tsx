@@ -11,17 +11,17 @@ import type { Collection, DueAnswer, Values } from '../../base/api/types'
 import { dotted } from '../../base/format/text'
 import { useKeptDraft, type FormDraft } from '../../base/drafts/useKeptDraft'
 import { useNotice } from '../../base/ui/notices'
-import { Link, navigate, paths } from '../../base/ui/router'
+import { navigate, paths } from '../../base/ui/router'
 import { useKey, useSaveKeys } from '../../base/ui/useSaveKeys'
-import { showMoment } from '../../base/format/time'
 import { asApplicant } from '../../people/households/residents'
 import { useWords } from '../../base/i18n'
 import { procedureText } from '../../base/i18n/procedures'
 import { useNow } from '../../base/api/useNow'
 import { holdersOf, otherThan, SharedNumber } from '../../people/households/SharedNumber'
 import { findField } from '../../base/schema/fields'
+import { Deferred } from '../../base/ui/Deferred'
 import { Form } from '../../base/ui/Form'
-import { bringIntoView, Note } from '../../base/ui/Note'
+import { bringIntoView } from '../../base/ui/Note'
 import { Card, Page } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
@@ -39,6 +39,7 @@ import { PersonCard } from './PersonCard'
 import { knownPerson } from './person'
 import { ProcedureFinder } from './ProcedureFinder'
 import css from './reception.module.css'
+import { Similar } from './Similar'
 import {
   declinedField,
   emptyDraft,
@@ -249,63 +250,81 @@ function Reception({ collection, begunWith, draft, set: keep, kept, openWhole }:
       >
         <div className={css.columns}>
           <div className={css.column}>
-            <PaperReader
-              wanted={['procedure', 'name', 'number', 'born', 'address', 'phone']}
-              has={(part) => (part === 'procedure' ? draft.what : draft.person[part])}
-              onAccept={fromPaper}
-            />
-            <ProcedureFinder
-              label={t('reception.what')}
-              text={draft.asked}
-              onText={(text) => set({ ...chosen, asked: text, code: '', what: '' })}
-              onPick={({ code, name }) => {
-                set({ ...chosen, asked: procedureText(name), code, what: name })
-                toPerson()
-              }}
-              error={lacking && draft.what === '' ? t('reception.whatNeeded') : undefined}
-              autoFocus
-            />
-            <PersonCard
-              person={draft.person}
-              set={(person) => set({ person, ...(isOther(person) ? { hamlet: '' } : {}) })}
-              hamlet={<HamletInput collection={collection} draft={draft} set={set} />}
-              wrong={lacking && draft.person.name.trim() === ''}
-            />
-            <SharedNumber name={draft.person.name} number={draft.person.number} />
-            <Similar collection={collection} draft={draft} />
-            {questions.length > 0 && (
-              <AsksCard
-                questions={questions}
-                said={said}
-                set={(field, typed) => answer({ [field]: typed })}
-                offers={offers}
-                known={knownIn(collection, draft, now ?? 0)}
-                open={unanswered(questions, said).flatMap(({ field }) =>
-                  doubts.open.filter((name) => name === field.name),
-                )}
-                warnings={preview?.warnings ?? []}
-                roles={roles}
-                role={role}
-                setRole={(name) => set({ role: name })}
-                print={doubts.print}
-                goOn={() => submit(doubts.print)}
+            <Deferred>
+              <PaperReader
+                wanted={['procedure', 'name', 'number', 'born', 'address', 'phone']}
+                has={(part) => (part === 'procedure' ? draft.what : draft.person[part])}
+                onAccept={fromPaper}
               />
+            </Deferred>
+            <Deferred>
+              <ProcedureFinder
+                label={t('reception.what')}
+                text={draft.asked}
+                onText={(text) => set({ ...chosen, asked: text, code: '', what: '' })}
+                onPick={({ code, name }) => {
+                  set({ ...chosen, asked: procedureText(name), code, what: name })
+                  toPerson()
+                }}
+                error={lacking && draft.what === '' ? t('reception.whatNeeded') : undefined}
+                autoFocus
+              />
+            </Deferred>
+            <Deferred>
+              <PersonCard
+                person={draft.person}
+                set={(person) => set({ person, ...(isOther(person) ? { hamlet: '' } : {}) })}
+                hamlet={<HamletInput collection={collection} draft={draft} set={set} />}
+                wrong={lacking && draft.person.name.trim() === ''}
+              />
+            </Deferred>
+            <SharedNumber name={draft.person.name} number={draft.person.number} />
+            <Deferred>
+              <Similar collection={collection} draft={draft} />
+            </Deferred>
+            {questions.length > 0 && (
+              <Deferred>
+                <AsksCard
+                  questions={questions}
+                  said={said}
+                  set={(field, typed) => answer({ [field]: typed })}
+                  offers={offers}
+                  known={knownIn(collection, draft, now ?? 0)}
+                  open={unanswered(questions, said).flatMap(({ field }) =>
+                    doubts.open.filter((name) => name === field.name),
+                  )}
+                  warnings={preview?.warnings ?? []}
+                  roles={roles}
+                  role={role}
+                  setRole={(name) => set({ role: name })}
+                  print={doubts.print}
+                  goOn={() => submit(doubts.print)}
+                />
+              </Deferred>
             )}
           </div>
           <div className={css.column}>
-            {procedure !== undefined && <PapersCard procedure={procedure} draft={draft} set={set} />}
+            {procedure !== undefined && (
+              <Deferred>
+                <PapersCard procedure={procedure} draft={draft} set={set} />
+              </Deferred>
+            )}
             {draft.what !== '' && (
-              <DueCard procedure={procedure} draft={draft} set={set} due={due} loading={dueLoading} />
+              <Deferred>
+                <DueCard procedure={procedure} draft={draft} set={set} due={due} loading={dueLoading} />
+              </Deferred>
             )}
             {draft.what !== '' && collection.fee !== undefined && (
-              <FeeCard
-                collection={collection}
-                draft={draft.fee}
-                set={(fee) => set({ fee })}
-                preview={preview}
-                loading={feeLoading}
-                rules={(procedure?.fees ?? []).length > 0 ? feeText(procedure, t) : ''}
-              />
+              <Deferred>
+                <FeeCard
+                  collection={collection}
+                  draft={draft.fee}
+                  set={(fee) => set({ fee })}
+                  preview={preview}
+                  loading={feeLoading}
+                  rules={(procedure?.fees ?? []).length > 0 ? feeText(procedure, t) : ''}
+                />
+              </Deferred>
             )}
             <Card title={t('reception.slip')} aside={t('reception.slipHint')}>
               {findField(collection, declinedField) !== undefined && (
@@ -388,31 +407,4 @@ function useDue(draft: Draft, now: number | null) {
     placeholderData: (last, query) =>
       query?.queryKey[1] === draft.code && query.queryKey[2] === draft.term ? last : undefined, // of the minute before
   })
-}
-
-/** The same person with the same request that is still open. */
-function Similar({ collection, draft }: { collection: Collection; draft: Draft }) {
-  const { t } = useWords()
-  const api = useApi()
-  const { name, number, phone } = draft.person
-  const asked = draft.what !== '' && name.trim() !== ''
-  const found = useQuery({
-    queryKey: ['records', collection.id, 'similar', draft.code, draft.what, name, number, phone],
-    queryFn: () => api.similar(collection.id, toValues(collection, draft, undefined, undefined, 0)),
-    enabled: asked,
-  }).data
-  if (!asked || found === undefined || found.length === 0) return null
-  return (
-    <Note tone="wait" title={t('reception.similar')}>
-      <ul className={css.odd}>
-        {found.map((record) => (
-          <li key={record.id}>
-            <Link to={paths.record(collection.id, record.id)}>
-              {String(record.values[collection.code ?? ''] ?? record.title)}, {showMoment(record.created_ms)}
-            </Link>
-          </li>
-        ))}
-      </ul>
-    </Note>
-  )
 }
