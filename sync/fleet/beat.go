@@ -36,6 +36,7 @@ type Beat struct {
 	Damaged     uint64 // places in the store that are known to be damaged
 	DailyBackup uint64 // 1: daily backups are set up
 	Generation  uint64 // see the constant
+	FilesWait   uint64 // 1: its monthly data allowance is low, so files and updates wait
 }
 
 // Generation is what this program reports in its heartbeats. Raise it with each new kind of request or rule, so that a
@@ -90,7 +91,7 @@ func (b *Beat) fields() []any {
 		&b.AtMin, &b.UpMin, &b.Starts, &b.Cuts, &b.OffMin, &b.Bye, &b.Unsent, &b.OldestMin, &b.Full, &b.FreeMiB, &b.BackupDay,
 		&b.Keys, &b.Conflicts, &b.Refused, &b.Saves, &b.Version, &b.Single, &b.LostFiles, &b.TimeHeld,
 		&b.MainLocked,
-		&b.Damaged, &b.DailyBackup, &b.Generation,
+		&b.Damaged, &b.DailyBackup, &b.Generation, &b.FilesWait,
 	}
 }
 

@@ -42,10 +42,10 @@ func TestARunIsEncodedAsTheFormatSays(t *testing.T) {
 	full := Beat{
 		AtMin: 100, UpMin: 1, Starts: 2, Cuts: 3, OffMin: 4, Bye: 5, Unsent: 6, OldestMin: 7, Full: 8, FreeMiB: 9,
 		BackupDay: 10, Keys: 11, Conflicts: 12, Refused: 13, Saves: 14, Version: "v1", Single: 16, LostFiles: 17,
-		TimeHeld: 18, MainLocked: 19, Damaged: 20, DailyBackup: 21, Generation: 22,
+		TimeHeld: 18, MainLocked: 19, Damaged: 20, DailyBackup: 21, Generation: 22, FilesWait: 23,
 	}
 	numbered := fields{}
-	for n := range uint64(23) {
+	for n := range uint64(24) {
 		numbered[n] = n
 	}
 	numbered[0], numbered[15] = 100, "v1"

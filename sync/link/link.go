@@ -100,6 +100,10 @@ type Config struct {
 	// within Stall is given up. When it is 0, the interval suits a metered link.
 	KeepAlive time.Duration
 
+	// Count is told of the traffic with each peer, in both directions and for all protocols, with an estimate of the
+	// handshake, the headers and the acknowledgements. It must not block, and may be nil.
+	Count func(peer ed25519.PublicKey, bytes int)
+
 	// Tunnel opens a byte stream to an address with a scheme, such as "https://host". It may be nil.
 	Tunnel func(ctx context.Context, address string) (net.Conn, error)
 }

@@ -3,6 +3,7 @@ package link
 import (
 	"cmp"
 	"context"
+	"crypto/ed25519"
 	"fmt"
 	"net"
 	"time"
@@ -54,15 +55,26 @@ const (
 // muxer is yamux, configured for slow links.
 type muxer struct {
 	dialler, listener *yamux.Transport
+	count             func(ed25519.PublicKey, int) // may be nil
 }
 
 func newMuxer(c Config, defaultKeepAlive time.Duration) muxer {
 	keepAlive := cmp.Or(c.KeepAlive, defaultKeepAlive)
-	return muxer{dialler: newYamux(c.Stall, keepAlive), listener: newYamux(c.Stall, keepAliveListener)}
+	return muxer{
+		dialler: newYamux(c.Stall, keepAlive), listener: newYamux(c.Stall, keepAliveListener), count: c.Count,
+	}
 }
 
 // NewConn starts yamux on a connection, with the listener's or the dialler's keep-alive settings.
 func (m muxer) NewConn(c net.Conn, isServer bool, scope network.PeerScope) (network.MuxedConn, error) {
+	if m.count != nil {
+		key, err := keyOf(scope.Peer())
+		if err != nil {
+			return nil, err
+		}
+		m.count(key, handshakeBytes)
+		c = countedConn{c, func(bytes int) { m.count(key, bytes) }}
+	}
 	if isServer {
 		return m.listener.NewConn(c, isServer, scope)
 	}

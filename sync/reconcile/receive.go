@@ -387,7 +387,7 @@ func (s *Session) takeRefused(m *refused) {
 	r := m.refusal()
 	switch {
 	case len(m.Of) == 33+1 && m.Of[0] == 0x58:
-		s.contentRefused([32]byte(m.Of[2:]))
+		s.contentRefused([32]byte(m.Of[2:]), r.Code)
 		return
 	case len(m.Of) == 17 && m.Of[0] == 0x50:
 		return // a receipt; what was given of it is told at the next session

@@ -70,6 +70,9 @@ func (r *Replica) Write(ctx context.Context, o Order) (*Written, error) {
 		out.Counter = max(out.Counter, counts.Out+1)
 		out.Unfinished = out.Unfinished || counts.Full
 		p.owed(counts.Owed)
+		if err := p.waiting(d); err != nil {
+			return nil, err
+		}
 	}
 	if o.Counter > 0 {
 		out.Counter = o.Counter

@@ -64,6 +64,20 @@ func (p *parcel) owed(all []owed) {
 	}
 }
 
+// waiting queues the attachments that are kept off the connection to a reader. Their entries have gone that way, so
+// nothing else would bring them into the bundle.
+func (p *parcel) waiting(reader crdt.Device) error {
+	files, knows := p.files.(Arrivals)
+	if !knows || p.o.From != nil || p.o.After || !p.r.filesWait(reader) {
+		return nil
+	}
+	hashes, err := files.Unsure(p.r.readBy(reader), maxOwed)
+	for _, hash := range hashes {
+		p.first = append(p.first, reconcile.Content{Hash: hash})
+	}
+	return err
+}
+
 // mostAsked is how many attachments one reader is asked for at a time.
 const mostAsked = 64
 

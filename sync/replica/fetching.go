@@ -184,8 +184,12 @@ func (d *drive) content(a reconcile.Action) {
 	if files == nil || d.p.Terms.RecordsOnly {
 		files = noFiles{}
 	}
+	d.pauseFiles()
 	switch a := a.(type) {
 	case reconcile.Seek:
+		if d.s.ContentPaused() {
+			files = noFiles{} // Claiming nothing releases the session's last attachment to others.
+		}
 		wanted, err := d.r.fetching.claim(d, files, a)
 		if wanted != nil {
 			d.began = wanted.Have
@@ -210,8 +214,16 @@ func (d *drive) content(a reconcile.Action) {
 	}
 }
 
+func (r *Replica) filesWait(peer crdt.Device) bool {
+	return r.cfg.FilesWait != nil && r.cfg.FilesWait(peer)
+}
+
+// pauseFiles tells the session whether files have to wait now.
+func (d *drive) pauseFiles() { d.s.PauseContent(!d.alone && d.r.filesWait(d.p.Device)) }
+
 // moreContent tells the session which attachments have newly arrived, here or at the province, and to look for more.
 func (d *drive) moreContent() {
+	d.pauseFiles()
 	came := d.r.fetching.came(d)
 	for _, hash := range came {
 		d.s.Came(hash)

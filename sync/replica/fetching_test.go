@@ -80,8 +80,8 @@ func TestAPieceThatCannotBeKept(t *testing.T) {
 			start(laptop, box)
 			time.Sleep(time.Minute)
 			synctest.Wait()
-			if given != 1 {
-				t.Errorf("%d bytes here: %d pieces were fetched in a minute; want 1", here, given)
+			if given < 1 || given > 2 { // The second may be asked for before the first is stored.
+				t.Errorf("%d bytes here: %d pieces were fetched in a minute; want 1 or 2", here, given)
 			}
 			box.files.broken = false
 			time.Sleep(5 * time.Minute)

@@ -41,6 +41,9 @@ type Config struct {
 	// Meets decides whether a device that isn't in Peers, and connects or is found nearby, becomes a peer. Nil accepts
 	// none.
 	Meets func(ed25519.PublicKey) (Peer, bool)
+	// FilesWait reports whether attachments and other files must stay off the connection to a peer for now. Bundles
+	// for that peer carry them instead. Call [Replica.Speak] when its answer changes. It may be nil.
+	FilesWait func(crdt.Device) bool
 	// SharesRaft reports whether a peer is another member of this node's Raft group. It may be nil.
 	SharesRaft func(crdt.Device) bool
 

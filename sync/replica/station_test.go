@@ -76,6 +76,8 @@ type station struct {
 	meets  func(ed25519.PublicKey) (replica.Peer, bool)
 	ahead  atomic.Int64 // how wrong its clock is, in nanoseconds
 
+	filesWait atomic.Bool // with every peer
+
 	r    *replica.Replica
 	stop context.CancelFunc
 	done chan error
@@ -174,7 +176,7 @@ func (s *station) start() {
 	}
 	var err error
 	s.r, err = replica.New(replica.Config{
-		Files: files, Checkpoints: s.node,
+		Files: files, Checkpoints: s.node, FilesWait: func(crdt.Device) bool { return s.filesWait.Load() },
 		Root: identity.Public(root), Certificate: s.node.Certificate, Directory: s.node.Directory,
 		Scopes: scopes, Peers: s.peers,
 		Log: &keeper{Node: s.node, kept: &s.kept}, Ingest: ingest, Sign: s.node.Sign, Hear: s, Notes: s, Carrier: s.net.host(s.name, s.node.Claims.PeerKey),

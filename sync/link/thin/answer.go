@@ -29,7 +29,7 @@ func (l *Line) receive(now time.Time, from netip.AddrPort, idx uint32, b []byte)
 		l.fail(err) // it is authentic, so the peer is at fault
 		return
 	}
-	l.bytes[0] += uint64(len(b) + headerBytes)
+	l.count(inbound, b)
 	first := nearest(l.inbox.next, p.first)
 	if !l.inbox.room(first, p.frames) {
 		l.inbox.refused = true

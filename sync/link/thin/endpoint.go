@@ -28,6 +28,9 @@ type Config struct {
 	// CallsMax is how many handshakes a second are processed before callers must prove their address with a cookie; 64
 	// when 0. Above twice that, one address gets at most CallsMax/4. Above four times that, handshakes are dropped.
 	CallsMax int
+	// Count is told of the traffic with each peer, in both directions and with the headers of UDP and IP. A call that
+	// is never answered isn't counted, since there may be no network at all. It must not block, and may be nil.
+	Count func(peer ed25519.PublicKey, bytes int)
 }
 
 // Endpoint runs a device's connections without doing any I/O. The caller passes in datagrams with Receive and time with

@@ -137,7 +137,7 @@ func (e *Endpoint) receiveAnswer(now time.Time, b []byte) {
 		if err != nil {
 			continue // not this call's, or forged
 		}
-		l.bytes[0] += uint64(len(b) + headerBytes)
+		l.count(inbound, b)
 		l.answeredBy(now, plain, out, in)
 		return
 	}
@@ -259,7 +259,7 @@ func (e *Endpoint) answerCall(now time.Time, from netip.AddrPort, b, message []b
 	l.peer, l.handshake, l.state, l.hold = peer, h, answering, now.Add(holdAnswer)
 	l.path = path{to: from, in: len(b), valid: b[0]&withCookie != 0 && e.cookieHolds(now, from, b[1+macBytes:1+macBytes+cookieBytes])}
 	l.id, l.mark, l.pending = callID(message), mark, pending
-	l.bytes[0] = uint64(len(b) + headerBytes)
+	l.count(inbound, b)
 	l.inbox.take(0, frames)
 	e.lines[l], e.answered[mark] = true, l
 	if !pending {

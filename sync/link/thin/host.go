@@ -33,6 +33,7 @@ type HostConfig struct {
 	// AcceptRevoked lets revoked devices call, so that whoever accepts their connections can tell them why they get
 	// nothing else.
 	AcceptRevoked bool
+	Count         func(peer ed25519.PublicKey, bytes int) // as in Config
 }
 
 // Host runs an Endpoint on a UDP socket. It dials and accepts Conns.
@@ -78,7 +79,7 @@ func newHost(c HostConfig, s socket) (*Host, error) {
 	}
 	e, err := NewEndpoint(Config{
 		Keys: c.Keys, Peer: peerOf(c.Directory, c.AcceptRevoked), Rand: c.Rand,
-		Stall: c.Stall, MaxLines: c.MaxLines,
+		Stall: c.Stall, MaxLines: c.MaxLines, Count: c.Count,
 	})
 	if err != nil {
 		return nil, err

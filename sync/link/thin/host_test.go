@@ -3,6 +3,7 @@ package thin
 import (
 	"context"
 	"crypto/ecdh"
+	"crypto/ed25519"
 	"errors"
 	"math/rand/v2"
 	"net"
@@ -111,5 +112,34 @@ func TestNoWayToOne(t *testing.T) {
 		for _, hub := range hubs {
 			hub.halt()
 		}
+	})
+}
+
+func TestTrafficIsCountedOnceTheCallIsAnswered(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		a := newAir(1, model{delay: 100 * time.Millisecond})
+		box, hub := newStation(t, a, "box", identity.RoleBox, addrA), newStation(t, a, "hub", identity.RoleHub, addrB)
+		join(t, box, hub)
+		var counted atomic.Uint64
+		h, err := newHost(HostConfig{
+			Keys: []*ecdh.PrivateKey{box.key}, Directory: box.node.Directory, Now: time.Now,
+			Rand: rand.NewChaCha8([32]byte{1}), Count: func(_ ed25519.PublicKey, n int) { counted.Add(uint64(n)) },
+		}, box.socket)
+		must(t, err)
+		c, err := h.Dial(t.Context(), hub.socket.at.String(), hub.node.Claims.PeerKey)
+		must(t, err)
+		must(t, c.WriteFrames(frames(1, 10)))
+		time.Sleep(2 * time.Second)
+		if counted.Load() != 0 {
+			t.Errorf("%d bytes of an unanswered call were counted", counted.Load())
+		}
+		hub.start()
+		time.Sleep(20 * time.Second)
+		synctest.Wait()
+		if in, out := c.Bytes(); in == 0 || counted.Load() != in+out {
+			t.Errorf("%d bytes were counted of %d in and %d out", counted.Load(), in, out)
+		}
+		hub.halt()
+		must(t, h.Close())
 	})
 }

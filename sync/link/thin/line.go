@@ -78,6 +78,7 @@ type Line struct {
 	alive      int       // keep-alives sent
 	closed     time.Time // when Close was called; zero: not yet
 	bytes      [2]uint64 // in, out
+	reported   uint64    // those of them that Config.Count was told of
 
 	due   time.Time // of the next thing to do; zero: none
 	place int       // in the endpoint's queue
@@ -381,7 +382,7 @@ func (l *Line) emit(now time.Time, b []byte) {
 }
 
 func (l *Line) sendTo(to netip.AddrPort, b []byte) {
-	l.bytes[1] += uint64(len(b) + headerBytes)
+	l.count(outbound, b)
 	l.e.out = append(l.e.out, Datagram{To: to, B: b})
 }
 
@@ -434,5 +435,21 @@ func (l *Line) flying() bool {
 func (l *Line) rekey(now time.Time) {
 	if l.send.acked && (l.pn-l.send.since >= rekeyPackets || now.Sub(l.send.at) >= rekeyAfter) {
 		l.send.turn(l.send.next(), l.pn, now)
+	}
+}
+
+// The indexes of Line.bytes.
+const (
+	inbound = iota
+	outbound
+)
+
+// count adds a datagram to the connection's traffic.
+func (l *Line) count(direction int, datagram []byte) {
+	l.bytes[direction] += uint64(len(datagram) + headerBytes)
+	if report := l.e.config.Count; report != nil && l.bytes[inbound] > 0 {
+		total := l.bytes[inbound] + l.bytes[outbound]
+		report(l.peer, int(total-l.reported))
+		l.reported = total
 	}
 }
