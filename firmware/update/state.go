@@ -66,6 +66,8 @@ const (
 	Locked  Reason = "locked"  // the node couldn't open its store again without a person
 	Trying  Reason = "trying"
 
+	Allowance Reason = "allowance" // the monthly data allowance is low
+
 	Packaged Reason = "packaged" // it is the installed program, so there is no former
 
 	Signature Reason = "signature"

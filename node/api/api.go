@@ -146,6 +146,8 @@ type Config struct {
 	RolledBack func() bool
 	// FileLoss returns [RecordFile.Loss] for an attachment that isn't here. It may be nil.
 	FileLoss func(crdt.Scope, attach.Hash) (string, error)
+	// FileWaits returns [RecordFile.Waits]. It may be nil.
+	FileWaits func(scope crdt.Scope, here, atProvince bool) bool
 	// UnsentFiles counts this machine's attachments that the province isn't known to have. It may be nil.
 	UnsentFiles func() (int, error)
 	// Watch and Alarms are nil except on a province's hub.

@@ -76,6 +76,7 @@ type RecordFile struct {
 	Locked  bool   `json:"locked,omitempty" doc:"It is encrypted, and this machine can't read it or its name."`
 	Loss    string `json:"loss,omitempty" enum:"lost,accepted" doc:"It has vanished from this machine."`
 	Main    bool   `json:"main,omitempty" doc:"An incoming document was read from it first."`
+	Waits   bool   `json:"waits,omitempty" doc:"It doesn't travel, because the commune's data allowance is low."`
 }
 
 // kept returns a record's attachments and their field, or nil if its collection has no such field.
@@ -127,7 +128,8 @@ func (s *server) filesOf(c *schema.Collection, v *engine.View) (*list[RecordFile
 		*out = append(*out, RecordFile{
 			Hash: attach.Hash(file.Hash).String(), Name: upload.SafeName(file.Name), Size: file.Size,
 			Picture: upload.IsPicture(file.Type), Here: here, There: there, Locked: locked, Loss: loss,
-			Main: attach.Hash(file.Hash).String() == documents.MainFile(c.ID, v.Values),
+			Main:  attach.Hash(file.Hash).String() == documents.MainFile(c.ID, v.Values),
+			Waits: s.FileWaits != nil && s.FileWaits(v.Scope, here, there),
 		})
 	}
 	return out, nil

@@ -45,6 +45,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/office/templates"
 	"github.com/vungxa/vungxa/node/internal/office/twins"
 	"github.com/vungxa/vungxa/node/internal/peers/addresses"
+	"github.com/vungxa/vungxa/node/internal/peers/allowance"
 	"github.com/vungxa/vungxa/node/internal/peers/blocklist"
 	"github.com/vungxa/vungxa/node/internal/peers/ways"
 	"github.com/vungxa/vungxa/node/internal/people/benefits"
@@ -114,6 +115,7 @@ func (d *Daemon) officeParts() []part.Part {
 		scanstore.Unavailable(),
 		d.provinceJoiner().Part(),
 		d.officeAddressesPart(),
+		d.allowancePart(),
 		d.fallbackPart(),
 		d.officeLookupPart(),
 		d.firstSyncPart(),
@@ -269,6 +271,7 @@ func describedRoutes() []route.Route {
 		handback.Routes(nil),
 		websettings.Routes(nil),
 		ways.Routes(nil),
+		allowance.Routes(nil),
 		lookup.Routes(nil),
 		loopstatus.Routes(nil),
 		rollback.Routes(nil),

@@ -33,7 +33,7 @@ func (d *Daemon) listenSync() (err error) {
 	address := d.self.Config.Sync
 	c := link.Config{
 		Key: d.self.Keys.Peer, Listen: address, Allow: d.self.Directory.Allows, MaxConns: maxPeers, Log: d.opts.Log,
-		Notices: d.revocation, Tunnel: d.router.Tunnel,
+		Notices: d.revocation, Tunnel: d.router.Tunnel, Count: d.trafficCounter(),
 	}
 	if d.cluster.Clustered() {
 		c.Streams = cluster.Streams
@@ -97,7 +97,7 @@ func (d *Daemon) replicaConfig(peers []replica.Peer, carrier replica.Carrier) re
 		Scopes: d.self.Config.Scopes, Peers: peers,
 		Log: watchedLog{d.cluster.SharingEngine(), d.rollback}, Ingest: d.ingest, Sign: d.receipt,
 		Hear: contactRecorder{d.engine, d.health}, Asides: d.peerClocks, Notes: d.engine,
-		Files: d.transfer.Beside(d.files), Carrier: carrier, Meets: d.acceptPeer,
+		Files: d.transfer.Beside(d.files), FilesWait: d.filesWaitFor, Carrier: carrier, Meets: d.acceptPeer,
 		Checkpoints: watchedCheckpoints{d.checkpoints, d.rollback},
 		Incarnation: d.engine.Incarnation, SharesRaft: d.cluster.SharesRaft,
 		DiskFull: func(err error) bool { return readonly.Is(err) && !d.store.ReadOnly() },
@@ -175,7 +175,7 @@ func (d *Daemon) newThinHost() (*thin.Host, error) {
 	}
 	return thin.NewHost(thin.HostConfig{
 		Keys: keys, Directory: d.self.Directory, Listen: d.self.Config.Thin, MaxLines: maxPeers,
-		Now: d.opts.clock.System, Rand: d.opts.Rand, AcceptRevoked: true,
+		Now: d.opts.clock.System, Rand: d.opts.Rand, AcceptRevoked: true, Count: d.trafficCounter(),
 	})
 }
 

@@ -19,7 +19,8 @@ func (d *Daemon) apiConfig() api.Config {
 		Sticks: d.usb, Inviting: d.inviter(), Joining: d.provinceJoiner(), Visit: d.remotePages.Visit,
 		Writers: d.Writers, Attendance: d.attendance.Machines, Merges: d.duplicates(), Adapters: authorityAdapters(),
 		RolledBack: func() bool { return d.rollback.State() != nil },
-		FileLoss:   d.lostFiles().State, UnsentFiles: d.unsentFiles, OlderMachines: d.olderMachines,
+		FileLoss:   d.lostFiles().State, UnsentFiles: d.unsentFiles,
+		FileWaits: d.fileWaits, OlderMachines: d.olderMachines,
 		Control: api.Control{
 			Secret: d.control.Secret, Officer: d.opts.Importer, Jobs: d.jobs(), Authorize: d.guard.Authorize,
 		},

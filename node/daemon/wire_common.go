@@ -61,6 +61,7 @@ func (d *Daemon) openHealth() (err error) {
 		Keeper: d.health, LastBackup: d.backups().LastTime, Peers: d.peerStates, Announce: func() { d.replica.Speak() },
 		LostFiles:    func() (int, error) { return d.lostFiles().Count() },
 		BacksUpDaily: func() (bool, error) { return d.dailyBackups().IsSetUp() },
+		FilesWait:    func() bool { return d.routing.meter.IsLow() },
 		MainLocked:   func() bool { return d.routing.caller.ReportsLocked() },
 		Protected:    d.self.Config.Protected, Now: d.opts.Now, Clock: d.opts.clock, Log: d.opts.Log,
 	})

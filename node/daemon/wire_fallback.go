@@ -17,6 +17,7 @@ func (d *Daemon) fallbackPart() part.Part {
 		d.routing.publisher = &fallback.Publisher{
 			Directory: d.self.Directory, Settings: d.routing.settings, Peers: d.configuredPeers, Revoked: revoked,
 			PeersChanged: d.Changed, SettingsChanged: d.routing.changed, Speak: func() { d.replica.Speak() },
+			AllowanceMB: d.routing.meter.LimitMB,
 		}
 		return d.routing.publisher.Part()
 	}

@@ -17,7 +17,7 @@ import (
 func (d *Daemon) newReleaseTransfer() *updater.Transfer {
 	return updater.NewTransfer(updater.TransferConfig{
 		Self: d.self, Records: d.engine, Shelf: ShelfOf(d.dir, d.opts),
-		AmongMembers: d.cluster.IsMemberSession, Log: d.opts.Log,
+		AmongMembers: d.cluster.IsMemberSession, Paused: d.filesWait, Log: d.opts.Log,
 	})
 }
 

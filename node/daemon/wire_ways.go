@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
 	"github.com/vungxa/vungxa/node/internal/peers/addresses"
+	"github.com/vungxa/vungxa/node/internal/peers/allowance"
 	"github.com/vungxa/vungxa/node/internal/peers/fallback"
 	"github.com/vungxa/vungxa/node/internal/peers/ways"
 	"github.com/vungxa/vungxa/node/internal/server/authority"
@@ -28,6 +29,7 @@ type routing struct {
 	changed   loop.Signal            // an administrator has changed the settings
 	publisher *fallback.Publisher    // on a running main machine
 	caller    *fallback.Caller       // on a running PC
+	meter     *allowance.Meter       // on an office's machine
 }
 
 // makeRouter constructs the router, which chooses the address and proxy by which to reach the province or the centre.

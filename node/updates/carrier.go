@@ -21,6 +21,8 @@ type Carrier struct {
 	Relays  bool   // it also fetches what the office's other machines need
 	Metered bool   // but no whole file, unless the province's offer is urgent
 	Arrived func() // called when a part is complete
+	// Paused, unless nil, reports whether downloads wait for the monthly data allowance.
+	Paused func() bool
 
 	mu       sync.Mutex        // guards what follows
 	revision memo.Mark[uint64] // of the records from which they were read

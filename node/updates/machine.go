@@ -346,6 +346,9 @@ func (s *step) stage(o offer, next update.Program, f update.File) (Report, error
 	case !here && p.Whole() && s.Carrier.Metered && !begun && !s.urged(o):
 		return Report{State: Waiting, Reason: update.Metered, Bytes: p.Size}, nil
 	case !here:
+		if s.Carrier.Paused != nil && s.Carrier.Paused() { // It still counts as fetching, so a USB drive asks for it.
+			fetching.Reason = update.Allowance
+		}
 		return fetching, nil
 	}
 	why, err := s.build(next, f, p)

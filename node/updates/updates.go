@@ -122,6 +122,11 @@ var reasons = map[Reason]node.Text{
 	update.Silent:      {VI: "chương trình mới bị treo", EN: "the new program hangs"},
 	update.Interrupted: {VI: "máy bị tắt khi đang thử chương trình mới", EN: "the machine was stopped while it tried the new program"},
 	update.Crashes:     {VI: "chương trình mới bị sập ba lần trong một ngày", EN: "the new program crashed three times in a day"},
+
+	update.Allowance: {
+		VI: "tạm dừng vì gần hết hạn mức dữ liệu, chờ tháng sau hoặc USB",
+		EN: "paused until the next month or a USB drive, because the data allowance is low",
+	},
 }
 
 // Says returns the readable text of a reason. A reason from a later program is returned as it is.

@@ -286,6 +286,22 @@ func TestTheWholeProgramWaitsOnAMeteredLine(t *testing.T) {
 	w.hears("1.1.0", updates.Waiting, update.Hours)
 }
 
+func TestAPausedDownloadSaysWhyAndStaysNeeded(t *testing.T) {
+	w := newWorld(t)
+	w.working = true
+	w.offer("1.1.0", releaseKey, nil)
+	for _, why := range []updates.Reason{update.Allowance, "", update.Allowance} {
+		w.machine.Carrier.Paused = func() bool { return why != "" }
+		_, err := w.machine.Step(w.Context())
+		w.must(err)
+		all, err := w.province.Outcomes("1.1.0")
+		if w.must(err); all[0].State != updates.Fetching || all[0].Reason != why {
+			t.Errorf("the province hears %+v; want the reason %q", all, why)
+		}
+	}
+	w.hears("1.1.0", updates.Waiting, update.Hours) // This brings what the machine asks for, as a USB drive would.
+}
+
 func TestAFailedTrialIsNotRepeated(t *testing.T) {
 	w := waiting(t)
 	w.givesWay()

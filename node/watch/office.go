@@ -1,6 +1,7 @@
 package watch
 
 import (
+	"slices"
 	"time"
 
 	"golang.org/x/mod/semver"
@@ -57,6 +58,10 @@ func (s *survey) office(c Commune, said expected) *office {
 	}
 	o.agree(said, s.level, s.Now)
 	o.BackupWarning = o.backupWarning()
+	o.FilesWait = slices.ContainsFunc(o.alive, func(m *Machine) bool {
+		replaced := m.Role == "box" && o.hasNewerMain(m)
+		return m.Last.FilesWait == 1 && !m.NotInUse && !replaced
+	})
 	return o
 }
 

@@ -140,6 +140,8 @@ var wordings = map[string][]wording{
 	acts.Connection: {
 		when(`Tra cứu hồ sơ: ngừng`, "đã ngừng trang tra cứu hồ sơ", "closed the page for looking up dossiers"),
 		when(`Tra cứu hồ sơ: (.*)`, "đã đặt địa chỉ tra cứu hồ sơ là $1", "set the address for looking up dossiers to $1"),
+		when(`Hạn mức dữ liệu: 0 MB`, "đã bỏ hạn mức dữ liệu di động", "removed the allowance of mobile data"),
+		when(`Hạn mức dữ liệu: (.*)`, "đã đặt hạn mức dữ liệu di động là $1", "set the allowance of mobile data to $1"),
 		when(`proxy ".*`, "đã đổi địa chỉ web của máy chủ", "changed the server's web addresses"),
 		when(``, "đã bỏ địa chỉ kết nối đã đặt", "removed the address that was set for connecting"),
 		when(`.*`, "đã đổi địa chỉ kết nối thành $0", "changed the address for connecting to $0"),

@@ -42,6 +42,8 @@ type Config struct {
 	LostFiles func() (int, error)
 	// MainLocked, unless nil, reports whether this PC sees that its main machine is locked.
 	MainLocked func() bool
+	// FilesWait, unless nil, reports whether the monthly data allowance is low.
+	FilesWait func() bool
 	// BacksUpDaily, unless nil, reports whether daily backups are set up.
 	BacksUpDaily func() (bool, error)
 	// Announce tells the open sync sessions that there is a new heartbeat.

@@ -31,6 +31,9 @@ func BootID() string {
 func (s *Sender) Measure() (fleet.Beat, error) {
 	beat, now := fleet.Beat{Version: s.cfg.Version, Generation: fleet.Generation}, s.cfg.Now()
 	beat.Damaged = uint64(len(s.cfg.Store.Damage()))
+	if s.cfg.FilesWait != nil && s.cfg.FilesWait() {
+		beat.FilesWait = 1
+	}
 	room, err := s.cfg.Store.Room()
 	if err != nil {
 		return beat, err

@@ -32,7 +32,9 @@ type TransferConfig struct {
 	Shelf   *update.Shelf
 	// AmongMembers reports whether a sync session with these scopes is between two members of a province.
 	AmongMembers func([]crdt.Scope) bool
-	Log          *slog.Logger
+	// Paused, unless nil, reports whether downloads wait for the monthly data allowance.
+	Paused func() bool
+	Log    *slog.Logger
 }
 
 // Transfer decides which parts of releases a node fetches and hands out. Every node that syncs has one.
@@ -47,7 +49,7 @@ type Transfer struct {
 func NewTransfer(cfg TransferConfig) *Transfer {
 	t := &Transfer{cfg: cfg, arrived: loop.NewSignal()}
 	t.offered = &updates.Carrier{
-		Records: cfg.Records, Shelf: cfg.Shelf, Arrived: t.arrived.Notify,
+		Records: cfg.Records, Shelf: cfg.Shelf, Arrived: t.arrived.Notify, Paused: cfg.Paused,
 		Relays:  cfg.Self.Claims.Role == identity.RoleBox,
 		Metered: slices.ContainsFunc(cfg.Self.Config.Peers, metered),
 	}
@@ -55,6 +57,15 @@ func NewTransfer(cfg TransferConfig) *Transfer {
 		t.offered.Device = cfg.Self.Claims.Device.String()
 	}
 	return t
+}
+
+// Review has the machine report its update's state again, after downloads were paused or resumed.
+func (t *Transfer) Review() { t.arrived.Notify() }
+
+// Awaits reports whether a part of a release has yet to be fetched.
+func (t *Transfer) Awaits() (bool, error) {
+	lacked, err := t.offered.Lacks(nil)
+	return lacked != nil, err
 }
 
 func metered(p home.Peer) bool { return p.Terms != nil && p.Terms.KiB > 0 }

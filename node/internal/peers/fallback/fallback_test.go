@@ -399,3 +399,16 @@ func TestAMalformedPublicationLeavesTheLastOne(t *testing.T) {
 	o.pass(Delay)
 	o.wantCalls("province:8740", payload.SendingCalling)
 }
+
+func TestAMainMachinesAllowanceMakesItsPCsLeaveFilesToIt(t *testing.T) {
+	o := newOffice(t)
+	o.published[1].Terms = &home.Terms{Hours: []string{"22:00-05:30"}}
+	for _, allowance := range []int{500, 0} {
+		o.publisher.AllowanceMB = func() int { return allowance }
+		testkit.Check(t, o.publisher.publish(t.Context()))
+		published, _ := decode(*o.publisher.word.Load())
+		terms := o.caller.peerOf(published.Servers[0]).Terms
+		testkit.Equal(t, "only records go", terms.RecordsOnly, allowance > 0)
+		testkit.Equal(t, "its periods", len(terms.Hours), 1)
+	}
+}

@@ -2,6 +2,7 @@ package fallback
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"net"
 	"sync/atomic"
@@ -30,6 +31,8 @@ type Publisher struct {
 	SettingsChanged <-chan struct{}
 	// Speak tells the open sync sessions that there is something new to say.
 	Speak func()
+	// AllowanceMB, unless nil, returns this machine's monthly data allowance, or 0.
+	AllowanceMB func() int
 
 	word atomic.Pointer[[]byte] // the current publication
 }
@@ -48,6 +51,9 @@ func (p *Publisher) publish(context.Context) error {
 		return err
 	}
 	next := publication{Servers: calledServers(p.Directory, peers), Revoked: p.Revoked()}
+	for i, server := range next.Servers {
+		next.Servers[i].Terms = p.terms(server)
+	}
 	if len(next.Servers) > 0 {
 		next.Address, next.Proxy = p.Settings.Address(), p.proxy(next.Servers[0])
 	}
@@ -60,6 +66,17 @@ func (p *Publisher) publish(context.Context) error {
 		p.Speak()
 	}
 	return nil
+}
+
+// terms returns a server's terms for the PCs. They probably share this machine's SIM card, but can't see its count. So
+// an allowance becomes their limit for a session, and any such limit makes them leave files to this machine.
+func (p *Publisher) terms(server home.Peer) *home.Terms {
+	if isMetered(server) || p.AllowanceMB == nil || p.AllowanceMB() == 0 {
+		return server.Terms
+	}
+	terms := *cmp.Or(server.Terms, &home.Terms{})
+	terms.KiB = uint64(p.AllowanceMB()) << 10
+	return &terms
 }
 
 // proxy returns the host and port of the proxy for a server. It omits one on loopback, which no other machine reaches.

@@ -128,3 +128,6 @@ func (c *Caller) ReportsLocked() bool {
 	defer c.mu.Unlock()
 	return c.reports
 }
+
+// ReliesOnMain reports whether this is a PC that has no connection of its own to the province.
+func (c *Caller) ReliesOnMain() bool { return c != nil && !c.ownServers }

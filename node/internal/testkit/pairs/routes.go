@@ -25,6 +25,7 @@ var excuses = map[string]string{
 		set-submissions request-report close-report remind-report word-send`,
 	"It concerns one machine's own drafts, sessions, keys, disks, program or connections.": `
 		cut-line keep-form drop-form drop-draft keep-draft dismiss change-connection accept-lost-files search-lost-files
+		set-allowance
 		close-rollback read-notices back-up add-daily-backup run-daily-backups stop-daily-backup open-firewall make-token
 		revoke-token update-now protect confirm-office-sheet machine-recovery-code recover sign-out sign-in
 		session-activity verify-second-factor begin-second-factor finish-second-factor unlock count-on set-clock`,

@@ -5,6 +5,7 @@ export type Diagnosis = Schemas['Diagnosis']
 export type HealthCheck = Schemas['HealthCheck']
 export type RollbackReport = Schemas['RollbackReport']
 export type ClockState = Schemas['ClockState']
+export type Allowance = Schemas['Allowance']
 export type LostFiles = Schemas['LostFiles']
 export type LostFile = Schemas['LostFile']
 
@@ -14,6 +15,8 @@ export const diagnosisCalls = (client: Http, run: Run) => ({
   lostFiles: () => run(client.GET('/api/v0/node/lost-files')),
   searchLostFiles: () => run(client.POST('/api/v0/node/lost-files/search')),
   acceptLostFiles: (mark: string) => run(client.POST('/api/v0/node/lost-files/accept', { body: { mark } })),
+  allowance: () => run(client.GET('/api/v0/node/allowance')),
+  setAllowance: (body: Schemas['AllowanceChange']) => run(client.PUT('/api/v0/node/allowance', { body })),
   clock: () => run(client.GET('/api/v0/node/clock')),
   setClock: (timeMs: number) => run(client.POST('/api/v0/node/clock', { body: { time_ms: timeMs } })),
   rollback: () => run(client.GET('/api/v0/node/rollback')),

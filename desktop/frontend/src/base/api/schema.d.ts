@@ -2219,6 +2219,30 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/node/allowance": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * This machine's monthly data allowance, what is used and what waits.
+         * @description Needs the right read.
+         */
+        get: operations["allowance"];
+        /**
+         * Set or remove this machine's monthly data allowance.
+         * @description Needs the right manage.
+         */
+        put: operations["set-allowance"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/node/clock": {
         parameters: {
             query?: never;
@@ -6808,6 +6832,66 @@ export interface components {
             deliveries: components["schemas"]["Delivery"][];
             metrics_open: boolean;
         };
+        Allowance: {
+            backlog: components["schemas"]["AllowanceBacklog"];
+            /**
+             * Format: int64
+             * @description In units of 1,048,576 bytes. 0: none, and nothing is counted.
+             */
+            limit_mb: number;
+            /** @description Files and updates wait. */
+            low: boolean;
+            /** @description They wait because of the main machine's allowance. */
+            main_low: boolean;
+            /**
+             * Format: int64
+             * @description The day of the month on which the count starts again.
+             */
+            renewal_day: number;
+            /**
+             * Format: int64
+             * @description When it next does.
+             */
+            renews_ms: number;
+            /**
+             * Format: int64
+             * @description Both directions, with the network's overhead. An estimate.
+             */
+            used_bytes: number;
+        };
+        AllowanceBacklog: {
+            /**
+             * Format: int64
+             * @description Attachments that the province has and this machine lacks, up to 1,000.
+             */
+            downloads: number;
+            /** @description An update has yet to be fetched. */
+            update: boolean;
+            /**
+             * Format: int64
+             * @description Their whole size.
+             */
+            upload_bytes: number;
+            /**
+             * Format: int64
+             * @description Attachments that the province hasn't confirmed, up to 1,000.
+             */
+            uploads: number;
+        };
+        AllowanceChange: {
+            /**
+             * Format: int64
+             * @description 0 removes the allowance and its count.
+             */
+            limit_mb: number;
+            /** Format: int64 */
+            renewal_day: number;
+            /**
+             * Format: int64
+             * @description Corrects this month's count.
+             */
+            used_mb?: number;
+        };
         AnswersLayout: {
             /** @description The list field that repeats the answers as text. */
             lines: string;
@@ -10429,6 +10513,8 @@ export interface components {
             conflicts: number;
             connected: boolean;
             expected: components["schemas"]["Expected"];
+            /** @description A machine's data allowance is low, so files and updates wait. */
+            files_wait?: boolean;
             /**
              * Format: int64
              * @description Of its fullest disk, in percent.
@@ -12482,6 +12568,8 @@ export interface components {
              * @description In bytes.
              */
             size: number;
+            /** @description It doesn't travel, because the commune's data allowance is low. */
+            waits?: boolean;
         };
         RecordName: {
             collection: string;
@@ -19843,6 +19931,68 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Node"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    allowance: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Allowance"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "set-allowance": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AllowanceChange"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Allowance"];
                 };
             };
             /** @description A problem */

@@ -31,6 +31,7 @@ import { accessEn, dailyEn, limitsEn } from './safety'
 import { updateEn } from './update'
 import { figuresEn } from './figures'
 import { wordEn } from './word'
+import { allowanceEn } from './allowance'
 import { filesEn } from './files'
 import { signaturesEn } from './signatures'
 import { hamletsEn } from './hamlets'
@@ -476,6 +477,7 @@ export const en: typeof vi = {
   copies: copiesEn,
   firstSteps: firstStepsEn,
   reception: receptionEn,
+  allowance: allowanceEn,
   files: filesEn,
   signatures: signaturesEn,
   reading: readingEn,

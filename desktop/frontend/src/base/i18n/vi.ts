@@ -31,6 +31,7 @@ import { accessVi, dailyVi, limitsVi } from './safety'
 import { updateVi } from './update'
 import { figuresVi } from './figures'
 import { wordVi } from './word'
+import { allowanceVi } from './allowance'
 import { filesVi } from './files'
 import { signaturesVi } from './signatures'
 import { hamletsVi } from './hamlets'
@@ -460,6 +461,7 @@ export const vi = {
   copies: copiesVi,
   firstSteps: firstStepsVi,
   reception: receptionVi,
+  allowance: allowanceVi,
   files: filesVi,
   signatures: signaturesVi,
   reading: readingVi,

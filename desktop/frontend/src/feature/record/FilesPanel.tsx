@@ -210,6 +210,7 @@ function Opened({
       <p className={css.none}>
         {showBytes(file.size, language)} · {t(whereabouts(file))}
       </p>
+      {file.waits === true && <p>{t(file.here ? 'allowance.fileUnsent' : 'allowance.fileAbsent')}</p>}
       <div className={dialog.buttons}>
         <Button disabled={!file.here || file.locked === true} onClick={() => download.mutate()}>
           {t('files.save')}
@@ -227,5 +228,6 @@ function Opened({
 
 function whereabouts(file: RecordFile) {
   if (file.loss !== undefined) return `files.${file.loss}` as const
+  if (file.waits === true) return 'allowance.fileWaits'
   return file.at_province ? 'files.there' : file.here ? 'files.here' : 'files.coming'
 }

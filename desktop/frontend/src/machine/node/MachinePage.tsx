@@ -7,6 +7,7 @@ import { pick, useWords } from '../../base/i18n'
 import { Card, Page } from '../../base/ui/Page'
 import { Table, type Column } from '../../base/ui/Table'
 import { carriersText } from '../../base/ui/Tick'
+import { AllowanceCard } from './Allowance'
 import { Checks, Facts } from './Checks'
 import { ClockCard } from './Clock'
 import { LostFiles } from './LostFiles'
@@ -28,6 +29,7 @@ export function MachinePage() {
           <LostFiles />
           <Connections peers={state.peers} />
           {state.role !== 'province' && state.peers.length > 0 && <Waiting node={state} />}
+{state.role !== 'province' && <AllowanceCard callsProvince={state.peers.some(({ role }) => role === 'province')} />}
           <ClockCard />
           <Keeping node={state} />
           <Facts />

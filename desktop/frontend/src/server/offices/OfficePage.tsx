@@ -96,6 +96,7 @@ function Waiting({ office, now }: { office: Office; now: number }) {
     ...(office.unsent > 0
       ? [t('offices.waitingUnsent', { n: showCount(office.unsent, language), age: oldestText(office, now, t) })]
       : []),
+    ...(office.files_wait === true ? [t('allowance.office')] : []),
     ...(office.conflicts > 0 ? [t('offices.waitingConflicts', { n: showCount(office.conflicts, language) })] : []),
   ]
   return (

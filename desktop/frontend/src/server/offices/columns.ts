@@ -26,6 +26,7 @@ export function officeColumns(now: number, t: Translate): Column<Office>[] {
     column('name', { value: ({ name }) => name }),
     column('state', {
       value: (office) => reasonText(office, now, t),
+      detail: ({ files_wait }) => (files_wait === true ? t('allowance.officeShort') : undefined),
       sortValue: (office) => heaps.indexOf(heapOf(office)),
     }),
     column('last', {
