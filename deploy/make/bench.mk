@@ -13,7 +13,7 @@ bench: build ## measure this machine: the Go benchmarks, a save, a figure, a sta
 
 STORES ?= bin/budgets
 budgets: build ## measure every budget (or the part ONLY), and rewrite their table; keeps 3 GB in STORES; needs root
-	@bash -c '. $(WORKSHOP)/install.sh && installed sqlite3 strace'
+	@bash -c '. $(WORKSHOP)/install.sh && installed sqlite3 strace rsync'
 	@go test -tags integration -count=1 -vet=off -timeout 0 -v -run '^TestBudgets$$/$(ONLY)' ./node/systemtest -budgets '$(abspath $(STORES))'
 
 bench-sync: build ## measure a sync on LAN, 2G, satellite and the traces UP and DOWN; needs root and 45 minutes

@@ -46,6 +46,7 @@ func TestBudgets(t *testing.T) {
 	link.Go(func() { t.Run("link", measureLink) })
 	t.Run("million", measureMillion)
 	link.Wait()
+	t.Run("month", measureMonth)
 	t.Run("province", measureProvince)
 	t.Run("checkpoints", measureCheckpoints)
 }

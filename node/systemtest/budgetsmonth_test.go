@@ -1,0 +1,230 @@
+//go:build linux && integration
+
+package systemtest
+
+import (
+	"bytes"
+	"fmt"
+	"io"
+	"net"
+	"net/http"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/peers/allowance"
+	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/node/reports"
+	"github.com/vungxa/vungxa/sync/linetest"
+	"github.com/vungxa/vungxa/sync/linetest/line"
+)
+
+// A commune's month has 860 dossiers, of which 11.5 % are digitised. A hundredth of it is nine, and one with files.
+const (
+	monthParts     = 100
+	dossiersInPart = 9
+	probeEvery     = 13 * time.Second // a save or a disaster report, while the files travel
+	transferLimit  = 30 * time.Minute
+)
+
+var mobileLink = line.Shape{
+	BitsPerSecond: 40e3, Delay: 150 * time.Millisecond, Jitter: 20 * time.Millisecond, Loss: 0.02, QueueBytes: 32 << 10,
+}
+
+// monthPart is what carrying a part of the month has cost.
+type monthPart struct {
+	linkBytes      float64 // of all IP packets in both directions, with the lost ones
+	countedBytes   float64 // by the box, against its allowance
+	took           time.Duration
+	saves, reports []time.Duration // until their receipts
+	diskBytes      []float64       // for files, in the order of commune.places
+}
+
+// measureMonth plays a part of the month over TCP, over the thin link and with rsync. The three run side by side, each
+// on its own copy of the link.
+func measureMonth(t *testing.T) {
+	papers, fileBytes := dossierPapers(chance(t)), 0.0
+	for name, content := range papers {
+		t.Logf("%s has %d bytes", name, len(content))
+		fileBytes += float64(len(content))
+	}
+	var tcp, thin, rsync monthPart
+	var all sync.WaitGroup
+	all.Go(func() { t.Run("tcp", func(t *testing.T) { tcp = playMonthPart(t, papers, false) }) })
+	all.Go(func() { t.Run("thin", func(t *testing.T) { thin = playMonthPart(t, papers, true) }) })
+	all.Go(func() { t.Run("rsync", func(t *testing.T) { rsync = rsyncMonthPart(t, papers) }) })
+	if all.Wait(); t.Failed() {
+		return
+	}
+	tcp.report(t, "over TCP", fileBytes, rsync)
+	thin.report(t, "on the thin link", fileBytes, rsync)
+	disk := tcp.diskBytes
+	budget{"Disk space for a month's files, against their size", 1.05, "times"}.report(t, slices.Max(disk)/fileBytes,
+		fmt.Sprintf("%.1f MB take %.1f at the province, %.1f on the box and %.1f on a PC",
+			monthMB(fileBytes), monthMB(disk[0]), monthMB(disk[1]), monthMB(disk[2])))
+}
+
+func monthMB(bytesOfPart float64) float64 { return bytesOfPart * monthParts / 1e6 }
+
+func (m monthPart) report(t *testing.T, over string, fileBytes float64, rsync monthPart) {
+	budget{"A month's bytes " + over + ", against `rsync -z`", 1.1, "times"}.report(t, m.linkBytes/rsync.linkBytes,
+		fmt.Sprintf("%.0f MB against %.0f", monthMB(m.linkBytes), monthMB(rsync.linkBytes)),
+		fmt.Sprintf("the allowance counts %.0f", monthMB(m.countedBytes)))
+	filled := 100 * fileBytes * 8 / m.took.Seconds() / float64(mobileLink.BitsPerSecond)
+	budget{"The share of the link's rate that files don't fill, " + over, 15, "%"}.report(t, 100-filled,
+		fmt.Sprintf("a month's last receipt comes after %.1f hours, and `rsync -z` takes %.1f",
+			m.took.Hours()*monthParts, rsync.took.Hours()*monthParts))
+	save, report := slices.Max(m.saves).Seconds(), slices.Max(m.reports).Seconds()
+	budget{"The slowest receipt while files travel " + over, 10, "s"}.report(t, max(save, report),
+		fmt.Sprintf("%.1f for %d saves, and %.1f for %d disaster reports", save, len(m.saves), report, len(m.reports)))
+}
+
+func newMobileLink(t *testing.T) *linetest.Emulator {
+	link, err := linetest.New(time.Now)
+	testkit.Check(t, err)
+	t.Cleanup(func() { testkit.Check(t, link.Close()) })
+	link.Shape(line.Both{Up: mobileLink, Down: mobileLink}, *seed)
+	return link
+}
+
+func bytesOn(link *linetest.Emulator) float64 {
+	up, down := link.Counts()
+	return float64(up.Bytes + down.Bytes)
+}
+
+// communeAcross runs a box and a PC at one end of a link, and their province at the other.
+func communeAcross(t *testing.T, link *linetest.Emulator, thin bool) *commune {
+	c, province := newCommune(t), net.JoinHostPort(link.B.Address, "8703")
+	c.box.end, c.laptop.end, c.province.end = link.A, link.A, link.B
+	c.reconfigure(c.province, func(n *daemon.Config) { n.Sync, n.Thin, n.MDNSOff = province, province, true })
+	c.reconfigure(c.laptop, func(n *daemon.Config) { n.MDNSOff = true })
+	c.reconfigure(c.box, func(n *daemon.Config) {
+		if n.Peers[0].Address, n.MDNSOff = province, true; thin {
+			n.Peers[0].Address, n.Peers[0].Thin = "", province
+		}
+	})
+	c.run()
+	eventually(t, "a connection", c.connected)
+	return c
+}
+
+func playMonthPart(t *testing.T, papers map[string][]byte, thin bool) (m monthPart) {
+	link := newMobileLink(t)
+	c := communeAcross(t, link, thin)
+	var disaster struct{ ID string }
+	c.must(c.box.page.ask(http.MethodPost, "reports/disaster", values{"began": time.Now()}, &disaster))
+	c.must(c.box.page.ask(http.MethodPut, "node/allowance", values{"limit_mb": 1024, "renewal_day": 1}, nil))
+	eventually(t, "the first sync", c.unsent)
+
+	before, countedBefore, began := bytesOn(link), c.countedBytes(), time.Now()
+	dossier := c.box.dossier(t, "Lò Thị Mẫu")
+	for name, content := range papers {
+		c.attachPaper(dossier, name, content)
+	}
+	c.saveDossiers(dossiersInPart - 1)
+	arrived := make(chan error, 1)
+	go func() {
+		err := within(transferLimit, func() error {
+			<-time.After(200 * time.Millisecond)
+			return c.box.filesAtProvince(dossier)
+		})
+		m.took, m.linkBytes = time.Since(began), bytesOn(link)-before
+		arrived <- err
+	}()
+	m.saves, m.reports = c.probeReceipts(disaster.ID, arrived)
+	m.countedBytes = c.countedBytes() - countedBefore
+	t.Logf("%v and %.0f bytes; saves %v; reports %v", m.took, m.linkBytes, m.saves, m.reports)
+	eventually(t, "the files on the PC", func() error { return c.laptop.filesAtProvince(dossier) })
+	c.stop()
+	for _, p := range c.places() {
+		used := toolOutput(t, "", "du", "-s", "--block-size=1", filepath.Join(p.dir, home.DirAttachments))
+		m.diskBytes = append(m.diskBytes, numberIn(t, used, "^#"))
+	}
+	return m
+}
+
+func (c *commune) countedBytes() float64 {
+	var status allowance.Allowance
+	c.must(c.box.page.ask(http.MethodGet, "node/allowance", nil, &status))
+	return float64(status.UsedBytes)
+}
+
+func (c *commune) attachPaper(dossier record, name string, content []byte) {
+	path := "collections/dossiers/records/" + dossier.ID + "/files?name=" + name
+	request, err := c.box.page.request(http.MethodPost, path, nil)
+	c.must(err)
+	request.Body = io.NopCloser(bytes.NewReader(content))
+	answer, err := c.box.page.http.Do(request)
+	c.must(err)
+	c.must(answer.Body.Close())
+	testkit.Equal(c.t, "the upload's status", answer.StatusCode, http.StatusCreated)
+}
+
+// filesAtProvince returns an error unless a node has a dossier's files, and knows that the province has them too.
+func (p *place) filesAtProvince(dossier record) error {
+	var got struct{ Files []api.RecordFile }
+	if err := p.page.ask(http.MethodGet, "collections/dossiers/records/"+dossier.ID, nil, &got); err != nil {
+		return err
+	}
+	if len(got.Files) == 0 || slices.ContainsFunc(got.Files, func(f api.RecordFile) bool { return !f.Here || !f.There }) {
+		return fmt.Errorf("the files are %+v", got.Files)
+	}
+	return nil
+}
+
+// probeReceipts saves dossiers and sends disaster reports in turn until the files have arrived, and times the receipts.
+func (c *commune) probeReceipts(disaster string, arrived <-chan error) (saves, sendings []time.Duration) {
+	receipt := func() { eventually(c.t, "a receipt", c.unsent) }
+	for turn := time.Tick(probeEvery); ; {
+		select {
+		case err := <-arrived:
+			c.must(err)
+			return saves, sendings
+		case <-turn:
+		}
+		if len(saves) == len(sendings) {
+			c.saveDossiers(1)
+			saves = append(saves, timed(receipt))
+			continue
+		}
+		var page reports.ReportPage
+		path, cells := "reports/"+disaster, values{"C4": "Lũ quét, sạt lở đất", "D15": fmt.Sprint(len(saves))}
+		c.must(c.box.page.ask(http.MethodPatch, path, values{"cells": cells}, &page))
+		c.must(c.box.page.ask(http.MethodPost, path+"/send", values{"version": page.Version}, nil))
+		sendings = append(sendings, timed(receipt))
+	}
+}
+
+// rsyncMonthPart sends only the files, to rsync's own server, which doesn't encrypt.
+func rsyncMonthPart(t *testing.T, papers map[string][]byte) monthPart {
+	link, from, to, config := newMobileLink(t), t.TempDir(), t.TempDir(), filepath.Join(t.TempDir(), "rsyncd.conf")
+	for name, content := range papers {
+		testkit.Check(t, os.WriteFile(filepath.Join(from, name), content, 0o600))
+	}
+	settings := []string{"reverse lookup = no", "[files]", "path = " + to, "read only = no", "uid = 0", "gid = 0", ""}
+	testkit.Check(t, os.WriteFile(config, []byte(strings.Join(settings, "\n")), 0o600))
+	words := append(link.B.Wrap(), "rsync", "--daemon", "--no-detach", "--log-file=/dev/null", "--config="+config)
+	server, err := start(exec.Command(words[0], words[1:]...), "")
+	testkit.Check(t, err)
+	defer server.kill()
+	eventually(t, "rsync's server", func() error {
+		conn, err := link.B.Dial(t.Context(), "tcp", "127.0.0.1:873")
+		if err != nil {
+			return err
+		}
+		return conn.Close()
+	})
+	words = append(link.A.Wrap(), "rsync", "-rz", "--fsync", from+"/", "rsync://"+link.B.Address+"/files")
+	took := timed(func() { toolOutput(t, "", words[0], words[1:]...) })
+	toolOutput(t, "", "diff", "-r", from, to)
+	t.Logf("%v and %.0f bytes", took, bytesOn(link))
+	return monthPart{linkBytes: bytesOn(link), took: took}
+}

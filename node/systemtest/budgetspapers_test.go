@@ -1,0 +1,65 @@
+//go:build linux && integration
+
+package systemtest
+
+import (
+	"bytes"
+	"fmt"
+	"image"
+	"image/color"
+	"image/jpeg"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+
+	"github.com/vungxa/vungxa/node/internal/office/pdfsig/pdftest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
+)
+
+// dossierPapers returns the files of a digitised dossier by their names: a photo of the size to which the page shrinks
+// one, a scan, and a signed result.
+func dossierPapers(random *rand.Rand) map[string][]byte {
+	file := testkit.Must(os.ReadFile(filepath.Join(repositoryRoot, "node/infer/scan/testdata/form.jpg")))
+	form := testkit.Must(jpeg.Decode(bytes.NewReader(file)))
+	signer := pdftest.Root("Mẫu").Person("Nông Văn Mẫu")
+	return map[string][]byte{
+		"photo.jpg":  capture{dpi: 200, shadow: 0.3, noise: 6}.jpeg(form, random),
+		"scan.pdf":   capture{dpi: 200, noise: 3}.pdf(form, random),
+		"signed.pdf": signer.Sign(capture{dpi: 150, noise: 2}.pdf(form, random)),
+	}
+}
+
+// capture is how a camera or a scanner sees an A4 page.
+type capture struct {
+	dpi    int
+	shadow float64 // the share of the light that the darkest corner lacks
+	noise  float64 // the sensor's standard deviation, of 255
+}
+
+func (c capture) size() (width, height int) { return c.dpi * 827 / 100, c.dpi * 1169 / 100 }
+
+func (c capture) jpeg(paper image.Image, random *rand.Rand) []byte {
+	width, height := c.size()
+	picture, from := image.NewRGBA(image.Rect(0, 0, width, height)), paper.Bounds().Size()
+	for y := range height {
+		for x := range width {
+			r, g, b, _ := paper.At(x*from.X/width, y*from.Y/height).RGBA()
+			light, grain := 0.95-c.shadow*float64(x+y)/float64(width+height), c.noise*random.NormFloat64()
+			seen := func(value uint32) uint8 { return uint8(min(max(float64(value>>8)*light+grain, 0), 255)) }
+			picture.SetRGBA(x, y, color.RGBA{seen(r), seen(g), seen(b), 255})
+		}
+	}
+	var out bytes.Buffer
+	return testkit.Must(&out, jpeg.Encode(&out, picture, nil)).Bytes()
+}
+
+func (c capture) pdf(paper image.Image, random *rand.Rand) []byte {
+	width, height := c.size()
+	picture := fmt.Sprintf("/Subtype/Image/Width %d/Height %d/ColorSpace/DeviceRGB/BitsPerComponent 8/Filter/DCTDecode",
+		width, height)
+	return pdftest.Append(pdftest.Unsigned(), pdftest.Objects{
+		2: "<</Type/Pages/Kids[3 0 R]/Count 1/Resources<</XObject<</Scan 5 0 R>>>>>>",
+		4: pdftest.Stream("", "595 0 0 842 0 0 cm /Scan Do"),
+		5: pdftest.Stream(picture, string(c.jpeg(paper, random))),
+	}, "")
+}
