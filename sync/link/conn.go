@@ -22,6 +22,10 @@ const (
 	lengthBytes = 2
 	chunkBytes  = 16 << 10  // progress is judged once a chunk
 	windowBytes = 256 << 10 // a suitable window for TCP
+
+	// writeBytes bounds a Noise message, of which the peer can read nothing until all has come. At 40 kbit/s it takes
+	// a second, so the peer sees a file's piece arriving in time to ask for the next.
+	writeBytes = 4 * (lengthBytes + MaxFrame)
 )
 
 // streamConn is a Conn over a libp2p stream.
@@ -134,7 +138,7 @@ func (c *streamConn) WriteFrames(frames [][]byte) error {
 	watchdog := c.watch()
 	defer watchdog.Stop()
 	for len(framed) > 0 {
-		n, err := c.stream.Write(framed[:min(len(framed), chunkBytes)])
+		n, err := c.stream.Write(framed[:min(len(framed), writeBytes)])
 		c.out.Add(uint64(n))
 		if err != nil {
 			return c.why("write", err)
