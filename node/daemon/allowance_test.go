@@ -22,6 +22,9 @@ func TestFilesWaitForALowAllowanceAndGoByUSBDriveOrWhenItIsRaised(t *testing.T) 
 	t.Cleanup(http.DefaultClient.CloseIdleConnections)
 	province, dir := foundedProvince(t), filepath.Join(t.TempDir(), "main")
 	testkit.Must(daemon.Found(t.Context(), dir, founding(), foundingOptions()))
+	config := testkit.Must(daemon.ReadConfig(dir))
+	config.Sync = nobodyThere(t) // Without a port, the node would reopen to invite the PC.
+	noError(t, config.Write(dir))
 	main := runningWith(t, dir, inviting())
 	joinProvince(t, province, main)
 	office, admin := signIn(t, main), signIn(t, province)
@@ -57,8 +60,12 @@ func TestFilesWaitForALowAllowanceAndGoByUSBDriveOrWhenItIsRaised(t *testing.T) 
 	}
 
 	drive, to := t.TempDir(), []string{province.ClaimsOf().Device.String()}
-	testkit.Must(main.SwapStick(t.Context(), api.StickOrder{Path: drive, To: to}))
+	swapped := testkit.Must(main.SwapStick(t.Context(), api.StickOrder{Path: drive, To: to}))
+	testkit.Equal(t, "the files on the drive", swapped.Written[0].Attachments, 1)
 	testkit.Must(province.ImportStick(t.Context(), daemon.StickOrder{Path: drive}))
+	if !testkit.Must(province.Attachments().Has(large.Hash)) {
+		t.Fatal("the USB drive has not brought the file")
+	}
 	awaitTrue(t, "the file by USB drive", pc.AtProvince, attach.Hash(large.Hash))
 
 	id, small := saveWithScan(t, main, "một bản quét")

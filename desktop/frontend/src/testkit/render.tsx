@@ -40,7 +40,16 @@ const usualAnswers = (): Api => ({
   clock: () => Promise.resolve({ now_ms: 0, system_ms: 0, earliest_ms: 0, may_set: false }),
   setClock: refuse,
   lostFiles: () => Promise.resolve({ count: 0, files: [], mark: '' }),
-  allowance: () => Promise.resolve({ limit_mb: 0, renewal_day: 1, renews_ms: 0, used_bytes: 0, low: false, main_low: false, backlog: { uploads: 0, upload_bytes: 0, downloads: 0, update: false } }),
+  allowance: () =>
+    Promise.resolve({
+      limit_mb: 0,
+      renewal_day: 1,
+      renews_ms: 0,
+      used_bytes: 0,
+      low: false,
+      main_low: false,
+      backlog: { uploads: 0, upload_bytes: 0, downloads: 0, update: false },
+    }),
   setAllowance: refuse,
   searchLostFiles: refuse,
   acceptLostFiles: refuse,

@@ -66,7 +66,11 @@ function Usage({ allowance: { limit_mb, used_bytes, renews_ms, low, backlog } }:
 function AllowanceForm({ stored, close }: { stored: Allowance; close: () => void }) {
   const { t } = useWords()
   const save = useWrite(['node'], useApi().setAllowance, { onSuccess: close })
-  const [typed, setTyped] = useState({ limit: String(stored.limit_mb || ''), day: String(stored.renewal_day), used: '' })
+  const [typed, setTyped] = useState({
+    limit: String(stored.limit_mb || ''),
+    day: String(stored.renewal_day),
+    used: '',
+  })
   const [tried, setTried] = useState(false)
   const ranges = { limit: [1, maxMegabytes], day: [1, 28], used: [0, maxMegabytes] } as const
   const names = ['limit', 'day', 'used'] as const

@@ -29,7 +29,9 @@ export function MachinePage() {
           <LostFiles />
           <Connections peers={state.peers} />
           {state.role !== 'province' && state.peers.length > 0 && <Waiting node={state} />}
-{state.role !== 'province' && <AllowanceCard callsProvince={state.peers.some(({ role }) => role === 'province')} />}
+          {state.role !== 'province' && (
+            <AllowanceCard callsProvince={state.peers.some(({ role }) => role === 'province')} />
+          )}
           <ClockCard />
           <Keeping node={state} />
           <Facts />
