@@ -38,7 +38,8 @@ func TestFilesWaitForALowAllowanceAndGoByUSBDriveOrWhenItIsRaised(t *testing.T) 
 			return nil
 		})
 	}
-	office.gets(http.StatusUnprocessableEntity, "PUT", "node/allowance", map[string]any{"limit_mb": 1, "renewal_day": 31})
+	office.gets(http.StatusUnprocessableEntity, "PUT", "node/allowance",
+		map[string]any{"limit_mb": 1, "renewal_day": 31})
 	renewal := (inviting().Now().Day()+13)%28 + 1 // far from today
 	office.ask("PUT", "node/allowance", map[string]any{"limit_mb": 1, "renewal_day": renewal})
 
@@ -46,7 +47,8 @@ func TestFilesWaitForALowAllowanceAndGoByUSBDriveOrWhenItIsRaised(t *testing.T) 
 	large := schema.File{Hash: putFile(t, pc, strings.Repeat("x", size)), Size: size, Type: "text/plain", Name: "a.txt"}
 	ids := testkit.Must(pc.Engine().Save(t.Context(), engine.Save{
 		Officer: "hoa", Class: crdt.ClassRecords, Changes: []engine.Change{{
-			Collection: "petitions", Values: map[string]any{"NoiDung": "Đường hỏng", "TepDinhKem": []string{large.Item()}},
+			Collection: "petitions",
+			Values:     map[string]any{"NoiDung": "Đường hỏng", "TepDinhKem": []string{large.Item()}},
 		}},
 	}))
 	shows(admin, "province/offices", "files_wait:true", true)
@@ -68,8 +70,8 @@ func TestFilesWaitForALowAllowanceAndGoByUSBDriveOrWhenItIsRaised(t *testing.T) 
 	}
 	awaitTrue(t, "the file by USB drive", pc.AtProvince, attach.Hash(large.Hash))
 
-	id, small := saveWithScan(t, main, "một bản quét")
-	wantTick(t, main, id, engine.Province)
+	_, small := saveWithScan(t, main, "một bản quét")
+	wantTick(t, main, saveText(t, main, "sau bản quét"), engine.Province)
 	testkit.Equal(t, "the next file at the province", testkit.Must(province.Attachments().Has(small)), false)
 	office.ask("PUT", "node/allowance", map[string]any{"limit_mb": 2, "renewal_day": renewal})
 	awaitTrue(t, "the next file", main.AtProvince, small)

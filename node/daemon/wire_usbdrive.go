@@ -29,7 +29,7 @@ func (d *Daemon) usbDrivePart() part.Part {
 		Dir: d.dir, Self: d.self, Syncer: func() usbdrive.Syncer { return d.replica }, Deliveries: d.engine,
 		DeviceName: d.DeviceName, RoleNames: roleNames, IsMember: d.cluster.InGroup, Notices: d.revocation,
 		LeaveProof: func(drive *bundle.Stick) error { return d.provinceJoiner().LeaveProof(drive) },
-		TakeProofs: d.takeProofs,
+		TakeProofs: d.takeProofs, FilesWait: d.filesWaitFor,
 		Excluded: func(c identity.Claims) bool {
 			return d.isLost(c) || d.cluster.NeedsNoDrive(c.Device)
 		},

@@ -174,7 +174,8 @@ func (p *place) filesAtProvince(dossier record) error {
 	if err := p.page.ask(http.MethodGet, "collections/dossiers/records/"+dossier.ID, nil, &got); err != nil {
 		return err
 	}
-	if len(got.Files) == 0 || slices.ContainsFunc(got.Files, func(f api.RecordFile) bool { return !f.Here || !f.There }) {
+	travels := func(f api.RecordFile) bool { return !f.Here || !f.There }
+	if len(got.Files) == 0 || slices.ContainsFunc(got.Files, travels) {
 		return fmt.Errorf("the files are %+v", got.Files)
 	}
 	return nil

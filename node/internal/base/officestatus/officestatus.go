@@ -73,7 +73,8 @@ type Office struct {
 	Site      Site                      `json:"site"`
 
 	BackupWarning string `json:"backup_warning,omitempty" enum:"none,old" doc:"As of its latest heartbeat."`
-	FilesWait     bool   `json:"files_wait,omitempty" doc:"A machine's data allowance is low, so files and updates wait."`
+
+	FilesWait bool `json:"files_wait,omitempty" doc:"A machine's data allowance is low, so files and updates wait."`
 }
 
 // Expected says when an office is to be in touch, and whom to call if it isn't.

@@ -34,6 +34,7 @@ func (s *Service) recipients() (all []payload.StickReader, err error) {
 			Device: c.Device.String(), Name: s.cfg.DeviceName(c.Device), Role: s.cfg.RoleNames[c.Role],
 			Connected: connected[c.Device] || reachesProvince && s.cfg.IsMember(c.Device), Key: c.HPKEKey != nil,
 		}
+		r.Proposed = connected[c.Device] && s.cfg.FilesWait != nil && s.cfg.FilesWait(c.Device)
 		if r.Carried, err = syncer.Carried(c.Device); err != nil {
 			return nil, err
 		}
@@ -53,13 +54,13 @@ func (s *Service) recipients() (all []payload.StickReader, err error) {
 	return all, nil
 }
 
-// propose marks the default recipients: those without a connection, or all if all are connected. A node with many
+// propose marks more default recipients: those without a connection, or all if all are connected. A node with many
 // recipients, such as a province, proposes none, because only the user knows where the courier is going.
 func propose(all []payload.StickReader) {
 	few := len(all) <= bundle.MaxReaders
 	allConnected := !slices.ContainsFunc(all, func(r payload.StickReader) bool { return !r.Connected })
 	for i, r := range all {
-		all[i].Proposed = few && r.Key && (!r.Connected || allConnected)
+		all[i].Proposed = r.Key && (r.Proposed || few && (!r.Connected || allConnected))
 	}
 }
 

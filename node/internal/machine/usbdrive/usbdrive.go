@@ -53,6 +53,8 @@ type Config struct {
 	RoleNames  map[identity.Role]string
 	// Excluded reports whether no drive is to be written for a device, because it is revoked for instance.
 	Excluded func(identity.Claims) bool
+	// FilesWait, unless nil, reports whether files are kept off the connection to a device, which then needs a drive.
+	FilesWait func(crdt.Device) bool
 	// IsMember reports whether a device is one of the province's current servers.
 	IsMember func(crdt.Device) bool
 	// Notices, unless nil, lets drives tell revoked machines of their revocation.

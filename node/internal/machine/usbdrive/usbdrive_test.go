@@ -186,3 +186,12 @@ func TestOnlyAServerAmongSeveralSaysHowToGetAReadableDrive(t *testing.T) {
 	testkit.Equal(t, "a new member", advises(authority.Certify("2", identity.RoleHub, testkit.CommuneScope)), true)
 	testkit.Equal(t, "an office", advises(authority.Certify("Box", identity.RoleBox, testkit.CommuneScope)), false)
 }
+
+func TestAConnectedRecipientWhoseFilesWaitStaysProposed(t *testing.T) {
+	all := []payload.StickReader{
+		{Key: true, Connected: true, Proposed: true}, {Key: true, Connected: true}, {Key: true},
+	}
+	if propose(all); !all[0].Proposed || all[1].Proposed || !all[2].Proposed {
+		t.Errorf("the recipients are %+v", all)
+	}
+}

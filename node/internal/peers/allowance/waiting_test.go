@@ -16,9 +16,10 @@ import (
 
 func TestTheBacklogHasTheFilesThatOnlyOneSideHolds(t *testing.T) {
 	office := testkit.NewWorld(t).Box(testkit.Commune)
+	options := attach.Options{Keys: keyring.Keys{Data: [32]byte{1}}}
 	s := &Service{
 		Index: office.Engine.AttachmentIndex(), Scopes: []crdt.Scope{testkit.CommuneScope},
-		Attachments:  testkit.Must(attach.OpenStore(t.TempDir(), attach.Options{Keys: keyring.Keys{Data: [32]byte{1}}})),
+		Attachments:  testkit.Must(attach.OpenStore(t.TempDir(), options)),
 		AwaitsUpdate: func() (bool, error) { return true, nil },
 	}
 	for _, at := range []string{"box", "box too", "province", "box and province", "a PC"} {

@@ -2226,10 +2226,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /**
-         * This machine's monthly data allowance, what is used and what waits.
-         * @description Needs the right read.
-         */
+        /** This machine's monthly data allowance, what is used and what waits. */
         get: operations["allowance"];
         /**
          * Set or remove this machine's monthly data allowance.
