@@ -60,10 +60,29 @@ func TestAMissingPersonWhoIsFoundDeadAlertsAgain(t *testing.T) {
 	id := w.listMissing(w.a, "Lò Văn Hòa", 1)
 	w.play("a, meet")
 	w.acknowledge(w.emergencies()[0])
-	w.a.node.Edit("damages", id, map[string]any{"MatTich": nil, "Chet": int64(1)})
+	w.a.node.Edit("damages", id, map[string]any{"MatTich": int64(0), "Chet": int64(1)})
 	w.wantOffer(w.a, "D9", "1", "0")
 	w.play("a D9=0, meet")
 	testkit.Equal(t, "the alert", w.emergencies()[0].Summary.EN, "1 dead")
+}
+
+func TestTheListOffersNoZeroForWhatNobodyEntered(t *testing.T) {
+	w := newStorm(t)
+	w.play("a D8=1|D15=1|E15=1, meet")
+	w.listMissing(w.a, "Lò Văn Hòa", 1)
+	for _, ref := range []string{"D8", "D15", "E15"} {
+		check(w.a.Type(t.Context(), w.id, nil, must(form.ParseRef(ref))))
+		w.wantOffer(w.a, ref, "1", "")
+	}
+}
+
+func TestAnUnsentCellFollowsTheListAfterItsOfferIsTaken(t *testing.T) {
+	w := newStorm(t)
+	w.enter(w.a, "D11=12")
+	w.listMissing(w.a, "Lò Văn Hòa", 0)
+	check(w.a.Type(t.Context(), w.id, nil, must(form.ParseRef("D11"))))
+	w.listMissing(w.a, "Vàng A Chu", 0)
+	w.wantOffer(w.a, "D11", "2", "2")
 }
 
 func TestEachDisasterCountsItsOwnHouseholds(t *testing.T) {

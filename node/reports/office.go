@@ -41,7 +41,7 @@ func (d *Desk) Type(ctx context.Context, id string, typed form.Values, reset ...
 			return invalid("Xã không điền được ô này.", "this cell isn't the commune's to fill in")
 		}
 		for _, r := range reset {
-			if found, ok := w.found[r]; ok && w.countsHouseholds() {
+			if found, ok := w.found[r]; ok && w.countsHouseholds() && w.sent.values[r] != "" {
 				w.take(form.Values{r: found.Value}) // Otherwise the number that was last sent would stay.
 			} else if _, ok := w.typed[r]; ok {
 				delete(w.typed, r)

@@ -60,9 +60,10 @@ async function listHouseholds({ page }) {
     await page.getByRole('dialog').getByRole('checkbox', { name: head }).check()
   }
   await submit(page, 'Thêm 2 hộ')
-  await page.getByText('ghi 2 lần, tính một hộ · khác nhau: Số khẩu').waitFor()
+  await page.getByText('ghi 2 lần, tính một hộ · khác nhau: Số khẩu, Thôn').waitFor()
   await press(page, 'Lò Văn Hòa')
   await input(page, 'MatTich').fill('1')
+  await page.getByRole('checkbox', { name: 'Đúng là một hộ' }).check()
   await submit(page, 'Lưu')
   await page.getByText('ghi 2 lần, tính một hộ', { exact: true }).waitFor()
   await page.getByText(/mất tích chưa được báo cáo/).waitFor({ state: 'detached' })

@@ -37,8 +37,8 @@ const (
 // uncompared are the fields in which the entries of one household may differ without a question.
 var uncompared = []string{head.Name(), day.Name(), hamlet.Name(), separate.Name(), "SoDienThoai", "GhiChu"}
 
-// longestDays is how long after a disaster's first day an entry can still belong to it.
-const longestDays = 30
+// An entry can belong to a disaster from earlyDays before its first day until longestDays after it.
+const earlyDays, longestDays = 3, 30
 
 // Entry is a record of the register.
 type Entry struct {
@@ -96,18 +96,22 @@ func (h *Household) sortKey() []byte {
 }
 
 // disasterOf returns the first day of the last disaster that had begun by a day, or "" if there is no recent one.
-func disasterOf(day string, firstDays []string) (found string) {
+// A disaster that is about to begin is preferred if it is nearer, since officers differ on which night it began.
+func disasterOf(day string, firstDays []string) string {
 	date, err := time.Parse(time.DateOnly, day)
 	if err != nil {
 		return ""
 	}
-	earliest := date.AddDate(0, 0, -longestDays).Format(time.DateOnly)
-	for _, first := range firstDays {
-		if earliest <= first && first <= day {
-			found = max(found, first)
+	for distance := range longestDays + 1 {
+		if before := date.AddDate(0, 0, -distance).Format(time.DateOnly); slices.Contains(firstDays, before) {
+			return before
+		}
+		after := date.AddDate(0, 0, distance).Format(time.DateOnly)
+		if distance <= earlyDays && slices.Contains(firstDays, after) {
+			return after
 		}
 	}
-	return found
+	return ""
 }
 
 // combine groups entries by household. A typed entry joins a household only if it fits exactly one.
@@ -128,7 +132,7 @@ func combine(pack *schema.Pack, entries []Entry) (all []*Household) {
 		namesakes := slices.DeleteFunc(slices.Clone(byName[name]), func(h *Household) bool {
 			return name == "" || place != "" && h.Hamlet != "" && !names.Same(place, h.Hamlet)
 		})
-		fitting := slices.DeleteFunc(slices.Clone(namesakes), e.hasOtherYear)
+		fitting := slices.DeleteFunc(slices.Clone(namesakes), e.hasOtherHead)
 		h := byID[id]
 		if id == "" && len(fitting) == 1 && !separate.Get(e.Values) && !separate.Get(fitting[0].Values) {
 			h = fitting[0]
@@ -143,8 +147,11 @@ func combine(pack *schema.Pack, entries []Entry) (all []*Household) {
 		if id != "" {
 			byID[id] = h
 		}
-		h.Hamlet = cmp.Or(h.Hamlet, place)
 		h.add(e)
+		if id == "" && len(h.Entries) > 1 && (place == "") != (h.Hamlet == "") {
+			h.markDiffering(hamlet.Name()) // It may be a namesake from another hamlet.
+		}
+		h.Hamlet = cmp.Or(h.Hamlet, place)
 	}
 	return all
 }
@@ -152,7 +159,7 @@ func combine(pack *schema.Pack, entries []Entry) (all []*Household) {
 // certainty ranks how well an entry identifies its household.
 func (e Entry) certainty() (rank int) {
 	v := e.Values
-	accented := names.Folded(head.Get(v)) != strings.ToLower(head.Get(v))
+	accented := hasAccents(head.Get(v))
 	for _, holds := range []bool{listed.Has(v), !separate.Get(v), hamlet.Has(v), born.Has(v), accented} {
 		rank *= 2
 		if holds {
@@ -162,7 +169,16 @@ func (e Entry) certainty() (rank int) {
 	return rank
 }
 
-func (e Entry) hasOtherYear(h *Household) bool {
+func hasAccents(name string) bool { return !names.SameWithAccents(name, names.Folded(name)) }
+
+// hasOtherHead reports whether the accents or the year of birth tell the entry's head from a namesake.
+func (e Entry) hasOtherHead(h *Household) bool {
+	for _, other := range h.Entries {
+		a, b := head.Get(e.Values), head.Get(other.Values)
+		if names.Same(a, b) && hasAccents(a) && hasAccents(b) && !names.SameWithAccents(a, b) {
+			return true
+		}
+	}
 	return born.Has(e.Values) && born.Has(h.Values) && born.Get(e.Values) != born.Get(h.Values)
 }
 
@@ -176,12 +192,16 @@ func (h *Household) add(e Entry) {
 		if before == nil || value == nil || value == before || slices.Contains(uncompared, field) {
 			continue
 		}
-		if !slices.Contains(h.Differing, field) {
-			h.Differing = append(h.Differing, field)
-		}
+		h.markDiffering(field)
 		if amount(value) > amount(before) || field == house.Name() && house.Get(e.Values) > house.Get(h.Values) {
 			h.Values[field] = value
 		}
+	}
+}
+
+func (h *Household) markDiffering(field string) {
+	if !slices.Contains(h.Differing, field) {
+		h.Differing = append(h.Differing, field)
 	}
 }
 

@@ -38,7 +38,9 @@ func TestWhichEntriesAreOneHousehold(t *testing.T) {
 	}{
 		"picked twice":                 {[]values{{"Ho": "1"}, {"Ho": "1", "ChuHo": "Lò Thị Vợ"}}, 1, false},
 		"picked and typed":             {[]values{{"Ho": "1", "NamSinh": int64(1950)}, {}}, 1, false},
-		"other accents":                {[]values{{}, {"ChuHo": "lo van hoà", "Thon": "Na Po"}}, 1, false},
+		"no accents":                   {[]values{{}, {"ChuHo": "lo van hoa", "Thon": "Na Po"}}, 1, false},
+		"the tone on the other vowel":  {[]values{{}, {"ChuHo": "lò văn hoà"}}, 1, false},
+		"other accents":                {[]values{{}, {"ChuHo": "Lò Văn Hóa"}}, 2, true},
 		"no hamlet":                    {[]values{{}, {"Thon": nil}}, 1, false},
 		"other hamlets":                {[]values{{}, {"Thon": "Bản Mới"}}, 2, false},
 		"picked namesakes":             {[]values{{"Ho": "1"}, {"Ho": "2"}}, 2, true},
@@ -64,14 +66,17 @@ func TestDifferingEntriesCountWithTheGreaterDamage(t *testing.T) {
 	testkit.Equal(t, "the second name", head.Get(list.Households[1].Values), "Lò Văn Hòa")
 	testkit.Equal(t, "differing", list.Households[1].Differing, []string{"GiaSuc", "Nha"})
 	want := map[string]float64{"D11": 2, "D12": 1, "D15": 1, "E15": 45.5, "D19": 1, "D21": 0.25, "D24": 4}
+	for cell, value := range want {
+		testkit.Equal(t, cell, list.Totals()[cell].Value, value)
+	}
 	for cell, total := range list.Totals() {
 		testkit.Equal(t, cell, total.Value, want[cell])
 	}
 }
 
 func TestAnEntryBelongsToTheLastDisasterBeforeItsDay(t *testing.T) {
-	list := enterApart(t, values{}, values{"Ngay": "2026-08-01"}, values{"Ngay": august},
-		values{"Ngay": "2026-07-19"}, values{"Ngay": "2026-10-01"})
+	list := enterApart(t, values{}, values{"Ngay": "2026-07-29"}, values{"Ngay": august},
+		values{"Ngay": "2026-07-16"}, values{"Ngay": "2026-10-01"})
 	testkit.Equal(t, "entries of July's disaster", len(list.Households[0].Entries), 2)
 	testkit.Equal(t, "strays", list.Strays, 2)
 }
@@ -79,4 +84,24 @@ func TestAnEntryBelongsToTheLastDisasterBeforeItsDay(t *testing.T) {
 func TestErasedHeadsAreNotOneHousehold(t *testing.T) {
 	erased := Entry{Values: values{"Thon": "Nà Pò"}}
 	testkit.Equal(t, "households", len(combine(testkit.Pack(t), []Entry{erased, erased})), 2)
+}
+
+func TestConfirmedEntriesStayOneHouseholdWithoutTheirNames(t *testing.T) {
+	erased := Entry{Values: values{"Ho": "1", "Chet": int64(1)}}
+	list := List{Households: combine(testkit.Pack(t), []Entry{erased, erased})}
+	testkit.Equal(t, "dead", list.Totals()["D8"].Value, 1.0)
+}
+
+func TestAMatchWithoutAHamletIsQuestioned(t *testing.T) {
+	list := enterApart(t, values{}, values{"Thon": nil})
+	testkit.Equal(t, "differing", list.Households[0].Differing, []string{"Thon"})
+}
+
+func TestAnEntryJustBeforeADisasterBelongsToTheNearerOne(t *testing.T) {
+	const next = "2026-08-06"
+	for day, want := range map[string]string{
+		"2026-07-17": july, "2026-08-01": august, august: august, "2026-08-04": august, "2026-08-05": next,
+	} {
+		testkit.Equal(t, day, disasterOf(day, []string{july, august, next}), want)
+	}
 }

@@ -13,12 +13,13 @@ export type Selection = { selected: string[]; select: (ids: string[]) => void }
 export function useSelection<Row extends Pick<Rec, 'id' | 'title' | 'task'>>(
   records: Row[],
   { selected, select }: Selection,
+  limit = maxBatch,
 ): Column<Row> {
   const { t } = useWords()
   const ids = records.map(({ id }) => id)
   const anchor = useRef('')
   const mark = (some: string[], on: boolean) =>
-    select(on ? [...new Set([...selected, ...some])].slice(0, maxBatch) : selected.filter((id) => !some.includes(id)))
+    select(on ? [...new Set([...selected, ...some])].slice(0, limit) : selected.filter((id) => !some.includes(id)))
   const toggle = (id: string, range: boolean) => {
     const at = ids.indexOf(id)
     if (at === -1) return
@@ -27,7 +28,7 @@ export function useSelection<Row extends Pick<Rec, 'id' | 'title' | 'task'>>(
     anchor.current = id
   }
   const onPage = ids.filter((id) => selected.includes(id)).length
-  const togglePage = () => mark(ids, onPage < ids.length && (onPage === 0 || selected.length < maxBatch))
+  const togglePage = () => mark(ids, onPage < ids.length && (onPage === 0 || selected.length < limit))
   const focused = () => document.activeElement?.closest('tr')?.querySelector<HTMLElement>('[data-row]')?.dataset.row
   useShortcuts({ x: () => toggle(focused() ?? '', false), X: () => toggle(focused() ?? '', true), a: togglePage })
   return {

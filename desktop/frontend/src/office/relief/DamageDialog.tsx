@@ -1,6 +1,6 @@
 // Enters a household, corrects one in all its entries, or gives several the same damage or relief.
-import { Button } from '@mantine/core'
-import { useState } from 'react'
+import { Button, Checkbox } from '@mantine/core'
+import { useRef, useState } from 'react'
 import { useSendOnce } from '../../base/api/idempotency'
 import { asProblem } from '../../base/api/problem'
 import { useApi, useWrite } from '../../base/api/queries'
@@ -36,6 +36,9 @@ type Props = {
 const leastDong = 10_000
 const mostHectares = 30
 
+const isUnsettled = ({ differing, entries, values }: AffectedHousehold) =>
+  Boolean(differing) || entries.some((entry) => entry.values.Ho !== values.Ho)
+
 export function DamageDialog({ pack, day, homes, listed, onSaved, close }: Props) {
   const { schema, collection } = pack
   const { t, label } = useWords()
@@ -46,6 +49,10 @@ export function DamageDialog({ pack, day, homes, listed, onSaved, close }: Props
   const isNew = homes.length === 0
   const one = homes.length === 1 ? homes[0] : undefined
   const [wrong, setWrong] = useState<Record<string, string>>({})
+  const [confirmed, setConfirmed] = useState(false)
+  const [unsaved, setUnsaved] = useState<AffectedHousehold[]>([])
+  // A retry builds on what this dialog has already saved, so that it doesn't conflict with it.
+  const savedVersions = useRef(new Map<string, string>())
   const [typed, setTyped, kept] = useKeptDraft<Draft>(
     {},
     { name: `relief.${day}.${homes[0]?.id ?? 'new'}.${homes.length}`, register: damages, title: t('relief.title') },
@@ -55,11 +62,23 @@ export function DamageDialog({ pack, day, homes, listed, onSaved, close }: Props
   const draft = { ...opened, ...typed }
   const write = async (changes: Values) => {
     if (isNew) await once(changes, (key) => api.create(damages, changes, key))
+    const failures = new Map<AffectedHousehold, unknown>()
     for (const home of homes) {
-      // A loss on the house needs its class, which only another entry may have.
-      const values = changes.GiaTriNha ? { Nha: valuesOf(home).Nha ?? null, ...changes } : changes
-      for (const { id, version } of home.entries) await api.change(damages, id, { version, values })
+      for (const entry of home.entries) {
+        // A loss on the house needs its class, which only another entry may have.
+        const values =
+          changes.GiaTriNha && !entry.values.Nha ? { Nha: valuesOf(home).Nha ?? null, ...changes } : changes
+        const version = savedVersions.current.get(entry.id) ?? entry.version
+        try {
+          const saved = await api.change(damages, entry.id, { version, values })
+          savedVersions.current.set(entry.id, saved.version)
+        } catch (error) {
+          failures.set(home, error)
+        }
+      }
     }
+    setUnsaved([...failures.keys()])
+    if (failures.size > 0) throw asProblem([...failures.values()][0])
   }
   const done = () => {
     kept.saved()
@@ -74,9 +93,11 @@ export function DamageDialog({ pack, day, homes, listed, onSaved, close }: Props
       return odd ? [{ key: `${name} ${n}`, says: t('relief.oddUnit', { value: describe({ values }, [name]) }) }] : []
     })
   const submit = () => {
+    // The link to the picked household holds the entries together even after their names are erased.
+    const settled = one && confirmed ? [...(one.differing ?? []), ...(one.values.Ho ? ['Ho'] : [])] : []
     const { values, complaints } = isNew
       ? readNew(schema, collection, draft)
-      : readChanges(schema, collection, opened, draft, one?.differing ?? [])
+      : readChanges(schema, collection, opened, draft, settled)
     setWrong(complaintTexts(complaints, t))
     if (Object.keys(complaints).length > 0) return
     if (Object.keys(values).length === 0) return done()
@@ -100,6 +121,13 @@ export function DamageDialog({ pack, day, homes, listed, onSaved, close }: Props
     >
       {homes.length > 1 && <p>{t('relief.manyHint')}</p>}
       {one && <Entries pack={pack} home={one} close={close} />}
+      {one && isUnsettled(one) && (
+        <Checkbox
+          label={t('relief.confirm')}
+          checked={confirmed}
+          onChange={(event) => setConfirmed(event.currentTarget.checked)}
+        />
+      )}
       {sections.map((section, i) => (
         <fieldset key={i} className={css.fields}>
           <legend>{section.label && label(section.label)}</legend>
@@ -123,6 +151,14 @@ export function DamageDialog({ pack, day, homes, listed, onSaved, close }: Props
           {t('relief.alreadyListed', { who: dotted(text(home, 'ChuHo'), home.hamlet, text(home, 'NamSinh')) })}
         </Note>
       ))}
+      {unsaved.length > 0 && unsaved.length < homes.length && (
+        <Note tone="bad" alert>
+          {t('relief.partlySaved', {
+            n: homes.length - unsaved.length,
+            who: unsaved.map((home) => dotted(text(home, 'ChuHo') || t('relief.erased'), home.hamlet)).join('; '),
+          })}
+        </Note>
+      )}
       <SecondLook doubts={look.doubts} again={t('relief.again')} />
     </FormDialog>
   )
@@ -135,10 +171,11 @@ function Entries({ pack, home, close }: { pack: Pack; home: AffectedHousehold; c
   const separate = useWrite(
     ['records'],
     ({ id, version }: AffectedHousehold['entries'][number]) =>
-      api.change(damages, id, { version, values: { HoKhac: true } }),
+      api.change(damages, id, { version, values: { HoKhac: true, Ho: null } }),
     { onSuccess: close },
   )
   if (home.entries.length === 1) return <Link to={paths.record(damages, home.id)}>{t('relief.record')}</Link>
+  const allLinked = home.entries.every(({ values }) => values.Ho !== undefined)
   const compared = [...new Set(['NamSinh', 'SoKhau', ...damageFields, ...(home.differing ?? [])])]
   return (
     <Note tone={home.differing ? 'wait' : 'plain'} title={t('relief.combinedHint')}>
@@ -146,7 +183,7 @@ function Entries({ pack, home, close }: { pack: Pack; home: AffectedHousehold; c
         <p key={entry.id}>
           <Link to={paths.record(damages, entry.id)}>{text(entry, 'ChuHo') || t('relief.erased')}</Link>
           {` (${t('relief.by', { by: entry.by })}) ${describe(entry, compared)} `}
-          {entry.values.Ho === undefined && (
+          {(allLinked || entry.values.Ho === undefined) && (
             <Button variant="default" size="compact-sm" onClick={() => separate.mutate(entry)}>
               {t('relief.separate')}
             </Button>

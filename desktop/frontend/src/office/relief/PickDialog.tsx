@@ -50,6 +50,7 @@ export function PickDialog({ pack, list, close }: { pack: Pack; list: ReliefList
   const boxes = useSelection(
     rows.filter(({ id }) => !isListed(id)),
     { selected, select },
+    Infinity,
   )
   const addAll = async () => {
     for (const id of selected.filter((one) => !isListed(one))) {

@@ -57,7 +57,7 @@ function Households({ pack, list, report }: { pack: Pack; list: ReliefList; repo
   const chosen = all.filter(({ id }) => selected.includes(id))
   const leaving = chosen.length > 0 ? chosen : all
   const columns = useColumns(pack)
-  const boxes = useSelection(shown, { selected, select })
+  const boxes = useSelection(shown, { selected, select }, Infinity)
   const title = t('relief.title')
   const make: Offer['make'] = (format, watch) =>
     api.exportTable({ ...toExport(leaving, columns), title, format }, watch)
@@ -134,7 +134,7 @@ function Households({ pack, list, report }: { pack: Pack; list: ReliefList; repo
       {picking && <PickDialog pack={pack} list={list} close={() => setPicking(false)} />}
       {printing && (
         <PrintOnce onPrinted={() => setPrinting(false)}>
-          <ReliefSheets pack={pack} day={list.day} homes={leaving} />
+          <ReliefSheets pack={pack} day={list.day} homes={leaving} total={all.length} />
         </PrintOnce>
       )}
     </Page>
@@ -152,11 +152,12 @@ function useColumns(pack: Pack): Column<Row>[] {
     value: ({ values }) => values[id] as number | undefined,
     cell: (row) => text(row, id),
   })
-  const remarks = ({ entries, differing, namesake }: Row) =>
+  const remarks = ({ entries, differing, namesake, values }: Row) =>
     dotted(
       entries.length > 1 && t('relief.combined', { n: entries.length }),
       Array.isArray(differing) && t('relief.differs', { fields: differing.map(heading).join(', ') }),
       namesake === true && t('relief.namesake'),
+      !values.ChuHo && t('relief.maybeTwice'),
     )
   return [
     { id: 'head', header: heading('ChuHo'), value: ({ title }) => title, detail: remarks },

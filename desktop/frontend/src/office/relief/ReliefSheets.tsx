@@ -11,12 +11,13 @@ type Homes = { homes: AffectedHousehold[] }
 const noHamlet = 'Chưa ghi thôn'
 const amounts = ['Số tiền (đồng)', 'Gạo (kg)']
 
-export function ReliefSheets({ pack, day, homes }: Homes & { pack: Pack; day: string }) {
+export function ReliefSheets({ pack, day, homes, total }: Homes & { pack: Pack; day: string; total: number }) {
   const hamlets = [...new Set(homes.map(({ hamlet }) => hamlet))].map((name) => ({
     name: name || noHamlet,
     own: homes.filter(({ hamlet }) => hamlet === name),
   }))
-  const event = `Đợt thiên tai từ ngày ${showDate(day)}`
+  const part = homes.length < total ? ` · Trích ${homes.length} trong ${total} hộ` : ''
+  const event = `Đợt thiên tai từ ngày ${showDate(day)}${part}`
   return (
     <div className={css.sheets}>
       {hamlets.length > 1 && (
@@ -58,7 +59,7 @@ function HamletTable({ pack, homes }: Homes & { pack: Pack }) {
         {homes.map((home, i) => (
           <tr key={home.id}>
             <td>{i + 1}</td>
-            <td className={css.name}>{text(home, 'ChuHo')}</td>
+            <td className={css.name}>{text(home, 'ChuHo') || '(đã xóa tên, có thể trùng dòng khác)'}</td>
             <td>{text(home, 'NamSinh')}</td>
             <td data-type="number">{text(home, 'PhanLoai')}</td>
             <td>
