@@ -99,6 +99,17 @@ func (e *Engine) bookEntry(
 		})
 		return written
 	}
+	entry.WritesAfter = func(f *schema.Field, seen []crdt.Pos) (saves []crdt.Pos) {
+		history := e.reader(tx, r, e.authorities())
+		writes := func(op crdt.Op) bool { return op.Record == r.Ref && op.Field == f.ID }
+		for _, save := range history.entries() {
+			if save.Officer != CopyAuthor && !crdt.Covers(seen, save.Pos()) && slices.ContainsFunc(save.Ops, writes) {
+				saves = append(saves, save.Pos())
+			}
+		}
+		*failed = cmp.Or(*failed, history.err)
+		return saves
+	}
 	return entry
 }
 

@@ -11,7 +11,7 @@ collections:
     asks: [Ten, Ngay, Gio, DiaDiem, ChuTri, PhoiHop, BienBan]
     sort: {field: Ngay, desc: true}
     work: {by: ThuKy, with: PhoiHop}
-    book: {date: Ngay, later: [BienBan]}
+    book: {date: Ngay, later: [BienBan, TepDinhKem]}
     printed:
       title: {vi: Sổ biên bản họp, en: Register of meetings}
       columns:

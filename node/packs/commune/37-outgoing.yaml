@@ -21,7 +21,7 @@ collections:
     frozen:
       statuses: [signed, numbering, issued, withdrawn]
       except: [NoiLuu, SoBan, NgayChuyen, KyNhan, GhiChu, LyDo, HanChe, VeCanBo]
-    book: {date: NgayBanHanh, later: [NoiLuu, SoBan, NgayChuyen, KyNhan]}
+    book: {date: NgayBanHanh, later: [NoiLuu, SoBan, NgayChuyen, KyNhan, GhiChu]}
     printed:
       title: {vi: Sổ đăng ký văn bản đi, en: Register of outgoing documents}
       paper_only: true

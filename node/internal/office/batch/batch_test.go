@@ -136,6 +136,21 @@ func refusals(t *testing.T, outcomes []BatchOutcome, want ...string) {
 	}
 }
 
+func TestOpenWorkOfAClosedBookIsAssignedAndTakenBack(t *testing.T) {
+	o := newOffice(t)
+	then := testkit.Start.AddDate(-1, 0, 0)
+	open := o.add("documents", values{"NgayDen": then.UnixMilli(), "NguoiLam": "hoa"})
+	finished := o.add("documents", values{"NgayDen": then.UnixMilli(), "TrangThai": "done"})
+	c, _ := o.desk.Pack().Collection("documents")
+	testkit.Equal(t, "closed", testkit.Must(o.CloseBook(t.Context(), c, then.Year())).Closed(), true)
+	done := o.run(pao, assign(son, finished, open))
+	refusals(t, done, "finished", "")
+	o.has(open, values{"NguoiLam": "son"})
+	o.has(finished, values{"NguoiLam": nil})
+	refusals(t, testkit.Must(o.as(pao).TakeBack(t.Context(), rowsOf(done[1:]))), "")
+	o.has(open, values{"NguoiLam": "hoa"})
+}
+
 func TestAssignTakesTheRegistersOwnStepAndNamesRefusedRows(t *testing.T) {
 	o := newOffice(t)
 	dossier, letter := o.add("dossiers", nil), o.add("letters", values{"TrangThai": "new"})

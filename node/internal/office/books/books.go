@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/closing"
+	"github.com/vungxa/vungxa/node/internal/base/memo"
 	"github.com/vungxa/vungxa/node/internal/feature/findings"
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
@@ -36,6 +37,8 @@ type Service struct {
 	deciding sync.Mutex // held from reading a book's state to saving an event
 	watching sync.Mutex // guards watches
 	watches  map[string]*watch
+	scanning sync.Mutex // guards scanned
+	scanned  memo.Cache[scanKey, contents]
 }
 
 // Part returns what books add to an office's machine.
@@ -103,13 +106,35 @@ func (s *Service) decide(ctx context.Context, caller route.Caller, key closing.K
 		return err
 	}
 	if d.Action == closing.Reopen {
-		err = s.Notify(ctx, notices.Notice{Leaders: true, Text: node.Textf(
-			"%s đã mở lại sổ “%s” năm %d. Lý do ghi ở trang Sổ theo năm.",
-			"%s has reopened the book “%s” of %d. The reason is under Book by year.",
-			caller.Current().Name, c.Label, b.Year)})
-	} else if event.Entry, err = route.RecordID(d.Entry); err == nil {
-		_, err = lastView(ctx, caller.Records, c, event.Entry)
+		return s.reopen(ctx, caller, c, b, event)
 	}
+	if event.Entry, err = route.RecordID(d.Entry); err != nil {
+		return err
+	}
+	if _, err := lastView(ctx, caller.Records, c, event.Entry); err != nil {
+		return err
+	}
+	return s.save(ctx, caller, b, event)
+}
+
+// reopen refuses while a change or a removal waits, because the next closing would cover it without a trace.
+func (s *Service) reopen(
+	ctx context.Context, caller route.Caller, c *schema.Collection, b closing.Book, event closing.Event,
+) error {
+	changes, err := s.changes(c)
+	if err != nil {
+		return err
+	}
+	waits := func(ch change) bool { return ch.Key == b.Key && (ch.Removed || len(ch.Fields) > 0) }
+	if slices.ContainsFunc(changes, waits) {
+		return node.Errorf(node.Conflict,
+			"Sổ còn mục bị sửa hoặc xóa sau khi khóa. Hãy xác nhận các mục đó ở Việc cần xem rồi mở lại sổ.",
+			"entries were changed or deleted after the closing; confirm them in the inbox before you reopen the book")
+	}
+	err = s.Notify(ctx, notices.Notice{Leaders: true, Text: node.Textf(
+		"%s đã mở lại sổ “%s” năm %d. Lý do ghi ở trang Sổ theo năm.",
+		"%s has reopened the book “%s” of %d. The reason is under Book by year.",
+		caller.Current().Name, c.Label, b.Year)})
 	if err != nil {
 		return err
 	}
@@ -134,7 +159,8 @@ func (s *Service) parseReason(typed string) (string, error) {
 func (s *Service) close(
 	ctx context.Context, caller route.Caller, c *schema.Collection, b closing.Book, total int,
 ) error {
-	found, err := s.scan(c, b.Year)
+	var seen []crdt.Pos
+	found, err := s.scan(c, b.Year, func(e closing.Entry) { seen = closing.Union(seen, e.Known()) })
 	switch {
 	case err != nil:
 		return err
@@ -156,7 +182,7 @@ func (s *Service) close(
 	if err != nil {
 		return err
 	}
-	event := closing.Event{Action: closing.Close, Seen: found.seen, Total: total, Unfinished: found.unfinished}
+	event := closing.Event{Action: closing.Close, Seen: seen, Total: total, Unfinished: found.unfinished}
 	for _, m := range machines {
 		if m.Unheard {
 			event.Unheard = append(event.Unheard, m.Name)
@@ -165,13 +191,16 @@ func (s *Service) close(
 	return s.save(ctx, caller, b, event)
 }
 
+// clockSlack is how far ahead a contact may be dated. A later one comes from a wrong clock, and proves nothing.
+const clockSlack = 10 * time.Minute
+
 // machines returns the other machines, and which of them may still hold entries of a year.
 func (s *Service) machines(year int) ([]BookMachine, error) {
 	all, err := s.Machines()
 	all = slices.Clone(all)
 	for i, m := range all {
 		last := time.UnixMilli(m.LastMS).In(s.Pack().Zone())
-		all[i].Unheard = last.Year() <= year
+		all[i].Unheard = last.Year() <= year || last.After(s.Now().Add(clockSlack))
 	}
 	return all, err
 }

@@ -3,7 +3,6 @@ package books
 import (
 	"errors"
 	"fmt"
-	"os"
 	"strings"
 	"testing"
 	"time"
@@ -68,6 +67,78 @@ func TestOpenWorkGoesOnButStaysInItsBook(t *testing.T) {
 	testkit.Equal(t, "its lock", lock, BookLock{Year: 2025, Unfinished: true})
 }
 
+func TestOpenWorkKeepsItsNumberDateAndSubject(t *testing.T) {
+	box, laptop := newOffice(t)
+	open := box.Create("documents", values{"TrichYeu": "Rà soát", "NgayDen": lastYear, "TrangThai": "new"})
+	box.sync(laptop)
+	box.closeBook("documents")
+	box.Edit("documents", open, values{"SoDen": "412"})
+	box.expectWaiting("documents")
+	for name, value := range (values{"TrichYeu": "Họp", "NgayDen": lastYear - 1e9, "SoDen": "7", "So": "9-1/2025"}) {
+		box.expectRefused("documents", engine.Change{Record: &open, Values: values{name: value}})
+	}
+	laptop.Edit("documents", open, values{"TrichYeu": "Họp", "YKien": "Đã xem"})
+	box.sync(laptop)
+	box.expectWaiting("documents", "was changed (Summary)")
+}
+
+func TestReopeningWaitsForChangesToBeConfirmed(t *testing.T) {
+	for _, change := range []engine.Change{{Delete: true}, {Values: values{"SoBan": int64(5)}}} {
+		box, laptop := newOffice(t)
+		change.Collection, change.Record = "copies", new(box.certify())
+		box.sync(laptop)
+		box.closeBook("copies")
+		laptop.Write(change)
+		box.sync(laptop)
+		reopen := BookDecision{Action: closing.Reopen, Reason: "Ghi sót"}
+		testkit.Refused(t, "reopening", box.decide("copies", reopen), node.Conflict)
+		testkit.Equal(t, "notices", len(box.notices), 0)
+		box.acceptAll()
+		testkit.Check(t, box.decide("copies", reopen))
+		testkit.Equal(t, "it is noted", strings.Contains(box.page("copies").Events[1].Reason, "sau khi khóa"), true)
+	}
+}
+
+func TestFieldFilledLaterIsWatchedFromThenOn(t *testing.T) {
+	for _, signer := range []any{"Sơn", nil} {
+		box, laptop := newOffice(t)
+		laptop.forgetBooks()
+		entry := box.certify()
+		box.closeBook("copies")
+		box.Edit("copies", entry, values{"NguoiKy": "Hà"})
+		box.sync(laptop)
+		box.expectWaiting("copies")
+		laptop.Edit("copies", entry, values{"NguoiKy": signer})
+		box.sync(laptop)
+		testkit.Equal(t, "changes", len(box.page("copies").Changes), 1)
+		box.acceptAll()
+		box.expectWaiting("copies")
+	}
+}
+
+func TestDispatchCanBeNotedAfterClosing(t *testing.T) {
+	box, _ := newOffice(t)
+	id := box.issue("01/QĐ-UBND", nil)
+	box.closeBook("outgoing")
+	box.Edit("outgoing", id, values{"SoBan": int64(2), "GhiChu": "Gửi bưu điện"})
+	box.expectWaiting("outgoing")
+}
+
+func TestMeetingGainsFilesAndLosesNone(t *testing.T) {
+	box, laptop := newOffice(t)
+	laptop.forgetBooks()
+	files := []string{box.attach("moi.pdf", "invitation"), box.attach("bien-ban.pdf", "minutes")}
+	id := box.Create("meetings", values{"Ten": "Giao ban", "Ngay": "2025-12-30", "TepDinhKem": files[:1]})
+	box.closeBook("meetings")
+	box.Edit("meetings", id, values{"TepDinhKem": files})
+	box.expectWaiting("meetings")
+	box.expectRefused("meetings", engine.Change{Record: &id, Values: values{"TepDinhKem": files[:1]}})
+	box.sync(laptop)
+	laptop.Edit("meetings", id, values{"TepDinhKem": files[:1]})
+	box.sync(laptop)
+	box.expectWaiting("meetings", "was changed (Files)")
+}
+
 func TestResultCanBeCollectedAfterClosing(t *testing.T) {
 	box, _ := newOffice(t)
 	id := box.Create("dossiers", values{
@@ -110,11 +181,7 @@ func TestSyncedChangesAreKeptAndPointedOutWhateverTheClock(t *testing.T) {
 
 func TestChangeFromMachineWithoutBooksIsPointedOut(t *testing.T) {
 	box, laptop := newOffice(t)
-	older := testkit.Must(schema.Load(os.DirFS("../../../packs/commune")))
-	for _, c := range older.Collections {
-		c.Book = nil
-	}
-	laptop.RestartWith(older)
+	laptop.forgetBooks()
 	entry := box.certify()
 	box.closeBook("copies")
 	box.sync(laptop)
@@ -192,9 +259,12 @@ func TestMistakenDecisionsAreRefused(t *testing.T) {
 func TestClosingNamesUnheardMachines(t *testing.T) {
 	box, _ := newOffice(t)
 	box.others = []BookMachine{{Name: "away", LastMS: lastYear}, {Name: "here", LastMS: thisYear}, {Name: "never"}}
+	for name, ahead := range map[string]time.Duration{"nearly": time.Minute, "ahead": 24 * time.Hour} {
+		box.others = append(box.others, BookMachine{Name: name, LastMS: box.Clock.Now().Add(ahead).UnixMilli()})
+	}
 	box.certify()
 	box.closeBook("copies")
-	testkit.Equal(t, "unheard", fmt.Sprint(box.page("copies").Closings[0].Unheard), "[away never]")
+	testkit.Equal(t, "unheard", fmt.Sprint(box.page("copies").Closings[0].Unheard), "[away never ahead]")
 }
 
 func TestErasureAndRestrictionAreNoChanges(t *testing.T) {

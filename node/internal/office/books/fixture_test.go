@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"io"
+	"maps"
+	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -79,6 +81,22 @@ func copyOf(atMS int64) values {
 }
 
 func (m *machine) certify() crdt.RecordID { return m.Create("copies", copyOf(lastYear)) }
+
+// issue enters an outgoing document of last year.
+func (m *machine) issue(number string, more values) crdt.RecordID {
+	all := values{"SoDi": number, "Loai": "CV", "TrichYeu": "Họp", "NgayBanHanh": "2025-12-31", "TrangThai": "issued"}
+	maps.Copy(all, more)
+	return m.Create("outgoing", all)
+}
+
+// forgetBooks makes the machine refuse nothing, like an older program.
+func (m *machine) forgetBooks() {
+	older := testkit.Must(schema.Load(os.DirFS("../../../packs/commune")))
+	for _, c := range older.Collections {
+		c.Book = nil
+	}
+	m.RestartWith(older)
+}
 
 func (m *machine) page(register string) YearBook {
 	return testkit.Must(m.service.page(m.t.Context(), m.leader(), bookOf(register), 0))

@@ -87,12 +87,15 @@ func TestIncomingBookHasOneNumberAndTheReceiverBeforeHandovers(t *testing.T) {
 		"CoQuan": "Sở Mẫu", "SoVanBan": "5/SM", "NgayVanBan": "2025-12-29", "NgayChuyen": thisYear,
 	})
 	c, _ := testkit.Pack(t).Collection("documents")
+	mai := schema.Item{Code: "mai", Label: node.Text{VI: "Hà Thị Mai (mai)"}}
+	pack := testkit.Pack(t).WithItems([]schema.ListItem{{List: "CanBo", Item: mai}})
+	box.service.Pack = func() *schema.Pack { return pack }
 	for _, step := range []steplog.Step{
 		{To: "an"}, {To: "lan"}, {To: "son", From: "lan", Handover: steplog.Left},
 		{To: "mai", From: "son", Handover: steplog.Left},
 	} {
 		change := values{"NguoiLam": step.To}
-		step.Move = steplog.Assign
+		step.Move, step.To = steplog.Assign, strings.Replace(step.To, "mai", "Hà Thị Mai", 1)
 		testkit.Check(t, steplog.Append(c, testkit.Must(box.Get(t.Context(), c.ID, id)), change, step))
 		box.Edit(c.ID, id, change)
 	}
@@ -100,6 +103,34 @@ func TestIncomingBookHasOneNumberAndTheReceiverBeforeHandovers(t *testing.T) {
 	testkit.Equal(t, "the first row", strings.Join(rows[0].Cells, "|"),
 		"31/12/2025|9|Sở Mẫu|5/SM|29/12/2025|Công văn: Rà soát|lan|01/01/2026||")
 	testkit.Equal(t, "the next numbers", rows[1].Cells[1]+" "+rows[2].Cells[1], "10 3-2/2025")
+	box.Edit(c.ID, id, values{"NguoiLam": "an"})
+	testkit.Equal(t, "a corrected receiver", box.page(c.ID).Rows[0].Cells[6], "an")
+}
+
+func TestEachSeriesHasItsWholeRange(t *testing.T) {
+	box, _ := newOffice(t)
+	box.issue("01/QĐ-UBND", values{"DaySo": "a/2025"})
+	box.issue("02/QĐ-UBND", values{"DaySo": "a/2025", "HanChe": true})
+	box.issue("01/TB-UBND", values{"DaySo": "b/2025"})
+	box.issue("02/BC-UBND", values{"DaySo": "b/2025", "NgayBanHanh": "2025-12-01"})
+	box.issue("07/NQ-HĐND", nil)
+	p := testkit.Must(box.service.paper(t.Context(), box.leader(), bookOf("outgoing")))
+	testkit.Equal(t, "runs", p.Runs, []run{
+		{"", "07/NQ-HĐND", "07/NQ-HĐND", 1}, {"", "01/QĐ-UBND", "02/QĐ-UBND", 2}, {"", "01/TB-UBND", "02/BC-UBND", 2},
+	})
+	testkit.Equal(t, "volumes", p.Volumes(), "……")
+}
+
+func TestRegisterIsReadAgainOnlyAfterASave(t *testing.T) {
+	box, _ := newOffice(t)
+	read := func() []entry {
+		return testkit.Must(box.service.read(t.Context(), box.leader(), bookOf("copies"))).entries
+	}
+	box.certify()
+	first := read()
+	testkit.Equal(t, "the reading is kept", &first[0] == &read()[0], true)
+	box.certify()
+	testkit.Equal(t, "entries after a save", len(read()), 2)
 }
 
 func TestLongBookComesInPages(t *testing.T) {

@@ -25,7 +25,7 @@ type paper struct {
 	*reading
 	Office               map[string]string
 	FromMS, ToMS, MadeMS int64
-	Volumes              []volume
+	Runs                 []run
 	Cells                [][]any
 	Withheld             int  // entries that aren't restricted, but outside the officer's fields of work
 	Certifies            bool // whoever signs the certifications also signs the closing
@@ -33,10 +33,36 @@ type paper struct {
 	files []attachment
 }
 
-// volume is a run of numbers. A machine with its own series keeps a volume of its own.
-type volume struct {
-	Name, First, Last string
-	Total             int
+// run is the numbers of one series. A machine with its own series keeps a volume of its own.
+type run struct {
+	Volume, First, Last string
+	Total               int
+}
+
+// runsOf returns the runs of all entries, so that they don't depend on who prints the book.
+func runsOf(entries []entry) (runs []run) {
+	bySeries := func(a, b entry) int { return cmp.Or(cmp.Compare(a.volume, b.volume), cmp.Compare(a.series, b.series)) }
+	entries = slices.SortedStableFunc(slices.Values(entries), func(a, b entry) int {
+		return cmp.Or(bySeries(a, b), a.count-b.count)
+	})
+	for i, e := range entries {
+		if i == 0 || bySeries(entries[i-1], e) != 0 {
+			runs = append(runs, run{Volume: e.volume})
+		}
+		r := &runs[len(runs)-1]
+		r.First, r.Last, r.Total = cmp.Or(r.First, e.number), cmp.Or(e.number, r.Last), r.Total+1
+	}
+	return runs
+}
+
+// Volumes names the volumes on the cover, with dots where a number is to be written by hand.
+func (p *paper) Volumes() string {
+	const blank = "……"
+	var names []string
+	for _, r := range p.Runs {
+		names = append(names, cmp.Or(r.Volume, blank))
+	}
+	return cmp.Or(strings.Join(slices.Compact(names), ", "), blank)
 }
 
 // attachment is a file of the entry in a row of the book.
@@ -53,14 +79,13 @@ func (s *Service) paper(ctx context.Context, caller route.Caller, key closing.Ke
 		return nil, err
 	}
 	c := r.form.register
-	p := &paper{reading: r, MadeMS: s.Now().UnixMilli(), Certifies: c.Copies != nil}
+	p := &paper{reading: r, Runs: runsOf(r.entries), MadeMS: s.Now().UnixMilli(), Certifies: c.Copies != nil}
 	if p.Office, err = s.Letterhead(); err != nil {
 		return nil, err
 	}
-	printed := map[crdt.RecordID]bool{}
 	var badFile error
 	err = r.eachRow(ctx, 0, r.Total, func(v *engine.View, cells []any) {
-		p.Cells, printed[v.ID] = append(p.Cells, cells), true
+		p.Cells = append(p.Cells, cells)
 		if field, ok := c.Kept(schema.KeeperFiles); ok {
 			for _, item := range fields.List(field.Name).Get(v.Values) {
 				file, err := schema.ParseFile(item)
@@ -70,12 +95,7 @@ func (s *Service) paper(ctx context.Context, caller route.Caller, key closing.Ke
 		}
 	})
 	p.Withheld = r.Total - r.Restricted - len(p.Cells)
-	for i, e := range slices.DeleteFunc(r.listed(), func(e entry) bool { return !printed[e.id] }) {
-		if i == 0 || p.Volumes[len(p.Volumes)-1].Name != e.volume {
-			p.Volumes = append(p.Volumes, volume{Name: e.volume, First: e.number})
-		}
-		last := &p.Volumes[len(p.Volumes)-1]
-		last.Last, last.Total = e.number, last.Total+1
+	for _, e := range r.entries {
 		p.FromMS, p.ToMS = min(cmp.Or(p.FromMS, e.atMS), e.atMS), max(p.ToMS, e.atMS)
 	}
 	return p, cmp.Or(err, badFile)

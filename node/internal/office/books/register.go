@@ -24,7 +24,6 @@ type contents struct {
 	entries    []entry // of the year, in the order of the book
 	unfinished int
 	years      map[int]bool // all that have entries
-	seen       []crdt.Pos   // how far each log has written the register
 }
 
 // entry is a record's place in its book.
@@ -32,6 +31,7 @@ type entry struct {
 	id         crdt.RecordID
 	number     string
 	volume     string // such as "1/2026", if the number is from one machine's own series
+	series     string // in a register that has several
 	count      int    // the number's first digits
 	atMS       int64
 	restricted bool
@@ -40,10 +40,26 @@ type entry struct {
 // numberParts matches "117-1/2026", and the beginning of "05/QĐ-UBND".
 var numberParts = regexp.MustCompile(`^(\d{1,9})(?:-(\w+/\d{4})$)?`)
 
-func (s *Service) scan(c *schema.Collection, year int) (contents, error) {
+// scanKey is what a book's contents depend on.
+type scanKey struct {
+	closing.Key
+	revision uint64
+}
+
+// contentsOf returns a book's contents, which must not be modified. Turning its pages reads the register only once.
+func (s *Service) contentsOf(c *schema.Collection, year int) (contents, error) {
+	s.scanning.Lock()
+	defer s.scanning.Unlock()
+	key := scanKey{closing.Key{Register: c.ID, Year: year}, s.Engine.Revision(c.ID)}
+	return s.scanned.Get(key, func() (contents, error) { return s.scan(c, year, func(closing.Entry) {}) })
+}
+
+// scan reads a book's contents, and calls visit with the register's records of all years.
+func (s *Service) scan(c *schema.Collection, year int, visit func(closing.Entry)) (contents, error) {
+	severalSeries := c.Numbering != nil && c.Numbering.Kind != ""
 	found := contents{years: map[int]bool{}}
 	err := s.Engine.EachBookEntry(c, func(e closing.Entry) {
-		found.seen = closing.Union(found.seen, e.Known())
+		visit(e)
 		its := closing.YearOf(c, e.Values)
 		if its != 0 {
 			found.years[its] = true
@@ -59,12 +75,15 @@ func (s *Service) scan(c *schema.Collection, year int) (contents, error) {
 			one.count, _ = strconv.Atoi(parts[1]) // Nine digits always fit.
 			one.volume = parts[2]
 		}
+		if severalSeries { // A typed number has no series, so its symbol stands for one.
+			symbol := strings.TrimLeft(one.number, "0123456789")
+			one.series = cmp.Or(fields.Text(c.Numbering.Series).Get(e.Values), symbol)
+		}
 		found.entries = append(found.entries, one)
 		if !closing.Finished(c, e.Values) {
 			found.unfinished++
 		}
 	})
-	severalSeries := c.Numbering != nil && c.Numbering.Kind != ""
 	slices.SortFunc(found.entries, func(a, b entry) int {
 		first, second := a.count-b.count, cmp.Compare(a.atMS, b.atMS)
 		if severalSeries {
@@ -137,7 +156,7 @@ func (f form) cell(v *engine.View, name string) any {
 	case slices.Contains(v.Erased, name):
 		return "(đã xóa dữ liệu)"
 	case name == c.AssignedField && c.Numbering != nil:
-		value = receiverOf(c, v)
+		value = f.receiverOf(field, v)
 	}
 	switch value := value.(type) {
 	case int64:
@@ -165,10 +184,12 @@ func (f form) cell(v *engine.View, name string) any {
 }
 
 // receiverOf returns the officer to whom a document was last passed. Whoever took her work over later isn't that.
-func receiverOf(c *schema.Collection, v *engine.View) string {
-	receiver := fields.Text(c.AssignedField).Get(v.Values)
-	for _, step := range slices.Backward(steplog.Standing(c, v)) {
-		if step.Handover != "" {
+// A handover to somebody else than the holder doesn't count, because the holder has been corrected since.
+func (f form) receiverOf(holder *schema.Field, v *engine.View) string {
+	receiver := fields.Text(holder.Name).Get(v.Values)
+	for _, step := range slices.Backward(steplog.Standing(f.register, v)) {
+		name := strings.TrimSuffix(f.label(holder, receiver), " ("+receiver+")") // A namesake's label ends so.
+		if step.Handover != "" && (step.To == name || step.To == receiver) {
 			receiver = step.From
 		} else if step.To != "" || step.Move == steplog.Assign {
 			break

@@ -72,14 +72,15 @@ func (s *Service) read(ctx context.Context, caller route.Caller, key closing.Key
 	if err != nil {
 		return nil, err
 	}
-	found, err := s.scan(c, key.Year)
+	found, err := s.contentsOf(c, key.Year)
 	if err != nil {
 		return nil, err
 	}
-	found.years[key.Year], found.years[s.now().Year()] = true, true
+	years := maps.Clone(found.years)
+	years[key.Year], years[s.now().Year()] = true, true
 	r := &reading{form: s.formOf(c), entries: found.entries, caller: caller}
 	r.YearBook = YearBook{
-		Title: r.form.Title.VI, Year: key.Year, Years: slices.Sorted(maps.Keys(found.years)),
+		Title: r.form.Title.VI, Year: key.Year, Years: slices.Sorted(maps.Keys(years)),
 		Over: key.Year < s.now().Year(), Leads: s.checkLeader(ctx, caller) == nil,
 		Total: len(found.entries), Unfinished: found.unfinished, Headings: r.form.headings(),
 	}

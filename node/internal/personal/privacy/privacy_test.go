@@ -15,6 +15,7 @@ import (
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/clock/clocktest"
+	"github.com/vungxa/vungxa/node/internal/base/closing"
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
 	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
 	"github.com/vungxa/vungxa/node/internal/personal/erasures"
@@ -224,6 +225,25 @@ func TestWhatIsPastItsTermIsOnlyProposed(t *testing.T) {
 	m.SetSystem(m.Now().AddDate(1, 0, 0))
 	o.cfg.Clock = m.Clock
 	equal(t, "proposed while the time is in doubt", len(testkit.Must(o.Overview()).Expired), 0)
+}
+
+func TestWhatIsPastItsTermIsErasedInAClosedBook(t *testing.T) {
+	o := newOffice(t)
+	old := o.dossier(name, "TepDinhKem", []string{schema.File{Size: 1, Type: "image/png", Name: "a.png"}.Item()})
+	o.Advance(6 * 366 * 24 * time.Hour)
+	pack := testkit.Must(packs.Commune(fstest.MapFS{}))
+	dossiers, _ := pack.Collection("dossiers")
+	dossiers.Privacy.Years = 5
+	o.cfg.Pack = func() *schema.Pack { return pack }
+	book := testkit.Must(o.box.CloseBook(t.Context(), dossiers, testkit.Start.Year()))
+
+	check(t, o.erase("hết hạn lưu", testkit.Must(o.Overview()).Expired[0].Ref))
+	equal(t, "her name", o.record(old).Values["ChuHoSo"], nil)
+	check(t, o.box.EachBookEntry(dossiers, func(e closing.Entry) {
+		_, differs := book.Compare(e)
+		equal(t, "it waits for a leader", differs, false)
+		equal(t, "it is still locked in its book", book.Locks(e) && closing.YearOf(dossiers, e.Values) == book.Year, true)
+	}))
 }
 
 func TestTheReportCountsWhatALostMachineHeld(t *testing.T) {

@@ -16,6 +16,7 @@ export const booksVi = {
   closeHint: 'Sổ năm {{year}} có {{n}} mục. Sau khi khóa, muốn thêm, sửa hay xóa phải có lý do của lãnh đạo.',
   unfinished: '{{n}} mục chưa xong vẫn được giải quyết tiếp.',
   heard: '{{name}}: liên lạc lần cuối {{at}}.',
+  heardHint: 'Máy đã liên lạc vẫn có thể còn mục chưa gửi xong. Hãy đối chiếu tổng số trên từng máy.',
   neverHeard: '{{name}}: chưa liên lạc lần nào.',
   unheard: 'Có máy chưa liên lạc từ khi hết năm',
   unheardHint: 'Nên đồng bộ các máy này trước. Mục nào về sau vẫn được giữ, và chờ lãnh đạo xác nhận.',
@@ -24,7 +25,7 @@ export const booksVi = {
   closedBy: '{{leader}} khóa ngày {{day}}, khi sổ có {{n}} mục.',
   wereUnheard: 'Máy chưa liên lạc khi đó: {{names}}.',
   locked: 'Muốn thay đổi mục này, lãnh đạo cần mở khóa và ghi lý do.',
-  goesOn: 'Việc này vẫn giải quyết tiếp được, nhưng không xóa hay chuyển sang năm khác được.',
+  goesOn: 'Việc này vẫn giải quyết tiếp được. Muốn xóa, hay sửa số, ngày, tên hoặc nội dung, cần mở khóa.',
   unlockHint: 'Mục này sẽ sửa, xóa hoặc khôi phục được, cho đến khi lãnh đạo khóa lại.',
   reopenHint:
     'Cả sổ sẽ ghi thêm và sửa được, cho đến khi khóa lại. Nếu chỉ sửa một mục, hãy mở khóa ở trang của mục đó.',
@@ -59,6 +60,7 @@ export const booksEn: typeof booksVi = {
     'The book of {{year}} has {{n}} {{n, plural(one: entry; other: entries)}}. Once it is closed, adding, changing or deleting one needs a leader’s reason.',
   unfinished: 'Unfinished work goes on: {{n}} {{n, plural(one: entry; other: entries)}}.',
   heard: '{{name}}: last heard {{at}}.',
+  heardHint: 'A contact doesn’t prove that everything has arrived. Compare the total on each machine.',
   neverHeard: '{{name}}: never heard.',
   unheard: 'Not heard since the year ended',
   unheardHint: 'It is best to sync these machines first. What arrives later is kept, and waits for a leader.',
@@ -67,7 +69,7 @@ export const booksEn: typeof booksVi = {
   closedBy: '{{leader}} closed it on {{day}}, with {{n}} {{n, plural(one: entry; other: entries)}}.',
   wereUnheard: 'Not heard then: {{names}}.',
   locked: 'A leader has to unlock this entry with a reason before it is changed.',
-  goesOn: 'Work on this entry goes on, but it can’t be deleted or moved to another year.',
+  goesOn: 'Work on this entry goes on. Deleting it, or changing its number, date, name or subject, needs an unlock.',
   unlockHint: 'This entry can then be changed, deleted or restored, until a leader locks it again.',
   reopenHint:
     'The whole book can then be added to and changed, until it is closed again. To correct one entry, unlock it on its own page.',

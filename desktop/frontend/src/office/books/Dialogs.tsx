@@ -41,6 +41,7 @@ export function CloseDialog({ book, ...props }: Props & { book: YearBook }) {
       <p>{t('books.closeHint', { year, n: total })}</p>
       {unfinished > 0 && <p>{t('books.unfinished', { n: unfinished })}</p>}
       {lines(false)}
+      {machines.length > unheard.length && <p>{t('books.heardHint')}</p>}
       {unheard.length > 0 && (
         <>
           <Note tone="wait" title={t('books.unheard')}>
