@@ -22,6 +22,7 @@ type account struct {
 type month struct {
 	Start     time.Time `json:"start"`
 	UsedBytes int64     `json:"used_bytes"`
+	LastSeen  time.Time `json:"last_seen"` // the clock's last reading in this month
 }
 
 func (a account) isLow() bool {
@@ -37,10 +38,12 @@ func lastRenewal(now time.Time, day int) time.Time {
 }
 
 // turnTo makes the month of now the current one. Time doesn't go back, so a clock that does takes its count along,
-// unless the earlier month's is higher.
+// unless the earlier month's is higher. A month that follows in its turn starts empty if its count dates from the
+// future: the clock was ahead then, and that traffic belonged to an earlier month.
 func (a *account) turnTo(now time.Time) {
 	next := month{Start: lastRenewal(now, a.RenewalDay)}
 	if next.Start.Equal(a.Month.Start) {
+		a.Month.LastSeen = now
 		return
 	}
 	if i := slices.IndexFunc(a.Others, func(m month) bool { return m.Start.Equal(next.Start) }); i >= 0 {
@@ -49,7 +52,10 @@ func (a *account) turnTo(now time.Time) {
 	}
 	if next.Start.Before(a.Month.Start) {
 		next.UsedBytes = max(next.UsedBytes, a.Month.UsedBytes)
+	} else if next.Start.AddDate(0, -1, 0).Equal(a.Month.Start) && now.Before(next.LastSeen) {
+		next.UsedBytes = 0
 	}
+	next.LastSeen = now
 	a.Others = append(a.Others[max(0, len(a.Others)+1-monthsKept):], a.Month)
 	a.Month = next
 }

@@ -140,6 +140,22 @@ func TestAJumpingClockGainsNoMonthTwice(t *testing.T) {
 	b.want(0, false)
 }
 
+func TestAMonthThatTheClockEnteredEarlyRenewsWhenItReallyBegins(t *testing.T) {
+	for _, switchedOn := range []string{"2027-01-01 00:00", "2027-01-04 07:30"} {
+		b := newBox(t)
+		b.at("2027-01-20 09:00")
+		b.use(95 * megabyte)
+		for _, moment := range []string{"2026-12-21 09:00", "2027-01-21 10:00", "2026-12-22 09:00"} {
+			b.at(moment)
+			b.want(95, true)
+		}
+		b.use(megabyte)
+		b.start()
+		b.at(switchedOn)
+		b.want(0, false)
+	}
+}
+
 func TestAClockThatStaysYearsBehindStillRenewsEveryMonth(t *testing.T) {
 	b := newBox(t)
 	b.at("2001-01-10 00:00")
