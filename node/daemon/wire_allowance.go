@@ -39,7 +39,7 @@ func (d *Daemon) trafficCounter() func(ed25519.PublicKey, int) {
 
 func (d *Daemon) mainIsLow() bool {
 	return d.routing.caller.ReliesOnMain() &&
-		allowance.MainIsLow(d.self.Directory, d.health.Machines(), d.self.Config.Scopes[0])
+		allowance.MainIsLow(d.self.Directory, d.health.Machines(), d.self.Config.Scopes[0], d.opts.Now())
 }
 
 // filesWait reports whether this office's files wait for its allowance.
@@ -54,7 +54,7 @@ func (d *Daemon) filesWaitFor(peer crdt.Device) bool {
 func (d *Daemon) fileWaits(scope crdt.Scope, here, atProvince bool) bool {
 	if d.files.Server {
 		isCommunes := scope != d.self.Config.Scopes[0]
-		return !here && isCommunes && allowance.MainIsLow(d.self.Directory, d.health.Machines(), scope)
+		return !here && isCommunes && allowance.MainIsLow(d.self.Directory, d.health.Machines(), scope, d.opts.Now())
 	}
 	return here != atProvince && d.filesWait()
 }

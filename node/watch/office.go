@@ -60,7 +60,7 @@ func (s *survey) office(c Commune, said expected) *office {
 	o.BackupWarning = o.backupWarning()
 	o.FilesWait = slices.ContainsFunc(o.alive, func(m *Machine) bool {
 		replaced := m.Role == "box" && o.hasNewerMain(m)
-		return m.Last.FilesWait == 1 && !m.NotInUse && !replaced
+		return m.Last.FilesWaitAt(s.Now) && !m.NotInUse && !replaced
 	})
 	return o
 }

@@ -54,6 +54,12 @@ func (h Heard) BackupTime() (time.Time, bool) {
 	return time.UnixMilli(msOf(h.Dated().AtMin)).Add(-time.Duration(h.BackupDay-1) * 24 * time.Hour), h.BackupDay > 0
 }
 
+// FilesWaitAt reports whether the heartbeat says that files wait, and its allowance may not have renewed since.
+func (h Heard) FilesWaitAt(now time.Time) bool {
+	const longestMonth = 31 * 24 * time.Hour
+	return h.FilesWait == 1 && now.Sub(time.UnixMilli(msOf(h.GotMin))) <= longestMonth
+}
+
 // bounds defines a trouble by a value read from heartbeats: it begins at or above begin, and ends at or below end.
 type bounds struct {
 	trouble    Trouble

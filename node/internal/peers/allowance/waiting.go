@@ -2,6 +2,7 @@ package allowance
 
 import (
 	"errors"
+	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
@@ -53,8 +54,10 @@ func (s *Service) backlog() (b AllowanceBacklog, err error) {
 }
 
 // MainIsLow reports whether the last heartbeat of a commune's main machine said that files wait. A machine that was
-// revoked or has been replaced says nothing.
-func MainIsLow(directory *identity.Directory, machines map[crdt.Device]fleet.Machine, commune crdt.Scope) bool {
+// revoked, has been replaced or has been silent for a month says nothing.
+func MainIsLow(
+	directory *identity.Directory, machines map[crdt.Device]fleet.Machine, commune crdt.Scope, now time.Time,
+) bool {
 	var last fleet.Heard
 	for device, machine := range machines {
 		claims, known := directory.ByDevice(device)
@@ -63,5 +66,5 @@ func MainIsLow(directory *identity.Directory, machines map[crdt.Device]fleet.Mac
 			last = machine.Last
 		}
 	}
-	return last.FilesWait == 1
+	return last.FilesWaitAt(now)
 }

@@ -4,6 +4,7 @@ import (
 	"crypto/sha256"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/attach"
@@ -44,7 +45,11 @@ func TestOnlyTheCommunesLatestMainMachineSaysThatFilesWait(t *testing.T) {
 		self := authority.Certify(name, role, scope)
 		last := fleet.Heard{Beat: fleet.Beat{FilesWait: filesWait}, GotMin: uint64(len(machines))}
 		machines[self.Claims.Device] = fleet.Machine{Last: last}
-		equal(t, "after "+name, MainIsLow(self.Directory, machines, testkit.CommuneScope), want)
+		lowAfter := func(days int) bool {
+			return MainIsLow(self.Directory, machines, testkit.CommuneScope, time.Unix(0, 0).UTC().AddDate(0, 0, days))
+		}
+		equal(t, "31 days after "+name, lowAfter(31), want)
+		equal(t, "32 days after "+name, lowAfter(32), false)
 	}
 	hear("a neighbour", identity.RoleBox, "c/01291", 1, false)
 	hear("the main machine", identity.RoleBox, testkit.CommuneScope, 1, true)
