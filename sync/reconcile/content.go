@@ -82,6 +82,10 @@ func (s *Session) PauseContent(pause bool) {
 	if c.paused = pause; !resumes {
 		return
 	}
+	if c.forgot || len(c.missed) > maxOutbox/2 { // In a new session, the peer asks for all of them again.
+		s.Refuse(Refuse(Unavailable, "more paused attachments than can be announced"))
+		return
+	}
 	c.done = false
 	inOrder := func(a, b [sha256.Size]byte) int { return bytes.Compare(a[:], b[:]) }
 	for _, hash := range slices.SortedFunc(maps.Keys(c.missed), inOrder) {
@@ -187,7 +191,11 @@ func (s *Session) refuseGet(code Code) {
 	} else {
 		c.forgot = true
 	}
-	s.say(refused{Kind: kindRefused, Code: uint(code), VI: texts[code].VI, EN: texts[code].EN, Of: mustEncode(hash)})
+	text := texts[code]
+	if code == Budget { // No release shows this text, and a8faf07 would be sent it for every file in every session.
+		text = Text{}
+	}
+	s.say(refused{Kind: kindRefused, Code: uint(code), VI: text.VI, EN: text.EN, Of: mustEncode(hash)})
 }
 
 // aheadBytes is how much of a piece is still to come when the next is asked for. It keeps a slow link busy during the

@@ -79,3 +79,24 @@ func TestAPeerThatKeepsAskingDuringAPauseGetsEverythingAfterIt(t *testing.T) {
 	settle(t, sender, receiver)
 	wantPictures(t, sender, receiver, receiver.files.wanted...)
 }
+
+func TestAPauseRefusesBrieflyAndEndsTheSessionAfterManyRequests(t *testing.T) {
+	for count, ends := range map[int]bool{128: false, 129: true, 1025: true} {
+		sender, receiver := transfer(t)
+		for i := range count {
+			receiver.files.wanted = append(receiver.files.wanted, [32]byte{byte(i), byte(i >> 8)})
+		}
+		sent := map[string]int{}
+		sender.hook = func(frame []byte) { sent[parse(t, frame).Kind] += len(frame) }
+		sender.s.PauseContent(true)
+		settle(t, sender, receiver)
+		if each := sent["refused"] / count; each < sha256.Size || each > 48 {
+			t.Errorf("a refusal takes %d bytes", each)
+		}
+		sender.s.PauseContent(false)
+		sender.drain()
+		if settle(t, sender, receiver); receiver.closed != ends {
+			t.Errorf("after %d refusals, the session has ended: %v", count, receiver.closed)
+		}
+	}
+}
