@@ -81,6 +81,12 @@ func (p *parcel) waiting(reader crdt.Device) error {
 // mostAsked is how many attachments one reader is asked for at a time.
 const mostAsked = 64
 
+// bundleOrder is an optional extension of Parcels, for files that must be among the few that a bundle asks for.
+type bundleOrder interface {
+	// LacksForBundle is like Lacks, but returns those files first.
+	LacksForBundle(scopes []crdt.Scope, except map[[32]byte]bool) (*reconcile.Content, error)
+}
+
 // lacked returns the attachments to request, in the first part of a bundle with a single reader.
 func (p *parcel) lacked() (all []reconcile.Content, err error) {
 	if p.files == nil || p.o.From != nil || p.o.After || len(p.o.To) != 1 {
@@ -90,9 +96,13 @@ func (p *parcel) lacked() (all []reconcile.Content, err error) {
 	if len(scopes) == 0 {
 		return nil, nil
 	}
+	lacks := p.files.Lacks
+	if ordered, ok := p.files.(bundleOrder); ok {
+		lacks = ordered.LacksForBundle
+	}
 	except := map[[32]byte]bool{}
 	for len(all) < mostAsked {
-		c, err := p.files.Lacks(scopes, except)
+		c, err := lacks(scopes, except)
 		if err != nil || c == nil {
 			return all, err
 		}

@@ -108,13 +108,26 @@ func (f files) Lacks(scopes []crdt.Scope, except map[[32]byte]bool) (*reconcile.
 	if wanted != nil || err != nil {
 		return wanted, err
 	}
+	return f.lackedPart(scopes, except), nil
+}
+
+// LacksForBundle puts the parts of releases first, because a bundle asks for only a few files.
+func (f files) LacksForBundle(scopes []crdt.Scope, except map[[32]byte]bool) (*reconcile.Content, error) {
+	if wanted := f.lackedPart(scopes, except); wanted != nil {
+		return wanted, nil
+	}
+	return f.Attachments.Lacks(scopes, except)
+}
+
+func (f files) lackedPart(scopes []crdt.Scope, except map[[32]byte]bool) (wanted *reconcile.Content) {
+	var err error
 	if f.cfg.AmongMembers(scopes) {
 		wanted, err = f.cluster.Lacks(f.cfg.Shelf, except)
 	} else {
 		wanted, err = f.offered.Lacks(except)
 	}
 	f.logFailure(err)
-	return wanted, nil
+	return wanted
 }
 
 // Piece implements [replica.Files].

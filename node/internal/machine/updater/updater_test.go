@@ -259,3 +259,24 @@ func TestProgramOnTrialHasToServeAPageWithItsScript(t *testing.T) {
 		page.Close()
 	}
 }
+
+// endlessAttachments are those of a node that always lacks another.
+type endlessAttachments struct{ Attachments }
+
+func (endlessAttachments) Lacks([]crdt.Scope, map[[32]byte]bool) (*reconcile.Content, error) {
+	return &reconcile.Content{}, nil
+}
+
+func TestOnlyABundleAsksForAReleaseBeforeAttachments(t *testing.T) {
+	s := newServer(t, testkit.NewAuthority(t), nil)
+	add, part := newRelease(t)
+	s.do(trust)
+	s.do(add)
+	testkit.Must(s.transfer.cluster.Read(s.transfer.cfg.Shelf))
+	s.transfer.cfg.Shelf = OpenShelf(t.TempDir(), testkit.Now)
+	f, asked := files{endlessAttachments{}, s.transfer}, map[[32]byte]bool{part.Hash: true}
+	isPart := func(c *reconcile.Content, err error) bool { return testkit.Must(c, err).Hash == part.Hash }
+	testkit.Equal(t, "first on a link", isPart(f.Lacks(memberSession, nil)), false)
+	testkit.Equal(t, "first in a bundle", isPart(f.LacksForBundle(memberSession, nil)), true)
+	testkit.Equal(t, "second in a bundle", isPart(f.LacksForBundle(memberSession, asked)), false)
+}
