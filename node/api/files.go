@@ -100,6 +100,8 @@ func (s *server) filesOf(c *schema.Collection, v *engine.View) (*list[RecordFile
 		return nil, nil
 	}
 	out := &list[RecordFile]{}
+	type location struct{ here, there bool }
+	waits := map[location]bool{} // FileWaits may read the whole fleet, so it isn't asked for each file.
 	for i, file := range files {
 		here, err := s.Files.Has(file.Hash)
 		if err != nil {
@@ -125,11 +127,15 @@ func (s *server) filesOf(c *schema.Collection, v *engine.View) (*list[RecordFile
 				return nil, err
 			}
 		}
+		at := location{here, there}
+		if _, asked := waits[at]; !asked && s.FileWaits != nil {
+			waits[at] = s.FileWaits(v.Scope, here, there)
+		}
 		*out = append(*out, RecordFile{
 			Hash: attach.Hash(file.Hash).String(), Name: upload.SafeName(file.Name), Size: file.Size,
 			Picture: upload.IsPicture(file.Type), Here: here, There: there, Locked: locked, Loss: loss,
 			Main:  attach.Hash(file.Hash).String() == documents.MainFile(c.ID, v.Values),
-			Waits: s.FileWaits != nil && s.FileWaits(v.Scope, here, there),
+			Waits: waits[at],
 		})
 	}
 	return out, nil

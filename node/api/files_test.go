@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"net/url"
 	"strings"
+	"sync/atomic"
 	"testing"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -143,5 +144,23 @@ func TestFileWithALongNameIsAttached(t *testing.T) {
 		if want := strings.Repeat("ệ", 44) + "…" + strings.Repeat("ệ", 12) + ".pdf"; files[0]["name"] != want {
 			t.Errorf("a name of %d characters is kept as %q; want %q", length, files[0]["name"], want)
 		}
+	}
+}
+
+func TestTheAllowanceIsAskedOnceForARecordsWaitingFiles(t *testing.T) {
+	var asked atomic.Int32
+	b := newOffice(t, func(c *Config) {
+		c.FileWaits = func(crdt.Scope, bool, bool) bool {
+			asked.Add(1)
+			return true
+		}
+	}).signIn("lan")
+	r := b.received(map[string]any{"ChuHoSo": "Lò Thị Mẫu"})
+	b.attach(r, "a.txt", []byte("a")).is(201)
+	b.attach(r, "b.txt", []byte("b")).is(201)
+	asked.Store(0)
+	files := filesIn(b.ask("GET", pathOf(r), nil).is(200))
+	if asked.Load() != 1 || files[0]["waits"] != true || files[1]["waits"] != true {
+		t.Errorf("after %d questions, the files are %v", asked.Load(), files)
 	}
 }
