@@ -90,6 +90,7 @@ export const scenes = [
       assert.equal(await name.inputValue(), '')
       await page.keyboard.press('Alt+Enter')
       await page.getByRole('heading', { name: /khai sinh/i }).waitFor()
+      await page.locator('input[name="person-name"]:focus').waitFor()
       assert.equal(await name.inputValue(), 'Lò Thị Hường')
       await page.getByText('Nhập lại từ đầu').click()
     },
