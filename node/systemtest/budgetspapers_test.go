@@ -17,29 +17,27 @@ import (
 )
 
 // dossierPapers returns the files of a digitised dossier by their names: a photo of the size to which the page shrinks
-// one, a scan, and a signed result.
+// one (about 450 KB), a scan at 200 dpi, and a signed result at 150 dpi.
 func dossierPapers(random *rand.Rand) map[string][]byte {
 	file := testkit.Must(os.ReadFile(filepath.Join(repositoryRoot, "node/infer/scan/testdata/form.jpg")))
 	form := testkit.Must(jpeg.Decode(bytes.NewReader(file)))
 	signer := pdftest.Root("Mẫu").Person("Nông Văn Mẫu")
 	return map[string][]byte{
-		"photo.jpg":  capture{dpi: 200, shadow: 0.3, noise: 6}.jpeg(form, random),
-		"scan.pdf":   capture{dpi: 200, noise: 3}.pdf(form, random),
-		"signed.pdf": signer.Sign(capture{dpi: 150, noise: 2}.pdf(form, random)),
+		"photo.jpg":  capture{width: 2048, height: 2730, shadow: 0.3, noise: 2.35}.jpeg(form, random),
+		"scan.pdf":   capture{width: 1654, height: 2338, noise: 3}.pdf(form, random),
+		"signed.pdf": signer.Sign(capture{width: 1240, height: 1753, noise: 2}.pdf(form, random)),
 	}
 }
 
 // capture is how a camera or a scanner sees an A4 page.
 type capture struct {
-	dpi    int
-	shadow float64 // the share of the light that the darkest corner lacks
-	noise  float64 // the sensor's standard deviation, of 255
+	width, height int
+	shadow        float64 // the share of the light that the darkest corner lacks
+	noise         float64 // the sensor's standard deviation, of 255
 }
 
-func (c capture) size() (width, height int) { return c.dpi * 827 / 100, c.dpi * 1169 / 100 }
-
 func (c capture) jpeg(paper image.Image, random *rand.Rand) []byte {
-	width, height := c.size()
+	width, height := c.width, c.height
 	picture, from := image.NewRGBA(image.Rect(0, 0, width, height)), paper.Bounds().Size()
 	for y := range height {
 		for x := range width {
@@ -54,7 +52,7 @@ func (c capture) jpeg(paper image.Image, random *rand.Rand) []byte {
 }
 
 func (c capture) pdf(paper image.Image, random *rand.Rand) []byte {
-	width, height := c.size()
+	width, height := c.width, c.height
 	picture := fmt.Sprintf("/Subtype/Image/Width %d/Height %d/ColorSpace/DeviceRGB/BitsPerComponent 8/Filter/DCTDecode",
 		width, height)
 	return pdftest.Append(pdftest.Unsigned(), pdftest.Objects{
