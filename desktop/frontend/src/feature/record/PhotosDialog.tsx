@@ -9,19 +9,42 @@ import css from './files.module.css'
 import { Shown } from './Shown'
 import type { Photo } from './usePhotoOffer'
 
-type Props = { photos: Photo[]; onAttach: (originals: Photo[]) => void; onCancel: () => void }
+type Props = {
+  photos: Photo[]
+  onAttach: (originals: Photo[]) => void
+  onCancel: () => void
+  /** Receives files that are dropped on the dialog. */
+  onAdd?: (files: File[]) => void
+}
 
-export function PhotosDialog({ photos, onAttach, onCancel }: Props) {
+export function PhotosDialog({ photos, onAttach, onCancel, onAdd }: Props) {
   const { t } = useWords()
   const [originals, setOriginals] = useState<Photo[]>([])
+  const [enlarged, setEnlarged] = useState<Photo>()
   const keep = (photo: Photo, kept: boolean) =>
     setOriginals(kept ? [...originals, photo] : originals.filter((other) => other !== photo))
   return (
-    <Dialog size="xl" title={t('files.photos.title')} onClose={onCancel} closeOnClickOutside={false}>
+    <Dialog
+      size="xl"
+      title={t('files.photos.title')}
+      onClose={onCancel}
+      closeOnClickOutside={false}
+      closeOnEscape={enlarged === undefined}
+      onKeyDown={({ key }) => key === 'Escape' && setEnlarged(undefined)}
+      onDragStart={(event) => event.preventDefault()} // A dragged preview would be added as a new photo.
+      onDrop={({ dataTransfer }) => onAdd?.([...dataTransfer.files])}
+    >
       <p className={css.none}>{t('files.photos.why')}</p>
       <ul className={css.photos}>
         {photos.map((photo, i) => (
-          <Row key={i} photo={photo} kept={originals.includes(photo)} onKeep={(kept) => keep(photo, kept)} />
+          <Row
+            key={i}
+            photo={photo}
+            kept={originals.includes(photo)}
+            onKeep={(kept) => keep(photo, kept)}
+            enlarged={photo === enlarged}
+            onToggle={() => setEnlarged(photo === enlarged ? undefined : photo)}
+          />
         ))}
       </ul>
       <div className={dialog.buttons}>
@@ -36,10 +59,17 @@ export function PhotosDialog({ photos, onAttach, onCancel }: Props) {
   )
 }
 
-function Row({ photo, kept, onKeep }: { photo: Photo; kept: boolean; onKeep: (kept: boolean) => void }) {
+type RowProps = {
+  photo: Photo
+  kept: boolean
+  onKeep: (kept: boolean) => void
+  enlarged: boolean
+  onToggle: () => void
+}
+
+function Row({ photo, kept, onKeep, enlarged, onToggle }: RowProps) {
   const { t, language } = useWords()
   const [small, setSmall] = useState<File>()
-  const [enlarged, setEnlarged] = useState(false)
   useEffect(() => void photo.small.then(setSmall), [photo])
   const { name, size } = photo.original
   const isUnchanged = small === photo.original
@@ -52,7 +82,7 @@ function Row({ photo, kept, onKeep }: { photo: Photo; kept: boolean; onKeep: (ke
         type="button"
         aria-label={t('files.photos.enlarge', { name })}
         aria-expanded={enlarged}
-        onClick={() => setEnlarged(!enlarged)}
+        onClick={onToggle}
       >
         {shown !== undefined && <Shown blob={shown} name="" />}
       </button>

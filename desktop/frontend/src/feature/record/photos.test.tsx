@@ -83,3 +83,22 @@ it('attaches no photo when she cancels', async () => {
   expect(screen.queryByRole('dialog')).toBeNull()
   expect(attached()).toEqual([])
 })
+
+it('closes only the enlargement with the first Escape', async () => {
+  camera()
+  await drop(jpeg('a.jpg', 3e6))
+  await userEvent.click(screen.getByRole('button', { expanded: false }))
+  await userEvent.keyboard('{Escape}')
+  expect(screen.getByRole('button', { expanded: false })).toBeDefined()
+  await userEvent.keyboard('{Escape}')
+  expect(screen.queryByRole('dialog')).toBeNull()
+})
+
+it('adds a photo that is dropped on the dialog, once', async () => {
+  camera()
+  const attached = await drop(jpeg('a.jpg', 3e6))
+  fireEvent.drop(screen.getByRole('dialog'), { dataTransfer: { types: ['Files'], files: [jpeg('b.jpg', 3e6)] } })
+  await screen.findByText('b.jpg')
+  await userEvent.click(screen.getByRole('button', { name: 'Đính kèm' }))
+  await waitFor(() => expect(attached()).toEqual(['a.jpg 450000', 'b.jpg 450000']))
+})
