@@ -60,6 +60,7 @@ func (d *Daemon) Diagnostics() *diagnostics.Service {
 	if d.forRunning {
 		cfg.State, cfg.Live = diagnostics.Running, &diagnostics.Live{
 			Page: d.URL, Loops: d.runner.Statuses, ColleaguesBackup: d.colleaguesBackup, Journal: d.journalState(),
+			FilesWait: d.filesWait,
 			Update: func() (updates.Standing, error) {
 				if d.officeUpdates == nil {
 					return updates.Standing{}, nil

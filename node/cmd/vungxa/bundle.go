@@ -135,6 +135,10 @@ func (b carrying) swapped(ctx context.Context, c *console, job string, o daemon.
 	if imported {
 		c.stickFiles(done.Files)
 		c.say("Đã nhận %d lần lưu mới và %d biên nhận.", "Received: new saves %d, receipts %d.", done.Entries, done.Receipts)
+		isTaken := func(f api.StickFile) bool { return f.State == string(bundle.Taken) }
+		if done.Entries == 0 && slices.ContainsFunc(done.Files, isTaken) {
+			c.say("Số này không tính các tệp đính kèm nhận từ USB.", "Attachments that were received aren't counted here.")
+		}
 	}
 	for _, w := range done.Written {
 		c.stickWritten(w, imported)
@@ -173,8 +177,8 @@ func (c *console) stickWritten(w api.StickWritten, imported bool) {
 	case w.Entries == 0 && w.Attachments == 0:
 		c.say("Gửi %s: biên nhận, không có lần lưu nào mới.", "For %s: receipts only, no new saves.", w.Name)
 	default:
-		c.say("Gửi %s: %d lần lưu trong %d tệp, %s. Chỉ tính là đang trên đường đi, cho tới khi biên nhận về.",
-			"For %s: saves %d, files %d, %s. They count as on their way until the receipt comes back.", w.Name, w.Entries, len(w.Files), c.bytes(uint64(w.Bytes)))
+		c.say("Gửi %s: %d lần lưu trong %d gói dữ liệu, %s. Chỉ tính là đang trên đường đi, cho tới khi biên nhận về.",
+			"For %s: saves %d, bundles %d, %s. They count as on their way until the receipt comes back.", w.Name, w.Entries, len(w.Files), c.bytes(uint64(w.Bytes)))
 	}
 	if w.Attachments > 0 {
 		c.say("    cùng %d tệp đính kèm", "    attachments: %d", w.Attachments)

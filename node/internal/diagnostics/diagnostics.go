@@ -122,6 +122,8 @@ type Live struct {
 	ColleaguesBackup func() time.Time
 	// Update returns what this machine reports of the newest version that it was offered.
 	Update func() (updates.Standing, error)
+	// FilesWait reports whether attachments and updates wait for a data allowance. It may be nil.
+	FilesWait func() bool
 }
 
 // Service diagnoses one node.

@@ -347,3 +347,15 @@ func TestOnlyTheWayUpwardIsAdvisedToUseHTTPS(t *testing.T) {
 		testkit.Equal(t, advice, strings.Contains(advice, "https://"), want)
 	}
 }
+
+func TestDoctorNamesTheAllowanceOnlyWhileFilesWait(t *testing.T) {
+	for _, waits := range []bool{false, true} {
+		s := healthy()
+		s.Live.FilesWait = func() bool { return waits }
+		named := false
+		for _, c := range New(s.Config).Doctor(t.Context()).Checks {
+			named = named || c.Result == Note && strings.Contains(c.Finding.EN, "allowance")
+		}
+		testkit.Equal(t, "the allowance is named", named, waits)
+	}
+}

@@ -41,3 +41,15 @@ func (s *Service) checkFiles(d *Diagnosis) []HealthCheck {
 		"Connect the backup drive, switch the other machines on, and look in the antivirus program's quarantine. "+
 			"On the page This machine, an administrator sees which files they are, and can accept the loss.")}
 }
+
+// checkAllowance says why files wait. That is no fault, since an administrator has asked for it.
+func (s *Service) checkAllowance() []HealthCheck {
+	if s.cfg.Live == nil || s.cfg.Live.FilesWait == nil || !s.cfg.Live.FilesWait() {
+		return nil
+	}
+	return []HealthCheck{check("files", Note,
+		"Tệp đính kèm và bản cập nhật phải chờ vì hạn mức dữ liệu di động. Hồ sơ và báo cáo không phải chờ.",
+		"Attachments and updates wait because of the allowance of mobile data. Records and reports don't wait.").advise(
+		"Hãy chờ tháng sau, chuyển bằng USB, hoặc tăng hạn mức ở trang Máy này của máy dùng SIM.",
+		"Wait for the next month, use a USB drive, or raise the allowance on the machine with the SIM card.")}
+}

@@ -28,7 +28,7 @@ func (s *Service) localChecks(ctx context.Context, d *Diagnosis) []HealthCheck {
 	return slices.Concat(
 		s.checkNode(), s.checkCertificate(d), checkConnections(d), s.checkUnsent(d), s.checkMembers(ctx),
 		s.checkWaitingOffices(), s.checkDisk(d), s.checkStore(), s.checkBackup(d), s.checkUpdate(d), s.checkLoops(),
-		s.checkRollback(ctx), s.checkFiles(d), s.checkUnheard(d),
+		s.checkRollback(ctx), s.checkFiles(d), s.checkAllowance(), s.checkUnheard(d),
 	)
 }
 

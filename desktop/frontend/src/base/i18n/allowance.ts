@@ -14,10 +14,14 @@ export const allowanceVi = {
   fields: { limit: 'Hạn mức mỗi tháng (MB)', day: 'Ngày gia hạn gói cước', used: 'Đã dùng tháng này (MB)' },
   hints: {
     limit: '1 GB là 1024 MB. Để trống nếu không giới hạn.',
-    day: 'Ngày trong tháng, từ 1 đến 28.',
+    day: 'Ngày trong tháng, từ 1 đến 28. Nếu gói cước gia hạn ngày 29, 30 hoặc 31, hãy nhập 1.',
     used: 'Chỉ nhập khi muốn sửa theo số của nhà mạng.',
   },
   range: 'Hãy nhập số nguyên từ {{min}} đến {{max}}, không có dấu chấm hay dấu phẩy.',
+  forgets: 'Bỏ hạn mức sẽ xóa cả số đã dùng tháng này ({{used}}). Muốn giữ số này, hãy tăng hạn mức thay vì để trống.',
+  roundTrip: 'Để nhận tệp bằng USB: ghi USB ở xã trước, mang lên tỉnh để nhận và ghi, rồi mang về xã.',
+  unsent: '{{n}} tệp đính kèm đang chờ vì hạn mức dữ liệu di động.',
+  addressee: 'Tệp đính kèm có thể chưa tới xã vì hạn mức dữ liệu di động.',
   fileWaits: 'chờ tháng sau hoặc USB',
   fileUnsent: 'Tệp này chưa tới tỉnh. Xã đã dùng gần hết hạn mức dữ liệu di động, nên tệp chờ tháng sau hoặc USB.',
   fileAbsent:
@@ -42,10 +46,16 @@ export const allowanceEn: typeof allowanceVi = {
   fields: { limit: 'Allowance for a month (MB)', day: 'Day on which the plan renews', used: 'Used this month (MB)' },
   hints: {
     limit: '1 GB is 1024 MB. Leave it empty for no limit.',
-    day: 'A day of the month, from 1 to 28.',
+    day: 'A day of the month, from 1 to 28. If the plan renews on the 29th, 30th or 31st, enter 1.',
     used: 'Fill this in only to correct the count by your provider’s.',
   },
   range: 'Enter a whole number from {{min}} to {{max}}, without points or commas.',
+  forgets:
+    'Removing the allowance also forgets this month’s count ({{used}}). To keep it, raise the allowance instead.',
+  roundTrip:
+    'To fetch files by USB drive, write it at the office first, have the province read and write it, and bring it back.',
+  unsent: 'Attachments that wait for the allowance of mobile data: {{n}}.',
+  addressee: 'The attachments may still be waiting for the commune’s allowance of mobile data.',
   fileWaits: 'waits for next month or a USB drive',
   fileUnsent:
     'This file isn’t at the province yet. The commune’s allowance of mobile data is low, so it waits for the next month or a USB drive.',

@@ -34,9 +34,10 @@ export const stickVi = {
   doneButs: 'Xong một phần. Có thể rút USB.',
   doneAsks: 'Yêu cầu kết nối với tỉnh trên USB còn chờ chứng nhận.',
   took: 'Đã nhận {{entries}} lần lưu mới và {{receipts}} xác nhận.',
+  tookNoSaves: 'Đã nhận dữ liệu gửi cho máy này, kể cả tệp đính kèm nếu có. Không có lần lưu mới.',
   attachments: 'Kèm {{n}} tệp đính kèm.',
   nothingHere: 'USB không có dữ liệu gửi cho máy này.',
-  wrote: 'Đã ghi cho {{name}}: {{entries}} lần lưu, {{files}} tệp, {{size}}.',
+  wrote: 'Đã ghi cho {{name}}: {{entries}} lần lưu, {{size}}.',
   nothingNew: 'Không có gì mới cho {{name}}.',
   more: 'Chưa đủ chỗ cho tất cả: cắm USB khác, chọn ghi tiếp, rồi bấm lại.',
 }
@@ -77,10 +78,10 @@ export const stickEn = {
   doneButs: 'Done in part. The USB drive may be pulled.',
   doneAsks: 'The request to join on the USB drive still waits to be certified.',
   took: 'Received {{entries}} new {{entries, plural(one: save; other: saves)}} and {{receipts}} {{receipts, plural(one: confirmation; other: confirmations)}}.',
+  tookNoSaves: 'Received what was sent to this machine, including any attachments. There were no new saves.',
   attachments: 'With attachments: {{n}}.',
   nothingHere: 'The USB drive carries nothing for this machine.',
-  wrote:
-    'Written for {{name}}: {{entries}} {{entries, plural(one: save; other: saves)}} in {{files}} {{files, plural(one: file; other: files)}}, {{size}}.',
+  wrote: 'Written for {{name}}: {{entries}} {{entries, plural(one: save; other: saves)}}, {{size}}.',
   nothingNew: 'Nothing new for {{name}}.',
   more: 'There was no room for all: plug in another USB drive, choose to go on, and press again.',
 }

@@ -5,6 +5,7 @@ import { showSince } from '../../base/format/time'
 import { useWords, type Translate } from '../../base/i18n'
 import { lineState, refuserOf } from './line'
 import { sendingText } from './mainAway'
+import { UnsentFiles } from './UnsentFiles'
 import { ageText } from './age'
 import { hasProvince } from '../../base/api/hasProvince'
 import { useNow } from '../../base/api/useNow'
@@ -39,7 +40,7 @@ export function Standing({ node }: { node: NodeState }) {
       : ''
   const onTheWay =
     carried.length === 0 ? '' : ` ${t('header.carriedBy', { who: carried.map(({ name }) => name).join(', ') })}`
-  const noSaves = files > 0 ? t('files.unsent', { n: showCount(files, language) }) : t('standing.arrived')
+  const noSaves = files > 0 ? <UnsentFiles count={files} /> : t('standing.arrived')
   const alone = line === 'none' || node.role === 'province' || !hasProvince(node)
   const away = refusal === null ? node.main_away : undefined
   const sending = away === undefined ? '' : sendingText(away, t)

@@ -110,7 +110,7 @@ export function FilesPanel({ record, readOnly, keeps = false, letter = false }: 
       {onShow.map((file) => (
         <Whole key={file.hash} record={record} file={file} />
       ))}
-      {offer.photos.length > 0 && <PhotosDialog {...offer} />}
+      {offer.photos.length > 0 && <PhotosDialog {...offer} onAdd={add} />}
       <Dialog opened={opened !== undefined} onClose={() => setOpen(null)} size="xl" title={opened?.name}>
         {opened !== undefined && (
           <Opened
@@ -211,6 +211,7 @@ function Opened({
         {showBytes(file.size, language)} · {t(whereabouts(file))}
       </p>
       {file.waits === true && <p>{t(file.here ? 'allowance.fileUnsent' : 'allowance.fileAbsent')}</p>}
+      {file.waits === true && !file.here && file.at_province && <p>{t('allowance.roundTrip')}</p>}
       <div className={dialog.buttons}>
         <Button disabled={!file.here || file.locked === true} onClick={() => download.mutate()}>
           {t('files.save')}

@@ -1,6 +1,5 @@
 // A machine's monthly allowance of mobile data: what is used, what waits, and the form that sets it.
 import { Button, TextInput } from '@mantine/core'
-import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import type { Allowance } from '../../base/api/diagnosis'
 import { useApi, useRights, useWrite } from '../../base/api/queries'
@@ -11,6 +10,7 @@ import { FormDialog } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
 import { Card } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
+import { useAllowance } from '../../feature/network/useAllowance'
 
 const megabyte = 1024 * 1024
 const maxMegabytes = 1_000_000
@@ -21,11 +21,7 @@ export function AllowanceCard({ callsProvince }: { callsProvince: boolean }) {
   const { t } = useWords()
   const { may } = useRights()
   const [editing, setEditing] = useState(false)
-  const { data, error } = useQuery({
-    queryKey: ['node', 'allowance'],
-    queryFn: useApi().allowance,
-    refetchInterval: 30_000,
-  })
+  const { data, error } = useAllowance()
   if (data === undefined) return error !== null && <ProblemNote error={error} />
   const isSet = data.limit_mb > 0
   const maySet = may('manage') && (isSet || callsProvince)
@@ -48,23 +44,30 @@ function Usage({ allowance: { limit_mb, used_bytes, renews_ms, low, backlog } }:
   const { t, language } = useWords()
   const day = showDay(renews_ms)
   const count = (n: number) => showCount(n, language) + (n >= maxCounted ? '+' : '')
+  const tone = used_bytes >= limit_mb * megabyte ? 'bad' : low ? 'wait' : 'accent'
   const used = t('allowance.used', { used: showBytes(used_bytes, language), limit: showCount(limit_mb, language), day })
   return (
     <>
       <p>{used}</p>
-      <progress value={used_bytes} max={limit_mb * megabyte} aria-label={used} style={{ width: '100%' }} />
+      <progress
+        value={used_bytes}
+        max={limit_mb * megabyte}
+        aria-label={used}
+        style={{ width: '100%', accentColor: `var(--${tone})` }}
+      />
       {low && <Note tone="wait">{t('allowance.low', { day })}</Note>}
       {backlog.uploads > 0 && (
         <p>{t('allowance.uploads', { n: count(backlog.uploads), size: showBytes(backlog.upload_bytes, language) })}</p>
       )}
       {backlog.downloads > 0 && <p>{t('allowance.downloads', { n: count(backlog.downloads) })}</p>}
+      {low && backlog.downloads > 0 && <p>{t('allowance.roundTrip')}</p>}
       {backlog.update && <p>{t('allowance.update')}</p>}
     </>
   )
 }
 
 function AllowanceForm({ stored, close }: { stored: Allowance; close: () => void }) {
-  const { t } = useWords()
+  const { t, language } = useWords()
   const save = useWrite(['node'], useApi().setAllowance, { onSuccess: close })
   const [typed, setTyped] = useState({
     limit: String(stored.limit_mb || ''),
@@ -100,6 +103,11 @@ function AllowanceForm({ stored, close }: { stored: Allowance; close: () => void
           onChange={(event) => setTyped({ ...typed, [name]: event.currentTarget.value })}
         />
       ))}
+      {stored.limit_mb > 0 && typed.limit.trim() === '' && (
+        <Note tone="wait" alert>
+          {t('allowance.forgets', { used: showBytes(stored.used_bytes, language) })}
+        </Note>
+      )}
     </FormDialog>
   )
 }

@@ -14,6 +14,7 @@ import { LostFiles } from './LostFiles'
 import { MainAway } from './MainAway'
 import { contactText, lineState, refuserOf } from '../../feature/network/line'
 import { roleText } from './role'
+import { UnsentFiles } from '../../feature/network/UnsentFiles'
 import { ageText } from '../../feature/network/age'
 import { useNow } from '../../base/api/useNow'
 
@@ -79,7 +80,7 @@ function Waiting({ node: { unsent, peers } }: { node: NodeState }) {
   const now = useNow()
   const hint = t(refuserOf(peers) === undefined ? 'header.unsentHint' : 'machine.unsentRefused')
   const files = unsent.files ?? 0
-  const noSaves = files > 0 ? t('files.unsent', { n: showCount(files, language) }) : t('header.unsentNoneHint')
+  const noSaves = files > 0 ? <UnsentFiles count={files} /> : t('header.unsentNoneHint')
   return (
     <Card title={`${t('header.unsent')}: ${showCount(unsent.count + files, language)}`}>
       <p>{unsent.count === 0 ? noSaves : hint}</p>

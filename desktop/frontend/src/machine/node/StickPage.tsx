@@ -219,6 +219,10 @@ function Done({ done, asks }: { done: StickSwapped; asks: boolean }) {
   const { t, label, language } = useWords()
   const ref = useRef<HTMLDivElement>(null)
   useEffect(() => ref.current?.focus(), [done])
+  // Received attachments aren't counted, so two zeros don't mean that nothing came.
+  const tookNoSaves =
+    done.entries + done.receipts === 0 &&
+    done.files.every(({ state, refused }) => notForHere.has(state) || (state === 'taken' && refused.length === 0))
   const troubled =
     asks ||
     done.written.some((one) => one.problem !== null || one.more) ||
@@ -232,10 +236,12 @@ function Done({ done, asks }: { done: StickSwapped; asks: boolean }) {
         <p>
           {done.files.every((file) => notForHere.has(file.state))
             ? t('stick.nothingHere')
-            : t('stick.took', {
-                entries: showCount(done.entries, language),
-                receipts: showCount(done.receipts, language),
-              })}
+            : tookNoSaves
+              ? t('stick.tookNoSaves')
+              : t('stick.took', {
+                  entries: showCount(done.entries, language),
+                  receipts: showCount(done.receipts, language),
+                })}
         </p>
         <ul>
           {done.written.map((one) => (
@@ -247,7 +253,6 @@ function Done({ done, asks }: { done: StickSwapped; asks: boolean }) {
                   : t('stick.wrote', {
                       name: one.name,
                       entries: showCount(one.entries, language),
-                      files: showCount(one.files.length, language),
                       size: showBytes(one.bytes, language),
                     })}
               {one.attachments > 0 && ` ${t('stick.attachments', { n: showCount(one.attachments, language) })}`}

@@ -82,7 +82,7 @@ it('does both ways with one button, by keyboard, and says what came of it', asyn
   expect(await screen.findByText('Đã nhận 7 lần lưu mới và 1 xác nhận.')).toBeDefined()
   expect(swapStick).toHaveBeenCalledWith({ path, to: ['p'] })
   expect(
-    screen.getByText(/Đã ghi cho Máy chủ tỉnh: 300 lần lưu, 1 tệp, 4 KB\. Kèm 2 tệp đính kèm\. Chưa đủ chỗ/),
+    screen.getByText(/Đã ghi cho Máy chủ tỉnh: 300 lần lưu, 4 KB\. Kèm 2 tệp đính kèm\. Chưa đủ chỗ/),
   ).toBeDefined()
   await userEvent.click(screen.getByRole('checkbox', { name: 'Chỉ ghi phần mà USB trước không còn chỗ' }))
   await userEvent.click(button)
@@ -200,4 +200,10 @@ it('says why an officer can’t certify a request to join', async () => {
     province: () => Promise.reject(new Problem('forbidden', 403, 'Bạn không có quyền quản trị.')),
   }).drawn
   expect(await screen.findByText(/không có quyền quản trị/)).toBeDefined()
+})
+
+it('does not report two zeros for a drive that may have brought attachments', async () => {
+  await open({ swapStick: () => Promise.resolve({ ...done, entries: 0, receipts: 0 }) }).drawn
+  await userEvent.click(await screen.findByRole('button', { name: /Nhận/ }))
+  expect(await screen.findByText(/kể cả tệp đính kèm/)).toBeDefined()
 })

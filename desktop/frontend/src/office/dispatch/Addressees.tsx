@@ -1,5 +1,6 @@
 // What has become of a document at each of its addressees, with their replies.
 import type { Addressee } from '../../base/api/dispatch'
+import { dotted } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
 import { Chip } from '../../base/ui/Chip'
 import { Link, paths } from '../../base/ui/router'
@@ -15,13 +16,21 @@ const tones = {
   unsent: 'bad',
 } as const
 
-export function Addressees({ addressees }: { addressees: Addressee[] }) {
+type Props = {
+  addressees: Addressee[]
+  /** The codes of the communes whose files wait for their allowance. */
+  filesWaitAt?: string[]
+}
+
+export function Addressees({ addressees, filesWaitAt = [] }: Props) {
   const { t } = useWords()
   const explain = ({ state, number, reason }: Addressee) => {
     if (state === 'queued' || state === 'arrived') return undefined
     if (state === 'registered') return number === undefined ? undefined : t('dispatch.number', { number })
     return reason ?? t(`dispatch.why.${state}`)
   }
+  const mayLackFiles = ({ code, state }: Addressee) =>
+    (state === 'arrived' || state === 'registered') && filesWaitAt.includes(code)
   const columns: Column<Addressee>[] = [
     { id: 'name', header: t('dispatch.to'), value: ({ name }) => name, sortable: 'asc' },
     {
@@ -29,7 +38,7 @@ export function Addressees({ addressees }: { addressees: Addressee[] }) {
       header: t('dispatch.status'),
       value: ({ state }) => t(`dispatch.state.${state}`),
       cell: ({ state }) => <Chip tone={tones[state]}>{t(`dispatch.state.${state}`)}</Chip>,
-      detail: explain,
+      detail: (to) => (mayLackFiles(to) ? dotted(explain(to), t('allowance.addressee')) : explain(to)),
       sortable: 'asc',
     },
     {

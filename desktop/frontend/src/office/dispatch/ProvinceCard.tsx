@@ -11,6 +11,7 @@ import { Dialog } from '../../base/ui/Dialog'
 import { Note } from '../../base/ui/Note'
 import { FormDialog } from '../../base/ui/Form'
 import { Card, Loaded } from '../../base/ui/Page'
+import { useOffices } from '../../feature/network/useOffices'
 import { Addressees } from './Addressees'
 import { dispatchKey } from './queries'
 
@@ -36,6 +37,9 @@ export function ProvinceCard({ record }: { record: Rec }) {
   const close = () => setAsking(false)
   const withdraw = useWrite(['records'], () => api.withdrawProvinceDocument(record.id), { onSuccess: close })
   const { may } = useRights()
+  const hasFiles = (record.files ?? []).length > 0
+  const offices = useOffices(hasFiles && may('manage')).data?.offices ?? []
+  const filesWaitAt = offices.filter(({ files_wait }) => hasFiles && files_wait === true).map(({ code }) => code)
   const button = may('write') && record.values.DaThuHoi !== true && (
     <Button variant="default" onClick={() => setAsking(true)}>
       {t('dispatch.withdraw')}
@@ -56,7 +60,7 @@ export function ProvinceCard({ record }: { record: Rec }) {
         {({ addressees }) => (
           <>
             <p>{t('dispatch.progress', progressOf(addressees))}</p>
-            <Addressees addressees={addressees} />
+            <Addressees addressees={addressees} filesWaitAt={filesWaitAt} />
           </>
         )}
       </Loaded>

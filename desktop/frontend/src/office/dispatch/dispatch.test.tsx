@@ -172,3 +172,10 @@ test('an administrator erases a province’s document with a reason and her pass
     expect(api.eraseProvinceDocument).toHaveBeenCalledWith(boat().id, { reason: 'Nhầm', password: 'abc' }),
   )
 })
+
+test('the province sees where a document has arrived but its files may wait', async () => {
+  const offices = vi.fn().mockResolvedValue({ offices: [{ code: '2' }, { code: '5', files_wait: true }] })
+  const api = fakeApi({ provinceDocumentStatus: () => Promise.resolve({ addressees, choices: [] }), offices })
+  await draw(<ProvinceCard record={issued} />, { api })
+  expect((await screen.findByText(/hạn mức dữ liệu/)).closest('tr')?.textContent).toContain('Xã Năm')
+})

@@ -1,0 +1,11 @@
+// Says how many attachments the province lacks, and names the allowance if they wait for it.
+import { showCount } from '../../base/format/number'
+import { useWords } from '../../base/i18n'
+import { useAllowance } from './useAllowance'
+
+export function UnsentFiles({ count }: { count: number }) {
+  const { t, language } = useWords()
+  const { data } = useAllowance()
+  const isLow = data !== undefined && (data.low || data.main_low)
+  return t(isLow ? 'allowance.unsent' : 'files.unsent', { n: showCount(count, language) })
+}
