@@ -1,6 +1,9 @@
 package due
 
-import "testing"
+import (
+	"strings"
+	"testing"
+)
 
 func TestClockHoursRunAtNightAndThroughDaysOffIfTheRuleSaysSo(t *testing.T) {
 	for name, c := range map[string]struct{ received, including, excluding string }{
@@ -43,6 +46,24 @@ func TestClockHoursStopWhileTheCitizenIsAwaited(t *testing.T) {
 		got, err := Resume(term, began, was, paused, moment(c.came), office)
 		if !ok || err != nil || !got.At.Equal(moment(c.want)) {
 			t.Errorf("%+v: due %v; %v", c, got.At, err)
+		}
+	}
+}
+
+func TestClockHoursSayWhenAClosedOfficeNextOpens(t *testing.T) {
+	for received, want := range map[string]string{
+		"2026-12-31 10:00": "07:30 04/01/2027",
+		"2026-12-23 12:00": "13:30 24/12/2026",
+		"2026-12-23 20:00": "07:30 25/12/2026",
+		"2026-12-23 07:30": "",
+		"2026-12-23 17:00": "",
+	} {
+		got, err := Compute(Term{Amount: 24, Unit: ClockHours}, moment(received), office)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if _, opens, _ := strings.Cut(got.Steps[len(got.Steps)-1].Says.VI, "làm việc lại lúc "); opens != want {
+			t.Errorf("received %s: opens %q, want %q", received, opens, want)
 		}
 	}
 }

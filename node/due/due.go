@@ -188,6 +188,9 @@ func (a *account) run(from time.Time) (Answer, error) {
 		left.VI, left.EN = left.VI+" (cơ quan nghỉ "+off+")", left.EN+" (the office is closed "+off+")"
 	}
 	a.say(end, node.Text{VI: fmt.Sprintf("Thời hạn %s: trước %s", left.VI, show(end)), EN: fmt.Sprintf("A term of %s: before %s", left.EN, show(end))})
+	if a.term.Unit.RunsAtNight() {
+		a.sayIfClosed(end)
+	}
 	if a.answer.Provisional {
 		a.say(end, node.Text{
 			VI: "Lịch nghỉ của thời gian này mới là dự kiến: đây là ngày tạm tính",
@@ -195,6 +198,26 @@ func (a *account) run(from time.Time) (Answer, error) {
 		})
 	}
 	return a.answer, nil
+}
+
+// sayIfClosed adds a step if the office is closed at the deadline.
+func (a *account) sayIfClosed(end time.Time) {
+	c := a.calendar
+	for n := range maxDays {
+		day := end.AddDate(0, 0, n)
+		for _, span := range c.open(day) {
+			if c.at(day, span.To).Before(end) {
+				continue
+			}
+			if opens := c.at(day, span.From); opens.After(end) {
+				a.say(end, node.Textf(
+					"Hạn rơi vào lúc cơ quan nghỉ và không được lùi; theo lịch, cơ quan làm việc lại lúc %s",
+					"The term ends while the office is closed, and isn't extended; it is next due to open at %s",
+					show(opens)))
+			}
+			return
+		}
+	}
 }
 
 // maxBreaks bounds the breaks that a step names, so that it fits the field in which a dossier keeps it.
