@@ -230,7 +230,8 @@ func (d *Desk) draftPage(w *filling) (*ReportPage, error) {
 	page.setDifferences(w.differences())
 	for _, in := range w.inputs {
 		now, _ := form.ParseNumber(w.values[in.Ref])
-		if before, _ := form.ParseNumber(w.cells[in.Ref].Last); w.disaster && in.Kind == form.Number && now < before {
+		before, _ := form.ParseNumber(w.cells[in.Ref].Last)
+		if w.disaster && in.Kind == form.Number && before > 0 && now < before {
 			page.Fallen = append(page.Fallen, in.Name())
 		}
 	}

@@ -213,6 +213,8 @@ func TestDisasterReportsAreDailySnapshotsAndGoFirstOnAStick(t *testing.T) {
 	asked := must(w.province.BeginDisaster(ctx, "tinh", start.Add(-9*time.Hour), []crdt.Scope{demo.Scope()}))
 	id := must(w.office.BeginDisaster(ctx, "hoa", start.Add(-4*time.Hour), nil)) // it hasn't heard of that
 	w.same("the first is due in", dueIn(), 20*time.Hour)
+	check(w.office.Type(ctx, id, must(form.Decode("D10=-1"))))
+	w.same("fallen in the first report", len(w.open(w.office, id).Fallen), 0)
 	check(w.send(id, "D10=2;40", false))
 	w.carry(w.office, w.province)
 	w.same("events", len(must(w.province.List())), 1)

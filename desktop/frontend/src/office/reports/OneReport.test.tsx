@@ -8,6 +8,7 @@ import { reportsVi } from '../../base/i18n/reports'
 import { nodeState } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { OneReport } from './OneReport'
+import css from './reports.module.css'
 
 async function showAtCentre(...communes: Partial<ReportCommune>[]) {
   const report = { id: 'r', title: 'Bến đò', asked_ms: 1, due_ms: 0, closed: false, answered: 1, communes: 1 }
@@ -33,4 +34,18 @@ it('lets the centre close a report when no answer is due', async () => {
 it('says that a province on an earlier release cannot take the request', async () => {
   await showAtCentre({ code: '96', name: 'Tỉnh Cà Mau', missing: true, arrived: true, sent_ms: 0 })
   expect(await screen.findByText(/tỉnh cần cập nhật chương trình/)).toBeDefined()
+})
+
+it('leaves an empty cell of a merged report empty, and prints one line instead of the notices', async () => {
+  const input = { name: 'Nhà hỏng', kind: 'number', origin: 'register', value: '' }
+  const page = {
+    report: { id: 'r', title: 'Lũ quét', asked_ms: 1, due_ms: 0 },
+    blocks: [{ rows: [{ cells: [{ ref: 'D15', text: '', input }] }] }],
+    merged: true,
+    differences: [{ commune: '', ref: 'D9', name: 'Mất tích', shown: '2', values: [{ value: '1', by: 'Lan' }] }],
+  } as ReportPage
+  await draw(<OneReport id="r" />, { api: fakeApi({ report: () => Promise.resolve(page) }) })
+  expect((await screen.findByLabelText(/^Nhà hỏng/)).textContent).toBe('')
+  expect(screen.getByText(reportsVi.merged).closest(`.${css.onScreen}`)?.textContent).toContain('Tạm tính: 2')
+  expect(document.querySelector('[data-sheets]')?.textContent).toBe('Số liệu chưa thống nhất (1 ô)')
 })

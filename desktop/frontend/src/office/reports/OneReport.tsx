@@ -132,17 +132,20 @@ export function OneReport({ id }: { id: string }) {
       {page.no_total && <Note tone="wait">{label(page.no_total)}</Note>}
       <div className={css.onScreen}>
         <Acknowledgement page={page} />
+        {page.merged && <Note tone="plain">{t('reports.merged')}</Note>}
+        <Differences page={page} />
       </div>
-      {page.merged && <Note tone="plain">{t('reports.merged')}</Note>}
       {page.undecided !== undefined && (
         <p className={css.facts}>
           {t(page.editing ? 'figures.reach.undecided' : 'reports.undecided', { n: page.undecided })}
         </p>
       )}
-      <Differences page={page} />
       <div className={css.columns}>
         <Sheets
           blocks={page.blocks}
+          footnote={
+            page.differences ? t('reports.differences.title', { n: page.differences.length, lng: 'vi' }) : undefined
+          }
           chosen={chosen}
           marked={[...(page.findings ?? []), ...(page.communes ? [] : (page.differences ?? []))].map(({ ref }) => ref)}
           onChoose={setChosen}

@@ -21,9 +21,11 @@ type Props = Handlers & {
   blocks: ReportBlock[]
   /** Whenever this changes, the first marked cell is scrolled into view. */
   reveal?: string | undefined
+  /** A last line that only the paper has. */
+  footnote?: string | undefined
 }
 
-export function Sheets({ blocks, reveal, ...handlers }: Props) {
+export function Sheets({ blocks, reveal, footnote, ...handlers }: Props) {
   const frame = useRef<HTMLElement>(null)
   useEffect(() => {
     if (reveal !== undefined && matchMedia('(min-width: 901px)').matches)
@@ -46,6 +48,7 @@ export function Sheets({ blocks, reveal, ...handlers }: Props) {
           )}
         </Fragment>
       ))}
+      {footnote && <p className={css.onPaper}>{footnote}</p>}
     </section>
   )
 }
@@ -116,7 +119,7 @@ function Content({ cell, onChoose, onType, anyCell = false }: Handlers & { cell:
   if (input === undefined && (!anyCell || cell.sum === true)) return <span>{anyCell ? 'Σ' : cell.text}</span>
   if (input === undefined || onType === undefined) {
     const trial = input?.kind === 'number' || input?.kind === 'rate' ? input.tie?.trial : undefined
-    const text = trial ?? (cell.text === '' && input?.origin === 'register' ? '✓' : cell.text)
+    const text = trial ?? (cell.text === '' && lookOf(cell) === 'tied' ? '✓' : cell.text)
     return (
       <button
         type="button"
