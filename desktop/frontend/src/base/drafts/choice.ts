@@ -16,6 +16,9 @@ export function chooseDraft(key: string): void {
   chosen = key
 }
 
+/** The key of the chosen draft, for a page that has to open its dialog first. */
+export const chosenDraft = () => chosen
+
 /** Marks a draft as this tab's, until the returned function is called. The tab remembers it through a reload. */
 export function claimDraft(key: string): () => void {
   const name = nameOfDraft(key)

@@ -32,6 +32,10 @@ export const reliefVi = {
   alreadyListed: 'Đã ghi hộ {{who}}. Nếu đây là hộ khác cùng thôn, hãy chọn ở ô “Là hộ khác, chỉ trùng tên”.',
   strays: 'Sổ có {{n}} dòng không được tính vì ngày không khớp đợt thiên tai nào.',
   oddUnit: '{{value}}. Hãy xem lại con số và đơn vị tính.',
+  tooMany: 'Hộ có {{size}} khẩu nhưng ghi {{n}} người chết, mất tích và bị thương.',
+  match: 'Danh sách hộ có: {{who}}.',
+  takeMatch: 'Lấy thông tin hộ này',
+  draft: 'Thiệt hại: {{who}}',
   again: 'Nếu đúng, hãy bấm Lưu lần nữa.',
   unreported: 'Danh sách hộ có người chết hoặc mất tích chưa được báo cáo. Hãy cập nhật báo cáo ngay.',
   offers: 'Danh sách hộ bị thiệt hại có số khác',
@@ -47,6 +51,10 @@ export const reliefVi = {
 
 export const reliefEn: typeof reliefVi = {
   title: 'Affected households',
+  tooMany: 'The dead, missing and injured come to {{n}}, in a household of {{size}}.',
+  match: 'The household list has: {{who}}.',
+  takeMatch: 'Use this household',
+  draft: 'Damage: {{who}}',
   place: 'Relief list, disaster of {{day}}',
   lead: 'Disaster of {{day}}: {{n}} {{n, plural(one: household; other: households)}}, {{money}} đồng of relief.',
   none: 'No household yet. You can send the report’s totals first.',

@@ -19,6 +19,7 @@ import { Link, paths } from '../../base/ui/router'
 import { FieldInput } from '../../feature/fields/FieldInput'
 import { complaintTexts, placeErrors } from '../../feature/record/complaints'
 import { SecondLook, useSecondLook } from '../../feature/record/useSecondLook'
+import { Matches } from './Matches'
 import { damageFields, damages, useTexts, valuesOf, type Pack } from './relief'
 import css from './relief.module.css'
 
@@ -35,6 +36,8 @@ type Props = {
 /** A smaller sum was probably meant in millions or thousands, and a larger area in square metres. */
 const leastDong = 10_000
 const mostHectares = 30
+
+const casualties = ['Chet', 'MatTich', 'BiThuong']
 
 const isUnsettled = ({ differing, entries, values }: AffectedHousehold) =>
   Boolean(differing) || entries.some((entry) => entry.values.Ho !== values.Ho)
@@ -53,9 +56,19 @@ export function DamageDialog({ pack, day, homes, listed, onSaved, close }: Props
   const [unsaved, setUnsaved] = useState<AffectedHousehold[]>([])
   // A retry builds on what this dialog has already saved, so that it doesn't conflict with it.
   const savedVersions = useRef(new Map<string, string>())
+  const households = homes.map(({ id }) => id).join(' ')
+  const titleOf = ({ ChuHo }: Draft) => {
+    const head = ChuHo || (homes[0] ? text(homes[0], 'ChuHo') || t('relief.erased') : t('relief.type'))
+    return t('relief.draft', { who: homes.length > 1 ? `${head} +${homes.length - 1}` : head })
+  }
   const [typed, setTyped, kept] = useKeptDraft<Draft>(
-    {},
-    { name: `relief.${day}.${homes[0]?.id ?? 'new'}.${homes.length}`, register: damages, title: t('relief.title') },
+    { households },
+    {
+      name: `relief.${day}.${homes[0]?.id ?? 'new'}.${homes.length}`,
+      register: damages,
+      title: titleOf,
+      continues: (earlier) => earlier.households === households,
+    },
   )
   const blank = Object.fromEntries(collection.fields.map(({ name }) => [name, '']))
   const opened = { ...blank, ...typeIn(collection, one ? valuesOf(one) : { Ngay: day }) }
@@ -92,6 +105,20 @@ export function DamageDialog({ pack, day, homes, listed, onSaved, close }: Props
       const odd = type === 'money' ? n !== 0 && n < leastDong : type === 'decimal' && (n < 0 || n > mostHectares)
       return odd ? [{ key: `${name} ${n}`, says: t('relief.oddUnit', { value: describe({ values }, [name]) }) }] : []
     })
+  const tooManyCasualties = (changes: Values) => {
+    if (![...casualties, 'SoKhau'].some((name) => name in changes)) return []
+    return (isNew ? [changes] : homes.map((home) => ({ ...valuesOf(home), ...changes }))).flatMap((values, i) => {
+      const n = casualties.reduce((sum, name) => sum + Number(values[name] ?? 0), 0)
+      const size = Number(values.SoKhau ?? 0)
+      const says = dotted(text({ values }, 'ChuHo'), t('relief.tooMany', { n, size }))
+      return size > 0 && n > size ? [{ key: `casualties ${i} ${n} ${size}`, says }] : []
+    })
+  }
+  const type = (into: string, value: string) => {
+    // With another name or hamlet it is no longer the household that was taken from the list.
+    const unlinks = typed.Ho && ['ChuHo', 'Thon'].includes(into)
+    setTyped((last) => ({ ...last, ...(unlinks ? { Ho: '' } : {}), [into]: value }))
+  }
   const submit = () => {
     // The link to the picked household holds the entries together even after their names are erased.
     const settled = one && confirmed ? [...(one.differing ?? []), ...(one.values.Ho ? ['Ho'] : [])] : []
@@ -101,7 +128,9 @@ export function DamageDialog({ pack, day, homes, listed, onSaved, close }: Props
     setWrong(complaintTexts(complaints, t))
     if (Object.keys(complaints).length > 0) return
     if (Object.keys(values).length === 0) return done()
-    void look.passes(() => doubtsAbout(values)).then((passes) => passes && save.mutate(values))
+    void look
+      .passes(() => [...doubtsAbout(values), ...tooManyCasualties(values)])
+      .then((passes) => passes && save.mutate(values))
   }
   const errors = { ...(save.error === null ? {} : placeErrors(collection, asProblem(save.error)).fields), ...wrong }
   const namesakes = listed.filter(
@@ -140,12 +169,20 @@ export function DamageDialog({ pack, day, homes, listed, onSaved, close }: Props
                 field={field}
                 list={listOf(schema, field)}
                 typed={draft[field.name] ?? ''}
-                onType={(into, value) => setTyped((last) => ({ ...last, [into]: value }))}
+                onType={type}
                 error={errors[field.name]}
               />
             ))}
         </fieldset>
       ))}
+      {draft.ChuHo && draft.Thon && !draft.Ho && draft.HoKhac !== 'true' && (
+        <Matches
+          pack={pack}
+          head={draft.ChuHo}
+          hamlet={draft.Thon}
+          onTake={(values) => setTyped((last) => ({ ...last, ...typeIn(collection, values) }))}
+        />
+      )}
       {namesakes.map((home) => (
         <Note key={home.id} tone="wait">
           {t('relief.alreadyListed', { who: dotted(text(home, 'ChuHo'), home.hamlet, text(home, 'NamSinh')) })}

@@ -19,7 +19,7 @@ import { damages, useTexts, type Pack } from './relief'
 import css from './relief.module.css'
 
 /** What an entry takes over. It stays as it was on that day, whatever later lists say. */
-function takenFrom({ id, head, hamlet_code: hamlet, members, reviews }: Schemas['HouseholdView']): Values {
+export function takenFrom({ id, head, hamlet_code: hamlet, members, reviews }: Schemas['HouseholdView']): Values {
   const born = members.find(({ relation, name }) => relation === 'Chủ hộ' && nameKey(name) === nameKey(head))?.born
   return {
     Ho: id,

@@ -5,6 +5,8 @@ import { useState } from 'react'
 import { useApi, useReadOnly } from '../../base/api/queries'
 import type { AffectedHousehold, ReliefList } from '../../base/api/reports'
 import type { Schema } from '../../base/api/types'
+import { chosenDraft } from '../../base/drafts/choice'
+import { draftsKey } from '../../base/drafts/useKeptDraft'
 import { hasTyped } from '../../base/format/fold'
 import { showCount } from '../../base/format/number'
 import { dotted } from '../../base/format/text'
@@ -53,6 +55,7 @@ function Households({ pack, list, report }: { pack: Pack; list: ReliefList; repo
   const [picking, setPicking] = useState(false)
   const [printing, setPrinting] = useState(false)
   const all = list.households.map((home) => ({ ...home, title: text(home, 'ChuHo') || t('relief.erased') }))
+  useChosenDraft(list.day, all, setEditing)
   const shown = all.filter((row) => hasTyped(`${row.title} ${row.hamlet} ${describe(row, damageFields)}`, typed))
   const chosen = all.filter(({ id }) => selected.includes(id))
   const leaving = chosen.length > 0 ? chosen : all
@@ -139,6 +142,20 @@ function Households({ pack, list, report }: { pack: Pack; list: ReliefList; repo
       )}
     </Page>
   )
+}
+
+/** Opens the dialog of the draft that was chosen on the first page, if its households are still listed. */
+function useChosenDraft(day: string, rows: Row[], open: (homes: Row[]) => void) {
+  const api = useApi()
+  const [key, setKey] = useState(chosenDraft)
+  const enabled = key?.startsWith(`relief.${day}.`) === true
+  const { data } = useQuery({ queryKey: draftsKey, queryFn: api.drafts, enabled, gcTime: 0 })
+  const households: unknown = data?.find((draft) => draft.key === key)?.form.households
+  if (!enabled || typeof households !== 'string') return
+  const ids = households.split(' ').filter(Boolean)
+  const homes = ids.flatMap((id) => rows.filter((row) => row.id === id))
+  setKey(null)
+  if (homes.length === ids.length) open(homes)
 }
 
 function useColumns(pack: Pack): Column<Row>[] {

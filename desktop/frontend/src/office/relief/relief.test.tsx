@@ -1,13 +1,17 @@
-import { fireEvent, screen, waitFor } from '@testing-library/react'
+import { cleanup, fireEvent, screen, waitFor } from '@testing-library/react'
 import { expect, it, vi } from 'vitest'
 import { maxBatch } from '../../base/api/batches'
+import type { Schemas } from '../../base/api/calls'
 import { Problem } from '../../base/api/problem'
 import type { AffectedHousehold } from '../../base/api/reports'
 import type { Values } from '../../base/api/types'
+import { chooseDraft } from '../../base/drafts/choice'
 import { useSelection, type Selection } from '../../feature/list/useSelection'
+import { fakeDrafts } from '../../testkit/drafts'
 import { boat, boats, field, schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { DamageDialog } from './DamageDialog'
+import { ReliefPage } from './ReliefPage'
 import { ReliefSheets } from './ReliefSheets'
 
 const day = '2026-07-20'
@@ -15,10 +19,15 @@ const label = { vi: 'Gạo', en: 'Rice' }
 const fields = [
   field('ChuHo', 'text'),
   field('Ho', 'text'),
+  field('Thon', 'text'),
+  ...['NamSinh', 'SoKhau', 'Chet', 'MatTich'].map((name) => field(name, 'integer')),
   field('GiaSuc', 'integer'),
   field('Gao', 'integer', { label }),
 ]
-const sections = [['ChuHo'], ['GiaSuc', 'Gao']].map((names) => ({ label: boats.label, fields: names }))
+const sections = [
+  ['ChuHo', 'Thon'],
+  ['Chet', 'MatTich', 'GiaSuc', 'Gao'],
+].map((names) => ({ label: boats.label, fields: names }))
 const pack = { schema, collection: { ...boats, id: 'damages', fields, sections } }
 const entry = (id: string, values: Values) => ({ id, version: 'opened', by: 'Lan', values })
 const home = (id: string) => ({ id, hamlet: 'Nà Pò', values: { ChuHo: id }, entries: [entry(id, { ChuHo: id })] })
@@ -72,4 +81,47 @@ it('selects more rows than fit in a batch', async () => {
 it('says on paper that a selection is a part, and that an erased row may be a duplicate', async () => {
   await draw(<ReliefSheets pack={pack} day={day} homes={[home('')]} total={3} />)
   expect(document.body.textContent).toMatch(/Trích 1 trong 3 hộ.*có thể trùng dòng khác/)
+})
+
+const dialogOf = (homes: AffectedHousehold[]) => (
+  <DamageDialog pack={pack} day={day} homes={homes} listed={homes} onSaved={vi.fn()} close={vi.fn()} />
+)
+
+async function fill(values: Record<string, string>) {
+  await screen.findByLabelText(/^Gạo/)
+  for (const [name, value] of Object.entries(values))
+    for (const input of document.getElementsByName(name)) fireEvent.change(input, { target: { value } })
+}
+
+it('offers the matching household, and questions more casualties than it has people', async () => {
+  const create = vi.fn(() => Promise.resolve(boat()))
+  const items = ['Lò Hòa', 'Lò Hòa An'].map((title) => boat({ Thon: 'na' }, { id: title, title }))
+  const members = [{ name: 'Lò Hòa', relation: 'Chủ hộ', born: '1961', status: 'present' }]
+  const view = { id: 'h', head: 'Lò Hòa', members, reviews: [{}] } as Schemas['HouseholdView']
+  const search = () => Promise.resolve({ items, total: 2, next: null, as_of_ms: 0 })
+  await draw(dialogOf([]), { api: fakeApi({ create, search, household: () => Promise.resolve(view) }) })
+  await fill({ ChuHo: 'lo hoa', Thon: 'na', Chet: '1', MatTich: '1' })
+  fireEvent.click(await screen.findByText('Lấy thông tin hộ này'))
+  save()
+  await screen.findByText(/Hộ có 1 khẩu nhưng ghi 2 người/)
+  expect(create).not.toHaveBeenCalled()
+  save()
+  const values = { Ho: 'h', ChuHo: 'Lò Hòa', Thon: 'na', NamSinh: 1961, SoKhau: 1, Chet: 1, MatTich: 1 }
+  await waitFor(() => expect(create).toHaveBeenCalledWith('damages', values, expect.anything()))
+})
+
+it.each([
+  [[], 'Thiệt hại: Nhập tay một hộ'],
+  [['Hòa', 'Mai'], 'Thiệt hại: Hòa +1'],
+])('names the draft for %j, and opens it when it is chosen', async (heads, title) => {
+  const { calls, kept } = fakeDrafts()
+  const list = { day, strays: 0, households: ['Hòa', 'Chu', 'Mai'].map(home) }
+  const api = fakeApi({ ...calls, reliefList: () => Promise.resolve(list) })
+  await draw(dialogOf(heads.map(home)), { api })
+  await fill({ Gao: '15' })
+  cleanup()
+  await waitFor(() => expect(kept[0]?.title).toBe(title))
+  chooseDraft(kept[0]?.key ?? '')
+  await draw(<ReliefPage schema={{ ...schema, collections: [pack.collection] }} id="r" />, { api })
+  await screen.findByDisplayValue('15')
 })
