@@ -54,6 +54,7 @@ export const scenes = [
       await page.getByRole('textbox', { name: 'Lý do' }).fill('Ghi nhầm sổ')
       await page.keyboard.press('Enter')
       await page.getByText('đang được mở khóa để sửa').waitFor()
+      await page.getByRole('button', { name: 'Mở khóa mục…' }).waitFor({ state: 'detached' })
       await as.deleteRecord(chairman)
       await page.goto(`${box.base}/inbox`)
       const question = (text) => page.locator('[data-finding="closed_book"]', { hasText: text })

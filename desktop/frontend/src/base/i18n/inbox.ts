@@ -13,6 +13,7 @@ export const inboxVi = {
     number: 'Trùng số',
     conflict: 'Hai nơi sửa khác nhau',
   },
+  toSettle: 'Cần chọn hoặc xác nhận',
   conflict: 'hai máy cùng sửa {{fields}} và ghi khác nhau. Cả hai nội dung đều còn; hãy chọn nội dung đúng.',
   number: 'số {{number}} trùng với một hồ sơ khác. Mở một trong hai hồ sơ, xóa trống ô số rồi lưu: máy sẽ cấp số mới.',
   edited: '{{by}} đã sửa lúc {{at}}, khi chưa biết {{who}} đã xóa mục này lúc {{deletedAt}}. Mục này đang bị ẩn.',
@@ -61,6 +62,7 @@ export const inboxEn: typeof inboxVi = {
     number: 'Duplicate number',
     conflict: 'Conflict',
   },
+  toSettle: 'To choose or confirm',
   conflict: 'two machines changed {{fields}} in different ways. Both values are kept; choose the right one.',
   number:
     'another record has the number {{number}} too. Open one of them, empty the field of the number and save: it gets a new one.',

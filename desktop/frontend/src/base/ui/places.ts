@@ -21,6 +21,13 @@ function matches(text: string, typed: string): boolean {
   return wordsOf(typed).every((start) => words.some((word) => word.startsWith(start)))
 }
 
+/** A long title names its subject within about this many words. */
+const subjectWords = 8
+
+/** Whether the typed words name what a title is about, rather than being scattered over it. */
+export const namesSubject = (title: string, typed: string) =>
+  matches(wordsOf(title).slice(0, subjectWords).join(' '), typed)
+
 export const findByLabel = <P extends Place>(places: P[], typed: string) =>
   places.filter(({ label }) => matches(label, typed))
 

@@ -21,12 +21,12 @@ it.each([
   expect(onType.mock.calls).toEqual(chosen)
 })
 
-async function drawOfficers(type: 'code' | 'list') {
+async function drawOfficers(type: 'code' | 'list', typed = '') {
   const items = ['Hoa', 'Lan', 'Mai'].map((name) => ({ code: name, label: { vi: name, en: name } }))
   const list = { ...schema.code_lists.Ben, items, records: 'officers' } as CodeList
   const onType = vi.fn()
   const props = { collection: boats, field: field('CanBo', type), list, onType }
-  await draw(<FieldInput {...props} typed="" error={undefined} />)
+  await draw(<FieldInput {...props} typed={typed} error={undefined} />)
   return onType
 }
 
@@ -45,4 +45,13 @@ it('adds nobody else to a list on a second Enter', async () => {
   const onType = await drawOfficers('list')
   await userEvent.keyboard('{Tab}lan{Enter}{Enter}')
   expect(onType.mock.calls).toEqual([['CanBo', 'Lan']])
+})
+
+it('keeps an officer who is chosen again, and clears the field when her name is erased', async () => {
+  const onType = await drawOfficers('code', 'Lan')
+  await userEvent.click(screen.getByRole('combobox'))
+  await userEvent.click(await screen.findByText('Lan'))
+  expect(onType).not.toHaveBeenCalledWith('CanBo', '')
+  await userEvent.clear(screen.getByRole('combobox'))
+  expect(onType).toHaveBeenLastCalledWith('CanBo', '')
 })

@@ -186,17 +186,22 @@ function ChoiceInput(props: WithList) {
   // A list that opens moves Enter back to the stored item, although it marks the first match. So a key that opens it
   // has to select that match.
   const [typing, setTyping] = useState(false)
+  const searchable = data.length > 8 || props.list.records !== undefined
+  const clear = () => props.typed !== '' && props.onType('')
   const select = (
     <Select
       {...common}
       onKeyDown={(event) => {
         setTyping(event.key !== 'Tab')
         takeOnTab(event)
+        if (!searchable && ['Backspace', 'Delete'].includes(event.key)) clear()
       }}
+      onInput={(event) => event.currentTarget.value === '' && clear()}
+      allowDeselect={false}
       onKeyUp={() => setTyping(false)}
       selectFirstOptionOnDropdownOpen={typing && props.list.records !== undefined}
       data={data}
-      searchable={data.length > 8 || props.list.records !== undefined}
+      searchable={searchable}
       selectFirstOptionOnChange={props.list.records !== undefined}
       nothingFoundMessage={t('links.none')}
       openOnFocus={false}

@@ -64,8 +64,10 @@ function Kinds({ kind, choose }: { kind: InboxKind | null; choose: (kind: InboxK
   if (counts === undefined) return null
   const waiting = kinds.filter((one) => one === kind || countOf(counts, one).count > 0)
   if (waiting.length === 0) return null
+  // The node counts findings, such as a late entry of a closed book, together with conflicts.
+  const nameOf = (one: InboxKind) => t(one === 'conflict' ? 'inbox.toSettle' : `inbox.kind.${one}`)
   const words = (one: InboxKind | null) =>
-    one === null ? t('list.any') : `${t(`inbox.kind.${one}`)} (${countText(countOf(counts, one), language)})`
+    one === null ? t('list.any') : `${nameOf(one)} (${countText(countOf(counts, one), language)})`
   return (
     <div>
       <Switch name={t('inbox.kinds')} options={[null, ...waiting]} chosen={kind} words={words} choose={choose} />

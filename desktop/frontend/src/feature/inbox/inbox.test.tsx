@@ -54,7 +54,7 @@ describe('the inbox', () => {
     expect(screen.getByText('03/11/2026')).toBeDefined()
     expect(screen.getByText(/hai máy cùng sửa BenDau \(vi\)/)).toBeDefined()
     expect(screen.getByRole('link', { name: 'Xem và chọn: Sao Mai' }).getAttribute('href')).toBe('/c/boats/r/b1')
-    expect(await screen.findByRole('button', { name: 'Hai nơi sửa khác nhau (1.000+)' })).toBeDefined()
+    expect(await screen.findByRole('button', { name: 'Cần chọn hoặc xác nhận (1.000+)' })).toBeDefined()
   })
 
   it('leads from differing figures to their report', async () => {
@@ -179,7 +179,7 @@ describe('the inbox', () => {
       Promise.resolve({ items: [conflict], next: cursor === undefined ? 'p2' : null }),
     )
     await draw(page, { api: fakeApi({ inbox, inboxCounts: () => Promise.resolve(counts) }) })
-    await userEvent.click(await screen.findByRole('button', { name: /^Hai nơi sửa khác nhau/ }))
+    await userEvent.click(await screen.findByRole('button', { name: /^Cần chọn hoặc xác nhận/ }))
     await waitFor(() => expect(inbox).toHaveBeenLastCalledWith({ kind: 'conflict' }))
     await screen.findByText(/hai máy cùng sửa/)
     await userEvent.keyboard('{ArrowRight}')

@@ -2,7 +2,7 @@
 // hidden, and comes back by one button.
 import { Button } from '@mantine/core'
 import { useEffect, useRef, useState } from 'react'
-import { useExistence, useWithheld } from '../../base/api/queries'
+import { useExistence, useSchema, useWithheld } from '../../base/api/queries'
 import type { Rec } from '../../base/api/types'
 import { useNotice } from '../../base/ui/notices'
 import { useShortcuts } from '../../base/ui/shortcuts'
@@ -14,6 +14,7 @@ import { Icon } from '../../base/ui/icons'
 import { Note } from '../../base/ui/Note'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import css from './record.module.css'
+import { useBookLock } from './useBookLock'
 
 export function DeleteButton({ record }: { record: Rec }) {
   const { t } = useWords()
@@ -38,7 +39,9 @@ export function useDeletion(record: Rec) {
     setAsking(false)
     notice(t('deleted.done'), t('deleted.doneHint'))
   })
-  const allowed = !useWithheld(record.collection, 'delete')
+  const collection = useSchema().data?.collections.find(({ id }) => id === record.collection)
+  const inClosedBook = Boolean(useBookLock(collection, record).data?.year)
+  const allowed = !useWithheld(record.collection, 'delete') && !inClosedBook
   useShortcuts(allowed ? { Delete: () => setAsking(true) } : {})
   const close = () => setAsking(false)
   const dialog = (

@@ -1,16 +1,13 @@
 // What a list and a record show of their register's yearly books.
 import { Button } from '@mantine/core'
-import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { useApi, useNode } from '../../base/api/queries'
 import type { Collection, Rec } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Link, navigate, paths } from '../../base/ui/router'
+import { useBookLock, useHasBooks } from '../../feature/record/useBookLock'
 import { ReasonDialog } from './Dialogs'
-
-const useHasBooks = (collection: Collection) => Boolean(useNode().data?.commune) && collection.printed?.yearly === true
 
 export function BookButton({ collection }: { collection: Collection }) {
   const { t } = useWords()
@@ -24,13 +21,8 @@ export function BookButton({ collection }: { collection: Collection }) {
 
 export function BookLock({ collection, record }: { collection: Collection; record: Rec }) {
   const { t } = useWords()
-  const api = useApi()
   const [asking, setAsking] = useState(false)
-  const { data, error } = useQuery({
-    queryKey: ['records', 'lock', collection.id, record.id],
-    queryFn: () => api.bookLock(collection.id, record.id),
-    enabled: useHasBooks(collection),
-  })
+  const { data, error } = useBookLock(collection, record)
   if (error !== null) return <ProblemNote error={error} />
   if (data === undefined || data.year === 0) return null
   const { year } = data

@@ -1,8 +1,11 @@
-import { screen } from '@testing-library/react'
+import { screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import type { YearBook } from '../../base/api/books'
 import type { Api } from '../../base/api/client'
+import type { Collection } from '../../base/api/types'
+import { DeleteButton } from '../../feature/record/Deletion'
+import { boat, boats, schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { BookPage } from './BookPage'
 
@@ -40,4 +43,21 @@ it('closes a book only after the leader has noted the unheard machines', async (
 it.each([{ over: false }, { leads: false }])('offers no closing with %o', async (more) => {
   await open(more)
   expect(screen.queryByText('Khóa sổ…')).toBeNull()
+})
+
+it('offers to delete only the entry that no closed book holds', async () => {
+  const api = fakeApi({
+    schema: () => Promise.resolve({ ...schema, collections: [{ ...boats, printed: { yearly: true } } as Collection] }),
+    bookLock: (_, id) => Promise.resolve({ year: id === 'locked' ? 2025 : 0, leads: false, unfinished: false }),
+  })
+  const entries = ['locked', 'open'].map((id) => (
+    <li key={id}>
+      {id}
+      <DeleteButton record={boat({}, { id })} />
+    </li>
+  ))
+  await draw(<ul>{entries}</ul>, { api })
+  await waitFor(() =>
+    expect(screen.getAllByRole('listitem').map((li) => li.textContent)).toEqual(['locked', 'openXóa']),
+  )
 })

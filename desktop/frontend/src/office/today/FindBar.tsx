@@ -17,7 +17,7 @@ import { procedureText } from '../../base/i18n/procedures'
 import { useListMemory } from '../../feature/list/memory'
 import { firstState } from '../../base/schema/search'
 import { whenUncovered } from '../../base/ui/focus'
-import { findByLabel, usePlaces, type Place } from '../../base/ui/places'
+import { findByLabel, namesSubject, usePlaces, type Place } from '../../base/ui/places'
 import { Passage } from '../../base/ui/Passage'
 import css from './find.module.css'
 
@@ -84,7 +84,11 @@ export function FindBar({ schema, leads = false, filter }: Props) {
   // Words that were only partly understood as a question yield to what they find.
   const asking = groups.length === 0 || (readings[0]?.suggested.score ?? 0) >= 0.5
   const isUnsure = choices[0] === undefined || choices[0].item?.unsure === true
-  const sureKey = isUnsure ? pages.map(pageKey)[0] : choices[0]?.key
+  const offTopic =
+    groups[0]?.kind === 'procedures' &&
+    !groups[0].items.some(({ title }) => namesSubject(procedureText(title), asked) || namesSubject(title, asked))
+  const pagesLead = isUnsure || (offTopic && pages.length > 0)
+  const sureKey = pagesLead ? pages.map(pageKey)[0] : choices[0]?.key
   const firstReading = asking ? readings[0] : undefined
   const doubted = leads && firstReading?.sure === false
   const firstKey = doubted ? undefined : firstReading === undefined ? sureKey : readingKey(firstReading)
@@ -165,11 +169,11 @@ export function FindBar({ schema, leads = false, filter }: Props) {
         )}
         <Combobox.Options mah={520} style={{ overflowY: 'auto' }} aria-label={leads ? t('ai.understood') : name}>
           {asking && understood}
-          {isUnsure && <Pages pages={pages} first={firstKey} />}
+          {pagesLead && <Pages pages={pages} first={firstKey} />}
           {groups.map((group) => (
             <Group key={`${group.kind} ${group.collection}`} schema={schema} group={group} first={firstKey} />
           ))}
-          {!isUnsure && <Pages pages={pages} first={firstKey} />}
+          {!pagesLead && <Pages pages={pages} first={firstKey} />}
           {!asking && understood}
           {groups.length + readings.length + pages.length === 0 && !answer.refusal && !answer.error && (
             <Combobox.Empty>{leads ? t('ai.ask.none', { example }) : t('find.none')}</Combobox.Empty>

@@ -2,9 +2,11 @@ import { screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import type { Heap, Task } from '../../base/api/types'
+import { Places } from '../../base/ui/places'
 import { paths } from '../../base/ui/router'
 import { draw, fakeApi } from '../../testkit/render'
 import { boats, field, nodeState, schema } from '../../testkit/pack'
+import { FindBar } from './FindBar'
 import { FirstSteps } from './FirstSteps'
 import { TodayPage } from './TodayPage'
 
@@ -140,4 +142,24 @@ it('leaves the empty search box with one Esc, so that the keys of the page work'
   await waitFor(() => expect(document.activeElement).toBe(search))
   await userEvent.keyboard('{Escape}')
   expect(document.activeElement).not.toBe(search)
+})
+
+it.each([
+  ['thien tai', 'Báo cáo thiên tai', 'Trợ cấp tai nạn cho lực lượng xung kích phòng chống thiên tai', 'Báo cáo'],
+  ['khai sinh', 'Sổ khai sinh', 'Đăng ký khai sinh', 'Đăng ký'],
+  ['chung thuc', 'Chứng thực', 'Chứng thực chữ ký', 'chữ ký'],
+])('puts a page first unless a procedure is about %j', async (typed, label, title, first) => {
+  const items = [{ collection: '', id: '1.1', title, detail: '', due: null }]
+  const groups = [{ kind: 'procedures' as const, collection: 'boats', total: 1, items }]
+  const api = fakeApi({ find: () => Promise.resolve({ readings: [], groups }) })
+  await draw(
+    <Places value={[{ to: '/page', label }]}>
+      <FindBar schema={schema} />
+    </Places>,
+    { api },
+  )
+  await userEvent.type(screen.getByRole('combobox'), typed)
+  await screen.findByText(title)
+  expect(document.querySelector('[role="option"]')?.textContent).toContain(first)
+  expect(document.querySelector('[data-first]')?.textContent).toContain(first)
 })
