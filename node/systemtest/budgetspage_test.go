@@ -40,6 +40,6 @@ func measurePage(t *testing.T) {
 	}
 	budget{"The first page in a browser slowed four times, with an empty cache; median of 5", 2500, "ms"}.report(t,
 		numberIn(t, out, "start: # ms"))
-	slowest(budget{"The slowest change of page there", 500, "ms"}, "list", "dossier", "today", "reception")
-	slowest(budget{"The slowest key there, until it is painted", 100, "ms"}, "search", "procedure", "name")
+	slowest(budget{"The slowest change of page there; medians of 5", 500, "ms"}, "list", "dossier", "today", "reception")
+	slowest(budget{"The slowest key of a word there; medians of 5", 100, "ms"}, "search", "procedure", "name")
 }

@@ -49,6 +49,7 @@ const steps = {
     await page.goto(base, { waitUntil: 'commit' })
     return page.evaluate(() => globalThis.firstPage)
   },
+  // This ends when the rows on the screen are painted. Those below follow.
   list: (page) => click(page, 'nav a[href="/c/dossiers"]', 'main [data-total] [data-row]'),
   dossier: (page) => click(page, 'main [data-row]', 'main [data-files]'),
   today: (page) => click(page, 'nav a[href="/"]', 'main [data-heap]'),

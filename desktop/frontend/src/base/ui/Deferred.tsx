@@ -10,7 +10,12 @@ export function Deferred({ children }: { children: ReactNode }) {
   // Until the background has caught up, it lacks what was just typed here.
   if (focus === 'leaving' && deferred === children) setFocus('elsewhere')
   return (
-    <div style={{ display: 'contents' }} onFocus={() => setFocus('here')} onBlur={() => setFocus('leaving')}>
+    <div
+      style={{ display: 'contents' }}
+      onFocus={() => setFocus('here')}
+      onChange={() => setFocus('here')}
+      onBlur={() => setFocus('leaving')}
+    >
       {focus === 'elsewhere' ? deferred : children}
     </div>
   )
