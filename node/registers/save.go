@@ -88,7 +88,8 @@ func refuse(field, vi, en string) error {
 func (s *saving) refuseFixed(context.Context) error {
 	for _, f := range s.c.Fields {
 		giver := f.Name == s.w.By && len(s.w.Approval) > 0 && !s.Desk.Pack().Oversees(s.Me.Roles)
-		if s.id != nil && (f.Link != nil || f.Name == s.w.First || giver) && s.changes(f.Name) {
+		origin := f.Link != nil && !f.Link.Changeable
+		if s.id != nil && (origin || f.Name == s.w.First || giver) && s.changes(f.Name) {
 			return refuse(f.Name, "không sửa được sau khi đã ghi; hãy để như cũ", "can't be changed once it is saved; leave it as it was")
 		}
 	}

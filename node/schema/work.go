@@ -40,6 +40,9 @@ type Link struct {
 	DateIn string            `yaml:"date_in"` // a text of the origin; a date in it is offered as the deadline
 	Counts string            `yaml:"counts"`  // an integer here, which numbers the records of one origin
 	Marks  string            `yaml:"marks"`   // the status that an untouched origin moves to
+
+	// Changeable lets an officer set or clear the link after the record is saved.
+	Changeable bool `yaml:"changeable" json:",omitempty"`
 }
 
 // Printed is the title and columns of a register as the office prints it on paper.

@@ -36,7 +36,7 @@ collections:
          hint: {vi: Ngày bắt đầu ghi trên báo cáo thiên tai, en: "Its first day, as in the disaster report"}}
       - {id: 3, name: Ho, label: {vi: Trong danh sách hộ, en: In the list of households}, type: text, max: 64,
          filter: true,
-         link: {to: households, label: {vi: Ghi thiệt hại, en: Record damage},
+         link: {to: households, label: {vi: Ghi thiệt hại, en: Record damage}, changeable: true,
            asks: [Ngay, NamSinh, SoKhau, PhanLoai, Nha], copies: {ChuHo: ChuHo, Thon: Thon}}}
       - {id: 4, name: Thon, label: {vi: "Thôn, tổ dân phố", en: Hamlet}, type: code, list: Thon, filter: true}
       - {id: 5, name: NamSinh, label: {vi: Năm sinh, en: Year of birth}, type: integer, unit: năm dương lịch}
