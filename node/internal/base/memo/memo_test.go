@@ -1,14 +1,15 @@
-package memo
+package memo_test
 
 import (
 	"errors"
 	"testing"
 
+	"github.com/vungxa/vungxa/node/internal/base/memo"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 func TestACacheReadsAgainOnlyAfterAChangeOrAFailure(t *testing.T) {
-	var cache Cache[uint64, int]
+	var cache memo.Cache[uint64, int]
 	unreadable := errors.New("unreadable")
 	for i, step := range []struct {
 		name    string
@@ -37,15 +38,15 @@ func TestWorkIsRepeatedOnlyForTheCollectionsThatItReads(t *testing.T) {
 	box := testkit.NewWorld(t).Box(testkit.Commune)
 	save := func() { box.Create("petitions", map[string]any{"NoiDung": "Đường hỏng"}) }
 	runs := 0
-	run := func(mark *Mark[uint64], during func(), collections ...string) int {
-		testkit.Check(t, mark.Do(Revision(box, collections...), func() error {
+	run := func(mark *memo.Mark[uint64], during func(), collections ...string) int {
+		testkit.Check(t, mark.Do(memo.Revision(box, collections...), func() error {
 			runs++
 			during()
 			return nil
 		}))
 		return runs
 	}
-	var petitions, dossiers Mark[uint64]
+	var petitions, dossiers memo.Mark[uint64]
 	idle := func() {}
 	testkit.Equal(t, "the first run", run(&dossiers, idle, "dossiers"), 1)
 	testkit.Equal(t, "a run with a save during it", run(&petitions, save, "petitions", "dossiers"), 2)
