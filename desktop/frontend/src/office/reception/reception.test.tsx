@@ -168,7 +168,7 @@ it('takes an unsure procedure only when the officer chooses it', async () => {
 it('says that the term and the papers of a procedure are unknown', async () => {
   await open(() => Promise.resolve({ ...due, due_ms: null, values: {} }))
   expect(await screen.findByText(/^Chưa rõ thủ tục này cần giấy tờ gì/)).toBeDefined()
-  expect(screen.getByText(/chưa có thời hạn/i)).toBeDefined()
+  expect(await screen.findByText(/chưa có thời hạn/i)).toBeDefined()
 })
 
 it('puts the focus on a date of birth that is not in the calendar', async () => {
