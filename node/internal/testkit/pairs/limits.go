@@ -29,6 +29,8 @@ var limits = []limit{
 	{`imports/.*import-changed.*`, `needless: edited`, "An import's change counts as an edit of a deleted record."},
 
 	// Nobody is asked.
+	{`.*/delete,restore/delete`, `dropped: record\..*`,
+		"A record that both machines deleted, and one of them restored, stays."},
 	{`.*take-back/restrict`, `dropped: record.LyDo`,
 		"The reason of a step that was taken back stays if another machine has meanwhile encrypted it."},
 	{`counter/.*papers-came.*/papers-came`, `unasked: .*`, "Papers that came to both machines count once."},
