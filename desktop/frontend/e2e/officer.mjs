@@ -105,8 +105,9 @@ export async function unsent({ page }) {
 export async function toSection({ page }, name) {
   const menu = page.getByRole('navigation', { name: 'Các mục' })
   await menu.and(page.locator('[aria-busy=false]')).waitFor()
-  if ((await menu.getByRole('link', { name, exact: true }).count()) > 0)
-    await menu.getByRole('link', { name, exact: true }).click()
+  // An entry ends with a count whenever something waits there.
+  const entry = menu.getByRole('link', { name: new RegExp(`^${name}( [\\d.,+]+)?$`) })
+  if ((await entry.count()) > 0) await entry.click()
   else {
     await menu.getByRole('link', { name: 'Sổ khác' }).click()
     await fromDirectory({ page }, name)
