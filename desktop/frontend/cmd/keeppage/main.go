@@ -15,6 +15,7 @@ import (
 )
 
 const (
+	pageFolder = "desktop/frontend"
 	keptFolder = "prebuilt"
 	digestFile = ".sources" // in keptFolder: a digest of the sources that it was built from
 )
@@ -32,7 +33,7 @@ func main() {
 
 // keep replaces the committed copy in the folder ui with the build.
 func keep(ui string) error {
-	now, err := digest(os.DirFS(ui))
+	now, err := digest(repositoryOf(ui))
 	if err != nil {
 		return err
 	}
@@ -46,27 +47,39 @@ func keep(ui string) error {
 	return os.WriteFile(filepath.Join(kept, digestFile), []byte(now), 0o644)
 }
 
-// sources are the files that a build depends on; tests are not among them.
-var (
-	sources = regexp.MustCompile(`^(src/.+|public/.+|index\.html|package-lock\.json|tsconfig\.json|vite\.config\.ts)$`)
-	tests   = regexp.MustCompile(`^src/testkit/|\.test\.tsx?$`)
-)
+// sources are the files and folders that a build reads, from the top of the repository. The page carries the manual.
+var sources = []string{
+	pageFolder + "/src", pageFolder + "/public", pageFolder + "/index.html", pageFolder + "/package-lock.json",
+	pageFolder + "/tsconfig.json", pageFolder + "/vite.config.ts",
+	"docs/README*.md", "docs/*/*.md", "deploy/papers/*.md", "node/procedures/data/english.json",
+}
+
+var tests = regexp.MustCompile(`/src/testkit/|\.test\.tsx?$`)
+
+// repositoryOf returns the repository that has the page's sources in the folder ui.
+func repositoryOf(ui string) fs.FS { return os.DirFS(filepath.Join(ui, "..", "..")) }
 
 // digest tells two states of the sources apart.
-func digest(ui fs.FS) (string, error) {
+func digest(repository fs.FS) (string, error) {
 	sum := sha256.New()
-	err := fs.WalkDir(ui, ".", func(name string, d fs.DirEntry, err error) error {
-		switch {
-		case err != nil:
+	add := func(name string, d fs.DirEntry, err error) error {
+		if err != nil || d.IsDir() || tests.MatchString(name) {
 			return err
-		case name == "node_modules" || name == "dist":
-			return fs.SkipDir
-		case d.IsDir() || !sources.MatchString(name) || tests.MatchString(name):
-			return nil
 		}
-		b, err := fs.ReadFile(ui, name)
+		b, err := fs.ReadFile(repository, name)
 		fmt.Fprintf(sum, "%s %d\n%s", name, len(b), b)
 		return err
-	})
-	return fmt.Sprintf("%x\n", sum.Sum(nil)), err
+	}
+	for _, pattern := range sources {
+		matches, err := fs.Glob(repository, pattern)
+		if err != nil {
+			return "", err
+		}
+		for _, match := range matches {
+			if err := fs.WalkDir(repository, match, add); err != nil {
+				return "", err
+			}
+		}
+	}
+	return fmt.Sprintf("%x\n", sum.Sum(nil)), nil
 }

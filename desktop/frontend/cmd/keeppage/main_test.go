@@ -11,7 +11,7 @@ import (
 // changes more often than its committed copy should, so this is a notice and no failure.
 func TestThePageIsOfItsSources(t *testing.T) {
 	ui := filepath.Join("..", "..")
-	now, err := digest(os.DirFS(ui))
+	now, err := digest(repositoryOf(ui))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -25,22 +25,37 @@ func TestThePageIsOfItsSources(t *testing.T) {
 }
 
 func TestDigestIsOfWhatTheBuildReads(t *testing.T) {
-	ui := fstest.MapFS{"src/main.tsx": {Data: []byte("a")}, "index.html": {}, "node_modules/x/src/a.ts": {}}
-	before, _ := digest(ui)
+	const ui = pageFolder + "/"
+	repository := fstest.MapFS{ui + "src/main.tsx": {Data: []byte("a")}, ui + "index.html": {}}
+	before, err := digest(repository)
+	if err != nil {
+		t.Fatal(err)
+	}
 	for name, changes := range map[string]bool{
-		"src/app/App.tsx": true, "public/mark.svg": true, "package-lock.json": true,
-		"src/app/App.test.tsx": false, "src/testkit/setup.ts": false, "README.md": false, "dist/index.html": false, "node_modules/x/b.ts": false,
+		ui + "src/app/App.tsx":              true,
+		ui + "public/mark.svg":              true,
+		ui + "package-lock.json":            true,
+		"docs/README.vi.md":                 true,
+		"docs/officer/README.md":            true,
+		"deploy/papers/officer.md":          true,
+		"node/procedures/data/english.json": true,
+		"docs/benchmarks.md":                false,
+		ui + "src/app/App.test.tsx":         false,
+		ui + "src/testkit/setup.ts":         false,
+		ui + "README.md":                    false,
+		ui + "dist/index.html":              false,
+		ui + "node_modules/x/src/b.ts":      false,
 	} {
-		ui[name] = &fstest.MapFile{Data: []byte("b")}
-		if after, err := digest(ui); err != nil || (after != before) != changes {
+		repository[name] = &fstest.MapFile{Data: []byte("b")}
+		if after, err := digest(repository); err != nil || (after != before) != changes {
 			t.Errorf("a new %s changes the digest: %t, %v", name, after != before, err)
 		}
-		delete(ui, name)
+		delete(repository, name)
 	}
 }
 
 func TestKeepReplacesTheCopyOnlyWithABuild(t *testing.T) {
-	ui := t.TempDir()
+	ui := filepath.Join(t.TempDir(), pageFolder)
 	exists := func(name string) bool {
 		_, err := os.Stat(filepath.Join(ui, keptFolder, name))
 		return err == nil
