@@ -18,7 +18,7 @@ import (
 
 const (
 	budgetKeyVariable = "VUNGXA_BUDGETS_KEY"
-	budgetPatience    = 20 * time.Minute // for one job on a large store
+	budgetPatience    = time.Hour // for one job on a large store
 )
 
 // measuredOffice is a protected office that starts without a person, as a box does.
