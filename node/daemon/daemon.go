@@ -90,6 +90,9 @@ type Options struct {
 	// Uptime reads a clock that nobody can set and that counts sleep. With it the node checks Now, and doubts a wrong
 	// time. If it is nil, Now is taken as true, as a simulation needs.
 	Uptime func() time.Duration
+	// PacketClock times the thin link's packets, and must never jump. If it is nil, Now's monotonic reading does that,
+	// so only a simulation whose Now skips time needs it.
+	PacketClock func() time.Time
 	// SetSystemClock sets the clock that Now reads. It is nil except on the box's image, which has no time service.
 	SetSystemClock func(time.Time) error
 	// Listen is the page's loopback address. If it is empty, node.json gives the address.

@@ -173,9 +173,13 @@ func (d *Daemon) newThinHost() (*thin.Host, error) {
 	if d.self.Keys.NoiseBefore != nil {
 		keys = append(keys, d.self.Keys.NoiseBefore)
 	}
+	now := d.opts.PacketClock
+	if now == nil {
+		now = d.opts.clock.System
+	}
 	return thin.NewHost(thin.HostConfig{
 		Keys: keys, Directory: d.self.Directory, Listen: d.self.Config.Thin, MaxLines: maxPeers,
-		Now: d.opts.clock.System, Rand: d.opts.Rand, AcceptRevoked: true, Count: d.trafficCounter(),
+		Now: now, Rand: d.opts.Rand, AcceptRevoked: true, Count: d.trafficCounter(),
 	})
 }
 
