@@ -14,6 +14,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/vungxa/vungxa/internal/passhash"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -25,9 +26,10 @@ var (
 	yearsFor  = flag.Duration("years-for", 0, "how long TestYear goes on to further seeds")
 )
 
-// TestYear plays a year in the life of a province with three communes. Each machine is a process with a clock of its
-// own. Officers work in all registers, and each of yearEvents happens at least once. Meanwhile clocks go wrong, as
-// yearclocks_test.go plans it. yearchecks_test.go says what must hold at the end.
+// TestYear plays a year in the life of a province with three communes, under a centre. Each machine is a process with
+// a clock of its own. Two offices are protected, and in half of the years the province is too. One office has only the
+// thin link. Officers work in all registers, and each of yearEvents and yearCases happens. Meanwhile clocks go wrong,
+// as yearclocks_test.go plans it. yearchecks_test.go says what must hold at the end.
 //
 // A seed fixes the events, their days and their machines. It doesn't fix keys, or what has synced at a given moment,
 // so a failure may need several runs to come back.
@@ -40,6 +42,9 @@ func TestYear(t *testing.T) {
 	}
 	t.Setenv("GOGC", "400") // The nodes start often, and their memory isn't measured here.
 	t.Setenv("GOMEMLIMIT", "300MiB")
+	realKey := passhash.Key
+	defer func() { passhash.Key = realKey }()
+	testkit.QuickPasswords() // A year has hundreds of sign-ins.
 	began := time.Now()
 	for i := 0; i < count || time.Since(began) < *yearsFor; i++ {
 		seed := first + uint64(i)
@@ -76,6 +81,16 @@ type year struct {
 	drive    string                 // for the province's daily backups
 	register definitions.Definition // the province's own
 	words    int                    // how many were made
+
+	centre     *yearMachine
+	thinOffice *yearOffice
+
+	casePlan             *rand.Rand // chooses the days and machines of yearCases
+	reserved             []string   // the words of their records
+	collisions           [2]*collision
+	healedScan, lostScan yearScan
+	book                 *closedBook // nil until it is closed
+	directed             *yearOffice // where the centre's directive went
 }
 
 // yearOffice is a commune's office, with what its officers were told.
@@ -102,25 +117,17 @@ func newYear(t *testing.T, seed uint64) *year {
 		cluster: &cluster{T: t}, plan: rand.New(rand.NewPCG(seed, 0)), choices: rand.New(rand.NewPCG(seed, 1)),
 		drive: otherDisk(t), register: housesAtRisk(),
 		clockPlan: rand.New(rand.NewPCG(seed, 2)), calendar: filepath.Join(t.TempDir(), "calendar"),
+		casePlan: rand.New(rand.NewPCG(seed, 3)),
 	}
 	y.skipped = mapNumber(y.calendar)
 	y.skipTo(time.Date(2027, time.February, 1+y.plan.IntN(300), 9, 0, 0, 0, vietnam))
-	p := y.newMachine("the province", aServer, nil)
-	y.province, p.password = p, hoasPassword
-	testkit.Must(daemon.FoundProvince(t.Context(), p.dir, daemon.ProvinceFounding{
-		Province: smallProvince, Officer: yearAdministrator, Password: p.password, Passphrase: passphrase,
-		HTTP: "127.0.0.1:0", Listen: p.host + ":18703",
-	}, p.clock.options()))
-	// The thin link times its packets by the monotonic clock, which never jumps on a real machine, but does here.
-	config := testkit.Must(daemon.ReadConfig(p.dir))
-	config.Thin = ""
-	y.must(config.Write(p.dir))
-	p.start()
-	p.do("POST", "province/certify", values{"passphrase": passphrase}, nil)
+	y.province = y.foundServer("the province", smallProvince, seed/2%2 == 0)
+	y.joinCentre()
 	_, communes, _ := places.Members(smallProvince)
 	for i, kind := range []machineKind{aBox, aBox, aPC} {
-		y.foundOffice(communes[i].Code, kind)
+		y.foundOffice(communes[i].Code, kind, i != int((seed+1)%3))
 	}
+	y.useOnlyThinLink(oneOf(y.casePlan, y.communes))
 	for _, o := range y.communes[:2] {
 		y.addLaptop(o)
 	}
@@ -141,22 +148,46 @@ func newYear(t *testing.T, seed uint64) *year {
 	return y
 }
 
-func (y *year) foundOffice(code string, kind machineKind) {
+func (y *year) foundServer(name, code string, protected bool) *yearMachine {
+	m := y.newMachine(name, aServer, nil)
+	m.password = hoasPassword
+	if protected {
+		m.protect()
+	}
+	testkit.Must(daemon.FoundProvince(y.Context(), m.dir, daemon.ProvinceFounding{
+		Province: code, Officer: yearAdministrator, Password: m.password, Passphrase: passphrase,
+		HTTP: "127.0.0.1:0", Listen: m.host + ":18703", Sheet: m.sheetSecret(),
+	}, m.clock.options()))
+	m.start()
+	m.do("POST", "province/certify", values{"passphrase": passphrase}, nil)
+	return m
+}
+
+// join takes an office into the province, or the province into the centre.
+func (m *yearMachine) join(server *yearMachine, code string) {
+	var letters any
+	server.do("POST", "province/invitations", values{"communes": []string{code}, "days": 3}, nil)
+	server.do("POST", "province/letters", values{"communes": []string{code}}, &letters)
+	letter := typed.FindStringSubmatch(fmt.Sprint(letters))
+	testkit.Check(m.t, m.job("join", daemon.JoinOrder{Code: letter[1] + letter[2], Yes: true}, nil, &struct{}{}))
+}
+
+func (y *year) foundOffice(code string, kind machineKind, protected bool) {
 	o := &yearOffice{code: code, erased: map[string]bool{}}
 	m := y.newMachine("the main machine of "+code, kind, o)
 	y.communes, o.machines, m.password = append(y.communes, o), []*yearMachine{m}, hoasPassword
 	founding := daemon.Founding{Commune: code, Officer: yearAdministrator, Password: m.password, HTTP: "127.0.0.1:0"}
+	if protected {
+		m.protect()
+		founding.Sheet, founding.Shared = m.sheetSecret(), true
+	}
 	testkit.Must(daemon.Found(y.Context(), m.dir, founding, m.clock.options()))
 	m.configure()
 	m.start()
 	m.do("PUT", "office/officers/"+yearHandle, values{
 		"name": yearAdministrator, "roles": []string{"quan-tri", "mot-cua", "lanh-dao"}, "sees_residents": true,
 	}, nil)
-	var letters any
-	y.province.do("POST", "province/invitations", values{"communes": []string{code}, "days": 3}, nil)
-	y.province.do("POST", "province/letters", values{"communes": []string{code}}, &letters)
-	letter := typed.FindStringSubmatch(fmt.Sprint(letters))
-	y.must(m.job("join", daemon.JoinOrder{Code: letter[1] + letter[2], Yes: true}, nil, &struct{}{}))
+	m.join(y.province, code)
 	for _, series := range m.numbering().Series {
 		m.do("PUT", "numbering/series/"+series.ID+"/holder", values{"device": m.device()}, nil)
 	}
@@ -164,6 +195,9 @@ func (y *year) foundOffice(code string, kind machineKind) {
 
 func (y *year) addLaptop(o *yearOffice) *yearMachine {
 	m := y.newMachine(fmt.Sprintf("laptop %d of %s", len(o.revoked)+1, o.code), aPC, o)
+	if o.main().protected {
+		m.protected, m.password = true, o.laptopPassword()
+	}
 	var invitation struct {
 		Code      string
 		Addresses []string
@@ -180,6 +214,10 @@ func (y *year) addLaptop(o *yearOffice) *yearMachine {
 	y.must(err)
 	m.configure()
 	m.start()
+	if m.protected && m.password != sharedPassword {
+		m.do("PUT", "session/password", values{"password": sharedPassword}, nil)
+		m.password = sharedPassword
+	}
 	o.machines = append(o.machines, m)
 	return m
 }
@@ -213,12 +251,16 @@ func (y *year) play(seed uint64) {
 		events = append(events, oneOf(y.plan, yearEvents))
 	}
 	y.plan.Shuffle(len(events), reflect.Swapper(events))
+	cases := y.casePlan.Perm(len(events))
 	for i, event := range events {
 		next := y.today.AddDate(0, 0, daysApart)
 		if next.Year() != y.today.Year() {
 			y.turnYear()
 		}
 		mornings[i](next)
+		if cases[i] < len(yearCases) {
+			yearCases[cases[i]](y)
+		}
 		y.maintain(oneOf(y.plan, y.machines()))
 		y.work(y.officeMachines()...)
 		event(y)

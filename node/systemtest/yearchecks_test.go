@@ -25,12 +25,18 @@ func (y *year) check() {
 	}
 	y.skipTo(y.today.AddDate(0, 0, 1))
 	y.settle(y.communes...)
+	y.checkFiles()
+	y.decide(y.collisions[1])
 	for _, o := range y.communes {
 		y.awaitNumbers(o.main())
+		y.create(o.main(), yearRegisters[0]) // Whatever came last, the thin link and the uplink have to carry this.
 	}
 	y.settle(y.communes...)
 	y.awaitPurges()
 	y.checkClocks(y.machines()...)
+	y.checkThinLink()
+	y.checkCollisions()
+	y.checkBook()
 
 	bySuccessor := map[string]recount{}
 	for _, o := range y.communes {
@@ -53,14 +59,13 @@ func (y *year) check() {
 	for code, want := range bySuccessor {
 		y.checkFigures(y.province, code, want)
 	}
+	y.checkCentre()
 	for _, o := range y.communes {
 		y.checkDates(o)
 	}
 	for _, m := range y.machines() {
-		finding := func(line json.RawMessage) error { return fmt.Errorf("verify at %s: %s", m.name, line) }
-		if err := m.job("verify", struct{}{}, finding, &daemon.Verified{}); err != nil {
-			y.Error(err)
-		}
+		y.verify(m)
+		y.checkProtection(m)
 		m.shutDown()
 		y.checkErased(m)
 	}
@@ -300,6 +305,12 @@ func (y *year) checkFigures(m *yearMachine, commune string, want recount) {
 	eventually(y.T, "the figures at "+m.name, func() error {
 		return m.try("GET", "figures/dossiers.received", nil, nil)
 	})
+	if err := m.compareFigures(commune, want); err != nil {
+		y.Error(err)
+	}
+}
+
+func (m *yearMachine) compareFigures(commune string, want recount) error {
 	figures := map[string]float64{}
 	for _, ofMonth := range want {
 		maps.Copy(figures, ofMonth)
@@ -309,12 +320,16 @@ func (y *year) checkFigures(m *yearMachine, commune string, want recount) {
 			var figure struct {
 				Card struct{ Now struct{ Value float64 } }
 			}
-			m.do("GET", "figures/"+id+"?period="+month+"&commune="+commune, nil, &figure)
+			if err := m.try("GET", "figures/"+id+"?period="+month+"&commune="+commune, nil, &figure); err != nil {
+				return err
+			}
 			if got := figure.Card.Now.Value; got != want[month][id] {
-				y.Errorf("%s of %s is %v at %s %s; recounted: %v", id, month, got, m.name, commune, want[month][id])
+				return fmt.Errorf("%s of %s is %v at %s %s; recounted: %v",
+					id, month, got, m.name, commune, want[month][id])
 			}
 		}
 	}
+	return nil
 }
 
 // checkErased searches all that a stopped machine's key opens. It must find the other words, or it would prove nothing.
@@ -325,10 +340,10 @@ func (y *year) checkErased(m *yearMachine) {
 			foundIn[string(word)] = place
 		}
 	}
-	remains.Walk(y.T, m.dir, search)
+	remains.Walk(y.T, m.dir, search, m.secrets()...)
 	offices := []*yearOffice{m.office}
 	if m == y.province {
-		search("Raft's files", remains.Raft(y.T, m.dir))
+		search("Raft's files", remains.Raft(y.T, m.dir, m.secrets()...))
 		offices = y.communes
 	}
 	for _, o := range offices {

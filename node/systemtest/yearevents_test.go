@@ -14,12 +14,9 @@ import (
 	"syscall"
 	"time"
 
-	"filippo.io/age"
-
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
 	"github.com/vungxa/vungxa/node/internal/testkit"
-	"github.com/vungxa/vungxa/node/store/keyring"
 )
 
 // yearEvents happen in a random order. The turn of the year comes by the calendar.
@@ -86,6 +83,9 @@ func (y *year) killProcess() {
 	}
 	<-victim.process.ended
 	y.startFromOldState(victim)
+	if victim == y.province {
+		y.redialProvince()
+	}
 }
 
 type madeBackup struct {
@@ -125,7 +125,7 @@ func (y *year) awaitNewBackupSet(old []string) {
 func (y *year) saveState(m *yearMachine) {
 	if m.office != nil && m == m.office.main() {
 		var made madeBackup
-		m.do("POST", "office/backup", values{"to": y.TempDir(), "new_key": true}, &made)
+		m.do("POST", "office/backup", values{"to": y.TempDir(), "new_key": !m.protected}, &made)
 		m.backup, m.recoveryKey = savedState{made.To, m.password}, made.Key
 	}
 	// The machine stands still meanwhile, as for a snapshot of a virtual machine.
@@ -146,6 +146,9 @@ func (y *year) copyOf(dir string) string {
 // syncs first. Half of the time it then works before any other machine can tell it what it has forgotten.
 // Before the province is rolled back, only those offices sync whose forgotten saves may be on no other disk.
 func (y *year) rollBack(m *yearMachine, replace func()) {
+	if o := y.healedScan.office; o != nil && (m == y.province || m == o.main()) {
+		y.awaitHealedScan() // After the other side's rollback, this disk may have the only copy.
+	}
 	var others []*yearMachine
 	if m.office != nil {
 		y.giveNumbers(m)
@@ -165,6 +168,7 @@ func (y *year) rollBack(m *yearMachine, replace func()) {
 		other.shutDown()
 	}
 	m.forgetFault()
+	m.printedCodes = nil // Its older self may not know these.
 	replace()
 	y.startFromOldState(m)
 	if others != nil {
@@ -181,11 +185,9 @@ func (y *year) restoreBackup(m *yearMachine) {
 	sets := y.backupSets()
 	y.rollBack(m, func() {
 		y.must(os.RemoveAll(m.dir))
-		key := testkit.Must(age.ParseX25519Identity(m.recoveryKey))
-		request := daemon.RestoreOrder{From: m.backup.dir, Who: []age.Identity{key}, Secret: keyring.BesideSecret()}
-		_, err := daemon.Restore(y.Context(), m.dir, request, m.clock.options())
+		_, err := daemon.Restore(y.Context(), m.dir, m.restoreRequest(), m.clock.options())
 		y.must(err)
-		m.password = m.backup.password
+		m.password, m.needsSheet = m.backup.password, m.protected
 	})
 	if m == y.province {
 		y.awaitNewBackupSet(sets)
@@ -282,9 +284,13 @@ func (y *year) erase() {
 	}
 }
 
+func (y *year) unmergedCommunes() []*yearOffice {
+	return slices.DeleteFunc(slices.Clone(y.communes), func(o *yearOffice) bool { return o.mergedInto != nil })
+}
+
 // mergeCommunes merges one commune into another. Once only one is left, it renames that.
 func (y *year) mergeCommunes() {
-	left := slices.DeleteFunc(slices.Clone(y.communes), func(o *yearOffice) bool { return o.mergedInto != nil })
+	left := y.unmergedCommunes()
 	y.plan.Shuffle(len(left), reflect.Swapper(left))
 	merged := []string{}
 	if len(left) > 1 {
@@ -327,11 +333,15 @@ func (y *year) changePassword() {
 
 func (y *year) turnYear() {
 	midnight := time.Date(y.today.Year()+1, time.January, 1, 0, 0, 0, 0, vietnam)
-	for _, moment := range []time.Time{midnight.Add(-10 * time.Minute), midnight} {
+	workAt := func(moment time.Time) {
 		y.skipTo(moment)
 		y.say("officers work at the turn of the year")
 		for _, m := range y.officeMachines() {
 			y.giveNumbers(m)
 		}
 	}
+	workAt(midnight.Add(-10 * time.Minute))
+	book := y.enterLate()
+	workAt(midnight)
+	y.closeBook(book)
 }

@@ -3,6 +3,7 @@
 package systemtest
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -19,9 +20,12 @@ import (
 	"time"
 	"unsafe"
 
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api/client"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/base/clock"
+	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
+	"github.com/vungxa/vungxa/node/internal/machine/protection"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
@@ -58,7 +62,7 @@ func (c sharedClock) setSystem(to time.Time) error {
 
 func (c sharedClock) options() daemon.Options {
 	opts := restOptions()
-	opts.Now, opts.Uptime = c.system, c.uptime
+	opts.Now, opts.Uptime, opts.PacketClock = c.system, c.uptime, time.Now
 	return opts
 }
 
@@ -78,8 +82,14 @@ func runWithClock(args []string) error {
 	opts.Network, opts.Listen, opts.Log = *host, "127.0.0.1:0", slog.Default()
 	ctx, stop := signal.NotifyContext(context.Background(), syscall.SIGTERM)
 	defer stop()
+	testkit.QuickPasswords()
 	d, err := daemon.New(*dir, opts)
-	if err != nil {
+	if node.CodeOf(err) == node.Unauthenticated && protection.MayBeLocked(*dir) {
+		locked := testkit.Must(daemon.NewLocked(*dir, opts))
+		fmt.Printf("{\"locked\": %q}\n", locked.URL())
+		d, err = locked.Run(ctx)
+	}
+	if d == nil || err != nil {
 		return err
 	}
 	fmt.Println("{}") // It is ready.
@@ -98,12 +108,18 @@ const (
 type yearMachine struct {
 	*place
 	t        *testing.T
-	office   *yearOffice // nil at the province
+	office   *yearOffice // nil at a server
 	kind     machineKind
 	host     string
 	clock    sharedClock
 	fault    *clockFault // nil while its clock is right
-	password string      // the administrator's; a laptop has none
+	password string      // the administrator's; an unprotected laptop has none
+
+	protected    bool
+	sheet        string            // the recovery sheet's code; a laptop has none
+	needsSheet   bool              // it was just restored, so no password unlocks it yet
+	printedCodes []string          // the unused ones of the second factor
+	grants       map[string]string // by job
 
 	backup, image savedState
 	recoveryKey   string
@@ -120,6 +136,7 @@ func (y *year) newMachine(name string, kind machineKind, office *yearOffice) *ye
 	// With a loopback address of its own, nobody takes its port while it is down.
 	host := fmt.Sprintf("127.%d.%d.%d", 1+os.Getpid()>>8%250, os.Getpid()%256, 1+yearHosts.Add(1)%250)
 	m := &yearMachine{t: y.T, office: office, kind: kind, host: host, clock: sharedClock{y.skipped, mapNumber(clockFile)}}
+	m.grants = map[string]string{}
 	m.place = &place{
 		name: name, dir: filepath.Join(dir, "node"), program: testkit.Must(os.Executable()),
 		flags: []string{
@@ -140,7 +157,12 @@ func (m *yearMachine) configure() {
 
 func (m *yearMachine) start() {
 	m.process = testkit.Must(m.begin(append([]string{"run", "--dir", m.dir}, m.flags...)...))
-	testkit.Check(m.t, m.process.tell(&struct{}{}))
+	var printed struct{ Locked string }
+	testkit.Check(m.t, m.process.tell(&printed))
+	testkit.Equal(m.t, m.name+" starts locked", printed.Locked != "", m.protected)
+	if m.protected {
+		m.unlock(printed.Locked)
+	}
 	m.signIn()
 }
 
@@ -149,18 +171,39 @@ func (m *yearMachine) shutDown() {
 	testkit.Equal(m.t, "the exit code of "+m.name, m.process.stop(m.t, syscall.SIGTERM), 0)
 }
 
-// job asks the running node to do something, as a command does.
-func (m *yearMachine) job(name string, request any, line func(json.RawMessage) error, result any) error {
+func (m *yearMachine) door() (client.Door, error) {
 	control, err := daemon.ReadControl(m.dir)
 	if err != nil || control == nil {
-		return errors.Join(fmt.Errorf("%s takes no commands", m.name), err, m.process.running())
+		return client.Door{}, errors.Join(fmt.Errorf("%s takes no commands", m.name), err, m.process.running())
 	}
-	door := client.Door{Page: control.URL, Secret: control.Secret, English: true}
+	return client.Door{Page: control.URL, Secret: control.Secret, English: true}, nil
+}
+
+// job asks the running node to do something, as a command does. It uses a protected node's grant for as long as that
+// lasts, because getting one saves records, and machines would never agree if every comparison did so.
+func (m *yearMachine) job(name string, request any, line func(json.RawMessage) error, result any) error {
+	door, err := m.door()
+	if err != nil {
+		return err
+	}
+	door.Grant = m.grants[name]
+	if err := door.Do(m.t.Context(), name, request, line, result); node.CodeOf(err) != node.Forbidden {
+		return err
+	}
+	var admission cmdguard.Admission
+	credentials := cmdguard.Request{Job: name, Credentials: cmdguard.Credentials{Password: cmp.Or(m.sheet, m.password)}}
+	if err := door.Do(m.t.Context(), cmdguard.Job, credentials, nil, &admission); err != nil {
+		return err
+	}
+	door.Grant, m.grants[name] = admission.Grant, admission.Grant
 	return door.Do(m.t.Context(), name, request, line, result)
 }
 
 func (m *yearMachine) signIn() {
 	eventually(m.t, "signing in at "+m.name, func() (err error) {
+		if m.protected {
+			return m.signInByPassword()
+		}
 		var link daemon.SignInLink
 		if err := m.job("signin", daemon.SignInOrder{}, nil, &link); err != nil {
 			return err
@@ -213,11 +256,19 @@ func (m *yearMachine) status() (s status) {
 	return s
 }
 
+// setCut cuts or mends a link. A laptop's link to the province may have just ended, because its main machine is back.
+func (m *yearMachine) setCut(p peer, cut bool) {
+	err := m.try("POST", "demo/lines/"+p.Device, values{"cut": cut}, nil)
+	if m == m.office.main() || p.Role != "province" || !refusedWith(err, http.StatusNotFound) {
+		testkit.Check(m.t, err)
+	}
+}
+
 // cutLinks cuts the link to the province, and with all also those within the office.
 func (m *yearMachine) cutLinks(all bool) {
 	for _, p := range m.status().Peers {
 		if !p.Lost && (all || p.Role == "province") {
-			m.do("POST", "demo/lines/"+p.Device, values{"cut": true}, nil)
+			m.setCut(p, true)
 		}
 	}
 }
@@ -226,7 +277,7 @@ func (m *yearMachine) cutLinks(all bool) {
 func (m *yearMachine) mendLinks() {
 	for _, p := range m.status().Peers {
 		if !p.Lost && (p.Cut || !p.Connected) {
-			m.do("POST", "demo/lines/"+p.Device, values{"cut": false}, nil)
+			m.setCut(p, false)
 		}
 	}
 }

@@ -130,7 +130,11 @@ func (y *year) create(m *yearMachine, register yearRegister) record {
 		}
 	}
 	var r record
-	m.do("POST", "collections/"+register.id+"/records", values{"values": v}, &r)
+	err := m.try("POST", "collections/"+register.id+"/records", values{"values": v}, &r)
+	if m.fault != nil && y.refusedByBook(m, register, err) {
+		return r
+	}
+	y.must(err)
 	testkit.Equal(y.T, "the saved name", r.Values[register.name], any(word))
 	m.acknowledge(register.id, word, register.name, r)
 	m.noteDates(register, record{}, r)
@@ -140,12 +144,15 @@ func (y *year) create(m *yearMachine, register yearRegister) record {
 	return r
 }
 
-// pick opens one of a register's records. The word is empty if that one is erased here.
+// pick opens one of a register's records. The word is empty if that one is erased here, or is a caseRecord.
 func (y *year) pick(m *yearMachine, register yearRegister) (r record, word string) {
 	all := m.records(register.id)
 	err := m.try("GET", "collections/"+register.id+"/records/"+oneOf(y.choices, all).ID, nil, &r)
 	if !y.failed(err) {
 		word, _ = r.Values[register.name].(string)
+	}
+	if slices.Contains(y.reserved, word) {
+		return r, ""
 	}
 	return r, yearWord.FindString(word)
 }
@@ -191,7 +198,8 @@ func (y *year) takeSteps(m *yearMachine, register yearRegister, r record) {
 func (y *year) save(m *yearMachine, register yearRegister, before record, field, method, path string, v values) record {
 	var after record
 	path = "collections/" + register.id + "/records/" + before.ID + path
-	if y.failed(m.try(method, path, values{"version": before.Version, "values": v}, &after)) {
+	err := m.try(method, path, values{"version": before.Version, "values": v}, &after)
+	if y.refusedByBook(m, register, err) || y.failed(err) {
 		return after
 	}
 	word := fmt.Sprint(before.Values[register.name])

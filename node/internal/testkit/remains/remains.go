@@ -1,5 +1,5 @@
-// Package remains reads all that can still be read in an unprotected node's directory, so that a test can look for
-// erased words there.
+// Package remains reads all that can still be read in a node's directory, so that a test can look for erased words
+// there.
 package remains
 
 import (
@@ -10,6 +10,7 @@ import (
 	"log/slog"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/dgraph-io/badger/v4"
@@ -17,15 +18,18 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/server/uplink"
 	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/sync/hub"
 )
 
 // Walk calls visit with every file as it is, with the decrypted content of every store, including the old versions of
-// its items, and with every decrypted attachment.
-func Walk(t *testing.T, dir string, visit func(place string, content []byte)) {
+// its items, and with every decrypted attachment. A protected node needs secrets. The store of a province's uplink has
+// a key of its own, and isn't decrypted.
+func Walk(t *testing.T, dir string, visit func(place string, content []byte), secrets ...keyring.Secret) {
 	t.Helper()
-	keys := testkit.Ring(dir).Keys()
+	keys := testkit.Must(keyring.ReadOnly(dir, secrets...)).Keys()
 	storeKey := keys.Derive("badger 1")
 	testkit.Check(t, filepath.WalkDir(dir, func(name string, e fs.DirEntry, err error) error {
 		if err != nil || e.IsDir() {
@@ -33,7 +37,8 @@ func Walk(t *testing.T, dir string, visit func(place string, content []byte)) {
 		}
 		content, err := os.ReadFile(name)
 		visit(name, content)
-		if generation := filepath.Dir(name); e.Name() == badger.ManifestFilename {
+		ofUplink := strings.HasPrefix(name, filepath.Join(dir, uplink.NodeDir))
+		if generation := filepath.Dir(name); e.Name() == badger.ManifestFilename && !ofUplink {
 			visit(filepath.Base(filepath.Dir(generation)), allVersions(t, generation, storeKey[:]))
 		}
 		return err
@@ -71,12 +76,12 @@ func allVersions(t *testing.T, generation string, key []byte) (content []byte) {
 }
 
 // Raft returns the entries in a server's Raft log and snapshot.
-func Raft(t *testing.T, dir string) []byte {
+func Raft(t *testing.T, dir string, secrets ...keyring.Secret) []byte {
 	t.Helper()
-	s := &raftStore{}
+	s, keys := &raftStore{}, testkit.Must(keyring.ReadOnly(dir, secrets...)).Keys()
 	testkit.Check(t, hub.Drain(hub.Config{
 		Dir: Copy(t, filepath.Join(dir, home.DirRaft)), Store: s, Items: s,
-		Sealer: home.RaftSealer{Keys: testkit.Ring(dir).Keys()}, Log: slog.New(slog.DiscardHandler),
+		Sealer: home.RaftSealer{Keys: keys}, Log: slog.New(slog.DiscardHandler),
 	}))
 	return s.entries
 }
