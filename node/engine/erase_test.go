@@ -243,6 +243,24 @@ func TestASaltErasedBeforeItComes(t *testing.T) {
 	}
 }
 
+func TestAnEntryThatArrivesErasedDropsItsSalt(t *testing.T) {
+	others := map[crdt.Device]identity.Role{}
+	box, laptop := testEngine(t, "box", identity.RoleBox, others), testEngine(t, "laptop", identity.RoleLaptop, others)
+	third := testEngine(t, "third", identity.RoleLaptop, others)
+	box.create(map[string]any{"subject": "Việc trước"})
+	laptop.pull(box)
+	id := box.create(map[string]any{"subject": "Việc", "note": idNumber})
+	box.eraseNote(id)
+	laptop.pull(box)
+	if len(laptop.saltOf(box.ownLog(crdt.ClassRecords))) != 0 {
+		t.Error("the salt has stayed beside the erased entry")
+	}
+	third.pull(laptop)
+	if v := third.get(id).Values; v["subject"] != "Việc" || v["note"] != nil {
+		t.Errorf("forwarded: %v", v)
+	}
+}
+
 // saltOf is what is stored in the place of the salt of a log's first span.
 func (p *peer) saltOf(log crdt.LogID) (salt []byte) {
 	p.t.Helper()

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
@@ -98,9 +99,15 @@ func Salts(tx *store.Tx, s *wire.Segment) (map[uint64]wire.Salt, error) {
 }
 
 // NewSalts returns a function that stores the salts in a segment that are new here and match its entries' keys. It
-// returns nil if there are none, which is the usual case.
+// also drops the salt of an entry that arrives erased, since the order may come much later. NewSalts returns nil if
+// there is nothing to do, which is the usual case.
 func (led *Ledger) NewSalts(s *wire.Segment, entries []*crdt.Entry) (put func(*store.Tx) error, err error) {
-	news := map[string]wire.Salt{}
+	news := map[string][]byte{}
+	for _, entry := range entries {
+		if slices.ContainsFunc(entry.Ops, func(op crdt.Op) bool { return op.Erased != crdt.Hash{} }) {
+			news[SaltName(s.Log, wire.Span(entry.Seq))] = []byte{}
+		}
+	}
 	err = led.Store.View(func(tx *store.Tx) error {
 		for span, salt := range s.Salts {
 			name := SaltName(s.Log, span)
@@ -109,7 +116,7 @@ func (led *Ledger) NewSalts(s *wire.Segment, entries []*crdt.Entry) (put func(*s
 				return err
 			}
 			if have == nil && opens(salt, span, entries) {
-				news[name] = salt
+				news[name] = salt[:]
 			}
 		}
 		return nil
@@ -119,7 +126,7 @@ func (led *Ledger) NewSalts(s *wire.Segment, entries []*crdt.Entry) (put func(*s
 	}
 	return func(tx *store.Tx) error {
 		for name, salt := range news {
-			if err := tx.PutLocal(KindSalt, name, salt[:]); err != nil {
+			if err := tx.PutLocal(KindSalt, name, salt); err != nil {
 				return err
 			}
 		}
