@@ -164,3 +164,12 @@ func TestTheAllowanceIsAskedOnceForARecordsWaitingFiles(t *testing.T) {
 		t.Errorf("after %d questions, the files are %v", asked.Load(), files)
 	}
 }
+
+func TestAnEmptyFileIsRefused(t *testing.T) {
+	b := newOffice(t).signIn("lan")
+	r := b.received(map[string]any{"ChuHoSo": "Hoàng Thị Hồng"})
+	b.attach(r, "scan.jpg", nil).is(422)
+	if files := filesIn(b.attach(r, "note.txt", []byte("x")).is(201)); len(files) != 1 {
+		t.Errorf("files: %v", files)
+	}
+}
