@@ -8,7 +8,7 @@ import (
 func (d *Daemon) booksPart() part.Part {
 	return (&books.Service{
 		Engine: d.engine, Pack: d.Pack, Now: d.opts.Now, Doubted: d.opts.clock.Doubted,
-		Letterhead: d.letterhead, Notify: d.noticeBoard().Post,
+		Letterhead: d.letterhead, Notify: d.noticeBoard().Post, Log: d.opts.Log,
 		Machines: func() (others []books.BookMachine, err error) {
 			all, err := d.attendance.Machines()
 			for _, m := range all {

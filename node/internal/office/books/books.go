@@ -5,6 +5,7 @@ package books
 import (
 	"cmp"
 	"context"
+	"log/slog"
 	"slices"
 	"sync"
 	"time"
@@ -33,6 +34,7 @@ type Service struct {
 	// Letterhead returns the office's "name", and the body "above" it.
 	Letterhead func() (map[string]string, error)
 	Notify     func(context.Context, notices.Notice) error
+	Log        *slog.Logger
 
 	deciding sync.Mutex // held from reading a book's state to saving an event
 	watching sync.Mutex // guards watches
@@ -117,21 +119,13 @@ func (s *Service) decide(ctx context.Context, caller route.Caller, key closing.K
 	return s.save(ctx, caller, b, event)
 }
 
-// reopen refuses while a change or a removal waits, because the next closing would cover it without a trace.
 func (s *Service) reopen(
 	ctx context.Context, caller route.Caller, c *schema.Collection, b closing.Book, event closing.Event,
 ) error {
-	changes, err := s.changes(c)
-	if err != nil {
+	if err := s.refuseUnconfirmed(c, b.Key); err != nil {
 		return err
 	}
-	waits := func(ch change) bool { return ch.Key == b.Key && (ch.Removed || len(ch.Fields) > 0) }
-	if slices.ContainsFunc(changes, waits) {
-		return node.Errorf(node.Conflict,
-			"Sổ còn mục bị sửa hoặc xóa sau khi khóa. Hãy xác nhận các mục đó ở Việc cần xem rồi mở lại sổ.",
-			"entries were changed or deleted after the closing; confirm them in the inbox before you reopen the book")
-	}
-	err = s.Notify(ctx, notices.Notice{Leaders: true, Text: node.Textf(
+	err := s.Notify(ctx, notices.Notice{Leaders: true, Text: node.Textf(
 		"%s đã mở lại sổ “%s” năm %d. Lý do ghi ở trang Sổ theo năm.",
 		"%s has reopened the book “%s” of %d. The reason is under Book by year.",
 		caller.Current().Name, c.Label, b.Year)})
@@ -177,6 +171,9 @@ func (s *Service) close(
 	case len(found.entries) != total:
 		return node.Errorf(node.Conflict, "Sổ vừa thay đổi, nay có %d mục. Hãy xem lại rồi khóa.",
 			"the book has just changed, and its total is now %d; look at it again", len(found.entries))
+	}
+	if err := s.refuseUnconfirmed(c, b.Key); err != nil {
+		return err
 	}
 	machines, err := s.machines(b.Year)
 	if err != nil {

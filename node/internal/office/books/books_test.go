@@ -304,3 +304,24 @@ func BenchmarkSaveBesideClosedBook(b *testing.B) {
 		})
 	}
 }
+
+func TestClosingAgainWaitsForChangesThatArrivedMeanwhile(t *testing.T) {
+	for _, change := range []engine.Change{{Delete: true}, {Values: values{"SoBan": int64(5)}}} {
+		box, laptop := newOffice(t)
+		change.Collection, change.Record = "copies", new(box.certify())
+		box.sync(laptop)
+		box.closeBook("copies")
+		laptop.Write(change)
+		testkit.Check(t, box.decide("copies", BookDecision{Action: closing.Reopen, Reason: "Ghi sót"}))
+		box.certify()
+		box.expectWaiting("copies")
+		box.sync(laptop)
+		testkit.Equal(t, "changes", len(box.page("copies").Changes), 1)
+		again := BookDecision{Action: closing.Close, Total: box.page("copies").Total}
+		testkit.Refused(t, "closing again", box.decide("copies", again), node.Conflict)
+		box.acceptAll()
+		testkit.Check(t, box.decide("copies", again))
+		box.expectWaiting("copies")
+		testkit.Equal(t, "it is noted", strings.Contains(box.page("copies").Events[2].Reason, "sau khi khóa"), true)
+	}
+}

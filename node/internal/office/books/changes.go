@@ -6,7 +6,6 @@ import (
 	"context"
 	"crypto/sha256"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
@@ -25,6 +24,7 @@ type change struct {
 	id       crdt.RecordID
 	known    []crdt.Pos
 	unlocked bool
+	reopened bool // its book is open again
 }
 
 // watch has the changes of one register, as of a revision of the events and of its records.
@@ -33,15 +33,18 @@ type watch struct {
 	changes         []change
 }
 
-// changes returns what waits in all closed years of a register. After a save it reads only the saved records.
+// changes returns what waits in a register's closed and reopened years. After a save it reads only the saved records.
 func (s *Service) changes(c *schema.Collection) ([]change, error) {
 	s.watching.Lock()
 	defer s.watching.Unlock()
 	next := &watch{events: s.Engine.Revision(closing.Collection), records: s.Engine.Revision(c.ID)}
 	all, err := s.Engine.Books()
-	closed := slices.DeleteFunc(slices.Collect(maps.Values(all)), func(b closing.Book) bool {
-		return b.Register != c.ID || !b.Closed()
-	})
+	var closed []closing.Book
+	for _, b := range all {
+		if b = lastClosed(b); b.Register == c.ID && b.Closed() {
+			closed = append(closed, b)
+		}
+	}
 	if err != nil || len(closed) == 0 {
 		return nil, err
 	}
@@ -60,8 +63,13 @@ func (s *Service) changes(c *schema.Collection) ([]change, error) {
 	err = s.Engine.EachBookEntry(c, func(e closing.Entry) {
 		for _, b := range closed {
 			_, unlocked := b.Unlocked[e.ID]
-			if d, differs := b.Compare(e); differs || unlocked {
-				next.changes = append(next.changes, change{b.Key, d, e.ID, e.Known(), unlocked})
+			d, differs := b.Compare(e)
+			reopened := !all[b.Key].Closed()
+			if reopened { // An entry that is added to a reopened book shows in the next total.
+				differs, unlocked = differs && !d.Added, false
+			}
+			if differs || unlocked {
+				next.changes = append(next.changes, change{b.Key, d, e.ID, e.Known(), unlocked, reopened})
 			}
 		}
 	}, stale...)
@@ -74,6 +82,32 @@ func (s *Service) changes(c *schema.Collection) ([]change, error) {
 	}
 	s.watches[c.ID] = next
 	return next.changes, nil
+}
+
+// lastClosed returns a book as if it hadn't been reopened since its last closing.
+func lastClosed(b closing.Book) closing.Book {
+	if b.Closed() {
+		return b
+	}
+	events := slices.Clone(b.Events)
+	for i := len(events) - 1; i >= 0 && events[i].Action != closing.Close; i-- {
+		if events[i].Action == closing.Reopen {
+			events = slices.Delete(events, i, i+1)
+		}
+	}
+	return closing.Replay(events)[b.Key]
+}
+
+// refuseUnconfirmed refuses while a change or a removal waits, because the next closing would cover it without a trace.
+func (s *Service) refuseUnconfirmed(c *schema.Collection, key closing.Key) error {
+	changes, err := s.changes(c)
+	waits := func(ch change) bool { return ch.Key == key && (ch.Removed || len(ch.Fields) > 0) }
+	if slices.ContainsFunc(changes, waits) {
+		return node.Errorf(node.Conflict,
+			"Sổ còn mục bị sửa hoặc xóa sau khi khóa. Hãy xác nhận các mục đó ở Việc cần xem trước.",
+			"entries were changed or deleted after the closing; confirm them in the inbox first")
+	}
+	return err
 }
 
 // staleSince returns the entries that were saved, unlocked or accepted since a watch was made. If known is false, any
@@ -138,10 +172,16 @@ func (s *Service) findings(context.Context) (all []findings.Finding, err error) 
 			if ch.unlocked {
 				advice = node.Text{VI: "Sửa xong, lãnh đạo khóa lại.", EN: "A leader locks it when it is right."}
 			}
+			state := node.Text{VI: "đã khóa", EN: "is closed"}
+			if ch.reopened {
+				state = node.Text{VI: "đang mở lại", EN: "was reopened"}
+				advice = node.Text{VI: "Nếu sai, hãy sửa lại mục.", EN: "If that is wrong, correct the entry."}
+				choice.Text = node.Text{VI: "Xác nhận mục như hiện tại", EN: "Confirm the entry as it is"}
+			}
 			all = append(all, findings.Finding{
 				Kind: "closed_book", Records: []findings.Record{{Collection: c.ID, ID: ch.id}},
-				Question: node.Textf("Sổ năm %d đã khóa. Mục này %s. %s", "The book of %d is closed. This entry %s. %s",
-					ch.Year, ch.text(), advice),
+				Question: node.Textf("Sổ năm %d %s. Mục này %s. %s", "The book of %d %s. This entry %s. %s",
+					ch.Year, state, ch.text(), advice),
 				Choices: []findings.Choice{choice},
 			})
 		}

@@ -110,6 +110,7 @@ func (s *Service) sendFolder(ctx context.Context, caller route.Caller, in *BookP
 		h.SetHeader("Content-Disposition", "attachment; filename="+p.folderName()+".zip")
 		h.SetHeader("X-Missing-Files", strconv.Itoa(len(lacked)))
 		if err := p.writeFolder(ctx, h.BodyWriter(), lacked); err != nil {
+			s.Log.Warn("a book's folder wasn't sent whole", "register", in.C, "year", in.Year, "error", err)
 			panic(http.ErrAbortHandler) // Half a folder must not look like a whole one.
 		}
 	}}, nil

@@ -137,17 +137,18 @@ function Book({ register, year }: { register: string; year: number }) {
 
 function Closing({ register, book }: { register: string; book: YearBook }) {
   const { t, label } = useWords()
-  if (book.closings === undefined) return null
   return (
     <>
-      <Note tone="plain" title={t('books.closed', { year: book.year })}>
-        {book.closings.map(({ leader, at_ms, total, unheard }, i) => (
-          <p key={i}>
-            {t('books.closedBy', { leader, day: showDay(at_ms), n: total })}{' '}
-            {unheard && t('books.wereUnheard', { names: unheard.join(', ') })}
-          </p>
-        ))}
-      </Note>
+      {book.closings && (
+        <Note tone="plain" title={t('books.closed', { year: book.year })}>
+          {book.closings.map(({ leader, at_ms, total, unheard }, i) => (
+            <p key={i}>
+              {t('books.closedBy', { leader, day: showDay(at_ms), n: total })}{' '}
+              {unheard && t('books.wereUnheard', { names: unheard.join(', ') })}
+            </p>
+          ))}
+        </Note>
+      )}
       {book.changes && (
         <Note tone="wait" title={t('books.waiting')}>
           {book.changes.map(({ id, number, ...text }, i) => (
