@@ -54,6 +54,7 @@ func sqlFigures() map[string]string {
 	}
 	f := map[string]string{
 		"dossiers.online_share":       share("dossiers", "came", "v->>'KenhThucHien' = '2'"),
+		"dossiers.scanned_share":      share("dossiers", "came", "v->>'TepDinhKem' notnull"),
 		"dossiers.supplement_share":   share("dossiers", "came", "v->>'NgayYeuCauBoSung' notnull"),
 		"dossiers.refused":            n("dossiers", "went and status = '3'"),
 		"dossiers.withdrawn":          n("dossiers", "went and status = '7'"),

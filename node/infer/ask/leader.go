@@ -140,7 +140,11 @@ func (q *question) chooseFigure(today tally.Day) {
 			q.ignored = append(q.ignored, other)
 		}
 	}
-	if q.share != "" && slices.Contains([]string{"extended", "withdrawn", "made", "fees"}, q.figure) {
+	if q.figure == "qd766.scanned" && q.share != "" && !q.has("points") {
+		q.figure = "dossiers.scanned_share"
+	}
+	withoutShare := []string{"extended", "withdrawn", "made", "fees", "qd766.results", "qd766.synced"}
+	if q.share != "" && slices.Contains(withoutShare, q.figure) {
 		q.ignored = append(q.ignored, q.share)
 	}
 	// Neither "tăng bao nhiêu phần trăm" nor "đạt mục tiêu 95 %" asks for a share of something.

@@ -4,6 +4,9 @@
 figures:
   - {id: unsynced, of: [dossiers], label: {vi: chưa có mã trên Cổng, en: without the portal's code}, at: received, where: "!has(MaTrenCong)", mend: [MaTrenCong]}
   - {id: scanned, of: [dossiers], label: {vi: có tệp đính kèm, en: with a file}, at: received, where: has(TepDinhKem)}
+  - {id: scanned_share, of: [dossiers], label: {vi: tỷ lệ số hóa, en: share digitised}, unit: percent, better: high,
+     value: "share(scanned, received)", rows: scanned,
+     note: {vi: Coi là đã số hóa khi có tệp đính kèm., en: A dossier with a file counts as digitised.}}
   - {id: with_result, of: [dossiers], label: {vi: có mã kết quả, en: with a result code}, at: resolved, where: has(MaKetQua) && !dropped}
   - {id: online_result, of: [dossiers], label: {vi: trực tuyến và có mã kết quả, en: online and with a result code}, at: received, where: KenhThucHien == "2" && has(MaKetQua)}
   - {id: handled, of: [dossiers], label: {vi: đã kết thúc hoặc đang giải quyết, en: ended or still open}, value: resolved + withdrawn + refused + stopped + open}
