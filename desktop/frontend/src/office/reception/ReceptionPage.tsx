@@ -1,8 +1,8 @@
 // A reception at the counter: what for, who, which papers, until when. Everything that the
 // office knows stands there already; Ctrl+Enter saves it and prints the slip.
-import { Button, Checkbox } from '@mantine/core'
+import { Button, Checkbox, VisuallyHidden } from '@mantine/core'
 import { useQuery, useQueryClient } from '@tanstack/react-query'
-import { useCallback, useEffect, useMemo, useRef, useState } from 'react'
+import { useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import { useSearch } from 'wouter/use-browser-location'
 import { PaperReader, type FromPaper } from '../ai/PaperReader'
 import { isKeyUsed, newKey } from '../../base/api/idempotency'
@@ -76,8 +76,19 @@ export function ReceptionPage({ collection, openWhole }: PageProps) {
   const set = useCallback((change: Partial<Draft>) => setDraft((last) => ({ ...last, ...change })), [setDraft])
   if (!kept.ready)
     return (
-      <Page title={title}>
+      <Page title={title} focus={asked.procedure !== ''}>
         <Reading />
+        {/* This takes the keys that she types before the form is there. */}
+        {asked.procedure === '' && (
+          <VisuallyHidden>
+            <input
+              aria-label={t('app.reading')}
+              autoComplete="off"
+              autoFocus
+              onChange={(event) => set({ asked: event.currentTarget.value })}
+            />
+          </VisuallyHidden>
+        )}
       </Page>
     )
   return <Reception key={name} {...{ collection, draft, set, kept, openWhole }} begunWith={asked} />
@@ -108,6 +119,12 @@ function Reception({ collection, begunWith, draft, set: keep, kept, openWhole }:
   const { data: due, isLoading: dueLoading } = useDue(draft, now)
   const saving = useSaveReception(collection, kept.saved)
   const form = useRef<HTMLFormElement>(null)
+  // The finder selects its text when it takes the focus, so the next key would replace those that she has typed ahead.
+  const [typedAhead] = useState(kept.restoredMs === null ? draft.asked.length : 0)
+  useLayoutEffect(() => {
+    const finder = form.current?.querySelector<HTMLInputElement>('[name="procedure"]')
+    if (typedAhead > 0) finder?.setSelectionRange(typedAhead, typedAhead)
+  }, [typedAhead])
   const [doubts, setDoubts] = useState({ ...noDoubts, print: true })
   const questions = questionsOf(collection, draft.code)
   const roles = rolesOf(collection, draft.code)

@@ -72,3 +72,15 @@ it("doesn't call a fee unknown before the node has answered", async () => {
   answer({ warnings: [], fee: null, fee_basis: '' })
   await screen.findByText('Chưa rõ mức phí')
 })
+
+it('keeps the keys that are typed before the drafts have been read', async () => {
+  let answer: (drafts: []) => void = () => undefined
+  const drafts = new Promise<[]>((resolve) => (answer = resolve))
+  const api = fakeApi({ ...fakeDrafts().calls, drafts: () => drafts })
+  await draw(<ReceptionPage collection={dossiers} openWhole={() => undefined} />, { api })
+  await userEvent.keyboard('kh')
+  answer([])
+  await screen.findByRole('button', { name: 'Chỉ lưu' })
+  await userEvent.keyboard('ai sinh')
+  expect(screen.getByDisplayValue('khai sinh').getAttribute('name')).toBe('procedure')
+})
