@@ -60,6 +60,7 @@ func (x *reader) reading(c *schema.Collection) reading {
 	x.readAnswers(c, v.Values)
 	x.keepRestricted(c, v.Values)
 	slices.Sort(v.Conflicts)
+	x.hideDisputedEnd(&v)
 	v.Flags = c.Flags(v.Values)
 	x.readDisputes(&v)
 	return v

@@ -2,6 +2,7 @@ package overview_test
 
 import (
 	"testing"
+	"time"
 
 	"github.com/vungxa/vungxa/node/internal/feature/findings"
 	"github.com/vungxa/vungxa/node/internal/office/twins"
@@ -36,5 +37,37 @@ func TestFiguresSayHowManyOfTheirRecordsAreUndecided(t *testing.T) {
 		testkit.Equal(t, "a conflict and two copies", undecided("dossiers.received", ""), 3)
 		testkit.Equal(t, "another period", undecided("dossiers.received", "2020-01"), 0)
 		testkit.Equal(t, "another register", undecided("petitions.received", ""), 0)
+	}
+}
+
+func TestLetterCountsAsOpenWhileItsEndIsDisputed(t *testing.T) {
+	resolve := map[string]any{"TrangThai": "resolved", "NgayXong": testkit.Start.UnixMilli()}
+	start := map[string]any{"TrangThai": "doing"}
+	for _, edits := range [][2]map[string]any{{resolve, start}, {start, resolve}} {
+		w := testkit.NewWorld(t)
+		a, b, province := w.Box("03646"), w.Laptop("03646"), w.Province("03646")
+		expect := func(resolved, open float64) {
+			t.Helper()
+			w.Sync(a, b)
+			w.Sync(a, province)
+			for _, n := range []*testkit.Node{a, b, province} {
+				n.Figures().Wait()
+				desk := testkit.Must(overview.Open(n, testkit.Pack(t), nil))
+				q := testkit.Must(desk.Query(overview.Question{}))
+				for id, want := range map[string]float64{"letters.resolved": resolved, "letters.open": open} {
+					testkit.Equal(t, id, *testkit.Must(desk.Explain(t.Context(), q, id)).Card.Now.Value, want)
+				}
+			}
+		}
+		letter := a.Create("letters", map[string]any{
+			"Loai": "request", "NoiDung": "Xin sửa cầu", "TrangThai": "assigned", "NgayNhan": w.Now().UnixMilli(),
+		})
+		w.Sync(a, b)
+		a.Edit("letters", letter, edits[0])
+		w.Advance(time.Minute)
+		b.Edit("letters", letter, edits[1])
+		expect(0, 1)
+		a.Edit("letters", letter, map[string]any{"TrangThai": "resolved"})
+		expect(1, 0)
 	}
 }

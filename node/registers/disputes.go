@@ -112,3 +112,14 @@ func (s *saving) guardDispute(context.Context) error {
 	}
 	return nil
 }
+
+// clearDisputedEnd clears the date of a disputed ending when an open status is saved. The date is hidden only while the
+// dispute lasts, and would otherwise return.
+func (s *saving) clearDisputedEnd(context.Context) error {
+	name, kpi := s.c.StatusField, s.c.KPI
+	settles := s.said[name] != nil && slices.Contains(s.conflicts, name)
+	if settles && kpi != nil && kpi.Resolved != "" && !s.c.Done(s.after()) {
+		s.said[kpi.Resolved] = nil
+	}
+	return nil
+}

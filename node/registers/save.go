@@ -45,7 +45,7 @@ func (o *Office) Complete(ctx context.Context, c *schema.Collection, change engi
 		return []engine.Change{choice}, err
 	}
 	for _, step := range []func(context.Context) error{
-		s.guardDispute,
+		s.guardDispute, s.clearDisputedEnd,
 		s.refuseFixed, s.guardFrozen, s.keepRestricted, s.readNames, s.keepCode, s.inherit, s.enter, s.move, s.receive,
 		s.sendBack, s.refuseAccused, s.locate, s.place, s.settlePapers, s.endRequests, s.guardDeadline, s.redate,
 		s.restoreAnswers, s.quote, s.requote, s.keepFirst, s.date, s.noteExtension, s.markOrigin, s.hide,

@@ -34,14 +34,27 @@ func (r Record) Read(f *schema.Field, read crdt.Reading) crdt.Reading {
 		return prefer(read, isFilled)
 	case c.Numbering != nil && c.Frozen != nil && f.Name == c.StatusField:
 		return prefer(read, r.followsValueOf(c.Numbering.Number))
+	case f.Name == c.StatusField && read.Review:
+		return prefer(read, r.leavesOpen)
 	case f.Name == c.AssignedField && len(c.Moves) > 0:
 		// While the work is open, two officers each believe that it is hers.
-		read.Review = read.Review || slices.ContainsFunc(r.current(c.StatusField), func(w crdt.Write) bool {
-			return !c.Closed(map[string]any{c.StatusField: r.value(c.StatusField, w)})
-		})
+		read.Review = read.Review || slices.ContainsFunc(r.current(c.StatusField), r.leavesOpen)
 		return prefer(read, r.completes)
 	}
 	return read
+}
+
+// leavesOpen reports whether a write of the status leaves the work unfinished.
+func (r Record) leavesOpen(status crdt.Write) bool {
+	name := r.Collection.StatusField
+	return !r.Collection.Closed(map[string]any{name: r.value(name, status)})
+}
+
+// IsEndDisputed reports whether one machine has ended the work while another has given it an open status.
+func (r Record) IsEndDisputed() bool {
+	statuses := r.current(r.Collection.StatusField)
+	ends := func(w crdt.Write) bool { return !r.leavesOpen(w) }
+	return len(statuses) > 1 && slices.ContainsFunc(statuses, r.leavesOpen) && slices.ContainsFunc(statuses, ends)
 }
 
 // prefer shows the first of the concurrent writes that meets a test, if any does.

@@ -61,3 +61,22 @@ func TestKeepingOrDroppingAnExemptionNeedsTheRightToChangeFees(t *testing.T) {
 	testkit.Equal(t, "the payment", choices[0].Refusal(t.Context(), route.Caller{}), errNoFee)
 	testkit.Equal(t, "the exemption", choices[1].Refusal(t.Context(), route.Caller{}), errNoFee)
 }
+
+func TestSettlingADisputedEndKeepsTheChosenSidesDate(t *testing.T) {
+	for _, tc := range []struct {
+		said  values
+		ended any
+	}{
+		{values{"TrangThaiHoSo": "9"}, testkit.Start.UnixMilli()},
+		{values{"TrangThaiHoSo": "9", "ChuHoSo": "Vàng Thị Mẫu"}, testkit.Start.UnixMilli()},
+		{values{"TrangThaiHoSo": "4"}, nil},
+		{values{"TrangThaiHoSo": "4", "ChuHoSo": "Vàng Thị Mẫu"}, nil},
+	} {
+		o, v := afterWorkingApart(t,
+			func(o office, v *engine.View) { testkit.Must(o.move(clerk, v, "finish")) },
+			func(o office, v *engine.View) { testkit.Must(o.edit(o.as(clerk), v, values{"TrangThaiHoSo": "4"})) })
+		testkit.Equal(t, "done meanwhile", o.collection(v.Collection).Done(v.Values), false)
+		v = testkit.Must(o.edit(o.as(chairman), v, tc.said))
+		testkit.Equal(t, "when it ended", v.Values["NgayKetThucXuLy"], tc.ended)
+	}
+}

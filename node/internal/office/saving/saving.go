@@ -152,9 +152,9 @@ func (s Saver) followStatus(ctx context.Context, c *schema.Collection, change *e
 	return err
 }
 
-// picksStatus reports whether a change does nothing but pick one of a record's conflicting statuses.
+// picksStatus reports whether a change picks one of a record's conflicting statuses.
 func (s Saver) picksStatus(ctx context.Context, c *schema.Collection, change engine.Change) (bool, error) {
-	if change.Record == nil || len(change.Values) != 1 {
+	if change.Record == nil {
 		return false, nil
 	}
 	v, err := s.Office.Engine.Get(ctx, c.ID, *change.Record)
