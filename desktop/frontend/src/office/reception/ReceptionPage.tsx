@@ -1,6 +1,6 @@
 // A reception at the counter: what for, who, which papers, until when. Everything that the
 // office knows stands there already; Ctrl+Enter saves it and prints the slip.
-import { Button, Checkbox, VisuallyHidden } from '@mantine/core'
+import { Button, Checkbox } from '@mantine/core'
 import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import { useSearch } from 'wouter/use-browser-location'
@@ -53,6 +53,7 @@ import {
   withRequiredPapers,
   type Draft,
 } from './state'
+import { TypeAhead } from './TypeAhead'
 import { useHouseholdOffers } from './useHouseholdOffers'
 import { usePreviewState } from './usePreview'
 import { askOf, useSaveReception } from './useSaveReception'
@@ -78,17 +79,7 @@ export function ReceptionPage({ collection, openWhole }: PageProps) {
     return (
       <Page title={title} focus={asked.procedure !== ''}>
         <Reading />
-        {/* This takes the keys that she types before the form is there. */}
-        {asked.procedure === '' && (
-          <VisuallyHidden>
-            <input
-              aria-label={t('app.reading')}
-              autoComplete="off"
-              autoFocus
-              onChange={(event) => set({ asked: event.currentTarget.value })}
-            />
-          </VisuallyHidden>
-        )}
+        {asked.procedure === '' && <TypeAhead onText={(text) => set({ asked: text })} />}
       </Page>
     )
   return <Reception key={name} {...{ collection, draft, set, kept, openWhole }} begunWith={asked} />

@@ -1,0 +1,17 @@
+import { VisuallyHidden } from '@mantine/core'
+import { useWords } from '../../base/i18n'
+
+/** Takes the keys that are typed before the form is there. */
+export function TypeAhead({ onText }: { onText: (text: string) => void }) {
+  const { t } = useWords()
+  return (
+    <VisuallyHidden>
+      <input
+        aria-label={t('app.reading')}
+        autoComplete="off"
+        autoFocus
+        onChange={(event) => onText(event.currentTarget.value)}
+      />
+    </VisuallyHidden>
+  )
+}
