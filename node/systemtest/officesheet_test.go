@@ -23,7 +23,11 @@ const hoasSharedPassword = "nước suối chảy qua bản"
 // addByCode starts a new PC, and types its code on the main machine. It returns the slip that the dialog shows.
 func addByCode(t *testing.T, main *page, name string) (g *guarded, slip string) {
 	g = &guarded{t: t, dir: filepath.Join(t.TempDir(), "pc")}
-	ask := g.wizard()
+	return g, joinByCode(t, main, g.wizard(), name)
+}
+
+// joinByCode does the same for a PC whose wizard is open, and which ask calls.
+func joinByCode(t *testing.T, main *page, ask func(method, path string, body, answer any) error, name string) string {
 	var shown struct{ Code string }
 	testkit.Check(t, ask("POST", "setup/join/code", values{}, &shown))
 	var invitation struct {
@@ -43,7 +47,7 @@ func addByCode(t *testing.T, main *page, name string) (g *guarded, slip string) 
 	await("waiting", "POST", "office/invitation/code", values{"code": shown.Code, "machine": name})
 	testkit.Check(t, ask("POST", "setup/join/code", values{"address": invitation.Addresses[0]}, nil))
 	await("joined", "GET", "office/invitation", nil)
-	return g, invitation.Slip.Code
+	return invitation.Slip.Code
 }
 
 // awaitSheet waits until the main machine knows that so many PCs take its present sheet.
