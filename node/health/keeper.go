@@ -109,6 +109,11 @@ func Open(cfg Config) (*Keeper, error) {
 			return json.Unmarshal(b, m)
 		})
 	})
+	for d, m := range k.machines {
+		if err := k.rereadLast(d, &m.Last); err != nil { // The record stays as it is, and the node can still start.
+			cfg.Log.Warn("a machine's last heartbeat can't be read again", "device", d, "error", err)
+		}
+	}
 	return k, err
 }
 
