@@ -14,7 +14,7 @@ build-older = if [ -x $(1)/$(WORKSHOP)/program.sh ]; then $(1)/$(WORKSHOP)/progr
 
 .PHONY: build-windows image release-check installed packages-test desktop-test windows-test windows-powercut
 .PHONY: image-test fat updates members one-port postgres office-files centre monitoring object-store open-data
-.PHONY: stock-templates compat-renew
+.PHONY: stock-templates upgrade compat-renew
 
 build-windows: $(UI)/dist/index.html ## build the UI and the node for Windows, bin/vungxa.exe, as an update carries it
 	@echo "Building bin/vungxa.exe..."
@@ -24,7 +24,7 @@ image: $(UI)/dist/index.html ## build the USB image that installs a box, and its
 	@firmware/disk/make.sh
 
 CHECKS_ONLY ?= installed packages-test desktop-test windows-test powercut fat updates members one-port postgres \
-  image-test office-files centre monitoring object-store open-data stock-templates
+  upgrade image-test office-files centre monitoring object-store open-data stock-templates
 release-check: ## run what needs root, qemu, Wine or a server (or only CHECKS_ONLY), and print a line for each
 	@$(WORKSHOP)/release-check.sh $(CHECKS_ONLY)
 
@@ -56,6 +56,10 @@ updates: $(UI)/dist/index.html $(if $(OLDER),,$(LATEST)) ## update real nodes fr
 	@$(WORKSHOP)/program.sh bin/vungxa-1.1.0 1.1.0
 	@go test -tags integration -count=1 -timeout 0 -parallel 2 -run '^TestUpdates$$/$(ONLY)' -v ./node/systemtest \
 	  -older $(CURDIR)/bin/vungxa-1.0.0 -newer $(CURDIR)/bin/vungxa-1.1.0
+
+upgrade: bin/releases/a8faf07 ## upgrade a working province of a8faf07 in every order, and roll it back; ONLY=rollback picks one
+	@go test -tags integration -count=1 -timeout 0 -run '^TestUpgrade$$/$(ONLY)' -v ./node/systemtest \
+	  -upgrade-from '$(abspath $<)'
 
 FAULTS ?= 25
 members: build $(or $(OLDER),$(WITHOUT_MEMBERS)) $(or $(EARLIER),$(LATEST)) ## kill, cut off, wipe and fill a province's members FAULTS times (25) under work, from SEED; tries a program from before members (OLDER), and the latest release (EARLIER) as one; needs root

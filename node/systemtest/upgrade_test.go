@@ -157,7 +157,8 @@ func (u *upgrade) found() {
 	u.start(first)
 	for i, m := range u.members[1:] {
 		var invited daemon.MemberInvited
-		testkit.Check(u.T, first.command(passphrase, "province", "member", "add", "--json", "--password-stdin").tell(&invited))
+		add := first.command(passphrase, "province", "member", "add", "--json", "--password-stdin")
+		testkit.Check(u.T, add.tell(&invited))
 		m.command("", "province", "member", "join", invited.Code, "--machine", m.name, "--listen", m.host+":18740")
 		u.start(m)
 		u.awaitMembers(u.members[:i+2])
