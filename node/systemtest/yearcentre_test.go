@@ -38,9 +38,13 @@ func (y *year) passOnDirective() {
 		}
 		return nil
 	})
-	y.province.do("POST", "province/from-centre", values{
+	decision := values{
 		"id": list.Messages[0].ID, "edition": list.Messages[0].Edition, "communes": []string{y.directed.code},
-	}, nil)
+	}
+	// It needs the commune's figures, which are counted again after a clock was set back.
+	eventually(y.T, "passing it on", func() error {
+		return y.province.try("POST", "province/from-centre", decision, nil)
+	})
 	y.settle(y.directed)
 }
 
