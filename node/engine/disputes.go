@@ -75,14 +75,6 @@ func (x *reader) readDisputes(v *reading) {
 	v.Conflicts = slices.Compact(v.Conflicts)
 }
 
-// hideDisputedEnd leaves out the date of an ending that is disputed, because the date alone makes work count as done.
-func (x *reader) hideDisputedEnd(v *reading) {
-	c := v.Collection
-	if slices.Contains(v.Conflicts, c.StatusField) && !c.Closed(v.Values) && x.merged().IsEndDisputed() {
-		delete(v.Values, c.KPI.Resolved)
-	}
-}
-
 // revealSignedText gives a revealed record those parts of its signed text that only its encrypted history still has.
 func (x *reader) revealSignedText(c *schema.Collection, values map[string]any) {
 	if _, swept := x.record.Cells[FieldPast]; !swept || !x.decrypts || !c.IsFrozen(values) {

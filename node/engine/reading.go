@@ -60,7 +60,9 @@ func (x *reader) reading(c *schema.Collection) reading {
 	x.readAnswers(c, v.Values)
 	x.keepRestricted(c, v.Values)
 	slices.Sort(v.Conflicts)
-	x.hideDisputedEnd(&v)
+	if x.hidesEnd(&v) {
+		delete(v.Values, c.KPI.Resolved)
+	}
 	v.Flags = c.Flags(v.Values)
 	x.readDisputes(&v)
 	return v

@@ -190,6 +190,15 @@ func (w *writer) applyRow(
 	if err := c.RefuseSigned(t.before.Values, change.Values); err != nil {
 		return Outcome{Record: o.Record, Err: err}, nil
 	}
+	disputed, err := w.hidesEnd(t)
+	if err != nil {
+		return o, err
+	}
+	if disputed {
+		if change.Values, err = withoutOpenStatus(c, t.before.Values, change.Values); err != nil {
+			return Outcome{Record: o.Record, Err: err}, nil
+		}
+	}
 	if !row.Overwrite && slices.ContainsFunc(o.Concerns, func(c Concern) bool { return c.Holds(row.Cautious) }) {
 		o.Held = true
 		return o, nil

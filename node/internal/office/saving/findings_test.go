@@ -69,6 +69,10 @@ func TestSettlingADisputedEndKeepsTheChosenSidesDate(t *testing.T) {
 	}{
 		{values{"TrangThaiHoSo": "9"}, testkit.Start.UnixMilli()},
 		{values{"TrangThaiHoSo": "9", "ChuHoSo": "Vàng Thị Mẫu"}, testkit.Start.UnixMilli()},
+		{values{"TrangThaiHoSo": "10"}, testkit.Start.UnixMilli()},
+		// The portal's list gives a blank for a date that the record doesn't show.
+		{values{"TrangThaiHoSo": "9", "NgayKetThucXuLy": nil}, testkit.Start.UnixMilli()},
+		{values{"TrangThaiHoSo": "10", "NgayKetThucXuLy": nil}, testkit.Start.UnixMilli()},
 		{values{"TrangThaiHoSo": "4"}, nil},
 		{values{"TrangThaiHoSo": "4", "ChuHoSo": "Vàng Thị Mẫu"}, nil},
 	} {
@@ -79,4 +83,36 @@ func TestSettlingADisputedEndKeepsTheChosenSidesDate(t *testing.T) {
 		v = testkit.Must(o.edit(o.as(chairman), v, tc.said))
 		testkit.Equal(t, "when it ended", v.Values["NgayKetThucXuLy"], tc.ended)
 	}
+}
+
+func TestAnImportKeepsTheDateOfADisputedEnd(t *testing.T) {
+	const code = "H15.50-261118-0975"
+	for _, tc := range []struct {
+		status            string
+		refused, disputed bool
+	}{{"4", false, true}, {"5", true, true}, {"9", false, false}} {
+		o, v := afterWorkingApart(t,
+			func(o office, v *engine.View) { testkit.Must(o.move(clerk, v, "finish")) },
+			func(o office, v *engine.View) {
+				testkit.Must(o.edit(o.as(clerk), v, values{"TrangThaiHoSo": "4", "MaTrenCong": code}))
+			})
+		row := engine.Row{Key: code, Values: values{"MaHoSo": code, "TrangThaiHoSo": tc.status, "NgayKetThucXuLy": nil}}
+		outcome := testkit.Must(o.Upsert(t.Context(), "Hoa", v.Collection, []engine.Row{row}, false))[0]
+		testkit.Equal(t, "the record", outcome.Record, v.ID)
+		testkit.Equal(t, "refused", outcome.Err != nil, tc.refused)
+		v = testkit.Must(o.Get(t.Context(), v.Collection, v.ID))
+		testkit.Equal(t, "disputed", v.Cells["TrangThaiHoSo"].Conflict, tc.disputed)
+		testkit.Equal(t, "the date", v.Cells["NgayKetThucXuLy"].Siblings[0].Value, testkit.Start.UnixMilli())
+	}
+}
+
+func TestAProgramsStepKeepsTheDateOfADisputedEnd(t *testing.T) {
+	o, v := afterWorkingApart(t,
+		func(o office, v *engine.View) { testkit.Must(o.move(clerk, v, "finish")) },
+		func(o office, v *engine.View) { testkit.Must(o.edit(o.as(clerk), v, values{"TrangThaiHoSo": "4"})) })
+	program := o.as(clerk)
+	program.Office.Relays = true
+	change := engine.Change{Record: &v.ID, Seen: v.Version}
+	v = testkit.Must(program.Move(t.Context(), o.collection(v.Collection), "finish", change))
+	testkit.Equal(t, "when it ended", v.Values["NgayKetThucXuLy"], testkit.Start.UnixMilli())
 }

@@ -94,6 +94,9 @@ func (s Saver) Move(
 	if err != nil {
 		return nil, err
 	}
+	if m, known := c.Move(move); known && c.Closed(map[string]any{c.StatusField: m.To}) {
+		v.Values = withHiddenEnd(c, v) // A program's step doesn't wait for a dispute to be settled.
+	}
 	if change.Values, err = s.Office.Move(v, change.Seen, move, change.Values); err != nil {
 		return nil, err
 	}
@@ -138,32 +141,39 @@ func (s Saver) followStatus(ctx context.Context, c *schema.Collection, change *e
 	if change.Values[c.StatusField] == nil || change.Anew {
 		return nil
 	}
-	before, err := stored(ctx, s.Office.Engine, c, change.Record)
-	if node.CodeOf(err) == node.NotFound {
-		return nil // A later step reports it.
+	var before map[string]any
+	if change.Record != nil {
+		v, err := s.Office.Engine.Get(ctx, c.ID, *change.Record)
+		if node.CodeOf(err) == node.NotFound {
+			return nil // A later step reports it.
+		}
+		if err != nil {
+			return err
+		}
+		if isConflicting(v.Cells[c.StatusField], change.Values[c.StatusField]) {
+			return nil // The dates are those of the step that she has picked.
+		}
+		if before = v.Values; c.Closed(change.Values) {
+			before = withHiddenEnd(c, v)
+		}
 	}
-	if err != nil {
-		return err
-	}
-	if picks, err := s.picksStatus(ctx, c, *change); picks || err != nil {
-		return err // The dates are those of the step that she has picked.
-	}
-	change.Values, err = s.Office.Desk.Follow(c, before, change.Values)
+	values, err := s.Office.Desk.Follow(c, before, change.Values)
+	change.Values = values
 	return err
 }
 
-// picksStatus reports whether a change picks one of a record's conflicting statuses.
-func (s Saver) picksStatus(ctx context.Context, c *schema.Collection, change engine.Change) (bool, error) {
-	if change.Record == nil {
-		return false, nil
+// isConflicting reports whether a value is one of a cell's conflicting values.
+func isConflicting(cell engine.CellView, value any) bool {
+	return cell.Conflict && slices.ContainsFunc(cell.Siblings, func(s engine.Sibling) bool { return s.Value == value })
+}
+
+// withHiddenEnd returns a record's values with the date of ending that is hidden while its status is disputed.
+func withHiddenEnd(c *schema.Collection, v *engine.View) map[string]any {
+	values, name := maps.Clone(v.Values), c.KPI.Resolved
+	if dates := v.Cells[name].Siblings; values[name] == nil && len(dates) > 0 {
+		values[name] = dates[0].Value
 	}
-	v, err := s.Office.Engine.Get(ctx, c.ID, *change.Record)
-	if err != nil {
-		return false, err
-	}
-	cell := v.Cells[c.StatusField]
-	isPicked := func(other engine.Sibling) bool { return other.Value == change.Values[c.StatusField] }
-	return cell.Conflict && slices.ContainsFunc(cell.Siblings, isPicked), nil
+	return values
 }
 
 // noteCorrections adds to a petition's change what the model would have said instead.
