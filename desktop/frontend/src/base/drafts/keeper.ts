@@ -1,6 +1,6 @@
 // Holds what is typed into one open form, and copies it to the node. Forms use it through useKeptDraft.
 import type { Api } from '../api/client'
-import { canOutlivePage, type DraftRequest } from '../api/drafts'
+import { canOutlivePage, type DraftRequest, type KeptDraft } from '../api/drafts'
 import { asProblem } from '../api/problem'
 import { claimDraft, newDraftKey, pickDraft } from './choice'
 
@@ -34,6 +34,8 @@ export type DraftState<T> = {
   kept: boolean
   /** When the draft that the form continues was kept; null if it began empty. */
   restoredMs: number | null
+  /** An earlier draft that wasn't restored, because she had begun to type and her next keys would have changed it. */
+  earlier?: { atMs: number; open: () => Promise<void> } | undefined
   /** Why the node doesn't have it. */
   error: unknown
 }
@@ -93,12 +95,21 @@ export class Keeper<T extends object | string> {
     const drafts = await this.api.drafts().catch(() => []) // She can type all the same, and the drafts stay.
     const fitting = drafts.filter(({ form }) => this.options.continues?.(form as Partial<T>) ?? true)
     const found = await pickDraft(this.name, fitting)
-    if (found === undefined || this.revision > 0 || !this.isOpen) return this.update({ ready: true })
+    if (found === undefined || !this.isOpen) return this.update({ ready: true })
+    if (this.revision === 0) return this.resume(found)
+    const open = async () => {
+      if (this.parking) return
+      if (!this.state.changed || (await this.park())) this.resume(found)
+    }
+    this.update({ ready: true, earlier: { atMs: found.at_ms, open } })
+  }
+
+  private resume(found: KeptDraft): void {
     this.continued = { key: found.key, revision: found.revision }
     this.claims.push(claimDraft(found.key))
     const first: object | string = this.first
     const typed = (typeof first === 'string' ? found.form.text : { ...first, ...found.form }) as T
-    this.update({ typed, ready: true, changed: true, kept: true, restoredMs: found.at_ms })
+    this.update({ typed, ready: true, changed: true, kept: true, restoredMs: found.at_ms, earlier: undefined })
   }
 
   /** Resolves to whether the form leaves new typing behind as a draft. */

@@ -1,5 +1,6 @@
 // What is said about unsaved forms and parked receptions, in both languages.
 export const draftsVi = {
+  earlier: 'Mở bản nháp đang nhập dở ({{at}})',
   restored: 'Bản nháp lúc {{at}}, chưa lưu vào sổ.',
   discard: 'Bỏ bản nháp',
   discardOne: 'Bỏ bản nháp: {{title}}',
@@ -17,6 +18,7 @@ export const draftsVi = {
 }
 
 export const draftsEn: typeof draftsVi = {
+  earlier: 'Open the unfinished draft ({{at}})',
   restored: "A draft from {{at}}. It isn't saved in the register yet.",
   discard: 'Discard the draft',
   discardOne: 'Discard the draft: {{title}}',

@@ -7,7 +7,7 @@ export function TypeAhead({ onText }: { onText: (text: string) => void }) {
   return (
     <VisuallyHidden>
       <input
-        aria-label={t('app.reading')}
+        aria-label={t('reception.what')}
         autoComplete="off"
         autoFocus
         onChange={(event) => onText(event.currentTarget.value)}

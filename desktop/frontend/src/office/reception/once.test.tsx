@@ -84,3 +84,18 @@ it('keeps the keys that are typed before the drafts have been read', async () =>
   await userEvent.keyboard('ai sinh')
   expect(screen.getByDisplayValue('khai sinh').getAttribute('name')).toBe('procedure')
 })
+
+it('offers a kept draft unchanged after early keys, and parks those when it is opened', async () => {
+  const node = fakeDrafts(keptDraft('reception.dossiers', kept))
+  let answer: () => void = () => undefined
+  const answered = new Promise<void>((resolve) => (answer = resolve))
+  const api = fakeApi({ ...node.calls, drafts: () => answered.then(node.calls.drafts) })
+  await draw(<ReceptionPage collection={dossiers} openWhole={() => undefined} />, { api })
+  await userEvent.type(screen.getByLabelText('Người dân cần gì?'), 'k')
+  answer()
+  const offer = await screen.findByRole('button', { name: /^Mở bản nháp đang nhập dở \(\d/ })
+  await userEvent.keyboard('h')
+  await userEvent.click(offer)
+  await screen.findByDisplayValue(person.name)
+  expect(node.kept).toMatchObject([{ parked: true, form: { asked: 'kh' } }, { form: kept }])
+})

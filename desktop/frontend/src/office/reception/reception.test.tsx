@@ -85,7 +85,10 @@ async function open(
     ...more,
   })
   await draw(<ReceptionPage collection={collection} openWhole={() => undefined} />, { api })
-  await userEvent.type(await screen.findByLabelText('Người dân cần gì?', { selector: 'input' }), 'khai sinh{Enter}')
+  await userEvent.type(
+    await screen.findByLabelText('Người dân cần gì?', { selector: 'form input' }),
+    'khai sinh{Enter}',
+  )
   return create
 }
 
