@@ -223,10 +223,6 @@ func (s *server) take(ctx context.Context, in *attachInput, restricted bool) (fi
 	if err != nil {
 		return file, err
 	}
-	if content.Empty {
-		return file, node.Errorf(node.Invalid, "Tệp này rỗng (0 byte) nên chưa đính kèm. Hãy quét hoặc chép lại tệp.",
-			"the file is empty, so it wasn't attached; scan or copy it again")
-	}
 	if content.TooManyPixels {
 		return file, upload.ErrTooManyPixels
 	}

@@ -165,11 +165,10 @@ func TestTheAllowanceIsAskedOnceForARecordsWaitingFiles(t *testing.T) {
 	}
 }
 
-func TestAnEmptyFileIsRefused(t *testing.T) {
+func TestAnEmptyFileIsAccepted(t *testing.T) {
 	b := newOffice(t).signIn("lan")
 	r := b.received(map[string]any{"ChuHoSo": "Hoàng Thị Hồng"})
-	b.attach(r, "scan.jpg", nil).is(422)
-	if files := filesIn(b.attach(r, "note.txt", []byte("x")).is(201)); len(files) != 1 {
+	if files := filesIn(b.attach(r, "note.txt", nil).is(201)); len(files) != 1 {
 		t.Errorf("files: %v", files)
 	}
 }

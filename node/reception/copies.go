@@ -16,12 +16,11 @@ type CopyFee struct {
 }
 
 // CopyFee returns today's fee for certified copies, from the pack's, the province's and the office's settings.
-func (d *Desk) CopyFee() (fee CopyFee, err error) { return d.copyFeeOn(d.day(d.Now().UnixMilli())) }
-
-func (d *Desk) copyFeeOn(day string) (fee CopyFee, err error) {
+func (d *Desk) CopyFee() (fee CopyFee, err error) {
+	today := d.day(d.Now().UnixMilli())
 	words, err := rules.Words(d.Engine, d.Pack(), copyFeesCollection)
 	for _, w := range words {
-		if !w.On(day) {
+		if !w.On(today) {
 			continue
 		}
 		fee = CopyFee{Basis: w.Basis}

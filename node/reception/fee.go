@@ -32,10 +32,9 @@ func (q Quote) Value() any {
 	return *q.Amount
 }
 
-// Fee works out a dossier's fee from its procedure and its answers, by the rules of the day of receipt. For an entry
-// in a book of certification, it uses the rates of the entry's day.
+// Fee works out a dossier's fee from its procedure and its answers, by the rules of the day of receipt.
 func (d *Desk) Fee(c *schema.Collection, values map[string]any) (Quote, error) {
-	if c.Fee == nil || c.Clock == nil && c.Copies == nil {
+	if c.Fee == nil || c.Clock == nil {
 		return Quote{}, nil
 	}
 	if reason := fields.Text(c.Fee.Exemption).Get(values); reason != "" {
@@ -44,9 +43,6 @@ func (d *Desk) Fee(c *schema.Collection, values map[string]any) (Quote, error) {
 	received := d.Now().UnixMilli()
 	if at, _, _ := c.Fact(values); at != nil {
 		received = *at
-	}
-	if c.Copies != nil {
-		return d.certificationFee(c, values, d.day(received))
 	}
 	code := fields.Text(c.Clock.Procedure).Get(values)
 	rates, err := d.rates(code, d.day(received))
@@ -61,7 +57,7 @@ func (d *Desk) Fee(c *schema.Collection, values map[string]any) (Quote, error) {
 		return Quote{}, nil
 	}
 	if code == CertifiedCopies {
-		return d.feeByPages(fields.Number(c.Fee.Pages).Get(values), copies, d.day(received))
+		return d.feeByPages(fields.Number(c.Fee.Pages).Get(values), copies)
 	}
 	for _, rate := range rates {
 		since := c.Moment(rate.Since, values)
@@ -114,8 +110,8 @@ func amountIn(text string) *int64 {
 	return &amount
 }
 
-func (d *Desk) feeByPages(pages, copies int64, day string) (Quote, error) {
-	rate, err := d.copyFeeOn(day)
+func (d *Desk) feeByPages(pages, copies int64) (Quote, error) {
+	rate, err := d.CopyFee()
 	if err != nil || pages < 1 || pages > maxCopies {
 		return Quote{}, err
 	}

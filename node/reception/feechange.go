@@ -31,12 +31,12 @@ func (d *Desk) ChangesFee(c *schema.Collection, before, after map[string]any) (b
 	case !differs(fee.Amount) && (after[fee.Amount] != nil || after[fee.Paid] == nil):
 		return false, nil
 	}
-	quote, err := d.Fee(c, after)
+	quote, err := d.quote(c, after)
 	if err != nil {
 		return false, err
 	}
 	if quote.Amount == nil && after[fee.Amount] == nil && before[fee.Amount] != nil {
-		was, err := d.Fee(c, before) // a computed amount lapses with the procedure that gave it
+		was, err := d.quote(c, before) // a computed amount lapses with the procedure that gave it
 		return was.Value() != before[fee.Amount], err
 	}
 	if quote.Amount == nil {
@@ -45,28 +45,31 @@ func (d *Desk) ChangesFee(c *schema.Collection, before, after map[string]any) (b
 	return fields.Number(fee.Amount).Get(after) != *quote.Amount, nil
 }
 
-// certificationFee returns what an entry in a book of certification costs on a day.
-func (d *Desk) certificationFee(c *schema.Collection, values map[string]any, day string) (Quote, error) {
+// quote is like [Desk.Fee], and also knows the fees of the books of certification.
+func (d *Desk) quote(c *schema.Collection, values map[string]any) (Quote, error) {
 	if usual := usualAttestationFee[c.ID]; usual != "" {
-		return d.attestationFee(cmp.Or(fields.Text("Loai").Get(values), usual), day)
+		return d.attestationFee(cmp.Or(fields.Text("Loai").Get(values), usual))
+	}
+	if c.Copies == nil {
+		return d.Fee(c, values)
 	}
 	pages := fields.Number(c.Copies.Pages).Get(values)
 	copies := fields.Number(c.Copies.Copies).Get(values)
 	if copies < 1 || copies > maxCopies {
 		return Quote{}, nil
 	}
-	return d.feeByPages(pages, copies, day)
+	return d.feeByPages(pages, copies)
 }
 
-// attestationFee returns a day's fee for a kind of attestation. A kind without a fee is free.
-func (d *Desk) attestationFee(kind, day string) (Quote, error) {
+// attestationFee returns today's fee for a kind of attestation. A kind without a fee is free.
+func (d *Desk) attestationFee(kind string) (Quote, error) {
 	c, ok := d.Pack().Collection(attestationFeesCollection)
 	if !ok || len(c.Defaults) == 0 {
 		return Quote{}, nil
 	}
-	fees, since := c.Defaults[0], ""
+	fees, since, today := c.Defaults[0], "", d.day(d.Now().UnixMilli())
 	err := d.Engine.EachRecord(c.ID, func(_ crdt.RecordID, _ int64, values map[string]any) error {
-		if from := fields.Text("TuNgay").Get(values); since <= from && from <= day {
+		if from := fields.Text("TuNgay").Get(values); since <= from && from <= today {
 			fees, since = values, from
 		}
 		return nil

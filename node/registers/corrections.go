@@ -89,16 +89,6 @@ func replaced(save engine.Saved, field string) any {
 	return nil
 }
 
-// quote gives a new entry in a book of certification its usual fee, unless the officer has entered an amount.
-func (s *saving) quote(context.Context) error {
-	if s.id != nil || s.c.Copies == nil || s.c.Fee == nil || s.said[s.c.Fee.Amount] != nil {
-		return nil
-	}
-	quote, err := s.Desk.Fee(s.c, s.said)
-	s.fill(s.c.Fee.Amount, quote.Value())
-	return err
-}
-
 // requote gives a dossier whose procedure is corrected the fee of the right one, or none if that isn't known. An amount
 // that was paid, or that an officer set herself, stays.
 func (s *saving) requote(context.Context) error {

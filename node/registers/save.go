@@ -48,7 +48,7 @@ func (o *Office) Complete(ctx context.Context, c *schema.Collection, change engi
 		s.guardDispute, s.clearDisputedEnd,
 		s.refuseFixed, s.guardFrozen, s.keepRestricted, s.readNames, s.keepCode, s.inherit, s.enter, s.move, s.receive,
 		s.sendBack, s.refuseAccused, s.locate, s.place, s.settlePapers, s.endRequests, s.guardDeadline, s.redate,
-		s.restoreAnswers, s.quote, s.requote, s.keepFirst, s.date, s.noteExtension, s.markOrigin, s.hide,
+		s.restoreAnswers, s.requote, s.keepFirst, s.date, s.noteExtension, s.markOrigin, s.hide,
 		s.checkTypedNumber, s.keepYear, s.askForNumber, s.seal, s.keepFingerprint,
 	} {
 		if err := step(ctx); err != nil {

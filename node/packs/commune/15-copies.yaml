@@ -79,9 +79,7 @@ collections:
       - {id: 4, name: GiayTo, label: {vi: Giấy tờ, en: Paper}, type: code, list: GiayToChungThuc, max: 300, required: true, filter: true, sortable: true, search: true, policy: review}
       - {id: 5, name: SoTrang, label: {vi: Số trang bản chính, en: Pages of the original}, type: integer, policy: lww}
       - {id: 6, name: SoBan, label: {vi: Số bản, en: Copies}, type: integer, required: true, policy: review}
-      - {id: 7, name: Phi, label: {vi: "Phí (đồng)", en: Fee (đồng)}, type: integer, policy: review,
-         hint: {vi: "Ghi mới mà để trống thì máy tính phí, nếu có số trang. Miễn phí thì ghi 0",
-                en: "Left empty in a new one, it is computed if the pages are given. Enter 0 if it is free"}}
+      - {id: 7, name: Phi, label: {vi: "Phí (đồng)", en: Fee (đồng)}, type: integer, policy: review}
       - {id: 8, name: NguoiKy, label: {vi: Người ký, en: Signed by}, type: text, max: 200, filter: true, sortable: true, policy: lww,
          hint: {vi: "Họ tên, chức danh; để trống khi chưa ký", en: "Name and position; empty until it is signed"}}
       - {id: 9, name: NguoiThu, label: {vi: Người thu phí, en: Who took the fee}, type: text, max: 200, person: true, filter: true, sortable: true, policy: lww}

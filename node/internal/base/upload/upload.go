@@ -47,7 +47,6 @@ type Content struct {
 	// Type is the media type. It is Binary for a picture whose size is unknown or above MaxPixels.
 	Type          string
 	TooManyPixels bool
-	Empty         bool
 }
 
 // Inspect reads the beginning of a file to find out what it is.
@@ -56,7 +55,7 @@ func Inspect(r io.Reader) (Content, error) {
 	if err != nil {
 		return Content{}, err
 	}
-	content := Content{Reader: io.MultiReader(bytes.NewReader(header), r), Empty: len(header) == 0}
+	content := Content{Reader: io.MultiReader(bytes.NewReader(header), r)}
 	content.Type, _, _ = strings.Cut(http.DetectContentType(header), ";")
 	if IsPicture(content.Type) {
 		pixels, err := pixelsOf(content.Type, header)

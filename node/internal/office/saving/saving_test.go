@@ -203,22 +203,10 @@ func TestClockHoursNeedUpdatedMachinesAndNoCutOff(t *testing.T) {
 	refusedAt(t, err, "GioChot")
 }
 
-func TestACertificationWithoutAnAmountGetsTheFeeOfItsDay(t *testing.T) {
+func TestACertificationWithoutAnAmountGetsNoFee(t *testing.T) {
 	o := newOffice(t)
-	o.Create("copy_fees", values{"TuNgay": "2026-11-20", "TrangDau": int64(3000), "TrangSau": int64(0), "CanCu": "Mẫu"})
-	earlier := testkit.Start.AddDate(0, 0, -7).UnixMilli()
-	for _, tc := range []struct {
-		book string
-		said values
-		fee  any
-	}{
-		{"copies", values{"SoBan": int64(2), "SoTrang": int64(1)}, int64(6000)},
-		{"copies", values{"SoBan": int64(2), "SoTrang": int64(1), "NgayChungThuc": earlier}, int64(4000)},
-		{"copies", values{"SoBan": int64(2), "SoTrang": int64(1), "Phi": int64(0)}, int64(0)},
-		{"copies", values{"SoBan": int64(2)}, nil},
-		{"signatures", values{"NgayChungThuc": earlier}, int64(10000)},
-	} {
-		maps.Copy(tc.said, values{"NguoiYeuCau": "Lý Thị Thử", "GiayTo": "Học bạ"})
-		testkit.Equal(t, tc.book, testkit.Must(o.create(o.as(clerk), tc.book, tc.said)).Values["Phi"], tc.fee)
+	for _, said := range []values{{}, {"Phi": nil}} {
+		maps.Copy(said, values{"NguoiYeuCau": "Lý Thị Thử", "GiayTo": "Học bạ", "SoBan": int64(2), "SoTrang": int64(1)})
+		testkit.Equal(t, "the fee", testkit.Must(o.create(o.as(clerk), "copies", said)).Values["Phi"], nil)
 	}
 }

@@ -364,6 +364,7 @@ export const en: typeof vi = {
     cancel: 'Cancel',
     checkFields: 'Not saved. These fields need another look:',
     required: 'Fill in this field.',
+    feeNeeded: 'Enter the amount, or 0 if it is free.',
     badDate: 'Write dd/mm/yyyy, for example 23/11/2026.',
     noSuchDay: 'The calendar has no such day. Look at day and month again.',
     badDateTime: 'Write a day, with or without an hour: 23/11/2026 or 23/11/2026 16:30.',

@@ -350,6 +350,7 @@ export const vi = {
     cancel: 'Hủy',
     checkFields: 'Chưa lưu được. Hãy xem lại các ô sau:',
     required: 'Cần điền ô này.',
+    feeNeeded: 'Hãy ghi số tiền. Miễn phí thì ghi 0.',
     badDate: 'Viết dạng nn/tt/nnnn, ví dụ 23/11/2026.',
     noSuchDay: 'Lịch không có ngày này. Hãy xem lại ngày và tháng.',
     badDateTime: 'Viết ngày, có thể kèm giờ, ví dụ 23/11/2026 hoặc 23/11/2026 16:30.',

@@ -79,3 +79,13 @@ it('asks before the window is closed while a file is being saved', async () => {
   finish()
   await waitFor(() => expect(closingAsks()).toBe(false))
 })
+
+it('refuses an empty file, and attaches the others', async () => {
+  const record = boat({}, { files: [] })
+  const attachFile = vi.fn(() => Promise.resolve(record))
+  await draw(<FilesPanel record={record} readOnly={false} />, { api: fakeApi({ attachFile }) })
+  const files = [new File([], 'a.pdf'), new File(['2'], 'b.pdf')]
+  fireEvent.drop(document.body, { dataTransfer: { types: ['Files'], files } })
+  await screen.findByText(/Tệp này rỗng/)
+  await waitFor(() => expect(attachFile).toHaveBeenCalledExactlyOnceWith(record, files[1]))
+})

@@ -144,6 +144,9 @@ export function useRecordForm(
         ? readNew(schema, collection, typed)
         : readChanges(schema, collection, opened.draft, typed, again)
     const found = complaintTexts(reading.complaints, t)
+    // The node accepts a certification without a fee, which would leave the day's cash short.
+    const fee = opened.record === null ? (collection.copies?.fee ?? '') : ''
+    if (fee !== '' && (reading.values[fee] ?? null) === null) found[fee] ??= t('form.feeNeeded')
     setErrors(found)
     if (Object.keys(found).length > 0) return setFailures((n) => n + 1)
     if (collection.id !== incoming) return save.mutate(reading.values)

@@ -1,5 +1,6 @@
 // Takes files in, one after the other: each is a save of the record.
 import { useEffect, useRef, useState } from 'react'
+import { Problem } from '../../base/api/problem'
 import { useAcceptRecord, useApi } from '../../base/api/queries'
 import type { Rec } from '../../base/api/types'
 import { isQuiet } from '../../base/ui/shortcuts'
@@ -13,6 +14,7 @@ export const maxBytes = 50 * 1024 * 1024
 type Failed = { name: string; error: unknown }
 
 export function useUpload(record: Rec) {
+  const { t } = useWords()
   const api = useApi()
   const accept = useAcceptRecord()
   const last = useRef(Promise.resolve())
@@ -42,11 +44,13 @@ export function useUpload(record: Rec) {
     setFailed([])
     const names = [...files, ...(record.files ?? [])].map(({ name }) => name)
     for (const file of fits)
-      isPhoto(file, names).then(
-        (is) =>
-          is ? offerCopy(file, (content) => content !== null && upload(record, file, content)) : upload(record, file),
-        (error: unknown) => fail(file, error),
-      )
+      if (file.size === 0) fail(file, new Problem('invalid', 0, t('files.emptyFile')))
+      else
+        isPhoto(file, names).then(
+          (is) =>
+            is ? offerCopy(file, (content) => content !== null && upload(record, file, content)) : upload(record, file),
+          (error: unknown) => fail(file, error),
+        )
   }
   return { add, saving, refused, failed, offer }
 }

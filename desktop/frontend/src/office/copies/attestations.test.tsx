@@ -4,6 +4,7 @@ import { expect, it, vi } from 'vitest'
 import type { Api } from '../../base/api/client'
 import type { Collection, Values } from '../../base/api/types'
 import { SessionProvider } from '../../base/ui/session'
+import { RecordForm } from '../../feature/record/RecordForm'
 import { boat, field, nodeState, schema as boats } from '../../testkit/pack'
 import { fakeDrafts, reopen } from '../../testkit/drafts'
 import { draw, fakeApi } from '../../testkit/render'
@@ -129,4 +130,17 @@ it('keeps an adjusted wording until it is printed', async () => {
   expect(print).toHaveBeenCalledOnce()
   expect(screen.getByRole<HTMLTextAreaElement>('textbox').value).toContain('Có người làm chứng')
   await waitFor(() => expect(kept).toEqual([]))
+})
+
+it('asks for the fee of a new entry in the general form, and takes 0', async () => {
+  const create = vi.fn((_: string, values: Values) => Promise.resolve(entry(values)))
+  await draw(
+    <RecordForm schema={schema} collection={transactions} record={null} onSaved={vi.fn()} onCancel={vi.fn()} />,
+    { api: fakeApi({ create }) },
+  )
+  await userEvent.keyboard('Mai{Control>}{Enter}{/Control}')
+  expect(screen.getByRole('alert').textContent).toContain('Miễn phí thì ghi 0')
+  expect(create).not.toHaveBeenCalled()
+  await userEvent.type(screen.getByLabelText('Phi', { selector: 'input' }), '0{Control>}{Enter}{/Control}')
+  await waitFor(() => expect(create.mock.calls[0]?.[1]).toEqual({ Ai: 'Mai', Phi: 0 }))
 })

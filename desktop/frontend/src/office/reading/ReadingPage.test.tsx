@@ -212,3 +212,10 @@ it('attaches the smaller copy of a photo, and skips one that she cancels', async
   await waitFor(() => expect(onSaved).toHaveBeenCalledOnce())
   expect(vi.mocked(api.attachFile).mock.calls.map(([, file]) => file.size)).toEqual([1000])
 })
+
+it('says that an empty file is not attached', async () => {
+  const { api } = await drop([new File([], 'a.pdf')])
+  await press('Lưu')
+  await screen.findByText(/Tệp này rỗng/)
+  expect(api.attachFile).not.toHaveBeenCalled()
+})

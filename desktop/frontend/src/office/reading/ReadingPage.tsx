@@ -2,6 +2,7 @@
 import { Button } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
+import { Problem } from '../../base/api/problem'
 import { useAcceptRecord, useApi, useRecord } from '../../base/api/queries'
 import type { CollectionProps, Rec } from '../../base/api/types'
 import { shortened } from '../../base/format/text'
@@ -148,6 +149,7 @@ function OneFile({ schema, collection, file, reading, last, onAttached, next }: 
   })
   const attaching = useMutation({
     mutationFn: async (record: Rec) => {
+      if (file.size === 0) throw new Problem('invalid', 0, t('files.emptyFile'))
       const saved = file.size > maxBytes ? record : await attach(api, record, file, reading)
       return { saved, changed: await changedAfterSigning(api, record, saved) }
     },
