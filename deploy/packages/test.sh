@@ -9,6 +9,7 @@ cd "$(dirname "$0")/../.."
 . deploy/workshop/install.sh
 installed mmdebstrap systemd-nspawn:systemd-container
 
+export DPKG_DEB_COMPRESSOR_LEVEL=0 # Nobody downloads these, and full compression takes a minute for each.
 dir=$(mktemp -d)
 trap 'rm -rf --one-file-system "$dir"' EXIT
 . /etc/os-release
