@@ -15,8 +15,12 @@ func (w *apart) listMissing(p peer, head string, missing int64) crdt.RecordID {
 }
 
 // draftCell reopens the report, and returns one of its inputs.
-func (w *apart) draftCell(p peer, ref string) (input reports.ReportInput) {
+func (w *apart) draftCell(p peer, ref string) reports.ReportInput {
 	w.enter(p, "")
+	return w.shownInput(p, ref)
+}
+
+func (w *apart) shownInput(p peer, ref string) (input reports.ReportInput) {
 	for _, block := range w.page(p).Blocks {
 		for _, row := range block.Rows {
 			for _, c := range row.Cells {
@@ -122,4 +126,17 @@ func TestDongInAColumnOfMillionsAreQuestionedButSent(t *testing.T) {
 			t.Errorf("got %+v, want a question about E15", found)
 		}
 	}
+}
+
+func TestAHouseInTwoClassesIsPointedOutUntilTheNextUpdate(t *testing.T) {
+	w := newStorm(t)
+	for class, p := range map[string]peer{"3": w.a, "5": w.b} {
+		p.node.Create("damages", map[string]any{"ChuHo": "Lò Văn Hòa", "Ngay": w.page(p).Report.From, "Nha": class})
+	}
+	w.play("a, b, meet")
+	testkit.Equal(t, "marked beside the total", w.page(w.hub).Communes[0].Merged, true)
+	sent := w.shownInput(w.a, "D17")
+	testkit.Equal(t, "the sent value and the count", []string{sent.Value, sent.Counted}, []string{"1", "0"})
+	w.play("a D17=0, meet")
+	testkit.Equal(t, "marked after an update", w.page(w.hub).Communes[0].Merged, false)
 }

@@ -190,6 +190,11 @@ func (m *merged) typed() form.Values {
 	return typed
 }
 
+// combinesAnswers reports whether the values come from answers that were sent apart.
+func (m *merged) combinesAnswers() bool {
+	return len(m.heads) > 1 || len(m.heads) == 1 && !maps.Equal(m.values, m.heads[0].values)
+}
+
 // seen returns the IDs that a new answer names.
 func (m *merged) seen() string {
 	var ids []string

@@ -3,7 +3,6 @@ package reports
 import (
 	"cmp"
 	"context"
-	"maps"
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
@@ -110,6 +109,7 @@ type ReportCommune struct {
 	SentMS     int64  `json:"sent_ms"`
 	RemindedMS int64  `json:"reminded_ms"`
 	Final      bool   `json:"final"`
+	Merged     bool   `json:"merged,omitempty" doc:"Its part of the total combines answers that were sent apart."`
 
 	Coverage *ReportCoverage `json:"coverage,omitempty" doc:"At the centre, where this is a province that has answered."`
 }
@@ -246,7 +246,7 @@ func (d *Desk) mergedPage(
 		return nil, err
 	}
 	_, name := p.commune(d.Pack())
-	page.Merged = len(m.heads) > 1 || !maps.Equal(m.values, m.heads[0].values)
+	page.Merged = m.combinesAnswers()
 	page.setDifferences(m.differences(name))
 	return page, nil
 }

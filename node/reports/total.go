@@ -32,6 +32,7 @@ func (d *Desk) totalPage(ctx context.Context, r *report) (*ReportPage, error) {
 			return nil, err
 		default:
 			c.SentMS, differences = p.latest().atMS, append(differences, s.differences...)
+			c.Merged = s.merged
 			parts[c.Code] = form.Part{Commune: c.Name, At: d.at(c.SentMS), Values: s.values}
 		}
 		communes = append(communes, c)
@@ -78,6 +79,7 @@ func (d *Desk) progress(r *report, p *part) ReportCommune {
 type summand struct {
 	values      form.Values
 	differences []ReportDifference
+	merged      bool
 }
 
 func (d *Desk) summand(ctx context.Context, r *report, p *part, commune string) (summand, error) {
@@ -91,7 +93,7 @@ func (d *Desk) summand(ctx context.Context, r *report, p *part, commune string) 
 		if err != nil {
 			return summand{}, err
 		}
-		return summand{m.values, m.differences(commune)}, nil
+		return summand{m.values, m.differences(commune), m.combinesAnswers()}, nil
 	})
 }
 

@@ -32,10 +32,11 @@ const (
 	born     fields.Number = "NamSinh"
 	separate fields.Flag   = "HoKhac"
 	house    fields.Text   = "Nha"
+	note     fields.Text   = "GhiChu"
 )
 
 // uncompared are the fields in which the entries of one household may differ without a question.
-var uncompared = []string{head.Name(), day.Name(), hamlet.Name(), separate.Name(), "SoDienThoai", "GhiChu"}
+var uncompared = []string{head.Name(), day.Name(), hamlet.Name(), separate.Name()}
 
 // An entry can belong to a disaster from earlyDays before its first day until longestDays after it.
 const earlyDays, longestDays = 3, 30
@@ -49,7 +50,8 @@ type Entry struct {
 // Household is what the entries of one household say together.
 type Household struct {
 	Entries []Entry
-	// Values has the greatest of each number and the worst damage to the house, and otherwise the first entry's values.
+	// Values has the greatest of each number, the worst damage to the house and all the notes, and otherwise the first
+	// entry's values.
 	Values map[string]any
 	// Differing names the fields in which the entries contradict each other.
 	Differing []string
@@ -196,7 +198,21 @@ func (h *Household) add(e Entry) {
 		if amount(value) > amount(before) || field == house.Name() && house.Get(e.Values) > house.Get(h.Values) {
 			h.Values[field] = value
 		}
+		if field == note.Name() {
+			h.Values[field] = h.notes()
+		}
 	}
+}
+
+// notes joins the entries' different notes, so that settling the household loses none of them.
+func (h *Household) notes() string {
+	var all []string
+	for _, e := range h.Entries {
+		if text := note.Get(e.Values); text != "" && !slices.Contains(all, text) {
+			all = append(all, text)
+		}
+	}
+	return strings.Join(all, "; ")
 }
 
 func (h *Household) markDiffering(field string) {

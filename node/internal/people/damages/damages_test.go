@@ -2,6 +2,8 @@ package damages
 
 import (
 	"maps"
+	"slices"
+	"strings"
 	"testing"
 
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -104,4 +106,12 @@ func TestAnEntryJustBeforeADisasterBelongsToTheNearerOne(t *testing.T) {
 	} {
 		testkit.Equal(t, day, disasterOf(day, []string{july, august, next}), want)
 	}
+}
+
+func TestDifferingNotesAreQuestionedAndAllKept(t *testing.T) {
+	h := enterApart(t, values{"GhiChu": "Cần bạt", "SoDienThoai": "0900000001"},
+		values{"GhiChu": "Đã tìm thấy", "SoDienThoai": "0900000002"}, values{"GhiChu": "Cần bạt"}, values{}).Households[0]
+	testkit.Equal(t, "differing", slices.Sorted(slices.Values(h.Differing)), []string{"GhiChu", "SoDienThoai"})
+	notes := slices.Sorted(strings.SplitSeq(note.Get(h.Values), "; "))
+	testkit.Equal(t, "notes", notes, []string{"Cần bạt", "Đã tìm thấy"})
 }

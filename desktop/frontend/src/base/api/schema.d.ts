@@ -13189,6 +13189,8 @@ export interface components {
             /** @description At the centre, where this is a province that has answered. */
             coverage?: components["schemas"]["ReportCoverage"];
             final: boolean;
+            /** @description Its part of the total combines answers that were sent apart. */
+            merged?: boolean;
             missing: boolean;
             name: string;
             /** Format: int64 */

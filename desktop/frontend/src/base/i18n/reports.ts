@@ -50,6 +50,7 @@ export const reportsVi = {
   running: 'Kỳ báo cáo chưa hết: số từ sổ mới tính đến lúc này.',
   doubts: 'Chưa khớp phép kiểm tra của biểu: {{rows}}',
   undecided: 'Lúc gửi, số liệu này có {{n}} mục còn chờ quyết định sau khi đồng bộ.',
+  mergedIn: 'Số liệu của {{communes}} được gộp từ các máy chưa đồng bộ, nên có thể tính trùng đến khi xã gửi lại.',
   merged: 'Bản này gộp các lần gửi từ những máy chưa đồng bộ với nhau. Từng bản gốc có ở “Các lần gửi”.',
   differences: {
     title: 'Số liệu chưa thống nhất ({{n}} ô)',
@@ -271,6 +272,8 @@ export const reportsEn: typeof reportsVi = {
   running: "The period hasn't ended: the registers are counted up to now.",
   doubts: "The form's own check fails: {{rows}}",
   undecided: 'Records in these figures that awaited a decision when they were sent: {{n}}.',
+  mergedIn:
+    '{{communes}}: answers from several machines were combined, and may count something twice until an update is sent.',
   merged: 'This combines answers from machines that hadn’t synced. The list beside it opens each as it was sent.',
   differences: {
     title: 'Cells in which the answers differ ({{n}})',

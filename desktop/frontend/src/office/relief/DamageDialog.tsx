@@ -219,7 +219,7 @@ function Entries({ pack, home, close }: { pack: Pack; home: AffectedHousehold; c
       {home.entries.map((entry) => (
         <p key={entry.id}>
           <Link to={paths.record(damages, entry.id)}>{text(entry, 'ChuHo') || t('relief.erased')}</Link>
-          {` (${t('relief.by', { by: entry.by })}) ${describe(entry, compared)} `}
+          {` (${t('relief.by', { by: entry.by })}) ${describe(entry, compared, home.differing ?? [])} `}
           {(allLinked || entry.values.Ho === undefined) && (
             <Button variant="default" size="compact-sm" onClick={() => separate.mutate(entry)}>
               {t('relief.separate')}

@@ -63,7 +63,7 @@ function HamletTable({ pack, homes }: Homes & { pack: Pack }) {
             <td>{text(home, 'NamSinh')}</td>
             <td data-type="number">{text(home, 'PhanLoai')}</td>
             <td>
-              {describe(home, damageFields)} {home.differing && <b>(số liệu chưa thống nhất)</b>}
+              {describe(home, damageFields)} {home.differing?.some(isFigure) && <b>(số liệu chưa thống nhất)</b>}
             </td>
             <Sums homes={[home]} fields={['SoKhau', 'HoTro', 'Gao']} />
             <td className={css.signature} aria-label="Ký nhận" />
@@ -119,3 +119,5 @@ export function Signers({ titles }: { titles: string[] }) {
     </div>
   )
 }
+
+const isFigure = (field: string) => !['GhiChu', 'SoDienThoai'].includes(field)

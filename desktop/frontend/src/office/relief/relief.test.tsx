@@ -20,6 +20,7 @@ const fields = [
   field('ChuHo', 'text'),
   field('Ho', 'text'),
   field('Thon', 'text'),
+  field('GhiChu', 'text'),
   ...['NamSinh', 'SoKhau', 'Chet', 'MatTich'].map((name) => field(name, 'integer')),
   field('GiaSuc', 'integer'),
   field('Gao', 'integer', { label }),
@@ -124,4 +125,23 @@ it.each([
   chooseDraft(kept[0]?.key ?? '')
   await draw(<ReliefPage schema={{ ...schema, collections: [pack.collection] }} id="r" />, { api })
   await screen.findByDisplayValue('15')
+})
+
+it('shows a differing zero and each note, and saves both notes when it settles', async () => {
+  const entries = [entry('a', { MatTich: 1, GhiChu: 'Cần bạt' }), entry('b', { MatTich: 0, GhiChu: 'Đã tìm thấy' })]
+  const both = { MatTich: 1, GhiChu: 'Cần bạt; Đã tìm thấy' }
+  const change = await giveRice([{ ...home('Hòa'), values: both, differing: ['GhiChu', 'MatTich'], entries }])
+  expect(document.body.textContent).toMatch(/: 1; [^:]+: Cần bạt.*: 0; [^:]+: Đã tìm thấy/)
+  fireEvent.click(screen.getByLabelText(/Đúng là một hộ/))
+  save()
+  const values = { ...both, Gao: 15 }
+  await waitFor(() => expect(change).toHaveBeenCalledWith('damages', 'b', { version: 'opened', values }))
+})
+
+it.each([
+  ['GhiChu', false],
+  ['MatTich', true],
+])('doubts the figures on paper if %s differs: %s', async (name, doubts) => {
+  await draw(<ReliefSheets pack={pack} day={day} homes={[{ ...home('Hòa'), differing: [name] }]} total={1} />)
+  expect(screen.queryByText(/chưa thống nhất/) !== null).toBe(doubts)
 })

@@ -25,9 +25,10 @@ export function useTexts({ schema, collection }: Pack, onPaper = false) {
     const field = findField(collection, name)
     return (field && valueText(schema, field, valuesOf(of)[name], language, words.t)) ?? ''
   }
-  const describe = (of: { values: unknown }, names: string[]) =>
+  /** A zero or a "no" is left out, except in the fields that `evenZero` names. */
+  const describe = (of: { values: unknown }, names: string[], evenZero: string[] = []) =>
     names
-      .filter((name) => Boolean(valuesOf(of)[name]))
+      .filter((name) => Boolean(evenZero.includes(name) ? text(of, name) : valuesOf(of)[name]))
       .map((name) => (valuesOf(of)[name] === true ? heading(name) : `${heading(name)}: ${text(of, name)}`))
       .join('; ')
   return { heading, text, describe }

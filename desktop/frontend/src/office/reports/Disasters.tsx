@@ -62,13 +62,13 @@ export function Unreported({ id }: { id: string }) {
   )
 }
 
-/** The cells in which the list of affected households has another number than the draft. */
+/** The cells in which the list of affected households has another number than the draft or the sent report. */
 export function Offers({ page, onTake }: { page: ReportPage; onTake?: ((ref: string) => void) | undefined }) {
   const { t } = useWords()
   const offers = cellsOf(page).flatMap(({ ref, input }) =>
     input?.counted !== undefined && input.counted !== input.value ? [{ ...input, ref }] : [],
   )
-  if (!page.editing || !page.report.households || offers.length === 0) return null
+  if (!page.report.households || offers.length === 0) return null
   return (
     <Note tone="wait" title={t('relief.offers')}>
       {offers.map(({ ref, name, value, counted }) => (
@@ -81,6 +81,7 @@ export function Offers({ page, onTake }: { page: ReportPage; onTake?: ((ref: str
           )}
         </p>
       ))}
+      {!page.editing && <p>{t('relief.offersHint', { button: t('reports.next') })}</p>}
     </Note>
   )
 }

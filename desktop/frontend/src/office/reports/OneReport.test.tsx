@@ -49,3 +49,32 @@ it('leaves an empty cell of a merged report empty, and prints one line instead o
   expect(screen.getByText(reportsVi.merged).closest(`.${css.onScreen}`)?.textContent).toContain('Tạm tính: 2')
   expect(document.querySelector('[data-sheets]')?.textContent).toBe('Số liệu chưa thống nhất (1 ô)')
 })
+
+it('names beside the total the communes whose answers were combined', async () => {
+  const communes = [
+    { code: '1', name: 'Xã Một', sent_ms: 1, merged: true },
+    { code: '2', name: 'Xã Hai', sent_ms: 1 },
+  ]
+  const blocks: ReportPage['blocks'] = []
+  const page = { report: { id: 'r', title: 'Lũ quét', asked_ms: 1, due_ms: 0 }, blocks, communes } as ReportPage
+  await draw(<OneReport id="r" />, { api: fakeApi({ report: () => Promise.resolve(page) }) })
+  expect((await screen.findByText(/tính trùng/)).textContent).toMatch(/^Số liệu của Xã Một được gộp/)
+})
+
+it('says that a sent number differs from the list, and credits it neither to the list nor to last time', async () => {
+  const counts = { vi: 'Theo danh sách', en: 'From the list' }
+  const input = { name: 'Mất tích', kind: 'number', origin: 'register', value: '2', last: '2', counted: '1', counts }
+  const page = {
+    report: { id: 'r', title: 'Lũ quét', asked_ms: 1, due_ms: 0, disaster: true, households: true },
+    blocks: [{ rows: [{ cells: [{ ref: 'D9', text: '2', input }] }] }],
+    sendings: [{ at_ms: 1, by: 'Lan', tick: 'here' }],
+  } as ReportPage
+  const reportRows = () => Promise.resolve({ rows: [], hidden: 0, left: 0, next: 0 })
+  await draw(<OneReport id="r" />, { api: fakeApi({ report: () => Promise.resolve(page), reportRows }) })
+  await screen.findByText(/báo cáo 2, danh sách 1/)
+  await userEvent.click(screen.getByLabelText('Mất tích 2'))
+  const lines = [...document.querySelectorAll('[data-card="cell"] li')].map((line) => line.textContent)
+  expect(lines).toEqual(['Mất tích: 2', 'Sổ hiện ghi 1. Theo danh sách'])
+  await userEvent.click(screen.getByText(/^Lần 1/))
+  expect(screen.queryByText(/báo cáo 2, danh sách 1/)).toBeNull()
+})

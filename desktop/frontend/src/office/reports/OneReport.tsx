@@ -53,6 +53,7 @@ export function OneReport({ id }: { id: string }) {
   const { report, editing } = page
   const counts = tally(page)
   const cells = cellsOf(page)
+  const combined = (page.communes ?? []).filter(({ merged }) => merged).map(({ name }) => name)
   const failure = download.error ?? error
   const types = editing && writes
   const onReset = types ? (reset: string) => change.mutate(() => api.fillReport(id, { reset })) : undefined
@@ -133,6 +134,7 @@ export function OneReport({ id }: { id: string }) {
       <div className={css.onScreen}>
         <Acknowledgement page={page} />
         {page.merged && <Note tone="plain">{t('reports.merged')}</Note>}
+        {combined.length > 0 && <Note tone="wait">{t('reports.mergedIn', { communes: combined.join(', ') })}</Note>}
         <Differences page={page} />
       </div>
       {page.undecided !== undefined && (
@@ -154,10 +156,15 @@ export function OneReport({ id }: { id: string }) {
         <aside className={css.side}>
           {province && current && report.from_centre && <Approval id={id} />}
           <Warnings page={page} />
-          <Offers page={page} onTake={onReset} />
+          {current && <Offers page={page} onTake={onReset} />}
           {cells.some(({ text }) => text.startsWith('≥ ')) && <Note tone="plain">{t('reports.atLeast')}</Note>}
           {cells.some(({ input }) => input !== undefined) && (
-            <CellCard id={id} cell={cells.find(({ ref }) => ref === chosen)} onReset={onReset} />
+            <CellCard
+              id={id}
+              cell={cells.find(({ ref }) => ref === chosen)}
+              showsLast={editing || !report.disaster}
+              onReset={onReset}
+            />
           )}
           <Sendings page={page} shown={which.sending} onOpen={(sending) => setWhich({ ...which, sending })} />
           <Communes page={page} onOpen={(commune) => setWhich({ commune })} />

@@ -18,23 +18,27 @@ import css from './reports.module.css'
 export function CellCard({
   id,
   cell,
+  showsLast,
   onReset,
 }: {
   id: string
   cell: ReportCell | undefined
+  /** False for a sent disaster report, whose `last` is the latest sending and not the one before it. */
+  showsLast: boolean
   onReset: ((ref: string) => void) | undefined
 }) {
   const { t, label } = useWords()
   if (cell?.input === undefined) return <p className={css.facts}>{t('reports.choose')}</p>
   const { name, value, counts, counted, last } = cell.input
+  const differs = counted !== undefined && counted !== value
   return (
     <ul className={css.card} data-card="cell">
       <li>
         <h2>{value === '' ? name : `${name}: ${value}`}</h2>
-        <small>{counts ? label(counts) : t('reports.byHand')}</small>
-        {last !== undefined && <small>{t('reports.last', { value: last })}</small>}
+        {!differs && <small>{counts ? label(counts) : t('reports.byHand')}</small>}
+        {showsLast && last !== undefined && <small>{t('reports.last', { value: last })}</small>}
       </li>
-      {counted !== undefined && counted !== value && (
+      {differs && (
         <li>
           {t('reports.counted', { value: counted })}{' '}
           {onReset && (
@@ -42,6 +46,7 @@ export function CellCard({
               {t('reports.reset')}
             </button>
           )}
+          {counts && <small>{label(counts)}</small>}
         </li>
       )}
       {counts && <Rows id={id} cell={cell.ref} />}
