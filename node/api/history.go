@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/base/steplog"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/office/saving"
 	"github.com/vungxa/vungxa/node/internal/office/workspace"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/schema"
@@ -98,6 +99,9 @@ func (s *server) savedOf(c *schema.Collection, v engine.Saved) saved {
 	}
 	if step, ok := steplog.OfSave(c, v); ok {
 		out.Step = new(s.takenStepOf(c, step))
+		if step.Settles {
+			out.Step.Label = labelOf(saving.ChoiceLabel(c, v))
+		}
 	}
 	for _, w := range v.Wrote {
 		if f, ok := c.Field(w.Field); ok && slices.Contains(untoldKeepers, f.KeptBy) {

@@ -16,3 +16,16 @@ func TestProblemThatIntroducesAListEndsWithItsColon(t *testing.T) {
 		}
 	}
 }
+
+func TestABadParameterIsNotCalledBadJSON(t *testing.T) {
+	for message, want := range map[string]string{
+		"required query parameter is missing": "this required parameter is missing",
+		"invalid integer":                     "this must be a whole number",
+		"invalid boolean":                     "this must be true or false",
+		"invalid character 'x'":               "this isn't JSON",
+	} {
+		if got := translate(message).EN; got != want {
+			t.Errorf("%s: got %q, want %q", message, got, want)
+		}
+	}
+}

@@ -53,7 +53,17 @@ var sayings = []struct{ begins, vi string }{
 	{"expected length <= ", "nhiều nhất %s ký tự"},
 }
 
+// parameterErrors replaces huma's messages about a request's parameters.
+var parameterErrors = map[string]node.Text{
+	"required query parameter is missing": {VI: "thiếu tham số bắt buộc này", EN: "this required parameter is missing"},
+	"invalid integer":                     {VI: "cần một số nguyên", EN: "this must be a whole number"},
+	"invalid boolean":                     {VI: "cần true hoặc false", EN: "this must be true or false"},
+}
+
 func translate(message string) node.Text {
+	if text, ok := parameterErrors[message]; ok {
+		return text
+	}
 	for _, s := range sayings {
 		if rest, ok := strings.CutPrefix(message, s.begins); ok {
 			return node.Text{VI: strings.Replace(s.vi, "%s", strings.TrimSuffix(rest, " to be present"), 1), EN: message}

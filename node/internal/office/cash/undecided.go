@@ -73,16 +73,34 @@ func paymentFields(c *schema.Collection) []string {
 	return []string{c.Fee.Paid, c.Fee.Officer, c.Fee.Amount}
 }
 
+// Refund returns by how many đồng the cash falls if a record's disputed fee is settled with the chosen values.
+func Refund(c *schema.Collection, v *engine.View, chosen map[string]any) (amount int64) {
+	for _, p := range allPayments(c, v) {
+		if p.PaidMS != 0 {
+			amount += p.Amount
+		}
+	}
+	if kept := paymentWith(c, v, chosen); kept.PaidMS != 0 {
+		amount -= kept.Amount
+	}
+	return max(0, amount)
+}
+
+// paymentWith returns the payment that a record would show with some other values.
+func paymentWith(c *schema.Collection, v *engine.View, values map[string]any) Payment {
+	version := *v
+	version.Values = maps.Clone(v.Values)
+	maps.Copy(version.Values, values)
+	return paymentOf(c, &version)
+}
+
 // allPayments returns each machine's payment if several took a record's fee, and otherwise the one that it shows.
 func allPayments(c *schema.Collection, v *engine.View) (all []Payment) {
 	if !isTakenTwice(c, v) {
 		return []Payment{paymentOf(c, v)}
 	}
 	for _, side := range findings.Sides(v, append(paymentFields(c), c.Fee.Receipt)...) {
-		version := *v
-		version.Values = maps.Clone(v.Values)
-		maps.Copy(version.Values, side.Values)
-		payment := paymentOf(c, &version)
+		payment := paymentWith(c, v, side.Values)
 		payment.Twice = true
 		all = append(all, payment)
 	}

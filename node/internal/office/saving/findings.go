@@ -19,6 +19,8 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/steplog"
 	"github.com/vungxa/vungxa/node/internal/feature/findings"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/office/cash"
+	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -32,6 +34,9 @@ func (s Saver) Findings(c *schema.Collection, v *engine.View) (all []findings.Fi
 			f.Fields = slices.AppendSeq(f.Fields, maps.Keys(side.Values))
 			choice := s.choice(v, d.Kind, side)
 			choice.ID, choice.Text, choice.Values = strconv.Itoa(i), describe(c, d.Kind, side), differences(c, d, side)
+			if d.Kind == disputes.Fee {
+				choice.Text = withRefund(choice.Text, cash.Refund(c, v, side.Values))
+			}
 			f.Choices = append(f.Choices, choice)
 		}
 		slices.Sort(f.Fields)
@@ -81,8 +86,8 @@ func questionOf(d disputes.Dispute) node.Text {
 		}
 	case disputes.Fee:
 		return node.Text{
-			VI: "Phí được ghi khác nhau ở hai nơi. Giữ cách ghi nào? Khoản đã thu mà không giữ thì cần hoàn lại.",
-			EN: "The fee was recorded differently in two places. Which stands? A payment that doesn't is to be refunded.",
+			VI: "Phí được ghi khác nhau ở hai nơi. Giữ cách ghi nào? Nếu phải hoàn tiền, hãy chọn vào lúc trả lại tiền.",
+			EN: "The fee was recorded differently in two places. Which stands? Choose when any refund is paid out.",
 		}
 	}
 	return node.Textf("Thay đổi từ hai máy gộp lại thì không khớp nhau. %s.",
@@ -101,13 +106,7 @@ func describe(c *schema.Collection, kind disputes.Kind, side disputes.Side) node
 		en = append(en, fmt.Sprintf("%s: %s at %s%s", officer, action.EN, at, note))
 	}
 	for _, step := range steplog.Parse(side.Steps) {
-		action := step.Label(c)
-		if step.Back && !step.Settles {
-			action = node.Textf("Thu hồi bước “%s”", "Take back “%s”", action)
-		} else if step.To != "" {
-			action = node.Textf("%s cho %s", "%s to %s", action, step.To)
-		}
-		add(step.Officer, action, step.AtMS, step.Note)
+		add(step.Officer, actionOf(c, step), step.AtMS, step.Note)
 	}
 	if kind == disputes.Fee { // The side's last save may be a colleague's choice.
 		side.Officer = cmp.Or(fields.Text(c.Fee.Officer).Get(side.Values), side.Officer)
@@ -117,6 +116,47 @@ func describe(c *schema.Collection, kind disputes.Kind, side disputes.Side) node
 		add(side.Officer, editOf(c, kind, side.Values), side.AtMS, "")
 	}
 	return node.Text{VI: strings.Join(vi, "; "), EN: strings.Join(en, "; ")}
+}
+
+func actionOf(c *schema.Collection, step steplog.Step) node.Text {
+	switch {
+	case step.Back && !step.Settles:
+		return node.Textf("Thu hồi bước “%s”", "Take back “%s”", step.Label(c))
+	case step.To != "":
+		return node.Textf("%s cho %s", "%s to %s", step.Label(c), step.To)
+	}
+	return step.Label(c)
+}
+
+// withRefund adds to a choice's text the amount that it takes out of the cash, if any.
+func withRefund(text node.Text, amount int64) node.Text {
+	if amount == 0 {
+		return text
+	}
+	digits := strings.TrimSuffix(reception.Money(amount), " đồng")
+	return node.Textf("%s. Nếu chọn, phải hoàn lại %s đ cho người dân; tiền thu giảm ngay số đó.",
+		"%s. If you choose this, return %s đ to the citizen; the cash falls by that at once.",
+		text, node.Text{VI: digits, EN: strings.ReplaceAll(digits, ".", ",")})
+}
+
+// ChoiceLabel names a save that has settled disputed steps, by the last step that it kept and another side lacked.
+func ChoiceLabel(c *schema.Collection, save engine.Saved) node.Text {
+	for _, wrote := range save.Wrote {
+		if f, ok := c.Field(wrote.Field); !ok || f.KeptBy != schema.KeeperSteps {
+			continue
+		}
+		kept, _ := wrote.Value.([]string)
+		for _, step := range slices.Backward(steplog.Parse(kept)) {
+			lacks := func(side engine.Past) bool {
+				lines, ok := side.Value.([]string)
+				return ok && !slices.Contains(steplog.Parse(lines), step)
+			}
+			if !step.Settles && slices.ContainsFunc(wrote.Replaced, lacks) {
+				return node.Textf("Chọn giữ “%s”", "Chose to keep “%s”", actionOf(c, step))
+			}
+		}
+	}
+	return steplog.Step{Settles: true}.Label(c)
 }
 
 // editOf names a save that is no step of a workflow.

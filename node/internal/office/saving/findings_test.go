@@ -1,6 +1,7 @@
 package saving
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -47,6 +48,56 @@ func TestAFindingSaysWhoDecidedWhatAndWhy(t *testing.T) {
 	testkit.Equal(t, "when it was finished", v.Values["NgayKetThucXuLy"], testkit.Start.UnixMilli())
 	testkit.Equal(t, "the other step's reason", v.Values["LyDo"], nil)
 	testkit.Equal(t, "findings", len(o.as(clerk).Findings(c, v)), 0)
+	last := testkit.Must(o.History(t.Context(), c.ID, v.ID, "", 1)).Saves[0]
+	testkit.Equal(t, "the history", ChoiceLabel(c, last).EN, "Chose to keep “Finish”")
+}
+
+func TestAChoiceOfFeeSaysHowMuchToReturn(t *testing.T) {
+	saves := func(said values) func(office, *engine.View) {
+		return func(o office, v *engine.View) { testkit.Must(o.edit(o.as(chairman), v, said)) }
+	}
+	at := testkit.Start.UnixMilli()
+	for _, tc := range []struct {
+		other   values
+		refunds []string
+	}{
+		{values{"NgayThuPhi": at + 60_000, "NguoiThuPhi": "Hoa"}, []string{"8,000", "8,000"}},
+		{values{"NgayThuPhi": at + 60_000, "NguoiThuPhi": "Hoa", "Phi": int64(16000)}, []string{"16,000", "8,000"}},
+		{values{"Phi": int64(0), "LyDoMienPhi": "Hộ nghèo"}, []string{"", "8,000"}},
+	} {
+		o, v := afterWorkingApart(t, saves(values{"NgayThuPhi": at, "NguoiThuPhi": "Páo"}), saves(tc.other))
+		open := o.as(chairman).Findings(o.collection(v.Collection), v)
+		var refunds []string
+		for _, choice := range open[0].Choices {
+			_, rest, _ := strings.Cut(choice.Text.EN, "return ")
+			amount, _, _ := strings.Cut(rest, " đ to the citizen")
+			refunds = append(refunds, amount)
+		}
+		testkit.Equal(t, "the refunds", refunds, tc.refunds)
+
+		// The page works out the refund from the amounts that the choice has replaced.
+		testkit.Check(t, findings.Settle(t.Context(), route.Caller{}, open, open[0].ID(), "1"))
+		replaced := map[string]int{}
+		for _, wrote := range testkit.Must(o.History(t.Context(), v.Collection, v.ID, "", 1)).Saves[0].Wrote {
+			replaced[wrote.Field] = len(wrote.Replaced)
+		}
+		testkit.Equal(t, "the amounts in the history", replaced["Phi"], 2)
+		testkit.Equal(t, "the payment is in the history", replaced["NgayThuPhi"] > 0, true)
+	}
+}
+
+func TestFinishedWorkCountsAsDoneUntilAnAssignmentIsChosenOverIt(t *testing.T) {
+	o, v := afterWorkingApart(t,
+		func(o office, v *engine.View) { testkit.Must(o.move(clerk, v, "finish")) },
+		func(o office, v *engine.View) {
+			change := engine.Change{Record: &v.ID, Seen: v.Version, Values: values{"GiaoCho": chairman.ID}}
+			testkit.Must(o.as(chairman).Move(t.Context(), o.collection(v.Collection), "assign", change))
+		})
+	c := o.collection(v.Collection)
+	testkit.Equal(t, "done meanwhile", c.Done(v.Values), true)
+	open := o.as(chairman).Findings(c, v)
+	testkit.Check(t, findings.Settle(t.Context(), route.Caller{}, open, open[0].ID(), "1"))
+	testkit.Equal(t, "done afterwards", c.Done(testkit.Must(o.Get(t.Context(), c.ID, v.ID)).Values), false)
 }
 
 func TestKeepingOrDroppingAnExemptionNeedsTheRightToChangeFees(t *testing.T) {

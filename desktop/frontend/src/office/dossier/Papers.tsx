@@ -22,6 +22,8 @@ export function MissingCard({ record, take }: { record: Rec; take: ((move: Move)
   if (missing.length === 0 || !isOpen(record)) return null
   const offered = (id: string) => movesOf(record).find((move) => move.id === id)
   const [ask, resume] = [offered(moves.askForPapers), offered(moves.papersCame)]
+  // No step is offered meanwhile, so the last paper couldn't end the wait.
+  const undecided = record.conflicts.includes(fields.status)
   const came = (paper: string) => {
     const left = missing.filter((other) => other !== paper)
     // The last paper ends the wait, and with it the term runs again.
@@ -38,7 +40,7 @@ export function MissingCard({ record, take }: { record: Rec; take: ((move: Move)
         {missing.map((paper) => (
           <li key={paper}>
             {procedureText(paper)}
-            {take !== null && (
+            {take !== null && !undecided && (
               <Button
                 variant="default"
                 aria-label={t('dossier.cameNamed', { paper: procedureText(paper) })}

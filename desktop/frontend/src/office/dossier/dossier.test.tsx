@@ -32,7 +32,13 @@ const types: Record<string, Field['type']> = {
 const collection: Collection = {
   ...boats,
   title: 'ChuHoSo',
-  fee: { amount: 'Phi', paid: fields.feePaid, officer: '', receipt: '', exemption: '' } as FeeFields,
+  fee: {
+    amount: 'Phi',
+    paid: fields.feePaid,
+    officer: 'NguoiThuPhi',
+    receipt: '',
+    exemption: 'LyDoMienPhi',
+  } as FeeFields,
   person: { name: 'ChuHoSo', number: '', phone: fields.phone, address: '', email: '', born: '' },
   answers: {
     lines: fields.said,
@@ -136,6 +142,40 @@ it('moves a paper that has come from the missing to the received', async () => {
     version: 'v1',
     values: { [fields.papers]: ['Tờ khai'], [fields.missing]: ['Giấy chứng sinh'] },
   })
+})
+
+it('receives no paper while the status is undecided', async () => {
+  await open(dossier({ [fields.status]: '5', [fields.missing]: ['Tờ khai'] }, { conflicts: [fields.status] }))
+  screen.getByText('Tờ khai')
+  expect(screen.queryByRole('button', { name: 'Đã nhận: Tờ khai' })).toBeNull()
+})
+
+it('tells a choice as a choice, with the amount to return', async () => {
+  const over = (field: string, value: unknown, ...old: unknown[]) =>
+    ({ field, value, replaced: old.map((was, i) => ({ value: was, device_name: `Máy ${i}`, at_ms: i })) }) as Wrote
+  const [first, second] = ['2026-11-23T03:00:00Z', '2026-11-23T03:05:00Z']
+  const saves = [
+    {
+      wrote: [
+        over('Phi', 16000, 16000, 16000),
+        over(fields.feePaid, first, first, second),
+        over('NguoiThuPhi', 'Hoa', 'Hoa', 'Mai'),
+      ],
+    },
+    { wrote: [over('Phi', 0, 24000, 0), over(fields.feePaid, null, first), over('LyDoMienPhi', 'Hộ nghèo')] },
+    { wrote: [over('Phi', 24000, 24000, 0), over(fields.feePaid, first, first)] },
+    { wrote: [over('Phi', 9000, 8000, 9000), over(fields.feePaid, first)] },
+    { wrote: [over(fields.status, '5', '9', '5')], step: step('', 'Chọn giữ “Yêu cầu bổ sung”', 'Hoa') },
+  ].map((save, i) => ({ id: String(i), officer: 'Hoa', at_ms: 0, ...save }) as Saved)
+  await open(dossier({}), { history: () => Promise.resolve({ saves, total: 5, next: null, older: false, damaged: 0 }) })
+  for (const sentence of [
+    'Chọn giữ khoản đã thu 16.000 đ; số tiền phải hoàn lại cho người dân: 16.000 đ',
+    'Chọn miễn phí; số tiền phải hoàn lại cho người dân: 24.000 đ',
+    'Chọn giữ khoản đã thu 24.000 đ',
+    'Thu phí 9.000 đ',
+  ])
+    await screen.findByText(sentence)
+  expect(screen.queryByText(/thời hạn dừng từ đây/)).toBeNull()
 })
 
 it('knows that the papers of an older dossier have come, unless they were listed afterwards', () => {

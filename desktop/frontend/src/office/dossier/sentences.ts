@@ -9,6 +9,7 @@ import { saidText, stepSentence } from '../../feature/record/said'
 import { findField } from '../../base/schema/fields'
 import { states } from '../submit/state'
 import { fields, noHour, statuses } from './dossier'
+import { feeChoice, type FeeChoice } from './feeChoice'
 
 /** `earlier` holds the saves before the one that is told, newest first. */
 type Context = CollectionProps & { t: Translate; language: Language; earlier: Saved[] }
@@ -24,16 +25,18 @@ export function sentenceOf(context: Context, save: Saved): { sentence: string; c
     const wrote = save.wrote.find(({ field }) => field === name)
     return wrote === undefined ? null : saidText(schema, collection, wrote, language, t)
   }
+  const chooses = save.step?.move === '' && save.step.back !== true
   const pauses = save.wrote.some(({ field, value }) => field === fields.status && value === statuses.awaitsPapers)
-  const [missing, due] = [written(fields.missing), written(fields.due)]
+  const [status, missing, due] = [written(fields.status), written(fields.missing), written(fields.due)]
   const consequences = [
+    chooses && status !== null && status,
     missing !== null && pauses && t('dossier.story.missing', { what: lowerFirst(missing) }),
-    pauses && t('dossier.story.paused'),
+    pauses && !chooses && t('dossier.story.paused'),
     due !== null && t('dossier.story.due', { at: due.replace(noHour, '') }),
     save.corrected_ms !== undefined && t('redating.corrected', { at: showMoment(save.at_ms) }),
     save.wrote.some(({ hidden }) => hidden !== undefined) && t('dossier.story.hidden'),
   ].filter((part) => part !== false)
-  return { sentence: mainSentence(context, save, written(fields.status)), consequences }
+  return { sentence: mainSentence(context, save, status), consequences }
 }
 
 function mainSentence(context: Context, { step, wrote, at_ms, redates }: Saved, status: string | null): string {
@@ -49,6 +52,8 @@ function mainSentence(context: Context, { step, wrote, at_ms, redates }: Saved, 
   for (const what of ['created', 'deleted', 'restored'] as const) if (did(what)) return t(`dossier.story.${what}`)
   if (to(fields.code)) return t('dossier.story.procedure', { what: (to(fields.what) ?? to(fields.code))?.value })
   if (status !== null) return t('dossier.story.status', { what: status })
+  const choice = feeChoice(context.collection, wrote)
+  if (choice !== null) return feeChoiceSentence(context, choice)
   if (to(fields.feePaid)?.value) return payment(context, wrote)
   if (to(fields.toldAt)) return t(to(fields.toldAt)?.value ? 'hamlets.notices.told' : 'hamlets.notices.untold')
   for (const what of ['printed', 'attached', 'detached'] as const) {
@@ -74,6 +79,11 @@ function payment({ collection, earlier, t, language }: Context, wrote: Wrote[]):
   return typeof amount === 'number'
     ? t('dossier.story.paidAmount', { amount: showCount(amount, language) })
     : t('dossier.story.paid')
+}
+
+function feeChoiceSentence({ t, language }: Context, { kept, amount, refund }: FeeChoice): string {
+  const what = t(`dossier.story.kept.${kept}`, { amount: showCount(amount, language) })
+  return refund > 0 ? t('dossier.story.refund', { what, amount: showCount(refund, language) }) : what
 }
 
 function added(wrote: Wrote | undefined): string[] {
