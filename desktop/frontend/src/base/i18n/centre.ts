@@ -34,6 +34,8 @@ export const centreVi = {
   stayed: '{{n}} hồ sơ vừa thay đổi nên chưa gửi; hãy xem lại.',
   cover: {
     all: 'Số liệu của {{provinces}} tỉnh, gồm {{n}} trên {{all}} xã; số cũ nhất tính tới {{at}}.',
+    directed:
+      'Số liệu của {{provinces}} tỉnh, gồm {{n}} trên {{all}} xã của các tỉnh nhận chỉ đạo; số cũ nhất tính tới {{at}}.',
     none: 'Chưa có tỉnh nào gửi số liệu.',
     one: '{{n}} trên {{all}} xã, tới {{at}}',
     nothing: 'chưa gửi số liệu',
@@ -83,6 +85,8 @@ export const centreEn: typeof centreVi = {
   stayed: 'Changed meanwhile and not sent: {{n}}. Look at them again.',
   cover: {
     all: 'Provinces that have sent figures: {{provinces}}, covering {{n}} of {{all}} {{all, plural(one: commune; other: communes)}}; the oldest are as of {{at}}.',
+    directed:
+      'Provinces that have sent figures: {{provinces}}, covering {{n}} of the {{all}} {{all, plural(one: commune; other: communes)}} in the provinces with this directive; the oldest are as of {{at}}.',
     none: 'No province has sent figures yet.',
     one: '{{n}} of {{all}} {{all, plural(one: commune; other: communes)}}, as of {{at}}',
     nothing: 'no figures yet',

@@ -5,7 +5,7 @@ export const changesVi = {
   cannotTell: 'Kỳ {{period}}: chưa đủ số liệu để biết có gì bất thường hay không.',
   unavailable: 'Lúc này chưa xét được các thay đổi trong số liệu.',
   unjudged: 'Chưa xét những chỉ số còn ít việc hoặc ít kỳ để so.',
-  leftOut: 'Không tính {{n}} xã chưa đủ số liệu.',
+  leftOut: 'Không tính {{n}} xã có số liệu chưa đủ, hoặc đủ nhưng đã cũ.',
   ofComplete: 'Riêng các xã đủ số liệu: {{value}}',
   more: 'Còn {{n}} thay đổi khác.',
   worse: 'Xấu đi',
@@ -44,7 +44,8 @@ export const changesEn = {
   cannotTell: '{{period}}: there aren’t enough data to tell whether anything is unusual.',
   unavailable: 'Changes in the figures can’t be checked just now.',
   unjudged: 'Figures with few cases or a short history weren’t judged.',
-  leftOut: 'This leaves out {{n}} {{n, plural(one: commune; other: communes)}} with incomplete data.',
+  leftOut:
+    'This leaves out {{n}} {{n, plural(one: commune; other: communes)}} whose data are either incomplete or too old to judge.',
   ofComplete: 'In the communes with complete data: {{value}}',
   more: 'Further changes: {{n}}.',
   worse: 'Worse',

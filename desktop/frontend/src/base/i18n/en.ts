@@ -231,6 +231,7 @@ export const en: typeof vi = {
     new: 'New: {{what}}',
     edit: 'Edit',
     saving: 'Saving…',
+    done: 'Done: {{action}}.',
     saved: 'Saved on this machine.',
     savedLater: 'It is sent to the province when there is a connection.',
     missing: 'missing',

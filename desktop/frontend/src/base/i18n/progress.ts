@@ -75,7 +75,7 @@ export const progressEn: typeof progressVi = {
   country: 'All provinces that report',
   what: 'Subject',
   joined: 'Communes joined',
-  well: 'Well',
+  well: 'In touch',
   silent: 'Silent',
   phase: 'Phase {{n}}',
   lacksMost: 'Most often lacking',

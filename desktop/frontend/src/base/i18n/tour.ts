@@ -50,7 +50,7 @@ export const tourVi = {
     },
     people: {
       go: 'Xem các hộ dân',
-      text: 'Máy chỉ ra ai đủ tuổi mà chưa có trợ cấp, ai bị ghi hai lần. Bấm phím / để tìm một người, không cần dấu.',
+      text: 'Máy chỉ ra ai đủ tuổi mà chưa có trợ cấp, ai đã mất mà còn trong danh sách chi trả, ai bị ghi hai lần. Bấm phím / để tìm một người, không cần dấu.',
       type: 'lo van son',
     },
     morning: {
@@ -60,7 +60,7 @@ export const tourVi = {
     },
     communes: {
       go: 'Xem các xã',
-      text: 'Tỉnh thấy xã nào im lặng và vì sao. Tìm xã của bạn để xem các máy của xã.',
+      text: 'Tỉnh thấy xã nào im lặng và vì sao. Tìm xã của bạn, rồi bấm vào dòng của xã để xem các máy.',
       type: 'bao lam',
     },
     register: {
@@ -70,7 +70,7 @@ export const tourVi = {
     },
     centre: {
       go: 'Tới trung ương',
-      text: 'Trung ương nhận số liệu, ở mục Tổng quan, và chỉ những hồ sơ tỉnh chọn gửi. Hãy tìm phản ánh về rác.',
+      text: 'Trung ương nhận số liệu, ở mục Tổng quan, và chỉ những hồ sơ tỉnh chọn gửi. Bấm phím / để tìm phản ánh về rác.',
       type: 'rac',
     },
     direct: {
@@ -80,7 +80,7 @@ export const tourVi = {
     },
     pass: {
       go: 'Chuyển xuống xã',
-      text: 'Chỉ đạo chờ tỉnh quyết định. Bấm Xem và chuyển, chọn xã của bạn rồi chuyển.',
+      text: 'Chỉ đạo chờ tỉnh quyết định (nếu chưa có, mở Các vai và các bước, chọn Ra chỉ đạo). Bấm Xem và chuyển, chọn xã của bạn rồi chuyển.',
       type: 'bao lam',
     },
     acknowledge: {
@@ -150,17 +150,17 @@ export const tourEn: typeof tourVi = {
     },
     people: {
       go: 'See the households',
-      text: 'These people are owed a pension, or are listed twice. Press / to find anyone, without typing accents.',
+      text: 'These people are owed a pension, have died and may still be paid, or are listed twice. Press / to find anyone, without typing accents.',
       type: 'lo van son',
     },
     morning: {
       go: 'Be the chairman',
-      text: 'The page has found that land dossiers are piling up. Under To approve, send something back with a note.',
+      text: 'The page has found that dossiers in “Đất đai” (land) are piling up. Under To approve, send something back with a note.',
       type: 'Please add the figures',
     },
     communes: {
       go: 'See the communes',
-      text: 'The province sees who is silent, and why. Search for your commune to see its machines.',
+      text: 'The province sees who is silent, and why. Search for your commune, and click its row to see its machines.',
       type: 'bao lam',
     },
     register: {
@@ -170,7 +170,7 @@ export const tourEn: typeof tourVi = {
     },
     centre: {
       go: 'Go to the centre',
-      text: 'The centre gets figures, under Overview, and only the records that a province chooses to send. Search them for “rác” (waste).',
+      text: 'The centre gets figures, under Overview, and only the records that a province chooses to send. Press / to search them for “rác” (waste).',
       type: 'rac',
     },
     direct: {
@@ -180,7 +180,7 @@ export const tourEn: typeof tourVi = {
     },
     pass: {
       go: 'Pass it on',
-      text: 'It waits for the province to decide. Press Read and pass on, choose your commune, and pass it on.',
+      text: 'It waits for the province to decide. (If nothing waits, choose Direct the provinces under Roles and steps.) Press Read and pass on, choose your commune, and pass it on.',
       type: 'bao lam',
     },
     acknowledge: {

@@ -223,6 +223,7 @@ export const vi = {
     new: 'Thêm mới: {{what}}',
     edit: 'Sửa',
     saving: 'Đang lưu…',
+    done: 'Đã thực hiện: {{action}}.',
     saved: 'Đã lưu trên máy này.',
     savedLater: 'Dữ liệu sẽ tự gửi lên tỉnh khi có mạng.',
     missing: 'chưa có',

@@ -18,3 +18,14 @@ it('takes the typed item on Enter, instead of submitting the form without it', a
   expect(onChange.mock.calls).toEqual([[['Đất đai']]])
   expect(onSubmit).not.toHaveBeenCalled()
 })
+
+it('closes the list once a typed item is chosen, and opens it for the next', async () => {
+  const onChange = vi.fn()
+  await draw(<ManyChoices label="Lĩnh vực" data={['Hộ tịch', 'Đất đai']} onChange={onChange} />)
+  const input = screen.getByRole('combobox', { name: 'Lĩnh vực' })
+  await userEvent.type(input, 'đất')
+  await userEvent.click(await screen.findByRole('option', { name: 'Đất đai' }))
+  expect(screen.queryByRole('listbox')).toBeNull()
+  await userEvent.keyboard('hộ{Enter}')
+  expect(onChange).toHaveBeenLastCalledWith(['Đất đai', 'Hộ tịch'])
+})

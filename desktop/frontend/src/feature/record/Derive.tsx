@@ -116,7 +116,7 @@ function DeriveForm({ schema, target: { collection, name, link }, origin, propos
     onSuccess: () => {
       kept.saved()
       close()
-      notice(`${label(link.label)}.`, t('record.saved'))
+      notice(t('record.done', { action: label(link.label) }), t('record.saved'))
     },
   })
   const dueField = collection.due ?? ''

@@ -27,6 +27,7 @@ it('says of a step only what an officer has changed, so that the node works out 
   await waitFor(() =>
     expect(taken).toHaveBeenCalledWith('boats', 'b1', 'back', { version: 'v1', values: { GhiChu: 'muộn' } }),
   )
+  await screen.findByText(/^Đã thực hiện: .+\.$/)
 })
 
 it("doesn't say that a document is issued when it has only asked for its number", async () => {
@@ -38,7 +39,7 @@ it("doesn't say that a document is issued when it has only asked for its number"
   })
   await userEvent.click(screen.getByRole('button', { name: label.vi }))
   await screen.findByText('Đã xin cấp số.')
-  expect(screen.queryByText(`${label.vi}.`)).toBeNull()
+  expect(screen.queryByText(/^Đã thực hiện/)).toBeNull()
 })
 
 const words = (text: string) => ({ vi: text, en: text })

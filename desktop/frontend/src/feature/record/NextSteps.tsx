@@ -149,7 +149,7 @@ function useStep(record: Stepping, done: () => void) {
       done()
       // The number comes later, from the machine that holds the series.
       const waits = record.collection === outgoing && move.id === 'issue'
-      const what = waits ? t('outgoing.numberAsked') : `${label(move.label)}.`
+      const what = waits ? t('outgoing.numberAsked') : t('record.done', { action: label(move.label) })
       notice(what, move.slip !== '' && slip === null ? t('reception.notPrinted') : t('record.saved'))
       if (slip !== null) printHtml(slip.html)
     },

@@ -47,7 +47,7 @@ export function DirectivePage({ schema, collection, id }: PageProps) {
             ? label(collection.label)
             : t('directives.title')
       }
-      lead={directive && <ReachLine reach={directive.reach} />}
+      lead={directive && <ReachLine reach={directive.reach} directed />}
       tools={directive && <Steps directive={directive} />}
     >
       <Awaited query={found} />
@@ -100,7 +100,7 @@ function Steps({ directive }: Props) {
   const step = useMutation({
     mutationFn: (name: DirectiveStep) => api.stepDirective(directive.id, name),
     onSuccess: (_, name) => {
-      notice(`${t(`directives.${name}`)}.`, t('directives.travels'))
+      notice(t('record.done', { action: t(`directives.${name}`) }), t('directives.travels'))
       return client.invalidateQueries({ queryKey: ['kpis'] })
     },
     onSettled: () => setAsking(false),

@@ -51,7 +51,10 @@ export function useCoverText() {
   }
 }
 
-export function CoverLine({ reach, cover, children }: { reach: Reach; cover: Cover; children?: string | undefined }) {
+type Props = { reach: Reach; cover: Cover; directed: boolean; children?: string | undefined }
+
+/** With `directed`, the line is about a directive's provinces only. */
+export function CoverLine({ reach, cover, directed, children }: Props) {
   const { t, communes, completeness, doubts } = useCoverWords()
   const open = doubts(reach, cover, false)
   const doubt = useRollbackDoubt()
@@ -62,7 +65,7 @@ export function CoverLine({ reach, cover, children }: { reach: Reach; cover: Cov
     >
       {cover.provinces === 0
         ? t('centre.cover.none')
-        : t('centre.cover.all', {
+        : t(directed ? 'centre.cover.directed' : 'centre.cover.all', {
             provinces: cover.provinces,
             ...communes(cover),
             at: showMoment(cover.as_of_ms),

@@ -16,16 +16,16 @@ function missingText({ name, connected, heard_ms: heard, unsent }: Reach['missin
   return unsent ? `${since} (${t('figures.reach.unsent', { n: unsent })})` : since
 }
 
-type Props = { reach: Reach; cards?: Card[]; children?: string | undefined }
+type Props = { reach: Reach; cards?: Card[]; directed?: boolean; children?: string | undefined }
 
 /** A province counts communes, the centre provinces, and an office its own machines. */
-export function ReachLine({ reach, cards = [], children }: Props) {
+export function ReachLine({ reach, cards = [], directed = false, children }: Props) {
   const { t, label } = useWords()
   const { cover, coverage, missing, unread, undecided = 0 } = reach
   const doubt = useRollbackDoubt()
   if (cover !== undefined)
     return (
-      <CoverLine reach={reach} cover={cover}>
+      <CoverLine reach={reach} cover={cover} directed={directed}>
         {children}
       </CoverLine>
     )

@@ -38,7 +38,7 @@ export function DraftForm({ above, below, ...props }: Props) {
     if (then === 'stay') return notice(t('record.saved'))
     if (then === 'word') return openInWord.open(saved)
     accept(await api.move(collection.id, saved.id, then, { version: saved.version, values: {} }))
-    notice(`${moveLabel(then)}.`, t('record.saved'))
+    notice(t('record.done', { action: moveLabel(then) }), t('record.saved'))
   }
   const act = useMutation({
     mutationFn: async (then: Then) => {

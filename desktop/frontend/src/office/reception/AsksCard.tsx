@@ -13,14 +13,11 @@ type Props = ComponentProps<typeof AnswerInputs> & {
   roles: Role[]
   role: Role | undefined
   setRole: (name: string) => void
-  /** Whether going on prints the slip as well. */
-  print: boolean
-  goOn: () => void
 }
 
 const somebodyElse = '-'
 
-export function AsksCard({ roles, role, setRole, print, goOn, ...inputs }: Props) {
+export function AsksCard({ roles, role, setRole, ...inputs }: Props) {
   const { t, label } = useWords()
   return (
     <Card title={t('reception.asks')} aside={t('answers.noneHint')}>
@@ -35,14 +32,19 @@ export function AsksCard({ roles, role, setRole, print, goOn, ...inputs }: Props
         </Radio.Group>
       )}
       <AnswerInputs {...inputs} />
-      {(inputs.open ?? []).length > 0 && (
-        <p className={css.later} role="status">
-          {t('reception.laterHint')}
-          <button type="button" className={css.why} onClick={({ detail }) => detail < 2 && goOn()}>
-            {t(print ? 'reception.later' : 'reception.laterSaveOnly')}
-          </button>
-        </p>
-      )}
     </Card>
+  )
+}
+
+/** Offers to save without the missing answers. It stands beside the form's buttons, which are always in sight. */
+export function LaterHint({ print, goOn }: { print: boolean; goOn: () => void }) {
+  const { t } = useWords()
+  return (
+    <p className={css.later} role="status">
+      {t('reception.laterHint')}
+      <button type="button" className={css.why} onClick={({ detail }) => detail < 2 && goOn()}>
+        {t(print ? 'reception.later' : 'reception.laterSaveOnly')}
+      </button>
+    </p>
   )
 }

@@ -27,7 +27,7 @@ import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
 import { questionsOf, unanswered, type Said } from './answers'
 import { roleOf, rolesOf } from './applicant'
-import { AsksCard } from './AsksCard'
+import { AsksCard, LaterHint } from './AsksCard'
 import { doubtsAbout, DoubtsHint, DoubtsNote, hasNew, inputOfNew, MissingNote, noDoubts } from './Doubts'
 import { DueCard } from './DueCard'
 import { FeeCard } from './FeeInputs'
@@ -204,6 +204,9 @@ function Reception({ collection, begunWith, draft, set: keep, kept, openWhole }:
   // Somebody else was picked, scanned or cleared, rather than one field typed in.
   const isOther = ({ name, number, address }: Draft['person']) =>
     address !== draft.person.address && (name !== draft.person.name || number !== draft.person.number)
+  const stillOpen = unanswered(questions, said).flatMap(({ field }) =>
+    doubts.open.filter((name) => name === field.name),
+  )
   const remarks = (
     <p className={css.kept}>
       {kept.kept && <b>{t('reception.kept')}</b>} <span className={css.keys}>{t('reception.keys')}</span>{' '}
@@ -253,6 +256,7 @@ function Reception({ collection, begunWith, draft, set: keep, kept, openWhole }:
               {t('reception.saveOnly')}
             </Button>
             <DoubtsHint doubts={doubts} />
+            {stillOpen.length > 0 && <LaterHint print={doubts.print} goOn={() => submit(doubts.print)} />}
           </>
         }
       >
@@ -298,15 +302,11 @@ function Reception({ collection, begunWith, draft, set: keep, kept, openWhole }:
                   set={(field, typed) => answer({ [field]: typed })}
                   offers={offers}
                   known={knownIn(collection, draft, now ?? 0)}
-                  open={unanswered(questions, said).flatMap(({ field }) =>
-                    doubts.open.filter((name) => name === field.name),
-                  )}
+                  open={stillOpen}
                   warnings={preview?.warnings ?? []}
                   roles={roles}
                   role={role}
                   setRole={(name) => set({ role: name })}
-                  print={doubts.print}
-                  goOn={() => submit(doubts.print)}
                 />
               </Deferred>
             )}

@@ -40,7 +40,8 @@ export function officeColumns(now: number, t: Translate): Column<Office>[] {
       kind: 'moment',
       only: 'wide',
       value: ({ backup_ms }) => backup_ms,
-      cell: ({ backup_ms }) => dayText(backup_ms, t),
+      cell: ({ backup_ms, backup_warning }) =>
+        backup_warning === 'none' ? t('offices.backupNone') : dayText(backup_ms, t),
     }),
     column('protection', {
       only: 'wide',

@@ -65,6 +65,13 @@ it('gives Excel numbers and moments, not their words', () => {
   expect(rows[0]).toEqual(expect.arrayContaining(['Xã Thử', 42, now - 1]))
 })
 
+it('tells an office that has reported no backup from one that has reported nothing', () => {
+  const column = officeColumns(now, ((key: string) => key) as never).find(({ id }) => id === 'backup')
+  const unheard = office('Xã Thử', { backup_ms: null })
+  expect(column?.cell?.(unheard, 0)).toBe('offices.unknown')
+  expect(column?.cell?.({ ...unheard, backup_warning: 'none' }, 0)).toBe('offices.backupNone')
+})
+
 it('shows one office, and takes when it is expected', async () => {
   const one: OfficeHistory = { now_ms: now, office: coBa, proposed: null, touched: [now - 8 * dayMs], machines: [] }
   const expectOffice = vi.fn(() => Promise.resolve(undefined))
