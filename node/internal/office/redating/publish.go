@@ -25,6 +25,8 @@ type mark struct {
 	Log     string `json:"log"`
 	After   uint64 `json:"after"`
 	Doubted bool   `json:"doubted,omitempty"` // a doubt about it is still open
+	// Published is the span as this machine last published it. A rollback makes it forget what it published since.
+	Published string `json:"published,omitempty"`
 }
 
 func (m mark) isOf(p clock.Period) bool {
@@ -62,11 +64,15 @@ func (s *Service) Publish(ctx context.Context) error {
 	return s.cfg.Engine.StoreLocal(localKind, localName, encoded)
 }
 
-// addMarks marks the periods that have begun since the last pass. A few saves may have been made in them already.
-func (s *Service) addMarks(marks []mark, periods []clock.Period, logs map[string]crdt.Pos) ([]mark, error) {
-	own := crdt.LogID{
+func (s *Service) ownLog() crdt.LogID {
+	return crdt.LogID{
 		Device: s.cfg.Device, Incarnation: s.cfg.Engine.Incarnation(), Scope: s.cfg.Scope, Class: crdt.ClassRecords,
 	}
+}
+
+// addMarks marks the periods that have begun since the last pass. A few saves may have been made in them already.
+func (s *Service) addMarks(marks []mark, periods []clock.Period, logs map[string]crdt.Pos) ([]mark, error) {
+	own := s.ownLog()
 	var last mark
 	if len(marks) > 0 {
 		last = marks[len(marks)-1]
@@ -86,7 +92,9 @@ func (s *Service) addMarks(marks []mark, periods []clock.Period, logs map[string
 				break
 			}
 		}
-		marks = slices.Insert(marks, end, mark{p.Number, p.From.UnixMilli(), own.String(), seq, p.Held})
+		marks = slices.Insert(marks, end, mark{
+			Period: p.Number, FromMS: p.From.UnixMilli(), Log: own.String(), After: seq, Doubted: p.Held,
+		})
 	}
 	return marks, nil
 }
@@ -114,8 +122,12 @@ func (s *Service) publishSpans(
 	if err != nil {
 		return err
 	}
+	own := s.ownLog().String()
 	for i, m := range marks {
 		sp, known := published[span{log: m.Log, after: m.After}.key()]
+		if known && m.Log != own && fmt.Sprint(sp) != m.Published {
+			continue // It has come back from a peer after a rollback, and rests on what the clock has forgotten.
+		}
 		sp.log, sp.after = m.Log, m.After
 		if i+1 < len(marks) {
 			if sp.upTo = marks[i+1].After; marks[i+1].Log != m.Log {
@@ -127,6 +139,15 @@ func (s *Service) publishSpans(
 		}
 		if at := slices.IndexFunc(periods, m.isOf); at >= 0 {
 			sp.verdict = judge(periods[at], periods[at+1:], m.Doubted)
+			if sp.reason != "" && m.Log != own && logs[m.Log].Seq > m.After {
+				first, err := s.entry(crdt.Pos{Log: logs[m.Log].Log, Seq: m.After + 1})
+				if err != nil {
+					return err
+				}
+				if first != nil && isForgotten(savetime.OfEntry(first), periods[at]) {
+					sp.verdict = verdict{}
+				}
+			}
 		}
 		needed := known && sp != published[sp.key()]
 		if !known && sp.reason != "" {
@@ -138,8 +159,18 @@ func (s *Service) publishSpans(
 		if err != nil {
 			return err
 		}
+		if known || needed {
+			marks[i].Published = fmt.Sprint(sp)
+		}
 	}
 	return nil
+}
+
+// isForgotten reports whether a save that follows a period's mark was made at another time. After a rollback, the
+// peers fill the machine's old log with such saves.
+func isForgotten(at savetime.Time, p clock.Period) bool {
+	p.From, p.Until = p.From.Add(-slack), p.Until.Add(clock.Tolerance) // A power cut loses a period's last minutes.
+	return !isDuring(at, p)
 }
 
 func (s *Service) hasDatedSave(ctx context.Context, sp span, head crdt.Pos) (bool, error) {

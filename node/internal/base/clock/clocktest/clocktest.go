@@ -4,6 +4,8 @@
 package clocktest
 
 import (
+	"errors"
+	"os"
 	"strconv"
 	"sync"
 	"testing"
@@ -84,4 +86,16 @@ func (m *Machine) Restart(now time.Time) {
 func (m *Machine) Reboot(now time.Time) {
 	m.boots++
 	m.Restart(now)
+}
+
+// Image copies the clock's file, and returns a function that reboots from that copy with the system's clock at now.
+func (m *Machine) Image() (putBack func(now time.Time)) {
+	dir := m.t.TempDir()
+	if err := errors.Join(m.Save(), os.CopyFS(dir, os.DirFS(m.dir))); err != nil {
+		m.t.Fatal(err)
+	}
+	return func(now time.Time) {
+		m.dir = dir
+		m.Reboot(now)
+	}
 }
