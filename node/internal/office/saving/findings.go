@@ -134,8 +134,8 @@ func withRefund(text node.Text, amount int64) node.Text {
 		return text
 	}
 	digits := strings.TrimSuffix(reception.Money(amount), " đồng")
-	return node.Textf("%s. Nếu chọn, phải hoàn lại %s đ cho người dân; tiền thu giảm ngay số đó.",
-		"%s. If you choose this, return %s đ to the citizen; the cash falls by that at once.",
+	return node.Textf("%s. Nếu chọn, phải hoàn lại %s đ cho người dân (trừ khi đã hoàn); tiền thu giảm ngay số đó.",
+		"%s. If you choose this, return %s đ to the citizen, unless that has been done; the cash falls by that at once.",
 		text, node.Text{VI: digits, EN: strings.ReplaceAll(digits, ".", ",")})
 }
 

@@ -208,8 +208,10 @@ func (h *Household) add(e Entry) {
 func (h *Household) notes() string {
 	var all []string
 	for _, e := range h.Entries {
-		if text := note.Get(e.Values); text != "" && !slices.Contains(all, text) {
-			all = append(all, text)
+		for text := range strings.SplitSeq(note.Get(e.Values), "; ") {
+			if text != "" && !slices.Contains(all, text) {
+				all = append(all, text)
+			}
 		}
 	}
 	return strings.Join(all, "; ")

@@ -34,7 +34,7 @@ export const officesVi = {
     unsentDays: '30 ngày',
     noneUnsent: 'Không xã nào báo còn việc chưa gửi. Xã chưa kết nối lại có thể đã lưu thêm.',
     unsentGraph:
-      'Trong 30 ngày, nhiều nhất {{most}}; hôm nay {{today}}. Đây là số các xã báo lần cuối; một phần có thể đã tới tỉnh.',
+      'Trong 30 ngày, nhiều nhất {{most}}; hôm nay {{today}}. Mỗi xã tính theo máy báo nhiều nhất; một phần có thể đã tới.',
     found: 'Tìm thấy {{n}} xã',
     nothing: 'Không tìm thấy xã nào.',
     noName: 'Không có tên xã nào khớp với chữ đã gõ.',
@@ -183,7 +183,7 @@ export const officesEn = {
     unsentDays: '30 days',
     noneUnsent: 'No commune has reported unsent work. Those out of touch may have saved more since.',
     unsentGraph:
-      'In 30 days {{most}} at most; {{today}} today. The communes last reported this, and some may have arrived.',
+      'In 30 days {{most}} at most; {{today}} today. A commune counts its machine with the most. Some may have arrived.',
     found: '{{n}} {{n, plural(one: commune; other: communes)}} found',
     nothing: 'No commune was found.',
     noName: 'No commune’s name matches those words.',

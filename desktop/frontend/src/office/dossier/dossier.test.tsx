@@ -169,8 +169,8 @@ it('tells a choice as a choice, with the amount to return', async () => {
   ].map((save, i) => ({ id: String(i), officer: 'Hoa', at_ms: 0, ...save }) as Saved)
   await open(dossier({}), { history: () => Promise.resolve({ saves, total: 5, next: null, older: false, damaged: 0 }) })
   for (const sentence of [
-    'Chọn giữ khoản đã thu 16.000 đ; số tiền phải hoàn lại cho người dân: 16.000 đ',
-    'Chọn miễn phí; số tiền phải hoàn lại cho người dân: 24.000 đ',
+    'Chọn giữ khoản đã thu 16.000 đ; số tiền phải hoàn lại cho người dân, nếu chưa hoàn: 16.000 đ',
+    'Chọn miễn phí; số tiền phải hoàn lại cho người dân, nếu chưa hoàn: 24.000 đ',
     'Chọn giữ khoản đã thu 24.000 đ',
     'Thu phí 9.000 đ',
   ])

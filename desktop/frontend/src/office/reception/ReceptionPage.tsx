@@ -195,6 +195,7 @@ function Reception({ collection, begunWith, draft, set: keep, kept, openWhole }:
     kept.discard()
     beginAgain()
   }
+  const earlier = kept.earlier && { ...kept.earlier, open: async () => kept.earlier?.open().then(beginAgain) }
   const park = async () => {
     if (busy.current || !(await kept.park())) return
     notice(t('drafts.parked'), t('drafts.parkedHint'))
@@ -242,7 +243,7 @@ function Reception({ collection, begunWith, draft, set: keep, kept, openWhole }:
       )}
       <Form
         ref={form}
-        draft={{ ...kept, discard: startOver }}
+        draft={{ ...kept, earlier, discard: startOver }}
         onSubmit={() => submit(true)}
         enterSubmits={false}
         submitLabel={
@@ -318,7 +319,7 @@ function Reception({ collection, begunWith, draft, set: keep, kept, openWhole }:
               </Deferred>
             )}
             {draft.what !== '' && (
-              <Deferred>
+              <Deferred key={kept.restoredMs}>
                 <DueCard procedure={procedure} draft={draft} set={set} due={due} loading={dueLoading} />
               </Deferred>
             )}

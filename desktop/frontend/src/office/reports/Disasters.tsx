@@ -1,5 +1,6 @@
 // What an office is told about its own disaster reports: when the next is due, and what its households add up to.
 import { usePathname } from 'wouter/use-browser-location'
+import { useRights } from '../../base/api/queries'
 import type { Report, ReportPage } from '../../base/api/reports'
 import { useNow } from '../../base/api/useNow'
 import { showMoment } from '../../base/format/time'
@@ -65,6 +66,7 @@ export function Unreported({ id }: { id: string }) {
 /** The cells in which the list of affected households has another number than the draft or the sent report. */
 export function Offers({ page, onTake }: { page: ReportPage; onTake?: ((ref: string) => void) | undefined }) {
   const { t } = useWords()
+  const { may } = useRights()
   const offers = cellsOf(page).flatMap(({ ref, input }) =>
     input?.counted !== undefined && input.counted !== input.value ? [{ ...input, ref }] : [],
   )
@@ -81,7 +83,7 @@ export function Offers({ page, onTake }: { page: ReportPage; onTake?: ((ref: str
           )}
         </p>
       ))}
-      {!page.editing && <p>{t('relief.offersHint', { button: t('reports.next') })}</p>}
+      {!page.editing && may('write') && <p>{t('relief.offersHint', { button: t('reports.next') })}</p>}
     </Note>
   )
 }
