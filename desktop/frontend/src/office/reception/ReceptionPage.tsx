@@ -7,7 +7,7 @@ import { useSearch } from 'wouter/use-browser-location'
 import { PaperReader, type FromPaper } from '../ai/PaperReader'
 import { isKeyUsed, newKey } from '../../base/api/idempotency'
 import { useApi, useNode } from '../../base/api/queries'
-import type { Collection, DueAnswer, Values } from '../../base/api/types'
+import type { Collection, Values } from '../../base/api/types'
 import { dotted } from '../../base/format/text'
 import { useKeptDraft, type FormDraft } from '../../base/drafts/useKeptDraft'
 import { useNotice } from '../../base/ui/notices'
@@ -47,16 +47,16 @@ import {
   isTyped,
   knownIn,
   missingPapers,
-  momentOf,
   saidIn,
   toValues,
   withRequiredPapers,
   type Draft,
 } from './state'
 import { TypeAhead } from './TypeAhead'
+import { useDue } from './useDue'
 import { useHouseholdOffers } from './useHouseholdOffers'
 import { usePreviewState } from './usePreview'
-import { askOf, useSaveReception } from './useSaveReception'
+import { useSaveReception } from './useSaveReception'
 
 type PageProps = { collection: Collection; openWhole: (values: Values) => void }
 
@@ -403,17 +403,4 @@ function useAskedBy(of: string, draft: Draft, set: Props['set']) {
     begun.current = true
     if (draft.person.name === '') set({ person: knownPerson(found) })
   }, [found, draft.person.name, set])
-}
-
-function useDue(draft: Draft, now: number | null) {
-  const api = useApi()
-  const received =
-    now === null ? null : draft.received === '' ? Math.floor(now / 60_000) * 60_000 : momentOf(draft.received, now)
-  return useQuery<DueAnswer>({
-    queryKey: ['due', draft.code, draft.term, received],
-    queryFn: () => api.due(askOf(draft, received ?? 0)),
-    enabled: draft.code !== '' && received !== null,
-    placeholderData: (last, query) =>
-      query?.queryKey[1] === draft.code && query.queryKey[2] === draft.term ? last : undefined, // of the minute before
-  })
 }
