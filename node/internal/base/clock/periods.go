@@ -115,9 +115,13 @@ func cutLastRun(all []Period) (earlier, run []Period) {
 // lastStep returns how far a person last moved the time, or zero if nobody has done so lately.
 func lastStep(all []Period, now time.Time) time.Duration {
 	for _, p := range slices.Backward(all) {
-		if p.Step.Abs() > Tolerance && now.Sub(p.From) <= MaxDowntime {
-			return p.Step
+		if p.Step.Abs() <= Tolerance {
+			continue
 		}
+		if now.Sub(p.From) > MaxDowntime {
+			return 0 // An earlier step is older still, even if it went to a date in the future.
+		}
+		return p.Step
 	}
 	return 0
 }

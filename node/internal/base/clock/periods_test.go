@@ -19,6 +19,9 @@ func TestPeriodsKnowTheirErrorsAndSetbacks(t *testing.T) {
 	}
 	boot, system := on((*clocktest.Machine).Reboot), on((*clocktest.Machine).SetSystem)
 	peer := on(func(m *clocktest.Machine, now time.Time) { m.Hear(clock.Peer{Device: "box", Time: now}) })
+	pass := func(hours time.Duration) event {
+		return func(_ *testing.T, m *clocktest.Machine) { m.Pass(hours * time.Hour) }
+	}
 	answer := func(hours int) event {
 		return func(t *testing.T, m *clocktest.Machine) {
 			if err := m.Set(at(hours)); err != nil {
@@ -35,6 +38,9 @@ func TestPeriodsKnowTheirErrorsAndSetbacks(t *testing.T) {
 		"next year, undone": {[]event{answer(nextYear), answer(0)}, []int{0, -nextYear, 0}, nil},
 		"next year, undone a day later": {
 			[]event{answer(nextYear), boot(24), answer(24)}, []int{0, -nextYear, -nextYear, 0}, nil},
+		"next year, undone, and weeks later last year, undone": {
+			[]event{answer(nextYear), answer(0), pass(600), boot(noBattery), answer(615 - nextYear), answer(615)},
+			[]int{0, -nextYear, 0, 15, nextYear, 0}, []int{0, 0, 0, 0, nextYear - 15, 0}},
 		"next year without a battery": {
 			[]event{boot(noBattery), answer(nextYear + 24), answer(24)}, []int{0, 24, -nextYear, 0}, nil},
 		"a hold over two starts, answered three times": {
