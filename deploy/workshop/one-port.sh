@@ -271,11 +271,12 @@ if [ "$older" != "" ]; then
   echo '== An older program'
   on gateway nft add rule ip firewall inward iifname wan tcp dport '{ 8740, 8741 }' dnat to 10.0.0.2
   on gateway nft add rule ip firewall through tcp dport '{ 8740, 8741 }' accept
-  quietly at server server province certify --password-stdin <<<"$password"
   code=$(letter province server 01304)
   vungxa=$older found_office open older 01304
   vungxa=$older start open older
   vungxa=$older quietly at open older join --yes "$code"
+  # A server that was restored admits nobody by itself.
+  quietly at server server province certify --password-stdin <<<"$password"
   vungxa=$older quietly at open older join
   # A program from before port 443 only signs for the announcement. A later one also says that it has learned it.
   await 'it joins with a new letter, and takes the announcement in' has_state 01304 'arrived|learned|reached'
