@@ -104,8 +104,8 @@ func (s *Service) Renumber(ctx context.Context, officer string, v *engine.View, 
 		return err
 	}
 	d := documentOf(c, engine.Held{ID: v.ID, MadeMS: v.CreatedMS, Values: v.Values})
-	shared := slices.ContainsFunc(found.duplicates(), func(group []document) bool {
-		return slices.ContainsFunc(group, func(other document) bool { return other.id == d.id })
+	shared := slices.ContainsFunc(found.duplicates(), func(group duplicate) bool {
+		return slices.ContainsFunc(group.documents, func(other document) bool { return other.id == d.id })
 	})
 	switch {
 	case seen != v.Version:

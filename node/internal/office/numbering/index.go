@@ -18,8 +18,8 @@ type index struct {
 
 	numbered map[crdt.RecordID]document
 	waiting  map[crdt.RecordID]document
-	claims   map[string][]document
-	shared   map[string]bool // the claims of more than one document
+	claims   map[claim][]document
+	shared   map[claim]bool // the claims of more than one document
 }
 
 // indexOf returns a register's index, brought up to date. It reads the whole register only the first time, and after
@@ -49,7 +49,7 @@ func (s *Service) indexOf(c *schema.Collection) (*index, error) {
 
 func (s *Service) readAll(c *schema.Collection) (*index, error) {
 	x := &index{
-		revision: s.cfg.Engine.Revision(c.ID), claims: map[string][]document{}, shared: map[string]bool{},
+		revision: s.cfg.Engine.Revision(c.ID), claims: map[claim][]document{}, shared: map[claim]bool{},
 		numbered: map[crdt.RecordID]document{}, waiting: map[crdt.RecordID]document{},
 	}
 	if err := s.cfg.Engine.EachHeld(c, s.cfg.Scope, func(held engine.Held) { x.add(documentOf(c, held)) }); err != nil {
@@ -85,8 +85,8 @@ func (x *index) remove(id crdt.RecordID) {
 }
 
 // isTaken reports whether a document has one of some claims.
-func (x *index) isTaken(claims ...string) bool {
-	return slices.ContainsFunc(claims, func(claim string) bool { return len(x.claims[claim]) > 0 })
+func (x *index) isTaken(claims ...claim) bool {
+	return slices.ContainsFunc(claims, func(c claim) bool { return len(x.claims[c]) > 0 })
 }
 
 // queue returns the documents that wait for a number, the longest wait first.
@@ -96,16 +96,22 @@ func (x *index) queue() []document {
 	})
 }
 
+// duplicate is a group of documents that share a number in a year.
+type duplicate struct {
+	year      string
+	documents []document
+}
+
 // duplicates returns the groups of documents that share a number, unless all of a group are deleted.
-func (x *index) duplicates() (groups [][]document) {
+func (x *index) duplicates() (groups []duplicate) {
 	reported := map[string]bool{} // Two documents may share both the printed number and the place.
-	for _, claim := range slices.Sorted(maps.Keys(x.shared)) {
+	for _, claim := range slices.SortedFunc(maps.Keys(x.shared), compareClaims) {
 		group := slices.SortedFunc(slices.Values(x.claims[claim]), func(a, b document) int {
 			return cmp.Or(cmp.Compare(a.number, b.number), slices.Compare(a.id[:], b.id[:]))
 		})
 		members := fmt.Sprint(group)
 		if !reported[members] && slices.ContainsFunc(group, func(d document) bool { return !d.deleted }) {
-			groups, reported[members] = append(groups, group), true
+			groups, reported[members] = append(groups, duplicate{claim.year, group}), true
 		}
 	}
 	return groups

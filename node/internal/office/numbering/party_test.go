@@ -18,5 +18,5 @@ func TestPartyNumbersHaveADashAndAreClaimedLikeOthers(t *testing.T) {
 	equal(t, "the number after a typed one", pc.number(plan), "48-KH/ĐU")
 
 	given := document{year: "2026", number: "48-KH/ĐU", run: "outgoing/2026"}
-	equal(t, "claims", given.claims(), []string{printedKey("2026", "48-kh/đu"), placeKey("outgoing/2026", 48)})
+	equal(t, "claims", given.claims(), []claim{printedKey("2026", "48-kh/đu"), placeKey("outgoing/2026", 48)})
 }

@@ -100,8 +100,8 @@ func (s *Service) describe(sr series, today string) NumberSeries {
 
 func describeDuplicates(c *schema.Collection, found *index) (all []DuplicateNumber) {
 	for _, group := range found.duplicates() {
-		duplicate := DuplicateNumber{Register: c.ID, Year: group[0].year}
-		for _, d := range group {
+		duplicate := DuplicateNumber{Register: c.ID, Year: group.year}
+		for _, d := range group.documents {
 			duplicate.Documents = append(duplicate.Documents, NumberedDocument{d.id.String(), d.number, d.deleted})
 		}
 		all = append(all, duplicate)
