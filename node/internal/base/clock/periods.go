@@ -80,7 +80,7 @@ func (s *state) revisePeriods(now time.Time) {
 	systemWasRight := now.Sub(s.claimed()).Abs() <= Tolerance
 	earlier, run := cutLastRun(s.Periods)
 	revise(run, shift, false)
-	for len(earlier) > 0 {
+	for len(earlier) > 0 && !slices.ContainsFunc(run, func(p Period) bool { return p.Witnessed }) {
 		next, answer := &run[0], lastStep(earlier, s.Time)
 		earlier, run = cutLastRun(earlier)
 		last := run[len(run)-1]
@@ -112,13 +112,13 @@ func cutLastRun(all []Period) (earlier, run []Period) {
 	return all[:first], all[first:]
 }
 
-// lastStep returns how far a person last moved the time, or zero if nobody has done so lately.
+// lastStep returns how far a person last moved the time, or zero if that was long ago or has been undone.
 func lastStep(all []Period, now time.Time) time.Duration {
 	for _, p := range slices.Backward(all) {
 		if p.Step.Abs() <= Tolerance {
 			continue
 		}
-		if now.Sub(p.From) > MaxDowntime {
+		if isUndone := (p.Step + p.Error).Abs() < p.Step.Abs()/2; isUndone || now.Sub(p.From) > MaxDowntime {
 			return 0 // An earlier step is older still, even if it went to a date in the future.
 		}
 		return p.Step

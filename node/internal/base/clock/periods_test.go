@@ -41,6 +41,15 @@ func TestPeriodsKnowTheirErrorsAndSetbacks(t *testing.T) {
 		"next year, undone, and weeks later last year, undone": {
 			[]event{answer(nextYear), answer(0), pass(600), boot(noBattery), answer(615 - nextYear), answer(615)},
 			[]int{0, -nextYear, 0, 15, nextYear, 0}, []int{0, 0, 0, 0, nextYear - 15, 0}},
+		"next year, undone after a restart, and weeks later last year, undone": {
+			[]event{answer(nextYear), boot(24), answer(24), pass(600), boot(noBattery), answer(639 - nextYear), answer(639)},
+			[]int{0, -nextYear, -nextYear, 0, 15, nextYear, 0}, []int{0, 0, 0, 0, 0, nextYear - 15, 0}},
+		"a correction doesn't reach the runs before a peer agreed": {
+			[]event{
+				boot(noBattery), answer(24), pass(600), boot(640), peer(640),
+				system(640 - nextYear), answer(640 - nextYear), answer(640),
+			},
+			[]int{0, 24, 0, 0, 0, nextYear, 0}, []int{0, 0, 0, 0, 0, nextYear, 0}},
 		"next year without a battery": {
 			[]event{boot(noBattery), answer(nextYear + 24), answer(24)}, []int{0, 24, -nextYear, 0}, nil},
 		"a hold over two starts, answered three times": {
