@@ -78,8 +78,8 @@ func (s *Service) addMarks(marks []mark, periods []clock.Period, logs map[string
 		last = marks[len(marks)-1]
 	}
 	first := slices.IndexFunc(periods, last.isOf) + 1
-	if last.Log != own.String() { // A period may go on in a new log.
-		first, last.After = min(first, len(periods)-1), 0
+	if last.Log != own.String() { // A new log begins with the saves that have lost a fork, which may be of any period.
+		first, last.After = 0, 0
 	}
 	seq, end := logs[own.String()].Seq, len(marks)
 	for _, p := range slices.Backward(periods[first:]) {
@@ -129,23 +129,17 @@ func (s *Service) publishSpans(
 			continue // It has come back from a peer after a rollback, and rests on what the clock has forgotten.
 		}
 		sp.log, sp.after = m.Log, m.After
-		if i+1 < len(marks) {
-			if sp.upTo = marks[i+1].After; marks[i+1].Log != m.Log {
-				sp.upTo = logs[m.Log].Seq
-			}
-			if sp.upTo <= sp.after {
+		// An open span at the end of an earlier log stays open. If that log went on, the peers bring the span's end.
+		if i+1 < len(marks) && marks[i+1].Log == m.Log {
+			if sp.upTo = marks[i+1].After; sp.upTo <= sp.after {
 				continue
 			}
 		}
 		if at := slices.IndexFunc(periods, m.isOf); at >= 0 {
 			sp.verdict = judge(periods[at], periods[at+1:], m.Doubted)
-			if sp.reason != "" && m.Log != own && logs[m.Log].Seq > m.After {
-				first, err := s.entry(crdt.Pos{Log: logs[m.Log].Log, Seq: m.After + 1})
-				if err != nil {
+			if sp.reason != "" && m.Log != own {
+				if sp, err = s.withoutForgotten(sp, known, periods[at], logs[m.Log]); err != nil {
 					return err
-				}
-				if first != nil && isForgotten(savetime.OfEntry(first), periods[at]) {
-					sp.verdict = verdict{}
 				}
 			}
 		}
@@ -164,6 +158,31 @@ func (s *Service) publishSpans(
 		}
 	}
 	return nil
+}
+
+// withoutForgotten withdraws a span of an earlier log if its saves aren't of its period. It also gives an end to one
+// that isn't published yet.
+func (s *Service) withoutForgotten(sp span, published bool, p clock.Period, head crdt.Pos) (span, error) {
+	needsEnd := !published && sp.upTo == 0
+	if !needsEnd {
+		head.Seq = min(head.Seq, sp.after+1)
+	}
+	last := sp.after
+	for ; last < head.Seq; last++ {
+		entry, err := s.entry(crdt.Pos{Log: head.Log, Seq: last + 1})
+		if err != nil {
+			return sp, err
+		}
+		if entry != nil && isForgotten(savetime.OfEntry(entry), p) {
+			break
+		}
+	}
+	if last == sp.after {
+		sp.verdict = verdict{}
+	} else if needsEnd {
+		sp.upTo = last
+	}
+	return sp, nil
 }
 
 // isForgotten reports whether a save that follows a period's mark was made at another time. After a rollback, the
