@@ -63,7 +63,8 @@ upgrade: bin/releases/a8faf07 ## upgrade a working province of a8faf07 in every 
 
 FAULTS ?= 25
 members: build $(or $(OLDER),$(WITHOUT_MEMBERS)) $(or $(EARLIER),$(LATEST)) ## kill, cut off, wipe and fill a province's members FAULTS times (25) under work, from SEED; tries a program from before members (OLDER), and the latest release (EARLIER) as one; needs root
-	@go test -tags integration -count=1 -timeout 0 -run '^Test(Members.|EmergenciesBeside)' -v ./node/systemtest -faults $(FAULTS) -seed $(SEED) \
+	@go test -tags integration -count=1 -timeout 0 -run '^Test(Members.|EmergenciesBeside|TheFallbackWorksBeside)' \
+	  -v ./node/systemtest -faults $(FAULTS) -seed $(SEED) \
 	  -older-member '$(abspath $(or $(OLDER),$(WITHOUT_MEMBERS)))' -earlier-member '$(abspath $(or $(EARLIER),$(LATEST)))'
 	@VUNGXA=$(CURDIR)/bin/vungxa node $(UI)/e2e/members.mjs
 
