@@ -95,6 +95,11 @@ func (t *table) scaleOf(column int) float64 {
 			scale = scaleIn(unitLine.FindString(schema.Fold(strings.Join(row.Filled(), " "))))
 		}
 	}
+	for _, unit := range t.statedUnits() {
+		if scale == 0 && unit.Base == units.Dong {
+			scale = unit.Size
+		}
+	}
 	return max(scale, 1)
 }
 

@@ -29,6 +29,9 @@ func (f *Form) MoneyUnit(in *Input) int64 {
 		}
 	}
 	for _, text := range texts {
+		if unit := units.In(text); unit.Base == units.Dong && unit.Size > 1 {
+			return int64(unit.Size)
+		}
 		if m := moneyUnit.FindStringSubmatch(Plain(units.WithoutMentions(text))); m != nil {
 			switch m[1] {
 			case "":

@@ -39,18 +39,24 @@ var measures = map[string]Unit{
 var lookalikes = []string{"đông", "động", "đóng", "dòng", "màu", "tân", "tả", "hồ", "còn", "cấy", "d", "cộng",
 	"cống", "yên"}
 
+// factors may stand before a multiple, as in "nghìn tỷ đồng". They are keyed by folded names.
+var factors = map[string]float64{"chuc": 10, "tram": 100, "nghin": 1e3, "ngan": 1e3}
+
+// factorWords matches them within a heading, where only the accents tell them from "trạm" and "giải ngân".
+const factorWords = `(?:(?:chục|trăm|nghìn|ngàn) )*`
+
 var (
 	multiple = regexp.MustCompile(`^(?:(nghin|ngan|1[., ]?000)|(trieu|tr\.?|1[., ]?000[., ]?000)|(t[yi])) ?([a-z].*)?$`)
 	powers   = strings.NewReplacer("²", "2", "³", "3")
 	// stated finds the places of a unit: in brackets, after a comma or a colon, and at a heading's end.
 	stated = regexp.MustCompile(`(?i)[(\[](?:đvt|đơn vị(?: tính)?)?:?([^()\[\]]+)[)\]]|[,:] ([^,:()]+)$|` +
-		`((?:nghìn|ngàn|triệu|t[ỷỉ]) (?:đồng|vn[dđ])(?:/[^()]+)?)$|` +
+		`(` + factorWords + `(?:nghìn|ngàn|triệu|t[ỷỉ]) (?:đồng|vn[dđ])(?:/[^()]+)?)$|` +
 		`\pL[ /-]+((?:k?m[2²]|m[3³]|mét vuông|ha|kg|km|tấn|tạ|lít|sào)(?:/[^()]+)?)$`)
 	// A number after "năm" or a bracket isn't an amount: "năm 2026 triệu đồng", "(1 triệu đồng)". Nor is "1.000 đ".
 	notUnit = regexp.MustCompile(`(?i)(?:hợp|hội|cộng) đồng|đồng (?:bào|ý)|` +
 		`((?:năm|tháng|quý|đợt) [\d/]+|[(:] ?1 )|` +
 		`(?:trên|dưới|từ|đến|quá|hơn|tren|duoi|[<>≤≥]=?) ?\d[\d.,]* ?(?:đồng|dong|vn[dđ]|đ)|` +
-		`\d[\d.,]* ?(?:nghìn|ngàn|triệu|t[ỷỉ]|nghin|trieu|tr\.? ?đ)(?: ?(?:đồng|dong|vn[dđ]|đ))?`)
+		`\d[\d.,]* ?` + factorWords + `(?:nghìn|ngàn|triệu|t[ỷỉ]|nghin|trieu|tr\.? ?đ)(?: ?(?:đồng|dong|vn[dđ]|đ))?`)
 )
 
 // WithoutMentions removes from a heading what only sounds like a unit of money: "trên 50 triệu đồng", "hợp đồng".
@@ -63,12 +69,18 @@ func Parse(text string) Unit {
 	}
 	name, per, _ := strings.Cut(schema.Fold(powers.Replace(text)), "/")
 	name = strings.TrimSpace(name)
+	factor := 1.0
+	for range 2 { // The longest in use is "trăm nghìn tỷ".
+		if word, rest, _ := strings.Cut(name, " "); factors[word] != 0 && multiple.MatchString(rest) {
+			name, factor = rest, factor*factors[word]
+		}
+	}
 	u := measures[name]
 	if m := multiple.FindStringSubmatch(name); m != nil {
 		if u = measures[m[4]]; m[4] == "" && m[1] == "" {
 			u = measures["dong"]
 		}
-		u.Size *= []float64{1e3, 1e6, 1e9}[slices.IndexFunc(m[1:], func(s string) bool { return s != "" })]
+		u.Size *= factor * []float64{1e3, 1e6, 1e9}[slices.IndexFunc(m[1:], func(s string) bool { return s != "" })]
 	}
 	if u.Base != "" {
 		u.Per = strings.TrimSpace(per)

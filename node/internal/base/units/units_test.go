@@ -17,6 +17,9 @@ func TestHeadingsAreConvertedByTheirUnit(t *testing.T) {
 		{"Mức (đồng/năm)", "đồng/tháng", 0}, {"Vốn (triệu đồng) (đồng)", "đ", 1}, {"Số hợp đồng", "đ", 0},
 		{"Số hộ vay trên 50 triệu đồng", "đ", 0}, {"Số hộ (50-100 triệu đồng)", "đ", 0}, {"Số (trang)", "đ", 0},
 		{"Hỗ trợ (triệu đồng), Đông", "đ", 1e6}, {"Diện tích (m2), Màu", "ha", 1e-4}, {"Thu (nghìn đồng), (D)", "đ", 1e3},
+		{"Thu (trăm nghìn đồng)", "đ", 1e5}, {"Vốn nghìn tỷ đồng", "đ", 1e12}, {"Vốn (chục triệu)", "đ", 1e7},
+		{"Giải ngân tỷ đồng", "đ", 1e9}, {"Xây trạm triệu đồng", "đ", 1e6}, {"Thóc (nghìn tấn)", "kg", 1e6},
+		{"Số hộ thu dưới 5 trăm nghìn đồng", "đ", 0}, {"Số dự án trên 1 nghìn tỷ đồng", "đ", 0},
 	} {
 		if got := In(c.heading).To(Parse(c.to)); got != c.want {
 			t.Errorf("%q in %s: got the factor %v, want %v", c.heading, c.to, got, c.want)
