@@ -1,8 +1,11 @@
 package reports_test
 
 import (
+	"bytes"
 	"testing"
 	"time"
+
+	"github.com/xuri/excelize/v2"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -135,8 +138,14 @@ func TestAHouseInTwoClassesIsPointedOutUntilTheNextUpdate(t *testing.T) {
 	}
 	w.play("a, b, meet")
 	testkit.Equal(t, "marked beside the total", w.page(w.hub).Communes[0].Merged, true)
+	workbook := func() *excelize.File {
+		return must(excelize.OpenReader(bytes.NewReader(must(w.page(w.hub).Workbook()))))
+	}
+	testkit.Equal(t, "named in the workbook", must(workbook().GetRows("Chưa thống nhất"))[1:],
+		[][]string{{w.page(w.hub).Communes[0].Name, "Số liệu gộp từ các máy chưa đồng bộ, nên có thể tính trùng"}})
 	sent := w.shownInput(w.a, "D17")
 	testkit.Equal(t, "the sent value and the count", []string{sent.Value, sent.Counted}, []string{"1", "0"})
 	w.play("a D17=0, meet")
 	testkit.Equal(t, "marked after an update", w.page(w.hub).Communes[0].Merged, false)
+	testkit.Equal(t, "that sheet after an update", must(workbook().GetSheetIndex("Chưa thống nhất")), -1)
 }

@@ -63,11 +63,10 @@ func (w *filling) differences() (all []ReportDifference) {
 	return all
 }
 
-// setDifferences lists differences on the page, and on a sheet of its workbook.
+// setDifferences lists differences on the page, and on a sheet of its workbook. That sheet also names the communes
+// whose answers were combined.
 func (p *ReportPage) setDifferences(all []ReportDifference) {
-	if p.Differences = all; len(all) == 0 {
-		return
-	}
+	p.Differences = all
 	rows := [][]string{{"Xã, phường", "Chỉ tiêu", "Tạm tính", "Các số liệu đã ghi"}}
 	for _, d := range all {
 		row := []string{d.Commune, d.Name, d.Shown}
@@ -76,5 +75,12 @@ func (p *ReportPage) setDifferences(all []ReportDifference) {
 		}
 		rows = append(rows, row)
 	}
-	p.book.AddSheet("Chưa thống nhất", rows)
+	for _, c := range p.Communes {
+		if c.Merged {
+			rows = append(rows, []string{c.Name, "Số liệu gộp từ các máy chưa đồng bộ, nên có thể tính trùng"})
+		}
+	}
+	if len(rows) > 1 {
+		p.book.AddSheet("Chưa thống nhất", rows)
+	}
 }

@@ -50,7 +50,7 @@ it('leaves an empty cell of a merged report empty, and prints one line instead o
   expect(document.querySelector('[data-sheets]')?.textContent).toBe('Số liệu chưa thống nhất (1 ô)')
 })
 
-it('names beside the total the communes whose answers were combined', async () => {
+it('names beside the total, and on paper, the communes whose answers were combined', async () => {
   const communes = [
     { code: '1', name: 'Xã Một', sent_ms: 1, merged: true },
     { code: '2', name: 'Xã Hai', sent_ms: 1 },
@@ -58,7 +58,9 @@ it('names beside the total the communes whose answers were combined', async () =
   const blocks: ReportPage['blocks'] = []
   const page = { report: { id: 'r', title: 'Lũ quét', asked_ms: 1, due_ms: 0 }, blocks, communes } as ReportPage
   await draw(<OneReport id="r" />, { api: fakeApi({ report: () => Promise.resolve(page) }) })
-  expect((await screen.findByText(/tính trùng/)).textContent).toMatch(/^Số liệu của Xã Một được gộp/)
+  const [onScreen] = await screen.findAllByText(/^Số liệu của Xã Một được gộp.*tính trùng/)
+  expect(onScreen?.closest(`.${css.onScreen}`)).not.toBeNull()
+  expect(document.querySelector('[data-sheets]')?.textContent).toBe(onScreen?.textContent)
 })
 
 it('says that a sent number differs from the list, and credits it neither to the list nor to last time', async () => {

@@ -54,6 +54,10 @@ export function OneReport({ id }: { id: string }) {
   const counts = tally(page)
   const cells = cellsOf(page)
   const combined = (page.communes ?? []).filter(({ merged }) => merged).map(({ name }) => name)
+  const footnotes = [
+    page.differences && t('reports.differences.title', { n: page.differences.length, lng: 'vi' }),
+    combined.length > 0 && t('reports.mergedIn', { communes: combined.join(', '), lng: 'vi' }),
+  ]
   const failure = download.error ?? error
   const types = editing && writes
   const onReset = types ? (reset: string) => change.mutate(() => api.fillReport(id, { reset })) : undefined
@@ -145,9 +149,7 @@ export function OneReport({ id }: { id: string }) {
       <div className={css.columns}>
         <Sheets
           blocks={page.blocks}
-          footnote={
-            page.differences ? t('reports.differences.title', { n: page.differences.length, lng: 'vi' }) : undefined
-          }
+          footnote={footnotes.filter(Boolean).join('. ')}
           chosen={chosen}
           marked={[...(page.findings ?? []), ...(page.communes ? [] : (page.differences ?? []))].map(({ ref }) => ref)}
           onChoose={setChosen}
