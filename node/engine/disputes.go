@@ -116,6 +116,20 @@ func (e *Engine) dependsOnPast(r *crdt.Record) bool {
 	return known && c.Frozen != nil || mayHaveRepeats(r)
 }
 
+// completeNumber adds to a save that chooses a record's consecutive number the date and the series that came with it.
+func (w *writer) completeNumber(c *schema.Collection, t *touched, values map[string]any) error {
+	if c.Numbering == nil || values[c.Numbering.Number] == nil || !t.before.Shown() {
+		return nil
+	}
+	x := w.engine.reader(w.tx, t.record, w.now)
+	for name, value := range x.merged().GivenWith(values[c.Numbering.Number]) {
+		if _, said := values[name]; !said {
+			values[name] = value
+		}
+	}
+	return x.err
+}
+
 // addPremises adds to a save the values on which it rests, and returns their fields: the amount when a fee is paid, and
 // the holder when work is completed. They are written even if they are unchanged, so that they conflict with what
 // another machine has entered meanwhile.

@@ -312,6 +312,9 @@ func (w *writer) change(c Change) (crdt.RecordID, error) {
 	if err := w.keepHiddenEnd(collection, t, values); err != nil {
 		return id, err
 	}
+	if err := w.completeNumber(collection, t, values); err != nil {
+		return id, err
+	}
 	completeAnswers(collection, t, values)
 	premises := addPremises(collection, t, values)
 	if err := w.leaveErased(collection, t, values); err != nil {

@@ -232,11 +232,6 @@ func (y *year) checkNumbers(m *yearMachine) {
 	for _, register := range yearRegisters {
 		c := register.collection()
 		for _, r := range m.records(register.id) {
-			if c.Numbering != nil && slices.Contains(r.Conflicts, c.Numbering.Number) {
-				// It was numbered twice, which is reported as a conflict. Its date may belong to the other number.
-				y.say("%s reports two numbers for %s in %s", m.name, r.ID, c.ID)
-				continue
-			}
 			if n := c.Numbering; n != nil && r.Values[n.Number] != nil {
 				number := fmt.Sprintf("%v of %.4s in %s", r.Values[n.Number], monthOf(r.Values[n.Date]), c.ID)
 				holders[number] = append(holders[number], r.ID)

@@ -32,8 +32,8 @@ func (r Record) Read(f *schema.Field, read crdt.Reading) crdt.Reading {
 		return prefer(read, r.followsValueOf(c.Fee.Paid))
 	case c.Numbering != nil && f.Name == c.Numbering.Number:
 		return prefer(read, isFilled)
-	case c.Numbering != nil && (f.Name == c.Numbering.Series || f.Name == c.Numbering.Date && c.Numbering.Waits != ""):
-		return prefer(read, r.belongsToNumber)
+	case slices.Contains(r.fieldsOfNumber(), f.Name):
+		return prefer(read, r.followsNumber(r.shownNumber()))
 	case c.Numbering != nil && c.Frozen != nil && f.Name == c.StatusField:
 		return prefer(read, r.followsValueOf(c.Numbering.Number))
 	case f.Name == c.StatusField && read.Review:
@@ -73,20 +73,6 @@ func (r Record) followsValueOf(name string) func(crdt.Write) bool {
 	writes := r.current(name)
 	i := slices.IndexFunc(writes, func(w crdt.Write) bool { return r.value(name, w) != nil })
 	return func(w crdt.Write) bool { return i >= 0 && follows(w, writes[i]) }
-}
-
-// belongsToNumber reports whether a write was saved with the consecutive number that the record shows, or has replaced
-// such a write. A person who chooses between two numbers saves only the number, so its earlier writes count too.
-func (r Record) belongsToNumber(w crdt.Write) bool {
-	name := r.Collection.Numbering.Number
-	for _, shown := range r.current(name) {
-		if number := r.value(name, shown); number != nil {
-			return slices.ContainsFunc(r.past(name), func(given crdt.Write) bool {
-				return r.value(name, given) == number && follows(w, given)
-			})
-		}
-	}
-	return false
 }
 
 // readSerial ends the conflict between the numbers that a record has ever had, once a person has saved one of them

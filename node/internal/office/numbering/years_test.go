@@ -67,6 +67,16 @@ func TestDocumentWithTwoNumbersHasTheDateAndSeriesOfTheOneThatItShows(t *testing
 	}
 }
 
+func TestTypedNumberKeepsTheDateThatADocumentWithTwoNumbersShowed(t *testing.T) {
+	pc, id := numberInBothYears(newOffice(t), 0)
+	pc.node.Create(outgoing, map[string]any{
+		"Loai": "TB", "TrichYeu": "Thử", "SoDi": "01/TB-UBND", "NgayBanHanh": "2027-01-02",
+	})
+	check(t, pc.renumber(outgoing, id, "01a/TB-UBND"))
+	v := pc.view(outgoing, id).Values
+	equal(t, "date and series", []any{v["NgayBanHanh"], v["DaySo"]}, []any{"2027-01-02", nil})
+}
+
 func TestDateThatIsCorrectedIntoAnotherYearTakesItsNumberThere(t *testing.T) {
 	for _, kind := range []string{"TB", "TTr"} {
 		t.Run(kind, func(t *testing.T) {
