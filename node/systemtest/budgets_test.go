@@ -30,7 +30,7 @@ const repositoryRoot = "../.."
 // budget that is missed is reported, since times depend on the machine.
 func TestBudgets(t *testing.T) {
 	if *budgetStores == "" {
-		t.Skip("SKIPPED: it measures for about 20 minutes, once its stores exist; run make budgets")
+		t.Skip("SKIPPED: it measures for about 40 minutes, once its stores exist; run make budgets")
 	}
 	program = func() (string, error) { return filepath.Abs(filepath.Join(repositoryRoot, "bin", "vungxa")) }
 	t.Run("size", measureSize)
