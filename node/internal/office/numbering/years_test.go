@@ -67,6 +67,22 @@ func TestDocumentWithTwoNumbersHasTheDateAndSeriesOfTheOneThatItShows(t *testing
 	}
 }
 
+func TestOppositeChoicesOfANumberAreAskedAgainAndKeepTheirDates(t *testing.T) {
+	o := newOffice(t)
+	pc, id := numberInBothYears(o, 0)
+	laptop := o.add("Xách tay")
+	pc.meet(laptop)
+	pc.node.Edit(outgoing, id, map[string]any{"SoDi": "03/TB-UBND"})
+	o.Advance(day)
+	laptop.node.Edit(outgoing, id, map[string]any{"SoDi": "01/TB-UBND"})
+	pc.meet(laptop)
+	for _, m := range []*machine{pc, laptop} {
+		v := m.view(outgoing, id)
+		equal(t, "conflicts", v.Conflicts, "[SoDi]")
+		equal(t, "number and date", []any{v.Values["SoDi"], v.Values["NgayBanHanh"]}, "[01/TB-UBND 2027-01-02]")
+	}
+}
+
 func TestTypedNumberKeepsTheDateThatADocumentWithTwoNumbersShowed(t *testing.T) {
 	pc, id := numberInBothYears(newOffice(t), 0)
 	pc.node.Create(outgoing, map[string]any{
