@@ -144,6 +144,7 @@ func TestTwinOfARecoveredMemberThatHadMissedTheDay(t *testing.T) {
 	first, second, survivor := d.members[0], d.members[1], d.members[2]
 	d.backUp(first)
 	d.backUp(survivor)
+	d.awaitLastHeartbeat(offlineAt)
 	d.halt(survivor)
 	before, putBack := d.itemsOf(survivor), d.snapshot(survivor)
 	d.back(survivor)
@@ -177,6 +178,25 @@ func TestTwinOfARecoveredMemberThatHadMissedTheDay(t *testing.T) {
 	d.wantDayAtOffline()
 	d.halt(survivor)
 	d.wantEveryKindBack(before, after, d.itemsOf(survivor))
+}
+
+// awaitLastHeartbeat waits until all members have the same heartbeats of an office that has stopped. They are no
+// decisions, so neither Raft nor a journal has them, and members pull them from each other.
+func (d *workingDay) awaitLastHeartbeat(office int) {
+	eventually(d.T, "the office's heartbeats at every member", func() error {
+		var histories []string
+		for _, member := range d.members {
+			var history struct{ Machines []struct{ Points []values } }
+			if err := member.page.ask("GET", "province/offices/"+d.commune(office), nil, &history); err != nil {
+				return err
+			}
+			histories = append(histories, fmt.Sprint(history))
+		}
+		if histories = slices.Compact(histories); len(histories) > 1 {
+			return fmt.Errorf("they have %v", histories)
+		}
+		return nil
+	})
 }
 
 // withPortsOf replaces one member's ports in an answer by another's.
