@@ -8,5 +8,5 @@ if ! chromium=$(deploy/workshop/chromium.sh 2> >(tee bin/test/chromium.log >&2))
   deploy/workshop/step.sh --skip "$step" "$(tail -n 1 bin/test/chromium.log)"
   exit 0
 fi
-VUNGXA=$PWD/bin/vungxa CHROMIUM=$chromium timeout 1800 node desktop/frontend/e2e/story.mjs |
+VUNGXA=$PWD/bin/vungxa CHROMIUM=$chromium timeout 3000 node desktop/frontend/e2e/story.mjs |
   bin/testsum -from tap -o "bin/test/$step"

@@ -15,11 +15,12 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 func inviting() daemon.Options {
 	o := foundingOptions()
-	o.Network = "127.0.0.1"
+	o.Network = testkit.Loopback()
 	return o
 }
 

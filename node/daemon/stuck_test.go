@@ -139,7 +139,7 @@ func serve(t *testing.T, d *daemon.Daemon) (stop func()) {
 
 func eventually(t *testing.T, what string, holds func() error) {
 	t.Helper()
-	again, late := time.NewTicker(20*time.Millisecond), time.After(10*time.Second)
+	again, late := time.NewTicker(20*time.Millisecond), time.After(time.Minute)
 	defer again.Stop()
 	for {
 		err := holds()

@@ -9,6 +9,7 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"sync/atomic"
@@ -190,7 +191,7 @@ func (f *troubledFleet) check(m *fleetMachine, kind, wantID string) string {
 	path := "province/asks/" + pluck(admin.ask("POST", "province/asks", request), "id")
 	admin.sees(path, "offices.0.replies.0.report.findings.0.id", wantID)
 	answer := string(testkit.Must(json.Marshal(admin.ask("GET", path, nil)["offices"])))
-	if strings.Contains(answer, "Lan") || strings.Contains(answer, "127.0.0.1") || strings.Contains(answer, "%!") {
+	if regexp.MustCompile(`Lan|127(\.\d+){3}|%!`).MatchString(answer) {
 		f.Errorf("the answer has a name, an address or a broken sentence: %s", answer)
 	}
 	return answer

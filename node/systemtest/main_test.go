@@ -73,7 +73,7 @@ func chance(t *testing.T) *rand.Rand {
 
 // patience is how long anything of a test may take that is no measurement. A
 // busy machine needs some of it.
-const patience = 60 * time.Second
+const patience = 3 * time.Minute
 
 // eventually asks until holds says nothing more against it, and fails with what
 // it said last.

@@ -37,6 +37,7 @@ var (
 // The commands are typed at a terminal as the manual has them, with their default ports. So the test runs itself again
 // in namespaces of its own, which have only a loopback network, and empty disks where the manual mounts them.
 func TestManualCommandsWork(t *testing.T) {
+	t.Parallel()
 	if os.Getenv(manualProgramVariable) == "" {
 		runInNamespaces(t)
 		return

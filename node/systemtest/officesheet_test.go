@@ -77,6 +77,7 @@ func (g *guarded) codeFor(machine string) string {
 }
 
 func TestASecondPCJoinsByItsCodeAndIsRecoveredWithTheOfficesSheet(t *testing.T) {
+	t.Parallel()
 	main := &guarded{t: t, dir: filepath.Join(t.TempDir(), "main")}
 	ask, officer := main.wizard(), values{"name": "Nông Thị Hoa", "password": hoasPassword}
 	founding := values{"commune": "01290", "officer": officer, "sheet": main.printSheet(), "shared": true}
@@ -175,6 +176,7 @@ func (g *guarded) signInByLink(password string) {
 }
 
 func TestAnOfficeMovesToOneSheetAndKeepsItsOwnSheetsAndPasswords(t *testing.T) {
+	t.Parallel()
 	main := &guarded{t: t, dir: filepath.Join(t.TempDir(), "main")}
 	officer := values{"name": "Nông Thị Hoa", "password": hoasPassword}
 	testkit.Check(t, main.wizard()("POST", "setup", values{"commune": "01290", "officer": officer}, nil))

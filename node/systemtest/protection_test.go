@@ -42,10 +42,15 @@ func pageAt(url string) *page {
 	return &page{url: url, http: http.Client{Timeout: patience, Transport: &http.Transport{}}}
 }
 
+// start runs the program. A machine that has stored its address on the office's network keeps it.
+func (g *guarded) start() {
+	g.process = spawn(g.t, "run", "--json", "--dir", g.dir, "--listen", "127.0.0.1:0", "--network", testkit.Loopback())
+}
+
 // wizard starts the program on an empty directory, and returns a function that calls the wizard's routes.
 func (g *guarded) wizard() func(method, path string, body, answer any) error {
 	var printed struct{ Setup string }
-	g.process = spawn(g.t, "run", "--json", "--dir", g.dir, "--listen", "127.0.0.1:0", "--network", "127.0.0.1")
+	g.start()
 	testkit.Check(g.t, g.process.tell(&printed))
 	url, secret, _ := strings.Cut(printed.Setup, "#setup=")
 	g.page = pageAt(url)
@@ -94,7 +99,7 @@ func (g *guarded) startLocked() {
 		URL    string
 		Locked bool
 	}
-	g.process = spawn(g.t, "run", "--json", "--dir", g.dir, "--listen", "127.0.0.1:0")
+	g.start()
 	testkit.Check(g.t, g.process.tell(&printed))
 	if g.page = pageAt(printed.URL); !printed.Locked {
 		g.t.Fatalf("it isn't locked: %s", g.process.out.String())
@@ -157,6 +162,7 @@ func given(t *testing.T, input string, args ...string) *process {
 }
 
 func TestAThiefGetsNothingFromACopyOrABackup(t *testing.T) {
+	t.Parallel()
 	const citizen = "Nông Văn Mẫu"
 	g := foundProtected(t)
 	dossier := g.place().dossier(t, citizen)
@@ -209,6 +215,7 @@ func TestAThiefGetsNothingFromACopyOrABackup(t *testing.T) {
 }
 
 func TestTheWizardJudgesAPasswordBeforeAnythingIsFounded(t *testing.T) {
+	t.Parallel()
 	ask := (&guarded{t: t, dir: filepath.Join(t.TempDir(), "office")}).wizard()
 	for password, want := range map[string]bool{"nongthihoa1990": true, hoasPassword: false} {
 		var verdict struct{ Guessable bool }
@@ -220,6 +227,7 @@ func TestTheWizardJudgesAPasswordBeforeAnythingIsFounded(t *testing.T) {
 }
 
 func TestOnlyAnAdministratorChangesTheSlots(t *testing.T) {
+	t.Parallel()
 	const clerks, further = "đồi chè xanh ngát", "một câu khác hẳn\n"
 	g := foundProtected(t)
 	var hired struct{ Code string }
@@ -248,6 +256,7 @@ func TestOnlyAnAdministratorChangesTheSlots(t *testing.T) {
 }
 
 func TestAForgottenPasswordIsReplacedWithTheSheet(t *testing.T) {
+	t.Parallel()
 	const chosen = "đồi chè xanh ngát"
 	g := foundProtected(t)
 	dossier, first := g.place().dossier(t, "Nông Văn Mẫu"), g.sheet
@@ -268,6 +277,7 @@ func TestAForgottenPasswordIsReplacedWithTheSheet(t *testing.T) {
 }
 
 func TestAProvinceRequiresProtectionAndRecoversALostSheet(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	province := &place{name: "province", dir: filepath.Join(dir, "province")}
 	told(t, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--dir", province.dir, "--province", "04",
@@ -378,6 +388,7 @@ func joinOffice(t *testing.T, office *page, protected bool) *guarded {
 }
 
 func TestAnOfficeIsProtectedMachineByMachine(t *testing.T) {
+	t.Parallel()
 	first := &guarded{t: t, dir: filepath.Join(t.TempDir(), "first")}
 	officer := values{"name": "Nông Thị Hoa", "password": hoasPassword}
 	testkit.Check(t, first.wizard()("POST", "setup", values{"commune": "01290", "officer": officer}, nil))

@@ -33,6 +33,7 @@ func marks(t *testing.T, at *page) (encrypts bool, machines []markedMachine) {
 }
 
 func TestAnOfficeWithoutAProvinceSurvivesTheTheftOfItsMainMachine(t *testing.T) {
+	t.Parallel()
 	const ownPassword, picture = "gió thổi qua đồi chè", "ảnh chụp con mương"
 	stolen := &guarded{t: t, dir: filepath.Join(t.TempDir(), "main")}
 	ask, officer := stolen.wizard(), values{"name": "Nông Thị Hoa", "password": hoasPassword}
@@ -94,6 +95,7 @@ func TestAnOfficeWithoutAProvinceSurvivesTheTheftOfItsMainMachine(t *testing.T) 
 }
 
 func TestAMarkedPCKeepsItsRestrictedRecordsInTheNewOffice(t *testing.T) {
+	t.Parallel()
 	main := &guarded{t: t, dir: filepath.Join(t.TempDir(), "main")}
 	officer := values{"name": "Nông Thị Hoa", "password": hoasPassword}
 	testkit.Check(t, main.wizard()("POST", "setup", values{"commune": "01290", "officer": officer}, nil))

@@ -88,6 +88,7 @@ func editConfig(t *testing.T, dir string, change func(*daemon.Config)) {
 
 // The office is protected, and has only a metered thin link. Its main machine is first off, and then locked.
 func TestADisasterReportGetsPastAMainMachineThatIsOffOrLocked(t *testing.T) {
+	t.Parallel()
 	province := &place{name: "province", dir: filepath.Join(t.TempDir(), "province")}
 	told(t, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--dir", province.dir, "--province", "04",
 		"--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", "127.0.0.1:0")

@@ -38,7 +38,7 @@ func foundShared(t *testing.T) *guarded {
 	return main
 }
 
-// addPC adds a PC and waits until it runs, so that the next one doesn't choose the same port.
+// addPC adds a PC and waits until it runs.
 func addPC(t *testing.T, main *guarded, name string) *guarded {
 	pc, _ := addByCode(t, main.page, name)
 	awaitAnswer(t, pc.page, bySheetRoute, "locked:false")
@@ -100,6 +100,7 @@ func awaitAnswer(t *testing.T, at *page, path, want string) {
 }
 
 func TestTheSheetFoundsAgainOnAMarkedPCThatNobodyCanUnlock(t *testing.T) {
+	t.Parallel()
 	main := foundShared(t)
 	marked := addPC(t, main, "Máy lãnh đạo")
 	ordinary := addPC(t, main, "Máy số 2")
@@ -180,6 +181,7 @@ func TestTheSheetFoundsAgainOnAMarkedPCThatNobodyCanUnlock(t *testing.T) {
 
 // The marked main machine is dead, and two PCs found again without knowing of each other.
 func TestTwoPCsThatBothFoundAgainStayApartAndOneIsRescuedIntoTheOther(t *testing.T) {
+	t.Parallel()
 	main := foundShared(t)
 	_, machines := marks(t, main.page)
 	mark := values{"marked": true, "password": hoasPassword}
@@ -216,6 +218,7 @@ func TestTwoPCsThatBothFoundAgainStayApartAndOneIsRescuedIntoTheOther(t *testing
 }
 
 func TestTheOfficeIsToldWhileItDependsOnOnePerson(t *testing.T) {
+	t.Parallel()
 	main := foundShared(t)
 	wantItem := func(at *page, id string, done bool) {
 		t.Helper()
@@ -257,6 +260,7 @@ func TestTheOfficeIsToldWhileItDependsOnOnePerson(t *testing.T) {
 }
 
 func TestADisabledOfficerUnlocksAPCUntilItSyncsAndHerSavesArrive(t *testing.T) {
+	t.Parallel()
 	main := foundShared(t)
 	pc := addPC(t, main, "Máy số 2")
 	giveLanASharedPassword(t, main, pc)
@@ -289,6 +293,7 @@ func TestADisabledOfficerUnlocksAPCUntilItSyncsAndHerSavesArrive(t *testing.T) {
 }
 
 func TestTheSheetFoundsNothingInAnOfficeThatHasAProvince(t *testing.T) {
+	t.Parallel()
 	province := &place{name: "province", dir: filepath.Join(t.TempDir(), "province")}
 	told(t, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--dir", province.dir, "--province", "04",
 		"--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", "127.0.0.1:0")

@@ -83,14 +83,10 @@ type upgrade struct {
 
 func newUpgrade(t *testing.T, dir string) *upgrade {
 	testkit.Check(t, os.MkdirAll(dir, 0o700))
-	count := 0
 	machine := func(name, commune, password string) *upgradeMachine {
-		count++
 		m := &upgradeMachine{
 			place: &place{name: name, dir: filepath.Join(dir, name), program: *upgradeFrom},
-			t:     t, commune: commune, password: password,
-			// With a loopback address of its own, nobody takes its port while it is down.
-			host: fmt.Sprintf("127.%d.%d.%d", 1+os.Getpid()>>8%250, os.Getpid()%256, count),
+			t:     t, commune: commune, password: password, host: testkit.Loopback(),
 		}
 		(&cluster{T: t}).tellsAtLast(m.place)
 		t.Cleanup(m.kill)

@@ -128,13 +128,10 @@ type yearMachine struct {
 // savedState is a backup or a copy of a machine's directory, with the password of that time.
 type savedState struct{ dir, password string }
 
-var yearHosts atomic.Int32
-
 func (y *year) newMachine(name string, kind machineKind, office *yearOffice) *yearMachine {
 	dir := y.TempDir()
 	clockFile := filepath.Join(dir, "clock")
-	// With a loopback address of its own, nobody takes its port while it is down.
-	host := fmt.Sprintf("127.%d.%d.%d", 1+os.Getpid()>>8%250, os.Getpid()%256, 1+yearHosts.Add(1)%250)
+	host := testkit.Loopback()
 	m := &yearMachine{t: y.T, office: office, kind: kind, host: host, clock: sharedClock{y.skipped, mapNumber(clockFile)}}
 	m.grants = map[string]string{}
 	m.place = &place{

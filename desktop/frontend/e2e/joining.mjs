@@ -57,9 +57,9 @@ export async function joinByLetter(binary, province, look) {
     await look(page, 'inviting')
     await page.keyboard.press('Enter')
     await page.locator('tr[data-state="joined"]').waitFor()
-    await office.page.getByRole('button', { name: 'Kết nối với Tỉnh Cao Bằng' }).click({ timeout: 30_000 })
-    await office.page.getByText('Văn phòng đã kết nối với Tỉnh Cao Bằng.').waitFor({ timeout: 30_000 })
-    await office.page.getByText('Mọi việc ở đây đã tới tỉnh.').waitFor({ timeout: 30_000 })
+    await office.page.getByRole('button', { name: 'Kết nối với Tỉnh Cao Bằng' }).click()
+    await office.page.getByText('Văn phòng đã kết nối với Tỉnh Cao Bằng.').waitFor()
+    await office.page.getByText('Mọi việc ở đây đã tới tỉnh.').waitFor()
   } finally {
     await stop()
   }

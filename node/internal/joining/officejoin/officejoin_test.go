@@ -75,7 +75,7 @@ func newInviter(t *testing.T) (*Inviter, *memoryStore) {
 	v := NewInviter(InviterConfig{
 		Dir: dir, Self: self, Records: store, Digits: store, Audit: store.audit,
 		Revoked: func(crdt.Device) bool { return false },
-		Network: "127.0.0.1", SyncAddress: syncPort.Addr().String,
+		Network: testkit.Loopback(), SyncAddress: syncPort.Addr().String,
 		Export: func(context.Context, usbdrive.Request) (payload.StickSwapped, error) {
 			return payload.StickSwapped{}, nil
 		},
@@ -87,7 +87,7 @@ func newInviter(t *testing.T) (*Inviter, *memoryStore) {
 
 func newNewcomer(dir string) *Newcomer {
 	return testkit.Must(NewNewcomer(NewcomerConfig{
-		Dir: dir, HTTP: "127.0.0.1:0", Network: "127.0.0.1", Now: time.Now, Rand: rand.Reader, Log: quiet,
+		Dir: dir, HTTP: "127.0.0.1:0", Network: testkit.Loopback(), Now: time.Now, Rand: rand.Reader, Log: quiet,
 	}))
 }
 

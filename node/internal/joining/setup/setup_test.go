@@ -26,7 +26,7 @@ func newWizard(t *testing.T, dir string) *Wizard {
 	t.Helper()
 	log := slog.New(slog.DiscardHandler)
 	newcomer, err := officejoin.NewNewcomer(officejoin.NewcomerConfig{
-		Dir: dir, HTTP: page, Network: "127.0.0.1", Now: time.Now, Rand: rand.Reader, Log: log,
+		Dir: dir, HTTP: page, Network: testkit.Loopback(), Now: time.Now, Rand: rand.Reader, Log: log,
 	})
 	testkit.Check(t, err)
 	w := New(Config{
