@@ -1,7 +1,7 @@
 # `make` lists the everyday targets. The others are in deploy/make, by subject.
 #
 #   bin/       what is built (ignored)
-#   bin/test/  what `make test` measured: a time for each step, counts, skips
+#   bin/test/  what `make test` measured: a time for each step and each Go test, counts, skips
 #   var/       the data of `make run` (ignored)
 
 SHELL := /bin/bash
@@ -39,15 +39,21 @@ desktop: $(UI)/dist/index.html ## build the officer's window, bin/desktop/vungxa
 packages: $(UI)/dist/index.html ## build what people install, with checksums, into bin/packages
 	@deploy/packages/make.sh $(ONLY)
 
+# together STEPS: runs them two at a time, in the order given. What they share has to be built before.
+define together
+@printf '\nRunning two at a time, for some minutes: $(1). Each reports when it has ended.\n'
++@$(MAKE) --no-print-directory --jobs=2 --output-sync=target \
+  --assume-old=build --assume-old=unit-tools TOGETHER=1 WHOLE= $(1) || $(WORKSHOP)/step.sh --failed
+endef
+
 test test-slow: export WHOLE := 1
 test: tools fresh $(SHORT_STEPS) unit-tools bin/testsum ## check a change: lint, types, unit tests and one browser test
-	@printf '\nRunning two at a time, for some minutes: $(LONG_STEPS). Each reports when it has ended.\n'
-	@$(MAKE) --no-print-directory --jobs=2 --output-sync=target \
-	  --assume-old=build --assume-old=unit-tools TOGETHER=1 WHOLE= $(LONG_STEPS) || $(WORKSHOP)/step.sh --failed
+	$(call together,$(LONG_STEPS))
 	@$(WORKSHOP)/step.sh --sum
 
 # Make runs `fresh` only once, so after `test` this summary covers the steps of both.
-test-slow: tools fresh $(SLOW_STEPS) ## run the slower checks: whole nodes, all browser tests, races, other systems
+test-slow: tools fresh build bin/testsum ## run the slower checks: whole nodes, all browser tests, races, other systems
+	$(call together,$(SLOW_STEPS))
 	@$(WORKSHOP)/step.sh --sum
 
 test-all: test test-slow ## run both, as continuous integration does

@@ -28,7 +28,7 @@ jobs:
           cache-dependency-path: desktop/frontend/package-lock.json
       # The runner is not root, so the Makefile can't install these itself. The few tests that need root are skipped.
       - run: sudo apt-get update && sudo apt-get install -y fonts-noto-core sqlite3 tesseract-ocr tesseract-ocr-vie
-      - run: make test-all
+      - run: bash .ci/run
         env:
           CHROMIUM: /usr/bin/google-chrome
       - if: failure()

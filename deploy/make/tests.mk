@@ -3,7 +3,8 @@
 SHORT_STEPS := format ui-install ui-check ui-build api vet
 # Two of these run at once, because neither of the first two fills two cores.
 LONG_STEPS := story ui-test unit
-SLOW_STEPS := staticcheck compat scenes system campaigns race cross windows
+# The first of these is the longest and seldom fills two cores, so the others run beside it.
+SLOW_STEPS := system scenes staticcheck compat campaigns race cross windows
 .PHONY: fresh unit-tools tidy coverage races $(SHORT_STEPS) $(LONG_STEPS) $(SLOW_STEPS)
 
 ALL_TIERS := -tags integration,campaign
@@ -16,7 +17,7 @@ step = @$(WORKSHOP)/step.sh $(1) bash -euo pipefail -c '$(2)'
 ROOMY := GOGC=400 GOMEMLIMIT=1500MiB
 # Nothing here changes what is compiled, so make shares Go's build cache with a plain `go test`.
 gotest = $(ROOMY) $(WORKSHOP)/in-memory.sh go tool gotestsum --format pkgname --format-hide-empty-pkg \
-  --post-run-command "$(WORKSHOP)/step.sh --count $@" -- -vet=off
+  --post-run-command "$(WORKSHOP)/step.sh --count $@" --jsonfile bin/test/$@.json -- -vet=off
 
 fresh:
 	@rm -rf bin/test
@@ -31,7 +32,7 @@ vet: ## run go vet
 	$(call step,vet,$(ROOMY) go vet $(ALL_TIERS) ./...)
 
 staticcheck: ## run staticcheck, in the version that go.mod pins
-	$(call step,staticcheck,go tool staticcheck $(ALL_TIERS) ./...)
+	$(call step,staticcheck,$(ROOMY) go tool staticcheck $(ALL_TIERS) ./...)
 
 # Without these tools, the tests that need them are skipped.
 unit-tools:
@@ -50,7 +51,7 @@ compat: ## of those, check only that the names, commands, routes and fields of t
 	$(call step,compat,$(gotest) -count=1 $(COMPAT))
 
 system: ## run the Go tests with the tag integration, which start whole nodes, kill them and fill their disks
-	$(call step,system,$(WORKSHOP)/tier.sh integration env $(gotest) -count=1 -timeout 50m -p 1)
+	$(call step,system,$(WORKSHOP)/tier.sh integration env $(gotest) -count=1 -timeout 70m -p 1)
 
 campaigns: ## run the Go tests with the tag campaign, which repeat random histories, kills and damaged files
 	$(call step,campaigns,$(WORKSHOP)/tier.sh campaign env $(gotest) -count=1 -timeout 20m $(JOBS))
@@ -68,11 +69,18 @@ coverage: ## measure which statements the Go tests run, apart from node/systemte
 	  $$(go list ./... | grep -v -e /deploy/ -e /desktop/ -e /systemtest)
 	@go tool cover -func=bin/coverage.out | tee bin/coverage.txt | tail -n 1
 
+ifdef TOGETHER
+# These builds are only checks, and without inlining they compile in about half the time.
+CROSS_FLAGS := -gcflags="all=-l -dwarf=false"
+# Both prepare the same patched module, and compile the same packages.
+windows: cross
+endif
+
 cross: ## build the program for every kind of machine
-	$(call step,cross,$(ROOMY) $(WORKSHOP)/cross.sh $(MAIN))
+	$(call step,cross,$(ROOMY) $(WORKSHOP)/cross.sh $(MAIN) $(CROSS_FLAGS))
 
 windows: ## check that every package builds for Windows, unless it is marked for Linux
-	$(call step,windows,CGO_ENABLED=0 GOOS=windows GOARCH=amd64 $(WORKSHOP)/go.sh build -trimpath ./...)
+	$(call step,windows,CGO_ENABLED=0 GOOS=windows GOARCH=amd64 $(WORKSHOP)/go.sh build -trimpath $(CROSS_FLAGS) ./...)
 
 ui-install: ## install what the page is built with, as its lock file says
 	$(call step,ui-install,$(MAKE) --no-print-directory $(UI)/node_modules/.stamp)
