@@ -146,5 +146,20 @@ func addPremises(c *schema.Collection, t *touched, values map[string]any) (premi
 			values[name] = before[name]
 		}
 	}
-	return premises
+	return append(premises, premisesOfNumber(c.Numbering, t, values)...)
+}
+
+// premisesOfNumber does the same for a new consecutive number, so that it can't get the series or the date of another
+// machine's number. It adds no date, which could hide a correction that was made meanwhile.
+func premisesOfNumber(n *schema.Numbering, t *touched, values map[string]any) []string {
+	if n == nil || !t.before.Shown() || values[n.Number] == nil || values[n.Number] == t.before.Values[n.Number] {
+		return nil
+	}
+	if _, given := values[n.Series]; !given && t.before.Values[n.Series] == nil {
+		values[n.Series] = nil
+	}
+	if n.Waits == "" { // An incoming document has its date before its number.
+		return []string{n.Series}
+	}
+	return []string{n.Series, n.Date}
 }

@@ -31,14 +31,20 @@ func (r Record) shownNumber() any {
 	return nil
 }
 
-// followsNumber returns a test for the writes that were saved with a number, or have replaced such a write.
-func (r Record) followsNumber(number any) func(crdt.Write) bool {
+// followsNumber returns a test for a field's writes that were saved with a number, or have replaced such a write. If
+// one machine gave the number and another typed the same, the write with a value counts.
+func (r Record) followsNumber(field string, number any) func(crdt.Write) bool {
 	name := r.Collection.Numbering.Number
-	return func(w crdt.Write) bool {
+	cameWith := func(w crdt.Write) bool {
 		return number != nil && slices.ContainsFunc(r.current(name), func(given crdt.Write) bool {
 			return r.value(name, given) == number && follows(w, given)
 		})
 	}
+	cameFilled := func(w crdt.Write) bool { return cameWith(w) && r.value(field, w) != nil }
+	if slices.ContainsFunc(r.current(field), cameFilled) {
+		return cameFilled
+	}
+	return cameWith
 }
 
 // GivenWith returns the date and the series that came with one of a record's numbers, where the record has several.
@@ -50,9 +56,9 @@ func (r Record) GivenWith(number any) map[string]any {
 			continue
 		}
 		writes := r.current(name)
-		i := slices.IndexFunc(writes, r.followsNumber(number))
+		i := slices.IndexFunc(writes, r.followsNumber(name, number))
 		if i < 0 {
-			i = max(0, slices.IndexFunc(writes, r.followsNumber(r.shownNumber())))
+			i = max(0, slices.IndexFunc(writes, r.followsNumber(name, r.shownNumber())))
 		}
 		values[name] = r.value(name, writes[i])
 	}

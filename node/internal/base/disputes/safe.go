@@ -33,7 +33,7 @@ func (r Record) Read(f *schema.Field, read crdt.Reading) crdt.Reading {
 	case c.Numbering != nil && f.Name == c.Numbering.Number:
 		return prefer(read, isFilled)
 	case slices.Contains(r.fieldsOfNumber(), f.Name):
-		return prefer(read, r.followsNumber(r.shownNumber()))
+		return prefer(read, r.followsNumber(f.Name, r.shownNumber()))
 	case c.Numbering != nil && c.Frozen != nil && f.Name == c.StatusField:
 		return prefer(read, r.followsValueOf(c.Numbering.Number))
 	case f.Name == c.StatusField && read.Review:

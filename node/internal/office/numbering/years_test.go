@@ -116,3 +116,57 @@ func TestDateThatIsCorrectedIntoAnotherYearTakesItsNumberThere(t *testing.T) {
 		})
 	}
 }
+
+func TestNumberKeepsItsDateEvenIfTheDocumentHadThatDateAlready(t *testing.T) {
+	o := newOffice(t)
+	pc := o.add("PC")
+	id := pc.issue("TB")
+	pc.node.Edit(outgoing, id, map[string]any{"NgayBanHanh": "2026-11-23"})
+	restore := pc.backup()
+	pc.confirm(outgoing, 2)
+	o.Advance(40 * day)
+	restored := restore()
+	check(t, restored.tryConfirm(outgoing, NumberConfirmation{Today: "2027-01-02"}))
+	o.Push(pc.node, restored.node)
+	restored.node.Edit(outgoing, id, map[string]any{"SoDi": "03/TB-UBND"})
+	equal(t, "its date", restored.view(outgoing, id).Values["NgayBanHanh"], "2026-11-23")
+}
+
+func TestNumberFromElsewhereTakesNoSeriesFromTheOneThatWasGivenMeanwhile(t *testing.T) {
+	for chosen, series := range map[string]any{"15/TB-X": nil, "03/TB-UBND": "outgoing/2026"} {
+		t.Run(chosen, func(t *testing.T) {
+			o := newOffice(t)
+			pc := o.add("PC")
+			pc.confirm(outgoing, 2)
+			laptop := o.add("Xách tay")
+			pc.meet(laptop)
+			id := laptop.issue("TB")
+			o.Push(laptop.node, pc.node)
+			pc.give()
+			o.Advance(day)
+			laptop.node.Edit(outgoing, id, map[string]any{"SoDi": "15/TB-X", "TrangThai": "issued"})
+			pc.meet(laptop)
+			equal(t, "conflicts", pc.view(outgoing, id).Conflicts, "[SoDi]")
+			pc.node.Edit(outgoing, id, map[string]any{"SoDi": chosen})
+			equal(t, "its series", pc.view(outgoing, id).Values["DaySo"], series)
+		})
+	}
+}
+
+func TestGivenNumberKeepsItsSeriesIfAnotherMachineTypesTheSame(t *testing.T) {
+	o := newOffice(t)
+	pc := o.add("PC")
+	pc.confirm(incoming, 2)
+	laptop := o.add("Xách tay")
+	pc.meet(laptop)
+	id := laptop.receive()
+	o.Push(laptop.node, pc.node)
+	pc.give()
+	o.Advance(day)
+	check(t, laptop.renumber(incoming, id, "03"))
+	pc.meet(laptop)
+	for _, m := range []*machine{pc, laptop} {
+		v := m.view(incoming, id)
+		equal(t, "series and conflicts", []any{v.Values["DaySo"], v.Conflicts}, "[documents/2026 []]")
+	}
+}
