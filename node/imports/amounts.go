@@ -88,7 +88,7 @@ func scaleIn(text string) float64 {
 func (t *table) scaleOf(column int) float64 {
 	var scale float64
 	for _, heading := range t.wordsAbout(column) {
-		scale = max(scale, scaleIn(schema.Fold(units.WithoutMentions(heading))))
+		scale = max(scale, units.MultipleOfDong(heading), scaleIn(schema.Fold(units.WithoutMentions(heading))))
 	}
 	for _, row := range t.head {
 		if scale == 0 && row.Number < t.header.Number {

@@ -3,6 +3,7 @@ package imports
 import (
 	"cmp"
 	"math"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -44,6 +45,10 @@ func (c *cell) readUnit(t *table) {
 	}
 }
 
+// signature matches a person's given name with its label. It may sound like a unit, as in "Người lập: Triệu".
+var signature = regexp.MustCompile(`(?i)(?:người \pL|nguoi \pL|cán bộ|kế toán|thủ quỹ|chủ tịch|họ (?:và )?tên)` +
+	`[^:;,()]*:[; ]*[\pL\pM]+[ .]*(?:[;,]|$)`)
+
 // statedUnits returns the units of the lines above the table, such as "ĐVT: m2, triệu đồng".
 func (t *table) statedUnits() (all []units.Unit) {
 	for _, row := range t.head {
@@ -52,7 +57,8 @@ func (t *table) statedUnits() (all []units.Unit) {
 		if first < 0 || row.Number >= t.header.Number {
 			continue
 		}
-		for _, part := range strings.FieldsFunc(strings.Join(cells[first:], ";"), isUnitSeparator) {
+		line := signature.ReplaceAllString(strings.Join(cells[first:], ";"), ";")
+		for _, part := range strings.FieldsFunc(line, isUnitSeparator) {
 			all = append(all, cmp.Or(units.Parse(strings.Trim(part, " .")), units.In(part)))
 		}
 	}

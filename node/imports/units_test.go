@@ -52,6 +52,12 @@ func TestAHeadingsUnitIsConvertedOrAskedAbout(t *testing.T) {
 		{"", "Giá trị hợp đồng (trăm nghìn đồng)", "15", "GiaTri", "1500000", `"unit"`},
 		{"ĐVT: trăm nghìn đồng", "Giá trị hợp đồng", "15", "GiaTri", "1500000", `"unit"`},
 		{"ĐVT: m2, triệu đồng", "Giá trị hợp đồng", "15", "GiaTri", "15000000", `"unit"`},
+		{"Đơn vị: UBND xã A, Người lập: Triệu", "Giá trị hợp đồng", "15000", "GiaTri", "15000", ""},
+		{"Đơn vị: UBND xã A, Người lập: Tý", "Giá trị hợp đồng", "15000", "GiaTri", "15000", ""},
+		{"Đơn vị: UBND xã A, ĐVT: Triệu", "Giá trị hợp đồng", "15", "GiaTri", "15000000", `"unit"`},
+		{"ĐVT: m2, Triệu", "Giá trị hợp đồng", "15", "GiaTri", "15000000", `"unit"`},
+		{"ĐVT: người, triệu đồng", "Giá trị hợp đồng", "15", "GiaTri", "15000000", `"unit"`},
+		{"ĐVT: Tỷ", "Vốn", "2", "Von", "2000", `"unit-converted"`},
 		{"", "Giá trị hợp đồng (USD)", "900", "GiaTri", "900", `"unit-differs"`},
 		{"", "Diện tích (m2)", "35.000", "Dat", "3,5", `"unit-converted"`},
 		{"Đơn vị tính: m2", "Diện tích", "500", "Dat", "0,05", `"unit-converted"`},
@@ -95,5 +101,23 @@ func TestAFeeOfThousandsOfThousandsIsDoubted(t *testing.T) {
 	report := testkit.Must(job.Run(t.Context(), imports.EngineSink{Engine: box, Collection: copies.ID}))
 	if text := testkit.Must(json.Marshal(report)); !regexp.MustCompile(`"unit-large"`).Match(text) {
 		t.Errorf("the report is %s", text)
+	}
+}
+
+func TestAListsHeadingMayHaveACompoundUnit(t *testing.T) {
+	t.Parallel()
+	for heading, want := range map[string]float64{
+		"Số tiền (trăm nghìn đồng)":      1e5,
+		"So tien (chuc trieu dong)":      1e7,
+		"Số tiền trăm nghìn đồng mỗi hộ": 1e5,
+		"Xây trạm triệu đồng mỗi hộ":     1e6,
+	} {
+		var got float64
+		file := text("Họ và tên;" + heading + "\nLò Văn An;15\n")
+		testkit.Check(t, imports.EachSheetList(file, nil, func(l *imports.SheetList) error {
+			got = l.MoneyUnit(1)
+			return nil
+		}))
+		testkit.Equal(t, heading, got, want)
 	}
 }

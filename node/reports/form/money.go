@@ -29,8 +29,8 @@ func (f *Form) MoneyUnit(in *Input) int64 {
 		}
 	}
 	for _, text := range texts {
-		if unit := units.In(text); unit.Base == units.Dong && unit.Size > 1 {
-			return int64(unit.Size)
+		if size := units.MultipleOfDong(text); size != 0 {
+			return int64(size)
 		}
 		if m := moneyUnit.FindStringSubmatch(Plain(units.WithoutMentions(text))); m != nil {
 			switch m[1] {

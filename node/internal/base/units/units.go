@@ -52,6 +52,9 @@ var (
 	stated = regexp.MustCompile(`(?i)[(\[](?:đvt|đơn vị(?: tính)?)?:?([^()\[\]]+)[)\]]|[,:] ([^,:()]+)$|` +
 		`(` + factorWords + `(?:nghìn|ngàn|triệu|t[ỷỉ]) (?:đồng|vn[dđ])(?:/[^()]+)?)$|` +
 		`\pL[ /-]+((?:k?m[2²]|m[3³]|mét vuông|ha|kg|km|tấn|tạ|lít|sào)(?:/[^()]+)?)$`)
+	// anyMultiple finds a multiple of đồng wherever it stands. A later one may be a remark, such as on rounding.
+	anyMultiple = regexp.MustCompile(`(?i)(?:^|\PL)(` + factorWords +
+		`(?:nghìn|ngàn|triệu|tr\.?|t[ỷỉ]) ?(?:đồng|vn[dđ]|đ))(?:\PL|$)`)
 	// A number after "năm" or a bracket isn't an amount: "năm 2026 triệu đồng", "(1 triệu đồng)". Nor is "1.000 đ".
 	notUnit = regexp.MustCompile(`(?i)(?:hợp|hội|cộng) đồng|đồng (?:bào|ý)|` +
 		`((?:năm|tháng|quý|đợt) [\d/]+|[(:] ?1 )|` +
@@ -96,6 +99,19 @@ func In(heading string) Unit {
 		}
 	}
 	return Unit{}
+}
+
+// MultipleOfDong returns how many đồng the unit in a heading over amounts of money is, or 0 if it states no multiple.
+func MultipleOfDong(heading string) float64 {
+	if u := In(heading); u.Base == Dong && u.Size > 1 {
+		return u.Size
+	} else if u.Base != "" {
+		return 0
+	}
+	if m := anyMultiple.FindStringSubmatch(WithoutMentions(heading)); m != nil {
+		return Parse(m[1]).Size
+	}
+	return 0
 }
 
 // Of returns the unit of a number field. The label counts only if the field declares none.
