@@ -1,11 +1,20 @@
 #!/usr/bin/env bash
-# Runs the go tool at the top of the repository. When it builds for Windows, it does so with the
-# patch without which no save reaches the disk (deploy/patches/README.md):
+# Runs the go tool at the top of the repository, with the settings with which the program ships. Go compiles a package
+# again for each other setting, so the Makefile gives these to all checks and tests too.
+#
+# For Windows it adds the patch without which no save reaches the disk (deploy/patches/README.md):
 #
 #   GOOS=windows deploy/workshop/go.sh build -o bin/vungxa.exe ./node/cmd/vungxa
-#   deploy/workshop/go.sh test ./node/store ./node/engine        (in Git Bash on Windows)
+#   deploy/workshop/go.sh test ./node/store ./node/engine        (also in Git Bash on Windows)
 set -euo pipefail
 cd "$(dirname "$0")/../.."
+
+# The program and the tests are linked without data for debuggers, so the compiler needn't write any. The settings are
+# in the environment so that they also reach the tests that call the go tool.
+shipped="-trimpath -gcflags=all=-dwarf=false"
+GOFLAGS=$(go env GOFLAGS)
+[[ $GOFLAGS == *"$shipped"* ]] || GOFLAGS="$shipped $GOFLAGS"
+export GOFLAGS CGO_ENABLED=${CGO_ENABLED:-0}
 [ "$(go env GOOS)" = windows ] || exec go "$@"
 
 module=github.com/dgraph-io/ristretto/v2

@@ -16,5 +16,5 @@ if [[ $2 =~ ^v?[0-9]+\.[0-9] && -n $date ]]; then
   now=$(($(date +%s) + ${CLOCK_OFFSET_S:-0})) # See on-day.sh.
   ldflags+=" -X github.com/vungxa/vungxa/node/internal/base/clock.builtUnix=$(((date < now ? date : now) - 86400))"
 fi
-CGO_ENABLED=0 exec deploy/workshop/go.sh build -trimpath -tags "$tag" \
+CGO_ENABLED=0 exec deploy/workshop/go.sh build -tags "$tag" \
   -ldflags "$ldflags" -o "$1" "${@:3}" ./node/cmd/vungxa
