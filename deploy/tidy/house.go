@@ -26,9 +26,7 @@ var httpServers = Excuses{
 }
 
 // newPublicPackages are meant to be public from the next release on.
-var newPublicPackages = Excuses{"kpi/change": statistics, "kpi/outlier": statistics, "kpi/rebound": statistics}
-
-const statistics = "statistics belong to the pure layer kpi, and node can't import from kpi/internal"
+var newPublicPackages = Excuses{}
 
 // builtFiles may be in the repository although they are built, or heavy.
 var builtFiles = Excuses{
