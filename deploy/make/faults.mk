@@ -13,7 +13,8 @@ fuzz: ## fuzz each decoder for FUZZTIME (30s), or those in the folder FUZZIN
 	@$(WORKSHOP)/fuzz.sh $(FUZZTIME) $(FUZZIN)
 
 sim: ## play SEEDS (100) histories from SEED, and a tenth as many on engines
-	@go test -tags campaign -count=1 -timeout 0 -run '^Test(Histories|RecordedLines)$$' -v ./sync/simtest -seed $(SEED) -seeds $(SEEDS)
+	@go test -tags campaign,$(if $(wildcard $(OUTSIDE)/traces),outside) -count=1 -timeout 0 \
+	  -run '^Test(Histories|RecordedLines)$$' -v ./sync/simtest -seed $(SEED) -seeds $(SEEDS)
 	@go test -tags integration -count=1 -timeout 0 -run '^TestHistories$$' -v ./node/systemtest -seed $(SEED) -sim $$((($(SEEDS) + 9) / 10)) -days 2
 
 year: SEEDS = 2
@@ -30,7 +31,7 @@ kill9: ## kill province, box and laptop at random N times (100), from SEED
 
 powercut: ## cut the power N times (100) from SEED: of a store, and a sixth each under a province and a laptop at work; needs root
 	@go test -tags integration -count=1 -timeout 0 -run '^TestPowerCut' -v ./node/systemtest -powercuts $(N) -seed $(SEED)
-	@go test -count=1 -run '^TestADiskThatIsTakenInOneMoment$$' -v ./node/store -taken 6
+	@go test -tags ondemand -count=1 -run '^TestADiskThatIsTakenInOneMoment$$' -v ./node/store
 
 update-cuts: ## cut the power under a machine that changes its program, CUTS times (10000) from SEED
 	@go test -tags campaign -count=1 -timeout 0 -run '^TestPowerCuts$$' -v ./firmware/update -cuts $(CUTS) -seed $(SEED)
@@ -49,7 +50,8 @@ lapsed: ## let a device come back after a year with LAPSED saves (10000)
 	@go test -count=1 -timeout 0 -run '^TestALapsed' -v ./node/engine -lapsed.saves $(LAPSED)
 
 machines: ## read a kept backup on other kinds of machine, under qemu (Debian: qemu-user)
-	@go test -count=1 -v -run '^TestOtherMachines$$' ./node/store/backup -machines
+	@bash -c '. $(WORKSHOP)/install.sh && installed qemu-s390x:qemu-user'
+	@go test -tags ondemand -count=1 -timeout 0 -v -run '^TestOtherMachines$$' ./node/store/backup
 
 CHECKS ?= 1000000
 crdt-million: ## hold CHECKS (1000000) random histories of each kind to the merge's specification
@@ -69,5 +71,7 @@ read-documents: ## read each PDF in DIR as the page does, and print a line of JS
 	@go build -o bin/ ./node/cmd/readwords ./node/internal/office/pdfsig/cmd/checksignatures
 	@node $(UI)/e2e/read-documents.mjs "$(DIR)" bin/readwords bin/checksignatures
 
-compare-signatures: ## compare the check of signatures with Poppler's pdfsig on the PDFs in DIR, also with changed and added bytes
-	@go test ./node/internal/office/pdfsig -count=1 -timeout 1h -v -run TestAgreesWithPoppler -documents "$(abspath $(DIR))"
+compare-signatures: ## compare the check of signatures with Poppler's pdfsig, on generated PDFs or those in DIR
+	@bash -c '. $(WORKSHOP)/install.sh && installed pdfsig:poppler-utils'
+	@go test -tags ondemand ./node/internal/office/pdfsig -count=1 -timeout 1h -v -run TestAgreesWithPoppler \
+	  -documents "$(abspath $(DIR))"

@@ -1,7 +1,9 @@
 # What people install, and the checks before a release, which need root, qemu, Wine or a server.
 
-# Some checks want an older program: the latest release, or the last commit whose provinces had no members yet.
-LATEST := bin/releases/a8faf07
+# Some checks want an older program: the latest release; the last one without closed books, a fallback for the main
+# machine or progress at the centre; or the last commit whose provinces had no members yet.
+LATEST := bin/releases/f83b1fc
+WITHOUT_BOOKS := bin/releases/a8faf07
 WITHOUT_MEMBERS := bin/releases/8c2db706
 bin/releases/%:
 	@echo "Building the release $*..."
@@ -14,7 +16,7 @@ build-older = if [ -x $(1)/$(WORKSHOP)/program.sh ]; then $(1)/$(WORKSHOP)/progr
 
 .PHONY: build-windows image release-check installed packages-test desktop-test windows-test windows-powercut
 .PHONY: image-test fat updates members one-port postgres office-files centre monitoring object-store open-data
-.PHONY: stock-templates upgrade compat-renew
+.PHONY: libreoffice stock-templates upgrade compat-renew
 
 build-windows: $(UI)/dist/index.html ## build the UI and the node for Windows, bin/vungxa.exe, as an update carries it
 	@echo "Building bin/vungxa.exe..."
@@ -24,7 +26,8 @@ image: $(UI)/dist/index.html ## build the USB image that installs a box, and its
 	@firmware/disk/make.sh
 
 CHECKS_ONLY ?= installed packages-test desktop-test windows-test powercut fat updates members one-port postgres \
-  upgrade image-test office-files centre monitoring object-store open-data stock-templates
+  upgrade image-test office-files centre monitoring object-store open-data stock-templates libreoffice \
+  compare-signatures machines
 release-check: ## run what needs root, qemu, Wine or a server (or only CHECKS_ONLY), and print a line for each
 	@$(WORKSHOP)/release-check.sh $(CHECKS_ONLY)
 
@@ -48,7 +51,7 @@ image-test: $(UI)/dist/index.html ## install, update, roll back and cut off a bo
 
 fat: ## carry bundles on a real FAT image, and pull it N times (100); needs root, dosfstools, and vfat in the kernel or fusefat
 	@$(WORKSHOP)/fat.sh
-	@go test -count=1 -timeout 0 -run '^TestFAT' -v ./sync/bundle -pulls $(N)
+	@go test -tags ondemand -count=1 -timeout 0 -run '^TestFAT' -v ./sync/bundle -pulls $(N)
 
 updates: $(UI)/dist/index.html $(if $(OLDER),,$(LATEST)) ## update real nodes from the latest release or the checkout OLDER; ONLY=size only weighs the delta
 	@bash -c '. $(WORKSHOP)/install.sh && installed bsdiff'
@@ -57,15 +60,16 @@ updates: $(UI)/dist/index.html $(if $(OLDER),,$(LATEST)) ## update real nodes fr
 	@go test -tags integration -count=1 -timeout 0 -parallel 2 -run '^TestUpdates$$/$(ONLY)' -v ./node/systemtest \
 	  -older $(CURDIR)/bin/vungxa-1.0.0 -newer $(CURDIR)/bin/vungxa-1.1.0
 
-upgrade: bin/releases/a8faf07 ## upgrade a working province of a8faf07 in every order, and roll it back; ONLY=rollback picks one
+upgrade: $(WITHOUT_BOOKS) ## upgrade a working province of a8faf07 in every order, and roll it back; ONLY=rollback picks one
 	@go test -tags integration -count=1 -timeout 0 -run '^TestUpgrade$$/$(ONLY)' -v ./node/systemtest \
 	  -upgrade-from '$(abspath $<)'
 
 FAULTS ?= 25
-members: build $(or $(OLDER),$(WITHOUT_MEMBERS)) $(or $(EARLIER),$(LATEST)) ## kill, cut off, wipe and fill a province's members FAULTS times (25) under work, from SEED; tries a program from before members (OLDER), and the latest release (EARLIER) as one; needs root
+members: build $(or $(OLDER),$(WITHOUT_MEMBERS)) $(or $(EARLIER),$(WITHOUT_BOOKS)) ## kill, cut off, wipe and fill a province's members FAULTS times (25) under work, from SEED; tries a program from before members (OLDER), and a8faf07 (EARLIER) as one; needs root
 	@go test -tags integration -count=1 -timeout 0 -run '^Test(Members.|EmergenciesBeside|TheFallbackWorksBeside)' \
 	  -v ./node/systemtest -faults $(FAULTS) -seed $(SEED) \
-	  -older-member '$(abspath $(or $(OLDER),$(WITHOUT_MEMBERS)))' -earlier-member '$(abspath $(or $(EARLIER),$(LATEST)))'
+	  -older-member '$(abspath $(or $(OLDER),$(WITHOUT_MEMBERS)))' \
+	  -earlier-member '$(abspath $(or $(EARLIER),$(WITHOUT_BOOKS)))'
 	@VUNGXA=$(CURDIR)/bin/vungxa node $(UI)/e2e/members.mjs
 
 one-port: build $(or $(OLDER),$(LATEST)) ## join, sync and move a province that has only port 443, with NAT, nginx and a proxy; the latest release (OLDER) joins too
@@ -80,9 +84,9 @@ office-files: ## validate each kind of Word and Excel file that we write with th
 centre: ## a centre, two provinces and their offices, as processes: what goes up, and what never does
 	@go test -tags integration -count=1 -run '^Test(Centre|NationalReport)$$' -v ./node/systemtest -centre
 	@go test -tags integration -count=1 -run '^TestAnOfficeIsFoundedAgain$$' -v ./node/daemon -refounded
-	@$(MAKE) --no-print-directory bin/releases/a8faf07
+	@$(MAKE) --no-print-directory $(WITHOUT_BOOKS)
 	@go test -tags integration -count=1 -run '^TestMixedReleases' -v ./node/systemtest \
-	  -before-progress '$(abspath bin/releases/a8faf07)'
+	  -before-progress '$(abspath $(WITHOUT_BOOKS))'
 
 monitoring: ## try /metrics, the alert rules and the dashboard's queries with Prometheus (Debian: prometheus)
 	@bash -c '. $(WORKSHOP)/install.sh && installed prometheus'
@@ -97,7 +101,13 @@ open-data: ## validate packages of open data with frictionless; FRICTIONLESS is 
 stock-templates: ## render the stock Word templates with LibreOffice into bin/stock-templates, and measure them
 	@bash -c '. $(WORKSHOP)/install.sh && installed soffice:libreoffice-writer pdftohtml:poppler-utils && \
 	  { [ -n "$$(fc-list "Liberation Serif:lang=vi")" ] || packages fonts-liberation2; }'
-	@go test ./node/internal/office/templates -count=1 -v -run TestStockLayout -render "$(CURDIR)/bin/stock-templates"
+	@go test -tags ondemand ./node/internal/office/templates -count=1 -v -run TestStockLayout \
+	  -render "$(CURDIR)/bin/stock-templates"
+
+libreoffice: ## compare computed formulas and filled letters with what LibreOffice makes of them
+	@bash -c '. $(WORKSHOP)/install.sh && \
+	  installed lowriter:libreoffice-writer localc:libreoffice-calc pdftotext:poppler-utils'
+	@go test -tags ondemand -count=1 -v -run 'LibreOffice|^TestRendered' ./node/reports/form ./node/internal/base/docx
 
 compat-renew: ## at a release: store today's interfaces as those that `make compat` protects
 	@go test -count=1 $(COMPAT) -renew

@@ -13,5 +13,5 @@ if [ -z "$program" ]; then
   echo "frictionless isn't installed: get conda-forge's package, and run make open-data FRICTIONLESS=PATH" >&2
   exit 1
 fi
-go test -vet=off -count=1 -v -run 'Frictionless|Largest|Solver' ./node/internal/citizens/opendata \
+go test -tags ondemand -vet=off -count=1 -v -run 'Frictionless|Largest|Solver' ./node/internal/citizens/opendata \
   -seeds 500 -frictionless "$(realpath "$program")"

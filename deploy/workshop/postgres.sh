@@ -11,4 +11,5 @@ installed openssl
 PATH=$PATH:/usr/sbin
 type -P pgbouncer >/dev/null || packages pgbouncer
 initdb >/dev/null || packages postgresql
-go test -vet=off -count=1 -timeout 0 -v ./node/postgres -postgres "$(dirname "$(realpath "$(initdb)")")" -vungxa "$(realpath "$1")" -rows "$2"
+go test -tags ondemand -vet=off -count=1 -timeout 0 -v ./node/postgres \
+  -postgres "$(dirname "$(realpath "$(initdb)")")" -vungxa "$(realpath "$1")" -rows "$2"

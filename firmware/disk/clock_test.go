@@ -1,4 +1,4 @@
-//go:build linux
+//go:build linux && ondemand
 
 package disk_test
 

@@ -1,4 +1,4 @@
-//go:build linux
+//go:build linux && ondemand
 
 package disk_test
 
@@ -24,7 +24,7 @@ var built = flag.String("qemu", "", "the directory that test.sh has built into")
 // The life of a box. Each step begins with the disks that the ones before have left.
 func TestUnderQemu(t *testing.T) {
 	if *built == "" {
-		t.Skip("the box's image is started only by `make image-test`")
+		t.Fatal("the box's image is started only by `make image-test`")
 	}
 	if len(must(net.Interfaces())) != 1 {
 		t.Fatal("this needs a network of its own, which test.sh gives it")

@@ -64,7 +64,7 @@ GO
   VERSION=1.2.0 OUT=$out/1.2.0 STICK=no PROGRAM=$out/broken CMDLINE=VUNGXA_PATIENCE=45s firmware/disk/make.sh
   cp bin/image/debian/bin/busybox "$out/"
 fi
-go test -vet=off -c -o "$out/test" ./firmware/disk
+go test -tags ondemand -vet=off -c -o "$out/test" ./firmware/disk
 unshare -rn sh -c '"$0/busybox" ip link set lo up && exec "$0/test" -test.v -test.run "Qemu/$1" -qemu "$0" -accel "$2"' \
   "$out" "${STEPS:-}" "$accelerator"
 cat <<'SAYS'

@@ -1,4 +1,4 @@
-//go:build linux
+//go:build linux && ondemand
 
 package postgres
 
@@ -32,7 +32,7 @@ type server struct {
 
 func startServer(t *testing.T) *server {
 	if *serverBin == "" {
-		t.Skip("needs PostgreSQL: make postgres")
+		t.Fatal("needs PostgreSQL: make postgres")
 	}
 	dir, err := os.MkdirTemp("", "vungxa-postgres-")
 	testkit.Check(t, err)

@@ -12,9 +12,8 @@ import (
 )
 
 var (
-	seed      = flag.Uint64("seed", 1, "of what is left to chance: files, bits, moments")
-	diskTaken = flag.Int("taken", 0, "how often a disk is taken away in one moment")
-	bits      = flag.Int("bits", 20, "how many bits are flipped, one at a time")
+	seed = flag.Uint64("seed", 1, "of what is left to chance: files, bits, moments")
+	bits = flag.Int("bits", 20, "how many bits are flipped, one at a time")
 )
 
 // TestMain lets the test binary be the copy that tries a suspect store.

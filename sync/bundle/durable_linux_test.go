@@ -14,7 +14,9 @@ import (
 // A file that is on the stick by its name is there whole, if the stick is pulled in the
 // next moment: none of its pages waits to be written. The kernel tells.
 func TestWhatIsWrittenIsDurable(t *testing.T) {
-	dir := t.TempDir()
+	dir, err := os.MkdirTemp("/var/tmp", "vungxa-durable-") // The usual temporary directory may be in memory.
+	must(t, err)
+	t.Cleanup(func() { must(t, os.RemoveAll(dir)) })
 	must(t, os.WriteFile(filepath.Join(dir, "loose"), make([]byte, 1<<20), 0o600))
 	if unwritten(t, filepath.Join(dir, "loose")) == 0 {
 		t.Skip("this file system doesn't tell what it has still to write")

@@ -1,3 +1,5 @@
+//go:build ondemand
+
 package bundle_test
 
 import (

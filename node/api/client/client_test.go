@@ -7,7 +7,6 @@ import (
 	"math/rand/v2"
 	"net/http"
 	"net/http/httptest"
-	"os"
 	"strings"
 	"testing"
 	"testing/fstest"
@@ -132,32 +131,6 @@ func TestRowsReachARunningNode(t *testing.T) {
 	v := p.Items[0].Values
 	if v["NgayTiepNhan"] != now().UnixMilli()+7 || v["CongKhai"] != true || v["TraLoi"] != nil || p.Items[0].UpdatedBy != "import:thu" {
 		t.Errorf("stored %v by %s", v, p.Items[0].UpdatedBy)
-	}
-}
-
-// The thousand real requests, over HTTP, twice.
-func TestRealRequests(t *testing.T) {
-	const file, mapping = "../../../../shared/data/requests-2012-11.csv", "../../../deploy/examples/requests-2012-11.yaml"
-	if _, err := os.Stat(file); err != nil {
-		t.Skipf("the real requests are not here: %v", err)
-	}
-	b := newBox(t)
-	raw, err := os.ReadFile(mapping)
-	b.must(err)
-	m, err := imports.ReadMapping(mapping, raw)
-	b.must(err)
-	open := func() (io.ReadCloser, error) { return os.Open(file) }
-	s := b.sink()
-	first, err := imports.Run(context.Background(), open, m, s.Collection, s)
-	b.must(err)
-	if first.Rows != 1000 || first.Created != 1000 || first.Rejected != 0 || first.FlaggedRows == 0 || b.total() != 1000 {
-		t.Errorf("created %d of %d, rejected %d, flagged %d, stored %d", first.Created, first.Rows, first.Rejected, first.FlaggedRows, b.total())
-	}
-	position := b.engine.Position()
-	second, err := imports.Run(context.Background(), open, m, s.Collection, s)
-	b.must(err)
-	if second.Unchanged != 1000 || second.FlaggedRows != first.FlaggedRows || b.engine.Position() != position {
-		t.Errorf("the second time %d unchanged, %d flagged; want 1000 and %d, and nothing written", second.Unchanged, second.FlaggedRows, first.FlaggedRows)
 	}
 }
 

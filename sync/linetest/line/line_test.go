@@ -1,11 +1,7 @@
 package line
 
 import (
-	"errors"
-	"io/fs"
 	"math/rand/v2"
-	"os"
-	"path/filepath"
 	"strings"
 	"testing"
 	"time"
@@ -127,36 +123,6 @@ func TestReadTraceRefuses(t *testing.T) {
 	} {
 		if _, err := ReadTrace(strings.NewReader(text)); err == nil {
 			t.Errorf("%s: read without an error", name)
-		}
-	}
-}
-
-// The recorded lines carry what their files say.
-func TestRecorded(t *testing.T) {
-	dir := "../../../../shared/data/traces"
-	for name, want := range map[string]float64{ // Mbit/s over the whole trace, by awk
-		"umts-driving.up": 0.943227, "umts-driving.down": 2.01971, "norway_bus_1": 2.95286,
-	} {
-		f, err := os.Open(filepath.Join(dir, name))
-		if errors.Is(err, fs.ErrNotExist) {
-			t.Skipf("SKIPPED: no recorded traces: %v", err)
-		}
-		if err != nil {
-			t.Fatal(err)
-		}
-		tr, err := ReadTrace(f)
-		_ = f.Close() // only read
-		if err != nil {
-			t.Fatalf("%s: %v", name, err)
-		}
-		l := New(Shape{Trace: tr}, chance(1))
-		sent, at := int64(0), time.Duration(0)
-		for at < tr.Period() {
-			at, _ = l.Send(0, 1500)
-			sent += 1500
-		}
-		if mbit := float64(sent*8) / at.Seconds() / 1e6; mbit < want*0.9999 || mbit > want*1.0001 {
-			t.Errorf("%s carries %v Mbit/s; want %v", name, mbit, want)
 		}
 	}
 }

@@ -165,18 +165,6 @@ func TestPagesOfTheLargestProvinceAreSmallAndLinked(t *testing.T) {
 	}
 }
 
-func TestFrictionlessAcceptsThePackage(t *testing.T) {
-	if *frictionless == "" {
-		t.Skip("it needs the program frictionless: run make open-data")
-	}
-	files := filesIn(Must(mixedEdition(t).zip()))
-	Check(t, validate(t, files))
-	files[figuresFile] = strings.Replace(files[figuresFile], ",140,", ",abc,", 1)
-	if validate(t, files) == nil {
-		t.Error("frictionless accepts a damaged package too")
-	}
-}
-
 func validate(t *testing.T, files map[string]string) error {
 	dir := t.TempDir()
 	for _, name := range []string{descriptorFile, figuresFile, communesFile} {

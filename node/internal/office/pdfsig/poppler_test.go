@@ -1,3 +1,5 @@
+//go:build ondemand
+
 package pdfsig
 
 import (
@@ -23,7 +25,7 @@ var (
 // TestAgreesWithPoppler compares the counts of valid signatures, on generated files unless it is given a folder.
 func TestAgreesWithPoppler(t *testing.T) {
 	if _, err := exec.LookPath("pdfsig"); err != nil {
-		t.Skip("pdfsig is missing; install poppler-utils")
+		t.Fatal("pdfsig is missing; install poppler-utils")
 	}
 	files, compared, valid := filesToCompare(t), 0, 0
 	scratch := filepath.Join(t.TempDir(), "variant.pdf")
