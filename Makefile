@@ -1,7 +1,7 @@
 # `make` lists the everyday targets. The others are in deploy/make, by subject.
 #
 #   bin/       what is built (ignored)
-#   bin/test/  what `make test` measured: a time for each step and each Go test, counts, skips
+#   bin/test/  the checks' logs, a time for each step and each Go test, counts, skips
 #   var/       the data of `make run` (ignored)
 
 SHELL := /bin/bash
@@ -16,6 +16,10 @@ MAIN := ./node/cmd/vungxa
 WORKSHOP := deploy/workshop
 VERSION := $(shell git describe --tags --always --dirty 2>/dev/null || echo dev)
 
+# Everything is compiled as the program is, so that Go compiles each package once. `tools` reports a missing Go.
+export GOFLAGS := $(shell $(WORKSHOP)/go.sh env GOFLAGS 2>/dev/null)
+export CGO_ENABLED := 0
+
 # Folders are listed beside files, so that a removed file counts as a change.
 UI_SOURCES := $(shell find $(UI)/src $(UI)/public deploy/papers docs node/procedures/data/english.json 2>/dev/null) \
   $(wildcard $(UI)/*.json $(UI)/*.ts $(UI)/*.html)
@@ -24,13 +28,14 @@ SUBJECTS := tests generate faults bench release
 INCLUDES := $(dir $(firstword $(MAKEFILE_LIST)))deploy/make
 include $(SUBJECTS:%=$(INCLUDES)/%.mk)
 
-.PHONY: help $(SUBJECTS:%=help-%) tools run build desktop packages test test-slow test-all clean
+.PHONY: help $(SUBJECTS:%=help-%) tools run build desktop packages lint test test-slow test-all clean
 
 run: tools build ## build the program and start the demo, which prints one link
 	@$(WORKSHOP)/foreground.sh ./bin/vungxa demo --tour --dir ./var
 
 build: $(UI)/dist/index.html ## build the program with its page, as bin/vungxa
-	@echo "Building bin/vungxa..."
+	@echo "Đang biên dịch bin/vungxa. Lần đầu mất 3 đến 6 phút trên máy 2 lõi, những lần sau mất vài giây."
+	@echo "Compiling bin/vungxa. The first time takes 3 to 6 minutes on 2 cores, and later ones some seconds."
 	@$(ROOMY) $(WORKSHOP)/program.sh bin/vungxa $(VERSION)
 
 desktop: $(UI)/dist/index.html ## build the officer's window, bin/desktop/vungxa-window
@@ -41,22 +46,27 @@ packages: $(UI)/dist/index.html ## build what people install, with checksums, in
 
 # together STEPS: runs them two at a time, in the order given. What they share has to be built before.
 define together
-@printf '\nRunning two at a time, for some minutes: $(1). Each reports when it has ended.\n'
-+@$(MAKE) --no-print-directory --jobs=2 --output-sync=target \
-  --assume-old=build --assume-old=unit-tools TOGETHER=1 WHOLE= $(1) || $(WORKSHOP)/step.sh --failed
+@echo "Running two at a time: $(1). Their output goes to bin/test/STEP.log."
++@$(MAKE) --no-print-directory --jobs=2 --assume-old=build --assume-old=test-tools TOGETHER=1 WHOLE= $(1) || \
+  $(WORKSHOP)/step.sh --failed
 endef
 
-test test-slow: export WHOLE := 1
-test: tools fresh $(SHORT_STEPS) unit-tools bin/testsum ## check a change: lint, types, unit tests and one browser test
-	$(call together,$(LONG_STEPS))
+lint test test-slow: export WHOLE := 1
+
+lint: tools fresh ui-build ## check formats, types and the API's description, and run the linters
+	$(call together,$(LINT_STEPS))
+	@echo "Lint found nothing."
+
+test: tools fresh ui-build test-tools ## run the Go tests, the page's tests and one short test in a browser
+	$(call together,$(TEST_STEPS))
 	@$(WORKSHOP)/step.sh --sum
 
-# Make runs `fresh` only once, so after `test` this summary covers the steps of both.
-test-slow: tools fresh build bin/testsum ## run the slower checks: whole nodes, all browser tests, races, other systems
+# Make runs `fresh` only once, so this summary also covers the targets before it.
+test-slow: tools fresh ui-build test-tools ## run the slower tests: whole nodes, all browser tests, races, other systems
 	$(call together,$(SLOW_STEPS))
 	@$(WORKSHOP)/step.sh --sum
 
-test-all: test test-slow ## run both, as continuous integration does
+test-all: lint test test-slow ## run those three, as continuous integration does
 
 clean: ## remove what was built, and keep the demo's data in var/
 	@rm -rf bin $(UI)/node_modules
@@ -81,11 +91,13 @@ tools:
 
 # npm ci empties node_modules first, so the stamp inside says which lock file it holds.
 $(UI)/node_modules/.stamp: $(UI)/package-lock.json
-	@echo "Installing what the page is built with..."
+	@echo "Đang tải các gói npm của giao diện. Nếu mạng tốt thì mất chưa tới một phút."
+	@echo "Downloading the page's npm packages. On a good connection that takes less than a minute."
 	@cd $(UI) && npm ci --prefer-offline --no-audit --no-fund
 	@touch $@
 
 $(UI)/dist/index.html: $(UI)/node_modules/.stamp $(UI_SOURCES)
-	@echo "Building the page..."
+	@echo "Đang dựng giao diện, mất chưa tới một phút."
+	@echo "Building the page, which takes less than a minute."
 	@cd $(UI) && npm run --silent build -- --logLevel error
 	@touch $@ $(UI)/dist/.gitkeep

@@ -38,6 +38,23 @@ jobs:
           path: desktop/frontend/e2e/failures
           if-no-files-found: ignore
 
+  vulnerabilities:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    steps:
+      - uses: actions/checkout@v5
+      # The standard library is checked too, so this takes the newest Go rather than the oldest that go.mod allows.
+      - uses: actions/setup-go@v6
+        with:
+          go-version: stable
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 20
+      - run: go run golang.org/x/vuln/cmd/govulncheck@v1.10.0 ./...
+      - if: ${{ !cancelled() }}
+        run: npm audit
+        working-directory: desktop/frontend
+
   windows:
     runs-on: windows-2025
     timeout-minutes: 45

@@ -1,22 +1,26 @@
-# The steps of `make test` and `make test-slow`. Each is a target of its own.
+# The steps of `make lint`, `make test` and `make test-slow`. Each is a target of its own.
 
-SHORT_STEPS := format ui-install ui-check ui-build api vet
-# Two of these run at once, because neither of the first two fills two cores.
-LONG_STEPS := story ui-test unit
-# The first of these is the longest and seldom fills two cores, so the others run beside it.
-SLOW_STEPS := system scenes staticcheck compat campaigns race cross windows
-.PHONY: fresh unit-tools tidy coverage races $(SHORT_STEPS) $(LONG_STEPS) $(SLOW_STEPS)
+LINT_STEPS := format ui-check vet api staticcheck
+# In these two lists the first step is the longest, and the others run beside it.
+TEST_STEPS := unit ui-test smoke
+SLOW_STEPS := system story scenes outside compat campaigns race cross windows
+.PHONY: fresh ui-install ui-build test-tools tidy coverage races $(LINT_STEPS) $(TEST_STEPS) $(SLOW_STEPS)
 
+# CONTRIBUTING.md explains the build tags. The tests of ALL_TIERS need nothing that `test-tools` doesn't provide.
 ALL_TIERS := -tags integration,campaign
+ALL_TAGS := $(ALL_TIERS),outside,ondemand
+OUTSIDE := ../shared/data
 # Many tests wait for timers or sockets, so more packages than cores run at once.
 JOBS := -p $$(($$(getconf _NPROCESSORS_ONLN) + 1))
 
-# step NAME,COMMAND: COMMAND has no single quotes.
+# step NAME,COMMAND: COMMAND has no single quotes, and writes a comma as $(COMMA).
+COMMA := ,
 step = @$(WORKSHOP)/step.sh $(1) bash -euo pipefail -c '$(2)'
 # Compiler and tests spend much of their time collecting garbage unless they get room.
 ROOMY := GOGC=400 GOMEMLIMIT=1500MiB
-# Nothing here changes what is compiled, so make shares Go's build cache with a plain `go test`.
-gotest = $(ROOMY) $(WORKSHOP)/in-memory.sh go tool gotestsum --format pkgname --format-hide-empty-pkg \
+# The log has a line for each package, or with testname for each test.
+LOG_FORMAT := pkgname
+gotest = $(ROOMY) $(WORKSHOP)/in-memory.sh bin/gotestsum --format $(LOG_FORMAT) --format-hide-empty-pkg \
   --post-run-command "$(WORKSHOP)/step.sh --count $@" --jsonfile bin/test/$@.json -- -vet=off
 
 fresh:
@@ -25,22 +29,27 @@ fresh:
 bin/testsum: $(wildcard deploy/cmd/testsum/*.go)
 	@go build -o $@ ./deploy/cmd/testsum
 
+# `go tool` ignores the compiler's settings, so it would compile the standard library again for these two.
+bin/gotestsum: go.mod
+	@$(ROOMY) go build -o $@ gotest.tools/gotestsum
+unit tidy compat system campaigns outside race races coverage: bin/gotestsum
+
+bin/staticcheck: go.mod
+	@$(ROOMY) go build -o $@ honnef.co/go/tools/cmd/staticcheck
+
 format: ## check the format of the Go files
 	$(call step,format,$(WORKSHOP)/format.sh)
 
 vet: ## run go vet
-	$(call step,vet,$(ROOMY) go vet $(ALL_TIERS) ./...)
+	$(call step,vet,$(ROOMY) go vet $(ALL_TAGS) ./...)
 
 staticcheck: ## run staticcheck, in the version that go.mod pins
-	$(call step,staticcheck,$(ROOMY) go tool staticcheck $(ALL_TIERS) ./...)
+	$(call step,staticcheck,$(MAKE) --silent bin/staticcheck; $(ROOMY) bin/staticcheck $(ALL_TAGS) ./...)
 
-# Without these tools, the tests that need them are skipped.
-unit-tools:
-	@bash -c ". $(WORKSHOP)/install.sh; installed sqlite3 swtpm" || true
-	@bash -c ". $(WORKSHOP)/install.sh; tesseract --list-langs 2>&1 | grep -qx vie || \
-	  packages tesseract-ocr tesseract-ocr-vie" || true
+test-tools: ## build the tests' runners, and as root install the programs that some tests need
+	$(call step,test-tools,$(MAKE) --silent bin/gotestsum bin/testsum; $(WORKSHOP)/test-tools.sh)
 
-unit: unit-tools ## run `go test ./...`
+unit: test-tools ## run `go test ./...`
 	$(call step,unit,$(gotest) $(JOBS) ./...)
 
 tidy: ## of those, run only the checks of layers, purity, comments, names and scripts
@@ -50,11 +59,19 @@ COMPAT := -run ^TestReleased ./node/internal/testkit/compat $(MAIN)
 compat: ## of those, check only that the names, commands, routes and fields of the latest release are kept
 	$(call step,compat,$(gotest) -count=1 $(COMPAT))
 
+system campaigns: LOG_FORMAT := testname
 system: ## run the Go tests with the tag integration, which start whole nodes, kill them and fill their disks
 	$(call step,system,$(WORKSHOP)/tier.sh integration env $(gotest) -count=1 -timeout 70m -p 1)
 
 campaigns: ## run the Go tests with the tag campaign, which repeat random histories, kills and damaged files
 	$(call step,campaigns,$(WORKSHOP)/tier.sh campaign env $(gotest) -count=1 -timeout 20m $(JOBS))
+
+outside: ## run the Go tests with the tag outside, which read real data from beside the repository
+ifeq ($(wildcard $(OUTSIDE)),)
+	$(call step,outside,$(WORKSHOP)/step.sh --skip outside "$(OUTSIDE) is missing; see CONTRIBUTING.md")
+else
+	$(call step,outside,$(WORKSHOP)/tier.sh integration$(COMMA)outside env $(gotest) -count=1)
+endif
 
 race: ## repeat the Go tests in which goroutines meet, with the race detector
 	$(call step,race,CGO_ENABLED=1 $(gotest) $(ALL_TIERS) -count=1 -timeout 20m -race $$($(WORKSHOP)/race.sh))
@@ -74,13 +91,15 @@ ifdef TOGETHER
 CROSS_FLAGS := -gcflags="all=-l -dwarf=false"
 # Both prepare the same patched module, and compile the same packages.
 windows: cross
+# At the same time, both would compile what the program doesn't import.
+staticcheck: vet
 endif
 
 cross: ## build the program for every kind of machine
 	$(call step,cross,$(ROOMY) $(WORKSHOP)/cross.sh $(MAIN) $(CROSS_FLAGS))
 
 windows: ## check that every package builds for Windows, unless it is marked for Linux
-	$(call step,windows,CGO_ENABLED=0 GOOS=windows GOARCH=amd64 $(WORKSHOP)/go.sh build -trimpath $(CROSS_FLAGS) ./...)
+	$(call step,windows,$(ROOMY) GOOS=windows GOARCH=amd64 $(WORKSHOP)/go.sh build $(CROSS_FLAGS) ./...)
 
 ui-install: ## install what the page is built with, as its lock file says
 	$(call step,ui-install,$(MAKE) --no-print-directory $(UI)/node_modules/.stamp)
@@ -95,13 +114,16 @@ $(UI)/node_modules/.checked: $(UI)/node_modules/.stamp $(UI_SOURCES) $(wildcard 
 ui-test: $(UI)/node_modules/.stamp bin/testsum ## run the page's unit tests
 	$(call step,ui-test,$(WORKSHOP)/ui-test.sh)
 
-ui-build: $(UI)/node_modules/.stamp ## build the page and the binary that carries it
+ui-build: ## build the page and the binary that carries it
 	$(call step,ui-build,$(MAKE) --no-print-directory build)
 
 api: build ## check that the page's types are those of the node's API
 	$(call step,api,$(WORKSHOP)/check-api.sh)
 
-story: build bin/testsum ## run the main end-to-end test in a real browser
+smoke: build bin/testsum ## in a real browser, receive a dossier, edit it apart, merge it and see it at the province
+	$(call step,smoke,$(WORKSHOP)/story.sh smoke smoke.mjs)
+
+story: build bin/testsum ## run the long end-to-end test in a real browser
 	$(call step,story,$(WORKSHOP)/story.sh)
 
 SCENES ?= all

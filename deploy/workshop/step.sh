@@ -8,8 +8,10 @@
 #   step.sh --sum             the sum: times, skips, counts on a line of its own
 #   step.sh --failed          print the sum and then the steps that failed, and fail
 #
-# What the steps leave lies in bin/test: `steps` (seconds, name, verdict, start), and
-# NAME.count and NAME.skips. Gotestsum lists the skipped Go tests itself.
+# As one of several (WHOLE or TOGETHER is set), a step writes to NAME.log. It shows that log's last line every
+# PROGRESS_S seconds, and after a failure all but the lines of passed tests.
+#
+# What the steps leave lies in bin/test: `steps` (seconds, name, verdict, start), NAME.log, NAME.count and NAME.skips.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 kept=bin/test
@@ -52,11 +54,37 @@ esac
 
 name=$1
 shift
-printf '\n== %s\n' "$name"
-rm -f "$kept/$name.count" "$kept/$name.skips"
+log=$kept/$name.log
+
+# progress reports until its input ends. A status above 128 means that `read` has timed out.
+progress() {
+  local last
+  while read -r -t "${PROGRESS_S:-30}" || [ $? -gt 128 ]; do
+    last=$(awk 'NF { $1 = $1; last = $0 } END { print last }' "$log")
+    printf '   %s: %d s%s\n' "$name" $SECONDS "${last:+, at: ${last:0:90}}"
+  done
+}
+
+# go_skips lists the tests that gotestsum's summary names as skipped, each with its last words.
+go_skips() {
+  awk '/^=== SKIP: / { test = $3 " " $4; next }
+    test && NF { $1 = $1; why = $0 }
+    test && !NF { print test ": " why; test = why = "" }' "$log"
+}
+
+echo "== $name"
+rm -f "$log" "$kept/$name.count" "$kept/$name.skips"
 begin=$(date +%s.%N)
 verdict=0
-"$@" || verdict=$?
+if [ -z "${WHOLE:-}${TOGETHER:-}" ]; then
+  "$@" || verdict=$?
+else
+  : >"$log"
+  # Only the subshell holds the pipe, so a process that the command leaves behind can't keep the step from ending.
+  ("$@" >>"$log" 2>&1 && exit 0) | progress || verdict=$?
+  go_skips >>"$kept/$name.skips"
+  [ "$verdict" = 0 ] || sed -E '/^ *(✓|PASS|ok) /d' "$log"
+fi
 seconds=$(awk -v a="$begin" -v b="$(date +%s.%N)" 'BEGIN { printf "%.1f", b - a }')
 if [ "$verdict" = 0 ]; then
   echo "$seconds $name ok $begin" >>"$kept/steps"

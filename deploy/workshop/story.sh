@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Runs the end-to-end test in a real browser: the demo's three processes, and Chromium on their pages.
-# Without Chromium it is skipped, loudly. The argument names the step of the Makefile.
+# Without Chromium it is skipped, loudly. The arguments name the step of the Makefile, and the script.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 step=${1:-story}
@@ -8,5 +8,5 @@ if ! chromium=$(deploy/workshop/chromium.sh 2> >(tee bin/test/chromium.log >&2))
   deploy/workshop/step.sh --skip "$step" "$(tail -n 1 bin/test/chromium.log)"
   exit 0
 fi
-VUNGXA=$PWD/bin/vungxa CHROMIUM=$chromium timeout 3000 node desktop/frontend/e2e/story.mjs |
+VUNGXA=$PWD/bin/vungxa CHROMIUM=$chromium timeout 3000 node "desktop/frontend/e2e/${2:-story.mjs}" |
   bin/testsum -from tap -o "bin/test/$step"

@@ -15,6 +15,11 @@ func TestTierRunsOnlyTheTestsWithItsTag(t *testing.T) {
 	if want := "-tags campaign -run ^(FuzzOuter|TestLong)$ " + root + "/a\n"; !ok || output != want {
 		t.Errorf("the arguments are %q, want %q", output, want)
 	}
+	place(t, root, "b/real_test.go", "//go:build integration && outside\n\npackage b\nfunc TestReal() {}\n")
+	output, ok = call(t, root, nil, "tier.sh", "integration,outside", "echo")
+	if want := "-tags integration,outside -run ^(TestReal)$ " + root + "/b\n"; !ok || output != want {
+		t.Errorf("with two tags the arguments are %q, want %q", output, want)
+	}
 	if output, ok := call(t, root, nil, "tier.sh", "misspelt", "echo"); ok {
 		t.Errorf("a tag without tests passed: %q", output)
 	}
