@@ -63,6 +63,7 @@ func Rules(std []string) []Rule {
 		{"formats of messages", messageFormats},
 		{"exits", Exits},
 		{"paths as patterns", func(t *Tree) []Finding { return globbingFiles.apply(Globs(t)) }},
+		{"patterns compiled at the start", eagerPatterns},
 		{"unfinished work", Unfinished},
 		{"desktop tag", DesktopTag},
 		{"windows", Windows},

@@ -19,9 +19,10 @@ import (
 	"io"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strconv"
+
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 )
 
 // Tries is how many boots a new system gets to prove that it works. A power cut uses one up too.
@@ -34,7 +35,7 @@ type Slot struct {
 	Left, Made int  // boots left and boots made, while on trial
 }
 
-var slotName = regexp.MustCompile(`^(\d{4})(?:\+(\d)(?:-(\d))?)?\.efi$`)
+var slotName = lazyregexp.New(`^(\d{4})(?:\+(\d)(?:-(\d))?)?\.efi$`)
 
 // ParseSlot parses a system image's file name, or the boot loader's name for it, such as 0002+2-1.efi.
 func ParseSlot(name string) (Slot, bool) {

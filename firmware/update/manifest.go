@@ -16,10 +16,11 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 
 	"golang.org/x/mod/semver"
+
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 )
 
 // Hash is the SHA-256 of a file.
@@ -116,7 +117,7 @@ func IsVersion(v string) bool { return len(v) <= MaxVersion && semver.Canonical(
 // IsSystem reports whether s is a valid File.System, such as "linux/amd64".
 func IsSystem(s string) bool { return system.MatchString(s) }
 
-var system = regexp.MustCompile(`^[a-z0-9]{1,12}/[a-z0-9]{1,12}$`)
+var system = lazyregexp.New(`^[a-z0-9]{1,12}/[a-z0-9]{1,12}$`)
 
 // Errors of reading a signed manifest or grant.
 var (

@@ -1,12 +1,13 @@
 package osfile
 
 import (
-	"regexp"
 	"runtime"
 	"strings"
+
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 )
 
-var plain = regexp.MustCompile(`^[\pL\pM\pN_./:+-]+$`)
+var plain = lazyregexp.New(`^[\pL\pM\pN_./:+-]+$`)
 
 // Quote returns a path as one argument for this system's shell, for a command that people paste.
 //

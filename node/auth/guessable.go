@@ -1,10 +1,10 @@
 package auth
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -29,7 +29,7 @@ var commonWords = strings.Fields(`
 var (
 	keyboardRuns = strings.Fields("01234567890 abcdefghijklmnopqrstuvwxyz qwertyuiop asdfghjkl zxcvbnm !@#$%^&*()")
 	// predictableNumber matches a short number, a date, or a telephone or identity number.
-	predictableNumber = regexp.MustCompile(`^(\d{1,12}|\d\d?[/.-]\d\d?[/.-]\d{2,4})$`)
+	predictableNumber = lazyregexp.New(`^(\d{1,12}|\d\d?[/.-]\d\d?[/.-]\d{2,4})$`)
 	lookalikes        = strings.NewReplacer("@", "a", "4", "a", "3", "e", "1", "i", "0", "o", "$", "s", "5", "s")
 )
 

@@ -2,9 +2,8 @@ package centre
 
 import (
 	"errors"
-	"regexp"
-	"sync"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 )
 
@@ -17,16 +16,15 @@ var above = map[string]string{
 }
 
 // parties matches the words that Raise looks up. Names (Tỉnh Cao Bằng) and paths match whole, and so stay unchanged.
-var parties = sync.OnceValue(func() *regexp.Regexp {
-	return regexp.MustCompile(`(?:Tỉnh|Xã) \p{Lu}|\S*[/\\]\S*|(?:[Aa]|another) province\b|an office\b|[Vv]ăn phòng|[\pL\pN_-]+`)
-})
+var parties = lazyregexp.New(
+	`(?:Tỉnh|Xã) \p{Lu}|\S*[/\\]\S*|(?:[Aa]|another) province\b|an office\b|[Vv]ăn phòng|[\pL\pN_-]+`)
 
 // Raise rewords a sentence about an office and its province for a province and the centre.
 //
 // Deprecated: It can't tell the program's words from a user's, so it may change a name such as "Tỉnh ủy". The
 // centre's commands and the uplink word their sentences for the right level themselves.
 func Raise(sentence string) string {
-	return parties().ReplaceAllStringFunc(sentence, func(word string) string {
+	return parties.ReplaceAllStringFunc(sentence, func(word string) string {
 		if raised, ok := above[word]; ok {
 			return raised
 		}

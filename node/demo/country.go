@@ -6,11 +6,11 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"path/filepath"
-	"regexp"
 	"strconv"
 	"strings"
 	"time"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/packs"
@@ -95,7 +95,7 @@ func (t today) joinCountry() {
 	t.province.do("POST province/centre", `{"marks": [%s]}`, strings.Join(marks[:len(marks)/2], ","))
 }
 
-var codeOnLetter = regexp.MustCompile(`[^<>]+/<br>[A-Z0-9-]+`)
+var codeOnLetter = lazyregexp.New(`[^<>]+/<br>[A-Z0-9-]+`)
 
 // joinCentre takes provinces into the centre, each by its invitation.
 func (t today) joinCentre(provinces map[string]*session) {

@@ -5,10 +5,10 @@ import (
 	"encoding/base64"
 	"fmt"
 	"path"
-	"regexp"
 	"strings"
 	"time"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/sample"
 )
 
@@ -58,7 +58,7 @@ func (t today) submitForSignature() {
 	t.box.do("POST "+dossier+"/moves/submit", `{"version": %s}`, t.box.version(dossier))
 }
 
-var lookupCodeOnSlip = regexp.MustCompile(`\b\w{4}(-\w{4}){2,}\b`)
+var lookupCodeOnSlip = lazyregexp.New(`\b\w{4}(-\w{4}){2,}\b`)
 
 func (t today) printSlip(dossier string) (lookupCode string) {
 	hasCode := func(slip answer) bool { return lookupCodeOnSlip.MatchString(slip.HTML) }

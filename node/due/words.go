@@ -2,10 +2,10 @@ package due
 
 import (
 	"fmt"
-	"regexp"
 	"strconv"
 	"strings"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 )
 
@@ -39,7 +39,7 @@ func (t Term) Text() node.Text {
 	return out
 }
 
-var termForm = regexp.MustCompile(`^(?:(\d{1,4}) )?([^,\d]+)(?:, nhận trước (\d{1,2}:\d\d))?$`)
+var termForm = lazyregexp.New(`^(?:(\d{1,4}) )?([^,\d]+)(?:, nhận trước (\d{1,2}:\d\d))?$`)
 
 // ParseTerm parses a term in Vietnamese, as [Term.Text] writes it. It returns false for any other wording.
 func ParseTerm(s string) (t Term, ok bool) {

@@ -1,10 +1,10 @@
 package exports
 
 import (
-	"regexp"
 	"strings"
 	"time"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/imports"
@@ -58,7 +58,7 @@ func (o Order) fields(c *schema.Collection) []string {
 	return o.Columns
 }
 
-var condition = regexp.MustCompile(`^(.+?)\s*([<>]?=)\s*(.*)$`)
+var condition = lazyregexp.New(`^(.+?)\s*([<>]?=)\s*(.*)$`)
 
 // filtersOf reads a condition. A day without a time means all of that day.
 func filtersOf(reader imports.Job, text string) ([]engine.Filter, error) {

@@ -2,11 +2,11 @@ package imports
 
 import (
 	"math"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/internal/base/units"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
@@ -14,19 +14,19 @@ import (
 
 // These patterns recognise amounts of money and their units, such as thousands or millions, in folded text.
 var (
-	inBillions  = regexp.MustCompile(`(?:^|[(:]|dvt|tinh) ?t[yi](?: ?(?:dong|vnd|d)\b|\)|$)`)
-	inMillions  = regexp.MustCompile(`\btrieu\b|\btr\.? ?d(?:ong)?\b|\b1[., ]?000[., ]?000`)
-	inThousands = regexp.MustCompile(`\b(?:nghin|ngan)(?: ?(?:d|dong|vnd)\b|\)|$)|(?:\b|x)1[., ]?000|\(k\)|` +
+	inBillions  = lazyregexp.New(`(?:^|[(:]|dvt|tinh) ?t[yi](?: ?(?:dong|vnd|d)\b|\)|$)`)
+	inMillions  = lazyregexp.New(`\btrieu\b|\btr\.? ?d(?:ong)?\b|\b1[., ]?000[., ]?000`)
+	inThousands = lazyregexp.New(`\b(?:nghin|ngan)(?: ?(?:d|dong|vnd)\b|\)|$)|(?:\b|x)1[., ]?000|\(k\)|` +
 		`\bng\.? ?d\b`)
-	inDong = regexp.MustCompile(`\b(?:dong|vnd|d)\b`)
+	inDong = lazyregexp.New(`\b(?:dong|vnd|d)\b`)
 	// "Đơn vị" also means the office, whose name may sound like a unit: Triệu Phong, Kim Ngân.
-	unitLine = regexp.MustCompile(`\b(?:don vi tinh|dvt|don vi)(?: tien)?[ :(]+` +
+	unitLine = lazyregexp.New(`\b(?:don vi tinh|dvt|don vi)(?: tien)?[ :(]+` +
 		`(?:(?:t[yi]|trieu|tr\.?|nghin|ngan|ng\.?|1(?:[., ]?000)+) ?(?:dong|vnd|d|\)|$)|dong|vnd|d)(?:\W|$)`)
-	unitTitle = regexp.MustCompile(`^\(?(?:don vi|dvt)\b`)
-	withScale = regexp.MustCompile(`^(\d+(?:[.,]\d{1,2})?) ?(k|nghin|ngan|trieu|tr)(?: ?(?:d|dong|vnd))?$`)
-	fraction  = regexp.MustCompile(`^\d+[.,]\d{1,2}$`)
-	free      = regexp.MustCompile(`^(?:mien(?: phi| thu| le phi| thu phi)?|khong thu(?: phi)?)$`)
-	counted   = regexp.MustCompile(`^(\d[\d.]*) ?(?:ban|bo|trang|to|ho|khau|nhan khau|nguoi)$`)
+	unitTitle = lazyregexp.New(`^\(?(?:don vi|dvt)\b`)
+	withScale = lazyregexp.New(`^(\d+(?:[.,]\d{1,2})?) ?(k|nghin|ngan|trieu|tr)(?: ?(?:d|dong|vnd))?$`)
+	fraction  = lazyregexp.New(`^\d+[.,]\d{1,2}$`)
+	free      = lazyregexp.New(`^(?:mien(?: phi| thu| le phi| thu phi)?|khong thu(?: phi)?)$`)
+	counted   = lazyregexp.New(`^(\d[\d.]*) ?(?:ban|bo|trang|to|ho|khau|nhan khau|nguoi)$`)
 )
 
 var (

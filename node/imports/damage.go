@@ -1,24 +1,24 @@
 package imports
 
 import (
-	"regexp"
 	"strings"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
 )
 
 // These match values that were damaged before the import, mostly by Excel.
 var (
-	errorValue    = regexp.MustCompile(`^#(?:N/A|(?:REF|VALUE|DIV/0|NUM|NULL|SPILL)!|NAME\?|##+)$`)
-	withExponent  = regexp.MustCompile(`^\d(?:[.,]\d+[eE][+-]?|[eE]\+)\d{1,3}$`)
-	garbled       = regexp.MustCompile(`\x{FFFD}|á[º»][^ .,]|Æ[°¡]|Ä[‘ƒ]|Ã[¡-º]`) // or UTF-8 that was read as Western
-	lostInWord    = regexp.MustCompile(`\?+\p{Ll}|(?:\p{Lu}|^|\s)\?+\p{Lu}|(?:^|\s)(?i:[bcdđghklmnpqrstvx]{1,3})\?(?:\s|$)`)
-	webAddress    = regexp.MustCompile(`\S*(?:://|www\.|\?\w+=)\S*`)
-	shortIdentity = regexp.MustCompile(`^[12468][0-3]\d{8}$`) // of the provinces 001 to 008; or a tax number
-	shortPhone    = regexp.MustCompile(`^(?:[35789]\d{8}|2\d{9})$`)
-	procedureCode = regexp.MustCompile(`^\d\.\d{6}$`)
-	numberLike    = regexp.MustCompile(`^\d(?:[.,]\d+|[.,]?\d{3}[.,]?\d{3})$`)
+	errorValue    = lazyregexp.New(`^#(?:N/A|(?:REF|VALUE|DIV/0|NUM|NULL|SPILL)!|NAME\?|##+)$`)
+	withExponent  = lazyregexp.New(`^\d(?:[.,]\d+[eE][+-]?|[eE]\+)\d{1,3}$`)
+	garbled       = lazyregexp.New(`\x{FFFD}|á[º»][^ .,]|Æ[°¡]|Ä[‘ƒ]|Ã[¡-º]`) // or UTF-8 that was read as Western
+	lostInWord    = lazyregexp.New(`\?+\p{Ll}|(?:\p{Lu}|^|\s)\?+\p{Lu}|(?:^|\s)(?i:[bcdđghklmnpqrstvx]{1,3})\?(?:\s|$)`)
+	webAddress    = lazyregexp.New(`\S*(?:://|www\.|\?\w+=)\S*`)
+	shortIdentity = lazyregexp.New(`^[12468][0-3]\d{8}$`) // of the provinces 001 to 008; or a tax number
+	shortPhone    = lazyregexp.New(`^(?:[35789]\d{8}|2\d{9})$`)
+	procedureCode = lazyregexp.New(`^\d\.\d{6}$`)
+	numberLike    = lazyregexp.New(`^\d(?:[.,]\d+|[.,]?\d{3}[.,]?\d{3})$`)
 )
 
 // damage returns a finding for a value that its field would accept but that looks corrupted, such as garbled letters.

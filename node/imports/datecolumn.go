@@ -2,10 +2,10 @@ package imports
 
 import (
 	"cmp"
-	"regexp"
 	"strings"
 	"time"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
 )
@@ -66,9 +66,9 @@ func (d *dateColumn) order(chosen Order) (o Order, sure bool) {
 
 var (
 	// dateInText finds a date with slashes, also among words.
-	dateInText     = regexp.MustCompile(`(?:^|\s)(\d\d?/\d\d?/\d{4})(?:$|[\s.,;)])`)
-	saysMonthFirst = regexp.MustCompile(`\bmm? ?[/.-] ?dd?\b|thang ?[/,-] ?ngay`)
-	saysDayFirst   = regexp.MustCompile(`\bdd? ?[/.-] ?mm?\b|\(ngay ?/ ?thang`)
+	dateInText     = lazyregexp.New(`(?:^|\s)(\d\d?/\d\d?/\d{4})(?:$|[\s.,;)])`)
+	saysMonthFirst = lazyregexp.New(`\bmm? ?[/.-] ?dd?\b|thang ?[/,-] ?ngay`)
+	saysDayFirst   = lazyregexp.New(`\bdd? ?[/.-] ?mm?\b|\(ngay ?/ ?thang`)
 )
 
 // orderIn returns the order that a folded heading states, as in "Ngày nhận (mm/dd/yyyy)", or "".
@@ -220,8 +220,8 @@ func (v *converter) dated(c *cell, from sheet.Cell, atEnd bool) (any, *RowError)
 }
 
 var (
-	dayAndMonth = regexp.MustCompile(`^\d\d?/\d\d?$`)
-	namedYear   = regexp.MustCompile(`\bnam:? (20\d\d)\b`) // in folded text
+	dayAndMonth = lazyregexp.New(`^\d\d?/\d\d?$`)
+	namedYear   = lazyregexp.New(`\bnam:? (20\d\d)\b`) // in folded text
 	yearOfTitle = cause{Doubtful, "title-year", "ô không ghi năm; đã lấy năm ghi ở đầu sổ",
 		"the cell has no year; the one in the list's title was taken"}
 )

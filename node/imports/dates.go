@@ -1,7 +1,6 @@
 package imports
 
 import (
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -9,6 +8,7 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/sheet"
 )
 
@@ -22,7 +22,7 @@ type written struct {
 }
 
 var (
-	clockTime = regexp.MustCompile(`(?:^|[\st,])(\d{1,2})\s?(?::|h|giờ|g)\s?(\d{1,2})?(?::(\d\d)(?:[.,](\d{1,9}))?)?\s*(?:phút)?\s*(am|pm|sa|ch)?\s*(z|utc|[+-]\d\d(?::?\d\d)?$)?`)
+	clockTime = lazyregexp.New(`(?:^|[\st,])(\d{1,2})\s?(?::|h|giờ|g)\s?(\d{1,2})?(?::(\d\d)(?:[.,](\d{1,9}))?)?\s*(?:phút)?\s*(am|pm|sa|ch)?\s*(z|utc|[+-]\d\d(?::?\d\d)?$)?`)
 	dateWords = []string{"ngày", "tháng", "thg", "năm"}
 )
 

@@ -2,11 +2,11 @@ package imports
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
 )
@@ -15,19 +15,19 @@ const inYear = `(?:(?: ?[/.,–—-] ?(?:nam )?| nam | )(\d{4}))?$`
 
 // The ways to state a deadline in words. They match folded text.
 var (
-	noDeadline = regexp.MustCompile(`^(?:(?:thuc hien|nhiem vu|bao cao) )?(?:thuong xuyen|tx$|lien tuc|dinh ky|` +
+	noDeadline = lazyregexp.New(`^(?:(?:thuc hien|nhiem vu|bao cao) )?(?:thuong xuyen|tx$|lien tuc|dinh ky|` +
 		`hang (?:ngay|tuan|thang|quy|nam)|khong(?: co| quy dinh| xac dinh| ghi)?(?: thoi)?(?: han)?$|` +
 		`chua (?:co|xac dinh)|(?:sau )?khi (?:co|phat sinh)|theo (?:ke hoach|quy dinh|yeu cau|tien do|chi dao|lich))`)
-	leadIn = regexp.MustCompile(`^(?:(?:hoan thanh|xong|bao cao|du kien|thoi han|han chot|han|cham nhat|muon nhat|la|` +
+	leadIn = lazyregexp.New(`^(?:(?:hoan thanh|xong|bao cao|du kien|thoi han|han chot|han|cham nhat|muon nhat|la|` +
 		`vao|den|het|trong|truoc|cuoi)\b:? ?)+`)
-	dateRange = regexp.MustCompile(`^(?:tu )?.*?[\divx](?: den | ?[–—] ?| - )(.+)$|^\d\d?/\d\d?(?:/\d{4})?-(\d\d?/.+)$`)
-	inQuarter = regexp.MustCompile(`^(?:quy|qui|q)\.? ?(iv|i{1,3}|0?[1-4])` + inYear)
-	inMonth   = regexp.MustCompile(`^(?:(?:thang|thg|t)\.? ?(\d\d?)` + inYear + `|(\d\d?)[/.-](\d{4})$)`)
-	inHalf    = regexp.MustCompile(`^0?6 thang (dau|cuoi)(?: nam)?` + inYear)
-	wholeYear = regexp.MustCompile(`^(?:ca )?(?:nam ?)?(20\d\d)?$`)
-	anyYear   = regexp.MustCompile(`20\d\d`)
-	dayAlone  = regexp.MustCompile(`^(?:ngay )?(\d\d?)(?:[/.-]| thang )(\d\d?)$`)
-	inDays    = regexp.MustCompile(`^(?:sau |vong )?(\d{1,3}) ngay( lam viec)?` +
+	dateRange = lazyregexp.New(`^(?:tu )?.*?[\divx](?: den | ?[–—] ?| - )(.+)$|^\d\d?/\d\d?(?:/\d{4})?-(\d\d?/.+)$`)
+	inQuarter = lazyregexp.New(`^(?:quy|qui|q)\.? ?(iv|i{1,3}|0?[1-4])` + inYear)
+	inMonth   = lazyregexp.New(`^(?:(?:thang|thg|t)\.? ?(\d\d?)` + inYear + `|(\d\d?)[/.-](\d{4})$)`)
+	inHalf    = lazyregexp.New(`^0?6 thang (dau|cuoi)(?: nam)?` + inYear)
+	wholeYear = lazyregexp.New(`^(?:ca )?(?:nam ?)?(20\d\d)?$`)
+	anyYear   = lazyregexp.New(`20\d\d`)
+	dayAlone  = lazyregexp.New(`^(?:ngay )?(\d\d?)(?:[/.-]| thang )(\d\d?)$`)
+	inDays    = lazyregexp.New(`^(?:sau |vong )?(\d{1,3}) ngay( lam viec)?` +
 		`(?: ke tu (?:ngay|khi) (?:giao|nhan).*)?$`)
 )
 

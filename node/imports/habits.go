@@ -2,12 +2,12 @@ package imports
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"unicode"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/internal/base/listrows"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
@@ -17,20 +17,20 @@ import (
 
 var (
 	// These two match folded text.
-	ditto = regexp.MustCompile(`^[-–—(_. ]*(?:["“”„〃»]|''|’’|′′|,,|//|n[./]?t|` +
+	ditto = lazyregexp.New(`^[-–—(_. ]*(?:["“”„〃»]|''|’’|′′|,,|//|n[./]?t|` +
 		`(?:nhu|giong|giong nhu|cung) (?:dong )?tren|nhu tr|ditto|same as above)[-–—)_. ]*$`)
-	voidWord = regexp.MustCompile(`^\(?(?:(?:da )?(?:huy|xoa)(?: bo| so)?|bo(?: so)?|` +
+	voidWord = lazyregexp.New(`^\(?(?:(?:da )?(?:huy|xoa)(?: bo| so)?|bo(?: so)?|` +
 		`(?:(?:nhap|ghi|vao so) )?(?:trung|nham)|(?:nhap|ghi) sai|khong (?:tinh|su dung|dung))` +
 		`(?:$|[).,:;]| \(| -| do | vi | voi | dong )`)
 
-	numberLabel  = regexp.MustCompile(`(?i)^số:? *(\d)`)
-	spacedSlash  = regexp.MustCompile(` */ *`)
-	monthAndYear = regexp.MustCompile(`^(\pL{3}\d{0,2})-(\d\d)$`) // what Excel writes into CSV for a typed 1/2026
-	itemBreak    = regexp.MustCompile(`\s*[;,]\s*`)
-	fullName     = regexp.MustCompile(`^\p{Lu}\pL+ (?:Văn|Thị) \p{Lu}\pL+$`)
-	paperName    = regexp.MustCompile(`^(?:Giấy|Hợp đồng|Sơ yếu|Tờ khai|Căn cước|Học bạ|Di chúc|Văn bản)(?: \p{Ll}|$)`)
-	mobileNumber = regexp.MustCompile(`^0[35789]\d{8}$`)
-	nothing      = regexp.MustCompile(`(?i)^(?:[-–—x0.]*|không(?: có| rõ)?|chưa có|ko|k|n/a)$`)
+	numberLabel  = lazyregexp.New(`(?i)^số:? *(\d)`)
+	spacedSlash  = lazyregexp.New(` */ *`)
+	monthAndYear = lazyregexp.New(`^(\pL{3}\d{0,2})-(\d\d)$`) // what Excel writes into CSV for a typed 1/2026
+	itemBreak    = lazyregexp.New(`\s*[;,]\s*`)
+	fullName     = lazyregexp.New(`^\p{Lu}\pL+ (?:Văn|Thị) \p{Lu}\pL+$`)
+	paperName    = lazyregexp.New(`^(?:Giấy|Hợp đồng|Sơ yếu|Tờ khai|Căn cước|Học bạ|Di chúc|Văn bản)(?: \p{Ll}|$)`)
+	mobileNumber = lazyregexp.New(`^0[35789]\d{8}$`)
+	nothing      = lazyregexp.New(`(?i)^(?:[-–—x0.]*|không(?: có| rõ)?|chưa có|ko|k|n/a)$`)
 	lookAlikes   = strings.NewReplacer("Ð", "Đ", "ð", "đ", "Ɖ", "Đ", "ɖ", "đ")
 )
 
@@ -308,6 +308,6 @@ func (v *converter) isMisplaced(f *schema.Field, text string) bool {
 }
 
 // identifierLabel matches the label of a field such as a tax code, whose values may look like telephone numbers.
-var identifierLabel = regexp.MustCompile(`(?i)^(?:mã|số|mst|cccd|cmnd)(?:\PL|$)`)
+var identifierLabel = lazyregexp.New(`(?i)^(?:mã|số|mst|cccd|cmnd)(?:\PL|$)`)
 
-var nonDigits = regexp.MustCompile(`\D+`)
+var nonDigits = lazyregexp.New(`\D+`)

@@ -2,10 +2,10 @@ package imports
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/internal/base/listrows"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
@@ -16,12 +16,12 @@ const maxHeaderRows = 4
 
 // These patterns recognise letterheads, and headings that are too vague by themselves, in folded text.
 var (
-	letterhead = regexp.MustCompile(`^(?:uy ban|ubnd|cong hoa|doc lap|don vi tinh|dvt|danh sach|so theo doi|bieu |` +
+	letterhead = lazyregexp.New(`^(?:uy ban|ubnd|cong hoa|doc lap|don vi tinh|dvt|danh sach|so theo doi|bieu |` +
 		`mau so)`)
 	// A heading that needs its group to mean anything: a date, a name, or something else.
-	vagueDate  = regexp.MustCompile(`^(?:ngay|ngaygio|ngaythang(?:nam)?|thoigian)$`)
-	vagueName  = regexp.MustCompile(`^(?:ten|ho(?:va)?ten|sotien|noidung|tomtat)$`)
-	vagueOther = regexp.MustCompile(`^(?:so|ma|maso|soluong)$`)
+	vagueDate  = lazyregexp.New(`^(?:ngay|ngaygio|ngaythang(?:nam)?|thoigian)$`)
+	vagueName  = lazyregexp.New(`^(?:ten|ho(?:va)?ten|sotien|noidung|tomtat)$`)
+	vagueOther = lazyregexp.New(`^(?:so|ma|maso|soluong)$`)
 )
 
 // These penalties lower the priority of a match between column and field that uses only part of a multi-row heading.

@@ -1,19 +1,19 @@
 package imports
 
 import (
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"unicode"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/sheet"
 )
 
 var (
-	serialNumber = regexp.MustCompile(`^\d{1,7}(?:[.)]|[.,]0+)?$`)
+	serialNumber = lazyregexp.New(`^\d{1,7}(?:[.)]|[.,]0+)?$`)
 	// noResult is what a formula gives when the cells that it reads are empty. A CSV file has only these results.
-	noResult = regexp.MustCompile(`^(?:#(?:N/A|[A-Z]+[!?]|DIV/0!)|0(?:[.,]0+)?%?|00:00|0?0/0?1/1900)$`)
+	noResult = lazyregexp.New(`^(?:#(?:N/A|[A-Z]+[!?]|DIV/0!)|0(?:[.,]0+)?%?|00:00|0?0/0?1/1900)$`)
 )
 
 // leftovers recognises the rows that nobody has filled in: they hold only a serial number, or formulas that were

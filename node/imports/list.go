@@ -3,9 +3,9 @@ package imports
 import (
 	"cmp"
 	"context"
-	"regexp"
 	"strings"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/internal/base/listrows"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
@@ -37,9 +37,9 @@ const commonHeadings = "STT|TT|Số TT|Số thứ tự|Họ và tên|Họ tên|H
 
 // These patterns tell a list's title from the other lines above its header, in folded text.
 var (
-	notATitle = regexp.MustCompile(`^(?:\W|uy ban|ubnd|cong hoa|doc lap|don vi|dvt|mau so|bieu so|bieu mau|phu luc|` +
+	notATitle = lazyregexp.New(`^(?:\W|uy ban|ubnd|cong hoa|doc lap|don vi|dvt|mau so|bieu so|bieu mau|phu luc|` +
 		`kem theo|so ?:|xa |phuong |tinh (?:[^ht]|h[^i]|t[^r])|[^,]{0,40}, ngay )`)
-	surelyATitle = regexp.MustCompile(`^(?:danh sach|bang |bieu |tong hop|thong ke|ra soat|so theo doi|bao cao)`)
+	surelyATitle = lazyregexp.New(`^(?:danh sach|bang |bieu |tong hop|thong ke|ra soat|so theo doi|bao cao)`)
 )
 
 // ReadList finds the table in a file, and returns up to maxRows of its rows by column. A ditto mark is replaced by the

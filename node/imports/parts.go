@@ -2,10 +2,10 @@ package imports
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/internal/base/units"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
@@ -15,14 +15,14 @@ import (
 
 // wholeKind describes a kind of value that lists split over several columns: the parts' headings, and how to join them.
 type wholeKind struct {
-	parts []*regexp.Regexp // their bare headings, in the order in which they are joined
+	parts []*lazyregexp.Regexp // their bare headings, in the order in which they are joined
 	join  string
 	suits func(*schema.Field) bool
 }
 
-func patterns(all ...string) (compiled []*regexp.Regexp) {
+func patterns(all ...string) (compiled []*lazyregexp.Regexp) {
 	for _, p := range all {
-		compiled = append(compiled, regexp.MustCompile("^(?:"+p+")$"))
+		compiled = append(compiled, lazyregexp.New("^(?:"+p+")$"))
 	}
 	return compiled
 }
@@ -43,15 +43,15 @@ var (
 		`(?:huyen|quan|thixa)+`, `(?:tinh|thanhpho|tp)+`,
 	), ", ", isText}
 
-	oneWord   = regexp.MustCompile(`^[\pL\pM'’]+$`)
-	clockOnly = regexp.MustCompile(`(?i)^\d{1,2} ?(?::|h|g|giờ) ?(?:\d\d)?(?::\d\d)?$`)
-	tick      = regexp.MustCompile(`(?i)^(?:[x×v✓✔√☑☒+1]|có|true)$`)
-	noTick    = regexp.MustCompile(`(?i)^(?:[0☐–-]|không|false)$`)
+	oneWord   = lazyregexp.New(`^[\pL\pM'’]+$`)
+	clockOnly = lazyregexp.New(`(?i)^\d{1,2} ?(?::|h|g|giờ) ?(?:\d\d)?(?::\d\d)?$`)
+	tick      = lazyregexp.New(`(?i)^(?:[x×v✓✔√☑☒+1]|có|true)$`)
+	noTick    = lazyregexp.New(`(?i)^(?:[0☐–-]|không|false)$`)
 )
 
 // place returns the index of the piece of a split value that a column heading names, or -1.
 func (k *wholeKind) place(heading string) int {
-	return slices.IndexFunc(k.parts, func(p *regexp.Regexp) bool { return p.MatchString(bareName(heading)) })
+	return slices.IndexFunc(k.parts, func(p *lazyregexp.Regexp) bool { return p.MatchString(bareName(heading)) })
 }
 
 // joinParts proposes one field for neighbouring columns that are parts of one value, such as day, month and year.

@@ -2,10 +2,10 @@ package imports
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
@@ -54,11 +54,11 @@ type role struct {
 }
 
 var (
-	identityNumber = regexp.MustCompile(`^0\d{11}$`)
-	phoneNumber    = regexp.MustCompile(`^(?:0|\+84)(?:[ .]?\d){9,10}$`)
-	emailAddress   = regexp.MustCompile(`^\S+@\S+\.\w+$`)
-	address        = regexp.MustCompile(`(?i)^(?:thôn|bản|ấp|xóm|tổ|khu phố|số \d+),? `)
-	personName     = regexp.MustCompile(`(?i)^(?:nguyễn|trần|lê|phạm|hoàng|huỳnh|phan|vũ|võ|đặng|bùi|đỗ|hồ|ngô|dương|lý|\pL+ (?:văn|thị))(?: \pL+){1,3}$`)
+	identityNumber = lazyregexp.New(`^0\d{11}$`)
+	phoneNumber    = lazyregexp.New(`^(?:0|\+84)(?:[ .]?\d){9,10}$`)
+	emailAddress   = lazyregexp.New(`^\S+@\S+\.\w+$`)
+	address        = lazyregexp.New(`(?i)^(?:thôn|bản|ấp|xóm|tổ|khu phố|số \d+),? `)
+	personName     = lazyregexp.New(`(?i)^(?:nguyễn|trần|lê|phạm|hoàng|huỳnh|phan|vũ|võ|đặng|bùi|đỗ|hồ|ngô|dương|lý|\pL+ (?:văn|thị))(?: \pL+){1,3}$`)
 )
 
 func roles(c *schema.Collection) []role {
@@ -158,7 +158,7 @@ func (v *converter) proposeByVagueHeadings() {
 	}
 }
 
-var remarksHeading = regexp.MustCompile(`^(?:ghichu|chuthich|luuy|notes?|tinhtrang|trangthai)$`)
+var remarksHeading = lazyregexp.New(`^(?:ghichu|chuthich|luuy|notes?|tinhtrang|trangthai)$`)
 
 // contradicts reports whether a column that should have dates or numbers has only words.
 func (v *converter) contradicts(f *schema.Field, p Proposal) bool {

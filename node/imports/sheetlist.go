@@ -3,11 +3,11 @@ package imports
 import (
 	"cmp"
 	"context"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/listrows"
 	"github.com/vungxa/vungxa/node/schema"
@@ -116,9 +116,9 @@ func (l *SheetList) HasGivenNames(column int) bool {
 }
 
 var (
-	capitalWord = regexp.MustCompile(`^\p{Lu}[\pL\pM'’]*$`)
+	capitalWord = lazyregexp.New(`^\p{Lu}[\pL\pM'’]*$`)
 	// noGivenName matches, folded, the usual ticks, sexes, relations and ethnic groups.
-	noGivenName = regexp.MustCompile(`^(?:x|nam|nu|vo|chong|con|chau|bo|me|kinh|tay|nung|h?'?mong|dao|thai|muong)$`)
+	noGivenName = lazyregexp.New(`^(?:x|nam|nu|vo|chong|con|chau|bo|me|kinh|tay|nung|h?'?mong|dao|thai|muong)$`)
 )
 
 // MoneyUnit returns how many đồng an amount in a column stands for, by its heading or a line above the list.

@@ -3,11 +3,11 @@ package imports
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/internal/base/listrows"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
@@ -54,7 +54,7 @@ func (l lexicon) knows(name string) bool { return l[plainName(name)] != nil }
 // plainName is a name without accents, case, signs and spaces, unless it has nothing else.
 func plainName(s string) string { return cmp.Or(strings.Join(schema.Words(s), ""), s) }
 
-var brackets = regexp.MustCompile(`\(.*?\)`)
+var brackets = lazyregexp.New(`\(.*?\)`)
 
 // claim is a candidate match between a column of the file and a wanted column.
 type claim struct {
@@ -196,7 +196,7 @@ func (l lexicon) tableIn(head []sheet.Row, said int, basic bool) *table {
 	return t
 }
 
-var dataLike = regexp.MustCompile(`^\d[\d/. :-]{5,}$`)
+var dataLike = lazyregexp.New(`^\d[\d/. :-]{5,}$`)
 
 // commonWidth returns the number of cells in most rows, or 0 if there is none or it is below least. Some programs end
 // every row with a delimiter but not the header, or the other way round.

@@ -3,11 +3,11 @@ package imports
 import (
 	"cmp"
 	"math"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/internal/base/units"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
@@ -46,7 +46,7 @@ func (c *cell) readUnit(t *table) {
 }
 
 // signature matches a person's given name with its label. It may sound like a unit, as in "Người lập: Triệu".
-var signature = regexp.MustCompile(`(?i)(?:người \pL|nguoi \pL|cán bộ|kế toán|thủ quỹ|chủ tịch|họ (?:và )?tên)` +
+var signature = lazyregexp.New(`(?i)(?:người \pL|nguoi \pL|cán bộ|kế toán|thủ quỹ|chủ tịch|họ (?:và )?tên)` +
 	`[^:;,()]*:[; ]*[\pL\pM]+[ .]*(?:[;,]|$)`)
 
 // statedUnits returns the units of the lines above the table, such as "ĐVT: m2, triệu đồng".

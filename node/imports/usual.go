@@ -2,12 +2,12 @@ package imports
 
 import (
 	_ "embed"
-	"regexp"
 	"strings"
 	"sync"
 	"unicode"
 
 	"github.com/vungxa/vungxa/crdt/normal"
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/schema/yamlfile"
 )
@@ -91,20 +91,20 @@ var abbreviations = map[string]string{
 
 // wordings reduce the ways to say the same thing in a heading to one. They apply in order, to folded words.
 var wordings = []struct {
-	any *regexp.Regexp
+	any *lazyregexp.Regexp
 	one string
 }{
-	{regexp.MustCompile(`^\d+ | \d+$| (?:dvt |don vi tinh )?` +
+	{lazyregexp.New(`^\d+ | \d+$| (?:dvt |don vi tinh )?` +
 		`(?:nghin |ngan |trieu |t[yi] |1 ?000 ?)?(?:dong|vnd|d)$`), ""},
-	{regexp.MustCompile(` (?:dd mm|mm dd) y+$|\b(?:chuc danh|chuc vu) `), ""},
-	{regexp.MustCompile(`\b(?:ngay thang nam|ngay thang|ngay gio|gio ngay|thoi gian|thoi diem)\b`), "ngay"},
-	{regexp.MustCompile(`^(?:ho ten|ten) `), ""},
-	{regexp.MustCompile(`\b(?:can bo cong chuc|can bo|cong chuc|chuyen vien)\b`), "nguoi"},
-	{regexp.MustCompile(`^(?:co quan don vi|don vi|phong ban|phong)\b`), "bo phan"},
-	{regexp.MustCompile(`\b(?:giai quyet|thu ly)\b`), "xu ly"},
-	{regexp.MustCompile(`\bthoi han\b`), "han"},
-	{regexp.MustCompile(`\bngay tiep nhan\b`), "ngay nhan"},
-	{regexp.MustCompile(`^(?:tinh trang|tinh hinh|tien do)\b`), "trang thai"},
+	{lazyregexp.New(` (?:dd mm|mm dd) y+$|\b(?:chuc danh|chuc vu) `), ""},
+	{lazyregexp.New(`\b(?:ngay thang nam|ngay thang|ngay gio|gio ngay|thoi gian|thoi diem)\b`), "ngay"},
+	{lazyregexp.New(`^(?:ho ten|ten) `), ""},
+	{lazyregexp.New(`\b(?:can bo cong chuc|can bo|cong chuc|chuyen vien)\b`), "nguoi"},
+	{lazyregexp.New(`^(?:co quan don vi|don vi|phong ban|phong)\b`), "bo phan"},
+	{lazyregexp.New(`\b(?:giai quyet|thu ly)\b`), "xu ly"},
+	{lazyregexp.New(`\bthoi han\b`), "han"},
+	{lazyregexp.New(`\bngay tiep nhan\b`), "ngay nhan"},
+	{lazyregexp.New(`^(?:tinh trang|tinh hinh|tien do)\b`), "trang thai"},
 }
 
 // simplify makes one form of headings such as "Họ tên cán bộ thụ lý" and "Người xử lý".
@@ -147,9 +147,9 @@ func usualWords(id string, list *schema.CodeList) (words vocabulary) {
 
 var (
 	// remark is what follows a status without changing it.
-	remark = regexp.MustCompile(` (?:rồi|roi|(?:đúng|trước|trong|trễ|quá|còn|chậm|sớm|dung|truoc|tre|qua|con) ` +
+	remark = lazyregexp.New(` (?:rồi|roi|(?:đúng|trước|trong|trễ|quá|còn|chậm|sớm|dung|truoc|tre|qua|con) ` +
 		`(?:hạn|han|hẹn|hen|tiến độ|thời hạn)|100 ?%)$`)
-	progress = regexp.MustCompile(`^(?:(?:đang thực hiện|đang làm|đã thực hiện|đạt|(?:đã )?hoàn thành) )?(\d{1,3}) ?%$`)
+	progress = lazyregexp.New(`^(?:(?:đang thực hiện|đang làm|đã thực hiện|đạt|(?:đã )?hoàn thành) )?(\d{1,3}) ?%$`)
 )
 
 // usualMeaning finds the code of a word that isn't a label. "Đã xong rồi" and "Xong (đúng hạn)" mean what "Xong" does.

@@ -4,13 +4,13 @@ import (
 	"cmp"
 	"encoding/json"
 	"math"
-	"regexp"
 	"strconv"
 	"strings"
 
 	"golang.org/x/text/unicode/norm"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/infer/accents"
 	"github.com/vungxa/vungxa/node/schema"
@@ -168,7 +168,7 @@ func (c *cell) meaning(word string) (string, bool) {
 }
 
 var (
-	lineBreak = regexp.MustCompile(`\s*[\r\n\v]\s*`)
+	lineBreak = lazyregexp.New(`\s*[\r\n\v]\s*`)
 	lineEnds  = strings.NewReplacer("\r\n", "\n", "\r", "\n", "\v", "\n")
 	answers   = map[string]bool{
 		"true": true, "co": true, "x": true, "1": true, "yes": true, "y": true, "dung": true,
@@ -216,7 +216,7 @@ func (c *cell) parse(from sheet.Cell) (any, *node.FieldError) {
 }
 
 // typedNumber matches a whole number, grouped in threes or not, perhaps with ",00" or a currency.
-var typedNumber = regexp.MustCompile(`(?i)^([+-]?)(?:(\d+)|([1-9]\d{0,2}(?:(?:\.\d{3})+|(?:,\d{3})+|(?:[ ']\d{3})+)))(?:[.,]00?)?\s*(?:đ|₫|đồng|vn[dđ])?$`)
+var typedNumber = lazyregexp.New(`(?i)^([+-]?)(?:(\d+)|([1-9]\d{0,2}(?:(?:\.\d{3})+|(?:,\d{3})+|(?:[ ']\d{3})+)))(?:[.,]00?)?\s*(?:đ|₫|đồng|vn[dđ])?$`)
 
 // wholeNumber parses a cell's text as an integer. A typed 20.000 is twenty thousand, since the field has no fractions.
 func wholeNumber(text string, kind sheet.Kind) (int64, bool) {

@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"hash/crc32"
 	"os"
-	"regexp"
 	"runtime"
 	"slices"
 	"strings"
@@ -16,6 +15,7 @@ import (
 
 	"github.com/jackc/pgx/v5/pgconn"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 )
 
@@ -25,7 +25,7 @@ type Target struct {
 	schema string
 }
 
-var schemaForm = regexp.MustCompile(`^[a-z_][a-z0-9_]{0,62}$`)
+var schemaForm = lazyregexp.New(`^[a-z_][a-z0-9_]{0,62}$`)
 
 // ReadTarget reads a connection string from a file. Its errors never quote the string, which contains a password.
 func ReadTarget(file, schema string) (*Target, error) {

@@ -2,11 +2,11 @@ package reception
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/procedures"
 	"github.com/vungxa/vungxa/node/schema"
@@ -95,7 +95,7 @@ func (d *Desk) rates(code, day string) ([]procedures.Fee, error) {
 	return append(free, stated), nil
 }
 
-var plainAmount = regexp.MustCompile(`^(\d{1,3}(?:\.\d{3}){1,3}|\d{1,12}) ?(?:đồng|đ|vnd)?(?: ?/[\pL ]+)?$`)
+var plainAmount = lazyregexp.New(`^(\d{1,3}(?:\.\d{3}){1,3}|\d{1,12}) ?(?:đồng|đ|vnd)?(?: ?/[\pL ]+)?$`)
 
 // amountIn reads a fee that is one amount, such as "20.000 đồng/tờ khai". It returns nil for anything with conditions.
 func amountIn(text string) *int64 {

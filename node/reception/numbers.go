@@ -3,11 +3,11 @@ package reception
 import (
 	"cmp"
 	"context"
-	"regexp"
 	"strings"
 	"sync"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
@@ -201,7 +201,7 @@ func orNothing(s string) any {
 }
 
 // kinds are the words before a commune's own name.
-var kinds = regexp.MustCompile(`^(xa|phuong|dac khu|thi tran) `)
+var kinds = lazyregexp.New(`^(xa|phuong|dac khu|thi tran) `)
 
 // initials returns the first letters of a commune's name: BL for Xã Bảo Lâm.
 func initials(commune string) string {

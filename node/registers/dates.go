@@ -1,16 +1,16 @@
 package registers
 
 import (
-	"regexp"
 	"strconv"
 	"time"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
 // written matches "trước 15/1", "ngày 15-01-2027" and "ngày 15 tháng 1 năm 2027" in folded
 // text. The word before it keeps out fractions and the numbers of documents.
-var written = regexp.MustCompile(`\b(?:ngay|truoc|han|den|nhat|vao):? (\d{1,2})(?:[/.-]| thang )(\d{1,2})(?:(?:[/.-]| nam )(\d{4}|\d{2}))?\b`)
+var written = lazyregexp.New(`\b(?:ngay|truoc|han|den|nhat|vao):? (\d{1,2})(?:[/.-]| thang )(\d{1,2})(?:(?:[/.-]| nam )(\d{4}|\d{2}))?\b`)
 
 // dateIn returns the last day that a text names, unless it lies before the day of writing. A
 // day without a year is the next such day within nine months.

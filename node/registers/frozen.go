@@ -2,12 +2,12 @@ package registers
 
 import (
 	"context"
-	"regexp"
 	"slices"
 	"strconv"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
@@ -165,7 +165,7 @@ func (s *saving) askForNumber(context.Context) error {
 }
 
 // yearAtEnd matches the year of a machine's number, "12-1/2026", and of a series, "documents/2026".
-var yearAtEnd = regexp.MustCompile(`/(\d{4})$`)
+var yearAtEnd = lazyregexp.New(`/(\d{4})$`)
 
 // keepYear keeps an incoming document's arrival in the year of its numbers, since those never change.
 func (s *saving) keepYear(context.Context) error {

@@ -1,9 +1,9 @@
 package reports
 
 import (
-	"regexp"
 	"slices"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/reports/form"
 )
 
@@ -21,18 +21,18 @@ func (t topic) isCasualty() bool { return t == topicDead || t == topicMissing }
 
 // These match texts in the form that [form.Plain] gives them.
 var (
-	deadWords    = regexp.MustCompile(`\b(chet|tu vong|thiet mang)\b`)
-	missingWords = regexp.MustCompile(`\bmat tich\b`)
-	peopleWords  = regexp.MustCompile(`\bnguoi\b|^(so )?(chet|tu vong|thiet mang|mat tich)( so luong)?$`)
-	moneyWords   = regexp.MustCompile(`\b(gia tri|kinh phi|(so|thanh) tien|(trieu|nghin|ty) dong)\b`)
-	helpWords    = regexp.MustCompile(
+	deadWords    = lazyregexp.New(`\b(chet|tu vong|thiet mang)\b`)
+	missingWords = lazyregexp.New(`\bmat tich\b`)
+	peopleWords  = lazyregexp.New(`\bnguoi\b|^(so )?(chet|tu vong|thiet mang|mat tich)( so luong)?$`)
+	moneyWords   = lazyregexp.New(`\b(gia tri|kinh phi|(so|thanh) tien|(trieu|nghin|ty) dong)\b`)
+	helpWords    = lazyregexp.New(
 		`\b(can|de nghi|de xuat|kien nghi|yeu cau|nhu cau)\b.*\b(ho tro|cuu tro|cuu ho)\b`)
 	// Only a whole answer is a no: "Không có nước sạch" (no clean water) asks for help.
-	nothingYet = regexp.MustCompile(
+	nothingYet = lazyregexp.New(
 		`^(0|(khong|chua)( co| can| ro| phat sinh| ghi nhan)?` +
 			`( ho tro| nhu cau| de nghi| de xuat| kien nghi| so lieu| thong tin| thiet hai| nguoi (chet|mat tich))?|` +
 			`(dang|chua) (thong ke|kiem tra|xac minh|xac dinh|cap nhat|ra soat))?$`)
-	digits = regexp.MustCompile(`\d+`)
+	digits = lazyregexp.New(`\d+`)
 )
 
 func topicOf(in *form.Input) topic {

@@ -3,10 +3,10 @@ package schema
 import (
 	"encoding/json"
 	"errors"
-	"regexp"
 	"strconv"
 	"strings"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 )
 
@@ -74,15 +74,15 @@ var (
 	errAmbiguous = errors.New("the separator may group thousands or begin the fraction")
 	errPlaces    = errors.New("too many decimal places")
 
-	plainNumber = regexp.MustCompile(`^([+-]?\d+)(?:[.,](\d+))?$`)
+	plainNumber = lazyregexp.New(`^([+-]?\d+)(?:[.,](\d+))?$`)
 	// The fraction of a grouped number begins with the sign that doesn't group it.
-	groupedNumbers = []*regexp.Regexp{
-		regexp.MustCompile(`^([+-]?[1-9]\d{0,2}(?:\.\d{3})+)(?:,(\d+))?$`),
-		regexp.MustCompile(`^([+-]?[1-9]\d{0,2}(?:,\d{3})+)(?:\.(\d+))?$`),
-		regexp.MustCompile(`^([+-]?[1-9]\d{0,2}(?: \d{3})+)(?:[.,](\d+))?$`),
+	groupedNumbers = []*lazyregexp.Regexp{
+		lazyregexp.New(`^([+-]?[1-9]\d{0,2}(?:\.\d{3})+)(?:,(\d+))?$`),
+		lazyregexp.New(`^([+-]?[1-9]\d{0,2}(?:,\d{3})+)(?:\.(\d+))?$`),
+		lazyregexp.New(`^([+-]?[1-9]\d{0,2}(?: \d{3})+)(?:[.,](\d+))?$`),
 	}
-	oneSeparator = regexp.MustCompile(`^[+-]?[1-9]\d{0,2}([.,])\d\d(\d)$`)
-	currency     = regexp.MustCompile(`(?i)\s*(?:đ|₫|đồng|vn[dđ])$`)
+	oneSeparator = lazyregexp.New(`^[+-]?[1-9]\d{0,2}([.,])\d\d(\d)$`)
+	currency     = lazyregexp.New(`(?i)\s*(?:đ|₫|đồng|vn[dđ])$`)
 	ungroup      = strings.NewReplacer(".", "", ",", "", " ", "")
 )
 
@@ -184,18 +184,18 @@ func (f *Field) parseMoney(v any) (any, *node.FieldError) {
 
 // dongAsUnit matches a label that gives đồng as its unit. The word is set off by punctuation, or follows words about
 // money. That leaves out "hợp đồng", "đồng bào", and "trên 500.000 đồng".
-var dongAsUnit = regexp.MustCompile(`(?i)` +
+var dongAsUnit = lazyregexp.New(`(?i)` +
 	`(?:^|[(\[,;:/–—-]|tính|đơn vị|đvt|tiền|phí|giá|giá trị|thuế|lương|hưởng|trợ cấp|hỗ trợ|thu|nộp|nợ|vốn|vay|` +
 	`chi|dư|thu nhập|phụ cấp|phạt|toán|ngân sách|quỹ|mức)\s*` +
 	`(?:bằng |theo )?(?:(?:việt nam |vn )?đồng(?: việt nam)?|vn[dđ])\s*(?:$|[()\[\],;:./*]|(?:một|mỗi|trên) )`)
 
 // dongInLabel matches the further units of a label: thousands or millions of đồng, and đồng per something. Imports have
 // always stored these as đồng. They never multiplied billions, so a field labelled "tỷ đồng" goes on counting in those.
-var dongInLabel = regexp.MustCompile(`(?:(?:^|[(\[,;:/–—-]|\pL |năm \d{4} )\s*(?i:nghìn|ngàn|triệu|tr\.?)|` +
+var dongInLabel = lazyregexp.New(`(?:(?:^|[(\[,;:/–—-]|\pL |năm \d{4} )\s*(?i:nghìn|ngàn|triệu|tr\.?)|` +
 	`(?:[(\[:x]|, |tính)\s*1(?:[., ]?000)+) ?đồng\s*(?:$|[()\[\],;:./*]|(?:một|mỗi|trên) )|\pL đồng ?/`)
 
 // notDong matches what dongInLabel must not take for a unit: compound words, amounts, and billions.
-var notDong = regexp.MustCompile(`(?i)(?:hợp|hội|cộng|cánh|nội|nhi|t[ỷỉ]|` +
+var notDong = lazyregexp.New(`(?i)(?:hợp|hội|cộng|cánh|nội|nhi|t[ỷỉ]|` +
 	`(?:\b\d{1,3}|một|hai|ba|bốn|năm|sáu|bảy|tám|chín|mười|mươi|lăm|chục|trăm|nửa) ?(?:nghìn|ngàn|triệu)) đồng`)
 
 // IsMoney reports whether a field holds đồng: by its type, or as an integer with that unit. Only an integer that

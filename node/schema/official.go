@@ -1,17 +1,18 @@
 package schema
 
 import (
-	"regexp"
 	"strings"
 	"time"
 	"unicode"
+
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 )
 
 // officialCode is a dossier's code in the national system: the agency, the day and a serial,
 // as H15.50.05.13-261008-0975 or G09.20-20260609-0092637. Until 2026 the agency stood behind
 // other numbers, as in 000.00.12.H18-250910-0001. An import may have set the name of the
 // source before it.
-var officialCode = regexp.MustCompile(`(?:^|/)((?:[0-9]{3}\.[0-9]{2}\.[0-9]{2}\.)?[A-Z][0-9]{2}(?:\.[0-9]+)*-([0-9]{6}|[0-9]{8})-[0-9]{4,7})$`)
+var officialCode = lazyregexp.New(`(?:^|/)((?:[0-9]{3}\.[0-9]{2}\.[0-9]{2}\.)?[A-Z][0-9]{2}(?:\.[0-9]+)*-([0-9]{6}|[0-9]{8})-[0-9]{4,7})$`)
 
 // OfficialCode extracts the national portal's dossier code from an imported number. It returns "" if there is none, as
 // in an office's own number, which begins with letters only.

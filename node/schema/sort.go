@@ -3,10 +3,10 @@ package schema
 import (
 	"encoding/binary"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/internal/base/collation"
 )
 
@@ -49,7 +49,7 @@ func (f *Field) SortKey(v any) []byte {
 	return []byte{SortMissing}
 }
 
-var yearly = regexp.MustCompile(`^([1-9]\d{0,9})-(\d)/(\d{4})$`)
+var yearly = lazyregexp.New(`^([1-9]\d{0,9})-(\d)/(\d{4})$`)
 
 // yearlyKey orders numbers such as 117-1/2026 by year, book and count.
 func yearlyKey(number string) []byte {

@@ -1,12 +1,13 @@
 package schema
 
 import (
-	"regexp"
 	"strings"
+
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 )
 
 // countedNumber is a count alone, or a count before a slash, as in 01/2026, 7-1/2026 and thu/05/TB-UBND.
-var countedNumber = regexp.MustCompile(`^(?:0*([1-9]\d{0,5})|(\D*)0*([1-9]\d{0,5})((?:-\d)?/.+))$`)
+var countedNumber = lazyregexp.New(`^(?:0*([1-9]\d{0,5})|(\D*)0*([1-9]\d{0,5})((?:-\d)?/.+))$`)
 
 // maxPaddedDigits is the widest that offices pad a count with zeros.
 const maxPaddedDigits = 5

@@ -3,18 +3,18 @@ package schema
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/schema/yamlfile"
 )
 
 var (
-	idForm    = regexp.MustCompile(`^[a-z][a-z0-9_-]{0,47}$`)
-	nameForm  = regexp.MustCompile(`^([A-Za-z][A-Za-z0-9]{0,47}|` + ProvincePrefix + `[a-z0-9_]{1,43})$`)
-	checkForm = regexp.MustCompile(`^[a-z][a-z0-9-]{0,47}$`)
+	idForm    = lazyregexp.New(`^[a-z][a-z0-9_-]{0,47}$`)
+	nameForm  = lazyregexp.New(`^([A-Za-z][A-Za-z0-9]{0,47}|` + ProvincePrefix + `[a-z0-9_]{1,43})$`)
+	checkForm = lazyregexp.New(`^[a-z][a-z0-9-]{0,47}$`)
 )
 
 // verifier validates one YAML file of a pack and collects its mistakes.

@@ -1,10 +1,11 @@
 package sheet
 
 import (
-	"regexp"
 	"strings"
 
 	"golang.org/x/net/html"
+
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 )
 
 // look is what the styles of a web page's element say about its meaning.
@@ -18,8 +19,8 @@ func (l look) with(other look) look {
 type classes map[string]look
 
 var (
-	cssComment  = regexp.MustCompile(`(?s)/\*.*?\*/|<!--|-->`)
-	cssSelector = regexp.MustCompile(`^\w*\.([\w-]+)$`)
+	cssComment  = lazyregexp.New(`(?s)/\*.*?\*/|<!--|-->`)
+	cssSelector = lazyregexp.New(`^\w*\.([\w-]+)$`)
 	colourNames = map[string]string{"red": "ff0000", "gray": "808080", "grey": "808080", "silver": "c0c0c0"}
 )
 

@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"encoding/xml"
 	"io"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/sheet/oldfont"
 )
 
@@ -85,7 +85,7 @@ func readRuns(d *xml.Decoder, element string) (runs []run, formula bool, err err
 }
 
 // escaped is how a workbook writes a character that XML can't hold.
-var escaped = regexp.MustCompile(`_x[0-9A-Fa-f]{4}_`)
+var escaped = lazyregexp.New(`_x[0-9A-Fa-f]{4}_`)
 
 func unescape(text string) string {
 	if !strings.Contains(text, "_x") {

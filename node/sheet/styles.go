@@ -3,12 +3,12 @@ package sheet
 import (
 	"fmt"
 	"math"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/sheet/oldfont"
 )
 
@@ -44,10 +44,10 @@ func (c colour) isRedOrGrey() bool {
 }
 
 var (
-	formatLiterals = regexp.MustCompile(`"[^"]*"|\[[^\]]*\]|[\\_*].`)
+	formatLiterals = lazyregexp.New(`"[^"]*"|\[[^\]]*\]|[\\_*].`)
 	unquote        = strings.NewReplacer(`"`, "", `\`, "").Replace
-	formatZeros    = regexp.MustCompile(`^(0[0#]*)(?:\.(0+))?$`)
-	formatAround   = regexp.MustCompile(`^((?:"[^"]*"|\\.)*)(?:General|[0#,]*[0#](?:\.[0#]+)?)((?:"[^"]*"|\\.|` +
+	formatZeros    = lazyregexp.New(`^(0[0#]*)(?:\.(0+))?$`)
+	formatAround   = lazyregexp.New(`^((?:"[^"]*"|\\.)*)(?:General|[0#,]*[0#](?:\.[0#]+)?)((?:"[^"]*"|\\.|` +
 		` )*)(?:;|$)`)
 )
 

@@ -5,17 +5,18 @@ import (
 	"bytes"
 	"errors"
 	"io"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode/utf8"
+
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 )
 
 const delimiters = ",;\t|"
 
 var (
-	markupStart = regexp.MustCompile(`(?i)^\s*<(\?xml|!|html|head|meta|body|style|div|table|h[1-6]|p\b)`)
-	sepLine     = regexp.MustCompile(`^"?sep=([,;\t|])`) // tells Excel the delimiter
+	markupStart = lazyregexp.New(`(?i)^\s*<(\?xml|!|html|head|meta|body|style|div|table|h[1-6]|p\b)`)
+	sepLine     = lazyregexp.New(`^"?sep=([,;\t|])`) // tells Excel the delimiter
 )
 
 func openText(open Opener, hint Hint) (*Book, error) {
@@ -229,8 +230,8 @@ func unguard(text string) string {
 // These match the start of a formula after a semicolon, without and with its guarding apostrophe. With Vietnamese
 // regional settings Excel splits CSV at semicolons, so a cell may begin there.
 var (
-	afterSemicolon   = regexp.MustCompile(`;(['"]*[-=+@])`)
-	guardedSemicolon = regexp.MustCompile(`;'(['"]*[-=+@])`)
+	afterSemicolon   = lazyregexp.New(`;(['"]*[-=+@])`)
+	guardedSemicolon = lazyregexp.New(`;'(['"]*[-=+@])`)
 )
 
 func unguardStart(text string) string {

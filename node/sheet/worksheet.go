@@ -7,11 +7,12 @@ import (
 	"encoding/xml"
 	"errors"
 	"io"
-	"regexp"
 	"slices"
 	"strconv"
 
 	"github.com/xuri/excelize/v2"
+
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 )
 
 // worksheet streams one sheet of an .xlsx file.
@@ -92,7 +93,7 @@ func mayHaveValue(chunk []byte) bool {
 	return slices.ContainsFunc([]string{"c>", "v>", "is>", "/c "}, hasEnd)
 }
 
-var mergeRange = regexp.MustCompile(`^\s+ref=["'](\w{2,10}):(\w{2,10})["']`)
+var mergeRange = lazyregexp.New(`^\s+ref=["'](\w{2,10}):(\w{2,10})["']`)
 
 func (w *worksheet) readMerges(chunk []byte, work *meter) error {
 	const longest = 64 // bytes up to the end of the range

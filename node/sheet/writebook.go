@@ -9,18 +9,19 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
-	"regexp"
 	"strconv"
 	"strings"
 	"time"
 
 	"github.com/xuri/excelize/v2"
+
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 )
 
 const sheetPart = "xl/worksheets/sheet1.xml"
 
 // escapeLike is text that a reader could take for an escaped character.
-var escapeLike = regexp.MustCompile(`_x[0-9A-Fa-f]{4}`)
+var escapeLike = lazyregexp.New(`_x[0-9A-Fa-f]{4}`)
 
 var numberFormats = map[Look]string{
 	AsText: "@", AsNumber: "#,##0", AsDecimal: "General", AsFraction: "General",

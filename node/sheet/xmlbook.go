@@ -7,14 +7,14 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"regexp"
 	"strings"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/sheet/oldfont"
 )
 
 // xmlBookStart matches the beginning of Excel's XML of 2003, which many web systems export under the name .xls.
-var xmlBookStart = regexp.MustCompile(`^\s*(?s:(?:<\?.*?\?>|<!--.*?-->)\s*)*<(?:\w+:)?Workbook[\s>]`)
+var xmlBookStart = lazyregexp.New(`^\s*(?s:(?:<\?.*?\?>|<!--.*?-->)\s*)*<(?:\w+:)?Workbook[\s>]`)
 
 // xmlBook is a workbook in that format. One pass finds its styles and sheets, and each sheet is then streamed.
 type xmlBook struct {

@@ -37,12 +37,12 @@ import (
 	"fmt"
 	"html/template"
 	"io/fs"
-	"regexp"
 	"strings"
 	"time"
 
 	qr "github.com/piglig/go-qr"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/citizens/lookup/slipcode"
 )
@@ -222,7 +222,7 @@ func fileOf(s Slip) (string, error) {
 	return "", node.Errorf(node.NotFound, "Không có mẫu phiếu này cho ngày tiếp nhận đó.", "there is no such form for that day of receipt")
 }
 
-var committee = regexp.MustCompile(`(?i)(ủy|uỷ) ban nhân dân`)
+var committee = lazyregexp.New(`(?i)(ủy|uỷ) ban nhân dân`)
 
 // whole puts non-breaking spaces between the words that a letterhead never splits.
 func whole(office string) string {

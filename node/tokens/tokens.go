@@ -15,12 +15,12 @@ import (
 	"encoding/json"
 	"errors"
 	"io"
-	"regexp"
 	"slices"
 	"strings"
 	"sync"
 	"time"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/internal/base/clock"
@@ -99,7 +99,7 @@ const Kind = "token"
 // prefix starts every secret, so that a leaked one can be recognised.
 const prefix = "vxt_"
 
-var nameForm = regexp.MustCompile(`^[a-z0-9][a-z0-9.-]{0,39}$`)
+var nameForm = lazyregexp.New(`^[a-z0-9][a-z0-9.-]{0,39}$`)
 
 // Make creates a token and returns its secret, which can't be retrieved later.
 func (b *Book) Make(ctx context.Context, by string, s Scope) (secret string, err error) {

@@ -12,7 +12,6 @@ import (
 	"io/fs"
 	"math"
 	"os"
-	"regexp"
 	"slices"
 	"strings"
 	"sync/atomic"
@@ -20,6 +19,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/internal/drivefs"
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/internal/osfile"
 )
 
@@ -43,8 +43,8 @@ const (
 
 // Patterns for the file names of finished and unfinished bundles: they fit FAT's 8.3 format and reveal nothing.
 var (
-	isWhole   = regexp.MustCompile(`^(?i)VX[A-Z2-7]{6}\.VXB$`)
-	isPartial = regexp.MustCompile(`^(?i)VX[A-Z2-7]{6}\.TMP$`)
+	isWhole   = lazyregexp.New(`^(?i)VX[A-Z2-7]{6}\.VXB$`)
+	isPartial = lazyregexp.New(`^(?i)VX[A-Z2-7]{6}\.TMP$`)
 )
 
 const (

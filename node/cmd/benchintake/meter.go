@@ -8,11 +8,11 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
 	"strconv"
 	"strings"
 	"time"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/internal/testkit/loadgen"
 )
 
@@ -48,7 +48,7 @@ func awaitQuiet(p *loadgen.Province) {
 	}
 }
 
-var syncCall = regexp.MustCompile(`\b(fsync|fdatasync|msync)\(`)
+var syncCall = lazyregexp.New(`\b(fsync|fdatasync|msync)\(`)
 
 // countSyncs returns how often the servers wait for the disk during some work.
 func countSyncs(ctx context.Context, dir string, p *loadgen.Province, work func() error) (int, error) {

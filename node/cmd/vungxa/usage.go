@@ -4,12 +4,12 @@ import (
 	"errors"
 	"os"
 	"reflect"
-	"regexp"
 	"strings"
 
 	"github.com/alecthomas/kong"
 
 	"github.com/vungxa/vungxa/internal/drivefs"
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/level"
 )
@@ -156,23 +156,23 @@ func pathMapper(fits func(os.FileInfo) bool) kong.MapperFunc {
 
 // mistakes are kong's sentences about a command line, and ours in Vietnamese.
 var mistakes = []struct {
-	kong *regexp.Regexp
+	kong *lazyregexp.Regexp
 	vi   string
 }{
-	{regexp.MustCompile(`^missing flags: (.*)$`), "Thiếu tùy chọn: $1"},
-	{regexp.MustCompile(`^unexpected argument (.*?), did you mean (?:one of )?(.*)\?$`), "Không hiểu đối số $1. Có phải ý bạn là $2?"},
-	{regexp.MustCompile(`^unexpected argument (.*)$`), "Không hiểu đối số $1."},
-	{regexp.MustCompile(`^unknown flag (.*?), did you mean (?:one of )?(.*)\?$`), "Không có tùy chọn $1. Có phải ý bạn là $2?"},
-	{regexp.MustCompile(`^unknown flag (.*)$`), "Không có tùy chọn $1."},
-	{regexp.MustCompile(`^expected one of (.*?)(?:, \.\.\.)?$`), "Hãy nói cần làm gì, chẳng hạn $1."},
-	{regexp.MustCompile(`^expected "(.*)"$`), "Thiếu đối số $1."},
-	{regexp.MustCompile(`^missing positional arguments (.*)$`), "Thiếu đối số $1."},
-	{regexp.MustCompile(`^(.*) must be one of (.*) but got (.*)$`), "$1 phải là một trong $2, không phải $3."},
-	{regexp.MustCompile(`^(.*): expected a valid \d+ bit u?int but got (.*)$`), "$1: cần một số nguyên, không phải $2."},
-	{regexp.MustCompile(`^(.*): expected an int but got (.*)$`), "$1: cần một số nguyên, không phải $2."},
-	{regexp.MustCompile(`^(.*): expected \S+ value but got .*$`), "$1: thiếu giá trị."},
-	{regexp.MustCompile(`^(.*): bool value must be .* but got (.*)$`), "$1 là tùy chọn bật/tắt, không nhận giá trị $2."},
-	{regexp.MustCompile(`^(.*) and (.*) can't be used together$`), "Không dùng $1 cùng $2."},
+	{lazyregexp.New(`^missing flags: (.*)$`), "Thiếu tùy chọn: $1"},
+	{lazyregexp.New(`^unexpected argument (.*?), did you mean (?:one of )?(.*)\?$`), "Không hiểu đối số $1. Có phải ý bạn là $2?"},
+	{lazyregexp.New(`^unexpected argument (.*)$`), "Không hiểu đối số $1."},
+	{lazyregexp.New(`^unknown flag (.*?), did you mean (?:one of )?(.*)\?$`), "Không có tùy chọn $1. Có phải ý bạn là $2?"},
+	{lazyregexp.New(`^unknown flag (.*)$`), "Không có tùy chọn $1."},
+	{lazyregexp.New(`^expected one of (.*?)(?:, \.\.\.)?$`), "Hãy nói cần làm gì, chẳng hạn $1."},
+	{lazyregexp.New(`^expected "(.*)"$`), "Thiếu đối số $1."},
+	{lazyregexp.New(`^missing positional arguments (.*)$`), "Thiếu đối số $1."},
+	{lazyregexp.New(`^(.*) must be one of (.*) but got (.*)$`), "$1 phải là một trong $2, không phải $3."},
+	{lazyregexp.New(`^(.*): expected a valid \d+ bit u?int but got (.*)$`), "$1: cần một số nguyên, không phải $2."},
+	{lazyregexp.New(`^(.*): expected an int but got (.*)$`), "$1: cần một số nguyên, không phải $2."},
+	{lazyregexp.New(`^(.*): expected \S+ value but got .*$`), "$1: thiếu giá trị."},
+	{lazyregexp.New(`^(.*): bool value must be .* but got (.*)$`), "$1 là tùy chọn bật/tắt, không nhận giá trị $2."},
+	{lazyregexp.New(`^(.*) and (.*) can't be used together$`), "Không dùng $1 cùng $2."},
 }
 
 // misused says what is wrong with a command line, and where help is.

@@ -3,11 +3,11 @@ package ask
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"strconv"
 	"strings"
 	"time"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/kpi/tally"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/infer/words"
@@ -21,7 +21,7 @@ const (
 
 // periods lists the patterns that name a period of time. A longer pattern comes before any that it begins with.
 var periods = []struct {
-	says *regexp.Regexp
+	says *lazyregexp.Regexp
 	is   func(said []string, today tally.Day) tally.Range
 }{
 	{starts(`tu ` + day + ` (?:den|toi) ` + day), func(s []string, today tally.Day) tally.Range {
@@ -69,7 +69,7 @@ var periods = []struct {
 
 func current(said []string, today tally.Day) tally.Range { return around(said[1], today) }
 
-func starts(pattern string) *regexp.Regexp { return regexp.MustCompile(`^` + pattern + `\b`) }
+func starts(pattern string) *lazyregexp.Regexp { return lazyregexp.New(`^` + pattern + `\b`) }
 
 // readPeriod returns the period with which some words begin, and how many of them name it.
 func readPeriod(all []words.Word, today tally.Day) (_ tally.Range, n int) {

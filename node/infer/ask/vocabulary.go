@@ -2,12 +2,12 @@ package ask
 
 import (
 	_ "embed"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"sync"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/infer/words"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -96,14 +96,14 @@ func (o Office) addVocabulary(book map[string][]meaning) {
 }
 
 var (
-	kindOfUnit  = regexp.MustCompile(`^(xa|phuong|dac khu|tinh|thanh pho) `)
-	shortPeriod = regexp.MustCompile(`(?i)(^|\s)([tq])(\d\d?)\b`)
+	kindOfUnit  = lazyregexp.New(`^(xa|phuong|dac khu|tinh|thanh pho) `)
+	shortPeriod = lazyregexp.New(`(?i)(^|\s)([tq])(\d\d?)\b`)
 	// A table shows all units with their values, so neither "top 5" nor "95 %" narrows it.
-	topCount   = regexp.MustCompile(`(?i)\btop ?\d+|(^|tôi |toi |xem |sách |sach |kê )(?:\d+|ba|năm|mười) (x[aã]|t[iỉ]nh) `)
-	percentage = regexp.MustCompile(`(\d+([.,]\d+)? ?)?%`)
+	topCount   = lazyregexp.New(`(?i)\btop ?\d+|(^|tôi |toi |xem |sách |sach |kê )(?:\d+|ba|năm|mười) (x[aã]|t[iỉ]nh) `)
+	percentage = lazyregexp.New(`(\d+([.,]\d+)? ?)?%`)
 	// A negation before a punctuation mark only ends the first of two questions.
-	endOfClause = regexp.MustCompile(`(?i) (?:không|khong|ko|chưa|chua) ?[,?.;]+( *\pL)`)
-	monthName   = regexp.MustCompile(`([Tt]háng|[Qq]uý) (mười một|mười hai|` + strings.Join(numerals, "|") + `)($|\PL)`)
+	endOfClause = lazyregexp.New(`(?i) (?:không|khong|ko|chưa|chua) ?[,?.;]+( *\pL)`)
+	monthName   = lazyregexp.New(`([Tt]háng|[Qq]uý) (mười một|mười hai|` + strings.Join(numerals, "|") + `)($|\PL)`)
 	numerals    = []string{"một", "hai", "ba", "tư", "năm", "sáu", "bảy", "tám", "chín", "mười", "mười một", "mười hai"}
 )
 
@@ -123,7 +123,7 @@ func writeOut(text string) string {
 	return percentage.ReplaceAllString(text, " phần trăm ")
 }
 
-var capitalised = regexp.MustCompile(`^\p{Lu}\p{Ll}+`)
+var capitalised = lazyregexp.New(`^\p{Lu}\p{Ll}+`)
 
 // properNames returns the words that are capitalised within a sentence, in lower case. "Anh Cao" isn't "cao".
 func properNames(text string) (names []string) {

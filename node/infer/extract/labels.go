@@ -1,10 +1,11 @@
 package extract
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"sync"
+
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 )
 
 // Labels of no field: one ends the value before it, the other begins a part about another person.
@@ -48,14 +49,14 @@ var known = sync.OnceValue(func() (all []spelling) {
 })
 
 var (
-	word  = regexp.MustCompile(`[a-z][a-z0-9]*`)
-	colon = regexp.MustCompile(`^(?:[ \t.)]|\([^)\n]{0,40}\))*:`)
+	word  = lazyregexp.New(`[a-z][a-z0-9]*`)
+	colon = lazyregexp.New(`^(?:[ \t.)]|\([^)\n]{0,40}\))*:`)
 	// beforeDate announces a date of birth as a colon does.
-	beforeDate = regexp.MustCompile(`^ \d\d?[/.-]\d\d?[/.-]\d{4}`)
+	beforeDate = lazyregexp.New(`^ \d\d?[/.-]\d\d?[/.-]\d{4}`)
 	// advice tells how to fill in a field, and has no labels.
-	advice = regexp.MustCompile(`\((?:ghi|viet|ten) [^)\n]{0,40}\)`)
+	advice = lazyregexp.New(`\((?:ghi|viet|ten) [^)\n]{0,40}\)`)
 	// between is what may stand between the words of a label.
-	between = regexp.MustCompile(`^[ ,./'-]{1,3}$`)
+	between = lazyregexp.New(`^[ ,./'-]{1,3}$`)
 )
 
 // label is a field's caption, such as "Họ và tên", that was found in the text, with its position and a score.

@@ -2,7 +2,6 @@ package extract
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -10,6 +9,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -37,21 +37,21 @@ func near(read func(*reader, int, int) value, reach int) func(*reader, int, int)
 
 var (
 	// lead stands between a label and its value: a footnote's number, a remark, a colon, dots.
-	lead      = regexp.MustCompile(`^(?:[\s.:;,_/|*~-]|\([^)\n]{0,40}\)|[a-z ]{1,24}:|so nha[a-z ,/]{1,70}:|(?:la|tai) )*`)
-	nameWords = regexp.MustCompile(`^[a-z][a-z'~]*(?: {1,2}[a-z][a-z'~]*){1,5}`)
-	title     = regexp.MustCompile(`^(?:ong|ba)\b`)
-	titled    = regexp.MustCompile(`(?:^|[\s,.])(ong|ba|anh|chi) `)
+	lead      = lazyregexp.New(`^(?:[\s.:;,_/|*~-]|\([^)\n]{0,40}\)|[a-z ]{1,24}:|so nha[a-z ,/]{1,70}:|(?:la|tai) )*`)
+	nameWords = lazyregexp.New(`^[a-z][a-z'~]*(?: {1,2}[a-z][a-z'~]*){1,5}`)
+	title     = lazyregexp.New(`^(?:ong|ba)\b`)
+	titled    = lazyregexp.New(`(?:^|[\s,.])(ong|ba|anh|chi) `)
 	// opening is a note that begins with a name: a common family name and up to three more words.
-	opening     = regexp.MustCompile(`^\s*(?:nguyen|tran|le|pham|hoang|huynh|phan|vu|vo|dang|bui|do|ho|ngo|duong|ly|dinh|trinh|truong|luong|ha|lo|nong|trieu|vi|giang|vang|sung)(?: [a-z]+){1,3} *[,;\t\n(-]`)
-	year        = regexp.MustCompile(`\b(?:19|20)\d\d\b`)
-	wholeNumber = regexp.MustCompile(`^\s*\d{12}\s*$`)
+	opening     = lazyregexp.New(`^\s*(?:nguyen|tran|le|pham|hoang|huynh|phan|vu|vo|dang|bui|do|ho|ngo|duong|ly|dinh|trinh|truong|luong|ha|lo|nong|trieu|vi|giang|vang|sung)(?: [a-z]+){1,3} *[,;\t\n(-]`)
+	year        = lazyregexp.New(`\b(?:19|20)\d\d\b`)
+	wholeNumber = lazyregexp.New(`^\s*\d{12}\s*$`)
 	// A scanner reads 0 as o, and 1 as l or i.
-	numbers  = regexp.MustCompile(`\b(?:[\doil](?:[ .]?[\doil]){11}|\d{9}|[a-z]\d{7,8})\b`)
-	phones   = regexp.MustCompile(`(?:\+84 ?|\b0)[235789](?:[ .-]?\d){8,9}\b`)
-	dates    = regexp.MustCompile(`\b(\d{1,2})(?: ?[/.-] ?| thang )(\d{1,2})(?: ?[/.-] ?|,? nam )(\d{4})\b|\b(\d{4})-(\d\d)-(\d\d)\b|^\s*(\d\d)(\d\d)(\d{4})\s*$`)
-	unit     = regexp.MustCompile(`^ *(?:thon|ban|xom|ap|to|khu|xa|phuong|thi tran|huyen|quan|tinh|thanh pho|tp)\b`)
-	sentence = regexp.MustCompile(`[a-z0-9]{3}\.(?:\s|$)|\.{2}|_|;|\t|, (?:toi|em|xin|muon|can xin|den|so dien|lien he)\b`)
-	request  = regexp.MustCompile(`\b(?:to khai|don de nghi|don xin|giay de nghi|thu tuc|ve viec|v/v|xin lam|xin|muon lam|muon|can lam|de nghi)\b(?: ?\(\d+\))?[ :]*([^\n.,;:(]{5,120})`)
+	numbers  = lazyregexp.New(`\b(?:[\doil](?:[ .]?[\doil]){11}|\d{9}|[a-z]\d{7,8})\b`)
+	phones   = lazyregexp.New(`(?:\+84 ?|\b0)[235789](?:[ .-]?\d){8,9}\b`)
+	dates    = lazyregexp.New(`\b(\d{1,2})(?: ?[/.-] ?| thang )(\d{1,2})(?: ?[/.-] ?|,? nam )(\d{4})\b|\b(\d{4})-(\d\d)-(\d\d)\b|^\s*(\d\d)(\d\d)(\d{4})\s*$`)
+	unit     = lazyregexp.New(`^ *(?:thon|ban|xom|ap|to|khu|xa|phuong|thi tran|huyen|quan|tinh|thanh pho|tp)\b`)
+	sentence = lazyregexp.New(`[a-z0-9]{3}\.(?:\s|$)|\.{2}|_|;|\t|, (?:toi|em|xin|muon|can xin|den|so dien|lien he)\b`)
+	request  = lazyregexp.New(`\b(?:to khai|don de nghi|don xin|giay de nghi|thu tuc|ve viec|v/v|xin lam|xin|muon lam|muon|can lam|de nghi)\b(?: ?\(\d+\))?[ :]*([^\n.,;:(]{5,120})`)
 )
 
 // trimmed returns the characters from..to-1 as a value, without the spaces and punctuation around them.
@@ -154,7 +154,7 @@ func (r *reader) born(from, to int) value {
 
 const placeName = `(?: (?:\p{Lu}\p{Ll}+|\d{1,3}\b))+`
 
-var hamlet = regexp.MustCompile(`(?:^|[\s,(])((?:[Tt]hôn|[Bb]ản|[Ấấ]p|[Xx]óm|[Bb]uôn|[Tt]ổ|[Kk]hu phố)` + placeName + `(?:,? (?i:xã|phường|huyện|tỉnh|thành phố)` + placeName + `)*)`)
+var hamlet = lazyregexp.New(`(?:^|[\s,(])((?:[Tt]hôn|[Bb]ản|[Ấấ]p|[Xx]óm|[Bb]uôn|[Tt]ổ|[Kk]hu phố)` + placeName + `(?:,? (?i:xã|phường|huyện|tỉnh|thành phố)` + placeName + `)*)`)
 
 // place finds an address by its form: "thôn Đông, xã Mẫu".
 func (r *reader) place(from, to int) value {

@@ -11,11 +11,11 @@ import (
 	_ "image/jpeg" // what scanners and telephones save
 	"image/png"
 	"math"
-	"regexp"
 	"unicode/utf8"
 
 	qr "github.com/piglig/go-qr"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 )
 
@@ -95,7 +95,7 @@ func decode(file []byte) (*image.Gray, error) {
 	return ink(picture), nil
 }
 
-var ofCard = regexp.MustCompile(`^\d{12}(\|[^|]*){5}`)
+var ofCard = lazyregexp.New(`^\d{12}(\|[^|]*){5}`)
 
 // cardCode returns what an identity card's QR code says. Text around a code confuses the
 // decoder, so it also gets overlapping parts of the picture.

@@ -3,11 +3,12 @@ package form
 import (
 	"cmp"
 	"errors"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/xuri/excelize/v2"
+
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 )
 
 // A clerk who wants a list often sends only its headings. The rows are added to the workbook itself, and not just to
@@ -17,11 +18,11 @@ import (
 const addedRows = 3
 
 // footWords begin the notes and signatures under a table, in text normalised by Plain.
-var footWords = regexp.MustCompile(`^(ghi chu|luu y|chu y|huong dan|noi nhan|nguoi (lap|bao cao|tong hop)|lap bieu|` +
+var footWords = lazyregexp.New(`^(ghi chu|luu y|chu y|huong dan|noi nhan|nguoi (lap|bao cao|tong hop)|lap bieu|` +
 	`xac nhan|thu truong|chu tich|ke toan|tm|kt|ky)\b|\bngay\b.*\bthang\b.*\bnam\b`)
 
 // signWords are found only in a block of signatures, and not among a list's headings.
-var signWords = regexp.MustCompile(`^(nguoi lap( bieu)?|thu truong.*|chu tich.*|(tm|kt) .*)$|\b(ghi ro|dong dau)\b`)
+var signWords = lazyregexp.New(`^(nguoi lap( bieu)?|thu truong.*|chu tich.*|(tm|kt) .*)$|\b(ghi ro|dong dau)\b`)
 
 // WithListRows returns a template in which each table that has only headings is followed by blank rows. Any other
 // template is returned as it is.

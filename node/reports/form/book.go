@@ -4,13 +4,14 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 
 	"github.com/xuri/excelize/v2"
+
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 )
 
 // Book is a copy of the template with values in it and its formulas computed.
@@ -281,9 +282,9 @@ func (b *Book) number(in *Input, value any) {
 
 // These match the text before and after a cell reference that a formula uses as text, or only tests or counts.
 var (
-	textBefore = regexp.MustCompile(`(?:&|"\s*(?:=|<>)|` +
+	textBefore = lazyregexp.New(`(?:&|"\s*(?:=|<>)|` +
 		`\b(?:IS[A-Z]+|COUNT[A-Z]*|AVERAGE|LEN|TRIM|UPPER|VLOOKUP|MATCH|ROW|N)\((?:[^()]*,)?)\s*$`)
-	textAfter = regexp.MustCompile(`^\s*(?:&|(?:=|<>)\s*")`)
+	textAfter = lazyregexp.New(`^\s*(?:&|(?:=|<>)\s*")`)
 )
 
 // countWordsAsZero makes a formula read words that stand for a number as 0, where a spreadsheet would show #VALUE!.

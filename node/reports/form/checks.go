@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"fmt"
 	"math"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 )
 
@@ -34,10 +34,10 @@ type relation struct {
 }
 
 var (
-	wholeHead   = regexp.MustCompile(`^tong( so| cong)?$`)
-	ofWhich     = regexp.MustCompile(`^(trong do|chia ra)\b`)
-	changeName  = regexp.MustCompile(`\b(tang\W+(hoac )?giam|chenh lech|bien dong|thay doi|so (voi|sanh))\b`)
-	sumOfMarks  = regexp.MustCompile(`^\d+(=\d+(\+\d+)+)+$`)
+	wholeHead   = lazyregexp.New(`^tong( so| cong)?$`)
+	ofWhich     = lazyregexp.New(`^(trong do|chia ra)\b`)
+	changeName  = lazyregexp.New(`\b(tang\W+(hoac )?giam|chenh lech|bien dong|thay doi|so (voi|sanh))\b`)
+	sumOfMarks  = lazyregexp.New(`^\d+(=\d+(\+\d+)+)+$`)
 	markPadding = strings.NewReplacer("(", "", ")", "", " ", "", "\n", "", "\r", "")
 )
 
@@ -278,8 +278,8 @@ func (b *Book) nameOf(in *Input) string {
 }
 
 var (
-	checkHead = regexp.MustCompile(`^(kiem tra|kt|check|doi chieu)\b`)
-	failed    = regexp.MustCompile(`^(sai|loi|lech|false|error|(kiem tra|xem|nhap) lai|` +
+	checkHead = lazyregexp.New(`^(kiem tra|kt|check|doi chieu)\b`)
+	failed    = lazyregexp.New(`^(sai|loi|lech|false|error|(kiem tra|xem|nhap) lai|` +
 		`(khong|chua) (khop|dung|hop le|can|bang))\b`)
 )
 

@@ -3,10 +3,11 @@ package form
 import (
 	"cmp"
 	"math"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 )
 
 // This file computes formulas as LibreOffice does. The workbook library's own calculator differs from it on empty
@@ -271,7 +272,7 @@ func apply(op string, x, y any) any {
 	return result
 }
 
-var plainDigits = regexp.MustCompile(`^\d{1,9}$`)
+var plainDigits = lazyregexp.New(`^\d{1,9}$`)
 
 // joined concatenates values, as the operator & does. How a fraction is written depends on the spreadsheet's language.
 func joined(values ...any) any {
@@ -449,7 +450,7 @@ func (c *calculator) conditional(e *expression, at Ref) any {
 	return summarise("SUM", values)
 }
 
-var criterionText = regexp.MustCompile(`^(<>|<=|>=|<|>|=)?(?:(-?\d+)|([^\d*?~]*))$`)
+var criterionText = lazyregexp.New(`^(<>|<=|>=|<|>|=)?(?:(-?\d+)|([^\d*?~]*))$`)
 
 // meets reports whether a value meets a criterion such as "Có" or ">0". Wildcards are left to the spreadsheet.
 func meets(v, criterion any) any {

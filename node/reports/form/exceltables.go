@@ -2,9 +2,10 @@ package form
 
 import (
 	"html"
-	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 )
 
 // excelTable is a range that was made with "Format as Table". Excel takes a file for damaged if the names of its
@@ -17,9 +18,9 @@ type excelTable struct {
 }
 
 var (
-	tableRanges = regexp.MustCompile(`\sref=["']([^"']*)`) // the first is the table's, the others are of its filter
-	noHeadings  = regexp.MustCompile(`\sheaderRowCount=["']0`)
-	columnNames = regexp.MustCompile(`<(?:\w+:)?tableColumn\s(?:[^>]*?\s)?name="([^"]*)"`)
+	tableRanges = lazyregexp.New(`\sref=["']([^"']*)`) // the first is the table's, the others are of its filter
+	noHeadings  = lazyregexp.New(`\sheaderRowCount=["']0`)
+	columnNames = lazyregexp.New(`<(?:\w+:)?tableColumn\s(?:[^>]*?\s)?name="([^"]*)"`)
 )
 
 func excelTablesOf(all parts, sheet *part) (tables []excelTable) {

@@ -8,11 +8,11 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -282,11 +282,11 @@ func (in *Input) Concerns(office string) bool {
 	return in.Commune == "" || bareName(in.Commune) == bareName(office)
 }
 
-var communeTitle = regexp.MustCompile(`^(ubnd )?(xa|phuong|dac khu) `)
+var communeTitle = lazyregexp.New(`^(ubnd )?(xa|phuong|dac khu) `)
 
 func bareName(s string) string { return communeTitle.ReplaceAllString(Plain(s), "") }
 
-var periodWords = regexp.MustCompile(`\b(quy|dot) [ivx]+\b|\d+`)
+var periodWords = lazyregexp.New(`\b(quy|dot) [ivx]+\b|\d+`)
 
 // Series returns a key that is the same for templates of one report in different periods.
 func (f *Form) Series() string {
@@ -298,7 +298,7 @@ func (f *Form) Series() string {
 	return hex.EncodeToString(sum[:6])
 }
 
-var notWord = regexp.MustCompile(`[^a-z0-9%]+`)
+var notWord = lazyregexp.New(`[^a-z0-9%]+`)
 
 // Plain normalises a text for matching, by removing its accents, capitals and punctuation.
 func Plain(s string) string {

@@ -1,14 +1,15 @@
 package form
 
 import (
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 )
 
 // reference matches a quoted text or the name of a table's column, which are skipped, or a cell or range with its sheet.
-var reference = regexp.MustCompile(`"[^"]*"|\[[^\]]*\]|` +
+var reference = lazyregexp.New(`"[^"]*"|\[[^\]]*\]|` +
 	`((?:'[^']+'|[\pL\d_.]+)!)?(\$?\b[A-Z]{1,2})(\$?)(\d+)\b(?::(\$?[A-Z]{1,2})(\$?)(\d+)\b)?`)
 
 // span is a reference to a cell or a range in a formula. A pinned row is absolute, as in A$1.

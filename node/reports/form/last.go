@@ -2,15 +2,16 @@ package form
 
 import (
 	"fmt"
-	"regexp"
 	"strings"
+
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 )
 
 var (
-	opening  = regexp.MustCompile(`\bdau (nam|ky|thang|quy|tuan)\b`)
-	previous = regexp.MustCompile(`\b(nam|ky|thang|quy|tuan) truoc\b`)
-	closing  = regexp.MustCompile(`\b(dang|chua) (giai quyet|xu ly|thuc hien)\b|\bky sau\b|\bcon ton\b|\bcuoi (nam|ky|thang|quy|tuan)\b`)
-	dated    = regexp.MustCompile(`\b(nam|thang|tuan|quy|ngay)( \d+| [ivx]+\b)+`)
+	opening  = lazyregexp.New(`\bdau (nam|ky|thang|quy|tuan)\b`)
+	previous = lazyregexp.New(`\b(nam|ky|thang|quy|tuan) truoc\b`)
+	closing  = lazyregexp.New(`\b(dang|chua) (giai quyet|xu ly|thuc hien)\b|\bky sau\b|\bcon ton\b|\bcuoi (nam|ky|thang|quy|tuan)\b`)
+	dated    = lazyregexp.New(`\b(nam|thang|tuan|quy|ngay)( \d+| [ivx]+\b)+`)
 )
 
 // meaning identifies a cell by its words, so that it is found again after the clerk has moved
@@ -54,7 +55,7 @@ func (f *Form) Carry(earlier *Book, v Values) Values {
 		m := f.meaningOf(in, v)
 		nth := seen[m] // among cells with the same words
 		seen[m]++
-		find := func(words *regexp.Regexp, with string) bool {
+		find := func(words *lazyregexp.Regexp, with string) bool {
 			values := had[meaning{words.ReplaceAllString(m.row, with), words.ReplaceAllString(m.column, with)}]
 			if nth < len(values) {
 				carried[in.Ref] = values[nth]

@@ -2,16 +2,16 @@ package form
 
 import (
 	"math"
-	"regexp"
 	"strings"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/internal/base/units"
 )
 
 // These patterns find a unit of money, and the line that states a table's unit, in text normalised by Plain.
 var (
-	moneyUnit = regexp.MustCompile(`\b(?:(nghin|ngan|1 ?000|trieu|tr|t[yi]) ?(?:dong|vnd|d)|vnd)\b`)
-	unitLine  = regexp.MustCompile(`^(?:don vi|dvt)\b`)
+	moneyUnit = lazyregexp.New(`\b(?:(nghin|ngan|1 ?000|trieu|tr|t[yi]) ?(?:dong|vnd|d)|vnd)\b`)
+	unitLine  = lazyregexp.New(`^(?:don vi|dvt)\b`)
 )
 
 // MoneyUnit returns how many đồng one unit in a cell is: by its row's unit, its headings, or a line such as

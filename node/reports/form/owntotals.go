@@ -1,15 +1,16 @@
 package form
 
 import (
-	"regexp"
 	"slices"
+
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 )
 
 // This file finds the rows of totals that an officer types into a list that grows. Adding them up with the other rows
 // would double her commune's numbers.
 
 // ownTotalName needs the accents where they are all that tells a total from a name, such as Công or Tòng.
-var ownTotalName = regexp.MustCompile(`(?i)^(tổng( cộng| số)?|cộng|toàn (xã|phường)|tong (cong|so))( ?:)?$`)
+var ownTotalName = lazyregexp.New(`(?i)^(tổng( cộng| số)?|cộng|toàn (xã|phường)|tong (cong|so))( ?:)?$`)
 
 func isOwnTotal(row []*Input, v Values) bool {
 	return slices.ContainsFunc(row, func(in *Input) bool {

@@ -1,9 +1,10 @@
 package form
 
 import (
-	"regexp"
 	"strconv"
 	"strings"
+
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 )
 
 // expression is a parsed formula. Its op is an operator, the name of a function, or empty for a value or a reference.
@@ -13,7 +14,7 @@ type expression struct {
 	value any // a float64, a string or a span
 }
 
-var token = regexp.MustCompile(`^(?:"(?:[^"]|"")*"|[A-Z]+\(|` +
+var token = lazyregexp.New(`^(?:"(?:[^"]|"")*"|[A-Z]+\(|` +
 	`(?:(?:'[^']+'|[\pL\d_.]+)!)?\$?[A-Z]{1,2}\$?\d+(?::\$?[A-Z]{1,2}\$?\d+)?\b|` +
 	`\d*\.?\d+|TRUE|FALSE|<>|<=|>=|[-+*/^&=<>%(),])`)
 

@@ -4,10 +4,11 @@ import (
 	"bytes"
 	"cmp"
 	"html"
-	"regexp"
 	"strings"
 
 	"github.com/xuri/excelize/v2"
+
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 )
 
 // cornersOf reads a cell or a range without a sheet, such as "A1:XFD9". It returns the zero area for anything else.
@@ -61,7 +62,7 @@ func changeRanges(list string, change func(area) area) string {
 }
 
 // replaceGroup replaces the text of pattern's only capture group, in each match, by change's result.
-func replaceGroup(xml []byte, pattern *regexp.Regexp, change func(string) string) []byte {
+func replaceGroup(xml []byte, pattern *lazyregexp.Regexp, change func(string) string) []byte {
 	return pattern.ReplaceAllFunc(xml, func(match []byte) []byte {
 		at := pattern.FindSubmatchIndex(match)
 		changed := html.EscapeString(change(html.UnescapeString(string(match[at[2]:at[3]]))))
@@ -71,10 +72,10 @@ func replaceGroup(xml []byte, pattern *regexp.Regexp, change func(string) string
 
 // These match a sheet as the library writes it. It moves the first kind with the rows, and leaves the others alone.
 var (
-	movedRanges = regexp.MustCompile(`<(?:(?:dataValidation|conditionalFormatting)\s(?:[^>]*\s)?sq|autoFilter )ref="([^"]*)"`)
-	fixedRanges = regexp.MustCompile(`<(?:protectedRange|ignoredError)\s(?:[^>]*\s)?sqref="([^"]*)"`)
-	laterRanges = regexp.MustCompile(`<xm:sqref>([^<]*)<`) // of the rules that came with Excel 2010
-	ruleFormula = regexp.MustCompile(`<(?:formula|xm:f)>([^<]*)<`)
+	movedRanges = lazyregexp.New(`<(?:(?:dataValidation|conditionalFormatting)\s(?:[^>]*\s)?sq|autoFilter )ref="([^"]*)"`)
+	fixedRanges = lazyregexp.New(`<(?:protectedRange|ignoredError)\s(?:[^>]*\s)?sqref="([^"]*)"`)
+	laterRanges = lazyregexp.New(`<xm:sqref>([^<]*)<`) // of the rules that came with Excel 2010
+	ruleFormula = lazyregexp.New(`<(?:formula|xm:f)>([^<]*)<`)
 )
 
 // extendRules makes a sheet's validations, conditional formats and filter cover the rows that were added.

@@ -4,12 +4,12 @@ import (
 	"bytes"
 	"cmp"
 	"errors"
-	"regexp"
 	"strconv"
 	"strings"
 
 	"github.com/xuri/excelize/v2"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/sheet/oldfont"
 )
 
@@ -227,7 +227,7 @@ var builtinFormats = map[int]string{
 	37: "#,##0", 38: "#,##0", 39: "#,##0.00", 40: "#,##0.00", 41: "#,##0", 43: "#,##0.00", 49: "@",
 }
 
-var literals = regexp.MustCompile(`"[^"]*"|\[[^\]]*\]|[\\_*].|;.*|general`)
+var literals = lazyregexp.New(`"[^"]*"|\[[^\]]*\]|[\\_*].|;.*|general`)
 
 // look returns the properties of a cell's style. A style that can't be read counts as none.
 func (r *reader) look(sheet, at string) look {

@@ -2,10 +2,11 @@ package form
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 )
 
 // What stands around the tables: the title, the period, the office's name and single questions.
@@ -13,13 +14,13 @@ import (
 const dots = `(?:…|\.{3}|_{3})[.…_]*`
 
 var (
-	officeDots = regexp.MustCompile(`(?i)((?:^|\s)(?:xã|phường)(?:\s*[/,(]\s*(?:phường|đặc khu|thị trấn)\)?)*|đơn vị(?: báo cáo)?)\s*(:?)\s*` + dots)
-	dayDots    = regexp.MustCompile(`(đến ngày)\s*` + dots + `/[.…\d]+/[.…\d]+`)
-	answerDots = regexp.MustCompile(`^([^…]*:)?\s*` + dots + `[.…\s]*$`)
-	officeAsk  = regexp.MustCompile(`^(ten |ubnd )?(xa|xa phuong|don vi|don vi bao cao)$`)
-	noQuestion = regexp.MustCompile(`^(noi nhan|ghi chu|luu y|kinh gui|huong dan|chu y|cach ghi|trong do|don vi tinh|dvt)\b|^so$`)
-	letterhead = regexp.MustCompile(`^(cong hoa xa hoi|doc lap tu do|uy ban nhan dan|ubnd|(bieu|mau|phu luc)( mau)? so|don vi tinh|dvt)\b`)
-	periodLine = regexp.MustCompile(`^(ky bao cao|tu ngay|thang|quy [ivx\d]+|nam \d+|tuan)\b`)
+	officeDots = lazyregexp.New(`(?i)((?:^|\s)(?:xã|phường)(?:\s*[/,(]\s*(?:phường|đặc khu|thị trấn)\)?)*|đơn vị(?: báo cáo)?)\s*(:?)\s*` + dots)
+	dayDots    = lazyregexp.New(`(đến ngày)\s*` + dots + `/[.…\d]+/[.…\d]+`)
+	answerDots = lazyregexp.New(`^([^…]*:)?\s*` + dots + `[.…\s]*$`)
+	officeAsk  = lazyregexp.New(`^(ten |ubnd )?(xa|xa phuong|don vi|don vi bao cao)$`)
+	noQuestion = lazyregexp.New(`^(noi nhan|ghi chu|luu y|kinh gui|huong dan|chu y|cach ghi|trong do|don vi tinh|dvt)\b|^so$`)
+	letterhead = lazyregexp.New(`^(cong hoa xa hoi|doc lap tu do|uy ban nhan dan|ubnd|(bieu|mau|phu luc)( mau)? so|don vi tinh|dvt)\b`)
+	periodLine = lazyregexp.New(`^(ky bao cao|tu ngay|thang|quy [ivx\d]+|nam \d+|tuan)\b`)
 )
 
 func (c *cell) heading() bool {
@@ -105,10 +106,10 @@ func (f *Form) readTitle(s *sheet, above int) {
 }
 
 var (
-	daysNamed    = regexp.MustCompile(`\btu (?:ngay )?(\d\d?) (?:thang )?(\d\d?) (?:nam )?(\d{4} )?den (?:het )?(?:ngay )?(\d\d?) (?:thang )?(\d\d?) (?:nam )?(\d{4})`)
-	monthNamed   = regexp.MustCompile(`\bthang (\d\d?) (?:nam )?(\d{4})`)
-	quarterNamed = regexp.MustCompile(`\bquy (iv|i{1,3}|[1-4]) (?:nam )?(\d{4})`)
-	yearNamed    = regexp.MustCompile(`\b(?:(\d\d?) thang (?:dau )?)?nam (\d{4})`)
+	daysNamed    = lazyregexp.New(`\btu (?:ngay )?(\d\d?) (?:thang )?(\d\d?) (?:nam )?(\d{4} )?den (?:het )?(?:ngay )?(\d\d?) (?:thang )?(\d\d?) (?:nam )?(\d{4})`)
+	monthNamed   = lazyregexp.New(`\bthang (\d\d?) (?:nam )?(\d{4})`)
+	quarterNamed = lazyregexp.New(`\bquy (iv|i{1,3}|[1-4]) (?:nam )?(\d{4})`)
+	yearNamed    = lazyregexp.New(`\b(?:(\d\d?) thang (?:dau )?)?nam (\d{4})`)
 )
 
 func period(text string) (from, to time.Time) {

@@ -2,30 +2,31 @@ package form
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 )
 
 // These patterns recognise a column's purpose by its heading, in text normalised by Plain.
 var (
-	serialHead  = regexp.MustCompile(`^(s?tt|so tt|so thu tu)$`)
-	unitHead    = regexp.MustCompile(`^(dvt|don vi tinh|dv tinh)$`)
-	codeHead    = regexp.MustCompile(`^(ma|ms)\b`)
-	remarkHead  = regexp.MustCompile(`^(ghi chu|ly do|nguyen nhan|giai trinh|thuyet minh|kho khan|de xuat|nhan xet|giai phap)\b`)
-	textHead    = regexp.MustCompile(`^(ten|ho (va )?ten|noi dung|dia (chi|diem)|ma|nam sinh|trich yeu|(so )?(dien thoai|cccd|can cuoc|dinh danh|ky hieu)|so hieu)\b`)
-	amountHead  = regexp.MustCompile(`\b(so|tong|dien tich|kinh phi|gia tri|tien|khoi luong)\b`)
-	rateHead    = regexp.MustCompile(`%$|^(t[yi] (le|trong)|don gia|nang suat)\b|\bbinh quan\b`)
-	hamletHead  = regexp.MustCompile(`^(ten |don vi |dia ban )?(thon|xom|ap|khu pho|to dan pho|khu dan cu|ban$)\b`)
-	communeHead = regexp.MustCompile(`^(ten |don vi |ubnd )?(xa|xa phuong.*)$`)
-	totalLabel  = regexp.MustCompile(`^(tong cong\b|toan (xa|tinh)$|(cong|tong|tong so)$)`)
+	serialHead  = lazyregexp.New(`^(s?tt|so tt|so thu tu)$`)
+	unitHead    = lazyregexp.New(`^(dvt|don vi tinh|dv tinh)$`)
+	codeHead    = lazyregexp.New(`^(ma|ms)\b`)
+	remarkHead  = lazyregexp.New(`^(ghi chu|ly do|nguyen nhan|giai trinh|thuyet minh|kho khan|de xuat|nhan xet|giai phap)\b`)
+	textHead    = lazyregexp.New(`^(ten|ho (va )?ten|noi dung|dia (chi|diem)|ma|nam sinh|trich yeu|(so )?(dien thoai|cccd|can cuoc|dinh danh|ky hieu)|so hieu)\b`)
+	amountHead  = lazyregexp.New(`\b(so|tong|dien tich|kinh phi|gia tri|tien|khoi luong)\b`)
+	rateHead    = lazyregexp.New(`%$|^(t[yi] (le|trong)|don gia|nang suat)\b|\bbinh quan\b`)
+	hamletHead  = lazyregexp.New(`^(ten |don vi |dia ban )?(thon|xom|ap|khu pho|to dan pho|khu dan cu|ban$)\b`)
+	communeHead = lazyregexp.New(`^(ten |don vi |ubnd )?(xa|xa phuong.*)$`)
+	totalLabel  = lazyregexp.New(`^(tong cong\b|toan (xa|tinh)$|(cong|tong|tong so)$)`)
 )
 
 var (
-	columnMark = regexp.MustCompile(`^(\(?(-?\d{1,2}|[A-Za-z]|M[Ss])\)?)(\s*=(?s:.*))?$`)
-	numbering  = regexp.MustCompile(`^([IVX]+[.)]|[A-Da-h][.)]|\d+(\.\d+)+\.?|\d+[.)]|[-+*–])\s+`)
-	roman      = regexp.MustCompile(`^([IVX]+|[A-D])$`)
+	columnMark = lazyregexp.New(`^(\(?(-?\d{1,2}|[A-Za-z]|M[Ss])\)?)(\s*=(?s:.*))?$`)
+	numbering  = lazyregexp.New(`^([IVX]+[.)]|[A-Da-h][.)]|\d+(\.\d+)+\.?|\d+[.)]|[-+*–])\s+`)
+	roman      = lazyregexp.New(`^([IVX]+|[A-D])$`)
 )
 
 func blank(text string) bool { return strings.Trim(text, ".…_ \n") == "" }
@@ -416,8 +417,8 @@ func nameRow(path []line) (section string, labels []string) {
 }
 
 var (
-	communeName = regexp.MustCompile(`^(UBND )?([Xx]ã|[Pp]hường|[Đđ]ặc khu) \p{Lu}`)
-	classOfLoss = regexp.MustCompile(`\d ?%$`) // "trên 70%" names a class, and its cells are counts
+	communeName = lazyregexp.New(`^(UBND )?([Xx]ã|[Pp]hường|[Đđ]ặc khu) \p{Lu}`)
+	classOfLoss = lazyregexp.New(`\d ?%$`) // "trên 70%" names a class, and its cells are counts
 )
 
 func isRate(words string) bool { return rateHead.MatchString(classOfLoss.ReplaceAllString(words, "")) }

@@ -1,10 +1,10 @@
 package form
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/internal/base/units"
 )
 
@@ -85,27 +85,27 @@ func (in *Input) Figure() string {
 // These patterns guess an input's type from its headings. They match lower-case text with its accents, where Plain
 // would confuse words such as "số" and "so".
 var (
-	measured = regexp.MustCompile(`(^|[\s(,/])(đồng|vnđ|ha|km|m|m2|m3|m²|m³|mét|tấn|tạ|kg|lít|kinh phí|diện tích|` +
+	measured = lazyregexp.New(`(^|[\s(,/])(đồng|vnđ|ha|km|m|m2|m3|m²|m³|mét|tấn|tạ|kg|lít|kinh phí|diện tích|` +
 		`số tiền|giá trị|khối lượng|sản lượng|chiều dài|vốn|lệ phí)($|[\s),/])`)
-	countHead = regexp.MustCompile(`^(số|tổng|tử số|mẫu số)( |$)`)
-	valueHead = regexp.MustCompile(`^số (liệu|lượng|báo cáo|thực hiện|kỳ|năm|tháng|quý)( |$)`)
-	eitherOr  = regexp.MustCompile(`(có|đạt|đã|đúng|rồi)\s*(?:/|hoặc|hay)\s*((?:không|chưa|sai)(?: đạt| có)?)`)
-	question  = regexp.MustCompile(`(không|chưa)\s*\?$|hay (không|chưa)$`)
-	tickBox   = regexp.MustCompile(`(đánh|tích) dấu ["“'(]?x`)
+	countHead = lazyregexp.New(`^(số|tổng|tử số|mẫu số)( |$)`)
+	valueHead = lazyregexp.New(`^số (liệu|lượng|báo cáo|thực hiện|kỳ|năm|tháng|quý)( |$)`)
+	eitherOr  = lazyregexp.New(`(có|đạt|đã|đúng|rồi)\s*(?:/|hoặc|hay)\s*((?:không|chưa|sai)(?: đạt| có)?)`)
+	question  = lazyregexp.New(`(không|chưa)\s*\?$|hay (không|chưa)$`)
+	tickBox   = lazyregexp.New(`(đánh|tích) dấu ["“'(]?x`)
 )
 
 // These patterns recognise yes and no, and headings that suggest an input's type, in text normalised by Plain.
 var (
-	yesWord    = regexp.MustCompile(`^(co|dat|da|roi|dung|x|yes|hoan thanh)\b`)
-	noWord     = regexp.MustCompile(`^(khong|chua|sai|no)\b`)
-	targetHead = regexp.MustCompile(`\b(ke hoach|kh|chi tieu|muc tieu|du toan|giao|cung ky|truoc|dau (nam|ky))\b`)
-	planHead   = regexp.MustCompile(`^(ke hoach|chi tieu|muc tieu|du toan)\b`)
-	wordsHead  = regexp.MustCompile(`^(tinh trang|hien trang|mo ta|xep loai|minh chung|tai lieu kiem chung|` +
+	yesWord    = lazyregexp.New(`^(co|dat|da|roi|dung|x|yes|hoan thanh)\b`)
+	noWord     = lazyregexp.New(`^(khong|chua|sai|no)\b`)
+	targetHead = lazyregexp.New(`\b(ke hoach|kh|chi tieu|muc tieu|du toan|giao|cung ky|truoc|dau (nam|ky))\b`)
+	planHead   = lazyregexp.New(`^(ke hoach|chi tieu|muc tieu|du toan)\b`)
+	wordsHead  = lazyregexp.New(`^(tinh trang|hien trang|mo ta|xep loai|minh chung|tai lieu kiem chung|` +
 		`(don vi|co quan|nguoi|can bo) (chu tri|phu trach|thuc hien|phoi hop|dau moi))$`)
-	wordsLabel = regexp.MustCompile(`^(ho (va )?ten|ten|dia chi|so dien thoai|kho khan|nguyen nhan|mo ta|nhan xet|` +
+	wordsLabel = lazyregexp.New(`^(ho (va )?ten|ten|dia chi|so dien thoai|kho khan|nguyen nhan|mo ta|nhan xet|` +
 		`kien nghi de xuat|de xuat kien nghi)\b`)
 	// digitsLabel names digits that mean nothing once they are added up: a number to call, or a calendar year.
-	digitsLabel = regexp.MustCompile(`^(sdt|so tai khoan|ma so thue|dien thoai (lien he|lien lac|can bo|nguoi|cua)|` +
+	digitsLabel = lazyregexp.New(`^(sdt|so tai khoan|ma so thue|dien thoai (lien he|lien lac|can bo|nguoi|cua)|` +
 		`nam (sinh|dat|duoc|thanh lap|xay dung|cong nhan|dua vao))\b`)
 )
 
@@ -200,7 +200,7 @@ func (b *block) holdsCounts(c *cell) bool {
 	})
 }
 
-var division = regexp.MustCompile(`\b([A-Z]{1,2}\d+)(?:\*100)?/([A-Z]{1,2}\d+)\b`)
+var division = lazyregexp.New(`\b([A-Z]{1,2}\d+)(?:\*100)?/([A-Z]{1,2}\d+)\b`)
 
 // quotient returns the two cells of which a formula takes a share, unless it compares with a target or another period.
 func (b *block) quotient(c *cell) (part, whole *cell, ok bool) {

@@ -2,9 +2,10 @@ package form
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 )
 
 // A column headed just "Đơn vị" may hold organisations or units of measure. The first release always read it as a part
@@ -12,7 +13,7 @@ import (
 // found that way, and a unit is taken out of the name only afterwards.
 
 // usualUnit matches units of measure as Plain writes them.
-var usualUnit = regexp.MustCompile(`^(?:(?:nghin|ngan|trieu|t[yi]|1 000) )?(?:%|ho so|van ban|nguoi|luot(?: nguoi)?|` +
+var usualUnit = lazyregexp.New(`^(?:(?:nghin|ngan|trieu|t[yi]|1 000) )?(?:%|ho so|van ban|nguoi|luot(?: nguoi)?|` +
 	`ho|khau|nhan khau|vu|vu viec|viec|don|cuoc|lan|lop|buoi|ngay|gio|cai|chiec|bo|ban|con|cay|nha|diem|truong hop|` +
 	`cong trinh|nhiem vu|thu tuc|co so|dong|ha|km|m|m2|m3|met|tan|ta|kg|lit)$`)
 
@@ -29,7 +30,7 @@ func (b *block) holdsUnits(col int, rows []int) bool {
 	return b.columns[col].leaf == "don vi" && 2*units > texts
 }
 
-var numberWithUnit = regexp.MustCompile(`^(\d(?:[\d., ]*\d)?) ?(\pL[\pL ]*)$`)
+var numberWithUnit = lazyregexp.New(`^(\d(?:[\d., ]*\d)?) ?(\pL[\pL ]*)$`)
 
 // withoutUnit returns the number in a text such as "2 người", if that is the cell's own unit. Any other text is
 // returned as it is, since "3 sào" are not 3 ha.

@@ -4,11 +4,12 @@ import (
 	"cmp"
 	"html"
 	"math"
-	"regexp"
 	"strconv"
 	"strings"
 
 	"github.com/xuri/excelize/v2"
+
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 )
 
 // validations reads the sheets' data validations, and gives cells their drop-down items and other restrictions.
@@ -49,7 +50,7 @@ func (r *reader) eachUsed(ranges string, own *sheet, all []*sheet, f func(*cell)
 }
 
 // characterReference matches a letter that some programs write by its number. The library leaves it in a validation.
-var characterReference = regexp.MustCompile(`&#(\d+|x[[:xdigit:]]+);`)
+var characterReference = lazyregexp.New(`&#(\d+|x[[:xdigit:]]+);`)
 
 // items returns the items of a drop-down list, which are given in quotes, as a range, or by a range's name.
 func (r *reader) items(source string, s *sheet, all []*sheet) (items []string) {

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"maps"
 	"math"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -15,6 +14,7 @@ import (
 	"github.com/xuri/excelize/v2"
 	"golang.org/x/text/unicode/norm"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 )
 
@@ -39,7 +39,7 @@ func (r Ref) String() string {
 
 const maxExtra = 999 // rows that a commune adds to a list; refPattern has three digits for them
 
-var refPattern = regexp.MustCompile(`^(\d{0,3})([A-Z]{1,2})([1-9]\d{0,3})(?:\+(\d{1,3}))?$`)
+var refPattern = lazyregexp.New(`^(\d{0,3})([A-Z]{1,2})([1-9]\d{0,3})(?:\+(\d{1,3}))?$`)
 
 // ParseRef reads what String writes.
 func ParseRef(s string) (Ref, error) {
@@ -120,11 +120,11 @@ func Decode(s string) (Values, error) {
 }
 
 var (
-	grouped   = regexp.MustCompile(`^-?[1-9]\d{0,2}([. ]\d{3}){1,4}(,\d+)?$`)
-	ungrouped = regexp.MustCompile(`^-?\d{1,15}([.,]\d+)?$`)
-	nothing   = regexp.MustCompile(`(?i)^([-–—]|không( có| phát sinh)?|khong)$`)
-	pending   = regexp.MustCompile(`^(dang|chua) |^khong ro|^$|\d`)
-	english   = regexp.MustCompile(`^-?[1-9]\d{0,2},000$`) // meant as thousands, but reads as a fraction of zero
+	grouped   = lazyregexp.New(`^-?[1-9]\d{0,2}([. ]\d{3}){1,4}(,\d+)?$`)
+	ungrouped = lazyregexp.New(`^-?\d{1,15}([.,]\d+)?$`)
+	nothing   = lazyregexp.New(`(?i)^([-–—]|không( có| phát sinh)?|khong)$`)
+	pending   = lazyregexp.New(`^(dang|chua) |^khong ro|^$|\d`)
+	english   = lazyregexp.New(`^-?[1-9]\d{0,2},000$`) // meant as thousands, but reads as a fraction of zero
 	ungroup   = strings.NewReplacer(".", "", " ", "")
 )
 

@@ -7,11 +7,12 @@ import (
 	"fmt"
 	"maps"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/xuri/excelize/v2"
+
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 )
 
 // Bytes is the workbook as a file. Formulas come with their results, for previews and Excel's
@@ -60,9 +61,9 @@ func lowerBoundFormat(format string) *string {
 }
 
 var (
-	textResult  = regexp.MustCompile(` t="str"((?: cm="\d+")?><f(?: [^>]*)?>[^<]*</f>(?:<v>[-\d.]+</v>)?</c>)`)
-	noStyleName = regexp.MustCompile(` default(?:Table|Pivot)Style=""`) // a name may be missing, but not empty
-	chainEntry  = regexp.MustCompile(`(?i)<(?:Relationship|Override)\s[^>]*calcChain[^>]*>(?:</(?:Relationship|Override)>)?`)
+	textResult  = lazyregexp.New(` t="str"((?: cm="\d+")?><f(?: [^>]*)?>[^<]*</f>(?:<v>[-\d.]+</v>)?</c>)`)
+	noStyleName = lazyregexp.New(` default(?:Table|Pivot)Style=""`) // a name may be missing, but not empty
+	chainEntry  = lazyregexp.New(`(?i)<(?:Relationship|Override)\s[^>]*calcChain[^>]*>(?:</(?:Relationship|Override)>)?`)
 )
 
 // corrected returns the XML of one file of the workbook, with fixes for what the library writes wrongly.

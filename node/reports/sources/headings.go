@@ -2,10 +2,10 @@ package sources
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/reports/form"
 )
 
@@ -19,7 +19,7 @@ func (s *Source) keptElsewhere() bool {
 	})
 }
 
-var generalTitle = regexp.MustCompile(`^$|\b(hanh chinh|kinh te xa hoi|dieu hanh|giao ban|chinh quyen|` +
+var generalTitle = lazyregexp.New(`^$|\b(hanh chinh|kinh te xa hoi|dieu hanh|giao ban|chinh quyen|` +
 	`chuyen doi so|tu phap|ho tich|giai quyet ho so|` +
 	`(bao cao|nhanh|cong tac|so lieu) (hang )?(ngay|tuan|thang|quy|nam))\b`)
 

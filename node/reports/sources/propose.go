@@ -2,10 +2,10 @@ package sources
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/reports/form"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -128,7 +128,7 @@ func (r *register) mainDate() string {
 	return ""
 }
 
-var titleWords = regexp.MustCompile(`\b(danh sach|danh muc|bao cao|bang|thong ke|tong hop|theo doi|cac|` +
+var titleWords = lazyregexp.New(`\b(danh sach|danh muc|bao cao|bang|thong ke|tong hop|theo doi|cac|` +
 	`(ubnd |chu tich )*(tinh|thanh pho)|(nam|thang|tuan|quy)( \d+| [ivx]+\b)+)\b`)
 
 // readList proposes which records a list with some title holds. Late ones are those that are still open.
@@ -200,7 +200,7 @@ func (p *Plan) figureNamed(l *form.Line, about *register) *schema.Figure {
 	return cmp.Or(p.figures[gist(name+" "+about.collection.Label.VI)], p.figures[gist(name)])
 }
 
-var rateWords = regexp.MustCompile(`(?i)t[ỷỉ] lệ|%`)
+var rateWords = lazyregexp.New(`(?i)t[ỷỉ] lệ|%`)
 
 func (r *register) readLine(l *form.Line, rates bool) *reading {
 	if r == nil {
@@ -241,8 +241,8 @@ func (r *register) readLine(l *form.Line, rates bool) *reading {
 }
 
 var (
-	previousHead = regexp.MustCompile(`^(so lieu |thuc hien )?(ky|thang|quy|tuan) truoc$`)
-	lastYearHead = regexp.MustCompile(`^(so lieu |thuc hien )?cung ky( nam truoc| nam ngoai)?$`)
+	previousHead = lazyregexp.New(`^(so lieu |thuc hien )?(ky|thang|quy|tuan) truoc$`)
+	lastYearHead = lazyregexp.New(`^(so lieu |thuc hien )?cung ky( nam truoc| nam ngoai)?$`)
 )
 
 // readTexts reads headings, from the outermost, as far as their words are known.

@@ -8,10 +8,10 @@ package sources
 
 import (
 	_ "embed"
-	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/reports/form"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/schema/yamlfile"
@@ -141,7 +141,7 @@ func (r *register) codePhrases(pack *schema.Pack) (all []phrase) {
 	return all
 }
 
-var explanation = regexp.MustCompile(`(?i)\((gồm|bao gồm|kể cả|ghi|nếu có|\d{1,2}\b=|\*)[^)]*\)|\(\d{1,2}\)`)
+var explanation = lazyregexp.New(`(?i)\((gồm|bao gồm|kể cả|ghi|nếu có|\d{1,2}\b=|\*)[^)]*\)|\(\d{1,2}\)`)
 
 const longestPhrase = 10 // words
 

@@ -1,16 +1,17 @@
 package oldfont
 
 import (
-	"regexp"
 	"strings"
 	"unicode"
 	"unicode/utf8"
 
 	"golang.org/x/text/unicode/norm"
+
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 )
 
 // syllable matches a Vietnamese syllable without its tone, highland names (Đắk, Krông) included.
-var syllable = regexp.MustCompile(`^(?:[bcdđghklmnprstvx]|ch|gh|gi|kh|ngh?|nh|ph|qu|th|[bđkpt]r)?` +
+var syllable = lazyregexp.New(`^(?:[bcdđghklmnprstvx]|ch|gh|gi|kh|ngh?|nh|ph|qu|th|[bđkpt]r)?` +
 	`(?:(?:[aăâeêioôơuưy]|iê|yê|oa|oă|oe|oo|uâ|uê|uô|ươ|uy|uyê)(?:ch|ng|nh|[ckmnpt])` +
 	`|[aeêioôơuưy]|a[iouy]|â[uy]|eo|êu|i[au]|[iy]êu|oa[ioy]?|oeo?|[oôơuư]i|u[aêơ]|uây|uôi|uy[au]?|ư[au]|ươ[iu])$`)
 

@@ -1,16 +1,16 @@
 package dvcqg
 
 import (
-	"regexp"
 	"strings"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/due"
 	"github.com/vungxa/vungxa/node/submit"
 )
 
 var (
-	national = regexp.MustCompile(`^[0-9]\.[0-9]{6}(\.|$)`)
+	national = lazyregexp.New(`^[0-9]\.[0-9]{6}(\.|$)`)
 
 	// Fields that go under their own names, as they stand.
 	texts = []string{"MaTTHC", "TenTTHC", "MaLinhVuc", "ChuHoSo", "MaDoiTuong", "Email", "SoDienThoai", "TrangThaiHoSo"}

@@ -1,10 +1,10 @@
 package figures
 
 import (
-	"regexp"
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/kpi/tally"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/schema"
@@ -39,7 +39,7 @@ func (f *Figures) recordsOn(tx *store.Tx, count *schema.Figure, day tally.Day) (
 }
 
 // equalsCode matches a formula that only compares a field with a code.
-var equalsCode = regexp.MustCompile(`^(\w+) == "(\w+)"$`)
+var equalsCode = lazyregexp.New(`^(\w+) == "(\w+)"$`)
 
 // conditions turns a query and a figure's formula into index conditions that narrow the records, if there are any.
 func (f *Figures) conditions(q Query, count *schema.Figure) (c search.Query, some bool) {

@@ -1,13 +1,13 @@
 package search
 
 import (
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -15,7 +15,7 @@ import (
 // in their number or their text.
 
 // yearWord matches a year between spaces, with the word "năm" before it. A number such as 117/2025 stays a number.
-var yearWord = regexp.MustCompile(`(?i)(?:^|\s)(?:năm\s+)?((?:19|20)\d\d)(?:\s|$)`)
+var yearWord = lazyregexp.New(`(?i)(?:^|\s)(?:năm\s+)?((?:19|20)\d\d)(?:\s|$)`)
 
 // readYear replaces a text that has a year with the records that it finds. The date that counts is the one by which
 // the collection is ordered.

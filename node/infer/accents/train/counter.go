@@ -1,9 +1,9 @@
 package train
 
 import (
-	"regexp"
 	"strings"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/infer/accents"
 )
 
@@ -63,7 +63,7 @@ func (c *counter) add(source int, text string) {
 }
 
 // syllable matches the bare letters of a Vietnamese syllable.
-var syllable = regexp.MustCompile(`^([bcdghklmnpqrstvx]|[cgknpt]h|ngh?|tr|kr)?[aeiouy]{1,3}([ckmnpt]|ch|n[gh])?$`)
+var syllable = lazyregexp.New(`^([bcdghklmnpqrstvx]|[cgknpt]h|ngh?|tr|kr)?[aeiouy]{1,3}([ckmnpt]|ch|n[gh])?$`)
 
 // known reports whether a word belongs in the vocabulary, which excludes foreign words and typing mistakes.
 func (w word) known() bool {

@@ -12,11 +12,11 @@ import (
 	"fmt"
 	"hash/crc32"
 	"io/fs"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/infer/models"
 	"github.com/vungxa/vungxa/node/infer/petition"
 	"github.com/vungxa/vungxa/node/infer/words"
@@ -74,7 +74,7 @@ func fit(all []sample, corrections map[string]float64) (models.Sections, error) 
 }
 
 // placeholder stands in the corpus for a name or a number.
-var placeholder = regexp.MustCompile(`<[^>]*>`)
+var placeholder = lazyregexp.New(`<[^>]*>`)
 
 func readPetitions(corpus fs.FS) (all []sample, err error) {
 	file, err := fs.ReadFile(corpus, "petitions.jsonl")

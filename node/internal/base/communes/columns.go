@@ -1,8 +1,7 @@
 package communes
 
 import (
-	"regexp"
-
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/sheet"
@@ -10,9 +9,9 @@ import (
 
 // These patterns match the folded words of a heading.
 var (
-	communeHeading = regexp.MustCompile(`^(?:(?:ten|ma|thuoc|ubnd|don vi|dia ban|cap) )*(?:xa|phuong|dac khu|commune)` +
+	communeHeading = lazyregexp.New(`^(?:(?:ten|ma|thuoc|ubnd|don vi|dia ban|cap) )*(?:xa|phuong|dac khu|commune)` +
 		`(?: (?:xa|phuong|thi tran|dac khu|moi|hien nay|sau sap nhap|sau sap xep|code))*$`)
-	vagueHeading = regexp.MustCompile(`^(?:ten |ma )?(?:don vi|dvhc|dia ban|dia phuong|co quan|noi cong tac)\b`)
+	vagueHeading = lazyregexp.New(`^(?:ten |ma )?(?:don vi|dvhc|dia ban|dia phuong|co quan|noi cong tac)\b`)
 )
 
 // ErrNoColumn refuses a list that can't be divided among the communes.

@@ -7,13 +7,13 @@ package communes
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
 
 	"golang.org/x/text/unicode/norm"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/internal/base/succession"
@@ -125,10 +125,10 @@ func (x *Index) describe(codes []string) string {
 }
 
 var (
-	withCode  = regexp.MustCompile(`^(\d{1,5})$|\b(\d{5})\b`)
-	committee = regexp.MustCompile(`(?i)^(?:ubnd|(?:ủy|uỷ|uy) ban nh[âa]n d[âa]n) `)
-	remark    = regexp.MustCompile(`(?i)(?:[,(]| (?:- )?(?:tỉnh|thành phố|tp\.?) ).*`)
-	kindFirst = regexp.MustCompile(`(?i)^(?:(x[ãa]|ph[ưu][ờo]ng|[đd][ặa]c khu|th[ịi] tr[ấa]n) |(x|p|đk|tt)[. ] ?)`)
+	withCode  = lazyregexp.New(`^(\d{1,5})$|\b(\d{5})\b`)
+	committee = lazyregexp.New(`(?i)^(?:ubnd|(?:ủy|uỷ|uy) ban nh[âa]n d[âa]n) `)
+	remark    = lazyregexp.New(`(?i)(?:[,(]| (?:- )?(?:tỉnh|thành phố|tp\.?) ).*`)
+	kindFirst = lazyregexp.New(`(?i)^(?:(x[ãa]|ph[ưu][ờo]ng|[đd][ặa]c khu|th[ịi] tr[ấa]n) |(x|p|đk|tt)[. ] ?)`)
 )
 
 // candidates returns the codes of the communes that a text may mean.

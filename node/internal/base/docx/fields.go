@@ -1,9 +1,10 @@
 package docx
 
 import (
-	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 )
 
 // wordField is a place whose text Word computes from a code, such as PAGE. The file also has the last result.
@@ -16,7 +17,7 @@ type wordField struct {
 	end   *element
 }
 
-var fieldKeyword = regexp.MustCompile(`^\s*(=|[^\s\\"]*)[\s"]*`)
+var fieldKeyword = lazyregexp.New(`^\s*(=|[^\s\\"]*)[\s"]*`)
 
 // split returns the code's first word in capitals, and the rest.
 func (f wordField) split() (keyword, rest string) {

@@ -3,11 +3,11 @@ package docx
 import (
 	"bytes"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 	"sync"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 )
 
@@ -76,8 +76,8 @@ func (t *Template) appendAccepted(children []*element, e *element) []*element {
 }
 
 var (
-	placeholderPattern = regexp.MustCompile(`\{\{\s*([^{}\s][^{}]{0,119})\}\}`)
-	brokenPattern      = regexp.MustCompile(`\{\{[^{}]{0,30}\}?|\{?[^{}]{0,30}\}\}`)
+	placeholderPattern = lazyregexp.New(`\{\{\s*([^{}\s][^{}]{0,119})\}\}`)
+	brokenPattern      = lazyregexp.New(`\{\{[^{}]{0,30}\}?|\{?[^{}]{0,30}\}\}`)
 )
 
 // prepareParts makes the body, and each part that it refers to, ready for filling.

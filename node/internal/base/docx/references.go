@@ -2,10 +2,11 @@ package docx
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 )
 
 // Bookmarks, shapes and sequences have names that hold for a whole file. Here each copy gets its own.
@@ -100,7 +101,7 @@ func (f *filler) renameBookmarks(roots []*element) {
 }
 
 // codeWord matches a name or a switch in a field's code.
-var codeWord = regexp.MustCompile(`\\?[\pL\pM\pN_]+`)
+var codeWord = lazyregexp.New(`\\?[\pL\pM\pN_]+`)
 
 // newBookmarkNames renames bookmarks, and returns the new names by the old ones in small letters. It erases a
 // beginning or an end whose other half isn't among the elements.

@@ -3,10 +3,10 @@ package docx
 import (
 	"maps"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 )
 
@@ -36,8 +36,8 @@ var textKinds = []string{"header", "footer", "footnotes", "endnotes", "settings"
 var commentKinds = []string{"comments", "commentsExtended", "commentsIds", "commentsExtensible", "people"}
 
 var (
-	clickable     = regexp.MustCompile(`(?i)^(https?://|mailto:)`)
-	wordNamespace = regexp.MustCompile(`/wordprocessingml/(2006/)?main$`)
+	clickable     = lazyregexp.New(`(?i)^(https?://|mailto:)`)
+	wordNamespace = lazyregexp.New(`/wordprocessingml/(2006/)?main$`)
 )
 
 // checkSafety parses the parts that may hold text or references, and checks them.

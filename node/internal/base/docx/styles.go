@@ -3,8 +3,9 @@ package docx
 import (
 	"cmp"
 	"path"
-	"regexp"
 	"strings"
+
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 )
 
 // style is what this package needs to know of a style, including what it inherits.
@@ -86,8 +87,8 @@ func fontOf(format *element) string {
 
 // The fonts of TCVN3 (.VnTime), VNI and VPS show other letters than Unicode has at the same codes.
 var (
-	oldFont  = regexp.MustCompile(`(?i)^(\.?vn|vps)`)
-	sansFont = regexp.MustCompile(`(?i)arial|helve`)
+	oldFont  = lazyregexp.New(`(?i)^(\.?vn|vps)`)
+	sansFont = lazyregexp.New(`(?i)arial|helve`)
 )
 
 const serifFont = "Times New Roman"
@@ -130,7 +131,7 @@ func (t *Template) withUnicodeFont(format *element, around style) *element {
 	return changed
 }
 
-var watermarkFont = regexp.MustCompile(`font-family:["']?([^;"']*)["']?`)
+var watermarkFont = lazyregexp.New(`font-family:["']?([^;"']*)["']?`)
 
 func useUnicodeFontInWatermark(e *element) {
 	look := e.get("style")

@@ -1,9 +1,9 @@
 package listrows
 
 import (
-	"regexp"
 	"strings"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/internal/base/names"
 )
 
@@ -66,7 +66,7 @@ const (
 // causes has the words of each cause: those that state it, and those that only hint at it.
 var causes = []struct {
 	Cause
-	states, hints *regexp.Regexp
+	states, hints *lazyregexp.Regexp
 }{
 	{Died, words(diedWords), words(`khai tu|bao tu|mai tang|^mat$|^(?:ds |danh sach )?mat (?:nam |thang )?t?\d+`)},
 	{Moved, words(movedWords), words(`chuyen (?:sang|ve|vao|ra|len|xuong|(?:den|toi) (?:xa|phuong|tinh|tp|thanh pho|` +
@@ -78,26 +78,26 @@ var causes = []struct {
 	{Retired, words(retiredWords), words(`da (?:nghi|thoi|chuyen)|^nghi(?:$| tu| t?\d+| theo)|thoi (?:giu|chuc)|` +
 		`dinh chi|dieu dong|luan chuyen|biet phai|tinh gian|cham dut|het nhiem ky|khong con (?:cong tac|lam)|` +
 		`nguyen (?:lanh dao|can bo)|(?:^|can bo )huu(?: tri)?$|het hop dong|cho (?:phe chuan|bo nhiem)`)},
-	{Void, regexp.MustCompile(`^(?:` + voidWords + `)$`), regexp.MustCompile(`^(?:(?:ds|danh sach) cu|ban nhap|cu)$`)},
+	{Void, lazyregexp.New(`^(?:` + voidWords + `)$`), lazyregexp.New(`^(?:(?:ds|danh sach) cu|ban nhap|cu)$`)},
 }
 
-func words(pattern string) *regexp.Regexp { return regexp.MustCompile(`\b(?:` + pattern + `)\b`) }
+func words(pattern string) *lazyregexp.Regexp { return lazyregexp.New(`\b(?:` + pattern + `)\b`) }
 
 var (
 	// plainHeading has nothing but causes, and the words for a list, its people, its place and its period.
-	plainHeading = regexp.MustCompile(`^(?:(?:` + listWords + `) )*((?:` + anyWords + `)(?: (?:va |hoac |do )?(?:` +
+	plainHeading = lazyregexp.New(`^(?:(?:` + listWords + `) )*((?:` + anyWords + `)(?: (?:va |hoac |do )?(?:` +
 		anyWords + `))*)` + tailWords)
-	decrease = regexp.MustCompile(`^(?:(?:` + listWords + `|bao|bien dong) )*giam` + tailWords)
+	decrease = lazyregexp.New(`^(?:(?:` + listWords + `|bao|bien dong) )*giam` + tailWords)
 	// notAboutThem matches what excludes people from a list, speaks of their relatives, or of a change of group.
-	notAboutThem = regexp.MustCompile(`\b(?:khong (?:bao )?gom|khong (?:tinh|ke)|(?:ngoai|da) tru|^tru|da loai|` +
+	notAboutThem = lazyregexp.New(`\b(?:khong (?:bao )?gom|khong (?:tinh|ke)|(?:ngoai|da) tru|^tru|da loai|` +
 		`than nhan|tuat|(?:con|vo|chong|cha|me) cua|mo coi)\b.*|` +
 		`^(?:co )?(?:vo|chong|con(?: trai| gai)?|cha|bo|me) (?:da|chuyen|di lay)\b.*|` +
 		`\bchuyen (?:sang|ve|len|xuong|vao) (?:ho |can ngheo|huong|nhom|muc|the|tai khoan|tk|dien|nhan|chi)\b.*|` +
 		`\b(?:moi|khac) chuyen ve\b|\bchuyen ve tu\b|\bchua (?:chuyen di|nghi huu)\b`)
 	// lookalikes are the words that would be taken for a cause without their accents. Huy and Chét are names.
-	lookalikes = regexp.MustCompile(`(?i)^huy(?: |$)|chét|m[ắặậáạ]t|c[áạ]t|dũng|đúng|dùng|thời|giám`)
+	lookalikes = lazyregexp.New(`(?i)^huy(?: |$)|chét|m[ắặậáạ]t|c[áạ]t|dũng|đúng|dùng|thời|giám`)
 	// joined finds where the words of a sheet's name run together, as in "DSChet", "DaChet" or "Chết2025".
-	joined = regexp.MustCompile(`(\p{Ll}|DS)(\p{Lu})|(\pL\pL)(\d)`)
+	joined = lazyregexp.New(`(\p{Ll}|DS)(\p{Lu})|(\pL\pL)(\d)`)
 )
 
 func fold(text string) string {

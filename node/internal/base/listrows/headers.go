@@ -2,11 +2,11 @@ package listrows
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/internal/base/units"
@@ -14,13 +14,13 @@ import (
 )
 
 var (
-	unit = regexp.MustCompile(`(?i)^(?:\(.*\)|\[.*\]|(?:nghìn |ngàn |triệu |t[ỷỉ] |1[.,]?000 ?)?` +
+	unit = lazyregexp.New(`(?i)^(?:\(.*\)|\[.*\]|(?:nghìn |ngàn |triệu |t[ỷỉ] |1[.,]?000 ?)?` +
 		`(?:đồng|vn[dđ]|đ)|dd/mm/y+|mm/dd/y+|bản|trang|người|hộ|ngày|ha|k?m[23²³]?|kg|tấn|[-–%])$`)
-	unitInText    = regexp.MustCompile(`(?i)(?:đvt|đơn vị(?: tính)?) ?: ?([^():;]+)`)
-	unitLine      = regexp.MustCompile(`(?i)^\(?(?:đvt|đơn vị tính) ?:`)
-	serialHeading = regexp.MustCompile(`^(?:stt|tt|so tt|so thu tu)$`)
+	unitInText    = lazyregexp.New(`(?i)(?:đvt|đơn vị(?: tính)?) ?: ?([^():;]+)`)
+	unitLine      = lazyregexp.New(`(?i)^\(?(?:đvt|đơn vị tính) ?:`)
+	serialHeading = lazyregexp.New(`^(?:stt|tt|so tt|so thu tu)$`)
 	// member matches the group of columns about one of several people in an entry.
-	member = regexp.MustCompile(`\b(?:chu ho|thanh vien|nhan khau|vo|chong|cha|me|con|nguoi|ben)\b`)
+	member = lazyregexp.New(`\b(?:chu ho|thanh vien|nhan khau|vo|chong|cha|me|con|nguoi|ben)\b`)
 )
 
 // IsUnit reports whether a text is one that forms write below a heading, such as "(đồng)" or "dd/mm/yyyy".

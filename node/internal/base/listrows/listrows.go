@@ -7,13 +7,13 @@
 package listrows
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
 
 	"golang.org/x/text/unicode/norm"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/sheet"
 )
 
@@ -101,16 +101,16 @@ func New(h Header) *Classifier {
 
 // These patterns match text with its accents, because Tống and Công are names.
 var (
-	signLine = regexp.MustCompile(`(?i)^(?:người lập|nơi nhận|ghi chú:|tm\.|kt\.|\(ký|danh sách (?:này|trên|gồm|có)|` +
+	signLine = lazyregexp.New(`(?i)^(?:người lập|nơi nhận|ghi chú:|tm\.|kt\.|\(ký|danh sách (?:này|trên|gồm|có)|` +
 		`(?:phó )?chủ tịch$|[^,]{0,40}, ngày[\s\d.…]+tháng[\s\d.…]+năm[\s\d.…]*$)`)
-	signer = regexp.MustCompile(`(?i)^(?:người (?:lập|tổng hợp|kiểm tra|chi|duyệt|báo cáo)|lập biểu|kế toán|thủ quỹ|` +
+	signer = lazyregexp.New(`(?i)^(?:người (?:lập|tổng hợp|kiểm tra|chi|duyệt|báo cáo)|lập biểu|kế toán|thủ quỹ|` +
 		`thủ trưởng|trưởng (?:thôn|xóm|bản|ấp|phòng|công an)|tổ trưởng|(?:phó )?(?:chủ tịch|giám đốc)|xác nhận của|` +
 		`cán bộ (?:lập|chi trả|phụ trách)|phụ trách|tm\.|t/m|kt\.|\(?ký[ ,]|\(đã ký)`)
-	footnote = regexp.MustCompile(`(?i)^[*(\s]*(?:(?:ghi chú|lưu ý|chú thích|trong đó)\s*(?::|$)|ấn định|` +
+	footnote = lazyregexp.New(`(?i)^[*(\s]*(?:(?:ghi chú|lưu ý|chú thích|trong đó)\s*(?::|$)|ấn định|` +
 		`(?:tổng )?(?:số tiền |viết |ghi |\()*bằng chữ|ngày[\s\d.…]+tháng[\s\d.…]+năm[\s\d.…]*$)`)
-	filler = regexp.MustCompile(`^[-–—_.…=]+$`)
-	roman  = regexp.MustCompile(`^[IVX]+\.?$`)
-	letter = regexp.MustCompile(`^[A-H]\.?$`)
+	filler = lazyregexp.New(`^[-–—_.…=]+$`)
+	roman  = lazyregexp.New(`^[IVX]+\.?$`)
+	letter = lazyregexp.New(`^[A-H]\.?$`)
 )
 
 // Classify returns the next row with its kind.
@@ -220,8 +220,8 @@ func (c *Classifier) goesOnAtFoot(texts []string, few bool) bool {
 }
 
 var (
-	birthHeading = regexp.MustCompile(`(?i)(?:ngày|năm) sinh`)
-	birth        = regexp.MustCompile(`(?:19|20)\d\d|\d[/.-]\d\d?[/.-]\d\d`)
+	birthHeading = lazyregexp.New(`(?i)(?:ngày|năm) sinh`)
+	birth        = lazyregexp.New(`(?:19|20)\d\d|\d[/.-]\d\d?[/.-]\d\d`)
 )
 
 // birthIn returns a row's date or year of birth, or "". A total or a section has none of its own.

@@ -2,10 +2,10 @@ package listrows
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/sheet"
 )
@@ -26,18 +26,18 @@ const outer = "outer"
 const maxHeading = 400
 
 var (
-	markedText  = regexp.MustCompile(`^(?:([IVX]+)|([A-H])|(\d\d?))(?:[./)]\s*|\s+[-–]\s+)\pL`)
-	place       = regexp.MustCompile(`(?i)^(?:xã|phường|đặc khu|thôn|xóm|bản|ấp|buôn|tổ dân phố|khu phố) \S`)
-	nameHeading = regexp.MustCompile(`^(?:ho (?:va )?ten|chu ho$|ten (?:chu ho|doi tuong))`)
+	markedText  = lazyregexp.New(`^(?:([IVX]+)|([A-H])|(\d\d?))(?:[./)]\s*|\s+[-–]\s+)\pL`)
+	place       = lazyregexp.New(`(?i)^(?:xã|phường|đặc khu|thôn|xóm|bản|ấp|buôn|tổ dân phố|khu phố) \S`)
+	nameHeading = lazyregexp.New(`^(?:ho (?:va )?ten|chu ho$|ten (?:chu ho|doi tuong))`)
 	// group matches what stands in a column of names, and is no name.
-	group = regexp.MustCompile(`(?i)^(?:người|đối tượng|trợ cấp|nhóm|hộ|khối|phòng|trẻ em|cán bộ|công chức|lãnh đạo|` +
+	group = lazyregexp.New(`(?i)^(?:người|đối tượng|trợ cấp|nhóm|hộ|khối|phòng|trẻ em|cán bộ|công chức|lãnh đạo|` +
 		`văn phòng|trung tâm|hội|đợt|danh sách) \S`)
-	title = regexp.MustCompile(`(?i)^(?:danh sách|danh sach|ds|bảng|sổ|báo cáo|tổng hợp) `)
+	title = lazyregexp.New(`(?i)^(?:danh sách|danh sach|ds|bảng|sổ|báo cáo|tổng hợp) `)
 	// aside matches a remark about one person, which heads no rows.
-	aside = regexp.MustCompile(`(?i)^(?:[*(]|(?:ông|bà|cụ|anh|chị|cháu|hộ ông|hộ bà|ghi chú|lưu ý|chú thích|trong ` +
+	aside = lazyregexp.New(`(?i)^(?:[*(]|(?:ông|bà|cụ|anh|chị|cháu|hộ ông|hộ bà|ghi chú|lưu ý|chú thích|trong ` +
 		`đó)[\s:])`)
 	// figure matches a line such as "Đã chết: 3 người" or "Số người chuyển đi 2".
-	figure = regexp.MustCompile(`(?i)(?::\s*|^số \D*)\d+\s*\pL*\.?$`)
+	figure = lazyregexp.New(`(?i)(?::\s*|^số \D*)\d+\s*\pL*\.?$`)
 )
 
 // headingOf returns the text of a section's row without its number, and how it is numbered.

@@ -2,13 +2,13 @@ package listrows
 
 import (
 	"math"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"golang.org/x/text/unicode/norm"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
@@ -16,25 +16,25 @@ import (
 
 // These patterns match text with its accents, because Tống and Công are names.
 var (
-	totalLine = regexp.MustCompile(`(?i)^(?:(?:tổng|cộng|tong|(?:grand |sub)?totals?|sum)\s*(?:[:(\d]|$)|` +
+	totalLine = lazyregexp.New(`(?i)^(?:(?:tổng|cộng|tong|(?:grand |sub)?totals?|sum)\s*(?:[:(\d]|$)|` +
 		`(?:tổng cộng|tổng số|tong cong|tong so)(?:[\s:]|$))`)
-	partTotal = regexp.MustCompile(`(?i)^(?:toàn (?:xã|phường|đặc khu)$|` +
+	partTotal = lazyregexp.New(`(?i)^(?:toàn (?:xã|phường|đặc khu)$|` +
 		`(?:tổng|cộng) (?:toàn|chung|trang|ngày|tuần|tháng|quý|năm)(?:[\s:]|$))`)
 	// namedTotal is a total whatever its numbers are. maybeTotal may also be an entry, and noTotal is one.
-	namedTotal = regexp.MustCompile(`(?i)^(?:tổng cộng|tiểu (?:cộng|kế)|t\. ?cộng|` +
+	namedTotal = lazyregexp.New(`(?i)^(?:tổng cộng|tiểu (?:cộng|kế)|t\. ?cộng|` +
 		`tổng(?: số)?(?: tiền| kinh phí)?|cộng)` +
 		`\s*(?:[:(]|$| (?:xã|phường|thôn|xóm|bản|ấp|buôn|tổ|khu|tỉnh|nhóm|mục|phần|đợt|[IVX]+|[A-H]|` +
 		`\d+)(?:[\s:.+]|$))|` +
 		`^(?:(?:cộng )?(?:mang sang|chuyển (?:sang )?trang)|(?:số )?trang trước|(?:tong )?cong (?:xa|thon|phuong) )|` +
 		`^toàn (?:tỉnh|huyện|thôn|thành phố)$|\((?:tổng cộng|tổng|cộng)\)$`)
-	maybeTotal = regexp.MustCompile(`(?i)^(?:tổng|cộng|tiểu cộng|toàn (?:xã|phường|thôn))(?:[\s:]|$)|` +
+	maybeTotal = lazyregexp.New(`(?i)^(?:tổng|cộng|tiểu cộng|toàn (?:xã|phường|thôn))(?:[\s:]|$)|` +
 		`^(?:tc|lũy kế|luỹ kế)$| total$`)
-	meanLine = regexp.MustCompile(`(?i)^(?:bình quân|trung bình)$`)
-	noTotal  = regexp.MustCompile(`(?i)^(?:tổng (?:công ty|cty|cục|đội|đài|kho|kết|vệ sinh|hợp \S+)|` +
+	meanLine = lazyregexp.New(`(?i)^(?:bình quân|trung bình)$`)
+	noTotal  = lazyregexp.New(`(?i)^(?:tổng (?:công ty|cty|cục|đội|đài|kho|kết|vệ sinh|hợp \S+)|` +
 		`cộng (?:đồng|tác|hòa|hoà)|\S+ (?:văn|thị))(?: |$)`)
 	// givenName matches the words for a total that are also people's names.
-	givenName = regexp.MustCompile(`^(?:Tổng|Cộng)$`)
-	amount    = regexp.MustCompile(`^(?:[-xX]|[=#].*|-?[\d.,]+[^/-]{0,12})$`)
+	givenName = lazyregexp.New(`^(?:Tổng|Cộng)$`)
+	amount    = lazyregexp.New(`^(?:[-xX]|[=#].*|-?[\d.,]+[^/-]{0,12})$`)
 )
 
 func isGrandTotal(first string, others []string) bool {
@@ -118,8 +118,8 @@ func (c *Classifier) namesGroupAbove(label string, column int) bool {
 }
 
 var (
-	grouped  = regexp.MustCompile(`^-?\d{1,3}(?:\.\d{3})+$|^-?\d{1,3}(?:[, ]\d{3})+$`)
-	currency = regexp.MustCompile(`(?i) ?(?:đ|đồng|vn[dđ])$`)
+	grouped  = lazyregexp.New(`^-?\d{1,3}(?:\.\d{3})+$|^-?\d{1,3}(?:[, ]\d{3})+$`)
+	currency = lazyregexp.New(`(?i) ?(?:đ|đồng|vn[dđ])$`)
 	ungroup  = strings.NewReplacer(".", "", ",", "", " ", "")
 )
 
@@ -226,7 +226,7 @@ func (t *totals) addsUp(row sheet.Row, sections []section) bool {
 func agrees(theirs, ours float64) bool { return math.Abs(theirs-ours) < 0.006 }
 
 // noSum matches the folded heading of a column whose total may be a rate or a mean, or whose numbers are no amounts.
-var noSum = regexp.MustCompile(`%|\b(?:t[yi] le|binh quan|trung binh|he so|don gia|muc|nang suat|tuoi|sinh|ngay|` +
+var noSum = lazyregexp.New(`%|\b(?:t[yi] le|binh quan|trung binh|he so|don gia|muc|nang suat|tuoi|sinh|ngay|` +
 	`thang|nam|ma|cccd|dien thoai)\b`)
 
 // compare notes whether a total, or a count in a note at the foot, agrees with the rows.
@@ -325,7 +325,7 @@ func (t *totals) compareNumbers(row sheet.Row, beginnings []tally) verdict {
 
 // statedCount matches "Tổng cộng: 25 người", "Cộng thôn 3: 4 hộ, 13 khẩu" and "Danh sách này có 25 đối tượng". Its
 // groups are the households and the entries.
-var statedCount = regexp.MustCompile(`(?i)^[(*\s]*(?:tổng|cộng|danh sách|ấn định)(?:[^\d,;]{0,40}?|[^:,;]{0,40}: )` +
+var statedCount = lazyregexp.New(`(?i)^[(*\s]*(?:tổng|cộng|danh sách|ấn định)(?:[^\d,;]{0,40}?|[^:,;]{0,40}: )` +
 	`(?:(\d{1,3}(?:\.\d{3})*|\d+) hộ(?:$|[\s,;./=(–-]+)(?:với |và |gồm |có )?)?` +
 	`(?:(\d{1,3}(?:\.\d{3})*|\d+) (?:người|đối tượng|nhân khẩu|khẩu|cán bộ|đồng chí|hồ sơ|trường hợp|nhiệm vụ)|$)`)
 

@@ -9,12 +9,12 @@
 package names
 
 import (
-	"regexp"
 	"strings"
 	"unicode"
 
 	"golang.org/x/text/unicode/norm"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -65,7 +65,7 @@ func Same(a, b string) bool { return Key(a) == Key(b) }
 func SameWithAccents(a, b string) bool { return Same(a, b) && accentedLetters(a) == accentedLetters(b) }
 
 // earlyTone matches a tone on the first vowel of oa, oe or uy, where some write it and others don't: Hòa is Hoà.
-var earlyTone = regexp.MustCompile(`(?i)(o)([\x{300}\x{301}\x{303}\x{309}\x{323}])([ae])|` +
+var earlyTone = lazyregexp.New(`(?i)(o)([\x{300}\x{301}\x{303}\x{309}\x{323}])([ae])|` +
 	`(u)([\x{300}\x{301}\x{303}\x{309}\x{323}])(y)`)
 
 func accentedLetters(name string) string {

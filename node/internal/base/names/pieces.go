@@ -1,8 +1,9 @@
 package names
 
 import (
-	"regexp"
 	"strings"
+
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 )
 
 // Piece is a word that a record may have for some of the letters that were typed into a search.
@@ -20,7 +21,7 @@ const (
 )
 
 // syllable matches a folded Vietnamese syllable, and its beginnings.
-var syllable = regexp.MustCompile(`^(?:ngh?|[cgknpt]h|gi|qu|tr|[bcdghklmnpqrstvx])?` +
+var syllable = lazyregexp.New(`^(?:ngh?|[cgknpt]h|gi|qu|tr|[bcdghklmnpqrstvx])?` +
 	`(?:(?:a[iouy]?|e[ou]?|i(?:a|eu?|u)?|o(?:a[ioy]?|eo?|i|o)?|u(?:a[iy]?|e|i|o[iu]?|u|y[aeu]?)?|y(?:eu?)?)` +
 	`(?:ch?|n[gh]?|[mpt])?)?$`)
 

@@ -7,11 +7,11 @@ package naturalkey
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -108,7 +108,7 @@ func plainName(name string) string { return strings.ToLower(strings.Join(strings
 
 var (
 	abbreviations = strings.NewReplacer("uy ban nhan dan", "ubnd", "hoi dong nhan dan", "hdnd")
-	beforeNumber  = regexp.MustCompile(`^(?:so )?0*(\d)`)
+	beforeNumber  = lazyregexp.New(`^(?:so )?0*(\d)`)
 )
 
 // normalize is the same for "Số 05/QĐ-UBND" and "5/qd – ubnd". A person's name keeps its accents.

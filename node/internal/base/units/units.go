@@ -5,10 +5,10 @@
 package units
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -46,17 +46,17 @@ var factors = map[string]float64{"chuc": 10, "tram": 100, "nghin": 1e3, "ngan": 
 const factorWords = `(?:(?:chục|trăm|nghìn|ngàn) )*`
 
 var (
-	multiple = regexp.MustCompile(`^(?:(nghin|ngan|1[., ]?000)|(trieu|tr\.?|1[., ]?000[., ]?000)|(t[yi])) ?([a-z].*)?$`)
+	multiple = lazyregexp.New(`^(?:(nghin|ngan|1[., ]?000)|(trieu|tr\.?|1[., ]?000[., ]?000)|(t[yi])) ?([a-z].*)?$`)
 	powers   = strings.NewReplacer("²", "2", "³", "3")
 	// stated finds the places of a unit: in brackets, after a comma or a colon, and at a heading's end.
-	stated = regexp.MustCompile(`(?i)[(\[](?:đvt|đơn vị(?: tính)?)?:?([^()\[\]]+)[)\]]|[,:] ([^,:()]+)$|` +
+	stated = lazyregexp.New(`(?i)[(\[](?:đvt|đơn vị(?: tính)?)?:?([^()\[\]]+)[)\]]|[,:] ([^,:()]+)$|` +
 		`(` + factorWords + `(?:nghìn|ngàn|triệu|t[ỷỉ]) (?:đồng|vn[dđ])(?:/[^()]+)?)$|` +
 		`\pL[ /-]+((?:k?m[2²]|m[3³]|mét vuông|ha|kg|km|tấn|tạ|lít|sào)(?:/[^()]+)?)$`)
 	// anyMultiple finds a multiple of đồng wherever it stands. A later one may be a remark, such as on rounding.
-	anyMultiple = regexp.MustCompile(`(?i)(?:^|\PL)(` + factorWords +
+	anyMultiple = lazyregexp.New(`(?i)(?:^|\PL)(` + factorWords +
 		`(?:nghìn|ngàn|triệu|tr\.?|t[ỷỉ]) ?(?:đồng|vn[dđ]|đ))(?:\PL|$)`)
 	// A number after "năm" or a bracket isn't an amount: "năm 2026 triệu đồng", "(1 triệu đồng)". Nor is "1.000 đ".
-	notUnit = regexp.MustCompile(`(?i)(?:hợp|hội|cộng) đồng|đồng (?:bào|ý)|` +
+	notUnit = lazyregexp.New(`(?i)(?:hợp|hội|cộng) đồng|đồng (?:bào|ý)|` +
 		`((?:năm|tháng|quý|đợt) [\d/]+|[(:] ?1 )|` +
 		`(?:trên|dưới|từ|đến|quá|hơn|tren|duoi|[<>≤≥]=?) ?\d[\d.,]* ?(?:đồng|dong|vn[dđ]|đ)|` +
 		`\d[\d.,]* ?` + factorWords + `(?:nghìn|ngàn|triệu|t[ỷỉ]|nghin|trieu|tr\.? ?đ)(?: ?(?:đồng|dong|vn[dđ]|đ))?`)
@@ -139,8 +139,8 @@ func (u Unit) To(other Unit) float64 {
 
 // yearLabel matches the label of a year, such as "Năm sinh". notYear matches a number of years, and a year's amount.
 var (
-	yearLabel = regexp.MustCompile(`^Năm(?:$|\PL)`)
-	notYear   = regexp.MustCompile(`^Năm (?:\d|(?:nay|trước|ngoái|sau|công tác|kinh nghiệm|thâm niên|tuổi)(?:$|\PL))`)
+	yearLabel = lazyregexp.New(`^Năm(?:$|\PL)`)
+	notYear   = lazyregexp.New(`^Năm (?:\d|(?:nay|trước|ngoái|sau|công tác|kinh nghiệm|thâm niên|tuổi)(?:$|\PL))`)
 )
 
 // IsYear reports whether a field holds a calendar year, which has no separator and no sum. The label counts only if

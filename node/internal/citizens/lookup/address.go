@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"context"
 	"net/netip"
-	"regexp"
 	"strings"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/engine"
@@ -84,7 +84,7 @@ func Routes(p *Province) []route.Route {
 // maxAddress keeps a slip's QR code coarse enough for a cheap camera.
 const maxAddress = 60
 
-var addressForm = regexp.MustCompile(`^https://[a-z0-9-]+(\.[a-z0-9-]+)+(:[0-9]{1,5})?(/[a-zA-Z0-9_-]+)*$`)
+var addressForm = lazyregexp.New(`^https://[a-z0-9-]+(\.[a-z0-9-]+)+(:[0-9]{1,5})?(/[a-zA-Z0-9_-]+)*$`)
 
 // parseAddress completes what an administrator has typed. It allows plain HTTP only on loopback, for trials.
 func parseAddress(typed string) (string, error) {

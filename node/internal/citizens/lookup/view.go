@@ -4,12 +4,12 @@ import (
 	_ "embed"
 	"fmt"
 	"html/template"
-	"regexp"
 	"slices"
 	"strings"
 	"sync"
 	"time"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/citizens/public"
 )
@@ -150,7 +150,7 @@ func (v view) DaysOff() string {
 
 var (
 	phoneSeparators = strings.NewReplacer(" ", "", ".", "", "-", "", "(", "", ")", "")
-	phoneNumber     = regexp.MustCompile(`^\+?[0-9]{7,12}$`)
+	phoneNumber     = lazyregexp.New(`^\+?[0-9]{7,12}$`)
 )
 
 // Dial returns a link that calls the office, or "" unless the office has entered a single number.

@@ -3,9 +3,9 @@ package officejoin
 import (
 	"context"
 	"errors"
-	"regexp"
 	"strings"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
@@ -13,7 +13,7 @@ import (
 )
 
 // A newcomer's request is a small file in the root of a USB drive. The inviter replaces it by the answer.
-var requestPattern = regexp.MustCompile(`^VM[A-Z2-9]{4}\.ASK$`)
+var requestPattern = lazyregexp.New(`^VM[A-Z2-9]{4}\.ASK$`)
 
 func answerFile(requestFile string) string {
 	return strings.TrimSuffix(strings.ToUpper(requestFile), ".ASK") + ".ANS"

@@ -4,9 +4,9 @@ import (
 	"context"
 	"errors"
 	"io/fs"
-	"regexp"
 	"strings"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
@@ -18,8 +18,8 @@ import (
 // On a USB drive, the request and the answer are small files in the root, named after the public part of the code.
 // They hold public keys and certificates, and no secrets.
 var (
-	requestPattern = regexp.MustCompile(`^VX[A-Z2-9]{4}\.ASK$`)
-	answerPattern  = regexp.MustCompile(`^VX[A-Z2-9]{4}\.ANS$`)
+	requestPattern = lazyregexp.New(`^VX[A-Z2-9]{4}\.ASK$`)
+	answerPattern  = lazyregexp.New(`^VX[A-Z2-9]{4}\.ANS$`)
 )
 
 func requestFile(id [4]byte) string { return "VX" + string(id[:]) + ".ASK" }

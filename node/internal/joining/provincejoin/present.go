@@ -6,11 +6,11 @@ import (
 	"encoding/base32"
 	"errors"
 	"net"
-	"regexp"
 	"slices"
 	"strconv"
 	"time"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/internal/base/level"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/base/ports"
@@ -21,7 +21,7 @@ import (
 // presentEvery is the pause after a province has got the proof. It is sent again in case that server is replaced too.
 const presentEvery = 10 * time.Minute
 
-var proofPattern = regexp.MustCompile(`^VX[A-Z2-7]{6}\.WHO$`)
+var proofPattern = lazyregexp.New(`^VX[A-Z2-7]{6}\.WHO$`)
 
 // Refused tells the Joiner that a server, at an address for syncing, has hung up on this machine without a reason.
 func (j *Joiner) Refused(address string) {

@@ -6,9 +6,9 @@
 package audittext
 
 import (
-	"regexp"
 	"strings"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/schema"
@@ -66,10 +66,10 @@ func predicate(pack *schema.Pack, event acts.Act) node.Text {
 
 // wording is what follows the actor's name if the subject has a certain form. It refers to its parts as $1 and so on.
 type wording struct {
-	subject *regexp.Regexp
+	subject *lazyregexp.Regexp
 	node.Text
 }
 
 func when(subject, vi, en string) wording {
-	return wording{regexp.MustCompile("(?s)^(?:" + subject + ")$"), node.Text{VI: vi, EN: en}}
+	return wording{lazyregexp.New("(?s)^(?:" + subject + ")$"), node.Text{VI: vi, EN: en}}
 }

@@ -1,17 +1,17 @@
 package audittext
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
 // officerSubject matches an officer's name, the IDs of her roles, her limits, and the day on which she leaves.
-var officerSubject = regexp.MustCompile(
+var officerSubject = lazyregexp.New(
 	`^(.+): ([a-z][a-z0-9-]*(?:, [a-z][a-z0-9-]*)*)((?: [−+]\w+)*(?: \(theo lĩnh vực\))?)(?:, (\d{4})-(\d\d)-(\d\d))?$`)
 
 var limits = map[string]node.Text{

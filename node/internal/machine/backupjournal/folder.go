@@ -6,12 +6,12 @@ import (
 	"fmt"
 	"io/fs"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strconv"
 
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/internal/drivefs"
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/store/keyring"
@@ -25,7 +25,7 @@ const (
 	batchBytes, maxBatch = 4 << 20, 16 << 20
 )
 
-var batchName = regexp.MustCompile(`^[0-9]{10}-[0-9a-f]{8}$`)
+var batchName = lazyregexp.New(`^[0-9]{10}-[0-9a-f]{8}$`)
 
 // folder is the journal of one set of backups. It has a directory for the time after each backup, called a day here.
 type folder struct {

@@ -1,9 +1,9 @@
 package signin
 
 import (
-	"regexp"
 	"slices"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
@@ -12,7 +12,7 @@ import (
 )
 
 // leadersPost matches the folded words of a chair's or a party secretary's post, or of a deputy's.
-var leadersPost = regexp.MustCompile(
+var leadersPost = lazyregexp.New(
 	`^(?:(?:pho|p|quyen|q) )?(?:chu tich|ct|pct|bi thu|lanh dao|(?:vice |deputy )?chair\w*)\b`)
 
 // founderItem returns the checklist's item about whoever founded the office on this machine. She got every role, since

@@ -1,9 +1,9 @@
 package stafflist
 
 import (
-	"regexp"
 	"slices"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/listrows"
 	"github.com/vungxa/vungxa/node/internal/base/names"
@@ -12,9 +12,9 @@ import (
 
 // These patterns match folded words.
 var (
-	unmarked = regexp.MustCompile(`^(?:khong|ko|chua|0)?$`)
+	unmarked = lazyregexp.New(`^(?:khong|ko|chua|0)?$`)
 	// plannedRetirement matches the heading of a column that may give everybody's day of retirement, years ahead.
-	plannedRetirement = regexp.MustCompile(`^(?:ngay|thang|nam|thoi|tuoi|du kien)\b.*\bhuu\b`)
+	plannedRetirement = lazyregexp.New(`^(?:ngay|thang|nam|thoi|tuoi|du kien)\b.*\bhuu\b`)
 )
 
 func isMarked(cell sheet.Cell) bool { return !unmarked.MatchString(names.Folded(cell.Text)) }

@@ -1,17 +1,17 @@
 package stafflist
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/internal/base/names"
 )
 
 var (
-	nameNote = regexp.MustCompile(`\([^()]*\)|\[[^\[\]]*\]`)
+	nameNote = lazyregexp.New(`\([^()]*\)|\[[^\[\]]*\]`)
 	// plainTitle matches the titles that can't be the beginning of a name. Old fonts write Đ as Ð.
-	plainTitle = regexp.MustCompile(
+	plainTitle = lazyregexp.New(
 		`(?i)^(?:[đð][/.]c[.: ]*|(?:[đð]c|[đð]ồng chí|ông ?/ ?bà)[.: ]+|(?:ông|bà) ?[.:] ?)`)
 
 	// genderNames stand right after a family name.

@@ -8,7 +8,6 @@ package stafflist
 
 import (
 	"context"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -16,6 +15,7 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/imports"
@@ -48,14 +48,14 @@ type entry struct {
 
 // These patterns match the folded words of a heading.
 var (
-	nameHeading = regexp.MustCompile(`^(?:ho (?:va )?ten|ho|ho (?:va )?(?:ten |chu )?(?:dem|lot)|ten|ten dem|` +
+	nameHeading = lazyregexp.New(`^(?:ho (?:va )?ten|ho|ho (?:va )?(?:ten |chu )?(?:dem|lot)|ten|ten dem|` +
 		`(?:ten )?can bo|(?:full )?name)(?: (?:can bo|cong chuc|vien chuc|cbcc|cbccvc|cb|cc|khai sinh|day du))*$`)
-	postHeading       = regexp.MustCompile(`^(?:(?:cap bac |ngach |cap bac va )?(?:chuc vu|chuc danh)|vi tri|post$|position$)`)
-	otherPostHeading  = regexp.MustCompile(`\b(?:cu|truoc|dang|doan the|quy hoach|du kien|he so|phu cap)\b`)
-	notNowHeading     = regexp.MustCompile(`\b(?:cu|truoc|quy hoach|du kien|dang|doan the)\b`)
-	departmentHeading = regexp.MustCompile(`^(?:phong|bo phan|don vi|co quan)\b`)
-	roleHeading       = regexp.MustCompile(`^(?:vai tro|quyen|phan quyen|roles?)\b`)
-	birthHeading      = regexp.MustCompile(`\b(?:ngay|nam) sinh\b|\b(?:cccd|can cuoc|dinh danh)\b`)
+	postHeading       = lazyregexp.New(`^(?:(?:cap bac |ngach |cap bac va )?(?:chuc vu|chuc danh)|vi tri|post$|position$)`)
+	otherPostHeading  = lazyregexp.New(`\b(?:cu|truoc|dang|doan the|quy hoach|du kien|he so|phu cap)\b`)
+	notNowHeading     = lazyregexp.New(`\b(?:cu|truoc|quy hoach|du kien|dang|doan the)\b`)
+	departmentHeading = lazyregexp.New(`^(?:phong|bo phan|don vi|co quan)\b`)
+	roleHeading       = lazyregexp.New(`^(?:vai tro|quyen|phan quyen|roles?)\b`)
+	birthHeading      = lazyregexp.New(`\b(?:ngay|nam) sinh\b|\b(?:cccd|can cuoc|dinh danh)\b`)
 )
 
 // knownHeadings help to find the header below a list's letterhead.

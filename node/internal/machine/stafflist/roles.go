@@ -1,35 +1,35 @@
 package stafflist
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
 // These patterns match the folded words of a post.
 var (
-	chair          = regexp.MustCompile(`^(?:(?:pho|p|quyen|q) )?(?:chu tich|ct|pct)\b`)
-	committeeChair = regexp.MustCompile(`\b(?:chu tich|ct|pct) (?:thuong truc |tt )?(?:ubnd|uy ban nhan dan)\b`)
+	chair          = lazyregexp.New(`^(?:(?:pho|p|quyen|q) )?(?:chu tich|ct|pct)\b`)
+	committeeChair = lazyregexp.New(`\b(?:chu tich|ct|pct) (?:thuong truc |tt )?(?:ubnd|uy ban nhan dan)\b`)
 	// otherBody also has the short names of associations, such as CCB for the veterans'.
-	otherBody = regexp.MustCompile(`\b(?:hdnd|hoi|mttq\w*|ubmttq\w*|mat tran|doan|ccb|nct|h?lhpn|hpn|hnd|ctd|htx|` +
+	otherBody = lazyregexp.New(`\b(?:hdnd|hoi|mttq\w*|ubmttq\w*|mat tran|doan|ccb|nct|h?lhpn|hpn|hnd|ctd|htx|` +
 		`hdqt|clb|phu nu|nong dan|cuu chien binh|cao tuoi|chu thap do|khuyen hoc|hop tac xa|cau lac bo|` +
 		`to chuc chinh tri)\b`)
 	// bareChair has nothing after the title but the commune, or a duty. Any other word may be a body's short name.
-	bareChair = regexp.MustCompile(`^(?:(?:pho|p|quyen|q) )?(?:chu tich|ct|pct)(?: thuong truc| tt)?` +
+	bareChair = lazyregexp.New(`^(?:(?:pho|p|quyen|q) )?(?:chu tich|ct|pct)(?: thuong truc| tt)?` +
 		`(?:$| (?:xa|phuong|dac khu|phu trach|kiem)\b)`)
-	notInOffice = regexp.MustCompile(`^(?:nguyen|cuu|co) (?:la |pho |chu tich|ct|pct|truong|van thu|cong chuc|can bo|` +
+	notInOffice = lazyregexp.New(`^(?:nguyen|cuu|co) (?:la |pho |chu tich|ct|pct|truong|van thu|cong chuc|can bo|` +
 		`chuyen vien|ke toan|bi thu)|\b(?:giup viec|thu ky|tro ly|nghi huu|lai xe|tap vu)\b|\bbao ve$`)
 	// notChairHere matches a former or a future chair, and one of another level.
-	notChairHere = regexp.MustCompile(`\b(?:(?:nguyen|cuu)(?: la)? (?:pho |p )?(?:chu tich|ct|pct)|du kien|quy hoach|` +
+	notChairHere = lazyregexp.New(`\b(?:(?:nguyen|cuu)(?: la)? (?:pho |p )?(?:chu tich|ct|pct)|du kien|quy hoach|` +
 		`ung cu|de cu|truoc (?:day|sap|khi)|(?:ubnd|nhan dan) (?:huyen|tinh|thanh pho|tp))\b|\b(?:cu|nguyen)$|` +
 		`\b(?:nhiem ky|nk) \d{4} (?:19\d\d|20[01]\d|202[0-5])\b`)
 	// planned matches a title or a section whose people don't hold their posts yet.
-	planned    = regexp.MustCompile(`\b(?:quy hoach|du kien|ung cu|de cu)\b`)
-	counter    = regexp.MustCompile(`\b(?:mot cua|1 cua|tiep nhan|van thu|hanh chinh cong|(?:tt)?(?:pv)?hcc)\b`)
-	specialist = regexp.MustCompile(`\b(?:cong chuc|cc|chuyen vien|cv|can su|(?:truong|pho) phong|chanh van phong|` +
+	planned    = lazyregexp.New(`\b(?:quy hoach|du kien|ung cu|de cu)\b`)
+	counter    = lazyregexp.New(`\b(?:mot cua|1 cua|tiep nhan|van thu|hanh chinh cong|(?:tt)?(?:pv)?hcc)\b`)
+	specialist = lazyregexp.New(`\b(?:cong chuc|cc|chuyen vien|cv|can su|(?:truong|pho) phong|chanh van phong|` +
 		`van phong|thong ke|tu phap|ho tich|dia chinh|ke toan|tai chinh|van hoa|vh ?xh|kinh te|nong nghiep|xay dung)\b`)
 )
 

@@ -2,10 +2,10 @@ package usbdrive
 
 import (
 	"path/filepath"
-	"regexp"
 	"strings"
 
 	"github.com/vungxa/vungxa/internal/drivefs"
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/sync/bundle"
@@ -55,7 +55,7 @@ func Inside(dir, path string) bool {
 
 // Files returns the names of the regular files in a drive's root that match a pattern when written in capitals. Some
 // file systems change the case of names.
-func Files(path string, pattern *regexp.Regexp) (names []string, err error) {
+func Files(path string, pattern *lazyregexp.Regexp) (names []string, err error) {
 	entries, err := drivefs.Place(path).ReadDir(path)
 	for _, e := range entries {
 		if pattern.MatchString(strings.ToUpper(e.Name())) && e.Type().IsRegular() {

@@ -10,10 +10,10 @@ import (
 	"fmt"
 	"io"
 	"path"
-	"regexp"
 	"time"
 	"unicode/utf8"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/upload"
 	"github.com/vungxa/vungxa/node/schema"
@@ -38,8 +38,8 @@ type folder struct {
 }
 
 var (
-	notInFolderName = regexp.MustCompile(`[^a-z0-9]+`)
-	notOnWindows    = regexp.MustCompile(`[<>:"/\\|?*]`)
+	notInFolderName = lazyregexp.New(`[^a-z0-9]+`)
+	notOnWindows    = lazyregexp.New(`[<>:"/\\|?*]`)
 )
 
 func plainName(text string) string { return notInFolderName.ReplaceAllString(schema.Fold(text), "-") }

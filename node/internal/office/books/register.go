@@ -3,13 +3,13 @@ package books
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/closing"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
@@ -38,7 +38,7 @@ type entry struct {
 }
 
 // numberParts matches "117-1/2026", and the beginning of "05/QĐ-UBND".
-var numberParts = regexp.MustCompile(`^(\d{1,9})(?:-(\w+/\d{4})$)?`)
+var numberParts = lazyregexp.New(`^(\d{1,9})(?:-(\w+/\d{4})$)?`)
 
 // scanKey is what a book's contents depend on.
 type scanKey struct {

@@ -6,11 +6,11 @@ import (
 	"context"
 	"crypto/sha256"
 	"fmt"
-	"regexp"
 	"slices"
 	"sync"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/engine"
@@ -133,7 +133,7 @@ func (b *Book) store(ctx context.Context, by string, versions ...version) error 
 	return out.Send(ctx, b.SaveIn)
 }
 
-var ownID = regexp.MustCompile(`^` + schema.ProvincePrefix + `[a-z0-9_]{1,32}$`)
+var ownID = lazyregexp.New(`^` + schema.ProvincePrefix + `[a-z0-9_]{1,32}$`)
 
 // prepare gives a new register its ID, and completes the definition.
 func (b *Book) prepare(d Definition, all map[string]register) (Definition, error) {

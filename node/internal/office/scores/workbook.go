@@ -3,12 +3,12 @@ package scores
 import (
 	"cmp"
 	"context"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"unicode/utf8"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
@@ -98,14 +98,14 @@ var knownHeadings = []string{
 }
 
 // ofGroup matches the folded heading of a column about a product's group, and not about the product.
-var ofGroup = regexp.MustCompile(`^(?:ma|ten) (?:nhom|linh vuc|phong|don vi|vi tri|vtvl)\b`)
+var ofGroup = lazyregexp.New(`^(?:ma|ten) (?:nhom|linh vuc|phong|don vi|vi tri|vtvl)\b`)
 
 // columnsOf finds the columns by their headings, or returns nil if one is missing.
 func columnsOf(all []imports.ListColumn) (*columns, error) {
 	// find returns the columns that match the first pattern that any does.
 	find := func(patterns ...string) (found []int) {
 		for _, pattern := range patterns {
-			wanted := regexp.MustCompile(`^(?:` + pattern + `)\b`)
+			wanted := lazyregexp.New(`^(?:` + pattern + `)\b`)
 			matches := func(heading string) bool {
 				heading, _, _ = strings.Cut(heading, "(")
 				return wanted.MatchString(names.Folded(heading)) && !ofGroup.MatchString(names.Folded(heading))

@@ -2,12 +2,12 @@ package templates
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/office/templates/stock"
 	"github.com/vungxa/vungxa/node/schema"
@@ -128,7 +128,7 @@ func (p *page) formalLabel(field string) string {
 
 // committee matches the name of a People's Committee or Council, a Party committee or the Front: the body, the kind of
 // place, and the place.
-var committee = regexp.MustCompile(
+var committee = lazyregexp.New(
 	`(?i)^(ủy ban nhân dân|uỷ ban nhân dân|hội đồng nhân dân|ubnd|hđnd|đảng ủy|đảng uỷ|mttq) ` +
 		`(xã|phường|đặc khu|tỉnh|thành phố) (.+)$`)
 
@@ -275,7 +275,7 @@ func (p *page) authority() any {
 	return blank(gap + gap + gap)
 }
 
-var groundOpening = regexp.MustCompile(`(?i)^(căn cứ|theo đề nghị|xét) `)
+var groundOpening = lazyregexp.New(`(?i)^(căn cứ|theo đề nghị|xét) `)
 
 func (p *page) grounds() any {
 	all := trimmed(p.formalList(fieldGrounds))
@@ -307,7 +307,7 @@ func (p *page) body() any {
 	return blank(lineGap)
 }
 
-var articleOpening = regexp.MustCompile(`(?i)^điều\s+\d+\s*[.:]\s*`)
+var articleOpening = lazyregexp.New(`(?i)^điều\s+\d+\s*[.:]\s*`)
 
 // articles divides the text at the lines that begin with "Điều 1." and so on. Without any, each line is an article.
 func (p *page) articles() (items []item) {

@@ -2,7 +2,6 @@ package templates
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -10,6 +9,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/units"
 	"github.com/vungxa/vungxa/node/schema"
@@ -122,7 +122,7 @@ func (d noDay) show(has func(string) bool) string {
 	return gap
 }
 
-var subjectPrefix = regexp.MustCompile(`(?i)^\s*((v/v|v\.v|vv|về việc)(\s*[:.]\s*|\s+))+`)
+var subjectPrefix = lazyregexp.New(`(?i)^\s*((v/v|v\.v|vv|về việc)(\s*[:.]\s*|\s+))+`)
 
 // inline fits a text into a sentence: without "V/v" before it and punctuation after it, and with a small first letter,
 // unless it seems to begin with a name or an abbreviation.

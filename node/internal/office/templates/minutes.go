@@ -1,17 +1,17 @@
 package templates
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
 var (
-	bullet             = regexp.MustCompile(`^(\d{1,2}[.)]|[-–•+])\s+`)
-	conclusionsHeading = regexp.MustCompile(`^([ivx\d]+[.)] )?ket luan:?$`)
+	bullet             = lazyregexp.New(`^(\d{1,2}[.)]|[-–•+])\s+`)
+	conclusionsHeading = lazyregexp.New(`^([ivx\d]+[.)] )?ket luan:?$`)
 )
 
 // addProceedings adds a meeting's minutes without its recorded conclusions, which a template lists by themselves.

@@ -1,8 +1,7 @@
 package workspace
 
 import (
-	"regexp"
-
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/filetext"
 	"github.com/vungxa/vungxa/node/schema"
@@ -21,7 +20,7 @@ type localItems interface {
 }
 
 // yearInSearch matches what a search may take for the year of a record's date.
-var yearInSearch = regexp.MustCompile(`(?i)(^|\s)(năm\s+)?(19|20)\d\d(\s|$)`)
+var yearInSearch = lazyregexp.New(`(?i)(^|\s)(năm\s+)?(19|20)\d\d(\s|$)`)
 
 // PassageOf returns the passage of a record that a search for some text has returned to the caller, or nil.
 func (w *Workspace) PassageOf(c *schema.Collection, v *engine.View, text string) (*Passage, error) {

@@ -1,13 +1,13 @@
 package households
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 
 	"golang.org/x/text/unicode/norm"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -26,17 +26,17 @@ const (
 )
 
 var (
-	ownDeath = regexp.MustCompile(`^` + honorific + leadIn + `(?:(?:` + dies + `|da khai tu)\b|` + lostLife + `)`)
-	bereaved = regexp.MustCompile(
+	ownDeath = lazyregexp.New(`^` + honorific + leadIn + `(?:(?:` + dies + `|da khai tu)\b|` + lostLife + `)`)
+	bereaved = lazyregexp.New(
 		`\bchet (?:(?:\d{1,3}|mot|hai|het) )?(?:` + relatives + `|trau|lon|heo|ga|vit|cay|lua|ha|sao)\b`)
-	aboutHerself  = regexp.MustCompile(`^(?:` + herself + `)\b`)
-	aboutRelative = regexp.MustCompile(`(?:^|\b(?:cua|co|la|voi|nuoi) )(?:` + relatives + `)\b`)
+	aboutHerself  = lazyregexp.New(`^(?:` + herself + `)\b`)
+	aboutRelative = lazyregexp.New(`(?:^|\b(?:cua|co|la|voi|nuoi) )(?:` + relatives + `)\b`)
 	// ownTitle names a relative, but says who she is herself.
-	ownTitle   = regexp.MustCompile(`^(?:la )?(?:(?:vo|con|me) liet s[iy]|(?:cu )?me (?:vnah|viet nam)|chu ho$)`)
-	aboutPaper = regexp.MustCompile(`\b(?:the|giay|cccd|cmnd|can cuoc|bhyt|ho so|ho khau)\b`)
-	saysDies   = regexp.MustCompile(`\b(?:` + dies + `|khai tu|bao tu)\b`)
-	saysLost   = regexp.MustCompile(`\bmat\b`)
-	otherLoss  = regexp.MustCompile(`\bmat (?:\d+ )?(?:suc|nang luc|kha nang)\b`)
+	ownTitle   = lazyregexp.New(`^(?:la )?(?:(?:vo|con|me) liet s[iy]|(?:cu )?me (?:vnah|viet nam)|chu ho$)`)
+	aboutPaper = lazyregexp.New(`\b(?:the|giay|cccd|cmnd|can cuoc|bhyt|ho so|ho khau)\b`)
+	saysDies   = lazyregexp.New(`\b(?:` + dies + `|khai tu|bao tu)\b`)
+	saysLost   = lazyregexp.New(`\bmat\b`)
+	otherLoss  = lazyregexp.New(`\bmat (?:\d+ )?(?:suc|nang luc|kha nang)\b`)
 )
 
 var (
@@ -44,8 +44,8 @@ var (
 	unambiguous = strings.NewReplacer("mắt", "x", "mặt", "x", "mật", "x", "mát", "x", "mạt", "x", "chét", "x",
 		"còn", "x", "chỉ", "x", "bỏ", "x", "bộ", "x", "vô", "x", "thể", "x", "tài", "x",
 		"chi trả", "huong", "sổ", "giay", "mất tại", "mat o", "bà ", "cu ", "†", " chet ", "✝", " chet ")
-	clauseEnd  = regexp.MustCompile(`[,;\n]|\.\s| [-–] `)
-	dateInNote = regexp.MustCompile(`(?:(?:(\d\d?)(?:[/.-]| tháng ))?(\d\d?)(?:[/.-]| năm ))?((?:19|20)\d\d)\b`)
+	clauseEnd  = lazyregexp.New(`[,;\n]|\.\s| [-–] `)
+	dateInNote = lazyregexp.New(`(?:(?:(\d\d?)(?:[/.-]| tháng ))?(\d\d?)(?:[/.-]| năm ))?((?:19|20)\d\d)\b`)
 )
 
 // MentionsDeath reports whether a text has a word that may tell of a death, whoever's it is.

@@ -3,10 +3,10 @@ package residents
 import (
 	"cmp"
 	"context"
-	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/people/duplicates"
@@ -41,7 +41,7 @@ type FoundResidents struct {
 // maxFound is how many residents a search offers. A further word or the year of birth finds the others.
 const maxFound = 12
 
-var yearPattern = regexp.MustCompile(`\b(19|20)\d\d\b`)
+var yearPattern = lazyregexp.New(`\b(19|20)\d\d\b`)
 
 // Find returns the residents with some words or digits. A year among the words is the year of birth.
 func (s *Service) Find(

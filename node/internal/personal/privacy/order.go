@@ -5,11 +5,11 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode/utf8"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/auth"
@@ -219,7 +219,7 @@ func (r record) target() erasures.Target {
 }
 
 // longNumber finds what may be an identity number or a telephone.
-var longNumber = regexp.MustCompile(`(\d[ .]?){9}`)
+var longNumber = lazyregexp.New(`(\d[ .]?){9}`)
 
 // checkReason refuses a reason that would put personal data into the audit log, which can't be erased. It doesn't
 // compare with restricted records, since its answer would let the administrator guess a complainant's name.

@@ -6,9 +6,9 @@ import (
 	"errors"
 	"io"
 	"net/url"
-	"regexp"
 	"strings"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/internal/base/s3"
@@ -128,8 +128,8 @@ func (s *Service) begin(ctx context.Context, target s3.Bucket) (Settings, error)
 }
 
 var (
-	bucketName = regexp.MustCompile(`^[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]$`)
-	credential = regexp.MustCompile(`^[!-~]{1,256}$`)
+	bucketName = lazyregexp.New(`^[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]$`)
+	credential = lazyregexp.New(`^[!-~]{1,256}$`)
 )
 
 func validate(b s3.Bucket) error {

@@ -2,12 +2,12 @@ package proposal
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
@@ -26,16 +26,16 @@ type column struct {
 }
 
 var (
-	lastBrackets = regexp.MustCompile(`\s*\((?i:(?:đvt|đơn vị tính):? *)?([^()]{1,20})\)$`)
-	moneyUnit    = regexp.MustCompile(`(?i)^(?:(?:nghìn|ngàn|triệu|t[ỷỉ]|tr\.?|1[., ]?000(?:[., ]?000)?) ?)?` +
+	lastBrackets = lazyregexp.New(`\s*\((?i:(?:đvt|đơn vị tính):? *)?([^()]{1,20})\)$`)
+	moneyUnit    = lazyregexp.New(`(?i)^(?:(?:nghìn|ngàn|triệu|t[ỷỉ]|tr\.?|1[., ]?000(?:[., ]?000)?) ?)?` +
 		`(?:đồng|vn[dđ]|đ)(?:/.+)?$`)
-	measureUnit = regexp.MustCompile(`(?i)^(?:ha|m|m2|m²|m3|m³|km|km2|km²|cm|kg|tấn|tạ|lít|sào|%|(?:tạ|tấn)/ha)$`)
-	countUnit   = regexp.MustCompile(`(?i)^(?:con|người|hộ|khẩu|cái|chiếc|cây|nhà|căn|ngày|tháng|suất|em|lượt|liều)$`)
+	measureUnit = lazyregexp.New(`(?i)^(?:ha|m|m2|m²|m3|m³|km|km2|km²|cm|kg|tấn|tạ|lít|sào|%|(?:tạ|tấn)/ha)$`)
+	countUnit   = lazyregexp.New(`(?i)^(?:con|người|hộ|khẩu|cái|chiếc|cây|nhà|căn|ngày|tháng|suất|em|lượt|liều)$`)
 
 	// These match a heading's folded words.
-	familyName    = regexp.MustCompile(`(?:^| )ho(?: va)?(?:(?: ten| chu)? (?:dem|lot))?$`)
-	communeColumn = regexp.MustCompile(`^(?:ten |thuoc )?(?:xa|phuong|xa phuong|xa phuong dac khu|xa thi tran)$`)
-	signature     = regexp.MustCompile(`^(?:ky|chu ky|ky ten|ky nhan|ky xac nhan)$`)
+	familyName    = lazyregexp.New(`(?:^| )ho(?: va)?(?:(?: ten| chu)? (?:dem|lot))?$`)
+	communeColumn = lazyregexp.New(`^(?:ten |thuoc )?(?:xa|phuong|xa phuong|xa phuong dac khu|xa thi tran)$`)
+	signature     = lazyregexp.New(`^(?:ky|chu ky|ky ten|ky nhan|ky xac nhan)$`)
 )
 
 // columnsOf returns the columns that become fields, and the headings of those that are left out.

@@ -1,10 +1,10 @@
 package proposal
 
 import (
-	"regexp"
 	"strings"
 	"unicode"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
 )
@@ -16,9 +16,9 @@ const (
 )
 
 var (
-	nouns = regexp.MustCompile(`(?:^| )(hộ|học sinh|trẻ|cơ sở|công trình|trường|tuyến)(?: |$)`)
+	nouns = lazyregexp.New(`(?:^| )(hộ|học sinh|trẻ|cơ sở|công trình|trường|tuyến)(?: |$)`)
 	// notAdded matches the folded labels of numbers whose sum means nothing.
-	notAdded = regexp.MustCompile(`^(?:tuoi|lop|don gia|muc|khoang cach|nang suat|do|diem|thang)\b|` +
+	notAdded = lazyregexp.New(`^(?:tuoi|lop|don gia|muc|khoang cach|nang suat|do|diem|thang)\b|` +
 		`^so(?: den| di)?$|\b(?:binh quan|ty le|id|code|key)\b`)
 )
 

@@ -1,12 +1,12 @@
 package proposal
 
 import (
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"unicode/utf8"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/internal/base/units"
@@ -51,39 +51,39 @@ const (
 // headed is the kinds that a heading's folded words decide, whatever the cells look like. The first match counts.
 var headed = []struct {
 	kind  kind
-	words *regexp.Regexp
+	words *lazyregexp.Regexp
 }{
-	{kindPhone, regexp.MustCompile(`\b(?:dien thoai|sdt|so dt|di dong)\b`)},
-	{kindIdentity, regexp.MustCompile(`^(?:so |ma |ma so )?(?:the )?(?:cccd|cmnd|can cuoc|dinh danh)\b`)},
-	{kindHamlet, regexp.MustCompile(`^(?:(?:ten|thuoc|dia chi|noi o) )?(?: ?(?:thon|xom|ban|ap|to dan pho|to|tdp|` +
+	{kindPhone, lazyregexp.New(`\b(?:dien thoai|sdt|so dt|di dong)\b`)},
+	{kindIdentity, lazyregexp.New(`^(?:so |ma |ma so )?(?:the )?(?:cccd|cmnd|can cuoc|dinh danh)\b`)},
+	{kindHamlet, lazyregexp.New(`^(?:(?:ten|thuoc|dia chi|noi o) )?(?: ?(?:thon|xom|ban|ap|to dan pho|to|tdp|` +
 		`khu pho|khom|buon|lang))+$`)},
-	{kindAddress, regexp.MustCompile(`^(?:dia chi|noi o|noi cu tru|noi thuong tru|ho khau thuong tru|cho o)\b`)},
-	{kindName, regexp.MustCompile(`\bho (?:va )?ten\b|^(?:ten )?(?:chu ho|hoc sinh|nguoi dai dien|chu co so)$|` +
+	{kindAddress, lazyregexp.New(`^(?:dia chi|noi o|noi cu tru|noi thuong tru|ho khau thuong tru|cho o)\b`)},
+	{kindName, lazyregexp.New(`\bho (?:va )?ten\b|^(?:ten )?(?:chu ho|hoc sinh|nguoi dai dien|chu co so)$|` +
 		`^(?:can bo|nguoi) (?:phu trach|kiem tra|ra soat|lap|ghi)$`)},
-	{kindNote, regexp.MustCompile(`^(?:ghi chu|mo ta|noi dung|y kien|de xuat|kien nghi|dien giai)\b`)},
-	{kindText, regexp.MustCompile(`^(?:ma|mst|so (?:thua|to ban do|hieu|quyet dinh|qd|van ban|tai khoan|tk|the|so|` +
+	{kindNote, lazyregexp.New(`^(?:ghi chu|mo ta|noi dung|y kien|de xuat|kien nghi|dien giai)\b`)},
+	{kindText, lazyregexp.New(`^(?:ma|mst|so (?:thua|to ban do|hieu|quyet dinh|qd|van ban|tai khoan|tk|the|so|` +
 		`seri|nha|bien lai|hoa don|hop dong|giay|gcn|bhxh|bhyt|ho chieu)|bien so|email)\b|` +
 		`^(?:so to|(?:to|thua|to ban do|thua dat)(?: so)|to ban do|thua)$`)},
 }
 
 // These match a heading's folded words too, but count only where the cells agree or are missing.
 var (
-	birthWords   = regexp.MustCompile(`\b(?:ngay|nam) sinh\b|^sinh (?:ngay|nam)\b`)
-	dateWords    = regexp.MustCompile(`^(?:ngay|han|thoi han|thoi diem)\b`)
-	decimalWords = regexp.MustCompile(`\b(?:dien tich|san luong|khoi luong|trong luong|khoang cach|chieu dai|ty le)\b`)
-	countWords   = regexp.MustCompile(`^(?:so|tong so|tuoi)\b`)
-	moneyWords   = regexp.MustCompile(`\b(?:so tien|thanh tien|tien (?:ho tro|an|luong)|kinh phi|don gia|gia tri|` +
+	birthWords   = lazyregexp.New(`\b(?:ngay|nam) sinh\b|^sinh (?:ngay|nam)\b`)
+	dateWords    = lazyregexp.New(`^(?:ngay|han|thoi han|thoi diem)\b`)
+	decimalWords = lazyregexp.New(`\b(?:dien tich|san luong|khoi luong|trong luong|khoang cach|chieu dai|ty le)\b`)
+	countWords   = lazyregexp.New(`^(?:so|tong so|tuoi)\b`)
+	moneyWords   = lazyregexp.New(`\b(?:so tien|thanh tien|tien (?:ho tro|an|luong)|kinh phi|don gia|gia tri|` +
 		`muc (?:ho tro|huong|tro cap)|le phi|thu nhap|so thue|tien thue|(?:phai|da) (?:nop|thu)|con no)\b|^phi$`)
 )
 
 var (
-	phoneNumber    = regexp.MustCompile(`^(?:0|\+84)(?:[ .]?\d){9}$`)
-	identityNumber = regexp.MustCompile(`^0\d{11}$`)
-	longCode       = regexp.MustCompile(`^0\d{3,}$`)
-	yearNumber     = regexp.MustCompile(`^(?:19|20)\d\d$`)
-	withCurrency   = regexp.MustCompile(`(?i)\d ?(?:đ|₫|đồng|vn[dđ]|triệu|nghìn)$`)
-	numberAndUnit  = regexp.MustCompile(`^[\d.,]+ ?(\pL+[23²³]?|%)$`)
-	hamletName     = regexp.MustCompile(`(?i)^(?:thôn|bản|xóm|ấp|buôn|khóm|tổ dân phố|tdp)(?: [\pL\pM\d'’]+){1,3}$`)
+	phoneNumber    = lazyregexp.New(`^(?:0|\+84)(?:[ .]?\d){9}$`)
+	identityNumber = lazyregexp.New(`^0\d{11}$`)
+	longCode       = lazyregexp.New(`^0\d{3,}$`)
+	yearNumber     = lazyregexp.New(`^(?:19|20)\d\d$`)
+	withCurrency   = lazyregexp.New(`(?i)\d ?(?:đ|₫|đồng|vn[dđ]|triệu|nghìn)$`)
+	numberAndUnit  = lazyregexp.New(`^[\d.,]+ ?(\pL+[23²³]?|%)$`)
+	hamletName     = lazyregexp.New(`(?i)^(?:thôn|bản|xóm|ấp|buôn|khóm|tổ dân phố|tdp)(?: [\pL\pM\d'’]+){1,3}$`)
 )
 
 // nearlyAll reports whether there are cells, and at most one in ten fails a test. A list kept by hand has its slips.
@@ -92,7 +92,7 @@ func nearlyAll(cells []sheet.Cell, is func(sheet.Cell) bool) bool {
 	return len(cells) > 0 && misfits <= (len(cells)+5)/10
 }
 
-func matching(form *regexp.Regexp) func(sheet.Cell) bool {
+func matching(form *lazyregexp.Regexp) func(sheet.Cell) bool {
 	return func(c sheet.Cell) bool { return form.MatchString(c.Text) }
 }
 
@@ -184,7 +184,7 @@ func (c *column) kindOfEmpty() kind {
 }
 
 // countedNoun matches a heading that says what it counts, whatever else it mentions: "Số hộ đã nộp".
-var countedNoun = regexp.MustCompile(`(?i)^(?:tổng )?số (?:lượng )?` +
+var countedNoun = lazyregexp.New(`(?i)^(?:tổng )?số (?:lượng )?` +
 	`(hộ|người|khẩu|nhân khẩu|lượt|hồ sơ|đối tượng|lao động|học sinh|hội viên|dự án|công trình|trường hợp) [^:]*$`)
 
 // isAboutMoney reports whether the heading says that a column has amounts.

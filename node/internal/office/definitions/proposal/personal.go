@@ -1,11 +1,11 @@
 package proposal
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
 )
@@ -17,23 +17,23 @@ import (
 // These match a heading's folded words.
 var (
 	// sensitiveWords name what is personal data even as a number or a choice.
-	sensitiveWords = regexp.MustCompile(`\b(?:dan toc|ton giao|benh|suc khoe|khuyet tat|hon nhan|tai khoan|so tk|` +
+	sensitiveWords = lazyregexp.New(`\b(?:dan toc|ton giao|benh|suc khoe|khuyet tat|hon nhan|tai khoan|so tk|` +
 		`so the|bhyt|bhxh|email|thu nhap|nam sinh|sinh nam)\b`)
-	personWords = regexp.MustCompile(`^(?:ten |ho ten )?(?:nguoi|chu|ong|ba|cha|me|vo|chong|can bo|doi tuong|nnt|` +
+	personWords = lazyregexp.New(`^(?:ten |ho ten )?(?:nguoi|chu|ong|ba|cha|me|vo|chong|can bo|doi tuong|nnt|` +
 		`khach hang|hoi vien|dang vien|giao vien|dai dien)\b|\b(?:truong (?:nhom|thon|ban|xom)|(?:nhom|to) truong|` +
 		`phu trach|cho|boi)$`)
 	// categoryWords begin the heading of a column that sorts the rows into kinds.
-	categoryWords = regexp.MustCompile(`^(?:loai|phan loai|xep loai|muc|nhom|hang|cap|khoi|lop|gioi tinh|linh vuc|` +
+	categoryWords = lazyregexp.New(`^(?:loai|phan loai|xep loai|muc|nhom|hang|cap|khoi|lop|gioi tinh|linh vuc|` +
 		`nguon|hinh thuc|don vi tinh|dvt|ky|quy|thang|dot|khu vuc|vung|xu dong)\b`)
 	// thingWords name what is no person, nor a number that belongs to one.
-	thingWords = regexp.MustCompile(`^(?:(?:ten|ma|ma so) )?(?:cong trinh|du an|hang muc|truong|diem truong|tuyen|` +
+	thingWords = lazyregexp.New(`^(?:(?:ten|ma|ma so) )?(?:cong trinh|du an|hang muc|truong|diem truong|tuyen|` +
 		`cau|kenh|ho chua|co quan|don vi|san pham|thiet bi|tai san|cay trong|vat nuoi|thon|xa)$|` +
 		`^(?:so )?(?:thua|to|to ban do|thua dat|lo|khoanh|tieu khu|hieu|quyet dinh|qd|van ban)(?: so)?$`)
 	// timeWords is a heading that doesn't say of what its dates or years are.
-	timeWords = regexp.MustCompile(`^(?: ?(?:ngay|thang|nam|nu|\w{1,2}\b))+$`)
+	timeWords = lazyregexp.New(`^(?: ?(?:ngay|thang|nam|nu|\w{1,2}\b))+$`)
 	// eventWords is the heading of the dates or years of something other than a birth.
-	eventWords = regexp.MustCompile(`\b(?:ngay|nam|han|thoi gian|thoi diem|ky|thang)\b`)
-	lifeWords  = regexp.MustCompile(`\b(?:sinh|ns|sn|ntns|chet|mat|tu tran|qua doi)\b`)
+	eventWords = lazyregexp.New(`\b(?:ngay|nam|han|thoi gian|thoi diem|ky|thang)\b`)
+	lifeWords  = lazyregexp.New(`\b(?:sinh|ns|sn|ntns|chet|mat|tu tran|qua doi)\b`)
 )
 
 // familyNames are the most common ones, with the words that begin names in the highlands. They keep their accents,
@@ -45,8 +45,8 @@ var familyNames = strings.Fields(`nguyễn trần lê phạm võ huỳnh phan b�
 
 var (
 	// longNumber is as long as the shortest identity, tax or telephone number.
-	longNumber = regexp.MustCompile(`\d(?:[ .-]?\d){8}`)
-	onlyDigits = regexp.MustCompile(`^\d{9,}(?:-\d{3})?$`)
+	longNumber = lazyregexp.New(`\d(?:[ .-]?\d){8}`)
+	onlyDigits = lazyregexp.New(`^\d{9,}(?:-\d{3})?$`)
 )
 
 func nameWords(text string) []string {
@@ -75,7 +75,7 @@ func isName(c sheet.Cell) bool {
 }
 
 // titledName matches a name behind a form of address, as in "anh Inh".
-var titledName = regexp.MustCompile(`(?:^|\PL)(?i:ông|bà|anh|chị|cô|chú|bác|cụ|đ/c|đồng chí) \p{Lu}`)
+var titledName = lazyregexp.New(`(?:^|\PL)(?i:ông|bà|anh|chị|cô|chú|bác|cụ|đ/c|đồng chí) \p{Lu}`)
 
 // identifiesPerson reports whether a name or a long number stands anywhere in a cell.
 func identifiesPerson(c sheet.Cell) bool {

@@ -18,11 +18,11 @@ import (
 	"context"
 	"fmt"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
@@ -124,7 +124,7 @@ func namingColumn(kinds []kind) int {
 }
 
 // listOf is what a title says of being a list, which the name of a register doesn't need.
-var listOf = regexp.MustCompile(`(?i)^(?:danh sách|biểu tổng hợp|bảng tổng hợp|bảng kê) (?:các )?`)
+var listOf = lazyregexp.New(`(?i)^(?:danh sách|biểu tổng hợp|bảng tổng hợp|bảng kê) (?:các )?`)
 
 func labelOf(title string) string {
 	return shorten(sentenceCase(listOf.ReplaceAllString(strings.ReplaceAll(title, "_", " "), "")), definitions.MaxLabel)

@@ -1,16 +1,16 @@
 package proposal
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
 	"github.com/vungxa/vungxa/node/sheet"
 )
 
 // statusWords matches a heading's folded words.
-var statusWords = regexp.MustCompile(`^(?:trang thai|tinh trang|tien do|ket qua (?:xu ly|giai quyet|thuc hien))\b`)
+var statusWords = lazyregexp.New(`^(?:trang thai|tinh trang|tien do|ket qua (?:xu ly|giai quyet|thuc hien))\b`)
 
 // The stages of a record, and how the name of a state begins in each.
 const (
@@ -20,12 +20,12 @@ const (
 	stageFinished
 )
 
-var stageWords = map[int]*regexp.Regexp{
-	stageWaiting: regexp.MustCompile(`^(?:chưa|chờ|mới)(?: |$)`),
-	stageFinished: regexp.MustCompile(`^(?:(?:đã )?(?:hoàn thành|hoàn tất|xong|hủy|huỷ|từ chối)$|đã (?:nộp|thu|trả|chi|` +
+var stageWords = map[int]*lazyregexp.Regexp{
+	stageWaiting: lazyregexp.New(`^(?:chưa|chờ|mới)(?: |$)`),
+	stageFinished: lazyregexp.New(`^(?:(?:đã )?(?:hoàn thành|hoàn tất|xong|hủy|huỷ|từ chối)$|đã (?:nộp|thu|trả|chi|` +
 		`cấp|đóng|miễn|thanh toán|giải quyết|xử lý|thực hiện|khắc phục|di dời|nghiệm thu|kết thúc)(?: đủ| xong)?$)`),
 	// An unknown step isn't taken for the last one, since a finished record is out of sight.
-	stageWorking: regexp.MustCompile(`^(?:đang|đã|tạm dừng|quá hạn)(?: |$)`),
+	stageWorking: lazyregexp.New(`^(?:đang|đã|tạm dừng|quá hạn)(?: |$)`),
 }
 
 func stageOf(state string) int {

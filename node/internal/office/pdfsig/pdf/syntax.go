@@ -2,9 +2,10 @@ package pdf
 
 import (
 	"bytes"
-	"regexp"
 	"strconv"
 	"strings"
+
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 )
 
 // A value is one of these types, an int, a []byte for a string, an []any for an array, or nil.
@@ -215,7 +216,7 @@ func (p *parser) literalString() []byte {
 	return bytes.TrimSuffix(p.take(n), []byte(")"))
 }
 
-var stringEscape = regexp.MustCompile(`\\([0-7]{1,3}|.)`)
+var stringEscape = lazyregexp.New(`\\([0-7]{1,3}|.)`)
 
 // Unescape resolves the escapes of a date: octal codes, and a backslash before a plain character.
 func Unescape(date string) string {

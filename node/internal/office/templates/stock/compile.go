@@ -3,15 +3,16 @@ package stock
 import (
 	"fmt"
 	"html"
-	"regexp"
 	"strconv"
 	"strings"
+
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 )
 
 // textWidth is the page's width between its margins, in twentieths of a point: 165 mm.
 const textWidth = 9354
 
-var continuation = regexp.MustCompile(`\n[ \t]+`)
+var continuation = lazyregexp.New(`\n[ \t]+`)
 
 // compiler turns the lines of a source into the XML of a document's body.
 type compiler struct {

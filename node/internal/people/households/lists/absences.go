@@ -2,9 +2,9 @@ package lists
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/listrows"
 	"github.com/vungxa/vungxa/node/internal/base/names"
@@ -14,9 +14,9 @@ import (
 
 // These match folded text.
 var (
-	wholeFamily = regexp.MustCompile(`\b(?:ca|toan|toan bo|nguyen) (?:ho|nha|gia dinh|gd)\b|` +
+	wholeFamily = lazyregexp.New(`\b(?:ca|toan|toan bo|nguyen) (?:ho|nha|gia dinh|gd)\b|` +
 		`^(?:ho|gia dinh|gd) (?:da|chuyen)\b`)
-	registeredDeaths = regexp.MustCompile(`^(?:(?:danh sach|ds|so|da) )*(?:khai|bao) tu(?: nam| thang| quy| t?\d+)*$`)
+	registeredDeaths = lazyregexp.New(`^(?:(?:danh sach|ds|so|da) )*(?:khai|bao) tu(?: nam| thang| quy| t?\d+)*$`)
 )
 
 func (r *row) isListedAsAbsent() bool { return r.absence != nil }

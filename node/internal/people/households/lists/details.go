@@ -1,9 +1,9 @@
 package lists
 
 import (
-	"regexp"
 	"strings"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -23,9 +23,9 @@ func (rd *reader) readDetails(t *table, raw rawRow, r *row) {
 
 var (
 	// phoneNumber has a mobile number of nine digits or a fixed one of ten, after the zero or the country's code.
-	phoneNumber = regexp.MustCompile(`^(?:\+?840?|0)?([35789]\d{8}|2\d{9})$`)
+	phoneNumber = lazyregexp.New(`^(?:\+?840?|0)?([35789]\d{8}|2\d{9})$`)
 	// nextPhone divides several numbers in one cell.
-	nextPhone = regexp.MustCompile(`[/;]|, | [-–] | hoặc `)
+	nextPhone = lazyregexp.New(`[/;]|, | [-–] | hoặc `)
 )
 
 // readPhone reads the first telephone number in a cell, and puts back the zero that Excel drops.

@@ -3,9 +3,9 @@ package lists
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 )
@@ -38,7 +38,7 @@ func (f *family) refuse(why *node.Text) {
 // the one above.
 type marks struct{ code, householdSerial, headName, serial string }
 
-var wholeNumber = regexp.MustCompile(`^\d+(?:\.0*)?$`)
+var wholeNumber = lazyregexp.New(`^\d+(?:\.0*)?$`)
 
 func marksOf(t *table, raw rawRow) marks {
 	m := marks{code: short(t.text(raw, roleHouseholdCode)), householdSerial: t.text(raw, roleHouseholdSerial)}

@@ -5,11 +5,11 @@ import (
 	"context"
 	"crypto/sha256"
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/internal/base/listrows"
@@ -230,10 +230,10 @@ func (t *table) texts(row rawRow, role Role) (texts []string) {
 
 // These match folded text.
 var (
-	paymentsTitle  = regexp.MustCompile(`\b(chi tra|tro cap|luong huu|bao tro|huu tri)\b`)
-	povertyTitle   = regexp.MustCompile(`\b(ho|can) ngheo\b`)
-	residentsTitle = regexp.MustCompile(`\b(nhan khau|ho gia dinh|ho dan|ho khau|dan cu)\b`)
-	yearInTitle    = regexp.MustCompile(`\bnam (20\d\d)\b`)
+	paymentsTitle  = lazyregexp.New(`\b(chi tra|tro cap|luong huu|bao tro|huu tri)\b`)
+	povertyTitle   = lazyregexp.New(`\b(ho|can) ngheo\b`)
+	residentsTitle = lazyregexp.New(`\b(nhan khau|ho gia dinh|ho dan|ho khau|dan cu)\b`)
+	yearInTitle    = lazyregexp.New(`\bnam (20\d\d)\b`)
 )
 
 func (f *file) title() string {
@@ -245,7 +245,7 @@ func (f *file) title() string {
 }
 
 // isDateline finds the place and the day of signing, whose year need not be the list's.
-var isDateline = regexp.MustCompile(`(?i)^[^,]{0,40}, ngày`)
+var isDateline = lazyregexp.New(`(?i)^[^,]{0,40}, ngày`)
 
 // likelyKind returns the kind of list that the title or the columns suggest, or "" if they suggest none.
 func (f *file) likelyKind() households.CopyKind {

@@ -1,10 +1,10 @@
 package lists
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/internal/base/names"
 )
@@ -62,7 +62,7 @@ var knownHeadings = []string{
 // So "Loại trợ cấp" is a kind of payment, and "Loại đất" is not.
 type headingRule struct {
 	role   Role
-	words  *regexp.Regexp // folded
+	words  *lazyregexp.Regexp // folded
 	beside []string
 }
 
@@ -71,7 +71,7 @@ const neutralWords = "cua doi tuong nguoi duoc huong cac thanh vien nhan khau co
 	"hien nay tai day du neu co va hoac ghi ro theo"
 
 func rule(role Role, words, beside string) headingRule {
-	return headingRule{role, regexp.MustCompile(words), strings.Fields(neutralWords + " " + beside)}
+	return headingRule{role, lazyregexp.New(words), strings.Fields(neutralWords + " " + beside)}
 }
 
 func (h headingRule) matches(heading string) bool {
@@ -130,22 +130,22 @@ var headingRules = []headingRule{
 }
 
 var (
-	hamletHeading = regexp.MustCompile(
+	hamletHeading = lazyregexp.New(
 		`^(ten )?(thon|xom|ban|ap|buon|to dan pho|tdp|khu dan cu)( (thon|xom|ban|to .*))*$`)
 	// aboutOthers finds columns about somebody else, or about a card rather than its holder.
-	aboutOthers = regexp.MustCompile(`\b(nhan thay|linh thay|uy quyen|giam ho|cham soc|ngay cap|noi cap|truy linh)\b`)
+	aboutOthers = lazyregexp.New(`\b(nhan thay|linh thay|uy quyen|giam ho|cham soc|ngay cap|noi cap|truy linh)\b`)
 	// aboutRelatives is for headings without their brackets, in which those of relations list relatives.
-	aboutRelatives = regexp.MustCompile(`\b(cha|bo|me|vo|chong|cua con|hon nhan|than nhan|nguoi than|liet s[iy])\b`)
-	aboutHead      = regexp.MustCompile(`\bchu ho\b`)
-	aboutMembers   = regexp.MustCompile(`\b(thanh vien|nhan khau)\b`)
-	aliveHeading   = regexp.MustCompile(`\bcon song( (hay )?khong)?$`)
-	namePrefix     = regexp.MustCompile(`^ho (va )?ten\b`)
+	aboutRelatives = lazyregexp.New(`\b(cha|bo|me|vo|chong|cua con|hon nhan|than nhan|nguoi than|liet s[iy])\b`)
+	aboutHead      = lazyregexp.New(`\bchu ho\b`)
+	aboutMembers   = lazyregexp.New(`\b(thanh vien|nhan khau)\b`)
+	aliveHeading   = lazyregexp.New(`\bcon song( (hay )?khong)?$`)
+	namePrefix     = lazyregexp.New(`^ho (va )?ten\b`)
 	// othersName finds the names of officers, and of the relatives that aboutRelatives can't tell from other words.
-	othersName = regexp.MustCompile(`\bten (cua )?(con|chau|ong|ba|anh|chi|em)\b|\b(can bo|cb|cong chuc|nhan vien|` +
+	othersName = lazyregexp.New(`\bten (cua )?(con|chau|ong|ba|anh|chi|em)\b|\b(can bo|cb|cong chuc|nhan vien|` +
 		`dieu tra|dtv|ra soat vien|cong tac vien|ctv|truong (thon|ban|xom|ap|buon)|(to|thon|xom) truong|` +
 		`chu tich|bi thu|phu trach|dai dien|nuoi duong|` +
 		`nguoi (lap|khai|ke khai|ky|bao|chi|phat|nhap|xac nhan|kiem tra|ra soat|lien he))\b`)
-	brackets = regexp.MustCompile(`\(.*?\)`)
+	brackets = lazyregexp.New(`\(.*?\)`)
 )
 
 // bareHeading returns a heading's folded words without the instructions in brackets or after a colon.

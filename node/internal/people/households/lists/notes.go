@@ -2,10 +2,10 @@ package lists
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/listrows"
 	"github.com/vungxa/vungxa/node/internal/base/names"
@@ -20,11 +20,11 @@ const maxNote = 500
 
 var (
 	// moved matches a note about the person herself, and not "vợ đã chuyển đi".
-	moved         = regexp.MustCompile(`(?i)^(?:đã )?(?:chuyển đi|cắt khẩu)`)
-	mayReturn     = regexp.MustCompile(`(?i)\?|tạm|làm|học|về lại|quay|trở về|đã về|chưa|nhưng`)
-	trailingDeath = regexp.MustCompile(`(?i)(?:\s*[,–-]\s*(?:đã )?|\sđã )(?:chết|mất|qua đời|từ trần)(?:\s.*)?$`)
-	answerNo      = regexp.MustCompile(`^(?:khong|ko|k|0|false)(?: con(?: song)?)?$`)
-	lostWord      = regexp.MustCompile(`\bmat\b`)
+	moved         = lazyregexp.New(`(?i)^(?:đã )?(?:chuyển đi|cắt khẩu)`)
+	mayReturn     = lazyregexp.New(`(?i)\?|tạm|làm|học|về lại|quay|trở về|đã về|chưa|nhưng`)
+	trailingDeath = lazyregexp.New(`(?i)(?:\s*[,–-]\s*(?:đã )?|\sđã )(?:chết|mất|qua đời|từ trần)(?:\s.*)?$`)
+	answerNo      = lazyregexp.New(`^(?:khong|ko|k|0|false)(?: con(?: song)?)?$`)
+	lostWord      = lazyregexp.New(`\bmat\b`)
 )
 
 // splitRemark divides a name or a relation from what is added to it, as in "Vợ (đã chết)" or "Vi Thị Lả - đã mất".

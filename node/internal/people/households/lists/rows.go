@@ -3,10 +3,10 @@ package lists
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"time"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/listrows"
 	"github.com/vungxa/vungxa/node/internal/base/names"
@@ -105,8 +105,8 @@ func (rd *reader) firstSection(t *table) (s section) {
 }
 
 var (
-	sectionMark = regexp.MustCompile(`^(?:([IVXL]+|[A-H])|\d\d?)(?:[./)]\s*|\s+[-–]\s+|$)`)
-	countCell   = regexp.MustCompile(`^[\d.,]+(?: \p{L}+){0,2}$`)
+	sectionMark = lazyregexp.New(`^(?:([IVXL]+|[A-H])|\d\d?)(?:[./)]\s*|\s+[-–]\s+|$)`)
+	countCell   = lazyregexp.New(`^[\d.,]+(?: \p{L}+){0,2}$`)
 )
 
 // readHeading reports whether a row is no person. If it heads a hamlet or a group, it changes the section.

@@ -1,7 +1,6 @@
 package lists
 
 import (
-	"regexp"
 	"strconv"
 	"strings"
 	"time"
@@ -10,6 +9,7 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/internal/base/names"
@@ -38,7 +38,7 @@ func cut(text string, most int) string {
 }
 
 // nameLetters allows the apostrophes and hyphens of names such as H'Bia Niê and Y-Blok.
-var nameLetters = regexp.MustCompile(`^[\p{L}\p{M} '’‘‛′＇\x60´.,\p{Pd}]+$`)
+var nameLetters = lazyregexp.New(`^[\p{L}\p{M} '’‘‛′＇\x60´.,\p{Pd}]+$`)
 
 // readName returns a name without the dash before a member and the remarks in brackets.
 func readName(text string) (name string, fault *node.Text) {
@@ -57,10 +57,10 @@ func readName(text string) (name string, fault *node.Text) {
 
 var (
 	// yearAlone also takes a month, or zeros and dots in place of the day and the month.
-	yearAlone = regexp.MustCompile(`^(?:sn |năm |(?:0+|[.…_x?-]*)/(?:\d\d?|[.…_x?-]*)/|\d\d?[/-])?` +
+	yearAlone = lazyregexp.New(`^(?:sn |năm |(?:0+|[.…_x?-]*)/(?:\d\d?|[.…_x?-]*)/|\d\d?[/-])?` +
 		`(1[.,]?9\d\d|2[.,]?0\d\d)(?:[.,]0+)?$`)
-	monthAlone = regexp.MustCompile(`^(?:tháng |t)?(\d\d?)[/.-](\d{4})$`)
-	noValue    = regexp.MustCompile(`^(?:[-–—_.…?/0 ]*|không( có| rõ)?|chưa( có| cấp| làm)?|n/?a|null)$`)
+	monthAlone = lazyregexp.New(`^(?:tháng |t)?(\d\d?)[/.-](\d{4})$`)
+	noValue    = lazyregexp.New(`^(?:[-–—_.…?/0 ]*|không( có| rõ)?|chưa( có| cấp| làm)?|n/?a|null)$`)
 	grouping   = strings.NewReplacer(".", "", ",", "", " ", "", "-", "", "'", "", "’", "")
 )
 
@@ -172,9 +172,9 @@ func readMonth(c sheet.Cell, days *imports.Days, today time.Time) (string, *node
 		"The month “%s” can't be read, and is left out.", short(c.Text)))
 }
 
-var amountInDong = regexp.MustCompile(`^(\d{1,3}(?:[.,' ]\d{3})+|\d{5,9})(?:[.,]0{1,2})? ?(?:đ|đồng|vnđ|vnd)?$`)
+var amountInDong = lazyregexp.New(`^(\d{1,3}(?:[.,' ]\d{3})+|\d{5,9})(?:[.,]0{1,2})? ?(?:đ|đồng|vnđ|vnd)?$`)
 
-var smallAmount = regexp.MustCompile(`^\d{1,4}(?:[.,]\d{1,2})?$`)
+var smallAmount = lazyregexp.New(`^\d{1,4}(?:[.,]\d{1,2})?$`)
 
 // withUnit applies a heading's unit to an amount. One that is too large for that unit stays as it is.
 func withUnit(c sheet.Cell, unit float64) string {
@@ -189,7 +189,7 @@ func withUnit(c sheet.Cell, unit float64) string {
 	return strconv.FormatFloat(n*unit, 'f', 0, 64)
 }
 
-var thousands = regexp.MustCompile(`^(\d)[.,](\d{3})$`)
+var thousands = lazyregexp.New(`^(\d)[.,](\d{3})$`)
 
 // readAmount reads đồng. A small amount may be meant in thousands, so it is left out.
 func readAmount(text string) (int64, *node.Text) {

@@ -1,9 +1,9 @@
 package lists
 
 import (
-	"regexp"
 	"strings"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/schema"
@@ -57,10 +57,10 @@ const hamletWords = `thôn|bản|xóm|ấp|buôn|tổ dân phố`
 
 var (
 	// hamletPrefix keeps its accents, because Bàn and Tô are family names.
-	hamletPrefix  = regexp.MustCompile(`(?i)^(?:` + hamletWords + `|làng|tdp|tổ|khu phố|tiểu khu|khu|phum|sóc)[\s:.]+`)
-	foldedPrefix  = regexp.MustCompile(`^(?:thon|ban|xom|ap|buon|to dan pho|lang|tdp|to|khu pho|tieu khu|khu) `)
-	hamletInTitle = regexp.MustCompile(`(?i)(?:^|\s)((?:` + hamletWords + `)[\s:]+.+?)(?:\s(?:xã|năm|tháng)\s|[,(]|$)`)
-	addressParts  = regexp.MustCompile(`(?i)[,;(]| [-–] |\s(?:xã|phường)\s|:\s*\d+ hộ`)
+	hamletPrefix  = lazyregexp.New(`(?i)^(?:` + hamletWords + `|làng|tdp|tổ|khu phố|tiểu khu|khu|phum|sóc)[\s:.]+`)
+	foldedPrefix  = lazyregexp.New(`^(?:thon|ban|xom|ap|buon|to dan pho|lang|tdp|to|khu pho|tieu khu|khu) `)
+	hamletInTitle = lazyregexp.New(`(?i)(?:^|\s)((?:` + hamletWords + `)[\s:]+.+?)(?:\s(?:xã|năm|tháng)\s|[,(]|$)`)
+	addressParts  = lazyregexp.New(`(?i)[,;(]| [-–] |\s(?:xã|phường)\s|:\s*\d+ hộ`)
 )
 
 // spellings returns the forms by which a hamlet's name is compared, the most exact first.
@@ -109,20 +109,20 @@ func (v *vocabulary) hamletIn(text string) string {
 // groupRules match folded text, and give poverty classes and kinds of payment. The first that matches counts.
 var groupRules = []struct {
 	topic string
-	words *regexp.Regexp
+	words *lazyregexp.Regexp
 	code  string
 }{
-	{topicClass, regexp.MustCompile(`\b(thoat|khong)( can)? ngheo\b|^kn$`), string(households.NotPoor)},
-	{topicClass, regexp.MustCompile(`\bngheo\b.*\bcan ngheo\b|\bcan ngheo\b.*\bngheo\b`), ""}, // It names both.
-	{topicClass, regexp.MustCompile(`\bcan ngheo\b|^h?cn$`), string(households.NearPoor)},
-	{topicClass, regexp.MustCompile(`\bho ngheo\b|^ngheo$|^h?n$`), string(households.Poor)},
-	{topicKind, regexp.MustCompile(`\b(luong huu|xa hoi) (va )?tro cap\b|\bkhong co\b`), ""}, // It names several.
-	{topicKind, regexp.MustCompile(`\b(huu tri xa hoi|htxh)\b`), string(households.SocialPension)},
-	{topicKind, regexp.MustCompile(`\bluong huu\b|^huu tri$`), string(households.Pension)},
-	{topicKind, regexp.MustCompile(`\b(co cong|thuong binh|benh binh|liet s[iy]|chat doc)\b`),
+	{topicClass, lazyregexp.New(`\b(thoat|khong)( can)? ngheo\b|^kn$`), string(households.NotPoor)},
+	{topicClass, lazyregexp.New(`\bngheo\b.*\bcan ngheo\b|\bcan ngheo\b.*\bngheo\b`), ""}, // It names both.
+	{topicClass, lazyregexp.New(`\bcan ngheo\b|^h?cn$`), string(households.NearPoor)},
+	{topicClass, lazyregexp.New(`\bho ngheo\b|^ngheo$|^h?n$`), string(households.Poor)},
+	{topicKind, lazyregexp.New(`\b(luong huu|xa hoi) (va )?tro cap\b|\bkhong co\b`), ""}, // It names several.
+	{topicKind, lazyregexp.New(`\b(huu tri xa hoi|htxh)\b`), string(households.SocialPension)},
+	{topicKind, lazyregexp.New(`\bluong huu\b|^huu tri$`), string(households.Pension)},
+	{topicKind, lazyregexp.New(`\b(co cong|thuong binh|benh binh|liet s[iy]|chat doc)\b`),
 		string(households.Merit)},
-	{topicKind, regexp.MustCompile(`\b(mat suc|tuat|bao hiem xa hoi|bhxh)\b`), string(households.Insurance)},
-	{topicKind, regexp.MustCompile(`\b(khuyet tat|mo coi|don than|bao tro|btxh|tro cap xa hoi)\b`),
+	{topicKind, lazyregexp.New(`\b(mat suc|tuat|bao hiem xa hoi|bhxh)\b`), string(households.Insurance)},
+	{topicKind, lazyregexp.New(`\b(khuyet tat|mo coi|don than|bao tro|btxh|tro cap xa hoi)\b`),
 		string(households.SocialAllowance)},
 }
 
