@@ -41,7 +41,7 @@ type head struct {
 // source is a parsed file of a pack, with what is needed to report the position of a mistake.
 type source struct {
 	document
-	file    *yamlfile.File
+	file    sourceFile
 	overlay bool // it comes from an overlay, not from the base pack
 }
 
@@ -95,7 +95,7 @@ func loadError(problems []*yamlfile.Problem) error {
 func readAll(fsys fs.FS, overlay bool) ([]*source, error) {
 	var all []*source
 	var failures []*error
-	var parsing errgroup.Group // Parsing is the longest part of a node's start.
+	var parsing errgroup.Group
 	parsing.SetLimit(runtime.GOMAXPROCS(0))
 	err := fs.WalkDir(fsys, ".", func(name string, d fs.DirEntry, err error) error {
 		if err != nil || d.IsDir() || path.Ext(name) != ".yaml" {
@@ -108,7 +108,7 @@ func readAll(fsys fs.FS, overlay bool) ([]*source, error) {
 		s, failure := &source{overlay: overlay}, new(error)
 		all, failures = append(all, s), append(failures, failure)
 		parsing.Go(func() error {
-			s.file, *failure = yamlfile.Read(name, content, &s.document)
+			s.file, *failure = readDocument(name, content, &s.document)
 			return *failure
 		})
 		return nil

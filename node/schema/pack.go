@@ -167,19 +167,22 @@ type Collection struct {
 
 	UniqueTitle bool `yaml:"unique_title"` // a machine refuses to give two records the same title
 
-	Same []Same `yaml:"same" json:"-"` // when a person is asked whether two machines have saved the same thing
+	// Same says when a person is asked whether two machines have saved the same thing.
+	Same []Same `yaml:"same" json:"-" cbor:"Same"`
 
-	Retired bool `yaml:"retired" json:"-"` // it takes no new records; those that it has can be read and corrected
+	// Retired says that it takes no new records; those that it has can be read and corrected.
+	Retired bool `yaml:"retired" json:"-" cbor:"Retired"`
 
 	// Confidential keeps the records to protected machines of their office, and to officers with SeeResidents.
-	Confidential bool `yaml:"confidential" json:"-"`
+	Confidential bool `yaml:"confidential" json:"-" cbor:"Confidential"`
 
-	Privacy Privacy `yaml:"privacy" json:"-"` // left out of the digests of views, which it doesn't change
+	// Privacy is left out of the digests of views, which it doesn't change.
+	Privacy Privacy `yaml:"privacy" json:"-" cbor:"Privacy"`
 
-	Numbering *Numbering `yaml:"numbering" json:"-"` // nil: the records get no consecutive numbers
-	Frozen    *Frozen    `yaml:"frozen" json:"-"`    // nil: the records can always be changed
-	Book      *Book      `yaml:"book" json:"-"`      // nil: it has no years that can be closed
-	Signed    *Signed    `yaml:"signed" json:"-"`    // nil: no signature covers what can still be changed
+	Numbering *Numbering `yaml:"numbering" json:"-" cbor:"Numbering"` // nil: the records get no consecutive numbers
+	Frozen    *Frozen    `yaml:"frozen" json:"-" cbor:"Frozen"`       // nil: the records can always be changed
+	Book      *Book      `yaml:"book" json:"-" cbor:"Book"`           // nil: it has no years that can be closed
+	Signed    *Signed    `yaml:"signed" json:"-" cbor:"Signed"`       // nil: no signature covers what can still change
 
 	Fee     *FeeFields `yaml:"fee"`     // nil: the records have no fee
 	Answers *Answers   `yaml:"answers"` // nil: procedures ask nothing
@@ -396,10 +399,10 @@ type Field struct {
 	// file becomes the type's default, so that a loaded text has always a limit.
 	Max int `yaml:"max"`
 	// Unit is what an integer or a decimal counts, such as "ha". It changes no index row, so views' digests omit it.
-	Unit string `yaml:"unit" json:"-"`
+	Unit string `yaml:"unit" json:"-" cbor:"Unit"`
 	// Also lists further headings by which an import recognises the field. It is a pointer, so that fields stay
 	// comparable, as they were released.
-	Also *[]string `yaml:"also" json:"-"`
+	Also *[]string `yaml:"also" json:"-" cbor:"Also"`
 
 	Required bool `yaml:"required"`
 	Filter   bool `yaml:"filter"`   // lists can filter by it
@@ -422,10 +425,10 @@ type Field struct {
 	Year string `yaml:"year" json:",omitempty"`
 
 	// Retired hides the field from forms in which it is empty. It is left out of JSON, as Link is.
-	Retired bool `yaml:"retired" json:"-"`
+	Retired bool `yaml:"retired" json:"-" cbor:"Retired"`
 
 	// Link is left out of JSON, from which views take their digests: it changes no index row.
-	Link *Link `yaml:"link" json:"-"`
+	Link *Link `yaml:"link" json:"-" cbor:"Link"`
 
 	Form      string `yaml:"form"`      // "", FormTime or FormHours
 	Generated string `yaml:"generated"` // "", GeneratedTemporary, GeneratedNumber or GeneratedYearly
@@ -509,7 +512,7 @@ type CodeList struct {
 	// Ends names a date of those records, from which an item is no longer offered.
 	Ends string `yaml:"ends"`
 	// Also lists, by code, further words by which an import recognises an item.
-	Also map[string][]string `yaml:"also" json:"-"`
+	Also map[string][]string `yaml:"also" json:"-" cbor:"Also"`
 }
 
 // The sources from which the program can fill a code list: all open lists, a commune's roles, or registers with terms.
@@ -529,7 +532,8 @@ type Item struct {
 	Source     string     `yaml:"source"`
 	Confidence Confidence `yaml:"confidence"`
 
-	Ended bool `yaml:"retired" json:"-"` // by the pack, a province's rule or CodeList.Ends: it is no longer offered
+	// Ended says that it is no longer offered, by the pack, a province's rule or CodeList.Ends.
+	Ended bool `yaml:"retired" json:"-" cbor:"Ended"`
 
 	Successor string `yaml:"-" json:"-"` // of a hamlet that was merged into another one
 	Listed    string `yaml:"-" json:"-"` // a hamlet's name in its register, if a decision may have changed the label

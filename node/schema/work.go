@@ -26,9 +26,9 @@ type WorkFields struct {
 
 	// Urgent is a bool: such a record has a short term and stands first. It is left out of JSON,
 	// from which the index of tags takes its digest.
-	Urgent string `yaml:"urgent" json:"-"`
+	Urgent string `yaml:"urgent" json:"-" cbor:"Urgent"`
 	// Type is a second code by which terms may differ, besides Kind. It is left out of JSON too.
-	Type string `yaml:"type" json:"-"`
+	Type string `yaml:"type" json:"-" cbor:"Type"`
 }
 
 // Link makes a text field hold the id of the record that this one came from, its origin.
