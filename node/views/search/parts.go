@@ -5,7 +5,9 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"runtime"
 	"slices"
+	"sync"
 	"weak"
 
 	"github.com/vungxa/vungxa/crdt/wire"
@@ -31,12 +33,46 @@ const wordsVersion = 2
 // the per-commune sort order (Config.ByScope).
 func partsOf(p *schema.Pack, byScope bool) (*parts, error) {
 	out := &parts{digests: map[string]views.Digest{}}
+	rare := rareFigures(p)
 	for _, c := range p.Collections {
-		if err := out.collection(p, c, byScope); err != nil {
+		err := out.addDigested(p, c, byScope)
+		if err == nil && rare[c.ID] != nil { // Figures belong to the pack, so they aren't cached with the collection.
+			name := string(store.Row(c.ID, []byte{indexRare}))
+			out.digests[name], err = views.DigestOf(p, rareForm(c, rare[c.ID]))
+		}
+		if err != nil {
 			return nil, fmt.Errorf("what the index of %s is made of: %w", c.ID, err)
 		}
 	}
 	return out, out.encode()
+}
+
+// digested maps a digestedKey to the *parts of one collection, for all engines of a process. An entry is only copied
+// from, and is deleted when its collection is garbage collected.
+var digested sync.Map
+
+// digestedKey is all that a collection's parts depend on. A loaded collection never changes, so its address stands for
+// its content.
+type digestedKey struct {
+	collection    weak.Pointer[schema.Collection]
+	offsetMinutes int
+	byScope       bool
+}
+
+// addDigested adds a collection's parts, and computes them unless the process has done so before.
+func (p *parts) addDigested(pack *schema.Pack, c *schema.Collection, byScope bool) error {
+	key := digestedKey{weak.Make(c), pack.OffsetMinutes, byScope}
+	own, found := digested.Load(key)
+	if !found {
+		computed := &parts{digests: map[string]views.Digest{}}
+		if err := computed.collection(pack, c, byScope); err != nil {
+			return err
+		}
+		own, _ = digested.LoadOrStore(key, computed)
+		runtime.AddCleanup(c, digested.Delete, any(key))
+	}
+	maps.Copy(p.digests, own.(*parts).digests)
+	return nil
 }
 
 // storedPart is a part as the store keeps it, sorted by name.
@@ -106,9 +142,6 @@ func (p *parts) collection(pack *schema.Pack, c *schema.Collection, byScope bool
 	}
 	if keys := naturalkey.Of(c); keys != nil {
 		add(keysForm(c, keys), indexKey)
-	}
-	if rare := rareFigures(pack)[c.ID]; rare != nil {
-		add(rareForm(c, rare), indexRare)
 	}
 	add([]any{all, views.Merging(c)}, byte(Conflict))
 	add(nil, byte(Edited))
