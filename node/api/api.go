@@ -212,20 +212,19 @@ type server struct {
 	Config
 	hosts   map[string]string // maps each allowed Host header to its page's origin
 	mux     *http.ServeMux
-	api     huma.API // adds its routes to mux
 	streams streams
 	sight   guarded // the same value as Config.Engine
 	ws      *workspace.Workspace
 	answers idempotency.Cache
 	holders sessionHolders
 
+	described huma.API // takes the routes in place of mux, if the server only writes the OpenAPI document
 	pageFiles sync.Map // the UI's files that have been served, each a *pageFile by its name
 }
 
 // New returns the handler for everything that the node serves over HTTP.
 func New(cfg Config) http.Handler {
 	s := &server{Config: cfg, hosts: map[string]string{}, mux: http.NewServeMux()}
-	s.api = newHumaAPI(s.mux)
 	s.sight = guarded{cfg.Engine, s}
 	s.Engine = s.sight
 	for _, h := range cfg.Hosts {

@@ -73,10 +73,7 @@ func (s *server) registerEvents() {
 		}}, nil
 	}))
 	content := &huma.MediaType{Schema: &huma.Schema{Type: huma.TypeString}}
-	doc := s.api.OpenAPI()
-	doc.Paths[prefix+"/events"].Get.Responses["200"].Content = map[string]*huma.MediaType{
-		"text/event-stream": content,
-	}
+	s.describeContent(op, map[string]*huma.MediaType{"text/event-stream": content})
 }
 
 // stream is the state of one client's stream of server-sent events, which tell the page that records have changed.

@@ -57,8 +57,7 @@ func (s *server) registerFiles() {
 		WithExample("/collections/petitions/records/$ID/files/$HASH", "")
 	op.Slow = true
 	add(route.Raw(op, s.content))
-	doc := s.api.OpenAPI()
-	doc.Paths[prefix+"/collections/{c}/records/{id}/files/{hash}"].Get.Responses["200"].Content = anyBytes()
+	s.describeContent(op, anyBytes())
 	add(route.New(route.Delete("/collections/{c}/records/{id}/files/{hash}", schema.Write, "detach",
 		"Remove a file from a record. Its history still names it.").
 		With(route.Policy{Tokens: true}).

@@ -36,13 +36,20 @@ func specOf(cfg Config) ([]byte, error) {
 
 // describeRoutes returns the OpenAPI document of the routes that a node with this configuration serves.
 func describeRoutes(cfg Config) *huma.OpenAPI {
-	s := &server{Config: cfg, api: newHumaAPI(http.NewServeMux())}
+	s := &server{Config: cfg, described: newHumaAPI(http.NewServeMux())}
 	s.register()
-	doc := s.api.OpenAPI()
+	doc := s.described.OpenAPI()
 	// Huma adds its own form of errors to the document; ours is Problem.
 	delete(doc.Components.Schemas.Map(), "ErrorModel")
 	delete(doc.Components.Schemas.Map(), "ErrorDetail")
 	return doc
+}
+
+// describeContent sets the media types of a GET route's answer, if the server writes the OpenAPI document.
+func (s *server) describeContent(op route.Operation, content map[string]*huma.MediaType) {
+	if s.described != nil {
+		s.described.OpenAPI().Paths[prefix+op.Path].Get.Responses["200"].Content = content
+	}
 }
 
 func newHumaAPI(mux *http.ServeMux) huma.API {

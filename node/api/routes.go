@@ -5,8 +5,10 @@ import (
 	"context"
 	"crypto/ecdh"
 	"fmt"
+	"net/http"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/danielgtaylor/huma/v2"
 
@@ -31,24 +33,44 @@ func (s *server) addIf(available bool, routes ...route.Route) {
 			panic(fmt.Sprintf("the route %s can't be served: %v", r.ID, err)) // as huma does for a mistaken declaration
 		}
 		served := available && (s.Kind == 0 || r.On&s.Kind != 0)
-		r.Register(s.api, s.operationOf(r), func(ctx context.Context, in any, handle route.Handler) (any, error) {
-			if err := bodyRead(ctx); err != nil {
-				return nil, err // the connection is gone
-			}
-			if !served {
-				handle = func(context.Context, route.Caller) (any, error) { return nil, r.On.Refusal() }
-			}
-			out, err := s.serve(ctx, r, in, handle)
-			if err != nil {
-				trailOf(ctx).failed(err)
-				return nil, s.refuse(r.ID, err)
-			}
-			return out, nil
-		})
+		if s.described == nil {
+			s.mux.Handle(r.Method+" "+prefix+r.Path, s.lazyHandler(r, served))
+			continue
+		}
+		s.prepare(s.described, r, served)
 		if r.StreamResult != nil {
 			s.describeStream(r)
 		}
 	}
+}
+
+// lazyHandler prepares a route at its first request, since a node is never asked for most of its routes. Each route
+// has its own huma API, because huma's registry of schemas can't be added to while other requests read it.
+func (s *server) lazyHandler(r route.Route, served bool) http.HandlerFunc {
+	prepared := sync.OnceValue(func() http.Handler {
+		mux := http.NewServeMux()
+		s.prepare(newHumaAPI(mux), r, served)
+		return mux
+	})
+	return func(w http.ResponseWriter, request *http.Request) { prepared().ServeHTTP(w, request) }
+}
+
+// prepare registers a route with huma, which derives the schemas of its input and output by reflection.
+func (s *server) prepare(api huma.API, r route.Route, served bool) {
+	r.Register(api, s.operationOf(api, r), func(ctx context.Context, in any, handle route.Handler) (any, error) {
+		if err := bodyRead(ctx); err != nil {
+			return nil, err // the connection is gone
+		}
+		if !served {
+			handle = func(context.Context, route.Caller) (any, error) { return nil, r.On.Refusal() }
+		}
+		out, err := s.serve(ctx, r, in, handle)
+		if err != nil {
+			trailOf(ctx).failed(err)
+			return nil, s.refuse(r.ID, err)
+		}
+		return out, nil
+	})
 }
 
 // serve runs a route's handler on the decoded input in, once for each idempotency key, and records it in the audit log
@@ -80,9 +102,9 @@ func (s *server) caller(session *auth.Session) route.Caller {
 }
 
 // operationOf gives an operation its checks, its limits and the error response that all operations share.
-func (s *server) operationOf(r route.Route) huma.Operation {
+func (s *server) operationOf(api huma.API, r route.Route) huma.Operation {
 	o := r.Operation
-	problem := s.api.OpenAPI().Components.Schemas.Schema(problemType, true, "")
+	problem := api.OpenAPI().Components.Schemas.Schema(problemType, true, "")
 	op := huma.Operation{
 		Method: o.Method, Path: prefix + o.Path, OperationID: o.ID, Summary: o.Summary, Description: o.Description,
 		DefaultStatus: o.Status, Hidden: o.Hidden, Tags: []string{string(o.Tag)},

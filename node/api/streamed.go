@@ -14,7 +14,7 @@ import (
 
 // describeStream adds the lines of a streamed answer to the OpenAPI document.
 func (s *server) describeStream(r route.Route) {
-	doc := s.api.OpenAPI()
+	doc := s.described.OpenAPI()
 	of := func(t reflect.Type) *huma.Schema { return doc.Components.Schemas.Schema(t, true, "") }
 	line := &huma.MediaType{Schema: &huma.Schema{
 		Type: huma.TypeObject,
