@@ -1,6 +1,7 @@
 package demo
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -8,6 +9,7 @@ import (
 	"net/http"
 	"path/filepath"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/vungxa/vungxa/node/api/client"
@@ -41,6 +43,17 @@ type script struct {
 	ctx context.Context
 	dir string
 	err error
+}
+
+// meanwhile starts a second script, which needs sessions of its own. await waits for it and takes over its failure.
+func (s *script) meanwhile(play func(*script)) (await func()) {
+	second := *s
+	var playing sync.WaitGroup
+	playing.Go(func() { play(&second) })
+	return func() {
+		playing.Wait()
+		s.err = cmp.Or(s.err, second.err)
+	}
 }
 
 // session is a script's sign-in at one node.
@@ -133,7 +146,7 @@ func (s *session) create(collection, values string, args ...any) string {
 	return records + "/" + s.do("POST "+records, `{"values": {%s}}`, fmt.Sprintf(values, args...)).ID
 }
 
-// version returns, in JSON, the version of a record or a score sheet, once this node has it.
+// version returns, in JSON, the version of a record, once this node has it.
 func (s *session) version(path string) json.RawMessage { return s.do("GET "+path, "").Version }
 
 // publicPage returns the address at which this province answers citizens.

@@ -14,7 +14,7 @@ import (
 
 // today is what people do on the running nodes just before the tour's first visitor comes.
 type today struct {
-	box, laptop, chairman, specialist, province, centre *session
+	box, laptop, chairman, province, centre *session
 
 	now time.Time // in office time
 }
@@ -23,14 +23,14 @@ type today struct {
 func playToday(s *script, now time.Time) (tourState, error) {
 	t := today{
 		box: s.signIn(atBox), laptop: s.signIn(atLaptop), chairman: s.signIn(asChairman),
-		specialist: s.signIn(seat{atBox.node, "dia-chinh"}), province: s.signIn(atProvince), centre: s.signIn(atCentre),
-		now: now,
+		province: s.signIn(atProvince), centre: s.signIn(atCentre), now: now,
 	}
 	t.province.do("PUT province/public", `{"address": %q}`, t.province.publicPage())
 	t.box.create("office", `"TenCoQuan": "ỦY BAN NHÂN DÂN XÃ BẢO LÂM (MẪU)", "DienThoai": "0000 000 100"`)
 	t.handOutRows()
 	t.sendDocument()
-	t.scoreLastMonth()
+	sheet := t.setUpScores()
+	awaitSheet := s.meanwhile(func(s *script) { confirmSheet(s, sheet) })
 	t.attest()
 	t.submitForSignature()
 	dossier := t.receive("1.000894", "Đăng ký kết hôn", "Giàng Thị Mai")
@@ -40,6 +40,7 @@ func playToday(s *script, now time.Time) (tourState, error) {
 	t.publishOpenData()
 	// The laptop restarts to take up the province's register. That must be over before it is used.
 	t.laptop.until(func(a answer) bool { return a.Total > 0 }, "POST collections/"+repairsID+"/search", "{}")
+	awaitSheet()
 	t.disagree()
 	return tourState{Dossier: path.Base(dossier), LookupCode: t.printSlip(dossier)}, s.err
 }
@@ -107,8 +108,8 @@ func (t today) sendDocument() {
 // endOfLastMonth returns the start of last month's last day.
 func (t today) endOfLastMonth() time.Time { return midnight(t.now).AddDate(0, 0, -t.now.Day()) }
 
-// scoreLastMonth has one officer's sheet confirmed. This month's sheets stay open, because it hasn't ended.
-func (t today) scoreLastMonth() {
+// setUpScores gives the specialist some finished work in the last month, and returns the path of that month's sheet.
+func (t today) setUpScores() (sheet string) {
 	finished := t.endOfLastMonth().Add(10 * time.Hour)
 	month := finished.Format("2006-01")
 	const catalogue = "Mã CV;Nhiệm vụ;Hệ số quy đổi\nM.01;Báo cáo định kỳ;12\nM.02;Xử lý văn bản đến;6\n"
@@ -122,14 +123,20 @@ func (t today) scoreLastMonth() {
 	t.chairman.create("tasks", `"NoiDung": "Báo cáo đất công", "NguoiLam": "dia-chinh", "MaSanPham": "M.01",
 		"SoSanPham": 2, "TrangThai": "done", "NgayGiao": %q, "NgayXong": %q`,
 		finished.AddDate(0, 0, -7).Format(time.RFC3339), finished.Format(time.RFC3339))
-	sheet := "scores/" + month + "/dia-chinh"
+	return "scores/" + month + "/dia-chinh"
+}
+
+// confirmSheet has the specialist's sheet submitted and confirmed. Each request reads the office's whole month.
+func confirmSheet(s *script, sheet string) {
+	specialist, chairman := s.signIn(seat{atBox.node, "dia-chinh"}), s.signIn(asChairman)
+	open := specialist.do("GET "+sheet, "")
 	var points []string
-	for _, criterion := range t.specialist.do("GET "+sheet, "").Criteria {
+	for _, criterion := range open.Criteria {
 		points = append(points, fmt.Sprint(criterion.Max))
 	}
 	step := `{"kind": %q, "version": %s, "assessment": {"general": [` + strings.Join(points, ",") + `]}}`
-	t.specialist.do("POST "+sheet+"/steps", step, "submit", t.specialist.version(sheet))
-	t.chairman.do("POST "+sheet+"/steps", step, "confirm", t.chairman.version(sheet))
+	submitted := specialist.do("POST "+sheet+"/steps", step, "submit", open.Version)
+	chairman.do("POST "+sheet+"/steps", step, "confirm", submitted.Version)
 }
 
 func (t today) handOutRows() {

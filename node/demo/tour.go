@@ -50,17 +50,28 @@ func makeTour(ctx context.Context, dir string, o Order, opts daemon.Options) err
 	if err := provision(dir, commune, Nodes[founder:], opts.Rand); err != nil {
 		return err
 	}
-	early := opts
-	early.Now = func() time.Time { return o.Now.AddDate(0, 0, -foundedDaysAgo) }
+	// These know nothing of each other until they run.
 	var group errgroup.Group
+	group.Go(func() error { return makeOwnProvince(ctx, dir, o, opts) })
 	group.Go(func() error { return foundServer(ctx, filepath.Join(dir, Centre.Name), Centre, places.Country, opts) })
-	if err := errors.Join(joinProvince(ctx, dir, commune, early), group.Wait()); err != nil {
-		return fmt.Errorf("found the sample province and centre: %w", err)
-	}
-	group.Go(func() error { return replayOffice(ctx, dir, Scope(), o, opts) })
 	for i, code := range otherProvinces {
 		group.Go(func() error { return makeOtherProvince(ctx, dir, code, uint64(1+i), o, opts) })
 	}
+	if err := group.Wait(); err != nil {
+		return fmt.Errorf("make the sample provinces and centre: %w", err)
+	}
+	return nil
+}
+
+// makeOwnProvince founds the province of the tour's office, and gives all its communes their past.
+func makeOwnProvince(ctx context.Context, dir string, o Order, opts daemon.Options) error {
+	early := opts
+	early.Now = func() time.Time { return o.Now.AddDate(0, 0, -foundedDaysAgo) }
+	if err := joinProvince(ctx, dir, commune, early); err != nil {
+		return fmt.Errorf("join the sample province: %w", err)
+	}
+	var group errgroup.Group
+	group.Go(func() error { return replayOffice(ctx, dir, Scope(), o, opts) })
 	if err := errors.Join(settle(ctx, dir, commune, o, opts), group.Wait()); err != nil {
 		return fmt.Errorf("replay the sample communes' work: %w", err)
 	}
