@@ -111,11 +111,13 @@ func (r demoCmd) prepare(ctx context.Context, c *console) error {
 		return err // before an office is made that then can't be shown
 	}
 	if !ready {
-		if !r.JSON {
-			c.say("Tạo một văn phòng mẫu trong %s (lần đầu mất vài giây)…", "Making a sample office in %s (takes a few seconds the first time)…", r.Dir)
-		}
+		r.announceMaking(c)
 		if err := demo.Make(ctx, r.Dir, r.order(), rand.Reader, c.log); err != nil {
 			return err
+		}
+		if r.Tour && !r.JSON {
+			c.say("  2/2 Khởi động sáu nút, đồng bộ và nhập công việc hôm nay…",
+				"  2/2 Starting six nodes, syncing them and entering today's work…")
 		}
 	} else if err := demo.Has(r.Dir, int(r.Communes)); err != nil {
 		return err
@@ -124,6 +126,24 @@ func (r demoCmd) prepare(ctx context.Context, c *console) error {
 		return err
 	}
 	return demo.Address(r.Dir, r.Listen)
+}
+
+// announceMaking says what the first start makes, and how long that takes.
+func (r demoCmd) announceMaking(c *console) {
+	switch communes := r.order().Communes; {
+	case r.JSON:
+	case r.Tour:
+		c.say("Tạo bản dùng thử trong %s. Việc này chỉ làm một lần, thường mất 15 đến 45 giây.",
+			"Making the demo in %s. This happens only once, and usually takes 15 to 45 seconds.", r.Dir)
+		c.say("  1/2 Lập ba tỉnh và trung ương, sinh dữ liệu những tháng trước của các xã…",
+			"  1/2 Founding three provinces and the centre, and generating their communes' past months…")
+	case communes > 1:
+		c.say("Tạo một tỉnh mẫu có %d xã trong %s (lần đầu có thể mất vài phút)…",
+			"Making a sample province of %d communes in %s (can take minutes the first time)…", communes, r.Dir)
+	default:
+		c.say("Tạo một văn phòng mẫu trong %s (lần đầu mất vài giây)…",
+			"Making a sample office in %s (takes a few seconds the first time)…", r.Dir)
+	}
 }
 
 func (r demoCmd) order() demo.Order {
