@@ -21,7 +21,7 @@ type cli struct {
 	Officers   officersCmd   `cmd:"" group:"office" help:"List the officers, with their sign-in names and roles." vi:"Liệt kê cán bộ, cùng tên đăng nhập và vai trò."`
 	Bundle     bundleCmd     `cmd:"" group:"office" help:"Carry data on a USB drive where there is no connection." vi:"Mang dữ liệu bằng USB nơi không có đường truyền."`
 	Firewall   firewallCmd   `cmd:"" group:"office" help:"On Windows, as an administrator: let the office's other machines call this one." vi:"Trên Windows, với quyền quản trị: cho các máy khác của văn phòng gọi vào máy này."`
-	BoxMenu    boxMenuCmd    `cmd:"" group:"office" hidden:"" help:"Check a password for the menu of the box's image." vi:"Kiểm tra mật khẩu cho bảng chọn của hộp."`
+	BoxMenu    boxMenuCmd    `cmd:"" group:"office" name:"box-menu" hidden:"" help:"Check a password for the menu of the box's image." vi:"Kiểm tra mật khẩu cho bảng chọn của hộp."`
 
 	Import importCmd  `cmd:"" group:"data" help:"Import an Excel or CSV file into a register." vi:"Nhập một tệp Excel hoặc CSV vào một sổ."`
 	Export exportsCmd `cmd:"" group:"data" help:"Write a list as an Excel or CSV file, or keep a database in step." vi:"Xuất một danh sách ra tệp Excel hoặc CSV, hoặc giữ một cơ sở dữ liệu luôn khớp."`
@@ -49,7 +49,7 @@ type cli struct {
 	AI            aiCmd            `cmd:"" group:"developer" name:"ai" help:"Suggest something for each line of standard input, as one JSON object a line." vi:"Gợi ý cho từng dòng của đầu vào chuẩn, mỗi dòng một đối tượng JSON."`
 	Openapi       openapiCmd       `cmd:"" group:"developer" help:"Print the OpenAPI description of a node's HTTP interface." vi:"In mô tả OpenAPI của giao diện HTTP."`
 	Bench         benchCmd         `cmd:"" group:"developer" help:"Measure something on this machine." vi:"Đo máy này."`
-	TestAuthority testAuthorityCmd `cmd:"" group:"developer" help:"Play an authority on this machine that loses, delays, repeats and refuses, to try submissions." vi:"Đóng vai một Cổng trên máy này, biết làm mất, làm chậm, lặp và từ chối, để thử liên thông."`
+	TestAuthority testAuthorityCmd `cmd:"" group:"developer" name:"test-authority" help:"Play an authority on this machine that loses, delays, repeats and refuses, to try submissions." vi:"Đóng vai một Cổng trên máy này, biết làm mất, làm chậm, lặp và từ chối, để thử liên thông."`
 
 	Lang     string `placeholder:"vi|en" help:"Language of messages; without it, English where LC_ALL, LC_MESSAGES or LANG begins with en, else Vietnamese." vi:"Ngôn ngữ; không có thì tiếng Anh nếu LC_ALL, LC_MESSAGES hoặc LANG bắt đầu bằng en, còn lại tiếng Việt."`
 	LogLevel string `placeholder:"LEVEL" enum:",debug,info,warn,error" default:"" help:"How much to log: debug, info, warn or error. Without it, VUNGXA_LOG_LEVEL; else info for run, and warn for other commands." vi:"Mức ghi nhật ký: debug, info, warn hoặc error. Không có thì theo VUNGXA_LOG_LEVEL; nếu không, info cho lệnh run và warn cho các lệnh khác."`

@@ -72,7 +72,8 @@ func run() int {
 	}
 	var parsed *kong.Context
 	if err == nil {
-		parsed, err = newParser(c).Parse(withVersionFlag(os.Args[1:]))
+		args := withVersionFlag(os.Args[1:])
+		parsed, err = parserFor(c, args).Parse(args)
 	}
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "vungxa:", misused(c, err))
@@ -89,9 +90,6 @@ func run() int {
 	parsed.BindTo(ctx, (*context.Context)(nil))
 	if strings.HasPrefix(parsed.Command(), "centre ") {
 		c.level = level.Centre
-	}
-	if parsed.Command() == "run" {
-		parsed.Model.Children = nil // The other commands' flags and help would hold 2 MB while the node runs.
 	}
 	err = parsed.Run(c)
 	log.Flush() // before the error, which the desktop window takes from the end of the log

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"errors"
 	"os"
 	"reflect"
@@ -15,7 +16,7 @@ import (
 )
 
 // newParser reads the command line; its help is in the console's language.
-func newParser(c *console) *kong.Kong {
+func newParser(c *console, more ...kong.Option) *kong.Kong {
 	description := node.Text{
 		VI: "Vùng Xa: nút cho văn phòng xã, làm việc được cả khi mất mạng.",
 		EN: "Vùng Xa: an offline-first node for the commune office.",
@@ -27,12 +28,33 @@ func newParser(c *console) *kong.Kong {
 		kong.NamedMapper("existingdir", pathMapper(os.FileInfo.IsDir)),
 		kong.Help(c.printHelp), kong.ExplicitGroups(c.helpGroups()), kong.Resolvers(kong.ResolverFunc(fromEnvironment)),
 	}
-	parser := kong.Must(&cli{}, options...)
+	parser := kong.Must(&cli{}, append(options, more...)...)
 	if !c.english {
 		inVietnamese(parser.Model.Node)
 	}
 	fillHelp(parser.Model.Node, level.Province)
 	return parser
+}
+
+// parserFor returns a parser for these arguments. If they begin with a command, it leaves out the other commands,
+// whose flags take time to build and would hold 2 MB while a node runs. Only the command help needs them.
+func parserFor(c *console, args []string) *kong.Kong {
+	var others []string
+	named := false
+	for field := range reflect.TypeFor[cli]().Fields() {
+		if _, isCommand := field.Tag.Lookup("cmd"); !isCommand {
+			continue
+		}
+		if len(args) > 0 && args[0] == cmp.Or(field.Tag.Get("name"), strings.ToLower(field.Name)) {
+			named = true
+		} else {
+			others = append(others, field.Name)
+		}
+	}
+	if !named || args[0] == "help" {
+		return newParser(c)
+	}
+	return newParser(c, kong.IgnoreFields(`^cli\.(`+strings.Join(others, "|")+`)$`))
 }
 
 // withVersionFlag turns a leading --version into the command. It can't be a flag of the root, because "update sign"
