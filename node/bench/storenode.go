@@ -46,7 +46,14 @@ func startNodeAt(ctx context.Context, dir string, now func() time.Time, wrap []s
 	if err != nil {
 		return nil, err
 	}
-	args := append(slices.Clone(wrap), self, "run", "--json", "--dir", dir)
+	return startProgram(ctx, append(slices.Clone(wrap), self), dir, now, loopback)
+}
+
+// startProgram is like startNodeAt for any program, which is the last word of command.
+func startProgram(
+	ctx context.Context, command []string, dir string, now func() time.Time, loopback http.RoundTripper,
+) (n *nodeProcess, err error) {
+	args := append(slices.Clone(command), "run", "--json", "--dir", dir)
 	n = &nodeProcess{cmd: exec.CommandContext(ctx, args[0], args[1:]...)}
 	n.cmd.Stderr = os.Stderr
 	out, err := n.cmd.StdoutPipe()
