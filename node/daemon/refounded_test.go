@@ -1,9 +1,8 @@
-//go:build integration
+//go:build integration && ondemand
 
 package daemon_test
 
 import (
-	"flag"
 	"net/http"
 	"path/filepath"
 	"testing"
@@ -13,14 +12,9 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 )
 
-var refounding = flag.Bool("refounded", false, "run TestAnOfficeIsFoundedAgain")
-
 // The machine with the office's key is cut off, and the key with it. A new office gets back what the
 // old one's other machine had saved, though that key has certified it.
 func TestAnOfficeIsFoundedAgain(t *testing.T) {
-	if !*refounding {
-		t.Skip("four nodes and their keys take a while: make centre")
-	}
 	t.Cleanup(http.DefaultClient.CloseIdleConnections)
 	province := foundedProvince(t)
 	found := func() *daemon.Daemon {

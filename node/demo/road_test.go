@@ -1,3 +1,5 @@
+//go:build ondemand
+
 package demo
 
 import (
@@ -17,13 +19,10 @@ import (
 	"github.com/vungxa/vungxa/node/waves"
 )
 
-var travellers = flag.Int("roadmap", 0, "communes of the province whose roadmap is played; with -v it prints who was reached by day")
+var travellers = flag.Int("roadmap", 60, "communes of the province; with -v it prints who was reached by day")
 
 // A good release reaches nearly all, a bad one stops by itself and says why, and a phase follows.
 func TestRoadmapsStory(t *testing.T) {
-	if *travellers == 0 {
-		t.Skip("it plays three months of a province, which takes minutes: make roadmap")
-	}
 	must := func(err error) {
 		t.Helper()
 		if err != nil {

@@ -1,4 +1,4 @@
-//go:build linux && integration
+//go:build linux && integration && ondemand
 
 package systemtest
 
@@ -6,7 +6,6 @@ import (
 	"encoding/json"
 	"flag"
 	"fmt"
-	"math"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -30,7 +29,7 @@ const repositoryRoot = "../.."
 // budget that is missed is reported, since times depend on the machine.
 func TestBudgets(t *testing.T) {
 	if *budgetStores == "" {
-		t.Skip("SKIPPED: it measures for about 40 minutes, once its stores exist; run make budgets")
+		t.Fatal("-budgets is missing; run make budgets")
 	}
 	program = func() (string, error) { return filepath.Abs(filepath.Join(repositoryRoot, "bin", "vungxa")) }
 	t.Run("size", measureSize)
@@ -51,13 +50,6 @@ func TestBudgets(t *testing.T) {
 	t.Run("checkpoints", measureCheckpoints)
 }
 
-// budget is an upper limit, and a row of the manual's table.
-type budget struct {
-	what  string
-	limit float64
-	unit  string
-}
-
 var budgetPage sync.Mutex // held while the manual's page is rewritten
 
 // report prints a measurement, and writes it into the manual. The notes say what stands behind it.
@@ -72,58 +64,6 @@ func (b budget) report(t *testing.T, measured float64, notes ...string) {
 	page, err := withBudgetRow(string(testkit.Must(os.ReadFile(path))), row)
 	testkit.Check(t, err)
 	testkit.Check(t, os.WriteFile(path, []byte(page), 0o644))
-}
-
-func (b budget) row(part string, measured float64, notes ...string) string {
-	result, shown := "met", b.amount(measured)
-	if !(measured <= b.limit) {
-		if result = "**missed**"; shown == b.amount(b.limit) {
-			shown = "just over " + shown
-		}
-	}
-	if len(notes) > 0 {
-		shown += " (" + strings.Join(notes, "; ") + ")"
-	}
-	return fmt.Sprintf("| %s | %s | %s | %s | `%s` |", b.what, b.amount(b.limit), shown, result, part)
-}
-
-// amount formats a value with three significant digits, or as a whole number if it has more.
-func (b budget) amount(value float64) string {
-	format := "%.3g %s"
-	if math.Abs(value) >= 100 {
-		format = "%.0f %s"
-	}
-	return strings.TrimSpace(fmt.Sprintf(format, value, b.unit))
-}
-
-const budgetTableHead = "| What | Budget | Measured | Result | Part |\n|---|---|---|---|---|\n"
-
-// withBudgetRow replaces the row of the budgets' table that has the same first cell, or appends it.
-func withBudgetRow(page, row string) (string, error) {
-	before, rest, found := strings.Cut(page, budgetTableHead)
-	if !found {
-		return "", fmt.Errorf("the page has no table that begins with %q", budgetTableHead)
-	}
-	firstCell, _, _ := strings.Cut(row, " | ")
-	lines, i := strings.Split(rest, "\n"), 0
-	for ; i < len(lines) && strings.HasPrefix(lines[i], "|"); i++ {
-		if strings.HasPrefix(lines[i], firstCell+" | ") {
-			lines = slices.Delete(lines, i, i+1)
-			break
-		}
-	}
-	return before + budgetTableHead + strings.Join(slices.Insert(lines, i, row), "\n"), nil
-}
-
-func TestBudgetRowReplacesOnlyItsOwn(t *testing.T) {
-	const otherTable = "\n| A save | 1 ms |\n"
-	save, start := budget{"A save", 10, "ms"}, budget{"A save at the start", 2000, "B"}
-	page := budgetTableHead + otherTable
-	for _, row := range []string{start.row("x", 2000), save.row("y", 9), save.row("y", 10.51, "busy")} {
-		page = testkit.Must(withBudgetRow(page, row))
-	}
-	testkit.Equal(t, "the page", page, budgetTableHead+"| A save at the start | 2000 B | 2000 B | met | `x` |\n"+
-		"| A save | 10 ms | 10.5 ms (busy) | **missed** | `y` |\n"+otherTable)
 }
 
 // toolOutput runs a command at the top of the repository, however long it takes, and returns its standard output.

@@ -1,112 +1,19 @@
-//go:build linux && integration
+//go:build linux && integration && ondemand
 
 package systemtest
 
 import (
 	"errors"
-	"flag"
-	"fmt"
 	"os"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"testing"
 
 	"github.com/vungxa/vungxa/node/internal/testkit"
-	"github.com/vungxa/vungxa/node/overview"
 )
-
-var withCentre = flag.Bool("centre", false, "run TestCentre")
-
-// server is a province's or the centre's, founded and running.
-func server(t *testing.T, dir, name string, founding ...string) *place {
-	t.Helper()
-	p := &place{name: name, dir: filepath.Join(dir, name)}
-	told(t, "mật khẩu quản trị\n"+passphrase+"\n", append(founding, "--dir", p.dir, "--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", "127.0.0.1:0")...)
-	p.begun(t)
-	told(t, passphrase+"\n", founding[0], "certify", "--dir", p.dir, "--password-stdin") // so that nobody waits
-	return p
-}
-
-// letterTo gives what stands on the centre's letter to a province.
-func (p *place) letterTo(t *testing.T, province string) string {
-	t.Helper()
-	to := filepath.Join(t.TempDir(), "letters.html")
-	command(t, "centre", "invite", province, "--dir", p.dir, "--to", to, "--lang", "en").says(t, 0, "Provinces invited: 1")
-	b, err := os.ReadFile(to)
-	found := typed.FindSubmatch(b)
-	if err != nil || found == nil {
-		t.Fatalf("no letter for %s: %v", province, err)
-	}
-	return string(found[1]) + string(found[2])
-}
-
-// petition saves one that was due on 10 March.
-func (p *place) petition(t *testing.T, code, status, resolved string, restricted bool) record {
-	t.Helper()
-	r, err := p.page.create("petitions", values{
-		"MaPhanAnh": code, "NoiDung": "lời riêng tư", "NguoiGui": "Hoàng Văn Kín", "TrangThai": status, "HanChe": restricted,
-		"NgayTiepNhan": "2026-03-04T03:00:00Z", "HanGiaiQuyet": "2026-03-10T03:00:00Z", "NgayGiaiQuyet": resolved + "T03:00:00Z",
-	})
-	testkit.Check(t, err)
-	return r
-}
-
-// shows waits until the centre's overview of March reads so: the country, then each province.
-func (p *place) shows(t *testing.T, want string) {
-	t.Helper()
-	eventually(t, "the overview of the country", func() error {
-		var all overview.Explanation
-		var each []overview.Office
-		err := errors.Join(p.page.ask("GET", "/figures/petitions.on_time?period=2026-03", nil, &all),
-			p.page.ask("GET", "/overview/communes?period=2026-03&figures=all.received,petitions.on_time", nil, &each))
-		if err != nil || all.Card.Now.Value == nil {
-			return errors.Join(err, errors.New("the country's figure is unknown"))
-		}
-		got := fmt.Sprintf("%g%% in %d/%d", *all.Card.Now.Value, all.Reach.Cover.Heard, all.Reach.Cover.Communes)
-		for _, o := range each {
-			if o.Values[1].Value == nil {
-				return fmt.Errorf("nothing is known of %s", o.Name)
-			}
-			got += fmt.Sprintf("; %s %g, %g%% in %d/%d, silent %d", o.Name, *o.Values[0].Value, *o.Values[1].Value, o.Reach.Cover.Heard, o.Reach.Cover.Communes, len(o.Reach.Missing))
-		}
-		if got != want {
-			return fmt.Errorf("it reads %q; want %q", got, want)
-		}
-		return nil
-	})
-}
-
-func (p *place) holdsSent(t *testing.T, want int) {
-	t.Helper()
-	eventually(t, "the records at the centre", func() error {
-		n, err := p.page.total("province_records", values{})
-		if err == nil && n != want {
-			err = fmt.Errorf("%d; want %d", n, want)
-		}
-		return err
-	})
-}
-
-var listCode = regexp.MustCompile(`--list (\w+)`)
-
-// listed gives the list that a province's administrator sees, and its code.
-func (p *place) listed(t *testing.T, want string) (list, code string) {
-	t.Helper()
-	eventually(t, want+" in the list", func() error {
-		if list = command(t, "province", "send", "--dir", p.dir).out.String(); !strings.Contains(list, want) {
-			return errors.New(list)
-		}
-		return nil
-	})
-	return list, listCode.FindStringSubmatch(list)[1]
-}
 
 // TestCentre has two provinces with an office each, which have worked before there was a centre.
 func TestCentre(t *testing.T) {
-	if !*withCentre {
-		t.Skip("five nodes and their keys take a while: make centre")
-	}
 	dir := t.TempDir()
 	centre := server(t, dir, "centre", "centre", "new")
 	north, south := server(t, dir, "north", "province", "new", "--province", "04"), server(t, dir, "south", "province", "new", "--province", "96")

@@ -1,4 +1,4 @@
-//go:build linux && integration
+//go:build linux && integration && ondemand
 
 package systemtest
 
@@ -21,7 +21,7 @@ var beforeProgress = flag.String("before-progress", "", "a program whose provinc
 // commune lies in region III, has resolved one petition, and is switched off.
 func mixedCountry(t *testing.T, earlier string) (centre, province *place) {
 	if *beforeProgress == "" {
-		t.Skip("needs an earlier program: make centre")
+		t.Fatal("-before-progress is missing; run make centre")
 	}
 	dir := t.TempDir()
 	found := func(kind string, more ...string) *place {

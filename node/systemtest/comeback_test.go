@@ -1,4 +1,4 @@
-//go:build linux && integration
+//go:build linux && integration && ondemand
 
 package systemtest
 
@@ -30,7 +30,7 @@ const (
 // The province is killed after its last receipt, and must still have every dossier.
 func TestComeback(t *testing.T) {
 	if *comeback == 0 {
-		t.Skip("takes minutes: make comeback")
+		t.Fatal("-comeback is missing; run make comeback")
 	}
 	province := &place{name: "province", dir: filepath.Join(t.TempDir(), "province")}
 	told(t, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--dir", province.dir, "--province", largestProvince, "--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", "127.0.0.1:0")

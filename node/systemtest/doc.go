@@ -10,6 +10,9 @@
 // The tests need Linux and the build tag integration. Together they take longer than Go's default time-out, so run
 // them with `make system`.
 //
+// Tests with the further tag ondemand take long, or need something that only their own make target provides, such as
+// a released program, Wine or Prometheus. Those with the tag outside read real data from beside the repository.
+//
 // A test that the machine can't run, for example because it can't mount a loop device, is skipped
 // with the reason. The flags -kills and -powercuts turn the tests into long campaigns, which `make kill9` and
 // `make powercut` run.

@@ -131,29 +131,3 @@ func TestAnEmergencyAlertsThreeMembersOverRestarts(t *testing.T) {
 	s.alerts("1 dead, 1 missing")
 	testkit.Equal(t, "alarms about the first report", s.timesHeard("2 missing"), 1)
 }
-
-func TestEmergenciesBesideEarlier(t *testing.T) {
-	if *earlierMember == "" {
-		t.Skip("SKIPPED disaster reports with an earlier program: give its path with -earlier-member")
-	}
-	s := newStorm(t)
-	province, office := s.members[0], s.offices[0]
-	s.restart(province, *earlierMember)
-	s.report(values{"D9": "2", "D11": "777"})
-	eventually(t, "a new answer in the earlier province's total", func() error {
-		var page json.RawMessage
-		err := province.page.ask("GET", s.path, nil, &page)
-		if !strings.Contains(string(page), `"text":"777"`) {
-			err = errors.Join(err, errors.New("its number is missing"))
-		}
-		return err
-	})
-	s.restart(province, "")
-	s.restart(office, *earlierMember)
-	s.acknowledge(province, s.alerts("2 missing"))
-	s.report(values{"D8": "1"})
-	s.acknowledge(province, s.alerts("1 dead, 2 missing"))
-	s.served("with an earlier office")
-	s.restart(office, "")
-	s.officeSeesAcknowledgement()
-}

@@ -1,4 +1,4 @@
-//go:build linux && integration
+//go:build linux && integration && ondemand
 
 package systemtest
 
@@ -17,14 +17,11 @@ import (
 	"github.com/vungxa/vungxa/sync/linetest/line"
 )
 
-var householdCount = flag.Int("households", 0, "measure the import of a generated commune with this many households")
+var householdCount = flag.Int("households", 3000, "how many households the generated commune has")
 
 // TestImportOfACommune measures a box that imports a commune's three lists, and then sends them to its province over
 // 2G while an officer receives a dossier.
 func TestImportOfACommune(t *testing.T) {
-	if *householdCount == 0 {
-		t.Skip("SKIPPED: it measures for some minutes; run it as root with -households 3000")
-	}
 	c := newCommune(t)
 	link, err := linetest.New(time.Now)
 	c.must(err)

@@ -302,3 +302,41 @@ func TestMembers(t *testing.T) {
 	c.must(leader.run())
 	c.hold(leader)
 }
+
+func (c *cluster) grow() {
+	c.add(c.members[0])
+	c.add(c.members[1])
+	c.known()
+	c.served("with three members")
+}
+
+func (c *cluster) recover(p *place) {
+	c.is(p, "lost")
+	c.change(p, "recover").says(c.T, 1, "again with --yes")
+	c.change(p, "recover", "--yes").says(c.T, 0, "now the only member")
+	c.must(p.signInWith(command(c.T, "signin", "--json", "--dir", p.dir))) // A recovery ends all sessions.
+	c.members = []*place{p}
+}
+
+// back starts a member again.
+func (c *cluster) back(p *place) {
+	c.Helper()
+	c.must(p.run())
+	c.whole()
+}
+
+// serving is the member that the office has its line to.
+func (c *cluster) serving() (at *place) {
+	c.Helper()
+	c.served("to see by whom")
+	eventually(c.T, "the office's line", func() error {
+		for _, p := range c.members {
+			if all, err := p.members(); err == nil && all.Members[0].Lines > 0 {
+				at = p
+				return nil
+			}
+		}
+		return errors.New("it has none")
+	})
+	return at
+}

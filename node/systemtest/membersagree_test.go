@@ -6,7 +6,6 @@ import (
 	"bytes"
 	"encoding/json"
 	"errors"
-	"flag"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -18,8 +17,6 @@ import (
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/places"
 )
-
-var earlierMember = flag.String("earlier-member", "", "an earlier program that can be a member")
 
 const directivesPath = "directives?limit=20"
 
@@ -269,69 +266,4 @@ func TestMembersAgree(t *testing.T) {
 	p := newBusyProvince(t)
 	p.add(p.members[0])
 	p.agree("after a member was added")
-}
-
-// TestMembersAgreeAfterFaults goes on through a restart of all members, and the loss of the store of the only one
-// that has ever heard from the offline office.
-func TestMembersAgreeAfterFaults(t *testing.T) {
-	campaign(t)
-	p := newBusyProvince(t)
-	p.replaceRevoked(p.members[0])
-	p.offerRelease(p.members[0])
-	p.grow()
-	p.agree("with three members")
-	for _, m := range p.members {
-		m.kill()
-	}
-	for _, m := range p.members {
-		p.must(m.run())
-	}
-	p.whole()
-	p.agree("after all were killed")
-	p.wipe(p.members[0])
-	p.back(p.members[0])
-	p.agree("after the first was wiped")
-	p.must(p.offline.run())
-	eventually(t, "the office's return", func() error {
-		var got struct{ Rules []struct{ Applied []string } }
-		if err := p.members[2].page.ask("GET", "rules", nil, &got); err != nil || len(got.Rules[0].Applied) != 3 {
-			return errors.Join(err, fmt.Errorf("%+v", got))
-		}
-		return nil
-	})
-	p.await("after the office's return", p.comparisons())
-}
-
-// TestMembersAgreeBesideEarlier has one member run an earlier program, also while it is filled from the others.
-// It goes on serving, the others agree, and so does it once it is updated. It is there from the start, because members
-// that all run this program share their passwords, and none of them can go back afterwards.
-func TestMembersAgreeBesideEarlier(t *testing.T) {
-	if *earlierMember == "" {
-		t.Skip("SKIPPED a member that runs an earlier program: make members EARLIER=its path")
-	}
-	p := newBusyProvince(t)
-	earlier := p.place()
-	earlier.program = *earlierMember
-	p.join(earlier, p.code(p.members[0])).says(t, 0, "is being added")
-	earlier.begun(t)
-	p.members = append(p.members, earlier)
-	p.whole()
-	p.add(p.members[0])
-	p.known()
-	p.served("with three members")
-	all := []*place{p.members[0], p.members[2], earlier}
-	p.wipe(earlier)
-	p.back(earlier)
-	p.must(os.Remove(filepath.Join(all[0].dir, "roadmap.yaml")))
-	p.members = all[:2]
-	p.agree("beside an earlier program")
-	p.members = all
-	all[1].kill()
-	p.served("by a majority with the earlier program")
-	p.hold(earlier)
-	p.back(all[1])
-	earlier.kill()
-	earlier.program = ""
-	p.back(earlier)
-	p.agree("after its update")
 }

@@ -1,4 +1,4 @@
-//go:build linux && integration
+//go:build linux && integration && ondemand
 
 package systemtest
 
@@ -21,21 +21,14 @@ import (
 )
 
 var (
-	faults       = flag.Int("faults", 0, "how often a member of a province is struck")
+	faults       = flag.Int("faults", 25, "how often a member of a province is struck")
 	olderProgram = flag.String("older-member", "", "a program of before there were members, which is tried on one")
 )
-
-func campaign(t *testing.T) {
-	if *faults == 0 {
-		t.Skip("SKIPPED the campaign against a province's members, which takes minutes: make members")
-	}
-}
 
 // TestMembersCampaign strikes one of three members after the other while offices save, the leader every other
 // time. With the offices stopped, the two others hold every save that was acknowledged; then they serve
 // the offices; then the third catches up.
 func TestMembersCampaign(t *testing.T) {
-	campaign(t)
 	rng := chance(t)
 	c := newCluster(t, 2, func() string { return smallDisk(t, "500m") })
 	stop := c.work()
@@ -203,7 +196,6 @@ func (c *cluster) sound(members ...*place) {
 // TestMembersComeAndGo takes a province from one member to three and back to another one, through the loss of
 // its majority, and through the loss of all and a backup, while an office saves.
 func TestMembersComeAndGo(t *testing.T) {
-	campaign(t)
 	c := newCluster(t, 1, t.TempDir)
 	stop := c.work()
 	file := c.attached()
@@ -258,7 +250,6 @@ func TestMembersComeAndGo(t *testing.T) {
 // TestMembersOldBackup restores the first member from when it was alone. It leaves the office to
 // the others while there are any, and goes on alone only when it is told to.
 func TestMembersOldBackup(t *testing.T) {
-	campaign(t)
 	c := newCluster(t, 1, t.TempDir)
 	c.work()
 	key, backups := filepath.Join(t.TempDir(), "recovery.key"), t.TempDir()
@@ -305,21 +296,6 @@ func (c *cluster) attached() (shown func(...*place)) {
 			})
 		}
 	}
-}
-
-func (c *cluster) grow() {
-	c.add(c.members[0])
-	c.add(c.members[1])
-	c.known()
-	c.served("with three members")
-}
-
-func (c *cluster) recover(p *place) {
-	c.is(p, "lost")
-	c.change(p, "recover").says(c.T, 1, "again with --yes")
-	c.change(p, "recover", "--yes").says(c.T, 0, "now the only member")
-	c.must(p.signInWith(command(c.T, "signin", "--json", "--dir", p.dir))) // A recovery ends all sessions.
-	c.members = []*place{p}
 }
 
 func (c *cluster) refusals() {
@@ -379,7 +355,7 @@ func (c *cluster) cutsTogether() {
 // the province, gives it back, takes it again and adds members, while the office stays as old as it is.
 func TestMembersAfterOlder(t *testing.T) {
 	if *olderProgram == "" {
-		t.Skip("SKIPPED a province that an older program has founded: make members OLDER=its path")
+		t.Fatal("-older-member is missing; run make members")
 	}
 	c := &cluster{T: t, where: t.TempDir}
 	older := func(input string, args ...string) string {
@@ -420,4 +396,34 @@ func TestMembersAfterOlder(t *testing.T) {
 	c.hold(c.members...)
 	c.sound(c.members...)
 	t.Logf("%d saves acknowledged, none lost", len(c.acked))
+}
+
+// TestMembersAgreeAfterFaults goes on through a restart of all members, and the loss of the store of the only one
+// that has ever heard from the offline office.
+func TestMembersAgreeAfterFaults(t *testing.T) {
+	p := newBusyProvince(t)
+	p.replaceRevoked(p.members[0])
+	p.offerRelease(p.members[0])
+	p.grow()
+	p.agree("with three members")
+	for _, m := range p.members {
+		m.kill()
+	}
+	for _, m := range p.members {
+		p.must(m.run())
+	}
+	p.whole()
+	p.agree("after all were killed")
+	p.wipe(p.members[0])
+	p.back(p.members[0])
+	p.agree("after the first was wiped")
+	p.must(p.offline.run())
+	eventually(t, "the office's return", func() error {
+		var got struct{ Rules []struct{ Applied []string } }
+		if err := p.members[2].page.ask("GET", "rules", nil, &got); err != nil || len(got.Rules[0].Applied) != 3 {
+			return errors.Join(err, fmt.Errorf("%+v", got))
+		}
+		return nil
+	})
+	p.await("after the office's return", p.comparisons())
 }

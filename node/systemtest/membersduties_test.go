@@ -1,4 +1,4 @@
-//go:build linux && integration
+//go:build linux && integration && ondemand
 
 package systemtest
 
@@ -32,33 +32,9 @@ import (
 
 // three is a province that has grown, and an office.
 func three(t *testing.T) *cluster {
-	campaign(t)
 	c := newCluster(t, 1, t.TempDir)
 	c.grow()
 	return c
-}
-
-// back starts a member again.
-func (c *cluster) back(p *place) {
-	c.Helper()
-	c.must(p.run())
-	c.whole()
-}
-
-// serving is the member that the office has its line to.
-func (c *cluster) serving() (at *place) {
-	c.Helper()
-	c.served("to see by whom")
-	eventually(c.T, "the office's line", func() error {
-		for _, p := range c.members {
-			if all, err := p.members(); err == nil && all.Members[0].Lines > 0 {
-				at = p
-				return nil
-			}
-		}
-		return errors.New("it has none")
-	})
-	return at
 }
 
 // TestMembersSubmit kills the leader around each request of a submission. The next one goes on: the
@@ -140,7 +116,6 @@ func TestMembersSubmit(t *testing.T) {
 // TestMembersRelease adds a release at one member, which is then lost with all its files. Another
 // sends it in waves, and the office gets it; any member steers those. One that was added when there was a single member is everywhere too.
 func TestMembersRelease(t *testing.T) {
-	campaign(t)
 	c, key := newCluster(t, 1, t.TempDir), filepath.Join(t.TempDir(), "key")
 	made, err := beginWith(passphrase+"\n", "update", "key", "--key", key, "--password-stdin")
 	c.must(err)
@@ -354,7 +329,7 @@ func TestMembersAttachment(t *testing.T) {
 // and changes no file.
 func TestMembersRefuseOlder(t *testing.T) {
 	if *olderProgram == "" {
-		t.Skip("SKIPPED an older program at a member: make members OLDER=its path")
+		t.Fatal("-older-member is missing; run make members")
 	}
 	c := three(t)
 	p, key, backups := c.members[1], filepath.Join(t.TempDir(), "recovery.key"), t.TempDir()

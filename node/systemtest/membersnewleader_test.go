@@ -1,4 +1,4 @@
-//go:build linux && integration
+//go:build linux && integration && ondemand
 
 package systemtest
 
@@ -13,7 +13,6 @@ import (
 // TestMembersNewOneLeads stops the first member just after a second has joined, while it is signing each commune's
 // checkpoint again for the new group. The new member then leads, and can revoke a machine of the last commune.
 func TestMembersNewOneLeads(t *testing.T) {
-	campaign(t)
 	c := newCluster(t, 0, t.TempDir)
 	first, added := c.members[0], c.place()
 	_, communes, _ := places.Members(smallProvince)

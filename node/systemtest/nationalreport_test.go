@@ -1,4 +1,4 @@
-//go:build linux && integration
+//go:build linux && integration && ondemand
 
 package systemtest
 
@@ -49,9 +49,6 @@ const plantedName, plantedNumber = "Ma Thị Giấu Kín", "004195738261"
 // TestNationalReport follows a form from a centre of three through two provinces to three communes and back, while
 // servers die.
 func TestNationalReport(t *testing.T) {
-	if !*withCentre {
-		t.Skip("ten nodes and their keys take a while: make centre")
-	}
 	dir := t.TempDir()
 	province := func(name, code string) *cluster {
 		first := server(t, dir, name, "province", "new", "--province", code)
@@ -171,12 +168,6 @@ func (d driveOffice) visit(t *testing.T, work func(office *place)) {
 	d.office.process.stop(t, syscall.SIGTERM)
 	d.province.begun(t)
 	carryDrive(t, d.office, d.province)
-}
-
-func carryDrive(t *testing.T, from, to *place, flags ...string) {
-	drive := t.TempDir()
-	told(t, "", append([]string{"bundle", "export", "--to", drive, "--dir", from.dir}, flags...)...)
-	told(t, "", "bundle", "import", "--from", drive, "--dir", to.dir)
 }
 
 // plantInRegisters saves a record in each register that officers type into, with the citizen in its text fields. It

@@ -147,3 +147,5 @@ func run(t *testing.T, name string, args ...string) {
 		t.Fatalf("%s %s: %v\n%s", name, strings.Join(args, " "), err, out)
 	}
 }
+
+var windowsBuild = flag.String("windows", "", "these tests built for Windows: power cuts then hit that program, under Wine")

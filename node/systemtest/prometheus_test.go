@@ -1,11 +1,10 @@
-//go:build linux && integration
+//go:build linux && integration && ondemand
 
 package systemtest
 
 import (
 	"encoding/json"
 	"errors"
-	"flag"
 	"fmt"
 	"io"
 	"net/http"
@@ -20,15 +19,10 @@ import (
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
-var withPrometheus = flag.Bool("prometheus", false, "try deploy/monitoring with prometheus and promtool from the PATH")
-
 const monitoring = "../../deploy/monitoring"
 
 // A real Prometheus, configured by the files that ship, watches a demo's province.
 func TestPrometheus(t *testing.T) {
-	if !*withPrometheus {
-		t.Skip("needs Prometheus: make monitoring")
-	}
 	promtool(t, "", "test", "rules", filepath.Join(monitoring, "alerts_test.yml"))
 	_, demo := startDemo(t, t.TempDir(), "--communes", "20")
 	province := demo.Nodes[0]

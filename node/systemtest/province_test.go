@@ -150,3 +150,9 @@ func TestProvince(t *testing.T) {
 		t.Error(err)
 	}
 }
+
+func carryDrive(t *testing.T, from, to *place, flags ...string) {
+	drive := t.TempDir()
+	told(t, "", append([]string{"bundle", "export", "--to", drive, "--dir", from.dir}, flags...)...)
+	told(t, "", "bundle", "import", "--from", drive, "--dir", to.dir)
+}

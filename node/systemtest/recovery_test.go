@@ -123,3 +123,8 @@ func TestThePaperResetsAForgottenPassphrase(t *testing.T) {
 		})
 	}
 }
+
+func isAbsent(path string) bool {
+	_, err := os.Stat(path)
+	return err != nil
+}

@@ -163,34 +163,3 @@ func TestADisasterReportGetsPastAMainMachineThatIsOffOrLocked(t *testing.T) {
 	eventually(t, "the report at the main machine", func() error { return main.page.ask("GET", path, nil, nil) })
 	wantLocked(t, province.page, "")
 }
-
-func TestTheFallbackWorksBesideEarlier(t *testing.T) {
-	if *earlierMember == "" {
-		t.Skip("SKIPPED the fallback beside an earlier program: give its path with -earlier-member")
-	}
-	for _, earlier := range []string{"province", "box", "laptop"} {
-		t.Run(earlier, func(t *testing.T) {
-			c := newCommune(t)
-			for _, p := range c.places() {
-				if p.name == earlier {
-					p.program = *earlierMember
-				}
-			}
-			c.run()
-			petition := testkit.Must(c.laptop.page.create("petitions", values{"NoiDung": "Đường hỏng"}))
-			eventually(t, "the province's receipt", func() error { return c.laptop.received(petition.ID) })
-			c.stop(c.box)
-			switch earlier {
-			case "box":
-				wantMainAway(t, c.laptop.page, payload.MainMachine{Sending: payload.SendingNone}, false)
-			case "province":
-				var begun struct{ ID string }
-				c.must(c.laptop.page.ask("POST", "/reports/disaster", values{"began": time.Now()}, &begun))
-				eventually(t, "the report at the province", func() error {
-					return c.province.page.ask("GET", "/reports/"+begun.ID, nil, nil)
-				})
-			}
-			c.stop(c.laptop, c.province)
-		})
-	}
-}

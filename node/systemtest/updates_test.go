@@ -1,4 +1,4 @@
-//go:build linux && integration
+//go:build linux && integration && ondemand
 
 package systemtest
 
@@ -83,11 +83,6 @@ func (r *rollout) sign(version, file string, more ...string) error {
 	return err
 }
 
-func isAbsent(path string) bool {
-	_, err := os.Stat(path)
-	return err != nil
-}
-
 // in makes the nodes for a test.
 func (r rollout) in(t *testing.T) *rollout {
 	r.commune, r.looks = communeIn(t, t.TempDir()), time.NewTicker(time.Second)
@@ -164,7 +159,7 @@ func (r *rollout) runs(p *place, version string) {
 
 func TestUpdates(t *testing.T) {
 	if *older == "" || *newer == "" {
-		t.Skip("needs two more builds of the program: make updates")
+		t.Fatal("-older or -newer is missing; run make updates")
 	}
 	r := rollout{commune: &commune{t: t}, releases: cmp.Or(*kept, t.TempDir())}
 	r.key = filepath.Join(r.releases, "key")

@@ -1,10 +1,9 @@
-//go:build linux && integration
+//go:build linux && integration && ondemand
 
 package systemtest
 
 import (
 	"bufio"
-	"flag"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -16,13 +15,11 @@ import (
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
-var windowsBuild = flag.String("windows", "", "these tests built for Windows: power cuts then hit that program, under Wine")
-
 // TestWindowsFlushesBeforeItAcknowledges reads the system calls of the Windows program. Wine turns
 // FlushViewOfFile into msync, and FlushFileBuffers into fsync.
 func TestWindowsFlushesBeforeItAcknowledges(t *testing.T) {
 	if *windowsBuild == "" {
-		t.Skip("it needs Wine and a Windows build; `make windows-powercut` runs it")
+		t.Fatal("-windows is missing; run make windows-powercut")
 	}
 	const saves = 5
 	dir := filepath.Join(t.TempDir(), "store")
