@@ -20,7 +20,6 @@ import (
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/due"
-	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/machine/backups"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/places"
@@ -84,17 +83,7 @@ func (f *troubledFleet) office() *fleetMachine {
 // backedUpOffice is an office with daily backups on a drive that is named after a person.
 func (f *troubledFleet) backedUpOffice() *fleetMachine {
 	m := f.office()
-	for _, parent := range []string{"/dev/shm", "/var/tmp"} {
-		if dir, err := os.MkdirTemp(parent, "USB của chị Lan"); err == nil {
-			f.Cleanup(func() { testkit.Check(f, os.RemoveAll(dir)) })
-			if !home.SameDisk(m.dir, dir) {
-				m.drive = dir
-			}
-		}
-	}
-	if m.drive == "" {
-		f.Skip("SKIPPED the fleet's troubles: daily backups need /dev/shm and /var/tmp on different disks")
-	}
+	m.drive = testkit.OtherDisk(f.T)
 	request := backups.DailyRequest{To: m.drive, Recipients: []string{recoveryKey(f.T).Recipient().String()}}
 	testkit.Must(m.ConfigureDailyBackups(f.Context(), request))
 	return m

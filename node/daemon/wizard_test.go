@@ -7,13 +7,11 @@ import (
 	"crypto/rand"
 	"errors"
 	"net/http"
-	"os"
 	"path/filepath"
 	"strings"
 	"testing"
 
 	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store/keyring"
@@ -69,11 +67,7 @@ func TestTheLetterAndTheBackupsArePartOfFounding(t *testing.T) {
 			t.Fatalf("with %q: status %d, %v; or the directory isn't empty again", wrong, status, answer)
 		}
 	}
-	drive, err := os.MkdirTemp("/dev/shm", "drive")
-	if err != nil || home.SameDisk(drive, t.TempDir()) {
-		t.Skip("this machine has no second file system")
-	}
-	t.Cleanup(func() { testkit.Check(t, os.RemoveAll(drive)) })
+	drive := testkit.OtherDisk(t)
 	if status, answer := found(letter, drive); status != http.StatusOK {
 		t.Fatalf("status %d: %v", status, answer)
 	}

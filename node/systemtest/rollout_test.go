@@ -12,7 +12,6 @@ import (
 	"syscall"
 	"testing"
 
-	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
@@ -35,11 +34,7 @@ func onDocument(t *testing.T, folder, id string) string {
 func TestGuidedSetupFoundsServerThatAdmitsByItself(t *testing.T) {
 	t.Parallel()
 	dir, papers, drive := filepath.Join(t.TempDir(), "server"), t.TempDir(), t.TempDir()
-	backups, err := os.MkdirTemp("/dev/shm", "backups")
-	if err != nil || home.SameDisk(backups, papers) {
-		t.Skip("this machine has no second file system")
-	}
-	t.Cleanup(func() { testkit.Check(t, os.RemoveAll(backups)) })
+	backups := testkit.OtherDisk(t)
 	answer(t, []string{"cao bang", "Lò Thị Mẫu", keepersPassword, "127.0.0.1", backups},
 		"province", "setup", "--dir", dir, "--to", papers, "--listen", "127.0.0.1:0").says(t, 0, "Backed up to")
 	sheet, phrase := onDocument(t, papers, "sheet"), onDocument(t, papers, "passphrase")

@@ -101,7 +101,7 @@ func TestTwinOfAServerWhoseDirectoryIsPutBack(t *testing.T) {
 
 func TestTwinOfACentreThatWarnsUntilItHasAPlaceForBackups(t *testing.T) {
 	t.Parallel()
-	d := &workingDay{cluster: &cluster{T: t}, drive: otherDisk(t)}
+	d := &workingDay{cluster: &cluster{T: t}, drive: testkit.OtherDisk(t)}
 	d.server = server(t, t.TempDir(), "centre", "centre", "new")
 	warns := func() any { return d.do("GET", "office/backup/age", nil)["decisions_at_risk"] }
 	officers := func() (all []values) {

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"net/http"
 	"net/http/httptest"
-	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -19,7 +18,6 @@ import (
 	"github.com/xuri/excelize/v2"
 
 	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/docx/docxtest"
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
 	"github.com/vungxa/vungxa/node/internal/office/definitions/handout"
@@ -48,23 +46,9 @@ const onlineAt, offlineAt, stolenAt, joinerAt, mergedAt = 0, 1, 2, 3, 4
 
 const erasedName = "Lù Văn Xóa"
 
-// otherDisk returns a directory that a node in the test's own accepts for daily backups.
-func otherDisk(t *testing.T) string {
-	for _, parent := range []string{"/dev/shm", "/var/tmp"} {
-		if dir, err := os.MkdirTemp(parent, "vungxa-drive-"); err == nil {
-			t.Cleanup(func() { testkit.Check(t, os.RemoveAll(dir)) })
-			if !home.SameDisk(t.TempDir(), dir) {
-				return dir
-			}
-		}
-	}
-	t.Skip("SKIPPED daily backups: they need /dev/shm and /var/tmp on different disks")
-	return ""
-}
-
 // newWorkingDay founds the province. It doesn't run yet.
 func newWorkingDay(t *testing.T) *workingDay {
-	d := &workingDay{cluster: &cluster{T: t, where: t.TempDir}, drive: otherDisk(t), ids: map[string]string{}}
+	d := &workingDay{cluster: &cluster{T: t, where: t.TempDir}, drive: testkit.OtherDisk(t), ids: map[string]string{}}
 	_, d.communes, _ = places.Members(smallProvince)
 	d.server = d.place()
 	d.members = []*place{d.server}

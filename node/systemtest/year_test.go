@@ -115,7 +115,7 @@ func oneOf[T any](rng *rand.Rand, all []T) T { return all[rng.IntN(len(all))] }
 func newYear(t *testing.T, seed uint64) *year {
 	y := &year{
 		cluster: &cluster{T: t}, plan: rand.New(rand.NewPCG(seed, 0)), choices: rand.New(rand.NewPCG(seed, 1)),
-		drive: otherDisk(t), register: housesAtRisk(),
+		drive: testkit.OtherDisk(t), register: housesAtRisk(),
 		clockPlan: rand.New(rand.NewPCG(seed, 2)), calendar: filepath.Join(t.TempDir(), "calendar"),
 		casePlan: rand.New(rand.NewPCG(seed, 3)),
 	}
