@@ -31,6 +31,7 @@ func TestBudgets(t *testing.T) {
 	if *budgetStores == "" {
 		t.Fatal("-budgets is missing; run make budgets")
 	}
+	useShippedProgram(t)
 	program = func() (string, error) { return filepath.Abs(filepath.Join(repositoryRoot, "bin", "vungxa")) }
 	t.Run("size", measureSize)
 	t.Run("figures", measureFigures)

@@ -23,6 +23,7 @@ func mixedCountry(t *testing.T, earlier string) (centre, province *place) {
 	if *beforeProgress == "" {
 		t.Fatal("-before-progress is missing; run make centre")
 	}
+	useShippedProgram(t)
 	dir := t.TempDir()
 	found := func(kind string, more ...string) *place {
 		p := &place{name: kind, dir: filepath.Join(dir, kind), program: testkit.Must(program())}

@@ -32,6 +32,7 @@ func TestComeback(t *testing.T) {
 	if *comeback == 0 {
 		t.Fatal("-comeback is missing; run make comeback")
 	}
+	useShippedProgram(t)
 	province := &place{name: "province", dir: filepath.Join(t.TempDir(), "province")}
 	told(t, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--dir", province.dir, "--province", largestProvince, "--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", "127.0.0.1:0")
 	province.begun(t)

@@ -19,13 +19,19 @@ import (
 
 var earlierMember = flag.String("earlier-member", "", "an earlier program that can be a member")
 
+// besideEarlier prepares a test in which some nodes run the earlier program.
+func besideEarlier(t *testing.T) {
+	if *earlierMember == "" {
+		t.Fatal("-earlier-member is missing; run make members")
+	}
+	useShippedProgram(t)
+}
+
 // TestMembersAgreeBesideEarlier has one member run an earlier program, also while it is filled from the others.
 // It goes on serving, the others agree, and so does it once it is updated. It is there from the start, because members
 // that all run this program share their passwords, and none of them can go back afterwards.
 func TestMembersAgreeBesideEarlier(t *testing.T) {
-	if *earlierMember == "" {
-		t.Fatal("-earlier-member is missing; run make members")
-	}
+	besideEarlier(t)
 	p := newBusyProvince(t)
 	earlier := p.place()
 	earlier.program = *earlierMember
@@ -55,9 +61,7 @@ func TestMembersAgreeBesideEarlier(t *testing.T) {
 
 // TestMembersMigrateTheUplinkOfAnEarlierRelease updates a province's members one by one, and the centre last.
 func TestMembersMigrateTheUplinkOfAnEarlierRelease(t *testing.T) {
-	if *earlierMember == "" {
-		t.Fatal("-earlier-member is missing; run make members")
-	}
+	besideEarlier(t)
 	centre, province := newCentre(t), newCluster(t, 1, t.TempDir)
 	desk, sole := centre.members[0], province.members[0]
 	restartWith := func(p *place, program string) {
@@ -86,9 +90,7 @@ func TestMembersMigrateTheUplinkOfAnEarlierRelease(t *testing.T) {
 }
 
 func TestEmergenciesBesideEarlier(t *testing.T) {
-	if *earlierMember == "" {
-		t.Fatal("-earlier-member is missing; run make members")
-	}
+	besideEarlier(t)
 	s := newStorm(t)
 	province, office := s.members[0], s.offices[0]
 	s.restart(province, *earlierMember)
@@ -112,9 +114,7 @@ func TestEmergenciesBesideEarlier(t *testing.T) {
 }
 
 func TestTheFallbackWorksBesideEarlier(t *testing.T) {
-	if *earlierMember == "" {
-		t.Fatal("-earlier-member is missing; run make members")
-	}
+	besideEarlier(t)
 	for _, earlier := range []string{"province", "box", "laptop"} {
 		t.Run(earlier, func(t *testing.T) {
 			c := newCommune(t)

@@ -22,6 +22,7 @@ var householdCount = flag.Int("households", 3000, "how many households the gener
 // TestImportOfACommune measures a box that imports a commune's three lists, and then sends them to its province over
 // 2G while an officer receives a dossier.
 func TestImportOfACommune(t *testing.T) {
+	useShippedProgram(t)
 	c := newCommune(t)
 	link, err := linetest.New(time.Now)
 	c.must(err)

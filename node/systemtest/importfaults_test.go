@@ -6,10 +6,13 @@ import (
 	"bufio"
 	"fmt"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 const head = "so,noi_dung,ngay\n"
@@ -143,7 +146,8 @@ func (d *desk) huge(runs, rests *place) {
 		{rests, "odd.csv", "Đường hỏng", 3, "new 1, changed 0, unchanged 0"},
 	} {
 		file := d.long(x.name, row, "9999999,"+x.last+",01/03/2025 08:00\n")
-		in := spawn(d.T, d.args(x.into, file, "--dry-run")...)
+		cmd := exec.CommandContext(d.Context(), testkit.Must(shippedProgram()), d.args(x.into, file, "--dry-run")...)
+		in := testkit.Must(start(cmd, ""))
 		in.says(d.T, x.code, x.says)
 		took := in.peak.Load()
 		d.Logf("%s into %s: %d MB in memory at most", x.name, x.into.name, took>>20)

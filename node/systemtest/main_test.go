@@ -7,17 +7,17 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"os"
-	"os/exec"
-	"path/filepath"
-	"sync"
 	"testing"
 	"time"
+
+	"github.com/vungxa/vungxa/node/internal/machine/maintenance"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 var seed = flag.Uint64("seed", 1, "of what is left to chance: moments, targets, values")
 
 // TestMain lets the test binary be the writer whose power is cut, the copy that tries a suspect store, or a node with
-// an injected clock. It removes the program that tests have built.
+// an injected clock. It removes the programs that tests have built.
 func TestMain(m *testing.M) {
 	if code, asked := playRole(); asked {
 		os.Exit(code)
@@ -34,10 +34,12 @@ func TestMain(m *testing.M) {
 			panic(err)
 		}
 	}
+	testkit.QuickPasswords()
+	maintenance.ShareProcess() // Tests open offices here, whose memory limit would apply to the whole process.
 	os.Exit(test(m))
 }
 
-// test runs the tests with a directory for the program, and takes that away.
+// test runs the tests with a directory for the programs, and takes that away.
 func test(m *testing.M) int {
 	var err error
 	if programDir, err = os.MkdirTemp("", "vungxa-systemtest-"); err != nil {
@@ -51,18 +53,6 @@ func test(m *testing.M) int {
 	}
 	return code
 }
-
-var programDir string // set before the tests run
-
-// program is the path of the whole program, built once, when it is first wanted.
-var program = sync.OnceValues(func() (string, error) {
-	build := exec.Command("go", "build", "-trimpath", "-o", programDir, "github.com/vungxa/vungxa/node/cmd/vungxa")
-	build.Env = append(os.Environ(), "CGO_ENABLED=0")
-	if out, err := build.CombinedOutput(); err != nil {
-		return "", fmt.Errorf("go build: %w\n%s", err, out)
-	}
-	return filepath.Join(programDir, "vungxa"), nil
-})
 
 // chance is a generator for one test; the log says how to have it again.
 func chance(t *testing.T) *rand.Rand {

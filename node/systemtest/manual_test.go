@@ -89,7 +89,7 @@ func runInNamespaces(t *testing.T) {
 	if out, err := exec.Command("unshare", append(flags, "sh", "-c", probe)...).CombinedOutput(); err != nil {
 		t.Skipf("SKIPPED: it needs ip, user namespaces and a checkout outside /mnt and /media: %v: %s", err, out)
 	}
-	path, err := program()
+	path, err := shippedProgram()
 	testkit.Check(t, err)
 	cmd := exec.CommandContext(t.Context(), "unshare",
 		append(flags, "sh", "-c", prepare+` && "$@"`, "sh", os.Args[0], "-test.run=^"+t.Name()+"$")...)

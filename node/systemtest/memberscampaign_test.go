@@ -29,6 +29,7 @@ var (
 // time. With the offices stopped, the two others hold every save that was acknowledged; then they serve
 // the offices; then the third catches up.
 func TestMembersCampaign(t *testing.T) {
+	useShippedProgram(t)
 	rng := chance(t)
 	c := newCluster(t, 2, func() string { return smallDisk(t, "500m") })
 	stop := c.work()
@@ -357,6 +358,7 @@ func TestMembersAfterOlder(t *testing.T) {
 	if *olderProgram == "" {
 		t.Fatal("-older-member is missing; run make members")
 	}
+	useShippedProgram(t)
 	c := &cluster{T: t, where: t.TempDir}
 	older := func(input string, args ...string) string {
 		p, err := start(exec.Command(*olderProgram, args...), input)

@@ -23,6 +23,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/submit"
 	"github.com/vungxa/vungxa/node/submit/testauthority"
 	"github.com/vungxa/vungxa/node/updates"
@@ -331,6 +332,7 @@ func TestMembersRefuseOlder(t *testing.T) {
 	if *olderProgram == "" {
 		t.Fatal("-older-member is missing; run make members")
 	}
+	useShippedProgram(t)
 	c := three(t)
 	p, key, backups := c.members[1], filepath.Join(t.TempDir(), "recovery.key"), t.TempDir()
 	told(t, "", "backup", "--dir", p.dir, "--to", backups, "--new-recovery", key)
@@ -393,25 +395,14 @@ func TestMembersUpdate(t *testing.T) {
 
 // withoutTokens builds this program as it would be if members didn't know that kind of item yet.
 func withoutTokens(t *testing.T) string {
-	c, dir := &cluster{T: t}, t.TempDir()
-	kinds, err := filepath.Abs("../internal/server/cluster/items.go")
-	c.must(err)
-	source, err := os.ReadFile(kinds)
-	c.must(err)
-	other, overlay, program := filepath.Join(dir, "kinds.go"), filepath.Join(dir, "overlay.json"), filepath.Join(dir, "vungxa")
+	const kinds = "../internal/server/cluster/items.go"
+	source := testkit.Must(os.ReadFile(kinds))
 	before, after, found := strings.Cut(string(source), "c.kinds = kinds")
 	if !found {
 		t.Fatalf("%s no longer lists the known kinds where this test removes one", kinds)
 	}
 	const without = `c.kinds = slices.DeleteFunc(kinds, func(kind string) bool { return kind == "token" })`
-	c.must(os.WriteFile(other, []byte(before+without+after), 0o600))
-	c.must(os.WriteFile(overlay, fmt.Appendf(nil, `{"Replace": {%q: %q}}`, kinds, other), 0o600))
-	build := exec.Command("go", "build", "-trimpath", "-overlay", overlay, "-o", program, "../cmd/vungxa")
-	build.Env = append(os.Environ(), "CGO_ENABLED=0")
-	if out, err := build.CombinedOutput(); err != nil {
-		t.Fatalf("%v: %s", err, out)
-	}
-	return program
+	return testkit.Must(buildQuick("dev", map[string]string{kinds: before + without + after}))
 }
 
 // files are the hashes of all in a node's directory.

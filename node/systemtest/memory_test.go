@@ -9,6 +9,8 @@ import (
 	"sync/atomic"
 	"testing"
 	"time"
+
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 // A commune's box keeps to its memory while it takes a file of many long rows in,
@@ -18,6 +20,7 @@ func TestMemoryOfTheBoxWhileItImports(t *testing.T) {
 	const rows, loading, atRest = 4000, 200 << 20, 96 << 20
 	t.Parallel()
 	c, d := newCommune(t), newDesk(t)
+	c.box.program = testkit.Must(shippedProgram())
 	c.run(c.box)
 	var text strings.Builder
 	text.WriteString(head)

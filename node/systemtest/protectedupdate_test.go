@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"runtime"
 	"strings"
@@ -70,11 +69,6 @@ func TestSignedUpdatesAndTheirRollbacksLeaveAProtectedMachineUnlocked(t *testing
 	}
 
 	installBroken("90.0.0")
-	good := filepath.Join(work, "good")
-	build := exec.Command("go", "build", "-trimpath", "-ldflags", "-s -w -X main.version=90.1.0", "-o", good,
-		"github.com/vungxa/vungxa/node/cmd/vungxa")
-	build.Env, build.Stderr = append(os.Environ(), "CGO_ENABLED=0"), t.Output()
-	testkit.Check(t, build.Run())
-	install("90.1.0", good, false)
+	install("90.1.0", testkit.Must(buildQuick("90.1.0", nil)), false)
 	installBroken("90.2.0")
 }

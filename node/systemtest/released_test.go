@@ -43,6 +43,7 @@ const (
 )
 
 func TestReleasedOffices(t *testing.T) {
+	useShippedProgram(t)
 	if *writeOffice != "" {
 		makeOffice(t, filepath.Join("testdata", *writeOffice+".tar.gz"))
 	}

@@ -43,6 +43,7 @@ type protectedProvince struct {
 }
 
 func TestReleasedProtectedProvinces(t *testing.T) {
+	useShippedProgram(t)
 	var lock net.Listener
 	eventually(t, "the end of another run of this test", func() (err error) {
 		lock, err = net.Listen("tcp", protectedLock)

@@ -44,7 +44,7 @@ type storedProvince struct {
 }
 
 func TestReleasedProvinces(t *testing.T) {
-	t.Parallel()
+	useShippedProgram(t)
 	var lock net.Listener
 	eventually(t, "the end of another run of this test", func() (err error) {
 		lock, err = net.Listen("tcp", storedLock)

@@ -161,6 +161,7 @@ func TestUpdates(t *testing.T) {
 	if *older == "" || *newer == "" {
 		t.Fatal("-older or -newer is missing; run make updates")
 	}
+	useShippedProgram(t)
 	r := rollout{commune: &commune{t: t}, releases: cmp.Or(*kept, t.TempDir())}
 	r.key = filepath.Join(r.releases, "key")
 	r.public = strings.TrimSpace(r.do(nil, passphrase, "update", "key", "--key", r.key, "--password-stdin"))

@@ -14,7 +14,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/vungxa/vungxa/internal/passhash"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -42,9 +41,6 @@ func TestYear(t *testing.T) {
 	}
 	t.Setenv("GOGC", "400") // The nodes start often, and their memory isn't measured here.
 	t.Setenv("GOMEMLIMIT", "300MiB")
-	realKey := passhash.Key
-	defer func() { passhash.Key = realKey }()
-	testkit.QuickPasswords() // A year has hundreds of sign-ins.
 	began := time.Now()
 	for i := 0; i < count || time.Since(began) < *yearsFor; i++ {
 		seed := first + uint64(i)

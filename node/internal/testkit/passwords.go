@@ -9,8 +9,8 @@ import (
 )
 
 // QuickPasswords makes argon2id use its least memory and one pass, for a package that tries hundreds of passwords to
-// test rules that don't depend on the cost. Call it in TestMain. The packages that choose the cost, and the tests of
-// whole nodes other than the year's campaign, don't call it.
+// test rules that don't depend on the cost. Call it in TestMain. The packages that choose the cost, and the shipped
+// program, never call it. The system tests add a call to the program that they build.
 func QuickPasswords() {
 	passhash.Key = func(password, salt []byte, passes, memoryKiB uint32, lanes uint8, size uint32) []byte {
 		// Another cost must still give another key.
