@@ -109,6 +109,8 @@ func (p *protectedProvince) syncs() {
 	startWithCredential(p.t, p.server.dir, p.ServerKey)
 	p.office.startLocked()
 	p.office.unlock(hoasPassword)
+	confirmTime(p.t, p.server.dir, p.ServerSheet)
+	confirmTime(p.t, p.office.dir, hoasPassword)
 	p.shows(p.office)
 	awaitErasure(p.t, p.office.page)
 	p.office.process.stop(p.t, syscall.SIGTERM)

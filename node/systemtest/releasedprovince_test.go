@@ -12,6 +12,9 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+
+	"github.com/vungxa/vungxa/node/internal/machine/timekeeper"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 // Each testdata/provinces/VERSION.tar.gz is a province as a released program left it: two members, one office and the
@@ -113,6 +116,9 @@ func (s *storedProvince) syncs(records storedRecords) {
 		s.Cleanup(p.kill)
 	}
 	s.whole()
+	for _, p := range s.all() {
+		confirmTime(s.T, p.dir, "")
+	}
 	s.must(s.office.page.enter(values{"officer": "nong-thi-hoa", "password": "một mật khẩu"}))
 	eventually(s.T, "a receipt for the unsent petition", func() error { return s.office.received(records.Unsent) })
 	s.served("sau khi nâng cấp")
@@ -125,6 +131,17 @@ func (s *storedProvince) syncs(records storedRecords) {
 	}
 	command(s.T, "token", "list", "--dir", s.office.dir).says(s.T, 0, storedProgram)
 	command(s.T, "province", "list", "--dir", s.members[0].dir, "--lang", "en").says(s.T, 0, "has joined")
+}
+
+// confirmTime tells a running node that the system's clock is right. One that has been off for over three weeks holds
+// its time until a person does so. A protected node wants a password or its sheet.
+func confirmTime(t *testing.T, dir, secret string) {
+	t.Helper()
+	var state timekeeper.ClockState
+	testkit.Check(t, given(t, secret+"\n", "clock", "--confirm", "--json", "--dir", dir).tell(&state))
+	if state.Doubt != "" || state.NowMS != state.SystemMS {
+		t.Fatalf("%s doesn't follow the system's clock: %+v", dir, state)
+	}
 }
 
 func (s *storedProvince) shows(p *place, records storedRecords) {
