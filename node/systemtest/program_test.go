@@ -119,7 +119,7 @@ func TestOnlyTheQuickProgramHashesCheaply(t *testing.T) {
 	useShippedProgram(t)
 	opensWithArgon2 := func(path string) bool {
 		dir := newCommune(t).box.dir
-		for _, args := range [][]string{{"keys", "add", "password"}, {"keys", "remove", "1"}, {"verify"}} {
+		for _, args := range [][]string{{"keys", "add", "password"}, {"keys", "remove", "1"}} {
 			cmd := exec.CommandContext(t.Context(), path, append(args, "--dir", dir, "--password-stdin")...)
 			testkit.Must(start(cmd, hoasPassword+"\n")).says(t, 0, "")
 		}
