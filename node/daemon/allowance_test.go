@@ -19,7 +19,7 @@ import (
 )
 
 func TestFilesWaitForALowAllowanceAndGoByUSBDriveOrWhenItIsRaised(t *testing.T) {
-	t.Cleanup(http.DefaultClient.CloseIdleConnections)
+	t.Parallel()
 	province, dir := foundedProvince(t), filepath.Join(t.TempDir(), "main")
 	testkit.Must(daemon.Found(t.Context(), dir, founding(), foundingOptions()))
 	config := testkit.Must(daemon.ReadConfig(dir))

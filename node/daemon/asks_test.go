@@ -4,7 +4,6 @@ package daemon_test
 
 import (
 	"fmt"
-	"net/http"
 	"os"
 	"path/filepath"
 	"strconv"
@@ -57,7 +56,6 @@ func (b *browser) isRefused(status int, path string, body any) {
 
 // anOffice is founded alone, beside a province that runs.
 func anOffice(t *testing.T) (province *daemon.Daemon, dir string) {
-	t.Cleanup(http.DefaultClient.CloseIdleConnections)
 	dir = filepath.Join(t.TempDir(), "office")
 	if _, err := daemon.Found(t.Context(), dir, founding(), foundingOptions()); err != nil {
 		t.Fatal(err)
@@ -67,6 +65,7 @@ func anOffice(t *testing.T) (province *daemon.Daemon, dir string) {
 
 // An office that never has a line joins late, and each stick takes back what it has brought about.
 func TestAsksAndRulesByStick(t *testing.T) {
+	t.Parallel()
 	province, dir := anOffice(t)
 	admin, stick, ctx := signIn(t, province), t.TempDir(), t.Context()
 	must := func(_ any, err error) {
@@ -146,6 +145,7 @@ func TestAsksAndRulesByStick(t *testing.T) {
 }
 
 func TestAsksAndRulesByLine(t *testing.T) {
+	t.Parallel()
 	province, dir := anOffice(t)
 	office := running(t, dir)
 	admin, officer := signIn(t, province), signIn(t, office)

@@ -74,6 +74,7 @@ func putFile(t *testing.T, d *daemon.Daemon, content string) attach.Hash {
 // Verify reads every attachment and names what is wrong; a backup is made of the
 // others, and a repair takes what is wrong from an earlier one.
 func TestAttachmentsAreVerifiedAndRepaired(t *testing.T) {
+	t.Parallel()
 	root, to := provision(t), filepath.Join(t.TempDir(), "backups")
 	dir := filepath.Join(root, "box")
 	d := office(t, dir)
@@ -115,6 +116,7 @@ func TestAttachmentsAreVerifiedAndRepaired(t *testing.T) {
 // What nothing points to goes behind the reading of the store, but not in the run in
 // which it was put: the form may still be open.
 func TestAttachmentsAreCollected(t *testing.T) {
+	t.Parallel()
 	root := provision(t)
 	dir := filepath.Join(root, "box")
 	d := office(t, dir)
@@ -154,6 +156,7 @@ func found(t *testing.T, dir, text string) (places []string) {
 // stores that were put aside, damaged files, attachments; and what a backup from before
 // it brings.
 func TestAnErasureIsObeyedEverywhere(t *testing.T) {
+	t.Parallel()
 	const text = "Điều phải xóa"
 	root, to, key := provision(t), filepath.Join(t.TempDir(), "backups"), recoveryKey(t)
 	dir := filepath.Join(root, "box")

@@ -11,6 +11,7 @@ import (
 )
 
 func TestANewProgramWaitsForACommandThatCameBetween(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	if _, err := Found(t.Context(), dir, Founding{Commune: "01290", Machine: "Hộp", Officer: "Nông Thị Mẫu", HTTP: "127.0.0.1:0"}, Options{Rand: rand.Reader}); err != nil {
 		t.Fatal(err)

@@ -63,7 +63,7 @@ func wantRefused(t *testing.T, d, lost *daemon.Daemon, code string) {
 // An office without a province blocks a laptop, and the province revokes it after the office has joined. The laptop
 // then learns of that, lets nobody in, and still has its unsent work.
 func TestBlockedLaptopIsRefusedThenRevokedAndLocked(t *testing.T) {
-	t.Cleanup(http.DefaultClient.CloseIdleConnections)
+	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "first")
 	if _, err := daemon.Found(t.Context(), dir, founding(), foundingOptions()); err != nil {
 		t.Fatal(err)

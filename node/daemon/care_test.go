@@ -16,6 +16,7 @@ import (
 // The first backup from the page hands out the key that opens it when the machine is gone;
 // later ones don't, unless it is lost.
 func TestABackupFromThePage(t *testing.T) {
+	t.Parallel()
 	dir, stick := filepath.Join(provision(t), "box"), t.TempDir()
 	d := open(t, dir)
 	defer closed(t, d)

@@ -11,6 +11,7 @@ import (
 )
 
 func TestAnOfficerWhoSeesHouseholdsAnswersARequestWithoutSeparateRights(t *testing.T) {
+	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "box")
 	testkit.Must(daemon.Found(t.Context(), dir, founding(), foundingOptions()))
 	box, _ := stoppable(t, dir)

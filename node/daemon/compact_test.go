@@ -19,6 +19,7 @@ import (
 // A running node compacts what everyone has and what is older than it is configured to
 // keep, and shows the same.
 func TestOldEntriesAreCompacted(t *testing.T) {
+	t.Parallel()
 	dir := filepath.Join(provision(t), "box")
 	d := office(t, dir)
 	save(t, d, 0, 5)

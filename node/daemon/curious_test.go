@@ -52,6 +52,7 @@ func (b *browser) readsLog(path string) (lines []string) {
 }
 
 func TestTheChairmanFindsOutWhatCuriousColleaguesTried(t *testing.T) {
+	t.Parallel()
 	type values = map[string]any
 	dir := filepath.Join(provision(t), "box")
 	switchProtection(t, dir, true)
@@ -119,6 +120,7 @@ func TestTheChairmanFindsOutWhatCuriousColleaguesTried(t *testing.T) {
 
 // Every route is tried, so a new one that forgets the limit fails here.
 func TestNoRouteShowsASpecialistTheDossiersOfAnotherField(t *testing.T) {
+	t.Parallel()
 	box := open(t, filepath.Join(provision(t), "box"))
 	serve(t, box)
 	founder, specialist := newTab(t, box.URL()), newTab(t, box.URL())

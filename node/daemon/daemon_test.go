@@ -40,6 +40,7 @@ func open(t *testing.T, dir string) *daemon.Daemon {
 
 // A directory that lost its node.json is not told of as an empty one.
 func TestNodeWithoutItsConfiguration(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	for _, want := range []node.Code{node.NotFound, node.Damaged} {
 		if _, err := daemon.ReadConfig(dir); node.CodeOf(err) != want {
@@ -53,6 +54,7 @@ func TestNodeWithoutItsConfiguration(t *testing.T) {
 
 // A receipt of the province says at which raft index it was signed.
 func TestTheProvincesReceiptNamesItsIndex(t *testing.T) {
+	t.Parallel()
 	dir := provision(t)
 	ctx, stop := context.WithTimeout(context.Background(), time.Minute)
 	defer stop()
@@ -97,6 +99,7 @@ func TestTheProvincesReceiptNamesItsIndex(t *testing.T) {
 
 // Certificates that came over the lines are known at the next start.
 func TestStoredCertificatesAreKnown(t *testing.T) {
+	t.Parallel()
 	dir := filepath.Join(provision(t), "box")
 	files, err := filepath.Glob(filepath.Join(dir, "certificates", "*.cose"))
 	if err != nil || len(files) == 0 {

@@ -57,6 +57,7 @@ func decides(t *testing.T, at replica.Config, authority ed25519.PrivateKey, cuts
 // A laptop that has never met the hub gets from the office's box who its members are and
 // what they have decided, obeys it, still does so after a restart, and could pass it on.
 func TestALaptopObeysWhatTheBoxHasHeard(t *testing.T) {
+	t.Parallel()
 	root := t.TempDir()
 	authority := ed25519.NewKeyFromSeed(bytes.Repeat([]byte{7}, ed25519.SeedSize))
 	if err := demo.Provision(root, io.MultiReader(bytes.NewReader(authority.Seed()), rand.Reader)); err != nil {

@@ -4,7 +4,6 @@ package daemon_test
 
 import (
 	"fmt"
-	"net/http"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -19,7 +18,6 @@ import (
 // revokedWhileOff returns a running province, and the directory of an office that it has revoked in its absence.
 func revokedWhileOff(t *testing.T) (province *daemon.Daemon, dir string) {
 	t.Helper()
-	t.Cleanup(http.DefaultClient.CloseIdleConnections)
 	province, dir = foundedProvince(t), filepath.Join(t.TempDir(), "office")
 	if _, err := daemon.Found(t.Context(), dir, founding(), foundingOptions()); err != nil {
 		t.Fatal(err)
@@ -53,6 +51,7 @@ func saysRevoked(t *testing.T, d *daemon.Daemon) error {
 }
 
 func TestRevokedMachineLearnsOfItOverTheThinLink(t *testing.T) {
+	t.Parallel()
 	province, dir := revokedWhileOff(t)
 	config, err := daemon.ReadConfig(dir)
 	if err != nil {

@@ -8,7 +8,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"net/http"
 	"path/filepath"
 	"strings"
 	"sync"
@@ -70,8 +69,8 @@ func inRaft(t *testing.T, dir, word string) bool {
 // An office has three machines and a province. One laptop is away while a dossier is erased, and edits it meanwhile.
 // Another gets the office's records only afterwards, from a USB drive.
 func TestErasedWordsAreNowhere(t *testing.T) {
+	t.Parallel()
 	const word, kept = "uaggamarker", "kapimarker" // The search index has them in lower case.
-	t.Cleanup(http.DefaultClient.CloseIdleConnections)
 	dirs := map[string]string{"box": filepath.Join(t.TempDir(), "box"), "province": filepath.Join(t.TempDir(), "hub")}
 	testkit.Must(daemon.Found(t.Context(), dirs["box"], founding(), foundingOptions()))
 	config := testkit.Must(daemon.ReadConfig(dirs["box"]))
@@ -79,7 +78,7 @@ func TestErasedWordsAreNowhere(t *testing.T) {
 	testkit.Check(t, config.Write(dirs["box"]))
 	testkit.Must(daemon.FoundProvince(t.Context(), dirs["province"], daemon.ProvinceFounding{
 		Province: "04", Officer: "Lò Thị Mẫu", Password: "mật khẩu quản trị", Passphrase: passphrase,
-		HTTP: "127.0.0.1:0", Listen: "127.0.0.1:0",
+		HTTP: "127.0.0.1:0", Listen: ownAddress(),
 	}, foundingOptions()))
 	box, stopBox := stoppable(t, dirs["box"])
 	page := signIn(t, box)
@@ -179,8 +178,8 @@ func TestErasedWordsAreNowhere(t *testing.T) {
 }
 
 func TestADocumentsTextIsSealedAndGoneAfterItsErasure(t *testing.T) {
+	t.Parallel()
 	const phrase = "treo uaggamarker" // Only the whole text has it: the synced words begin with "treo cau".
-	t.Cleanup(http.DefaultClient.CloseIdleConnections)
 	dir := filepath.Join(t.TempDir(), "box")
 	testkit.Must(daemon.Found(t.Context(), dir, founding(), foundingOptions()))
 	box, stop := stoppable(t, dir)

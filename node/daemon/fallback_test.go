@@ -4,7 +4,6 @@ package daemon_test
 
 import (
 	"fmt"
-	"net/http"
 	"path/filepath"
 	"slices"
 	"sync/atomic"
@@ -29,7 +28,6 @@ type lonePC struct {
 }
 
 func newLonePC(t *testing.T, change func(server *home.Peer)) lonePC {
-	t.Cleanup(http.DefaultClient.CloseIdleConnections)
 	o := lonePC{province: foundedProvince(t), mainDir: filepath.Join(t.TempDir(), "main")}
 	testkit.Must(daemon.Found(t.Context(), o.mainDir, founding(), foundingOptions()))
 	config := testkit.Must(daemon.ReadConfig(o.mainDir))
@@ -82,6 +80,7 @@ func (o lonePC) wantArrives(t *testing.T, id crdt.RecordID) {
 }
 
 func TestAMeteredPCSendsRecordsAndLeavesScansToTheMainMachine(t *testing.T) {
+	t.Parallel()
 	o := newLonePC(t, func(server *home.Peer) { server.Terms = &home.Terms{KiB: 4096} })
 	_, scan := saveWithScan(t, o.Daemon, "một bản quét")
 	for range 3 { // Each is a round trip in which the scan could have gone.
@@ -96,6 +95,7 @@ func TestAMeteredPCSendsRecordsAndLeavesScansToTheMainMachine(t *testing.T) {
 }
 
 func TestAPCGoesOnWithoutARevokedMainMachineUntilItIsRevokedItself(t *testing.T) {
+	t.Parallel()
 	o := newLonePC(t, func(*home.Peer) {})
 	revoke := func(device crdt.Device) {
 		order := api.RevokeOrder{Machine: device.String(), Reason: "mất"}

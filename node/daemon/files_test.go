@@ -166,6 +166,7 @@ func run(t *testing.T, laptop, box *daemon.Daemon, w *cables, give, take *pieces
 // the middle: not a piece comes twice, and what is saved meanwhile doesn't wait. Other
 // bytes under its name are kept nowhere. Once it is erased, nobody gets it.
 func TestAttachmentsTravel(t *testing.T) {
+	t.Parallel()
 	root := provision(t)
 	laptop, box := office(t, filepath.Join(root, "laptop")), office(t, filepath.Join(root, "box"))
 	content := make([]byte, 3<<20+77)

@@ -6,7 +6,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net/http"
 	"path/filepath"
 	"testing"
 
@@ -19,11 +18,11 @@ import (
 // The province loses its disk after a revocation. The office is offline until the restored province has signed a
 // checkpoint, which makes the one with the revocation void.
 func TestRestoredProvinceGetsItsRevocationBackFromTheOffice(t *testing.T) {
+	t.Parallel()
 	const scope = "c/01290"
-	t.Cleanup(http.DefaultClient.CloseIdleConnections)
 	dir, officeDir := filepath.Join(t.TempDir(), "province"), filepath.Join(t.TempDir(), "office")
 	testkit.Must(daemon.FoundProvince(t.Context(), dir, daemon.ProvinceFounding{
-		Province: "04", Officer: "Lò Thị Mẫu", Passphrase: passphrase, HTTP: "127.0.0.1:0", Listen: "127.0.0.1:0",
+		Province: "04", Officer: "Lò Thị Mẫu", Passphrase: passphrase, HTTP: "127.0.0.1:0", Listen: ownAddress(),
 	}, foundingOptions()))
 	province := testkit.Must(daemon.New(dir, inviting()))
 	ctx, stop := context.WithCancel(t.Context())

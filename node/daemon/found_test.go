@@ -59,6 +59,7 @@ func call(t *testing.T, method, url, secret string, body any) (status int, answe
 // Where nothing is, the page founds the office, and the node goes on at the same address:
 // its first officer signs in with the password.
 func TestAnOfficeIsFoundedOnThePage(t *testing.T) {
+	// It isn't parallel, because the wizard takes the default ports.
 	t.Cleanup(http.DefaultClient.CloseIdleConnections)
 	dir := filepath.Join(t.TempDir(), "office")
 	setup, err := daemon.NewSetup(dir, foundingOptions())
@@ -107,6 +108,7 @@ func TestAnOfficeIsFoundedOnThePage(t *testing.T) {
 // What a founding left that was cut short is no node, and the next one takes it away; what is
 // somebody's it leaves alone.
 func TestFoundingIsWholeOrNothing(t *testing.T) {
+	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "office")
 	if _, err := daemon.Found(t.Context(), dir, founding(), foundingOptions()); err != nil {
 		t.Fatal(err)
@@ -135,6 +137,7 @@ func TestFoundingIsWholeOrNothing(t *testing.T) {
 // The office's key goes where the device's own go. Without it the node goes on, says so, and
 // has it back from a backup.
 func TestTheOfficesKeyIsKept(t *testing.T) {
+	t.Parallel()
 	dir, to, recovery := filepath.Join(t.TempDir(), "office"), filepath.Join(t.TempDir(), "backups"), recoveryKey(t)
 	founded, err := daemon.Found(t.Context(), dir, founding(), foundingOptions())
 	if err != nil {
@@ -181,6 +184,7 @@ func TestTheOfficesKeyIsKept(t *testing.T) {
 }
 
 func TestTheAddressOfThePageIsChecked(t *testing.T) {
+	t.Parallel()
 	opts := foundingOptions()
 	opts.Listen = "8700"
 	if _, err := daemon.NewSetup(t.TempDir(), opts); node.CodeOf(err) != node.Invalid || !strings.Contains(err.Error(), "--listen") {

@@ -9,6 +9,7 @@ import (
 )
 
 func TestOnlyRequestsThatEndHoldUpAReopening(t *testing.T) {
+	t.Parallel()
 	f := &front{ready: make(chan struct{})}
 	var busy bool
 	f.setHandler(http.HandlerFunc(func(http.ResponseWriter, *http.Request) { busy = f.busy() }))

@@ -56,6 +56,7 @@ func (f *fullDisk) open(t *testing.T, dir string) *daemon.Daemon {
 // A node on a full disk starts, shows what it has and lets people sign in whom node.json
 // has just named; what the start had to write is written when there is room.
 func TestAStartThatMayNotWrite(t *testing.T) {
+	t.Parallel()
 	dir, disk := filepath.Join(provision(t), "box"), newFullDisk()
 	d := disk.open(t, dir)
 	saveText(t, d, "Có từ trước")
@@ -99,6 +100,7 @@ func TestAStartThatMayNotWrite(t *testing.T) {
 // A province whose disk fills between raft's commit and its store shows what it has,
 // also after another start, and applies the command when there is room.
 func TestAProvinceWithACommandItCantApply(t *testing.T) {
+	t.Parallel()
 	dir, disk := provision(t), newFullDisk()
 	box := open(t, filepath.Join(dir, "box"))
 	saveText(t, box, "Về tỉnh")

@@ -6,7 +6,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net/http"
 	"os"
 	"path/filepath"
 	"slices"
@@ -35,10 +34,9 @@ type snapshotProvince struct {
 }
 
 func newSnapshotProvince(t *testing.T) *snapshotProvince {
-	t.Cleanup(http.DefaultClient.CloseIdleConnections)
 	p := &snapshotProvince{t: t, dir: filepath.Join(t.TempDir(), "province")}
 	testkit.Must(daemon.FoundProvince(t.Context(), p.dir, daemon.ProvinceFounding{
-		Province: "04", Officer: "Lò Thị Mẫu", Passphrase: passphrase, HTTP: "127.0.0.1:0", Listen: "127.0.0.1:0",
+		Province: "04", Officer: "Lò Thị Mẫu", Passphrase: passphrase, HTTP: "127.0.0.1:0", Listen: ownAddress(),
 	}, foundingOptions()))
 	p.start()
 	return p
@@ -50,7 +48,6 @@ func (p *snapshotProvince) start() {
 	ended := make(chan error, 1)
 	go func() { ended <- errors.Join(d.Run(ctx), d.Close()) }()
 	p.Daemon, p.stop = d, sync.OnceFunc(func() {
-		http.DefaultClient.CloseIdleConnections()
 		cancel()
 		testkit.Check(p.t, <-ended)
 	})
@@ -133,6 +130,7 @@ func wantSent(t *testing.T, what string, d *daemon.Daemon, commune string, want 
 }
 
 func TestDecisionsComeBackFromAnOfficeAndGoOnAfterConfirmation(t *testing.T) {
+	t.Parallel()
 	p := newSnapshotProvince(t)
 	online, offline := p.admit(firstCommune), p.admit(secondCommune)
 	putBack := p.snapshot()
@@ -181,6 +179,7 @@ func TestDecisionsComeBackFromAnOfficeAndGoOnAfterConfirmation(t *testing.T) {
 }
 
 func TestForgottenOfficeIsListedAndTakenBackWithoutALetter(t *testing.T) {
+	t.Parallel()
 	for _, key := range []string{"the province's key", "an admission key"} {
 		t.Run(key, func(t *testing.T) {
 			p := newSnapshotProvince(t)
@@ -222,6 +221,7 @@ func indexOfCommune(p *snapshotProvince, code string) string {
 }
 
 func TestForgottenOfficeIsListedFromItsUSBDrive(t *testing.T) {
+	t.Parallel()
 	p, drive := newSnapshotProvince(t), t.TempDir()
 	putBack := p.snapshot()
 	office := p.admit(thirdCommune)

@@ -12,6 +12,7 @@ import (
 
 // The hours in which a line may be used are the office's, wherever the machine thinks it is.
 func TestHoursOfALineAreTheOffices(t *testing.T) {
+	t.Parallel()
 	o := restOptions()
 	o.Now = func() time.Time { return time.Date(2026, 11, 23, 20, 0, 0, 0, time.UTC) }
 	d, err := daemon.OpenOffice(filepath.Join(provision(t), "box"), o)

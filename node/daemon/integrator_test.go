@@ -49,6 +49,7 @@ func tokenOperations(t *testing.T) (map[string]tokenOperation, map[string]json.R
 }
 
 func TestEveryFieldThatATokenMeetsIsDescribed(t *testing.T) {
+	t.Parallel()
 	operations, schemas := tokenOperations(t)
 	var unread []string
 	for id, op := range operations {
@@ -81,6 +82,7 @@ func TestEveryFieldThatATokenMeetsIsDescribed(t *testing.T) {
 }
 
 func TestEveryExampleWorksInAShellAsItIsWritten(t *testing.T) {
+	// It isn't parallel, because a child briefly inherits the locks and ports that other tests are closing.
 	if _, err := exec.LookPath("curl"); err != nil {
 		t.Skip("the examples need curl")
 	}
@@ -124,6 +126,7 @@ func TestEveryExampleWorksInAShellAsItIsWritten(t *testing.T) {
 }
 
 func TestTheManualNamesEveryRouteThatTakesATokenOrAnIdempotencyKey(t *testing.T) {
+	t.Parallel()
 	manual, err := os.ReadFile("../../docs/http-api.md")
 	noError(t, err)
 	for heading, column := range map[string][2]string{

@@ -6,8 +6,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net"
-	"net/http"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -51,7 +49,6 @@ func runningWith(t *testing.T, dir string, opts daemon.Options) *daemon.Daemon {
 // founder runs the first machine of an office, with its officer signed in.
 func founder(t *testing.T) *browser {
 	t.Helper()
-	t.Cleanup(http.DefaultClient.CloseIdleConnections)
 	dir := filepath.Join(t.TempDir(), "first")
 	if _, err := daemon.Found(t.Context(), dir, founding(), foundingOptions()); err != nil {
 		t.Fatal(err)
@@ -93,6 +90,7 @@ func (b *browser) agreeing(ctx context.Context, m daemon.Met) (bool, error) {
 // A machine joins by a code and four words, gets the records, a digit and the officers, and one of
 // them signs in there by a code of the first machine.
 func TestAMachineJoins(t *testing.T) {
+	t.Parallel()
 	first := founder(t)
 	first.ask("POST", "collections/petitions/records", map[string]any{"values": map[string]any{"NoiDung": "Đường hỏng", "NgayTiepNhan": "2026-11-23T03:00:00Z"}})
 	code, address := first.invited()
@@ -132,6 +130,7 @@ func TestAMachineJoins(t *testing.T) {
 
 // Who says at either machine that the words differ ends the invitation, and nothing was written.
 func TestOtherWords(t *testing.T) {
+	t.Parallel()
 	first := founder(t)
 	for _, at := range []string{"here", "there"} {
 		code, address := first.invited()
@@ -156,6 +155,7 @@ func TestOtherWords(t *testing.T) {
 
 // Each thing that goes wrong is told in a sentence, and the next try goes through.
 func TestJoiningGoesWrong(t *testing.T) {
+	t.Parallel()
 	first := founder(t)
 	code, address := first.invited()
 	n := newcomer(t)
@@ -192,6 +192,7 @@ func TestJoiningGoesWrong(t *testing.T) {
 // While the words of one machine are compared, another one with the same code is sent away, and
 // changes nothing for the first.
 func TestTwoMachinesWithOneCode(t *testing.T) {
+	t.Parallel()
 	first := founder(t)
 	code, address := first.invited()
 	order := daemon.EnterOrder{Code: code, Address: address, Machine: "Máy hai"}
@@ -204,17 +205,4 @@ func TestTwoMachinesWithOneCode(t *testing.T) {
 	if err != nil {
 		t.Error(err)
 	}
-}
-
-// nobodyThere is a port that was ours and is closed.
-func nobodyThere(t *testing.T) string {
-	t.Helper()
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err == nil {
-		err = l.Close()
-	}
-	if err != nil {
-		t.Fatal(err)
-	}
-	return l.Addr().String()
 }

@@ -16,6 +16,7 @@ import (
 
 // An office whose clock is years behind joins all the same, and hears that it is.
 func TestJoiningTellsOfAWrongClock(t *testing.T) {
+	t.Parallel()
 	dir, stick := t.TempDir(), t.TempDir()
 	province, office, passphrase := filepath.Join(dir, "province"), filepath.Join(dir, "office"), "một câu dài của tỉnh"
 	opts, behind := foundingOptions(), foundingOptions()
@@ -24,7 +25,7 @@ func TestJoiningTellsOfAWrongClock(t *testing.T) {
 		t.Fatal(err)
 	}
 	_, err := daemon.FoundProvince(t.Context(), province, daemon.ProvinceFounding{
-		Province: "04", Officer: "Lò Thị Mẫu", Passphrase: passphrase, HTTP: "127.0.0.1:0", Listen: "127.0.0.1:0",
+		Province: "04", Officer: "Lò Thị Mẫu", Passphrase: passphrase, HTTP: "127.0.0.1:0", Listen: ownAddress(),
 	}, opts)
 	if err != nil {
 		t.Fatal(err)
@@ -71,6 +72,7 @@ func TestJoiningTellsOfAWrongClock(t *testing.T) {
 // An office waits for its province to certify it, and the province invites it anew instead. The
 // page says so to whoever looks next.
 func TestRefusedWhileNobodyLooks(t *testing.T) {
+	t.Parallel()
 	province, err := foundedProvince(t).Province()
 	if err != nil {
 		t.Fatal(err)

@@ -19,6 +19,7 @@ import (
 
 // A device's keys lie nowhere in its directory as they are.
 func TestDeviceKeysAreSealed(t *testing.T) {
+	t.Parallel()
 	dir := filepath.Join(provision(t), "box")
 	d := open(t, dir)
 	keys, store := d.DeviceKeys(), testkit.Ring(dir).Keys()
@@ -46,6 +47,7 @@ func TestDeviceKeysAreSealed(t *testing.T) {
 // A key file of a device that was changed, or put in the other's place, is refused
 // in a sentence.
 func TestDeviceKeysDamaged(t *testing.T) {
+	t.Parallel()
 	dir := filepath.Join(provision(t), "box")
 	seal, peer := filepath.Join(dir, "seal-key.sealed"), filepath.Join(dir, "peer-key.sealed")
 	good, err := os.ReadFile(seal)
@@ -71,6 +73,7 @@ func TestDeviceKeysDamaged(t *testing.T) {
 // What protects the node is told as it is now, also of slots that change while it
 // runs, and of a key file that is gone.
 func TestProtectionIsTold(t *testing.T) {
+	t.Parallel()
 	dir := filepath.Join(provision(t), "box")
 	d := open(t, dir)
 	defer func() {

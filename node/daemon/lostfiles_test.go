@@ -14,11 +14,12 @@ import (
 )
 
 func TestVanishedScansComeBackOrAreReported(t *testing.T) {
+	t.Parallel()
 	provinceDir, boxDir := filepath.Join(t.TempDir(), "province"), filepath.Join(t.TempDir(), "box")
 	testkit.Must(daemon.Found(t.Context(), boxDir, founding(), foundingOptions()))
 	testkit.Must(daemon.FoundProvince(t.Context(), provinceDir, daemon.ProvinceFounding{
 		Province: "04", Officer: "Lò Thị Mẫu", Password: "mật khẩu quản trị", Passphrase: passphrase,
-		HTTP: "127.0.0.1:0", Listen: "127.0.0.1:0",
+		HTTP: "127.0.0.1:0", Listen: ownAddress(),
 	}, foundingOptions()))
 	province, _ := stoppable(t, provinceDir)
 	box := switchOn(t, boxDir)

@@ -19,6 +19,7 @@ import (
 // A machine with no line to the office joins by a stick, there and back, also where it was turned
 // off meanwhile; a code that is wrong takes nobody in.
 func TestAMachineJoinsByStick(t *testing.T) {
+	// It isn't parallel, because the wizard takes the default ports.
 	first, stick := founder(t), t.TempDir()
 	first.ask("POST", "collections/petitions/records", map[string]any{"values": map[string]any{"NoiDung": "Cầu hỏng", "NgayTiepNhan": "2026-11-23T03:00:00Z"}})
 	dir := filepath.Join(t.TempDir(), "second")

@@ -18,6 +18,7 @@ import (
 // A store that was there and isn't is no new office: not by an unmounted disk, not by
 // files that someone deleted. Nothing that opens the node makes another one.
 func TestAStoreThatIsGoneIsTold(t *testing.T) {
+	t.Parallel()
 	for name, lose := range map[string]func(store string) error{
 		"the directory": os.RemoveAll,
 		"its content": func(store string) error {
@@ -71,6 +72,7 @@ func TestAStoreThatIsGoneIsTold(t *testing.T) {
 
 // What only reads makes no store, at a node that never ran either; running does.
 func TestReadingMakesNoStore(t *testing.T) {
+	t.Parallel()
 	dir := filepath.Join(provision(t), "laptop")
 	for _, name := range []string{"store", "store.made"} {
 		if err := os.RemoveAll(filepath.Join(dir, name)); err != nil {
@@ -90,6 +92,7 @@ func TestReadingMakesNoStore(t *testing.T) {
 
 // A directory from before there was a mark is opened, and gets it.
 func TestAnOlderDirectoryGetsTheMark(t *testing.T) {
+	t.Parallel()
 	dir := filepath.Join(provision(t), "box")
 	d := office(t, dir)
 	save(t, d, 0, 2)
@@ -132,6 +135,7 @@ func names(t *testing.T, dir string) (all []string) {
 // A restore may end after the directory has become a node and before its mark is
 // gone. What the node has done since is not the next restore's to take away.
 func TestAFinishedRestoreIsNotBegunAgain(t *testing.T) {
+	t.Parallel()
 	dir, to, key := filepath.Join(provision(t), "box"), filepath.Join(t.TempDir(), "backups"), recoveryKey(t)
 	d := office(t, dir)
 	save(t, d, 0, 2)
@@ -169,6 +173,7 @@ func TestAFinishedRestoreIsNotBegunAgain(t *testing.T) {
 
 // A certificate that is gone or damaged gets a sentence that names it.
 func TestABadCertificateIsNamed(t *testing.T) {
+	t.Parallel()
 	dir := filepath.Join(provision(t), "box")
 	name := filepath.Join(dir, "certificate.cose")
 	sound, err := os.ReadFile(name)
@@ -195,6 +200,7 @@ func TestABadCertificateIsNamed(t *testing.T) {
 // Certificates of others that are gone or damaged are told, each with what to do, and a
 // repair takes them back from a backup; the node's own as well.
 func TestCertificatesAreVerifiedAndRepaired(t *testing.T) {
+	t.Parallel()
 	pristine, to := filepath.Join(provision(t), "box"), filepath.Join(t.TempDir(), "backups")
 	d := office(t, pristine)
 	save(t, d, 0, 2)
@@ -245,6 +251,7 @@ func TestCertificatesAreVerifiedAndRepaired(t *testing.T) {
 // What was damaged already when it was backed up is put in no place, and isn't said to be
 // mended.
 func TestACertificateDamagedInTheBackupIsNotTaken(t *testing.T) {
+	t.Parallel()
 	dir, to := filepath.Join(provision(t), "box"), filepath.Join(t.TempDir(), "backups")
 	d := office(t, dir)
 	save(t, d, 0, 2)
@@ -279,6 +286,7 @@ func damagedNames(t *testing.T, dir string) (all []string) {
 // A directory that was copied and is opened elsewhere writes logs of its own, so that both can
 // go on; one that is opened again, or was only moved, goes on with its own.
 func TestACopiedDirectoryBeginsItsOwnLogs(t *testing.T) {
+	t.Parallel()
 	root := provision(t)
 	dir, moved, copied := filepath.Join(root, "box"), filepath.Join(root, "moved"), filepath.Join(t.TempDir(), "copied")
 	began := func(dir string) crdt.Incarnation {

@@ -9,6 +9,7 @@ import (
 )
 
 func TestThePartysHeadSeesDirectivesButNoneByOfficerAndAnswersNothing(t *testing.T) {
+	t.Parallel()
 	d, admin := startKind(t, "office")
 	d.Engine().Figures().Wait()
 	chairman := admin.hires(object{"name": "Người Mẫu Một", "roles": []string{"lanh-dao"}})

@@ -39,6 +39,7 @@ func named(t *testing.T, d *daemon.Daemon) map[string]int {
 // make one record, and who is on the records signs in everywhere. A province's stay where
 // they are.
 func TestOfficersAreTakenOver(t *testing.T) {
+	t.Parallel()
 	dir := provision(t)
 	for name, officers := range map[string][]daemon.Officer{"box": {{ID: "lan", Name: "Lan"}, {ID: "hoa", Name: "Hoa"}}, "laptop": {{ID: "lan", Name: "Lan"}}} {
 		c, err := daemon.ReadConfig(filepath.Join(dir, name))
@@ -75,6 +76,7 @@ func TestOfficersAreTakenOver(t *testing.T) {
 // An officer who forgot the password at the laptop gets a code at the box, with no line
 // between the two.
 func TestACodeForAMachineWithoutALine(t *testing.T) {
+	t.Parallel()
 	dir := provision(t)
 	box, laptop := open(t, filepath.Join(dir, "box")), open(t, filepath.Join(dir, "laptop"))
 	defer closed(t, laptop)
@@ -115,6 +117,7 @@ func TestACodeForAMachineWithoutALine(t *testing.T) {
 
 // Who has found a lost laptop makes no codes for the office's other machines by its keys.
 func TestALostMachineGivesNoCodes(t *testing.T) {
+	t.Parallel()
 	root := t.TempDir()
 	authority := ed25519.NewKeyFromSeed(bytes.Repeat([]byte{7}, ed25519.SeedSize))
 	if err := demo.Provision(root, io.MultiReader(bytes.NewReader(authority.Seed()), rand.Reader)); err != nil {

@@ -5,7 +5,6 @@ package daemon_test
 import (
 	"errors"
 	"fmt"
-	"net/http"
 	"path/filepath"
 	"testing"
 
@@ -15,7 +14,7 @@ import (
 
 // An office joins, says how it is, and is switched off: the province knows that it said so.
 func TestAProvinceKnowsHowAnOfficeIsAndThatItStopped(t *testing.T) {
-	t.Cleanup(http.DefaultClient.CloseIdleConnections)
+	t.Parallel()
 	province := foundedProvince(t)
 	machine := func() (m api.OfficeMachine, err error) {
 		one, err := province.Office("01290")

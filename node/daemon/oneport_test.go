@@ -18,9 +18,10 @@ import (
 
 // `make one-port` does the same with real firewalls and proxies.
 func TestOfficeJoinsByWebSocketAndFollowsAnAnnouncement(t *testing.T) {
+	t.Parallel()
 	provinceDir, officeDir := filepath.Join(t.TempDir(), "province"), filepath.Join(t.TempDir(), "office")
 	testkit.Must(daemon.FoundProvince(t.Context(), provinceDir, daemon.ProvinceFounding{
-		Province: "04", Officer: "Lò Thị Mẫu", Passphrase: passphrase, HTTP: "127.0.0.1:0", Listen: "127.0.0.1:0",
+		Province: "04", Officer: "Lò Thị Mẫu", Passphrase: passphrase, HTTP: "127.0.0.1:0", Listen: ownAddress(),
 	}, foundingOptions()))
 	testkit.Must(daemon.Found(t.Context(), officeDir, founding(), foundingOptions()))
 	joinPort := &url.URL{Scheme: "http", Host: testkit.Must(daemon.ReadConfig(provinceDir)).Join}

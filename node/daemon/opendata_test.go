@@ -16,9 +16,10 @@ import (
 )
 
 func TestOpenDataIsOnThePublicSideOnlyWhileItIsPublished(t *testing.T) {
+	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "province")
 	testkit.Must(daemon.FoundProvince(t.Context(), dir, daemon.ProvinceFounding{
-		Province: "12", Officer: "Lò Thị Mẫu", Passphrase: passphrase, HTTP: "127.0.0.1:0", Listen: "127.0.0.1:0",
+		Province: "12", Officer: "Lò Thị Mẫu", Passphrase: passphrase, HTTP: "127.0.0.1:0", Listen: ownAddress(),
 	}, foundingOptions()))
 	config := testkit.Must(daemon.ReadConfig(dir))
 	config.Public = "127.0.0.1:0"

@@ -44,7 +44,6 @@ func (row operationRow) has(column, word string) bool {
 // startKind runs a new node of a kind, and signs its first administrator in.
 func startKind(t *testing.T, kind string) (*daemon.Daemon, *browser) {
 	t.Helper()
-	t.Cleanup(http.DefaultClient.CloseIdleConnections)
 	dir := filepath.Join(t.TempDir(), kind)
 	var err error
 	switch kind {
@@ -56,7 +55,7 @@ func startKind(t *testing.T, kind string) (*daemon.Daemon, *browser) {
 		_, err = daemon.FoundProvince(t.Context(), dir, daemon.ProvinceFounding{
 			Province: map[string]string{"province": "04", "centre": places.Country.Code}[kind],
 			Officer:  "Lò Thị Mẫu", Password: "mật khẩu quản trị", Passphrase: passphrase,
-			HTTP: "127.0.0.1:0", Listen: "127.0.0.1:0",
+			HTTP: "127.0.0.1:0", Listen: ownAddress(),
 		}, foundingOptions())
 	}
 	noError(t, err)
@@ -110,6 +109,7 @@ func describedOperations(t *testing.T, document []byte) map[string]operationRow 
 }
 
 func TestOperationsAndTheirPoliciesAreThoseOfTheGoldenTable(t *testing.T) {
+	t.Parallel()
 	document, err := daemon.Spec()
 	noError(t, err)
 	rows := describedOperations(t, document)
@@ -242,6 +242,7 @@ func wantNoWayInBySession(admin *browser, rows []operationRow) {
 }
 
 func TestEveryOperationRefusesWhoeverLacksItsRights(t *testing.T) {
+	t.Parallel()
 	for _, kind := range nodeKinds[:3] { // A plain hub has no accounts to manage, and no route of its own.
 		t.Run(kind, func(t *testing.T) {
 			d, admin := startKind(t, kind)
@@ -270,6 +271,7 @@ func TestEveryOperationRefusesWhoeverLacksItsRights(t *testing.T) {
 }
 
 func TestEveryOperationRefusesATokenThatIsNotForIt(t *testing.T) {
+	t.Parallel()
 	_, admin := startKind(t, "office")
 	for name, rights := range map[string][]schema.Right{
 		"read": {schema.Read}, "write": {schema.Write, schema.Read}, "figures": {schema.Figures},

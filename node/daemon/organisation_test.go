@@ -12,6 +12,7 @@ import (
 )
 
 func TestTheFrontHasItsOwnPackAndScope(t *testing.T) {
+	t.Parallel()
 	dir, f := t.TempDir(), founding()
 	f.Organisation = "club"
 	if _, err := daemon.Found(t.Context(), dir, f, foundingOptions()); node.CodeOf(err) != node.Invalid {
@@ -47,6 +48,7 @@ func TestTheFrontHasItsOwnPackAndScope(t *testing.T) {
 }
 
 func TestOtherOrganisationsHaveAnInboxAndJoinNoServer(t *testing.T) {
+	t.Parallel()
 	for _, organisation := range []string{"party", "front"} {
 		dir, f := t.TempDir(), founding()
 		f.Organisation = organisation

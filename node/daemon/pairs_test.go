@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"math"
 	"math/rand/v2"
-	"net/http"
 	"os"
 	"path/filepath"
 	"runtime/debug"
@@ -34,10 +33,7 @@ var (
 
 // What two machines did apart is what some order gives on one machine, or a person is asked. See package pairs.
 func TestPairs(t *testing.T) {
-	// Four nodes share this process, so one office's limits would keep the collector busy.
-	t.Setenv("GOGC", "400")
-	t.Setenv("GOMEMLIMIT", "off")
-	defer debug.SetGCPercent(debug.SetGCPercent(400))
+	// It isn't parallel, because it lifts the process's memory limit, which would keep the collector busy.
 	defer debug.SetMemoryLimit(debug.SetMemoryLimit(math.MaxInt64))
 	pairs.Run(t, officeForPairs(t), pairs.Options{
 		Seed: cmp.Or(*pairsSeed, rand.Uint64N(1e9)), Share: *pairsShare, Triples: *pairsTriples, Only: *pairsOnly,
@@ -47,7 +43,6 @@ func TestPairs(t *testing.T) {
 
 // officeForPairs sets up an office of two marked machines in a province that has sent it a register, and stops them.
 func officeForPairs(t *testing.T) pairs.Office {
-	t.Cleanup(http.DefaultClient.CloseIdleConnections)
 	dir := filepath.Join(t.TempDir(), "first")
 	testkit.Must(daemon.Found(t.Context(), dir, founding(), foundingOptions()))
 	onFreePort := func(dir string) *machine {
@@ -119,7 +114,7 @@ func provinceForPairs(t *testing.T, office *daemon.Daemon) *daemon.Daemon {
 	dir := filepath.Join(t.TempDir(), "province")
 	testkit.Must(daemon.FoundProvince(t.Context(), dir, daemon.ProvinceFounding{
 		Province: "04", Officer: "Lò Thị Mẫu", Password: "mật khẩu quản trị", Passphrase: passphrase,
-		HTTP: "127.0.0.1:0", Listen: "127.0.0.1:0",
+		HTTP: "127.0.0.1:0", Listen: ownAddress(),
 	}, foundingOptions()))
 	province := switchOn(t, dir)
 	joinProvince(t, province.Daemon, office)

@@ -14,6 +14,7 @@ import (
 )
 
 func TestEachKindOfNodeRunsItsOwnLoops(t *testing.T) {
+	t.Parallel()
 	dir := provision(t)
 	for kind, loops := range map[string]struct{ has, lacks string }{
 		"box":      {"numbers.follow", "heartbeats.contacts"},
@@ -40,6 +41,7 @@ func TestEachKindOfNodeRunsItsOwnLoops(t *testing.T) {
 }
 
 func TestEveryRouteThatTakesAFileStatesItsLimit(t *testing.T) {
+	t.Parallel()
 	document, err := daemon.Spec()
 	if err != nil {
 		t.Fatal(err)

@@ -5,7 +5,6 @@ package daemon_test
 import (
 	"crypto/rand"
 	"fmt"
-	"net/http"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -89,7 +88,7 @@ func (m *protectedMachine) addPC(administrator *browser, name string) *protected
 }
 
 func TestOfficeOfThreeMachinesMovesToSharedPasswords(t *testing.T) {
-	t.Cleanup(http.DefaultClient.CloseIdleConnections)
+	t.Parallel()
 	const (
 		hoa, lan                 = "Nông Thị Hoa", "Vừ Thị Lan"
 		hoaAtMain, hoaShared     = "cây gạo đầu bản nở đỏ", "nương ngô sau núi Pú Đồn"

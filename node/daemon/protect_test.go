@@ -23,6 +23,7 @@ import (
 // A power cut is played by a copy of the directory. Each copy must then start as `vungxa run` starts it: either without
 // a secret and as it was, or with the sheet and protected.
 func TestAPowerCutAtEachStepOfProtectLosesNothing(t *testing.T) {
+	t.Parallel()
 	t.Run("with its own sheet", func(t *testing.T) { cutPowerWhileProtecting(t, false) })
 	t.Run("with the office's sheet", func(t *testing.T) { cutPowerWhileProtecting(t, true) })
 }
@@ -97,6 +98,7 @@ func cutPowerWhileProtecting(t *testing.T, shared bool) {
 }
 
 func TestAProvinceFoundedWithASheetOpensOnlyWithItsAdministratorsPassword(t *testing.T) {
+	t.Parallel()
 	const password = "mùa lúa chín vàng"
 	code, err := keyring.NewSheet(rand.Reader)
 	testkit.Check(t, err)
@@ -105,7 +107,7 @@ func TestAProvinceFoundedWithASheetOpensOnlyWithItsAdministratorsPassword(t *tes
 	dir, opts := filepath.Join(t.TempDir(), "province"), options()
 	_, err = daemon.FoundProvince(t.Context(), dir, daemon.ProvinceFounding{
 		Province: "04", Officer: "Lò Thị Mẫu", Password: password, Passphrase: "một câu dài của tỉnh", Sheet: sheet,
-		HTTP: "127.0.0.1:0", Listen: "127.0.0.1:0",
+		HTTP: "127.0.0.1:0", Listen: ownAddress(),
 	}, opts)
 	testkit.Check(t, err)
 	if _, err := daemon.New(dir, opts); node.CodeOf(err) != node.Unauthenticated {
@@ -121,6 +123,7 @@ func TestAProvinceFoundedWithASheetOpensOnlyWithItsAdministratorsPassword(t *tes
 }
 
 func TestAProtectedMachineDoesNotReturnToAProgramFromBeforeItsConversion(t *testing.T) {
+	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "office")
 	_, err := daemon.Found(t.Context(), dir, founding(), options())
 	testkit.Check(t, err)

@@ -82,9 +82,10 @@ func fetchPublic(t *testing.T, method, address string, as *browser) (status int,
 }
 
 func TestACitizenLooksADossierUpAndThePublicSideShowsNothingElse(t *testing.T) {
+	t.Parallel()
 	provinceDir, officeDir := filepath.Join(t.TempDir(), "province"), filepath.Join(t.TempDir(), "office")
 	testkit.Must(daemon.FoundProvince(t.Context(), provinceDir, daemon.ProvinceFounding{
-		Province: "04", Officer: "Lò Thị Mẫu", Passphrase: passphrase, HTTP: "127.0.0.1:0", Listen: "127.0.0.1:0",
+		Province: "04", Officer: "Lò Thị Mẫu", Passphrase: passphrase, HTTP: "127.0.0.1:0", Listen: ownAddress(),
 	}, foundingOptions()))
 	testkit.Must(daemon.Found(t.Context(), officeDir, founding(), foundingOptions()))
 	config := testkit.Must(daemon.ReadConfig(provinceDir))

@@ -3,7 +3,6 @@
 package daemon_test
 
 import (
-	"net/http"
 	"path/filepath"
 	"testing"
 
@@ -15,7 +14,7 @@ import (
 // The machine with the office's key is cut off, and the key with it. A new office gets back what the
 // old one's other machine had saved, though that key has certified it.
 func TestAnOfficeIsFoundedAgain(t *testing.T) {
-	t.Cleanup(http.DefaultClient.CloseIdleConnections)
+	t.Parallel()
 	province := foundedProvince(t)
 	found := func() *daemon.Daemon {
 		dir := filepath.Join(t.TempDir(), "office")

@@ -124,6 +124,7 @@ func (h *hubOfMine) reaches(at string, cert []byte) error {
 // A hub's key of the thin link changes with its certificate: who holds the one before
 // still reaches it, and who holds the one before that doesn't any more.
 func TestRenewedKey(t *testing.T) {
+	// It isn't parallel, because a hub that is silent for a second counts as unreachable.
 	h := newHubOfMine(t)
 	certs := [][]byte{h.certify(nil)} // as of before
 	certs = append(certs, h.renew(), h.renew())
@@ -139,6 +140,7 @@ func TestRenewedKey(t *testing.T) {
 // A renewal that stops anywhere leaves a node, which may be renewed again; a
 // certificate that doesn't fit is refused.
 func TestRenewalStops(t *testing.T) {
+	// It isn't parallel, because OnRenewalStep sets a global hook.
 	h := newHubOfMine(t)
 	before := h.renew()
 	var copies []string
@@ -186,6 +188,7 @@ func TestRenewalStops(t *testing.T) {
 // After a renewal that stopped, the key in use lies where the one before does: a
 // certificate for it, of a higher epoch, leaves it there at every step.
 func TestTheKeyInUseAfterARenewalThatStopped(t *testing.T) {
+	// It isn't parallel, because OnRenewalStep sets a global hook.
 	h := newHubOfMine(t)
 	h.renew()
 	d := open(t, h.dir)

@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"io"
 	"net"
-	"net/http"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -20,7 +19,7 @@ import (
 // A node is opened anew with another node.json while an officer is signed in: she stays so, at
 // the same address. A change that fails, or with which it can't open, leaves it as it was.
 func TestReopen(t *testing.T) {
-	t.Cleanup(http.DefaultClient.CloseIdleConnections)
+	// It isn't parallel, because the server gives the early connection only five seconds to send its request.
 	dir := filepath.Join(t.TempDir(), "office")
 	if _, err := daemon.Found(t.Context(), dir, founding(), foundingOptions()); err != nil {
 		t.Fatal(err)

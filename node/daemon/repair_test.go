@@ -74,6 +74,7 @@ func cut(store, pattern string) error {
 // Whatever happens to the store's files, a repair with the backup brings back all
 // that was backed up, and what verify says afterwards is that all is well.
 func TestRepair(t *testing.T) {
+	t.Parallel()
 	pristine, to := filepath.Join(provision(t), "box"), filepath.Join(t.TempDir(), "backups")
 	d := office(t, pristine)
 	save(t, d, 0, 60)
@@ -122,6 +123,7 @@ func TestRepair(t *testing.T) {
 // A repair that begins with a backup obeys the orders which the damaged store had
 // carried out since.
 func TestARepairObeysLaterErasures(t *testing.T) {
+	t.Parallel()
 	dir, to := filepath.Join(provision(t), "box"), filepath.Join(t.TempDir(), "backups")
 	d := office(t, dir)
 	id := saveText(t, d, "Điều phải xóa")
@@ -143,6 +145,7 @@ func TestARepairObeysLaterErasures(t *testing.T) {
 
 // A damaged box takes back from the province's directory what the province received.
 func TestRepairFromAnotherNode(t *testing.T) {
+	t.Parallel()
 	dir := provision(t)
 	box, province := office(t, filepath.Join(dir, "box")), office(t, filepath.Join(dir, "province"))
 	save(t, box, 0, 60)
@@ -169,6 +172,7 @@ func TestRepairFromAnotherNode(t *testing.T) {
 // Compaction has taken entries away: what they said is in the records alone. A repair
 // without a backup saves those, and the entries that follow.
 func TestRepairOfACompactedLog(t *testing.T) {
+	t.Parallel()
 	pristine := filepath.Join(provision(t), "box")
 	d := office(t, pristine)
 	save(t, d, 0, 5)
@@ -242,6 +246,7 @@ func TestRepairOfACompactedLog(t *testing.T) {
 // What is in no log may come back as it was earlier: a repair says so, unless all that
 // was written is surely there.
 func TestARepairTellsWhatMayBeOlder(t *testing.T) {
+	t.Parallel()
 	dir := filepath.Join(provision(t), "box")
 	d := office(t, dir)
 	save(t, d, 0, 2)
@@ -263,6 +268,7 @@ func TestARepairTellsWhatMayBeOlder(t *testing.T) {
 // What people have entered beside the records is in no log, and survives a repair. Every
 // kind of local item that a node at work has is in the store's table.
 func TestRepairKeepsWhatIsInNoLog(t *testing.T) {
+	t.Parallel()
 	dir := filepath.Join(provision(t), "box")
 	d := open(t, dir)
 	saveText(t, d, "Cần giữ")

@@ -17,6 +17,7 @@ import (
 
 // A store whose entries lie at or below a floor is sound, and a repair leaves all that it shows.
 func TestRepairAtAFloor(t *testing.T) {
+	t.Parallel()
 	dir := filepath.Join(provision(t), "box")
 	d := office(t, dir)
 	save(t, d, 0, 3)

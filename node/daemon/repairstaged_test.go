@@ -68,6 +68,7 @@ func copied(t *testing.T, dir string) string {
 // again, comes with a repair as with a start; where what is before it is gone, it is told
 // as lost.
 func TestARepairKeepsWhatWasWrittenDown(t *testing.T) {
+	t.Parallel()
 	dir := filepath.Join(provision(t), "box")
 	d := office(t, dir)
 	save(t, d, 0, 3)
@@ -114,6 +115,7 @@ func TestARepairKeepsWhatWasWrittenDown(t *testing.T) {
 
 // What came too late still waits for a person after a repair.
 func TestARepairKeepsWhatCameTooLate(t *testing.T) {
+	t.Parallel()
 	dir := filepath.Join(provision(t), "box")
 	d := office(t, dir)
 	id, name := saveText(t, d, "Đến muộn"), ""

@@ -23,6 +23,7 @@ import (
 
 // A box burns down. Its backup and the recovery key are elsewhere.
 func TestARestoredNodeIsTheSameDeviceWithNewLogs(t *testing.T) {
+	t.Parallel()
 	dir, stick, key := filepath.Join(provision(t), "box"), t.TempDir(), recoveryKey(t)
 	d := office(t, dir)
 	to := d.BackupFolder(stick)
@@ -79,6 +80,7 @@ type readerFunc func([]byte) (int, error)
 func (f readerFunc) Read(p []byte) (int, error) { return f(p) }
 
 func TestARestoreIsWholeOrNotThere(t *testing.T) {
+	t.Parallel()
 	dir, to, key := filepath.Join(provision(t), "box"), filepath.Join(t.TempDir(), "backups"), recoveryKey(t)
 	d := office(t, dir)
 	save(t, d, 0, 5)
@@ -127,6 +129,7 @@ func TestARestoreIsWholeOrNotThere(t *testing.T) {
 
 // What was erased by order after a backup was made is not in what is restored from it.
 func TestARestoreObeysLaterErasures(t *testing.T) {
+	t.Parallel()
 	dir, to, key := filepath.Join(provision(t), "box"), filepath.Join(t.TempDir(), "backups"), recoveryKey(t)
 	d := office(t, dir)
 	save(t, d, 0, 3)
@@ -150,6 +153,7 @@ func TestARestoreObeysLaterErasures(t *testing.T) {
 
 // Who knows the recovery recipient can make a backup for it, of a node of their own.
 func TestAForeignBackupIsKnownByItsAuthority(t *testing.T) {
+	t.Parallel()
 	ours, to, key := provision(t), filepath.Join(t.TempDir(), "backups"), recoveryKey(t)
 	c, err := daemon.ReadConfig(filepath.Join(ours, "box"))
 	if err != nil {
@@ -171,6 +175,7 @@ func TestAForeignBackupIsKnownByItsAuthority(t *testing.T) {
 
 // A backup of a running node is made by the node, as the command line asks it to.
 func TestARunningNodeIsBackedUp(t *testing.T) {
+	t.Parallel()
 	dir, to := filepath.Join(provision(t), "box"), filepath.Join(t.TempDir(), "backups")
 	d := open(t, dir)
 	ctx, stop := context.WithCancel(t.Context())

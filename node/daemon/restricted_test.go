@@ -131,7 +131,7 @@ func readsLetter(t *testing.T, d *daemon.Daemon, address, marker string) error {
 // An office of three machines marks one of them, and later joins its province. One machine is away meanwhile. The
 // marked machine, what is restored from its backup and the province show the markers, and no office's store holds them.
 func TestComplaintsAreReadableOnlyOnMarkedMachinesAndAtTheProvince(t *testing.T) {
-	t.Cleanup(http.DefaultClient.CloseIdleConnections)
+	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "first")
 	_, err := daemon.Found(t.Context(), dir, founding(), foundingOptions())
 	must(t, err)

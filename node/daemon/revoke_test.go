@@ -7,7 +7,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"net/http"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -27,7 +26,7 @@ func foundedProvince(t *testing.T) *daemon.Daemon {
 	t.Helper()
 	dir := filepath.Join(t.TempDir(), "province")
 	_, err := daemon.FoundProvince(t.Context(), dir, daemon.ProvinceFounding{
-		Province: "04", Officer: "Lò Thị Mẫu", Password: "mật khẩu quản trị", Passphrase: passphrase, HTTP: "127.0.0.1:0", Listen: "127.0.0.1:0",
+		Province: "04", Officer: "Lò Thị Mẫu", Password: "mật khẩu quản trị", Passphrase: passphrase, HTTP: "127.0.0.1:0", Listen: ownAddress(),
 	}, foundingOptions())
 	if err != nil {
 		t.Fatal(err)
@@ -165,7 +164,7 @@ func staysOut(t *testing.T, lost *daemon.Daemon, from ...*daemon.Daemon) {
 // records from then on, and a person takes it over. The laptop gets in nowhere, under a new
 // incarnation neither.
 func TestAStolenLaptopIsCutOff(t *testing.T) {
-	t.Cleanup(http.DefaultClient.CloseIdleConnections)
+	t.Parallel()
 	province := foundedProvince(t)
 	dir := filepath.Join(t.TempDir(), "first")
 	if _, err := daemon.Found(t.Context(), dir, founding(), foundingOptions()); err != nil {
@@ -237,7 +236,7 @@ func TestAStolenLaptopIsCutOff(t *testing.T) {
 // What the founding, the invitation and the officer's page have done is in the log, and the
 // log is as it was written. Nobody edits it as a record.
 func TestWhatAdministratorsDoIsNoted(t *testing.T) {
-	t.Cleanup(http.DefaultClient.CloseIdleConnections)
+	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "first")
 	if _, err := daemon.Found(t.Context(), dir, founding(), foundingOptions()); err != nil {
 		t.Fatal(err)

@@ -46,6 +46,7 @@ func (p *snapshotProvince) seesCommune(code, fields, want string) {
 }
 
 func TestServerThatWasPutBackAdmitsNobodyUntilItsNoticeIsClosed(t *testing.T) {
+	t.Parallel()
 	p, drive := newAdmittingProvince(t, firstCommune, secondCommune, thirdCommune), t.TempDir()
 	used, byNetwork, byDrive := p.Letter(firstCommune), p.Letter(secondCommune), p.Letter(thirdCommune)
 	putBack := p.snapshot()
@@ -92,6 +93,7 @@ func TestServerThatWasPutBackAdmitsNobodyUntilItsNoticeIsClosed(t *testing.T) {
 }
 
 func TestPassphraseDoesNotAdmitTheRivalOfAForgottenOffice(t *testing.T) {
+	t.Parallel()
 	p := newAdmittingProvince(t, firstCommune, secondCommune, thirdCommune)
 	letters := map[string]daemon.JoinOrder{}
 	for _, commune := range []string{firstCommune, secondCommune, thirdCommune} {
@@ -135,6 +137,7 @@ func addPC(t *testing.T, office *daemon.Daemon, name string) *daemon.Daemon {
 
 // The server's whole disk is put back, so nothing tells it until the office that it has forgotten calls.
 func TestRivalAdmittedAfterAnUnnoticedSnapshotGetsNoRecordsOfTheRealOffice(t *testing.T) {
+	t.Parallel()
 	p := newAdmittingProvince(t, firstCommune)
 	letter := daemon.JoinOrder{Code: p.Letter(firstCommune)}
 	vm := &virtualMachine{t: t, dir: p.dir, stop: p.stop}
@@ -207,6 +210,7 @@ func TestRivalAdmittedAfterAnUnnoticedSnapshotGetsNoRecordsOfTheRealOffice(t *te
 }
 
 func TestTakingBackAReplacementCanKeepTheOfficesPCs(t *testing.T) {
+	t.Parallel()
 	p := newSnapshotProvince(t)
 	admit := func(machine string) *daemon.Daemon {
 		p.admin.ask("POST", "province/certify", object{"passphrase": passphrase})

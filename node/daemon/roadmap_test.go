@@ -26,7 +26,7 @@ func shippedRoadmap(t *testing.T) []byte {
 func onRoad(t *testing.T) (province, office *daemon.Daemon, provinceDir string) {
 	opts, provinceDir, officeDir := inviting(), filepath.Join(t.TempDir(), "province"), filepath.Join(t.TempDir(), "office")
 	opts.Roadmap = shippedRoadmap(t)
-	_, err := daemon.FoundProvince(t.Context(), provinceDir, daemon.ProvinceFounding{Province: "04", Officer: "Lò Thị Mẫu", Passphrase: passphrase, HTTP: "127.0.0.1:0", Listen: "127.0.0.1:0"}, opts)
+	_, err := daemon.FoundProvince(t.Context(), provinceDir, daemon.ProvinceFounding{Province: "04", Officer: "Lò Thị Mẫu", Passphrase: passphrase, HTTP: "127.0.0.1:0", Listen: ownAddress()}, opts)
 	if err == nil {
 		_, err = daemon.Found(t.Context(), officeDir, founding(), opts)
 	}
@@ -47,6 +47,7 @@ func round(t *testing.T, province *daemon.Daemon) {
 const road = "province/roadmap"
 
 func TestPhasesAndRulesInWaves(t *testing.T) {
+	t.Parallel()
 	province, office, dir := onRoad(t)
 	admin, officer := signIn(t, province), signIn(t, office)
 	officer.sees("asks", "roadmap", "<nil>")
@@ -104,6 +105,7 @@ func TestPhasesAndRulesInWaves(t *testing.T) {
 }
 
 func TestAnOfficeAtWorkKeepsItsPages(t *testing.T) {
+	t.Parallel()
 	province, office, _ := onRoad(t)
 	officer := signIn(t, office)
 	officer.ask("POST", "collections/hamlets/records", object{"values": object{"Ten": "Nà Mẫu"}})

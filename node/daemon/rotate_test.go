@@ -32,17 +32,6 @@ const (
 	envKill   = "VUNGXA_ROTATE_TEST_KILL"
 )
 
-func TestMain(m *testing.M) {
-	if dir := os.Getenv(envRotate); dir != "" {
-		if err := rotateAndDie(dir); err != nil {
-			fmt.Println(err)
-			os.Exit(1)
-		}
-		return
-	}
-	os.Exit(m.Run())
-}
-
 func rotateAndDie(dir string) error {
 	at, err := strconv.Atoi(os.Getenv(envKill))
 	if err != nil {
@@ -147,6 +136,7 @@ func heads(t *testing.T, dir string) map[crdt.LogID]crdt.Head {
 // After a change of the data key the node goes on as the same device under another
 // key, raft included, and the old key opens nothing of it.
 func TestRotate(t *testing.T) {
+	t.Parallel()
 	all := received(t)
 	for _, name := range []string{"box", "province"} {
 		dir := filepath.Join(all, name)
@@ -180,6 +170,7 @@ func TestRotate(t *testing.T) {
 }
 
 func TestRotateRefuses(t *testing.T) {
+	t.Parallel()
 	dir := filepath.Join(provision(t), "box")
 	ring := testkit.Ring(dir)
 	text, err := keyring.NewKeyText(rand.Reader)
@@ -214,6 +205,7 @@ func TestRotateRefuses(t *testing.T) {
 // Killed at any step, the node opens with everything that it had, under the old key
 // or the new.
 func TestKilledInARotation(t *testing.T) {
+	// It isn't parallel, because a child briefly inherits the locks and ports that other tests are closing.
 	if testing.Short() {
 		t.Skip("a process for every step")
 	}
@@ -261,6 +253,7 @@ func TestKilledInARotation(t *testing.T) {
 // A store that was put back to an earlier state has to say so to the engine; the copy
 // under a new key couldn't.
 func TestADamagedStoreIsNotCopiedToANewKey(t *testing.T) {
+	t.Parallel()
 	dir := filepath.Join(provision(t), "box")
 	d := office(t, dir)
 	save(t, d, 0, 3)
@@ -287,6 +280,7 @@ func TestADamagedStoreIsNotCopiedToANewKey(t *testing.T) {
 
 // What lies under the old key is named before the key goes, or goes with it.
 func TestNothingStaysUnderTheOldKey(t *testing.T) {
+	t.Parallel()
 	dir := filepath.Join(provision(t), "box")
 	d := office(t, dir)
 	save(t, d, 0, 3)

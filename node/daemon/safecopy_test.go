@@ -7,7 +7,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"net/http"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -21,6 +20,7 @@ import (
 )
 
 func TestAMachineThatIsNotProtectedRefusesResidents(t *testing.T) {
+	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "box")
 	testkit.Must(daemon.Found(t.Context(), dir, founding(), foundingOptions()))
 	d := office(t, dir)
@@ -32,8 +32,8 @@ func TestAMachineThatIsNotProtectedRefusesResidents(t *testing.T) {
 }
 
 func TestAProvinceHoldsResidentsAndShowsThemNowhere(t *testing.T) {
+	t.Parallel()
 	const name = "Sùng Thị Dấuvết"
-	t.Cleanup(http.DefaultClient.CloseIdleConnections)
 	boxDir, provinceDir := filepath.Join(t.TempDir(), "box"), filepath.Join(t.TempDir(), "hub")
 	protected, opts := founding(), inviting()
 	protected.Password = "mùa lúa chín vàng"
@@ -42,7 +42,7 @@ func TestAProvinceHoldsResidentsAndShowsThemNowhere(t *testing.T) {
 	testkit.Must(daemon.Found(t.Context(), boxDir, protected, foundingOptions()))
 	testkit.Must(daemon.FoundProvince(t.Context(), provinceDir, daemon.ProvinceFounding{
 		Province: "04", Officer: "Lò Thị Mẫu", Password: "mật khẩu quản trị", Passphrase: passphrase,
-		HTTP: "127.0.0.1:0", Listen: "127.0.0.1:0",
+		HTTP: "127.0.0.1:0", Listen: ownAddress(),
 	}, foundingOptions()))
 	box, province := runningWith(t, boxDir, opts), running(t, provinceDir)
 	joinProvince(t, province, box)

@@ -30,6 +30,7 @@ collections:
 
 // The province's server commits what it saves for a commune, and a stick brings it there.
 func TestAStickBringsWhatTheProvinceSaved(t *testing.T) {
+	t.Parallel()
 	c := newCarried(t)
 	stick := t.TempDir()
 	with := func(machine string, do func(*daemon.Daemon)) {

@@ -41,12 +41,13 @@ func awaitTrue(t *testing.T, what string, ask func(attach.Hash) (bool, error), h
 }
 
 func TestAProvinceKeepsItsScansInABucket(t *testing.T) {
+	t.Parallel()
 	bucket := s3test.New(t, time.Now)
 	provinceDir, boxDir := filepath.Join(t.TempDir(), "province"), filepath.Join(t.TempDir(), "box")
 	testkit.Must(daemon.Found(t.Context(), boxDir, founding(), foundingOptions()))
 	testkit.Must(daemon.FoundProvince(t.Context(), provinceDir, daemon.ProvinceFounding{
 		Province: "04", Officer: "Lò Thị Mẫu", Password: "mật khẩu quản trị", Passphrase: passphrase,
-		HTTP: "127.0.0.1:0", Listen: "127.0.0.1:0",
+		HTTP: "127.0.0.1:0", Listen: ownAddress(),
 	}, foundingOptions()))
 	province, stopProvince := stoppable(t, provinceDir)
 	box := switchOn(t, boxDir)

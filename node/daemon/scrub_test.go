@@ -11,6 +11,7 @@ import (
 // A file of the store that isn't as it was written is told of on the page, also at
 // the starts after it was put right.
 func TestDamageIsOnThePage(t *testing.T) {
+	t.Parallel()
 	dir := filepath.Join(provision(t), "box")
 	d := open(t, dir)
 	if n := d.Info().Damage.Count; n != 0 {

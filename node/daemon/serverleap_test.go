@@ -4,7 +4,6 @@ package daemon_test
 
 import (
 	"fmt"
-	"net/http"
 	"path/filepath"
 	"testing"
 	"time"
@@ -17,12 +16,12 @@ import (
 
 // One session of the administrator lasts through all of it.
 func TestAServerSignsThroughALeapAWrongAnswerAndItsCorrection(t *testing.T) {
+	t.Parallel()
 	const scope, password = "c/01290", "mật khẩu quản trị"
-	t.Cleanup(http.DefaultClient.CloseIdleConnections)
 	serverDir, officeDir := filepath.Join(t.TempDir(), "province"), filepath.Join(t.TempDir(), "office")
 	testkit.Must(daemon.FoundProvince(t.Context(), serverDir, daemon.ProvinceFounding{
 		Province: "04", Officer: "Lò Thị Mẫu", Password: password, Passphrase: passphrase,
-		HTTP: "127.0.0.1:0", Listen: "127.0.0.1:0",
+		HTTP: "127.0.0.1:0", Listen: ownAddress(),
 	}, foundingOptions()))
 	testkit.Must(daemon.Found(t.Context(), officeDir, founding(), foundingOptions()))
 	config := testkit.Must(daemon.ReadConfig(officeDir))

@@ -14,6 +14,7 @@ import (
 )
 
 func TestOnASharedPCANodeTakesFreePortsUnlessItIsCalledThere(t *testing.T) {
+	t.Parallel()
 	other := testkit.Must(net.Listen("tcp", "127.0.0.1:0"))
 	defer other.Close()
 	taken, nodes := other.Addr().String(), provision(t)

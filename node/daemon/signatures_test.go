@@ -4,7 +4,6 @@ package daemon_test
 
 import (
 	"fmt"
-	"net/http"
 	"path/filepath"
 	"testing"
 
@@ -13,7 +12,7 @@ import (
 )
 
 func TestSignaturesAreShownOnlyToWhoMayOpenTheFile(t *testing.T) {
-	t.Cleanup(http.DefaultClient.CloseIdleConnections)
+	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "first")
 	_, err := daemon.Found(t.Context(), dir, founding(), foundingOptions())
 	must(t, err)

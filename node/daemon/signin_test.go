@@ -173,6 +173,7 @@ func newStrictBox(t *testing.T) strictBox {
 }
 
 func TestAnAdministratorCannotQuietlyBecomeTheChairman(t *testing.T) {
+	t.Parallel()
 	box := newStrictBox(t)
 	lan, stranger := box.lan, newTab(t, box.URL())
 	if _, listed := stranger.send("GET", "officers", nil); strings.TrimSpace(listed) != "[]" {
@@ -199,6 +200,7 @@ func TestAnAdministratorCannotQuietlyBecomeTheChairman(t *testing.T) {
 }
 
 func TestCommandsOnAProtectedNodeNeedAnAdministrator(t *testing.T) {
+	t.Parallel()
 	box := newStrictBox(t)
 	control, err := daemon.ReadControl(box.dir)
 	noError(t, err)
@@ -276,15 +278,16 @@ func TestCommandsOnAProtectedNodeNeedAnAdministrator(t *testing.T) {
 }
 
 func TestAProvincesOfficersWorkAtEveryMember(t *testing.T) {
+	t.Parallel()
 	dirs := []string{t.TempDir(), t.TempDir()}
 	_, err := daemon.FoundProvince(t.Context(), dirs[0], daemon.ProvinceFounding{
-		Province: "12", Officer: "Lò Thị Mẫu", Password: adminPassword, Passphrase: passphrase, Listen: "127.0.0.1:0",
+		Province: "12", Officer: "Lò Thị Mẫu", Password: adminPassword, Passphrase: passphrase, Listen: ownAddress(),
 	}, restOptions())
 	noError(t, err)
 	first, stop := runMember(t, dirs[0])
 	invited, err := first.AddMember(t.Context(), daemon.MemberOrder{Passphrase: passphrase})
 	noError(t, err)
-	joining := daemon.MemberJoining{Code: invited.Code, Machine: "Máy hai", Listen: "127.0.0.1:0"}
+	joining := daemon.MemberJoining{Code: invited.Code, Machine: "Máy hai", Listen: ownAddress()}
 	noError(t, daemon.JoinMembers(t.Context(), dirs[1], joining, restOptions()))
 	switchProtection(t, dirs[1], true)
 	second, _ := runMember(t, dirs[1])
@@ -407,6 +410,7 @@ func everyRequest(t *testing.T, pack *schema.Pack, records map[string]string) (r
 }
 
 func TestAProvincesViewerGetsFiguresAndNoCitizen(t *testing.T) {
+	t.Parallel()
 	province := foundedProvince(t)
 	dir := filepath.Join(t.TempDir(), "office")
 	_, err := daemon.Found(t.Context(), dir, founding(), foundingOptions())

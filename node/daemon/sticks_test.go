@@ -86,6 +86,7 @@ func (c carried) imports(node, stick string) (out api.StickSwapped) {
 // What a person types is told of as what it is, in words of both languages, and nothing
 // that the system says is put before people.
 func TestPathsOfSticks(t *testing.T) {
+	t.Parallel()
 	c := newCarried(t)
 	dir := t.TempDir()
 	file, own := filepath.Join(dir, "file"), filepath.Join(dir, "own")
@@ -115,6 +116,7 @@ func TestPathsOfSticks(t *testing.T) {
 // A directory of the node's own disk may be meant, for files that go by e-mail; who thinks
 // that it is a stick is told.
 func TestAStickThatIsTheOwnDisk(t *testing.T) {
+	t.Parallel()
 	c := newCarried(t)
 	c.at("box", func(d *daemon.Daemon) {
 		found, err := d.InspectStick(t.Context(), filepath.Dir(c.dir))
@@ -126,6 +128,7 @@ func TestAStickThatIsTheOwnDisk(t *testing.T) {
 
 // Machines that no line joins get each other's saves, attachments and receipts by a stick.
 func TestSticksThereAndBack(t *testing.T) {
+	t.Parallel()
 	c := newCarried(t)
 	stick := t.TempDir()
 	content := bytes.Repeat([]byte("một tấm ảnh "), 30_000)

@@ -27,6 +27,7 @@ import (
 // reason, what is saved afterwards arrives, and what was refused arrives when it is mended
 // and saved again.
 func TestTheProvinceRefusesOne(t *testing.T) {
+	t.Parallel()
 	dir := provision(t)
 	province, _ := told(t, filepath.Join(dir, "province"))
 	serve(t, province)

@@ -6,7 +6,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"net/http"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -52,13 +51,12 @@ func (f *troubledFleet) options() daemon.Options {
 
 // newTroubledFleet begins on a Monday morning, in a month without a holiday.
 func newTroubledFleet(t *testing.T) *troubledFleet {
-	t.Cleanup(http.DefaultClient.CloseIdleConnections)
 	f, dir := &troubledFleet{T: t}, filepath.Join(t.TempDir(), "province")
 	f.offset.Store(int64(time.Until(time.Date(2027, 3, 1, 9, 0, 0, 0, due.Vietnam))))
 	_, f.communes, _ = places.Members("04")
 	testkit.Must(daemon.FoundProvince(t.Context(), dir, daemon.ProvinceFounding{
 		Province: "04", Officer: "Lò Thị Mẫu", Password: "mật khẩu quản trị", Passphrase: passphrase,
-		HTTP: "127.0.0.1:0", Listen: "127.0.0.1:0",
+		HTTP: "127.0.0.1:0", Listen: ownAddress(),
 	}, f.options()))
 	f.province = runningWith(t, dir, f.options())
 	testkit.Must(testkit.Must(f.province.Province()).Certify(api.CertifyOrder{Passphrase: passphrase}))
@@ -187,6 +185,7 @@ func (f *troubledFleet) check(m *fleetMachine, kind, wantID string) string {
 }
 
 func TestTheProvinceNamesEachTroubleAndLeavesHealthyCommunesAlone(t *testing.T) {
+	t.Parallel()
 	f := newTroubledFleet(t)
 	want := map[*fleetMachine]string{}
 	plant := func(needs string) *fleetMachine {

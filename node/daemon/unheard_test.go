@@ -5,7 +5,6 @@ package daemon_test
 import (
 	"encoding/json"
 	"fmt"
-	"net/http"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -23,12 +22,12 @@ import (
 
 // An office has a PC that works, one whose three dossiers never arrive, and a spare. Three weeks go by.
 func TestUnheardPCIsANeedAndAGapUntilItSyncsOrIsNotInUse(t *testing.T) {
+	t.Parallel()
 	const commune = "01290"
-	t.Cleanup(http.DefaultClient.CloseIdleConnections)
 	serverDir, officeDir := filepath.Join(t.TempDir(), "province"), filepath.Join(t.TempDir(), "office")
 	testkit.Must(daemon.FoundProvince(t.Context(), serverDir, daemon.ProvinceFounding{
 		Province: "04", Officer: "Lò Thị Mẫu", Password: "mật khẩu quản trị", Passphrase: passphrase,
-		HTTP: "127.0.0.1:0", Listen: "127.0.0.1:0",
+		HTTP: "127.0.0.1:0", Listen: ownAddress(),
 	}, foundingOptions()))
 	testkit.Must(daemon.Found(t.Context(), officeDir, founding(), foundingOptions()))
 	config := testkit.Must(daemon.ReadConfig(officeDir))

@@ -38,6 +38,7 @@ const (
 var writeV1 = flag.Bool("write-v1", false, "make testdata/v1.tar.gz and v1.jsonl, which must not be there")
 
 func TestV1IsOpenedForEver(t *testing.T) {
+	t.Parallel()
 	if *writeV1 {
 		makeV1(t)
 	}

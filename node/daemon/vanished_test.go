@@ -16,6 +16,7 @@ import (
 // A store that is gone is most often a disk that isn't mounted: no empty one takes
 // its place unless someone says so.
 func TestRepairDoesNotReplaceAVanishedStore(t *testing.T) {
+	t.Parallel()
 	dir := filepath.Join(provision(t), "box")
 	closed(t, office(t, dir))
 	if err := os.RemoveAll(filepath.Join(dir, "store")); err != nil {
@@ -36,6 +37,7 @@ func TestRepairDoesNotReplaceAVanishedStore(t *testing.T) {
 // A directory of nodes is no node, and says whose they are; a directory is told to be
 // locked by which process.
 func TestWhoseDirectoryItIs(t *testing.T) {
+	t.Parallel()
 	dir := filepath.Join(provision(t), "box")
 	if _, err := daemon.ReadConfig(filepath.Dir(dir)); !strings.Contains(node.Reason(err).VI, dir) || node.CodeOf(err) != node.NotFound {
 		t.Errorf("%v; want %s named", err, dir)
@@ -52,6 +54,7 @@ func TestWhoseDirectoryItIs(t *testing.T) {
 
 // Backups with many parts gone are told in one line each.
 func TestVerifyCountsMissingParts(t *testing.T) {
+	t.Parallel()
 	to, key := filepath.Join(t.TempDir(), "backups"), recoveryKey(t)
 	d := office(t, filepath.Join(provision(t), "box"))
 	save(t, d, 0, 5)
@@ -73,6 +76,7 @@ func TestVerifyCountsMissingParts(t *testing.T) {
 
 // A dump of a damaged store says that it isn't all, also where no line was passed over.
 func TestADumpCountsWhatIsNotBelieved(t *testing.T) {
+	t.Parallel()
 	dir := filepath.Join(provision(t), "box")
 	d := office(t, dir)
 	save(t, d, 0, 5)

@@ -92,11 +92,10 @@ func (m *virtualMachine) flush() {
 }
 
 func joinedMachines(t *testing.T) (province, office *virtualMachine) {
-	t.Cleanup(http.DefaultClient.CloseIdleConnections)
 	province = &virtualMachine{t: t, dir: filepath.Join(t.TempDir(), "province")}
 	office = &virtualMachine{t: t, dir: filepath.Join(t.TempDir(), "office")}
 	testkit.Must(daemon.FoundProvince(t.Context(), province.dir, daemon.ProvinceFounding{
-		Province: "04", Officer: "Lò Thị Mẫu", Passphrase: passphrase, HTTP: "127.0.0.1:0", Listen: "127.0.0.1:0",
+		Province: "04", Officer: "Lò Thị Mẫu", Passphrase: passphrase, HTTP: "127.0.0.1:0", Listen: ownAddress(),
 	}, foundingOptions()))
 	testkit.Must(daemon.Found(t.Context(), office.dir, founding(), foundingOptions()))
 	province.start()
@@ -107,6 +106,7 @@ func joinedMachines(t *testing.T) (province, office *virtualMachine) {
 }
 
 func TestAnOfficeWhoseImageWasPutBackGoesOnByItself(t *testing.T) {
+	t.Parallel()
 	province, office := joinedMachines(t)
 	putBack := office.snapshot()
 	_, forgotten := office.certify()
@@ -146,6 +146,7 @@ func TestAnOfficeWhoseImageWasPutBackGoesOnByItself(t *testing.T) {
 }
 
 func TestUploadFromAPageLeftOpenDoesNotLandOnTheRecordThatHasItsIDNow(t *testing.T) {
+	t.Parallel()
 	province, office := joinedMachines(t)
 	putBack := office.snapshot()
 	first := saveText(t, office.Daemon, "của người thứ nhất")
@@ -177,6 +178,7 @@ func TestUploadFromAPageLeftOpenDoesNotLandOnTheRecordThatHasItsIDNow(t *testing
 }
 
 func TestAProvinceWhoseImageWasPutBackLearnsItFromAnOffice(t *testing.T) {
+	t.Parallel()
 	province, office := joinedMachines(t)
 	putBack := province.snapshot()
 	office.flush()
@@ -196,6 +198,7 @@ func TestAProvinceWhoseImageWasPutBackLearnsItFromAnOffice(t *testing.T) {
 }
 
 func TestACopiedProvinceCallsNoCoverageCompleteUntilItsOfficeCalls(t *testing.T) {
+	t.Parallel()
 	province, office := joinedMachines(t)
 	office.stop()
 	province.stop()

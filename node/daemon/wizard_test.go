@@ -37,6 +37,7 @@ func wizardAt(t *testing.T, dir string) (api, secret string, opened <-chan *daem
 }
 
 func TestTheWizardsDraftIsShownOnlyWithItsLink(t *testing.T) {
+	// It isn't parallel, because the wizard takes the default ports.
 	api, secret, _ := wizardAt(t, filepath.Join(t.TempDir(), "office"))
 	draft := map[string]any{"values": map[string]any{"sheet": "000014-006697"}}
 	if status, _ := call(t, "PUT", api+"/setup/draft", secret, draft); status != http.StatusOK {
@@ -52,6 +53,7 @@ func TestTheWizardsDraftIsShownOnlyWithItsLink(t *testing.T) {
 }
 
 func TestTheLetterAndTheBackupsArePartOfFounding(t *testing.T) {
+	// It isn't parallel, because the wizard takes the default ports.
 	dir := filepath.Join(t.TempDir(), "office")
 	api, secret, opened := wizardAt(t, dir)
 	sheet := testkit.Must(keyring.NewSheet(rand.Reader))
@@ -81,6 +83,7 @@ func TestTheLetterAndTheBackupsArePartOfFounding(t *testing.T) {
 }
 
 func TestTheWizardsProvinceHasTheSecretsOfItsDocument(t *testing.T) {
+	// It isn't parallel, because the wizard takes the default ports.
 	api, secret, opened := wizardAt(t, filepath.Join(t.TempDir(), "server"))
 	_, document := call(t, "POST", api+"/setup/safe-document", secret, map[string]any{"province": "04"})
 	status, answer := call(t, "POST", api+"/setup/province", secret, map[string]any{

@@ -12,6 +12,7 @@ import (
 )
 
 func TestWordFilesObeyRightsAndAreLoggedAsExports(t *testing.T) {
+	t.Parallel()
 	dir := filepath.Join(provision(t), "box")
 	switchProtection(t, dir, true)
 	box := open(t, dir)
