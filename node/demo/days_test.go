@@ -15,12 +15,14 @@ import (
 
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/machine/loopstatus"
+	"github.com/vungxa/vungxa/node/internal/machine/maintenance"
 	"github.com/vungxa/vungxa/node/internal/office/scores"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/overview"
 )
 
 func TestTourIsRightOnAnyDay(t *testing.T) {
+	maintenance.ShareProcess() // as the command that runs the tour does
 	for _, day := range []struct{ name, now, lastMonth, thisMonth string }{
 		{"New Year while it is December in UTC", "2027-01-01T00:30:00+07:00", "2026-12", "2027-01"},
 		{"first working morning of a year", "2027-01-04T07:45:00+07:00", "2026-12", "2027-01"},
