@@ -26,7 +26,8 @@ func foundedProvince(t *testing.T) *daemon.Daemon {
 	t.Helper()
 	dir := filepath.Join(t.TempDir(), "province")
 	_, err := daemon.FoundProvince(t.Context(), dir, daemon.ProvinceFounding{
-		Province: "04", Officer: "Lò Thị Mẫu", Password: "mật khẩu quản trị", Passphrase: passphrase, HTTP: "127.0.0.1:0", Listen: ownAddress(),
+		Province: "04", Officer: "Lò Thị Mẫu", Password: "mật khẩu quản trị", Passphrase: passphrase,
+		HTTP: "127.0.0.1:0", Listen: ownAddress(),
 	}, foundingOptions())
 	if err != nil {
 		t.Fatal(err)

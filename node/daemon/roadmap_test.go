@@ -26,7 +26,9 @@ func shippedRoadmap(t *testing.T) []byte {
 func onRoad(t *testing.T) (province, office *daemon.Daemon, provinceDir string) {
 	opts, provinceDir, officeDir := inviting(), filepath.Join(t.TempDir(), "province"), filepath.Join(t.TempDir(), "office")
 	opts.Roadmap = shippedRoadmap(t)
-	_, err := daemon.FoundProvince(t.Context(), provinceDir, daemon.ProvinceFounding{Province: "04", Officer: "Lò Thị Mẫu", Passphrase: passphrase, HTTP: "127.0.0.1:0", Listen: ownAddress()}, opts)
+	_, err := daemon.FoundProvince(t.Context(), provinceDir, daemon.ProvinceFounding{
+		Province: "04", Officer: "Lò Thị Mẫu", Passphrase: passphrase, HTTP: "127.0.0.1:0", Listen: ownAddress(),
+	}, opts)
 	if err == nil {
 		_, err = daemon.Found(t.Context(), officeDir, founding(), opts)
 	}

@@ -129,7 +129,9 @@ func triesRules(t *testing.T, admin *browser) {
 // BenchmarkRules sends 30 rules to the largest province's 168 communes, and lists them.
 func BenchmarkRules(b *testing.B) {
 	dir := filepath.Join(b.TempDir(), "province")
-	_, err := daemon.FoundProvince(b.Context(), dir, daemon.ProvinceFounding{Province: "79", Officer: "Lò Thị Mẫu", Passphrase: passphrase, HTTP: "127.0.0.1:0", Listen: ownAddress()}, foundingOptions())
+	_, err := daemon.FoundProvince(b.Context(), dir, daemon.ProvinceFounding{
+		Province: "79", Officer: "Lò Thị Mẫu", Passphrase: passphrase, HTTP: "127.0.0.1:0", Listen: ownAddress(),
+	}, foundingOptions())
 	if err != nil {
 		b.Fatal(err)
 	}

@@ -196,7 +196,8 @@ func TestUplinkOfAStolenMemberNeedsARevocationAndANewLetter(t *testing.T) {
 func server(t *testing.T, dir, name string, founding ...string) *place {
 	t.Helper()
 	p := &place{name: name, dir: filepath.Join(dir, name)}
-	told(t, "mật khẩu quản trị\n"+passphrase+"\n", append(founding, "--dir", p.dir, "--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", "127.0.0.1:0")...)
+	told(t, "mật khẩu quản trị\n"+passphrase+"\n", append(founding, "--dir", p.dir, "--admin", "Lò Thị Mẫu",
+		"--password-stdin", "--listen", ownAddress())...)
 	p.begun(t)
 	told(t, passphrase+"\n", founding[0], "certify", "--dir", p.dir, "--password-stdin") // so that nobody waits
 	return p
@@ -206,7 +207,8 @@ func server(t *testing.T, dir, name string, founding ...string) *place {
 func (p *place) letterTo(t *testing.T, province string) string {
 	t.Helper()
 	to := filepath.Join(t.TempDir(), "letters.html")
-	command(t, "centre", "invite", province, "--dir", p.dir, "--to", to, "--lang", "en").says(t, 0, "Provinces invited: 1")
+	command(t, "centre", "invite", province, "--dir", p.dir, "--to", to, "--lang", "en").says(t, 0,
+		"Provinces invited: 1")
 	b, err := os.ReadFile(to)
 	found := typed.FindSubmatch(b)
 	if err != nil || found == nil {
@@ -219,8 +221,10 @@ func (p *place) letterTo(t *testing.T, province string) string {
 func (p *place) petition(t *testing.T, code, status, resolved string, restricted bool) record {
 	t.Helper()
 	r, err := p.page.create("petitions", values{
-		"MaPhanAnh": code, "NoiDung": "lời riêng tư", "NguoiGui": "Hoàng Văn Kín", "TrangThai": status, "HanChe": restricted,
-		"NgayTiepNhan": "2026-03-04T03:00:00Z", "HanGiaiQuyet": "2026-03-10T03:00:00Z", "NgayGiaiQuyet": resolved + "T03:00:00Z",
+		"MaPhanAnh": code, "NoiDung": "lời riêng tư", "NguoiGui": "Hoàng Văn Kín", "TrangThai": status,
+		"HanChe":       restricted,
+		"NgayTiepNhan": "2026-03-04T03:00:00Z", "HanGiaiQuyet": "2026-03-10T03:00:00Z",
+		"NgayGiaiQuyet": resolved + "T03:00:00Z",
 	})
 	testkit.Check(t, err)
 	return r
@@ -242,7 +246,8 @@ func (p *place) shows(t *testing.T, want string) {
 			if o.Values[1].Value == nil {
 				return fmt.Errorf("nothing is known of %s", o.Name)
 			}
-			got += fmt.Sprintf("; %s %g, %g%% in %d/%d, silent %d", o.Name, *o.Values[0].Value, *o.Values[1].Value, o.Reach.Cover.Heard, o.Reach.Cover.Communes, len(o.Reach.Missing))
+			got += fmt.Sprintf("; %s %g, %g%% in %d/%d, silent %d", o.Name, *o.Values[0].Value, *o.Values[1].Value,
+				o.Reach.Cover.Heard, o.Reach.Cover.Communes, len(o.Reach.Missing))
 		}
 		if got != want {
 			return fmt.Errorf("it reads %q; want %q", got, want)

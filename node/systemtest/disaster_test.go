@@ -52,6 +52,7 @@ func newMeteredLine(c *commune, province string) *meteredLine {
 // A disaster report with every number filled in overtakes what was saved before it,
 // so it arrives over a line that fails after 3,000 bytes.
 func TestADisasterReportGoesFirstOnTheThinLink(t *testing.T) {
+	// It isn't parallel, because a starved node sends packets again, and their bytes are counted.
 	c := newCommune(t)
 	province := freeUDP(t)
 	line := newMeteredLine(c, province)
@@ -108,6 +109,7 @@ func TestADisasterReportGoesFirstOnTheThinLink(t *testing.T) {
 }
 
 func TestTheInboxAsksAboutAReportThatWasSentDifferently(t *testing.T) {
+	t.Parallel()
 	c, began := newCommune(t), time.Now()
 	var report struct{ ID string }
 	send := func(p *place, houses string) {

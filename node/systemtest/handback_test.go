@@ -5,27 +5,12 @@ package systemtest
 import (
 	"errors"
 	"fmt"
-	"net"
 	"strings"
 	"testing"
 
 	"github.com/vungxa/vungxa/node/internal/server/handback"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
-
-// freePortPair returns a free address whose next port is free too, as a real server's ports are.
-func freePortPair(t *testing.T) (address string) {
-	eventually(t, "two free ports", func() error {
-		first := testkit.Must(net.Listen("tcp", "127.0.0.1:0"))
-		address = first.Addr().String()
-		next, err := net.Listen("tcp", fmt.Sprint("127.0.0.1:", first.Addr().(*net.TCPAddr).Port+1))
-		if err == nil {
-			err = next.Close()
-		}
-		return errors.Join(err, first.Close())
-	})
-	return address
-}
 
 // answersWith waits until a node's answer contains a text.
 func (p *place) answersWith(t *testing.T, path, text string) {
@@ -47,7 +32,7 @@ func TestRecoveredMemberGetsDecisionsAndOfficesHandedBack(t *testing.T) {
 	first, asked, survivor := c.members[0], c.offices[0], c.place()
 	c.add(first)
 	told(t, "", "province", "member", "join", c.code(first), "--dir", survivor.dir, "--machine", survivor.name,
-		"--listen", freePortPair(t))
+		"--listen", testkit.Loopback()+":18703") // Offices join at the next port, as with a real server.
 	survivor.begun(t)
 	c.members = append(c.members, survivor)
 	c.whole()

@@ -42,7 +42,7 @@ func newCluster(t *testing.T, offices int, where func() string) *cluster {
 	c := &cluster{T: t, where: where}
 	first := c.place()
 	told(t, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--dir", first.dir, "--province", smallProvince, "--machine", first.name,
-		"--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", "127.0.0.1:0")
+		"--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", ownAddress())
 	first.begun(t)
 	c.members = append(c.members, first)
 	told(t, passphrase+"\n", "province", "certify", "--dir", first.dir, "--password-stdin")
@@ -107,7 +107,8 @@ func (c *cluster) code(at *place) string {
 }
 
 func (c *cluster) join(p *place, code string) *process {
-	return command(c.T, c.command(), "member", "join", code, "--dir", p.dir, "--machine", p.name, "--listen", "127.0.0.1:0", "--lang", "en")
+	return command(c.T, c.command(), "member", "join", code, "--dir", p.dir, "--machine", p.name, "--listen",
+		ownAddress(), "--lang", "en")
 }
 
 // add adds a member, and waits until all are at work.

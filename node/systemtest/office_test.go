@@ -19,6 +19,7 @@ import (
 // Internet, no names, no addresses configured. Each holds the other's certificate. They
 // find each other, and what is saved at one arrives at the other.
 func TestOffice(t *testing.T) {
+	t.Parallel()
 	lan, err := linetest.NewLAN()
 	if errors.Is(err, linetest.ErrMissing) {
 		t.Skipf("SKIPPED: %v", err)

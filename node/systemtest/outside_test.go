@@ -21,7 +21,8 @@ func TestImportOfRealRequests(t *testing.T) {
 	d.into(c.box, realRows, "--dry-run").says(t, 0, "new 1000, changed 0, unchanged 0")
 	c.holds(c.box, 0)
 	for _, p := range []*place{c.box, c.laptop} {
-		d.into(p, realRows).says(t, 0, "petitions: 1000 rows\n  new 1000, changed 0, unchanged 0\n  could not be read 0, flagged 16")
+		d.into(p, realRows).says(t, 0,
+			"petitions: 1000 rows\n  new 1000, changed 0, unchanged 0\n  could not be read 0, flagged 16")
 	}
 	d.into(c.box, realRows).says(t, 0, "new 0, changed 0, unchanged 1000")
 	c.run(c.laptop)

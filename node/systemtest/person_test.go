@@ -45,6 +45,7 @@ func echoes(t *testing.T, tty *os.File) bool {
 // Someone at a password prompt may go away: by Ctrl-C, or told from elsewhere. The
 // terminal shows again what is typed.
 func TestAPasswordPromptIsLeft(t *testing.T) {
+	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "var")
 	demo := spawn(t, "demo", "--json", "--dir", dir, "--listen", "127.0.0.1:0")
 	var told struct{ Nodes []struct{ URL string } }
@@ -102,6 +103,7 @@ func TestAPasswordPromptIsLeft(t *testing.T) {
 // A person gets another sign-in link of a node that runs, learns what runs where, and
 // no node outlives a demonstration that was killed.
 func TestADemonstrationThatWasKilled(t *testing.T) {
+	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "var")
 	demo := spawn(t, "demo", "--apart", "--json", "--dir", dir, "--listen", "127.0.0.1:0")
 	var told struct {
@@ -145,6 +147,7 @@ func TestADemonstrationThatWasKilled(t *testing.T) {
 
 // A demonstration that can't begin leaves nothing behind.
 func TestADemonstrationOnATakenPort(t *testing.T) {
+	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "first")
 	first := spawn(t, "demo", "--json", "--dir", dir, "--listen", "127.0.0.1:0")
 	var told struct{ Nodes []struct{ URL string } }

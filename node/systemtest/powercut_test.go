@@ -148,4 +148,5 @@ func run(t *testing.T, name string, args ...string) {
 	}
 }
 
-var windowsBuild = flag.String("windows", "", "these tests built for Windows: power cuts then hit that program, under Wine")
+var windowsBuild = flag.String("windows", "",
+	"these tests built for Windows: power cuts then hit that program, under Wine")

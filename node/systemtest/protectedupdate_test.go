@@ -19,6 +19,7 @@ import (
 // A machine that was unlocked on its page goes through a trial that fails, a good one, and another that fails. Nobody
 // unlocks it in between.
 func TestSignedUpdatesAndTheirRollbacksLeaveAProtectedMachineUnlocked(t *testing.T) {
+	// It isn't parallel, because linking and compressing a program keep the processor busy.
 	g, work := foundProtected(t), t.TempDir()
 	dossier := g.place().dossier(t, "Nông Văn Mẫu")
 	g.startLocked()

@@ -281,7 +281,7 @@ func TestAProvinceRequiresProtectionAndRecoversALostSheet(t *testing.T) {
 	dir := t.TempDir()
 	province := &place{name: "province", dir: filepath.Join(dir, "province")}
 	told(t, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--dir", province.dir, "--province", "04",
-		"--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", "127.0.0.1:0")
+		"--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", ownAddress())
 	province.begun(t)
 	office := &place{name: "office", dir: filepath.Join(dir, "office")}
 	told(t, hoasPassword+"\n", "new", "--dir", office.dir, "--commune", "01290", "--officer", "Nông Thị Hoa",
@@ -447,6 +447,7 @@ func protectByCommand(t *testing.T, dir, password string, flags ...string) (prin
 }
 
 func TestAProtectedServerAndItsNewMemberStartWithCredentials(t *testing.T) {
+	t.Parallel()
 	server := &guarded{t: t, dir: filepath.Join(t.TempDir(), "province")}
 	told(t, hoasPassword+"\n"+passphrase+"\n", "province", "new", "--dir", server.dir, "--province", "04",
 		"--admin", "Nông Thị Hoa", "--password-stdin", "--listen", "127.0.0.1:0")
@@ -474,16 +475,19 @@ func startWithCredential(t *testing.T, dir, key string) {
 	t.Helper()
 	credentials := t.TempDir()
 	testkit.Check(t, os.WriteFile(filepath.Join(credentials, "vungxa-key-sealed"), []byte(key+"\n"), 0o600))
-	t.Setenv("CREDENTIALS_DIRECTORY", credentials)
+	run := exec.Command("env", "CREDENTIALS_DIRECTORY="+credentials, testkit.Must(program()),
+		"run", "--json", "--dir", dir, "--listen", "127.0.0.1:0")
+	server := testkit.Must(start(run, ""))
+	t.Cleanup(server.kill)
 	var ready struct{ Role string }
-	testkit.Check(t, spawn(t, "run", "--json", "--dir", dir, "--listen", "127.0.0.1:0").tell(&ready))
-	if t.Setenv("CREDENTIALS_DIRECTORY", ""); ready.Role != "province" {
+	if testkit.Check(t, server.tell(&ready)); ready.Role != "province" {
 		t.Fatal("the server waits for a password")
 	}
 }
 
 // The launcher starts a program again in the same way after an update and after a crash, which is quicker to cause.
 func TestTheNextProgramGetsTheKeyFromTheLauncher(t *testing.T) {
+	// It isn't parallel, because another test's child could inherit the program's file while it is open for writing.
 	g := foundProtected(t)
 	g.process.stop(t, syscall.SIGTERM)
 	path, err := program()

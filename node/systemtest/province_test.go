@@ -17,6 +17,9 @@ import (
 
 const passphrase = "một câu dài của tỉnh"
 
+// ownAddress asks for any port on a loopback address that no other test uses, so it stays free while its node is down.
+func ownAddress() string { return testkit.Loopback() + ":0" }
+
 // told runs a command that reads lines, and fails unless it ends well.
 func told(t *testing.T, input string, args ...string) {
 	t.Helper()
@@ -103,9 +106,11 @@ func (p *place) invited(t *testing.T, commune string) string {
 // line, one by a stick; whoever comes with a wrong code hears what to do. Then a machine that
 // held its office's key is lost, and the records come back to a new one.
 func TestProvince(t *testing.T) {
+	t.Parallel()
 	dir, stick := t.TempDir(), t.TempDir()
 	province := &place{name: "province", dir: filepath.Join(dir, "province")}
-	told(t, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--dir", province.dir, "--province", "04", "--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", "127.0.0.1:0")
+	told(t, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--dir", province.dir, "--province",
+		"04", "--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", ownAddress())
 	province.begun(t)
 	near, far := founded(t, dir, "near", "01290"), founded(t, dir, "far", "01273")
 	first, second := near.dossier(t, "Nông Văn Mẫu"), far.dossier(t, "Hoàng Thị Mẫu")

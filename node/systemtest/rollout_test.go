@@ -132,6 +132,7 @@ func TestAdmittedOfficeIsRestoredAndReplaced(t *testing.T) {
 }
 
 func TestMembersSharePasswordsAndSignInWithoutMajority(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 0, t.TempDir)
 	c.add(c.members[0])
 	first, second := c.members[0], c.members[1]

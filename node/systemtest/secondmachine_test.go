@@ -31,6 +31,7 @@ func at(t *testing.T, end *linetest.End, typed string, args ...string) *process 
 // finds the first one on an Ethernet where no addresses are told, and soon has what was saved. What
 // is saved there arrives at the first.
 func TestASecondMachine(t *testing.T) {
+	t.Parallel()
 	lan, err := linetest.NewLAN()
 	if errors.Is(err, linetest.ErrMissing) {
 		t.Skipf("SKIPPED: %v", err)

@@ -20,6 +20,7 @@ import (
 // connection stays, while a morning's dossiers go up; when the line has been away it
 // comes back by itself; and all of it costs what it may.
 func TestSlowLine(t *testing.T) {
+	// It isn't parallel, because a starved node sends packets again, and their bytes are counted.
 	e, err := linetest.New(time.Now)
 	if errors.Is(err, linetest.ErrMissing) {
 		t.Skipf("SKIPPED: %v", err)

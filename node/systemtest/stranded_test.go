@@ -296,7 +296,7 @@ func TestTheSheetFoundsNothingInAnOfficeThatHasAProvince(t *testing.T) {
 	t.Parallel()
 	province := &place{name: "province", dir: filepath.Join(t.TempDir(), "province")}
 	told(t, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--dir", province.dir, "--province", "04",
-		"--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", "127.0.0.1:0")
+		"--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", ownAddress())
 	province.begun(t)
 	main := foundShared(t)
 	pc := addPC(t, main, "Máy số 2")

@@ -116,7 +116,8 @@ func TestSubmissionsUnderKill9(t *testing.T) {
 func joinedPair(t *testing.T) (province, box *place) {
 	dir := t.TempDir()
 	province = &place{name: "province", dir: filepath.Join(dir, "province")}
-	told(t, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--dir", province.dir, "--province", "04", "--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", "127.0.0.1:0")
+	told(t, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--dir", province.dir, "--province",
+		"04", "--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", ownAddress())
 	province.begun(t)
 	box = founded(t, dir, "box", "01290")
 	told(t, "", "join", province.invited(t, "01290"), "--yes", "--dir", box.dir)

@@ -32,6 +32,7 @@ func (c *commune) reconfigure(p *place, change func(*daemon.Config)) {
 // the box's other address of the province leads nowhere. Then the province is to be
 // reached by libp2p again and not by the thin link, and the box finds that.
 func TestThinLink(t *testing.T) {
+	t.Parallel()
 	c := newCommune(t)
 	province, box := freeUDP(t), freeUDP(t)
 	var fast string
