@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import { seeing } from '../../testkit/ocr'
 import { letter, motto, pdfOf, stampsOf, type Run } from '../../testkit/pdf'
 import { deadlinesIn } from './deadline'
@@ -220,6 +220,15 @@ describe('the text for searching', () => {
 
   it('reaches the last page of a long file', async () => {
     const morePages = [...Array.from({ length: 30 }, () => letter), last]
+    expect(await readText(new Blob([pdfOf(letter, { morePages })]), noOcr)).toContain('Quagga')
+  })
+
+  it('has the later pages in a browser that cannot iterate over a stream', async () => {
+    const streams = ReadableStream.prototype as ReadableStream & AsyncIterable<unknown>
+    vi.spyOn(streams, Symbol.asyncIterator).mockImplementation(() => {
+      throw new TypeError('the stream is not async iterable')
+    })
+    const morePages = [...Array.from({ length: 11 }, () => letter), last]
     expect(await readText(new Blob([pdfOf(letter, { morePages })]), noOcr)).toContain('Quagga')
   })
 

@@ -1,4 +1,5 @@
 // Reads an incoming document from its PDF. The page and `make read-documents` both call `readDocument`.
+import type { TextContent } from 'pdfjs-dist/types/src/display/api'
 import { folded } from '../../base/format/fold'
 import { isGarbled } from './garbled'
 import { wordsOn } from './glyphs'
@@ -120,8 +121,12 @@ const inReadingOrder = (words: Word[]) =>
 
 const pictureOf = async (pdf: Pdf, number: number) => (await drawPage(pdf, number, 'ocr')).replace(/^[^,]*,/, '')
 
+/** Avoids `getTextContent`, which reads its stream with `for await`. Chrome before 124 and older WebKit can't. */
 async function textOn(pdf: Pdf, number: number): Promise<string> {
-  const { items } = await (await pdf.getPage(number)).getTextContent()
-  const text = items.map((item) => ('str' in item ? item.str + (item.hasEOL ? '\n' : '') : '')).join('')
+  const stream = (await pdf.getPage(number)).streamTextContent() as ReadableStream<TextContent>
+  const reader = stream.getReader()
+  let text = ''
+  for (let chunk = await reader.read(); !chunk.done; chunk = await reader.read())
+    text += chunk.value.items.map((item) => ('str' in item ? item.str + (item.hasEOL ? '\n' : '') : '')).join('')
   return text.split('\n').map(tidy).filter(Boolean).join('\n')
 }
