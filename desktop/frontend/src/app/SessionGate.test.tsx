@@ -1,8 +1,9 @@
-import { act, fireEvent, screen, waitFor } from '@testing-library/react'
+import { fireEvent, screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { beforeEach, expect, it, vi } from 'vitest'
 import { Problem } from '../base/api/problem'
 import { readSession, writeSession, type StoredSession } from '../base/api/session'
+import { expire, onSignedOut } from '../testkit/expiry'
 import { draw, fakeApi } from '../testkit/render'
 import { useSession } from '../base/ui/session'
 import { SessionGate, type Phase } from './SessionGate'
@@ -10,8 +11,6 @@ import { SessionGate, type Phase } from './SessionGate'
 const hoa = { id: 'o1', name: 'Lò Thị Hòa' }
 const pao = { id: 'o2', name: 'Vàng A Páo' }
 const session: StoredSession = { secret: 's1', officer: hoa, passwordSet: true, byCode: false }
-
-let expire: (why?: string) => void = () => {}
 
 function Page() {
   const { session: mine, signOut } = useSession()
@@ -33,7 +32,7 @@ async function gate(
 ) {
   const api = fakeApi({ signIn, officers: () => Promise.resolve([hoa, pao]) })
   await draw(
-    <SessionGate api={api} first={first} code={code} onSignedOut={(listener) => (expire = listener)}>
+    <SessionGate api={api} first={first} code={code} onSignedOut={onSignedOut}>
       <Page />
     </SessionGate>,
     { api },
@@ -46,7 +45,7 @@ beforeEach(() => writeSession(session))
 it('hides a half-written form when the session ends and gives it back to the same officer', async () => {
   await gate({ kind: 'in', session })
   await userEvent.type(screen.getByLabelText('draft'), 'dở dang')
-  act(expire)
+  expire()
   expect(readSession()).toBeNull()
   expect(screen.queryByRole('textbox', { name: 'draft' })).toBeNull()
   expect(screen.getByText(/Phiên làm việc đã hết.*đang nhập dở vẫn còn/)).toBeDefined()
@@ -84,7 +83,7 @@ it.each([
 ])('says nothing of kept typing in a tab where nothing was typed (machine locked: %s)', async (locked, title) => {
   const { api } = await gate({ kind: 'in', session })
   vi.mocked(api.lockState).mockResolvedValue({ locked, protected: locked, proxied: false })
-  act(expire)
+  expire()
   await screen.findByText(title)
   await screen.findByLabelText('Mật khẩu')
   expect(screen.queryByText(/đang nhập dở/)).toBeNull()
@@ -92,14 +91,14 @@ it.each([
 
 it('shows the reason that the node gives for ending the session', async () => {
   await gate({ kind: 'in', session })
-  act(() => expire('Dữ liệu đã được khôi phục.'))
+  expire('Dữ liệu đã được khôi phục.')
   expect((await screen.findByRole('alert')).textContent).toContain('Dữ liệu đã được khôi phục.')
 })
 
 it('takes the whole link where a code is asked for, and says that opening it here would lose what was typed', async () => {
   const { signIn } = await gate({ kind: 'in', session })
   await userEvent.type(screen.getByLabelText('draft'), 'dở dang')
-  act(expire)
+  expire()
   expect(screen.getByText(/trong thẻ này, kẻo mất/)).toBeDefined()
   await userEvent.type(
     await screen.findByLabelText('Mã hoặc đường dẫn đăng nhập'),
@@ -115,7 +114,7 @@ it('gives nothing of it to another officer', async () => {
     vi.fn(() => Promise.resolve({ secret: 's3', officer: pao, password_set: true, ...rest })),
   )
   await userEvent.type(screen.getByLabelText('draft'), 'dở dang')
-  act(expire)
+  expire()
   await userEvent.type(await screen.findByLabelText('Mật khẩu'), 'x{Enter}')
   await screen.findByRole('heading', { name: pao.name })
   expect(screen.getByRole('textbox', { name: 'draft' })).toHaveProperty('value', '')

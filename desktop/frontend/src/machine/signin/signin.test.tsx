@@ -6,6 +6,7 @@ import type { Api } from '../../base/api/client'
 import { readSession, writePending, writeSession, type StoredSession } from '../../base/api/session'
 import type { Session } from '../../base/api/types'
 import { SessionGate, type Phase } from '../../app/SessionGate'
+import { expire, onSignedOut } from '../../testkit/expiry'
 import { draw, fakeApi } from '../../testkit/render'
 import { Dialog } from '../../base/ui/Dialog'
 import { StaleCodesAlert } from './StaleCodes'
@@ -16,13 +17,11 @@ const stored: StoredSession = { secret: 's1', officer: hoa, passwordSet: true, b
 const session: Session = { officer: hoa, password_set: true, by_code: false, roles: [], rights: [], idle_seconds: 300 }
 const answer = <T,>(value: T) => vi.fn(() => Promise.resolve(value))
 
-let expire = () => {}
-
 async function gate(first: Phase, answers: Partial<Api>, page: ReactNode = <h1>Trang</h1>) {
   const api = fakeApi({ namesHidden: answer(true), officers: answer([]), session: answer(session), ...answers })
   writeSession(first.kind === 'in' ? stored : null)
   await draw(
-    <SessionGate api={api} first={first} code={null} onSignedOut={(listener) => (expire = listener)}>
+    <SessionGate api={api} first={first} code={null} onSignedOut={onSignedOut}>
       {page}
     </SessionGate>,
     { api },
@@ -84,7 +83,7 @@ it('hides an open dialog during a lock, and gives it back with what was typed', 
   )
   await gate({ kind: 'in', session: stored }, { signIn: answer({ ...session, secret: 's2' }) }, dialog)
   await userEvent.type(screen.getByLabelText('draft'), 'dở dang')
-  act(expire)
+  expire()
   expect(screen.queryByRole('dialog')).toBeNull()
   await userEvent.type(await screen.findByLabelText('Mật khẩu'), '{Escape}x{Enter}')
   expect(await screen.findByRole('textbox', { name: 'draft' })).toHaveProperty('value', 'dở dang')
@@ -100,7 +99,7 @@ it('never saves one officer’s last draft in the session of the next', async ()
   }
   const pao = { ...session, officer: { id: 'pao', name: 'Vàng A Páo' }, secret: 's3' }
   await gate({ kind: 'in', session: stored }, { signIn: answer(pao) }, <SavesWhenLeft />)
-  act(expire)
+  expire()
   await userEvent.type(await screen.findByLabelText('Mật khẩu'), 'x{Enter}')
   await waitFor(() => expect(readSession()?.secret).toBe('s3'))
   expect(sessionsAtSaving).toEqual([undefined])
