@@ -1,6 +1,6 @@
 import i18next from 'i18next'
 import { describe, expect, it } from 'vitest'
-import { startI18n } from '.'
+import { overrideTexts, startI18n } from '.'
 import { en } from './en'
 import { vi as vietnamese } from './vi'
 
@@ -40,6 +40,15 @@ describe('the two languages', () => {
     expect(i18next.t('offices.well', { n: 1 })).toBe('1 commune is well.')
     expect(i18next.t('offices.well', { n: '1,001' })).toBe('1,001 communes are well.')
     expect(i18next.t('stick.took', { entries: 0, receipts: '1' })).toBe('Received 0 new saves and 1 confirmation.')
+  })
+
+  it('keep their original texts when some are overridden', async () => {
+    await startI18n('en')
+    overrideTexts('en', [{ role: { box: 'Crate' } }])
+    expect(i18next.t('role.box')).toBe('Crate')
+    expect(i18next.t('role.laptop')).toBe(en.role.laptop)
+    await startI18n('en')
+    expect(i18next.t('role.box')).toBe(enWords.get('role.box'))
   })
 
   it('choose words only by numbers that the text is given', () => {

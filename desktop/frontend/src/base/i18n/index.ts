@@ -34,8 +34,7 @@ export function currentLanguage(): Language {
 export async function startI18n(language: Language = chosenLanguage() ?? 'vi'): Promise<void> {
   await i18next.init({
     lng: language,
-    // These are copies, because i18next writes the centre's wording into them.
-    resources: structuredClone({ vi: { translation: vi }, en: { translation: en } }),
+    resources: { vi: { translation: vi }, en: { translation: en } },
     // A missing English text shows Vietnamese, never a bare key. The unit test keeps both sets equal.
     fallbackLng: 'vi',
     interpolation: { escapeValue: false },
@@ -44,6 +43,12 @@ export async function startI18n(language: Language = chosenLanguage() ?? 'vi'): 
     String(value) === '1' ? forms.one : forms.other,
   )
   document.documentElement.lang = language
+}
+
+/** Replaces some of a language's texts. i18next writes into the texts that it holds, so it gets a copy first. */
+export function overrideTexts(language: Language, overrides: object[]) {
+  i18next.addResourceBundle(language, 'translation', structuredClone({ vi, en }[language]))
+  for (const texts of overrides) i18next.addResourceBundle(language, 'translation', texts, true, true)
 }
 
 export async function setLanguage(language: Language): Promise<void> {

@@ -2,7 +2,7 @@
 import i18next from 'i18next'
 import { useLayoutEffect } from 'react'
 import { useNode } from '../../base/api/queries'
-import { languages } from '../../base/i18n'
+import { languages, overrideTexts } from '../../base/i18n'
 import { centreTexts } from '../../base/i18n/level'
 
 /** The register of the records that provinces have sent. */
@@ -15,8 +15,7 @@ export function useCentreWords() {
   const atCentre = useAtCentre()
   useLayoutEffect(() => {
     if (!atCentre) return
-    for (const language of languages)
-      for (const texts of centreTexts(language)) i18next.addResourceBundle(language, 'translation', texts, true, true)
+    for (const language of languages) overrideTexts(language, centreTexts(language))
     void i18next.changeLanguage(i18next.language)
   }, [atCentre])
 }
