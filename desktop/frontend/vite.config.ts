@@ -52,5 +52,7 @@ export default defineConfig({
     execArgv: ['--max-semi-space-size=64', '--min-semi-space-size=64'],
     // A guard against hanging, not a measure: the machine may be busy with other tests.
     testTimeout: 60_000,
+    // The report has a line for each file, and would add one for each test that is slower than this.
+    slowTestThreshold: 60_000,
   },
 })

@@ -2,9 +2,11 @@
 // but what it imports runs only once in a process.
 import { afterEach, vi } from 'vitest'
 import { cleanup, configure } from '@testing-library/react'
-import './thrift'
+import { restoreBuiltIns } from './thrift'
 import { stopTimers } from './timers'
+import { failOnWarnings } from './warnings'
 
+restoreBuiltIns()
 configure({ asyncUtilTimeout: 20_000 })
 
 afterEach(async () => {
@@ -14,6 +16,7 @@ afterEach(async () => {
   localStorage.clear()
   history.replaceState(null, '', '/')
   document.querySelector('iframe[data-slip]')?.remove()
+  failOnWarnings()
 })
 
 class NoObserver {

@@ -23,11 +23,20 @@ function computeNoColours() {
 
 /** It also tries each rule of the browser's own style sheet, which it parses at the first call, on each element. */
 function matchFewerRules() {
-  const parse = vi.spyOn(require('rrweb-cssom'), 'parse')
+  const parseSheet = vi.spyOn(require('rrweb-cssom'), 'parse')
   getComputedStyle(document.body)
-  const sheet = parse.mock.results[0]?.value as { cssRules: Partial<CSSStyleRule>[] }
-  parse.mockRestore()
+  const sheet = parseSheet.mock.results[0]?.value as { cssRules: Partial<CSSStyleRule>[] }
+  parseSheet.mockRestore()
   sheet.cssRules = sheet.cssRules.filter(({ style }) => !style || read.some((name) => style.getPropertyValue(name)))
+}
+
+const { push } = Array.prototype
+const { parse, stringify } = JSON
+
+/** On Node 20, pdf.js replaces these with slow polyfills, which all later test files of the process would inherit. */
+export function restoreBuiltIns() {
+  Object.assign(Array.prototype, { push })
+  Object.assign(JSON, { parse, stringify })
 }
 
 captureNoOwnerStacks()
