@@ -3,29 +3,16 @@
 //
 //   VUNGXA=bin/vungxa node e2e/story.mjs
 //
-// Prints a TAP line for each step, then "N passed, N failed"; a failed step leaves pictures of all pages,
-// and with PICTURES=DIR every step does.
+// runner.mjs describes the output.
 //
 // Each file in scenes/ exports more steps as `scenes`. They need nothing but the first sign-in and leave all links up.
 // SCENES=all runs them instead of the steps of this file, SCENES=NAME runs scenes/NAME.mjs, and NAME,NAME several.
 import { Buffer } from 'node:buffer'
-import { mkdir, readdir } from 'node:fs/promises'
+import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { accessible } from './accessible.mjs'
-import { launch } from './browser.mjs'
-import { startDemo } from './demo.mjs'
 import * as as from './officer.mjs'
-
-const binary = process.env.VUNGXA
-if (!binary) {
-  console.error('VUNGXA must name the vungxa binary, for example VUNGXA=bin/vungxa')
-  process.exit(2)
-}
-// Under the memory limit of a small box, a node spends almost half of its time collecting garbage.
-process.env.GOGC ??= '400'
-process.env.GOMEMLIMIT ??= '1GiB'
-
-const failures = join(import.meta.dirname, 'failures')
+import { runTest, takePictures } from './runner.mjs'
 
 const password = 'một câu dễ nhớ 2026'
 const applicant = `Giàng Thử Nghiệm ${Date.now() % 100_000}`
@@ -45,23 +32,6 @@ async function readScenes(names) {
 }
 
 const story = [
-  [
-    'sign in on the box, the laptop and the province by one-time links',
-    async ({ box, laptop, province }) => {
-      // The demo starts with thousands of records to sync. Later steps have shorter waits, which this would use up.
-      for (const office of [box, laptop]) {
-        await as.signInByLink(office)
-        await as.until(
-          `the first sync of the ${office.node.role}`,
-          () => as.unsent(office),
-          (n) => n === 0,
-          600_000,
-        )
-      }
-      await as.signInByLink(province)
-    },
-  ],
-
   [
     'set a password, sign out, and sign in with it',
     async ({ laptop }) => {
@@ -676,18 +646,7 @@ const story = [
         .waitFor()
     },
   ],
-
-  [
-    'no page asked another host for anything or met an error',
-    async (offices) => {
-      const faults = Object.values(offices).flatMap(({ node, faults }) =>
-        faults.map((fault) => `${node.role}: ${fault}`),
-      )
-      if (faults.length > 0) throw new Error(faults.join('\n'))
-    },
-  ],
 ]
-const steps = process.env.SCENES ? [story[0], ...(await readScenes(process.env.SCENES)), story.at(-1)] : story
 
 /** Without accents, as people search. */
 const plain = (text) =>
@@ -718,48 +677,4 @@ async function signInByPassword({ page }) {
   await page.getByRole('button', { name: 'Cán bộ: Cán bộ hộ tịch' }).waitFor()
 }
 
-async function takePictures(offices, number, folder) {
-  await mkdir(folder, { recursive: true })
-  for (const [role, { page }] of Object.entries(offices)) {
-    const path = join(folder, `${number}-${role}.png`)
-    await page.screenshot({ path })
-    console.log(`# picture: ${path}`)
-  }
-}
-
-const count = { passed: 0, failed: 0 }
-
-/** Runs the steps in order. A step that fails ends the run. */
-async function play(offices) {
-  for (const [i, [name, run]] of steps.entries()) {
-    const number = i + 1
-    const begin = performance.now()
-    try {
-      await run(offices)
-      console.log(`ok ${number} - ${name} (${((performance.now() - begin) / 1000).toFixed(1)} s)`)
-      if (process.env.PICTURES) await takePictures(offices, number, process.env.PICTURES)
-      count.passed++
-    } catch (error) {
-      console.log(`not ok ${number} - ${name}`)
-      console.log(String(error.stack ?? error).replace(/^/gm, '# '))
-      await takePictures(offices, number, failures)
-      count.failed++
-      return
-    }
-  }
-}
-
-console.log(`1..${steps.length}`)
-const demo = await startDemo(binary)
-let browser
-try {
-  browser = await launch()
-  const offices = {}
-  for (const role of ['box', 'laptop', 'province']) offices[role] = await as.openOffice(browser, demo.nodes[role])
-  await play(offices)
-} finally {
-  await browser?.close()
-  await demo.stop()
-}
-console.log(`${count.passed} passed, ${count.failed} failed`)
-process.exitCode = count.failed === 0 ? 0 : 1
+await runTest(process.env.SCENES ? await readScenes(process.env.SCENES) : story)
