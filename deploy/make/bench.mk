@@ -4,17 +4,21 @@ COMMUNES ?= 168
 ROWS ?= 100000
 
 .PHONY: bench budgets bench-sync bench-peers bench-peers-sync bench-members province-year long-list fleet roadmap
-.PHONY: comeback
+.PHONY: comeback bench-start
 
 bench: build ## measure this machine: the Go benchmarks, a save, a figure, a start
 	@go test $(ALL_TIERS) -run '^$$' -bench . -benchmem \
 	  $$(git grep -lE '^func Benchmark' -- '*_test.go' | xargs -n 1 dirname | sort -u | sed 's|^|./|')
 	@for what in save kpi start; do ./bin/vungxa bench $$what; done
 
+bench-start: build $(LATEST) ## compare a start's processor time and memory with those of the latest release
+	@go test ./node/bench -vet=off -run '^$$' -bench Start -benchtime 7x \
+	  -programs '$(abspath $(LATEST)),$(CURDIR)/bin/vungxa'
+
 STORES ?= bin/budgets
 budgets: build ## measure every budget (or the part ONLY), and rewrite their table; keeps 3 GB in STORES; needs root
 	@bash -c '. $(WORKSHOP)/install.sh && installed sqlite3 strace rsync'
-	@go test -tags integration -count=1 -vet=off -timeout 0 -v -run '^TestBudgets$$/$(ONLY)' ./node/systemtest -budgets '$(abspath $(STORES))'
+	@go test -tags integration,ondemand -count=1 -vet=off -timeout 0 -v -run '^TestBudgets$$/$(ONLY)' ./node/systemtest -budgets '$(abspath $(STORES))'
 
 bench-sync: build ## measure a sync on LAN, 2G, satellite and the traces UP and DOWN; needs root and 45 minutes
 	@./bin/vungxa bench sync $(if $(UP),--up $(UP) --down $(DOWN))
@@ -51,8 +55,8 @@ fleet: build ## a province of 120 communes in a browser, how fast its page is, a
 	@VUNGXA=$(CURDIR)/bin/vungxa node $(UI)/e2e/fleet.mjs
 
 roadmap: build ## 60 communes get a good release, a bad one and a phase: who is reached by day, and the page in a browser
-	@$(WORKSHOP)/in-memory.sh go test -count=1 -timeout 30m -v -run '^TestRoadmapsStory$$' ./node/demo -roadmap 60
+	@$(WORKSHOP)/in-memory.sh go test -tags ondemand -count=1 -timeout 30m -v -run '^TestRoadmapsStory$$' ./node/demo
 	@VUNGXA=$(CURDIR)/bin/vungxa node $(UI)/e2e/roadmap.mjs
 
 comeback: ## COMMUNES (168) offices of 300 saves each come back within a minute; needs 10 GB of memory
-	@go test -tags integration -count=1 -timeout 0 -run '^TestComeback$$' -v ./node/systemtest -comeback $(COMMUNES) | grep -vE '(RUN|NAME|PASS:) +TestComeback/'
+	@go test -tags integration,ondemand -count=1 -timeout 0 -run '^TestComeback$$' -v ./node/systemtest -comeback $(COMMUNES) | grep -vE '(RUN|NAME|PASS:) +TestComeback/'

@@ -1,6 +1,6 @@
 # Files that are generated and committed. CONTRIBUTING.md says when to renew each.
 
-.PHONY: write-api write-commands page screenshots translated messages models
+.PHONY: write-api write-commands write-packs page screenshots translated messages models
 
 write-api: build ## regenerate the API's description, the page's types and the golden table of operations
 	@./bin/vungxa openapi >$(UI)/openapi.json
@@ -9,6 +9,9 @@ write-api: build ## regenerate the API's description, the page's types and the g
 
 write-commands: ## rewrite docs/commands.md from the program's commands and flags
 	@go test -count=1 -vet=off -run '^TestCommandReferenceIsCurrent$$' $(MAIN) -write-commands
+
+write-packs: ## renew the form of the shipped packs that a start reads in place of their YAML
+	@go generate ./node/schema
 
 page: build ## renew the built page that the repository keeps for `go install`
 	@go run ./$(UI)/cmd/keeppage $(UI)

@@ -57,16 +57,16 @@ updates: $(UI)/dist/index.html $(if $(OLDER),,$(LATEST)) ## update real nodes fr
 	@bash -c '. $(WORKSHOP)/install.sh && installed bsdiff'
 	@$(if $(OLDER),$(call build-older,"$(OLDER)","$(CURDIR)/bin/vungxa-1.0.0"),cp $(LATEST) bin/vungxa-1.0.0)
 	@$(WORKSHOP)/program.sh bin/vungxa-1.1.0 1.1.0
-	@go test -tags integration -count=1 -timeout 0 -parallel 2 -run '^TestUpdates$$/$(ONLY)' -v ./node/systemtest \
+	@go test -tags integration,ondemand -count=1 -timeout 0 -parallel 2 -run '^TestUpdates$$/$(ONLY)' -v ./node/systemtest \
 	  -older $(CURDIR)/bin/vungxa-1.0.0 -newer $(CURDIR)/bin/vungxa-1.1.0
 
 upgrade: $(WITHOUT_BOOKS) ## upgrade a working province of a8faf07 in every order, and roll it back; ONLY=rollback picks one
-	@go test -tags integration -count=1 -timeout 0 -run '^TestUpgrade$$/$(ONLY)' -v ./node/systemtest \
+	@go test -tags integration,ondemand -count=1 -timeout 0 -run '^TestUpgrade$$/$(ONLY)' -v ./node/systemtest \
 	  -upgrade-from '$(abspath $<)'
 
 FAULTS ?= 25
 members: build $(or $(OLDER),$(WITHOUT_MEMBERS)) $(or $(EARLIER),$(WITHOUT_BOOKS)) ## kill, cut off, wipe and fill a province's members FAULTS times (25) under work, from SEED; tries a program from before members (OLDER), and a8faf07 (EARLIER) as one; needs root
-	@go test -tags integration -count=1 -timeout 0 -run '^Test(Members.|EmergenciesBeside|TheFallbackWorksBeside)' \
+	@go test -tags integration,ondemand -count=1 -timeout 0 -run '^Test(Members.|EmergenciesBeside|TheFallbackWorksBeside)' \
 	  -v ./node/systemtest -faults $(FAULTS) -seed $(SEED) \
 	  -older-member '$(abspath $(or $(OLDER),$(WITHOUT_MEMBERS)))' \
 	  -earlier-member '$(abspath $(or $(EARLIER),$(WITHOUT_BOOKS)))'
@@ -82,15 +82,15 @@ office-files: ## validate each kind of Word and Excel file that we write with th
 	@$(WORKSHOP)/office-files.sh $(ONLY)
 
 centre: ## a centre, two provinces and their offices, as processes: what goes up, and what never does
-	@go test -tags integration -count=1 -run '^Test(Centre|NationalReport)$$' -v ./node/systemtest -centre
-	@go test -tags integration -count=1 -run '^TestAnOfficeIsFoundedAgain$$' -v ./node/daemon -refounded
+	@go test -tags integration,ondemand -count=1 -run '^Test(Centre|NationalReport)$$' -v ./node/systemtest
+	@go test -tags integration,ondemand -count=1 -run '^TestAnOfficeIsFoundedAgain$$' -v ./node/daemon
 	@$(MAKE) --no-print-directory $(WITHOUT_BOOKS)
-	@go test -tags integration -count=1 -run '^TestMixedReleases' -v ./node/systemtest \
+	@go test -tags integration,ondemand -count=1 -run '^TestMixedReleases' -v ./node/systemtest \
 	  -before-progress '$(abspath $(WITHOUT_BOOKS))'
 
 monitoring: ## try /metrics, the alert rules and the dashboard's queries with Prometheus (Debian: prometheus)
 	@bash -c '. $(WORKSHOP)/install.sh && installed prometheus'
-	@go test -tags integration -count=1 -run '^TestPrometheus$$' -v ./node/systemtest -prometheus
+	@go test -tags integration,ondemand -count=1 -run '^TestPrometheus$$' -v ./node/systemtest
 
 object-store: ## keep scans in a real SeaweedFS, with outages; WEED is the path of its program
 	@$(WORKSHOP)/object-store.sh $(WEED)

@@ -21,8 +21,9 @@ var upgradeFrom = flag.String("upgrade-from", "", "the program of the release a8
 // second office. Copies of it are then upgraded in every order, with a round of work after each step.
 func TestUpgrade(t *testing.T) {
 	if *upgradeFrom == "" {
-		t.Skip("needs the program of the last release: make upgrade")
+		t.Fatal("needs the program of the last release: make upgrade")
 	}
+	useShippedProgram(t)
 	dir, archive := filepath.Join(t.TempDir(), "machines"), filepath.Join(t.TempDir(), "founded.tar")
 	founded := newUpgrade(t, dir)
 	founded.found()

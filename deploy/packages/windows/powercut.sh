@@ -11,7 +11,7 @@ installed strace mkfs.ext4:e2fsprogs
 
 dir=$(mktemp -d)
 trap 'stop_wine; rm -rf "$dir"' EXIT
-build=(test -c -trimpath -tags integration -vet=off ./node/systemtest -o)
+build=(test -c -trimpath -tags integration,ondemand -vet=off ./node/systemtest -o)
 go "${build[@]}" "$dir/tests"
 GOOS=windows GOARCH=amd64 deploy/workshop/go.sh "${build[@]}" "$dir/patched.exe"
 GOOS=windows GOARCH=amd64 go "${build[@]}" "$dir/unpatched.exe"
