@@ -19,7 +19,7 @@ import (
 // A node is opened anew with another node.json while an officer is signed in: she stays so, at
 // the same address. A change that fails, or with which it can't open, leaves it as it was.
 func TestReopen(t *testing.T) {
-	// It isn't parallel, because the server gives the early connection only five seconds to send its request.
+	// It isn't parallel, because the server gives an early connection only five seconds to send its request.
 	dir := filepath.Join(t.TempDir(), "office")
 	if _, err := daemon.Found(t.Context(), dir, founding(), foundingOptions()); err != nil {
 		t.Fatal(err)
@@ -38,11 +38,6 @@ func TestReopen(t *testing.T) {
 		}
 	}()
 	officer := signIn(t, d)
-	early, err := net.Dial("tcp", strings.Trim(strings.TrimPrefix(d.URL(), "http:"), "/")) // as browsers do, before they ask
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer early.Close()
 	closed := make(chan struct{}, 1)
 	rename := func(name string, then error) func(string) error {
 		return func(dir string) error {
@@ -63,6 +58,12 @@ func TestReopen(t *testing.T) {
 		name, want string
 		then       error
 	}{{"Xã Khác", "Xã Khác", nil}, {"Xã Hỏng", "Xã Khác", errors.New("no")}, {"Không mở được", "Xã Khác", nil}, {"Xã Mới", "Xã Mới", nil}} {
+		// Browsers connect before they ask.
+		early, err := net.Dial("tcp", strings.Trim(strings.TrimPrefix(d.URL(), "http:"), "/"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		t.Cleanup(func() { early.Close() })
 		if err := d.Reopen(t.Context(), rename(step.name, step.then)); err != nil {
 			t.Fatal(err)
 		}
@@ -70,11 +71,12 @@ func TestReopen(t *testing.T) {
 		if got, _ := officer.ask("GET", "node", nil)["commune"].(map[string]any); got["name"] != step.want {
 			t.Errorf("after %q the office is %v; want %s", step.name, got, step.want)
 		}
-	}
-	if _, err := fmt.Fprintf(early, "GET /api/v0/setup HTTP/1.0\r\nHost: %s\r\n\r\n", early.RemoteAddr()); err != nil {
-		t.Fatal(err)
-	}
-	if answer, err := io.ReadAll(early); err != nil || !strings.Contains(string(answer), `"needed":false`) {
-		t.Errorf("who had called before all that hears %q, %v", answer, err)
+		_, err = fmt.Fprintf(early, "GET /api/v0/setup HTTP/1.0\r\nHost: %s\r\n\r\n", early.RemoteAddr())
+		if err != nil {
+			t.Fatal(err)
+		}
+		if answer, err := io.ReadAll(early); err != nil || !strings.Contains(string(answer), `"needed":false`) {
+			t.Errorf("a connection from before %q gets %q, %v", step.name, answer, err)
+		}
 	}
 }
