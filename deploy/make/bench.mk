@@ -4,7 +4,7 @@ COMMUNES ?= 168
 ROWS ?= 100000
 
 .PHONY: bench budgets bench-sync bench-peers bench-peers-sync bench-members province-year long-list fleet roadmap
-.PHONY: comeback bench-start
+.PHONY: comeback bench-start bench-households
 
 bench: build ## measure this machine: the Go benchmarks, a save, a figure, a start
 	@go test $(ALL_TIERS) -run '^$$' -bench . -benchmem \
@@ -18,7 +18,8 @@ bench-start: build $(LATEST) ## compare a start's processor time and memory with
 STORES ?= bin/budgets
 budgets: build ## measure every budget (or the part ONLY), and rewrite their table; keeps 3 GB in STORES; needs root
 	@bash -c '. $(WORKSHOP)/install.sh && installed sqlite3 strace rsync'
-	@go test -tags integration,ondemand -count=1 -vet=off -timeout 0 -v -run '^TestBudgets$$/$(ONLY)' ./node/systemtest -budgets '$(abspath $(STORES))'
+	@go test -tags integration,ondemand -count=1 -vet=off -timeout 0 -v \
+	  -run '^TestBudgets$$/$(ONLY)' ./node/systemtest -budgets '$(abspath $(STORES))'
 
 bench-sync: build ## measure a sync on LAN, 2G, satellite and the traces UP and DOWN; needs root and 45 minutes
 	@./bin/vungxa bench sync $(if $(UP),--up $(UP) --down $(DOWN))
@@ -47,6 +48,9 @@ SIZES ?= 100000,1000000
 province-year: build ## fill a province of 168 communes to SIZES records (100000,1000000), and measure it and the centre; DOCS=docs renews their tables; needs 8 GB in TMPDIR
 	@go run ./node/cmd/benchyear -records $(SIZES) -docs "$(DOCS)"
 
+bench-households: ## import a generated commune of 3,000 households and sync it; needs root
+	@go test -tags integration,ondemand -count=1 -timeout 0 -v -run '^TestImportOfACommune$$' ./node/systemtest
+
 long-list: build ## import ROWS rows (100000), killed once; export them and import them again: time and memory
 	@sh $(WORKSHOP)/long-list.sh bin/vungxa $(ROWS)
 
@@ -59,4 +63,5 @@ roadmap: build ## 60 communes get a good release, a bad one and a phase: who is 
 	@VUNGXA=$(CURDIR)/bin/vungxa node $(UI)/e2e/roadmap.mjs
 
 comeback: ## COMMUNES (168) offices of 300 saves each come back within a minute; needs 10 GB of memory
-	@go test -tags integration,ondemand -count=1 -timeout 0 -run '^TestComeback$$' -v ./node/systemtest -comeback $(COMMUNES) | grep -vE '(RUN|NAME|PASS:) +TestComeback/'
+	@go test -tags integration,ondemand -count=1 -timeout 0 \
+	  -run '^TestComeback$$' -v ./node/systemtest -comeback $(COMMUNES) | grep -vE '(RUN|NAME|PASS:) +TestComeback/'

@@ -57,7 +57,8 @@ updates: $(UI)/dist/index.html $(if $(OLDER),,$(LATEST)) ## update real nodes fr
 	@bash -c '. $(WORKSHOP)/install.sh && installed bsdiff'
 	@$(if $(OLDER),$(call build-older,"$(OLDER)","$(CURDIR)/bin/vungxa-1.0.0"),cp $(LATEST) bin/vungxa-1.0.0)
 	@$(WORKSHOP)/program.sh bin/vungxa-1.1.0 1.1.0
-	@go test -tags integration,ondemand -count=1 -timeout 0 -parallel 2 -run '^TestUpdates$$/$(ONLY)' -v ./node/systemtest \
+	@go test -tags integration,ondemand -count=1 -timeout 0 -parallel 2 \
+	  -run '^TestUpdates$$/$(ONLY)' -v ./node/systemtest \
 	  -older $(CURDIR)/bin/vungxa-1.0.0 -newer $(CURDIR)/bin/vungxa-1.1.0
 
 upgrade: $(WITHOUT_BOOKS) ## upgrade a working province of a8faf07 in every order, and roll it back; ONLY=rollback picks one
@@ -66,7 +67,8 @@ upgrade: $(WITHOUT_BOOKS) ## upgrade a working province of a8faf07 in every orde
 
 FAULTS ?= 25
 members: build $(or $(OLDER),$(WITHOUT_MEMBERS)) $(or $(EARLIER),$(WITHOUT_BOOKS)) ## kill, cut off, wipe and fill a province's members FAULTS times (25) under work, from SEED; tries a program from before members (OLDER), and a8faf07 (EARLIER) as one; needs root
-	@go test -tags integration,ondemand -count=1 -timeout 0 -run '^Test(Members.|EmergenciesBeside|TheFallbackWorksBeside)' \
+	@go test -tags integration,ondemand -count=1 -timeout 0 \
+	  -run '^Test(Members.|EmergenciesBeside|TheFallbackWorksBeside)' \
 	  -v ./node/systemtest -faults $(FAULTS) -seed $(SEED) \
 	  -older-member '$(abspath $(or $(OLDER),$(WITHOUT_MEMBERS)))' \
 	  -earlier-member '$(abspath $(or $(EARLIER),$(WITHOUT_BOOKS)))'

@@ -61,7 +61,7 @@ compat: ## of those, check only that the names, commands, routes and fields of t
 
 system campaigns: LOG_FORMAT := testname
 system: ## run the Go tests with the tag integration, which start whole nodes, kill them and fill their disks
-	$(call step,system,$(WORKSHOP)/tier.sh integration env $(gotest) -count=1 -timeout 70m -p 1)
+	$(call step,system,$(WORKSHOP)/tier.sh integration env $(gotest) -count=1 -timeout 70m -p 1 -parallel 3)
 
 campaigns: ## run the Go tests with the tag campaign, which repeat random histories, kills and damaged files
 	$(call step,campaigns,$(WORKSHOP)/tier.sh campaign env $(gotest) -count=1 -timeout 20m $(JOBS))

@@ -6,5 +6,5 @@ package passhash
 
 import "golang.org/x/crypto/argon2"
 
-// Key derives a key with argon2id, and has the parameters of [argon2.IDKey]. Only tests may replace it, in TestMain.
+// Key derives a key with argon2id, and has the parameters of [argon2.IDKey]. Only tests may replace it.
 var Key = argon2.IDKey

@@ -23,7 +23,7 @@ import (
 // A power cut is played by a copy of the directory. Each copy must then start as `vungxa run` starts it: either without
 // a secret and as it was, or with the sheet and protected.
 func TestAPowerCutAtEachStepOfProtectLosesNothing(t *testing.T) {
-	t.Parallel()
+	// It isn't parallel, because OnRotationStep sets a global hook.
 	t.Run("with its own sheet", func(t *testing.T) { cutPowerWhileProtecting(t, false) })
 	t.Run("with the office's sheet", func(t *testing.T) { cutPowerWhileProtecting(t, true) })
 }

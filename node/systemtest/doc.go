@@ -7,8 +7,9 @@
 // the test disrupts the processes. It then waits until the province has received everything, and checks that nothing
 // acknowledged is missing, nothing is duplicated, and no delivery status has gone backwards.
 //
-// That program has one file more than the shipped one, which makes password hashes cheap and the garbage collector
-// lazier. Tests that measure, that follow the manual, or that use a released program or its data run the shipped one.
+// That program has one file more than the shipped one, which makes password hashes cheap and lifts an office's
+// memory limit. The shipped one runs in the tests that measure, that follow the manual, that use a released program or
+// its data, and that kill a commune's nodes at random, cut their power or fill the box's disk.
 //
 // The tests need Linux and the build tag integration. Together they take longer than Go's default time-out, so run
 // them with `make system`.

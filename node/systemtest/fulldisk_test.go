@@ -22,7 +22,7 @@ import (
 // nothing that was acknowledged is gone.
 func TestFullDiskOfTheBox(t *testing.T) {
 	t.Parallel()
-	disk, c := smallDisk(t, "400m"), newCommune(t)
+	disk, c := smallDisk(t, "400m"), newShippedCommune(t)
 	run(t, "mv", c.box.dir, disk)
 	c.box.dir = filepath.Join(disk, c.box.name)
 	c.run()

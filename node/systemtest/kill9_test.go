@@ -19,7 +19,7 @@ func TestKill9(t *testing.T) {
 	t.Parallel()
 	rng := chance(t)
 	t.Logf("%d kills (-kills)", *kills)
-	c := newCommune(t)
+	c := newShippedCommune(t)
 	for range *kills / 2 {
 		killEarly(t, rng, c.places()[rng.IntN(3)]) // no node has ever been ready yet
 	}

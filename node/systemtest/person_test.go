@@ -103,7 +103,7 @@ func TestAPasswordPromptIsLeft(t *testing.T) {
 // A person gets another sign-in link of a node that runs, learns what runs where, and
 // no node outlives a demonstration that was killed.
 func TestADemonstrationThatWasKilled(t *testing.T) {
-	t.Parallel()
+	// It isn't parallel, because the demo's ports must stay free while its nodes are down.
 	dir := filepath.Join(t.TempDir(), "var")
 	demo := spawn(t, "demo", "--apart", "--json", "--dir", dir, "--listen", "127.0.0.1:0")
 	var told struct {

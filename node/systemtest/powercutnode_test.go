@@ -32,7 +32,7 @@ func cutPower(t *testing.T, which func(*commune) *place, meanwhile func(*commune
 	t.Parallel()
 	needLoop(t)
 	rng := chance(t)
-	d, c := newDisk(t), newCommune(t)
+	d, c := newDisk(t), newShippedCommune(t)
 	p := which(c)
 	d.take(p)
 	c.run()

@@ -62,6 +62,16 @@ func useShippedProgram(t *testing.T) {
 	program, passhash.Key = shippedProgram, argon2.IDKey
 }
 
+// newShippedCommune returns a commune whose nodes keep an office's memory limit, which holds up their bulk writes. It
+// is for tests of crashes and full disks. They can be parallel, but can't share a password with the quick program.
+func newShippedCommune(t *testing.T) *commune {
+	c := newCommune(t)
+	for _, p := range c.places() {
+		p.program = testkit.Must(shippedProgram())
+	}
+	return c
+}
+
 // buildQuick is build with quickSource added.
 func buildQuick(version string, sources map[string]string) (string, error) {
 	all := map[string]string{filepath.Join(mainPackage, "quick_overlay.go"): quickSource}

@@ -13,7 +13,7 @@ import (
 // freeUDP is an address that nothing listens on.
 func freeUDP(t *testing.T) string {
 	t.Helper()
-	l, err := net.ListenPacket("udp", "127.0.0.1:0")
+	l, err := net.ListenPacket("udp", ownAddress())
 	testkit.Check(t, err)
 	defer l.Close()
 	return l.LocalAddr().String()
@@ -36,7 +36,7 @@ func TestThinLink(t *testing.T) {
 	c := newCommune(t)
 	province, box := freeUDP(t), freeUDP(t)
 	var fast string
-	nowhere, err := net.Listen("tcp", "127.0.0.1:0")
+	nowhere, err := net.Listen("tcp", ownAddress())
 	c.must(err)
 	c.must(nowhere.Close())
 	c.reconfigure(c.province, func(n *daemon.Config) { n.Thin = province })
