@@ -27,9 +27,18 @@ type cluster struct {
 	members, offices []*place
 	level            string // "centre" if these are the centre's members
 	named            int    // members, so far
+	listen           string // see address
 
 	mu    sync.Mutex // guards acked
 	acked []string   // petitions for which an office has the province's receipt
+}
+
+// address is where a new member listens. Members share a host, because tests compare answers that name it.
+func (c *cluster) address() string {
+	if c.listen == "" {
+		c.listen = ownAddress()
+	}
+	return c.listen
 }
 
 // smallProvince has few communes, and so few checkpoints to sign.
@@ -42,7 +51,7 @@ func newCluster(t *testing.T, offices int, where func() string) *cluster {
 	c := &cluster{T: t, where: where}
 	first := c.place()
 	told(t, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--dir", first.dir, "--province", smallProvince, "--machine", first.name,
-		"--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", ownAddress())
+		"--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", c.address())
 	first.begun(t)
 	c.members = append(c.members, first)
 	told(t, passphrase+"\n", "province", "certify", "--dir", first.dir, "--password-stdin")
@@ -108,7 +117,7 @@ func (c *cluster) code(at *place) string {
 
 func (c *cluster) join(p *place, code string) *process {
 	return command(c.T, c.command(), "member", "join", code, "--dir", p.dir, "--machine", p.name, "--listen",
-		ownAddress(), "--lang", "en")
+		c.address(), "--lang", "en")
 }
 
 // add adds a member, and waits until all are at work.

@@ -53,7 +53,7 @@ func newWorkingDay(t *testing.T) *workingDay {
 	d.server = d.place()
 	d.members = []*place{d.server}
 	told(t, hoasPassword+"\n"+passphrase+"\n", "province", "new", "--dir", d.server.dir, "--province", smallProvince,
-		"--machine", d.server.name, "--admin", "Nông Thị Hoa", "--password-stdin", "--listen", ownAddress())
+		"--machine", d.server.name, "--admin", "Nông Thị Hoa", "--password-stdin", "--listen", d.address())
 	return d
 }
 
