@@ -34,8 +34,8 @@ run: tools build ## build the program and start the demo, which prints one link
 	@$(WORKSHOP)/foreground.sh ./bin/vungxa demo --tour --dir ./var
 
 build: $(UI)/dist/index.html ## build the program with its page, as bin/vungxa
-	@echo "Đang biên dịch bin/vungxa. Lần đầu mất 3 đến 6 phút trên máy 2 lõi, những lần sau mất vài giây."
-	@echo "Compiling bin/vungxa. The first time takes 3 to 6 minutes on 2 cores, and later ones some seconds."
+	@echo "Đang biên dịch bin/vungxa. Lần đầu mất 2 đến 5 phút trên máy 2 lõi, những lần sau mất vài giây."
+	@echo "Compiling bin/vungxa. The first time takes 2 to 5 minutes on 2 cores, and later ones some seconds."
 	@$(ROOMY) $(WORKSHOP)/program.sh bin/vungxa $(VERSION)
 
 desktop: $(UI)/dist/index.html ## build the officer's window, bin/desktop/vungxa-window

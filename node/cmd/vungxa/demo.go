@@ -133,8 +133,10 @@ func (r demoCmd) announceMaking(c *console) {
 	switch communes := r.order().Communes; {
 	case r.JSON:
 	case r.Tour:
-		c.say("Tạo bản dùng thử trong %s. Việc này chỉ làm một lần, thường mất 15 đến 45 giây.",
-			"Making the demo in %s. This happens only once, and usually takes 15 to 45 seconds.", r.Dir)
+		// Someone who reads no Vietnamese doesn't know of --lang yet, so she too is told how long to wait.
+		const english = "Making the demo in %[1]s. This happens only once, and usually takes 15 to 45 seconds."
+		c.say("Tạo bản dùng thử trong %[1]s. Việc này chỉ làm một lần, thường mất 15 đến 45 giây.\n"+english,
+			english, r.Dir)
 		c.say("  1/2 Lập ba tỉnh và trung ương, sinh dữ liệu những tháng trước của các xã…",
 			"  1/2 Founding three provinces and the centre, and generating their communes' past months…")
 	case communes > 1:
