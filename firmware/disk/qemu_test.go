@@ -14,9 +14,8 @@ import (
 	"testing"
 	"time"
 
-	"filippo.io/age"
-
 	"github.com/vungxa/vungxa/firmware/disk"
+	"github.com/vungxa/vungxa/internal/agekey"
 )
 
 var built = flag.String("qemu", "", "the directory that test.sh has built into")
@@ -236,7 +235,7 @@ func isReplaced(t *testing.T) {
 	m.expect(menu)
 	m.plug("backup", at("backup.img"))
 	m.answer("Đã nhận USB1", "3")
-	m.answer("khóa khôi phục", must(age.GenerateX25519Identity()).String())
+	m.answer("khóa khôi phục", must(agekey.Generate()).String())
 	m.expect("vungxa: ")
 	m.answer(menu, "3")
 	m.answer("khóa khôi phục", strings.ToLower(string(must(os.ReadFile(at("recovery"))))))

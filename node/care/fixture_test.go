@@ -17,6 +17,7 @@ import (
 	"filippo.io/age"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/internal/agekey"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/care"
@@ -48,7 +49,7 @@ func newOffice(t *testing.T) *office {
 	testkit.Must(founding.Office(t.Context(), founding.Config{Dir: dir, Rand: rand.Reader},
 		founding.OfficeRequest{Commune: testkit.Commune, Officer: "Nông Thị Hoa", HTTP: "127.0.0.1:0"}))
 	o := officeIn(t, dir).start()
-	o.set, o.recovery = filepath.Join(t.TempDir(), "backups"), testkit.Must(age.GenerateX25519Identity())
+	o.set, o.recovery = filepath.Join(t.TempDir(), "backups"), testkit.Must(agekey.Generate())
 	o.save("first")
 	return o
 }

@@ -7,8 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"filippo.io/age"
-
+	"github.com/vungxa/vungxa/internal/agekey"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/home"
@@ -41,7 +40,7 @@ func TestRestoreRefusesABadBackupAndMakesNoNode(t *testing.T) {
 		{"a missing drive", func(r *order) error { return os.RemoveAll(r.From) }, node.NotFound, "no backup"},
 		{"an unknown number", func(r *order) error { r.Number = 2; return nil }, node.NotFound, "no backup 2"},
 		{"a wrong key", func(r *order) (err error) {
-			r.Who[0], err = age.GenerateX25519Identity()
+			r.Who[0], err = agekey.Generate()
 			return err
 		}, node.Damaged, "this key does not open"},
 		{"another authority", func(r *order) error {

@@ -21,6 +21,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/internal/agekey"
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/demo"
@@ -184,7 +185,7 @@ func attachmentsOf(t *testing.T, dir string) *attach.Store {
 
 func recoveryKey(t *testing.T) *age.X25519Identity {
 	t.Helper()
-	id, err := age.GenerateX25519Identity()
+	id, err := agekey.Generate()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -8,6 +8,8 @@ import (
 	"os"
 
 	"filippo.io/age"
+
+	"github.com/vungxa/vungxa/internal/agekey"
 )
 
 // Opener opens a file at its beginning. It is called several times.
@@ -72,7 +74,7 @@ func Spool(upload io.Reader) (open Opener, discard func(), err error) {
 }
 
 func seal(file *os.File, upload io.Reader) (Opener, error) {
-	key, err := age.GenerateX25519Identity()
+	key, err := agekey.Generate()
 	if err != nil {
 		return nil, err
 	}

@@ -7,8 +7,7 @@ import (
 	"fmt"
 	"os"
 
-	"filippo.io/age"
-
+	"github.com/vungxa/vungxa/internal/agekey"
 	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/daemon"
@@ -129,7 +128,7 @@ func (b backupCmd) newRecovery() (recipient string, err error) {
 		return "", errors.Join(err, node.Errorf(node.Conflict, "Tệp %s đã có. Hãy chọn tên khác: một khóa khôi phục không được ghi đè.",
 			"the file %s already exists; choose another name: a recovery key is never overwritten", b.NewRecovery))
 	}
-	id, err := age.GenerateX25519Identity()
+	id, err := agekey.Generate()
 	if err != nil {
 		return "", fmt.Errorf("make a recovery key: %w", err)
 	}

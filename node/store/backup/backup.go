@@ -36,6 +36,7 @@ import (
 	"lukechampine.com/blake3"
 
 	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/internal/agekey"
 	"github.com/vungxa/vungxa/internal/drivefs"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/store/durable"
@@ -291,7 +292,7 @@ func (s *Set) wrapFor(keys keyring.Keys, more []string) error {
 	}
 	extra := make([]age.Recipient, len(all))
 	for i, text := range all {
-		if extra[i], err = age.ParseX25519Recipient(text); err != nil {
+		if extra[i], err = agekey.ParseRecipient(text); err != nil {
 			return node.Errorf(node.Invalid, "Khóa khôi phục không đọc được (phải bắt đầu bằng age1): %w",
 				"the recovery recipient can't be read (it begins with age1): %w", err)
 		}

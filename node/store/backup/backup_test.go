@@ -19,6 +19,7 @@ import (
 	"filippo.io/age"
 	"pgregory.net/rapid"
 
+	"github.com/vungxa/vungxa/internal/agekey"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
@@ -232,7 +233,7 @@ func TestARecoveryKeyOpensABackup(t *testing.T) {
 
 func identity(t *testing.T) *age.X25519Identity {
 	t.Helper()
-	id, err := age.GenerateX25519Identity()
+	id, err := agekey.Generate()
 	if err != nil {
 		t.Fatal(err)
 	}

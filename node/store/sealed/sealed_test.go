@@ -10,6 +10,7 @@ import (
 
 	"filippo.io/age"
 
+	"github.com/vungxa/vungxa/internal/agekey"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
@@ -84,7 +85,7 @@ func second(_ []byte, err error) error { return err }
 
 // A recovery key opens a stream that was also written for it.
 func TestRecovery(t *testing.T) {
-	recovery, err := age.GenerateX25519Identity()
+	recovery, err := agekey.Generate()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -19,6 +19,7 @@ import (
 
 	"filippo.io/age"
 
+	"github.com/vungxa/vungxa/internal/agekey"
 	"github.com/vungxa/vungxa/internal/drivefs"
 	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
@@ -146,7 +147,7 @@ func (s Service) BackUp(ctx context.Context, o payload.BackupOrder) (made payloa
 	request := care.BackupOrder{To: o.To, Program: s.Version}
 	var key *age.X25519Identity
 	if o.NewKey || !s.sheetOpens() && !s.HasRecoveryKey(o.To) {
-		if key, err = age.GenerateX25519Identity(); err != nil {
+		if key, err = agekey.Generate(); err != nil {
 			return made, fmt.Errorf("make a recovery key: %w", err)
 		}
 		request.Recipients = []string{key.Recipient().String()}

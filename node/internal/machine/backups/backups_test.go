@@ -13,6 +13,7 @@ import (
 
 	"filippo.io/age"
 
+	"github.com/vungxa/vungxa/internal/agekey"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/care"
@@ -159,7 +160,7 @@ func TestPlacesThatWouldBeLostWithTheDataAreRefused(t *testing.T) {
 }
 
 func (p *pc) configure(drive string, keep int) {
-	recipient := testkit.Must(age.GenerateX25519Identity()).Recipient().String()
+	recipient := testkit.Must(agekey.Generate()).Recipient().String()
 	testkit.Must(p.Configure(p.t.Context(), DailyRequest{To: drive, Keep: keep, Recipients: []string{recipient}}))
 }
 

@@ -5,8 +5,7 @@ import (
 	"fmt"
 	"time"
 
-	"filippo.io/age"
-
+	"github.com/vungxa/vungxa/internal/agekey"
 	"github.com/vungxa/vungxa/internal/drivefs"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/access"
@@ -155,7 +154,7 @@ func (s *Scheduler) addPlace(ctx context.Context, caller route.Caller, in *addRe
 		if _, err := s.add(plan, in.Body.Path); err != nil || recoverable && !in.Body.NewKey {
 			return err
 		}
-		key, err := age.GenerateX25519Identity()
+		key, err := agekey.Generate()
 		if err != nil {
 			return fmt.Errorf("make a recovery key: %w", err)
 		}

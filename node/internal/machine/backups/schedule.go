@@ -11,8 +11,7 @@ import (
 	"sync"
 	"time"
 
-	"filippo.io/age"
-
+	"github.com/vungxa/vungxa/internal/agekey"
 	"github.com/vungxa/vungxa/internal/drivefs"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/care"
@@ -269,7 +268,7 @@ func (s *Scheduler) Configure(ctx context.Context, request DailyRequest) (care.B
 
 func (plan *schedule) addRecipients(recipients []string) error {
 	for _, recipient := range recipients {
-		if _, err := age.ParseX25519Recipient(recipient); err != nil {
+		if _, err := agekey.ParseRecipient(recipient); err != nil {
 			return node.Errorf(node.Invalid, "Khóa khôi phục không đọc được (phải bắt đầu bằng age1).",
 				"the recovery key can't be read (its public half begins with age1)")
 		}
