@@ -47,6 +47,7 @@ const (
 	Register       = "register" // a province has made a version of a register
 	Export         = "export"
 	OpenData       = "open-data" // a province has published figures, or withdrawn them
+	ReportSum      = "report-sum"
 	Backup         = "backup"
 	DailyBackup    = "daily-backup"
 	FilesLost      = "files-lost" // an administrator has accepted the loss of attachments

@@ -36,6 +36,8 @@ type TotalPreview struct {
 	LongNumbers []TotalLongNumber `json:"long_numbers,omitempty"`
 	Version     string            `json:"version" doc:"Approving needs it."`
 	Approved    *TotalApproval    `json:"approved,omitempty" doc:"The total that the centre has, or is about to get."`
+
+	WithoutTotal []ReportWithheld `json:"without_total,omitempty" doc:"Formulas for which the centre gets nothing."`
 }
 
 // TotalLongNumber is a commune's number that could be an identity number. Sums leave it out unless it is confirmed.
@@ -74,9 +76,9 @@ type proposal struct {
 	number int64 // above that of every approval which the province or the centre is known to have
 }
 
-// basis returns a digest of who was asked and of all their answers.
+// basis returns a digest of who was asked, of all their answers, and of the sums that are switched off.
 func (r *report) basis() string {
-	var text []byte
+	text := []byte(strings.Join(r.off, " "))
 	for _, scope := range slices.Sorted(maps.Keys(r.parts)) {
 		text = append(text, scope...)
 		for _, a := range r.parts[scope].answers {
@@ -174,6 +176,8 @@ func (t *Totals) Send(ctx context.Context, up *engine.Engine) error {
 			save.Class = r.class()
 			_, failed := up.Save(ctx, save)
 			err = errors.Join(err, failed)
+		} else if ok {
+			err = errors.Join(err, t.markOutdated(ctx, up, r, approval))
 		}
 	}
 	return err
@@ -232,11 +236,12 @@ func (t *Totals) propose(ctx context.Context, id string, confirmed []string) (*p
 	if confirmed == nil {
 		confirmed = strings.Fields(joined(approvals.Confirmed.Get(last.Values)))
 	}
-	parts, long, err := d.screenedAnswers(ctx, r, f, confirmed)
+	added := f.SwitchedOff(r.off)
+	parts, long, err := d.screenedAnswers(ctx, r, added, confirmed)
 	if err != nil {
 		return nil, err
 	}
-	sums := f.Sums(d.bySuccessor(f, parts))
+	sums := added.Sums(d.bySuccessor(added, parts))
 	book, err := f.FillSums(t.Province, d.now(), sums)
 	if err != nil {
 		return nil, err
@@ -249,6 +254,7 @@ func (t *Totals) propose(ctx context.Context, id string, confirmed []string) (*p
 	p.TotalPreview = TotalPreview{
 		Request: d.summary(asked), Blocks: newPage(Report{}, book, nil).Blocks, Coverage: p.total.coverage,
 		Withheld: withheldParts(f), LongNumbers: long, Version: downlink.Digest(fmt.Append(nil, p.total, p.basis)),
+		WithoutTotal: withoutTotal(book),
 	}
 	p.Approved, err = t.approved(ctx, up, asked.own(), last, p)
 	return p, err
@@ -282,15 +288,12 @@ func (t *Totals) approved(
 	return out, nil
 }
 
-// unconfirmedNumber replaces a long number. Like any words for a number still to come, it marks the sum with ≥.
-const unconfirmedNumber = "chưa xác nhận"
-
 // screenedAnswers returns the readable answers by their offices' codes, without the long numbers that aren't confirmed.
 func (d *Desk) screenedAnswers(
 	ctx context.Context, r *report, f *form.Form, confirmed []string,
 ) (parts map[string]form.Part, long []TotalLongNumber, err error) {
 	parts = map[string]form.Part{}
-	inputs := filter(f.Inputs(nil), func(in *form.Input) bool { return in.Withheld() == "" })
+	screen := f.Screen()
 	for _, scope := range slices.Sorted(maps.Keys(r.parts)) {
 		p := r.parts[scope]
 		code, name := p.commune(d.Pack())
@@ -301,19 +304,12 @@ func (d *Desk) screenedAnswers(
 		if err != nil {
 			return nil, nil, err
 		}
-		values := form.Values{}
-		for _, in := range inputs {
-			value := s.values[in.Ref]
-			if in.MayIdentify(value) {
-				key := downlink.Digest(fmt.Appendln(nil, code, in.Ref, value))[:10]
-				n := TotalLongNumber{key, name, cmp.Or(in.Name(), in.Cell()), value, slices.Contains(confirmed, key)}
-				if long = append(long, n); !n.Confirmed {
-					value = unconfirmedNumber
-				}
-			}
-			values[in.Ref] = value
-		}
-		parts[code] = form.Part{Commune: name, Values: values}
+		parts[code] = screen(form.Part{Commune: name, Values: s.values}, func(in *form.Input, value string) bool {
+			key := downlink.Digest(fmt.Appendln(nil, code, in.Ref, value))[:10]
+			n := TotalLongNumber{key, name, cmp.Or(in.Name(), in.Cell()), value, slices.Contains(confirmed, key)}
+			long = append(long, n)
+			return n.Confirmed
+		})
 	}
 	return parts, long, nil
 }

@@ -31,7 +31,7 @@ var whyWithheld = map[string]ReportText{
 	"list":     {VI: "Danh sách, bảng theo thôn", EN: "Lists and tables by hamlet"},
 	"communes": {VI: "Dòng của từng xã", EN: "Rows of single communes"},
 	"outside":  {VI: "Ô nằm ngoài bảng", EN: "Cells outside tables"},
-	"rate":     {VI: "Tỷ lệ không có công thức", EN: "Rates without a formula"},
+	"rate":     {VI: "Số không cộng, như tỷ lệ, số bình quân", EN: "Rates, averages and other numbers that aren't added"},
 	"moment":   {VI: "Ngày, giờ", EN: "Dates and times"},
 	"text":     {VI: "Ô ghi chữ", EN: "Texts"},
 }
@@ -54,14 +54,20 @@ func withheldParts(f *form.Form) (all []ReportWithheld) {
 		} else if !summed[in.Key(form.Column)] {
 			name = cmp.Or(strings.Join(in.Heads, ", "), name)
 		}
-		i := slices.IndexFunc(all, func(w ReportWithheld) bool { return w.Why == why })
-		if i < 0 {
-			i, all = len(all), append(all, ReportWithheld{Why: why})
-		}
-		all[i].Refs = append(all[i].Refs, in.String())
-		if !slices.Contains(all[i].Names, name) {
-			all[i].Names = append(all[i].Names, name)
-		}
+		all = withPart(all, why, name, in.Ref)
+	}
+	return all
+}
+
+// withPart adds a cell to the group of its reason.
+func withPart(all []ReportWithheld, why ReportText, name string, cell form.Ref) []ReportWithheld {
+	i := slices.IndexFunc(all, func(w ReportWithheld) bool { return w.Why == why })
+	if i < 0 {
+		i, all = len(all), append(all, ReportWithheld{Why: why})
+	}
+	all[i].Refs = append(all[i].Refs, cell.String())
+	if !slices.Contains(all[i].Names, name) {
+		all[i].Names = append(all[i].Names, name)
 	}
 	return all
 }
@@ -111,6 +117,9 @@ func (d *Desk) nationalPage(ctx context.Context, r *report) (*ReportPage, error)
 		if len(p.answers) > 0 {
 			sums, coverage, err := d.sentTotal(ctx, p.latest())
 			if err == nil {
+				province.Outdated, err = d.isOutdated(ctx, p.latest())
+			}
+			if err == nil {
 				province.SentMS, province.Coverage = p.latest().atMS, &coverage
 				all = ReportCoverage{all.Answered + coverage.Answered, all.Asked + coverage.Asked}
 				parts = append(parts, form.Part{Commune: province.Name, At: d.at(province.SentMS), Values: sums})
@@ -124,12 +133,12 @@ func (d *Desk) nationalPage(ctx context.Context, r *report) (*ReportPage, error)
 		provinces = append(provinces, province)
 	}
 	name := fmt.Sprintf("Toàn quốc (%d/%d tỉnh, thành phố; %d xã, phường)", len(parts), len(provinces), all.Answered)
-	book, err := f.NationalTotal(name, d.now(), parts, missing)
+	book, err := f.SwitchedOff(r.off).NationalTotal(name, d.now(), parts, missing)
 	if err != nil {
 		return nil, err
 	}
 	page := newPage(d.summary(r), book, nil)
-	page.Communes = provinces
+	page.Communes, page.Sums = provinces, r.sums(f)
 	page.setCoverage(f, all, provinces)
 	return page, nil
 }
@@ -149,12 +158,15 @@ func (d *Desk) provincePage(ctx context.Context, r *report, code string, sending
 	if err != nil {
 		return nil, err
 	}
-	book, err := f.FillSums(province.Name, d.at(a.atMS), sums)
+	book, err := f.SwitchedOff(r.off).FillSums(province.Name, d.at(a.atMS), sums)
 	if err != nil {
 		return nil, err
 	}
 	page := newPage(d.summary(r), book, nil)
 	province.Coverage = &coverage
+	if province.Outdated, err = d.isOutdated(ctx, a); err != nil {
+		return nil, err
+	}
 	page.setCoverage(f, coverage, []ReportCommune{province})
 	page.Sendings, err = d.sendings(ctx, p)
 	return page, err
@@ -171,12 +183,16 @@ func (p *ReportPage) setCoverage(f *form.Form, all ReportCoverage, provinces []R
 	}
 	rows := [][]string{{"Tỉnh, thành phố", "Số xã có số liệu", "Số xã được giao"}}
 	for _, province := range provinces {
-		rows = append(rows, row(province.Name, province.Coverage))
+		cells := row(province.Name, province.Coverage)
+		if province.Outdated {
+			cells = append(cells, "Số đã cũ: có thay đổi sau khi tỉnh duyệt")
+		}
+		rows = append(rows, cells)
 	}
 	rows = append(rows, row("Tổng cộng", &all), []string{"Nơi chưa gửi không được tính vào ô nào."}, nil)
 	// In its own cell ≥ is only a number format, which some viewers and a copied value lose.
 	for _, cell := range p.book.LowerBounds() {
-		rows = append(rows, append([]string{"Chưa đủ, số thật có thể lớn hơn"}, cell...))
+		rows = append(rows, append([]string{"Chưa đủ số liệu"}, cell...))
 	}
 	for _, w := range p.Withheld {
 		for _, name := range w.Names {

@@ -52,8 +52,17 @@ func (d *Desk) Type(ctx context.Context, id string, typed form.Values, reset ...
 	})
 }
 
-// TakeWorkbook saves into the draft the cells that were changed in an uploaded workbook.
+// TakeWorkbook saves into the draft the cells that were changed in an uploaded workbook. It returns a conflict if the
+// workbook seems to be for another period or in another unit.
 func (d *Desk) TakeWorkbook(ctx context.Context, id string, content []byte) error {
+	if err := d.edit(ctx, id, func(w *filling) error { return w.form.Mismatch(content, w.from, w.to) }); err != nil {
+		return err
+	}
+	return d.TakeConfirmedWorkbook(ctx, id, content)
+}
+
+// TakeConfirmedWorkbook is like TakeWorkbook, once an officer has confirmed the workbook's period and unit.
+func (d *Desk) TakeConfirmedWorkbook(ctx context.Context, id string, content []byte) error {
 	return d.edit(ctx, id, func(w *filling) error {
 		v, err := w.form.Take(content)
 		if err != nil {

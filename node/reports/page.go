@@ -34,6 +34,9 @@ type ReportPage struct {
 	Coverage *ReportCoverage  `json:"coverage,omitempty" doc:"At the centre."`
 	Withheld []ReportWithheld `json:"withheld,omitempty" doc:"At the centre: what provinces never send."`
 
+	WithoutTotal []ReportWithheld `json:"without_total,omitempty" doc:"Formulas for which a total shows nothing."`
+	Sums         []ReportSum      `json:"sums,omitempty" doc:"Beside the total: what can be switched off."`
+
 	book *form.Book
 }
 
@@ -112,6 +115,7 @@ type ReportCommune struct {
 	Merged     bool   `json:"merged,omitempty" doc:"Its part of the total combines answers that were sent apart."`
 
 	Coverage *ReportCoverage `json:"coverage,omitempty" doc:"At the centre, where this is a province that has answered."`
+	Outdated bool            `json:"outdated,omitempty" doc:"At the centre: its communes' answers have changed since."`
 }
 
 func newInput(in *form.Input, value string) *ReportInput {
@@ -123,7 +127,7 @@ func newInput(in *form.Input, value string) *ReportInput {
 
 func newPage(r Report, book *form.Book, inputs map[form.Ref]*ReportInput) *ReportPage {
 	page := &ReportPage{Report: r, Blocks: []ReportBlock{}, Computable: book.Computed(), Doubts: book.Doubts(),
-		book: book}
+		WithoutTotal: withoutTotal(book), book: book}
 	for _, found := range book.Findings() {
 		page.Findings = append(page.Findings, ReportFinding{found.String(), found.Name, ReportText(found.Says)})
 	}

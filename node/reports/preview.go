@@ -23,6 +23,7 @@ type ReportTying struct {
 	Kept      string                `json:"kept,omitempty" doc:"The earlier report whose choices were taken over."`
 	From      string                `json:"from" doc:"The first day that the trial numbers count."`
 	To        string                `json:"to"`
+	Total     *ReportTrialTotal     `json:"total,omitempty"`
 }
 
 // ReportLine is a table, a row, a column or a single cell, with what it counts.
@@ -70,6 +71,9 @@ func (d *Desk) Try(ctx context.Context, o Order) (*ReportPage, error) {
 		To:   cmp.Or(o.To, f.To, d.now().Format(time.DateOnly)),
 	}
 	if out.Registers, err = trial.Registers(); err != nil {
+		return nil, err
+	}
+	if out.Total, err = d.trialTotal(t); err != nil {
 		return nil, err
 	}
 	numbers := map[*sources.Source]*string{} // where each source's trial number goes

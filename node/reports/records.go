@@ -36,6 +36,7 @@ var requests = fields.Declare[struct {
 	RemindedMS fields.Number `field:"Nhac"`
 	Closed     fields.Flag   `field:"Dong"`
 	FromCentre fields.Flag   `field:"TrungUong"`
+	Off        fields.List   `field:"KhongCong"` // the keys of lines that aren't added up, with spaces, in chunks
 }]("report_requests", Keeper)
 
 // totalFields are the fields that a province's approval shares with the answer that is made of it.
@@ -68,6 +69,7 @@ var answers = fields.Declare[struct {
 	Changed fields.List `field:"DaSua"` // "|" and encoded form.Values, in chunks
 
 	Undecided fields.Number `field:"ChoQuyet"`
+	Outdated  fields.Flag   `field:"DaCu"` // of a province's total; the only field that is ever changed
 }](answersCollection, Keeper)
 
 // acknowledgements is the collection in which the province says which answers on a disaster a person has seen.

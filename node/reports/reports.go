@@ -63,7 +63,8 @@ type Desk struct {
 type report struct {
 	id, title       string
 	template, marks string
-	ties            string // empty if the request is built in, or older than ties
+	ties            string   // empty if the request is built in, or older than ties
+	off             []string // the keys of the lines whose sums are switched off
 	series          string
 	from, to        string
 	askedMS         int64 // 0: a commune began it
@@ -138,6 +139,7 @@ func requested(copies []engine.Placed) *report {
 		ties:   joined(requests.Ties.Get(v)),
 		closed: downlink.Withdrawn(copies, requests.Closed), parts: map[crdt.Scope]*part{},
 	}
+	r.off = switchedOff(copies)
 	for _, record := range copies {
 		p := r.part(record.Scope, requests.DueMS.Get(record.Values))
 		r.fromCentre = r.fromCentre || requests.FromCentre.Get(record.Values)

@@ -84,7 +84,11 @@ func (d *Desk) tie(template []byte, marks form.Values, given []sources.Tie) (*ty
 		return nil, err
 	}
 	base, err := cached(&d.kept, "template", downlink.Digest(template)+marks.Encode(), func() (*form.Form, error) {
-		return form.Read(template, marks)
+		f, err := form.Read(template, marks)
+		if err != nil {
+			return nil, err
+		}
+		return f.Proposed(), nil
 	})
 	if err != nil {
 		return nil, err

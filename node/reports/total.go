@@ -37,7 +37,8 @@ func (d *Desk) totalPage(ctx context.Context, r *report) (*ReportPage, error) {
 		}
 		communes = append(communes, c)
 	}
-	book, err := f.Total(d.now(), d.bySuccessor(f, parts), missing)
+	added := f.SwitchedOff(r.off)
+	book, err := added.Total(d.now(), d.bySuccessor(added, parts), missing)
 	if node.CodeOf(err) == node.Invalid {
 		return &ReportPage{
 			Report: d.summary(r), Blocks: []ReportBlock{}, Computable: true, Communes: communes,
@@ -48,7 +49,7 @@ func (d *Desk) totalPage(ctx context.Context, r *report) (*ReportPage, error) {
 		return nil, err
 	}
 	page := newPage(d.summary(r), book, nil)
-	page.Communes = communes
+	page.Communes, page.Sums = communes, r.sums(f)
 	page.setDifferences(differences)
 	for _, c := range communes {
 		if c.SentMS == 0 {

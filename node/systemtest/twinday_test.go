@@ -205,6 +205,7 @@ func (d *workingDay) sendWork() {
 		}
 	}
 	d.do("POST", "reports/"+d.ids["reports/"]+"/remind", nil)
+	d.do("PUT", "reports/"+d.ids["reports/"]+"/sums", values{"line": "row:A2", "off": true})
 	d.acknowledgeDisaster()
 	d.do("POST", "province/scoring/catalogue", values{
 		"from": "2026-06-01", "basis": "Giảm hồ sơ quá hạn", "content": []byte("Mã CV;Nhiệm vụ;Hệ số\nDC.05;Báo cáo;12\n"),

@@ -37,9 +37,10 @@ collections:
       - {id: 11, name: Dong, label: {vi: Đã kết thúc, en: Closed}, type: bool}
       - {id: 12, name: CachDien, label: {vi: Cách điền đã xác nhận, en: Confirmed ties}, type: list, max: 8000}
       - {id: 13, name: TrungUong, label: {vi: Của trung ương, en: From the centre}, type: bool}
+      - {id: 14, name: KhongCong, label: {vi: Các phần không cộng, en: Sums switched off}, type: list, max: 8000}
     sections:
       - {label: {vi: Báo cáo, en: Report},
-         fields: [Ma, Ten, Mau, Sua, CachDien, Loai, Tu, Den, Han, ThienTai, Nhac, Dong, TrungUong]}
+         fields: [Ma, Ten, Mau, Sua, CachDien, Loai, Tu, Den, Han, ThienTai, Nhac, Dong, TrungUong, KhongCong]}
 
   - id: report_answers
     label: {vi: Báo cáo đã gửi, en: Sent reports}
@@ -58,8 +59,9 @@ collections:
       - {id: 7, name: ChoQuyet, label: {vi: Số mục chờ quyết định, en: Undecided records}, type: integer}
       - {id: 8, name: SoXaGui, label: {vi: Số xã có số liệu, en: Communes included}, type: integer}
       - {id: 9, name: SoXaGiao, label: {vi: Số xã được giao, en: Communes asked}, type: integer}
+      - {id: 10, name: DaCu, label: {vi: Có thay đổi sau khi duyệt, en: Changed since its approval}, type: bool}
     sections:
-      - {label: {vi: Báo cáo, en: Report}, fields: [Ma, Lan, So, Cuoi, DaXem, DaSua, ChoQuyet, SoXaGui, SoXaGiao]}
+      - {label: {vi: Báo cáo, en: Report}, fields: [Ma, Lan, So, Cuoi, DaXem, DaSua, ChoQuyet, SoXaGui, SoXaGiao, DaCu]}
 
   # These stay in the province's own scope.
   - id: report_approvals

@@ -17,18 +17,22 @@ import (
 // Book is a copy of the template with values in it and its formulas computed.
 type Book struct {
 	form     *Form
-	file     *excelize.File
+	file     *excelize.File // nil in a book that is only computed
 	values   Values
 	extra    map[*Table]int
 	formulas map[Ref]string
 	shown    map[Ref]any    // what differs from the template: a float64 or a string
-	atLeast  map[Ref]bool   // numbers of which a part isn't known yet
+	gaps     map[Ref]gap    // of the values that are incomplete
 	totalRow map[Ref]bool   // the cells of rows of totals that were added
 	left     map[Ref]bool   // formulas that only the spreadsheet computes
 	broken   map[Ref]bool   // in a total: formulas whose result would be an error value
 	links    map[Ref]string // in a total: the sums over the sheet of all communes, whose results are known
 	isTotal  bool
 	err      error // the first failure; writing goes on without effect
+
+	parsed       map[string]*expression // by the formulas' texts
+	summedUp     []*Table               // in a total: the lists whose last added row has their sums
+	withoutTotal []Finding
 }
 
 // Fill returns the template filled in with an office's values on a day.
@@ -42,11 +46,29 @@ func (f *Form) Fill(office string, day time.Time, v Values) (*Book, error) {
 	return b, b.err
 }
 
-func (f *Form) newBook(v Values) (*Book, error) {
-	b := &Book{form: f, values: v, extra: f.extra(v), formulas: map[Ref]string{}, shown: map[Ref]any{}, atLeast: map[Ref]bool{}, totalRow: map[Ref]bool{}}
-	b.left, b.broken, b.links = map[Ref]bool{}, map[Ref]bool{}, map[Ref]string{}
+// bookWithoutFile returns a book that can be filled and computed, but not written. That is many times cheaper.
+func (f *Form) bookWithoutFile(v Values, summedUp ...*Table) *Book {
+	b := &Book{
+		form: f, values: v, extra: f.extra(v), summedUp: summedUp,
+		formulas: map[Ref]string{}, shown: map[Ref]any{}, gaps: map[Ref]gap{}, totalRow: map[Ref]bool{},
+		left: map[Ref]bool{}, broken: map[Ref]bool{}, links: map[Ref]string{}, parsed: map[string]*expression{},
+	}
+	for _, s := range f.sheets {
+		for _, c := range s.cells {
+			if c.formula != "" {
+				b.formulas[s.ref(c)] = b.moved(c, s)
+			}
+		}
+	}
+	for _, t := range f.Tables {
+		b.extendFormulas(t)
+	}
+	return b
+}
+
+func (f *Form) newBook(v Values, summedUp ...*Table) (*Book, error) {
 	added := 0
-	for t, n := range b.extra {
+	for t, n := range f.extra(v) {
 		if added += n * f.sheets[t.Sheet].cols; n > MaxRows || added > 3*maxCells {
 			return nil, invalid("Danh sách quá dài cho một biểu (tối đa %d dòng). Hãy mở báo cáo của từng xã.", "the list is too long for one form (at most %d rows); open each commune's report", MaxRows)
 		}
@@ -55,6 +77,7 @@ func (f *Form) newBook(v Values) (*Book, error) {
 	if err != nil {
 		return nil, err
 	}
+	b := f.bookWithoutFile(v, summedUp...)
 	b.file = file
 	for _, s := range f.sheets {
 		for _, t := range s.tables {
@@ -69,7 +92,6 @@ func (f *Form) newBook(v Values) (*Book, error) {
 		}
 		for _, c := range s.cells {
 			if c.formula != "" { // taken out while rows move; compute puts them back, none of them shared
-				b.formulas[s.ref(c)] = b.moved(c, s)
 				b.try(b.file.SetCellValue(s.name, address(c.top, c.left), nil))
 			}
 		}
@@ -124,15 +146,17 @@ func (b *Book) moveReferences(formula string, own *sheet, copiedIn func(*Table) 
 		more := 0
 		for t, n := range b.extra {
 			if t.Sheet == sheet && u.top <= t.First && u.bottom == t.Last && (u.bottomPinned || !copiedIn(t)) {
-				more = n
+				if more = n; own.name != "" && slices.Contains(b.summedUp, t) { // A print area includes the sums.
+					more--
+				}
 			}
 		}
 		u.top, u.bottom = b.rowOf(sheet, u.top), b.rowOf(sheet, u.bottom)+more
 	})
 }
 
-// grow adds the extra rows that a list needs, as copies of its last one. The lists above it must have grown already.
-func (b *Book) grow(t *Table) {
+// extendFormulas gives a list's added rows the formulas and serials that follow its last one's, and its total the sums.
+func (b *Book) extendFormulas(t *Table) {
 	s, n, last := b.form.sheets[t.Sheet], b.extra[t], b.rowOf(t.Sheet, t.Last)
 	for _, in := range b.form.inputs {
 		if in.Table != t || in.Row != t.Last || in.Kind != Number {
@@ -143,11 +167,6 @@ func (b *Book) grow(t *Table) {
 			b.formulas[s.ref(under)] = b.sumOf(t, in.Col, last+n)
 		}
 	}
-	if n == 0 {
-		return
-	}
-	b.try(b.file.InsertRows(s.name, last+1, n))
-	b.copyLooks(s, t.Last, last, last+1, last+n)
 	for i := 1; i <= n; i++ {
 		for _, c := range s.row(t.Last) {
 			if r := (Ref{t.Sheet, t.Last, c.left, i}); c.formula != "" {
@@ -155,6 +174,21 @@ func (b *Book) grow(t *Table) {
 			} else if c.left == t.serial {
 				b.set(r, float64(t.Index(r)+1))
 			}
+		}
+	}
+}
+
+// grow adds a list's extra rows to the file, as copies of its last one. The lists above it must have grown already.
+func (b *Book) grow(t *Table) {
+	s, n, last := b.form.sheets[t.Sheet], b.extra[t], b.rowOf(t.Sheet, t.Last)
+	if n == 0 {
+		return
+	}
+	b.try(b.file.InsertRows(s.name, last+1, n))
+	b.copyLooks(s, t.Last, last, last+1, last+n)
+	for i := 1; i <= n; i++ {
+		if r := (Ref{t.Sheet, t.Last, t.serial, i}); b.shown[r] != nil {
+			b.set(r, b.shown[r])
 		}
 	}
 }
@@ -185,12 +219,14 @@ func (b *Book) sumOf(t *Table, col, last int) string {
 
 // set writes a value. Text is stored as text whatever it begins with, in a font that has Unicode.
 func (b *Book) set(r Ref, value any) {
-	if !b.mayHead(r, value) {
+	if b.file != nil && !b.mayHead(r, value) {
+		return
+	}
+	if b.shown[r] = value; b.file == nil {
 		return
 	}
 	sheet, cell := b.place(r)
 	b.try(b.file.SetCellValue(sheet, cell, value))
-	b.shown[r] = value
 	if _, text := value.(string); text && b.form.cell(r).font != (look{}).font {
 		b.restyle(r, func(s *excelize.Style) { s.Font.Family = "Times New Roman" })
 	}
@@ -253,10 +289,10 @@ func (b *Book) fill() {
 	worded := map[Ref]bool{} // by their places in the book
 	for _, in := range b.form.Inputs(b.values) {
 		value := in.typed(b.values[in.Ref])
-		if words, is := value.(string); is && in.Kind == Number {
+		if words, is := value.(string); is && (in.Kind == Number || in.Kind == Rate && in.pending(words)) {
 			worded[Ref{Sheet: in.Sheet, Row: b.rowOf(in.Sheet, in.Row) + in.Extra, Col: in.Col}] = true
-			if _, marked := b.atLeast[in.Ref]; !marked {
-				b.atLeast[in.Ref] = in.pending(words)
+			if _, marked := b.gaps[in.Ref]; !marked {
+				b.gaps[in.Ref] = gapIf(in.pending(words))
 			}
 		}
 		if !b.totalRow[in.Ref] || b.formulas[in.Ref] == "" {
@@ -311,8 +347,8 @@ func (b *Book) countWordsAsZero(formula string, own int, worded map[Ref]bool) st
 }
 
 func (b *Book) compute() {
-	c := newCalculator(b)
-	for _, r := range slices.SortedFunc(maps.Keys(b.formulas), Ref.compare) { // so that the limits always cut alike
+	c, formulas := newCalculator(b), slices.SortedFunc(maps.Keys(b.formulas), Ref.compare)
+	for _, r := range formulas { // in order, so that the limits always cut alike
 		result := c.valueAt(r)
 		if truth, is := result.(bool); is {
 			result = strings.ToUpper(strconv.FormatBool(truth))
@@ -322,34 +358,8 @@ func (b *Book) compute() {
 		}
 		b.shown[r] = result
 	}
-	b.spreadLowerBounds()
+	c.spreadGaps(formulas)
 }
 
 // Computed reports whether every formula has been computed. Otherwise some are left to the spreadsheet.
 func (b *Book) Computed() bool { return !slices.Contains(slices.Collect(maps.Values(b.left)), true) }
-
-// spreadLowerBounds marks as lower bounds (≥) the sums that include a number which isn't known yet.
-func (b *Book) spreadLowerBounds() {
-	var open []Ref
-	for r, is := range b.atLeast {
-		if is {
-			open = append(open, r)
-		}
-	}
-	parts := map[Ref][]area{}
-	for r, formula := range b.formulas {
-		if len(open) > 0 && onlyAdds(strings.ReplaceAll(formula, "N(", "(")) && !strings.Contains(formula, "!") {
-			rewrite(formula, func(u *span) { parts[r] = append(parts[r], u.area) })
-		}
-	}
-	for ; len(open) > 0; open = open[1:] {
-		part := open[0]
-		row := b.rowOf(part.Sheet, part.Row) + part.Extra
-		has := func(a area) bool { return a.top <= row && row <= a.bottom && a.left <= part.Col && part.Col <= a.right }
-		for sum, areas := range parts {
-			if sum.Sheet == part.Sheet && !b.atLeast[sum] && slices.ContainsFunc(areas, has) {
-				b.atLeast[sum], open = true, append(open, sum)
-			}
-		}
-	}
-}

@@ -43,17 +43,18 @@ var (
 
 // addRelations notes what a table's headings and formulas say of its cells, which are given in reading order.
 func (f *Form) addRelations(b *block, cells []*Input) {
-	rows := map[int][]*Input{}
+	rows, byRef := map[int][]*Input{}, map[Ref]*Input{}
 	for _, in := range cells {
-		if in.Kind == Number {
+		if byRef[in.Ref] = in; in.Kind == Number {
 			rows[in.Row] = append(rows[in.Row], in)
 		}
 	}
 	above, equations := map[string]*Input{}, b.equations()
 	for _, in := range cells {
 		c := b.at(in.Row, in.Col)
-		if part, whole, ok := b.quotient(c); ok && (in.Kind == Rate || strings.Contains(c.formula, "100") ||
-			isRate(Plain(strings.Join(in.Labels, " ")))) {
+		if part, whole, ok := b.quotient(c); ok && (in.Kind == Rate || timesHundred.MatchString(c.formula) ||
+			isRate(Plain(strings.Join(in.Labels, " ")))) &&
+			!in.looksLikeAverage() && sameUnit(byRef[b.ref(part)], byRef[b.ref(whole)]) {
 			f.relations = append(f.relations, relation{whole: b.ref(whole), parts: []Ref{b.ref(part)}})
 		}
 		if in.Kind != Number {
@@ -78,6 +79,18 @@ func (f *Form) addRelations(b *block, cells []*Input) {
 			f.relations = append(f.relations, r)
 		}
 	}
+}
+
+// sameUnit reports whether the numbers of two cells can be compared. A printed number is nil, and has any unit.
+func sameUnit(a, b *Input) bool {
+	if a == nil || b == nil {
+		return true
+	}
+	x, y := a.statedUnit(), b.statedUnit()
+	if x.Base != "" && y.Base != "" {
+		return x == y
+	}
+	return a.Type == b.Type || x == y
 }
 
 // addTypedTotals notes the sums in a table's last row, if that is its only row of totals and has no formula for them.
@@ -247,11 +260,11 @@ func (b *Book) test(rel relation, whole *Input, point func(r Ref, vi, en string)
 	for _, part = range rel.parts {
 		part.Extra = rel.whole.Extra
 		value, _ := b.stored(part).(float64)
-		sum, known = sum+value, known && !b.atLeast[part] && !b.left[part]
+		sum, known = sum+value, known && b.gaps[part] == complete && !b.left[part] && !b.lacksTotal(part)
 	}
 	x, y := FormatNumber(sum), FormatNumber(n)
 	switch {
-	case !known || whole == nil || b.atLeast[rel.whole]:
+	case !known || whole == nil || b.gaps[rel.whole] != complete:
 	case rel.total && (whole.Kind != Number || math.Abs(sum-n) <= 1e-6):
 	case empty:
 		point(rel.whole, "ô tổng còn trống, các dòng trên cộng lại là "+x,
@@ -266,6 +279,11 @@ func (b *Book) test(rel relation, whole *Input, point func(r Ref, vi, en string)
 		point(part, fmt.Sprintf("%s lớn hơn %s ở ô “%s”", x, y, b.nameOf(whole)),
 			fmt.Sprintf("%s is more than the %s of “%s”", x, y, b.nameOf(whole)))
 	}
+}
+
+// lacksTotal reports whether a total has no number for a cell that the communes' forms may have one for.
+func (b *Book) lacksTotal(r Ref) bool {
+	return b.isTotal && (b.shown[r] == seeEachCommune || b.shown[r] == nil && b.form.cell(r).formula != "")
 }
 
 // nameOf names a cell, and in a list also its row.

@@ -62,17 +62,28 @@ func newCalculator(b *Book) *calculator {
 	return c
 }
 
+// expression returns a cell's parsed formula, or nil if it is left to the spreadsheet.
+func (c *calculator) expression(r Ref) *expression {
+	if a := c.form.cell(r).array; a.bottom > a.top || a.right > a.left {
+		return nil
+	}
+	formula := c.formulas[r]
+	if _, known := c.parsed[formula]; !known {
+		c.parsed[formula] = parse(formula)
+	}
+	return c.parsed[formula]
+}
+
 func (c *calculator) valueAt(r Ref) any {
-	formula, computed := c.formulas[r]
-	if !computed {
+	if _, computed := c.formulas[r]; !computed {
 		return c.stored(r)
 	}
 	if _, known := c.results[r]; !known {
 		c.results[r] = uncertain // which is what a circle of formulas gets
-		if a := c.form.cell(r).array; c.room <= 0 || a.bottom > a.top || a.right > a.left {
+		if c.room <= 0 {
 			return uncertain
 		}
-		if e := parse(formula); e != nil {
+		if e := c.expression(r); e != nil {
 			c.results[r] = cmp.Or(c.value(e, r), any(0.0))
 		}
 		if c.isTotal && c.results[r] == errorValue { // Bytes guards the formula, so that others get an empty text

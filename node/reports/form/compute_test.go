@@ -82,15 +82,15 @@ func TestATotalHoldsNoErrorValue(t *testing.T) {
 	shows(t, b, "B4=0|D3=0;0|E3=8")
 	x := must(open(must(b.Bytes())))
 	for cell, want := range map[string]string{
-		"D2": `IFERROR(B2/C2,"")`, "E2": `IFERROR(D2*2,"")`, "F2": `IFERROR(G2-1,"")`, "F3": `IFERROR(LEN(N(B3)/0),"")`,
+		"D2": `IFERROR(B2/C2,"")`, "E2": `IFERROR(D2*2,"")`, "F2": "", "F3": "",
 		"E3": "N(B3)+C3", "D4": "SUM(D2:D3)",
 	} {
 		if got := must(x.GetCellFormula("Báo cáo", cell)); got != want {
 			t.Errorf("%s: got %s, want %s", cell, got, want)
 		}
 	}
-	if b.Computed() {
-		t.Error("nothing says that F3 is left to the spreadsheet")
+	if got := b.WithoutTotal(); len(got) != 2 || got[0].Says != whyOfUnadded || got[1].Says != whyOpaque {
+		t.Errorf("the reasons why F2 and F3 have no total are %v", got)
 	}
 }
 

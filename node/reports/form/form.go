@@ -60,6 +60,12 @@ type Input struct {
 	goal                      bool     // the template has a target here: see Retyped
 	prefix                    string   // the words before the dots that the answer replaces
 	former                    *rowName // nil unless a unit was taken out of its row's name
+
+	// What proposals.go needs to know of its place.
+	summed        bool // the template adds up its column
+	behindRate    bool // it is one of the counts in a row that is named like a rate
+	headsGroup    bool // it is an empty cell of a row that heads other rows
+	textByDefault bool // it is in a list, and nothing says what it holds
 }
 
 // Name says what an input is in the template's words.
@@ -126,6 +132,9 @@ type Form struct {
 	nameBytes int // of the headings and labels of all inputs
 
 	relations []relation
+
+	off    map[string]bool // the keys of the lines whose sums are switched off
+	asSent *Form           // the form without that; nil if nothing is switched off
 }
 
 // Read parses a template and applies the clerk's corrections.

@@ -86,9 +86,6 @@ func (b *Book) block(s *sheet, a area, body int) Block {
 	return out
 }
 
-// notCounted stands for a sum of which no part is known yet.
-const notCounted = "chưa có số"
-
 // stored returns what was written into a cell, or else what the template has there: nil, a float64 or a string.
 func (b *Book) stored(r Ref) any {
 	if value, written := b.shown[r]; written {
@@ -107,19 +104,18 @@ func (b *Book) stored(r Ref) any {
 
 // Text returns a cell's display text, with Vietnamese number formatting.
 func (b *Book) Text(r Ref) string {
-	c, value := b.form.cell(r), b.stored(r)
-	n, number := value.(float64)
-	if !number {
-		text, _ := value.(string)
-		return text
+	value := b.stored(r)
+	text, _ := value.(string)
+	if n, isNumber := value.(float64); isNumber {
+		text = b.form.cell(r).display(n)
 	}
-	if b.atLeast[r] && n == 0 {
+	switch {
+	case !b.isMarked(r) || b.left[r]:
+		return text
+	case value == 0.0 || text == "":
 		return notCounted
 	}
-	if b.atLeast[r] {
-		return "≥ " + c.display(n)
-	}
-	return c.display(n)
+	return b.gaps[r].mark(text)
 }
 
 // value formats a stored number as a person would type it into a cell of this style.

@@ -18,13 +18,24 @@ import (
 
 // recalculated returns a workbook as LibreOffice computes and saves it.
 func recalculated(t *testing.T, content []byte) *excelize.File {
+	return allRecalculated(t, [][]byte{content})[0]
+}
+
+func allRecalculated(t *testing.T, contents [][]byte) (files []*excelize.File) {
 	dir := t.TempDir()
-	check(os.WriteFile(filepath.Join(dir, "in.xlsx"), content, 0o600))
+	var names []string
+	for i, content := range contents {
+		names = append(names, fmt.Sprint(i, ".xlsx"))
+		check(os.WriteFile(filepath.Join(dir, names[i]), content, 0o600))
+	}
 	soffice := exec.CommandContext(t.Context(), "soffice", "-env:UserInstallation=file://"+dir, "--headless",
-		"--convert-to", "xlsx", "--outdir", "out", "in.xlsx")
-	soffice.Dir = dir
+		"--convert-to", "xlsx", "--outdir", "out")
+	soffice.Dir, soffice.Args = dir, append(soffice.Args, names...)
 	must(soffice.Output())
-	return must(open(must(os.ReadFile(filepath.Join(dir, "out", "in.xlsx")))))
+	for _, name := range names {
+		files = append(files, must(open(must(os.ReadFile(filepath.Join(dir, "out", name))))))
+	}
+	return files
 }
 
 func TestEveryComputedFormulaAgreesWithLibreOffice(t *testing.T) {
@@ -78,4 +89,51 @@ func TestATotalShowsNoErrorValueInLibreOffice(t *testing.T) {
 	if got := fmt.Sprint(rows); strings.Contains(got, "#") {
 		t.Errorf("LibreOffice shows %s", got)
 	}
+}
+
+// The truth is what LibreOffice computes in each commune's workbook. It also computes the workbook of our total.
+func TestGeneratedTotalsAgreeWithLibreOffice(t *testing.T) {
+	var forms []*generated
+	var contents [][]byte
+	for seed := range uint64(40) {
+		g := generate(1000 + seed)
+		for _, p := range g.parts {
+			contents = append(contents, withoutResults(must(g.Fill(p.Commune, day, p.Values))))
+		}
+		forms, contents = append(forms, g), append(contents, withoutResults(must(g.Total(day, g.parts, nil))))
+	}
+	files := allRecalculated(t, contents)
+	for seed, g := range forms {
+		own := files[:len(g.parts)+1]
+		files = files[len(own):]
+		t.Run(fmt.Sprint("seed ", 1000+seed), func(t *testing.T) {
+			number := func(file int, cell string) float64 {
+				return must(strconv.ParseFloat(must(own[file].GetCellValue("Báo cáo", cell)), 64))
+			}
+			for commune, rows := range g.truth {
+				for i, row := range rows {
+					for _, col := range addedColumns {
+						row[col] = number(commune, address(4+i, col))
+					}
+				}
+			}
+			g.compare(t, g.parts, true)
+			total := must(g.Total(day, g.parts, nil))
+			for r, want := range g.want(slices.Repeat([]int{1}, len(g.parts))...) {
+				if _, cell := total.place(r); !near(number(len(g.parts), cell), want) {
+					t.Errorf("the workbook has %v in %s, want %v\n%s", number(len(g.parts), cell), cell, want, g.sketch)
+				}
+			}
+		})
+	}
+}
+
+// withoutResults returns a book's file without our results, which LibreOffice might trust instead of computing its own.
+func withoutResults(b *Book) []byte {
+	for r := range b.shown {
+		if b.formulas[r] != "" || b.links[r] != "" {
+			b.set(r, nil)
+		}
+	}
+	return must(b.Bytes())
 }

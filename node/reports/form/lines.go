@@ -150,13 +150,9 @@ func (f *Form) Retyped(chosen map[string]Type) *Form {
 			marks[in.Ref] = t.mark()
 		}
 	}
-	retyped := *f
-	retyped.inputs = make([]*Input, len(f.inputs))
-	for i, in := range f.inputs {
-		retyped.inputs[i] = new(*in)
-	}
+	retyped := f.clone()
 	retyped.correct(marks)
-	return &retyped
+	return retyped
 }
 
 // Marks returns corrections with which Read gives this form again. Every input has one, because an older program

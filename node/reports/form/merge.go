@@ -8,7 +8,10 @@ import (
 // Merge makes one part of the reports of several offices whose communes were merged. Numbers are added up, and lists
 // get the rows of all. A rate that the template computes follows from the sums, and a typed one is never averaged.
 func (f *Form) Merge(commune string, offices []Part) Part {
-	merged := Part{Commune: commune, At: offices[0].At, Values: Values{}, atLeast: map[Ref]bool{}}
+	merged := Part{Commune: commune, At: offices[0].At, Values: Values{}, gaps: map[Ref]gap{}}
+	for _, office := range offices {
+		merged.offices = append(merged.offices, office.forms()...)
+	}
 	if len(offices) == 1 {
 		merged.Values = offices[0].Values
 		return merged
@@ -35,8 +38,8 @@ func (f *Form) Merge(commune string, offices []Part) Part {
 			if merged.Values[in.Ref] = combine(in, offices); in.Type == TypeYesNo || in.Type == TypeChoice {
 				merged.Values[in.Ref] = distinctAnswers(in, offices) // The total counts communes, not offices.
 			}
-			merged.atLeast[in.Ref] = in.Kind == Number &&
-				slices.ContainsFunc(offices, func(p Part) bool { return in.pending(p.Values[in.Ref]) })
+			merged.gaps[in.Ref] = gapIf(in.Kind == Number &&
+				slices.ContainsFunc(offices, func(p Part) bool { return in.pending(p.Values[in.Ref]) }))
 		}
 	}
 	return merged

@@ -304,7 +304,9 @@ func (f *Form) addTable(b *block, overwrite bool) {
 				cells = append(cells, f.sums[len(f.sums)-1])
 			case b.hiddenCol[c.left] && !(t.Shape == Hamlets && codeHead.MatchString(k.leaf)):
 			case closed || c.crossed() || c.shaded && !c.unlocked:
-				idle = append(idle, b.input(t, c, path))
+				in := b.input(t, c, path)
+				in.headsGroup = group && k.role == asked && c.text == "" && !c.shaded
+				idle = append(idle, in)
 			case k.role == label && len(l.labels) == 0,
 				k.role == asked && (!c.number || c.unlocked || k.gaps || overwrite):
 				in := b.input(t, c, path)
@@ -373,6 +375,9 @@ func (b *block) input(t *Table, c *cell, path []line) *Input {
 	}
 	amount := c.numeric() || k.summed || c.limit != nil
 	namedRate := own.unit == "%" || isRate(Plain(name)) || len(k.heads) > 1 && isRate(Plain(k.heads[len(k.heads)-2]))
+	in.summed = k.summed
+	in.behindRate = !averageName.MatchString(strings.ToLower(strings.Join(last(k.heads), ""))) &&
+		(Plain(own.unit) == "%" || averageName.MatchString(strings.ToLower(name))) && b.holdsCounts(c)
 	switch {
 	case in.Kind != Number:
 	case k.role == label, t.Grows() && c.left == t.NameColumn, !k.summed && remarkHead.MatchString(k.leaf), !amount && textHead.MatchString(k.leaf):
@@ -384,7 +389,7 @@ func (b *block) input(t *Table, c *cell, path []line) *Input {
 	case !k.summed && (digitsLabel.MatchString(Plain(name)) || digitsLabel.MatchString(k.leaf)):
 		in.Kind = Text
 	case t.Shape == List && !amount && !amountHead.MatchString(Plain(strings.Join(k.heads, " "))):
-		in.Kind = Text
+		in.Kind, in.textByDefault = Text, true
 	}
 	in.refineType(c)
 	in.setUnitApart(path)

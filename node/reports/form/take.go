@@ -8,35 +8,48 @@ import (
 // Take reads the inputs of a copy of the template that was filled in with Excel. Lists may have
 // grown; any other change of the tables is refused, since numbers would land in wrong cells.
 func (f *Form) Take(content []byte) (Values, error) {
-	sheets, _, err := f.limits.readSheets(content)
+	sheets, b, err := f.readCopy(content)
 	if err != nil {
 		return nil, err
 	}
-	if len(sheets) < len(f.sheets) {
-		return nil, invalid("Tệp này không phải biểu của báo cáo: thiếu trang tính.", "this file isn't the report's form: a sheet is missing")
-	}
-	v, b := Values{}, &Book{form: f, extra: map[*Table]int{}}
-	for _, t := range f.Tables {
-		added := height(sheets[t.Sheet], b.rowOf(t.Sheet, t.top)) - height(f.sheets[t.Sheet], t.top)
-		if added > 0 && added <= maxExtra && t.Grows() {
-			b.extra[t], v[Ref{t.Sheet, t.Last, t.NameColumn, added}] = added, ""
-		} else if added != 0 {
-			return nil, changed(f.sheets[t.Sheet], t.top, t.left)
-		}
-		if err := b.sameWords(t, sheets[t.Sheet]); err != nil {
-			return nil, err
-		}
-	}
+	v := b.values
 	for _, in := range f.Inputs(v) {
 		c := sheets[in.Sheet].at(b.rowOf(in.Sheet, in.Row)+in.Extra, in.Col)
 		if v[in.Ref] = oneLine(strings.TrimPrefix(c.text, in.prefix)); c.number {
 			n, _ := strconv.ParseFloat(c.text, 64)
-			v[in.Ref] = c.value(n)
+			if v[in.Ref] = c.value(n); in.Kind == Text && strings.Trim(c.format, "0") == "" { // as in 0000000000
+				v[in.Ref] = c.format[min(len(v[in.Ref]), len(c.format)):] + v[in.Ref]
+			}
 		} else if blank(v[in.Ref]) {
 			v[in.Ref] = ""
 		}
 	}
 	return v, nil
+}
+
+// readCopy returns the sheets of a filled-in copy of the template, and an empty book whose lists are as long as its.
+func (f *Form) readCopy(content []byte) ([]*sheet, *Book, error) {
+	sheets, _, err := f.limits.readSheets(content)
+	if err != nil {
+		return nil, nil, err
+	}
+	if len(sheets) < len(f.sheets) {
+		return nil, nil, invalid("Tệp này không phải biểu của báo cáo: thiếu trang tính.",
+			"this file isn't the report's form: a sheet is missing")
+	}
+	b := &Book{form: f, values: Values{}, extra: map[*Table]int{}}
+	for _, t := range f.Tables {
+		added := height(sheets[t.Sheet], b.rowOf(t.Sheet, t.top)) - height(f.sheets[t.Sheet], t.top)
+		if added > 0 && added <= maxExtra && t.Grows() {
+			b.extra[t], b.values[Ref{t.Sheet, t.Last, t.NameColumn, added}] = added, ""
+		} else if added != 0 {
+			return nil, nil, changed(f.sheets[t.Sheet], t.top, t.left)
+		}
+		if err := b.sameWords(t, sheets[t.Sheet]); err != nil {
+			return nil, nil, err
+		}
+	}
+	return sheets, b, nil
 }
 
 // height is the number of rows of the table that begins in a row.

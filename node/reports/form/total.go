@@ -18,8 +18,10 @@ type Part struct {
 	At      time.Time
 	Values  Values
 
-	atLeast map[Ref]bool  // sums of merged offices, one of which doesn't know its number yet
-	choices map[Ref][]int // of a province: how many communes made each choice, and how many were counted
+	gaps    map[Ref]gap    // of its incomplete values
+	offices []*Part        // of a commune that Merge has made
+	results map[Ref]result // of its formulas, if they aren't to be computed from its values
+	choices map[Ref][]int  // of a province: how many communes made each choice, and how many were counted
 }
 
 // Total is the template with the communes' reports added up. Each number is a formula over
@@ -27,60 +29,72 @@ type Part struct {
 // so a figure that comes by telephone can be typed in there.
 func (f *Form) Total(day time.Time, parts []Part, missing []string) (*Book, error) {
 	name := fmt.Sprintf("Toàn tỉnh (%d/%d xã, phường)", len(parts), len(parts)+len(missing))
-	return f.total(totalKind{name: name, details: "Từng xã"}, day, parts, missing)
+	return f.total(totalKind{name: name, details: "Từng xã"}, day, f.rules().adder(parts, false), missing)
 }
 
 // totalKind has what differs between a province's total and the centre's.
 type totalKind struct {
 	name    string // stands in place of the office's
 	details string // the title of the sheet with a column for each part
-	ofSums  bool   // the parts have nothing in the withheld inputs
 }
 
-func (f *Form) total(kind totalKind, day time.Time, parts []Part, missing []string) (*Book, error) {
-	v, atLeast := Values{}, map[Ref]bool{}
-	tables := slices.DeleteFunc(slices.Clone(f.Tables), func(t *Table) bool { return kind.ofSums && t.Grows() })
+func (f *Form) total(kind totalKind, day time.Time, a *adder, missing []string) (*Book, error) {
+	v, gaps, parts := Values{}, map[Ref]gap{}, a.parts
+	var summedUp []*Table
+	tables := slices.DeleteFunc(slices.Clone(f.Tables), func(t *Table) bool { return a.ofSums && t.Grows() })
 	for _, t := range tables {
+		rows := len(parts)
 		if t.Shape == List {
-			f.stackRows(t, parts, v)
+			rows = a.stackRows(t, v)
 		} else if t.Shape != Fixed {
-			f.stack(t, parts, v, atLeast)
+			a.stack(t, v, gaps)
+		}
+		if t.Shape != Fixed && t.total == 0 && rows > 0 && (t.Shape != List || a.hasSums(t)) {
+			a.addRowOfSums(t, max(rows, t.Last-t.First+1), v)
+			summedUp = append(summedUp, t)
 		}
 	}
 	fixed := slices.DeleteFunc(f.Inputs(nil), func(in *Input) bool { return in.Table != nil && in.Table.Shape != Fixed })
-	withheld := func(in *Input) bool { return kind.ofSums && in.Withheld() != "" }
+	withheld := func(in *Input) bool { return a.ofSums && in.Withheld() != "" }
 	for _, in := range fixed {
 		if withheld(in) {
 			v[in.Ref] = in.Preset
 			continue
 		}
-		if v[in.Ref] = combine(in, parts); in.Kind == Number {
+		if v[in.Ref] = combine(in, parts); in.Kind == Number && len(parts) > 0 {
 			v[in.Ref] = cmp.Or(v[in.Ref], "0")
 		}
-		atLeast[in.Ref] = in.Kind == Number && slices.ContainsFunc(parts, func(p Part) bool {
-			return in.pending(p.Values[in.Ref]) || p.atLeast[in.Ref]
-		})
+		gaps[in.Ref] = gapIf((in.Kind == Number || in.Kind == Rate) && slices.ContainsFunc(parts, func(p Part) bool {
+			return in.pending(p.Values[in.Ref]) || p.gaps[in.Ref] != complete
+		}))
 	}
-	b, err := f.newBook(v)
+	b, err := f.newBook(v, summedUp...)
 	if err != nil {
 		return nil, err
 	}
-	maps.Copy(b.atLeast, atLeast)
+	maps.Copy(b.gaps, gaps)
 	b.isTotal = true
-	if kind.ofSums {
+	if a.ofSums {
 		b.markWithheld()
 	}
 	b.name(kind.name, day)
 	for _, t := range tables {
-		b.finishStack(kind, t, parts)
+		a.nameRows(b, t)
 	}
-	b.addDetails(kind.details, slices.DeleteFunc(fixed, withheld), parts, missing)
+	for _, t := range summedUp {
+		b.sumUp(t)
+	}
+	a.addDetails(b, kind.details, slices.DeleteFunc(fixed, withheld), a.replaceFormulas(b), missing)
 	b.fill()
+	b.addReasons()
 	for _, in := range f.Inputs(v) {
 		b.makeRoom(in.Ref)
 	}
 	return b, b.err
 }
+
+// seeEachCommune stands in a total for numbers that aren't added up.
+const seeEachCommune = "xem từng xã"
 
 // combine returns an input's value in the consolidated report, such as the sum of the parts' numbers. The parts are
 // communes, or the hamlets of one commune.
@@ -105,7 +119,7 @@ func combine(in *Input, parts []Part) string {
 	case in.Commune != "" || in.Kind == Rate && len(parts) == 1:
 		return values[0]
 	case in.Kind == Rate:
-		return "xem từng xã"
+		return seeEachCommune
 	case in.Kind == Moment:
 		slices.SortFunc(values, func(a, b string) int {
 			x, _ := parseMoment(a)
@@ -164,35 +178,56 @@ func (f *Form) rowsOf(t *Table, v Values) (rows [][]*Input) {
 	return rows
 }
 
-// stackRows copies all communes' rows of list t into v. It skips printed rows that lack a cell for some value.
-func (f *Form) stackRows(t *Table, parts []Part, v Values) {
-	asked, next := map[Ref]bool{}, 0
-	for _, in := range f.inputs {
+// stackRows copies all communes' rows of list t into v, and returns how many rows that takes. It skips printed rows
+// that lack a cell for some value.
+func (a *adder) stackRows(t *Table, v Values) (next int) {
+	asked := map[Ref]bool{}
+	for _, in := range a.form.inputs {
 		asked[in.Ref] = true
 	}
-	for _, p := range parts {
-		rows, _ := f.withoutOwnTotals(t, p.Values)
-		for _, row := range rows {
-			for t.First+next < t.Last && slices.ContainsFunc(row, func(in *Input) bool {
-				return !asked[t.At(next, in.Col)]
-			}) {
+	lacksCell := func(in *Input) bool { return !asked[t.At(next, in.Col)] }
+	for i, commune := range a.parts {
+		for _, p := range a.parts[i].forms() {
+			rows, _ := a.form.withoutOwnTotals(t, p.Values)
+			for _, row := range rows {
+				for t.First+next < t.Last && slices.ContainsFunc(row, lacksCell) {
+					next++
+				}
+				for _, in := range row {
+					v[t.At(next, in.Col)] = p.Values[in.Ref]
+				}
+				if name := t.At(next, t.NameColumn); bareName(v[name]) != bareName(commune.Commune) {
+					v[name] = strings.TrimSuffix(commune.Commune+": "+v[name], ": ")
+				}
+				a.origins[t.At(next, 0)] = []origin{{p, t.Index(row[0].Ref)}}
 				next++
 			}
-			for _, in := range row {
-				v[t.At(next, in.Col)] = p.Values[in.Ref]
-			}
-			if name := t.At(next, t.NameColumn); bareName(v[name]) != bareName(p.Commune) {
-				v[name] = strings.TrimSuffix(p.Commune+": "+v[name], ": ")
-			}
-			next++
 		}
 	}
+	return next
 }
 
-// stack writes one row for each commune into v, for a table of hamlets or of one row. It marks in atLeast the sums of
+// originsOf returns the rows that a commune's offices have in a table of hamlets or of one row.
+func (f *Form) originsOf(t *Table, commune *Part) (origins []origin) {
+	for _, p := range commune.forms() {
+		if t.Shape == OwnRow {
+			origins = append(origins, origin{p, 0})
+			continue
+		}
+		rows, _ := f.withoutOwnTotals(t, p.Values)
+		for _, row := range rows {
+			origins = append(origins, origin{p, t.Index(row[0].Ref)})
+		}
+	}
+	return origins
+}
+
+// stack writes one row for each commune into v, for a table of hamlets or of one row. It marks in gaps the sums of
 // which a part isn't known yet.
-func (f *Form) stack(t *Table, parts []Part, v Values, atLeast map[Ref]bool) {
-	for i, p := range parts {
+func (a *adder) stack(t *Table, v Values, gaps map[Ref]gap) {
+	f := a.form
+	for i, p := range a.parts {
+		a.origins[t.At(i, 0)] = f.originsOf(t, &a.parts[i])
 		columns, hamlets := map[int]*Input{}, map[int][]Part{}
 		rows, _ := f.withoutOwnTotals(t, p.Values)
 		for _, row := range rows {
@@ -202,7 +237,8 @@ func (f *Form) stack(t *Table, parts []Part, v Values, atLeast map[Ref]bool) {
 				hamlets[in.Col] = append(hamlets[in.Col],
 					Part{Commune: name, Values: Values{columns[in.Col].Ref: value}})
 				to := t.At(i, in.Col)
-				atLeast[to] = atLeast[to] || p.atLeast[in.Ref] || in.Kind == Number && unknown(value)
+				gaps[to] = max(gaps[to], p.gaps[in.Ref],
+					gapIf((in.Kind == Number || in.Kind == Rate) && unknown(value)))
 			}
 		}
 		for col, in := range columns {
@@ -217,26 +253,38 @@ func (f *Form) stack(t *Table, parts []Part, v Values, atLeast map[Ref]bool) {
 		}
 		v[t.At(i, t.NameColumn)] = p.Commune
 	}
-	if t.total == 0 && len(parts) > 0 {
-		sums := max(len(parts), t.Last-t.First+1)
-		for _, in := range f.inputs {
-			if in.Table == t && t.Shape == OwnRow && (in.Type == TypeYesNo || in.Type == TypeChoice) {
-				v[t.At(sums, in.Col)] = combine(in, parts)
-			}
-		}
-		v[t.At(sums, t.NameColumn)] = "Tổng cộng"
-	}
 }
 
-// finishStack names the rows of a table of communes, and adds them up if the template doesn't.
-func (b *Book) finishStack(kind totalKind, t *Table, parts []Part) {
+// hasSums reports whether a list has a column that is added up.
+func (s *rules) hasSums(t *Table) bool {
+	for col := t.left; col <= t.right; col++ {
+		if s.ofCell(Ref{Sheet: t.Sheet, Row: t.Last, Col: col}).rule.added() {
+			return true
+		}
+	}
+	return false
+}
+
+// addRowOfSums makes the i-th row of a list its total, with the counts of the communes' choices.
+func (a *adder) addRowOfSums(t *Table, i int, v Values) {
+	for _, in := range a.form.inputs {
+		if in.Table == t && t.Shape == OwnRow && (in.Type == TypeYesNo || in.Type == TypeChoice) {
+			v[t.At(i, in.Col)] = combine(in, a.parts)
+		}
+	}
+	v[t.At(i, t.NameColumn)] = "Tổng cộng"
+}
+
+// nameRows names the rows of a table of communes, and counts their choices in the template's row of totals.
+func (a *adder) nameRows(b *Book, t *Table) {
+	parts := a.parts
 	if t.Shape != Hamlets && t.Shape != OwnRow || len(parts) == 0 {
 		return
 	}
 	s := b.form.sheets[t.Sheet]
 	if t.Shape == Hamlets {
 		b.set(s.ref(s.at(t.top, t.NameColumn)), "Xã, phường")
-	} else if kind.ofSums {
+	} else if a.ofSums {
 		b.set(s.ref(s.at(t.top, t.NameColumn)), "Tỉnh, thành phố")
 	}
 	for i, p := range parts {
@@ -251,14 +299,18 @@ func (b *Book) finishStack(kind totalKind, t *Table, parts []Part) {
 				b.set(under, combine(in, parts))
 			}
 		}
-		return
 	}
+}
+
+// sumUp writes the sums of a list's inputs into its last added row.
+func (b *Book) sumUp(t *Table) {
+	s := b.form.sheets[t.Sheet]
 	for _, c := range s.row(t.Last) {
 		r := Ref{t.Sheet, t.Last, c.left, b.extra[t]}
 		b.totalRow[r] = true
 		b.restyle(r, func(s *excelize.Style) { s.Font.Bold = true })
 		if c.left == t.NameColumn || c.left == t.serial {
-			b.set(r, b.values[r])
+			b.replace(r, result{value: b.values[r]})
 		} else if slices.ContainsFunc(b.form.inputs, func(in *Input) bool { return in.Ref == s.ref(c) && in.Kind == Number }) {
 			b.formulas[r] = b.sumOf(t, c.left, b.rowOf(t.Sheet, t.Last)+r.Extra-1)
 		}
@@ -286,9 +338,10 @@ func (b *Book) AddSheet(title string, rows [][]string) {
 	b.try(b.file.SetColWidth(name, "A", "F", 32))
 }
 
-// addDetails adds the sheet with every commune's answers, and points the total's numbers at it.
-func (b *Book) addDetails(title string, inputs []*Input, parts []Part, missing []string) {
-	name := b.newSheet(title)
+// addDetails adds the sheet with every commune's answers and its results of some formulas, and points the total's
+// numbers at it.
+func (a *adder) addDetails(b *Book, title string, inputs []*Input, formulas []Ref, missing []string) {
+	name, parts := b.newSheet(title), a.parts
 	rows := [][]any{{"Ô", "Chỉ tiêu"}, {nil, "Gửi lúc"}}
 	for _, p := range parts {
 		rows[0], rows[1] = append(rows[0], p.Commune), append(rows[1], p.At.Format(MomentLayout))
@@ -297,27 +350,35 @@ func (b *Book) addDetails(title string, inputs []*Input, parts []Part, missing [
 		rows[0], rows[1] = append(rows[0], commune), append(rows[1], "chưa gửi")
 	}
 	last := max(len(rows[0]), 3)
-	for _, in := range inputs {
-		sheet, cell := b.place(in.Ref)
-		row := []any{sheet + "!" + cell, in.Name()}
-		for _, p := range parts {
-			plain := Input{Kind: Text}
-			if in.Kind == Number || in.Kind == Rate {
-				plain.Kind = Number
-			}
-			value := plain.typed(p.Values[in.Ref])
-			if p.atLeast[in.Ref] {
-				b.markLowerBound(name, address(len(rows)+1, len(row)+1))
-				if value == 0.0 {
-					value = notCounted
+	addRow := func(r Ref, label string, added bool, of func(part int) result) {
+		sheet, cell := b.place(r)
+		row := []any{sheet + "!" + cell, label}
+		for i := range parts {
+			own := of(i)
+			if _, isNumber := own.value.(float64); isNumber && own.gap != complete {
+				b.markGap(name, address(len(rows)+1, len(row)+1), own.gap)
+				if own.value == 0.0 {
+					own.value = notCounted
 				}
 			}
-			row = append(row, value)
+			row = append(row, own.value)
 		}
-		rows = append(rows, row)
-		if _, added := ParseNumber(b.values[in.Ref]); added && in.Kind == Number {
-			b.links[in.Ref] = fmt.Sprintf("SUM('%s'!%s:%s)", name, address(len(rows), 3), address(len(rows), last))
+		if rows = append(rows, row); added {
+			b.links[r] = fmt.Sprintf("SUM('%s'!%s:%s)", name, address(len(rows), 3), address(len(rows), last))
 		}
+	}
+	for _, in := range inputs {
+		plain := Input{Kind: Text}
+		if in.Kind == Number || in.Kind == Rate {
+			plain.Kind = Number
+		}
+		_, isNumber := ParseNumber(b.values[in.Ref])
+		addRow(in.Ref, in.Name(), isNumber && in.Kind == Number, func(i int) result {
+			return result{plain.typed(parts[i].Values[in.Ref]), parts[i].gaps[in.Ref]}
+		})
+	}
+	for _, r := range formulas {
+		addRow(r, a.describe(r).Name(), a.natures[r].rule.added(), func(i int) result { return a.resultOf(i, r) })
 	}
 	for i := range rows {
 		b.try(b.file.SetSheetRow(name, address(i+1, 1), &rows[i]))
@@ -335,26 +396,13 @@ func (b *Book) addDetails(title string, inputs []*Input, parts []Part, missing [
 	b.try(b.file.SetPanes(name, panes))
 }
 
-// markLowerBound shows ≥ before the number in a cell of an added sheet.
-func (b *Book) markLowerBound(sheet, cell string) {
+// markGap marks the number in a cell of an added sheet as incomplete.
+func (b *Book) markGap(sheet, cell string, g gap) {
 	if b.hasStyles() {
-		style, err := b.file.NewStyle(&excelize.Style{CustomNumFmt: lowerBoundFormat("General")})
+		style, err := b.file.NewStyle(&excelize.Style{CustomNumFmt: g.format("General")})
 		b.try(err)
 		b.try(b.file.SetCellStyle(sheet, cell, cell, style))
 	}
-}
-
-// LowerBounds returns the address and the text of each number that lacks a part, in reading order.
-func (b *Book) LowerBounds() (cells [][]string) {
-	for _, r := range slices.SortedFunc(maps.Keys(b.atLeast), func(x, y Ref) int {
-		return cmp.Or(x.Sheet-y.Sheet, x.Row-y.Row, x.Extra-y.Extra, x.Col-y.Col)
-	}) {
-		if _, isNumber := b.shown[r].(float64); isNumber && b.atLeast[r] {
-			sheet, cell := b.place(r)
-			cells = append(cells, []string{sheet + "!" + cell, b.Text(r)})
-		}
-	}
-	return cells
 }
 
 // makeRoom wraps a text that is wider than its cell, and makes the row high enough.

@@ -4,7 +4,6 @@ import (
 	"archive/zip"
 	"bytes"
 	"cmp"
-	"fmt"
 	"maps"
 	"path"
 	"slices"
@@ -39,13 +38,16 @@ func (b *Book) Bytes() ([]byte, error) {
 			b.file.Pkg.Store(t.name, b.tablePart(s, t))
 		}
 	}
-	for r, is := range b.atLeast {
-		if _, number := b.shown[r].(float64); is && number {
+	for r, g := range b.gaps {
+		if b.isMarked(r) {
 			b.restyle(r, func(s *excelize.Style) {
 				format := cmp.Or(b.form.cell(r).format, "General")
-				s.CustomNumFmt, s.DecimalPlaces = lowerBoundFormat(format), nil
+				s.CustomNumFmt, s.DecimalPlaces = g.format(format), nil
 			})
 		}
+	}
+	if !b.isTotal {
+		b.formatTexts()
 	}
 	b.try(b.file.SetCalcProps(&excelize.CalcPropsOptions{FullCalcOnLoad: new(true)}))
 	out, err := b.file.WriteToBuffer()
@@ -55,9 +57,29 @@ func (b *Book) Bytes() ([]byte, error) {
 	return b.correctParts(out.Bytes())
 }
 
-// lowerBoundFormat returns a number format that shows a lower bound as the page does.
-func lowerBoundFormat(format string) *string {
-	return new(fmt.Sprintf(`"≥ "%s;"≥ "-%[1]s;"%s"`, format, notCounted))
+// formatTexts keeps Excel from dropping the zeros of a telephone that is typed into a text's cell. Remarks are left
+// alone, because older versions of Excel can't show a long text in that format.
+func (b *Book) formatTexts() {
+	const textFormat = 49
+	styles := map[int]int{} // the new ones by the template's
+	for _, in := range b.form.Inputs(b.values) {
+		if in.Type != TypeText || len(b.values[in.Ref]) > 255 ||
+			remarkHead.MatchString(Plain(strings.Join(in.ownNames(), " "))) {
+			continue
+		}
+		sheet, cell := b.place(in.Ref)
+		old, err := b.file.GetCellStyle(sheet, cell)
+		b.try(err)
+		if _, made := styles[old]; !made {
+			b.restyle(in.Ref, func(s *excelize.Style) {
+				s.NumFmt, s.CustomNumFmt, s.DecimalPlaces = textFormat, nil, nil
+			})
+			styles[old], err = b.file.GetCellStyle(sheet, cell)
+			b.try(err)
+		} else if styles[old] != old {
+			b.try(b.file.SetCellStyle(sheet, cell, cell, styles[old]))
+		}
+	}
 }
 
 var (

@@ -65,6 +65,7 @@ func (h Handlers) Routes() []route.Route {
 			"Ask the communes that are missing."), h.remind),
 		route.New(route.Put("/reports/{id}/closed", schema.Write, "close-report",
 			"Stop asking for a report, or ask again."), h.close),
+		h.switchSumRoute(),
 	)
 }
 
@@ -249,12 +250,17 @@ type fillReportInput struct {
 		Cells    map[string]string `json:"cells,omitempty" doc:"As typed, by cell."`
 		Reset    string            `json:"reset,omitempty" doc:"A cell that the program fills again."`
 		Workbook []byte            `json:"workbook,omitempty" doc:"Instead: the form as it was filled in with Excel."`
+
+		Confirmed bool `json:"confirmed,omitempty" doc:"Take the workbook although it names another period or unit."`
 	}
 }
 
 func (h Handlers) fill(ctx context.Context, _ route.Caller, in *fillReportInput) (*reports.ReportPage, error) {
 	if err := h.admit(ctx, in.ID); err != nil {
 		return nil, err
+	}
+	if in.Body.Workbook != nil && in.Body.Confirmed {
+		return h.after(ctx, in.ID, h.desk().TakeConfirmedWorkbook(ctx, in.ID, in.Body.Workbook))
 	}
 	if in.Body.Workbook != nil {
 		return h.after(ctx, in.ID, h.desk().TakeWorkbook(ctx, in.ID, in.Body.Workbook))

@@ -201,7 +201,10 @@ func (p *Province) prepareReport(
 			out.Add(c.Scope, requestRecords.Update(c.ID, fromCentre.Set(!r.source.withdrawn(c.Values))))
 		}
 	}
-	setDeadline := func(_ string, v values) { v[requestRecords.DueMS.Name()] = dueMS }
+	setDeadline := func(_ string, v values) {
+		v[requestRecords.DueMS.Name()] = dueMS
+		delete(v, requestRecords.Off.Name()) // The centre and the province each switch off their own sums.
+	}
 	if r.hasBuiltInTemplate() {
 		return setDeadline, nil
 	}

@@ -55,6 +55,7 @@ var requestRecords = fields.Declare[struct {
 	Disaster   fields.Flag   `field:"ThienTai"`
 	RemindedMS fields.Number `field:"Nhac"`
 	Closed     fields.Flag   `field:"Dong"`
+	Off        fields.List   `field:"KhongCong"`
 }]("report_requests", reports.Keeper)
 
 var ruleRecords = fields.Declare[struct {

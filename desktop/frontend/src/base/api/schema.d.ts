@@ -5569,6 +5569,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/reports/{id}/sums": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Stop adding up a column or a row of a total, or add it up again. No answer changes.
+         * @description Needs the right write.
+         */
+        put: operations["switch-report-sum"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/reports/{id}/total": {
         parameters: {
             query?: never;
@@ -8822,6 +8842,8 @@ export interface components {
             cells?: {
                 [key: string]: string;
             };
+            /** @description Take the workbook although it names another period or unit. */
+            confirmed?: boolean;
             /** @description A cell that the program fills again. */
             reset?: string;
             /** @description Instead: the form as it was filled in with Excel. */
@@ -13193,6 +13215,8 @@ export interface components {
             merged?: boolean;
             missing: boolean;
             name: string;
+            /** @description At the centre: its communes' answers have changed since. */
+            outdated?: boolean;
             /** Format: int64 */
             reminded_ms: number;
             /** Format: int64 */
@@ -13318,6 +13342,8 @@ export interface components {
             report: components["schemas"]["Report"];
             /** @description Of the commune shown, the oldest first. */
             sendings?: components["schemas"]["ReportSending"][] | null;
+            /** @description Beside the total: what can be switched off. */
+            sums?: components["schemas"]["ReportSum"][] | null;
             /** @description In a preview. */
             tying?: components["schemas"]["ReportTying"];
             /**
@@ -13329,6 +13355,8 @@ export interface components {
             version?: string;
             /** @description At the centre: what provinces never send. */
             withheld?: components["schemas"]["ReportWithheld"][] | null;
+            /** @description Formulas for which a total shows nothing. */
+            without_total?: components["schemas"]["ReportWithheld"][] | null;
         };
         ReportRecord: {
             /** Format: int64 */
@@ -13366,6 +13394,14 @@ export interface components {
             /** @enum {string} */
             tick: "here" | "office" | "province" | "covered";
         };
+        ReportSum: {
+            /** @enum {string} */
+            axis: "column" | "row" | "cell";
+            /** @description Its key. */
+            line: string;
+            name: string;
+            off: boolean;
+        };
         ReportTemplate: {
             /** @description By cell: fixed, number, rate, text or moment; with a figure, as rate:dossiers.on_time. */
             marks?: {
@@ -13399,6 +13435,14 @@ export interface components {
             from?: string;
             to?: string;
         };
+        ReportTrialTotal: {
+            /** @description By cell outside lists: the numbers of the two answers. */
+            answers: {
+                [key: string]: string[] | null;
+            };
+            blocks: components["schemas"]["ReportBlock"][];
+            without_total?: components["schemas"]["ReportWithheld"][] | null;
+        };
         ReportTying: {
             figures: components["schemas"]["TieChoice"][];
             /** @description The first day that the trial numbers count. */
@@ -13408,6 +13452,7 @@ export interface components {
             lines: components["schemas"]["ReportLine"][];
             registers: components["schemas"]["TieRegister"][];
             to: string;
+            total?: components["schemas"]["ReportTrialTotal"];
         };
         ReportValue: {
             /** @description Empty for this machine's draft. */
@@ -15045,6 +15090,11 @@ export interface components {
             score: number;
             why: components["schemas"]["Label"];
         };
+        SwitchSumInputBody: {
+            /** @description The key of one of the total's sums. */
+            line: string;
+            off: boolean;
+        };
         TakeBackBody: {
             /** @description At most 500 characters. */
             reason: string;
@@ -15332,6 +15382,8 @@ export interface components {
             /** @description Approving needs it. */
             version: string;
             withheld?: components["schemas"]["ReportWithheld"][] | null;
+            /** @description Formulas for which the centre gets nothing. */
+            without_total?: components["schemas"]["ReportWithheld"][] | null;
         };
         TrustedCertificate: {
             /**
@@ -26271,6 +26323,41 @@ export interface operations {
         requestBody: {
             content: {
                 "application/json": components["schemas"]["SendReportInputBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ReportPage"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "switch-report-sum": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SwitchSumInputBody"];
             };
         };
         responses: {
