@@ -156,4 +156,33 @@ export const scenes = [
       await box.page.getByText(/^Tỉnh xác nhận đã xem tin khẩn xã gửi/).waitFor()
     },
   ],
+
+  [
+    'the clerk sees a trial total of a product, and switches its sum off after an answer has come',
+    async ({ box, province }) => {
+      await open(province)
+      await button(province, 'Giao báo cáo').click()
+      const forms = `${import.meta.dirname}/../../../../node/reports/form/testdata`
+      await province.page.locator('input[type="file"]').setInputFiles(`${forms}/form-people-times-allowance.xlsx`)
+      await province.page
+        .getByRole('region', { name: /^Tổng hợp thử/ })
+        .getByText('18000', { exact: true })
+        .waitFor()
+      await province.page.getByLabel('Số liệu từ ngày').fill('01/12/2026')
+      await province.page.getByLabel('Đến hết ngày').fill('31/12/2026')
+      await province.page.getByLabel('Hạn gửi').fill('mai 15h')
+      await button(province, 'Giao cho các xã').click()
+      await open(box, /^NHU CẦU KINH PHÍ/)
+      await type(box, 'C4', '10')
+      await type(box, 'D4', '500.000')
+      await type(box, 'E4', '12')
+      await shows(box, 'F6', '60000000')
+      await send(box)
+      await shows(province, 'F6', '60000000')
+      await province.page.getByText('Các cột, dòng được cộng').click()
+      await province.page.getByRole('checkbox', { name: /Kinh phí/ }).click()
+      await province.page.getByText('Những ô không có số tổng hợp').waitFor()
+      await accessible(province.page, 'total')
+    },
+  ],
 ]

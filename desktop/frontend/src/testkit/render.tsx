@@ -96,6 +96,7 @@ const usualAnswers = (): Api => ({
   sendReport: refuse,
   remindReport: refuse,
   closeReport: refuse,
+  switchReportSum: refuse,
   reportTotal: refuse,
   previewReportTotal: refuse,
   approveReportTotal: refuse,

@@ -40,6 +40,8 @@ export const reportCalls = (client: Http, run: Run) => ({
   remindReport: (id: string) => run(client.POST('/api/v0/reports/{id}/remind', at({ id }))),
   closeReport: (id: string, closed: boolean) =>
     run(client.PUT('/api/v0/reports/{id}/closed', { ...at({ id }), body: { closed } })),
+  switchReportSum: (id: string, line: string, off: boolean) =>
+    run(client.PUT('/api/v0/reports/{id}/sums', { ...at({ id }), body: { line, off } })),
   reportTotal: (id: string) => run(client.GET('/api/v0/reports/{id}/total', at({ id }))),
   previewReportTotal: (id: string, confirmed: string[]) =>
     run(client.POST('/api/v0/reports/{id}/total/preview', { ...at({ id }), body: { confirmed } })),

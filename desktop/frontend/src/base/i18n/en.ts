@@ -67,6 +67,7 @@ import { listsEn } from './lists'
 import { sheetsEn } from './sheets'
 import { reliefEn } from './relief'
 import { reportsEn } from './reports'
+import { totalsEn } from './totals'
 import { signInEn } from './signin'
 import { stickEn } from './stick'
 import { submitEn } from './submit'
@@ -486,6 +487,7 @@ export const en: typeof vi = {
   word: wordEn,
   relief: reliefEn,
   reports: reportsEn,
+  totals: totalsEn,
   hamlets: hamletsEn,
   picker: pickerEn,
   programs: programsEn,

@@ -90,7 +90,7 @@ export const reportsVi = {
     national: 'số của các tỉnh này gồm {{answered}} trên {{asked}} xã được giao',
     exactly: 'Trung ương nhận đúng các số dưới đây, kèm phạm vi: {{answered}} trên {{asked}} xã được giao đã gửi.',
     atLeast:
-      '≥: có xã đã gửi nhưng số chưa cộng được, số thật có thể lớn hơn. Mọi tổng, dù không có dấu ≥, đều chưa tính nơi chưa gửi.',
+      '≥: có số chưa cộng được hoặc tỉnh chưa gửi kèm, số thật có thể lớn hơn. Mọi tổng, dù không có dấu ≥, đều chưa tính nơi chưa gửi.',
     round: 'Đánh dấu {{n}} số tròn nghìn',
     long: 'Số dài, có thể là số định danh cá nhân',
     longHint:
@@ -147,7 +147,7 @@ export const reportsVi = {
   type: {
     count: 'Số đếm',
     amount: 'Số lượng, số tiền',
-    rate: 'Tỷ lệ',
+    rate: 'Số không cộng',
     yesno: 'Có hoặc không',
     choice: 'Lựa chọn',
     text: 'Chữ',
@@ -314,7 +314,7 @@ export const reportsEn: typeof reportsVi = {
     exactly:
       'The centre gets exactly these figures, and their coverage: {{answered}} of {{asked}} {{asked, plural(one: commune; other: communes)}} asked.',
     atLeast:
-      '≥: a commune’s answer couldn’t be added, so the real number may be larger. No sum, with or without ≥, includes those that haven’t answered.',
+      '≥: an answer couldn’t be added, or its province didn’t send it, so the real number may be larger. No sum, with or without ≥, includes those that haven’t answered.',
     round: 'Tick the {{n}} that end in 000',
     long: 'Long numbers that could be identity numbers',
     longHint:
@@ -371,7 +371,7 @@ export const reportsEn: typeof reportsVi = {
   type: {
     count: 'Count',
     amount: 'Amount',
-    rate: 'Rate',
+    rate: 'Number, not added',
     yesno: 'Yes or no',
     choice: 'Choice',
     text: 'Text',

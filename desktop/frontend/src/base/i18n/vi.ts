@@ -65,6 +65,7 @@ import { listsVi } from './lists'
 import { sheetsVi } from './sheets'
 import { reliefVi } from './relief'
 import { reportsVi } from './reports'
+import { totalsVi } from './totals'
 import { signInVi } from './signin'
 import { stickVi } from './stick'
 import { submitVi } from './submit'
@@ -470,6 +471,7 @@ export const vi = {
   word: wordVi,
   relief: reliefVi,
   reports: reportsVi,
+  totals: totalsVi,
   hamlets: hamletsVi,
   picker: pickerVi,
   programs: programsVi,

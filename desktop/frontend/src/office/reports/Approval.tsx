@@ -12,7 +12,7 @@ import { Note } from '../../base/ui/Note'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import css from './reports.module.css'
 import { Sheets } from './Sheets'
-import { Withheld } from './Withheld'
+import { Withheld, WithoutTotal } from './Withheld'
 
 /** The centre's receipt changes none of the province's records, so no event announces it. */
 const receiptPollMs = 5000
@@ -127,6 +127,7 @@ function Preview({ id, first, close }: { id: string; first: TotalPreview; close:
         </Note>
       )}
       <Sheets blocks={total.blocks} chosen={null} onChoose={() => undefined} />
+      <WithoutTotal parts={total.without_total} />
       <Withheld parts={total.withheld} />
     </FormDialog>
   )

@@ -1,7 +1,7 @@
 // One report: an office checks it, and sends or prints it; the province sees the total and who is missing.
-import { Button, FileButton } from '@mantine/core'
+import { Button } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
-import { useRef, useState } from 'react'
+import { useState } from 'react'
 import { useApi, useRights } from '../../base/api/queries'
 import type { Report, ReportPage, Which } from '../../base/api/reports'
 import { useNotice } from '../../base/ui/notices'
@@ -27,10 +27,12 @@ import { Offers } from './Disasters'
 import { Acknowledgement } from './Emergencies'
 import { Facts } from './Facts'
 import { periodicId, periodicKindOf, type PeriodicKind } from './periodic'
-import { cellsOf, encoded, tally, useReport, useReportChange } from './queries'
+import { cellsOf, tally, useReport, useReportChange } from './queries'
 import css from './reports.module.css'
 import { SendButton, Warnings } from './SendButton'
 import { Sheets } from './Sheets'
+import { TakeWorkbook } from './TakeWorkbook'
+import { TotalNotes } from './TotalNotes'
 import { Withheld } from './Withheld'
 
 export function OneReport({ id }: { id: string }) {
@@ -157,6 +159,7 @@ export function OneReport({ id }: { id: string }) {
         />
         <aside className={css.side}>
           {province && current && report.from_centre && <Approval id={id} />}
+          <TotalNotes id={id} page={page} writes={writes} />
           <Warnings page={page} />
           {current && <Offers page={page} onTake={onReset} />}
           {cells.some(({ text }) => text.startsWith('≥ ')) && <Note tone="plain">{t('reports.atLeast')}</Note>}
@@ -207,30 +210,15 @@ type Actions = { id: string; page: ReportPage; change: ReturnType<typeof useRepo
 function OfficeActions({ id, page, change }: Actions) {
   const { t } = useWords()
   const api = useApi()
-  const say = useNotice()
-  const forget = useRef<() => void>(null)
   if (!page.editing)
     return (
       <Button onClick={() => change.mutate(() => api.fillReport(id, {}))}>
         {t(page.report.disaster ? 'reports.next' : 'reports.again')}
       </Button>
     )
-  const take = (file: File | null) => {
-    if (file !== null)
-      change.mutate(async () => api.fillReport(id, { workbook: await encoded(file, t) }), {
-        onSuccess: () => say(t('reports.taken')),
-      })
-    forget.current?.() // so that the same file can be chosen again
-  }
   return (
     <>
-      <FileButton accept=".xlsx" resetRef={forget} onChange={take}>
-        {(props) => (
-          <Button variant="default" {...props}>
-            {t('reports.fromExcel')}
-          </Button>
-        )}
-      </FileButton>
+      <TakeWorkbook id={id} change={change} />
       <SendButton id={id} page={page} saving={change.isPending} />
     </>
   )

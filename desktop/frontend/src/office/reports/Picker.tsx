@@ -15,6 +15,7 @@ import { Form } from '../../base/ui/Form'
 import { ManyChoices } from '../../base/ui/ManyChoices'
 import { Note } from '../../base/ui/Note'
 import css from './reports.module.css'
+import { HowAdded } from './TrialTotal'
 import { changedTie } from './useTying'
 
 type Props = {
@@ -76,6 +77,7 @@ export function Picker({ line, inherited, tying, cells, counting, onChange, onCo
       {!tie.hand && obstacle?.tie?.obstacle && (
         <Note tone="wait">{t('reports.tie.obstacle', { cell: obstacle.name, why: label(obstacle.tie.obstacle) })}</Note>
       )}
+      {axis !== 'table' && <HowAdded line={line} onChange={setType} />}
       <div className={css.pair}>
         {shows ? (
           <Shown tie={tie} register={register} edit={edit} />

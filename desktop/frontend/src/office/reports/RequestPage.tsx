@@ -25,6 +25,7 @@ import { Picker } from './Picker'
 import { cellsOf, encoded, tally } from './queries'
 import css from './reports.module.css'
 import { Sheets } from './Sheets'
+import { TrialTotal } from './TrialTotal'
 import { Withheld } from './Withheld'
 import { nextWaiting, useTying, type Template } from './useTying'
 
@@ -112,6 +113,7 @@ function Tying({ template, now }: { template: Template; now: number }) {
       : 'after' in focus
         ? nextWaiting(lines, focus.after)
         : (lineOf(focus.line) ?? (clicked && lineOfCell(clicked)))
+  const idle = cells.find(({ ref, input }) => ref === clicked?.ref && input === undefined)
   const own = cells.filter(({ input }) => line !== undefined && input?.tie?.lines.includes(line.tie.line))
   const open = (ref: string) => {
     const cell = cells.find((other) => other.ref === ref)
@@ -155,6 +157,7 @@ function Tying({ template, now }: { template: Template; now: number }) {
             onChoose={open}
             anyCell
           />
+          <TrialTotal total={page.tying.total} />
           <LineList lines={lines} current={line?.tie.line} onOpen={(key) => setFocus({ line: key })} />
         </div>
         <aside className={css.side}>
@@ -183,6 +186,17 @@ function Tying({ template, now }: { template: Template; now: number }) {
                   current={line}
                   onOpen={(key) => setFocus({ line: key, cell: clicked })}
                 />
+              )}
+              {idle && (
+                <Button
+                  variant="default"
+                  onClick={() => {
+                    choose({ line: `cell:${idle.ref}`, type: 'amount' })
+                    setFocus({ line: `cell:${idle.ref}`, cell: idle })
+                  }}
+                >
+                  {t('totals.fillable', { cell: idle.ref.replace(/^\d+/, '') })}
+                </Button>
               )}
             </Picker>
           )}

@@ -7,6 +7,7 @@ import { Link, paths } from '../../base/ui/router'
 import { Awaited } from '../../office/asks/cards'
 import { Findings } from '../../office/kpi/Findings'
 import { FromCentre } from '../../office/relay/FromCentre'
+import { OutdatedTotals } from '../../office/reports/OutdatedTotals'
 import { useAnswer } from '../../office/ai/questions'
 import { FindBar } from '../../office/today/FindBar'
 import { useWords } from '../../base/i18n'
@@ -126,6 +127,7 @@ function Province({ province }: { province: ProvinceOffices }) {
         <div className={css.columns}>
           <div className={css.left}>
             <Findings />
+            {!atCentre && <OutdatedTotals />}
             <FromCentre />
             <Needs province={province} />
             <NextSteps offices={offices} show={(q) => change({ q })} />

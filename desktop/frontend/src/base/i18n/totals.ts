@@ -1,0 +1,46 @@
+// What a report's total adds up, and what it can't, in both languages.
+export const totalsVi = {
+  trial: 'Tổng hợp thử từ hai báo cáo giả định',
+  trialHint:
+    'Số nhỏ là của hai báo cáo, số đậm là số tổng hợp. Nếu có số không nên cộng, hãy bấm ô đó trong biểu ở trên, chọn “Cột” hoặc “Dòng”, rồi bấm “Không cộng”.',
+  and: ' và ',
+  how: 'Khi tổng hợp',
+  add: 'Cộng',
+  dontAdd: 'Không cộng',
+  text: 'Chữ',
+  fillable: 'Cho điền ô {{cell}}',
+  without: 'Những ô không có số tổng hợp',
+  incomplete: '“Chưa đủ”: tính từ số liệu còn thiếu, số thật có thể lớn hơn hoặc nhỏ hơn.',
+  switches: 'Các cột, dòng được cộng',
+  switchesHint: 'Bỏ chọn để không cộng nữa. Các báo cáo đã gửi không thay đổi, và bạn có thể chọn lại.',
+  off: 'Đang không cộng: {{names}}',
+  outdated: 'Số tổng hợp này đã cũ',
+  outdatedIn: '{{names}}: số liệu đã thay đổi sau khi duyệt. Ở đây vẫn là số cũ cho tới khi nơi đó duyệt lại.',
+  approveAgain: 'Số liệu đã thay đổi sau khi duyệt gửi trung ương. Hãy mở báo cáo và duyệt lại.',
+  rightFile: 'Có đúng tệp này không?',
+  takeAnyway: 'Vẫn lấy số từ tệp',
+  notConverted: 'Các số sẽ được lấy nguyên như trong tệp, không đổi đơn vị.',
+}
+
+export const totalsEn: typeof totalsVi = {
+  trial: 'Trial total of two made-up answers',
+  trialHint:
+    'The small numbers are the two answers, and the bold one is their total. If a sum makes no sense, choose its cell in the form above, then its column or row, and press “Don’t add”.',
+  and: ' and ',
+  how: 'In the total',
+  add: 'Add up',
+  dontAdd: 'Don’t add',
+  text: 'Text',
+  fillable: 'Make {{cell}} fillable',
+  without: 'Cells without a total',
+  incomplete: '“Chưa đủ” (incomplete): a number behind it is missing, so the real one may be larger or smaller.',
+  switches: 'Columns and rows that are added up',
+  switchesHint: 'Untick one to stop adding it up. No answer changes, and you can tick it again.',
+  off: 'Switched off: {{names}}',
+  outdated: 'This total is outdated',
+  outdatedIn: '{{names}}: the figures have changed since their approval. The old ones count until the next approval.',
+  approveAgain: 'Figures have changed since they were approved for the centre. Open the report and approve it again.',
+  rightFile: 'Is this the right file?',
+  takeAnyway: 'Take its figures anyway',
+  notConverted: 'The numbers are taken as they stand in the file, and no unit is converted.',
+}

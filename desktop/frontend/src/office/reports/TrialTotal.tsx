@@ -1,0 +1,75 @@
+// Whoever sends a form sees the total of two made-up answers, and chooses what is added up.
+import { Button } from '@mantine/core'
+import type { ReportCell, ReportLine, ReportTying, Tie } from '../../base/api/reports'
+import { useWords } from '../../base/i18n'
+import css from './reports.module.css'
+import { WithoutTotal } from './Withheld'
+
+export function TrialTotal({ total }: { total: ReportTying['total'] }) {
+  const { t } = useWords()
+  if (total === undefined) return null
+  const drawCell = ({ ref, head, text, rows, cols, words }: ReportCell) => {
+    const answers = total.answers[ref]
+    const Cell = head === true && text !== '' ? 'th' : 'td'
+    return (
+      <Cell key={ref} rowSpan={rows} colSpan={cols} data-words={words}>
+        <span>
+          {answers && <small>{answers.join(t('totals.and'))}</small>}
+          {answers ? <b>{text || '–'}</b> : text}
+        </span>
+      </Cell>
+    )
+  }
+  // Outside tables, only the lines with a number matter here.
+  const tables = total.blocks
+    .map(({ boxed, rows }) => rows.filter(({ cells }) => boxed || cells.some(({ ref }) => ref in total.answers)))
+    .filter((rows) => rows.length > 0)
+  return (
+    <section className={css.sheets} tabIndex={0} aria-label={t('totals.trial')}>
+      <h2>{t('totals.trial')}</h2>
+      <small>{t('totals.trialHint')}</small>
+      {tables.map((rows, i) => (
+        <table key={i}>
+          <tbody>
+            {rows.map(({ cells }, k) => (
+              <tr key={k}>{cells.map(drawCell)}</tr>
+            ))}
+          </tbody>
+        </table>
+      ))}
+      <WithoutTotal parts={total.without_total} />
+    </section>
+  )
+}
+
+const choices = [
+  ['add', 'amount'],
+  ['dontAdd', 'rate'],
+  ['text', 'text'],
+] as const
+
+/** The three usual kinds of a line's cells. None is pressed while its cells differ. */
+export function HowAdded({ line, onChange }: { line: ReportLine; onChange: (type: Tie['type']) => void }) {
+  const { t } = useWords()
+  const types = new Set((line.tie.type ? [line.tie.type] : line.types).map((own) => (own === 'count' ? 'amount' : own)))
+  return (
+    <div role="group" aria-label={t('totals.how')}>
+      <small>{t('totals.how')}</small>
+      <div className={css.axes}>
+        {choices.map(([name, type]) => {
+          const pressed = types.size === 1 && types.has(type)
+          return (
+            <Button
+              key={name}
+              variant={pressed ? 'light' : 'default'}
+              aria-pressed={pressed}
+              onClick={() => !pressed && onChange(type)}
+            >
+              {t(`totals.${name}`)}
+            </Button>
+          )
+        })}
+      </div>
+    </div>
+  )
+}

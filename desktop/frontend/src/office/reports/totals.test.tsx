@@ -1,0 +1,82 @@
+import { screen, waitFor, within } from '@testing-library/react'
+import userEvent from '@testing-library/user-event'
+import { expect, it, vi } from 'vitest'
+import type { Api } from '../../base/api/client'
+import { Problem } from '../../base/api/problem'
+import type { Report, ReportPage } from '../../base/api/reports'
+import { totalsVi } from '../../base/i18n/totals'
+import { fakeDrafts } from '../../testkit/drafts'
+import { draw, fakeApi } from '../../testkit/render'
+import { OneReport } from './OneReport'
+import { OutdatedTotals } from './OutdatedTotals'
+import { RequestPage } from './RequestPage'
+import { TotalNotes } from './TotalNotes'
+
+const days = { from: '2026-12-01', to: '2026-12-31' }
+const report = { id: 'r', title: 'Bến đò', asked_ms: 1, due_ms: 0, ...days }
+const pageWith = (more: object) => ({ report, blocks: [], computable: true, ...more }) as unknown as ReportPage
+const table = (ref: string, text: string) => [{ boxed: true, rows: [{ cells: [{ ref, text, rows: 1, cols: 1 }] }] }]
+const upload = () =>
+  userEvent.upload(document.querySelector('input[type=file]') as HTMLElement, new File(['x'], 'mẫu.xlsx'))
+
+it('shows the trial total again when a column is no longer added, and makes a cell fillable', async () => {
+  const lines = [
+    { tie: { line: 'column:C2', hand: true }, axis: 'column', name: 'Ngày', types: ['count'], waits: true },
+  ]
+  const previewReport = vi.fn<Api['previewReport']>(({ ties }) => {
+    const total = { blocks: table('C2', ties ? 'xem từng xã' : '30'), answers: { C2: ['10', '20'] } }
+    const tying = { lines, figures: [], registers: [], total, ...days }
+    return Promise.resolve(pageWith({ blocks: table('C4', ''), tying }))
+  })
+  await draw(<RequestPage />, { api: fakeApi({ ...fakeDrafts().calls, previewReport }) })
+  await upload()
+  const trial = within(await screen.findByRole('region', { name: totalsVi.trial }))
+  expect(trial.getByText('30').previousSibling?.textContent).toBe('10 và 20')
+  await userEvent.click(screen.getByRole('button', { name: totalsVi.dontAdd }))
+  await trial.findByText('xem từng xã')
+  await userEvent.click(screen.getByRole('button', { name: 'C4' }))
+  await userEvent.click(screen.getByRole('button', { name: 'Cho điền ô C4' }))
+  await waitFor(() =>
+    expect(previewReport.mock.lastCall?.[0].ties).toEqual([
+      { line: 'column:C2', type: 'rate' },
+      { line: 'cell:C4', type: 'amount' },
+    ]),
+  )
+})
+
+it('says what a total lacks, and switches a sum off', async () => {
+  const page = pageWith({
+    blocks: table('D2', '140 (chưa đủ)'),
+    sums: [{ line: 'column:C2', axis: 'column', name: 'Ngày', off: false }],
+    communes: [{ name: 'Tỉnh Một', outdated: true }, { name: 'Tỉnh Hai' }],
+    without_total: [{ why: { vi: 'Không cộng được', en: 'No sum' }, names: ['Xếp loại'], refs: ['E2'] }],
+  })
+  const switchReportSum = vi.fn<Api['switchReportSum']>().mockResolvedValue(page)
+  const { container } = await draw(<TotalNotes id="r" page={page} writes />, { api: fakeApi({ switchReportSum }) })
+  for (const text of ['Tỉnh Một: số liệu đã thay đổi', totalsVi.incomplete, 'Không cộng được: Xếp loại'])
+    expect(container.textContent).toContain(text)
+  await userEvent.click(screen.getByText(totalsVi.switches))
+  await userEvent.click(screen.getByRole('checkbox', { name: /Ngày/ }))
+  expect(switchReportSum.mock.calls).toEqual([['r', 'column:C2', true]])
+})
+
+it('links to the reports that have changed since their approval', async () => {
+  const all = [
+    { ...report, approval: 'outdated' },
+    { id: 's', title: 'Cầu', approval: 'approved' },
+  ] as Report[]
+  await draw(<OutdatedTotals />, { api: fakeApi({ reports: () => Promise.resolve(all) }) })
+  expect((await screen.findByRole('link')).textContent).toBe('Bến đò')
+})
+
+it('takes a workbook for another period only after a question', async () => {
+  const page = pageWith({ editing: true })
+  const fillReport = vi.fn<Api['fillReport']>().mockResolvedValue(page)
+  fillReport.mockRejectedValueOnce(new Problem('conflict', 409, 'Tệp này ghi tháng 11.'))
+  await draw(<OneReport id="r" />, { api: fakeApi({ report: () => Promise.resolve(page), fillReport }) })
+  await screen.findByRole('button', { name: 'Nhập từ Excel' })
+  await upload()
+  expect((await screen.findByRole('dialog')).textContent).toContain('tháng 11')
+  await userEvent.click(screen.getByRole('button', { name: totalsVi.takeAnyway }))
+  await waitFor(() => expect(fillReport.mock.calls.map(([, body]) => body.confirmed)).toEqual([false, true]))
+})
