@@ -8,8 +8,8 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
-	"github.com/vungxa/vungxa/node/internal/base/units"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/batch"
@@ -536,7 +536,7 @@ func fieldOf(f *schema.Field) field {
 		Source: jsontype.OrNull(f.Source), Confidence: confidence(f.Confidence), Form: f.Form, Max: f.Max,
 		Answer: f.Answer, Year: f.Year, Unit: f.Unit, Retired: f.Retired,
 	}
-	if units.IsYear(f) {
+	if fields.IsYear(f) {
 		out.Form, out.Unit = "year", ""
 	}
 	if l := f.Link; l != nil {

@@ -1,33 +1,20 @@
 package imports
 
 import (
+	"errors"
 	"math"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
-	"github.com/vungxa/vungxa/node/internal/base/units"
+	"github.com/vungxa/vungxa/node/internal/base/numbers"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
 )
 
-// These patterns recognise amounts of money and their units, such as thousands or millions, in folded text.
-var (
-	inBillions  = lazyregexp.New(`(?:^|[(:]|dvt|tinh) ?t[yi](?: ?(?:dong|vnd|d)\b|\)|$)`)
-	inMillions  = lazyregexp.New(`\btrieu\b|\btr\.? ?d(?:ong)?\b|\b1[., ]?000[., ]?000`)
-	inThousands = lazyregexp.New(`\b(?:nghin|ngan)(?: ?(?:d|dong|vnd)\b|\)|$)|(?:\b|x)1[., ]?000|\(k\)|` +
-		`\bng\.? ?d\b`)
-	inDong = lazyregexp.New(`\b(?:dong|vnd|d)\b`)
-	// "Đơn vị" also means the office, whose name may sound like a unit: Triệu Phong, Kim Ngân.
-	unitLine = lazyregexp.New(`\b(?:don vi tinh|dvt|don vi)(?: tien)?[ :(]+` +
-		`(?:(?:t[yi]|trieu|tr\.?|nghin|ngan|ng\.?|1(?:[., ]?000)+) ?(?:dong|vnd|d|\)|$)|dong|vnd|d)(?:\W|$)`)
-	unitTitle = lazyregexp.New(`^\(?(?:don vi|dvt)\b`)
-	withScale = lazyregexp.New(`^(\d+(?:[.,]\d{1,2})?) ?(k|nghin|ngan|trieu|tr)(?: ?(?:d|dong|vnd))?$`)
-	fraction  = lazyregexp.New(`^\d+[.,]\d{1,2}$`)
-	free      = lazyregexp.New(`^(?:mien(?: phi| thu| le phi| thu phi)?|khong thu(?: phi)?)$`)
-	counted   = lazyregexp.New(`^(\d[\d.]*) ?(?:ban|bo|trang|to|ho|khau|nhan khau|nguoi)$`)
-)
+// free matches the folded words for a fee of nothing.
+var free = lazyregexp.New(`^(?:mien(?: phi| thu| le phi| thu phi)?|khong thu(?: phi)?)$`)
 
 var (
 	amountScaled = cause{Noted, "unit", "đã đổi ra đồng theo đơn vị ghi trong tệp",
@@ -43,6 +30,11 @@ var (
 	measureShared = cause{Doubtful, "merged-measure",
 		"một số gộp cho nhiều dòng; chỉ ghi vào dòng đầu, dòng này để trống",
 		"one number is merged over several rows; the first has all of it, and this one none"}
+	twoReadings = cause{Doubtful, "two-readings",
+		"dấu trong số này có thể là hàng nghìn hoặc phần lẻ; nếu máy đọc sai, hãy viết như 1125 hoặc 1,1250",
+		"the separator could mean thousands or a fraction; if it was misread, write it like 1125 or 1,1250"}
+	readLikeColumn = cause{Noted, "notation", "dấu trong số này được đọc như ở các số khác trong cột",
+		"the separator was read as in the column's other numbers"}
 	fractionRounded = cause{Noted, "rounded", "đã làm tròn đến 4 chữ số sau dấu phẩy", "rounded to 4 decimal places"}
 	countShared     = cause{Doubtful, "merged-count", "một số gộp cho nhiều dòng; mỗi dòng đều nhận số này, hãy xem lại",
 		"one number is merged over several rows, and each got all of it; check that"}
@@ -69,110 +61,101 @@ func (t *table) farAboveUsual(column int) float64 {
 	return max(largeFee, 200*amounts[(len(amounts)-1)/2])
 }
 
-// scaleIn returns how many đồng the unit in a folded text is, or 0 if it names none.
-func scaleIn(text string) float64 {
+// observeNumbers notes how a row's numbers are written.
+func (v *converter) observeNumbers(row sheet.Row) {
+	for _, c := range v.cells {
+		if c.field.Type.IsNumber() {
+			if from := v.gather(c, row); from.Kind == sheet.Text {
+				c.typed.Observe(from.Text)
+			}
+		}
+	}
+}
+
+// number prepares a cell for a number field, in that field's unit. What it can't read is left for the field to refuse.
+func (c *cell) number(from sheet.Cell) (sheet.Cell, *cause) {
 	switch {
-	case inBillions.MatchString(text):
-		return 1e9
-	case inMillions.MatchString(text):
-		return 1e6
-	case inThousands.MatchString(text):
-		return 1e3
-	case inDong.MatchString(text):
-		return 1
-	}
-	return 0
-}
-
-// scaleOf returns the unit of amounts whose heading only hints at one, or else that of a line such as "ĐVT: tỷ đồng".
-func (t *table) scaleOf(column int) float64 {
-	var scale float64
-	for _, heading := range t.wordsAbout(column) {
-		scale = max(scale, units.MultipleOfDong(heading), scaleIn(schema.Fold(units.WithoutMentions(heading))))
-	}
-	for _, row := range t.head {
-		if scale == 0 && row.Number < t.header.Number {
-			scale = scaleIn(unitLine.FindString(schema.Fold(strings.Join(row.Filled(), " "))))
-		}
-	}
-	for _, unit := range t.statedUnits() {
-		if scale == 0 && unit.Base == units.Dong {
-			scale = unit.Size
-		}
-	}
-	return max(scale, 1)
-}
-
-// amount applies a column's unit, and reads amounts such as "30k" and "miễn phí". Other text stays as it is.
-func (c *cell) amount(from sheet.Cell) (sheet.Cell, *cause) {
-	if from.Repeated {
+	case !from.Repeated:
+		return c.inFieldsUnit(from)
+	case c.isMoney:
 		return sheet.Cell{}, &amountShared
-	}
-	cellOf := func(n float64) sheet.Cell {
-		return sheet.Cell{Text: strconv.FormatFloat(math.Round(n*1000)/1000, 'f', -1, 64), Kind: sheet.Number}
-	}
-	if from.Shown != "" {
-		from.Text, from.Kind = from.Shown, sheet.Text
-	}
-	folded := schema.Fold(from.Text)
-	if m := withScale.FindStringSubmatch(folded); m != nil && strings.HasPrefix(m[2], "tr") {
-		return cellOf(decimal(m[1]) * 1e6), &amountScaled
-	} else if m != nil {
-		return cellOf(decimal(m[1]) * 1e3), &amountScaled
-	} else if free.MatchString(folded) {
-		return cellOf(0), nil
-	}
-	whole, ok := wholeNumber(from.Text, from.Kind)
-	n := float64(whole)
-	if from.Kind == sheet.Number || fraction.MatchString(folded) {
-		n, ok = decimal(folded), true
-	}
-	switch bare := strings.Trim(folded, "0123456789., ") == ""; {
-	case !ok || n == 0:
-	case c.scale > 1 && bare && n >= c.likelyDong:
-		return cellOf(n * c.scale), &amountLarge
-	case c.scale > 1 && bare:
-		return cellOf(n * c.scale), &amountScaled
-	case n < minAmount:
-		return from, &amountSmall
-	}
-	return from, nil
-}
-
-func decimal(text string) float64 {
-	n, _ := strconv.ParseFloat(strings.Replace(text, ",", ".", 1), 64)
-	return n
-}
-
-// count prepares a cell for a number field by dropping the noun after the number, as in "02 bản".
-func (c *cell) count(from sheet.Cell) (sheet.Cell, *cause) {
-	if m := counted.FindStringSubmatch(schema.Fold(from.Text)); m != nil {
-		from.Text = m[1]
-	} else if number, ok := strings.CutSuffix(strings.ToLower(from.Text), strings.ToLower(c.field.Unit)); ok {
-		from.Text = strings.TrimSpace(number)
-	}
-	if from.Repeated {
-		return from, &countShared
-	}
-	return from, nil
-}
-
-// measure prepares a cell for a decimal field. A percentage is read as it is shown, and a computed number is rounded.
-func (c *cell) measure(from sheet.Cell) (sheet.Cell, *cause) {
-	if from.Repeated {
+	case c.field.Type == schema.Decimal:
 		return sheet.Cell{}, &measureShared
 	}
-	n, err := strconv.ParseFloat(from.Text, 64)
-	if from.Kind != sheet.Number || err != nil {
-		return from, nil
-	}
-	if strings.HasSuffix(from.Shown, "%") {
+	to, _ := c.inFieldsUnit(from)
+	return to, &countShared
+}
+
+func (c *cell) inFieldsUnit(from sheet.Cell) (sheet.Cell, *cause) {
+	n, unit, err := numbers.InCell(from.Text, from.Kind == sheet.Number, numbers.Unknown)
+	if c.isMoney && from.Shown != "" { // A format may add the unit, as 0" nghìn" and 0".000" do.
+		notation := numbers.Whole
+		if strings.Contains(from.Text, ".") {
+			notation = numbers.English
+		}
+		from.Text, from.Kind = from.Shown, sheet.Text
+		n, unit, err = numbers.InCell(from.Text, false, notation)
+	} else if c.field.Type == schema.Decimal && strings.HasSuffix(from.Shown, "%") {
 		n *= 100
 	}
-	rounded := math.Round(n*float64(schema.FixedOne)) / float64(schema.FixedOne)
-	from.Text = strconv.FormatFloat(rounded, 'f', -1, 64)
-	if math.Abs(rounded-n) > 1e-6 { // more than what binary fractions add
-		return from, &fractionRounded
+	scale := c.scaleFor(unit)
+	var reading *cause
+	if errors.Is(err, numbers.ErrAmbiguous) {
+		var notation numbers.Notation
+		notation, reading = c.notationOf(from.Text, scale)
+		n, _, err = numbers.InCell(from.Text, false, notation)
 	}
-	return from, nil
+	if err != nil && c.isMoney && free.MatchString(schema.Fold(from.Text)) {
+		return sheet.Cell{Text: "0", Kind: sheet.Number}, nil
+	} else if err != nil || scale == 0 {
+		return from, nil
+	}
+	why := c.findingAbout(n, scale, unit)
+	if why == nil || why.level == Noted && reading == &twoReadings {
+		why = reading
+	}
+	if scale == 1 && c.field.Type != schema.Decimal && from.Shown == "" { // The field reads it to the last digit.
+		from.Text = strings.TrimSpace(strings.TrimSuffix(from.Text, unit))
+		return from, why
+	}
+	rounded := math.Round(n*scale*float64(schema.FixedOne)) / float64(schema.FixedOne)
+	if c.isMoney {
+		rounded = math.Round(n*scale*1000) / 1000
+	} else if why == nil && math.Abs(rounded-n) > 1e-6 { // more than what binary fractions add
+		why = &fractionRounded
+	}
+	from.Text, from.Kind = strconv.FormatFloat(rounded, 'f', -1, 64), sheet.Number
+	return from, why
+}
+
+// notationOf returns how to read a number such as 1.500 that will be multiplied by scale, and what to say about it.
+func (c *cell) notationOf(text string, scale float64) (numbers.Notation, *cause) {
+	isWhole := c.field.Type != schema.Decimal
+	switch shown := c.typed.NotationOf(text); {
+	case isWhole && scale <= 1:
+		return numbers.Whole, nil
+	case shown != numbers.Unknown:
+		return shown, &readLikeColumn
+	case isWhole || scale < 1:
+		return numbers.Whole, &twoReadings
+	}
+	return numbers.Typed, &twoReadings
+}
+
+// findingAbout returns what a person should know about a number and its conversion, or nil. unit is the cell's own.
+func (c *cell) findingAbout(n, scale float64, unit string) *cause {
+	switch {
+	case c.otherUnit:
+		return &unitDiffers
+	case !c.isMoney && scale != 1:
+		return &unitConverted
+	case !c.isMoney || n == 0:
+	case scale > 1 && unit == "" && n >= c.likelyDong:
+		return &amountLarge
+	case scale > 1:
+		return &amountScaled
+	case n < minAmount:
+		return &amountSmall
+	}
+	return nil
 }

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
-	"github.com/vungxa/vungxa/node/internal/base/units"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
 )
@@ -36,7 +36,7 @@ var (
 	), " ", isText}
 	// A date of birth often stands under Nam or under Nữ, by sex. Without accents, Nam is also the year.
 	dateParts = &wholeKind{patterns(`gio`, `ngay|ngaythang(?:nam)?`, `thang`, `nam`, `nu`), " ",
-		func(f *schema.Field) bool { return isDate(f) || units.IsYear(f) }}
+		func(f *schema.Field) bool { return isDate(f) || fields.IsYear(f) }}
 	addressParts = &wholeKind{patterns(
 		`sonha|duong|sonhaduong`, `(?:thon|xom|ban|ap|to|todanpho|tdp|khupho|khom|buon|lang)+`,
 		`(?:xa|phuong|thitran)+`,
@@ -129,7 +129,7 @@ func (v *converter) joinNeighbours(i int) {
 	endsName := f.Person && right.Heading == right.Letter && mostly(right.Samples, oneWord.MatchString) &&
 		!slices.ContainsFunc(right.Samples, isAnswer)
 	switch {
-	case f.Type.IsNumber() && !units.IsYear(f): // two numbers side by side would read as one: 120 135
+	case f.Type.IsNumber() && !fields.IsYear(f): // two numbers side by side would read as one: 120 135
 	case left.Field != "" && len(right.Samples) > 0 && (v.table.isMergedWithLeft(i) || endsName):
 		right.Field, right.By, right.place = f.Name, left.By, left.place
 	case f.Type == schema.Datetime && isHour(right) && !v.isHourOfNext(i):

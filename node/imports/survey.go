@@ -60,6 +60,7 @@ func (v *converter) survey(ctx context.Context, report *Report) (rows int, sum u
 			tinted++
 		}
 		v.observeDates(row)
+		v.observeNumbers(row)
 		v.observeCommune(row)
 		if row.Unended {
 			return v.unended(row, report)

@@ -2,15 +2,12 @@ package imports
 
 import (
 	"cmp"
-	"math"
 	"slices"
-	"strconv"
 	"strings"
 
-	"github.com/vungxa/vungxa/internal/lazyregexp"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/units"
 	"github.com/vungxa/vungxa/node/schema"
-	"github.com/vungxa/vungxa/node/sheet"
 )
 
 var (
@@ -24,7 +21,8 @@ var (
 // readUnit compares the unit of a number column with that of its field.
 func (c *cell) readUnit(t *table) {
 	said := t.wordsAbout(c.from[0])
-	from, to := units.In(strings.Join(said, ", ")), units.Of(c.field)
+	from, to := units.In(strings.Join(said, ", ")), fields.UnitOf(c.field)
+	c.unit, c.isMoney = to, c.field.IsMoney()
 	c.scale, c.likelyDong = from.To(to), min(c.likelyDong, t.farAboveUsual(c.from[0]))
 	switch {
 	case c.scale != 0:
@@ -32,10 +30,10 @@ func (c *cell) readUnit(t *table) {
 		// A field may count in a unit that only its register knows.
 		isOwnUnit := strings.Contains(schema.Fold(strings.Join(said, " ")), schema.Fold(c.field.Unit))
 		c.otherUnit = to.Base != "" || !isOwnUnit || from.Base == units.Dong && from.Size > 1
-		if c.field.IsMoney() && from.Base == units.Dong { // Thousands are thousands, per person or per month.
+		if c.isMoney && from.Base == units.Dong { // Thousands are thousands, per person or per month.
 			c.scale = from.Size
 		}
-	case c.field.IsMoney():
+	case c.isMoney:
 		c.scale = t.scaleOf(c.from[0])
 	default:
 		for _, from := range t.statedUnits() {
@@ -45,61 +43,45 @@ func (c *cell) readUnit(t *table) {
 	}
 }
 
-// signature matches a person's given name with its label. It may sound like a unit, as in "Người lập: Triệu".
-var signature = lazyregexp.New(`(?i)(?:người \pL|nguoi \pL|cán bộ|kế toán|thủ quỹ|chủ tịch|họ (?:và )?tên)` +
-	`[^:;,()]*:[; ]*[\pL\pM]+[ .]*(?:[;,]|$)`)
-
 // statedUnits returns the units of the lines above the table, such as "ĐVT: m2, triệu đồng".
 func (t *table) statedUnits() (all []units.Unit) {
 	for _, row := range t.head {
-		cells := row.Filled()
-		first := slices.IndexFunc(cells, func(text string) bool { return unitTitle.MatchString(schema.Fold(text)) })
-		if first < 0 || row.Number >= t.header.Number {
-			continue
-		}
-		line := signature.ReplaceAllString(strings.Join(cells[first:], ";"), ";")
-		for _, part := range strings.FieldsFunc(line, isUnitSeparator) {
-			all = append(all, cmp.Or(units.Parse(strings.Trim(part, " .")), units.In(part)))
+		if row.Number < t.header.Number {
+			all = append(all, units.InLine(row.Filled()...)...)
 		}
 	}
 	return all
 }
 
-func isUnitSeparator(r rune) bool { return strings.ContainsRune(":;,()", r) }
-
-// number prepares a cell for a number field, in that field's unit.
-func (c *cell) number(from sheet.Cell) (to sheet.Cell, why *cause) {
-	prepare := c.count
-	if c.field.IsMoney() {
-		prepare = c.amount
-	} else if c.field.Type == schema.Decimal {
-		prepare = c.measure
+// scaleOf returns how many đồng one unit in a column of amounts is. The statement nearest to the numbers decides.
+func (t *table) scaleOf(column int) float64 {
+	for _, heading := range slices.Backward(t.wordsAbout(column)) {
+		if scale := units.Money(heading); scale != 0 {
+			return scale
+		}
 	}
-	if n, isBare := c.bareNumber(from); isBare {
-		from.Text, from.Kind = strconv.FormatFloat(math.Round(n*c.scale*1e8)/1e8, 'f', -1, 64), sheet.Number
-		why = &unitConverted
-	} else if c.otherUnit || c.scale > 1 && c.field.Type == schema.Integer && !c.field.IsMoney() {
-		why = &unitDiffers
+	for _, unit := range t.statedUnits() {
+		if unit.Base == units.Dong {
+			return unit.Size
+		}
 	}
-	to, other := prepare(from)
-	if why == nil || from.Repeated {
-		why = other
-	}
-	return to, why
+	return 1
 }
 
-// bareNumber returns the number of a cell that has to be converted. One that names its own unit doesn't.
-func (c *cell) bareNumber(from sheet.Cell) (float64, bool) {
-	if c.scale == 0 || c.scale == 1 || c.field.IsMoney() {
-		return 0, false
+// scaleFor returns the factor that converts a number to the field's unit, or 0 if there is none. A unit in the cell, as
+// in "30k" or "02 bản", takes the place of the column's.
+func (c *cell) scaleFor(unit string) float64 {
+	switch own := c.field.Unit; {
+	case unit == "":
+		return cmp.Or(c.scale, 1)
+	case strings.EqualFold(unit, own):
+		return 1
+	case strings.Contains(unit, "/"): // A price for each is not the amount.
+		return 0
+	case c.unit.Base == units.Dong:
+		return units.OfAmount(strings.ToLower(unit)) / c.unit.Size
+	case c.field.Type == schema.Integer && units.IsCount(unit) && (own == "" || units.IsCount(own)):
+		return 1
 	}
-	if from.Kind == sheet.Number {
-		return decimal(from.Text), true
-	}
-	if value, fault := (&schema.Field{Type: schema.Decimal}).Parse(from.Text); fault == nil && value != nil {
-		return value.(schema.Fixed).Float(), true
-	}
-	// "35.000" is grouped in a smaller unit. In a larger one it is ambiguous.
-	n, ok := wholeNumber(from.Text, from.Kind)
-	return float64(n), ok && c.scale < 1
+	return units.Parse(unit).To(c.unit)
 }

@@ -59,7 +59,7 @@ func TestAHeadingsUnitIsConvertedOrAskedAbout(t *testing.T) {
 		{"ĐVT: người, triệu đồng", "Giá trị hợp đồng", "15", "GiaTri", "15000000", `"unit"`},
 		{"ĐVT: Tỷ", "Vốn", "2", "Von", "2000", `"unit-converted"`},
 		{"", "Giá trị hợp đồng (USD)", "900", "GiaTri", "900", `"unit-differs"`},
-		{"", "Diện tích (m2)", "35.000", "Dat", "3,5", `"unit-converted"`},
+		{"", "Diện tích (m2)", "35.000", "Dat", "3,5", `"two-readings"`},
 		{"Đơn vị tính: m2", "Diện tích", "500", "Dat", "0,05", `"unit-converted"`},
 		{"", "Diện tích (m2)", "2 ha", "Dat", "2", ""},
 		{"", "Diện tích (sào)", "3", "Dat", "3", `"unit-differs"`},
@@ -72,7 +72,12 @@ func TestAHeadingsUnitIsConvertedOrAskedAbout(t *testing.T) {
 		{"", "Đất rừng (m2)", "15000", "Rung", "1,5", `"unit-converted"`},
 		{"", "Gạo (kg)", "30", "Gao", "30", `"unit-differs"`},
 		{"", "Vốn (đồng)", "7.000.000", "Von", "7", `"unit-converted"`},
-		{"", "Vốn (tỷ đồng)", "2.500", "Von", "2500", `"unit-differs"`},
+		{"", "Vốn (tỷ đồng)", "2.500", "Von", "2500000", `"two-readings"`},
+		{"", "Vốn (tỷ đồng)", "2.500\nKhác;0.4", "Von", "2500", `"unit-converted"`},
+		{"", "Diện tích", "2.125\nKhác;1.5", "Dat", "2,125", ""},
+		{"", "Diện tích", "2,125", "Dat", "2,125", `"two-readings"`},
+		{"", "Diện tích", "500 m2", "Dat", "0,05", `"unit-converted"`},
+		{"", "Giá trị hợp đồng", "1,2 tỷ", "GiaTri", "1200000000", `"unit"`},
 		{"", "Quỹ (triệu đồng)", "7", "Quy", "7000000", `"unit"`},
 		{"", "Trợ cấp (nghìn đồng/người)", "500", "TroCap", "500000", `"unit-differs"`},
 	} {
@@ -87,7 +92,7 @@ func TestAHeadingsUnitIsConvertedOrAskedAbout(t *testing.T) {
 			}
 			return nil
 		}))
-		finding := regexp.MustCompile(`"unit[a-z-]*"`).Find(testkit.Must(json.Marshal(report)))
+		finding := regexp.MustCompile(`"unit[a-z-]*"|"two-readings"`).Find(testkit.Must(json.Marshal(report)))
 		testkit.Equal(t, c.heading, []any{got, string(finding)}, []any{c.want, c.finding})
 	}
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt/normal"
 	"github.com/vungxa/vungxa/internal/lazyregexp"
+	"github.com/vungxa/vungxa/node/internal/base/units"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/schema/yamlfile"
 )
@@ -94,8 +95,7 @@ var wordings = []struct {
 	any *lazyregexp.Regexp
 	one string
 }{
-	{lazyregexp.New(`^\d+ | \d+$| (?:dvt |don vi tinh )?` +
-		`(?:nghin |ngan |trieu |t[yi] |1 ?000 ?)?(?:dong|vnd|d)$`), ""},
+	{lazyregexp.New(`^\d+ | \d+$`), ""},
 	{lazyregexp.New(` (?:dd mm|mm dd) y+$|\b(?:chuc danh|chuc vu) `), ""},
 	{lazyregexp.New(`\b(?:ngay thang nam|ngay thang|ngay gio|gio ngay|thoi gian|thoi diem)\b`), "ngay"},
 	{lazyregexp.New(`^(?:ho ten|ten) `), ""},
@@ -115,7 +115,7 @@ func simplify(heading string) string {
 			words[i] = long
 		}
 	}
-	text := clean(strings.Join(words, " "))
+	text := units.WithoutMoney(clean(strings.Join(words, " ")))
 	for _, w := range wordings {
 		text = w.any.ReplaceAllString(text, w.one)
 	}

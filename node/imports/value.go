@@ -1,18 +1,16 @@
 package imports
 
 import (
-	"cmp"
 	"encoding/json"
 	"math"
-	"strconv"
 	"strings"
-
-	"golang.org/x/text/unicode/norm"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/infer/accents"
+	"github.com/vungxa/vungxa/node/internal/base/numbers"
+	"github.com/vungxa/vungxa/node/internal/base/units"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
 )
@@ -30,9 +28,12 @@ type cell struct {
 	list        vocabulary          // the codes and labels of the field's list
 	usual       vocabulary          // what offices write in their place
 	remembered  vocabulary          // the part of codes that earlier imports gave
-	scale       float64             // converts the column's unit to the field's; 0 if that isn't known
-	otherUnit   bool                // the column's unit can't be converted
-	likelyDong  float64             // from this number on, an amount under a larger unit seems to be in đồng
+	isMoney     bool
+	unit        units.Unit     // the field's
+	typed       numbers.Column // what the column's texts show of their notation
+	scale       float64        // converts the column's unit to the field's; 0 if that isn't known
+	otherUnit   bool           // the column's unit can't be converted
+	likelyDong  float64        // from this number on, an amount under a larger unit seems to be in đồng
 }
 
 func (v *converter) newCell(f *schema.Field) *cell {
@@ -215,21 +216,16 @@ func (c *cell) parse(from sheet.Cell) (any, *node.FieldError) {
 	return c.field.Parse(oneLine(text))
 }
 
-// typedNumber matches a whole number, grouped in threes or not, perhaps with ",00" or a currency.
-var typedNumber = lazyregexp.New(`(?i)^([+-]?)(?:(\d+)|([1-9]\d{0,2}(?:(?:\.\d{3})+|(?:,\d{3})+|(?:[ ']\d{3})+)))(?:[.,]00?)?\s*(?:đ|₫|đồng|vn[dđ])?$`)
-
 // wholeNumber parses a cell's text as an integer. A typed 20.000 is twenty thousand, since the field has no fractions.
 func wholeNumber(text string, kind sheet.Kind) (int64, bool) {
 	if kind == sheet.Number {
-		n, err := strconv.ParseFloat(text, 64)
+		n, _, err := numbers.InCell(text, true, numbers.Whole)
 		return int64(n), err == nil && n == math.Trunc(n) && math.Abs(n) < 1e18
 	}
-	m := typedNumber.FindStringSubmatch(norm.NFKC.String(text))
-	if m == nil {
-		return 0, false
-	}
-	n, err := strconv.ParseInt(m[1]+ungrouped.Replace(cmp.Or(m[2], m[3])), 10, 64)
-	return n, err == nil
+	typed, unit, err := numbers.Cut(text, numbers.Whole)
+	n, ok := typed.Int()
+	return n, ok && err == nil && units.IsDong(unit)
 }
 
+// ungrouped removes the separators from a code, such as a telephone number.
 var ungrouped = strings.NewReplacer(" ", "", ".", "", ",", "", "'", "")

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/vungxa/vungxa/node/internal/base/units"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 )
 
 // byLabel are the released fields that are money or years by their labels alone. Nothing is added here.
@@ -20,7 +20,7 @@ func TestNewFieldsDeclareThatTheyAreMoneyOrYears(t *testing.T) {
 	var found []string
 	for _, c := range commune(t).Collections {
 		for _, f := range c.Fields {
-			if f.Type == "integer" && f.Unit == "" && (f.IsMoney() || units.IsYear(f)) {
+			if f.Type == "integer" && f.Unit == "" && (f.IsMoney() || fields.IsYear(f)) {
 				found = append(found, c.ID+"."+f.Name)
 			}
 		}

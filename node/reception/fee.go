@@ -3,11 +3,12 @@ package reception
 import (
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
+	"unicode"
 
-	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/numbers"
+	"github.com/vungxa/vungxa/node/internal/base/units"
 	"github.com/vungxa/vungxa/node/procedures"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -95,18 +96,18 @@ func (d *Desk) rates(code, day string) ([]procedures.Fee, error) {
 	return append(free, stated), nil
 }
 
-var plainAmount = lazyregexp.New(`^(\d{1,3}(?:\.\d{3}){1,3}|\d{1,12}) ?(?:đồng|đ|vnd)?(?: ?/[\pL ]+)?$`)
-
 // amountIn reads a fee that is one amount, such as "20.000 đồng/tờ khai". It returns nil for anything with conditions.
 func amountIn(text string) *int64 {
 	if slices.Contains([]string{"mien phi", "khong", "khong thu"}, fold(text)) {
 		return new(int64)
 	}
-	match := plainAmount.FindStringSubmatch(strings.ToLower(text))
-	if match == nil {
+	price, per, _ := strings.Cut(text, "/")
+	n, unit, err := numbers.Cut(price, numbers.Whole)
+	amount, isWhole := n.Int()
+	hasConditions := strings.ContainsFunc(per, func(r rune) bool { return r != ' ' && !unicode.IsLetter(r) })
+	if err != nil || !isWhole || amount < 0 || amount >= 1e12 || !units.IsDong(unit) || hasConditions {
 		return nil
 	}
-	amount, _ := strconv.ParseInt(strings.ReplaceAll(match[1], ".", ""), 10, 64) // at most 12 digits
 	return &amount
 }
 

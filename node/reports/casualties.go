@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
+	"github.com/vungxa/vungxa/node/internal/base/units"
 	"github.com/vungxa/vungxa/node/reports/form"
 )
 
@@ -24,7 +25,7 @@ var (
 	deadWords    = lazyregexp.New(`\b(chet|tu vong|thiet mang)\b`)
 	missingWords = lazyregexp.New(`\bmat tich\b`)
 	peopleWords  = lazyregexp.New(`\bnguoi\b|^(so )?(chet|tu vong|thiet mang|mat tich)( so luong)?$`)
-	moneyWords   = lazyregexp.New(`\b(gia tri|kinh phi|(so|thanh) tien|(trieu|nghin|ty) dong)\b`)
+	moneyWords   = lazyregexp.New(`\b(gia tri|kinh phi|(so|thanh) tien)\b`)
 	helpWords    = lazyregexp.New(
 		`\b(can|de nghi|de xuat|kien nghi|yeu cau|nhu cau)\b.*\b(ho tro|cuu tro|cuu ho)\b`)
 	// Only a whole answer is a no: "Không có nước sạch" (no clean water) asks for help.
@@ -50,7 +51,7 @@ func topicOf(in *form.Input) topic {
 	if in.Unit == "" {
 		context = []string{name, form.Plain(in.Section)}
 	}
-	if in.Kind != form.Number || moneyWords.MatchString(name) ||
+	if in.Kind != form.Number || moneyWords.MatchString(name) || units.Money(in.Name()) > 1 ||
 		!slices.ContainsFunc(context, peopleWords.MatchString) {
 		return topicNone
 	}

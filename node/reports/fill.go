@@ -132,7 +132,7 @@ func (w *filling) cell(in *form.Input, sent, last string) *ReportInput {
 	case last != "":
 		c.Value, c.Origin = last, fromLast
 	}
-	value, fault := in.Clean(c.Value)
+	value, fault := in.Clean(in.AsTyped(c.Value))
 	if c.Value, c.Fault = value, (*ReportText)(fault); value == "" {
 		c.Origin = fromNowhere
 	}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/vungxa/vungxa/kpi/outlier"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/units"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/reports/form"
 )
@@ -46,8 +47,8 @@ func typedInDong(f *form.Form, in *form.Input, value string) *ReportText {
 		return nil
 	}
 	unit := f.MoneyUnit(in)
-	name, ok := map[int64]node.Text{1e6: {VI: "triệu", EN: "millions"}, 1e9: {VI: "tỷ", EN: "billions"}}[unit]
-	if !ok {
+	name, ok := units.NameOfMultiple(unit)
+	if !ok || unit < 1e6 {
 		return nil
 	}
 	meant := form.FormatNumber(n / float64(unit))
@@ -61,7 +62,7 @@ func typedInDong(f *form.Form, in *form.Input, value string) *ReportText {
 func (w *filling) outliers() (found []ReportFinding) {
 	for _, in := range w.inputs {
 		c := w.cells[in.Ref]
-		says := typedInDong(w.form, in, c.Value)
+		says := cmp.Or(typedInDong(w.form, in, c.Value), mayBeThousands(in, c.Value))
 		if says == nil && !w.disaster {
 			says = farFromLast(in, c.Value, c.Last)
 		}

@@ -3,11 +3,10 @@ package schema
 import (
 	"slices"
 	"strings"
-	"sync"
 	"unicode"
 	"unicode/utf8"
 
-	"golang.org/x/text/unicode/norm"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 )
 
 // Limits of what one record gives to the search index.
@@ -23,53 +22,7 @@ const FoldVersion = 2
 // Fold brings a text to the form in which it is searched: lower case, without
 // diacritics (đ becomes d), compatibility forms made plain, runs of space
 // collapsed to one. Folding twice changes nothing.
-func Fold(s string) string {
-	table, out := foldedLatin(), make([]byte, 0, len(s))
-	for _, r := range s {
-		switch {
-		case r == ' ' && len(out) > 0 && out[len(out)-1] != ' ':
-			out = append(out, ' ')
-		case int(r) < len(table) && table[r] != 0:
-			out = append(out, table[r])
-		default:
-			return foldAny(s)
-		}
-	}
-	return strings.TrimSuffix(string(out), " ")
-}
-
-// foldedLatin has the ASCII character that each character of Vietnamese text folds to; 0 for
-// others. Looking it up is several times quicker than normalizing.
-var foldedLatin = sync.OnceValue(func() []byte {
-	table := make([]byte, 'ỹ'+1)
-	for _, span := range [][2]rune{{'!', '~'}, {'À', 'ư'}, {'Ạ', 'ỹ'}} {
-		for r := span[0]; r <= span[1]; r++ {
-			if folded := foldAny(string(r)); len(folded) == 1 {
-				table[r] = folded[0]
-			}
-		}
-	}
-	return table
-})
-
-func foldAny(s string) string {
-	s = strings.Map(foldRune, norm.NFKD.String(s))
-	if !norm.NFKD.IsNormalString(s) { // a lower-case letter may be composed where its capital was not
-		s = strings.Map(foldRune, norm.NFKD.String(s))
-	}
-	return strings.Join(strings.Fields(s), " ")
-}
-
-func foldRune(r rune) rune {
-	const firstMark = 0x300
-	switch {
-	case r >= firstMark && unicode.Is(unicode.Mn, r):
-		return -1
-	case r == 'đ', r == 'Đ', r == 'ð', r == 'Ð', r == 'ɖ', r == 'Ɖ': // the eth and the African D look like Đ
-		return 'd'
-	}
-	return unicode.ToLower(r)
-}
+func Fold(s string) string { return fold.Text(s) }
 
 // isBetweenWords reports whether r separates words: it is no letter or digit, or an apostrophe that Unicode calls a
 // letter.

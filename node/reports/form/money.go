@@ -1,54 +1,31 @@
 package form
 
 import (
+	"cmp"
 	"math"
-	"strings"
 
-	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/internal/base/units"
-)
-
-// These patterns find a unit of money, and the line that states a table's unit, in text normalised by Plain.
-var (
-	moneyUnit = lazyregexp.New(`\b(?:(nghin|ngan|1 ?000|trieu|tr|t[yi]) ?(?:dong|vnd|d)|vnd)\b`)
-	unitLine  = lazyregexp.New(`^(?:don vi|dvt)\b`)
 )
 
 // MoneyUnit returns how many đồng one unit in a cell is: by its row's unit, its headings, or a line such as
 // "Đơn vị tính: triệu đồng" above its table. It is 1 unless the form says otherwise.
 func (f *Form) MoneyUnit(in *Input) int64 {
-	texts := []string{in.Unit, in.Name()}
+	size := in.ownMoneyUnit()
 	if t := in.Table; t != nil {
 		s := f.sheets[in.Sheet]
-		for row := t.top - 1; row > 0 && !s.at(row, t.left).boxed; row-- {
+		for row := t.top - 1; size == 0 && row > 0 && !s.at(row, t.left).boxed; row-- {
+			var texts []string
 			for _, c := range s.row(row) {
-				if unitLine.MatchString(Plain(c.text)) {
-					texts = append(texts, c.text)
-				}
+				texts = append(texts, c.text)
 			}
+			size = units.MoneyInLine(texts...)
 		}
 	}
-	for _, text := range texts {
-		if size := units.MultipleOfDong(text); size != 0 {
-			return int64(size)
-		}
-		if m := moneyUnit.FindStringSubmatch(Plain(units.WithoutMentions(text))); m != nil {
-			switch m[1] {
-			case "":
-				return 1
-			case "trieu", "tr":
-				return 1e6
-			case "ty", "ti":
-				return 1e9
-			}
-			return 1e3
-		}
-		if Plain(text) == "dong" || strings.Contains(strings.ToLower(text), "(đồng)") {
-			break
-		}
-	}
-	return 1
+	return int64(max(size, 1))
 }
+
+// ownMoneyUnit returns how many đồng the unit of an input's row or headings is, or 0 if they state none.
+func (in *Input) ownMoneyUnit() float64 { return cmp.Or(units.Money(in.Unit), units.Money(in.Name())) }
 
 // InUnits writes a sum of đồng in a larger unit. It is rounded if the cell takes only whole numbers.
 func (in *Input) InUnits(dong, unit int64) string {

@@ -431,7 +431,7 @@ func isRate(words string) bool { return rateHead.MatchString(classOfLoss.Replace
 // newInput returns the Input for a cell, with the kind that its number format and data validation suggest.
 func (s *sheet) newInput(c *cell) *Input {
 	in := &Input{Ref: s.ref(c), Kind: Number, Choices: c.choices, Hidden: s.hiddenCol[c.left], formatted: c.numeric(), percent: c.percent()}
-	in.whole = c.numeric() && !c.percent() && !strings.Contains(c.format, ".") || c.limit != nil && c.limit.whole
+	in.whole = c.limit != nil && c.limit.whole
 	if c.worded() {
 		in.Preset = oneLine(c.text)
 	}

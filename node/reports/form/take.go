@@ -17,7 +17,8 @@ func (f *Form) Take(content []byte) (Values, error) {
 		c := sheets[in.Sheet].at(b.rowOf(in.Sheet, in.Row)+in.Extra, in.Col)
 		if v[in.Ref] = oneLine(strings.TrimPrefix(c.text, in.prefix)); c.number {
 			n, _ := strconv.ParseFloat(c.text, 64)
-			if v[in.Ref] = c.value(n); in.Kind == Text && strings.Trim(c.format, "0") == "" { // as in 0000000000
+			v[in.Ref] = in.AsTyped(c.value(n))
+			if in.Kind == Text && strings.Trim(c.format, "0") == "" { // as in 0000000000
 				v[in.Ref] = c.format[min(len(v[in.Ref]), len(c.format)):] + v[in.Ref]
 			}
 		} else if blank(v[in.Ref]) {

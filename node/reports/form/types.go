@@ -85,7 +85,7 @@ func (in *Input) Figure() string {
 // These patterns guess an input's type from its headings. They match lower-case text with its accents, where Plain
 // would confuse words such as "số" and "so".
 var (
-	measured = lazyregexp.New(`(^|[\s(,/])(đồng|vnđ|ha|km|m|m2|m3|m²|m³|mét|tấn|tạ|kg|lít|kinh phí|diện tích|` +
+	measured = lazyregexp.New(`(^|[\s(,/])(ha|km|m|m2|m3|m²|m³|mét|tấn|tạ|kg|lít|kinh phí|diện tích|` +
 		`số tiền|giá trị|khối lượng|sản lượng|chiều dài|vốn|lệ phí)($|[\s),/])`)
 	countHead = lazyregexp.New(`^(số|tổng|tử số|mẫu số)( |$)`)
 	valueHead = lazyregexp.New(`^số (liệu|lượng|báo cáo|thực hiện|kỳ|năm|tháng|quý)( |$)`)
@@ -136,7 +136,8 @@ func (in *Input) refineType(c *cell) {
 		in.setType(TypeYesNo)
 	case in.Kind != Number:
 		in.setType(Type(in.Kind))
-	case !in.whole && (c.numeric() || c.limit != nil) || measured.MatchString(units.WithoutMentions(words)):
+	case !in.whole && !c.showsWhole() && (c.numeric() || c.limit != nil),
+		measured.MatchString(units.WithoutMentions(words)), in.ownMoneyUnit() != 0, units.IsMeasure(in.Unit):
 		in.setType(TypeAmount)
 	default:
 		in.setType(TypeCount)

@@ -5,48 +5,75 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/vungxa/vungxa/internal/lazyregexp"
+	"github.com/vungxa/vungxa/node/internal/base/numbers"
+	"github.com/vungxa/vungxa/node/internal/base/units"
 )
 
 // A column headed just "Đơn vị" may hold organisations or units of measure. The first release always read it as a part
 // of the rows' names. Every machine reads a request's template for itself, so the inputs and their kinds are still
 // found that way, and a unit is taken out of the name only afterwards.
 
-// usualUnit matches units of measure as Plain writes them.
-var usualUnit = lazyregexp.New(`^(?:(?:nghin|ngan|trieu|t[yi]|1 000) )?(?:%|ho so|van ban|nguoi|luot(?: nguoi)?|` +
-	`ho|khau|nhan khau|vu|vu viec|viec|don|cuoc|lan|lop|buoi|ngay|gio|cai|chiec|bo|ban|con|cay|nha|diem|truong hop|` +
-	`cong trinh|nhiem vu|thu tuc|co so|dong|ha|km|m|m2|m3|met|tan|ta|kg|lit)$`)
-
 // holdsUnits reports whether a column is headed "Đơn vị" and most of its texts are units of measure.
 func (b *block) holdsUnits(col int, rows []int) bool {
-	units, texts := 0, 0
+	known, texts := 0, 0
 	for _, row := range rows {
 		if c := b.at(row, col); c.worded() && c.left == c.right {
-			if texts++; usualUnit.MatchString(Plain(c.text)) {
-				units++
+			if texts++; units.IsKnown(Plain(c.text)) {
+				known++
 			}
 		}
 	}
-	return b.columns[col].leaf == "don vi" && 2*units > texts
+	return b.columns[col].leaf == "don vi" && 2*known > texts
 }
 
-var numberWithUnit = lazyregexp.New(`^(\d(?:[\d., ]*\d)?) ?(\pL[\pL ]*)$`)
-
-// withoutUnit returns the number in a text such as "2 người", if that is the cell's own unit. Any other text is
-// returned as it is, since "3 sào" are not 3 ha.
-func (in *Input) withoutUnit(typed string) string {
-	m := numberWithUnit.FindStringSubmatch(typed)
-	if m == nil || in.Kind != Number {
-		return typed
+// isOwnUnit reports whether what follows a typed number is the cell's own unit, since "3 sào" are not 3 ha.
+func (in *Input) isOwnUnit(unit string) bool {
+	switch {
+	case unit == "":
+		return true
+	case in.Kind != Number:
+		return unit == "%"
 	}
 	// A column of money doesn't have its row's unit.
-	unit, own := Plain(m[2]), cmp.Or(moneyUnit.FindString(Plain(in.Name())), Plain(in.Unit))
-	inHeading := own == "" && usualUnit.MatchString(unit) &&
-		strings.Contains(strings.ToLower(in.Name()), "("+strings.ToLower(m[2])+")")
-	if inHeading || own != "" && (unit == own || unit+" dong" == own) {
-		return m[1]
+	if size := cmp.Or(units.Money(in.Name()), units.Money(in.Unit)); size != 0 && !strings.Contains(unit, "/") {
+		return units.OfAmount(unit) == size
 	}
-	return typed
+	if in.Unit != "" {
+		return Plain(unit) == Plain(in.Unit)
+	}
+	return units.IsKnown(unit) && strings.Contains(strings.ToLower(in.Name()), "("+strings.ToLower(unit)+")")
+}
+
+// isIndivisible reports whether the form says that a cell holds what has no fractions, such as people or đồng.
+func (in *Input) isIndivisible() bool {
+	if in.whole || in.Kind != Number {
+		return in.whole
+	}
+	if in.Type != TypeCount {
+		return in.ownMoneyUnit() == 1
+	}
+	if u := units.In(in.Name()); u.Base != "" {
+		return units.IsCount(u.Base) && u.Size == 1 && u.Per == ""
+	}
+	counts := func(heading string) bool { return units.Counted(heading) != "" && !strings.ContainsAny(heading, "(/") }
+	return units.IsCount(in.Unit) ||
+		in.Unit == "" && slices.ContainsFunc(slices.Concat(last(in.Labels), last(in.Heads)), counts)
+}
+
+// notationFor returns how to read a typed number such as 4,250.
+func (in *Input) notationFor(typed string) numbers.Notation {
+	switch {
+	case !numbers.IsAmbiguous(typed):
+	case in.isIndivisible():
+		return numbers.Whole
+	case strings.Contains(typed, ","):
+	// A point groups thousands in the form's own notation, so less evidence is enough for it: the cell seems to be a
+	// count, or its unit is too small to be reported in thousandths. And nobody types 20.000 for twenty.
+	case in.Type == TypeCount, cmp.Or(units.In(in.Name()), units.Parse(in.Unit)).IsSmall(),
+		strings.Contains(typed, ".000"):
+		return numbers.Whole
+	}
+	return numbers.Typed
 }
 
 // rowName is what the template says about an input's row.
@@ -88,4 +115,9 @@ func (f *Form) WithFormerNames() *Form {
 		}
 	}
 	return &named
+}
+
+// showsWhole reports whether a cell's format hides fractions. That suggests a count, but restricts no value.
+func (c *cell) showsWhole() bool {
+	return c.numeric() && !c.percent() && !strings.Contains(c.format, ".")
 }

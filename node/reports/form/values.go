@@ -2,6 +2,7 @@ package form
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"maps"
 	"math"
@@ -16,6 +17,7 @@ import (
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/numbers"
 )
 
 // Ref is a cell's place in the template, which stays the same when rows are added above it.
@@ -120,24 +122,25 @@ func Decode(s string) (Values, error) {
 }
 
 var (
-	grouped   = lazyregexp.New(`^-?[1-9]\d{0,2}([. ]\d{3}){1,4}(,\d+)?$`)
-	ungrouped = lazyregexp.New(`^-?\d{1,15}([.,]\d+)?$`)
-	nothing   = lazyregexp.New(`(?i)^([-–—]|không( có| phát sinh)?|khong)$`)
-	pending   = lazyregexp.New(`^(dang|chua) |^khong ro|^$|\d`)
-	english   = lazyregexp.New(`^-?[1-9]\d{0,2},000$`) // meant as thousands, but reads as a fraction of zero
-	ungroup   = strings.NewReplacer(".", "", " ", "")
+	nothing = lazyregexp.New(`(?i)^([-–—]|không( có| phát sinh)?|khong)$`)
+	pending = lazyregexp.New(`^(dang|chua) |^khong ro|^$|\d`)
 )
 
-// ParseNumber reads "1.234,5", "12.5" and "12 ", and "-" or "Không" as 0.
+// beyondDigits is the first number with more digits than a spreadsheet keeps.
+const beyondDigits = 1e15
+
+// ParseNumber reads a stored value, in which a comma is always the decimal mark: "1.234,5", "1,125", "12.5" and "12 ".
+// It reads "-" or "Không" as 0. Machines of all releases must agree on which texts are numbers, so the further
+// spellings that [Input.Clean] understands are none here.
 func ParseNumber(s string) (float64, bool) {
-	switch s = strings.TrimSpace(s); {
-	case grouped.MatchString(s):
-		s = ungroup.Replace(s)
-	case !ungrouped.MatchString(s):
-		return 0, nothing.MatchString(s)
+	s = strings.TrimSpace(s)
+	read, err := numbers.Read(s, numbers.Vietnamese)
+	_, fraction, _ := strings.Cut(s, ",")
+	if n := read.Float(); err == nil && math.Abs(n) < beyondDigits && !strings.ContainsAny(fraction, ".,") &&
+		strings.Trim(s, "-0123456789., ") == "" {
+		return n, true
 	}
-	n, err := strconv.ParseFloat(strings.Replace(s, ",", ".", 1), 64)
-	return n, err == nil
+	return 0, nothing.MatchString(s)
 }
 
 // FormatNumber writes a number as a value, with at most six decimals.
@@ -181,14 +184,12 @@ func (in *Input) Clean(typed string) (string, *node.Text) {
 			return formatMoment(t), nil
 		}
 		return s, &node.Text{VI: "Hãy ghi như 25/12/2026 hoặc 16:00 25/12/2026.", EN: "Write it like 25/12/2026 or 16:00 25/12/2026."}
-	case in.Kind == Rate:
-		s = strings.TrimSuffix(s, "%")
 	}
-	s = in.withoutUnit(s)
-	n, ok := ParseNumber(s)
+	n, unit, err := numbers.InCell(s, false, in.notationFor(s))
+	ok := err == nil && in.isOwnUnit(unit) && math.Abs(n) < beyondDigits || nothing.MatchString(s)
 	switch {
-	case english.MatchString(s):
-		return s, &node.Text{VI: "Dấu phẩy là dấu thập phân. Hai mươi nghìn ghi là 20.000.", EN: "The comma is the decimal mark. Write twenty thousand as 20.000."}
+	case errors.Is(err, numbers.ErrAmbiguous) && in.isOwnUnit(unit):
+		return s, askWhich(strings.TrimSuffix(s, unit))
 	case ok && in.whole && n != math.Trunc(n):
 		return s, &node.Text{VI: "Ô này cần số nguyên.", EN: "This cell takes a whole number."}
 	case ok:
@@ -197,6 +198,23 @@ func (in *Input) Clean(typed string) (string, *node.Text) {
 		return s, &node.Text{VI: "Chỉ ghi số, như 1.234,5, không kèm đơn vị.", EN: "Write only the number, like 1.234,5, without a unit."}
 	}
 	return s, nil
+}
+
+// askWhich returns the question about a number such as 1.500, with a spelling for each of its readings.
+func askWhich(typed string) *node.Text {
+	n, _, _ := numbers.InCell(typed, false, numbers.Whole) // It is known to be a number.
+	return new(node.Textf("Số này có hai cách đọc. Hãy ghi %s hoặc %s.",
+		"This number can be read in two ways. Write %s or %s.", FormatNumber(n), FormatNumber(n/1000)))
+}
+
+// AsTyped returns what has to be typed to give a value that is stored or computed. Among people, a typed 1,125 is 1125,
+// while a stored one is a fraction and stays one.
+func (in *Input) AsTyped(value string) string {
+	n, err := numbers.Read(value, numbers.Typed)
+	if err == nil && in.Kind != Text && value != in.Preset && in.notationFor(value) == numbers.Whole {
+		return FormatNumber(n.Float()) + "0"
+	}
+	return value
 }
 
 // MarshalText lets a Ref be a key in JSON.

@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/units"
 	"github.com/vungxa/vungxa/node/reports/form"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -37,12 +38,6 @@ var terms = map[string]node.Text{
 	"": {VI: "không ghi", EN: "not given"},
 }
 
-var moneyUnits = map[int64]node.Text{
-	1e3: {VI: "đổi ra nghìn đồng", EN: "in thousands"},
-	1e6: {VI: "đổi ra triệu đồng", EN: "in millions"},
-	1e9: {VI: "đổi ra tỷ đồng", EN: "in billions"},
-}
-
 // Describe says what a source counts, so that a person can check the program's reading.
 func (p *Plan) Describe(s *Source) node.Text {
 	if s.Figure != nil {
@@ -69,7 +64,11 @@ func (p *Plan) describe(s *Source, in func(node.Text) string) string {
 		}
 	}
 	if s.unit > 1 {
-		parts = append(parts, in(moneyUnits[s.unit]))
+		multiple, ok := units.NameOfMultiple(s.unit)
+		if !ok {
+			multiple = node.Textf("%d", "units of %d đồng", s.unit)
+		}
+		parts = append(parts, in(node.Text{VI: "đổi ra " + multiple.VI + " đồng", EN: "in " + multiple.EN}))
 	}
 	if s.date != "" {
 		parts = append(parts, name(s.date)+" "+name("within"))

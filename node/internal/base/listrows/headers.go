@@ -14,9 +14,7 @@ import (
 )
 
 var (
-	unit = lazyregexp.New(`(?i)^(?:\(.*\)|\[.*\]|(?:nghìn |ngàn |triệu |t[ỷỉ] |1[.,]?000 ?)?` +
-		`(?:đồng|vn[dđ]|đ)|dd/mm/y+|mm/dd/y+|bản|trang|người|hộ|ngày|ha|k?m[23²³]?|kg|tấn|[-–%])$`)
-	unitInText    = lazyregexp.New(`(?i)(?:đvt|đơn vị(?: tính)?) ?: ?([^():;]+)`)
+	legend        = lazyregexp.New(`(?i)^(?:\(.*\)|\[.*\]|dd/mm/y+|mm/dd/y+|bản|trang|người|hộ|ngày|[-–])$`)
 	unitLine      = lazyregexp.New(`(?i)^\(?(?:đvt|đơn vị tính) ?:`)
 	serialHeading = lazyregexp.New(`^(?:stt|tt|so tt|so thu tu)$`)
 	// member matches the group of columns about one of several people in an entry.
@@ -24,7 +22,9 @@ var (
 )
 
 // IsUnit reports whether a text is one that forms write below a heading, such as "(đồng)" or "dd/mm/yyyy".
-func IsUnit(text string) bool { return unit.MatchString(text) }
+func IsUnit(text string) bool {
+	return legend.MatchString(text) || units.IsMeasure(text) || units.Parse(text).Base == units.Dong
+}
 
 // plainHeadingOf returns a heading in a form that its usual spellings share.
 func plainHeadingOf(heading string) string {
@@ -126,8 +126,8 @@ func (c *Classifier) unitAbove() (u units.Unit) {
 }
 
 func unitInLine(text string) units.Unit {
-	if m := unitInText.FindStringSubmatch(clean(text)); m != nil {
-		return units.Parse(m[1])
+	if stated := units.InLine(text); len(stated) > 0 {
+		return stated[0]
 	}
 	return units.Unit{}
 }

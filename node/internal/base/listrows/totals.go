@@ -6,10 +6,10 @@ import (
 	"strconv"
 	"strings"
 
-	"golang.org/x/text/unicode/norm"
-
 	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/numbers"
+	"github.com/vungxa/vungxa/node/internal/base/units"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
 )
@@ -117,28 +117,10 @@ func (c *Classifier) namesGroupAbove(label string, column int) bool {
 	return false
 }
 
-var (
-	grouped  = lazyregexp.New(`^-?\d{1,3}(?:\.\d{3})+$|^-?\d{1,3}(?:[, ]\d{3})+$`)
-	currency = lazyregexp.New(`(?i) ?(?:đ|đồng|vn[dđ])$`)
-	ungroup  = strings.NewReplacer(".", "", ",", "", " ", "")
-)
-
 // numberIn reads a cell as a number. In a text, three digits after a point or a comma are thousands.
 func numberIn(c sheet.Cell) (float64, bool) {
-	text := c.Text
-	if strings.HasPrefix(text, "\xef") { // wide digits
-		text = norm.NFKC.String(text)
-	}
-	if text == "" || len(text) > 30 || c.Kind > sheet.Number || text[0] != '-' && (text[0] < '0' || text[0] > '9') {
-		return 0, false
-	}
-	if c.Kind == sheet.Text && strings.Trim(text, "0123456789") != "" {
-		if text = currency.ReplaceAllString(text, ""); grouped.MatchString(text) {
-			text = ungroup.Replace(text)
-		}
-	}
-	n, err := strconv.ParseFloat(strings.Replace(text, ",", ".", 1), 64)
-	return n, err == nil && !math.IsInf(n, 0)
+	n, unit, err := numbers.InCell(c.Text, c.Kind == sheet.Number, numbers.Whole)
+	return n, err == nil && c.Kind <= sheet.Number && units.IsDong(unit)
 }
 
 // tally has the running sums of a list's columns, and in its first place the number of rows.

@@ -8,8 +8,11 @@ import (
 	"slices"
 	"strings"
 
+	"golang.org/x/text/unicode/norm"
+
 	"github.com/vungxa/vungxa/internal/lazyregexp"
-	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
+	"github.com/vungxa/vungxa/node/internal/base/numbers"
 )
 
 // Dong is the base of all units of Vietnamese money.
@@ -31,7 +34,7 @@ var measures = map[string]Unit{
 	"gam": {"kg", 1e-3, ""}, "yen": {"kg", 10, ""}, "ml": {"lít", 1e-3, ""}, "met khoi": {"lít", 1e3, ""},
 	"kg": {"kg", 1, ""}, "ta": {"kg", 100, ""}, "tan": {"kg", 1e3, ""},
 	"lit": {"lít", 1, ""}, "m3": {"lít", 1e3, ""},
-	"dong": {Dong, 1, ""}, "d": {Dong, 1, ""}, "vnd": {Dong, 1, ""}, "usd": {"USD", 1, ""},
+	"dong": {Dong, 1, ""}, "d": {Dong, 1, ""}, "₫": {Dong, 1, ""}, "vnd": {Dong, 1, ""}, "usd": {"USD", 1, ""},
 	"ho": {"hộ", 1, ""}, "nguoi": {"người", 1, ""}, "con": {"con", 1, ""}, "cay": {"cây", 1, ""},
 }
 
@@ -39,22 +42,23 @@ var measures = map[string]Unit{
 var lookalikes = []string{"đông", "động", "đóng", "dòng", "màu", "tân", "tả", "hồ", "còn", "cấy", "d", "cộng",
 	"cống", "yên"}
 
-// factors may stand before a multiple, as in "nghìn tỷ đồng". They are keyed by folded names.
-var factors = map[string]float64{"chuc": 10, "tram": 100, "nghin": 1e3, "ngan": 1e3}
+// multiples may stand before a unit, also several as in "nghìn tỷ đồng". A name comes before those that it begins with.
+var multiples = []struct {
+	name, folded string
+	size         float64
+}{
+	{"chục", "chuc", 10}, {"trăm", "tram", 100}, {"nghìn", "nghin", 1e3}, {"ngàn", "ngan", 1e3},
+	{"triệu", "trieu", 1e6}, {"tỷ", "ty", 1e9}, {"tỉ", "ti", 1e9}, {"tr", "tr", 1e6}, {"ng", "ng", 1e3},
+}
 
-// factorWords matches them within a heading, where only the accents tell them from "trạm" and "giải ngân".
+// factorWords matches the small ones within a heading, where only the accents tell them from "trạm" and "giải ngân".
 const factorWords = `(?:(?:chục|trăm|nghìn|ngàn) )*`
 
 var (
-	multiple = lazyregexp.New(`^(?:(nghin|ngan|1[., ]?000)|(trieu|tr\.?|1[., ]?000[., ]?000)|(t[yi])) ?([a-z].*)?$`)
-	powers   = strings.NewReplacer("²", "2", "³", "3")
 	// stated finds the places of a unit: in brackets, after a comma or a colon, and at a heading's end.
 	stated = lazyregexp.New(`(?i)[(\[](?:đvt|đơn vị(?: tính)?)?:?([^()\[\]]+)[)\]]|[,:] ([^,:()]+)$|` +
 		`(` + factorWords + `(?:nghìn|ngàn|triệu|t[ỷỉ]) (?:đồng|vn[dđ])(?:/[^()]+)?)$|` +
 		`\pL[ /-]+((?:k?m[2²]|m[3³]|mét vuông|ha|kg|km|tấn|tạ|lít|sào)(?:/[^()]+)?)$`)
-	// anyMultiple finds a multiple of đồng wherever it stands. A later one may be a remark, such as on rounding.
-	anyMultiple = lazyregexp.New(`(?i)(?:^|\PL)(` + factorWords +
-		`(?:nghìn|ngàn|triệu|tr\.?|t[ỷỉ]) ?(?:đồng|vn[dđ]|đ))(?:\PL|$)`)
 	// A number after "năm" or a bracket isn't an amount: "năm 2026 triệu đồng", "(1 triệu đồng)". Nor is "1.000 đ".
 	notUnit = lazyregexp.New(`(?i)(?:hợp|hội|cộng) đồng|đồng (?:bào|ý)|` +
 		`((?:năm|tháng|quý|đợt) [\d/]+|[(:] ?1 )|` +
@@ -70,25 +74,54 @@ func Parse(text string) Unit {
 	if slices.Contains(lookalikes, strings.ToLower(strings.TrimSpace(text))) {
 		return Unit{}
 	}
-	name, per, _ := strings.Cut(schema.Fold(powers.Replace(text)), "/")
-	name = strings.TrimSpace(name)
-	factor := 1.0
-	for range 2 { // The longest in use is "trăm nghìn tỷ".
-		if word, rest, _ := strings.Cut(name, " "); factors[word] != 0 && multiple.MatchString(rest) {
-			name, factor = rest, factor*factors[word]
-		}
+	name, per, _ := strings.Cut(fold.Text(text), "/")
+	size, name := cutMultiples(strings.TrimSpace(name))
+	if name == "" && size >= 1e6 && isSpelled(text) {
+		name = "dong"
 	}
 	u := measures[name]
-	if m := multiple.FindStringSubmatch(name); m != nil {
-		if u = measures[m[4]]; m[4] == "" && m[1] == "" {
-			u = measures["dong"]
-		}
-		u.Size *= factor * []float64{1e3, 1e6, 1e9}[slices.IndexFunc(m[1:], func(s string) bool { return s != "" })]
-	}
 	if u.Base != "" {
-		u.Per = strings.TrimSpace(per)
+		u.Size, u.Per = u.Size*size, strings.TrimSpace(per)
 	}
 	return u
+}
+
+// cutMultiples returns the product of the multiples that a folded text begins with, and the rest of the text.
+func cutMultiples(text string) (product float64, rest string) {
+	product = 1
+	for range 3 { // The longest in use is "trăm nghìn tỷ".
+		var size float64
+		size, text = cutMultiple(text)
+		product *= size
+	}
+	return product, text
+}
+
+func cutMultiple(text string) (size float64, rest string) {
+	n, rest, err := numbers.InCell(strings.TrimPrefix(text, "x"), false, numbers.Whole)
+	if err == nil && (n == 1e3 || n == 1e6 || n == 1e9) {
+		return n, rest
+	}
+	for _, m := range multiples {
+		after, ok := strings.CutPrefix(text, m.folded)
+		if rest := strings.TrimLeft(after, ". "); ok && (rest == "" || rest != after || measures[rest].Base != "") {
+			return m.size, rest
+		}
+	}
+	return 1, text
+}
+
+// isSpelled reports whether a text begins with a multiple that has its own accents or none: "ngàn", but not "ngân".
+func isSpelled(text string) bool {
+	text = strings.ToLower(norm.NFC.String(strings.TrimSpace(text)))
+	folded := fold.Text(text)
+	for _, m := range multiples {
+		if strings.HasPrefix(folded, m.folded) {
+			return strings.HasPrefix(text, m.name) || strings.HasPrefix(text, m.folded)
+		}
+	}
+	size, _ := cutMultiple(folded)
+	return size > 1
 }
 
 // In returns the last unit that a heading states.
@@ -101,33 +134,11 @@ func In(heading string) Unit {
 	return Unit{}
 }
 
-// MultipleOfDong returns how many đồng the unit in a heading over amounts of money is, or 0 if it states no multiple.
-func MultipleOfDong(heading string) float64 {
-	if u := In(heading); u.Base == Dong && u.Size > 1 {
-		return u.Size
-	} else if u.Base != "" {
-		return 0
-	}
-	if m := anyMultiple.FindStringSubmatch(WithoutMentions(heading)); m != nil {
-		return Parse(m[1]).Size
-	}
-	return 0
-}
-
-// Of returns the unit of a number field. The label counts only if the field declares none.
-func Of(f *schema.Field) Unit {
-	u := Parse(f.Unit)
-	if f.Unit == "" {
-		u = In(f.Label.VI)
-	}
-	if f.IsMoney() {
-		u.Base, u.Size = Dong, 1
-	}
-	return u
-}
-
 // IsArea reports whether the unit measures land, even if it converts to no other.
 func (u Unit) IsArea() bool { return slices.Contains([]string{"m2", "sào", "mẫu", "công"}, u.Base) }
+
+// IsSmall reports whether a thousandth of the unit is less than offices record, as with m, kg and nghìn đồng.
+func (u Unit) IsSmall() bool { return u.Base != "" && u.Size <= 1 || u.Base == Dong && u.Size <= 1e3 }
 
 // To returns the factor that converts a number to another unit, or 0 if there is none.
 func (u Unit) To(other Unit) float64 {
@@ -135,19 +146,4 @@ func (u Unit) To(other Unit) float64 {
 		return 0
 	}
 	return u.Size / other.Size
-}
-
-// yearLabel matches the label of a year, such as "Năm sinh". notYear matches a number of years, and a year's amount.
-var (
-	yearLabel = lazyregexp.New(`^Năm(?:$|\PL)`)
-	notYear   = lazyregexp.New(`^Năm (?:\d|(?:nay|trước|ngoái|sau|công tác|kinh nghiệm|thâm niên|tuổi)(?:$|\PL))`)
-)
-
-// IsYear reports whether a field holds a calendar year, which has no separator and no sum. The label counts only if
-// the field declares no unit, because older packs could say it nowhere else.
-func IsYear(f *schema.Field) bool {
-	if f.Type != schema.Integer || f.Unit != "" {
-		return f.Type == schema.Integer && f.Unit == schema.UnitYear
-	}
-	return yearLabel.MatchString(f.Label.VI) && !notYear.MatchString(f.Label.VI) && Of(f).Base == ""
 }

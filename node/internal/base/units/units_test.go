@@ -2,8 +2,6 @@ package units
 
 import (
 	"testing"
-
-	"github.com/vungxa/vungxa/node/schema"
 )
 
 func TestHeadingsAreConvertedByTheirUnit(t *testing.T) {
@@ -23,22 +21,6 @@ func TestHeadingsAreConvertedByTheirUnit(t *testing.T) {
 	} {
 		if got := In(c.heading).To(Parse(c.to)); got != c.want {
 			t.Errorf("%q in %s: got the factor %v, want %v", c.heading, c.to, got, c.want)
-		}
-	}
-}
-
-func TestAFieldIsAYearByItsUnitAndOnlyWithoutOneByItsLabel(t *testing.T) {
-	for _, c := range []struct {
-		label, unit string
-		want        bool
-	}{
-		{"Xây dựng", schema.UnitYear, true}, {"Năm sinh", "", true}, {"Năm", "", true}, {"Năm sử dụng", "năm", false},
-		{"Năm công tác", "", false}, {"Năm 2025", "", false}, {"Năm nay", "", false}, {"Số năm", "", false},
-		{"Năm đầu (đồng)", "", false}, {"Năm đầu (ha)", "", false},
-	} {
-		f := &schema.Field{Type: schema.Integer, Unit: c.unit}
-		if f.Label.VI = c.label; IsYear(f) != c.want {
-			t.Errorf("%q with the unit %q: IsYear is %t", c.label, c.unit, !c.want)
 		}
 	}
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/base/listrows"
 	"github.com/vungxa/vungxa/node/internal/base/names"
+	typed "github.com/vungxa/vungxa/node/internal/base/numbers"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/sheet"
 )
@@ -148,7 +149,10 @@ func (c *columns) isNoProduct(row listrows.Row, below []listrows.Row) bool {
 // product returns a row's product, or what is wrong with it in both languages.
 func (c *columns) product(row listrows.Row, taken map[string]bool) (p ScoreProduct, vi, en string) {
 	p = ScoreProduct{Code: strings.Join(strings.Fields(row.At(c.code).Text), " "), Name: row.At(c.name).Text}
-	number, err := strconv.ParseFloat(strings.Replace(row.At(c.factor).Text, ",", ".", 1), 64)
+	factor := row.At(c.factor)
+	// No factor has thousands, so either separator is the decimal mark.
+	number, unit, err := typed.InCell(strings.ReplaceAll(factor.Text, ",", "."), factor.Kind == sheet.Number,
+		typed.English)
 	switch {
 	case row.Kind == listrows.Struck || row.At(c.name).Struck == sheet.WhollyStruck ||
 		row.At(c.factor).Struck != sheet.NotStruck:
@@ -162,7 +166,7 @@ func (c *columns) product(row listrows.Row, taken map[string]bool) (p ScoreProdu
 		return p, "cần có mã (tối đa 64 ký tự) và tên", "it needs a code of at most 64 characters, and a name"
 	case taken[p.Code]:
 		return p, "mã này đã có ở dòng khác", "another row has the same code"
-	case err != nil || !(number >= 0.01 && number <= maxFactor):
+	case err != nil || unit != "" || !(number >= 0.01 && number <= maxFactor):
 		return p, "hệ số phải là một số từ 0,01 đến 1000", "the factor must be a number from 0.01 to 1000"
 	}
 	p.Factor, _ = strconv.ParseFloat(strconv.FormatFloat(number, 'f', 4, 64), 64) // A formula may leave 1.5999….

@@ -11,7 +11,6 @@ import (
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
-	"github.com/vungxa/vungxa/node/internal/base/units"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -218,7 +217,7 @@ func numberValue(c *schema.Collection, f *schema.Field, n int64) any {
 
 // isYear reports whether an integer field holds a year, which has no separator and no sum.
 func isYear(c *schema.Collection, f *schema.Field) bool {
-	return units.IsYear(f) ||
+	return fields.IsYear(f) ||
 		slices.ContainsFunc(c.Fields, func(date *schema.Field) bool { return date.Year == f.Name })
 }
 

@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/internal/base/names"
+	"github.com/vungxa/vungxa/node/internal/base/units"
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
@@ -27,10 +28,6 @@ type column struct {
 
 var (
 	lastBrackets = lazyregexp.New(`\s*\((?i:(?:đvt|đơn vị tính):? *)?([^()]{1,20})\)$`)
-	moneyUnit    = lazyregexp.New(`(?i)^(?:(?:nghìn|ngàn|triệu|t[ỷỉ]|tr\.?|1[., ]?000(?:[., ]?000)?) ?)?` +
-		`(?:đồng|vn[dđ]|đ)(?:/.+)?$`)
-	measureUnit = lazyregexp.New(`(?i)^(?:ha|m|m2|m²|m3|m³|km|km2|km²|cm|kg|tấn|tạ|lít|sào|%|(?:tạ|tấn)/ha)$`)
-	countUnit   = lazyregexp.New(`(?i)^(?:con|người|hộ|khẩu|cái|chiếc|cây|nhà|căn|ngày|tháng|suất|em|lượt|liều)$`)
 
 	// These match a heading's folded words.
 	familyName    = lazyregexp.New(`(?:^| )ho(?: va)?(?:(?: ten| chu)? (?:dem|lot))?$`)
@@ -139,7 +136,7 @@ func newColumn(headings []string, cells []sheet.Cell) column {
 	var parts []string
 	for _, heading := range headings {
 		m := lastBrackets.FindStringSubmatch(heading)
-		if m != nil && (moneyUnit.MatchString(m[1]) || isUnit(m[1])) {
+		if m != nil && units.IsKnown(m[1]) {
 			heading, c.unit = cmp.Or(strings.TrimSuffix(heading, m[0]), heading), strings.ToLower(m[1])
 		}
 		parts = append(parts, sentenceCase(heading))

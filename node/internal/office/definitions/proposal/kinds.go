@@ -1,14 +1,16 @@
 package proposal
 
 import (
+	"math"
 	"slices"
-	"strconv"
 	"strings"
 	"unicode/utf8"
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/imports"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/numbers"
 	"github.com/vungxa/vungxa/node/internal/base/units"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
@@ -81,8 +83,6 @@ var (
 	identityNumber = lazyregexp.New(`^0\d{11}$`)
 	longCode       = lazyregexp.New(`^0\d{3,}$`)
 	yearNumber     = lazyregexp.New(`^(?:19|20)\d\d$`)
-	withCurrency   = lazyregexp.New(`(?i)\d ?(?:đ|₫|đồng|vn[dđ]|triệu|nghìn)$`)
-	numberAndUnit  = lazyregexp.New(`^[\d.,]+ ?(\pL+[23²³]?|%)$`)
 	hamletName     = lazyregexp.New(`(?i)^(?:thôn|bản|xóm|ấp|buôn|khóm|tổ dân phố|tdp)(?: [\pL\pM\d'’]+){1,3}$`)
 )
 
@@ -101,22 +101,28 @@ func isAnswer(c sheet.Cell) bool {
 	return ok
 }
 
-// isWhole takes 1.500 for a whole number, as the import of an integer does.
-func isWhole(c sheet.Cell) bool {
-	if c.Kind == sheet.Number {
-		n, _ := strconv.ParseFloat(c.Text, 64)
-		return n == float64(int64(n)) && !strings.HasSuffix(c.Shown, "%")
-	}
-	_, fault := (&schema.Field{Type: schema.Money}).Parse(c.Text)
-	return fault == nil
+// numberIn returns a cell's number and the unit after it. It takes 1.500 for a whole number, as the import of an integer
+// does. A column in which that is a fraction has other fractions to show it.
+func numberIn(c sheet.Cell) (n float64, unit string, ok bool) {
+	n, unit, err := numbers.InCell(c.Text, c.Kind == sheet.Number, numbers.Whole)
+	return n, strings.ToLower(unit), err == nil && c.Kind <= sheet.Number && (c.Kind == sheet.Number || n <= 1e12)
 }
 
 func isNumber(c sheet.Cell) bool {
-	_, fault := (&schema.Field{Type: schema.Decimal}).Parse(c.Text)
-	return c.Kind == sheet.Number || c.Kind == sheet.Text && c.Text != "" && (fault == nil || isWhole(c))
+	_, unit, ok := numberIn(c)
+	return ok && units.IsDong(unit)
 }
 
-func isUnit(word string) bool { return measureUnit.MatchString(word) || countUnit.MatchString(word) }
+func hasFraction(c sheet.Cell) bool {
+	n, unit, ok := numberIn(c)
+	return ok && unit == "" && (n != math.Trunc(n) || strings.HasSuffix(c.Shown, "%"))
+}
+
+// hasCurrency reports whether a cell names a unit of money. "5K" alone may be a class or a house.
+func hasCurrency(c sheet.Cell) bool {
+	_, unit, ok := numberIn(c)
+	return ok && unit != "k" && !strings.Contains(unit, "/") && units.OfAmount(unit) != 0
+}
 
 // kindOf judges a column. It may find the column's unit in its cells.
 func (c *column) kindOf() kind {
@@ -173,7 +179,7 @@ func (c *column) kindOfEmpty() kind {
 		return kindDate
 	case c.isAboutMoney():
 		return kindMoney
-	case measureUnit.MatchString(c.unit), decimalWords.MatchString(c.words):
+	case units.IsMeasure(c.unit), decimalWords.MatchString(c.words):
 		return kindDecimal
 	case c.unit != "", countWords.MatchString(c.words):
 		return kindInteger
@@ -190,35 +196,34 @@ var countedNoun = lazyregexp.New(`(?i)^(?:tổng )?số (?:lượng )?` +
 // isAboutMoney reports whether the heading says that a column has amounts.
 func (c *column) isAboutMoney() bool {
 	if c.unit != "" {
-		return moneyUnit.MatchString(c.unit)
+		return units.Parse(c.unit).Base == units.Dong
 	}
 	asInteger := schema.Field{Type: schema.Integer, Label: node.Text{VI: c.label}}
-	return units.Of(&asInteger).Base == units.Dong ||
+	return fields.UnitOf(&asInteger).Base == units.Dong ||
 		moneyWords.MatchString(c.words) && !countedNoun.MatchString(c.label)
 }
 
 func (c *column) kindOfNumbers(cells []sheet.Cell) (kind, bool) {
-	isAmount := func(cell sheet.Cell) bool { return isNumber(cell) || withCurrency.MatchString(cell.Text) }
-	isMoney := c.isAboutMoney() || c.unit == "" && slices.ContainsFunc(cells, matching(withCurrency))
+	isAmount := func(cell sheet.Cell) bool { return isNumber(cell) || hasCurrency(cell) }
+	isMoney := c.isAboutMoney() || c.unit == "" && slices.ContainsFunc(cells, hasCurrency)
 	if isMoney && nearlyAll(cells, isAmount) {
 		return kindMoney, true
 	}
 	unit, bare := c.unit, slices.Clone(cells)
 	for i, cell := range cells {
-		m := numberAndUnit.FindStringSubmatch(strings.ToLower(cell.Text))
+		_, own, _ := numberIn(cell)
 		if strings.HasSuffix(cell.Shown, "%") {
 			unit = "%"
-		} else if m != nil && (unit == m[1] || unit == "" && isUnit(m[1])) {
-			unit, bare[i].Text = m[1], strings.TrimSpace(strings.TrimSuffix(m[0], m[1]))
+		} else if own != "" && (unit == own || unit == "" && units.IsKnown(own)) {
+			unit, bare[i].Text = own, strings.TrimSuffix(strings.ToLower(cell.Text), own)
 		}
 	}
 	if !nearlyAll(bare, isNumber) {
 		return 0, false
 	}
 	c.unit = unit
-	hasFraction := func(cell sheet.Cell) bool { return isNumber(cell) && !isWhole(cell) }
 	switch {
-	case measureUnit.MatchString(unit), decimalWords.MatchString(c.words), slices.ContainsFunc(bare, hasFraction):
+	case units.IsMeasure(unit), decimalWords.MatchString(c.words), slices.ContainsFunc(bare, hasFraction):
 		return kindDecimal, true
 	case nearlyAll(bare, matching(yearNumber)) && unit == "" && !countWords.MatchString(c.words):
 		return kindYear, true

@@ -100,7 +100,7 @@ func TestNoTypeRefusesARowOfItsOwnList(t *testing.T) {
 		{"Ngày nhận", "02/03/2026", "Lò Văn Thử nhận thay", "text!"},
 		{"Ngày sinh", "02/03/1951", "không nhớ", "text!"},
 		{"Điện thoại", "0912000001", "0912000001 (con trai), 0912000002 (con dâu)", "text!"},
-		{"Diện tích (m2)", "120,5", "1.200", "text"},
+		{"Diện tích (m2)", "120", "1.200", "text"},
 		{"Có điện", "x", "sắp có", "text"},
 		{"Địa chỉ", "Số 5, ngõ 2", strings.Repeat("đi thẳng, ", 60), "multiline!"},
 	} {

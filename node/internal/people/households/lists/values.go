@@ -13,6 +13,8 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/internal/base/names"
+	"github.com/vungxa/vungxa/node/internal/base/numbers"
+	"github.com/vungxa/vungxa/node/internal/base/units"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
@@ -172,34 +174,32 @@ func readMonth(c sheet.Cell, days *imports.Days, today time.Time) (string, *node
 		"The month “%s” can't be read, and is left out.", short(c.Text)))
 }
 
-var amountInDong = lazyregexp.New(`^(\d{1,3}(?:[.,' ]\d{3})+|\d{5,9})(?:[.,]0{1,2})? ?(?:đ|đồng|vnđ|vnd)?$`)
-
-var smallAmount = lazyregexp.New(`^\d{1,4}(?:[.,]\d{1,2})?$`)
-
-// withUnit applies a heading's unit to an amount. One that is too large for that unit stays as it is.
+// withUnit applies a heading's unit to an amount. One that is too large for that unit stays as it is, and so does one
+// such as 1.500 that can be read in two ways. In thousands it can't, since nobody is paid 1,500 đồng a month.
 func withUnit(c sheet.Cell, unit float64) string {
-	text := c.Text
-	if c.Kind == sheet.Text && unit == 1e3 {
-		text = thousands.ReplaceAllString(text, "$1$2")
+	notation := numbers.Unknown
+	if unit == 1e3 {
+		notation = numbers.Whole
 	}
-	n, err := strconv.ParseFloat(strings.Replace(text, ",", ".", 1), 64)
-	if unit <= 1 || err != nil || c.Kind != sheet.Number && !smallAmount.MatchString(text) || n*unit >= 1e8 {
+	n, own, err := numbers.InCell(c.Text, c.Kind == sheet.Number, notation)
+	if unit <= 1 || err != nil || own != "" || c.Kind != sheet.Number && n >= leastAmount || n*unit >= 1e8 {
 		return c.Text
 	}
 	return strconv.FormatFloat(n*unit, 'f', 0, 64)
 }
 
-var thousands = lazyregexp.New(`^(\d)[.,](\d{3})$`)
+// leastAmount is the least number that is taken for đồng.
+const leastAmount = 10_000
 
 // readAmount reads đồng. A small amount may be meant in thousands, so it is left out.
 func readAmount(text string) (int64, *node.Text) {
 	if isEmpty(text) {
 		return 0, nil
 	}
-	if m := amountInDong.FindStringSubmatch(strings.ToLower(text)); m != nil {
-		if amount, err := strconv.ParseInt(grouping.Replace(m[1]), 10, 32); err == nil && amount >= 10_000 {
-			return amount, nil
-		}
+	n, unit, err := numbers.Cut(text, numbers.Whole)
+	isCode := strings.HasPrefix(text, "0") // such as a telephone number in the wrong column
+	if amount, ok := n.Int(); ok && err == nil && units.IsDong(unit) && !isCode && amount >= leastAmount && amount < 1e9 {
+		return amount, nil
 	}
 	return 0, new(node.Textf("“%s” không phải số tiền tính bằng đồng, nên không được nhập.",
 		"“%s” is no amount in đồng, and is left out.", short(text)))
