@@ -31,7 +31,7 @@ var whyWithheld = map[string]ReportText{
 	"list":     {VI: "Danh sách, bảng theo thôn", EN: "Lists and tables by hamlet"},
 	"communes": {VI: "Dòng của từng xã", EN: "Rows of single communes"},
 	"outside":  {VI: "Ô nằm ngoài bảng", EN: "Cells outside tables"},
-	"rate":     {VI: "Số không cộng, như tỷ lệ, số bình quân", EN: "Rates, averages and other numbers that aren't added"},
+	"rate":     {VI: "Số không cộng, như tỷ lệ, số bình quân", EN: "Numbers that aren't added, such as rates"},
 	"moment":   {VI: "Ngày, giờ", EN: "Dates and times"},
 	"text":     {VI: "Ô ghi chữ", EN: "Texts"},
 }

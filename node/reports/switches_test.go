@@ -81,7 +81,7 @@ func TestASumIsSwitchedOffAndOnWithoutChangingAnAnswer(t *testing.T) {
 	set(p.centre, "column:D3", false)
 	set(p.centre, "row:A4", true)
 	p.totalIs("B3=3;;|D3=15;;")
-	testkit.Refused(t, "a column of prices", p.Desk.SwitchSum(t.Context(), "lan", p.id, "column:C3", true), node.Invalid)
+	testkit.Refused(t, "prices", p.Desk.SwitchSum(t.Context(), "lan", p.id, "column:C3", true), node.Invalid)
 }
 
 func TestACorrectionMarksTheCentresTotalUntilItIsApproved(t *testing.T) {

@@ -155,7 +155,7 @@ func (b *Book) moveReferences(formula string, own *sheet, copiedIn func(*Table) 
 	})
 }
 
-// extendFormulas gives a list's added rows the formulas and serials that follow its last one's, and its total the sums.
+// extendFormulas gives a list's added rows their formulas and serials, and its total the sums.
 func (b *Book) extendFormulas(t *Table) {
 	s, n, last := b.form.sheets[t.Sheet], b.extra[t], b.rowOf(t.Sheet, t.Last)
 	for _, in := range b.form.inputs {
@@ -269,7 +269,7 @@ func (b *Book) name(office string, day time.Time) {
 
 // typed converts an input's value to the type that its cell stores.
 func (in *Input) typed(value string) any {
-	if n, ok := ParseNumber(value); ok && (in.Kind == Number || in.Kind == Rate) {
+	if n, ok := ParseNumber(value); ok && (in.Kind == Number || in.Kind == Rate) && !in.keepsZeros(value) {
 		if in.percent {
 			return n / 100
 		}
@@ -292,7 +292,7 @@ func (b *Book) fill() {
 		if words, is := value.(string); is && (in.Kind == Number || in.Kind == Rate && in.pending(words)) {
 			worded[Ref{Sheet: in.Sheet, Row: b.rowOf(in.Sheet, in.Row) + in.Extra, Col: in.Col}] = true
 			if _, marked := b.gaps[in.Ref]; !marked {
-				b.gaps[in.Ref] = gapIf(in.pending(words))
+				b.gaps[in.Ref] = gapIf(in.pending(words) || in.keepsZeros(words))
 			}
 		}
 		if !b.totalRow[in.Ref] || b.formulas[in.Ref] == "" {

@@ -62,7 +62,7 @@ type Input struct {
 	former                    *rowName // nil unless a unit was taken out of its row's name
 
 	// What proposals.go needs to know of its place.
-	summed        bool // the template adds up its column
+	summed        bool // the total of its column includes it
 	behindRate    bool // it is one of the counts in a row that is named like a rate
 	headsGroup    bool // it is an empty cell of a row that heads other rows
 	textByDefault bool // it is in a list, and nothing says what it holds

@@ -69,8 +69,8 @@ func (in *Input) looksLikeIdentifier() bool {
 		slices.ContainsFunc(in.ownNames(), func(name string) bool { return identifierName.MatchString(Plain(name)) })
 }
 
-// looksLikeRate reports whether a cell's unit or name is that of a share, an average or a price. A column that the
-// template itself adds up has none.
+// looksLikeRate reports whether a cell's unit or name is that of a share, an average or a price. A cell that the
+// template itself adds up is none.
 func (in *Input) looksLikeRate() bool {
 	return !in.summed && !in.behindRate && (Plain(in.Unit) == "%" || in.looksLikeAverage())
 }

@@ -41,6 +41,7 @@ func TestFormsSentAsProposedHaveTheRightTotals(t *testing.T) {
 
 func TestProposalsLeaveRealAmountsAlone(t *testing.T) {
 	for sketch, want := range map[string]string{
+		"!Việc|Số lượng\n|Dân|=B3+B4\n|Nam|\n|Nữ|\n|Thu nhập BQ|":      "B3=n;n;r",
 		"!Lớp|Khá|Trung bình\n|Một||":                                  "B2=n|C2=n",
 		"!Việc|ĐVT|Số\n|Có mức sống trung bình|Hộ|\n|Lúa|tấn/năm|":     "C2=n;n",
 		"!Việc|Số lượng\n|Số hộ có mức sống trung bình|\n|Tuổi TB|":    "B2=n;r",
@@ -98,7 +99,8 @@ func TestFormulasInTablesOfCommunes(t *testing.T) {
 
 func TestATotalWithoutAnswersIsEmpty(t *testing.T) {
 	f := asProposed(sampleForm("from-the-centre"))
-	for _, b := range []*Book{total(f), must(f.NationalTotal("", day, nil, nil)), must(f.FillSums("", day, f.Sums(nil)))} {
+	national := must(f.NationalTotal("", day, nil, nil))
+	for _, b := range []*Book{total(f), national, must(f.FillSums("", day, f.Sums(nil)))} {
 		shows(t, b, "C5=;;;|F5=;;;")
 		x := must(open(must(b.Bytes())))
 		if got := must(x.CalcCellValue(x.GetSheetName(0), "C8")); got != "" {
@@ -131,6 +133,15 @@ func TestTelephonesKeepTheirZerosInExcel(t *testing.T) {
 	}
 }
 
+func TestATelephoneUnderAnUnknownHeadingKeepsItsZeroAndIsNotAdded(t *testing.T) {
+	f := asProposed(drawn("!TT|Họ và tên|Số liên lạc\n|1||"))
+	typed, fault := f.Inputs(nil)[1].Clean("0900000001")
+	if fault != nil {
+		t.Fatal(fault.EN)
+	}
+	shows(t, total(f, "B2=An|C2="+typed, "B2=Ba|C2="+typed), "C2=0900000001|C2+1=0900000001;chưa có số")
+}
+
 func TestAWorkbookForAnotherPeriodOrUnitIsQuestioned(t *testing.T) {
 	const sketch = "THU CHI ĐỢT 2\nTháng ....\nĐơn vị tính: triệu đồng\n!Việc|ĐVT|Số\n|Đất|ha|"
 	f := must(Read(drawn(sketch), nil))
@@ -147,7 +158,8 @@ func TestAWorkbookForAnotherPeriodOrUnitIsQuestioned(t *testing.T) {
 		}
 	}
 	f = asProposed(sampleForm("last-months-file"))
-	if err := f.Mismatch(sampleForm("last-months-file-filled"), f.From, f.To); !strings.Contains(fmt.Sprint(err), "30/11") {
+	err := f.Mismatch(sampleForm("last-months-file-filled"), f.From, f.To)
+	if !strings.Contains(fmt.Sprint(err), "30/11") {
 		t.Errorf("November's workbook: %v", err)
 	}
 }

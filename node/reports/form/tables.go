@@ -57,6 +57,8 @@ type column struct {
 	gaps   bool // it has no figures of its own, beyond an example
 	goals  bool // it is headed as a plan, and the template gives several of its figures
 	units  bool // it counts as a label, but holds units: see units.go
+
+	addends []area // what its first and last cells add up
 }
 
 type role int
@@ -154,6 +156,11 @@ func (b *block) assignRoles() {
 	for col := b.left; col <= b.right; col++ {
 		k, words, filled, zeros := b.columns[col], 0, 0, true
 		k.summed = b.at(b.bottom, col).addsRows() || b.at(b.body, col).addsRows()
+		for _, sum := range []*cell{b.at(b.bottom, col), b.at(b.body, col)} {
+			if sum.addsRows() {
+				rewrite(sum.formula, func(u *span) { k.addends = append(k.addends, u.area) })
+			}
+		}
 		for _, row := range rows {
 			if c := b.at(row, col); c.worded() {
 				words++
@@ -375,7 +382,7 @@ func (b *block) input(t *Table, c *cell, path []line) *Input {
 	}
 	amount := c.numeric() || k.summed || c.limit != nil
 	namedRate := own.unit == "%" || isRate(Plain(name)) || len(k.heads) > 1 && isRate(Plain(k.heads[len(k.heads)-2]))
-	in.summed = k.summed
+	in.summed = slices.ContainsFunc(k.addends, c.overlaps)
 	in.behindRate = !averageName.MatchString(strings.ToLower(strings.Join(last(k.heads), ""))) &&
 		(Plain(own.unit) == "%" || averageName.MatchString(strings.ToLower(name))) && b.holdsCounts(c)
 	switch {

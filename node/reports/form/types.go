@@ -74,6 +74,14 @@ func (in *Input) applyMark(mark string) {
 	}
 }
 
+var zeroAndDigits = lazyregexp.New(`^0([ .]?\d){8,11}$`)
+
+// keepsZeros reports whether a value in a list is a telephone or an identity number, whatever its column's type is.
+func (in *Input) keepsZeros(value string) bool {
+	return in.Table != nil && in.Table.Shape == List && !strings.HasPrefix(value, "0.") &&
+		zeroAndDigits.MatchString(value)
+}
+
 // Figure returns the id of the figure that the input's correction names, if any.
 func (in *Input) Figure() string {
 	if _, detail, _ := strings.Cut(in.Mark, ":"); !Type(detail).Known() {

@@ -177,7 +177,7 @@ func (in *Input) Clean(typed string) (string, *node.Text) {
 		return s, &node.Text{VI: "Hãy chọn: " + choices + ".", EN: "Choose from: " + choices + "."}
 	case utf8.RuneCountInString(s) > MaxText:
 		return s, &node.Text{VI: fmt.Sprintf("Dài quá %d ký tự.", MaxText), EN: fmt.Sprintf("Longer than %d characters.", MaxText)}
-	case s == "" || in.Kind == Text:
+	case s == "" || in.Kind == Text || in.keepsZeros(s):
 		return s, nil
 	case in.Kind == Moment:
 		if t, ok := parseMoment(s); ok {
