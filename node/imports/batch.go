@@ -6,6 +6,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/listrows"
 	"github.com/vungxa/vungxa/node/sheet"
 )
@@ -56,6 +57,10 @@ func (v *converter) produce(ctx context.Context, batches chan<- batch, surveyed 
 }
 
 func (v *converter) judge(row listrows.Row, mark string, seen map[digest]firstRow) judged {
+	if row.Kind == listrows.Left { // It is read all the same, for the ditto marks below it.
+		v.convert(row, mark)
+		return judged{Row: Row{Number: row.Number}, fate: passed, findings: []RowError{*leftByChoice.found()}}
+	}
 	if row.Kind.IsFrame() {
 		return passOver(row.Row)
 	}
@@ -66,6 +71,7 @@ func (v *converter) judge(row listrows.Row, mark string, seen map[digest]firstRo
 	if j.fate == taken {
 		v.addFormerKeys(&j, row.Row, j.read, seen)
 	}
+	v.noteStoredNumbers(&j)
 	j.read = sheet.Row{} // a batch doesn't keep the cells
 	return j
 }
@@ -80,10 +86,8 @@ type saver struct {
 
 // saveAll saves batches on the caller's goroutine, while produce converts the file's rows on another.
 func (s *saver) saveAll(ctx context.Context, produce func(context.Context, chan<- batch) error) error {
-	for _, note := range s.report.Notes {
-		if err := s.found(RowError{Level: Doubtful, Reason: note}); err != nil {
-			return err
-		}
+	if err := s.foundNotes(s.report.Notes); err != nil {
+		return err
 	}
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
@@ -100,7 +104,19 @@ func (s *saver) saveAll(ctx context.Context, produce func(context.Context, chan<
 			return err
 		}
 	}
-	return reader.Wait()
+	if err := reader.Wait(); err != nil {
+		return err
+	}
+	return s.compareTotals()
+}
+
+func (s *saver) foundNotes(notes []node.Text) error {
+	for _, note := range notes {
+		if err := s.found(RowError{Level: Doubtful, Reason: note}); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 func (s *saver) save(ctx context.Context, b batch) error {
@@ -117,6 +133,7 @@ func (s *saver) save(ctx context.Context, b batch) error {
 			concerns := s.concerned(j.Row, outcomes[0])
 			if outcomes[0].State == Held { // what is said of values that were taken does not apply
 				j.findings = nil
+				s.rows.Omit(j.Number)
 			} else if len(outcomes[0].Concerns) > 0 {
 				s.report.Risky = append(s.report.Risky, j.Number)
 			}
@@ -131,6 +148,9 @@ func (s *saver) save(ctx context.Context, b batch) error {
 			s.report.Rejected++
 		case repeated:
 			s.report.Repeated++
+		}
+		if j.fate == rejected || j.fate == repeated {
+			s.rows.Omit(j.Number)
 		}
 		if err := s.record(j); err != nil {
 			return err

@@ -12,8 +12,8 @@ import (
 	"github.com/vungxa/vungxa/node/sheet"
 )
 
-// Choices are the user's import settings. Whatever is left out is detected from the file. A mapping replaces the last
-// four fields.
+// Choices are the user's import settings. Whatever is left out is detected from the file. A mapping replaces Columns,
+// Values, Words and Accents.
 type Choices struct {
 	Sheet   string                       `json:"sheet,omitempty"`
 	Header  int                          `json:"header,omitempty"` // the row with the headings
@@ -22,6 +22,9 @@ type Choices struct {
 	Values  map[string]string            `json:"values,omitempty"`  // by field, for all rows that have none
 	Words   map[string]map[string]string `json:"words,omitempty"`   // by field: the codes that the file's words mean
 	Accents []string                     `json:"accents,omitempty"` // fields whose text gets accents where it has none
+
+	// Sheets overrules the reading of sheets and rows. Unless it is nil, a preview and a report have a Layout.
+	Sheets listrows.Choices `json:"sheets,omitzero"`
 }
 
 // choose applies the user's choices to the proposed columns, and builds the cell readers.
@@ -109,6 +112,7 @@ type Preview struct {
 	Columns  []Proposal
 	Lacking  []string // required fields that no column fills
 	Notes    []node.Text
+	Layout   *listrows.FileLayout // see Choices.Sheets
 }
 
 // Look previews an import without a mapping. It proposes fields from the first rows, and reads on for unknown words.
@@ -138,7 +142,8 @@ func (j Job) Look() (*Preview, error) {
 			p.Lacking = append(p.Lacking, f.Name)
 		}
 	}
-	return p, v.book.Close()
+	p.Layout, err = v.previewLayout()
+	return p, errors.Join(err, v.book.Close())
 }
 
 // examples returns up to three distinct cells to show in a column's preview, converted ones first.
@@ -179,7 +184,10 @@ func (v *converter) notes() (notes []node.Text) {
 		unread.LeaveOut(name, listrows.IsHidden)
 	}
 	if v.Mapping == nil && v.table.marks < 0 { // A mapping chooses its sheet, and an export's others are our own.
-		notes = append(notes, unread.LeftOut...)
+		if len(v.table.others) == 0 && len(unread.LeftOut) > 0 {
+			unread.Take(v.table.sheet.Name)
+		}
+		notes = append(notes, unread.Notes()...)
 	}
 	if v.book.Encoding == sheet.Western {
 		notes = append(notes, node.Textf(

@@ -26,7 +26,7 @@ type converter struct {
 
 	key *cell // a mapping's
 
-	rows *listrows.Classifier // of the last pass
+	rows *listrows.Classifier // nil before the first pass
 
 	basic      bool       // it reads by the basic rules, only to find former keys
 	allDates   dateColumn // what the dates in all columns show

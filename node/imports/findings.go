@@ -69,6 +69,7 @@ var (
 var (
 	oldFont       = cause{Noted, "old-font", "đã chuyển từ phông cũ (TCVN3, VNI) sang Unicode", "converted from an old font (TCVN3, VNI) to Unicode"}
 	passedOver    = cause{Noted, "passed-over", "dòng tiêu đề, tổng cộng hoặc ghi chú; không nhập", "a heading, total or remark; not imported"}
+	leftByChoice  = cause{Noted, "left", "bạn đã bỏ chọn dòng này; không nhập", "you have unticked it; not imported"}
 	sameRow       = cause{Noted, "same-row", "giống hệt dòng %d; chỉ tính một lần", "equal to row %d; counted once"}
 	changesRecord = cause{Noted, "changes", "đã có hồ sơ mang mã này; dòng này sửa hồ sơ đó", "a record has this number already; the row changes it"}
 	yearAdded     = cause{Noted, "year-added", "đã thêm năm, vì sổ đánh số lại mỗi năm", "the year was added, as the register starts counting again each year"}

@@ -15,7 +15,12 @@ func (t *table) rowHeader() listrows.Header {
 		Sheet: t.sheet.Name, Above: t.rowsAbove(), Number: t.header.Number, Headings: t.headings, Basic: t.basic,
 		Rows:   append([]sheet.Row{t.header}, t.headerRows...),
 		First:  slices.IndexFunc(t.header.Cells, func(c sheet.Cell) bool { return c.Text != "" }),
-		Serial: slices.IndexFunc(t.headings, isSerial),
+		Serial: slices.IndexFunc(t.headings, isSerial), Sample: t.sample,
+	}
+	if !t.basic {
+		if h.Choice = t.choice; h.Serial < 0 && t.leftovers.serials[0] {
+			h.Serial = 0
+		}
 	}
 	if t.widths != nil {
 		h.Fits = t.fits

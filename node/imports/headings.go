@@ -42,7 +42,8 @@ func (v *converter) stackHeadings(l lexicon) {
 	for top > 0 && end-top < maxHeaderRows && headsGroups(t.head[top-1], t.head[top], top == at) {
 		top--
 	}
-	for end < len(t.head) && end-top < maxHeaderRows && continuesHeader(t.head[top:end], t.head[end]) {
+	for end < len(t.head) && end-top < maxHeaderRows && continuesHeader(t.head[top:end], t.head[end]) &&
+		!slices.Contains(t.choice.TakeRows, t.head[end].Number) {
 		end++
 	}
 	t.headerRows, t.paths = t.head[top:end], pathsOf(t.head[top:end])

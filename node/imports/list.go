@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/listrows"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
@@ -16,9 +17,11 @@ type List struct {
 	Title   string // the line above the table that names it; may be empty
 	Sheet   string
 	Sheets  []string
+	Header  int // the row at which the headings were found
 	Columns []ListColumn
-	Rows    int // of data
-	Skipped int // totals, subheadings, signatures and rows that are struck through
+	Rows    int                  // of data
+	Skipped int                  // totals, subheadings, signatures and rows that are struck through
+	Layout  *listrows.FileLayout // see Choices.Sheets
 }
 
 // ListColumn is one of a list's columns.
@@ -45,6 +48,12 @@ var (
 // ReadList finds the table in a file, and returns up to maxRows of its rows by column. A ditto mark is replaced by the
 // value above it. Without a chosen sheet, it takes the one whose first rows have the most cells.
 func ReadList(ctx context.Context, file Opener, chosenSheet string, maxRows int) (*List, error) {
+	return Job{File: file, Choices: Choices{Sheet: chosenSheet}}.ReadList(ctx, maxRows)
+}
+
+// ReadList is like the function [ReadList], and follows all of the job's choices of sheets and rows.
+func (j Job) ReadList(ctx context.Context, maxRows int) (*List, error) {
+	file, chosen := j.File, j.Choices
 	names := lexicon{}
 	for _, heading := range entries(commonHeadings) {
 		names.add(heading, 0, heading)
@@ -59,8 +68,14 @@ func ReadList(ctx context.Context, file Opener, chosenSheet string, maxRows int)
 	for _, s := range v.book.Sheets {
 		list.Sheets = append(list.Sheets, s.Name)
 	}
-	chosen := Choices{Sheet: cmp.Or(chosenSheet, fullestSheet(v.book))}
-	if v.table, err = findTable(v.book, names, chosen, false); err != nil {
+	chosen.Sheet = cmp.Or(chosen.Sheet, chosen.Sheets.Taken(), fullestSheet(v.book))
+	v.table, err = findTable(v.book, names, chosen, false)
+	lacksHeader := err == nil && v.table.header.Number == 0 && chosen.Sheets != nil
+	if lacksHeader { // She is shown the rows, and chooses.
+		chosen.Header = v.table.head[0].Number
+		v.table, err = findTable(v.book, names, chosen, false)
+	}
+	if err != nil {
 		return nil, err
 	}
 	if err := v.table.lostHeadings(); err != nil {
@@ -70,10 +85,20 @@ func ReadList(ctx context.Context, file Opener, chosenSheet string, maxRows int)
 		return nil, refuse("không thấy dòng tiêu đề; hãy thêm một dòng ghi tên các cột ở trên danh sách",
 			"no header was found; add a row with the columns' names above the list")
 	}
+	list.Header = v.table.header.Number
 	v.stackHeadings(names)
 	list.Title, list.Sheet = v.table.title(), v.table.sheet.Name
 	list.Columns = v.table.listColumns()
-	return list, v.fill(ctx, list, maxRows)
+	if err := v.fill(ctx, list, maxRows); err != nil || chosen.Sheets == nil {
+		return list, err
+	}
+	if list.Layout = v.layout(); lacksHeader {
+		list.Layout.Questions = append(list.Layout.Questions, node.Text{
+			VI: "không thấy dòng tiêu đề nên tạm lấy dòng đầu tiên; hãy chọn dòng tiêu đề, hoặc thêm vào tệp",
+			EN: "no headings were found, so the first row stands in; choose the row of headings, or add one",
+		})
+	}
+	return list, nil
 }
 
 func (t *table) listColumns() (columns []ListColumn) {

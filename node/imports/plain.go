@@ -33,6 +33,9 @@ func Plain(content []byte, m *Mapping) (*Table, error) {
 	defer v.book.Close()
 	names := m.wanted()
 	t := &Table{v.table.columns, [][]string{names}, []int{1}}
+	if err := v.learnStructure(context.Background()); err != nil {
+		return nil, err
+	}
 	_, err := v.each(context.Background(), func(row listrows.Row, _ string) error {
 		if row.Kind.IsFrame() || len(row.Filled()) < 2 {
 			return nil

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/listrows"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -44,6 +45,9 @@ type Report struct {
 
 	// Learned are the words whose meanings a person gave for this import. The caller remembers them: see [Memory].
 	Learned []Word
+
+	// Layout shows how the file was read; see Choices.Sheets. It quotes cells.
+	Layout *listrows.FileLayout `json:"-"`
 
 	collection string
 }

@@ -47,46 +47,57 @@ func EachSheetList(file Opener, headings []string, f func(*SheetList) error) err
 // ReadSheets is like [EachSheetList], and also accounts for the whole file. A sheet whose rows f doesn't read counts as
 // left out.
 func ReadSheets(file Opener, headings []string, f func(*SheetList) error) (summary listrows.Summary, err error) {
-	names := lexicon{}
+	read, err := Job{File: file}.ReadSheets(headings, f)
+	return read.Summary(), err
+}
+
+// ReadSheets is like the function [ReadSheets], and follows the job's Choices.Sheets. The result is never nil.
+func (j Job) ReadSheets(headings []string, f func(*SheetList) error) (*listrows.File, error) {
+	read, names := &listrows.File{}, lexicon{}
 	for _, heading := range append(entries(commonHeadings), headings...) {
 		names.add(heading, 0, heading)
 	}
-	book, err := sheet.Open(file, sheet.Hint{IsHeading: names.knows})
+	book, err := sheet.Open(j.File, sheet.Hint{IsHeading: names.knows})
 	if err != nil {
-		return summary, err
+		return read, err
 	}
 	defer book.Close()
 	for _, s := range book.Sheets {
-		list, err := sheetListOf(&sheet.Book{Delimiter: book.Delimiter, Sheets: []*sheet.Sheet{s}}, names)
+		if j.Choices.Sheets.Of(s.Name).IsLeft() {
+			read.LeaveOut(s.Name, listrows.IsUnticked, nil)
+			continue
+		}
+		one := &sheet.Book{Delimiter: book.Delimiter, Sheets: []*sheet.Sheet{s}}
+		list, err := sheetListOf(one, names, Choices{Sheets: listrows.Choices{j.Choices.Sheets.Of(s.Name)}})
 		if err == nil && list != nil {
 			err = f(list)
 		}
 		switch {
 		case err != nil:
-			return summary, err
+			return read, err
 		case list == nil:
 		case !list.wasRead || list.LeftOut != node.Text{}:
-			summary.LeaveOut(s.Name, cmp.Or(list.LeftOut, listrows.HasNoList))
-		case len(book.Sheets) > 1:
-			summary.Add(s.Name, list.v.rows.Summary())
+			first := list.v.classifier()
+			first.ClassifyAll(list.v.table.sample)
+			read.LeaveOut(s.Name, cmp.Or(list.LeftOut, listrows.HasNoList), first)
 		default:
-			summary.Add("", list.v.rows.Summary())
+			read.Take(list.v.rows)
 		}
 	}
 	for _, name := range book.Hidden {
-		summary.LeaveOut(name, listrows.IsHidden)
+		read.LeaveOut(name, listrows.IsHidden, nil)
 	}
-	return summary, nil
+	return read, nil
 }
 
 // sheetListOf returns the table in a book of one sheet, or nil if that is empty.
-func sheetListOf(book *sheet.Book, names lexicon) (*SheetList, error) {
+func sheetListOf(book *sheet.Book, names lexicon, chosen Choices) (*SheetList, error) {
 	head, err := book.Sheets[0].Head()
 	if err != nil || len(head) == 0 {
 		return nil, err
 	}
 	v := Job{Collection: &schema.Collection{}}.converter()
-	if v.table, err = findTable(book, names, Choices{}, false); err != nil {
+	if v.table, err = findTable(book, names, chosen, false); err != nil {
 		return nil, err
 	}
 	if err := v.table.lostHeadings(); err != nil {
@@ -152,9 +163,12 @@ func (v *converter) eachOfList(ctx context.Context, f func(listrows.Row) error) 
 	if err := v.table.checkHalves(); err != nil {
 		return err
 	}
+	if err := v.learnStructure(ctx); err != nil {
+		return err
+	}
 	var above sheet.Row
 	_, err := v.each(ctx, func(row listrows.Row, _ string) error {
-		if row.Kind == listrows.Data {
+		if row.Kind == listrows.Data || row.Kind == listrows.Left {
 			row.Cells = slices.Clone(row.Cells)
 			for i, c := range row.Cells {
 				if v.isDitto(nil, c.Text) {

@@ -3,7 +3,6 @@ package imports
 import (
 	"context"
 	"hash/maphash"
-	"slices"
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/listrows"
@@ -13,9 +12,13 @@ import (
 var checksumSeed = maphash.MakeSeed()
 
 // each calls f with every non-blank row below the header, and returns a checksum of the rows. mark is an exported row's
-// hidden cell. Afterwards, v.rows accounts for the rows that were no data.
+// hidden cell. The first call only proposes the rows' kinds, and lets v.rows learn the list's structure.
 func (v *converter) each(ctx context.Context, f func(row listrows.Row, mark string) error) (uint64, error) {
-	v.rows = v.classifier()
+	if v.rows == nil {
+		v.rows = v.classifier()
+	} else {
+		v.rows.Rewind()
+	}
 	sum := maphash.Hash{}
 	sum.SetSeed(checksumSeed)
 	for row, err := range v.table.sheet.Rows() {
@@ -25,7 +28,7 @@ func (v *converter) each(ctx context.Context, f func(row listrows.Row, mark stri
 		if err == nil && row.Number > v.table.header.Number {
 			// A row of an export whose visible cells were all cleared is blank too.
 			if mark := v.table.takeMark(row); len(row.Filled()) > 0 && (mark != "" || !v.table.isLeftover(row)) {
-				err = f(v.rows.Classify(row), mark)
+				err = f(v.rows.Classify(row, mark != ""), mark)
 			}
 		}
 		if err != nil {
@@ -36,6 +39,13 @@ func (v *converter) each(ctx context.Context, f func(row listrows.Row, mark stri
 		}
 	}
 	return sum.Sum64(), nil
+}
+
+// learnStructure makes the first pass, for a caller that needs no survey.
+func (v *converter) learnStructure(ctx context.Context) error {
+	v.rows = nil
+	_, err := v.each(ctx, func(listrows.Row, string) error { return nil })
+	return err
 }
 
 // progressEvery is the number of rows between progress reports in the first pass.
@@ -53,7 +63,7 @@ func (v *converter) survey(ctx context.Context, report *Report) (rows int, sum u
 		if rows++; rows%progressEvery == 0 {
 			v.tell(Progress{Done: rows})
 		}
-		if classified.Kind.IsFrame() {
+		if classified.Kind.IsFrame() && classified.Kind != listrows.Left {
 			return nil
 		}
 		if isTinted(row) {
@@ -68,11 +78,7 @@ func (v *converter) survey(ctx context.Context, report *Report) (rows int, sum u
 		return nil
 	})
 	v.tintIsRare = tinted == 1 || 3*tinted <= rows
-	summary := v.rows.Summary()
-	report.Notes = slices.Concat(report.Notes, v.dateNotes(), summary.Warnings)
-	if v.Mapping == nil {
-		report.Notes = append(report.Notes, summary.Agreeing...)
-	}
+	report.Notes = append(report.Notes, v.dateNotes()...)
 	return rows, sum, err
 }
 

@@ -27,6 +27,7 @@ type table struct {
 	unread   []string       // the other sheets that aren't empty
 	basic    bool           // it is read by the first release's rules
 
+	choice     listrows.SheetChoice
 	wasChosen  bool        // a person chose its sheet
 	head       []sheet.Row // the sheet's first rows
 	headerRows []sheet.Row // all rows of the header, once they are stacked
@@ -127,20 +128,22 @@ func findTable(book *sheet.Book, l lexicon, chosen Choices, basic bool) (*table,
 	var best *table
 	var names []string
 	known := map[string]int{}
+	chosen.Sheet = cmp.Or(chosen.Sheet, chosen.Sheets.Taken())
 	for _, s := range book.Sheets {
 		names = append(names, s.Name)
 		if chosen.Sheet != "" && !strings.EqualFold(clean(chosen.Sheet), clean(s.Name)) {
 			continue
 		}
-		head, err := s.Head()
+		choice := chosen.ofSheet(s.Name)
+		head, err := headOf(s, choice.Header)
 		if err != nil {
 			return nil, err
 		}
 		if len(head) == 0 {
 			continue
 		}
-		t := l.tableIn(head, chosen.Header, basic)
-		t.sheet, t.head, t.basic, known[s.Name] = s, head, basic, len(t.columns)
+		t := l.tableIn(head, choice.Header, basic)
+		t.sheet, t.head, t.basic, t.choice, known[s.Name] = s, head, basic, choice, len(t.columns)
 		if best == nil || t.worth() > best.worth() {
 			best = t
 		}
@@ -219,10 +222,10 @@ func (t *table) fits(row sheet.Row) bool {
 // samples returns the filled cells among the first rows of data, for each heading.
 func (t *table) samples() [][]sheet.Cell {
 	columns := make([][]sheet.Cell, len(t.headings))
-	rows := listrows.New(t.rowHeader())
-	for _, row := range t.sample {
-		// Whether a lone phrase is data depends on the fields, which these samples are to choose.
-		if kind := rows.Classify(row).Kind; kind.IsFrame() && kind != listrows.Remark {
+	for _, row := range listrows.New(t.rowHeader()).ClassifyAll(t.sample) {
+		// Whether a lone phrase is data depends on the fields, which these samples are to choose. Leaving a row out
+		// must not change the fields, because the other rows' keys depend on them.
+		if row.Kind.IsFrame() && row.Kind != listrows.Remark && row.Kind != listrows.Left {
 			continue
 		}
 		for i := range columns {

@@ -7,16 +7,19 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node/imports"
+	"github.com/vungxa/vungxa/node/internal/base/listrows"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/internal/testkit/listcases"
 )
 
 func TestUntidyLists(t *testing.T) {
+	var chosen listrows.Choices
 	listcases.Run(t, listcases.Importer{
+		Choose:   func(c listrows.Choices) { chosen = c },
 		Headings: "Người yêu cầu|Giấy tờ|Ngày chứng thực|Số bản", Number: 4,
 		Between: func(int) string { return "Học bạ|15/12/2026" },
 		Read: func(t *testing.T, file []byte) (names []string, said string, err error) {
-			job := jobFor(t, string(file), imports.Choices{})
+			job := jobFor(t, string(file), imports.Choices{Sheets: chosen})
 			job.Collection = collection(t, "copies")
 			sink := &listed{collection: job.Collection}
 			report, err := job.Run(t.Context(), sink)

@@ -5,6 +5,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
+	"github.com/vungxa/vungxa/node/internal/base/listrows"
 )
 
 // MaxListBytes is the size of the largest file in a [CommuneList].
@@ -15,6 +16,8 @@ type CommuneList struct {
 	Content []byte `json:"content" doc:"A workbook or CSV of at most 24 MiB, with a column of communes."`
 	Send    bool   `json:"send,omitempty" doc:"Absent: only say what would be sent."`
 	Similar bool   `json:"similar,omitempty" doc:"Of a register's rows: also send those that resemble a record."`
+
+	Sheets listrows.Choices `json:"sheets,omitzero" maxItems:"1000" nullable:"false" required:"false"`
 }
 
 // Distribution says what each commune gets of a [CommuneList].
@@ -23,6 +26,8 @@ type Distribution struct {
 	Omitted  jsontype.List[OmittedRows]  `json:"omitted"`
 	Notes    jsontype.List[node.Text]    `json:"notes"`
 	Similar  int                         `json:"similar,omitempty" doc:"Rows that may be a changed version of a record."`
+
+	Layout *listrows.FileLayout `json:"layout,omitempty" doc:"Present if the request has sheets, even none."`
 
 	omitted map[omission]int // indexes of Omitted
 }

@@ -36,7 +36,7 @@ func plainHeadingOf(heading string) string {
 // repeatsHeader reports whether a row repeats the headings, as on a new printed page or in a two-row merged header.
 func (c *Classifier) repeatsHeader(row sheet.Row, texts []string) bool {
 	if !c.Basic && c.Serial >= 0 && hasDigit(row.At(c.Serial).Text) && !hasDigit(c.Headings[c.Serial]) &&
-		c.totals.rows() > 0 && !explainsColumns(texts) {
+		c.entries > 0 && !explainsColumns(texts) {
 		return false // A household's head may have "Chủ hộ" and "Hộ nghèo" under the same words.
 	}
 	return slices.ContainsFunc(c.Rows, func(header sheet.Row) bool {
@@ -63,7 +63,7 @@ func (c *Classifier) noteHeader(row sheet.Row) {
 	if c.Basic {
 		return
 	}
-	if c.totals.rows() == 0 && row.Number <= c.Number+2 {
+	if c.entries == 0 && (row.Number <= c.Number+2 || c.previous == c.Number) {
 		c.Rows = append(slices.Clip(c.Rows), row)
 		return
 	}
@@ -151,6 +151,24 @@ func explainsColumns(texts []string) bool {
 		}
 	}
 	return len(texts) > 2
+}
+
+var columnCode = lazyregexp.New(`^\(?(?:\p{Lu}{1,3}|[a-z])\d?\)?$`)
+
+// numbersColumns reports whether the row below the headings is a looser legend: it has only codes such as "MS", and
+// small numbers that rise, although columns may have been deleted since.
+func numbersColumns(texts []string) bool {
+	last, numbers := 0, 0
+	for _, text := range texts {
+		text, _, _ = strings.Cut(text, "=")
+		n, err := strconv.Atoi(strings.Trim(text, "()[]- "))
+		if err == nil && n > last && n <= last+1+numbers/2 {
+			last, numbers = n, numbers+1
+		} else if !columnCode.MatchString(text) {
+			return false
+		}
+	}
+	return numbers > 1 && len(texts) > 2
 }
 
 // ErrHalves refuses a list that is set in two halves. One of its rows would mix the values of two entries.

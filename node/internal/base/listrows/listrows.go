@@ -1,9 +1,13 @@
 // Package listrows decides what the rows of a list are, for every importer: data, or a heading, a section, a total or
 // a note around the data.
 //
-// Package imports finds a sheet's header, and gives each row below it to a [Classifier], in order. The classifier also
-// compares the file's totals with its rows, and says in a [Summary] which rows were no data. [Row.Context] is what a
-// sheet's name, a title or a section says about the people below it, and [Mentioned] reads a row's own notes alike.
+// Package imports finds a sheet's header, and gives the rows below it to a [Classifier] twice. In the first pass their
+// words and layout propose what they are. Then the list's own arithmetic decides, and a person's [Choices] overrule
+// both. A [File] compares the totals with what the importer will store, and shows how each sheet and row was read.
+// DESIGN.md has the rules.
+//
+// [Row.Context] is what a sheet's name, a title or a section says about the people below it, and [Mentioned] reads a
+// row's own notes alike.
 package listrows
 
 import (
@@ -14,11 +18,12 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
+	"github.com/vungxa/vungxa/node/internal/base/numbers"
 	"github.com/vungxa/vungxa/node/sheet"
 )
 
 // Kind is what a row is.
-type Kind int
+type Kind uint8
 
 // The kinds of row. Those from Heading on are the frame around the data.
 const (
@@ -30,6 +35,7 @@ const (
 	Remark       // a lone phrase, which may head the rows below it too
 	Total
 	Foot // a note or a signature below the list
+	Left // it would be an entry, but a person has left it out
 )
 
 // IsFrame reports whether a row of this kind is no entry of the list.
@@ -44,6 +50,8 @@ type Row struct {
 	Under []string
 	// IsLettered is set if it is numbered by a Roman numeral or a letter, as groups are.
 	IsLettered bool
+	// IsChosen is set if a person has taken it or left it. An importer's own guesses then don't apply.
+	IsChosen bool
 }
 
 // Header describes the list's headings.
@@ -52,6 +60,7 @@ type Header struct {
 	Above    []sheet.Row // the rows above the headings, such as the title
 	Number   int         // of its last row; 0 if the list has none
 	Rows     []sheet.Row // which a printed page may repeat
+	Sample   []sheet.Row // the first rows below it, which show how numbers are written
 	Headings []string    // by column
 	First    int         // the first column that has a heading, or -1
 	Serial   int         // the column that counts the rows, or -1
@@ -61,13 +70,33 @@ type Header struct {
 	Fits func(sheet.Row) bool
 	// Basic selects the first release's rules, by which rows that it imported are found again.
 	Basic bool
+	// Choice is what a person has said about the sheet.
+	Choice SheetChoice
 }
 
 // Classifier tells a list's data from its frame. It must be given all rows in order, and no blank one.
 type Classifier struct {
 	Header
-	nameColumns, birthColumns []int
+	nameColumns, birthColumns, identityColumns []int
 
+	chosen       map[int]bool // whether a person has taken a row or left it
+	lines        []line
+	notations    []numbers.Column
+	ticked       columnSet
+	otherHeaders rowNumbers // those of further tables
+
+	isSettled   bool
+	isTooLong   bool // no lines are kept, so each pass goes by words and layout
+	isUnchecked bool // sums may have been missed
+	pass
+}
+
+// maxLines bounds the memory of the arithmetic.
+const maxLines = 50_000
+
+// pass is the state of one reading of the rows.
+type pass struct {
+	entries  int       // so far
 	above    sheet.Row // the last row of data
 	previous int       // the number of the last row
 	atFoot   bool      // a total or a signature has come, and no data since
@@ -80,23 +109,57 @@ type Classifier struct {
 	under    []string  // likewise
 
 	isUnderOtherHeadings, isInOtherUnit bool
-	totals                              totals
-	// The rows that are no data; of those, the headers of other tables, and the notes that mention an absence.
-	frame, otherHeaders, telling rowNumbers
-	sumLike                      rowNumbers // the rows of data that may be totals
+	// The rows that are no data, and of those the notes that mention an absence.
+	frame, telling rowNumbers
+	shown          shown
 }
 
 // New returns a Classifier for the rows below a header.
 func New(h Header) *Classifier {
-	c := &Classifier{Header: h, nameColumns: nameColumns(h.Headings), previous: h.Number}
-	c.totals = totals{headings: h.Headings, serial: h.Serial}
+	c := &Classifier{Header: h, nameColumns: nameColumns(h.Headings), chosen: map[int]bool{}}
+	c.notations = make([]numbers.Column, len(h.Headings))
 	for i, heading := range h.Headings {
+		for _, row := range h.Sample {
+			if cell := row.At(i); cell.Kind == sheet.Text {
+				c.notations[i].Observe(cell.Text)
+			}
+		}
 		if birthHeading.MatchString(heading) {
 			c.birthColumns = append(c.birthColumns, i)
+		} else if identityHeading.MatchString(heading) {
+			c.identityColumns = append(c.identityColumns, i)
 		}
+	}
+	for i, row := range slices.Concat(h.Choice.TakeRows, h.Choice.LeaveRows) {
+		c.chosen[row] = i < len(h.Choice.TakeRows)
 	}
 	c.beginAtTheTop()
 	return c
+}
+
+// Rewind ends a pass over the rows. After the first, it finds the list's structure, and the kinds are final.
+func (c *Classifier) Rewind() {
+	if c.isTooLong {
+		c.otherHeaders = rowNumbers{}
+	} else if !c.isSettled && !c.Basic {
+		o := newOutline(c.lines, len(c.Headings))
+		o.settle()
+		c.isUnchecked = o.steps < 0
+	}
+	c.isSettled = true
+	c.beginAtTheTop()
+}
+
+// ClassifyAll makes both passes over rows that are in memory.
+func (c *Classifier) ClassifyAll(rows []sheet.Row) (all []Row) {
+	for _, row := range rows {
+		c.Classify(row, false)
+	}
+	c.Rewind()
+	for _, row := range rows {
+		all = append(all, c.Classify(row, false))
+	}
+	return all
 }
 
 // These patterns match text with its accents, because Tống and Công are names.
@@ -113,37 +176,73 @@ var (
 	letter = lazyregexp.New(`^[A-H]\.?$`)
 )
 
-// Classify returns the next row with its kind.
-func (c *Classifier) Classify(row sheet.Row) Row {
+// Classify returns the next row with its kind, which is only a proposal in the first pass. isRecord says that the row
+// was exported from a register, and so is no group or total.
+func (c *Classifier) Classify(row sheet.Row, isRecord bool) Row {
 	texts := row.Filled()
-	kind := c.kindOf(row, texts)
+	l := c.lineAt(row.Number)
+	if l == nil {
+		l = c.propose(row, texts, isRecord)
+	}
+	kind := l.outcome()
 	isNote := kind == Foot
 	switch kind {
-	case Data:
-		if c.mayBeTotal(row) {
-			c.sumLike.add(row.Number)
-		}
-		c.totals.add(row)
+	case Data, Left:
+		c.entries++
 		if len(texts) == 1 && len(c.Headings) > 2 && !c.FirstIsEnough {
 			c.noteLoneCell(row)
 		}
 		c.above = row
-	case Total, Foot:
-		c.totals.compare(row, c.sections, kind == Total)
-		if kind == Foot && len(texts) == 1 {
+	case Foot:
+		if len(texts) == 1 {
 			c.noteFootLine(clean(texts[0]))
 		}
 	case Section, Remark:
 		isNote = !c.beginSection(row)
 	}
-	if c.previous = row.Number; kind.IsFrame() {
+	if c.previous = row.Number; l.kind.IsFrame() {
 		c.frame.add(row.Number)
 	}
 	tells := func(text string) bool { return Mentioned(text)&(Died|Moved|Stopped) != 0 }
 	if isNote && slices.ContainsFunc(texts, tells) {
 		c.telling.add(row.Number)
 	}
-	return Row{Row: row, Kind: kind, Context: c.context, Under: c.under, IsLettered: c.isLettered(row)}
+	classified := Row{
+		Row: row, Kind: kind, Context: c.context, Under: c.under, IsLettered: c.isLettered(row), IsChosen: l.isChosen,
+	}
+	if c.isSettled {
+		c.shown.add(classified, c.Choice.ShowFrom, l.doubt != noDoubt)
+	}
+	return classified
+}
+
+// propose returns a row's line with the kind that its words, its layout or a person give it, and keeps the line.
+func (c *Classifier) propose(row sheet.Row, texts []string, isRecord bool) *line {
+	kind := c.kindOf(row, texts)
+	isTaken, isChosen := c.chosen[row.Number]
+	if isTaken || isRecord && kind.IsFrame() {
+		kind, c.atFoot, c.signers = Data, false, 0
+	}
+	l := c.lineOf(row, kind)
+	l.isEntry, l.isChosen, l.isLeft = l.isEntry || isTaken || isRecord, isChosen, isChosen && !isTaken
+	l.isOmitted = l.isLeft || kind == Struck || kind == Shifted
+	if len(c.lines) == maxLines {
+		c.lines, c.isTooLong = nil, true
+	}
+	if c.isTooLong || c.isSettled {
+		c.isUnchecked = c.isUnchecked || l.stated != nil || len(l.amounts) > 0 && (kind.IsFrame() || l.mayBeFrame())
+		return new(l)
+	}
+	c.lines = append(c.lines, l)
+	return &c.lines[len(c.lines)-1]
+}
+
+// outcome returns a line's kind for an importer. To the arithmetic, a row that was left out is still an entry.
+func (l *line) outcome() Kind {
+	if l.isLeft && !l.kind.IsFrame() {
+		return Left
+	}
+	return l.kind
 }
 
 func (c *Classifier) isLettered(row sheet.Row) bool {
@@ -154,16 +253,15 @@ func (c *Classifier) isLettered(row sheet.Row) bool {
 func (c *Classifier) kindOf(row sheet.Row, texts []string) Kind {
 	few, first := len(texts) <= 3 && len(texts) < len(c.Headings), clean(texts[0])
 	switch {
-	case isGrandTotal(first, texts[1:]) && (c.Basic || !givenName.MatchString(first) || !c.hasOwnBirth(row)):
+	case isGrandTotal(first, texts[1:]) && (c.Basic || strings.Contains(first, " ") || !c.hasOwnBirth(row)):
 		c.atFoot = true
 		return Total
 	case few && signLine.MatchString(first), !c.Basic && c.isSignature(row, texts):
 		c.atFoot, c.signers = true, max(c.signers, len(texts))
 		return Foot
-	case partTotal.MatchString(first) && len(texts) > 1 && every(texts[1:], amount.MatchString),
-		!c.Basic && c.isSubtotal(row):
+	case partTotal.MatchString(first) && len(texts) > 1 && every(texts[1:], amount.MatchString):
 		return Total
-	case !c.Basic && len(texts) == 1 && c.totals.rows() > 0 && unitLine.MatchString(first):
+	case !c.Basic && len(texts) == 1 && c.entries > 0 && unitLine.MatchString(first):
 		c.noteUnitLine(row)
 		return Heading
 	case !c.Basic && c.isSection(row):
@@ -179,6 +277,7 @@ func (c *Classifier) kindOf(row sheet.Row, texts []string) Kind {
 		}
 		return Heading
 	case every(texts, filler.MatchString), row.Number <= c.Number+2 && explainsColumns(texts),
+		!c.Basic && c.entries == 0 && numbersColumns(texts),
 		!c.Basic && c.above.Number < c.previous && !every(texts, IsUnit) && explainsColumns(texts):
 		return Heading
 	}
@@ -198,7 +297,7 @@ func (c *Classifier) kindOf(row sheet.Row, texts []string) Kind {
 // also be a post that heads a section, so it needs an empty row above it, or a place right of the names.
 func (c *Classifier) isSignature(row sheet.Row, texts []string) bool {
 	switch {
-	case c.totals.rows() == 0 || len(texts) > 5:
+	case c.entries == 0 || len(texts) > 5:
 		return false
 	case footnote.MatchString(clean(texts[0])):
 		return len(texts) < len(c.Headings)
@@ -220,8 +319,9 @@ func (c *Classifier) goesOnAtFoot(texts []string, few bool) bool {
 }
 
 var (
-	birthHeading = lazyregexp.New(`(?i)(?:ngày|năm) sinh`)
-	birth        = lazyregexp.New(`(?:19|20)\d\d|\d[/.-]\d\d?[/.-]\d\d`)
+	birthHeading    = lazyregexp.New(`(?i)(?:ngày|năm) sinh`)
+	identityHeading = lazyregexp.New(`(?i)cccd|cmnd|căn cước|định danh`)
+	birth           = lazyregexp.New(`(?:19|20)\d\d|\d[/.-]\d\d?[/.-]\d\d`)
 )
 
 // birthIn returns a row's date or year of birth, or "". A total or a section has none of its own.

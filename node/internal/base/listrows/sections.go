@@ -15,8 +15,7 @@ type section struct {
 	level   string // how its heading is numbered
 	heading string
 	absence Absence
-	row     sheet.Row // which may have the sums of the rows below it
-	before  tally     // of all rows above it
+	before  int // how many entries stand above it
 }
 
 // outer is the level of a section without a number, whose end the following ones don't show.
@@ -29,10 +28,7 @@ var (
 	markedText  = lazyregexp.New(`^(?:([IVX]+)|([A-H])|(\d\d?))(?:[./)]\s*|\s+[-–]\s+)\pL`)
 	place       = lazyregexp.New(`(?i)^(?:xã|phường|đặc khu|thôn|xóm|bản|ấp|buôn|tổ dân phố|khu phố) \S`)
 	nameHeading = lazyregexp.New(`^(?:ho (?:va )?ten|chu ho$|ten (?:chu ho|doi tuong))`)
-	// group matches what stands in a column of names, and is no name.
-	group = lazyregexp.New(`(?i)^(?:người|đối tượng|trợ cấp|nhóm|hộ|khối|phòng|trẻ em|cán bộ|công chức|lãnh đạo|` +
-		`văn phòng|trung tâm|hội|đợt|danh sách) \S`)
-	title = lazyregexp.New(`(?i)^(?:danh sách|danh sach|ds|bảng|sổ|báo cáo|tổng hợp) `)
+	title       = lazyregexp.New(`(?i)^(?:danh sách|danh sach|ds|bảng|sổ|báo cáo|tổng hợp) `)
 	// aside matches a remark about one person, which heads no rows.
 	aside = lazyregexp.New(`(?i)^(?:[*(]|(?:ông|bà|cụ|anh|chị|cháu|hộ ông|hộ bà|ghi chú|lưu ý|chú thích|trong ` +
 		`đó)[\s:])`)
@@ -64,7 +60,7 @@ func splitMark(text string) (rest, level string) {
 }
 
 // isSection reports whether a row heads those below it, although it has numbers or stands in a column of data: it
-// says that they have died or left, or it has a place or a group in the column of names.
+// says that they have died or left, or it has a place in the column of names.
 func (c *Classifier) isSection(row sheet.Row) bool {
 	column, ok := c.label(row)
 	if !ok || column < 0 {
@@ -80,8 +76,7 @@ func (c *Classifier) isSection(row sheet.Row) bool {
 	switch {
 	case isName && place.MatchString(heading):
 		return level != "number" || len(row.Filled()) <= 2
-	case isName && group.MatchString(heading) && (isLettered || isAlone),
-		isName && c.isLettered(row) && len(row.Filled()) == 2 && len(c.Headings) > 2:
+	case isName && c.isLettered(row) && len(row.Filled()) == 2 && len(c.Headings) > 2:
 		return true
 	case c.FirstIsEnough && !isName, !isAlone && !isLettered, level == "" && column > c.First+1:
 		return false
@@ -103,7 +98,7 @@ func nameColumns(headings []string) (columns []int) {
 
 // beginAtTheTop takes in the sheet's name and the texts above the headings.
 func (c *Classifier) beginAtTheTop() {
-	c.top = Context{AbsenceIn(c.Sheet)}
+	c.pass = pass{previous: c.Number, top: Context{AbsenceIn(c.Sheet)}}
 	for _, row := range c.Above {
 		for _, text := range row.Filled() {
 			heading, level := splitMark(clean(text))
@@ -154,10 +149,10 @@ func (c *Classifier) beginSection(row sheet.Row) bool {
 		return false
 	}
 	if level == "" && title.MatchString(heading) { // Another list begins, to which the first title doesn't apply.
-		c.closeFrom(0)
+		c.sections = nil
 		c.top, c.titles, level = c.top[:1], nil, "title"
 	}
-	c.open(section{level: level, heading: heading, absence: AbsenceIn(heading), row: row})
+	c.open(section{level: level, heading: heading, absence: AbsenceIn(heading)})
 	c.renewContext()
 	return true
 }
@@ -166,16 +161,16 @@ func (c *Classifier) beginSection(row sheet.Row) bool {
 func (c *Classifier) open(s section) {
 	if i := slices.IndexFunc(c.sections, func(other section) bool { return other.level == s.level }); i >= 0 {
 		last := c.sections[len(c.sections)-1]
-		c.closeFrom(i)
+		c.sections = c.sections[:i]
 		if c.mayEnclose(last, s) {
 			last.level, last.absence.IsPlain = cmp.Or(last.level, outer), false
 			isAlike := func(other section) bool { return other.level == last.level }
 			c.sections = append(slices.DeleteFunc(c.sections, isAlike), last)
 		}
-	} else if last := len(c.sections) - 1; last >= 0 && c.totals.all.since(c.sections[last].before, -1).filled > 0 {
+	} else if last := len(c.sections) - 1; last >= 0 && c.entries > c.sections[last].before {
 		c.sections[last].absence.IsPlain = false // It has rows of its own, so the new one may well end it.
 	}
-	s.before = slices.Clone(c.totals.all)
+	s.before = c.entries
 	c.sections = append(c.sections, s)
 }
 
@@ -183,16 +178,7 @@ func (c *Classifier) open(s section) {
 // their numbers don't say so. It may also head nobody.
 func (c *Classifier) mayEnclose(s, next section) bool {
 	return s.absence.Causes != 0 && (s.level == "" || s.level != next.level) && !figure.MatchString(s.heading) &&
-		c.totals.all.since(s.before, -1).filled == 0
-}
-
-func (c *Classifier) closeFrom(first int) {
-	for _, s := range c.sections[first:] {
-		if c.totals.all.since(s.before, -1).filled > 0 {
-			c.totals.note(s.row, c.totals.compareNumbers(s.row, []tally{s.before}))
-		}
-	}
-	c.sections = c.sections[:first]
+		c.entries == s.before
 }
 
 func (c *Classifier) renewContext() {

@@ -1,6 +1,8 @@
 package listrows
 
 import (
+	"cmp"
+	"errors"
 	"math"
 	"slices"
 	"strconv"
@@ -10,31 +12,18 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/numbers"
 	"github.com/vungxa/vungxa/node/internal/base/units"
-	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
 )
 
-// These patterns match text with its accents, because Tống and Công are names.
+// These patterns only propose a total, so that one that doesn't add up is still compared with its rows. They match text
+// with its accents, because Tống and Công are names. Former keys depend on the first three.
 var (
 	totalLine = lazyregexp.New(`(?i)^(?:(?:tổng|cộng|tong|(?:grand |sub)?totals?|sum)\s*(?:[:(\d]|$)|` +
 		`(?:tổng cộng|tổng số|tong cong|tong so)(?:[\s:]|$))`)
 	partTotal = lazyregexp.New(`(?i)^(?:toàn (?:xã|phường|đặc khu)$|` +
 		`(?:tổng|cộng) (?:toàn|chung|trang|ngày|tuần|tháng|quý|năm)(?:[\s:]|$))`)
-	// namedTotal is a total whatever its numbers are. maybeTotal may also be an entry, and noTotal is one.
-	namedTotal = lazyregexp.New(`(?i)^(?:tổng cộng|tiểu (?:cộng|kế)|t\. ?cộng|` +
-		`tổng(?: số)?(?: tiền| kinh phí)?|cộng)` +
-		`\s*(?:[:(]|$| (?:xã|phường|thôn|xóm|bản|ấp|buôn|tổ|khu|tỉnh|nhóm|mục|phần|đợt|[IVX]+|[A-H]|` +
-		`\d+)(?:[\s:.+]|$))|` +
-		`^(?:(?:cộng )?(?:mang sang|chuyển (?:sang )?trang)|(?:số )?trang trước|(?:tong )?cong (?:xa|thon|phuong) )|` +
-		`^toàn (?:tỉnh|huyện|thôn|thành phố)$|\((?:tổng cộng|tổng|cộng)\)$`)
-	maybeTotal = lazyregexp.New(`(?i)^(?:tổng|cộng|tiểu cộng|toàn (?:xã|phường|thôn))(?:[\s:]|$)|` +
-		`^(?:tc|lũy kế|luỹ kế)$| total$`)
-	meanLine = lazyregexp.New(`(?i)^(?:bình quân|trung bình)$`)
-	noTotal  = lazyregexp.New(`(?i)^(?:tổng (?:công ty|cty|cục|đội|đài|kho|kết|vệ sinh|hợp \S+)|` +
-		`cộng (?:đồng|tác|hòa|hoà)|\S+ (?:văn|thị))(?: |$)`)
-	// givenName matches the words for a total that are also people's names.
-	givenName = lazyregexp.New(`^(?:Tổng|Cộng)$`)
 	amount    = lazyregexp.New(`^(?:[-xX]|[=#].*|-?[\d.,]+[^/-]{0,12})$`)
+	totalHint = lazyregexp.New(`(?i)^(?:tổng|cộng)(?:[\s:]|$)`)
 )
 
 func isGrandTotal(first string, others []string) bool {
@@ -42,267 +31,21 @@ func isGrandTotal(first string, others []string) bool {
 		totalLine.MatchString(first) && every(others, amount.MatchString)
 }
 
-// isSubtotal reports whether a row adds up those above it. Its label may stand in any column, beside values that were
-// filled down. A label that could be an entry's, or none, needs a missing serial or the right sum as well.
-func (c *Classifier) isSubtotal(row sheet.Row) bool {
-	column, ok := c.label(row)
-	lacksSerial := c.Serial >= 0 && !hasDigit(row.At(c.Serial).Text)
-	addsUp := func() bool { return (lacksSerial || c.Serial < 0) && c.totals.addsUp(row, c.sections) }
-	if !ok { // It has other words too, such as a remark.
-		i := slices.IndexFunc(row.Cells, func(cell sheet.Cell) bool { return cell.Text != "" })
-		return (lacksSerial || c.Serial < 0) && namedTotal.MatchString(row.At(i).Text) &&
-			(c.isNameColumn(i) || i == c.Serial || addsUp())
+// numberIn reads a cell as a number, and "30 triệu" in đồng. Unless its column shows otherwise, three digits after a
+// point or a comma are thousands.
+func numberIn(c sheet.Cell, column numbers.Column) (float64, bool) {
+	n, unit, err := numbers.InCell(c.Text, c.Kind == sheet.Number, numbers.Unknown)
+	if errors.Is(err, numbers.ErrAmbiguous) {
+		n, unit, err = numbers.InCell(c.Text, false, cmp.Or(column.NotationOf(c.Text), numbers.Whole))
 	}
-	if column < 0 {
-		return c.lacksWordsOfAnEntry(row) && addsUp()
+	if err != nil || c.Kind > sheet.Number {
+		return 0, false
 	}
-	text, _ := splitMark(clean(row.At(column).Text))
-	isNumbered := c.Serial >= 0 && !lacksSerial
-	switch {
-	case givenName.MatchString(text):
-		isEntry := c.hasOwnBirth(row) || isNumbered && c.isWhole(row, column) && !c.totals.addsUp(row, c.sections)
-		return !isEntry
-	case namedTotal.MatchString(text), lacksSerial && (totalLine.MatchString(text) || meanLine.MatchString(text)):
-		return true
-	case !maybeTotal.MatchString(text) || noTotal.MatchString(text):
-		return c.namesGroupAbove(text, column) && addsUp()
-	case c.hasOwnBirth(row):
-		return false
-	case isNumbered && !c.lacksWordsOfAnEntry(row):
-		return c.namesGroupAbove(text, column) && c.totals.addsUp(row, c.sections)
+	if unit == "" {
+		return n, true
 	}
-	return c.isNameColumn(column) && !c.isWhole(row, column) || c.totals.addsUp(row, c.sections) ||
-		lacksSerial && c.above.At(c.Serial).Text != "" && len(row.Filled()) > 1
-}
-
-// hasOwnBirth reports whether a row has a birth that wasn't filled down from the row above.
-func (c *Classifier) hasOwnBirth(row sheet.Row) bool {
-	born := c.birthIn(row)
-	return born != "" && born != c.birthIn(c.above)
-}
-
-// isWhole reports whether a row has words beside its label, wherever the last row of data has.
-func (c *Classifier) isWhole(row sheet.Row, label int) bool {
-	isWords := func(cell sheet.Cell) bool {
-		return cell.Text != "" && cell.Text != row.At(label).Text && !amount.MatchString(cell.Text)
-	}
-	return slices.ContainsFunc(row.Cells, isWords) && !c.lacksWordsOfAnEntry(row)
-}
-
-// mayBeTotal reports whether a row of data interrupts the serial numbers, and has the sum of the rows above it.
-func (c *Classifier) mayBeTotal(row sheet.Row) bool {
-	return c.Serial >= 0 && row.At(c.Serial).Text == "" && c.above.At(c.Serial).Text != "" && !c.hasOwnBirth(row) &&
-		c.totals.addsUp(row, c.sections)
-}
-
-// lacksWordsOfAnEntry reports whether a row has nothing, or only a count, where the last row of data has words.
-func (c *Classifier) lacksWordsOfAnEntry(row sheet.Row) bool {
-	for i, cell := range c.above.Cells {
-		text := row.At(i).Text
-		if cell.Text != "" && cell.Kind == sheet.Text && !amount.MatchString(cell.Text) &&
-			(text == "" || amount.MatchString(text)) {
-			return true
-		}
-	}
-	return false
-}
-
-// namesGroupAbove reports whether a label ends with another value of the last row of data, such as its commune.
-func (c *Classifier) namesGroupAbove(label string, column int) bool {
-	for i, cell := range c.above.Cells {
-		if i != column && len(cell.Text) > 2 && strings.HasSuffix(label, cell.Text) {
-			return true
-		}
-	}
-	return false
-}
-
-// numberIn reads a cell as a number. In a text, three digits after a point or a comma are thousands.
-func numberIn(c sheet.Cell) (float64, bool) {
-	n, unit, err := numbers.InCell(c.Text, c.Kind == sheet.Number, numbers.Whole)
-	return n, err == nil && c.Kind <= sheet.Number && units.IsDong(unit)
-}
-
-// tally has the running sums of a list's columns, and in its first place the number of rows.
-type tally []columnTally
-
-type columnTally struct {
-	sum, largest    float64
-	numbers, filled int
-	ticks           int
-}
-
-func (t tally) at(i int) columnTally {
-	if i < len(t) {
-		return t[i]
-	}
-	return columnTally{}
-}
-
-// since returns what a column has had since an earlier tally. Column -1 counts the rows.
-func (t tally) since(earlier tally, column int) columnTally {
-	now, then := t.at(column+1), earlier.at(column+1)
-	now.sum, now.numbers, now.filled = now.sum-then.sum, now.numbers-then.numbers, now.filled-then.filled
-	now.ticks -= then.ticks
-	return now
-}
-
-// totals compares a list's totals with its rows.
-type totals struct {
-	headings         []string
-	serial           int // the column that counts the rows; its numbers add up to nothing
-	all, atLastTotal tally
-	leading          []sheet.Row // totals above all data, which wait for the list's end
-	agreeing         rowNumbers
-	unchecked        rowNumbers // totals with nothing to be compared with
-	differences      []node.Text
-}
-
-// maxDifferences is how many differing totals are named. One wrong row makes each later total differ.
-const maxDifferences = 5
-
-var ticks = []string{"x", "X", "×", "✓", "✔"}
-
-func (t *totals) rows() int { return t.all.at(0).filled }
-
-func (t *totals) add(row sheet.Row) {
-	t.all = append(t.all, make(tally, max(0, len(row.Cells)+1-len(t.all)))...)
-	t.all[0].filled++
-	for i, cell := range row.Cells {
-		if column := &t.all[i+1]; cell.Text != "" && !cell.Repeated {
-			column.filled++
-			if slices.Contains(ticks, cell.Text) {
-				column.ticks++
-			}
-			if n, ok := numberIn(cell); ok && i != t.serial {
-				column.sum, column.largest, column.numbers = column.sum+n, max(column.largest, n), column.numbers+1
-			}
-		}
-	}
-}
-
-// beginnings returns the tallies from which a total may count: the last total, each open section, and the list's start.
-func (t *totals) beginnings(sections []section) []tally {
-	all := []tally{t.atLastTotal, nil}
-	for _, s := range sections {
-		all = append(all, s.before)
-	}
-	return all
-}
-
-// addsUp reports whether one of a row's numbers is the sum of several rows above it.
-func (t *totals) addsUp(row sheet.Row, sections []section) bool {
-	for i, cell := range row.Cells {
-		if n, ok := numberIn(cell); ok && n != 0 {
-			for _, from := range t.beginnings(sections) {
-				if ours := t.all.since(from, i); ours.numbers > 1 && agrees(n, ours.sum) {
-					return true
-				}
-			}
-		}
-	}
-	return false
-}
-
-// agrees allows for a total that is shown with two decimals.
-func agrees(theirs, ours float64) bool { return math.Abs(theirs-ours) < 0.006 }
-
-// noSum matches the folded heading of a column whose total may be a rate or a mean, or whose numbers are no amounts.
-var noSum = lazyregexp.New(`%|\b(?:t[yi] le|binh quan|trung binh|he so|don gia|muc|nang suat|tuoi|sinh|ngay|` +
-	`thang|nam|ma|cccd|dien thoai)\b`)
-
-// compare notes whether a total, or a count in a note at the foot, agrees with the rows.
-func (t *totals) compare(row sheet.Row, sections []section, isTotal bool) {
-	switch {
-	case slices.ContainsFunc(row.Filled(), meanLine.MatchString): // It has no sums.
-	case len(t.all) == 0 && isTotal:
-		t.leading = append(t.leading[:min(len(t.leading), maxDifferences)], row)
-	case len(t.all) == 0:
-	case isTotal:
-		t.compareTotal(row, t.beginnings(sections))
-		t.atLastTotal = slices.Clone(t.all)
-	default:
-		t.note(row, t.compareWords(row, t.beginnings(sections)))
-	}
-}
-
-// verdict is the result of comparing a row. A greater one outweighs a lesser.
-type verdict int
-
-const (
-	notCompared verdict = iota
-	agreed
-	differed
-)
-
-func (t *totals) note(row sheet.Row, v verdict) {
-	if v == agreed {
-		t.agreeing.add(row.Number)
-	}
-}
-
-func (t *totals) differ(what node.Text) verdict {
-	if len(t.differences) < maxDifferences {
-		t.differences = append(t.differences, what)
-	}
-	return differed
-}
-
-// compareTotal is like compareNumbers, and leaves no total unmentioned. A number under names or births counts the rows.
-func (t *totals) compareTotal(row sheet.Row, beginnings []tally) {
-	result := t.compareNumbers(row, beginnings)
-	for i, cell := range row.Cells {
-		n, ok := numberIn(cell)
-		switch column := t.all.since(nil, i); {
-		case !ok || result != notCompared || i == t.serial:
-		case t.isCountOrSum(n, beginnings):
-			result = agreed
-		case n == math.Trunc(n) && n <= float64(2*t.rows()) && (column.numbers == 0 || column.largest > 1900):
-			result = t.differInCount(row, n)
-		}
-	}
-	if t.note(row, result); result == notCompared && slices.ContainsFunc(row.Filled(), hasDigit) {
-		t.unchecked.add(row.Number)
-	}
-}
-
-// compareNumbers compares a row's numbers with the rows since any of some beginnings. Each number may be its column's
-// sum, or count its cells or the rows.
-func (t *totals) compareNumbers(row sheet.Row, beginnings []tally) verdict {
-	result := t.compareWords(row, beginnings)
-	for i, cell := range row.Cells[:min(len(row.Cells), len(t.headings))] {
-		theirs, ok := numberIn(cell)
-		whole := t.all.since(nil, i)
-		isTicked := whole.numbers == 0 && 2*whole.ticks > whole.filled
-		if !ok || whole.numbers == 0 && !isTicked {
-			continue
-		}
-		ours, matches := math.Inf(1), false
-		for _, from := range beginnings {
-			part := t.all.since(from, i)
-			if isTicked { // Each tick counts as one.
-				part.sum, part.numbers = float64(part.ticks), part.ticks
-			}
-			matches = matches || agrees(theirs, part.sum) || theirs == float64(part.filled) ||
-				!isTicked && theirs == float64(t.all.since(from, -1).filled)
-			if mean := part.sum / float64(part.numbers); mean > 1900 && part.largest < 2100 && theirs < 1900 {
-				part.sum = float64(part.filled) // Years of birth are counted, and not added.
-			}
-			if math.Abs(part.sum-theirs) < math.Abs(ours-theirs) && part.numbers > 0 {
-				ours = part.sum
-			}
-		}
-		switch {
-		case matches:
-			result = max(result, agreed)
-		case math.IsInf(ours, 0), theirs <= t.all.at(i+1).largest && noSum.MatchString(schema.Fold(t.headings[i])):
-		default:
-			result = t.differ(node.Textf("dòng %d ghi tổng của cột %s là %s, nhưng các dòng dữ liệu cộng lại được %s",
-				"row %d gives the total of column %s as %s, but the rows of data add up to %s",
-				row.Number, t.headings[i], showNumber(theirs), showNumber(ours)))
-		}
-	}
-	return result
+	scale := units.OfAmount(strings.ToLower(unit))
+	return n * max(scale, 1), scale > 0 || units.IsKnown(unit)
 }
 
 // statedCount matches "Tổng cộng: 25 người", "Cộng thôn 3: 4 hộ, 13 khẩu" and "Danh sách này có 25 đối tượng". Its
@@ -311,42 +54,184 @@ var statedCount = lazyregexp.New(`(?i)^[(*\s]*(?:tổng|cộng|danh sách|ấn �
 	`(?:(\d{1,3}(?:\.\d{3})*|\d+) hộ(?:$|[\s,;./=(–-]+)(?:với |và |gồm |có )?)?` +
 	`(?:(\d{1,3}(?:\.\d{3})*|\d+) (?:người|đối tượng|nhân khẩu|khẩu|cán bộ|đồng chí|hồ sơ|trường hợp|nhiệm vụ)|$)`)
 
-// compareWords compares the counts that a row states in words with the rows, or with any column's sum.
-func (t *totals) compareWords(row sheet.Row, beginnings []tally) verdict {
+// counts are those that a row states in words. One that it doesn't state is 0.
+type counts struct{ households, entries float64 }
+
+func countsIn(row sheet.Row) *counts {
 	m := statedCount.FindStringSubmatch(clean(strings.Join(row.Filled(), " ")))
 	if m == nil {
-		return notCompared
+		return nil
 	}
-	households, hasHouseholds := numberIn(sheet.Cell{Text: m[1]})
-	entries, hasEntries := numberIn(sheet.Cell{Text: m[2]})
-	isRowCount := func(from tally) bool { return households == float64(t.all.since(from, -1).filled) }
-	switch {
-	case !hasEntries && !hasHouseholds:
-	case !hasEntries || t.isCountOrSum(entries, beginnings):
-		if !hasHouseholds || t.isCountOrSum(households, beginnings) { // Not every list numbers its households.
-			return agreed
+	households, hasHouseholds := numberIn(sheet.Cell{Text: m[1]}, numbers.Column{})
+	entries, hasEntries := numberIn(sheet.Cell{Text: m[2]}, numbers.Column{})
+	if !hasHouseholds && !hasEntries {
+		return nil
+	}
+	return &counts{households, entries}
+}
+
+// Omit notes that the importer won't store a row of data, so the file's totals are compared without it.
+func (c *Classifier) Omit(row int) {
+	if l := c.lineAt(row); l != nil {
+		l.isOmitted = true
+	}
+}
+
+// Store notes the number that the importer will store for a cell, in the file's unit.
+func (c *Classifier) Store(row, column int, value float64) {
+	l := c.lineAt(row)
+	if l == nil {
+		return
+	}
+	if i := slices.IndexFunc(l.amounts, func(a figureCell) bool { return a.column == column }); i >= 0 {
+		l.amounts[i].stored = value
+	} else if value != 0 {
+		l.amounts = append(l.amounts, figureCell{column, value, value})
+	}
+}
+
+// verdict is the result of comparing a total with some rows. With neither field set, nothing could be compared.
+type verdict struct {
+	agrees      bool
+	differences []difference
+}
+
+// difference is a number of the file that isn't ours. Column -1 stands for the count of rows.
+type difference struct {
+	column       int
+	theirs, ours float64
+}
+
+func (v verdict) distance() float64 {
+	if len(v.differences) == 0 {
+		return math.Inf(1)
+	}
+	return math.Abs(v.differences[0].theirs - v.differences[0].ours)
+}
+
+// maxDifferences is how many differences are spelled out. One wrong row makes each later total differ.
+const maxDifferences = 5
+
+// compareTotals compares each group, total and stated count with what will be stored of its rows.
+func (c *Classifier) compareTotals() (differences []node.Text, agreeing, unchecked rowNumbers) {
+	o, further, hasEntries := newOutline(c.lines, len(c.Headings)), rowNumbers{}, false
+	for i, l := range o.all(down) {
+		hasEntries = hasEntries || !l.kind.IsFrame()
+		if !l.kind.IsFrame() || l.stated == nil && (len(l.amounts) == 0 || l.kind != Total && l.kind != Section) {
+			continue
 		}
-	case !hasHouseholds || !slices.ContainsFunc(beginnings, isRowCount): // Otherwise the members have no rows.
-		return t.differInCount(row, entries)
+		direction := l.direction()
+		if !hasEntries {
+			direction = down
+		}
+		switch v := c.compareWithNearest(o, i, direction); {
+		case len(v.differences) > 0 && len(differences) >= maxDifferences:
+			further.add(l.number)
+		case len(v.differences) > 0:
+			for _, d := range v.differences[:min(len(v.differences), maxDifferences)] {
+				differences = append(differences, c.describe(l.number, d))
+			}
+		case v.agrees:
+			agreeing.add(l.number)
+		case l.kind != Foot:
+			unchecked.add(l.number)
+		}
 	}
-	return notCompared
+	differences = further.tell(differences, "số tổng ở dòng %s cũng không khớp", "the totals in row %s differ too")
+	if c.isUnchecked || o.steps < 0 {
+		differences = append(differences, node.Text{
+			VI: "danh sách quá dài nên máy chưa kiểm tra hết các dòng nhóm và dòng tổng; nếu có, hãy chia nhỏ tệp",
+			EN: "the list is too long for all its groups and totals to be checked; if it has any, split the file",
+		})
+	}
+	return differences, agreeing, unchecked
+}
+
+// compareWithNearest compares line i with the rows that it was found to sum, or else with those that come closest.
+func (c *Classifier) compareWithNearest(o *outline, i, direction int) (best verdict) {
+	l := &o.lines[i]
+	for j, t := range o.stretches(i, direction) {
+		if l.reach != 0 && (j-i-l.reach)*direction >= 0 {
+			return c.compare(l, t)
+		}
+		if next := o.at(j + direction); next != nil && !next.kind.IsFrame() {
+			continue
+		}
+		if v := c.compare(l, t); v.agrees && len(v.differences) == 0 && l.reach == 0 {
+			return v
+		} else if v.distance() < best.distance() {
+			best = v
+		}
+	}
+	return best
+}
+
+// compare allows each number to be its column's sum, or to count its cells or the rows. Beside a number that agrees,
+// one within its column's range is taken for a rate, a price or a balance.
+func (c *Classifier) compare(l *line, t *tally) (v verdict) {
+	v = t.compareCounts(l.stated)
+	var unlessAnyAgrees []difference
+	for _, a := range l.amounts {
+		column, theirs := t.columns[a.column], a.written
+		isTicked := column.numbers == 0 && c.ticked.has(a.column)
+		isYears := column.holdsYears() && theirs < 1900
+		d := difference{a.column, theirs, column.stored}
+		switch {
+		case l.kind == Foot:
+		case agrees(theirs, column.stored):
+			v.agrees = true
+		case agrees(theirs, column.written):
+			v.differences = append(v.differences, d)
+		case theirs == float64(column.filled), !isTicked && theirs == float64(t.stored),
+			column.numbers == 0 && !isTicked && t.isCountOrSum(theirs):
+			v.agrees = true
+		case isTicked, isYears && column.filled < t.stored:
+			v.differences = append(v.differences, difference{a.column, theirs, float64(column.filled)})
+		case column.numbers == 0 || isYears:
+			if theirs == math.Trunc(theirs) && theirs <= float64(2*t.rows) {
+				unlessAnyAgrees = append(unlessAnyAgrees, difference{-1, theirs, float64(t.stored)})
+			} else if column.filled == 0 || l.kind == Section {
+				unlessAnyAgrees = append(unlessAnyAgrees, d)
+			}
+		case theirs <= column.largest && (theirs >= column.least || column.numbers < t.rows):
+			unlessAnyAgrees = append(unlessAnyAgrees, d)
+		default:
+			v.differences = append(v.differences, d)
+		}
+	}
+	if !v.agrees && len(v.differences) == 0 {
+		v.differences = unlessAnyAgrees
+	}
+	return v
+}
+
+// compareCounts compares the counts that a row states in words with the rows, or with any column's sum.
+func (t *tally) compareCounts(stated *counts) (v verdict) {
+	switch {
+	case stated == nil:
+	case stated.entries == 0 || t.isCountOrSum(stated.entries):
+		v.agrees = stated.households == 0 || t.isCountOrSum(stated.households) // Not every list numbers them.
+	case stated.households == 0 || stated.households != float64(t.stored): // Otherwise the members have no rows.
+		v.differences = []difference{{-1, stated.entries, float64(t.stored)}}
+	}
+	return v
 }
 
 // isCountOrSum reports whether a number counts the rows or any column's cells, or is any column's sum.
-func (t *totals) isCountOrSum(n float64, beginnings []tally) bool {
-	for _, from := range beginnings {
-		for i := -1; i < len(t.headings); i++ {
-			if part := t.all.since(from, i); agrees(n, part.sum) || n == float64(part.filled) {
-				return true
-			}
-		}
-	}
-	return false
+func (t *tally) isCountOrSum(n float64) bool {
+	gives := func(c columnTally) bool { return agrees(n, c.stored) || n == float64(c.filled) }
+	return n == float64(t.stored) || slices.ContainsFunc(t.columns, gives)
 }
 
-func (t *totals) differInCount(row sheet.Row, theirs float64) verdict {
-	return t.differ(node.Textf("dòng %d ghi tổng số là %s, nhưng danh sách có %d dòng dữ liệu",
-		"row %d gives the count as %s, but the list has %d rows of data", row.Number, showNumber(theirs), t.rows()))
+func (c *Classifier) describe(row int, d difference) node.Text {
+	theirs, ours := showNumber(d.theirs), showNumber(d.ours)
+	if d.column < 0 {
+		return node.Textf("dòng %d ghi tổng số là %s, nhưng có %s dòng được nhập",
+			"row %d gives the count as %s, but %s rows are taken", row, theirs, ours)
+	}
+	return node.Textf("dòng %d ghi tổng của cột %s là %s, nhưng các dòng được nhập cộng lại là %s",
+		"row %d gives the total of column %s as %s, but the rows that are taken add up to %s",
+		row, c.Headings[d.column], theirs, ours)
 }
 
 // showNumber writes a number with groups of thousands, as each language does.

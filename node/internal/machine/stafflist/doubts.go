@@ -54,6 +54,7 @@ func (l layout) doubtAbout(row listrows.Row, besideName string) node.Text {
 		return node.Textf("danh sách ghi “%.60s”", "the list notes “%.60s”", note)
 	case l.otherPost != "":
 		return node.Textf("danh sách chỉ có cột “%.60s”", "the list has only the column “%.60s”", l.otherPost)
+	case row.IsChosen: // She has seen how it looks.
 	case row.Hidden:
 		return node.Text{VI: "dòng này đang bị ẩn trong Excel", EN: "the row is hidden in Excel"}
 	case slices.ContainsFunc(slices.Concat(l.name, l.post), isStruck):

@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/communes"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
+	"github.com/vungxa/vungxa/node/internal/base/listrows"
 	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/officers"
 )
@@ -40,6 +41,8 @@ type StaffList struct {
 	// These account for the rest of the file.
 	Warnings []node.Text `json:"warnings,omitempty" doc:"Totals that differ, and rows that may matter."`
 	Notes    []node.Text `json:"notes,omitempty" doc:"The sheets and rows that are no people."`
+
+	Layout *listrows.FileLayout `json:"layout,omitempty" doc:"Present if the request has sheets, even none."`
 }
 
 // StaffRow is one person of a list.
@@ -63,13 +66,12 @@ type StaffRow struct {
 const maxListed = 2000
 
 // Preview compares a file with the office's officers. It stores nothing.
-func (o *Office) Preview(ctx context.Context, file []byte) (list StaffList, err error) {
+func (o *Office) Preview(ctx context.Context, file []byte, chosen ...listrows.SheetChoice) (list StaffList, err error) {
 	index := o.Communes()
-	entries, summary, err := read(ctx, file, o.Officers.Pack(), index)
+	entries, sheets, err := read(ctx, file, chosen, o.Officers.Pack(), index)
 	if err != nil {
 		return list, err
 	}
-	list.Warnings, list.Notes = summary.Warnings, summary.Notes()
 	isShared := slices.ContainsFunc(entries, func(e entry) bool { return e.hasCommune && index.IsElsewhere(e.commune) })
 	for _, e := range entries {
 		if e.hasCommune && e.fault.VI == "" {
@@ -80,10 +82,15 @@ func (o *Office) Preview(ctx context.Context, file []byte) (list StaffList, err 
 		row := StaffRow{Row: e.row, Name: shorten(e.name), Post: shorten(e.post), Roles: e.roles}
 		if e.fault.VI != "" {
 			row.State, row.Fault = stateUnusable, &e.fault
+			sheets.Sheet(e.sheet).Omit(e.row)
 		} else if e.doubt.VI != "" {
 			row.Doubt = &e.doubt
 		}
 		list.Rows = append(list.Rows, row)
+	}
+	summary := sheets.Summary()
+	if list.Warnings, list.Notes = summary.Warnings, summary.Notes(); chosen != nil {
+		list.Layout = sheets.Layout()
 	}
 	if len(list.Rows) > maxListed {
 		return StaffList{}, node.Errorf(node.TooLarge, "Danh sách có hơn %d dòng. Hãy chỉ giữ cán bộ của xã mình.",

@@ -41,7 +41,7 @@ func (p *Province) Distribute(
 	ctx context.Context, officer string, list communes.CommuneList,
 ) (d communes.Distribution, err error) {
 	index := p.Communes()
-	byCommune, err := p.divide(ctx, list.Content, index, &d)
+	byCommune, err := p.divide(ctx, list, index, &d)
 	if err != nil {
 		return d, err
 	}
@@ -71,17 +71,16 @@ func (p *Province) Distribute(
 
 // divide returns a file's usable rows by commune, and notes the others in d.
 func (p *Province) divide(
-	ctx context.Context, file []byte, index *communes.Index, d *communes.Distribution,
+	ctx context.Context, list communes.CommuneList, index *communes.Index, d *communes.Distribution,
 ) (map[string][]entry, error) {
-	entries, summary, err := read(ctx, file, p.Pack(), index)
+	entries, sheets, err := read(ctx, list.Content, list.Sheets, p.Pack(), index)
 	if err != nil {
 		return nil, err
 	}
-	if !slices.ContainsFunc(entries, func(e entry) bool { return e.hasCommune }) {
+	if list.Sheets == nil && !slices.ContainsFunc(entries, func(e entry) bool { return e.hasCommune }) {
 		return nil, communes.ErrNoColumn
 	}
 	byCommune := map[string][]entry{}
-	d.Notes = summary.All()
 	for _, e := range entries {
 		switch code := e.commune.Code; {
 		case e.fault.VI != "":
@@ -96,7 +95,12 @@ func (p *Province) divide(
 			d.Omit(e.row, index.Name(code), node.Textf("xã có hơn %d dòng", "it has over %d rows", maxListed))
 		default:
 			byCommune[code] = append(byCommune[code], e)
+			continue
 		}
+		sheets.Sheet(e.sheet).Omit(e.row)
+	}
+	if d.Notes = sheets.Summary().All(); list.Sheets != nil {
+		d.Layout = sheets.Layout()
 	}
 	return byCommune, nil
 }

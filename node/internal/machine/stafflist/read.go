@@ -35,6 +35,7 @@ const (
 
 // entry is one row of a file.
 type entry struct {
+	sheet      string
 	row        int
 	name, post string
 	roles      []string
@@ -74,14 +75,31 @@ type layout struct {
 	sheet     string
 }
 
-// read returns the rows of every sheet that has a column of names. index may be nil.
+// furtherSheet is why only the first list is read unasked: another may be last year's, or another body's.
+var furtherSheet = node.Text{
+	VI: "máy chỉ tự đọc danh sách đầu tiên; hãy chọn trang này nếu đây cũng là cán bộ đang làm việc",
+	EN: "only the first list is read unasked; tick this sheet if it has serving officers too",
+}
+
+// read returns the rows of the first sheet that has a column of names, and of those that a person has taken. index may
+// be nil.
 func read(
-	ctx context.Context, file []byte, pack *schema.Pack, index *communes.Index,
-) (all []entry, summary listrows.Summary, err error) {
-	found := false
-	summary, err = imports.ReadSheets(sheet.Bytes(file), knownHeadings, func(list *imports.SheetList) error {
+	ctx context.Context, file []byte, chosen listrows.Choices, pack *schema.Pack, index *communes.Index,
+) (all []entry, sheets *listrows.File, err error) {
+	found, job := false, imports.Job{File: sheet.Bytes(file), Choices: imports.Choices{Sheets: chosen}}
+	sheets, err = job.ReadSheets(knownHeadings, func(list *imports.SheetList) error {
 		l, headings := layoutOf(list.Columns)
+		if l.name == nil && chosen.Of(list.Name).IsTaken() { // She has seen names, under whatever heading.
+			isNamed := func(c imports.ListColumn) bool { return !c.Serial && len(c.Headings) > 0 }
+			if i := slices.IndexFunc(list.Columns, isNamed); i >= 0 {
+				l.name = []int{i}
+			}
+		}
 		if l.name == nil {
+			return nil
+		}
+		if found && !chosen.Of(list.Name).IsTaken() {
+			list.LeftOut = furtherSheet
 			return nil
 		}
 		found = true
@@ -101,17 +119,17 @@ func read(
 		}
 		l.sheet, l.gone = list.Name, columnsOfTheGone(headings, rows)
 		for _, row := range rows {
-			if !row.Kind.IsFrame() || join(row.Row, l.name, " ") != "" {
+			if !row.Kind.IsFrame() || !row.IsChosen && join(row.Row, l.name, " ") != "" {
 				all = append(all, l.entryOf(row, pack, index))
 			}
 		}
 		return err
 	})
-	if err == nil && !found {
+	if err == nil && !found && chosen == nil {
 		err = errNoNames
 	}
 	markRepeats(all)
-	return all, summary, err
+	return all, sheets, err
 }
 
 // layoutOf finds the columns by their headings, and returns those too.
@@ -167,7 +185,7 @@ func join(row sheet.Row, columns []int, separator string) string {
 
 func (l layout) entryOf(classified listrows.Row, pack *schema.Pack, index *communes.Index) entry {
 	row := classified.Row
-	e := entry{row: row.Number, post: join(row, l.post, ", ")}
+	e := entry{sheet: l.sheet, row: row.Number, post: join(row, l.post, ", ")}
 	e.name, e.notes = tidyName(join(row, l.name, " "))
 	e.birth, e.hasCommune = join(row, l.birth, " "), l.commune != nil
 	if e.hasCommune {

@@ -5,6 +5,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/internal/base/communes"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
+	"github.com/vungxa/vungxa/node/internal/base/listrows"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -12,6 +13,8 @@ import (
 // StaffSource is where a list comes from.
 type StaffSource struct {
 	Content []byte `json:"content,omitempty" doc:"A workbook or CSV. Absent: the province's proposals."`
+
+	Sheets listrows.Choices `json:"sheets,omitzero" maxItems:"1000" nullable:"false" required:"false"`
 }
 
 // StaffAdded is the result of accepting a list.
@@ -35,7 +38,7 @@ func (o *Office) servePreview(ctx context.Context, _ route.Caller, in *struct{ B
 	if in.Body.Content == nil {
 		return o.Proposals()
 	}
-	return o.Preview(ctx, in.Body.Content)
+	return o.Preview(ctx, in.Body.Content, in.Body.Sheets...)
 }
 
 func (o *Office) serveAccept(ctx context.Context, by route.Caller, in *struct{ Body StaffList }) (StaffAdded, error) {

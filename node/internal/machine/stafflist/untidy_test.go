@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/vungxa/vungxa/node/internal/base/listrows"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/internal/testkit/listcases"
 	"github.com/vungxa/vungxa/node/officers"
@@ -13,10 +14,12 @@ import (
 
 func TestUntidyLists(t *testing.T) {
 	o := newOffice(t, testkit.NewWorld(t), baoLam)
+	var chosen listrows.Choices
 	listcases.Run(t, listcases.Importer{
+		Choose:   func(c listrows.Choices) { chosen = c },
 		Headings: "Họ và tên|Chức vụ|Phụ cấp", Between: func(int) string { return "Văn thư" }, Number: 500,
 		Read: func(t *testing.T, file []byte) (names []string, said string, err error) {
-			list, err := o.Preview(t.Context(), file)
+			list, err := o.Preview(t.Context(), file, chosen...)
 			for _, row := range list.Rows {
 				if row.Add {
 					names = append(names, row.Name)
@@ -96,4 +99,21 @@ func TestOtherFormatsAndLayoutsAreReadOrRefusedWithAdvice(t *testing.T) {
 			t.Errorf("%s: got %s", name, got)
 		}
 	}
+}
+
+func TestAFurtherSheetGivesNoRoleUntilSheTakesIt(t *testing.T) {
+	o := newOffice(t, testkit.NewWorld(t), baoLam)
+	const header = "STT|Họ và tên|Chức vụ"
+	file := listcases.Workbook(t, header, "1|Lò Văn Thử|Văn thư", "#2019", header, "1|Ma Văn Hai|Chủ tịch UBND xã",
+		"#Khác", "STT|Đồng chí|Chức vụ", "1|Ma Văn Ba|Văn thư")
+	list := testkit.Must(o.Preview(t.Context(), file))
+	testkit.Equal(t, "unasked", ticked(list.Rows), "[Lò Văn Thử[mot-cua]]")
+	said := fmt.Sprint(list.Notes)
+	if !strings.Contains(said, "“Sheet1” is read") || !strings.Contains(said, "“2019”") {
+		t.Errorf("it says %s", said)
+	}
+	list = testkit.Must(o.Preview(t.Context(), file, listrows.Choices{
+		{Name: "Sheet1", Take: new(false)}, {Name: "2019", Take: new(true)}, {Name: "Khác", Take: new(true)},
+	}...))
+	testkit.Equal(t, "as chosen", ticked(list.Rows), "[Ma Văn Hai[lanh-dao] Ma Văn Ba[mot-cua]]")
 }

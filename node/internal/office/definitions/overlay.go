@@ -249,6 +249,9 @@ func (w *yamlWriter) extension(d Definition) {
 	}
 }
 
+// HasTitle reports whether lists have a field by which to call a record.
+func (d Definition) HasTitle() bool { return d.title().ID != 0 }
+
 // title returns the field by which lists call a record, or the zero Field if none is fit for that.
 func (d Definition) title() Field {
 	for _, types := range [][]Type{{Name, Text}, {Address, Identity, Phone, Hamlet, OneChoice}} {

@@ -19,6 +19,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/clockhours"
 	communeindex "github.com/vungxa/vungxa/node/internal/base/communes"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
+	"github.com/vungxa/vungxa/node/internal/base/listrows"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
@@ -46,7 +47,7 @@ func (h Handlers) fileRoutes() []route.Route {
 
 type uploadInput struct {
 	C         string `path:"c" maxLength:"48"`
-	Choices   string `query:"choices" doc:"JSON, all optional: sheet, header (its row), dates (dmy or mdy), columns (field by letter), values (by field), words (by field: code by word; remembered unless the import is dry), accents (fields)."`
+	Choices   string `query:"choices" doc:"JSON, all optional: sheet, header (its row), dates (dmy or mdy), columns (field by letter), values (by field), words (by field: code by word; remembered unless the import is dry), accents (fields), sheets (a list of SheetChoice)."`
 	Dry       bool   `query:"dry" doc:"Only say what would happen."`
 	Cautious  bool   `query:"cautious" doc:"Also hold back rows without an export's mark that might undo newer work, as the page does."`
 	Overwrite bool   `query:"overwrite" doc:"Also apply rows that would be held back."`
@@ -110,6 +111,8 @@ type ImportPreview struct {
 	Columns  jsontype.List[importColumn]  `json:"columns"`
 	Lacking  jsontype.List[string]        `json:"lacking" doc:"Required fields that no column fills."`
 	Notes    jsontype.List[payload.Label] `json:"notes"`
+
+	Layout *listrows.FileLayout `json:"layout,omitempty" doc:"Present if the request has sheets, even none."`
 }
 
 type importColumn struct {
@@ -144,7 +147,7 @@ func (h Handlers) lookAtFile(ctx context.Context, _ route.Caller, in *uploadInpu
 	}
 	out := ImportPreview{
 		Encoding: p.Encoding, Sheets: p.Sheets, Sheet: p.Sheet, Header: p.Header, Lacking: p.Lacking,
-		Notes: importNotes(p.Notes),
+		Notes: importNotes(p.Notes), Layout: p.Layout,
 	}
 	for _, c := range p.Columns {
 		column := importColumn{
@@ -184,6 +187,8 @@ type ImportReport struct {
 	Held      int                          `json:"held" doc:"Rows that were not applied, because they might undo newer work."`
 	Groups    jsontype.List[importGroup]   `json:"groups" doc:"Every kind of finding, by column."`
 	Notes     jsontype.List[payload.Label] `json:"notes"`
+
+	Layout *listrows.FileLayout `json:"layout,omitempty" doc:"Present if the request has sheets, even none."`
 }
 
 type importGroup struct {
@@ -250,7 +255,7 @@ func (h Handlers) importFile(ctx context.Context, caller route.Caller, in *uploa
 func importReportOf(r *imports.Report) ImportReport {
 	out := ImportReport{
 		Rows: r.Rows, Created: r.Created, Changed: r.Changed, Unchanged: r.Unchanged, Rejected: r.Rejected,
-		Repeated: r.Repeated, Notes: importNotes(r.Notes),
+		Repeated: r.Repeated, Notes: importNotes(r.Notes), Layout: r.Layout,
 	}
 	out.Held = r.Held
 	for _, g := range r.Groups {

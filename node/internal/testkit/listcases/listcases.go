@@ -26,6 +26,8 @@ type Importer struct {
 	Number  int // of each entry
 	// Read returns the names that would be taken, and all that a preview says beside them, in English.
 	Read func(t *testing.T, file []byte) (names []string, said string, err error)
+	// Choose, unless nil, gives the importer a person's choices for the next calls of Read.
+	Choose func(listrows.Choices)
 	// RefusesBadRows is set for an importer that refuses a whole file because of one row.
 	RefusesBadRows bool
 }
@@ -52,6 +54,9 @@ func Run(t *testing.T, im Importer) {
 			says: "row 5 agree"},
 		"a total above the rows": {
 			rows: []string{header, sum("Tổng cộng", 3), entry(1), entry(2), entry(3)}, says: "row 2 agree"},
+		"groups and a total in unknown words": {
+			rows: []string{header, sum("1 - Zơ", 2), entry(1), entry(2), sum("2 - Kru", 1), entry(3), sum("Blô", 3)},
+			says: "row 2, 5, 7 agree"},
 		"a wrong total": {
 			rows: []string{header, entry(1), entry(2), entry(3), sum("Tổng cộng", 7)}, says: "row 5 gives the total"},
 		"a group with a wrong sum": {
@@ -110,6 +115,17 @@ func Run(t *testing.T, im Importer) {
 			}
 		})
 	}
+	if im.Choose == nil {
+		return
+	}
+	t.Run("rows that she takes and leaves", func(t *testing.T) {
+		im.Choose(listrows.Choices{{Name: "Sheet1", Header: 3, TakeRows: []int{5}, LeaveRows: []int{6}}})
+		file := Workbook(t, header, entry(3), header, entry(1), "~"+entry(2), entry(3), sum("Blô", 3))
+		names, said, err := im.Read(t, file)
+		if err != nil || !sameNames(names, people[:2]) || !strings.Contains(said, "row 7 gives the total") {
+			t.Errorf("it takes %q, and says %q, %v", names, said, err)
+		}
+	})
 }
 
 // Workbook makes a file of rows whose cells are divided by bars. A row that begins with ~ is struck through, with /

@@ -7688,6 +7688,7 @@ export interface components {
             content: string;
             /** @description Absent: only say what would be sent. */
             send?: boolean;
+            sheets?: components["schemas"]["SheetChoice"][];
             /** @description Of a register's rows: also send those that resemble a record. */
             similar?: boolean;
         };
@@ -8310,6 +8311,8 @@ export interface components {
         };
         Distribution: {
             communes: components["schemas"]["CommuneShare"][];
+            /** @description Present if the request has sheets, even none. */
+            layout?: components["schemas"]["FileLayout"];
             notes: components["schemas"]["Text"][];
             omitted: components["schemas"]["OmittedRows"][];
             /**
@@ -8837,6 +8840,11 @@ export interface components {
             notes: string[];
             rows: components["schemas"]["PostedFigure"][];
         };
+        FileLayout: {
+            /** @description Differences and doubts that a person has to accept. */
+            questions: components["schemas"]["Text"][];
+            sheets: components["schemas"]["SheetLayout"][];
+        };
         FillReportInputBody: {
             /** @description As typed, by cell. */
             cells?: {
@@ -9336,6 +9344,8 @@ export interface components {
             header: number;
             /** @description Required fields that no column fills. */
             lacking: string[];
+            /** @description Present if the request has sheets, even none. */
+            layout?: components["schemas"]["FileLayout"];
             notes: components["schemas"]["Label"][];
             sheet: string;
             sheets: string[];
@@ -9352,6 +9362,8 @@ export interface components {
              * @description Rows that were not applied, because they might undo newer work.
              */
             held: number;
+            /** @description Present if the request has sheets, even none. */
+            layout?: components["schemas"]["FileLayout"];
             notes: components["schemas"]["Label"][];
             /** Format: int64 */
             rejected: number;
@@ -9826,6 +9838,7 @@ export interface components {
             ethnicity?: boolean;
             /** @enum {string} */
             kind?: "residents" | "poverty" | "payments";
+            sheets?: components["schemas"]["SheetChoice"][];
             skip_sheets?: string[] | null;
             /** @description The lines for which the list counts. */
             take?: string[] | null;
@@ -9918,6 +9931,8 @@ export interface components {
             date: string;
             /** @enum {string} */
             kind: "residents" | "poverty" | "payments";
+            /** @description Present if the request has sheets, even none. */
+            layout?: components["schemas"]["FileLayout"];
             /** @description The first 1,000 of each outcome. */
             lines: components["schemas"]["ComparedLine"][];
             notes: components["schemas"]["Text"][];
@@ -12024,11 +12039,14 @@ export interface components {
             name: string;
             /** @description Absent: the fullest. */
             sheet?: string;
+            sheets?: components["schemas"]["SheetChoice"][];
         };
         ProposalProposal: {
             definition: components["schemas"]["RegisterDefinition"];
             /** @description The headings of the columns that became no field. */
             dropped: string[];
+            /** @description Present if the request has sheets, even none. */
+            layout?: components["schemas"]["FileLayout"];
             /** Format: int64 */
             rows: number;
             sheet: string;
@@ -12081,6 +12099,8 @@ export interface components {
         };
         ProposalTrial: {
             counts: components["schemas"]["ProposalResult"][];
+            /** @description Present if the request has sheets, even none. */
+            layout?: components["schemas"]["FileLayout"];
             refusals: components["schemas"]["ProposalRefusal"][];
             /**
              * Format: int64
@@ -13706,6 +13726,14 @@ export interface components {
             title: string;
             waves: components["schemas"]["Wave"][];
         };
+        RowLayout: {
+            doubted?: boolean;
+            /** @enum {string} */
+            kind: "data" | "struck" | "shifted" | "heading" | "group" | "remark" | "total" | "foot" | "left" | "title" | "unstored";
+            /** Format: int64 */
+            number: number;
+            text: string;
+        };
         Rule: {
             /** @description Communes in which a machine has confirmed that it follows the rule as it now stands. */
             applied: string[];
@@ -14503,11 +14531,45 @@ export interface components {
             /** @description The officers who have an unused slip. */
             with_slip: string[];
         };
+        SheetChoice: {
+            /**
+             * Format: int64
+             * @description The row with the headings.
+             */
+            header?: number;
+            leave_rows?: number[];
+            /** @description Empty unless the file is a workbook. */
+            name: string;
+            /**
+             * Format: int64
+             * @description The row from which the layout lists every row.
+             */
+            show_from?: number;
+            /** @description Absent: the importer decides. */
+            take?: boolean;
+            take_rows?: number[];
+        };
         SheetConfirmation: {
             /** @description That of the sheet which the page has shown. */
             key: string;
             /** @description The caller's own. */
             password: string;
+        };
+        SheetLayout: {
+            /**
+             * Format: int64
+             * @description The last row of the headings; 0 if there is none.
+             */
+            header: number;
+            /** @description It can't be taken until Excel shows it. */
+            hidden?: boolean;
+            /** @description Why it isn't read. */
+            left_out?: components["schemas"]["Text"];
+            /** @description It has rows that aren't listed. */
+            more?: boolean;
+            name: string;
+            /** @description 100 rows from show_from, and up to 1,000 unusual ones. */
+            rows: components["schemas"]["RowLayout"][];
         };
         SheetMachine: {
             /** @description That is the present sheet. */
@@ -14799,6 +14861,8 @@ export interface components {
             added: string[];
         };
         StaffList: {
+            /** @description Present if the request has sheets, even none. */
+            layout?: components["schemas"]["FileLayout"];
             /** @description The sheets and rows that are no people. */
             notes?: components["schemas"]["Text"][] | null;
             rows: components["schemas"]["StaffRow"][];
@@ -14832,6 +14896,7 @@ export interface components {
         StaffSource: {
             /** @description A workbook or CSV. Absent: the province's proposals. */
             content?: string;
+            sheets?: components["schemas"]["SheetChoice"][];
         };
         StatusWord: {
             /** Format: int64 */
@@ -16681,7 +16746,7 @@ export interface operations {
     "import-file": {
         parameters: {
             query?: {
-                /** @description JSON, all optional: sheet, header (its row), dates (dmy or mdy), columns (field by letter), values (by field), words (by field: code by word; remembered unless the import is dry), accents (fields). */
+                /** @description JSON, all optional: sheet, header (its row), dates (dmy or mdy), columns (field by letter), values (by field), words (by field: code by word; remembered unless the import is dry), accents (fields), sheets (a list of SheetChoice). */
                 choices?: string;
                 /** @description Only say what would happen. */
                 dry?: boolean;
@@ -16730,7 +16795,7 @@ export interface operations {
     "look-at-file": {
         parameters: {
             query?: {
-                /** @description JSON, all optional: sheet, header (its row), dates (dmy or mdy), columns (field by letter), values (by field), words (by field: code by word; remembered unless the import is dry), accents (fields). */
+                /** @description JSON, all optional: sheet, header (its row), dates (dmy or mdy), columns (field by letter), values (by field), words (by field: code by word; remembered unless the import is dry), accents (fields), sheets (a list of SheetChoice). */
                 choices?: string;
                 /** @description Only say what would happen. */
                 dry?: boolean;

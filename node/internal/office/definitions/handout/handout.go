@@ -50,10 +50,6 @@ var (
 		VI: "xã đã có một mục cùng tên hoặc cùng số định danh, nhưng nội dung khác",
 		EN: "the commune has a record with the same name or identity number, but other values",
 	}
-	oneSheet = node.Text{
-		VI: "mỗi lần chỉ gửi một trang tính; muốn gửi trang khác, hãy chép trang đó sang một tệp riêng rồi gửi tệp ấy",
-		EN: "one sheet is sent at a time; to send another, copy it into a file of its own and send that",
-	}
 	mayBeErased = node.Text{
 		VI: "dòng này giống một mục đã được xóa dữ liệu vĩnh viễn; chỉ gửi nếu đây là người khác",
 		EN: "the row resembles a record whose data were erased for good; send it only if it is somebody else",
@@ -126,7 +122,7 @@ func (s *Service) Distribute(
 ) (communes.Distribution, error) {
 	d, err := s.newDivision(register)
 	if err == nil {
-		err = d.read(ctx, s.Pack(), sheet.Bytes(list.Content), s.Now())
+		err = d.read(ctx, s.Pack(), list, s.Now())
 	}
 	if err != nil {
 		return communes.Distribution{}, err
@@ -167,14 +163,14 @@ func (s *Service) newDivision(register string) (*division, error) {
 	return d, err
 }
 
-func (d *division) read(ctx context.Context, pack *schema.Pack, file sheet.Opener, now time.Time) error {
+func (d *division) read(ctx context.Context, pack *schema.Pack, list communes.CommuneList, now time.Time) error {
 	// Hamlets and officers are taken as they are written, because each commune has its own.
 	lists := maps.Clone(pack.CodeLists)
 	maps.DeleteFunc(lists, func(_ string, list *schema.CodeList) bool { return list.Open })
 	last := 0
 	job := imports.Job{
-		File: file, Collection: d.register, CodeLists: lists, Communes: d.index, Now: now.In(pack.Zone()),
-		MaxCells: maxCells,
+		File: sheet.Bytes(list.Content), Collection: d.register, CodeLists: lists, Communes: d.index,
+		Now: now.In(pack.Zone()), MaxCells: maxCells, Choices: imports.Choices{Sheets: list.Sheets},
 		Found: func(e imports.RowError) error {
 			if e.Level == imports.LeftOut && e.Row != last { // One reason for each row is enough.
 				last = e.Row
@@ -188,13 +184,14 @@ func (d *division) read(ctx context.Context, pack *schema.Pack, file sheet.Opene
 		return err
 	}
 	report, err := job.Run(ctx, d)
-	if err != nil {
+	if node.CodeOf(err) == node.Invalid && preview.Layout != nil && !list.Send { // She may point the list out.
+		d.Layout, d.Notes, d.rows = preview.Layout, []node.Text{node.Reason(err)}, nil
+		return nil
+	} else if err != nil {
 		return err
 	}
 	d.Notes = slices.Concat(warningsOf(report), report.Notes, d.unreadColumns(preview))
-	if len(preview.Sheets) > 1 {
-		d.Notes = append(d.Notes, oneSheet)
-	}
+	d.Layout = report.Layout
 	return nil
 }
 
@@ -258,6 +255,7 @@ func (d *division) Upsert(_ context.Context, rows []imports.Row) ([]imports.Outc
 			d.rows[row.Commune] = append(d.rows[row.Commune], row)
 		default:
 			d.Omit(row.Number, d.index.Name(row.Commune), notSent)
+			outcomes[i].State = imports.Held // So the file's totals are compared without it.
 		}
 	}
 	return outcomes, nil

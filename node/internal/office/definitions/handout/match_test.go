@@ -10,7 +10,6 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/communes"
 	"github.com/vungxa/vungxa/node/internal/testkit"
-	"github.com/vungxa/vungxa/node/sheet"
 )
 
 const twoHouses = "Xã,Chủ hộ,Thôn,Số người\nBảo Lâm,Nông Văn Mẫu,Nà Pồng,4\nBảo Lâm,Vàng A Mẫu,Nà Pồng,5\n"
@@ -91,7 +90,7 @@ func TestARowThatFitsAnErasedRecordWaits(t *testing.T) {
 	c, _ := f.world.Pack.Collection(houses)
 	held := engine.Held{Values: map[string]any{people: int64(5)}, Erased: []string{owner}}
 	d := testkit.Must(f.newDivision(houses))
-	testkit.Check(t, d.read(t.Context(), f.world.Pack, sheet.Bytes([]byte(twoHouses)), f.Now()))
+	testkit.Check(t, d.read(t.Context(), f.world.Pack, communes.CommuneList{Content: []byte(twoHouses)}, f.Now()))
 	m := testkit.Must(f.match(c, testkit.CommuneScope, d.rows[baoLam], []engine.HandoutRecord{{Held: held}}))
 	testkit.Equal(t, "verdicts", []verdict{m.rows[0].verdict, m.rows[1].verdict}, []verdict{missing, erased})
 }

@@ -2,9 +2,11 @@ package handout
 
 import (
 	"fmt"
-	"slices"
 	"testing"
 
+	"github.com/vungxa/vungxa/node/internal/base/communes"
+	"github.com/vungxa/vungxa/node/internal/base/listrows"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/internal/testkit/listcases"
 )
 
@@ -22,10 +24,12 @@ func TestUntidyLists(t *testing.T) {
 	})
 }
 
-func TestThePreviewSaysHowToSendAFurtherSheet(t *testing.T) {
+func TestAFurtherSheetCanBeChosenAndSent(t *testing.T) {
 	const headings = "Chủ hộ|Xã|Số người"
 	file := listcases.Workbook(t, headings, "Nông Văn Mẫu|Bảo Lâm|4", "#Bổ sung", headings, "Vàng A Mẫu|Bảo Lâm|5")
-	if d, err := newFixture(t).try(houses, string(file), false); err != nil || !slices.Contains(d.Notes, oneSheet) {
-		t.Errorf("the notes are %v; %v", d.Notes, err)
-	}
+	f, chosen := newFixture(t), listrows.Choices{{Name: "Bổ sung", Take: new(true)}}
+	list := communes.CommuneList{Content: file, Sheets: chosen, Send: true}
+	d := testkit.Must(f.Distribute(t.Context(), "An", houses, list))
+	testkit.Equal(t, "the first sheet", *d.Layout.Sheets[0].LeftOut, listrows.OneAtATime)
+	testkit.Equal(t, "who was sent", f.province.All(houses)[0].Values[owner], "Vàng A Mẫu")
 }

@@ -4,19 +4,18 @@
 // [Config.Propose] has package imports find the table, so it sees the same header and rows as an office's import will.
 // It joins the columns that hold one value (columns.go), judges each by its heading and cells (kinds.go), marks what
 // may be personal (personal.go), folds the spellings of choices (choices.go), loosens what would refuse a row (fit.go),
-// and suggests what to count (counts.go). The file's headings and spellings stay in the definition, so the same file
-// imports without any mapping, even after a label was changed.
+// suggests what to count (counts.go), and mends what would be invalid (valid.go). The file's headings and spellings
+// stay in the definition, so the same file imports without any mapping, even after a label was changed.
 //
 // [Try] runs a real import into memory, and computes the definition's figures from the result.
 //
-// Nothing is stored. The page keeps the file and sends it with each request. Cells appear only in [Source], which isn't
-// part of the definition, and as the choices of fields that don't describe a person.
+// Nothing is stored. The page keeps the file and sends it with each request. Cells appear only in [Source] and the
+// layout, which aren't part of the definition, and as the choices of fields that don't describe a person.
 package proposal
 
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"path"
 	"slices"
 	"strings"
@@ -24,8 +23,8 @@ import (
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
+	"github.com/vungxa/vungxa/node/internal/base/listrows"
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
@@ -46,6 +45,8 @@ type Proposal struct {
 	Dropped    jsontype.List[string]  `json:"dropped" doc:"The headings of the columns that became no field."`
 	Sheet      string                 `json:"sheet"`
 	Sheets     jsontype.List[string]  `json:"sheets"`
+
+	Layout *listrows.FileLayout `json:"layout,omitempty" doc:"Present if the request has sheets, even none."`
 }
 
 // Source says what the file has for a field.
@@ -65,10 +66,10 @@ var typeOfKind = map[kind]definitions.Type{
 	kindStatus: definitions.Status,
 }
 
-// Propose reads a list. name is the file's, and names the register if the list has no title. An empty sheet stands for
-// the fullest.
-func (cfg Config) Propose(ctx context.Context, file imports.Opener, name, sheet string) (Proposal, error) {
-	list, err := imports.ReadList(ctx, file, sheet, maxRows)
+// Propose reads a list, and returns a valid definition. The file's name names the register if the list has no title.
+func (cfg Config) Propose(ctx context.Context, file List) (Proposal, error) {
+	job, name := cfg.jobOf(file), file.Name
+	list, err := job.ReadList(ctx, maxRows)
 	if err != nil {
 		return Proposal{}, err
 	}
@@ -78,19 +79,24 @@ func (cfg Config) Propose(ctx context.Context, file imports.Opener, name, sheet 
 			"the list has %d columns, and a register needs 1 to %d", len(columns), definitions.MaxFields)
 	}
 	p := Proposal{Rows: list.Rows, Skipped: list.Skipped, Dropped: dropped, Sheet: list.Sheet, Sheets: list.Sheets}
-	p.Definition.Label = labelOf(cmp.Or(list.Title, strings.TrimSuffix(name, path.Ext(name))))
+	p.Definition.Label = labelOf(cmp.Or(list.Title, strings.TrimSuffix(name, path.Ext(name)), "Sổ mới"))
 	kinds := p.addAll(columns)
-	job := imports.Job{File: file, Now: cfg.Now(), Choices: imports.Choices{Sheet: list.Sheet}}
+	p.addTitle(columns)
+	if p.Definition, err = cfg.mend(p.Definition); err != nil {
+		return Proposal{}, err
+	}
+	p.Layout, job.Choices.Sheet, job.Choices.Header = list.Layout, list.Sheet, list.Header
 	if p.Definition, err = cfg.fit(ctx, p.Definition, job); err != nil {
 		return Proposal{}, err
 	}
-	for i, f := range p.Definition.Fields {
+	for i, f := range p.Definition.Fields[:len(kinds)] {
 		if f.Type != typeOfKind[kinds[i]] && slices.ContainsFunc(columns[i].cells, identifiesPerson) {
 			p.Definition.Fields[i].Personal = true
 		}
 	}
-	p.Definition.Counts = countsOf(p.Definition.Fields, kinds)
-	return p, nil
+	p.Definition.Counts = countsOf(p.Definition.Fields[:len(kinds)], kinds)
+	p.Definition, err = cfg.mend(p.Definition)
+	return p, err
 }
 
 // addAll adds a field for each column, and returns their kinds.
@@ -172,7 +178,7 @@ func (p *Proposal) freeLabel(heading string) string {
 	label := shorten(heading, definitions.MaxLabel)
 	isTaken := func(f definitions.Field) bool { return strings.EqualFold(f.Label, label) }
 	for n := 2; slices.ContainsFunc(p.Definition.Fields, isTaken); n++ {
-		label = fmt.Sprintf("%s (%d)", shorten(heading, definitions.MaxLabel-len(" (60)")), n)
+		label = numbered(heading, n)
 	}
 	return label
 }

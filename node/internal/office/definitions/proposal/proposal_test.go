@@ -78,7 +78,7 @@ func province(t *testing.T, packs definitions.Packs) Config {
 // proposalOf uses the small pack, because a proposal loads a pack for each of its trials. try uses the whole one.
 func proposalOf(t *testing.T, content []byte) Proposal {
 	t.Helper()
-	return testkit.Must(province(t, smallPacks).Propose(t.Context(), sheet.Bytes(content), "Rà soát.xlsx", ""))
+	return testkit.Must(province(t, smallPacks).Propose(t.Context(), List{Content: content, Name: "Rà soát.xlsx"}))
 }
 
 // try checks a definition as a province does, and imports the content into it.
@@ -190,7 +190,7 @@ func TestAFileWithoutAUsableListIsRefused(t *testing.T) {
 		"empty": "", "a PDF": "%PDF-1.7", "no header": "1,Lò Văn Thử,14/12/2026\n", "only a serial": "STT\n1\n",
 		"too long": "Họ tên,Thôn\n" + strings.Repeat("a,b\n", maxRows+1),
 	} {
-		_, err := province(t, packs.Commune).Propose(t.Context(), sheet.Bytes([]byte(content)), name, "")
+		_, err := province(t, packs.Commune).Propose(t.Context(), List{Content: []byte(content), Name: name})
 		testkit.Refused(t, name, err, node.Invalid)
 	}
 }

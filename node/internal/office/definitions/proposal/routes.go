@@ -1,12 +1,14 @@
 package proposal
 
 import (
+	"cmp"
 	"context"
 	"net/http"
 	"time"
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/imports"
+	"github.com/vungxa/vungxa/node/internal/base/listrows"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
 	"github.com/vungxa/vungxa/node/schema"
@@ -41,6 +43,8 @@ type List struct {
 	Name    string `json:"name" maxLength:"300"`
 	Content []byte `json:"content" doc:"A workbook or CSV of at most 4 MiB and 5,000 rows."`
 	Sheet   string `json:"sheet,omitempty" maxLength:"100" doc:"Absent: the fullest."`
+
+	Sheets listrows.Choices `json:"sheets,omitzero" maxItems:"1000" nullable:"false" required:"false"`
 }
 
 // TrialRequest is a definition with the list to try it on.
@@ -50,7 +54,7 @@ type TrialRequest struct {
 }
 
 func (cfg Config) propose(ctx context.Context, _ route.Caller, in *struct{ Body List }) (Proposal, error) {
-	return cfg.Propose(ctx, sheet.Bytes(in.Body.Content), in.Body.Name, in.Body.Sheet)
+	return cfg.Propose(ctx, in.Body)
 }
 
 func (cfg Config) try(ctx context.Context, _ route.Caller, in *struct{ Body TrialRequest }) (Trial, error) {
@@ -61,7 +65,10 @@ func (cfg Config) try(ctx context.Context, _ route.Caller, in *struct{ Body Tria
 	if pack == nil {
 		return Trial{}, node.Errorf(node.Invalid, "Sổ còn chỗ cần sửa.", "the register has to be corrected")
 	}
-	list := in.Body.List
-	job := imports.Job{File: sheet.Bytes(list.Content), Now: cfg.Now(), Choices: imports.Choices{Sheet: list.Sheet}}
-	return Try(ctx, d, pack, job)
+	return Try(ctx, d, pack, cfg.jobOf(in.Body.List))
+}
+
+func (cfg Config) jobOf(list List) imports.Job {
+	choices := imports.Choices{Sheet: cmp.Or(list.Sheets.Taken(), list.Sheet), Sheets: list.Sheets}
+	return imports.Job{File: sheet.Bytes(list.Content), Now: cfg.Now(), Choices: choices}
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
+	"github.com/vungxa/vungxa/node/internal/base/listrows"
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -21,6 +22,8 @@ type Trial struct {
 	Rows     int                    `json:"rows" doc:"Those that are taken, and counted."`
 	Refusals jsontype.List[Refusal] `json:"refusals"`
 	Counts   jsontype.List[Result]  `json:"counts"`
+
+	Layout *listrows.FileLayout `json:"layout,omitempty" doc:"Present if the request has sheets, even none."`
 }
 
 // Refusal is the rows that are left out because of one column. It has the reason for the first of them.
@@ -80,10 +83,11 @@ func Try(ctx context.Context, d definitions.Definition, pack *schema.Pack, list 
 		return nil
 	}
 	var taken memory
-	if _, err := list.Run(ctx, &taken); err != nil {
+	report, err := list.Run(ctx, &taken)
+	if err != nil {
 		return Trial{}, err
 	}
-	trial.Rows = len(taken.rows)
+	trial.Rows, trial.Layout = len(taken.rows), report.Layout
 	for _, count := range d.Counts {
 		trial.Counts = append(trial.Counts, resultOf(pack, d, count, taken.rows, list.Now))
 	}

@@ -26,7 +26,7 @@ type file struct {
 	days    imports.Days
 	rows    int
 	digest  string // of the texts, so that saving the file again doesn't change it
-	summary listrows.Summary
+	account *listrows.File
 }
 
 // table is the list in one sheet.
@@ -36,8 +36,9 @@ type table struct {
 	roles []Role   // of the cells that its rows keep
 	rows  []rawRow
 
-	hidden    int     // how many of its rows are
-	moneyUnit float64 // of its amounts, in đồng
+	hidden        int     // how many of its rows are
+	moneyUnit     float64 // of its amounts, in đồng
+	amountColumns []int
 
 	watched []int // the positions of the columns that are searched for a death, whatever their role
 	others  []int // of those in which a word for death is only pointed out
@@ -50,6 +51,7 @@ type rawRow struct {
 	position int // in the whole file
 	kind     listrows.Kind
 	hidden   bool
+	isChosen bool
 	struck   bool // its name is, whatever the other cells are
 	context  listrows.Context
 	cells    []sheet.Cell
@@ -75,10 +77,11 @@ func readFile(ctx context.Context, content []byte, choices ListChoices) (*file, 
 	}
 	f, sum := &file{days: imports.Days{Order: imports.Order(choices.Dates)}}, sha256.New()
 	var err error
-	f.summary, err = imports.ReadSheets(sheet.Bytes(content), knownHeadings, func(list *imports.SheetList) error {
+	job := imports.Job{File: sheet.Bytes(content), Choices: imports.Choices{Sheets: choices.Sheets}}
+	f.account, err = job.ReadSheets(knownHeadings, func(list *imports.SheetList) error {
 		t, used, shown := f.addTable(list, choices)
 		if t == nil {
-			list.LeftOut = node.Text{VI: "bạn đã bỏ chọn", EN: "you have unticked it"}
+			list.LeftOut = listrows.IsUnticked
 			return nil
 		}
 		if len(used) == 0 {
@@ -134,7 +137,7 @@ func (f *file) addTable(list *imports.SheetList, choices ListChoices) (t *table,
 			t.alive = append(t.alive, i)
 		}
 		if role == roleAmount {
-			t.moneyUnit = list.MoneyUnit(i)
+			t.moneyUnit, t.amountColumns = list.MoneyUnit(i), append(t.amountColumns, i)
 		}
 		shown = append(shown, f.column(heading, role))
 		if role != "" && len(used) < maxUsedColumns {
@@ -174,13 +177,13 @@ var rolesWithoutMentions = []Role{roleName, roleGivenName, roleHead, roleHeadSta
 var birthRoles = []Role{roleBorn, roleMale, roleFemale, roleHeadBorn}
 
 func (f *file) keep(t *table, row listrows.Row, used []int) rawRow {
-	raw := rawRow{number: row.Number, position: f.rows, kind: row.Kind, hidden: row.Hidden}
+	raw := rawRow{number: row.Number, position: f.rows, kind: row.Kind, hidden: row.Hidden, isChosen: row.IsChosen}
 	raw.cells = make([]sheet.Cell, len(used))
 	raw.context = row.Context
 	for i, column := range used {
 		c := row.At(column)
 		raw.cells[i] = sheet.Cell{Text: tidy(c.Text), Kind: c.Kind, Repeated: c.Repeated}
-		raw.struck = raw.struck || t.roles[i] == roleName && c.Struck == sheet.WhollyStruck
+		raw.struck = raw.struck || t.roles[i] == roleName && c.Struck == sheet.WhollyStruck && !row.IsChosen
 		if slices.Contains(t.alive, column) && answerNo.MatchString(names.Folded(c.Text)) {
 			raw.cells[i].Text = "Đã chết"
 		}

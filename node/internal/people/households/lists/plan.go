@@ -228,7 +228,12 @@ func (p *planner) updated(old person, r *row) person {
 
 // admits reports whether a row without a live record gets a new one. Nothing is kept by which an erased person could
 // be recognised in another list, so the officer decides about everybody who might be her.
-func (p *planner) admits(in *register, r *row) bool {
+func (p *planner) admits(in *register, r *row) (isAdmitted bool) {
+	defer func() {
+		if !isAdmitted {
+			p.omit(r)
+		}
+	}()
 	line, id := p.lineOf(r), "row/"+strconv.Itoa(r.position)
 	if own := in.byID[p.idOf(in.collection, r)]; own != nil && own.isErased() {
 		p.refuseErased(r)
@@ -255,7 +260,7 @@ func (p *planner) refuseErased(r *row) {
 func (p *planner) plan() (err error) {
 	p.sum = sha256.New()
 	p.families, p.preview.Problem = p.readFamilies()
-	if p.preview.Account = p.summary.Notes(); p.preview.Problem != nil { // Reading has found further headings.
+	if p.preview.Problem != nil {
 		return nil
 	}
 	if p.preview.Problem = p.checkWords(); len(p.words) > maxWords {
@@ -277,6 +282,24 @@ func (p *planner) plan() (err error) {
 	p.preview.Plan = fmt.Sprintf("%.12x", p.sum.Sum(nil))
 	return err
 }
+
+// accountForFile compares the file's totals with the rows that are accepted, and shows how it was read.
+func (p *planner) accountForFile() {
+	for _, f := range p.families {
+		for _, r := range f.rows {
+			if r.refusal != nil {
+				p.omit(r)
+			}
+		}
+	}
+	summary, view := p.account.Summary(), &p.preview
+	if view.Notes, view.Account = append(summary.Warnings, view.Notes...), summary.Notes(); p.choices.Sheets != nil {
+		view.Layout = p.account.Layout()
+	}
+}
+
+// omit notes that nothing is stored for a row.
+func (p *planner) omit(r *row) { p.account.Sheet(r.sheet).Omit(r.line) }
 
 // holdDoubtfulRows sets aside the rows of people who may have died or left, unless the officer takes them. Such a row
 // changes nothing: it adds nobody, and doesn't make its person count as missing from the list.

@@ -111,8 +111,9 @@ var (
 
 // readHeading reports whether a row is no person. If it heads a hamlet or a group, it changes the section.
 func (rd *reader) readHeading(t *table, raw rawRow, s *section) bool {
-	isFrame := raw.kind.IsFrame()
-	if raw.label == nil || raw.kind == listrows.Total {
+	// A person who was left out stays in her place, or her household's members would join the one above.
+	isFrame := raw.kind.IsFrame() && raw.kind != listrows.Left
+	if raw.label == nil || raw.kind == listrows.Total || raw.isChosen && raw.kind == listrows.Data {
 		return isFrame
 	}
 	texts := slices.Clone(raw.label)
@@ -151,11 +152,11 @@ func (rd *reader) readRows(t *table) (rows []*row) {
 	current := rd.firstSection(t)
 	previous := current
 	sexHasZero := slices.ContainsFunc(t.rows, func(raw rawRow) bool { return t.text(raw, roleSex) == "0" })
-	var headings []int
+	account := rd.account.Sheet(t.sheet)
 	for _, raw := range t.rows {
 		if rd.readHeading(t, raw, &current) {
 			if !raw.kind.IsFrame() {
-				headings = append(headings, raw.number)
+				account.PassOver(raw.number)
 			}
 			continue
 		}
@@ -166,13 +167,14 @@ func (rd *reader) readRows(t *table) (rows []*row) {
 		r.groupWord = cmp.Or(rd.groupWord(t, raw), current.group)
 		switch rd.kind {
 		case households.PaymentList:
-			rd.readPayment(t, raw, r)
+			if rd.readPayment(t, raw, r); len(t.amountColumns) == 1 {
+				account.Store(raw.number, t.amountColumns[0], float64(r.amount)/t.moneyUnit)
+			}
 		case households.ResidentList:
 			rd.readDetails(t, raw, r)
 		}
 		rows = append(rows, r)
 	}
-	rd.summary.PassOver(t.sheet, headings)
 	return rows
 }
 
@@ -200,6 +202,9 @@ func (rd *reader) readPerson(t *table, raw rawRow, r *row) {
 	}
 	name, remark := splitRemark(name + " " + t.text(raw, roleGivenName))
 	relation, relationRemark := splitRemark(t.text(raw, roleRelation))
+	if raw.kind == listrows.Left {
+		r.refuse(new(node.Textf("Bạn đã bỏ chọn dòng này.", "You have unticked this row.")))
+	}
 	if raw.kind == listrows.Shifted {
 		r.refuse(new(node.Textf("Dòng này thừa ô, thiếu ô hoặc thuộc bảng khác, nên các giá trị bị lệch cột.",
 			"The row has too many or too few values, or belongs to another table, so they aren't under their "+

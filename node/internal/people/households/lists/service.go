@@ -5,7 +5,6 @@ import (
 	"context"
 	"fmt"
 	"net/http"
-	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -80,6 +79,7 @@ func (s *Service) Preview(ctx context.Context, upload ListUpload) (ListPreview, 
 	if err != nil {
 		return ListPreview{}, err
 	}
+	p.accountForFile()
 	if !p.isImported() && p.preview.Problem == nil {
 		p.preview.Saves = len(p.saves) + 1 // and the list's copy
 	}
@@ -160,7 +160,6 @@ func (p *planner) describe(yearOfDate int) {
 	seems, view := p.likelyKind(), &p.preview
 	p.kind = cmp.Or(p.choices.Kind, seems, households.ResidentList)
 	view.Kind, view.Sheets = p.kind, p.sheets
-	view.Notes, view.Account = slices.Clone(p.summary.Warnings), p.summary.Notes()
 	for _, c := range p.columns {
 		view.Columns = append(view.Columns, *c)
 	}

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/vungxa/vungxa/node/internal/base/listrows"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/internal/testkit/listcases"
@@ -23,8 +24,11 @@ func TestUntidyLists(t *testing.T) {
 			Between: func(int) string { return "22/03/1948|Trợ cấp hưu trí xã hội" },
 		},
 	} {
+		var chosen listrows.Choices
+		im.Choose = func(c listrows.Choices) { chosen = c }
 		im.Read = func(t *testing.T, file []byte) (names []string, said string, err error) {
-			preview, err := o.Preview(t.Context(), ListUpload{Content: file, Choices: ListChoices{Kind: kind}})
+			choices := ListChoices{Kind: kind, Sheets: chosen}
+			preview, err := o.Preview(t.Context(), ListUpload{Content: file, Choices: choices})
 			for _, line := range preview.Lines {
 				if line.Outcome == outcomeNew {
 					names = append(names, line.Name)
@@ -167,7 +171,7 @@ func TestARemovedRegistrationWaitsAndABareHamletIsAccountedFor(t *testing.T) {
 1|Lò Văn Một|1950|Chủ hộ|
 2|Lò Văn Hai|1975|Con|01/02/2026`))
 	o.expect(preview, "new Lò Văn Một", "doubtful Lò Văn Hai")
-	if account := fmt.Sprint(preview.Account); !strings.Contains(account, "left out as a heading: row 2") {
+	if account := fmt.Sprint(preview.Account); !strings.Contains(account, "or signature: row 2") {
 		t.Errorf("the account is %s", account)
 	}
 }

@@ -3,6 +3,7 @@ package lists
 import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
+	"github.com/vungxa/vungxa/node/internal/base/listrows"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 )
 
@@ -27,6 +28,8 @@ type ListChoices struct {
 	Ethnicity  bool                         `json:"ethnicity,omitempty" doc:"Store the residents' ethnicity."`
 	// Absent decides about those whom the list lacks. Without it they are gone, except where it lacks most of a hamlet.
 	Absent string `json:"absent,omitempty" enum:"gone,stay" doc:"What becomes of those whom the list lacks."`
+
+	Sheets listrows.Choices `json:"sheets,omitzero" maxItems:"1000" nullable:"false" required:"false"`
 }
 
 // ListPreview is what an import would do.
@@ -45,6 +48,8 @@ type ListPreview struct {
 	Plan    string                        `json:"plan"`
 	Source  string                        `json:"source" doc:"As named when this list was imported before; else empty."`
 	Date    string                        `json:"date" doc:"The same for its date."`
+
+	Layout *listrows.FileLayout `json:"layout,omitempty" doc:"Present if the request has sheets, even none."`
 }
 
 // ListSheet is a sheet of a workbook.

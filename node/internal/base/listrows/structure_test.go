@@ -1,0 +1,68 @@
+package listrows
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+)
+
+func TestArithmeticFindsTheStructureOrAsks(t *testing.T) {
+	const works, people, flat = "STT|Tên|Số tiền", "STT|Họ và tên|Xã|Số tiền", "Tên|Số tiền"
+	const assets, cash = "Mã|Tên|Ngày|Lượng|Giá|Tiền", "Ngày|Số|Diễn giải|Thu|Chi|Tồn"
+	const two, sum, unlike = "1|An|Cô Ba|5\n2|Bé|Cô Ba|6\n", "is taken, but equals the sum", "is taken, but is unlike"
+	for _, c := range []struct{ name, top, rows, kinds, asks string }{
+		{"an ordinary serial", works, "1|Cầu|30\n2|Cống|10\n3|Kè|20", "...", ""},
+		{"an identity number", "STT|Tên|CCCD|Tiền", "|An|004000000001|30\n1|Bé||10\n2|Ca||20", "...", ""},
+		{"numbered parts", works, "1|Cầu|30\n1.1|Mố|10\n1.2|Dầm|20\n2|Kè|5", "....", "row 2 " + sum},
+		{"a numbered group", people, "1|Zơ||11\n" + two, "...", "row 2 " + sum},
+		{"a numbered heading", works, "1|Cầu\n1.1|Mố|10\n1.2|Dầm|20", "...", "row 2 " + unlike},
+		{"a signer's title with an amount", "Chức vụ|Tiền|Ký", "Văn thư|5\nChủ tịch|9", ".F", "row 3 is left out"},
+		{"no group adds up", "Tên|Kho|Tiền", strings.Repeat("Zơ||99\nĐá|Một|3\nCát|Hai|4\n", 4), "............",
+			"row 2, 5, 8, 11 " + unlike},
+		{"a group without rows", works, "I|Cầu|30\n1|Mố|10\n2|Dầm|20\nII|Dự phòng|7\n|Zơ|37", "C...T", ""},
+		{"an entry without a serial", works, "1|Mố|10\n|Dầm|20\n2|Kè|5\n|Zơ|35", "...T", ""},
+		{"a wrong group", works, "|Cầu|30\n1|Mố|10\n2|Dầm|20\n|Kè|9\n3|Đá|3\n4|Cát|4",
+			"C..C..", "row 5 gives the total"},
+		{"negative amounts", works, "|Cầu|10\n1|Mố|30\n2|Giảm|-20", "C..", ""},
+		{"decimals in a text", works, "|Cầu|3.625\n1|Mố|1.5\n2|Dầm|2.125", "C..", ""},
+		{"amounts with a unit", works, "|Cầu|30 triệu\n1|Mố|10 triệu\n2|Dầm|20 triệu", "C..", ""},
+		{"members with equal amounts", people, "1|An|Hạ|5\n|Bé|Hạ|5\n2|Ca|Hạ|5\n|Dê|Hạ|5\n|Cộng||20", "....T", ""},
+		{"only numbers tell", flat, "Cầu|30\nMố|10\nDầm|20\nKè|7\nĐá|3\nCát|4\nTổng cộng|37", "C..C..T", ""},
+		{"no total confirms them", flat, "Cầu|30\nMố|10\nDầm|20\nKè|7\nĐá|3\nCát|4", "C..C..", "row 2, 5 is left out"},
+		{"an entry whose number is a sum", flat, "An|1\nAn|2\nAn|3", "...", "row 4 " + sum},
+		{"a summary that is a task", flat, "Họp|1\nĐi xã|1\nTổng hợp báo cáo|2", "...", "row 4 " + sum},
+		{"a name like a total", people, two + "3|Tổng Minh Đức|Cô Ba|11", "...", "row 4 " + sum},
+		{"a person named Cộng", people, two + "3|Cộng|Cô Ba|1", "...", "row 4 " + unlike},
+		{"a subtotal with a serial", people, two + "3|Cộng Cô Ba||11", "...", "row 4 " + sum},
+		{"a mean", people, two + "|Bình quân||5,5", "...", "row 4 " + unlike},
+		{"a word that may end a section", people, "|Đã chết\n1|An|Hạ|1\n|Còn lại\n2|Bé|Hạ|1",
+			"Cduu", "row 4 " + unlike},
+		{"keys below the headings", works, "no|name|amount\n1|Mố|10\n2|Dầm|20", "H..", ""},
+		{"a legend with gaps", assets, "A|B|1|2|4|5\nT1|Bàn|1/2/2026|2|50|100", "H.", ""},
+		{"signatures in unknown words", people, two + "|Zơ||11\n|Kru||Blô\n|Vi A||Vi B", "..TFF", ""},
+		{"a book of assets", assets, "Bộ phận: Một|||6||470\nLoại: Gỗ|||5||190\nT1|Bàn|1/2/2026|2|50|100\n" +
+			"T2|Ghế|1/2/2026|3|30|90\nLoại: Máy|||1||280\nT3|Quạt|3/2/2026|1|280|280\nSố dòng = 3|||6||470",
+			"CC..C.T", ""},
+		{"a cash book", cash, "||Đầu kỳ|||100\n1/2/2026|T1|Phí|50||150\n2/2/2026|C1|Giấy||30|120\n" +
+			"3/2/2026|T2|Phí|20||140\n||Phát sinh|70|30|\n||Lũy kế|170|30|\n||Cuối kỳ|||140",
+			"R...TRR", "row 2, 7, 8 is left"},
+	} {
+		kinds, asks := classify(c.top, c.rows)
+		if kinds != c.kinds || !strings.HasPrefix(asks, c.asks) || c.asks == "" && asks != "" {
+			t.Errorf("%s: got %s, want %s; %s", c.name, kinds, c.kinds, asks)
+		}
+	}
+}
+
+func TestALongListIsCheckedOrSaysThatItIsNot(t *testing.T) {
+	for groups, want := range map[int]string{3000: "", maxLines/3 + 1: "the list is too long"} {
+		var rows strings.Builder
+		for i := range groups {
+			fmt.Fprintf(&rows, "|Zơ|%d\n1|Mố|%d\n2|Dầm|7\n", i+17, i+10)
+		}
+		kinds, asks := classify("STT|Tên|Số tiền", rows.String())
+		if !strings.HasPrefix(asks, want) || want == "" && kinds+asks != strings.Repeat("C..", groups) {
+			t.Errorf("%d groups: %.30s %s", groups, kinds, asks)
+		}
+	}
+}
