@@ -29,6 +29,15 @@ async function tryAList({ box: { page, base } }) {
   await page.getByLabel('“đang làm” nghĩa là').selectOption('Đang xử lý')
   await press(page, 'Nhập thử')
   await page.getByText('dòng 5 2.4099E+10').waitFor()
+  await press(page, 'Xem và chọn dòng')
+  await page.getByRole('checkbox', { name: 'Dòng 4' }).click()
+  await page.getByText('Bạn đã bỏ chọn').waitFor()
+  await press(page, 'Nhập thử')
+  await page.getByText('Dòng 6 ghi tổng số là 3, nhưng có 1 dòng được nhập.').waitFor()
+  await press(page, 'Để máy tự chọn lại')
+  await press(page, 'Nhập thử')
+  assert.ok(await page.getByRole('button', { name: 'Nhập 2 dòng' }).isDisabled())
+  await page.getByLabel('Tôi đã xem và chấp nhận các điểm này').check()
   await accessible(page, 'import')
 }
 

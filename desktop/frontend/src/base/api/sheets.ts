@@ -7,14 +7,15 @@ import type { Search } from './types'
 export type Preview = Schemas['ImportPreview']
 export type PreviewColumn = Schemas['ImportColumn']
 export type ImportReport = Schemas['ImportReport']
+export type Layout = Schemas['FileLayout']
+export type SheetChoice = Schemas['SheetChoice']
 export type Written = Schemas['Written']
 export type Table = Pick<Schemas['ShownTable'], 'columns'> & { rows: (string | number | null)[][] }
 export type Format = Schemas['ShownTable']['format']
 
 /** A person's answers; the node finds out whatever is missing. */
 export type Choices = {
-  sheet?: string
-  header?: number
+  sheets?: SheetChoice[]
   dates?: string
   accents?: string[]
   columns?: Record<string, string>
@@ -58,7 +59,7 @@ const streamed = ({ signal }: Watch) => ({ parseAs: 'stream' as const, signal })
 
 export function sheetCalls(client: Http, run: Run) {
   const upload = (c: string, file: File, choices: Choices, mode: ImportMode) => ({
-    params: { path: { c }, query: { choices: JSON.stringify(choices), cautious: true, ...mode } },
+    params: { path: { c }, query: { choices: JSON.stringify({ sheets: [], ...choices }), cautious: true, ...mode } },
     ...fileBody(file),
   })
   const follow = async <Result>(call: Promise<Answer>, { onProgress }: Watch) =>

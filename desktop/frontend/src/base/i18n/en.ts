@@ -64,6 +64,7 @@ import { portalEn } from './portal'
 import { registersEn } from './registers'
 import { dossierEn } from './dossier'
 import { listsEn } from './lists'
+import { layoutEn } from './layout'
 import { sheetsEn } from './sheets'
 import { reliefEn } from './relief'
 import { reportsEn } from './reports'
@@ -420,6 +421,7 @@ export const en: typeof vi = {
   redating: redatingEn,
   attendance: attendanceEn,
   cash: cashEn,
+  layout: layoutEn,
   sheets: sheetsEn,
   lists: listsEn,
   stick: stickEn,

@@ -94,7 +94,6 @@ export const listsVi = {
   leaveOut: 'Không nhập các dòng này',
   columns: 'Ý nghĩa các cột',
   role: 'Là',
-  sheet: 'Trang “{{name}}”',
   roles: {
     serial: 'Số thứ tự',
     household_serial: 'Số thứ tự hộ',
@@ -230,7 +229,6 @@ export const listsEn = {
   leaveOut: 'Leave these rows out',
   columns: 'What the columns mean',
   role: 'Means',
-  sheet: 'Sheet “{{name}}”',
   roles: {
     serial: 'Serial number',
     household_serial: 'Household’s serial number',

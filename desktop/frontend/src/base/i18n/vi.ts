@@ -62,6 +62,7 @@ import { provinceVi } from './province'
 import { registersVi } from './registers'
 import { dossierVi } from './dossier'
 import { listsVi } from './lists'
+import { layoutVi } from './layout'
 import { sheetsVi } from './sheets'
 import { reliefVi } from './relief'
 import { reportsVi } from './reports'
@@ -405,6 +406,7 @@ export const vi = {
   redating: redatingVi,
   attendance: attendanceVi,
   cash: cashVi,
+  layout: layoutVi,
   sheets: sheetsVi,
   lists: listsVi,
   stick: stickVi,

@@ -13,9 +13,6 @@ import css from './sheets.module.css'
 
 type Props = CollectionProps & { preview: Preview; choices: Choices; choose: (choices: Choices) => void }
 
-/** As far down as the node looks for headings. */
-const headerRows = Array.from({ length: 61 }, (_, i) => String(i + 1))
-
 export function Columns({ disabled, ...props }: Props & { disabled: boolean }) {
   const { t } = useWords()
   const { preview, choices, choose } = props
@@ -46,22 +43,6 @@ export function Columns({ disabled, ...props }: Props & { disabled: boolean }) {
   return (
     <fieldset className={css.card} disabled={disabled}>
       <div className={css.options}>
-        {preview.sheets.length > 1 && (
-          <NativeSelect
-            size="xs"
-            label={t('sheets.sheet')}
-            data={preview.sheets}
-            value={choices.sheet ?? preview.sheet}
-            onChange={(e) => choose({ sheet: e.currentTarget.value })}
-          />
-        )}
-        <NativeSelect
-          size="xs"
-          label={t('sheets.header')}
-          data={preview.header === 0 ? [{ value: '0', label: t('sheets.noHeader') }, ...headerRows] : headerRows}
-          value={choices.header ?? preview.header}
-          onChange={(e) => choose({ sheet: preview.sheet, header: Number(e.currentTarget.value) })}
-        />
         <NativeSelect
           size="xs"
           label={t('sheets.dates')}

@@ -20,10 +20,10 @@ test('the preview names what is held back and warns of doubles before anything i
   const { distribute, onClose } = await choose({ communes: [share], omitted, notes: [] })
   expect((await screen.findByRole('row', { name: /Mông Ân/ })).textContent).toMatch(/4, 9.*Không có xã này/)
   expect(screen.getByText(/tính hai lần/)).toBeTruthy()
-  expect(distribute.mock.calls).toEqual([[{ content: 'eA==' }]])
+  expect(distribute.mock.calls).toEqual([[{ content: 'eA==', sheets: [] }]])
   await userEvent.click(screen.getByRole('button', { name: 'Gửi 12 dòng cho 1 xã' }))
   await waitFor(() => expect(onClose).toHaveBeenCalled())
-  expect(distribute).toHaveBeenLastCalledWith({ content: 'eA==', send: true })
+  expect(distribute).toHaveBeenLastCalledWith({ content: 'eA==', sheets: [], send: true })
 })
 
 test('a list that the communes already have cannot be sent', async () => {
@@ -46,7 +46,35 @@ test('rows that resemble records are sent only after they were ticked and previe
   await userEvent.click(box)
   await userEvent.click(await screen.findByRole('button', { name: 'Gửi 2 dòng cho 1 xã' }))
   expect(distribute.mock.calls.slice(1)).toEqual([
-    [{ content: 'eA==', similar: true }],
-    [{ content: 'eA==', similar: true, send: true }],
+    [{ content: 'eA==', sheets: [], similar: true }],
+    [{ content: 'eA==', sheets: [], similar: true, send: true }],
   ])
+})
+
+test('nothing is sent past a difference until it is accepted, and another difference is asked about again', async () => {
+  const rows = [
+    { number: 1, text: 'Tên · Số tiền', kind: 'heading' as const },
+    { number: 2, text: 'Cầu · 30', kind: 'data' as const, doubted: true },
+  ]
+  const asking = (text: string): Distribution => ({
+    communes: [share],
+    omitted: [],
+    notes: [{ vi: text, en: '' }],
+    layout: { sheets: [{ name: 'Một', header: 1, rows }], questions: [{ vi: text, en: '' }] },
+  })
+  const { distribute } = await choose(asking('lệch 30'))
+  await screen.findByText('Lệch 30.')
+  const send = () => screen.getByRole('button', { name: 'Gửi 12 dòng cho 1 xã' })
+  const accept = () => userEvent.click(screen.getByRole('checkbox', { name: /chấp nhận/ }))
+  expect(send()).toHaveProperty('disabled', true)
+  await accept()
+  expect(send()).toHaveProperty('disabled', false)
+  distribute.mockResolvedValue(asking('lệch 5'))
+  await userEvent.click(screen.getByRole('checkbox', { name: 'Dòng 2' }))
+  await screen.findByText('Lệch 5.')
+  expect(send()).toHaveProperty('disabled', true)
+  await accept()
+  await userEvent.click(send())
+  const sheets = [{ name: 'Một', take: true, take_rows: [], leave_rows: [2] }]
+  await waitFor(() => expect(distribute).toHaveBeenLastCalledWith({ content: 'eA==', sheets, send: true }))
 })

@@ -4,6 +4,7 @@ import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import type { CommuneList, Distribution } from '../../base/api/communeLists'
 import { useWrite } from '../../base/api/queries'
+import type { Layout, SheetChoice } from '../../base/api/sheets'
 import { showCount } from '../../base/format/number'
 import { capital } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
@@ -16,6 +17,8 @@ import { Table, type Column } from '../../base/ui/Table'
 import { FileChooser } from './FileChooser'
 import { FileNotes } from './FileNotes'
 import { listContent } from './listContent'
+import { FileLayout } from './FileLayout'
+import { useAcceptance, withoutQuestions } from './useAcceptance'
 
 type Kind = 'staff' | 'rows'
 type Props = { kind: Kind; distribute: (list: CommuneList) => Promise<Distribution>; onClose: () => void }
@@ -49,18 +52,24 @@ export function DistributeDialog({ kind, distribute, onClose }: Props) {
       onClose()
     },
   })
-  // The box stays while its preview is read again, so that it keeps the focus.
+  // The box and the layout stay while the preview is read again, so that they keep the focus.
   const [similarRows, setSimilarRows] = useState(0)
+  const [layout, setLayout] = useState<Layout>()
   const preview = useMutation({
     gcTime: 0,
-    mutationFn: async ({ file, similar }: { file: File; similar: boolean }) => {
+    mutationFn: async ({ file, similar, sheets }: { file: File; similar: boolean; sheets: SheetChoice[] }) => {
       send.reset()
-      const asked = { content: await listContent(file, t), ...(similar && { similar }) }
+      const asked = { content: await listContent(file, t), sheets, ...(similar && { similar }) }
       return { asked, list: await distribute(asked) }
     },
     onSettled: (answer) => setSimilarRows(answer?.list.similar ?? 0),
   })
   const [list, chosen] = [preview.data?.list, preview.variables]
+  const acceptance = useAcceptance(chosen?.file, layout)
+  const read = (next: NonNullable<typeof chosen>) => {
+    if (next.file !== chosen?.file) setLayout(undefined)
+    preview.mutate(next, { onSuccess: (answer) => setLayout(answer.list.layout) })
+  }
   // A list of officers also withdraws the proposals that it no longer has.
   const changes = list !== undefined && total(list, 'new') + (kind === 'staff' ? total(list, 'others') : 0) > 0
   return (
@@ -69,7 +78,7 @@ export function DistributeDialog({ kind, distribute, onClose }: Props) {
       size="xl"
       onClose={onClose}
       mutation={send}
-      disabled={!changes}
+      disabled={!changes || acceptance.waits}
       submitLabel={
         changes && total(list, 'new') > 0 ? t('communeLists.sendRows', counts(list)) : t('communeLists.send')
       }
@@ -78,7 +87,7 @@ export function DistributeDialog({ kind, distribute, onClose }: Props) {
       <p>{t(`communeLists.${kind}.hint`)}</p>
       <div>
         <FileChooser
-          pick={(file) => file !== null && preview.mutate({ file, similar: false })}
+          pick={(file) => file !== null && read({ file, sheets: [], similar: false })}
           first={list === undefined}
           disabled={send.isPending}
         />{' '}
@@ -90,9 +99,17 @@ export function DistributeDialog({ kind, distribute, onClose }: Props) {
           description={t('communeLists.similarHint')}
           checked={chosen.similar}
           disabled={send.isPending}
-          onChange={() => preview.mutate({ ...chosen, similar: !chosen.similar })}
+          onChange={() => read({ ...chosen, similar: !chosen.similar })}
         />
       )}
+      <FileLayout
+        oneSheet={kind === 'rows'}
+        layout={layout}
+        choices={chosen?.sheets}
+        choose={(sheets) => chosen !== undefined && read({ ...chosen, sheets })}
+        acceptance={acceptance}
+        disabled={send.isPending}
+      />
       {preview.isPending && <Reading />}
       {preview.isError && <ProblemNote error={preview.error} title={t('sheets.unreadable')} />}
       {list !== undefined && <Shares kind={kind} list={list} />}
@@ -136,7 +153,7 @@ function Shares({ kind, list }: { kind: Kind; list: Distribution }) {
         </>
       )}
       {mayDouble && <Note tone="wait">{t('communeLists.mayDouble')}</Note>}
-      <FileNotes notes={list.notes} tone={kind === 'rows' ? 'wait' : 'plain'} />
+      <FileNotes notes={withoutQuestions(list.notes, list.layout)} tone={kind === 'rows' ? 'wait' : 'plain'} />
       <Table
         plain
         label={t(`communeLists.${kind}.title`)}

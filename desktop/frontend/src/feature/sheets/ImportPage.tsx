@@ -12,6 +12,7 @@ import { Reading } from '../../base/ui/Reading'
 import { saveFile } from '../../base/ui/saveFile'
 import { Columns, OpenQuestions } from './Columns'
 import { FileChooser } from './FileChooser'
+import { FileLayout } from './FileLayout'
 import { fileName } from '../../base/format/fileName'
 import { dotted } from '../../base/format/text'
 import { Outcome } from './Outcome'
@@ -24,6 +25,7 @@ export function ImportPage({ schema, collection }: CollectionProps) {
   const { t, label } = useWords()
   const steps = useImport(collection.id)
   const { chosen, preview, look, work } = steps
+  const saved = work.data?.result !== undefined && work.variables?.dry === false
   const title = t('sheets.title', { list: label(collection.label) })
   const actions = preview !== null && (
     <>
@@ -42,6 +44,14 @@ export function ImportPage({ schema, collection }: CollectionProps) {
       >
         {look.isError && <ProblemNote error={look.error} title={t('sheets.unreadable')} />}
         {preview === null && (look.isPending ? <Reading /> : <Start collection={collection} steps={steps} />)}
+        <FileLayout
+          oneSheet
+          layout={saved ? undefined : steps.layout}
+          choices={chosen?.choices.sheets}
+          choose={(sheets, otherColumns) => steps.choose(otherColumns ? { sheets } : { ...chosen?.choices, sheets })}
+          acceptance={steps.acceptance}
+          disabled={work.isPending}
+        />
         {preview !== null && chosen !== undefined && (
           <div className={css.sides}>
             <Columns
@@ -55,6 +65,7 @@ export function ImportPage({ schema, collection }: CollectionProps) {
             <Outcome
               work={work}
               overwrite={steps.overwrite}
+              unaccepted={!saved && steps.acceptance.waits}
               notes={preview.notes}
               questions={<OpenQuestions columns={preview.columns} choices={chosen.choices} />}
             />
@@ -106,18 +117,19 @@ function Chooser({ steps: { pick, preview, work } }: { steps: Import }) {
 }
 
 /** One button leads through all steps, and keeps the focus. A double click takes just one step. */
-function NextStep({ collection, steps: { work, look, resumes, run } }: { collection: Collection; steps: Import }) {
+function NextStep({ collection, steps }: { collection: Collection; steps: Import }) {
+  const { work, look, resumes, run, acceptance } = steps
   const { t, language } = useWords()
-  const next = (): [string, () => void] => {
+  const next = (): [text: string, act: () => void, unaccepted?: boolean] => {
     const report = work.data?.result
     const saves = work.variables === undefined ? resumes : !work.variables.dry
     if (report === undefined) return [t(saves ? 'sheets.goOn' : 'sheets.try'), () => run(!saves)]
     const count = report.created + report.changed
     if (saves || count === 0) return [t('sheets.open'), () => navigate(paths.list(collection.id))]
-    return [t('sheets.take', { n: showCount(count, language) }), () => run(false)]
+    return [t('sheets.take', { n: showCount(count, language) }), () => run(false), acceptance.waits]
   }
-  const [text, act] = next()
-  const waits = work.isPending || look.isError
+  const [text, act, unaccepted = false] = next()
+  const waits = work.isPending || look.isError || unaccepted
   return (
     <Button
       size="sm"

@@ -12,14 +12,15 @@ import { saveFile } from '../../base/ui/saveFile'
 import { fileName } from '../../base/format/fileName'
 import { Meter } from '../../base/ui/Meter'
 import css from './sheets.module.css'
+import { withoutQuestions } from './useAcceptance'
 import type { Import } from './useImport'
 
 const counts = ['created', 'changed', 'unchanged', 'repeated', 'held', 'rejected'] as const
 const levels = ['held', 'left-out', 'doubtful', 'flagged', 'noted'] as const
 
-type Props = Pick<Import, 'work' | 'overwrite'> & { notes: Label[]; questions: ReactNode }
+type Props = Pick<Import, 'work' | 'overwrite'> & { notes: Label[]; questions: ReactNode; unaccepted: boolean }
 
-export function Outcome({ work, overwrite, notes, questions }: Props) {
+export function Outcome({ work, overwrite, notes, questions, unaccepted }: Props) {
   const { t, label, language } = useWords()
   const made = work.data ?? null
   const dry = work.variables?.dry ?? true
@@ -42,17 +43,23 @@ export function Outcome({ work, overwrite, notes, questions }: Props) {
         </Note>
       )}
       {dry && questions}
-      {(made?.result.notes ?? notes).map((note) => (
+      {withoutQuestions(made?.result.notes ?? notes, dry ? made?.result.layout : undefined).map((note) => (
         <Note key={note.vi} tone="plain">
           {capital(label(note))}
         </Note>
       ))}
-      {made !== null && <Report {...made} dry={dry} overwrite={overwrite} />}
+      {made !== null && <Report {...made} dry={dry} overwrite={overwrite} unaccepted={unaccepted} />}
     </section>
   )
 }
 
-function Report({ result, file, dry, overwrite }: Made<ImportReport> & Pick<Import, 'overwrite'> & { dry: boolean }) {
+function Report({
+  result,
+  file,
+  dry,
+  overwrite,
+  unaccepted,
+}: Made<ImportReport> & Pick<Props, 'overwrite' | 'unaccepted'> & { dry: boolean }) {
   const { t, language } = useWords()
   return (
     <>
@@ -69,7 +76,13 @@ function Report({ result, file, dry, overwrite }: Made<ImportReport> & Pick<Impo
       {result.held > 0 && (
         <Note tone="wait" title={t('sheets.heldTitle')}>
           <p>{t('sheets.heldHint')}</p>
-          <Button variant="default" size="compact-sm" mt="xs" onClick={({ detail }) => detail < 2 && overwrite()}>
+          <Button
+            variant="default"
+            size="compact-sm"
+            mt="xs"
+            disabled={unaccepted}
+            onClick={({ detail }) => detail < 2 && overwrite()}
+          >
             {t(dry ? 'sheets.overwriteAll' : 'sheets.overwrite', { n: showCount(result.held, language) })}
           </Button>
         </Note>

@@ -6,6 +6,8 @@ import { useApi } from '../../base/api/queries'
 import type { Choices, ImportMode, Preview } from '../../base/api/sheets'
 import { useWords } from '../../base/i18n'
 import { useWork } from '../../base/ui/useWork'
+import { withoutRows } from './withoutRows'
+import { useAcceptance } from './useAcceptance'
 
 type Chosen = { file: File; choices: Choices }
 
@@ -47,7 +49,11 @@ export function useImport(collection: string) {
     work.reset()
     look.mutate(next, { onSuccess: setPreview })
   }
+  const layout = work.data?.result.layout ?? preview?.layout
+  const acceptance = useAcceptance(chosen?.file, layout)
   return {
+    layout,
+    acceptance,
     chosen,
     preview,
     look,
@@ -55,12 +61,13 @@ export function useImport(collection: string) {
     unfinished,
     forget: () => forget.mutate(),
     resumes: chosen !== undefined && isUnfinished(chosen.file) && chosen.choices === unfinished?.choices,
-    /** A file that was corrected and is chosen again keeps its choices. */
+    /** A file that was corrected and is chosen again keeps its choices, except those of rows, which may have moved. */
     pick: (file: File | null | undefined) => {
       if (file === null || file === undefined || work.isPending) return
       const earlier = chosen?.file.name === file.name && !look.isError ? chosen : isUnfinished(file) ? unfinished : null
       setPreview(null)
-      show({ file, choices: earlier?.choices ?? {} })
+      const choices = earlier?.choices ?? {}
+      show({ file, choices: isUnfinished(file) ? choices : withoutRows(choices) })
     },
     choose: (choices: Choices) => chosen !== undefined && show({ ...chosen, choices }),
     run: (dry: boolean) => chosen !== undefined && work.mutate({ ...chosen, dry }),

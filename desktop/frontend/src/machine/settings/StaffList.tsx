@@ -4,6 +4,7 @@ import { useMutation, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import type { StaffRow } from '../../base/api/communeLists'
 import { useApi, useNode, useWrite } from '../../base/api/queries'
+import type { Layout, SheetChoice } from '../../base/api/sheets'
 import type { Schema } from '../../base/api/types'
 import { capital, dotted } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
@@ -17,6 +18,8 @@ import { DistributeButton } from '../../feature/sheets/DistributeDialog'
 import { FileChooser } from '../../feature/sheets/FileChooser'
 import { FileNotes } from '../../feature/sheets/FileNotes'
 import { listContent } from '../../feature/sheets/listContent'
+import { FileLayout } from '../../feature/sheets/FileLayout'
+import { useAcceptance } from '../../feature/sheets/useAcceptance'
 
 type Props = { schema: Schema; onAdded?: () => void }
 
@@ -70,13 +73,21 @@ function Review({ schema, start, onAdded, onClose }: Props & { start: StaffRow[]
   }
   const preview = useMutation({
     gcTime: 0,
-    mutationFn: async (file: File) => api.previewStaff({ content: await listContent(file, t) }),
+    mutationFn: async ({ file, sheets }: { file: File; sheets: SheetChoice[] }) =>
+      api.previewStaff({ content: await listContent(file, t), sheets }),
     onMutate: () => {
       setRows([])
       accept.reset()
     },
-    onSuccess: (list) => setRows(list.rows),
   })
+  const chosen = preview.variables
+  // The layout stays while the file is read again, so that it keeps the focus.
+  const [layout, setLayout] = useState<Layout>()
+  const acceptance = useAcceptance(chosen?.file, layout)
+  const read = (file: File, sheets: SheetChoice[]) => {
+    if (file !== chosen?.file) setLayout(undefined)
+    preview.mutate({ file, sheets }, { onSuccess: (list) => (setRows(list.rows), setLayout(list.layout)) })
+  }
   const ticked = rows.filter(({ add }) => add)
   const submitLabel = () => {
     if (ticked.length > 0) return t('staffList.add', { count: ticked.length })
@@ -89,7 +100,7 @@ function Review({ schema, start, onAdded, onClose }: Props & { start: StaffRow[]
       onClose={onClose}
       mutation={accept}
       enterSubmits={false}
-      disabled={rows.length === 0 || ticked.some(({ roles }) => roles.length === 0)}
+      disabled={rows.length === 0 || acceptance.waits || ticked.some(({ roles }) => roles.length === 0)}
       submitLabel={submitLabel()}
       onSubmit={() => accept.mutate(rows, { onSuccess })}
     >
@@ -97,16 +108,22 @@ function Review({ schema, start, onAdded, onClose }: Props & { start: StaffRow[]
       {!fromProvince && (
         <div>
           <FileChooser
-            pick={(file) => file !== null && preview.mutate(file)}
+            pick={(file) => file !== null && read(file, [])}
             first={rows.length === 0}
             disabled={accept.isPending}
           />{' '}
-          {preview.variables?.name}
+          {chosen?.file.name}
         </div>
       )}
+      <FileLayout
+        layout={layout}
+        choices={chosen?.sheets}
+        choose={(sheets) => chosen !== undefined && read(chosen.file, sheets)}
+        acceptance={acceptance}
+        disabled={accept.isPending}
+      />
       {preview.isPending && <Reading />}
       {preview.isError && <ProblemNote error={preview.error} title={t('sheets.unreadable')} />}
-      <FileNotes notes={preview.data?.warnings ?? []} tone="wait" />
       {(fromProvince || preview.isSuccess) && <People schema={schema} rows={rows} setRows={setRows} />}
       <FileNotes notes={preview.data?.notes ?? []} />
     </FormDialog>

@@ -1,10 +1,11 @@
 // The page on which a province makes or changes a register. The node judges the definition; see definitions' doc.go.
-import { Button, FileButton, Menu, NativeSelect, TextInput } from '@mantine/core'
+import { Button, FileButton, Menu, TextInput } from '@mantine/core'
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import { useState, type DragEvent, type ReactNode } from 'react'
 import type { RegisterDetail } from '../../base/api/definitions'
 import type { Catalog, Definition, Recipients } from '../../base/api/editor'
 import { useApi } from '../../base/api/queries'
+import type { SheetChoice } from '../../base/api/sheets'
 import { navigate, paths } from '../../base/ui/router'
 import { definitionsKey, useDefinitions } from '../definitions/queries'
 import { useWords } from '../../base/i18n'
@@ -23,6 +24,8 @@ import { Preview } from './Preview'
 import { Problems } from './Problems'
 import { SendCard } from './SendCard'
 import { useFile, useVerdict, type Dropped, type Work } from './useEditor'
+import { FileLayout } from '../../feature/sheets/FileLayout'
+import { useAcceptance } from '../../feature/sheets/useAcceptance'
 
 const accepted = '.xlsx,.xls,.csv,.txt,.yaml,.yml'
 const isUnsaved = ({ unsaved }: Work) => unsaved
@@ -84,7 +87,7 @@ function Session({ catalog, start, draftKey }: { catalog: Catalog; start: Work; 
         <Start file={file} begin={(named) => set({ definition: named, unsaved: true })} />
       ) : (
         <Editor
-          key={file.dropped?.read}
+          key={file.dropped?.list.name}
           {...{ catalog, detail, start, work, definition, set, file, takesFile }}
           kept={draft.kept}
         />
@@ -171,6 +174,14 @@ function Editor({ catalog, detail, start, work, definition, set, kept, file, tak
   const change = (changed: Definition) => set({ definition: changed, unsaved: true })
   const editing = { definition, sent: detail?.sent ?? null, change, verdict, dropped: file.dropped }
   const builtIn = catalog.built_in.find(({ id }) => id === definition.id)
+  const acceptance = useAcceptance(file.dropped?.list.content, verdict.layout)
+  const chooseSheets = (sheets: SheetChoice[], otherColumns: boolean) => {
+    if (file.dropped === null) return
+    const { list, proposal } = file.dropped
+    const isUnedited = JSON.stringify({ ...definition, id: '' }) === JSON.stringify(proposal.definition)
+    file.chooseRows(sheets)
+    if (otherColumns || isUnedited) file.reading.mutate({ ...list, sheets })
+  }
   const store = useMutation({
     mutationFn: async (to: Recipients | null) => {
       const { draft, revision } = await api.saveDefinition(definition, work.revision)
@@ -230,7 +241,7 @@ function Editor({ catalog, detail, start, work, definition, set, kept, file, tak
   const state = work.unsaved || detail?.changed !== false ? (version > 0 ? 'changed' : 'draft') : 'sent'
   const lead = (
     <>
-      {file.dropped && <Origin dropped={file.dropped} read={file.reading.mutate} />}
+      {file.dropped && <Origin dropped={file.dropped} />}
       {t(`editor.state.${state}`, { version })}
       {work.unsaved && kept && ` · ${t('editor.kept')}`}
       <Problems of={verdict.problems.filter(({ field, count, list }) => (field ?? count ?? list) === undefined)} />
@@ -247,14 +258,21 @@ function Editor({ catalog, detail, start, work, definition, set, kept, file, tak
           {file.leftOut.map(label).join('; ')}
         </Note>
       )}
-      <div className={css.cards}>
+      <FileLayout
+        oneSheet
+        layout={verdict.layout}
+        choices={file.dropped?.list.sheets}
+        choose={chooseSheets}
+        acceptance={acceptance}
+      />
+      <div key={file.dropped?.read} className={css.cards}>
         <FieldsCard {...editing} builtIn={builtIn} />
         <Preview {...editing} />
         {builtIn?.countable === false ? <span /> : <CountsCard {...editing} />}
         <SendCard
           deliveries={detail?.communes}
           waves={catalog.waves}
-          problems={verdict.problems.length}
+          problems={verdict.problems.length + (acceptance.waits ? 1 : 0)}
           busy={store.isPending}
           send={store.mutate}
         />
@@ -274,30 +292,15 @@ function Editor({ catalog, detail, start, work, definition, set, kept, file, tak
   )
 }
 
-/** Says what was read from the dropped list, and offers its other sheets. */
-function Origin({ dropped: { list, proposal }, read }: { dropped: Dropped; read: File['reading']['mutate'] }) {
+/** Says what was read from the dropped list. */
+function Origin({ dropped: { list, proposal } }: { dropped: Dropped }) {
   const { t } = useWords()
   const facts = [
     t('editor.from', { name: list.name, rows: proposal.rows, fields: proposal.sources.length }),
     proposal.dropped.length > 0 && t('editor.droppedColumns', { names: proposal.dropped.join(', ') }),
     proposal.skipped > 0 && t('editor.skippedRows', { count: proposal.skipped }),
   ]
-  return (
-    <>
-      {proposal.sheets.length > 1 && (
-        <NativeSelect
-          size="xs"
-          display="inline-block"
-          mr={8}
-          aria-label={t('editor.sheet')}
-          data={proposal.sheets}
-          value={proposal.sheet}
-          onChange={(event) => read({ ...list, sheet: event.currentTarget.value })}
-        />
-      )}
-      {facts.filter(Boolean).join(', ')} ·{' '}
-    </>
-  )
+  return <>{facts.filter(Boolean).join(', ')} · </>
 }
 
 function NameDialog(props: { definition: Definition; change: (definition: Definition) => void; close: () => void }) {

@@ -1,11 +1,12 @@
 // The state of the editor: what is typed, the dropped list, and what the node says of both.
 import { useDebouncedValue } from '@mantine/hooks'
 import { keepPreviousData, useMutation, useQuery } from '@tanstack/react-query'
-import { useState } from 'react'
+import { useRef, useState } from 'react'
 import { base64Of } from '../../base/api/base64'
 import type { Definition, DroppedList, Proposal } from '../../base/api/editor'
 import { Problem } from '../../base/api/problem'
 import { useApi } from '../../base/api/queries'
+import type { SheetChoice } from '../../base/api/sheets'
 import type { Label } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
 
@@ -30,6 +31,7 @@ export function useFile(take: (definition: Definition, revision?: string) => voi
   const { t } = useWords()
   const [dropped, setDropped] = useState<Dropped | null>(null)
   const [leftOut, setLeftOut] = useState<Label[]>([])
+  const latest = useRef<DroppedList>(null)
   const reading = useMutation({
     gcTime: 0,
     mutationFn: async (from: File | DroppedList) => {
@@ -40,14 +42,19 @@ export function useFile(take: (definition: Definition, revision?: string) => voi
         setLeftOut(read.left_out)
         return take(read.definition, read.revision)
       }
-      const list = from instanceof File ? { name: from.name, content: await base64Of(from) } : from
+      const list = from instanceof File ? { name: from.name, content: await base64Of(from), sheets: [] } : from
+      latest.current = list
       const proposal = await api.proposeDefinition(list)
+      if (latest.current !== list) return // She has chosen again meanwhile.
       setDropped((last) => ({ list: { ...list, sheet: proposal.sheet }, proposal, read: (last?.read ?? 0) + 1 }))
       setLeftOut([])
       take(proposal.definition)
     },
   })
-  return { dropped, leftOut, reading, forget: () => (setDropped(null), setLeftOut([])) }
+  /** Chooses other rows for the trial, and keeps the fields that she has edited. */
+  const chooseRows = (sheets: SheetChoice[]) =>
+    setDropped((last) => last && { ...last, list: { ...last.list, sheets } })
+  return { dropped, chooseRows, leftOut, reading, forget: () => (setDropped(null), setLeftOut([])) }
 }
 
 /** Checks a definition shortly after each change, and tries it on the dropped list. */
@@ -59,9 +66,9 @@ export function useVerdict(definition: Definition, dropped: Dropped | null) {
   const sound = check.data?.problems.length === 0
   const trial = useQuery({
     ...once,
-    queryKey: ['editor', settled, dropped?.read],
-    queryFn: () => (dropped === null ? null : api.tryDefinition(settled, dropped.list)),
-    enabled: sound && !check.isPlaceholderData,
+    queryKey: ['editor', settled, dropped?.read, dropped?.list.sheets],
+    queryFn: async () => dropped && { ...(await api.tryDefinition(settled, dropped.list)), read: dropped.read },
+    enabled: sound && !check.isPlaceholderData && settled === definition,
   })
   // While the definition has problems, the last form that worked stays in sight.
   const [preview, setPreview] = useState<typeof check.data>()
@@ -71,6 +78,7 @@ export function useVerdict(definition: Definition, dropped: Dropped | null) {
     error: check.error,
     preview,
     trial: dropped === null || !sound || trial.isError ? undefined : (trial.data ?? undefined),
+    layout: (trial.data?.read !== dropped?.read ? undefined : trial.data?.layout) ?? dropped?.proposal.layout,
     trialError: dropped === null || !sound ? null : trial.error,
   }
 }

@@ -1,5 +1,5 @@
 // How the node has understood a list's columns and words, for the officer to correct.
-import { Button, Checkbox, NativeSelect } from '@mantine/core'
+import { Button, NativeSelect } from '@mantine/core'
 import type { ListColumn, ListPreview, ListWord } from '../../../base/api/householdLists'
 import type { Schema } from '../../../base/api/types'
 import { useWords } from '../../../base/i18n'
@@ -37,7 +37,6 @@ export function ListColumns({ preview, steps: { choices, choose } }: Props) {
       ),
     },
   ]
-  const skipped = choices.skip_sheets ?? []
   const chooseOrder = (order: string) =>
     order === 'dmy' || order === 'mdy' ? choose({ dates: order }) : choose({}, 'dates')
   return (
@@ -53,22 +52,6 @@ export function ListColumns({ preview, steps: { choices, choose } }: Props) {
           value={choices.dates ?? ''}
           onChange={(event) => chooseOrder(event.currentTarget.value)}
         />
-        {preview.sheets.length > 1 &&
-          preview.sheets.map(({ name, used }) => (
-            <Checkbox
-              key={name}
-              size="xs"
-              label={t('lists.sheet', { name })}
-              checked={used && !skipped.includes(name)}
-              disabled={!used && !skipped.includes(name)}
-              onChange={(event) =>
-                choose({
-                  skip_sheets: event.currentTarget.checked ? skipped.filter((s) => s !== name) : [...skipped, name],
-                  take: [],
-                })
-              }
-            />
-          ))}
       </div>
       <Table
         plain

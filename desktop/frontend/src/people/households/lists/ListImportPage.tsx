@@ -26,6 +26,8 @@ import { capital } from '../../../base/format/text'
 import { FileNotes } from '../../../feature/sheets/FileNotes'
 import css from './lists.module.css'
 import { useListImport, type ListImport } from './useListImport'
+import { FileLayout } from '../../../feature/sheets/FileLayout'
+import { withoutQuestions } from '../../../feature/sheets/useAcceptance'
 
 export function ListImportPage({ schema }: { schema: Schema }) {
   const { t } = useWords()
@@ -69,7 +71,13 @@ function Steps({ schema }: { schema: Schema }) {
             <AboutList key={file?.id} preview={preview} steps={steps} />
             <fieldset className={css.stack} disabled={work.isPending}>
               {preview.problem !== undefined && <Note tone={asks ? 'wait' : 'bad'}>{label(preview.problem)}</Note>}
-              {preview.notes.map((note) => (
+              <FileLayout
+                layout={preview.layout}
+                choices={steps.choices.sheets}
+                choose={(sheets, otherColumns) => steps.choose(otherColumns ? { sheets, take: [] } : { sheets })}
+                acceptance={steps.acceptance}
+              />
+              {withoutQuestions(preview.notes, preview.layout).map((note) => (
                 <Note key={note.vi} tone="wait">
                   {capital(label(note))}
                 </Note>
@@ -139,7 +147,7 @@ function AboutList({ preview, steps }: { preview: ListPreview; steps: ListImport
         onSubmit={submit}
         mutation={work}
         enterSubmits={false}
-        disabled={preview.saves === 0 || steps.reading}
+        disabled={preview.saves === 0 || steps.reading || steps.acceptance.waits}
         submitLabel={t(work.data === null ? 'sheets.goOn' : 'lists.import')}
         busyLabel={t('lists.importing')}
         actions={

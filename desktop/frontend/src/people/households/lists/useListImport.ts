@@ -8,6 +8,8 @@ import { useApi } from '../../../base/api/queries'
 import type { Watch } from '../../../base/api/sheets'
 import { useWords } from '../../../base/i18n'
 import { useWork } from '../../../base/ui/useWork'
+import { useAcceptance } from '../../../feature/sheets/useAcceptance'
+import { withoutRows } from '../../../feature/sheets/withoutRows'
 
 const maxMegabytes = 8
 
@@ -33,7 +35,7 @@ export function useListImport() {
   const { t } = useWords()
   const api = useApi()
   const client = useQueryClient()
-  const [choices, setChoices] = useState<ListChoices>({})
+  const [choices, setChoices] = useState<ListChoices>({ sheets: [] })
   const read = useMutation({
     gcTime: 0,
     mutationFn: async (file: File): Promise<Picked> => {
@@ -65,8 +67,10 @@ export function useListImport() {
       void client.invalidateQueries({ predicate: ({ queryKey }) => queryKey[0] !== 'list-preview' })
     }
   })
+  const acceptance = useAcceptance(file, look.data?.layout)
   return {
     file,
+    acceptance,
     error: read.error ?? look.error,
     reading: read.isPending || look.isFetching,
     preview: look.data,
@@ -75,7 +79,7 @@ export function useListImport() {
     /** A file that was corrected and is chosen again keeps what was said about its columns and words. */
     pick: (picked: File | null | undefined) => {
       if (picked === null || picked === undefined || work.isPending) return
-      setChoices(picked.name === file?.name ? { ...choices, take: [] } : {})
+      setChoices(picked.name === file?.name ? { ...withoutRows(choices), take: [] } : { sheets: [] })
       work.reset()
       read.mutate(picked)
     },
