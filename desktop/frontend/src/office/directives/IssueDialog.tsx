@@ -9,6 +9,7 @@ import { dotted } from '../../base/format/text'
 import { useKeptDraft } from '../../base/drafts/useKeptDraft'
 import { navigate, paths } from '../../base/ui/router'
 import { officeDay, plusDays, readDay, showDate } from '../../base/format/time'
+import { readQuantity } from '../../base/schema/numbers'
 import { showPeriod } from '../kpi/periods'
 import { useDirectives, useFigures } from '../kpi/queries'
 import { useFigureWords } from '../kpi/words'
@@ -70,7 +71,7 @@ export function IssueButton({
 
 function draftOf(typed: Typed, now: number): DirectiveDraft {
   const day = (text: string) => readDay(text, now) ?? ''
-  const target = (text = '') => (/^\d+([.,]\d{1,2})?$/.test(text.trim()) ? Number(text.replace(',', '.')) : NaN)
+  const target = (text = '') => readQuantity(text, 0) ?? readQuantity(text, 2) ?? NaN
   const by = dimensions.find((known) => known === typed.by)
   const aims = typed.figures.map((figure) => ({ figure, target: target(typed.targets[figure]) }))
   return {

@@ -1,5 +1,6 @@
 // A dossier's fee and its payment, as they are typed and as they are saved.
 import type { Collection, Rec, Values } from '../../base/api/types'
+import { readQuantity } from '../../base/schema/numbers'
 
 export type FeeFields = NonNullable<Collection['fee']>
 
@@ -8,15 +9,10 @@ export type FeeDraft = { amount: string; exemption: string; paid: boolean; recei
 
 export const noFee: FeeDraft = { amount: '', exemption: '', paid: false, receipt: '' }
 
-/** Reads "8000" and "8.000". Null for anything else. */
-function readAmount(typed: string): number | null {
-  return /^(\d{1,12}|\d{1,3}([., ]\d{3}){1,3})$/.test(typed.trim()) ? Number(typed.replace(/\D/g, '')) : null
-}
-
 /** What is to be paid, given what the node has worked out. Null if that isn't known. */
 export function amountOf(draft: FeeDraft, quoted: number | null): number | null {
   if (draft.exemption.trim() !== '') return 0
-  return draft.amount.trim() === '' ? quoted : readAmount(draft.amount)
+  return draft.amount.trim() === '' ? quoted : readQuantity(draft.amount, 0)
 }
 
 /** Whether the draft can't be saved as it stands: its amount is no number, or is paid without being known. */

@@ -6,6 +6,7 @@ import { useApi, useWrite } from '../../base/api/queries'
 import type { ScoreProduct, ScoreRequest, ScoreSheet } from '../../base/api/scores'
 import { useKeptDraft } from '../../base/drafts/useKeptDraft'
 import { useWords } from '../../base/i18n'
+import { readQuantity } from '../../base/schema/numbers'
 import { FormDialog } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
 import { paths } from '../../base/ui/router'
@@ -142,8 +143,8 @@ function Amount({ label, hint, value, min = 0, max, places = 0, set, clear }: Am
   const show = (n: number) => String(n).replace('.', language === 'vi' ? ',' : '.')
   const [first] = useState(value === undefined || value === mistyped ? '' : show(value))
   const read = (typed: string) => {
-    const n = Number(typed.replace(',', '.'))
-    return new RegExp(`^\\d+([.,]\\d{0,${places}})?$`).test(typed) && n >= min && n <= max ? n : mistyped
+    const n = readQuantity(typed.replace('.', ',').replace(/,$/, ''), places)
+    return n !== null && n >= min && n <= max ? n : mistyped
   }
   return (
     <TextInput
