@@ -92,6 +92,12 @@ func (w *writer) concerns(
 	if t.before.Shown() && wrongMark {
 		return rowmark.Differences(w.comparison(c, t.before.Values, given)), nil
 	}
+	if t.before.Shown() && strings.HasPrefix(row.Key, rowmark.ContentPrefix) &&
+		t.record.Ref.ID() != w.idOfKey(c, row.Key) {
+		if corrections := rowmark.Corrections(w.comparison(c, t.before.Values, given)); corrections != nil {
+			return corrections, nil
+		}
+	}
 	if t.before.Shown() {
 		return rowmark.Losses(w.comparison(c, t.before.Values, given)), nil
 	}

@@ -136,10 +136,16 @@ func (c *cell) notationOf(text string, scale float64) (numbers.Notation, *cause)
 		return numbers.Whole, nil
 	case shown != numbers.Unknown:
 		return shown, &readLikeColumn
-	case isWhole || scale < 1:
+	case c.isMoney, (isWhole || scale < 1) && hasNoUsualReading(text):
 		return numbers.Whole, &twoReadings
 	}
 	return numbers.Typed, &twoReadings
+}
+
+// hasNoUsualReading reports whether a number is ambiguous even to the page, which takes 1,125 for a fraction.
+func hasNoUsualReading(text string) bool {
+	_, _, err := numbers.Cut(text, numbers.Typed)
+	return errors.Is(err, numbers.ErrAmbiguous)
 }
 
 // findingAbout returns what a person should know about a number and its conversion, or nil. unit is the cell's own.

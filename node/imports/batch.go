@@ -66,7 +66,7 @@ func (v *converter) judge(row listrows.Row, mark string, seen map[digest]firstRo
 	}
 	j := v.convert(row, mark)
 	if j.fate == taken {
-		v.once(&j, seen)
+		v.once(&j, row.Row, seen)
 	}
 	if j.fate == taken {
 		v.addFormerKeys(&j, row.Row, j.read, seen)

@@ -74,9 +74,5 @@ func (v *converter) keyAtProvince(row sheet.Row, r Row) string {
 			r.Values[c.field.Name], _ = c.field.Parse(oneLine(v.gather(c, row).Text))
 		}
 	}
-	key := v.contentKey(row, r)
-	if _, count, isRepeat := strings.Cut(r.Key, "#"); isRepeat {
-		key += "#" + count
-	}
-	return key
+	return v.contentKey(row, r)
 }

@@ -110,6 +110,7 @@ func (v *converter) convert(classified listrows.Row, mark string) judged {
 			}
 		}
 	}
+	v.checkDeadline(&j)
 	v.addAccents(&j)
 	return j
 }

@@ -222,6 +222,8 @@ func (v *converter) dated(c *cell, from sheet.Cell, atEnd bool) (any, *RowError)
 var (
 	dayAndMonth = lazyregexp.New(`^\d\d?/\d\d?$`)
 	namedYear   = lazyregexp.New(`\bnam:? (20\d\d)\b`) // in folded text
+	// namedPeriod finds a month or a quarter with its year. A document's number, such as 30/2020, is none.
+	namedPeriod = lazyregexp.New(`\b(?:thang|t|qu[yi])[ .:]*(?:\d\d?|iv|i{1,3}) ?[/.,–-] ?(20\d\d)\b`)
 	yearOfTitle = cause{Doubtful, "title-year", "ô không ghi năm; đã lấy năm ghi ở đầu sổ",
 		"the cell has no year; the one in the list's title was taken"}
 )
@@ -235,12 +237,14 @@ func (v *converter) takesTitleYear(c *cell, from sheet.Cell) bool {
 }
 
 // titleYear returns the year that the rows above the headings name, or "" if they name none or several.
-func (t *table) titleYear() (year string) {
+func (t *table) titleYear() string { return cmp.Or(t.onlyYear(namedYear), t.onlyYear(namedPeriod)) }
+
+func (t *table) onlyYear(named *lazyregexp.Regexp) (year string) {
 	for _, row := range t.head {
 		if row.Number >= t.header.Number {
 			break
 		}
-		for _, m := range namedYear.FindAllStringSubmatch(schema.Fold(strings.Join(row.Filled(), " ")), -1) {
+		for _, m := range named.FindAllStringSubmatch(schema.Fold(strings.Join(row.Filled(), " ")), -1) {
 			if year != "" && year != m[1] {
 				return ""
 			}

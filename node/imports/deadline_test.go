@@ -1,6 +1,7 @@
 package imports_test
 
 import (
+	"os"
 	"testing"
 	"time"
 
@@ -23,5 +24,19 @@ columns:
 		if _, _, due := s.c.Fact(s.records["A1"]); due == nil || *due != want {
 			t.Errorf("%s: %v is not due until the end of 25 December", s.c.ID, s.records)
 		}
+	}
+}
+
+func TestDatesAroundTheNewYear(t *testing.T) {
+	sample := func(name string) string { return string(testkit.Must(os.ReadFile("testdata/" + name + ".xlsx"))) }
+	const head = ";;\nNội dung;Ngày giao;Hạn\n"
+	for _, c := range []struct{ file, want string }{
+		{sample("deadline-in-the-old-year"), "28/12/2026; 4 deadline-early"},
+		{sample("year-in-a-months-title"), "28/12/2026; 4 title-year; 4 deadline-guess"},
+		{"Quý IV-2025" + head + "a;28/12;28/12/2025\n", "28/12/2025; 3 title-year"},
+		{"Theo Nghị định 10/2020" + head + "a;28/12;\n", "3 not-a-date"},
+		{head + "a;28/12/2026 15:00;28/12/2026\n", "28/12/2026 15:00"},
+	} {
+		testkit.Equal(t, "the day and the findings", list(t, "tasks", c.file).shown("NgayGiao"), c.want)
 	}
 }

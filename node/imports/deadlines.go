@@ -158,3 +158,22 @@ func (v *converter) deadline(c *cell, from sheet.Cell, row sheet.Row) (sheet.Cel
 	}
 	return sheet.Cell{Text: date}, why
 }
+
+var deadlineEarly = cause{Doubtful, "deadline-early",
+	"hạn này trước ngày ở cột %s; có thể ô chỉ gõ ngày và tháng, và Excel đã tự thêm sai năm",
+	"this deadline is before the date in column %s; if it was typed without a year, Excel may have added the wrong one"}
+
+// checkDeadline points out a deadline that ends before its work begins, unless the register has its own check for that.
+func (v *converter) checkDeadline(j *judged) {
+	received, _, due := v.Collection.Fact(j.Values)
+	if v.basic || received == nil || due == nil || *due >= *received {
+		return
+	}
+	kpi := v.Collection.KPI
+	if !slices.ContainsFunc(v.Collection.Checks, func(c schema.Check) bool {
+		return slices.Contains(c.Order, kpi.Received) && slices.Contains(c.Order, kpi.Due)
+	}) {
+		day := time.UnixMilli(*due).In(v.Collection.Zone()).Format("02/01/2006")
+		j.note(deadlineEarly.found(v.columnOf(kpi.Received)), v.columnOf(kpi.Due), day)
+	}
+}

@@ -63,27 +63,37 @@ func hasEth(text string) bool {
 	return strings.ContainsFunc(text, func(r rune) bool { return r == 'Ð' || r == 'ð' || r == 'Ɖ' || r == 'ɖ' })
 }
 
-// addFormerKeys gives a row the other keys under which it may have been imported. Only the first row that has such a
-// key gets it, as only that one was imported. The row is given as it stands in the file, and as it was read.
+// addFormerKeys gives a row the other keys under which it may have been imported. Rows with the same former content
+// are counted as they were then. The row is given as it stands in the file, and as it was read.
 func (v *converter) addFormerKeys(j *judged, written, read sheet.Row, seen map[digest]firstRow) {
-	if v.former == nil || j.Mark != "" {
+	if v.Mapping != nil || j.Mark != "" {
 		return
 	}
 	keys := []string{v.keyWithStatusAsWritten(read, j.Row), v.keyAtProvince(read, j.Row)}
-	if was := v.former.convert(listrows.Row{Row: written}, ""); was.fate == taken {
-		keys = append(keys, was.Key, v.former.keyWithStatusAsWritten(written, was.Row))
+	if v.former != nil {
+		if was := v.former.convert(listrows.Row{Row: written}, ""); was.fate == taken {
+			keys = append(keys, was.Key, v.former.keyWithStatusAsWritten(written, was.Row))
+		}
 	}
-	for _, key := range keys {
-		if key == "" || key == j.Key {
+	keys = append(keys, v.keysOfOtherReadings(read, j.Row)...)
+	for i, key := range keys {
+		if key == "" || key == j.Key || strings.HasPrefix(j.Key, key+"#") || slices.Contains(keys[:i], key) {
 			continue
 		}
 		claim := digestOf("former\x00" + key)
-		_, claimed := seen[claim]
-		if _, isOthers := seen[v.identityOf(key)]; !claimed && !isOthers {
-			seen[claim], j.FormerKeys = firstRow{}, append(j.FormerKeys, key)
+		earlier := seen[claim].alike
+		if seen[claim] = (firstRow{alike: earlier + 1}); earlier > 0 && !isContentKey(key) {
+			continue
+		}
+		key = nthKey(key, earlier)
+		if _, isOthers := seen[v.identityOf(key)]; !isOthers && len(j.FormerKeys) < maxFormerKeys {
+			j.FormerKeys = append(j.FormerKeys, key)
 		}
 	}
 }
+
+// maxFormerKeys is how many the API takes for a row.
+const maxFormerKeys = 8
 
 // keyWithStatusAsWritten returns the key that a row without a number had before a person said what its status means:
 // an open list takes an unknown word as it is. It returns "" for other rows.

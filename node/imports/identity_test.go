@@ -108,9 +108,9 @@ func TestAnUnknownWordIsAskedAboutOnceAndRemembered(t *testing.T) {
 	testkit.Equal(t, "questions", asked(), "[Treo] [Sau Tết] 0")
 	answers := imports.Choices{Words: map[string]map[string]string{"TrangThai": {"Treo": "paused"},
 		"Han": {"Sau Tết": ""}}}
-	testkit.Equal(t, "answered", o.take("tasks", file, answers), "3 0 0 0")
+	testkit.Equal(t, "answered", o.take("tasks", file, answers), "202 0 0 0")
 	testkit.Equal(t, "questions next time", asked(), "[] [] 1")
-	testkit.Equal(t, "remembered", o.take("tasks", file, imports.Choices{}), "0 0 3 0")
+	testkit.Equal(t, "remembered", o.take("tasks", file, imports.Choices{}), "0 0 202 0")
 	other := imports.Choices{Words: map[string]map[string]string{imports.AnyField: {"treo": "Đang làm"}}}
 	o.take("tasks", "Nội dung;Tình trạng\nd;Treo\n", other)
 	testkit.Equal(t, "corrected", o.all("import_words", "Nghia"), "[<nil> Đang làm]")

@@ -105,9 +105,7 @@ func (v *converter) showSourceNumber(f *schema.Field, j *judged) {
 	}
 }
 
-const contentPrefix = "row/"
-
-func isContentKey(key string) bool { return strings.HasPrefix(key, contentPrefix) }
+func isContentKey(key string) bool { return strings.HasPrefix(key, rowmark.ContentPrefix) }
 
 // contentKey derives the key of a row without a number from all of its content except its serial number.
 func (v *converter) contentKey(row sheet.Row, r Row) string {
@@ -118,7 +116,7 @@ func (v *converter) contentKey(row sheet.Row, r Row) string {
 		}
 	}
 	slices.Sort(unread)
-	return fmt.Sprintf("%s%x", contentPrefix, digestOf(v.says(r)+strings.Join(unread, "\x00")))
+	return fmt.Sprintf("%s%x", rowmark.ContentPrefix, digestOf(v.says(r)+strings.Join(unread, "\x00")))
 }
 
 // says encodes a row's values without its key, for comparing and hashing rows. The encoding must never change, because
@@ -144,7 +142,7 @@ func digestOf(s string) digest {
 // firstRow holds the number and the content digest of the first row with a key.
 type firstRow struct {
 	number int32
-	alike  int32 // later rows that say the same under other serials
+	alike  int32 // later rows with the same content
 	says   digest
 }
 
@@ -153,27 +151,36 @@ func (v *converter) identityOf(key string) digest {
 	return digestOf(strings.ToUpper(v.Collection.NumberSpellings(key)[0]))
 }
 
-// countAlike gives a row without a number a key of its own if earlier rows said the same under other serials: a person
-// may have two copies certified twice in a day. The key counts these rows, so it survives a renumbering of the list.
-func (v *converter) countAlike(j *judged, seen map[digest]firstRow) {
-	serial := v.serialOf(j.read)
-	if serial == "" || !isContentKey(j.Key) {
+var equalRow = cause{Noted, "equal-row", "giống hệt dòng %d; vẫn nhập thành một mục riêng",
+	"equal to row %d; it is kept as an entry of its own"}
+
+// countAlike gives a row without a number a key of its own if earlier rows said the same: an office may buy two equal
+// fans on one day. The key counts these rows, so every machine finds the same keys, even after the list was sorted.
+func (v *converter) countAlike(j *judged, written sheet.Row, seen map[digest]firstRow) {
+	if !isContentKey(j.Key) {
 		return
 	}
-	key, entry := v.identityOf(j.Key), digestOf(j.Key+"\x00"+serial)
-	own, known := seen[entry]
-	if first, again := seen[key]; again && !known {
+	key := v.identityOf(j.Key)
+	first, again := seen[key]
+	// A row whose cells are all merged with those above it is the lower half of that entry.
+	if again && slices.ContainsFunc(written.Cells, func(c sheet.Cell) bool { return c.Text != "" && !c.Repeated }) {
 		first.alike++
-		seen[key], own = first, first
-	}
-	if seen[entry] = own; own.alike > 0 {
-		j.Key = fmt.Sprintf("%s#%d", j.Key, own.alike+1)
+		seen[key], j.Key = first, nthKey(j.Key, first.alike)
+		j.note(equalRow.found(first.number), "", "")
 	}
 }
 
+// nthKey returns the key of a row that follows so many others with the same content.
+func nthKey(key string, earlier int32) string {
+	if earlier == 0 {
+		return key
+	}
+	return fmt.Sprintf("%s#%d", key, earlier+1)
+}
+
 // once rejects a row whose key an earlier row of the file already had. seen holds the first row of each key.
-func (v *converter) once(j *judged, seen map[digest]firstRow) {
-	v.countAlike(j, seen)
+func (v *converter) once(j *judged, written sheet.Row, seen map[digest]firstRow) {
+	v.countAlike(j, written, seen)
 	key, says := v.identityOf(j.Key), digestOf(v.says(j.Row))
 	switch first, again := seen[key]; {
 	case !again:

@@ -63,6 +63,10 @@ var risks = map[rowmark.Risk]cause{
 		vi: "dòng này đưa trạng thái lùi lại; có thể tệp đã cũ",
 		en: "the row takes the status back; the file may be out of date",
 	},
+	rowmark.Corrects: {
+		vi: "có vẻ dòng này đã nhập trước đây với số khác; ghi theo tệp sẽ sửa mục đó chứ không thêm mục mới",
+		en: "this row seems to have been imported before with another number; applying it corrects that record",
+	},
 	rowmark.Revives: {
 		vi: "hồ sơ mang mã này đã bị xóa, và dòng này sẽ tạo lại hồ sơ đó; có thể tệp đã cũ",
 		en: "the record with this number was deleted, and the row creates it again; the file may be out of date",

@@ -24,7 +24,7 @@ type Report struct {
 	Changed   int
 	Unchanged int
 	Rejected  int // rows that could not be read
-	Repeated  int // rows equal to an earlier one
+	Repeated  int // rows with the key and the content of an earlier one
 	Held      int // rows that were not applied, because they might undo newer work
 
 	Flagged     map[string]int   // records flagged, by check

@@ -41,6 +41,9 @@ func (c *cell) readUnit(t *table) {
 			c.otherUnit = c.scale == 0 && (c.otherUnit || from.IsArea() && to.IsArea())
 		}
 	}
+	if from.Base == "" {
+		c.other = c.otherScaleOf(said)
+	}
 }
 
 // statedUnits returns the units of the lines above the table, such as "ĐVT: m2, triệu đồng".

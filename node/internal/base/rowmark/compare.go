@@ -20,6 +20,7 @@ const (
 	StatusBack  Risk = "status-back"  // the status would go back
 	Revives     Risk = "revives"      // a deleted record has the row's number
 	NotHere     Risk = "not-here"     // the row was exported from a record that this machine lacks
+	Corrects    Risk = "corrects"     // an earlier import read another number in the same row
 )
 
 // Concern is a risk of a row, with the values as text. They may be personal data.
@@ -145,6 +146,23 @@ func Losses(row Comparison) (concerns []Concern) {
 		case f.Name == row.Collection.StatusField && row.goesBack(f):
 			concerns = append(concerns, row.concern(StatusBack, f))
 		}
+	}
+	return concerns
+}
+
+// ContentPrefix begins the key of a row that has no number, and is recognised by its content.
+const ContentPrefix = "row/"
+
+// Corrections returns all that a row would change in the record that an earlier reading of it has made, if that
+// includes a number. Only a person knows which number is right.
+func Corrections(row Comparison) (concerns []Concern) {
+	changesNumber := false
+	for _, f := range row.differing() {
+		concerns = append(concerns, row.concern(Corrects, f))
+		changesNumber = changesNumber || f.Type.IsNumber() && row.Stored[f.Name] != nil
+	}
+	if !changesNumber {
+		return nil
 	}
 	return concerns
 }

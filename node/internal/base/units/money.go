@@ -60,6 +60,9 @@ func Money(heading string) float64 {
 
 // moneyAt returns the unit that some words within a heading begin with, or 0.
 func moneyAt(words []string) float64 {
+	if len(words) == 0 {
+		return 0
+	}
 	first := words[0]
 	// Without their accents, these are also the ends of "giải ngân", "công ty" and "xây trạm".
 	isUnclear := slices.Contains([]string{"ngan", "ty", "ti", "tram", "chuc"}, strings.ToLower(first))
@@ -100,14 +103,16 @@ var (
 func InLine(cells ...string) (all []Unit) {
 	line := strings.Join(strings.Fields(norm.NFC.String(strings.Join(cells, ";"))), " ")
 	title := lineTitle.FindStringIndex(line)
-	if title == nil {
+	// Within a sentence, "đơn vị" means an office, and no colon follows it.
+	if title == nil || line[title[0]] == ' ' && !strings.Contains(line[title[0]:], ":") &&
+		fold.Text(line[title[0]:title[1]]) == "don vi" {
 		return nil
 	}
 	for _, part := range partsOf(signature.ReplaceAllString(lineTitle.ReplaceAllString(line[title[0]:], ";"), ";")) {
 		part = strings.Trim(part, " .")
 		if u := cmp.Or(Parse(part), In(part)); u.Base != "" {
 			all = append(all, u)
-		} else if size := Money(part); size > 1 {
+		} else if size := cmp.Or(OfAmount(part), moneyAt(strings.Fields(part))); size > 1 {
 			all = append(all, Unit{Base: Dong, Size: size})
 		}
 	}
@@ -143,4 +148,20 @@ func WithoutMoney(words string) string {
 		}
 	}
 	return words
+}
+
+// SoundsLike returns the last multiple that a word of some headings resembles once its accents are ignored, as in
+// "Đã giải ngân" or "Xã Đông Triều", with that word and the next. It passes over the size that they really have.
+func SoundsLike(headings []string, except float64) (size float64, where string) {
+	for _, heading := range headings {
+		for _, part := range partsOf(strings.ReplaceAll(fold.Text(WithoutMentions(heading)), "/", " ")) {
+			words := strings.Fields(part)
+			for i, word := range words {
+				if n, _ := cutMultiple(word); n >= 1e3 && n != except {
+					size, where = n, strings.Join(words[i:min(i+2, len(words))], " ")
+				}
+			}
+		}
+	}
+	return size, where
 }

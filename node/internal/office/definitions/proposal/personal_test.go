@@ -108,7 +108,7 @@ func TestNoTypeRefusesARowOfItsOwnList(t *testing.T) {
 		want += ", " + c.heading + "=" + c.want
 	}
 	content := []byte(header + "\n")
-	for _, letter := range "ABCDEGHKLMN" { // An import takes equal rows only once.
+	for _, letter := range "ABCDEGHKLMN" {
 		content = fmt.Appendf(content, "%s\n", strings.Replace(usual, "Thử", string(letter), 1))
 	}
 	content = append(content, odd...)

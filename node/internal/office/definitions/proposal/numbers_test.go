@@ -1,0 +1,19 @@
+package proposal
+
+import (
+	"os"
+	"testing"
+
+	"github.com/vungxa/vungxa/node/internal/testkit"
+)
+
+func TestThreeDecimalsAndEqualRowsAreAllAddedUp(t *testing.T) {
+	t.Parallel()
+	for name, want := range map[string]string{
+		"three-decimals-make-a-text.csv": "[decimal [3 3.875]]", "equal-rows-in-the-total.xlsx": "[money [4 5900000]]",
+	} {
+		content := testkit.Must(os.ReadFile("testdata/" + name))
+		d := proposalOf(t, content).Definition
+		testkit.Equal(t, name, []any{d.Fields[len(d.Fields)-1].Type, results(try(t, d, content))}, want)
+	}
+}
