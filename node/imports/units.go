@@ -63,12 +63,7 @@ func (t *table) scaleOf(column int) float64 {
 			return scale
 		}
 	}
-	for _, unit := range t.statedUnits() {
-		if unit.Base == units.Dong {
-			return unit.Size
-		}
-	}
-	return 1
+	return max(units.FirstMoney(t.statedUnits()), 1)
 }
 
 // scaleFor returns the factor that converts a number to the field's unit, or 0 if there is none. A unit in the cell, as

@@ -11,15 +11,8 @@ import (
 // "Đơn vị tính: triệu đồng" above its table. It is 1 unless the form says otherwise.
 func (f *Form) MoneyUnit(in *Input) int64 {
 	size := in.ownMoneyUnit()
-	if t := in.Table; t != nil {
-		s := f.sheets[in.Sheet]
-		for row := t.top - 1; size == 0 && row > 0 && !s.at(row, t.left).boxed; row-- {
-			var texts []string
-			for _, c := range s.row(row) {
-				texts = append(texts, c.text)
-			}
-			size = units.MoneyInLine(texts...)
-		}
+	if t := in.Table; t != nil && size == 0 {
+		size = units.FirstMoney(f.sheets[in.Sheet].unitsAbove(t.top, t.left))
 	}
 	return int64(max(size, 1))
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
+	"github.com/vungxa/vungxa/node/internal/base/units"
 )
 
 // These patterns recognise a column's purpose by its heading, in text normalised by Plain.
@@ -47,6 +48,8 @@ type block struct {
 	area
 	body    int // its first row under the headings
 	columns map[int]*column
+
+	stated *[]units.Unit // by the lines above it; nil until they are read
 }
 
 type column struct {
@@ -400,6 +403,7 @@ func (b *block) input(t *Table, c *cell, path []line) *Input {
 	}
 	in.refineType(c)
 	in.setUnitApart(path)
+	b.proposeByUnit(in)
 	return in
 }
 

@@ -145,7 +145,7 @@ func (in *Input) refineType(c *cell) {
 	case in.Kind != Number:
 		in.setType(Type(in.Kind))
 	case !in.whole && !c.showsWhole() && (c.numeric() || c.limit != nil),
-		measured.MatchString(units.WithoutMentions(words)), in.ownMoneyUnit() != 0, units.IsMeasure(in.Unit):
+		measured.MatchString(units.WithoutMentions(words)), in.ownMoneyUnit() != 0:
 		in.setType(TypeAmount)
 	default:
 		in.setType(TypeCount)

@@ -121,3 +121,30 @@ func (f *Form) WithFormerNames() *Form {
 func (c *cell) showsWhole() bool {
 	return c.numeric() && !c.percent() && !strings.Contains(c.format, ".")
 }
+
+// unitsAbove returns the units that the lines above a table state, the nearest first.
+func (s *sheet) unitsAbove(top, left int) (all []units.Unit) {
+	for row := top - 1; row > 0 && !s.at(row, left).boxed; row-- {
+		var texts []string
+		for _, c := range s.row(row) {
+			texts = append(texts, c.text)
+		}
+		all = append(all, units.InLine(texts...)...)
+	}
+	return all
+}
+
+// proposeByUnit makes an amount of a cell that nothing shows to be a count, if its unit or its table's has fractions.
+func (b *block) proposeByUnit(in *Input) {
+	if in.Type != TypeCount {
+		return
+	}
+	if b.stated == nil {
+		b.stated = new(b.unitsAbove(b.top, b.left))
+	}
+	hasFractions := func(u units.Unit) bool { return u.Size > 1 }
+	if (hasFractions(units.Parse(in.Unit)) || in.Unit == "" && slices.ContainsFunc(*b.stated, hasFractions)) &&
+		!in.isIndivisible() {
+		in.setType(TypeAmount)
+	}
+}

@@ -19,7 +19,7 @@ func TestATypedNumberIsReadByWhatItsCellHolds(t *testing.T) {
 			"4,250 hộ": asked},
 		billions: {"0,4": "0,4", "0.4 tỷ": "0,4", "1,125": "1,125", "1,250": asked, "2.125": asked, "400 triệu": asked},
 		unknown:  {"4.250": "4250", "4,250": asked, "1,234.5": "1234,5"},
-		millions: {"0,4": "0,4", "4,250": asked},
+		millions: {"0,4": "0,4", "4,250": asked, "2.125": asked},
 	} {
 		for typed, want := range cases {
 			got, fault := in.Clean(typed)

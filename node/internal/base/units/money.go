@@ -119,9 +119,9 @@ func InLine(cells ...string) (all []Unit) {
 	return all
 }
 
-// MoneyInLine returns how many đồng the first unit of money in such a line is, or 0.
-func MoneyInLine(cells ...string) float64 {
-	for _, u := range InLine(cells...) {
+// FirstMoney returns how many đồng the first unit of money among some units is, or 0.
+func FirstMoney(all []Unit) float64 {
+	for _, u := range all {
 		if u.Base == Dong {
 			return u.Size
 		}

@@ -31,7 +31,7 @@ func TestALineAboveATableStatesItsMoney(t *testing.T) {
 		"ĐƠN VỊ: TRƯỜNG BÀ TRIỆU": 0, "Các đơn vị vay trên 50 triệu đồng": 0, "Tổng vốn: 5 tỷ đồng": 0,
 		"Các đơn vị được cấp một tỷ đồng": 0, "ĐVT: triệu đồng/năm": 1e6, "ĐVT: Triệu đồng - Năm 2026": 1e6,
 	} {
-		if got := MoneyInLine(strings.Split(line, "|")...); got != want {
+		if got := FirstMoney(InLine(strings.Split(line, "|")...)); got != want {
 			t.Errorf("%q: got %v, want %v", line, got, want)
 		}
 	}
