@@ -3,6 +3,7 @@ package imports
 import (
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/vungxa/vungxa/node/internal/base/numbers"
 	"github.com/vungxa/vungxa/node/internal/base/units"
@@ -20,15 +21,15 @@ type otherScale struct {
 	reason string // Columns with the same reason were all misread, or none of them.
 }
 
-// otherScaleOf returns the other reading of a column whose headings state no unit in the usual place.
-func (c *cell) otherScaleOf(headings []string) otherScale {
-	if size, words := units.SoundsLike(headings, c.scale); c.isMoney && size != 0 {
-		return otherScale{size, words}
-	}
+// otherScalesOf returns the other readings of a column whose headings state no unit in the usual place.
+func (c *cell) otherScalesOf(headings []string) (all []otherScale) {
 	if c.scale != 0 && c.scale != 1 {
-		return otherScale{1, "the unit was overlooked"}
+		all = append(all, otherScale{1, "the unit was overlooked"})
 	}
-	return otherScale{}
+	if size, words := units.SoundsLike(headings, c.scale); c.isMoney && size != 0 {
+		all = append(all, otherScale{size, words})
+	}
+	return all
 }
 
 // maxReasons bounds the combinations of readings to what a row's former keys can hold.
@@ -40,12 +41,15 @@ func (v *converter) keysOfOtherReadings(row sheet.Row, r Row) (keys []string) {
 		return nil
 	}
 	var reasons []string
-	isAmbiguous := false
+	isDoubtful := false
 	for _, c := range v.cells {
 		if c.field.Type.IsNumber() && r.Values[c.field.Name] != nil {
-			isAmbiguous = isAmbiguous || numbers.IsAmbiguous(v.gather(c, row).Text)
-			if c.other.size != 0 && !slices.Contains(reasons, c.other.reason) && len(reasons) < maxReasons {
-				reasons = append(reasons, c.other.reason)
+			from := v.gather(c, row)
+			isDoubtful = isDoubtful || numbers.IsAmbiguous(from.Text) || c.wasUnconverted(from)
+			for _, o := range c.others {
+				if !slices.Contains(reasons, o.reason) && len(reasons) < maxReasons {
+					reasons = append(reasons, o.reason)
+				}
 			}
 		}
 	}
@@ -56,7 +60,7 @@ func (v *converter) keysOfOtherReadings(row sheet.Row, r Row) (keys []string) {
 		}
 	}
 	for _, misread := range combinations {
-		if isAmbiguous || misread != nil {
+		if isDoubtful || misread != nil {
 			keys = append(keys, v.keyIfMisread(row, r, misread))
 		}
 	}
@@ -73,13 +77,13 @@ func (v *converter) keyIfMisread(row sheet.Row, r Row, reasons []string) string 
 		}
 		other := *c
 		other.typed = numbers.Column{}
-		if slices.Contains(reasons, c.other.reason) {
-			other.scale = c.other.size
+		for _, o := range c.others {
+			if slices.Contains(reasons, o.reason) {
+				other.scale = o.size
+			}
 		}
-		// An ambiguous number for an integer used to be left in the file's unit.
-		from := v.gather(c, row)
-		if c.field.Type == schema.Integer && !c.isMoney && from.Kind == sheet.Text && hasNoUsualReading(from.Text) {
-			other.scale = min(other.scale, 1)
+		if c.wasUnconverted(v.gather(c, row)) {
+			other.scale = 1
 		}
 		var j judged
 		if r.Values[c.field.Name] = v.read(&other, row, &j); j.fate == rejected {
@@ -87,4 +91,16 @@ func (v *converter) keyIfMisread(row sheet.Row, r Row, reasons []string) string 
 		}
 	}
 	return v.contentKey(row, r)
+}
+
+// wasUnconverted reports whether earlier releases left a cell in the file's larger unit. They did so with an amount
+// that has a sign or an apostrophe, and with an ambiguous integer.
+func (c *cell) wasUnconverted(from sheet.Cell) bool {
+	switch {
+	case c.scale <= 1:
+		return false
+	case c.isMoney:
+		return strings.ContainsAny(from.Text, "+-'")
+	}
+	return c.field.Type == schema.Integer && from.Kind == sheet.Text && hasNoUsualReading(from.Text)
 }

@@ -66,3 +66,15 @@ func TestOnlyADoubtfulNumberCorrectsAnother(t *testing.T) {
 	testkit.Equal(t, "a clear number", o.take("copies", copiesHead+"Phí\nVũ Thử;Học bạ;1;1500\n", none), "1 0 0 0")
 	testkit.Equal(t, "fees", o.all("copies", "Phi"), "[1500 1500000 2125000]")
 }
+
+func TestAnAmountThatWasLeftUnconvertedIsCorrected(t *testing.T) {
+	o, fee := newOffice(t), imports.Choices{Columns: map[string]string{"D": "Phi"}}
+	for head, row := range map[string]string{
+		copiesHead + "Phí (nghìn đồng)\n":                     "Lê Thử;Học bạ;1;+20\n",
+		"ĐVT: nghìn đồng;;;\n" + copiesHead + "Xã Đồng Tâm\n": "Vũ Thử;Học bạ;1;20\n",
+	} {
+		o.take("copies", copiesHead+"Phí\n"+row, fee)
+		testkit.Equal(t, head, o.take("copies", head+row, fee), "0 1 0 0")
+	}
+	testkit.Equal(t, "fees", o.all("copies", "Phi"), "[20000 20000]")
+}

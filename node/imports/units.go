@@ -42,7 +42,7 @@ func (c *cell) readUnit(t *table) {
 		}
 	}
 	if from.Base == "" {
-		c.other = c.otherScaleOf(said)
+		c.others = c.otherScalesOf(said)
 	}
 }
 

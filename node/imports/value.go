@@ -32,7 +32,7 @@ type cell struct {
 	unit        units.Unit     // the field's
 	typed       numbers.Column // what the column's texts show of their notation
 	scale       float64        // converts the column's unit to the field's; 0 if that isn't known
-	other       otherScale     // how the unit might have been misread
+	others      []otherScale   // how the unit might have been misread
 	otherUnit   bool           // the column's unit can't be converted
 	likelyDong  float64        // from this number on, an amount under a larger unit seems to be in đồng
 }
