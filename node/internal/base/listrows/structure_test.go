@@ -23,6 +23,7 @@ func TestArithmeticFindsTheStructureOrAsks(t *testing.T) {
 		{"an entry without a serial", works, "1|Mố|10\n|Dầm|20\n2|Kè|5\n|Zơ|35", "...T", ""},
 		{"a wrong group", works, "|Cầu|30\n1|Mố|10\n2|Dầm|20\n|Kè|9\n3|Đá|3\n4|Cát|4",
 			"C..C..", "row 5 gives the total"},
+		{"a count beside a wrong sum", works, "1|Mố|10\n2|Dầm|20\nCộng|2|15", "..T", "row 4 gives the total"},
 		{"negative amounts", works, "|Cầu|10\n1|Mố|30\n2|Giảm|-20", "C..", ""},
 		{"decimals in a text", works, "|Cầu|3.625\n1|Mố|1.5\n2|Dầm|2.125", "C..", ""},
 		{"amounts with a unit", works, "|Cầu|30 triệu\n1|Mố|10 triệu\n2|Dầm|20 triệu", "C..", ""},

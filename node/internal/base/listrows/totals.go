@@ -166,7 +166,7 @@ func (c *Classifier) compareWithNearest(o *outline, i, direction int) (best verd
 	return best
 }
 
-// compare allows each number to be its column's sum, or to count its cells or the rows. Beside a number that agrees,
+// compare allows each number to be its column's sum, or to count its cells or the rows. Beside a sum that agrees,
 // one within its column's range is taken for a rate, a price or a balance.
 func (c *Classifier) compare(l *line, t *tally) (v verdict) {
 	v = t.compareCounts(l.stated)
@@ -193,7 +193,7 @@ func (c *Classifier) compare(l *line, t *tally) (v verdict) {
 			} else if column.filled == 0 || l.kind == Section {
 				unlessAnyAgrees = append(unlessAnyAgrees, d)
 			}
-		case theirs <= column.largest && (theirs >= column.least || column.numbers < t.rows):
+		case l.reach != 0 && theirs <= column.largest && (theirs >= column.least || column.numbers < t.rows):
 			unlessAnyAgrees = append(unlessAnyAgrees, d)
 		default:
 			v.differences = append(v.differences, d)
