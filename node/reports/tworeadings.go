@@ -10,7 +10,8 @@ import (
 
 // mayBeThousands returns a question about a fraction such as 1,125, which is how an English Excel shows 1125, or nil.
 func mayBeThousands(in *form.Input, value string) *ReportText {
-	if _, err := numbers.Read(value, numbers.Typed); err != nil || in.Kind != form.Number || !numbers.IsAmbiguous(value) {
+	_, err := numbers.Read(value, numbers.Typed)
+	if err != nil || in.Kind != form.Number || !numbers.IsAmbiguous(value) {
 		return nil
 	}
 	return new(ReportText(node.Textf("%s được hiểu là số có phần lẻ; nếu dấu phẩy là hàng nghìn thì cần ghi %s",

@@ -101,8 +101,8 @@ func isAnswer(c sheet.Cell) bool {
 	return ok
 }
 
-// numberIn returns a cell's number and the unit after it. It takes 1.500 for a whole number, as the import of an integer
-// does. A column in which that is a fraction has other fractions to show it.
+// numberIn returns a cell's number and the unit after it. It takes 1.500 for a whole number, as the import of an
+// integer does. A column in which that is a fraction has other fractions to show it.
 func numberIn(c sheet.Cell) (n float64, unit string, ok bool) {
 	n, unit, err := numbers.InCell(c.Text, c.Kind == sheet.Number, numbers.Whole)
 	return n, strings.ToLower(unit), err == nil && c.Kind <= sheet.Number && (c.Kind == sheet.Number || n <= 1e12)

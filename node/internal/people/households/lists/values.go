@@ -198,7 +198,8 @@ func readAmount(text string) (int64, *node.Text) {
 	}
 	n, unit, err := numbers.Cut(text, numbers.Whole)
 	isCode := strings.HasPrefix(text, "0") // such as a telephone number in the wrong column
-	if amount, ok := n.Int(); ok && err == nil && units.IsDong(unit) && !isCode && amount >= leastAmount && amount < 1e9 {
+	amount, ok := n.Int()
+	if ok && err == nil && units.IsDong(unit) && !isCode && amount >= leastAmount && amount < 1e9 {
 		return amount, nil
 	}
 	return 0, new(node.Textf("“%s” không phải số tiền tính bằng đồng, nên không được nhập.",
