@@ -45,6 +45,7 @@ const (
 	OfficerCode    = "officer-code"
 	Merger         = "merger"   // communes or hamlets were renamed or merged, or that was taken back
 	Register       = "register" // a province has made a version of a register
+	Disaster       = "disaster" // disasters were merged, or the centre is told of one, or that was taken back
 	Export         = "export"
 	OpenData       = "open-data" // a province has published figures, or withdrawn them
 	ReportSum      = "report-sum"

@@ -155,7 +155,7 @@ func (d *Daemon) officeParts() []part.Part {
 func (d *Daemon) provinceParts() []part.Part {
 	return slices.Concat(d.serverParts(), d.authorityParts(), d.commonParts(), d.publicParts(), []part.Part{
 		d.submissionsPart(),
-		d.emergenciesPart(),
+		d.emergenciesPart(false),
 		d.definitionsPart(),
 		d.staffProposalsPart(),
 		d.nextStepsPart(),
@@ -179,6 +179,7 @@ func (d *Daemon) centreParts() []part.Part {
 		d.progressPart(),
 		d.provinceJoiner().Part(),
 		d.templatesPart(),
+		d.emergenciesPart(true),
 		(&relay.Centre{Records: d.engine, Joined: d.desk.JoinedCommunes}).Part(),
 		uplink.Unavailable(),
 	})

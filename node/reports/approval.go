@@ -37,6 +37,7 @@ type TotalPreview struct {
 	Version     string            `json:"version" doc:"Approving needs it."`
 	Approved    *TotalApproval    `json:"approved,omitempty" doc:"The total that the centre has, or is about to get."`
 
+	Ranges       []ReportRange    `json:"ranges,omitempty"`
 	WithoutTotal []ReportWithheld `json:"without_total,omitempty" doc:"Formulas for which the centre gets nothing."`
 }
 
@@ -73,7 +74,8 @@ type proposal struct {
 	TotalPreview
 	total  provinceTotal
 	basis  string
-	number int64 // above that of every approval which the province or the centre is known to have
+	covers []string // the centre's requests that it answers; several if the province has merged them
+	number int64    // above that of every approval which the province or the centre is known to have
 }
 
 // basis returns a digest of who was asked, of all their answers, and of the sums that are switched off.
@@ -105,15 +107,15 @@ func (d *Desk) latestApprovals() (map[string]engine.Placed, error) {
 }
 
 // approvalState returns the value of Report.Approval.
-func (r *report) approvalState(latest map[string]engine.Placed) string {
+func (r *report) approvalState(latest map[string]engine.Placed) (state string) {
 	for _, id := range r.ids() {
 		if record, ok := latest[id]; ok && approvals.Basis.Get(record.Values) == r.basis() {
 			return "approved"
 		} else if ok {
-			return "outdated"
+			state = "outdated"
 		}
 	}
-	return ""
+	return state
 }
 
 // Preview returns what approving a report's total would send. confirmed has the keys of the long numbers that a person
@@ -135,7 +137,7 @@ func (t *Totals) Approve(ctx context.Context, officer, id, version string, confi
 		return err
 	case version != p.Version:
 		return errStalePreview
-	case p.Coverage.Answered == 0:
+	case p.Coverage.Answered == 0 && p.Approved == nil: // An empty total corrects one whose reports were moved away.
 		return errNoAnswers
 	case p.Approved != nil && !p.Approved.Outdated && (!p.Request.Disaster || p.Request.Missing == 0):
 		return nil
@@ -144,7 +146,7 @@ func (t *Totals) Approve(ctx context.Context, officer, id, version string, confi
 	for _, n := range filter(p.LongNumbers, func(n TotalLongNumber) bool { return n.Confirmed }) {
 		keys = append(keys, n.Key)
 	}
-	values := append(approvals.write(p.Request.ID, p.number, p.total),
+	values := append(approvals.write(p.Request.ID, p.number, p.total), approvals.Covers.Set(p.covers),
 		approvals.Basis.Set(p.basis), approvals.Confirmed.Set(chunks(strings.Join(keys, " "))))
 	out := downlink.NewOutbox(approvals, officer)
 	out.Add(t.Scope, approvals.Put(fmt.Sprintf("%s/%d/%s", p.Request.ID, p.number, p.Version), values...))
@@ -152,10 +154,15 @@ func (t *Totals) Approve(ctx context.Context, officer, id, version string, confi
 }
 
 func (c totalFields) write(id string, number int64, total provinceTotal) []fields.Value {
-	return []fields.Value{
+	values := []fields.Value{
 		c.Report.Set(id), c.Number.Set(number), c.Cells.Set(chunks(total.sums)),
 		c.Answered.Set(total.coverage.Answered), c.Asked.Set(total.coverage.Asked),
+		c.Low.Set(chunks(total.ends[0])), c.High.Set(chunks(total.ends[1])),
 	}
+	if total.merged > 0 {
+		values = append(values, c.Merged.Set(total.merged))
+	}
+	return values
 }
 
 // Send saves each report's last approval in the uplink, as the province's answer. The answer's key is the approval's
@@ -172,6 +179,7 @@ func (t *Totals) Send(ctx context.Context, up *engine.Engine) error {
 	for _, r := range asked {
 		if approval, ok := latest[r.id]; ok && r.own().awaits(approval) {
 			values := answers.write(r.id, approvals.Number.Get(approval.Values), approvals.read(approval.Values))
+			values = append(values, answers.Covers.Set(approvals.Covers.Get(approval.Values)))
 			save := answers.NewSave(t.Province, answers.Put(approval.ID.String(), values...))
 			save.Class = r.class()
 			_, failed := up.Save(ctx, save)
@@ -192,11 +200,11 @@ func (p *part) awaits(approval engine.Placed) bool {
 
 // deskOf reads an uplink as an office reads its own records.
 func (t *Totals) deskOf(up *engine.Engine) *Desk {
-	return &Desk{Engine: up, Pack: t.Desk.Pack, Now: t.Desk.Now}
+	return &Desk{Engine: up, Pack: t.Desk.Pack, Now: t.Desk.Now, uplink: true}
 }
 
-// centreRequest returns the centre's request for a province's report, with the totals that were sent.
-func (t *Totals) centreRequest(up *engine.Engine, r *report) (*report, error) {
+// centreRequests returns the centre's requests for a province's report, with the totals that were sent.
+func (t *Totals) centreRequests(up *engine.Engine, r *report) ([]*report, error) {
 	if up == nil {
 		return nil, errNotFromCentre
 	}
@@ -204,11 +212,8 @@ func (t *Totals) centreRequest(up *engine.Engine, r *report) (*report, error) {
 	if err != nil {
 		return nil, err
 	}
-	for _, asked := range all {
-		shared := slices.ContainsFunc(asked.ids(), func(id string) bool { return slices.Contains(r.ids(), id) })
-		if shared && asked.template == r.template {
-			return asked, nil
-		}
+	if answered := r.requestsIn(all); len(answered) > 0 {
+		return answered, nil
 	}
 	return nil, errNotFromCentre
 }
@@ -219,10 +224,11 @@ func (t *Totals) propose(ctx context.Context, id string, confirmed []string) (*p
 	if err != nil {
 		return nil, err
 	}
-	asked, err := t.centreRequest(up, r)
+	answered, err := t.centreRequests(up, r)
 	if err != nil {
 		return nil, err
 	}
+	asked := answered[0]
 	r.marks = asked.marks // The centre reads the sums with its own types of cells.
 	f, err := d.form(ctx, r)
 	if err != nil {
@@ -237,7 +243,7 @@ func (t *Totals) propose(ctx context.Context, id string, confirmed []string) (*p
 		confirmed = strings.Fields(joined(approvals.Confirmed.Get(last.Values)))
 	}
 	added := f.SwitchedOff(r.off)
-	parts, long, err := d.screenedAnswers(ctx, r, added, confirmed)
+	parts, long, err := d.screenedAnswers(ctx, r, added, confirmed, func(s summand) form.Values { return s.values })
 	if err != nil {
 		return nil, err
 	}
@@ -246,13 +252,23 @@ func (t *Totals) propose(ctx context.Context, id string, confirmed []string) (*p
 	if err != nil {
 		return nil, err
 	}
-	p := &proposal{
-		total:  provinceTotal{sums.Encode(), ReportCoverage{int64(len(parts)), int64(len(r.parts))}},
-		basis:  r.basis(),
-		number: max(approvals.Number.Get(last.Values), asked.own().latest().number) + 1,
+	open, merged, err := d.openSums(ctx, r, added, confirmed, sums)
+	page := newPage(Report{}, book, nil)
+	if err := cmp.Or(err, d.setSumRanges(page, f, sums, open)); err != nil {
+		return nil, err
+	}
+	p := &proposal{basis: r.basis(), total: provinceTotal{
+		sums: sums.Encode(), coverage: ReportCoverage{int64(len(parts)), int64(len(r.parts))},
+		ends: [2]string{open[0].Encode(), open[1].Encode()}, merged: merged,
+	}}
+	for _, request := range answered {
+		p.number = max(p.number, approvals.Number.Get(latest[request.id].Values)+1, request.own().latest().number+1)
+		if r.disaster {
+			p.covers = append(p.covers, request.ids()...)
+		}
 	}
 	p.TotalPreview = TotalPreview{
-		Request: d.summary(asked), Blocks: newPage(Report{}, book, nil).Blocks, Coverage: p.total.coverage,
+		Request: d.summary(asked), Blocks: page.Blocks, Ranges: page.Ranges, Coverage: p.total.coverage,
 		Withheld: withheldParts(f), LongNumbers: long, Version: downlink.Digest(fmt.Append(nil, p.total, p.basis)),
 		WithoutTotal: withoutTotal(book),
 	}
@@ -290,7 +306,7 @@ func (t *Totals) approved(
 
 // screenedAnswers returns the readable answers by their offices' codes, without the long numbers that aren't confirmed.
 func (d *Desk) screenedAnswers(
-	ctx context.Context, r *report, f *form.Form, confirmed []string,
+	ctx context.Context, r *report, f *form.Form, confirmed []string, valuesOf func(summand) form.Values,
 ) (parts map[string]form.Part, long []TotalLongNumber, err error) {
 	parts = map[string]form.Part{}
 	screen := f.Screen()
@@ -304,7 +320,7 @@ func (d *Desk) screenedAnswers(
 		if err != nil {
 			return nil, nil, err
 		}
-		parts[code] = screen(form.Part{Commune: name, Values: s.values}, func(in *form.Input, value string) bool {
+		parts[code] = screen(form.Part{Commune: name, Values: valuesOf(s)}, func(in *form.Input, value string) bool {
 			key := downlink.Digest(fmt.Appendln(nil, code, in.Ref, value))[:10]
 			n := TotalLongNumber{key, name, cmp.Or(in.Name(), in.Cell()), value, slices.Contains(confirmed, key)}
 			long = append(long, n)

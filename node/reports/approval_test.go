@@ -341,7 +341,7 @@ func TestTheCentreIsToldWhatCannotComeBack(t *testing.T) {
 
 func TestAnUnreadableTotalCountsAsMissing(t *testing.T) {
 	p := newCountry(t).join("04", "00001")
-	damaged := answers.Create(answers.write(p.id, 1, provinceTotal{"?", ReportCoverage{1, 1}})...)
+	damaged := answers.Create(answers.write(p.id, 1, provinceTotal{sums: "?", coverage: ReportCoverage{1, 1}})...)
 	testkit.Check(t, answers.Save(t.Context(), p.uplink, "x", damaged))
 	p.deliver()
 	testkit.Equal(t, "coverage", *p.page("").Coverage, ReportCoverage{})

@@ -15,16 +15,21 @@ const (
 	topicNone topic = iota
 	topicDead
 	topicMissing
+	topicInjured
 	topicHelp
 )
 
-func (t topic) isCasualty() bool { return t == topicDead || t == topicMissing }
+func (t topic) isCasualty() bool { return t.isUrgent() || t == topicInjured }
+
+// isUrgent reports whether a rise of this number alerts the province.
+func (t topic) isUrgent() bool { return t == topicDead || t == topicMissing }
 
 // These match texts in the form that [form.Plain] gives them.
 var (
 	deadWords    = lazyregexp.New(`\b(chet|tu vong|thiet mang)\b`)
 	missingWords = lazyregexp.New(`\bmat tich\b`)
-	peopleWords  = lazyregexp.New(`\bnguoi\b|^(so )?(chet|tu vong|thiet mang|mat tich)( so luong)?$`)
+	injuredWords = lazyregexp.New(`\bbi thuong\b`)
+	peopleWords  = lazyregexp.New(`\bnguoi\b|^(so )?(chet|tu vong|thiet mang|mat tich|bi thuong)( so luong)?$`)
 	moneyWords   = lazyregexp.New(`\b(gia tri|kinh phi|(so|thanh) tien)\b`)
 	helpWords    = lazyregexp.New(
 		`\b(can|de nghi|de xuat|kien nghi|yeu cau|nhu cau)\b.*\b(ho tro|cuu tro|cuu ho)\b`)
@@ -41,11 +46,16 @@ func topicOf(in *form.Input) topic {
 	if in.Kind == form.Text && helpWords.MatchString(name) {
 		return topicHelp
 	}
-	t := topicDead
-	if !deadWords.MatchString(name) {
-		if t = topicMissing; !missingWords.MatchString(name) {
-			return topicNone
-		}
+	var t topic
+	switch {
+	case deadWords.MatchString(name):
+		t = topicDead
+	case missingWords.MatchString(name):
+		t = topicMissing
+	case injuredWords.MatchString(name):
+		t = topicInjured
+	default:
+		return topicNone
 	}
 	context := []string{form.Plain(in.Unit)}
 	if in.Unit == "" {

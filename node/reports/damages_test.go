@@ -131,7 +131,7 @@ func TestDongInAColumnOfMillionsAreQuestionedButSent(t *testing.T) {
 	}
 }
 
-func TestAHouseInTwoClassesIsPointedOutUntilTheNextUpdate(t *testing.T) {
+func TestAHouseInTwoClassesIsPointedOutUntilItsRowIsSettled(t *testing.T) {
 	w := newStorm(t)
 	for class, p := range map[string]peer{"3": w.a, "5": w.b} {
 		p.node.Create("damages", map[string]any{"ChuHo": "Lò Văn Hòa", "Ngay": w.page(p).Report.From, "Nha": class})
@@ -141,11 +141,15 @@ func TestAHouseInTwoClassesIsPointedOutUntilTheNextUpdate(t *testing.T) {
 	workbook := func() *excelize.File {
 		return must(excelize.OpenReader(bytes.NewReader(must(w.page(w.hub).Workbook()))))
 	}
-	testkit.Equal(t, "named in the workbook", must(workbook().GetRows("Chưa thống nhất"))[1:],
+	testkit.Equal(t, "named in the workbook", must(workbook().GetRows("Chưa thống nhất"))[2:],
 		[][]string{{w.page(w.hub).Communes[0].Name, "Số liệu gộp từ các máy chưa đồng bộ, nên có thể tính trùng"}})
 	sent := w.shownInput(w.a, "D17")
 	testkit.Equal(t, "the sent value and the count", []string{sent.Value, sent.Counted}, []string{"1", "0"})
-	w.play("a D17=0, meet")
+	for _, entry := range w.a.node.All("damages") {
+		w.a.node.Edit("damages", entry.ID, map[string]any{"Nha": "5"})
+	}
+	w.play("a, meet")
+	w.shows(w.page(w.hub), "D15=1|D17=0")
 	testkit.Equal(t, "marked after an update", w.page(w.hub).Communes[0].Merged, false)
 	testkit.Equal(t, "that sheet after an update", must(workbook().GetSheetIndex("Chưa thống nhất")), -1)
 }

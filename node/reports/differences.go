@@ -32,9 +32,15 @@ func (c *mergedCell) difference(commune, shown string) ReportDifference {
 	return d
 }
 
-// disputed reports whether the cell has several values. The times of sending always differ, and are no dispute.
+// disputed reports whether the cell has a range or several values. Differing times of sending are no dispute.
 func (c *mergedCell) disputed() bool {
-	live := c.current(c.writes)
+	live := c.live()
+	if c.span().IsRange() {
+		return true
+	}
+	if slices.ContainsFunc(live, write.isCount) { // The numbers agree, so only words can differ from them.
+		return slices.ContainsFunc(live, func(w write) bool { return !w.isNumber })
+	}
 	return slices.ContainsFunc(live, func(w write) bool { return w.text != live[0].text }) && !asOf(c.input)
 }
 
@@ -45,13 +51,14 @@ func (m *merged) differences(commune string) (all []ReportDifference) {
 	return all
 }
 
-// differences returns what sending the draft would settle. That includes the values that arrived from another machine
+// differences returns what is in dispute beside the draft. That includes the values that arrived from another machine
 // after the officer had typed her own.
 func (w *filling) differences() (all []ReportDifference) {
 	for _, c := range w.sent.cells {
 		typed, isTyped := w.typed[c.ref]
-		sent := c.choose(c.current(c.writes), w.sent.values[c.ref])
-		overtaken := isTyped && sent == w.sent.values[c.ref] && sent != typed && sent != w.typedOver[c.ref]
+		sent := c.value(c.live(), w.sent.values[c.ref])
+		overtaken := isTyped && sent == w.sent.values[c.ref] && sent != typed && sent != w.typedOver[c.ref] ||
+			isTyped && w.marks[c.ref].span != nil
 		if overtaken || c.disputed() {
 			d := c.difference(w.office, w.values[c.ref])
 			if overtaken {

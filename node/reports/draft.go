@@ -5,7 +5,9 @@ import (
 	"encoding/json"
 	"fmt"
 	"maps"
+	"slices"
 
+	"github.com/vungxa/vungxa/node/internal/base/span"
 	"github.com/vungxa/vungxa/node/reports/form"
 )
 
@@ -16,28 +18,55 @@ type draft struct {
 	Over form.Values
 	// SentAs is the number of the answer that it became; 0 while it is being worked on.
 	SentAs int64
+
+	// Saw has what the officer had before her when she typed a disaster's number.
+	Saw map[form.Ref]typedBeside `json:",omitempty"`
+	// Taken has the cells for which she chose the household list's number, each with its typedDigest.
+	Taken form.Values `json:",omitempty"`
+}
+
+type typedBeside struct {
+	Sent   span.Span
+	Listed float64
 }
 
 const draftOwner = ":reports" // no officer's name
 
-// loadDraft reads a report's typed values, and brings them up to date with what other machines have sent.
-func (d *Desk) loadDraft(w *filling) (err error) {
-	var stored []byte
-	for _, id := range append([]string{w.id}, w.aliases...) {
-		if stored == nil && err == nil {
-			stored, _, err = d.Engine.Draft(draftOwner, id)
+// readDraft returns a report's draft, and the key under which it is stored. After a merge of disasters there may be
+// several, and then those in progress come up in turn.
+func (d *Desk) readDraft(r *report) (k draft, key string, err error) {
+	ids := r.answeredIDs()
+	for _, t := range r.own().threads {
+		ids = append(ids, t.id)
+	}
+	for _, id := range slices.Compact(ids) {
+		stored, _, err := d.Engine.Draft(draftOwner, id)
+		if err == nil && stored != nil && (key == "" || k.SentAs != 0) {
+			k, key = draft{}, id
+			err = json.Unmarshal(stored, &k)
+		}
+		if err != nil {
+			return k, "", fmt.Errorf("read a report's draft: %w", err)
 		}
 	}
-	k := draft{Typed: form.Values{}, Over: form.Values{}}
-	if err == nil && stored != nil {
-		err = json.Unmarshal(stored, &k)
-	}
+	return k, key, nil
+}
+
+// loadDraft reads a report's typed values, and brings them up to date with what other machines have sent.
+func (d *Desk) loadDraft(w *filling) error {
+	k, key, err := d.readDraft(w.report)
 	if err != nil {
-		return fmt.Errorf("read a report's draft: %w", err)
+		return err
 	}
+	w.draftKey = cmp.Or(key, w.answeredIDs()[0])
+	w.typed, w.typedOver, w.taken, w.saw = form.Values{}, form.Values{}, form.Values{}, map[form.Ref]typedBeside{}
+	maps.Copy(w.typed, k.Typed)
+	maps.Copy(w.typedOver, k.Over)
+	maps.Copy(w.taken, k.Taken)
+	maps.Copy(w.saw, k.Saw)
 	last, sent := w.own().latest().number, w.sent.values
-	inProgress := stored != nil && k.SentAs == 0
-	w.typed, w.typedOver, w.editing = k.Typed, k.Over, inProgress || last == 0
+	inProgress := key != "" && k.SentAs == 0
+	w.editing = inProgress || last == 0
 	if !inProgress {
 		maps.DeleteFunc(w.typed, func(ref form.Ref, value string) bool {
 			return k.SentAs != last || value != sent[ref]
@@ -96,6 +125,7 @@ func (w *filling) moveRows(t *form.Table) {
 	for _, in := range displaced {
 		delete(w.typed, in.Ref)
 		delete(w.typedOver, in.Ref)
+		delete(w.saw, in.Ref)
 	}
 	targets := map[int]int{}
 	for _, in := range displaced {
@@ -111,6 +141,9 @@ func (w *filling) moveRows(t *form.Table) {
 
 func (d *Desk) keep(w *filling, sentAs int64) error {
 	k := draft{Typed: w.typed, Over: w.typedOver, SentAs: sentAs}
+	if sentAs == 0 {
+		k.Saw, k.Taken = w.saw, w.taken
+	}
 	if len(k.Typed.Encode()) > maxAnswer {
 		return errTooLong
 	}
@@ -118,5 +151,5 @@ func (d *Desk) keep(w *filling, sentAs int64) error {
 	if err != nil {
 		return err
 	}
-	return d.Engine.PutDraft(draftOwner, w.id, stored)
+	return d.Engine.PutDraft(draftOwner, w.draftKey, stored)
 }

@@ -2,15 +2,15 @@ package reports
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/span"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/reports/form"
 )
@@ -58,10 +58,14 @@ func (d *Desk) acknowledged() (acknowledged, error) {
 // urgent returns the writes that the province must see. A number is urgent unless it only repeats or lowers what its
 // author saw. Even then it is, if it exceeds a number that another machine sent meanwhile.
 func (c *mergedCell) urgent() []write {
-	topic := topicOf(c.input)
+	topic := c.topic
 	return filter(c.writes, func(w write) bool {
-		if topic == topicNone || c.amount(w.text) <= 0 {
+		if topic == topicNone || topic == topicInjured || max(c.amount(w.text), w.span.High) <= 0 {
 			return false
+		}
+		seen := filter(c.writes, func(old write) bool { return w.saw[old.revision] })
+		if w.span.IsRange() && w.span.High > c.spanOf(seen).High {
+			return true
 		}
 		known := slices.ContainsFunc(c.seenBy(w.revision), func(seen write) bool {
 			_, isNumber := form.ParseNumber(w.text)
@@ -83,37 +87,19 @@ func (d *Desk) Emergencies(ctx context.Context) ([]Emergency, error) {
 	if err != nil {
 		return nil, err
 	}
-	open := []Emergency{}
+	open, emergencyOf := []Emergency{}, d.communeEmergency
+	if d.Centre {
+		emergencyOf = d.provinceEmergency
+	}
 	for _, r := range slices.Backward(filter(all, func(r *report) bool { return r.disaster })) {
 		for _, scope := range slices.Sorted(maps.Keys(r.parts)) {
 			p := r.parts[scope]
-			var unseen []string
-			for _, a := range filter(p.answers, func(a answer) bool { return !done.covers(a.id) }) {
-				unseen = append(unseen, a.id.String())
-			}
-			if len(unseen) == 0 {
-				continue
-			}
-			key := downlink.Digest(fmt.Append(nil, p.answers, unseen))
-			hamlets, err := d.renamedHamlets(scope)
+			e, err := emergencyOf(ctx, r, p, done)
 			if err != nil {
 				return nil, err
 			}
-			name := "emergency " + r.id + string(scope)
-			e, err := cached(&d.kept, name, fmt.Sprint(key, hamlets), func() (Emergency, error) {
-				m, err := d.merge(ctx, r, p)
-				if err != nil {
-					return Emergency{}, err
-				}
-				return m.emergency(done), nil
-			})
-			if node.CodeOf(err) == node.Invalid || errors.Is(err, downlink.ErrIncomplete) {
-				e = Emergency{ID: key, Summary: unreadable} // It must not silence the other communes.
-			} else if err != nil {
-				return nil, err
-			}
 			if e.ID != "" {
-				e.Report, e.Title, e.SentMS, e.Answers = r.id, r.title, p.latest().atMS, unseen
+				e.Report, e.Title = r.id, r.title
 				e.Commune, e.Name = p.commune(d.Pack())
 				open = append(open, e)
 			}
@@ -122,29 +108,54 @@ func (d *Desk) Emergencies(ctx context.Context) ([]Emergency, error) {
 	return open, nil
 }
 
-var (
-	unreadable = ReportText{
-		VI: "không đọc được báo cáo, hãy gọi cho xã", EN: "the report can't be read; call the commune",
+// communeEmergency returns a commune's news that nobody has acknowledged. Its ID is empty if there is none.
+func (d *Desk) communeEmergency(ctx context.Context, r *report, p *part, done acknowledged) (Emergency, error) {
+	var ids, unseen []string
+	for _, a := range p.answers {
+		if ids = append(ids, a.id.String()); !done.covers(a.id) {
+			unseen = append(unseen, a.id.String())
+		}
 	}
-	topicNames = map[topic]node.Text{
-		topicDead: {VI: "người chết", EN: "dead"}, topicMissing: {VI: "người mất tích", EN: "missing"},
+	if len(unseen) == 0 {
+		return Emergency{}, nil
 	}
-)
+	if over, err := d.closedBeforeAlarms(ctx, r, p); over || err != nil {
+		return Emergency{}, err
+	}
+	hamlets, err := d.renamedHamlets(p.scope)
+	if err != nil {
+		return Emergency{}, err
+	}
+	key := downlink.Digest(fmt.Append(nil, p.answers, unseen, hamlets))
+	e, err := cached(&d.kept, "emergency "+r.id+string(p.scope), key, func() (Emergency, error) {
+		m, err := d.merge(ctx, r, p)
+		if err != nil {
+			return Emergency{}, err
+		}
+		return m.emergency(done), nil
+	})
+	if isUnreadable(err) { // It must not silence the other communes.
+		e, err = Emergency{ID: downlink.Digest(fmt.Append(nil, ids, unseen)), Summary: unreadable}, nil
+	}
+	e.SentMS, e.Answers = p.latest().atMS, unseen
+	return e, err
+}
+
+var unreadable = ReportText{
+	VI: "không đọc được báo cáo, hãy gọi cho xã", EN: "the report can't be read; call the commune",
+}
 
 // emergency returns the ID, the summary and the requests for help. The ID is empty if nothing waits.
 func (m *merged) emergency(done acknowledged) (e Emergency) {
 	var causes, vi, en []string
-	now, alerting := map[topic]headcount{}, map[topic][]*revision{}
+	now, alerting := m.toll(), map[topic][]*revision{}
 	for _, c := range m.cells {
-		t, live := topicOf(c.input), c.current(c.writes)
+		t, live := c.topic, c.live()
 		news := filter(c.urgent(), func(w write) bool { return !done.covers(w.id) })
 		for _, w := range news {
 			causes, alerting[t] = append(causes, w.id.String()), append(alerting[t], w.revision)
 		}
-		switch {
-		case t.isCasualty():
-			now[t] = now[t].add(c, c.choose(live, ""))
-		case t == topicHelp:
+		if t == topicHelp {
 			for _, w := range append(news, live...) {
 				if c.amount(w.text) > 0 && !slices.Contains(e.Help, w.text) {
 					e.Help = append(e.Help, w.text)
@@ -157,17 +168,18 @@ func (m *merged) emergency(done acknowledged) (e Emergency) {
 	}
 	for _, t := range []topic{topicDead, topicMissing} {
 		peak := m.peak(t, alerting[t])
-		if n, earlier := now[t].text(), peak.text(); peak.most > now[t].most {
+		n, earlier := now.of(t).text(), peak.text()
+		if peak.High > now.of(t).High || peak.AtLeast && !m.reportsAny(t) {
 			vi = append(vi, fmt.Sprintf("%s %s (trước đó báo %s)", n.VI, topicNames[t].VI, earlier.VI))
 			en = append(en, fmt.Sprintf("%s %s (earlier %s)", n.EN, topicNames[t].EN, earlier.EN))
-		} else if now[t].most > 0 {
+		} else if m.reportsAny(t) {
 			vi, en = append(vi, n.VI+" "+topicNames[t].VI), append(en, n.EN+" "+topicNames[t].EN)
 		}
 	}
 	if len(e.Help) > 0 {
 		vi, en = append(vi, "đề nghị hỗ trợ"), append(en, "asks for help")
 	}
-	if slices.ContainsFunc(m.cells, func(c *mergedCell) bool { return topicOf(c.input).isCasualty() && c.disputed() }) {
+	if slices.ContainsFunc(m.cells, func(c *mergedCell) bool { return c.topic.isUrgent() && c.disputed() }) {
 		vi, en = append(vi, "số liệu chưa thống nhất"), append(en, "the answers differ")
 	}
 	slices.Sort(causes)
@@ -178,56 +190,24 @@ func (m *merged) emergency(done acknowledged) (e Emergency) {
 
 // peak returns the most people that one of the answers reports. Rows of different answers aren't added up, since a
 // correction may have moved the same people to another row.
-func (m *merged) peak(t topic, among []*revision) (peak headcount) {
-	cells := filter(m.cells, func(c *mergedCell) bool { return topicOf(c.input) == t })
+func (m *merged) peak(t topic, among []*revision) (peak Headcount) {
 	for _, v := range among {
-		var h headcount
-		for _, c := range cells {
-			h = h.add(c, v.value(c.key))
-		}
-		if h.most > peak.most {
+		toll := countPeople(m.cells, func(c *mergedCell) (string, span.Span) {
+			n, _ := spanIn(v.value(c.key))
+			return v.value(c.key), n
+		})
+		if h := *toll.of(t); h.High > peak.High || h.AtLeast && peak.High == 0 {
 			peak = h
 		}
 	}
 	return peak
 }
 
-// headcount is a number of people over a form's cells. Only the rows of a list are added up, since other cells may
-// count the same people again, as "of whom children" does.
-type headcount struct {
-	sums    map[form.Ref]float64 // by cell, or by the first cell of a list's column
-	most    float64
-	inWords bool
-	pending bool // A cell has words such as "Đang thống kê" (still counting).
-}
-
-func (h headcount) add(c *mergedCell, value string) headcount {
-	_, isNumber := form.ParseNumber(value)
-	if c.amount(value) <= 0 {
-		h.pending = h.pending || !isNumber && value != "" && value != c.input.Preset
-		return h
-	}
-	ref := c.ref
-	if t := c.key.row.table; t != nil {
-		ref = t.At(0, ref.Col)
-	}
-	if h.sums == nil {
-		h.sums = map[form.Ref]float64{}
-	}
-	h.sums[ref] += c.amount(value)
-	h.most, h.inWords = max(h.most, h.sums[ref]), h.inWords || !isNumber
-	return h
-}
-
-func (h headcount) text() node.Text {
-	n := form.FormatNumber(h.most)
-	switch {
-	case h.inWords, h.pending && h.most == 0:
-		return node.Text{VI: "chưa rõ số", EN: "an unclear number"}
-	case len(h.sums) > 1:
-		return node.Text{VI: "ít nhất " + n, EN: "at least " + n}
-	}
-	return node.Text{VI: n, EN: n}
+// reportsAny reports whether a cell has such people, if only in words.
+func (m *merged) reportsAny(t topic) bool {
+	return slices.ContainsFunc(m.cells, func(c *mergedCell) bool {
+		return c.topic == t && max(c.amount(c.value(c.live(), "")), c.span().High) > 0
+	})
 }
 
 // Acknowledge records that an officer of the province has seen the answers that an [Emergency] names, and tells the
@@ -241,8 +221,7 @@ func (d *Desk) Acknowledge(ctx context.Context, officer, id, commune string, see
 		return err
 	}
 	p := r.parts[downlink.ScopeOf(commune)]
-	if p == nil || len(seen) == 0 ||
-		len(seen) != len(filter(p.answers, func(a answer) bool { return slices.Contains(seen, a.id.String()) })) {
+	if p == nil || len(seen) == 0 || slices.ContainsFunc(seen, func(id string) bool { return !p.hasNews(id) }) {
 		return errNoReport
 	}
 	ids, out := strings.Join(seen, " "), r.outbox(officer)
@@ -250,6 +229,15 @@ func (d *Desk) Acknowledge(ctx context.Context, officer, id, commune string, see
 	out.Add(p.scope, acknowledgements.Put(key,
 		acknowledgements.Key.Set(key), acknowledgements.Answers.Set(chunks(ids))))
 	return out.Send(ctx, d.SaveIn)
+}
+
+// hasNews reports whether an ID is that of an answer, or of a notice's alarm.
+func (p *part) hasNews(id string) bool {
+	return slices.ContainsFunc(p.answers, func(a answer) bool { return a.id.String() == id }) ||
+		slices.ContainsFunc(p.notices(), func(n notice) bool {
+			number, err := strconv.ParseInt(strings.TrimPrefix(id, string(p.scope)+"."), 10, 64)
+			return err == nil && number <= n.Alarm
+		})
 }
 
 // acknowledgement returns who acknowledged a commune's last urgent news, or nil if it has sent none.

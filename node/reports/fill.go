@@ -41,6 +41,14 @@ type filling struct {
 	inputs        []*form.Input
 	cells         map[form.Ref]*ReportInput
 	shares        map[form.Ref]sources.Share // the cells that follow from other cells
+	draftKey      string
+
+	// Only a disaster has these.
+	list    listCount
+	saw     map[form.Ref]typedBeside // see draft
+	taken   form.Values              // see draft
+	marks   map[form.Ref]mark        // of its numbers
+	pending map[form.Ref]*mergedCell // its numbers once the draft is sent
 }
 
 type counted struct {
@@ -48,7 +56,9 @@ type counted struct {
 	found map[form.Ref]sources.Found
 }
 
-func (w *filling) version() string { return downlink.Digest([]byte(w.values.Encode() + w.sent.seen())) }
+func (w *filling) version() string {
+	return downlink.Digest([]byte(w.values.Encode() + w.sent.seen() + w.changed()))
+}
 
 // fill gives each cell the first available of: the typed value, the count from the registers, the value sent before,
 // the last period's number, and the template's text.
@@ -73,7 +83,7 @@ func (d *Desk) fill(ctx context.Context, r *report) (w *filling, err error) {
 	if w.counted, err = d.count(ctx, r, w.form, known); err != nil {
 		return nil, err
 	}
-	if err := d.addDamages(w, known); err != nil {
+	if err := d.addDamages(ctx, w, known); err != nil {
 		return nil, err
 	}
 	for ref, f := range w.found {
@@ -89,6 +99,9 @@ func (d *Desk) fill(ctx context.Context, r *report) (w *filling, err error) {
 	for _, in := range w.inputs {
 		w.cells[in.Ref] = w.cell(in, sent[in.Ref], last[in.Ref])
 		w.values[in.Ref] = w.cells[in.Ref].Value
+	}
+	if r.disaster {
+		w.markNumbers()
 	}
 	w.fillShares(sent)
 	return w, nil
@@ -120,17 +133,17 @@ func (w *filling) cell(in *form.Input, sent, last string) *ReportInput {
 		c.Counts = new(ReportText(w.plan.Describe(w.plan.Of(in.Ref))))
 	}
 	switch typed, is := w.typed[in.Ref]; {
-	case is && (typed != c.Counted || typed == ""):
+	case is && (typed != c.Counted || typed == "" || w.countsHouseholds()):
 		c.Value, c.Origin = typed, fromOfficer
-	case w.countsHouseholds() && !is && c.Counted != "" && last != "" && last != c.Counted:
-		c.Value, c.Origin = last, fromLast
-	case c.Counted != "":
+	case c.Counted != "" && !w.countsHouseholds():
 		c.Value, c.Origin = c.Counted, fromRegister
 	case asOf(in):
 	case len(w.own().answers) > 0 && !w.disaster:
 		c.Value, c.Origin = sent, fromOfficer
 	case last != "":
 		c.Value, c.Origin = last, fromLast
+	case w.isEvent() && in.Cell() == kindCell:
+		c.Value, c.Origin = w.kindName(), fromOfficer
 	}
 	value, fault := in.Clean(in.AsTyped(c.Value))
 	if c.Value, c.Fault = value, (*ReportText)(fault); value == "" {

@@ -2,12 +2,16 @@ package reports
 
 import (
 	"context"
+	"fmt"
 	"slices"
 	"sync"
+	"time"
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/memo"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/findings"
+	"github.com/vungxa/vungxa/node/internal/people/damages"
 )
 
 // Findings returns the rule that asks an office about the open reports whose cells its machines sent differently.
@@ -17,7 +21,7 @@ func (d *Desk) Findings(revisions memo.Revisions) findings.Rule {
 	return func(ctx context.Context) ([]findings.Finding, error) {
 		mu.Lock()
 		defer mu.Unlock()
-		revision := memo.Revision(revisions, answersCollection, requests.Name(), formsCollection, "hamlets")
+		revision := memo.Revision(revisions, append(Collections(), damages.Collection)...)
 		return last.Get(revision, func() ([]findings.Finding, error) { return d.sentDifferently(ctx) })
 	}
 }
@@ -29,25 +33,62 @@ func (d *Desk) sentDifferently(ctx context.Context) (open []findings.Finding, er
 	}
 	defer d.kept.steps.Clear() // No workbook stays in memory for this.
 	for _, r := range all {
-		if r.closed || !r.own().sentApart() {
-			continue
-		}
-		m, err := d.merge(ctx, r, r.own())
+		question, err := d.questionAbout(ctx, r, all)
 		if unlessUnreadable(err) != nil {
 			return nil, err
 		}
-		if err != nil || !slices.ContainsFunc(m.cells, (*mergedCell).disputed) {
-			continue
+		if question != (node.Text{}) {
+			records := []findings.Record{{Collection: answersCollection, ID: r.own().latest().id}}
+			open = append(open, findings.Finding{Kind: "report_cells", Records: records, Question: question})
 		}
-		open = append(open, findings.Finding{
-			Kind: "report_cells", Records: []findings.Record{{Collection: answersCollection, ID: r.own().latest().id}},
-			Question: node.Textf(
-				"Các máy đã gửi số liệu khác nhau cho “%s”. Hãy mở báo cáo, chọn số liệu đúng rồi gửi lại.",
-				"Machines have sent different figures for “%s”. Open the report, choose the right ones, and send it again.",
-				r.title),
-		})
 	}
 	return open, nil
+}
+
+// questionAbout returns what an office has to settle in a report, if anything. Closing a disaster settles nothing,
+// unless an earlier release has sent its last answer.
+func (d *Desk) questionAbout(ctx context.Context, r *report, all []*report) (none node.Text, err error) {
+	p := r.own()
+	if len(p.answers) == 0 || r.closed && p.latest().covers == "" {
+		return none, nil
+	}
+	for _, other := range r.near(all) {
+		if other.id < r.id && len(other.own().answers) > 0 {
+			return node.Textf("“%s” và “%s” có phải cùng một đợt không? Hãy mở báo cáo để trả lời.",
+				"Are “%s” and “%s” the same disaster? Open the report to answer.", r.title, other.title), nil
+		}
+	}
+	if !p.sentApart() && p.latest().covers == "" {
+		return none, nil
+	}
+	if r.isEvent() && d.Now().Sub(r.began) > listWatched { // Past disasters aren't read again for every new household.
+		key := downlink.Digest(fmt.Append(nil, r.title, p.answers))
+		return cached(&d.questions, r.id, key, func() (node.Text, error) {
+			return d.questionAboutCells(ctx, r, false)
+		})
+	}
+	return d.questionAboutCells(ctx, r, r.isEvent() && r.due(p) == 0)
+}
+
+// listWatched is for how long after a disaster's start the inbox tells of casualties that its closed report lacks.
+const listWatched = 90 * 24 * time.Hour
+
+func (d *Desk) questionAboutCells(ctx context.Context, r *report, withList bool) (none node.Text, err error) {
+	m, err := d.merge(ctx, r, r.own())
+	if err == nil && withList {
+		var list listCount
+		if list, err = d.countHouseholds(ctx, r, m); list.hasUnreported(m) {
+			return node.Textf("“%s” đã kết thúc, nhưng danh sách hộ có thêm người chết hoặc mất tích. Hãy gửi lại.",
+				"“%s” is closed, but the households have further dead or missing people. Send it again.", r.title), nil
+		}
+	}
+	if err != nil || !slices.ContainsFunc(m.cells, (*mergedCell).disputed) {
+		return none, err
+	}
+	return node.Textf(
+		"Số liệu của “%s” chưa thống nhất. Hãy mở báo cáo, chọn số liệu đúng rồi gửi lại.",
+		"The figures of “%s” aren't settled. Open the report, choose the right ones, and send it again.",
+		r.title), nil
 }
 
 // sentApart reports whether two answers have one number. Otherwise each has followed the one before it.

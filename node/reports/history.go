@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/people/damages"
 	"github.com/vungxa/vungxa/node/reports/form"
 )
 
@@ -21,6 +22,9 @@ type revision struct {
 	changed form.Values        // the cells that its author changed by hand; nil if that isn't known
 	saw     map[*revision]bool // the answers that its author is known to have seen, also through others
 	parents []*revision        // those that it started from
+	list    damages.Version    // of the household list that it counted
+	// incomplete is set if it also carries the changes of an answer that hasn't arrived.
+	incomplete bool
 
 	// An older program doesn't name what it saw. It started from one of the bases.
 	legacy bool
@@ -53,8 +57,8 @@ func (d *Desk) history(ctx context.Context, f *form.Form, p *part) (all []*revis
 		if err != nil {
 			return nil, err
 		}
-		v.cells = cellsOf(f, v.values)
-		v.link(all, strings.Fields(joined(answers.Seen.Get(record.Values))))
+		v.cells, v.list = cellsOf(f, v.values), damages.ParseVersion(a.basis)
+		v.link(all, strings.Fields(a.seen))
 		all = append(all, v)
 	}
 	return all, nil
@@ -76,9 +80,7 @@ func (v *revision) link(earlier []*revision, named []string) {
 		v.saw[parent] = true
 		maps.Copy(v.saw, parent.saw)
 	}
-	if len(v.parents) < len(named) {
-		v.changed = nil // It also carries the changes of an answer that hasn't arrived.
-	}
+	v.incomplete = len(v.parents) < len(named)
 }
 
 func filter[T any](all []T, keep func(T) bool) []T {

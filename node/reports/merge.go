@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/vungxa/vungxa/node/internal/base/span"
 	"github.com/vungxa/vungxa/node/reports/form"
 )
 
@@ -17,6 +18,7 @@ const (
 	byProgram authorship = iota // a count, last period's number or the template's text
 	byUnknown
 	byHand
+	byList // a count of the affected households
 )
 
 // write is a value that an answer gave a cell.
@@ -25,6 +27,11 @@ type write struct {
 	text     string
 	author   authorship
 	replaces map[*revision]bool
+
+	isNumber   bool
+	span       span.Span
+	rise, fall float64 // the most by which it has changed what it replaces
+	listed     float64 // see mark
 }
 
 // mergedCell is one cell with all that was written to it, in the order of the answers.
@@ -34,14 +41,24 @@ type mergedCell struct {
 	rowName  string      // in a list
 	ref      form.Ref    // in the merged report
 	takesMax bool        // of differing numbers, the larger one counts
+	bounded  bool        // it is a disaster's number, so writes that were made apart give a range
+	topic    topic
 	writes   []write
+}
+
+func newCell(key cellKey, in *form.Input, disaster bool) *mergedCell {
+	c := &mergedCell{key: key, input: in, ref: in.Ref, topic: topicOf(in), bounded: disaster && in.Kind == form.Number}
+	c.takesMax = c.bounded || c.topic.isUrgent()
+	return c
 }
 
 // merged is what a commune's answers say together. DESIGN.md has the rules.
 type merged struct {
+	form    *form.Form
 	history []*revision
 	heads   []*revision // the answers that no other one saw
 	cells   []*mergedCell
+	byRef   map[form.Ref]*mergedCell
 	values  form.Values
 	aliases map[*form.Table]aliases
 }
@@ -55,7 +72,7 @@ func (d *Desk) merge(ctx context.Context, r *report, p *part) (*merged, error) {
 	if err != nil {
 		return nil, err
 	}
-	m := &merged{history: history, values: form.Values{}, aliases: map[*form.Table]aliases{}}
+	m := &merged{form: f, history: history, values: form.Values{}, aliases: map[*form.Table]aliases{}}
 	for _, t := range filter(f.Tables, (*form.Table).Grows) {
 		hamlets, err := d.renamedHamlets(p.scope)
 		if err != nil {
@@ -70,8 +87,7 @@ func (d *Desk) merge(ctx context.Context, r *report, p *part) (*merged, error) {
 			return cmp.Or(x.Sheet-y.Sheet, x.Row-y.Row, x.Extra-y.Extra, x.Col-y.Col)
 		}) {
 			if in := v.cells[key]; !known[key] && v.value(key) != "" {
-				c := &mergedCell{key: key, input: in, ref: in.Ref}
-				c.takesMax = in.Kind == form.Number && r.disaster || topicOf(in).isCasualty()
+				c := newCell(key, in, r.disaster)
 				if t := key.row.table; t != nil {
 					c.rowName = v.values[t.At(t.Index(in.Ref), t.NameColumn)]
 				}
@@ -93,16 +109,27 @@ func (d *Desk) merge(ctx context.Context, r *report, p *part) (*merged, error) {
 func (c *mergedCell) apply(v *revision) {
 	w, seen := write{revision: v, text: v.value(c.key), replaces: v.saw}, c.seenBy(v)
 	same := filter(seen, func(s write) bool { return s.text == w.text })
-	switch in := v.cells[c.key]; {
-	case in != nil && v.changed[in.Ref] != "":
+	var m mark
+	if in := v.cells[c.key]; in != nil {
+		m = decodeMark(v.changed[in.Ref])
+	}
+	switch {
+	case v.ambiguous && (v.recount || m.kind == "" && !v.legacy):
+		return
+	case m.isCount():
+		c.addCount(w, m)
+		return
+	case m.kind != "":
 		w.author = byHand
+	case v.changed != nil && !v.incomplete && (v.recount || len(same) > 0 && c.staysOpen(v, seen)):
+		return
 	case len(same) == len(seen) && (len(seen) > 0 || w.text == ""):
 		return
-	case v.changed == nil:
+	case v.changed == nil || v.incomplete:
 		w.author = byUnknown
 	default:
 		for _, s := range same {
-			w.author = max(w.author, s.author)
+			w.author = max(w.author, min(s.author, byHand))
 		}
 	}
 	// An older program shows only one answer. It replaces only a value that it may have shown, and not by copying.
@@ -119,8 +146,25 @@ func (c *mergedCell) apply(v *revision) {
 			w.replaces[s.revision] = !copied && shown(s.text)
 		}
 	}
-	c.writes = append(c.writes, w)
+	c.add(w, m)
 }
+
+// staysOpen reports whether an answer that repeats one of the cell's values leaves the others standing. An update that
+// is about something else must not settle casualties. An earlier release does that when it shows the difference.
+func (c *mergedCell) staysOpen(v *revision, seen []write) bool {
+	return c.bounded && (c.topic.isCasualty() || slices.ContainsFunc(seen, write.isCount)) &&
+		(v.covers != "" || c.wasLeftOpen(v, seen))
+}
+
+// wasLeftOpen reports whether an answer's author saw a later answer than the writes, which had kept them all.
+func (c *mergedCell) wasLeftOpen(v *revision, seen []write) bool {
+	return slices.ContainsFunc(v.parents, func(parent *revision) bool {
+		return !parent.legacy &&
+			!slices.ContainsFunc(seen, func(w write) bool { return w.revision != parent && !parent.saw[w.revision] })
+	})
+}
+
+func (c *mergedCell) live() []write { return c.current(c.writes) }
 
 // seenBy returns the writes that were current for an answer's author.
 func (c *mergedCell) seenBy(v *revision) []write {
@@ -139,9 +183,9 @@ func (c *mergedCell) current(writes []write) (live []write) {
 	})
 }
 
-// choose returns the value that counts among current writes: the largest if the cell takes that, or else the preferred
-// one, or else the last. An empty value never wins over another.
-func (c *mergedCell) choose(writes []write, preferred string) (value string) {
+// value returns the one value that is stored and exported for current writes: the largest if the cell takes that, or
+// else the preferred one, or else the last. An empty value never wins over another.
+func (c *mergedCell) value(writes []write, preferred string) (value string) {
 	for _, w := range writes {
 		larger := 0
 		if c.takesMax {
@@ -157,8 +201,12 @@ func (c *mergedCell) choose(writes []write, preferred string) (value string) {
 // layOut fills in the merged values. The last answer's rows keep their places in a list, and other rows follow them.
 func (m *merged) layOut() {
 	rows, next := map[rowKey]int{}, map[*form.Table]int{}
+	m.byRef = map[form.Ref]*mergedCell{}
 	for _, c := range m.cells {
-		value := c.choose(c.current(c.writes), m.history[len(m.history)-1].value(c.key))
+		if c.key.row.table == nil {
+			m.byRef[c.ref] = c
+		}
+		value := c.value(c.live(), m.history[len(m.history)-1].value(c.key))
 		if value == "" {
 			continue
 		}
@@ -173,7 +221,7 @@ func (m *merged) layOut() {
 			}
 			c.ref = t.At(row, c.input.Col)
 		}
-		m.values[c.ref] = value
+		m.values[c.ref], m.byRef[c.ref] = value, c
 	}
 }
 
@@ -190,9 +238,23 @@ func (m *merged) typed() form.Values {
 	return typed
 }
 
-// combinesAnswers reports whether the values come from answers that were sent apart.
+// combinesAnswers reports whether the values come from answers that were sent apart, and so may count something twice.
+// A recount ends that doubt only for the numbers from the household list.
 func (m *merged) combinesAnswers() bool {
-	return len(m.heads) > 1 || len(m.heads) == 1 && !maps.Equal(m.values, m.heads[0].values)
+	if !slices.ContainsFunc(m.heads, func(v *revision) bool { return v.recount }) {
+		return len(m.heads) > 1 || len(m.heads) == 1 && !maps.Equal(m.values, m.heads[0].values)
+	}
+	var byPeople []*revision
+	for _, v := range filter(m.history, func(v *revision) bool { return !v.recount }) {
+		byPeople = append(filter(byPeople, func(head *revision) bool { return !v.saw[head] }), v)
+	}
+	unseen := func(w write) bool {
+		return w.isTyped() &&
+			slices.ContainsFunc(byPeople, func(v *revision) bool { return v != w.revision && !v.saw[w.revision] })
+	}
+	return m.countedApart() || slices.ContainsFunc(m.cells, func(c *mergedCell) bool {
+		return c.bounded && slices.ContainsFunc(c.live(), unseen)
+	})
 }
 
 // seen returns the IDs that a new answer names.

@@ -120,19 +120,22 @@ func TestAnswersSentApartAreMerged(t *testing.T) {
 	for _, c := range []struct{ name, steps, want, differences string }{
 		{"different cells", "a D8=3, b D15=3", "D8=3|D15=3", ""},
 		{"more answers from one machine", "a D8=3, b D15=1, b D15=3", "D8=3|D15=3", ""},
-		{"equal numbers", "a D8=3, b D8=3", "D8=3", ""},
+		{"equal casualties", "a D8=3, b D8=3", "D8=3", "D8=3"},
+		{"other equal numbers", "a D15=3, b D15=3", "D15=3", ""},
 		{"the larger number", "a D8=10, b D8=9", "D8=10", "D8=10/9"},
 		{"a number against words", "a D8=3, b D8=Đang thống kê", "D8=3", "D8=3/Đang thống kê"},
 		{"a cleared cell", "a D8=1, meet, a D8=2, b D8=", "D8=2", "D8=/2"},
 		{"a person is found", "a D9=2, meet, a D9=1, b D15=3", "D9=1|D15=3", ""},
 		{"settled with a wrong clock", "a D9=3, b D9=2, meet, rewind, b D9=1", "D9=1", ""},
-		{"settled as shown", "a D9=3, b D9=2, meet, b", "D9=3", ""},
-		{"settled twice", "a D9=3, b D9=2, meet, a, b D9=1", "D9=3", "D9=1/3"},
+		{"settled as shown", "a D9=3, b D9=2, meet, b D9=3", "D9=3", ""},
+		{"an update settles no casualties", "a D9=3|D15=1, b D9=2|D15=4, meet, b", "D9=3|D15=4", "D9=2/3"},
+		{"settled twice", "a D9=3, b D9=2, meet, a D9=3, b D9=1", "D9=3", "D9=1/3"},
 		{"older programs", "a1 D8=3, b1 D8=0|D15=2, b2 D8=0|D15=3", "D8=3|D15=3", "D8=0/3"},
 		{"an older program corrects", "a D9=2, meet, b2 D9=1", "D9=1", ""},
 		{"an older program showed only the other answer", "a1 D8=3, b D8=0, meet, a2 D8=0", "D8=3", "D8=0/3"},
 		{"an older program drops a cell", "a1 D8=3, b D15=1, b D15=2, meet, a3 D15=3", "D8=3|D15=3", ""},
-		{"an older program hid the number", "a1 D8=3, b1 D9=1, meet, a2 D9=1, meet, b3 D8=1;1", "D8=3", "D8=1/3"},
+		{"an older program hid the number", "a1 D8=3, b1 D9=1, meet, a2 D9=1, meet, b3 D8=1;1", "D8=3",
+			"D8=1/3 D9=1"}, // It doesn't say whether it copied the missing person or typed another.
 		{"older answers are settled", "a1 D9=3, b1 D9=2, meet, a D9=1", "D9=1", ""},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -227,7 +230,7 @@ func TestRowsOfAListAreMergedByName(t *testing.T) {
 	w.shows(w.page(w.a), "B3=Pác Hai|C3=|D3=4|B3+1=Nà Một;Bản Ba|C3+1=2|D3+2=1")
 	w.same("differences", differences(w.page(w.a)), "C3+1=1/2")
 	w.shows(w.page(w.hub), "C3=2|D3=5")
-	w.play("a B3+2=|D3+2=, meet")
+	w.play("a B3+2=|C3+1=2|D3+2=, meet")
 	w.shows(w.page(w.hub), "C3=2|D3=4")
 	w.same("differences", differences(w.page(w.hub)), "")
 }

@@ -84,20 +84,43 @@ var errNoSums = invalid(
 type provinceTotal struct {
 	sums     string // encoded form.Values
 	coverage ReportCoverage
+	ends     [2]string // like sums, for those that aren't settled
+	merged   int64     // how many communes may have counted something twice
 }
 
 func (c totalFields) read(values map[string]any) provinceTotal {
-	return provinceTotal{joined(c.Cells.Get(values)), ReportCoverage{c.Answered.Get(values), c.Asked.Get(values)}}
+	return provinceTotal{
+		sums: joined(c.Cells.Get(values)), coverage: ReportCoverage{c.Answered.Get(values), c.Asked.Get(values)},
+		ends: [2]string{joined(c.Low.Get(values)), joined(c.High.Get(values))}, merged: c.Merged.Get(values),
+	}
 }
 
-func (d *Desk) sentTotal(ctx context.Context, a answer) (form.Values, ReportCoverage, error) {
+// receivedTotal is a provinceTotal as the centre reads it.
+type receivedTotal struct {
+	sums             form.Values
+	ends             ends
+	coverage         ReportCoverage
+	merged, outdated bool
+}
+
+func (d *Desk) sentTotal(ctx context.Context, a answer) (receivedTotal, error) {
 	record, err := d.Engine.Get(ctx, answersCollection, a.id)
 	if err != nil {
-		return nil, ReportCoverage{}, err
+		return receivedTotal{}, err
 	}
 	total := answers.read(record.Values)
-	sums, err := form.Decode(total.sums)
-	return sums, total.coverage, err
+	sums, errSums := form.Decode(total.sums)
+	low, errLow := form.Decode(total.ends[0])
+	high, errHigh := form.Decode(total.ends[1])
+	return receivedTotal{sums, ends{low, high}, total.coverage, total.merged > 0, answers.Outdated.Get(record.Values)},
+		cmp.Or(errSums, errLow, errHigh)
+}
+
+// mayRepeat lowers a total's low ends to nothing, since another total of its province may have the same communes.
+func (t *receivedTotal) mayRepeat() {
+	for ref := range t.sums {
+		t.ends[0][ref] = "0"
+	}
 }
 
 // nationalPage adds up each province's latest total. A total was approved as a whole, so it is never merged with an
@@ -108,31 +131,37 @@ func (d *Desk) nationalPage(ctx context.Context, r *report) (*ReportPage, error)
 		return nil, err
 	}
 	var parts []form.Part
+	var open []ends // of each part
 	var missing []string
 	var provinces []ReportCommune
 	var all ReportCoverage
 	for _, scope := range slices.Sorted(maps.Keys(r.parts)) {
 		p := r.parts[scope]
 		province := d.progress(r, p)
-		if len(p.answers) > 0 {
-			sums, coverage, err := d.sentTotal(ctx, p.latest())
-			if err == nil {
-				province.Outdated, err = d.isOutdated(ctx, p.latest())
-			}
-			if err == nil {
-				province.SentMS, province.Coverage = p.latest().atMS, &coverage
-				all = ReportCoverage{all.Answered + coverage.Answered, all.Asked + coverage.Asked}
-				parts = append(parts, form.Part{Commune: province.Name, At: d.at(province.SentMS), Values: sums})
-			} else if node.CodeOf(err) != node.Invalid {
+		for _, a := range p.totals() {
+			total, err := d.sentTotal(ctx, a)
+			if node.CodeOf(err) == node.Invalid {
+				continue
+			} else if err != nil {
 				return nil, err
 			}
+			if province.Coverage == nil {
+				province.SentMS, province.Coverage = a.atMS, &total.coverage
+				all = ReportCoverage{all.Answered + total.coverage.Answered, all.Asked + total.coverage.Asked}
+			} else {
+				total.mayRepeat()
+			}
+			province.Merged, province.Outdated = province.Merged || total.merged, province.Outdated || total.outdated
+			parts = append(parts, form.Part{Commune: province.Name, At: d.at(a.atMS), Values: total.sums})
+			open = append(open, total.ends)
 		}
 		if province.Coverage == nil {
 			missing = append(missing, province.Name)
 		}
 		provinces = append(provinces, province)
 	}
-	name := fmt.Sprintf("Toàn quốc (%d/%d tỉnh, thành phố; %d xã, phường)", len(parts), len(provinces), all.Answered)
+	name := fmt.Sprintf("Toàn quốc (%d/%d tỉnh, thành phố; %d xã, phường)",
+		len(provinces)-len(missing), len(provinces), all.Answered)
 	book, err := f.SwitchedOff(r.off).NationalTotal(name, d.now(), parts, missing)
 	if err != nil {
 		return nil, err
@@ -140,7 +169,14 @@ func (d *Desk) nationalPage(ctx context.Context, r *report) (*ReportPage, error)
 	page := newPage(d.summary(r), book, nil)
 	page.Communes, page.Sums = provinces, r.sums(f)
 	page.setCoverage(f, all, provinces)
-	return page, nil
+	page.setDifferences(nil)
+	return page, page.setRanges(func(end int) (*form.Book, error) {
+		atEnd := slices.Clone(parts)
+		for i := range atEnd {
+			atEnd[i].Values = open[i].at(end, parts[i].Values)
+		}
+		return f.SwitchedOff(r.off).NationalTotal(name, d.now(), atEnd, missing)
+	}, open...)
 }
 
 // provincePage shows one of a province's totals, counted from 1, or its latest if sending is 0.
@@ -154,20 +190,20 @@ func (d *Desk) provincePage(ctx context.Context, r *report, code string, sending
 		return nil, err
 	}
 	a, province := p.answers[cmp.Or(sending, len(p.answers))-1], d.progress(r, p)
-	sums, coverage, err := d.sentTotal(ctx, a)
+	total, err := d.sentTotal(ctx, a)
 	if err != nil {
 		return nil, err
 	}
-	book, err := f.SwitchedOff(r.off).FillSums(province.Name, d.at(a.atMS), sums)
+	book, err := f.SwitchedOff(r.off).FillSums(province.Name, d.at(a.atMS), total.sums)
 	if err != nil {
 		return nil, err
 	}
 	page := newPage(d.summary(r), book, nil)
-	province.Coverage = &coverage
-	if province.Outdated, err = d.isOutdated(ctx, a); err != nil {
+	province.Coverage, province.Outdated, page.Merged = &total.coverage, total.outdated, total.merged
+	if err := d.setSumRanges(page, f.SwitchedOff(r.off), total.sums, total.ends); err != nil {
 		return nil, err
 	}
-	page.setCoverage(f, coverage, []ReportCommune{province})
+	page.setCoverage(f, total.coverage, []ReportCommune{province})
 	page.Sendings, err = d.sendings(ctx, p)
 	return page, err
 }

@@ -2,6 +2,7 @@ package reports
 
 import (
 	"context"
+	"slices"
 	"strings"
 
 	"github.com/vungxa/vungxa/node"
@@ -41,8 +42,8 @@ func (d *Desk) Type(ctx context.Context, id string, typed form.Values, reset ...
 			return invalid("Xã không điền được ô này.", "this cell isn't the commune's to fill in")
 		}
 		for _, r := range reset {
-			if found, ok := w.found[r]; ok && w.countsHouseholds() && w.sent.values[r] != "" {
-				w.take(form.Values{r: found.Value}) // Otherwise the number that was last sent would stay.
+			if _, counted := w.found[r]; counted && w.countsHouseholds() {
+				w.takeCount(w.inputs[slices.IndexFunc(w.inputs, func(in *form.Input) bool { return in.Ref == r })])
 			} else if _, ok := w.typed[r]; ok {
 				delete(w.typed, r)
 				w.typedOver[r] = w.sent.values[r]
@@ -91,6 +92,11 @@ func (w *filling) take(typed form.Values) (n int) {
 		if value, ok := typed[in.Ref]; ok {
 			w.typed[in.Ref], _ = in.Clean(value)
 			w.typedOver[in.Ref] = w.sent.values[in.Ref]
+			if w.disaster {
+				c := w.sent.cellAt(in)
+				listed, _ := w.list.of(c)
+				w.saw[in.Ref] = typedBeside{c.span(), listed.High}
+			}
 			touched[in.Table] = in.Table.Grows()
 			n++
 		}
@@ -134,7 +140,11 @@ func (d *Desk) Send(ctx context.Context, officer, id, seen string, final bool) e
 		if _, err := form.Decode(values); err != nil {
 			return err // Merged lists can have more rows than an answer holds.
 		}
-		record := append(answerValues(w.id, number, w.values), answers.Seen.Set(chunks(w.sent.seen())))
+		ids := w.answeredIDs()
+		record := append(answerValues(ids[0], number, w.values), answers.Seen.Set(chunks(w.sent.seen())))
+		if w.disaster {
+			record = append(record, answers.Covers.Set(ids), answers.Basis.Set(w.list.basis))
+		}
 		if len(values)+len(changed) <= maxAnswer { // Without it, readers ask about every cell that differs.
 			record = append(record, answers.Changed.Set(chunks(changed)))
 		}
@@ -148,22 +158,22 @@ func (d *Desk) Send(ctx context.Context, officer, id, seen string, final bool) e
 		if final {
 			record = append(record, answers.Final.Set(true))
 		}
-		if err := d.answer(ctx, officer, w.report, record...); err != nil {
+		if err := d.saveAtOffice(ctx, officer, w.report, answers.Create(record...)); err != nil {
 			return err
 		}
 		return d.keep(w, number)
 	})
 }
 
-// changed encodes which cells the officer has changed by hand. The leading "|" tells none from an unknown set.
+// changed encodes the marks of the cells that the answer changes. The leading "|" tells none from an unknown set.
 func (w *filling) changed() string {
 	changed := form.Values{}
 	for ref, c := range w.cells {
-		// A count of households is news like a typed number, so another machine's answer must not silently win.
 		_, typed := w.typed[ref]
-		if counted := c.Origin == fromRegister; (typed && !counted || counted && w.countsHouseholds()) &&
-			c.Value != w.sent.values[ref] {
-			changed[ref] = "x"
+		if m, marked := w.marks[ref]; marked {
+			changed[ref] = m.encode(w.values[ref])
+		} else if typed && c.Origin != fromRegister && c.Value != w.sent.values[ref] {
+			changed[ref] = markTyped
 		}
 	}
 	return "|" + changed.Encode()
@@ -183,8 +193,8 @@ func asOf(in *form.Input) bool {
 	return in.Kind == form.Moment && in.Table == nil && strings.Contains(form.Plain(in.Name()), "tinh den")
 }
 
-func (d *Desk) answer(ctx context.Context, officer string, r *report, values ...fields.Value) error {
-	save := answers.NewSave(officer, answers.Create(values...))
+func (d *Desk) saveAtOffice(ctx context.Context, officer string, r *report, changes ...engine.Change) error {
+	save := answers.NewSave(officer, changes...)
 	save.Class = r.class()
 	_, err := d.Engine.Save(ctx, save)
 	return err

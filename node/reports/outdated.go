@@ -36,7 +36,7 @@ func (t *Totals) markOutdated(ctx context.Context, up *engine.Engine, asked *rep
 func (d *Desk) allCached() ([]*report, error) {
 	revision := d.Engine.Position()
 	if revisions, ok := d.Engine.(memo.Revisions); ok {
-		revision = memo.Revision(revisions, answersCollection, requests.Name(), approvals.Name())
+		revision = memo.Revision(revisions, append(Collections(), approvals.Name())...)
 	}
 	return cached(&d.kept, "all", fmt.Sprint(revision), d.all)
 }

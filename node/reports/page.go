@@ -26,7 +26,7 @@ type ReportPage struct {
 	Tying    *ReportTying    `json:"tying,omitempty" doc:"In a preview."`
 
 	Merged          bool                   `json:"merged,omitempty" doc:"It combines answers that were sent apart."`
-	Differences     []ReportDifference     `json:"differences,omitempty" doc:"The commune's next answer settles them."`
+	Differences     []ReportDifference     `json:"differences,omitempty" doc:"The commune settles them."`
 	Acknowledgement *ReportAcknowledgement `json:"acknowledgement,omitempty" doc:"Of casualties or a request for help."`
 
 	Undecided int64 `json:"undecided,omitempty" doc:"Counted records that wait for a decision, or did at the sending."`
@@ -36,6 +36,9 @@ type ReportPage struct {
 
 	WithoutTotal []ReportWithheld `json:"without_total,omitempty" doc:"Formulas for which a total shows nothing."`
 	Sums         []ReportSum      `json:"sums,omitempty" doc:"Beside the total: what can be switched off."`
+
+	Ranges   []ReportRange  `json:"ranges,omitempty" doc:"Numbers that aren't settled; in a draft, once it is sent."`
+	Disaster *DisasterState `json:"disaster,omitempty"`
 
 	book *form.Book
 }
@@ -159,6 +162,14 @@ func (p *ReportPage) Workbook() ([]byte, error) {
 // Open returns a report's page. An office sees its draft or else its merged answers; a province sees the total, or the
 // commune with the given code. sending, unless it is 0, selects an answer, counted from 1.
 func (d *Desk) Open(ctx context.Context, id, commune string, sending int) (*ReportPage, error) {
+	page, err := d.open(ctx, id, commune, sending)
+	if err == nil && page.Report.Disaster && commune == "" && sending == 0 {
+		err = d.addDisasterState(ctx, page)
+	}
+	return page, err
+}
+
+func (d *Desk) open(ctx context.Context, id, commune string, sending int) (*ReportPage, error) {
 	r, err := d.find(id)
 	if err != nil {
 		return nil, err
@@ -177,6 +188,10 @@ func (d *Desk) Open(ctx context.Context, id, commune string, sending int) (*Repo
 			return nil, err
 		}
 		p = r.own()
+	}
+	var state *DisasterState
+	if w.list.basis != "" && sending == 0 {
+		state = &DisasterState{ListDiffers: w.listDiffers(), Unreported: w.list.hasUnreported(w.sent)}
 	}
 	var page *ReportPage
 	switch {
@@ -204,6 +219,10 @@ func (d *Desk) Open(ctx context.Context, id, commune string, sending int) (*Repo
 	}
 	if err != nil {
 		return nil, err
+	}
+	page.Disaster = state
+	for i, open := range page.Ranges {
+		page.Ranges[i].List = w.list.totals[open.Ref].IsRange()
 	}
 	if !page.Editing {
 		page.Undecided = p.answers[cmp.Or(sending, len(p.answers))-1].undecided
@@ -239,7 +258,7 @@ func (d *Desk) draftPage(w *filling) (*ReportPage, error) {
 			page.Fallen = append(page.Fallen, in.Name())
 		}
 	}
-	return page, nil
+	return page, d.setOwnRanges(page, w.form, w.values, w.ranges())
 }
 
 func (d *Desk) mergedPage(
@@ -252,7 +271,7 @@ func (d *Desk) mergedPage(
 	_, name := p.commune(d.Pack())
 	page.Merged = m.combinesAnswers()
 	page.setDifferences(m.differences(name))
-	return page, nil
+	return page, d.setOwnRanges(page, m.form, m.values, m.ranges())
 }
 
 // sentPage builds the page for a submitted answer. At the office, today has the cells as they are counted now, so that

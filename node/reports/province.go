@@ -113,7 +113,7 @@ func (d *Desk) ask(ctx context.Context, officer string, r *report, due time.Time
 		for _, piece := range template {
 			out.Add(scope, piece)
 		}
-		out.Add(scope, r.request(due.UnixMilli(), requests.Closed.Set(false)))
+		out.Add(scope, d.requestsFor(r, scope, due.UnixMilli(), requests.Closed.Set(false))...)
 	}
 	return out.Send(ctx, d.SaveIn)
 }
@@ -157,7 +157,7 @@ func (d *Desk) tell(ctx context.Context, officer, id string, v fields.Value, who
 	out := r.outbox(officer)
 	for _, scope := range slices.Sorted(maps.Keys(r.parts)) {
 		if p := r.parts[scope]; whom(r, p) && !p.unconfirmed {
-			out.Add(scope, r.request(p.dueMS, v))
+			out.Add(scope, d.requestsFor(r, scope, p.dueMS, v)...)
 		}
 	}
 	return out.Send(ctx, d.SaveIn)

@@ -36,7 +36,8 @@ var requests = fields.Declare[struct {
 	RemindedMS fields.Number `field:"Nhac"`
 	Closed     fields.Flag   `field:"Dong"`
 	FromCentre fields.Flag   `field:"TrungUong"`
-	Off        fields.List   `field:"KhongCong"` // the keys of lines that aren't added up, with spaces, in chunks
+	Off        fields.List   `field:"KhongCong"`    // the keys of lines that aren't added up, with spaces, in chunks
+	Kind       fields.Text   `field:"LoaiThienTai"` // of a disaster on the built-in form; missing in older requests
 }]("report_requests", Keeper)
 
 // totalFields are the fields that a province's approval shares with the answer that is made of it.
@@ -48,6 +49,14 @@ type totalFields struct {
 	// The coverage, which a commune's answer doesn't have.
 	Answered fields.Number `field:"SoXaGui"`
 	Asked    fields.Number `field:"SoXaGiao"`
+	Merged   fields.Number `field:"SoXaGop"`
+
+	// The sums at the ends of their ranges, like Cells.
+	Low  fields.List `field:"SoThap"`
+	High fields.List `field:"SoCao"`
+
+	// Covers has the IDs of the disasters whose earlier answers it continues. An earlier release doesn't write it.
+	Covers fields.List `field:"CacDot"`
 }
 
 // approvals is the collection of the totals that a province has approved for the centre. They are never changed.
@@ -70,7 +79,52 @@ var answers = fields.Declare[struct {
 
 	Undecided fields.Number `field:"ChoQuyet"`
 	Outdated  fields.Flag   `field:"DaCu"` // of a province's total; the only field that is ever changed
+
+	Kind    fields.Text `field:"LoaiThienTai"` // in the record that begins a disaster
+	Basis   fields.Text `field:"BanDanhSach"`  // see listCount
+	Recount fields.Flag `field:"TuDem"`        // no person has sent it
 }](answersCollection, Keeper)
+
+// filingFields is a decision on where one of a commune's disasters belongs.
+type filingFields struct {
+	fields.Collection
+	Report   fields.Text   `field:"Ma"`
+	Other    fields.Text   `field:"Dot"`    // the disaster under which Report counts, or from which it is separate
+	Moved    fields.Flag   `field:"Chuyen"` // only this thread goes there, and its disaster stays another one
+	Separate fields.Flag   `field:"Rieng"`
+	Kind     fields.Text   `field:"LoaiThienTai"` // of Other, which the commune may not know
+	Number   fields.Number `field:"Lan"`          // above that of every filing that its author had
+}
+
+// The commune and its province each write a collection of their own.
+var (
+	filings         = fields.Declare[filingFields]("disaster_filings", Keeper)
+	provinceFilings = fields.Declare[filingFields]("province_disaster_filings", Keeper)
+)
+
+// consents is the collection of a province's decisions to tell the centre about a disaster, in its own scope.
+var consents = fields.Declare[struct {
+	fields.Collection
+	Report fields.Text   `field:"Ma"`
+	Number fields.Number `field:"Lan"`
+	On     fields.Flag   `field:"Bao"`
+	By     fields.Text   `field:"NguoiQuyet"`
+}]("disaster_consents", Keeper)
+
+// notices is the collection in which a province's uplink tells the centre.
+var notices = fields.Declare[struct {
+	fields.Collection
+	Key     fields.Text `field:"Ma"`
+	Content fields.List `field:"NoiDung"` // a notice as JSON, so that two members' values never mix, in chunks
+}]("disaster_notices", Keeper)
+
+// Collections returns the IDs of all collections that reports on disasters follow from, except the household list.
+func Collections() []string {
+	return []string{
+		answersCollection, requests.Name(), formsCollection, acknowledgements.Name(), filings.Name(), consents.Name(),
+		provinceFilings.Name(), notices.Name(), "hamlets",
+	}
+}
 
 // acknowledgements is the collection in which the province says which answers on a disaster a person has seen.
 var acknowledgements = fields.Declare[struct {

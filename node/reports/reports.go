@@ -9,6 +9,7 @@ import (
 	"context"
 	"maps"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -53,10 +54,14 @@ type Desk struct {
 	Undecided func(context.Context) (map[string][]crdt.RecordID, error)
 	// Centre is set beside SaveIn at the centre, where provinces take the place of communes.
 	Centre bool
+	// Unguarded is needed if Engine hides records from its caller. The affected households are counted through it.
+	Unguarded Engine
 
-	editing sync.Mutex // held from reading a draft to writing it
-	kept    cache
-	trials  sync.Map // trialRecords by collection
+	uplink    bool       // It reads the centre's requests as they were sent, whatever the centre has merged since.
+	editing   sync.Mutex // held from reading a draft to writing it
+	kept      cache
+	questions cache    // small enough to stay when kept is cleared
+	trials    sync.Map // trialRecords by collection
 }
 
 // report is a requested report with each commune's part. An office knows only its own part.
@@ -71,7 +76,9 @@ type report struct {
 	disaster        bool
 	closed          bool
 	fromCentre      bool
-	aliases         []string
+	began           time.Time // of a disaster on the built-in form
+	kinds           []string  // likewise
+	aliases         []string  // the disasters that were merged into it
 	parts           map[crdt.Scope]*part
 	draw            func() ([]byte, error) // makes the template of a periodic report; nil for all others
 }
@@ -82,9 +89,16 @@ type part struct {
 
 	scope             crdt.Scope
 	dueMS, remindedMS int64
+	requestID         crdt.RecordID
 	arrived           bool
 	unconfirmed       bool     // the commune has no request, but may have been meant to get one
 	answers           []answer // the oldest first
+
+	// Only a disaster has these.
+	folder     *folder
+	threads    []*thread
+	unasked    bool     // a province has only sent notices
+	ownNotices []notice // those about a form of the centre's own
 }
 
 // answer is one submission. It is never changed, and readers merge it with the commune's others.
@@ -93,6 +107,24 @@ type answer struct {
 	number, atMS int64
 	final        bool
 	undecided    int64 // how many of its records waited for a decision
+
+	report       string // the ID under which it was saved
+	seen, covers string // IDs of answers and of disasters, separated by spaces
+	basis        string
+	recount      bool
+	outdated     bool // of a total
+	beforeAlarms bool // its release knew no alarms, and marked no cells
+	ambiguous    bool // it was sent for disasters that have been separated since
+}
+
+func readAnswer(record engine.Placed) answer {
+	v := record.Values
+	return answer{
+		id: record.ID, number: answers.Number.Get(v), atMS: record.MadeMS, final: answers.Final.Get(v),
+		undecided: max(answers.Undecided.Get(v), 0), report: answers.Report.Get(v), seen: joined(answers.Seen.Get(v)),
+		covers: strings.Join(answers.Covers.Get(v), " "), basis: answers.Basis.Get(v), recount: answers.Recount.Get(v),
+		outdated: answers.Outdated.Get(v), beforeAlarms: !answers.Changed.Has(v) && !answers.Covers.Has(v),
+	}
 }
 
 func (p *part) latest() answer {
@@ -143,18 +175,20 @@ func requested(copies []engine.Placed) *report {
 	for _, record := range copies {
 		p := r.part(record.Scope, requests.DueMS.Get(record.Values))
 		r.fromCentre = r.fromCentre || requests.FromCentre.Get(record.Values)
-		p.remindedMS, p.arrived = requests.RemindedMS.Get(record.Values), record.Arrived
+		p.remindedMS, p.arrived, p.requestID = requests.RemindedMS.Get(record.Values), record.Arrived, record.ID
 	}
 	return r
 }
 
-func (d *Desk) all() ([]*report, error) {
+// read returns all reports by their IDs.
+func (d *Desk) read() (map[string]*report, error) {
+	index := &disasterIndex{folders: map[crdt.Scope]*folder{}, kinds: map[string][]string{}}
 	asked, err := requests.List(d.Engine)
 	if err != nil {
 		return nil, err
 	}
 	byID := map[string]*report{}
-	for _, copies := range downlink.Group(asked, requests.Report.Get) {
+	for _, copies := range downlink.Group(slices.DeleteFunc(asked, index.addRequest), requests.Report.Get) {
 		r := requested(copies)
 		byID[r.id] = r
 	}
@@ -163,30 +197,41 @@ func (d *Desk) all() ([]*report, error) {
 	}
 	// The answers are large, so they are read one at a time.
 	err = d.Engine.EachPlaced(answersCollection, func(x engine.Placed) error {
-		id := answers.Report.Get(x.Values)
-		began, event := eventOf(id)
-		if byID[id] == nil && event {
-			byID[id] = d.event(began)
-		}
-		if r := byID[id]; r != nil && (event || r.parts[x.Scope] != nil) {
-			p := r.part(x.Scope, began.Add(disasterEvery).UnixMilli())
-			if n := answers.Number.Get(x.Values); n > 0 {
-				final, undecided := answers.Final.Get(x.Values), max(answers.Undecided.Get(x.Values), 0)
-				p.answers = append(p.answers, answer{x.ID, n, x.MadeMS, final, undecided})
+		if r := byID[answers.Report.Get(x.Values)]; !index.addAnswer(x) && r != nil && r.parts[x.Scope] != nil {
+			p := r.parts[x.Scope]
+			if a := readAnswer(x); a.number > 0 {
+				p.answers = append(p.answers, a)
 			}
 			p.arrived = p.arrived || p.remindedMS == 0
 		}
 		return nil
 	})
+	if err == nil && !d.uplink {
+		err = index.addFilings(d.Engine)
+	}
+	if err == nil && d.Centre {
+		err = d.addNotices(index, byID)
+	}
+	disasters := d.disastersOf(index)
+	maps.Copy(byID, disasters)
+	return byID, cmp.Or(err, d.addUnconfirmed(disasters))
+}
+
+func (d *Desk) all() ([]*report, error) {
+	byID, err := d.read()
 	nowMS := d.Now().UnixMilli()
 	horizonMS := savetime.Horizon(nowMS)
-	all := mergeEvents(slices.SortedFunc(maps.Values(byID), func(a, b *report) int { return cmp.Compare(a.id, b.id) }))
+	all := slices.SortedFunc(maps.Values(byID), func(a, b *report) int { return cmp.Compare(a.id, b.id) })
+	distinguishTitles(all)
 	for _, r := range all {
 		for _, p := range r.parts { // by number first, as a clock may be wrong
 			slices.SortFunc(p.answers, func(a, b answer) int {
 				return cmp.Or(cmp.Compare(a.number, b.number), cmp.Compare(a.atMS, b.atMS), bytes.Compare(a.id[:], b.id[:]))
 			})
-			for _, a := range p.answers {
+			for i, a := range p.answers {
+				if a.recount && i > 0 { // Only a person reopens a report.
+					p.answers[i].final = p.answers[i-1].final
+				}
 				if a.atMS <= horizonMS {
 					p.answeredMS = a.atMS
 				}
@@ -201,7 +246,7 @@ func (d *Desk) all() ([]*report, error) {
 
 // addUnconfirmed counts the communes as missing whose requests a restored province may have lost.
 func (d *Desk) addUnconfirmed(byID map[string]*report) error {
-	if d.Unconfirmed == nil {
+	if d.Unconfirmed == nil || len(byID) == 0 {
 		return nil
 	}
 	unconfirmed, err := d.Unconfirmed(requests.Name())
@@ -223,18 +268,25 @@ func (d *Desk) find(id string) (*report, error) {
 	if err != nil {
 		return nil, err
 	}
-	for _, r := range all {
-		if r.id == id || slices.Contains(r.aliases, id) {
-			return r, nil
-		}
+	if r := holderOf(all, id); r != nil {
+		return r, nil
 	}
 	return nil, errNoReport
+}
+
+func findIn(all []*report, id string) *report {
+	for _, r := range all {
+		if r.id == id || slices.Contains(r.aliases, id) {
+			return r
+		}
+	}
+	return nil
 }
 
 // due is when a commune's next answer is due; 0 if none is.
 func (r *report) due(p *part) int64 {
 	switch last := p.latest(); {
-	case r.closed || last.final || last.number > 0 && !r.disaster:
+	case r.closed || p.unasked || last.final || last.number > 0 && !r.disaster:
 		return 0
 	case p.answeredMS > 0:
 		return p.answeredMS + disasterEvery.Milliseconds()
@@ -264,6 +316,7 @@ type Report struct {
 	Missing    int    `json:"missing" doc:"Communes that owe an answer; at an office, 0 or 1."`
 	FromCentre bool   `json:"from_centre,omitempty" doc:"The province has passed it on from the centre."`
 	Households bool   `json:"households,omitempty" doc:"An office's list of affected households offers it numbers."`
+	BeganMS    int64  `json:"began_ms,omitempty" doc:"Of a disaster on the built-in form."`
 
 	Approval string `json:"approval,omitempty" enum:"approved,outdated" doc:"In the list: of its total for the centre."`
 }
@@ -271,11 +324,14 @@ type Report struct {
 func (d *Desk) summary(r *report) Report {
 	s := Report{ID: r.id, Title: r.title, From: r.from, To: r.to, Disaster: r.disaster, Closed: r.closed, AskedMS: r.askedMS, Communes: len(r.parts)}
 	s.FromCentre, s.Households = r.fromCentre, r.countsHouseholds()
+	if r.isEvent() {
+		s.BeganMS = r.began.UnixMilli()
+	}
 	for _, p := range r.parts {
 		if due := r.due(p); due > 0 {
 			s.DueMS = min(cmp.Or(s.DueMS, due), due)
 		}
-		s.SentMS, s.Answered = max(s.SentMS, p.latest().atMS), s.Answered+min(len(p.answers), 1)
+		s.SentMS, s.Answered = max(s.SentMS, p.lastNewsMS()), s.Answered+min(len(p.answers), 1)
 		if d.owes(r, p) {
 			if s.Missing++; p.remindedMS > p.answeredMS {
 				s.RemindedMS = max(s.RemindedMS, p.remindedMS)

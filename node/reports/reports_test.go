@@ -217,6 +217,7 @@ func TestDisasterReportsAreDailySnapshotsAndGoFirstOnAStick(t *testing.T) {
 	w.same("fallen in the first report", len(w.open(w.office, id).Fallen), 0)
 	check(w.send(id, "D10=2;40", false))
 	w.carry(w.office, w.province)
+	must(w.province.File(ctx, "tinh", asked, reports.Filing{Action: "merge", Others: []string{id}}))
 	w.same("events", len(must(w.province.List())), 1)
 	w.carry(w.province, w.office)
 

@@ -33,7 +33,7 @@ func TestTheCentreAddsUpProductsAndMissesThoseOfAnOlderProvince(t *testing.T) {
 	p.approve()
 	p.deliver()
 	c.totalIs("B3=30|C3=|D3=12000;0;12000|E3=400")
-	onlyInputs := answers.write(c.id, 1, provinceTotal{"B3=10;0|F3=0;0", ReportCoverage{1, 1}})
+	onlyInputs := answers.write(c.id, 1, provinceTotal{sums: "B3=10;0|F3=0;0", coverage: ReportCoverage{1, 1}})
 	testkit.Check(t, answers.Save(t.Context(), older.uplink, "x", answers.Create(onlyInputs...)))
 	older.deliver()
 	c.totalIs("B3=40|D3=≥ 12000;chưa có số;≥ 12000|E3=≥ 300")

@@ -18,7 +18,7 @@ func (d *Desk) totalPage(ctx context.Context, r *report) (*ReportPage, error) {
 	if err != nil {
 		return nil, err
 	}
-	parts := map[string]form.Part{}
+	parts, open := map[string]form.Part{}, map[string]ends{}
 	var missing []string
 	var communes []ReportCommune
 	var differences []ReportDifference
@@ -32,7 +32,7 @@ func (d *Desk) totalPage(ctx context.Context, r *report) (*ReportPage, error) {
 			return nil, err
 		default:
 			c.SentMS, differences = p.latest().atMS, append(differences, s.differences...)
-			c.Merged = s.merged
+			c.Merged, open[c.Code] = s.merged, s.ends
 			parts[c.Code] = form.Part{Commune: c.Name, At: d.at(c.SentMS), Values: s.values}
 		}
 		communes = append(communes, c)
@@ -51,6 +51,12 @@ func (d *Desk) totalPage(ctx context.Context, r *report) (*ReportPage, error) {
 	page := newPage(d.summary(r), book, nil)
 	page.Communes, page.Sums = communes, r.sums(f)
 	page.setDifferences(differences)
+	err = page.setRanges(func(end int) (*form.Book, error) {
+		return added.Total(d.now(), d.bySuccessor(added, partsAt(end, parts, open)), missing)
+	}, slices.Collect(maps.Values(open))...)
+	if err != nil {
+		return nil, err
+	}
 	for _, c := range communes {
 		if c.SentMS == 0 {
 			continue
@@ -81,6 +87,7 @@ type summand struct {
 	values      form.Values
 	differences []ReportDifference
 	merged      bool
+	ends        ends
 }
 
 func (d *Desk) summand(ctx context.Context, r *report, p *part, commune string) (summand, error) {
@@ -94,7 +101,7 @@ func (d *Desk) summand(ctx context.Context, r *report, p *part, commune string) 
 		if err != nil {
 			return summand{}, err
 		}
-		return summand{m.values, m.differences(commune), m.combinesAnswers()}, nil
+		return summand{m.values, m.differences(commune), m.combinesAnswers(), m.ranges().ends()}, nil
 	})
 }
 

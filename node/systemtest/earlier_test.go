@@ -141,3 +141,10 @@ func TestTheFallbackWorksBesideEarlier(t *testing.T) {
 		})
 	}
 }
+
+func TestEmergenciesBesideEarlierReachTheCentre(t *testing.T) {
+	besideEarlier(t)
+	s := withWebhook(newCluster(t, 1, t.TempDir))
+	s.restart(s.offices[0], *earlierMember)
+	s.begin().tellCentre()
+}

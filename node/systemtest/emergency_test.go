@@ -28,8 +28,10 @@ type storm struct {
 	heard []string
 }
 
-func newStorm(t *testing.T) *storm {
-	s := &storm{cluster: newCluster(t, 1, t.TempDir)}
+func newStorm(t *testing.T) *storm { return withWebhook(newCluster(t, 1, t.TempDir)).begin() }
+
+func withWebhook(c *cluster) *storm {
+	s, t := &storm{cluster: c}, c.T
 	hook := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
 		var body struct{ Alarms []alarms.Alarm }
 		if err := json.NewDecoder(r.Body).Decode(&body); err != nil {
@@ -46,6 +48,10 @@ func newStorm(t *testing.T) *storm {
 	t.Cleanup(hook.Close)
 	channels := alarms.Channels{Security: "starttls", Webhook: hook.URL}
 	s.must(s.members[0].page.ask("PUT", "/province/alarms", channels, nil))
+	return s
+}
+
+func (s *storm) begin() *storm {
 	var begun struct{ ID string }
 	s.must(s.offices[0].page.ask("POST", "/reports/disaster", values{"began": time.Now()}, &begun))
 	s.path = "/reports/" + begun.ID
@@ -130,4 +136,30 @@ func TestAnEmergencyAlertsThreeMembersOverRestarts(t *testing.T) {
 	s.report(values{"D8": "1", "D9": "1"})
 	s.alerts("1 dead, 1 missing")
 	testkit.Equal(t, "alarms about the first report", s.timesHeard("2 missing"), 1)
+}
+
+func TestTheCentreGetsAnAlarmWithoutARequest(t *testing.T) {
+	t.Parallel()
+	newStorm(t).tellCentre()
+}
+
+// tellCentre follows an office's casualties to the centre's webhook, also after the province has merged its disaster.
+func (s *storm) tellCentre() {
+	centre, province := withWebhook(newCentre(s.T)), s.members[0]
+	s.joinCentre(centre.cluster, province)
+	s.report(values{"D9": "2"})
+	s.acknowledge(province, s.alerts("2 missing"))
+	s.must(province.page.ask("PUT", s.path+"/centre", values{"on": true}, nil))
+	centre.acknowledge(centre.members[0], centre.alerts("0 dead, 2 missing"))
+
+	var flood struct{ ID string }
+	began := time.Now().Add(-time.Hour)
+	s.must(province.page.ask("POST", "/reports/disaster", values{"began": began, "kind": "flood"}, &flood))
+	merge := reports.Filing{Action: "merge", Others: []string{strings.TrimPrefix(s.path, "/reports/")}}
+	s.must(province.page.ask("POST", "/reports/"+flood.ID+"/filing", merge, nil))
+	eventually(s.T, "the request at the office", func() error {
+		return s.offices[0].page.ask("GET", "/reports/"+flood.ID, nil, nil)
+	})
+	s.report(values{"D8": "1", "D9": "1"})
+	testkit.Equal(s.T, "the centre's disaster", centre.alerts("1 dead, 1 missing").Report, flood.ID)
 }

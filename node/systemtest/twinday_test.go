@@ -229,6 +229,8 @@ func (d *workingDay) acknowledgeDisaster() {
 		return err
 	})
 	d.do("POST", "province/emergencies/acknowledge", open.Emergencies[0])
+	again := d.do("POST", "reports/disaster", values{"began": time.Now(), "kind": "flood"})["id"]
+	d.do("POST", path+"/filing", values{"action": "merge", "others": []any{again}})
 }
 
 func (d *workingDay) reportForm() []byte {
@@ -307,6 +309,7 @@ var notOfTheDay = map[string]string{
 	"PUT province/admission":    "the key is withheld from backups",
 	"POST province/centre":      "it needs a centre",
 	"POST province/from-centre": "it needs a centre",
+	"PUT reports/{id}/centre":   "it needs a centre",
 	"POST reports/{id}/total":   "it needs a centre",
 	"POST province/roadmap":     "it needs a release, and backups have none",
 	"POST province/sites":       "it stores the same as PUT province/sites/{commune}",

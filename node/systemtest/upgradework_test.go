@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node/reports"
+	"github.com/vungxa/vungxa/node/reports/form"
 )
 
 const keptCitizen = "Nông Văn Mẫu"
@@ -197,7 +198,7 @@ func (m *upgradeMachine) sendReport(report string, earlier int, cells values) {
 // reportCasualties sends a disaster report, which must alert the province once that is upgraded.
 func (u *upgrade) reportCasualties() {
 	var begun struct{ ID string }
-	began := time.Now().AddDate(0, 0, -5*u.round) // Reports within three days are taken for one disaster.
+	began := time.Now().AddDate(0, 0, -5*u.round) // An earlier release takes three days for one disaster.
 	u.laptop.do("POST", "reports/disaster", values{"began": began}, &begun)
 	u.laptop.sendReport("reports/"+begun.ID, 0, values{"D9": "2"})
 	type emergency struct{ Report string }

@@ -38,9 +38,12 @@ collections:
       - {id: 12, name: CachDien, label: {vi: Cách điền đã xác nhận, en: Confirmed ties}, type: list, max: 8000}
       - {id: 13, name: TrungUong, label: {vi: Của trung ương, en: From the centre}, type: bool}
       - {id: 14, name: KhongCong, label: {vi: Các phần không cộng, en: Sums switched off}, type: list, max: 8000}
+      - {id: 20, name: LoaiThienTai, label: {vi: Loại thiên tai, en: Kind of disaster}, type: text}
     sections:
       - {label: {vi: Báo cáo, en: Report},
          fields: [Ma, Ten, Mau, Sua, CachDien, Loai, Tu, Den, Han, ThienTai, Nhac, Dong, TrungUong, KhongCong]}
+      - {label: {vi: Thiên tai, en: Disaster},
+         fields: [LoaiThienTai]}
 
   - id: report_answers
     label: {vi: Báo cáo đã gửi, en: Sent reports}
@@ -60,8 +63,17 @@ collections:
       - {id: 8, name: SoXaGui, label: {vi: Số xã có số liệu, en: Communes included}, type: integer}
       - {id: 9, name: SoXaGiao, label: {vi: Số xã được giao, en: Communes asked}, type: integer}
       - {id: 10, name: DaCu, label: {vi: Có thay đổi sau khi duyệt, en: Changed since its approval}, type: bool}
+      - {id: 20, name: SoXaGop, label: {vi: Số xã gộp từ nhiều máy, en: Communes with combined answers}, type: integer}
+      - {id: 21, name: SoThap, label: {vi: Số thấp nhất, en: Low ends}, type: list, max: 8000}
+      - {id: 22, name: SoCao, label: {vi: Số cao nhất, en: High ends}, type: list, max: 8000}
+      - {id: 23, name: CacDot, label: {vi: Các đợt thiên tai, en: Disasters covered}, type: list}
+      - {id: 24, name: LoaiThienTai, label: {vi: Loại thiên tai, en: Kind of disaster}, type: text}
+      - {id: 25, name: BanDanhSach, label: {vi: Bản danh sách hộ, en: Version of the list}, type: text, max: 8000}
+      - {id: 26, name: TuDem, label: {vi: Tự đếm lại, en: Recount}, type: bool}
     sections:
       - {label: {vi: Báo cáo, en: Report}, fields: [Ma, Lan, So, Cuoi, DaXem, DaSua, ChoQuyet, SoXaGui, SoXaGiao, DaCu]}
+      - {label: {vi: Thiên tai, en: Disaster},
+         fields: [SoXaGop, SoThap, SoCao, CacDot, LoaiThienTai, BanDanhSach, TuDem]}
 
   # These stay in the province's own scope.
   - id: report_approvals
@@ -80,8 +92,14 @@ collections:
       - {id: 5, name: SoXaGiao, label: {vi: Số xã được giao, en: Communes asked}, type: integer}
       - {id: 6, name: CanCu, label: {vi: Mã các lần gửi của xã, en: Digest of the answers}, type: text}
       - {id: 7, name: XacNhan, label: {vi: Các số dài đã xác nhận, en: Confirmed long numbers}, type: list, max: 8000}
+      - {id: 20, name: SoXaGop, label: {vi: Số xã gộp từ nhiều máy, en: Communes with combined answers}, type: integer}
+      - {id: 21, name: SoThap, label: {vi: Số thấp nhất, en: Low ends}, type: list, max: 8000}
+      - {id: 22, name: SoCao, label: {vi: Số cao nhất, en: High ends}, type: list, max: 8000}
+      - {id: 23, name: CacDot, label: {vi: Các đợt thiên tai, en: Disasters covered}, type: list}
     sections:
       - {label: {vi: Báo cáo, en: Report}, fields: [Ma, Lan, So, SoXaGui, SoXaGiao, CanCu, XacNhan]}
+      - {label: {vi: Thiên tai, en: Disaster},
+         fields: [SoXaGop, SoThap, SoCao, CacDot]}
 
   - id: report_acknowledgements
     label: {vi: Tin thiên tai tỉnh đã xác nhận, en: Acknowledged disaster reports}
@@ -96,3 +114,67 @@ collections:
       - {id: 2, name: DaXem, label: {vi: Các lần gửi đã xem, en: Answers seen}, type: list, max: 8000}
     sections:
       - {label: {vi: Xác nhận, en: Acknowledgement}, fields: [Ma, DaXem]}
+
+  - id: disaster_filings
+    label: {vi: Việc gộp đợt thiên tai, en: Merged and moved disasters}
+    place: settings
+    kept_by: reports
+    title: Ma
+    columns: [Ma]
+    sort: {field: Ma}
+    fields:
+      - {id: 1, name: Ma, label: {vi: Mã, en: Code}, type: text, sortable: true}
+      - {id: 2, name: Dot, label: {vi: Đợt kia, en: The other disaster}, type: text}
+      - {id: 3, name: Rieng, label: {vi: Là hai đợt riêng, en: Separate}, type: bool}
+      - {id: 4, name: LoaiThienTai, label: {vi: Loại thiên tai, en: Kind of disaster}, type: text}
+      - {id: 5, name: Lan, label: {vi: Lần, en: Number}, type: integer}
+      - {id: 6, name: Chuyen, label: {vi: Chỉ chuyển báo cáo, en: Moved}, type: bool}
+    sections:
+      - {label: {vi: Thiên tai, en: Disaster}, fields: [Ma, Dot, Rieng, LoaiThienTai, Lan, Chuyen]}
+
+  - id: province_disaster_filings
+    label: {vi: Việc tỉnh gộp đợt thiên tai, en: Disasters that the province merged or moved}
+    place: settings
+    kept_by: reports
+    from: province
+    title: Ma
+    columns: [Ma]
+    sort: {field: Ma}
+    fields:
+      - {id: 1, name: Ma, label: {vi: Mã, en: Code}, type: text, sortable: true}
+      - {id: 2, name: Dot, label: {vi: Đợt kia, en: The other disaster}, type: text}
+      - {id: 3, name: Rieng, label: {vi: Là hai đợt riêng, en: Separate}, type: bool}
+      - {id: 4, name: LoaiThienTai, label: {vi: Loại thiên tai, en: Kind of disaster}, type: text}
+      - {id: 5, name: Lan, label: {vi: Lần, en: Number}, type: integer}
+      - {id: 6, name: Chuyen, label: {vi: Chỉ chuyển báo cáo, en: Moved}, type: bool}
+    sections:
+      - {label: {vi: Thiên tai, en: Disaster}, fields: [Ma, Dot, Rieng, LoaiThienTai, Lan, Chuyen]}
+
+  - id: disaster_consents
+    label: {vi: Thiên tai được báo trung ương, en: Disasters told to the centre}
+    place: settings
+    kept_by: reports
+    from: province
+    title: Ma
+    columns: [Ma]
+    sort: {field: Ma}
+    fields:
+      - {id: 1, name: Ma, label: {vi: Mã, en: Code}, type: text, sortable: true}
+      - {id: 2, name: Lan, label: {vi: Lần, en: Number}, type: integer}
+      - {id: 3, name: Bao, label: {vi: Đang báo, en: Being told}, type: bool}
+      - {id: 4, name: NguoiQuyet, label: {vi: Người quyết định, en: Decided by}, type: text}
+    sections:
+      - {label: {vi: Thiên tai, en: Disaster}, fields: [Ma, Lan, Bao, NguoiQuyet]}
+
+  - id: disaster_notices
+    label: {vi: Tin báo nhanh của tỉnh, en: Provinces’ notices of casualties}
+    place: settings
+    kept_by: reports
+    title: Ma
+    columns: [Ma]
+    sort: {field: Ma}
+    fields:
+      - {id: 1, name: Ma, label: {vi: Mã, en: Code}, type: text, sortable: true}
+      - {id: 2, name: NoiDung, label: {vi: Nội dung, en: Content}, type: list, max: 8000}
+    sections:
+      - {label: {vi: Thiên tai, en: Disaster}, fields: [Ma, NoiDung]}

@@ -27,7 +27,7 @@ collections:
       personal: [NamSinh, PhanLoai, GhiChu]
       mentions: [GhiChu]
       disclosed: [Ngay, Thon, NamSinh, SoKhau, PhanLoai, Chet, MatTich, BiThuong, SoTan, Nha, GiaTriNha, Lua, HoaMau,
-                  Ao, GiaSuc, GiaCam, HoTro, Gao]
+                  Ao, GiaSuc, GiaCam, HoTro, Gao, Dot]
     fields:
       - {id: 1, name: ChuHo, label: {vi: Chủ hộ, en: Head}, type: text, person: true, required: true, sortable: true,
          search: true}
@@ -59,9 +59,11 @@ collections:
       - {id: 30, name: HoTro, label: {vi: Tiền hỗ trợ, en: Relief money}, type: money, policy: review}
       - {id: 31, name: Gao, label: {vi: Gạo hỗ trợ, en: Relief rice}, type: integer, unit: kg, policy: review}
       - {id: 32, name: GhiChu, label: {vi: Ghi chú, en: Note}, type: text, max: 500, search: true}
+      - {id: 33, name: Dot, label: {vi: Đợt thiên tai, en: Disaster}, type: text, max: 500,
+         hint: {vi: Chương trình tự ghi, en: The program fills this in}}
     sections:
       - label: {vi: Hộ gia đình, en: Household}
-        fields: [ChuHo, Thon, NamSinh, SoKhau, PhanLoai, SoDienThoai, Ngay, HoKhac]
+        fields: [ChuHo, Thon, NamSinh, SoKhau, PhanLoai, SoDienThoai, Ngay, Dot, HoKhac]
       - label: {vi: Thiệt hại, en: Damage}
         fields: [Chet, MatTich, BiThuong, Nha, GiaTriNha, SoTan, Lua, HoaMau, Ao, GiaSuc, GiaCam]
       - label: {vi: Hỗ trợ, en: Relief}

@@ -26,6 +26,7 @@ code_lists:
       - {code: register, label: {vi: Tạo hoặc sửa sổ cho các xã, en: Made or changed a register for the communes}}
       - {code: open-data, label: {vi: Công bố hoặc thu hồi dữ liệu mở, en: Published or withdrew open data}}
       - {code: report-sum, label: {vi: Đổi cách cộng báo cáo, en: Changed what a report adds up}}
+      - {code: disaster, label: {vi: Quyết định về đợt thiên tai, en: Decided on a disaster}}
       - {code: export, label: {vi: Xuất dữ liệu, en: Exported data}}
       - {code: update, label: {vi: Cập nhật chương trình, en: Updated the program}}
       - {code: backup, label: {vi: Sao lưu, en: Made a backup}}

@@ -27,6 +27,7 @@ type Book struct {
 	left     map[Ref]bool   // formulas that only the spreadsheet computes
 	broken   map[Ref]bool   // in a total: formulas whose result would be an error value
 	links    map[Ref]string // in a total: the sums over the sheet of all communes, whose results are known
+	ranges   []Range        // numbers that aren't settled
 	isTotal  bool
 	err      error // the first failure; writing goes on without effect
 

@@ -49,6 +49,7 @@ func (b *Book) Bytes() ([]byte, error) {
 	if !b.isTotal {
 		b.formatTexts()
 	}
+	b.formatRanges()
 	b.try(b.file.SetCalcProps(&excelize.CalcPropsOptions{FullCalcOnLoad: new(true)}))
 	out, err := b.file.WriteToBuffer()
 	if b.try(err); b.err != nil {

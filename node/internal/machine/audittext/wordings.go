@@ -68,6 +68,16 @@ var wordings = map[string][]wording{
 		when(`.*`, "đã thôi tin cậy chứng thư số có dấu vân tay $0",
 			"stopped trusting the certificate with the fingerprint $0"),
 	},
+	acts.Disaster: {
+		when(`gộp vào (.*)`, "đã gộp các đợt thiên tai vào $1", "merged disasters into $1"),
+		when(`chuyển báo cáo sang (.*)`, "đã $0", "moved a report to $1"),
+		when(`hoàn tác việc gộp, chuyển (.*)`, "đã $0", "undid a merge or a move of $1"),
+		when(`giữ riêng (.*)`, "đã $0", "kept $1 separate"),
+		when(`báo trung ương số thương vong của (.*)`, "đã duyệt $0",
+			"approved telling the centre the casualties of $1"),
+		when(`ngừng báo trung ương về (.*)`, "đã $0", "stopped telling the centre about $1"),
+		when(`.*`, "đã quyết định về thiên tai: $0", "decided on a disaster: $0"),
+	},
 	acts.Merger: {
 		when(`Thu hồi: (.*)`, "đã thu hồi một thay đổi về xã, thôn: $1", "withdrew a change of communes or hamlets: $1"),
 		when(`.*`, "đã ghi một thay đổi về xã, thôn: $0", "recorded a change of communes or hamlets: $0"),

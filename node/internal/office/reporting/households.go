@@ -3,7 +3,7 @@ package reporting
 import (
 	"context"
 
-	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/span"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/people/damages"
 	"github.com/vungxa/vungxa/node/schema"
@@ -12,6 +12,7 @@ import (
 // ReliefList has the households that one disaster has hit, by hamlet and given name.
 type ReliefList struct {
 	Day        string              `json:"day" doc:"The disaster's first day, which new entries get."`
+	Disaster   string              `json:"disaster,omitempty" doc:"What new entries get in the field Dot."`
 	Households []AffectedHousehold `json:"households" nullable:"false"`
 	Strays     int                 `json:"strays" doc:"Entries of the register whose day belongs to no disaster."`
 }
@@ -23,7 +24,10 @@ type AffectedHousehold struct {
 	Values    map[string]any `json:"values" doc:"As in a record. Of numbers that differ, the greatest."`
 	Differing []string       `json:"differing,omitempty" doc:"The fields in which its entries contradict each other."`
 	Namesake  bool           `json:"namesake,omitempty" doc:"Another head in the hamlet has the same name."`
+	Deleted   bool           `json:"deleted,omitempty" doc:"One machine has deleted an entry that another edited."`
 	Entries   []DamageEntry  `json:"entries" nullable:"false"`
+
+	Ranges map[string]span.Span `json:"ranges,omitempty" doc:"Its casualties that aren't settled, by field."`
 }
 
 // DamageEntry is a record of the collection damages.
@@ -40,26 +44,24 @@ type reliefInput struct {
 
 func (h Handlers) households(ctx context.Context, caller route.Caller, in *reliefInput) (ReliefList, error) {
 	out := ReliefList{Households: []AffectedHousehold{}}
-	page, err := h.desk().Open(ctx, in.ID, "", 0)
+	list, disaster, err := h.desk().Households(ctx, in.ID)
 	if err != nil {
 		return out, err
 	}
-	c, kept := h.Pack().Collection(damages.Collection)
-	if !kept || !page.Report.Households {
-		return out, node.Errorf(node.NotFound,
-			"Báo cáo này không có danh sách hộ bị thiệt hại.", "this report has no list of affected households")
-	}
-	list, err := h.readDamages(page.Report.From)
-	if err != nil {
-		return out, err
-	}
-	out.Day, out.Strays = page.Report.From, list.Strays
+	c, _ := h.Pack().Collection(damages.Collection) // The list was read by it.
+	out.Day, out.Disaster, out.Strays = disaster.FirstDay, disaster.ID, list.Strays
 	for _, home := range list.Households {
 		row := AffectedHousehold{
 			ID: home.Entries[0].ID.String(), Hamlet: home.Hamlet, Values: jsonValues(c, home.Values),
-			Differing: home.Differing, Namesake: home.Namesake,
+			Differing: home.Differing, Namesake: home.Namesake, Ranges: map[string]span.Span{},
+		}
+		for _, field := range []string{"Chet", "MatTich", "BiThuong"} {
+			if count := home.Count(field); count.IsRange() {
+				row.Ranges[field] = count
+			}
 		}
 		for _, e := range home.Entries {
+			row.Deleted = row.Deleted || e.Deleted
 			v, err := caller.Records.Get(ctx, c.ID, e.ID) // The access log notes whom she has seen.
 			if err != nil {
 				return out, err
@@ -69,20 +71,6 @@ func (h Handlers) households(ctx context.Context, caller route.Caller, in *relie
 		out.Households = append(out.Households, row)
 	}
 	return out, nil
-}
-
-func (h Handlers) readDamages(firstDay string) (damages.List, error) {
-	all, err := h.desk().List()
-	if err != nil {
-		return damages.List{}, err
-	}
-	var firstDays []string
-	for _, r := range all {
-		if r.Households {
-			firstDays = append(firstDays, r.From)
-		}
-	}
-	return damages.Read(h.Engine, h.Pack(), firstDay, firstDays)
 }
 
 func jsonValues(c *schema.Collection, stored map[string]any) map[string]any {

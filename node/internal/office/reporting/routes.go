@@ -59,6 +59,7 @@ func (h Handlers) Routes() []route.Route {
 			"The records that a cell counts."), h.rows),
 		route.New(route.Get("/reports/{id}/households", schema.SeeResidents, "relief-list",
 			"The households that a disaster has hit, each once.").With(route.Policy{On: route.Office}), h.households),
+		h.filingRoute(),
 		route.New(route.Post("/reports/{id}/send", schema.Write, "send-report",
 			"Send the draft by whatever carrier comes next."), h.send),
 		route.New(route.Post("/reports/{id}/remind", schema.Write, "remind-report",
@@ -75,7 +76,7 @@ func (h Handlers) reportDesk() *reports.Desk {
 		d.SaveIn, d.Unconfirmed = h.Communes.SaveIn, downlink.Unconfirmed(h.Communes)
 		d.Scoped, _ = h.Unguarded.(reports.ScopedRecords)
 	} else {
-		d.Office = h.Desk().Commune
+		d.Office, d.Unguarded = h.Desk().Commune, h.Unguarded
 	}
 	return d
 }
@@ -172,7 +173,8 @@ func (h Handlers) request(
 
 type disasterInput struct {
 	Body struct {
-		Began    time.Time `json:"began"`
+		Began    time.Time `json:"began" doc:"The minute at which a known disaster began picks that one."`
+		Kind     string    `json:"kind,omitempty" enum:"storm,flood,flash_flood,landslide,hail,whirlwind,cold,drought,wildfire,earthquake,other"`
 		Communes []string  `json:"communes,omitempty" maxItems:"500" doc:"At a province. None: all."`
 	}
 }
@@ -184,7 +186,7 @@ func (h Handlers) disaster(ctx context.Context, caller route.Caller, in *disaste
 			return reportBegun{}, err
 		}
 	}
-	id, err := h.desk().BeginDisaster(ctx, caller.Officer.Name, in.Body.Began, communes)
+	id, err := h.desk().BeginDisasterOf(ctx, caller.Officer.Name, in.Body.Kind, in.Body.Began, communes)
 	return reportBegun{id}, err
 }
 
@@ -249,6 +251,7 @@ type fillReportInput struct {
 	Body struct {
 		Cells    map[string]string `json:"cells,omitempty" doc:"As typed, by cell."`
 		Reset    string            `json:"reset,omitempty" doc:"A cell that the program fills again."`
+		TakeList bool              `json:"take_list,omitempty" doc:"Instead: take the household list's numbers."`
 		Workbook []byte            `json:"workbook,omitempty" doc:"Instead: the form as it was filled in with Excel."`
 
 		Confirmed bool `json:"confirmed,omitempty" doc:"Take the workbook although it names another period or unit."`
@@ -264,6 +267,9 @@ func (h Handlers) fill(ctx context.Context, _ route.Caller, in *fillReportInput)
 	}
 	if in.Body.Workbook != nil {
 		return h.after(ctx, in.ID, h.desk().TakeWorkbook(ctx, in.ID, in.Body.Workbook))
+	}
+	if in.Body.TakeList {
+		return h.after(ctx, in.ID, h.desk().TakeList(ctx, in.ID))
 	}
 	typed, err := cellValues(in.Body.Cells)
 	var reset form.Ref

@@ -11,10 +11,8 @@ import (
 	"maps"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/node/internal/base/collation"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/internal/people/households"
@@ -27,6 +25,7 @@ const Collection = "damages"
 const (
 	head     fields.Text   = "ChuHo"
 	day      fields.Text   = "Ngay"
+	disaster fields.Text   = "Dot"
 	listed   fields.Text   = households.FieldHousehold
 	hamlet   fields.Text   = households.FieldHamlet
 	born     fields.Number = "NamSinh"
@@ -36,15 +35,25 @@ const (
 )
 
 // uncompared are the fields in which the entries of one household may differ without a question.
-var uncompared = []string{head.Name(), day.Name(), hamlet.Name(), separate.Name()}
-
-// An entry can belong to a disaster from earlyDays before its first day until longestDays after it.
-const earlyDays, longestDays = 3, 30
+var uncompared = []string{head.Name(), day.Name(), disaster.Name(), hamlet.Name(), separate.Name()}
 
 // Entry is a record of the register.
 type Entry struct {
 	ID     crdt.RecordID
 	Values map[string]any
+	// Deleted is set if one machine has deleted it while another edited it.
+	Deleted bool
+
+	rivals     map[string][]any // the values that machines gave a field while they were apart
+	unassigned bool             // it may belong to another disaster instead
+}
+
+// valuesOf returns all that the entry says in a field.
+func (e Entry) valuesOf(field string) []any {
+	if len(e.rivals[field]) == 0 && e.Values[field] != nil {
+		return []any{e.Values[field]}
+	}
+	return e.rivals[field]
 }
 
 // Household is what the entries of one household say together.
@@ -59,61 +68,6 @@ type Household struct {
 	Hamlet string
 	// Namesake is set if another household of the hamlet has a head of the same name.
 	Namesake bool
-}
-
-// List has the households of one disaster, by hamlet and given name.
-type List struct {
-	Households []*Household
-	// Strays counts the entries whose day belongs to no disaster at all.
-	Strays int
-}
-
-// Read returns the list of the disaster that began on a day. firstDays has the first day of each of the office's
-// disasters. It checks nobody's rights.
-func Read(from households.Reader, pack *schema.Pack, firstDay string, firstDays []string) (list List, err error) {
-	var entries []Entry
-	err = from.EachRecord(Collection, func(id crdt.RecordID, _ int64, values map[string]any) error {
-		switch disasterOf(day.Get(values), firstDays) {
-		case firstDay:
-			entries = append(entries, Entry{id, maps.Clone(values)})
-		case "":
-			list.Strays++
-		}
-		return nil
-	})
-	list.Households = combine(pack, entries)
-	slices.SortStableFunc(list.Households, func(a, b *Household) int {
-		if a.Hamlet != b.Hamlet {
-			order := bytes.Compare(collation.NumericKey(a.Hamlet), collation.NumericKey(b.Hamlet))
-			return cmp.Or(order, cmp.Compare(a.Hamlet, b.Hamlet))
-		}
-		return bytes.Compare(a.sortKey(), b.sortKey())
-	})
-	return list, err
-}
-
-func (h *Household) sortKey() []byte {
-	name := head.Get(h.Values)
-	return collation.Key(name[strings.LastIndex(name, " ")+1:] + " " + name)
-}
-
-// disasterOf returns the first day of the last disaster that had begun by a day, or "" if there is no recent one.
-// A disaster that is about to begin is preferred if it is nearer, since officers differ on which night it began.
-func disasterOf(day string, firstDays []string) string {
-	date, err := time.Parse(time.DateOnly, day)
-	if err != nil {
-		return ""
-	}
-	for distance := range longestDays + 1 {
-		if before := date.AddDate(0, 0, -distance).Format(time.DateOnly); slices.Contains(firstDays, before) {
-			return before
-		}
-		after := date.AddDate(0, 0, distance).Format(time.DateOnly)
-		if distance <= earlyDays && slices.Contains(firstDays, after) {
-			return after
-		}
-	}
-	return ""
 }
 
 // combine groups entries by household. A typed entry joins a household only if it fits exactly one.
@@ -187,20 +141,37 @@ func (e Entry) hasOtherHead(h *Household) bool {
 func (h *Household) add(e Entry) {
 	h.Entries = append(h.Entries, e)
 	for _, field := range slices.Sorted(maps.Keys(e.Values)) {
-		value, before := e.Values[field], h.Values[field]
-		if before == nil {
-			h.Values[field] = value
+		h.addValue(field, e.Values[field])
+	}
+	for _, field := range slices.Sorted(maps.Keys(e.rivals)) {
+		for _, value := range e.rivals[field] {
+			h.addValue(field, value)
 		}
-		if before == nil || value == nil || value == before || slices.Contains(uncompared, field) {
-			continue
+		if !slices.Contains(uncompared, field) {
+			h.markDiffering(field)
 		}
-		h.markDiffering(field)
-		if amount(value) > amount(before) || field == house.Name() && house.Get(e.Values) > house.Get(h.Values) {
-			h.Values[field] = value
-		}
-		if field == note.Name() {
-			h.Values[field] = h.notes()
-		}
+	}
+	if e.unassigned {
+		h.markDiffering(disaster.Name())
+		h.markDiffering(day.Name())
+	}
+}
+
+func (h *Household) addValue(field string, value any) {
+	before := h.Values[field]
+	if before == nil {
+		h.Values[field] = value
+	}
+	if before == nil || value == nil || value == before || slices.Contains(uncompared, field) {
+		return
+	}
+	h.markDiffering(field)
+	class, _ := value.(string)
+	if amount(value) > amount(before) || field == house.Name() && class > house.Get(h.Values) {
+		h.Values[field] = value
+	}
+	if field == note.Name() {
+		h.Values[field] = h.notes()
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -24,9 +25,7 @@ func enterApart(t *testing.T, entries ...values) List {
 		machines[i%2].Create(Collection, v)
 	}
 	w.Sync(machines[0], machines[1])
-	read := func(n *testkit.Node) List {
-		return testkit.Must(Read(n, testkit.Pack(t), july, []string{july, august}))
-	}
+	read := func(n *testkit.Node) List { return readJuly(t, n) }
 	testkit.Equal(t, "the other machine's totals", read(machines[1]).Totals(), read(machines[0]).Totals())
 	return read(machines[0])
 }
@@ -104,7 +103,7 @@ func TestAnEntryJustBeforeADisasterBelongsToTheNearerOne(t *testing.T) {
 	for day, want := range map[string]string{
 		"2026-07-17": july, "2026-08-01": august, august: august, "2026-08-04": august, "2026-08-05": next,
 	} {
-		testkit.Equal(t, day, disasterOf(day, []string{july, august, next}), want)
+		testkit.Equal(t, day, nearestDay(day, []string{july, august, next}), want)
 	}
 }
 
@@ -114,4 +113,42 @@ func TestDifferingNotesAreQuestionedAndAllKept(t *testing.T) {
 	testkit.Equal(t, "differing", slices.Sorted(slices.Values(h.Differing)), []string{"GhiChu", "SoDienThoai"})
 	notes := slices.Sorted(strings.SplitSeq(note.Get(h.Values), "; "))
 	testkit.Equal(t, "notes", notes, []string{"Cần bạt", "Đã tìm thấy"})
+}
+
+func readJuly(t *testing.T, n *testkit.Node, more ...Disaster) List {
+	all := append(more, Disaster{ID: "flood", FirstDay: july, Wanted: true}, Disaster{ID: "storm", FirstDay: august})
+	return testkit.Must(Read(t.Context(), n, testkit.Pack(t), "c/00001", all))
+}
+
+func TestAnEntryNamesWhichOfOneDaysDisastersItBelongsTo(t *testing.T) {
+	for name, c := range map[string]struct {
+		named any
+		hail  Disaster
+		dead  string // the value and the range
+	}{
+		"this one":                  {"flood", Disaster{}, "{1 1 1}"},
+		"the other":                 {"hail", Disaster{}, "{0 0 0}"},
+		"none":                      {nil, Disaster{}, "{0 0 1}"},
+		"none, and they are merged": {nil, Disaster{Wanted: true}, "{1 1 1}"},
+		"none, beside a request":    {nil, Disaster{Unused: true}, "{1 1 1}"},
+		"its day was corrected":     {"storm", Disaster{Unused: true}, "{1 1 1}"},
+	} {
+		box := testkit.NewWorld(t).Box("00001")
+		box.Create(Collection, values{"ChuHo": "Lò Văn Hòa", "Ngay": july, "Dot": c.named, "Chet": int64(1)})
+		c.hail.ID, c.hail.FirstDay = "hail", july
+		testkit.Equal(t, name, readJuly(t, box, c.hail).Totals()["D8"].Span, c.dead)
+	}
+}
+
+func TestAVersionShowsWhichMachineHasAllEntries(t *testing.T) {
+	w := testkit.NewWorld(t)
+	box, laptop := w.Box("00001"), w.Laptop("00001")
+	id := box.Create(Collection, values{"ChuHo": "Lò Văn Hòa", "Ngay": july})
+	w.Sync(box, laptop)
+	laptop.Write(engine.Change{Collection: Collection, Record: &id, Delete: true})
+	counted := ParseVersion(readJuly(t, laptop).Version.String())
+	testkit.Equal(t, "held before the deletion arrives", readJuly(t, box).Held.Includes(counted), false)
+	w.Sync(box, laptop)
+	box.Create("petitions", values{"NoiDung": "Đường hỏng"})
+	testkit.Equal(t, "the version afterwards", readJuly(t, box).Version, counted)
 }

@@ -1,10 +1,16 @@
 package damages
 
-import "github.com/vungxa/vungxa/crdt"
+import (
+	"slices"
 
-// Total is a number for the disaster report, with one entry of each household that adds to it.
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/internal/base/span"
+)
+
+// Total is a number for the disaster report, with one entry of each household that may add to it. It is a range while
+// a household's entries are in dispute.
 type Total struct {
-	Value   float64
+	span.Span
 	Records []crdt.RecordID
 }
 
@@ -18,33 +24,39 @@ const (
 // A cell is left out if no household has its field filled in: unknown is not zero.
 func (l List) Totals() map[string]Total {
 	totals := map[string]Total{}
-	sumOf := func(cell, field string, unit float64, of func(*Household) int64) {
+	sumOf := func(cell, field string, unit float64, of func(*Household) span.Span) {
 		var total Total
 		known := false
 		for _, h := range l.Households {
 			known = known || h.Values[field] != nil
-			if n := of(h); n > 0 {
-				total.Value, total.Records = total.Value+float64(n), append(total.Records, h.Entries[0].ID)
+			if n := of(h); n.High > 0 {
+				total = Total{total.Plus(n), append(total.Records, h.Entries[0].ID)}
 			}
 		}
 		if known {
-			total.Value /= unit
+			total.Span = span.Span{Value: total.Value / unit, Low: total.Low / unit, High: total.High / unit}
 			totals[cell] = total
 		}
 	}
 	sum := func(cell, field string, unit float64) {
-		sumOf(cell, field, unit, func(h *Household) int64 { return amount(h.Values[field]) })
+		sumOf(cell, field, unit, func(h *Household) span.Span { return h.Count(field) })
 	}
 	sum("D8", "Chet", 1)
 	sum("D9", "MatTich", 1)
 	sum("D10", "BiThuong", 1)
-	sumOf("D11", day.Name(), 1, func(*Household) int64 { return 1 })
+	sumOf("D11", day.Name(), 1, func(h *Household) span.Span {
+		return h.measure(day.Name(), func(any) int64 { return 1 })
+	})
 	sum("D12", "SoTan", 1)
 	for class, row := range map[string]string{"5": "15", "4": "16", "3": "17", "2": "18", "1": "19"} {
-		houses := func(h *Household) int64 { return amount(house.Get(h.Values) == class) }
-		losses := func(h *Household) int64 { return houses(h) * amount(h.Values["GiaTriNha"]) }
+		houses := func(h *Household) span.Span {
+			return h.measure(house.Name(), func(value any) int64 { return amount(value == class) })
+		}
 		sumOf("D"+row, house.Name(), 1, houses)
-		sumOf("E"+row, "GiaTriNha", million, losses)
+		sumOf("E"+row, "GiaTriNha", million, func(h *Household) span.Span {
+			n, loss := houses(h), h.Count("GiaTriNha")
+			return span.Span{Value: n.Value * loss.Value, Low: n.Low * loss.Low, High: min(n.High, 1) * loss.High}
+		})
 	}
 	sum("D21", "Lua", hectare)
 	sum("D22", "HoaMau", hectare)
@@ -52,4 +64,33 @@ func (l List) Totals() map[string]Total {
 	sum("D24", "GiaSuc", 1)
 	sum("D25", "GiaCam", 1)
 	return totals
+}
+
+// Count returns a household's number in a field, with the range over all that its entries say.
+func (h *Household) Count(field string) span.Span { return h.measure(field, amount) }
+
+func (h *Household) measure(field string, of func(value any) int64) span.Span {
+	var certain []int64 // from the entries that surely belong to the list
+	var most, sum int64
+	for _, e := range h.Entries {
+		var own int64
+		for _, value := range e.valuesOf(field) {
+			own = max(own, of(value))
+			if !e.Deleted && !e.unassigned {
+				certain = append(certain, of(value))
+			}
+		}
+		most, sum = max(most, own), sum+own
+	}
+	s := span.Span{Value: float64(of(h.Values[field])), High: float64(most)}
+	if len(certain) > 0 {
+		s.Low = min(float64(slices.Min(certain)), s.Value)
+	}
+	if slices.Contains(h.Differing, hamlet.Name()) { // They may be namesakes from two hamlets.
+		s.High = float64(sum)
+	}
+	if !slices.ContainsFunc(h.Entries, func(e Entry) bool { return !e.unassigned }) {
+		s.Value = 0 // Otherwise two disasters would both count it.
+	}
+	return s
 }

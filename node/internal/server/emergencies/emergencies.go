@@ -1,4 +1,4 @@
-// Package emergencies is the part that alerts a province to dead or missing people and to requests for help.
+// Package emergencies alerts a province or the centre to dead or missing people, and a province to requests for help.
 //
 // Package reports derives them from the communes' disaster reports and the province's acknowledgements, so all members
 // have the same ones. This package serves them to the page, and the cluster's leader sends them as alarms.
@@ -26,7 +26,7 @@ const (
 )
 
 // sources are the collections that emergencies follow from.
-var sources = []string{"report_answers", "report_acknowledgements", "report_requests", "report_forms"}
+var sources = reports.Collections()
 
 // Service lists a province's emergencies, and raises their alarms.
 type Service struct {
@@ -35,7 +35,7 @@ type Service struct {
 	Alarms    *alarms.Sender
 
 	mu   sync.Mutex // guards open
-	open memo.Cache[uint64, []reports.Emergency]
+	open memo.Cache[uint64, OpenEmergencies]
 }
 
 // Part returns what emergencies add to a province's server. They have a loop of their own, because the other alarms
@@ -47,13 +47,19 @@ func (s *Service) Part() part.Part {
 	}}}
 }
 
-func (s *Service) list(ctx context.Context) ([]reports.Emergency, error) {
+func (s *Service) list(ctx context.Context) (OpenEmergencies, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	open, err := s.open.Get(memo.Revision(s.Revisions, sources...), func() ([]reports.Emergency, error) {
-		return s.Reports.Emergencies(ctx)
+	open, err := s.open.Get(memo.Revision(s.Revisions, sources...), func() (OpenEmergencies, error) {
+		waiting, err := s.Reports.Emergencies(ctx)
+		if err != nil {
+			return OpenEmergencies{}, err
+		}
+		casualties, err := s.Reports.Casualties(ctx, waiting)
+		return OpenEmergencies{waiting, casualties}, err
 	})
-	return slices.Clone(open), err
+	open.Emergencies = slices.Clone(open.Emergencies)
+	return open, err
 }
 
 func (s *Service) raise(ctx context.Context) error {
@@ -62,12 +68,19 @@ func (s *Service) raise(ctx context.Context) error {
 		return err
 	}
 	var all []alarms.Alarm
-	for _, e := range open {
-		all = append(all, alarms.Alarm{
+	for _, e := range open.Emergencies {
+		alarm := alarms.Alarm{
 			ID: alarmKind + "/" + e.Commune + "/" + e.ID, Kind: alarmKind, Communes: []string{e.Commune},
 			Text:    e.Name + " báo thiên tai: " + e.Summary.VI + " (" + e.Title + ").",
 			English: e.Name + " reports a disaster: " + e.Summary.EN + " (" + e.Title + ").",
-		})
+		}
+		for _, disaster := range open.Casualties.Disasters {
+			if disaster.ID == e.Report && len(disaster.Senders) > 1 {
+				alarm.Text += " Cả đợt có " + disaster.Summary.VI + "."
+				alarm.English += " The whole disaster has " + disaster.Summary.EN + "."
+			}
+		}
+		all = append(all, alarm)
 	}
 	return s.Alarms.RaiseGroup(ctx, alarmKind, all)
 }
@@ -75,6 +88,7 @@ func (s *Service) raise(ctx context.Context) error {
 // OpenEmergencies lists what waits for an acknowledgement.
 type OpenEmergencies struct {
 	Emergencies []reports.Emergency `json:"emergencies" nullable:"false"`
+	Casualties  reports.Casualties  `json:"casualties,omitzero"`
 }
 
 // SeenEmergency repeats the fields of the emergency that an officer acknowledges.
@@ -86,7 +100,7 @@ type SeenEmergency struct {
 
 // Routes returns the feature's routes. s may be nil if they are only described.
 func Routes(s *Service) []route.Route {
-	return route.Group(route.TagReports, route.Province,
+	return route.Group(route.TagReports, route.Servers,
 		route.New(route.Get("/province/emergencies", schema.Figures, "emergencies",
 			"The dead, the missing and the requests for help that nobody has acknowledged."), s.show),
 		route.New(route.Post("/province/emergencies/acknowledge", schema.Write, "acknowledge-emergency",
@@ -97,11 +111,11 @@ func Routes(s *Service) []route.Route {
 func (s *Service) show(ctx context.Context, caller route.Caller, _ *struct{}) (OpenEmergencies, error) {
 	open, err := s.list(ctx)
 	if !slices.Contains(s.Reports.Pack().Rights(caller.Officer.Roles), schema.Read) {
-		for i := range open {
-			open[i].Help = nil // It may name people.
+		for i := range open.Emergencies {
+			open.Emergencies[i].Help = nil // It may name people.
 		}
 	}
-	return OpenEmergencies{open}, err
+	return open, err
 }
 
 func (s *Service) acknowledge(

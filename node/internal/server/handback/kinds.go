@@ -75,6 +75,8 @@ var kinds = map[string]kind{
 
 	"report_acknowledgements":    {noDecision: true},
 	"report_approvals":           {noDecision: true},
+	"disaster_consents":          {noDecision: true},
+	"province_disaster_filings":  {noDecision: true},
 	"report_forms":               {noDecision: true},
 	"province_template_files":    {noDecision: true},
 	"province_erasure_receipts":  {noDecision: true},

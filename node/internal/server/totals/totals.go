@@ -52,7 +52,7 @@ func Routes(t *reports.Totals) []route.Route {
 	audit := route.Audit(acts.Export, func(_ *approveTotalInput, out *reports.TotalPreview) string {
 		return fmt.Sprintf("số tổng hợp “%.120s”", out.Request.Title)
 	})
-	return route.Group(route.TagReports, route.Province,
+	return route.Group(route.TagReports, route.Province, noticeRoute(t), tellRoute(t),
 		route.New(route.Get("/reports/{id}/total", schema.Read, "report-total",
 			"What the centre would get of a report that it asked for, and what was approved."), show),
 		route.New(route.Post("/reports/{id}/total/preview", schema.Write, "preview-report-total",

@@ -20,6 +20,7 @@ var excuses = map[string]string{
 		find-by-body preview-merger person-by-body people-by-body compare-list figures-poster procedures-by-body
 		recognise-words preview-report resident-search score-form inspect-stick suggest-accents suggest-delays
 		read-paper read-question suggest-sorting word-try probe-way node-doctor visit preview-score-catalogue`,
+	"The generated test of package reports merges disasters apart, also in opposite directions.": `file-disaster`,
 	"Only a province's server has it, where Raft puts all writes into one order.": `
 		send-province-document withdraw-province-document erase-province-document require-protection answer-recovery
 		set-submissions request-report close-report remind-report switch-report-sum word-send`,

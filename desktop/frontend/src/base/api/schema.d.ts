@@ -5469,6 +5469,30 @@ export interface paths {
         patch: operations["fill-report"];
         trace?: never;
     };
+    "/api/v0/reports/{id}/centre": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Whether the centre is told a disaster's casualties.
+         * @description Needs the right read.
+         */
+        get: operations["centre-notice"];
+        /**
+         * Send the centre a disaster's sums of dead, missing and injured, and their updates; or stop.
+         * @description Needs the right write.
+         */
+        put: operations["tell-centre"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/reports/{id}/closed": {
         parameters: {
             query?: never;
@@ -5483,6 +5507,26 @@ export interface paths {
          */
         put: operations["close-report"];
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/reports/{id}/filing": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Merge disasters, move a report to another, undo either, or keep two separate.
+         * @description Needs the right write.
+         */
+        post: operations["file-disaster"];
         delete?: never;
         options?: never;
         head?: never;
@@ -6829,6 +6873,8 @@ export interface components {
             name: string;
         };
         AffectedHousehold: {
+            /** @description One machine has deleted an entry that another edited. */
+            deleted?: boolean;
             /** @description The fields in which its entries contradict each other. */
             differing?: string[] | null;
             entries: components["schemas"]["DamageEntry"][];
@@ -6838,6 +6884,10 @@ export interface components {
             id: string;
             /** @description Another head in the hamlet has the same name. */
             namesake?: boolean;
+            /** @description Its casualties that aren't settled, by field. */
+            ranges?: {
+                [key: string]: components["schemas"]["Span"];
+            };
             /** @description As in a record. Of numbers that differ, the greatest. */
             values: {
                 [key: string]: unknown;
@@ -7290,6 +7340,13 @@ export interface components {
             /** Format: int64 */
             total: number;
         };
+        Casualties: {
+            /** @description Those with an emergency; at the centre, also open ones. */
+            disasters?: components["schemas"]["DisasterToll"][] | null;
+            summary: components["schemas"]["ReportText"];
+            /** @description Of all these disasters, acknowledged news included. */
+            toll: components["schemas"]["Toll"];
+        };
         Cell: {
             /** @description Machines have saved different values without knowing of each other. */
             conflict: boolean;
@@ -7342,6 +7399,19 @@ export interface components {
         CentreMarked: {
             fields: components["schemas"]["Text"][];
             label: components["schemas"]["Text"];
+        };
+        CentreNotice: {
+            /** @description A person at the centre has seen the worst news. */
+            acknowledged: boolean;
+            /** @description Who began or stopped that. */
+            by?: string;
+            /** @description The province has joined the centre. */
+            joined: boolean;
+            /** @description The sums and their updates go up. */
+            on: boolean;
+            /** @description The last sums that were put on their way. */
+            sent?: components["schemas"]["ReportText"];
+            title: string;
         };
         CertificateUpload: {
             /** @description One certificate in DER, or several in PEM. */
@@ -8240,10 +8310,57 @@ export interface components {
             verdict: "beyond" | "within" | "short" | "unknown";
         };
         DisasterInputBody: {
-            /** Format: date-time */
+            /**
+             * Format: date-time
+             * @description The minute at which a known disaster began picks that one.
+             */
             began: string;
             /** @description At a province. None: all. */
             communes?: string[] | null;
+            /** @enum {string} */
+            kind?: "storm" | "flood" | "flash_flood" | "landslide" | "hail" | "whirlwind" | "cold" | "drought" | "wildfire" | "earthquake" | "other";
+        };
+        DisasterPart: {
+            /**
+             * Format: int64
+             * @description 0: it has only begun the report.
+             */
+            at_ms: number;
+            code: string;
+            name: string;
+            summary: components["schemas"]["ReportText"];
+            /** @description At the centre: the numbers aren't from an approved total. */
+            told?: boolean;
+        };
+        DisasterState: {
+            /** @description What was merged or moved here. */
+            filed?: components["schemas"]["FiledDisaster"][] | null;
+            id: string;
+            /** @description Taking the household list's numbers would change a cell. */
+            list_differs?: boolean;
+            /** @description Disasters that may be the same, until a person decides. */
+            near?: components["schemas"]["DisasterToll"][] | null;
+            /** @description On a server: the casualties of each sender. */
+            parts?: components["schemas"]["DisasterPart"][] | null;
+            /** @description The names of the communes, or at the centre provinces. */
+            senders: string[];
+            /** @description At the centre: the provinces whose numbers may be old. */
+            stale?: string[] | null;
+            summary: components["schemas"]["ReportText"];
+            title: string;
+            toll: components["schemas"]["Toll"];
+            /** @description That list has dead or missing people who weren't reported. */
+            unreported?: boolean;
+        };
+        DisasterToll: {
+            id: string;
+            /** @description The names of the communes, or at the centre provinces. */
+            senders: string[];
+            /** @description At the centre: the provinces whose numbers may be old. */
+            stale?: string[] | null;
+            summary: components["schemas"]["ReportText"];
+            title: string;
+            toll: components["schemas"]["Toll"];
         };
         DisclosedFact: {
             label: components["schemas"]["Text"];
@@ -8845,6 +8962,19 @@ export interface components {
             questions: components["schemas"]["Text"][];
             sheets: components["schemas"]["SheetLayout"][];
         };
+        FiledDisaster: {
+            id: string;
+            senders: string[];
+            title: string;
+        };
+        Filing: {
+            /** @enum {string} */
+            action: "merge" | "undo" | "separate" | "move";
+            /** @description Whose report is moved, or alone is given back. */
+            commune?: string;
+            /** @description IDs of disasters. For a move, none means a new one. */
+            others?: string[] | null;
+        };
         FillReportInputBody: {
             /** @description As typed, by cell. */
             cells?: {
@@ -8854,6 +8984,8 @@ export interface components {
             confirmed?: boolean;
             /** @description A cell that the program fills again. */
             reset?: string;
+            /** @description Instead: take the household list's numbers. */
+            take_list?: boolean;
             /** @description Instead: the form as it was filled in with Excel. */
             workbook?: string;
         };
@@ -9159,6 +9291,19 @@ export interface components {
             untouched: number;
             /** Format: int64 */
             withdrawn: number;
+        };
+        Headcount: {
+            /** @description A part isn't known, so the true number may be above the range. */
+            at_least?: boolean;
+            /** Format: double */
+            high: number;
+            /** Format: double */
+            low: number;
+            /**
+             * Format: double
+             * @description The one number that counts until the range is settled.
+             */
+            value: number;
         };
         HealthCheck: {
             /** @description What to do. */
@@ -10882,6 +11027,7 @@ export interface components {
             update_by_ms: number;
         };
         OpenEmergencies: {
+            casualties?: components["schemas"]["Casualties"];
             emergencies: components["schemas"]["Emergency"][];
         };
         OpenFinding: {
@@ -13091,6 +13237,8 @@ export interface components {
         ReliefList: {
             /** @description The disaster's first day, which new entries get. */
             day: string;
+            /** @description What new entries get in the field Dot. */
+            disaster?: string;
             households: components["schemas"]["AffectedHousehold"][];
             /**
              * Format: int64
@@ -13158,6 +13306,11 @@ export interface components {
              * @description 0: a commune began it.
              */
             asked_ms: number;
+            /**
+             * Format: int64
+             * @description Of a disaster on the built-in form.
+             */
+            began_ms?: number;
             closed: boolean;
             /** Format: int64 */
             communes: number;
@@ -13345,8 +13498,9 @@ export interface components {
             computable: boolean;
             /** @description At the centre. */
             coverage?: components["schemas"]["ReportCoverage"];
-            /** @description The commune's next answer settles them. */
+            /** @description The commune settles them. */
             differences?: components["schemas"]["ReportDifference"][] | null;
+            disaster?: components["schemas"]["DisasterState"];
             /** @description Rows that fail the template's own checks. */
             doubts?: string[] | null;
             /** @description It is the office's draft. */
@@ -13359,6 +13513,8 @@ export interface components {
             merged?: boolean;
             /** @description Why the answers can't be put into one workbook. */
             no_total?: components["schemas"]["ReportText"];
+            /** @description Numbers that aren't settled; in a draft, once it is sent. */
+            ranges?: components["schemas"]["ReportRange"][] | null;
             report: components["schemas"]["Report"];
             /** @description Of the commune shown, the oldest first. */
             sendings?: components["schemas"]["ReportSending"][] | null;
@@ -13377,6 +13533,13 @@ export interface components {
             withheld?: components["schemas"]["ReportWithheld"][] | null;
             /** @description Formulas for which a total shows nothing. */
             without_total?: components["schemas"]["ReportWithheld"][] | null;
+        };
+        ReportRange: {
+            high: string;
+            /** @description At an office: rows of the household list are in dispute. */
+            list?: boolean;
+            low: string;
+            ref: string;
         };
         ReportRecord: {
             /** Format: int64 */
@@ -14831,6 +14994,17 @@ export interface components {
                 [key: string]: string;
             };
         };
+        Span: {
+            /** Format: double */
+            high: number;
+            /** Format: double */
+            low: number;
+            /**
+             * Format: double
+             * @description The one number that counts until the range is settled.
+             */
+            value: number;
+        };
         SplitFigure: {
             /**
              * @description Whether a high or a low value is good. Absent: neither is.
@@ -15273,6 +15447,10 @@ export interface components {
             /** @description Whom it is about; empty: unknown. */
             who: string;
         };
+        TellCentreInputBody: {
+            /** @description False stops the updates. */
+            on: boolean;
+        };
         Text: {
             /** @description In English. */
             en: string;
@@ -15413,6 +15591,11 @@ export interface components {
             collections: components["schemas"]["TokenCollection"][];
             tokens: components["schemas"]["Token"][];
         };
+        Toll: {
+            dead: components["schemas"]["Headcount"];
+            injured: components["schemas"]["Headcount"];
+            missing: components["schemas"]["Headcount"];
+        };
         TotalApproval: {
             /** @description The centre has signed a receipt for it. */
             arrived: boolean;
@@ -15442,6 +15625,7 @@ export interface components {
             blocks: components["schemas"]["ReportBlock"][];
             coverage: components["schemas"]["ReportCoverage"];
             long_numbers?: components["schemas"]["TotalLongNumber"][] | null;
+            ranges?: components["schemas"]["ReportRange"][] | null;
             /** @description As the centre asked for it, with its deadline and reminder. */
             request: components["schemas"]["Report"];
             /** @description Approving needs it. */
@@ -26245,6 +26429,72 @@ export interface operations {
             };
         };
     };
+    "centre-notice": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CentreNotice"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "tell-centre": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["TellCentreInputBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CentreNotice"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     "close-report": {
         parameters: {
             query?: never;
@@ -26267,6 +26517,41 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["ReportPage"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "file-disaster": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Filing"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Report"];
                 };
             };
             /** @description A problem */
