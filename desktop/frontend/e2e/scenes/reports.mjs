@@ -139,7 +139,10 @@ export const scenes = [
         await office.page.locator('[data-cell="D15"][data-look="typed"]').waitFor()
       }
       await send(box)
-      await laptop.page.getByText('Sẽ gửi: 4').waitFor()
+      await laptop.page
+        .locator('[data-cell="D15"]')
+        .getByText(/^6 .*; 4 \(bản đang soạn/)
+        .waitFor()
       await accessible(laptop.page, 'differences')
       await button(province, 'Xem và xác nhận').click()
       await province.page.getByText('Đề nghị hỗ trợ: Cần xuồng và nước sạch').waitFor()

@@ -83,6 +83,7 @@ async function printRelief({ page }) {
   await page.getByRole('menuitem').first().click()
   const row = page.locator('[data-paper] tr', { hasText: 'Lò Văn Hòa' })
   assert.match(await row.textContent(), /1961Hộ nghèoNgười mất tích: 1\D+55\.000\.000$/)
+  assert.match(await page.locator('[data-paper]').textContent(), /CỘNG HÒA XÃ HỘI.*bằng chữ\): Mười triệu đồng\./)
 }
 
 async function update({ page, base }) {
@@ -90,13 +91,30 @@ async function update({ page, base }) {
   await page.getByText(/^lần cập nhật tới, hạn/).waitFor()
   await page.getByRole('link', { name: /^Thiệt hại do thiên tai/ }).click()
   await press(page, 'Cập nhật số liệu')
-  await page.getByText(/báo cáo 2, danh sách 1\./).waitFor()
+  await page.getByText('Dùng số của danh sách hộ: 1').waitFor()
   assert.equal(await input(page, 'D11').inputValue(), '2')
-  await press(page, 'Dùng số 1')
-  await page.locator('[data-offer="D9"]').waitFor({ state: 'detached' })
+  await press(page, 'Dùng số của danh sách hộ: 1')
+  await page.getByText('Dùng số của danh sách hộ: 1').waitFor({ state: 'detached' })
   await press(page, 'Chốt số liệu')
   await submit(page, 'Chốt số liệu')
   await page.locator('[data-cell="D9"]').getByText('1', { exact: true }).waitFor()
+}
+
+async function recount({ page }) {
+  await press(page, 'Hộ bị thiệt hại')
+  await press(page, 'Lò Văn Hòa')
+  await input(page, 'Chet').fill('1')
+  await input(page, 'MatTich').fill('0')
+  await submit(page, 'Lưu')
+  await page.goBack()
+  const shows = (cell, text) => page.locator(`[data-cell="${cell}"]`).getByText(text, { exact: true }).waitFor()
+  await shows('D8', '1')
+  await shows('D9', '0 đến 1')
+  await accessible(page, 'a range')
+  await press(page, 'Lấy số từ danh sách hộ')
+  await press(page, 'Chốt số liệu')
+  await submit(page, 'Chốt số liệu')
+  await shows('D9', '0')
 }
 
 async function storm({ laptop }) {
@@ -105,7 +123,8 @@ async function storm({ laptop }) {
   const office = await as.openOffice(laptop.page.context().browser(), machine.node)
   try {
     await found(office, machine.setup, accessible)
-    for (const step of [addHouseholds, reportQuickTotals, listHouseholds, printRelief, update]) await step(office)
+    for (const step of [addHouseholds, reportQuickTotals, listHouseholds, printRelief, update, recount])
+      await step(office)
     assert.deepEqual(office.faults, [])
   } finally {
     await office.page.context().close()

@@ -20,7 +20,10 @@ export type TieCondition = Schemas['TieCondition']
 export type TieField = Schemas['TieField']
 export type TieRegister = Schemas['TieRegister']
 export type TotalPreview = Schemas['TotalPreview']
-type ReportChange = Schemas['FillReportInputBody']
+export type DisasterState = Schemas['DisasterState']
+export type DisasterKind = NonNullable<Schemas['DisasterInputBody']['kind']>
+export type Filing = Schemas['Filing']
+export type ReportChange = Schemas['FillReportInputBody']
 
 /** One commune's answer instead of the total; an earlier answer instead of the latest. */
 export type Which = { commune?: string; sending?: number }
@@ -52,6 +55,10 @@ export const reportCalls = (client: Http, run: Run) => ({
     run(client.POST('/api/v0/province/emergencies/acknowledge', { body })),
   previewReport: (body: Schemas['ReportTemplate']) => run(client.POST('/api/v0/reports/preview', { body })),
   requestReport: (body: ReportOrder, key: string) => run(client.POST('/api/v0/reports', { body, ...keyed(key) })),
-  beginDisaster: (began: string, communes: string[], key: string) =>
-    run(client.POST('/api/v0/reports/disaster', { body: { began, communes }, ...keyed(key) })),
+  beginDisaster: (body: Schemas['DisasterInputBody'], key: string) =>
+    run(client.POST('/api/v0/reports/disaster', { body, ...keyed(key) })),
+  fileDisaster: (id: string, body: Filing) => run(client.POST('/api/v0/reports/{id}/filing', { ...at({ id }), body })),
+  centreNotice: (id: string) => run(client.GET('/api/v0/reports/{id}/centre', at({ id }))),
+  tellCentre: (id: string, on: boolean) =>
+    run(client.PUT('/api/v0/reports/{id}/centre', { ...at({ id }), body: { on } })),
 })

@@ -1,5 +1,8 @@
 // The words of reports, in both languages.
+import { disastersEn, disastersVi } from './disasters'
+
 export const reportsVi = {
+  storm: disastersVi,
   title: 'Báo cáo',
   periodic: {
     title: 'Báo cáo định kỳ của xã',
@@ -26,7 +29,6 @@ export const reportsVi = {
   reminded: 'tỉnh nhắc lúc {{at}}',
   sentAt: 'gửi lúc {{at}}',
   closed: 'đã kết thúc',
-  urgent: 'ưu tiên gửi trước',
   answered: '{{n}} trên {{of}} xã đã gửi',
   filled: '{{n}} trên {{of}} ô đã tự điền từ sổ của xã',
   willFill: '{{n}} trên {{of}} ô sẽ tự điền từ sổ của xã',
@@ -64,7 +66,6 @@ export const reportsVi = {
   },
   emergency: {
     title: '{{name}} báo thiên tai: {{summary}}.',
-    more: 'Còn {{n}} tin khẩn khác.',
     help: 'Đề nghị hỗ trợ: {{text}}',
     open: 'Xem và xác nhận',
     acknowledge: 'Xác nhận đã nhận tin',
@@ -220,6 +221,7 @@ export const reportsVi = {
 }
 
 export const reportsEn: typeof reportsVi = {
+  storm: disastersEn,
   title: 'Reports',
   periodic: {
     title: 'The office’s periodic reports',
@@ -246,7 +248,6 @@ export const reportsEn: typeof reportsVi = {
   reminded: 'reminded at {{at}}',
   sentAt: 'sent at {{at}}',
   closed: 'closed',
-  urgent: 'goes before all other data',
   answered:
     '{{n}} of {{of}} {{of, plural(one: commune; other: communes)}} {{n, plural(one: has; other: have)}} answered',
   filled:
@@ -287,7 +288,6 @@ export const reportsEn: typeof reportsVi = {
   },
   emergency: {
     title: '{{name}} reports a disaster: {{summary}}.',
-    more: 'And {{n}} more.',
     help: 'Help requested: {{text}}',
     open: 'Read and acknowledge',
     acknowledge: 'Acknowledge',

@@ -5,11 +5,35 @@ import { useNode } from '../api/queries'
 import { LockedContext } from './locked'
 import css from './paper.module.css'
 
-export function Sheet({ title, below, children }: { title: string; below: string; children: ReactNode }) {
+type SheetProps = {
+  title: string
+  below: string
+  /** A paper that is signed has the national heading. */
+  official?: boolean
+  children: ReactNode
+}
+
+export function Sheet({ title, below, official = false, children }: SheetProps) {
   const node = useNode().data
+  const office = node?.commune?.name ?? node?.province
   return (
     <div className={css.sheet} data-sheet>
-      <b>{node?.commune?.name ?? node?.province}</b>
+      {official ? (
+        <div className={css.heading}>
+          <b>
+            ỦY BAN NHÂN DÂN
+            <br />
+            {office?.toUpperCase()}
+          </b>
+          <b>
+            CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM
+            <br />
+            <u>Độc lập - Tự do - Hạnh phúc</u>
+          </b>
+        </div>
+      ) : (
+        <b>{office}</b>
+      )}
       <h2>{title}</h2>
       <p>{below}</p>
       {children}

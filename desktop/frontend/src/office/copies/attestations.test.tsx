@@ -10,7 +10,8 @@ import { fakeDrafts, reopen } from '../../testkit/drafts'
 import { draw, fakeApi } from '../../testkit/render'
 import { CopiesPage } from './CopiesPage'
 import { WordingDialog } from './WordingDialog'
-import { fillWording, inWords } from './wording'
+import { inWords } from '../../base/format/inWords'
+import { fillWording } from './wording'
 
 const both = (vi: string) => ({ vi, en: vi })
 const base = boats.collections[0] as Collection

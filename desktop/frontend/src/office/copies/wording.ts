@@ -1,5 +1,6 @@
 // The wording of an attestation: a dated text of the settings, with an entry's values in its places.
 import type { Collection, Rec } from '../../base/api/types'
+import { inWords } from '../../base/format/inWords'
 import { officeDay } from '../../base/format/time'
 import { readNumber } from './count'
 
@@ -8,29 +9,6 @@ export const books: Record<string, { setting: string; symbol: string } | undefin
   copies: { setting: 'BanSao', symbol: 'SCT/BS' },
   signatures: { setting: 'ChuKy', symbol: 'SCT/CK, ĐC' },
   transactions: { setting: 'GiaoDich', symbol: 'SCT/GD' },
-}
-
-const digits = ['không', 'một', 'hai', 'ba', 'bốn', 'năm', 'sáu', 'bảy', 'tám', 'chín']
-
-/** A number from 1 to 9,999 in Vietnamese words. */
-export function inWords(n: number): string {
-  const [thousands, hundreds, tens, ones] = [1000, 100, 10, 1].map((unit) => Math.floor(n / unit) % 10) as [
-    number,
-    number,
-    number,
-    number,
-  ]
-  const words = []
-  if (thousands > 0) words.push(digits[thousands], 'nghìn')
-  if (n >= 100 && n % 1000 > 0) words.push(digits[hundreds], 'trăm')
-  if (tens > 1) words.push(digits[tens], 'mươi')
-  else if (tens === 1) words.push('mười')
-  else if (n >= 100 && ones > 0) words.push('linh')
-  if (ones === 1 && tens > 1) words.push('mốt')
-  else if (ones === 4 && tens > 1) words.push('tư')
-  else if (ones === 5 && tens > 0) words.push('lăm')
-  else if (ones > 0) words.push(digits[ones])
-  return words.join(' ')
 }
 
 /** The day on which an entry was attested, such as "2026-12-23". */

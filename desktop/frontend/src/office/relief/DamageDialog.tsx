@@ -20,12 +20,13 @@ import { FieldInput } from '../../feature/fields/FieldInput'
 import { complaintTexts, placeErrors } from '../../feature/record/complaints'
 import { SecondLook, useSecondLook } from '../../feature/record/useSecondLook'
 import { Matches } from './Matches'
-import { damageFields, damages, useTexts, valuesOf, type Pack } from './relief'
+import { damageFields, damages, namingOf, useTexts, valuesOf, type Pack } from './relief'
 import css from './relief.module.css'
 
 type Props = {
   pack: Pack
   day: string
+  disaster?: string | undefined
   /** The households as they were when the dialog opened; none for a new one. */
   homes: AffectedHousehold[]
   listed: AffectedHousehold[]
@@ -42,7 +43,7 @@ const casualties = ['Chet', 'MatTich', 'BiThuong']
 const isUnsettled = ({ differing, entries, values }: AffectedHousehold) =>
   Boolean(differing) || entries.some((entry) => entry.values.Ho !== values.Ho)
 
-export function DamageDialog({ pack, day, homes, listed, onSaved, close }: Props) {
+export function DamageDialog({ pack, day, disaster, homes, listed, onSaved, close }: Props) {
   const { schema, collection } = pack
   const { t, label } = useWords()
   const api = useApi()
@@ -74,7 +75,7 @@ export function DamageDialog({ pack, day, homes, listed, onSaved, close }: Props
   const opened = { ...blank, ...typeIn(collection, one ? valuesOf(one) : { Ngay: day }) }
   const draft = { ...opened, ...typed }
   const write = async (changes: Values) => {
-    if (isNew) await once(changes, (key) => api.create(damages, changes, key))
+    if (isNew) await once(changes, (key) => api.create(damages, { ...changes, ...namingOf(disaster) }, key))
     const failures = new Map<AffectedHousehold, unknown>()
     for (const home of homes) {
       for (const entry of home.entries) {
@@ -137,7 +138,7 @@ export function DamageDialog({ pack, day, homes, listed, onSaved, close }: Props
     (home) => isNew && typed.ChuHo && nameKey(text(home, 'ChuHo')) === nameKey(typed.ChuHo),
   )
   const mayBeAnother = namesakes.length > 0 || 'HoKhac' in typed || one?.values.HoKhac === true
-  const hidden = mayBeAnother ? ['Ngay'] : ['Ngay', 'HoKhac']
+  const hidden = mayBeAnother ? ['Ngay', 'Dot'] : ['Ngay', 'Dot', 'HoKhac']
   const sections = layout(collection).filter((section, i) => section.label !== null && (i > 0 || homes.length < 2))
   return (
     <FormDialog
@@ -150,6 +151,8 @@ export function DamageDialog({ pack, day, homes, listed, onSaved, close }: Props
     >
       {homes.length > 1 && <p>{t('relief.manyHint')}</p>}
       {one && <Entries pack={pack} home={one} close={close} />}
+      {one?.ranges && <p>{t('reports.storm.unsettled', { range: describe(one, Object.keys(one.ranges)) })}</p>}
+      {one?.differing?.includes('Dot') && <p>{t('relief.unassigned')}</p>}
       {one && isUnsettled(one) && (
         <Checkbox
           label={t('relief.confirm')}

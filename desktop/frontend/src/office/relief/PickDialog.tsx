@@ -15,7 +15,7 @@ import { findField, listOf, textIn } from '../../base/schema/fields'
 import { FormDialog } from '../../base/ui/Form'
 import { Table, type Column } from '../../base/ui/Table'
 import { useSelection } from '../../feature/list/useSelection'
-import { damages, useTexts, type Pack } from './relief'
+import { damages, namingOf, useTexts, type Pack } from './relief'
 import css from './relief.module.css'
 
 /** What an entry takes over. It stays as it was on that day, whatever later lists say. */
@@ -54,7 +54,7 @@ export function PickDialog({ pack, list, close }: { pack: Pack; list: ReliefList
   )
   const addAll = async () => {
     for (const id of selected.filter((one) => !isListed(one))) {
-      const values = { ...takenFrom(await api.household('households', id)), Ngay: list.day }
+      const values = { ...takenFrom(await api.household('households', id)), Ngay: list.day, ...namingOf(list.disaster) }
       await api.create(damages, values, key.slice(0, 16) + id)
     }
   }

@@ -17,7 +17,7 @@ import { ExportMenu, type Offer } from '../../base/ui/ExportMenu'
 import { Note } from '../../base/ui/Note'
 import { Loaded, Page } from '../../base/ui/Page'
 import { PrintOnce } from '../../base/ui/Paper'
-import { Link, paths } from '../../base/ui/router'
+import { Link, navigate, paths } from '../../base/ui/router'
 import { Table, type Column } from '../../base/ui/Table'
 import { SearchBox } from '../../feature/list/SearchBox'
 import { useSelection } from '../../feature/list/useSelection'
@@ -120,14 +120,15 @@ function Households({ pack, list, report }: { pack: Pack; list: ReliefList; repo
         columns={[boxes, ...columns]}
         rows={shown}
         rowKey={({ id }) => id}
-        rowProps={(row) => ({ tone: row.differing ? 'urgent' : undefined })}
+        rowProps={(row) => ({ tone: (row.differing ?? row.deleted) ? 'urgent' : undefined })}
         empty={t(all.length > 0 ? 'relief.noneFound' : 'relief.none')}
-        {...(writes ? { onOpen: (row: Row) => setEditing([row]) } : {})}
+        {...(writes ? { onOpen: (row: Row) => (row.deleted ? navigate(paths.inbox) : setEditing([row])) } : {})}
       />
       {editing !== null && (
         <DamageDialog
           pack={pack}
           day={list.day}
+          disaster={list.disaster}
           homes={editing}
           listed={all}
           onSaved={() => select([])}
@@ -169,10 +170,11 @@ function useColumns(pack: Pack): Column<Row>[] {
     value: ({ values }) => values[id] as number | undefined,
     cell: (row) => text(row, id),
   })
-  const remarks = ({ entries, differing, namesake, values }: Row) =>
+  const remarks = ({ entries, differing, deleted, namesake, values }: Row) =>
     dotted(
       entries.length > 1 && t('relief.combined', { n: entries.length }),
       Array.isArray(differing) && t('relief.differs', { fields: differing.map(heading).join(', ') }),
+      deleted === true && t('relief.deleted'),
       namesake === true && t('relief.namesake'),
       !values.ChuHo && t('relief.maybeTwice'),
     )

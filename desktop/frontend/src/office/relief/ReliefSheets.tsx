@@ -1,5 +1,6 @@
 // The relief list on paper, in Vietnamese: a summary, and for each hamlet its own sheets on which households sign.
 import type { AffectedHousehold } from '../../base/api/reports'
+import { inWords } from '../../base/format/inWords'
 import { showCount } from '../../base/format/number'
 import { showDate } from '../../base/format/time'
 import { Sheet } from '../../base/ui/Paper'
@@ -21,7 +22,7 @@ export function ReliefSheets({ pack, day, homes, total }: Homes & { pack: Pack; 
   return (
     <div className={css.sheets}>
       {hamlets.length > 1 && (
-        <Sheet title="Bảng tổng hợp hỗ trợ hộ bị thiệt hại do thiên tai" below={event}>
+        <Sheet official title="Bảng tổng hợp hỗ trợ hộ bị thiệt hại do thiên tai" below={event}>
           <table>
             <Headings names={['TT', 'Thôn, tổ dân phố', 'Số hộ', 'Số khẩu', ...amounts]} />
             <tbody>
@@ -35,12 +36,14 @@ export function ReliefSheets({ pack, day, homes, total }: Homes & { pack: Pack; 
               ))}
             </tbody>
           </table>
+          <SumInWords homes={homes} />
           <Signers titles={['Người lập biểu', 'Kế toán', 'Chủ tịch UBND']} />
         </Sheet>
       )}
       {hamlets.map(({ name, own }) => (
-        <Sheet key={name} title="Danh sách hỗ trợ hộ bị thiệt hại do thiên tai" below={`${name} · ${event}`}>
+        <Sheet official key={name} title="Danh sách hỗ trợ hộ bị thiệt hại do thiên tai" below={`${name} · ${event}`}>
           <HamletTable pack={pack} homes={own} />
+          <SumInWords homes={own} />
           <Signers titles={['Người lập biểu', 'Trưởng thôn', 'Người cấp phát', 'Chủ tịch UBND']} />
         </Sheet>
       ))}
@@ -63,7 +66,8 @@ function HamletTable({ pack, homes }: Homes & { pack: Pack }) {
             <td>{text(home, 'NamSinh')}</td>
             <td data-type="number">{text(home, 'PhanLoai')}</td>
             <td>
-              {describe(home, damageFields)} {home.differing?.some(isFigure) && <b>(số liệu chưa thống nhất)</b>}
+              {describe(home, damageFields)}{' '}
+              {(home.deleted ?? home.differing?.some(isFigure)) && <b>(số liệu chưa thống nhất)</b>}
             </td>
             <Sums homes={[home]} fields={['SoKhau', 'HoTro', 'Gao']} />
             <td className={css.signature} aria-label="Ký nhận" />
@@ -102,6 +106,17 @@ function Sums({ homes, fields }: Homes & { fields: string[] }) {
       </td>
     )
   })
+}
+
+function SumInWords({ homes }: Homes) {
+  const words = inWords(sumOf(homes, 'HoTro'))
+  const known = homes.some(({ values }) => values.HoTro !== undefined)
+  return (
+    <p className={css.inWords}>
+      Tổng số tiền (bằng chữ):{' '}
+      <i>{known ? `${words.charAt(0).toUpperCase()}${words.slice(1)} đồng.` : '…'.repeat(40)}</i>
+    </p>
+  )
 }
 
 /** The places to sign below a printed table. */

@@ -11,6 +11,9 @@ export type Pack = { schema: Schema; collection: Collection }
 
 export const valuesOf = ({ values }: { values: unknown }) => values as Values
 
+/** The value by which a new entry names its disaster, since several may begin on one day. */
+export const namingOf = (disaster: string | undefined): Values => (disaster ? { Dot: disaster } : {})
+
 export const sumOf = (homes: AffectedHousehold[], field: string) =>
   homes.reduce((sum, { values }) => sum + Number(values[field] ?? 0), 0)
 
@@ -21,7 +24,9 @@ export function useTexts({ schema, collection }: Pack, onPaper = false) {
   const words = useWords()
   const language = onPaper ? 'vi' : words.language
   const heading = (name: string) => findField(collection, name)?.label[language] ?? name
-  const text = (of: { values: unknown }, name: string) => {
+  const text = (of: { values: unknown } & Pick<AffectedHousehold, 'ranges'>, name: string) => {
+    const range = of.ranges?.[name]
+    if (range) return words.t('reports.storm.range', { ...range, lng: language })
     const field = findField(collection, name)
     return (field && valueText(schema, field, valuesOf(of)[name], language, words.t)) ?? ''
   }

@@ -55,7 +55,7 @@ export function Approval({ id }: { id: string }) {
           <Note tone="wait">{t('reports.centre.changed')}</Note>
         </li>
       )}
-      {writes && coverage.answered > 0 && (
+      {writes && (coverage.answered > 0 || approved) && (
         <li>
           <Button variant={needed ? 'filled' : 'default'} onClick={() => setOpened(true)}>
             {t('reports.centre.preview')}
@@ -126,7 +126,7 @@ function Preview({ id, first, close }: { id: string; first: TotalPreview; close:
           ))}
         </Note>
       )}
-      <Sheets blocks={total.blocks} chosen={null} onChoose={() => undefined} />
+      <Sheets blocks={total.blocks} ranges={total.ranges} chosen={null} onChoose={() => undefined} />
       <WithoutTotal parts={total.without_total} />
       <Withheld parts={total.withheld} />
     </FormDialog>

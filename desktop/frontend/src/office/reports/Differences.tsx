@@ -5,7 +5,7 @@ import { useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
 import css from './reports.module.css'
 
-export function Differences({ page: { differences, editing, report } }: { page: ReportPage }) {
+export function Differences({ page: { differences, editing } }: { page: ReportPage }) {
   const { t } = useWords()
   const province = useSeat() === 'province'
   if (!differences) return null
@@ -23,7 +23,7 @@ export function Differences({ page: { differences, editing, report } }: { page: 
           </li>
         ))}
       </ul>
-      <p>{t(`reports.differences.${advice}`, { button: t(report.disaster ? 'reports.next' : 'reports.again') })}</p>
+      <p>{t(`reports.differences.${advice}`, { button: t('reports.again') })}</p>
     </Note>
   )
 }

@@ -1,6 +1,7 @@
 import { screen, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
+import type { Schemas } from '../../base/api/calls'
 import type { Api } from '../../base/api/client'
 import { nodeState } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
@@ -16,9 +17,10 @@ const emergencies = ['1', '2'].map((id) => ({
   summary: { vi: `${id} người chết`, en: `${id} dead` },
   answers: [`a${id}`],
 }))
+const casualties = { summary: { vi: '3 người chết, 0 người mất tích', en: '' } } as Schemas['Casualties']
 const atProvince: Partial<Api> = {
   node: () => Promise.resolve({ ...nodeState, role: 'province' }),
-  emergencies: () => Promise.resolve({ emergencies }),
+  emergencies: () => Promise.resolve({ casualties, emergencies }),
 }
 
 it('acknowledges only the answers shown for one commune', async () => {
@@ -31,7 +33,22 @@ it('acknowledges only the answers shown for one commune', async () => {
 it('tells a viewer the numbers, and offers nothing that she may not do', async () => {
   const session: Api['session'] = async () => ({ ...(await fakeApi().session()), rights: ['figures'] })
   await draw(<Emergencies />, { api: fakeApi({ ...atProvince, session }) })
-  await screen.findByText('Xã 1 báo thiên tai: 1 người chết. Còn 1 tin khẩn khác.')
+  await screen.findByText('2 tin khẩn về thiên tai. Tổng cộng: 3 người chết, 0 người mất tích.')
   expect(screen.queryByRole('button')).toBeNull()
   expect(screen.queryByRole('link')).toBeNull()
+})
+
+it('keeps the alarm if the centre could not be told', async () => {
+  const acknowledgeEmergency = vi.fn<Api['acknowledgeEmergency']>().mockResolvedValue({ emergencies })
+  const notice = { title: '', joined: true, on: false, acknowledged: false }
+  const tellCentre = vi.fn<Api['tellCentre']>().mockRejectedValueOnce(new Error()).mockResolvedValue(notice)
+  const api = fakeApi({ ...atProvince, acknowledgeEmergency, tellCentre, centreNotice: () => Promise.resolve(notice) })
+  await draw(<Emergencies />, { api })
+  const group = within(await screen.findByRole('group', { name: 'Xã 2' }))
+  await userEvent.click(await group.findByText('Xác nhận và báo trung ương'))
+  await group.findByRole('alert')
+  expect(acknowledgeEmergency).not.toHaveBeenCalled()
+  await userEvent.click(group.getByText('Xác nhận và báo trung ương'))
+  expect(tellCentre).toHaveBeenLastCalledWith('r', true)
+  expect(acknowledgeEmergency).toHaveBeenCalledOnce()
 })

@@ -1,16 +1,17 @@
-// Dead or missing people and requests for help stand above the province's pages until somebody acknowledges them.
+// Dead or missing people and requests for help stand above a server's pages until somebody acknowledges them.
 import { Button } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
+import { usePathname } from 'wouter/use-browser-location'
 import { Problem } from '../../base/api/problem'
 import { useApi, useAtProvince, useRights, useWrite } from '../../base/api/queries'
 import type { Emergency, ReportPage } from '../../base/api/reports'
 import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { Alert } from '../../base/ui/alerts'
-import { Note } from '../../base/ui/Note'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Link, paths } from '../../base/ui/router'
 import { useAtCentre } from '../../feature/network/level'
+import { useCentreNotice } from './CentreNotice'
 import { useHasProvince } from './queries'
 import css from './reports.module.css'
 
@@ -20,27 +21,51 @@ export function Emergencies() {
   const { t, label } = useWords()
   const api = useApi()
   const { may } = useRights()
-  const atCentre = useAtCentre()
-  const enabled = useAtProvince() && !atCentre && may('figures')
+  const onFirstPage = [paths.home, paths.communes, paths.reports, paths.kpi].includes(usePathname())
+  const enabled = useAtProvince() && may('figures')
   const { data, error } = useQuery({ queryKey, queryFn: () => api.emergencies(), enabled })
   const all = data?.emergencies ?? []
   const [first] = all
   // A hub without a province doesn't have the route.
   const failed = error !== null && !(error instanceof Problem && error.status === 404)
-  if (first === undefined) return failed && <Alert tone="wait">{t('reports.emergency.unknown')}</Alert>
-  const headline = ({ name, summary }: Emergency) => t('reports.emergency.title', { name, summary: label(summary) })
-  const more = all.length > 1 ? ` ${t('reports.emergency.more', { n: all.length - 1 })}` : ''
+  const disasters = data?.casualties?.disasters ?? []
+  const summary = data?.casualties ? label(data.casualties.summary) : ''
+  const sums = disasters.map(({ id, title, summary: own, stale }) => (
+    <p key={id}>
+      {may('read') ? <Link to={paths.report(id)}>{title}</Link> : title}: <b>{label(own)}</b>.{' '}
+      {stale && t('reports.storm.centre.stale', { names: stale.join(', ') })}
+    </p>
+  ))
+  if (first === undefined && failed) return <Alert tone="wait">{t('reports.emergency.unknown')}</Alert>
+  // At the centre, a disaster's sums stay on the first page after they were acknowledged.
+  if (first === undefined)
+    return (
+      onFirstPage &&
+      sums.length > 0 && (
+        <Alert
+          tone="wait"
+          urgency="disaster"
+          title={t('reports.storm.centre.running', { summary })}
+          detailsLabel={t('alerts.details')}
+        >
+          {sums}
+        </Alert>
+      )
+    )
+  const headline = (one: Emergency) => t('reports.emergency.title', { name: one.name, summary: label(one.summary) })
+  const news = all.length > 1 ? t('reports.storm.messages', { n: all.length }) : headline(first)
   return (
     <Alert
       tone="bad"
       urgency="disaster"
       count={all.length}
-      title={headline(first) + more}
+      title={`${news} ${t('reports.storm.sum', { summary })}`}
       detailsLabel={t(may('write') ? 'reports.emergency.open' : 'alerts.details')}
     >
+      {sums}
       {all.map((emergency) => (
-        <div key={emergency.id} role="group" aria-label={emergency.name} className={css.emergency}>
-          {emergency !== first && <strong>{headline(emergency)}</strong>}
+        <div key={emergency.report + emergency.id} role="group" aria-label={emergency.name} className={css.emergency}>
+          {all.length > 1 && <strong>{headline(emergency)}</strong>}
           <Details emergency={emergency} />
         </div>
       ))}
@@ -53,7 +78,12 @@ function Details({ emergency: { report, commune, answers, title, help, sent_ms: 
   const { t } = useWords()
   const api = useApi()
   const { may } = useRights()
-  const acknowledge = useWrite(queryKey, () => api.acknowledgeEmergency({ report, commune, answers }))
+  const notice = useCentreNotice(report, !useAtCentre() && may('write')).data
+  const offersCentre = notice?.joined === true && !notice.on
+  const acknowledge = useWrite(['records'], async (tell: boolean) => {
+    if (tell) await api.tellCentre(report, true) // If that fails, the alarm stays.
+    return api.acknowledgeEmergency({ report, commune, answers })
+  })
   return (
     <>
       {help?.map((text) => (
@@ -65,9 +95,17 @@ function Details({ emergency: { report, commune, answers, title, help, sent_ms: 
       </p>
       {/* A double click must not reach the next commune's button, which moves into this one's place. */}
       {may('write') && (
-        <Button loading={acknowledge.isPending} onClick={({ detail }) => detail < 2 && acknowledge.mutate()}>
+        <Button loading={acknowledge.isPending} onClick={({ detail }) => detail < 2 && acknowledge.mutate(false)}>
           {t('reports.emergency.acknowledge')}
         </Button>
+      )}
+      {offersCentre && (
+        <>
+          <Button loading={acknowledge.isPending} onClick={({ detail }) => detail < 2 && acknowledge.mutate(true)}>
+            {t('reports.storm.centre.acknowledge')}
+          </Button>
+          <small>{t('reports.storm.centre.hint')}</small>
+        </>
       )}
       {acknowledge.isError && <ProblemNote error={acknowledge.error} />}
     </>
@@ -80,8 +118,10 @@ export function Acknowledgement({ page: { acknowledgement } }: { page: ReportPag
   const province = useAtProvince()
   const joined = useHasProvince()
   if (!acknowledgement) return null
-  if (!joined) return <Note tone="wait">{t('relief.keepHint')}</Note>
+  if (!joined) return <p className={css.caution}>{t('relief.keepHint')}</p>
   const { waiting, by, at_ms: at = 0 } = acknowledgement
-  if (!waiting) return <Note tone="plain">{t('reports.emergency.acknowledged', { by, at: showMoment(at) })}</Note>
-  return !province && <Note tone="wait">{`${t('reports.emergency.waiting')} ${t('reports.emergency.call')}`}</Note>
+  if (!waiting) return <p className={css.facts}>{t('reports.emergency.acknowledged', { by, at: showMoment(at) })}</p>
+  return (
+    !province && <p className={css.caution}>{`${t('reports.emergency.waiting')} ${t('reports.emergency.call')}`}</p>
+  )
 }

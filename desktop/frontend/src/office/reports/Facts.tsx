@@ -32,7 +32,6 @@ export function Facts({ report, children }: { report: Report; children?: ReactNo
       )}
       {province && <span>{t('reports.answered', { n: report.answered, of: report.communes })}</span>}
       {doubt && <b data-late>{doubt}</b>}
-      {report.disaster && !unsent && report.due_ms > 0 && <span>{t('reports.urgent')}</span>}
       {report.closed && <span>{t('reports.closed')}</span>}
       {children}
     </p>

@@ -73,10 +73,10 @@ it('says that a sent number differs from the list, and credits it neither to the
   } as ReportPage
   const reportRows = () => Promise.resolve({ rows: [], hidden: 0, left: 0, next: 0 })
   await draw(<OneReport id="r" />, { api: fakeApi({ report: () => Promise.resolve(page), reportRows }) })
-  await screen.findByText(/báo cáo 2, danh sách 1/)
+  await screen.findByText('Dùng số của danh sách hộ: 1')
   await userEvent.click(screen.getByLabelText('Mất tích 2'))
   const lines = [...document.querySelectorAll('[data-card="cell"] li')].map((line) => line.textContent)
   expect(lines).toEqual(['Mất tích: 2', 'Sổ hiện ghi 1. Theo danh sách'])
   await userEvent.click(screen.getByText(/^Lần 1/))
-  expect(screen.queryByText(/báo cáo 2, danh sách 1/)).toBeNull()
+  expect(screen.queryByText('Dùng số của danh sách hộ: 1')).toBeNull()
 })

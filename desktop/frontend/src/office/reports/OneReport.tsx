@@ -3,7 +3,7 @@ import { Button } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi, useRights } from '../../base/api/queries'
-import type { Report, ReportPage, Which } from '../../base/api/reports'
+import type { Report, ReportChange, ReportPage, Which } from '../../base/api/reports'
 import { useNotice } from '../../base/ui/notices'
 import { navigate, paths } from '../../base/ui/router'
 import { officeDay } from '../../base/format/time'
@@ -22,10 +22,13 @@ import { DeliveriesButton } from '../relay/Deliveries'
 import { Signers } from '../relief/ReliefSheets'
 import { Approval } from './Approval'
 import { CellCard, Communes, Sendings } from './cards'
+import { CellDoubts } from './CellDoubts'
+import { CentreNotice } from './CentreNotice'
 import { Differences } from './Differences'
-import { Offers } from './Disasters'
 import { Acknowledgement } from './Emergencies'
 import { Facts } from './Facts'
+import { FilingCard } from './Filing'
+import { OfficeStep, ServerStep, TollLine } from './NextStep'
 import { periodicId, periodicKindOf, type PeriodicKind } from './periodic'
 import { cellsOf, tally, useReport, useReportChange } from './queries'
 import css from './reports.module.css'
@@ -52,23 +55,28 @@ export function OneReport({ id }: { id: string }) {
   const writes = useRights().may('write') && current
   if (page === undefined)
     return <Page title={t('reports.title')}>{error === null ? <Reading /> : <ProblemNote error={error} />}</Page>
-  const { report, editing } = page
+  const { report, editing, disaster } = page
   const counts = tally(page)
   const cells = cellsOf(page)
   const combined = (page.communes ?? []).filter(({ merged }) => merged).map(({ name }) => name)
   const footnotes = [
+    page.ranges && t('reports.storm.rangeOnPaper', { lng: 'vi' }),
     page.differences && t('reports.differences.title', { n: page.differences.length, lng: 'vi' }),
     combined.length > 0 && t('reports.mergedIn', { communes: combined.join(', '), lng: 'vi' }),
   ]
   const failure = download.error ?? error
   const types = editing && writes
-  const onReset = types ? (reset: string) => change.mutate(() => api.fillReport(id, { reset })) : undefined
+  const fill = (body: ReportChange) => change.mutate(() => api.fillReport(id, body))
+  const onReset = types ? (reset: string) => fill({ reset }) : undefined
+  const chosenCell = cells.find(({ ref }) => ref === chosen)
   const kind = periodicKindOf(id)
   const lead = kind ? (
     <PeriodicFacts kind={kind} report={report} />
   ) : (
     <Facts report={report}>
-      {editing && counts.register > 0 && <span>{t('reports.filled', { n: counts.register, of: counts.all })}</span>}
+      {editing && !report.disaster && counts.register > 0 && (
+        <span>{t('reports.filled', { n: counts.register, of: counts.all })}</span>
+      )}
       {page.coverage && page.coverage.asked > 0 && (
         <span>{t(current ? 'reports.centre.national' : 'reports.centre.coverage', page.coverage)}</span>
       )}
@@ -126,7 +134,7 @@ export function OneReport({ id }: { id: string }) {
       data-periodic={kind}
       data-disaster={report.disaster || undefined}
     >
-      {editing && (
+      {editing && !report.disaster && (
         <ul className={css.legend}>
           {counts.register > 0 && <li data-look="register">{t('reports.keyRegister')}</li>}
           {!kind && <li data-look="last">{t(counts.last > 0 ? 'reports.keyLast' : 'reports.keyHand')}</li>}
@@ -137,11 +145,18 @@ export function OneReport({ id }: { id: string }) {
       {change.isError && <ProblemNote error={change.error} title={t('problem.notSaved')} />}
       {failure !== null && <ProblemNote error={failure} />}
       {page.no_total && <Note tone="wait">{label(page.no_total)}</Note>}
+      {disaster && province && <TollLine disaster={disaster} />}
       <div className={css.onScreen}>
+        {disaster && province && <ServerStep page={page} disaster={disaster} writes={writes} />}
+        {disaster && !province && writes && (
+          <OfficeStep page={page} disaster={disaster} onTakeList={() => fill({ take_list: true })} />
+        )}
         <Acknowledgement page={page} />
-        {page.merged && <Note tone="plain">{t('reports.merged')}</Note>}
-        {combined.length > 0 && <Note tone="wait">{t('reports.mergedIn', { communes: combined.join(', ') })}</Note>}
-        <Differences page={page} />
+        {page.merged && !(disaster && writes) && <Note tone="plain">{t('reports.merged')}</Note>}
+        {combined.length > 0 && (
+          <p className={css.caution}>{t('reports.mergedIn', { communes: combined.join(', ') })}</p>
+        )}
+        {!report.disaster && <Differences page={page} />}
       </div>
       {page.undecided !== undefined && (
         <p className={css.facts}>
@@ -154,23 +169,23 @@ export function OneReport({ id }: { id: string }) {
           footnote={footnotes.filter(Boolean).join('. ')}
           chosen={chosen}
           marked={[...(page.findings ?? []), ...(page.communes ? [] : (page.differences ?? []))].map(({ ref }) => ref)}
+          ranges={page.ranges}
+          below={(cell) =>
+            report.disaster && <CellDoubts page={page} cell={cell} onChange={writes && !province ? fill : undefined} />
+          }
           onChoose={setChosen}
           onType={types ? (typed) => change.mutateAsync(() => api.fillReport(id, { cells: typed })) : undefined}
         />
         <aside className={css.side}>
+          {disaster && province && !atCentre && <CentreNotice id={report.id} writes={writes} />}
           {province && current && report.from_centre && <Approval id={id} />}
           <TotalNotes id={id} page={page} writes={writes} />
-          <Warnings page={page} />
-          {current && <Offers page={page} onTake={onReset} />}
+          <Warnings page={page} atCells={report.disaster} />
           {cells.some(({ text }) => text.startsWith('≥ ')) && <Note tone="plain">{t('reports.atLeast')}</Note>}
-          {cells.some(({ input }) => input !== undefined) && (
-            <CellCard
-              id={id}
-              cell={cells.find(({ ref }) => ref === chosen)}
-              showsLast={editing || !report.disaster}
-              onReset={onReset}
-            />
+          {(report.disaster ? chosenCell?.input?.counts : cells.some(({ input }) => input !== undefined)) && (
+            <CellCard id={id} cell={chosenCell} showsLast={editing || !report.disaster} onReset={onReset} />
           )}
+          {disaster && report.households && <FilingCard disaster={disaster} writes={writes} />}
           <Sendings page={page} shown={which.sending} onOpen={(sending) => setWhich({ ...which, sending })} />
           <Communes page={page} onOpen={(commune) => setWhich({ commune })} />
           <Withheld parts={page.withheld} />

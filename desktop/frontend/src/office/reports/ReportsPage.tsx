@@ -1,23 +1,19 @@
 // The list of reports, at an office and at the province.
 import { Button } from '@mantine/core'
-import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
-import { useSendOnce } from '../../base/api/idempotency'
-import { useApi, useNode, useRights, useSchema } from '../../base/api/queries'
+import { useNode, useRights, useSchema } from '../../base/api/queries'
 import type { Report } from '../../base/api/reports'
 import { navigate, paths } from '../../base/ui/router'
-import { openingMonth, readMoment, showMoment } from '../../base/format/time'
+import { openingMonth } from '../../base/format/time'
 import { AskBar } from '../today/FindBar'
 import { useWords } from '../../base/i18n'
 import { Findings } from '../kpi/Findings'
 import { around } from '../kpi/periods'
 import { useNow } from '../../base/api/useNow'
 import { useSeat } from '../../base/api/seat'
-import { CommunePicker } from '../../feature/network/CommunePicker'
-import { DateField } from '../../base/ui/DateField'
-import { FormDialog } from '../../base/ui/Form'
 import { Card, Page } from '../../base/ui/Page'
 import { Table, type Column } from '../../base/ui/Table'
+import { BeginDisaster } from './BeginDisaster'
 import { Facts } from './Facts'
 import { OneReport } from './OneReport'
 import { periodicId, periodicKindOf, periodicKinds } from './periodic'
@@ -105,38 +101,5 @@ function Periodic({ month }: { month: string }) {
         href={({ kind }) => paths.report(periodicId(kind, around(`${month}-01`, 'month')))}
       />
     </Card>
-  )
-}
-
-function BeginDisaster({ now, province, close }: { now: number; province: boolean; close: () => void }) {
-  const { t } = useWords()
-  const api = useApi()
-  const once = useSendOnce()
-  const [typed, setTyped] = useState(showMoment(now))
-  const [communes, setCommunes] = useState<string[]>([])
-  const began = readMoment(typed, 'moment', now)
-  const begin = useMutation({
-    mutationFn: (at: string) => once([at, communes], (key) => api.beginDisaster(at, communes, key)),
-    onSuccess: ({ id }) => navigate(paths.report(id)),
-  })
-  return (
-    <FormDialog
-      title={t('reports.disaster')}
-      onClose={close}
-      mutation={begin}
-      submitLabel={t(province ? 'reports.requestDo' : 'reports.begin')}
-      onSubmit={() => began !== null && begin.mutate(began)}
-    >
-      <p>{t('reports.disasterHint')}</p>
-      <DateField
-        kind="moment"
-        label={t('reports.began')}
-        typed={typed}
-        onType={setTyped}
-        error={began === null && t('reports.needMoment')}
-        data-autofocus
-      />
-      {province && <CommunePicker value={communes} onChange={setCommunes} />}
-    </FormDialog>
   )
 }

@@ -9,7 +9,6 @@ import { useNow } from '../../base/api/useNow'
 import { FormDialog } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
 import { Differences } from './Differences'
-import { Offers } from './Disasters'
 import { answeredInWords, cellsOf, tally, useHasProvince, useReportChange } from './queries'
 
 export function SendButton({ id, page, saving }: { id: string; page: ReportPage; saving: boolean }) {
@@ -42,12 +41,13 @@ export function SendButton({ id, page, saving }: { id: string; page: ReportPage;
         cancelLabel={t('reports.back')}
         onSubmit={() => send.mutate(() => api.sendReport(id, page.version ?? '', final))}
       >
-        <Differences page={page} />
+        {disaster ? <OpenRanges page={page} /> : <Differences page={page} />}
         <Warnings page={page} />
-        <Offers page={page} />
-        {inWords.length > 0 && <Note tone="wait">{t('reports.inWords', { n: inWords.length, name: inWords[0] })}</Note>}
-        {last > 0 && <Note tone="wait">{t('reports.stillLast', { n: last })}</Note>}
-        {empty > 0 && !unsent && <Note tone="plain">{t('reports.stillEmpty', { n: empty })}</Note>}
+        {inWords.length > 0 && !disaster && (
+          <Note tone="wait">{t('reports.inWords', { n: inWords.length, name: inWords[0] })}</Note>
+        )}
+        {last > 0 && !disaster && <Note tone="wait">{t('reports.stillLast', { n: last })}</Note>}
+        {empty > 0 && !disaster && <Note tone="plain">{t('reports.stillEmpty', { n: empty })}</Note>}
         {!disaster && register > 0 && now !== null && officeDay(now) <= to && (
           <Note tone="plain">{t('reports.running')}</Note>
         )}
@@ -64,28 +64,47 @@ export function SendButton({ id, page, saving }: { id: string; page: ReportPage;
   )
 }
 
+function OpenRanges({ page }: { page: ReportPage }) {
+  const { t } = useWords()
+  return cellsOf(page).map(({ ref, input }) => {
+    const range = page.ranges?.find((one) => one.ref === ref)
+    const difference = page.differences?.find((one) => one.ref === ref)
+    if (!input || !(range ?? difference)) return null
+    return (
+      <p key={ref}>
+        <b>
+          {range
+            ? t('reports.storm.sendsRange', { name: input.name, range: t('reports.storm.range', range) })
+            : `${input.name}. ${t('reports.differences.willSend', { value: input.value })}`}
+        </b>
+      </p>
+    )
+  })
+}
+
 /** The others are marked in the form, and come up as these are corrected. A province corrects none, and sees all. */
 const findingsShown = 3
 
-export function Warnings({ page }: { page: ReportPage }) {
+/** With `atCells`, it leaves out what the cells themselves say. */
+export function Warnings({ page, atCells = false }: { page: ReportPage; atCells?: boolean }) {
   const { t, label } = useWords()
   const wrong = cellsOf(page).find(({ input }) => input?.fault !== undefined)?.input
   return (
     <>
-      {wrong?.fault && (
+      {!atCells && wrong?.fault && (
         <Note tone="bad" alert title={wrong.name}>
           {label(wrong.fault)}
         </Note>
       )}
       {page.doubts && <Note tone="wait">{t('reports.doubts', { rows: page.doubts.join('; ') })}</Note>}
-      {page.findings && (
+      {!atCells && page.findings && (
         <Note tone="wait" title={t('reports.findings', { n: page.findings.length })}>
           {page.findings.slice(0, page.communes ? undefined : findingsShown).map(({ ref, name, says }) => (
             <p key={ref + name + says.en}>{`${name}: ${label(says)}.`}</p>
           ))}
         </Note>
       )}
-      {page.fallen && <Note tone="wait">{t('reports.fallen', { rows: page.fallen.join('; ') })}</Note>}
+      {!atCells && page.fallen && <Note tone="wait">{t('reports.fallen', { rows: page.fallen.join('; ') })}</Note>}
       {!page.computable && <Note tone="plain">{t('reports.notComputed')}</Note>}
     </>
   )

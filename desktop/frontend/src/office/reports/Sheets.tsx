@@ -1,7 +1,7 @@
 // A workbook's tables as the clerk laid them out, with the cells to fill in.
 import { Button } from '@mantine/core'
-import { Fragment, useEffect, useRef, useState, type ClipboardEvent, type KeyboardEvent } from 'react'
-import type { ReportBlock, ReportCell } from '../../base/api/reports'
+import { Fragment, useEffect, useRef, useState, type ClipboardEvent, type KeyboardEvent, type ReactNode } from 'react'
+import type { ReportBlock, ReportCell, ReportPage } from '../../base/api/reports'
 import { beforeLeaving } from '../../base/drafts/leaving'
 import { useWords } from '../../base/i18n'
 import css from './reports.module.css'
@@ -15,6 +15,10 @@ type Handlers = {
   anyCell?: boolean
   /** Cells to point out: the line that is being tied, or those that fail a check. */
   marked?: string[] | undefined
+  /** Numbers that aren't settled. Their cells show the range. */
+  ranges?: ReportPage['ranges'] | undefined
+  /** What stands below a cell's value. */
+  below?: ((cell: ReportCell) => ReactNode) | undefined
 }
 
 type Props = Handlers & {
@@ -61,10 +65,10 @@ function lookOf({ input, sum, blocked }: ReportCell) {
   return input?.origin ?? (sum === true ? 'sum' : blocked === true ? 'blocked' : undefined)
 }
 
-const looks = (cell: ReportCell, { chosen, marked }: Handlers) => ({
+const looks = (cell: ReportCell, { chosen, marked, ranges }: Handlers) => ({
   'data-cell': cell.ref,
   'data-look': lookOf(cell),
-  'data-marked': marked?.includes(cell.ref) || undefined,
+  'data-marked': marked?.includes(cell.ref) || ranges?.some(({ ref }) => ref === cell.ref) || undefined,
   'data-kind': cell.input?.kind,
   'data-bold': cell.bold,
   'data-words': cell.words,
@@ -85,6 +89,7 @@ function Table({ rows, ...handlers }: Handlers & Pick<ReportBlock, 'rows'>) {
               ) : (
                 <td key={cell.ref} rowSpan={cell.rows} colSpan={cell.cols} {...looks(cell, handlers)}>
                   <Content cell={cell} {...handlers} />
+                  {handlers.below?.(cell)}
                 </td>
               ),
             )}
@@ -101,25 +106,28 @@ function Lines({ rows, ...handlers }: Handlers & Pick<ReportBlock, 'rows'>) {
       {cells.map((cell) => (
         <div key={cell.ref} style={{ flexGrow: cell.cols }} {...looks(cell, handlers)}>
           <Content cell={cell} {...handlers} anyCell={false} />
+          {handlers.below?.(cell)}
         </div>
       ))}
     </div>
   ))
 }
 
-function Content({ cell, onChoose, onType, anyCell = false }: Handlers & { cell: ReportCell }) {
-  const { label } = useWords()
+function Content({ cell, onChoose, onType, ranges, anyCell = false }: Handlers & { cell: ReportCell }) {
+  const { t, label } = useWords()
   const [typed, setTyped] = useState<string | null>(null)
   const { input, ref } = cell
+  const range = ranges?.find((one) => one.ref === ref)
+  const shown = range ? t('reports.storm.range', range) : cell.text
   // The report keeps a cell when the focus leaves it, which a reload or a lock doesn't wait for.
   useEffect(() => {
     if (typed === null) return
     return beforeLeaving(() => void onType?.({ [ref]: typed }).catch(shownAbove))
   }, [typed, ref, onType])
-  if (input === undefined && (!anyCell || cell.sum === true)) return <span>{anyCell ? 'Σ' : cell.text}</span>
+  if (input === undefined && (!anyCell || cell.sum === true)) return <span>{anyCell ? 'Σ' : shown}</span>
   if (input === undefined || onType === undefined) {
     const trial = input?.kind === 'number' || input?.kind === 'rate' ? input.tie?.trial : undefined
-    const text = trial ?? (cell.text === '' && lookOf(cell) === 'tied' ? '✓' : cell.text)
+    const text = trial ?? (cell.text === '' && lookOf(cell) === 'tied' ? '✓' : shown)
     return (
       <button
         type="button"
@@ -135,7 +143,7 @@ function Content({ cell, onChoose, onType, anyCell = false }: Handlers & { cell:
   const keep = (value: string) =>
     void onType({ [ref]: value }).then(() => setTyped((now) => (now === value ? null : now)), shownAbove)
   const onKeyDown = (event: KeyboardEvent<HTMLElement>) => {
-    if (event.key === 'Enter' && typed === null && input.origin === 'last') keep(input.value) // confirms it
+    if (event.key === 'Enter' && typed === null && input.origin === 'last' && !range) keep(input.value) // confirms it
     if (input.choices === undefined || event.key === 'Enter') move(event)
     if (event.key === 'Enter' && typed !== null && document.activeElement === event.currentTarget) keep(typed)
   }

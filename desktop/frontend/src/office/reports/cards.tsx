@@ -133,9 +133,10 @@ export function Sendings({
 }
 
 export function Communes({ page, onOpen }: { page: ReportPage; onOpen: (code: string) => void }) {
-  const { t } = useWords()
+  const { t, label } = useWords()
+  const partOf = (c: ReportCommune) => page.disaster?.parts?.find(({ code }) => code === c.code)
   const all = [...(page.communes ?? [])].sort((a, b) => a.name.localeCompare(b.name, 'vi'))
-  const lacks = (c: ReportCommune) => c.missing || c.sent_ms === 0
+  const lacks = (c: ReportCommune) => c.missing || (c.sent_ms === 0 && !partOf(c)?.told)
   const atCentre = useAtCentre()
   const deliveries = useDeliveries(`report/${page.report.id}`, atCentre).data?.provinces
   const arrival = (c: ReportCommune) => {
@@ -143,7 +144,9 @@ export function Communes({ page, onOpen }: { page: ReportPage; onOpen: (code: st
     const delivery = deliveries?.find(({ code }) => code === c.code)
     return delivery !== undefined && stateOf(delivery, t)
   }
-  const standing = (c: ReportCommune) => [
+  const standing = (c: ReportCommune, part = partOf(c)) => [
+    part !== undefined && label(part.summary),
+    part?.told === true && t('reports.storm.centre.told', { at: showMoment(part.at_ms) }),
     c.sent_ms > 0 && t('reports.sentAt', { at: showMoment(c.sent_ms) }),
     c.coverage !== undefined && t('reports.centre.coverage', c.coverage),
     c.final && t('reports.isFinal'),

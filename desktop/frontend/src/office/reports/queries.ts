@@ -25,6 +25,12 @@ export function useOwnDisasters() {
   return enabled ? data.filter(({ disaster }) => disaster) : null
 }
 
+/** The disasters on the built-in form, the latest first. */
+export function useKnownDisasters() {
+  const { data = [] } = useReports()
+  return data.filter(({ began_ms: began }) => began !== undefined).sort((a, b) => b.id.localeCompare(a.id))
+}
+
 export function useReport(id: string, which: Which) {
   const api = useApi()
   return useQuery({
