@@ -146,6 +146,9 @@ func (w *filling) cell(in *form.Input, sent, last string) *ReportInput {
 		c.Value, c.Origin = w.kindName(), fromOfficer
 	}
 	value, fault := in.Clean(in.AsTyped(c.Value))
+	if fault == nil && w.isEvent() {
+		fault = impossibleCasualties(in, value)
+	}
 	if c.Value, c.Fault = value, (*ReportText)(fault); value == "" {
 		c.Origin = fromNowhere
 	}

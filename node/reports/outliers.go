@@ -62,7 +62,7 @@ func typedInDong(f *form.Form, in *form.Input, value string) *ReportText {
 func (w *filling) outliers() (found []ReportFinding) {
 	for _, in := range w.inputs {
 		c := w.cells[in.Ref]
-		says := cmp.Or(typedInDong(w.form, in, c.Value), mayBeThousands(in, c.Value))
+		says := cmp.Or(typedInDong(w.form, in, c.Value), doubtfulFraction(in, c.Value))
 		if says == nil && !w.disaster {
 			says = farFromLast(in, c.Value, c.Last)
 		}
@@ -90,7 +90,8 @@ func (d *Desk) outliers(
 		p := parts[code]
 		for _, in := range f.Inputs(p.Values) {
 			value, usual := p.Values[in.Ref], peers[in.Ref]
-			says := cmp.Or(typedInDong(f, in, value), farFromLast(in, value, last[code][in.Ref]))
+			says := cmp.Or(typedInDong(f, in, value), doubtfulFraction(in, value),
+				farFromLast(in, value, last[code][in.Ref]))
 			if n, ok := numberIn(in, value); says == nil && ok && n > 0 && usual.Excludes(n) {
 				says = new(ReportText(node.Textf("%s khác xa các xã khác (thường khoảng %s)",
 					"%s is far from the other communes' (usually about %s)", value, form.FormatNumber(usual.Median))))

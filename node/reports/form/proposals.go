@@ -16,6 +16,8 @@ var (
 	// averageName matches lower-case text. "Trung bình" alone is a grade.
 	averageName = lazyregexp.New(`(^|[\s(])(bq|bình quân)($|[\s)/])|\S (trung bình|tb)($|[\s)/])|^trung bình \pL|` +
 		`^((định )?mức|mật độ|hệ số) `)
+	// gradeName matches the name of a class whose members are counted, which sounds like that of an average.
+	gradeName = lazyregexp.New(`^mức (độ )?(\d|[ivx]+($|\PL))|(loại|học lực) (trung bình|tb)($|\PL)`)
 	// These match text normalised by Plain.
 	identifierName = lazyregexp.New(`^(so )?(sdt|dien thoai|di dong|cmnd|cmtnd|cccd|can cuoc|dinh danh)\b|^so dt\b`)
 	spanOfTime     = lazyregexp.New(`^(nam|quy|thang|tuan|ngay|vu)?$`)
@@ -81,9 +83,13 @@ func (in *Input) looksLikeAverage() bool {
 		return true
 	}
 	return slices.ContainsFunc(in.ownNames(), func(name string) bool {
+		name = strings.ToLower(name)
+		if in.Type == TypeCount &&
+			(gradeName.MatchString(name) || strings.HasPrefix(name, "mức độ ") && in.isIndivisible()) {
+			return false
+		}
 		isClass := unit.Base == "hộ" || strings.HasPrefix(Plain(name), "so ho ") // of households of average means
-		return averageName.MatchString(strings.ToLower(name)) &&
-			!(isClass && strings.HasSuffix(Plain(name), "trung binh"))
+		return averageName.MatchString(name) && !(isClass && strings.HasSuffix(Plain(name), "trung binh"))
 	})
 }
 

@@ -69,7 +69,7 @@ func (in *Input) tallied() bool {
 
 // MayIdentify reports whether one commune's number is long enough to be a citizen's identity number. Those have 12
 // digits, of which a number cell drops up to two leading zeros. The limit for counts, which are small, also catches
-// telephone numbers and former identity numbers.
+// telephone numbers and former identity numbers. It holds for amounts in large units too.
 func (in *Input) MayIdentify(value string) bool {
 	return in.Kind == Number && in.isLong(value)
 }
@@ -79,8 +79,12 @@ const longAmount, longCount = 1e9, 1e7
 
 func (in *Input) isLong(value string) bool {
 	n, _ := ParseNumber(value)
-	isAmount := in.Type != TypeCount && in.Kind != Text
-	return value != in.Preset && (math.Abs(n) >= longAmount || !isAmount && math.Abs(n) >= longCount)
+	if value == in.Preset || math.Abs(n) < longCount {
+		return false
+	}
+	money, _ := in.ownMoneyUnit()
+	isSmall := in.Type == TypeCount || in.Kind == Text || in.amountByUnit || money > 1
+	return isSmall || math.Abs(n) >= longAmount
 }
 
 // unconfirmedNumber replaces a long number. Like any words for a number still to come, it makes its sums incomplete.

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
-	"github.com/vungxa/vungxa/node/internal/base/units"
 )
 
 // Type is what the clerk sees of an input's Kind. It tells counts from amounts, and answers that are counted from
@@ -144,8 +143,7 @@ func (in *Input) refineType(c *cell) {
 		in.setType(TypeYesNo)
 	case in.Kind != Number:
 		in.setType(Type(in.Kind))
-	case !in.whole && !c.showsWhole() && (c.numeric() || c.limit != nil),
-		measured.MatchString(units.WithoutMentions(words)), in.ownMoneyUnit() != 0:
+	case !in.whole && !c.showsWhole() && (c.numeric() || c.limit != nil), in.isMeasured():
 		in.setType(TypeAmount)
 	default:
 		in.setType(TypeCount)

@@ -34,8 +34,7 @@ func (in *Input) isOwnUnit(unit string) bool {
 	case in.Kind != Number:
 		return unit == "%"
 	}
-	// A column of money doesn't have its row's unit.
-	if size := cmp.Or(units.Money(in.Name()), units.Money(in.Unit)); size != 0 && !strings.Contains(unit, "/") {
+	if size, _ := in.ownMoneyUnit(); size != 0 && !strings.Contains(unit, "/") {
 		return units.OfAmount(unit) == size
 	}
 	if in.Unit != "" {
@@ -50,14 +49,39 @@ func (in *Input) isIndivisible() bool {
 		return in.whole
 	}
 	if in.Type != TypeCount {
-		return in.ownMoneyUnit() == 1
+		size, isStated := in.ownMoneyUnit()
+		return size == 1 && isStated
 	}
 	if u := units.In(in.Name()); u.Base != "" {
 		return units.IsCount(u.Base) && u.Size == 1 && u.Per == ""
 	}
-	counts := func(heading string) bool { return units.Counted(heading) != "" && !strings.ContainsAny(heading, "(/") }
-	return units.IsCount(in.Unit) ||
-		in.Unit == "" && slices.ContainsFunc(slices.Concat(last(in.Labels), last(in.Heads)), counts)
+	if in.Unit != "" {
+		return units.IsCount(in.Unit)
+	}
+	return namesCount(last(in.Labels)) || namesCount(in.Heads)
+}
+
+// namesCount reports whether one of some headings says what it counts, and none from there down may have another unit.
+func namesCount(headings []string) bool {
+	for _, heading := range slices.Backward(headings) {
+		if strings.ContainsAny(heading, "(/") {
+			break
+		}
+		if units.Counted(heading) != "" {
+			return true
+		}
+	}
+	return false
+}
+
+// isMeasured reports whether a cell's unit or name is that of an amount. A row's unit beats the words of its name.
+func (in *Input) isMeasured() bool {
+	words := in.Name() + " " + in.Unit
+	if units.IsCount(in.Unit) {
+		words = strings.Join(in.Heads, ", ")
+	}
+	money, _ := in.ownMoneyUnit()
+	return money != 0 || measured.MatchString(units.WithoutMentions(strings.ToLower(words)))
 }
 
 // notationFor returns how to read a typed number such as 4,250.
@@ -143,8 +167,9 @@ func (b *block) proposeByUnit(in *Input) {
 		b.stated = new(b.unitsAbove(b.top, b.left))
 	}
 	hasFractions := func(u units.Unit) bool { return u.Size > 1 }
-	if (hasFractions(units.Parse(in.Unit)) || in.Unit == "" && slices.ContainsFunc(*b.stated, hasFractions)) &&
+	if (hasFractions(in.statedUnit()) || in.Unit == "" && slices.ContainsFunc(*b.stated, hasFractions)) &&
 		!in.isIndivisible() {
 		in.setType(TypeAmount)
+		in.amountByUnit = true
 	}
 }

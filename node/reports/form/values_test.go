@@ -45,3 +45,41 @@ func TestStoredFractionsKeepTheirMeaningAmongPeople(t *testing.T) {
 		}
 	}
 }
+
+func TestAStatedUnitBeatsAWordInAName(t *testing.T) {
+	const row = "!Việc|ĐVT|Kết quả\n|"
+	for _, c := range []struct{ sketch, typed, want string }{
+		{row + "Kênh mương nội đồng|km|", "2,125", "2,125"},
+		{row + "Kênh mương nội đồng|km|", "2 km", "2"},
+		{"!Việc|Đường nội đồng (km)\n|Làm mới|", "2,125 km", "2,125"},
+		{"!Việc|ĐVT|Nội đồng\n|Kênh|km|", "2,125 km", "2,125"},
+		{"!Việc|Diện tích cánh đồng\n|Lúa|", "2,125", "2,125"},
+		{"ĐVT: triệu đồng\n!Việc|Kết quả\n|Kênh nội đồng|", "2,125", "2,125"},
+		{row + "Gà, vịt, ngan|con|", "1,255 con", "1255"},
+		{"!Việc|Gà, vịt, ngan (con)\n|Tiêm|", "1,255 con", "1255"},
+		{row + "Được vay vốn|hộ|", "1,255", "1255"},
+		{"!Việc|Số người|<\n!^|Nam|Nữ\n|Khám||", "4,255", "4255"},
+		{"!Việc|ĐVT|Kinh phí\n|Được vay|hộ|", "1,255", "1,255"},
+		{"!Việc|ĐVT|Thành tiền (nghìn)\n|Gà|con|", "1,255 nghìn", "1,255"},
+		{"!Việc|ĐVT|Thành tiền tr.đ\n|Gà|con|", "1,255 triệu", "1,255"},
+		{"!Việc|ĐVT|Thành tiền VNĐ\n|Kênh|km|", "1,255 đồng", "1255"},
+	} {
+		got, fault := must(Read(drawn(c.sketch), nil)).Inputs(nil)[0].Clean(c.typed)
+		if got != c.want || fault != nil {
+			t.Errorf("%q: %q became %q, %v", c.sketch, c.typed, got, fault)
+		}
+	}
+}
+
+func TestALargeUnitDoesNotLetATelephoneNumberThrough(t *testing.T) {
+	for sketch, want := range map[string]bool{
+		"Đơn vị tính: triệu đồng\n!Việc|Thực hiện\n|Thu|": true,
+		"Đơn vị tính: ha\n!Việc|Thực hiện\n|Lúa|":         true,
+		"!Việc|Thực hiện (tr.đ)\n|Thu|":                   true,
+		"!Việc|Thực hiện (đồng)\n|Thu|":                   false,
+	} {
+		if got := asProposed(drawn(sketch)).Inputs(nil)[0].MayIdentify("900000001"); got != want {
+			t.Errorf("%q: got %v", sketch, got)
+		}
+	}
+}
