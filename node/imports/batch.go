@@ -1,6 +1,7 @@
 package imports
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 
@@ -35,6 +36,7 @@ func (v *converter) produce(ctx context.Context, batches chan<- batch, surveyed 
 		b = batch{}
 	}
 	seen := map[digest]firstRow{}
+	v.skipped.left = map[string]bool{}
 	sum, err := v.each(ctx, func(row listrows.Row, mark string) error {
 		j := v.judge(row, mark, seen)
 		size := v.size(j.Row)
@@ -53,13 +55,17 @@ func (v *converter) produce(ctx context.Context, batches chan<- batch, surveyed 
 		return refuse("tệp đã thay đổi trong khi nhập; hãy nhập lại khi không ai ghi vào nó", "the file changed while it was imported; run again when nobody writes to it")
 	}
 	send()
+	v.convertDropped(seen)
 	return ctx.Err()
 }
 
 func (v *converter) judge(row listrows.Row, mark string, seen map[digest]firstRow) judged {
 	if row.Kind == listrows.Left { // It is read all the same, for the ditto marks below it.
-		v.convert(row, mark)
+		v.skipped.left[v.convert(row, mark).Key] = true
 		return judged{Row: Row{Number: row.Number}, fate: passed, findings: []RowError{*leftByChoice.found()}}
+	}
+	if row.IsDropped {
+		v.skipped.dropped = append(v.skipped.dropped, row.Row)
 	}
 	if row.Kind.IsFrame() {
 		return passOver(row.Row)
@@ -82,6 +88,7 @@ type saver struct {
 	sink     Sink
 	report   *Report
 	progress Progress
+	known    []Row // the numbers and keys of the rows that were found unchanged by their content
 }
 
 // saveAll saves batches on the caller's goroutine, while produce converts the file's rows on another.
@@ -107,6 +114,9 @@ func (s *saver) saveAll(ctx context.Context, produce func(context.Context, chan<
 	if err := reader.Wait(); err != nil {
 		return err
 	}
+	if err := cmp.Or(s.askAboutStoredGroups(ctx), s.askAboutEqualRows()); err != nil {
+		return err
+	}
 	return s.compareTotals()
 }
 
@@ -129,6 +139,9 @@ func (s *saver) save(ctx context.Context, b batch) error {
 		case taken:
 			if outcomes[0].State == Refused {
 				j.fate = rejected
+			}
+			if outcomes[0].State == Unchanged && isContentKey(j.Key) {
+				s.known = append(s.known, Row{Number: j.Number, Key: j.Key})
 			}
 			concerns := s.concerned(j.Row, outcomes[0])
 			if outcomes[0].State == Held { // what is said of values that were taken does not apply

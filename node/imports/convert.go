@@ -26,7 +26,8 @@ type converter struct {
 
 	key *cell // a mapping's
 
-	rows *listrows.Classifier // nil before the first pass
+	rows    *listrows.Classifier // nil before the first pass
+	skipped skippedRows
 
 	basic      bool       // it reads by the basic rules, only to find former keys
 	allDates   dateColumn // what the dates in all columns show

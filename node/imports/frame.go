@@ -15,7 +15,7 @@ func (t *table) rowHeader() listrows.Header {
 		Sheet: t.sheet.Name, Above: t.rowsAbove(), Number: t.header.Number, Headings: t.headings, Basic: t.basic,
 		Rows:   append([]sheet.Row{t.header}, t.headerRows...),
 		First:  slices.IndexFunc(t.header.Cells, func(c sheet.Cell) bool { return c.Text != "" }),
-		Serial: slices.IndexFunc(t.headings, isSerial), Sample: t.sample,
+		Serial: slices.IndexFunc(t.headings, isSerial), Sample: t.sample, IsUnattended: t.isUnattended,
 	}
 	if !t.basic {
 		if h.Choice = t.choice; h.Serial < 0 && t.leftovers.serials[0] {
@@ -33,6 +33,9 @@ func (v *converter) classifier() *listrows.Classifier {
 	if v.Collection != nil {
 		title := v.cellOf(v.Collection.TitleField)
 		h.FirstIsEnough = title != nil && slices.Contains(title.from, h.First)
+	}
+	if key := v.keyCell(); key != nil {
+		h.Key = key.from
 	}
 	return listrows.New(h)
 }

@@ -14,7 +14,7 @@ import (
 
 var (
 	listSeed  = flag.Uint64("lists.seed", 1, "the seed of the first generated list")
-	listCount = flag.Uint64("lists.count", 200, "how many lists are generated")
+	listCount = flag.Uint64("lists.count", 300, "how many lists are generated")
 )
 
 // dressedList is a list whose entries are known, among titles, groups and totals in made-up words.
@@ -26,6 +26,8 @@ type dressedList struct {
 	serial  int
 
 	hasSerials, restarts, hasPapers, hasCopies, isRound bool
+
+	hasGaps bool // some entries lack their serial or their second text
 	// By level, from the whole list inwards: how a part is headed, and whether a total follows it.
 	heads       [3]int
 	totals      [3]bool
@@ -73,14 +75,21 @@ func (l *dressedList) addEntries() (copies, fees int) {
 	if !l.hasSerials && !l.hasPapers { // A group of one would be just two rows with the same numbers.
 		count++
 	}
-	for range count {
+	for i := range count {
 		if name == "" || l.IntN(6) > 0 { // Otherwise it equals the row above.
 			if name, paper, n, fee = l.word(), l.word(), 1+l.IntN(4), 1000*(1+l.IntN(900)); l.isRound {
 				fee = 10_000 * (1 + l.IntN(4))
 			}
 		}
-		l.serial++
-		l.lines = append(l.lines, l.line(fmt.Sprint(l.serial), name, paper, n, fee))
+		serial, text := "", paper
+		if !l.hasGaps || i == 0 || l.IntN(3) > 0 {
+			l.serial++
+			serial = fmt.Sprint(l.serial)
+		}
+		if l.hasGaps && i > 0 && l.IntN(3) == 0 {
+			text = ""
+		}
+		l.lines = append(l.lines, l.line(serial, name, text, n, fee))
 		l.entries, copies, fees = append(l.entries, len(l.lines)), copies+n, fees+fee
 	}
 	return copies, fees
@@ -127,6 +136,8 @@ func newDressedList(seed uint64) *dressedList {
 	if l.IntN(6) == 0 && (l.hasSerials || l.hasPapers) { // Without either, nobody could tell it from an entry.
 		l.mistaken = 1 + l.IntN(3)
 	}
+	l.hasGaps = seed%3 == 0 && l.mistaken == 0
+	l.isRound = l.isRound || l.hasGaps // which makes sums by chance frequent
 	for range l.IntN(3) {
 		l.lines = append(l.lines, strings.ToUpper(l.word()))
 	}
@@ -139,7 +150,11 @@ func newDressedList(seed uint64) *dressedList {
 
 func TestAGeneratedListEndsRightOrIsQuestioned(t *testing.T) {
 	var sound, right, unasked int
-	for seed := *listSeed; seed < *listSeed+*listCount; seed++ {
+	seeds := []uint64{681, 1692} // In these, entries equal sums by chance.
+	for i := range *listCount {
+		seeds = append(seeds, *listSeed+i)
+	}
+	for _, seed := range seeds {
 		l := newDressedList(seed)
 		text := strings.Join(l.lines, "\n") + "\n"
 		file := []byte(strings.ReplaceAll(text, "|", ";"))
@@ -151,7 +166,7 @@ func TestAGeneratedListEndsRightOrIsQuestioned(t *testing.T) {
 		if (!isRight || l.hasWrongSum) && len(layout.Questions) == 0 {
 			t.Errorf("-lists.seed=%d: no question; rows %v, want %v\n%s", seed, rows, l.entries, text)
 		}
-		if !l.hasWrongSum && (l.hasSerials || l.hasPapers) {
+		if !l.hasWrongSum && !l.hasGaps && (l.hasSerials || l.hasPapers) {
 			if sound++; isRight {
 				right, unasked = right+1, unasked+1-min(1, len(layout.Questions))
 			}

@@ -194,16 +194,24 @@ func (v *converter) once(j *judged, written sheet.Row, seen map[digest]firstRow)
 
 // keyColumn returns the heading of the column whose values identify records, or "" if there is none.
 func (v *converter) keyColumn() string {
-	if v.key != nil {
-		return v.key.name
-	}
-	if i, ok := v.table.columns[RecordColumn]; ok {
+	if i, ok := v.table.columns[RecordColumn]; ok && v.key == nil {
 		return v.table.headings[i]
+	}
+	if c := v.keyCell(); c != nil {
+		return c.name
+	}
+	return ""
+}
+
+// keyCell returns where a row has the number that identifies its record, or nil.
+func (v *converter) keyCell() *cell {
+	if v.key != nil {
+		return v.key
 	}
 	for _, f := range v.numbers {
 		if c := v.cellOf(f.Name); c != nil {
-			return c.name
+			return c
 		}
 	}
-	return ""
+	return nil
 }

@@ -111,6 +111,7 @@ func (s *saver) compareTotals() error {
 	}
 	if s.report.Notes = append(s.report.Notes, notes...); s.Choices.Sheets != nil {
 		s.report.Layout = s.layout()
+		s.report.Layout.Questions = append(s.report.Layout.Questions, s.report.doubtfulNumbers()...)
 	}
 	return s.foundNotes(notes)
 }

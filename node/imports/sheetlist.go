@@ -70,6 +70,7 @@ func (j Job) ReadSheets(headings []string, f func(*SheetList) error) (*listrows.
 		one := &sheet.Book{Delimiter: book.Delimiter, Sheets: []*sheet.Sheet{s}}
 		list, err := sheetListOf(one, names, Choices{Sheets: listrows.Choices{j.Choices.Sheets.Of(s.Name)}})
 		if err == nil && list != nil {
+			list.v.table.isUnattended = j.Choices.Sheets == nil
 			err = f(list)
 		}
 		switch {

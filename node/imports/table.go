@@ -27,13 +27,14 @@ type table struct {
 	unread   []string       // the other sheets that aren't empty
 	basic    bool           // it is read by the first release's rules
 
-	choice     listrows.SheetChoice
-	wasChosen  bool        // a person chose its sheet
-	head       []sheet.Row // the sheet's first rows
-	headerRows []sheet.Row // all rows of the header, once they are stacked
-	paths      [][]string  // by column: its headings in those rows, from the top down
-	leftovers  leftovers
-	unsure     map[string]bool // wanted columns that were found by a vague heading, or by one of two alike
+	choice       listrows.SheetChoice
+	isUnattended bool        // nobody is shown the layout
+	wasChosen    bool        // a person chose its sheet
+	head         []sheet.Row // the sheet's first rows
+	headerRows   []sheet.Row // all rows of the header, once they are stacked
+	paths        [][]string  // by column: its headings in those rows, from the top down
+	leftovers    leftovers
+	unsure       map[string]bool // wanted columns that were found by a vague heading, or by one of two alike
 }
 
 // lexicon maps normalised headings to the wanted columns that they may name.
@@ -158,7 +159,7 @@ func findTable(book *sheet.Book, l lexicon, chosen Choices, basic bool) (*table,
 	}
 	best.hideMarks()
 	best.dropLeftovers()
-	best.wasChosen = chosen.Sheet != ""
+	best.wasChosen, best.isUnattended = chosen.Sheet != "", chosen.Sheets == nil
 	for _, name := range names {
 		n, hasRows := known[name]
 		if (hasRows || best.wasChosen) && name != best.sheet.Name && 2*n <= len(best.columns) {

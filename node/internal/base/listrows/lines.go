@@ -18,7 +18,8 @@ type line struct {
 	filled  columnSet
 	stated  *counts // those that it gives in words
 	// A sum of other rows covers the lines from its neighbour to the one that is so many places away.
-	reach int
+	reach  int
+	summed int // how many entries those are
 	shape
 
 	kind, proposed Kind // proposed is what its words and its layout suggest
@@ -27,8 +28,10 @@ type line struct {
 
 	isFirst     bool // its serial is 1
 	isEntry     bool // it has an identity number or a birth, or somebody has said so
+	hasKey      bool // it has a value of its own in the column that identifies records
 	isTotalWord bool // its label is nothing but a word for a total
 	isApart     bool // it doesn't look like the list's entries
+	isEcho      bool // it only equals its neighbour, and no row like it sums more
 	isConfirmed bool // a sum counts it, or rightly doesn't
 	isChosen    bool // a person has taken it or left it
 	isLeft      bool
@@ -115,6 +118,11 @@ func (c *Classifier) lineOf(row sheet.Row, kind Kind) line {
 	if l.labels <= maxLabels || kind != Data {
 		c.readLabel(&l, row, label)
 	}
+	l.hasKey = kind == Data && !l.isTotalWord && slices.ContainsFunc(c.Key, func(i int) bool {
+		key := row.At(i) // A lone phrase there is a group's name.
+		isCode := hasDigit(key.Text) && !strings.Contains(key.Text, " ")
+		return key.Text != "" && !key.Repeated && (isCode || l.labels > 1 && !l.isHint)
+	})
 	return l
 }
 

@@ -52,6 +52,8 @@ type Row struct {
 	IsLettered bool
 	// IsChosen is set if a person has taken it or left it. An importer's own guesses then don't apply.
 	IsChosen bool
+	// IsDropped is set if only the list's structure shows that it is no entry. An earlier import may have stored it.
+	IsDropped bool
 }
 
 // Header describes the list's headings.
@@ -72,6 +74,10 @@ type Header struct {
 	Basic bool
 	// Choice is what a person has said about the sheet.
 	Choice SheetChoice
+	// Key has the columns that identify a record, if there are any.
+	Key []int
+	// IsUnattended means that nobody can answer a question before the rows are stored.
+	IsUnattended bool
 }
 
 // Classifier tells a list's data from its frame. It must be given all rows in order, and no blank one.
@@ -84,6 +90,7 @@ type Classifier struct {
 	notations    []numbers.Column
 	ticked       columnSet
 	otherHeaders rowNumbers // those of further tables
+	questions    []question // the importer's own
 
 	isSettled   bool
 	isTooLong   bool // no lines are kept, so each pass goes by words and layout
@@ -143,6 +150,7 @@ func (c *Classifier) Rewind() {
 		c.otherHeaders = rowNumbers{}
 	} else if !c.isSettled && !c.Basic {
 		o := newOutline(c.lines, len(c.Headings))
+		o.isUnattended = c.IsUnattended
 		o.settle()
 		c.isUnchecked = o.steps < 0
 	}
@@ -209,6 +217,7 @@ func (c *Classifier) Classify(row sheet.Row, isRecord bool) Row {
 	}
 	classified := Row{
 		Row: row, Kind: kind, Context: c.context, Under: c.under, IsLettered: c.isLettered(row), IsChosen: l.isChosen,
+		IsDropped: l.proposed == Data && l.kind.IsFrame(),
 	}
 	if c.isSettled {
 		c.shown.add(classified, c.Choice.ShowFrom, l.doubt != noDoubt)

@@ -14,8 +14,10 @@ func (o *outline) settle() {
 	o.proposeWrongSums(levels)
 	o.findSums(levels)
 	o.findSumsAmongPlainRows()
+	o.doubtChanceSums()
 	o.confirm()
 	o.settleTheRest()
+	o.chooseDefaults()
 }
 
 // learnTheUsual finds the columns that most entries fill. Numbered rows show that best, and else those with two texts.
@@ -28,7 +30,7 @@ func (o *outline) learnTheUsual() {
 	var words, filled [64]int
 	models := 0
 	for _, l := range o.entries(down) {
-		if l.depth > 0 || !o.isNumbered && (l.words.size() > 1 || 4*worded < o.whole.rows) {
+		if l.depth > 0 && !l.isHint || !o.isNumbered && (l.words.size() > 1 || 4*worded < o.whole.rows) {
 			models++
 			for i := range min(len(o.whole.columns), len(words)) {
 				words[i], filled[i] = words[i]+int(l.words>>i&1), filled[i]+int(l.filled&^l.words>>i&1)
@@ -61,6 +63,9 @@ func (o *outline) setApart() {
 		isYear := func(a figureCell) bool { return o.whole.columns[a.column].holdsYears() }
 		if l.proposed == Data && !l.isHint && l.words.size() > 1 && slices.ContainsFunc(l.amounts, isYear) {
 			l.isEntry = true // It may be a birth, under whatever heading.
+		}
+		if o.isUnattended && l.hasKey && !l.isHint {
+			continue // No sum may drop it. If it equals one, that is reported.
 		}
 		l.isApart = l.kind == Total || l.kind == Data && l.isTotalWord && !l.isEntry ||
 			l.mayBeFrame() && (o.isNumbered || o.isThin(l) || l.mark != 0 || l.isHint || l.proposed != Data)
@@ -134,7 +139,7 @@ func (o *outline) findSums(levels map[shape]level) {
 				if l.proposed != Total {
 					l.kind = kindOfSum(direction)
 				}
-				levels[l.shape], l.reach, found = v, s.reach, true
+				levels[l.shape], l.reach, l.summed, found = v, s.reach, s.rows, true
 			}
 		}
 		if !found {
@@ -217,7 +222,8 @@ func (o *outline) findSumsAmongPlainRows() {
 		case l.depth > 0 && o.sumsItsParts(i),
 			(l.isHint || !o.isPlain(i+1) && (l.depth == 0 || o.isThin(l))) && o.sumAt(i, up).rows > 1,
 			l.depth == 0 && !o.isPlain(i-1) && o.sumAt(i, down).rows > 1,
-			l.depth == 0 && l.words.size() < 2 && max(o.sumAt(i, up).rows, o.sumAt(i, down).rows) > 1:
+			l.depth == 0 && (l.words.size() < 2 || l.hasKey && o.isThin(l)) &&
+				max(o.sumAt(i, up).rows, o.sumAt(i, down).rows) > 1:
 			l.doubt = mayBeSum
 		}
 	}

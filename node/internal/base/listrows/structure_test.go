@@ -19,8 +19,9 @@ func TestArithmeticFindsTheStructureOrAsks(t *testing.T) {
 		{"a signer's title with an amount", "Chức vụ|Tiền|Ký", "Văn thư|5\nChủ tịch|9", ".F", "row 3 is left out"},
 		{"no group adds up", "Tên|Kho|Tiền", strings.Repeat("Zơ||99\nĐá|Một|3\nCát|Hai|4\n", 4), "............",
 			"row 2, 5, 8, 11 " + unlike},
-		{"a group without rows", works, "I|Cầu|30\n1|Mố|10\n2|Dầm|20\nII|Dự phòng|7\n|Zơ|37", "C...T", ""},
-		{"an entry without a serial", works, "1|Mố|10\n|Dầm|20\n2|Kè|5\n|Zơ|35", "...T", ""},
+		{"a group without rows", works, "I|Cầu|30\n1|Mố|10\n2|Dầm|20\nII|Dự phòng|7\n|Cộng|37", "C...T", ""},
+		{"an entry without a serial", works, "1|Mố|10\n|Dầm|20\n2|Kè|5\n|Cộng|35", "...T", ""},
+		{"a long sum in unknown words", people, two + two + two + "|Zơ||33", "......T", ""},
 		{"a wrong group", works, "|Cầu|30\n1|Mố|10\n2|Dầm|20\n|Kè|9\n3|Đá|3\n4|Cát|4",
 			"C..C..", "row 5 gives the total"},
 		{"a count beside a wrong sum", works, "1|Mố|10\n2|Dầm|20\nCộng|2|15", "..T", "row 4 gives the total"},
@@ -35,18 +36,21 @@ func TestArithmeticFindsTheStructureOrAsks(t *testing.T) {
 		{"a name like a total", people, two + "3|Tổng Minh Đức|Cô Ba|11", "...", "row 4 " + sum},
 		{"a person named Cộng", people, two + "3|Cộng|Cô Ba|1", "...", "row 4 " + unlike},
 		{"a subtotal with a serial", people, two + "3|Cộng Cô Ba||11", "...", "row 4 " + sum},
-		{"a mean", people, two + "|Bình quân||5,5", "...", "row 4 " + unlike},
+		{"a mean", people, two + "|Bình quân||5,5", "..R", "row 4 is left out"},
+		{"members without a hamlet", people, "1|An|Hạ|5\n|Bé||5\n2|Ca|Đông|5\n|Dê||5", "....", "row 3, 5 " + sum},
+		{"one short sum", "Mã|Tên|Kho|Phí", "H1|An|Hạ|20\nH2|Bé|Hạ|20\nH3|Ca||40\nH4|Dê|Hạ|15",
+			"..T.", "row 4 is left out"},
 		{"a word that may end a section", people, "|Đã chết\n1|An|Hạ|1\n|Còn lại\n2|Bé|Hạ|1",
 			"Cduu", "row 4 " + unlike},
 		{"keys below the headings", works, "no|name|amount\n1|Mố|10\n2|Dầm|20", "H..", ""},
 		{"a legend with gaps", assets, "A|B|1|2|4|5\nT1|Bàn|1/2/2026|2|50|100", "H.", ""},
-		{"signatures in unknown words", people, two + "|Zơ||11\n|Kru||Blô\n|Vi A||Vi B", "..TFF", ""},
+		{"signatures in unknown words", people, two + "|Zơ||11\n|Kru||Blô\n|Vi A||Vi B", "..TFF", "row 4 is left out"},
 		{"a book of assets", assets, "Bộ phận: Một|||6||470\nLoại: Gỗ|||5||190\nT1|Bàn|1/2/2026|2|50|100\n" +
 			"T2|Ghế|1/2/2026|3|30|90\nLoại: Máy|||1||280\nT3|Quạt|3/2/2026|1|280|280\nSố dòng = 3|||6||470",
 			"CC..C.T", ""},
 		{"a cash book", cash, "||Đầu kỳ|||100\n1/2/2026|T1|Phí|50||150\n2/2/2026|C1|Giấy||30|120\n" +
 			"3/2/2026|T2|Phí|20||140\n||Phát sinh|70|30|\n||Lũy kế|170|30|\n||Cuối kỳ|||140",
-			"R...TRR", "row 2, 7, 8 is left"},
+			"R...TRR", "row 2, 6–8 is left"},
 	} {
 		kinds, asks := classify(c.top, c.rows)
 		if kinds != c.kinds || !strings.HasPrefix(asks, c.asks) || c.asks == "" && asks != "" {
@@ -65,5 +69,15 @@ func TestALongListIsCheckedOrSaysThatItIsNot(t *testing.T) {
 		if !strings.HasPrefix(asks, want) || want == "" && kinds+asks != strings.Repeat("C..", groups) {
 			t.Errorf("%d groups: %.30s %s", groups, kinds, asks)
 		}
+	}
+}
+
+func TestOneNegativeAmountDoesNotExhaustTheSearch(t *testing.T) {
+	var rows strings.Builder
+	for i := range 2000 {
+		fmt.Fprintf(&rows, "Thu|%d\n", 70_000+i)
+	}
+	if _, asks := classify("Nội dung|Số tiền", rows.String()+"Hoàn|-33"); asks != "" {
+		t.Error(asks)
 	}
 }

@@ -56,10 +56,27 @@ func (c *Classifier) PassOver(row int) {
 	}
 }
 
+type question struct {
+	format node.Text
+	rows   rowNumbers
+}
+
+// Ask adds an importer's own question about a row. The format has one %s, for all the rows that it is asked about.
+func (c *Classifier) Ask(row int, format node.Text) {
+	i := slices.IndexFunc(c.questions, func(q question) bool { return q.format == format })
+	if i < 0 {
+		i, c.questions = len(c.questions), append(c.questions, question{format: format})
+	}
+	c.questions[i].rows.add(row)
+}
+
 // Summary accounts for the last pass. Call it once the importer has said what it will store.
 func (c *Classifier) Summary() (s Summary) {
 	differences, agreeing, unchecked := c.compareTotals()
 	s.Warnings = slices.Concat(differences, c.doubts(), c.warnings())
+	for _, q := range c.questions {
+		s.Warnings = q.rows.tell(s.Warnings, q.format.VI, q.format.EN)
+	}
 	s.Agreeing = agreeing.tell(nil, "số tổng ở dòng %s khớp với các dòng dữ liệu",
 		"the totals in row %s agree with the rows of data")
 	all := rowNumbers{slices.Clone(c.frame.first), c.frame.count}

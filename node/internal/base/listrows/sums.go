@@ -19,9 +19,9 @@ type tally struct {
 
 type columnTally struct {
 	// written sums all entries. certain lacks those that are struck or chosen, which a total may or may not count.
-	written, certain, stored float64
-	least, largest           float64
-	numbers, filled          int
+	written, certain, stored  float64
+	least, largest, negatives float64
+	numbers, filled           int
 }
 
 func (t *tally) add(l *line) {
@@ -42,6 +42,7 @@ func (t *tally) add(l *line) {
 			c.least, c.largest = a.written, a.written
 		}
 		c.written, c.least, c.largest = c.written+a.written, min(c.least, a.written), max(c.largest, a.written)
+		c.negatives += min(a.written, 0)
 		if l.kind == Data && !l.isChosen {
 			c.certain += a.written
 		}
@@ -84,6 +85,7 @@ type outline struct {
 	whole tally // of all that were entries at first
 	steps int   // that are left
 
+	isUnattended             bool
 	isNumbered               bool
 	usualWords, usualAmounts columnSet // what most entries have
 }
@@ -179,8 +181,8 @@ func (o *outline) sumAt(i, direction int) (best sum) {
 // reachable counts the numbers of a line that a longer stretch could still give.
 func (o *outline) reachable(l *line, t *tally) (n int) {
 	for _, a := range l.amounts {
-		all := o.whole.columns[a.column]
-		if all.numbers > 0 && (all.least < 0 || t.columns[a.column].certain < a.written+1) {
+		all, seen := o.whole.columns[a.column], t.columns[a.column]
+		if all.numbers > 0 && seen.certain+min(all.negatives-seen.negatives, 0) < a.written+1 {
 			n++
 		}
 	}

@@ -189,9 +189,13 @@ func (c *column) kindOfEmpty() kind {
 	return kindText
 }
 
-// countedNoun matches a heading that says what it counts, whatever else it mentions: "Số hộ đã nộp".
-var countedNoun = lazyregexp.New(`(?i)^(?:tổng )?số (?:lượng )?` +
-	`(hộ|người|khẩu|nhân khẩu|lượt|hồ sơ|đối tượng|lao động|học sinh|hội viên|dự án|công trình|trường hợp) [^:]*$`)
+// counted returns what the heading says that a column counts, or "". A heading further down may say something else.
+func (c *column) counted() string {
+	if strings.Contains(c.label, ":") {
+		return ""
+	}
+	return units.Counted(c.label)
+}
 
 // isAboutMoney reports whether the heading says that a column has amounts.
 func (c *column) isAboutMoney() bool {
@@ -200,7 +204,7 @@ func (c *column) isAboutMoney() bool {
 	}
 	asInteger := schema.Field{Type: schema.Integer, Label: node.Text{VI: c.label}}
 	return fields.UnitOf(&asInteger).Base == units.Dong ||
-		moneyWords.MatchString(c.words) && !countedNoun.MatchString(c.label)
+		moneyWords.MatchString(c.words) && c.counted() == ""
 }
 
 func (c *column) kindOfNumbers(cells []sheet.Cell) (kind, bool) {

@@ -149,8 +149,8 @@ func (p *Proposal) add(c column, k kind) {
 	f.Label = p.freeLabel(c.label)
 	if k == kindInteger || k == kindDecimal {
 		f.Unit = c.unit
-		if m := countedNoun.FindStringSubmatch(c.label); m != nil && f.Unit == "" && k == kindInteger {
-			f.Unit = strings.ToLower(m[1])
+		if f.Unit == "" && k == kindInteger && !strings.HasSuffix(strings.ToLower(c.label), c.counted()) {
+			f.Unit = c.counted()
 		}
 	}
 	if k == kindYear {

@@ -60,3 +60,9 @@ func TestAProposalFollowsTheChosenHeadingsAndRows(t *testing.T) {
 	_, sum := proposeAndTry(t, cfg, []byte(list), listrows.SheetChoice{Header: 2, LeaveRows: []int{4}})
 	testkit.Equal(t, "the sum", sum, "1100000")
 }
+
+func TestAHeadingThatCountsThingsIsNoAmount(t *testing.T) {
+	list := List{Content: []byte("Họ và tên;Số đơn đã nộp\nLò Văn An;4\n")}
+	proposed := testkit.Must(province(t, smallPacks).Propose(t.Context(), list))
+	testkit.Equal(t, "the unit", proposed.Definition.Fields[1].Unit, "đơn")
+}
