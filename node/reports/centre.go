@@ -57,7 +57,7 @@ func (p *part) totals() (current []answer) {
 func (d *Desk) provinceToll(ctx context.Context, r *report, p *part) (toll Toll, err error) {
 	told := p.notices()
 	for i, n := range told {
-		if n.mayRepeat(told[:i], true) {
+		if n.mayRepeat(told[:i]) {
 			toll = toll.with(n.Toll, span.Span.Union)
 		} else {
 			toll = toll.with(n.Toll, span.Span.Plus)

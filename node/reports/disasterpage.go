@@ -37,6 +37,7 @@ type DisasterPart struct {
 	Summary ReportText `json:"summary"`
 	AtMS    int64      `json:"at_ms" doc:"0: it has only begun the report."`
 	Told    bool       `json:"told,omitempty" doc:"At the centre: the numbers aren't from an approved total."`
+	Mixed   bool       `json:"mixed,omitempty" doc:"Its last answer may be about another disaster too."`
 }
 
 // FiledDisaster is a disaster of which some reports count under another.
@@ -107,6 +108,7 @@ func (d *Desk) addDisasterState(ctx context.Context, page *ReportPage) error {
 			return err
 		}
 		sender := DisasterPart{Summary: toll.Summary(), AtMS: p.lastNewsMS(), Told: len(p.notices()) > 0}
+		sender.Mixed = p.latest().ambiguous && !p.latest().recount
 		if sender.Code, sender.Name = p.commune(d.Pack()); sender.AtMS == 0 {
 			sender.Summary = noNumbers
 		}

@@ -82,3 +82,19 @@ func (d *Desk) closedBeforeAlarms(ctx context.Context, r *report, p *part) (bool
 	isNews := func(a answer) bool { return !a.beforeAlarms || a.atMS > request.UpdatedMS }
 	return !requests.Kind.Has(request.Values) && !slices.ContainsFunc(p.answers, isNews), nil
 }
+
+// hiddenFrom returns the disasters that an earlier release may have shown as a part of the report that was answered.
+// Its officer can't answer them anywhere else, so her numbers may be about any of them.
+func (f *folder) hiddenFrom(a answer) (ids []string) {
+	if a.covers != "" {
+		return nil
+	}
+	began, _ := eventOf(a.report)
+	last := began.Add(nearTime).Format(eventID)
+	for _, t := range f.threads {
+		if a.report < t.id && t.id <= last && 0 < t.offeredMS && t.offeredMS < a.atMS {
+			ids = append(ids, t.id)
+		}
+	}
+	return ids
+}

@@ -67,7 +67,7 @@ func (c *mergedCell) urgent() []write {
 		if w.span.IsRange() && w.span.High > c.spanOf(seen).High {
 			return true
 		}
-		known := slices.ContainsFunc(c.seenBy(w.revision), func(seen write) bool {
+		known := w.text == c.value(c.current(seen), "") || slices.ContainsFunc(c.seenBy(w.revision), func(seen write) bool {
 			_, isNumber := form.ParseNumber(w.text)
 			return seen.text == w.text || topic.isCasualty() && isNumber && c.amount(seen.text) >= c.amount(w.text)
 		})
@@ -179,7 +179,9 @@ func (m *merged) emergency(done acknowledged) (e Emergency) {
 	if len(e.Help) > 0 {
 		vi, en = append(vi, "đề nghị hỗ trợ"), append(en, "asks for help")
 	}
-	if slices.ContainsFunc(m.cells, func(c *mergedCell) bool { return c.topic.isUrgent() && c.disputed() }) {
+	if last := m.history[len(m.history)-1]; last.ambiguous && !last.recount {
+		vi, en = append(vi, "có thể thuộc đợt khác"), append(en, "perhaps of another disaster")
+	} else if slices.ContainsFunc(m.cells, func(c *mergedCell) bool { return c.topic.isUrgent() && c.disputed() }) {
 		vi, en = append(vi, "số liệu chưa thống nhất"), append(en, "the answers differ")
 	}
 	slices.Sort(causes)

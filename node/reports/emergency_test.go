@@ -40,6 +40,7 @@ func TestWhichNewsAlertsTheProvince(t *testing.T) {
 		{"a missing person has died", "a D9=2", "a D8=1;1", "1 dead, 1 missing"},
 		{"missing again", "a D9=2, a D9=0", "a D9=1", "1 missing"},
 		{"other help", "a C34=Xuồng", "a C34=Gạo", "asks for help; Gạo"},
+		{"two requests are repeated", "a C34=Xuồng, b C34=Gạo, meet", "a", ""},
 		{"a wrong clock", "a D8=1", "rewind, a D8=2", "2 dead"},
 		{"late", "b D8=3, a D8=1, a D15=1", "meet", "1 to 4 dead, the answers differ"},
 		{"late and lowered less", "a D9=3, meet, b D9=2, a D9=0", "meet", "0 to 2 missing, the answers differ"},

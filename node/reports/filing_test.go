@@ -210,3 +210,29 @@ func TestAReportThatWasClosedBeforeThereWereAlarmsRaisesNone(t *testing.T) {
 	send(2, "D8=4")
 	testkit.Equal(t, "after later news", l.province.alerts(), "4 dead | = 4 dead, 0 missing")
 }
+
+func TestTheLastReleasesOneReportOnTwoDisastersIsARangeInBoth(t *testing.T) {
+	l := newLand(t, 1, 1)
+	old, hail := l.communes[0][0], l.ago(60).UTC().Format(eventID)
+	old.sendAsReleased(l.ago(60), 0, "", "")
+	first := old.sendAsReleased(l.ago(60), 1, "D8=1", "D8=x")
+	flood := l.askFromCentre("flood", l.ago(1))
+	l.province.file(flood, "separate", "", hail)
+	l.Advance(time.Hour)
+	old.sendAsReleased(l.ago(60), 2, "D8=7", "D8=x", first)
+	l.communes[1][0].send(flood, "D8=5")
+	l.settle()
+	l.approve(flood)
+	l.centre.shows(flood, "D8=5 to 12")
+	const mixed = "0 to 7 dead, perhaps of another disaster"
+	testkit.Equal(t, "alerts", l.province.alerts(), mixed+" | 5 dead | "+mixed+" | = 12 dead, 0 missing")
+
+	l.province.file(flood, "move", "00001", hail) // The province can say that all are of one.
+	l.province.shows(hail, "D8=7")
+	l.province.file(hail, "undo", "", flood)
+	old.send(hail, "D8=1") // Or the commune is updated, and tells them apart.
+	old.send(flood, "D8=6")
+	l.settle()
+	l.province.shows(hail, "D8=1")
+	l.province.shows(flood, "D8=11")
+}

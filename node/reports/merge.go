@@ -186,6 +186,15 @@ func (c *mergedCell) current(writes []write) (live []write) {
 // value returns the one value that is stored and exported for current writes: the largest if the cell takes that, or
 // else the preferred one, or else the last. An empty value never wins over another.
 func (c *mergedCell) value(writes []write, preferred string) (value string) {
+	var requests []string
+	for _, w := range writes {
+		if c.topic == topicHelp && c.amount(w.text) > 0 && !slices.Contains(requests, w.text) {
+			requests = append(requests, w.text)
+		}
+	}
+	if len(requests) > 0 { // No request for help drops out.
+		return strings.Join(requests, "; ")
+	}
 	for _, w := range writes {
 		larger := 0
 		if c.takesMax {

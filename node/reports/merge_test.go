@@ -253,3 +253,9 @@ func TestThePlaceOfAToneMarkMakesNoSecondHamlet(t *testing.T) {
 	w.play("a B3=Hòa Thủy|C3=2, b B3=Hoà Thuỷ|C3=2|B3+1=Hóa Thủy|C3+1=1, meet")
 	w.shows(w.page(w.hub), "C3=3")
 }
+
+func TestRequestsForHelpThatWereSentApartAreBothKept(t *testing.T) {
+	w := newStorm(t)
+	w.play("a C34=Gạo, b C34=Bác sĩ, meet, a, meet")
+	w.shows(w.page(w.hub), "C34=00001: Gạo%3B Bác sĩ")
+}

@@ -32,6 +32,8 @@ type notice struct {
 	Stopped  bool     `json:"stopped,omitempty"`
 	// LastAlarm is the highest number that it ever had, so that none is used twice.
 	LastAlarm int64 `json:"last_alarm"`
+	// Reports is how many communes' reports the toll counts.
+	Reports int `json:"reports"`
 	// LastTotal is the number of the last approved total at the stop. A later one is newer than the toll.
 	LastTotal int64 `json:"last_total,omitempty"`
 
@@ -45,9 +47,9 @@ type notice struct {
 // alarmID is what the centre acknowledges.
 func (n notice) alarmID(province crdt.Scope) string { return fmt.Sprintf("%s.%d", province, n.Alarm) }
 
-func (n notice) mayRepeat(others []notice, near bool) bool {
+func (n notice) mayRepeat(others []notice) bool {
 	return slices.ContainsFunc(others, func(o notice) bool {
-		return near && (n.Stopped || o.Stopped) || slices.Contains(n.Shares, o.Key) // A stopped one follows no move.
+		return slices.Contains(n.Shares, o.Key) || slices.Contains(o.Shares, n.Key)
 	})
 }
 
@@ -214,7 +216,7 @@ func (t *Totals) dueNotices(
 		return nil, err
 	}
 	all = filter(all, func(r *report) bool { return r.disaster })
-	told, known := filter(all, func(r *report) bool { return decided.of(r).on }), countAnswers(all)
+	told, known := filter(all, func(r *report) bool { return decided.of(r).number > 0 }), countAnswers(all)
 	due, lastAlarm := map[string]notice{}, int64(0)
 	for key, n := range sent {
 		lastAlarm = max(lastAlarm, n.Alarm, n.LastAlarm)
@@ -228,9 +230,12 @@ func (t *Totals) dueNotices(
 				n.LastTotal = max(n.LastTotal, request.own().latest().number)
 			}
 			due[key] = n
+		case n.Stopped && known >= n.Answers && r.countReports() < n.Reports: // Some were moved away.
+			n.Toll.Dead.Low, n.Toll.Missing.Low, n.Toll.Injured.Low = 0, 0, 0
+			due[key] = n
 		}
 	}
-	for _, r := range told {
+	for _, r := range filter(told, func(r *report) bool { return decided.of(r).on }) {
 		n, err := t.noticeOf(ctx, r, told, asked)
 		if err != nil {
 			return nil, err
@@ -254,6 +259,13 @@ func (t *Totals) dueNotices(
 	return due, nil
 }
 
+func (r *report) countReports() (n int) {
+	for _, p := range r.parts {
+		n += len(filter(p.threads, func(t *thread) bool { return len(t.answers) > 0 }))
+	}
+	return n
+}
+
 func countAnswers(all []*report) int {
 	ids := map[crdt.RecordID]bool{}
 	for _, r := range all {
@@ -275,7 +287,7 @@ func (r *report) requestsIn(uplink []*report) []*report {
 }
 
 func (t *Totals) noticeOf(ctx context.Context, r *report, told, asked []*report) (n notice, err error) {
-	n = notice{Key: r.id, Report: r.id, Kind: r.kind(), AtMS: t.Desk.Now().UnixMilli()}
+	n = notice{Key: r.id, Report: r.id, Kind: r.kind(), Reports: r.countReports(), AtMS: t.Desk.Now().UnixMilli()}
 	for _, request := range r.requestsIn(asked) {
 		n.Includes = append(n.Includes, request.ids()...)
 	}

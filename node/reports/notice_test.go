@@ -150,3 +150,19 @@ func TestARestoredProvinceSendsNoOlderNumberAndKeepsItsDecision(t *testing.T) {
 	l.settle()
 	testkit.Equal(t, "afterwards", l.centre.dead(id), "{5 5 5}")
 }
+
+func TestAStoppedNoticeStaysExactUntilItLosesAReport(t *testing.T) {
+	l := newLand(t, 1, 1)
+	hail, flood := l.askFromCentre("hail", l.ago(60)), l.askFromCentre("flood", l.ago(1))
+	l.communes[0][0].send(hail, "D8=7")
+	l.communes[1][0].send(flood, "D8=5")
+	l.settle()
+	l.tell(hail, true)
+	l.tell(flood, true)
+	l.tell(hail, false)
+	l.centre.acknowledgeAll()
+	testkit.Equal(t, "after the stop", l.centre.alerts(), "= 12 dead, 0 missing")
+	l.province.file(hail, "move", "00001", flood)
+	l.sendUp()
+	testkit.Equal(t, "after a move", []any{l.centre.dead(hail), l.centre.dead(flood)}, "[{7 0 7} {12 12 12}]")
+}

@@ -112,6 +112,7 @@ type answer struct {
 	seen, covers string // IDs of answers and of disasters, separated by spaces
 	basis        string
 	recount      bool
+	isTotal      bool
 	outdated     bool // of a total
 	beforeAlarms bool // its release knew no alarms, and marked no cells
 	ambiguous    bool // it was sent for disasters that have been separated since
@@ -124,7 +125,13 @@ func readAnswer(record engine.Placed) answer {
 		undecided: max(answers.Undecided.Get(v), 0), report: answers.Report.Get(v), seen: joined(answers.Seen.Get(v)),
 		covers: strings.Join(answers.Covers.Get(v), " "), basis: answers.Basis.Get(v), recount: answers.Recount.Get(v),
 		outdated: answers.Outdated.Get(v), beforeAlarms: !answers.Changed.Has(v) && !answers.Covers.Has(v),
+		isTotal: answers.Asked.Has(v),
 	}
+}
+
+// compareAnswers orders by number first, as a clock may be wrong.
+func compareAnswers(a, b answer) int {
+	return cmp.Or(cmp.Compare(a.number, b.number), cmp.Compare(a.atMS, b.atMS), bytes.Compare(a.id[:], b.id[:]))
 }
 
 func (p *part) latest() answer {
@@ -224,10 +231,8 @@ func (d *Desk) all() ([]*report, error) {
 	all := slices.SortedFunc(maps.Values(byID), func(a, b *report) int { return cmp.Compare(a.id, b.id) })
 	distinguishTitles(all)
 	for _, r := range all {
-		for _, p := range r.parts { // by number first, as a clock may be wrong
-			slices.SortFunc(p.answers, func(a, b answer) int {
-				return cmp.Or(cmp.Compare(a.number, b.number), cmp.Compare(a.atMS, b.atMS), bytes.Compare(a.id[:], b.id[:]))
-			})
+		for _, p := range r.parts {
+			slices.SortFunc(p.answers, compareAnswers)
 			for i, a := range p.answers {
 				if a.recount && i > 0 { // Only a person reopens a report.
 					p.answers[i].final = p.answers[i-1].final

@@ -18,12 +18,13 @@ const nearTime = 72 * time.Hour
 
 // thread is all that one commune's scope has under one disaster's ID. It is merged and moved as a whole.
 type thread struct {
-	id, kind string
-	request  *engine.Placed
-	answers  []answer
-	notices  []notice // at the centre
-	begun    bool     // the commune has begun it
-	earlier  bool     // an earlier release has begun or requested it
+	id, kind  string
+	request   *engine.Placed
+	answers   []answer
+	notices   []notice // at the centre
+	begun     bool     // the commune has begun it
+	offeredMS int64    // when it was first requested or begun; 0 if that isn't known
+	earlier   bool     // an earlier release has begun or requested it
 }
 
 // folder has one commune's threads, and the decisions about them.
@@ -71,7 +72,7 @@ func (x *disasterIndex) thread(scope crdt.Scope, id, kind string) *thread {
 func (x *disasterIndex) addRequest(record engine.Placed) bool {
 	t := x.thread(record.Scope, requests.Report.Get(record.Values), requests.Kind.Get(record.Values))
 	if t != nil {
-		t.request, t.earlier = &record, !requests.Kind.Has(record.Values)
+		t.request, t.earlier, t.offeredMS = &record, !requests.Kind.Has(record.Values), record.MadeMS
 	}
 	return t != nil
 }
@@ -83,6 +84,7 @@ func (x *disasterIndex) addAnswer(record engine.Placed) bool {
 		t.answers, x.folder(record.Scope).threadOf[a.id.String()] = append(t.answers, a), t.id
 	} else if t != nil {
 		t.begun, t.earlier = true, t.earlier || !answers.Kind.Has(record.Values)
+		t.offeredMS = min(cmp.Or(t.offeredMS, record.MadeMS), record.MadeMS)
 	}
 	return t != nil
 }
@@ -178,8 +180,11 @@ func (f *folder) distributeAnswers(scope crdt.Scope, byID map[string]*report) {
 	for _, t := range f.threads {
 		for _, a := range t.answers {
 			disasters := map[string]bool{f.resolve(t.id): true}
-			for _, id := range f.coveredBy(a) {
+			for _, id := range append(f.coveredBy(a), f.hiddenFrom(a)...) {
 				disasters[f.resolve(id)] = true
+			}
+			if a.isTotal { // A total stays with the request that it answers.
+				disasters = map[string]bool{f.resolve(t.id): true}
 			}
 			a.ambiguous = len(disasters) > 1
 			for id := range disasters {
@@ -229,7 +234,7 @@ func (r *report) applyRequests() {
 	r.askedMS = asked.askedMS
 	r.closed = asked.closed && (slices.ContainsFunc(copies, isOwn) || len(copies) == len(r.parts))
 	for scope, p := range r.parts {
-		active := slices.ContainsFunc(p.threads, (*thread).isUsed)
+		active := len(p.answers) > 0 || slices.ContainsFunc(p.threads, (*thread).isUsed)
 		if request := asked.parts[scope]; request != nil {
 			p.requestID = request.requestID
 			p.dueMS, p.remindedMS, p.arrived = request.dueMS, request.remindedMS, request.arrived

@@ -151,7 +151,10 @@ func (d *Desk) toll(ctx context.Context, disasters ...*report) (sum Toll, err er
 	byScope := map[crdt.Scope]Toll{}
 	for i, r := range disasters {
 		for scope, p := range r.parts {
-			toll, err := d.partToll(ctx, r, p)
+			if slices.ContainsFunc(disasters[:i], p.sharesLatestWith) {
+				continue
+			}
+			toll, err := d.partToll(ctx, r, p.joinedWith(filter(disasters[i+1:], p.sharesLatestWith)))
 			if err != nil {
 				return sum, err
 			}
@@ -174,11 +177,33 @@ func (r *report) mayRepeat(other *report, scope crdt.Scope) bool {
 	if a == nil || b == nil || len(a.answers)+len(a.notices()) == 0 || len(b.answers)+len(b.notices()) == 0 {
 		return false
 	}
-	if a.isOutdated() || b.isOutdated() {
+	if a.isOutdated() || b.isOutdated() || a.sharesLatestWith(other) {
 		return true
 	}
 	if len(a.notices()) > 0 && len(b.notices()) > 0 { // The province knows whether a commune is in both.
-		return slices.ContainsFunc(a.notices(), func(n notice) bool { return n.mayRepeat(b.notices(), r.mayBe(other)) })
+		return slices.ContainsFunc(a.notices(), func(n notice) bool { return n.mayRepeat(b.notices()) })
 	}
 	return r.mayBe(other) || !r.isEvent() || !other.isEvent()
+}
+
+// sharesLatestWith reports whether a commune's last answer is its last on another disaster too.
+func (p *part) sharesLatestWith(other *report) bool {
+	twin := other.parts[p.scope]
+	return twin != nil && p.latest().ambiguous && !p.latest().recount && p.latest().id == twin.latest().id
+}
+
+// joinedWith returns the one report that a commune saw in place of several disasters. Its numbers are those of all.
+func (p *part) joinedWith(others []*report) *part {
+	if len(others) == 0 {
+		return p
+	}
+	all := slices.Clone(p.answers)
+	for _, other := range others {
+		all = append(all, other.parts[p.scope].answers...)
+	}
+	for i := range all {
+		all[i].ambiguous = false
+	}
+	slices.SortFunc(all, compareAnswers)
+	return &part{scope: p.scope, answers: slices.Compact(all)}
 }

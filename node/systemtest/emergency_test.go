@@ -162,4 +162,8 @@ func (s *storm) tellCentre() {
 	})
 	s.report(values{"D8": "1", "D9": "1"})
 	testkit.Equal(s.T, "the centre's disaster", centre.alerts("1 dead, 1 missing").Report, flood.ID)
+	var moved reports.Report
+	move := reports.Filing{Action: "move", Commune: centre.alerts("1 dead, 1 missing").Commune}
+	s.must(centre.members[0].page.ask("POST", "/reports/"+flood.ID+"/filing", move, &moved))
+	testkit.Equal(s.T, "after the centre's move", centre.alerts("1 dead, 1 missing").Report, moved.ID)
 }

@@ -1,4 +1,7 @@
 // Package span holds a number that isn't settled, together with the range in which the true one lies.
+//
+// How two counts combine depends on what is known of the sets behind them. Two communes that each have one dead give 2
+// ([Span.Plus]). Two machines that each know of one give "1 to 2" ([Span.Union]), since it may be the same person.
 package span
 
 // Span is a number and its range. Low <= Value <= High.

@@ -31,7 +31,9 @@ var (
 // sentByCentre lists the collections that a province's uplink acts on. Anything else would arrive and be ignored.
 var sentByCentre = []string{
 	"province_directives",
+	"province_disaster_filings", // Only the centre itself reads these.
 	"province_rules",
+	"report_acknowledgements",
 	"report_forms",
 	"report_requests",
 	"restore_probes",

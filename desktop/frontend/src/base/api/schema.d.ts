@@ -8327,6 +8327,8 @@ export interface components {
              */
             at_ms: number;
             code: string;
+            /** @description Its last answer may be about another disaster too. */
+            mixed?: boolean;
             name: string;
             summary: components["schemas"]["ReportText"];
             /** @description At the centre: the numbers aren't from an approved total. */

@@ -35,6 +35,8 @@ export const reliefVi = {
   strays: 'Sổ có {{n}} dòng không được tính vì ngày không khớp đợt thiên tai nào.',
   oddUnit: '{{value}}. Hãy xem lại con số và đơn vị tính.',
   tooMany: 'Hộ có {{size}} khẩu nhưng ghi {{n}} người chết, mất tích và bị thương.',
+  many: 'Một hộ ghi {{n}} người chết, mất tích và bị thương. Hãy xem lại con số.',
+  outdated: 'Báo cáo đang ghi số khác danh sách này. Hãy mở báo cáo, lấy số mới rồi gửi.',
   match: 'Danh sách hộ có: {{who}}.',
   takeMatch: 'Lấy thông tin hộ này',
   draft: 'Thiệt hại: {{who}}',
@@ -51,6 +53,8 @@ export const reliefVi = {
 export const reliefEn: typeof reliefVi = {
   title: 'Affected households',
   tooMany: 'The dead, missing and injured come to {{n}}, in a household of {{size}}.',
+  many: 'The dead, missing and injured of one household come to {{n}}. Check the number.',
+  outdated: 'The report differs from this list. Open it, take the new numbers, and send it.',
   match: 'The household list has: {{who}}.',
   takeMatch: 'Use this household',
   draft: 'Damage: {{who}}',

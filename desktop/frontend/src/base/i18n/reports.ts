@@ -52,7 +52,7 @@ export const reportsVi = {
   running: 'Kỳ báo cáo chưa hết: số từ sổ mới tính đến lúc này.',
   doubts: 'Chưa khớp phép kiểm tra của biểu: {{rows}}',
   undecided: 'Lúc gửi, số liệu này có {{n}} mục còn chờ quyết định sau khi đồng bộ.',
-  mergedIn: 'Số liệu của {{communes}} được gộp từ các máy chưa đồng bộ, nên có thể tính trùng đến khi xã gửi lại.',
+  mergedIn: 'Số liệu của {{communes}} được gộp từ nhiều máy, nên có thể tính trùng đến khi xã gửi lại.',
   merged: 'Bản này gộp các lần gửi từ những máy chưa đồng bộ với nhau. Từng bản gốc có ở “Các lần gửi”.',
   differences: {
     title: 'Số liệu chưa thống nhất ({{n}} ô)',
@@ -71,8 +71,8 @@ export const reportsVi = {
     acknowledge: 'Xác nhận đã nhận tin',
     byOthers: 'Chưa ai xác nhận. Hãy báo ngay cho quản trị tỉnh.',
     unknown: 'Chưa kiểm tra được tin khẩn về thiên tai. Hãy xem mục Báo cáo.',
-    waiting: 'Chưa thấy tỉnh xác nhận tin mới nhất về người chết, mất tích hoặc đề nghị hỗ trợ.',
-    call: 'Nếu gấp, hãy gọi điện cho tỉnh.',
+    waiting: 'Chưa thấy tỉnh xác nhận tin khẩn mới nhất.',
+    call: 'Nếu gấp, hãy gọi điện.',
     acknowledged: 'Tỉnh xác nhận đã xem tin khẩn xã gửi: {{by}}, lúc {{at}}.',
   },
   centre: {

@@ -38,6 +38,9 @@ type Props = {
 const leastDong = 10_000
 const mostHectares = 30
 
+/** Stands in for a household's size that nobody has entered. */
+const usualSize = 5
+
 const casualties = ['Chet', 'MatTich', 'BiThuong']
 
 const isUnsettled = ({ differing, entries, values }: AffectedHousehold) =>
@@ -111,8 +114,8 @@ export function DamageDialog({ pack, day, disaster, homes, listed, onSaved, clos
     return (isNew ? [changes] : homes.map((home) => ({ ...valuesOf(home), ...changes }))).flatMap((values, i) => {
       const n = casualties.reduce((sum, name) => sum + Number(values[name] ?? 0), 0)
       const size = Number(values.SoKhau ?? 0)
-      const says = dotted(text({ values }, 'ChuHo'), t('relief.tooMany', { n, size }))
-      return size > 0 && n > size ? [{ key: `casualties ${i} ${n} ${size}`, says }] : []
+      const says = dotted(text({ values }, 'ChuHo'), t(size > 0 ? 'relief.tooMany' : 'relief.many', { n, size }))
+      return n > (size || usualSize) ? [{ key: `casualties ${i} ${n} ${size}`, says }] : []
     })
   }
   const type = (into: string, value: string) => {

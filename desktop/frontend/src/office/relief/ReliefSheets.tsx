@@ -103,6 +103,7 @@ function Sums({ homes, fields }: Homes & { fields: string[] }) {
     return (
       <td key={field} data-type="money">
         {known > 0 && atLeast + showCount(sumOf(homes, field), 'vi')}
+        {known > 0 && isOpen(homes, field) && <b> (chưa chốt)</b>}
       </td>
     )
   })
@@ -115,6 +116,7 @@ function SumInWords({ homes }: Homes) {
     <p className={css.inWords}>
       Tổng số tiền (bằng chữ):{' '}
       <i>{known ? `${words.charAt(0).toUpperCase()}${words.slice(1)} đồng.` : '…'.repeat(40)}</i>
+      {known && isOpen(homes, 'HoTro') && <b> Số tiền này chưa chốt.</b>}
     </p>
   )
 }
@@ -136,3 +138,6 @@ export function Signers({ titles }: { titles: string[] }) {
 }
 
 const isFigure = (field: string) => !['GhiChu', 'SoDienThoai'].includes(field)
+
+const isOpen = (homes: AffectedHousehold[], field: string) =>
+  homes.some(({ deleted, differing }) => deleted ?? differing?.some((name) => name === field || name === 'Dot'))

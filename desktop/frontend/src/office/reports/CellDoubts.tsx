@@ -17,7 +17,7 @@ export function CellDoubts({ page, cell: { ref, input, sum }, onChange }: Props)
   // In a total, a difference has the address of its commune's own report. Only the built-in form's are the same.
   const differences = page.communes && !page.report.households ? [] : (page.differences ?? [])
   const sides = differences
-    .filter((one) => one.ref === ref && (page.communes ?? one.values.length > 1))
+    .filter((one) => one.ref === ref && (page.communes ?? !range?.list))
     .map(({ commune, values }) =>
       page.communes
         ? commune
@@ -39,7 +39,9 @@ export function CellDoubts({ page, cell: { ref, input, sum }, onChange }: Props)
   const choices: [string, ReportChange][] = []
   if (page.report.households && input?.counted !== undefined && (range ? !range.list : input.counted !== input.value))
     choices.push([t('reports.storm.listed', { value: input.counted }), { reset: ref }])
-  for (const value of range && !range.list ? [range.low, range.high] : [])
+  for (const value of range && !range.list
+    ? [range.low, range.high].filter((end) => !page.report.households || end !== input?.counted)
+    : [])
     choices.push([t('reports.storm.settle', { value }), { cells: { [ref]: value } }])
   if (lines.length === 0 && !(onChange && (choices.length > 0 || range))) return null
   return (

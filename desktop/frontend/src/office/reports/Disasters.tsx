@@ -44,10 +44,11 @@ function Running({ report: { id, title, due_ms: due, sent_ms: sent } }: { report
 /** Until its numbers were sent, the list alerts nobody. So an officer who enters a death is led to the report. */
 export function Unreported({ id }: { id: string }) {
   const { t } = useWords()
-  if (!useReport(id, {}).data?.disaster?.unreported) return null
+  const { unreported, list_differs: differs } = useReport(id, {}).data?.disaster ?? {}
+  if (!unreported && !differs) return null
   return (
-    <Note tone="bad">
-      <Link to={paths.report(id)}>{t('relief.unreported')}</Link>
+    <Note tone={unreported ? 'bad' : 'wait'}>
+      <Link to={paths.report(id)}>{t(unreported ? 'relief.unreported' : 'relief.outdated')}</Link>
     </Note>
   )
 }

@@ -70,6 +70,11 @@ export function ServerStep({ page, disaster, writes }: Props & { writes: boolean
         {merging && <MergeDialog disaster={disaster} close={() => setMerging(false)} />}
       </Step>
     )
+  const mixed = disaster.parts
+    ?.filter((part) => part.mixed)
+    .map(({ name }) => name)
+    .join(', ')
+  if (mixed) return <Step says={t('reports.storm.step.mixed', { names: mixed })} />
   if (names) return <Step says={t('reports.storm.step.ask', { names })} />
   return page.ranges && <Step says={t('reports.storm.step.unsettled')} />
 }

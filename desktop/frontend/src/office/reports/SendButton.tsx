@@ -43,11 +43,9 @@ export function SendButton({ id, page, saving }: { id: string; page: ReportPage;
       >
         {disaster ? <OpenRanges page={page} /> : <Differences page={page} />}
         <Warnings page={page} />
-        {inWords.length > 0 && !disaster && (
-          <Note tone="wait">{t('reports.inWords', { n: inWords.length, name: inWords[0] })}</Note>
-        )}
+        {inWords.length > 0 && <Note tone="wait">{t('reports.inWords', { n: inWords.length, name: inWords[0] })}</Note>}
         {last > 0 && !disaster && <Note tone="wait">{t('reports.stillLast', { n: last })}</Note>}
-        {empty > 0 && !disaster && <Note tone="plain">{t('reports.stillEmpty', { n: empty })}</Note>}
+        {empty > 0 && !unsent && <Note tone="plain">{t('reports.stillEmpty', { n: empty })}</Note>}
         {!disaster && register > 0 && now !== null && officeDay(now) <= to && (
           <Note tone="plain">{t('reports.running')}</Note>
         )}

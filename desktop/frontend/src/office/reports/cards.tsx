@@ -1,5 +1,6 @@
 // What stands beside a report: the records behind a cell, the sendings, the communes.
 import { useInfiniteQuery } from '@tanstack/react-query'
+import { useState } from 'react'
 import { useApi } from '../../base/api/queries'
 import type { ReportCell, ReportCommune, ReportPage } from '../../base/api/reports'
 import { Link, paths } from '../../base/ui/router'
@@ -112,7 +113,10 @@ export function Sendings({
 }) {
   const { t } = useWords()
   const unsent = !useHasProvince() && report.disaster
+  const [expanded, setExpanded] = useState(false)
   if (!sendings) return null
+  // A disaster has many, and only the last matters in the storm.
+  const folded = report.disaster && !expanded ? sendings.length - 1 : 0
   const rows = sendings.map(({ at_ms: at, by, tick, final }, i) => (
     <li key={i} aria-current={shown === i + 1}>
       <button type="button" className={css.link} onClick={() => onOpen(i + 1)}>
@@ -127,7 +131,14 @@ export function Sendings({
       <li>
         <h2>{t(unsent ? 'relief.kept' : 'reports.sendings')}</h2>
       </li>
-      {rows.reverse()}
+      {rows.slice(folded).reverse()}
+      {folded > 0 && (
+        <li>
+          <button type="button" className={css.link} onClick={() => setExpanded(true)}>
+            {t('reports.storm.earlier', { n: folded })}
+          </button>
+        </li>
+      )}
     </ul>
   )
 }
