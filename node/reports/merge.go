@@ -251,7 +251,7 @@ func (m *merged) typed() form.Values {
 // A recount ends that doubt only for the numbers from the household list.
 func (m *merged) combinesAnswers() bool {
 	if !slices.ContainsFunc(m.heads, func(v *revision) bool { return v.recount }) {
-		return len(m.heads) > 1 || len(m.heads) == 1 && !maps.Equal(m.values, m.heads[0].values)
+		return len(m.heads) > 1 || len(m.heads) == 1 && !m.heads[0].ambiguous && !maps.Equal(m.values, m.heads[0].values)
 	}
 	var byPeople []*revision
 	for _, v := range filter(m.history, func(v *revision) bool { return !v.recount }) {

@@ -78,6 +78,11 @@ var wordings = map[string][]wording{
 		when(`ngừng báo trung ương về (.*)`, "đã $0", "stopped telling the centre about $1"),
 		when(`.*`, "đã quyết định về thiên tai: $0", "decided on a disaster: $0"),
 	},
+	acts.ReportSum: {
+		when(`không cộng (“.*”) (?:trong|của)[^“]*(“.*”)`, "đã chọn $0", "switched off the sum of $1 in $2"),
+		when(`cộng lại (“.*”) (?:trong|của)[^“]*(“.*”)`, "đã chọn $0", "switched the sum of $1 in $2 on again"),
+		when(`.*`, "đã đổi cách cộng một báo cáo: $0", "changed what a report adds up: $0"),
+	},
 	acts.Merger: {
 		when(`Thu hồi: (.*)`, "đã thu hồi một thay đổi về xã, thôn: $1", "withdrew a change of communes or hamlets: $1"),
 		when(`.*`, "đã ghi một thay đổi về xã, thôn: $0", "recorded a change of communes or hamlets: $0"),
