@@ -145,3 +145,14 @@ it.each([
   await draw(<ReliefSheets pack={pack} day={day} homes={[{ ...home('Hòa'), differing: [name] }]} total={1} />)
   expect(screen.queryByText(/chưa thống nhất/) !== null).toBe(doubts)
 })
+
+it('marks on paper every sum that includes disputed money, and shows disputed casualties as a range', async () => {
+  const ranges = { Chet: { value: 2, low: 1, high: 2 } }
+  const disputed = { ...home('Hòa'), values: { HoTro: 4e7, Chet: 2 }, differing: ['HoTro', 'Chet'], ranges }
+  const settled = { ...home('Chu'), hamlet: 'Bản Mới', values: { HoTro: 5e6 } }
+  await draw(<ReliefSheets pack={pack} day={day} homes={[disputed, settled]} total={2} />, { api: fakeApi() })
+  const [summary, first, second] = [...document.querySelectorAll('[data-sheet]')].map((sheet) => sheet.textContent)
+  expect(summary).toMatch(/45\.000\.000 \(chưa chốt\).*Bốn mươi lăm triệu đồng\. Số tiền này chưa chốt/)
+  expect(first).toContain('1 đến 2')
+  expect(second).not.toContain('chưa chốt')
+})

@@ -17,7 +17,7 @@ export function CellDoubts({ page, cell: { ref, input, sum }, onChange }: Props)
   // In a total, a difference has the address of its commune's own report. Only the built-in form's are the same.
   const differences = page.communes && !page.report.households ? [] : (page.differences ?? [])
   const sides = differences
-    .filter((one) => one.ref === ref && (page.communes ?? !range?.list))
+    .filter((one) => one.ref === ref && (page.communes ?? (range ? !range.list : one.values.length > 1)))
     .map(({ commune, values }) =>
       page.communes
         ? commune

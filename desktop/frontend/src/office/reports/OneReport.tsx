@@ -3,7 +3,7 @@ import { Button } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi, useRights } from '../../base/api/queries'
-import type { Report, ReportChange, ReportPage, Which } from '../../base/api/reports'
+import type { Report, ReportCell, ReportChange, ReportPage, Which } from '../../base/api/reports'
 import { useNotice } from '../../base/ui/notices'
 import { navigate, paths } from '../../base/ui/router'
 import { officeDay } from '../../base/format/time'
@@ -170,6 +170,7 @@ export function OneReport({ id }: { id: string }) {
           chosen={chosen}
           marked={[...(page.findings ?? []), ...(page.communes ? [] : (page.differences ?? []))].map(({ ref }) => ref)}
           ranges={page.ranges}
+          paperOnly={report.households && !editing && !province ? isUnanswered : undefined}
           below={(cell) =>
             report.disaster && <CellDoubts page={page} cell={cell} onChange={writes && !province ? fill : undefined} />
           }
@@ -195,6 +196,10 @@ export function OneReport({ id }: { id: string }) {
     </Page>
   )
 }
+
+/** A row of the built-in disaster form has its serial, name and unit, and then the answers. "x" crosses a cell out. */
+const isUnanswered = (cells: ReportCell[]) =>
+  cells.length > 3 && cells.slice(3).every(({ text, input }) => !input && ['', 'x'].includes(text))
 
 type PeriodicProps = { kind: PeriodicKind; report: Report }
 

@@ -17,6 +17,8 @@ type Handlers = {
   marked?: string[] | undefined
   /** Numbers that aren't settled. Their cells show the range. */
   ranges?: ReportPage['ranges'] | undefined
+  /** Chooses the rows that only the paper has. */
+  paperOnly?: ((cells: ReportCell[]) => boolean) | undefined
   /** What stands below a cell's value. */
   below?: ((cell: ReportCell) => ReactNode) | undefined
 }
@@ -80,7 +82,7 @@ function Table({ rows, ...handlers }: Handlers & Pick<ReportBlock, 'rows'>) {
     <table>
       <tbody>
         {rows.map(({ cells }, i) => (
-          <tr key={cells[0]?.ref ?? i}>
+          <tr key={cells[0]?.ref ?? i} className={handlers.paperOnly?.(cells) ? css.onPaper : undefined}>
             {cells.map((cell) =>
               cell.head === true && cell.text !== '' ? (
                 <th key={cell.ref} rowSpan={cell.rows} colSpan={cell.cols} scope="col">
