@@ -1,6 +1,7 @@
 package imports
 
 import (
+	"cmp"
 	"errors"
 	"math"
 	"slices"
@@ -36,6 +37,7 @@ var (
 	readLikeColumn = cause{Noted, "notation", "dấu trong số này được đọc như ở các số khác trong cột",
 		"the separator was read as in the column's other numbers"}
 	fractionRounded = cause{Noted, "rounded", "đã làm tròn đến 4 chữ số sau dấu phẩy", "rounded to 4 decimal places"}
+	dongRounded     = cause{Noted, "rounded", "đã làm tròn đến đồng", "rounded to a whole đồng"}
 	countShared     = cause{Doubtful, "merged-count", "một số gộp cho nhiều dòng; mỗi dòng đều nhận số này, hãy xem lại",
 		"one number is merged over several rows, and each got all of it; check that"}
 )
@@ -75,6 +77,8 @@ func (v *converter) observeNumbers(row sheet.Row) {
 // number prepares a cell for a number field, in that field's unit. What it can't read is left for the field to refuse.
 func (c *cell) number(from sheet.Cell) (sheet.Cell, *cause) {
 	switch {
+	case len(from.Text) > 1 && strings.Trim(from.Text, ".…") == "": // Statistics mark a missing value so.
+		return sheet.Cell{}, nil
 	case !from.Repeated:
 		return c.inFieldsUnit(from)
 	case c.isMoney:
@@ -113,6 +117,10 @@ func (c *cell) inFieldsUnit(from sheet.Cell) (sheet.Cell, *cause) {
 	why := c.findingAbout(n, scale, unit)
 	if why == nil || why.level == Noted && reading == &twoReadings {
 		why = reading
+	}
+	if c.isMoney && scale == 1 && from.Kind == sheet.Number && n >= largeFee && n != math.Round(n) {
+		from.Text = strconv.FormatFloat(math.Round(n), 'f', 0, 64) // A formula has left a fraction of a đồng.
+		return from, cmp.Or(why, &dongRounded)
 	}
 	if scale == 1 && c.field.Type != schema.Decimal && from.Shown == "" { // The field reads it to the last digit.
 		from.Text = strings.TrimSpace(strings.TrimSuffix(from.Text, unit))

@@ -41,6 +41,9 @@ func (v *converter) choose() error {
 		} else if f, ok := v.Collection.Field(p.Field); ok {
 			c = v.newCell(f)
 			c.name, c.from = p.Heading, []int{i}
+			if slices.ContainsFunc(v.cells, func(other *cell) bool { return other.name == c.name }) {
+				c.name += " (" + p.Letter + ")"
+			}
 			if p.whole != nil {
 				c.join = p.whole.join
 			}

@@ -29,21 +29,23 @@ type converter struct {
 	rows    *listrows.Classifier // nil before the first pass
 	skipped skippedRows
 
-	basic      bool       // it reads by the basic rules, only to find former keys
-	allDates   dateColumn // what the dates in all columns show
-	tintIsRare bool       // few rows are red or grey, so the colour says something about them
-	above      sheet.Row  // the last row of data, as it was read
-	hadDate    bool       // an earlier row had a date of receipt
+	basic         bool       // it reads by the basic rules, only to find former keys
+	stacksByWords bool       // it finds the rows of a header as release f83b1fc did, likewise
+	allDates      dateColumn // what the dates in all columns show
+	tintIsRare    bool       // few rows are red or grey, so the colour says something about them
+	above         sheet.Row  // the last row of data, as it was read
+	hadDate       bool       // an earlier row had a date of receipt
 
 	communeColumns []int // the columns that say which commune a row belongs to
 	isShared       bool  // some row names another commune than the importing office's
 
 	// Without a mapping:
-	numbers  []*schema.Field
-	proposed []Proposal             // by column
-	items    map[string]schema.Item // codes and labels that were looked up
-	former   *converter             // reads the same list by the basic rules; may be nil
-	learned  []Word
+	numbers   []*schema.Field
+	proposed  []Proposal             // by column
+	items     map[string]schema.Item // codes and labels that were looked up
+	former    *converter             // reads the same list by the basic rules; may be nil
+	otherwise []*converter           // read it as it may have been read before its columns were put right
+	learned   []Word
 }
 
 // fate is what is done with a row of the file.

@@ -53,6 +53,41 @@ func (v *converter) basicReader() *converter {
 	return b
 }
 
+// otherReaders returns converters that give the list's columns other fields: without a person's choice of headings and
+// columns, or with a lower header. So importing a list again with a column that was missed completes its records.
+func (v *converter) otherReaders() (all []*converter) {
+	unaided := v.Choices
+	unaided.Header, unaided.Columns, unaided.Sheets = 0, nil, nil
+	isAided := v.table.choice.Header != 0 || len(v.Choices.Columns) > 0
+	add := func(chosen Choices, stacksByWords bool) {
+		o, names := v.Job.converter(), fullLexiconOf(v.Collection)
+		chosen.Sheet, chosen.Accents = v.table.sheet.Name, nil
+		o.book, o.Choices, o.stacksByWords = v.book, chosen, stacksByWords
+		var err error
+		if o.table, err = findTable(v.book, names, chosen, false); err != nil {
+			return // Nothing can have been imported that way.
+		}
+		o.stackHeadings(names)
+		o.proposeFully(names)
+		isAlike := func(other *converter) bool {
+			return slices.EqualFunc(o.proposed, other.proposed, func(a, b Proposal) bool { return a.Field == b.Field })
+		}
+		if o.choose() == nil && !isAlike(v) && !slices.ContainsFunc(all, isAlike) {
+			o.readUnits()
+			o.findCommuneColumns()
+			all = append(all, o)
+		}
+	}
+	if v.table.isStackedByLayout {
+		add(v.Choices, true)
+	}
+	if isAided {
+		add(unaided, false)
+		add(unaided, true)
+	}
+	return all
+}
+
 func isLabelOf(c *schema.Collection, name string, code *schema.Field) bool {
 	f, ok := c.Field(name)
 	return ok && f.LabelOf == code.Name
@@ -76,6 +111,11 @@ func (v *converter) addFormerKeys(j *judged, written, read sheet.Row, seen map[d
 		}
 	}
 	keys = append(keys, v.keysOfOtherReadings(read, j.Row)...)
+	for _, other := range v.otherwise {
+		if was := other.convert(listrows.Row{Row: written}, ""); was.fate == taken && isContentKey(was.Key) {
+			keys = append(keys, was.Key)
+		}
+	}
 	for i, key := range keys {
 		if key == "" || key == j.Key || strings.HasPrefix(j.Key, key+"#") || slices.Contains(keys[:i], key) {
 			continue

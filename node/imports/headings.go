@@ -36,10 +36,17 @@ func (v *converter) stackHeadings(l lexicon) {
 	t := v.table
 	at := slices.IndexFunc(t.head, func(row sheet.Row) bool { return row.Number == t.header.Number })
 	if at < 0 {
+		t.nameByLetters(l)
 		return
 	}
 	top, end := at, at+1
-	for top > 0 && end-top < maxHeaderRows && headsGroups(t.head[top-1], t.head[top], top == at) {
+	for top > 0 && end-top < maxHeaderRows {
+		if !headsGroups(t.head[top-1], t.head[top], top == at) {
+			if v.stacksByWords || !beginsHeader(t.head[top-1], t.head[top]) {
+				break
+			}
+			t.isStackedByLayout = true
+		}
 		top--
 	}
 	for end < len(t.head) && end-top < maxHeaderRows && continuesHeader(t.head[top:end], t.head[end]) &&
@@ -60,6 +67,33 @@ func (v *converter) stackHeadings(l lexicon) {
 	}
 	t.settle(claims)
 	t.dropLeftovers()
+}
+
+// letteredHeading names a column of a list without headings.
+func letteredHeading(column int) string { return "Cột " + sheet.Letter(column) }
+
+// nameByLetters matches a list without headings to a register that was proposed from such a list.
+func (t *table) nameByLetters(l lexicon) {
+	var claims []claim
+	for i := range t.headings {
+		claims = append(claims, l.claims(i, letteredHeading(i))...)
+	}
+	t.settle(claims)
+}
+
+// beginsHeader reports whether a row belongs to the headings below it whatever its words are: it heads the serials, or
+// several of its cells are merged into them.
+func beginsHeader(row, below sheet.Row) bool {
+	signs := 0
+	for i, c := range row.Cells {
+		if below.At(i).Repeated {
+			signs++
+		}
+		if isSerial(c.Text) && (below.At(i).Text == "" || below.At(i).Repeated) {
+			signs += 2
+		}
+	}
+	return row.Number == below.Number-1 && signs > 1
 }
 
 func couldBeHeadings(row sheet.Row) bool {

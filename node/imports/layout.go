@@ -105,13 +105,14 @@ func (v *converter) noteStoredNumbers(j *judged) {
 // compareTotals ends the report with the differences between the file's totals and what the sink has taken.
 func (s *saver) compareTotals() error {
 	summary := s.rows.Summary()
-	notes := summary.Warnings
-	if s.Mapping == nil {
+	unstored := s.unstoredSums()
+	notes := slices.Concat(summary.Warnings, unstored)
+	if s.Mapping == nil && unstored == nil {
 		notes = append(notes, summary.Agreeing...)
 	}
 	if s.report.Notes = append(s.report.Notes, notes...); s.Choices.Sheets != nil {
 		s.report.Layout = s.layout()
-		s.report.Layout.Questions = append(s.report.Layout.Questions, s.report.doubtfulNumbers()...)
+		s.report.Layout.Questions = slices.Concat(s.report.Layout.Questions, unstored, s.report.doubtfulNumbers())
 	}
 	return s.foundNotes(notes)
 }

@@ -71,17 +71,17 @@ func (j Job) ReadList(ctx context.Context, maxRows int) (*List, error) {
 	chosen.Sheet = cmp.Or(chosen.Sheet, chosen.Sheets.Taken(), fullestSheet(v.book))
 	v.table, err = findTable(v.book, names, chosen, false)
 	lacksHeader := err == nil && v.table.header.Number == 0 && chosen.Sheets != nil
-	if lacksHeader { // She is shown the rows, and chooses.
-		chosen.Header = v.table.head[0].Number
-		v.table, err = findTable(v.book, names, chosen, false)
-	}
 	if err != nil {
 		return nil, err
 	}
 	if err := v.table.lostHeadings(); err != nil {
 		return nil, err
 	}
-	if v.table.header.Number == 0 {
+	if lacksHeader { // She is shown the rows, and chooses.
+		for i := range v.table.headings {
+			v.table.paths = append(v.table.paths, []string{letteredHeading(i)})
+		}
+	} else if v.table.header.Number == 0 {
 		return nil, refuse("không thấy dòng tiêu đề; hãy thêm một dòng ghi tên các cột ở trên danh sách",
 			"no header was found; add a row with the columns' names above the list")
 	}
@@ -94,8 +94,8 @@ func (j Job) ReadList(ctx context.Context, maxRows int) (*List, error) {
 	}
 	if list.Layout = v.layout(); lacksHeader {
 		list.Layout.Questions = append(list.Layout.Questions, node.Text{
-			VI: "không thấy dòng tiêu đề nên tạm lấy dòng đầu tiên; hãy chọn dòng tiêu đề, hoặc thêm vào tệp",
-			EN: "no headings were found, so the first row stands in; choose the row of headings, or add one",
+			VI: "không thấy dòng tiêu đề nên các cột mang tên A, B, C; hãy đặt tên cột, hoặc chọn dòng tiêu đề",
+			EN: "no headings were found, so the columns have letters; name them, or choose the row of headings",
 		})
 	}
 	return list, nil
@@ -158,17 +158,15 @@ func asImported(c sheet.Cell) sheet.Cell {
 
 // title returns the line above the header that names the list.
 func (t *table) title() (title string) {
-	for _, row := range t.head {
-		if row.Number >= t.headerRows[0].Number {
-			break
-		}
+	for _, row := range t.rowsAbove() {
 		for _, text := range row.Filled() {
 			line, _, _ := strings.Cut(text, "\n")
 			switch folded := schema.Fold(line); {
 			case notATitle.MatchString(folded):
 			case surelyATitle.MatchString(folded):
 				return asHeading(line)
-			case title == "" && len(row.Filled()) == 1:
+			case title == "" && len(row.Filled()) == 1 && !strings.Contains(line, ":") &&
+				strings.Count(line, "(") == strings.Count(line, ")"):
 				title = asHeading(line)
 			}
 		}

@@ -13,23 +13,24 @@ import (
 )
 
 // A file's totals may agree with its rows while the register's sum is wrong. These questions cover such cases.
+// Each follows a row's number.
 var (
 	storedGroup = node.Text{
-		VI: "dòng %s là dòng nhóm hoặc dòng cộng, nhưng lần nhập trước đã ghi thành một mục trong sổ; " +
+		VI: "là dòng nhóm hoặc dòng cộng, nhưng lần nhập trước đã ghi thành một mục trong sổ; " +
 			"hãy xóa mục đó để không bị tính hai lần",
-		EN: "row %s is a group or a total, but an earlier import stored it as a record; " +
+		EN: "is a group or a total, but an earlier import stored it as a record; " +
 			"delete that record, or it counts twice",
 	}
 	equalsLeftRow = node.Text{
-		VI: "dòng %s không được thêm vì sổ đã có mục giống hệt; " +
+		VI: "không được thêm vì sổ đã có mục giống hệt; " +
 			"nếu dòng giống nó mà bạn bỏ chọn là một mục khác, hãy chọn cả hai",
-		EN: "row %s isn't added, because the register has an equal record; " +
+		EN: "isn't added, because the register has an equal record; " +
 			"if the equal row that you have unticked is another entry, tick both",
 	}
 	equalsOtherSheet = node.Text{
-		VI: "dòng %s không được thêm vì sổ đã có mục giống hệt; nếu mục đó nhập từ trang tính khác, " +
+		VI: "không được thêm vì sổ đã có mục giống hệt; nếu mục đó nhập từ trang tính khác, " +
 			"hãy ghi thêm điểm khác biệt vào dòng này (như tên đợt) rồi nhập lại",
-		EN: "row %s isn't added, because the register has an equal record; if that came from another sheet, " +
+		EN: "isn't added, because the register has an equal record; if that came from another sheet, " +
 			"write into the row what tells them apart, and import it again",
 	}
 )
@@ -111,11 +112,28 @@ func (v *converter) hasSimilarSheet() (bool, error) {
 		} else if err != nil {
 			return false, err
 		}
-		if len(head) > 0 && 2*len(names.tableIn(head, 0, false).columns) > len(names) {
+		if len(head) > 0 && 2*len(names.tableIn(head, listrows.SheetChoice{}, false).columns) > len(names) {
 			return true, nil
 		}
 	}
 	return false, nil
+}
+
+// unstoredSums returns a question if the file adds up columns that the register won't have as numbers.
+func (v *converter) unstoredSums() []node.Text {
+	var names []string
+	for _, i := range v.rows.SummedColumns() {
+		if c := v.cellAt(i); c == nil || !c.field.Type.IsNumber() {
+			names = append(names, fmt.Sprintf("%s (%s)", v.table.headings[i], sheet.Letter(i)))
+		}
+	}
+	if names == nil || v.Mapping != nil {
+		return nil
+	}
+	return []node.Text{node.Textf(
+		"tệp có số tổng của cột %s, nhưng cột đó không được nhập hoặc chỉ nhập dạng chữ, nên sổ không cộng được",
+		"the file adds up column %s, but that is left out or stored as text, so the register can't add it up",
+		strings.Join(names, ", "))}
 }
 
 // doubtfulNumbers returns a question for each column whose numbers may be wrong a thousandfold. It quotes a cell.

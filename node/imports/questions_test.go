@@ -61,3 +61,22 @@ func TestANumberWithTwoReadingsIsQuestioned(t *testing.T) {
 	const file = copiesHead + "Phí (triệu đồng)\nLê Thử;Học bạ;1;2.500\n"
 	newOffice(t).wantQuestion(t, "“2.500” in row 2 is read as 2500000000", file, listrows.SheetChoice{})
 }
+
+func TestASummedColumnThatIsLeftOutIsQuestionedAndCanBeAddedLater(t *testing.T) {
+	const file = copiesHead + "Zơ\nLê Thử;Học bạ;1;5000\nTổng cộng;;1;5000\n"
+	o := newOffice(t)
+	o.wantQuestion(t, "the file adds up column Zơ (D)", file, listrows.SheetChoice{})
+	o.take("copies", file, imports.Choices{Columns: map[string]string{"D": "Phi"}})
+	testkit.Equal(t, "fees", o.all("copies", "Phi"), "[5000]")
+}
+
+func TestAHeaderThatIsNowReadWholeDoublesNoRow(t *testing.T) {
+	o, none := newOffice(t), imports.Choices{}
+	// Release f83b1fc took the upper row for a letterhead, and so left the fee out.
+	o.take("copies", copiesHead+"Đơn vị tính;Zơ\nLê Thử;Học bạ;1;Bộ;5000\n", none)
+	file := strings.NewReplacer("[", `<td rowspan="2">`, "(", "<td>", ")", "</td>").Replace("<html><table>" +
+		`<tr>[Người yêu cầu)[Giấy tờ)[Số bản)[Đơn vị tính)<td colspan="2">Số)</tr><tr>(tiền)(trang)</tr>` +
+		"<tr>(Lê Thử)(Học bạ)(1)(Bộ)(5000)</tr></table></html>")
+	testkit.Equal(t, "rows", o.take("copies", file, none), "0 1 0 0")
+	testkit.Equal(t, "fees", o.all("copies", "Phi"), "[5000]")
+}

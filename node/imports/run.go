@@ -85,7 +85,7 @@ func (j Job) Run(ctx context.Context, sink Sink) (*Report, error) {
 	s := &saver{converter: v, sink: sink, report: newReport(j.Collection)}
 	s.report.Notes, s.report.Learned = v.notes(), v.learned
 	if j.Mapping == nil {
-		v.former = v.basicReader()
+		v.former, v.otherwise = v.basicReader(), v.otherReaders()
 	}
 	total, sum, err := v.survey(ctx, s.report)
 	if err != nil {

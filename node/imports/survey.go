@@ -71,6 +71,10 @@ func (v *converter) survey(ctx context.Context, report *Report) (rows int, sum u
 		}
 		v.observeDates(row)
 		v.observeNumbers(row)
+		for _, other := range v.otherwise {
+			other.observeDates(row)
+			other.observeNumbers(row)
+		}
 		v.observeCommune(row)
 		if row.Unended {
 			return v.unended(row, report)

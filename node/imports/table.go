@@ -27,14 +27,15 @@ type table struct {
 	unread   []string       // the other sheets that aren't empty
 	basic    bool           // it is read by the first release's rules
 
-	choice       listrows.SheetChoice
-	isUnattended bool        // nobody is shown the layout
-	wasChosen    bool        // a person chose its sheet
-	head         []sheet.Row // the sheet's first rows
-	headerRows   []sheet.Row // all rows of the header, once they are stacked
-	paths        [][]string  // by column: its headings in those rows, from the top down
-	leftovers    leftovers
-	unsure       map[string]bool // wanted columns that were found by a vague heading, or by one of two alike
+	choice            listrows.SheetChoice
+	isUnattended      bool        // nobody is shown the layout
+	wasChosen         bool        // a person chose its sheet
+	head              []sheet.Row // the sheet's first rows
+	headerRows        []sheet.Row // all rows of the header, once they are stacked
+	paths             [][]string  // by column: its headings in those rows, from the top down
+	isStackedByLayout bool        // its words alone would have given a lower header
+	leftovers         leftovers
+	unsure            map[string]bool // wanted columns that were found by a vague heading, or by one of two alike
 }
 
 // lexicon maps normalised headings to the wanted columns that they may name.
@@ -143,7 +144,7 @@ func findTable(book *sheet.Book, l lexicon, chosen Choices, basic bool) (*table,
 		if len(head) == 0 {
 			continue
 		}
-		t := l.tableIn(head, choice.Header, basic)
+		t := l.tableIn(head, choice, basic)
 		t.sheet, t.head, t.basic, t.choice, known[s.Name] = s, head, basic, choice, len(t.columns)
 		if best == nil || t.worth() > best.worth() {
 			best = t
@@ -172,10 +173,10 @@ func findTable(book *sheet.Book, l lexicon, chosen Choices, basic bool) (*table,
 
 func (t *table) worth() int { return 2*len(t.columns) + min(1, len(t.sample)) }
 
-// tableIn finds the table in head, a sheet's first rows. Its header is row number said if given, else the row with the
+// tableIn finds the table in head, a sheet's first rows. Its header is the chosen row if any, else the row with the
 // most known headings, else the first that fills most columns. basic selects the first release's rules.
-func (l lexicon) tableIn(head []sheet.Row, said int, basic bool) *table {
-	widest := 0
+func (l lexicon) tableIn(head []sheet.Row, choice listrows.SheetChoice, basic bool) *table {
+	widest, said := 0, choice.Header
 	for _, row := range head {
 		widest = max(widest, len(row.Filled()))
 	}
@@ -191,13 +192,32 @@ func (l lexicon) tableIn(head []sheet.Row, said int, basic bool) *table {
 			t, at = next, i
 		}
 	}
+	isData := slices.Contains(choice.TakeRows, head[at].Number) && (at == 0 || !headsGroups(head[at-1], head[at], true))
 	if t.columns == nil {
-		if t = l.headed(head[at], sheet.Row{}, basic); slices.ContainsFunc(head[at].Filled(), dataLike.MatchString) {
-			t, at = l.headed(sheet.Row{Cells: make([]sheet.Cell, len(head[at].Cells))}, sheet.Row{}, basic), at-1
-		}
+		t = l.headed(head[at], sheet.Row{}, basic)
+		isData = isData || slices.ContainsFunc(head[at].Filled(), dataLike.MatchString) || !basic && recurs(head[at:])
+	}
+	if isData {
+		t, at = l.headed(sheet.Row{Cells: make([]sheet.Cell, len(head[at].Cells))}, sheet.Row{}, basic), at-1
 	}
 	t.sample = slices.Clone(head[at+1:])
 	return t
+}
+
+// recurs reports whether the first row has a number, and a value that most other rows have too.
+func recurs(rows []sheet.Row) bool {
+	for i, first := range rows[0].Cells {
+		same := 0
+		for _, row := range rows[1:] {
+			if c := row.At(i); c.Text != "" && c.Text == first.Text && !c.Repeated {
+				same++
+			}
+		}
+		if 2*same > len(rows) && !couldBeHeadings(rows[0]) {
+			return true
+		}
+	}
+	return false
 }
 
 var dataLike = lazyregexp.New(`^\d[\d/. :-]{5,}$`)

@@ -158,11 +158,11 @@ var columnCode = lazyregexp.New(`^\(?(?:\p{Lu}{1,3}|[a-z])\d?\)?$`)
 // numbersColumns reports whether the row below the headings is a looser legend: it has only codes such as "MS", and
 // small numbers that rise, although columns may have been deleted since.
 func numbersColumns(texts []string) bool {
-	last, numbers := 0, 0
+	last, numbers := -1, 0
 	for _, text := range texts {
 		text, _, _ = strings.Cut(text, "=")
 		n, err := strconv.Atoi(strings.Trim(text, "()[]- "))
-		if err == nil && n > last && n <= last+1+numbers/2 {
+		if err == nil && n > last && n <= max(last, 0)+1+numbers/2 {
 			last, numbers = n, numbers+1
 		} else if !columnCode.MatchString(text) {
 			return false

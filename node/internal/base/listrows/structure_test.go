@@ -43,6 +43,10 @@ func TestArithmeticFindsTheStructureOrAsks(t *testing.T) {
 		{"a word that may end a section", people, "|Đã chết\n1|An|Hạ|1\n|Còn lại\n2|Bé|Hạ|1",
 			"Cduu", "row 4 " + unlike},
 		{"keys below the headings", works, "no|name|amount\n1|Mố|10\n2|Dầm|20", "H..", ""},
+		{"a legend from zero", works, "0|1|2\n1|Mố|10", "H.", ""},
+		{"a further table's title", flat, "Mố|10\n\nZơ\n" + flat + "\nKè|7", ".RH.", "row 4 is left out"},
+		{"a ledger", "Loại|Số|Diễn giải|Ngày|TK", "||Đầu kỳ\n222|A|Phí|1/2/2026|321\n222|||2/2/2026|111\n" +
+			"5|B|Phí|3/2/2026|7\n||Cuối kỳ", "C...C", "row 4 " + unlike},
 		{"a legend with gaps", assets, "A|B|1|2|4|5\nT1|Bàn|1/2/2026|2|50|100", "H.", ""},
 		{"signatures in unknown words", people, two + "|Zơ||11\n|Kru||Blô\n|Vi A||Vi B", "..TFF", "row 4 is left out"},
 		{"a book of assets", assets, "Bộ phận: Một|||6||470\nLoại: Gỗ|||5||190\nT1|Bàn|1/2/2026|2|50|100\n" +

@@ -57,15 +57,15 @@ func (c *Classifier) PassOver(row int) {
 }
 
 type question struct {
-	format node.Text
-	rows   rowNumbers
+	text node.Text
+	rows rowNumbers
 }
 
-// Ask adds an importer's own question about a row. The format has one %s, for all the rows that it is asked about.
-func (c *Classifier) Ask(row int, format node.Text) {
-	i := slices.IndexFunc(c.questions, func(q question) bool { return q.format == format })
+// Ask adds an importer's own question about a row. The text follows the numbers of all such rows.
+func (c *Classifier) Ask(row int, text node.Text) {
+	i := slices.IndexFunc(c.questions, func(q question) bool { return q.text == text })
 	if i < 0 {
-		i, c.questions = len(c.questions), append(c.questions, question{format: format})
+		i, c.questions = len(c.questions), append(c.questions, question{text: text})
 	}
 	c.questions[i].rows.add(row)
 }
@@ -75,7 +75,7 @@ func (c *Classifier) Summary() (s Summary) {
 	differences, agreeing, unchecked := c.compareTotals()
 	s.Warnings = slices.Concat(differences, c.doubts(), c.warnings())
 	for _, q := range c.questions {
-		s.Warnings = q.rows.tell(s.Warnings, q.format.VI, q.format.EN)
+		s.Warnings = append(s.Warnings, node.Textf("dòng %s %s", "row %s %s", q.rows, q.text))
 	}
 	s.Agreeing = agreeing.tell(nil, "số tổng ở dòng %s khớp với các dòng dữ liệu",
 		"the totals in row %s agree with the rows of data")

@@ -15,6 +15,7 @@ const stepsPerLine, baseSteps = 200, 2_000_000
 type tally struct {
 	columns             []columnTally
 	rows, plain, stored int // all entries, those that don't stand apart, and those that will be stored
+	bare                int // those that stand apart without a number, and so make no sum more likely
 }
 
 type columnTally struct {
@@ -27,6 +28,8 @@ type columnTally struct {
 func (t *tally) add(l *line) {
 	if t.rows++; !l.isApart {
 		t.plain++
+	} else if len(l.amounts) == 0 {
+		t.bare++
 	}
 	if !l.isOmitted {
 		t.stored++
@@ -166,10 +169,10 @@ func (o *outline) sumAt(i, direction int) (best sum) {
 		n := t.matches(l)
 		fits := n == len(l.amounts)
 		if l.isApart {
-			fits = !o.isPlain(j+direction) && (t.rows > 1 || t.plain > 0 && 2*n > len(l.amounts))
+			fits = !o.isPlain(j+direction) && (t.rows-t.bare > 1 || t.plain > 0 && 2*n > len(l.amounts))
 		}
 		if fits && n > best.columns {
-			best = sum{j - i, t.rows, n}
+			best = sum{j - i, t.rows - t.bare, n}
 		}
 		if open := o.reachable(l, t); open <= best.columns || !l.isApart && open < len(l.amounts) {
 			break

@@ -90,6 +90,21 @@ func (c *Classifier) Store(row, column int, value float64) {
 	}
 }
 
+// SummedColumns returns the columns in which both the entries and a total have numbers other than years.
+func (c *Classifier) SummedColumns() (columns []int) {
+	o := newOutline(c.lines, len(c.Headings))
+	for _, l := range o.all(down) {
+		for _, a := range l.amounts {
+			all := o.whole.columns[a.column]
+			isSum := (l.kind == Total || l.reach != 0) && all.numbers > 0 && a.written >= all.least && !all.holdsYears()
+			if isSum && !slices.Contains(columns, a.column) {
+				columns = append(columns, a.column)
+			}
+		}
+	}
+	return columns
+}
+
 // verdict is the result of comparing a total with some rows. With neither field set, nothing could be compared.
 type verdict struct {
 	agrees      bool

@@ -25,7 +25,7 @@ func (o *outline) settleTheRest() {
 			}
 		case i > end && isBare && (o.isNumbered || o.isThin(l)) && o.lacksAmounts(l):
 			l.kind = Foot
-		case !o.isNumbered && (i < first || beginsBare) && i < last && o.isBare(l) && o.isThin(l) && o.lacksAmounts(l):
+		case !o.isNumbered && (i < min(first, last) || beginsBare) && o.isBare(l) && o.isThin(l) && o.lacksAmounts(l):
 			l.kind, l.doubt, beginsBare = Section, isLeftInDoubt, true
 		case l.isApart && !isBare && o.isThin(l) && (i > end || i < first && end < len(o.lines)):
 			l.kind, l.doubt = Remark, isLeftInDoubt // such as an opening balance
@@ -70,6 +70,8 @@ func (o *outline) findBareHeadings() {
 			if o.isPlain(i-1) && !o.isPlain(i+1) { // It may also be the last entry of the group above.
 				l.doubt = isLeftInDoubt
 			}
+		case o.isBare(l) && i > 0 && o.lines[i-1].number < l.number-1 && o.at(i+1) != nil && o.at(i+1).kind == Heading:
+			l.kind, l.doubt = Remark, isLeftInDoubt // the title of a further table
 		case !l.kind.IsFrame():
 			begins, allNumbered = l.isFirst, allNumbered && (l.depth > 0 || o.isBare(l))
 		case l.kind != Section:

@@ -121,7 +121,7 @@ function Rows({ sheet, choice, change }: RowsProps) {
           size="xs"
           className={css.number}
           label={capital(t('sheets.row', { row: row.number }))}
-          disabled={row.number <= top || sheet.left_out !== undefined}
+          disabled={row.number < top || sheet.left_out !== undefined}
           checked={isTaken(row) && sheet.left_out === undefined}
           onChange={() => set([row], !isTaken(row))}
         />

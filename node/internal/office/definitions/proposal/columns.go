@@ -165,7 +165,7 @@ func sentenceCase(text string) string {
 }
 
 func isBlank(c sheet.Cell) bool {
-	return strings.Trim(c.Text, "-–—") == "" || c.Kind == sheet.Failed
+	return strings.Trim(c.Text, "-–—.…") == "" || c.Kind == sheet.Failed
 }
 
 // filled returns the cells that have a value.

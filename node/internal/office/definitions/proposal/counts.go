@@ -18,8 +18,8 @@ const (
 var (
 	nouns = lazyregexp.New(`(?:^| )(hộ|học sinh|trẻ|cơ sở|công trình|trường|tuyến)(?: |$)`)
 	// notAdded matches the folded labels of numbers whose sum means nothing.
-	notAdded = lazyregexp.New(`^(?:tuoi|lop|don gia|muc|khoang cach|nang suat|do|diem|thang)\b|` +
-		`^so(?: den| di)?$|\b(?:binh quan|ty le|id|code|key)\b`)
+	notAdded = lazyregexp.New(`^(?:tuoi|lop|muc|khoang cach|nang suat|do|diem|thang)\b|` +
+		`^so(?: den| di)?$|\b(?:don gia|binh quan|ty le|id|code|key)\b`)
 )
 
 // countsOf proposes the number of records, split by the first choice, the shares of what was ticked, and sums.

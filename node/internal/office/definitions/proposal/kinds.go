@@ -118,6 +118,12 @@ func hasFraction(c sheet.Cell) bool {
 	return ok && unit == "" && (n != math.Trunc(n) || strings.HasSuffix(c.Shown, "%"))
 }
 
+// isBillions reports whether a number is too large for a decimal field. Offices measure only money in such numbers.
+func isBillions(c sheet.Cell) bool {
+	n, _, ok := numberIn(c)
+	return ok && n >= 1e9
+}
+
 // hasCurrency reports whether a cell names a unit of money. "5K" alone may be a class or a house.
 func hasCurrency(c sheet.Cell) bool {
 	_, unit, ok := numberIn(c)
@@ -227,6 +233,8 @@ func (c *column) kindOfNumbers(cells []sheet.Cell) (kind, bool) {
 	}
 	c.unit = unit
 	switch {
+	case unit == "" && slices.ContainsFunc(bare, hasFraction) && slices.ContainsFunc(bare, isBillions):
+		return kindMoney, true
 	case units.IsMeasure(unit), decimalWords.MatchString(c.words), slices.ContainsFunc(bare, hasFraction):
 		return kindDecimal, true
 	case nearlyAll(bare, matching(yearNumber)) && unit == "" && !countWords.MatchString(c.words):

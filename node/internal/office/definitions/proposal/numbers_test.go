@@ -4,6 +4,8 @@ import (
 	"os"
 	"testing"
 
+	"github.com/xuri/excelize/v2"
+
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
@@ -16,4 +18,12 @@ func TestThreeDecimalsAndEqualRowsAreAllAddedUp(t *testing.T) {
 		d := proposalOf(t, content).Definition
 		testkit.Equal(t, name, []any{d.Fields[len(d.Fields)-1].Type, results(try(t, d, content))}, want)
 	}
+}
+
+func TestBillionsWithFractionsAreRoundedAmounts(t *testing.T) {
+	f := excelize.NewFile()
+	testkit.Check(t, f.SetSheetRow("Sheet1", "A1", &[]any{"STT", "Tên", "Nợ"}))
+	testkit.Check(t, f.SetSheetRow("Sheet1", "A2", &[]any{1, "Quỹ", 1_200_000_000.75}))
+	_, sum := proposeAndTry(t, province(t, smallPacks), testkit.Must(f.WriteToBuffer()).Bytes())
+	testkit.Equal(t, "the sum", sum, "1200000001")
 }

@@ -66,3 +66,21 @@ func TestAHeadingThatCountsThingsIsNoAmount(t *testing.T) {
 	proposed := testkit.Must(province(t, smallPacks).Propose(t.Context(), list))
 	testkit.Equal(t, "the unit", proposed.Definition.Fields[1].Unit, "đơn")
 }
+
+func TestAProposedRegisterGetsItsListsAmounts(t *testing.T) {
+	cfg := province(t, smallPacks)
+	for _, c := range []struct {
+		name, list, want string
+		take             []int
+	}{
+		{"a heading like a letterhead", "STT|Tên|Đơn vị tính|Xin||Duyệt\n|||Đơn giá|Thành tiền|Đơn giá|Thành tiền\n" +
+			"1|Bàn|Cái|4000|8000|3000|6000", "1 6000", nil},
+		{"no headings", "Gạo|kg|15\nNgô|kg|21\nSắn|kg|7", "3 43", nil},
+		{"she says that there are none", "Gạo|15\nNgô|21", "2 36", []int{1}},
+		{"a missing value", "STT|Tên|Số vụ\n1|Hạ|..\n2|Đông|7", "2 7", nil},
+	} {
+		file := []byte(strings.ReplaceAll(c.list, "|", ";") + "\n")
+		trial, sum := proposeAndTry(t, cfg, file, listrows.SheetChoice{TakeRows: c.take})
+		testkit.Equal(t, c.name, fmt.Sprint(trial.Rows, " ", sum), c.want)
+	}
+}

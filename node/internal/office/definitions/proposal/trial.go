@@ -98,7 +98,8 @@ func Try(ctx context.Context, d definitions.Definition, pack *schema.Pack, list 
 func fieldOf(d definitions.Definition, preview *imports.Preview, named string) int {
 	for _, f := range d.Fields {
 		fills := func(c imports.Proposal) bool {
-			return c.Field == f.Name && strings.HasPrefix(named+"+", c.Heading+"+")
+			return c.Field == f.Name &&
+				(strings.HasPrefix(named+"+", c.Heading+"+") || named == c.Heading+" ("+c.Letter+")")
 		}
 		if f.Label == named || slices.ContainsFunc(preview.Columns, fills) {
 			return f.ID
