@@ -24,31 +24,30 @@ var footWords = lazyregexp.New(`^(ghi chu|luu y|chu y|huong dan|noi nhan|nguoi (
 // signWords are found only in a block of signatures, and not among a list's headings.
 var signWords = lazyregexp.New(`^(nguoi lap( bieu)?|thu truong.*|chu tich.*|(tm|kt) .*)$|\b(ghi ro|dong dau)\b`)
 
-// WithListRows returns a template in which each table that has only headings is followed by blank rows. Any other
-// template is returned as it is.
+// WithListRows returns a template in which each table that has only headings is followed by blank rows. It also
+// rules the rows under ruled headings if the template has no other table, and writes a column's number 0 as "(0)". Any
+// other template is returned as it is.
 func WithListRows(content []byte) ([]byte, error) {
 	f, err := Read(content, nil)
 	if err != nil {
 		return nil, err
 	}
-	lists := f.bareLists()
-	if len(lists) == 0 {
-		return content, nil
-	}
-	file, err := open(f.content)
-	if err != nil {
-		return nil, unreadable()
-	}
-	for _, b := range slices.Backward(lists) { // so that inserted rows move no list that is still to come
-		if err := b.addRows(file); err != nil {
-			return nil, unreadable()
+	if repairs := f.repairs(); len(repairs) > 0 {
+		if content, err = f.repaired(repairs); err != nil {
+			return nil, err
+		}
+		if f, err = Read(content, nil); err != nil {
+			return nil, err
 		}
 	}
-	out, err := file.WriteToBuffer()
-	if err != nil {
-		return nil, unreadable()
+	var additions []repair
+	for _, b := range slices.Backward(f.bareLists()) { // so that inserted rows move no list that is still to come
+		additions = append(additions, b.addRows)
 	}
-	return out.Bytes(), nil
+	if len(additions) == 0 {
+		return content, nil
+	}
+	return f.repaired(additions)
 }
 
 // bareLists returns the blocks that are headings without any row to fill in.
@@ -132,7 +131,7 @@ func (b *block) addRows(file *excelize.File) error {
 	for col := b.left; col <= b.right; col = max(col, b.at(b.body-1, col).right) + 1 {
 		heading := b.at(b.body-1, col)
 		if !heading.boxed {
-			err = errors.Join(err, b.rule(file, area{b.top, col, first - 1, heading.right}))
+			err = errors.Join(err, b.rule(file, area{b.top, col, first - 1, heading.right}, false))
 		}
 		err = errors.Join(err, b.addColumn(file, area{first, col, first + addedRows - 1, heading.right}))
 	}
@@ -142,7 +141,7 @@ func (b *block) addRows(file *excelize.File) error {
 // addColumn makes the blank cells under one heading. The first column is numbered or dotted, since a reader finds a
 // sheet's end by its texts.
 func (b *block) addColumn(file *excelize.File, a area) error {
-	err := b.rule(file, a)
+	err := b.rule(file, a, true)
 	for row := a.top; row <= a.bottom; row++ {
 		if a.right > a.left {
 			err = errors.Join(err, file.MergeCell(b.name, address(row, a.left), address(row, a.right)))
@@ -156,9 +155,9 @@ func (b *block) addColumn(file *excelize.File, a area) error {
 	return err
 }
 
-// rule gives cells borders, and keeps the rest of their style, such as a column's format for dates. It unlocks those
-// under the headings, in case the sheet is protected.
-func (b *block) rule(file *excelize.File, a area) error {
+// rule gives cells borders, and keeps the rest of their style, such as a column's format for dates. It unlocks inputs,
+// in case the sheet is protected.
+func (b *block) rule(file *excelize.File, a area, areInputs bool) error {
 	for row := a.top; row <= a.bottom; row++ {
 		from, to := address(row, a.left), address(row, a.right)
 		id, err := file.GetCellStyle(b.name, from)
@@ -171,7 +170,7 @@ func (b *block) rule(file *excelize.File, a area) error {
 		for _, side := range []string{"left", "right", "top", "bottom"} {
 			style.Border = append(style.Border, excelize.Border{Type: side, Color: "000000", Style: 1})
 		}
-		if row >= b.body {
+		if areInputs {
 			style.Protection = &excelize.Protection{Locked: false}
 		}
 		if id, err = file.NewStyle(style); err != nil {

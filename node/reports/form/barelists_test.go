@@ -60,13 +60,13 @@ func TestHeadingsAwayFromTheFirstColumnsBecomeAList(t *testing.T) {
 func TestTemplatesWithoutBareHeadingsStayAsTheyAre(t *testing.T) {
 	const table = "!Việc|Số\n|Sinh|\n"
 	for name, template := range map[string][]byte{
-		"the disaster form":    must(stock.Disaster()),
-		"a list with a row":    drawn("!STT|Họ và tên|Số tiền\n|||"),
-		"ruled signatures":     drawn(table + "\n|Người lập biểu|Kế toán|Chủ tịch"),
-		"ruled questions":      drawn("|Người báo cáo:|Điện thoại:|Ngày:\n\n" + table),
-		"a total to fill in":   drawn("!Nội dung|Số hộ|Số khẩu\n|Tổng số||"),
-		"rows without borders": drawn("!TT|Việc|Số\n1|Sinh|"),
-		"rows after a gap":     drawn("!TT|Việc|Số\n\n|1||\n|2||"),
+		"the disaster form":  must(stock.Disaster()),
+		"a list with a row":  drawn("!STT|Họ và tên|Số tiền\n|||"),
+		"ruled signatures":   drawn(table + "\n|Người lập biểu|Kế toán|Chủ tịch"),
+		"ruled questions":    drawn("|Người báo cáo:|Điện thoại:|Ngày:\n\n" + table),
+		"a total to fill in": drawn("!Nội dung|Số hộ|Số khẩu\n|Tổng số||"),
+		"a legend":           drawn(table + "\n!TT|Việc|Số\n1|Sinh|"),
+		"rows after a gap":   drawn("!TT|Việc|Số\n\n|1||\n|2||"),
 	} {
 		if !bytes.Equal(must(WithListRows(template)), template) {
 			t.Errorf("%s was changed", name)

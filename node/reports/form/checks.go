@@ -3,6 +3,7 @@ package form
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"math"
 	"slices"
 	"strconv"
@@ -123,7 +124,9 @@ func (b *block) addends(t *Table, col int, inputs map[Ref]*Input) (parts []Ref) 
 		}
 		outer = math.MaxInt
 		in := inputs[b.ref(c)]
-		if b.totals(row) || in != nil && (in.Kind != Number || in.Commune != "") {
+		inCapitals := cell{area: c.area, formula: strings.ToUpper(c.formula)}
+		isSubtotal := b.totals(row) || inCapitals.addsRows() && b.line(row+1).depth <= l.depth
+		if isSubtotal || in != nil && (in.Kind != Number || in.Commune != "") {
 			return nil
 		}
 		if (in != nil || c.number) && c.top == row {
@@ -195,7 +198,7 @@ func (b *block) equations() map[int][]equation {
 
 // Findings returns the cells that are outside the limits of their validation, counts below zero, larger than the whole
 // of which they are a part, or not the sum that their column's number or their row of totals states. It also returns
-// the rows of totals that were typed into a list.
+// the rows of totals that were typed into a list, and the sums that miss a row of theirs.
 func (b *Book) Findings() (all []Finding) {
 	cells := map[Ref]*Input{}
 	for _, in := range append(b.form.expand(b.form.sums, b.values), b.form.Inputs(b.values)...) {
@@ -235,6 +238,28 @@ func (b *Book) Findings() (all []Finding) {
 		}
 		for rel.whole.Extra = 0; rel.whole.Extra <= last; rel.whole.Extra++ {
 			b.test(rel, cells[rel.whole], point)
+		}
+	}
+	return append(all, b.shortSums()...)
+}
+
+// shortSums returns the sums of lists whose formulas leave out a row that has a number.
+func (b *Book) shortSums() (all []Finding) {
+	sums, missed := map[Ref]float64{}, map[Ref]*Input{}
+	for _, in := range b.form.Inputs(b.values) {
+		if n, _ := b.shown[in.Ref].(float64); n != 0 && in.Kind == Number && in.Table.Grows() && in.Table.total > 0 {
+			under := Ref{Sheet: in.Sheet, Row: in.Table.total, Col: in.Col}
+			if sums[under] += n; !in.summed {
+				missed[under] = in
+			}
+		}
+	}
+	for _, r := range slices.SortedFunc(maps.Keys(missed), Ref.compare) {
+		if n, ok := b.shown[r].(float64); ok && b.form.cell(r).addsRows() && significant(n) != significant(sums[r]) {
+			all = append(all, Finding{r, missed[r].Name(), node.Textf(
+				"công thức của biểu bỏ sót dòng: ô tổng là %s, nhưng các dòng cộng lại là %s",
+				"the form's formula leaves out a row: the total is %s, but the rows add up to %s",
+				FormatNumber(n), FormatNumber(sums[r]))})
 		}
 	}
 	return all

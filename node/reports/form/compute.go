@@ -375,7 +375,7 @@ func (c *calculator) aggregate(e *expression, at Ref) any {
 		if u, ok := arg.value.(span); e.op == "SUBTOTAL" && ok {
 			cells, _ := c.cells(u, at)
 			for i, r := range cells[:min(len(cells), len(values))] {
-				if strings.Contains(c.formulas[r], "SUBTOTAL(") {
+				if strings.Contains(strings.ToUpper(c.formulas[r]), "SUBTOTAL(") {
 					values[i] = nil
 				}
 			}

@@ -56,7 +56,7 @@ type Input struct {
 	Mark    string // the clerk's correction, if any
 
 	whole, percent, formatted bool
-	amountByUnit              bool     // only a large unit, such as ha, keeps it from being a count
+	amountByUnit              bool     // only a unit such as ha keeps it from being a count
 	unnamed                   bool     // the commune names its row
 	goal                      bool     // the template has a target here: see Retyped
 	prefix                    string   // the words before the dots that the answer replaces

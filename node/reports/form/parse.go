@@ -14,7 +14,7 @@ type expression struct {
 	value any // a float64, a string or a span
 }
 
-var token = lazyregexp.New(`^(?:"(?:[^"]|"")*"|[A-Z]+\(|` +
+var token = lazyregexp.New(`^(?:"(?:[^"]|"")*"|[A-Za-z]+\(|` +
 	`(?:(?:'[^']+'|[\pL\d_.]+)!)?\$?[A-Z]{1,2}\$?\d+(?::\$?[A-Z]{1,2}\$?\d+)?\b|` +
 	`\d*\.?\d+|TRUE|FALSE|<>|<=|>=|[-+*/^&=<>%(),])`)
 
@@ -96,7 +96,7 @@ func (p *parser) operand() *expression {
 		e = p.binary(0)
 		p.failed = p.take(" ) ") == "" || p.failed
 	case strings.HasSuffix(first, "("):
-		e.op, e.args = strings.TrimSuffix(first, "("), p.arguments()
+		e.op, e.args = strings.ToUpper(strings.TrimSuffix(first, "(")), p.arguments()
 		takes, known := arity[e.op]
 		p.failed = p.failed || !known || len(e.args) < takes[0] || len(e.args) > takes[1]
 	default:

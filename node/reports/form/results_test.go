@@ -45,7 +45,7 @@ func TestProposalsLeaveRealAmountsAlone(t *testing.T) {
 		"!Lớp|Khá|Trung bình\n|Một||":                                  "B2=n|C2=n",
 		"!Việc|Mức độ 3|Mức IV|Xếp loại trung bình\n|Một|||":           "B2=n|C2=n|D2=n",
 		"!Việc|Mức 1 (đồng)|Mức vay|Nhiệt độ trung bình\n|Một|||":      "B2=r|C2=r|D2=r",
-		"!Việc|ĐVT|Số\n|Mức độ toàn trình|Hồ sơ|":                      "C2=n",
+		"!Việc|ĐVT|Kỳ\n|Mức độ toàn trình|Hồ sơ|":                      "C2=n",
 		"!Việc|ĐVT|Số\n|Có mức sống trung bình|Hộ|\n|Lúa|tấn/năm|":     "C2=n;n",
 		"!Việc|Số lượng\n|Số hộ có mức sống trung bình|\n|Tuổi TB|":    "B2=n;r",
 		"!Việc|ĐVT|Số\n|Số căn cước đã cấp|Thẻ|":                       "C2=n",

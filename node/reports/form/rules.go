@@ -280,6 +280,11 @@ func (s *rules) ofOperation(e *expression, args []nature, at Ref) nature {
 	case "*", "SUMPRODUCT":
 		return productOf(args)
 	case "/":
+		// A divisor such as 1-margin or 1+tax has no unit, so an amount stays one.
+		if by := e.args[1]; args[0].rule.added() && args[1].rule == unadded && (by.op == "+" || by.op == "-") &&
+			by.args[0].value == 1.0 {
+			return nature{byResult, mayBeRate}
+		}
 		return quotientOf(args[0].rule.asNumber(), args[1].rule.asNumber())
 	case "ROUND", "ROUNDUP", "ROUNDDOWN", "INT", "ABS", "^", "IFERROR", "VALUE":
 		return nonlinear(args...)

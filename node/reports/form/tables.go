@@ -49,7 +49,8 @@ type block struct {
 	body    int // its first row under the headings
 	columns map[int]*column
 
-	stated *[]units.Unit // by the lines above it; nil until they are read
+	unitsAfter int           // a column of units that stands after the inputs, or 0
+	stated     *[]units.Unit // by the lines above it; nil until they are read
 }
 
 type column struct {
@@ -186,7 +187,9 @@ func (b *block) assignRoles() {
 			k.units = b.first(label) > 0 && b.holdsUnits(col, rows)
 			k.role = label
 		default:
-			k.role = given
+			if k.role = given; b.holdsUnits(col, rows) {
+				b.unitsAfter = col
+			}
 		}
 	}
 }
@@ -403,6 +406,7 @@ func (b *block) input(t *Table, c *cell, path []line) *Input {
 	}
 	in.refineType(c)
 	in.setUnitApart(path)
+	b.takeUnitAfter(in)
 	b.proposeByUnit(in)
 	return in
 }

@@ -126,6 +126,19 @@ func (in *Input) setUnitApart(path []line) {
 	in.Section, in.Labels = nameRow(path)
 }
 
+// takeUnitAfter gives an input the unit that stands after it in its row.
+func (b *block) takeUnitAfter(in *Input) {
+	c := b.at(in.Row, b.unitsAfter)
+	if in.Table.Shape != Fixed || in.Unit != "" || in.Col >= b.unitsAfter || !c.worded() {
+		return
+	}
+	in.former = cmp.Or(in.former, &rowName{in.Section, in.Unit, in.Labels})
+	if in.Unit = oneLine(c.text); in.Type == TypeCount && in.isMeasured() {
+		in.setType(TypeAmount)
+		in.amountByUnit = true
+	}
+}
+
 // WithFormerNames returns the form with its rows named as the first release named them. Requests of that time are
 // filled by a guess from those names, which must not change.
 func (f *Form) WithFormerNames() *Form {

@@ -58,6 +58,7 @@ func TestAStatedUnitBeatsAWordInAName(t *testing.T) {
 		{row + "Gà, vịt, ngan|con|", "1,255 con", "1255"},
 		{"!Việc|Gà, vịt, ngan (con)\n|Tiêm|", "1,255 con", "1255"},
 		{row + "Được vay vốn|hộ|", "1,255", "1255"},
+		{"!Việc|Kết quả|Đơn vị\n|Trâu||Con", "4,250", "4250"},
 		{"!Việc|Số người|<\n!^|Nam|Nữ\n|Khám||", "4,255", "4255"},
 		{"!Việc|ĐVT|Kinh phí\n|Được vay|hộ|", "1,255", "1,255"},
 		{"!Việc|ĐVT|Thành tiền (nghìn)\n|Gà|con|", "1,255 nghìn", "1,255"},
