@@ -12,7 +12,6 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node/reports"
-	"github.com/vungxa/vungxa/node/reports/form"
 )
 
 const keptCitizen = "Nông Văn Mẫu"

@@ -79,8 +79,8 @@ var wordings = map[string][]wording{
 		when(`.*`, "đã quyết định về thiên tai: $0", "decided on a disaster: $0"),
 	},
 	acts.ReportSum: {
-		when(`không cộng (“.*”) (?:trong|của)[^“]*(“.*”)`, "đã chọn $0", "switched off the sum of $1 in $2"),
-		when(`cộng lại (“.*”) (?:trong|của)[^“]*(“.*”)`, "đã chọn $0", "switched the sum of $1 in $2 on again"),
+		when(`không cộng (“.*”) trong (“.*”)`, "đã chọn $0", "switched off the sum of $1 in $2"),
+		when(`cộng lại (“.*”) trong (“.*”)`, "đã chọn $0", "switched the sum of $1 in $2 on again"),
 		when(`.*`, "đã đổi cách cộng một báo cáo: $0", "changed what a report adds up: $0"),
 	},
 	acts.Merger: {
