@@ -2,7 +2,7 @@
 export const layoutVi = {
   title: 'Trang tính và các dòng',
   questions: 'Cần xem lại trước khi tiếp tục',
-  questionsHint: 'Hãy chọn hoặc bỏ chọn các dòng bên dưới, hoặc sửa tệp rồi chọn lại.',
+  questionsHint: 'Hãy chọn hoặc bỏ chọn các dòng bên dưới, xem lại các cột và kiểu của cột, hoặc sửa tệp rồi chọn lại.',
   accept: 'Tôi đã xem và chấp nhận các điểm này',
   sheet: 'Trang “{{name}}”',
   leftOut: 'Không đọc, vì {{why}}.',
@@ -37,7 +37,8 @@ export const layoutVi = {
 export const layoutEn: typeof layoutVi = {
   title: 'Sheets and rows',
   questions: 'Check this before you go on',
-  questionsHint: 'Tick or untick the rows below, or correct the file and choose it again.',
+  questionsHint:
+    'Tick or untick the rows below, check the columns and their types, or correct the file and choose it again.',
   accept: 'I have checked this and accept it',
   sheet: 'Sheet “{{name}}”',
   leftOut: 'It isn’t read, because {{why}}.',
