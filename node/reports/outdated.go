@@ -23,8 +23,8 @@ func (t *Totals) markOutdated(ctx context.Context, up *engine.Engine, asked *rep
 	if !outdated && sent.id != answers.IDOf(asked.own().scope, approval.ID.String()) {
 		return nil
 	}
-	if marked, err := t.deskOf(up).isOutdated(ctx, sent); err != nil || marked == outdated {
-		return err
+	if sent.outdated == outdated {
+		return nil
 	}
 	save := answers.NewSave(t.Province, answers.Update(sent.id, answers.Outdated.Set(outdated)))
 	save.Class = asked.class()
@@ -39,12 +39,4 @@ func (d *Desk) allCached() ([]*report, error) {
 		revision = memo.Revision(revisions, append(Collections(), approvals.Name())...)
 	}
 	return cached(&d.kept, "all", fmt.Sprint(revision), d.all)
-}
-
-func (d *Desk) isOutdated(ctx context.Context, total answer) (bool, error) {
-	record, err := d.Engine.Get(ctx, answersCollection, total.id)
-	if err != nil {
-		return false, err
-	}
-	return answers.Outdated.Get(record.Values), nil
 }
