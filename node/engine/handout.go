@@ -21,6 +21,9 @@ import (
 // A change may give the record's time of entry, by which the rows of one hand-out are known.
 const KeeperHandout = "handout"
 
+// HandoutRestorer is the Save.Officer with which the changes of [Engine.EditedAfterWithdrawal] are saved.
+const HandoutRestorer = "vungxa"
+
 var errNoHandout = node.Errorf(node.Forbidden,
 	"Tỉnh chỉ gửi được danh sách vào sổ do tỉnh tạo và không hạn chế người xem.",
 	"a province can send a list only into a register that it has made, and that isn't restricted")
@@ -128,35 +131,60 @@ type HandoutRecord struct {
 	Touched bool
 	// Withdrawn is set if it is deleted only because the province has taken it back.
 	Withdrawn bool
+	// Returned is set if it was taken back, and exists only because [HandoutRestorer] has restored it.
+	Returned bool
+	// SentStamp keeps the order of hand-outs when the province's clock is set back, which SentMS doesn't.
+	SentStamp crdt.Stamp
 }
 
 // EachHandoutRecord calls f with every record of a province's register.
 func (e *Engine) EachHandoutRecord(c *schema.Collection, f func(HandoutRecord)) error {
-	entered := entryField(c)
 	return e.cfg.Store.View(func(tx *store.Tx) error {
 		return tx.Records(c.ID, func(r *crdt.Record) error {
-			held, err := e.readHeld(tx, c, r)
-			if err != nil {
-				return err
+			record, err := e.readHandout(tx, c, r)
+			if err == nil {
+				f(record)
 			}
-			record := HandoutRecord{Held: held, Touched: e.isWrittenByOffice(r)}
-			if held.Deleted && e.isDeletedByProvince(r) {
-				edits, err := e.editsAfterDeletion(tx, r)
-				if err != nil {
-					return err
-				}
-				record.Withdrawn, record.Deleted = len(edits) == 0, len(edits) == 0 // An edited one is about to return.
-			}
-			for _, w := range r.Cells[entered.ID].Writes {
-				if value, err := entered.Decode(w.Value); err == nil && e.isProvince(w.Dot.Log.Device) {
-					record.SentMS, _ = value.(int64)
-					record.Officer = w.Officer
-				}
-			}
-			f(record)
-			return nil
+			return err
 		})
 	})
+}
+
+// GetHandoutRecord returns one record of a province's register, or the zero value if this machine lacks it.
+func (e *Engine) GetHandoutRecord(c *schema.Collection, id crdt.RecordID) (record HandoutRecord, err error) {
+	err = e.cfg.Store.View(func(tx *store.Tx) error {
+		r, err := tx.Record(c.ID, id)
+		if err == nil && r != nil {
+			record, err = e.readHandout(tx, c, r)
+		}
+		return err
+	})
+	return record, err
+}
+
+func (e *Engine) readHandout(tx *store.Tx, c *schema.Collection, r *crdt.Record) (HandoutRecord, error) {
+	held, err := e.readHeld(tx, c, r)
+	if err != nil {
+		return HandoutRecord{}, err
+	}
+	record := HandoutRecord{Held: held, Touched: e.isWrittenByOffice(r)}
+	if held.Deleted && e.isDeletedByProvince(r) {
+		edits, err := e.editsAfterDeletion(tx, r)
+		if err != nil {
+			return HandoutRecord{}, err
+		}
+		record.Withdrawn, record.Deleted = len(edits) == 0, len(edits) == 0 // An edited one is about to return.
+	}
+	entered := entryField(c)
+	for _, w := range r.Cells[entered.ID].Writes {
+		if value, err := entered.Decode(w.Value); err == nil && e.isProvince(w.Dot.Log.Device) {
+			record.SentMS, _ = value.(int64)
+			record.Officer, record.SentStamp = w.Officer, w.Stamp
+		}
+	}
+	byPerson := func(w crdt.Write) bool { return !isDeletion(w) && w.Officer != HandoutRestorer }
+	record.Returned = !held.Deleted && !slices.ContainsFunc(r.Cells[crdt.FieldExistence].Writes, byPerson)
+	return record, nil
 }
 
 // HandedOutValues returns the values that the province gave a record, whatever an office has made of them.

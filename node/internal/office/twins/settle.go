@@ -144,8 +144,12 @@ func (r *register) keep(ctx context.Context, caller route.Caller, kept, removed 
 			return err
 		}
 	}
+	inherited := r.inherited(kept, removed)
+	if err := r.inheritEdits(inherited, kept, removed); err != nil {
+		return err
+	}
 	last := []engine.Change{
-		{Collection: r.ID, Record: &kept.ID, Seen: kept.Version, Values: r.inherited(kept, removed)},
+		{Collection: r.ID, Record: &kept.ID, Seen: kept.Version, Values: inherited},
 		r.decision(pair{kept, removed}, kept.ID.String()),
 	}
 	if !removed.deleted || removed.Edited {

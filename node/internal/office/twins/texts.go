@@ -30,6 +30,18 @@ var (
 		VI: "Một trong hai bản này đã bị xóa vì trùng, nhưng vẫn còn việc khác gắn với bản đó. Hãy chọn lại.",
 		EN: "One of these two was deleted as a copy, but other records still name it. Choose again.",
 	}
+	correctedMeanwhile = node.Text{
+		VI: "Tỉnh đã rút lại bản 1 trong lúc xã đang sửa bản đó, và đã gửi bản 2. Hiện cả hai đều được tính. " +
+			"Nếu giữ bản 2, những gì xã đã ghi sẽ chuyển sang, trừ các ô đã được sửa ở bản 2.",
+		EN: "The province took copy 1 back while the commune edited it, and has sent copy 2. Both are counted now. " +
+			"If you keep copy 2, it gets the commune's edits, except in the fields that were changed in copy 2.",
+	}
+	withdrawnMeanwhile = node.Text{
+		VI: "Tỉnh đã rút lại dòng này trong lúc xã đang sửa, nên dòng vẫn còn và vẫn được tính. " +
+			"Máy chưa xác định được dòng nào thay cho nó; tỉnh có thể đã sửa tên hoặc gửi cho xã khác.",
+		EN: "The province took this row back while the commune edited it, so it is still counted. " +
+			"No row is known to replace it, but the province may have corrected its name or its commune.",
+	}
 
 	errRestricted = node.Errorf(node.Conflict,
 		"Bản kia hạn chế người xem chặt hơn. Hãy giữ bản đó, hoặc hạn chế bản này như vậy trước.",

@@ -61,7 +61,7 @@ func (s *Service) Findings(ctx context.Context) (all []findings.Finding, err err
 	return all, nil
 }
 
-// register is a collection with natural keys.
+// register is a collection with natural keys, or one into which the province hands out lists.
 type register struct {
 	*schema.Collection
 	engine     *engine.Engine
@@ -75,6 +75,7 @@ type register struct {
 	// cleared has the pairs that are different things, as of the revision clearedAt. They aren't read again.
 	cleared   map[[2]crdt.RecordID]bool
 	clearedAt uint64
+	sent      sentRows
 }
 
 func registersOf(e *engine.Engine, pack *schema.Pack, countsOnly bool) (all []*register) {
@@ -83,7 +84,7 @@ func registersOf(e *engine.Engine, pack *schema.Pack, countsOnly bool) (all []*r
 	}
 	for _, c := range pack.Collections {
 		r := &register{Collection: c, engine: e, keys: naturalkey.Of(c), cleared: map[[2]crdt.RecordID]bool{}}
-		if r.keys == nil {
+		if r.keys == nil && !takesLists(c) {
 			continue
 		}
 		r.countsOnly, r.reads = countsOnly, []string{c.ID, naturalkey.Decisions}
@@ -138,9 +139,11 @@ func (r *register) find(ctx context.Context) (all []findings.Finding, err error)
 		return !known || slices.Contains(changed, ids[0]) || slices.Contains(changed, ids[1])
 	})
 	r.clearedAt = revision
-	candidates, err := r.engine.SharedKeys(r.Collection)
-	if err != nil {
-		return nil, err
+	var candidates [][2]crdt.RecordID
+	if r.keys != nil {
+		if candidates, err = r.engine.SharedKeys(r.Collection); err != nil {
+			return nil, err
+		}
 	}
 	asked := map[[2]crdt.RecordID]bool{}
 	for _, ids := range candidates {
@@ -163,8 +166,9 @@ func (r *register) find(ctx context.Context) (all []findings.Finding, err error)
 			r.cleared[ids] = true
 		}
 	}
-	if r.countsOnly {
-		return all, nil
+	withdrawn, err := r.withdrawn(ctx, asked)
+	if all = append(all, withdrawn...); err != nil || r.countsOnly {
+		return all, err
 	}
 	reopened, err := r.reopened(ctx)
 	return append(all, reopened...), err
@@ -197,12 +201,18 @@ func (r *register) isOpen(ctx context.Context, p pair) (bool, error) {
 	case r.Place == schema.PlaceSettings && reflect.DeepEqual(a, b):
 		return false, nil // It makes no difference which of them applies.
 	}
+	stay, err := r.bothStay(ctx, p)
+	return !stay, err
+}
+
+// bothStay reports whether all who have decided about a pair found its records different.
+func (r *register) bothStay(ctx context.Context, p pair) (bool, error) {
 	id := crdt.RefByKey(p[0].Scope, naturalkey.Decisions, p.key()).ID()
 	decision, err := r.engine.Get(ctx, naturalkey.Decisions, id)
 	if err != nil && !isUnreadable(err) {
 		return false, err
 	}
-	return err != nil || !slices.Equal(choicesIn(decision), []string{naturalkey.Different}), nil
+	return err == nil && slices.Equal(choicesIn(decision), []string{naturalkey.Different}), nil
 }
 
 // choicesIn returns what officers have decided about a pair. There are several choices if they disagreed while apart.

@@ -8,7 +8,8 @@
 // an interrupted attempt, and undoes nobody's work.
 //
 // All rows of one hand-out get the same time of entry, so the records alone say which hand-outs there were. Taking one
-// back deletes the rows that no office has written in (withdraw.go). An edit that arrives later brings its row back.
+// back deletes the rows that no office has written in (withdraw.go). An edit that arrives later brings its row back,
+// and package twins then asks the commune about it.
 package handout
 
 import (

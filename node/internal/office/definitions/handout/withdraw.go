@@ -20,9 +20,6 @@ import (
 // rows that are closer than this belong together.
 const gapMS = 2000
 
-// program is the officer's name on the saves that nobody has made by hand.
-const program = "vungxa"
-
 var errNoHandout = node.Errorf(node.NotFound, "Không có lần gửi này.", "there is no such hand-out")
 
 // Handout is one sending of a list, with what has become of its rows.
@@ -145,8 +142,8 @@ func KeepEdited(e *engine.Engine, pack *schema.Pack, saveIn downlink.SaveIn) loo
 		for _, scope := range slices.Sorted(maps.Keys(edited)) {
 			for changes := range slices.Chunk(edited[scope], imports.MaxBatchRows) {
 				saves = append(saves, engine.Save{
-					Officer: program, Class: crdt.ClassRecords, Keeper: engine.KeeperHandout, Scope: scope,
-					Changes: changes,
+					Officer: engine.HandoutRestorer, Class: crdt.ClassRecords, Keeper: engine.KeeperHandout,
+					Scope: scope, Changes: changes,
 				})
 			}
 		}
