@@ -30,6 +30,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/machine/updater"
 	"github.com/vungxa/vungxa/node/internal/office/books"
 	"github.com/vungxa/vungxa/node/internal/office/cash"
+	"github.com/vungxa/vungxa/node/internal/office/counter"
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
 	"github.com/vungxa/vungxa/node/internal/office/definitions/handout"
 	"github.com/vungxa/vungxa/node/internal/office/definitions/proposal"
@@ -144,6 +145,7 @@ func (d *Daemon) officeParts() []part.Part {
 		d.householdListsPart(),
 		d.staffListPart(),
 		d.officeHandoutsPart(),
+		counter.DaysOffPart(d.engine, d.Pack, d.opts.Now),
 		d.postersPart(),
 		d.heartbeats.OfficePart(),
 		d.officeErrandsPart(),

@@ -60,6 +60,9 @@ func (f *Finder) Find(ctx context.Context, code slipcode.Code) (*Answer, error) 
 	if answer.Office, err = f.office(pack, dossier.Scope, now); err != nil {
 		return nil, err
 	}
+	if !answer.Due.IsZero() && answer.Office.isDayOff(answer.Due) {
+		answer.Due, answer.Closed = time.Time{}, true
+	}
 	if now.Sub(f.newsAt).Abs() > newsFor {
 		machines, err := f.Machines()
 		if err != nil {

@@ -39,6 +39,7 @@ type Answer struct {
 	Due     time.Time // the promised time, in the office's zone; zero if there is none
 	AllDay  bool      // only a day was promised
 	Overdue bool
+	Closed  bool // the promised day is a day off, so Due is left out
 	Office  Office
 	AsOf    time.Time // the province has the office's news up to then; zero if it can't tell
 	Stale   bool      // that was more than a day ago
@@ -49,6 +50,8 @@ type Office struct {
 	Name, Address, Phone string
 	Hours                map[time.Weekday][]due.Span
 	DaysOff              []time.Time // the holidays of the coming week
+
+	calendar *due.Calendar
 }
 
 // Find returns the answer for a code, or nil if the province has none.

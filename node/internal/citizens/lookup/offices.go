@@ -4,7 +4,6 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/node/due"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/memo"
@@ -102,16 +101,22 @@ func (s officeSettings) office(pack *schema.Pack, commune string, now time.Time)
 			office.Hours = week.Open
 		}
 	}
-	office.DaysOff = daysOff(calendar, office.Hours, now)
+	office.calendar = calendar
+	office.DaysOff = office.daysOff(now)
 	return office, nil
 }
 
+// isDayOff reports whether a day has been declared off.
+func (o Office) isDayOff(day time.Time) bool {
+	works, listed := o.calendar.Exception(day)
+	return listed && !works
+}
+
 // daysOff returns the days of the coming week on which an office is closed against its usual hours.
-func daysOff(calendar *due.Calendar, hours map[time.Weekday][]due.Span, now time.Time) (days []time.Time) {
+func (o Office) daysOff(now time.Time) (days []time.Time) {
 	for ahead := range 8 {
 		day := now.AddDate(0, 0, ahead)
-		works, listed := calendar.Exception(day)
-		if listed && !works && len(hours[day.Weekday()]) > 0 {
+		if o.isDayOff(day) && len(o.Hours[day.Weekday()]) > 0 {
 			days = append(days, day)
 		}
 	}

@@ -75,12 +75,17 @@ func (h Handlers) redate(ctx context.Context, caller route.Caller, in *dayOffInp
 		return nil, err
 	}
 	for _, r := range all { // one by one, so a record that fails is listed again next time
-		_, err := h.Engine.Save(ctx, engine.Save{Officer: caller.Officer.Name, Class: crdt.ClassRecords, Changes: []engine.Change{
-			{Collection: r.View.Collection, Record: &r.View.ID, Seen: r.View.Version, Values: r.Values},
-		}})
-		if err != nil {
+		if err := moveDueDate(ctx, caller, r); err != nil {
 			return nil, err
 		}
 	}
 	return h.promised(ctx, caller, in)
+}
+
+func moveDueDate(ctx context.Context, caller route.Caller, r reception.Redated) error {
+	change := engine.Change{Collection: r.View.Collection, Record: &r.View.ID, Seen: r.View.Version, Values: r.Values}
+	_, err := caller.Records.Save(ctx, engine.Save{
+		Officer: caller.Officer.Name, Class: crdt.ClassRecords, Changes: []engine.Change{change},
+	})
+	return err
 }
