@@ -30,6 +30,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/decisions/erasure"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/closing"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/schema"
@@ -41,6 +42,9 @@ const (
 	officeReceipts   = "erasure_receipts"
 	provinceReceipts = "province_erasure_receipts"
 )
+
+// BookReason is the only field of a leader's decision about a book that an order may name.
+const BookReason = "LyDo"
 
 const (
 	fieldTargets = "HoSo"
@@ -127,12 +131,23 @@ func (s *Service) Order(ctx context.Context, r Request) (orders []crdt.RecordID,
 
 func (s *Service) save(ctx context.Context, r Request) (orders []crdt.RecordID, err error) {
 	var saves []engine.Save
-	for targets := range slices.Chunk(r.Targets, targetsPerOrder) {
-		save, err := s.compose(r, targets)
-		if err != nil {
-			return nil, err
+	// An older program refuses a whole order that names a reason in a book, so those get orders of their own.
+	var records, reasons []Target
+	for _, t := range r.Targets {
+		if t.Collection == closing.Collection {
+			reasons = append(reasons, t)
+		} else {
+			records = append(records, t)
 		}
-		saves = append(saves, save)
+	}
+	for _, group := range [][]Target{reasons, records} { // Her name, by which a reason is found, goes last.
+		for targets := range slices.Chunk(group, targetsPerOrder) {
+			save, err := s.compose(r, targets)
+			if err != nil {
+				return nil, err
+			}
+			saves = append(saves, save)
+		}
 	}
 	for _, save := range saves {
 		ids, err := s.cfg.Engine.Save(context.WithoutCancel(ctx), save)
@@ -225,7 +240,7 @@ func (s *Service) encode(t Target) (string, error) {
 // mayErase keeps orders away from the audit log, the settings and the books that are kept for ever. Restricted
 // records that the program keeps aren't exempt, since their readable values must go once they are encrypted.
 func mayErase(c *schema.Collection) bool {
-	return c.ID == centreCopies || c.ID == provinceDocuments ||
+	return c.ID == centreCopies || c.ID == provinceDocuments || c.ID == closing.Collection ||
 		(c.Erasable() || c.Secret != nil) && c.Privacy.Keep != schema.KeepForever
 }
 
@@ -248,6 +263,11 @@ func (s *Service) decode(item string) (rule erasure.Rule, err error) {
 			return rule, err
 		}
 		rule.Fields = append(rule.Fields, uint32(id))
+	}
+	if c, known := s.cfg.Pack.Collection(rule.Collection); known && c.ID == closing.Collection {
+		if reason, ok := c.Field(BookReason); !ok || !slices.Equal(rule.Fields, []uint32{reason.ID}) {
+			return rule, fmt.Errorf("only the reasons in %s can be erased", c.ID)
+		}
 	}
 	if len(words) == 4 {
 		if rule.Through, err = engine.ParseVersion(words[3]); err == nil && rule.Permanent() {

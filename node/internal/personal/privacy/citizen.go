@@ -210,6 +210,10 @@ func (s *Service) PassOn(ctx context.Context, by auth.Officer, ref string, refs 
 	if _, err := s.chosen(ref, refs, sees); err != nil {
 		return err
 	}
+	return s.request(ctx, by, refs)
+}
+
+func (s *Service) request(ctx context.Context, by auth.Officer, refs []string) error {
 	for some := range slices.Chunk(refs, recordsPerRequest) {
 		values := map[string]any{fieldRecords: some, fieldBy: by.Name}
 		if err := s.saveRequest(ctx, by, engine.Change{Values: values}); err != nil {

@@ -61,8 +61,9 @@ func (s *Service) withDocuments(p person, hits []hit) ([]hit, error) {
 		}
 	})
 	stated, statedErr := s.inStatements(clues)
-	hits = append(hits, slices.DeleteFunc(stated, func(h hit) bool { return found[h.ref()] })...)
-	return hits, errors.Join(err, failed, statedErr)
+	reasons, reasonsErr := s.inBookReasons(clues)
+	hits = append(hits, slices.DeleteFunc(append(stated, reasons...), func(h hit) bool { return found[h.ref()] })...)
+	return hits, errors.Join(err, failed, statedErr, reasonsErr)
 }
 
 // clue is something by which a text names a person, with the match that it gives.

@@ -5,7 +5,6 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
-	"slices"
 	"strings"
 	"unicode/utf8"
 
@@ -73,7 +72,8 @@ func (r record) refusal() *node.Text {
 	return nil
 }
 
-// Plan returns what an order for some records would erase. It includes the records that were created from them.
+// Plan returns what an order for some records would erase. It includes the records that were created from them, and
+// the leaders' reasons in books that are about them.
 func (s *Service) Plan(refs []string) (plan ErasurePlan, err error) {
 	if err := s.atOffice(); err != nil {
 		return plan, err
@@ -90,6 +90,10 @@ func (s *Service) Plan(refs []string) (plan ErasurePlan, err error) {
 		queue = append(queue, r)
 	}
 	derived, err := s.derivedRecords()
+	if err != nil {
+		return plan, err
+	}
+	reasons, err := s.bookReasons()
 	if err != nil {
 		return plan, err
 	}
@@ -112,32 +116,11 @@ func (s *Service) Plan(refs []string) (plan ErasurePlan, err error) {
 		planned.Derived = i >= len(refs)
 		plan.Records, plan.records = append(plan.Records, planned), append(plan.records, r)
 		queue = append(queue, derived[r.ref()]...)
+		queue = append(queue, r.namedIn(reasons)...)
 		fmt.Fprintln(mark, r.ref(), r.Version)
 	}
 	plan.Mark = hex.EncodeToString(mark.Sum(nil)[:16])
 	return plan, nil
-}
-
-// derivedRecords returns the records that were created from another, by the reference of that one.
-func (s *Service) derivedRecords() (map[string][]record, error) {
-	isLink := func(f *schema.Field) bool {
-		if f.Link == nil {
-			return false
-		}
-		origin, known := s.cfg.Pack().Collection(f.Link.To)
-		return known && !origin.Privacy.Reusable // A household's members aren't erased with its head.
-	}
-	derived := map[string][]record{}
-	err := s.each(s.cfg.Scope, func(c *schema.Collection) bool { return slices.ContainsFunc(c.Fields, isLink) },
-		func(r record) {
-			for _, f := range r.c.Fields {
-				if isLink(f) && r.text(f.Name) != "" {
-					origin := f.Link.To + "/" + r.text(f.Name)
-					derived[origin] = append(derived[origin], r)
-				}
-			}
-		})
-	return derived, err
 }
 
 func (s *Service) planRecord(r record) (PlannedRecord, error) {

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/clock"
 	"github.com/vungxa/vungxa/node/internal/personal/erasures"
@@ -36,6 +37,8 @@ type ErasureStatus struct {
 	Reason  string           `json:"reason"`
 	Records int              `json:"records"`
 	Waiting []WaitingMachine `json:"waiting" nullable:"false"`
+
+	Missed []RecordSummary `json:"missed,omitempty" nullable:"false" doc:"Made from its records, and not erased."`
 }
 
 // WaitingMachine is a machine that isn't known to have obeyed an order.
@@ -56,12 +59,20 @@ func (s *Service) Overview() (o ErasureOverview, err error) {
 	if o.Terms, o.Expired, err = s.retention(); err != nil {
 		return o, err
 	}
+	missed, err := s.missed()
+	if err != nil {
+		return o, err
+	}
+	byOrder := map[crdt.RecordID][]RecordSummary{}
+	for _, m := range missed {
+		byOrder[m.order] = append(byOrder[m.order], s.summary(m.record))
+	}
 	statuses, err := s.cfg.Erasures.Statuses()
 	o.Orders = []ErasureStatus{}
 	for _, order := range statuses {
 		status := ErasureStatus{
 			Number: erasures.Number(order.ID), AtMS: order.AtMS, By: order.By, Reason: order.Reason,
-			Records: len(order.Rules), Waiting: []WaitingMachine{},
+			Records: len(order.Rules), Waiting: []WaitingMachine{}, Missed: byOrder[order.ID],
 		}
 		for _, m := range order.Waiting {
 			status.Waiting = append(status.Waiting, WaitingMachine{m.Name, m.Lost, m.Program})

@@ -137,7 +137,7 @@ func (s *Service) Find(text string) (found []Candidate, err error) {
 			}
 		}
 	})
-	if r, getErr := s.get(strings.TrimSpace(text)); getErr == nil && r.isStatement() {
+	if r, getErr := s.get(strings.TrimSpace(text)); getErr == nil && !r.c.Erasable() {
 		found = append(found, s.candidate(hit{record: r, match: matchNumber}))
 	}
 	if len(found) == 1 {

@@ -23,6 +23,7 @@ import (
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/clock"
+	"github.com/vungxa/vungxa/node/internal/base/closing"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
 	"github.com/vungxa/vungxa/node/internal/office/scores"
@@ -55,6 +56,7 @@ type Config struct {
 type Service struct {
 	cfg      Config
 	ordering sync.Mutex // held from checking a plan until it is ordered
+	cache    missedCache
 }
 
 // New returns a Service.
@@ -106,7 +108,7 @@ func (s *Service) get(ref string) (record, error) {
 	collection, name, _ := strings.Cut(ref, "/")
 	c, known := s.cfg.Pack().Collection(collection)
 	id, err := crdt.ParseRecordID(name)
-	if !known || err != nil || !c.Erasable() && c.ID != scores.StepsCollection {
+	if !known || err != nil || !c.Erasable() && c.ID != scores.StepsCollection && c.ID != closing.Collection {
 		return record{}, errNoRecord
 	}
 	held, err := s.cfg.Engine.GetHeld(c, id)
@@ -114,7 +116,7 @@ func (s *Service) get(ref string) (record, error) {
 	switch {
 	case err != nil:
 		return r, err
-	case held.Scope != s.cfg.Scope || !c.Erasable() && !r.isStatement():
+	case held.Scope != s.cfg.Scope || !c.Erasable() && !r.isStatement() && !r.isBookReason():
 		return r, errNoRecord
 	case r.isStatement():
 		return s.readStatement(r)

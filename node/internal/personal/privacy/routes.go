@@ -8,6 +8,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/internal/base/access"
+	"github.com/vungxa/vungxa/node/internal/feature/findings"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
@@ -17,9 +18,12 @@ import (
 // Job is the job of the command "erase".
 const Job = "erase"
 
-// Part returns the routes and the job.
+// Part returns the routes, the job, and the question about records that an erasure has missed.
 func (s *Service) Part() part.Part {
-	return part.Part{Name: "privacy", Routes: Routes(s), Jobs: []part.Job{part.NewJob(Job, s.Run)}}
+	return part.Part{
+		Name: "privacy", Routes: Routes(s), Jobs: []part.Job{part.NewJob(Job, s.Run)},
+		Findings: []findings.Rule{s.Findings},
+	}
 }
 
 // Candidates are the records that a search offers.

@@ -8,6 +8,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/office/scores"
+	"github.com/vungxa/vungxa/node/internal/personal/erasures"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -23,6 +24,9 @@ func (r record) isStatement() bool {
 // personalFields returns the fields that an erasure removes from the record.
 func (r record) personalFields() []*schema.Field {
 	if f, ok := r.c.Field(scores.ContentField); ok && r.isStatement() {
+		return []*schema.Field{f}
+	}
+	if f, ok := r.c.Field(erasures.BookReason); ok && r.isBookReason() {
 		return []*schema.Field{f}
 	}
 	return r.c.PersonalFields()

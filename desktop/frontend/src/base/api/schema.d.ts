@@ -8741,6 +8741,8 @@ export interface components {
             /** Format: int64 */
             at_ms: number;
             by: string;
+            /** @description Made from its records, and not erased. */
+            missed?: components["schemas"]["RecordSummary"][];
             number: string;
             reason: string;
             /** Format: int64 */
@@ -14279,6 +14281,8 @@ export interface components {
             subject?: string;
             /** @description The record's number, or the statement. */
             title?: string;
+            /** @description It is late, but her wait for approval isn't counted. */
+            waited?: boolean;
             /** Format: double */
             weight: number;
         };
@@ -15411,6 +15415,8 @@ export interface components {
         Task: {
             /** @description What was asked for, or how it begins. */
             about: string;
+            /** @description Who answers for it in the holder's place. */
+            approver?: components["schemas"]["TaskApprover"];
             /** @description The record's number, if it has one. */
             code: string;
             /** @description The id of its register. */
@@ -15448,6 +15454,17 @@ export interface components {
             version: string;
             /** @description Whom it is about; empty: unknown. */
             who: string;
+        };
+        TaskApprover: {
+            /** @description Absent if it is any of the leaders. */
+            name?: string;
+            /**
+             * Format: int64
+             * @description Since when it has waited, if that is known.
+             */
+            since_ms?: number;
+            /** @description It waits for her now. Otherwise it ended late only because it had to wait. */
+            waiting: boolean;
         };
         TellCentreInputBody: {
             /** @description False stops the updates. */

@@ -39,7 +39,7 @@ export function ErasurePage() {
         {(data) => (
           <>
             {data.requests.length > 0 && <Requests requests={data.requests} preview={setPreviewed} />}
-            <Orders orders={data.orders} />
+            <Orders orders={data.orders} preview={setPreviewed} />
             <Retention overview={data} preview={setPreviewed} />
           </>
         )}
@@ -152,20 +152,32 @@ function Requests({ requests, preview }: { requests: Request[]; preview: Preview
   )
 }
 
-function Orders({ orders }: { orders: Order[] }) {
+function Orders({ orders, preview }: { orders: Order[]; preview: Preview }) {
   const { t } = useWords()
+  const nameOf = useRecordName()
   const machine = ({ name, lost, program }: Order['waiting'][number]) => {
     if (lost) return t('privacy.lostMachine', { name })
     return program === undefined ? name : t('privacy.otherProgram', { name, program })
+  }
+  const state = ({ waiting, missed }: Order) => {
+    const records = missed && t('privacy.missed', { records: missed.map(nameOf).join(', ') })
+    return [waiting.map(machine).join(', '), records].filter(Boolean).join('. ') || t('privacy.allObeyed')
   }
   const columns: Column<Order>[] = [
     { id: 'at', header: t('privacy.at'), kind: 'moment', value: ({ at_ms: at }) => at, detail: ({ by }) => by },
     { id: 'reason', header: t('lost.reason'), value: ({ reason }) => reason, detail: ({ number }) => number },
     { id: 'records', header: t('privacy.count'), kind: 'number', value: ({ records }) => records },
+    { id: 'waiting', header: t('privacy.waiting'), value: state },
     {
-      id: 'waiting',
-      header: t('privacy.waiting'),
-      value: ({ waiting }) => (waiting.length === 0 ? t('privacy.allObeyed') : waiting.map(machine).join(', ')),
+      id: 'actions',
+      header: '',
+      kind: 'actions',
+      cell: ({ missed }) =>
+        missed && (
+          <Button size="compact-sm" onClick={() => preview(missed.map(({ ref }) => ref))}>
+            {t('privacy.preview')}
+          </Button>
+        ),
     },
   ]
   return (

@@ -53,3 +53,16 @@ it('says what this machine could not search, and that only a leader sees added w
   expect(await screen.findByText('Phiếu đã mã hóa')).toBeDefined()
   expect(screen.getByText(/Chỉ lãnh đạo xem được nội dung/)).toBeDefined()
 })
+
+it('shows an order as incomplete, and previews what it has missed', async () => {
+  const order = { number: 'AB', at_ms: 0, by: 'Minh', reason: 'theo đơn', records: 1, waiting: [], missed: [own] }
+  const planned = { ...own, fields: [text('Nội dung')], files: 0, open: false, derived: false }
+  const planErasure = vi.fn(() => Promise.resolve({ records: [planned], refused: [], mark: 'm' }))
+  const erasures = () => Promise.resolve({ requests: [], terms: [], expired: [], orders: [order] })
+  await draw(<ErasurePage />, { api: fakeApi({ erasures, planErasure }) })
+  expect(await screen.findByText(/Chưa xóa hết.*Hồ sơ A1/)).toBeDefined()
+  expect(screen.queryByText('Mọi máy đã xóa')).toBeNull()
+  await userEvent.click(screen.getByRole('button', { name: 'Xem trước…' }))
+  expect(await screen.findByText('Nội dung')).toBeDefined()
+  expect(planErasure).toHaveBeenCalledWith([own.ref])
+})
