@@ -2,6 +2,7 @@ package tally
 
 import (
 	"math"
+	"slices"
 
 	"github.com/vungxa/vungxa/kpi/formula"
 )
@@ -30,6 +31,8 @@ type Measure struct {
 	// Places is how many decimal places of Sum are kept. Amounts are whole numbers of the last place, so they add up
 	// exactly.
 	Places int
+	// ByDeadline is set if it judges records by their deadlines. See [Row.DelayedBy].
+	ByDeadline bool
 }
 
 // Number converts a fixed-point amount, or a sum of amounts, to its real value by the measure's decimal places.
@@ -41,6 +44,17 @@ type Row struct {
 	Scope    string
 	Keys     [len(Dimensions)]string // by dimension; empty if the record has no value
 	Values   []formula.Value         // by the slots of the register's formulas
+	// DelayedBy, unless empty, is the record's officer in the measures that judge it by its deadline.
+	DelayedBy string
+}
+
+// KeysIn returns the keys under which a measure counts the row.
+func (r *Row) KeysIn(m *Measure) [len(Dimensions)]string {
+	keys := r.Keys
+	if m.ByDeadline && r.DelayedBy != "" {
+		keys[slices.Index(Dimensions[:], "officer")] = r.DelayedBy
+	}
+	return keys
 }
 
 // MaxAmount is the most that one record adds to a sum. A larger number counts as missing.

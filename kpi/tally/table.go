@@ -58,7 +58,8 @@ func (t *Table) Splits() bool { return t.split }
 // Apply updates the sums for a change to one record. before is nil for a new record, and after for a deleted one.
 // before must equal the after of the record's previous change.
 func (t *Table) Apply(before, after *Row) {
-	if before != nil && after != nil && before.Register == after.Register && before.Scope == after.Scope && before.Keys == after.Keys {
+	if before != nil && after != nil && before.Register == after.Register && before.Scope == after.Scope &&
+		before.Keys == after.Keys && before.DelayedBy == after.DelayedBy {
 		t.move(after, before, after)
 		return
 	}
@@ -73,18 +74,27 @@ func (t *Table) Apply(before, after *Row) {
 // move updates the sums for a record that changed from before to after, either may be nil. of gives the scope and keys.
 func (t *Table) move(of, before, after *Row) {
 	b := t.book(of)
-	groups := append(make([][]series, 0, 1+len(Dimensions)), b.Total)
-	for d, key := range of.Keys {
-		if key != "" && t.split {
-			groups = append(groups, b.group(d, key))
-		}
-	}
+	groups := t.appendGroups(make([][]series, 0, 1+len(Dimensions)), b, of.Keys)
 	for _, m := range of.Register.Measures {
 		if was, is := m.span(before), m.span(after); was != is {
+			if of.DelayedBy != "" {
+				groups = t.appendGroups(groups[:0], b, of.KeysIn(m))
+			}
 			t.add(b, groups, m, was, -1)
 			t.add(b, groups, m, is, +1)
 		}
 	}
+}
+
+// appendGroups appends the sums that a record with some keys is part of.
+func (t *Table) appendGroups(groups [][]series, b *book, keys [len(Dimensions)]string) [][]series {
+	groups = append(groups, b.Total)
+	for d, key := range keys {
+		if key != "" && t.split {
+			groups = append(groups, b.group(d, key))
+		}
+	}
+	return groups
 }
 
 func (t *Table) book(r *Row) *book {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/kpi/tally"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/turns"
 	"github.com/vungxa/vungxa/node/procedures"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/views/figures"
@@ -137,6 +138,9 @@ func (d *Desk) UnitOf(f *schema.Figure, by, key string) Unit {
 	}
 	if key == "" {
 		return Unit{NoKey, node.Text{VI: "(chưa ghi)", EN: "(not given)"}}
+	}
+	if key == turns.Leaders {
+		return Unit{key, node.Text{VI: "Lãnh đạo (chờ ký duyệt)", EN: "Leaders (waiting for approval)"}}
 	}
 	for _, count := range f.Counts() {
 		if field, ok := count.Counted.FieldFor(by); ok && field.List != "" {

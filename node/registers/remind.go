@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/turns"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -175,20 +176,21 @@ func (s staff) deliver(c *schema.Collection, r Reminder, colleagues []staff) (Re
 	return r, s.leads || !hasLeader
 }
 
-// told reports whether a reminder has reached the officer. What no present officer holds is
-// with its department, or with whoever entered it if there is none that may see it. If there is no such officer either,
-// as in an imported list, the leaders hear at once that it is late or unassigned.
+// told reports whether a reminder has reached the officer. What waits for approval is with its approver. What no
+// present officer holds is with its department, or with whoever entered it if there is none that may see it. If there
+// is no such officer either, as in an imported list, the leaders hear at once that it is late or unassigned.
 func (s staff) told(c *schema.Collection, r Reminder) bool {
 	values := r.View.Values
 	holder, department := fields.Text(c.AssignedField).Get(values), fields.Text(c.Work.Department).Get(values)
 	by := fields.Text(c.Work.By).Get(values)
+	turn, awaited := turns.Awaited(c, values)
 	switch {
 	case r.Level >= Chairman && s.leads, r.Level >= Head && s.heads(department):
 		return true
-	case r.Reason == Approval && len(c.Pending(values)) > 0:
+	case (r.Reason == Approval || awaited) && len(c.Pending(values)) > 0:
 		return s.leads
-	case r.Reason == Approval:
-		return s.isMe(by) || !s.present[schema.Fold(by)] && s.approves(c, values)
+	case awaited:
+		return s.isMe(turn.Approver) || !s.present[schema.Fold(turn.Approver)] && s.approves(c, values)
 	case s.present[schema.Fold(holder)]:
 		return s.isMe(holder)
 	case s.department(department).code != "" && !c.IsSecret(values):

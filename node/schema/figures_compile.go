@@ -175,13 +175,19 @@ func (v *verifier) counting(key string, f *Figure, c *Collection) {
 		return
 	}
 	f.Counted, f.Date = in, field
+	byDeadline := false
+	noteDeadline := func(name string) (formula.Name, error) {
+		byDeadline = byDeadline || name == "first_due"
+		return in.name(name)
+	}
 	f.Measure = &tally.Measure{
 		Register: &in.Register, Index: len(in.Measures), Stock: f.At == "",
 		Date:  v.formula(key+".at", date, formula.Moment, in.name),
-		Where: v.formula(key+".where", f.Where, formula.Condition, in.name),
-		After: v.formula(key+".after", f.After, formula.Moment, in.name),
+		Where: v.formula(key+".where", f.Where, formula.Condition, noteDeadline),
+		After: v.formula(key+".after", f.After, formula.Moment, noteDeadline),
 		Until: v.formula(key+".until", f.Until, formula.Moment, in.name),
 	}
+	f.Measure.ByDeadline = byDeadline
 	f.Measure.Sum = v.formula(key+".sum", f.Sum, formula.Number, func(name string) (formula.Name, error) {
 		if added, ok := in.FieldFor(name); ok && added.Type == Decimal {
 			f.Measure.Places = FixedPlaces

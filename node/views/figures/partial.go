@@ -61,6 +61,12 @@ func (f *Figures) counting(c *schema.Collection) (all []any) {
 		}
 	}
 	all = append(all, counted.Dimensions, c.StatusField, c.Working().First, views.Merging(c))
+	if f.splits() && len(c.Moves) > 0 { // These decide which officer a delay counts for.
+		all = append(all, c.Working().By, c.Working().Approval)
+		for _, m := range c.Moves {
+			all = append(all, m.ID, m.To, m.Requests, m.Decides, m.Approves, m.By)
+		}
+	}
 	for _, field := range c.Fields {
 		all = append(all, field.ID, field.Name, field.Type, field.Policy)
 	}

@@ -119,7 +119,7 @@ func (f *Figures) hit(tx *store.Tx, q Query, clock tally.Clock, count *schema.Fi
 	if err != nil || row == nil {
 		return Hit{}, err
 	}
-	keys := row.Keys
+	keys := row.KeysIn(count.Measure)
 	if q.By != "" {
 		if keys[q.dimension()] = q.group(string(stored.Scope), keys[q.dimension()]); !q.takes(keys[q.dimension()]) {
 			return Hit{}, nil

@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/kpi/formula"
 	"github.com/vungxa/vungxa/kpi/tally"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/turns"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/views"
 )
@@ -88,7 +89,10 @@ func (f *Figures) rowOf(r *views.Record) *tally.Row {
 	if !r.Shown() || f.of.Pack.Counted[r.Collection.ID] == nil {
 		return nil
 	}
-	return f.of.Pack.Counted[r.Collection.ID].Row(string(r.Scope), schema.Standing{Values: r.Values, Flagged: len(r.Flags) > 0, Conflicted: len(r.Conflicts) > 0})
+	standing := schema.Standing{Values: r.Values, Flagged: len(r.Flags) > 0, Conflicted: len(r.Conflicts) > 0}
+	row := f.of.Pack.Counted[r.Collection.ID].Row(string(r.Scope), standing)
+	row.DelayedBy = turns.DelayedBy(r.Collection, r.Values)
+	return row
 }
 
 // ErrCounting is returned by queries until all records have been counted.

@@ -39,6 +39,9 @@ func (h Handlers) leaderRow(ctx context.Context, c *schema.Collection, v *engine
 	if h.Communes != nil {
 		row.Commune = h.CommuneOf(v)
 		row.Task.Holder = h.CommuneOfficer(ctx, v.Scope, row.Task.Holder)
+		if approver := row.Task.Approver; approver != nil {
+			approver.Name = h.CommuneOfficer(ctx, v.Scope, approver.Name)
+		}
 	}
 	return row
 }

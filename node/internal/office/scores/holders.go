@@ -27,7 +27,7 @@ func holdersOf(s staff, p piece) []formula.Holder {
 		if last.Officer = cmp.Or(last.Officer, change.from); p.Ended != 0 && change.Since > endedBy(p.register, p.record) {
 			// She can't rid herself of a delay by naming a colleague afterwards. Nor does a handover move finished work:
 			// its machine hadn't heard of the end.
-			wasLate, latest := p.FirstDue != 0 && p.Ended > p.FirstDue, p.changes[len(p.changes)-1]
+			wasLate, latest := p.FirstDue != 0 && p.Ended > p.Waits.Deadline(p.FirstDue, 0), p.changes[len(p.changes)-1]
 			if last.Officer != "" && (wasLate && latest.by == last.Officer || latest.why != "") {
 				return holders
 			}

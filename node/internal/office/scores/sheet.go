@@ -31,6 +31,7 @@ type ScoreLine struct {
 	Subject   string          `json:"subject,omitempty" doc:"What it is about; absent for a restricted record."`
 	DayMS     int64           `json:"day_ms,omitempty" doc:"When she finished it, or else when it was received."`
 	Handovers []ScoreHandover `json:"handovers,omitempty" nullable:"false"`
+	Waited    bool            `json:"waited,omitempty" doc:"It is late, but her wait for approval isn't counted."`
 }
 
 // ScoreEvent is a step in a sheet's history.
@@ -207,6 +208,8 @@ func (r *reading) line(ctx context.Context, caller route.Caller, officer string,
 	c, v := p.register, p.record
 	line.Kind, line.SelfSet = &p.label, p.setBy(r.staff, officer)
 	line.Handovers = r.handoversFrom(p, officer)
+	isLate := p.FirstDue < min(r.span.To, cmp.Or(p.Ended, r.span.To))
+	line.Waited = isLate && e.Delays == 0 && p.Waits.Deadline(p.FirstDue, 0) > p.FirstDue
 	if c.IsSecret(v.Values) || c.Working().Field != "" { // Only such records are kept from some officers.
 		if _, err := caller.Records.Get(ctx, c.ID, v.ID); err != nil {
 			return line

@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/turns"
 	"github.com/vungxa/vungxa/node/internal/office/scores/formula"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -183,6 +184,7 @@ func (o *Office) pieceOf(ctx context.Context, s staff, c *schema.Collection, v *
 	p.Undated = received == nil
 	p.FirstDue, p.Due, p.Ended = orZero(c.FirstDeadline(v.Values)), orZero(due), endedAt(c, v)
 	p.Entered, p.Extended = v.CreatedMS, orZero(c.ExtendedAt(v.Values))
+	p.Waits = turns.WaitsOf(c, v.Values)
 	_, p.Dropped = c.Dropped(v.Values)
 	if status, ok := withoutResult[c.ID]; ok && v.Values[c.StatusField] == status {
 		p.Dropped = true

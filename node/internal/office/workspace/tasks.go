@@ -32,6 +32,8 @@ type Task struct {
 	Due        jsontype.Optional[Mark]          `json:"due" doc:"null: nothing is due."`
 	Next       jsontype.Optional[PossibleMove]  `json:"next" doc:"The step that is most likely next; null: there is none, or the officer may take none. With an empty id, the fields that it asks for are saved as any."`
 	Submission *Submission                      `json:"submission,omitempty" doc:"Its way to the authority; only in the heap official."`
+
+	Approver *TaskApprover `json:"approver,omitempty" doc:"Who answers for it in the holder's place."`
 }
 
 // Mark says how a task stands to its deadline.
@@ -82,6 +84,7 @@ func (w *Workspace) TaskWords(c *schema.Collection, v *engine.View) Task {
 	if registers.HolderLeft(w.Pack(), c, v.Values) {
 		t.Holder, t.HolderLeft = "", t.Holder
 	}
+	t.Approver = w.approverOf(c, v.Values)
 	_, _, t.DueMS = c.Fact(v.Values)
 	t.Urgent = c.IsUrgent(v.Values)
 	if c.Person != nil {

@@ -36,6 +36,10 @@ export const batchVi = {
   onlySeen: 'Ở đây chỉ tính những việc bạn được xem.',
   restUnassigned: 'Việc không bàn giao sẽ tính là chưa giao, và được nhắc cho người khác.',
   mayNot: 'Bạn không có quyền xử lý hồ sơ, nên không bàn giao được việc ở đây.',
+  aLeader: 'lãnh đạo',
+  waitsFor: 'Chờ {{name}} duyệt',
+  waitsForSince: 'Chờ {{name}} duyệt từ {{day}}',
+  waitedFor: 'Trễ do chờ {{name}} duyệt',
   holderLeft: 'Chưa giao ({{name}} đã thôi làm)',
   hasLeft: 'đã thôi làm',
   step: {
@@ -81,6 +85,10 @@ export const batchEn: typeof batchVi = {
   onlySeen: 'This counts only the work that you may see.',
   restUnassigned: 'Work that isn’t handed over counts as unassigned, and others are reminded of it.',
   mayNot: 'You may not work on records, so you can’t hand work over here.',
+  aLeader: 'a leader',
+  waitsFor: 'Waiting for {{name}}',
+  waitsForSince: 'Waiting for {{name}} since {{day}}',
+  waitedFor: 'Late from waiting for {{name}}',
   holderLeft: 'Unassigned ({{name}} has left)',
   hasLeft: 'has left',
   step: {

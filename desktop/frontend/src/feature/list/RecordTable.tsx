@@ -207,6 +207,7 @@ function Handling({ record: { task }, needsHolder }: { record: Rec; needsHolder:
     <>
       {holder ?? <span className={css.amiss}>{t('links.unassigned')}</span>}
       <small>{status}</small>
+      {task.approver !== undefined && <small>{holderText(task, t)}</small>}
     </>
   )
 }

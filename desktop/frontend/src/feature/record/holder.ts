@@ -1,8 +1,17 @@
-// Who holds a piece of work, in words.
+// Who has to act on a piece of work, in words.
 import type { Task } from '../../base/api/types'
+import { showDay } from '../../base/format/time'
 import type { Translate } from '../../base/i18n'
 
-/** Work of an officer who has left is marked as unassigned. Undefined if nobody was given it. */
-export function holderText({ holder, holder_left: name }: Pick<Task, 'holder' | 'holder_left'>, t: Translate) {
-  return name === undefined ? holder : t('batch.holderLeft', { name })
+/**
+ * An approver who answers for the work is named in its holder's place. Work of an officer who has left is marked as
+ * unassigned. Undefined if nobody was given it.
+ */
+export function holderText(task: Pick<Task, 'holder' | 'holder_left' | 'approver'>, t: Translate) {
+  const { holder, holder_left: left, approver } = task
+  if (approver === undefined) return left === undefined ? holder : t('batch.holderLeft', { name: left })
+  const name = approver.name ?? t('batch.aLeader')
+  if (!approver.waiting) return t('batch.waitedFor', { name })
+  if (approver.since_ms === undefined) return t('batch.waitsFor', { name })
+  return t('batch.waitsForSince', { name, day: showDay(approver.since_ms) })
 }

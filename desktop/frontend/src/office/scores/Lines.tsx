@@ -77,6 +77,7 @@ export function Lines({ label, sheet, lines, onStep }: LinesProps) {
     line.extra && t('scores.extra'),
     line.percent !== 100 && t('scores.part', { n: line.percent }),
     line.delays && fault(t('scores.delays', { n: line.delays }), line.delays_excused),
+    line.waited && t('scores.waited'),
     line.errors && fault(t('scores.errors', { n: line.errors }), line.errors_excused),
     line.handover_refused && t('scores.handoverRefused'),
     ...(line.handovers ?? []).flatMap(({ own, untrue, to, at_ms: at }) => [

@@ -1,6 +1,10 @@
 package formula
 
-import "math"
+import (
+	"math"
+
+	"github.com/vungxa/vungxa/node/internal/base/turns"
+)
 
 // correctionMS is how long after an assignment a change of holder merely corrects or delegates it.
 const correctionMS = 24 * 60 * 60 * 1000
@@ -16,6 +20,7 @@ type Work struct {
 	Dropped       bool // it ended without a result
 	Unplanned     bool
 	Parts         []Part
+	Waits         turns.Waits // for its approver
 }
 
 // Holder is an officer who has had a piece of work. Officer is empty while nobody had it.
@@ -45,7 +50,7 @@ const (
 	Finished   Outcome = "finished"
 	Overdue    Outcome = "overdue"
 	GivenBack  Outcome = "given_back"
-	Running    Outcome = "running"     // it is open, and not due yet or only just received overdue
+	Running    Outcome = "running"     // it is open, and not due yet, just received overdue or with its approver
 	HandedOver Outcome = "handed_over" // for leave, or as a correction
 	Dropped    Outcome = "dropped"
 )
@@ -85,11 +90,18 @@ func (w Work) Shares(m Month) (shares []Share) {
 }
 
 // asOf returns the work without the extension and the parts that came after a month. Parts that were given on machines
-// apart may exceed the whole, and are then reduced in proportion.
+// apart may exceed the whole, and are then reduced in proportion. Its deadlines are the holders' own.
 func (w Work) asOf(m Month) Work {
 	if w.Extended > m.To {
 		w.Due = w.FirstDue
 	}
+	first := w.Waits.Deadline(w.FirstDue, 0)
+	if w.Due > w.FirstDue {
+		w.Due = max(first, w.Waits.Deadline(w.Due, w.Extended))
+	} else {
+		w.Due = w.Waits.Deadline(w.Due, 0)
+	}
+	w.FirstDue = first
 	total := max(100, 100-w.unsplit())
 	var parts []Part
 	for _, part := range w.Parts {
@@ -134,7 +146,7 @@ func (w Work) shareOf(i int, m Month) (Share, bool) {
 	}
 	cameLate := share.Received && share.Delays == 0 && w.Due < holder.Since && !w.beganOverdue(holder.Officer, m)
 	switch {
-	case until > m.To && w.Due != 0 && w.Due < m.To && !cameLate:
+	case until > m.To && w.Due != 0 && w.Due < m.To && !cameLate && !w.Waits.At(m.To):
 		share.Outcome = Overdue
 	case until > m.To:
 		share.Outcome = Running
