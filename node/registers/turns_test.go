@@ -191,3 +191,17 @@ func TestASubmissionThatArrivesAfterTheDeadlineCountsFromItsOwnTime(t *testing.T
 	r.take(chairman, "sign", nil)
 	r.countedFor("late", turns.Leaders)
 }
+
+func TestATasksSubmissionCountsBesideAStepOfAnotherMachine(t *testing.T) {
+	r := heldTask(t, chairman)
+	laptop := *r
+	laptop.node = r.world.Laptop("03646")
+	r.world.Sync(r.node, laptop.node)
+	laptop.after(day).take(specialist, "submit", values{"KetQua": "Xong"})
+	r.after(2*day).take(chairman, "extend", values{"Han": in(3*day + time.Hour), "LyDo": "Mưa lũ"})
+	r.world.Sync(r.node, laptop.node)
+	testkit.Equal(t, "turn", r.awaited().Approver, "pao")
+	r.after(4*day).countedFor("overdue", "pao")
+	r.take(chairman, "approve", nil)
+	r.countedFor("late", "pao")
+}

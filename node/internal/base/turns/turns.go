@@ -32,10 +32,8 @@ func Awaited(c *schema.Collection, values map[string]any) (Turn, bool) {
 	if submit == nil || !isWaiting(c, submit, values) {
 		return Turn{}, false
 	}
-	turn := Turn{Approver: approver(c, submit, values)}
-	if waits := WaitsOf(c, values); len(waits) > 0 && waits[len(waits)-1].ToMS == Never {
-		turn.SinceMS = waits[len(waits)-1].FromMS
-	}
+	_, sinceMS := readWaits(c, values)
+	turn := Turn{approver(c, submit, values), sinceMS}
 	return turn, turn.Approver != ""
 }
 
@@ -113,11 +111,18 @@ func (all Waits) Deadline(dueMS, setMS int64) int64 {
 	return dueMS
 }
 
-// WaitsOf returns the waits whose beginning and end a record knows.
-func WaitsOf(c *schema.Collection, values map[string]any) (all Waits) {
+// WaitsOf returns a record's waits. If the present one's beginning isn't known, it is taken to be the earliest that is
+// possible. The values show only one machine's steps until a further step joins them, so they may lack the submission.
+func WaitsOf(c *schema.Collection, values map[string]any) Waits {
+	all, _ := readWaits(c, values)
+	return all
+}
+
+// readWaits also returns when the present wait began, or 0.
+func readWaits(c *schema.Collection, values map[string]any) (all Waits, sinceMS int64) {
 	submit := submission(c)
 	if submit == nil || approver(c, submit, values) == "" {
-		return nil
+		return nil, 0
 	}
 	received, ended, _ := c.Fact(values)
 	earliest := *cmp.Or(received, new(int64)) // Whatever a clock said, no wait began before this.
@@ -147,12 +152,14 @@ func WaitsOf(c *schema.Collection, values map[string]any) (all Waits) {
 	}
 	if isWaiting(c, submit, values) {
 		requested, _ := values[submit.Requests].(int64)
-		began.AtMS = cmp.Or(began.AtMS, requested)
-		endAt(Never)
+		if at := cmp.Or(began.AtMS, requested); at != 0 {
+			sinceMS = max(at, earliest)
+		}
+		all = append(all, Wait{cmp.Or(sinceMS, earliest), Never})
 	} else if ended != nil {
 		endAt(*ended)
 	}
-	return all
+	return all, sinceMS
 }
 
 // step has the needed fields of a steplog.Step. That package depends on the figures, which depend on this one.
