@@ -48,6 +48,10 @@ type saved struct {
 	Tick        string      `json:"tick" enum:"here,office,province,covered" doc:"How far it has got: this machine, another of the office, the province, or a checkpoint that the province signed."`
 	Wrote       list[wrote] `json:"wrote" doc:"What it wrote, field by field."`
 	Step        *takenStep  `json:"step,omitempty" doc:"The step that this save took, or took back."`
+
+	Corrects []string      `json:"corrects,omitempty" doc:"The fields in which it corrects a date or a payment."`
+	Booking  *savedBooking `json:"booking,omitempty" doc:"The refund that it books or cancels."`
+	Reason   string        `json:"reason,omitempty" doc:"The reason for the correction or the refund, if it has one."`
 }
 
 // wrote is what a save did to one field of a record, with the values that it replaced, for the record's history.
@@ -103,6 +107,7 @@ func (s *server) savedOf(c *schema.Collection, v engine.Saved) saved {
 			out.Step.Label = labelOf(saving.ChoiceLabel(c, v))
 		}
 	}
+	addCorrection(c, v, &out)
 	for _, w := range v.Wrote {
 		if f, ok := c.Field(w.Field); ok && slices.Contains(untoldKeepers, f.KeptBy) {
 			continue // the step says it
@@ -131,4 +136,7 @@ var whys = map[crdt.Why]string{
 
 // untoldKeepers selects the program-kept fields that a record's history omits, since the save's step or the
 // record's page explains them.
-var untoldKeepers = []string{schema.KeeperSteps, schema.KeeperRequests, schema.KeeperSignature, schema.KeeperDispatch}
+var untoldKeepers = []string{
+	schema.KeeperSteps, schema.KeeperRequests, schema.KeeperSignature, schema.KeeperDispatch,
+	schema.KeeperCorrections, schema.KeeperRefunds,
+}

@@ -18,6 +18,8 @@ func (s *server) registerMoves() {
 		s.move))
 	add(route.New(route.Post("/collections/{c}/records/{id}/take-back", schema.Write, "takeBack",
 		"Take a record's last step back, with a reason that stays in its history."), s.takeBack))
+	s.group(route.TagReception, route.Office)(route.New(route.Post("/collections/{c}/records/{id}/refunds",
+		schema.Write, "refund", "Book a refund in today's cash, or cancel one that was a mistake."), s.refund))
 }
 
 type dueState struct {
@@ -36,6 +38,8 @@ type moveInput struct {
 type moveBody struct {
 	Version string         `json:"version" minLength:"1" doc:"The version of the record that you read. What others have saved since then isn't overwritten."`
 	Values  map[string]any `json:"values,omitempty" doc:"Values for the fields that the step asks for or offers."`
+
+	Reason string `json:"reason,omitempty" doc:"Why a recorded date or payment is corrected. Programs need none."`
 }
 
 func (s *server) move(ctx context.Context, _ route.Caller, in *moveInput) (recordAnswer, error) {
@@ -47,9 +51,11 @@ func (s *server) move(ctx context.Context, _ route.Caller, in *moveInput) (recor
 	if err != nil {
 		return recordAnswer{}, route.At("values.", err)
 	}
-	v, err := s.saver(ctx).Move(ctx, c, in.Move, engine.Change{Record: &id, Seen: in.Body.Version, Values: said})
+	saver := s.saver(ctx)
+	saver.Reason = in.Body.Reason
+	v, err := saver.Move(ctx, c, in.Move, engine.Change{Record: &id, Seen: in.Body.Version, Values: said})
 	if err != nil {
-		return recordAnswer{}, route.At("values.", err)
+		return recordAnswer{}, locateReason(route.At("values.", err))
 	}
 	return s.whole(ctx, c, v)
 }

@@ -140,6 +140,8 @@ type changeBody struct {
 	Values  map[string]any `json:"values" doc:"The fields to change, by name. null empties a field, and the others stay as they are."`
 	Again   bool           `json:"again,omitempty" doc:"Save the values even if the record already shows them. This repeats a save that a peer refused."`
 
+	Reason string `json:"reason,omitempty" doc:"Why a recorded date or payment is corrected. Programs need none."`
+
 	KeepSignature bool `json:"keep_signature,omitempty" doc:"Refuse a change to what was signed, with an error at keep_signature. Otherwise it sends the record back for signature."`
 }
 
@@ -296,20 +298,21 @@ func (s *server) change(ctx context.Context, _ route.Caller, in *changeInput) (r
 		return recordAnswer{}, err
 	}
 	saver := s.saver(ctx)
-	saver.Office.KeepSignature = in.Body.KeepSignature
+	saver.Office.KeepSignature, saver.Reason = in.Body.KeepSignature, in.Body.Reason
 	change := engine.Change{Record: &id, Seen: in.Body.Version, Anew: in.Body.Again}
 	out, err := s.save(ctx, saver, in.C, change, in.Body.Values)
 	if signed, ok := errors.AsType[*node.Error](err); ok && errors.Is(err, registers.ErrSigned) {
 		signed.Fields = []node.FieldError{{Field: "keep_signature", Message: signed.Message}}
 	}
-	return out, err
+	return out, locateReason(err)
 }
 
 // saver returns the service that saves records in the name of the request's officer, and within her limits.
 func (s *server) saver(ctx context.Context) saving.Saver {
+	books, _ := s.sight.Engine.(saving.Engine) // The released interface Engine can gain no method.
 	return saving.Saver{
 		Office: s.registers(ctx), Store: s.sight.Engine.Save, Author: sessionOf(ctx).Officer.Name, Fees: s.feeGuard(ctx),
-		OlderMachines: s.OlderMachines,
+		OlderMachines: s.OlderMachines, Engine: books,
 	}
 }
 

@@ -110,6 +110,17 @@ func (e *Engine) bookEntry(
 		*failed = cmp.Or(*failed, history.err)
 		return saves
 	}
+	entry.Replaced = func(f *schema.Field, seen []crdt.Pos) (values []any) {
+		history := e.reader(tx, r, e.authorities())
+		writes := history.decodedWrites(f, true)
+		for _, old := range writes {
+			if now := writes[0]; !crdt.Covers(seen, now.Pos()) && crdt.Covers(now.Over, old.Pos()) {
+				values = append(values, old.Decoded)
+			}
+		}
+		*failed = cmp.Or(*failed, history.err)
+		return values
+	}
 	return entry
 }
 

@@ -353,6 +353,7 @@ func (w *writer) change(c Change) (crdt.RecordID, error) {
 		}
 		// The words of files and the note of which were read are written together, so that a merge can't mix them.
 		anew := c.Anew || c.Restate || f.KeptBy == schema.KeeperReading || slices.Contains(premises, name) ||
+			f.KeptBy == schema.KeeperCorrections || // Two corrections may have the same reason.
 			f.Policy == schema.PolicySerial && slices.Contains(t.before.Conflicts, name)
 		if secret.cipher != nil && collection.Encrypts(f) && values[name] != nil {
 			err = w.writeEncrypted(secret, t, f, values[name], seen, anew)

@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/due"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/corrections"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -27,6 +28,7 @@ func (d *Desk) Steps(v *engine.View) (steps []Step, err error) {
 	if !ok {
 		return nil, nil
 	}
+	dates := corrections.Dates(c) // A step doesn't offer the date of an earlier one.
 	for _, m := range c.Moves {
 		if !d.offered(c, m, v.Values) {
 			continue
@@ -37,7 +39,8 @@ func (d *Desk) Steps(v *engine.View) (steps []Step, err error) {
 				return nil, err
 			}
 		}
-		step := Step{m, may(c, m, v.Values), map[string]any{}}
+		isRecorded := func(name string) bool { return v.Values[name] != nil && slices.Contains(dates, name) }
+		step := Step{m, slices.DeleteFunc(may(c, m, v.Values), isRecorded), map[string]any{}}
 		for _, name := range step.May {
 			step.Values[name] = cmp.Or(writes[name], v.Values[name])
 		}

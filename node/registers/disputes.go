@@ -35,7 +35,7 @@ func (o *Office) Choose(v *engine.View, kind disputes.Kind, side disputes.Side) 
 	if v.Locked {
 		return change, engine.ErrLocked
 	}
-	if kind == disputes.Fee {
+	if kind == disputes.Fee || kind == disputes.Refunds {
 		return change, nil
 	}
 	chosen := saving{Office: o, c: c, before: v.Values, said: change.Values}

@@ -13,6 +13,12 @@ const (
 	ByLeader = "leader" // reserved for roles that oversee, where the office has such an officer
 )
 
+// The KeptBy values of the fields that corrections and refunds write.
+const (
+	KeeperCorrections = "corrections" // the reason for the last one; the record's history has the earlier reasons
+	KeeperRefunds     = "refunds"     // the list of refunds, and the time of the last one
+)
+
 // The KeptBy values of the fields that moves write.
 const (
 	KeeperSteps    = "steps"    // the list of steps that were taken

@@ -41,7 +41,7 @@ const KeeperErasures = "erasures"
 const KeeperReading = "reading"
 
 // personalKeepers keep fields that quote a record's values, or from which those could be guessed.
-var personalKeepers = []string{KeeperFiles, KeeperSlips, KeeperSteps, KeeperSignature}
+var personalKeepers = []string{KeeperFiles, KeeperSlips, KeeperSteps, KeeperSignature, KeeperCorrections}
 
 // Erasable reports whether the collection is a register that officers write, and so may hold citizens' data.
 func (c *Collection) Erasable() bool { return c.KeptBy == "" && c.Place != PlaceSettings }

@@ -36,6 +36,7 @@ func (u *upgrade) work() {
 	u.report(u.members[2], u.laptop, u.box)
 	u.reportCasualties()
 	u.closeBook()
+	u.refund()
 	u.addPartyHead()
 	u.countClockHours()
 	u.settle()

@@ -387,6 +387,11 @@ collections:
       - {id: 86, name: LyDoGiaHan, label: {vi: Lý do xin gia hạn, en: Reason for the extension}, type: multiline, max: 2000, kept_by: requests}
       - {id: 88, name: DaKyDuyet, label: {vi: Nội dung đã ký duyệt, en: What was signed}, type: text, max: 8000,
          kept_by: signature}
+      - {id: 95, name: LyDoDinhChinh, label: {vi: Lý do đính chính, en: Reason for the correction}, type: text,
+         max: 500, kept_by: corrections}
+      - {id: 96, name: CacLanHoanPhi, label: {vi: Các lần hoàn tiền, en: Refunds}, type: list, max: 2000,
+         kept_by: refunds}
+      - {id: 97, name: HoanPhiLuc, label: {vi: Hoàn tiền lúc, en: Refunded at}, type: datetime, kept_by: refunds}
       # The sheet for the hamlet's head. If one machine notes a refusal while another clears it, the refusal stands.
       - {id: 90, name: KhongBaoQuaThon, type: bool, policy: max,
          label: {vi: Không muốn báo qua trưởng thôn, en: Not to be told through the hamlet's head}}

@@ -87,6 +87,11 @@ collections:
       - {id: 11, name: TepDinhKem, label: {vi: Tệp, en: Files}, type: files, kind: set, kept_by: files}
       - {id: 12, name: DaKyDuyet, label: {vi: Nội dung đã ký duyệt, en: What was signed}, type: text, max: 8000,
          kept_by: signature}
+      - {id: 95, name: LyDoDinhChinh, label: {vi: Lý do đính chính, en: Reason for the correction}, type: text,
+         max: 500, kept_by: corrections}
+      - {id: 96, name: CacLanHoanPhi, label: {vi: Các lần hoàn tiền, en: Refunds}, type: list, max: 2000,
+         kept_by: refunds}
+      - {id: 97, name: HoanPhiLuc, label: {vi: Hoàn tiền lúc, en: Refunded at}, type: datetime, kept_by: refunds}
 
     sections:
       - label: {vi: Bản sao, en: Copies}

@@ -69,6 +69,11 @@ collections:
       - {id: 10, name: TepDinhKem, label: {vi: Tệp, en: Files}, type: files, kind: set, kept_by: files}
       - {id: 11, name: DaKyDuyet, label: {vi: Nội dung đã ký duyệt, en: What was signed}, type: text, max: 8000,
          kept_by: signature}
+      - {id: 95, name: LyDoDinhChinh, label: {vi: Lý do đính chính, en: Reason for the correction}, type: text,
+         max: 500, kept_by: corrections}
+      - {id: 96, name: CacLanHoanPhi, label: {vi: Các lần hoàn tiền, en: Refunds}, type: list, max: 2000,
+         kept_by: refunds}
+      - {id: 97, name: HoanPhiLuc, label: {vi: Hoàn tiền lúc, en: Refunded at}, type: datetime, kept_by: refunds}
     sections:
       - label: {vi: Chữ ký, en: Signature}
         fields: [SoChungThuc, NgayChungThuc, NguoiYeuCau, SoGiayTo, GiayTo, Phi, NguoiKy, NguoiThu, GhiChu]
@@ -137,6 +142,11 @@ collections:
       - {id: 16, name: TepDinhKem, label: {vi: Tệp, en: Files}, type: files, kind: set, kept_by: files}
       - {id: 17, name: DaKyDuyet, label: {vi: Nội dung đã ký duyệt, en: What was signed}, type: text, max: 8000,
          kept_by: signature}
+      - {id: 95, name: LyDoDinhChinh, label: {vi: Lý do đính chính, en: Reason for the correction}, type: text,
+         max: 500, kept_by: corrections}
+      - {id: 96, name: CacLanHoanPhi, label: {vi: Các lần hoàn tiền, en: Refunds}, type: list, max: 2000,
+         kept_by: refunds}
+      - {id: 97, name: HoanPhiLuc, label: {vi: Hoàn tiền lúc, en: Refunded at}, type: datetime, kept_by: refunds}
     sections:
       - label: {vi: Giao dịch, en: Transaction}
         fields: [SoChungThuc, NgayChungThuc, BenA, SoGiayToA, BenB, SoGiayToB, GiayTo, Loai, SoBanGoc, SoTo, SoTrang,

@@ -88,6 +88,8 @@ collections:
          link: {to: documents, label: {vi: Giao việc, en: Make a task}, asks: [NoiDung, NguoiLam, Han], marks: assigned,
            copies: {NoiDung: TrichYeu, Han: Han, NguoiLam: NguoiLam}}}
       - {id: 63, name: CacBuoc, label: {vi: Các bước, en: Steps}, type: list, max: 8000, kept_by: steps}
+      - {id: 95, name: LyDoDinhChinh, label: {vi: Lý do đính chính, en: Reason for the correction}, type: text,
+         max: 500, kept_by: corrections}
     sections:
       - label: {vi: Công việc, en: Task}
         fields: [NoiDung, NguoiLam, Han, HanDau, TrangThai, NguoiGiao, NgayGiao, NgayXong]

@@ -110,6 +110,8 @@ collections:
            copies: {NoiDung: TrichYeu, Han: Han, NguoiLam: NguoiLam}}}
       - {id: 60, name: TepDinhKem, label: {vi: Tệp, en: Files}, type: files, kind: set, kept_by: files}
       - {id: 63, name: CacBuoc, label: {vi: Các bước, en: Steps}, type: list, max: 8000, kept_by: steps}
+      - {id: 95, name: LyDoDinhChinh, label: {vi: Lý do đính chính, en: Reason for the correction}, type: text,
+         max: 500, kept_by: corrections}
     sections:
       - label: {vi: Nhiệm vụ, en: Task}
         fields: [NoiDung, NguoiLam, Han, HanDau, TrangThai, KetQua, NguoiGiao, NgayGiao, NgayXong]

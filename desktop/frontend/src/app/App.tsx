@@ -6,6 +6,7 @@ import { createApi } from '../base/api/client'
 import { ApiProvider, createQueryClient } from '../base/api/queries'
 import { currentLanguage, useWords } from '../base/i18n'
 import { ListMemory } from '../feature/list/memory'
+import { ReasonQuestion } from '../feature/record/ReasonQuestion'
 import { SignAgainQuestion } from '../feature/record/SignAgain'
 import { theme } from '../base/styles/theme'
 import { Notices } from '../base/ui/notices'
@@ -28,7 +29,9 @@ export function App({ first, code, tour = false }: { first: Phase; code: string 
                 <SessionGate api={api} first={first} code={code} onSignedOut={onSignedOut}>
                   <ListMemory>
                     <SignAgainQuestion>
-                      <Shell />
+                      <ReasonQuestion>
+                        <Shell />
+                      </ReasonQuestion>
                     </SignAgainQuestion>
                   </ListMemory>
                 </SessionGate>

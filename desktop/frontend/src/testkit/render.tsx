@@ -326,6 +326,8 @@ const usualAnswers = (): Api => ({
   misdatedRecords: refuse,
   decideDates: refuse,
   cash: refuse,
+  recordCash: () => Promise.resolve({ version: 'v1', held: 0, refunded: 0, entries: [] }),
+  refund: refuse,
   scoreTable: refuse,
   scoreSheet: refuse,
   scoreStep: refuse,

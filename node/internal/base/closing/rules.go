@@ -24,6 +24,8 @@ type Entry struct {
 	WrittenAfter func(f *schema.Field, seen []crdt.Pos) bool
 	// WritesAfter returns the saves beyond seen in which an officer has written a field, including replaced ones.
 	WritesAfter func(f *schema.Field, seen []crdt.Pos) []crdt.Pos
+	// Replaced returns all values that a field had before its present one, if that was written beyond seen.
+	Replaced func(f *schema.Field, seen []crdt.Pos) []any
 }
 
 // YearOf returns the year of a record's book. It is 0 for a record without a date, for an outgoing document without a
@@ -154,7 +156,7 @@ func (b Book) Compare(e Entry) (d Difference, differs bool) {
 		}
 		finished := Finished(c, then)
 		for _, f := range c.Fields {
-			covered := protects(c, f) && (finished || identifies(c, f))
+			covered := protects(c, f) && (finished || identifies(c, f) || b.isCorrected(e, f, seen, then))
 			if covered && !slices.Contains(d.Fields, f) && e.alteredSince(f, seen, then) {
 				d.Fields = append(d.Fields, f)
 			}

@@ -1,20 +1,20 @@
 // Package cash adds up the fees that an office has taken, by day and officer, so that each can count her cash.
 //
 // It reads every register that has the key fee in the pack, such as dossiers and certified copies. It stores nothing:
-// a payment is the amount, the time and the officer in a record's own fields. It prints no receipt either, because
-// official receipts are electronic and come from another system.
+// package feebook reads each record's payments, refunds and corrections from its saves. It prints no receipt either,
+// because official receipts are electronic and come from another system.
 package cash
 
 import (
 	"cmp"
 	"context"
 	"slices"
+	"sync"
 	"time"
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/base/fields"
-	"github.com/vungxa/vungxa/node/internal/base/names"
+	"github.com/vungxa/vungxa/node/internal/base/feebook"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
@@ -26,24 +26,36 @@ const maxDays = 31
 // Service answers from the records that the caller may see.
 type Service struct {
 	Pack   func() *schema.Pack
-	Engine *engine.Engine // finds the records that wait in the inbox
+	Engine *engine.Engine
+
+	mu         sync.Mutex            // guards amendments
+	amendments map[string]amendments // by register
 }
 
-// Payment is one fee that was taken. It doesn't name the citizen.
+// Payment is one entry of the cash: a fee that was taken, a refund or a correction. It doesn't name the citizen.
 type Payment struct {
 	Collection string `json:"collection"`
 	ID         string `json:"id"`
 	Code       string `json:"code" doc:"The record's number."`
 	PaidMS     int64  `json:"paid_ms"`
 	Officer    string `json:"officer" doc:"Empty if the record doesn't say."`
-	Amount     int64  `json:"amount" doc:"In đồng."`
+	Amount     int64  `json:"amount" doc:"In đồng. Negative if the cash falls."`
 	Receipt    string `json:"receipt" doc:"The number of the electronic receipt; may be empty."`
+
+	Kind    feebook.Kind `json:"kind,omitempty" enum:"payment,refund,correction"`
+	SavedMS int64        `json:"saved_ms,omitempty" doc:"When it was entered. It counts at paid_ms."`
+	SavedBy string       `json:"saved_by,omitempty" doc:"The officer or the program that entered it."`
+	Reason  string       `json:"reason,omitempty"`
+	Booking string       `json:"booking,omitempty" doc:"The id by which it can be cancelled, if it can."`
+	Removed bool         `json:"removed,omitempty" doc:"Its record has been deleted."`
 
 	// Every kind of doubt leaves the payment in the sums, because only an officer can tell what was really taken.
 	Repeats  string `json:"repeats,omitempty" doc:"The number of an entry in a register that may be the same payment."`
 	Conflict bool   `json:"conflict,omitempty" doc:"Machines recorded it differently. One version counts, unless twice."`
 	Twice    bool   `json:"twice,omitempty" doc:"Several machines took this fee. Each payment is listed and counted."`
 	Deleted  bool   `json:"deleted,omitempty" doc:"Another machine deleted the record. It waits in the inbox."`
+
+	Overdrawn bool `json:"overdrawn,omitempty" doc:"The refunds exceed the payments, or two machines booked some."`
 
 	day    string
 	payer  string // the citizen's name, folded
@@ -64,6 +76,8 @@ type Cash struct {
 	Takings  []Takings `json:"takings" nullable:"false" doc:"By day, then by officer."`
 	Payments []Payment `json:"payments" nullable:"false" doc:"Oldest first."`
 	Damaged  int       `json:"damaged" doc:"Records of the period that can't be read, and are missing from the sums."`
+
+	OtherDays []Payment `json:"other_days,omitempty" doc:"Corrections made in the period that count outside it."`
 }
 
 // Period is some days of the office's calendar.
@@ -80,6 +94,8 @@ func Routes(s *Service) []route.Route {
 	return route.Group(route.TagReception, route.Office,
 		route.New(route.Get("/cash", schema.Read, "cash",
 			"The fees that were taken in all registers, by day and officer."), s.Count),
+		route.New(route.Get("/collections/{c}/records/{id}/cash", schema.Read, "record-cash",
+			"A record's payments, refunds and corrections."), s.ofRecord),
 	)
 }
 
@@ -95,15 +111,10 @@ func (s *Service) Count(ctx context.Context, caller route.Caller, period *Period
 		if c.Fee == nil {
 			continue
 		}
-		if err := cash.read(ctx, caller.Records, c, from, to); err != nil {
+		if err := s.read(ctx, caller.Records, c, from, to, &cash); err != nil {
 			return Cash{}, err
 		}
 	}
-	undecided, err := s.readUndecided(ctx, caller.Records, from, to)
-	if err != nil {
-		return Cash{}, err
-	}
-	cash.Payments = append(cash.Payments, undecided...)
 	slices.SortStableFunc(cash.Payments, func(a, b Payment) int { return cmp.Compare(a.PaidMS, b.PaidMS) })
 	for _, payment := range cash.Payments {
 		cash.add(payment)
@@ -126,50 +137,6 @@ func (p *Period) span(zone *time.Location) (from, to int64, err error) {
 	return first.UnixMilli(), last.AddDate(0, 0, 1).UnixMilli() - 1, nil
 }
 
-// read collects the payments of one register that aren't in conflict.
-func (cash *Cash) read(ctx context.Context, records route.Records, c *schema.Collection, from, to int64) error {
-	query := engine.Query{Collection: c.ID, SortField: c.Fee.Paid, Limit: engine.MaxPage, Filters: []engine.Filter{
-		{Field: c.Fee.Paid, Op: engine.From, Value: from}, {Field: c.Fee.Paid, Op: engine.To, Value: to},
-	}}
-	for {
-		page, err := records.Search(ctx, query)
-		if err != nil {
-			return err
-		}
-		for _, record := range page.Items {
-			if record.Damaged {
-				cash.Damaged++
-			} else if payment := paymentOf(c, record); payment.Amount != 0 && !payment.Conflict {
-				cash.Payments = append(cash.Payments, payment)
-			}
-		}
-		if query.Cursor = page.Next; page.Next == "" {
-			return nil
-		}
-	}
-}
-
-func paymentOf(c *schema.Collection, record *engine.View) Payment {
-	p := Payment{Collection: c.ID, ID: record.ID.String(), Deleted: record.Edited}
-	p.Code = fields.Text(c.CodeField).Get(record.Values)
-	p.PaidMS = fields.Number(c.Fee.Paid).Get(record.Values)
-	p.Officer = fields.Text(c.Fee.Officer).Get(record.Values)
-	p.Amount = fields.Number(c.Fee.Amount).Get(record.Values)
-	p.Receipt = fields.Text(c.Fee.Receipt).Get(record.Values)
-	p.Conflict = slices.ContainsFunc(record.Conflicts, func(field string) bool {
-		return slices.Contains(paymentFields(c), field)
-	})
-	p.day = time.UnixMilli(p.PaidMS).In(c.Zone()).Format(time.DateOnly)
-	var payer string
-	if p.inBook = c.Copies != nil; p.inBook {
-		payer = fields.Text(c.Copies.Name).Get(record.Values)
-	} else if c.Person != nil {
-		payer = fields.Text(c.Person.Name).Get(record.Values)
-	}
-	p.payer = names.Key(payer)
-	return p
-}
-
 // markRepeats marks each dossier's payment for which a book has an entry of the same citizen, day and amount. That is
 // what an officer leaves who records one fee in both places.
 func markRepeats(payments []Payment) {
@@ -179,7 +146,7 @@ func markRepeats(payments []Payment) {
 	}
 	entries := map[key]string{}
 	for _, p := range payments {
-		if p.inBook && p.payer != "" {
+		if p.inBook && p.payer != "" && p.Amount > 0 {
 			entries[key{p.day, p.payer, p.Amount}] = p.Code
 		}
 	}

@@ -62,8 +62,14 @@ func (outOfSight) Get(context.Context, string, crdt.RecordID) (*engine.View, err
 	return nil, node.Errorf(node.NotFound, "Không có.", "no such record")
 }
 
+func (o outOfSight) DeletedRecord(ctx context.Context, c string, id crdt.RecordID) (*engine.Deleted, error) {
+	_, err := o.Get(ctx, c, id)
+	return nil, err
+}
+
 func TestFeeOfADossierDeletedElsewhereStaysUntilAPersonDecides(t *testing.T) {
-	for restore, want := range map[bool][]string{true: {"Hoa 8000 [] twice=false deleted=false"}, false: nil} {
+	const paid, corrected = "Hoa 8000 [] twice=false deleted=false", "Hoa -8000 [] twice=false deleted=false"
+	for restore, want := range map[bool][]string{true: {paid}, false: {paid, corrected}} {
 		c := newCounters(t)
 		c.pay(c.a, "Hoa", 8000, nil)
 		c.b.Write(engine.Change{Collection: "dossiers", Record: &c.dossier, Delete: true})
@@ -95,7 +101,7 @@ func TestFeeTakenOnBothMachinesShowsEachPaymentOnItsDay(t *testing.T) {
 	c.expect("2026-11-23", "Hoa 8000 [BL-1] twice=true deleted=false")
 	c.expect("2026-11-24", "Lan 16000 [] twice=true deleted=false")
 	c.pay(c.a, "Lan", 16000, nil)
-	c.expect("2026-11-23")
+	c.expect("2026-11-23", "Hoa 8000 [BL-1] twice=false deleted=false", "Hoa -8000 [BL-1] twice=false deleted=false")
 	c.expect("2026-11-24", "Lan 16000 [] twice=false deleted=false")
 }
 

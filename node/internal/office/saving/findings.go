@@ -19,8 +19,6 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/steplog"
 	"github.com/vungxa/vungxa/node/internal/feature/findings"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
-	"github.com/vungxa/vungxa/node/internal/office/cash"
-	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -32,12 +30,12 @@ func (s Saver) Findings(c *schema.Collection, v *engine.View) (all []findings.Fi
 		}
 		for i, side := range d.Sides {
 			f.Fields = slices.AppendSeq(f.Fields, maps.Keys(side.Values))
-			choice := s.choice(v, d.Kind, side)
-			choice.ID, choice.Text, choice.Values = strconv.Itoa(i), describe(c, d.Kind, side), differences(c, d, side)
-			if d.Kind == disputes.Fee {
-				choice.Text = withRefund(choice.Text, cash.Refund(c, v, side.Values))
-			}
+			choice := s.choice(c, v, d.Kind, side)
+			choice.ID, choice.Values = strconv.Itoa(i), differences(c, d, side)
 			f.Choices = append(f.Choices, choice)
+		}
+		if d.Kind == disputes.Refunds {
+			f.Fields = slices.Clone(d.Fields)
 		}
 		slices.Sort(f.Fields)
 		f.Fields = slices.Compact(f.Fields)
@@ -46,16 +44,23 @@ func (s Saver) Findings(c *schema.Collection, v *engine.View) (all []findings.Fi
 	return all
 }
 
-func (s Saver) choice(v *engine.View, kind disputes.Kind, side disputes.Side) findings.Choice {
+func (s Saver) choice(c *schema.Collection, v *engine.View, kind disputes.Kind, side disputes.Side) findings.Choice {
+	var refund int64
+	var failed error // It refuses the choice.
+	if kind == disputes.Fee || kind == disputes.Refunds {
+		side.Values = maps.Clone(side.Values)
+		refund, failed = s.moneyChoice(c, v, kind, side.Values)
+	}
 	prepare := func(ctx context.Context) ([]engine.Change, error) {
 		change, err := s.Office.Choose(v, kind, side)
-		if err != nil {
+		if err = cmp.Or(err, failed); err != nil {
 			return nil, err
 		}
 		changes := []engine.Change{change}
 		return changes, s.Fees.CheckChanges(ctx, changes)
 	}
 	return findings.Choice{
+		Text: withRefund(describe(c, kind, side), refund),
 		Check: func(ctx context.Context, _ route.Caller) error {
 			_, err := prepare(ctx)
 			return err
@@ -84,6 +89,13 @@ func questionOf(d disputes.Dispute) node.Text {
 			EN: "Two decisions contradicted each other, and the work went on before anybody had chosen. " +
 				"Check the record, correct it if need be, and press Choose to keep it as it then stands.",
 		}
+	case disputes.Refunds:
+		return node.Text{
+			VI: "Hai máy cùng ghi hoàn tiền mà không biết nhau, và khoản nào cũng đã được tính. " +
+				"Nếu một lần hoàn bị ghi hai lần, hãy mở mục này và hủy một khoản.",
+			EN: "Two machines booked refunds, each unaware of the other, and all of them count. " +
+				"If one payout was recorded twice, open the record and cancel one entry.",
+		}
 	case disputes.Fee:
 		return node.Text{
 			VI: "Phí được ghi khác nhau ở hai nơi. Giữ cách ghi nào? Nếu phải hoàn tiền, hãy chọn vào lúc trả lại tiền.",
@@ -96,6 +108,9 @@ func questionOf(d disputes.Dispute) node.Text {
 
 // describe says who did what on one side of a dispute, when and why.
 func describe(c *schema.Collection, kind disputes.Kind, side disputes.Side) node.Text {
+	if kind == disputes.Refunds {
+		return node.Text{VI: "Các khoản đã ghi đều đúng", EN: "All entries are right"}
+	}
 	var vi, en []string
 	add := func(officer string, action node.Text, atMS int64, note string) {
 		at := time.UnixMilli(atMS).In(c.Zone()).Format("15:04 02/01/2006")
@@ -126,17 +141,6 @@ func actionOf(c *schema.Collection, step steplog.Step) node.Text {
 		return node.Textf("%s cho %s", "%s to %s", step.Label(c), step.To)
 	}
 	return step.Label(c)
-}
-
-// withRefund adds to a choice's text the amount that it takes out of the cash, if any.
-func withRefund(text node.Text, amount int64) node.Text {
-	if amount == 0 {
-		return text
-	}
-	digits := strings.TrimSuffix(reception.Money(amount), " đồng")
-	return node.Textf("%s. Nếu chọn, phải hoàn lại %s đ cho người dân (trừ khi đã hoàn); tiền thu giảm ngay số đó.",
-		"%s. If you choose this, return %s đ to the citizen, unless that has been done; the cash falls by that at once.",
-		text, node.Text{VI: digits, EN: strings.ReplaceAll(digits, ".", ",")})
 }
 
 // ChoiceLabel names a save that has settled disputed steps, by the last step that it kept and another side lacked.

@@ -75,14 +75,9 @@ func TestAChoiceOfFeeSaysHowMuchToReturn(t *testing.T) {
 		}
 		testkit.Equal(t, "the refunds", refunds, tc.refunds)
 
-		// The page works out the refund from the amounts that the choice has replaced.
 		testkit.Check(t, findings.Settle(t.Context(), route.Caller{}, open, open[0].ID(), "1"))
-		replaced := map[string]int{}
-		for _, wrote := range testkit.Must(o.History(t.Context(), v.Collection, v.ID, "", 1)).Saves[0].Wrote {
-			replaced[wrote.Field] = len(wrote.Replaced)
-		}
-		testkit.Equal(t, "the amounts in the history", replaced["Phi"], 2)
-		testkit.Equal(t, "the payment is in the history", replaced["NgayThuPhi"] > 0, true)
+		book, _, err := o.FeeBook(o.collection(v.Collection), v.ID)
+		testkit.Equal(t, "the refund", testkit.Must(book, err).Entries[len(book.Entries)-1].Amount, -8000)
 	}
 }
 

@@ -10,7 +10,8 @@
 //  5. The register's rules add numbers, deadlines, fees, signatures and changes of linked records.
 //  6. Where the officer has corrected a suggestion, the model's answer is noted.
 //  7. A change to a fee needs its right.
-//  8. All changes are stored as one entry.
+//  8. A change to a recorded date or to a past day's cash needs a reason, and in a closed year a leader.
+//  9. All changes are stored as one entry.
 //
 // An import reports what has happened elsewhere, so of these steps it shares only the [FeeGuard] and the check
 // of clock hours.
@@ -26,6 +27,8 @@ import (
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/clockhours"
+	"github.com/vungxa/vungxa/node/internal/base/closing"
+	"github.com/vungxa/vungxa/node/internal/base/feebook"
 	"github.com/vungxa/vungxa/node/internal/base/steplog"
 	"github.com/vungxa/vungxa/node/portal"
 	"github.com/vungxa/vungxa/node/reception"
@@ -34,12 +37,23 @@ import (
 	"github.com/vungxa/vungxa/node/suggest"
 )
 
+// Engine reads closed books, and the past of the record that is saved.
+type Engine interface {
+	Books() (closing.Books, error)
+	FeeBook(*schema.Collection, crdt.RecordID) (book feebook.Book, amended bool, err error)
+	History(ctx context.Context, collection string, id crdt.RecordID, cursor string, n int) (engine.History, error)
+}
+
 // Saver saves records on behalf of one officer.
 type Saver struct {
 	// Office says who saves, and which records she may see.
 	Office *registers.Office
 	// Store saves without asking who may see a record, because the rules may reach linked records that she may not.
 	Store func(context.Context, engine.Save) ([]crdt.RecordID, error)
+	// Engine may be nil. Corrections then need no reason, and no refund can be booked.
+	Engine Engine
+	// Reason is why she makes a correction or a refund.
+	Reason string
 	// Author is the name that the records' history shows.
 	Author string
 	// Fees is nil if she may change fees.
@@ -125,6 +139,9 @@ func (s Saver) complete(ctx context.Context, c *schema.Collection, change engine
 		return nil, err
 	}
 	if err := s.Fees.CheckChanges(ctx, changes); err != nil {
+		return nil, err
+	}
+	if err := s.checkCorrection(ctx, c, changes[0]); err != nil {
 		return nil, err
 	}
 	ids, err := s.Store(ctx, engine.Save{

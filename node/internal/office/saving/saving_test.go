@@ -43,7 +43,7 @@ func newOffice(t *testing.T) office {
 }
 
 func (o office) as(me auth.Officer) Saver {
-	return Saver{Store: o.Save, Author: me.Name, Office: &registers.Office{
+	return Saver{Store: o.Save, Engine: o.Engine, Author: me.Name, Office: &registers.Office{
 		Engine: o.Node, Whole: o.Node, Desk: o.desk, Officers: []auth.Officer{clerk, chairman}, Me: me,
 	}}
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/feebook"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/naturalkey"
 	"github.com/vungxa/vungxa/node/internal/feature/findings"
@@ -104,9 +105,9 @@ func (r *register) mayKeep(ctx context.Context, caller route.Caller, kept, remov
 		return errRestrictedFiles
 	case r.IsFrozen(values):
 		return errSigned
-	case r.Fee != nil && values[r.Fee.Paid] != nil && kept.Values[r.Fee.Paid] != nil:
+	case feebook.IsPaid(r.Collection, values) && feebook.IsPaid(r.Collection, kept.Values):
 		return errBothPaid
-	case r.Fee != nil && values[r.Fee.Paid] != nil:
+	case feebook.IsPaid(r.Collection, values):
 		return errPaid
 	case r.Numbering != nil && values[r.Numbering.Sender] != nil:
 		return errDelivered

@@ -54,10 +54,10 @@ var (
 	errPaid = node.Errorf(node.Conflict, "Bản kia đã thu phí nên phải ở lại trong sổ.",
 		"a fee was paid for the other copy, so it must stay in the register")
 	errBothPaid = node.Errorf(node.Conflict,
-		"Cả hai bản đều đã thu phí. Hãy mở bản kia, chọn “Điều chỉnh phí” và bỏ đánh dấu đã thu, rồi chọn lại ở đây. "+
-			"Nếu người dân đã nộp hai lần thì hoàn lại một khoản.",
-		"both copies were paid; open the other, take its payment back under “Change the fee”, and choose again here; "+
-			"if the citizen paid twice, refund one payment")
+		"Cả hai bản đều đã thu phí. Hãy mở bản kia. Nếu người dân đã nộp hai lần thì bấm “Hoàn tiền”; nếu không, "+
+			"chọn “Điều chỉnh phí” và bỏ đánh dấu đã thu. Sau đó chọn lại ở đây.",
+		"both copies were paid; open the other, and press “Refund” if the citizen paid twice, or else take its "+
+			"payment back under “Change the fee”; then choose again here")
 	errWorkedOn = node.Errorf(node.Conflict,
 		"Chỉ bản kia đã được giao hoặc xử lý. Hãy giữ bản đó, hoặc giao, xử lý bản này như vậy trước.",
 		"only the other copy was assigned or worked on; keep that one, or first do the same with this one")

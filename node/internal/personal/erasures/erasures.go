@@ -286,7 +286,7 @@ func (s *Service) withLaterFields(rule erasure.Rule) erasure.Rule {
 		return rule
 	}
 	for _, f := range c.PersonalFields() {
-		later := f.ID >= schema.FirstProvinceField ||
+		later := f.ID >= schema.FirstProvinceField || f.KeptBy == schema.KeeperCorrections ||
 			slices.Contains([]string{schema.KeeperSignature, schema.KeeperReading, schema.KeeperDispatch}, f.KeptBy)
 		if later && !slices.Contains(rule.Fields, f.ID) {
 			rule.Fields = append(rule.Fields, f.ID)

@@ -22,6 +22,7 @@ func registers(pack *schema.Pack) (work, settings []*subject) {
 		r.addDeletion()
 		r.addFiles()
 		r.addFees()
+		r.addDateCorrection()
 		r.addLinks(pack)
 		if add := particulars[c.ID]; add != nil {
 			add(r)
@@ -170,18 +171,20 @@ func (r register) addFees() {
 	r.show = func(u *user, v view) {
 		if fee.Receipt == "" || u.notes["paid"] != "" {
 			book := u.get("cash?from=" + u.day(0) + "&to=" + u.day(0))
-			u.showRows(v, "cash", book.having("payments", u.id(primary)), "amount", "receipt")
+			u.showCash(v, book.having("payments", u.id(primary)))
 		}
 	}
 	if fee.Receipt == "" { // It is paid when the record is made.
 		return
 	}
-	r.add("take-fee", minor, func(u *user, path string) {
+	takeFee := func(u *user, path string) {
 		values := u.get(path).at("values")
 		u.need(values.text(fee.Paid) == "" && values.text(fee.Exemption) == "", "a fee that is due")
 		u.edit(path, object{fee.Paid: u.Now().UTC(), fee.Officer: u.officer, fee.Receipt: u.says()})
 		u.notes["paid"] = "yes"
-	})
+	}
+	r.add("take-fee", minor, takeFee)
+	r.addRefunds(takeFee)
 	r.add("exempt", ordinary, func(u *user, path string) { u.edit(path, u.values(r.c, fee.Exemption)) })
 	r.addState("take-fee")
 }
@@ -212,11 +215,14 @@ func (r register) addLinks(pack *schema.Pack) {
 // breaksSafeReading checks that money which was taken apart is shown, and that an issued document has its signed text.
 func (r register) breaksSafeReading(_ *user, m merge) string {
 	for _, side := range m.sides {
-		if m.start["cash1.amount"] == "" && side["cash1.amount"] != "" {
-			if !strings.Contains(m.view["cash1.receipt"]+m.view["cash2.receipt"], side["cash1.receipt"]) {
+		if m.start["cash.taken"] == "" && side["cash.taken"] != "" {
+			if !strings.Contains(m.view["cash.receipts"], side["cash.receipts"]) {
 				return "a payment has left the cash book"
 			}
 		}
+	}
+	if refunds(m.view) < refunds(m.sides[0])+refunds(m.sides[1])-refunds(m.start) {
+		return "a refund has left the cash book"
 	}
 	title, status := primary+"."+r.c.TitleField, primary+"."+r.c.StatusField
 	isSigned := func(v view) bool { return r.c.Frozen != nil && slices.Contains(r.c.Frozen.Statuses, v[status]) }

@@ -5,6 +5,7 @@ import { petitions, SavedSorting } from '../../office/ai/Sorting'
 import type { Collection, CollectionProps, Field, Rec } from '../../base/api/types'
 import { Link, paths } from '../../base/ui/router'
 import { WordingButton } from '../../office/copies/WordingDialog'
+import { Refunds } from '../../office/reception/Refunds'
 import { ResidentNote } from '../../people/duplicates/ResidentNote'
 import { showMoment } from '../../base/format/time'
 import { HouseholdPanel, showsHousehold } from '../../people/households/HouseholdPanel'
@@ -129,6 +130,7 @@ export function RecordView({ schema, collection, record, readOnly }: Props) {
         {record.submission !== undefined && (
           <SubmissionCard dossier={record} submission={record.submission} readOnly={readOnly} />
         )}
+        {!deleted && <Refunds collection={collection} record={record} readOnly={readOnly} />}
         {!deleted && <SlipsCard record={record} />}
         {!deleted && <WordingButton schema={schema} collection={collection} record={record} />}
         {collection.id !== provinceDocuments && <Ticks record={record} />}

@@ -273,7 +273,7 @@ export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, on
     change: (
       c: string,
       id: string,
-      change: { version: Rec['version']; values: Values; again?: boolean; keep_signature?: boolean },
+      change: { version: Rec['version']; values: Values; again?: boolean; keep_signature?: boolean; reason?: string },
     ) =>
       run<Rec>(
         client.PATCH('/api/v0/collections/{c}/records/{id}', {
@@ -294,7 +294,7 @@ export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, on
           params: { path: { c }, query: cursor === undefined ? {} : { cursor } },
         }),
       ),
-    move: (c: string, id: string, move: string, body: { version: Rec['version']; values: Values }) =>
+    move: (c: string, id: string, move: string, body: { version: Rec['version']; values: Values; reason?: string }) =>
       run<Rec>(client.POST('/api/v0/collections/{c}/records/{id}/moves/{move}', { ...at({ c, id, move }), body })),
     takeBack: (c: string, id: string, body: { step: string; reason: string }) =>
       run<Rec>(client.POST('/api/v0/collections/{c}/records/{id}/take-back', { ...at({ c, id }), body })),
@@ -315,6 +315,9 @@ export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, on
     datesWaiting: () => run(client.GET('/api/v0/redating/waiting')),
     misdatedRecords: () => run(client.GET('/api/v0/redating')),
     decideDates: (body: DateDecision) => run(client.POST('/api/v0/redating', { body })),
+    recordCash: (c: string, id: string) => run(client.GET('/api/v0/collections/{c}/records/{id}/cash', at({ c, id }))),
+    refund: (c: string, id: string, body: { version: string; reason: string; amount?: number; cancels?: string }) =>
+      run<Rec>(client.POST('/api/v0/collections/{c}/records/{id}/refunds', { ...at({ c, id }), body })),
     cash: (from: string, to: string) => run(client.GET('/api/v0/cash', { params: { query: { from, to } } })),
     procedures: (q: string, signal?: AbortSignal) =>
       run(client.POST('/api/v0/procedures/search', { body: { q }, ...until(signal) })),

@@ -213,16 +213,35 @@ export function usePersonOf(collection: string, id: string) {
 /** Asks the officer whether a record should go back for signature. It is given the node's reason. */
 export const SignAgainContext = createContext((_reason: string) => Promise.resolve(false))
 
+/** Asks the officer why she makes a correction. It is given the node's question, and answers null if she gives up. */
+export const ReasonContext = createContext((_question: string) => Promise.resolve<string | null>(null))
+
+/** Sends a save, and sends it again with the officer's reason if the node says that it is a correction. */
+export function useWithReason() {
+  const ask = useContext(ReasonContext)
+  return (send: (more: { reason?: string }) => Promise<Rec>) =>
+    send({}).catch(async (error: unknown) => {
+      const { code, status, detail, errors } = asProblem(error)
+      if (!errors.some(({ location }) => location === 'reason')) throw error
+      const reason = await ask(detail)
+      if (reason === null) throw new Problem(code, status, detail)
+      return send({ reason })
+    })
+}
+
 /** `api.change`, which asks before it changes what was signed. If the officer declines, it fails with the reason. */
 export function useChange(): Api['change'] {
   const api = useApi()
   const agrees = useContext(SignAgainContext)
+  const withReason = useWithReason()
+  const save: Api['change'] = (collection, id, change) =>
+    withReason((more) => api.change(collection, id, { ...change, ...more }))
   return (collection, id, change) =>
-    api.change(collection, id, change).catch(async (error: unknown) => {
+    save(collection, id, change).catch(async (error: unknown) => {
       const { code, status, detail, errors } = asProblem(error)
       if (!errors.some(({ location }) => location === 'keep_signature')) throw error
       if (!(await agrees(detail))) throw new Problem(code, status, detail)
-      return api.change(collection, id, { ...change, keep_signature: false })
+      return save(collection, id, { ...change, keep_signature: false })
     })
 }
 

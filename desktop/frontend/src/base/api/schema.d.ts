@@ -628,6 +628,26 @@ export interface paths {
         patch: operations["change"];
         trace?: never;
     };
+    "/api/v0/collections/{c}/records/{id}/cash": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * A record's payments, refunds and corrections.
+         * @description Needs the right read.
+         */
+        get: operations["record-cash"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/collections/{c}/records/{id}/delete": {
         parameters: {
             query?: never;
@@ -926,6 +946,26 @@ export interface paths {
         get: operations["readers"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/collections/{c}/records/{id}/refunds": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Book a refund in today's cash, or cancel one that was a mistake.
+         * @description Needs the right write.
+         */
+        post: operations["refund"];
         delete?: never;
         options?: never;
         head?: never;
@@ -7333,6 +7373,8 @@ export interface components {
              * @description Records of the period that can't be read, and are missing from the sums.
              */
             damaged: number;
+            /** @description Corrections made in the period that count outside it. */
+            other_days?: components["schemas"]["Payment"][] | null;
             /** @description Oldest first. */
             payments: components["schemas"]["Payment"][];
             /** @description By day, then by officer. */
@@ -7446,6 +7488,8 @@ export interface components {
             again?: boolean;
             /** @description Refuse a change to what was signed, with an error at keep_signature. Otherwise it sends the record back for signature. */
             keep_signature?: boolean;
+            /** @description Why a recorded date or payment is corrected. Programs need none. */
+            reason?: string;
             /** @description The fields to change, by name. null empties a field, and the others stay as they are. */
             values: {
                 [key: string]: unknown;
@@ -10506,6 +10550,8 @@ export interface components {
             to: string;
         };
         MoveBody: {
+            /** @description Why a recorded date or payment is corrected. Programs need none. */
+            reason?: string;
             /** @description Values for the fields that the step asks for or offers. */
             values?: {
                 [key: string]: unknown;
@@ -11713,9 +11759,11 @@ export interface components {
         Payment: {
             /**
              * Format: int64
-             * @description In đồng.
+             * @description In đồng. Negative if the cash falls.
              */
             amount: number;
+            /** @description The id by which it can be cancelled, if it can. */
+            booking?: string;
             /** @description The record's number. */
             code: string;
             collection: string;
@@ -11724,14 +11772,28 @@ export interface components {
             /** @description Another machine deleted the record. It waits in the inbox. */
             deleted?: boolean;
             id: string;
+            /** @enum {string} */
+            kind?: "payment" | "refund" | "correction";
             /** @description Empty if the record doesn't say. */
             officer: string;
+            /** @description The refunds exceed the payments, or two machines booked some. */
+            overdrawn?: boolean;
             /** Format: int64 */
             paid_ms: number;
+            reason?: string;
             /** @description The number of the electronic receipt; may be empty. */
             receipt: string;
+            /** @description Its record has been deleted. */
+            removed?: boolean;
             /** @description The number of an entry in a register that may be the same payment. */
             repeats?: string;
+            /** @description The officer or the program that entered it. */
+            saved_by?: string;
+            /**
+             * Format: int64
+             * @description When it was entered. It counts at paid_ms.
+             */
+            saved_ms?: number;
             /** @description Several machines took this fee. Each payment is listed and counted. */
             twice?: boolean;
         };
@@ -12725,6 +12787,22 @@ export interface components {
             /** @description Where the title field is a code: the title of the record that this one came from, or its person's name. */
             whose?: string;
         };
+        RecordCash: {
+            /** @description In the order in which they were saved. */
+            entries: components["schemas"]["Payment"][];
+            /**
+             * Format: int64
+             * @description The sum of the entries, which is the most that can be refunded.
+             */
+            held: number;
+            /**
+             * Format: int64
+             * @description How much of the payment that the record shows has been given back.
+             */
+            refunded: number;
+            /** @description The version of the record that this describes. */
+            version: string;
+        };
         RecordEncryption: {
             /** @description This office has marked a machine. */
             encrypts: boolean;
@@ -12822,6 +12900,19 @@ export interface components {
             others: string[];
             /** @description The machines that read restricted records, if this can't. */
             readers: string[];
+        };
+        RefundBody: {
+            /**
+             * Format: int64
+             * @description The đồng paid out. Negative: a refund is paid in again.
+             */
+            amount?: number;
+            /** @description In place of amount: a booking that was a mistake. */
+            cancels?: string;
+            /** @description At most 500 characters. */
+            reason: string;
+            /** @description The record's current version. */
+            version: string;
         };
         RefusedRecord: {
             /**
@@ -14029,11 +14120,15 @@ export interface components {
              * @description As its device's clock claimed.
              */
             at_ms: number;
+            /** @description The refund that it books or cancels. */
+            booking?: components["schemas"]["SavedBooking"];
             /**
              * Format: int64
              * @description The time that a leader has given in place of at_ms.
              */
             corrected_ms?: number;
+            /** @description The fields in which it corrects a date or a payment. */
+            corrects?: string[] | null;
             /** @description The id of the machine on which it was saved. */
             device: string;
             /** @description The name of the machine on which it was saved. */
@@ -14047,6 +14142,8 @@ export interface components {
             id: string;
             /** @description The name of the officer or the program that saved it. */
             officer: string;
+            /** @description The reason for the correction or the refund, if it has one. */
+            reason?: string;
             /** @description It corrects dates that a wrong clock gave. */
             redates?: boolean;
             /** @description The step that this save took, or took back. */
@@ -14064,6 +14161,17 @@ export interface components {
             witnessed: boolean;
             /** @description What it wrote, field by field. */
             wrote: components["schemas"]["Wrote"][];
+        };
+        SavedBooking: {
+            /** @description The save cancels that booking as a mistake. */
+            cancels?: boolean;
+            /** @description The save settles a fee that two machines had recorded differently. */
+            choice?: boolean;
+            /**
+             * Format: int64
+             * @description The đồng paid out. Negative: a refund was paid in again.
+             */
+            refund: number;
         };
         ScannedWords: {
             words: components["schemas"]["PlacedWord"][];
@@ -17252,6 +17360,38 @@ export interface operations {
             };
         };
     };
+    "record-cash": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                c: string;
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RecordCash"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     delete: {
         parameters: {
             query?: never;
@@ -17813,6 +17953,42 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["AccessLines"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    refund: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                c: string;
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RefundBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Record"];
                 };
             };
             /** @description A problem */

@@ -60,6 +60,7 @@ import { attendanceEn } from './attendance'
 import { booksEn } from './books'
 import { redatingEn } from './redating'
 import { answersEn, cashEn, feeEn } from './counter'
+import { correctionEn, refundEn } from './corrections'
 import { portalEn } from './portal'
 import { registersEn } from './registers'
 import { dossierEn } from './dossier'
@@ -417,6 +418,8 @@ export const en: typeof vi = {
   portal: portalEn,
   answers: answersEn,
   fee: feeEn,
+  refund: refundEn,
+  correction: correctionEn,
   books: booksEn,
   redating: redatingEn,
   attendance: attendanceEn,

@@ -53,6 +53,7 @@ import { attendanceVi } from './attendance'
 import { booksVi } from './books'
 import { redatingVi } from './redating'
 import { answersVi, cashVi, feeVi } from './counter'
+import { correctionVi, refundVi } from './corrections'
 import { portalVi } from './portal'
 import { residentsVi } from './residents'
 import { benefitsVi } from './benefits'
@@ -402,6 +403,8 @@ export const vi = {
   portal: portalVi,
   answers: answersVi,
   fee: feeVi,
+  refund: refundVi,
+  correction: correctionVi,
   books: booksVi,
   redating: redatingVi,
   attendance: attendanceVi,

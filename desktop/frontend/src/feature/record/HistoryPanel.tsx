@@ -16,6 +16,7 @@ import { Note } from '../../base/ui/Note'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
 import { TickMark } from '../../base/ui/Tick'
+import { correctionSentence } from './corrections'
 import css from './history.module.css'
 import page from './record.module.css'
 import { saidText, stepSentence } from './said'
@@ -99,6 +100,7 @@ function SaveItem({ schema, collection, save }: CollectionProps & { save: Saved 
   // What the program notes for itself, such as the time of the first save, is in no form. A field that this machine
   // doesn't know comes as "unread", and is shown.
   const told = save.wrote.filter(({ what, field }) => what !== 'written' || findField(collection, field ?? ''))
+  const correction = correctionSentence({ schema, collection, t, language }, save)
   const many = told.length > fieldsShown
   const shown = whole || !many ? told : told.slice(0, fieldsShown)
   return (
@@ -114,6 +116,7 @@ function SaveItem({ schema, collection, save }: CollectionProps & { save: Saved 
       </div>
       {save.redates === true && <p>{t('redating.inHistory')}</p>}
       {save.step !== undefined && <p data-taken={save.step.move}>{stepSentence(save.step, t, language)}</p>}
+      {correction !== null && <p>{correction}</p>}
       {save.wrote.some(({ field = '' }) => ['TepChinh', 'TepDaDoc', 'ChoDoc'].includes(field)) && (
         <p>{t('reading.inHistory')}</p>
       )}

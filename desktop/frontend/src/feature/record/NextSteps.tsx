@@ -3,12 +3,13 @@ import { Button } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
 import { useState, type ComponentProps, type MouseEvent } from 'react'
 import { asProblem } from '../../base/api/problem'
-import { useAcceptRecord, useApi, useRecord } from '../../base/api/queries'
+import { useAcceptRecord, useApi, useRecord, useWithReason } from '../../base/api/queries'
 import type { Collection, Field, Move, Rec, Schema, Task, Values } from '../../base/api/types'
 import { paths } from '../../base/ui/router'
 import { useKeptDraft } from '../../base/drafts/useKeptDraft'
 import { useNotice } from '../../base/ui/notices'
 import { StepCaution, useCaution } from '../../office/dossier/StepCaution'
+import { useStepMoney } from '../../office/dossier/useStepMoney'
 import { FieldInput } from '../fields/FieldInput'
 import { useWords } from '../../base/i18n'
 import { procedureText } from '../../base/i18n/procedures'
@@ -132,12 +133,15 @@ function useStep(record: Stepping, done: () => void) {
   const api = useApi()
   const accept = useAcceptRecord()
   const notice = useNotice()
+  const withReason = useWithReason()
   return useMutation({
     mutationFn: async ({ move, values }: { move: Move; values: Values; onSaved?: () => void }) => {
-      const said = { version: record.version, values }
-      const saved = await (move.id === ''
-        ? api.change(record.collection, record.id, said)
-        : api.move(record.collection, record.id, move.id, said))
+      const saved = await withReason((more) => {
+        const said = { version: record.version, values, ...more }
+        return move.id === ''
+          ? api.change(record.collection, record.id, said)
+          : api.move(record.collection, record.id, move.id, said)
+      })
       // It is saved: a printer that fails takes nothing back.
       const slip =
         move.slip === '' ? null : await api.printSlip(record.collection, record.id, move.slip).catch(() => null)
@@ -189,6 +193,7 @@ function StepDialog({ schema, collection, record, move, task, error, saving, go,
   const written = useWrittenAnswer(schema, record, move.asks.includes(answerField))
   const draft = written === '' ? entered : { [answerField]: written, ...entered }
   const caution = useCaution(collection, record, move)
+  const money = useStepMoney(collection, record, move)
   const [wrong, setWrong] = useState<Record<string, string>>({})
   const type = (name: string, text: string) => setEdits((last) => ({ ...last, [name]: text }))
   const problem = error === null ? null : asProblem(error)
@@ -209,7 +214,7 @@ function StepDialog({ schema, collection, record, move, task, error, saving, go,
     const values = Object.fromEntries(read.map(([{ name }, { value }]) => [name, value ?? null]))
     void look
       .passes(() => doubtsAboutStep(api, { t, label }, record, values))
-      .then((passes) => passes && go(values, kept.saved))
+      .then((passes) => passes && money.before(() => go(values, kept.saved)))
   }
   const errors: Record<string, string> = { ...said.fields, ...wrong }
   const codeField = findField(collection, collection.code ?? '')
@@ -221,8 +226,8 @@ function StepDialog({ schema, collection, record, move, task, error, saving, go,
       draft={kept}
       data-step={move.id}
       onSubmit={submit}
-      busy={saving || caution.loading}
-      error={Object.keys(said.fields).length === 0 ? problem : null}
+      busy={saving || caution.loading || money.busy}
+      error={Object.keys(said.fields).length === 0 ? (problem ?? money.error) : null}
       errorTitle={t('problem.notSaved')}
       submitLabel={
         caution.openAnswers.length > 0 || caution.changed !== undefined
@@ -243,6 +248,7 @@ function StepDialog({ schema, collection, record, move, task, error, saving, go,
           return <NewDeadline key={field.name} collection={collection} list={null} {...common} record={record} />
         return <FieldInput key={field.name} collection={collection} list={listOf(schema, field)} {...common} />
       })}
+      {money.inputs}
       <SecondLook doubts={look.doubts} again={t('links.again')} />
     </FormDialog>
   )

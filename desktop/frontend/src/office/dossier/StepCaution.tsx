@@ -2,10 +2,8 @@
 import { useQuery } from '@tanstack/react-query'
 import { useApi } from '../../base/api/queries'
 import type { Collection, Move, Rec } from '../../base/api/types'
-import { useMoney } from '../copies/money'
 import { useWords } from '../../base/i18n'
 import { openAnswers } from '../reception/answers'
-import { unpaidFee } from '../reception/payment'
 import { receives } from '../reception/state'
 import { signatureFlag } from '../../feature/record/SignatureNote'
 import { Note } from '../../base/ui/Note'
@@ -14,7 +12,6 @@ import { moves, papersOf, signatureRequest } from './dossier'
 type Caution = {
   loading: boolean
   openAnswers: string[]
-  unpaid: number
   unsigned: boolean
   papersCome: string[]
   changed?: Rec['flags'][number] | undefined
@@ -28,20 +25,18 @@ export function useCaution(collection: Collection, { id }: Pick<Rec, 'id'>, move
     queryFn: () => api.record(collection.id, id),
     enabled: receives(collection) && (handsOver || move.id === moves.papersCame),
   })
-  if (data === undefined) return { loading: isLoading, openAnswers: [], unpaid: 0, unsigned: false, papersCome: [] }
+  if (data === undefined) return { loading: isLoading, openAnswers: [], unsigned: false, papersCome: [] }
   return {
     loading: false,
     openAnswers: handsOver ? openAnswers(collection, data).map(({ label }) => label) : [],
-    unpaid: handsOver ? unpaidFee(collection, data) : 0,
     unsigned: handsOver && signatureRequest(data) !== undefined,
     changed: handsOver ? signatureFlag(data) : undefined,
     papersCome: move.id === moves.papersCame ? papersOf(data).missing : [],
   }
 }
 
-export function StepCaution({ openAnswers: open, unpaid, unsigned, papersCome, changed }: Caution) {
+export function StepCaution({ openAnswers: open, unsigned, papersCome, changed }: Caution) {
   const { t, label } = useWords()
-  const { money } = useMoney()
   return (
     <>
       {open.length > 0 && (
@@ -54,7 +49,6 @@ export function StepCaution({ openAnswers: open, unpaid, unsigned, papersCome, c
           {t('signed.beforeHandOver')}
         </Note>
       )}
-      {unpaid > 0 && <Note tone="wait">{t('fee.stillUnpaid', { amount: money(unpaid) })}</Note>}
       {unsigned && <Note tone="wait">{t('dossier.unsigned')}</Note>}
       {papersCome.length > 0 && <p>{t('dossier.papersCome', { papers: papersCome.join('; ') })}</p>}
     </>

@@ -150,28 +150,32 @@ it('receives no paper while the status is undecided', async () => {
   expect(screen.queryByRole('button', { name: 'Đã nhận: Tờ khai' })).toBeNull()
 })
 
-it('tells a choice as a choice, with the amount to return', async () => {
+it('tells choices, refunds, corrections and dates from paper', async () => {
   const over = (field: string, value: unknown, ...old: unknown[]) =>
-    ({ field, value, replaced: old.map((was, i) => ({ value: was, device_name: `Máy ${i}`, at_ms: i })) }) as Wrote
-  const [first, second] = ['2026-11-23T03:00:00Z', '2026-11-23T03:05:00Z']
+    ({ field, value, replaced: old.map((was) => ({ field, value: was })) }) as Wrote
+  const moved = { wrote: [over(fields.finished, '30/12', '4/1')], corrects: [fields.finished] }
   const saves = [
-    {
-      wrote: [
-        over('Phi', 16000, 16000, 16000),
-        over(fields.feePaid, first, first, second),
-        over('NguoiThuPhi', 'Hoa', 'Hoa', 'Mai'),
-      ],
-    },
-    { wrote: [over('Phi', 0, 24000, 0), over(fields.feePaid, null, first), over('LyDoMienPhi', 'Hộ nghèo')] },
-    { wrote: [over('Phi', 24000, 24000, 0), over(fields.feePaid, first, first)] },
-    { wrote: [over('Phi', 9000, 8000, 9000), over(fields.feePaid, first)] },
+    { booking: { refund: 16000, choice: true } },
+    { booking: { refund: 0, choice: true } },
+    { booking: { refund: 8000 }, reason: 'Rút hồ sơ' },
+    { booking: { refund: 8000, cancels: true }, reason: 'Bấm nhầm' },
+    { booking: { refund: -8000 }, reason: 'Nộp lại' },
+    { ...moved, reason: 'Theo bản giấy' },
+    moved,
+    { wrote: [over(fields.finished, '2026-11-23T03:00:00Z')], step: step('finish', 'Xử lý xong', 'Hoa') },
+    { wrote: [over('Phi', 9000, 8000, 9000), over(fields.feePaid, '2026-11-23T03:00:00Z')] },
     { wrote: [over(fields.status, '5', '9', '5')], step: step('', 'Chọn giữ “Yêu cầu bổ sung”', 'Hoa') },
-  ].map((save, i) => ({ id: String(i), officer: 'Hoa', at_ms: 0, ...save }) as Saved)
+  ].map((save, i) => ({ id: String(i), officer: 'Hoa', at_ms: 0, wrote: [], ...save }) as Saved)
   await open(dossier({}), { history: () => Promise.resolve({ saves, total: 5, next: null, older: false, damaged: 0 }) })
   for (const sentence of [
-    'Chọn giữ khoản đã thu 16.000 đ; số tiền phải hoàn lại cho người dân, nếu chưa hoàn: 16.000 đ',
-    'Chọn miễn phí; số tiền phải hoàn lại cho người dân, nếu chưa hoàn: 24.000 đ',
-    'Chọn giữ khoản đã thu 24.000 đ',
+    'Chọn cách ghi phí được giữ. Hoàn 16.000 đ',
+    'Chọn cách ghi phí được giữ',
+    'Hoàn 8.000 đ: Rút hồ sơ',
+    'Hủy khoản 8.000 đ ghi nhầm: Bấm nhầm',
+    'Thu lại 8.000 đ: Nộp lại',
+    /^Đính chính .* từ “4\/1” thành “30\/12”: Theo bản giấy$/,
+    /^Đính chính .*: không có lý do kèm theo$/,
+    /ghi là .*23\/11\/2026/,
     'Thu phí 9.000 đ',
   ])
     await screen.findByText(sentence)

@@ -5,11 +5,11 @@ import { lowerFirst } from '../../base/format/text'
 import { officeDay, showDay, showMoment } from '../../base/format/time'
 import { pick, type Language, type Translate } from '../../base/i18n'
 import { procedureText } from '../../base/i18n/procedures'
+import { correctionSentence } from '../../feature/record/corrections'
 import { saidText, stepSentence } from '../../feature/record/said'
 import { findField } from '../../base/schema/fields'
 import { states } from '../submit/state'
 import { fields, noHour, statuses } from './dossier'
-import { feeChoice, type FeeChoice } from './feeChoice'
 
 /** `earlier` holds the saves before the one that is told, newest first. */
 type Context = CollectionProps & { t: Translate; language: Language; earlier: Saved[] }
@@ -28,7 +28,11 @@ export function sentenceOf(context: Context, save: Saved): { sentence: string; c
   const chooses = save.step?.move === '' && save.step.back !== true
   const pauses = save.wrote.some(({ field, value }) => field === fields.status && value === statuses.awaitsPapers)
   const [status, missing, due] = [written(fields.status), written(fields.missing), written(fields.due)]
+  const correction = correctionSentence(context, save)
+  const movesOn = save.step !== undefined || status !== null
   const consequences = [
+    movesOn && correction !== null && correction,
+    ...backdated(context, save),
     chooses && status !== null && status,
     missing !== null && pauses && t('dossier.story.missing', { what: lowerFirst(missing) }),
     pauses && !chooses && t('dossier.story.paused'),
@@ -36,7 +40,7 @@ export function sentenceOf(context: Context, save: Saved): { sentence: string; c
     save.corrected_ms !== undefined && t('redating.corrected', { at: showMoment(save.at_ms) }),
     save.wrote.some(({ hidden }) => hidden !== undefined) && t('dossier.story.hidden'),
   ].filter((part) => part !== false)
-  return { sentence: mainSentence(context, save, status), consequences }
+  return { sentence: (movesOn ? null : correction) ?? mainSentence(context, save, status), consequences }
 }
 
 function mainSentence(context: Context, { step, wrote, at_ms, redates }: Saved, status: string | null): string {
@@ -52,8 +56,6 @@ function mainSentence(context: Context, { step, wrote, at_ms, redates }: Saved, 
   for (const what of ['created', 'deleted', 'restored'] as const) if (did(what)) return t(`dossier.story.${what}`)
   if (to(fields.code)) return t('dossier.story.procedure', { what: (to(fields.what) ?? to(fields.code))?.value })
   if (status !== null) return t('dossier.story.status', { what: status })
-  const choice = feeChoice(context.collection, wrote)
-  if (choice !== null) return feeChoiceSentence(context, choice)
   if (to(fields.feePaid)?.value) return payment(context, wrote)
   if (to(fields.toldAt)) return t(to(fields.toldAt)?.value ? 'hamlets.notices.told' : 'hamlets.notices.untold')
   for (const what of ['printed', 'attached', 'detached'] as const) {
@@ -81,9 +83,14 @@ function payment({ collection, earlier, t, language }: Context, wrote: Wrote[]):
     : t('dossier.story.paid')
 }
 
-function feeChoiceSentence({ t, language }: Context, { kept, amount, refund }: FeeChoice): string {
-  const what = t(`dossier.story.kept.${kept}`, { amount: showCount(amount, language) })
-  return refund > 0 ? t('dossier.story.refund', { what, amount: showCount(refund, language) }) : what
+/** The dates of ending that a save has entered for another day than its own, as from paper. */
+function backdated({ collection, t, language }: Context, save: Saved): string[] {
+  if (save.corrects !== undefined || save.step?.back === true || save.step?.move === '') return []
+  return [fields.finished, fields.handedOver].flatMap((name) => {
+    const [field, value] = [findField(collection, name), save.wrote.find((wrote) => wrote.field === name)?.value]
+    if (!field || typeof value !== 'string' || officeDay(Date.parse(value)) === officeDay(save.at_ms)) return []
+    return t('correction.dated', { what: lowerFirst(pick(field.label, language)), at: showMoment(Date.parse(value)) })
+  })
 }
 
 function added(wrote: Wrote | undefined): string[] {

@@ -13,6 +13,8 @@ import { DateField } from '../../base/ui/DateField'
 import { Note } from '../../base/ui/Note'
 import { Loaded, Page } from '../../base/ui/Page'
 import { Table, type Column } from '../../base/ui/Table'
+import { dotted } from '../../base/format/text'
+import { originOf, type Entry } from './cashEntries'
 import css from './reception.module.css'
 
 export function CashPage({ schema }: { schema: Schema }) {
@@ -56,12 +58,20 @@ export function CashPage({ schema }: { schema: Schema }) {
   )
 }
 
-type Payment = Cash['payments'][number]
+type Payment = Entry & { key: string }
 
-const marks = { deleted: 'cash.markDeleted', twice: 'cash.markTwice', conflict: 'cash.markConflict' } as const
+const keyed = (entries: Entry[]) => entries.map((entry, i) => ({ ...entry, key: String(i) }))
+
+const marks = {
+  deleted: 'cash.markDeleted',
+  twice: 'cash.markTwice',
+  conflict: 'cash.markConflict',
+  overdrawn: 'cash.markOverdrawn',
+} as const
 
 /** Why a payment waits for a person, if it does. */
-const doubtOf = (payment: Payment) => (['deleted', 'twice', 'conflict'] as const).find((doubt) => payment[doubt])
+const doubtOf = (payment: Entry) =>
+  (['deleted', 'twice', 'conflict', 'overdrawn'] as const).find((doubt) => payment[doubt])
 
 function Sums({ schema, cash }: { schema: Schema; cash: Cash }) {
   const { t, label } = useWords()
@@ -87,11 +97,29 @@ function Sums({ schema, cash }: { schema: Schema; cash: Cash }) {
     { id: 'receipt', header: t('fee.receipt'), value: ({ receipt }) => receipt },
     amount('amount', t('fee.amount'), (row) => row.amount),
   ]
-  const remark = (row: Payment) => {
+  const remark = (row: Entry) => {
     const doubt = doubtOf(row)
-    return doubt === undefined ? '' : t(marks[doubt])
+    return dotted(doubt === undefined ? '' : t(marks[doubt]), originOf(row, t))
   }
-  if (cash.payments.some(doubtOf)) payments.push({ id: 'remark', header: t('cash.remark'), value: remark })
+  const otherDays = cash.other_days ?? []
+  const sumOf = (kind: Entry['kind']) =>
+    money(cash.payments.reduce((sum, row) => sum + (row.kind === kind ? row.amount : 0), 0))
+  const amended = cash.payments.some(({ kind = 'payment' }) => kind !== 'payment')
+  if (amended)
+    payments.push({ id: 'kind', header: t('cash.kind'), value: ({ kind = 'payment' }) => t(`refund.kind.${kind}`) })
+  if ([...cash.payments, ...otherDays].some(remark))
+    payments.push({ id: 'remark', header: t('cash.remark'), value: remark })
+  const entries = (title: string, rows: Entry[]) =>
+    rows.length > 0 && (
+      <Table
+        label={title}
+        columns={payments}
+        rows={keyed(rows)}
+        rowKey={({ key }) => key}
+        href={({ collection, id }) => paths.record(collection, id)}
+        exportable
+      />
+    )
   return (
     <>
       {cash.damaged > 0 && <Note tone="bad" title={t('cash.damaged', { n: cash.damaged })} />}
@@ -99,6 +127,11 @@ function Sums({ schema, cash }: { schema: Schema; cash: Cash }) {
       <p className={css.big} data-cash={cash.total}>
         {t('cash.total', { amount: money(cash.total) })}
       </p>
+      {amended && (
+        <p>
+          {t('cash.parts', { payment: sumOf('payment'), refund: sumOf('refund'), correction: sumOf('correction') })}
+        </p>
+      )}
       <Table
         label={t('cash.title')}
         columns={sums}
@@ -107,16 +140,9 @@ function Sums({ schema, cash }: { schema: Schema; cash: Cash }) {
         empty={t('cash.none')}
         exportable
       />
-      {cash.payments.length > 0 && (
-        <Table
-          label={t('cash.payments')}
-          columns={payments}
-          rows={cash.payments}
-          rowKey={(row) => `${row.id} ${row.paid_ms} ${row.officer}`}
-          href={({ collection, id }) => paths.record(collection, id)}
-          exportable
-        />
-      )}
+      {entries(t('cash.payments'), cash.payments)}
+      {otherDays.length > 0 && <h2>{t('cash.otherDays')}</h2>}
+      {entries(t('cash.otherDays'), otherDays)}
     </>
   )
 }

@@ -17,6 +17,7 @@ import { Card } from '../../base/ui/Page'
 import { FeeInputs } from './FeeInputs'
 import { feeValues, lacksAmount, type FeeDraft, type FeeFields } from './payment'
 import css from './reception.module.css'
+import { Refunds } from './Refunds'
 import { usePreview } from './usePreview'
 
 type Props = { collection: Collection; record: Rec; readOnly: boolean }
@@ -59,6 +60,7 @@ export function DossierFee({ collection, record, readOnly }: Props) {
           {t('fee.quoted', { amount: money(quoted), basis: procedureText(preview?.fee_basis ?? '') })}
         </p>
       )}
+      <Refunds collection={collection} record={record} readOnly={readOnly} />
       {editing && (
         <FeeDialog
           collection={collection}

@@ -1,0 +1,43 @@
+package closing
+
+import (
+	"slices"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/internal/base/corrections"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// isCorrected reports whether a save beyond seen has changed a payment of the book's year, or has moved a recorded date
+// into that year or out of it. A closing covers those even in an unfinished entry, which had the values then.
+func (b Book) isCorrected(e Entry, f *schema.Field, seen []crdt.Pos, then map[string]any) bool {
+	c := e.Register
+	if !alters(c, f, then, e.Values) {
+		return false
+	}
+	inYear := func(value any) bool {
+		ms := c.Moment(f.Name, map[string]any{f.Name: value})
+		return ms != nil && b.holds(c, *ms)
+	}
+	if slices.Contains(corrections.PaymentFields(c), f.Name) {
+		paid := c.Moment(c.Fee.Paid, then)
+		if paid != nil || f.Name != c.Fee.Paid {
+			return paid != nil && b.holds(c, *paid)
+		}
+	} else if !slices.Contains(corrections.Dates(c), f.Name) {
+		return false
+	}
+	now, earlier := e.Values[f.Name], e.Replaced(f, seen)
+	if now == nil && !c.Closed(e.Values) || slices.Contains(earlier, now) {
+		return false
+	}
+	if inYear(now) {
+		return slices.ContainsFunc(earlier, func(value any) bool { return value != nil })
+	}
+	return slices.ContainsFunc(earlier, inYear) && !slices.Contains(earlier, nil) // Reopened work may end later.
+}
+
+func (b Book) holds(c *schema.Collection, ms int64) bool {
+	return time.UnixMilli(ms).In(c.Zone()).Year() == b.Year
+}

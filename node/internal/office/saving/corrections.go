@@ -1,0 +1,184 @@
+package saving
+
+import (
+	"context"
+	"errors"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+	"unicode/utf8"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/auth"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/closing"
+	"github.com/vungxa/vungxa/node/internal/base/corrections"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/steplog"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// ErrNoReason is wrapped by the error that refuses a correction or a refund without [Saver.Reason].
+var ErrNoReason = errors.New("the correction needs a reason")
+
+// checkCorrection requires a reason for a change to a recorded date or to a past day's cash, and a leader if it reaches
+// into a closed year. A program reports what was decided elsewhere, and needs neither.
+func (s Saver) checkCorrection(ctx context.Context, c *schema.Collection, change engine.Change) error {
+	isWritten := func(name string) bool { _, written := change.Values[name]; return written }
+	watched := slices.Concat(corrections.Dates(c), corrections.PaymentFields(c))
+	if change.Record == nil || corrections.ReasonField(c) == "" || !slices.ContainsFunc(watched, isWritten) {
+		return nil
+	}
+	if s.Office.Relays || s.Engine == nil {
+		if s.Reason == "" {
+			return nil
+		}
+		return s.addReason(c, change.Values, askReason)
+	}
+	v, err := s.Office.Engine.Get(ctx, c.ID, *change.Record)
+	if err != nil {
+		return err
+	}
+	after := maps.Clone(v.Values)
+	for name, value := range change.Values {
+		if !slices.Contains(watched, name) || !isConflicting(v.Cells[name], value) { // A choice corrects nothing.
+			after[name] = value
+		}
+	}
+	dates, err := s.movedDates(ctx, c, v, after)
+	if err != nil {
+		return err
+	}
+	days, err := s.changedCash(c, v, after)
+	if err != nil || len(dates)+len(days) == 0 {
+		return err
+	}
+	if err := s.checkClosedYears(c, v, slices.Concat(dates, days)...); err != nil {
+		return err
+	}
+	if len(days) > 0 {
+		return s.addReason(c, change.Values, askReasonForCash)
+	}
+	return s.addReason(c, change.Values, askReasonForDate)
+}
+
+var (
+	askReason        = node.Text{VI: "Hãy ghi lý do, tối đa 500 ký tự.", EN: "Give a reason of at most 500 characters."}
+	askReasonForDate = node.Text{
+		VI: "Bạn đang sửa ngày ký hoặc ngày kết thúc đã ghi. Hãy ghi lý do; lịch sử sẽ giữ cả hai ngày.",
+		EN: "You are moving the date of a recorded signature or ending. Give a reason; the history keeps both dates.",
+	}
+	askReasonForCash = node.Text{
+		VI: "Bạn đang sửa tiền thu của một ngày khác. Nếu đã ghi nhầm, hãy ghi lý do. " +
+			"Nếu trả lại tiền cho người dân, hãy dùng nút “Hoàn tiền”.",
+		EN: "You are changing another day's cash. If it was recorded wrongly, give a reason. " +
+			"If the citizen gets money back, use “Refund” instead.",
+	}
+)
+
+// movedDates returns the old and the new time of each recorded date that a save moves or clears. Reopening the work
+// isn't a correction, but ending it again with an earlier date than it had is.
+func (s Saver) movedDates(
+	ctx context.Context, c *schema.Collection, v *engine.View, after map[string]any,
+) (times []int64, err error) {
+	for _, name := range corrections.Dates(c) {
+		was, is := c.Moment(name, v.Values), c.Moment(name, after)
+		staysEnded := after[c.StatusField] == v.Values[c.StatusField] || name == c.KPI.Resolved
+		switch {
+		case was != nil && is != nil && *was != *is:
+			times = append(times, *was, *is)
+		case was != nil && is == nil && c.Closed(after) && staysEnded && !v.Cells[c.StatusField].Conflict:
+			times = append(times, *was)
+		case was == nil && is != nil && len(v.Cells[name].Siblings) > 0 && s.isTyped(*is):
+			history, err := s.Engine.History(ctx, c.ID, v.ID, "", engine.MaxPage)
+			if err != nil {
+				return nil, err
+			}
+			if last := lastTime(history.Saves, name); *is < last {
+				times = append(times, last, *is)
+			}
+		}
+	}
+	return times, nil
+}
+
+// isTyped reports whether a time is too early to have come from the clock during this save.
+func (s Saver) isTyped(ms int64) bool {
+	return s.Office.Desk.Now().Sub(time.UnixMilli(ms)) > time.Minute
+}
+
+// lastTime returns the time that a field last had in some saves, newest first, or 0.
+func lastTime(saves []engine.Saved, name string) int64 {
+	for _, save := range saves {
+		for _, w := range save.Wrote {
+			if ms, ok := w.Value.(int64); ok && w.Field == name {
+				return ms
+			}
+		}
+	}
+	return 0
+}
+
+// changedCash returns the times, other than today's, at which a save changes a recorded payment.
+func (s Saver) changedCash(c *schema.Collection, v *engine.View, after map[string]any) (times []int64, err error) {
+	differs := func(name string) bool { return v.Values[name] != after[name] }
+	if !slices.ContainsFunc(corrections.PaymentFields(c), differs) || v.Values[c.Fee.Paid] == nil {
+		return nil, nil
+	}
+	book, _, err := s.Engine.FeeBook(c, v.ID)
+	if err != nil {
+		return nil, err
+	}
+	fall := fields.Number(c.Fee.Amount).Get(v.Values)
+	if after[c.Fee.Paid] != nil {
+		fall -= fields.Number(c.Fee.Amount).Get(after)
+	}
+	if book.Held() < book.Paid && fall > max(0, book.Held()) {
+		return nil, node.Errorf(node.Conflict,
+			"Khoản thu không thể ít hơn số tiền đã hoàn. Nếu khoản hoàn bị ghi nhầm, hãy hủy khoản đó trước.",
+			"the payment can't be less than what was refunded; if the refund was a mistake, cancel it first")
+	}
+	day := func(t time.Time) string { return t.In(c.Zone()).Format(time.DateOnly) }
+	for _, values := range []map[string]any{v.Values, after} {
+		if ms := c.Moment(c.Fee.Paid, values); ms != nil && day(time.UnixMilli(*ms)) != day(s.Office.Desk.Now()) {
+			times = append(times, *ms)
+		}
+	}
+	return times, nil
+}
+
+// checkClosedYears refuses a correction at these times in a closed year, unless a leader makes it or has unlocked the
+// record, or the office has no leader.
+func (s Saver) checkClosedYears(c *schema.Collection, v *engine.View, times ...int64) error {
+	leads := func(o auth.Officer) bool { return s.Office.Desk.Pack().Oversees(o.Roles) }
+	if leads(s.Office.Me) || !slices.ContainsFunc(s.Office.Officers, leads) {
+		return nil
+	}
+	books, err := s.Engine.Books()
+	for _, ms := range times {
+		b := books[closing.Key{Register: c.ID, Year: time.UnixMilli(ms).In(c.Zone()).Year()}]
+		if _, unlocked := b.Unlocked[v.ID]; b.Closed() && !unlocked {
+			return &node.Error{Code: node.Invalid, Err: closing.ErrClosed, Message: node.Textf(
+				"Sổ năm %d đã khóa, mà việc sửa này làm thay đổi số liệu của năm đó. Hãy đề nghị lãnh đạo đính chính.",
+				"the book of %d is closed, and this would change that year's figures; ask a leader to correct it",
+				b.Year)}
+		}
+	}
+	return err
+}
+
+// addReason adds the officer's reason to a change, or asks for it.
+func (s Saver) addReason(c *schema.Collection, values map[string]any, question node.Text) error {
+	reason := strings.Join(strings.Fields(s.Reason), " ")
+	if utf8.RuneCountInString(reason) > steplog.MaxNote {
+		reason, question = "", askReason
+	}
+	if reason == "" {
+		return &node.Error{Code: node.Invalid, Err: ErrNoReason, Message: question}
+	}
+	if name := corrections.ReasonField(c); name != "" {
+		values[name] = reason
+	}
+	return nil
+}

@@ -1,0 +1,133 @@
+package saving
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/closing"
+	"github.com/vungxa/vungxa/node/internal/testkit"
+)
+
+const ended = "NgayKetThucXuLy"
+
+func (m counter) step(s Saver, move string, said values) error {
+	_, err := s.Move(m.t.Context(), m.c, move, engine.Change{Record: &m.id, Seen: m.view().Version, Values: said})
+	return err
+}
+
+// signedLate returns a dossier that was signed on 4 January after its book was closed, and a time on 30 December.
+func signedLate(t *testing.T) (counter, int64) {
+	a, b := yearsEnd(t)
+	inTime := a.now()
+	testkit.Check(t, a.step(a.as(clerk), "submit", nil))
+	a.closeYear()
+	a.sync(b)
+	testkit.Check(t, b.step(b.as(chairman), "sign", nil))
+	a.sync(b)
+	a.expectPointedOut()
+	return a, inTime
+}
+
+func TestOnlyALeaderMovesASignatureIntoAClosedYear(t *testing.T) {
+	a, inTime := signedLate(t)
+	testkit.Equal(t, "what the hand-over offers", testkit.Must(a.desk.Steps(a.view()))[0].May,
+		[]string{"NguoiNhan", "NgayTra"})
+	expectError(t, a.step(a.because(clerk, "Nhầm"), "hand-over", values{ended: inTime}), closing.ErrClosed)
+	expectError(t, a.change(a.because(clerk, "Nhầm"), values{ended: inTime}), closing.ErrClosed)
+	expectError(t, a.change(a.as(chairman), values{ended: inTime}), ErrNoReason)
+	testkit.Check(t, a.change(a.because(chairman, "Ký giấy"), values{ended: inTime}))
+	a.expectPointedOut(ended)
+	expectError(t, a.change(a.because(clerk, "Nhầm"), values{ended: a.now()}), closing.ErrClosed)
+}
+
+func TestMovingOrClearingADateNeedsAReason(t *testing.T) {
+	a, _ := signedLate(t)
+	testkit.Check(t, a.step(a.as(clerk), "hand-over", values{ended: a.now()}))
+	earlier := a.now() - day.Milliseconds()
+	for _, said := range []values{{ended: earlier}, {"NgayTra": earlier}, {"NgayTra": nil}, {ended: nil}} {
+		expectError(t, a.change(a.as(clerk), said), ErrNoReason)
+		expectError(t, a.change(a.because(clerk, strings.Repeat("a", 501)), said), ErrNoReason)
+		testkit.Check(t, a.change(a.because(clerk, "Nhầm"), said))
+	}
+	a.expectPointedOut()
+}
+
+func TestReopeningIsNoWayRoundACorrection(t *testing.T) {
+	a, inTime := signedLate(t)
+	testkit.Check(t, a.change(a.as(clerk), values{"TrangThaiHoSo": "4"}))
+	expectError(t, a.step(a.because(clerk, "Nhầm"), "hand-over", values{ended: inTime}), closing.ErrClosed)
+	testkit.Check(t, a.step(a.as(clerk), "hand-over", nil))
+}
+
+func TestWorkFromPaperIsEnteredWithItsDate(t *testing.T) {
+	a, _ := yearsEnd(t)
+	onPaper := a.now()
+	a.closeYear()
+	testkit.Check(t, a.step(a.as(clerk), "finish", values{ended: onPaper}))
+	testkit.Equal(t, "the date", a.view().Values[ended], onPaper)
+	a.expectPointedOut()
+}
+
+func TestADateThatIsClearedAfterTheClosingIsPointedOut(t *testing.T) {
+	a, _ := yearsEnd(t)
+	testkit.Check(t, a.step(a.as(clerk), "finish", nil))
+	a.closeYear()
+	a.Edit(a.c.ID, a.id, values{ended: nil})
+	a.expectPointedOut(ended)
+}
+
+func TestAProgramOrAnImportMovesADateAndIsPointedOut(t *testing.T) {
+	a, inTime := signedLate(t)
+	program := a.as(clerk)
+	program.Office.Relays = true
+	testkit.Check(t, a.step(program, "hand-over", values{ended: inTime}))
+	a.expectPointedOut(ended)
+
+	a, inTime = signedLate(t)
+	const code = "H15.50-261118-0975"
+	testkit.Check(t, a.change(a.as(clerk), values{"MaTrenCong": code}))
+	rows := []engine.Row{{Key: code, Values: values{"MaHoSo": code, ended: inTime}}}
+	outcome := testkit.Must(a.Upsert(t.Context(), "Hoa", a.c.ID, rows, false))[0]
+	testkit.Equal(t, "the row is accepted", outcome.Err == nil, true)
+	a.expectPointedOut(ended)
+}
+
+func TestAPastDaysCashChangesOnlyByACorrection(t *testing.T) {
+	a, _ := yearsEnd(t)
+	a.pay(clerk)
+	testkit.Check(t, a.change(a.as(clerk), values{"Phi": int64(9000)}))
+	testkit.Check(t, a.refund(500))
+	a.closeYear()
+	testkit.Check(t, a.change(a.as(clerk), values{"SoBienLai": "7"}))
+	expectError(t, a.cancel(clerk, december), closing.ErrClosed)
+	less := values{"Phi": int64(5000)}
+	expectError(t, a.change(a.because(clerk, "Nhầm"), less), closing.ErrClosed)
+	expectError(t, a.change(a.as(chairman), less), ErrNoReason)
+	testkit.Check(t, a.change(a.because(chairman, "Nhầm"), less))
+	a.expectCash(december, "payment Hoa 8000", "correction Hoa 1000", "refund Hoa -500", "correction Hoa -4000")
+	a.expectCash(january)
+	made := a.count(january).OtherDays[0]
+	testkit.Equal(t, "who and why", []string{made.SavedBy, made.Reason, made.Receipt}, []string{"Páo", "Nhầm", "7"})
+}
+
+func TestAChangeThatPassedNoRuleShowsAsACorrection(t *testing.T) {
+	for field, tc := range map[string]struct {
+		value any
+		want  []string
+	}{
+		"NgayThuPhi":  {nil, []string{"payment Hoa 8000", "correction Hoa -8000"}},
+		"Phi":         {int64(6000), []string{"payment Hoa 8000", "correction Hoa -2000"}},
+		"NguoiThuPhi": {"Lan", []string{"payment Hoa 8000", "correction Hoa -8000", "correction Lan 8000"}},
+	} {
+		a, b := yearsEnd(t)
+		a.pay(clerk)
+		a.sync(b)
+		a.closeYear()
+		b.Clock.Shift(-400 * day)
+		b.Edit(b.c.ID, b.id, values{field: tc.value})
+		a.sync(b)
+		a.expectCash(december, tc.want...)
+		a.expectPointedOut(field)
+	}
+}
