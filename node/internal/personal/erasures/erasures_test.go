@@ -163,7 +163,8 @@ func TestAnOrderForValuesThatAreErasedAlreadyIsFinished(t *testing.T) {
 func TestErasedFieldsTakeNoValueAgain(t *testing.T) {
 	o := newOffice(t)
 	o.order("")
-	equal(t, "the erased fields", o.view(o.box).Erased, []string{"NguoiGui"})
+	// The order covers the reasons of corrections without naming them, since an older program doesn't know that field.
+	equal(t, "the erased fields", o.view(o.box).Erased, []string{"NguoiGui", "LyDoDinhChinh"})
 	_, err := o.box.Save(t.Context(), engine.Save{Officer: "lan", Changes: []engine.Change{
 		{Collection: "petitions", Record: &o.petition, Values: map[string]any{"NguoiGui": marker}},
 	}})
