@@ -36,12 +36,7 @@ func (d *Daemon) writeControl() error {
 		return err
 	}
 	name := filepath.Join(d.dir, home.FileControl)
-	d.onClose(func() error {
-		if d.keepsControl {
-			return nil
-		}
-		return removeIfExists(name)
-	})
+	d.onRelease(d.removeControl)
 	if held, _ := os.ReadFile(name); bytes.Equal(held, b) { // It has outlasted a reopening.
 		return nil
 	}
@@ -50,6 +45,8 @@ func (d *Daemon) writeControl() error {
 	}
 	return d.orLater(func() error { return durable.WriteFile(name, b) })
 }
+
+func (d *Daemon) removeControl() error { return removeIfExists(filepath.Join(d.dir, home.FileControl)) }
 
 // ReadControl returns the control file of the node that runs in a directory, or nil if there is none. A killed node
 // leaves its file behind, which the caller notices when nothing answers.

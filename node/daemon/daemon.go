@@ -118,6 +118,7 @@ type Options struct {
 
 	clock        *clock.Clock     // see withClock
 	unlockedBy   []keyring.Secret // what has opened the node since the program started, besides Secrets
+	keptDir      string           // see keepDirectory
 	convertError error            // why the running node couldn't be protected
 }
 
@@ -188,7 +189,7 @@ type Daemon struct {
 
 	deferredWrites []func() error // what a full disk kept the start from writing
 	reopen         chan func(dir string) error
-	keepsControl   bool // control.json and its secret outlast this reopening, so commands wait as the page does
+	unlock         func() error // releases the directory; nil in a successor
 	closing        chan struct{}
 	stopping       sync.Once      // closes closing
 	closers        []func() error // in the order of opening

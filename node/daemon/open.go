@@ -27,16 +27,22 @@ func (d *Daemon) lock() error {
 	if _, err := ReadConfig(d.dir); err != nil {
 		return err // Checked first, so that locking creates no directory for a mistyped name.
 	}
-	unlock, err := Lock(d.dir)
+	if !d.isDirectoryKept() {
+		if err := d.awaitLock(); err != nil {
+			return err
+		}
+		d.onRelease(d.unlock)
+	}
+	return errors.Join(home.Finish(d.dir), refound.Finish(d.dir))
+}
+
+func (d *Daemon) awaitLock() (err error) {
+	d.unlock, err = Lock(d.dir)
 	for left := d.opts.AwaitLock; left > 0 && node.CodeOf(err) == node.Unavailable; left -= lockRetry {
 		<-time.After(lockRetry)
-		unlock, err = Lock(d.dir)
+		d.unlock, err = Lock(d.dir)
 	}
-	if err != nil {
-		return err
-	}
-	d.onClose(unlock)
-	return errors.Join(home.Finish(d.dir), refound.Finish(d.dir))
+	return err
 }
 
 // readSelf reads the node's configuration, keys and certificates. A damaged certificate is an error.

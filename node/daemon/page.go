@@ -32,7 +32,7 @@ func (d *Daemon) listenHTTP() (err error) {
 		d.front = newFront(l, d.opts.Log)
 		d.onClose(d.closePage)
 	}
-	if !d.keepsControl {
+	if d.control.Secret == "" { // A successor has its predecessor's.
 		if d.control.Secret, err = newSecret(d.opts.Rand); err != nil {
 			return err
 		}

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
-	"time"
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/home"
@@ -14,7 +13,7 @@ import (
 
 // Reopen makes Run close the node, call change to write to its directory, and open it again behind the same page.
 // Requests under way are answered first, new ones wait, and officers stay signed in. Reopen returns when the
-// closing begins.
+// closing begins. The directory stays locked throughout, so commands wait as the page does.
 //
 // If the change fails, or the node doesn't open with it, node.json is put back and the node goes on as before. The
 // log says why.
@@ -57,22 +56,39 @@ func (d *Daemon) restart(change func(dir string) error) (next *Daemon, err error
 	return d.successor()
 }
 
-// reopenLockWait is how long a successor waits for a command that found the directory free in the moment between.
-const reopenLockWait = time.Minute
+// keepDirectory takes the directory's lock and control.json over from the node, so that they outlast it and its
+// successors until release is called. A command must never find a reopening node stopped, or without its address.
+func (d *Daemon) keepDirectory() (release func() error) {
+	d.opts.keptDir = d.dir
+	return func() error { return errors.Join(d.removeControl(), d.unlock()) }
+}
+
+// isDirectoryKept compares directories, because an uplink has its server's options and a lock of its own.
+func (d *Daemon) isDirectoryKept() bool { return d.opts.keptDir != "" && d.opts.keptDir == d.dir }
+
+// onRelease is like onClose, but leaves f out if the directory is kept.
+func (d *Daemon) onRelease(f func() error) {
+	d.onClose(func() error {
+		if d.isDirectoryKept() {
+			return nil
+		}
+		return f()
+	})
+}
 
 func (d *Daemon) successor() (*Daemon, error) {
 	next := unopened(d.dir, d.opts)
 	next.front, next.previousAuth, next.reopen = d.front, d.signIn.Auth, d.reopen
 	next.keepsFront = true // The front must also survive a failure to open.
-	next.control, next.keepsControl = d.control, d.keepsControl
-	next.opts.AwaitLock = max(next.opts.AwaitLock, reopenLockWait)
+	next.control = d.control
 	if _, err := next.openAll(); err != nil {
 		if next.signIn != nil && next.signIn.Auth != nil {
 			d.signIn.Auth = next.signIn.Auth // The sessions have already moved there.
 		}
 		return nil, err
 	}
-	next.keepsFront, next.keepsControl = false, false
+	next.keepsFront = false
+	next.guard.TakeGrants(d.guard)
 	return next, nil
 }
 

@@ -11,9 +11,10 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
+	"github.com/vungxa/vungxa/node/api/client"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 // A node is opened anew with another node.json while an officer is signed in: she stays so, at
@@ -36,14 +37,17 @@ func TestReopen(t *testing.T) {
 		if err := <-ended; err != nil {
 			t.Error(err)
 		}
+		testkit.Equal(t, "control.json is gone at the end", testkit.Must(daemon.ReadControl(dir)) == nil, true)
+		testkit.Check(t, testkit.Must(daemon.Lock(dir))())
 	}()
 	officer := signIn(t, d)
+	control := testkit.Must(daemon.Running(dir))
 	closed := make(chan struct{}, 1)
 	rename := func(name string, then error) func(string) error {
 		return func(dir string) error {
 			closed <- struct{}{}
-			if unlock, err := daemon.Lock(dir); err == nil { // as a command does that starts just now
-				time.AfterFunc(20*time.Millisecond, func() { _ = unlock() })
+			if found, err := daemon.Running(dir); err != nil || found == nil || *found != *control {
+				t.Errorf("a command that starts just now doesn't find the node: %v", err)
 			}
 			c, err := daemon.ReadConfig(dir)
 			if err == nil {
@@ -68,6 +72,8 @@ func TestReopen(t *testing.T) {
 			t.Fatal(err)
 		}
 		<-closed
+		door := client.Door{Page: control.URL, Secret: control.Secret}
+		testkit.Check(t, door.Do(t.Context(), "clock", struct{}{}, nil, new(any)))
 		if got, _ := officer.ask("GET", "node", nil)["commune"].(map[string]any); got["name"] != step.want {
 			t.Errorf("after %q the office is %v; want %s", step.name, got, step.want)
 		}

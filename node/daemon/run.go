@@ -21,6 +21,10 @@ import (
 // After [Daemon.Reopen] it continues with a new Daemon for the same directory, which it closes itself.
 func (d *Daemon) Run(ctx context.Context) error {
 	change, err := d.run(ctx)
+	if err != nil || change == nil {
+		return err
+	}
+	release := d.keepDirectory()
 	for at := d; err == nil && change != nil; {
 		if at, err = at.restart(change); err == nil {
 			change, err = at.run(ctx)
@@ -29,7 +33,7 @@ func (d *Daemon) Run(ctx context.Context) error {
 			}
 		}
 	}
-	return err
+	return errors.Join(err, release())
 }
 
 // shutdownTimeout is how long requests under way may take when the node stops.

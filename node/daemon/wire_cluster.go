@@ -91,6 +91,7 @@ func (d *Daemon) clusterAdminPart() part.Part {
 		UplinkDevice:  func() (string, error) { return d.uplink.SoleMember() },
 		UplinkProblem: func() (*node.Text, error) { return d.uplink.Outage() },
 		WhileClosed: func(dir string, change func(*cluster.Cluster, []part.Item) error) error {
+			d.control.Secret = "" // A new secret tells `member recover` that the node has reopened.
 			n := unopened(dir, d.opts)
 			_, err := n.open(n.lock, n.openKeys, n.readSelf, n.loadPack, n.openStore, n.openAttachments, n.openEngine,
 				n.openHealth, n.makeParts, func() error { return change(n.cluster, n.sharedItems()) })

@@ -80,12 +80,7 @@ func (d *Daemon) reopenWhenIdle(ctx context.Context) error {
 	if err := ctx.Err(); err != nil {
 		return err
 	}
-	d.keepsControl = true // Nobody has asked for this reopening, so it must not make a command fail.
-	err := d.Reopen(ctx, func(string) error { return nil })
-	if err != nil {
-		d.keepsControl = false
-	}
-	return err
+	return d.Reopen(ctx, func(string) error { return nil })
 }
 
 // definitionsPart lets a province define its own registers and send them to its offices. It must be listed after

@@ -171,6 +171,13 @@ type grant struct {
 // New returns a Guard.
 func New(cfg Config) *Guard { return &Guard{cfg: cfg, grants: map[[sha256.Size]byte]grant{}} }
 
+// TakeGrants keeps the commands that previous has admitted going after the node has reopened. Call it before g is used.
+func (g *Guard) TakeGrants(previous *Guard) {
+	previous.mu.Lock()
+	defer previous.mu.Unlock()
+	maps.Copy(g.grants, previous.grants)
+}
+
 // Part returns what the guard adds to a running node.
 func (g *Guard) Part() part.Part {
 	return part.Part{

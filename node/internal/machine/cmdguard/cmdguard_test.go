@@ -100,3 +100,15 @@ func TestACodeFromTheMainMachineAdmitsOnlyARescueOrARepair(t *testing.T) {
 		testkit.Equal(t, job+" is admitted", err == nil, job == "rescue" || job == "repair")
 	}
 }
+
+func TestGrantOutlastsAReopeningForItsOwnCommand(t *testing.T) {
+	m := newMachine(t)
+	grant := testkit.Must(m.issueGrant(t.Context(), request("import", password))).Grant
+	next := New(m.cfg)
+	next.TakeGrants(m.Guard)
+	_, name, err := next.Authorize(t.Context(), "import", grant)
+	testkit.Check(t, err)
+	testkit.Equal(t, "who runs it", name, "Lan")
+	_, _, err = next.Authorize(t.Context(), "dump", grant)
+	testkit.Refused(t, "another command", err, node.Forbidden)
+}
