@@ -165,3 +165,6 @@ func (d *Daemon) DoDailyWork(ctx context.Context) error {
 
 // MeasureNow has the machine make its heartbeat without waiting for the hour.
 func (d *Daemon) MeasureNow() { d.heartbeats.SendNow() }
+
+// UplinkNode returns the node by which a province has joined the centre.
+func (d *Daemon) UplinkNode() *Daemon { return d.routing.uplink.Load() }

@@ -33,10 +33,12 @@ type snapshotProvince struct {
 	stop  func()
 }
 
-func newSnapshotProvince(t *testing.T) *snapshotProvince {
+func newSnapshotProvince(t *testing.T) *snapshotProvince { return newSnapshotServer(t, "04") }
+
+func newSnapshotServer(t *testing.T, code string) *snapshotProvince {
 	p := &snapshotProvince{t: t, dir: filepath.Join(t.TempDir(), "province")}
 	testkit.Must(daemon.FoundProvince(t.Context(), p.dir, daemon.ProvinceFounding{
-		Province: "04", Officer: "Lò Thị Mẫu", Passphrase: passphrase, HTTP: "127.0.0.1:0", Listen: ownAddress(),
+		Province: code, Officer: "Lò Thị Mẫu", Passphrase: passphrase, HTTP: "127.0.0.1:0", Listen: ownAddress(),
 	}, foundingOptions()))
 	p.start()
 	return p

@@ -63,6 +63,7 @@ func (n uplinkNode) Connection() uplink.Connection {
 func (n uplinkNode) Run(ctx context.Context) error {
 	n.parts = []part.Part{n.newMaintenance().Part(), n.stuckLogsPart(), n.provinceJoiner().Part(), n.erasures().Part()}
 	n.parts = append(n.parts, n.connectionLogPart(), n.cluster.OfficePart(addressOf), n.officeAddressesPart())
+	n.parts = append(n.parts, n.checkpoints.HandBackPart())
 	runner := loop.Runner{Log: n.opts.Log, Now: n.opts.Now, Records: n.engine}
 	return runner.Run(ctx, append(n.loops(), loop.Service("sync", n.replica.Run))...)
 }

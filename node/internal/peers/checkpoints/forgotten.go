@@ -69,7 +69,8 @@ func (f *Follower) notInForce(checkpoint *crdt.Checkpoint) (cuts []crdt.Cut) {
 	return cuts
 }
 
-// HandBackPart returns an office's loop that hands forgotten revocations back to the province.
+// HandBackPart returns the loop by which an office hands forgotten revocations back to its province, and an uplink to
+// the centre.
 func (f *Follower) HandBackPart() part.Part {
 	saved := map[crdt.Hash]bool{} // Once is enough: this machine's own saves may be hidden.
 	return part.Part{Name: "revocations", Loops: []loop.Loop{{

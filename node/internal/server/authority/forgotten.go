@@ -43,7 +43,7 @@ func (r *Revoker) repeat(ctx context.Context, forgotten checkpoints.Forgotten) e
 	}
 	event := acts.Act{
 		Kind: acts.Cut, Device: forgotten.Machine.String(),
-		Why: "Cắt lại sau khi khôi phục máy chủ, theo lệnh cắt đã ký mà xã còn giữ",
+		Why: "Cắt lại sau khi khôi phục máy chủ, theo lệnh cắt đã ký mà cấp dưới còn giữ",
 	}
 	if machine, known := r.Self.Directory.ByDevice(forgotten.Machine); known {
 		event.About = fullName(machine)
