@@ -10,7 +10,7 @@ import (
 func (d *Daemon) consecutiveNumbersPart() part.Part {
 	return numbering.New(numbering.Config{
 		Engine: d.engine, Pack: d.Pack, Scope: d.self.Config.Scopes[0], Device: d.self.Claims.Device.String(),
-		Machines: d.officeMachines, Now: d.opts.Now, Rand: d.opts.Rand,
+		Machines: d.officeMachines, Now: d.opts.Now, Clock: d.opts.clock, Rand: d.opts.Rand,
 	}).Part()
 }
 

@@ -244,6 +244,7 @@ type numberingState struct {
 		ID          string
 		State       numbering.State
 		Confirmable bool
+		Doubted     bool
 		Last        int
 		Waiting     []string
 	}
@@ -259,12 +260,13 @@ func (m *yearMachine) numbering() (s numberingState) {
 func (m *yearMachine) confirmSeries() {
 	state := m.numbering()
 	for i, series := range state.Series {
-		if !series.Confirmable || series.State == numbering.Ready {
+		if !series.Confirmable || series.Doubted || series.State == numbering.Ready {
 			continue
 		}
 		answer := values{"last": series.Last, "today": state.Today}
 		err := m.try("POST", "numbering/series/"+series.ID+"/confirm", answer, nil)
-		if err != nil && m.numbering().Series[i].Last == series.Last { // Otherwise a sync has brought later numbers.
+		// A sync may just have brought later numbers, or a doubt about the clock.
+		if now := m.numbering().Series[i]; err != nil && now.Last == series.Last && !now.Doubted {
 			m.t.Fatal(err)
 		}
 	}

@@ -25,13 +25,13 @@ func (s *Service) Give(ctx context.Context) error {
 	today := s.today()
 	for _, sr := range all {
 		if err == nil && s.stateOf(sr, today) == Ready {
-			err = s.giveIn(ctx, all, sr, today)
+			err = s.giveIn(ctx, all, sr)
 		}
 	}
 	return err
 }
 
-func (s *Service) giveIn(ctx context.Context, all []series, sr series, today string) error {
+func (s *Service) giveIn(ctx context.Context, all []series, sr series) error {
 	c := sr.register
 	found, err := s.indexOf(c)
 	if err != nil || len(found.waiting) == 0 {
@@ -42,13 +42,18 @@ func (s *Service) giveIn(ctx context.Context, all []series, sr series, today str
 		return err
 	}
 	for _, d := range found.queue() {
-		year, known := yearFor(sr, d, counts, today)
-		if seriesOf(all, c, d.kind) != sr.id || !known {
+		if seriesOf(all, c, d.kind) != sr.id {
 			continue
 		}
 		// A number can't be taken back, so it waits until a person has decided what becomes of the document.
-		if v, unread := s.cfg.Engine.Get(ctx, c.ID, d.id); unread != nil || len(v.Disputes) > 0 {
+		v, unread := s.cfg.Engine.Get(ctx, c.ID, d.id)
+		if unread != nil || len(v.Disputes) > 0 {
 			err = errors.Join(err, unread)
+			continue
+		}
+		today, dated := s.dayFor(sr, v)
+		year, known := yearFor(sr, d, counts, today)
+		if !dated || !known {
 			continue
 		}
 		values := map[string]any{c.Numbering.Asked: nil}

@@ -130,6 +130,8 @@ func (s *Service) checkConfirmation(sr series, today string, said NumberConfirma
 		return node.Errorf(node.Conflict,
 			"Máy giữ trước chưa báo đã thôi cấp số. Hãy cho hai máy kết nối, hoặc xác nhận máy đó không còn được dùng.",
 			"the previous holder hasn't said that it has stopped; connect the two, or confirm that it is out of use")
+	case s.cfg.Clock.Doubted():
+		return errClockInDoubt
 	case said.Today != today && (said.Today != "" || sr.clockState(today) != Ready):
 		return node.Errorf(node.Conflict,
 			"Ngày bạn ghi không khớp với đồng hồ của máy (%s). Nếu đồng hồ sai, hãy chỉnh lại trước khi cấp số.",

@@ -7,6 +7,7 @@
 // A holder gives nothing until a person has confirmed the last number there. A confirmation holds for one appointment,
 // one incarnation of the store and one year. It therefore lapses when the series is handed over, when the machine is
 // restored or its directory copied, and when the clock shows a new year or a day that can't be right.
+// A holder that doubts its clock takes each day from the machine that asked, or leaves the document waiting.
 //
 // People can still confirm a wrong number, or take a series from a holder that only seemed dead. So the second
 // guarantee doesn't depend on the first: every machine looks for documents that share a number, and reports them until
@@ -25,6 +26,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/clock"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/findings"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
@@ -40,7 +42,8 @@ type Config struct {
 	// Machines returns the office's machines that haven't been revoked or blocked.
 	Machines func() []NumberingMachine
 	Now      func() time.Time
-	Rand     io.Reader // names appointments
+	Clock    *clock.Clock // if it is nil, Now is taken as true
+	Rand     io.Reader    // names appointments
 }
 
 // NumberingMachine is a machine that can hold a series.
@@ -58,7 +61,10 @@ type Service struct {
 }
 
 // New returns a Service.
-func New(cfg Config) *Service { return &Service{cfg: cfg, indexes: map[string]*index{}} }
+func New(cfg Config) *Service {
+	cfg.Clock = cfg.Clock.Or(cfg.Now)
+	return &Service{cfg: cfg, indexes: map[string]*index{}}
+}
 
 // Part returns what the feature adds to an office's machine.
 func (s *Service) Part() part.Part {
@@ -69,7 +75,7 @@ func (s *Service) Part() part.Part {
 	return part.Part{Name: "consecutive numbers", Routes: Routes(s), Loops: []loop.Loop{{
 		// The timer notices a clock that was set right.
 		Name: "numbering.give", Run: s.Give, Watch: watched, Every: time.Minute,
-		Backoff: loop.Backoff{Max: 30 * time.Second},
+		Backoff: loop.Backoff{Max: 30 * time.Second}, Changed: []func() <-chan struct{}{s.cfg.Clock.Changed},
 	}}, Findings: []findings.Rule{s.sharedKinds}}
 }
 
@@ -88,7 +94,9 @@ func (s *Service) registers() (all []*schema.Collection) {
 }
 
 // today returns the office's day by this machine's clock, as "2006-01-02".
-func (s *Service) today() string { return s.cfg.Now().In(s.cfg.Pack().Zone()).Format(time.DateOnly) }
+func (s *Service) today() string { return s.dayOf(s.cfg.Now()) }
+
+func (s *Service) dayOf(t time.Time) string { return t.In(s.cfg.Pack().Zone()).Format(time.DateOnly) }
 
 // yearOf returns the year of a day, or "" of no day.
 func yearOf(day string) string { return day[:min(4, len(day))] }

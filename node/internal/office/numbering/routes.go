@@ -33,6 +33,7 @@ type NumberSeries struct {
 
 	Confirmable bool     `json:"confirmable" doc:"The last number can be confirmed on this machine."`
 	AsksDay     bool     `json:"asks_day" doc:"A confirmation has to give today's date."`
+	Doubted     bool     `json:"doubted,omitempty" doc:"This machine doubts its clock, and dates nothing by it."`
 	Last        int64    `json:"last" doc:"This year's last number, as far as this machine knows."`
 	Waiting     []string `json:"waiting" nullable:"false" doc:"The ids of the documents that wait for a number."`
 }
@@ -94,7 +95,7 @@ func (s *Service) describe(sr series, today string) NumberSeries {
 		Holder: sr.holder.device(), HolderName: holder.Name, HolderConfirmed: sr.holder != "" && sr.holderConfirmed(),
 		AwaitsPrevious: sr.awaitsRelease(), PreviousName: previous.Name,
 		Confirmable: s.heldByDefault(sr) || !sr.external && sr.holder.device() == s.cfg.Device,
-		AsksDay:     sr.clockState(today) != Ready, Waiting: []string{},
+		AsksDay:     sr.clockState(today) != Ready, Doubted: s.cfg.Clock.Doubted(), Waiting: []string{},
 	}
 }
 

@@ -162,6 +162,8 @@ func (s *Service) stateOf(sr series, today string) State {
 		return Appointed
 	case sr.confirmed != s.confirmation(sr.holder):
 		return Restored
+	case s.cfg.Clock.Doubted(): // Its own day says nothing, so dayFor judges each document's.
+		return Ready
 	}
 	return sr.clockState(today)
 }

@@ -90,6 +90,9 @@ export function NumberNote({ collection, record, readOnly }: Props) {
     return (
       <Note tone="wait" title={t('numbering.waits')}>
         {(!inOtherYear || waitsIn.state !== 'ready') && <SeriesLine series={waitsIn} />}
+        {waitsIn.state === 'elsewhere' && waitsIn.holder_name !== '' && (
+          <p>{t('numbering.askHolder', { name: waitsIn.holder_name })}</p>
+        )}
         {inOtherYear && <p>{t(year > thisYear ? 'numbering.laterYear' : 'numbering.earlierYear', { year })}</p>}
       </Note>
     )

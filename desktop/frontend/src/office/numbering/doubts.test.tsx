@@ -88,3 +88,15 @@ it.each([
   await draw(<NumberNote collection={documents} record={record} readOnly={false} />, { api })
   expect(await screen.findByText(says)).toBeDefined()
 })
+
+it.each([
+  [{ state: 'ready', doubted: true }, /chờ đến khi có người xác nhận ngày giờ/],
+  [{ state: 'elsewhere', holder_name: 'Máy chính' }, /mở trang của Máy chính/],
+])('leads to the clock’s question while a document waits in the series %j', async (how, says) => {
+  const record = entry({})
+  const series = { id: incoming, register: incoming, kinds: [], waiting: [record.id], ...how }
+  const status = { today: '2026-11-23', series: [series], duplicates: [], machines: [] }
+  const api = fakeApi({ numbering: vi.fn().mockResolvedValue(status) })
+  await draw(<NumberNote collection={documents} record={record} readOnly={false} />, { api })
+  expect(await screen.findByText(says)).toBeDefined()
+})

@@ -36,7 +36,8 @@ export function useSeriesName(): (series: Series) => string {
 /** One sentence on who gives a series' numbers, or on what it waits for. */
 export function useSeriesState(): (series: Series) => string {
   const { t } = useWords()
-  return ({ state, confirmable, holder_name: name, holder_confirmed }) => {
+  return ({ state, confirmable, holder_name: name, holder_confirmed, doubted }) => {
+    if (state === 'ready' && doubted === true) return t('numbering.state.doubted')
     if (state === 'unheld' && confirmable) return t('numbering.state.unstarted')
     if (state === 'elsewhere' && name === '') return t('numbering.state.gone')
     if (state === 'elsewhere' && !holder_confirmed) return t('numbering.state.unconfirmed', { name })
