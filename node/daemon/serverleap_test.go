@@ -5,6 +5,7 @@ package daemon_test
 import (
 	"fmt"
 	"path/filepath"
+	"strings"
 	"testing"
 	"time"
 
@@ -76,4 +77,42 @@ func TestAServerSignsThroughALeapAWrongAnswerAndItsCorrection(t *testing.T) {
 		}
 	}
 	testkit.Equal(t, "the revocations' dates", revokedMS, []int64{held.UnixMilli(), held.UnixMilli()})
+}
+
+func TestServerThatThreeOfficesContradictAsksAndBlamesNone(t *testing.T) {
+	t.Parallel()
+	p, opts, began := newSnapshotProvince(t), inviting(), time.Now()
+	p.stop()
+	opts.Now = func() time.Time { return time.Now().Add(30 * time.Minute) }
+	opts.Uptime = func() time.Duration { return time.Since(began) }
+	p.Daemon = runningWith(t, p.dir, opts)
+	page := signIn(t, p.Daemon)
+	wantBlamed := func(want bool) {
+		t.Helper()
+		eventually(t, "the offices' clocks", func() error {
+			needs := fmt.Sprint(page.ask("GET", "province/offices", nil))
+			if strings.Contains(needs, "kind:clock") != want {
+				return fmt.Errorf("the list has %s", needs)
+			}
+			return nil
+		})
+	}
+	office := p.admit(firstCommune)
+	office.MeasureNow()
+	p.admit(secondCommune)
+	wantBlamed(true)
+	p.admit(thirdCommune)
+	page.sees("node/clock", "doubt offices", "differs_from_peer | 3")
+	wantBlamed(false)
+
+	saved, before := saveText(t, office, "trong lúc chờ"), opts.Now().UnixMilli()
+	wantTick(t, office, saved, engine.Province)
+	scope := daemon.ScopeOf(firstCommune)
+	testkit.Check(t, p.Decide(scope))
+	wantTick(t, office, saved, engine.Covered)
+	testkit.Equal(t, "it signs with its own time", office.Engine().Authority(scope).TimeMS >= before, true)
+
+	answered := page.ask("POST", "node/clock", object{"time_ms": time.Now().UnixMilli()})
+	testkit.Equal(t, "the doubt after the correction", answered["doubt"], nil)
+	wantBlamed(false)
 }

@@ -44,7 +44,7 @@ func (d *Daemon) Timekeeper() *timekeeper.Service {
 	return &timekeeper.Service{
 		Clock: d.opts.clock, IsServer: d.self.Claims.Role == identity.RoleHub, Rights: d.pack.Rights,
 		Audit: d.acts().Note, ConsoleUser: d.atConsole, TellPeers: func() { d.replica.Speak() }, Log: d.opts.Log,
-		SetSystem: d.opts.SetSystemClock,
+		SetSystem: d.opts.SetSystemClock, IsDemo: d.self.Config.Demo,
 	}
 }
 
@@ -54,5 +54,11 @@ func (d *Daemon) describePeer(device crdt.Device) clock.Peer {
 	if d.self.Claims.Role == identity.RoleHub { // Every commune has a "main machine".
 		claims.Name += ", " + claims.Issuer
 	}
-	return clock.Peer{Device: device.String(), Name: claims.Name, IsServer: claims.Role == identity.RoleHub}
+	peer := clock.Peer{
+		Device: device.String(), Name: claims.Name, IsServer: claims.Role == identity.RoleHub,
+	}
+	if len(claims.Scopes) > 0 { // They are sorted, so an office's own comes first.
+		peer.Office = string(claims.Scopes[0])
+	}
+	return peer
 }

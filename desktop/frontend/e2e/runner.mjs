@@ -16,6 +16,8 @@ if (!binary) {
 // Under the memory limit of a small box, a node spends almost half of its time collecting garbage.
 process.env.GOGC ??= '400'
 process.env.GOMEMLIMIT ??= '1GiB'
+// An office that a test founds would ask for the time under a developer's foreign time zone.
+process.env.TZ ??= 'UTC'
 
 const failures = join(import.meta.dirname, 'failures')
 

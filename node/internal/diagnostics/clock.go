@@ -95,7 +95,7 @@ func (s *Service) checkClock(d *Diagnosis, seen survey) []HealthCheck {
 	}
 	readings := seen.clocks
 	if d.IsServer() && len(readings) > 0 {
-		return checkServersClock(d, readings)
+		return checkOfficesClocks(readings)
 	}
 	for _, p := range seen.probes {
 		if !p.ServerTime.IsZero() {
@@ -129,21 +129,17 @@ func compareClock(now time.Time, other clockReading) []HealthCheck {
 		span(other.ahead), impersonal(direction), other.name, moment(now), moment(now.Add(-other.ahead))))
 }
 
-// checkServersClock blames the server only if several machines, and most of those that have answered, disagree with it.
-func checkServersClock(d *Diagnosis, readings []clockReading) []HealthCheck {
-	var wrong []clockReading
+// checkOfficesClocks names the machines that differ from a server which doesn't doubt its own clock.
+func checkOfficesClocks(readings []clockReading) []HealthCheck {
 	var names []string
 	for _, r := range readings {
 		if r.differs() {
-			wrong, names = append(wrong, r), append(names, fmt.Sprint(r.name, " (", signed(-r.ahead), ")"))
+			names = append(names, fmt.Sprint(r.name, " (", signed(-r.ahead), ")"))
 		}
 	}
-	switch {
-	case len(wrong) == 0:
+	if len(names) == 0 {
 		return []HealthCheck{check("clock", OK, "Đồng hồ khớp với cả %d máy đã trả lời.",
 			"The clock agrees with all machines that have answered (%d).", len(readings))}
-	case len(wrong) > 1 && 2*len(wrong) > len(readings):
-		return compareClock(time.UnixMilli(d.NowMS), wrong[0])
 	}
 	return adviseOnClock(check("clock", Warning, "Đồng hồ của các máy sau lệch so với máy này: %s.",
 		"These machines' clocks differ from this one's: %s.", someOf(names)))

@@ -17,6 +17,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/base/clock"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/machine/backups"
@@ -149,6 +150,10 @@ func TestDoctorNamesEachFaultAndNothingElse(t *testing.T) {
 		"the server's own clock": {func(s *situation) {
 			s.Self.Claims.Role, s.ahead[crdt.Device{2}], s.ahead[crdt.Device{3}] =
 				identity.RoleHub, time.Hour, time.Hour
+			s.Clock = func() clock.Status {
+				office := &clock.Peer{Time: noon.Add(-time.Hour)}
+				return clock.Status{Now: noon, System: noon, Doubt: clock.DiffersFromPeer, Peer: office}
+			}
 		}, "clock:failed", "This machine's clock"},
 		"an office waits to be certified": {func(s *situation) {
 			s.Self.Config.Province = &home.Commune{Code: "04"}

@@ -234,6 +234,7 @@ type Status struct {
 	Doubt   Reason    // empty if the time is trusted
 	Lags    bool      // Now is held, and lacks the time for which the node was off
 	Peer    *Peer     // the peer whose time is most worth showing, or nil
+	Offices int       // how many offices disagree, if they are enough to put a server in doubt
 }
 
 // Held reports whether the node counts on from its last trusted time.
@@ -246,7 +247,7 @@ func (c *Clock) Status() Status {
 	now := c.read()
 	return Status{
 		Now: now, System: c.state.System, Claimed: c.state.claimed(), Doubt: c.doubt(), Lags: c.state.Downtime > 0,
-		Peer: c.bestPeer(),
+		Peer: c.bestPeer(), Offices: c.outvotingOffices(),
 	}
 }
 
@@ -300,9 +301,11 @@ func (c *Clock) Set(t time.Time) error {
 		t = c.state.System
 	}
 	behind := c.setback(t)
+	keptAgainstOffices := c.doubt() == DiffersFromPeer && t.Sub(c.state.Time).Abs() <= typingError
 	c.settle(t.Round(0), true)
 	c.noteSetback(behind)
-	c.overrulePeers()
+	c.overrulePeers(keptAgainstOffices)
+	c.state.ZoneAnswered = c.state.ZoneAnswered || zoneShift(c.cfg.System()) != 0
 	return nil
 }
 

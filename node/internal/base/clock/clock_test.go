@@ -170,13 +170,6 @@ func TestOneWrongPeerIsOutvoted(t *testing.T) {
 	want(t, box, today, clock.DiffersFromPeer)
 	box.Hear(clock.Peer{Device: "right", Time: today})
 	want(t, box, today, "")
-
-	server := clocktest.New(t, today)
-	server.AsServer()
-	server.Hear(clock.Peer{Device: "first", Time: tomorrow})
-	want(t, server, today, "")
-	server.Hear(clock.Peer{Device: "second", Time: tomorrow})
-	want(t, server, today, clock.DiffersFromPeer)
 }
 
 func TestPeerBearsOutAnOfficesClockButNotAServersLeap(t *testing.T) {

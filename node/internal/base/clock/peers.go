@@ -20,19 +20,27 @@ const (
 type Peer struct {
 	Device   string
 	Name     string
+	Office   string        // the office to which it belongs; only a server asks
 	IsServer bool          // it is a server of the province or the centre
 	Time     time.Time     // what its clock says now
 	Heard    time.Duration // how long ago it was heard
 }
 
-func (p Peer) agreesWith(t time.Time) bool { return p.Time.Sub(t).Abs() < peerTolerance }
+func (c *Clock) agrees(p Peer, t time.Time) bool { return p.Time.Sub(t).Abs() < c.toleranceFor(p) }
+
+func (c *Clock) toleranceFor(p Peer) time.Duration {
+	if c.isOwnOffice(p) {
+		return officeTolerance
+	}
+	return peerTolerance
+}
 
 type reading struct {
 	Peer
 	uptime time.Duration // when it was heard
 }
 
-// AsServer makes this a server's clock: only a person confirms a leap, and a single office raises no doubt.
+// AsServer makes this a server's clock: only a person confirms a leap, and only several offices raise a doubt.
 func (c *Clock) AsServer() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -87,7 +95,7 @@ func (c *Clock) poll(t time.Time) (agreeing, differing int, serverDiffers bool) 
 	for _, r := range c.peers {
 		switch p, counts := c.recent(r); {
 		case !counts || c.isOverruled(p):
-		case p.agreesWith(t):
+		case c.agrees(p, t):
 			agreeing++
 		default:
 			differing, serverDiffers = differing+1, serverDiffers || p.IsServer
@@ -103,7 +111,7 @@ func (c *Clock) peersDisagree() bool {
 	agreeing, differing, serverDiffers := c.poll(c.state.Time)
 	c.polledAt, c.outvoted = c.state.Time, differing > agreeing || serverDiffers
 	if c.isServer {
-		c.outvoted = differing > agreeing && (differing > 1 || serverDiffers)
+		c.outvoted = differing > agreeing && serverDiffers || c.outvotingOffices() > 0
 	}
 	return c.outvoted
 }
@@ -122,14 +130,18 @@ func (c *Clock) followPeers() {
 	}
 }
 
-// overrulePeers keeps the peers that a person has just contradicted from raising the same doubt again.
-func (c *Clock) overrulePeers() {
+// overrulePeers keeps the peers that a person has just contradicted from raising the same doubt again. A server's
+// offices count as contradicted only if she has kept its time against them, so a mistyped year brings their question.
+func (c *Clock) overrulePeers(keptAgainstOffices bool) {
 	c.polledAt = time.Time{}
 	if c.state.Overruled == nil || c.state.current().Step.Abs() > Tolerance {
 		c.state.Overruled = map[string]time.Duration{}
 	}
 	for device, r := range c.peers {
-		if p, counts := c.recent(r); counts && p.Time.Sub(c.state.Time).Abs() > 2*Tolerance {
+		if c.isOwnOffice(r.Peer) && !keptAgainstOffices {
+			continue
+		}
+		if p, counts := c.recent(r); counts && p.Time.Sub(c.state.Time).Abs() > c.toleranceFor(p)/2 {
 			c.state.Overruled[device] = p.Time.Sub(c.state.Time)
 		}
 	}
@@ -142,7 +154,7 @@ func (c *Clock) bestPeer() *Peer {
 	onlyDiffering := c.doubt() == DiffersFromPeer
 	for _, device := range slices.Sorted(maps.Keys(c.peers)) {
 		switch p, counts := c.recent(c.peers[device]); {
-		case !counts || onlyDiffering && (p.agreesWith(c.state.Time) || c.isOverruled(p)):
+		case !counts || onlyDiffering && (c.agrees(p, c.state.Time) || c.isOverruled(p)):
 		case p.IsServer:
 			servers = append(servers, p)
 		default:

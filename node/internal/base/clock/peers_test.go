@@ -11,7 +11,7 @@ import (
 
 func hearOffices(m *clocktest.Machine, n int, now time.Time) {
 	for i := range n {
-		m.Hear(clock.Peer{Device: strconv.Itoa(i), Time: now})
+		m.Hear(clock.Peer{Device: strconv.Itoa(i), Office: strconv.Itoa(i), Time: now})
 	}
 }
 
@@ -19,7 +19,7 @@ func hearOffices(m *clocktest.Machine, n int, now time.Time) {
 func TestServerInDoubtAnnouncesOnlyItsEnd(t *testing.T) {
 	m := clocktest.New(t, today)
 	m.AsServer()
-	hearOffices(m, 2, tomorrow)
+	hearOffices(m, 3, tomorrow)
 	changed := m.Changed()
 	hearOffices(m, 100, tomorrow)
 	want(t, m, today, clock.DiffersFromPeer)

@@ -33,6 +33,8 @@ type state struct {
 	FirstRun  time.Time                `json:"first_run"`
 	// Followed is when a box last took its daily step from the province.
 	Followed time.Time `json:"followed,omitzero"`
+	// ZoneAnswered is set once a person has given the time while the system had a foreign time zone.
+	ZoneAnswered bool `json:"zone_answered,omitempty"`
 }
 
 func (s *state) claimed() time.Time { return s.System.Add(s.Offset) }

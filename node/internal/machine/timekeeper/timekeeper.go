@@ -35,6 +35,7 @@ const saveEvery = 5 * time.Minute
 type Service struct {
 	Clock       *clock.Clock
 	IsServer    bool
+	IsDemo      bool // it is tried anywhere in the world, so its time zone raises no question
 	Rights      func(roles []string) []schema.Right
 	Audit       func(context.Context, acts.Act) error
 	ConsoleUser func() string
@@ -57,6 +58,9 @@ type ClockState struct {
 	Lags   bool       `json:"lags,omitempty" doc:"now_ms lacks the time for which the node was off."`
 	Peer   *PeerClock `json:"peer,omitempty"`
 	MaySet bool       `json:"may_set" doc:"The caller may confirm or correct the time."`
+
+	Offices     int   `json:"offices,omitempty" doc:"How many offices disagree, if they have put this server in doubt."`
+	ZoneShiftMS int64 `json:"zone_shift_ms,omitempty" doc:"The system's time zone less Vietnam's, until a person answers."`
 }
 
 // PeerClock is the time of another machine that was connected within the last day.
@@ -126,8 +130,16 @@ func (s *Service) post(ctx context.Context, caller route.Caller, in *struct{ Bod
 func (s *Service) maySet(caller route.Caller) bool {
 	rights, status, periods := s.Rights(caller.Officer.Roles), s.Clock.Status(), s.Clock.Periods()
 	answered := !status.Claimed.Equal(status.System) || len(periods) > 0 && periods[len(periods)-1].Step != 0
+	asks := status.Doubt != "" || s.unconfirmedZone() != 0
 	return slices.Contains(rights, schema.Manage) ||
-		!s.IsServer && slices.Contains(rights, schema.Write) && (status.Doubt != "" || answered)
+		!s.IsServer && slices.Contains(rights, schema.Write) && (asks || answered)
+}
+
+func (s *Service) unconfirmedZone() time.Duration {
+	if s.IsDemo {
+		return 0
+	}
+	return s.Clock.UnconfirmedZone()
 }
 
 // Command carries out a request of the command line.
@@ -169,6 +181,7 @@ func (s *Service) state(maySet bool) ClockState {
 	state := ClockState{
 		NowMS: status.Now.UnixMilli(), SystemMS: status.System.UnixMilli(), EarliestMS: clock.Built().UnixMilli(),
 		Doubt: string(status.Doubt), Lags: status.Lags, MaySet: maySet,
+		Offices: status.Offices, ZoneShiftMS: s.unconfirmedZone().Milliseconds(),
 	}
 	if peer := status.Peer; peer != nil {
 		state.Peer = &PeerClock{Name: peer.Name, TimeMS: peer.Time.UnixMilli()}

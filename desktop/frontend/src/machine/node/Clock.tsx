@@ -40,7 +40,7 @@ function useLongDates() {
   return { longDay, longMoment: (ms: number) => `${showMoment(ms).slice(-5)}, ${longDay(ms)}` }
 }
 
-type Offer = { source: 'byNode' | 'byPeer' | 'bySystem'; ms: number }
+type Offer = { source: 'byNode' | 'byPeer' | 'bySystem' | 'byScreen'; ms: number }
 
 /** The times that it may be, the likeliest first. */
 function offersOf(clock: ClockState): Offer[] {
@@ -51,6 +51,8 @@ function offersOf(clock: ClockState): Offer[] {
   const all = peer.some(({ ms }) => isSystems(ms))
     ? [...peer, ...own]
     : [...(isSystems(clock.now_ms) ? system : own), ...peer, ...system]
+  // A clock that was set by hand in a foreign zone displays the right hour, and means another.
+  if (clock.zone_shift_ms !== undefined) all.push({ source: 'byScreen', ms: clock.system_ms + clock.zone_shift_ms })
   return all.filter(
     ({ ms }, i) => ms >= clock.earliest_ms && all.findIndex((other) => Math.abs(other.ms - ms) < sameMs) === i,
   )
@@ -62,13 +64,14 @@ function readTyped(typed: string, nowMs: number): number | null {
   return iso === null ? null : Date.parse(iso)
 }
 
-/** Stands before every page while the time is in doubt. Who can't answer is only told. */
+/** Stands before every page while the time is in doubt, and once for a foreign zone. Who can't answer is only told. */
 export function ClockQuestion() {
   const { t } = useWords()
   const clock = useClock()
   if (clock === undefined) return null
+  const asks = clock.doubt !== undefined || clock.zone_shift_ms !== undefined
+  if (asks && clock.may_set) return <ClockDialog clock={clock} />
   if (clock.doubt === undefined) return <Disagreement clock={clock} />
-  if (clock.may_set) return <ClockDialog clock={clock} />
   return (
     <Alert tone="wait" urgency="clock">
       {t('clock.waits')}
@@ -128,6 +131,8 @@ function ClockDialog({ clock, onClose }: { clock: ClockState; onClose?: () => vo
         : offersOf(await api.clock()).find((fresh) => Math.abs(fresh.ms - chosen.ms) < sameMs)?.ms
     if (ms === undefined) return
     await api.setClock(ms)
+    setTyped('') // If the question comes back, a second Enter must not repeat the answer.
+    setTried(false)
     onClose?.()
   })
   const offers = offersOf(clock)
@@ -139,7 +144,9 @@ function ClockDialog({ clock, onClose }: { clock: ClockState; onClose?: () => vo
     now: showMoment(clock.now_ms),
     days: Math.round((clock.system_ms - clock.now_ms) / dayMs),
     peer: clock.peer?.name ?? '',
+    offices: clock.offices ?? 0,
   }
+  const reason = clock.doubt === 'differs_from_peer' && facts.offices > 0 ? 'differs_from_offices' : clock.doubt
   return (
     <Dialog
       title={day === undefined ? t('clock.whatDay') : t('clock.isToday', { day })}
@@ -157,8 +164,9 @@ function ClockDialog({ clock, onClose }: { clock: ClockState; onClose?: () => vo
         onSubmit={() => (typedMs === null ? setTried(true) : answer.mutate(typedMs))}
         onCancel={onClose}
       >
+        {clock.zone_shift_ms !== undefined && <p>{t('clock.foreignZone')}</p>}
         <p>
-          {clock.doubt !== undefined && t(`clock.${clock.doubt}`, facts)} {t('clock.why')} {t('clock.logged')}
+          {reason !== undefined && t(`clock.${reason}`, facts)} {t('clock.why')} {t('clock.logged')}
         </p>
         {offers.map((offer) => (
           <Button

@@ -76,3 +76,21 @@ it('lets a wrong answer be taken back', async () => {
   await waitFor(() => expect(screen.queryByRole('dialog')).toBeNull())
   expect(api.setClock).toHaveBeenCalledWith(today)
 })
+
+it('asks under a foreign time zone, and offers the hour that the machine displays', async () => {
+  const meant = at('2026-12-30T23:15')
+  const pacific = { ...trusted, now_ms: meant, system_ms: meant, zone_shift_ms: -15 * 3_600_000 }
+  const { api } = await draw(<ClockQuestion />, { api: nodeWith(pacific) })
+  await screen.findByText(/không đặt múi giờ Việt Nam/)
+  screen.getByRole('button', { name: /23:15.*Theo đồng hồ/ })
+  await userEvent.click(screen.getByRole('button', { name: /08:15.*trên màn hình/ }))
+  await waitFor(() => expect(screen.queryByRole('dialog')).toBeNull())
+  expect(vi.mocked(api.setClock).mock.calls).toEqual([[today]])
+})
+
+it('tells an administrator how many offices contradict the server', async () => {
+  const peer = { name: 'Máy chính, Xã Mẫu', time_ms: at('2026-12-30T08:45') }
+  await draw(<ClockQuestion />, { api: nodeWith({ ...trusted, doubt: 'differs_from_peer', offices: 12, peer }) })
+  await screen.findByText(/phần lớn các đơn vị vừa liên lạc \(12 đơn vị\)/)
+  screen.getByRole('button', { name: /08:45.*Xã Mẫu/ })
+})
