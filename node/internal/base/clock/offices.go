@@ -3,7 +3,7 @@ package clock
 import "time"
 
 const (
-	// officeTolerance is the difference at which an office disagrees with its server. Heartbeats count whole minutes and
+	// officeTolerance is the difference at which an office disagrees with its server. Heartbeats count minutes and
 	// blame a clock from 15 on, so the server questions its own before it blames theirs.
 	officeTolerance = 14 * time.Minute
 	// minOffices is how many offices it takes to put a server's clock in doubt.

@@ -60,7 +60,7 @@ type ClockState struct {
 	MaySet bool       `json:"may_set" doc:"The caller may confirm or correct the time."`
 
 	Offices     int   `json:"offices,omitempty" doc:"How many offices disagree, if they have put this server in doubt."`
-	ZoneShiftMS int64 `json:"zone_shift_ms,omitempty" doc:"The system's time zone less Vietnam's, until a person answers."`
+	ZoneShiftMS int64 `json:"zone_shift_ms,omitempty" doc:"The system's zone minus Vietnam's, until confirmed."`
 }
 
 // PeerClock is the time of another machine that was connected within the last day.

@@ -7607,12 +7607,22 @@ export interface components {
              * @description The time by which the node dates its saves.
              */
             now_ms: number;
+            /**
+             * Format: int64
+             * @description How many offices disagree, if they have put this server in doubt.
+             */
+            offices?: number;
             peer?: components["schemas"]["PeerClock"];
             /**
              * Format: int64
              * @description The operating system's time.
              */
             system_ms: number;
+            /**
+             * Format: int64
+             * @description The system's zone minus Vietnam's, until confirmed.
+             */
+            zone_shift_ms?: number;
         };
         CloseReportInputBody: {
             closed: boolean;
@@ -10688,6 +10698,8 @@ export interface components {
             awaits_previous: boolean;
             /** @description The last number can be confirmed on this machine. */
             confirmable: boolean;
+            /** @description This machine doubts its clock, and dates nothing by it. */
+            doubted?: boolean;
             /** @description Its device; empty if there is none. */
             holder: string;
             /** @description As far as this machine has heard. */
