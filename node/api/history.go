@@ -45,6 +45,8 @@ type saved struct {
 	Uncertain   bool        `json:"uncertain,omitempty" doc:"Its clock was wrong or in doubt, or at_ms is to come."`
 	CorrectedMS int64       `json:"corrected_ms,omitempty" doc:"The time that a leader has given in place of at_ms."`
 	Redates     bool        `json:"redates,omitempty" doc:"It corrects dates that a wrong clock gave."`
+	Repeated    bool        `json:"repeated,omitempty" doc:"Another machine had taken the same step, which counts once."`
+	Overruled   bool        `json:"overruled,omitempty" doc:"A person has chosen a step that excludes it."`
 	Tick        string      `json:"tick" enum:"here,office,province,covered" doc:"How far it has got: this machine, another of the office, the province, or a checkpoint that the province signed."`
 	Wrote       list[wrote] `json:"wrote" doc:"What it wrote, field by field."`
 	Step        *takenStep  `json:"step,omitempty" doc:"The step that this save took, or took back."`
@@ -99,7 +101,7 @@ func (s *server) savedOf(c *schema.Collection, v engine.Saved) saved {
 	out := saved{
 		ID: fmt.Sprintf("%v/%d", v.At.Log, v.At.Seq), Officer: v.Officer, Device: d.String(), DeviceName: s.Node.DeviceName(d), AtMS: v.AtMS,
 		EffectiveMS: v.EffectiveMS, Witnessed: v.Witnessed, Suspect: v.Suspect, Uncertain: v.Uncertain,
-		Tick: v.Tick.String(),
+		Tick: v.Tick.String(), Repeated: v.Repeated, Overruled: v.Overruled,
 	}
 	if step, ok := steplog.OfSave(c, v); ok {
 		out.Step = new(s.takenStepOf(c, step))

@@ -61,7 +61,7 @@ func officeForPairs(t *testing.T) pairs.Office {
 		mark := object{"marked": true, "password": founding().Password}
 		first.ask("PUT", "restricted/machines/"+m.ClaimsOf().Device.String(), mark)
 	}
-	province := provinceForPairs(t, first.Daemon)
+	province, provinceCopy := provinceForPairs(t, first.Daemon)
 	for _, m := range machines {
 		m.comesToSay("collections/tinh_sua_nha/deleted", `"total":0`)
 		m.comesToSay("restricted", `"province":true`, `"waiting":[]`)
@@ -80,7 +80,11 @@ func officeForPairs(t *testing.T) pairs.Office {
 	office.Now, office.Tick, office.Province = opts.Now, func() { ticks.Add(1) }, machineForPairs(t, province)
 	office.Open = func(i int) *pairs.Machine {
 		dir := testkit.Must(os.MkdirTemp(copies, ""))
-		must(t, os.CopyFS(dir, os.DirFS(machines[i].dir)))
+		must(t, os.CopyFS(dir, os.DirFS([]string{machines[0].dir, machines[1].dir, provinceCopy}[i])))
+		if config := testkit.Must(daemon.ReadConfig(dir)); config.Sync != "" {
+			config.Sync = nobodyThere(t)
+			must(t, config.Write(dir))
+		}
 		d := testkit.Must(daemon.New(dir, opts))
 		d.Engine().Figures().Wait()
 		return machineForPairs(t, d)
@@ -109,8 +113,9 @@ func hireForPairs(admin *browser) (leaders, clerks []string) {
 	return leaders, clerks
 }
 
-// provinceForPairs runs a province that an office has joined, and that has sent it a register with steps.
-func provinceForPairs(t *testing.T, office *daemon.Daemon) *daemon.Daemon {
+// provinceForPairs runs a province that an office has joined, and that has sent it a register with steps. It also
+// returns a copy of its directory.
+func provinceForPairs(t *testing.T, office *daemon.Daemon) (*daemon.Daemon, string) {
 	dir := filepath.Join(t.TempDir(), "province")
 	testkit.Must(daemon.FoundProvince(t.Context(), dir, daemon.ProvinceFounding{
 		Province: "04", Officer: "Lò Thị Mẫu", Password: "mật khẩu quản trị", Passphrase: passphrase,
@@ -132,7 +137,9 @@ func provinceForPairs(t *testing.T, office *daemon.Daemon) *daemon.Daemon {
 	province.ask("POST", "definitions/tinh_sua_nha/send", object{"revision": draft["revision"]})
 	province.comesToSay("collections/tinh_sua_nha/deleted", `"total":0`)
 	province.stop() // It has reopened itself as another Daemon, which the test can't reach.
-	return switchOn(t, dir).Daemon
+	copied := t.TempDir()
+	must(t, os.CopyFS(copied, os.DirFS(dir)))
+	return switchOn(t, dir).Daemon, copied
 }
 
 // loopsForPairs are the loops whose work officers see in their records and rights.

@@ -12,7 +12,7 @@ import (
 type disputeSource struct{ x *reader }
 
 func (x *reader) merged() disputes.Record {
-	return disputes.Record{Source: disputeSource{x}, Collection: x.collection}
+	return disputes.Record{Source: disputeSource{x}, Collection: x.collection, Cache: &x.events}
 }
 
 func (s disputeSource) Current(f *schema.Field) []crdt.Write {
@@ -66,6 +66,11 @@ func remember(known *map[uint32][]crdt.Write, f *schema.Field, read func() []crd
 func (x *reader) readDisputes(v *reading) {
 	if !x.wasMerged() {
 		return
+	}
+	for _, m := range v.Collection.Moves { // Asking the citizen for papers also ends another machine's request.
+		if v.Values[m.Requests] != nil && v.Collection.Awaits(v.Values) {
+			delete(v.Values, m.Requests)
+		}
 	}
 	v.Disputes = x.merged().Find(v.Values, v.Flags)
 	for _, d := range v.Disputes {

@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/decisions"
+	"github.com/vungxa/vungxa/node/internal/base/disputes"
 	"github.com/vungxa/vungxa/node/internal/base/savetime"
 	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/schema"
@@ -39,6 +40,8 @@ type Saved struct {
 	Uncertain   bool  // its clock was wrong or in doubt, or AtMS lies in the future
 	Tick        Tick  // its delivery status
 	Wrote       []Wrote
+	Repeated    bool // another machine had taken the same step, which counts once
+	Overruled   bool // a person has chosen a step that excludes it
 }
 
 // Wrote is one field's change within a save in a record's history, with what became of it.
@@ -98,6 +101,7 @@ type history struct {
 	horizonMS  int64
 	logs       []*track
 	standing   map[crdt.Dot]stance // the record's current writes
+	timeline   disputes.Timeline
 	total      int
 	older      bool // see History.Older
 	damaged    int
@@ -287,6 +291,8 @@ func (h *history) stand() error {
 			h.standing[s.Dot] = stance{why: s.Why}
 		}
 	}
+	x.reveal(h.collection, map[string]any{})
+	h.timeline = x.merged().Timeline()
 	return x.err
 }
 
@@ -296,6 +302,8 @@ func (h *history) saved(entry *crdt.Entry) (Saved, error) {
 		At: entry.Pos(), Officer: entry.Officer, Tick: h.engine.arrival.At(entry.Pos()),
 		AtMS: t.atMS, EffectiveMS: t.effectiveMS, Witnessed: t.witnessed, Suspect: t.suspect, Uncertain: t.uncertain,
 	}
+	_, out.Repeated = h.timeline.Repeated[out.At]
+	out.Overruled = h.timeline.Lost[out.At]
 	for i := range entry.Ops {
 		op := &entry.Ops[i]
 		if !h.ours(op) || isCopy(op) {

@@ -4,6 +4,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/decisions"
+	"github.com/vungxa/vungxa/node/internal/base/disputes"
 	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
@@ -27,6 +28,7 @@ type reader struct {
 	collection                *schema.Collection      // nil if the pack doesn't know it
 	currentWrites, pastWrites map[uint32][]crdt.Write // by field, once package disputes has asked for them
 	sweptPast                 map[string]pastOp       // the decrypted FieldPast, likewise
+	events                    disputes.Cache
 
 	decrypts bool // reveal has found that this machine can read the record
 }

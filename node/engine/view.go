@@ -121,7 +121,7 @@ func (e *Engine) view(tx *store.Tx, collection string, id crdt.RecordID, whole b
 		v.Disputes[i] = x.merged().Explain(v.Disputes[i])
 	}
 	if x.Whole = whole; whole {
-		v.Cells = map[string]CellView{}
+		v.Timeline, v.Cells = x.merged().Timeline(), map[string]CellView{}
 		for _, f := range c.Fields {
 			if _, written := r.Cells[f.ID]; written && !f.IsSet() {
 				v.Cells[f.Name] = e.cell(x, f)

@@ -147,14 +147,11 @@ func TestAChoiceLeavesWhatTheChosenMachineHad(t *testing.T) {
 		"two assignments":                      {held, reassign, step("assign", values{"GiaoCho": "lan"}), nil},
 		"two steps and a withdrawal":           {held, both(extend, finish), withdraw, nil},
 		"a step and a status in the form":      {held, finish, form(values{"TrangThaiHoSo": "6"}), nil},
-		"finish and take the work": {
-			dossierAfter(form(values{"TrangThaiHoSo": "4"})), finish, step("submit", nil), nil,
-		},
-		"take back and sign":          {submitted, (*record).undo, sign, nil},
-		"both register a document":    {delivered, step("register", nil), step("register", nil), nil},
-		"take a fee and exempt":       {unpaid, pay, exempt, values{"Phi": 8000}},
-		"sign and edit a document":    {draft, sign, reword, values{"TrichYeu": "Đã ký", "NoiDung": nil}},
-		"ask for a number and rework": {signedDocument, step("issue", nil), rework, nil},
+		"take back and sign":                   {submitted, (*record).undo, sign, nil},
+		"both register a document":             {delivered, step("register", nil), step("register", nil), nil},
+		"take a fee and exempt":                {unpaid, pay, exempt, values{"Phi": 8000}},
+		"sign and edit a document":             {draft, sign, reword, values{"TrichYeu": "Đã ký", "NoiDung": nil}},
+		"ask for a number and rework":          {signedDocument, step("issue", nil), rework, nil},
 	} {
 		for _, last := range []auth.Officer{chairman, deputy} {
 			t.Run(name+"/"+last.ID, func(t *testing.T) {
@@ -363,7 +360,7 @@ func TestDroppingASignatureNeedsTheRightToSendBack(t *testing.T) {
 
 func TestTwoHoldersAreAskedAboutWhileTheWorkIsOpen(t *testing.T) {
 	a := unpaid(t)
-	apart(a, step("process", nil), form(values{"GiaoCho": "son"}))
+	apart(a, step("process", nil), step("process", nil))
 	a.asks(true)
 	withdraw(a, clerk)
 	a.asks(false)

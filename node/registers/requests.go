@@ -76,7 +76,9 @@ func RequestDetails(c *schema.Collection, request string, values map[string]any)
 func (s *saving) endRequests(context.Context) error {
 	after := s.after()
 	for _, m := range s.c.Moves {
-		if m.Requests != "" && after[m.Requests] != nil && (s.c.Done(after) || s.c.Awaits(after)) {
+		// Another machine may have asked meanwhile, and that request must not come back when the work goes on.
+		resumes := s.changes(s.c.StatusField) && !s.changes(m.Requests) && (s.c.Done(s.before) || s.c.Awaits(s.before))
+		if m.Requests != "" && (resumes || after[m.Requests] != nil && (s.c.Done(after) || s.c.Awaits(after))) {
 			s.c.EndRequest(m.Requests, s.said)
 		}
 	}

@@ -64,7 +64,7 @@ func (r *record) giveField(to auth.Officer, field string) {
 }
 
 func (r *record) office(me auth.Officer) *registers.Office {
-	desk := &reception.Desk{Engine: r.node, Pack: func() *schema.Pack { return testkit.Pack(r.t) }, Now: r.world.Now}
+	desk := &reception.Desk{Engine: r.node, Pack: func() *schema.Pack { return testkit.Pack(r.t) }, Now: r.node.Clock.Now}
 	return &registers.Office{
 		Engine: r.node, Whole: r.node, Desk: desk, Officers: r.staff, Me: me, History: r.node.History,
 	}

@@ -43,6 +43,8 @@ type View struct {
 	CreatedUncertain, UpdatedUncertain bool
 	// Disputes are the decisions that exclude each other. Only Get fills in their sides.
 	Disputes []disputes.Dispute
+	// Timeline says what became of steps that were taken apart. Only a whole view has it.
+	Timeline disputes.Timeline `json:"-"`
 }
 
 // CellView shows all concurrent values of one field.

@@ -1,9 +1,10 @@
 // Package disputes reads one record that several machines have written while they were apart.
 //
 // Merging treats each field by itself, but officers decide in larger units: a step with its dates and remarks, or a
-// payment with its amount. This package finds the decisions that exclude each other, works out the record that each of
-// them would have left, and says what is safe to show meanwhile. It takes all that from the pack and the record's
-// writes, and stores nothing. The reasons are in node/internal/feature/findings/DESIGN.md.
+// payment with its amount. This package puts concurrent steps into an order that one machine would have accepted, and
+// reads the record as they would have left it. Where there is no such order, it works out the record that each side
+// would have left, and says what is safe to show meanwhile. It takes all that from the pack and the record's writes,
+// and stores nothing. The reasons are in node/internal/feature/findings/DESIGN.md.
 package disputes
 
 import (
@@ -28,6 +29,7 @@ type Source interface {
 type Record struct {
 	Source
 	Collection *schema.Collection
+	Cache      *Cache
 }
 
 // Kind says what a dispute is about.
@@ -109,17 +111,13 @@ func (r Record) disputedCourse() string {
 	if len(c.Moves) == 0 {
 		return ""
 	}
-	steps := r.stepsField()
-	heads := r.current(steps)
-	for i, a := range heads {
-		if slices.ContainsFunc(heads[:i], func(b crdt.Write) bool { return r.coursesClash(a, b) }) {
-			return steps
-		}
+	if steps := r.stepsField(); !r.stepsAgree(r.current(steps)) {
+		return steps
 	}
-	if r.differs(c.StatusField) {
+	if r.disagrees(c.StatusField) {
 		return c.StatusField
 	}
-	if r.differs(c.AssignedField) && slices.ContainsFunc(r.current(c.AssignedField), r.completes) {
+	if r.disagrees(c.AssignedField) && slices.ContainsFunc(r.current(c.AssignedField), r.completes) {
 		return c.AssignedField
 	}
 	for _, name := range r.sealedFields() {

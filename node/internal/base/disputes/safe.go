@@ -12,6 +12,12 @@ import (
 func (r Record) Read(f *schema.Field, read crdt.Reading) crdt.Reading {
 	c := r.Collection
 	isFilled := func(w crdt.Write) bool { return r.value(f.Name, w) != nil }
+	if len(read.Siblings) > 1 && !r.isSealed(f) && f.Policy != schema.PolicySerial {
+		if kept, ok := r.agreed(f.Name, r.Current(f)); ok {
+			read.Conflict, read.Review = false, false
+			return prefer(read, func(w crdt.Write) bool { return w.Dot == kept.Dot })
+		}
+	}
 	switch {
 	case r.isSealed(f):
 		return r.readSignedText(f, read)
@@ -40,10 +46,21 @@ func (r Record) Read(f *schema.Field, read crdt.Reading) crdt.Reading {
 		return prefer(read, r.leavesOpen)
 	case f.Name == c.AssignedField && len(c.Moves) > 0:
 		// While the work is open, two officers each believe that it is hers.
-		read.Review = read.Review || slices.ContainsFunc(r.current(c.StatusField), r.leavesOpen)
+		read.Review = read.Review || slices.ContainsFunc(r.statuses(), r.leavesOpen)
 		return prefer(read, r.completes)
 	}
 	return read
+}
+
+// statuses returns the record's current statuses. It has several only if a person has to choose, or if they are alike.
+func (r Record) statuses() []crdt.Write {
+	name := r.Collection.StatusField
+	if r.differs(name) {
+		if kept, ok := r.agreed(name, r.current(name)); ok {
+			return []crdt.Write{kept}
+		}
+	}
+	return r.current(name)
 }
 
 // leavesOpen reports whether a write of the status leaves the work unfinished.
@@ -54,7 +71,7 @@ func (r Record) leavesOpen(status crdt.Write) bool {
 
 // IsEndDisputed reports whether one machine has ended the work while another has given it an open status.
 func (r Record) IsEndDisputed() bool {
-	statuses := r.current(r.Collection.StatusField)
+	statuses := r.statuses()
 	ends := func(w crdt.Write) bool { return !r.leavesOpen(w) }
 	return len(statuses) > 1 && slices.ContainsFunc(statuses, r.leavesOpen) && slices.ContainsFunc(statuses, ends)
 }
@@ -189,7 +206,7 @@ func (r Record) undoneIssue(status crdt.Write) (crdt.Write, bool) {
 // knowing of the signature, or after sending the record back.
 func (r Record) readSignedText(f *schema.Field, read crdt.Reading) crdt.Reading {
 	c := r.Collection
-	heads := r.current(c.StatusField)
+	heads := r.statuses()
 	if len(heads) == 0 || len(read.Shown()) == 0 {
 		return read
 	}

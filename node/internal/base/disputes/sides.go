@@ -19,27 +19,33 @@ func (r Record) Explain(d Dispute) Dispute {
 		return d
 	}
 	heads := slices.SortedFunc(slices.Values(r.current(d.key)), byAge)
+	hasOpponent := func(head crdt.Write) bool {
+		return slices.ContainsFunc(heads, func(w crdt.Write) bool { return w.Dot != head.Dot && r.clash(d.key, head, w) })
+	}
+	onlyTogether := !slices.ContainsFunc(heads, hasOpponent) // Three steps can clash although any two agree.
 	for _, head := range heads {
 		kept, opposed := []crdt.Write{head}, []crdt.Write(nil)
 		for _, other := range heads { // A third machine's step stays if it agrees with all that stays.
-			if slices.ContainsFunc(kept, func(w crdt.Write) bool { return r.clash(d.key, w, other) }) {
+			switch {
+			case other.Dot == head.Dot:
+			case r.clash(d.key, append(slices.Clone(kept), other)...):
 				opposed = append(opposed, other)
-			} else {
+			default:
 				kept = append(kept, other)
 			}
 		}
-		if slices.ContainsFunc(opposed, func(w crdt.Write) bool { return r.clash(d.key, head, w) }) {
+		if len(opposed) > 0 && (onlyTogether || hasOpponent(head)) {
 			d.Sides = append(d.Sides, r.side(d, kept, opposed))
 		}
 	}
 	return d
 }
 
-func (r Record) clash(key string, a, b crdt.Write) bool {
+func (r Record) clash(key string, writes ...crdt.Write) bool {
 	if key == r.stepsField() {
-		return r.coursesClash(a, b)
+		return !r.stepsAgree(writes)
 	}
-	return differ(a, b)
+	return differ(writes...)
 }
 
 // side works out the record without the saves that led only to the opposed writes. kept[0] is the side's own write.

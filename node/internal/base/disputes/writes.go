@@ -46,10 +46,10 @@ func (r Record) differs(name string) bool { return differ(r.current(name)...) }
 
 // isUnreadable reports whether a field's value is erased or encrypted, so that not every machine could judge it.
 func (r Record) isUnreadable(name string) bool {
-	return slices.ContainsFunc(r.current(name), func(w crdt.Write) bool {
-		return len(w.Value) == 0 || schema.IsEncrypted(w.Value)
-	})
+	return slices.ContainsFunc(r.current(name), unreadable)
 }
+
+func unreadable(w crdt.Write) bool { return len(w.Value) == 0 || schema.IsEncrypted(w.Value) }
 
 func differ(writes ...crdt.Write) bool {
 	return len(writes) > 1 && slices.ContainsFunc(writes[1:], func(w crdt.Write) bool {

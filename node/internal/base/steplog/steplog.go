@@ -13,6 +13,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"slices"
 
 	"github.com/vungxa/vungxa/node"
@@ -105,19 +106,25 @@ func lines(f *schema.Field, v *engine.View) (all []string) {
 	return withoutOutdated(slices.Compact(all))
 }
 
-// Standing returns the steps that were taken and not taken back, oldest first. The view must have its cells.
+// Standing returns the steps that were taken and not taken back, oldest first. A step that several machines took
+// counts once. The view must have its cells.
 func Standing(c *schema.Collection, v *engine.View) (steps []Step) {
 	f, ok := c.Kept(schema.KeeperSteps)
 	if !ok {
 		return nil
 	}
+	repeats := Parse(slices.Collect(maps.Values(v.Timeline.Repeated)))
 	for _, line := range lines(f, v) {
 		if step, ok := parse(line); ok && step.Back {
 			steps = slices.DeleteFunc(steps, step.takesBack)
-		} else if ok {
+		} else if ok && !slices.ContainsFunc(repeats, step.Is) {
 			steps = append(steps, step)
 		}
 	}
+	order := Parse(v.Timeline.Order)
+	slices.SortStableFunc(steps, func(a, b Step) int {
+		return cmp.Compare(slices.IndexFunc(order, a.Is), slices.IndexFunc(order, b.Is))
+	})
 	return steps
 }
 

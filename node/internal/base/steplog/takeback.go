@@ -31,6 +31,8 @@ func Last(c *schema.Collection, v *engine.View, saves []engine.Saved) *Reversal 
 	for _, save := range saves {
 		step, logged := OfSave(c, save)
 		switch {
+		case v.Timeline.Before != nil && save.At != v.Timeline.Last:
+			continue
 		case writes(save, func(w engine.Wrote) bool { return onlyRedates(c, w) }):
 			undoRedating(now, save)
 			continue
@@ -53,6 +55,9 @@ func Last(c *schema.Collection, v *engine.View, saves []engine.Saved) *Reversal 
 			step = Step{Officer: save.Officer, AtMS: save.AtMS}
 		}
 		values, ok := restore(c, now, save, logged)
+		if v.Timeline.Before != nil {
+			values, ok = withMerged(c, values, v.Timeline.Before, logged), true
+		}
 		if dispute := disputes.Of(v.Disputes, disputes.Steps); dispute != nil {
 			values, ok = concede(dispute.Sides, step)
 		}
@@ -62,6 +67,18 @@ func Last(c *schema.Collection, v *engine.View, saves []engine.Saved) *Reversal 
 		return &Reversal{ID: fmt.Sprintf("%v/%d", save.At.Log, save.At.Seq), Step: step, Values: values}
 	}
 	return nil
+}
+
+// withMerged corrects the values that a save replaced by those that other machines' steps have left meanwhile.
+func withMerged(c *schema.Collection, replaced, merged map[string]any, logged bool) map[string]any {
+	values := map[string]any{}
+	maps.Copy(values, replaced)
+	for name, value := range merged {
+		if f, _ := c.Field(name); belongsToStep(c, f, logged) {
+			values[name] = value
+		}
+	}
+	return values
 }
 
 // concede returns the values of the opposing side, if a step is all that stands against it.

@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/disputes"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/memo"
 	"github.com/vungxa/vungxa/node/internal/citizens/lookup/slipcode"
@@ -54,7 +55,7 @@ func (f *Finder) Find(ctx context.Context, code slipcode.Code) (*Answer, error) 
 	}
 	now := f.Now().In(pack.Zone())
 	c, _ := pack.Collection(slipcode.Dossiers)
-	answer := progressOf(c, dossier, now)
+	answer := ProgressOf(c, dossier, now)
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if answer.Office, err = f.office(pack, dossier.Scope, now); err != nil {
@@ -75,9 +76,22 @@ func (f *Finder) Find(ctx context.Context, code slipcode.Code) (*Answer, error) 
 	return &answer, nil
 }
 
-// progressOf leaves out a status or a date about which two machines disagree, so that nobody walks for it in vain.
-func progressOf(c *schema.Collection, dossier *engine.View, now time.Time) (answer Answer) {
-	if slices.Contains(dossier.Conflicts, c.StatusField) {
+// sidesShareStatus reports whether a disputed dossier keeps its status and its signed text, whichever side is chosen.
+func sidesShareStatus(c *schema.Collection, dossier *engine.View) bool {
+	dispute := disputes.Of(dossier.Disputes, disputes.Steps)
+	if dispute == nil || len(dispute.Sides) == 0 {
+		return false
+	}
+	return !slices.ContainsFunc(dispute.Sides, func(side disputes.Side) bool {
+		status, changes := side.Values[c.StatusField]
+		otherText := side.Values[c.SignatureField()] != dispute.Sides[0].Values[c.SignatureField()]
+		return changes && status != dossier.Values[c.StatusField] || otherText && !c.IsFinal(dossier.Values)
+	})
+}
+
+// ProgressOf leaves out a status or a date about which two machines disagree, so that nobody walks for it in vain.
+func ProgressOf(c *schema.Collection, dossier *engine.View, now time.Time) (answer Answer) {
+	if slices.Contains(dossier.Conflicts, c.StatusField) && !sidesShareStatus(c, dossier) {
 		return answer
 	}
 	answer.State = states[dossier.Values[c.StatusField]]

@@ -11,7 +11,7 @@ func TestAnUndecidedDossierIsInProgressAndHasNoDate(t *testing.T) {
 	c, _ := testkit.Pack(t).Collection("dossiers")
 	values := map[string]any{"TrangThaiHoSo": "9", "NgayHenTra": testkit.Start.UnixMilli()}
 	for conflict, want := range map[string]State{"TrangThaiHoSo": InProgress, "ChuHoSo": InProgress, "Phi": Ready} {
-		answer := progressOf(c, &engine.View{Values: values, Conflicts: []string{conflict}}, testkit.Start)
+		answer := ProgressOf(c, &engine.View{Values: values, Conflicts: []string{conflict}}, testkit.Start)
 		testkit.Equal(t, "with a conflict in "+conflict, answer, Answer{State: want})
 	}
 }

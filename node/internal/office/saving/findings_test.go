@@ -119,12 +119,12 @@ func TestSettlingADisputedEndKeepsTheChosenSidesDate(t *testing.T) {
 		// The portal's list gives a blank for a date that the record doesn't show.
 		{values{"TrangThaiHoSo": "9", "NgayKetThucXuLy": nil}, testkit.Start.UnixMilli()},
 		{values{"TrangThaiHoSo": "10", "NgayKetThucXuLy": nil}, testkit.Start.UnixMilli()},
-		{values{"TrangThaiHoSo": "4"}, nil},
-		{values{"TrangThaiHoSo": "4", "ChuHoSo": "Vàng Thị Mẫu"}, nil},
+		{values{"TrangThaiHoSo": "6"}, nil},
+		{values{"TrangThaiHoSo": "6", "ChuHoSo": "Vàng Thị Mẫu"}, nil},
 	} {
 		o, v := afterWorkingApart(t,
 			func(o office, v *engine.View) { testkit.Must(o.move(clerk, v, "finish")) },
-			func(o office, v *engine.View) { testkit.Must(o.edit(o.as(clerk), v, values{"TrangThaiHoSo": "4"})) })
+			func(o office, v *engine.View) { testkit.Must(o.edit(o.as(clerk), v, values{"TrangThaiHoSo": "6"})) })
 		testkit.Equal(t, "done meanwhile", o.collection(v.Collection).Done(v.Values), false)
 		v = testkit.Must(o.edit(o.as(chairman), v, tc.said))
 		testkit.Equal(t, "when it ended", v.Values["NgayKetThucXuLy"], tc.ended)
@@ -136,11 +136,11 @@ func TestAnImportKeepsTheDateOfADisputedEnd(t *testing.T) {
 	for _, tc := range []struct {
 		status            string
 		refused, disputed bool
-	}{{"4", false, true}, {"5", true, true}, {"9", false, false}} {
+	}{{"6", false, true}, {"5", true, true}, {"9", false, false}} {
 		o, v := afterWorkingApart(t,
 			func(o office, v *engine.View) { testkit.Must(o.move(clerk, v, "finish")) },
 			func(o office, v *engine.View) {
-				testkit.Must(o.edit(o.as(clerk), v, values{"TrangThaiHoSo": "4", "MaTrenCong": code}))
+				testkit.Must(o.edit(o.as(clerk), v, values{"TrangThaiHoSo": "6", "MaTrenCong": code}))
 			})
 		row := engine.Row{Key: code, Values: values{"MaHoSo": code, "TrangThaiHoSo": tc.status, "NgayKetThucXuLy": nil}}
 		outcome := testkit.Must(o.Upsert(t.Context(), "Hoa", v.Collection, []engine.Row{row}, false))[0]
@@ -155,7 +155,7 @@ func TestAnImportKeepsTheDateOfADisputedEnd(t *testing.T) {
 func TestAProgramsStepKeepsTheDateOfADisputedEnd(t *testing.T) {
 	o, v := afterWorkingApart(t,
 		func(o office, v *engine.View) { testkit.Must(o.move(clerk, v, "finish")) },
-		func(o office, v *engine.View) { testkit.Must(o.edit(o.as(clerk), v, values{"TrangThaiHoSo": "4"})) })
+		func(o office, v *engine.View) { testkit.Must(o.edit(o.as(clerk), v, values{"TrangThaiHoSo": "6"})) })
 	program := o.as(clerk)
 	program.Office.Relays = true
 	change := engine.Change{Record: &v.ID, Seen: v.Version}

@@ -12,6 +12,9 @@
 //
 //   - nobody is asked, and no order accepts all actions and shows what the merge shows;
 //   - somebody is asked, although every order accepts all actions and they all show the same;
+//   - somebody is asked about steps, although one order keeps them all or both machines did the same, and
+//     contradictions.go doesn't list them;
+//   - the province or the citizen sees something else than after the matching order;
 //   - the safe reading doesn't hold;
 //   - the two machines show or ask different things; or
 //   - a choice doesn't settle its question, also after the two machines have chosen differently.
@@ -19,6 +22,6 @@
 // Two states of a register count as one if they have the same status and offer the same steps. Steps are paired in
 // every state, and other actions in fewer; see actionKind. The faults that are known and not mended are in limits.go.
 //
-// The two officers have every right, and both machines are marked for restricted records. The province only sends, so
-// what it shows to its own users and to citizens isn't compared. TestPairs in package daemon supplies the nodes.
+// The two officers have every right, and both machines are marked for restricted records. What the province and
+// the citizen see is compared for records with a workflow. TestPairs in package daemon supplies the nodes.
 package pairs

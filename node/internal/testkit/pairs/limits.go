@@ -1,7 +1,5 @@
 package pairs
 
-import "regexp"
-
 // limit is a known way in which the promise isn't kept. Its trials are counted and logged, but don't fail the test.
 type limit struct {
 	trials string // a regular expression for the whole name
@@ -13,10 +11,6 @@ var limits = []limit{
 	// A person is asked, although she needn't be.
 	{`.*[/,]restrict\b.*`, `needless: fields .*`,
 		"Restricting a record writes its texts again, encrypted, and so conflicts with another write of them."},
-	{`.*/[^/]*make-tasks[^/]*(/[^/]*)?`, `needless: (steps|fields \[(CanBoXuLy|NguoiLam)\])`,
-		"A new task gives its untouched origin a status and a holder, which count as a decision."},
-	{`.*`, `needless: fields \[(GiaoCho|CanBoXuLy|NguoiLam)\]`,
-		"A holder that a step fills in or takes back can't be told from one that somebody chose."},
 	{`.*edit-(GiaoCho|CanBoXuLy|NguoiLam).*`, `needless: steps`,
 		"Finishing against a new holder is asked, because it decides whose work it counts as."},
 	{`.*take-fee.*`, `needless: fee`, "A payment against another amount is asked, because money may have to go back."},
@@ -38,8 +32,6 @@ var limits = []limit{
 	{`scores/.*submit,reopen/submit`, `dropped: sheet1.status`, "Reopening a sheet also ends an unseen submission."},
 	{`lists//import-longer.*/import-and-correct`, `dropped: residents.*|unasked: .*`,
 		"Different first lists give each resident two records, and a corrected one may not be found as a duplicate."},
-	{`.*take-back.*status-.*`, `dropped: record.(NguoiLam|CanBoXuLy)`,
-		"Work that is accepted in the form while its assignment is taken back is left without a holder."},
 	{`imports//.*import-changed.*`, `dropped: .*exists`,
 		"A row that differs from the one that was imported and deleted elsewhere creates the record again."},
 	{`.*(restrict.*detach|detach.*restrict).*`, `dropped: record.files`,
@@ -53,7 +45,6 @@ var limits = []limit{
 
 // limitOf returns the reason of the limit that explains a fault, or "".
 func limitOf(t trial, f *fault) string {
-	matches := func(pattern, text string) bool { return regexp.MustCompile("^(" + pattern + ")$").MatchString(text) }
 	for _, l := range limits {
 		if matches(l.trials, t.String()) && matches(l.faults, f.kind+": "+f.cause) {
 			return l.reason

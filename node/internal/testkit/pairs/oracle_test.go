@@ -11,9 +11,9 @@ func TestJudgeComparesAMergeWithEveryOrder(t *testing.T) {
 	noted, both := view{"note": "x"}, view{"status": "signed", "note": "x"}
 	independent := []outcome{{view: both}, {view: both}}
 	lastWins := []outcome{{view: signed}, {view: returned}}
-	exclusive := []outcome{{signed, "refused"}, {returned, "refused"}}
-	repeated := []outcome{{signed, "refused"}, {signed, "refused"}}
-	oneWay := []outcome{{signed, "refused"}, {view: both}}
+	exclusive := []outcome{{view: signed, refusal: "refused"}, {view: returned, refusal: "refused"}}
+	repeated := []outcome{{view: signed, refusal: "refused"}, {view: signed, refusal: "refused"}}
+	oneWay := []outcome{{view: signed, refusal: "refused"}, {view: both}}
 	for name, c := range map[string]struct {
 		second, merged view // The first side has signed.
 		asks           bool
@@ -58,8 +58,27 @@ func TestAWritingRouteNeedsAnActionOrAnExcuse(t *testing.T) {
 func TestRestoringTwiceDropsNothingWhenOneSideThenEdits(t *testing.T) {
 	edited, restored := view{"record.text": "new"}, view{"record.text": "old"}
 	m := merge{start: view{"record.deleted": "true"}, sides: [2]view{edited, restored}, view: edited}
-	orders := []outcome{{edited, "it isn't deleted"}}
+	orders := []outcome{{view: edited, refusal: "it isn't deleted"}}
 	testkit.Equal(t, "the edit stands", judge(m, orders) == nil, true)
 	m.view = restored
 	testkit.Equal(t, "the edit is lost", judge(m, orders).kind, unasked)
+}
+
+func TestJudgeRejectsAQuestionAboutStepsThatOneOrderKeeps(t *testing.T) {
+	started, finished := view{"status": "4", "holder": "x"}, view{"status": "9"}
+	m := merge{start: view{}, sides: [2]view{started, finished}, questions: []string{"steps"}, passing: []string{"status"}}
+	orders := []outcome{{view: view{"status": "9", "holder": "x"}}, {view: finished, refusal: "it is finished"}}
+	testkit.Equal(t, "one order keeps both", judge(m, orders).kind, needless)
+	testkit.Equal(t, "no order does", judge(m, orders[1:]) == nil, true)
+	m.sides[0] = finished
+	testkit.Equal(t, "both did the same", judge(m, orders[1:]).kind, needless)
+	m.contradicts = true
+	testkit.Equal(t, "a listed contradiction", judge(m, orders) == nil, true)
+}
+
+func TestJudgeComparesWhatTheCitizenReads(t *testing.T) {
+	done := view{"status": "10"}
+	m := merge{start: view{}, sides: [2]view{done, done}, view: done, outside: view{citizenState: "in progress"}}
+	orders := []outcome{{view: done, outside: view{citizenState: "handed over"}}}
+	testkit.Equal(t, "the verdict", judge(m, orders).kind, diverged)
 }

@@ -58,6 +58,10 @@ func (u *user) restore(path string) {
 func (u *user) move(path, id string) {
 	record := u.open(path)
 	i := slices.Index(record.each("moves", "id"), id)
+	if other := u.user(1 - u.side%2); i < 0 && u.inOrder && other.holds(record) {
+		record = other.get(path) // A holder's step is offered only to her, but a colleague may take it too.
+		i = slices.Index(record.each("moves", "id"), id)
+	}
 	if u.need(i >= 0, "the step to be offered"); u.refusal != "" {
 		return
 	}
@@ -68,6 +72,12 @@ func (u *user) move(path, id string) {
 		names = append(names, c.AssignedField)
 	}
 	u.post(path+"/moves/"+id, object{"version": record.text("version"), "values": u.values(c, names...)})
+}
+
+// holds reports whether a record is assigned to the user.
+func (u *user) holds(record answer) bool {
+	c, exists := u.machine.Pack().Collection(record.text("collection"))
+	return exists && record.text("values."+c.AssignedField) == u.officer
 }
 
 // search returns the page of a collection's records that have the run's word.

@@ -77,6 +77,9 @@ func (r register) addSteps() {
 	if len(statuses) == 0 {
 		return
 	}
+	for _, fact := range []string{r.c.StatusField, "LyDo", "YKien", "requests"} {
+		r.passing = append(r.passing, primary+"."+fact)
+	}
 	r.add(takeBack, step, func(u *user, path string) {
 		u.need(u.original.text("take_back.id") != "", "a step to take back")
 		u.post(path+"/take-back", object{"step": u.original.text("take_back.id"), "reason": u.says()})

@@ -17,7 +17,7 @@ import (
 type Office struct {
 	Scope    crdt.Scope
 	Province *Machine
-	// Open opens a new copy of the main machine (0) or of the second one (1).
+	// Open opens a new copy of the main machine (0), of the second one (1), or of the province (2).
 	Open func(machine int) *Machine
 	// Leaders are the sign-in names of two officers with all rights, and Clerks those of four ordinary ones.
 	Leaders, Clerks []string
@@ -25,6 +25,8 @@ type Office struct {
 	// Tick moves the clock, so that no two saves have the same time.
 	Tick func()
 }
+
+const provinceCopy = 2
 
 // tester runs trials. It reuses its machines, and gives each run records of its own.
 type tester struct {
@@ -38,12 +40,16 @@ type tester struct {
 }
 
 type world struct {
+	province *Machine // It only receives, and is opened when it is first needed.
 	machines []*Machine
 	subject  *subject
 	runs     int
 }
 
 func (w *world) close() {
+	if w.province != nil {
+		w.province.Close()
+	}
 	for _, m := range w.machines {
 		m.Close()
 	}
@@ -60,6 +66,7 @@ type run struct {
 	labels   map[string]string // what the view shows in place of a typed date or number
 	original answer            // the primary record when the machines parted
 
+	inOrder    bool // One machine plays the actions of both.
 	restricted bool // An action has restricted the primary record.
 	attached   bool // An action has attached a file.
 }

@@ -16,6 +16,8 @@ type subject struct {
 	actions []action
 	// states are the states to try besides the first and those that steps reach, as the actions that lead to them.
 	states [][]string
+	// passing are the facts that its steps replace in turn.
+	passing []string
 	// show adds to the view what the run's records don't say.
 	show func(*user, view)
 	// asks returns the questions that the feature asks on its own page.
@@ -53,6 +55,16 @@ type trial struct {
 
 func (t trial) String() string {
 	return fmt.Sprintf("%s/%s/%s/%s", t.subject.name, strings.Join(t.state, ","), strings.Join(t.first, ","), t.second)
+}
+
+// passing returns the subject's passing facts if the trial has only steps.
+func (t trial) passing() []string {
+	for _, a := range t.subject.actions {
+		if a.kind != step && (a.name == t.second || slices.Contains(t.first, a.name)) {
+			return nil
+		}
+	}
+	return t.subject.passing
 }
 
 // pairsOf explores a subject on one machine, and returns the pairs of the actions that are possible in each state.
@@ -133,7 +145,8 @@ func (r *run) play(t trial, position int) (refusal string) {
 func (tr *tester) orders(t trial) (all []outcome) {
 	for position := range len(t.first) + 1 {
 		r := tr.start(t.subject, t.state, 1)
-		o := outcome{refusal: r.play(t, position), view: r.look(0)}
+		r.inOrder = true
+		o := outcome{refusal: r.play(t, position), view: r.look(0), outside: r.lookFromOutside()}
 		if kinds := r.abandon(); len(kinds) > 0 && o.refusal == "" {
 			o.refusal = fmt.Sprint("one machine asks about ", kinds)
 		}
@@ -163,7 +176,8 @@ func (tr *tester) try(t trial) (result string, f *fault) {
 			round = (first + n) % 2
 		}
 		r := tr.start(t.subject, t.state, 2)
-		m := merge{start: r.look(0)}
+		m := merge{start: r.look(0), passing: t.passing(), contradicts: t.contradicts()}
+		m.isRepeat = slices.Contains(t.first, t.second)
 		if r.play(t, (round+1)%2*len(t.first)) != "" {
 			r.sync()
 			r.abandon()
@@ -208,6 +222,7 @@ func (r *run) meet(m merge, orders []outcome) (open []question, f *fault) {
 	if m.view, open, f = r.agreed(); f != nil {
 		return nil, f
 	}
+	m.outside = r.lookFromOutside()
 	for _, q := range open {
 		m.questions = append(m.questions, q.kind)
 	}

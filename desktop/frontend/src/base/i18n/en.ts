@@ -311,6 +311,8 @@ export const en: typeof vi = {
     notBelieved: 'This time is too far in the future, so it doesn’t count yet.',
     suspect: 'The machine’s clock was wrong.',
     uncertain: 'date and time uncertain',
+    repeated: 'Another machine took this step too, so it counts once.',
+    overruled: 'Set aside: another machine’s decision was chosen.',
     older:
       'Older saves that every machine has received may have been cleared from this machine; the province keeps them all.',
     damaged:

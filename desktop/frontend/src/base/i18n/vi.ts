@@ -301,6 +301,8 @@ export const vi = {
     notBelieved: 'Giờ này ở quá xa trong tương lai nên chưa được công nhận.',
     suspect: 'Đồng hồ của máy đã chạy sai.',
     uncertain: 'ngày giờ chưa chắc đúng',
+    repeated: 'Máy khác cũng đã làm bước này, nên chỉ tính một lần.',
+    overruled: 'Không được giữ: đã chọn quyết định của máy khác.',
     older: 'Các lần lưu cũ hơn mà mọi máy đều đã nhận có thể đã được dọn khỏi máy này; tỉnh còn giữ đủ.',
     damaged: '{{count}} lần lưu bị hỏng trên máy này nên không hiện được. Chúng sẽ được lấy lại từ máy khác.',
     more: 'Hiện thêm {{count}} ô',

@@ -162,3 +162,9 @@ it('shows a corrected time, what the clock said, and the correction', async () =
   expect(screen.getByText(/đồng hồ sai ghi 23\/11/).closest('li')?.textContent).toMatch(/^26\/11\/2026/)
   await screen.findByText('Sửa lại ngày giờ do đồng hồ của máy sai')
 })
+
+it('marks a step that lost a choice, and one that another machine had taken already', async () => {
+  await open(whole([saved('s2', [], { overruled: true }), saved('s1', [], { repeated: true })]))
+  expect(screen.getByText(/Không được giữ/).closest('li')?.dataset.save).toBe('s2')
+  expect(screen.getByText(/chỉ tính một lần/).closest('li')?.dataset.save).toBe('s1')
+})

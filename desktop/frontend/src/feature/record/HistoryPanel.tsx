@@ -117,6 +117,8 @@ function SaveItem({ schema, collection, save }: CollectionProps & { save: Saved 
       {save.redates === true && <p>{t('redating.inHistory')}</p>}
       {save.step !== undefined && <p data-taken={save.step.move}>{stepSentence(save.step, t, language)}</p>}
       {correction !== null && <p>{correction}</p>}
+      {save.repeated === true && <p>{t('history.repeated')}</p>}
+      {save.overruled === true && <p>{t('history.overruled')}</p>}
       {save.wrote.some(({ field = '' }) => ['TepChinh', 'TepDaDoc', 'ChoDoc'].includes(field)) && (
         <p>{t('reading.inHistory')}</p>
       )}

@@ -40,7 +40,10 @@ export function sentenceOf(context: Context, save: Saved): { sentence: string; c
     save.corrected_ms !== undefined && t('redating.corrected', { at: showMoment(save.at_ms) }),
     save.wrote.some(({ hidden }) => hidden !== undefined) && t('dossier.story.hidden'),
   ].filter((part) => part !== false)
-  return { sentence: (movesOn ? null : correction) ?? mainSentence(context, save, status), consequences }
+  const sentence = (movesOn ? null : correction) ?? mainSentence(context, save, status)
+  if (save.overruled === true) return { sentence, consequences: [t('history.overruled')] }
+  if (save.repeated === true) return { sentence, consequences: [t('history.repeated')] }
+  return { sentence, consequences }
 }
 
 function mainSentence(context: Context, { step, wrote, at_ms, redates }: Saved, status: string | null): string {

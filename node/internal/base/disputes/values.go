@@ -1,0 +1,184 @@
+package disputes
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/internal/base/savetime"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// agreed returns the one among a field's concurrent writes that the record's steps leave, if they can all stand.
+func (r Record) agreed(name string, writes []crdt.Write) (crdt.Write, bool) {
+	if len(r.Collection.Moves) == 0 || !slices.Contains(r.courseFields(), name) || r.mergesByItself(name) ||
+		!r.stepsAgree(r.current(r.stepsField())) {
+		return crdt.Write{}, false
+	}
+	if r.isHolder(name) {
+		chosen := slices.DeleteFunc(slices.Clone(writes), func(w crdt.Write) bool { return r.yields(name, r.eventOf(w)) })
+		if len(chosen) > 0 && !differ(chosen...) {
+			return chosen[0], true
+		}
+	}
+	f := r.forkOf(writes)
+	if f == nil || !f.arrange() {
+		return crdt.Write{}, false
+	}
+	if winner, _ := f.winner(name); winner != nil {
+		if w, ok := ofSave(writes, winner.save); ok {
+			return w, true
+		}
+		for _, w := range writes { // Taking back a later step has written the value again.
+			if !differ(w, winner.writes[name]) {
+				return w, true
+			}
+		}
+	}
+	return crdt.Write{}, false
+}
+
+// disagrees reports whether a field has different values, between which the order of the steps doesn't decide.
+func (r Record) disagrees(name string) bool {
+	if !r.differs(name) {
+		return false
+	}
+	_, ok := r.agreed(name, r.current(name))
+	return !ok
+}
+
+// mergesByItself reports whether a field is read without regard to the order of the steps.
+func (r Record) mergesByItself(name string) bool {
+	f, _ := r.Collection.Field(name)
+	return f.Policy == schema.PolicyMin || f.Policy == schema.PolicyMax || name == r.stepsField() ||
+		r.isPapers(name) || r.isUnreadable(name)
+}
+
+func (r Record) isHolder(name string) bool {
+	return name == r.Collection.AssignedField || name == r.Collection.Working().Department
+}
+
+// yields reports whether an event's holder or department gives way to one that somebody chose, because the event only
+// filled it in or cleared it again.
+func (r Record) yields(name string, e *event) bool {
+	if e == nil || e.line == "" {
+		return false
+	}
+	return e.move.Takes && e.To == "" || e.Back && !e.Settles && r.value(name, e.writes[name]) == nil
+}
+
+// lastWriters returns the events whose write of a field none of the others has replaced.
+func lastWriters(events []*event, name string) []*event {
+	return slices.DeleteFunc(slices.Clone(events), func(e *event) bool {
+		replaces := func(later *event) bool { return crdt.Covers(later.writes[name].Over, e.save.Pos()) }
+		return !e.wrote(name) || slices.ContainsFunc(events, replaces)
+	})
+}
+
+// valuesClash reports whether the events have decided differently about a field that nobody has settled since.
+func (f *fork) valuesClash() bool {
+	return slices.ContainsFunc(f.courseFields(), func(name string) bool {
+		own := slices.DeleteFunc(slices.Clone(f.current(name)), func(w crdt.Write) bool { return !f.saves.made(w) })
+		if !differ(own...) || f.mergesByItself(name) {
+			return false
+		}
+		_, clash := f.winner(name)
+		return clash
+	})
+}
+
+// winner returns the event whose value a field keeps. It returns nil if a person has to choose, and then reports
+// whether she chooses between the steps, and not only between the values.
+func (f *fork) winner(name string) (kept *event, clash bool) {
+	for i, e := range lastWriters(f.order, name) {
+		if i == 0 {
+			kept = e
+		} else if kept, clash = f.between(name, kept, e); kept == nil {
+			break
+		}
+	}
+	return kept, clash
+}
+
+// between is like winner for two events, of which a comes first in the order.
+func (f *fork) between(name string, a, b *event) (kept *event, clash bool) {
+	c := f.Collection
+	field, _ := c.Field(name)
+	x, y := f.value(name, a.writes[name]), f.value(name, b.writes[name])
+	earlier := slices.MinFunc([]*event{a, b}, byTime)
+	isRepeat := f.original(a) == f.original(b)
+	restartsTerm := a.move.Clock == schema.ClockStart || a.move.Clock == schema.ClockResume
+	switch {
+	case !differ(a.writes[name], b.writes[name]):
+		return earlier, false
+	case name == c.StatusField:
+		return b, false
+	case f.isHolder(name) && (f.yields(name, a) || f.yields(name, b)):
+		return nil, false
+	case name == c.SignatureField() && x != nil && y != nil:
+		return f.oneSignature(a, b)
+	case a.move.ID == "" || b.move.ID == "":
+		return nil, f.isDecided(field)
+	case c.Numbering != nil && name == c.Numbering.Number && y == nil: // Signing writes the empty number again.
+		return a, false
+	case c.Numbering != nil && name == c.Numbering.Number && x == nil:
+		return b, false
+	case slices.Contains(a.move.Sets, name) && slices.Contains(b.move.Sets, name):
+		return f.earlierDate(name, a, b)
+	case isRepeat && (!f.isDecided(field) || restartsTerm):
+		return earlier, false
+	case !f.isDecided(field), a.move.ID != b.move.ID && f.isRemark(field):
+		return b, false
+	}
+	return nil, true
+}
+
+// oneSignature keeps one of two fingerprints of the same text. One counts only with the last signing step's number.
+func (r Record) oneSignature(a, b *event) (kept *event, clash bool) {
+	text := func(e *event) string {
+		name := r.Collection.SignatureField()
+		fingerprint, _ := r.value(name, e.writes[name]).(string)
+		hashes, _, _ := strings.Cut(fingerprint, " step:")
+		return hashes
+	}
+	if text(a) != text(b) {
+		return nil, true
+	}
+	if a.N > b.N {
+		return a, false
+	}
+	return b, false
+}
+
+// earlierDate keeps the earlier trusted time of something that two steps have dated. A day that an officer typed is
+// her statement, and contradicts another day.
+func (r Record) earlierDate(name string, a, b *event) (kept *event, clash bool) {
+	day := func(ms int64) string { return time.UnixMilli(ms).In(r.Collection.Zone()).Format(time.DateOnly) }
+	isTyped := func(e *event, ms int64) bool { return day(ms) != day(savetime.OfWrite(e.save).MS) }
+	x, hasX := r.value(name, a.writes[name]).(int64)
+	y, hasY := r.value(name, b.writes[name]).(int64)
+	switch {
+	case !hasX || !hasY:
+		return nil, true
+	case a.doubted != b.doubted && !isTyped(a, x) && !isTyped(b, y):
+		return slices.MinFunc([]*event{a, b}, byTime), false
+	case day(x) != day(y) && (isTyped(a, x) || isTyped(b, y)):
+		return nil, true
+	case x <= y:
+		return a, false
+	}
+	return b, false
+}
+
+// isDecided reports whether a field holds an officer's decision, and not a time or a note that the program adds.
+func (r Record) isDecided(f *schema.Field) bool {
+	isInput := func(m *schema.Move) bool { return slices.Contains(inputsOf(m), f.Name) }
+	return f.Review() || f.Name == r.Collection.AssignedField ||
+		f.Type != schema.List && slices.ContainsFunc(r.Collection.Moves, isInput)
+}
+
+// isRemark reports whether a field only holds the latest step's reason. Each step's own stays in its line.
+func (r Record) isRemark(f *schema.Field) bool {
+	return !f.Review() && !r.isHolder(f.Name) && (f.Type == schema.Text || f.Type == schema.Multiline)
+}
