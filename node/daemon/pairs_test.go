@@ -82,7 +82,7 @@ func officeForPairs(t *testing.T) pairs.Office {
 		dir := testkit.Must(os.MkdirTemp(copies, ""))
 		must(t, os.CopyFS(dir, os.DirFS([]string{machines[0].dir, machines[1].dir, provinceCopy}[i])))
 		if config := testkit.Must(daemon.ReadConfig(dir)); config.Sync != "" {
-			config.Sync = nobodyThere(t)
+			config.Sync, config.Thin, config.Join = "127.0.0.1:0", "", "" // The original has its ports.
 			must(t, config.Write(dir))
 		}
 		d := testkit.Must(daemon.New(dir, opts))

@@ -66,12 +66,15 @@ func Run(t *testing.T, office Office, o Options) {
 	}
 }
 
-// draw returns a seeded share of a subject's pairs, and some triples.
+// draw returns each pair of steps in its first state, a seeded share of all a subject's pairs, and some triples.
 func (o Options) draw(s *subject, all []trial) (drawn []trial) {
 	random := rand.New(rand.NewPCG(o.Seed, uint64(crc32.ChecksumIEEE([]byte(s.name)))))
 	n := int(math.Ceil(min(o.Share, 1) * float64(len(all))))
-	for _, i := range slices.Sorted(slices.Values(random.Perm(len(all))[:n])) {
-		drawn = append(drawn, all[i])
+	chosen, met := random.Perm(len(all))[:n], map[[2]string]bool{}
+	for i, t := range all {
+		if pair := [2]string{t.first[0], t.second}; t.passing() != nil && !met[pair] || slices.Contains(chosen, i) {
+			met[pair], drawn = true, append(drawn, t)
+		}
 	}
 	for range int(o.Triples*float64(n) + random.Float64()) {
 		t := all[random.IntN(len(all))]
