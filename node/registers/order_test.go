@@ -9,6 +9,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/internal/base/steplog"
+	"github.com/vungxa/vungxa/node/internal/base/turns"
 	"github.com/vungxa/vungxa/node/internal/citizens/lookup"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
@@ -23,6 +24,9 @@ var (
 	submit     = step("submit", nil)
 	handOver   = step("hand-over", nil)
 	askPapers  = step("papers-missing", values{"GiayToConThieu": []string{"Ảnh"}, "LyDo": "Thiếu ảnh"})
+	accept     = step("accept", nil)
+	approve    = step("approve", nil)
+	report     = step("submit", values{"KetQua": "Đã xong"})
 	papersCame = step("papers-came", nil)
 )
 
@@ -95,8 +99,9 @@ func TestCompatibleStepsAreAllKeptInTheWorkflowsOrder(t *testing.T) {
 		"both ask, one gets papers": {received, askPapers, both(askPapers, papersCame), "4", "papers-missing papers-came"},
 		"a mistake that was undone": {received, both(withdraw, (*record).undo), finish, "9", "finish"},
 		"start in the form":         {received, form(values{"TrangThaiHoSo": "4"}), finish, "9", "finish"},
-		"a petition":                {workIn("petitions", "received"), step("accept", nil), resolve, "resolved", "accept resolve"},
-		"a task":                    {workIn("tasks", "new"), step("accept", nil), step("approve", nil), "done", "accept approve"},
+		"a petition":                {workIn("petitions", "received"), accept, resolve, "resolved", "accept resolve"},
+		"a task":                    {workIn("tasks", "new"), accept, approve, "done", "accept approve"},
+		"a task's result":           {workIn("tasks", "doing"), report, approve, "done", "submit approve"},
 		"both sign, one issues":     {draft, sign, both(sign, issue), "issued", "sign record"},
 	} {
 		inBothOrders(t, name, c.start, c.x, c.y, func(r *record) {
@@ -109,6 +114,7 @@ func TestCompatibleStepsAreAllKeptInTheWorkflowsOrder(t *testing.T) {
 
 func TestContradictingStepsAreAskedAbout(t *testing.T) {
 	rename := form(values{"ChuHoSo": "Vàng Thị Khác"})
+	issueOther := step("record", values{"SoDi": "8/TB", "NgayBanHanh": "2026-11-23"})
 	giveTo := func(name string) action { return step("hand-over", values{"NguoiNhan": name}) }
 	for name, c := range map[string]struct {
 		start func(*testing.T) *record
@@ -116,10 +122,11 @@ func TestContradictingStepsAreAskedAbout(t *testing.T) {
 	}{
 		"two endings":                 {held, finish, withdraw},
 		"finish without the papers":   {held, finish, askPapers},
+		"sign without the new papers": {submitted, sign, both(askPapers, papersCame)},
 		"two recipients":              {finished, giveTo("Con trai"), giveTo("Hàng xóm")},
 		"signatures of two texts":     {submitted, sign, both(rename, sign)},
 		"two signed documents":        {draft, sign, both(reword, sign)},
-		"two numbers":                 {signedDocument, issue, step("record", values{"SoDi": "8/TB", "NgayBanHanh": "2026-11-23"})},
+		"two numbers":                 {signedDocument, issue, issueOther},
 		"hand over what is reopened":  {dossierAfter(both(submit, by(chairman, sign))), rename, handOver},
 		"only one takes the end back": {held, both(finish, (*record).undo), finish},
 		"approve and return": {
@@ -169,7 +176,7 @@ func TestAWrongClockDoesNotDateARepeatedStep(t *testing.T) {
 	for name, c := range map[string]struct {
 		ahead   time.Duration
 		doubted bool
-	}{"doubted": {-2 * day, true}, "before the last step": {-400 * day, false}, "fast": {400 * day, false}} {
+	}{"doubted": {-2 * day, true}, "before the receipt": {-400 * day, false}, "fast": {400 * day, false}} {
 		t.Run(name, func(t *testing.T) {
 			r := held(t)
 			r.world.Advance(3 * day)
@@ -301,4 +308,59 @@ func TestTooManyStepsApartAreLeftToAPerson(t *testing.T) {
 	})
 	testkit.Check(t, r.choose(chairman, deputy))
 	r.asks(false)
+}
+
+func TestAStepAfterAWithdrawnChoiceIsTakenBackToTheStatusBeforeIt(t *testing.T) {
+	r := held(t)
+	apart(r, finish, withdraw)
+	testkit.Check(t, r.choose(chairman, chairman))
+	r.undo(chairman)
+	askPapers(r, clerk)
+	r.undo(clerk)
+	r.has(values{"TrangThaiHoSo": "4"})
+}
+
+func TestOneChoiceSettlesThreeMachinesSteps(t *testing.T) {
+	r := received(t)
+	third := r.elsewhere()
+	process(third, clerk)
+	apart(r, finish, withdraw)
+	r.meet(third)
+	testkit.Check(t, r.choose(chairman, chairman))
+	r.asks(false)
+	r.has(values{"TrangThaiHoSo": "9"})
+}
+
+func TestErasingTheStepsDoesNotReopenMergedWork(t *testing.T) {
+	for _, other := range []action{process, finish, both(withdraw, (*record).undo)} {
+		r := received(t)
+		apart(r, finish, other)
+		r.erase("", "CacBuoc", "LyDo")
+		r.asks(false)
+		r.has(values{"TrangThaiHoSo": "9", "NgayKetThucXuLy": in(time.Minute)})
+	}
+}
+
+func TestCorrectingAnEarlierStepsTimeAddsNoStep(t *testing.T) {
+	r := received(t)
+	apart(r, process, finish)
+	change, first := values{}, steplog.Standing(r.c, r.view())[0]
+	testkit.Check(t, steplog.Redate(r.c, r.view(), change, map[steplog.Step]int64{first: in(time.Second)}))
+	r.node.Edit(r.c.ID, r.id, change)
+	r.undo(chairman)
+	r.stepsAre("process")
+	r.has(values{"TrangThaiHoSo": "4"})
+}
+
+func TestATimelySubmissionCountsWhateverAnotherMachineDid(t *testing.T) {
+	inTime := by(specialist, submit)
+	for name, c := range map[string]struct{ first, second, then action }{
+		"a late hand-over":  {both(inTime, after(5*day, sign)), handOver, func(*record, auth.Officer) {}},
+		"a late submission": {inTime, after(5*day, both(by(specialist, process), inTime)), sign},
+	} {
+		r := received(t)
+		apart(r, c.first, c.second)
+		c.then(r, chairman)
+		testkit.Equal(t, name, turns.DelayedBy(r.c, r.view().Values), turns.Leaders)
+	}
 }

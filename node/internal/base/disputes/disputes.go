@@ -98,7 +98,7 @@ func (r Record) Find(values map[string]any, flags []schema.Flag) (found []Disput
 		if slices.ContainsFunc(flags, func(shown schema.Flag) bool { return shown.Check == flag.Check }) {
 			kind = Signature
 		}
-		if !slices.ContainsFunc(flag.Fields, r.isUnreadable) {
+		if !slices.ContainsFunc(flag.Fields, r.isUnreadable) && (kind == Check || !r.cameWithSteps(flag.Fields)) {
 			found = append(found, Dispute{Kind: kind, Fields: flag.Fields, Message: flag.Message})
 		}
 	}

@@ -3,7 +3,9 @@ package disputes
 import (
 	"cmp"
 	"encoding/json"
+	"reflect"
 	"slices"
+	"strings"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/internal/base/savetime"
@@ -13,6 +15,7 @@ import (
 // step is what merging needs of a line of a record's steps. Package steplog writes the lines.
 type step struct {
 	N, Of   int
+	At      int64
 	Move    string
 	To      string // the name of the officer to whom it gave the record
 	Back    bool
@@ -43,7 +46,7 @@ type event struct {
 	line    string
 	move    *schema.Move // without an ID if no move of the pack explains the save
 	reopens bool         // it left a finished or frozen status for an open one
-	doubted bool         // its clock was in doubt, or behind a save that it had seen
+	doubted bool         // its clock was in doubt, or behind the record's beginning
 }
 
 func (e *event) wrote(name string) bool {
@@ -137,17 +140,10 @@ func (r Record) eventOf(w crdt.Write) *event {
 // describe works out what an event did. A change of status without a readable step counts as the move that leads there.
 func (r Record) describe(e *event) {
 	c, saved := r.Collection, savetime.OfWrite(e.save)
-	e.move, e.doubted = &schema.Move{}, saved.Doubted
-	var replaced []*event
-	for _, old := range slices.Backward(r.events()) {
-		if !e.sees(old) {
-			continue
-		}
-		e.doubted = e.doubted || savetime.Horizon(saved.MS) < savetime.OfWrite(old.save).MS
-		if old.status != "" && !slices.ContainsFunc(replaced, func(newer *event) bool { return newer.sees(old) }) {
-			replaced = append(replaced, old)
-		}
-	}
+	first := r.events()[0]
+	isTooEarly := e.sees(first) && savetime.Horizon(saved.MS) < savetime.OfWrite(first.save).MS
+	e.move, e.doubted = &schema.Move{}, saved.Doubted || isTooEarly
+	replaced := r.statusesBefore(e)
 	e.reopens = e.status != "" && !r.isEnded(e.status) &&
 		slices.ContainsFunc(replaced, func(old *event) bool { return r.isEnded(old.status) })
 
@@ -165,6 +161,20 @@ func (r Record) describe(e *event) {
 			return
 		}
 	}
+	if e.wrote(r.stepsField()) && len(replaced) == 1 { // An unreadable step that restores a status takes a step back.
+		e.Back = slices.ContainsFunc(r.statusesBefore(replaced[0]), func(old *event) bool { return old.status == e.status })
+	}
+}
+
+// statusesBefore returns the events whose statuses the record had when an event was saved.
+func (r Record) statusesBefore(e *event) (setters []*event) {
+	for _, old := range slices.Backward(r.events()) {
+		replaces := func(newer *event) bool { return newer.sees(old) }
+		if old.status != "" && e.sees(old) && !slices.ContainsFunc(setters, replaces) {
+			setters = append(setters, old)
+		}
+	}
+	return setters
 }
 
 // addedStep returns the line that an event has added, if any. A save that only corrects the steps' times adds none.
@@ -176,6 +186,11 @@ func (r Record) addedStep(e *event) (string, step) {
 	lines := r.addedLines([]crdt.Write{e.writes[name]})
 	steps := parseSteps(lines)
 	if len(steps) == 0 || steps[0].Was != 0 {
+		return "", step{}
+	}
+	isRedated := func(line string) bool { return strings.Contains(line, `"was":`) }
+	hadIt := func(old *event) bool { return e.sees(old) && slices.Contains(r.list(name, old.writes[name]), lines[0]) }
+	if slices.ContainsFunc(r.list(name, e.writes[name]), isRedated) && slices.ContainsFunc(r.events(), hadIt) {
 		return "", step{}
 	}
 	return lines[0], steps[0]
@@ -194,7 +209,10 @@ func (r Record) isSame(a, b *event) bool {
 	}
 	differs := func(name string) bool {
 		x, y := a.writes[name], b.writes[name]
-		return !unreadable(x) && !unreadable(y) && differ(x, y)
+		if !unreadable(x) && !unreadable(y) {
+			return differ(x, y)
+		}
+		return r.Cache.decrypts && a.wrote(name) && b.wrote(name) && !reflect.DeepEqual(r.value(name, x), r.value(name, y))
 	}
 	return a.move.ID != "" && a.move.ID == b.move.ID && a.To == b.To && !slices.ContainsFunc(inputsOf(a.move), differs)
 }

@@ -174,8 +174,10 @@ func (r Record) prevents(first, next *schema.Move) bool {
 		return true
 	case r.Collection.Clock != nil && first.Clock == schema.ClockExtend && next.Clock == schema.ClockExtend:
 		return true
-	case first.Clock == schema.ClockPause && next.Clock == schema.ClockResume: // Other papers have come.
-		return true
+	case first.Clock == schema.ClockPause && (next.Clock == schema.ClockResume || next.Decides != ""):
+		return true // Other papers have come, or the request has ended with the pause.
+	case first.Clock == schema.ClockStart && next.Clock != schema.ClockStart && r.isEnded(next.To):
+		return true // The office has dropped a draft, without knowing that the citizen has handed it in.
 	}
 	filled := slices.Concat(first.Asks, first.Sets, []string{first.Requests})
 	return slices.ContainsFunc(next.If, func(q schema.Condition) bool {

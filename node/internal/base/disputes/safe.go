@@ -32,6 +32,8 @@ func (r Record) Read(f *schema.Field, read crdt.Reading) crdt.Reading {
 		read.Review = false // Each signing has its own version of what it quotes, so there is nothing to choose.
 	case f.Policy == schema.PolicySerial:
 		return readSerial(read)
+	case f.KeptBy == schema.KeeperSteps:
+		return r.joinSteps(f, read)
 	case r.isPapers(f.Name):
 		return r.mergeLists(f, read)
 	case c.Fee != nil && slices.Contains([]string{c.Fee.Paid, c.Fee.Amount, c.Fee.Officer, c.Fee.Receipt}, f.Name):

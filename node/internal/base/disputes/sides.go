@@ -116,6 +116,11 @@ func (r Record) fill(side Side, names []string, own, lost saves) {
 		if f.Type == schema.Datetime { // A correction of a step's time goes with that step.
 			left = survivors(writes, withSequels(writes, lost, own))
 		}
+		if differ(left...) {
+			if kept, ok := r.inOrder(name, left); ok {
+				left = []crdt.Write{kept}
+			}
+		}
 		switch {
 		case len(left) == 0 && f.Generated == "" && slices.ContainsFunc(writes, isFirst):
 			side.Values[name] = nil

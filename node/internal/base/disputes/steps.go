@@ -1,6 +1,7 @@
 package disputes
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strings"
@@ -48,6 +49,25 @@ func (r Record) courseFields() []string {
 // inputsOf returns the fields that hold what an officer enters with a move.
 func inputsOf(m *schema.Move) []string {
 	return slices.AppendSeq(slices.Concat(m.Asks, m.Offers), maps.Values(m.Holds))
+}
+
+// joinSteps shows the lines of all machines' steps if they agree, as the next step will save them.
+func (r Record) joinSteps(f *schema.Field, read crdt.Reading) crdt.Reading {
+	if r.isUnreadable(f.Name) || !r.stepsAgree(r.Current(f)) {
+		return read
+	}
+	steps := map[string]step{}
+	for _, w := range r.Current(f) {
+		for _, line := range r.list(f.Name, w) {
+			steps[line] = append(parseSteps([]string{line}), step{})[0] // An unreadable line comes first.
+		}
+	}
+	lines := slices.SortedFunc(maps.Keys(steps), func(a, b string) int {
+		return cmp.Or(cmp.Compare(steps[a].N, steps[b].N), cmp.Compare(steps[a].At, steps[b].At), cmp.Compare(a, b))
+	})
+	read.Siblings = slices.Clone(read.Siblings)
+	read.Siblings[0].Value = f.Encode(lines[max(0, len(lines)-schema.MaxItems):])
+	return read
 }
 
 // addedLines returns the line that each of some writes has added to a record's steps.

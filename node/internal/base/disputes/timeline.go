@@ -62,7 +62,8 @@ func (r Record) Timeline() (t Timeline) {
 	gone, written := saves{}, map[string]crdt.Write{}
 	for _, e := range all {
 		isLast := cmp.Or(originals[e], e) == last
-		if gone[e.save.Pos()] = isLast || !slices.Contains(standing, e); isLast {
+		wasUndoneSince := !slices.Contains(standing, e) && !last.sees(e)
+		if gone[e.save.Pos()] = isLast || wasUndoneSince; isLast {
 			maps.Copy(written, e.writes)
 		}
 	}
@@ -152,7 +153,7 @@ func (r Record) valuesWithout(last *event, gone saves, names []string) map[strin
 			values[name] = nil
 			continue
 		}
-		w, ok := r.agreed(name, left)
+		w, ok := r.inOrder(name, left)
 		if !ok {
 			w = left[len(left)-1]
 		}

@@ -12,8 +12,13 @@ import (
 
 // agreed returns the one among a field's concurrent writes that the record's steps leave, if they can all stand.
 func (r Record) agreed(name string, writes []crdt.Write) (crdt.Write, bool) {
-	if len(r.Collection.Moves) == 0 || !slices.Contains(r.courseFields(), name) || r.mergesByItself(name) ||
-		!r.stepsAgree(r.current(r.stepsField())) {
+	kept, ok := r.inOrder(name, writes)
+	return kept, ok && r.stepsAgree(r.current(r.stepsField()))
+}
+
+// inOrder is like agreed, but looks only at the steps that led to these writes.
+func (r Record) inOrder(name string, writes []crdt.Write) (crdt.Write, bool) {
+	if len(r.Collection.Moves) == 0 || !slices.Contains(r.courseFields(), name) || r.mergesByItself(name) {
 		return crdt.Write{}, false
 	}
 	if r.isHolder(name) {
@@ -62,10 +67,27 @@ func (r Record) isHolder(name string) bool {
 // yields reports whether an event's holder or department gives way to one that somebody chose, because the event only
 // filled it in or cleared it again.
 func (r Record) yields(name string, e *event) bool {
-	if e == nil || e.line == "" {
+	switch {
+	case e == nil || !e.wrote(r.stepsField()):
 		return false
+	case e.Back:
+		return !e.Settles && r.value(name, e.writes[name]) == nil
 	}
-	return e.move.Takes && e.To == "" || e.Back && !e.Settles && r.value(name, e.writes[name]) == nil
+	mayHaveChosen := e.To != "" || e.line == "" && slices.Contains(inputsOf(e.move), r.Collection.AssignedField)
+	return e.move.Takes && !mayHaveChosen
+}
+
+// cameWithSteps reports whether some fields were entered with steps, such as a result that was submitted while the work
+// was approved. Those are no edits that would have to be signed again.
+func (r Record) cameWithSteps(names []string) bool {
+	for _, name := range names {
+		for _, w := range r.current(name) {
+			if e := r.eventOf(w); e == nil || e.line == "" || !isFirst(w) || !slices.Contains(inputsOf(e.move), name) {
+				return false
+			}
+		}
+	}
+	return true
 }
 
 // lastWriters returns the events whose write of a field none of the others has replaced.

@@ -112,7 +112,7 @@ func (all Waits) Deadline(dueMS, setMS int64) int64 {
 }
 
 // WaitsOf returns a record's waits. If the present one's beginning isn't known, it is taken to be the earliest that is
-// possible. The values show only one machine's steps until a further step joins them, so they may lack the submission.
+// possible.
 func WaitsOf(c *schema.Collection, values map[string]any) Waits {
 	all, _ := readWaits(c, values)
 	return all
@@ -134,19 +134,22 @@ func readWaits(c *schema.Collection, values map[string]any) (all Waits, sinceMS 
 		began = step{}
 	}
 	approved := false // The wait then lasts to the work's end, unless the work is opened again.
-	for _, s := range standingSteps(c, values) {
+	steps := standingSteps(c, values)
+	for _, s := range steps {
 		switch m, known := c.Move(s.Move); {
 		case !known:
 		case m == submit:
 			if approved {
 				endAt(s.AtMS)
 			}
-			if approved = false; s.N != began.N { // Of two that were taken apart, the earlier counts.
+			wasApart := slices.ContainsFunc(steps, func(other step) bool { return other.N == began.N && other != began })
+			if approved = false; !wasApart || s.AtMS < began.AtMS { // Of two that were taken apart, the earlier counts.
 				began = s
 			}
 		case c.Closed(map[string]any{c.StatusField: m.To}):
 			approved = true
-		case m.Decides != "" && m.Decides == submit.Requests, m.To != "" && m.To != submit.To:
+		case m.Decides != "" && m.Decides == submit.Requests,
+			m.To != "" && m.To != submit.To && slices.Contains(m.From, cmp.Or(submit.To, submit.From[0])):
 			endAt(s.AtMS)
 		}
 	}

@@ -12,8 +12,12 @@ type contradiction struct{ subjects, one, other, reason string }
 var contradictions = []contradiction{
 	{`dossiers`, `send-back`, `finish|hand-over`, "The leader has rejected the result that goes out."},
 	{`tasks|outgoing`, `return`, `approve|pass|sign|issue|record|status-.*`, "One accepts what the other sends back."},
-	{`petitions`, `reopen`, `publish|confirm|close`, "One holds the matter to be settled, and the other doesn't."},
+	{`petitions`, `reopen|close`, `publish|confirm|close`, "A poor rating reopens what the other treats as settled."},
 	{`tasks`, `start`, `pause`, "One lets the work run, and the other stops it."},
+	{`dossiers`, `receive-signed`, `refuse|withdraw`, "The office drops a draft that the citizen has handed in."},
+	{`.*`, `assign.*`, `sign|finish|hand-over|submit|approve|resolve|pass|keep|forward`,
+		"The work would count for an officer who hasn't done it."},
+	{`outgoing|documents`, `issue|record|register`, `record|register`, "Each has given a number, which the view hides."},
 	{`.*`, takeBack, `.*`, "One has built on the step that the other takes back."},
 }
 

@@ -23,6 +23,8 @@ var limits = []limit{
 	{`imports/.*import-changed.*`, `needless: edited`, "An import's change counts as an edit of a deleted record."},
 
 	// Nobody is asked.
+	{`tasks/.*submit.*approve.*|tasks/.*approve.*submit.*`, `dropped: record.flags`,
+		"A result that was submitted while the task was approved is marked, since the approver hasn't seen it."},
 	{`.*/delete,restore/delete`, `dropped: record\..*`,
 		"A record that both machines deleted, and one of them restored, stays."},
 	{`.*take-back/restrict`, `dropped: record.LyDo`,

@@ -58,8 +58,8 @@ func (u *user) restore(path string) {
 func (u *user) move(path, id string) {
 	record := u.open(path)
 	i := slices.Index(record.each("moves", "id"), id)
-	if other := u.user(1 - u.side%2); i < 0 && u.inOrder && other.holds(record) {
-		record = other.get(path) // A holder's step is offered only to her, but a colleague may take it too.
+	if holder := u.holderOf(record, id); i < 0 && u.inOrder && holder != "" {
+		record = u.peek(holder, path) // A holder's step is offered only to her, but a colleague may take it too.
 		i = slices.Index(record.each("moves", "id"), id)
 	}
 	if u.need(i >= 0, "the step to be offered"); u.refusal != "" {
@@ -74,10 +74,14 @@ func (u *user) move(path, id string) {
 	u.post(path+"/moves/"+id, object{"version": record.text("version"), "values": u.values(c, names...)})
 }
 
-// holds reports whether a record is assigned to the user.
-func (u *user) holds(record answer) bool {
-	c, exists := u.machine.Pack().Collection(record.text("collection"))
-	return exists && record.text("values."+c.AssignedField) == u.officer
+// holderOf returns a record's holder, if a move is hers to take.
+func (u *user) holderOf(record answer, move string) string {
+	if c, exists := u.machine.Pack().Collection(record.text("collection")); exists {
+		if m, known := c.Move(move); known && m.By == schema.ByHolder {
+			return record.text("values." + c.AssignedField)
+		}
+	}
+	return ""
 }
 
 // search returns the page of a collection's records that have the run's word.

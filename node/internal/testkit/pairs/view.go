@@ -108,7 +108,8 @@ func (u *user) showRecord(v view, role string, record answer) {
 			v[role+".step:"+move] = "true"
 		}
 	}
-	u.show(v, role+".requests", sorted(record.each("requests", "field")))
+	requests := slices.Concat(record.each("requests", "field"), record.each("requests", "details"))
+	u.show(v, role+".requests", sorted(requests))
 	u.show(v, role+".flags", sorted(record.each("flags", "check")))
 	u.show(v, role+".files", sorted(record.each("files", "name")))
 	u.show(v, role+".printed", slices.Compact(sorted(record.each("printed", "form"))))
