@@ -14154,10 +14154,14 @@ export interface components {
             id: string;
             /** @description The name of the officer or the program that saved it. */
             officer: string;
+            /** @description A person has chosen a step that excludes it. */
+            overruled?: boolean;
             /** @description The reason for the correction or the refund, if it has one. */
             reason?: string;
             /** @description It corrects dates that a wrong clock gave. */
             redates?: boolean;
+            /** @description Another machine had taken the same step, which counts once. */
+            repeated?: boolean;
             /** @description The step that this save took, or took back. */
             step?: components["schemas"]["TakenStep"];
             /** @description Its clock was wrong. */
