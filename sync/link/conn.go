@@ -20,11 +20,11 @@ const MaxFrame = 1200
 
 const (
 	lengthBytes = 2
-	chunkBytes  = 16 << 10  // progress is judged once a chunk
-	windowBytes = 256 << 10 // a suitable window for TCP
+	chunkBytes  = 16 << 10       // progress is judged once a chunk
+	windowBytes = windowBytesMax // the most that the peer takes unread
 
 	// writeBytes bounds a Noise message, of which the peer can read nothing until all has come. At 40 kbit/s it takes
-	// a second, so the peer sees a file's piece arriving in time to ask for the next.
+	// a second, so the peer acknowledges often enough for a narrow window.
 	writeBytes = 4 * (lengthBytes + MaxFrame)
 )
 

@@ -100,6 +100,10 @@ type Config struct {
 	// within Stall is given up. When it is 0, the interval suits a metered link.
 	KeepAlive time.Duration
 
+	// ConnectTimeout returns how long the next call waits for TCP to connect, if that is less than 30 s, and otherwise
+	// 0. It doesn't limit the handshake that follows. It may be nil.
+	ConnectTimeout func() time.Duration
+
 	// Count is told of the traffic with each peer, in both directions and for all protocols, with an estimate of the
 	// handshake, the headers and the acknowledgements. It must not block, and may be nil.
 	Count func(peer ed25519.PublicKey, bytes int)

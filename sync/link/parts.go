@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"net"
 	"net/netip"
 	"sync"
 	"time"
@@ -33,7 +34,7 @@ const (
 	dialTimeout    = 60 * time.Second // a satellite's round trips, and a busy modem
 	connectTimeout = 30 * time.Second // of these, for TCP alone
 
-	windowBytesMax   = 1 << 20 // unread bytes of a stream
+	windowBytesMax   = 2 << 20 // unread bytes of a stream; yamux renews it by halves, so count on one
 	connsPerPeer     = 4
 	streamsPerPeer   = 16
 	streamBytesMax   = 2 << 20 // accounted to a stream: its windows
@@ -75,7 +76,7 @@ func assemble(c Config) (*parts, error) {
 	if err != nil {
 		return nil, errors.Join(err, p.Close())
 	}
-	if err := p.addTCP(key, newMuxer(c, keepAliveDialler)); err != nil {
+	if err := p.addTCP(key, newMuxer(c, keepAliveDialler), c.dialer); err != nil {
 		return nil, errors.Join(err, p.Close())
 	}
 	if err := p.addTunnels(newMuxer(c, keepAliveTunnel)); err != nil {
@@ -86,7 +87,7 @@ func assemble(c Config) (*parts, error) {
 
 // addTCP adds TCP with Noise and yamux. Port reuse is off, or a second copy of the program could silently listen on the
 // same port.
-func (p *parts) addTCP(key crypto.PrivKey, mux muxer) error {
+func (p *parts) addTCP(key crypto.PrivKey, mux muxer, dialer tcp.DialerForAddr) error {
 	muxers := []upgrader.StreamMuxer{{ID: yamux.ID, Muxer: mux}}
 	secure, err := noise.New(noise.ID, key, muxers)
 	if err != nil {
@@ -97,11 +98,19 @@ func (p *parts) addTCP(key crypto.PrivKey, mux muxer) error {
 	if err != nil {
 		return err
 	}
-	t, err := tcp.NewTCPTransport(up, p.limits, nil, tcp.DisableReuseport(), tcp.WithConnectionTimeout(connectTimeout))
+	t, err := tcp.NewTCPTransport(up, p.limits, nil,
+		tcp.DisableReuseport(), tcp.WithConnectionTimeout(connectTimeout), tcp.WithDialerForAddr(dialer))
 	if err != nil {
 		return err
 	}
 	return p.swarm.AddTransport(t)
+}
+
+func (c Config) dialer(ma.Multiaddr) (tcp.ContextDialer, error) {
+	if c.ConnectTimeout == nil {
+		return &net.Dialer{}, nil
+	}
+	return &net.Dialer{Timeout: c.ConnectTimeout()}, nil
 }
 
 // addTunnels adds tunnels, with the Noise of addTCP.
@@ -118,13 +127,13 @@ func (p *parts) addTunnels(mux muxer) error {
 	return p.swarm.AddTransport(p.tunnels)
 }
 
-// newYamux configures yamux with the stall timeout for writes, and with small windows to save memory.
+// newYamux configures yamux with the stall timeout for writes, and with a fixed window that bounds memory.
 func newYamux(stall, keepAlive time.Duration) *yamux.Transport {
 	c := *yamux.DefaultTransport.Config()
 	c.ConnectionWriteTimeout = stall
 	c.KeepAliveInterval = keepAlive
 	c.MeasureRTTInterval = rttInterval
-	c.MaxStreamWindowSize = windowBytesMax
+	c.InitialStreamWindowSize, c.MaxStreamWindowSize = windowBytesMax, windowBytesMax
 	c.LogOutput = io.Discard
 	return (*yamux.Transport)(&c)
 }

@@ -39,9 +39,10 @@ func (s *Session) ackDue(alone, busy int) bool {
 	return s.in.unacked >= alone && !s.busy || s.in.unacked >= busy
 }
 
-// acknowledge stages the partly received items, and then acknowledges them along with the completed ones.
+// acknowledge stages the partly received items, and then acknowledges them along with the completed ones. A piece of
+// an attachment is staged only when the session ends: it is small, and a write for each part would limit a fast link.
 func (s *Session) acknowledge() {
-	for lane := range s.in.lanes {
+	for lane := range laneContent {
 		if in := &s.in.lanes[lane]; len(in.Bytes) > in.kept {
 			n := len(in.Bytes)
 			s.question(Stage{in.Staged}, func() { in.kept = n })
@@ -58,9 +59,9 @@ func (s *Session) acknowledge() {
 	}
 	m := ack{Kind: kindAck, Done: s.in.done}
 	for lane, in := range s.in.lanes {
-		if in.open && in.kept > 0 {
+		if in.open {
 			m.Parts = append(m.Parts, make([]uint64, lane-len(m.Parts))...)
-			m.Parts = append(m.Parts, uint64(in.kept))
+			m.Parts = append(m.Parts, uint64(len(in.Bytes)))
 		}
 	}
 	s.acknowledged()

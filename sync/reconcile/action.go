@@ -3,6 +3,7 @@ package reconcile
 import (
 	"bytes"
 	"crypto/ed25519"
+	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
@@ -36,6 +37,11 @@ type Config struct {
 	Staged []Staged
 	// Window is how many bytes may be unacknowledged, as the transport suggests. At least MinWindow is used.
 	Window int
+	// Reserve, unless nil, makes the window follow the link, up to Window. Beyond a few KiB, the session uses only the
+	// memory that Reserve grants. It says how many such bytes it uses and how many it wants from now on.
+	Reserve func(used, wanted int) (granted int)
+	// Elapsed returns the time since any fixed moment. It may be nil if Reserve is.
+	Elapsed func() time.Duration
 	// Budget limits the session's traffic. Zero values mean no limit.
 	Budget Allowance
 	// Codec packs and unpacks segments. The zero one works, but allocates more.

@@ -50,7 +50,7 @@ func (s *Session) Wonder(hashes [][sha256.Size]byte) {
 // whether it sent anything.
 func (s *Session) wonder() bool {
 	a := &s.arrivals
-	if len(a.open) == 0 || !s.attachmentsMayGo() {
+	if len(a.open) == 0 || s.busy || !s.attachmentsMayGo() {
 		return false
 	}
 	some := a.open[:min(maxTold, len(a.open))]

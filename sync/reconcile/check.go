@@ -154,6 +154,8 @@ func (m *chunk) check() error {
 func (m *level) check() error   { return nil }
 func (m *found) check() error   { return nil }
 func (m *get) check() error     { return nil }
+func (m *streams) check() error { return nil }
+func (m *stop) check() error    { return nil }
 func (m *whole) check() error   { return nil }
 func (m *have) check() error    { return nil }
 func (m *carrier) check() error { return nil } // checked by the item's own package

@@ -3,7 +3,9 @@ package reconcile_test
 import (
 	"bytes"
 	"crypto/sha256"
+	"math/rand/v2"
 	"testing"
+	"time"
 
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/reconcile"
@@ -11,15 +13,40 @@ import (
 
 // transfer connects a sender that has some pictures with a receiver that wants them in that order.
 func transfer(t *testing.T, sizes ...int) (sender, receiver *end) {
-	sender, receiver = connect(t, newNode(t, "box", identity.RoleBox), newNode(t, "hub", identity.RoleHub))
+	sender, receiver = transferWith(t)
+	addPictures(sender, receiver, sizes...)
+	return sender, receiver
+}
+
+func transferWith(t *testing.T, change ...func(*reconcile.Config)) (sender, receiver *end) {
+	box, hub := newNode(t, "box", identity.RoleBox), newNode(t, "hub", identity.RoleHub)
+	sender, receiver = resume(t, disk{}, box, hub, change...)
 	sender.files = &files{held: map[[32]byte][]byte{}}
 	receiver.files = &files{held: map[[32]byte][]byte{}, part: map[[32]byte][]byte{}}
-	for _, size := range sizes {
-		picture := []byte(noise(1, size))[:size]
+	return sender, receiver
+}
+
+func addPictures(sender, receiver *end, sizes ...int) {
+	for i, size := range sizes {
+		picture := []byte(noise(i+1, size))
 		sender.files.held[sha256.Sum256(picture)] = picture
 		receiver.files.wanted = append(receiver.files.wanted, sha256.Sum256(picture))
 	}
-	return sender, receiver
+	receiver.s.MoreContent()
+}
+
+// withoutStreams has a sender ignore the offer to stream, as the release f83b1fc does.
+func withoutStreams(t *testing.T, sender *end) {
+	pass := sender.spoil
+	sender.spoil = func(frame []byte) [][]byte {
+		switch {
+		case parse(t, frame).Kind == "streams":
+			return nil
+		case pass != nil:
+			return pass(frame)
+		}
+		return [][]byte{frame}
+	}
 }
 
 func wantPictures(t *testing.T, sender, receiver *end, hashes ...[32]byte) {
@@ -31,22 +58,84 @@ func wantPictures(t *testing.T, sender, receiver *end, hashes ...[32]byte) {
 	}
 }
 
-func TestEachPieceIsAskedForOnceAndBeforeTheLastIsComplete(t *testing.T) {
-	for size, want := range map[int]int{5: 1, reconcile.MaxChunk: 1, reconcile.MaxChunk + 1: 2, 100_000: 7} {
-		sender, receiver := transfer(t, size)
-		hash, requests := receiver.files.wanted[0], 0
-		receiver.hook = func(frame []byte) {
-			if parse(t, frame).Kind != "get" {
-				return
-			}
-			if stored := len(receiver.files.part[hash]); stored != max(0, requests-1)*reconcile.MaxChunk {
-				t.Errorf("piece %d of %d bytes is asked for with %d stored", requests, size, stored)
-			}
-			requests++
+func TestAFileTakesOneRequestOrOneForEachPiece(t *testing.T) {
+	for streams, want := range map[bool]int{true: 4, false: 1 + 1 + 2 + 7} {
+		sender, receiver := transfer(t, 5, reconcile.MaxChunk, reconcile.MaxChunk+1, 100_000)
+		if !streams {
+			withoutStreams(t, sender)
 		}
+		sent := map[string]int{}
+		receiver.hook = func(frame []byte) { sent[parse(t, frame).Kind]++ }
 		settle(t, sender, receiver)
-		if wantPictures(t, sender, receiver, hash); requests != want {
-			t.Errorf("%d bytes took %d requests, want %d", size, requests, want)
+		if wantPictures(t, sender, receiver, receiver.files.wanted...); sent["get"] != want || sent["streams"] != 1 {
+			t.Errorf("streams %v: the receiver sent %v, want %d requests", streams, sent, want)
+		}
+	}
+}
+
+func TestTooManyRequestsEndTheSession(t *testing.T) {
+	for _, c := range []struct {
+		streams, ends bool
+		requests      int
+	}{{false, false, 1}, {false, true, 2}, {true, false, 64}, {true, true, 65}} {
+		sender, receiver := transfer(t)
+		if settle(t, sender, receiver); c.streams {
+			sender.s.Receive(reconcile.Frame(68), true)
+		}
+		for i := range c.requests {
+			sender.s.Receive(reconcile.Frame(10, [32]byte{byte(i)}, 0), true)
+		}
+		if settle(t, sender, receiver); sender.closed != c.ends {
+			t.Errorf("%+v: the refusal is %v", c, sender.refusal)
+		}
+	}
+}
+
+func TestAReceiversSpentBudgetStopsAllItsRequests(t *testing.T) {
+	l := newSimulatedLink(t, 40e3, testRoundTrip)
+	addPictures(l.sender, l.receiver, 200_000, 200_000, 200_000)
+	l.run(10 * time.Second)
+	before := l.sender.bytes
+	l.receiver.s.Late()
+	l.until(l.empty)
+	if more := l.sender.bytes - before; more > 2*reconcile.MaxChunk || l.receiver.s.Flow().Awaits || l.receiver.closed {
+		t.Errorf("%d more bytes came; %+v, %v", more, l.receiver.s.Flow(), l.receiver.refusal)
+	}
+}
+
+// Each seed takes the steps of both sides in another order, while they pause and resume and the connection is cut.
+func TestFilesSurvivePausesAndCutsWhichLoseOnlyWhatWasUnderWay(t *testing.T) {
+	for seed := range uint64(20) {
+		random, disks := rand.New(rand.NewPCG(seed, 0)), disk{}
+		sender, receiver := transfer(t, 90_000, 5, 20_000, 700, 2*reconcile.MaxChunk, 60_000)
+		held, wanted, arrived := sender.files, receiver.files, 0
+		for range 4 {
+			hangUp(sender, receiver)
+			for _, lost := range receiver.in {
+				arrived -= len(lost)
+			}
+			sender, receiver = resume(t, disks, sender.node, receiver.node)
+			sender.files, receiver.files = held, wanted
+			if sender.hook = func(frame []byte) { arrived += len(frame) }; seed%4 == 0 {
+				withoutStreams(t, sender)
+			}
+			for range random.IntN(1000) {
+				e := []*end{sender, receiver}[random.IntN(2)]
+				if steps[random.IntN(len(steps))](e); seed%2 == 1 && e.todo == nil && random.IntN(30) == 0 {
+					e.s.PauseContent(random.IntN(2) == 0)
+				}
+			}
+			sender.finish()
+			if receiver.finish(); sender.closed || receiver.closed {
+				t.Fatalf("seed %d: %v, %v", seed, sender.refusal, receiver.refusal)
+			}
+		}
+		sender.s.PauseContent(false)
+		receiver.s.PauseContent(false)
+		settle(t, sender, receiver)
+		// The files have 203,473 bytes. A pause may change their order, and so cost the piece that a cut has left.
+		if wantPictures(t, sender, receiver, wanted.wanted...); t.Failed() || seed%2 == 0 && arrived > 208_000 {
+			t.Fatalf("seed %d: %d bytes have arrived", seed, arrived)
 		}
 	}
 }
@@ -63,6 +152,9 @@ func TestThePieceAfterADeclinedOneIsDropped(t *testing.T) {
 	wantPictures(t, sender, receiver, receiver.files.wanted[1])
 	if stored := len(receiver.files.part[declined]); stored != reconcile.MaxChunk {
 		t.Errorf("%d bytes of the declined picture are stored", stored)
+	}
+	if sender.bytes > 100_000 {
+		t.Errorf("the sender wasn't stopped, and sent %d bytes", sender.bytes)
 	}
 }
 

@@ -1,5 +1,5 @@
 // Package reconcile implements the sync protocol between two certified devices, as a state machine that consumes and
-// produces frames. It uses no I/O, goroutines, clock or randomness, so a run can be replayed byte for byte.
+// produces frames. It uses no I/O, goroutines or randomness, and is told the time, so a run can be replayed exactly.
 //
 // # The protocol
 //

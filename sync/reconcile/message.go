@@ -69,6 +69,8 @@ const (
 	kindWonder      uint8 = 65 // 64 occurs in bundles (alone.go)
 	kindArrived     uint8 = 66
 	kindAside       uint8 = 67
+	kindStreams     uint8 = 68
+	kindStop        uint8 = 69
 
 	kindsKnown = 64  // unknown kinds below are refused
 	kindsItems = 96  // unknown kinds from here on count as items
@@ -212,6 +214,15 @@ type get struct {
 	Hash   [32]byte
 	Offset uint64
 }
+
+// streams announces that its sender takes and answers requests for the whole rest of an attachment.
+type streams struct {
+	_    struct{} `cbor:",toarray"`
+	Kind uint8
+}
+
+// stop withdraws such a request.
+type stop have
 
 // have announces an attachment that was missing when the peer asked for it.
 type have struct {
@@ -440,6 +451,10 @@ func blank(kind uint8, b []byte) message {
 		return &have{}
 	case kindWonder, kindArrived:
 		return &arrived{}
+	case kindStreams:
+		return &streams{}
+	case kindStop:
+		return &stop{}
 	case kindAside:
 		return &aside{}
 	case kindAfter:

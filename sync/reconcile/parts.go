@@ -34,9 +34,6 @@ func (s *Session) takePart(lane int, b []byte, size int) {
 		s.in.other = true
 	}
 	if uint64(len(in.Bytes)) < in.Total {
-		if lane == laneContent {
-			s.askAhead(in.Staged)
-		}
 		return
 	}
 	whole := in.Staged

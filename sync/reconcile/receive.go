@@ -63,6 +63,7 @@ func (s *Session) Receive(frame []byte, more bool) {
 	if !s.dropped(kind) {
 		s.take(m, kind, len(frame))
 	}
+	s.resizeWindow()
 	s.overspent()
 	s.taken()
 }
@@ -116,6 +117,10 @@ func (s *Session) take(m message, kind uint8, size int) {
 		s.takeFound(m)
 	case *get:
 		s.takeGet(m)
+	case *streams:
+		s.takeStreams()
+	case *stop:
+		s.takeStop(m)
 	case *whole:
 		s.takeWhole(m)
 	case *have:

@@ -23,6 +23,7 @@ type sending struct {
 
 	doubt []Doubt // sent in the last session, and perhaps not taken
 
+	window     window
 	current    [Lanes]*item
 	flight     []*item // completely sent and unacknowledged, oldest first
 	count      uint64  // items completely sent
@@ -38,7 +39,8 @@ type sending struct {
 
 func newSending() sending {
 	return sending{
-		given: map[crdt.LogID]Known{}, sent: map[crdt.LogID]Known{}, told: map[crdt.Device]Hash{}, toldAgain: map[crdt.Device]bool{}, former: map[Hash]bool{},
+		window: window{size: windowFloor},
+		given:  map[crdt.LogID]Known{}, sent: map[crdt.LogID]Known{}, told: map[crdt.Device]Hash{}, toldAgain: map[crdt.Device]bool{}, former: map[Hash]bool{},
 		decidedSure: map[crdt.Scope]Decided{}, decided: map[crdt.Scope]Decided{}, chainless: map[crdt.Scope]bool{},
 		unfinished: map[uint8]Span{}, wanted: map[crdt.LogID]Span{}, whole: map[crdt.LogID]bool{},
 	}
@@ -70,17 +72,20 @@ type Row struct {
 	Known
 }
 
-// inFlight is how many bytes were sent and not acknowledged.
-func (o *sending) inFlight() (n int) {
-	for _, it := range o.flight {
-		n += len(it.bytes) - max(it.from, it.acked)
-	}
-	for _, it := range o.current {
-		if it != nil {
-			n += it.at - max(it.from, it.acked)
+// inFlight returns how many bytes were sent and not acknowledged, and how many of those belong to attachments.
+func (o *sending) inFlight() (all, files int) {
+	for _, items := range [][]*item{o.flight, o.current[:]} {
+		for _, it := range items {
+			if it == nil {
+				continue
+			}
+			n := it.at - max(it.from, it.acked)
+			if all += n; it.lane == laneContent {
+				files += n
+			}
 		}
 	}
-	return n
+	return all, files
 }
 
 // fill adds the frames that are due to the batch, until it is full or the driver must be asked for something.
@@ -99,6 +104,7 @@ func (s *Session) fill() {
 		case s.seek():
 		case s.wonder():
 		default:
+			s.restWindow()
 			return
 		}
 	}
@@ -119,11 +125,8 @@ func (s *Session) add(frame []byte) {
 
 // nextFrame queues the next frame of an outgoing item, or starts an item, and reports whether it did either.
 func (s *Session) nextFrame() bool {
-	if s.out.inFlight() >= s.config.Window {
-		return false
-	}
 	lane, lowest := -1, -1
-	for i := range Lanes {
+	for i := range s.openLanes() {
 		if s.due(i) {
 			if lane < 0 {
 				lane = i
@@ -340,7 +343,7 @@ func (s *Session) under(cert []byte, it *item) *item {
 // sendOn sends the next frame of a lane's item, and returns its length.
 func (s *Session) sendOn(lane int) int {
 	it := s.out.current[lane]
-	frame := it.bytes
+	frame, before := it.bytes, it.at
 	if len(it.bytes) > MaxFrame && s.alone == nil {
 		frame = s.partOf(it)
 	} else {
@@ -350,6 +353,7 @@ func (s *Session) sendOn(lane int) int {
 		return 0
 	}
 	s.add(frame)
+	s.out.window.send(s.now(), it.at-max(before, it.from))
 	if it.at == len(it.bytes) {
 		s.sentWhole(it)
 	}

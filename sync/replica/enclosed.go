@@ -164,11 +164,10 @@ func (f *fetching) seize(d *drive, hash [32]byte) bool {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	now := d.r.cfg.Now()
-	if c, taken := f.by[hash]; taken && c.by != nil && c.by != d && now.Sub(c.at).Abs() < fetchPatience {
+	if c := f.by[hash]; c.by != nil && c.by != d && !c.queued && now.Sub(c.at).Abs() < fetchPatience {
 		return false
 	}
-	f.by[hash] = claim{d, now}
-	d.began = 1 // so that no peer is blamed for a wrong hash
+	f.by[hash] = claim{by: d, at: now, resumed: true}
 	return true
 }
 

@@ -3,6 +3,7 @@ package replica
 import (
 	"errors"
 	"maps"
+	"slices"
 	"sync"
 	"time"
 
@@ -44,8 +45,10 @@ type fetching struct {
 // claim records which session is fetching an attachment, and when it last got a piece. A claim without a session pauses
 // the attachment for a while, because this node couldn't store a piece.
 type claim struct {
-	by *drive
-	at time.Time
+	by      *drive
+	at      time.Time
+	queued  bool // it waits behind another attachment
+	resumed bool // some of it came another way, so the peer isn't blamed for a wrong hash
 }
 
 type spoilt struct {
@@ -57,7 +60,7 @@ func newFetching() *fetching {
 	return &fetching{by: map[[32]byte]claim{}, spoiled: map[spoilt]bool{}, drives: map[*drive][][32]byte{}}
 }
 
-// join subscribes a session to newly arrived attachments. leave unsubscribes it, and releases its claim.
+// join subscribes a session to newly arrived attachments. leave unsubscribes it, and releases its claims.
 func (f *fetching) join(d *drive) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -71,10 +74,10 @@ func (f *fetching) leave(d *drive) {
 	f.drop(d)
 }
 
-// drop releases the attachment that a session has claimed, so that others may fetch it. The caller holds mu.
-func (f *fetching) drop(d *drive) {
+// drop releases the attachments that a session has claimed, except those in keep. The caller holds mu.
+func (f *fetching) drop(d *drive, keep ...[32]byte) {
 	for hash, c := range f.by {
-		if c.by == d {
+		if c.by == d && !slices.Contains(keep, hash) {
 			delete(f.by, hash)
 			f.wake(d)
 		}
@@ -95,20 +98,25 @@ func (f *fetching) wake(but *drive) {
 }
 
 // claim picks a missing attachment that no other session is fetching, and reserves it for session d. It returns nil if
-// there is none, or if maxFetching are already being fetched.
+// there is none, or if maxFetching others are fetching.
 func (f *fetching) claim(d *drive, files Files, a reconcile.Seek) (*reconcile.Content, error) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	f.drop(d)
+	f.drop(d, a.Coming...)
 	except, now := maps.Clone(a.Except), d.r.cfg.Now()
+	others, paused := map[*drive]bool{}, 0
 	for hash, c := range f.by {
-		if now.Sub(c.at).Abs() < fetchPatience {
-			except[hash] = true
-		} else if c.by == nil {
+		switch expired := now.Sub(c.at).Abs() >= fetchPatience; {
+		case expired && c.by == nil:
 			delete(f.by, hash)
+		case expired, c.by == d:
+		case c.by == nil:
+			except[hash], paused = true, paused+1
+		default:
+			except[hash], others[c.by] = true, true
 		}
 	}
-	if len(except)-len(a.Except) >= maxFetching {
+	if len(others)+paused >= maxFetching {
 		return nil, nil // a session that finishes wakes this one
 	}
 	for s := range f.spoiled {
@@ -118,7 +126,7 @@ func (f *fetching) claim(d *drive, files Files, a reconcile.Seek) (*reconcile.Co
 	}
 	wanted, err := files.Lacks(a.Scopes, except)
 	if err == nil && wanted != nil {
-		f.by[wanted.Hash] = claim{d, now}
+		f.by[wanted.Hash] = claim{by: d, at: now, queued: len(a.Coming) > 0, resumed: wanted.Have > 0}
 	}
 	return wanted, err
 }
@@ -126,9 +134,10 @@ func (f *fetching) claim(d *drive, files Files, a reconcile.Seek) (*reconcile.Co
 // append stores a piece of an attachment that the session has claimed, and updates the claim by the result.
 func (f *fetching) append(d *drive, files Files, a reconcile.Append) error {
 	f.mu.Lock()
-	mine := f.by[a.Hash].by == d
+	f.renew(d, a.Hash)
+	mine := f.by[a.Hash]
 	f.mu.Unlock()
-	if !mine {
+	if mine.by != d {
 		return reconcile.Refuse(reconcile.Unavailable, "another device is already sending it")
 	}
 	err := files.Append(a.Hash, a.Offset, a.Total, a.Bytes)
@@ -138,9 +147,9 @@ func (f *fetching) append(d *drive, files Files, a reconcile.Append) error {
 	switch whole := a.Offset+uint64(len(a.Bytes)) == a.Total; {
 	// a disk problem: pause, or it would be fetched over and over
 	case errors.As(err, &refusal) && refusal.Code == reconcile.Unavailable:
-		f.by[a.Hash] = claim{nil, d.r.cfg.Now()}
+		f.by[a.Hash] = claim{at: d.r.cfg.Now()}
 		return err
-	case refusal != nil && d.began == 0:
+	case refusal != nil && !mine.resumed:
 		if len(f.spoiled) >= maxSpoiled {
 			clear(f.spoiled)
 		}
@@ -150,12 +159,22 @@ func (f *fetching) append(d *drive, files Files, a reconcile.Append) error {
 			f.drives[other] = append(f.drives[other], a.Hash)
 		}
 	case err == nil:
-		f.by[a.Hash] = claim{d, d.r.cfg.Now()}
 		return nil
 	}
 	delete(f.by, a.Hash)
 	f.wake(nil)
 	return err
+}
+
+// renew extends all of a session's claims when a piece of one attachment arrives. The caller holds mu.
+func (f *fetching) renew(d *drive, arriving [32]byte) {
+	now := d.r.cfg.Now()
+	for hash, c := range f.by {
+		if c.by == d {
+			c.at, c.queued = now, c.queued && hash != arriving
+			f.by[hash] = c
+		}
+	}
 }
 
 // Came announces an attachment that arrived outside the sessions, to peers that asked for it earlier.
@@ -188,12 +207,9 @@ func (d *drive) content(a reconcile.Action) {
 	switch a := a.(type) {
 	case reconcile.Seek:
 		if d.s.ContentPaused() {
-			files = noFiles{} // Claiming nothing releases the session's last attachment to others.
+			files = noFiles{} // Claiming nothing releases the session's ended attachments to others.
 		}
 		wanted, err := d.r.fetching.claim(d, files, a)
-		if wanted != nil {
-			d.began = wanted.Have
-		}
 		d.answer(err, func() { d.s.Sought(wanted) })
 	case reconcile.Fetch:
 		b, total, err := files.Piece(a.Scopes, a.Hash, a.Offset, a.Max)
@@ -210,6 +226,7 @@ func (d *drive) content(a reconcile.Action) {
 			d.s.Declined(refusal)
 			return
 		}
+		d.fetched += uint64(len(a.Bytes))
 		d.answer(err, d.s.Kept)
 	}
 }

@@ -184,14 +184,18 @@ func (p *peer) begin(ctx context.Context) (context.Context, context.CancelCauseF
 func (r *Replica) call(ctx context.Context, p *peer) {
 	dialing, cancel := p.begin(ctx)
 	defer cancel(nil)
+	began := r.cfg.Now()
 	conn, err := r.cfg.Carrier.Dial(dialing, p.place(), p.PeerKey)
 	if err == nil {
 		cancel(nil)
-		r.hold(ctx, p, conn)
+		if silent := r.hold(ctx, p, conn); silent { // A call over UDP fails only now.
+			r.unanswered(p, began, errSilent)
+		}
 		return
 	}
 	if dialing.Err() == nil {
 		r.failed(p, whyMissed, err)
+		r.unanswered(p, began, err)
 	}
 }
 

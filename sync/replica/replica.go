@@ -46,6 +46,12 @@ type Config struct {
 	FilesWait func(crdt.Device) bool
 	// SharesRaft reports whether a peer is another member of this node's Raft group. It may be nil.
 	SharesRaft func(crdt.Device) bool
+	// Check tests the carrier's connections with a peer, and ends those that don't answer within patience. It returns
+	// when ctx ends. Sessions call it when their connection seems dead or clogged. It may be nil.
+	Check func(ctx context.Context, peer ed25519.PublicKey, patience time.Duration)
+	// Unanswered is told of each call that brought no frame from the peer. It returns how long after that call's start
+	// the next begins at the latest, or 0 to leave it to the backoff. It may be nil.
+	Unanswered func(peer ed25519.PublicKey, err error) time.Duration
 
 	Now    func() time.Time
 	Rand   io.Reader    // for jitter
@@ -83,6 +89,7 @@ type Replica struct {
 	begin   func(*peer) // tends a peer; nil while Run doesn't run
 
 	fetching   *fetching
+	windows    windows
 	predictors sync.Pool // for the sessions' wire.Codec
 
 	mu      sync.Mutex    // guards changed, and reads of cfg.Rand
@@ -104,6 +111,7 @@ func New(cfg Config) (*Replica, error) {
 		cfg.Logger = slog.New(slog.DiscardHandler)
 	}
 	r := &Replica{cfg: cfg, changed: make(chan struct{}), fetching: newFetching()}
+	r.windows.held = map[*drive]int{}
 	own, err := cfg.Directory.Verify(cfg.Certificate)
 	if err != nil {
 		return nil, fmt.Errorf("replica: own certificate: %w", err)

@@ -53,8 +53,9 @@ type drive struct {
 	wrote     chan struct{}
 	unwritten chan error // why writing has ended
 
-	more  chan struct{} // signals that there may be new attachments to fetch
-	began uint64        // bytes already stored when the current fetch began
+	more    chan struct{} // signals that there may be new attachments to fetch
+	watch   watch
+	fetched uint64 // bytes of attachments stored
 
 	alone             bool             // a bundle is being written or read
 	entries, receipts int              // stored
@@ -78,8 +79,9 @@ const (
 	viewEvery     = time.Second
 )
 
-// hold runs a sync session with a peer over conn, and then records why it ended and when to dial again.
-func (r *Replica) hold(ctx context.Context, p *peer, conn Conn) {
+// hold runs a sync session with a peer over conn, and then records why it ended and when to dial again. It reports
+// whether the peer never said hello.
+func (r *Replica) hold(ctx context.Context, p *peer, conn Conn) (silent bool) {
 	ctx, cancel := p.begin(ctx)
 	defer cancel(nil)
 	begun := r.cfg.Now()
@@ -102,6 +104,7 @@ func (r *Replica) hold(ctx context.Context, p *peer, conn Conn) {
 	default:
 		r.failed(p, whyLost, err)
 	}
+	return errors.Is(err, errSilent)
 }
 
 // session runs one session, and releases everything afterwards except the stored memory.
@@ -117,6 +120,7 @@ func (r *Replica) session(ctx context.Context, p *peer, conn Conn) (err error) {
 	defer stop()
 	r.fetching.join(d)
 	defer r.fetching.leave(d)
+	defer r.windows.reserve(d, 0, 0)
 	defer func() {
 		if d.talk != nil {
 			d.talk.Close(d.spoke)
@@ -128,7 +132,14 @@ func (r *Replica) session(ctx context.Context, p *peer, conn Conn) (err error) {
 	wg.Go(func() { d.read(running) })
 	wg.Go(func() { d.write(running) })
 	defer func() { err = errors.Join(err, d.end()) }()
-	return d.loop(ctx)
+	defer d.watch.checks.Wait()
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	err = d.loop(ctx)
+	if d.s.Flow().Delivered+d.fetched >= workingBytes && !errors.As(err, new(*reconcile.Refusal)) {
+		p.worked()
+	}
+	return err
 }
 
 func (d *drive) open(ctx context.Context) error {
@@ -145,6 +156,7 @@ func (d *drive) open(ctx context.Context) error {
 		SharesRaft: d.r.cfg.SharesRaft != nil && d.r.cfg.SharesRaft(d.p.Device),
 	}
 	d.recall(&config)
+	d.adaptWindow(&config)
 	if d.s, err = reconcile.New(config, seen.view); err != nil {
 		return fmt.Errorf("%w: %w", errLocal, err)
 	}
@@ -208,6 +220,7 @@ func (d *drive) loop(ctx context.Context) error {
 		select {
 		case frame := <-d.frames:
 			d.spoke = true
+			d.watch.heard()
 			d.s.Receive(frame, len(d.frames) > 0)
 			if _, ok := d.s.Peer(); ok && !known {
 				known = true
@@ -246,6 +259,8 @@ func (d *drive) loop(ctx context.Context) error {
 			d.answer(d.rememberLater(d.s.Memory()), func() {})
 		case <-d.confirming:
 			d.answer(d.remember(d.s.Memory()), func() {})
+		case <-d.watch.next(d.s):
+			d.lookAtConnection(ctx)
 		case <-spent:
 			spent = d.late()
 		case <-d.quiet():

@@ -76,7 +76,8 @@ type station struct {
 	meets  func(ed25519.PublicKey) (replica.Peer, bool)
 	ahead  atomic.Int64 // how wrong its clock is, in nanoseconds
 
-	filesWait atomic.Bool // with every peer
+	filesWait atomic.Bool           // with every peer
+	configure func(*replica.Config) // may be nil
 
 	r    *replica.Replica
 	stop context.CancelFunc
@@ -174,14 +175,18 @@ func (s *station) start() {
 	if scopes == nil {
 		scopes = s.node.Claims.Scopes
 	}
-	var err error
-	s.r, err = replica.New(replica.Config{
+	config := replica.Config{
 		Files: files, Checkpoints: s.node, FilesWait: func(crdt.Device) bool { return s.filesWait.Load() },
 		Root: identity.Public(root), Certificate: s.node.Certificate, Directory: s.node.Directory,
 		Scopes: scopes, Peers: s.peers,
 		Log: &keeper{Node: s.node, kept: &s.kept}, Ingest: ingest, Sign: s.node.Sign, Hear: s, Notes: s, Carrier: s.net.host(s.name, s.node.Claims.PeerKey),
 		Now: s.now, Rand: rand.NewChaCha8([32]byte{1}), RetryMax: s.retry, Meets: s.meets,
-	})
+	}
+	if s.configure != nil {
+		s.configure(&config)
+	}
+	var err error
+	s.r, err = replica.New(config)
 	if err != nil {
 		s.t.Fatal(err)
 	}

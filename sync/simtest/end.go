@@ -48,6 +48,7 @@ func (w *World) newEnd(c *Contact, m, peer *Machine, line *direction) (*end, err
 	config := reconcile.Config{
 		Root: rootKey(), Own: self.Certificate, Scopes: m.scopes(), PeerKey: theirs.Claims.PeerKey, Peer: theirs.Claims.Device,
 		Known: self.Directory.Certificate, Writer: self.Directory.Writer, Window: c.window, Budget: c.budget, Cut: m.ended,
+		Elapsed: func() time.Duration { return w.now }, Reserve: func(_, wanted int) int { return wanted },
 	}
 	if err := e.recall(&config); err != nil {
 		return nil, err
