@@ -46,6 +46,11 @@ var windowsErrors = map[syscall.Errno][]syscall.Errno{
 		1225,  // ERROR_CONNECTION_REFUSED
 		10061, // WSAECONNREFUSED
 	},
+	syscall.ENETUNREACH: {
+		1231,  // ERROR_NETWORK_UNREACHABLE
+		1232,  // ERROR_HOST_UNREACHABLE
+		10051, // WSAENETUNREACH
+	},
 }
 
 // Is is errors.Is that also matches Windows' own numbers for a Unix error such as syscall.ENOSPC.

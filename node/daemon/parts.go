@@ -117,6 +117,7 @@ func (d *Daemon) officeParts() []part.Part {
 		d.provinceJoiner().Part(),
 		d.officeAddressesPart(),
 		d.allowancePart(),
+		d.redialPart(),
 		d.fallbackPart(),
 		d.officeLookupPart(),
 		d.firstSyncPart(),

@@ -34,6 +34,7 @@ func (d *Daemon) listenSync() (err error) {
 	c := link.Config{
 		Key: d.self.Keys.Peer, Listen: address, Allow: d.self.Directory.Allows, MaxConns: maxPeers, Log: d.opts.Log,
 		Notices: d.revocation, Tunnel: d.router.Tunnel, Count: d.trafficCounter(),
+		ConnectTimeout: d.routing.pacer.ConnectTimeout,
 	}
 	if d.cluster.Clustered() {
 		c.Streams = cluster.Streams
@@ -79,7 +80,9 @@ func (d *Daemon) openReplica() error {
 	if err != nil {
 		return err
 	}
-	d.replica, err = replica.New(d.replicaConfig(peers, d.cluster.WrapCarrier(d.carrier(peers))))
+	config := d.replicaConfig(peers, d.cluster.WrapCarrier(d.carrier(peers)))
+	config.Check, config.Unanswered = d.host.Check, d.routing.pacer.Unanswered
+	d.replica, err = replica.New(config)
 	return err
 }
 

@@ -15,6 +15,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/peers/addresses"
 	"github.com/vungxa/vungxa/node/internal/peers/allowance"
 	"github.com/vungxa/vungxa/node/internal/peers/fallback"
+	"github.com/vungxa/vungxa/node/internal/peers/redial"
 	"github.com/vungxa/vungxa/node/internal/peers/ways"
 	"github.com/vungxa/vungxa/node/internal/server/authority"
 )
@@ -30,6 +31,7 @@ type routing struct {
 	publisher *fallback.Publisher    // on a running main machine
 	caller    *fallback.Caller       // on a running PC
 	meter     *allowance.Meter       // on an office's machine
+	pacer     *redial.Pacer          // likewise
 }
 
 // makeRouter constructs the router, which chooses the address and proxy by which to reach the province or the centre.

@@ -1,5 +1,6 @@
 // Package carrier chooses how a node reaches a peer: by TCP where that works, and otherwise by the thin UDP link.
-// It also notices when a peer keeps refusing this machine.
+// A transfer moves back to TCP when the link turns out to be fast. The package also notices
+// when a peer keeps refusing this machine.
 package carrier
 
 import (
@@ -42,8 +43,9 @@ type Fallback struct {
 	now           func() time.Time
 	log           *slog.Logger
 
-	mu             sync.Mutex           // guards thinFirstUntil
-	thinFirstUntil map[string]time.Time // by peer key
+	mu             sync.Mutex                   // guards the maps
+	thinFirstUntil map[string]time.Time         // by peer key
+	upgrades       map[string]chan replica.Conn // likewise
 
 	startAccepting sync.Once
 	accepted       chan replica.Conn
@@ -55,12 +57,18 @@ func NewFallback(
 ) *Fallback {
 	return &Fallback{
 		fast: fast, thin: thin, thinAddresses: thinAddresses, now: now, log: log,
-		thinFirstUntil: map[string]time.Time{}, accepted: make(chan replica.Conn),
+		thinFirstUntil: map[string]time.Time{}, upgrades: map[string]chan replica.Conn{},
+		accepted: make(chan replica.Conn),
 	}
 }
 
 // Dial implements replica.Carrier.
 func (f *Fallback) Dial(ctx context.Context, address string, peer ed25519.PublicKey) (replica.Conn, error) {
+	select {
+	case conn := <-f.upgraded(peer):
+		return conn, nil
+	default:
+	}
 	thinAt, fastAt := f.thinAddresses[string(peer)], address
 	if thinAt == "" && f.ThinAddress != nil {
 		thinAt = f.ThinAddress(peer)
@@ -73,7 +81,7 @@ func (f *Fallback) Dial(ctx context.Context, address string, peer ed25519.Public
 		ways = append(ways, func() (replica.Conn, error) { return f.dialFast(ctx, fastAt, peer, thinAt != "") })
 	}
 	if thinAt != "" {
-		ways = append(ways, func() (replica.Conn, error) { return f.dialThin(ctx, thinAt, peer) })
+		ways = append(ways, func() (replica.Conn, error) { return f.dialThin(ctx, thinAt, fastAt, peer) })
 	}
 	if f.thinFirst(peer) {
 		slices.Reverse(ways)
@@ -105,7 +113,7 @@ func (f *Fallback) dialFast(
 	}
 	conn, err := f.fast.Dial(ctx, address, peer)
 	until := time.Time{}
-	if err != nil {
+	if err != nil && !errors.Is(ctx.Err(), context.Canceled) {
 		until = f.now().Add(fastPause)
 	}
 	f.setThinFirst(peer, until)
@@ -113,10 +121,13 @@ func (f *Fallback) dialFast(
 }
 
 // dialThin can't tell whether the peer is there. If nothing arrives, the fast carrier goes first the next time.
-func (f *Fallback) dialThin(ctx context.Context, address string, peer ed25519.PublicKey) (replica.Conn, error) {
+func (f *Fallback) dialThin(ctx context.Context, address, fastAt string, peer ed25519.PublicKey) (replica.Conn, error) {
 	conn, err := f.thin.Dial(ctx, address, peer)
 	if err != nil {
 		return nil, err
+	}
+	if fastAt != "" {
+		conn = f.upgrading(conn, fastAt, peer)
 	}
 	return IfSilent(conn, func() { f.setThinFirst(peer, time.Time{}) }), nil
 }
