@@ -8,11 +8,8 @@ import (
 	"io"
 	"net"
 	"net/http"
-	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
-	"strings"
 	"sync"
 	"testing"
 	"time"
@@ -58,8 +55,8 @@ func measureMonth(t *testing.T) {
 	}
 	var tcp, thin, rsync monthPart
 	var all sync.WaitGroup
-	all.Go(func() { t.Run("tcp", func(t *testing.T) { tcp = playMonthPart(t, papers, false) }) })
-	all.Go(func() { t.Run("thin", func(t *testing.T) { thin = playMonthPart(t, papers, true) }) })
+	all.Go(func() { t.Run("tcp", func(t *testing.T) { tcp = playMonthPart(t, papers, "tcp") }) })
+	all.Go(func() { t.Run("thin", func(t *testing.T) { thin = playMonthPart(t, papers, "thin") }) })
 	all.Go(func() { t.Run("rsync", func(t *testing.T) { rsync = rsyncMonthPart(t, papers) }) })
 	if all.Wait(); t.Failed() {
 		return
@@ -87,38 +84,35 @@ func (m monthPart) report(t *testing.T, over string, fileBytes float64, rsync mo
 		fmt.Sprintf("%.1f for %d saves, and %.1f for %d disaster reports", save, len(m.saves), report, len(m.reports)))
 }
 
-func newMobileLink(t *testing.T) *linetest.Emulator {
-	link, err := linetest.New(time.Now)
-	testkit.Check(t, err)
-	t.Cleanup(func() { testkit.Check(t, link.Close()) })
-	link.Shape(line.Both{Up: mobileLink, Down: mobileLink}, *seed)
-	return link
-}
-
 func bytesOn(link *linetest.Emulator) float64 {
 	up, down := link.Counts()
 	return float64(up.Bytes + down.Bytes)
 }
 
-// communeAcross runs a box and a PC at one end of a link, and their province at the other.
-func communeAcross(t *testing.T, link *linetest.Emulator, thin bool) *commune {
+// communeAcross puts a box and a PC at one end of a link, and their province at the other. The box calls by "tcp", by
+// the "thin" link, or by "both".
+func communeAcross(t *testing.T, link *linetest.Emulator, transport string) *commune {
 	c, province := newCommune(t), net.JoinHostPort(link.B.Address, "8703")
 	c.box.end, c.laptop.end, c.province.end = link.A, link.A, link.B
+	c.box.program, c.laptop.program, c.province.program = *linksOffice, *linksOffice, *linksProvince
 	c.reconfigure(c.province, func(n *daemon.Config) { n.Sync, n.Thin, n.MDNSOff = province, province, true })
 	c.reconfigure(c.laptop, func(n *daemon.Config) { n.MDNSOff = true })
 	c.reconfigure(c.box, func(n *daemon.Config) {
-		if n.Peers[0].Address, n.MDNSOff = province, true; thin {
-			n.Peers[0].Address, n.Peers[0].Thin = "", province
+		if n.Peers[0].Address, n.MDNSOff = province, true; transport != "tcp" {
+			n.Peers[0].Thin = province
+		}
+		if transport == "thin" {
+			n.Peers[0].Address = ""
 		}
 	})
-	c.run()
-	eventually(t, "a connection", c.connected)
 	return c
 }
 
-func playMonthPart(t *testing.T, papers map[string][]byte, thin bool) (m monthPart) {
-	link := newMobileLink(t)
-	c := communeAcross(t, link, thin)
+func playMonthPart(t *testing.T, papers map[string][]byte, transport string) (m monthPart) {
+	link := newCubicLink(t, mobileLink)
+	c := communeAcross(t, link, transport)
+	c.run()
+	eventually(t, "a connection", c.connected)
 	var disaster struct{ ID string }
 	c.must(c.box.page.ask(http.MethodPost, "reports/disaster", values{"began": time.Now()}, &disaster))
 	c.must(c.box.page.ask(http.MethodPut, "node/allowance", values{"limit_mb": 1024, "renewal_day": 1}, nil))
@@ -206,26 +200,11 @@ func (c *commune) probeReceipts(disaster string, arrived <-chan error) (saves, s
 
 // rsyncMonthPart sends only the files, to rsync's own server, which doesn't encrypt.
 func rsyncMonthPart(t *testing.T, papers map[string][]byte) monthPart {
-	link, from, to, config := newMobileLink(t), t.TempDir(), t.TempDir(), filepath.Join(t.TempDir(), "rsyncd.conf")
-	for name, content := range papers {
-		testkit.Check(t, os.WriteFile(filepath.Join(from, name), content, 0o600))
-	}
-	settings := []string{"reverse lookup = no", "[files]", "path = " + to, "read only = no", "uid = 0", "gid = 0", ""}
-	testkit.Check(t, os.WriteFile(config, []byte(strings.Join(settings, "\n")), 0o600))
-	words := append(link.B.Wrap(), "rsync", "--daemon", "--no-detach", "--log-file=/dev/null", "--config="+config)
-	server, err := start(exec.Command(words[0], words[1:]...), "")
-	testkit.Check(t, err)
-	defer server.kill()
-	eventually(t, "rsync's server", func() error {
-		conn, err := link.B.Dial(t.Context(), "tcp", "127.0.0.1:873")
-		if err != nil {
-			return err
-		}
-		return conn.Close()
-	})
-	words = append(link.A.Wrap(), "rsync", "-rz", "--fsync", from+"/", "rsync://"+link.B.Address+"/files")
-	took := timed(func() { toolOutput(t, "", words[0], words[1:]...) })
-	toolOutput(t, "", "diff", "-r", from, to)
+	link := newCubicLink(t, mobileLink)
+	rsync := newRsync(t, link, false)
+	rsync.prepare(workload{files: papers})
+	took := timed(func() { toolOutput(t, "", rsync.command[0], rsync.command[1:]...) })
+	rsync.verify()
 	t.Logf("%v and %.0f bytes", took, bytesOn(link))
 	return monthPart{linkBytes: bytesOn(link), took: took}
 }
