@@ -168,3 +168,8 @@ func (d *Daemon) MeasureNow() { d.heartbeats.SendNow() }
 
 // UplinkNode returns the node by which a province has joined the centre.
 func (d *Daemon) UplinkNode() *Daemon { return d.routing.uplink.Load() }
+
+// Reload reopens the node as its own parts do.
+func (d *Daemon) Reload(ctx context.Context, change func(dir string) error) error {
+	return d.reload(ctx, change)
+}

@@ -28,7 +28,7 @@ func (d *Daemon) lock() error {
 		return err // Checked first, so that locking creates no directory for a mistyped name.
 	}
 	if !d.isDirectoryKept() {
-		if err := d.awaitLock(); err != nil {
+		if err := d.awaitLock(d.opts.AwaitLock); err != nil {
 			return err
 		}
 		d.onRelease(d.unlock)
@@ -36,11 +36,14 @@ func (d *Daemon) lock() error {
 	return errors.Join(home.Finish(d.dir), refound.Finish(d.dir))
 }
 
-func (d *Daemon) awaitLock() (err error) {
-	d.unlock, err = Lock(d.dir)
-	for left := d.opts.AwaitLock; left > 0 && node.CodeOf(err) == node.Unavailable; left -= lockRetry {
+func (d *Daemon) awaitLock(patience time.Duration) error {
+	unlock, err := Lock(d.dir)
+	for left := patience; left > 0 && node.CodeOf(err) == node.Unavailable; left -= lockRetry {
 		<-time.After(lockRetry)
-		d.unlock, err = Lock(d.dir)
+		unlock, err = Lock(d.dir)
+	}
+	if err == nil {
+		d.unlock = unlock
 	}
 	return err
 }

@@ -217,7 +217,7 @@ func (d *Daemon) authorityParts() []part.Part {
 		d.accountsPart(),
 		d.desk.Part(),
 		d.handback.Part(),
-		d.webSettings(d.Reopen).Part(),
+		d.webSettings(d.reload).Part(),
 		d.addressServer().Part(),
 		d.revoker().Part(),
 		d.monitoring.Part(),

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"time"
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/home"
@@ -13,11 +14,24 @@ import (
 
 // Reopen makes Run close the node, call change to write to its directory, and open it again behind the same page.
 // Requests under way are answered first, new ones wait, and officers stay signed in. Reopen returns when the
-// closing begins. The directory stays locked throughout, so commands wait as the page does.
+// closing begins. The directory is unlocked while change runs, so that it can open the store.
 //
 // If the change fails, or the node doesn't open with it, node.json is put back and the node goes on as before. The
 // log says why.
 func (d *Daemon) Reopen(ctx context.Context, change func(dir string) error) error {
+	return d.reload(ctx, func(dir string) error {
+		unlock := d.unlock
+		d.unlock = func() error { return nil }
+		err := unlock()
+		if err == nil {
+			err = change(dir)
+		}
+		return errors.Join(err, d.awaitLock(time.Minute)) // A command may have taken the directory meanwhile.
+	})
+}
+
+// reload is like Reopen, but the directory stays locked throughout, so commands wait as the page does.
+func (d *Daemon) reload(ctx context.Context, change func(dir string) error) error {
 	ctx, stop := context.WithTimeout(ctx, shutdownTimeout)
 	defer stop()
 	select {

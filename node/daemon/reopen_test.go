@@ -42,6 +42,16 @@ func TestReopen(t *testing.T) {
 	}()
 	officer := signIn(t, d)
 	control := testkit.Must(daemon.Running(dir))
+	locked := make(chan error, 1)
+	testkit.Check(t, d.Reopen(t.Context(), func(dir string) error { // Another program's change may open the directory.
+		unlock, err := daemon.Lock(dir)
+		if locked <- err; err != nil {
+			return err
+		}
+		return unlock()
+	}))
+	testkit.Check(t, <-locked)
+	officer.ask("GET", "node", nil)
 	closed := make(chan struct{}, 1)
 	rename := func(name string, then error) func(string) error {
 		return func(dir string) error {
@@ -68,7 +78,7 @@ func TestReopen(t *testing.T) {
 			t.Fatal(err)
 		}
 		t.Cleanup(func() { early.Close() })
-		if err := d.Reopen(t.Context(), rename(step.name, step.then)); err != nil {
+		if err := d.Reload(t.Context(), rename(step.name, step.then)); err != nil {
 			t.Fatal(err)
 		}
 		<-closed

@@ -54,7 +54,7 @@ func (d *Daemon) journalServer() backupjournal.Server {
 			return d.signer.Repeat(ctx, scope, cuts)
 		},
 		BeginEpoch: func() error { return d.cluster.BeginEpoch(d.sharedItems()) },
-		Reopen:     func(ctx context.Context) error { return d.Reopen(ctx, func(string) error { return nil }) },
+		Reopen:     func(ctx context.Context) error { return d.reload(ctx, func(string) error { return nil }) },
 	}
 }
 

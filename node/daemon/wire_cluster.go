@@ -47,7 +47,7 @@ func (d *Daemon) makeCluster() {
 		Dir: d.dir, Program: d.opts.Program, Self: d.self, Store: d.store, Engine: d.engine,
 		Sealer: home.RaftSealer{Keys: d.ring.Keys()}, Now: d.opts.Now, Clock: d.opts.clock, Log: d.opts.Log,
 		Raft: d.currentHub, Replica: d.currentReplica, Health: d.currentHealth,
-		RevokedAtMS: d.checkpoints.RevokedAtMS, Reopen: d.Reopen, AddToReport: d.addToMemberReport,
+		RevokedAtMS: d.checkpoints.RevokedAtMS, Reopen: d.reload, AddToReport: d.addToMemberReport,
 		Handlers: map[string]cluster.Handler{
 			authority.TopicSign: func(ctx context.Context, request []byte) ([]byte, error) {
 				return d.signer.Countersign(ctx, request)

@@ -80,7 +80,7 @@ func (d *Daemon) reopenWhenIdle(ctx context.Context) error {
 	if err := ctx.Err(); err != nil {
 		return err
 	}
-	return d.Reopen(ctx, func(string) error { return nil })
+	return d.reload(ctx, func(string) error { return nil })
 }
 
 // definitionsPart lets a province define its own registers and send them to its offices. It must be listed after

@@ -55,7 +55,7 @@ func (d *Daemon) inviter() *officejoin.Inviter {
 			Dir: d.dir, Self: d.self, Records: d.engine, Digits: d.numbers, Audit: d.acts().Note,
 			Revoked: func(id crdt.Device) bool { return d.checkpoints.IsRevoked(id) || d.blocks.IsBlocked(id) },
 			Sheet:   d.officeSheet.Current, Credentials: d.credentialsForNewcomer,
-			Network: d.opts.Network, SyncAddress: func() string { return d.host.Addr() }, Reopen: d.Reopen,
+			Network: d.opts.Network, SyncAddress: func() string { return d.host.Addr() }, Reopen: d.reload,
 			Export: func(ctx context.Context, r usbdrive.Request) (api.StickSwapped, error) {
 				return d.usb.Export(ctx, r)
 			},

@@ -79,7 +79,7 @@ func (d *Daemon) checkReopens() error {
 
 // convertRunning makes a running node a protected one while it reopens. Its successor reports a failure on the page.
 func (d *Daemon) convertRunning(ctx context.Context, c protection.Conversion) error {
-	return d.Reopen(ctx, func(dir string) error {
+	return d.reload(ctx, func(dir string) error {
 		d.opts.convertError = convert(context.Background(), dir, d.opts, c)
 		if d.opts.convertError != nil {
 			d.opts.Log.Error("the node can't be protected", "error", d.opts.convertError)

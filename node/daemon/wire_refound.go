@@ -11,7 +11,7 @@ import (
 
 func (d *Daemon) refoundingPart() part.Part {
 	return refound.New(refound.Config{
-		Dir: d.dir, Self: d.self, Ring: d.ring, IsMarked: d.vault.IsMarked, Reopen: d.Reopen, Audit: d.acts().Note,
+		Dir: d.dir, Self: d.self, Ring: d.ring, IsMarked: d.vault.IsMarked, Reopen: d.reload, Audit: d.acts().Note,
 		OfficeSheet: d.officeSheet.Current, Administrator: d.administrator, Notify: d.noticeBoard().Post,
 		Connected: func(device crdt.Device) bool {
 			return slices.ContainsFunc(d.replica.Peers(), func(p replica.State) bool {
