@@ -132,6 +132,9 @@ func TestContradictingStepsAreAskedAbout(t *testing.T) {
 		"approve and return": {
 			workIn("tasks", "approval"), step("approve", nil), step("return", values{"LyDo": "Chưa đạt"}),
 		},
+		"a typed hour before the signature": {
+			submitted, after(time.Hour, sign), after(time.Hour, step("hand-over", values{"NgayKetThucXuLy": in(0)})),
+		},
 		"a typed day against another": {
 			held, after(2*day, finish), after(2*day, step("finish", values{"NgayKetThucXuLy": in(day)})),
 		},

@@ -173,11 +173,18 @@ func (r Record) oneSignature(a, b *event) (kept *event, clash bool) {
 	return b, false
 }
 
+// dialogTime is how long before its save the time that a dialog has proposed may lie.
+const dialogTime = 15 * time.Minute
+
 // earlierDate keeps the earlier trusted time of something that two steps have dated. A day that an officer typed is
-// her statement, and contradicts another day.
+// her statement, and contradicts another day. Nor may a typed hour move an ending that the other step has recorded.
 func (r Record) earlierDate(name string, a, b *event) (kept *event, clash bool) {
 	day := func(ms int64) string { return time.UnixMilli(ms).In(r.Collection.Zone()).Format(time.DateOnly) }
 	isTyped := func(e *event, ms int64) bool { return day(ms) != day(savetime.OfWrite(e.save).MS) }
+	movesBack := func(e *event, ms, other int64) bool {
+		return ms < min(other, savetime.OfWrite(e.save).MS)-dialogTime.Milliseconds()
+	}
+	isEnding := r.Collection.KPI != nil && name == r.Collection.KPI.Resolved
 	x, hasX := r.value(name, a.writes[name]).(int64)
 	y, hasY := r.value(name, b.writes[name]).(int64)
 	switch {
@@ -186,6 +193,8 @@ func (r Record) earlierDate(name string, a, b *event) (kept *event, clash bool) 
 	case a.doubted != b.doubted && !isTyped(a, x) && !isTyped(b, y):
 		return slices.MinFunc([]*event{a, b}, byTime), false
 	case day(x) != day(y) && (isTyped(a, x) || isTyped(b, y)):
+		return nil, true
+	case isEnding && (movesBack(a, x, y) || movesBack(b, y, x)):
 		return nil, true
 	case x <= y:
 		return a, false
