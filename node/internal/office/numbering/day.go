@@ -33,7 +33,8 @@ func (s *Service) trustedRequest(asked engine.CellView, own clock.Status) (time.
 		if ms, ok := request.Value.(int64); ok && request.Shown && !request.Uncertain {
 			at := time.UnixMilli(ms)
 			isFresh := own.Peer != nil && own.Peer.Time.Sub(at).Abs() <= clock.Tolerance
-			return at, own.Held() || isFresh || s.dayOf(at) == s.dayOf(own.Now)
+			isAhead := own.Peer != nil && at.Sub(own.Peer.Time) > clock.Tolerance
+			return at, own.Held() && !isAhead || isFresh || s.dayOf(at) == s.dayOf(own.Now)
 		}
 	}
 	return time.Time{}, false

@@ -114,3 +114,12 @@ func TestContradictedHolderTakesNoOtherDayFromWorkDoneApart(t *testing.T) {
 	box.wantIssued(apart, nil, nil)
 	box.wantIssued(connected, "42/QĐ-UBND", "2030-12-23")
 }
+
+func TestHolderInDoubtTakesNoDayThatItsProvinceHasNotReached(t *testing.T) {
+	box, pc := holderWithADeadBattery(t, weekend)
+	box.cfg.Clock.Hear(clock.Peer{Device: "province", IsServer: true, Time: pc.Now()})
+	pc.Advance(weekend)
+	id := pc.issue("QĐ")
+	pc.meet(box)
+	box.wantIssued(id, nil, nil)
+}
