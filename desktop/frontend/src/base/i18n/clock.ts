@@ -10,7 +10,7 @@ export const clockVi = {
   differs_from_peer: 'Ngày giờ ở máy này khác với ở {{peer}}.',
   differs_from_offices: 'Ngày giờ ở máy chủ này khác với phần lớn các đơn vị vừa liên lạc ({{offices}} đơn vị).',
   foreignZone:
-    'Máy này không đặt múi giờ Việt Nam, nên giờ có thể lệch. Nên chọn múi giờ UTC+07:00 rồi xem lại đồng hồ của máy.',
+    'Máy này không đặt múi giờ Việt Nam, nên giờ có thể lệch. Hãy trả lời trước, rồi chọn múi giờ UTC+07:00.',
   why: 'Số phiếu và hạn xử lý sẽ tính theo ngày bạn chọn. Hãy xem điện thoại rồi trả lời.',
   yes: 'Đúng, bây giờ là {{time}}',
   no: 'Không, bây giờ là {{time}}',
@@ -45,7 +45,7 @@ export const clockEn: typeof clockVi = {
   differs_from_peer: 'The time on this machine differs from that on {{peer}}.',
   differs_from_offices: 'This server’s time differs from that of most offices that were in touch lately ({{offices}}).',
   foreignZone:
-    'This machine’s time zone isn’t Vietnam’s, so its time may be off. Choose UTC+07:00, and then check its clock.',
+    'This machine’s time zone isn’t Vietnam’s, so its time may be off. Answer first, and then choose UTC+07:00.',
   why: 'Numbers on slips and due dates will follow from the date that you give. Look at your phone before you answer.',
   yes: 'Yes, it is {{time}}',
   no: 'No, it is {{time}}',
