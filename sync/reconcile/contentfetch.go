@@ -73,7 +73,7 @@ func (s *Session) takeChunk(m *chunk) {
 	}
 	r := &c.wanted[0]
 	if r.declined {
-		s.afterPiece(m)
+		s.afterPiece(m, false)
 		return
 	}
 	s.question(Append{Hash: m.Hash, Offset: m.Offset, Total: m.Total, Bytes: m.Bytes}, func() {
@@ -81,15 +81,18 @@ func (s *Session) takeChunk(m *chunk) {
 		if r.declined = s.no != nil; r.declined && s.no.Code != Unavailable && !r.resumed {
 			c.except[m.Hash] = true
 		}
-		s.notePiece()
-		s.afterPiece(m)
+		cannotStore := r.declined && s.no.Code == Unavailable
+		if s.notePiece(); cannotStore { // The other files would most likely be sent in vain too.
+			c.recent = nil
+		}
+		s.afterPiece(m, cannotStore)
 	})
 }
 
 // afterPiece ends or continues the oldest request, and stops those that are no longer wanted.
-func (s *Session) afterPiece(m *chunk) {
+func (s *Session) afterPiece(m *chunk, stopAll bool) {
 	c := &s.content
-	r, halt := &c.wanted[0], c.paused || s.overBudget()
+	r, halt := &c.wanted[0], stopAll || c.paused || s.overBudget()
 	switch r.Have += uint64(len(m.Bytes)); {
 	case r.Have == m.Total, !c.streams && (halt || r.declined):
 		c.endRequest()

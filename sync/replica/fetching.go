@@ -48,7 +48,10 @@ type claim struct {
 	by      *drive
 	at      time.Time
 	queued  bool // it waits behind another attachment
-	resumed bool // some of it came another way, so the peer isn't blamed for a wrong hash
+	fromHub bool
+	// takenFrom is the hub's session in whose queue it waited. That gets it back if this peer sends nothing.
+	takenFrom *drive
+	resumed   bool // some of it came another way, so the peer isn't blamed for a wrong hash
 }
 
 type spoilt struct {
@@ -79,6 +82,9 @@ func (f *fetching) drop(d *drive, keep ...[32]byte) {
 	for hash, c := range f.by {
 		if c.by == d && !slices.Contains(keep, hash) {
 			delete(f.by, hash)
+			if _, runs := f.drives[c.takenFrom]; runs {
+				f.by[hash] = claim{by: c.takenFrom, at: c.at, queued: true, fromHub: true, resumed: c.resumed}
+			}
 			f.wake(d)
 		}
 	}
@@ -110,6 +116,7 @@ func (f *fetching) claim(d *drive, files Files, a reconcile.Seek) (*reconcile.Co
 		case expired && c.by == nil:
 			delete(f.by, hash)
 		case expired, c.by == d:
+		case c.queued && c.fromHub && !d.withHub: // The hub may lack it, and says so only after all that comes before.
 		case c.by == nil:
 			except[hash], paused = true, paused+1
 		default:
@@ -126,7 +133,11 @@ func (f *fetching) claim(d *drive, files Files, a reconcile.Seek) (*reconcile.Co
 	}
 	wanted, err := files.Lacks(a.Scopes, except)
 	if err == nil && wanted != nil {
-		f.by[wanted.Hash] = claim{by: d, at: now, queued: len(a.Coming) > 0, resumed: wanted.Have > 0}
+		c := claim{by: d, at: now, queued: len(a.Coming) > 0, fromHub: d.withHub, resumed: wanted.Have > 0}
+		if before := f.by[wanted.Hash]; before.queued && before.fromHub && !d.withHub {
+			c.takenFrom = before.by
+		}
+		f.by[wanted.Hash] = c
 	}
 	return wanted, err
 }
@@ -171,7 +182,9 @@ func (f *fetching) renew(d *drive, arriving [32]byte) {
 	now := d.r.cfg.Now()
 	for hash, c := range f.by {
 		if c.by == d {
-			c.at, c.queued = now, c.queued && hash != arriving
+			if c.at = now; hash == arriving {
+				c.queued, c.takenFrom = false, nil
+			}
 			f.by[hash] = c
 		}
 	}
@@ -226,7 +239,6 @@ func (d *drive) content(a reconcile.Action) {
 			d.s.Declined(refusal)
 			return
 		}
-		d.fetched += uint64(len(a.Bytes))
 		d.answer(err, d.s.Kept)
 	}
 }

@@ -53,9 +53,10 @@ type drive struct {
 	wrote     chan struct{}
 	unwritten chan error // why writing has ended
 
-	more    chan struct{} // signals that there may be new attachments to fetch
-	watch   watch
-	fetched uint64 // bytes of attachments stored
+	more     chan struct{} // signals that there may be new attachments to fetch
+	watch    watch
+	received uint64 // bytes of frames
+	withHub  bool   // the peer is a hub
 
 	alone             bool             // a bundle is being written or read
 	entries, receipts int              // stored
@@ -136,7 +137,7 @@ func (r *Replica) session(ctx context.Context, p *peer, conn Conn) (err error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	err = d.loop(ctx)
-	if d.s.Flow().Delivered+d.fetched >= workingBytes && !errors.As(err, new(*reconcile.Refusal)) {
+	if d.s.Flow().Delivered+d.received >= workingBytes && !errors.As(err, new(*reconcile.Refusal)) {
 		p.worked()
 	}
 	return err
@@ -220,10 +221,11 @@ func (d *drive) loop(ctx context.Context) error {
 		select {
 		case frame := <-d.frames:
 			d.spoke = true
+			d.received += uint64(len(frame))
 			d.watch.heard()
 			d.s.Receive(frame, len(d.frames) > 0)
-			if _, ok := d.s.Peer(); ok && !known {
-				known = true
+			if peer, ok := d.s.Peer(); ok && !known {
+				known, d.withHub = true, peer.Role == identity.RoleHub
 				d.moreContent()
 				limit.Stop()
 				d.r.noteHeld(d.p, d.s.Memory())

@@ -16,6 +16,7 @@ const (
 
 	// A connection is silent if no frame came in silentLooks looks, although the peer owes one.
 	silentLooks    = 5
+	recheckLooks   = 20 // A busy peer may answer one check, and lose its link afterwards.
 	silentPatience = 30 * time.Second
 
 	// It is clogged if more than cloggedBytes are in flight, and would take cloggedLooks looks at the present rate.
@@ -47,13 +48,18 @@ func (w *watch) next(s *reconcile.Session) <-chan time.Time {
 
 // heard notes a frame from the peer.
 func (w *watch) heard() {
-	if w.silent = 0; w.callOff != nil {
+	w.silent = 0
+	w.endCheck()
+}
+
+func (w *watch) endCheck() {
+	if w.callOff != nil {
 		w.callOff()
 		w.callOff = nil
 	}
 }
 
-// lookAtConnection starts a check if the connection is clogged, and once in each silence.
+// lookAtConnection starts a check if the connection is clogged or silent.
 func (d *drive) lookAtConnection(ctx context.Context) {
 	w, flow := &d.watch, d.s.Flow()
 	if w.due = nil; !flow.Awaits {
@@ -62,7 +68,8 @@ func (d *drive) lookAtConnection(ctx context.Context) {
 	w.silent++
 	waiting := min(flow.InFlight, w.before.InFlight)
 	switch {
-	case w.silent == silentLooks:
+	case w.silent%recheckLooks == silentLooks:
+		w.endCheck()
 		ctx, w.callOff = context.WithCancel(ctx)
 		w.checks.Go(func() { d.r.cfg.Check(ctx, d.p.PeerKey, silentPatience) })
 	case waiting > cloggedBytes && uint64(waiting) > cloggedLooks*(flow.Delivered-w.before.Delivered):

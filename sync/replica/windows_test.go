@@ -82,3 +82,23 @@ func TestQueuedFilesStayWithTheirSessionButYieldToADrive(t *testing.T) {
 		t.Error("a drive should take over exactly the files that haven't begun")
 	}
 }
+
+func TestAnOfficesMachineTakesOverAFileThatWaitsAtTheHub(t *testing.T) {
+	f, r := newFetching(), &Replica{cfg: Config{Now: func() time.Time { return time.Unix(0, 0) }}}
+	hub, otherHub, pc := &drive{r: r, withHub: true}, &drive{r: r, withHub: true}, &drive{r: r}
+	for i, c := range []struct {
+		by     *drive
+		coming [][32]byte
+		want   byte
+	}{{hub, nil, 0}, {hub, [][32]byte{{0}}, 1}, {otherHub, nil, 2}, {pc, nil, 1}} {
+		seek := reconcile.Seek{Except: map[[32]byte]bool{{0}: c.coming != nil}, Coming: c.coming}
+		if got, err := f.claim(c.by, wantingMany{}, seek); err != nil || got.Hash[0] != c.want {
+			t.Fatalf("claim %d got %v, %v", i, got, err)
+		}
+	}
+	f.join(hub)
+	f.leave(pc)
+	if err := f.append(hub, wanting{}, reconcile.Append{Hash: [32]byte{1}, Total: 2, Bytes: []byte{0}}); err != nil {
+		t.Errorf("the hub didn't get back what the machine lacks: %v", err)
+	}
+}

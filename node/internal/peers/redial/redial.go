@@ -12,10 +12,8 @@ import (
 	"net"
 	"slices"
 	"sync"
-	"syscall"
 	"time"
 
-	"github.com/vungxa/vungxa/internal/oserr"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/sync/link"
 )
@@ -86,8 +84,8 @@ func (p *Pacer) Unanswered(peer ed25519.PublicKey, err error) time.Duration {
 	if p == nil || errors.Is(err, link.ErrRefused) { // A refusal is an answer, and costs a whole handshake.
 		return 0
 	}
-	cost := callBytes
-	if !p.cfg.IsServer(peer) || oserr.Is(err, syscall.ENETUNREACH) {
+	cost := costOf(err)
+	if !p.cfg.IsServer(peer) {
 		cost = 0
 	}
 	if !p.spend(float64(cost), spareBytes) {

@@ -11,6 +11,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/internal/peers/carrier"
+	"github.com/vungxa/vungxa/node/internal/peers/redial"
 	"github.com/vungxa/vungxa/node/internal/peers/webport"
 	"github.com/vungxa/vungxa/sync/link"
 	"github.com/vungxa/vungxa/sync/replica"
@@ -129,7 +130,7 @@ func (f fast) Dial(ctx context.Context, address string, peer ed25519.PublicKey) 
 	f.router.mu.Lock()
 	defer f.router.mu.Unlock()
 	f.router.failedRounds[server] = round.failed
-	return nil, errors.Join(errs...)
+	return nil, redial.JoinAttempts(errs)
 }
 
 func (f fast) dialWay(ctx context.Context, way Way, peer ed25519.PublicKey, patient bool) (replica.Conn, error) {
