@@ -13,6 +13,8 @@ type request struct {
 	resumed  bool // some of it was here before
 	declined bool // the driver has refused a piece, so those that follow are dropped
 	stopped  bool // the peer was told to stop
+
+	examined, askedEarly bool // for the piece that is arriving; see askEarly
 }
 
 // requestsAllowed returns how many attachments may be asked for at once. Their sizes aren't known, so each is taken
@@ -61,6 +63,28 @@ func (s *Session) Sought(wanted *Content) {
 	s.say(get{Kind: kindGet, Hash: wanted.Hash, Offset: wanted.Have})
 }
 
+// askEarly asks a peer that doesn't stream for the next piece once half of one has arrived, so that a slow link isn't
+// idle for the request's round trip. Every release takes a request once it has begun to answer the one before.
+func (s *Session) askEarly(arriving Staged) {
+	c := &s.content
+	if c.streams || len(c.wanted) == 0 || c.wanted[0].examined || arriving.Total > uint64(len(arriving.Bytes))+MaxChunk/2 {
+		return
+	}
+	r := &c.wanted[0]
+	r.examined = true
+	padded := make([]byte, arriving.Total) // A piece's content comes last, so its other fields can be read already.
+	copy(padded, arriving.Bytes)
+	decoded, refusal := decode(padded)
+	m, isChunk := decoded.(*chunk)
+	if refusal != nil || !isChunk {
+		return // It is judged when it is complete.
+	}
+	if end := r.Have + uint64(len(m.Bytes)); end < m.Total && !r.declined && !c.paused && !s.overBudget() {
+		r.askedEarly = true
+		s.say(get{Kind: kindGet, Hash: r.Hash, Offset: end})
+	}
+}
+
 func (s *Session) takeChunk(m *chunk) {
 	if s.alone != nil {
 		s.alone.takeChunk(m)
@@ -93,7 +117,11 @@ func (s *Session) takeChunk(m *chunk) {
 func (s *Session) afterPiece(m *chunk, stopAll bool) {
 	c := &s.content
 	r, halt := &c.wanted[0], stopAll || c.paused || s.overBudget()
+	askedEarly := r.askedEarly
+	r.examined, r.askedEarly = false, false
 	switch r.Have += uint64(len(m.Bytes)); {
+	case askedEarly:
+		return
 	case r.Have == m.Total, !c.streams && (halt || r.declined):
 		c.endRequest()
 	case !c.streams:

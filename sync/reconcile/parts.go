@@ -34,6 +34,9 @@ func (s *Session) takePart(lane int, b []byte, size int) {
 		s.in.other = true
 	}
 	if uint64(len(in.Bytes)) < in.Total {
+		if lane == laneContent {
+			s.askEarly(in.Staged)
+		}
 		return
 	}
 	whole := in.Staged

@@ -199,3 +199,11 @@ func TestAPeerThatDoesNotStreamGetsAPieceInEachRoundTrip(t *testing.T) {
 	addPictures(l.sender, l.receiver, pieces*reconcile.MaxChunk)
 	l.wantRoundTrips(l.until(l.filesArrived), pieces*reconcile.MaxChunk, pieces+0.1)
 }
+
+func TestAPeerThatDoesNotStreamStillFillsASlowLink(t *testing.T) {
+	const bytes = 10 * reconcile.MaxChunk
+	l := newSimulatedLink(t, 40e3, testRoundTrip)
+	withoutStreams(t, l.sender)
+	addPictures(l.sender, l.receiver, bytes)
+	l.wantRoundTrips(l.until(l.filesArrived), bytes, 1)
+}
