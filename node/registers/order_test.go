@@ -98,6 +98,7 @@ func TestCompatibleStepsAreAllKeptInTheWorkflowsOrder(t *testing.T) {
 		"papers come and withdraw":  {waiting, papersCame, withdraw, "7", "papers-missing papers-came withdraw"},
 		"both ask, one gets papers": {received, askPapers, both(askPapers, papersCame), "4", "papers-missing papers-came"},
 		"a mistake that was undone": {received, both(withdraw, (*record).undo), finish, "9", "finish"},
+		"one takes her own back":    {submitted, both(sign, (*record).undo), sign, "9", "submit sign"},
 		"start in the form":         {received, form(values{"TrangThaiHoSo": "4"}), finish, "9", "finish"},
 		"a petition":                {workIn("petitions", "received"), accept, resolve, "resolved", "accept resolve"},
 		"a task":                    {workIn("tasks", "new"), accept, approve, "done", "accept approve"},
@@ -128,12 +129,11 @@ func TestContradictingStepsAreAskedAbout(t *testing.T) {
 		"two signed documents":        {draft, sign, both(reword, sign)},
 		"two numbers":                 {signedDocument, issue, issueOther},
 		"hand over what is reopened":  {dossierAfter(both(submit, by(chairman, sign))), rename, handOver},
-		"only one takes the end back": {held, both(finish, (*record).undo), finish},
 		"approve and return": {
 			workIn("tasks", "approval"), step("approve", nil), step("return", values{"LyDo": "Chưa đạt"}),
 		},
 		"a typed hour before the signature": {
-			submitted, after(time.Hour, sign), after(time.Hour, step("hand-over", values{"NgayKetThucXuLy": in(0)})),
+			submitted, after(time.Hour, sign), after(time.Hour, step("finish", values{"NgayKetThucXuLy": in(0)})),
 		},
 		"a typed day against another": {
 			held, after(2*day, finish), after(2*day, step("finish", values{"NgayKetThucXuLy": in(day)})),
@@ -298,6 +298,10 @@ func TestTheCitizenReadsAStatusOnWhichBothSidesAgree(t *testing.T) {
 	r.citizenReads(lookup.HandedOver)
 
 	r = submitted(t)
+	apart(r, sign, both(sendBack, both(submit, sign)))
+	r.citizenReads(lookup.Ready)
+
+	r = submitted(t)
 	apart(r, sign, sendBack)
 	r.citizenReads(lookup.InProgress)
 }
@@ -366,4 +370,24 @@ func TestATimelySubmissionCountsWhateverAnotherMachineDid(t *testing.T) {
 		c.then(r, chairman)
 		testkit.Equal(t, name, turns.DelayedBy(r.c, r.view().Values), turns.Leaders)
 	}
+}
+
+func TestAHandOverNeitherMovesNorRetypesASignaturesDate(t *testing.T) {
+	onPaper := values{"NgayKetThucXuLy": in(day)}
+	for _, pair := range [][2]action{{step("sign", onPaper), handOver}, {sign, step("hand-over", onPaper)}} {
+		r := submitted(t)
+		_, signed, _ := apart(r, after(5*day, pair[0]), pair[1])
+		r.asks(false)
+		r.has(values{"TrangThaiHoSo": "10", "NgayKetThucXuLy": signed["NgayKetThucXuLy"]})
+	}
+}
+
+func TestAStepOutlastsTheSameOneThatWasTakenBackElsewhere(t *testing.T) {
+	r := finished(t)
+	_, _, handed := apart(r, both(handOver, (*record).undo), handOver)
+	testkit.Equal(t, "the dossier", r.decided(), handed)
+	r.undo(deputy)
+	r.asks(false)
+	r.has(values{"TrangThaiHoSo": "9", "NgayTra": nil})
+	r.stepsAre("finish")
 }

@@ -239,7 +239,7 @@ func (r Record) repeatsAmong(events []*event) map[*event]*event {
 }
 
 // withoutTakenBack leaves out the steps that were taken back, with their repeats and the saves that took them back.
-// A step stays if the officer who took it back didn't know that another machine had taken it too.
+// A repeat stays if the officer who took the step back didn't know of it.
 func withoutTakenBack(events []*event, originals map[*event]*event) []*event {
 	left := slices.Clone(events)
 	for _, back := range events {
@@ -250,11 +250,9 @@ func withoutTakenBack(events []*event, originals map[*event]*event) []*event {
 			if target.Back || target.N != back.Of || target.Move != back.Move || !back.sees(target) {
 				continue
 			}
-			isRival := func(e *event) bool { return e.move.ID == target.move.ID && concurrent(e, back) }
-			if !slices.ContainsFunc(left, isRival) {
-				first := cmp.Or(originals[target], target)
-				left = slices.DeleteFunc(left, func(e *event) bool { return e == back || cmp.Or(originals[e], e) == first })
-			}
+			first := cmp.Or(originals[target], target)
+			isUndone := func(e *event) bool { return e == back || cmp.Or(originals[e], e) == first && back.sees(e) }
+			left = slices.DeleteFunc(left, isUndone)
 			break
 		}
 	}

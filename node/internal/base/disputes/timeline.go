@@ -44,12 +44,14 @@ func (r Record) Timeline() (t Timeline) {
 		return t.Lost[e.save.Pos()] || e.line == "" && e.status == ""
 	})
 	originals := r.repeatsAmong(all)
+	standing := withoutTakenBack(all, originals)
+	maps.DeleteFunc(originals, func(e, _ *event) bool { return slices.Contains(standing, e) })
+	maps.Copy(originals, r.repeatsAmong(standing)) // The first of them may have been taken back.
 	for e, first := range originals {
 		if !e.Back && (first.line != "" && first.line != e.line || e.line == "") { // The list of steps keeps one line.
 			t.Repeated[e.save.Pos()] = e.line
 		}
 	}
-	standing := withoutTakenBack(all, originals)
 	order := r.orderOf(standing)
 	for _, e := range order {
 		t.Order = append(t.Order, e.line)

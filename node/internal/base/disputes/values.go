@@ -176,26 +176,25 @@ func (r Record) oneSignature(a, b *event) (kept *event, clash bool) {
 // dialogTime is how long before its save the time that a dialog has proposed may lie.
 const dialogTime = 15 * time.Minute
 
-// earlierDate keeps the earlier trusted time of something that two steps have dated. A day that an officer typed is
-// her statement, and contradicts another day. Nor may a typed hour move an ending that the other step has recorded.
+// earlierDate keeps the earlier trusted time of something that two steps have dated. A time that an officer typed is
+// her statement instead. A later step of the workflow can't move it or state another, as on one machine. Between two
+// steps to the same status, it contradicts another day, and another hour of ending.
 func (r Record) earlierDate(name string, a, b *event) (kept *event, clash bool) {
-	day := func(ms int64) string { return time.UnixMilli(ms).In(r.Collection.Zone()).Format(time.DateOnly) }
-	isTyped := func(e *event, ms int64) bool { return day(ms) != day(savetime.OfWrite(e.save).MS) }
-	movesBack := func(e *event, ms, other int64) bool {
-		return ms < min(other, savetime.OfWrite(e.save).MS)-dialogTime.Milliseconds()
-	}
-	isEnding := r.Collection.KPI != nil && name == r.Collection.KPI.Resolved
 	x, hasX := r.value(name, a.writes[name]).(int64)
 	y, hasY := r.value(name, b.writes[name]).(int64)
+	isApart := func(x, y int64) bool { return max(x-y, y-x) > dialogTime.Milliseconds() }
+	day := func(ms int64) string { return time.UnixMilli(ms).In(r.Collection.Zone()).Format(time.DateOnly) }
+	isTyped := isApart(x, savetime.OfWrite(a.save).MS) || isApart(y, savetime.OfWrite(b.save).MS)
+	isEnding := r.Collection.KPI != nil && name == r.Collection.KPI.Resolved
 	switch {
 	case !hasX || !hasY:
 		return nil, true
-	case a.doubted != b.doubted && !isTyped(a, x) && !isTyped(b, y):
+	case isTyped && a.move.To != b.move.To:
+		return a, false
+	case isTyped && (day(x) != day(y) || isEnding && isApart(x, y)):
+		return nil, true
+	case !isTyped && a.doubted != b.doubted:
 		return slices.MinFunc([]*event{a, b}, byTime), false
-	case day(x) != day(y) && (isTyped(a, x) || isTyped(b, y)):
-		return nil, true
-	case isEnding && (movesBack(a, x, y) || movesBack(b, y, x)):
-		return nil, true
 	case x <= y:
 		return a, false
 	}

@@ -113,15 +113,16 @@ func Standing(c *schema.Collection, v *engine.View) (steps []Step) {
 	if !ok {
 		return nil
 	}
-	repeats := Parse(slices.Collect(maps.Values(v.Timeline.Repeated)))
+	order, repeats := Parse(v.Timeline.Order), Parse(slices.Collect(maps.Values(v.Timeline.Repeated)))
 	for _, line := range lines(f, v) {
 		if step, ok := parse(line); ok && step.Back {
-			steps = slices.DeleteFunc(steps, step.takesBack)
+			// Another machine's step may have the same number, and still stand.
+			isUndone := func(s Step) bool { return step.takesBack(s) && !slices.ContainsFunc(order, s.Is) }
+			steps = slices.DeleteFunc(steps, isUndone)
 		} else if ok && !slices.ContainsFunc(repeats, step.Is) {
 			steps = append(steps, step)
 		}
 	}
-	order := Parse(v.Timeline.Order)
 	slices.SortStableFunc(steps, func(a, b Step) int {
 		return cmp.Compare(slices.IndexFunc(order, a.Is), slices.IndexFunc(order, b.Is))
 	})

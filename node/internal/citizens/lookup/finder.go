@@ -84,7 +84,8 @@ func sidesShareStatus(c *schema.Collection, dossier *engine.View) bool {
 	}
 	return !slices.ContainsFunc(dispute.Sides, func(side disputes.Side) bool {
 		status, changes := side.Values[c.StatusField]
-		otherText := side.Values[c.SignatureField()] != dispute.Sides[0].Values[c.SignatureField()]
+		signed := fields.Text(c.SignatureField()).Get(side.Values)
+		otherText := signed != "" && len(c.Differing(signed, dossier.Values)) > 0
 		return changes && status != dossier.Values[c.StatusField] || otherText && !c.IsFinal(dossier.Values)
 	})
 }
