@@ -92,7 +92,7 @@ func (r Record) Find(values map[string]any, flags []schema.Flag) (found []Disput
 	if key := r.disputedFee(); key != "" {
 		found = append(found, Dispute{Kind: Fee, Fields: []string{key}, key: key})
 	}
-	found = append(found, r.disputedRefunds()...)
+	found = append(found, r.disputedRefunds(values)...)
 	for _, flag := range r.Collection.Violations(values, flags) {
 		kind := Check
 		if slices.ContainsFunc(flags, func(shown schema.Flag) bool { return shown.Check == flag.Check }) {

@@ -18,6 +18,7 @@ type Booking struct {
 	Amount  int64  `json:"amount,omitempty"`  // in đồng; negative for a refund, positive if that is paid in again
 	Cancels string `json:"cancels,omitempty"` // the ID of a booking that was a mistake
 	Choice  bool   `json:"choice,omitempty"`  // its save settles a disputed fee
+	Paid    int64  `json:"paid,omitempty"`    // the payment that its officer saw
 }
 
 // Fields returns the names of a register's list of refunds, and of the time of the last one. Both are empty if the
@@ -55,7 +56,7 @@ func (b Book) Append(c *schema.Collection, change map[string]any, booking Bookin
 		return node.Errorf(node.Conflict, "Mục này không ghi thêm được khoản hoàn tiền nào.",
 			"no further refund can be booked for this record")
 	}
-	booking.ID = rand.Text()[:12]
+	booking.ID, booking.Paid = rand.Text()[:12], b.Paid
 	var lines []string
 	for _, one := range append(slices.Clone(b.bookings), booking) {
 		line, err := json.Marshal(one)
@@ -68,6 +69,32 @@ func (b Book) Append(c *schema.Collection, change map[string]any, booking Bookin
 		change[last] = booking.AtMS
 	}
 	return nil
+}
+
+// FellAfterRefund reports whether a record's payment is lower than it was when the last of its refunds was booked. One
+// machine refuses that, because the same money may then have left the cash twice.
+func FellAfterRefund(c *schema.Collection, values map[string]any) bool {
+	list, _ := Fields(c)
+	all := Parse(values[list])
+	if refunded(all) <= 0 {
+		return false
+	}
+	paid, _ := values[c.Fee.Amount].(int64)
+	if values[c.Fee.Paid] == nil {
+		paid = 0
+	}
+	last := all[len(all)-1]
+	return !last.Choice && paid < last.Paid
+}
+
+// refunded returns how much some bookings have given back of the payment that stands.
+func refunded(all []Booking) (sum int64) {
+	for _, b := range all {
+		if !b.Choice && !slices.ContainsFunc(all, func(other Booking) bool { return other.Cancels == b.ID }) {
+			sum -= b.Amount
+		}
+	}
+	return sum
 }
 
 // Diverge reports whether each of two versions of the list changes the cash in a way that the other doesn't know.
@@ -88,12 +115,7 @@ func IsPaid(c *schema.Collection, values map[string]any) bool {
 		return false
 	}
 	list, _ := Fields(c)
-	all, refunded := Parse(values[list]), int64(0)
-	for _, b := range all {
-		if !b.Choice && !slices.ContainsFunc(all, func(other Booking) bool { return other.Cancels == b.ID }) {
-			refunded -= b.Amount
-		}
-	}
+	returned := refunded(Parse(values[list]))
 	amount, _ := values[c.Fee.Amount].(int64)
-	return refunded == 0 || refunded < amount
+	return returned == 0 || returned < amount
 }

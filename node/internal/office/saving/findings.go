@@ -91,9 +91,9 @@ func questionOf(d disputes.Dispute) node.Text {
 		}
 	case disputes.Refunds:
 		return node.Text{
-			VI: "Hai máy cùng ghi hoàn tiền mà không biết nhau, và khoản nào cũng đã được tính. " +
+			VI: "Một nơi ghi hoàn tiền, nơi khác cũng hoàn hoặc giảm số đã thu, và khoản nào cũng đã được tính. " +
 				"Nếu một lần hoàn bị ghi hai lần, hãy mở mục này và hủy một khoản.",
-			EN: "Two machines booked refunds, each unaware of the other, and all of them count. " +
+			EN: "A refund has met another refund or a lowered payment, and all of them count. " +
 				"If one payout was recorded twice, open the record and cancel one entry.",
 		}
 	case disputes.Fee:

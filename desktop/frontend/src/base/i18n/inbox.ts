@@ -11,7 +11,7 @@ export const inboxVi = {
     edited: 'Sửa sau khi xóa',
     late: 'Sửa quá muộn',
     number: 'Trùng số',
-    conflict: 'Hai nơi sửa khác nhau',
+    conflict: 'Chưa khớp nhau',
   },
   toSettle: 'Cần chọn hoặc xác nhận',
   conflict: 'hai máy cùng sửa {{fields}} và ghi khác nhau. Cả hai nội dung đều còn; hãy chọn nội dung đúng.',
