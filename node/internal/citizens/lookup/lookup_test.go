@@ -223,7 +223,7 @@ func TestTwoMachinesCodesBothWorkAndADisputedStatusIsNotTold(t *testing.T) {
 	s.Sync(s.box, laptop)
 	first, second := s.print(s.box, id).LookupCode, s.print(laptop, id).LookupCode
 	Equal(t, "the codes are the same", first == second, false)
-	s.box.Edit(slipcode.Dossiers, id, map[string]any{"TrangThaiHoSo": "4"})
+	s.box.Edit(slipcode.Dossiers, id, map[string]any{"TrangThaiHoSo": "5"})
 	s.Advance(time.Minute)
 	laptop.Edit(slipcode.Dossiers, id, map[string]any{"TrangThaiHoSo": "9", "NgayKetThucXuLy": s.Now().UnixMilli()})
 	s.Sync(s.box, laptop)
