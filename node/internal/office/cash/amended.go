@@ -2,6 +2,7 @@ package cash
 
 import (
 	"bytes"
+	"context"
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -31,23 +32,9 @@ func (s *Service) amended(c *schema.Collection, from, to int64) (found []crdt.Re
 			return nil, err
 		}
 	}
-	for _, id := range stale {
-		book, amended, err := s.Engine.FeeBook(c, id)
-		if err != nil && node.CodeOf(err) != node.Damaged {
-			return nil, err
-		}
-		if err != nil || !amended { // A damaged record keeps its times, and so is reported on those days.
-			continue
-		}
-		delete(last.times, id)
-		for _, e := range book.Entries {
-			last.times[id] = append(last.times[id], e.AtMS, e.SavedMS)
-		}
+	if err := s.update(c, amendments{revision, last.times}, stale); err != nil {
+		return nil, err
 	}
-	if s.amendments == nil {
-		s.amendments = map[string]amendments{}
-	}
-	s.amendments[c.ID] = amendments{revision, last.times}
 	for id, times := range last.times {
 		if slices.ContainsFunc(times, func(ms int64) bool { return from <= ms && ms <= to }) {
 			found = append(found, id)
@@ -55,4 +42,42 @@ func (s *Service) amended(c *schema.Collection, from, to int64) (found []crdt.Re
 	}
 	slices.SortFunc(found, func(a, b crdt.RecordID) int { return bytes.Compare(a[:], b[:]) })
 	return found, nil
+}
+
+// follow keeps the amendments current between two counts, because the engine remembers only its latest changes. It
+// leaves the reading of a whole register to a count.
+func (s *Service) follow(context.Context) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for id, last := range s.amendments {
+		c, exists := s.Pack().Collection(id)
+		if stale, revision, known := s.Engine.ChangedSince(id, last.revision); exists && known {
+			if err := s.update(c, amendments{revision, last.times}, stale); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// update reads the stale records into next, and keeps that. The caller holds s.mu.
+func (s *Service) update(c *schema.Collection, next amendments, stale []crdt.RecordID) error {
+	for _, id := range stale {
+		book, amended, err := s.Engine.FeeBook(c, id)
+		if err != nil && node.CodeOf(err) != node.Damaged {
+			return err
+		}
+		if err != nil || !amended { // A damaged record keeps its times, and so is reported on those days.
+			continue
+		}
+		delete(next.times, id)
+		for _, e := range book.Entries {
+			next.times[id] = append(next.times[id], e.AtMS, e.SavedMS)
+		}
+	}
+	if s.amendments == nil {
+		s.amendments = map[string]amendments{}
+	}
+	s.amendments[c.ID] = next
+	return nil
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/feebook"
+	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
@@ -87,7 +88,10 @@ type Period struct {
 }
 
 // Part returns what the feature adds to a node.
-func (s *Service) Part() part.Part { return part.Part{Name: "cash", Routes: Routes(s)} }
+func (s *Service) Part() part.Part {
+	follow := loop.Loop{Name: "cash.follow", Run: s.follow, Changed: []func() <-chan struct{}{s.Engine.Changed}}
+	return part.Part{Name: "cash", Routes: Routes(s), Loops: []loop.Loop{follow}}
+}
 
 // Routes returns the feature's routes. s may be nil if they are only described.
 func Routes(s *Service) []route.Route {
