@@ -23,7 +23,7 @@ type refundInput struct {
 
 type refundBody struct {
 	Version string `json:"version" minLength:"1" doc:"The record's current version."`
-	Amount  int64  `json:"amount,omitempty" doc:"The đồng paid out. Negative: a refund is paid in again."`
+	Amount  int64  `json:"amount,omitempty" doc:"The đồng paid out. Negative: a further payment."`
 	Cancels string `json:"cancels,omitempty" maxLength:"64" doc:"In place of amount: a booking that was a mistake."`
 	Reason  string `json:"reason" doc:"At most 500 characters."`
 }
@@ -51,7 +51,7 @@ func locateReason(err error) error {
 }
 
 type savedBooking struct {
-	Refund  int64 `json:"refund" doc:"The đồng paid out. Negative: a refund was paid in again."`
+	Refund  int64 `json:"refund" doc:"The đồng paid out. Negative: a further payment."`
 	Cancels bool  `json:"cancels,omitempty" doc:"The save cancels that booking as a mistake."`
 	Choice  bool  `json:"choice,omitempty" doc:"The save settles a fee that two machines had recorded differently."`
 }

@@ -79,6 +79,11 @@ func (s *server) exist(ctx context.Context, in *versionInput, change engine.Chan
 		return recordAnswer{}, err
 	}
 	change.Collection, change.Record, change.Seen = c.ID, &id, in.Body.Version
+	if change.Delete {
+		if err := s.saver(ctx).CheckDeletion(ctx, c, id); err != nil {
+			return recordAnswer{}, err
+		}
+	}
 	_, err = s.Engine.Save(ctx, engine.Save{
 		Officer: sessionOf(ctx).Officer.Name, Class: crdt.ClassRecords, Changes: []engine.Change{change},
 	})

@@ -95,7 +95,9 @@ func (s *server) takeBack(ctx context.Context, caller route.Caller, in *takeBack
 	if err != nil {
 		return recordAnswer{}, err
 	}
-	change, err := s.registers(ctx).TakeBack(ctx, v, history.Saves, in.Body.Step, in.Body.Reason)
+	saver := s.saver(ctx)
+	saver.Reason = in.Body.Reason
+	change, err := saver.TakeBack(ctx, c, v, history.Saves, in.Body.Step)
 	if err != nil {
 		return recordAnswer{}, err
 	}

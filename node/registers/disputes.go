@@ -50,8 +50,8 @@ func (o *Office) Choose(v *engine.View, kind disputes.Kind, side disputes.Side) 
 	return change, steplog.Settle(c, v, change.Values, o.Me.Name, o.Desk.Now().UnixMilli())
 }
 
-// checkRightTo refuses a side that has a step which this officer couldn't have taken. Keeping an edit in place
-// of a signature counts as sending the record back.
+// checkRightTo refuses a side that has a step which this officer couldn't have taken, or that drops a leader's dated
+// step. Keeping an edit in place of a signature counts as sending the record back.
 func (o *Office) checkRightTo(c *schema.Collection, v *engine.View, side disputes.Side) error {
 	approves, err := o.Approves(c, v.Values)
 	if err != nil {
@@ -64,6 +64,10 @@ func (o *Office) checkRightTo(c *schema.Collection, v *engine.View, side dispute
 		unsigns := m.Approves && c.IsFrozen(v.Values) && len(steps) == 0 && side.Values[c.StatusField] != nil &&
 			!c.IsFrozen(side.Values) && !c.IsFrozen(map[string]any{c.StatusField: m.To})
 		switch {
+		case !taken && m.ForLeader() && len(m.Sets) > 0 && !o.decides() && isDisputed(v, m):
+			return node.Errorf(node.Forbidden,
+				"Chọn cách này sẽ bỏ bước “%[1]s” của lãnh đạo, nên chỉ lãnh đạo mới chọn được.",
+				"this would drop a leader's step “%[2]s”, so only a leader can choose it", m.Label.VI, m.Label.EN)
 		case !taken && !inForm && !unsigns:
 		case m.ForLeader() && !o.decides():
 			return node.Errorf(node.Forbidden, "Bước “%[1]s” là của lãnh đạo, nên chỉ lãnh đạo mới chọn được.",
@@ -74,6 +78,14 @@ func (o *Office) checkRightTo(c *schema.Collection, v *engine.View, side dispute
 		}
 	}
 	return nil
+}
+
+// isDisputed reports whether any side of the dispute about a record's steps has taken a move.
+func isDisputed(v *engine.View, m *schema.Move) bool {
+	dispute := disputedSteps(v)
+	return dispute != nil && slices.ContainsFunc(dispute.Sides, func(side disputes.Side) bool {
+		return slices.ContainsFunc(steplog.Parse(side.Steps), func(s steplog.Step) bool { return s.Move == m.ID })
+	})
 }
 
 // chooseByStatus lets a save of nothing but one of the conflicting statuses settle the dispute, as programs have always

@@ -9,8 +9,9 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// isCorrected reports whether a save beyond seen has changed a payment of the book's year, or has moved a recorded date
-// into that year or out of it. A closing covers those even in an unfinished entry, which had the values then.
+// isCorrected reports whether a save beyond seen has added or changed a payment of the book's year, or has moved a
+// recorded date into that year or out of it. A closing covers those even in an unfinished entry. then has its values
+// at the closing.
 func (b Book) isCorrected(e Entry, f *schema.Field, seen []crdt.Pos, then map[string]any) bool {
 	c := e.Register
 	if !alters(c, f, then, e.Values) {
@@ -22,18 +23,19 @@ func (b Book) isCorrected(e Entry, f *schema.Field, seen []crdt.Pos, then map[st
 	}
 	if slices.Contains(corrections.PaymentFields(c), f.Name) {
 		paid := c.Moment(c.Fee.Paid, then)
-		if paid != nil || f.Name != c.Fee.Paid {
-			return paid != nil && b.holds(c, *paid)
-		}
-	} else if !slices.Contains(corrections.Dates(c), f.Name) {
+		return paid != nil && b.holds(c, *paid) || f.Name == c.Fee.Paid && inYear(e.Values[f.Name])
+	}
+	if !slices.Contains(corrections.Dates(c), f.Name) {
 		return false
 	}
 	now, earlier := e.Values[f.Name], e.Replaced(f, seen)
-	if now == nil && !c.Closed(e.Values) || slices.Contains(earlier, now) {
+	switch {
+	case inYear(then[f.Name]):
+		return true
+	case inYear(now):
+		return slices.ContainsFunc(earlier, func(value any) bool { return value != nil && value != now })
+	case now == nil && !c.Closed(e.Values), slices.Contains(earlier, now):
 		return false
-	}
-	if inYear(now) {
-		return slices.ContainsFunc(earlier, func(value any) bool { return value != nil })
 	}
 	return slices.ContainsFunc(earlier, inYear) && !slices.Contains(earlier, nil) // Reopened work may end later.
 }

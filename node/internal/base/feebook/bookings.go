@@ -15,7 +15,7 @@ type Booking struct {
 	ID      string `json:"id"` // random, so that equal refunds on two machines stay two
 	AtMS    int64  `json:"at"`
 	Officer string `json:"by"`
-	Amount  int64  `json:"amount,omitempty"`  // in đồng; negative for a refund, positive if that is paid in again
+	Amount  int64  `json:"amount,omitempty"`  // in đồng; negative for a refund, positive for a further payment
 	Cancels string `json:"cancels,omitempty"` // the ID of a booking that was a mistake
 	Choice  bool   `json:"choice,omitempty"`  // its save settles a disputed fee
 	Paid    int64  `json:"paid,omitempty"`    // the payment that its officer saw

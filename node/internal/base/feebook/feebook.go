@@ -64,13 +64,14 @@ func (b Book) Held() (sum int64) {
 // Owed returns what the citizen gets back if a disputed fee is settled so that the record has these values. A choice
 // between two corrections of one payment moves no money.
 func (b Book) Owed(c *schema.Collection, values map[string]any) int64 {
-	kept, _ := values[c.Fee.Amount].(int64)
 	if values[c.Fee.Paid] == nil {
-		kept = 0
-	} else if !b.Twice {
+		return max(0, b.Held())
+	}
+	if !b.Twice {
 		return 0
 	}
-	return max(0, b.Held()-kept)
+	kept, _ := values[c.Fee.Amount].(int64)
+	return max(0, min(b.Held(), b.Paid)-kept) // A further payment stays.
 }
 
 // Delete adds the corrections that follow from the record's deletion. A refund shows that the money really moved, so

@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/corrections"
 	"github.com/vungxa/vungxa/node/internal/base/disputes"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -58,6 +59,9 @@ func Last(c *schema.Collection, v *engine.View, saves []engine.Saved) *Reversal 
 		if v.Timeline.Before != nil {
 			values, ok = withMerged(c, values, v.Timeline.Before, logged), true
 		}
+		if ok {
+			clearCorrectedDates(c, save, values)
+		}
 		if dispute := disputes.Of(v.Disputes, disputes.Steps); dispute != nil {
 			values, ok = concede(dispute.Sides, step)
 		}
@@ -67,6 +71,18 @@ func Last(c *schema.Collection, v *engine.View, saves []engine.Saved) *Reversal 
 		return &Reversal{ID: fmt.Sprintf("%v/%d", save.At.Log, save.At.Seq), Step: step, Values: values}
 	}
 	return nil
+}
+
+// clearCorrectedDates adds to a reversal the step's dates that were corrected since, or else they would date the next
+// ending. Work that stays ended keeps the date of that.
+func clearCorrectedDates(c *schema.Collection, save engine.Saved, values map[string]any) {
+	for _, name := range corrections.Dates(c) {
+		_, restored := values[name]
+		dated := writes(save, func(w engine.Wrote) bool { return w.Field == name && w.Value != nil })
+		if dated && !restored && (name != c.KPI.Resolved || !c.Closed(values)) {
+			values[name] = nil
+		}
+	}
 }
 
 // withMerged corrects the values that a save replaced by those that other machines' steps have left meanwhile.

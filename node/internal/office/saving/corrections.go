@@ -1,6 +1,7 @@
 package saving
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"maps"
@@ -38,6 +39,9 @@ func (s Saver) checkCorrection(ctx context.Context, c *schema.Collection, change
 	}
 	v, err := s.Office.Engine.Get(ctx, c.ID, *change.Record)
 	if err != nil {
+		return err
+	}
+	if err := s.checkClosedDates(c, v, change.Values); err != nil {
 		return err
 	}
 	after := maps.Clone(v.Values)
@@ -120,11 +124,18 @@ func lastTime(saves []engine.Saved, name string) int64 {
 	return 0
 }
 
-// changedCash returns the times, other than today's, at which a save changes a recorded payment.
+// changedCash returns the times, other than today's, at which a save changes a recorded payment. A first payment
+// corrects nothing, but only a leader adds one to a closed year.
 func (s Saver) changedCash(c *schema.Collection, v *engine.View, after map[string]any) (times []int64, err error) {
 	differs := func(name string) bool { return v.Values[name] != after[name] }
-	if !slices.ContainsFunc(corrections.PaymentFields(c), differs) || v.Values[c.Fee.Paid] == nil {
+	if !slices.ContainsFunc(corrections.PaymentFields(c), differs) {
 		return nil, nil
+	}
+	if v.Values[c.Fee.Paid] == nil {
+		if first := c.Moment(c.Fee.Paid, after); first != nil {
+			err = s.checkClosedYears(c, v, *first)
+		}
+		return nil, err
 	}
 	book, _, err := s.Engine.FeeBook(c, v.ID)
 	if err != nil {
@@ -134,10 +145,12 @@ func (s Saver) changedCash(c *schema.Collection, v *engine.View, after map[strin
 	if after[c.Fee.Paid] != nil {
 		fall -= fields.Number(c.Fee.Amount).Get(after)
 	}
-	if book.Held() < book.Paid && fall > max(0, book.Held()) {
+	if book.Held() < book.Paid && fall > 0 || book.Held() > book.Paid && fall != 0 {
 		return nil, node.Errorf(node.Conflict,
-			"Khoản thu không thể ít hơn số tiền đã hoàn. Nếu khoản hoàn bị ghi nhầm, hãy hủy khoản đó trước.",
-			"the payment can't be less than what was refunded; if the refund was a mistake, cancel it first")
+			"Tiền hoàn hoặc thu thêm đã được tính rồi, nên hãy giữ nguyên số tiền thu lúc đầu. "+
+				"Nếu số đó bị ghi nhầm, hãy hủy khoản hoàn hoặc thu thêm trước.",
+			"the refund or further payment already counts, so leave the first payment as it was taken; "+
+				"if that was recorded wrongly, cancel the later entry first")
 	}
 	day := func(t time.Time) string { return t.In(c.Zone()).Format(time.DateOnly) }
 	for _, values := range []map[string]any{v.Values, after} {
@@ -146,6 +159,30 @@ func (s Saver) changedCash(c *schema.Collection, v *engine.View, after map[strin
 		}
 	}
 	return times, nil
+}
+
+// checkClosedDates applies [Saver.checkClosedYears] to each recorded date that written values replace or clear. The
+// dates of all sides of a dispute count as recorded.
+func (s Saver) checkClosedDates(c *schema.Collection, v *engine.View, written map[string]any) error {
+	versions := []map[string]any{v.Values}
+	for _, d := range v.Disputes {
+		for _, side := range d.Sides {
+			versions = append(versions, side.Values)
+		}
+	}
+	var times []int64
+	for _, name := range corrections.Dates(c) {
+		value, isWritten := written[name]
+		for _, version := range versions {
+			if was := c.Moment(name, version); isWritten && was != nil && version[name] != value {
+				times = append(times, *was, *cmp.Or(c.Moment(name, written), was))
+			}
+		}
+	}
+	if len(times) == 0 || s.Office.Relays || s.Engine == nil {
+		return nil
+	}
+	return s.checkClosedYears(c, v, times...)
 }
 
 // checkClosedYears refuses a correction at these times in a closed year, unless a leader makes it or has unlocked the

@@ -3,9 +3,13 @@ package saving
 import (
 	"strings"
 	"testing"
+	"time"
 
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/closing"
+	"github.com/vungxa/vungxa/node/internal/base/steplog"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
@@ -13,6 +17,16 @@ const ended = "NgayKetThucXuLy"
 
 func (m counter) step(s Saver, move string, said values) error {
 	_, err := s.Move(m.t.Context(), m.c, move, engine.Change{Record: &m.id, Seen: m.view().Version, Values: said})
+	return err
+}
+
+func (m counter) takeBack(me auth.Officer) error {
+	saves := testkit.Must(m.History(m.t.Context(), m.c.ID, m.id, "", engine.MaxPage)).Saves
+	last := steplog.Last(m.c, m.view(), saves)
+	change, err := m.because(me, "Nhầm").TakeBack(m.t.Context(), m.c, m.view(), saves, last.ID)
+	if err == nil {
+		m.Write(change)
+	}
 	return err
 }
 
@@ -101,13 +115,15 @@ func TestAPastDaysCashChangesOnlyByACorrection(t *testing.T) {
 	a.closeYear()
 	testkit.Check(t, a.change(a.as(clerk), values{"SoBienLai": "7"}))
 	expectError(t, a.cancel(clerk, december), closing.ErrClosed)
+	testkit.Check(t, a.cancel(chairman, december))
 	less := values{"Phi": int64(5000)}
 	expectError(t, a.change(a.because(clerk, "Nhầm"), less), closing.ErrClosed)
 	expectError(t, a.change(a.as(chairman), less), ErrNoReason)
 	testkit.Check(t, a.change(a.because(chairman, "Nhầm"), less))
-	a.expectCash(december, "payment Hoa 8000", "correction Hoa 1000", "refund Hoa -500", "correction Hoa -4000")
+	a.expectCash(december, "payment Hoa 8000", "correction Hoa 1000", "refund Hoa -500", "correction Hoa 500",
+		"correction Hoa -4000")
 	a.expectCash(january)
-	made := a.count(january).OtherDays[0]
+	made := a.count(january).OtherDays[1]
 	testkit.Equal(t, "who and why", []string{made.SavedBy, made.Reason, made.Receipt}, []string{"Páo", "Nhầm", "7"})
 }
 
@@ -130,4 +146,90 @@ func TestAChangeThatPassedNoRuleShowsAsACorrection(t *testing.T) {
 		a.expectCash(december, tc.want...)
 		a.expectPointedOut(field)
 	}
+}
+
+func TestOnlyALeaderChoosesADateInAClosedYear(t *testing.T) {
+	a, b := yearsEnd(t)
+	inTime := a.now()
+	a.closeYear()
+	a.sync(b)
+	testkit.Check(t, a.step(a.as(clerk), "finish", nil))
+	a.world.Advance(time.Hour)
+	testkit.Check(t, b.step(b.as(clerk), "hand-over", values{ended: inTime}))
+	a.sync(b)
+	expectError(t, b.chooseAs(b.as(clerk), "1"), closing.ErrClosed)
+	expectError(t, b.change(b.as(clerk), values{"TrangThaiHoSo": "10"}), closing.ErrClosed)
+	b.choose("1")
+	testkit.Equal(t, "the date", b.view().Values[ended], inTime)
+	b.expectPointedOut(ended)
+}
+
+func TestOnlyALeaderChoosesAgainstASignature(t *testing.T) {
+	a, b := yearsEnd(t)
+	inTime := a.now()
+	testkit.Check(t, a.step(a.as(clerk), "submit", nil))
+	a.sync(b)
+	a.world.Advance(5 * day)
+	testkit.Check(t, a.step(a.as(chairman), "sign", nil))
+	a.world.Advance(time.Hour)
+	testkit.Check(t, b.step(b.as(clerk), "hand-over", values{ended: inTime}))
+	a.sync(b)
+	testkit.Refused(t, "her own side", b.chooseAs(b.as(clerk), "1"), node.Forbidden)
+	testkit.Refused(t, "her own status", b.change(b.as(clerk), values{"TrangThaiHoSo": "10"}), node.Forbidden)
+	b.choose("1")
+	testkit.Equal(t, "the date", b.view().Values[ended], inTime)
+}
+
+func TestACorrectedDateIsTakenBackWithItsStep(t *testing.T) {
+	a, _ := yearsEnd(t)
+	earlier := a.now() - day.Milliseconds()
+	dates := func() []any { return []any{a.view().Values[ended], a.view().Values["NgayTra"]} }
+	testkit.Check(t, a.step(a.as(clerk), "finish", nil))
+	testkit.Check(t, a.step(a.as(clerk), "hand-over", nil))
+	testkit.Check(t, a.change(a.because(clerk, "Nhầm"), values{ended: earlier, "NgayTra": earlier}))
+	testkit.Check(t, a.takeBack(clerk))
+	testkit.Equal(t, "without the hand-over", dates(), []any{earlier, nil})
+	testkit.Check(t, a.takeBack(clerk))
+	a.world.Advance(15 * day)
+	testkit.Check(t, a.step(a.as(clerk), "finish", nil))
+	testkit.Equal(t, "finished again", dates(), []any{a.now(), nil})
+}
+
+func TestOnlyALeaderTakesAnEndingOutOfAClosedYear(t *testing.T) {
+	a, _ := yearsEnd(t)
+	testkit.Check(t, a.step(a.as(clerk), "finish", nil))
+	a.closeYear()
+	testkit.Check(t, a.step(a.as(clerk), "hand-over", nil))
+	testkit.Check(t, a.takeBack(clerk)) // The hand-over was in January.
+	a.expectPointedOut()
+	expectError(t, a.takeBack(clerk), closing.ErrClosed)
+	expectError(t, a.change(a.because(clerk, "Nhầm"), values{"TrangThaiHoSo": "4"}), closing.ErrClosed)
+	testkit.Check(t, a.takeBack(chairman))
+	a.expectPointedOut(ended)
+	testkit.Check(t, a.step(a.as(clerk), "finish", nil))
+	a.expectPointedOut(ended)
+}
+
+func TestAProgramReopensWorkOfAClosedYearAndIsPointedOut(t *testing.T) {
+	a, _ := yearsEnd(t)
+	testkit.Check(t, a.step(a.as(clerk), "finish", nil))
+	a.closeYear()
+	program := a.as(clerk)
+	program.Office.Relays = true
+	testkit.Check(t, a.change(program, values{"TrangThaiHoSo": "4"}))
+	a.expectPointedOut(ended)
+}
+
+func TestOnlyALeaderAddsAPaymentToAClosedYear(t *testing.T) {
+	a, b := yearsEnd(t)
+	paid := values{"NgayThuPhi": a.now(), "NguoiThuPhi": "Hoa"}
+	a.closeYear()
+	a.sync(b)
+	expectError(t, a.change(a.because(clerk, "Quên"), paid), closing.ErrClosed)
+	testkit.Check(t, a.change(a.as(chairman), paid))
+	a.expectCash(december, "payment Hoa 8000")
+	a.expectPointedOut("NgayThuPhi")
+
+	b.pay(clerk) // A payment of January leaves the year alone.
+	b.expectPointedOut()
 }

@@ -4,7 +4,11 @@ import (
 	"context"
 	"maps"
 
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/feebook"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/registers"
 	"github.com/vungxa/vungxa/node/schema"
@@ -52,4 +56,19 @@ func (g *FeeGuard) CheckChanges(ctx context.Context, changes []engine.Change) er
 		}
 	}
 	return nil
+}
+
+// CheckDeletion requires of an officer the right to change fees if deleting a record takes its payment out of the cash.
+func (s Saver) CheckDeletion(ctx context.Context, c *schema.Collection, id crdt.RecordID) error {
+	if s.Fees == nil || c.Fee == nil || s.Office.Relays {
+		return nil
+	}
+	values, err := stored(ctx, s.Office.Engine, c, &id)
+	if node.CodeOf(err) == node.NotFound {
+		return nil // The save reports it, or repeats a deletion.
+	}
+	if feebook.IsPaid(c, values) && fields.Number(c.Fee.Amount).Get(values) > 0 {
+		return s.Fees.Refuse(c)
+	}
+	return err
 }

@@ -56,6 +56,12 @@ func (s Saver) choice(c *schema.Collection, v *engine.View, kind disputes.Kind, 
 		if err = cmp.Or(err, failed); err != nil {
 			return nil, err
 		}
+		if s.Fees != nil && (refund > 0 || kind == disputes.Refunds) {
+			return nil, s.Fees.Refuse(c)
+		}
+		if err := s.checkClosedDates(c, v, change.Values); err != nil {
+			return nil, err
+		}
 		changes := []engine.Change{change}
 		return changes, s.Fees.CheckChanges(ctx, changes)
 	}

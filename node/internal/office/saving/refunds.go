@@ -15,6 +15,9 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
+// maxPayment is the most đồng that one further payment may add.
+const maxPayment = 1_000_000_000
+
 // Book adds a booking's amount to the officer's cash of today, or cancels the booking that it names. seen is the
 // version that she looked at. It must be the current one, so that a repeated request books nothing twice.
 func (s Saver) Book(ctx context.Context, c *schema.Collection, v *engine.View, seen string, b feebook.Booking) error {
@@ -46,12 +49,15 @@ func (s Saver) Book(ctx context.Context, c *schema.Collection, v *engine.View, s
 	return err
 }
 
-// checkBooking keeps the money that the office holds between nothing and what was paid.
+// checkBooking refuses to pay out more than the office holds. Taking more than was refunded changes the fee.
 func (s Saver) checkBooking(c *schema.Collection, v *engine.View, book feebook.Book, b feebook.Booking) error {
 	if b.Cancels == "" {
 		most := book.Held()
-		if b.Amount > 0 {
-			most = book.Paid - most
+		if b.Amount > 0 && book.Paid > 0 {
+			if s.Fees != nil && b.Amount > book.Paid-book.Held() {
+				return s.Fees.Refuse(c)
+			}
+			most = maxPayment
 		}
 		if b.Amount == 0 || b.Amount > most || b.Amount < -most {
 			return &node.Error{Code: node.Invalid, Message: node.Textf("Số tiền phải lớn hơn 0 và không quá %s đ.",

@@ -65,6 +65,12 @@ func (m counter) because(me auth.Officer, reason string) Saver {
 	return s
 }
 
+func (m counter) withoutFeeRight() Saver {
+	s := m.because(clerk, "Rút")
+	s.Fees = &FeeGuard{Desk: m.desk, Records: m.Node, Refuse: func(*schema.Collection) error { return errNoFee }}
+	return s
+}
+
 func (m counter) change(s Saver, said values) error {
 	_, err := m.edit(s, m.view(), said)
 	return err
@@ -88,9 +94,11 @@ func (m counter) cancel(me auth.Officer, day string) error {
 	return m.book(me, feebook.Booking{Cancels: all[i].Booking})
 }
 
-func (m counter) choose(side string) {
-	open := m.questions()
-	testkit.Check(m.t, findings.Settle(m.t.Context(), route.Caller{}, open, open[0].ID(), side))
+func (m counter) choose(side string) { testkit.Check(m.t, m.chooseAs(m.as(chairman), side)) }
+
+func (m counter) chooseAs(s Saver, side string) error {
+	open := s.Findings(m.c, m.view())
+	return findings.Settle(m.t.Context(), route.Caller{}, open, open[0].ID(), side)
 }
 
 // closeYear goes on to 4 January, and closes the book of 2026.
@@ -158,14 +166,12 @@ func TestARefundNeedsMoneyAReasonTheRightAndTheCurrentVersion(t *testing.T) {
 	a, _ := yearsEnd(t)
 	testkit.Refused(t, "a refund of an unpaid fee", a.refund(1), node.Invalid)
 	a.pay(clerk)
-	for _, amount := range []int64{0, -1, 8001, math.MinInt64} {
+	for _, amount := range []int64{0, -maxPayment - 1, 8001, math.MinInt64} {
 		testkit.Refused(t, fmt.Sprint("a refund of ", amount), a.refund(amount), node.Invalid)
 	}
 	seen := a.view().Version
 	send := func(s Saver) error { return s.Book(t.Context(), a.c, a.view(), seen, feebook.Booking{Amount: -3000}) }
-	limited := a.because(clerk, "Rút")
-	limited.Fees = &FeeGuard{Refuse: func(*schema.Collection) error { return errNoFee }}
-	expectError(t, send(limited), errNoFee)
+	expectError(t, send(a.withoutFeeRight()), errNoFee)
 	expectError(t, send(a.because(clerk, " ")), ErrNoReason)
 	testkit.Check(t, send(a.because(clerk, "Rút")))
 	testkit.Refused(t, "the repeated request", send(a.because(clerk, "Rút")), node.Conflict)
@@ -283,4 +289,76 @@ func TestEachDaysCashIsWhatChangedHandsOnIt(t *testing.T) {
 			testkit.Equal(t, fmt.Sprint("seed ", seed, ", ", date), got, []int64{want, want})
 		}
 	}
+}
+
+func TestARefundedOverchargeLeavesTheCashOnce(t *testing.T) {
+	a, _ := yearsEnd(t)
+	a.pay(clerk)
+	testkit.Check(t, a.refund(3000))
+	lower := func() error { return a.change(a.because(clerk, "Nhầm"), values{"Phi": int64(5000)}) }
+	testkit.Refused(t, "lowering the fee as well", lower(), node.Conflict)
+	testkit.Equal(t, "the cash", a.count(december).Total, int64(5000))
+	testkit.Check(t, a.cancel(clerk, december))
+	testkit.Check(t, lower())
+	testkit.Equal(t, "the cash with the lower fee instead", a.count(december).Total, int64(5000))
+}
+
+func TestAFurtherPaymentCountsOnceAndOnItsOwnDay(t *testing.T) {
+	a, _ := yearsEnd(t)
+	more := func(s Saver) error {
+		return s.Book(t.Context(), a.c, a.view(), a.view().Version, feebook.Booking{Amount: 3000})
+	}
+	testkit.Refused(t, "before the first payment", more(a.because(clerk, "Thiếu")), node.Invalid)
+	a.pay(clerk)
+	a.closeYear()
+	expectError(t, more(a.withoutFeeRight()), errNoFee)
+	testkit.Check(t, more(a.because(clerk, "Thiếu")))
+	for _, said := range []values{{"Phi": int64(11000)}, {"NgayThuPhi": nil}} {
+		testkit.Refused(t, "changing the first payment", a.change(a.because(chairman, "Nhầm"), said), node.Conflict)
+	}
+	testkit.Check(t, a.refund(11000))
+	testkit.Check(t, more(a.withoutFeeRight())) // Anybody takes a refunded fee again.
+	a.expectCash(december, "payment Hoa 8000")
+	a.expectCash(january, "payment Hoa 3000", "refund Hoa -11000", "payment Hoa 3000")
+	a.expectPointedOut()
+}
+
+func TestChoosingOneOfTwoPaymentsKeepsAFurtherOne(t *testing.T) {
+	a, b := yearsEnd(t)
+	a.pay(clerk)
+	testkit.Check(t, a.book(clerk, feebook.Booking{Amount: 3000}))
+	b.pay(chairman)
+	a.sync(b)
+	a.choose("0")
+	testkit.Equal(t, "the cash", a.count(december).Total, int64(11000))
+}
+
+func TestAChoiceAboutRefundsNeedsTheRightToChangeFees(t *testing.T) {
+	a, b := yearsEnd(t)
+	a.pay(clerk)
+	b.pay(chairman)
+	a.sync(b)
+	for _, side := range []string{"0", "1"} {
+		expectError(t, a.chooseAs(a.withoutFeeRight(), side), errNoFee)
+	}
+	a.choose("0")
+	a.sync(b)
+	testkit.Check(t, errors.Join(a.refund(1000), b.refund(1000)))
+	a.sync(b)
+	expectError(t, a.chooseAs(a.withoutFeeRight(), "0"), errNoFee)
+}
+
+func TestDeletingAPaidRecordNeedsTheRightToChangeFees(t *testing.T) {
+	a, _ := yearsEnd(t)
+	check := func(s Saver) error { return s.CheckDeletion(t.Context(), a.c, a.id) }
+	testkit.Check(t, check(a.withoutFeeRight()))
+	a.pay(clerk)
+	expectError(t, check(a.withoutFeeRight()), errNoFee)
+	program := a.withoutFeeRight()
+	program.Office.Relays = true
+	testkit.Check(t, errors.Join(check(a.as(clerk)), check(program)))
+	testkit.Check(t, a.refund(8000))
+	testkit.Check(t, check(a.withoutFeeRight()))
+	a.Write(engine.Change{Collection: a.c.ID, Record: &a.id, Delete: true})
+	testkit.Check(t, check(a.withoutFeeRight()))
 }

@@ -128,6 +128,17 @@ func (s Saver) Assign(
 	return s.complete(ctx, c, engine.Change{Record: &v.ID, Seen: v.Version, Values: values})
 }
 
+// TakeBack is like [registers.Office.TakeBack], but leaves an ending in a closed year to a leader.
+func (s Saver) TakeBack(
+	ctx context.Context, c *schema.Collection, v *engine.View, saves []engine.Saved, step string,
+) (engine.Change, error) {
+	change, err := s.Office.TakeBack(ctx, v, saves, step, s.Reason)
+	if err != nil {
+		return change, err
+	}
+	return change, s.checkClosedDates(c, v, change.Values)
+}
+
 // complete takes the steps that forms and moves share.
 func (s Saver) complete(ctx context.Context, c *schema.Collection, change engine.Change) (*engine.View, error) {
 	change.Collection = c.ID

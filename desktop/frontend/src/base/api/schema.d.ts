@@ -12916,7 +12916,7 @@ export interface components {
         RefundBody: {
             /**
              * Format: int64
-             * @description The đồng paid out. Negative: a refund is paid in again.
+             * @description The đồng paid out. Negative: a further payment.
              */
             amount?: number;
             /** @description In place of amount: a booking that was a mistake. */
@@ -14185,7 +14185,7 @@ export interface components {
             choice?: boolean;
             /**
              * Format: int64
-             * @description The đồng paid out. Negative: a refund was paid in again.
+             * @description The đồng paid out. Negative: a further payment.
              */
             refund: number;
         };

@@ -22,6 +22,7 @@ export const correctionEn = {
 export const refundVi = {
   give: 'Hoàn tiền',
   retake: 'Thu lại',
+  more: 'Thu thêm',
   cancel: 'Hủy khoản ghi nhầm',
   today: 'Khoản này được ghi vào tiền hôm nay của bạn. Tiền của những ngày trước giữ nguyên.',
   cancelLead: 'Chỉ hủy khi thực tế không có khoản {{amount}} này. Tiền ngày {{day}} sẽ có thêm một dòng đính chính.',
@@ -33,7 +34,7 @@ export const refundVi = {
   savedBy: '{{who}} ghi lúc {{at}}',
   removed: 'mục này đã bị xóa',
   given: 'Hoàn {{amount}} đ',
-  retaken: 'Thu lại {{amount}} đ',
+  retaken: 'Thu {{amount}} đ',
   cancelled: 'Hủy khoản {{amount}} đ ghi nhầm',
   chosen: 'Chọn cách ghi phí được giữ',
   confirmed: 'Xác nhận các khoản hoàn tiền',
@@ -42,6 +43,7 @@ export const refundVi = {
 export const refundEn = {
   give: 'Refund',
   retake: 'Take it again',
+  more: 'Take more',
   cancel: 'Cancel a mistaken entry',
   today: 'This is booked in your cash of today. Earlier days stay as they are.',
   cancelLead: 'Cancel it only if these {{amount}} never changed hands. The cash of {{day}} gets a correction.',
@@ -53,7 +55,7 @@ export const refundEn = {
   savedBy: 'entered by {{who}} at {{at}}',
   removed: 'the record was deleted',
   given: 'Refunded {{amount}} đ',
-  retaken: 'Took {{amount}} đ again',
+  retaken: 'Took {{amount}} đ',
   cancelled: 'Cancelled a mistaken entry of {{amount}} đ',
   chosen: 'Chose which fee stands',
   confirmed: 'Confirmed the refunds',

@@ -172,7 +172,7 @@ it('tells choices, refunds, corrections and dates from paper', async () => {
     'Chọn cách ghi phí được giữ',
     'Hoàn 8.000 đ: Rút hồ sơ',
     'Hủy khoản 8.000 đ ghi nhầm: Bấm nhầm',
-    'Thu lại 8.000 đ: Nộp lại',
+    'Thu 8.000 đ: Nộp lại',
     /^Đính chính .* từ “4\/1” thành “30\/12”: Theo bản giấy$/,
     /^Đính chính .*: không có lý do kèm theo$/,
     /ghi là .*23\/11\/2026/,

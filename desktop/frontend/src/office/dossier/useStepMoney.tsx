@@ -31,16 +31,18 @@ export function useStepMoney(collection: Collection, { id }: Pick<Rec, 'id'>, mo
     queryFn: () => api.record(collection.id, id),
     enabled: takes,
   }).data
-  const cash = useRecordCash(collection, id, gives)
-  const due = takes && record !== undefined ? unpaidFee(collection, record) : gives ? (cash.data?.held ?? 0) : 0
+  const cash = useRecordCash(collection, id, gives || takes)
+  const { held = 0, refunded = 0, version = '' } = cash.data ?? {}
+  const again = held === 0 ? refunded : 0 // A refund of only a part was an overcharge.
+  const due = takes && record !== undefined ? again || unpaidFee(collection, record) : gives ? held : 0
   // The tick holds only for the amount that she saw.
   const [agreed, setAgreed] = useState<number | null>(null)
   const [receipt, setReceipt] = useState('')
   const paidAt = useRef<string>(null) // A repeated request has the same time, and so is the same payment.
   const book = useMutation({
     mutationFn: (amount: number) => {
-      if (!takes || record === undefined)
-        return api.refund(collection.id, id, { version: cash.data?.version ?? '', amount, reason: move.label.vi })
+      if (!takes || record === undefined || again > 0)
+        return api.refund(collection.id, id, { version, amount: takes ? -amount : amount, reason: move.label.vi })
       paidAt.current ??= new Date(now ?? 0).toISOString()
       const values = feeValues(fee, { ...noFee, paid: true, receipt }, amount, { at: paidAt.current, officer })
       return api.change(collection.id, id, { version: record.version, values })
@@ -60,7 +62,7 @@ export function useStepMoney(collection: Collection, { id }: Pick<Rec, 'id'>, mo
         checked={ticked}
         onChange={(event) => setAgreed(event.currentTarget.checked ? due : null)}
       />
-      {takes && ticked && (
+      {takes && ticked && again === 0 && (
         <TextInput
           name="fee-receipt"
           label={t('fee.receipt')}
@@ -76,7 +78,7 @@ export function useStepMoney(collection: Collection, { id }: Pick<Rec, 'id'>, mo
   const booked = t(takes ? 'dossier.story.paidAmount' : 'refund.given', { amount: bare(book.variables) })
   return {
     inputs: book.isSuccess ? <Note tone="plain">{t('record.done', { action: booked })}</Note> : due > 0 && offer,
-    busy: book.isPending || (gives && cash.isLoading),
+    busy: book.isPending || ((gives || takes) && cash.isLoading),
     error: book.error,
     /** Books the money if the officer has ticked it, and then takes the step. */
     before: (step: () => void) => (ticked ? book.mutate(due, { onSuccess: step }) : step()),

@@ -17,8 +17,13 @@ import { useMoney } from '../copies/money'
 import { originOf, useRecordCash, type Entry } from './cashEntries'
 import css from './reception.module.css'
 
+type Action = 'give' | 'retake' | 'more' | 'cancel'
+
+/** The node's limit for one further payment, in đồng. */
+const maxPayment = 1_000_000_000
+
 /** It keeps the version for which its dialog was opened, so that sending it again books nothing twice. */
-type Request = { action: 'give' | 'retake' | 'cancel'; most: number; version: string; entry: Entry | undefined }
+type Request = { action: Action; most: number; version: string; entry: Entry | undefined }
 
 export function Refunds({ collection, record, readOnly }: { collection: Collection; record: Rec; readOnly: boolean }) {
   const { t } = useWords()
@@ -29,7 +34,7 @@ export function Refunds({ collection, record, readOnly }: { collection: Collecti
   if (data === undefined) return error && <ProblemNote error={error} />
   const { entries, held, refunded, version } = data
   if (entries.length === 0) return null
-  const button = (action: Request['action'], most: number, entry?: Entry) =>
+  const button = (action: Action, most: number, entry?: Entry) =>
     !readOnly &&
     most > 0 &&
     (!withheld || action === 'retake') && (
@@ -52,7 +57,7 @@ export function Refunds({ collection, record, readOnly }: { collection: Collecti
           </p>
         ))}
       <p>
-        {button('give', held)} {button('retake', refunded)}
+        {button('give', held)} {refunded > 0 ? button('retake', refunded) : held > 0 && button('more', maxPayment)}
       </p>
       {request !== null && <RefundDialog {...request} record={record} close={() => setRequest(null)} />}
     </div>
@@ -67,7 +72,7 @@ function RefundDialog({ action, most, version, entry, record, close }: Request &
   const notice = useNotice()
   const title = t(`refund.${action}`)
   const [typed, setTyped, draft] = useKeptDraft(
-    { amount: bare(most), reason: '' },
+    { amount: action === 'more' ? '' : bare(most), reason: '' },
     {
       name: `refund.${record.id}.${entry?.booking ?? action}`,
       register: record.collection,

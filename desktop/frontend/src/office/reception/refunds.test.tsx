@@ -39,7 +39,7 @@ async function open(values: Values, entries: Entry[], step = 'withdraw') {
     move: vi.fn<Api['move']>(saved),
     refund: vi.fn<Api['refund']>(saved),
   }
-  const recordCash = () => Promise.resolve({ version: 'v1', held, refunded: 8000 - held, entries })
+  const recordCash = () => Promise.resolve({ version: 'v1', held, refunded: values.Luc ? 8000 - held : 0, entries })
   await draw(
     <ReasonQuestion>
       <DossierFee collection={collection} record={record} readOnly={false} />
@@ -105,6 +105,31 @@ it('takes the fee once with a hand-over, whichever request has to be repeated', 
   const [first, ...others] = api.change.mock.calls.map(([, , { values }]) => values)
   expect(first).toMatchObject({ Phi: 8000, Thu: 'Lò Thị Hòa', BienLai: '42' })
   expect(others).toEqual([first])
+})
+
+it('takes a refunded fee again with a hand-over', async () => {
+  const api = await open(paid, [payment, { ...refund, amount: -8000 }], 'hand-over')
+  await press('Bước')
+  await userEvent.click(await screen.findByLabelText(/Thu 8.000/))
+  await confirmStep()
+  await waitFor(() => expect(api.move).toHaveBeenCalledOnce())
+  expect(api.refund.mock.calls).toEqual([['boats', 'b1', { version: 'v1', amount: -8000, reason: 'Bước' }]])
+  expect(api.change).not.toHaveBeenCalled()
+})
+
+it('does not ask for a refunded overcharge at the hand-over', async () => {
+  await open(paid, [payment, refund], 'hand-over')
+  await screen.findByText(/Thu thừa/)
+  await press('Bước')
+  expect(within(await screen.findByRole('dialog')).queryByRole('checkbox')).toBeNull()
+})
+
+it('takes a further payment', async () => {
+  const api = await open(paid, [payment])
+  await press('Thu thêm')
+  await userEvent.type(screen.getByLabelText('Số tiền (đồng)'), '3000')
+  await giveReason('Thiếu{Enter}')
+  expect(api.refund.mock.calls).toEqual([['boats', 'b1', { version: 'v1', amount: -3000, reason: 'Thiếu' }]])
 })
 
 it('asks for the reason of a correction, and keeps the form if she gives up', async () => {
