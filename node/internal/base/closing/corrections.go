@@ -32,8 +32,8 @@ func (b Book) isCorrected(e Entry, f *schema.Field, seen []crdt.Pos, then map[st
 	switch {
 	case inYear(then[f.Name]):
 		return true
-	case inYear(now):
-		return slices.ContainsFunc(earlier, func(value any) bool { return value != nil && value != now })
+	case inYear(now): // Work that is entered from paper changes the year's figures too.
+		return true
 	case now == nil && !c.Closed(e.Values), slices.Contains(earlier, now):
 		return false
 	}

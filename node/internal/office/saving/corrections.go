@@ -162,7 +162,7 @@ func (s Saver) changedCash(c *schema.Collection, v *engine.View, after map[strin
 }
 
 // checkClosedDates applies [Saver.checkClosedYears] to each recorded date that written values replace or clear. The
-// dates of all sides of a dispute count as recorded.
+// dates of all sides of a dispute count as recorded, and a date that ends a wait for a leader counts as moved.
 func (s Saver) checkClosedDates(c *schema.Collection, v *engine.View, written map[string]any) error {
 	versions := []map[string]any{v.Values}
 	for _, d := range v.Disputes {
@@ -173,6 +173,9 @@ func (s Saver) checkClosedDates(c *schema.Collection, v *engine.View, written ma
 	var times []int64
 	for _, name := range corrections.Dates(c) {
 		value, isWritten := written[name]
+		if is := c.Moment(name, written); is != nil && v.Values[name] == nil && len(c.Pending(v.Values)) > 0 {
+			times = append(times, *is)
+		}
 		for _, version := range versions {
 			if was := c.Moment(name, version); isWritten && was != nil && version[name] != value {
 				times = append(times, *was, *cmp.Or(c.Moment(name, written), was))

@@ -80,7 +80,7 @@ func TestWorkFromPaperIsEnteredWithItsDate(t *testing.T) {
 	a.closeYear()
 	testkit.Check(t, a.step(a.as(clerk), "finish", values{ended: onPaper}))
 	testkit.Equal(t, "the date", a.view().Values[ended], onPaper)
-	a.expectPointedOut()
+	a.expectPointedOut(ended)
 }
 
 func TestADateThatIsClearedAfterTheClosingIsPointedOut(t *testing.T) {
@@ -232,4 +232,37 @@ func TestOnlyALeaderAddsAPaymentToAClosedYear(t *testing.T) {
 
 	b.pay(clerk) // A payment of January leaves the year alone.
 	b.expectPointedOut()
+}
+
+func TestOnlyALeaderEndsSubmittedWorkInAClosedYear(t *testing.T) {
+	a, b := yearsEnd(t)
+	inTime := values{ended: a.now()}
+	testkit.Check(t, a.step(a.as(clerk), "submit", nil))
+	a.closeYear()
+	a.sync(b)
+	expectError(t, a.step(a.as(clerk), "hand-over", inTime), closing.ErrClosed)
+	testkit.Check(t, a.step(a.as(chairman), "sign", inTime))
+	testkit.Check(t, a.step(a.as(clerk), "hand-over", nil))
+	a.expectPointedOut(ended)
+
+	testkit.Check(t, b.step(b.as(clerk), "hand-over", nil))
+	b.expectPointedOut()
+}
+
+func TestAHandOverIsDatedNeitherBeforeItsSignatureNorAfterToday(t *testing.T) {
+	a, _ := signedLate(t)
+	in := func(days int64) values { return values{"NgayTra": a.now() + days*day.Milliseconds()} }
+	a.world.Advance(2 * day)
+	testkit.Refused(t, "before the signature", a.step(a.as(clerk), "hand-over", in(-3)), node.Invalid)
+	testkit.Refused(t, "tomorrow", a.step(a.as(clerk), "hand-over", in(1)), node.Invalid)
+	testkit.Check(t, a.step(a.as(clerk), "hand-over", in(-1)))
+
+	testkit.Check(t, a.takeBack(clerk))
+	program := a.as(clerk)
+	program.Office.Relays = true
+	testkit.Check(t, a.step(program, "hand-over", in(-3)))
+
+	testkit.Check(t, a.takeBack(clerk))
+	a.Edit(a.c.ID, a.id, values{ended: a.now() + 9*day.Milliseconds()}) // as a wrong clock leaves it
+	testkit.Check(t, a.step(a.as(clerk), "hand-over", in(0)))
 }

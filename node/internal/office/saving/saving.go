@@ -114,6 +114,9 @@ func (s Saver) Move(
 	if change.Values, err = s.Office.Move(v, change.Seen, move, change.Values); err != nil {
 		return nil, err
 	}
+	if err := s.checkStepDates(c, v.Values, change.Values); err != nil {
+		return nil, err
+	}
 	return s.complete(ctx, c, change)
 }
 

@@ -25,7 +25,7 @@ export const booksVi = {
   closedBy: '{{leader}} khóa ngày {{day}}, khi sổ có {{n}} mục.',
   wereUnheard: 'Máy chưa liên lạc khi đó: {{names}}.',
   locked: 'Muốn thay đổi mục này, lãnh đạo cần mở khóa và ghi lý do.',
-  goesOn: 'Việc này vẫn giải quyết tiếp được. Muốn xóa, hay sửa số, ngày, tên hoặc nội dung, cần mở khóa.',
+  goesOn: 'Việc này vẫn giải quyết tiếp được. Muốn xóa, hay sửa số, ngày vào sổ, tên hoặc nội dung, cần mở khóa.',
   unlockHint: 'Mục này sẽ sửa, xóa hoặc khôi phục được, cho đến khi lãnh đạo khóa lại.',
   reopenHint:
     'Cả sổ sẽ ghi thêm và sửa được, cho đến khi khóa lại. Nếu chỉ sửa một mục, hãy mở khóa ở trang của mục đó.',
@@ -69,7 +69,7 @@ export const booksEn: typeof booksVi = {
   closedBy: '{{leader}} closed it on {{day}}, with {{n}} {{n, plural(one: entry; other: entries)}}.',
   wereUnheard: 'Not heard then: {{names}}.',
   locked: 'A leader has to unlock this entry with a reason before it is changed.',
-  goesOn: 'Work on this entry goes on. Deleting it, or changing its number, date, name or subject, needs an unlock.',
+  goesOn: 'Work goes on. Deleting this entry, or changing its number, entry date, name or subject, needs an unlock.',
   unlockHint: 'This entry can then be changed, deleted or restored, until a leader locks it again.',
   reopenHint:
     'The whole book can then be added to and changed, until it is closed again. To correct one entry, unlock it on its own page.',

@@ -12,7 +12,7 @@ export const dossierVi = {
   takeBack: {
     title: 'Thu hồi bước “{{step}}”',
     status: 'Thu hồi lần đổi trạng thái',
-    explain: '{{who}} làm bước này lúc {{at}}. Mọi thứ sẽ trở lại như trước bước đó; lý do được ghi vào lịch sử.',
+    explain: '{{who}} làm bước này lúc {{at}}. Chỉ riêng bước đó được hoàn tác; lý do được ghi vào lịch sử.',
     slip: 'Phiếu đã đưa cho người dân thì cần báo lại cho họ.',
     reason: 'Lý do',
     needsReason: 'Hãy ghi lý do.',
@@ -143,7 +143,7 @@ export const dossierEn: typeof dossierVi = {
   takeBack: {
     title: 'Take back “{{step}}”',
     status: 'Take back the change of status',
-    explain: '{{who}} took this step at {{at}}. Everything returns to how it was, and the reason stays in the history.',
+    explain: '{{who}} took this step at {{at}}. Only the step is undone, and the reason stays in the history.',
     slip: 'If the citizen was given a slip, tell them.',
     reason: 'Reason',
     needsReason: 'Give a reason.',
