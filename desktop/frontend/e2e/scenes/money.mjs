@@ -1,4 +1,5 @@
 // Money is booked, and a recorded date is corrected with a reason.
+import assert from 'node:assert/strict'
 import { accessible } from '../accessible.mjs'
 import * as as from '../officer.mjs'
 
@@ -14,6 +15,7 @@ async function refundAtWithdrawal({ box }) {
   const { page } = box
   await openDossier(box, { ChuHoSo: 'Lò Thị Hoàn', NgayThuPhi: daysAgo(5), NguoiThuPhi: 'Hoa' })
   await page.locator('[data-more-steps]').click()
+  await page.getByRole('menuitem', { name: 'Việc ít gặp' }).click()
   await page.locator('[data-move="withdraw"]').click()
   await page.getByLabel('Hoàn lại 8.000').check()
   await page.locator('#field-LyDo').fill('Không cần nữa')
@@ -38,10 +40,12 @@ async function payAtHandOverAndCorrectTheDate({ box }) {
   await page.locator('[data-held="8000"]').waitFor()
 
   await page.getByRole('button', { name: 'Sửa', exact: true }).click()
+  await page.locator('summary', { hasText: 'Thời hạn' }).click()
   await page.locator('#field-NgayKetThucXuLy').fill(`${new Date(daysAgo(2)).toLocaleDateString('en-GB')} 10:00`)
   await page.keyboard.press('Control+Enter')
   await page.getByRole('dialog', { name: 'Đính chính' }).getByRole('textbox').fill('Theo bản giấy')
   await accessible(page, 'the reason for a correction')
+  assert.match(box.faults.pop(), /status of 422/) // The node asks for the reason by refusing the first save.
   await page.keyboard.press('Enter')
   await page.getByText(/Đính chính ngày kết thúc xử lý từ .*: Theo bản giấy/).waitFor()
 }
