@@ -101,6 +101,7 @@ func (d *Daemon) replicaConfig(peers []replica.Peer, carrier replica.Carrier) re
 		Log: watchedLog{d.cluster.SharingEngine(), d.rollback}, Ingest: d.ingest, Sign: d.receipt,
 		Hear: contactRecorder{d.engine, d.health}, Asides: d.peerClocks, Notes: d.engine,
 		Files: d.transfer.Beside(d.files), FilesWait: d.filesWaitFor, Carrier: carrier, Meets: d.acceptPeer,
+		FilesRoom:   d.routing.meter.Room,
 		Checkpoints: watchedCheckpoints{d.checkpoints, d.rollback},
 		Incarnation: d.engine.Incarnation, SharesRaft: d.cluster.SharesRaft,
 		DiskFull: func(err error) bool { return readonly.Is(err) && !d.store.ReadOnly() },

@@ -44,6 +44,8 @@ type Config struct {
 	// FilesWait reports whether attachments and other files must stay off the connection to a peer for now. Bundles
 	// for that peer carry them instead. Call [Replica.Speak] when its answer changes. It may be nil.
 	FilesWait func(crdt.Device) bool
+	// FilesRoom returns how many more bytes may go to a peer before FilesWait will hold. It may be nil.
+	FilesRoom func(ed25519.PublicKey) int
 	// SharesRaft reports whether a peer is another member of this node's Raft group. It may be nil.
 	SharesRaft func(crdt.Device) bool
 	// Check tests the carrier's connections with a peer, and ends those that don't answer within patience. It returns

@@ -45,7 +45,12 @@ func (d *drive) adaptWindow(c *reconcile.Config) {
 	if c.SharesRaft {
 		c.Window = min(c.Window, memberWindow)
 	} else if c.Window > narrowWindow {
-		c.Reserve = func(used, wanted int) int { return d.r.windows.reserve(d, used, wanted) }
+		c.Reserve = func(used, wanted int) int {
+			if room := d.r.cfg.FilesRoom; room != nil { // What is under way can't be called back, and may not be counted yet.
+				wanted = min(wanted, room(d.p.PeerKey)/2)
+			}
+			return d.r.windows.reserve(d, used, wanted)
+		}
 		d.watch.enabled = d.r.cfg.Check != nil
 	}
 }

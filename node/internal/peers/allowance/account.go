@@ -1,6 +1,7 @@
 package allowance
 
 import (
+	"math"
 	"slices"
 	"time"
 )
@@ -25,8 +26,14 @@ type month struct {
 	LastSeen  time.Time `json:"last_seen"` // the clock's last reading in this month
 }
 
-func (a account) isLow() bool {
-	return a.LimitMB > 0 && a.Month.UsedBytes*100 >= int64(a.LimitMB)*megabyte*lowPercent
+func (a account) isLow() bool { return a.room() == 0 }
+
+// room returns the bytes that are left for files.
+func (a account) room() int {
+	if a.LimitMB == 0 {
+		return math.MaxInt
+	}
+	return max(0, a.LimitMB*megabyte*lowPercent/100-int(a.Month.UsedBytes))
 }
 
 func lastRenewal(now time.Time, day int) time.Time {

@@ -13,6 +13,7 @@ import (
 	"crypto/ed25519"
 	"encoding/json"
 	"log/slog"
+	"math"
 	"slices"
 	"sync"
 	"time"
@@ -94,7 +95,7 @@ func (m *Meter) snapshot() account {
 
 // Count adds traffic with a peer, unless that is one of the office's own machines.
 func (m *Meter) Count(peer ed25519.PublicKey, bytes int) {
-	if claims, known := m.cfg.Directory.ByPeerKey(peer); !known || claims.Role != identity.RoleHub {
+	if !m.isServer(peer) {
 		return
 	}
 	m.mu.Lock()
@@ -107,6 +108,19 @@ func (m *Meter) Count(peer ed25519.PublicKey, bytes int) {
 	if m.unstored += int64(bytes); m.unstored >= storeBytes || a.isLow() != m.wasLow {
 		m.wake.Notify()
 	}
+}
+
+func (m *Meter) isServer(peer ed25519.PublicKey) bool {
+	claims, known := m.cfg.Directory.ByPeerKey(peer)
+	return known && claims.Role == identity.RoleHub
+}
+
+// Room returns how much more traffic with a peer it takes until files have to wait. A nil Meter sets no limit.
+func (m *Meter) Room(peer ed25519.PublicKey) int {
+	if m == nil || !m.isServer(peer) {
+		return math.MaxInt
+	}
+	return m.snapshot().room()
 }
 
 // IsLow reports whether files have to wait. A nil Meter, as a server has, is never low.
