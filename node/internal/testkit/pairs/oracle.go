@@ -106,7 +106,9 @@ func (m merge) repeatsAStep(orders []outcome) bool {
 // withoutAuthors returns a view without the facts that only say who made a change, and by which button.
 func (v view) withoutAuthors() view {
 	v = maps.Clone(v)
-	maps.DeleteFunc(v, func(name, _ string) bool { return name == primary+".NguoiTra" || strings.Contains(name, ".step:") })
+	maps.DeleteFunc(v, func(name, _ string) bool {
+		return name == primary+".NguoiTra" || strings.Contains(name, ".step:")
+	})
 	return v
 }
 

@@ -66,7 +66,8 @@ func TestRestoringTwiceDropsNothingWhenOneSideThenEdits(t *testing.T) {
 
 func TestJudgeRejectsAQuestionAboutStepsThatOneOrderKeeps(t *testing.T) {
 	started, finished := view{"status": "4", "holder": "x"}, view{"status": "9"}
-	m := merge{start: view{}, sides: [2]view{started, finished}, questions: []string{"steps"}, passing: []string{"status"}}
+	m := merge{start: view{}, sides: [2]view{started, finished}, questions: []string{"steps"}}
+	m.passing = []string{"status"}
 	orders := []outcome{{view: view{"status": "9", "holder": "x"}}, {view: finished, refusal: "it is finished"}}
 	testkit.Equal(t, "one order keeps both", judge(m, orders).kind, needless)
 	testkit.Equal(t, "no order does", judge(m, orders[1:]) == nil, true)
