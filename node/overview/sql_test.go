@@ -33,7 +33,9 @@ update r set closed = 1 where status in ('3','7','8','9','10','refused','forward
   'published','done','passed','kept','returned');
 `
 
+// Among the work of no officer, a task that waits for approval is late for its approver, and so isn't blamed there.
 const sqlPeriod = `with p as materialized (select *,
+  not coalesce($unassigned and status = 'approval' and ended isnull and coalesce(began, 0) <= promised, 0) as blamed,
   began between $from and $to as came, ended between $from and $to as went, coalesce(began, 0) <= $to as there,
   ended between $from and $to and coalesce(status, '') not in ('3','7','8','returned') as solved,
   coalesce(began <= $to, coalesce(status, '') not in ('3','7','8','returned'))
@@ -71,7 +73,7 @@ func sqlFigures() map[string]string {
 		"all.conflicting":             "0", // one writer makes none
 		"all.bad_phone":               n("all", "there and length(v->>'SoDienThoai') < 10"),
 		"dossiers.bad_number":         n("dossiers", "there and length(v->>'MaDoiTuong') != 12 and coalesce(v->>'LoaiDoiTuong', '0') = '0'"),
-		"all.stale":                   n("all", "open and coalesce(promised + 30*86400000, began + 90*86400000) < $to"),
+		"all.stale":                   n("all", "blamed and open and coalesce(promised + 30*86400000, began + 90*86400000) < $to"),
 		"qd766.synced":                "0.06 * " + share("dossiers", "came", "v->>'MaTrenCong' notnull"),
 		"qd766.on_time":               "0.2 * " + kept("dossiers"),
 		"qd766.results":               "0.06 * " + share("dossiers", "went or open", "solved and v->>'MaKetQua' notnull"),
@@ -79,9 +81,9 @@ func sqlFigures() map[string]string {
 		"qd766.petitions":             "coalesce(0.06 * " + kept("petitions") + ", 6)",
 	}
 	for _, of := range append([]string{"all"}, registers...) {
-		f[of+".received"], f[of+".resolved"], f[of+".open"], f[of+".overdue"] = n(of, "came"), n(of, "solved"), n(of, "open"), n(of, "open and promised < $to")
+		f[of+".received"], f[of+".resolved"], f[of+".open"], f[of+".overdue"] = n(of, "came"), n(of, "solved"), n(of, "open"), n(of, "blamed and open and promised < $to")
 		f[of+".on_time"] = share(of, "went and promised notnull", "ended <= promised")
-		f[of+".punctual"] = share(of, "went and promised notnull or open and promised < $to", "went and ended <= promised")
+		f[of+".punctual"] = share(of, "went and promised notnull or blamed and open and promised < $to", "went and ended <= promised")
 		f[of+".extended"] = n(of, "went and extended notnull or open and extended < $to")
 		f[of+".days"] = "avg(iif(c = '" + of + "' and solved and ended >= began, (ended - began) / 60000, null)) / 1440"
 	}
@@ -126,6 +128,7 @@ func (o *office) askSQL(questions []question) (answers []map[string]*float64) {
 	}
 	for _, q := range questions {
 		script.WriteString(strings.NewReplacer(
+			"$unassigned", fmt.Sprint(q.where == "officer = '-'"),
 			"$from", fmt.Sprintf("(unixepoch('%s', '-7 hours') * 1000)", q.From),
 			"$to", fmt.Sprintf("min(%d, unixepoch('%s', '+17 hours') * 1000 - 1)", o.now.Load(), q.To),
 		).Replace(sqlPeriod + " select " + strings.Join(columns, ", ") + " from p where " + q.where + ";\n"))

@@ -42,8 +42,8 @@ func TestFiguresSayHowManyOfTheirRecordsAreUndecided(t *testing.T) {
 
 func TestLetterCountsAsOpenWhileItsEndIsDisputed(t *testing.T) {
 	resolve := map[string]any{"TrangThai": "resolved", "NgayXong": testkit.Start.UnixMilli()}
-	start := map[string]any{"TrangThai": "doing"}
-	for _, edits := range [][2]map[string]any{{resolve, start}, {start, resolve}} {
+	reset := map[string]any{"TrangThai": "new"} // No move leads there, so it can't come before the other.
+	for _, edits := range [][2]map[string]any{{resolve, reset}, {reset, resolve}} {
 		w := testkit.NewWorld(t)
 		a, b, province := w.Box("03646"), w.Laptop("03646"), w.Province("03646")
 		expect := func(resolved, open float64) {
