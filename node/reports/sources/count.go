@@ -314,8 +314,6 @@ func (c *counter) timing(s *Source, x *record) string {
 	switch {
 	case day(at) > day(*due) || !r.ByDay && at > *due:
 		return late
-	case !finished && at > *due && day(until) > day(*due): // Its last day has ended with the period.
-		return late
 	case day(at) < day(*due) && finished:
 		return early
 	}
