@@ -28,7 +28,7 @@ type Request = { action: Action; most: number; version: string; entry: Entry | u
 export function Refunds({ collection, record, readOnly }: { collection: Collection; record: Rec; readOnly: boolean }) {
   const { t } = useWords()
   const { money } = useMoney()
-  const { data, error } = useRecordCash(collection, record.id)
+  const { data, error } = useRecordCash(collection, record.id, !record.deleted, record.version)
   const withheld = useWithheld(collection.id, 'fee')
   const [request, setRequest] = useState<Request | null>(null)
   if (data === undefined) return error && <ProblemNote error={error} />

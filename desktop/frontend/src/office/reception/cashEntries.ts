@@ -8,12 +8,13 @@ import type { Translate } from '../../base/i18n'
 
 export type Entry = Cash['payments'][number]
 
-/** Only an office keeps cash. */
-export function useRecordCash(collection: Collection, id: string, wanted = true) {
+/** Only an office keeps cash. With the record's version, it is read again only when that record changes. */
+export function useRecordCash(collection: Collection, id: string, wanted: boolean, version?: string) {
   const api = useApi()
   return useQuery({
-    queryKey: ['records', collection.id, 'cash', id],
+    queryKey: version === undefined ? ['records', collection.id, 'cash', id] : ['record-cash', id, version],
     queryFn: () => api.recordCash(collection.id, id),
+    placeholderData: (last, query) => (query?.queryKey[1] === id ? last : undefined),
     enabled: Boolean(useNode().data?.commune) && collection.fee !== undefined && wanted,
   })
 }
