@@ -1,7 +1,7 @@
 // The frame of every page: the way about, what needs a hand, and the page itself.
 import { useEffect, useState } from 'react'
 import { usePathname } from 'wouter/use-browser-location'
-import { AccentKey } from '../office/ai/AccentKey'
+import { AccentKey } from '../office/suggest/AccentKey'
 import { BackgroundReader } from '../office/reading/SearchableText'
 import { useCentreWords } from '../feature/network/level'
 import { useWords } from '../base/i18n'

@@ -1,5 +1,5 @@
 // The menu's six entries, chosen by the officer's seat and rights. Everything else is under "other registers".
-import { useReadsAccessLog } from '../machine/access/columns'
+import { useReadsAccessLog } from '../machine/accesslog/columns'
 import {
   useApart,
   useAtProvince,
@@ -15,14 +15,14 @@ import type { Collection } from '../base/api/types'
 import { useSeat, type Seat } from '../base/api/seat'
 import { useOfficeAsks, useWaitingAsks } from '../office/asks/queries'
 import { sentRecords, useAtCentre } from '../feature/network/level'
-import { usePensionCounts } from '../people/households/findings'
+import { usePensionCounts } from '../people/benefits/findings'
 import { useKeepsHouseholds, useSeesResidents } from '../people/households/rights'
-import { countText, total } from '../feature/inbox/counts'
+import { countText, total } from '../office/inbox/counts'
 import { useWords } from '../base/i18n'
 import { provinceDocuments } from '../office/dispatch/queries'
 import { documentRegisters } from '../office/outgoing/proposals'
-import { useLeaderRows } from '../office/kpi/queries'
-import { needsHand } from '../server/offices/search'
+import { useLeaderRows } from '../office/overview/queries'
+import { needsHand } from '../server/watch/search'
 import { useOffices } from '../feature/network/useOffices'
 import { hasPeriodicReport } from '../office/reports/periodic'
 import { useReports } from '../office/reports/queries'

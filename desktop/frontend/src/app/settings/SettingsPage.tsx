@@ -10,7 +10,7 @@ import { Note } from '../../base/ui/Note'
 import { Reading } from '../../base/ui/Reading'
 import { SourceMark } from '../../base/ui/SourceMark'
 import { isPart, parts, type NodeKind } from './parts'
-import css from '../../machine/settings/settings.module.css'
+import css from '../../base/ui/settings.module.css'
 import { useNodeKind, useSettings } from './useSettings'
 
 export function SettingsPage({ schema, part }: { schema: Schema; part: string | undefined }) {

@@ -10,7 +10,7 @@ import { useProtection } from '../../machine/protection/notices'
 import { standing } from '../../office/rules/describe'
 import { Chip } from '../../base/ui/Chip'
 import { useCalendar, useOfficeDay, useSetting, useThisYear } from '../../base/api/settings'
-import { describeHours } from '../../machine/settings/week'
+import { describeHours } from '../../office/reception/calendar/week'
 
 export function OfficersState() {
   const { t } = useWords()

@@ -1,7 +1,7 @@
 // The controls above a list: its tabs, the search, at a province the commune, and one button for all other filters.
 import { Button, NativeSelect, Select } from '@mantine/core'
 import { useState } from 'react'
-import { SuggestionMark } from '../../office/ai/Suggested'
+import { SuggestionMark } from '../../office/suggest/Suggested'
 import { useAtProvince, useWithheld } from '../../base/api/queries'
 import type { CollectionProps } from '../../base/api/types'
 import { useAtCentre } from '../network/level'

@@ -10,8 +10,8 @@ import { useWords } from '../../base/i18n'
 import { receives } from '../../office/reception/state'
 import { isNarrowed, tabOf, toSearch, type ListState } from '../../base/schema/search'
 import { ExportMenu, type Offer } from '../../base/ui/ExportMenu'
-import { hasWordFiles } from '../../office/word/queries'
-import { WordDialog } from '../../office/word/WordDialog'
+import { hasWordFiles } from '../../office/templates/queries'
+import { WordDialog } from '../../office/templates/WordDialog'
 import { usePrintRegister } from './Register'
 
 export function ListMenu({ schema, collection, state }: CollectionProps & { state: ListState }) {

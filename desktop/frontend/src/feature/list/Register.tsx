@@ -11,7 +11,7 @@ import { useWords } from '../../base/i18n'
 import { findField } from '../../base/schema/fields'
 import { unitOf } from '../../base/schema/numbers'
 import { isNarrowed, tabOf, toSearch, type ListState } from '../../base/schema/search'
-import { gather } from '../sheets/gather'
+import { gather } from '../../office/exports/gather'
 import { PrintOnce, Sheet } from '../../base/ui/Paper'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 

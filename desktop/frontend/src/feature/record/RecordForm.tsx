@@ -1,7 +1,7 @@
 // The form of any collection, for a new record or an edit, laid out by the pack's sections.
 import { useEffect, useRef, useState } from 'react'
-import { PaperReader, type FromPaper } from '../../office/ai/PaperReader'
-import { petitions, SortingSuggestion } from '../../office/ai/Sorting'
+import { PaperReader, type FromPaper } from '../../office/suggest/PaperReader'
+import { petitions, SortingSuggestion } from '../../office/suggest/Sorting'
 import type { Collection, Field, Rec, Schema, Values } from '../../base/api/types'
 import { isEscapeTaken } from '../../base/ui/shortcuts'
 import { useKey, useSaveKeys } from '../../base/ui/useSaveKeys'

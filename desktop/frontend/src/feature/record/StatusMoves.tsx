@@ -2,7 +2,7 @@
 // or the whole list where the pack names no order.
 import { Button, Select } from '@mantine/core'
 import { useState } from 'react'
-import { RecordDelay } from '../../office/ai/Delay'
+import { RecordDelay } from '../../office/suggest/Delay'
 import { useSaveValues } from '../../base/api/queries'
 import type { CodeList, CollectionProps, Rec } from '../../base/api/types'
 import { useNotice } from '../../base/ui/notices'

@@ -4,11 +4,11 @@ import { useState } from 'react'
 import { useApi, useNode } from '../../base/api/queries'
 import type { CoveredDevice } from '../../base/api/types'
 import { pick, useWords } from '../../base/i18n'
-import { BlockForm } from '../../machine/settings/BlockMachine'
+import { BlockForm } from '../../peers/blocklist/BlockMachine'
 import { Note } from '../../base/ui/Note'
 import { Loaded } from '../../base/ui/Page'
 import { ReplaceDialog } from './Guide'
-import { Refound } from './Refound'
+import { Refound } from '../refound/Refound'
 
 export function ReplaceAtOffice({ machine, close }: { machine: CoveredDevice; close: () => void }) {
   const { t, language } = useWords()

@@ -2,7 +2,7 @@
 import { Group, Radio } from '@mantine/core'
 import { useState, type ReactNode } from 'react'
 import { useWords } from '../../base/i18n'
-import css from '../province/members.module.css'
+import css from '../../server/members/members.module.css'
 import { Dialog } from '../../base/ui/Dialog'
 import { stepsFor, type Situation, type Step } from './steps'
 

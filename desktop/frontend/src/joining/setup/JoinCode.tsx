@@ -7,7 +7,7 @@ import { pick, useWords } from '../../base/i18n'
 import { Form } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
 import { ProblemNote } from '../../base/ui/ProblemNote'
-import css from '../../machine/settings/settings.module.css'
+import css from '../../base/ui/settings.module.css'
 import { opened } from './opened'
 
 const lookMs = 1000

@@ -1,7 +1,7 @@
 // What the province's pages of offices show of questions and requests for help.
 import { Link, paths } from '../../base/ui/router'
 import { useWords } from '../../base/i18n'
-import offices from '../../server/offices/offices.module.css'
+import offices from '../../server/watch/offices.module.css'
 import { Card } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { AskRows } from './AskRows'

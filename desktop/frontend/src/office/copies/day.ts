@@ -4,7 +4,7 @@ import { useApi } from '../../base/api/queries'
 import type { Api } from '../../base/api/client'
 import type { Collection, Rec, Search } from '../../base/api/types'
 import { dayMs, plusDays } from '../../base/format/time'
-import { gather } from '../../feature/sheets/gather'
+import { gather } from '../exports/gather'
 import type { CopiesFields } from './count'
 
 const pageLimit = 200

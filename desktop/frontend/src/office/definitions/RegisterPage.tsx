@@ -12,7 +12,7 @@ import { FormDialog } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
 import { Page } from '../../base/ui/Page'
 import { Table, type Column } from '../../base/ui/Table'
-import { DistributeButton } from '../../feature/sheets/DistributeDialog'
+import { DistributeButton } from '../imports/DistributeDialog'
 import { definitionsKey, useDefinition } from './queries'
 import { WithdrawDialog } from './WithdrawDialog'
 

@@ -1,11 +1,11 @@
 // One dossier: who asks for what, how far it has got, what is missing, what to do next, and what has happened.
 import { useState, type ReactNode } from 'react'
-import { ReadersPanel } from '../../machine/access/ReadersPanel'
+import { ReadersPanel } from '../../machine/accesslog/ReadersPanel'
 import type { Collection, Field, Move, Rec } from '../../base/api/types'
 import { Link, navigate, paths } from '../../base/ui/router'
 import { useShortcuts } from '../../base/ui/shortcuts'
 import { valueText } from '../../feature/fields/FieldValue'
-import { LifeEvents } from '../../people/households/LifeEvents'
+import { LifeEvents } from '../../people/residents/LifeEvents'
 import { useWords } from '../../base/i18n'
 import { procedureText } from '../../base/i18n/procedures'
 import { DossierAnswers } from '../reception/DossierAnswers'

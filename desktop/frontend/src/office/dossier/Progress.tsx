@@ -1,5 +1,5 @@
 // The line of a dossier's stages. Its last stage is a button too, by which a small office skips those between.
-import { RecordDelay } from '../ai/Delay'
+import { RecordDelay } from '../suggest/Delay'
 import type { Move } from '../../base/api/types'
 import { valueText } from '../../feature/fields/FieldValue'
 import { useWords } from '../../base/i18n'

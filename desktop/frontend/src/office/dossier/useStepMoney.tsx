@@ -9,7 +9,7 @@ import { useNow } from '../../base/api/useNow'
 import { useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
 import { useMoney } from '../copies/money'
-import { useRecordCash } from '../reception/cashEntries'
+import { useRecordCash } from '../cash/cashEntries'
 import { feeValues, noFee, unpaidFee } from '../reception/payment'
 import { moves } from './dossier'
 

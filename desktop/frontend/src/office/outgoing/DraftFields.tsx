@@ -9,7 +9,7 @@ import shared from '../../feature/record/record.module.css'
 import { findField, listOf, splitLines } from '../../base/schema/fields'
 import { Icon } from '../../base/ui/icons'
 import { Card } from '../../base/ui/Page'
-import { useOffered } from '../word/queries'
+import { useOffered } from '../templates/queries'
 import css from './outgoing.module.css'
 import {
   needsSignsFor,

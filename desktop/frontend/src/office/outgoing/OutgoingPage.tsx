@@ -1,7 +1,7 @@
 // An outgoing document's page: a form while it is a draft, and afterwards what was signed, with the next steps.
 import { Button } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
-import { ReadersPanel } from '../../machine/access/ReadersPanel'
+import { ReadersPanel } from '../../machine/accesslog/ReadersPanel'
 import { useLinks, useSearchPage } from '../../base/api/queries'
 import type { CollectionProps, Move, Rec, Values } from '../../base/api/types'
 import { Link, navigate, paths } from '../../base/ui/router'

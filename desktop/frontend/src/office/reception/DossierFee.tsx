@@ -17,7 +17,7 @@ import { Card } from '../../base/ui/Page'
 import { FeeInputs } from './FeeInputs'
 import { feeValues, lacksAmount, type FeeDraft, type FeeFields } from './payment'
 import css from './reception.module.css'
-import { Refunds } from './Refunds'
+import { Refunds } from '../cash/Refunds'
 import { usePreview } from './usePreview'
 
 type Props = { collection: Collection; record: Rec; readOnly: boolean }

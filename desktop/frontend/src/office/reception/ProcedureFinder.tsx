@@ -1,7 +1,7 @@
 // Finds the procedure that a citizen asks for. Free text never becomes a code unless the officer chooses one, and what
 // isn't in the list is recorded as typed.
 import type { ReactNode } from 'react'
-import { ProcedureFacts } from '../ai/ProcedureFacts'
+import { ProcedureFacts } from '../suggest/ProcedureFacts'
 import { useApi } from '../../base/api/queries'
 import type { ProcedureFound } from '../../base/api/types'
 import { useWords } from '../../base/i18n'

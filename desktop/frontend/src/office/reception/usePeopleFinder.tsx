@@ -2,9 +2,9 @@
 import { useApi, useNode } from '../../base/api/queries'
 import { showDate } from '../../base/format/time'
 import { dotted } from '../../base/format/text'
-import { asApplicant, describe } from '../../people/households/residents'
+import { asApplicant, describe } from '../../people/residents/residents'
 import { useSeesResidents } from '../../people/households/rights'
-import { useSource } from '../../people/households/SourceLine'
+import { useSource } from '../../people/residents/SourceLine'
 import { useWords } from '../../base/i18n'
 import type { PersonDraft } from './person'
 

@@ -11,7 +11,7 @@ import { procedureText } from '../../base/i18n/procedures'
 import { Card } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Table, type Column } from '../../base/ui/Table'
-import css from '../../machine/settings/settings.module.css'
+import css from '../../base/ui/settings.module.css'
 
 /** A day with a name is one of several on its page, and keeps quiet unless it moves a date. */
 export function PromisedDates({ day, name }: { day: Pick<Rec, 'id' | 'version' | 'values'>; name?: string }) {

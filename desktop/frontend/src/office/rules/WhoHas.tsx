@@ -8,7 +8,7 @@ import noteCss from '../../base/ui/note.module.css'
 import css from '../asks/asks.module.css'
 import { useWords } from '../../base/i18n'
 import { useAtCentre } from '../../feature/network/level'
-import { DeliveriesButton } from '../relay/Deliveries'
+import { DeliveriesButton } from '../../server/relay/Deliveries'
 import { useJoined } from '../../feature/network/useJoined'
 import { Dialog } from '../../base/ui/Dialog'
 

@@ -10,8 +10,8 @@ import { useWords } from '../../base/i18n'
 import { FormDialog } from '../../base/ui/Form'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
-import { FileChooser } from '../../feature/sheets/FileChooser'
-import { FileNotes } from '../../feature/sheets/FileNotes'
+import { FileChooser } from '../imports/FileChooser'
+import { FileNotes } from '../imports/FileNotes'
 import { isYear, periodName, periodsUntil, useThisMonth } from './periods'
 
 type Props = {

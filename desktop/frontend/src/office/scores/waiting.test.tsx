@@ -2,7 +2,7 @@ import { screen } from '@testing-library/react'
 import { expect, it } from 'vitest'
 import { boats, schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
-import { Approvals } from '../kpi/Approvals'
+import { Approvals } from '../overview/Approvals'
 import { SheetNotices } from './SheetNotices'
 
 const text = '2 phiếu chấm điểm chờ bạn xác nhận (Tháng 11/2026)'

@@ -10,13 +10,13 @@ import { dotted } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
 import { procedureText } from '../../base/i18n/procedures'
 import { Switch } from '../../feature/list/ViewBar'
-import { ExportTasks } from '../../feature/sheets/ExportTasks'
+import { ExportTasks } from '../exports/ExportTasks'
 import { Card, Page } from '../../base/ui/Page'
 import { OnPaper, Sheet } from '../../base/ui/Paper'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import css from './today.module.css'
 import { holderText } from '../../feature/record/holder'
-import { AwayButton } from '../../feature/batch/Handover'
+import { AwayButton } from '../batch/Handover'
 
 const reasons = ['overdue', 'nobody', 'unaccepted', 'approval', 'soon', 'undated'] as const
 

@@ -1,7 +1,7 @@
 // Records as rows of what has to be done: until when, who, what, and one button for the next step.
 import { Button } from '@mantine/core'
 import type { ReactNode } from 'react'
-import { DelayWords } from '../ai/Delay'
+import { DelayWords } from '../suggest/Delay'
 import type { Delay } from '../../base/api/suggestions'
 import type { Collection, Schema, Task } from '../../base/api/types'
 import { Link, navigate, paths } from '../../base/ui/router'

@@ -7,7 +7,7 @@ import type { Officer } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
 import { Dialog } from '../../base/ui/Dialog'
 import { ProblemNote } from '../../base/ui/ProblemNote'
-import { MadeCode } from '../../machine/settings/CodeForm'
+import { MadeCode } from '../../machine/officers/CodeForm'
 
 type Props = { machine: { device: string; name: string; self: boolean }; close: () => void }
 

@@ -4,7 +4,7 @@ import { useQuery } from '@tanstack/react-query'
 import { useApi } from '../../base/api/queries'
 import type { Rec } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
-import { OpenPage } from '../../machine/settings/OpenPage'
+import { OpenPage } from '../../machine/machines/OpenPage'
 import { Note } from '../../base/ui/Note'
 import { Waiting } from './Waiting'
 

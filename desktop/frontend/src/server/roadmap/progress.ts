@@ -8,7 +8,7 @@ import type {
   SplitFigure,
 } from '../../base/api/roadmap'
 import { pick, type Language, type Translate } from '../../base/i18n'
-import { difference } from '../../office/kpi/words'
+import { difference } from '../../office/overview/words'
 import { bounds, checkOf } from './words'
 
 export const groups = ['region_iii', 'others'] as const

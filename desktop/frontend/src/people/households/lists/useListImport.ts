@@ -8,8 +8,8 @@ import { useApi } from '../../../base/api/queries'
 import type { Watch } from '../../../base/api/sheets'
 import { useWords } from '../../../base/i18n'
 import { useWork } from '../../../base/ui/useWork'
-import { useAcceptance } from '../../../feature/sheets/useAcceptance'
-import { withoutRows } from '../../../feature/sheets/withoutRows'
+import { useAcceptance } from '../../../office/imports/useAcceptance'
+import { withoutRows } from '../../../office/imports/withoutRows'
 
 const maxMegabytes = 8
 

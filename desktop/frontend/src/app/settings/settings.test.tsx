@@ -1,0 +1,218 @@
+import { screen, waitFor, within } from '@testing-library/react'
+import userEvent from '@testing-library/user-event'
+import { expect, it, vi } from 'vitest'
+import type { Api } from '../../base/api/client'
+import type { OfficeOfficer, Session } from '../../base/api/types'
+import { boat, boats, nodeState, schema } from '../../testkit/pack'
+import { draw, fakeApi } from '../../testkit/render'
+import { SettingsPage } from './SettingsPage'
+
+async function unfoldAll() {
+  await screen.findByRole('link', { name: /^Sao lưu/ })
+  for (const more of screen.getAllByRole('button', { name: /^Xem thêm:/ })) await userEvent.click(more)
+}
+
+const both = (vi: string) => ({ vi, en: vi })
+const office = {
+  ...schema,
+  roles: [
+    { id: 'mot-cua', label: both('Một cửa'), hint: both(''), rights: [] },
+    { id: 'quan-tri', label: both('Quản trị'), hint: both(''), rights: [] },
+  ],
+  collections: [
+    boats,
+    ...Object.entries({ office_days: 'Ngày riêng', office_hours: 'Sổ giờ', moorings: 'Bến đậu' }).map(([id, name]) => ({
+      ...boats,
+      id,
+      label: both(name),
+      place: 'settings' as const,
+    })),
+  ],
+}
+const hoa: OfficeOfficer = {
+  id: 'hoa',
+  name: 'Lò Thị Hòa',
+  roles: ['quan-tri'],
+  fields: [],
+  stand_in: '',
+  left: null,
+  password_set: true,
+  last_seen_ms: null,
+}
+const code = { code: 'AAAA-BBBB-CCCC', until_ms: Date.UTC(2026, 10, 24, 3), device_name: 'Hộp xã' }
+
+const usualHours = {
+  weekdays: [1, 2, 3, 4, 5],
+  spans: [
+    { from: '7:30', to: '11:30' },
+    { from: '13:30', to: '17:00' },
+  ],
+}
+const newYear = {
+  day: '2027-01-01',
+  work: false,
+  name: both('Tết'),
+  basis: '',
+  confidence: 'V',
+  from: 'country',
+} as const
+const calendar: Api['calendar'] = (year) =>
+  Promise.resolve({
+    year,
+    known: true,
+    days: year === 2027 ? [newYear] : [],
+    weeks: [{ since: '', hours: [usualHours] }],
+  })
+const addresses = () => screen.getAllByRole('link').map((link) => link.getAttribute('href'))
+
+it('says in each row how its setting stands', async () => {
+  const officeOfficers = () => Promise.resolve([hoa, { ...hoa, id: 'gone', left: '2026-01-01' }])
+  await draw(<SettingsPage schema={office} part={undefined} />, { api: fakeApi({ calendar, officeOfficers }) })
+  await unfoldAll()
+  for (const name of [
+    'Cán bộ 1 cán bộ',
+    'Giờ làm việc Thứ Hai đến thứ Sáu, 7:30–11:30 và 13:30–17:00',
+    'Ngày nghỉ, ngày làm bù Sắp nghỉ: Tết, 01/01/2027',
+    'Sao lưu Chưa sao lưu lần nào',
+    'Bến đậu 1 mục của cơ quan',
+  ])
+    expect(await screen.findByRole('link', { name })).toBeDefined()
+  expect(addresses().filter((to) => to?.startsWith('/c/'))).toEqual(['/c/moorings'])
+})
+
+it.each([
+  ['a commune', {}, ['hours', 'machines', 'province'], ['submissions', 'members', 'lost']],
+  ['an organisation', { commune: { code: '03646/front', name: 'MTTQ' } }, ['hours'], ['province', 'portal']],
+  [
+    'a province',
+    { role: 'province' as const },
+    ['submissions', 'members'],
+    ['hours', 'calendar', 'machines', 'portal'],
+  ],
+  [
+    'the centre',
+    { role: 'province' as const, scope: 'n' },
+    ['officers', 'lost', 'members', 'alarms'],
+    ['centre', 'tokens'],
+  ],
+])('shows %s only the settings that it can use', async (_, node, has, lacks) => {
+  const api = fakeApi({ node: () => Promise.resolve({ ...nodeState, ...node }) })
+  await draw(<SettingsPage schema={office} part={undefined} />, { api })
+  await unfoldAll()
+  for (const part of has) expect(addresses()).toContain(`/settings/${part}`)
+  for (const part of lacks) expect(addresses()).not.toContain(`/settings/${part}`)
+  expect(addresses().includes('/c/moorings')).toBe(!('role' in node))
+})
+
+it('finds a setting without accents or case, and opens the first one on Enter', async () => {
+  await draw(<SettingsPage schema={office} part={undefined} />)
+  const search = await screen.findByRole('searchbox')
+  await userEvent.keyboard('/khong co gi')
+  expect(screen.getByText(/^Không tìm thấy/)).toBeDefined()
+  await userEvent.clear(search)
+  await userEvent.keyboard('NGHI tet')
+  expect(addresses()).toEqual(['/settings/calendar'])
+  await userEvent.keyboard('{Enter}')
+  await waitFor(() => expect(location.pathname).toBe('/settings/calendar'))
+})
+
+it('saves office hours with a Saturday morning, and refuses half a morning', async () => {
+  const create = vi.fn<Api['create']>(() => Promise.resolve(boat()))
+  await draw(<SettingsPage schema={office} part="hours" />, { api: fakeApi({ calendar, create }) })
+  await userEvent.click(await screen.findByRole('button', { name: 'Thêm giờ riêng cho một số ngày' }))
+  const second = (label: string) => screen.getAllByLabelText(label)[1] as HTMLElement
+  await userEvent.click(second('thứ Bảy'))
+  await userEvent.type(second('Sáng từ'), '8h{Enter}')
+  expect(screen.getByRole('alert').textContent).toContain('giờ kết thúc')
+  expect(create).not.toHaveBeenCalled()
+  await userEvent.type(second('Sáng đến'), '11h{Enter}')
+  await screen.findByText('Đã lưu.')
+  expect(create.mock.calls.map(([, values]) => values)).toMatchObject([
+    { TuNgay: '2026-11-23', Thu: ['1', '2', '3', '4', '5'], SangTu: '07:30', ChieuDen: '17:00' },
+    { Thu: ['6'], SangTu: '08:00', SangDen: '11:00', ChieuTu: null },
+    { Thu: ['7'], SangTu: null },
+  ])
+  expect(new Set(create.mock.calls.map(([, , key]) => key)).size).toBe(3)
+})
+
+it('shows the settings only to those who manage the office', async () => {
+  const other: Session = {
+    officer: { id: 'p', name: 'Páo' },
+    password_set: true,
+    by_code: false,
+    roles: [],
+    rights: ['read', 'write'],
+  }
+  await draw(<SettingsPage schema={office} part={undefined} />, {
+    api: fakeApi({ session: () => Promise.resolve(other) }),
+  })
+  expect(await screen.findByText(/không có quyền/)).toBeDefined()
+})
+
+it('adds an officer and shows the code to be read to them', async () => {
+  const addOfficer = vi.fn(() => Promise.resolve({ ...code, officer: { ...hoa, id: 'pao', name: 'Vàng A Páo' } }))
+  await draw(<SettingsPage schema={office} part="officers" />, {
+    api: fakeApi({ officeOfficers: () => Promise.resolve([hoa]), addOfficer }),
+  })
+  await userEvent.click(await screen.findByRole('button', { name: 'Thêm cán bộ' }))
+  const dialog = await screen.findByRole('dialog')
+  await userEvent.type(within(dialog).getByLabelText('Họ tên'), 'Vàng A Páo{Enter}')
+  expect(within(dialog).getByText('Chọn ít nhất một vai trò.')).toBeDefined()
+  await userEvent.type(within(dialog).getByLabelText('Chức vụ'), 'Văn thư')
+  await userEvent.click(within(dialog).getByRole('checkbox', { name: 'Một cửa' }))
+  await userEvent.click(within(dialog).getByRole('button', { name: 'Thêm cán bộ' }))
+  expect(await screen.findByText('AAAA-BBBB-CCCC')).toBeDefined()
+  expect(addOfficer).toHaveBeenCalledWith(
+    { name: 'Vàng A Páo', post: 'Văn thư', roles: ['mot-cua'], fields: [], stand_in: '', withheld: [] },
+    expect.any(String),
+  )
+})
+
+it('lets who leaves keep their name, from today on', async () => {
+  const changeOfficer = vi.fn(() => Promise.resolve(hoa))
+  await draw(<SettingsPage schema={office} part="officers" />, {
+    api: fakeApi({ officeOfficers: () => Promise.resolve([hoa]), changeOfficer }),
+  })
+  await userEvent.click(await screen.findByRole('button', { name: 'Thôi làm việc' }))
+  const dialog = await screen.findByRole('dialog')
+  await userEvent.click(within(dialog).getByRole('button', { name: 'Thôi làm việc' }))
+  await waitFor(() =>
+    expect(changeOfficer).toHaveBeenCalledWith('hoa', {
+      name: hoa.name,
+      roles: hoa.roles,
+      fields: [],
+      stand_in: '',
+      left: '2026-11-23',
+    }),
+  )
+})
+
+it('backs up onto a stick that is plugged in, and shows the recovery key once', async () => {
+  const place = { path: '/media/hoa/USB', label: 'USB' } as Awaited<ReturnType<Api['backups']>>['places'][number]
+  const made = {
+    to: '/media/hoa/USB/x',
+    made_ms: Date.UTC(2026, 10, 23, 3),
+    recovery: true,
+    bytes: 1,
+    recovery_key: 'AGE-SECRET-KEY-1XYZ',
+    same_disk: false,
+    left_out: [],
+  }
+  const backUp = vi.fn(() => Promise.resolve(made))
+  await draw(<SettingsPage schema={office} part="backup" />, {
+    api: fakeApi({ backups: () => Promise.resolve({ last: null, places: [place] }), backUp }),
+  })
+  expect(await screen.findByText('Chưa có bản sao lưu nào.')).toBeDefined()
+  await userEvent.click(screen.getByRole('button', { name: 'Sao lưu vào USB' }))
+  expect(await screen.findByText('AGE-SECRET-KEY-1XYZ')).toBeDefined()
+  expect(backUp).toHaveBeenCalledWith('/media/hoa/USB')
+})
+
+it('leads to the hamlets', async () => {
+  const hamlets = { ...boats, id: 'hamlets', label: both('Thôn, tổ dân phố') }
+  await draw(<SettingsPage schema={{ ...office, collections: [hamlets] }} part={undefined} />, {
+    api: fakeApi({ calendar }),
+  })
+  await userEvent.type(await screen.findByRole('searchbox'), 'thôn')
+  expect(addresses()).toEqual(['/c/hamlets', '/settings/hamletMergers'])
+})

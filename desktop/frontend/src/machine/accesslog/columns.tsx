@@ -1,0 +1,36 @@
+// The columns of the access log, which its page and a record's panel share.
+import { useRights } from '../../base/api/queries'
+import type { AccessLine } from '../../base/api/safety'
+import { useWords } from '../../base/i18n'
+import { byWhom } from '../auditlog/ActsPage'
+import { Chip } from '../../base/ui/Chip'
+import type { Column } from '../../base/ui/Table'
+
+/** Whether the officer may read the access log. */
+export function useReadsAccessLog(): boolean {
+  const { may, roles } = useRights()
+  return may('manage') || roles.includes('lanh-dao') || roles.includes('tinh-giam-sat')
+}
+
+export function useAccessColumns(): Column<AccessLine>[] {
+  const { t, label } = useWords()
+  const what = (line: AccessLine) =>
+    label(line.what) + (line.repeats ? ` (${t('access.times', { n: line.repeats + 1 })})` : '')
+  const failed = ({ kind }: AccessLine) => kind === 'refused' || kind === 'sign-in-failed' || kind === 'lost'
+  return [
+    { id: 'at', header: t('access.at'), kind: 'moment', width: 'fit', value: (line) => line.at_ms },
+    {
+      id: 'who',
+      header: t('access.who'),
+      primary: true,
+      value: ({ name, officer }) => name ?? (officer === undefined ? t('access.unknown') : byWhom(officer, t)),
+      detail: (line) => line.machine,
+    },
+    {
+      id: 'what',
+      header: t('access.what'),
+      value: what,
+      cell: (line) => (failed(line) ? <Chip tone="bad">{what(line)}</Chip> : what(line)),
+    },
+  ]
+}

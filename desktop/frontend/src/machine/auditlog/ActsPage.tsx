@@ -1,0 +1,65 @@
+// What administrators have done, the newest first. It is only read here.
+import { TextInput } from '@mantine/core'
+import { useState } from 'react'
+import type { Acts } from '../../base/api/types'
+import { folded } from '../../base/format/fold'
+import { useWords, type Translate } from '../../base/i18n'
+import { Table, type Column } from '../../base/ui/Table'
+import { Part } from '../../base/ui/Part'
+import { useSetting } from '../../base/api/settings'
+import css from '../../base/ui/settings.module.css'
+
+export function ActsPage() {
+  const { t, label } = useWords()
+  const log = useSetting('acts')
+  const [typed, setTyped] = useState('')
+  const { acts, total } = log.data ?? { acts: [], total: 0 }
+  const found = acts.filter((act) =>
+    folded([label(act.sentence), label(act.reason), label(act.kind), act.about, act.where].join(' ')).includes(
+      folded(typed.trim()),
+    ),
+  )
+  const columns: Column<Acts['acts'][number]>[] = [
+    { id: 'at', header: t('acts.at'), kind: 'moment', value: (act) => act.at_ms, sortable: 'desc' },
+    {
+      id: 'act',
+      header: t('acts.act'),
+      primary: true,
+      value: (act) => label(act.sentence),
+      detail: (act) => label(act.reason),
+    },
+    { id: 'why', header: t('sheets.why'), only: 'export', value: (act) => label(act.reason) },
+    { id: 'by', header: t('acts.by'), only: 'export', value: (act) => byWhom(act.by, t) },
+    { id: 'about', header: t('acts.about'), only: 'export', value: (act) => act.about },
+    { id: 'where', header: t('sheets.where'), value: (act) => act.where },
+  ]
+  const search = acts.length > 0 && (
+    <TextInput
+      className={css.find}
+      aria-label={t('acts.find')}
+      placeholder={t('acts.find')}
+      value={typed}
+      onChange={(e) => setTyped(e.currentTarget.value)}
+    />
+  )
+  return (
+    <Part title={t('settings.acts')} hint={t('settings.actsHint')} action={search}>
+      <Table
+        label={t('settings.acts')}
+        columns={columns}
+        rows={log.data && found}
+        error={log.error}
+        empty={t(acts.length === 0 ? 'acts.none' : 'acts.nothing')}
+        rowKey={(_, index) => index}
+        footer={total > acts.length ? t('acts.more', { n: acts.length, total }) : t('acts.verify')}
+        exportable
+      />
+    </Part>
+  )
+}
+
+/** An officer, the user at the command line, or the program itself. */
+export function byWhom(by: string, t: Translate): string {
+  if (by === '') return t('acts.program')
+  return by.startsWith('console:') ? t('acts.console', { user: by.slice('console:'.length) }) : by
+}

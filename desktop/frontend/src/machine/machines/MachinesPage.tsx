@@ -1,0 +1,143 @@
+// The office's machines, and what opens the data of this one.
+import { Button, Group, Select } from '@mantine/core'
+import { useMutation, useQueryClient } from '@tanstack/react-query'
+import { useState } from 'react'
+import { asProblem } from '../../base/api/problem'
+import { useApi } from '../../base/api/queries'
+import type { CoveredDevice, MachineAttendance } from '../../base/api/types'
+import { showMoment } from '../../base/format/time'
+import { useWords, type Translate } from '../../base/i18n'
+import { roleText } from '../../feature/network/role'
+import { LostReportButton } from '../../personal/privacy/LostReport'
+import { ReplaceAtOffice } from '../../joining/replace/AtOffice'
+import { Table, type Column } from '../../base/ui/Table'
+import { AddMachine } from '../../joining/officejoin/AddMachine'
+import { UnheardNote, UseButton, useAttendance } from '../attendance/Attendance'
+import { FirewallNote } from '../../peers/firewallports/FirewallNote'
+import { OpenPage } from './OpenPage'
+import { Part } from '../../base/ui/Part'
+import { useSetting } from '../../base/api/settings'
+
+export function MachinesPage() {
+  const { t } = useWords()
+  const { data, error } = useSetting('machines')
+  const [lost, setLost] = useState<CoveredDevice | null>(null)
+  const attendance = useAttendance()
+  const attending = ({ device }: CoveredDevice) => attendance.find((machine) => machine.device === device)
+  // Nothing has come from these, not even a certificate, so they can only be marked as not in use.
+  const unlisted = attendance.filter(({ device }) => !data?.some((listed) => listed.device === device)).map(rowOf)
+  const taken = data?.map(({ digit }) => digit ?? 0) ?? []
+  const columns: Column<CoveredDevice>[] = [
+    {
+      id: 'name',
+      header: t('care.machine'),
+      value: ({ name }) => name,
+      detail: ({ role, lost }) => roleText(role, lost !== undefined, t),
+    },
+    {
+      id: 'digit',
+      header: t('care.firstDigit'),
+      cell: (machine) =>
+        machine.role !== 'province' &&
+        machine.lost === undefined &&
+        !unlisted.includes(machine) && <DigitChoice machine={machine} taken={taken} />,
+    },
+    {
+      id: 'contact',
+      header: t('care.contact'),
+      value: (machine) => heardText(machine, attending(machine), t),
+      detail: (machine) => stateText(attending(machine), t),
+    },
+    {
+      id: 'open',
+      header: '',
+      kind: 'actions',
+      cell: (machine) =>
+        unlisted.includes(machine) ? (
+          <UseButton machine={attending(machine)} />
+        ) : (
+          !machine.self && (
+            <Group gap="xs" justify="flex-end" wrap="nowrap">
+              {machine.lost === undefined && <OpenPage machine={machine} />}
+              <UseButton machine={attending(machine)} />
+              {machine.role !== 'province' && <LostReportButton machine={machine} />}
+              {machine.role !== 'province' && (
+                <Button
+                  size="compact-sm"
+                  variant="subtle"
+                  aria-label={`${t('replace.open')} ${machine.name}`}
+                  onClick={() => setLost(machine)}
+                >
+                  {t('replace.open')}
+                </Button>
+              )}
+            </Group>
+          )
+        ),
+    },
+  ]
+  return (
+    <Part title={t('settings.machines')} hint={t('settings.machinesHint')} action={<AddMachine />}>
+      <FirewallNote />
+      <UnheardNote />
+      {lost !== null && <ReplaceAtOffice machine={lost} close={() => setLost(null)} />}
+      <Table
+        label={t('settings.machines')}
+        columns={columns}
+        rows={data && [...data, ...unlisted]}
+        error={error}
+        rowKey={({ device }) => device}
+        rowProps={({ device, lost }) => ({ 'data-machine': device, tone: lost && 'muted' })}
+        footer={t('care.digitHow')}
+      />
+    </Part>
+  )
+}
+
+function rowOf({ device, name }: MachineAttendance): CoveredDevice {
+  return { device, name, role: 'laptop', self: false, entries: 0, last_heard_ms: null, newest_entry_ms: null }
+}
+
+function stateText(machine: MachineAttendance | undefined, t: Translate): string | false {
+  if (machine?.not_in_use === true) return t('attendance.notInUse')
+  return machine?.unheard_ms !== undefined && t('attendance.unheard')
+}
+
+function heardText(machine: CoveredDevice, attendance: MachineAttendance | undefined, t: Translate): string {
+  const { self, lost } = machine
+  const heard = attendance?.last_ms ?? machine.last_heard_ms
+  if (lost !== undefined) {
+    const values = { at: showMoment(lost.at_ms), reason: lost.reason }
+    if (lost.blocked === true) return t(lost.reason === '' ? 'block.was' : 'block.wasWhy', values)
+    return t(lost.reason === '' ? 'care.lost' : 'care.lostWhy', values)
+  }
+  if (self) return t('kpi.self')
+  return heard === null ? t('kpi.neverHeard') : `${t('kpi.lastHeard')}: ${showMoment(heard)}`
+}
+
+/** The digit with which a machine's numbers begin, so that it gives them without asking another one. */
+function DigitChoice({ machine, taken }: { machine: CoveredDevice; taken: number[] }) {
+  const { t } = useWords()
+  const api = useApi()
+  const cache = useQueryClient()
+  const give = useMutation({
+    mutationFn: (digit: number) => api.giveDigit(machine.device, digit),
+    onSuccess: (all) => cache.setQueryData(['office', 'machines'], all),
+  })
+  const free = [1, 2, 3, 4, 5, 6, 7, 8, 9].filter((digit) => digit === machine.digit || !taken.includes(digit))
+  return (
+    <Select
+      size="xs"
+      aria-label={t('care.digit', { name: machine.name })}
+      data={[
+        { value: '0', label: t('care.noDigit') },
+        ...free.map((digit) => ({ value: String(digit), label: t('care.digitIs', { digit }) })),
+      ]}
+      value={String(machine.digit ?? 0)}
+      allowDeselect={false}
+      disabled={give.isPending}
+      error={give.isError && asProblem(give.error).message}
+      onChange={(digit) => give.mutate(Number(digit ?? 0))}
+    />
+  )
+}

@@ -1,0 +1,76 @@
+// What a person has to look at, a sentence each, with what settles it.
+import { useState } from 'react'
+import { useInbox, useInboxCounts, useNode } from '../../base/api/queries'
+import type { InboxKind, Schema } from '../../base/api/types'
+import { useWords } from '../../base/i18n'
+import { Pager } from '../../feature/list/Pager'
+import { Switch } from '../../feature/list/ViewBar'
+import { Card, Page } from '../../base/ui/Page'
+import { countOf, countText, kinds } from './counts'
+import css from './inbox.module.css'
+import { Item } from './Item'
+
+/** As many as the node gives of one page. */
+const pageSize = 20
+
+export function InboxPage({ schema }: { schema: Schema }) {
+  const { t } = useWords()
+  const [kind, setKind] = useState<InboxKind | null>(null)
+  const [cursors, setCursors] = useState<string[]>([])
+  const page = useInbox(kind, cursors.at(-1))
+  const readOnly = useNode().data?.read_only !== false
+  const next = page.data?.next ?? null
+  const back = cursors.length === 0 ? null : cursors.slice(0, -1)
+  const forth = next === null ? null : [...cursors, next]
+  const turn = (to: string[] | null) => {
+    if (to !== null) setCursors(to)
+    document.getElementById('main')?.scrollTo(0, 0)
+  }
+  const choose = (chosen: InboxKind | null) => {
+    setCursors([])
+    setKind(chosen)
+  }
+  return (
+    <Page title={t('inbox.title')} lead={t(readOnly ? 'inbox.readOnly' : 'inbox.hint')} width="narrow" query={page}>
+      {({ items }) => (
+        <>
+          <Kinds kind={kind} choose={choose} />
+          {items.length === 0 && <Card>{t(kind === null ? 'inbox.none' : 'inbox.noneOfKind')}</Card>}
+          <ul className={css.items}>
+            {items.map((item) => (
+              <Item key={`${item.kind} ${item.id} ${item.record}`} schema={schema} item={item} readOnly={readOnly} />
+            ))}
+          </ul>
+          {(back !== null || forth !== null) && (
+            <Pager
+              from={cursors.length * pageSize}
+              count={items.length}
+              total={null}
+              back={back}
+              forth={forth}
+              turn={turn}
+            />
+          )}
+        </>
+      )}
+    </Page>
+  )
+}
+
+/** Offers only the kinds of which something waits. */
+function Kinds({ kind, choose }: { kind: InboxKind | null; choose: (kind: InboxKind | null) => void }) {
+  const { t, language } = useWords()
+  const counts = useInboxCounts().data
+  if (counts === undefined) return null
+  const waiting = kinds.filter((one) => one === kind || countOf(counts, one).count > 0)
+  if (waiting.length === 0) return null
+  // The node counts findings, such as a late entry of a closed book, together with conflicts.
+  const nameOf = (one: InboxKind) => t(one === 'conflict' ? 'inbox.toSettle' : `inbox.kind.${one}`)
+  const words = (one: InboxKind | null) =>
+    one === null ? t('list.any') : `${nameOf(one)} (${countText(countOf(counts, one), language)})`
+  return (
+    <div>
+      <Switch name={t('inbox.kinds')} options={[null, ...waiting]} chosen={kind} words={words} choose={choose} />
+    </div>
+  )
+}

@@ -1,0 +1,200 @@
+// One figure: its trend, its split, the records behind it, and why it is what it is.
+import { Button } from '@mantine/core'
+import { useState } from 'react'
+import type { Card, Explanation, Question } from '../../base/api/figures'
+import { Problem } from '../../base/api/problem'
+import { useApi, useAtProvince, useRights } from '../../base/api/queries'
+import { paths } from '../../base/ui/router'
+import { CommunesBehind, registerOfFigure } from '../definitions/CommunesBehind'
+import { IssueButton } from '../directives/IssueDialog'
+import { capital, dotted } from '../../base/format/text'
+import { ExportTasks } from '../exports/ExportTasks'
+import { Table, type Column } from '../../base/ui/Table'
+import { Judged, Value } from './Cards'
+import { sentences, useChangeWords } from './changeWords'
+import { Communes, OneCommune } from './Communes'
+import { Graph } from './Graph'
+import css from './kpi.module.css'
+import { PeriodPicker } from './PeriodPicker'
+import { showPeriod } from './periods'
+import { useFigures, useQuestion, withQuery } from './queries'
+import { ReachLine } from './Reach'
+import { Rows } from './Rows'
+import { Awaited, Panel, Sheet } from './Sheet'
+import { Source } from './Source'
+import { Split } from './Split'
+import { useFigureWords } from './words'
+
+type Props = { figure: Explanation; question: Question }
+
+export function FigurePage({ id }: { id: string }) {
+  const { t, label } = useFigureWords()
+  const { may } = useRights()
+  const province = useAtProvince()
+  const { question, ask } = useQuestion()
+  const explained = useFigures(['figure', id, question], (api) => api.explainFigure(id, question))
+  const figure = explained.data
+  if (figure === undefined)
+    return (
+      <Sheet title={t('app.kpi')}>
+        <Awaited query={explained} />
+      </Sheet>
+    )
+  const { card } = figure
+  const whole = province && question.commune === undefined
+  const only = (figure.change?.parts ?? figure.split).find(({ key }) => key === question.key)
+  const tools = (
+    <>
+      <PeriodPicker period={figure.period} asOfMs={figure.reach.as_of_ms} ask={ask} />
+      {card.better !== undefined && (
+        <IssueButton figure={card} question={question} procedures={figure.procedures ?? []} />
+      )}
+    </>
+  )
+  return (
+    <Sheet
+      title={dotted(capital(label(card.label)), only ? label(only.label) : question.key, showPeriod(figure.period))}
+      lead={
+        <ReachLine reach={figure.reach} cards={[card]}>
+          {t('figures.compared', { period: showPeriod(figure.period), before: showPeriod(figure.before) })}
+        </ReachLine>
+      }
+      tools={tools}
+    >
+      {province && question.commune !== undefined && <OneCommune code={question.commune} ask={ask} />}
+      <Awaited query={explained} />
+      <Source of={figure} />
+      <CommunesBehind register={registerOfFigure(card.id)} commune={question.commune} />
+      <div className={css.columns}>
+        <div className={css.stack}>
+          <div className={css.tile} data-figure={id}>
+            <Value of={card} amount={card.now} />
+            <Judged card={card} />
+            <Graph card={card} periods={figure.periods} large />
+            <UsualRange card={card} />
+          </div>
+          <Split figure={figure} question={question} whole={whole} ask={ask} />
+          {whole && <Communes cards={[card]} only={question} period={figure.period} ask={ask} />}
+          <Why figure={figure} question={question} />
+        </div>
+        {figure.listed.counts &&
+          (may('read') ? (
+            <Behind key={JSON.stringify(question)} figure={figure} question={question} />
+          ) : (
+            <p className={css.remark}>{t('figures.onlyFigures')}</p>
+          ))}
+      </div>
+    </Sheet>
+  )
+}
+
+function UsualRange({ card }: { card: Card }) {
+  const { t, range, judgedValue } = useChangeWords()
+  const { usual } = card
+  if (usual === undefined) return null
+  const value = judgedValue(usual, card)
+  const judged = usual.low !== null
+  return (
+    <small data-usual={usual.verdict}>
+      {sentences(
+        value && `${value}.`,
+        t(`figures.changes.usual.${usual.verdict}`),
+        range(usual, card),
+        judged && t('figures.changes.chart'),
+        judged && usual.left_out > 0 && t('figures.changes.leftOut', { n: usual.left_out }),
+      )}
+    </small>
+  )
+}
+
+function Why({ figure, question }: Props) {
+  const { t, label } = useFigureWords()
+  const parts = figure.parts.filter(({ direct }) => direct)
+  const columns: Column<(typeof parts)[number]>[] = [
+    { id: 'name', header: t('figures.figure'), value: (part) => capital(label(part.label)) },
+    { id: 'now', header: t('figures.value'), kind: 'badge', cell: (part) => <Value of={part} amount={part.now} /> },
+  ]
+  return (
+    <Panel title={t('figures.why')}>
+      {parts.length > 0 && (
+        <Table
+          plain
+          hideHeader
+          label={t('figures.why')}
+          columns={columns}
+          rows={parts}
+          rowKey={({ id }) => id}
+          href={({ id }) => withQuery(paths.figure(id), question)}
+        />
+      )}
+      <details className={css.remark}>
+        <summary>{t('figures.definition', { version: figure.pack })}</summary>
+        <pre lang="en">
+          {figure.parts.map((part) => [`${part.id} (${part.file})`, ...part.definition].join('\n  ')).join('\n')}
+        </pre>
+      </details>
+    </Panel>
+  )
+}
+
+const limit = 50
+const mostExported = 5000
+
+function Behind({ figure: { card, listed }, question }: Props) {
+  const { t, label, amount, plain } = useFigureWords()
+  const { figureRows } = useApi()
+  const [skip, setSkip] = useState(0)
+  const page = useFigures(['rows', card.id, question, skip], (api) =>
+    api.figureRows(card.id, { ...question, skip, limit }),
+  )
+  const { data } = page
+  const hidden =
+    data &&
+    !data.more &&
+    !page.isFetching &&
+    listed.unit === 'count' &&
+    listed.definition.every((clause) => !clause.startsWith('sum')) &&
+    skip + data.rows.length < (listed.now.value ?? 0)
+  const title = capital(label(listed.label))
+  const all = async () => {
+    const { rows, more } = await figureRows(card.id, { ...question, skip: 0, limit: mostExported })
+    if (more) throw new Problem('invalid', 0, t('figures.tooManyRows', { n: plain(mostExported) }))
+    return { items: rows.map(({ task }) => task), cut: false }
+  }
+  const aside = (
+    <div className={css.line}>
+      <small>{amount(listed.now, listed.unit)}</small>
+      <div className={css.tools}>{data && data.rows.length > 0 && <ExportTasks title={title} read={all} />}</div>
+    </div>
+  )
+  return (
+    <Panel title={title} aside={aside}>
+      <Awaited query={page} />
+      {data && <Rows rows={data.rows} empty={t('figures.noRows')} />}
+      {hidden && <p className={css.remark}>{t('figures.hidden')}</p>}
+      {data && (skip > 0 || data.more) && (
+        <div className={`${css.line} ${css.remark}`}>
+          {t('figures.rows', { from: skip + 1, to: skip + data.rows.length })}
+          <Button
+            className={css.tools}
+            variant="default"
+            size="compact-sm"
+            disabled={skip === 0}
+            onClick={() => setSkip(skip - limit)}
+          >
+            {t('figures.previousRows')}
+          </Button>
+          <Button
+            className={css.tools}
+            variant="default"
+            size="compact-sm"
+            disabled={!data.more}
+            onClick={() => setSkip(skip + limit)}
+          >
+            {t('figures.nextRows')}
+          </Button>
+        </div>
+      )}
+    </Panel>
+  )
+}

@@ -1,0 +1,80 @@
+// The chairman's first page.
+import { useEffect } from 'react'
+import { Link, navigate, paths } from '../../base/ui/router'
+import { DirectiveList } from '../directives/DirectivesPage'
+import { officeDay } from '../../base/format/time'
+import { Unserved } from '../../people/benefits/Unserved'
+import { AskBar } from '../today/FindBar'
+import { useWords } from '../../base/i18n'
+import { useAtProvince } from '../../base/api/queries'
+import { Approvals } from './Approvals'
+import { Tiles } from './Cards'
+import { Findings } from './Findings'
+import css from './kpi.module.css'
+import { lengthOf, showPeriod } from './periods'
+import { recent, useFigures, useLeaderRows } from './queries'
+import { ReachLine } from './Reach'
+import { Rows } from './Rows'
+import { Awaited, Panel, Sheet } from './Sheet'
+import { Urgent } from './Urgent'
+
+export function MorningPage() {
+  const { t, language } = useWords()
+  const province = useAtProvince()
+  const board = useFigures(['set', 'morning'], (api) => api.figureSet('morning', recent))
+  const { data } = board
+  const day =
+    data &&
+    new Date(officeDay(data.reach.as_of_ms)).toLocaleDateString(language, {
+      weekday: 'long',
+      day: 'numeric',
+      month: 'long',
+      timeZone: 'UTC',
+    })
+  const title = day && lengthOf(data.period) !== 'month' ? t('figures.lastDays', { day }) : day
+  return (
+    <Sheet
+      title={title ?? t('figures.morning')}
+      lead={
+        data && (
+          <ReachLine reach={data.reach} cards={data.cards}>
+            {t('figures.compared', { period: showPeriod(data.period), before: showPeriod(data.before) })}
+          </ReachLine>
+        )
+      }
+    >
+      <AskBar />
+      <Urgent />
+      <Findings />
+      <Awaited query={board} />
+      {data && <Tiles cards={data.cards} periods={data.periods} question={recent} />}
+      <div className={css.columns}>
+        <Overdue />
+        <div className={css.stack}>
+          <DirectiveList limit={3} aside={<Link to={paths.directives}>{t('directives.all')}</Link>} />
+          {!province && <Approvals limit={3} />}
+          <div className={css.screenOnly}>{!province && <Unserved quiet />}</div>
+        </div>
+      </div>
+    </Sheet>
+  )
+}
+
+export function Overdue() {
+  const { t } = useWords()
+  const overdue = useLeaderRows('overdue', 7)
+  return (
+    <Panel
+      title={t('figures.overdue')}
+      aside={<Link to={paths.figure('all.overdue')}>{t('figures.everyRegister')}</Link>}
+    >
+      <Awaited query={overdue} />
+      {overdue.data && <Rows rows={overdue.data.rows} empty={t('figures.noOverdue')} />}
+    </Panel>
+  )
+}
+
+export function ToMorning() {
+  useEffect(() => navigate(paths.morning, { replace: true }), [])
+  return null
+}

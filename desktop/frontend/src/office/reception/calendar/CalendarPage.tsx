@@ -1,0 +1,97 @@
+// The one place for days off and days worked in exchange: the country's, the province's and the office's own.
+import { Button, NativeSelect } from '@mantine/core'
+import { useState } from 'react'
+import { useNode } from '../../../base/api/queries'
+import type { Calendar } from '../../../base/api/types'
+import { Link, navigate, paths } from '../../../base/ui/router'
+import { showDate } from '../../../base/format/time'
+import { useWords } from '../../../base/i18n'
+import { Chip } from '../../../base/ui/Chip'
+import { Icon } from '../../../base/ui/icons'
+import { Note } from '../../../base/ui/Note'
+import { SourceMark } from '../../../base/ui/SourceMark'
+import { Table, type Column } from '../../../base/ui/Table'
+import { Part } from '../../../base/ui/Part'
+import { useCalendar, useOfficeDay, useThisYear } from '../../../base/api/settings'
+
+type Day = Calendar['days'][number]
+
+const collection = 'office_days'
+
+export function CalendarPage() {
+  const { t, label } = useWords()
+  const today = useOfficeDay()
+  const thisYear = useThisYear()
+  const writable = useNode().data?.read_only === false
+  const [picked, setPicked] = useState<number | null>(null)
+  const year = picked ?? thisYear
+  const { data, error } = useCalendar(year)
+  const columns: Column<Day>[] = [
+    { id: 'day', header: t('care.day'), value: ({ day }) => showDate(day), width: 'fit' },
+    {
+      id: 'kind',
+      header: t('care.dayKind'),
+      kind: 'badge',
+      value: ({ work }) => t(work ? 'care.work' : 'care.off'),
+      cell: ({ work }) => <Chip tone={work ? 'wait' : 'plain'}>{t(work ? 'care.work' : 'care.off')}</Chip>,
+    },
+    { id: 'name', header: t('care.dayName'), value: ({ name }) => label(name), detail: (day) => <Basis {...day} /> },
+    { id: 'from', header: t('care.setBy'), cell: (day) => <Origin {...day} /> },
+  ]
+  const actions = (
+    <>
+      <NativeSelect
+        size="xs"
+        aria-label={t('care.year')}
+        data={[thisYear - 1, thisYear, thisYear + 1, thisYear + 2].map(String)}
+        value={year}
+        onChange={(event) => setPicked(Number(event.currentTarget.value))}
+      />
+      {writable && (
+        <>
+          <Button variant="default" onClick={() => navigate(paths.import(collection))}>
+            {t('sheets.import')}
+          </Button>
+          <Button leftSection={<Icon name="plus" />} onClick={() => navigate(paths.new(collection))}>
+            {t('care.addDay')}
+          </Button>
+        </>
+      )}
+    </>
+  )
+  return (
+    <Part title={t('settings.calendar')} hint={t('settings.calendarHint')} action={actions}>
+      {data?.known === false && <Note tone="wait">{t('care.unknownYear')}</Note>}
+      <Table
+        label={`${t('settings.calendar')} ${year}`}
+        columns={columns}
+        rows={data?.days}
+        error={error}
+        empty={t('care.noDays')}
+        rowKey={({ day }) => day}
+        href={({ record }) => (record ? paths.record(collection, record) : undefined)}
+        rowProps={({ day }) => ({ tone: day < today ? 'muted' : undefined })}
+        exportable
+      />
+    </Part>
+  )
+}
+
+/** Legal texts are cited in Vietnamese, whatever the page's language. */
+function Basis({ basis }: Day) {
+  return <span lang="vi">{basis}</span>
+}
+
+function Origin({ from, confidence }: Day) {
+  const { t } = useWords()
+  if (from === 'office') return t('care.own')
+  if (from === 'province') return <Link to={paths.rules}>{t('rules.ofProvince')}</Link>
+  return (
+    <>
+      {t('care.country')}
+      <small>
+        <SourceMark source={null} confidence={confidence} />
+      </small>
+    </>
+  )
+}

@@ -1,0 +1,40 @@
+// What the list of affected households, its dialogs and its printed sheets share.
+import type { AffectedHousehold } from '../../../base/api/reports'
+import type { Collection, Schema, Values } from '../../../base/api/types'
+import { useWords } from '../../../base/i18n'
+import { findField } from '../../../base/schema/fields'
+import { valueText } from '../../../feature/fields/FieldValue'
+
+export const damages = 'damages'
+
+export type Pack = { schema: Schema; collection: Collection }
+
+export const valuesOf = ({ values }: { values: unknown }) => values as Values
+
+/** The value by which a new entry names its disaster, since several may begin on one day. */
+export const namingOf = (disaster: string | undefined): Values => (disaster ? { Dot: disaster } : {})
+
+export const sumOf = (homes: AffectedHousehold[], field: string) =>
+  homes.reduce((sum, { values }) => sum + Number(values[field] ?? 0), 0)
+
+export const damageFields = 'Chet MatTich BiThuong Nha SoTan Lua HoaMau Ao GiaSuc GiaCam'.split(' ')
+
+/** Writes out a household's or an entry's values. Paper is in Vietnamese, whatever the page's language. */
+export function useTexts({ schema, collection }: Pack, onPaper = false) {
+  const words = useWords()
+  const language = onPaper ? 'vi' : words.language
+  const heading = (name: string) => findField(collection, name)?.label[language] ?? name
+  const text = (of: { values: unknown } & Pick<AffectedHousehold, 'ranges'>, name: string) => {
+    const range = of.ranges?.[name]
+    if (range) return words.t('reports.storm.range', { ...range, lng: language })
+    const field = findField(collection, name)
+    return (field && valueText(schema, field, valuesOf(of)[name], language, words.t)) ?? ''
+  }
+  /** A zero or a "no" is left out, except in the fields that `evenZero` names. */
+  const describe = (of: { values: unknown }, names: string[], evenZero: string[] = []) =>
+    names
+      .filter((name) => Boolean(evenZero.includes(name) ? text(of, name) : valuesOf(of)[name]))
+      .map((name) => (valuesOf(of)[name] === true ? heading(name) : `${heading(name)}: ${text(of, name)}`))
+      .join('; ')
+  return { heading, text, describe }
+}

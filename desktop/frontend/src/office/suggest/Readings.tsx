@@ -1,0 +1,103 @@
+// A question in the bar: how it was understood, and where each reading leads.
+import { Combobox } from '@mantine/core'
+import type { QuestionReading } from '../../base/api/suggestions'
+import { navigate, paths } from '../../base/ui/router'
+import css from '../today/find.module.css'
+import { showCount } from '../../base/format/number'
+import { showDate } from '../../base/format/time'
+import { useWords } from '../../base/i18n'
+import { withQuery } from '../overview/queries'
+import { useListMemory } from '../../feature/list/memory'
+import { firstState } from '../../base/schema/search'
+import { SuggestionMark } from './Suggested'
+
+export const readingKey = ({ suggested }: QuestionReading) => `reading ${suggested.why.vi}`
+
+/** The addresses of the pages that the node names. */
+const pages: Record<string, [path: string, query?: Record<string, string>]> = {
+  overview: [paths.kpi, { set: 'operations' }],
+  qd766: [paths.kpi, { set: 'qd766' }],
+  quality: [paths.kpi, { set: 'quality' }],
+  ranking: [paths.kpi],
+  coverage: [paths.kpi],
+  unserved: [paths.kpi],
+  morning: [paths.morning],
+  approvals: [paths.approvals],
+  reminders: [paths.reminders],
+  meetings: [paths.list('meetings')],
+  conclusions: [paths.list('conclusions')],
+  reports: [paths.reports],
+  directives: [paths.directives],
+  scores: [paths.scores()],
+  rules: [paths.rules],
+  roadmap: [paths.roadmap],
+  asks: [paths.asks],
+  offices: [paths.home, { view: 'table' }],
+  silent: [paths.home, { q: 'mất liên lạc' }],
+  households: [paths.households],
+  benefits: [paths.households],
+}
+
+export function useOpenReading() {
+  const { remember } = useListMemory()
+  return ({
+    page = '',
+    commune,
+    figure,
+    by,
+    key,
+    collection,
+    equal = {},
+    open,
+    overdue,
+    mine,
+    text = '',
+    dated,
+    from,
+    to,
+    suggested,
+  }: QuestionReading) => {
+    const scope = { commune, period: from && `${from}..${to ?? from}` }
+    if (figure !== undefined) return navigate(withQuery(paths.figure(figure), { by, key, ...scope }))
+    const [path, query] = pages[page] ?? []
+    if (path === paths.home && commune !== undefined) return navigate(paths.office(commune))
+    if (path !== undefined) return navigate(withQuery(path, { ...query, ...scope }))
+    if (collection === undefined) return
+    const conditions = Object.fromEntries(Object.entries(equal).map(([field, value]) => [field, { eq: String(value) }]))
+    const period = dated === undefined ? {} : { [dated]: { from: showDate(from ?? ''), to: showDate(to ?? '') } }
+    remember(collection, {
+      ...firstState(),
+      text,
+      conditions: { ...conditions, ...period },
+      quick: overdue ? ['overdue'] : open ? ['open'] : [],
+      whose: mine ? 'mine' : null,
+      understood: suggested.why,
+    })
+    navigate(paths.list(collection))
+  }
+}
+
+export function Readings({ readings, first }: { readings: QuestionReading[]; first: string | undefined }) {
+  const { t, label, language } = useWords()
+  return (
+    <Combobox.Group label={t(readings[0]?.sure ? 'ai.understood' : 'ai.didYouMean')}>
+      {readings.map((reading) => (
+        <Combobox.Option
+          key={readingKey(reading)}
+          value={readingKey(reading)}
+          className={css.option}
+          data-first={readingKey(reading) === first || undefined}
+        >
+          <span className={css.words}>
+            <b>{label(reading.suggested.why)}</b> <SuggestionMark score={reading.suggested.score} />
+          </span>
+          <span className={css.due}>
+            {reading.total !== undefined
+              ? t('list.total', { total: showCount(reading.total, language) })
+              : reading.collection === undefined && t(reading.page === undefined ? 'ai.figure' : 'ai.page')}
+          </span>
+        </Combobox.Option>
+      ))}
+    </Combobox.Group>
+  )
+}

@@ -1,0 +1,131 @@
+// Where a province joins the centre, and its administrator sees what goes there before it does.
+import { Button, Checkbox } from '@mantine/core'
+import { useMutation, useQuery } from '@tanstack/react-query'
+import { useState } from 'react'
+import type { CentreList } from '../../base/api/centre'
+import { useApi } from '../../base/api/queries'
+import { showMoment } from '../../base/format/time'
+import { useWords } from '../../base/i18n'
+import { SentProgress } from '../roadmap/Split'
+import { Join } from '../../joining/provincejoin/JoinPage'
+import css from '../province/province.module.css'
+import { Note } from '../../base/ui/Note'
+import { Card } from '../../base/ui/Page'
+import { ProblemNote } from '../../base/ui/ProblemNote'
+import { Table, type Column } from '../../base/ui/Table'
+
+const lookMs = 3_000
+
+/** Listing reads whole registers, so it is repeated only while something is on its way. */
+const underWay = (list?: CentreList) =>
+  list !== undefined && (list.figures_ms === 0 || (list.connected && list.unsent > 0))
+
+export function SendPage() {
+  const api = useApi()
+  const joining = useQuery({ queryKey: ['joining'], queryFn: api.joining }).data
+  // The list is another member's, or there is none any more: the part above says which.
+  const elsewhere = joining?.province === '' && joining.why !== null
+  const list = useQuery({
+    queryKey: ['centre'],
+    queryFn: api.forCentre,
+    refetchInterval: ({ state }) => underWay(state.data) && lookMs,
+    refetchOnWindowFocus: false,
+  })
+  return (
+    <Join>
+      {!elsewhere && list.isError && <ProblemNote error={list.error} />}
+      {!elsewhere && list.data && <Figures list={list.data} />}
+      {!elsewhere && list.data && <SentProgress />}
+      {!elsewhere && list.data && <Records list={list.data} renew={list.refetch} />}
+    </Join>
+  )
+}
+
+function Figures({ list }: { list: CentreList }) {
+  const { t, label } = useWords()
+  return (
+    <Card title={t('centre.figures')} data-figures={list.figures_ms > 0}>
+      <p>{t('centre.figuresHow')}</p>
+      {list.figures_ms > 0 && (
+        <p role="status">
+          {t('centre.figuresAt', { at: showMoment(list.figures_ms) })}{' '}
+          {t(list.unsent === 0 ? 'centre.arrived' : list.connected ? 'centre.sending' : 'centre.noLine')}
+        </p>
+      )}
+      <details>
+        <summary>{t('centre.counts', { n: list.counts.length })}</summary>
+        <p className={css.soft}>{list.counts.map(label).join('; ')}</p>
+      </details>
+    </Card>
+  )
+}
+
+function Records({ list, renew }: { list: CentreList; renew: () => Promise<unknown> }) {
+  const { t, label } = useWords()
+  const api = useApi()
+  // Nothing is chosen for her: what comes into the list while she reads it stays.
+  const [chosen, setChosen] = useState<string[]>([])
+  const send = useMutation({ mutationFn: api.sendToCentre, onSuccess: () => setChosen([]), onSettled: renew })
+  const marks = list.waiting.map(({ mark }) => mark)
+  const going = marks.filter((mark) => chosen.includes(mark))
+  const stayed = send.isSuccess ? send.variables.length - send.data.sent : 0
+  const columns: Column<CentreList['waiting'][number]>[] = [
+    {
+      id: 'commune',
+      header: t('asks.commune'),
+      width: 'fit',
+      cell: ({ mark, commune, register, again }) => (
+        <Checkbox
+          label={`${commune}, ${register}`}
+          description={again && t('centre.again')}
+          checked={chosen.includes(mark)}
+          onChange={(e) =>
+            setChosen(e.currentTarget.checked ? [...chosen, mark] : chosen.filter((other) => other !== mark))
+          }
+        />
+      ),
+    },
+    { id: 'text', header: t('asks.text'), value: ({ text }) => text.replaceAll('\n', ' · ') },
+  ]
+  return (
+    <Card title={t('centre.waiting')}>
+      <p>{t('centre.waitingHow')}</p>
+      {list.marked.map((one) => (
+        <p key={one.label.vi} className={css.soft}>
+          <b>{label(one.label)}:</b> {one.fields.map(label).join(', ')}
+        </p>
+      ))}
+      {send.isError && <ProblemNote error={send.error} />}
+      {send.isSuccess && (
+        <Note tone={stayed > 0 ? 'wait' : 'plain'} alert>
+          {t('centre.sent', { n: send.data.sent })} {stayed > 0 && t('centre.stayed', { n: stayed })}
+        </Note>
+      )}
+      {list.figures_ms > 0 && (
+        <p data-sent={list.sent}>{t('centre.standing', { sent: list.sent, waiting: marks.length + list.more })}</p>
+      )}
+      {marks.length > 0 && (
+        <>
+          <div className={css.bar}>
+            <Checkbox
+              label={t('centre.all', { n: marks.length })}
+              checked={going.length === marks.length}
+              onChange={(e) => setChosen(e.currentTarget.checked ? marks : [])}
+            />
+            <Button disabled={going.length === 0} loading={send.isPending} onClick={() => send.mutate(going)}>
+              {t('centre.send', { n: going.length })}
+            </Button>
+          </div>
+          <Table
+            hideHeader
+            label={t('centre.waiting')}
+            columns={columns}
+            rows={list.waiting}
+            rowKey={({ mark }) => mark}
+            rowProps={({ mark }) => ({ 'data-mark': mark })}
+          />
+        </>
+      )}
+    </Card>
+  )
+}
