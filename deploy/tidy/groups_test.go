@@ -11,10 +11,10 @@ func TestGroupsImportOnlyLowerGroups(t *testing.T) {
 		"node/internal/people/a/down.go":     uses("internal/base/names"),
 		"node/internal/people/a/beside.go":   uses("internal/people/households"),
 		"node/internal/people/a/public.go":   uses("engine"),
-		"node/internal/people/a/up.go":       uses("internal/server/cluster"),
+		"node/internal/people/a/up.go":       uses("internal/server/members"),
 		"node/internal/people/a/up_test.go":  uses("internal/testkit"),
 		"node/internal/senders/ungrouped.go": "package senders",
-		"node/daemon/a.go":                   uses("internal/server/cluster"),
+		"node/daemon/a.go":                   uses("internal/server/members"),
 	}, "node/internal/people/a/up.go:2", "node/internal/senders/ungrouped.go")
 }
 

@@ -9,7 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
 	"github.com/vungxa/vungxa/node/internal/joining/setup"
 	"github.com/vungxa/vungxa/node/internal/machine/backups"
-	"github.com/vungxa/vungxa/node/internal/machine/signin"
+	"github.com/vungxa/vungxa/node/internal/machine/officers"
 	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
 	"github.com/vungxa/vungxa/node/internal/office/conflicts"
 	"github.com/vungxa/vungxa/node/internal/office/counter"
@@ -18,10 +18,10 @@ import (
 	"github.com/vungxa/vungxa/node/internal/office/transfers"
 	"github.com/vungxa/vungxa/node/internal/office/workspace"
 	"github.com/vungxa/vungxa/node/internal/peers/firewallports"
-	"github.com/vungxa/vungxa/node/internal/server/authority"
-	"github.com/vungxa/vungxa/node/internal/server/cluster"
-	"github.com/vungxa/vungxa/node/internal/server/monitoring"
+	"github.com/vungxa/vungxa/node/internal/server/members"
+	"github.com/vungxa/vungxa/node/internal/server/province"
 	"github.com/vungxa/vungxa/node/internal/server/uplink"
+	"github.com/vungxa/vungxa/node/internal/server/watch"
 )
 
 // The requests and answers of the features that back a [Config]. Package payload describes them.
@@ -104,19 +104,19 @@ type (
 	Joining  = provincejoin.Joining
 	Setup    = setup.FirstStart
 	Newcomer = setup.Newcomer
-	Province = authority.Invitations
-	Cutting  = authority.Revocations
-	Members  = cluster.MemberReporter
-	Offices  = monitoring.Offices
-	Watch    = monitoring.Watch
+	Province = province.Invitations
+	Cutting  = province.Revocations
+	Members  = members.MemberReporter
+	Offices  = watch.Offices
+	Watch    = watch.Watch
 	Upwards  = uplink.Upwards
 )
 
 // The requests and answers of the routes that manage officers.
 type (
-	OfficerFields = signin.OfficerFields
-	OfficerLimits = signin.OfficerLimits
-	CodeAnswer    = signin.CodeAnswer
+	OfficerFields = officers.OfficerFields
+	OfficerLimits = officers.OfficerLimits
+	CodeAnswer    = officers.CodeAnswer
 )
 
 // The requests and answers of the routes of an office's daily work.

@@ -37,17 +37,17 @@ import (
 	"github.com/vungxa/vungxa/node/internal/machine/backups"
 	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
 	"github.com/vungxa/vungxa/node/internal/machine/heartbeat"
-	"github.com/vungxa/vungxa/node/internal/machine/integrations"
 	"github.com/vungxa/vungxa/node/internal/machine/lostfiles"
 	"github.com/vungxa/vungxa/node/internal/machine/officesheet"
 	"github.com/vungxa/vungxa/node/internal/machine/passwords"
 	"github.com/vungxa/vungxa/node/internal/machine/protection"
 	"github.com/vungxa/vungxa/node/internal/machine/rollback"
 	"github.com/vungxa/vungxa/node/internal/machine/signin"
-	"github.com/vungxa/vungxa/node/internal/machine/updater"
+	"github.com/vungxa/vungxa/node/internal/machine/tokens"
+	"github.com/vungxa/vungxa/node/internal/machine/updates"
 	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
+	"github.com/vungxa/vungxa/node/internal/office/asks"
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
-	"github.com/vungxa/vungxa/node/internal/office/errands"
 	"github.com/vungxa/vungxa/node/internal/peers/attachsync"
 	"github.com/vungxa/vungxa/node/internal/peers/blocklist"
 	"github.com/vungxa/vungxa/node/internal/peers/carrier"
@@ -57,15 +57,16 @@ import (
 	"github.com/vungxa/vungxa/node/internal/people/duplicates"
 	"github.com/vungxa/vungxa/node/internal/personal/erasures"
 	"github.com/vungxa/vungxa/node/internal/personal/restricted"
-	"github.com/vungxa/vungxa/node/internal/server/authority"
-	"github.com/vungxa/vungxa/node/internal/server/cluster"
 	"github.com/vungxa/vungxa/node/internal/server/handback"
-	"github.com/vungxa/vungxa/node/internal/server/monitoring"
+	"github.com/vungxa/vungxa/node/internal/server/members"
+	"github.com/vungxa/vungxa/node/internal/server/province"
 	"github.com/vungxa/vungxa/node/internal/server/scanstore"
 	"github.com/vungxa/vungxa/node/internal/server/uplink"
+	"github.com/vungxa/vungxa/node/internal/server/watch"
 	"github.com/vungxa/vungxa/node/journal"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/roadmap"
+	"github.com/vungxa/vungxa/node/rules"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/keyring"
@@ -158,7 +159,7 @@ type Daemon struct {
 	routing     routing
 	peerClocks  *diagnostics.PeerClocks
 	files       *attachsync.Files
-	transfer    *updater.Transfer
+	transfer    *updates.Transfer
 	health      *health.Keeper
 	checkpoints *checkpoints.Follower
 	revocation  *checkpoints.Notices
@@ -171,8 +172,8 @@ type Daemon struct {
 	passwords    *passwords.Service
 	byOfficeCode bool // a code from the main machine has opened the key file
 
-	cluster *cluster.Cluster
-	writer  *authority.Writer
+	cluster *members.Cluster
+	writer  *province.Writer
 
 	// The page.
 	front        *front
@@ -198,37 +199,37 @@ type Daemon struct {
 // services holds the features that another feature or an exported method calls. Those that a node lacks are nil.
 type services struct {
 	// On every node.
-	signIn       *signin.Service
-	notices      *notices.Board
-	access       *accesslog.Log     // see accessLog
-	scheduler    *backups.Scheduler // see dailyBackups
-	losses       *lostfiles.Service // see lostFiles
-	eraser       *erasures.Service  // see erasures
-	heartbeats   *heartbeat.Sender
-	usb          *usbdrive.Service
-	remotePages  *remotepage.Service
-	enrolment    enrolment
-	guard        *cmdguard.Guard
-	integrations *integrations.Service
-	loader       *definitions.Loader
+	signIn      *signin.Service
+	notices     *notices.Board
+	access      *accesslog.Log     // see accessLog
+	scheduler   *backups.Scheduler // see dailyBackups
+	losses      *lostfiles.Service // see lostFiles
+	eraser      *erasures.Service  // see erasures
+	heartbeats  *heartbeat.Sender
+	usb         *usbdrive.Service
+	remotePages *remotepage.Service
+	enrolment   enrolment
+	guard       *cmdguard.Guard
+	tokens      *tokens.Service
+	loader      *definitions.Loader
 
 	// In an office.
-	errands       *errands.Office
-	officeUpdates *updater.Office
+	errands       *asks.Office
+	officeUpdates *updates.Office
 	merges        *duplicates.Index // see duplicates
 
 	// At a province or the centre.
 	decisions  *backupjournal.Journal // see backupJournal
-	desk       *authority.Desk
-	signer     *authority.Signer
-	admin      *cluster.Admin
-	monitoring *monitoring.Service
-	updater    *updater.Province
+	desk       *province.Desk
+	signer     *province.Signer
+	admin      *members.Admin
+	monitoring *watch.Service
+	updater    *updates.Province
 	roadmap    *roadmap.Province
 	sender     *submit.Sender
 	uplink     *uplink.Uplink
 
-	provinceErrands errands.Province
+	rules *rules.Book
 }
 
 // New opens the node in a data directory, and starts listening. Call Run to serve it, and Close afterwards.

@@ -57,7 +57,7 @@ func (d *Daemon) StoreOf() *store.Store { return d.store }
 func (d *Daemon) Asked() *asks.Office { return d.errands.Asks }
 
 // RuleBook has the province's rules.
-func (d *Daemon) RuleBook() *rules.Book { return d.provinceErrands.Rules }
+func (d *Daemon) RuleBook() *rules.Book { return d.rules }
 
 // ReplicaConfig is what the node's lines are made with.
 func (d *Daemon) ReplicaConfig(peers []replica.Peer, carrier replica.Carrier) replica.Config {

@@ -14,7 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/joining/refound"
 	"github.com/vungxa/vungxa/node/internal/machine/maintenance"
 	"github.com/vungxa/vungxa/node/internal/machine/protection"
-	"github.com/vungxa/vungxa/node/internal/machine/updater"
+	"github.com/vungxa/vungxa/node/internal/machine/updates"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/keyring"
@@ -108,7 +108,7 @@ func (d *Daemon) openStoreOnly() (err error) {
 	d.store, err = store.Open(filepath.Join(d.dir, home.DirStore), store.Options{
 		Log: d.opts.Log, Keys: d.ring.Keys(), Now: d.opts.Now, Busy: d.memoryBusy,
 		Room: d.opts.Room, ServerMemory: d.serverMemory(),
-		Unconverted: updater.OnTrial(ShelfOf(d.dir, d.opts)),
+		Unconverted: updates.OnTrial(ShelfOf(d.dir, d.opts)),
 	})
 	if err != nil {
 		return err

@@ -27,7 +27,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/machine/signin"
 	"github.com/vungxa/vungxa/node/internal/machine/stafflist"
 	"github.com/vungxa/vungxa/node/internal/machine/timekeeper"
-	"github.com/vungxa/vungxa/node/internal/machine/updater"
+	"github.com/vungxa/vungxa/node/internal/machine/updates"
 	"github.com/vungxa/vungxa/node/internal/office/books"
 	"github.com/vungxa/vungxa/node/internal/office/cash"
 	"github.com/vungxa/vungxa/node/internal/office/counter"
@@ -36,11 +36,11 @@ import (
 	"github.com/vungxa/vungxa/node/internal/office/definitions/proposal"
 	"github.com/vungxa/vungxa/node/internal/office/dispatch"
 	"github.com/vungxa/vungxa/node/internal/office/drafts"
-	"github.com/vungxa/vungxa/node/internal/office/errands"
 	"github.com/vungxa/vungxa/node/internal/office/mergers"
 	"github.com/vungxa/vungxa/node/internal/office/numbering"
 	"github.com/vungxa/vungxa/node/internal/office/reading"
 	"github.com/vungxa/vungxa/node/internal/office/redating"
+	"github.com/vungxa/vungxa/node/internal/office/rules"
 	"github.com/vungxa/vungxa/node/internal/office/scores"
 	"github.com/vungxa/vungxa/node/internal/office/signatures"
 	"github.com/vungxa/vungxa/node/internal/office/templates"
@@ -55,16 +55,16 @@ import (
 	"github.com/vungxa/vungxa/node/internal/people/residents"
 	"github.com/vungxa/vungxa/node/internal/personal/privacy"
 	"github.com/vungxa/vungxa/node/internal/personal/restricted"
-	"github.com/vungxa/vungxa/node/internal/server/authority"
-	"github.com/vungxa/vungxa/node/internal/server/cluster"
 	"github.com/vungxa/vungxa/node/internal/server/emergencies"
 	"github.com/vungxa/vungxa/node/internal/server/handback"
-	"github.com/vungxa/vungxa/node/internal/server/monitoring"
+	"github.com/vungxa/vungxa/node/internal/server/members"
 	"github.com/vungxa/vungxa/node/internal/server/progress"
+	"github.com/vungxa/vungxa/node/internal/server/province"
 	"github.com/vungxa/vungxa/node/internal/server/relay"
 	"github.com/vungxa/vungxa/node/internal/server/scanstore"
 	"github.com/vungxa/vungxa/node/internal/server/totals"
 	"github.com/vungxa/vungxa/node/internal/server/uplink"
+	"github.com/vungxa/vungxa/node/internal/server/watch"
 	"github.com/vungxa/vungxa/node/internal/server/websettings"
 )
 
@@ -90,7 +90,8 @@ func (d *Daemon) commonParts() []part.Part {
 		d.dailyBackups().Part(),
 		d.lostFiles().Part(),
 		d.dataPart(),
-		d.integrationsPart(),
+		d.tokensPart(),
+		d.newPostgres().Part(),
 		d.newMaintenance().Part(),
 		d.erasures().Part(),
 		d.newPrivacy(func() *auth.Auth { return d.signIn.Auth }).Part(),
@@ -149,7 +150,7 @@ func (d *Daemon) officeParts() []part.Part {
 		counter.DaysOffPart(d.engine, d.Pack, d.opts.Now),
 		d.postersPart(),
 		d.heartbeats.OfficePart(),
-		d.officeErrandsPart(),
+		d.officeAsksPart(),
 		uplink.Unavailable(),
 	})
 }
@@ -192,7 +193,7 @@ func (d *Daemon) centreParts() []part.Part {
 func (d *Daemon) plainHubParts() []part.Part {
 	return slices.Concat(d.serverParts(), d.withoutAuthority(), d.commonParts(), []part.Part{
 		d.provinceJoiner().Part(),
-		updater.Unavailable(),
+		updates.Unavailable(),
 		uplink.Unavailable(),
 	})
 }
@@ -222,18 +223,18 @@ func (d *Daemon) authorityParts() []part.Part {
 		d.revoker().Part(),
 		d.monitoring.Part(),
 		d.provinceUpdatesPart(),
-		d.provinceErrandsPart(),
-		d.rolloutPart(),
+		d.rulesPart(),
+		d.roadmapPart(),
 	}
 }
 
 // withoutAuthority answers the commands of authorityParts with the reason why this node can't run them.
 func (d *Daemon) withoutAuthority() []part.Part {
 	return []part.Part{
-		cluster.NoAdmin(authority.ErrNoProvince),
-		authority.NoDesk(),
-		{Name: "no addresses", Jobs: part.RefusedJobs(authority.ErrNoProvince, addresses.Job, websettings.Job)},
-		authority.NoRevoker(d.provinceName),
+		members.NoAdmin(province.ErrNoProvince),
+		province.NoDesk(),
+		{Name: "no addresses", Jobs: part.RefusedJobs(province.ErrNoProvince, addresses.Job, websettings.Job)},
+		province.NoRevoker(d.provinceName),
 	}
 }
 
@@ -252,7 +253,7 @@ func describedRoutes() []route.Route {
 		drafts.Routes(nil),
 		emergencies.Routes(nil),
 		totals.Routes(nil),
-		errands.Routes(nil),
+		rules.Routes(nil),
 		relay.ProvinceRoutes(nil),
 		relay.CentreRoutes(nil),
 		numbering.Routes(nil),
@@ -262,7 +263,7 @@ func describedRoutes() []route.Route {
 		handout.Routes(nil),
 		stafflist.Routes(nil),
 		stafflist.ProvinceRoutes(nil),
-		monitoring.StepRoutes(nil),
+		watch.StepRoutes(nil),
 		progress.Routes(nil),
 		mergers.Routes(nil),
 		lists.Routes(nil),
@@ -271,7 +272,7 @@ func describedRoutes() []route.Route {
 		signatures.Routes(nil),
 		templates.Routes(nil),
 		addresses.Routes(nil),
-		authority.Routes(nil),
+		province.Routes(nil),
 		handback.Routes(nil),
 		websettings.Routes(nil),
 		ways.Routes(nil),

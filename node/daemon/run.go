@@ -11,7 +11,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/internal/diagnostics"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
-	"github.com/vungxa/vungxa/node/internal/server/cluster"
+	"github.com/vungxa/vungxa/node/internal/server/members"
 	"github.com/vungxa/vungxa/sync/hub"
 )
 
@@ -96,7 +96,7 @@ func (d *Daemon) watchHub(ctx context.Context) error {
 		return nil
 	case err := <-d.hub.Fatal():
 		if d.cluster.Clustered() && errors.Is(err, hub.ErrCommand) {
-			return cluster.ProgramTooOld(err)
+			return members.ProgramTooOld(err)
 		}
 		return fmt.Errorf("the hub can't go on: %w", err)
 	}

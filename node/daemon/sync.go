@@ -17,7 +17,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/readonly"
 	"github.com/vungxa/vungxa/node/internal/diagnostics"
 	"github.com/vungxa/vungxa/node/internal/peers/carrier"
-	"github.com/vungxa/vungxa/node/internal/server/cluster"
+	"github.com/vungxa/vungxa/node/internal/server/members"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/link"
 	"github.com/vungxa/vungxa/sync/link/thin"
@@ -37,7 +37,7 @@ func (d *Daemon) listenSync() (err error) {
 		ConnectTimeout: d.routing.pacer.ConnectTimeout,
 	}
 	if d.cluster.Clustered() {
-		c.Streams = cluster.Streams
+		c.Streams = members.Streams
 	}
 	if d.isUplink {
 		c.KeepAlive, c.Stall = uplinkKeepAlive, uplinkStall

@@ -4,6 +4,7 @@ import (
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/internal/base/firewall"
 	"github.com/vungxa/vungxa/node/internal/feature/findings"
+	"github.com/vungxa/vungxa/node/internal/office/asks"
 	"github.com/vungxa/vungxa/node/internal/office/twins"
 	"github.com/vungxa/vungxa/sync/identity"
 )
@@ -14,7 +15,7 @@ func (d *Daemon) apiConfig() api.Config {
 	cfg := api.Config{
 		Hosts: hosts(d.front.listener), Proxy: d.self.Config.ProxyHost(), UI: d.opts.UI, Scopes: d.self.Config.Scopes,
 		Node: d, Engine: d.engine, Files: d.attachments, EncryptedFiles: d.vault, Pack: d.Pack, Numbers: d.numbers,
-		Auth: d.signIn.Auth, Office: d.signIn.Office, Tokens: d.integrations.Tokens, Revoked: d.revocation.Revoked(),
+		Auth: d.signIn.Auth, Office: d.signIn.Office, Tokens: d.tokens.Tokens, Revoked: d.revocation.Revoked(),
 		Acts: d.acts(), Access: d.accessLog().Note, Care: d.backups(), BeforeBackup: d.guard.AnnounceBackup,
 		Sticks: d.usb, Inviting: d.inviter(), Joining: d.provinceJoiner(), Visit: d.remotePages.Visit,
 		Writers: d.Writers, Attendance: d.attendance.Machines, Merges: d.duplicates(), Adapters: authorityAdapters(),
@@ -48,7 +49,7 @@ func (d *Daemon) apiConfig() api.Config {
 
 // configureOffice adds the services of an office's machine, or those of them that a plain hub has.
 func (d *Daemon) configureOffice(cfg *api.Config) {
-	cfg.Firewall, cfg.Rules = firewall.New(d.dir, d.self.Config.Sync), d.errandsConfig().Rules()
+	cfg.Firewall, cfg.Rules = firewall.New(d.dir, d.self.Config.Sync), d.newRuleBook()
 	if d.self.Claims.Role != identity.RoleHub {
 		cfg.Arriving = d.enrolment.firstSync.Progress
 		cfg.SaveTimes = d.redating().SaveTimes
@@ -65,7 +66,7 @@ func (d *Daemon) configureOffice(cfg *api.Config) {
 func (d *Daemon) configureAuthority(cfg *api.Config) {
 	cfg.Province, cfg.Communes, cfg.Members, cfg.Cutting = d.desk, d.communeRecords(), d.admin, d.revoker()
 	cfg.Offices, cfg.Watch, cfg.Alarms = d.monitoring, d.monitoring.Watch, d.monitoring.Alarms
-	cfg.Asking, cfg.Rules = d.provinceErrands.Asks, d.provinceErrands.Rules
+	cfg.Asking, cfg.Rules = asks.NewProvince(d.asksConfig(), d.SaveIn), d.rules
 	cfg.Releases, cfg.Roadmap, cfg.Sender = d.updater.Releases, d.roadmap, d.sender
 	if !d.isCentre() {
 		cfg.Joining, cfg.Upwards = d.uplink, d.uplink

@@ -13,7 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
 	"github.com/vungxa/vungxa/node/internal/office/definitions/handout"
 	"github.com/vungxa/vungxa/node/internal/office/definitions/proposal"
-	"github.com/vungxa/vungxa/node/internal/server/monitoring"
+	roadmappart "github.com/vungxa/vungxa/node/internal/server/roadmap"
 	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/roadmap"
 	"github.com/vungxa/vungxa/node/schema"
@@ -84,13 +84,13 @@ func (d *Daemon) reopenWhenIdle(ctx context.Context) error {
 }
 
 // definitionsPart lets a province define its own registers and send them to its offices. It must be listed after
-// rolloutPart, because registers may go out in waves.
+// roadmapPart, because registers may go out in waves.
 func (d *Daemon) definitionsPart() part.Part {
 	book := &definitions.Book{
 		Describe: func(p *schema.Pack, c *schema.Collection) any { return api.SchemaOf(p, c) },
 		Engine:   d.engine, Scope: d.self.Config.Scopes[0], Packs: d.packWith, SaveIn: d.SaveIn,
 		CatchUp: d.cluster.CatchUp, Program: d.opts.Program, Audit: d.acts(),
-		Communes: func() ([]roadmap.Commune, error) { return monitoring.RoadmapCommunes(d.monitoring) },
+		Communes: func() ([]roadmap.Commune, error) { return roadmappart.Communes(d.monitoring) },
 		MachineName: func(device crdt.Device) string {
 			claims, _ := d.self.Directory.ByDevice(device)
 			return claims.Name

@@ -5,8 +5,8 @@ import (
 
 	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
 	"github.com/vungxa/vungxa/node/internal/peers/addresses"
-	"github.com/vungxa/vungxa/node/internal/server/authority"
 	"github.com/vungxa/vungxa/node/internal/server/handback"
+	provincepart "github.com/vungxa/vungxa/node/internal/server/province"
 	"github.com/vungxa/vungxa/node/province"
 	"github.com/vungxa/vungxa/sync/bundle"
 )
@@ -17,7 +17,9 @@ func (d *Daemon) makeHandback() {
 		Engine: d.engine, Store: d.store, Scope: d.self.Config.Scopes[0], Pack: d.Pack, Rollback: d.rollback,
 		Members: d.cluster, Desk: d.desk, Audit: d.acts().Note, Now: d.opts.Now,
 		IsServer: d.isServer, SaveIn: d.SaveIn,
-		RevokeRivals: func(ctx context.Context, by string, office *province.Invitation, c authority.RivalChoice) error {
+		RevokeRivals: func(
+			ctx context.Context, by string, office *province.Invitation, c provincepart.RivalChoice,
+		) error {
 			return d.revoker().RevokeRivals(ctx, by, office, c)
 		},
 	}
@@ -36,7 +38,7 @@ func (d *Daemon) takeProofs(ctx context.Context, path string, drive *bundle.Stic
 
 // communeRecords is the communes' records, together with what is still unconfirmed about them.
 type communeRecords struct {
-	authority.CommuneRecords
+	provincepart.CommuneRecords
 	*handback.Service
 }
 

@@ -5,7 +5,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/machine/stafflist"
-	"github.com/vungxa/vungxa/node/internal/server/monitoring"
+	"github.com/vungxa/vungxa/node/internal/server/watch"
 )
 
 // communeIndex returns the names of the communes of this node's province. It is nil at an office of an unlisted one.
@@ -34,8 +34,8 @@ func (d *Daemon) staffProposalsPart() part.Part {
 }
 
 func (d *Daemon) nextStepsPart() part.Part {
-	steps := &monitoring.Steps{
+	steps := &watch.Steps{
 		Monitor: d.monitoring, Records: d.engine, Pack: d.Pack, EachSignIn: d.accessLog().EachSignIn,
 	}
-	return part.Part{Name: "next steps", Routes: monitoring.StepRoutes(steps)}
+	return part.Part{Name: "next steps", Routes: watch.StepRoutes(steps)}
 }

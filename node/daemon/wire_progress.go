@@ -2,13 +2,13 @@ package daemon
 
 import (
 	"github.com/vungxa/vungxa/node/internal/feature/part"
-	"github.com/vungxa/vungxa/node/internal/server/monitoring"
 	"github.com/vungxa/vungxa/node/internal/server/progress"
+	"github.com/vungxa/vungxa/node/internal/server/roadmap"
 )
 
 // progressPart lets the centre guide the roadmap. It must be listed after the parts for the rollout and the uplink.
 func (d *Daemon) progressPart() part.Part {
-	cfg := progress.Config{Pack: d.Pack, Map: monitoring.ShippedRoadmap(d.opts.Roadmap, d.pack), Now: d.opts.Now}
+	cfg := progress.Config{Pack: d.Pack, Map: roadmap.Shipped(d.opts.Roadmap, d.pack), Now: d.opts.Now}
 	if d.isCentre() {
 		return (&progress.Centre{Config: cfg, Provinces: d.communeRecords()}).Part()
 	}

@@ -9,7 +9,7 @@ import (
 func (d *Daemon) relayPart() part.Part {
 	p := &relay.Province{
 		Engine: d.engine, Uplink: d.uplink.Records, Scope: d.self.Config.Scopes[0], Pack: d.Pack,
-		Communes: d.desk.Records(), All: d.provinceErrands.Rules.Communes, Machines: d.Writers,
+		Communes: d.desk.Records(), All: d.rules.Communes, Machines: d.Writers,
 		CatchUp: d.cluster.CatchUp, Now: d.opts.Now,
 	}
 	d.uplink.OnSend(p.SendStatuses)

@@ -12,7 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/officestatus"
 	"github.com/vungxa/vungxa/node/internal/machine/rollback"
 	"github.com/vungxa/vungxa/node/internal/peers/checkpoints"
-	"github.com/vungxa/vungxa/node/internal/server/cluster"
+	"github.com/vungxa/vungxa/node/internal/server/members"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/reconcile"
 )
@@ -25,7 +25,7 @@ func (d *Daemon) openRollback() (err error) {
 		Offices:        d.officesSinceRollback,
 		TemporaryCodes: func() (*node.Text, error) { return d.digit().WhyTemporary() },
 		EndSessions:    func(before time.Time, why error) { d.signIn.Auth.EndSessions(before, why) },
-		RevokeTokens:   func(ctx context.Context, ms int64) error { return d.integrations.Tokens.RevokeBefore(ctx, ms) },
+		RevokeTokens:   func(ctx context.Context, ms int64) error { return d.tokens.Tokens.RevokeBefore(ctx, ms) },
 		MarkCodesStale: func() error { return d.signIn.Auth.MarkPrintedCodesStale() },
 		Audit: func(ctx context.Context, officer, about string) error {
 			return d.acts().Note(ctx, acts.Act{Kind: acts.Restore, By: officer, About: about})
@@ -81,7 +81,7 @@ func (d *Daemon) backupKnowsMore(madeMS int64) error {
 
 // watchedLog lets package rollback see the history for which a log gives way.
 type watchedLog struct {
-	cluster.SharingEngine
+	members.SharingEngine
 	rollback *rollback.Service
 }
 

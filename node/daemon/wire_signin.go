@@ -54,7 +54,7 @@ func NeedsRecoveryCode(dir string) bool {
 }
 
 func (d *Daemon) guardPart() part.Part {
-	d.guard = d.newGuard(func() *auth.Auth { return d.signIn.Auth }, d.newIntegrations().Tokens)
+	d.guard = d.newGuard(func() *auth.Auth { return d.signIn.Auth }, d.newTokens().Tokens)
 	return d.guard.Part()
 }
 

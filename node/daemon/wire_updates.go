@@ -8,21 +8,21 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/readonly"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
-	"github.com/vungxa/vungxa/node/internal/machine/updater"
+	updatespart "github.com/vungxa/vungxa/node/internal/machine/updates"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/updates"
 )
 
-func (d *Daemon) newReleaseTransfer() *updater.Transfer {
-	return updater.NewTransfer(updater.TransferConfig{
+func (d *Daemon) newReleaseTransfer() *updatespart.Transfer {
+	return updatespart.NewTransfer(updatespart.TransferConfig{
 		Self: d.self, Records: d.engine, Shelf: ShelfOf(d.dir, d.opts),
 		AmongMembers: d.cluster.IsMemberSession, Paused: d.filesWait, Log: d.opts.Log,
 	})
 }
 
-func (d *Daemon) updatesConsole() updater.Console {
-	return updater.Console{
+func (d *Daemon) updatesConsole() updatespart.Console {
+	return updatespart.Console{
 		Name: d.atConsole(),
 		Audit: func(ctx context.Context, event acts.Act) error {
 			return readonly.Ignore(d.acts().Note(ctx, event))
@@ -38,12 +38,12 @@ func (d *Daemon) updatesConsole() updater.Console {
 
 func (d *Daemon) officeUpdatesPart() part.Part {
 	if _, ok := d.pack.Collection(updates.Offers); !ok { // This organisation never joins a province.
-		return updater.Unavailable()
+		return updatespart.Unavailable()
 	}
 	_, notProvince := d.Province()
-	d.officeUpdates = updater.NewOffice(updater.OfficeConfig{
+	d.officeUpdates = updatespart.NewOffice(updatespart.OfficeConfig{
 		Transfer: d.transfer, Dir: d.dir, Version: d.opts.Program, Console: d.updatesConsole(), Save: d.engine.Save,
-		Syncer:   func() updater.Syncer { return d.replica },
+		Syncer:   func() updatespart.Syncer { return d.replica },
 		Calendar: (&reception.Desk{Engine: d.engine, Pack: d.Pack, Now: d.opts.Now}).Calendar,
 		Unlock:   d.checkReopens,
 		PageURL:  d.URL, Restart: d.opts.Again, Slots: d.opts.Slots, NotProvince: notProvince,
@@ -53,20 +53,20 @@ func (d *Daemon) officeUpdatesPart() part.Part {
 }
 
 func (d *Daemon) provinceUpdatesPart() part.Part {
-	cfg := updater.ProvinceConfig{
+	cfg := updatespart.ProvinceConfig{
 		Transfer: d.transfer, Console: d.updatesConsole(), Store: d.store, StoreItem: d.engine.StoreLocal,
 		SaveIn: d.SaveIn, Joined: d.desk.JoinedCommunes, Now: d.opts.Now,
 		OpenKey: d.desk.OpenKey,
 	}
 	_, cfg.Communes, _ = places.Members(d.self.Config.Province.Code)
 	if d.cluster.Clustered() {
-		cfg.Cluster = &updater.Cluster{
+		cfg.Cluster = &updatespart.Cluster{
 			Ready: d.cluster.CatchUp,
 			Share: d.Share, Serves: d.cluster.CheckServing, AskOthers: d.askForMissingParts,
 			Announce: func(hash [32]byte) { d.replica.Came(hash) },
 		}
 	}
-	d.updater = updater.NewProvince(cfg)
+	d.updater = updatespart.NewProvince(cfg)
 	return d.updater.Part()
 }
 

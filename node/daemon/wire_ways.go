@@ -17,7 +17,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/peers/fallback"
 	"github.com/vungxa/vungxa/node/internal/peers/redial"
 	"github.com/vungxa/vungxa/node/internal/peers/ways"
-	"github.com/vungxa/vungxa/node/internal/server/authority"
+	"github.com/vungxa/vungxa/node/internal/server/province"
 )
 
 // This file wires how a node reaches the server above it, and how a server tells where it is.
@@ -122,7 +122,7 @@ func (d *Daemon) addressServer() *addresses.Server {
 // Addresses announces a server's public addresses, if the request has any, and returns who has learned them.
 func (d *Daemon) Addresses(ctx context.Context, r addresses.AddressRequest) (addresses.ServerAddresses, error) {
 	if d.desk == nil {
-		return addresses.ServerAddresses{}, authority.ErrNoProvince
+		return addresses.ServerAddresses{}, province.ErrNoProvince
 	}
 	return d.addressServer().Do(ctx, r)
 }

@@ -395,7 +395,7 @@ func TestMembersUpdate(t *testing.T) {
 
 // withoutTokens builds this program as it would be if members didn't know that kind of item yet.
 func withoutTokens(t *testing.T) string {
-	const kinds = "../internal/server/cluster/items.go"
+	const kinds = "../internal/server/members/items.go"
 	source := testkit.Must(os.ReadFile(kinds))
 	before, after, found := strings.Cut(string(source), "c.kinds = kinds")
 	if !found {

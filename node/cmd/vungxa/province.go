@@ -18,7 +18,7 @@ import (
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/base/level"
-	"github.com/vungxa/vungxa/node/internal/server/authority"
+	provincepart "github.com/vungxa/vungxa/node/internal/server/province"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/province"
 	"github.com/vungxa/vungxa/node/schema"
@@ -233,8 +233,8 @@ func (p *provinceInvite) codesByPresentName(ctx context.Context, c *console) (ma
 	if c.level != level.Province || !slices.ContainsFunc(p.Communes, isName) {
 		return nil, nil
 	}
-	codes, err := askProvince(ctx, c, p.atProvince, authority.CodesJob, p.Communes,
-		func(at api.Province) (map[string]string, error) { return at.(*authority.Desk).CodesOf(p.Communes) })
+	codes, err := askProvince(ctx, c, p.atProvince, provincepart.CodesJob, p.Communes,
+		func(at api.Province) (map[string]string, error) { return at.(*provincepart.Desk).CodesOf(p.Communes) })
 	p.again = true
 	if node.CodeOf(err) == node.NotFound { // An older program is running, or inviting will say what is missing.
 		return nil, nil

@@ -8,7 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/internal/server/authority"
+	"github.com/vungxa/vungxa/node/internal/server/province"
 	"github.com/vungxa/vungxa/node/internal/server/websettings"
 )
 
@@ -20,15 +20,15 @@ type provinceAdmission struct {
 
 // Run makes or revokes the admission key.
 func (p provinceAdmission) Run(ctx context.Context, c *console) error {
-	change := &authority.AdmissionChange{On: p.State == "on", Stick: p.Stick}
+	change := &province.AdmissionChange{On: p.State == "on", Stick: p.Stick}
 	p.admitted = func() (err error) {
 		change.Passphrase, err = c.askPassphrase()
 		return err
 	}
-	stopped := func(at api.Province) (authority.AdmissionState, error) {
-		return at.(*authority.Desk).SetAdmission(ctx, *change)
+	stopped := func(at api.Province) (province.AdmissionState, error) {
+		return at.(*province.Desk).SetAdmission(ctx, *change)
 	}
-	now, err := askProvince(ctx, c, p.atProvince, authority.AdmissionJob, change, stopped)
+	now, err := askProvince(ctx, c, p.atProvince, province.AdmissionJob, change, stopped)
 	if err != nil || p.JSON {
 		return firstOf(err, func() error { return json.NewEncoder(c.out).Encode(now) })
 	}

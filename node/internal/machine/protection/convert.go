@@ -13,7 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/home"
-	"github.com/vungxa/vungxa/node/internal/machine/updater"
+	"github.com/vungxa/vungxa/node/internal/machine/updates"
 	"github.com/vungxa/vungxa/node/store/durable"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
@@ -73,7 +73,7 @@ func CheckConvertible(dir string) error {
 			"the demo has only generated data; for real work, found an office in a new directory")
 	case Holds(config, slots):
 		return node.Errorf(node.Conflict, "Máy này đã được bảo vệ.", "this machine is already protected")
-	case updater.OnTrial(updater.OpenShelf(dir, nil)): // Reading needs no clock. A failed trial would go back.
+	case updates.OnTrial(updates.OpenShelf(dir, nil)): // Reading needs no clock. A failed trial would go back.
 		return node.Errorf(node.Conflict, "Máy đang chạy thử bản cập nhật. Hãy để máy chạy thêm mười phút rồi thử lại.",
 			"an update is on trial; let the node run for ten minutes, and try again")
 	}
@@ -87,7 +87,7 @@ func Convert(ctx context.Context, n *care.Node, c Conversion) error {
 		return err
 	}
 	// An earlier release can't open a protected directory, and a machine that returned to one would not start.
-	if err := updater.OpenShelf(n.Dir, n.Now).CloseWayBack(); err != nil {
+	if err := updates.OpenShelf(n.Dir, n.Now).CloseWayBack(); err != nil {
 		return fmt.Errorf("begin to protect the node: %w", err)
 	}
 	if err := durable.WriteFile(filepath.Join(n.Dir, fileMarker), fingerprint(n.Ring)); err != nil {

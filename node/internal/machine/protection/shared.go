@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/vungxa/vungxa/node/internal/machine/updater"
+	"github.com/vungxa/vungxa/node/internal/machine/updates"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
 
@@ -30,8 +30,8 @@ func (s *Service) Share(holders []keyring.Holder, spare []string) (done bool, er
 	}
 	err = s.keeper.change(func(ring *keyring.Ring) error {
 		if len(holders) > 0 && !ring.Protection().Has(keyring.Shared) {
-			shelf := updater.OpenShelf(s.cfg.Dir, s.cfg.Now)
-			if updater.OnTrial(shelf) {
+			shelf := updates.OpenShelf(s.cfg.Dir, s.cfg.Now)
+			if updates.OnTrial(shelf) {
 				return nil
 			}
 			if err := shelf.CloseWayBack(); err != nil {

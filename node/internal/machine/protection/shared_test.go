@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/firmware/update"
-	"github.com/vungxa/vungxa/node/internal/machine/updater"
+	updatespart "github.com/vungxa/vungxa/node/internal/machine/updates"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/node/updates"
@@ -39,7 +39,7 @@ func TestSharedPasswordsWaitForATrialAndCloseTheWayBack(t *testing.T) {
 	testkit.Equal(t, "done during the trial", testkit.Must(m.shareSlip()), false)
 	m.wantUnlocks(false, UnlockRequest{Password: slipCode})
 
-	shelf := updater.OpenShelf(m.dir, testkit.Now)
+	shelf := updatespart.OpenShelf(m.dir, testkit.Now)
 	testkit.Check(t, shelf.Prove())
 	testkit.Equal(t, "done after it", testkit.Must(m.shareSlip()), true)
 	m.wantUnlocks(true, UnlockRequest{Password: slipCode})

@@ -1,7 +1,7 @@
 // Package signin is the part that keeps a machine's sign-in list in step with the office's records, and hands out
 // one-time sign-in codes at the console.
 //
-// Package auth checks passwords and codes, and package officers keeps the staff. A code for another machine of the
+// Package auth checks passwords and codes, and package node/officers keeps the staff. A code for another machine of the
 // office is made with a key that the two machines share, so it works without a connection between them.
 //
 // On a protected machine it also enforces the stricter rules (policy.go), and tells officers and leaders when an

@@ -1,7 +1,7 @@
 // Package blocklist lets an office that has no province block a lost machine.
 //
 // A block is a statement signed with the office's key ([identity.Block]). It travels as an ordinary record, and each
-// machine that gets it refuses the blocked one from then on. After the office has joined a province, package authority
+// machine that gets it refuses the blocked one from then on. After the office has joined a province, server/province
 // turns the block into a revocation.
 //
 // Three rules keep the lost machine from fighting back:

@@ -1,9 +1,9 @@
 // Package checkpoints is how every node follows its province's checkpoints.
 //
 // A checkpoint is the province's signed statement of how far it holds each log of a scope, and of which devices it has
-// revoked. Package authority makes them. They reach a node in a sync session, on a USB drive or, between the members
-// of a province, through Raft. A [Follower] stores them, answers whether a device is revoked, and disconnects devices
-// that are. [Notices] is how a revoked device itself learns of it.
+// revoked. Package server/province makes them. They reach a node in a sync session, on a USB drive or, between the
+// members of a province, through Raft. A [Follower] stores them, answers whether a device is revoked, and
+// disconnects devices that are. [Notices] is how a revoked device itself learns of it.
 package checkpoints
 
 import (

@@ -16,7 +16,7 @@ import (
 // A province that is restored from a backup has forgotten its latest checkpoints. An office that syncs soon gives them
 // back. Otherwise the province signs a checkpoint that makes them void, and their revocations with them. The office
 // obeys that checkpoint, but goes on refusing the revoked machines, and hands the province its own signature back in a
-// record, which travels by any carrier. Package authority then repeats the revocation.
+// record, which travels by any carrier. Package server/province then repeats the revocation.
 
 // Collection holds the revocations that offices have handed back.
 const Collection = "revocations"

@@ -39,7 +39,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/machine/rollback"
-	"github.com/vungxa/vungxa/node/internal/server/authority"
+	provincepart "github.com/vungxa/vungxa/node/internal/server/province"
 	"github.com/vungxa/vungxa/node/province"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
@@ -61,8 +61,8 @@ type Config struct {
 	IsServer func(crdt.Device) bool
 	Audit    func(context.Context, acts.Act) error
 	Now      func() time.Time
-	// RevokeRivals is [authority.Revoker.RevokeRivals].
-	RevokeRivals func(ctx context.Context, by string, office *province.Invitation, choice authority.RivalChoice) error
+	// RevokeRivals is [provincepart.Revoker.RevokeRivals].
+	RevokeRivals func(ctx context.Context, by string, office *province.Invitation, c provincepart.RivalChoice) error
 }
 
 // Members is what a Service needs of the province's cluster.
@@ -86,7 +86,7 @@ type Desk interface {
 	// Dismiss cancels the letter of such an office that is refused.
 	Dismiss(office *province.Invitation) error
 	// Rivalry returns what stands against taking such an office back.
-	Rivalry(office *province.Invitation) (authority.Rivalry, error)
+	Rivalry(office *province.Invitation) (provincepart.Rivalry, error)
 }
 
 // Source is a feature that keeps decisions in the province's own scope, and derives the communes' records from them.
@@ -196,7 +196,7 @@ func (s *Service) List() (all HandedBack, err error) {
 type HandBackVerdict struct {
 	Accept   bool     `json:"accept" doc:"Confirm the decision, or take the office back. Otherwise withdraw or refuse it."`
 	Communes []string `json:"communes,omitempty" maxItems:"500" doc:"Those that lack a confirmed decision and are to get it."`
-	authority.RivalChoice
+	provincepart.RivalChoice
 }
 
 type verdictInput struct {

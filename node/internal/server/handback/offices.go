@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/node/acts"
-	"github.com/vungxa/vungxa/node/internal/server/authority"
+	provincepart "github.com/vungxa/vungxa/node/internal/server/province"
 	"github.com/vungxa/vungxa/node/province"
 	"github.com/vungxa/vungxa/sync/identity"
 )
@@ -28,7 +28,7 @@ type ForgottenOffice struct {
 	Device   string          `json:"device,omitempty" doc:"Its main machine's. Rivals often have the same name."`
 	JoinedMS int64           `json:"joined_ms" doc:"By its own word."`
 	Rival    bool            `json:"rival" doc:"The commune has another main machine, so one of them may be lost."`
-	authority.Rivalry
+	provincepart.Rivalry
 }
 
 // Meet lists the office that presents a proof, unless the server knows it.
@@ -103,7 +103,7 @@ func (s *Service) offices() ([]ForgottenOffice, error) {
 		if err != nil {
 			return nil, err
 		}
-		main, err := authority.MainMachineOf(office.Used)
+		main, err := provincepart.MainMachineOf(office.Used)
 		if err != nil {
 			return nil, err
 		}

@@ -16,7 +16,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
 	"github.com/vungxa/vungxa/node/internal/personal/erasures"
-	"github.com/vungxa/vungxa/node/internal/server/cluster"
+	memberspart "github.com/vungxa/vungxa/node/internal/server/members"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/members"
 	"github.com/vungxa/vungxa/node/overview"
@@ -171,7 +171,9 @@ func (m *member) Leads() bool                   { return m.f.leader == m }
 func (m *member) CheckServing() error           { return m.lagging }
 func (m *member) CatchUp(context.Context) error { return m.lagging }
 func (m *member) CheckKnown(string) error       { return m.f.unknownKind }
-func (m *member) Others() []cluster.Peer        { return []cluster.Peer{{Claims: m.other().cfg.Self.Claims}} }
+func (m *member) Others() []memberspart.Peer {
+	return []memberspart.Peer{{Claims: m.other().cfg.Self.Claims}}
+}
 
 func (m *member) Share(_ context.Context, kind, name string, value []byte) error {
 	return m.f.records.StoreLocal(kind, name, value)
@@ -181,7 +183,7 @@ func (m *member) Swap(ctx context.Context, kind, name string, _, value []byte) e
 	return m.Share(ctx, kind, name, value)
 }
 
-func (m *member) Call(ctx context.Context, _ cluster.Peer, _ string, request []byte) ([]byte, error) {
+func (m *member) Call(ctx context.Context, _ memberspart.Peer, _ string, request []byte) ([]byte, error) {
 	return m.other().Answer(ctx, request)
 }
 

@@ -9,7 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/internal/base/memo"
-	"github.com/vungxa/vungxa/node/internal/server/cluster"
+	"github.com/vungxa/vungxa/node/internal/server/members"
 	"github.com/vungxa/vungxa/node/places"
 )
 
@@ -77,7 +77,7 @@ func (u *Uplink) unshared() (advice *node.Error, lost bool, err error) {
 		return nil, false, err
 	}
 	reports := u.cfg.Members.Reports()
-	isMember := slices.ContainsFunc(u.cfg.Members.Others(), func(p cluster.Peer) bool { return p.Device == device })
+	isMember := slices.ContainsFunc(u.cfg.Members.Others(), func(p members.Peer) bool { return p.Device == device })
 	if isMember && (reports == nil || reports[sole] != nil && reports[sole].Envoy) {
 		return errOnlyAt(u.cfg.DeviceName(device)), false, nil
 	}

@@ -11,7 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node/centre"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/joining/founding"
-	"github.com/vungxa/vungxa/node/internal/server/cluster"
+	"github.com/vungxa/vungxa/node/internal/server/members"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
@@ -74,7 +74,7 @@ func (u *Uplink) replace(key ed25519.PrivateKey) (*openNode, error) {
 		return nil, err
 	}
 	if home.IsNode(u.dir()) {
-		if err := cluster.RemoveDir(u.dir()); err != nil {
+		if err := members.RemoveDir(u.dir()); err != nil {
 			return nil, err
 		}
 	}

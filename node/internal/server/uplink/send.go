@@ -8,7 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/centre"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
-	"github.com/vungxa/vungxa/node/internal/server/cluster"
+	"github.com/vungxa/vungxa/node/internal/server/members"
 	"github.com/vungxa/vungxa/node/views/figures"
 )
 
@@ -52,7 +52,7 @@ func (u *Uplink) sendLoop() loop.Loop {
 		},
 		Next: func() time.Duration {
 			if !u.sending && u.current.Load() != nil { // It may have to take over.
-				return cluster.PollInterval
+				return members.PollInterval
 			}
 			return cmp.Or(u.postponed, centre.Refresh)
 		},

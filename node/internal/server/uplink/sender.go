@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/node/internal/server/cluster"
+	memberspart "github.com/vungxa/vungxa/node/internal/server/members"
 	"github.com/vungxa/vungxa/node/members"
 )
 
@@ -13,10 +13,10 @@ import (
 //
 // That is the leader. But the leader's uplink may not reach the centre: its route may be down, and a centre with an
 // earlier release admits only the uplink that came with the letter. A member whose uplink is ready then stands in.
-func (u *Uplink) sender() *cluster.Peer {
+func (u *Uplink) sender() *memberspart.Peer {
 	n := u.current.Load()
 	best := candidate{u.cfg.Self.Claims.Device, n != nil && n.ready.Load(), u.cfg.Members.Leads()}
-	var sender *cluster.Peer
+	var sender *memberspart.Peer
 	reports := u.cfg.Members.Reports()
 	for _, member := range u.cfg.Members.Others() {
 		report := reports[member.Device.String()]
@@ -50,7 +50,7 @@ func (c candidate) precedes(other candidate) bool {
 // anotherIsReady reports whether another member's uplink could send.
 func (u *Uplink) anotherIsReady() bool {
 	reports := u.cfg.Members.Reports()
-	return slices.ContainsFunc(u.cfg.Members.Others(), func(member cluster.Peer) bool {
+	return slices.ContainsFunc(u.cfg.Members.Others(), func(member memberspart.Peer) bool {
 		report := reports[member.Device.String()]
 		return report != nil && report.UplinkReady
 	})

@@ -11,7 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
-	"github.com/vungxa/vungxa/node/internal/server/cluster"
+	"github.com/vungxa/vungxa/node/internal/server/members"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/sync/identity"
 )
@@ -34,7 +34,7 @@ func (u *Uplink) shared() (*provincejoin.Credentials, []byte, error) {
 
 func (u *Uplink) shareLoop() loop.Loop {
 	return loop.Loop{
-		Name: "uplink.share", Run: u.reconcile, Every: cluster.PollInterval, Backoff: loop.Backoff{Max: time.Minute},
+		Name: "uplink.share", Run: u.reconcile, Every: members.PollInterval, Backoff: loop.Backoff{Max: time.Minute},
 		Wake: u.wakeShare, Changed: []func() <-chan struct{}{u.onceOpen(Node.Changed)},
 	}
 }

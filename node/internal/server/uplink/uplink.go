@@ -30,7 +30,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
 	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
 	"github.com/vungxa/vungxa/node/internal/personal/erasures"
-	"github.com/vungxa/vungxa/node/internal/server/cluster"
+	memberspart "github.com/vungxa/vungxa/node/internal/server/members"
 	"github.com/vungxa/vungxa/node/members"
 	"github.com/vungxa/vungxa/node/overview"
 	"github.com/vungxa/vungxa/node/schema"
@@ -80,7 +80,7 @@ type Joiner interface {
 	Adopt(*provincejoin.Credentials) error
 }
 
-// Members is what the uplink needs of a [cluster.Cluster].
+// Members is what the uplink needs of a [memberspart.Cluster].
 type Members interface {
 	Leads() bool
 	CheckServing() error
@@ -88,9 +88,9 @@ type Members interface {
 	CheckKnown(kind string) error
 	Share(ctx context.Context, kind, name string, value []byte) error
 	Swap(ctx context.Context, kind, name string, old, value []byte) error
-	Others() []cluster.Peer
+	Others() []memberspart.Peer
 	Reports() map[string]*members.Report
-	Call(ctx context.Context, to cluster.Peer, topic string, request []byte) ([]byte, error)
+	Call(ctx context.Context, to memberspart.Peer, topic string, request []byte) ([]byte, error)
 }
 
 // Connection is the state of a Node's connection to the centre.

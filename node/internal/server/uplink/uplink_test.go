@@ -19,7 +19,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
 	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
 	"github.com/vungxa/vungxa/node/internal/peers/checkpoints"
-	"github.com/vungxa/vungxa/node/internal/server/cluster"
+	"github.com/vungxa/vungxa/node/internal/server/members"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/province"
 	"github.com/vungxa/vungxa/node/views/figures"
@@ -78,7 +78,7 @@ func TestOnlyTheLeaderSendsAndOnlyAfterCatchingUp(t *testing.T) {
 	f.second.inner.connection = online
 	f.second.settle()
 	f.wantSenders("afterwards", false, true)
-	f.first.lagging, f.second.lagging = cluster.ErrNotServing, cluster.ErrNotServing
+	f.first.lagging, f.second.lagging = members.ErrNotServing, members.ErrNotServing
 	f.wantSenders("without a majority", false, false)
 }
 

@@ -1,0 +1,91 @@
+package daemon
+
+import (
+	"cmp"
+	"context"
+
+	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/asks"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
+	askspart "github.com/vungxa/vungxa/node/internal/office/asks"
+	rulespart "github.com/vungxa/vungxa/node/internal/office/rules"
+	roadmappart "github.com/vungxa/vungxa/node/internal/server/roadmap"
+	"github.com/vungxa/vungxa/node/places"
+	"github.com/vungxa/vungxa/node/roadmap"
+	"github.com/vungxa/vungxa/node/rules"
+)
+
+func (d *Daemon) openJournal() error {
+	d.opts.Log = d.journal.Tee(d.opts.Log)
+	return nil
+}
+
+func (d *Daemon) asksConfig() askspart.Config {
+	return askspart.Config{Engine: d.engine, Pack: d.pack, Now: d.opts.Now, Rand: d.opts.Rand, Log: d.opts.Log}
+}
+
+func (d *Daemon) officeAsksPart() part.Part {
+	if _, ok := d.pack.Collection(asks.Collection); !ok { // This organisation never joins a province.
+		return part.Part{Name: "asks"}
+	}
+	d.errands = askspart.NewOffice(d.asksConfig(), askspart.Machine{
+		Device: d.self.Claims.Device, Name: d.self.Claims.Name, Version: d.opts.Program, Dir: d.dir,
+		Journal: &d.journal,
+		Measure: d.heartbeats.Measure, Damaged: func() int { return d.damage().Count },
+		Recoverable: d.backups().HasRecoveryKey,
+		LastBackup: func() (api.BackupNote, error) {
+			last, err := d.backups().Last()
+			return *cmp.Or(last, &api.BackupNote{}), err
+		},
+		BackUp: func(ctx context.Context, dir string) error {
+			_, err := d.Backup(ctx, BackupOrder{To: dir, Program: d.opts.Program})
+			return err
+		},
+		Doctor: d.doctorForProvince, Verify: d.Verify, RecoverFiles: d.lostFiles().Recover,
+		SendHeartbeat: d.heartbeats.SendNow,
+	}, d.newRuleBook(), &roadmap.Office{
+		Engine: d.engine, Pack: d.pack, Map: roadmappart.Shipped(d.opts.Roadmap, d.pack), Now: d.opts.Now,
+	})
+	return d.errands.Part()
+}
+
+func (d *Daemon) doctorForProvince(ctx context.Context) (findings []asks.CheckFinding) {
+	diagnosis := d.Diagnostics().Doctor(ctx)
+	for _, c := range diagnosis.AnonymousProblems() {
+		findings = append(findings, asks.CheckFinding{ID: c.ID, Result: c.Result, Finding: c.Finding, Advice: c.Advice})
+	}
+	return findings
+}
+
+// newRuleBook returns the rules of a node that can't send any.
+func (d *Daemon) newRuleBook() *rules.Book {
+	return &rules.Book{Pack: d.pack, Engine: d.engine, Now: d.opts.Now}
+}
+
+func (d *Daemon) rulesPart() part.Part {
+	_, communes, _ := places.Members(d.self.Config.Province.Code)
+	d.rules = d.newRuleBook()
+	d.rules.Communes, d.rules.SaveIn = communes, d.SaveIn
+	return rulespart.Part(d.rules)
+}
+
+// roadmapPart runs the province's roadmap, which sends releases, rules and phases to the communes in waves. It must be
+// listed after the parts for updates and rules, which supply the releases and rules.
+func (d *Daemon) roadmapPart() part.Part {
+	if d.opts.Roadmap == nil {
+		return part.Part{Name: "roadmap"}
+	}
+	d.roadmap = &roadmap.Province{
+		Engine: d.engine, Scope: d.self.Config.Scopes[0], Pack: d.pack, SaveIn: d.SaveIn, Beats: d.health.Beats,
+		Map:      roadmappart.Current(d.opts.Roadmap, d.pack, d.cluster.RoadmapOverride),
+		Communes: func() ([]roadmap.Commune, error) { return roadmappart.Communes(d.monitoring) },
+		Rules:    d.rules, Releases: d.updater.Releases, Now: d.opts.Now, Rand: d.opts.Rand,
+	}
+	if d.isCentre() { // A round writes to communes, which the centre may not do.
+		return part.Part{Name: "roadmap"}
+	}
+	return roadmappart.Part(d.roadmap)
+}
+
+// Roadmap returns the province's roadmap. It is nil on other nodes.
+func (d *Daemon) Roadmap() *roadmap.Province { return d.roadmap }

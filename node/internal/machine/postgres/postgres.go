@@ -1,0 +1,42 @@
+// Package postgres is the part of a node that feeds a PostgreSQL database.
+//
+// Package node/postgres turns records into rows. This package adds the job through which the command line gets them.
+package postgres
+
+import (
+	"cmp"
+	"context"
+
+	"github.com/vungxa/vungxa/node/acts"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
+	"github.com/vungxa/vungxa/node/postgres"
+)
+
+// Service feeds a database. Set all of its fields.
+type Service struct {
+	Records postgres.Records
+	Acts    *acts.Log
+	// Console is the name of the command line's user, for the audit log.
+	Console string
+	// Serves returns an error while this node may be out of date.
+	Serves func() error
+}
+
+// Part returns what the Service adds to a node.
+func (s *Service) Part() part.Part {
+	return part.Part{Name: "postgres", Jobs: []part.Job{part.NewJob("database", s.DatabaseRows)}}
+}
+
+// DatabaseRows returns the next rows for a database. A full load is audited before its first row leaves.
+func (s *Service) DatabaseRows(ctx context.Context, r postgres.Order) (postgres.Page, error) {
+	page, err := s.Records.Page(ctx, r)
+	if err == nil {
+		err = s.Serves() // Otherwise the database would claim to be up to date.
+	}
+	if err == nil && page.Anew {
+		by := cmp.Or(cmdguard.OperatorOf(ctx).Name, s.Console)
+		err = s.Acts.Note(ctx, acts.Act{Kind: acts.Export, By: by, About: "PostgreSQL " + r.Database})
+	}
+	return page, err
+}

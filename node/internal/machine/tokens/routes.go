@@ -1,0 +1,61 @@
+package tokens
+
+import (
+	"context"
+
+	"github.com/vungxa/vungxa/node/internal/base/jsontype"
+	"github.com/vungxa/vungxa/node/internal/feature/payload"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/tokens"
+)
+
+type tokensAnswer struct {
+	Tokens      jsontype.List[tokens.Token]    `json:"tokens"`
+	Collections jsontype.List[tokenCollection] `json:"collections" doc:"Those that a token can be for."`
+}
+
+type tokenCollection struct {
+	ID    string        `json:"id"`
+	Label payload.Label `json:"label"`
+}
+
+type tokenMade struct {
+	Secret string `json:"secret" doc:"For the header Authorization: Bearer. It is shown only once."`
+}
+
+type tokenName struct {
+	Name string `path:"name" maxLength:"64"`
+}
+
+// Routes returns the routes that list, make and revoke API tokens.
+func Routes(book *tokens.Book, pack func() *schema.Pack) []route.Route {
+	return route.Group(route.TagOfficers, route.Everywhere,
+		route.New(route.Get("/office/tokens", schema.Manage, "tokens",
+			"The tokens of this machine, the revoked ones last."),
+			func(context.Context, route.Caller, *struct{}) (tokensAnswer, error) { return listTokens(book, pack()) }),
+		route.New(route.Post("/office/tokens", schema.Manage, "make-token", "Let a program use this machine.").
+			With(route.Policy{Idempotency: route.CachedKey}),
+			func(ctx context.Context, caller route.Caller, in *struct{ Body tokens.Scope }) (tokenMade, error) {
+				maker := caller.Officer
+				secret, err := book.MakeAs(ctx, maker.ID, maker.Name, in.Body)
+				return tokenMade{secret}, err
+			}),
+		route.Raw(route.Delete("/office/tokens/{name}", schema.Manage, "revoke-token",
+			"End a program's token, at once."),
+			func(ctx context.Context, caller route.Caller, in *tokenName) (*struct{}, error) {
+				return nil, book.Revoke(ctx, caller.Officer.Name, in.Name)
+			}),
+	)
+}
+
+func listTokens(book *tokens.Book, pack *schema.Pack) (tokensAnswer, error) {
+	all, err := book.List()
+	out := tokensAnswer{Tokens: all}
+	for _, c := range pack.Collections {
+		if tokens.Offered(c) {
+			out.Collections = append(out.Collections, tokenCollection{c.ID, payload.Label(c.Label)})
+		}
+	}
+	return out, err
+}

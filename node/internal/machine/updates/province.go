@@ -1,0 +1,136 @@
+package updates
+
+import (
+	"context"
+	"crypto/ed25519"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/loop"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/places"
+	"github.com/vungxa/vungxa/node/store"
+	"github.com/vungxa/vungxa/node/updates"
+	"github.com/vungxa/vungxa/sync/hub"
+)
+
+// ProvinceConfig is what a Province needs.
+type ProvinceConfig struct {
+	Transfer *Transfer
+	Console  Console
+
+	// Store holds the shared items, and StoreItem writes one on this server only.
+	Store     *store.Store
+	StoreItem func(kind, name string, value []byte) error
+
+	// SaveIn saves records in the scopes of communes.
+	SaveIn func(context.Context, []engine.Save) ([][]crdt.RecordID, error)
+	// Communes are all communes of the province, and Joined returns those that have joined it.
+	Communes []places.Commune
+	Joined   func() ([]places.Commune, error)
+	// OpenKey opens the province's key. It looks in the folder too, unless that is empty.
+	OpenKey func(folder, passphrase string) (ed25519.PrivateKey, error)
+	// Cluster is nil if the province has one server.
+	Cluster *Cluster
+
+	Now func() time.Time
+}
+
+// Province keeps a province's releases, and offers them to its communes.
+type Province struct {
+	// Releases is for other features that make offers, such as the roadmap.
+	Releases *updates.Province
+
+	cfg          ProvinceConfig
+	itemsChanged loop.Signal
+	copying      sync.Mutex // held while the shared items are copied to the shelf
+}
+
+// NewProvince returns the updater of a province's server.
+func NewProvince(cfg ProvinceConfig) *Province {
+	node := cfg.Transfer.cfg
+	p := &Province{cfg: cfg, itemsChanged: loop.NewSignal(), Releases: &updates.Province{
+		Records: node.Records, SaveIn: cfg.SaveIn, Shelf: node.Shelf,
+		Keys: []ed25519.PublicKey{node.Self.Authority}, Now: cfg.Now,
+	}}
+	if cfg.Cluster != nil {
+		p.Releases.Share = p.share
+	}
+	return p
+}
+
+// Part returns what updates add to a province's server.
+func (p *Province) Part() part.Part {
+	result := part.Part{
+		Name: partName,
+		Jobs: []part.Job{p.cfg.Console.job(p.handle)},
+		Items: []part.Item{{Kind: kindRelease, Apply: func(_ hub.Item, store func() error) error {
+			defer p.itemsChanged.Notify()
+			return store()
+		}}},
+	}
+	if p.cfg.Cluster != nil {
+		result.Loops = []loop.Loop{{
+			Name: "updates.shelf", Run: p.followItems, Every: time.Hour, Wake: p.itemsChanged,
+			Backoff: loop.Backoff{Min: time.Minute, Max: time.Minute},
+		}}
+	}
+	return result
+}
+
+func (p *Province) handle(ctx context.Context, r Request) (response Response, err error) {
+	if p.cfg.Cluster != nil && r.Do != "status" {
+		if err := p.catchUp(ctx); err != nil {
+			return response, err
+		}
+	}
+	switch r.Do {
+	case "trust":
+		var key ed25519.PrivateKey
+		if key, err = p.cfg.OpenKey(r.Folder, r.Passphrase); err == nil {
+			err = p.Releases.Trust(key, r.Keys)
+		}
+	case "add":
+		response.Added = &updates.Release{}
+		if *response.Added, err = p.Releases.Add(r.Folder); err == nil && p.cfg.Cluster != nil {
+			err = p.awaitCopy(ctx, response.Added.Version)
+		}
+	case "offer":
+		if r.Communes, err = p.recipients(r.Communes); err == nil {
+			err = p.Releases.Offer(ctx, p.cfg.Console.by(ctx), r.Version, r.Communes, r.AtOnce)
+		}
+	case "withdraw":
+		err = p.Releases.Withdraw(ctx, p.cfg.Console.by(ctx), r.Version, r.Communes)
+	case "now":
+		err = updates.ErrNoUpdates
+	}
+	if err != nil {
+		return response, err
+	}
+	if response.Releases, err = p.Releases.Releases(); err == nil {
+		response.Outcomes, err = p.Releases.Outcomes(r.Version)
+	}
+	return response, err
+}
+
+// recipients returns the codes of the named communes, or of all that have joined if none is named.
+func (p *Province) recipients(named []string) (codes []string, err error) {
+	for _, code := range named {
+		if !slices.ContainsFunc(p.cfg.Communes, func(c places.Commune) bool { return c.Code == code }) {
+			return nil, node.Errorf(node.NotFound,
+				"Xã %s không thuộc tỉnh này.", "the commune %s isn't in this province", code)
+		}
+	}
+	if len(named) > 0 {
+		return named, nil
+	}
+	joined, err := p.cfg.Joined()
+	for _, c := range joined {
+		codes = append(codes, c.Code)
+	}
+	return codes, err
+}

@@ -1,0 +1,143 @@
+// Package asks is the part of a node through which a province sends questions and requests to its offices.
+// Package node/asks defines those records. This package serves them, and does the work that needs no person.
+//
+// An errand is such work: an office's machine confirms that a rule or a phase of the roadmap has arrived, reports its
+// state and its journal, repeats its last backup, or checks itself. Errands run whenever a record arrives, and before a
+// USB drive is written, so that the drive that brought a request takes the reply back.
+package asks
+
+import (
+	"context"
+	"errors"
+	"io"
+	"log/slog"
+	"sync"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/asks"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/loop"
+	"github.com/vungxa/vungxa/node/internal/base/memo"
+	"github.com/vungxa/vungxa/node/internal/base/readonly"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/roadmap"
+	"github.com/vungxa/vungxa/node/rules"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// interval is how often the journal is stored, and the longest wait before an errand is tried again.
+const interval = 10 * time.Minute
+
+// driveWait is how long a USB drive waits for checks. The answer of a longer one goes with the next drive.
+const driveWait = time.Minute
+
+// Config is what both sides need.
+type Config struct {
+	Engine *engine.Engine
+	Pack   *schema.Pack // as it ships, without anybody's code items
+	Now    func() time.Time
+	Rand   io.Reader
+	Log    *slog.Logger
+}
+
+func (c Config) reader() asks.Reader { return asks.Reader{Records: c.Engine, Pack: c.Pack, Now: c.Now} }
+
+// NewProvince returns a province's side. saveIn saves records in the scopes of communes.
+func NewProvince(cfg Config, saveIn func(context.Context, []engine.Save) ([][]crdt.RecordID, error)) *asks.Province {
+	return &asks.Province{Reader: cfg.reader(), SaveIn: saveIn, Rand: cfg.Rand}
+}
+
+// Office runs the errands of one machine in a commune's office.
+type Office struct {
+	Asks    *asks.Office
+	Roadmap *roadmap.Office
+
+	cfg     Config
+	machine Machine
+	rules   *rules.Book
+
+	mu      sync.Mutex        // held while errands run; guards the next field
+	settled memo.Mark[uint64] // the revision at which nothing was left to do
+
+	checking chan struct{} // holds a value while checks run
+}
+
+// NewOffice returns an office's side.
+func NewOffice(cfg Config, m Machine, book *rules.Book, road *roadmap.Office) *Office {
+	return &Office{
+		cfg: cfg, machine: m, rules: book, Roadmap: road, checking: make(chan struct{}, 1),
+		Asks: &asks.Office{
+			Reader: cfg.reader(), Engine: cfg.Engine, Machine: machine{m, cfg}, Device: m.Device.String(), Name: m.Name,
+		},
+	}
+}
+
+// Part returns what the errands add to an office's machine.
+func (o *Office) Part() part.Part {
+	return part.Part{
+		Name: "asks",
+		Loops: []loop.Loop{
+			{
+				// Any change counts, because a backup that a person makes settles an errand too.
+				Name: "errands.run", Run: o.run, Every: interval,
+				Changed: []func() <-chan struct{}{o.cfg.Engine.Changed},
+				Backoff: loop.Backoff{Min: time.Minute, Max: interval},
+			},
+			{
+				Name: "errands.checks", Run: o.runChecks, Watch: []string{asks.Collection},
+				Backoff: loop.Backoff{Min: time.Hour}, // A verification is too much work to repeat soon.
+			},
+			{
+				Name: "errands.journal", Run: func(context.Context) error { return o.storeJournal() },
+				Delay: interval, Every: interval, Backoff: loop.Backoff{Min: interval},
+			},
+		},
+		Close: func() error {
+			if err := o.storeJournal(); err != nil { // That is no reason for the shutdown to fail.
+				o.cfg.Log.Warn("the journal can't be stored", "error", err)
+			}
+			return nil
+		},
+	}
+}
+
+func (o *Office) storeJournal() error { return readonly.Ignore(o.machine.Journal.Flush(o.cfg.Engine)) }
+
+// RunNow runs the errands that are due. It only logs a failure, which must not hold up the caller's own work.
+func (o *Office) RunNow(ctx context.Context) {
+	err := o.run(ctx)
+	ctx, cancel := context.WithTimeout(ctx, driveWait)
+	defer cancel()
+	if err := errors.Join(err, o.runChecks(ctx)); err != nil && ctx.Err() == nil {
+		o.cfg.Log.Warn("what the province has asked for is tried again later", "error", err)
+	}
+}
+
+// runChecks answers the requests for checks. It takes no lock that the quick errands need.
+func (o *Office) runChecks(ctx context.Context) error {
+	select {
+	case o.checking <- struct{}{}:
+		defer func() { <-o.checking }()
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+	return o.Asks.RunChecks(ctx, machine{o.machine, o.cfg}.check)
+}
+
+// run runs every quick errand, even if an earlier one fails.
+func (o *Office) run(ctx context.Context) error {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	waitsForPerson := false
+	revision := memo.Revision(o.cfg.Engine, asks.Collection, rules.Collection, roadmap.Phases, roadmap.News)
+	err := o.settled.Do(revision, func() (err error) {
+		errConfirm := errors.Join(o.rules.Confirm(ctx), o.Roadmap.Confirm(ctx))
+		waitsForPerson, err = o.Asks.Work(ctx)
+		return errors.Join(errConfirm, err)
+	})
+	if waitsForPerson {
+		o.settled.Reset()
+	}
+	return err
+}

@@ -1,0 +1,38 @@
+// Package rules has the routes by which a province tries, sends and ends its rules, and its offices read them.
+//
+// Package node/rules defines the rules. An office's machine confirms their arrival among the errands of office/asks.
+package rules
+
+import (
+	"context"
+
+	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/rules"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// Part returns what rules add to a province's server.
+func Part(book *rules.Book) part.Part { return part.Part{Name: "rules", Routes: Routes(book)} }
+
+// YearCalendar is a year's days off as the government has announced them.
+type YearCalendar struct {
+	Days  []rules.YearDay `json:"days" maxItems:"60" nullable:"false"`
+	Basis string          `json:"basis" maxLength:"300" doc:"The number, date and issuer of the announcement."`
+}
+
+type confirmYearInput struct {
+	Year int `path:"year" minimum:"1900" maximum:"9999"`
+	Body YearCalendar
+}
+
+// Routes returns a province's routes. book may be nil if they are only described.
+func Routes(book *rules.Book) []route.Route {
+	return route.Group(route.TagRules, route.Servers,
+		route.New(route.Put("/province/calendar/{year}", schema.Manage, "confirm-year",
+			"Confirm a year's days off for all communes, in place of the proposed ones."),
+			func(ctx context.Context, caller route.Caller, in *confirmYearInput) (YearCalendar, error) {
+				return in.Body, book.ConfirmYear(ctx, caller.Officer.Name, in.Year, in.Body.Days, in.Body.Basis)
+			}),
+	)
+}

@@ -1,0 +1,67 @@
+// Package alarms has the routes by which an administrator says where a server's alarms and metrics go.
+//
+// Package node/alarms delivers the alarms, and the loops of server/watch raise them.
+package alarms
+
+import (
+	"context"
+
+	"github.com/vungxa/vungxa/node/acts"
+	"github.com/vungxa/vungxa/node/alarms"
+	"github.com/vungxa/vungxa/node/internal/base/jsontype"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/server/watch"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+type alarmsAnswer struct {
+	Channels    alarms.Channels                `json:"channels" doc:"Without the password."`
+	Deliveries  jsontype.List[alarms.Delivery] `json:"deliveries"`
+	MetricsOpen bool                           `json:"metrics_open"`
+}
+
+type alarmsInput struct{ Body alarms.Channels }
+
+type metricsTokenOutput struct {
+	Body struct {
+		Token string `json:"token" doc:"The bearer token for /metrics. It is shown only once."`
+	}
+}
+
+// Routes returns the routes that say where alarms and metrics go.
+func Routes(w watch.Watch, sender *alarms.Sender) []route.Route {
+	return route.Group(route.TagFleet, route.Servers,
+		route.New(route.Get("/province/alarms", schema.Manage, "alarms",
+			"Where alarms go, and how the last attempts went."),
+			func(context.Context, route.Caller, *struct{}) (alarmsAnswer, error) { return alarmSettings(w, sender) }),
+		route.Raw(route.Put("/province/alarms", schema.Manage, "set-alarms", "Set where alarms go."),
+			func(_ context.Context, _ route.Caller, in *alarmsInput) (*struct{}, error) {
+				return nil, sender.Set(in.Body)
+			}, route.Audit(acts.Export, func(*alarmsInput, *struct{}) string { return "e-mail, webhook" })),
+		route.Raw(route.Post("/province/alarms/test", schema.Manage, "test-alarms",
+			"Send a test on each channel. The deliveries show the outcome."),
+			func(ctx context.Context, _ route.Caller, _ *struct{}) (*struct{}, error) {
+				return nil, sender.Test(ctx)
+			}),
+		route.Raw(route.Post("/province/metrics", schema.Manage, "open-metrics",
+			"Make a token for /metrics, in place of the last one."),
+			func(context.Context, route.Caller, *struct{}) (out *metricsTokenOutput, err error) {
+				out = &metricsTokenOutput{}
+				out.Body.Token, err = w.OpenMetrics()
+				return out, err
+			}, route.Audit(acts.Export, func(*struct{}, *metricsTokenOutput) string { return "/metrics" })),
+		route.Raw(route.Delete("/province/metrics", schema.Manage, "close-metrics", "End the token for /metrics."),
+			func(context.Context, route.Caller, *struct{}) (*struct{}, error) {
+				return nil, w.CloseMetrics()
+			}),
+	)
+}
+
+func alarmSettings(w watch.Watch, sender *alarms.Sender) (alarmsAnswer, error) {
+	channels, deliveries, err := sender.State()
+	if err != nil {
+		return alarmsAnswer{}, err
+	}
+	open, err := w.MetricsOpen()
+	return alarmsAnswer{channels, deliveries, open}, err
+}

@@ -1,0 +1,93 @@
+package province
+
+import (
+	"crypto/rand"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/vungxa/vungxa/node/acts"
+	"github.com/vungxa/vungxa/node/health"
+	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/base/loop"
+	"github.com/vungxa/vungxa/node/internal/feature/payload"
+	"github.com/vungxa/vungxa/node/internal/machine/rollback"
+	"github.com/vungxa/vungxa/node/internal/peers/checkpoints"
+	"github.com/vungxa/vungxa/node/internal/server/members"
+	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/sync/hub"
+	"github.com/vungxa/vungxa/sync/identity"
+	"github.com/vungxa/vungxa/sync/replica"
+)
+
+const commune = testkit.CommuneScope
+
+// server is a province's only server, with a real engine and Raft. It knows an office's box and laptop.
+type server struct {
+	*Revoker
+	t           *testing.T
+	root        *testkit.Authority
+	box, laptop *home.Self
+	now         time.Time
+}
+
+func newServer(t *testing.T) *server { return newServerOf(t, testkit.ProvinceCode) }
+
+// newServerOf returns the server of a province, or of the centre for the country's code.
+func newServerOf(t *testing.T, code string) *server {
+	root := testkit.NewAuthority(t)
+	self := root.Certify("Server", identity.RoleHub, testkit.ProvinceScope, commune)
+	self.Config.Province, self.Config.Join = &home.Commune{Code: code}, "127.0.0.1:8741"
+	testkit.Check(t, self.Directory.Learn(root.Group(1, self)))
+	s := &server{
+		t: t, root: root, now: testkit.Now(),
+		box:    root.Certify("Máy một cửa", identity.RoleBox, commune),
+		laptop: root.Certify("Máy xách tay", identity.RoleLaptop, commune),
+	}
+	bare, dir, now := testkit.EngineOf(t, self), t.TempDir(), func() time.Time { return s.now }
+
+	var raft *hub.Hub
+	currentRaft := func() *hub.Hub { return raft }
+	follower := &checkpoints.Follower{Self: self, Engine: bare.Engine, Disconnect: func(identity.Claims) {}}
+	c := members.New(members.Config{
+		Dir: dir, Self: self, Store: bare.Store, Engine: bare.Engine, Sealer: testkit.Sealer, Raft: currentRaft,
+		Now: now, Log: testkit.Log,
+	})
+	desk, err := NewDesk(DeskConfig{
+		Dir: dir, Self: self, Store: bare.Store, Engine: bare.Engine, Cluster: c, Checkpoints: follower,
+		Writer:   &Writer{Self: self, Engine: bare.Engine, Cluster: c, Raft: currentRaft},
+		Rollback: testkit.Must(rollback.Load(rollback.Config{Store: bare.Store, Engine: bare.Engine, Now: now})),
+		Audit:    (&acts.Log{Engine: bare.Engine}).Note,
+		Drives:   func() []payload.StickPlace { return nil }, Now: now, Rand: rand.Reader, Log: testkit.Log,
+	})
+	testkit.Check(t, err)
+	keeper, err := health.Open(health.Config{
+		Own: self.Claims.Device, Store: bare.Store, Sign: self.Sign, Claims: self.Directory.ByDevice,
+		Now: now, Log: testkit.Log,
+	})
+	testkit.Check(t, err)
+	sync := testkit.Replica(t, self, bare.Engine)
+	s.Revoker = &Revoker{
+		Self: self, Engine: bare.Engine, Cluster: c, Checkpoints: follower, Desk: desk,
+		Signer: NewSigner(SignerConfig{
+			Self: self, Store: bare.Store, Engine: bare.Engine, Cluster: c, Checkpoints: follower, Raft: currentRaft,
+			Now: now, Log: testkit.Log,
+		}),
+		Audit:   &acts.Log{Engine: bare.Engine},
+		Replica: func() *replica.Replica { return sync }, Health: func() *health.Keeper { return keeper },
+	}
+
+	raft, err = c.OpenRaft(nil, s.Signer.Part().Items)
+	testkit.Check(t, err)
+	t.Cleanup(func() { testkit.Check(t, raft.Close()) })
+	testkit.Check(t, c.AwaitReady(t.Context()))
+	return s
+}
+
+// signs makes one pass of a loop, and reports whether that has made a checkpoint of the commune's scope.
+func (s *server) signs(name string) bool {
+	before := s.Engine.Authority(commune).Hash()
+	loops := s.Signer.Part().Loops
+	testkit.Check(s.t, loops[slices.IndexFunc(loops, func(l loop.Loop) bool { return l.Name == name })].Run(s.t.Context()))
+	return s.Engine.Authority(commune).Hash() != before
+}

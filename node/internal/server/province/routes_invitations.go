@@ -1,0 +1,93 @@
+package province
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	"github.com/vungxa/vungxa/node/acts"
+	"github.com/vungxa/vungxa/node/internal/feature/payload"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/places"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// Invitations lets a province invite and certify its offices. Only the province's hub implements it.
+type Invitations interface {
+	// Communes returns each commune's progress in joining.
+	Communes() (payload.ProvinceCommunes, error)
+	// Invite creates invitations on behalf of the officer by, and remembers the address that they name.
+	Invite(by string, order payload.InviteOrder) (payload.Invited, error)
+	// Code returns the code on the letter of a commune whose invitation is still valid.
+	Code(commune string) (string, error)
+	// Letters returns a printable document with one page for each commune whose invitation is still valid.
+	Letters(communes []string) (html string, err error)
+	// Certify reads requests from USB drives, certifies all waiting offices, and writes the answers.
+	Certify(order payload.CertifyOrder) (payload.Certifying, error)
+}
+
+type inviteInput struct{ Body payload.InviteOrder }
+
+type lettersInput struct {
+	Body struct {
+		Communes []string `json:"communes" maxItems:"256" nullable:"false" doc:"None: all."`
+	}
+}
+
+type lettersAnswer struct {
+	HTML string `json:"html" doc:"A whole document of A4. It asks nobody for anything."`
+}
+
+// InvitationRoutes returns the routes that invite and certify offices.
+func InvitationRoutes(desk Invitations) []route.Route {
+	return route.Group(route.TagFleet, route.Servers,
+		route.New(route.Get("/province", schema.Manage, "province",
+			"The province's communes: who has joined, who waits, whose invitation is old."),
+			func(context.Context, route.Caller, *struct{}) (payload.ProvinceCommunes, error) {
+				return desk.Communes()
+			}),
+		route.New(route.Post("/province/invitations", schema.Manage, "invite",
+			"Invite communes, each by a code of its own. One that nobody has used is replaced."),
+			func(_ context.Context, caller route.Caller, in *inviteInput) (payload.Invited, error) {
+				return desk.Invite(caller.Officer.Name, in.Body)
+			}, route.Audit(acts.Invite, func(_ *inviteInput, out payload.Invited) string {
+				return communeNames(out.Communes)
+			})),
+		route.New(route.Post("/province/letters", schema.Manage, "letters",
+			"The letters of invitations that still hold, to print."),
+			func(_ context.Context, _ route.Caller, in *lettersInput) (lettersAnswer, error) {
+				html, err := desk.Letters(in.Body.Communes)
+				return lettersAnswer{html}, err
+			}),
+		route.New(route.Post("/province/certify", schema.Manage, "certify",
+			"Certify the offices that wait, also those that ask by a USB drive."),
+			func(
+				_ context.Context, _ route.Caller, in *struct{ Body payload.CertifyOrder },
+			) (payload.Certifying, error) {
+				return desk.Certify(in.Body)
+			}, route.Audit(acts.Certify, func(_ *struct{ Body payload.CertifyOrder }, out payload.Certifying) string {
+				if out.Certified == 0 {
+					return ""
+				}
+				return fmt.Sprint(out.Certified)
+			})),
+	)
+}
+
+// communeNames returns the names of a few communes, or only their number if there are many.
+func communeNames(codes []string) string {
+	const few = 5
+	if len(codes) > few {
+		if c, _ := places.Member(codes[0]); c.Province == places.Country {
+			return fmt.Sprintf("%d tỉnh", len(codes))
+		}
+		return fmt.Sprintf("%d xã", len(codes))
+	}
+	var names []string
+	for _, code := range codes {
+		if c, known := places.Member(code); known {
+			names = append(names, c.Name)
+		}
+	}
+	return strings.Join(names, ", ")
+}

@@ -1,0 +1,90 @@
+package watch
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/succession"
+	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/watch"
+	"github.com/vungxa/vungxa/sync/fleet"
+)
+
+// observed is what a province knows of one commune.
+type observed struct {
+	machines []watch.Machine // nil if it hasn't joined
+	madeMS   []int64         // of its officers a, b and so on
+	signIns  string          // "" if it has sent no digest
+}
+
+func (o observed) Facts() (watch.Facts, error) {
+	c := watch.Commune{Code: testkit.Commune, Machines: o.machines, JoinedMS: int64(len(o.machines))}
+	return watch.Facts{Communes: []watch.Commune{c}}, nil
+}
+
+func (o observed) EachPlaced(_ string, f func(engine.Placed) error) (err error) {
+	for i := 0; i < len(o.madeMS) && err == nil; i++ {
+		values := map[string]any{"TenDangNhap": string(rune('a' + i))}
+		err = f(engine.Placed{Scope: testkit.CommuneScope, MadeMS: o.madeMS[i], Values: values})
+	}
+	return err
+}
+
+func (o observed) steps(pack *schema.Pack) *Steps {
+	return &Steps{
+		Monitor: o, Records: o, Pack: func() *schema.Pack { return pack },
+		EachSignIn: func(_ context.Context, _ crdt.Scope, visit func(string) bool) (bool, error) {
+			_ = slices.IndexFunc(strings.Fields(o.signIns), func(officer string) bool { return !visit(officer) })
+			return o.signIns != "", nil
+		},
+	}
+}
+
+func TestNextStepIsTheFirstThatIsKnownToBeMissing(t *testing.T) {
+	machine := func(name string, keys fleet.Keys, backupDay uint64) (m watch.Machine) {
+		m.Name, m.Last = name, fleet.Heard{Number: 1, Beat: fleet.Beat{Keys: keys, BackupDay: backupDay}}
+		return m
+	}
+	ready, bare := machine("ready", fleet.KeysProtectedPassword, 1), machine("bare", fleet.KeysProtectedPassword, 0)
+	open, silent := machine("open", fleet.KeysPassword, 0), watch.Machine{Name: "silent"}
+	revoked := open
+	revoked.CutMS = 1
+	type machines = []watch.Machine
+	two := []int64{1, 2}
+	for name, c := range map[string]struct {
+		observed
+		want string
+	}{
+		"not joined":                   {observed{}, "join []"},
+		"never heard":                  {observed{machines{silent}, two, "b"}, "unknown [silent]"},
+		"one machine is unprotected":   {observed{machines{ready, open, silent}, two, "b"}, "protect [open]"},
+		"no backup":                    {observed{machines{bare}, two, "b"}, "backup []"},
+		"the unheard may have backups": {observed{machines{bare, silent}, two, "b"}, "unknown [silent]"},
+		"the unheard may be open":      {observed{machines{ready, silent}, two, "b"}, "unknown [silent]"},
+		"it has only its founder":      {observed{machines{ready}, []int64{1}, ""}, "sign_in []"},
+		"only the founder signed in":   {observed{machines{ready}, two, "a a stranger"}, "sign_in []"},
+		"no digest has come":           {observed{machines{ready}, two, ""}, "unknown []"},
+		"no officer's record has come": {observed{machines{ready}, nil, "b"}, "unknown []"},
+		"one of two founders":          {observed{machines{ready}, []int64{1, 1}, "b b"}, "sign_in []"},
+		"both founders":                {observed{machines{ready}, []int64{1, 1}, "b a"}, "done"},
+		"a colleague signed in":        {observed{machines{ready, bare, revoked}, two, "a b a"}, "done"},
+	} {
+		all, got := testkit.Must(c.steps(&schema.Pack{}).List(t.Context())), "done"
+		if all.Done == 0 {
+			got = fmt.Sprint(all.Communes[0].Step, " ", all.Communes[0].Machines)
+		}
+		testkit.Equal(t, name, got, c.want)
+	}
+}
+
+func TestNextStepsLeaveOutACommuneThatWasMergedAway(t *testing.T) {
+	merger, pack := succession.Change{Merged: []string{testkit.Commune}, Into: "01294"}, &schema.Pack{}
+	pack.Successors.Communes = succession.On("2026-01-01", []succession.Change{merger}, strings.ToUpper)
+	testkit.Equal(t, "steps", testkit.Must(observed{}.steps(pack).List(t.Context())), NextSteps{})
+}

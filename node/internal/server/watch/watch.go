@@ -1,0 +1,173 @@
+// Package watch is the part with which a province watches its offices, and the centre its provinces.
+//
+// It gathers the facts: who has joined, which machines they have, and what their heartbeats said. Package node/watch
+// judges those facts, and the cluster's leader sends the alarms that follow.
+package watch
+
+import (
+	"io"
+	"log/slog"
+	"slices"
+	"strings"
+	"sync/atomic"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/health"
+	"github.com/vungxa/vungxa/node/internal/base/clock"
+	"github.com/vungxa/vungxa/node/internal/base/loop"
+	"github.com/vungxa/vungxa/node/internal/base/officestatus"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/internal/machine/attendance"
+	"github.com/vungxa/vungxa/node/province"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/watch"
+	"github.com/vungxa/vungxa/sync/fleet"
+	"github.com/vungxa/vungxa/sync/hub"
+	"github.com/vungxa/vungxa/sync/identity"
+)
+
+// kindWatch is the kind of the shared items with the administrators' notes, the alarms and the roadmap's file.
+const kindWatch = "watch"
+
+// kindExpected is the kind of the shared items that say when each commune is expected.
+const kindExpected = "expected"
+
+// Config is what monitoring works with.
+type Config struct {
+	Device     crdt.Device // this server
+	AtCentre   bool
+	Directory  *identity.Directory
+	Engine     *engine.Engine
+	Pack       func() *schema.Pack
+	Heartbeats *health.Keeper
+	// Store keeps the administrators' notes alike on all members.
+	Store watch.Store
+	// Communes lists the province's communes, whether they have joined or not.
+	Communes func() ([]province.Standing, error)
+	// Connected reports which machines have a session with any member.
+	Connected func() map[crdt.Device]bool
+	// Attendance says which machines have been unheard for too long, and which aren't in use.
+	Attendance func([]engine.Device, map[crdt.Device]fleet.Machine) ([]attendance.Machine, error)
+	DaysOff    func() (map[string]bool, error)
+	// RevokedAtMS returns when a machine was revoked, or 0.
+	RevokedAtMS func(identity.Claims) int64
+	RoleNames   map[identity.Role]string
+	// ClusterFacts adds what is known of the other members and of the uplink to the centre.
+	ClusterFacts func(*watch.Facts) error
+	// Unusable counts what each machine's program is too old for; see [Outdated]. It may be nil.
+	Unusable func(watch.Facts) (map[crdt.Device]int, error)
+	// MajorityLost reports whether this member can't reach most of the province's members.
+	MajorityLost func() bool
+	Now          func() time.Time
+	Clock        *clock.Clock // if it is nil, Now is taken as true
+	Rand         io.Reader
+	Log          *slog.Logger
+}
+
+// Service implements api.Offices and api.Watch.
+type Service struct {
+	*watch.Watch
+	cfg          Config
+	notesChanged atomic.Bool // by a shared item, since the watch last read them
+}
+
+// New returns a Service. It reads nothing yet.
+func New(cfg Config) *Service {
+	s := &Service{cfg: cfg}
+	s.Watch = watch.New(watch.Config{
+		Store: cfg.Store, Stale: func() bool { return s.notesChanged.Swap(false) },
+		Facts: s.Facts, Beats: cfg.Heartbeats.Beats, Now: cfg.Now, Clock: cfg.Clock, Rand: cfg.Rand, Log: cfg.Log,
+		Unusable: cfg.Unusable, AtCentre: cfg.AtCentre,
+	})
+	return s
+}
+
+// Part returns what monitoring adds to a server.
+func (s *Service) Part() part.Part {
+	self, _ := s.cfg.Directory.ByDevice(s.cfg.Device)
+	return part.Part{
+		Name:  "watch",
+		Loops: []loop.Loop{s.Loop(), s.MajorityLoop(self.Name, s.cfg.MajorityLost), s.ClockLoop(self.Name)},
+		Items: []part.Item{
+			{Kind: kindWatch, Apply: func(_ hub.Item, store func() error) error {
+				defer s.notesChanged.Store(true)
+				return store()
+			}},
+			{Kind: kindExpected},
+		},
+	}
+}
+
+// Facts gathers what the province knows of its offices right now.
+func (s *Service) Facts() (watch.Facts, error) {
+	heard := s.cfg.Heartbeats.Machines()
+	facts := watch.Facts{Now: s.cfg.Now().In(s.cfg.Pack().Zone()), Hub: heard[s.cfg.Device]}
+	facts.Hub.Touched = s.cfg.Heartbeats.ProvinceHours()
+	if err := s.cfg.ClusterFacts(&facts); err != nil {
+		return facts, err
+	}
+	var err error
+	if facts.DaysOff, err = s.cfg.DaysOff(); err != nil {
+		return facts, err
+	}
+	devices, err := s.cfg.Engine.Devices()
+	if err != nil {
+		return facts, err
+	}
+	attending, err := s.cfg.Attendance(devices, heard)
+	if err != nil {
+		return facts, err
+	}
+	spare, unheard := map[crdt.Device]bool{}, map[string][]attendance.Machine{}
+	for _, m := range attending {
+		if spare[m.Device] = m.NotInUse; m.UnheardMS != 0 && !s.cfg.AtCentre { // One uplink is enough.
+			unheard[m.Commune()] = append(unheard[m.Commune()], m)
+		}
+	}
+	machines := s.machinesByCommune(devices, heard, spare)
+	communes, err := s.cfg.Communes()
+	for _, c := range communes {
+		facts.Communes = append(facts.Communes, watch.Commune{
+			Code: c.Code, Name: c.Name, JoinedMS: c.JoinedMS, Machines: machines[c.Code], Unheard: unheard[c.Code],
+		})
+	}
+	return facts, err
+}
+
+func (s *Service) machinesByCommune(
+	devices []engine.Device, heard map[crdt.Device]fleet.Machine, spare map[crdt.Device]bool,
+) map[string][]watch.Machine {
+	entries, direct := map[crdt.Device]uint64{}, map[crdt.Device]bool{}
+	for _, d := range devices {
+		entries[d.Device], direct[d.Device] = d.Entries, d.LastHeardMS != nil
+	}
+	connected, machines := s.cfg.Connected(), map[string][]watch.Machine{}
+	for _, c := range s.cfg.Directory.All() {
+		for _, scope := range c.Scopes {
+			if code, ok := strings.CutPrefix(string(scope), "c/"); ok && c.Role != identity.RoleHub {
+				machines[code] = append(machines[code], watch.Machine{
+					Machine: heard[c.Device], Device: c.Device, Name: c.Name, Role: s.cfg.RoleNames[c.Role],
+					Connected: connected[c.Device], CutMS: s.cfg.RevokedAtMS(c), Entries: entries[c.Device],
+					Direct: direct[c.Device], NotInUse: spare[c.Device], Redundant: s.cfg.AtCentre,
+				})
+			}
+		}
+	}
+	return machines
+}
+
+// Expect sets when an office is expected to connect. The office must have joined.
+func (s *Service) Expect(by, commune string, e officestatus.Expected) error {
+	communes, err := s.cfg.Communes()
+	if err != nil {
+		return err
+	}
+	if !slices.ContainsFunc(communes, func(c province.Standing) bool { return c.Code == commune && c.JoinedMS != 0 }) {
+		return node.Errorf(node.NotFound, "Không có xã nào mang mã %q đã kết nối với tỉnh.",
+			"no office with the code %q has joined the province", commune)
+	}
+	return s.Watch.Expect(by, commune, e)
+}
