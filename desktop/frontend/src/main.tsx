@@ -15,8 +15,10 @@ const first: Phase = code === null && session !== null ? { kind: 'in', session }
 
 const tour = location.pathname === '/tour'
 const { isDemo } = createApi({ language: currentLanguage, onSignedOut: () => {} })
-// If the node doesn't answer, the page says so once it is drawn.
-await startI18n(await firstLanguage(async () => tour || isDemo().catch(() => false)))
 const root = document.getElementById('root')
 if (root === null) throw new Error('index.html has no #root')
-createRoot(root).render(<App first={first} code={code} tour={tour} />)
+// If the node doesn't answer, the page says so once it is drawn.
+// An `await` here could wait for ever, since a part that is loaded later, such as English, waits for this module.
+void firstLanguage(async () => tour || isDemo().catch(() => false))
+  .then(startI18n)
+  .then(() => createRoot(root).render(<App first={first} code={code} tour={tour} />))

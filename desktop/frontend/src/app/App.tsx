@@ -5,6 +5,8 @@ import { Component, useMemo, useState, type ReactNode } from 'react'
 import { createApi } from '../base/api/client'
 import { ApiProvider, createQueryClient } from '../base/api/queries'
 import { currentLanguage, useWords } from '../base/i18n'
+import { lazyComponent } from '../base/loading'
+import { MissingPartNotice } from '../base/loading/MissingPart'
 import { ListMemory } from '../feature/list/memory'
 import { ReasonQuestion } from '../feature/record/ReasonQuestion'
 import { SignAgainQuestion } from '../feature/record/SignAgain'
@@ -12,7 +14,8 @@ import { theme } from '../base/styles/theme'
 import { Notices } from '../base/ui/notices'
 import { SessionGate, type Phase } from './SessionGate'
 import { Shell } from './Shell'
-import { TourPage } from './tour/TourPage'
+
+const TourPage = lazyComponent(() => import('./tour/TourPage'), 'TourPage')
 
 export function App({ first, code, tour = false }: { first: Phase; code: string | null; tour?: boolean }) {
   const [{ api, client, onSignedOut }] = useState(wire)
@@ -20,6 +23,7 @@ export function App({ first, code, tour = false }: { first: Phase; code: string 
   return (
     <MantineProvider theme={translated} defaultColorScheme="auto">
       <Catch>
+        <MissingPartNotice />
         <QueryClientProvider client={client}>
           <ApiProvider value={api}>
             <Notices>

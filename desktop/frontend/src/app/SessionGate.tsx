@@ -14,8 +14,8 @@ import {
 import { announceLeaving, announceSignIn, onLeavingElsewhere, onOtherOfficer } from '../base/api/tabs'
 import type { SignedIn } from '../base/api/types'
 import { sendUnsentTyping } from '../base/drafts/leaving'
+import { lazyComponent } from '../base/loading'
 import { LockGate } from '../machine/protection/LockGate'
-import { SetupPage } from '../joining/setup/SetupPage'
 import { PasswordDialog } from '../machine/signin/PasswordDialog'
 import { SignInPage, type Entry } from '../machine/signin/SignInPage'
 import { Steps } from '../machine/signin/Steps'
@@ -23,6 +23,9 @@ import { LockedContext } from '../base/ui/locked'
 import { useIdle } from './idle'
 import { askBeforeLeaving, navigate, paths } from '../base/ui/router'
 import { SessionProvider } from '../base/ui/session'
+
+// The pages for signing in aren't lazy: after an update, they are the only way back to what was typed.
+const SetupPage = lazyComponent(() => import('../joining/setup/SetupPage'), 'SetupPage')
 
 export type Phase =
   | { kind: 'out'; reason: 'none' | 'signedOut' }

@@ -4,7 +4,7 @@ import { readSession, writeSession } from './session'
 
 export const sessionHeader = 'X-Vungxa-Session'
 
-/** Signing out waits no longer than this for a slow request, such as a long export. */
+/** Signing out and reloading wait no longer than this for a slow request, such as a long export. */
 const longestWaitMs = 10_000
 
 const underWay = new Set<Promise<Response>>()
@@ -30,9 +30,14 @@ export async function closeSession(): Promise<string | undefined> {
   closing = secret
   await new Promise((resolve) => setTimeout(resolve)) // React unmounts the pages in the meantime.
   closing = undefined
+  await requestsAnswered()
+  return secret
+}
+
+/** Resolves when the node has answered the requests that are under way, or has taken too long. */
+export async function requestsAnswered(): Promise<void> {
   let timer: ReturnType<typeof setTimeout> | undefined
   const timeout = new Promise((resolve) => (timer = setTimeout(resolve, longestWaitMs)))
   await Promise.race([Promise.allSettled(underWay), timeout])
   clearTimeout(timer)
-  return secret
 }

@@ -9,15 +9,16 @@ const nameOfDraft = (key: string) => key.replace(/~.*/, '')
 const storageKey = (name: string) => `vungxa.draft.${name}`
 const lockName = (key: string) => `vungxa.draft.${key}`
 
-let chosen: string | null = null
+/** The choice is in the tab's storage, because the tab may have to reload on its way to the form. */
+const chosenKey = 'vungxa.chosenDraft'
 
 /** Makes the form that opens next continue this draft, even if it is parked or open in another tab. */
 export function chooseDraft(key: string): void {
-  chosen = key
+  sessionStorage.setItem(chosenKey, key)
 }
 
 /** The key of the chosen draft, for a page that has to open its dialog first. */
-export const chosenDraft = () => chosen
+export const chosenDraft = () => sessionStorage.getItem(chosenKey)
 
 /** Marks a draft as this tab's, until the returned function is called. The tab remembers it through a reload. */
 export function claimDraft(key: string): () => void {
@@ -38,9 +39,9 @@ export function claimDraft(key: string): () => void {
  */
 export async function pickDraft(name: string, drafts: KeptDraft[]): Promise<KeptDraft | undefined> {
   const own = drafts.filter(({ key, locked }) => nameOfDraft(key) === name && locked !== true)
-  const wanted = own.find(({ key }) => key === chosen)
+  const wanted = own.find(({ key }) => key === chosenDraft())
   if (wanted !== undefined) {
-    chosen = null
+    sessionStorage.removeItem(chosenKey)
     return wanted
   }
   const held = 'locks' in navigator ? ((await navigator.locks.query()).held ?? []) : []

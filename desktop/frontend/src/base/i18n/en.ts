@@ -20,6 +20,7 @@ import { relayEn } from './relay'
 import { handbackEn } from './handback'
 import { batchEn } from './batch'
 import { draftsEn } from './drafts'
+import { loadingEn } from './loading'
 import { mergersEn } from './mergers'
 import { scoresEn } from './scores'
 import { openDataEn, postersEn } from './opendata'
@@ -458,6 +459,7 @@ export const en: typeof vi = {
   handback: handbackEn,
   batch: batchEn,
   drafts: draftsEn,
+  loading: loadingEn,
   mergers: mergersEn,
   scores: scoresEn,
   ...communeListsEn,

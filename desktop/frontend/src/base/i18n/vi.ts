@@ -20,6 +20,7 @@ import { relayVi } from './relay'
 import { handbackVi } from './handback'
 import { batchVi } from './batch'
 import { draftsVi } from './drafts'
+import { loadingVi } from './loading'
 import { mergersVi } from './mergers'
 import { scoresVi } from './scores'
 import { openDataVi, postersVi } from './opendata'
@@ -442,6 +443,7 @@ export const vi = {
   handback: handbackVi,
   batch: batchVi,
   drafts: draftsVi,
+  loading: loadingVi,
   mergers: mergersVi,
   scores: scoresVi,
   ...communeListsVi,

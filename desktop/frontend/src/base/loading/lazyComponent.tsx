@@ -1,36 +1,56 @@
 // React's own `lazy` remembers a failure for good, and `Suspense` holds back what has arrived for up to 300 ms.
-import { useLayoutEffect, useState, type ComponentType, type ReactNode } from 'react'
+import { useEffect, useLayoutEffect, useRef, useState, type ComponentType, type ReactNode } from 'react'
+import { flushSync } from 'react-dom'
+import { useWords } from '../i18n'
 import { ProblemNote } from '../ui/ProblemNote'
 import { Reading } from '../ui/Reading'
-import { load } from './load'
+import { isMissingPart, load } from './load'
+import { MissingPage } from './MissingPart'
+import { TypeAhead, typeIntoFocusedField } from './TypeAhead'
 
 type PropsOf<Component> = Component extends (props: infer Props) => unknown ? Props & object : never
 
-/**
- * Returns a component that loads the module's export `name` when it is first drawn, and from then on draws it at once.
- * A `quiet` one, such as a dialog or a graph, takes no room while it is missing.
- */
+type Options = {
+  /** For a dialog or a graph: it takes no room while it is missing, and the page around it never reloads unasked. */
+  quiet?: boolean
+  /** For a form that a key opens: what is typed while it loads goes into the field that it focuses. */
+  typeAhead?: boolean
+}
+
+/** Returns a component that loads the module's export `name` when it is first drawn, and later draws it at once. */
 export function lazyComponent<Name extends string, Module extends Record<Name, (props: never) => unknown>>(
   importer: () => Promise<Module>,
   name: Name,
-  { quiet = false } = {},
+  { quiet = false, typeAhead = false }: Options = {},
 ): (props: PropsOf<Module[Name]>) => ReactNode {
-  type Props = PropsOf<Module[Name]>
-  let loaded: ComponentType<Props> | undefined
-  const loadComponent = async () => (loaded = (await load(importer))[name] as unknown as ComponentType<Props>)
+  type Loaded = ComponentType<PropsOf<Module[Name]>>
+  let loaded: Loaded | undefined
+  const loadComponent = async () => {
+    const module = await (quiet ? load(importer) : importer()) // A page shows its failure in its own place.
+    loaded = module[name] as unknown as Loaded
+    return loaded
+  }
   return function Lazy(props) {
-    const [{ Component, error }, setState] = useState<{ Component?: typeof loaded; error?: unknown }>({
-      Component: loaded,
-    })
+    const { t } = useWords()
+    const [Component, setComponent] = useState(() => loaded)
+    const [error, setError] = useState<unknown>(null)
+    const typed = useRef('')
     useLayoutEffect(() => {
       if (Component !== undefined) return
-      loadComponent().then(
-        (arrived) => setState({ Component: arrived }),
-        (failure: unknown) => setState({ error: failure }),
-      )
+      // Drawn at once, so that no key comes between the form and what was typed ahead.
+      loadComponent().then((arrived) => flushSync(() => setComponent(() => arrived)), setError)
+    }, [Component])
+    useEffect(() => {
+      if (Component !== undefined) typeIntoFocusedField(typed.current)
     }, [Component])
     if (Component !== undefined) return <Component {...props} />
     if (quiet) return null
-    return error === undefined ? <Reading /> : <ProblemNote error={error} />
+    if (error !== null) return isMissingPart(error) ? <MissingPage /> : <ProblemNote error={error} />
+    return (
+      <>
+        <Reading />
+        {typeAhead && <TypeAhead label={t('app.reading')} onText={(text) => (typed.current = text)} />}
+      </>
+    )
   }
 }

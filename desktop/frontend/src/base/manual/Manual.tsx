@@ -3,13 +3,14 @@ import { Button, Group } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useEffect, useRef, useState, type MouseEvent, type ReactNode } from 'react'
 import { useWords } from '../i18n'
+import { load } from '../loading'
 import { Loaded } from '../ui/Page'
 import css from './manual.module.css'
 import type * as Pages from './pages'
 
 /** Loads the manual's pages, with the library that draws them. */
 export const usePages = () =>
-  useQuery({ queryKey: ['manual'], queryFn: () => import('./pages'), structuralSharing: false })
+  useQuery({ queryKey: ['manual'], queryFn: () => load(() => import('./pages')), structuralSharing: false })
 
 export function Manual({ topic }: { topic: string }) {
   const query = usePages()

@@ -112,6 +112,7 @@ export function Form({
         ref={useMergedRef(element, ref)}
         className={`${inline ? css.inline : css.stack} ${className}`}
         aria-busy={busy}
+        data-draft-kept={draft?.kept === true || undefined}
         onSubmit={submit}
         onKeyDown={onKeyDown}
         onFocus={(event) => {

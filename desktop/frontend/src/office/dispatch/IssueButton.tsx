@@ -5,6 +5,7 @@ import { useState } from 'react'
 import { base64Of } from '../../base/api/base64'
 import { useApi, useNode, useRights, useWrite } from '../../base/api/queries'
 import type { CollectionProps } from '../../base/api/types'
+import { load } from '../../base/loading'
 import { useNow } from '../../base/api/useNow'
 import { useKeptDraft } from '../../base/drafts/useKeptDraft'
 import { readDay, showDate } from '../../base/format/time'
@@ -23,7 +24,7 @@ const maxBytes = 24 * 1024 * 1024
 
 /** A server has no OCR, so only a typed PDF gives values. */
 async function headOf(file: File) {
-  const { readDocument } = await import('../reading/read')
+  const { readDocument } = await load(() => import('../reading/read'))
   return (await readDocument(file, () => Promise.reject(new Error('no OCR')))).head
 }
 

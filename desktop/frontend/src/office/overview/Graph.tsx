@@ -1,13 +1,13 @@
-import { lazy, Suspense, type ComponentType } from 'react'
 import type { Card, Period } from '../../base/api/figures'
 import { showDate } from '../../base/format/time'
+import { lazyComponent } from '../../base/loading'
 import css from './kpi.module.css'
 import { showPeriod } from './periods'
 import type { Line } from './Plot'
 import { useFigureWords } from './words'
 
 // Figures stay readable if the library can't be loaded, or fails on the browser's locale.
-const Plot = lazy<ComponentType<Line>>(() => import('./Plot').catch(() => ({ default: () => null })))
+const Plot = lazyComponent(() => import('./Plot'), 'default', { quiet: true })
 
 /** A figure over the last periods, or if it is large, over those that it was judged by. Its name tells all its values. */
 export function Graph({ card, periods: last, large = false }: { card: Card; periods: Period[]; large?: boolean }) {
@@ -37,9 +37,7 @@ export function Graph({ card, periods: last, large = false }: { card: Card; peri
 export function Drawn({ description, ...line }: Line & { description: string }) {
   return (
     <span className={css.graph} data-large={line.axes && true} role="img" aria-label={description} title={description}>
-      <Suspense>
-        <Plot {...line} />
-      </Suspense>
+      <Plot {...line} />
     </span>
   )
 }

@@ -3,6 +3,7 @@ import { Button } from '@mantine/core'
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useEffect, useRef, useState } from 'react'
 import { useWords } from '../../base/i18n'
+import { load } from '../../base/loading'
 import { Note } from '../../base/ui/Note'
 import { useShortcuts } from '../../base/ui/shortcuts'
 import type { Head } from './head'
@@ -25,7 +26,7 @@ function useDrawing(file: Blob, number: number) {
     queryKey: ['reading', idOf(file), 'page', number],
     placeholderData: keepPreviousData,
     queryFn: async ({ signal }) => {
-      const pdf = await import('./pdf')
+      const pdf = await load(() => import('./pdf'))
       signal.throwIfAborted() // Nobody would close it any more.
       return (viewer.current ??= new pdf.Viewer(file)).draw(number)
     },

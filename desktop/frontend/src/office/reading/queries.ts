@@ -3,6 +3,7 @@ import { useQuery } from '@tanstack/react-query'
 import type { Api } from '../../base/api/client'
 import { useApi } from '../../base/api/queries'
 import type { Rec, RecordFile, Values } from '../../base/api/types'
+import { load } from '../../base/loading'
 import { earlierEntry, incoming } from '../numbering/doubts'
 import { verdictOf } from '../signatures/verdict'
 import type { Head } from './head'
@@ -34,7 +35,7 @@ export function idOf(file: Blob): number {
   return ids.get(file) ?? 0
 }
 
-const read = async (api: Api, file: Blob) => (await import('./read')).readDocument(file, api.scannedWords)
+const read = async (api: Api, file: Blob) => (await load(() => import('./read'))).readDocument(file, api.scannedWords)
 
 export function useReading(file: File | undefined) {
   const api = useApi()
@@ -84,7 +85,7 @@ export async function updateText(api: Api, id: string, again: string[] = []): Pr
   const { files, stale } = await api.unreadFiles(id)
   if (stale) await api.keepText(id, { file: '' })
   for (const file of new Set([...files, ...again])) {
-    const { readText } = await import('./read')
+    const { readText } = await load(() => import('./read'))
     const text = await readText(await api.fileContent(incoming, id, file), api.scannedWords)
     await api.keepText(id, { file, text: shorten(text) })
   }

@@ -3,6 +3,7 @@ import { useElementSize } from '@mantine/hooks'
 import { useEffect, useState } from 'react'
 import { bytesOf } from '../../base/api/base64'
 import { useWords } from '../../base/i18n'
+import { load } from '../../base/loading'
 import { Note } from '../../base/ui/Note'
 import css from './word.module.css'
 
@@ -22,7 +23,7 @@ export function WordSheets({ content }: { content: string | Blob }) {
   useEffect(() => {
     if (body === null) return undefined
     let current = true
-    import('./render')
+    load(() => import('./render'))
       .then(({ draw }) => draw(typeof content === 'string' ? bytesOf(content) : content))
       .then((nodes) => {
         if (!current) return
