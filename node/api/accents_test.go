@@ -7,7 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/infer"
-	"github.com/vungxa/vungxa/node/internal/office/counter"
+	"github.com/vungxa/vungxa/node/internal/office/reception"
 )
 
 func TestAProcedureIsGuessedFromACitizensWords(t *testing.T) {
@@ -54,7 +54,7 @@ func TestOnlyASureProcedureMayBePreselected(t *testing.T) {
 		if len(found) > 0 && !found[0].Unsure {
 			inForm = found[0].Code
 		}
-		var bar counter.FindAnswer
+		var bar reception.FindAnswer
 		b.ask("GET", "/api/v0/find?q="+url.QueryEscape(words), nil).is(200).read(&bar)
 		if len(bar.Groups) > 0 && !bar.Groups[0].Items[0].Unsure {
 			inBar = bar.Groups[0].Items[0].ID

@@ -8,15 +8,20 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/citizens/lookup/slipcode"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
-	"github.com/vungxa/vungxa/node/internal/office/conflicts"
-	"github.com/vungxa/vungxa/node/internal/office/counter"
+	"github.com/vungxa/vungxa/node/internal/office/directives"
 	"github.com/vungxa/vungxa/node/internal/office/drafts"
-	"github.com/vungxa/vungxa/node/internal/office/leadership"
-	"github.com/vungxa/vungxa/node/internal/office/reporting"
+	"github.com/vungxa/vungxa/node/internal/office/exports"
+	"github.com/vungxa/vungxa/node/internal/office/imports"
+	"github.com/vungxa/vungxa/node/internal/office/inbox"
+	"github.com/vungxa/vungxa/node/internal/office/overview"
+	"github.com/vungxa/vungxa/node/internal/office/portal"
+	receptionpart "github.com/vungxa/vungxa/node/internal/office/reception"
+	registerspart "github.com/vungxa/vungxa/node/internal/office/registers"
+	"github.com/vungxa/vungxa/node/internal/office/reports"
 	"github.com/vungxa/vungxa/node/internal/office/saving"
-	"github.com/vungxa/vungxa/node/internal/office/suggestions"
-	"github.com/vungxa/vungxa/node/internal/office/transfers"
-	"github.com/vungxa/vungxa/node/internal/office/worklist"
+	"github.com/vungxa/vungxa/node/internal/office/slips"
+	"github.com/vungxa/vungxa/node/internal/office/submit"
+	suggestpart "github.com/vungxa/vungxa/node/internal/office/suggest"
 	"github.com/vungxa/vungxa/node/internal/office/workspace"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/registers"
@@ -57,28 +62,33 @@ func (s *server) registers(ctx context.Context) *registers.Office {
 
 // registerDailyWork serves the routes of an office's daily work. Each is declared beside its feature.
 func (s *server) registerDailyWork() {
-	suggesting := suggestions.Handlers{Workspace: s.ws, Delays: new(suggest.Delays)}
+	suggesting := suggestpart.Handlers{Workspace: s.ws, Delays: new(suggest.Delays)}
 	s.add(suggesting.Routes()...)
-	s.add(worklist.Handlers{Workspace: s.ws, ByRisk: suggesting.ByRisk}.Routes()...)
+	s.add(registerspart.Handlers{Workspace: s.ws}.Routes()...)
 	s.add(drafts.ReleasedHandlers{Engine: s.sight}.Routes()...)
-	s.add(leadership.KPIHandlers{Workspace: s.ws, Coverage: s.coverage}.Routes()...)
-	s.add(counter.Handlers{
-		Workspace: s.ws, Sender: s.Sender, Explain: s.explain,
-		Leader: s.leadership().Leader, CountFigure: s.leadership().Count,
-		ResolveCode: s.resolveCode, RegisterCode: s.registerCode, CodeKeeper: slipcode.Keeper,
+	s.add(overview.KPIHandlers{Workspace: s.ws, Coverage: s.coverage}.Routes()...)
+	s.add(receptionpart.Handlers{
+		Workspace: s.ws, ResolveCode: s.resolveCode, ByRisk: suggesting.ByRisk,
+		Leader: s.overview().Leader, CountFigure: s.overview().Count,
 		IsProvince: func() bool { return s.basicInfo().Role == "province" },
+	}.Routes()...)
+	s.add(slips.Handlers{Workspace: s.ws, RegisterCode: s.registerCode, CodeKeeper: slipcode.Keeper}.Routes()...)
+	s.add(submit.Handlers{Workspace: s.ws, Sender: s.Sender}.Routes()...)
+	s.add(portal.Handlers{
+		Workspace: s.ws, Explain: s.explain,
 		Save: func(ctx context.Context, by saving.Saver, c string, change engine.Change, values map[string]any) error {
 			_, err := s.save(ctx, by, c, change, values)
 			return err
 		},
 	}.Routes()...)
-	s.add(conflicts.Handlers{
+	s.add(inbox.Handlers{
 		Workspace: s.ws, Findings: s.Findings, Sees: s.sight.sees, IsKeptOut: isKeptOut, HidesSave: s.sight.hidesSave,
 		Stuck:  func() []Stuck { return s.Node.Info().Stuck },
 		Caller: func(ctx context.Context) route.Caller { return s.caller(sessionOf(ctx)) },
 	}.Routes()...)
-	s.add(transfers.Handlers{
-		Workspace: s.ws, Acts: s.Acts, Scopes: s.Scopes, FeeGuard: s.feeGuard, Spool: spool, Stream: s.streamed,
+	s.add(exports.Handlers{Workspace: s.ws, Acts: s.Acts, Stream: s.streamed}.Routes()...)
+	s.add(imports.Handlers{
+		Workspace: s.ws, Scopes: s.Scopes, FeeGuard: s.feeGuard, Spool: spool, Stream: s.streamed,
 		OlderMachines: s.OlderMachines,
 		CommandLine:   route.Guard{Scheme: "control", Check: s.requireControl}, Importer: importerOf,
 		InEnglish: func(r *http.Request) bool { return tongueOf(r.Header.Get("Accept-Language")) == english },
@@ -87,18 +97,17 @@ func (s *server) registerDailyWork() {
 
 // registerLeadership serves the routes of reports, figures and directives.
 func (s *server) registerLeadership() {
-	s.add(reporting.Handlers{Workspace: s.ws, Undecided: s.Undecided, Centre: s.Kind == route.Centre}.Routes()...)
-	leaders := s.leadership()
-	s.add(leaders.FigureRoutes()...)
-	s.add(leaders.DirectiveRoutes()...)
-}
-
-func (s *server) leadership() leadership.Handlers {
-	return leadership.Handlers{
-		Workspace: s.ws, Auth: s.Auth, Offices: s.Offices, Writers: s.Writers, Undecided: s.Undecided,
+	s.add(reports.Handlers{Workspace: s.ws, Undecided: s.Undecided, Centre: s.Kind == route.Centre}.Routes()...)
+	s.add(s.overview().Routes()...)
+	s.add(directives.Handlers{
+		Workspace: s.ws, Auth: s.Auth, Overview: s.overview().Overview,
 		Create: func(ctx context.Context, collection string, values map[string]any) error {
 			_, err := s.save(ctx, s.saver(ctx), collection, engine.Change{}, values)
 			return err
 		},
-	}
+	}.Routes()...)
+}
+
+func (s *server) overview() overview.Handlers {
+	return overview.Handlers{Workspace: s.ws, Offices: s.Offices, Writers: s.Writers, Undecided: s.Undecided}
 }

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/vungxa/vungxa/node/internal/office/counter"
+	"github.com/vungxa/vungxa/node/internal/office/reception"
 )
 
 // A new day off names what was promised for it or by a term that it makes longer, and moves
@@ -22,7 +22,7 @@ func TestADayOffMovesWhatWasPromised(t *testing.T) {
 		return "/api/v0/office/days/" + b.saved("office_days", map[string]any{"Ngay": day, "Ten": "Mưa lũ"})["id"].(string) + "/promised"
 	}
 	dates := func(a *answer) (all []string) {
-		var rows []counter.Promise
+		var rows []reception.Promise
 		o.must(json.Unmarshal(a.is(200).raw, &rows))
 		for _, r := range rows {
 			all = append(all, r.Who+" "+time.UnixMilli(r.DueMS).UTC().Format("02/01"))

@@ -11,7 +11,7 @@ import (
 	"github.com/vungxa/vungxa/kpi/formula"
 	"github.com/vungxa/vungxa/kpi/tally"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/office/leadership"
+	"github.com/vungxa/vungxa/node/internal/office/overview"
 	"github.com/vungxa/vungxa/node/views/figures"
 )
 
@@ -113,7 +113,7 @@ func TestExtensionLeavesLateWorkLateInEveryRegister(t *testing.T) {
 	}
 	o.counts("2026-11", "qd766.on_time=0 all.on_time=0 all.extended=5")
 
-	var october leadership.KpisAnswer
+	var october overview.KpisAnswer
 	o.signIn("chairman").ask("GET", "/api/v0/kpis?month=2026-10", nil).is(200).read(&october)
 	for _, f := range october.Sets[0].Figures {
 		if f.ID == "overdue" && *f.Value != 1 {

@@ -10,7 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/directives"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/office/leadership"
+	overviewpart "github.com/vungxa/vungxa/node/internal/office/overview"
 	"github.com/vungxa/vungxa/node/overview"
 )
 
@@ -116,7 +116,7 @@ func TestADirectiveBecomesItsOwnersTask(t *testing.T) {
 func TestCoverageIsNotCompleteUntilARollbackIsChecked(t *testing.T) {
 	for _, rolledBack := range []bool{true, false} {
 		o := newOffice(t, func(cfg *Config) { cfg.RolledBack = func() bool { return rolledBack } })
-		var answer leadership.KpisAnswer
+		var answer overviewpart.KpisAnswer
 		o.signIn("lan").ask("GET", "/api/v0/kpis", nil).is(200).read(&answer)
 		if answer.Coverage.Complete == rolledBack {
 			t.Errorf("rolled back: %v; complete: %v", rolledBack, answer.Coverage.Complete)

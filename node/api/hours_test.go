@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/vungxa/vungxa/node/internal/office/counter"
+	"github.com/vungxa/vungxa/node/internal/office/reception"
 )
 
 // setHours saves a morning's hours for some weekdays.
@@ -17,7 +17,7 @@ func setHours(b *tab, since, from string, weekdays ...string) {
 
 func workingWeeksOf(t *testing.T, b *tab) string {
 	t.Helper()
-	var answer struct{ Weeks []counter.OfficeWeek }
+	var answer struct{ Weeks []reception.OfficeWeek }
 	if err := json.Unmarshal(b.ask("GET", "/api/v0/office/calendar", nil).is(200).raw, &answer); err != nil {
 		t.Fatal(err)
 	}

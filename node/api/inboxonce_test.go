@@ -5,7 +5,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/office/conflicts"
+	"github.com/vungxa/vungxa/node/internal/office/inbox"
 	"github.com/vungxa/vungxa/node/internal/people/benefits"
 	"github.com/vungxa/vungxa/node/internal/people/duplicates"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -34,7 +34,7 @@ func TestInboxAsksOnceAboutADeathAndThenStopsHerDossier(t *testing.T) {
 
 	count := func(b *tab) any { return b.ask("GET", "/api/v0/inbox/counts", nil).is(200).json["conflicts"] }
 	for _, kind := range []string{"presence", "pension_request"} {
-		var inbox conflicts.InboxAnswer
+		var inbox inbox.InboxAnswer
 		b.ask("GET", "/api/v0/inbox", nil).is(200).read(&inbox)
 		testkit.Equal(t, "listed, counted, and counted without the right",
 			[]any{len(inbox.Items), count(b), count(lan)}, []any{1, 1, 0})

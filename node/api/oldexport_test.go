@@ -13,7 +13,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/internal/base/rowmark"
-	"github.com/vungxa/vungxa/node/internal/office/transfers"
+	importspart "github.com/vungxa/vungxa/node/internal/office/imports"
 )
 
 // Queries of an import.
@@ -88,7 +88,7 @@ func (rows table) saved() string {
 // take imports a file, checks the counts, and returns the findings as "level kind row: given / stored".
 func (x *oldExport) take(file, query, want string) (found []string) {
 	x.t.Helper()
-	var r transfers.ImportReport
+	var r importspart.ImportReport
 	x.ask("POST", "/api/v0/collections/dossiers/import"+query, strings.NewReader(file)).pieces(&r)
 	for _, g := range r.Groups {
 		for _, e := range g.First {
@@ -247,7 +247,7 @@ func TestMarksAreHiddenAndProposedForNoField(t *testing.T) {
 	if got := x.open()[0]; visible || err != nil || !slices.Equal(got, want) {
 		t.Errorf("headings %q, the last visible: %v, %v", got, visible, err)
 	}
-	var preview transfers.ImportPreview
+	var preview importspart.ImportPreview
 	x.ask("POST", "/api/v0/collections/dossiers/import/look", strings.NewReader(x.xlsx)).is(200).read(&preview)
 	if len(preview.Columns) != 1 {
 		t.Errorf("the officer is shown %+v", preview.Columns)
@@ -260,7 +260,7 @@ func TestHeldRowShowsNoValueOfASecretRecord(t *testing.T) {
 	o := staffed(t)
 	secret := o.signIn("chairman").put("tasks", fieldValues{"NoiDung": "kín", "HanChe": true, "NguoiLam": "deputy"})
 	file := fmt.Sprintf("Số,NguoiLam\n%s,\n", secret.Values["So"])
-	var r transfers.ImportReport
+	var r importspart.ImportReport
 	answer := o.signIn("worker").ask("POST", "/api/v0/collections/tasks/import"+onPage, strings.NewReader(file))
 	if answer.pieces(&r); r.Rejected != 1 || r.Held != 0 || bytes.Contains(answer.raw, []byte("deputy")) {
 		t.Errorf("got %+v", r)

@@ -5,7 +5,6 @@ import (
 	"context"
 	"encoding/json"
 	"net/http"
-	"path"
 	"reflect"
 	"strings"
 	"sync"
@@ -111,6 +110,7 @@ func packagePrefix(t reflect.Type) string {
 	}
 	return map[string]string{
 		"overview": "Overview", "directives": "Directives", "submit": "Submit", "centre": "Centre",
-		"definitions": "Register", "proposal": "Proposal", "relay": "Relay",
-	}[path.Base(t.PkgPath())]
+		"internal/office/definitions": "Register", "internal/office/definitions/proposal": "Proposal",
+		"internal/server/relay": "Relay",
+	}[strings.TrimPrefix(t.PkgPath(), "github.com/vungxa/vungxa/node/")]
 }

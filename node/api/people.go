@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"github.com/vungxa/vungxa/node/internal/feature/route"
-	"github.com/vungxa/vungxa/node/internal/office/counter"
+	receptionpart "github.com/vungxa/vungxa/node/internal/office/reception"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -18,7 +18,7 @@ func (s *server) registerPeople() {
 		"Records in which the person of a form that is being filled asks for the same: open ones, and those of the "+
 			"last 30 days."),
 		s.similar))
-	add(route.New(counter.SearchByBody("/people/one", "person-by-body", "/people/one"), s.personByBody))
+	add(route.New(receptionpart.SearchByBody("/people/one", "person-by-body", "/people/one"), s.personByBody))
 }
 
 type personInput struct {

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node/auth"
-	"github.com/vungxa/vungxa/node/internal/office/counter"
+	"github.com/vungxa/vungxa/node/internal/office/reception"
 )
 
 func TestLeadersQuestionsAreCountedWithinTheirRights(t *testing.T) {
@@ -18,8 +18,8 @@ func TestLeadersQuestionsAreCountedWithinTheirRights(t *testing.T) {
 	for _, code := range []string{"1.012766", "1.012796", "1.001193"} { // two of land, and a birth
 		chairman.saved("dossiers", fieldValues{"MaTTHC": code, "ChuHoSo": "Người Mẫu"})
 	}
-	read := func(b *tab, path, question string) []counter.Reading {
-		var got counter.InterpretationAnswer
+	read := func(b *tab, path, question string) []reception.Reading {
+		var got reception.InterpretationAnswer
 		b.ask("POST", "/api/v0"+path, fieldValues{"q": question}).is(200).read(&got)
 		if len(got.Readings) == 0 {
 			t.Fatalf("%s has no reading of %q", path, question)

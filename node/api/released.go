@@ -11,11 +11,11 @@ import (
 	"github.com/vungxa/vungxa/node/internal/machine/backups"
 	"github.com/vungxa/vungxa/node/internal/machine/officers"
 	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
-	"github.com/vungxa/vungxa/node/internal/office/conflicts"
-	"github.com/vungxa/vungxa/node/internal/office/counter"
-	"github.com/vungxa/vungxa/node/internal/office/reporting"
-	"github.com/vungxa/vungxa/node/internal/office/suggestions"
-	"github.com/vungxa/vungxa/node/internal/office/transfers"
+	"github.com/vungxa/vungxa/node/internal/office/imports"
+	"github.com/vungxa/vungxa/node/internal/office/inbox"
+	"github.com/vungxa/vungxa/node/internal/office/reception"
+	"github.com/vungxa/vungxa/node/internal/office/reports"
+	"github.com/vungxa/vungxa/node/internal/office/suggest"
 	"github.com/vungxa/vungxa/node/internal/office/workspace"
 	"github.com/vungxa/vungxa/node/internal/peers/firewallports"
 	"github.com/vungxa/vungxa/node/internal/server/members"
@@ -121,23 +121,23 @@ type (
 
 // The requests and answers of the routes of an office's daily work.
 type (
-	ReportTemplate = reporting.ReportTemplate
-	FoundProcedure = counter.FoundProcedure
+	ReportTemplate = reports.ReportTemplate
+	FoundProcedure = reception.FoundProcedure
 	PrintedSlip    = workspace.PrintedSlip
 	Said           = workspace.Said
-	Stuck          = conflicts.Stuck
+	Stuck          = inbox.Stuck
 	Lost           = payload.Lost
-	ImportBody     = transfers.ImportBody
-	ImportRow      = transfers.ImportRow
-	ImportOutcomes = transfers.ImportOutcomes
-	ImportOutcome  = transfers.ImportOutcome
+	ImportBody     = imports.ImportBody
+	ImportRow      = imports.ImportRow
+	ImportOutcomes = imports.ImportOutcomes
+	ImportOutcome  = imports.ImportOutcome
 )
 
 // Released fields have these types. The comparison with the release recognises a moved type by its alias.
 type (
 	confidence  = workspace.Confidence
-	ReportTrial = reporting.ReportTrial
-	Sureness    = suggestions.Sureness
+	ReportTrial = reports.ReportTrial
+	Sureness    = suggest.Sureness
 )
 
 // ErrNoProvince is returned when a node other than a province's server is asked to send to the centre.

@@ -11,7 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/exports"
 	"github.com/vungxa/vungxa/node/imports"
-	"github.com/vungxa/vungxa/node/internal/office/transfers"
+	importspart "github.com/vungxa/vungxa/node/internal/office/imports"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -38,7 +38,7 @@ func (b *tab) exported(collection, format string, search fieldValues, columns ..
 	return b.ask("POST", "/api/v0/collections/"+collection+"/export", fieldValues{"search": search, "format": format, "columns": append([]string{}, columns...)}).pieces(nil)
 }
 
-func (b *tab) imported(collection, file string) (r transfers.ImportReport) {
+func (b *tab) imported(collection, file string) (r importspart.ImportReport) {
 	b.o.t.Helper()
 	b.ask("POST", "/api/v0/collections/"+collection+"/import", strings.NewReader(file)).pieces(&r)
 	return r

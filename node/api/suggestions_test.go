@@ -8,7 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/infer"
-	"github.com/vungxa/vungxa/node/internal/office/counter"
+	"github.com/vungxa/vungxa/node/internal/office/reception"
 )
 
 func TestSortingLearnsFromACorrection(t *testing.T) {
@@ -52,8 +52,8 @@ func TestAQuestionIsReadAndCounted(t *testing.T) {
 	for _, code := range []string{"1.001193", "1.000656"} {
 		b.saved("dossiers", map[string]any{"MaTTHC": code, "ChuHoSo": "Lò Thị Mẫu"})
 	}
-	readings := func(words string) []counter.Reading {
-		var got struct{ Readings []counter.Reading }
+	readings := func(words string) []reception.Reading {
+		var got struct{ Readings []reception.Reading }
 		b.ask("GET", "/api/v0/find?q="+url.QueryEscape(words), nil).is(200).read(&got)
 		return got.Readings
 	}

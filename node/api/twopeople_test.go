@@ -3,7 +3,7 @@ package api
 import (
 	"testing"
 
-	"github.com/vungxa/vungxa/node/internal/office/counter"
+	"github.com/vungxa/vungxa/node/internal/office/reception"
 )
 
 func TestTwoNamesWithOneNumberStayTwoPeople(t *testing.T) {
@@ -24,7 +24,7 @@ func TestTwoNamesWithOneNumberStayTwoPeople(t *testing.T) {
 	}
 
 	other := receive(fieldValues{"ChuHoSo": "Vàng Thị Mai"})
-	var hers, owners counter.PersonOfAnswer
+	var hers, owners reception.PersonOfAnswer
 	b.ask("GET", dossierRecords+"/"+other.ID+"/person", nil).is(200).read(&hers)
 	if hers.Born != "" || hers.Phone != "" || len(hers.Tasks) != 1 {
 		t.Errorf("the newcomer has born %q, phone %q and %d dossiers", hers.Born, hers.Phone, len(hers.Tasks))
@@ -34,7 +34,7 @@ func TestTwoNamesWithOneNumberStayTwoPeople(t *testing.T) {
 		t.Errorf("the number's owner has born %q and %d dossiers", owners.Born, len(owners.Tasks))
 	}
 
-	var people []counter.PersonAnswer
+	var people []reception.PersonAnswer
 	b.ask("GET", "/api/v0/people?q="+number, nil).is(200).read(&people)
 	for _, p := range people {
 		if p.Name == "Vàng Thị Mai" && p.Born+p.Phone != "" {
@@ -52,7 +52,7 @@ func TestNamesakesWithOtherBirthdaysStayTwoPeople(t *testing.T) {
 		values := fieldValues{"MaTTHC": "1.001193", "ChuHoSo": "Lò Thị Hòa", "DiaChi": "Thôn Nà Mẫu", "NgaySinh": born}
 		b.newDossier(fieldValues{"values": values})
 	}
-	var people []counter.PersonAnswer
+	var people []reception.PersonAnswer
 	b.ask("GET", "/api/v0/people?q=hoa", nil).is(200).read(&people)
 	if len(people) != 2 {
 		t.Errorf("found %d people, want 2", len(people))

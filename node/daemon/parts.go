@@ -30,7 +30,6 @@ import (
 	"github.com/vungxa/vungxa/node/internal/machine/updates"
 	"github.com/vungxa/vungxa/node/internal/office/books"
 	"github.com/vungxa/vungxa/node/internal/office/cash"
-	"github.com/vungxa/vungxa/node/internal/office/counter"
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
 	"github.com/vungxa/vungxa/node/internal/office/definitions/handout"
 	"github.com/vungxa/vungxa/node/internal/office/definitions/proposal"
@@ -39,6 +38,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/office/mergers"
 	"github.com/vungxa/vungxa/node/internal/office/numbering"
 	"github.com/vungxa/vungxa/node/internal/office/reading"
+	"github.com/vungxa/vungxa/node/internal/office/reception"
 	"github.com/vungxa/vungxa/node/internal/office/redating"
 	"github.com/vungxa/vungxa/node/internal/office/rules"
 	"github.com/vungxa/vungxa/node/internal/office/scores"
@@ -147,7 +147,7 @@ func (d *Daemon) officeParts() []part.Part {
 		d.householdListsPart(),
 		d.staffListPart(),
 		d.officeHandoutsPart(),
-		counter.DaysOffPart(d.engine, d.Pack, d.opts.Now),
+		reception.DaysOffPart(d.engine, d.Pack, d.opts.Now),
 		d.postersPart(),
 		d.heartbeats.OfficePart(),
 		d.officeAsksPart(),

@@ -8,8 +8,7 @@ import (
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/internal/feature/findings"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
-	"github.com/vungxa/vungxa/node/internal/office/counter"
-	. "github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/node/internal/office/reception"
 )
 
 const (
@@ -19,7 +18,7 @@ const (
 
 // inboxOf returns a function that lists a machine's questions about days off.
 func (s *scene) inboxOf(n *Node) func() []findings.Finding {
-	rule := counter.DaysOffPart(n.Engine, s.pack, s.Now).Findings[0]
+	rule := reception.DaysOffPart(n.Engine, s.pack, s.Now).Findings[0]
 	return func() []findings.Finding { return Must(rule(s.t.Context())) }
 }
 

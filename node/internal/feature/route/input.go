@@ -2,6 +2,7 @@ package route
 
 import (
 	"errors"
+	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
@@ -76,4 +77,12 @@ func RecordID(s string) (crdt.RecordID, error) {
 		return id, ErrNoRecord
 	}
 	return id, nil
+}
+
+// Moment converts an optional input in Unix milliseconds. An absent one becomes the zero time.
+func Moment(ms int64) time.Time {
+	if ms == 0 {
+		return time.Time{}
+	}
+	return time.UnixMilli(ms)
 }

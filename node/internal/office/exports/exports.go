@@ -1,0 +1,111 @@
+// Package exports serves the export of lists and tables. The public package exports writes the files.
+//
+// An export is noted in the audit log before its first byte is sent.
+package exports
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"github.com/vungxa/vungxa/node/acts"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/exports"
+	"github.com/vungxa/vungxa/node/internal/base/access"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/office/workspace"
+	"github.com/vungxa/vungxa/node/overview"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/sheet"
+)
+
+// Handlers has what the routes of exports need.
+type Handlers struct {
+	*workspace.Workspace
+	// Acts is the audit log. It may be nil.
+	Acts *acts.Log
+	// Stream runs long work and streams its output, until the client disconnects or the node stops.
+	Stream func(context.Context, func(ctx context.Context, send func(any) error) (any, error)) *huma.StreamResponse
+}
+
+// Routes returns the routes of exports.
+func (h Handlers) Routes() []route.Route {
+	op := route.Post("/export", route.Anyone, "export-table",
+		"A table that the page already has, as the pieces of a file. It is noted too.").
+		With(route.Policy{Also: []schema.Right{schema.Export}, Access: access.Export})
+	op.MaxBodyBytes = 8 << 20 // 10,000 rows of work
+	return route.Group(route.TagTransfers, route.Everywhere,
+		route.Streamed[exports.Written](route.Raw(route.Post("/collections/{c}/export", schema.Read, "export-list",
+			"All pages of a list, as the pieces of a file. It is noted in the log of administration.").
+			With(route.Policy{Also: []schema.Right{schema.Export}, Access: access.Export}), h.exportList)),
+		route.Streamed[exports.Written](route.Raw(op, h.exportTable)),
+	)
+}
+
+type exportListInput struct {
+	C    string `path:"c" maxLength:"48"`
+	Body struct {
+		Search  route.SearchBody `json:"search" doc:"Cursor and limit are ignored."`
+		Columns []string         `json:"columns,omitempty" maxItems:"200" nullable:"false" doc:"Fields in their order; absent: all."`
+		Format  sheet.Format     `json:"format" enum:"xlsx,csv"`
+		English bool             `json:"english,omitempty"`
+	}
+}
+
+func (h Handlers) exportList(
+	ctx context.Context, caller route.Caller, in *exportListInput,
+) (*huma.StreamResponse, error) {
+	c, err := route.Collection(h.Pack(), in.C)
+	if err != nil {
+		return nil, err
+	}
+	l := exports.List{
+		Pack: h.Pack(), Collection: c, Columns: in.Body.Columns, Format: in.Body.Format,
+		English: in.Body.English,
+	}
+	if h.Communes == nil {
+		office, err := h.Desk().Office()
+		if err != nil {
+			return nil, err
+		}
+		l.Office = office["name"]
+	}
+	if h.Communes != nil && c.Place == "" {
+		l.CommuneOf = func(v *engine.View) string { return overview.SuccessorName(l.Pack, downlink.CommuneOf(v.Scope)) }
+	}
+	if l.Query, err = caller.Query(ctx, c.ID, in.Body.Search); err != nil {
+		return nil, err
+	}
+	l.Query.Cursor, l.Query.Limit = "", 1
+	first, err := h.Engine.Search(ctx, l.Query)
+	if err != nil {
+		return nil, err
+	}
+	return h.Stream(ctx, func(ctx context.Context, tell func(any) error) (any, error) {
+		return l.Send(ctx, h.Engine, tell)
+	}), h.noteExport(ctx, caller.Officer.Name, c.Label.VI, first.Total, l.Format)
+}
+
+// noteExport records an export in the audit log before its first byte is sent. It omits the filter, which may name a
+// citizen.
+func (h Handlers) noteExport(ctx context.Context, officer, what string, rows int, format sheet.Format) error {
+	if h.Acts == nil || rows == 0 {
+		return nil
+	}
+	return h.Acts.Note(ctx, acts.Act{Kind: acts.Export, By: officer, About: fmt.Sprintf("%s: %d dòng, %s", what, rows, format)})
+}
+
+type exportTableInput struct{ Body exports.ShownTable }
+
+func (h Handlers) exportTable(
+	ctx context.Context, caller route.Caller, in *exportTableInput,
+) (*huma.StreamResponse, error) {
+	t := in.Body
+	return h.Stream(ctx, func(_ context.Context, tell func(any) error) (any, error) {
+		file := exports.Pieces(tell)
+		return exports.Written{Rows: len(t.Rows)}, errors.Join(t.Write(file, h.Pack().Zone()), file.Flush())
+	}), h.noteExport(ctx, caller.Officer.Name, t.Title, len(t.Rows), t.Format)
+}

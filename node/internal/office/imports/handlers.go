@@ -1,0 +1,51 @@
+// Package imports serves the import of tables. The public package imports reads the files.
+//
+// The page uploads a whole file at each step of an import, while the command line sends batches of rows.
+package imports
+
+import (
+	"context"
+	"io"
+	"net/http"
+	"slices"
+	"sync/atomic"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/office/saving"
+	"github.com/vungxa/vungxa/node/internal/office/workspace"
+	"github.com/vungxa/vungxa/node/sheet"
+)
+
+// maxImport limits the body of one batch of rows, in bytes.
+const maxImport = 4 << 20
+
+// Handlers has what the routes of imports need.
+type Handlers struct {
+	*workspace.Workspace
+	// Scopes are those of this node's records. An office has one.
+	Scopes []crdt.Scope
+	// CommandLine admits only the command line, and Importer then returns the name under which its rows are saved.
+	CommandLine route.Guard
+	Importer    func(context.Context) string
+	// OlderMachines, unless nil, names the office's other machines whose heartbeats report less than a generation.
+	OlderMachines func(generation uint64) []string
+	// FeeGuard returns the check that refuses changes of fees, or nil if the caller may make them.
+	FeeGuard func(context.Context) *saving.FeeGuard
+	// Spool stores an upload temporarily.
+	Spool func(context.Context, io.Reader) (_ sheet.Opener, discard func(), _ error)
+	// Stream runs long work and streams its output, until the client disconnects or the node stops.
+	Stream func(context.Context, func(ctx context.Context, send func(any) error) (any, error)) *huma.StreamResponse
+	// InEnglish reports whether a request asks for English.
+	InEnglish func(*http.Request) bool
+
+	uploads *atomic.Int32 // the number of uploads in progress
+}
+
+// Routes returns the routes of imports.
+func (h Handlers) Routes() []route.Route {
+	h.uploads = new(atomic.Int32)
+	return slices.Concat(h.fileRoutes(), h.rowRoutes())
+}

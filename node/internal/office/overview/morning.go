@@ -1,0 +1,153 @@
+package overview
+
+import (
+	"context"
+	"math"
+	"slices"
+	"time"
+
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/jsontype"
+	"github.com/vungxa/vungxa/node/internal/feature/payload"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/office/workspace"
+	"github.com/vungxa/vungxa/node/registers"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// leaderRow is a record of any register with its assignee, for a leader's lists.
+type leaderRow struct {
+	Task    workspace.Task                        `json:"task"`
+	Commune string                                `json:"commune" doc:"Its name, at a province."`
+	DateMS  *int64                                `json:"date_ms" doc:"The date by which a figure counts it."`
+	Why     jsontype.List[payload.Label]          `json:"why" doc:"Why it is in the list."`
+	Steps   jsontype.List[workspace.PossibleMove] `json:"steps" doc:"What the officer can do about it here."`
+}
+
+type leaderRows struct {
+	Rows  jsontype.List[leaderRow] `json:"rows"`
+	More  bool                     `json:"more"`
+	Total int                      `json:"total,omitempty" doc:"Absent behind a figure, which is its own total."`
+}
+
+type leaderInput struct {
+	Limit int `query:"limit" minimum:"1" maximum:"200" default:"6"`
+}
+
+func (h Handlers) leaderRow(ctx context.Context, c *schema.Collection, v *engine.View) leaderRow {
+	row := leaderRow{Task: h.TaskWords(c, v)}
+	if h.Communes != nil {
+		row.Commune = h.CommuneOf(v)
+		row.Task.Holder = h.CommuneOfficer(ctx, v.Scope, row.Task.Holder)
+		if approver := row.Task.Approver; approver != nil {
+			approver.Name = h.CommuneOfficer(ctx, v.Scope, approver.Name)
+		}
+	}
+	return row
+}
+
+// firstDeadline explains why a record that has been extended is in a list of late ones.
+func (h Handlers) firstDeadline(c *schema.Collection, v *engine.View) jsontype.List[payload.Label] {
+	first := c.FirstDeadline(v.Values)
+	if first == nil || c.ExtendedAt(v.Values) == nil {
+		return nil
+	}
+	day := time.UnixMilli(*first).In(h.Pack().Zone()).Format("02/01/2006")
+	return jsontype.List[payload.Label]{{VI: "đã gia hạn, hạn ban đầu " + day, EN: "extended, first due on " + day}}
+}
+
+// markLateness says how far an open record is past its first deadline. In a list of late work, that replaces the
+// days left after an extension and the days spent waiting for papers.
+func (h Handlers) markLateness(t *workspace.Task, c *schema.Collection, v *engine.View) {
+	first := c.FirstDeadline(v.Values)
+	if first == nil || t.Due.Value == nil || t.Due.Value.Done {
+		return
+	}
+	if m := h.Desk().MarkOf(*first); m.Late {
+		t.Due.Value = &workspace.Mark{VI: m.Says.VI, EN: m.Says.EN, Late: m.Late, Urgent: m.Urgent, Done: m.Done}
+	}
+}
+
+func (h Handlers) longestOverdue(ctx context.Context, _ route.Caller, in *leaderInput) (leaderRows, error) {
+	work := engine.Work{Heap: engine.HeapFirstDue, From: math.MinInt64, To: h.Now().UnixMilli(), Limit: in.Limit}
+	return h.leaderWork(ctx, work)
+}
+
+func (h Handlers) urgent(ctx context.Context, _ route.Caller, in *leaderInput) (leaderRows, error) {
+	work := engine.Work{Heap: engine.HeapUrgent, From: math.MinInt64, To: math.MaxInt64, Limit: in.Limit}
+	return h.leaderWork(ctx, work)
+}
+
+// leaderWork lists one kind of pending work across all registers, and offers to assign what is unassigned.
+func (h Handlers) leaderWork(ctx context.Context, work engine.Work) (leaderRows, error) {
+	for _, c := range h.Pack().Collections {
+		if c.KPI != nil && c.KPI.Due != "" {
+			work.Collections = append(work.Collections, c.ID)
+		}
+	}
+	page, err := h.Engine.Work(ctx, work)
+	out := leaderRows{Total: page.Total, More: page.Total > len(page.Items)}
+	for _, v := range page.Items {
+		c, _ := h.Pack().Collection(v.Collection)
+		row := h.leaderRow(ctx, c, v)
+		row.Why = h.firstDeadline(c, v)
+		if work.Heap == engine.HeapFirstDue {
+			h.markLateness(&row.Task, c, v)
+		}
+		if row.Task.Holder == "" && c.AssignedField != "" && !v.Damaged && h.MayStep(ctx) {
+			row.Steps = jsontype.List[workspace.PossibleMove]{{
+				Label: payload.Label{VI: "Giao người", EN: "Assign"},
+				Asks:  jsontype.List[string]{c.AssignedField}, Values: map[string]any{},
+			}}
+		}
+		out.Rows = append(out.Rows, row)
+	}
+	return out, err
+}
+
+func (h Handlers) approvals(ctx context.Context, _ route.Caller, in *leaderInput) (leaderRows, error) {
+	var out leaderRows
+	for _, c := range h.Pack().Collections {
+		for _, queue := range registers.ApprovalQueues(c) {
+			queue.Query.Limit = in.Limit
+			page, err := h.Engine.Search(ctx, queue.Query)
+			if err != nil {
+				return leaderRows{}, err
+			}
+			out.Total += page.Total
+			for _, v := range page.Items[:min(len(page.Items), in.Limit-len(out.Rows))] {
+				row, err := h.approvalRow(ctx, c, v, queue)
+				if err != nil {
+					return leaderRows{}, err
+				}
+				out.Rows = append(out.Rows, row)
+			}
+		}
+	}
+	out.More = out.Total > len(out.Rows)
+	return out, nil
+}
+
+// approvalRow returns a leader's list row for a record that awaits approval, with its notes and the deciding steps.
+func (h Handlers) approvalRow(
+	ctx context.Context, c *schema.Collection, v *engine.View, queue registers.ApprovalQueue,
+) (leaderRow, error) {
+	row := h.leaderRow(ctx, c, v)
+	for _, said := range queue.Says(v.Values) {
+		row.Why = append(row.Why, payload.Label{VI: workspace.Beginning(said.VI), EN: workspace.Beginning(said.EN)})
+	}
+	if v.Damaged || !h.MayStep(ctx) {
+		return row, nil
+	}
+	steps, err := h.MovesOf(ctx, c, v)
+	if err != nil {
+		return row, err
+	}
+	row.Steps = slices.DeleteFunc(*steps, func(step workspace.PossibleMove) bool {
+		return !slices.ContainsFunc(c.Moves, func(m *schema.Move) bool { return m.ID == step.ID && queue.DecidedBy(m) })
+	})
+	for i := range row.Steps {
+		row.Steps[i].Offers = nil // approving takes one click; the record's page offers the rest
+	}
+	return row, nil
+}

@@ -1,0 +1,59 @@
+package overview
+
+import (
+	"context"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/infer/ask"
+	"github.com/vungxa/vungxa/node/overview"
+	"github.com/vungxa/vungxa/node/places"
+)
+
+// Leader describes the caller for the parser of questions: her level, her rights and the units that have figures here.
+func (h Handlers) Leader(ctx context.Context) (*ask.Leader, error) {
+	leader := &ask.Leader{Rights: h.Rights(ctx), Units: map[string]string{}}
+	if h.Communes == nil {
+		leader.Home = h.Desk().Commune
+		return leader, nil
+	}
+	desk, err := h.Overview()
+	if err != nil {
+		return nil, err
+	}
+	if leader.Level = ask.Province; desk.Figures.Summed() {
+		leader.Level = ask.Centre
+	}
+	for _, code := range desk.Communes() {
+		leader.Units[desk.Pack.Successors.Communes.Successor(code)] = overview.SuccessorName(desk.Pack, code)
+		if leader.Home == "" {
+			commune, _ := places.Find(code) // The centre's units are no communes, and it needs no name.
+			leader.Home = commune.Province.Name
+		}
+	}
+	return leader, nil
+}
+
+// Count returns the value that a figure's page shows, or nil unless that is a known count. A named commune's
+// count is left out while its data are incomplete, since only the page can say so.
+func (h Handlers) Count(ctx context.Context, id string, asked overview.Question) (*int, error) {
+	if f, found := h.Pack().Figure(id); !found || overview.AboutOf(f).Unit != "count" {
+		return nil, nil
+	}
+	desk, q, err := h.question(ctx, asked)
+	if code := node.CodeOf(err); code == node.Unavailable || code == node.Invalid {
+		return nil, nil // The figure's page says why.
+	} else if err != nil {
+		return nil, err
+	}
+	if c := desk.Reach(q).Coverage; asked.Commune != "" && c != nil && len(c.Gaps) > 0 {
+		return nil, nil
+	}
+	values, err := desk.Values(ctx, q, q.Range, id)
+	if err != nil {
+		return nil, err
+	}
+	if n := overview.AmountOf(values[0]).Value; n != nil {
+		return new(int(*n)), nil
+	}
+	return nil, nil
+}

@@ -1,0 +1,212 @@
+// Package portal serves the routes that compare the national portal's list with an office's dossiers, and save what an
+// officer accepts of it. The public package portal has the rules.
+package portal
+
+import (
+	"context"
+	"errors"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/imports"
+	"github.com/vungxa/vungxa/node/internal/base/jsontype"
+	"github.com/vungxa/vungxa/node/internal/feature/payload"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/office/saving"
+	"github.com/vungxa/vungxa/node/internal/office/workspace"
+	"github.com/vungxa/vungxa/node/portal"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// Handlers has what the routes of the portal's list need.
+type Handlers struct {
+	*workspace.Workspace
+	// Save parses a form's values and saves them, as the routes of records do.
+	Save func(ctx context.Context, _ saving.Saver, collection string, _ engine.Change, values map[string]any) error
+	// Explain logs an error that a handler reports within its answer, and returns what the caller may be told of it.
+	Explain func(operation string, err error) *payload.Label
+}
+
+// Routes returns the routes of the portal's list.
+func (h Handlers) Routes() []route.Route {
+	op := route.Post("/portal/list", schema.Write, "compare-list",
+		"What a list that the official system exported says beside the dossiers here. Nothing is changed.")
+	op.Slow = true
+	op.MaxFileBytes = imports.MaxPlain
+	op.Upload = true
+	return route.Group(route.TagReception, route.Everywhere,
+		route.New(op, h.compareList),
+		route.New(route.Post("/portal/take", schema.Write, "take-from-list",
+			"Save what an officer chose of a list. Each dossier is saved or refused by itself; a date that isn't given is none."),
+			h.takeFromList),
+	)
+}
+
+// mostLines is the maximum number of dossiers in a response. Once those are handled, the list is compared again.
+const mostLines = 300
+
+type compareListInput struct {
+	RawBody []byte `contentType:"application/octet-stream"`
+}
+
+type comparisonAnswer struct {
+	Rows    int                       `json:"rows"`
+	Same    int                       `json:"same" doc:"Rows whose dossier says the same."`
+	Total   int                       `json:"total" doc:"Of the lines, of which the first are here."`
+	Lines   jsontype.List[listLine]   `json:"lines"`
+	Missing jsontype.List[missingRow] `json:"missing" doc:"Rows of which nothing is here: the first."`
+	Absent  int                       `json:"absent" doc:"How many those are."`
+	Words   jsontype.List[statusWord] `json:"words"`
+	Faults  jsontype.List[listFault]  `json:"faults"`
+}
+
+type listLine struct {
+	Row        int                       `json:"row" doc:"Of the file, as a spreadsheet counts."`
+	Code       string                    `json:"code"`
+	By         string                    `json:"by" enum:"code,number,name" doc:"Found by its code; or proposed, by the citizen's number or name, the procedure and the day."`
+	Doubt      string                    `json:"doubt" enum:",day,unsaid,name,several" doc:"Why a proposal isn't sure: received on another day; unknown when or what for; found by the name alone; or the row or the dossier has another match. Empty: it is sure."`
+	Collection string                    `json:"collection"`
+	ID         string                    `json:"id"`
+	Version    string                    `json:"version"`
+	Who        string                    `json:"who"`
+	About      string                    `json:"about"`
+	Number     string                    `json:"number" doc:"The office's own."`
+	Changes    jsontype.List[listChange] `json:"changes"`
+}
+
+type listChange struct {
+	Field  string `json:"field"`
+	Ours   any    `json:"ours"`
+	Theirs any    `json:"theirs"`
+	Take   bool   `json:"take" doc:"It is proposed: nothing here is lost by it."`
+}
+
+type missingRow struct {
+	Row   int    `json:"row"`
+	Code  string `json:"code"`
+	Who   string `json:"who"`
+	About string `json:"about"`
+}
+
+type statusWord struct {
+	Text   string `json:"text"`
+	Status string `json:"status" doc:"Empty: nobody has said what it means."`
+	Rows   int    `json:"rows"`
+}
+
+type listFault struct {
+	Row    int           `json:"row"`
+	Column string        `json:"column"`
+	Reason payload.Label `json:"reason"`
+}
+
+func (h Handlers) compareList(ctx context.Context, _ route.Caller, in *compareListInput) (comparisonAnswer, error) {
+	found, err := portal.Compare(ctx, h.Desk(), in.RawBody)
+	if err != nil {
+		return comparisonAnswer{}, err
+	}
+	out := comparisonAnswer{Rows: found.Rows, Same: found.Same, Total: len(found.Lines), Absent: len(found.Missing)}
+	for _, l := range found.Lines[:min(mostLines, len(found.Lines))] {
+		out.Lines = append(out.Lines, h.listLineOf(l))
+	}
+	for _, m := range found.Missing[:min(mostLines, len(found.Missing))] {
+		out.Missing = append(out.Missing, missingRow(m))
+	}
+	for _, w := range found.Words {
+		out.Words = append(out.Words, statusWord(w))
+	}
+	for _, f := range found.Faults {
+		out.Faults = append(out.Faults, listFault{f.Row, f.Column, payload.Label(f.Reason)})
+	}
+	return out, nil
+}
+
+func (h Handlers) listLineOf(l portal.Line) listLine {
+	c, _ := h.Pack().Collection(l.Record.Collection)
+	words := h.TaskWords(c, l.Record)
+	out := listLine{
+		Row: l.Row, Code: l.Code, By: string(l.By), Doubt: string(l.Doubt), Collection: c.ID, ID: words.ID, Version: words.Version,
+		Who: words.Who, About: words.About, Number: words.Code,
+	}
+	for _, change := range l.Changes {
+		f, _ := c.Field(change.Field)
+		out.Changes = append(out.Changes, listChange{
+			f.Name, f.Present(l.Record.Values[f.Name]), f.Present(change.Theirs), change.Take,
+		})
+	}
+	return out
+}
+
+type takeInput struct {
+	Body struct {
+		Records []takenRecord `json:"records" maxItems:"100" nullable:"false"`
+	}
+}
+
+type takenRecord struct {
+	Collection string         `json:"collection" maxLength:"48"`
+	ID         string         `json:"id" maxLength:"64"`
+	Version    string         `json:"version" minLength:"1"`
+	Values     map[string]any `json:"values"`
+}
+
+type takenAnswer struct {
+	Saved   int                         `json:"saved"`
+	Refused jsontype.List[takenRefusal] `json:"refused"`
+	Stopped *payload.Label              `json:"stopped,omitempty" doc:"Why the rest wasn't tried, after some were saved. Without it, all were."`
+}
+
+type takenRefusal struct {
+	ID     string        `json:"id"`
+	Reason payload.Label `json:"reason"`
+}
+
+func (h Handlers) takeFromList(ctx context.Context, _ route.Caller, in *takeInput) (takenAnswer, error) {
+	out := takenAnswer{}
+	for _, r := range in.Body.Records {
+		err := h.takeRow(ctx, r)
+		if err != nil && node.CodeOf(err) != node.Invalid && node.CodeOf(err) != node.NotFound {
+			if out.Saved == 0 {
+				return takenAnswer{}, err
+			}
+			out.Stopped = h.Explain("take-from-list", err)
+			return out, nil
+		}
+		if err != nil {
+			out.Refused = append(out.Refused, takenRefusal{r.ID, *workspace.ReasonOf(firstField(err))})
+			continue
+		}
+		out.Saved++
+	}
+	return out, nil
+}
+
+// takeRow saves the values that an officer has accepted from a row of the portal's list.
+func (h Handlers) takeRow(ctx context.Context, r takenRecord) error {
+	c, err := route.Collection(h.Pack(), r.Collection)
+	if err != nil {
+		return err
+	}
+	id, err := route.RecordID(r.ID)
+	if err != nil {
+		return err
+	}
+	before, err := h.Engine.Get(ctx, c.ID, id)
+	if err != nil {
+		return err
+	}
+	saver := h.Saver(ctx)
+	saver.Office.Relays = true // The portal's list says it, so it needs no leader's approval.
+	saver.Office.KeepSignature = true
+	given := portal.ValuesToSave(c, before.Values, r.Values)
+	return h.Save(ctx, saver, c.ID, engine.Change{Record: &id, Seen: r.Version}, given)
+}
+
+// firstField returns an error's first field error, which is more specific than its overall message.
+func firstField(err error) error {
+	var e *node.Error
+	if errors.As(err, &e) && len(e.Fields) > 0 {
+		return &node.Error{Code: e.Code, Message: e.Fields[0].Message}
+	}
+	return err
+}

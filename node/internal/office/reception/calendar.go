@@ -1,0 +1,87 @@
+package reception
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/holidays"
+	"github.com/vungxa/vungxa/node/internal/base/jsontype"
+	"github.com/vungxa/vungxa/node/internal/feature/payload"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/office/workspace"
+	"github.com/vungxa/vungxa/node/rules"
+)
+
+func (h Handlers) calendarRoutes() []route.Route {
+	return route.Group(route.TagOfficers, route.Everywhere,
+		route.New(route.Get("/office/calendar", route.Anyone, "office-calendar",
+			"Days of a year that aren't as their weekday: the national ones and the office's own."), h.calendar),
+	)
+}
+
+type calendarInput struct {
+	Year int `query:"year" minimum:"1900" maximum:"9999" doc:"The current one if absent."`
+}
+
+type calendarDay struct {
+	Day        string               `json:"day"`
+	Work       bool                 `json:"work" doc:"Worked in exchange; else a day off."`
+	Name       payload.Label        `json:"name"`
+	Basis      string               `json:"basis"`
+	Confidence workspace.Confidence `json:"confidence"`
+	From       string               `json:"from" enum:"country,province,office" doc:"Whose day it is. The office's own takes the place of the country's."`
+	Record     string               `json:"record,omitempty" doc:"Of the register office_days, where it is the office's."`
+}
+
+type calendarAnswer struct {
+	Year  int                        `json:"year"`
+	Known bool                       `json:"known" doc:"The year is announced or confirmed. Otherwise the country's days are proposed."`
+	Days  jsontype.List[calendarDay] `json:"days"`
+	Weeks jsontype.List[OfficeWeek]  `json:"weeks" doc:"The hours that apply today, then those that begin later. Empty at a province."`
+}
+
+func (h Handlers) calendar(_ context.Context, _ route.Caller, in *calendarInput) (calendarAnswer, error) {
+	out := calendarAnswer{Year: cmp.Or(in.Year, h.Now().In(h.Pack().Zone()).Year())}
+	within := func(day string) bool { return strings.HasPrefix(day, fmt.Sprintf("%04d-", out.Year)) }
+	days := map[string]calendarDay{}
+	elsewhere := h.IsProvince() // which holds those of its communes
+	words, err := rules.Words(h.Engine, h.Pack(), "office_days")
+	words = slices.DeleteFunc(words, func(w rules.Word) bool { return !within(w.From) || elsewhere && !w.WholeYear })
+	out.Known = holidays.Announced(h.Pack(), out.Year) ||
+		slices.ContainsFunc(words, func(w rules.Word) bool { return w.WholeYear })
+	national := h.Pack().Days
+	if !out.Known {
+		national = holidays.Propose(h.Pack(), out.Year)
+	}
+	for _, d := range national {
+		if within(d.Day) {
+			days[d.Day] = calendarDay{
+				Day: d.Day, Work: d.Work, Name: payload.Label(d.Label), Basis: d.Source,
+				Confidence: workspace.Confidence(d.Confidence), From: "country",
+			}
+		}
+	}
+	for _, w := range words {
+		name := fields.Text("Ten").Get(w.Values)
+		day := calendarDay{
+			Day: w.From, Work: w.Values["LamViec"] == true, Name: payload.Label{VI: name, EN: name},
+			Basis: w.Basis, From: "province",
+		}
+		if !w.Province {
+			day.From, day.Record = "office", w.Record.String()
+		}
+		days[w.From] = day
+	}
+	for _, day := range slices.Sorted(maps.Keys(days)) {
+		out.Days = append(out.Days, days[day])
+	}
+	if err == nil && !elsewhere {
+		out.Weeks, err = h.workingWeeks()
+	}
+	return out, err
+}

@@ -1,0 +1,35 @@
+// Package reception serves the routes of an office's counter: procedures and due dates, the search bar, today's work,
+// certified copies and the calendar. The public package reception has the rules.
+package reception
+
+import (
+	"context"
+	"slices"
+
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/infer/ask"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/office/workspace"
+	"github.com/vungxa/vungxa/node/overview"
+)
+
+// Handlers has what the routes of the counter need.
+type Handlers struct {
+	*workspace.Workspace
+	// IsProvince reports whether this node is a province's server.
+	IsProvince func() bool
+	// Leader describes the caller for the parser of questions.
+	Leader func(context.Context) (*ask.Leader, error)
+	// CountFigure returns a figure's value, or nil unless that is a known count.
+	CountFigure func(ctx context.Context, id string, _ overview.Question) (*int, error)
+	// ResolveCode replaces a slip's look-up code by its dossier's number, and returns other words as they are.
+	ResolveCode func(ctx context.Context, words string) (string, error)
+	// ByRisk sorts records by their chance of being late.
+	ByRisk func(context.Context, []*engine.View) error
+}
+
+// Routes returns the routes of the counter.
+func (h Handlers) Routes() []route.Route {
+	return slices.Concat(h.receptionRoutes(), h.findRoutes(), h.searchByBodyRoutes(), h.todayRoutes(),
+		h.copyRoutes(), h.calendarRoutes(), h.dayOffRoutes())
+}

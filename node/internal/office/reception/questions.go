@@ -1,0 +1,163 @@
+package reception
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/infer"
+	"github.com/vungxa/vungxa/node/infer/ask"
+	"github.com/vungxa/vungxa/node/internal/base/jsontype"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/office/suggest"
+	"github.com/vungxa/vungxa/node/overview"
+	"github.com/vungxa/vungxa/node/procedures"
+	"github.com/vungxa/vungxa/node/reception"
+	"github.com/vungxa/vungxa/node/registers"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// Reading is one interpretation of the search bar's text as a question. It asks either for a Figure, split as By and
+// Key say, or for the records of a Collection that match the filters from Equal to To. A leader's question may also
+// get a Page or a Refusal.
+type Reading struct {
+	Suggested suggest.Sureness `json:"suggested" doc:"Its reason says how it was understood."`
+	Sure      bool             `json:"sure" doc:"It is the only reading, and uses every word."`
+	Total     *int             `json:"total,omitempty" doc:"Of a list or a counted figure, if every word was understood."`
+
+	Collection string         `json:"collection,omitempty" doc:"Of a list."`
+	Equal      map[string]any `json:"equal,omitempty" doc:"Values by field."`
+	Open       bool           `json:"open,omitempty"`
+	Overdue    bool           `json:"overdue,omitempty"`
+	Mine       bool           `json:"mine,omitempty"`
+	Text       string         `json:"text,omitempty"`
+	Dated      string         `json:"dated,omitempty" doc:"The field that lies in the period."`
+	From       string         `json:"from,omitempty" doc:"The period's first day."`
+	To         string         `json:"to,omitempty" doc:"Its last."`
+
+	Figure string `json:"figure,omitempty"`
+	By     string `json:"by,omitempty"`
+	Key    string `json:"key,omitempty"`
+
+	Commune string `json:"commune,omitempty" doc:"The code of the commune or, at the centre, the province that was named."`
+	Page    string `json:"page,omitempty" doc:"The page that has the answer, such as approvals or ranking."`
+	Refusal string `json:"refusal,omitempty" enum:"future,outside,judgement,others,summed,commune,rights" doc:"Why there is no answer."`
+}
+
+type questionInput struct{ Body leaderQuestion }
+
+type leaderQuestion struct {
+	Q string `json:"q" maxLength:"200" doc:"A question in Vietnamese, with or without accents."`
+}
+
+// InterpretationAnswer says how a leader's question was understood.
+type InterpretationAnswer struct {
+	Readings jsontype.List[Reading] `json:"readings" doc:"The likeliest first. Empty: it wasn't understood."`
+}
+
+func (h Handlers) question(ctx context.Context, _ route.Caller, in *questionInput) (InterpretationAnswer, error) {
+	if err := infer.Ask.Require(h.Engine); err != nil {
+		return InterpretationAnswer{}, err
+	}
+	leader, err := h.Leader(ctx)
+	if err != nil {
+		return InterpretationAnswer{}, err
+	}
+	readings, err := h.readings(ctx, in.Body.Q, leader)
+	return InterpretationAnswer{readings}, err
+}
+
+// readings returns the interpretations of the search bar's text as a question. It omits a text search that finds
+// nothing, since those words were misread.
+func (h Handlers) readings(ctx context.Context, words string, leader *ask.Leader) (all []Reading, err error) {
+	if on, err := infer.Ask.On(h.Engine); !on || err != nil {
+		return nil, err
+	}
+	sectors, err := h.sectors()
+	if err != nil {
+		return nil, err
+	}
+	office := ask.Office{Pack: h.Pack(), Now: h.Now(), Sectors: sectors, Leader: leader}
+	if leader == nil || leader.Level != ask.Centre {
+		office.Procedure = h.Desk().Named
+	}
+	for _, got := range office.Read(words) {
+		q := got.Value
+		r := Reading{
+			Suggested: *suggest.SurenessOf(&got), Sure: got.Score >= ask.Sure, Figure: q.Figure, By: q.By, Key: q.Key,
+			Collection: q.Collection, Equal: q.Equal, Open: q.Open, Overdue: q.Overdue, Mine: q.Mine, Text: q.Text, Dated: q.Dated,
+			Commune: q.Commune, Page: q.Page, Refusal: q.Refusal,
+		}
+		asked := overview.Question{Commune: q.Commune, By: q.By, Key: q.Key}
+		if q.Period != nil {
+			r.From, r.To = q.Period.From.String(), q.Period.To.String()
+			asked.Period = r.From + ".." + r.To
+		}
+		var total *int
+		switch c, isList := h.Pack().Collection(q.Collection); {
+		case isList && !h.Permits(h.Rights(ctx), schema.Read, c),
+			q.Figure != "" && !slices.Contains(h.Rights(ctx), schema.Figures):
+			continue
+		case isList:
+			total, err = h.countOf(ctx, q)
+		case q.Figure != "" && !q.Partial && !q.Compares:
+			total, err = h.CountFigure(ctx, q.Figure, asked)
+		}
+		if err != nil {
+			return nil, err
+		}
+		if !q.Partial {
+			r.Total = total
+		}
+		if q.Text == "" || total == nil || *total > 0 {
+			all = append(all, r)
+		}
+	}
+	return all, nil
+}
+
+// sectors returns the names under which figures count procedures. There the national list decides, so an office's own
+// name for national procedures would count nothing.
+func (h Handlers) sectors() ([]string, error) {
+	list, err := procedures.All()
+	if err != nil {
+		return nil, err
+	}
+	byCode := list.Fields()
+	own, err := h.Desk().OwnProcedures()
+	for _, p := range own {
+		byCode[p.Code] = cmp.Or(byCode[p.Code], p.Field)
+	}
+	maps.DeleteFunc(byCode, func(_, sector string) bool { return sector == "" })
+	return slices.Compact(slices.Sorted(maps.Values(byCode))), err
+}
+
+// countOf counts the records that match an interpreted question. It returns nil while an index is being built.
+func (h Handlers) countOf(ctx context.Context, r ask.Reading) (_ *int, err error) {
+	c, _ := h.Pack().Collection(r.Collection)
+	q := engine.Query{Collection: c.ID, Text: r.Text, Open: r.Open, Overdue: r.Overdue, Limit: 1}
+	for field, value := range r.Equal {
+		asked := engine.Filter{Field: field, Op: engine.Equal, Value: value}
+		q.Filters = append(q.Filters, reception.WithFormerCodes(c, asked))
+	}
+	if f, dated := c.Field(r.Dated); dated {
+		var from, to any = r.Period.From.String(), r.Period.To.String()
+		if zone := h.Pack().Zone(); f.Type == schema.Datetime {
+			from, to = r.Period.From.Start(zone).UnixMilli(), (r.Period.To+1).Start(zone).UnixMilli()-1
+		}
+		q.Filters = append(q.Filters, engine.Filter{Field: f.Name, Op: engine.From, Value: from}, engine.Filter{Field: f.Name, Op: engine.To, Value: to})
+	}
+	if r.Mine {
+		if q.Tags, err = h.Registers(ctx).Tags(registers.Mine); err != nil {
+			return nil, err
+		}
+	}
+	page, err := h.Engine.Search(ctx, q.WithPredecessors(h.Pack()))
+	if node.CodeOf(err) == node.Unavailable {
+		return nil, nil
+	}
+	return &page.Total, err
+}
