@@ -20,7 +20,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/daemon"
-	provincepart "github.com/vungxa/vungxa/node/internal/server/province"
+	"github.com/vungxa/vungxa/node/internal/server/province"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store"
 )
@@ -202,7 +202,7 @@ func (d *workingDay) awaitLastHeartbeat(office int) {
 // withPortsOf replaces one member's ports in an answer by another's.
 func withPortsOf(to, from *place, answer string) string {
 	ports := func(p *place) []string {
-		return provincepart.FirewallPorts(testkit.Must(daemon.ReadConfig(p.dir)))
+		return province.FirewallPorts(testkit.Must(daemon.ReadConfig(p.dir)))
 	}
 	for i, port := range ports(from) {
 		answer = strings.ReplaceAll(answer, port, ports(to)[i])
