@@ -25,6 +25,18 @@ var httpServers = Excuses{
 	"node/internal/peers/remotepage/proxy.go":      "it runs an HTTP server that shows another node's page here",
 }
 
+// pageOnlyFolders are the page's feature folders that have no Go package of their own.
+var pageOnlyFolders = Excuses{
+	pageSource + "joining/replace":  "it guides a person through the steps of several other features",
+	pageSource + "machine/machines": "its routes need the released interface api.Node, so they are in node/api",
+	pageSource + "office/copies":    "it uses the routes of records, and gets only the next number from reception",
+	pageSource + "office/dossier":   "the pack defines a dossier, and the routes of records serve it",
+	pageSource + "office/hamlets":   "it groups by hamlet what the routes of records return",
+	pageSource + "office/outgoing":  "the pack defines an outgoing document, and the routes of records serve it",
+	pageSource + "office/papers":    "it prints instructions that are built into the page",
+	pageSource + "office/today":     "it gathers what reception, registers, drafts and others have for today",
+}
+
 // newPublicPackages are meant to be public from the next release on.
 var newPublicPackages = Excuses{}
 
@@ -41,6 +53,7 @@ func Rules(std []string) []Rule {
 		{"layers", Layers},
 		{"floors of a node", Floors},
 		{"groups of a node", Groups},
+		{"folders of a feature", func(t *Tree) []Finding { return pageOnlyFolders.apply(featureFolders(t)) }},
 		{"features without HTTP", func(t *Tree) []Finding { return httpServers.apply(httpLayer(t)) }},
 		{"new public packages", func(t *Tree) []Finding { return newPublicPackages.apply(PublicPackages(t)) }},
 		{"purity", Purity},
