@@ -5,6 +5,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/office/inbox"
 	"github.com/vungxa/vungxa/node/internal/people/benefits"
 	"github.com/vungxa/vungxa/node/internal/people/duplicates"
@@ -16,7 +17,7 @@ func TestInboxAsksOnceAboutADeathAndThenStopsHerDossier(t *testing.T) {
 	o := newOffice(t, func(cfg *Config) {
 		e := cfg.Engine.(*engine.Engine)
 		service = benefits.New(benefits.Config{
-			Engine: e, Pack: cfg.Pack, Now: cfg.Now, Duplicates: duplicates.New(e, cfg.Pack),
+			Env: part.Env{Unfiltered: e, Pack: cfg.Pack, Now: cfg.Now}, Duplicates: duplicates.New(e, cfg.Pack),
 		})
 		cfg.Findings = service.Part().Findings
 	})

@@ -6,8 +6,8 @@
 //
 // Features don't live here. Each is a package under node/internal, and this package only connects them:
 //
-//   - parts.go lists the parts of an office, a province and the centre.
-//   - The files wire_*.go give each part its dependencies.
+//   - parts.go lists every part once, with the kinds of node that run it.
+//   - The files wire_*.go give a part what it needs beyond a part.Env.
 //   - The files released_*.go keep released names working, as aliases and forwarders.
 package daemon
 
@@ -28,9 +28,11 @@ import (
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/clock"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
+	"github.com/vungxa/vungxa/node/internal/citizens/public"
 	"github.com/vungxa/vungxa/node/internal/diagnostics"
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/machine/accesslog"
 	"github.com/vungxa/vungxa/node/internal/machine/attendance"
 	"github.com/vungxa/vungxa/node/internal/machine/backupjournal"
@@ -184,7 +186,8 @@ type Daemon struct {
 
 	accountsChanged loop.Signal // wakes the sharing of passwords between members; nil in an office
 
-	parts []part.Part
+	parts  []part.Part
+	routes []route.Route
 	services
 	runner loop.Runner
 
@@ -219,17 +222,18 @@ type services struct {
 	merges        *duplicates.Index // see duplicates
 
 	// At a province or the centre.
-	decisions  *backupjournal.Journal // see backupJournal
-	desk       *province.Desk
-	signer     *province.Signer
-	admin      *members.Admin
-	monitoring *watch.Service
-	updater    *updates.Province
-	roadmap    *roadmap.Province
-	sender     *submit.Sender
-	uplink     *uplink.Uplink
-
-	rules *rules.Book
+	decisions   *backupjournal.Journal // see backupJournal
+	desk        *province.Desk
+	signer      *province.Signer
+	admin       *members.Admin
+	monitoring  *watch.Service
+	updater     *updates.Province
+	roadmap     *roadmap.Province
+	sender      *submit.Sender
+	uplink      *uplink.Uplink
+	rules       *rules.Book
+	definitions *definitions.Book
+	publicSide  *public.Server
 }
 
 // New opens the node in a data directory, and starts listening. Call Run to serve it, and Close afterwards.

@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node/asks"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/machine/signin"
 	"github.com/vungxa/vungxa/node/internal/server/scanstore"
 	"github.com/vungxa/vungxa/node/rules"
@@ -103,7 +104,9 @@ func (d *Daemon) ClaimsOf() identity.Claims { return d.self.Claims }
 
 // Neighbours is of how many machines the node takes sign-in codes.
 func (d *Daemon) Neighbours() int {
-	return len(signin.New(signin.Config{Self: d.self, Engine: d.engine, IsMarked: d.vault.IsMarked}).Pairs())
+	return len(signin.New(signin.Config{
+		Env: part.Env{Unfiltered: d.engine}, Self: d.self, IsMarked: d.vault.IsMarked,
+	}).Pairs())
 }
 
 // Letter is what stands on a commune's letter of invitation.

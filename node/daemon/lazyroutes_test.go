@@ -26,7 +26,7 @@ func TestEachRouteHasTheSchemasOfItsRequest(t *testing.T) {
 		}
 		return path.Base(of.PkgPath()) + huma.DefaultSchemaNamer(of, hint)
 	}
-	for _, r := range describedRoutes() {
+	for _, r := range new(Daemon).partList().Describe() {
 		schemas, seen := huma.NewMapRegistry("#/components/schemas/", name), map[string]bool{}
 		var follow func(any)
 		follow = func(from any) {

@@ -10,7 +10,7 @@ import (
 )
 
 // Spec returns the OpenAPI document of all routes that any kind of node serves.
-func Spec() ([]byte, error) { return api.SpecWith(describedRoutes()) }
+func Spec() ([]byte, error) { return api.SpecWith(new(Daemon).partList().Describe()) }
 
 // makeParts constructs the parts of this kind of node.
 func (d *Daemon) makeParts() error {
@@ -18,17 +18,16 @@ func (d *Daemon) makeParts() error {
 		return err
 	}
 	d.runner = loop.Runner{Log: d.opts.Log, Now: d.opts.Now, Records: d.engine, WhileLeading: d.WhileLeading}
-	switch d.kind() {
-	case route.Office:
-		d.parts = d.officeParts()
-	case route.Hub:
-		d.parts = d.plainHubParts()
-	case route.Centre:
-		d.parts = d.centreParts()
-	default:
-		d.parts = d.provinceParts()
-	}
+	d.parts, d.routes = d.partList().Construct(d.kind(), d.env())
 	return nil
+}
+
+// env returns what nearly all parts need. It has no engine if a command has opened only the store.
+func (d *Daemon) env() part.Env {
+	return part.Env{
+		Unfiltered: d.engine, Pack: d.Pack, Scope: d.self.Config.Scopes[0], Audit: d.acts().Note,
+		Now: d.opts.Now, Clock: d.opts.clock, Rand: d.opts.Rand, Log: d.opts.Log,
+	}
 }
 
 func (d *Daemon) kind() route.Nodes {

@@ -120,7 +120,7 @@ func TestOperationsAndTheirPoliciesAreThoseOfTheGoldenTable(t *testing.T) {
 		noError(t, err)
 		for key, row := range describedOperations(t, served) {
 			if !maps.Equal(row, rows[key]) {
-				t.Errorf("the %s serves %v, but describedRoutes in parts.go gives %v", kind, row, rows[key])
+				t.Errorf("the %s serves %v, but the description has %v", kind, row, rows[key])
 			}
 			routedOn[key] = append(routedOn[key], kind)
 		}

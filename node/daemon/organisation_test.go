@@ -3,12 +3,14 @@
 package daemon_test
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/loop"
 )
 
 func TestTheFrontHasItsOwnPackAndScope(t *testing.T) {
@@ -61,6 +63,28 @@ func TestOtherOrganisationsHaveAnInboxAndJoinNoServer(t *testing.T) {
 		}
 		if _, err := d.Join(t.Context(), "any code"); node.CodeOf(err) != node.Conflict {
 			t.Errorf("the %s joins a province: %v", organisation, err)
+		}
+	}
+}
+
+func TestOnlyTheCommunesOwnOfficeRunsThePartsForHouseholdsAndTheProvince(t *testing.T) {
+	t.Parallel()
+	for organisation, runs := range map[string]bool{"": true, "party": false, "front": false} {
+		dir, f := t.TempDir(), founding()
+		f.Organisation = organisation
+		_, err := daemon.Found(t.Context(), dir, f, foundingOptions())
+		noError(t, err)
+		d := running(t, dir)
+		paths := signIn(t, d).ask("GET", "openapi.json", nil)["paths"].(map[string]any)
+		for _, path := range []string{"benefits", "residents/events", "households/lists/preview", "posters"} {
+			if _, served := paths["/api/v0/"+path]; served != runs {
+				t.Errorf("the organisation %q serves %s: %t", organisation, path, served)
+			}
+		}
+		for _, name := range []string{"benefits.counts", "residents.counts", "lists.release", "lookup.confirm"} {
+			if has := slices.ContainsFunc(d.Loops(), func(l loop.Loop) bool { return l.Name == name }); has != runs {
+				t.Errorf("the organisation %q has the loop %s: %t", organisation, name, has)
+			}
 		}
 	}
 }

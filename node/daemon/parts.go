@@ -1,307 +1,178 @@
 package daemon
 
 import (
-	"slices"
-
-	"github.com/vungxa/vungxa/node/auth"
+	"github.com/vungxa/vungxa/node/asks"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/citizens/lookup"
-	"github.com/vungxa/vungxa/node/internal/citizens/opendata"
-	"github.com/vungxa/vungxa/node/internal/diagnostics"
-	"github.com/vungxa/vungxa/node/internal/feature/notices"
+	"github.com/vungxa/vungxa/node/internal/citizens/lookup/slipcode"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
-	"github.com/vungxa/vungxa/node/internal/joining/officejoin"
-	"github.com/vungxa/vungxa/node/internal/joining/refound"
 	"github.com/vungxa/vungxa/node/internal/joining/setup"
-	"github.com/vungxa/vungxa/node/internal/machine/accesslog"
-	"github.com/vungxa/vungxa/node/internal/machine/attendance"
-	"github.com/vungxa/vungxa/node/internal/machine/backups"
-	"github.com/vungxa/vungxa/node/internal/machine/keyholders"
 	"github.com/vungxa/vungxa/node/internal/machine/loopstatus"
-	"github.com/vungxa/vungxa/node/internal/machine/lostfiles"
-	"github.com/vungxa/vungxa/node/internal/machine/officesheet"
 	"github.com/vungxa/vungxa/node/internal/machine/passwords"
-	"github.com/vungxa/vungxa/node/internal/machine/protection"
-	"github.com/vungxa/vungxa/node/internal/machine/rollback"
-	"github.com/vungxa/vungxa/node/internal/machine/signin"
-	"github.com/vungxa/vungxa/node/internal/machine/stafflist"
-	"github.com/vungxa/vungxa/node/internal/machine/timekeeper"
 	"github.com/vungxa/vungxa/node/internal/machine/updates"
-	"github.com/vungxa/vungxa/node/internal/office/books"
 	"github.com/vungxa/vungxa/node/internal/office/cash"
-	"github.com/vungxa/vungxa/node/internal/office/definitions"
-	"github.com/vungxa/vungxa/node/internal/office/definitions/handout"
-	"github.com/vungxa/vungxa/node/internal/office/definitions/proposal"
-	"github.com/vungxa/vungxa/node/internal/office/dispatch"
-	"github.com/vungxa/vungxa/node/internal/office/drafts"
-	"github.com/vungxa/vungxa/node/internal/office/mergers"
-	"github.com/vungxa/vungxa/node/internal/office/numbering"
-	"github.com/vungxa/vungxa/node/internal/office/reading"
 	"github.com/vungxa/vungxa/node/internal/office/reception"
-	"github.com/vungxa/vungxa/node/internal/office/redating"
-	"github.com/vungxa/vungxa/node/internal/office/rules"
-	"github.com/vungxa/vungxa/node/internal/office/scores"
-	"github.com/vungxa/vungxa/node/internal/office/signatures"
-	"github.com/vungxa/vungxa/node/internal/office/templates"
 	"github.com/vungxa/vungxa/node/internal/office/twins"
-	"github.com/vungxa/vungxa/node/internal/peers/addresses"
-	"github.com/vungxa/vungxa/node/internal/peers/allowance"
-	"github.com/vungxa/vungxa/node/internal/peers/blocklist"
-	"github.com/vungxa/vungxa/node/internal/peers/ways"
-	"github.com/vungxa/vungxa/node/internal/people/benefits"
-	"github.com/vungxa/vungxa/node/internal/people/duplicates/review"
-	"github.com/vungxa/vungxa/node/internal/people/households/lists"
-	"github.com/vungxa/vungxa/node/internal/people/residents"
-	"github.com/vungxa/vungxa/node/internal/personal/privacy"
-	"github.com/vungxa/vungxa/node/internal/personal/restricted"
-	"github.com/vungxa/vungxa/node/internal/server/emergencies"
-	"github.com/vungxa/vungxa/node/internal/server/handback"
-	"github.com/vungxa/vungxa/node/internal/server/members"
-	"github.com/vungxa/vungxa/node/internal/server/progress"
-	"github.com/vungxa/vungxa/node/internal/server/province"
-	"github.com/vungxa/vungxa/node/internal/server/relay"
+	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/internal/server/scanstore"
-	"github.com/vungxa/vungxa/node/internal/server/totals"
 	"github.com/vungxa/vungxa/node/internal/server/uplink"
-	"github.com/vungxa/vungxa/node/internal/server/watch"
-	"github.com/vungxa/vungxa/node/internal/server/websettings"
+	"github.com/vungxa/vungxa/node/packs"
 )
 
-// This file lists what each kind of node consists of. Parts are constructed and opened in the order of their list,
-// and closed in reverse. A part that needs many dependencies gets them in a file wire_NAME.go.
-
-// commonParts returns the features that every kind of node runs.
-func (d *Daemon) commonParts() []part.Part {
-	return []part.Part{
-		{Name: "sync", Loops: []loop.Loop{loop.Service("sync", d.runSync)}},
-		d.signInPart(),
-		d.noticeBoard().Part(),
-		d.guardPart(),
-		d.auditPart(),
-		d.rollback.Part(),
-		d.Timekeeper().Part(),
-		d.accessLog().Part(),
-		d.protectionPart(),
-		d.keyHolders().Part(),
-		d.usbDrivePart(),
-		d.inviter().Part(),
-		d.backups().Part(),
-		d.dailyBackups().Part(),
-		d.lostFiles().Part(),
-		d.dataPart(),
-		d.tokensPart(),
-		d.newPostgres().Part(),
-		d.newMaintenance().Part(),
-		d.erasures().Part(),
-		d.newPrivacy(func() *auth.Auth { return d.signIn.Auth }).Part(),
-		d.stuckLogsPart(),
-		d.discoveryPart(),
-		d.waysService().Part(),
-		d.remotePagePart(),
-		d.revokedPart(),
-		d.vault.Part(),
-		(&drafts.Service{Engine: d.engine, Pack: d.Pack, Encrypts: d.vault.Active}).Part(),
-		d.registerLoaderPart(),
-		d.loopStatusPart(),
-		d.connectionLogPart(),
-		d.Diagnostics().Part(),
-	}
-}
-
-// officeParts returns the features that a commune's box or laptop runs.
-func (d *Daemon) officeParts() []part.Part {
-	return slices.Concat(d.commonParts(), d.withoutAuthority(), []part.Part{
-		d.cluster.OfficePart(addressOf),
-		d.officeUpdatesPart(),
-		scanstore.Unavailable(),
-		d.provinceJoiner().Part(),
-		d.officeAddressesPart(),
-		d.allowancePart(),
-		d.redialPart(),
-		d.fallbackPart(),
-		d.officeLookupPart(),
-		d.firstSyncPart(),
-		d.officeSheet.Part(),
-		d.passwordsPart(),
-		d.blocks.Part(),
-		d.attendance.Part(),
-		d.refoundingPart(),
-		d.checkpoints.HandBackPart(),
-		d.numberingPart(),
-		d.consecutiveNumbersPart(),
-		d.dispatchPart(),
-		d.mergersPart(),
-		d.residentsPart(),
-		d.signaturesPart(),
-		d.templatesPart(),
-		(&cash.Service{Pack: d.Pack, Engine: d.engine}).Part(),
-		(&reading.Service{Engine: d.engine, Store: d.store, Pack: d.Pack, HasFile: d.attachments.Has}).Part(),
-		d.benefitsPart(),
-		d.scoresPart(),
-		d.reportsPart(),
-		d.duplicatesPart(),
-		(&twins.Service{Engine: d.engine, Pack: d.Pack}).Part(),
-		d.redatingPart(),
-		d.booksPart(),
-		d.householdListsPart(),
-		d.staffListPart(),
-		d.officeHandoutsPart(),
-		reception.DaysOffPart(d.engine, d.Pack, d.opts.Now),
-		d.postersPart(),
-		d.heartbeats.OfficePart(),
-		d.officeAsksPart(),
-		uplink.Unavailable(),
-	})
-}
-
-// provinceParts returns the features that each server of a province runs.
-func (d *Daemon) provinceParts() []part.Part {
-	return slices.Concat(d.serverParts(), d.authorityParts(), d.commonParts(), d.publicParts(), []part.Part{
-		d.submissionsPart(),
-		d.emergenciesPart(false),
-		d.definitionsPart(),
-		d.staffProposalsPart(),
-		d.nextStepsPart(),
-		d.benefitCountsPart(),
-		d.scoreCountsPart(),
-		d.openData().Part(),
-		d.signaturesPart(),
-		d.mergersPart(),
-		d.templatesPart(),
-		d.dispatchPart(),
-		d.uplinkPart(),
-		d.relayPart(),
-		d.totalsPart(),
-		d.progressPart(),
-	})
-}
-
-// centreParts returns the features that each server of the centre runs.
-func (d *Daemon) centreParts() []part.Part {
-	return slices.Concat(d.serverParts(), d.authorityParts(), d.commonParts(), []part.Part{
-		d.progressPart(),
-		d.provinceJoiner().Part(),
-		d.templatesPart(),
-		d.emergenciesPart(true),
-		(&relay.Centre{Records: d.engine, Joined: d.desk.JoinedCommunes}).Part(),
-		uplink.Unavailable(),
-	})
-}
-
-// plainHubParts returns the features of a hub that belongs to no province, and only stores and orders what it is sent.
-func (d *Daemon) plainHubParts() []part.Part {
-	return slices.Concat(d.serverParts(), d.withoutAuthority(), d.commonParts(), []part.Part{
-		d.provinceJoiner().Part(),
-		updates.Unavailable(),
-		uplink.Unavailable(),
-	})
-}
-
-// serverParts returns the features of every node that runs Raft.
-func (d *Daemon) serverParts() []part.Part {
-	return []part.Part{
-		{Name: "raft", Loops: []loop.Loop{loop.Service("raft", d.watchHub)}},
-		d.cluster.MemberPart(),
-		d.signerPart(),
-		d.serverHeartbeatsPart(),
-		d.scans.Part(),
-		d.backupJournal().Part(d.journalServer()),
-		passwords.Unavailable(),
-	}
-}
-
-// authorityParts returns the features with which a province administers its communes, and the centre its provinces.
-func (d *Daemon) authorityParts() []part.Part {
-	return []part.Part{
-		d.clusterAdminPart(),
-		d.accountsPart(),
-		d.desk.Part(),
-		d.handback.Part(),
-		d.webSettings(d.reload).Part(),
-		d.addressServer().Part(),
-		d.revoker().Part(),
-		d.monitoring.Part(),
-		d.provinceUpdatesPart(),
-		d.rulesPart(),
-		d.roadmapPart(),
-	}
-}
-
-// withoutAuthority answers the commands of authorityParts with the reason why this node can't run them.
-func (d *Daemon) withoutAuthority() []part.Part {
-	return []part.Part{
-		members.NoAdmin(province.ErrNoProvince),
-		province.NoDesk(),
-		{Name: "no addresses", Jobs: part.RefusedJobs(province.ErrNoProvince, addresses.Job, websettings.Job)},
-		province.NoRevoker(d.provinceName),
-	}
-}
-
-// describedRoutes are the routes that parts declare, on any kind of node, for the OpenAPI document.
-func describedRoutes() []route.Route {
-	return slices.Concat(
-		benefits.Routes(nil),
-		books.Routes(nil),
-		cash.Routes(nil),
-		scores.Routes(nil),
-		scores.ProvinceRoutes(nil),
-		review.Routes(nil),
-		definitions.Routes(nil),
-		definitions.NodeRoutes(nil),
-		dispatch.Routes(nil),
-		drafts.Routes(nil),
-		emergencies.Routes(nil),
-		totals.Routes(nil),
-		rules.Routes(nil),
-		relay.ProvinceRoutes(nil),
-		relay.CentreRoutes(nil),
-		numbering.Routes(nil),
-		reading.Routes(nil),
-		redating.Routes(nil),
-		proposal.Routes(proposal.Config{}),
-		handout.Routes(nil),
-		stafflist.Routes(nil),
-		stafflist.ProvinceRoutes(nil),
-		watch.StepRoutes(nil),
-		progress.Routes(nil),
-		mergers.Routes(nil),
-		lists.Routes(nil),
-		opendata.Routes(nil),
-		opendata.PosterRoutes(nil),
-		signatures.Routes(nil),
-		templates.Routes(nil),
-		addresses.Routes(nil),
-		province.Routes(nil),
-		handback.Routes(nil),
-		websettings.Routes(nil),
-		ways.Routes(nil),
-		allowance.Routes(nil),
-		lookup.Routes(nil),
-		loopstatus.Routes(nil),
-		rollback.Routes(nil),
-		timekeeper.Routes(nil),
-		diagnostics.Routes(nil),
-		accesslog.Routes(nil),
-		notices.Routes(nil),
-		signin.Routes(nil),
-		backups.Routes(nil),
-		lostfiles.Routes(nil),
-		blocklist.Routes(nil),
-		attendance.Routes(nil),
-		refound.Routes(nil),
-		keyholders.Routes(nil),
-		privacy.Routes(nil),
-		residents.Routes(nil),
-		restricted.Routes(nil),
-		protection.Routes(nil),
-		officesheet.Routes(nil),
-		officejoin.Routes(nil),
-		setup.Routes(nil),
-		passwords.Routes(nil),
+// partList lists every part once, with the kinds of node that run it. Parts are constructed and opened in this order,
+// and closed in reverse. [Spec] reads the list of a Daemon that was never opened, so a row must not call anything.
+func (d *Daemon) partList() part.List {
+	const (
+		office, province, centre = route.Office, route.Province, route.Centre
+		hub                      = route.Hub // It belongs to no province, and only stores and orders what it is sent.
+		servers, raft            = route.Servers, route.Servers | hub
+		all, none                = route.Everywhere, route.Nodes(0)
 	)
+	return part.List{
+		// Every node that runs Raft.
+		part.Built(raft, part.Part{Name: "raft", Loops: []loop.Loop{loop.Service("raft", d.watchHub)}}),
+		part.Wired(raft, d.cluster.MemberPart),
+		part.Wired(raft, d.signerPart),
+		part.Wired(raft, d.serverHeartbeatsPart),
+		part.Built(raft, d.scans),
+		part.Wired(raft, d.backupJournalPart),
+		part.Built(raft, passwords.Unavailable{}),
+
+		// A province administers its communes, and the centre its provinces.
+		part.Wired(servers, d.clusterAdminPart),
+		part.Wired(servers, d.accountsPart),
+		part.Built(servers, d.desk),
+		part.Built(servers, d.handback),
+		part.Wired(servers, d.newWebSettings),
+		part.Wired(servers, d.addressServer),
+		part.Wired(servers, d.revoker),
+		part.Built(servers, d.monitoring),
+		part.Wired(servers, d.provinceUpdatesPart),
+		part.Wired(servers, d.newRules),
+		part.Wired(servers, d.roadmapPart),
+
+		// Every node.
+		part.Built(all, part.Part{Name: "sync", Loops: []loop.Loop{loop.Service("sync", d.runSync)}}),
+		part.Wired(all, d.newSignIn),
+		part.Wired(all, d.noticeBoard),
+		part.Wired(all, d.guardPart),
+		part.Wired(all, d.auditPart),
+		part.Built(all, d.rollback),
+		part.Wired(all, d.Timekeeper),
+		part.Wired(all, d.accessLog),
+		part.Wired(all, d.newProtection),
+		part.Wired(all, d.keyHolders),
+		part.Wired(all, d.usbDrivePart),
+		part.Wired(all, d.inviter),
+		part.Wired(all, d.backups),
+		part.Wired(all, d.dailyBackups),
+		part.Wired(all, d.lostFiles),
+		part.Wired(all, d.dataPart),
+		part.Wired(all, d.tokensPart),
+		part.Wired(all, d.newPostgres),
+		part.Wired(all, d.newMaintenance),
+		part.Wired(all, d.erasures),
+		part.Wired(all, d.privacy),
+		part.Wired(all, d.stuckLogsPart),
+		part.Wired(all, d.discoveryPart),
+		part.Wired(all, d.waysService),
+		part.Wired(all, d.remotePagePart),
+		part.Wired(all, d.revokedPart),
+		part.Built(all, d.vault),
+		part.Wired(all, d.newDrafts),
+		part.Wired(all, d.newRegisterLoader),
+		part.Built(all, &loopstatus.Service{Statuses: d.runner.Statuses}),
+		part.Wired(all, d.connectionLogPart),
+		part.Wired(all, d.Diagnostics),
+
+		// An office's machine and its connections.
+		part.Wired(office, d.officeMembersPart),
+		part.Wired(office, d.officeUpdatesPart),
+		part.Wired(office|centre|hub, d.provinceJoiner),
+		part.Wired(office, d.officeAddressesPart),
+		part.Wired(office, d.newAllowance),
+		part.Wired(office, d.redialPart),
+		part.Wired(office, d.fallbackPart),
+		part.Plain(office, lookup.OfficePart).If(d.packHas(slipcode.AddressCollection)),
+		part.Wired(office, d.firstSyncPart),
+		part.Built(office, d.officeSheet),
+		part.Wired(office, d.newPasswords),
+		part.Built(office, d.blocks),
+		part.Built(office, d.attendance),
+		part.Wired(office, d.newRefounding),
+		part.Wired(office, d.checkpoints.HandBackPart),
+
+		// Daily work.
+		part.Wired(office, d.digitPart),
+		part.Wired(office, d.newNumbering),
+		part.Wired(office|province, d.newMergers),
+		part.Wired(office|province, d.newDispatch),
+		part.Wired(office, d.newResidents).If(d.keepsHouseholds),
+		part.Wired(office|province, d.newSignatures),
+		part.Wired(office|servers, d.newTemplates),
+		part.Plain(office, cash.New),
+		part.Wired(office, d.newReading),
+		part.Wired(office, d.newBenefits).If(d.keepsHouseholds),
+		part.Wired(office, d.newScores),
+		part.Wired(office, d.reportsPart),
+		part.Wired(office, d.newDuplicateReview),
+		part.Plain(office, twins.New),
+		part.Wired(office, d.redating),
+		part.Wired(office, d.newBooks),
+		part.Wired(office, d.newHouseholdLists).If(d.keepsHouseholds),
+		part.Wired(office, d.newStaffList),
+		part.Wired(office|province, d.editedHandoutsPart),
+		part.Plain(office, reception.DaysOffPart),
+		part.Wired(office, d.newPosters).If(d.isCommunesOwnOffice),
+		part.Wired(office, d.heartbeats.OfficePart),
+		part.Wired(office, d.officeAsksPart).If(d.packHas(asks.Collection)),
+
+		// A province's work with its communes and citizens.
+		part.Wired(province, d.newPublicSide),
+		part.Wired(province, d.newLookup),
+		part.Wired(province, d.submissionsPart),
+		part.Wired(servers, d.newEmergencies),
+		part.Wired(province, d.newDefinitions),
+		part.Wired(province, d.newProposals),
+		part.Wired(province, d.newHandouts),
+		part.Wired(province, d.newStaffProposals),
+		part.Wired(province, d.newNextSteps),
+		part.Wired(province, d.newBenefitCounts),
+		part.Wired(province, d.newScoreCounts),
+		part.Wired(province, d.openData),
+
+		// Between a province and the centre.
+		part.Wired(province, d.uplinkPart),
+		part.Wired(province, d.newRelay),
+		part.Wired(province, d.newTotals),
+		part.Wired(province, d.newProgress),
+		part.Wired(centre, d.newCentreProgress),
+		part.Wired(centre, d.newCentreRelay),
+
+		// These answer commands with the reason why this kind of node can't run them.
+		part.Wired(office|hub, d.noProvincePart),
+		part.Wired(office, scanstore.Unavailable),
+		part.Wired(hub, updates.Unavailable),
+		part.Wired(office|centre|hub, uplink.Unavailable),
+
+		// The wizard of the first start is only described here. Setup serves it before there is a node.
+		part.Built(none, (*setup.Wizard)(nil)),
+	}
 }
 
-func (d *Daemon) loopStatusPart() part.Part {
-	return (&loopstatus.Service{Statuses: d.runner.Statuses}).Part()
+// packHas returns the condition that the pack has a collection. The Front and the Party committee lack some, because
+// they never join a province.
+func (d *Daemon) packHas(collection string) func() bool {
+	return func() bool {
+		_, known := d.pack.Collection(collection)
+		return known
+	}
+}
+
+func (d *Daemon) keepsHouseholds() bool { return households.InPack(d.pack) }
+
+func (d *Daemon) isCommunesOwnOffice() bool {
+	commune := d.self.Config.Commune
+	return commune != nil && packs.Organisation(commune.Code) == ""
 }

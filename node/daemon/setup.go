@@ -87,7 +87,7 @@ func (s *Setup) Run(ctx context.Context) (*Daemon, error) {
 			ShowCode:     s.wizard.ShowCode,
 			SafeDocument: s.wizard.SafeDocument,
 		},
-		Routes: append(setup.Routes(s.wizard),
+		Routes: append(s.wizard.Routes(),
 			route.Group(route.TagMachine, route.Everywhere, protection.SheetRoute(s.opts.Rand))...),
 	}))
 	defer s.wizard.Close()

@@ -13,9 +13,7 @@ import (
 // accessLog returns the access log. A running node makes it with its parts, and a command when it first needs it.
 func (d *Daemon) accessLog() *accesslog.Log {
 	if d.access == nil {
-		d.access = accesslog.New(accesslog.Config{
-			Store: d.store, Engine: d.engine, Self: d.self, Pack: d.Pack, Now: d.opts.Now, Clock: d.opts.clock,
-		})
+		d.access = accesslog.New(accesslog.Config{Env: d.env(), Store: d.store, Self: d.self})
 	}
 	return d.access
 }

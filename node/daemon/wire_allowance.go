@@ -5,12 +5,11 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/peers/allowance"
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
-func (d *Daemon) allowancePart() part.Part {
+func (d *Daemon) newAllowance() *allowance.Service {
 	zone := d.pack.Zone()
 	d.routing.meter = allowance.Open(allowance.Config{
 		Items: d.engine, Directory: d.self.Directory, Log: d.opts.Log,
@@ -23,10 +22,10 @@ func (d *Daemon) allowancePart() part.Part {
 			d.routing.changed.Notify()
 		},
 	})
-	return (&allowance.Service{
+	return &allowance.Service{
 		Meter: d.routing.meter, Index: d.engine.AttachmentIndex(), Attachments: d.attachments,
 		Scopes: d.self.Config.Scopes, AwaitsUpdate: d.transfer.Awaits, MainIsLow: d.mainIsLow,
-	}).Part()
+	}
 }
 
 // trafficCounter returns what the links report their traffic to, or nil on a server.

@@ -9,7 +9,7 @@ import (
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
-// This file gives package api the services behind the routes that it declares. The lists in parts.go construct them.
+// This file gives package api the services behind the routes that it declares. The list in parts.go constructs them.
 
 func (d *Daemon) apiConfig() api.Config {
 	cfg := api.Config{
@@ -25,7 +25,7 @@ func (d *Daemon) apiConfig() api.Config {
 		Control: api.Control{
 			Secret: d.control.Secret, Officer: d.opts.Importer, Jobs: d.jobs(), Authorize: d.guard.Authorize,
 		},
-		Kind: d.kind(), Now: d.opts.Now, Clock: d.opts.clock, Log: d.opts.Log, Done: d.closing,
+		Kind: d.kind(), Routes: d.routes, Now: d.opts.Now, Clock: d.opts.clock, Log: d.opts.Log, Done: d.closing,
 	}
 	if d.self.Config.Demo {
 		cfg.Lines = d
@@ -36,12 +36,11 @@ func (d *Daemon) apiConfig() api.Config {
 		d.configureOffice(&cfg)
 	}
 	for _, p := range d.parts {
-		cfg.Routes = append(cfg.Routes, p.Routes...)
 		cfg.Findings = append(cfg.Findings, p.Findings...)
 	}
 	rules := cfg.Findings
 	if d.self.Claims.Role == identity.RoleHub { // It counts the communes' copies, but only they are asked.
-		rules = append((&twins.Service{Engine: d.engine, Pack: d.Pack, CountsOnly: true}).Part().Findings, rules...)
+		rules = append((&twins.Service{Env: d.env(), CountsOnly: true}).Part().Findings, rules...)
 	}
 	cfg.Undecided = findings.Undecided(d.engine, d.Pack(), rules)
 	return cfg

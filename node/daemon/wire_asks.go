@@ -10,7 +10,6 @@ import (
 	askspart "github.com/vungxa/vungxa/node/internal/office/asks"
 	rulespart "github.com/vungxa/vungxa/node/internal/office/rules"
 	roadmappart "github.com/vungxa/vungxa/node/internal/server/roadmap"
-	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/roadmap"
 	"github.com/vungxa/vungxa/node/rules"
 )
@@ -21,13 +20,10 @@ func (d *Daemon) openJournal() error {
 }
 
 func (d *Daemon) asksConfig() askspart.Config {
-	return askspart.Config{Engine: d.engine, Pack: d.pack, Now: d.opts.Now, Rand: d.opts.Rand, Log: d.opts.Log}
+	return askspart.Config{Env: d.env(), LoadedPack: d.pack}
 }
 
 func (d *Daemon) officeAsksPart() part.Part {
-	if _, ok := d.pack.Collection(asks.Collection); !ok { // This organisation never joins a province.
-		return part.Part{Name: "asks"}
-	}
 	d.errands = askspart.NewOffice(d.asksConfig(), askspart.Machine{
 		Device: d.self.Claims.Device, Name: d.self.Claims.Name, Version: d.opts.Program, Dir: d.dir,
 		Journal: &d.journal,
@@ -62,11 +58,10 @@ func (d *Daemon) newRuleBook() *rules.Book {
 	return &rules.Book{Pack: d.pack, Engine: d.engine, Now: d.opts.Now}
 }
 
-func (d *Daemon) rulesPart() part.Part {
-	_, communes, _ := places.Members(d.self.Config.Province.Code)
+func (d *Daemon) newRules() rulespart.Server {
 	d.rules = d.newRuleBook()
-	d.rules.Communes, d.rules.SaveIn = communes, d.SaveIn
-	return rulespart.Part(d.rules)
+	d.rules.Communes, d.rules.SaveIn = d.communes(), d.SaveIn
+	return rulespart.Server{Book: d.rules}
 }
 
 // roadmapPart runs the province's roadmap, which sends releases, rules and phases to the communes in waves. It must be

@@ -125,3 +125,5 @@ func errDecisionsNotRestored(dir string, err error) error {
 		"the decisions since the backup couldn't be restored; remove the directory %s and run the same command "+
 			"again: %w", dir, err)
 }
+
+func (d *Daemon) backupJournalPart() part.Part { return d.backupJournal().Part(d.journalServer()) }

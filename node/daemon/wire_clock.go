@@ -42,9 +42,10 @@ func (d *Daemon) keepClock() error {
 // Timekeeper returns the service by which a person confirms or corrects the node's time.
 func (d *Daemon) Timekeeper() *timekeeper.Service {
 	return &timekeeper.Service{
-		Clock: d.opts.clock, IsServer: d.self.Claims.Role == identity.RoleHub, Rights: d.pack.Rights,
-		Audit: d.acts().Note, ConsoleUser: d.atConsole, TellPeers: func() { d.replica.Speak() }, Log: d.opts.Log,
-		SetSystem: d.opts.SetSystemClock, IsDemo: d.self.Config.Demo,
+		Env: d.env(), IsServer: d.self.Claims.Role == identity.RoleHub, Rights: d.pack.Rights,
+		ConsoleUser: d.atConsole,
+		TellPeers:   func() { d.replica.Speak() },
+		SetSystem:   d.opts.SetSystemClock, IsDemo: d.self.Config.Demo,
 	}
 }
 

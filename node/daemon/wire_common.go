@@ -38,9 +38,8 @@ func (d *Daemon) newMaintenance() *maintenance.Service {
 		serverScopes = d.self.Config.Scopes
 	}
 	return maintenance.New(maintenance.Config{
-		Dir: d.dir, Store: d.store, Engine: d.engine, Attachments: d.attachments, ServerScopes: serverScopes,
+		Env: d.env(), Dir: d.dir, Store: d.store, Attachments: d.attachments, ServerScopes: serverScopes,
 		RetentionDays: int(d.self.Config.RetentionDays), ReturnMemory: d.limitsMemory(), Writable: d.writeLater,
-		Now: d.opts.Now, Clock: d.opts.clock, Log: d.opts.Log,
 	})
 }
 
@@ -57,13 +56,14 @@ func (d *Daemon) openHealth() (err error) {
 	}
 	d.onClose(d.health.Flush)
 	d.heartbeats = heartbeat.New(heartbeat.Config{
-		Device: d.self.Claims.Device, Version: d.opts.Program, Dir: d.dir, Engine: d.engine, Store: d.store,
-		Keeper: d.health, LastBackup: d.backups().LastTime, Peers: d.peerStates, Announce: func() { d.replica.Speak() },
+		Env: d.env(), Device: d.self.Claims.Device, Version: d.opts.Program, Dir: d.dir, Store: d.store,
+		Keeper: d.health, LastBackup: d.backups().LastTime, Peers: d.peerStates,
+		Announce:     func() { d.replica.Speak() },
 		LostFiles:    func() (int, error) { return d.lostFiles().Count() },
 		BacksUpDaily: func() (bool, error) { return d.dailyBackups().IsSetUp() },
 		FilesWait:    func() bool { return d.routing.meter.IsLow() },
 		MainLocked:   func() bool { return d.routing.caller.ReportsLocked() },
-		Protected:    d.self.Config.Protected, Now: d.opts.Now, Clock: d.opts.clock, Log: d.opts.Log,
+		Protected:    d.self.Config.Protected,
 	})
 	d.attendance = d.newAttendance()
 	d.monitoring = d.newMonitoring()
@@ -81,18 +81,16 @@ func (d *Daemon) serverHeartbeatsPart() part.Part {
 	})
 }
 
-func (d *Daemon) signInPart() part.Part {
+func (d *Daemon) newSignIn() *signin.Service {
 	d.signIn = signin.New(signin.Config{
-		Self: d.self, Engine: d.engine, Pack: d.Pack, Previous: d.previousAuth, OrLater: d.orLater,
-		Stored:  d.accountsChanged,
-		PageURL: d.linkURL, IsMember: d.cluster.InGroup, Notices: d.noticeBoard(), Acts: d.acts(),
-		ConsoleUser: d.opts.Importer, Now: d.opts.Now, Clock: d.opts.clock, Rand: d.opts.Rand,
+		Env: d.env(), Self: d.self, Previous: d.previousAuth, OrLater: d.orLater, Stored: d.accountsChanged,
+		PageURL: d.linkURL, IsMember: d.cluster.InGroup, Notices: d.noticeBoard(), ConsoleUser: d.opts.Importer,
 		IsMarked: func(device crdt.Device) bool { return d.vault.IsMarked(device) },
 		Shares:   func() bool { return d.officeSheet != nil && d.officeSheet.Shares() },
 		Revoked:  func() error { return d.revocation.Err() },
 		Outdated: func() []string { return d.olderMachines(1) }, // They lack the role for figures.
 	})
-	return d.signIn.Part()
+	return d.signIn
 }
 
 // olderMachines returns the names of an office's other machines whose heartbeats report less than a generation. A
@@ -112,8 +110,8 @@ func (d *Daemon) olderMachines(generation uint64) (names []string) {
 	return names
 }
 
-// numberingPart lets an office's machine number dossiers as soon as it is given a digit, or may renew its own.
-func (d *Daemon) numberingPart() part.Part {
+// digitPart lets an office's machine number dossiers as soon as it is given a digit, or may renew its own.
+func (d *Daemon) digitPart() part.Part {
 	digit := d.digit()
 	return part.Part{Name: "numbering", Loops: []loop.Loop{{
 		Name: "numbers.follow", Every: time.Hour, Changed: []func() <-chan struct{}{d.engine.Changed},
@@ -151,8 +149,8 @@ func (d *Daemon) discoveryPart() part.Part {
 
 func (d *Daemon) stuckLogsPart() part.Part {
 	return stucklogs.Part(stucklogs.Config{
-		Device: d.self.Claims.Device, Scopes: d.self.Config.Scopes, Directory: d.self.Directory, Engine: d.engine,
-		Peers: d.peerStates, PeersChanged: d.Changed, Now: d.opts.Now, Log: d.opts.Log,
+		Env: d.env(), Device: d.self.Claims.Device, Scopes: d.self.Config.Scopes, Directory: d.self.Directory,
+		Peers: d.peerStates, PeersChanged: d.Changed,
 	})
 }
 

@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
 	"github.com/vungxa/vungxa/node/internal/office/definitions/handout"
 	"github.com/vungxa/vungxa/node/internal/office/definitions/proposal"
@@ -48,7 +49,7 @@ func (d *Daemon) addRegisters() error {
 	return err
 }
 
-func (d *Daemon) registerLoaderPart() part.Part {
+func (d *Daemon) newRegisterLoader() *definitions.Loader {
 	d.loader = &definitions.Loader{
 		Store: d.store, Engine: d.engine, Packs: d.packWith, Pack: d.pack, Loaded: d.registers,
 		Reopen: d.reopenWhenIdle, Log: d.opts.Log,
@@ -56,7 +57,7 @@ func (d *Daemon) registerLoaderPart() part.Part {
 	if d.self.Claims.Role != identity.RoleHub {
 		d.loader.Device = d.self.Claims.Device.String()
 	}
-	return d.loader.Part()
+	return d.loader
 }
 
 // How often reopenWhenIdle looks whether requests are under way, and for how long at most.
@@ -83,13 +84,12 @@ func (d *Daemon) reopenWhenIdle(ctx context.Context) error {
 	return d.reload(ctx, func(string) error { return nil })
 }
 
-// definitionsPart lets a province define its own registers and send them to its offices. It must be listed after
+// newDefinitions lets a province define its own registers and send them to its offices. It must be listed after
 // roadmapPart, because registers may go out in waves.
-func (d *Daemon) definitionsPart() part.Part {
-	book := &definitions.Book{
+func (d *Daemon) newDefinitions() *definitions.Book {
+	d.definitions = &definitions.Book{
+		Env: d.env(), Packs: d.packWith, SaveIn: d.SaveIn, CatchUp: d.cluster.CatchUp, Program: d.opts.Program,
 		Describe: func(p *schema.Pack, c *schema.Collection) any { return api.SchemaOf(p, c) },
-		Engine:   d.engine, Scope: d.self.Config.Scopes[0], Packs: d.packWith, SaveIn: d.SaveIn,
-		CatchUp: d.cluster.CatchUp, Program: d.opts.Program, Audit: d.acts(),
 		Communes: func() ([]roadmap.Commune, error) { return roadmappart.Communes(d.monitoring) },
 		MachineName: func(device crdt.Device) string {
 			claims, _ := d.self.Directory.ByDevice(device)
@@ -97,18 +97,23 @@ func (d *Daemon) definitionsPart() part.Part {
 		},
 	}
 	if d.roadmap != nil {
-		d.roadmap.Registers, book.Waves = book, d.roadmap.SendRegister
+		d.roadmap.Registers, d.definitions.Waves = d.definitions, d.roadmap.SendRegister
 	}
-	p := book.Part()
-	p.Routes = append(p.Routes, proposal.Routes(proposal.Config{Check: book.Check, Now: d.opts.Now})...)
-	p.Routes = append(p.Routes, handout.Routes(&handout.Service{
-		Engine: d.engine, Pack: d.Pack, Communes: d.communeIndex, Detail: book.Detail, SaveIn: d.SaveIn,
-		Audit: d.acts(), Now: d.opts.Now,
-	})...)
-	p.Loops = append(p.Loops, handout.KeepEdited(d.engine, d.pack, d.SaveIn))
-	return p
+	return d.definitions
 }
 
-func (d *Daemon) officeHandoutsPart() part.Part {
-	return part.Part{Name: "handouts", Loops: []loop.Loop{handout.KeepEdited(d.engine, d.pack, nil)}}
+func (d *Daemon) newProposals() proposal.Config {
+	return proposal.Config{Check: d.definitions.Check, Now: d.opts.Now}
+}
+
+func (d *Daemon) newHandouts() *handout.Service {
+	return &handout.Service{Env: d.env(), Communes: d.communeIndex, Detail: d.definitions.Detail, SaveIn: d.SaveIn}
+}
+
+func (d *Daemon) editedHandoutsPart() part.Part {
+	saveIn := d.SaveIn
+	if d.kind() == route.Office {
+		saveIn = nil
+	}
+	return part.Part{Name: "handouts", Loops: []loop.Loop{handout.KeepEdited(d.engine, d.pack, saveIn)}}
 }

@@ -172,6 +172,6 @@ func (d *Daemon) knownMachines() (all []diagnostics.MachineFacts, err error) {
 
 // ListOfficers returns the officers of a node that may be running or not.
 func (d *Daemon) ListOfficers(ctx context.Context) ([]signin.ListedOfficer, error) {
-	return signin.New(signin.Config{Self: d.self, Engine: d.engine, Pack: d.Pack, Now: d.opts.Now}).
+	return signin.New(signin.Config{Env: d.env(), Self: d.self}).
 		List(ctx, struct{}{})
 }

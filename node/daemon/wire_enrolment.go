@@ -2,6 +2,7 @@ package daemon
 
 import (
 	"context"
+	"slices"
 	"sync"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -9,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/joining/officejoin"
 	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
+	"github.com/vungxa/vungxa/node/internal/joining/refound"
 	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
 	"github.com/vungxa/vungxa/sync/replica"
 )
@@ -52,14 +54,15 @@ func (d *Daemon) inviter() *officejoin.Inviter {
 	e := &d.enrolment
 	e.inviterOnce.Do(func() {
 		e.inviter = officejoin.NewInviter(officejoin.InviterConfig{
-			Dir: d.dir, Self: d.self, Records: d.engine, Digits: d.numbers, Audit: d.acts().Note,
+			Env: d.env(), Dir: d.dir, Self: d.self, Records: d.engine, Digits: d.numbers,
 			Revoked: func(id crdt.Device) bool { return d.checkpoints.IsRevoked(id) || d.blocks.IsBlocked(id) },
-			Sheet:   d.officeSheet.Current, Credentials: d.credentialsForNewcomer,
-			Network: d.opts.Network, SyncAddress: func() string { return d.host.Addr() }, Reopen: d.reload,
+			Sheet:   d.officeSheet.Current, Credentials: d.credentialsForNewcomer, Network: d.opts.Network,
+			SyncAddress: func() string { return d.host.Addr() },
+			Reopen:      d.reload,
 			Export: func(ctx context.Context, r usbdrive.Request) (api.StickSwapped, error) {
 				return d.usb.Export(ctx, r)
 			},
-			ConsoleUser: d.atConsole(), Now: d.opts.Now, Rand: d.opts.Rand, Log: d.opts.Log,
+			ConsoleUser: d.atConsole(),
 		})
 	})
 	return e.inviter
@@ -70,4 +73,16 @@ func (d *Daemon) firstSyncPart() part.Part {
 	s.Dir, s.Records, s.Log = d.dir, d.engine, d.opts.Log
 	s.Import = func(ctx context.Context, r usbdrive.Request) (api.StickSwapped, error) { return d.usb.Import(ctx, r) }
 	return s.Part()
+}
+
+func (d *Daemon) newRefounding() *refound.Service {
+	return refound.New(refound.Config{
+		Env: d.env(), Dir: d.dir, Self: d.self, Ring: d.ring, IsMarked: d.vault.IsMarked, Reopen: d.reload,
+		OfficeSheet: d.officeSheet.Current, Administrator: d.administrator, Notify: d.noticeBoard().Post,
+		Connected: func(device crdt.Device) bool {
+			return slices.ContainsFunc(d.replica.Peers(), func(p replica.State) bool {
+				return p.Device == device && p.Connected
+			})
+		},
+	})
 }

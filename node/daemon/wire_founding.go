@@ -16,8 +16,8 @@ func foundingConfig(dir string, opts Options) founding.Config {
 	initStore := func(ctx context.Context, self *home.Self, ring *keyring.Ring, password string) error {
 		d := unopened(dir, opts)
 		d.self, d.ring = self, ring
-		openSignIn := func() error { return d.openPart(d.signInPart()) }
-		openProtection := func() error { return d.openPart(d.protectionPart()) } // It gives her password a slot.
+		openSignIn := func() error { return d.openPart(d.newSignIn().Part()) }
+		openProtection := func() error { return d.openPart(d.newProtection().Part()) } // It gives her password a slot.
 		_, err := d.open(d.limitMemory, d.loadPack, d.openStore, d.openAttachments, d.openEngine, openSignIn,
 			openProtection, d.keepClock)
 		if err != nil {

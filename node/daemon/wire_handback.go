@@ -14,8 +14,7 @@ import (
 // makeHandback constructs the service that takes back what offices have kept and this server has lost.
 func (d *Daemon) makeHandback() {
 	cfg := handback.Config{
-		Engine: d.engine, Store: d.store, Scope: d.self.Config.Scopes[0], Pack: d.Pack, Rollback: d.rollback,
-		Members: d.cluster, Desk: d.desk, Audit: d.acts().Note, Now: d.opts.Now,
+		Env: d.env(), Store: d.store, Rollback: d.rollback, Members: d.cluster, Desk: d.desk,
 		IsServer: d.isServer, SaveIn: d.SaveIn,
 		RevokeRivals: func(
 			ctx context.Context, by string, office *province.Invitation, c provincepart.RivalChoice,

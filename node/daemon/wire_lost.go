@@ -22,8 +22,7 @@ func (d *Daemon) openLost() (err error) {
 	}
 	d.revocation.Log = d.opts.Log
 	d.blocks, err = blocklist.Open(blocklist.Config{
-		Self: d.self, Engine: d.engine, Audit: d.acts().Note, Province: d.provinceName, Disconnect: d.disconnect,
-		Now: d.opts.Now,
+		Env: d.env(), Self: d.self, Province: d.provinceName, Disconnect: d.disconnect,
 	})
 	if err == nil {
 		d.self.Directory.ObeyBlocks(d.blocks.IsBlocked)

@@ -44,10 +44,10 @@ func (d *Daemon) makeCluster() {
 	d.self.Directory.ObeyCuts(d.checkpoints.IsRefused)
 	d.self.Directory.ObeyNames(d.checkpoints.IsNamed)
 	d.cluster = memberspart.New(memberspart.Config{
-		Dir: d.dir, Program: d.opts.Program, Self: d.self, Store: d.store, Engine: d.engine,
-		Sealer: home.RaftSealer{Keys: d.ring.Keys()}, Now: d.opts.Now, Clock: d.opts.clock, Log: d.opts.Log,
-		Raft: d.currentHub, Replica: d.currentReplica, Health: d.currentHealth,
-		RevokedAtMS: d.checkpoints.RevokedAtMS, Reopen: d.reload, AddToReport: d.addToMemberReport,
+		Env: d.env(), Dir: d.dir, Program: d.opts.Program, Self: d.self, Store: d.store,
+		Sealer: home.RaftSealer{Keys: d.ring.Keys()}, Raft: d.currentHub, Replica: d.currentReplica,
+		Health: d.currentHealth, RevokedAtMS: d.checkpoints.RevokedAtMS, Reopen: d.reload,
+		AddToReport: d.addToMemberReport,
 		Handlers: map[string]memberspart.Handler{
 			province.TopicSign: func(ctx context.Context, request []byte) ([]byte, error) {
 				return d.signer.Countersign(ctx, request)
@@ -73,7 +73,7 @@ func (d *Daemon) addToMemberReport(report *members.Report) {
 	}
 }
 
-// accountsPart must be called before signInPart.
+// accountsPart must be called before newSignIn.
 func (d *Daemon) accountsPart() part.Part {
 	d.accountsChanged = loop.NewSignal()
 	merge := func(shared map[string][]byte) (map[string][]byte, error) {
@@ -121,3 +121,5 @@ func (d *Daemon) disconnect(c identity.Claims) {
 		d.opts.Log.Warn("a connection to a revoked machine didn't close cleanly", "device", c.Device, "error", err)
 	}
 }
+
+func (d *Daemon) officeMembersPart() part.Part { return d.cluster.OfficePart(addressOf) }

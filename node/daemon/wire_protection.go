@@ -9,10 +9,8 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/auth"
-	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/machine/boxkey"
 	"github.com/vungxa/vungxa/node/internal/machine/protection"
-	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -25,24 +23,24 @@ func (d *Daemon) checklist() []protection.Check {
 	}
 }
 
-// protectionPart turns a node into a protected one, and serves the checklist for real data. List it after signInPart.
-func (d *Daemon) protectionPart() part.Part {
+// newProtection turns a node into a protected one, and serves the checklist for real data. List it after newSignIn.
+func (d *Daemon) newProtection() *protection.Service {
 	cfg := protection.Config{
-		Dir: d.dir, Self: d.self, Key: d.ring.Secret(), Pack: d.pack, Records: d.engine, Changed: d.engine.Changed,
-		Audit: d.acts(), Auth: func() *auth.Auth { return d.signIn.Auth }, Administrator: d.administrator,
-		Convert: d.convertRunning, ConvertError: d.opts.convertError, Checks: d.checklist(), Office: d.officeSheet,
-		Now: d.opts.Now, Rand: d.opts.Rand, Log: d.opts.Log, Collided: d.signIn.Collided,
+		Env: d.env(), Dir: d.dir, Self: d.self, Key: d.ring.Secret(), LoadedPack: d.pack,
+		Changed: d.engine.Changed, AuditLog: d.acts(),
+		Auth:          d.accounts,
+		Administrator: d.administrator, Convert: d.convertRunning, ConvertError: d.opts.convertError,
+		Checks: d.checklist(), Office: d.officeSheet, Collided: d.signIn.Collided,
 	}
 	if d.desk != nil && !d.isCentre() {
-		_, communes, _ := places.Members(d.self.Config.Province.Code)
 		cfg.Province = &protection.Province{
-			Communes: communes, SaveIn: d.SaveIn,
+			Communes: d.communes(), SaveIn: d.SaveIn,
 			Revoked: func(c identity.Claims) bool { return d.checkpoints.RevokedAtMS(c) != 0 },
 			OpenKey: func(passphrase string) (ed25519.PrivateKey, error) { return d.desk.OpenKey("", passphrase) },
 		}
 	}
 	d.protector = protection.New(cfg)
-	return d.protector.Part()
+	return d.protector
 }
 
 // administrator returns the administrator with a handle, or the first one for "".
@@ -137,7 +135,7 @@ func Protect(ctx context.Context, dir string, opts Options, r ProtectRequest, st
 // confirmAdministrator checks or sets the password of the administrator who protects the node. It returns the
 // password's stamp, the digest by which a key slot refers to it.
 func (d *Daemon) confirmAdministrator(ctx context.Context, handle, password string) (stamp string, err error) {
-	if err := d.openPart(d.signInPart()); err != nil {
+	if err := d.openPart(d.newSignIn().Part()); err != nil {
 		return "", err
 	}
 	who, err := d.administrator(ctx, handle)

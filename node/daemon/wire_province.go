@@ -2,13 +2,16 @@ package daemon
 
 import (
 	"context"
+	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
+	"github.com/vungxa/vungxa/node/internal/peers/addresses"
 	"github.com/vungxa/vungxa/node/internal/server/members"
 	"github.com/vungxa/vungxa/node/internal/server/province"
 	"github.com/vungxa/vungxa/node/internal/server/websettings"
+	"github.com/vungxa/vungxa/node/places"
 )
 
 // makeDesk constructs the service by which a province admits its offices, or the centre its provinces.
@@ -17,21 +20,21 @@ func (d *Daemon) makeDesk() (err error) {
 		return nil
 	}
 	d.desk, err = province.NewDesk(province.DeskConfig{
-		Dir: d.dir, Self: d.self, Store: d.store, Engine: d.engine, Cluster: d.cluster, Checkpoints: d.checkpoints,
-		Rollback: d.rollback,
-		Writer:   d.writer, Console: d.atConsole(), Drives: usbdrive.Mounted, Pack: d.Pack, Audit: d.acts().Note,
+		Env: d.env(), Dir: d.dir, Self: d.self, Store: d.store, Cluster: d.cluster, Checkpoints: d.checkpoints,
+		Rollback: d.rollback, Writer: d.writer, Console: d.atConsole(), Drives: usbdrive.Mounted,
 		MemberInvitation: func(id [4]byte) *members.Invitation { return d.admin.Invitation(id) },
 		LastContacts:     func() map[crdt.Device]int64 { return d.health.LastContacts() },
 		Meet:             func(ctx context.Context, proof []byte) error { return d.handback.Meet(ctx, proof) },
 		Forgotten:        func() (map[string]bool, error) { return d.handback.Forgotten() },
 		AcceptTunnel:     d.acceptTunnel,
-		Now:              d.opts.Now, Clock: d.opts.clock, Rand: d.opts.Rand, Log: d.opts.Log,
 	})
 	if err == nil {
 		d.makeHandback()
 	}
 	return err
 }
+
+func (d *Daemon) newWebSettings() *websettings.Service { return d.webSettings(d.reload) }
 
 func (d *Daemon) webSettings(apply func(context.Context, func(dir string) error) error) *websettings.Service {
 	return &websettings.Service{Config: d.self.Config, Audit: d.acts().Note, Console: d.atConsole(), Apply: apply}
@@ -47,8 +50,8 @@ func (d *Daemon) ChangeWebSettings(ctx context.Context, r websettings.WebSetting
 
 func (d *Daemon) signerPart() part.Part {
 	d.signer = province.NewSigner(province.SignerConfig{
-		Self: d.self, Store: d.store, Engine: d.engine, Cluster: d.cluster, Checkpoints: d.checkpoints,
-		Raft: d.currentHub, Now: d.opts.Now, Log: d.opts.Log,
+		Env: d.env(), Self: d.self, Store: d.store, Cluster: d.cluster, Checkpoints: d.checkpoints,
+		Raft: d.currentHub,
 	})
 	return d.signer.Part()
 }
@@ -56,8 +59,23 @@ func (d *Daemon) signerPart() part.Part {
 // revoker returns the service that revokes machines. It must be called after signerPart.
 func (d *Daemon) revoker() *province.Revoker {
 	return &province.Revoker{
-		Self: d.self, Engine: d.engine, Cluster: d.cluster, Checkpoints: d.checkpoints, Signer: d.signer, Desk: d.desk,
-		Audit: d.acts(), Console: d.atConsole(), Replica: d.currentReplica, Health: d.currentHealth,
+		Env: d.env(), Self: d.self, Cluster: d.cluster, Checkpoints: d.checkpoints, Signer: d.signer,
+		Desk: d.desk, AuditLog: d.acts(), Console: d.atConsole(), Replica: d.currentReplica,
+		Health:     d.currentHealth,
 		ReportLost: func(device string) error { return d.monitoring.ReportLost(device, true) },
 	}
+}
+
+// noProvincePart refuses the commands with which a province administers its communes.
+func (d *Daemon) noProvincePart() part.Part {
+	return part.Part{Name: "no province", Jobs: slices.Concat(
+		members.NoAdmin(province.ErrNoProvince).Jobs, province.NoDesk().Jobs, province.NoRevoker(d.provinceName).Jobs,
+		part.RefusedJobs(province.ErrNoProvince, addresses.Job, websettings.Job),
+	)}
+}
+
+// communes returns the communes of a province's server, or the centre's provinces.
+func (d *Daemon) communes() []places.Commune {
+	_, communes, _ := places.Members(d.self.Config.Province.Code)
+	return communes
 }

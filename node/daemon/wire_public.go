@@ -3,13 +3,14 @@ package daemon
 import (
 	"context"
 
-	"github.com/vungxa/vungxa/node/internal/base/loop"
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/ports"
 	"github.com/vungxa/vungxa/node/internal/citizens/lookup"
 	"github.com/vungxa/vungxa/node/internal/citizens/lookup/slipcode"
 	"github.com/vungxa/vungxa/node/internal/citizens/opendata"
 	"github.com/vungxa/vungxa/node/internal/citizens/public"
-	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/places"
+	"github.com/vungxa/vungxa/node/reception"
 )
 
 // This file wires the side of a province that citizens see.
@@ -27,28 +28,52 @@ func (d *Daemon) publicMounts() []public.Mount {
 	return []public.Mount{lookup.Mount(frontPage), openData.Mount()}
 }
 
-func (d *Daemon) publicParts() []part.Part {
-	config := d.self.Config
-	server := &public.Server{
-		Listen: config.Public, Proxies: config.PublicProxies, Mounts: d.publicMounts, Log: d.opts.Log,
+func (d *Daemon) newPublicSide() *public.Server {
+	d.publicSide = &public.Server{
+		Listen: d.self.Config.Public, Proxies: d.self.Config.PublicProxies, Mounts: d.publicMounts, Log: d.opts.Log,
 	}
-	province := &lookup.Province{
-		Records: d.engine, Scope: config.Scopes[0], Joined: d.desk.JoinedCommunes, SaveIn: d.SaveIn,
-		Audit: d.acts().Note, Port: server.Status,
-	}
-	d.handback.AddSource(slipcode.AddressCollection, province)
-	address := province.Part()
-	if config.Demo && ports.Number(config.Public) > 0 { // A demo's port may differ from one start to the next.
-		address.Loops = append(address.Loops, loop.Loop{Name: "lookup.demo", Run: func(ctx context.Context) error {
-			return province.Set(ctx, d.atConsole(), "http://"+config.Public)
-		}})
-	}
-	return []part.Part{server.Part(), address}
+	return d.publicSide
 }
 
-func (d *Daemon) officeLookupPart() part.Part {
-	if _, ok := d.pack.Collection(slipcode.AddressCollection); !ok { // This organisation never joins a province.
-		return part.Part{Name: "lookup"}
+// newLookup must be listed after newPublicSide.
+func (d *Daemon) newLookup() *lookup.Province {
+	p := &lookup.Province{Env: d.env(), Joined: d.desk.JoinedCommunes, SaveIn: d.SaveIn, Port: d.publicSide.Status}
+	if config := d.self.Config; config.Demo && ports.Number(config.Public) > 0 {
+		p.SetDemoAddress = func(ctx context.Context) error { return p.Set(ctx, d.atConsole(), "http://"+config.Public) }
 	}
-	return lookup.OfficePart(d.engine)
+	d.handback.AddSource(slipcode.AddressCollection, p)
+	return p
+}
+
+func (d *Daemon) openDataSource(communes []places.Commune) opendata.Source {
+	return opendata.Source{Engine: d.engine, Pack: d.Pack, Communes: communes, Machines: d.Writers, Now: d.opts.Now}
+}
+
+func (d *Daemon) openData() *opendata.Publisher {
+	province, communes, _ := places.Members(d.self.Config.Province.Code)
+	return opendata.NewPublisher(opendata.Config{
+		Source: d.openDataSource(communes), Province: province, Archive: d.openDataArchive(),
+		SaveIn: d.SaveIn, CatchUp: d.cluster.CatchUp, Audit: d.acts().Note, Served: d.self.Config.Public != "",
+	})
+}
+
+func (d *Daemon) openDataArchive() opendata.Archive {
+	return opendata.Archive{Records: d.engine, Scope: d.self.Config.Scopes[0]}
+}
+
+// openDataLinks returns the public look-up page's link to the open data, or nil if none is published.
+func openDataLinks(site *opendata.Site) []lookup.Link {
+	if !site.IsPublished() {
+		return nil
+	}
+	title := node.Text{VI: "Số liệu của các xã", EN: "The communes' figures (in Vietnamese)"}
+	return []lookup.Link{{Title: title, Address: node.Text{VI: "." + opendata.SitePath}}}
+}
+
+func (d *Daemon) newPosters() *opendata.Posters {
+	commune := d.self.Config.Commune
+	return &opendata.Posters{
+		Source: d.openDataSource([]places.Commune{{Code: commune.Code, Name: commune.Name}}),
+		Desk:   &reception.Desk{Engine: d.engine, Pack: d.Pack, Now: d.opts.Now},
+	}
 }

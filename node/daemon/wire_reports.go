@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/findings"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/people/damages"
+	"github.com/vungxa/vungxa/node/internal/server/emergencies"
 	"github.com/vungxa/vungxa/node/internal/server/totals"
 	"github.com/vungxa/vungxa/node/reports"
 )
@@ -30,8 +31,8 @@ func (d *Daemon) reportsPart() part.Part {
 	return part.Part{Name: "reports", Findings: []findings.Rule{desk.Findings(d.engine)}, Loops: []loop.Loop{recount}}
 }
 
-// totalsPart needs the uplink's part to be constructed first.
-func (d *Daemon) totalsPart() part.Part {
+// newTotals needs the uplink's part to be constructed first.
+func (d *Daemon) newTotals() totals.Service {
 	desk := &reports.Desk{
 		Engine: d.engine, Pack: d.Pack, Now: d.opts.Now, SaveIn: d.SaveIn,
 		Unconfirmed: downlink.Unconfirmed(d.communeRecords()),
@@ -40,5 +41,10 @@ func (d *Daemon) totalsPart() part.Part {
 	t := &reports.Totals{Desk: desk, Province: config.Province.Name, Scope: config.Scopes[0], Uplink: d.uplink.Records}
 	d.uplink.OnSendUrgent(totals.NoticeSender(t, d.engine))
 	d.uplink.OnSendUrgent(t.Send)
-	return part.Part{Name: "totals", Routes: totals.Routes(t)}
+	return totals.Service{Totals: t}
+}
+
+func (d *Daemon) newEmergencies() *emergencies.Service {
+	desk := &reports.Desk{Engine: d.engine, Pack: d.Pack, Now: d.opts.Now, SaveIn: d.SaveIn, Centre: d.isCentre()}
+	return &emergencies.Service{Reports: desk, Revisions: d.engine, Alarms: d.monitoring.Alarms}
 }

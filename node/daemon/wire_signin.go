@@ -22,12 +22,15 @@ import (
 func (d *Daemon) noticeBoard() *notices.Board {
 	if d.notices == nil {
 		d.notices = notices.New(notices.Config{
-			Store: d.store, Engine: d.engine, Scope: d.self.Config.Scopes[0], OrLater: d.orLater, Now: d.opts.Now,
+			Env: d.env(), Store: d.store, OrLater: d.orLater,
 			IsLeader: func(officer string) bool { return d.signIn.IsLeader(officer) },
 		})
 	}
 	return d.notices
 }
+
+// accounts returns a running node's accounts, which exist once the part for signing in is open.
+func (d *Daemon) accounts() *auth.Auth { return d.signIn.Auth }
 
 func (d *Daemon) newGuard(accounts func() *auth.Auth, book *tokens.Book) *cmdguard.Guard {
 	return cmdguard.New(cmdguard.Config{
@@ -54,7 +57,7 @@ func NeedsRecoveryCode(dir string) bool {
 }
 
 func (d *Daemon) guardPart() part.Part {
-	d.guard = d.newGuard(func() *auth.Auth { return d.signIn.Auth }, d.newTokens().Tokens)
+	d.guard = d.newGuard(d.accounts, d.newTokens().Tokens)
 	return d.guard.Part()
 }
 
@@ -65,7 +68,7 @@ func (d *Daemon) announceToken(ctx context.Context, t tokens.Token) error {
 
 // announceBackup tells the leaders of a backup that is asked for on the page.
 func (d *Daemon) announceBackup(ctx context.Context, officer string) error {
-	return d.newGuard(func() *auth.Auth { return d.signIn.Auth }, nil).AnnounceBackup(ctx, officer)
+	return d.newGuard(d.accounts, nil).AnnounceBackup(ctx, officer)
 }
 
 // makerDisabled reports whether the officer who made an API token has left. Only a running node can report true.

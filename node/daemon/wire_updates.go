@@ -9,7 +9,6 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
 	updatespart "github.com/vungxa/vungxa/node/internal/machine/updates"
-	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/updates"
 )
@@ -58,7 +57,7 @@ func (d *Daemon) provinceUpdatesPart() part.Part {
 		SaveIn: d.SaveIn, Joined: d.desk.JoinedCommunes, Now: d.opts.Now,
 		OpenKey: d.desk.OpenKey,
 	}
-	_, cfg.Communes, _ = places.Members(d.self.Config.Province.Code)
+	cfg.Communes = d.communes()
 	if d.cluster.Clustered() {
 		cfg.Cluster = &updatespart.Cluster{
 			Ready: d.cluster.CatchUp,

@@ -21,9 +21,9 @@ const (
 
 func (d *Daemon) uplinkPart() part.Part {
 	d.uplink = uplink.New(uplink.Config{
-		Dir: d.dir, Self: d.self, Engine: d.engine, Pack: d.Pack, Audit: d.acts(), Console: d.atConsole(),
+		Env: d.env(), Dir: d.dir, Self: d.self, AuditLog: d.acts(), Console: d.atConsole(),
 		Open: d.openUplinkNode, Machines: d.Writers, MachinesChanged: d.Changed, DeviceName: d.DeviceName,
-		Contacts: d.contacts, Members: d.cluster, Now: d.opts.Now, Rand: d.opts.Rand,
+		Contacts: d.contacts, Members: d.cluster,
 	})
 	return d.uplink.Part()
 }
@@ -62,7 +62,7 @@ func (n uplinkNode) Connection() uplink.Connection {
 
 func (n uplinkNode) Run(ctx context.Context) error {
 	n.parts = []part.Part{n.newMaintenance().Part(), n.stuckLogsPart(), n.provinceJoiner().Part(), n.erasures().Part()}
-	n.parts = append(n.parts, n.connectionLogPart(), n.cluster.OfficePart(addressOf), n.officeAddressesPart())
+	n.parts = append(n.parts, n.connectionLogPart(), n.officeMembersPart(), n.officeAddressesPart())
 	n.parts = append(n.parts, n.checkpoints.HandBackPart())
 	runner := loop.Runner{Log: n.opts.Log, Now: n.opts.Now, Records: n.engine}
 	return runner.Run(ctx, append(n.loops(), loop.Service("sync", n.replica.Run))...)

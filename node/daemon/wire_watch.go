@@ -12,10 +12,10 @@ import (
 
 func (d *Daemon) newMonitoring() *watchpart.Service {
 	service := watchpart.New(watchpart.Config{
-		Device: d.self.Claims.Device, Directory: d.self.Directory, Engine: d.engine, Pack: d.Pack, Heartbeats: d.health,
+		Env: d.env(), Device: d.self.Claims.Device, Directory: d.self.Directory, Heartbeats: d.health,
 		Store: d.cluster.SharingEngine(), Connected: d.cluster.Connected, AtCentre: d.isCentre(),
-		Attendance: d.attendance.From, DaysOff: d.daysOff,
-		RevokedAtMS: d.checkpoints.RevokedAtMS, RoleNames: roleNames, MajorityLost: d.cluster.MajorityLost,
+		Attendance: d.attendance.From, DaysOff: d.daysOff, RevokedAtMS: d.checkpoints.RevokedAtMS,
+		RoleNames: roleNames, MajorityLost: d.cluster.MajorityLost,
 		Communes: func() ([]province.Standing, error) { return d.desk.List() },
 		ClusterFacts: func(facts *watch.Facts) error {
 			silent, err := d.uplink.Outage()
@@ -26,7 +26,6 @@ func (d *Daemon) newMonitoring() *watchpart.Service {
 			return err
 		},
 		Unusable: d.outdatedMachines().Count,
-		Now:      d.opts.Now, Clock: d.opts.clock, Rand: d.opts.Rand, Log: d.opts.Log,
 	})
 	service.Alarms.PageURL = d.self.Config.PublicURL()
 	return service
@@ -36,9 +35,15 @@ func (d *Daemon) outdatedMachines() *watchpart.Outdated {
 	return &watchpart.Outdated{
 		Asks:      asks.Reader{Records: d.engine, Pack: d.pack, Now: d.opts.Now},
 		Rules:     d.newRuleBook().List,
-		Registers: (&definitions.Book{Engine: d.engine, Program: d.opts.Program}).TooOld,
+		Registers: (&definitions.Book{Env: d.env(), Program: d.opts.Program}).TooOld,
 		Revision: func() uint64 {
 			return memo.Revision(d.engine, asks.Collection, rules.Collection, definitions.Copies, definitions.Reports)
 		},
+	}
+}
+
+func (d *Daemon) newNextSteps() *watchpart.Steps {
+	return &watchpart.Steps{
+		Unfiltered: d.engine, Pack: d.Pack, Monitor: d.monitoring, EachSignIn: d.accessLog().EachSignIn,
 	}
 }

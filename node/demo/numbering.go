@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/office/numbering"
 )
 
@@ -19,8 +20,11 @@ func holdSeries(
 		return err
 	}
 	series := numbering.New(numbering.Config{
-		Engine: box.Engine(), Pack: box.Pack, Scope: scope, Device: device.String(), Rand: rand,
-		Now:      func() time.Time { return now },
+		Env: part.Env{
+			Unfiltered: box.Engine(), Pack: box.Pack, Scope: scope, Rand: rand,
+			Now: func() time.Time { return now },
+		},
+		Device:   device.String(),
 		Machines: func() []numbering.NumberingMachine { return []numbering.NumberingMachine{{Device: device.String()}} },
 	})
 	for _, register := range []string{"documents", "outgoing"} {

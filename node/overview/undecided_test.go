@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node/internal/feature/findings"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/office/twins"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/overview"
@@ -28,7 +29,10 @@ func TestFiguresSayHowManyOfTheirRecordsAreUndecided(t *testing.T) {
 	for _, n := range []*testkit.Node{a, province} {
 		n.Figures().Wait()
 		desk := testkit.Must(overview.Open(n, pack, nil))
-		twice := &twins.Service{Engine: n.Engine, Pack: func() *schema.Pack { return pack }, CountsOnly: n != a}
+		twice := &twins.Service{
+			Env:        part.Env{Unfiltered: n.Engine, Pack: func() *schema.Pack { return pack }},
+			CountsOnly: n != a,
+		}
 		desk.Undecided = findings.Undecided(n.Engine, pack, twice.Part().Findings)
 		undecided := func(figure, period string) int {
 			q := testkit.Must(desk.Query(overview.Question{Period: period}))

@@ -141,14 +141,14 @@ func (s *Service) Part() part.Part {
 		return part.NewJob(name, func(ctx context.Context, _ struct{}) (Diagnosis, error) { return run(ctx), nil })
 	}
 	return part.Part{
-		Name: "diagnostics", Routes: Routes(s),
+		Name: "diagnostics",
 		Jobs: []part.Job{job(StatusJob, s.Status), job(DoctorJob, s.Doctor), part.NewJob(MachinesJob, s.Machines)},
 	}
 }
 
-// Routes returns the feature's routes. s may be nil if they are only described. Any officer may use them, because it is
-// she who has to tell an administrator on the telephone what is wrong. Only a province's viewers of figures may not.
-func Routes(s *Service) []route.Route {
+// Routes returns the feature's routes. Any officer may use them, because it is she who has to tell an administrator on
+// the telephone what is wrong. Only a province's viewers of figures may not.
+func (s *Service) Routes() []route.Route {
 	serve := func(
 		run func(context.Context) Diagnosis,
 	) func(context.Context, route.Caller, *struct{}) (Diagnosis, error) {

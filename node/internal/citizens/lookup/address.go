@@ -30,12 +30,12 @@ const addressKey = "address"
 
 // Province keeps the address of the public side. It is a record, so all members of a province have the same.
 type Province struct {
-	Records fields.Records
-	Scope   crdt.Scope // the province's own
-	Joined  func() ([]places.Commune, error)
-	SaveIn  downlink.SaveIn
-	Audit   func(context.Context, acts.Act) error
-	Port    func() public.PortStatus
+	part.Env
+	Joined func() ([]places.Commune, error)
+	SaveIn downlink.SaveIn
+	Port   func() public.PortStatus
+	// SetDemoAddress is nil except in a demo, whose port may differ from one start to the next.
+	SetDemoAddress func(context.Context) error
 }
 
 // PublicAddressRequest sets the address that slips name.
@@ -59,13 +59,15 @@ type PublicLearner struct {
 
 // Part returns what the address adds to a province. The loop reaches the communes that join later.
 func (p *Province) Part() part.Part {
-	return part.Part{Name: "lookup", Routes: Routes(p), Loops: []loop.Loop{
-		{Name: "lookup.publish", Run: p.Publish, Every: time.Minute, LeaderOnly: true},
-	}}
+	loops := []loop.Loop{{Name: "lookup.publish", Run: p.Publish, Every: time.Minute, LeaderOnly: true}}
+	if p.SetDemoAddress != nil {
+		loops = append(loops, loop.Loop{Name: "lookup.demo", Run: p.SetDemoAddress})
+	}
+	return part.Part{Name: "lookup", Loops: loops}
 }
 
-// Routes returns the feature's routes. p may be nil if they are only described.
-func Routes(p *Province) []route.Route {
+// Routes returns the feature's routes.
+func (p *Province) Routes() []route.Route {
 	return route.Group(route.TagPublic, route.Province,
 		route.New(route.Get("/province/public", schema.Manage, "public-side",
 			"Whether the public side is on, its address, and which communes know that."),
@@ -161,7 +163,7 @@ func (p *Province) Status() (PublicSide, error) {
 }
 
 func (p *Province) records() (map[crdt.Scope]engine.Placed, error) {
-	all, err := addresses.List(p.Records)
+	all, err := addresses.List(p.Unfiltered)
 	byScope := map[crdt.Scope]engine.Placed{}
 	for _, record := range all {
 		byScope[record.Scope] = record
@@ -186,10 +188,10 @@ type OfficeEngine interface {
 }
 
 // OfficePart returns what the address adds to an office.
-func OfficePart(office OfficeEngine) part.Part {
+func OfficePart(env part.Env) part.Part {
 	return part.Part{Name: "lookup", Loops: []loop.Loop{{
 		Name: "lookup.confirm", Watch: []string{slipcode.AddressCollection},
-		Run: func(ctx context.Context) error { return Confirm(ctx, office) },
+		Run: func(ctx context.Context) error { return Confirm(ctx, env.Unfiltered) },
 	}}}
 }
 

@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/internal/feature/findings"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/reception"
 )
@@ -18,7 +19,7 @@ const (
 
 // inboxOf returns a function that lists a machine's questions about days off.
 func (s *scene) inboxOf(n *Node) func() []findings.Finding {
-	rule := reception.DaysOffPart(n.Engine, s.pack, s.Now).Findings[0]
+	rule := reception.DaysOffPart(part.Env{Unfiltered: n.Engine, Pack: s.pack, Now: s.Now}).Findings[0]
 	return func() []findings.Finding { return Must(rule(s.t.Context())) }
 }
 

@@ -21,6 +21,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/citizens/lookup/slipcode"
 	"github.com/vungxa/vungxa/node/internal/citizens/public"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/office/mergers"
 	. "github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/overview"
@@ -51,9 +52,12 @@ func newScene(t *testing.T) *scene {
 	s := &scene{World: NewWorld(t), t: t, random: rand.NewChaCha8([32]byte{7})}
 	s.hub, s.box = s.Province(commune, neighbour), s.Box(commune)
 	s.province = &Province{
-		Records: s.hub, Scope: ProvinceScope, SaveIn: s.hub.SaveIn,
+		Env: part.Env{
+			Unfiltered: s.hub.Engine, Scope: ProvinceScope,
+			Audit: func(context.Context, acts.Act) error { return nil },
+		},
+		SaveIn: s.hub.SaveIn,
 		Joined: func() ([]places.Commune, error) { return []places.Commune{{Code: commune}}, nil },
-		Audit:  func(context.Context, acts.Act) error { return nil },
 		Port:   func() public.PortStatus { return public.PortStatus{} },
 	}
 	s.finder = &Finder{
@@ -280,7 +284,9 @@ func TestAMergedCommunesDossierIsFoundUnderTheNewName(t *testing.T) {
 	s.wantPage(code, http.StatusOK, "UBND xã Bảo Lâm")
 	_, communes, _ := places.Members("04")
 	Must(mergers.New(mergers.Config{
-		Engine: s.hub.Engine, Pack: s.pack, Now: s.Now, Audit: &acts.Log{Engine: s.hub.Engine},
+		Env: part.Env{
+			Unfiltered: s.hub.Engine, Pack: s.pack, Now: s.Now, Audit: (&acts.Log{Engine: s.hub.Engine}).Note,
+		},
 		Province: &mergers.Province{Scope: ProvinceScope, Communes: communes, SaveIn: s.hub.SaveIn},
 	}).Add(t.Context(), "admin", mergers.MergerDraft{
 		From: Start.AddDate(0, 0, -1).Format(time.DateOnly), Merged: []string{commune}, Into: neighbour,

@@ -3,7 +3,6 @@ package opendata
 import (
 	"context"
 
-	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -23,11 +22,8 @@ type idInput struct {
 	ID string `path:"id" maxLength:"64"`
 }
 
-// Part returns what open data adds to a province.
-func (p *Publisher) Part() part.Part { return part.Part{Name: "open data", Routes: Routes(p)} }
-
-// Routes returns a province's routes. p may be nil if they are only described.
-func Routes(p *Publisher) []route.Route {
+// Routes returns a province's routes.
+func (p *Publisher) Routes() []route.Route {
 	return route.Group(route.TagPublic, route.Province,
 		route.New(route.Get("/open-data", schema.Manage, "open-data",
 			"What a province can publish as open data, and what it has published."),
@@ -55,11 +51,8 @@ func Routes(p *Publisher) []route.Route {
 	)
 }
 
-// Part returns what the notice board adds to an office.
-func (p *Posters) Part() part.Part { return part.Part{Name: "posters", Routes: PosterRoutes(p)} }
-
-// PosterRoutes returns an office's routes. p may be nil if they are only described.
-func PosterRoutes(p *Posters) []route.Route {
+// Routes returns an office's routes.
+func (p *Posters) Routes() []route.Route {
 	return route.Group(route.TagPublic, route.Office,
 		route.New(route.Get("/posters", schema.Figures, "posters",
 			"The figures and procedures that an office is offered for its notice board."),

@@ -59,16 +59,14 @@ type Notice struct {
 
 // Config is what a Board works with.
 type Config struct {
+	// Unfiltered is nil if a command has opened only the store. Notices then wait for the node's next start.
+	// Only those of Scope are read: a province also holds its communes' notices, which aren't for its officers.
+	part.Env
 	Store *store.Store
-	// Engine is nil if a command has opened only the store. Notices then wait for the node's next start.
-	Engine *engine.Engine
-	// Scope is the office's own. A province also holds its communes' notices, which aren't for its officers.
-	Scope crdt.Scope
 	// IsLeader reports whether the officer with a handle is a leader now.
 	IsLeader func(officer string) bool
 	// OrLater makes a write now, or once a full disk has room again.
 	OrLater func(write func() error) error
-	Now     func() time.Time
 }
 
 // Board posts and lists an office's notices.
@@ -90,14 +88,14 @@ func Leads(pack *schema.Pack, roles []string) bool {
 
 // Part returns what notices add to a node.
 func (b *Board) Part() part.Part {
-	return part.Part{Name: "notices", Routes: Routes(b), Open: func() error { return b.cfg.OrLater(b.postQueued) }}
+	return part.Part{Name: "notices", Open: func() error { return b.cfg.OrLater(b.postQueued) }}
 }
 
 // Post stores a notice. Call it before the event that it reports, so that nothing happens untold.
 func (b *Board) Post(ctx context.Context, n Notice) error {
 	now := b.cfg.Now()
 	n.AtMS = now.UnixMilli()
-	if b.cfg.Engine != nil {
+	if b.cfg.Unfiltered != nil {
 		return b.save(ctx, n)
 	}
 	return b.putLocal(kindQueued, now.UTC().Format(time.RFC3339Nano), n)
@@ -114,7 +112,7 @@ func (n Notice) Values() map[string]any {
 }
 
 func (b *Board) save(ctx context.Context, n Notice) error {
-	ids, err := b.cfg.Engine.Save(ctx, engine.Save{
+	ids, err := b.cfg.Unfiltered.Save(ctx, engine.Save{
 		Officer: "vungxa", Class: crdt.ClassRecords, Keeper: Collection,
 		Changes: []engine.Change{{Collection: Collection, Values: n.Values()}},
 	})
@@ -160,7 +158,7 @@ func (b *Board) Unread(officer string) ([]UnreadNotice, error) {
 		return nil, err
 	}
 	unread, leads := []UnreadNotice{}, b.cfg.IsLeader(officer)
-	err = b.cfg.Engine.EachPlaced(Collection, func(p engine.Placed) error {
+	err = b.cfg.Unfiltered.EachPlaced(Collection, func(p engine.Placed) error {
 		named := fields.List(fieldOfficers).Get(p.Values)
 		isHers := slices.Contains(named, officer) || leads && p.Values[fieldLeaders] == true
 		if p.Scope == b.cfg.Scope && isHers && !slices.Contains(read, p.ID.String()) {
@@ -204,7 +202,7 @@ func (b *Board) ForgetRead(officer string) error {
 }
 
 func (b *Board) readBy(officer string) (ids []string, err error) {
-	value, err := b.cfg.Engine.Local(kindRead, officer)
+	value, err := b.cfg.Unfiltered.Local(kindRead, officer)
 	if err == nil && value != nil {
 		err = json.Unmarshal(value, &ids)
 	}
@@ -229,8 +227,8 @@ type ReadNotices struct {
 	IDs []string `json:"ids" nullable:"false"`
 }
 
-// Routes returns the feature's routes. b may be nil if they are only described.
-func Routes(b *Board) []route.Route {
+// Routes returns the feature's routes.
+func (b *Board) Routes() []route.Route {
 	list := func(_ context.Context, caller route.Caller, _ *struct{}) (UnreadNotices, error) {
 		unread, err := b.Unread(caller.Officer.ID)
 		return UnreadNotices{unread}, err

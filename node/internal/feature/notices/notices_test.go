@@ -6,13 +6,14 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 func boardOf(w *testkit.World, n *testkit.Node, scope crdt.Scope) *Board {
 	return New(Config{
-		Store: n.Store, Engine: n.Engine, Scope: scope, Now: w.Now,
+		Env: part.Env{Unfiltered: n.Engine, Scope: scope, Now: w.Now}, Store: n.Store,
 		IsLeader: func(officer string) bool { return officer == "chairman" },
 		OrLater:  func(write func() error) error { return write() },
 	})
@@ -73,7 +74,7 @@ func TestNobodyIsToldOfHerOwnActWhereSheDidIt(t *testing.T) {
 func TestANoticeFromACommandAtRestIsPostedOnceAtTheNextStart(t *testing.T) {
 	w := testkit.NewWorld(t)
 	n := w.Box("00001")
-	atRest, postedMS := New(Config{Store: n.Store, Now: w.Now}), w.Now().UnixMilli()
+	atRest, postedMS := New(Config{Env: part.Env{Now: w.Now}, Store: n.Store}), w.Now().UnixMilli()
 	testkit.Check(t, atRest.Post(t.Context(), Notice{Text: node.Text{VI: "dump"}, Leaders: true}))
 	w.Advance(time.Hour)
 	board := boardOf(w, n, "c/00001")

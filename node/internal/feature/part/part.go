@@ -1,8 +1,8 @@
 // Package part defines how a feature plugs into a node.
 //
-// A feature is one package. Its constructor takes a Config with exactly what the feature needs, never the daemon, and
-// the feature's Part method declares what it brings. The file parts.go in package daemon lists the parts of an office,
-// of a province and of the centre, so a feature doesn't have to ask which kind of node it runs on.
+// A feature is one package. Its service gets an [Env] and whatever else it needs as fields, never the daemon, and
+// declares what it brings with the methods Routes and Part. The [List] in package daemon's parts.go names each service
+// once, with the kinds of node that run it, so a feature doesn't have to ask which kind of node it runs on.
 //
 // A feature doesn't import package api. It declares its routes with package route. The daemon connects the older
 // features, whose routes package api serves from the released fields of its Config, in the file wire_api.go.
@@ -28,12 +28,10 @@ import (
 	"github.com/vungxa/vungxa/sync/hub"
 )
 
-// Part is what one feature adds to a node. All fields but Name are optional.
+// Part is what one feature adds to a node besides its routes. All fields but Name are optional.
 type Part struct {
 	Name string
 
-	// Routes are the HTTP routes that the feature declares itself.
-	Routes []route.Route
 	// Jobs are what the command line can ask the running node to do.
 	Jobs []Job
 	// Loops run in the background while the node runs.
@@ -48,6 +46,9 @@ type Part struct {
 	// Close releases that. It is called only if Open is nil or has succeeded.
 	Close func() error
 }
+
+// Part returns p, so that a part without routes needs no service to be listed.
+func (p Part) Part() Part { return p }
 
 // Item describes one kind of shared item. A member stops at an item of a kind that it doesn't know, so a release may
 // write a new kind only once all members run that release.

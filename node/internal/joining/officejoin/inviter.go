@@ -3,12 +3,9 @@ package officejoin
 import (
 	"cmp"
 	"context"
-	"io"
-	"log/slog"
 	"net"
 	"strconv"
 	"sync"
-	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/acts"
@@ -27,11 +24,11 @@ import (
 
 // InviterConfig is what an Inviter needs.
 type InviterConfig struct {
+	part.Env
 	Dir     string // the data directory
 	Self    *home.Self
 	Records Records
 	Digits  Digits
-	Audit   func(context.Context, acts.Act) error
 	Revoked func(crdt.Device) bool
 	// Sheet returns the key of the office's sheet and its day, if the office shares its access. It may be nil.
 	Sheet func() (key keyring.OfficeKey, day string, ok bool)
@@ -47,9 +44,6 @@ type InviterConfig struct {
 	Export func(context.Context, usbdrive.Request) (payload.StickSwapped, error)
 
 	ConsoleUser string // who invites from the command line, for the audit log
-	Now         func() time.Time
-	Rand        io.Reader
-	Log         *slog.Logger
 }
 
 // Records is what this package needs of the engine.
@@ -94,7 +88,7 @@ type WordsRequest struct {
 // Part returns what inviting adds to a node. On a machine without an office's key, its routes and jobs say so.
 func (v *Inviter) Part() part.Part {
 	return part.Part{
-		Name: "officejoin.invite", Routes: Routes(v),
+		Name: "officejoin.invite",
 		Jobs: []part.Job{
 			part.NewStreamingJob("invite", v.inviteFromConsole),
 			part.NewJob("invite-words", func(_ context.Context, r WordsRequest) (struct{}, error) {

@@ -21,6 +21,7 @@ import (
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/base/ports"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/joining/founding"
 	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
@@ -73,13 +74,13 @@ func newInviter(t *testing.T) (*Inviter, *memoryStore) {
 	self, store := testkit.SelfIn(dir), &memoryStore{entries: 7, digits: map[string]int{"first": 1, "third": 3}}
 	self.Config.Sync = syncPort.Addr().String()
 	v := NewInviter(InviterConfig{
-		Dir: dir, Self: self, Records: store, Digits: store, Audit: store.audit,
+		Env: part.Env{Audit: store.audit, Now: time.Now, Rand: rand.Reader, Log: quiet},
+		Dir: dir, Self: self, Records: store, Digits: store,
 		Revoked: func(crdt.Device) bool { return false },
 		Network: testkit.Loopback(), SyncAddress: syncPort.Addr().String,
 		Export: func(context.Context, usbdrive.Request) (payload.StickSwapped, error) {
 			return payload.StickSwapped{}, nil
 		},
-		Now: time.Now, Rand: rand.Reader, Log: quiet,
 	})
 	t.Cleanup(v.Uninvite)
 	return v, store

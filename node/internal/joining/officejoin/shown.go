@@ -23,8 +23,8 @@ type NewMachine struct {
 	Machine string `json:"machine" maxLength:"64" doc:"What people will call it; never a person's name."`
 }
 
-// Routes returns the inviter's routes that package api doesn't have. v may be nil if they are only described.
-func Routes(v *Inviter) []route.Route {
+// Routes returns the inviter's routes that package api doesn't have.
+func (v *Inviter) Routes() []route.Route {
 	return route.Group(route.TagJoining, route.Everywhere,
 		route.New(route.Post("/office/invitation/code", schema.Manage, "add-machine",
 			"Add the machine that shows a code, as soon as it calls. While the state is opening, ask again."),

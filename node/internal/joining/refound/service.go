@@ -2,10 +2,8 @@ package refound
 
 import (
 	"context"
-	"io"
 	"slices"
 	"sync"
-	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
@@ -26,6 +24,7 @@ import (
 
 // Config is what a Service needs.
 type Config struct {
+	part.Env
 	Dir  string
 	Self *home.Self
 	Ring *keyring.Ring
@@ -39,10 +38,7 @@ type Config struct {
 	Administrator func(ctx context.Context, handle string) (auth.Officer, error)
 	// Reopen has the node close, calls change, and opens the node again.
 	Reopen func(ctx context.Context, change func(dir string) error) error
-	Audit  func(context.Context, acts.Act) error
 	Notify func(context.Context, notices.Notice) error
-	Now    func() time.Time
-	Rand   io.Reader
 }
 
 // Service lets an administrator found a new office on this PC.
@@ -59,13 +55,13 @@ func New(cfg Config) *Service { return &Service{cfg: cfg} }
 // Part returns what refounding adds to an office's machine.
 func (s *Service) Part() part.Part {
 	return part.Part{
-		Name: "refounding", Routes: Routes(s),
+		Name:  "refounding",
 		Loops: []loop.Loop{{Name: "refounding.announce", Run: s.announceUnlocking}},
 	}
 }
 
-// Routes returns the feature's routes. s may be nil if they are only described.
-func Routes(s *Service) []route.Route {
+// Routes returns the feature's routes.
+func (s *Service) Routes() []route.Route {
 	refound := route.Post("/office/refounding", schema.Manage, "refound-office",
 		"Found a new office on this PC, with its records, after the main machine was lost. It can't be undone.")
 	refound.Local = true

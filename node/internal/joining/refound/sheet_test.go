@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/machine/protection"
@@ -44,12 +45,16 @@ func newStranded(t *testing.T) *stranded {
 	testkit.Check(t, ring.Swap(slot, "2026-03-01", func(keyring.Slot) bool { return true }))
 	self.Config.Protected = true
 	s.Service = New(Config{
-		Dir: pc.dir, Self: self, Ring: ring, Now: func() time.Time { return testkit.Start }, Rand: rand.Reader,
+		Env: part.Env{
+			Now:   func() time.Time { return testkit.Start },
+			Rand:  rand.Reader,
+			Audit: func(context.Context, acts.Act) error { return nil },
+		},
+		Dir: pc.dir, Self: self, Ring: ring,
 		Connected:   func(device crdt.Device) bool { return s.connected[device] },
 		IsMarked:    func(device crdt.Device) bool { return s.marked[device] },
 		OfficeSheet: func() (keyring.OfficeKey, string, bool) { return key, "2026-03-01", true },
 		Reopen:      func(_ context.Context, change func(string) error) error { return change(pc.dir) },
-		Audit:       func(context.Context, acts.Act) error { return nil },
 		Administrator: func(_ context.Context, handle string) (auth.Officer, error) {
 			if handle != "" {
 				return auth.Officer{}, node.Errorf(node.NotFound, "", "no such officer")

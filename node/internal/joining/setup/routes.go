@@ -11,8 +11,8 @@ import (
 	"github.com/vungxa/vungxa/node/places"
 )
 
-// Routes returns the wizard's routes that package api doesn't declare. w may be nil if they are only described.
-func Routes(w *Wizard) []route.Route {
+// Routes returns the wizard's routes that package api doesn't declare.
+func (w *Wizard) Routes() []route.Route {
 	return route.Group(route.TagJoining, route.Everywhere,
 		route.New(route.Setup(http.MethodGet, "/setup/draft", "setup-draft",
 			"What has been entered into the wizard so far."), w.loadDraft),

@@ -23,14 +23,11 @@ import (
 	"sync"
 	"time"
 
-	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/access"
-	"github.com/vungxa/vungxa/node/internal/base/clock"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/base/readonly"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
-	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
 )
 
@@ -44,12 +41,9 @@ const (
 
 // Config is what the access log needs. A command that only adds events may leave out Engine and Pack.
 type Config struct {
-	Store  *store.Store
-	Engine *engine.Engine
-	Self   *home.Self
-	Pack   func() *schema.Pack
-	Now    func() time.Time
-	Clock  *clock.Clock // if it is nil, Now is taken as true
+	part.Env
+	Store *store.Store
+	Self  *home.Self
 }
 
 // Log is one machine's access log. Its methods may be called from several goroutines.
@@ -80,9 +74,8 @@ func (l *Log) Part() part.Part {
 		return readonly.Ignore(errors.Join(l.SendDigest(ctx), l.Expire()))
 	}
 	return part.Part{
-		Name:   "access log",
-		Routes: Routes(l),
-		Jobs:   []part.Job{part.NewStreamingJob("audit-access", l.Print)},
+		Name: "access log",
+		Jobs: []part.Job{part.NewStreamingJob("audit-access", l.Print)},
 		Loops: []loop.Loop{
 			{Name: "access.flush", Delay: flushEvery, Every: flushEvery, InStep: true, Wake: l.wake, Run: flush},
 			{Name: "access.tend", Delay: time.Minute, Every: 15 * time.Minute, Run: tend},

@@ -16,6 +16,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/access"
 	"github.com/vungxa/vungxa/node/internal/base/clock/clocktest"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
@@ -39,8 +40,12 @@ func newMachine(t *testing.T, a *testkit.Authority, name string, role identity.R
 	self := a.Certify(name, role, scopes...)
 	m := &machine{t: t, engine: testkit.EngineOf(t, self), now: testkit.Now()}
 	m.Log = New(Config{
-		Store: m.engine.Store, Engine: m.engine.Engine, Self: self,
-		Pack: func() *schema.Pack { return testkit.Pack(t) }, Now: func() time.Time { return m.now },
+		Env: part.Env{
+			Unfiltered: m.engine.Engine,
+			Pack:       func() *schema.Pack { return testkit.Pack(t) },
+			Now:        func() time.Time { return m.now },
+		},
+		Store: m.engine.Store, Self: self,
 	})
 	return m
 }

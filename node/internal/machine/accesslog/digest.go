@@ -49,7 +49,7 @@ func (l *Log) SendDigest(ctx context.Context) error {
 			covered = last
 		}
 		values[fieldEnd] = fmt.Sprintf("%d %.*s", covered.Line, quotedHashLen, covered.Hash)
-		_, err := l.cfg.Engine.Save(ctx, engine.Save{
+		_, err := l.cfg.Unfiltered.Save(ctx, engine.Save{
 			Officer: "vungxa", Class: crdt.ClassBulk, Keeper: access.Keeper,
 			Changes: []engine.Change{{Collection: access.Digests, Values: values}},
 		})
@@ -176,7 +176,7 @@ func decodeDigest(values map[string]any) (events []access.Event) {
 func (l *Log) eachDigest(
 	ctx context.Context, scope crdt.Scope, fromMS, toMS int64, visit func(*engine.View) bool,
 ) error {
-	if err := l.cfg.Engine.AwaitIndex(ctx); err != nil {
+	if err := l.cfg.Unfiltered.AwaitIndex(ctx); err != nil {
 		return err
 	}
 	query := engine.Query{
@@ -186,7 +186,7 @@ func (l *Log) eachDigest(
 		},
 	}
 	for {
-		page, err := l.cfg.Engine.Search(ctx, query)
+		page, err := l.cfg.Unfiltered.Search(ctx, query)
 		if err != nil {
 			return err
 		}
@@ -222,7 +222,7 @@ func (l *Log) quotedEnds(ctx context.Context) (map[uint64]string, error) {
 	err := l.eachDigest(ctx, l.cfg.Self.Config.Scopes[0], since, now.AddDate(100, 0, 0).UnixMilli(),
 		func(digest *engine.View) bool {
 			origin := digest.Origin
-			own := origin.Device == l.cfg.Self.Claims.Device && origin.Incarnation == l.cfg.Engine.Incarnation()
+			own := origin.Device == l.cfg.Self.Claims.Device && origin.Incarnation == l.cfg.Unfiltered.Incarnation()
 			number, hash, _ := strings.Cut(fields.Text(fieldEnd).Get(digest.Values), " ")
 			if line, err := strconv.ParseUint(number, 10, 64); own && err == nil {
 				quoted[line] = hash

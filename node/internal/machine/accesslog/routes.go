@@ -21,8 +21,8 @@ import (
 // maxLines is how many lines one answer holds.
 const maxLines = 500
 
-// Routes returns the access log's routes. l may be nil if they are only described.
-func Routes(l *Log) []route.Route {
+// Routes returns the access log's routes.
+func (l *Log) Routes() []route.Route {
 	return route.Group(route.TagPrivacy, route.Everywhere,
 		route.New(route.Get("/access", route.Anyone, "access-log",
 			"The access log, the newest first. For leaders and administrators."), l.list),

@@ -4,16 +4,12 @@ import (
 	"context"
 
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
-	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// Part returns what attendance adds to an office's machine.
-func (s *Service) Part() part.Part { return part.Part{Name: "attendance", Routes: Routes(s)} }
-
-// Routes returns the feature's routes. s may be nil if they are only described.
-func Routes(s *Service) []route.Route {
+// Routes returns the feature's routes.
+func (s *Service) Routes() []route.Route {
 	return route.Group(route.TagMachine, route.Office,
 		route.New(route.Get("/office/attendance", schema.Manage, "machine-attendance",
 			"The office's machines: which have been unheard for too long, and which aren't in use."), s.list),

@@ -15,8 +15,8 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// Routes returns the routes of daily backups. s may be nil if they are only described.
-func Routes(s *Scheduler) []route.Route {
+// Routes returns the routes of daily backups.
+func (s *Scheduler) Routes() []route.Route {
 	const daily = "/office/backup/daily"
 	return route.Group(route.TagMachine, route.Everywhere,
 		route.New(route.Get("/office/backup/age", route.Anyone, "backup-age",

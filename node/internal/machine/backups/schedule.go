@@ -112,9 +112,8 @@ func (s *Scheduler) Part() part.Part {
 		delay = 0
 	}
 	return part.Part{
-		Name:   "daily backups",
-		Routes: Routes(s),
-		Jobs:   []part.Job{part.NewJob(JobDaily, s.Configure), part.NewJob(JobStopDaily, s.Configure)},
+		Name: "daily backups",
+		Jobs: []part.Job{part.NewJob(JobDaily, s.Configure), part.NewJob(JobStopDaily, s.Configure)},
 		Loops: []loop.Loop{
 			{Name: "backups.daily", Delay: delay, Every: time.Minute, Wake: s.wake, Run: s.RunDue},
 			{Name: "backups.compare", Run: s.compareAll},

@@ -6,14 +6,11 @@ package heartbeat
 
 import (
 	"context"
-	"log/slog"
 	"sync"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/health"
-	"github.com/vungxa/vungxa/node/internal/base/clock"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/store"
@@ -27,12 +24,12 @@ const (
 
 // Config is what heartbeats are made from.
 type Config struct {
+	part.Env
 	Device  crdt.Device
 	Version string // of the program
 	Dir     string // the data directory, which has the key file
 	// Protected is set on a protected machine.
 	Protected bool
-	Engine    *engine.Engine
 	Store     *store.Store
 	Keeper    *health.Keeper
 	// LastBackup returns when the newest backup was made, or false if there is none.
@@ -48,9 +45,6 @@ type Config struct {
 	BacksUpDaily func() (bool, error)
 	// Announce tells the open sync sessions that there is a new heartbeat.
 	Announce func()
-	Now      func() time.Time
-	Clock    *clock.Clock // if it is nil, Now is taken as true
-	Log      *slog.Logger
 }
 
 // Sender sends one machine's heartbeats.

@@ -8,6 +8,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/health"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/machine/heartbeat"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store"
@@ -24,7 +25,8 @@ func TestSendNowAnnouncesABackupWithinTheHour(t *testing.T) {
 	}))
 	hasBackup, announced := false, 0
 	sender := heartbeat.New(heartbeat.Config{
-		Device: self.Claims.Device, Dir: t.TempDir(), Engine: e.Engine, Store: e.Store, Keeper: keeper, Now: testkit.Now,
+		Env: part.Env{Unfiltered: e.Engine, Now: testkit.Now}, Device: self.Claims.Device, Dir: t.TempDir(),
+		Store: e.Store, Keeper: keeper,
 		LastBackup: func() (time.Time, bool) { return testkit.Now(), hasBackup },
 		Peers:      func() []replica.State { return nil },
 		Announce:   func() { announced++ },
@@ -53,11 +55,12 @@ func TestADamagedMachineRepeatsWhatItCannotMeasure(t *testing.T) {
 			Now: testkit.Now, Log: testkit.Log,
 		}))
 		sender := heartbeat.New(heartbeat.Config{
-			Device: self.Claims.Device, Dir: t.TempDir(), Engine: e.Engine, Store: e.Store, Keeper: keeper,
+			Env: part.Env{Unfiltered: e.Engine, Now: testkit.Now}, Device: self.Claims.Device, Dir: t.TempDir(),
+			Store: e.Store, Keeper: keeper,
 			LastBackup: func() (time.Time, bool) { return time.Time{}, false },
 			Peers:      func() []replica.State { return nil },
 			LostFiles:  func() (int, error) { return 2, unreadable },
-			Announce:   func() {}, Now: testkit.Now,
+			Announce:   func() {},
 		})
 		testkit.Check(t, sender.OfficePart().Loops[0].Run(t.Context()))
 		beat := keeper.Last()

@@ -60,7 +60,7 @@ func (s *Sender) Measure() (fleet.Beat, error) {
 			beat.DailyBackup = 1
 		}
 	}
-	waiting, err := s.cfg.Engine.Waiting(maxConflicts)
+	waiting, err := s.cfg.Unfiltered.Waiting(maxConflicts)
 	if err != nil {
 		return beat, err
 	}
@@ -78,7 +78,7 @@ func (s *Sender) Measure() (fleet.Beat, error) {
 
 // measureSaves counts this machine's saves, and those of them that haven't reached the province.
 func (s *Sender) measureSaves(beat *fleet.Beat, now time.Time) error {
-	unsent, oldestMS, err := s.cfg.Engine.Unsent()
+	unsent, oldestMS, err := s.cfg.Unfiltered.Unsent()
 	if err != nil {
 		return err
 	}
@@ -92,11 +92,11 @@ func (s *Sender) measureSaves(beat *fleet.Beat, now time.Time) error {
 	// The province can bound its figures if each unsent save changes a single record. While a log is refused, the two
 	// sides may not count the same saves, so nothing is promised.
 	if beat.Unsent > 0 && beat.Refused == 0 {
-		if single, err := s.cfg.Engine.UnsentAreSingle(); err == nil && single {
+		if single, err := s.cfg.Unfiltered.UnsentAreSingle(); err == nil && single {
 			beat.Single = 1
 		}
 	}
-	devices, err := s.cfg.Engine.Devices()
+	devices, err := s.cfg.Unfiltered.Devices()
 	for _, device := range devices {
 		if device.Device == s.cfg.Device {
 			beat.Saves = device.Entries

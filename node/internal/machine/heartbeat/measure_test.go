@@ -6,6 +6,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/machine/heartbeat"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/sync/fleet"
@@ -23,11 +24,13 @@ func TestHeartbeatTellsOfUnsentSavesAndTheBackupsAge(t *testing.T) {
 	testkit.Check(t, err)
 	var peers []replica.State
 	sender := heartbeat.New(heartbeat.Config{
-		Device: self.Claims.Device, Version: "1.2.0", Dir: t.TempDir(), Engine: e.Engine, Store: e.Store,
-		LastBackup: func() (time.Time, bool) { return testkit.Now().AddDate(0, 0, -3), true },
-		Peers:      func() []replica.State { return peers },
-		Now:        func() time.Time { return testkit.Now().Add(90*time.Minute + time.Second) },
-
+		Env: part.Env{
+			Unfiltered: e.Engine,
+			Now:        func() time.Time { return testkit.Now().Add(90*time.Minute + time.Second) },
+		},
+		Device: self.Claims.Device, Version: "1.2.0", Dir: t.TempDir(), Store: e.Store,
+		LastBackup:   func() (time.Time, bool) { return testkit.Now().AddDate(0, 0, -3), true },
+		Peers:        func() []replica.State { return peers },
 		BacksUpDaily: func() (bool, error) { return true, nil },
 	})
 

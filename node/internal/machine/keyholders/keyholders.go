@@ -14,7 +14,6 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
@@ -51,9 +50,9 @@ type report struct {
 
 // Config is what a Service needs.
 type Config struct {
-	Self   *home.Self
-	Engine *engine.Engine
-	Pack   *schema.Pack
+	part.Env
+	Self       *home.Self
+	LoadedPack *schema.Pack // without the added code items, which Pack reads from the records
 	// Officers lists the office's officers, also those who have left.
 	Officers func() ([]officers.Officer, error)
 	// Passwords returns which passwords open this machine now, and Changed fires when that may have changed.
@@ -75,13 +74,13 @@ func New(cfg Config) *Service { return &Service{cfg: cfg} }
 func (s *Service) isServer() bool { return s.cfg.Self.Claims.Role == identity.RoleHub }
 
 func (s *Service) inOffice() bool {
-	_, ok := s.cfg.Pack.Collection(collection)
+	_, ok := s.cfg.LoadedPack.Collection(collection)
 	return ok && !s.isServer()
 }
 
 // Part returns what the feature adds to a node. It must follow the part of package protection.
 func (s *Service) Part() part.Part {
-	p := part.Part{Name: "key holders", Routes: Routes(s)}
+	p := part.Part{Name: "key holders"}
 	if s.inOffice() && s.cfg.Self.Config.Protected {
 		p.Loops = []loop.Loop{{
 			Name: "keyholders.report", Every: time.Hour, Watch: []string{officers.Collection, collection},
@@ -96,11 +95,11 @@ func (s *Service) Part() part.Part {
 func (s *Service) staying() (all, administrators []string, err error) {
 	listed, err := s.cfg.Officers()
 	for _, o := range listed {
-		if o.Left != "" || o.Retired || s.cfg.Pack.OnlyFigures(o.Roles) {
+		if o.Left != "" || o.Retired || s.cfg.LoadedPack.OnlyFigures(o.Roles) {
 			continue
 		}
 		all = append(all, o.ID)
-		if slices.Contains(s.cfg.Pack.Rights(o.Roles), schema.Manage) {
+		if slices.Contains(s.cfg.LoadedPack.Rights(o.Roles), schema.Manage) {
 			administrators = append(administrators, o.ID)
 		}
 	}
@@ -121,7 +120,7 @@ func (s *Service) recorded() (map[crdt.Device]report, error) {
 	if !s.inOffice() {
 		return reports, nil
 	}
-	all, err := records.List(s.cfg.Engine)
+	all, err := records.List(s.cfg.Unfiltered)
 	for _, p := range all {
 		device, err := crdt.ParseDevice(records.Machine.Get(p.Values))
 		if err == nil && p.ID == records.IDOf(p.Scope, device.String()) { // Any machine can write a record.
@@ -150,7 +149,8 @@ func (s *Service) Report(ctx context.Context) error {
 	if before, reported := reports[device]; err != nil || reported && fmt.Sprint(before) == text || s.saved == text {
 		return err
 	}
-	err = records.Save(ctx, s.cfg.Engine, program, records.Put(device.String(), records.Machine.Set(device.String()),
+	err = records.Save(ctx, s.cfg.Unfiltered, program, records.Put(device.String(),
+		records.Machine.Set(device.String()),
 		records.Unlocking.Set(strings.Join(own.unlocking, " ")),
 		records.Administrators.Set(strings.Join(own.administrators, " ")), records.Shared.Set(own.shared)))
 	if err == nil {
@@ -206,8 +206,8 @@ type OfficeHolders struct {
 	Machines []MachineHolders `json:"machines" nullable:"false"`
 }
 
-// Routes returns the feature's routes. s may be nil if they are only described.
-func Routes(s *Service) []route.Route {
+// Routes returns the feature's routes.
+func (s *Service) Routes() []route.Route {
 	return route.Group(route.TagMachine, route.Everywhere,
 		route.New(route.Get("/protection/holders", schema.Manage, "machine-holders",
 			"Whose passwords unlock each of the office's machines, as each said when it last synced."),

@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/machine/protection"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/officers"
@@ -45,10 +46,11 @@ func (o *office) add(name string, role identity.Role) *machine {
 	self.Config.Protected = true
 	self.Directory.ObeyBlocks(func(device crdt.Device) bool { return o.lost[device] })
 	m.Service = New(Config{
-		Self: self, Engine: testkit.EngineOf(o.t, self).Engine, Pack: testkit.Pack(o.t),
-		Officers:  func() ([]officers.Officer, error) { return o.officers, nil },
-		Passwords: func() (protection.Passwords, error) { return m.passwords, nil },
-		HasShared: func(officer string) bool { return slices.Contains(o.withShared, officer) },
+		Env: part.Env{Unfiltered: testkit.EngineOf(o.t, self).Engine}, Self: self,
+		LoadedPack: testkit.Pack(o.t),
+		Officers:   func() ([]officers.Officer, error) { return o.officers, nil },
+		Passwords:  func() (protection.Passwords, error) { return m.passwords, nil },
+		HasShared:  func(officer string) bool { return slices.Contains(o.withShared, officer) },
 	})
 	o.machines = append(o.machines, m)
 	return m
@@ -64,11 +66,11 @@ func (o *office) sync() {
 			testkit.Check(o.t, from.Report(o.t.Context()))
 		}
 		for _, to := range o.machines {
-			held := testkit.Must(to.cfg.Engine.Heads(scope))
-			for log, head := range testkit.Must(from.cfg.Engine.Heads(scope)) {
+			held := testkit.Must(to.cfg.Unfiltered.Heads(scope))
+			for log, head := range testkit.Must(from.cfg.Unfiltered.Heads(scope)) {
 				if held[log].Seq < head.Seq {
-					segment := testkit.Must(from.cfg.Engine.Segment(log, held[log].Seq, head.Seq))
-					testkit.Check(o.t, to.cfg.Engine.Ingest(o.t.Context(), []*wire.Segment{segment}))
+					segment := testkit.Must(from.cfg.Unfiltered.Segment(log, held[log].Seq, head.Seq))
+					testkit.Check(o.t, to.cfg.Unfiltered.Ingest(o.t.Context(), []*wire.Segment{segment}))
 				}
 			}
 		}
@@ -146,8 +148,8 @@ func TestEveryMachineKnowsWhoUnlocksTheOthers(t *testing.T) {
 func TestAnUnchangedReportIsNotSavedAgainAfterARestart(t *testing.T) {
 	o, main := newOffice(t)
 	o.sync()
-	before := main.cfg.Engine.Revision(collection)
+	before := main.cfg.Unfiltered.Revision(collection)
 	main.Service = New(main.cfg)
 	o.sync()
-	testkit.Equal(t, "the revision", main.cfg.Engine.Revision(collection), before)
+	testkit.Equal(t, "the revision", main.cfg.Unfiltered.Revision(collection), before)
 }

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node/internal/base/loop"
-	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -33,11 +32,8 @@ type LoopStatuses struct {
 	Loops []LoopStatus `json:"loops" nullable:"false"`
 }
 
-// Part returns what the feature adds to a node.
-func (s *Service) Part() part.Part { return part.Part{Name: "loop status", Routes: Routes(s)} }
-
-// Routes returns the feature's routes. s may be nil if they are only described.
-func Routes(s *Service) []route.Route {
+// Routes returns the feature's routes.
+func (s *Service) Routes() []route.Route {
 	return route.Group(route.TagMachine, route.Everywhere,
 		route.New(route.Get("/node/loops", schema.Manage, "loops",
 			"When each background loop last ran, and its last error."), s.list),

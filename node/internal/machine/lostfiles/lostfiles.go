@@ -52,7 +52,7 @@ func New(cfg Config) *Service { return &Service{cfg: cfg, wake: loop.NewSignal()
 
 // Part returns what the feature adds to a node. The first search waits, so that it doesn't slow down the start.
 func (s *Service) Part() part.Part {
-	return part.Part{Name: "lost files", Routes: Routes(s), Loops: []loop.Loop{
+	return part.Part{Name: "lost files", Loops: []loop.Loop{
 		{
 			Name: "lostfiles.recover", Run: s.recoverAll, Delay: time.Minute, Every: time.Hour, Wake: s.wake,
 			Backoff: loop.Backoff{Min: time.Hour},

@@ -12,8 +12,8 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// Routes returns the feature's routes. s may be nil if they are only described.
-func Routes(s *Service) []route.Route {
+// Routes returns the feature's routes.
+func (s *Service) Routes() []route.Route {
 	const path = "/node/lost-files"
 	search := route.Post(path+"/search", schema.Manage, "search-lost-files",
 		"Look for vanished attachments, and restore those that a connected backup has.")

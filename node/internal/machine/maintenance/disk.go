@@ -40,7 +40,7 @@ func (s *Service) diskLoop() loop.Loop {
 func (s *Service) CheckDisk() error {
 	err := s.cfg.Store.Tend()
 	if err == nil {
-		s.cfg.Engine.Resume()
+		s.cfg.Unfiltered.Resume()
 		s.cfg.Writable()
 	} else if node.CodeOf(err) == node.ReadOnly {
 		return nil

@@ -9,7 +9,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"log/slog"
 	"os"
 	"path/filepath"
 	"strings"
@@ -19,7 +18,6 @@ import (
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
-	"github.com/vungxa/vungxa/node/internal/base/clock"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/store"
@@ -46,9 +44,9 @@ const (
 
 // Config is what maintenance works with.
 type Config struct {
+	part.Env
 	Dir         string // the data directory
 	Store       *store.Store
-	Engine      *engine.Engine
 	Attachments *attach.Store
 	// ServerScopes are the scopes of a server, which has too many attachments to look at all of them every day. They
 	// are nil in an office.
@@ -59,9 +57,6 @@ type Config struct {
 	ReturnMemory bool
 	// Writable is called whenever the disk is found to have room, to repeat writes that a full disk had refused.
 	Writable func()
-	Now      func() time.Time
-	Clock    *clock.Clock // if it is nil, Now is taken as true
-	Log      *slog.Logger
 }
 
 // Service maintains one node. Each field after cfg belongs to one loop.
@@ -122,11 +117,11 @@ func (s *Service) scrub(ctx context.Context) error {
 	}
 	s.cfg.Log.Info("the whole store was checked",
 		"keys", done.Keys, "entries", done.Entries, "damaged", len(done.Damage))
-	if err = s.cfg.Engine.Mend(); err != nil {
+	if err = s.cfg.Unfiltered.Mend(); err != nil {
 		err = fmt.Errorf("repair what is damaged: %w", err)
 	}
 	if err == nil && s.cfg.ServerScopes != nil {
-		err = s.cfg.Engine.RequestMissing(ctx, s.cfg.Attachments, func() { loop.Sleep(ctx, compactPause) })
+		err = s.cfg.Unfiltered.RequestMissing(ctx, s.cfg.Attachments, func() { loop.Sleep(ctx, compactPause) })
 	}
 	return errors.Join(err, s.writeTime(lastScrubFile))
 }
@@ -162,7 +157,7 @@ func (s *Service) CollectAttachments(ctx context.Context) error {
 
 func (s *Service) finishErasures(context.Context) error {
 	// Package erasures retries a postponed purge at night, and reports what fails.
-	if err := s.cfg.Engine.Obey(); err != nil && !errors.Is(err, store.ErrPurgeLater) {
+	if err := s.cfg.Unfiltered.Obey(); err != nil && !errors.Is(err, store.ErrPurgeLater) {
 		return fmt.Errorf("finish an erasure: %w", err)
 	}
 	return nil
@@ -170,9 +165,9 @@ func (s *Service) finishErasures(context.Context) error {
 
 func (s *Service) collect(ctx context.Context) (attach.Collected, error) {
 	if s.cfg.ServerScopes != nil {
-		return s.cfg.Engine.CollectUnclaimed(ctx, s.cfg.Attachments, s.cfg.ServerScopes)
+		return s.cfg.Unfiltered.CollectUnclaimed(ctx, s.cfg.Attachments, s.cfg.ServerScopes)
 	}
-	done, err := s.cfg.Engine.CollectAttachments(ctx, s.cfg.Attachments)
+	done, err := s.cfg.Unfiltered.CollectAttachments(ctx, s.cfg.Attachments)
 	if err == nil && done.Kept > 0 { // Without attachments, the next collection reads nothing.
 		err = s.writeTime(lastCollectionFile)
 	}
@@ -186,7 +181,8 @@ func (s *Service) Compact(ctx context.Context) error {
 	if s.cfg.RetentionDays > 0 {
 		retention = time.Duration(s.cfg.RetentionDays) * 24 * time.Hour
 	}
-	dropped, err := s.cfg.Engine.Compact(ctx, retention, func(ctx context.Context) { loop.Sleep(ctx, compactPause) })
+	pause := func(ctx context.Context) { loop.Sleep(ctx, compactPause) }
+	dropped, err := s.cfg.Unfiltered.Compact(ctx, retention, pause)
 	if err != nil {
 		return fmt.Errorf("compact old entries: %w", err)
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/clock"
 	"github.com/vungxa/vungxa/node/internal/base/clock/clocktest"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
@@ -47,7 +48,8 @@ func TestRestartCollectsAttachmentsOnlyWhenDue(t *testing.T) {
 			start := func() *Service {
 				options := attach.Options{Keys: keyring.Keys{Data: [32]byte{1}}}
 				return New(Config{
-					Dir: dir, Store: e.Store, Engine: e.Engine, Log: testkit.Log, Now: func() time.Time { return now },
+					Env: part.Env{Unfiltered: e.Engine, Log: testkit.Log, Now: func() time.Time { return now }},
+					Dir: dir, Store: e.Store,
 					Attachments: testkit.Must(attach.OpenStore(filepath.Join(dir, "scans"), options)),
 				})
 			}
@@ -82,7 +84,8 @@ func TestUnusedAttachmentsStayUntilTheTimeIsSettled(t *testing.T) {
 	testkit.Check(t, err)
 	m.Reboot(testkit.Start.AddDate(1, 0, 0))
 	s := New(Config{
-		Dir: dir, Store: e.Store, Engine: e.Engine, Log: testkit.Log, Now: m.Now, Clock: m.Clock, Attachments: open(),
+		Env: part.Env{Unfiltered: e.Engine, Log: testkit.Log, Now: m.Now, Clock: m.Clock}, Dir: dir,
+		Store: e.Store, Attachments: open(),
 	})
 	isKept := func() bool {
 		testkit.Check(t, s.daily(t.Context()))

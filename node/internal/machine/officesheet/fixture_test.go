@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store/keyring"
@@ -62,14 +63,17 @@ func (o *office) add(name string, role identity.Role) *machine {
 	dir := o.t.TempDir()
 	ring := testkit.Must(keyring.Create(dir, own, "2026-01-01", rand.Reader))
 	m.Service = testkit.Must(Open(Config{
-		Dir: dir, Self: self, Engine: testkit.EngineOf(o.t, self).Engine, Pack: testkit.Pack(o.t), Ring: ring,
+		Env: part.Env{
+			Unfiltered: testkit.EngineOf(o.t, self).Engine,
+			Now:        func() time.Time { return o.now },
+			Audit: func(_ context.Context, event acts.Act) error {
+				m.events = append(m.events, event)
+				return nil
+			},
+		},
+		Dir: dir, Self: self, LoadedPack: testkit.Pack(o.t), Ring: ring,
 		ChangeKeys: func(apply func(*keyring.Ring) error) error { return apply(ring) },
 		IsMarked:   func(device crdt.Device) bool { return o.marked[device] },
-		Now:        func() time.Time { return o.now },
-		Audit: func(_ context.Context, event acts.Act) error {
-			m.events = append(m.events, event)
-			return nil
-		},
 		Notify: func(_ context.Context, n notices.Notice) error {
 			m.notices = append(m.notices, n)
 			return nil
@@ -105,11 +109,11 @@ func (o *office) sync(machines ...*machine) {
 	for range 2 {
 		for _, to := range machines {
 			for _, from := range machines {
-				held := testkit.Must(to.cfg.Engine.Heads(scope))
-				for log, head := range testkit.Must(from.cfg.Engine.Heads(scope)) {
+				held := testkit.Must(to.cfg.Unfiltered.Heads(scope))
+				for log, head := range testkit.Must(from.cfg.Unfiltered.Heads(scope)) {
 					if held[log].Seq < head.Seq {
-						segment := testkit.Must(from.cfg.Engine.Segment(log, held[log].Seq, head.Seq))
-						testkit.Check(o.t, to.cfg.Engine.Ingest(o.t.Context(), []*wire.Segment{segment}))
+						segment := testkit.Must(from.cfg.Unfiltered.Segment(log, held[log].Seq, head.Seq))
+						testkit.Check(o.t, to.cfg.Unfiltered.Ingest(o.t.Context(), []*wire.Segment{segment}))
 					}
 				}
 			}

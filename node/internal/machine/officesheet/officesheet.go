@@ -18,7 +18,6 @@ import (
 	"slices"
 	"sync"
 	"sync/atomic"
-	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
@@ -27,6 +26,7 @@ import (
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -49,10 +49,10 @@ var records = fields.Declare[struct {
 
 // Config is what a Service needs.
 type Config struct {
-	Dir    string
-	Self   *home.Self
-	Engine *engine.Engine
-	Pack   *schema.Pack
+	part.Env
+	Dir        string
+	Self       *home.Self
+	LoadedPack *schema.Pack // without the added code items, which Pack reads from the records
 	// Ring is the key file as the node has opened it, and ByCode says that a code from the main machine did that.
 	Ring   *keyring.Ring
 	ByCode bool
@@ -60,9 +60,7 @@ type Config struct {
 	ChangeKeys func(func(*keyring.Ring) error) error
 	// IsMarked reports whether a machine of this office may read restricted records.
 	IsMarked func(crdt.Device) bool
-	Audit    func(context.Context, acts.Act) error
 	Notify   func(context.Context, notices.Notice) error
-	Now      func() time.Time
 }
 
 // Service keeps a machine in step with its office's sheet.
@@ -80,7 +78,7 @@ type Service struct {
 // Open reads what this machine knows of the office's sheet. It writes nothing.
 func Open(cfg Config) (*Service, error) {
 	s := &Service{cfg: cfg, unspent: cfg.ByCode, saved: map[string]bool{}}
-	item, err := cfg.Engine.Local(itemKind, itemName)
+	item, err := cfg.Unfiltered.Local(itemKind, itemName)
 	if err != nil && node.CodeOf(err) != node.Damaged { // Follow reads a damaged item's statements from the records.
 		return nil, fmt.Errorf("read the keys of the office's sheets: %w", err)
 	}
@@ -103,7 +101,7 @@ func (s *Service) IsMain() bool {
 
 // inOffice is false for a server, which holds its offices' records, and for a province's node at the centre.
 func (s *Service) inOffice() bool {
-	_, ok := s.cfg.Pack.Collection(collection)
+	_, ok := s.cfg.LoadedPack.Collection(collection)
 	return ok && s.cfg.Self.Claims.Role != identity.RoleHub
 }
 
@@ -197,7 +195,7 @@ func (s *Service) learn() (map[crdt.RecordID]map[string]any, error) {
 	if !s.inOffice() {
 		return recorded, nil
 	}
-	err := s.cfg.Engine.EachPlaced(collection, func(p engine.Placed) error {
+	err := s.cfg.Unfiltered.EachPlaced(collection, func(p engine.Placed) error {
 		recorded[p.ID] = p.Values
 		raw, _ := base64.StdEncoding.DecodeString(records.Statement.Get(p.Values))
 		if len(raw) != statementSize {
@@ -221,7 +219,7 @@ func (s *Service) store() error {
 	for _, st := range s.known {
 		item = append(item, st[:]...)
 	}
-	err := s.cfg.Engine.StoreLocal(itemKind, itemName, item)
+	err := s.cfg.Unfiltered.StoreLocal(itemKind, itemName, item)
 	if err == nil {
 		s.stored = len(s.known)
 	}
@@ -319,7 +317,7 @@ func (s *Service) saveOnce(ctx context.Context, text string, change engine.Chang
 	if s.saved[text] {
 		return nil
 	}
-	err := records.Save(ctx, s.cfg.Engine, program, change)
+	err := records.Save(ctx, s.cfg.Unfiltered, program, change)
 	s.saved[text] = err == nil
 	return err
 }

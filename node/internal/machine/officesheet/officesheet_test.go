@@ -60,7 +60,7 @@ func TestAnswerRefusesWhatWouldOpenAnotherMachineOrNone(t *testing.T) {
 	_, err = main.Answer(route.WithVisit(t.Context()), "Hoa", CodeRequest{Machine: "Máy 3", Sheet: sheet})
 	testkit.Refused(t, "from another machine's browser", err, node.Forbidden)
 
-	testkit.Check(t, records.Save(t.Context(), pc.cfg.Engine, "owner",
+	testkit.Check(t, records.Save(t.Context(), pc.cfg.Unfiltered, "owner",
 		records.Put(pc.device().String(), records.Request.Set(marked.request()))))
 	o.sync(main, pc)
 	_, err = main.answer(pc, sheet, "")
@@ -130,7 +130,8 @@ func TestStatementOfAnOrdinaryPCIsIgnored(t *testing.T) {
 	copy(renamed[atSigner:], main.cfg.Self.Claims.Device[:])
 	for _, raw := range [][]byte{signed[:], renamed[:], signed[:9]} {
 		text := base64.StdEncoding.EncodeToString(raw)
-		testkit.Check(t, records.Save(t.Context(), pc.cfg.Engine, "owner", records.Create(records.Statement.Set(text))))
+		testkit.Check(t, records.Save(t.Context(), pc.cfg.Unfiltered, "owner",
+			records.Create(records.Statement.Set(text))))
 	}
 	if o.sync(); main.Shares() || victim.Shares() || victim.request() != "" {
 		t.Error("a PC has published a sheet of its own")
@@ -144,11 +145,11 @@ func TestErasedStatementsTurnNothingBack(t *testing.T) {
 	main.print()
 	sheet := main.print()
 	o.sync()
-	for _, p := range testkit.Must(records.Where(pc.cfg.Engine, func(p engine.Placed) bool {
+	for _, p := range testkit.Must(records.Where(pc.cfg.Unfiltered, func(p engine.Placed) bool {
 		return records.Statement.Has(p.Values)
 	})) {
 		erase := records.Update(p.ID, records.Statement.Set(""))
-		testkit.Check(t, records.Save(t.Context(), pc.cfg.Engine, "owner", erase))
+		testkit.Check(t, records.Save(t.Context(), pc.cfg.Unfiltered, "owner", erase))
 	}
 	o.sync()
 	pc.restart(false)

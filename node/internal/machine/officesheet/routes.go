@@ -22,7 +22,7 @@ func (s *Service) Part() part.Part {
 	answer := func(ctx context.Context, r CodeRequest) (MachineRecovery, error) {
 		return s.Answer(ctx, cmdguard.OperatorOf(ctx).Name, r)
 	}
-	p := part.Part{Name: "office sheet", Routes: Routes(s), Jobs: []part.Job{part.NewJob(CodeJob, answer)}}
+	p := part.Part{Name: "office sheet", Jobs: []part.Job{part.NewJob(CodeJob, answer)}}
 	if s.inOffice() {
 		p.Loops = []loop.Loop{{
 			Name: "officesheet.follow", Every: time.Hour, Watch: []string{collection}, Run: s.Follow,
@@ -31,8 +31,8 @@ func (s *Service) Part() part.Part {
 	return p
 }
 
-// Routes returns the feature's routes. s may be nil if they are only described.
-func Routes(s *Service) []route.Route {
+// Routes returns the feature's routes.
+func (s *Service) Routes() []route.Route {
 	code := route.Post("/protection/office-sheet/code", schema.Manage, "machine-recovery-code",
 		"On the main machine: make the code that unlocks one other machine, with the office's recovery sheet.")
 	confirm := route.Put("/protection/office-sheet", schema.Manage, "confirm-office-sheet",

@@ -12,7 +12,7 @@ func TestSharedPasswordOfACollidedNameUnlocksUntilTheSeparation(t *testing.T) {
 	o, main, pc, _ := newOffice(t)
 	add := func(m *machine, name, role string) *officers.Office {
 		staff := &officers.Office{
-			Engine: m.engine, Pack: func() *schema.Pack { return m.cfg.Pack }, Auth: m.accounts, Now: m.cfg.Now,
+			Engine: m.engine, Pack: func() *schema.Pack { return m.cfg.LoadedPack }, Auth: m.accounts, Now: m.cfg.Now,
 			Named: o.officers[:1],
 		}
 		testkit.Must(staff.Add(t.Context(), hoa.Name, officers.Officer{Name: name, Roles: []string{role}}))

@@ -35,7 +35,7 @@ func TestAccountForFiguresIsClosedWhileItsRolesAreDisputed(t *testing.T) {
 	o, main, pc, _ := newOffice(t)
 	staff := func(m *machine) *officers.Office {
 		return &officers.Office{
-			Engine: m.engine, Pack: func() *schema.Pack { return m.cfg.Pack }, Auth: m.accounts, Now: m.cfg.Now,
+			Engine: m.engine, Pack: func() *schema.Pack { return m.cfg.LoadedPack }, Auth: m.accounts, Now: m.cfg.Now,
 			Named: o.officers[:1],
 		}
 	}

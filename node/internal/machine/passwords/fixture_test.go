@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store/keyring"
@@ -79,12 +80,17 @@ func (o *office) add(name string, role identity.Role) *machine {
 	key := testkit.Must(keyring.KeySecret(keyring.KeyFile, testkit.Must(keyring.NewKeyText(rand.Reader))))
 	m.ring = testkit.Must(keyring.Create(m.dir, key, "", rand.Reader))
 	m.start(Config{
-		Self: self, Engine: m.engine.Engine, Pack: testkit.Pack(o.t), Now: now, Rand: rand.Reader,
-		Auth: func() *auth.Auth { return m.accounts }, KeyFile: func() KeyFile { return m },
-		Shares: func() bool { return true }, IsMarked: func(device crdt.Device) bool { return o.marked[device] },
-		Audit: func(context.Context, acts.Act) error { return nil },
+		Env: part.Env{
+			Unfiltered: m.engine.Engine, Now: now, Rand: rand.Reader,
+			Audit: func(context.Context, acts.Act) error { return nil },
+		},
+		Self: self, LoadedPack: testkit.Pack(o.t),
+		Auth:     func() *auth.Auth { return m.accounts },
+		KeyFile:  func() KeyFile { return m },
+		Shares:   func() bool { return true },
+		IsMarked: func(device crdt.Device) bool { return o.marked[device] },
 		Notices: notices.New(notices.Config{
-			Store: m.engine.Store, Engine: m.engine.Engine, Scope: scope, Now: now,
+			Env: part.Env{Unfiltered: m.engine.Engine, Scope: scope, Now: now}, Store: m.engine.Store,
 			IsLeader: func(officer string) bool { return officer == thang.ID },
 		}),
 	})

@@ -61,7 +61,7 @@ func findOfficer(all []auth.Officer, handle string) (auth.Officer, bool) {
 func (s *Service) administratorsFirst(officers []auth.Officer) (ordered []auth.Officer) {
 	for _, wanted := range []bool{true, false} {
 		for _, o := range officers {
-			if isAdministrator(s.cfg.Pack, o) == wanted {
+			if isAdministrator(s.cfg.LoadedPack, o) == wanted {
 				ordered = append(ordered, o)
 			}
 		}
@@ -72,7 +72,7 @@ func (s *Service) administratorsFirst(officers []auth.Officer) (ordered []auth.O
 // holders returns what unlocks an ordinary PC.
 func (s *Service) holders(officers []auth.Officer) (holders []keyring.Holder) {
 	for _, o := range s.administratorsFirst(officers) {
-		if s.cfg.Pack.OnlyFigures(o.Roles) {
+		if s.cfg.LoadedPack.OnlyFigures(o.Roles) {
 			continue
 		}
 		for _, c := range s.usable(o.ID, officers) {
@@ -170,7 +170,7 @@ func Install(ring *keyring.Ring, main identity.Claims, handed []byte) error {
 // machines returns the office's machines that aren't lost.
 func (s *Service) machines() []identity.Claims {
 	return slices.DeleteFunc(s.cfg.Self.Directory.All(), func(c identity.Claims) bool {
-		_, revoked := s.cfg.Engine.Authority(s.scope()).Cut(crdt.LogID{Device: c.Device, Scope: s.scope()})
+		_, revoked := s.cfg.Unfiltered.Authority(s.scope()).Cut(crdt.LogID{Device: c.Device, Scope: s.scope()})
 		return c.Role == identity.RoleHub || !c.Covers(s.scope()) || revoked || s.isLost(c.Device)
 	})
 }

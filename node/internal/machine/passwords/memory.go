@@ -64,7 +64,7 @@ func (s *Service) store() error {
 		first := s.memory.Credentials / pageSize * pageSize
 		end := min(first+pageSize, len(s.verified))
 		page, _ := json.Marshal(s.verified[first:end]) // Plain data always encodes.
-		if err := s.cfg.Engine.StoreLocal(keeper, pageName(first), page); err != nil {
+		if err := s.cfg.Unfiltered.StoreLocal(keeper, pageName(first), page); err != nil {
 			return readonly.Ignore(err)
 		}
 		s.memory.Credentials = end
@@ -73,7 +73,7 @@ func (s *Service) store() error {
 	if err != nil || string(encoded) == s.stored || len(s.verified) == 0 {
 		return err
 	}
-	if err = s.cfg.Engine.StoreLocal(keeper, itemMemory, encoded); err == nil {
+	if err = s.cfg.Unfiltered.StoreLocal(keeper, itemMemory, encoded); err == nil {
 		s.stored = string(encoded)
 	}
 	return readonly.Ignore(err)

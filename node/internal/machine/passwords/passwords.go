@@ -13,18 +13,15 @@ import (
 	"crypto/ed25519"
 	"encoding/base64"
 	"fmt"
-	"io"
 	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
-	"github.com/vungxa/vungxa/node/internal/base/clock"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/base/readonly"
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
@@ -53,20 +50,16 @@ type KeyFile interface {
 
 // Config is what a Service works with. Auth and KeyFile are first called when the part is opened.
 type Config struct {
-	Self    *home.Self
-	Engine  *engine.Engine
-	Pack    *schema.Pack
-	Auth    func() *auth.Auth
-	KeyFile func() KeyFile
+	part.Env
+	Self       *home.Self
+	LoadedPack *schema.Pack // without the added code items, which Pack reads from the records
+	Auth       func() *auth.Auth
+	KeyFile    func() KeyFile
 	// Shares reports whether the office shares its access. It must not block.
 	Shares func() bool
 	// IsMarked reports whether a machine may read restricted records. It must not block.
 	IsMarked func(crdt.Device) bool
 	Notices  *notices.Board
-	Audit    func(context.Context, acts.Act) error
-	Now      func() time.Time
-	Clock    *clock.Clock // if it is nil, Now is taken as true
-	Rand     io.Reader
 }
 
 // Service keeps a machine's sign-ins and key file in step with the credentials. It implements [auth.SharedPasswords].
@@ -96,14 +89,14 @@ func New(cfg Config) *Service {
 func (s *Service) Part() part.Part {
 	// The timer is for the marks and the office's sheet, which follow their own records a moment later, and for slips
 	// that expire. A pass costs next to nothing unless something has changed.
-	return part.Part{Name: "passwords", Open: s.open, Routes: Routes(s), Loops: []loop.Loop{{
-		Name: "passwords.follow", Every: recheckInterval, Changed: []func() <-chan struct{}{s.cfg.Engine.Changed},
+	return part.Part{Name: "passwords", Open: s.open, Loops: []loop.Loop{{
+		Name: "passwords.follow", Every: recheckInterval, Changed: []func() <-chan struct{}{s.cfg.Unfiltered.Changed},
 		Backoff: loop.Backoff{Max: time.Minute}, Wake: s.wake, InStep: true, Run: s.Follow,
 	}}}
 }
 
 func (s *Service) open() error {
-	if err := s.remember(s.cfg.Engine.Local); err != nil {
+	if err := s.remember(s.cfg.Unfiltered.Local); err != nil {
 		return err
 	}
 	if _, s.protected = s.cfg.Auth().Policy(); s.protected {
@@ -176,7 +169,7 @@ func (s *Service) Follow(ctx context.Context) error {
 // follow is Follow for a caller that holds s.mu.
 func (s *Service) follow(ctx context.Context) error {
 	officers := s.cfg.Auth().Officers()
-	from := fmt.Sprint(s.cfg.Engine.Revision(collection), s.Shares(), s.kind(), s.cfg.Now().Unix()/3600, officers,
+	from := fmt.Sprint(s.cfg.Unfiltered.Revision(collection), s.Shares(), s.kind(), s.cfg.Now().Unix()/3600, officers,
 		s.cfg.Auth().PasswordStamps())
 	if from == s.followed {
 		return nil
@@ -207,7 +200,7 @@ func (s *Service) follow(ctx context.Context) error {
 
 // takeRecords verifies the credentials that are new in the records, and returns all of those, verified or not.
 func (s *Service) takeRecords() (recorded [][]byte, err error) {
-	err = s.cfg.Engine.EachPlaced(collection, func(record engine.Placed) error {
+	err = s.cfg.Unfiltered.EachPlaced(collection, func(record engine.Placed) error {
 		text, _ := record.Values[fieldCredential].(string)
 		if raw, err := base64.StdEncoding.DecodeString(text); err == nil { // Any machine can write a record.
 			recorded = append(recorded, raw)
@@ -267,7 +260,7 @@ func (s *Service) save(ctx context.Context, author string, credentials ...[]byte
 			values := map[string]any{fieldCredential: base64.StdEncoding.EncodeToString(credentials[0])}
 			save.Changes = append(save.Changes, engine.Change{Collection: collection, Values: values})
 		}
-		if _, err := s.cfg.Engine.Save(ctx, save); err != nil {
+		if _, err := s.cfg.Unfiltered.Save(ctx, save); err != nil {
 			return err
 		}
 	}

@@ -31,7 +31,7 @@ func (a account) mark() string {
 // reports returns what each machine has reported, and the record that says so.
 func (s *Service) reports() (map[string]engine.Placed, error) {
 	byMachine := map[string]engine.Placed{}
-	return byMachine, s.cfg.Engine.EachPlaced(reportCollection, func(record engine.Placed) error {
+	return byMachine, s.cfg.Unfiltered.EachPlaced(reportCollection, func(record engine.Placed) error {
 		machine, _ := record.Values[fieldMachine].(string)
 		if other, twice := byMachine[machine]; !twice || record.Stamp > other.Stamp {
 			byMachine[machine] = record
@@ -62,7 +62,7 @@ func (s *Service) report(ctx context.Context) error {
 	if reported {
 		change.Record = &before.ID
 	}
-	_, err = s.cfg.Engine.Save(ctx, engine.Save{
+	_, err = s.cfg.Unfiltered.Save(ctx, engine.Save{
 		Officer: program, Class: crdt.ClassRecords, Keeper: keeper, Changes: []engine.Change{change},
 	})
 	return err

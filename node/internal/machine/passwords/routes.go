@@ -3,14 +3,13 @@ package passwords
 import (
 	"context"
 
-	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
-// Routes returns the feature's routes. s is nil on a server, and if they are only described.
-func Routes(s *Service) []route.Route {
+// Routes returns the feature's routes. s is nil on a server.
+func (s *Service) Routes() []route.Route {
 	return route.Group(route.TagOfficers, route.Everywhere,
 		route.New(route.Get("/office/passwords", route.Anyone, "shared-passwords",
 			"Where the officer's shared password works, and for an administrator who has one."), s.state),
@@ -19,8 +18,11 @@ func Routes(s *Service) []route.Route {
 	)
 }
 
-// Unavailable returns the part of a server, which has no shared passwords and refuses to make slips.
-func Unavailable() part.Part { return part.Part{Name: "no passwords", Routes: Routes(nil)} }
+// Unavailable is the service of a server, which has no shared passwords and refuses to make slips.
+type Unavailable struct{}
+
+// Routes returns the routes that say so.
+func (Unavailable) Routes() []route.Route { return (*Service)(nil).Routes() }
 
 // SharedPasswordsState says how an office's shared passwords stand, as far as this machine knows.
 type SharedPasswordsState struct {
@@ -64,7 +66,7 @@ func (s *Service) state(_ context.Context, caller route.Caller, _ *struct{}) (Sh
 			Shared: reported && s.kindOf(m) == kindOrdinary,
 		})
 	}
-	if isAdministrator(s.cfg.Pack, caller.Officer) {
+	if isAdministrator(s.cfg.LoadedPack, caller.Officer) {
 		s.listOfficers(&state)
 	}
 	state.Passwords = len(s.account(caller.Officer.ID).passwords)

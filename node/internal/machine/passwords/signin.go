@@ -23,7 +23,7 @@ func (s *Service) Admits(o auth.Officer, credential *[32]byte) bool {
 }
 
 func (s *Service) takesShared(kind string, o auth.Officer) bool {
-	return kind == kindOrdinary || kind == kindMain && !isAdministrator(s.cfg.Pack, o)
+	return kind == kindOrdinary || kind == kindMain && !isAdministrator(s.cfg.LoadedPack, o)
 }
 
 var errLapsed = node.Errorf(node.Unauthenticated,
@@ -151,7 +151,7 @@ func (s *Service) slipNotice(o auth.Officer, slip *credential, replaces bool) no
 		text = node.Textf("%s Phiếu do %s cấp.", "%s The slip was issued by %s.", text, issuer.Name)
 	}
 	_, hasOwn := s.cfg.Auth().PasswordStamps()[o.ID]
-	toLeaders := replaces || hasOwn || notices.Leads(s.cfg.Pack, o.Roles)
+	toLeaders := replaces || hasOwn || notices.Leads(s.cfg.LoadedPack, o.Roles)
 	return notices.Notice{Text: text, Officers: []string{o.ID}, Leaders: toLeaders}
 }
 

@@ -103,7 +103,9 @@ func TestOnlyAdministratorsUnlockAServer(t *testing.T) {
 	m, pack, password := newMachine(t), testkit.Pack(t), "mùa lúa chín vàng"
 	collided := true // That alone gives no slot.
 	cfg := Config{
-		Dir: m.dir, Pack: pack, Auth: func() *auth.Auth { return m.auth }, Collided: func(string) bool { return collided },
+		Dir: m.dir, LoadedPack: pack,
+		Auth:     func() *auth.Auth { return m.auth },
+		Collided: func(string) bool { return collided },
 	}
 	m.keeper.cfg.Stamps = func() map[string]string { return cfg.unlockingStamps(identity.RoleHub) }
 	become := func(role string) {
@@ -130,7 +132,8 @@ func TestOnlyAdministratorsUnlockAServer(t *testing.T) {
 func TestAnOfficerWhoSeesOnlyFiguresUnlocksNoMachine(t *testing.T) {
 	m, password := newMachine(t), "mùa lúa chín vàng"
 	cfg := Config{
-		Dir: m.dir, Pack: testkit.Pack(t), Auth: func() *auth.Auth { return m.auth },
+		Dir: m.dir, LoadedPack: testkit.Pack(t),
+		Auth:     func() *auth.Auth { return m.auth },
 		Collided: func(string) bool { return false },
 	}
 	m.keeper.cfg.Stamps = func() map[string]string { return cfg.unlockingStamps(identity.RoleBox) }

@@ -45,10 +45,10 @@ var errNoProvince = node.Errorf(node.NotFound, "Việc này chỉ làm được 
 // provinceRequires reports whether the province requires protection. At the province it is true only once every commune
 // has been told, so that an interrupted attempt is made again.
 func (s *Service) provinceRequires() (bool, error) {
-	if _, ok := s.cfg.Pack.Collection(policyCollection); !ok { // This organisation never joins a province.
+	if _, ok := s.cfg.LoadedPack.Collection(policyCollection); !ok { // This organisation never joins a province.
 		return false, nil
 	}
-	required, err := policy.Where(s.cfg.Records, func(p engine.Placed) bool { return policy.Required.Get(p.Values) })
+	required, err := policy.Where(s.cfg.Unfiltered, func(p engine.Placed) bool { return policy.Required.Get(p.Values) })
 	if s.cfg.Province != nil {
 		return len(required) == len(s.cfg.Province.Communes), err
 	}
@@ -70,7 +70,7 @@ func (s *Service) setPolicy(ctx context.Context, caller route.Caller, in *struct
 	if in.Body.Required {
 		about = "yêu cầu các xã bật bảo vệ"
 	}
-	if err := s.cfg.Audit.Note(ctx, acts.Act{Kind: acts.Keys, By: by, About: about}); err != nil {
+	if err := s.cfg.AuditLog.Note(ctx, acts.Act{Kind: acts.Keys, By: by, About: about}); err != nil {
 		return in.Body, err
 	}
 	out := downlink.NewOutbox(policy, by)
@@ -121,7 +121,7 @@ func (s *Service) answer(ctx context.Context, caller route.Caller, in *struct{ B
 	event := acts.Act{
 		Kind: acts.Recover, By: caller.Officer.Name, About: machine, Why: "mã của tỉnh", Device: all[i].Device.String(),
 	}
-	if err := s.cfg.Audit.Note(ctx, event); err != nil {
+	if err := s.cfg.AuditLog.Note(ctx, event); err != nil {
 		return reply, err
 	}
 	return EscrowReply{Code: code, Machine: machine, Revoked: s.cfg.Province.Revoked(all[i])}, nil

@@ -79,7 +79,7 @@ func (s *Service) recover(ctx context.Context, _ route.Caller, in *struct{ Body 
 	if notSheet != nil {
 		event.Why = "mã của tỉnh"
 	}
-	if err := s.cfg.Audit.Note(ctx, event); err != nil {
+	if err := s.cfg.AuditLog.Note(ctx, event); err != nil {
 		return Recovered{}, err
 	}
 	code, err := s.cfg.Auth().NewCodeBy(auth.Issuer{Name: event.Why}, administrator.ID)
@@ -103,7 +103,7 @@ const ShareJob = "sheet-new"
 
 func (s *Service) shareFromConsole(ctx context.Context, sheet payload.RecoverySheet) (Acknowledged, error) {
 	return Acknowledged{}, s.replaceSheet(ctx, ProtectionChange{Sheet: sheet, Shared: true}, func(what string) error {
-		return s.cfg.Audit.Note(ctx, acts.Act{Kind: acts.Keys, By: cmdguard.OperatorOf(ctx).Name, About: what})
+		return s.cfg.AuditLog.Note(ctx, acts.Act{Kind: acts.Keys, By: cmdguard.OperatorOf(ctx).Name, About: what})
 	})
 }
 

@@ -3,18 +3,14 @@ package protection
 import (
 	"context"
 	"crypto/ed25519"
-	"io"
-	"log/slog"
 	"maps"
 	"net/http"
 	"slices"
-	"time"
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/home"
-	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
@@ -27,13 +23,13 @@ import (
 
 // Config is what a Service needs.
 type Config struct {
-	Dir     string
-	Self    *home.Self
-	Key     keyring.Secret // opens the key file
-	Pack    *schema.Pack
-	Records fields.Records
-	Changed func() <-chan struct{} // fires when records change
-	Audit   *acts.Log
+	part.Env
+	Dir        string
+	Self       *home.Self
+	Key        keyring.Secret         // opens the key file
+	LoadedPack *schema.Pack           // without the added code items, which Pack reads from the records
+	Changed    func() <-chan struct{} // fires when records change
+	AuditLog   *acts.Log
 	// Auth is first called when the part is opened.
 	Auth func() *auth.Auth
 	// Administrator returns the administrator with a handle, or the first one for "".
@@ -50,10 +46,6 @@ type Config struct {
 	Office *officesheet.Service
 	// Province is nil except on a province's server.
 	Province *Province
-
-	Now  func() time.Time
-	Rand io.Reader
-	Log  *slog.Logger
 }
 
 // Service is the part of a running node.
@@ -85,8 +77,8 @@ func (cfg Config) unlockingStamps(machine identity.Role) map[string]string {
 	stamps := accounts.PasswordStamps()
 	unlocking := map[string]string{}
 	for _, officer := range accounts.Officers() {
-		manages := slices.Contains(cfg.Pack.Rights(officer.Roles), schema.Manage)
-		inOffice := machine != identity.RoleHub && !cfg.Pack.OnlyFigures(officer.Roles)
+		manages := slices.Contains(cfg.LoadedPack.Rights(officer.Roles), schema.Manage)
+		inOffice := machine != identity.RoleHub && !cfg.LoadedPack.OnlyFigures(officer.Roles)
 		if stamp, ok := stamps[officer.ID]; ok && (inOffice || manages || cfg.keepsSlot(officer.ID, stamp)) {
 			unlocking[officer.ID] = stamp
 		}
@@ -132,7 +124,7 @@ func (s *Service) Passwords() (Passwords, error) {
 
 // Part returns what protection adds to a node. It must follow the part that signs officers in.
 func (s *Service) Part() part.Part {
-	p := part.Part{Name: "protection", Routes: Routes(s), Jobs: []part.Job{part.NewJob(ShareJob, s.shareFromConsole)}}
+	p := part.Part{Name: "protection", Jobs: []part.Job{part.NewJob(ShareJob, s.shareFromConsole)}}
 	if slots, _ := keyring.Read(s.cfg.Dir); Holds(s.cfg.Self.Config, slots) { // The node has just opened that file.
 		p.Open = func() error {
 			s.cfg.Auth().Observer = s.keeper
@@ -143,8 +135,8 @@ func (s *Service) Part() part.Part {
 	return p
 }
 
-// Routes returns the feature's routes. s may be nil if they are only described.
-func Routes(s *Service) []route.Route {
+// Routes returns the feature's routes.
+func (s *Service) Routes() []route.Route {
 	if s == nil {
 		s = &Service{}
 	}
@@ -206,7 +198,7 @@ func (s *Service) status(context.Context, route.Caller, *struct{}) (ProtectionSt
 
 // announced returns the machines of this office, or of this province's cluster, that have said they are protected.
 func (s *Service) announced() (devices []string, err error) {
-	events, err := s.cfg.Audit.List()
+	events, err := s.cfg.AuditLog.List()
 	for _, event := range events {
 		if event.Kind == acts.Protect && event.Scope == s.cfg.Self.Config.Scopes[0] {
 			devices = append(devices, event.Device)
@@ -221,7 +213,7 @@ func (s *Service) announce(ctx context.Context) error {
 	if devices, err := s.announced(); err != nil || slices.Contains(devices, own.Device.String()) {
 		return err
 	}
-	return s.cfg.Audit.Note(ctx, acts.Act{Kind: acts.Protect, About: own.Name, Device: own.Device.String()})
+	return s.cfg.AuditLog.Note(ctx, acts.Act{Kind: acts.Protect, About: own.Name, Device: own.Device.String()})
 }
 
 // ProtectionChange is a new recovery sheet, with the password of the administrator who has printed it.
@@ -239,7 +231,7 @@ func (s *Service) confirm(ctx context.Context, caller route.Caller, password, wh
 	if err := caller.Confirm(ctx, password); err != nil {
 		return err
 	}
-	return s.cfg.Audit.Note(ctx, acts.Act{Kind: acts.Keys, By: caller.Officer.Name, About: what})
+	return s.cfg.AuditLog.Note(ctx, acts.Act{Kind: acts.Keys, By: caller.Officer.Name, About: what})
 }
 
 func (s *Service) protect(ctx context.Context, caller route.Caller, in *struct{ Body ProtectionChange }) (
@@ -294,7 +286,7 @@ func (s *Service) holders(context.Context, route.Caller, *struct{}) (KeyHolders,
 	holders.Shared = slots.Has(keyring.Shared)
 	for _, officer := range s.cfg.Auth().Officers() {
 		stamp, hasOwn := stamps[officer.ID]
-		byShared := holders.Shared && officer.PasswordSet && !hasOwn && !s.cfg.Pack.OnlyFigures(officer.Roles)
+		byShared := holders.Shared && officer.PasswordSet && !hasOwn && !s.cfg.LoadedPack.OnlyFigures(officer.Roles)
 		if hasOwn || byShared {
 			holder := KeyHolder{officer.ID, officer.Name, byShared || slices.Contains(unlocking, stamp)}
 			holders.Officers = append(holders.Officers, holder)

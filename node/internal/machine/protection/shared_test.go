@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/firmware/update"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	updatespart "github.com/vungxa/vungxa/node/internal/machine/updates"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store/keyring"
@@ -21,7 +22,7 @@ const slipCode = "01AB-CDEF-GHJK-MNPQ"
 func (m *machine) shareSlip(spare ...string) (bool, error) {
 	slip := keyring.Holder{Names: [2]string{"lan", "vu thi lan"}, IsSlip: true}
 	slip.Key = keyring.KeysOfSlip(slipCode, slip.Salt).Public()
-	service := &Service{cfg: Config{Dir: m.dir, Now: testkit.Now}, keeper: m.keeper}
+	service := &Service{cfg: Config{Env: part.Env{Now: testkit.Now}, Dir: m.dir}, keeper: m.keeper}
 	return service.Share([]keyring.Holder{slip}, spare)
 }
 

@@ -13,7 +13,7 @@ import (
 
 // Part returns what the feature adds to a node.
 func (s *Service) Part() part.Part {
-	return part.Part{Name: "rollback", Routes: Routes(s), Loops: []loop.Loop{{
+	return part.Part{Name: "rollback", Loops: []loop.Loop{{
 		Name: "rollback.refuse", Changed: []func() <-chan struct{}{s.Changed}, Run: s.EndCredentials,
 	}}}
 }
@@ -25,8 +25,8 @@ type RollbackClosing struct {
 
 type closingInput struct{ Body RollbackClosing }
 
-// Routes returns the feature's routes. s may be nil if they are only described.
-func Routes(s *Service) []route.Route {
+// Routes returns the feature's routes.
+func (s *Service) Routes() []route.Route {
 	report := route.Get("/node/rollback", route.Anyone, "rollback",
 		"Whether this machine has gone back in time, what has come back, and what is left to check.")
 	closing := route.Post("/node/rollback/close", schema.Manage, "close-rollback",

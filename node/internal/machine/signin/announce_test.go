@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/officers"
@@ -24,11 +25,16 @@ func newOffice(t *testing.T, protected bool) (s *Service) {
 	self.Config.Protected = protected
 	e, now := testkit.EngineOf(t, self), func(write func() error) error { return write() }
 	s = New(Config{
-		Self: self, Engine: e.Engine, Pack: func() *schema.Pack { return testkit.Pack(t) }, OrLater: now,
-		Acts: &acts.Log{Engine: e}, Now: testkit.Now, Rand: rand.Reader,
-		IsMarked: func(crdt.Device) bool { return false }, PageURL: func() string { return "http://127.0.0.1/" },
+		Env: part.Env{
+			Unfiltered: e.Engine,
+			Pack:       func() *schema.Pack { return testkit.Pack(t) },
+			Audit:      (&acts.Log{Engine: e}).Note, Now: testkit.Now, Rand: rand.Reader,
+		},
+		Self: self, OrLater: now,
+		IsMarked: func(crdt.Device) bool { return false },
+		PageURL:  func() string { return "http://127.0.0.1/" },
 		Notices: notices.New(notices.Config{
-			Store: e.Store, Engine: e.Engine, Scope: testkit.CommuneScope, Now: testkit.Now,
+			Env: part.Env{Unfiltered: e.Engine, Scope: testkit.CommuneScope, Now: testkit.Now}, Store: e.Store,
 			IsLeader: func(officer string) bool { return officer == "observer" },
 		}),
 	})

@@ -88,7 +88,7 @@ func (s *Service) settle(ctx context.Context, caller route.Caller, in *settleInp
 	if decision.Separate {
 		event.About = "Tách “" + in.ID + "” thành " + strings.Join(out.Officers, ", ")
 	}
-	err = s.cfg.Acts.Note(context.WithoutCancel(ctx), event)
+	err = s.cfg.Audit(context.WithoutCancel(ctx), event)
 	if err == nil && decision.Separate && caller.Officer.ID == in.ID {
 		self := accounts[slices.Index(decision.Seen, decision.Self)]
 		out.Code, err = s.Auth.NewCodeBy(auth.Issuer{ID: self.ID, Name: self.Name}, self.ID)
@@ -112,7 +112,7 @@ func (s *Service) addedHere(id crdt.RecordID) (bool, error) {
 func (s *Service) whereAdded(id crdt.RecordID) (here, onMain bool, err error) {
 	var page engine.History
 	for more := true; more; more = err == nil && page.Next != "" {
-		page, err = s.cfg.Engine.History(context.Background(), officers.Collection, id, page.Next, engine.MaxPage)
+		page, err = s.cfg.Unfiltered.History(context.Background(), officers.Collection, id, page.Next, engine.MaxPage)
 		if n := len(page.Saves); n > 0 {
 			device := page.Saves[n-1].At.Log.Device
 			machine, known := s.cfg.Self.Directory.ByDevice(device)

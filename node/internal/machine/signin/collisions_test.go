@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/officers"
@@ -41,11 +42,19 @@ func newMachines(t *testing.T, protected bool) (main, pc machine) {
 		self.Config.Protected = protected
 		e := testkit.EngineOf(t, self)
 		s := New(Config{
-			Self: self, Engine: e.Engine, Pack: func() *schema.Pack { return pack }, Acts: &acts.Log{Engine: e},
-			OrLater: func(write func() error) error { return write() }, Now: func() time.Time { return now },
-			IsMarked: func(crdt.Device) bool { return false }, Rand: rand.Reader,
+			Env: part.Env{
+				Unfiltered: e.Engine,
+				Pack:       func() *schema.Pack { return pack },
+				Audit:      (&acts.Log{Engine: e}).Note,
+				Now:        func() time.Time { return now },
+				Rand:       rand.Reader,
+			},
+			Self:     self,
+			OrLater:  func(write func() error) error { return write() },
+			IsMarked: func(crdt.Device) bool { return false },
 			Notices: notices.New(notices.Config{
-				Store: e.Store, Engine: e.Engine, Now: testkit.Now, IsLeader: func(string) bool { return false },
+				Env: part.Env{Unfiltered: e.Engine, Now: testkit.Now}, Store: e.Store,
+				IsLeader: func(string) bool { return false },
 			}),
 		})
 		testkit.Check(t, s.open())
@@ -64,7 +73,7 @@ func meet(a, b machine) {
 }
 
 func (m machine) push(other machine) {
-	from, to := m.cfg.Engine, other.cfg.Engine
+	from, to := m.cfg.Unfiltered, other.cfg.Unfiltered
 	held := testkit.Must(to.Heads(testkit.CommuneScope))
 	for log, head := range testkit.Must(from.Heads(testkit.CommuneScope)) {
 		for seq := held[log].Seq; seq < head.Seq; {

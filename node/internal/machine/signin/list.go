@@ -34,7 +34,7 @@ func (s *Service) List(context.Context, struct{}) ([]ListedOfficer, error) {
 
 func (s *Service) newOffice() *officers.Office {
 	office := &officers.Office{
-		Engine: s.cfg.Engine, Pack: s.cfg.Pack, Auth: s.Auth, Now: s.cfg.Now,
+		Engine: s.cfg.Unfiltered, Pack: s.cfg.Pack, Auth: s.Auth, Now: s.cfg.Now,
 		Province: s.cfg.Self.Claims.Role == identity.RoleHub, Pair: s.pairTo, Protected: s.protected,
 	}
 	if office.Province || s.cfg.Self.Claims.Role == identity.RoleBox {

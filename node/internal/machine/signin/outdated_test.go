@@ -3,6 +3,7 @@ package signin
 import (
 	"testing"
 
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/officers"
 	"github.com/vungxa/vungxa/node/schema"
@@ -17,7 +18,10 @@ func TestRoleForFiguresWaitsUntilEveryMachineKnowsIt(t *testing.T) {
 		{nil, head, old, true}, {leader, head, old, true},
 		{nil, head, nil, false}, {nil, leader, old, false}, {head, head, old, false},
 	} {
-		cfg := Config{Pack: func() *schema.Pack { return testkit.Pack(t) }, Outdated: func() []string { return c.outdated }}
+		cfg := Config{
+			Env:      part.Env{Pack: func() *schema.Pack { return testkit.Pack(t) }},
+			Outdated: func() []string { return c.outdated },
+		}
 		change := officers.Change{Before: officers.Officer{Roles: c.before}, After: officers.Officer{Roles: c.after}}
 		if err := refuseAmongOutdated(cfg, change); (err != nil) != c.refused {
 			t.Errorf("%+v: %v", c, err)

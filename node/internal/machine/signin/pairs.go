@@ -22,7 +22,7 @@ func (s *Service) isColleague(c identity.Claims) bool {
 		return s.hasOwnScope() && s.cfg.IsMember(c.Device)
 	}
 	scope := s.cfg.Self.Config.Scopes[0]
-	_, revoked := s.cfg.Engine.Authority(scope).Cut(crdt.LogID{Device: c.Device, Scope: scope})
+	_, revoked := s.cfg.Unfiltered.Authority(scope).Cut(crdt.LogID{Device: c.Device, Scope: scope})
 	return !revoked && !s.cfg.Self.Directory.IsBlocked(c.Device) && c.Covers(scope)
 }
 

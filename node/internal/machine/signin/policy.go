@@ -66,7 +66,7 @@ func (s *Service) openPolicy() error {
 	if err := s.followRules(); err != nil {
 		return err
 	}
-	return s.cfg.OrLater(func() error { return s.cfg.Engine.StoreLocal(itemKind, itemProtected, []byte{1}) })
+	return s.cfg.OrLater(func() error { return s.cfg.Unfiltered.StoreLocal(itemKind, itemProtected, []byte{1}) })
 }
 
 // Protected reports whether the stricter rules apply. It may be called once the part is open.
@@ -96,7 +96,7 @@ func (s *Service) idleMinutes() (int, error) {
 
 // eachOwnRecord leaves out the records that a province holds of its communes.
 func (s *Service) eachOwnRecord(collection string, f func(crdt.RecordID, int64, map[string]any) error) error {
-	return s.cfg.Engine.EachPlaced(collection, func(p engine.Placed) error {
+	return s.cfg.Unfiltered.EachPlaced(collection, func(p engine.Placed) error {
 		if p.Scope != s.cfg.Self.Config.Scopes[0] {
 			return nil
 		}
@@ -160,10 +160,10 @@ func (s *Service) State() (state SignInState, err error) {
 // SetRules changes the rules for all of the office's machines.
 func (s *Service) SetRules(ctx context.Context, by string, rules SignInRules) error {
 	event := acts.Act{Kind: acts.SignInRules, By: by, About: strconv.Itoa(rules.IdleMinutes) + " phút"}
-	if err := s.cfg.Acts.Note(ctx, event); err != nil {
+	if err := s.cfg.Audit(ctx, event); err != nil {
 		return err
 	}
-	_, err := s.cfg.Engine.Save(ctx, engine.Save{
+	_, err := s.cfg.Unfiltered.Save(ctx, engine.Save{
 		Officer: by, Class: crdt.ClassRecords, Keeper: rulesKeeper,
 		Changes: []engine.Change{{
 			Collection: rulesCollection,
@@ -176,8 +176,8 @@ func (s *Service) SetRules(ctx context.Context, by string, rules SignInRules) er
 	return s.followRules()
 }
 
-// Routes returns the part's routes. s may be nil if they are only described.
-func Routes(s *Service) []route.Route {
+// Routes returns the part's routes.
+func (s *Service) Routes() []route.Route {
 	get := func(context.Context, route.Caller, *struct{}) (SignInState, error) { return s.State() }
 	set := func(ctx context.Context, caller route.Caller, in *struct{ Body SignInRules }) (SignInState, error) {
 		if err := s.SetRules(ctx, caller.Officer.Name, in.Body); err != nil {

@@ -115,7 +115,7 @@ func (s *Service) reviewFinding(person officers.Officer) findings.Finding {
 					return err
 				}
 				event := acts.Act{Kind: acts.Officer, By: caller.Officer.Name, About: version.Name}
-				return s.cfg.Acts.Note(context.WithoutCancel(ctx), event)
+				return s.cfg.Audit(context.WithoutCancel(ctx), event)
 			},
 		})
 	}

@@ -51,7 +51,7 @@ func (m machine) editAsLastRelease(by, handle string, values map[string]any) {
 	change := engine.Change{Collection: officers.Collection, Record: new(m.account(handle).Record()), Values: values}
 	save := engine.Save{Officer: by, Class: crdt.ClassRecords, Keeper: officers.Collection}
 	save.Changes = []engine.Change{change}
-	testkit.Must(m.cfg.Engine.Save(m.t.Context(), save))
+	testkit.Must(m.cfg.Unfiltered.Save(m.t.Context(), save))
 }
 
 // want checks an officer's roles, and whose accounts wait for a review.

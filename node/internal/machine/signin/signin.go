@@ -13,7 +13,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"strings"
 	"time"
 
@@ -21,9 +20,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/auth"
-	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
-	"github.com/vungxa/vungxa/node/internal/base/clock"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/base/readonly"
 	"github.com/vungxa/vungxa/node/internal/feature/findings"
@@ -31,14 +28,12 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
 	"github.com/vungxa/vungxa/node/officers"
-	"github.com/vungxa/vungxa/node/schema"
 )
 
 // Config is what the part works with.
 type Config struct {
-	Self   *home.Self
-	Engine *engine.Engine
-	Pack   func() *schema.Pack
+	part.Env
+	Self *home.Self
 	// Previous has the sessions of the node that was closed to make way for this one. It is usually nil.
 	Previous *auth.Auth
 	// OrLater makes a write now, or once a full disk has room again.
@@ -58,10 +53,6 @@ type Config struct {
 	// Revoked returns why nobody can sign in on this machine any more, or nil.
 	Revoked func() error
 	Notices *notices.Board
-	Acts    *acts.Log
-	Now     func() time.Time
-	Clock   *clock.Clock // may be nil
-	Rand    io.Reader
 	// Outdated returns the names of the office's machines that are known to run the last release. It may be nil.
 	Outdated func() []string
 }
@@ -81,11 +72,11 @@ func New(cfg Config) *Service { return &Service{cfg: cfg} }
 // Part returns what signing in adds to a node.
 func (s *Service) Part() part.Part {
 	return part.Part{
-		Name: "sign-in", Open: s.open, Close: s.close, Routes: Routes(s), Findings: []findings.Rule{s.Findings},
+		Name: "sign-in", Open: s.open, Close: s.close, Findings: []findings.Rule{s.Findings},
 		// The hourly pass is for officers whose last day has passed. The backoff is short because a disabled officer
 		// must not stay signed in.
 		Loops: []loop.Loop{{
-			Name: "officers.follow", Every: time.Hour, Changed: []func() <-chan struct{}{s.cfg.Engine.Changed},
+			Name: "officers.follow", Every: time.Hour, Changed: []func() <-chan struct{}{s.cfg.Unfiltered.Changed},
 			Backoff: loop.Backoff{Max: 5 * time.Second},
 			Run:     func(context.Context) error { return s.Office.Follow() },
 		}, {
@@ -108,7 +99,7 @@ func (s *Service) serveCommand(ctx context.Context, r Request) (Link, error) {
 		}
 		r.Officer = who.ID
 		event := acts.Act{Kind: acts.OfficerCode, By: operator.Name, About: "vungxa signin: " + who.Name}
-		if err := s.cfg.Acts.Note(ctx, event); err != nil {
+		if err := s.cfg.Audit(ctx, event); err != nil {
 			return Link{}, err
 		}
 	}
@@ -124,10 +115,10 @@ func (s *Service) hasOwnScope() bool {
 }
 
 func (s *Service) open() (err error) {
-	if s.protected, err = isProtected(s.cfg.Self, s.cfg.Engine); err != nil {
+	if s.protected, err = isProtected(s.cfg.Self, s.cfg.Unfiltered); err != nil {
 		return err
 	}
-	stored := &storage{engine: s.cfg.Engine, stored: s.cfg.Stored, starting: true}
+	stored := &storage{engine: s.cfg.Unfiltered, stored: s.cfg.Stored, starting: true}
 	if s.Auth, err = auth.New(stored, s.cfg.Now, s.cfg.Rand); err != nil {
 		return err
 	}

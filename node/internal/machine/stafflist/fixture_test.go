@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/internal/base/communes"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/officers"
 	"github.com/vungxa/vungxa/node/schema"
@@ -32,15 +33,16 @@ type office struct {
 
 func newOffice(t *testing.T, world *testkit.World, code string) *office {
 	n := world.Box(code)
+	staff := &officers.Office{
+		Engine: n.Engine, Pack: func() *schema.Pack { return testkit.Pack(t) }, Now: world.Now,
+		Auth: testkit.Must(auth.New(&accounts{}, world.Now, rand.NewChaCha8([32]byte{}))),
+	}
 	o := &office{t: t, node: n, Office: &Office{
-		Engine: n.Engine, Audit: &acts.Log{Engine: n.Engine},
+		Env:      part.Env{Unfiltered: n.Engine, Audit: (&acts.Log{Engine: n.Engine}).Note},
 		Communes: func() *communes.Index { return communes.AtOffice(code, schema.Successors{}) },
-		Officers: &officers.Office{
-			Engine: n.Engine, Pack: func() *schema.Pack { return testkit.Pack(t) }, Now: world.Now,
-			Auth: testkit.Must(auth.New(&accounts{}, world.Now, rand.NewChaCha8([32]byte{}))),
-		},
+		Officers: func() *officers.Office { return staff },
 	}}
-	testkit.Must(o.Officers.Add(t.Context(), "", officers.Officer{Name: founder.Name, Roles: []string{"quan-tri"}}))
+	testkit.Must(o.Officers().Add(t.Context(), "", officers.Officer{Name: founder.Name, Roles: []string{"quan-tri"}}))
 	return o
 }
 

@@ -14,15 +14,15 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/base/listrows"
 	"github.com/vungxa/vungxa/node/internal/base/names"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/officers"
 )
 
 // Office adds an office's officers from lists.
 type Office struct {
-	Officers *officers.Office
-	Engine   *engine.Engine
-	Communes func() *communes.Index // may return nil
-	Audit    *acts.Log
+	part.Env
+	Officers func() *officers.Office // They exist only once the part for signing in is open.
+	Communes func() *communes.Index  // may return nil
 
 	accepting sync.Mutex // so that a list that is sent twice at once adds nobody twice
 }
@@ -68,7 +68,7 @@ const maxListed = 2000
 // Preview compares a file with the office's officers. It stores nothing.
 func (o *Office) Preview(ctx context.Context, file []byte, chosen ...listrows.SheetChoice) (list StaffList, err error) {
 	index := o.Communes()
-	entries, sheets, err := read(ctx, file, chosen, o.Officers.Pack(), index)
+	entries, sheets, err := read(ctx, file, chosen, o.Officers().Pack(), index)
 	if err != nil {
 		return list, err
 	}
@@ -106,7 +106,7 @@ func shorten(text string) string {
 
 // Proposals compares what the province proposes with the office's officers.
 func (o *Office) Proposals() (list StaffList, err error) {
-	records, err := proposals.List(o.Engine)
+	records, err := proposals.List(o.Unfiltered)
 	if err != nil {
 		return list, err
 	}
@@ -156,7 +156,7 @@ func (o *Office) compare(rows []StaffRow) (working int, err error) {
 			for _, row := range byName[names.Key(officer.Name)] {
 				if !paired[i] && row.officer == nil && isSame(row, officer) {
 					paired[i], row.officer, row.State = true, &all[i], stateLeft
-					if o.Officers.Works(officer) {
+					if o.Officers().Works(officer) {
 						row.State = statePresent
 					}
 				}
@@ -164,7 +164,7 @@ func (o *Office) compare(rows []StaffRow) (working int, err error) {
 		}
 	}
 	for _, officer := range all {
-		if o.Officers.Works(officer) {
+		if o.Officers().Works(officer) {
 			working++
 		}
 		for _, row := range byName[names.Key(officer.Name)] {
@@ -183,7 +183,7 @@ func (o *Office) compare(rows []StaffRow) (working int, err error) {
 
 // people returns the officers, with each of those who share an undecided account, and without retired accounts.
 func (o *Office) people() (all []officers.Officer, err error) {
-	accounts, err := o.Officers.List()
+	accounts, err := o.Officers().List()
 	for _, account := range accounts {
 		if account.Undecided {
 			for _, person := range account.People {
@@ -253,8 +253,8 @@ func (o *Office) check(rows []StaffRow) error {
 
 func (o *Office) add(ctx context.Context, by auth.Officer, row StaffRow) (id string, err error) {
 	officer := officers.Officer{Name: row.Name, Post: row.Post, Roles: row.Roles}
-	officer.Withheld = o.Officers.Pack().WithheldAtFirst(row.Roles)
-	if officer, err = o.Officers.Add(ctx, by.Name, officer); err != nil {
+	officer.Withheld = o.Officers().Pack().WithheldAtFirst(row.Roles)
+	if officer, err = o.Officers().Add(ctx, by.Name, officer); err != nil {
 		return "", err
 	}
 	return officer.ID, o.note(ctx, by, officer)
@@ -262,7 +262,7 @@ func (o *Office) add(ctx context.Context, by auth.Officer, row StaffRow) (id str
 
 func (o *Office) fillPost(ctx context.Context, by auth.Officer, officer officers.Officer, post string) error {
 	officer.Post = post
-	if _, err := o.Officers.ChangeAs(ctx, by, officer); err != nil {
+	if _, err := o.Officers().ChangeAs(ctx, by, officer); err != nil {
 		return err
 	}
 	return o.note(ctx, by, officer)
@@ -273,7 +273,7 @@ func (o *Office) note(ctx context.Context, by auth.Officer, officer officers.Off
 	for _, right := range officer.Withheld {
 		about += " −" + string(right)
 	}
-	return o.Audit.Note(ctx, acts.Act{Kind: acts.Officer, By: by.Name, About: about, Why: "theo danh sách"})
+	return o.Audit(ctx, acts.Act{Kind: acts.Officer, By: by.Name, About: about, Why: "theo danh sách"})
 }
 
 func (o *Office) markReviewed(ctx context.Context, by string, rows []StaffRow) error {
@@ -281,7 +281,7 @@ func (o *Office) markReviewed(ctx context.Context, by string, rows []StaffRow) e
 	for _, row := range rows {
 		shown[row.Proposal] = true
 	}
-	records, err := proposals.List(o.Engine)
+	records, err := proposals.List(o.Unfiltered)
 	var changes []engine.Change
 	for _, r := range records {
 		if shown[r.ID.String()] && !proposals.Reviewed.Get(r.Values) {
@@ -291,5 +291,5 @@ func (o *Office) markReviewed(ctx context.Context, by string, rows []StaffRow) e
 	if err != nil || changes == nil {
 		return err
 	}
-	return proposals.Save(ctx, o.Engine, by, changes...)
+	return proposals.Save(ctx, o.Unfiltered, by, changes...)
 }

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/officers"
@@ -23,7 +24,7 @@ Ma Thị Hòa,Kế toán
 func TestAcceptAddsTheChosenPeopleLikeSingleOfficers(t *testing.T) {
 	o := newOffice(t, testkit.NewWorld(t), baoLam)
 	var announced []string
-	o.Officers.BeforeChange = func(_ context.Context, c officers.Change) error {
+	o.Officers().BeforeChange = func(_ context.Context, c officers.Change) error {
 		announced = append(announced, c.After.ID)
 		return nil
 	}
@@ -31,12 +32,12 @@ func TestAcceptAddsTheChosenPeopleLikeSingleOfficers(t *testing.T) {
 	rows[2].Add, rows[3].Roles = false, []string{"mot-cua"}
 	testkit.Equal(t, "added", o.accept(rows), "[hoang-van-mau ma-thi-hoa ma-thi-hoa-2]")
 	testkit.Equal(t, "announced", announced, "[nong-thi-lan hoang-van-mau ma-thi-hoa ma-thi-hoa-2]")
-	testkit.Equal(t, "audit events", len(testkit.Must(o.Audit.List())), 4)
+	testkit.Equal(t, "audit events", len(testkit.Must((&acts.Log{Engine: o.Unfiltered}).List())), 4)
 	for id, want := range map[string]string{
 		founder.ID:   "Nông Thị Lan, Công chức Văn phòng [quan-tri] []",
 		"ma-thi-hoa": "Ma Thị Hoa, Kế toán [mot-cua] [delete deleted]",
 	} {
-		f := testkit.Must(o.Officers.Find(id))
+		f := testkit.Must(o.Officers().Find(id))
 		testkit.Equal(t, id, fmt.Sprintf("%s, %s %v %v", f.Name, f.Post, f.Roles, f.Withheld), want)
 	}
 	testkit.Equal(t, "added by the same request", o.accept(rows), "[]")
@@ -49,7 +50,7 @@ Ma Thị Hòa|Kế toán|present`)
 
 func TestAnInterruptedAcceptIsFinishedByRepeatingIt(t *testing.T) {
 	o := newOffice(t, testkit.NewWorld(t), baoLam)
-	o.Officers.BeforeChange = func(_ context.Context, c officers.Change) error {
+	o.Officers().BeforeChange = func(_ context.Context, c officers.Change) error {
 		if c.After.Post == "Kế toán" {
 			return testkit.ErrInterrupted
 		}
@@ -59,14 +60,14 @@ func TestAnInterruptedAcceptIsFinishedByRepeatingIt(t *testing.T) {
 	if _, err := o.Accept(t.Context(), founder, rows); !errors.Is(err, testkit.ErrInterrupted) {
 		t.Fatalf("got %v, want the interruption", err)
 	}
-	o.Officers.BeforeChange = nil
+	o.Officers().BeforeChange = nil
 	testkit.Equal(t, "added", o.accept(rows), "[ma-thi-hoa-2 ma-thi-hoa-3]")
 }
 
 func TestAnOfficerWhoHasLeftIsNotBroughtBackByAList(t *testing.T) {
 	o := newOffice(t, testkit.NewWorld(t), baoLam)
 	gone := officers.Officer{Name: "Hoàng Văn Mẫu", Roles: []string{"lanh-dao"}, Left: "2026-01-01"}
-	testkit.Must(o.Officers.Add(t.Context(), "", gone))
+	testkit.Must(o.Officers().Add(t.Context(), "", gone))
 	rows := o.preview(staff)[1:2]
 	testkit.Equal(t, "row", describe(rows), "Hoàng Văn Mẫu|Chủ tịch UBND|left")
 	rows[0].State, rows[0].Add = stateNew, true
@@ -84,7 +85,7 @@ func TestAListThatCannotBeAddedWholeAddsNobody(t *testing.T) {
 	}
 	_, err = o.Accept(t.Context(), founder, rows)
 	testkit.Refused(t, "too many people", err, node.TooLarge)
-	testkit.Equal(t, "officers", len(testkit.Must(o.Officers.List())), 1)
+	testkit.Equal(t, "officers", len(testkit.Must(o.Officers().List())), 1)
 }
 
 func TestAnOfficeHoldsBackOtherCommunesOfTheProvincesFile(t *testing.T) {

@@ -14,7 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/communes"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
-	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 )
 
 var proposals = fields.Declare[struct {
@@ -28,11 +28,9 @@ var proposals = fields.Declare[struct {
 
 // Province proposes officers to its communes.
 type Province struct {
-	Engine   fields.Records
-	Pack     func() *schema.Pack
+	part.Env
 	Communes func() *communes.Index
 	SaveIn   downlink.SaveIn
-	Audit    *acts.Log
 }
 
 // Distribute returns what each commune gets of a list, and sends it if the list says so. A commune's rows replace its
@@ -63,7 +61,7 @@ func (p *Province) Distribute(
 		return d, nil
 	}
 	about := fmt.Sprintf("Đề xuất cán bộ cho %d xã", len(d.Communes))
-	if err := p.Audit.Note(ctx, acts.Act{Kind: acts.Officer, By: officer, About: about}); err != nil {
+	if err := p.Audit(ctx, acts.Act{Kind: acts.Officer, By: officer, About: about}); err != nil {
 		return d, err
 	}
 	return d, out.Send(ctx, p.SaveIn)
@@ -107,7 +105,7 @@ func (p *Province) divide(
 
 // standing returns each commune's proposals that aren't withdrawn.
 func (p *Province) standing() (map[crdt.Scope][]engine.Placed, error) {
-	records, err := proposals.List(p.Engine)
+	records, err := proposals.List(p.Unfiltered)
 	byScope := map[crdt.Scope][]engine.Placed{}
 	for _, r := range records {
 		if !proposals.Withdrawn.Get(r.Values) {

@@ -7,6 +7,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/internal/base/communes"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -29,9 +30,13 @@ func newProvince(t *testing.T) *province {
 	world := testkit.NewWorld(t)
 	n := world.Province(baoLam, lyBon)
 	return &province{t: t, world: world, node: n, Province: &Province{
-		Engine: n, Pack: func() *schema.Pack { return testkit.Pack(t) }, SaveIn: n.SaveIn,
+		Env: part.Env{
+			Unfiltered: n.Engine,
+			Pack:       func() *schema.Pack { return testkit.Pack(t) },
+			Audit:      (&acts.Log{Engine: n.Engine}).Note,
+		},
+		SaveIn:   n.SaveIn,
 		Communes: func() *communes.Index { return communes.AtProvince(testkit.ProvinceCode, nil) },
-		Audit:    &acts.Log{Engine: n.Engine},
 	}}
 }
 
@@ -57,7 +62,7 @@ func TestEachOfficeGetsOnlyItsOwnProposalsAndNoAccount(t *testing.T) {
 	testkit.Must(p.try(allCommunes, true))
 	o := newOffice(t, p.world, lyBon)
 	testkit.Equal(t, "proposals", describe(p.proposalsAt(o)), "Ma Thị Hoa|Văn thư|new [mot-cua]")
-	testkit.Equal(t, "officers", len(testkit.Must(o.Officers.List())), 1)
+	testkit.Equal(t, "officers", len(testkit.Must(o.Officers().List())), 1)
 }
 
 func TestACorrectedFileReplacesProposalsAndKeepsDismissals(t *testing.T) {

@@ -22,8 +22,8 @@ type StaffAdded struct {
 	Added jsontype.List[string] `json:"added" doc:"The handles of the new officers."`
 }
 
-// Routes returns an office's routes. o may be nil if they are only described.
-func Routes(o *Office) []route.Route {
+// Routes returns an office's routes.
+func (o *Office) Routes() []route.Route {
 	preview := route.Post("/office/staff-list/preview", schema.Manage, "preview-staff-list",
 		"Compare a list of officers with those that the office has. Nothing is stored.")
 	accept := route.Post("/office/staff-list/accept", schema.Manage, "accept-staff-list",
@@ -46,8 +46,8 @@ func (o *Office) serveAccept(ctx context.Context, by route.Caller, in *struct{ B
 	return StaffAdded{added}, err
 }
 
-// ProvinceRoutes returns a province's routes. p may be nil if they are only described.
-func ProvinceRoutes(p *Province) []route.Route {
+// Routes returns a province's routes.
+func (p *Province) Routes() []route.Route {
 	op := route.Post("/province/staff-lists", schema.Manage, "propose-staff",
 		"Propose to each commune the officers that a list gives for it. This creates no account.")
 	op.MaxFileBytes, op.Slow = communes.MaxListBytes, true

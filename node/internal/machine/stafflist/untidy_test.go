@@ -41,7 +41,7 @@ func ticked(rows []StaffRow) (all []string) {
 
 func TestInDoubtNobodyGetsARole(t *testing.T) {
 	o := newOffice(t, testkit.NewWorld(t), baoLam)
-	testkit.Must(o.Officers.Add(t.Context(), "", officers.Officer{Name: "Ma Thị Hòa", Roles: []string{"mot-cua"}}))
+	testkit.Must(o.Officers().Add(t.Context(), "", officers.Officer{Name: "Ma Thị Hòa", Roles: []string{"mot-cua"}}))
 	const onlyTheChair = "[Lò Văn Thử[lanh-dao]]"
 	for name, want := range map[string]string{
 		"association-chair-as-leader": onlyTheChair, "retired-officer": onlyTheChair, "hidden-officer": onlyTheChair,

@@ -9,7 +9,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"log/slog"
 	"slices"
 	"time"
 
@@ -33,14 +32,12 @@ const saveEvery = 5 * time.Minute
 
 // Service answers for one node's clock.
 type Service struct {
-	Clock       *clock.Clock
+	part.Env
 	IsServer    bool
 	IsDemo      bool // it is tried anywhere in the world, so its time zone raises no question
 	Rights      func(roles []string) []schema.Right
-	Audit       func(context.Context, acts.Act) error
 	ConsoleUser func() string
 	TellPeers   func() // makes the sync sessions send what they have to say
-	Log         *slog.Logger
 	// SetSystem sets the system's clock. It is nil except on the box's image.
 	SetSystem func(time.Time) error
 
@@ -86,13 +83,13 @@ func (s *Service) Part() part.Part {
 		Name: "clock", Run: s.keep, Every: saveEvery, InStep: true, Changed: []func() <-chan struct{}{s.Clock.Changed},
 	}
 	return part.Part{
-		Name: "clock", Routes: Routes(s), Jobs: []part.Job{part.NewJob(Job, s.Command)},
+		Name: "clock", Jobs: []part.Job{part.NewJob(Job, s.Command)},
 		Loops: append(s.boxLoops(), keep),
 	}
 }
 
-// Routes returns the feature's routes. s may be nil if they are only described.
-func Routes(s *Service) []route.Route {
+// Routes returns the feature's routes.
+func (s *Service) Routes() []route.Route {
 	return route.Group(route.TagMachine, route.Everywhere,
 		route.New(route.Get("/node/clock", route.Anyone, "clock", "The node's time, and whether it is in doubt."), s.get),
 		route.New(route.Post("/node/clock", route.Anyone, "set-clock",

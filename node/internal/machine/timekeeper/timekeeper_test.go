@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/internal/base/clock/clocktest"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/machine/audittext"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -23,12 +24,15 @@ func startedAt(t *testing.T, system time.Time) (*Service, *[]acts.Act) {
 	machine, events := clocktest.New(t, today), new([]acts.Act)
 	machine.Reboot(system)
 	return &Service{
-		Clock: machine.Clock, ConsoleUser: func() string { return "console:root" }, Log: slog.New(slog.DiscardHandler),
-		Rights: func(roles []string) []schema.Right { return []schema.Right{schema.Right(roles[0])} },
-		Audit: func(_ context.Context, event acts.Act) error {
-			*events = append(*events, event)
-			return nil
+		Env: part.Env{
+			Clock: machine.Clock, Log: slog.New(slog.DiscardHandler),
+			Audit: func(_ context.Context, event acts.Act) error {
+				*events = append(*events, event)
+				return nil
+			},
 		},
+		ConsoleUser: func() string { return "console:root" },
+		Rights:      func(roles []string) []schema.Right { return []schema.Right{schema.Right(roles[0])} },
 	}, events
 }
 

@@ -9,8 +9,6 @@ package asks
 import (
 	"context"
 	"errors"
-	"io"
-	"log/slog"
 	"sync"
 	"time"
 
@@ -34,14 +32,13 @@ const driveWait = time.Minute
 
 // Config is what both sides need.
 type Config struct {
-	Engine *engine.Engine
-	Pack   *schema.Pack // as it ships, without anybody's code items
-	Now    func() time.Time
-	Rand   io.Reader
-	Log    *slog.Logger
+	part.Env
+	LoadedPack *schema.Pack // as it ships, without anybody's code items
 }
 
-func (c Config) reader() asks.Reader { return asks.Reader{Records: c.Engine, Pack: c.Pack, Now: c.Now} }
+func (c Config) reader() asks.Reader {
+	return asks.Reader{Records: c.Unfiltered, Pack: c.LoadedPack, Now: c.Now}
+}
 
 // NewProvince returns a province's side. saveIn saves records in the scopes of communes.
 func NewProvince(cfg Config, saveIn func(context.Context, []engine.Save) ([][]crdt.RecordID, error)) *asks.Province {
@@ -68,7 +65,8 @@ func NewOffice(cfg Config, m Machine, book *rules.Book, road *roadmap.Office) *O
 	return &Office{
 		cfg: cfg, machine: m, rules: book, Roadmap: road, checking: make(chan struct{}, 1),
 		Asks: &asks.Office{
-			Reader: cfg.reader(), Engine: cfg.Engine, Machine: machine{m, cfg}, Device: m.Device.String(), Name: m.Name,
+			Reader: cfg.reader(), Engine: cfg.Unfiltered, Machine: machine{m, cfg},
+			Device: m.Device.String(), Name: m.Name,
 		},
 	}
 }
@@ -81,7 +79,7 @@ func (o *Office) Part() part.Part {
 			{
 				// Any change counts, because a backup that a person makes settles an errand too.
 				Name: "errands.run", Run: o.run, Every: interval,
-				Changed: []func() <-chan struct{}{o.cfg.Engine.Changed},
+				Changed: []func() <-chan struct{}{o.cfg.Unfiltered.Changed},
 				Backoff: loop.Backoff{Min: time.Minute, Max: interval},
 			},
 			{
@@ -102,7 +100,9 @@ func (o *Office) Part() part.Part {
 	}
 }
 
-func (o *Office) storeJournal() error { return readonly.Ignore(o.machine.Journal.Flush(o.cfg.Engine)) }
+func (o *Office) storeJournal() error {
+	return readonly.Ignore(o.machine.Journal.Flush(o.cfg.Unfiltered))
+}
 
 // RunNow runs the errands that are due. It only logs a failure, which must not hold up the caller's own work.
 func (o *Office) RunNow(ctx context.Context) {
@@ -130,7 +130,7 @@ func (o *Office) run(ctx context.Context) error {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	waitsForPerson := false
-	revision := memo.Revision(o.cfg.Engine, asks.Collection, rules.Collection, roadmap.Phases, roadmap.News)
+	revision := memo.Revision(o.cfg.Unfiltered, asks.Collection, rules.Collection, roadmap.Phases, roadmap.News)
 	err := o.settled.Do(revision, func() (err error) {
 		errConfirm := errors.Join(o.rules.Confirm(ctx), o.Roadmap.Confirm(ctx))
 		waitsForPerson, err = o.Asks.Work(ctx)

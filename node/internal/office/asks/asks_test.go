@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node/asks"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/memo"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/journal"
@@ -39,7 +40,10 @@ func newFixture(t *testing.T) *fixture {
 	server := testkit.EngineOf(t,
 		authority.Certify("Server", identity.RoleHub, testkit.ProvinceScope, testkit.CommuneScope))
 	config := func(e *engine.Bare) Config {
-		return Config{Engine: e.Engine, Pack: testkit.Pack(t), Now: testkit.Now, Rand: rand.Reader, Log: testkit.Log}
+		return Config{
+			Env:        part.Env{Unfiltered: e.Engine, Now: testkit.Now, Rand: rand.Reader, Log: testkit.Log},
+			LoadedPack: testkit.Pack(t),
+		}
 	}
 	f.province = NewProvince(config(server), testkit.SaveIn(server, box))
 	book := &rules.Book{Engine: box.Engine, Pack: testkit.Pack(t), Now: testkit.Now}
@@ -123,7 +127,7 @@ func TestJournalIsStoredAtShutdownAndNamesTheFailedTask(t *testing.T) {
 	f := newFixture(t)
 	f.office.machine.Journal.Tee(testkit.Log).Warn("a task failed", "task", "errands.run")
 	testkit.Check(t, f.office.Part().Close())
-	lines, err := new(journal.Journal).Lines(f.office.cfg.Engine)
+	lines, err := new(journal.Journal).Lines(f.office.cfg.Unfiltered)
 	if err != nil || len(lines) != 1 || !strings.Contains(lines[0].Text, "errands.run") {
 		t.Errorf("after a restart the journal has %+v, %v", lines, err)
 	}

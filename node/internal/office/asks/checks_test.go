@@ -11,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/asks"
 	"github.com/vungxa/vungxa/node/care"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/places"
 )
@@ -20,7 +21,7 @@ func checked(t *testing.T, kind string, m Machine) (lines []string) {
 	t.Helper()
 	heartbeats := 0
 	m.SendHeartbeat = func() { heartbeats++ }
-	found := machine{m, Config{Log: testkit.Log}}.check(t.Context(), kind)
+	found := machine{m, Config{Env: part.Env{Log: testkit.Log}}}.check(t.Context(), kind)
 	if encoded := string(testkit.Must(json.Marshal(found))); strings.Contains(encoded, "Mẫu") {
 		t.Errorf("the answer has a name: %s", encoded)
 	}

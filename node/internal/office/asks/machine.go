@@ -53,7 +53,7 @@ type machine struct {
 func (m machine) State() asks.MachineState {
 	heartbeat, errHeartbeat := m.of.Measure()
 	backup, errBackup := m.of.LastBackup()
-	log, errLog := m.of.Journal.Lines(m.cfg.Engine)
+	log, errLog := m.of.Journal.Lines(m.cfg.Unfiltered)
 	return asks.MachineState{
 		Name: m.of.Name, Version: m.of.Version, System: runtime.GOOS + "/" + runtime.GOARCH,
 		ClockMS: m.cfg.Now().UnixMilli(), BackupMS: backup.MadeMS, Damaged: m.of.Damaged(), Log: log,

@@ -5,7 +5,6 @@ package books
 import (
 	"cmp"
 	"context"
-	"log/slog"
 	"slices"
 	"sync"
 	"time"
@@ -24,9 +23,7 @@ import (
 
 // Service keeps the books of one office. It is safe for concurrent use.
 type Service struct {
-	Engine *engine.Engine
-	Pack   func() *schema.Pack
-	Now    func() time.Time
+	part.Env
 	// Doubted reports whether Now is in doubt.
 	Doubted func() bool
 	// Machines returns the office's other machines. It needn't set Unheard.
@@ -34,7 +31,6 @@ type Service struct {
 	// Letterhead returns the office's "name", and the body "above" it.
 	Letterhead func() (map[string]string, error)
 	Notify     func(context.Context, notices.Notice) error
-	Log        *slog.Logger
 
 	deciding sync.Mutex // held from reading a book's state to saving an event
 	watching sync.Mutex // guards watches
@@ -45,7 +41,7 @@ type Service struct {
 
 // Part returns what books add to an office's machine.
 func (s *Service) Part() part.Part {
-	return part.Part{Name: "books", Routes: Routes(s), Findings: []findings.Rule{s.findings}}
+	return part.Part{Name: "books", Findings: []findings.Rule{s.findings}}
 }
 
 // BookMachine is another machine of the office.
@@ -83,7 +79,7 @@ func (s *Service) book(key closing.Key) (*schema.Collection, closing.Book, error
 		return nil, closing.Book{}, node.Errorf(node.NotFound,
 			"Sổ này không lập theo năm.", "this register isn't kept by the year")
 	}
-	all, err := s.Engine.Books()
+	all, err := s.Unfiltered.Books()
 	b := all[key]
 	b.Key = key
 	return c, b, err
@@ -209,7 +205,7 @@ func (s *Service) save(ctx context.Context, caller route.Caller, b closing.Book,
 	if err != nil {
 		return err
 	}
-	_, err = s.Engine.Save(ctx, engine.Save{
+	_, err = s.Unfiltered.Save(ctx, engine.Save{
 		Officer: event.Leader, Class: crdt.ClassRecords, Keeper: closing.Keeper,
 		Changes: []engine.Change{{Collection: closing.Collection, Values: values}},
 	})

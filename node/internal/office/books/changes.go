@@ -37,8 +37,8 @@ type watch struct {
 func (s *Service) changes(c *schema.Collection) ([]change, error) {
 	s.watching.Lock()
 	defer s.watching.Unlock()
-	next := &watch{events: s.Engine.Revision(closing.Collection), records: s.Engine.Revision(c.ID)}
-	all, err := s.Engine.Books()
+	next := &watch{events: s.Unfiltered.Revision(closing.Collection), records: s.Unfiltered.Revision(c.ID)}
+	all, err := s.Unfiltered.Books()
 	var closed []closing.Book
 	for _, b := range all {
 		if b = lastClosed(b); b.Register == c.ID && b.Closed() {
@@ -60,7 +60,7 @@ func (s *Service) changes(c *schema.Collection) ([]change, error) {
 			})
 		}
 	}
-	err = s.Engine.EachBookEntry(c, func(e closing.Entry) {
+	err = s.Unfiltered.EachBookEntry(c, func(e closing.Entry) {
 		for _, b := range closed {
 			_, unlocked := b.Unlocked[e.ID]
 			d, differs := b.Compare(e)
@@ -113,8 +113,8 @@ func (s *Service) refuseUnconfirmed(c *schema.Collection, key closing.Key) error
 // staleSince returns the entries that were saved, unlocked or accepted since a watch was made. If known is false, any
 // entry may be affected.
 func (s *Service) staleSince(c *schema.Collection, last *watch, all closing.Books) (ids []crdt.RecordID, known bool) {
-	ids, _, knowsRecords := s.Engine.ChangedSince(c.ID, last.records)
-	events, _, knowsEvents := s.Engine.ChangedSince(closing.Collection, last.events)
+	ids, _, knowsRecords := s.Unfiltered.ChangedSince(c.ID, last.records)
+	events, _, knowsEvents := s.Unfiltered.ChangedSince(closing.Collection, last.events)
 	for _, b := range all {
 		for _, e := range b.Events {
 			if i := slices.Index(events, e.ID); i >= 0 && b.Register != c.ID {

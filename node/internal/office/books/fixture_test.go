@@ -16,6 +16,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/closing"
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
@@ -46,7 +47,7 @@ func newOffice(t testing.TB) (box, laptop *machine) {
 	add := func(n *testkit.Node) *machine {
 		m, pack := &machine{Node: n, t: t, world: w, files: map[string]string{}}, testkit.Pack(t)
 		m.service = &Service{
-			Engine: n.Engine, Pack: func() *schema.Pack { return pack }, Now: n.Clock.Now,
+			Env:        part.Env{Unfiltered: n.Engine, Pack: func() *schema.Pack { return pack }, Now: n.Clock.Now},
 			Doubted:    func() bool { return false },
 			Machines:   func() ([]BookMachine, error) { return m.others, nil },
 			Letterhead: func() (map[string]string, error) { return map[string]string{"name": "UBND XÃ MẪU"}, nil },

@@ -50,7 +50,7 @@ type scanKey struct {
 func (s *Service) contentsOf(c *schema.Collection, year int) (contents, error) {
 	s.scanning.Lock()
 	defer s.scanning.Unlock()
-	key := scanKey{closing.Key{Register: c.ID, Year: year}, s.Engine.Revision(c.ID)}
+	key := scanKey{closing.Key{Register: c.ID, Year: year}, s.Unfiltered.Revision(c.ID)}
 	return s.scanned.Get(key, func() (contents, error) { return s.scan(c, year, func(closing.Entry) {}) })
 }
 
@@ -58,7 +58,7 @@ func (s *Service) contentsOf(c *schema.Collection, year int) (contents, error) {
 func (s *Service) scan(c *schema.Collection, year int, visit func(closing.Entry)) (contents, error) {
 	severalSeries := c.Numbering != nil && c.Numbering.Kind != ""
 	found := contents{years: map[int]bool{}}
-	err := s.Engine.EachBookEntry(c, func(e closing.Entry) {
+	err := s.Unfiltered.EachBookEntry(c, func(e closing.Entry) {
 		visit(e)
 		its := closing.YearOf(c, e.Values)
 		if its != 0 {

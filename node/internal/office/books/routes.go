@@ -44,8 +44,8 @@ type PrintedBook struct {
 	HTML string `json:"html"`
 }
 
-// Routes returns the feature's routes. s may be nil if they are only described.
-func Routes(s *Service) []route.Route {
+// Routes returns the feature's routes.
+func (s *Service) Routes() []route.Route {
 	const book = "/collections/{c}/books/{year}"
 	export := func(path, id, summary string) route.Operation {
 		op := route.Post(book+path, schema.Read, id, summary).

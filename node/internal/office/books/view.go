@@ -199,11 +199,11 @@ func (s *Service) lockOf(
 	if err != nil {
 		return lock, err
 	}
-	all, err := s.Engine.Books()
+	all, err := s.Unfiltered.Books()
 	if err != nil {
 		return lock, err
 	}
-	err = s.Engine.EachBookEntry(c, func(e closing.Entry) {
+	err = s.Unfiltered.EachBookEntry(c, func(e closing.Entry) {
 		for _, b := range all {
 			if _, unlocked := b.Unlocked[id]; unlocked || b.Register != c.ID || !b.Closed() || b.Year < lock.Year {
 				continue

@@ -25,10 +25,10 @@ func (s *Service) amended(c *schema.Collection, from, to int64) (found []crdt.Re
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	last := s.amendments[c.ID]
-	stale, revision, known := s.Engine.ChangedSince(c.ID, last.revision)
+	stale, revision, known := s.Unfiltered.ChangedSince(c.ID, last.revision)
 	if !known || last.times == nil {
 		last.times = map[crdt.RecordID][]int64{}
-		if stale, err = s.Engine.AmendedFees(c); err != nil {
+		if stale, err = s.Unfiltered.AmendedFees(c); err != nil {
 			return nil, err
 		}
 	}
@@ -51,7 +51,7 @@ func (s *Service) follow(context.Context) error {
 	defer s.mu.Unlock()
 	for id, last := range s.amendments {
 		c, exists := s.Pack().Collection(id)
-		if stale, revision, known := s.Engine.ChangedSince(id, last.revision); exists && known {
+		if stale, revision, known := s.Unfiltered.ChangedSince(id, last.revision); exists && known {
 			if err := s.update(c, amendments{revision, last.times}, stale); err != nil {
 				return err
 			}
@@ -63,7 +63,7 @@ func (s *Service) follow(context.Context) error {
 // update reads the stale records into next, and keeps that. The caller holds s.mu.
 func (s *Service) update(c *schema.Collection, next amendments, stale []crdt.RecordID) error {
 	for _, id := range stale {
-		book, amended, err := s.Engine.FeeBook(c, id)
+		book, amended, err := s.Unfiltered.FeeBook(c, id)
 		if err != nil && node.CodeOf(err) != node.Damaged {
 			return err
 		}

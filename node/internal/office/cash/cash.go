@@ -13,7 +13,6 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/feebook"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
@@ -26,8 +25,7 @@ const maxDays = 31
 
 // Service answers from the records that the caller may see.
 type Service struct {
-	Pack   func() *schema.Pack
-	Engine *engine.Engine
+	part.Env
 
 	mu         sync.Mutex            // guards amendments
 	amendments map[string]amendments // by register
@@ -87,14 +85,17 @@ type Period struct {
 	To   string `query:"to" doc:"The last day; absent: the first. At most 31 days are added up."`
 }
 
+// New returns an office's service.
+func New(env part.Env) *Service { return &Service{Env: env} }
+
 // Part returns what the feature adds to a node.
 func (s *Service) Part() part.Part {
-	follow := loop.Loop{Name: "cash.follow", Run: s.follow, Changed: []func() <-chan struct{}{s.Engine.Changed}}
-	return part.Part{Name: "cash", Routes: Routes(s), Loops: []loop.Loop{follow}}
+	follow := loop.Loop{Name: "cash.follow", Run: s.follow, Changed: []func() <-chan struct{}{s.Unfiltered.Changed}}
+	return part.Part{Name: "cash", Loops: []loop.Loop{follow}}
 }
 
-// Routes returns the feature's routes. s may be nil if they are only described.
-func Routes(s *Service) []route.Route {
+// Routes returns the feature's routes.
+func (s *Service) Routes() []route.Route {
 	return route.Group(route.TagReception, route.Office,
 		route.New(route.Get("/cash", schema.Read, "cash",
 			"The fees that were taken in all registers, by day and officer."), s.Count),

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
@@ -27,7 +28,7 @@ func TestCountAddsDossiersAndCopiesByDayAndOfficer(t *testing.T) {
 		"NguoiYeuCau": "Lò Thị Mai", "GiayTo": "Học bạ", "SoBan": int64(1),
 		"Phi": int64(4000), "NgayChungThuc": midnight - 3, "NguoiThu": "Hoa",
 	})
-	service := &Service{Engine: box.Engine, Pack: func() *schema.Pack { return pack }}
+	service := &Service{Env: part.Env{Unfiltered: box.Engine, Pack: func() *schema.Pack { return pack }}}
 	count := func(from, to string) (Cash, error) {
 		return service.Count(t.Context(), route.Caller{Records: box}, &Period{from, to})
 	}
@@ -67,7 +68,7 @@ func TestCountMarksRepeatedAndConflictingPayments(t *testing.T) {
 	laptop.Edit("dossiers", paidTwice, map[string]any{"NgayThuPhi": now + 3, "NguoiThuPhi": "Lan"})
 	world.Sync(box, laptop)
 
-	service := &Service{Engine: box.Engine, Pack: func() *schema.Pack { return pack }}
+	service := &Service{Env: part.Env{Unfiltered: box.Engine, Pack: func() *schema.Pack { return pack }}}
 	cash := testkit.Must(service.Count(t.Context(), route.Caller{Records: box}, &Period{From: "2026-11-23"}))
 	testkit.Equal(t, "the total", cash.Total, int64(16000))
 	entry := cash.Payments[0].Code
@@ -90,7 +91,7 @@ func TestCountMarksAPaymentWhoseAmountWasChangedElsewhere(t *testing.T) {
 	laptop.Edit("dossiers", id, map[string]any{"Phi": int64(16000)})
 	world.Sync(box, laptop)
 
-	service := &Service{Engine: box.Engine, Pack: func() *schema.Pack { return pack }}
+	service := &Service{Env: part.Env{Unfiltered: box.Engine, Pack: func() *schema.Pack { return pack }}}
 	conflicts := func() bool {
 		cash := testkit.Must(service.Count(t.Context(), route.Caller{Records: box}, &Period{From: "2026-11-23"}))
 		return cash.Payments[0].Conflict
@@ -105,7 +106,7 @@ func TestTheLoopSparesTheNextCountTheWholeRegister(t *testing.T) {
 	id := box.Create("dossiers", map[string]any{
 		"MaTTHC": "2.000635", "ChuHoSo": "Lò Thị Mai", "Phi": int64(8000), "NgayThuPhi": testkit.Start.UnixMilli(),
 	})
-	service := &Service{Engine: box.Engine, Pack: func() *schema.Pack { return pack }}
+	service := &Service{Env: part.Env{Unfiltered: box.Engine, Pack: func() *schema.Pack { return pack }}}
 	entries := func() int {
 		cash := testkit.Must(service.Count(t.Context(), route.Caller{Records: box}, &Period{From: "2026-11-23"}))
 		return len(cash.Payments)

@@ -42,7 +42,7 @@ func (s *Service) ofRecord(ctx context.Context, caller route.Caller, in *recordI
 	if err != nil || c.Fee == nil {
 		return RecordCash{Entries: []Payment{}}, err
 	}
-	book, _, err := s.Engine.FeeBook(c, id)
+	book, _, err := s.Unfiltered.FeeBook(c, id)
 	return RecordCash{v.Version, book.Held(), max(0, book.Paid-book.Held()), entriesOf(c, v, book)}, err
 }
 
@@ -59,7 +59,7 @@ func (s *Service) read(
 			cash.Damaged++
 			return nil
 		}
-		book, _, err := s.Engine.FeeBook(c, v.ID)
+		book, _, err := s.Unfiltered.FeeBook(c, v.ID)
 		for _, p := range entriesOf(c, v, book) {
 			if p.Removed = removed; removed { // Nothing is left to decide, and not everybody may read its texts.
 				p.Conflict, p.Twice, p.Overdrawn, p.payer, p.Reason = false, false, false, "", ""

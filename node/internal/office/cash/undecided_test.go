@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
@@ -38,7 +39,7 @@ func (c counters) pay(on *testkit.Node, officer string, amount int64, receipt an
 }
 
 func (c counters) count(on *testkit.Node, records route.Records, day string) Cash {
-	s := &Service{Engine: on.Engine, Pack: func() *schema.Pack { return testkit.Pack(c.t) }}
+	s := &Service{Env: part.Env{Unfiltered: on.Engine, Pack: func() *schema.Pack { return testkit.Pack(c.t) }}}
 	return testkit.Must(s.Count(c.t.Context(), route.Caller{Records: records}, &Period{From: day}))
 }
 

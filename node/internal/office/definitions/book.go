@@ -16,20 +16,17 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/memo"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/roadmap"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
 // Book keeps a province's drafts and versions, and sends them to its communes.
 type Book struct {
+	part.Env
 	// Describe returns a collection in the form of GET /schema, so that the page can show a draft's form.
 	Describe func(*schema.Pack, *schema.Collection) any
 
-	Engine interface {
-		Records
-		HeldBy(collection string, id crdt.RecordID) ([]crdt.Device, error)
-	}
-	Scope  crdt.Scope // the province's own
 	Packs  Packs
 	SaveIn downlink.SaveIn
 	// CatchUp waits until this member has applied what the cluster has committed.
@@ -38,7 +35,6 @@ type Book struct {
 	Communes func() ([]roadmap.Commune, error)
 	// MachineName returns the name in a machine's certificate.
 	MachineName func(crdt.Device) string
-	Audit       *acts.Log
 	// Program is the version of this program.
 	Program string
 	// Waves begins a rollout. It is nil if the province runs no roadmap.
@@ -81,7 +77,7 @@ var (
 func (b *Book) versions() ([]version, error) {
 	b.cache.Lock()
 	defer b.cache.Unlock()
-	return b.cache.Get(revisionOf(b.Engine), func() ([]version, error) { return allVersions(b.Engine) })
+	return b.cache.Get(revisionOf(b.Unfiltered), func() ([]version, error) { return allVersions(b.Unfiltered) })
 }
 
 // registers returns all registers by their IDs.
@@ -305,7 +301,7 @@ func (b *Book) publish(ctx context.Context, by string, d Definition, r register,
 	if err := b.store(ctx, by, append(with, v)...); err != nil {
 		return v, err
 	}
-	return v, b.Audit.Note(ctx, acts.Act{Kind: acts.Register, By: by, About: fmt.Sprintf("%s (%d)", v.Label, v.Number)})
+	return v, b.Audit(ctx, acts.Act{Kind: acts.Register, By: by, About: fmt.Sprintf("%s (%d)", v.Label, v.Number)})
 }
 
 // recipients checks the codes of some communes. Without any, it returns those of the whole province.
@@ -353,7 +349,7 @@ func (b *Book) Retire(ctx context.Context, by, id string, retired bool) error {
 				return err
 			}
 		}
-		copies, err := copyRecords.list(b.Engine)
+		copies, err := copyRecords.list(b.Unfiltered)
 		if err != nil {
 			return err
 		}

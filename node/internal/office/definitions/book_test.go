@@ -231,7 +231,7 @@ func TestWhoeverSeesFiguresLearnsWhichCommunesAreBehind(t *testing.T) {
 	p.publishTo(grown(p.draft(houses), "Trâu"))
 	p.contact(b)
 	equal(t, "with an old version", value(behind()).Communes, []Laggard{{Code: codes[0], Using: 1}})
-	for _, r := range Routes(nil) {
+	for _, r := range new(Book).Routes() {
 		equal(t, r.Path+" needs only the right to figures", r.Right == schema.Figures, r.ID == "communes-behind")
 	}
 }

@@ -71,14 +71,14 @@ func (b *Book) surveyRecords() (*survey, error) {
 		Book: b, newest: map[place]version{}, reports: map[place]map[string]engine.Placed{},
 		able: map[string]bool{b.Program: true},
 	}
-	copies, err := copyRecords.list(b.Engine)
+	copies, err := copyRecords.list(b.Unfiltered)
 	if err != nil {
 		return nil, err
 	}
 	for _, v := range slices.Backward(copies) {
 		s.newest[place{v.Register, downlink.CommuneOf(v.record.Scope)}] = v
 	}
-	reports, err := reportRecords.List(b.Engine)
+	reports, err := reportRecords.List(b.Unfiltered)
 	if err != nil {
 		return nil, err
 	}
@@ -105,7 +105,7 @@ func (b *Book) TooOld(communes []roadmap.Commune) (map[crdt.Device]int, error) {
 		byCode[c.Code] = c
 	}
 	for at, sent := range s.newest {
-		holders, err := b.Engine.HeldBy(Copies, sent.record.ID)
+		holders, err := b.Unfiltered.HeldBy(Copies, sent.record.ID)
 		if err != nil {
 			return nil, err
 		}
@@ -135,7 +135,7 @@ func (s *survey) deliveries(register string) (all []Delivery, err error) {
 // fill works out a commune's state. Trouble at one machine counts for the commune, but a machine that is merely
 // switched off doesn't.
 func (s *survey) fill(row *Delivery, c roadmap.Commune, sent version) error {
-	holders, err := s.Engine.HeldBy(Copies, sent.record.ID)
+	holders, err := s.Unfiltered.HeldBy(Copies, sent.record.ID)
 	if err != nil {
 		return err
 	}

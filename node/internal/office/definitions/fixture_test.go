@@ -11,6 +11,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/acts"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/roadmap"
 	"github.com/vungxa/vungxa/node/schema"
@@ -139,9 +140,10 @@ func (p *province) open() {
 
 func (p *province) bookOf(m *machine) *Book {
 	return &Book{
-		Engine: m.Node, Scope: testkit.ProvinceScope, Packs: smallPacks, SaveIn: m.SaveIn, Program: "2.0",
-		CatchUp: func(context.Context) error { return nil }, Communes: p.communes, MachineName: crdt.Device.String,
-		Audit: &acts.Log{Engine: m.Engine},
+		Env:   part.Env{Unfiltered: m.Engine, Scope: testkit.ProvinceScope, Audit: (&acts.Log{Engine: m.Engine}).Note},
+		Packs: smallPacks, SaveIn: m.SaveIn, Program: "2.0",
+		CatchUp:  func(context.Context) error { return nil },
+		Communes: p.communes, MachineName: crdt.Device.String,
 	}
 }
 

@@ -47,7 +47,7 @@ type Loader struct {
 
 // Part returns what the province's registers add to every node.
 func (l *Loader) Part() part.Part {
-	return part.Part{Name: "registers", Routes: NodeRoutes(l), Loops: []loop.Loop{{
+	return part.Part{Name: "registers", Loops: []loop.Loop{{
 		Name: "registers.load", Run: l.run, Watch: []string{Versions, Copies},
 	}}}
 }
@@ -125,8 +125,8 @@ func (l *Loader) report(ctx context.Context, using Selection) error {
 	return reportRecords.Save(ctx, l.Engine, keeper, changes...)
 }
 
-// NodeRoutes returns the route that every node has. l may be nil if it is only described.
-func NodeRoutes(l *Loader) []route.Route {
+// Routes returns the route that every node has.
+func (l *Loader) Routes() []route.Route {
 	return route.Group(route.TagRules, route.Everywhere,
 		route.New(route.Get("/node/registers", route.Anyone, "node-registers",
 			"The versions of the province's registers that this node can't use, and records that wait for one."),

@@ -10,16 +10,12 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
-	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// Part returns what defining registers adds to a province's server.
-func (b *Book) Part() part.Part { return part.Part{Name: "definitions", Routes: Routes(b)} }
-
-// Routes returns the province's routes. b may be nil if they are only described.
-func Routes(b *Book) []route.Route {
+// Routes returns the province's routes.
+func (b *Book) Routes() []route.Route {
 	op := func(method, path, id, summary string) route.Operation {
 		return route.Operation{Method: method, Path: "/definitions" + path, Right: schema.Manage, ID: id, Summary: summary}
 	}

@@ -67,7 +67,7 @@ func (s *Service) progressOf(ctx context.Context, record *engine.Held) (progress
 	case number != "" || incoming.Entered.Has(v):
 		return progress{state: stateRegistered, number: cmp.Or(number, incoming.Code.Get(v))}, nil
 	}
-	holders, err := s.Engine.HeldBy(incoming.Name(), record.ID)
+	holders, err := s.Unfiltered.HeldBy(incoming.Name(), record.ID)
 	if len(holders) == 0 {
 		return progress{state: stateQueued}, err
 	}
@@ -79,7 +79,7 @@ func (s *Service) isReturnUndecided(ctx context.Context, record *engine.Held) (b
 	if record.Deleted || !incoming.Reason.Has(record.Values) { // A return needs a reason.
 		return false, nil
 	}
-	v, err := s.Engine.Get(ctx, incoming.Name(), record.ID)
+	v, err := s.Unfiltered.Get(ctx, incoming.Name(), record.ID)
 	if err != nil {
 		return false, err
 	}

@@ -46,18 +46,14 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/overview"
 	"github.com/vungxa/vungxa/node/places"
-	"github.com/vungxa/vungxa/node/schema"
 )
 
 // Service sends the documents of a commune or a province.
 type Service struct {
-	Engine *engine.Engine
-	Pack   func() *schema.Pack
-	Scope  crdt.Scope // this node's own
+	part.Env
 	// InProvince reports whether an office has joined its province.
 	InProvince func() bool
 	Province   *Province // nil at an office
-	Now        func() time.Time
 
 	sending sync.Mutex // held from looking for earlier dispatches until the new ones are saved
 	relay   relayState // used only by the relay's loop
@@ -81,7 +77,7 @@ const relayEvery = 3 * time.Second
 
 // Part returns what the feature adds to a node.
 func (s *Service) Part() part.Part {
-	p := part.Part{Name: "dispatch", Routes: Routes(s)}
+	p := part.Part{Name: "dispatch"}
 	if s.Province != nil {
 		p.Loops = []loop.Loop{{
 			Name: "dispatch.relay", Run: s.Relay, Watch: []string{dispatches.Name()}, Every: relayEvery,
@@ -121,7 +117,7 @@ func (s *Service) held(collection string, scope crdt.Scope, id crdt.RecordID) (*
 	if !known {
 		return nil, nil
 	}
-	record, err := s.Engine.GetHeld(c, id)
+	record, err := s.Unfiltered.GetHeld(c, id)
 	if node.CodeOf(err) == node.NotFound || err == nil && record.Scope != scope {
 		return nil, nil
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/personal/erasures"
 	"github.com/vungxa/vungxa/node/internal/personal/privacy"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -20,11 +21,14 @@ const password = "the right one"
 func (m *machine) allowErasure() *[]string {
 	var audited []string
 	m.Province.Erase = privacy.New(privacy.Config{
-		Engine: m.Engine, Pack: m.Pack, Erasures: m.eraser,
-		Audit: func(_ context.Context, event acts.Act) error {
-			audited = append(audited, event.About+": "+event.Why)
-			return nil
+		Env: part.Env{
+			Unfiltered: m.Unfiltered, Pack: m.Pack,
+			Audit: func(_ context.Context, event acts.Act) error {
+				audited = append(audited, event.About+": "+event.Why)
+				return nil
+			},
 		},
+		Erasures: m.eraser,
 	}).EraseProvinceDocument
 	m.caller.Confirm = func(_ context.Context, typed string) error {
 		if typed != password {
@@ -51,12 +55,13 @@ func TestProvinceErasesItsDocumentAndTellsTheAddressees(t *testing.T) {
 	testkit.Equal(t, "what is left", []any{v["SoVanBan"], v["TrichYeu"], v["TepDinhKem"]}, "[905/QĐ-UBND <nil> <nil>]")
 	testkit.Equal(t, "the audit log", *audited, "[1 hồ sơ: Văn bản gửi các xã 905/QĐ-UBND: Gửi nhầm]")
 	query := engine.Query{Collection: "province_documents", Text: decision().Subject, Limit: 1}
-	testkit.Equal(t, "found by its subject", testkit.Must(n.server.Engine.Search(t.Context(), query)).Total, 0)
+	testkit.Equal(t, "found by its subject", testkit.Must(n.server.Unfiltered.Search(t.Context(), query)).Total, 0)
 	for _, m := range []*machine{n.a, n.b} {
 		testkit.Equal(t, "what a commune is told", m.origin().Recalls, []string{recallErased})
 		testkit.Equal(t, "its copy", m.only().Values["TrichYeu"], decision().Subject)
 		hash := sha256.Sum256(decision().Files[0].Content)
-		testkit.Equal(t, "it keeps the file", testkit.Must(n.server.Engine.PointsTo([]crdt.Scope{m.Scope}, hash)), true)
+		testkit.Equal(t, "it keeps the file",
+			testkit.Must(n.server.Unfiltered.PointsTo([]crdt.Scope{m.Scope}, hash)), true)
 	}
 	_, err := n.server.Issue(t.Context(), n.server.caller, decision())
 	testkit.Refused(t, "sending it again", err, node.Conflict)

@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/personal/erasures"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -59,11 +60,17 @@ func (n *network) serve(at *testkit.Node, commune string) *machine {
 	pack := testkit.Pack(n.t)
 	return &machine{
 		Service: &Service{
-			Engine: at.Engine, Pack: func() *schema.Pack { return pack }, Scope: downlink.ScopeOf(commune), Now: n.Now,
+			Env: part.Env{
+				Unfiltered: at.Engine,
+				Pack:       func() *schema.Pack { return pack },
+				Scope:      downlink.ScopeOf(commune), Now: n.Now,
+			},
 			InProvince: func() bool { return true },
 		},
-		eraser: erasures.New(erasures.Config{Engine: at.Engine, Pack: pack, SaveIn: at.SaveIn, Now: n.Now}),
-		node:   at, t: n.t, caller: route.Caller{Officer: auth.Officer{Name: "Lý Văn Sơn"}, Records: at},
+		eraser: erasures.New(erasures.Config{
+			Env: part.Env{Unfiltered: at.Engine, Now: n.Now}, LoadedPack: pack, SaveIn: at.SaveIn,
+		}),
+		node: at, t: n.t, caller: route.Caller{Officer: auth.Officer{Name: "Lý Văn Sơn"}, Records: at},
 	}
 }
 
@@ -135,7 +142,7 @@ func (m *machine) sent(more values, to ...string) crdt.RecordID {
 // writeDispatch saves a dispatch without the checks of Send, as a changed program could.
 func (m *machine) writeDispatch(document crdt.RecordID, to string, hashes ...string) {
 	m.t.Helper()
-	testkit.Check(m.t, dispatches.Save(m.t.Context(), m.Engine, "", dispatches.Put(dispatchKey(document, to, 0),
+	testkit.Check(m.t, dispatches.Save(m.t.Context(), m.Unfiltered, "", dispatches.Put(dispatchKey(document, to, 0),
 		dispatches.Document.Set(document.String()), dispatches.To.Set(to), dispatches.Hashes.Set(hashes))))
 }
 

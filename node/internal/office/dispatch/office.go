@@ -176,7 +176,7 @@ func (s *Service) Send(ctx context.Context, caller route.Caller, id crdt.RecordI
 		}
 	}
 	for _, change := range changes { // Together they might not fit into one entry.
-		if err := dispatches.Save(ctx, s.Engine, caller.Officer.Name, change); err != nil {
+		if err := dispatches.Save(ctx, s.Unfiltered, caller.Officer.Name, change); err != nil {
 			return err
 		}
 	}

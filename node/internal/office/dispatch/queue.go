@@ -34,7 +34,7 @@ const (
 )
 
 func (s *Service) loadBookmark() error {
-	saved, err := s.Engine.Local(bookmarkKind, bookmarkName)
+	saved, err := s.Unfiltered.Local(bookmarkKind, bookmarkName)
 	if err != nil && node.CodeOf(err) != node.Damaged {
 		return err
 	}
@@ -57,7 +57,7 @@ func (s *Service) saveBookmark() error {
 		words = append(words, id.String())
 	}
 	r.savedPosition, r.savedAt = r.position, s.Now()
-	return s.Engine.StoreLocal(bookmarkKind, bookmarkName, []byte(strings.Join(words, " ")))
+	return s.Unfiltered.StoreLocal(bookmarkKind, bookmarkName, []byte(strings.Join(words, " ")))
 }
 
 // findChanged opens the dispatches that have changed since the last pass, or whose documents have. It opens all of
@@ -76,9 +76,9 @@ func (s *Service) findChanged(ctx context.Context) error {
 	}
 	for more := true; more; {
 		query.Since = s.relay.position
-		page, err := s.Engine.Changes(ctx, query)
+		page, err := s.Unfiltered.Changes(ctx, query)
 		if err == nil && page.Anew {
-			err = s.Engine.EachPlaced(dispatches.Name(), func(record engine.Placed) error {
+			err = s.Unfiltered.EachPlaced(dispatches.Name(), func(record engine.Placed) error {
 				s.relay.open[record.ID] = true
 				return nil
 			})
@@ -101,7 +101,7 @@ func (s *Service) openAffected(ctx context.Context, change changes.Change) error
 		s.relay.open[change.ID] = true
 		return nil
 	case incoming.Name():
-		record, err := s.Engine.GetHeld(change.Collection, change.ID) // The feed has no values of a deleted one.
+		record, err := s.Unfiltered.GetHeld(change.Collection, change.ID) // The feed has no values of a deleted one.
 		if d, delivered := deliveryOf(record.Scope, record.Values); delivered {
 			s.relay.open[d.source] = true
 		}
@@ -115,7 +115,7 @@ func (s *Service) openAffected(ctx context.Context, change changes.Change) error
 		Filters: []engine.Filter{{Field: dispatches.Document.Name(), Op: engine.Equal, Value: change.ID.String()}},
 	}
 	for {
-		page, err := s.Engine.Search(ctx, query)
+		page, err := s.Unfiltered.Search(ctx, query)
 		for _, dispatch := range page.Items {
 			s.relay.open[dispatch.ID] = true
 		}

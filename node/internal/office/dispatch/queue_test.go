@@ -38,7 +38,7 @@ func TestStartReadsOnlyTheDispatchesThatWaitOrHaveChanged(t *testing.T) {
 	testkit.Equal(t, "the notices", len(n.b.notices()), 1)
 	testkit.Equal(t, "those that waited", n.a.states(waiting), "01279 arrived; 01294 queued")
 
-	testkit.Check(t, n.server.Engine.StoreLocal(bookmarkKind, bookmarkName, []byte{}))
+	testkit.Check(t, n.server.Unfiltered.StoreLocal(bookmarkKind, bookmarkName, []byte{}))
 	testkit.Equal(t, "the dispatches to read without a bookmark", n.restart(), 13)
 }
 

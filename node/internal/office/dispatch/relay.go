@@ -53,7 +53,7 @@ func (s *Service) followOpen(ctx context.Context) error {
 
 // applyErasures keeps a document from being delivered if its erasure has come with it, as on one USB drive.
 func (s *Service) applyErasures(ctx context.Context) error {
-	revision := s.Engine.Revision("erasures") + 1
+	revision := s.Unfiltered.Revision("erasures") + 1
 	if revision == s.relay.erasures {
 		return nil
 	}
@@ -72,7 +72,7 @@ type relayed struct {
 func (s *Service) follow(
 	ctx context.Context, id crdt.RecordID, joined []places.Commune,
 ) (saves []engine.Save, waits bool, err error) {
-	dispatch, err := s.Engine.Get(ctx, dispatches.Name(), id)
+	dispatch, err := s.Unfiltered.Get(ctx, dispatches.Name(), id)
 	if node.CodeOf(err) == node.NotFound || err == nil && dispatch.Edited {
 		return nil, false, nil
 	} else if err != nil {
@@ -169,7 +169,7 @@ func (s *Service) deliver(r relayed, joined []places.Commune) ([]engine.Save, pr
 func (s *Service) hadFiles(r relayed) (bool, error) {
 	c, _ := s.Pack().Collection(outgoing.Name())
 	field, _ := c.Field(string(files))
-	written, err := s.Engine.EverWritten(c.ID, r.document.ID)
+	written, err := s.Unfiltered.EverWritten(c.ID, r.document.ID)
 	var items []string
 	for _, elem := range written[field.ID] {
 		if item, err := field.DecodeElem([]byte(elem)); err == nil {

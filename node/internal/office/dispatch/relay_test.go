@@ -38,7 +38,7 @@ func TestDocumentArrivesFilledInWithTheChosenFile(t *testing.T) {
 	testkit.Equal(t, "the sender", *n.b.origin().Sender, "{01290 Xã Bảo Lâm}")
 	testkit.Equal(t, "what another commune has", len(n.c.node.All("documents")), 0)
 	for name, want := range map[string]bool{signedCopy: true, wordDraft: false} {
-		may := testkit.Must(n.server.Engine.PointsTo([]crdt.Scope{n.b.Scope}, file(name).Hash))
+		may := testkit.Must(n.server.Unfiltered.PointsTo([]crdt.Scope{n.b.Scope}, file(name).Hash))
 		testkit.Equal(t, "the addressee may fetch "+name, may, want)
 	}
 }
@@ -198,7 +198,7 @@ func TestRelayForgetsSettledDispatchesUntilTheyChange(t *testing.T) {
 	n.b.edit(values{"SoDen": "07"})
 	for range 3 { // These are more changes than one page of the feed holds.
 		changes := slices.Repeat([]engine.Change{incoming.Create(incoming.Subject.Set("Khác"))}, 200)
-		testkit.Check(t, incoming.Save(t.Context(), n.b.Engine, "", changes...))
+		testkit.Check(t, incoming.Save(t.Context(), n.b.Unfiltered, "", changes...))
 	}
 	n.call(n.b, n.a)
 	testkit.Equal(t, "the state", n.a.states(id), "01273 registered 07")
@@ -302,7 +302,7 @@ func TestOfficeCannotWriteASenderOrAState(t *testing.T) {
 		dispatches.Create(dispatches.State.Set(stateRegistered)),
 		provinceDocuments.Create(),
 	} {
-		err := dispatches.Save(t.Context(), n.a.Engine, "", change)
+		err := dispatches.Save(t.Context(), n.a.Unfiltered, "", change)
 		testkit.Refused(t, change.Collection, err, node.Forbidden)
 	}
 }

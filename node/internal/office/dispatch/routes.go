@@ -32,8 +32,8 @@ type ProvinceDocumentSent struct {
 	ID string `json:"id"`
 }
 
-// Routes returns the feature's routes. s may be nil if they are only described.
-func Routes(s *Service) []route.Route {
+// Routes returns the feature's routes.
+func (s *Service) Routes() []route.Route {
 	issue := route.Post("/province/documents", schema.Write, "send-province-document",
 		"Put a document into the incoming registers of communes. Repeating it reaches only those that lack it.")
 	issue.MaxFileBytes, issue.Slow = maxIssueBytes, true

@@ -20,10 +20,8 @@ import (
 	"sync"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
-	"github.com/vungxa/vungxa/node/schema"
 )
 
 const (
@@ -46,8 +44,7 @@ var (
 
 // Service keeps the drafts of one machine.
 type Service struct {
-	Engine *engine.Engine
-	Pack   func() *schema.Pack
+	part.Env
 	// Encrypts reports whether the office encrypts its restricted records.
 	Encrypts func() bool
 
@@ -102,11 +99,8 @@ type stored struct {
 	Content *DraftContent `json:"vungxa_draft"`
 }
 
-// Part returns what the feature adds to a node.
-func (s *Service) Part() part.Part { return part.Part{Name: "drafts", Routes: Routes(s)} }
-
-// Routes returns the feature's routes. s may be nil if they are only described.
-func Routes(s *Service) []route.Route {
+// Routes returns the feature's routes.
+func (s *Service) Routes() []route.Route {
 	list := route.Get("/drafts", route.Anyone, "drafts", "The officer's unsaved forms on this machine.")
 	keep := route.Post("/drafts", route.Anyone, "keep-form",
 		"Keep an unsaved form for the officer, on this machine alone: up to 40, of 64 KB each, for 30 days.")
@@ -134,7 +128,7 @@ func (s *Service) List(officer string, keys []*ecdh.PrivateKey) ([]KeptDraft, er
 }
 
 func (s *Service) list(officer string, keys []*ecdh.PrivateKey) ([]KeptDraft, error) {
-	all, err := s.Engine.Drafts(officer, keys)
+	all, err := s.Unfiltered.Drafts(officer, keys)
 	if err != nil {
 		return nil, fmt.Errorf("read the drafts: %w", err)
 	}
@@ -181,7 +175,7 @@ func (s *Service) Keep(officer string, keys []*ecdh.PrivateKey, r DraftRequest) 
 	if err := s.put(officer, keys, r); err != nil || !replaces {
 		return err
 	}
-	return s.Engine.PutDraft(officer, r.Replaces.Key, nil)
+	return s.Unfiltered.PutDraft(officer, r.Replaces.Key, nil)
 }
 
 // Drop removes a draft, unless it has a later revision by now.
@@ -194,7 +188,7 @@ func (s *Service) Drop(officer string, keys []*ecdh.PrivateKey, r DraftRevision)
 		return err
 	}
 	s.dropped = append(s.dropped[max(0, len(s.dropped)-maxDropped+1):], removal{officer, r})
-	return s.Engine.PutDraft(officer, r.Key, nil)
+	return s.Unfiltered.PutDraft(officer, r.Key, nil)
 }
 
 func (s *Service) put(officer string, keys []*ecdh.PrivateKey, r DraftRequest) error {
@@ -208,9 +202,9 @@ func (s *Service) put(officer string, keys []*ecdh.PrivateKey, r DraftRequest) e
 	case len(data) > maxBytes:
 		return errTooLarge
 	case private && len(keys) > 0:
-		return s.Engine.PutPrivateDraft(officer, r.Key, data, keys[0].PublicKey())
+		return s.Unfiltered.PutPrivateDraft(officer, r.Key, data, keys[0].PublicKey())
 	case private && s.Encrypts():
 		return errNeedsPassword
 	}
-	return s.Engine.PutDraft(officer, r.Key, data)
+	return s.Unfiltered.PutDraft(officer, r.Key, data)
 }

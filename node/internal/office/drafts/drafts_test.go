@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -29,7 +30,8 @@ func newOffice(t *testing.T) *office {
 	o.box = o.Box("00001")
 	pack := testkit.Pack(t)
 	o.Service = &Service{
-		Engine: o.box.Engine, Pack: func() *schema.Pack { return pack }, Encrypts: func() bool { return o.encrypts },
+		Env:      part.Env{Unfiltered: o.box.Engine, Pack: func() *schema.Pack { return pack }},
+		Encrypts: func() bool { return o.encrypts },
 	}
 	return o
 }

@@ -156,7 +156,7 @@ func (s *Service) previewRows(ctx context.Context, st state, step succession.Ste
 	}
 	rows, groups = append(rows, result), append(groups, slices.Concat(groups...))
 	for i, members := range groups {
-		values, err := s.cfg.Engine.Figures().Values(ctx, s.queryOf(year, members), ids...)
+		values, err := s.cfg.Unfiltered.Figures().Values(ctx, s.queryOf(year, members), ids...)
 		if err != nil {
 			return nil, err
 		}

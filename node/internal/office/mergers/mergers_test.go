@@ -15,6 +15,7 @@ import (
 	"github.com/vungxa/vungxa/node/exports"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/overview"
 	"github.com/vungxa/vungxa/node/places"
@@ -49,7 +50,10 @@ func newSite(t *testing.T, w *testkit.World, n *testkit.Node, province *Province
 		}
 		return testkit.Must(AddTo(base, n, day, province != nil))
 	}
-	cfg := Config{Engine: n.Engine, Pack: pack, Audit: &acts.Log{Engine: n.Engine}, Now: w.Now, Province: province}
+	cfg := Config{
+		Env:      part.Env{Unfiltered: n.Engine, Pack: pack, Audit: (&acts.Log{Engine: n.Engine}).Note, Now: w.Now},
+		Province: province,
+	}
 	return site{n, New(cfg), t}
 }
 

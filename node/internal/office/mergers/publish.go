@@ -61,11 +61,11 @@ func dayBefore(day string) string {
 func (s *Service) Publish(ctx context.Context) error {
 	s.publishing.Lock()
 	defer s.publishing.Unlock()
-	decisions, err := communeChanges.read(s.cfg.Engine)
+	decisions, err := communeChanges.read(s.cfg.Unfiltered)
 	if err != nil {
 		return err
 	}
-	published, err := periods.List(s.cfg.Engine)
+	published, err := periods.List(s.cfg.Unfiltered)
 	if err != nil {
 		return err
 	}

@@ -25,10 +25,7 @@ import (
 
 // Config is what the feature works with.
 type Config struct {
-	Engine *engine.Engine
-	Pack   func() *schema.Pack
-	Audit  *acts.Log
-	Now    func() time.Time
+	part.Env
 	// Province is nil at an office, whose units are its hamlets.
 	Province *Province
 }
@@ -59,7 +56,7 @@ func New(cfg Config) *Service {
 
 // Part returns what the feature adds to a node.
 func (s *Service) Part() part.Part {
-	p := part.Part{Name: "mergers", Routes: Routes(s)}
+	p := part.Part{Name: "mergers"}
 	if s.cfg.Province != nil {
 		p.Loops = []loop.Loop{{
 			Name: "mergers.publish", Run: s.Publish, Watch: []string{communeCollection}, LeaderOnly: true,
@@ -71,8 +68,8 @@ func (s *Service) Part() part.Part {
 	return p
 }
 
-// Routes returns the feature's routes. s may be nil if they are only described.
-func Routes(s *Service) []route.Route {
+// Routes returns the feature's routes.
+func (s *Service) Routes() []route.Route {
 	return route.Group(route.TagRules, route.Office|route.Province,
 		route.New(route.Get("/mergers", schema.Manage, "mergers",
 			"A province's communes or an office's hamlets, and the decisions to rename and merge them."),
@@ -139,7 +136,7 @@ func (st state) on(day string) *succession.Map { return succession.On(day, st.ch
 func (s *Service) state() (st state, err error) {
 	pack := s.cfg.Pack()
 	st.today = s.cfg.Now().In(pack.Zone()).Format(time.DateOnly)
-	st.records, err = s.log.read(s.cfg.Engine)
+	st.records, err = s.log.read(s.cfg.Unfiltered)
 	if s.cfg.Province != nil {
 		st.changes, st.original = s.log.standing(st.records), overview.CommuneName
 		for _, commune := range s.cfg.Province.Communes {
@@ -172,7 +169,7 @@ func (s *Service) List() (Mergers, error) {
 	var undelivered []engine.Placed
 	if s.cfg.Province != nil {
 		out.Kind = "communes"
-		undelivered, err = periods.Where(s.cfg.Engine, func(p engine.Placed) bool { return !p.Arrived })
+		undelivered, err = periods.Where(s.cfg.Unfiltered, func(p engine.Placed) bool { return !p.Arrived })
 	}
 	out.Decisions = append(out.Decisions, s.decisions(st, undelivered)...)
 	return out, err
@@ -261,14 +258,14 @@ func (s *Service) Withdraw(ctx context.Context, officer, id string) (Mergers, er
 
 func (s *Service) save(ctx context.Context, officer string, change engine.Change, about string) (_ Mergers, err error) {
 	if s.cfg.Province == nil {
-		err = s.log.Save(ctx, s.cfg.Engine, officer, change)
+		err = s.log.Save(ctx, s.cfg.Unfiltered, officer, change)
 	} else {
 		out := downlink.NewOutbox(s.log, officer)
 		out.Add(s.cfg.Province.Scope, change)
 		err = out.Send(ctx, s.cfg.Province.SaveIn)
 	}
 	if err == nil {
-		err = s.cfg.Audit.Note(ctx, acts.Act{Kind: acts.Merger, By: officer, About: fmt.Sprintf("%.300s", about)})
+		err = s.cfg.Audit(ctx, acts.Act{Kind: acts.Merger, By: officer, About: fmt.Sprintf("%.300s", about)})
 	}
 	if err == nil && s.cfg.Province != nil {
 		err = s.Publish(downlink.Derived(ctx)) // If this fails, the loop finishes it.

@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -44,9 +45,14 @@ func (o *office) add(name string) *machine {
 func (o *office) run(n *testkit.Node) *machine {
 	m, pack := &machine{office: o, node: n}, testkit.Pack(o.t)
 	m.Service = New(Config{
-		Engine: n.Engine, Pack: func() *schema.Pack { return pack }, Scope: "c/00001", Device: n.ID.String(),
-		Machines: func() []NumberingMachine { return o.machines }, Rand: o.rand,
-		Now: func() time.Time { return o.Now().Add(m.ahead) },
+		Env: part.Env{
+			Unfiltered: n.Engine,
+			Pack:       func() *schema.Pack { return pack },
+			Scope:      "c/00001", Rand: o.rand,
+			Now: func() time.Time { return o.Now().Add(m.ahead) },
+		},
+		Device:   n.ID.String(),
+		Machines: func() []NumberingMachine { return o.machines },
 	})
 	return m
 }
@@ -55,7 +61,7 @@ func (o *office) run(n *testkit.Node) *machine {
 func (m *machine) backup() func() *machine {
 	open := m.node.Backup()
 	m.Service = New(m.cfg)
-	m.cfg.Engine = m.node.Engine // which was opened again
+	m.cfg.Unfiltered = m.node.Engine // which was opened again
 	return func() *machine { return m.run(open()) }
 }
 

@@ -46,7 +46,7 @@ func (s *Service) giveIn(ctx context.Context, all []series, sr series) error {
 			continue
 		}
 		// A number can't be taken back, so it waits until a person has decided what becomes of the document.
-		v, unread := s.cfg.Engine.Get(ctx, c.ID, d.id)
+		v, unread := s.cfg.Unfiltered.Get(ctx, c.ID, d.id)
 		if unread != nil || len(v.Disputes) > 0 {
 			err = errors.Join(err, unread)
 			continue

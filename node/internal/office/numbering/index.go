@@ -29,12 +29,12 @@ func (s *Service) indexOf(c *schema.Collection) (*index, error) {
 	if x == nil {
 		return s.readAll(c)
 	}
-	changed, revision, known := s.cfg.Engine.ChangedSince(c.ID, x.revision)
+	changed, revision, known := s.cfg.Unfiltered.ChangedSince(c.ID, x.revision)
 	if !known {
 		return s.readAll(c)
 	}
 	for _, id := range changed {
-		held, err := s.cfg.Engine.GetHeld(c, id)
+		held, err := s.cfg.Unfiltered.GetHeld(c, id)
 		if err != nil && node.CodeOf(err) != node.NotFound {
 			return nil, fmt.Errorf("read a number of %s: %w", c.ID, err)
 		}
@@ -49,10 +49,11 @@ func (s *Service) indexOf(c *schema.Collection) (*index, error) {
 
 func (s *Service) readAll(c *schema.Collection) (*index, error) {
 	x := &index{
-		revision: s.cfg.Engine.Revision(c.ID), claims: map[claim][]document{}, shared: map[claim]bool{},
+		revision: s.cfg.Unfiltered.Revision(c.ID), claims: map[claim][]document{}, shared: map[claim]bool{},
 		numbered: map[crdt.RecordID]document{}, waiting: map[crdt.RecordID]document{},
 	}
-	if err := s.cfg.Engine.EachHeld(c, s.cfg.Scope, func(held engine.Held) { x.add(documentOf(c, held)) }); err != nil {
+	add := func(held engine.Held) { x.add(documentOf(c, held)) }
+	if err := s.cfg.Unfiltered.EachHeld(c, s.cfg.Scope, add); err != nil {
 		return nil, fmt.Errorf("read the numbers of %s: %w", c.ID, err)
 	}
 	s.indexes[c.ID] = x

@@ -20,13 +20,11 @@ package numbering
 
 import (
 	"context"
-	"io"
 	"sync"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/base/clock"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/findings"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
@@ -35,15 +33,10 @@ import (
 
 // Config is what a Service works with.
 type Config struct {
-	Engine *engine.Engine
-	Pack   func() *schema.Pack
-	Scope  crdt.Scope // the office's
-	Device string     // this machine
+	part.Env
+	Device string // this machine
 	// Machines returns the office's machines that haven't been revoked or blocked.
 	Machines func() []NumberingMachine
-	Now      func() time.Time
-	Clock    *clock.Clock // if it is nil, Now is taken as true
-	Rand     io.Reader    // names appointments
 }
 
 // NumberingMachine is a machine that can hold a series.
@@ -72,7 +65,7 @@ func (s *Service) Part() part.Part {
 	for _, c := range s.registers() {
 		watched = append(watched, c.ID)
 	}
-	return part.Part{Name: "consecutive numbers", Routes: Routes(s), Loops: []loop.Loop{{
+	return part.Part{Name: "consecutive numbers", Loops: []loop.Loop{{
 		// The timer notices a clock that was set right.
 		Name: "numbering.give", Run: s.Give, Watch: watched, Every: time.Minute,
 		Backoff: loop.Backoff{Max: 30 * time.Second}, Changed: []func() <-chan struct{}{s.cfg.Clock.Changed},
@@ -105,7 +98,7 @@ func yearOf(day string) string { return day[:min(4, len(day))] }
 const program = "vungxa"
 
 func (s *Service) save(ctx context.Context, officer string, changes ...engine.Change) error {
-	_, err := s.cfg.Engine.Save(ctx, engine.Save{
+	_, err := s.cfg.Unfiltered.Save(ctx, engine.Save{
 		Officer: officer, Class: crdt.ClassRecords, Keeper: schema.KeeperNumbering, Changes: changes,
 	})
 	return err

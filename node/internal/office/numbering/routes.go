@@ -110,8 +110,8 @@ func describeDuplicates(c *schema.Collection, found *index) (all []DuplicateNumb
 	return all
 }
 
-// Routes returns the feature's routes. s may be nil if they are only described.
-func Routes(s *Service) []route.Route {
+// Routes returns the feature's routes.
+func (s *Service) Routes() []route.Route {
 	return route.Group(route.TagDocuments, route.Office,
 		route.New(route.Get("/numbering", route.Anyone, "numbering",
 			"The series of consecutive numbers, and the numbers that several documents have."),

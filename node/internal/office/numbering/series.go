@@ -90,7 +90,7 @@ func (s *Service) allSeries() (all []series, err error) {
 }
 
 func (s *Service) eachKept(collection string, f func(values map[string]any)) error {
-	return s.cfg.Engine.EachPlaced(collection, func(r engine.Placed) error {
+	return s.cfg.Unfiltered.EachPlaced(collection, func(r engine.Placed) error {
 		if r.Scope == s.cfg.Scope {
 			f(r.Values)
 		}
@@ -185,7 +185,7 @@ func (sr series) clockState(today string) State {
 
 // confirmation returns what a confirmation made here and now says.
 func (s *Service) confirmation(a appointment) string {
-	return string(a) + "/" + s.cfg.Engine.Incarnation().String()
+	return string(a) + "/" + s.cfg.Unfiltered.Incarnation().String()
 }
 
 // count is how far a series has got in one year.

@@ -6,6 +6,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/filetext"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/personal/erasures"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
@@ -112,7 +113,9 @@ func TestAnOrderFromAnotherMachineRemovesTheText(t *testing.T) {
 	testkit.Check(t, o.keep(o.hash, letter))
 	laptop := o.onLaptop()
 	eraser := func(n *testkit.Node) *erasures.Service {
-		return erasures.New(erasures.Config{Engine: n.Engine, Pack: testkit.Pack(t), Device: n.ID, Now: o.Now})
+		return erasures.New(erasures.Config{
+			Env: part.Env{Unfiltered: n.Engine, Now: o.Now}, LoadedPack: testkit.Pack(t), Device: n.ID,
+		})
 	}
 	testkit.Must(eraser(laptop.box).Order(t.Context(), erasures.Request{Officer: "minh", Targets: []erasures.Target{
 		{Collection: "documents", Record: o.document, Fields: []string{"TrichYeu", filesField.Name()}},

@@ -50,9 +50,8 @@ func MainFile(collection string, values map[string]any) string {
 
 // Service answers from the records that the caller may see.
 type Service struct {
-	Engine  *engine.Engine
-	Store   *store.Store // for the whole texts
-	Pack    func() *schema.Pack
+	part.Env
+	Store   *store.Store                    // for the whole texts
 	HasFile func(attach.Hash) (bool, error) // reports whether an attachment is on this machine
 
 	keeping  sync.Mutex              // held from reading a document's words until more are saved; guards what follows
@@ -63,13 +62,13 @@ type Service struct {
 
 // Part returns what the feature adds to a node.
 func (s *Service) Part() part.Part {
-	return part.Part{Name: "reading", Routes: Routes(s), Loops: []loop.Loop{
+	return part.Part{Name: "reading", Loops: []loop.Loop{
 		{Name: "reading.texts", Watch: []string{documents.Name()}, Delay: time.Minute, Run: s.Follow},
 	}}
 }
 
-// Routes returns the feature's routes. s may be nil if they are only described.
-func Routes(s *Service) []route.Route {
+// Routes returns the feature's routes.
+func (s *Service) Routes() []route.Route {
 	words := route.Post("/reading/words", schema.Write, "recognise-words",
 		"The words of a scanned page, with their places. Nothing is saved.")
 	words.MaxFileBytes, words.Slow = scan.MaxBytes, true
@@ -100,7 +99,7 @@ type ScannedWords struct {
 }
 
 func (s *Service) words(ctx context.Context, _ route.Caller, in *pictureInput) (ScannedWords, error) {
-	if err := infer.Extract.Require(s.Engine); err != nil {
+	if err := infer.Extract.Require(s.Unfiltered); err != nil {
 		return ScannedWords{}, err
 	}
 	page, err := scan.Read(ctx, in.Body.Picture)

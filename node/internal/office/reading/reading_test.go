@@ -15,6 +15,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/infer/scan"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/personal/erasures"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -49,7 +50,8 @@ func newOffice(t *testing.T) *office {
 // start gives the machine a new service, as a start of the program does.
 func (o *office) start() {
 	o.caller.Records, o.service = o.box, &Service{
-		Engine: o.box.Engine, Store: o.box.Store, Pack: func() *schema.Pack { return testkit.Pack(o.t) },
+		Env:     part.Env{Unfiltered: o.box.Engine, Pack: func() *schema.Pack { return testkit.Pack(o.t) }},
+		Store:   o.box.Store,
 		HasFile: func(attach.Hash) (bool, error) { return !o.onTheirWay, nil },
 	}
 }
@@ -198,7 +200,9 @@ func TestTextOfAnotherFileOrDocumentIsRefused(t *testing.T) {
 func TestErasureRemovesTheTextForGood(t *testing.T) {
 	o := newOffice(t)
 	testkit.Check(t, o.keep(o.hash, letter))
-	service := erasures.New(erasures.Config{Engine: o.box.Engine, Pack: testkit.Pack(t), Device: o.box.ID, Now: o.Now})
+	service := erasures.New(erasures.Config{
+		Env: part.Env{Unfiltered: o.box.Engine, Now: o.Now}, LoadedPack: testkit.Pack(t), Device: o.box.ID,
+	})
 	testkit.Must(service.Order(t.Context(), erasures.Request{Officer: "minh", Targets: []erasures.Target{
 		{Collection: "documents", Record: o.document, Fields: []string{"TrichYeu"}},
 	}}))

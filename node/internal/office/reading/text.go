@@ -152,7 +152,7 @@ func (s *Service) addText(id crdt.RecordID, t *text, file, content string) (grow
 		t.words, t.read = distinctWords(t.words+" "+content), append(t.read, file)
 		return true, nil
 	}
-	held, err := filetext.Open(s.Engine.Local, id, t.read)
+	held, err := filetext.Open(s.Unfiltered.Local, id, t.read)
 	if err != nil {
 		return false, err
 	}

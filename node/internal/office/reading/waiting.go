@@ -24,7 +24,7 @@ func (s *Service) Follow(ctx context.Context) error {
 }
 
 func (s *Service) follow(ctx context.Context) (err error) {
-	ids, revision, known := s.Engine.ChangedSince(documents.Name(), s.revision)
+	ids, revision, known := s.Unfiltered.ChangedSince(documents.Name(), s.revision)
 	if !known || !s.counted {
 		if ids, err = s.everyDocument(); err != nil {
 			return err
@@ -48,7 +48,7 @@ func (s *Service) everyDocument() ([]crdt.RecordID, error) {
 	if _, has := s.Pack().Collection(documents.Name()); err != nil || !has {
 		return nil, err
 	}
-	err = s.Engine.EachRecord(documents.Name(), func(id crdt.RecordID, _ int64, _ map[string]any) error {
+	err = s.Unfiltered.EachRecord(documents.Name(), func(id crdt.RecordID, _ int64, _ map[string]any) error {
 		ids = append(ids, id)
 		return nil
 	})
@@ -62,7 +62,7 @@ func compareIDs(a, b crdt.RecordID) int { return slices.Compare(a[:], b[:]) }
 // citizen's request finds it. A restricted one has none, since they wouldn't be encrypted to the marked machines.
 func (s *Service) review(id crdt.RecordID) error {
 	c, _ := s.Pack().Collection(documents.Name())
-	document, err := s.Engine.GetHeld(c, id)
+	document, err := s.Unfiltered.GetHeld(c, id)
 	if node.CodeOf(err) == node.Damaged {
 		return nil // It changes when it is repaired.
 	} else if err != nil && node.CodeOf(err) != node.NotFound {
@@ -102,7 +102,7 @@ func (s *Service) pending(ctx context.Context, _ route.Caller, _ *struct{}) (Unr
 		return cmp.Or(cmp.Compare(s.waiting[b], s.waiting[a]), compareIDs(a, b))
 	}
 	for _, id := range slices.SortedFunc(maps.Keys(s.waiting), newerFirst) {
-		document, err := s.Engine.Get(ctx, documents.Name(), id)
+		document, err := s.Unfiltered.Get(ctx, documents.Name(), id)
 		if code := node.CodeOf(err); code == node.NotFound || code == node.Damaged {
 			continue
 		} else if err != nil {

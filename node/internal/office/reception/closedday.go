@@ -19,8 +19,9 @@ import (
 )
 
 // DaysOffPart asks about open dossiers that are promised for a day which the office or its province has declared off.
-func DaysOffPart(e *engine.Engine, pack func() *schema.Pack, now func() time.Time) part.Part {
-	days := &closedDays{engine: e, desk: &reception.Desk{Engine: e, Pack: pack, Now: now}}
+func DaysOffPart(env part.Env) part.Part {
+	desk := &reception.Desk{Engine: env.Unfiltered, Pack: env.Pack, Now: env.Now}
+	days := &closedDays{engine: env.Unfiltered, desk: desk}
 	return part.Part{Name: "days-off", Findings: []findings.Rule{days.findings}}
 }
 

@@ -56,7 +56,7 @@ func valueAt(c *schema.Collection, f *schema.Field, ms int64) any {
 func (s *Service) datesOf(ctx context.Context, c *schema.Collection, v *engine.View, saves []pending) ([]date, error) {
 	written := map[crdt.Pos]engine.Saved{}
 	for cursor, more := "", true; more; more = cursor != "" {
-		history, err := s.cfg.Engine.History(ctx, c.ID, v.ID, cursor, engine.MaxPage)
+		history, err := s.cfg.Unfiltered.History(ctx, c.ID, v.ID, cursor, engine.MaxPage)
 		if err != nil {
 			return nil, err
 		}

@@ -33,7 +33,7 @@ func (s *Service) moveDeadline(c *schema.Collection, before, change map[string]a
 	if before[c.FirstDueField()] != nil {
 		field = c.FirstDueField()
 	}
-	desk := &reception.Desk{Engine: s.cfg.Engine, Pack: s.cfg.Pack, Now: s.cfg.Clock.Now}
+	desk := &reception.Desk{Engine: s.cfg.Unfiltered, Pack: s.cfg.Pack, Now: s.cfg.Clock.Now}
 	promised, dueOf := momentOf(c, field, before), fields.Number(c.KPI.Due).Get
 	for i, compute := range rules {
 		was, err := compute(desk, c, before)

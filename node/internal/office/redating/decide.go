@@ -154,5 +154,5 @@ func (s *Service) decide(ctx context.Context, leader string, r row, said DateDec
 		changes = append(changes, decisions.Put(d.key(), decisions.Reason.Set(string(d.reason)),
 			decisions.Proposed.Set(d.shiftMS), decisions.Applied.Set(d.appliedMS), decisions.Typed.Set(typed)))
 	}
-	return decisions.Save(ctx, s.cfg.Engine, leader, changes...)
+	return decisions.Save(ctx, s.cfg.Unfiltered, leader, changes...)
 }

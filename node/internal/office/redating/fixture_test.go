@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/clock"
 	"github.com/vungxa/vungxa/node/internal/base/clock/clocktest"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/saving"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -72,7 +73,8 @@ func (o *office) pass(d time.Duration) {
 }
 
 func (m *machine) start() {
-	m.Service = New(Config{m.node.Engine, m.desk.Pack, m.clock.Clock, "c/03646", m.node.ID, crdt.Device.String})
+	env := part.Env{Unfiltered: m.node.Engine, Pack: m.desk.Pack, Clock: m.clock.Clock, Scope: "c/03646"}
+	m.Service = New(Config{env, m.node.ID, crdt.Device.String})
 	m.publish()
 }
 

@@ -57,8 +57,8 @@ type DatesWaiting struct {
 	Waiting bool `json:"waiting"`
 }
 
-// Routes returns the feature's routes. s may be nil if they are only described.
-func Routes(s *Service) []route.Route {
+// Routes returns the feature's routes.
+func (s *Service) Routes() []route.Route {
 	return route.Group(route.TagWork, route.Office,
 		route.New(route.Get("/redating", schema.Read, "misdated-records",
 			"The records that were dated by a wrong or doubted clock, with proposed dates."), s.List),

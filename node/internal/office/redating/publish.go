@@ -40,7 +40,7 @@ func (s *Service) Publish(ctx context.Context) error {
 	if err != nil || len(periods) == 0 {
 		return err
 	}
-	stored, err := s.cfg.Engine.Local(localKind, localName)
+	stored, err := s.cfg.Unfiltered.Local(localKind, localName)
 	var marks []mark
 	if err == nil && stored != nil {
 		err = json.Unmarshal(stored, &marks)
@@ -61,12 +61,12 @@ func (s *Service) Publish(ctx context.Context) error {
 	if err != nil || bytes.Equal(encoded, stored) {
 		return err
 	}
-	return s.cfg.Engine.StoreLocal(localKind, localName, encoded)
+	return s.cfg.Unfiltered.StoreLocal(localKind, localName, encoded)
 }
 
 func (s *Service) ownLog() crdt.LogID {
 	return crdt.LogID{
-		Device: s.cfg.Device, Incarnation: s.cfg.Engine.Incarnation(), Scope: s.cfg.Scope, Class: crdt.ClassRecords,
+		Device: s.cfg.Device, Incarnation: s.cfg.Unfiltered.Incarnation(), Scope: s.cfg.Scope, Class: crdt.ClassRecords,
 	}
 }
 
@@ -148,7 +148,7 @@ func (s *Service) publishSpans(
 			needed, err = s.hasDatedSave(ctx, sp, logs[m.Log])
 		}
 		if needed && err == nil {
-			err = spans.Save(ctx, s.cfg.Engine, "vungxa", sp.change())
+			err = spans.Save(ctx, s.cfg.Unfiltered, "vungxa", sp.change())
 		}
 		if err != nil {
 			return err

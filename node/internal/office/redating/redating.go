@@ -13,12 +13,9 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/base/clock"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
-	"github.com/vungxa/vungxa/node/schema"
 )
 
 const keeper = "redating"
@@ -44,10 +41,7 @@ var decisions = fields.Declare[struct {
 
 // Config is what a Service works with.
 type Config struct {
-	Engine *engine.Engine
-	Pack   func() *schema.Pack
-	Clock  *clock.Clock
-	Scope  crdt.Scope
+	part.Env
 	Device crdt.Device
 	// DeviceName returns a machine's name, or "" if it is unknown.
 	DeviceName func(crdt.Device) string
@@ -70,7 +64,7 @@ func New(cfg Config) *Service {
 
 // Part returns what the feature adds to a node.
 func (s *Service) Part() part.Part {
-	return part.Part{Name: "redating", Routes: Routes(s), Loops: []loop.Loop{{
+	return part.Part{Name: "redating", Loops: []loop.Loop{{
 		Name: "redating.publish", Run: s.Publish, Every: 10 * time.Minute, InStep: true,
 		Changed: []func() <-chan struct{}{s.cfg.Clock.Changed, s.savedUnderSuspicion},
 	}}}
@@ -79,7 +73,7 @@ func (s *Service) Part() part.Part {
 // savedUnderSuspicion signals saves only while they would be listed, so that they cost nothing with a right clock.
 func (s *Service) savedUnderSuspicion() <-chan struct{} {
 	if all := s.cfg.Clock.Periods(); s.cfg.Clock.Doubted() || len(all) > 0 && all[len(all)-1].Behind > 0 {
-		return s.cfg.Engine.Changed()
+		return s.cfg.Unfiltered.Changed()
 	}
 	return nil
 }

@@ -66,7 +66,7 @@ func (s *Service) candidates(ctx context.Context) (order []rowName, saves map[ro
 // undecided returns a span's saves without a decision that still fits it. It forgets the others until a decision
 // changes, so that an old span costs next to nothing.
 func (s *Service) undecided(ctx context.Context, sp span, head crdt.Pos) (waiting []pending, err error) {
-	revision := s.cfg.Engine.Revision(decisions.Name())
+	revision := s.cfg.Unfiltered.Revision(decisions.Name())
 	sc := s.scans[sp]
 	if sc == nil || sc.revision != revision {
 		sc = &scan{revision: revision}
@@ -93,7 +93,7 @@ func (s *Service) undecided(ctx context.Context, sp span, head crdt.Pos) (waitin
 func (s *Service) withDecision(ctx context.Context, sv save, v verdict) (p pending, waits bool, err error) {
 	p = pending{save: sv, verdict: v}
 	p.reason = cmp.Or(p.reason, Wrong) // The clock was right after all, so an accepted shift is wrong.
-	decision, err := s.cfg.Engine.Get(ctx, decisions.Name(), decisions.IDOf(s.cfg.Scope, sv.key()))
+	decision, err := s.cfg.Unfiltered.Get(ctx, decisions.Name(), decisions.IDOf(s.cfg.Scope, sv.key()))
 	if isUnreadable(err) {
 		return p, v.reason != "", nil
 	}
@@ -118,7 +118,7 @@ func (s *Service) row(ctx context.Context, name rowName, saves []pending) (r row
 		return row{}, nil
 	}
 	r = row{rowName: name, c: c}
-	if r.view, err = s.cfg.Engine.Get(ctx, c.ID, name.id); isUnreadable(err) || err == nil && r.view.Edited {
+	if r.view, err = s.cfg.Unfiltered.Get(ctx, c.ID, name.id); isUnreadable(err) || err == nil && r.view.Edited {
 		return row{}, nil
 	}
 	if err == nil {

@@ -36,7 +36,7 @@ func (sp span) change() engine.Change {
 
 // spans returns the spans of all the office's machines by their keys.
 func (s *Service) spans() (map[string]span, error) {
-	records, err := spans.List(s.cfg.Engine)
+	records, err := spans.List(s.cfg.Unfiltered)
 	all := map[string]span{}
 	for _, r := range records {
 		v := r.Values
@@ -51,7 +51,7 @@ func (s *Service) spans() (map[string]span, error) {
 
 // logs returns the heads of the office's logs by their names.
 func (s *Service) logs() (map[string]crdt.Pos, error) {
-	heads, err := s.cfg.Engine.Heads(s.cfg.Scope)
+	heads, err := s.cfg.Unfiltered.Heads(s.cfg.Scope)
 	all := map[string]crdt.Pos{}
 	for log, head := range heads {
 		all[log.String()] = crdt.Pos{Log: log, Seq: head.Seq}
@@ -61,7 +61,7 @@ func (s *Service) logs() (map[string]crdt.Pos, error) {
 
 // entry returns an entry, or nil if it was compacted or is damaged. The store reports damage by itself.
 func (s *Service) entry(at crdt.Pos) (*crdt.Entry, error) {
-	raw, err := s.cfg.Engine.Entry(at.Log, at.Seq)
+	raw, err := s.cfg.Unfiltered.Entry(at.Log, at.Seq)
 	if errors.Is(err, store.ErrDropped) || node.CodeOf(err) == node.Damaged {
 		return nil, nil
 	}

@@ -6,14 +6,13 @@ package rules
 import (
 	"context"
 
-	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/rules"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// Part returns what rules add to a province's server.
-func Part(book *rules.Book) part.Part { return part.Part{Name: "rules", Routes: Routes(book)} }
+// Server is what rules add to a province's or the centre's server.
+type Server struct{ Book *rules.Book }
 
 // YearCalendar is a year's days off as the government has announced them.
 type YearCalendar struct {
@@ -26,13 +25,13 @@ type confirmYearInput struct {
 	Body YearCalendar
 }
 
-// Routes returns a province's routes. book may be nil if they are only described.
-func Routes(book *rules.Book) []route.Route {
+// Routes returns a province's routes.
+func (s Server) Routes() []route.Route {
 	return route.Group(route.TagRules, route.Servers,
 		route.New(route.Put("/province/calendar/{year}", schema.Manage, "confirm-year",
 			"Confirm a year's days off for all communes, in place of the proposed ones."),
 			func(ctx context.Context, caller route.Caller, in *confirmYearInput) (YearCalendar, error) {
-				return in.Body, book.ConfirmYear(ctx, caller.Officer.Name, in.Year, in.Body.Days, in.Body.Basis)
+				return in.Body, s.Book.ConfirmYear(ctx, caller.Officer.Name, in.Year, in.Body.Days, in.Body.Basis)
 			}),
 	)
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/closing"
 	"github.com/vungxa/vungxa/node/internal/base/feebook"
 	"github.com/vungxa/vungxa/node/internal/feature/findings"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/cash"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -43,7 +44,7 @@ func yearsEnd(t *testing.T) (a, b counter) {
 	world, pack := testkit.NewWorld(t), testkit.Pack(t)
 	machine := func(n *testkit.Node) counter {
 		o := office{n, t, &reception.Desk{Engine: n, Pack: func() *schema.Pack { return pack }, Now: world.Now}}
-		book := &cash.Service{Engine: n.Engine, Pack: o.desk.Pack}
+		book := &cash.Service{Env: part.Env{Unfiltered: n.Engine, Pack: o.desk.Pack}}
 		return counter{office: o, world: world, c: o.collection("dossiers"), cash: book}
 	}
 	a, b = machine(world.Box("03646")), machine(world.Laptop("03646"))

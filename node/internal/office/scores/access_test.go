@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/office/scores/formula"
 	"github.com/vungxa/vungxa/node/internal/personal/erasures"
 	"github.com/vungxa/vungxa/node/internal/personal/restricted"
@@ -60,13 +61,17 @@ func newEncryptingOffice(t *testing.T) (marked, other *machine) {
 		self.Keys.Office = authority.Key
 		m := machineOf(t, world, &testkit.Node{Bare: testkit.EngineWith(t, self, testkit.Pack(t))})
 		eraser := erasures.New(erasures.Config{
-			Engine: m.node.Engine, Pack: m.Pack(), Device: self.Claims.Device, Now: testkit.Now, Silent: true,
+			Env: part.Env{Unfiltered: m.node.Engine, Now: testkit.Now}, LoadedPack: m.Pack(),
+			Device: self.Claims.Device, Silent: true,
 			Machines: func(crdt.Scope) []erasures.Machine { return nil },
 		})
 		m.vault = testkit.Must(restricted.Open(restricted.Config{
-			Self: self, Engine: m.node.Engine, Pack: m.Pack(), Rand: rand.Reader,
+			Env: part.Env{
+				Unfiltered: m.node.Engine, Rand: rand.Reader,
+				Audit: func(context.Context, acts.Act) error { return nil },
+			},
+			Self: self, LoadedPack: m.Pack(),
 			Erasures: func() *erasures.Service { return eraser },
-			Audit:    func(context.Context, acts.Act) error { return nil },
 			Notify:   func(context.Context, notices.Notice) error { return nil },
 		}))
 		return m, func() error {
@@ -114,7 +119,7 @@ func TestAnUnmarkedMachineSubmitsButReadsNoSteps(t *testing.T) {
 		"[true true false]")
 	testkit.Equal(t, "a step", laptop.try("lan", december, "lan", ScoreRequest{Kind: object, Reason: "x"}),
 		engine.ErrLocked)
-	keyless := &Province{Engine: laptop.node, Pack: m.Pack}
+	keyless := &Province{Env: part.Env{Unfiltered: laptop.node.Engine, Pack: m.Pack}}
 	counted := testkit.Must(keyless.Counts(t.Context(), m.as("chair"), &PeriodPath{december}))
 	testkit.Equal(t, "counted without a key", counted.Communes[0].Confirmed, 2)
 	m.wantResult("a sheet from before the marking", "hoa", 70)

@@ -10,6 +10,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/listrows"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/internal/testkit/testbook"
 	"github.com/vungxa/vungxa/node/places"
@@ -146,7 +147,7 @@ func TestAProvinceSendsACatalogueAndCountsSheetsWithoutNames(t *testing.T) {
 	m := newOffice(t)
 	server := m.world.Province(testkit.Commune, "01291")
 	p := &Province{
-		Engine: server, Pack: m.Pack, SaveIn: server.SaveIn,
+		Env: part.Env{Unfiltered: server.Engine, Pack: m.Pack}, SaveIn: server.SaveIn,
 		Communes: []places.Commune{{Code: testkit.Commune}, {Code: "01291"}},
 	}
 	send := func() error {

@@ -21,7 +21,7 @@ func (o *Office) contested(ctx context.Context) ([]findings.Finding, error) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	periods := o.recentPeriods()
-	key := fmt.Sprint(periods, o.Engine.Revision(storedSteps.Name()), o.Engine.Revision("officers"))
+	key := fmt.Sprint(periods, o.Unfiltered.Revision(storedSteps.Name()), o.Unfiltered.Revision("officers"))
 	return o.found.Get(key, func() (all []findings.Finding, err error) {
 		for _, name := range periods {
 			p, _ := parsePeriod(name) // It has just been formatted.
@@ -114,7 +114,7 @@ func (o *Office) reopenWith(choice string, text node.Text, id sheetID, st state,
 				}
 				changes = append(changes, change)
 			}
-			return storedSteps.Save(ctx, o.Engine, caller.Officer.Name, changes...)
+			return storedSteps.Save(ctx, o.Unfiltered, caller.Officer.Name, changes...)
 		},
 	}
 }

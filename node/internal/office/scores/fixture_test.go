@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/steplog"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/personal/restricted"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -60,7 +61,7 @@ type machine struct {
 func machineOf(t *testing.T, world *testkit.World, n *testkit.Node) *machine {
 	m := &machine{t: t, world: world, node: n, people: slices.Clone(people)}
 	m.Office = &Office{
-		Engine: n, Pack: func() *schema.Pack { return testkit.Pack(t) }, Now: world.Now,
+		Env:      part.Env{Unfiltered: n.Engine, Pack: func() *schema.Pack { return testkit.Pack(t) }, Now: world.Now},
 		Officers: func() ([]Officer, error) { return m.people, nil },
 		Machines: func() ([]ScoreMachine, error) { return m.others, nil },
 		LogRead:  func(context.Context, string, crdt.RecordID) { m.logged++ },

@@ -112,7 +112,7 @@ func TestAYearIsOutdatedIfItsHeadCouldNotSeeItsPaper(t *testing.T) {
 	released := content{By: "head", Kept: &numbers{Months: make([]*float64, 12)}}
 	released.Kind, released.Assessment = confirm, &ScoreAssessment{Grade: "good"}
 	change := testkit.Must(newStep(sheetID{202600, "lan"}, 2, released))
-	testkit.Check(t, storedSteps.Save(t.Context(), m.Engine, "head", change))
+	testkit.Check(t, storedSteps.Save(t.Context(), m.Unfiltered, "head", change))
 	testkit.Equal(t, "confirmed by an earlier release", m.sheetIn("2026", "lan").Outdated, true)
 
 	testkit.Check(t, m.try("head", "2026", "lan", ScoreRequest{Kind: reopen, Reason: "Xem lại"}))

@@ -164,7 +164,7 @@ func TestASheetConfirmedBeforeLateHandoversCountedKeepsItsScore(t *testing.T) {
 		},
 	}}
 	c := storedSteps
-	testkit.Check(t, c.Save(t.Context(), m.Engine, "head", c.Create(c.Period.Set(202612), c.Officer.Set("lan"),
+	testkit.Check(t, c.Save(t.Context(), m.Unfiltered, "head", c.Create(c.Period.Set(202612), c.Officer.Set("lan"),
 		c.Position.Set(1), c.Kind.Set(confirm), c.Content.Set(testkit.Must(pack(released))))))
 	m.wantTotal("her month", "lan", 100)
 	testkit.Equal(t, "her year", show(m.sheetIn("2026", "lan").Score.Total), 100)

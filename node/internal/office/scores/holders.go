@@ -172,7 +172,7 @@ func (o *Office) changesOfHolder(
 // savesOf returns a record's saves, each before those that it saw.
 func (o *Office) savesOf(ctx context.Context, c *schema.Collection, v *engine.View) (saves []engine.Saved, err error) {
 	for cursor := ""; ; {
-		history, err := o.Engine.History(ctx, c.ID, v.ID, cursor, engine.MaxPage)
+		history, err := o.Unfiltered.History(ctx, c.ID, v.ID, cursor, engine.MaxPage)
 		if err != nil {
 			return nil, err
 		}

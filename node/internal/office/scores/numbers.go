@@ -89,7 +89,7 @@ func (o *Office) read(ctx context.Context, text string) (r *reading, err error) 
 	if r.rules, r.basis, err = o.rulesOn(last); err != nil {
 		return nil, err
 	}
-	if r.catalogue, err = catalogueOn(o.Engine, last); err != nil {
+	if r.catalogue, err = catalogueOn(o.Unfiltered, last); err != nil {
 		return nil, err
 	}
 	if r.states, err = o.states(ctx, r.period); err != nil || r.period.isYear() {

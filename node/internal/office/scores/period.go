@@ -41,7 +41,7 @@ func dayOf(ms int64, zone *time.Location) string {
 // rulesOn returns the formula that applies on a day, and its basis. Before the first one, that one is used.
 func (o *Office) rulesOn(day string) (rules formula.Rules, basis string, err error) {
 	c, _ := o.Pack().Collection(storedRules.Name())
-	own, err := storedRules.List(o.Engine)
+	own, err := storedRules.List(o.Unfiltered)
 	rows := append([]map[string]any{}, c.Defaults...)
 	for _, record := range own {
 		rows = append(rows, record.Values)

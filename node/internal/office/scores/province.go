@@ -33,7 +33,9 @@ func (p *Province) Counts(_ context.Context, _ route.Caller, path *PeriodPath) (
 	if err != nil {
 		return counts, err
 	}
-	records, err := storedSteps.Where(p.Engine, func(r engine.Placed) bool { return sheetOf(r.Values).period == wanted })
+	records, err := storedSteps.Where(p.Unfiltered, func(r engine.Placed) bool {
+		return sheetOf(r.Values).period == wanted
+	})
 	steps := map[crdt.Scope]map[sheetID][]step{}
 	for _, record := range records {
 		if steps[record.Scope] == nil {

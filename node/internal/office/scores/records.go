@@ -128,7 +128,7 @@ func unpack(pieces []string, value any) error {
 }
 
 // searchAll returns all records that a query finds. It fails if one is damaged, because a score would be wrong.
-func searchAll(ctx context.Context, records Engine, q engine.Query) (all []*engine.View, err error) {
+func searchAll(ctx context.Context, records *engine.Engine, q engine.Query) (all []*engine.View, err error) {
 	q.Limit = engine.MaxPage
 	for {
 		page, err := records.Search(ctx, q)

@@ -20,12 +20,9 @@ package scores
 import (
 	"context"
 	"sync"
-	"time"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/access"
-	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/memo"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/findings"
@@ -34,16 +31,6 @@ import (
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/schema"
 )
-
-// Engine is the node's engine, which hides nothing.
-type Engine interface {
-	fields.Records
-	fields.Saver
-	downlink.Getter
-	memo.Revisions
-	Search(context.Context, engine.Query) (engine.Page, error)
-	History(ctx context.Context, collection string, id crdt.RecordID, cursor string, n int) (engine.History, error)
-}
 
 // Officer is someone who works, or has worked, at the office.
 type Officer struct {
@@ -60,9 +47,7 @@ type ScoreMachine struct {
 
 // Office keeps a commune's score sheets.
 type Office struct {
-	Engine   Engine
-	Pack     func() *schema.Pack
-	Now      func() time.Time
+	part.Env
 	Officers func() ([]Officer, error)
 	Machines func() ([]ScoreMachine, error)
 	// LogRead adds a restricted record to the access log of a request.
@@ -76,23 +61,19 @@ type Office struct {
 
 // Province sends a catalogue to its communes, and counts their sheets.
 type Province struct {
-	Engine   fields.Records
-	Pack     func() *schema.Pack
+	part.Env
 	Communes []places.Commune // whether or not they have joined
 	SaveIn   downlink.SaveIn
 }
 
 // Part returns what the feature adds to an office's machine.
 func (o *Office) Part() part.Part {
-	p := part.Part{Name: "scores", Routes: Routes(o)}
+	p := part.Part{Name: "scores"}
 	if _, keeps := o.Pack().Collection(storedSteps.Name()); keeps { // The Party committee and the Front don't.
 		p.Findings = []findings.Rule{o.contested}
 	}
 	return p
 }
-
-// Part returns what the feature adds to a province's server.
-func (p *Province) Part() part.Part { return part.Part{Name: "scores", Routes: ProvinceRoutes(p)} }
 
 // PeriodPath names a month or a year.
 type PeriodPath struct {
@@ -123,8 +104,8 @@ func previewRoute(path, id string) route.Route {
 	return route.New(op, previewWorkbook)
 }
 
-// Routes returns an office's routes. o may be nil if they are only described.
-func Routes(o *Office) []route.Route {
+// Routes returns an office's routes.
+func (o *Office) Routes() []route.Route {
 	const sheet = "/scores/{period}/{officer}"
 	upload := route.Post("/scoring/catalogue", schema.Manage, "import-score-catalogue",
 		"Import the office's catalogue of products from its workbook.")
@@ -155,8 +136,8 @@ func Routes(o *Office) []route.Route {
 	)
 }
 
-// ProvinceRoutes returns a province's routes. p may be nil if they are only described.
-func ProvinceRoutes(p *Province) []route.Route {
+// Routes returns a province's routes.
+func (p *Province) Routes() []route.Route {
 	upload := route.Post("/province/scoring/catalogue", schema.Manage, "send-score-catalogue",
 		"Send a catalogue of products to all communes.")
 	upload.MaxFileBytes, upload.Slow = maxWorkbookBytes, true

@@ -54,7 +54,7 @@ func (o *Office) Setup(context.Context, route.Caller, *struct{}) (ScoreSetup, er
 	if err != nil {
 		return setup, err
 	}
-	if setup.Catalogue, err = catalogueOn(o.Engine, lastDay); err != nil {
+	if setup.Catalogue, err = catalogueOn(o.Unfiltered, lastDay); err != nil {
 		return setup, err
 	}
 	for _, officer := range s.officers {
@@ -109,7 +109,7 @@ func (s staff) propose(officer Officer) string {
 // proceduresOf returns the names of the procedures that a register has records of, by their codes.
 func (o *Office) proceduresOf(c *schema.Collection) (map[string]node.Text, error) {
 	used := map[string]node.Text{}
-	err := o.Engine.EachPlaced(c.ID, func(record engine.Placed) error {
+	err := o.Unfiltered.EachPlaced(c.ID, func(record engine.Placed) error {
 		if code, _ := record.Values[c.Clock.Procedure].(string); code != "" {
 			name, _ := record.Values[c.Slips["procedure"]].(string)
 			name = max(name, used[code].VI)
@@ -169,7 +169,7 @@ func (o *Office) Choose(ctx context.Context, caller route.Caller, in ScoreChoice
 		c := storedChoices
 		changes = append(changes, c.Put(key+"@"+from, c.About.Set(key), c.Choice.Set(choice), c.From.Set(from)))
 	}
-	if err := storedChoices.Save(ctx, o.Engine, caller.Officer.Name, changes...); err != nil {
+	if err := storedChoices.Save(ctx, o.Unfiltered, caller.Officer.Name, changes...); err != nil {
 		return setup, err
 	}
 	return o.Setup(ctx, caller, nil)
@@ -179,7 +179,7 @@ func (o *Office) Choose(ctx context.Context, caller route.Caller, in ScoreChoice
 func (o *Office) Import(ctx context.Context, caller route.Caller, file ScoreCatalogueFile) (ScoreSetup, error) {
 	_, change, err := ownCatalogues.read(o.Pack(), file)
 	if err == nil {
-		err = ownCatalogues.Save(ctx, o.Engine, caller.Officer.Name, change)
+		err = ownCatalogues.Save(ctx, o.Unfiltered, caller.Officer.Name, change)
 	}
 	if err != nil {
 		return ScoreSetup{}, err
@@ -190,7 +190,7 @@ func (o *Office) Import(ctx context.Context, caller route.Caller, file ScoreCata
 // listProducts returns the changes after which tasks are offered a catalogue's products, and no others.
 func (o *Office) listProducts(catalogue ScoreCatalogue) (changes []engine.Change, err error) {
 	c := storedProducts
-	listed, err := c.List(o.Engine)
+	listed, err := c.List(o.Unfiltered)
 	for _, record := range listed {
 		if _, stays := catalogue.product(c.Code.Get(record.Values)); !stays && !c.Ends.Has(record.Values) {
 			changes = append(changes, c.Update(record.ID, c.Ends.Set(catalogue.From)))

@@ -49,11 +49,11 @@ func (o *Office) staff(day string) (s staff, err error) {
 	for _, officer := range s.officers {
 		s.byName[officer.ID] = officer.ID
 	}
-	if s.departments, err = departments.List(o.Engine); err != nil {
+	if s.departments, err = departments.List(o.Unfiltered); err != nil {
 		return s, err
 	}
 	c := storedChoices
-	choices, err := c.List(o.Engine)
+	choices, err := c.List(o.Unfiltered)
 	slices.SortFunc(choices, func(a, b engine.Placed) int { return cmp.Compare(c.From.Get(a.Values), c.From.Get(b.Values)) })
 	for _, record := range choices {
 		if about := c.About.Get(record.Values); s.choices[about] == "" || c.From.Get(record.Values) <= day {

@@ -5,6 +5,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/personal/erasures"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
@@ -20,7 +21,7 @@ func (m *machine) erase(id crdt.RecordID) {
 }
 
 func (m *machine) order(id crdt.RecordID) {
-	eraser := erasures.New(erasures.Config{Engine: m.node.Engine, Pack: m.Pack(), Now: m.Now})
+	eraser := erasures.New(erasures.Config{Env: part.Env{Unfiltered: m.node.Engine, Now: m.Now}, LoadedPack: m.Pack()})
 	testkit.Must(eraser.Order(m.t.Context(), erasures.Request{Officer: "minh", Targets: []erasures.Target{
 		{Collection: StepsCollection, Record: id, Fields: []string{ContentField}},
 	}}))

@@ -152,7 +152,7 @@ func (o *Office) states(ctx context.Context, p period) (map[sheetID]state, error
 }
 
 func (o *Office) replayAll(ctx context.Context, q engine.Query) (map[sheetID]state, error) {
-	views, err := searchAll(ctx, o.Engine, q)
+	views, err := searchAll(ctx, o.Unfiltered, q)
 	if err != nil {
 		return nil, err
 	}

@@ -95,7 +95,7 @@ func (o *Office) Take(ctx context.Context, caller route.Caller, path *SheetPath,
 	}
 	change, err := newStep(sheetID{r.period, officer.ID}, r.state(officer.ID).nextPosition(), next)
 	if err == nil {
-		err = storedSteps.Save(ctx, o.Engine, caller.Officer.Name, append(changes, change)...)
+		err = storedSteps.Save(ctx, o.Unfiltered, caller.Officer.Name, append(changes, change)...)
 	}
 	if err != nil {
 		return ScoreSheet{}, err

@@ -39,7 +39,7 @@ func (o *Office) Waiting(ctx context.Context, caller route.Caller, _ *struct{}) 
 	}
 	for _, name := range o.recentPeriods() {
 		p, _ := parsePeriod(name) // It has just been formatted.
-		views, err := searchAll(ctx, o.Engine, ownStepsQuery(p))
+		views, err := searchAll(ctx, o.Unfiltered, ownStepsQuery(p))
 		if err != nil {
 			return waiting, err
 		}

@@ -67,7 +67,7 @@ func (o *Office) pieces(ctx context.Context, s staff, month formula.Month) (all 
 			return nil, err
 		}
 		for _, listed := range found {
-			v, err := o.Engine.Get(ctx, c.ID, listed.ID) // Only this has its cells.
+			v, err := o.Unfiltered.Get(ctx, c.ID, listed.ID) // Only this has its cells.
 			if node.CodeOf(err) == node.NotFound {
 				continue // It has just been deleted.
 			} else if err != nil {
@@ -101,10 +101,10 @@ func (o *Office) tasksFrom(ctx context.Context, s staff, from *schema.Collection
 		return nil, nil
 	}
 	link := engine.Filter{Field: c.Fields[i].Name, Op: engine.Equal, Value: id.String()}
-	found, err := searchAll(ctx, o.Engine, engine.Query{Collection: c.ID, Filters: []engine.Filter{link}})
+	found, err := searchAll(ctx, o.Unfiltered, engine.Query{Collection: c.ID, Filters: []engine.Filter{link}})
 	var made []piece
 	for _, listed := range found {
-		v, err := o.Engine.Get(ctx, c.ID, listed.ID)
+		v, err := o.Unfiltered.Get(ctx, c.ID, listed.ID)
 		if node.CodeOf(err) == node.NotFound {
 			continue
 		} else if err != nil {
@@ -126,10 +126,10 @@ func (o *Office) recordsOf(ctx context.Context, c *schema.Collection, m formula.
 	if end.Type == schema.Date {
 		ended.Value = dayOf(m.From, c.Zone())
 	}
-	found, err := searchAll(ctx, o.Engine, engine.Query{Collection: c.ID, Filters: []engine.Filter{ended}})
+	found, err := searchAll(ctx, o.Unfiltered, engine.Query{Collection: c.ID, Filters: []engine.Filter{ended}})
 	if err == nil && c.KPI != nil {
 		var open []*engine.View
-		open, err = searchAll(ctx, o.Engine, engine.Query{Collection: c.ID, Open: true})
+		open, err = searchAll(ctx, o.Unfiltered, engine.Query{Collection: c.ID, Open: true})
 		found = append(found, open...)
 	}
 	seen := map[crdt.RecordID]bool{} // A record may be reopened between the two searches.
@@ -233,7 +233,7 @@ func enteredBy(v *engine.View, field string) string {
 // parts returns how heads have split work, by the key of the work.
 func (o *Office) parts(zone *time.Location) (map[string][]formula.Part, error) {
 	c, byWork := storedParts, map[string][]formula.Part{}
-	all, err := c.List(o.Engine)
+	all, err := c.List(o.Unfiltered)
 	for _, record := range all {
 		key := c.Work.Get(record.Values)
 		byWork[key] = append(byWork[key], formula.Part{

@@ -114,7 +114,7 @@ func (s *Service) own() records {
 func (s *Service) trusted() ([]TrustedCertificate, error) {
 	all := []TrustedCertificate{}
 	for _, stored := range []records{ofOffice, ofProvince} {
-		standing, err := stored.Where(s.Engine, func(r engine.Placed) bool {
+		standing, err := stored.Where(s.Unfiltered, func(r engine.Placed) bool {
 			return r.Scope == s.Scope && !stored.Removed.Get(r.Values)
 		})
 		if err != nil {
@@ -135,7 +135,7 @@ func (s *Service) trusted() ([]TrustedCertificate, error) {
 
 // copies returns the communes' copies of one of this province's certificates.
 func (s *Service) copies(fingerprint string) ([]engine.Placed, error) {
-	return ofProvince.Where(s.Engine, func(r engine.Placed) bool {
+	return ofProvince.Where(s.Unfiltered, func(r engine.Placed) bool {
 		return r.Scope != s.Scope && r.ID == ofProvince.IDOf(r.Scope, fingerprint)
 	})
 }
@@ -197,7 +197,7 @@ func (s *Service) trust(ctx context.Context, officer string, c TrustedCertificat
 
 func (s *Service) saveHere(ctx context.Context, officer string, change engine.Change) error {
 	if s.SaveIn == nil {
-		return ofOffice.Save(ctx, s.Engine, officer, change)
+		return ofOffice.Save(ctx, s.Unfiltered, officer, change)
 	}
 	out := downlink.NewOutbox(ofProvince, officer)
 	out.Add(s.Scope, change)

@@ -12,13 +12,9 @@ import (
 	"context"
 	"crypto/x509"
 	"io"
-	"time"
 
 	"golang.org/x/sync/semaphore"
 
-	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/node/acts"
-	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
@@ -29,13 +25,7 @@ import (
 
 // Config is what the feature needs of its node.
 type Config struct {
-	Engine interface {
-		fields.Records
-		fields.Saver
-	}
-	Scope crdt.Scope // the office's or the province's own
-	Audit func(context.Context, acts.Act) error
-	Now   func() time.Time
+	part.Env
 
 	// Only a province has these.
 	Communes []places.Commune // whether or not they have joined
@@ -51,9 +41,6 @@ type Service struct {
 // New returns the feature's service.
 func New(config Config) *Service { return &Service{config, semaphore.NewWeighted(1)} }
 
-// Part returns what the feature adds to a node.
-func (s *Service) Part() part.Part { return part.Part{Name: "signatures", Routes: Routes(s)} }
-
 type (
 	fileInput struct {
 		C    string `path:"c" maxLength:"48"`
@@ -67,7 +54,7 @@ type (
 )
 
 // Routes returns the feature's routes.
-func Routes(s *Service) []route.Route {
+func (s *Service) Routes() []route.Route {
 	check := route.Get("/collections/{c}/records/{id}/files/{hash}/signatures", schema.Read, "file-signatures",
 		"Check the digital signatures of a record's PDF file. Revocation and time stamps aren't checked.")
 	check.Slow = true

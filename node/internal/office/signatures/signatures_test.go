@@ -16,6 +16,7 @@ import (
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/pdfsig"
 	"github.com/vungxa/vungxa/node/internal/office/pdfsig/pdftest"
@@ -42,10 +43,15 @@ type machine struct {
 
 func serve(t *testing.T, world *testkit.World, n *testkit.Node, scope crdt.Scope) *machine {
 	m := &machine{Node: n, t: t}
-	m.service = New(Config{Engine: n, Scope: scope, Now: world.Now, Audit: func(_ context.Context, a acts.Act) error {
-		m.audited = append(m.audited, a.Kind+" "+a.About)
-		return nil
-	}})
+	m.service = New(Config{
+		Env: part.Env{
+			Unfiltered: n.Engine, Scope: scope, Now: world.Now,
+			Audit: func(_ context.Context, a acts.Act) error {
+				m.audited = append(m.audited, a.Kind+" "+a.About)
+				return nil
+			},
+		},
+	})
 	return m
 }
 

@@ -138,7 +138,7 @@ func (c chosen) describe(j *job) WordFile {
 // content returns a template's file.
 func (s *Service) content(ctx context.Context, t WordTemplate, drafted bool) ([]byte, error) {
 	if t.Owner != ownerStock {
-		return t.shelf.files.Read(ctx, s.Engine, t.scope, t.digest, docx.MaxBytes)
+		return t.shelf.files.Read(ctx, s.Unfiltered, t.scope, t.digest, docx.MaxBytes)
 	}
 	register, err := s.register(t.Register)
 	if err != nil {

@@ -18,7 +18,7 @@ func (s *Service) differingFiles(ctx context.Context) (found []findings.Finding,
 		if t.shelf != officeShelf {
 			continue
 		}
-		v, err := s.Engine.Get(ctx, t.shelf.collection, t.shelf.IDOf(t.scope, t.ID))
+		v, err := s.Unfiltered.Get(ctx, t.shelf.collection, t.shelf.IDOf(t.scope, t.ID))
 		if err != nil {
 			return nil, err
 		}
@@ -50,7 +50,7 @@ func (s *Service) keepFile(t WordTemplate, upload engine.Sibling) findings.Choic
 		Apply: func(ctx context.Context, caller route.Caller) error {
 			change := t.change()
 			change.Anew = true
-			return t.shelf.Save(ctx, s.Engine, caller.Officer.Name, change)
+			return t.shelf.Save(ctx, s.Unfiltered, caller.Officer.Name, change)
 		},
 	}
 }

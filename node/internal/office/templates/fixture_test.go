@@ -11,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/docx/docxtest"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
@@ -35,16 +36,19 @@ func newOffice(t *testing.T) *office {
 func serve(t *testing.T, world *testkit.World, n *testkit.Node, scope crdt.Scope) *office {
 	o := &office{Node: n, t: t}
 	o.Service = &Service{
-		Engine: n, Scope: scope, Now: world.Now, Pack: func() *schema.Pack { return testkit.Pack(t) },
+		Env: part.Env{
+			Unfiltered: n.Engine, Scope: scope, Now: world.Now,
+			Pack: func() *schema.Pack { return testkit.Pack(t) },
+			Audit: func(_ context.Context, act acts.Act) error {
+				o.audited = append(o.audited, act.By+": "+act.About)
+				return nil
+			},
+		},
 		Office: func() (map[string]string, error) {
 			return map[string]string{
 				"name": "ỦY BAN NHÂN DÂN XÃ BẢO LÂM", "place": "Bảo Lâm", "signer": "Hoàng Văn Thắng",
 				"position": "Chủ tịch",
 			}, nil
-		},
-		Audit: func(_ context.Context, act acts.Act) error {
-			o.audited = append(o.audited, act.By+": "+act.About)
-			return nil
 		},
 	}
 	o.caller = route.Caller{

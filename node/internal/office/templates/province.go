@@ -36,7 +36,7 @@ type WordHolder struct {
 // holders returns, for each of the province's templates, the state of each of some communes.
 func (s *Service) holders(communes []places.Commune, templates ...WordTemplate) (map[string][]WordHolder, error) {
 	shelf, copies := provinceShelf, map[crdt.RecordID]engine.Placed{}
-	standing, err := shelf.Where(s.Engine, func(r engine.Placed) bool { return !shelf.Removed.Get(r.Values) })
+	standing, err := shelf.Where(s.Unfiltered, func(r engine.Placed) bool { return !shelf.Removed.Get(r.Values) })
 	for _, record := range standing {
 		copies[record.ID] = record
 	}

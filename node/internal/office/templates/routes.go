@@ -3,42 +3,26 @@ package templates
 import (
 	"context"
 	"net/http"
-	"time"
 
-	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/internal/base/access"
 	"github.com/vungxa/vungxa/node/internal/base/docx"
-	"github.com/vungxa/vungxa/node/internal/base/fields"
-	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/findings"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// Engine keeps the templates. Citizens' records are only ever read through a caller.
-type Engine interface {
-	fields.Records
-	downlink.Getter
-	fields.Saver
-}
-
-// Service makes Word files, and keeps templates.
+// Service makes Word files, and keeps templates. It reads citizens' records only through a caller.
 type Service struct {
-	Engine Engine
-	Pack   func() *schema.Pack
-	Scope  crdt.Scope // the office's or the province's own
+	part.Env
 	// Office returns the letterhead from the settings: name, above, place, address, phone, signer and position.
 	Office   func() (map[string]string, error)
 	Province *Province // nil in an office
-	Audit    func(context.Context, acts.Act) error
-	Now      func() time.Time
 }
 
 // Part returns what the feature adds to a node.
 func (s *Service) Part() part.Part {
-	return part.Part{Name: "templates", Routes: Routes(s), Findings: []findings.Rule{s.differingFiles}}
+	return part.Part{Name: "templates", Findings: []findings.Rule{s.differingFiles}}
 }
 
 // Package api takes the parameters c and id for the records that a request reads, so only fileRoutes use those names.
@@ -78,8 +62,8 @@ type WordRecipients struct {
 	Communes []string `json:"communes,omitempty" maxItems:"4000" nullable:"false" doc:"Absent: all, joined or not."`
 }
 
-// Routes returns the feature's routes. s may be nil if they are only described.
-func Routes(s *Service) []route.Route {
+// Routes returns the feature's routes.
+func (s *Service) Routes() []route.Route {
 	return route.Group(route.TagDocuments, route.Office|route.Servers, append(fileRoutes(s), templateRoutes(s)...)...)
 }
 

@@ -88,7 +88,7 @@ func (s *Service) uploaded() (all []WordTemplate, err error) {
 		if _, ok := s.Pack().Collection(shelf.collection); !ok {
 			continue // An organisation such as the Fatherland Front joins no province.
 		}
-		standing, err := shelf.Where(s.Engine, func(r engine.Placed) bool {
+		standing, err := shelf.Where(s.Unfiltered, func(r engine.Placed) bool {
 			return r.Scope == s.Scope && !shelf.Removed.Get(r.Values) && shelf.Digest.Has(r.Values)
 		})
 		if err != nil {
@@ -144,7 +144,7 @@ func (s *Service) Save(ctx context.Context, caller route.Caller, upload WordUplo
 	for _, change := range append(t.shelf.files.Pieces(upload.Content), t.change()) {
 		if s.Province != nil {
 			out.Add(s.Scope, change)
-		} else if err := t.shelf.Save(ctx, s.Engine, t.SavedBy, change); err != nil {
+		} else if err := t.shelf.Save(ctx, s.Unfiltered, t.SavedBy, change); err != nil {
 			return t, err
 		}
 	}
@@ -228,9 +228,9 @@ func (s *Service) Remove(ctx context.Context, caller route.Caller, id string) (W
 	}
 	removed, officer := t.shelf.Removed.Set(true), caller.Officer.Name
 	if s.Province == nil {
-		return t, t.shelf.Save(ctx, s.Engine, officer, t.shelf.Put(id, removed))
+		return t, t.shelf.Save(ctx, s.Unfiltered, officer, t.shelf.Put(id, removed))
 	}
-	copies, err := t.shelf.Where(s.Engine, func(r engine.Placed) bool {
+	copies, err := t.shelf.Where(s.Unfiltered, func(r engine.Placed) bool {
 		return r.Scope != s.Scope && r.ID == t.shelf.IDOf(r.Scope, id)
 	})
 	if err == nil {

@@ -27,8 +27,7 @@ const keeper = "twins"
 
 // Service finds the pairs among one node's records.
 type Service struct {
-	Engine *engine.Engine
-	Pack   func() *schema.Pack
+	part.Env
 	// CountsOnly is for a province, which asks nobody. Its findings have no choices, which would keep both records in
 	// memory, and it doesn't read the pairs of which a copy was deleted.
 	CountsOnly bool
@@ -36,6 +35,9 @@ type Service struct {
 	mu        sync.Mutex // guards registers and their caches
 	registers []*register
 }
+
+// New returns an office's service.
+func New(env part.Env) *Service { return &Service{Env: env} }
 
 // Part returns the feature.
 func (s *Service) Part() part.Part {
@@ -47,10 +49,10 @@ func (s *Service) Findings(ctx context.Context) (all []findings.Finding, err err
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.registers == nil { // A node is opened again when its registers change.
-		s.registers = registersOf(s.Engine, s.Pack(), s.CountsOnly)
+		s.registers = registersOf(s.Unfiltered, s.Pack(), s.CountsOnly)
 	}
 	for _, r := range s.registers {
-		found, err := r.found.Get(memo.Revision(s.Engine, r.reads...), func() ([]findings.Finding, error) {
+		found, err := r.found.Get(memo.Revision(s.Unfiltered, r.reads...), func() ([]findings.Finding, error) {
 			return r.find(ctx)
 		})
 		if err != nil {

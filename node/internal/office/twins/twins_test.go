@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/naturalkey"
 	"github.com/vungxa/vungxa/node/internal/feature/findings"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/packs"
@@ -39,7 +40,9 @@ type machine struct {
 
 func newMachine(t *testing.T, n *testkit.Node) *machine {
 	pack := testkit.Pack(t)
-	return &machine{Node: n, t: t, service: &Service{Engine: n.Engine, Pack: func() *schema.Pack { return pack }}}
+	return &machine{Node: n, t: t, service: &Service{
+		Env: part.Env{Unfiltered: n.Engine, Pack: func() *schema.Pack { return pack }},
+	}}
 }
 
 // office returns two machines, and a function that syncs them and expects the same number of equal findings on both.

@@ -69,13 +69,13 @@ const (
 // announcement that was interrupted.
 func (s *Server) Part() part.Part {
 	return part.Part{
-		Name: "addresses", Routes: Routes(s), Jobs: []part.Job{part.NewJob(Job, s.Do)},
+		Name: "addresses", Jobs: []part.Job{part.NewJob(Job, s.Do)},
 		Loops: []loop.Loop{{Name: "addresses.publish", Run: s.Publish, Every: time.Minute}},
 	}
 }
 
-// Routes returns the feature's routes. s may be nil if they are only described.
-func Routes(s *Server) []route.Route {
+// Routes returns the feature's routes.
+func (s *Server) Routes() []route.Route {
 	return route.Group(route.TagFleet, route.Servers,
 		route.New(route.Get("/province/addresses", schema.Manage, "server-addresses",
 			"This server's public addresses, and which communes have learned them."),

@@ -49,13 +49,13 @@ type changeRequest struct{ Body AllowanceChange }
 // Part returns what the allowance adds to an office's machine. A connection's keep-alives wake its loop in a new month.
 func (s *Service) Part() part.Part {
 	return part.Part{
-		Name: "allowance", Routes: Routes(s), Close: s.Meter.flush,
+		Name: "allowance", Close: s.Meter.flush,
 		Loops: []loop.Loop{{Name: "allowance.review", Run: s.Meter.review, Every: storeEvery, Wake: s.Meter.wake}},
 	}
 }
 
-// Routes returns the feature's routes. s may be nil if they are only described.
-func Routes(s *Service) []route.Route {
+// Routes returns the feature's routes.
+func (s *Service) Routes() []route.Route {
 	audit := route.Audit(acts.Connection, func(_ *changeRequest, a Allowance) string {
 		return fmt.Sprintf("Hạn mức dữ liệu: %d MB", a.LimitMB)
 	})

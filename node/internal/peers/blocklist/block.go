@@ -19,7 +19,7 @@ import (
 
 // Part returns the routes for blocking, and the loop that obeys blocks as they arrive.
 func (l *List) Part() part.Part {
-	return part.Part{Name: "blocklist", Routes: Routes(l), Loops: []loop.Loop{{
+	return part.Part{Name: "blocklist", Loops: []loop.Loop{{
 		Name: "blocks.follow", Watch: []string{Collection}, Every: time.Hour,
 		Backoff: loop.Backoff{Max: 5 * time.Second}, Run: l.Follow,
 	}}}
@@ -46,8 +46,8 @@ type blockInput struct {
 	Body BlockRequest
 }
 
-// Routes returns the routes for blocking. The list may be nil if they are only described.
-func Routes(l *List) []route.Route {
+// Routes returns the routes for blocking.
+func (l *List) Routes() []route.Route {
 	return route.Group(route.TagMachine, route.Office,
 		route.New(route.Get("/office/blocking", schema.Manage, "blocking",
 			"Whether a lost machine of the office can be blocked from this one."),
@@ -134,7 +134,7 @@ func (l *List) blockable(device string) (identity.Claims, error) {
 func (l *List) sign(device crdt.Device) (block identity.Block, signed []byte, err error) {
 	self := l.cfg.Self
 	block = identity.Block{Scope: self.Config.Scopes[0], Device: device, AtMS: l.cfg.Now().UnixMilli()}
-	if block.Entries, err = EntriesOf(l.cfg.Engine, block.Scope, device); err != nil {
+	if block.Entries, err = EntriesOf(l.cfg.Unfiltered, block.Scope, device); err != nil {
 		return block, nil, err
 	}
 	if signed, err = identity.IssueBlock(self.Keys.Office, block); err != nil {

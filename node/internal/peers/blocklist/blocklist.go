@@ -24,14 +24,13 @@ import (
 	"maps"
 	"sync"
 	"sync/atomic"
-	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
@@ -52,14 +51,12 @@ var Reason = node.Text{
 
 // Config is what a List works with.
 type Config struct {
-	Self   *home.Self
-	Engine *engine.Engine
-	Audit  func(context.Context, acts.Act) error
+	part.Env
+	Self *home.Self
 	// Province returns the name of the office's province, or "" if it has joined none.
 	Province func() string
 	// Disconnect ends all connections to a machine.
 	Disconnect func(identity.Claims)
-	Now        func() time.Time
 }
 
 // held is a verified block, as this machine keeps it.
@@ -83,7 +80,7 @@ func Open(cfg Config) (*List, error) {
 	l := &List{cfg: cfg, resaved: map[string]bool{}}
 	blocks := map[string]held{}
 	l.blocks.Store(&blocks)
-	stored, err := cfg.Engine.Local(kindBlocked, "all")
+	stored, err := cfg.Unfiltered.Local(kindBlocked, "all")
 	if node.CodeOf(err) == node.Damaged {
 		return l, nil // Follow reads them from the records again.
 	}
@@ -120,7 +117,7 @@ func (l *List) Follow(ctx context.Context) error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	recorded := map[string]bool{}
-	err := Each(l.cfg.Engine, l.cfg.Self.Directory, func(b identity.Block, signed []byte) {
+	err := Each(l.cfg.Unfiltered, l.cfg.Self.Directory, func(b identity.Block, signed []byte) {
 		recorded[b.Device.String()] = true
 		l.obey(b, signed)
 	})
@@ -167,7 +164,7 @@ func (l *List) store() error {
 	}
 	encoded, err := json.Marshal(*l.blocks.Load())
 	if err == nil {
-		err = l.cfg.Engine.StoreLocal(kindBlocked, "all", encoded)
+		err = l.cfg.Unfiltered.StoreLocal(kindBlocked, "all", encoded)
 	}
 	l.unstored = err != nil
 	return err
@@ -175,7 +172,7 @@ func (l *List) store() error {
 
 func (l *List) save(ctx context.Context, officer string, signed []byte) error {
 	values := map[string]any{fieldSigned: base64.StdEncoding.EncodeToString(signed)}
-	_, err := l.cfg.Engine.Save(ctx, engine.Save{
+	_, err := l.cfg.Unfiltered.Save(ctx, engine.Save{
 		Officer: officer, Class: crdt.ClassRecords, Keeper: Collection,
 		Changes: []engine.Change{{Collection: Collection, Values: values}},
 	})

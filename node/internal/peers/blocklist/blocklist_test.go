@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/sync/identity"
 )
@@ -32,8 +33,9 @@ func newMachine(t *testing.T, self *home.Self) *machine {
 	m := &machine{t: t, id: self.Claims.Device}
 	var err error
 	m.List, err = Open(Config{
-		Self: self, Engine: e, Audit: (&acts.Log{Engine: e}).Note, Province: func() string { return "" },
-		Disconnect: func(c identity.Claims) { m.disconnected = append(m.disconnected, c.Device) }, Now: testkit.Now,
+		Env: part.Env{Unfiltered: e, Audit: (&acts.Log{Engine: e}).Note, Now: testkit.Now}, Self: self,
+		Province:   func() string { return "" },
+		Disconnect: func(c identity.Claims) { m.disconnected = append(m.disconnected, c.Device) },
 	})
 	testkit.Check(t, err)
 	return m
@@ -53,12 +55,12 @@ func newOffice(t *testing.T) (key *testkit.Authority, main, other, lost *machine
 // pull gives a machine all entries of another, and lets it follow the blocks among them.
 func (m *machine) pull(from *machine) {
 	m.t.Helper()
-	heads, err := from.cfg.Engine.Heads(testkit.CommuneScope)
+	heads, err := from.cfg.Unfiltered.Heads(testkit.CommuneScope)
 	testkit.Check(m.t, err)
 	for log, head := range heads {
-		segment, err := from.cfg.Engine.Segment(log, 0, head.Seq)
+		segment, err := from.cfg.Unfiltered.Segment(log, 0, head.Seq)
 		testkit.Check(m.t, err)
-		testkit.Check(m.t, m.cfg.Engine.Ingest(m.t.Context(), []*wire.Segment{segment}))
+		testkit.Check(m.t, m.cfg.Unfiltered.Ingest(m.t.Context(), []*wire.Segment{segment}))
 	}
 	testkit.Check(m.t, m.Follow(m.t.Context()))
 }
@@ -79,7 +81,7 @@ func TestBlockReachesTheOtherMachinesAndSurvivesARestart(t *testing.T) {
 			t.Errorf("%s blocks %v, and has disconnected %v", m.cfg.Self.Claims.Name, *m.blocks.Load(), m.disconnected)
 		}
 	}
-	events, err := (&acts.Log{Engine: other.cfg.Engine}).List()
+	events, err := (&acts.Log{Engine: other.cfg.Unfiltered}).List()
 	if err != nil || len(events) != 1 || events[0].Kind != acts.Block || events[0].By != admin.Name {
 		t.Errorf("the audit log has %+v, %v", events, err)
 	}
@@ -90,8 +92,11 @@ func TestDeletingTheRecordLiftsNoBlock(t *testing.T) {
 	testkit.Check(t, main.block(lost))
 	lost.pull(main) // as if a machine with an older program had passed the record on
 	var record crdt.RecordID
-	testkit.Check(t, lost.cfg.Engine.EachPlaced(Collection, func(p engine.Placed) error { record = p.ID; return nil }))
-	_, err := lost.cfg.Engine.Save(t.Context(), engine.Save{
+	testkit.Check(t, lost.cfg.Unfiltered.EachPlaced(Collection, func(p engine.Placed) error {
+		record = p.ID
+		return nil
+	}))
+	_, err := lost.cfg.Unfiltered.Save(t.Context(), engine.Save{
 		Officer: "x", Class: crdt.ClassRecords, Keeper: Collection,
 		Changes: []engine.Change{{Collection: Collection, Record: &record, Delete: true}},
 	})
@@ -147,7 +152,7 @@ func TestAuditEventHasTheDeviceInItsUsualSpelling(t *testing.T) {
 	_, main, _, lost := newOffice(t)
 	_, err := main.Block(t.Context(), admin, strings.ToUpper(lost.id.String()), "mất")
 	testkit.Check(t, err)
-	events, err := (&acts.Log{Engine: main.cfg.Engine}).List()
+	events, err := (&acts.Log{Engine: main.cfg.Unfiltered}).List()
 	if err != nil || len(events) != 1 || events[0].Device != lost.id.String() {
 		t.Errorf("got %+v, %v", events, err)
 	}

@@ -9,12 +9,10 @@ package stucklogs
 import (
 	"context"
 	"fmt"
-	"log/slog"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -27,15 +25,13 @@ const switchEvery = time.Hour
 
 // Config is what the part works with.
 type Config struct {
+	part.Env
 	Device    crdt.Device
 	Scopes    []crdt.Scope
 	Directory *identity.Directory
-	Engine    *engine.Engine
 	Peers     func() []replica.State
 	// PeersChanged returns a channel that is closed when Peers may next differ.
 	PeersChanged func() <-chan struct{}
-	Now          func() time.Time
-	Log          *slog.Logger
 }
 
 // Part returns what the feature adds to a node.
@@ -61,7 +57,7 @@ func (s *switcher) switchIfStuck(context.Context) error {
 		return err
 	}
 	for _, log := range logs {
-		switched, err := s.Engine.GoOnElsewhere(log)
+		switched, err := s.Unfiltered.GoOnElsewhere(log)
 		if node.CodeOf(err) == node.ReadOnly {
 			return nil // Nothing can be saved now either.
 		}
@@ -96,7 +92,7 @@ func (s *switcher) stuckLogs() (logs []crdt.LogID, err error) {
 func (s *switcher) acceptedBy(peer crdt.Device) (map[crdt.LogID]bool, error) {
 	accepted := map[crdt.LogID]bool{}
 	for _, scope := range s.Scopes {
-		receipts, err := s.Engine.Receipts(scope)
+		receipts, err := s.Unfiltered.Receipts(scope)
 		if err != nil {
 			return nil, fmt.Errorf("check what a peer accepts: %w", err)
 		}

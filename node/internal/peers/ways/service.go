@@ -56,11 +56,11 @@ type WayProbe struct {
 
 // Part returns what the settings add to a node.
 func (s *Service) Part() part.Part {
-	return part.Part{Name: "ways", Routes: Routes(s), Jobs: []part.Job{part.NewJob(Job, s.Do)}}
+	return part.Part{Name: "ways", Jobs: []part.Job{part.NewJob(Job, s.Do)}}
 }
 
-// Routes returns the feature's routes. s may be nil if they are only described.
-func Routes(s *Service) []route.Route {
+// Routes returns the feature's routes.
+func (s *Service) Routes() []route.Route {
 	return route.Group(route.TagMachine, route.Everywhere,
 		route.New(route.Get("/node/connection", schema.Manage, "connection",
 			"This machine's proxy, and its ways to the province or the centre."),

@@ -84,10 +84,10 @@ func describePayment(values map[string]any) Reason {
 func (s *Service) decidedApart(ctx context.Context) ([]findings.Finding, error) {
 	s.asking.Lock()
 	defer s.asking.Unlock()
-	revision := memo.Revision(s.cfg.Engine, households.Residents, households.Payments, households.Copies)
+	revision := memo.Revision(s.cfg.Unfiltered, households.Residents, households.Payments, households.Copies)
 	return s.disputed.Get(revision, func() (all []findings.Finding, err error) {
 		for _, t := range topics {
-			records, err := findings.Conflicted(ctx, s.cfg.Engine, t.collection, t.fields...)
+			records, err := findings.Conflicted(ctx, s.cfg.Unfiltered, t.collection, t.fields...)
 			if err != nil {
 				return nil, err
 			}
@@ -123,7 +123,7 @@ func (s *Service) askAbout(t topic, v *engine.View) findings.Finding {
 // only the households' page shows well enough to tell apart, so the one choice hands the question back to it.
 func (s *Service) confirmedTwice(ctx context.Context) (all []findings.Finding, err error) {
 	names := []string{households.FieldResident}
-	rows, err := findings.Conflicted(ctx, s.cfg.Engine, households.Payments, names...)
+	rows, err := findings.Conflicted(ctx, s.cfg.Unfiltered, households.Payments, names...)
 	for _, v := range rows {
 		all = append(all, findings.Finding{
 			Kind: "payee", Records: []findings.Record{{Collection: households.Payments, ID: v.ID}}, Fields: names,
@@ -146,7 +146,7 @@ func (s *Service) stoppedAndStillPaid(ctx context.Context) (all []findings.Findi
 		{Field: paymentDecisions.Kind.Name(), Op: search.AnyOf, Value: []string{stoppedGone, stoppedTwice}},
 	}}
 	for more := true; more; more = query.Cursor != "" {
-		page, err := s.cfg.Engine.Search(ctx, query)
+		page, err := s.cfg.Unfiltered.Search(ctx, query)
 		if err != nil {
 			return nil, err
 		}
@@ -158,7 +158,7 @@ func (s *Service) stoppedAndStillPaid(ctx context.Context) (all []findings.Findi
 	if len(rows) == 0 {
 		return nil, nil
 	}
-	lists, err := households.NewestListsPaying(s.cfg.Engine, ids...)
+	lists, err := households.NewestListsPaying(s.cfg.Unfiltered, ids...)
 	for _, v := range rows {
 		list, d := lists[v.ID], paymentDecisions.read(v.Values)
 		from, before, stopped := stopOf(households.PaymentOf(v.ID, v.Values), d)

@@ -22,7 +22,6 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/collation"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/base/memo"
@@ -41,9 +40,7 @@ const keeper = "benefits"
 
 // Config is what an office's Service works with.
 type Config struct {
-	Engine     *engine.Engine
-	Pack       func() *schema.Pack
-	Now        func() time.Time
+	part.Env
 	Duplicates *duplicates.Index
 	Commune    string // its name, for addresses
 	// Publishes is set on the one machine of the office that writes the counts for the province.
@@ -72,13 +69,9 @@ func New(cfg Config) *Service {
 	return &Service{cfg: cfg, decided: loop.NewSignal(), prepared: requestCache{onlyPrepared: true}}
 }
 
-// Part returns what the feature adds to an office's node. That is nothing if its pack has no households.
+// Part returns what the feature adds to an office's node.
 func (s *Service) Part() part.Part {
-	p := part.Part{Name: "benefits"}
-	if !households.InPack(s.cfg.Pack()) {
-		return p
-	}
-	p.Routes, p.Findings = Routes(s), []findings.Rule{s.decidedApart, s.preparedInVain}
+	p := part.Part{Name: "benefits", Findings: []findings.Rule{s.decidedApart, s.preparedInVain}}
 	if s.cfg.Publishes {
 		// It runs by the clock, and doesn't watch the registers: an import would have it read them after every batch.
 		p.Loops = []loop.Loop{{
@@ -88,8 +81,8 @@ func (s *Service) Part() part.Part {
 	return p
 }
 
-// Routes returns an office's routes. s may be nil if they are only described.
-func Routes(s *Service) []route.Route {
+// Routes returns an office's routes.
+func (s *Service) Routes() []route.Route {
 	return route.Group(route.TagPeople, route.Office,
 		route.New(route.Get("/benefits", schema.SeeResidents, "benefits",
 			"Who is owed the social pension, and whose payment should be looked at."), s.list),
@@ -226,9 +219,9 @@ func (s *Service) currentSurvey() (*survey, error) {
 	if err != nil {
 		return nil, err
 	}
-	current := version{now.Format(time.DateOnly), memo.Revision(s.cfg.Engine, surveyed...), merges, pack}
+	current := version{now.Format(time.DateOnly), memo.Revision(s.cfg.Unfiltered, surveyed...), merges, pack}
 	return s.survey.Get(current, func() (*survey, error) {
-		c, err := readCommune(s.cfg.Engine, pack, merges, now)
+		c, err := readCommune(s.cfg.Unfiltered, pack, merges, now)
 		if err != nil {
 			return nil, err
 		}
@@ -277,7 +270,7 @@ func (s *Service) read(ctx context.Context) (*survey, []request, error) {
 	if err != nil || len(survey.entitled) == 0 {
 		return survey, nil, err
 	}
-	requests, err := s.requests.current(ctx, s.cfg.Engine, s.cfg.Pack())
+	requests, err := s.requests.current(ctx, s.cfg.Unfiltered, s.cfg.Pack())
 	return survey, requests, err
 }
 

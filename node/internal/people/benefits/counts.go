@@ -9,7 +9,6 @@ import (
 	"unicode/utf8"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
@@ -185,7 +184,7 @@ func (s *Service) Publish(ctx context.Context) error {
 		return err
 	}
 	own := counts.Communes[0]
-	records, err := published.List(s.cfg.Engine)
+	records, err := published.List(s.cfg.Unfiltered)
 	if err != nil || len(records) == 0 && own.State == noList {
 		return err
 	}
@@ -196,24 +195,23 @@ func (s *Service) Publish(ctx context.Context) error {
 	if len(records) > 0 && !slices.ContainsFunc(values, func(v fields.Value) bool { return !v.In(records[0].Values) }) {
 		return nil
 	}
-	return published.Save(ctx, s.cfg.Engine, keeper, published.Put(publishedKey, values...))
+	return published.Save(ctx, s.cfg.Unfiltered, keeper, published.Put(publishedKey, values...))
 }
 
 // Province reads the counts that its offices have sent. It never reads their registers.
 type Province struct {
-	Engine   *engine.Engine
-	Pack     func() *schema.Pack
+	part.Env
 	Communes []places.Commune // whether or not they have joined
 }
 
-// Part returns what the feature adds to a province's node.
-func (p Province) Part() part.Part {
-	return part.Part{Name: "benefits", Routes: route.Group(route.TagPeople, route.Province, countsRoute(p.Counts))}
+// Routes returns a province's route.
+func (p Province) Routes() []route.Route {
+	return route.Group(route.TagPeople, route.Province, countsRoute(p.Counts))
 }
 
 // Counts returns every commune's counts. Each office has its own list, so merged communes stay apart here.
 func (p Province) Counts(context.Context) (all PensionCounts, err error) {
-	records, err := published.List(p.Engine)
+	records, err := published.List(p.Unfiltered)
 	sent := map[crdt.Scope]map[string]any{}
 	for _, record := range records {
 		sent[record.Scope] = record.Values

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/places"
@@ -14,7 +15,10 @@ import (
 func TestTheProvinceGetsCountsOnlyWhenTheyChange(t *testing.T) {
 	m := newOffice(t)
 	hub := m.world.Province(communeCode)
-	province := Province{Engine: hub.Engine, Pack: m.cfg.Pack, Communes: []places.Commune{{Code: communeCode, Name: "A"}}}
+	province := Province{
+		Env:      part.Env{Unfiltered: hub.Engine, Pack: m.cfg.Pack},
+		Communes: []places.Commune{{Code: communeCode, Name: "A"}},
+	}
 	publish := func(wantWrites uint64) CommunePensions {
 		t.Helper()
 		testkit.Check(t, m.Publish(t.Context()))
@@ -63,8 +67,8 @@ func TestFindingsArePartialUntilAListOfTheInterruptedKindEnds(t *testing.T) {
 
 func TestOnlyOneMachinePublishes(t *testing.T) {
 	pack := func() *schema.Pack { return testkit.Pack(t) }
-	testkit.Equal(t, "a laptop's loops", len(New(Config{Pack: pack}).Part().Loops), 0)
-	testkit.Equal(t, "the main machine's", len(New(Config{Pack: pack, Publishes: true}).Part().Loops), 1)
+	testkit.Equal(t, "a laptop's loops", len(New(Config{Env: part.Env{Pack: pack}}).Part().Loops), 0)
+	testkit.Equal(t, "the main machine's", len(New(Config{Env: part.Env{Pack: pack}, Publishes: true}).Part().Loops), 1)
 }
 
 func TestHamletsThatDoNotFitAreSummed(t *testing.T) {

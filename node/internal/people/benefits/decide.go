@@ -173,7 +173,7 @@ func (s *Service) DecidePayment(ctx context.Context, officer, payment string, wa
 		maps.Copy(change.Values, fields.Values(paymentDecisions.values(d)...))
 	}
 	if wanted.Action == "stop" {
-		lists, err := households.NewestListsPaying(s.cfg.Engine, after.ID)
+		lists, err := households.NewestListsPaying(s.cfg.Unfiltered, after.ID)
 		if err != nil {
 			return err
 		}
@@ -230,5 +230,7 @@ func (s *Service) parseReason(typed string) (string, error) {
 
 func (s *Service) save(ctx context.Context, officer string, changes ...engine.Change) ([]crdt.RecordID, error) {
 	defer s.decided.Notify()
-	return s.cfg.Engine.Save(ctx, engine.Save{Officer: officer, Class: crdt.ClassRecords, Keeper: keeper, Changes: changes})
+	return s.cfg.Unfiltered.Save(ctx, engine.Save{
+		Officer: officer, Class: crdt.ClassRecords, Keeper: keeper, Changes: changes,
+	})
 }

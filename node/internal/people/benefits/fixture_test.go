@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node/auth"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/people/duplicates"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -35,7 +36,10 @@ func newOffice(t *testing.T) *machine {
 
 func newMachine(t *testing.T, world *testkit.World, n *testkit.Node) *machine {
 	pack := func() *schema.Pack { return testkit.Pack(t) }
-	cfg := Config{Engine: n.Engine, Pack: pack, Now: world.Now, Duplicates: duplicates.New(n.Engine, pack), Commune: "Xã A"}
+	cfg := Config{
+		Env:        part.Env{Unfiltered: n.Engine, Pack: pack, Now: world.Now},
+		Duplicates: duplicates.New(n.Engine, pack), Commune: "Xã A",
+	}
 	return &machine{New(cfg), n, t, world}
 }
 

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/internal/people/households/lists"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -33,7 +34,9 @@ func highlandOffice(t *testing.T) *machine {
 
 func (m *machine) importList(content []byte) {
 	m.t.Helper()
-	s := lists.Service{Engine: m.Engine, Pack: m.cfg.Pack, Scope: "c/" + communeCode, Now: m.world.Now}
+	s := lists.Service{
+		Env: part.Env{Unfiltered: m.Engine, Pack: m.cfg.Pack, Scope: "c/" + communeCode, Now: m.world.Now},
+	}
 	upload := lists.ListUpload{Content: content, Source: "UBND xã", Choices: lists.ListChoices{Date: "2026-12-15"}}
 	_, err := s.Import(m.t.Context(), officer, upload)
 	testkit.Check(m.t, err)

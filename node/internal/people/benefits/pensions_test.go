@@ -17,7 +17,6 @@ import (
 	"github.com/vungxa/vungxa/node/internal/people/benefits/pension"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/internal/testkit"
-	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/rules"
 	"github.com/vungxa/vungxa/node/schema"
@@ -50,7 +49,7 @@ func TestRoutesNeedTheRightToSeeResidents(t *testing.T) {
 		testkit.Equal(t, "the right", right, schema.SeeResidents)
 		return node.Errorf(node.Forbidden, "không", "no")
 	}}
-	testkit.Equal(t, "the list's right", Routes(nil)[0].Right, schema.SeeResidents)
+	testkit.Equal(t, "the list's right", m.Routes()[0].Right, schema.SeeResidents)
 	_, err := m.decidePension(t.Context(), caller, &pensionInput{})
 	testkit.Refused(t, "a pension", err, node.Forbidden)
 	_, err = m.decidePayment(t.Context(), caller, &paymentInput{})
@@ -98,12 +97,6 @@ func TestARoundsFirstResultLeavesOtherHouseholdsTheirLastClass(t *testing.T) {
 	m.home(2026, households.Poor)
 	m.expect("due Last Year")
 	m.expectWords(Due, "theo đợt rà soát 2025")
-}
-
-func TestAnOrganisationWithoutHouseholdsGetsNoRoutesAndNoLoop(t *testing.T) {
-	front := testkit.Must(packs.Of(communeCode + "/front"))
-	p := New(Config{Pack: func() *schema.Pack { return front }, Publishes: true}).Part()
-	testkit.Equal(t, "routes and loops", len(p.Routes)+len(p.Loops), 0)
 }
 
 func TestAProvincesRuleIsForeseenFromItsFirstDay(t *testing.T) {

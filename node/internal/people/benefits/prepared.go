@@ -36,7 +36,7 @@ func (s *Service) preparedInVain(ctx context.Context) ([]findings.Finding, error
 	s.asking.Lock()
 	defer s.asking.Unlock()
 	pack, before := s.cfg.Pack(), s.prepared.all
-	requests, err := s.prepared.current(ctx, s.cfg.Engine, pack)
+	requests, err := s.prepared.current(ctx, s.cfg.Unfiltered, pack)
 	if !slices.Equal(requests, before) {
 		s.obstructed.Reset()
 	}
@@ -48,7 +48,7 @@ func (s *Service) preparedInVain(ctx context.Context) ([]findings.Finding, error
 		return nil, err
 	}
 	day := s.cfg.Now().In(pack.Zone()).Format(time.DateOnly)
-	current := version{day, memo.Revision(s.cfg.Engine, surveyed...), merges, pack}
+	current := version{day, memo.Revision(s.cfg.Unfiltered, surveyed...), merges, pack}
 	return s.obstructed.Get(current, func() (all []findings.Finding, err error) {
 		for _, r := range requests {
 			found, err := s.askAboutRequest(ctx, r, merges)
@@ -117,7 +117,7 @@ func (s *Service) restoreChoice(o *obstacle) findings.Choice {
 // obstacleFor returns nil if nothing speaks against a resident's request, or if the inbox still asks what her record
 // should say. The obstacle of a deleted record has no fields.
 func (s *Service) obstacleFor(ctx context.Context, id households.ID, merges *duplicates.Groups) (*obstacle, error) {
-	v, err := s.cfg.Engine.Get(ctx, households.Residents, merges.Whereabouts(id))
+	v, err := s.cfg.Unfiltered.Get(ctx, households.Residents, merges.Whereabouts(id))
 	if node.CodeOf(err) == node.NotFound {
 		return s.deletionOf(ctx, id)
 	}
@@ -132,7 +132,7 @@ func (s *Service) obstacleFor(ctx context.Context, id households.ID, merges *dup
 		}, nil
 	}
 	if kept := merges.Kept(duplicates.Resident(v.ID)).ID; kept != v.ID {
-		if v, err = s.cfg.Engine.Get(ctx, households.Residents, kept); err != nil {
+		if v, err = s.cfg.Unfiltered.Get(ctx, households.Residents, kept); err != nil {
 			return nil, err
 		}
 	}
@@ -150,7 +150,7 @@ func (s *Service) obstacleFor(ctx context.Context, id households.ID, merges *dup
 }
 
 func (s *Service) deletionOf(ctx context.Context, id households.ID) (*obstacle, error) {
-	deleted, err := s.cfg.Engine.DeletedRecord(ctx, households.Residents, id)
+	deleted, err := s.cfg.Unfiltered.DeletedRecord(ctx, households.Residents, id)
 	if node.CodeOf(err) == node.NotFound { // Her list hasn't arrived yet.
 		return nil, nil
 	}

@@ -243,7 +243,7 @@ func dossiersOf(requests []request) (all []PensionDossier) {
 // newRequest returns the change that prepares a person's dossier. It has no time of receipt and no due date, because a
 // request that she hasn't signed starts no term.
 func (s *Service) newRequest(ctx context.Context, e entitled) (engine.Change, error) {
-	desk := reception.Desk{Engine: s.cfg.Engine, Pack: s.cfg.Pack, Now: s.cfg.Now}
+	desk := reception.Desk{Engine: s.cfg.Unfiltered, Pack: s.cfg.Pack, Now: s.cfg.Now}
 	procedure, err := desk.Procedure(procedureCode)
 	if err != nil {
 		return engine.Change{}, err
@@ -280,7 +280,7 @@ func (s *Service) addressOf(ctx context.Context, p *person) (string, error) {
 	pack := s.cfg.Pack()
 	commune := cmp.Or(pack.Successors.OfficeName, s.cfg.Commune)
 	address := verbatim(households.HamletName(pack, p.Hamlet)).join(", ", verbatim(commune))
-	v, err := s.cfg.Engine.Get(ctx, households.Households, p.Household)
+	v, err := s.cfg.Unfiltered.Get(ctx, households.Households, p.Household)
 	if node.CodeOf(err) == node.NotFound {
 		return address.VI, nil
 	}

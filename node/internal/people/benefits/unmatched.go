@@ -136,11 +136,11 @@ func (s *Service) chosenResident(
 	if err != nil {
 		return r, node.Errorf(node.Invalid, "Hãy chọn một nhân khẩu.", "choose a resident")
 	}
-	own, err := s.cfg.Engine.Get(ctx, households.Residents, id)
+	own, err := s.cfg.Unfiltered.Get(ctx, households.Residents, id)
 	if err != nil {
 		return r, err
 	}
-	where, err := s.cfg.Engine.Get(ctx, households.Residents, survey.version.merges.Whereabouts(id))
+	where, err := s.cfg.Unfiltered.Get(ctx, households.Residents, survey.version.merges.Whereabouts(id))
 	if err != nil {
 		return r, err
 	}

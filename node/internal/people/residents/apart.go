@@ -24,11 +24,11 @@ var decisionFields = []string{"QuyetDinh", "NhanKhau", "CanBo", "Luc", "TinhTran
 
 // decidedApart is the rule. While there is no such decision, it costs one look at the index.
 func (s *Service) decidedApart(ctx context.Context) (all []findings.Finding, err error) {
-	records, err := findings.Conflicted(ctx, s.cfg.Engine, decisionCollection, decisionFields...)
+	records, err := findings.Conflicted(ctx, s.cfg.Unfiltered, decisionCollection, decisionFields...)
 	if err != nil || len(records) == 0 {
 		return nil, err
 	}
-	r, err := s.reader(ctx, s.cfg.Engine)
+	r, err := s.reader(ctx, s.cfg.Unfiltered)
 	if err != nil {
 		return nil, err
 	}

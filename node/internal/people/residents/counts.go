@@ -86,7 +86,7 @@ func (c *census) update(ctx context.Context, e *engine.Engine) (err error) {
 }
 
 func (s *Service) countWhenQuiet(ctx context.Context) error {
-	e := s.cfg.Engine
+	e := s.cfg.Unfiltered
 	for seen := s.census.revision; seen != e.Revision(households.Residents) && ctx.Err() == nil; {
 		seen = e.Revision(households.Residents)
 		loop.Sleep(ctx, quietTime)
@@ -101,7 +101,7 @@ func (s *Service) countWhenQuiet(ctx context.Context) error {
 // covers keeps what officers have typed. Each resident counts under the code in her own record, because reports add a
 // merged hamlet to its successor themselves.
 func (s *Service) Count(ctx context.Context) error {
-	if err := s.census.update(ctx, s.cfg.Engine); err != nil || len(s.census.people) == 0 {
+	if err := s.census.update(ctx, s.cfg.Unfiltered); err != nil || len(s.census.people) == 0 {
 		return err
 	}
 	merges, err := s.cfg.Merges.Groups()
@@ -128,7 +128,7 @@ func (s *Service) Count(ctx context.Context) error {
 		homes[hamlet]++
 	}
 	var changes []engine.Change
-	err = s.cfg.Engine.EachRecord(hamlets, func(id households.ID, _ int64, values map[string]any) error {
+	err = s.cfg.Unfiltered.EachRecord(hamlets, func(id households.ID, _ int64, values map[string]any) error {
 		code := cmp.Or(fields.Text("Ma").Get(values), fields.Text("Ten").Get(values))
 		differs := values[fieldHouseholds] != homes[code] || values[fieldPeople] != people[code]
 		if covered[successors.Successor(code)] && differs {
@@ -140,7 +140,7 @@ func (s *Service) Count(ctx context.Context) error {
 		return nil
 	})
 	if err == nil {
-		_, err = households.Save(ctx, s.cfg.Engine, s.cfg.Pack(), countAuthor, changes...)
+		_, err = households.Save(ctx, s.cfg.Unfiltered, s.cfg.Pack(), countAuthor, changes...)
 	}
 	return err
 }

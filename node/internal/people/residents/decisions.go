@@ -58,7 +58,7 @@ type decisions map[households.ID]decision
 
 func (s *Service) decisions() (decisions, error) {
 	all := decisions{}
-	err := s.cfg.Engine.Each(decisionCollection, func(values map[string]any) error {
+	err := s.cfg.Unfiltered.Each(decisionCollection, func(values map[string]any) error {
 		d := decisionOf(values)
 		dossier, err := crdt.ParseRecordID(fields.Text("HoSo").Get(values))
 		if err == nil && (d.verdict == Accepted || d.verdict == Dismissed) {

@@ -62,7 +62,7 @@ type LifeEvents struct {
 // Events returns the open proposals and the recent decisions, or only what belongs to one dossier.
 func (s *Service) Events(ctx context.Context, records route.Records, dossier string) (LifeEvents, error) {
 	all := LifeEvents{Events: []LifeEvent{}}
-	list, err := households.SourceOf(s.cfg.Engine, s.cfg.Pack(), households.ResidentList, "")
+	list, err := households.SourceOf(s.cfg.Unfiltered, s.cfg.Pack(), households.ResidentList, "")
 	if err != nil || list.Oldest == "" {
 		return all, err
 	}

@@ -12,7 +12,6 @@ import (
 	"context"
 	"net/http"
 	"sync"
-	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
@@ -28,11 +27,8 @@ import (
 
 // Config is what a Service works with.
 type Config struct {
-	Engine *engine.Engine
-	Pack   func() *schema.Pack
+	part.Env
 	Merges *duplicates.Index
-	Scope  crdt.Scope
-	Now    func() time.Time
 	// Counts is true on the one machine of the office that writes the hamlets' counts. Others may hold only a part of
 	// a list, and would overwrite its counts.
 	Counts bool
@@ -48,13 +44,9 @@ type Service struct {
 // New returns a Service.
 func New(cfg Config) *Service { return &Service{cfg: cfg} }
 
-// Part returns the routes and the loop. An organisation whose pack has no households gets neither.
+// Part returns what the feature adds to an office's node.
 func (s *Service) Part() part.Part {
-	p := part.Part{Name: "residents"}
-	if !households.InPack(s.cfg.Pack()) {
-		return p
-	}
-	p.Routes, p.Findings = Routes(s), []findings.Rule{s.decidedApart}
+	p := part.Part{Name: "residents", Findings: []findings.Rule{s.decidedApart}}
 	if s.cfg.Counts {
 		p.Loops = []loop.Loop{{
 			Name: "residents.counts", Watch: []string{households.Residents, duplicates.Collection}, Run: s.countWhenQuiet,
@@ -79,7 +71,7 @@ type ListSources struct {
 func (s *Service) sources(hamlet string) (ListSources, error) {
 	all := ListSources{Lists: []ListSource{}}
 	for _, kind := range []households.CopyKind{households.ResidentList, households.PovertyList, households.PaymentList} {
-		source, err := households.SourceOf(s.cfg.Engine, s.cfg.Pack(), kind, hamlet)
+		source, err := households.SourceOf(s.cfg.Unfiltered, s.cfg.Pack(), kind, hamlet)
 		if err != nil {
 			return all, err
 		}
@@ -128,8 +120,8 @@ type (
 	}
 )
 
-// Routes returns the feature's routes. s may be nil if they are only described.
-func Routes(s *Service) []route.Route {
+// Routes returns the feature's routes.
+func (s *Service) Routes() []route.Route {
 	reading := func(method, path, id, summary string) route.Operation {
 		return route.Operation{Method: method, Path: path, Right: schema.SeeResidents, ID: id, Summary: summary}
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/succession"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/people/duplicates"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -44,7 +45,8 @@ func machineOn(t *testing.T, world *testkit.World, n *testkit.Node) *machine {
 	m := &machine{Node: n, t: t, pack: *testkit.Pack(t)}
 	pack := func() *schema.Pack { return &m.pack }
 	m.Service = New(Config{
-		Engine: n.Engine, Pack: pack, Merges: duplicates.New(n.Engine, pack), Scope: "c/" + commune, Now: world.Now,
+		Env:    part.Env{Unfiltered: n.Engine, Pack: pack, Scope: "c/" + commune, Now: world.Now},
+		Merges: duplicates.New(n.Engine, pack),
 	})
 	return m
 }

@@ -33,6 +33,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/closing"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -64,9 +65,9 @@ const (
 
 // Config is what a Service works with.
 type Config struct {
-	Engine *engine.Engine
-	Pack   *schema.Pack
-	Device crdt.Device
+	part.Env
+	LoadedPack *schema.Pack // without the added code items, which Pack reads from the records
+	Device     crdt.Device
 	// Machines returns the machines that hold a scope, including this one.
 	Machines func(crdt.Scope) []Machine
 	// Scrub, unless nil, removes erased values from files that the engine doesn't know, such as Raft's.
@@ -79,7 +80,6 @@ type Config struct {
 	Nightly func() bool
 	// Purge, unless nil, takes the place of [engine.Engine.Obey], for which saves would wait.
 	Purge func(context.Context) error
-	Now   func() time.Time
 }
 
 // Service gives orders, obeys them, and knows who else has.
@@ -150,7 +150,7 @@ func (s *Service) save(ctx context.Context, r Request) (orders []crdt.RecordID, 
 		}
 	}
 	for _, save := range saves {
-		ids, err := s.cfg.Engine.Save(context.WithoutCancel(ctx), save)
+		ids, err := s.cfg.Unfiltered.Save(context.WithoutCancel(ctx), save)
 		if err != nil {
 			return orders, err
 		}
@@ -191,7 +191,7 @@ func (s *Service) compose(r Request, targets []Target) (engine.Save, error) {
 			return engine.Save{}, err
 		}
 		items = append(items, item)
-		madeMS, err := s.cfg.Engine.RuleMadeMS(t.Collection, t.Record)
+		madeMS, err := s.cfg.Unfiltered.RuleMadeMS(t.Collection, t.Record)
 		if err != nil {
 			return engine.Save{}, err
 		}
@@ -220,7 +220,7 @@ func (s *Service) compose(r Request, targets []Target) (engine.Save, error) {
 // encode writes a target as "COLLECTION RECORD FIELD,FIELD,… [VERSION]". Fields are given by their ids, so that a node
 // whose pack lacks them can obey too.
 func (s *Service) encode(t Target) (string, error) {
-	c, known := s.cfg.Pack.Collection(t.Collection)
+	c, known := s.cfg.LoadedPack.Collection(t.Collection)
 	if !known || !mayErase(c) || len(t.Fields) == 0 {
 		return "", node.Errorf(node.Invalid, "Không ra lệnh xóa được với %q.", "%q can't be erased", t.Collection)
 	}
@@ -251,7 +251,7 @@ func (s *Service) decode(item string) (rule erasure.Rule, err error) {
 		return rule, fmt.Errorf("a target has %d words", len(words))
 	}
 	rule.Collection = words[0]
-	if c, known := s.cfg.Pack.Collection(rule.Collection); known && !mayErase(c) {
+	if c, known := s.cfg.LoadedPack.Collection(rule.Collection); known && !mayErase(c) {
 		return rule, fmt.Errorf("%s can't be erased", c.ID)
 	}
 	if rule.Record, err = crdt.ParseRecordID(words[1]); err != nil {
@@ -264,7 +264,7 @@ func (s *Service) decode(item string) (rule erasure.Rule, err error) {
 		}
 		rule.Fields = append(rule.Fields, uint32(id))
 	}
-	if c, known := s.cfg.Pack.Collection(rule.Collection); known && c.ID == closing.Collection {
+	if c, known := s.cfg.LoadedPack.Collection(rule.Collection); known && c.ID == closing.Collection {
 		if reason, ok := c.Field(BookReason); !ok || !slices.Equal(rule.Fields, []uint32{reason.ID}) {
 			return rule, fmt.Errorf("only the reasons in %s can be erased", c.ID)
 		}
@@ -281,7 +281,7 @@ func (s *Service) decode(item string) (rule erasure.Rule, err error) {
 // of a file and the reasons for a return to a rule that erases a person for good. The order's machine may not have had
 // them yet, or they may have become personal since.
 func (s *Service) withLaterFields(rule erasure.Rule) erasure.Rule {
-	c, known := s.cfg.Pack.Collection(rule.Collection)
+	c, known := s.cfg.LoadedPack.Collection(rule.Collection)
 	if !known || !rule.Permanent() {
 		return rule
 	}
@@ -311,7 +311,7 @@ func Number(order crdt.RecordID) string { return strings.ToUpper(order.String()[
 // Orders returns the orders that this node holds, the newest first. It leaves out those that a revocation hides, and
 // those with a target that this program can't read or may not erase: such an order is never obeyed in part.
 func (s *Service) Orders() (orders []Order, err error) {
-	err = s.cfg.Engine.EachPlaced(Collection, func(record engine.Placed) error {
+	err = s.cfg.Unfiltered.EachPlaced(Collection, func(record engine.Placed) error {
 		order := Order{ID: record.ID, Scope: record.Scope, AtMS: record.MadeMS}
 		order.By = fields.Text(fieldBy).Get(record.Values)
 		order.Reason = fields.Text(fieldReason).Get(record.Values)

@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/personal/erasures"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
@@ -43,7 +44,8 @@ func newOffice(t *testing.T) *office {
 
 func (o *office) service(n *testkit.Node) *erasures.Service {
 	cfg := erasures.Config{
-		Engine: n.Engine, Pack: testkit.Pack(o.t), Device: n.ID, Now: o.Now, Scrub: o.scrub,
+		Env: part.Env{Unfiltered: n.Engine, Now: o.Now}, LoadedPack: testkit.Pack(o.t), Device: n.ID,
+		Scrub:   o.scrub,
 		Nightly: func() bool { return o.nightly },
 		Purge: func(ctx context.Context) error {
 			return n.ObeyInBackground(ctx, func([]attach.Hash) error { return nil }, func(ctx context.Context) error {

@@ -39,7 +39,7 @@ func (s *Service) followSavedAgain(ctx context.Context, orders []Order) (added b
 		}
 	}
 	var targets []Target
-	err = s.cfg.Engine.EachSavedAgain(func(former crdt.RecordID, madeMS int64, now crdt.RecordID) {
+	err = s.cfg.Unfiltered.EachSavedAgain(func(former crdt.RecordID, madeMS int64, now crdt.RecordID) {
 		for _, rule := range rules[former] {
 			target := Target{Collection: rule.Collection, Record: now, Fields: s.fieldsNotIn(rule, rules[now])}
 			if rule.MadeMS == madeMS && len(target.Fields) > 0 {
@@ -56,7 +56,7 @@ func (s *Service) followSavedAgain(ctx context.Context, orders []Order) (added b
 
 // fieldsNotIn returns the names of a rule's fields that none of the other rules has.
 func (s *Service) fieldsNotIn(rule erasure.Rule, others []erasure.Rule) (names []string) {
-	c, known := s.cfg.Pack.Collection(rule.Collection)
+	c, known := s.cfg.LoadedPack.Collection(rule.Collection)
 	if !known {
 		return nil
 	}

@@ -28,11 +28,11 @@ func (s *Service) waitsForNight(now time.Time) (bool, error) {
 	if !s.nightly() || nightLeft(now) > 0 {
 		return false, nil
 	}
-	stored, _ := s.cfg.Engine.Local(kindPurged, "waiting") // If it is damaged, the wait begins again.
+	stored, _ := s.cfg.Unfiltered.Local(kindPurged, "waiting") // If it is damaged, the wait begins again.
 	if since, err := time.Parse(time.RFC3339, string(stored)); err == nil {
 		return now.Sub(since).Abs() < longestWait, nil
 	}
-	return true, s.cfg.Engine.StoreLocal(kindPurged, "waiting", []byte(now.Format(time.RFC3339)))
+	return true, s.cfg.Unfiltered.StoreLocal(kindPurged, "waiting", []byte(now.Format(time.RFC3339)))
 }
 
 // afterNightlyPurge ends the wait, and leaves further orders for the next night.
@@ -42,5 +42,5 @@ func (s *Service) afterNightlyPurge() error {
 	}
 	now := s.cfg.Now()
 	s.restEnds = now.Add(nightLeft(now))
-	return s.cfg.Engine.StoreLocal(kindPurged, "waiting", []byte{})
+	return s.cfg.Unfiltered.StoreLocal(kindPurged, "waiting", []byte{})
 }

@@ -54,7 +54,7 @@ func (s *Service) Apply(ctx context.Context) error {
 		}
 		var err error
 		for _, rule := range order.Rules {
-			err = errors.Join(err, s.cfg.Engine.EraseFields(rule))
+			err = errors.Join(err, s.cfg.Unfiltered.EraseFields(rule))
 		}
 		if failed = errors.Join(failed, err); err == nil {
 			s.erased[order.ID] = order.Scope
@@ -74,7 +74,7 @@ func (s *Service) Purge(ctx context.Context) error {
 	if len(s.erased) > s.reported {
 		orders = maps.Clone(s.erased)
 	}
-	count := s.cfg.Engine.ErasedCount()
+	count := s.cfg.Unfiltered.ErasedCount()
 	s.mu.Unlock()
 
 	if clean, err := s.purgeThrough(ctx, count, orders != nil); !clean || orders == nil {
@@ -94,13 +94,13 @@ func (s *Service) purgeThrough(ctx context.Context, count int64, newOrders bool)
 		return true, nil
 	}
 	mark := strconv.FormatInt(count, 10)
-	last, _ := s.cfg.Engine.Local(kindPurged, "count") // A damaged mark only costs another purge.
+	last, _ := s.cfg.Unfiltered.Local(kindPurged, "count") // A damaged mark only costs another purge.
 	if string(last) == mark {
 		if !newOrders {
 			return true, nil
 		}
 		// An order for values that were erased before leaves the count as it is, but only a purge finishes it.
-		if unfinished, err := s.cfg.Engine.Unobeyed(); err != nil || len(unfinished) == 0 {
+		if unfinished, err := s.cfg.Unfiltered.Unobeyed(); err != nil || len(unfinished) == 0 {
 			return err == nil, err
 		}
 	}
@@ -114,14 +114,14 @@ func (s *Service) purgeThrough(ctx context.Context, count int64, newOrders bool)
 	if s.cfg.Purge != nil {
 		err = s.cfg.Purge(ctx)
 	} else {
-		err = s.cfg.Engine.Obey()
+		err = s.cfg.Unfiltered.Obey()
 	}
 	if err == nil && s.cfg.Scrub != nil {
 		err = s.cfg.Scrub(ctx)
 	}
 	s.restEnds = began.Add(restFactor * s.cfg.Now().Sub(began))
 	if err == nil {
-		err = s.cfg.Engine.StoreLocal(kindPurged, "count", []byte(mark))
+		err = s.cfg.Unfiltered.StoreLocal(kindPurged, "count", []byte(mark))
 	}
 	if err == nil {
 		err = s.afterNightlyPurge()
@@ -162,7 +162,7 @@ func (s *Service) saveReceipt(ctx context.Context, scope crdt.Scope, orders []st
 		Changes: []engine.Change{{Collection: officeReceipts, Values: values}},
 	}
 	if s.cfg.SaveIn == nil {
-		_, err = s.cfg.Engine.Save(ctx, save)
+		_, err = s.cfg.Unfiltered.Save(ctx, save)
 		return err
 	}
 	save.Scope, save.Changes[0].Collection = scope, provinceReceipts
@@ -185,7 +185,8 @@ func (s *Service) receipts() (map[receipt]bool, error) {
 		}
 		return nil
 	}
-	return all, errors.Join(s.cfg.Engine.EachPlaced(officeReceipts, add), s.cfg.Engine.EachPlaced(provinceReceipts, add))
+	return all, errors.Join(s.cfg.Unfiltered.EachPlaced(officeReceipts, add),
+		s.cfg.Unfiltered.EachPlaced(provinceReceipts, add))
 }
 
 // Machine is a machine that holds a scope.

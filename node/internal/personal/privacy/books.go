@@ -36,7 +36,7 @@ func (s *Service) bookReasons() (open []record, err error) {
 	if !has {
 		return nil, nil
 	}
-	err = s.cfg.Engine.EachHeld(c, s.cfg.Scope, func(held engine.Held) {
+	err = s.cfg.Unfiltered.EachHeld(c, s.cfg.OfficeScope, func(held engine.Held) {
 		if r := (record{Held: held, c: c}); r.isBookReason() && !r.erased() {
 			open = append(open, r)
 		}

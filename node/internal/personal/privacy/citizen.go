@@ -239,7 +239,7 @@ func (s *Service) saveRequest(ctx context.Context, by auth.Officer, change engin
 		return err
 	}
 	change.Collection = requests
-	_, err := s.cfg.Engine.Save(ctx, engine.Save{
+	_, err := s.cfg.Unfiltered.Save(ctx, engine.Save{
 		Officer: by.ID, Class: crdt.ClassRecords, Keeper: schema.KeeperErasures, Changes: []engine.Change{change},
 	})
 	return err
@@ -267,7 +267,7 @@ func (s *Service) Requests() ([]ErasureRequest, error) {
 		}
 	}
 	var stored []engine.Placed
-	err = s.cfg.Engine.EachPlaced(requests, func(r engine.Placed) error {
+	err = s.cfg.Unfiltered.EachPlaced(requests, func(r engine.Placed) error {
 		stored = append(stored, r)
 		return nil
 	})

@@ -46,7 +46,7 @@ func (s *Service) origins(r record) (refs []string) {
 func (s *Service) derivedRecords() (map[string][]record, error) {
 	derived := map[string][]record{}
 	for _, c := range s.derivedRegisters() {
-		err := s.cfg.Engine.EachHeld(c, s.cfg.Scope, func(held engine.Held) {
+		err := s.cfg.Unfiltered.EachHeld(c, s.cfg.OfficeScope, func(held engine.Held) {
 			r := record{Held: held, c: c}
 			for _, origin := range s.origins(r) {
 				derived[origin] = append(derived[origin], r)

@@ -40,7 +40,7 @@ func (s *Service) withDocuments(p person, hits []hit) ([]hit, error) {
 	var failed error
 	clues := p.clues()
 	mayMention := func(c *schema.Collection) bool { return len(mentionFields(c)) > 0 }
-	err := s.each(s.cfg.Scope, mayMention, func(r record) {
+	err := s.each(s.cfg.OfficeScope, mayMention, func(r record) {
 		if found[r.ref()] || r.restricted() || r.erased() {
 			return
 		}
@@ -112,7 +112,7 @@ func (s *Service) noteFiles(clues []clue, h *hit) error {
 	if words == nil {
 		return nil
 	}
-	texts, err := filetext.Of(s.cfg.Engine.Local, h.c, h.ID, h.Values)
+	texts, err := filetext.Of(s.cfg.Unfiltered.Local, h.c, h.ID, h.Values)
 	if err != nil {
 		return err
 	}
@@ -139,8 +139,8 @@ func (s *Service) unreadDocuments() (count int, err error) {
 		words, _ := filetext.Fields(c)
 		return words != nil
 	}
-	err = s.each(s.cfg.Scope, areRead, func(r record) {
-		texts, err := filetext.Open(s.cfg.Engine.Local, r.ID, reading.PDFs(r.Values))
+	err = s.each(s.cfg.OfficeScope, areRead, func(r record) {
+		texts, err := filetext.Open(s.cfg.Unfiltered.Local, r.ID, reading.PDFs(r.Values))
 		if failed = errors.Join(failed, err); !texts.Whole() {
 			count++
 		}

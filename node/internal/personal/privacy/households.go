@@ -27,7 +27,7 @@ func (s *Service) withHouseholds(p person, hits []hit) ([]hit, error) {
 		return hits, nil
 	}
 	namesakesHomes := map[households.ID]bool{}
-	err := s.each(s.cfg.Scope, only(households.Residents), func(r record) {
+	err := s.each(s.cfg.OfficeScope, only(households.Residents), func(r record) {
 		resident := households.ResidentOf(r.ID, r.Values)
 		if resident.Relation != households.RelationHead || r.person(r.c.People()[0]).name != p.name {
 			return
@@ -54,7 +54,7 @@ func (s *Service) withHouseholds(p person, hits []hit) ([]hit, error) {
 		followed = append(followed, h)
 	}
 	refersToResident := func(c *schema.Collection) bool { return residentFields[c.ID] != "" }
-	err = s.each(s.cfg.Scope, refersToResident, func(r record) {
+	err = s.each(s.cfg.OfficeScope, refersToResident, func(r record) {
 		resident, notAnID := crdt.ParseRecordID(r.text(residentFields[r.c.ID]))
 		if notAnID != nil || matches[resident] == "" || r.restricted() {
 			return
@@ -87,7 +87,7 @@ func (s *Service) povertyClasses(r record) (facts []DisclosedFact, err error) {
 	}
 	class, _ := reviews.Field("PhanLoai")
 	byYear := map[int]households.Class{}
-	err = households.EachReview(s.cfg.Engine, func(review households.Review) {
+	err = households.EachReview(s.cfg.Unfiltered, func(review households.Review) {
 		if review.Household == home {
 			byYear[review.Year] = review.Class
 		}

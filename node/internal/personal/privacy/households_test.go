@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/internal/personal/erasures"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -103,7 +104,7 @@ func TestAProvinceCountsTheResidentsThatALostMachineHeld(t *testing.T) {
 	province := o.Province("00001")
 	o.Sync(o.box, province)
 	cfg := o.cfg
-	cfg.Engine, cfg.Scope, cfg.Pack = province.Engine, "", func() *schema.Pack { return pack }
+	cfg.Unfiltered, cfg.OfficeScope, cfg.Pack = province.Engine, "", func() *schema.Pack { return pack }
 	report := testkit.Must(New(cfg).Report(o.box.ID.String()))
 	equal(t, "registers", len(report.Registers), 2)
 	equal(t, "people", report.People, 1)
@@ -120,7 +121,7 @@ func TestAProvinceErasesInItsSafeCopyAndGivesTheRestToANewBox(t *testing.T) {
 	o.Sync(o.box, province)
 	check(t, o.erase("theo đơn", resident))
 	o.Sync(o.box, province)
-	orders := erasures.New(erasures.Config{Engine: province.Engine, Pack: o.Pack, Now: o.Now})
+	orders := erasures.New(erasures.Config{Env: part.Env{Unfiltered: province.Engine, Now: o.Now}, LoadedPack: o.Pack})
 	for _, rule := range testkit.Must(orders.Orders())[0].Rules {
 		check(t, province.EraseFields(rule))
 	}

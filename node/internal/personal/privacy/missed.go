@@ -43,7 +43,7 @@ type missedCache struct {
 func (s *Service) missed() (all []missedRecord, err error) {
 	s.cache.mu.Lock()
 	defer s.cache.mu.Unlock()
-	err = s.cache.orders.Do(s.cfg.Engine.Revision(erasures.Collection), s.readErased)
+	err = s.cache.orders.Do(s.cfg.Unfiltered.Revision(erasures.Collection), s.readErased)
 	if err != nil || len(s.cache.erasedBy) == 0 {
 		return nil, err
 	}
@@ -56,7 +56,7 @@ func (s *Service) missed() (all []missedRecord, err error) {
 		return nil, nil
 	}
 	decided := map[string]bool{}
-	err = s.cfg.Engine.Each(requests, func(values map[string]any) error {
+	err = s.cfg.Unfiltered.Each(requests, func(values map[string]any) error {
 		for _, item := range fields.List(fieldRecords).Get(values) {
 			decided[item] = true
 		}
@@ -101,16 +101,16 @@ func (s *Service) readMissed(c *schema.Collection) error {
 		}
 	}
 	since, wasRead := s.cache.revisions[c.ID]
-	changed, revision, known := s.cfg.Engine.ChangedSince(c.ID, since)
+	changed, revision, known := s.cfg.Unfiltered.ChangedSince(c.ID, since)
 	if !wasRead || !known {
 		changed = nil
 		maps.DeleteFunc(s.cache.records, func(_ string, m missedRecord) bool { return m.c.ID == c.ID })
-		if err := s.cfg.Engine.EachHeld(c, s.cfg.Scope, note); err != nil {
+		if err := s.cfg.Unfiltered.EachHeld(c, s.cfg.OfficeScope, note); err != nil {
 			return err
 		}
 	}
 	for _, id := range changed {
-		held, err := s.cfg.Engine.GetHeld(c, id)
+		held, err := s.cfg.Unfiltered.GetHeld(c, id)
 		if err != nil && node.CodeOf(err) != node.NotFound {
 			return err
 		}
@@ -136,7 +136,7 @@ var (
 
 // Findings asks the officers who may read a missed record whether it is to be erased too.
 func (s *Service) Findings(context.Context) (all []findings.Finding, err error) {
-	if s.cfg.Scope == "" { // Only an office can erase its records.
+	if s.cfg.OfficeScope == "" { // Only an office can erase its records.
 		return nil, nil
 	}
 	missed, err := s.missed()
@@ -170,7 +170,7 @@ func (s *Service) askAbout(r record) findings.Finding {
 		ID:   "keep",
 		Text: node.Text{VI: "Không có thông tin của người đó: giữ nguyên", EN: "It doesn't name her: keep it"},
 		Check: func(ctx context.Context, _ route.Caller) error {
-			v, err := s.cfg.Engine.Get(ctx, r.c.ID, r.ID)
+			v, err := s.cfg.Unfiltered.Get(ctx, r.c.ID, r.ID)
 			if err == nil && v.Locked {
 				return engine.ErrLocked
 			}

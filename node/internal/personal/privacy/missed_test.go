@@ -7,6 +7,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/feature/findings"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/personal/erasures"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -15,8 +16,8 @@ import (
 // on returns the office as a further machine has it, after a sync.
 func (o *office) on(n *testkit.Node) *office {
 	cfg := o.cfg
-	cfg.Engine, cfg.Erasures = n.Engine, erasures.New(erasures.Config{
-		Engine: n.Engine, Pack: cfg.Pack(), Device: n.ID, Now: o.Now,
+	cfg.Unfiltered, cfg.Erasures = n.Engine, erasures.New(erasures.Config{
+		Env: part.Env{Unfiltered: n.Engine, Now: o.Now}, LoadedPack: cfg.Pack(), Device: n.ID,
 		Machines: func(crdt.Scope) []erasures.Machine { return nil },
 	})
 	other := &office{Service: New(cfg), World: o.World, t: o.t, box: n}

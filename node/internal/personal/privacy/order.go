@@ -125,7 +125,7 @@ func (s *Service) Plan(refs []string) (plan ErasurePlan, err error) {
 
 func (s *Service) planRecord(r record) (PlannedRecord, error) {
 	planned := PlannedRecord{RecordSummary: s.summary(r), Fields: []node.Text{}, Open: r.unfinished() && !r.Deleted}
-	written, err := s.cfg.Engine.EverWritten(r.c.ID, r.ID)
+	written, err := s.cfg.Unfiltered.EverWritten(r.c.ID, r.ID)
 	for _, f := range r.personalFields() {
 		switch {
 		case r.isStatement():
@@ -170,7 +170,7 @@ func (s *Service) Order(
 	request := erasures.Request{Officer: by.ID, By: by.Name, Reason: reason}
 	for _, r := range plan.records {
 		if r.isStatement() {
-			if err := scores.ReplaceStatement(ctx, s.cfg.Engine, by.Name, r.ID); err != nil {
+			if err := scores.ReplaceStatement(ctx, s.cfg.Unfiltered, by.Name, r.ID); err != nil {
 				return done, err
 			}
 		}

@@ -88,7 +88,7 @@ func (s *Service) retention() (terms []RetentionTerm, expired []RecordSummary, e
 	counts := map[string]int{}
 	hasTerm := func(c *schema.Collection) bool { return c.Privacy.Years > 0 }
 	pack := s.cfg.Pack()
-	err = s.each(s.cfg.Scope, hasTerm, func(r record) {
+	err = s.each(s.cfg.OfficeScope, hasTerm, func(r record) {
 		if r.expiredAt(s.cfg.Now()) && r.refusal() == nil && !s.cfg.Clock.Or(s.cfg.Now).Doubted() {
 			counts[r.c.ID]++
 			expired = append(expired, s.summary(r))

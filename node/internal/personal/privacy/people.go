@@ -86,7 +86,7 @@ func surerFirst(a, b hit) int {
 // that nobody can find out by a search whether someone has complained.
 func (s *Service) recordsOf(p person) (hits []hit, err error) {
 	namesPeople := func(c *schema.Collection) bool { return len(c.People()) > 0 }
-	err = s.each(s.cfg.Scope, namesPeople, func(r record) {
+	err = s.each(s.cfg.OfficeScope, namesPeople, func(r record) {
 		var places []hit
 		for i, fields := range r.c.People() {
 			match := p.compare(r.person(fields))
@@ -127,7 +127,7 @@ func (s *Service) Find(text string) (found []Candidate, err error) {
 		return nil, err
 	}
 	var people []person
-	err = s.each(s.cfg.Scope, everyRegister, func(r record) {
+	err = s.each(s.cfg.OfficeScope, everyRegister, func(r record) {
 		if r.hasNumber(text) {
 			found = append(found, s.candidate(hit{record: r, match: matchNumber}))
 		}

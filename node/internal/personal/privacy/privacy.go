@@ -15,17 +15,15 @@ import (
 	"slices"
 	"strings"
 	"sync"
-	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/base/clock"
 	"github.com/vungxa/vungxa/node/internal/base/closing"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/office/scores"
 	"github.com/vungxa/vungxa/node/internal/people/duplicates"
 	"github.com/vungxa/vungxa/node/internal/personal/erasures"
@@ -34,22 +32,18 @@ import (
 
 // Config is what a Service works with.
 type Config struct {
-	Engine   *engine.Engine
-	Pack     func() *schema.Pack
+	part.Env
 	Erasures *erasures.Service
 	Merges   *duplicates.Index // may be nil
-	// Scope is the office's. It is empty on a province's server, which can't erase its communes' records.
-	Scope crdt.Scope
+	// OfficeScope is empty on a province's server, which can't erase its communes' records.
+	OfficeScope crdt.Scope
 	// Administrators returns the handles of those who may give orders.
 	Administrators func() []string
 	// Identify returns the one among some officers who has a password, as [auth.Auth.Identify] does.
 	Identify func(ctx context.Context, among []string, password, secondFactor string) (auth.Officer, error)
 	// Machine returns what is known of a machine, or false if it has no certificate here.
 	Machine func(crdt.Device) (MachineFacts, bool)
-	Audit   func(context.Context, acts.Act) error
 	Notify  func(context.Context, notices.Notice) error
-	Now     func() time.Time
-	Clock   *clock.Clock // if it is nil, Now is taken as true
 }
 
 // Service does the duties of one node.
@@ -63,7 +57,7 @@ type Service struct {
 func New(cfg Config) *Service { return &Service{cfg: cfg} }
 
 func (s *Service) atOffice() error {
-	if s.cfg.Scope != "" {
+	if s.cfg.OfficeScope != "" {
 		return nil
 	}
 	return node.Errorf(node.Conflict, "Việc này làm ở một máy của xã có hồ sơ đó.",
@@ -111,12 +105,12 @@ func (s *Service) get(ref string) (record, error) {
 	if !known || err != nil || !c.Erasable() && c.ID != scores.StepsCollection && c.ID != closing.Collection {
 		return record{}, errNoRecord
 	}
-	held, err := s.cfg.Engine.GetHeld(c, id)
+	held, err := s.cfg.Unfiltered.GetHeld(c, id)
 	r := record{Held: held, c: c}
 	switch {
 	case err != nil:
 		return r, err
-	case held.Scope != s.cfg.Scope || !c.Erasable() && !r.isStatement() && !r.isBookReason():
+	case held.Scope != s.cfg.OfficeScope || !c.Erasable() && !r.isStatement() && !r.isBookReason():
 		return r, errNoRecord
 	case r.isStatement():
 		return s.readStatement(r)
@@ -130,7 +124,7 @@ func (s *Service) each(scope crdt.Scope, chosen func(*schema.Collection) bool, f
 		if len(c.PersonalFields()) == 0 || !chosen(c) {
 			continue
 		}
-		err := s.cfg.Engine.EachHeld(c, scope, func(held engine.Held) { f(record{Held: held, c: c}) })
+		err := s.cfg.Unfiltered.EachHeld(c, scope, func(held engine.Held) { f(record{Held: held, c: c}) })
 		if err != nil {
 			return fmt.Errorf("read %s: %w", c.ID, err)
 		}

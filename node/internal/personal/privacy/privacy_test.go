@@ -17,6 +17,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/clock/clocktest"
 	"github.com/vungxa/vungxa/node/internal/base/closing"
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
 	"github.com/vungxa/vungxa/node/internal/personal/erasures"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -45,12 +46,16 @@ func newOffice(t *testing.T) *office {
 	o.box = o.Box("00001")
 	pack := testkit.Pack(t)
 	o.Service = New(Config{
-		Engine: o.box.Engine, Pack: func() *schema.Pack { return pack }, Scope: "c/00001", Now: o.Now,
+		Env: part.Env{
+			Unfiltered: o.box.Engine,
+			Pack:       func() *schema.Pack { return pack },
+			Now:        o.Now, Audit: (&acts.Log{Engine: o.box.Engine}).Note,
+		},
+		OfficeScope: "c/00001",
 		Erasures: erasures.New(erasures.Config{
-			Engine: o.box.Engine, Pack: pack, Device: o.box.ID, Now: o.Now,
+			Env: part.Env{Unfiltered: o.box.Engine, Now: o.Now}, LoadedPack: pack, Device: o.box.ID,
 			Machines: func(crdt.Scope) []erasures.Machine { return []erasures.Machine{{Device: o.box.ID}} },
 		}),
-		Audit:          (&acts.Log{Engine: o.box.Engine}).Note,
 		Notify:         func(_ context.Context, n notices.Notice) error { o.told = append(o.told, n); return nil },
 		Administrators: func() []string { return []string{admin.ID} },
 		Machine: func(crdt.Device) (MachineFacts, bool) {

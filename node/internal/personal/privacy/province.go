@@ -22,7 +22,7 @@ func (s *Service) EraseProvinceDocument(
 	if !known {
 		return errNoRecord
 	}
-	held, err := s.cfg.Engine.GetHeld(c, id)
+	held, err := s.cfg.Unfiltered.GetHeld(c, id)
 	if err != nil {
 		return err
 	}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/acts"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
 	"github.com/vungxa/vungxa/node/internal/personal/erasures"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -30,7 +31,7 @@ func provincePack() *schema.Pack {
 
 func (o *office) eraserOf(n *testkit.Node, pack *schema.Pack) *erasures.Service {
 	return erasures.New(erasures.Config{
-		Engine: n.Engine, Pack: pack, Device: n.ID, Now: o.Now,
+		Env: part.Env{Unfiltered: n.Engine, Now: o.Now}, LoadedPack: pack, Device: n.ID,
 		Machines: func(crdt.Scope) []erasures.Machine { return []erasures.Machine{{Device: n.ID}} },
 	})
 }
@@ -38,7 +39,7 @@ func (o *office) eraserOf(n *testkit.Node, pack *schema.Pack) *erasures.Service 
 // reopen gives the office's machine another pack.
 func (o *office) reopen(pack *schema.Pack) {
 	o.box.RestartWith(pack)
-	o.cfg.Engine, o.cfg.Erasures = o.box.Engine, o.eraserOf(o.box, pack)
+	o.cfg.Unfiltered, o.cfg.Erasures = o.box.Engine, o.eraserOf(o.box, pack)
 	o.cfg.Pack, o.cfg.Audit = func() *schema.Pack { return pack }, (&acts.Log{Engine: o.box.Engine}).Note
 }
 

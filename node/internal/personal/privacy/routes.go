@@ -21,7 +21,7 @@ const Job = "erase"
 // Part returns the routes, the job, and the question about records that an erasure has missed.
 func (s *Service) Part() part.Part {
 	return part.Part{
-		Name: "privacy", Routes: Routes(s), Jobs: []part.Job{part.NewJob(Job, s.Run)},
+		Name: "privacy", Jobs: []part.Job{part.NewJob(Job, s.Run)},
 		Findings: []findings.Rule{s.Findings},
 	}
 }
@@ -84,8 +84,8 @@ func (s *Service) candidates(found []Candidate, err error) (Candidates, error) {
 	return Candidates{append([]Candidate{}, found...), unsearched}, err
 }
 
-// Routes returns the feature's routes. s may be nil if they are only described.
-func Routes(s *Service) []route.Route {
+// Routes returns the feature's routes.
+func (s *Service) Routes() []route.Route {
 	return route.Group(route.TagPrivacy, route.Everywhere, append(administratorRoutes(s), officerRoutes(s)...)...)
 }
 

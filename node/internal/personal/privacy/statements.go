@@ -34,7 +34,7 @@ func (r record) personalFields() []*schema.Field {
 
 // readStatement adds a statement's words to its record, or marks it as locked. It only reads this machine's store.
 func (s *Service) readStatement(r record) (_ record, err error) {
-	r.statement, err = scores.StatementText(context.Background(), s.cfg.Engine, r.ID)
+	r.statement, err = scores.StatementText(context.Background(), s.cfg.Unfiltered, r.ID)
 	if r.locked = errors.Is(err, engine.ErrLocked); r.locked {
 		return r, nil
 	}
@@ -47,7 +47,7 @@ func (s *Service) statements() (all []record, err error) {
 	if !has {
 		return nil, nil
 	}
-	err = s.cfg.Engine.EachHeld(c, s.cfg.Scope, func(held engine.Held) {
+	err = s.cfg.Unfiltered.EachHeld(c, s.cfg.OfficeScope, func(held engine.Held) {
 		if r := (record{Held: held, c: c}); r.isStatement() && !r.erased() {
 			all = append(all, r)
 		}

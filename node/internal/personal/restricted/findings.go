@@ -44,7 +44,7 @@ var (
 // Findings asks about the records that are restricted only by the safe reading, and about those that are assigned to
 // the officer complained of.
 func (v *Vault) Findings(context.Context) (all []findings.Finding, err error) {
-	gaps, err := v.cfg.Engine.RestrictionGaps()
+	gaps, err := v.cfg.Unfiltered.RestrictionGaps()
 	inConflict := func(f *schema.Field) bool { return f.Policy == schema.PolicyReview } // The inbox asks about those.
 	for _, gap := range gaps {
 		question, choice := askToKeep, findings.Choice{
@@ -73,7 +73,7 @@ func (v *Vault) Findings(context.Context) (all []findings.Finding, err error) {
 }
 
 func (v *Vault) checkLeader(_ context.Context, caller route.Caller) error {
-	if !v.cfg.Pack.Oversees(caller.Officer.Roles) {
+	if !v.cfg.LoadedPack.Oversees(caller.Officer.Roles) {
 		return errNotALeader
 	}
 	return nil
@@ -86,9 +86,9 @@ func (v *Vault) closeGap(ctx context.Context, caller route.Caller, gap engine.Re
 	if gap.HeldByAccused { // This comes first: once its restriction is stored, the record may be locked here.
 		change := engine.Change{Collection: c.ID, Record: &gap.ID, Values: map[string]any{c.AssignedField: nil}}
 		save := engine.Save{Officer: caller.Officer.Name, Class: crdt.ClassRecords, Changes: []engine.Change{change}}
-		if _, err := v.cfg.Engine.Save(ctx, save); err != nil {
+		if _, err := v.cfg.Unfiltered.Save(ctx, save); err != nil {
 			return err
 		}
 	}
-	return v.cfg.Engine.StoreRestriction(ctx, caller.Officer.Name, c, gap.ID)
+	return v.cfg.Unfiltered.StoreRestriction(ctx, caller.Officer.Name, c, gap.ID)
 }

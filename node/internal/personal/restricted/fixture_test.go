@@ -18,6 +18,7 @@ import (
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/personal/erasures"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
@@ -71,13 +72,18 @@ func (w *world) add(name string, role identity.Role, scopes ...crdt.Scope) *mach
 	self := w.authority.Certify(name, role, scopes...)
 	m := &machine{w: w, engine: testkit.EngineWith(w.t, self, w.pack), id: self.Claims.Device.String()}
 	m.eraser = erasures.New(erasures.Config{
-		Engine: m.engine.Engine, Pack: w.pack, Device: self.Claims.Device, Now: testkit.Now, Silent: true,
+		Env: part.Env{Unfiltered: m.engine.Engine, Now: testkit.Now}, LoadedPack: w.pack,
+		Device: self.Claims.Device, Silent: true,
 		Machines: func(crdt.Scope) []erasures.Machine { return nil },
 	})
 	m.Vault = testkit.Must(Open(Config{
-		Self: self, Engine: m.engine.Engine, Pack: w.pack, Attachments: w.files, Rand: rand.Reader,
-		Erasures: func() *erasures.Service { return m.eraser }, SaveIn: testkit.SaveIn(m.engine),
-		Audit: func(context.Context, acts.Act) error { return nil },
+		Env: part.Env{
+			Unfiltered: m.engine.Engine, Rand: rand.Reader,
+			Audit: func(context.Context, acts.Act) error { return nil },
+		},
+		Self: self, LoadedPack: w.pack, Attachments: w.files,
+		Erasures: func() *erasures.Service { return m.eraser },
+		SaveIn:   testkit.SaveIn(m.engine),
 		Notify: func(_ context.Context, n notices.Notice) error {
 			w.told = append(w.told, n.Text.EN)
 			return nil

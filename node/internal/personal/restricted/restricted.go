@@ -21,19 +21,18 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"slices"
 	"sync"
 	"sync/atomic"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/memo"
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/personal/erasures"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -49,17 +48,15 @@ const (
 
 // Config is what a Vault works with.
 type Config struct {
+	part.Env
 	Self        *home.Self
-	Engine      *engine.Engine
-	Pack        *schema.Pack
+	LoadedPack  *schema.Pack // without the added code items, which Pack reads from the records
 	Attachments *attach.Store
 	// Erasures is called only by loops and routes, so it may be made later than the Vault.
 	Erasures func() *erasures.Service
 	// SaveIn saves for a commune. Only a province's server needs it.
 	SaveIn func(context.Context, []engine.Save) ([][]crdt.RecordID, error)
-	Audit  func(context.Context, acts.Act) error
 	Notify func(context.Context, notices.Notice) error
-	Rand   io.Reader
 	// IsBackedUp reports whether a machine has a recent backup, which holds its keys. Only the checklist needs it.
 	IsBackedUp func(crdt.Device) (bool, error)
 }
@@ -110,7 +107,7 @@ func Open(cfg Config) (*Vault, error) {
 	v := &Vault{cfg: cfg, offices: map[crdt.Scope]*office{}}
 	v.private.Store(&map[keyID]*ecdh.PrivateKey{})
 	v.marked.Store(&marks{})
-	cfg.Engine.UseCipher(v)
+	cfg.Unfiltered.UseCipher(v)
 	return v, v.refresh()
 }
 
@@ -125,7 +122,7 @@ func (v *Vault) office(scope crdt.Scope) *office {
 		return o
 	}
 	o := &office{scope: scope, private: map[keyID]*ecdh.PrivateKey{}}
-	stored, err := v.cfg.Engine.Local(keeper, string(scope))
+	stored, err := v.cfg.Unfiltered.Local(keeper, string(scope))
 	if err != nil || json.Unmarshal(stored, &o.memory) != nil {
 		o.memory = memory{} // The records say the same, unless they were tampered with.
 	}
@@ -150,13 +147,13 @@ func (v *Vault) readRecords() error {
 		}
 		return nil
 	}
-	err := v.cfg.Engine.EachPlaced(officeCollection, note)
-	return errors.Join(err, v.cfg.Engine.EachPlaced(provinceCollection, note))
+	err := v.cfg.Unfiltered.EachPlaced(officeCollection, note)
+	return errors.Join(err, v.cfg.Unfiltered.EachPlaced(provinceCollection, note))
 }
 
 // refresh takes in the lists and grants of the records. The caller holds v.mu.
 func (v *Vault) refresh() error {
-	err := v.read.Do(v.cfg.Engine.Position(), v.readRecords)
+	err := v.read.Do(v.cfg.Unfiltered.Position(), v.readRecords)
 	private := map[keyID]*ecdh.PrivateKey{}
 	for _, o := range v.offices {
 		v.followLists(o)
@@ -169,7 +166,7 @@ func (v *Vault) refresh() error {
 		}
 	}
 	if before := v.private.Swap(&private); len(*before) != len(private) {
-		v.cfg.Engine.UseCipher(v)
+		v.cfg.Unfiltered.UseCipher(v)
 	}
 	v.active.Store(v.own().Marks.Version > 0)
 	v.marked.Store(&marks{Machines: slices.Clone(v.own().Marks.Machines)})
@@ -194,7 +191,7 @@ func (v *Vault) store(o *office) error {
 	if err != nil || string(encoded) == o.stored {
 		return err
 	}
-	if err := v.cfg.Engine.StoreLocal(keeper, string(o.scope), encoded); err != nil {
+	if err := v.cfg.Unfiltered.StoreLocal(keeper, string(o.scope), encoded); err != nil {
 		return err
 	}
 	o.stored = string(encoded)
@@ -219,7 +216,7 @@ func (v *Vault) save(ctx context.Context, o *office, officer, field string, valu
 			save.Scope = o.scope
 			_, err = v.cfg.SaveIn(ctx, []engine.Save{save})
 		} else {
-			_, err = v.cfg.Engine.Save(ctx, save)
+			_, err = v.cfg.Unfiltered.Save(ctx, save)
 		}
 		if err != nil {
 			return err

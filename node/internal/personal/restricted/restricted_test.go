@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/personal/erasures"
 	"github.com/vungxa/vungxa/node/internal/personal/privacy"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -108,11 +109,15 @@ func TestALostMachinesReportNamesTheKindsOfEncryptedData(t *testing.T) {
 	main.mark(main)
 	main.complain("one")
 	reporter := privacy.New(privacy.Config{
-		Engine: main.engine.Engine, Pack: func() *schema.Pack { return testkit.Pack(t) }, Erasures: main.eraser,
+		Env: part.Env{
+			Unfiltered: main.engine.Engine,
+			Pack:       func() *schema.Pack { return testkit.Pack(t) },
+			Now:        testkit.Now,
+		},
+		Erasures: main.eraser,
 		Machine: func(crdt.Device) (privacy.MachineFacts, bool) {
 			return privacy.MachineFacts{Scopes: []crdt.Scope{scope}, LostMS: math.MaxInt64}, true
 		},
-		Now: testkit.Now,
 	})
 	var kinds []string
 	for _, kind := range testkit.Must(reporter.Report(main.id)).Registers[0].Kinds {

@@ -72,8 +72,8 @@ type recordInput struct {
 	Record string `path:"record" maxLength:"64"`
 }
 
-// Routes returns the feature's routes. v may be nil if they are only described.
-func Routes(v *Vault) []route.Route {
+// Routes returns the feature's routes.
+func (v *Vault) Routes() []route.Route {
 	return route.Group(route.TagPrivacy, route.Everywhere,
 		route.New(route.Get("/restricted", schema.Manage, "marking",
 			"Which machines can read restricted records."),
@@ -106,7 +106,7 @@ func (v *Vault) Marking() (m Marking, err error) {
 		return m, nil
 	}
 	for _, c := range v.registers() {
-		exposed, err := v.cfg.Engine.ExposedIn(c)
+		exposed, err := v.cfg.Unfiltered.ExposedIn(c)
 		if err != nil {
 			return m, err
 		}

@@ -55,12 +55,12 @@ func (v *Vault) Part() part.Part {
 			{Name: "restricted.share", Watch: access, Every: serverLooksEvery, LeaderOnly: true, Run: v.Share},
 		}
 	}
-	return part.Part{Name: "restricted", Routes: Routes(v), Loops: loops, Findings: rules}
+	return part.Part{Name: "restricted", Loops: loops, Findings: rules}
 }
 
 // registers returns the collections that can have restricted records.
 func (v *Vault) registers() (all []*schema.Collection) {
-	for _, c := range v.cfg.Pack.Collections {
+	for _, c := range v.cfg.LoadedPack.Collections {
 		if c.Secret != nil {
 			all = append(all, c)
 		}
@@ -93,24 +93,24 @@ func (v *Vault) Sweep(ctx context.Context) (err error) {
 
 // restrictLinked stores the restrictions that records have only by the safe reading, so that they are encrypted next.
 func (v *Vault) restrictLinked(ctx context.Context) error {
-	gaps, err := v.cfg.Engine.RestrictionGaps()
+	gaps, err := v.cfg.Unfiltered.RestrictionGaps()
 	if node.CodeOf(err) == node.Unavailable {
 		return nil // A later pass finds them, when the index is built.
 	}
 	for _, gap := range gaps {
 		if gap.Unstored {
-			err = errors.Join(err, v.cfg.Engine.StoreRestriction(ctx, engine.CopyAuthor, gap.Collection, gap.ID))
+			err = errors.Join(err, v.cfg.Unfiltered.StoreRestriction(ctx, engine.CopyAuthor, gap.Collection, gap.ID))
 		}
 	}
 	return err
 }
 
 func (v *Vault) sweepRegister(ctx context.Context, c *schema.Collection) error {
-	revision := v.cfg.Engine.Revision(c.ID)
+	revision := v.cfg.Unfiltered.Revision(c.ID)
 	if clean, known := v.sweep.clean[c.ID]; known && clean == revision {
 		return nil
 	}
-	exposed, failed := v.cfg.Engine.ExposedIn(c)
+	exposed, failed := v.cfg.Unfiltered.ExposedIn(c)
 	if failed == nil && len(exposed) == 0 {
 		v.sweep.clean[c.ID] = revision
 	}
@@ -145,7 +145,7 @@ func (v *Vault) copyRecord(
 	}
 	files, err := v.copyFiles(ctx, record.Files)
 	if err == nil {
-		target.Fields, target.Through, err = v.cfg.Engine.EncryptExposed(ctx, c, record.ID, files)
+		target.Fields, target.Through, err = v.cfg.Unfiltered.EncryptExposed(ctx, c, record.ID, files)
 	}
 	return target, err
 }

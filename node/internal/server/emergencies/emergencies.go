@@ -41,7 +41,7 @@ type Service struct {
 // Part returns what emergencies add to a province's server. They have a loop of their own, because the other alarms
 // must wait after a start until the offices have reconnected.
 func (s *Service) Part() part.Part {
-	return part.Part{Name: "emergencies", Routes: Routes(s), Loops: []loop.Loop{{
+	return part.Part{Name: "emergencies", Loops: []loop.Loop{{
 		Name: "emergencies.alarms", Run: s.raise, LeaderOnly: true, Watch: sources, Every: retryEvery, InStep: true,
 		Backoff: loop.Backoff{Max: retryEvery},
 	}}}
@@ -98,8 +98,8 @@ type SeenEmergency struct {
 	Answers []string `json:"answers" nullable:"false"`
 }
 
-// Routes returns the feature's routes. s may be nil if they are only described.
-func Routes(s *Service) []route.Route {
+// Routes returns the feature's routes.
+func (s *Service) Routes() []route.Route {
 	return route.Group(route.TagReports, route.Servers,
 		route.New(route.Get("/province/emergencies", schema.Figures, "emergencies",
 			"The dead, the missing and the requests for help that nobody has acknowledged."), s.show),

@@ -191,7 +191,7 @@ func (s *Service) passOn(ctx context.Context, by string, m *message, chosen []st
 func (s *Service) copyOf(ctx context.Context, m *message, record engine.Placed) (changes []engine.Change, err error) {
 	if m.files != "" && record.Values[m.digest] != stock.DisasterName { // That form is part of the program.
 		files := downlink.DeclareFiles(m.files, m.collection.KeptBy)
-		content, err := files.Read(ctx, s.cfg.Engine, record.Scope, fmt.Sprint(record.Values[m.digest]), maxFile)
+		content, err := files.Read(ctx, s.cfg.Unfiltered, record.Scope, fmt.Sprint(record.Values[m.digest]), maxFile)
 		if err != nil {
 			return nil, err
 		}

@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/machine/rollback"
 	"github.com/vungxa/vungxa/node/internal/office/mergers"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -50,17 +51,23 @@ func (s *server) run(n *testkit.Node) {
 		Audit:        func(context.Context, string, string) error { return nil },
 	}))
 	s.Service = New(Config{
-		Engine: n.Engine, Store: n.Store, Scope: testkit.ProvinceScope, Pack: func() *schema.Pack { return pack },
-		Rollback: s.rollback, Members: singleMember{n}, Desk: desk{}, SaveIn: s.saveIn, Now: s.world.Now,
-		IsServer: func(device crdt.Device) bool { return device == n.ID },
-		Audit: func(_ context.Context, event acts.Act) error {
-			s.audited = append(s.audited, event.By+": "+event.Why+": "+event.About)
-			return nil
+		Env: part.Env{
+			Unfiltered: n.Engine, Scope: testkit.ProvinceScope,
+			Pack: func() *schema.Pack { return pack },
+			Now:  s.world.Now,
+			Audit: func(_ context.Context, event acts.Act) error {
+				s.audited = append(s.audited, event.By+": "+event.Why+": "+event.About)
+				return nil
+			},
 		},
+		Store: n.Store, Rollback: s.rollback, Members: singleMember{n}, Desk: desk{}, SaveIn: s.saveIn,
+		IsServer: func(device crdt.Device) bool { return device == n.ID },
 	})
 	_, communes, _ := places.Members("04")
 	s.mergers = mergers.New(mergers.Config{
-		Engine: n.Engine, Pack: s.cfg.Pack, Audit: &acts.Log{Engine: n.Engine}, Now: s.world.Now,
+		Env: part.Env{
+			Unfiltered: n.Engine, Pack: s.cfg.Pack, Audit: (&acts.Log{Engine: n.Engine}).Note, Now: s.world.Now,
+		},
 		Province: &mergers.Province{Scope: testkit.ProvinceScope, Communes: communes, SaveIn: s.saveIn},
 	})
 	s.AddSource(mergers.PeriodCollection, s.mergers)

@@ -32,7 +32,6 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
@@ -50,17 +49,13 @@ const page = "/handed-back"
 
 // Config is what a Service needs.
 type Config struct {
-	Engine   *engine.Engine
+	part.Env
 	Store    *store.Store
-	Scope    crdt.Scope // the server's own
-	Pack     func() *schema.Pack
 	Rollback *rollback.Service
 	Members  Members
 	Desk     Desk
 	SaveIn   downlink.SaveIn
 	IsServer func(crdt.Device) bool
-	Audit    func(context.Context, acts.Act) error
-	Now      func() time.Time
 	// RevokeRivals is [provincepart.Revoker.RevokeRivals].
 	RevokeRivals func(ctx context.Context, by string, office *province.Invitation, c provincepart.RivalChoice) error
 }
@@ -129,7 +124,7 @@ func (s *Service) AddKnown(collection string, known func(engine.Placed) (bool, e
 // Part returns what the feature adds to a server.
 func (s *Service) Part() part.Part {
 	return part.Part{
-		Name: "handback", Routes: Routes(s), Items: []part.Item{{Kind: kindReturned}, {Kind: kindForgotten}},
+		Name: "handback", Items: []part.Item{{Kind: kindReturned}, {Kind: kindForgotten}},
 		Loops: []loop.Loop{{
 			Name: "handback.follow", Run: s.Follow, Every: time.Minute, Wake: s.wake,
 			Changed: []func() <-chan struct{}{s.cfg.Rollback.Changed},
@@ -204,8 +199,8 @@ type verdictInput struct {
 	Body HandBackVerdict
 }
 
-// Routes returns the feature's routes. s may be nil if they are only described.
-func Routes(s *Service) []route.Route {
+// Routes returns the feature's routes.
+func (s *Service) Routes() []route.Route {
 	return route.Group(route.TagFleet, route.Servers,
 		route.New(route.Get("/province/handed-back", schema.Manage, "handed-back",
 			"The decisions and offices that this server had lost, and that wait for an administrator."),

@@ -69,7 +69,7 @@ func (s *Service) unheard() (map[crdt.Scope]bool, error) {
 	for _, scope := range unprobed {
 		unheard[scope] = true
 	}
-	all, err := probes.List(s.cfg.Engine)
+	all, err := probes.List(s.cfg.Unfiltered)
 	for _, probe := range all {
 		unheard[probe.Scope] = unheard[probe.Scope] || !probe.Arrived
 	}
@@ -87,7 +87,9 @@ func (s *Service) unprobed() (scopes []crdt.Scope, err error) {
 		return nil, err
 	}
 	key := fmt.Sprint(noticedMS)
-	sent, err := probes.Where(s.cfg.Engine, func(p engine.Placed) bool { return probes.Rollback.Get(p.Values) == key })
+	sent, err := probes.Where(s.cfg.Unfiltered, func(p engine.Placed) bool {
+		return probes.Rollback.Get(p.Values) == key
+	})
 	for _, commune := range communes {
 		scope := downlink.ScopeOf(commune.Code)
 		if commune.JoinedMS != 0 && !slices.ContainsFunc(sent, func(p engine.Placed) bool { return p.Scope == scope }) {

@@ -50,7 +50,7 @@ func (s *Service) Ingest(
 
 // lacking returns those entries of a segment that lie beyond the end of its log here, except for probes.
 func (s *Service) lacking(segment *wire.Segment) (entries []*crdt.Entry, err error) {
-	heads, err := s.cfg.Engine.Heads(segment.Log.Scope)
+	heads, err := s.cfg.Unfiltered.Heads(segment.Log.Scope)
 	if err != nil {
 		return nil, err
 	}
@@ -111,14 +111,14 @@ func (s *Service) markEntries(ctx context.Context, entries []*crdt.Entry) error 
 // markOf returns the mark to which further writes are added, and whether the server lacks the record.
 func (s *Service) markOf(ctx context.Context, collection string, id crdt.RecordID) (m *mark, isNew bool, err error) {
 	m = &mark{}
-	stored, err := s.cfg.Engine.Local(kindReturned, id.String())
+	stored, err := s.cfg.Unfiltered.Local(kindReturned, id.String())
 	if len(stored) > 0 {
 		err = json.Unmarshal(stored, m)
 	}
 	if err != nil {
 		return nil, false, err
 	}
-	if _, err = s.cfg.Engine.Get(ctx, collection, id); node.CodeOf(err) == node.NotFound {
+	if _, err = s.cfg.Unfiltered.Get(ctx, collection, id); node.CodeOf(err) == node.NotFound {
 		isNew, err = true, nil
 	}
 	m.Collection, m.Created, m.Settled = collection, isNew || m.Created && !m.Settled, false

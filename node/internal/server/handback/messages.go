@@ -41,7 +41,7 @@ func (s *Service) messages() (all []*message, err error) {
 		if m.Settled {
 			continue
 		}
-		_, committed, err := s.cfg.Engine.HashAt(m.Last.Log, m.Last.Seq)
+		_, committed, err := s.cfg.Unfiltered.HashAt(m.Last.Log, m.Last.Seq)
 		if err != nil {
 			return nil, err
 		}
@@ -67,7 +67,7 @@ func (s *Service) messages() (all []*message, err error) {
 
 func (s *Service) messagesIn(c *schema.Collection, marks map[string]mark) (found []*message, err error) {
 	kind, byName := kinds[c.ID], map[string]*message{}
-	err = s.cfg.Engine.EachPlaced(c.ID, func(record engine.Placed) error {
+	err = s.cfg.Unfiltered.EachPlaced(c.ID, func(record engine.Placed) error {
 		if record.Forged || record.Scope == s.cfg.Scope {
 			return nil
 		}

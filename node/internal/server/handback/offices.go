@@ -40,7 +40,7 @@ func (s *Service) Meet(ctx context.Context, proof []byte) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	id := identity.DeviceOf(office.Used.Key).String()
-	if stored, err := s.cfg.Engine.Local(kindForgotten, id); err != nil || stored != nil {
+	if stored, err := s.cfg.Unfiltered.Local(kindForgotten, id); err != nil || stored != nil {
 		return err
 	}
 	waiting, err := s.offices()

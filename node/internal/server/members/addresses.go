@@ -86,10 +86,10 @@ func (c *Cluster) receiveAside(from crdt.Device, message []byte) error {
 	if !c.isServer(from) || members.Places(message) == nil {
 		return nil
 	}
-	stored, err := c.cfg.Engine.Local(kindMembers, nameAddresses)
+	stored, err := c.cfg.Unfiltered.Local(kindMembers, nameAddresses)
 	if err != nil || bytes.Equal(stored, message) {
 		return err
 	}
 	defer c.wakeAddresses.Notify()
-	return readonly.Ignore(c.cfg.Engine.StoreLocal(kindMembers, nameAddresses, message))
+	return readonly.Ignore(c.cfg.Unfiltered.StoreLocal(kindMembers, nameAddresses, message))
 }

@@ -18,7 +18,6 @@ package members
 import (
 	"context"
 	"crypto/ed25519"
-	"log/slog"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -28,7 +27,6 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/health"
 	"github.com/vungxa/vungxa/node/home"
-	"github.com/vungxa/vungxa/node/internal/base/clock"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/members"
@@ -55,15 +53,12 @@ var retryAtNextPoll = loop.Backoff{Min: PollInterval, Max: PollInterval}
 
 // Config is what a Cluster needs.
 type Config struct {
+	part.Env
 	Dir     string // the data directory
 	Program string // this program's version
 	Self    *home.Self
 	Store   *store.Store
-	Engine  *engine.Engine
 	Sealer  hub.Sealer // encrypts Raft's files
-	Now     func() time.Time
-	Clock   *clock.Clock // if it is nil, Now is taken as true
-	Log     *slog.Logger
 
 	// These are opened after the Cluster is constructed. Raft returns nil in an office, and on a server that is opened
 	// for a command which doesn't need it.

@@ -35,7 +35,7 @@ func (c *Cluster) exchangeLoop() loop.Loop {
 
 // loadLastContacts gives package health the engine's times of contact, which are stored more often than its own.
 func (c *Cluster) loadLastContacts() error {
-	devices, err := c.cfg.Engine.Devices()
+	devices, err := c.cfg.Unfiltered.Devices()
 	for _, d := range devices {
 		if d.LastHeardMS != nil {
 			c.cfg.Health().TouchedAt(d.Device, time.UnixMilli(*d.LastHeardMS))
@@ -56,7 +56,7 @@ func (c *Cluster) pullMachines(ctx context.Context) {
 	}
 	for device, atMS := range health.LastContacts() {
 		if device != c.self.Claims.Device {
-			c.cfg.Engine.Heard(device, atMS)
+			c.cfg.Unfiltered.Heard(device, atMS)
 		}
 	}
 }
@@ -69,7 +69,7 @@ func (c *Cluster) noteRevocationsHeard() error {
 			continue
 		}
 		scope := revoked.Scopes[0]
-		since := c.cfg.Engine.Authority(scope).CutSince(revoked.Device)
+		since := c.cfg.Unfiltered.Authority(scope).CutSince(revoked.Device)
 		for _, machine := range all {
 			if machine.Role == identity.RoleHub || !machine.Covers(scope) || c.cfg.RevokedAtMS(machine) != 0 ||
 				health.Checkpoint(machine.Device, scope).Compare(since) >= 0 {
@@ -93,7 +93,7 @@ const kindRoadmap, nameRoadmap = "watch", "roadmap"
 // RoadmapOverride returns the province's own roadmap.yaml, and whether this member's file should replace the shared
 // copy.
 func (c *Cluster) RoadmapOverride() (override roadmap.Override, changed bool, err error) {
-	shared, err := c.cfg.Engine.Local(kindRoadmap, nameRoadmap)
+	shared, err := c.cfg.Unfiltered.Local(kindRoadmap, nameRoadmap)
 	if err != nil {
 		return override, false, err
 	}

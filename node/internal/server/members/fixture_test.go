@@ -46,9 +46,11 @@ func (p *testProvince) open(self *home.Self) *Cluster {
 	self.Config.HTTP, self.Config.Sync = "127.0.0.1:0", "127.0.0.1:0"
 	testkit.Check(p.t, self.Config.Write(dir))
 	return New(Config{
-		Dir: dir, Self: self, Store: bare.Store, Engine: bare.Engine, Sealer: testkit.Sealer,
-		Now: testkit.Now, Log: testkit.Log, AddToReport: func(*members.Report) {},
-		Raft: func() *hub.Hub { return nil }, Replica: func() *replica.Replica { return nil },
+		Env: part.Env{Unfiltered: bare.Engine, Now: testkit.Now, Log: testkit.Log}, Dir: dir, Self: self,
+		Store: bare.Store, Sealer: testkit.Sealer,
+		AddToReport: func(*members.Report) {},
+		Raft:        func() *hub.Hub { return nil },
+		Replica:     func() *replica.Replica { return nil },
 	})
 }
 
@@ -67,7 +69,7 @@ func (p *testProvince) openAlone() *Cluster {
 	raft, err := c.OpenRaft(nil, c.MemberPart().Items)
 	testkit.Check(p.t, err)
 	p.t.Cleanup(func() { testkit.Check(p.t, raft.Close()) })
-	sync := testkit.Replica(p.t, p.one, c.cfg.Engine)
+	sync := testkit.Replica(p.t, p.one, c.cfg.Unfiltered)
 	c.cfg.Raft, c.cfg.Replica = func() *hub.Hub { return raft }, func() *replica.Replica { return sync }
 	testkit.Check(p.t, c.AwaitReady(p.t.Context()))
 	return c
@@ -99,7 +101,7 @@ func (c *Cluster) items(more ...part.Item) itemStore {
 }
 
 func (c *Cluster) holds(t *testing.T, kind, name string) bool {
-	value, err := c.cfg.Engine.Local(kind, name)
+	value, err := c.cfg.Unfiltered.Local(kind, name)
 	testkit.Check(t, err)
 	return value != nil
 }

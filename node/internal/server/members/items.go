@@ -37,7 +37,7 @@ var releasedKinds = []string{
 // Some part must declare the kind.
 func (c *Cluster) Share(ctx context.Context, kind, name string, value []byte) error {
 	if !c.Clustered() {
-		return c.cfg.Engine.StoreLocal(kind, name, value)
+		return c.cfg.Unfiltered.StoreLocal(kind, name, value)
 	}
 	raft := c.cfg.Raft()
 	if raft == nil {
@@ -61,7 +61,7 @@ type SharingEngine struct {
 }
 
 // SharingEngine returns the node's engine as a [SharingEngine].
-func (c *Cluster) SharingEngine() SharingEngine { return SharingEngine{c.cfg.Engine, c} }
+func (c *Cluster) SharingEngine() SharingEngine { return SharingEngine{c.cfg.Unfiltered, c} }
 
 // StoreLocal calls [Cluster.Share].
 func (s SharingEngine) StoreLocal(kind, name string, value []byte) error {
@@ -107,9 +107,9 @@ func (c *Cluster) applyCertificate(item hub.Item, _ func() error) error {
 		return nil
 	case identity.IsGroup(cert):
 		defer c.groupChanged.Notify()
-		return c.cfg.Engine.StoreGroup(cert)
+		return c.cfg.Unfiltered.StoreGroup(cert)
 	}
-	return c.cfg.Engine.StoreCertificate(cert)
+	return c.cfg.Unfiltered.StoreCertificate(cert)
 }
 
 // itemStore implements hub.Items. Raft calls it while the node is still being opened.
@@ -129,13 +129,13 @@ func (c *Cluster) newItemStore(declared []part.Item) itemStore {
 	return itemStore{Cluster: c, declared: declared}
 }
 
-func (s itemStore) Item(kind, name string) ([]byte, error) { return s.cfg.Engine.Local(kind, name) }
+func (s itemStore) Item(kind, name string) ([]byte, error) { return s.cfg.Unfiltered.Local(kind, name) }
 
 func (s itemStore) Knows(kind string) bool { return slices.Contains(s.kinds, kind) }
 
 // PutItem lets the kind's owner apply and store an item. After a crash in between, Raft repeats both.
 func (s itemStore) PutItem(item hub.Item) error {
-	keep := func() error { return s.cfg.Engine.StoreLocal(item.Kind, item.Name, item.Value) }
+	keep := func() error { return s.cfg.Unfiltered.StoreLocal(item.Kind, item.Name, item.Value) }
 	for _, owner := range s.declared {
 		if owner.Kind == item.Kind && owner.Apply != nil {
 			return markReadOnly(owner.Apply(item, keep))

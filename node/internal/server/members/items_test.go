@@ -30,12 +30,12 @@ func TestSnapshotKeepsTheReleasedOrderOfKindsWhateverThePartsAre(t *testing.T) {
 	}
 	items := c.items(part.Item{Kind: "later"}, part.Item{Kind: "token"})
 	for _, kind := range want {
-		testkit.Check(t, c.cfg.Engine.StoreLocal(kind, "name", []byte("value")))
+		testkit.Check(t, c.cfg.Unfiltered.StoreLocal(kind, "name", []byte("value")))
 		if !items.Knows(kind) {
 			t.Errorf("the kind %q is unknown", kind)
 		}
 	}
-	testkit.Check(t, c.cfg.Engine.StoreLocal("officers", "all", []byte("passwords aren't shared")))
+	testkit.Check(t, c.cfg.Unfiltered.StoreLocal("officers", "all", []byte("passwords aren't shared")))
 	if items.Knows("officers") {
 		t.Error("a kind that no part declares is known")
 	}
@@ -66,7 +66,7 @@ func TestOversizedItemPreventsASnapshot(t *testing.T) {
 	p := newProvince(t)
 	c := p.open(p.one)
 	testkit.Check(t, c.items().PutItem(rosterItem(t, p.roster(1, p.one))))
-	testkit.Check(t, c.cfg.Engine.StoreLocal("watch", "large", make([]byte, hub.MaxItem+1)))
+	testkit.Check(t, c.cfg.Unfiltered.StoreLocal("watch", "large", make([]byte, hub.MaxItem+1)))
 	if _, err := snapshotKinds(c.items()); !errors.Is(err, hub.ErrHole) {
 		t.Errorf("got %v, want a hole", err)
 	}

@@ -21,6 +21,6 @@ func TestNewKindWaitsUntilEveryMemberKnowsIt(t *testing.T) {
 	testkit.Check(t, c.CheckKnown(kindAccount))
 
 	c.reports = nil // Once it has been written, a member may be away.
-	testkit.Check(t, c.cfg.Engine.StoreLocal(kindAccount, "lan", []byte("{}")))
+	testkit.Check(t, c.cfg.Unfiltered.StoreLocal(kindAccount, "lan", []byte("{}")))
 	testkit.Check(t, c.CheckKnown(kindAccount))
 }

@@ -41,15 +41,15 @@ type peerInputs struct {
 
 // certificatesChanged returns nil while the province has only ever had one member, so that saves don't wake the loop.
 func (f *peerFollower) certificatesChanged() <-chan struct{} {
-	changed := f.cfg.Engine.Changed()
-	if addresses, err := f.cfg.Engine.Local(kindMembers, nameAddresses); err == nil && addresses == nil {
+	changed := f.cfg.Unfiltered.Changed()
+	if addresses, err := f.cfg.Unfiltered.Local(kindMembers, nameAddresses); err == nil && addresses == nil {
 		return nil
 	}
 	return changed
 }
 
 func (f *peerFollower) follow(context.Context) error {
-	addresses, err := f.cfg.Engine.Local(kindMembers, nameAddresses)
+	addresses, err := f.cfg.Unfiltered.Local(kindMembers, nameAddresses)
 	if addresses == nil {
 		return err
 	}

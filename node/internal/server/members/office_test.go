@@ -46,7 +46,7 @@ func TestOfficeDialsCertifiedMembersAndDropsFormerOnes(t *testing.T) {
 	p.box.Config.Peers = []home.Peer{{Device: deviceID(p.one), Address: "127.0.0.1:1"}}
 	c := p.open(p.box)
 	first := replica.Peer{Device: p.one.Claims.Device, PeerKey: p.one.Claims.PeerKey, Address: "127.0.0.1:1"}
-	sync := testkit.Replica(t, p.box, c.cfg.Engine, first)
+	sync := testkit.Replica(t, p.box, c.cfg.Unfiltered, first)
 	c.cfg.Replica = func() *replica.Replica { return sync }
 	follow := c.OfficePart(func(p home.Peer) string { return p.Address }).Loops[0]
 	wantPeers := func(when string, want ...string) {

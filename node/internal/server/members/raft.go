@@ -63,7 +63,7 @@ func (c *Cluster) OpenRaft(host *link.Host, items []part.Item) (*hub.Hub, error)
 
 func (c *Cluster) raftConfig(items []part.Item) hub.Config {
 	return hub.Config{
-		Dir: filepath.Join(c.cfg.Dir, home.DirRaft), Store: segmentStore{c.cfg.Engine, c.noteOwnCommitted},
+		Dir: filepath.Join(c.cfg.Dir, home.DirRaft), Store: segmentStore{c.cfg.Unfiltered, c.noteOwnCommitted},
 		Items: c.newItemStore(items), Sealer: c.cfg.Sealer, Log: c.cfg.Log,
 	}
 }
@@ -108,7 +108,7 @@ func (c *Cluster) AwaitReady(ctx context.Context) error {
 
 // Commit stores a peer's verified segments through Raft. Entries that only fill this server's own holes bypass it.
 func (c *Cluster) Commit(ctx context.Context, segments []*wire.Segment) error {
-	segments, err := c.cfg.Engine.Heal(segments)
+	segments, err := c.cfg.Unfiltered.Heal(segments)
 	if err != nil || len(segments) == 0 {
 		return err
 	}
@@ -139,7 +139,7 @@ func (c *Cluster) offer(ctx context.Context, segments []*wire.Segment) (done boo
 // isCommitted reports whether Raft has brought a segment here. Holding one of this member's own segments proves
 // nothing, because it stores those before Raft sees them.
 func (c *Cluster) isCommitted(s *wire.Segment) bool {
-	held, err := c.cfg.Engine.Holds(s)
+	held, err := c.cfg.Unfiltered.Holds(s)
 	return held && err == nil && s.Log.Device != c.self.Claims.Device
 }
 
@@ -150,14 +150,14 @@ var errNotApplied = errors.New("committed, and not yet applied here")
 // segment that no longer fits its log.
 func (c *Cluster) CheckApplied(segments []*wire.Segment) error {
 	for _, s := range segments {
-		held, err := c.cfg.Engine.Holds(s)
+		held, err := c.cfg.Unfiltered.Holds(s)
 		if err != nil {
 			return err
 		}
 		if held {
 			continue
 		}
-		if err = c.cfg.Engine.Fits(s); err == nil {
+		if err = c.cfg.Unfiltered.Fits(s); err == nil {
 			err = errNotApplied
 		}
 		return fmt.Errorf("take in %v from %d: %w", s.Log, s.First, err)
@@ -179,7 +179,8 @@ func (c *Cluster) AwaitOwnCommit(ctx context.Context, entry crdt.Pos) {
 	}
 	ctx, cancel := context.WithTimeout(ctx, ownCommitTimeout)
 	defer cancel()
-	for changed := c.cfg.Engine.Changed(); c.door.Open() && !c.isOwnCommitted(entry); changed = c.cfg.Engine.Changed() {
+	nextChange := c.cfg.Unfiltered.Changed
+	for changed := nextChange(); c.door.Open() && !c.isOwnCommitted(entry); changed = nextChange() {
 		if !Pause(ctx, FastPollInterval/10, changed) {
 			c.cfg.Log.Warn("what this member has just saved hasn't reached the others yet")
 			return

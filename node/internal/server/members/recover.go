@@ -92,7 +92,7 @@ func (c *Cluster) becomeOnlyMember(items []part.Item, roster members.Roster, old
 	if err != nil {
 		return err
 	}
-	newestMS, err := rollback.NewestMS(c.cfg.Engine, c.cfg.Now())
+	newestMS, err := rollback.NewestMS(c.cfg.Unfiltered, c.cfg.Now())
 	if err != nil {
 		return err
 	}
@@ -125,7 +125,7 @@ func (c *Cluster) closeRaftLog(items []part.Item) error {
 	if err := hub.Drain(raft); err != nil {
 		return err
 	}
-	if err := c.cfg.Engine.ApplySegments(0, nil); err != nil { // The new Raft log starts at index zero.
+	if err := c.cfg.Unfiltered.ApplySegments(0, nil); err != nil { // The new Raft log starts at index zero.
 		return err
 	}
 	if _, err := os.Stat(raft.Dir); errors.Is(err, os.ErrNotExist) {

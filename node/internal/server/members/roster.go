@@ -33,7 +33,7 @@ func (c *Cluster) loadRoster() error {
 
 // storedRoster returns the roster in the store, and its bytes for a later swapRoster.
 func (c *Cluster) storedRoster() (roster members.Roster, stored []byte, err error) {
-	if stored, err = c.cfg.Engine.Local(kindMembers, nameRoster); err != nil {
+	if stored, err = c.cfg.Unfiltered.Local(kindMembers, nameRoster); err != nil {
 		return roster, nil, err
 	}
 	roster, err = members.Read(stored)

@@ -56,7 +56,7 @@ func (c *Cluster) doorLoop() loop.Loop {
 	raftChanged := func() <-chan struct{} { return c.cfg.Raft().Changed() }
 	return loop.Loop{
 		Name: "cluster.serve", Every: PollInterval, Wake: leader.wake,
-		Changed: []func() <-chan struct{}{raftChanged, c.cfg.Engine.Changed},
+		Changed: []func() <-chan struct{}{raftChanged, c.cfg.Unfiltered.Changed},
 		Run: func(ctx context.Context) error {
 			standing := c.cfg.Raft().Standing()
 			fit := leader.recentlySeen(standing.Leader != "") && !standing.Filling && !standing.Stuck &&

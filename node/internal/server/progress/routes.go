@@ -3,21 +3,17 @@ package progress
 import (
 	"context"
 
-	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// Part returns what a province's server gains. Its uplink has to call [Province.Send].
-func (p *Province) Part() part.Part { return part.Part{Name: "progress", Routes: readRoutes(p.Read)} }
-
-// Part returns what the centre's server gains.
-func (c *Centre) Part() part.Part { return part.Part{Name: "progress", Routes: Routes(c)} }
+// Routes returns a province's route. Its uplink has to call [Province.Send].
+func (p *Province) Routes() []route.Route { return readRoutes(p.Read) }
 
 type targetInput struct{ Body TargetRequest }
 
 // Routes returns the centre's routes. A province has only the one that reads.
-func Routes(c *Centre) []route.Route {
+func (c *Centre) Routes() []route.Route {
 	op := route.Post("/centre/targets", schema.Manage, "set-phase-target",
 		"Send provinces the target dates for a phase of the roadmap, or withdraw them.")
 	set := route.Raw(op, func(ctx context.Context, caller route.Caller, in *targetInput) (*struct{}, error) {

@@ -14,7 +14,7 @@ import (
 // This file derives what invitations and answers say from the server's public addresses.
 
 func (d *Desk) own() addresses.Own {
-	return addresses.Own{Self: d.cfg.Self, Engine: d.cfg.Engine, Now: d.cfg.Now}
+	return addresses.Own{Self: d.cfg.Self, Engine: d.cfg.Unfiltered, Now: d.cfg.Now}
 }
 
 // publicAddresses returns at least one address. Without announced ones, the host is the one that an earlier release
@@ -24,7 +24,7 @@ func (d *Desk) publicAddresses() []string {
 		return announced
 	}
 	host := ports.OwnHost(d.cfg.Self.Config.Join)
-	if stored, err := d.cfg.Engine.Local(kindProvince, nameHost); err == nil && len(stored) > 0 {
+	if stored, err := d.cfg.Unfiltered.Local(kindProvince, nameHost); err == nil && len(stored) > 0 {
 		host = string(stored)
 	} else if address, listed := d.cfg.Cluster.OwnAddress(); listed {
 		host = ports.HostOf(address)

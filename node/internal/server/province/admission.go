@@ -30,8 +30,8 @@ type AdmissionState struct {
 	Held *node.Text `json:"on_hold,omitempty" doc:"Why the server admits nobody by itself for now, even with that key."`
 }
 
-// Routes returns the desk's own routes. d may be nil if they are only described.
-func Routes(d *Desk) []route.Route {
+// Routes returns the desk's own routes.
+func (d *Desk) Routes() []route.Route {
 	op := route.Put("/province/admission", schema.Manage, "set-admission", "Make an admission key, or revoke it.")
 	set := func(ctx context.Context, caller route.Caller, in *struct{ Body AdmissionChange }) (AdmissionState, error) {
 		return d.admissionAfter(in.Body, d.setAdmission(ctx, caller.Officer.Name, in.Body))
@@ -84,7 +84,7 @@ func (d *Desk) setAdmission(ctx context.Context, by string, change AdmissionChan
 }
 
 func (d *Desk) admissionKey() (key ed25519.PrivateKey, certificate []byte, err error) {
-	item, err := d.cfg.Engine.Local(admission.ItemKind, admission.ItemName)
+	item, err := d.cfg.Unfiltered.Local(admission.ItemKind, admission.ItemName)
 	if err != nil {
 		return nil, nil, err
 	}

@@ -30,7 +30,7 @@ func TestAdmissionIsTurnedOnAndOffOnlyWithPassphrase(t *testing.T) {
 			t.Errorf("%+v: admits %v, and the key is open until %v", step.change, status.Admits, status.OpenMS)
 		}
 	}
-	if events := testkit.Must(s.Audit.List()); len(events) != 2 {
+	if events := testkit.Must(s.AuditLog.List()); len(events) != 2 {
 		t.Errorf("%d audit events; want one for each change", len(events))
 	}
 }

@@ -35,13 +35,15 @@ func (r *Revoker) blocksLoop() loop.Loop {
 // revokeBlocked revokes each blocked machine whose earlier work has arrived, and reports whether others still wait.
 func (r *Revoker) revokeBlocked(ctx context.Context) (waiting bool, err error) {
 	var blocks []identity.Block
-	err = blocklist.Each(r.Engine, r.Self.Directory, func(b identity.Block, _ []byte) { blocks = append(blocks, b) })
+	err = blocklist.Each(r.Unfiltered, r.Self.Directory, func(b identity.Block, _ []byte) {
+		blocks = append(blocks, b)
+	})
 	for _, block := range blocks {
 		if r.Checkpoints.IsRevoked(block.Device) {
 			continue
 		}
 		machine, known := r.Self.Directory.ByDevice(block.Device)
-		held, reading := blocklist.EntriesOf(r.Engine, block.Scope, block.Device)
+		held, reading := blocklist.EntriesOf(r.Unfiltered, block.Scope, block.Device)
 		if reading != nil || !known || held < block.Entries {
 			waiting, err = true, errors.Join(err, reading)
 			continue
@@ -53,7 +55,7 @@ func (r *Revoker) revokeBlocked(ctx context.Context) (waiting bool, err error) {
 
 // revokeAsBlocked revokes a machine in the name of whoever blocked it, and for the reason that was given then.
 func (r *Revoker) revokeAsBlocked(ctx context.Context, machine identity.Claims) error {
-	events, err := r.Audit.List()
+	events, err := r.AuditLog.List()
 	if err != nil {
 		return err
 	}

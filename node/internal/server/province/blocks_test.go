@@ -6,6 +6,7 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/auth"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/peers/blocklist"
 	"github.com/vungxa/vungxa/node/internal/peers/checkpoints"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -19,8 +20,9 @@ func TestBlockedMachineIsRevokedOnlyAfterItsEarlierWorkHasArrived(t *testing.T) 
 	testkit.Check(t, box.Ingest(t.Context(), work))
 	s.box.Keys.Office = s.root.Key
 	list, err := blocklist.Open(blocklist.Config{
-		Self: s.box, Engine: box, Audit: (&acts.Log{Engine: box}).Note, Province: func() string { return "" },
-		Disconnect: func(identity.Claims) {}, Now: testkit.Now,
+		Env: part.Env{Unfiltered: box, Audit: (&acts.Log{Engine: box}).Note, Now: testkit.Now}, Self: s.box,
+		Province:   func() string { return "" },
+		Disconnect: func(identity.Claims) {},
 	})
 	testkit.Check(t, err)
 	_, err = list.Block(t.Context(), auth.Officer{ID: "lan", Name: "Lò Thị Mẫu"}, laptop.String(), "mất ở bến xe")
@@ -45,10 +47,10 @@ func TestBlockedMachineIsRevokedOnlyAfterItsEarlierWorkHasArrived(t *testing.T) 
 			t.Fatalf("afterwards: waiting %v, %v", waiting, err)
 		}
 	}
-	if seq, revoked := s.Engine.Authority(commune).Cut(work[0].Log); !revoked || seq != work[0].Last() {
+	if seq, revoked := s.Unfiltered.Authority(commune).Cut(work[0].Log); !revoked || seq != work[0].Last() {
 		t.Errorf("the log ends at %d (%v), want %d", seq, revoked, work[0].Last())
 	}
-	events, err := s.Audit.List()
+	events, err := s.AuditLog.List()
 	if e := checkpoints.RevocationEvent(events, laptop); err != nil || e.By != "Lò Thị Mẫu" || e.Why != "mất ở bến xe" {
 		t.Errorf("the audit log has %+v, %v", e, err)
 	}

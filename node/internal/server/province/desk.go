@@ -6,8 +6,6 @@ import (
 	"crypto/ed25519"
 	"errors"
 	"fmt"
-	"io"
-	"log/slog"
 	"net"
 	"syscall"
 	"time"
@@ -15,10 +13,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/internal/oserr"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/acts"
-	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
-	"github.com/vungxa/vungxa/node/internal/base/clock"
 	"github.com/vungxa/vungxa/node/internal/base/level"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/base/ports"
@@ -34,7 +29,6 @@ import (
 	"github.com/vungxa/vungxa/node/internal/server/members"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/province"
-	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/sync/join"
 )
@@ -64,18 +58,15 @@ var ErrNoProvince = level.Errorf(node.NotFound,
 
 // DeskConfig is what a Desk needs.
 type DeskConfig struct {
-	// Pack gives the communes' present names. If it is nil, they have those of the national list.
-	Pack func() *schema.Pack
+	part.Env
 
 	Dir         string // the data directory
 	Self        *home.Self
 	Store       *store.Store
-	Engine      *engine.Engine
 	Cluster     *members.Cluster
 	Checkpoints *checkpoints.Follower
 	Writer      *Writer
 	Rollback    *rollback.Service
-	Audit       func(context.Context, acts.Act) error
 	Console     string                      // the audit log's name for whoever uses the command line
 	Drives      func() []payload.StickPlace // returns the USB drives that are plugged in
 	// LastContacts, unless nil, returns when each machine was last in touch, in milliseconds.
@@ -88,10 +79,6 @@ type DeskConfig struct {
 	Forgotten func() (map[string]bool, error)
 	// AcceptTunnel takes an office that comes to sync by WebSocket.
 	AcceptTunnel func(net.Conn) error
-	Now          func() time.Time
-	Clock        *clock.Clock // if it is nil, Now is taken as true
-	Rand         io.Reader
-	Log          *slog.Logger
 }
 
 // Desk is where a province's server admits offices. It implements api.Province and members.Desk.
@@ -123,9 +110,8 @@ func NewDesk(cfg DeskConfig) (*Desk, error) {
 // Part returns the desk's commands, its API and its port for joining.
 func (d *Desk) Part() part.Part {
 	p := part.Part{
-		Name:   "desk",
-		Items:  []part.Item{{Kind: kindInvitation}, {Kind: admission.ItemKind, Withheld: true}},
-		Routes: Routes(d),
+		Name:  "desk",
+		Items: []part.Item{{Kind: kindInvitation}, {Kind: admission.ItemKind, Withheld: true}},
 		Loops: []loop.Loop{{
 			Name: "invitations.expire", Every: time.Hour, LeaderOnly: true,
 			Changed: []func() <-chan struct{}{d.Clock.Or(d.Now).Changed},

@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node/health"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/machine/rollback"
 	"github.com/vungxa/vungxa/node/internal/peers/checkpoints"
@@ -50,15 +51,18 @@ func newServerOf(t *testing.T, code string) *server {
 	currentRaft := func() *hub.Hub { return raft }
 	follower := &checkpoints.Follower{Self: self, Engine: bare.Engine, Disconnect: func(identity.Claims) {}}
 	c := members.New(members.Config{
-		Dir: dir, Self: self, Store: bare.Store, Engine: bare.Engine, Sealer: testkit.Sealer, Raft: currentRaft,
-		Now: now, Log: testkit.Log,
+		Env: part.Env{Unfiltered: bare.Engine, Now: now, Log: testkit.Log}, Dir: dir, Self: self,
+		Store: bare.Store, Sealer: testkit.Sealer, Raft: currentRaft,
 	})
 	desk, err := NewDesk(DeskConfig{
-		Dir: dir, Self: self, Store: bare.Store, Engine: bare.Engine, Cluster: c, Checkpoints: follower,
+		Env: part.Env{
+			Unfiltered: bare.Engine, Audit: (&acts.Log{Engine: bare.Engine}).Note, Now: now, Rand: rand.Reader,
+			Log: testkit.Log,
+		},
+		Dir: dir, Self: self, Store: bare.Store, Cluster: c, Checkpoints: follower,
 		Writer:   &Writer{Self: self, Engine: bare.Engine, Cluster: c, Raft: currentRaft},
 		Rollback: testkit.Must(rollback.Load(rollback.Config{Store: bare.Store, Engine: bare.Engine, Now: now})),
-		Audit:    (&acts.Log{Engine: bare.Engine}).Note,
-		Drives:   func() []payload.StickPlace { return nil }, Now: now, Rand: rand.Reader, Log: testkit.Log,
+		Drives:   func() []payload.StickPlace { return nil },
 	})
 	testkit.Check(t, err)
 	keeper, err := health.Open(health.Config{
@@ -68,13 +72,14 @@ func newServerOf(t *testing.T, code string) *server {
 	testkit.Check(t, err)
 	sync := testkit.Replica(t, self, bare.Engine)
 	s.Revoker = &Revoker{
-		Self: self, Engine: bare.Engine, Cluster: c, Checkpoints: follower, Desk: desk,
+		Env: part.Env{Unfiltered: bare.Engine}, Self: self, Cluster: c, Checkpoints: follower, Desk: desk,
 		Signer: NewSigner(SignerConfig{
-			Self: self, Store: bare.Store, Engine: bare.Engine, Cluster: c, Checkpoints: follower, Raft: currentRaft,
-			Now: now, Log: testkit.Log,
+			Env: part.Env{Unfiltered: bare.Engine, Now: now, Log: testkit.Log}, Self: self, Store: bare.Store,
+			Cluster: c, Checkpoints: follower, Raft: currentRaft,
 		}),
-		Audit:   &acts.Log{Engine: bare.Engine},
-		Replica: func() *replica.Replica { return sync }, Health: func() *health.Keeper { return keeper },
+		AuditLog: &acts.Log{Engine: bare.Engine},
+		Replica:  func() *replica.Replica { return sync },
+		Health:   func() *health.Keeper { return keeper },
 	}
 
 	raft, err = c.OpenRaft(nil, s.Signer.Part().Items)
@@ -86,8 +91,8 @@ func newServerOf(t *testing.T, code string) *server {
 
 // signs makes one pass of a loop, and reports whether that has made a checkpoint of the commune's scope.
 func (s *server) signs(name string) bool {
-	before := s.Engine.Authority(commune).Hash()
+	before := s.Unfiltered.Authority(commune).Hash()
 	loops := s.Signer.Part().Loops
 	testkit.Check(s.t, loops[slices.IndexFunc(loops, func(l loop.Loop) bool { return l.Name == name })].Run(s.t.Context()))
-	return s.Engine.Authority(commune).Hash() != before
+	return s.Unfiltered.Authority(commune).Hash() != before
 }

@@ -48,13 +48,13 @@ func (r *Revoker) repeat(ctx context.Context, forgotten checkpoints.Forgotten) e
 	if machine, known := r.Self.Directory.ByDevice(forgotten.Machine); known {
 		event.About = fullName(machine)
 	}
-	return r.Audit.Note(ctx, event)
+	return r.AuditLog.Note(ctx, event)
 }
 
 // list reports a machine as lost, once, so that an administrator decides about it.
 func (r *Revoker) list(ctx context.Context, forgotten checkpoints.Forgotten) error {
 	name := "handed-back/" + forgotten.Machine.String()
-	if listed, err := r.Engine.Local(kindListed, name); err != nil || len(listed) > 0 {
+	if listed, err := r.Unfiltered.Local(kindListed, name); err != nil || len(listed) > 0 {
 		return err
 	}
 	if err := r.ReportLost(forgotten.Machine.String()); err != nil {

@@ -33,7 +33,7 @@ func (d *Desk) Held() (*node.Text, error) {
 				"administrator closes the notice on its first page. Call the {commune} before you certify it.")), nil
 	}
 	for _, member := range d.cfg.Cluster.Others() {
-		item, err := d.cfg.Engine.Local(admission.ItemKind, holdItem(member.Device))
+		item, err := d.cfg.Unfiltered.Local(admission.ItemKind, holdItem(member.Device))
 		if err != nil {
 			return nil, err
 		}
@@ -147,7 +147,7 @@ func (d *Desk) shareHold(ctx context.Context) error {
 	if d.cfg.Rollback.State() != nil {
 		item = []byte("true")
 	}
-	if shared, err := d.cfg.Engine.Local(admission.ItemKind, name); err != nil || slices.Equal(shared, item) {
+	if shared, err := d.cfg.Unfiltered.Local(admission.ItemKind, name); err != nil || slices.Equal(shared, item) {
 		return err
 	}
 	if err := d.cfg.Cluster.CheckKnown(admission.ItemKind); err != nil {

@@ -40,7 +40,7 @@ func (s *Signer) SeedItems() error {
 	items := map[crdt.Scope][]byte{}
 	for _, scope := range s.cfg.Self.Config.Scopes {
 		items[scope] = []byte{}
-		if signed := s.cfg.Engine.Authority(scope); signed != nil {
+		if signed := s.cfg.Unfiltered.Authority(scope); signed != nil {
 			value, err := json.Marshal(newestCheckpoint{At: signed.Newest, Hash: signed.Hash()})
 			if err != nil {
 				return err
@@ -62,7 +62,7 @@ func (s *Signer) newestItem(scope crdt.Scope) ([]byte, error) {
 	if !s.cfg.Cluster.Clustered() {
 		return nil, nil
 	}
-	value, err := s.cfg.Engine.Local(kindNewest, string(scope))
+	value, err := s.cfg.Unfiltered.Local(kindNewest, string(scope))
 	if err != nil || len(value) == 0 {
 		return nil, err
 	}
@@ -70,7 +70,7 @@ func (s *Signer) newestItem(scope crdt.Scope) ([]byte, error) {
 	if err := json.Unmarshal(value, &newest); err != nil {
 		return nil, err
 	}
-	held, err := s.cfg.Engine.HoldsCheckpoint(scope, newest.At, newest.Hash)
+	held, err := s.cfg.Unfiltered.HoldsCheckpoint(scope, newest.At, newest.Hash)
 	if err != nil {
 		return nil, err
 	}
@@ -153,7 +153,7 @@ func (s *Signer) Countersign(ctx context.Context, request []byte) (signature []b
 	ctx, cancel := context.WithTimeout(ctx, members.CallTimeout)
 	defer cancel()
 	for {
-		changed := s.cfg.Engine.Changed()
+		changed := s.cfg.Unfiltered.Changed()
 		if err = s.checkSignable(chain.Epoch, all[0]); err == nil {
 			break
 		}
@@ -175,7 +175,7 @@ func (s *Signer) checkSignable(groupEpoch uint64, checkpoint *crdt.Checkpoint) e
 		return fmt.Errorf("this member doesn't sign for %s in the group of epoch %d", checkpoint.Scope, groupEpoch)
 	}
 	for _, pin := range checkpoint.Heads {
-		if hash, held, err := s.cfg.Engine.HashAt(pin.Log, pin.Seq); err != nil || !held || hash != pin.Hash {
+		if hash, held, err := s.cfg.Unfiltered.HashAt(pin.Log, pin.Seq); err != nil || !held || hash != pin.Hash {
 			return errors.Join(fmt.Errorf("this member doesn't hold %v up to %d", pin.Log, pin.Seq), err)
 		}
 	}

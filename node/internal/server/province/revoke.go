@@ -10,7 +10,6 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
 	calendar "github.com/vungxa/vungxa/node/due"
-	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/health"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/level"
@@ -29,13 +28,13 @@ const jobRevoke = "revoke"
 
 // Revoker revokes lost machines. It implements api.Cutting.
 type Revoker struct {
+	part.Env
 	Self        *home.Self
-	Engine      *engine.Engine
 	Cluster     *members.Cluster
 	Checkpoints *checkpoints.Follower
 	Signer      *Signer
 	Desk        *Desk
-	Audit       *acts.Log
+	AuditLog    *acts.Log
 	Console     string // the audit log's name for whoever uses the command line
 	// ReportLost puts a machine among the things that need attention.
 	ReportLost func(device string) error
@@ -105,7 +104,7 @@ func (r *Revoker) Revoke(
 		devices, result.OfficeKey = append(devices, identity.DeviceOf(officeKey)), true
 	}
 	event := acts.Act{By: by, Kind: acts.Cut, About: fullName(machine), Why: reason, Device: machine.Device.String()}
-	if err := r.Audit.Note(ctx, event); err != nil {
+	if err := r.AuditLog.Note(ctx, event); err != nil {
 		return result, err
 	}
 	for _, scope := range machine.Scopes {
@@ -193,7 +192,7 @@ func communeOf(c identity.Claims) string {
 
 // Machines lists the offices' machines. For a revoked one, it says which others of its office know that.
 func (r *Revoker) Machines() (machines []payload.ProvinceMachine, err error) {
-	devices, err := r.Engine.Devices()
+	devices, err := r.Unfiltered.Devices()
 	if err != nil {
 		return nil, err
 	}
@@ -203,7 +202,7 @@ func (r *Revoker) Machines() (machines []payload.ProvinceMachine, err error) {
 			lastHeard[d.Device] = max(lastHeard[d.Device], *d.LastHeardMS)
 		}
 	}
-	events, err := r.Audit.List()
+	events, err := r.AuditLog.List()
 	if err != nil {
 		return nil, err
 	}
@@ -239,8 +238,8 @@ func (r *Revoker) Machines() (machines []payload.ProvinceMachine, err error) {
 // whoHasHeard names the other machines of an office that are known to have heard of a revocation, and the rest.
 func (r *Revoker) whoHasHeard(revoked identity.Claims) (heard, waiting []string, err error) {
 	scope := revoked.Scopes[0]
-	since := r.Engine.Authority(scope).CutSince(revoked.Device)
-	cited, err := r.Engine.Cited(scope)
+	since := r.Unfiltered.Authority(scope).CutSince(revoked.Device)
+	cited, err := r.Unfiltered.Cited(scope)
 	if err != nil {
 		return nil, nil, err
 	}

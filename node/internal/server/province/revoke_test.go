@@ -25,13 +25,13 @@ func TestRevocationEndsTheLogsWhereTheProvinceHoldsThemAndIsAudited(t *testing.T
 	request := payload.RevokeOrder{Machine: "may xach tay", Reason: " mất ở bến xe "}
 	_, err := s.Revoke(t.Context(), "admin", request)
 	testkit.Check(t, err)
-	if seq, revoked := s.Engine.Authority(commune).Cut(segments[0].Log); !revoked || seq != segments[0].Last() {
+	if seq, revoked := s.Unfiltered.Authority(commune).Cut(segments[0].Log); !revoked || seq != segments[0].Last() {
 		t.Errorf("the log ends at %d (%v), want %d", seq, revoked, segments[0].Last())
 	}
 	if s.Checkpoints.IsRevoked(s.box.Claims.Device) {
 		t.Error("the office's box is revoked too")
 	}
-	events, err := s.Audit.List()
+	events, err := s.AuditLog.List()
 	testkit.Check(t, err)
 	if event := checkpoints.RevocationEvent(events, s.laptop.Claims.Device); event.Why != "mất ở bến xe" {
 		t.Errorf("the audit log has %+v", event)
@@ -40,7 +40,7 @@ func TestRevocationEndsTheLogsWhereTheProvinceHoldsThemAndIsAudited(t *testing.T
 	if err != nil || heard != nil || !slices.Equal(waiting, []string{s.box.Claims.Name}) {
 		t.Errorf("heard %q, waiting %q, %v", heard, waiting, err)
 	}
-	testkit.Check(t, s.Health().NoteCheckpoint(s.box.Claims.Device, commune, s.Engine.Authority(commune).Newest))
+	testkit.Check(t, s.Health().NoteCheckpoint(s.box.Claims.Device, commune, s.Unfiltered.Authority(commune).Newest))
 	if heard, _, err := s.whoHasHeard(s.laptop.Claims); err != nil || len(heard) != 1 {
 		t.Errorf("the box has heard it from another member, but got %q, %v", heard, err)
 	}
@@ -54,7 +54,7 @@ func TestRevokeCommandIsAuditedUnderItsOperator(t *testing.T) {
 	ctx := cmdguard.WithOperator(t.Context(), cmdguard.Operator{ID: "thu", Name: "Trần Văn Thử"})
 	request := payload.RevokeOrder{Machine: "may xach tay", Reason: "mất ở bến xe"}
 	testkit.Must(parttest.RunWith[payload.Revoked](ctx, t, s.Part(), jobRevoke, request))
-	event := checkpoints.RevocationEvent(testkit.Must(s.Audit.List()), s.laptop.Claims.Device)
+	event := checkpoints.RevocationEvent(testkit.Must(s.AuditLog.List()), s.laptop.Claims.Device)
 	testkit.Equal(t, "the actor", event.By, "Trần Văn Thử")
 }
 
@@ -70,7 +70,7 @@ func TestRevokeRefusesUnclearRequestsAndCurrentMembers(t *testing.T) {
 			t.Errorf("%+v: %v", request, err)
 		}
 	}
-	if events, err := s.Audit.List(); err != nil || len(events) != 0 || s.Engine.Authority(commune) != nil {
+	if events, err := s.AuditLog.List(); err != nil || len(events) != 0 || s.Unfiltered.Authority(commune) != nil {
 		t.Errorf("a refusal left traces: %+v, %v", events, err)
 	}
 }

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"log/slog"
 	"maps"
 	"slices"
 	"sync"
@@ -14,7 +13,6 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
@@ -31,14 +29,12 @@ const defaultInterval = time.Hour
 
 // SignerConfig is what a Signer needs.
 type SignerConfig struct {
+	part.Env
 	Self        *home.Self
 	Store       *store.Store
-	Engine      *engine.Engine
 	Cluster     *members.Cluster
 	Checkpoints *checkpoints.Follower
 	Raft        func() *hub.Hub // opened after the Signer is constructed
-	Now         func() time.Time
-	Log         *slog.Logger
 }
 
 // Signer makes a server's checkpoints.
@@ -111,7 +107,7 @@ func (s *Signer) signScopes(ctx context.Context, wanted func(crdt.Scope) bool) e
 // are no records that an engine would have to reread for it. A restored hub, whose epoch is new, does wait, so that its
 // offices can tell it what it had signed after the backup.
 func (s *Signer) isDue(scope crdt.Scope) bool {
-	signed := s.cfg.Engine.Authority(scope)
+	signed := s.cfg.Unfiltered.Authority(scope)
 	if signed == nil || s.SignedByFormerGroup(scope) {
 		return true
 	}
@@ -123,7 +119,7 @@ func (s *Signer) isDue(scope crdt.Scope) bool {
 // that checkpoint won't accept it until the current group has signed another.
 func (s *Signer) SignedByFormerGroup(scope crdt.Scope) bool {
 	group, _ := s.cfg.Self.Directory.Group(scope)
-	newest, err := s.cfg.Engine.Newest(scope)
+	newest, err := s.cfg.Unfiltered.Newest(scope)
 	return err == nil && group.Epoch > 1 && newest.Signed != group.Epoch
 }
 
@@ -156,11 +152,11 @@ func (s *Signer) sign(ctx context.Context, scope crdt.Scope, revoke []crdt.Devic
 	if err != nil {
 		return err
 	}
-	heads, err := s.cfg.Engine.Heads(scope)
+	heads, err := s.cfg.Unfiltered.Heads(scope)
 	if err != nil {
 		return err
 	}
-	signed := cmp.Or(s.cfg.Engine.Authority(scope), &crdt.Authority{})
+	signed := cmp.Or(s.cfg.Unfiltered.Authority(scope), &crdt.Authority{})
 	raft := s.cfg.Raft()
 	checkpoint := nextCheckpoint(signed, heads, crdt.Cite{Epoch: raft.Epoch(), Index: raft.Index()}, s.cfg.Now())
 	checkpoint.Scope, checkpoint.Cuts = scope, revocations(revoke, heads, signed.Epoch+1)

@@ -60,7 +60,7 @@ func TestServerSignsAloneOnlyIfItIsTheWholeGroup(t *testing.T) {
 	if err := s.Signer.Sign(t.Context(), commune); node.CodeOf(err) != node.Unavailable {
 		t.Errorf("outside the group: %v", err)
 	}
-	if s.Engine.Authority(commune) != nil {
+	if s.Unfiltered.Authority(commune) != nil {
 		t.Error("a checkpoint took effect")
 	}
 }
@@ -88,7 +88,7 @@ func TestMemberCountersignsOnlyWhatItHoldsInItsOwnEpochs(t *testing.T) {
 	s := newServer(t)
 	segments := testkit.Petition(t, s.box)
 	testkit.Check(t, s.Cluster.Commit(t.Context(), segments))
-	heads, err := s.Engine.Heads(commune)
+	heads, err := s.Unfiltered.Heads(commune)
 	testkit.Check(t, err)
 	hubEpoch := s.Signer.cfg.Raft().Epoch()
 	expired, cancel := context.WithCancel(t.Context()) // so that a refusal doesn't wait for entries
@@ -123,7 +123,7 @@ func TestCommittedCheckpointIsObeyedOnlyAfterItsPredecessorButAlwaysStored(t *te
 		testkit.Check(t, err)
 		stored := false
 		testkit.Check(t, s.Signer.applyNewest(hub.Item{Value: value}, func() error { stored = true; return nil }))
-		if obeyed := s.Engine.Authority(commune) != nil; !stored || obeyed != (previous == crdt.Hash{}) {
+		if obeyed := s.Unfiltered.Authority(commune) != nil; !stored || obeyed != (previous == crdt.Hash{}) {
 			t.Errorf("after %x: stored %v, obeyed %v", previous[:1], stored, obeyed)
 		}
 	}
@@ -133,15 +133,15 @@ func TestNewMemberSignsNothingUntilItHoldsTheNewestCheckpoint(t *testing.T) {
 	first, second := newServer(t), newServer(t)
 	first.signs(due)
 	testkit.Check(t, first.Signer.SeedItems())
-	item, err := first.Engine.Local(kindNewest, string(commune))
+	item, err := first.Unfiltered.Local(kindNewest, string(commune))
 	testkit.Check(t, err)
-	testkit.Check(t, second.Engine.StoreLocal(kindNewest, string(commune), item))
+	testkit.Check(t, second.Unfiltered.StoreLocal(kindNewest, string(commune), item))
 	first.Self.Config.Group, second.Self.Config.Group = &home.Group{}, &home.Group{}
 
 	if got, err := first.Signer.newestItem(commune); err != nil || got == nil {
 		t.Errorf("the member that signed it can't go on: %v", err)
 	}
-	if err := second.Signer.Sign(t.Context(), commune); err == nil || second.Engine.Authority(commune) != nil {
+	if err := second.Signer.Sign(t.Context(), commune); err == nil || second.Unfiltered.Authority(commune) != nil {
 		t.Errorf("got %v; the new member began a second chain", err)
 	}
 }

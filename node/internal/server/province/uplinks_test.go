@@ -56,7 +56,7 @@ func (k provinceKey) presentAs(cert []byte) (crdt.Device, bool) {
 	if cert != nil {
 		self.Certificate = cert
 	}
-	joiner := provincejoin.New(provincejoin.Config{Dir: dir, Self: self, Items: k.Engine})
+	joiner := provincejoin.New(provincejoin.Config{Dir: dir, Self: self, Items: k.Unfiltered})
 	credentials := &provincejoin.Credentials{OfficeKey: k.office.Key}
 	credentials.Membership.Root, credentials.Membership.Authorities = k.Desk.Root, [][]byte{k.cert}
 	testkit.Check(t, joiner.Adopt(credentials))
@@ -76,7 +76,7 @@ func TestOnlyTheCentreAdmitsAFurtherUplinkAndOnlyOfAKeyThatHasJoined(t *testing.
 		t.Error("the centre admits an uplink of a key that it has forgotten")
 	}
 	device, trusted := key.join().present()
-	events := testkit.Must(key.Audit.List())
+	events := testkit.Must(key.AuditLog.List())
 	if !trusted || len(events) != 1 || events[0].Device != device.String() {
 		t.Errorf("the uplink is trusted: %v; the audit log has %+v", trusted, events)
 	}

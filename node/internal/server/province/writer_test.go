@@ -20,7 +20,7 @@ func template(scope crdt.Scope) engine.Save {
 }
 
 func (s *server) countTemplates() (n int) {
-	testkit.Check(s.t, s.Engine.EachPlaced("report_forms", func(engine.Placed) error { n++; return nil }))
+	testkit.Check(s.t, s.Unfiltered.EachPlaced("report_forms", func(engine.Placed) error { n++; return nil }))
 	return n
 }
 

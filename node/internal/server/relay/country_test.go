@@ -8,6 +8,7 @@ import (
 	"github.com/vungxa/vungxa/node/centre"
 	"github.com/vungxa/vungxa/node/directives"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/overview"
 	"github.com/vungxa/vungxa/node/places"
@@ -50,8 +51,11 @@ func newCountry(t *testing.T) *country {
 
 func (c *country) member(server, uplink *testkit.Node) *Province {
 	return &Province{
-		Engine: server.Engine, Uplink: func() *engine.Engine { return uplink.Engine }, Scope: testkit.ProvinceScope,
-		Pack: c.pack, Communes: joinedCommunes{server}, All: members(near, far, absent), Now: server.Clock.Now,
+		Env: part.Env{
+			Unfiltered: server.Engine, Scope: testkit.ProvinceScope, Pack: c.pack, Now: server.Clock.Now,
+		},
+		Uplink:   func() *engine.Engine { return uplink.Engine },
+		Communes: joinedCommunes{server}, All: members(near, far, absent),
 		Machines: func() ([]overview.Machine, error) {
 			return []overview.Machine{{Commune: near, Connected: true, HeardMS: new(c.Now().UnixMilli())}}, nil
 		},

@@ -174,7 +174,7 @@ func (p *Province) prepareDirective(ctx context.Context, r *received, to []strin
 	if err != nil {
 		return nil, err
 	}
-	desk, err := overview.Open(p.Engine, p.Pack(), machines)
+	desk, err := overview.Open(p.Unfiltered, p.Pack(), machines)
 	if err != nil {
 		return nil, err
 	}

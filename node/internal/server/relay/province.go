@@ -6,28 +6,24 @@ import (
 	"maps"
 	"slices"
 	"sync"
-	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/overview"
 	"github.com/vungxa/vungxa/node/places"
-	"github.com/vungxa/vungxa/node/schema"
 )
 
 // Province is the province's side of the relay.
 type Province struct {
-	Engine   *engine.Engine
+	part.Env
 	Uplink   func() *engine.Engine // returns nil until the province has joined the centre
-	Scope    crdt.Scope            // the province's own
-	Pack     func() *schema.Pack
 	Communes downlink.Communes
 	All      []places.Commune // whether or not they have joined
 	Machines func() ([]overview.Machine, error)
 	// CatchUp waits until this member has all that the others have decided.
 	CatchUp func(context.Context) error
-	Now     func() time.Time
 
 	deciding sync.Mutex // held from reading a message's state until the decision on it is saved
 }
@@ -75,7 +71,7 @@ func (p *Province) read(up *engine.Engine) ([]*received, error) {
 		all = append(all, byID[m.id])
 	}
 	for s := range used {
-		err := p.Engine.EachPlaced(s.Name(), func(record engine.Placed) error {
+		err := p.Unfiltered.EachPlaced(s.Name(), func(record engine.Placed) error {
 			if r := byID[s.messageID(record.Values)]; r != nil && fromCentre.Get(record.Values) {
 				r.copies = append(r.copies, record)
 			} else if r != nil {
@@ -87,7 +83,7 @@ func (p *Province) read(up *engine.Engine) ([]*received, error) {
 			return nil, err
 		}
 	}
-	return all, p.Engine.EachPlaced(decisions.Name(), func(record engine.Placed) error {
+	return all, p.Unfiltered.EachPlaced(decisions.Name(), func(record engine.Placed) error {
 		if r := byID[decisions.Message.Get(record.Values)]; r != nil && record.Scope == p.Scope {
 			r.decision = record.Values
 		}

@@ -6,19 +6,12 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
-	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// Part returns what the relay adds to a province's server.
-func (p *Province) Part() part.Part { return part.Part{Name: "relay", Routes: ProvinceRoutes(p)} }
-
-// Part returns what the relay adds to the centre's server.
-func (c *Centre) Part() part.Part { return part.Part{Name: "relay", Routes: CentreRoutes(c)} }
-
-// ProvinceRoutes returns a province's routes. p may be nil if they are only described.
-func ProvinceRoutes(p *Province) []route.Route {
+// Routes returns a province's routes.
+func (p *Province) Routes() []route.Route {
 	return route.Group(route.TagReports, route.Province,
 		route.New(route.Get("/province/from-centre", schema.Read, "from-centre",
 			"The centre's directives, report requests and rules, and what the province has done with each.").
@@ -31,8 +24,8 @@ func ProvinceRoutes(p *Province) []route.Route {
 	)
 }
 
-// CentreRoutes returns the centre's routes. c may be nil if they are only described.
-func CentreRoutes(c *Centre) []route.Route {
+// Routes returns the centre's routes.
+func (c *Centre) Routes() []route.Route {
 	return route.Group(route.TagReports, route.Centre,
 		route.New(route.Get("/centre/deliveries", schema.Figures, "centre-deliveries",
 			"How far a directive, report request or rule has come in each province."), c.list),

@@ -34,8 +34,12 @@ type approveTotalInput struct {
 	}
 }
 
-// Routes returns the feature's routes. t may be nil if they are only described.
-func Routes(t *reports.Totals) []route.Route {
+// Service serves a province's totals.
+type Service struct{ Totals *reports.Totals }
+
+// Routes returns the feature's routes.
+func (s Service) Routes() []route.Route {
+	t := s.Totals
 	show := func(ctx context.Context, _ route.Caller, in *showInput) (*reports.TotalPreview, error) {
 		return t.Preview(ctx, in.ID, nil)
 	}

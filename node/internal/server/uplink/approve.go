@@ -124,7 +124,7 @@ func (u *Uplink) approve(ctx context.Context, request approval) (result approval
 		return result, err
 	}
 	about := fmt.Sprintf("%s: %d", places.Country.Name, result.Sent)
-	return result, u.cfg.Audit.Note(ctx, acts.Act{Kind: acts.Export, By: request.By, About: about})
+	return result, u.cfg.AuditLog.Note(ctx, acts.Act{Kind: acts.Export, By: request.By, About: about})
 }
 
 // acquireJoined is like acquire, but fails unless the centre takes what is saved in the node.

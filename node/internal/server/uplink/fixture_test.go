@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
 	"github.com/vungxa/vungxa/node/internal/personal/erasures"
@@ -52,7 +53,7 @@ func (n *scriptedNode) Joining() (payload.JoiningState, error) { return n.state,
 func (n *scriptedNode) StopJoining() error                     { n.state.SinceMS = nil; return nil }
 
 func (n *scriptedNode) Erasures() *erasures.Service {
-	return erasures.New(erasures.Config{Engine: n.Engine(), Pack: n.pack, Now: testkit.Now})
+	return erasures.New(erasures.Config{Env: part.Env{Unfiltered: n.Engine(), Now: testkit.Now}, LoadedPack: n.pack})
 }
 
 func (n *scriptedNode) Run(context.Context) error {
@@ -121,9 +122,11 @@ func (f *fixture) newMember(self *home.Self, pack *schema.Pack) *member {
 	self.Config.Province = &home.Commune{Code: testkit.ProvinceCode, Name: "Tỉnh Cao Bằng"}
 	m := &member{f: f}
 	m.Uplink = New(Config{
-		Dir: f.TempDir(), Self: self, Engine: f.records.Engine, Audit: &acts.Log{Engine: f.records}, Members: m,
-		Rand: rand.Reader, Now: testkit.Now,
-		Pack:       func() *schema.Pack { return pack },
+		Env: part.Env{
+			Unfiltered: f.records.Engine, Rand: rand.Reader, Now: testkit.Now,
+			Pack: func() *schema.Pack { return pack },
+		},
+		Dir: f.TempDir(), Self: self, AuditLog: &acts.Log{Engine: f.records}, Members: m,
 		Machines:   func() ([]overview.Machine, error) { return nil, nil },
 		DeviceName: func(crdt.Device) string { return "Tỉnh ủy 2" },
 		Open: func(dir string, secret keyring.Secret) (Node, error) {
@@ -155,7 +158,10 @@ func (f *fixture) addPetition() {
 func (f *fixture) syncUplinks() {
 	for _, m := range []*member{f.first, f.second, f.first} {
 		f.world.Sync(m.inner.records, f.centre)
-		atCentre := erasures.New(erasures.Config{Engine: f.centre.Engine, Pack: m.inner.pack, Silent: true, Now: testkit.Now})
+		atCentre := erasures.New(erasures.Config{
+			Env: part.Env{Unfiltered: f.centre.Engine, Now: testkit.Now}, LoadedPack: m.inner.pack,
+			Silent: true,
+		})
 		testkit.Check(f.T, atCentre.Apply(f.Context()))
 	}
 }

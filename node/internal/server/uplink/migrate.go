@@ -44,11 +44,11 @@ func (u *Uplink) SoleMember() (device string, err error) {
 	}
 	u.joinedAt.Lock()
 	defer u.joinedAt.Unlock()
-	return u.joinedAt.Get(u.cfg.Engine.Revision(acts.Collection), u.readJoinedAt)
+	return u.joinedAt.Get(u.cfg.Unfiltered.Revision(acts.Collection), u.readJoinedAt)
 }
 
 func (u *Uplink) readJoinedAt() (device string, err error) {
-	newestFirst, err := u.cfg.Audit.List()
+	newestFirst, err := u.cfg.AuditLog.List()
 	if err != nil {
 		return "", err
 	}

@@ -103,7 +103,7 @@ func (u *Uplink) open() error {
 	own := u.cfg.Self.Config.Province
 	n := &openNode{Node: inner, post: &centre.Post{
 		Province: places.Province{Code: own.Code, Name: own.Name}, Pack: u.cfg.Pack,
-		From: u.cfg.Engine, Machines: u.cfg.Machines, Envoy: inner.Engine(), Now: u.cfg.Now,
+		From: u.cfg.Unfiltered, Machines: u.cfg.Machines, Envoy: inner.Engine(), Now: u.cfg.Now,
 		Erase: inner.Erasures().EraseCopies, Contacts: u.cfg.Contacts,
 	}}
 	n.life, n.stop = context.WithCancel(context.Background())
@@ -172,17 +172,17 @@ func (u *Uplink) present() (bool, error) {
 	if !home.IsNode(u.dir()) {
 		return false, nil
 	}
-	key, err := u.cfg.Engine.Local(itemKind, itemKey)
+	key, err := u.cfg.Unfiltered.Local(itemKind, itemKey)
 	return len(key) > 0, err
 }
 
 // secret returns the key to the node's store, and generates it at first.
 func (u *Uplink) secret() (keyring.Secret, error) {
-	stored, err := u.cfg.Engine.Local(itemKind, itemKey)
+	stored, err := u.cfg.Unfiltered.Local(itemKind, itemKey)
 	text := string(stored)
 	if err == nil && text == "" {
 		if text, err = keyring.NewKeyText(u.cfg.Rand); err == nil {
-			err = u.cfg.Engine.StoreLocal(itemKind, itemKey, []byte(text))
+			err = u.cfg.Unfiltered.StoreLocal(itemKind, itemKey, []byte(text))
 		}
 	}
 	if err != nil {

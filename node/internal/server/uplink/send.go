@@ -57,7 +57,7 @@ func (u *Uplink) sendLoop() loop.Loop {
 			return cmp.Or(u.postponed, centre.Refresh)
 		},
 		Changed: []func() <-chan struct{}{
-			u.onceOpen(func(Node) <-chan struct{} { return u.cfg.Engine.Changed() }),
+			u.onceOpen(func(Node) <-chan struct{} { return u.cfg.Unfiltered.Changed() }),
 			u.onceOpen(func(Node) <-chan struct{} { return u.cfg.MachinesChanged() }),
 			// What another member had sent may come back from the centre, and have to be corrected.
 			u.onceOpen(func(n Node) <-chan struct{} { return n.Engine().Changed() }),

@@ -21,7 +21,7 @@ const sharedKind, sharedName = "uplink", "credentials"
 
 // shared returns the shared credentials and their encoding, or nil if there are none.
 func (u *Uplink) shared() (*provincejoin.Credentials, []byte, error) {
-	encoded, err := u.cfg.Engine.Local(sharedKind, sharedName)
+	encoded, err := u.cfg.Unfiltered.Local(sharedKind, sharedName)
 	if err != nil || len(encoded) == 0 {
 		return nil, nil, err
 	}
@@ -108,7 +108,7 @@ func (u *Uplink) announce(ctx context.Context, n Node, state payload.JoiningStat
 		return err
 	}
 	joined := acts.Act{Kind: acts.Join, About: places.Country.Name, Device: u.cfg.Self.Claims.Device.String()}
-	if err := u.cfg.Audit.Note(ctx, joined); err != nil {
+	if err := u.cfg.AuditLog.Note(ctx, joined); err != nil {
 		return err
 	}
 	return markAnnounced(n)

@@ -14,7 +14,6 @@ import (
 	"cmp"
 	"context"
 	"crypto/ed25519"
-	"io"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -33,7 +32,6 @@ import (
 	memberspart "github.com/vungxa/vungxa/node/internal/server/members"
 	"github.com/vungxa/vungxa/node/members"
 	"github.com/vungxa/vungxa/node/overview"
-	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/sync/hub"
 )
@@ -103,11 +101,10 @@ type Connection struct {
 
 // Config is what an Uplink needs of the province's server.
 type Config struct {
-	Dir    string // the server's data directory
-	Self   *home.Self
-	Engine *engine.Engine
-	Pack   func() *schema.Pack
-	Audit  *acts.Log
+	part.Env
+	Dir      string // the server's data directory
+	Self     *home.Self
+	AuditLog *acts.Log
 	// Console is the name of the command line's user, for the audit log.
 	Console string
 
@@ -122,9 +119,6 @@ type Config struct {
 
 	Members    Members
 	DeviceName func(crdt.Device) string
-
-	Now  func() time.Time
-	Rand io.Reader
 }
 
 // Uplink connects a province to the centre. It implements [api.Joining] and [api.Upwards].

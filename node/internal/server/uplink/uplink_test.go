@@ -56,7 +56,7 @@ func TestNothingIsSentOrSharedUntilTheCentreAcceptsTheCode(t *testing.T) {
 	for range 2 { // The second pass must not record the joining again.
 		f.wantSenders("after joining", true, false)
 	}
-	testkit.Equal(t, "the audit events", len(testkit.Must(f.first.cfg.Audit.List())), 1)
+	testkit.Equal(t, "the audit events", len(testkit.Must(f.first.cfg.AuditLog.List())), 1)
 }
 
 func TestMembersShareTheOfficeKeyAndNoDeviceKey(t *testing.T) {
@@ -115,7 +115,7 @@ func TestApprovalAtAFollowerIsSentByTheLeaderAndAuditedUnderItsOperator(t *testi
 	copies := []int{len(f.first.inner.records.All(centre.Records)), len(f.second.inner.records.All(centre.Records))}
 	testkit.Equal(t, "the copies in each uplink", copies, []int{1, 0})
 	var actors []string
-	for _, event := range testkit.Must(f.first.cfg.Audit.List()) {
+	for _, event := range testkit.Must(f.first.cfg.AuditLog.List()) {
 		if event.Kind == acts.Export {
 			actors = append(actors, event.By)
 		}

@@ -34,17 +34,17 @@ type NextStep struct {
 
 // Steps works out the communes' next steps, from their heartbeats and the digests of their access logs.
 type Steps struct {
-	Monitor interface{ Facts() (watch.Facts, error) }
-	Records fields.Records
-	Pack    func() *schema.Pack
+	Unfiltered fields.Records
+	Pack       func() *schema.Pack
+	Monitor    interface{ Facts() (watch.Facts, error) }
 	// EachSignIn is accesslog.Log.EachSignIn.
 	EachSignIn func(context.Context, crdt.Scope, func(officer string) bool) (bool, error)
 
 	inUse sync.Map // the scopes in which an officer has signed in, whose digests needn't be read again
 }
 
-// StepRoutes returns the routes. s may be nil if they are only described.
-func StepRoutes(s *Steps) []route.Route {
+// Routes returns the routes.
+func (s *Steps) Routes() []route.Route {
 	op := route.Get("/province/next-steps", schema.Manage, "next-steps",
 		"The next missing step of each commune that isn't fully set up.")
 	return route.Group(route.TagFleet, route.Province,
@@ -82,7 +82,7 @@ func (s *Steps) List(ctx context.Context) (all NextSteps, err error) {
 // staff returns the records of each commune's officers.
 func (s *Steps) staff() (map[crdt.Scope][]engine.Placed, error) {
 	byScope := map[crdt.Scope][]engine.Placed{}
-	return byScope, s.Records.EachPlaced(officers.Collection, func(record engine.Placed) error {
+	return byScope, s.Unfiltered.EachPlaced(officers.Collection, func(record engine.Placed) error {
 		byScope[record.Scope] = append(byScope[record.Scope], record)
 		return nil
 	})

@@ -38,7 +38,7 @@ func (o observed) EachPlaced(_ string, f func(engine.Placed) error) (err error) 
 
 func (o observed) steps(pack *schema.Pack) *Steps {
 	return &Steps{
-		Monitor: o, Records: o, Pack: func() *schema.Pack { return pack },
+		Monitor: o, Unfiltered: o, Pack: func() *schema.Pack { return pack },
 		EachSignIn: func(_ context.Context, _ crdt.Scope, visit func(string) bool) (bool, error) {
 			_ = slices.IndexFunc(strings.Fields(o.signIns), func(officer string) bool { return !visit(officer) })
 			return o.signIns != "", nil

@@ -5,24 +5,19 @@
 package watch
 
 import (
-	"io"
-	"log/slog"
 	"slices"
 	"strings"
 	"sync/atomic"
-	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/health"
-	"github.com/vungxa/vungxa/node/internal/base/clock"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/base/officestatus"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/machine/attendance"
 	"github.com/vungxa/vungxa/node/province"
-	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/watch"
 	"github.com/vungxa/vungxa/sync/fleet"
 	"github.com/vungxa/vungxa/sync/hub"
@@ -37,11 +32,10 @@ const kindExpected = "expected"
 
 // Config is what monitoring works with.
 type Config struct {
+	part.Env
 	Device     crdt.Device // this server
 	AtCentre   bool
 	Directory  *identity.Directory
-	Engine     *engine.Engine
-	Pack       func() *schema.Pack
 	Heartbeats *health.Keeper
 	// Store keeps the administrators' notes alike on all members.
 	Store watch.Store
@@ -61,10 +55,6 @@ type Config struct {
 	Unusable func(watch.Facts) (map[crdt.Device]int, error)
 	// MajorityLost reports whether this member can't reach most of the province's members.
 	MajorityLost func() bool
-	Now          func() time.Time
-	Clock        *clock.Clock // if it is nil, Now is taken as true
-	Rand         io.Reader
-	Log          *slog.Logger
 }
 
 // Service implements api.Offices and api.Watch.
@@ -113,7 +103,7 @@ func (s *Service) Facts() (watch.Facts, error) {
 	if facts.DaysOff, err = s.cfg.DaysOff(); err != nil {
 		return facts, err
 	}
-	devices, err := s.cfg.Engine.Devices()
+	devices, err := s.cfg.Unfiltered.Devices()
 	if err != nil {
 		return facts, err
 	}

@@ -44,11 +44,11 @@ type Service struct {
 
 // Part returns the routes and the command.
 func (s *Service) Part() part.Part {
-	return part.Part{Name: "web settings", Routes: Routes(s), Jobs: []part.Job{part.NewJob(Job, s.Do)}}
+	return part.Part{Name: "web settings", Jobs: []part.Job{part.NewJob(Job, s.Do)}}
 }
 
-// Routes returns the feature's routes. s may be nil if they are only described.
-func Routes(s *Service) []route.Route {
+// Routes returns the feature's routes.
+func (s *Service) Routes() []route.Route {
 	get := func(context.Context, route.Caller, *struct{}) (WebSettings, error) { return settingsOf(s.Config), nil }
 	set := func(ctx context.Context, caller route.Caller, in *struct{ Body WebSettings }) (WebSettings, error) {
 		return s.change(ctx, caller.Officer.Name, in.Body)

@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/internal/feature/findings"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/twins"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -38,7 +39,7 @@ func newCrossing(t *testing.T) *crossing {
 
 func (c *crossing) questions(n *testkit.Node) []findings.Finding {
 	if c.rules[n] == nil {
-		c.rules[n] = &twins.Service{Engine: n.Engine, Pack: c.Pack, CountsOnly: n == c.province}
+		c.rules[n] = &twins.Service{Env: part.Env{Unfiltered: n.Engine, Pack: c.Pack}, CountsOnly: n == c.province}
 	}
 	return testkit.Must(c.rules[n].Findings(c.t.Context()))
 }

@@ -30,6 +30,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/communes"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
 	"github.com/vungxa/vungxa/node/schema"
@@ -59,14 +60,11 @@ var (
 
 // Service hands out lists at a province.
 type Service struct {
-	Engine   *engine.Engine
-	Pack     func() *schema.Pack
+	part.Env
 	Communes func() *communes.Index
 	// Detail is [definitions.Book.Detail].
 	Detail func(register string) (definitions.Detail, error)
 	SaveIn downlink.SaveIn
-	Audit  *acts.Log
-	Now    func() time.Time
 
 	mu sync.Mutex // lets one hand-out see the rows of the one before
 }
@@ -85,8 +83,8 @@ type handoutInput struct {
 	SentMS int64  `path:"sent_ms"`
 }
 
-// Routes returns the routes. s may be nil if they are only described.
-func Routes(s *Service) []route.Route {
+// Routes returns the routes.
+func (s *Service) Routes() []route.Route {
 	op := route.Post("/definitions/{id}/rows", schema.Manage, "hand-out-rows",
 		"Send each commune its own rows of a list. Repeating it sends only what is missing.")
 	op.MaxFileBytes, op.Slow = communes.MaxListBytes, true
@@ -265,7 +263,7 @@ func (d *division) Upsert(_ context.Context, rows []imports.Row) ([]imports.Outc
 // plan decides what each commune still needs, and counts its share. It returns the changes by the communes' codes.
 func (s *Service) plan(d *division, sendSimilar bool) (map[string][]engine.Change, error) {
 	records, times := map[crdt.Scope][]engine.HandoutRecord{}, map[int64]bool{}
-	err := s.Engine.EachHandoutRecord(d.register, func(r engine.HandoutRecord) {
+	err := s.Unfiltered.EachHandoutRecord(d.register, func(r engine.HandoutRecord) {
 		if times[r.SentMS] = true; d.rows[downlink.CommuneOf(r.Scope)] != nil {
 			records[r.Scope] = append(records[r.Scope], r)
 		}
@@ -333,7 +331,7 @@ func (s *Service) commit(
 		return nil
 	}
 	about := fmt.Sprintf(event, c.Label.VI, rows, len(all))
-	if err := s.Audit.Note(ctx, acts.Act{Kind: acts.Register, By: officer, About: about}); err != nil {
+	if err := s.Audit(ctx, acts.Act{Kind: acts.Register, By: officer, About: about}); err != nil {
 		return err
 	}
 	_, err := s.SaveIn(ctx, saves)

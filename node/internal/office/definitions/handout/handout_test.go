@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/internal/base/communes"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/packs"
@@ -68,10 +69,14 @@ func newFixture(t *testing.T) *fixture {
 		{Code: baoLam, Sent: 1}, {Code: lyBon, Sent: 1}, {Code: coBa, Sent: 1},
 	}}
 	f.Service = &Service{
-		Engine: f.province.Engine, Pack: func() *schema.Pack { return f.world.Pack }, SaveIn: f.province.SaveIn,
+		Env: part.Env{
+			Unfiltered: f.province.Engine,
+			Pack:       func() *schema.Pack { return f.world.Pack },
+			Audit:      (&acts.Log{Engine: f.province.Engine}).Note, Now: f.world.Now,
+		},
+		SaveIn:   f.province.SaveIn,
 		Communes: func() *communes.Index { return communes.AtProvince(testkit.ProvinceCode, nil) },
 		Detail:   func(string) (definitions.Detail, error) { return sent, nil },
-		Audit:    &acts.Log{Engine: f.province.Engine}, Now: f.world.Now,
 	}
 	return f
 }
@@ -144,7 +149,7 @@ func TestEachCommuneGetsOnlyItsRowsAndKeepsItsWorkWhenTheyAreSentAgain(t *testin
 	testkit.Equal(t, "shares", again.Communes, "[{01290 Xã Bảo Lâm 1 2 1} {01294 Xã Lý Bôn 0 1 0}]")
 	testkit.Equal(t, "at the province", owners(f.province),
 		"[Hoàng Văn Thử 2 Lò Thị Thử 3 Nông Văn Mẫu 9 Đàm Thị Mẫu 1]")
-	testkit.Equal(t, "audit events", len(testkit.Must(f.Audit.List())), 2)
+	testkit.Equal(t, "audit events", len(testkit.Must((&acts.Log{Engine: f.Unfiltered}).List())), 2)
 }
 
 func TestAnInterruptedHandOutOfLongRowsIsFinishedBySendingAgain(t *testing.T) {

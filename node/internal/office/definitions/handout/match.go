@@ -106,7 +106,7 @@ func (s *Service) match(
 	m.pair(known, byID, nil)
 	for _, r := range m.records {
 		if !r.paired && r.Touched && r.SentMS != 0 {
-			sent, err := s.Engine.HandedOutValues(c, r.ID)
+			sent, err := s.Unfiltered.HandedOutValues(c, r.ID)
 			if err != nil {
 				return nil, err
 			}

@@ -52,7 +52,7 @@ func (s *Service) Handouts(register string) (all []Handout, err error) {
 		return nil, err
 	}
 	var rows []engine.HandoutRecord
-	err = s.Engine.EachHandoutRecord(c, func(r engine.HandoutRecord) {
+	err = s.Unfiltered.EachHandoutRecord(c, func(r engine.HandoutRecord) {
 		if r.Values = nil; r.SentMS != 0 {
 			rows = append(rows, r)
 		}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
@@ -56,7 +57,7 @@ func TestTakingBackRemovesOnlyThatHandOutsUntouchedRows(t *testing.T) {
 	for _, n := range []*testkit.Node{f.province, office} {
 		testkit.Equal(t, "records", owners(n), "[Hộ Của Xã 2 Hộ Sau 1 Nông Văn Mẫu 9]")
 	}
-	testkit.Equal(t, "audit events", len(testkit.Must(f.Audit.List())), 3)
+	testkit.Equal(t, "audit events", len(testkit.Must((&acts.Log{Engine: f.Unfiltered}).List())), 3)
 	_, err := f.Withdraw(t.Context(), "Long", houses, 1)
 	testkit.Refused(t, "an unknown hand-out", err, node.NotFound)
 }

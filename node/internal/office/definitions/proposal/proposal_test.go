@@ -14,6 +14,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/imports"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/packs"
@@ -71,7 +72,9 @@ func smallPacks(overlays ...fs.FS) (*schema.Pack, error) {
 }
 
 func province(t *testing.T, packs definitions.Packs) Config {
-	book := &definitions.Book{Engine: testkit.NewWorld(t).Province(), Scope: testkit.ProvinceScope, Packs: packs}
+	book := &definitions.Book{
+		Env: part.Env{Unfiltered: testkit.NewWorld(t).Province().Engine, Scope: testkit.ProvinceScope}, Packs: packs,
+	}
 	return Config{Check: book.Check, Now: func() time.Time { return testkit.Start.AddDate(1, 0, 0) }}
 }
 

@@ -23,8 +23,7 @@ type Config struct {
 }
 
 // Routes returns the routes, which a province serves beside those of package definitions.
-// cfg may be empty if they are only described.
-func Routes(cfg Config) []route.Route {
+func (cfg Config) Routes() []route.Route {
 	op := func(path, id, summary string) route.Operation {
 		return route.Operation{
 			Method: http.MethodPost, Path: "/definitions/" + path, Right: schema.Manage, ID: id, Summary: summary,

@@ -14,7 +14,6 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
@@ -27,9 +26,8 @@ const maxListed = 200
 
 // Config is what a Service works with.
 type Config struct {
-	Engine *engine.Engine
-	Pack   func() *schema.Pack
-	Index  *duplicates.Index
+	part.Env
+	Index *duplicates.Index
 }
 
 // Service serves an office's page of duplicates.
@@ -49,11 +47,11 @@ func (s *Service) Part() part.Part {
 		s.residents.releaseIfIdle()
 		return nil
 	}}
-	return part.Part{Name: "duplicates", Routes: Routes(s), Loops: []loop.Loop{release}}
+	return part.Part{Name: "duplicates", Loops: []loop.Loop{release}}
 }
 
-// Routes returns the feature's routes. s may be nil if they are only described.
-func Routes(s *Service) []route.Route {
+// Routes returns the feature's routes.
+func (s *Service) Routes() []route.Route {
 	operation := func(method, path string, right schema.Right, id, summary string) route.Operation {
 		return route.Operation{Method: method, Path: "/duplicates" + path, Right: right, ID: id, Summary: summary}
 	}
@@ -115,7 +113,7 @@ func (s *Service) Pairs(ctx context.Context, caller route.Caller, in *PairsReque
 	if in.Residents {
 		finder = &s.residents
 	}
-	candidates, err := finder.candidates(s.cfg.Engine, v.pack, v.groups)
+	candidates, err := finder.candidates(s.cfg.Unfiltered, v.pack, v.groups)
 	if err != nil {
 		return out, err
 	}

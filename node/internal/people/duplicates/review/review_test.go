@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/people/duplicates"
 	"github.com/vungxa/vungxa/node/internal/people/households"
@@ -42,7 +43,9 @@ func newOffice(t *testing.T) *office {
 
 func officeOn(t *testing.T, world *testkit.World, box *testkit.Node) *office {
 	pack := func() *schema.Pack { return testkit.Pack(t) }
-	return &office{New(Config{Engine: box.Engine, Pack: pack, Index: duplicates.New(box.Engine, pack)}), t, world, box}
+	return &office{New(Config{
+		Env: part.Env{Unfiltered: box.Engine, Pack: pack}, Index: duplicates.New(box.Engine, pack),
+	}), t, world, box}
 }
 
 // add saves a record with fields and values in pairs.

@@ -28,7 +28,7 @@ func (s *Service) viewOf(ctx context.Context, caller route.Caller) (*view, error
 	groups, err := s.cfg.Index.Groups()
 	return &view{
 		ctx: ctx, caller: caller, seesResidents: caller.Need(ctx, schema.SeeResidents) == nil,
-		engine: s.cfg.Engine, pack: s.cfg.Pack(), groups: groups,
+		engine: s.cfg.Unfiltered, pack: s.cfg.Pack(), groups: groups,
 	}, err
 }
 

@@ -11,6 +11,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/people/duplicates"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -41,7 +42,7 @@ func officeOn(t *testing.T, n *testkit.Node, hamlets ...string) *office {
 	withHamlets := testkit.Pack(t).WithItems(items)
 	pack := func() *schema.Pack { return withHamlets }
 	return &office{t: t, Node: n, Service: &Service{
-		Engine: n.Engine, Pack: pack, Scope: scope, Now: func() time.Time { return today },
+		Env:        part.Env{Unfiltered: n.Engine, Pack: pack, Scope: scope, Now: func() time.Time { return today }},
 		Duplicates: duplicates.New(n.Engine, pack),
 	}}
 }

@@ -25,10 +25,7 @@ const stepSize = 4000
 
 // Service imports lists into an office's registers.
 type Service struct {
-	Engine      *engine.Engine
-	Pack        func() *schema.Pack
-	Scope       crdt.Scope
-	Now         func() time.Time
+	part.Env
 	Duplicates  *duplicates.Index // may be nil
 	Unprotected bool              // the machine may not hold the registers
 
@@ -37,18 +34,14 @@ type Service struct {
 	unfinished *remainder // guarded by busy
 }
 
-// Part returns the feature, which has no routes if the pack has no households.
+// Part returns what the feature adds to an office's node.
 func (s *Service) Part() part.Part {
-	p := part.Part{Name: "household lists"}
-	if households.InPack(s.Pack()) {
-		p.Routes = Routes(s)
-		p.Loops = []loop.Loop{{Name: "lists.release", Every: 15 * time.Minute, Run: s.releaseIfIdle}}
-	}
-	return p
+	release := loop.Loop{Name: "lists.release", Every: 15 * time.Minute, Run: s.releaseIfIdle}
+	return part.Part{Name: "household lists", Loops: []loop.Loop{release}}
 }
 
-// Routes returns the routes. s may be nil if they are only described.
-func Routes(s *Service) []route.Route {
+// Routes returns the routes.
+func (s *Service) Routes() []route.Route {
 	op := func(path string, right schema.Right, id, summary string) route.Operation {
 		return route.Operation{
 			Method: http.MethodPost, Path: "/households/lists/" + path, Right: right, ID: id, Summary: summary,
@@ -100,7 +93,7 @@ func (s *Service) Import(ctx context.Context, officer string, upload ListUpload)
 	}
 	step := left.take(cmp.Or(s.step, stepSize))
 	changes := append([]engine.Change{left.listCopy}, step...)
-	if _, err := households.Save(ctx, bulk{s.Engine}, left.pack, officer, changes...); err != nil {
+	if _, err := households.Save(ctx, bulk{s.Unfiltered}, left.pack, officer, changes...); err != nil {
 		return ListProgress{}, err
 	}
 	progress := ListProgress{Saved: len(step), Remaining: len(left.saves)}
@@ -109,7 +102,7 @@ func (s *Service) Import(ctx context.Context, officer string, upload ListUpload)
 		return progress, nil
 	}
 	finished := households.Create(left.listKey, households.Copy{ImportedMS: s.Now().UnixMilli(), ImportedBy: officer})
-	_, err = households.Save(ctx, bulk{s.Engine}, left.pack, officer, finished)
+	_, err = households.Save(ctx, bulk{s.Unfiltered}, left.pack, officer, finished)
 	return progress, err
 }
 
@@ -138,7 +131,8 @@ func (s *Service) plan(ctx context.Context, upload ListUpload) (*planner, error)
 	}
 	p := &planner{
 		reader: &reader{file: f, vocabulary: newVocabulary(pack, choices.Words), today: today},
-		engine: s.Engine, scope: s.Scope, choices: choices, taken: map[string]bool{}, date: date.Format(time.DateOnly),
+		engine: s.Unfiltered, scope: s.Scope, choices: choices, taken: map[string]bool{},
+		date: date.Format(time.DateOnly),
 	}
 	if choices.Ethnicity {
 		p.ethnicities = ethnicityCodes(pack)

@@ -52,7 +52,7 @@ func (s *Service) remainderOf(ctx context.Context, upload ListUpload) (*remainde
 	if err != nil {
 		return nil, err
 	}
-	digest, revision := sha256.Sum256(encoded), memo.Revision(s.Engine, compared...)
+	digest, revision := sha256.Sum256(encoded), memo.Revision(s.Unfiltered, compared...)
 	kept := s.unfinished
 	s.unfinished = nil
 	if kept != nil && expected == "" && kept.upload == digest && kept.revision == revision {

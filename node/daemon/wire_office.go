@@ -1,0 +1,145 @@
+package daemon
+
+import (
+	"strings"
+
+	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/internal/office/books"
+	"github.com/vungxa/vungxa/node/internal/office/dispatch"
+	"github.com/vungxa/vungxa/node/internal/office/drafts"
+	"github.com/vungxa/vungxa/node/internal/office/mergers"
+	"github.com/vungxa/vungxa/node/internal/office/numbering"
+	"github.com/vungxa/vungxa/node/internal/office/reading"
+	"github.com/vungxa/vungxa/node/internal/office/redating"
+	"github.com/vungxa/vungxa/node/internal/office/scores"
+	"github.com/vungxa/vungxa/node/internal/office/signatures"
+	"github.com/vungxa/vungxa/node/internal/office/templates"
+	"github.com/vungxa/vungxa/node/reception"
+	"github.com/vungxa/vungxa/sync/identity"
+)
+
+// This file wires an office's daily work, and the province's side of it.
+
+func (d *Daemon) newBooks() *books.Service {
+	return &books.Service{
+		Env: d.env(), Doubted: d.opts.clock.Doubted, Letterhead: d.letterhead, Notify: d.noticeBoard().Post,
+		Machines: func() (others []books.BookMachine, err error) {
+			all, err := d.attendance.Machines()
+			for _, m := range all {
+				if m.Device != d.self.Claims.Device {
+					others = append(others, books.BookMachine{Name: m.Name, LastMS: m.LastMS})
+				}
+			}
+			return others, err
+		},
+	}
+}
+
+func (d *Daemon) newDrafts() *drafts.Service {
+	return &drafts.Service{Env: d.env(), Encrypts: d.vault.Active}
+}
+
+func (d *Daemon) newReading() *reading.Service {
+	return &reading.Service{Env: d.env(), Store: d.store, HasFile: d.attachments.Has}
+}
+
+// newNumbering gives incoming and outgoing documents their numbers of the year.
+func (d *Daemon) newNumbering() *numbering.Service {
+	return numbering.New(numbering.Config{
+		Env: d.env(), Device: d.self.Claims.Device.String(), Machines: d.officeMachines,
+	})
+}
+
+func (d *Daemon) officeMachines() (all []numbering.NumberingMachine) {
+	for _, c := range d.self.Directory.All() {
+		if c.Role != identity.RoleHub && !d.isLost(c) {
+			all = append(all, numbering.NumberingMachine{Device: c.Device.String(), Name: d.displayName(c)})
+		}
+	}
+	return all
+}
+
+func (d *Daemon) newDispatch() *dispatch.Service {
+	s := &dispatch.Service{Env: d.env(), InProvince: func() bool { return d.provinceName() != "" }}
+	if province := d.self.Config.Province; province != nil {
+		s.Province = &dispatch.Province{
+			Code: province.Code, Joined: d.desk.JoinedCommunes, SaveIn: d.SaveIn, PutFile: d.attachments.Put,
+			ApplyErasures: d.erasures().Apply,
+			Erase:         d.privacy().EraseProvinceDocument,
+		}
+	}
+	return s
+}
+
+func (d *Daemon) newMergers() *mergers.Service {
+	cfg := mergers.Config{Env: d.env()}
+	if d.self.Config.Province != nil {
+		cfg.Province = &mergers.Province{Scope: d.self.Config.Scopes[0], Communes: d.communes(), SaveIn: d.SaveIn}
+	}
+	service := mergers.New(cfg)
+	if cfg.Province != nil {
+		d.handback.AddSource(mergers.PeriodCollection, service)
+	}
+	return service
+}
+
+func (d *Daemon) redating() *redating.Service {
+	return redating.New(redating.Config{Env: d.env(), Device: d.self.Claims.Device, DeviceName: d.DeviceName})
+}
+
+func (d *Daemon) newSignatures() *signatures.Service {
+	config := signatures.Config{Env: d.env()}
+	if d.self.Config.Province != nil {
+		config.Communes = d.communes()
+		config.SaveIn = d.SaveIn
+	}
+	return signatures.New(config)
+}
+
+func (d *Daemon) newTemplates() *templates.Service {
+	s := &templates.Service{Env: d.env(), Office: d.letterhead}
+	if d.self.Config.Province != nil {
+		s.Province = &templates.Province{Communes: d.communes(), Joined: d.desk.JoinedCommunes, SaveIn: d.SaveIn}
+	}
+	return s
+}
+
+// letterhead returns an office's names from its settings. A province holds the settings of all its communes and has
+// none of its own, so only its place is known.
+func (d *Daemon) letterhead() (map[string]string, error) {
+	info := d.Info()
+	if info.Commune == nil {
+		place := strings.TrimPrefix(strings.TrimPrefix(info.Province, "Tỉnh "), "Thành phố ")
+		return map[string]string{"place": place}, nil
+	}
+	return (&reception.Desk{Engine: d.engine, Pack: d.Pack, Now: d.opts.Now, Commune: info.Commune.Name}).Office()
+}
+
+func (d *Daemon) newScores() *scores.Office {
+	return &scores.Office{
+		Env: d.env(), Letterhead: d.letterhead, Officers: d.scoredOfficers, Machines: d.otherOfficeMachines,
+		LogRead: api.LogRestricted,
+	}
+}
+
+func (d *Daemon) newScoreCounts() *scores.Province {
+	return &scores.Province{Env: d.env(), Communes: d.communes(), SaveIn: d.SaveIn}
+}
+
+func (d *Daemon) scoredOfficers() (all []scores.Officer, err error) {
+	listed, err := d.signIn.Office.List()
+	for _, o := range listed {
+		all = append(all, scores.Officer{ID: o.ID, Name: o.Name, Post: o.Post, Roles: o.Roles, Left: o.Left})
+	}
+	return all, err
+}
+
+func (d *Daemon) otherOfficeMachines() (all []scores.ScoreMachine, err error) {
+	known, err := d.knownMachines()
+	for _, m := range known {
+		if c := m.Claims; c.Role != identity.RoleHub && c.Device != d.self.Claims.Device && !d.isLost(c) {
+			all = append(all, scores.ScoreMachine{Name: d.displayName(c), HeardMS: m.LastContactMS})
+		}
+	}
+	return all, err
+}

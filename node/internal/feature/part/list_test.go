@@ -1,0 +1,115 @@
+package part_test
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+func get(id, path string) route.Route {
+	return route.New(route.Get(path, schema.Read, id, "An example."),
+		func(context.Context, route.Caller, *struct{}) (string, error) { return id, nil })
+}
+
+// letters has both routes and a part, which is named after the scope that it was given.
+type letters struct{ part.Env }
+
+func newLetters(env part.Env) *letters { return &letters{env} }
+
+func (l *letters) Part() part.Part { return part.Part{Name: "letters of " + string(l.Scope)} }
+
+func (*letters) Routes() []route.Route {
+	return []route.Route{get("letters", "/letters"), get("counts", "/counts")}
+}
+
+// counts has only routes, and shares one of them with letters.
+type counts struct{}
+
+func (counts) Routes() []route.Route {
+	return []route.Route{get("counts", "/counts"), get("totals", "/totals")}
+}
+
+// clash gives the ID of a route of counts to another path.
+type clash struct{}
+
+func (clash) Routes() []route.Route { return []route.Route{get("totals", "/sums")} }
+
+func pathsOf(routes []route.Route) (paths []string) {
+	for _, r := range routes {
+		paths = append(paths, r.Path)
+	}
+	return paths
+}
+
+func namesOf(parts []part.Part) (names []string) {
+	for _, p := range parts {
+		names = append(names, p.Name)
+	}
+	return names
+}
+
+func TestEachKindOfNodeGetsItsOwnPartsAndRoutes(t *testing.T) {
+	list := part.List{
+		part.Built(route.Everywhere, part.Part{Name: "sync"}),
+		part.Plain(route.Office, newLetters),
+		part.Built(route.Province|route.Centre, counts{}),
+	}
+	for kind, want := range map[route.Nodes]string{
+		route.Office:   "[sync letters of c/03646] [/letters /counts]",
+		route.Province: "[sync] [/counts /totals]",
+		route.Centre:   "[sync] [/counts /totals]",
+		route.Hub:      "[sync] []",
+	} {
+		parts, routes := list.Construct(kind, part.Env{Scope: "c/03646"})
+		testkit.Equal(t, fmt.Sprint("the kind ", kind), fmt.Sprint(namesOf(parts), pathsOf(routes)), want)
+	}
+}
+
+func TestServicesAreConstructedOnceInOrderAndOnlyWhereTheyRun(t *testing.T) {
+	var constructed []string
+	named := func(name string) func() *letters {
+		return func() *letters {
+			constructed = append(constructed, name)
+			return new(letters)
+		}
+	}
+	list := part.List{
+		part.Wired(route.Office, named("first")),
+		part.Wired(route.Province, named("elsewhere")).If(func() bool { panic("asked in an office") }),
+		part.Wired(route.Office, named("unwanted")).If(func() bool { return false }),
+		part.Wired(route.Office, named("second")).If(func() bool { return len(constructed) == 1 }),
+	}
+	parts, routes := list.Construct(route.Office, part.Env{})
+	testkit.Equal(t, "constructed", fmt.Sprint(constructed), "[first second]")
+	testkit.Equal(t, "parts and routes", fmt.Sprint(len(parts), len(routes)), "2 4")
+}
+
+func TestDescribeReturnsEveryRouteOnceWithoutConstructing(t *testing.T) {
+	list := part.List{
+		part.Wired(route.Office, func() *letters { panic("constructed") }).If(func() bool { panic("asked") }),
+		part.Built(route.Everywhere, part.Part{Name: "sync"}),
+		part.Built(route.Province, counts{}),
+	}
+	testkit.Equal(t, "the routes", fmt.Sprint(pathsOf(list.Describe())), "[/letters /counts /totals]")
+}
+
+// The API's description refuses two routes with one ID, so it has to see both.
+func TestDescribeKeepsDifferentRoutesWithOneID(t *testing.T) {
+	list := part.List{part.Built(route.Province, counts{}), part.Built(route.Office, clash{})}
+	testkit.Equal(t, "the routes", fmt.Sprint(pathsOf(list.Describe())), "[/counts /totals /sums]")
+}
+
+func TestServiceThatDeclaresNothingIsRefusedByName(t *testing.T) {
+	defer func() {
+		if message := fmt.Sprint(recover()); !strings.Contains(message, "part_test.letters is listed") {
+			t.Errorf("the panic is %s", message)
+		}
+	}()
+	part.Built(route.Office, letters{}) // Its methods need a pointer.
+}
