@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/machine/updates"
 	"github.com/vungxa/vungxa/node/internal/office/cash"
 	"github.com/vungxa/vungxa/node/internal/office/reception"
+	"github.com/vungxa/vungxa/node/internal/office/reports"
 	"github.com/vungxa/vungxa/node/internal/office/twins"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/internal/server/scanstore"
@@ -115,7 +116,7 @@ func (d *Daemon) partList() part.List {
 		part.Wired(office, d.newReading),
 		part.Wired(office, d.newBenefits).If(d.keepsHouseholds),
 		part.Wired(office, d.newScores),
-		part.Wired(office, d.reportsPart),
+		part.Plain(office, reports.OfficePart),
 		part.Wired(office, d.newDuplicateReview),
 		part.Plain(office, twins.New),
 		part.Wired(office, d.redating),

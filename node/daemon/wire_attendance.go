@@ -9,8 +9,8 @@ import (
 
 func (d *Daemon) newAttendance() *attendance.Service {
 	return attendance.New(attendance.Config{
-		Self: d.self.Claims, Engine: d.engine, Certified: d.self.Directory.All,
-		IsLost: d.isLost, Heartbeats: d.health.Machines, Connected: d.cluster.Connected, DaysOff: d.daysOff,
+		Self: d.self.Claims, Unfiltered: d.engine, Certified: d.self.Directory.All, IsLost: d.isLost,
+		Heartbeats: d.health.Machines, Connected: d.cluster.Connected, DaysOff: d.daysOff,
 		Now: func() time.Time { return d.opts.Now().In(d.Pack().Zone()) },
 	})
 }

@@ -19,7 +19,7 @@ func (d *Daemon) newRelay() *relay.Province {
 }
 
 func (d *Daemon) newCentreRelay() *relay.Centre {
-	return &relay.Centre{Records: d.engine, Joined: d.desk.JoinedCommunes}
+	return &relay.Centre{Unfiltered: d.engine, Joined: d.desk.JoinedCommunes}
 }
 
 func (d *Daemon) progressConfig() progress.Config {

@@ -51,7 +51,7 @@ func (d *Daemon) addRegisters() error {
 
 func (d *Daemon) newRegisterLoader() *definitions.Loader {
 	d.loader = &definitions.Loader{
-		Store: d.store, Engine: d.engine, Packs: d.packWith, Pack: d.pack, Loaded: d.registers,
+		Store: d.store, Unfiltered: d.engine, Packs: d.packWith, Pack: d.pack, Loaded: d.registers,
 		Reopen: d.reopenWhenIdle, Log: d.opts.Log,
 	}
 	if d.self.Claims.Role != identity.RoleHub {

@@ -54,7 +54,7 @@ func (d *Daemon) Diagnostics() *diagnostics.Service {
 		cfg.Zone = time.Local
 	}
 	if d.self.Config.Province != nil {
-		cfg.Stored.PublicAddresses = addresses.Own{Self: d.self, Engine: d.engine}.List
+		cfg.Stored.PublicAddresses = addresses.Own{Self: d.self, Unfiltered: d.engine}.List
 		cfg.Resolve, cfg.DialWeb = net.DefaultResolver.LookupHost, diagnostics.DialWeb
 	}
 	if d.forRunning {

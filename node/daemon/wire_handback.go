@@ -23,7 +23,7 @@ func (d *Daemon) makeHandback() {
 		},
 	}
 	d.handback = handback.New(cfg)
-	d.handback.AddKnown(addresses.Collection, addresses.Own{Self: d.self, Engine: d.engine}.Repeats)
+	d.handback.AddKnown(addresses.Collection, addresses.Own{Self: d.self, Unfiltered: d.engine}.Repeats)
 	d.writer.Hold = d.handback.Hold
 }
 

@@ -58,7 +58,7 @@ func (d *Daemon) openData() *opendata.Publisher {
 }
 
 func (d *Daemon) openDataArchive() opendata.Archive {
-	return opendata.Archive{Records: d.engine, Scope: d.self.Config.Scopes[0]}
+	return opendata.Archive{Unfiltered: d.engine, Scope: d.self.Config.Scopes[0]}
 }
 
 // openDataLinks returns the public look-up page's link to the open data, or nil if none is published.

@@ -20,8 +20,8 @@ import (
 // openRollback reads whether this machine has gone back in time, and looks whether its directory is a copy.
 func (d *Daemon) openRollback() (err error) {
 	cfg := rollback.Config{
-		Store: d.store, Engine: d.engine, Device: d.self.Claims.Device, Scope: d.self.Config.Scopes[0], Now: d.opts.Now,
-		Server: d.self.Claims.Role == identity.RoleHub, Member: d.self.Config.Group != nil,
+		Store: d.store, Unfiltered: d.engine, Device: d.self.Claims.Device, Scope: d.self.Config.Scopes[0],
+		Now: d.opts.Now, Server: d.self.Claims.Role == identity.RoleHub, Member: d.self.Config.Group != nil,
 		Offices:        d.officesSinceRollback,
 		TemporaryCodes: func() (*node.Text, error) { return d.digit().WhyTemporary() },
 		EndSessions:    func(before time.Time, why error) { d.signIn.Auth.EndSessions(before, why) },

@@ -113,7 +113,7 @@ func (d *Daemon) officeAddressesPart() part.Part {
 
 func (d *Daemon) addressServer() *addresses.Server {
 	return &addresses.Server{
-		Own:     addresses.Own{Self: d.self, Engine: d.engine, Now: d.opts.Now},
+		Own:     addresses.Own{Self: d.self, Unfiltered: d.engine, Now: d.opts.Now},
 		Default: d.desk.SyncAddress, SaveIn: d.SaveIn, Audit: d.acts().Note, Console: d.atConsole(),
 		Joined: d.desk.JoinedCommunes,
 	}

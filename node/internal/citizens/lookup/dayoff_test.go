@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/reception"
+	. "github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 const (

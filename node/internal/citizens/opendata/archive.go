@@ -62,7 +62,7 @@ type Publication struct {
 
 // Archive reads what a province has published.
 type Archive struct {
-	Records interface {
+	Unfiltered interface {
 		fields.Records
 		downlink.Getter
 		Revision(collection string) uint64
@@ -72,7 +72,7 @@ type Archive struct {
 
 // list returns the publications, the latest first. Only that one can be current: withdrawing it brings no other back.
 func (a Archive) list() ([]Publication, error) {
-	records, err := publications.Where(a.Records, func(p engine.Placed) bool { return p.Scope == a.Scope })
+	records, err := publications.Where(a.Unfiltered, func(p engine.Placed) bool { return p.Scope == a.Scope })
 	p := publications
 	slices.SortFunc(records, func(x, y engine.Placed) int {
 		return cmp.Or(cmp.Compare(p.Number.Get(y.Values), p.Number.Get(x.Values)), bytes.Compare(x.ID[:], y.ID[:]))
@@ -107,7 +107,7 @@ var errNoFile = node.Errorf(node.NotFound, "Máy chủ không còn giữ tệp n
 	"the server no longer has this file; make the preview again")
 
 func (a Archive) read(ctx context.Context, digest string) ([]byte, error) {
-	content, err := zipFiles.Read(ctx, a.Records, a.Scope, digest, maxZipBytes)
+	content, err := zipFiles.Read(ctx, a.Unfiltered, a.Scope, digest, maxZipBytes)
 	if errors.Is(err, downlink.ErrIncomplete) {
 		return nil, errNoFile
 	}

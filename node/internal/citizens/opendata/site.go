@@ -103,7 +103,7 @@ func (out *served) serveFile(w http.ResponseWriter, r *http.Request, name string
 func (s *Site) current() *served {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	revision, now := s.Archive.Records.Revision(publicationCollection), s.Now()
+	revision, now := s.Archive.Unfiltered.Revision(publicationCollection), s.Now()
 	if l := s.loaded; l == nil || l.revision != revision || l.failed && now.Sub(l.at).Abs() >= retryAfter {
 		s.loaded = &served{revision: revision, at: now}
 		if err := s.load(s.loaded); err != nil {

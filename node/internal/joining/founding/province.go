@@ -111,7 +111,7 @@ func (c Config) equip(r ProvinceRequest, n firstNode, ring *keyring.Ring) error 
 	}
 	return c.WithEngine(self, ring, func(e *engine.Engine) error {
 		if r.Address != "" {
-			own := addresses.Own{Self: self, Engine: e, Now: c.Now}
+			own := addresses.Own{Self: self, Unfiltered: e, Now: c.Now}
 			parsed, err := own.Parse(r.Address)
 			if err == nil {
 				err = own.Set(parsed)

@@ -31,9 +31,9 @@ type Engine interface {
 
 // Config is what a Service works with.
 type Config struct {
-	Self      identity.Claims
-	Engine    Engine
-	Certified func() []identity.Claims
+	Self       identity.Claims
+	Unfiltered Engine
+	Certified  func() []identity.Claims
 	// IsLost reports whether a machine is revoked or blocked. The claims may have only its device and scope.
 	IsLost     func(identity.Claims) bool
 	Heartbeats func() map[crdt.Device]fleet.Machine
@@ -80,7 +80,7 @@ const communePrefix = "c/"
 
 // Machines returns the machines by office and name.
 func (s *Service) Machines() ([]Machine, error) {
-	devices, err := s.cfg.Engine.Devices()
+	devices, err := s.cfg.Unfiltered.Devices()
 	if err != nil {
 		return nil, err
 	}
@@ -203,12 +203,12 @@ const longLog = 2000
 func (s *Service) admissions(now time.Time) ([]acts.Act, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	version := logVersion{revision: s.cfg.Engine.Revision(acts.Collection)}
+	version := logVersion{revision: s.cfg.Unfiltered.Revision(acts.Collection)}
 	if s.events >= longLog {
 		version = logVersion{hour: now.Unix() / 3600}
 	}
 	return s.admitted.Get(version, func() ([]acts.Act, error) {
-		all, err := (&acts.Log{Engine: s.cfg.Engine}).List()
+		all, err := (&acts.Log{Engine: s.cfg.Unfiltered}).List()
 		if err != nil && node.CodeOf(err) != node.Damaged { // Damage has its own warning, and mustn't stop the figures.
 			return nil, fmt.Errorf("read which machines were admitted: %w", err)
 		}

@@ -42,7 +42,7 @@ func newOffice(t *testing.T) *office {
 func (o *office) at(n *testkit.Node) *Service {
 	self := slices.IndexFunc(o.certified, func(c identity.Claims) bool { return c.Device == n.ID })
 	return New(Config{
-		Self: o.certified[self], Engine: n, Now: o.Now,
+		Self: o.certified[self], Unfiltered: n, Now: o.Now,
 		Certified:  func() []identity.Claims { return o.certified },
 		IsLost:     func(c identity.Claims) bool { return c.Device == o.lost },
 		Heartbeats: func() map[crdt.Device]fleet.Machine { return o.heard },

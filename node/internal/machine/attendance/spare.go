@@ -29,7 +29,7 @@ type marks map[crdt.RecordID]int64
 
 func (s *Service) marks() (marks, error) {
 	all := marks{}
-	err := s.cfg.Engine.EachPlaced(spares.Name(), func(record engine.Placed) error {
+	err := s.cfg.Unfiltered.EachPlaced(spares.Name(), func(record engine.Placed) error {
 		if saves, ok := spares.Saves.Lookup(record.Values); ok {
 			all[record.ID] = saves
 		}
@@ -76,5 +76,5 @@ func (s *Service) SetInUse(ctx context.Context, officer, device string, inUse bo
 	}
 	change := spares.Put(device, spares.Device.Set(device), spares.Saves.Set(saves))
 	change.Restate = true
-	return spares.Save(ctx, s.cfg.Engine, officer, change)
+	return spares.Save(ctx, s.cfg.Unfiltered, officer, change)
 }

@@ -88,9 +88,11 @@ func (s *server) open() {
 	s.Server = Server{
 		Engine: s.bare.Engine, Device: device, Scopes: []crdt.Scope{scope},
 		Attachments: testkit.Must(attach.OpenStore(filepath.Join(s.dir, "attachments"), files)),
-		Rollback:    testkit.Must(rollback.Load(rollback.Config{Store: s.bare.Store, Engine: s.bare.Engine, Now: now})),
-		IsServer:    func(d crdt.Device) bool { return d == device },
-		Group:       func(crdt.Scope) (identity.Group, bool) { return s.group, true },
+		Rollback: testkit.Must(rollback.Load(rollback.Config{
+			Store: s.bare.Store, Unfiltered: s.bare.Engine, Now: now,
+		})),
+		IsServer: func(d crdt.Device) bool { return d == device },
+		Group:    func(crdt.Scope) (identity.Group, bool) { return s.group, true },
 		Items: func() []part.Item {
 			return []part.Item{{Kind: "watch"}, {Kind: "token"}, {Kind: "admission", Withheld: true}, {Kind: kindKey}}
 		},

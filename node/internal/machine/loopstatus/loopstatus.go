@@ -1,6 +1,6 @@
 // Package loopstatus tells an administrator when each background loop last ran, and how it last failed.
 //
-// It is the smallest part of a node, and a good one to copy for a new feature.
+// It only shows what the runner of package loop has noted, and keeps nothing itself.
 package loopstatus
 
 import (

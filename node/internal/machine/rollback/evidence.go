@@ -29,8 +29,8 @@ func (s *Service) NoticeLost(cause Cause, lostMS int64) error {
 // new logs, because the old ones may go further than it knows.
 func (s *Service) NoticeBackup(madeMS int64) error {
 	if known := s.Latest(); known == nil || madeMS > known.NoticedMS {
-		log := crdt.LogID{Device: s.cfg.Device, Incarnation: s.cfg.Engine.Incarnation()}
-		if _, err := s.cfg.Engine.GoOnElsewhere(log); err != nil {
+		log := crdt.LogID{Device: s.cfg.Device, Incarnation: s.cfg.Unfiltered.Incarnation()}
+		if _, err := s.cfg.Unfiltered.GoOnElsewhere(log); err != nil {
 			return err
 		}
 	}
@@ -98,7 +98,7 @@ func (s *Service) wrote(log crdt.LogID, madeMS int64) bool {
 		return false
 	}
 	known := s.Latest()
-	return log.Incarnation == s.cfg.Engine.Incarnation() ||
+	return log.Incarnation == s.cfg.Unfiltered.Incarnation() ||
 		known != nil && known.Cause == Copied && madeMS <= known.NoticedMS
 }
 
@@ -108,7 +108,7 @@ func (s *Service) Believing(verified reconcile.Believe) error {
 		return nil
 	}
 	for i, checkpoint := range verified.Checkpoints {
-		held, err := s.cfg.Engine.HoldsCheckpoint(checkpoint.Scope, checkpoint.At, verified.Hashes[i])
+		held, err := s.cfg.Unfiltered.HoldsCheckpoint(checkpoint.Scope, checkpoint.At, verified.Hashes[i])
 		if err != nil {
 			return err
 		}

@@ -38,9 +38,10 @@ func start(t *testing.T, w *testkit.World, n *testkit.Node, changes ...func(*rol
 	m, log := &machine{Node: n, t: t, world: w}, &acts.Log{Engine: n.Engine}
 	m.tokens = &tokens.Book{Store: n.Store, Pack: testkit.Pack(t), Acts: log, Now: w.Now, Rand: new(counter)}
 	cfg := rollback.Config{
-		Store: n.Store, Engine: n.Engine, Device: n.ID, Scope: scope, Now: w.Now,
-		Offices:     func() (int, []string, error) { return 7, m.unheard, nil },
-		EndSessions: func(time.Time, error) { m.signOut++ }, RevokeTokens: m.tokens.RevokeBefore,
+		Store: n.Store, Unfiltered: n.Engine, Device: n.ID, Scope: scope, Now: w.Now,
+		Offices:      func() (int, []string, error) { return 7, m.unheard, nil },
+		EndSessions:  func(time.Time, error) { m.signOut++ },
+		RevokeTokens: m.tokens.RevokeBefore,
 		Audit: func(ctx context.Context, officer, about string) error {
 			return log.Note(ctx, acts.Act{Kind: acts.Restore, By: officer, About: about})
 		},

@@ -23,7 +23,7 @@ func RecordRestore(tx *store.Tx, madeMS, nowMS int64) error {
 
 // CheckPlace notices a rollback if dir is a copy of the directory in which the store last ran.
 func (s *Service) CheckPlace(dir string) error {
-	kept, err := s.cfg.Engine.Local(Kind, namePlace)
+	kept, err := s.cfg.Unfiltered.Local(Kind, namePlace)
 	if err != nil {
 		return ignoreDamage(err)
 	}

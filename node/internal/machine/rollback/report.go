@@ -85,7 +85,7 @@ func (s *State) finding() node.Text {
 // heardSince returns who has been in touch since the rollback, and whether that is everybody who is needed.
 func (s *Service) heardSince() (heard node.Text, complete bool, err error) {
 	if !s.cfg.Server {
-		if complete, err = hasCaughtUp(s.cfg.Engine, s.cfg.Scope); complete {
+		if complete, err = hasCaughtUp(s.cfg.Unfiltered, s.cfg.Scope); complete {
 			return node.Textf("Máy đã đồng bộ lại.", "It has synced since."), true, err
 		}
 		return node.Textf("Từ đó máy chưa đồng bộ với máy nào.", "It hasn't synced with any machine since."), false, err
@@ -112,7 +112,7 @@ func (s *Service) doubledNumbers(ctx context.Context) ([]Check, error) {
 	if s.cfg.Server {
 		return nil, nil
 	}
-	doubled, _, err := s.cfg.Engine.Inbox(ctx, engine.InboxNumber, "", 1)
+	doubled, _, err := s.cfg.Unfiltered.Inbox(ctx, engine.InboxNumber, "", 1)
 	if err != nil || len(doubled) == 0 {
 		return nil, err
 	}

@@ -21,11 +21,11 @@ import (
 
 // Config holds what a [Service] needs.
 type Config struct {
-	Store  *store.Store
-	Engine *engine.Engine
-	Device crdt.Device
-	Scope  crdt.Scope // the one that this machine writes to
-	Server bool       // it is a province's or the centre's
+	Store      *store.Store
+	Unfiltered *engine.Engine
+	Device     crdt.Device
+	Scope      crdt.Scope // the one that this machine writes to
+	Server     bool       // it is a province's or the centre's
 	// Member is set on a server with several members. The others refill it, so its own rollback isn't the province's.
 	Member bool
 	Level  level.Level
@@ -73,7 +73,7 @@ func Load(cfg Config) (*Service, error) {
 		return err
 	})
 	if err == nil {
-		s.startedWithMS, err = NewestMS(cfg.Engine, cfg.Now())
+		s.startedWithMS, err = NewestMS(cfg.Unfiltered, cfg.Now())
 	}
 	return s, ignoreDamage(err)
 }

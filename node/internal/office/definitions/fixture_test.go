@@ -98,7 +98,7 @@ func (m *machine) open() {
 	} else {
 		m.RestartWith(pack)
 	}
-	m.loader = &Loader{Store: m.Store, Engine: m.Node, Packs: smallPacks, Pack: pack, Loaded: selection, Log: quiet}
+	m.loader = &Loader{Store: m.Store, Unfiltered: m.Node, Packs: smallPacks, Pack: pack, Loaded: selection, Log: quiet}
 	if m.commune != "" {
 		m.loader.Device = m.ID.String()
 	}

@@ -24,8 +24,8 @@ import (
 
 // Loader brings the versions that arrive at a node into use.
 type Loader struct {
-	Store  *store.Store
-	Engine interface {
+	Store      *store.Store
+	Unfiltered interface {
 		Records
 		fields.Saver
 	}
@@ -74,12 +74,12 @@ func (l *Loader) AdoptNow(ctx context.Context) {
 func (l *Loader) Adopt(ctx context.Context) (reopen bool, err error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	err = l.adopted.Do(revisionOf(l.Engine), func() error { return l.adopt(ctx) })
+	err = l.adopted.Do(revisionOf(l.Unfiltered), func() error { return l.adopt(ctx) })
 	return l.stored != nil, err
 }
 
 func (l *Loader) adopt(ctx context.Context) error {
-	candidates, err := allVersions(l.Engine)
+	candidates, err := allVersions(l.Unfiltered)
 	if err != nil {
 		return err
 	}
@@ -122,7 +122,7 @@ func (l *Loader) report(ctx context.Context, using Selection) error {
 			f.Reason.Set(cleanLabel(reason[:min(len(reason), maxReason)])),
 			f.TooOld.Set(errors.Is(r.reason, errNewerFormat))))
 	}
-	return reportRecords.Save(ctx, l.Engine, keeper, changes...)
+	return reportRecords.Save(ctx, l.Unfiltered, keeper, changes...)
 }
 
 // Routes returns the route that every node has.

@@ -37,7 +37,7 @@ func newFixture(t *testing.T) *fixture {
 	f.joined = []places.Commune{{Code: baoLam}}
 	self := &home.Self{Config: &home.Config{Sync: "0.0.0.0:8740"}, Claims: identity.Claims{Device: f.hub.ID}}
 	f.Server = &Server{
-		Own: Own{Self: self, Engine: f.hub, Now: w.Now}, SaveIn: f.hub.SaveIn,
+		Own: Own{Self: self, Unfiltered: f.hub, Now: w.Now}, SaveIn: f.hub.SaveIn,
 		Default: func() string { return "192.0.2.1:8740" },
 		Joined:  func() ([]places.Commune, error) { return f.joined, nil },
 		Audit:   func(_ context.Context, a acts.Act) error { f.audited = append(f.audited, a.About); return nil },

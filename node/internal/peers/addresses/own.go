@@ -30,9 +30,9 @@ type Engine interface {
 
 // Own keeps the public addresses of this server.
 type Own struct {
-	Self   *home.Self
-	Engine Engine
-	Now    func() time.Time
+	Self       *home.Self
+	Unfiltered Engine
+	Now        func() time.Time
 }
 
 type announcement struct {
@@ -46,7 +46,7 @@ func (o Own) newest() (a announcement, err error) {
 	if a, err = o.stored(); err != nil {
 		return a, err
 	}
-	copies, err := copiesOf(o.Engine, o.Self.Claims.Device.String())
+	copies, err := copiesOf(o.Unfiltered, o.Self.Claims.Device.String())
 	if len(copies) > 0 && announcements.AtMS.Get(copies[0].Values) > a.AtMS {
 		a = announcement{addressesIn(copies[0]), announcements.AtMS.Get(copies[0].Values)}
 	}
@@ -55,7 +55,7 @@ func (o Own) newest() (a announcement, err error) {
 
 // stored returns the announcement that was last set on this server.
 func (o Own) stored() (a announcement, err error) {
-	stored, err := o.Engine.Local(itemKind, itemName)
+	stored, err := o.Unfiltered.Local(itemKind, itemName)
 	if err == nil && len(stored) > 0 {
 		err = json.Unmarshal(stored, &a)
 	}
@@ -104,5 +104,5 @@ func (o Own) Set(addresses []string) error {
 	if err != nil {
 		return err
 	}
-	return o.Engine.StoreLocal(itemKind, itemName, encoded)
+	return o.Unfiltered.StoreLocal(itemKind, itemName, encoded)
 }

@@ -148,7 +148,7 @@ func (s *Server) recipients(a announcement) ([]places.Commune, map[string]engine
 	if a.AtMS == 0 {
 		return nil, nil, nil
 	}
-	all, err := copiesOf(s.Engine, s.Self.Claims.Device.String())
+	all, err := copiesOf(s.Unfiltered, s.Self.Claims.Device.String())
 	if err != nil {
 		return nil, nil, err
 	}

@@ -46,7 +46,7 @@ func newServer(t *testing.T) *server {
 func (s *server) run(n *testkit.Node) {
 	pack := testkit.Pack(s.t)
 	s.Node, s.rollback = n, testkit.Must(rollback.Load(rollback.Config{
-		Store: n.Store, Engine: n.Engine, Device: n.ID, Server: true, Now: s.world.Now,
+		Store: n.Store, Unfiltered: n.Engine, Device: n.ID, Server: true, Now: s.world.Now,
 		RevokeTokens: func(context.Context, int64) error { return nil },
 		Audit:        func(context.Context, string, string) error { return nil },
 	}))

@@ -14,7 +14,7 @@ import (
 // This file derives what invitations and answers say from the server's public addresses.
 
 func (d *Desk) own() addresses.Own {
-	return addresses.Own{Self: d.cfg.Self, Engine: d.cfg.Unfiltered, Now: d.cfg.Now}
+	return addresses.Own{Self: d.cfg.Self, Unfiltered: d.cfg.Unfiltered, Now: d.cfg.Now}
 }
 
 // publicAddresses returns at least one address. Without announced ones, the host is the one that an earlier release

@@ -61,7 +61,7 @@ func newServerOf(t *testing.T, code string) *server {
 		},
 		Dir: dir, Self: self, Store: bare.Store, Cluster: c, Checkpoints: follower,
 		Writer:   &Writer{Self: self, Engine: bare.Engine, Cluster: c, Raft: currentRaft},
-		Rollback: testkit.Must(rollback.Load(rollback.Config{Store: bare.Store, Engine: bare.Engine, Now: now})),
+		Rollback: testkit.Must(rollback.Load(rollback.Config{Store: bare.Store, Unfiltered: bare.Engine, Now: now})),
 		Drives:   func() []payload.StickPlace { return nil },
 	})
 	testkit.Check(t, err)

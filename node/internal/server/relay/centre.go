@@ -17,8 +17,8 @@ const covers = "province_covers"
 
 // Centre is the centre's side of the relay.
 type Centre struct {
-	Records fields.Records
-	Joined  func() ([]places.Commune, error) // the provinces
+	Unfiltered fields.Records
+	Joined     func() ([]places.Commune, error) // the provinces
 }
 
 // Delivery is the status of a message in one province.
@@ -32,7 +32,7 @@ type Delivery struct {
 // Deliveries returns the status of a message in each joined province that it was sent to. The message is named by its
 // ID, or by that of any of its records.
 func (c *Centre) Deliveries(id string) ([]Delivery, error) {
-	messages, errMessages := readMessages(c.Records)
+	messages, errMessages := readMessages(c.Unfiltered)
 	joined, errJoined := c.Joined()
 	if err := cmp.Or(errMessages, errJoined); err != nil {
 		return nil, err
@@ -75,7 +75,7 @@ func (c *Centre) Deliveries(id string) ([]Delivery, error) {
 // messages. A status that can't be understood counts as none.
 func (c *Centre) readStatuses(id string) (map[crdt.Scope]Status, map[crdt.Scope]bool, error) {
 	reported, outdated := map[crdt.Scope]Status{}, map[crdt.Scope]bool{}
-	err := c.Records.EachPlaced(covers, func(record engine.Placed) error {
+	err := c.Unfiltered.EachPlaced(covers, func(record engine.Placed) error {
 		outdated[record.Scope] = true
 		return nil
 	})
@@ -83,7 +83,7 @@ func (c *Centre) readStatuses(id string) (map[crdt.Scope]Status, map[crdt.Scope]
 		return nil, nil, err
 	}
 	known := []string{stateWaiting, statePassed, stateDeclined, stateEnded, stateDropped}
-	return reported, outdated, c.Records.EachPlaced(statuses.Name(), func(record engine.Placed) error {
+	return reported, outdated, c.Unfiltered.EachPlaced(statuses.Name(), func(record engine.Placed) error {
 		delete(outdated, record.Scope)
 		if statuses.Message.Get(record.Values) != id {
 			return nil

@@ -1,11 +1,10 @@
 package daemon
 
 import (
-	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
+	submitpart "github.com/vungxa/vungxa/node/internal/office/submit"
 	"github.com/vungxa/vungxa/node/submit"
 	"github.com/vungxa/vungxa/node/submit/dvcqg"
-	"github.com/vungxa/vungxa/sync/hub"
 )
 
 func (d *Daemon) submissionsPart() part.Part {
@@ -14,14 +13,7 @@ func (d *Daemon) submissionsPart() part.Part {
 		Scopes:   d.self.Config.Scopes[1:], // The first is the province's own.
 		Adapters: authorityAdapters(), Now: d.opts.Now, Clock: d.opts.clock, Rand: d.opts.Rand, Log: d.opts.Log,
 	})
-	return part.Part{
-		Name:  "submissions",
-		Loops: []loop.Loop{d.sender.Loop()},
-		Items: []part.Item{{Kind: submit.Kind, Apply: func(_ hub.Item, store func() error) error {
-			defer d.sender.Reconfigured()
-			return store()
-		}}},
-	}
+	return submitpart.SenderPart(d.sender)
 }
 
 // authorityAdapters returns the authorities that this program can submit to.
