@@ -18,8 +18,8 @@ import (
 )
 
 // This file feeds the access log. Handlers don't take part: every request carries a trail, the checks of session and
-// right and the guarded engine leave their marks on it, and ServeHTTP turns it into events when the answer is written.
-// So a new route is logged unless its policy says that it is impersonal.
+// right and the filter of records leave their marks on it, and ServeHTTP turns it into events when the answer is
+// written. So a new route is logged unless its policy says that it is impersonal.
 
 // trail collects the facts about one request for the access log. Its methods may be called from several goroutines.
 type trail struct {

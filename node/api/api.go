@@ -51,6 +51,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/idempotency"
 	"github.com/vungxa/vungxa/node/internal/feature/findings"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/feature/visible"
 	"github.com/vungxa/vungxa/node/internal/machine/attendance"
 	"github.com/vungxa/vungxa/node/internal/office/redating"
 	"github.com/vungxa/vungxa/node/internal/office/workspace"
@@ -97,6 +98,8 @@ type Control struct {
 }
 
 // Config configures the handler. Only Lines, Control, Done and KeepAlive may be left out.
+//
+// It gains no more fields. A new feature declares a part (see docs/architecture.md), whose routes arrive in Routes.
 type Config struct {
 	Hosts   []string     // all listening addresses, as host:port in a Host header
 	Proxy   string       // the public name of a local HTTPS reverse proxy; "" if there is none
@@ -210,10 +213,17 @@ const description = "The HTTP interface of a node. " +
 
 type server struct {
 	Config
+	// Engine shadows the Config's field, so that a handler has to choose between Records and Unfiltered.
+	Engine     struct{}
+	Records    *visible.Records
+	Unfiltered Engine
+	status     nodeStatus
+	// unfilteredByToken is like Records, but also searches the registers that a token doesn't cover.
+	unfilteredByToken *visible.Records
+
 	hosts   map[string]string // maps each allowed Host header to its page's origin
 	mux     *http.ServeMux
 	streams streams
-	sight   guarded // the same value as Config.Engine
 	ws      *workspace.Workspace
 	answers idempotency.Cache
 	holders sessionHolders
@@ -225,8 +235,6 @@ type server struct {
 // New returns the handler for everything that the node serves over HTTP.
 func New(cfg Config) http.Handler {
 	s := &server{Config: cfg, hosts: map[string]string{}, mux: http.NewServeMux()}
-	s.sight = guarded{cfg.Engine, s}
-	s.Engine = s.sight
 	for _, h := range cfg.Hosts {
 		s.hosts[h] = "http://" + h
 		if cfg.Cookies == "" {
@@ -258,6 +266,7 @@ func New(cfg Config) http.Handler {
 
 // register declares all routes that the node has in its present state.
 func (s *server) register() {
+	s.filterEngine()
 	s.ws = s.newWorkspace()
 	if s.Locked != nil {
 		s.registerLocked()

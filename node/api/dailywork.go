@@ -25,35 +25,33 @@ import (
 	"github.com/vungxa/vungxa/node/internal/office/workspace"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/registers"
-	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/suggest"
 )
 
-// newWorkspace gives the features the guarded engine, and this package's decisions about a caller.
+// newWorkspace gives the features the filtered records, and this package's decisions about a caller.
 func (s *server) newWorkspace() *workspace.Workspace {
-	return &workspace.Workspace{
-		Engine: s.sight, Unguarded: s.sight.Engine, Pack: s.Pack, Now: s.Now, Log: s.Log, Communes: s.Communes,
-		Viewer: s.viewer, Rights: s.rightsOf, Permits: may, IsLimited: isLimited,
+	return workspace.New(s.Unfiltered, workspace.Workspace{
+		Records: s.Records, Pack: s.Pack, Now: s.Now, Log: s.Log, Communes: s.Communes,
+		Viewer: s.viewer, Rights: s.rightsOf, Permits: may, Limits: limitsOf,
 		SeesOnlyFigures: s.seesOnlyFigures, MayStep: s.mayStep, Desk: s.desk, Registers: s.registers,
 		Saver: s.saver, Adapters: s.Adapters,
 		DeviceName: func(d crdt.Device) string { return s.Node.DeviceName(d) },
 		ReadOnly:   func() bool { return s.basicInfo().ReadOnly },
 		IsProgram:  func(ctx context.Context) bool { return programOf(ctx) != nil },
-		FieldLimit: func(ctx context.Context) *schema.Limit { return limitsOf(ctx).fields },
-	}
+	})
 }
 
 func (s *server) desk() *reception.Desk {
-	d := &reception.Desk{Engine: s.Engine, Pack: s.Pack, Now: s.Now, Merges: s.Merges}
+	d := &reception.Desk{Engine: s.Records, Pack: s.Pack, Now: s.Now, Merges: s.Merges}
 	if c := s.basicInfo().Commune; c != nil {
 		d.Commune = c.Name
 	}
 	return d
 }
 
+// registers returns the service that reads the caller's steps and links. Only that of a saver can prepare a save.
 func (s *server) registers(ctx context.Context) *registers.Office {
-	o := &registers.Office{Engine: s.Engine, Whole: s.sight.Engine, Desk: s.desk(), Officers: s.Auth.Officers()}
-	o.History = s.sight.Engine.History // only read for a record that the officer is saving
+	o := &registers.Office{Engine: s.unfilteredByToken, Desk: s.desk(), Officers: s.Auth.Officers()}
 	if session := sessionOf(ctx); session != nil {
 		o.Me, o.Relays = s.Auth.Officer(session), programOf(ctx) != nil
 	}
@@ -62,13 +60,15 @@ func (s *server) registers(ctx context.Context) *registers.Office {
 
 // registerDailyWork serves the routes of an office's daily work. Each is declared beside its feature.
 func (s *server) registerDailyWork() {
-	suggesting := suggestpart.Handlers{Workspace: s.ws, Delays: new(suggest.Delays)}
+	suggesting := suggestpart.Handlers{Workspace: s.ws, Unfiltered: s.Unfiltered, Delays: new(suggest.Delays)}
 	s.add(suggesting.Routes()...)
 	s.add(registerspart.Handlers{Workspace: s.ws}.Routes()...)
-	s.add(drafts.ReleasedHandlers{Engine: s.sight}.Routes()...)
-	s.add(overview.KPIHandlers{Workspace: s.ws, Coverage: s.coverage}.Routes()...)
+	s.add(drafts.ReleasedHandlers{Store: s.Unfiltered}.Routes()...)
+	s.add(overview.KPIHandlers{
+		Workspace: s.ws, Unfiltered: s.Unfiltered, UnfilteredByToken: s.unfilteredByToken, Coverage: s.coverage,
+	}.Routes()...)
 	s.add(receptionpart.Handlers{
-		Workspace: s.ws, ResolveCode: s.resolveCode, ByRisk: suggesting.ByRisk,
+		Workspace: s.ws, Unfiltered: s.Unfiltered, ResolveCode: s.resolveCode, ByRisk: suggesting.ByRisk,
 		Leader: s.overview().Leader, CountFigure: s.overview().Count,
 		IsProvince: func() bool { return s.basicInfo().Role == "province" },
 	}.Routes()...)
@@ -82,22 +82,24 @@ func (s *server) registerDailyWork() {
 		},
 	}.Routes()...)
 	s.add(inbox.Handlers{
-		Workspace: s.ws, Findings: s.Findings, Sees: s.sight.sees, IsKeptOut: isKeptOut, HidesSave: s.sight.hidesSave,
+		Workspace: s.ws, Unfiltered: s.Unfiltered, Findings: s.Findings,
 		Stuck:  func() []Stuck { return s.Node.Info().Stuck },
 		Caller: func(ctx context.Context) route.Caller { return s.caller(sessionOf(ctx)) },
 	}.Routes()...)
 	s.add(exports.Handlers{Workspace: s.ws, Acts: s.Acts, Stream: s.streamed}.Routes()...)
 	s.add(imports.Handlers{
 		Workspace: s.ws, Scopes: s.Scopes, FeeGuard: s.feeGuard, Spool: spool, Stream: s.streamed,
-		OlderMachines: s.OlderMachines,
-		CommandLine:   route.Guard{Scheme: "control", Check: s.requireControl}, Importer: importerOf,
+		Unfiltered: s.Unfiltered, OlderMachines: s.OlderMachines,
+		CommandLine: route.Guard{Scheme: "control", Check: s.requireControl}, Importer: importerOf,
 		InEnglish: func(r *http.Request) bool { return tongueOf(r.Header.Get("Accept-Language")) == english },
 	}.Routes()...)
 }
 
 // registerLeadership serves the routes of reports, figures and directives.
 func (s *server) registerLeadership() {
-	s.add(reports.Handlers{Workspace: s.ws, Undecided: s.Undecided, Centre: s.Kind == route.Centre}.Routes()...)
+	s.add(reports.Handlers{
+		Workspace: s.ws, Unfiltered: s.Unfiltered, Undecided: s.Undecided, Centre: s.Kind == route.Centre,
+	}.Routes()...)
 	s.add(s.overview().Routes()...)
 	s.add(directives.Handlers{
 		Workspace: s.ws, Auth: s.Auth, Overview: s.overview().Overview,
@@ -109,5 +111,7 @@ func (s *server) registerLeadership() {
 }
 
 func (s *server) overview() overview.Handlers {
-	return overview.Handlers{Workspace: s.ws, Offices: s.Offices, Writers: s.Writers, Undecided: s.Undecided}
+	return overview.Handlers{
+		Workspace: s.ws, Unfiltered: s.Unfiltered, Offices: s.Offices, Writers: s.Writers, Undecided: s.Undecided,
+	}
 }

@@ -54,7 +54,7 @@ func (s *server) deleted(ctx context.Context, _ route.Caller, in *deletedInput) 
 	if err != nil {
 		return deletedAnswer{}, err
 	}
-	page, err := s.Engine.Deleted(ctx, c.ID, in.Cursor, in.Limit)
+	page, err := s.Records.Deleted(ctx, c.ID, in.Cursor, in.Limit)
 	if err != nil {
 		return deletedAnswer{}, err
 	}
@@ -84,7 +84,7 @@ func (s *server) exist(ctx context.Context, in *versionInput, change engine.Chan
 			return recordAnswer{}, err
 		}
 	}
-	_, err = s.Engine.Save(ctx, engine.Save{
+	_, err = s.Records.Save(ctx, engine.Save{
 		Officer: sessionOf(ctx).Officer.Name, Class: crdt.ClassRecords, Changes: []engine.Change{change},
 	})
 	if err != nil {
@@ -94,7 +94,7 @@ func (s *server) exist(ctx context.Context, in *versionInput, change engine.Chan
 }
 
 func (s *server) readDeleted(ctx context.Context, c *schema.Collection, id crdt.RecordID) (recordAnswer, error) {
-	d, err := s.Engine.DeletedRecord(ctx, c.ID, id)
+	d, err := s.Records.DeletedRecord(ctx, c.ID, id)
 	if err != nil {
 		return recordAnswer{}, err
 	}

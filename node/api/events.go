@@ -101,12 +101,12 @@ func (t *stream) run() {
 	// The server writes the stream's last bytes after this, when the last event's deadline may have passed. Without
 	// them, the browser reports a broken stream.
 	defer func() { _ = t.control.SetWriteDeadline(time.Now().Add(eventTimeout)) }()
-	t.position = t.Engine.Position()
+	t.position = t.status.Position()
 	ok := t.noteUnsent() == nil && t.send(": open\n\n")
 	clock := t.Clock.Or(t.Now).Changed()
 	for ok {
 		// The channels are taken before anything is read, so that no change falls between.
-		records, peers := t.Engine.Changed(), t.Node.Changed()
+		records, peers := t.status.Changed(), t.Node.Changed()
 		if ok = t.tell(); !ok {
 			return
 		}
@@ -132,7 +132,7 @@ func (t *stream) run() {
 
 // tell sends an event if records have changed since its last call. It returns false if the stream has to end.
 func (t *stream) tell() bool {
-	p := t.Engine.Position()
+	p := t.status.Position()
 	if p == t.position {
 		return true
 	}

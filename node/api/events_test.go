@@ -155,7 +155,7 @@ func TestEventsGather(t *testing.T) {
 		e := &busy{changed: make(chan struct{})}
 		quiet := &surroundings{changed: make(chan struct{})}
 		done := make(chan struct{})
-		s := &server{Config: Config{Engine: e, Node: quiet, Auth: a, Done: done, KeepAlive: time.Hour}}
+		s := &server{status: e, Config: Config{Node: quiet, Auth: a, Done: done, KeepAlive: time.Hour}}
 		w := &paper{header: http.Header{}}
 		st := &stream{server: s, session: &auth.Session{}, ctx: t.Context(), w: w, control: http.NewResponseController(w)}
 		ended := make(chan struct{})
@@ -253,7 +253,7 @@ func (draining) Loads() ([]engine.Load, error) { return nil, nil }
 func TestEventsTellThatLessIsUnsent(t *testing.T) {
 	e := draining{&busy{changed: make(chan struct{})}}
 	w := &paper{header: http.Header{}}
-	st := &stream{server: &server{Config: Config{Engine: e}}, w: w, control: http.NewResponseController(w), waiting: unsent{Count: 2}}
+	st := &stream{server: &server{status: e}, w: w, control: http.NewResponseController(w), waiting: unsent{Count: 2}}
 	e.change()
 	if !st.tell() || !strings.Contains(w.text.String(), "event: node") {
 		t.Errorf("two unsent, then one: the stream says %q; want a node event", w.text.String())

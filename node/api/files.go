@@ -234,7 +234,8 @@ func (s *server) keep(ctx context.Context, c *schema.Collection, id crdt.RecordI
 	for _, file := range files {
 		items = append(items, file.Item())
 	}
-	_, err := s.Engine.Save(ctx, engine.Save{Officer: sessionOf(ctx).Officer.Name, Class: crdt.ClassRecords, Changes: []engine.Change{
+	officer := sessionOf(ctx).Officer.Name
+	_, err := s.Records.Save(ctx, engine.Save{Officer: officer, Class: crdt.ClassRecords, Changes: []engine.Change{
 		{Collection: c.ID, Record: &id, Seen: seen.Version, Values: map[string]any{f.Name: items}},
 	}})
 	return err
@@ -250,7 +251,7 @@ func (s *server) found(ctx context.Context, collection, record string) (*schema.
 	if err != nil {
 		return nil, id, nil, err
 	}
-	v, err := s.Engine.Get(ctx, c.ID, id)
+	v, err := s.Records.Get(ctx, c.ID, id)
 	return c, id, v, err
 }
 

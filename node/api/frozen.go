@@ -13,7 +13,7 @@ func (s *server) checkFrozen(ctx context.Context, change engine.Change) error {
 	if !ok || c.Frozen == nil || change.Record == nil || change.Restore {
 		return nil
 	}
-	v, err := s.sight.Engine.Get(ctx, c.ID, *change.Record)
+	v, err := s.Unfiltered.Get(ctx, c.ID, *change.Record)
 	if err != nil {
 		return err
 	}

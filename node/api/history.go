@@ -78,7 +78,7 @@ func (s *server) history(ctx context.Context, _ route.Caller, in *historyInput) 
 	if err != nil {
 		return historyAnswer{}, err
 	}
-	h, err := s.Engine.History(ctx, c.ID, id, in.Cursor, in.Limit)
+	h, err := s.Records.History(ctx, c.ID, id, in.Cursor, in.Limit)
 	if err != nil {
 		return historyAnswer{}, err
 	}

@@ -86,7 +86,7 @@ func (s *server) firstRecord(
 	ctx context.Context, collection string, r engine.Request, refusal error,
 ) (recordAnswer, error) {
 	c, known := s.Pack().Collection(collection)
-	log, ok := s.sight.Engine.(requestLog)
+	log, ok := s.Unfiltered.(requestLog)
 	if !known || !ok {
 		return recordAnswer{}, refusal
 	}
@@ -99,7 +99,7 @@ func (s *server) firstRecord(
 	case same:
 		return s.read(ctx, c, *id)
 	}
-	first, err := s.Engine.Get(ctx, c.ID, *id)
+	first, err := s.Records.Get(ctx, c.ID, *id)
 	if err != nil || first.Values[c.CodeField] == nil { // it has no number that the officer may be told
 		return recordAnswer{}, idempotency.ErrKeyUsed
 	}

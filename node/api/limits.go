@@ -10,6 +10,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/feature/visible"
 	"github.com/vungxa/vungxa/node/internal/office/saving"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -36,17 +37,11 @@ func withheldError(vi, en string) error {
 		"you have no right to %[2]s; ask the administrator", vi, en)
 }
 
-// callerLimits holds the rights withheld from a request's caller, and her fields of work. It is computed once.
-type callerLimits struct {
-	withheld []schema.Right
-	fields   *schema.Limit // nil: all fields of work
-}
-
 type limitsKey struct{}
 
 // limitsOf returns the caller's limits that withLimits put in the context. The command line has none.
-func limitsOf(ctx context.Context) callerLimits {
-	limits, _ := ctx.Value(limitsKey{}).(callerLimits)
+func limitsOf(ctx context.Context) visible.Limits {
+	limits, _ := ctx.Value(limitsKey{}).(visible.Limits)
 	return limits
 }
 
@@ -57,7 +52,7 @@ func (s *server) withLimits(ctx huma.Context, also []schema.Right, c *schema.Col
 		return nil, err
 	}
 	if !slices.Contains(s.rightsOf(ctx.Context()), schema.SeeResidents) {
-		limits.withheld = append(slices.Clone(limits.withheld), schema.SeeResidents)
+		limits.Withheld = append(slices.Clone(limits.Withheld), schema.SeeResidents)
 	}
 	ctx = huma.WithValue(ctx, limitsKey{}, limits)
 	for _, right := range also {
@@ -68,17 +63,17 @@ func (s *server) withLimits(ctx huma.Context, also []schema.Right, c *schema.Col
 	return ctx, nil
 }
 
-func (s *server) findLimits(ctx context.Context) (callerLimits, error) {
+func (s *server) findLimits(ctx context.Context) (visible.Limits, error) {
 	if program := programOf(ctx); program != nil {
-		return callerLimits{withheld: program.Withheld}, nil
+		return visible.Limits{Withheld: program.Withheld}, nil
 	}
 	if s.Office == nil {
-		return callerLimits{}, nil
+		return visible.Limits{}, nil
 	}
 	officer, err := s.Office.Find(sessionOf(ctx).Officer.ID)
-	limits := callerLimits{withheld: officer.Withheld}
+	limits := visible.Limits{Withheld: officer.Withheld}
 	if err == nil && officer.FieldsOnly {
-		limits.fields, err = s.limitTo(officer.Fields)
+		limits.Fields, err = s.limitTo(officer.Fields)
 	}
 	return limits, err
 }
@@ -107,16 +102,11 @@ func (s *server) limitTo(fields []string) (*schema.Limit, error) {
 // governed by the right to manage, so only exporting them can be withheld.
 func need(ctx context.Context, right schema.Right, c *schema.Collection) error {
 	inSettings := c != nil && c.Place == schema.PlaceSettings
-	if !slices.Contains(limitsOf(ctx).withheld, right) || inSettings && right != schema.Export {
+	if !slices.Contains(limitsOf(ctx).Withheld, right) || inSettings && right != schema.Export {
 		return nil
 	}
 	trailOf(ctx).refused(string(right))
 	return withheldErrors[right]
-}
-
-// isKeptOut reports whether a collection is confidential, and the caller lacks the right to it.
-func isKeptOut(ctx context.Context, c *schema.Collection) bool {
-	return c.Confidential && slices.Contains(limitsOf(ctx).withheld, schema.SeeResidents)
 }
 
 type workField struct {
@@ -147,11 +137,11 @@ func (s *server) workFields(context.Context, route.Caller, *struct{}) (list[work
 
 // feeGuard returns the check that refuses saves which change a fee, or nil if the caller may change fees.
 func (s *server) feeGuard(ctx context.Context) *saving.FeeGuard {
-	if !slices.Contains(limitsOf(ctx).withheld, schema.ChangeFee) {
+	if !slices.Contains(limitsOf(ctx).Withheld, schema.ChangeFee) {
 		return nil
 	}
 	refuse := func(c *schema.Collection) error { return need(ctx, schema.ChangeFee, c) }
-	return &saving.FeeGuard{Desk: s.desk(), Records: s.sight.Engine, Refuse: refuse}
+	return &saving.FeeGuard{Desk: s.desk(), Unfiltered: s.Unfiltered, Refuse: refuse}
 }
 
 // mayStep reports whether the officer may take workflow steps on this node.

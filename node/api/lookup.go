@@ -14,7 +14,7 @@ func (s *server) registerCode(ctx context.Context, dossier *engine.View, slip sl
 	if slip.LookupCode == "" || s.basicInfo().Role == "province" {
 		return nil, nil
 	}
-	return slipcode.Register(ctx, s.sight.Engine, slipcode.Code(slip.LookupCode), dossier)
+	return slipcode.Register(ctx, s.Unfiltered, slipcode.Code(slip.LookupCode), dossier)
 }
 
 // resolveCode replaces a slip's look-up code or link by its dossier's number, and returns any other words as they are.
@@ -24,7 +24,7 @@ func (s *server) resolveCode(ctx context.Context, words string) (string, error) 
 	if notACode != nil {
 		return words, nil
 	}
-	dossier, err := slipcode.Find(ctx, s.sight.Engine, s.Pack(), s.Scopes, code)
+	dossier, err := slipcode.Find(ctx, s.Unfiltered, s.Pack(), s.Scopes, code)
 	if dossier == nil {
 		return words, err
 	}

@@ -83,7 +83,7 @@ func (s *server) coverage() (payload.Coverage, error) {
 
 // devices lists all devices that are certified here.
 func (s *server) devices() (all list[payload.CoveredDevice], err error) {
-	held, err := s.Engine.Devices()
+	held, err := s.status.Devices()
 	if err != nil {
 		return nil, err
 	}

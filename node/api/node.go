@@ -198,13 +198,13 @@ func (s *server) loadsOf(all []engine.Load) (out []load) {
 
 // unsent summarizes the saves that the province isn't known to have received.
 func (s *server) unsent() (u unsent, err error) {
-	if u.Count, u.OldestMS, err = s.Engine.Unsent(); err != nil || u.Count == 0 {
+	if u.Count, u.OldestMS, err = s.status.Unsent(); err != nil || u.Count == 0 {
 		if err == nil && s.UnsentFiles != nil {
 			u.Files, err = s.UnsentFiles()
 		}
 		return u, err
 	}
-	loads, err := s.Engine.Loads()
+	loads, err := s.status.Loads()
 	u.Carried = s.loadsOf(loads)
 	return u, err
 }
@@ -244,7 +244,7 @@ func (s *server) node(ctx context.Context, _ route.Caller, _ *struct{}) (nodeAns
 	if err != nil {
 		return nodeAnswer{}, err
 	}
-	states, err := s.Engine.Views()
+	states, err := s.status.Views()
 	if err != nil {
 		return nodeAnswer{}, err
 	}

@@ -192,7 +192,7 @@ func (s *server) search(ctx context.Context, _ route.Caller, in *searchInput) (p
 	if q.Tags, err = office.Tags(registers.Whose(in.Body.Whose)); err != nil {
 		return pageAnswer{}, err
 	}
-	page, err := s.Engine.Search(ctx, q)
+	page, err := s.Records.Search(ctx, q)
 	if err != nil {
 		return pageAnswer{}, err
 	}
@@ -309,10 +309,12 @@ func (s *server) change(ctx context.Context, _ route.Caller, in *changeInput) (r
 
 // saver returns the service that saves records in the name of the request's officer, and within her limits.
 func (s *server) saver(ctx context.Context) saving.Saver {
-	books, _ := s.sight.Engine.(saving.Engine) // The released interface Engine can gain no method.
+	books, _ := s.Unfiltered.(saving.Engine) // The released interface Engine can gain no method.
+	office := s.registers(ctx)
+	office.Whole, office.History = s.Unfiltered, s.Unfiltered.History
 	return saving.Saver{
-		Office: s.registers(ctx), Store: s.sight.Engine.Save, Author: sessionOf(ctx).Officer.Name, Fees: s.feeGuard(ctx),
-		OlderMachines: s.OlderMachines, Engine: books,
+		Office: office, SaveUnfiltered: s.Unfiltered.Save, Author: sessionOf(ctx).Officer.Name, Fees: s.feeGuard(ctx),
+		OlderMachines: s.OlderMachines, Unfiltered: books,
 	}
 }
 
@@ -350,7 +352,7 @@ func (s *server) record(ctx context.Context, _ route.Caller, in *workspace.Recor
 }
 
 func (s *server) read(ctx context.Context, c *schema.Collection, id crdt.RecordID) (recordAnswer, error) {
-	v, err := s.Engine.Get(ctx, c.ID, id)
+	v, err := s.Records.Get(ctx, c.ID, id)
 	if node.CodeOf(err) == node.NotFound {
 		return s.readDeleted(ctx, c, id)
 	}
@@ -394,7 +396,7 @@ func (s *server) wholeNew(ctx context.Context, c *schema.Collection, v *engine.V
 		return recordAnswer{}, err
 	}
 	if v.Edited {
-		d, err := s.Engine.DeletedRecord(ctx, c.ID, v.ID)
+		d, err := s.Records.DeletedRecord(ctx, c.ID, v.ID)
 		if err != nil {
 			return recordAnswer{}, err
 		}

@@ -91,9 +91,6 @@ type (
 	Silence         = officestatus.Silence
 )
 
-// Engine is the access to records that the handlers need. *engine.Engine implements it.
-type Engine = workspace.Engine
-
 // The services that a [Config] holds. Each is described beside the routes that use it.
 type (
 	Communes = downlink.Communes

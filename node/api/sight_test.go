@@ -8,6 +8,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/feature/visible"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
@@ -64,4 +65,34 @@ func TestDecisionsOnCopiesDoNotTellWhoHasSentARestrictedPetition(t *testing.T) {
 	o.carry(laptop, o.engine)
 	accused.put("petitions", fieldValues{"NguoiGui": "Người Mẫu", "NoiDung": "Đường hỏng"})
 	accused.ask("POST", "/api/v0/collections/twin_decisions/search", fieldValues{}).problem(node.Forbidden)
+}
+
+func TestWorkspaceHandsOutNoUnfilteredEngine(t *testing.T) {
+	s := New(newOffice(t).cfg).(*server)
+	office := s.ws.Registers(t.Context())
+	for name, records := range map[string]any{
+		"the desk": s.ws.Desk().Engine, "the registers": office.Engine, "submissions": s.ws.Submitting().Records,
+	} {
+		if _, filters := records.(*visible.Records); !filters {
+			t.Errorf("%s: got a %T", name, records)
+		}
+	}
+	if office.Whole != nil || office.History != nil || s.Config.Engine != nil {
+		t.Error("the whole engine can be reached under another name than Unfiltered")
+	}
+}
+
+func TestTokenGetsCountsAndMonthsOfRegistersThatItDoesNotCover(t *testing.T) {
+	o := staffed(t)
+	admin := o.signIn("chairman")
+	petition := admin.put("petitions", fieldValues{"NoiDung": "Đèn hỏng"})
+	admin.put("tasks", fieldValues{"TuPhanAnh": petition.ID})
+	reader, board := admin.program("tong-dai", "read", "petitions"), admin.program("bang", "figures", "")
+	found := reader.ask("POST", "/api/v0/collections/petitions/search", fieldValues{"progress": true}).is(200)
+	if !strings.Contains(string(found.raw), `"progress":{"done":0,"total":1}`) {
+		t.Errorf("the petition's task isn't counted: %s", found.raw)
+	}
+	o.pass(20 * 24 * time.Hour)
+	months := board.ask("GET", "/api/v0/kpis", nil).is(200).json["months"]
+	testkit.Equal(t, "months", months, []any{"2026-12", "2026-11"})
 }

@@ -68,7 +68,7 @@ func (s *server) addTakeBack(ctx context.Context, c *schema.Collection, v *engin
 		return nil
 	}
 	// The officer may just have passed a restricted record on, and is still answered with it.
-	history, err := s.sight.Engine.History(ctx, c.ID, v.ID, "", savesSearched)
+	history, err := s.Unfiltered.History(ctx, c.ID, v.ID, "", savesSearched)
 	if last := steplog.Last(c, v, history.Saves); last != nil && s.registers(ctx).MayTakeBack(last.Step.Officer) {
 		out.TakeBack = &lastStep{last.ID, s.takenStepOf(c, last.Step)}
 	}
@@ -91,7 +91,7 @@ func (s *server) takeBack(ctx context.Context, caller route.Caller, in *takeBack
 	if err != nil {
 		return recordAnswer{}, err
 	}
-	history, err := s.sight.Engine.History(ctx, c.ID, v.ID, "", savesSearched)
+	history, err := s.Unfiltered.History(ctx, c.ID, v.ID, "", savesSearched)
 	if err != nil {
 		return recordAnswer{}, err
 	}
@@ -104,10 +104,10 @@ func (s *server) takeBack(ctx context.Context, caller route.Caller, in *takeBack
 	save := engine.Save{
 		Officer: caller.Officer.Name, Class: crdt.ClassRecords, Changes: []engine.Change{change},
 	}
-	if _, err := s.Engine.Save(ctx, save); err != nil {
+	if _, err := s.Records.Save(ctx, save); err != nil {
 		return recordAnswer{}, err
 	}
-	if v, err = s.sight.Engine.Get(ctx, c.ID, v.ID); err != nil {
+	if v, err = s.Unfiltered.Get(ctx, c.ID, v.ID); err != nil {
 		return recordAnswer{}, err
 	}
 	return s.whole(ctx, c, v)

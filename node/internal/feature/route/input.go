@@ -6,14 +6,14 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/feature/visible"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
 // This file has what handlers share for reading a request.
 
 // ErrNoRecord answers for a record that doesn't exist, and for one that the caller may not see.
-var ErrNoRecord = node.Errorf(node.NotFound,
-	"Không có hồ sơ này trên máy này.", "there is no such record on this device")
+var ErrNoRecord = visible.ErrNoRecord
 
 // Collection returns the collection that a request names.
 func Collection(pack *schema.Pack, id string) (*schema.Collection, error) {

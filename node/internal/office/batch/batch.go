@@ -79,7 +79,7 @@ func (r Runner) Run(ctx context.Context, request BatchRequest) ([]BatchOutcome, 
 
 // Preview returns what [Runner.Run] would do, with the versions to give to it.
 func (r Runner) Preview(ctx context.Context, request BatchRequest) ([]BatchOutcome, error) {
-	r.Saver.Store = r.checkOnly
+	r.Saver.SaveUnfiltered = r.checkOnly
 	return r.run(ctx, request)
 }
 

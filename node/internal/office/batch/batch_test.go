@@ -59,7 +59,7 @@ func (o office) as(me auth.Officer) Runner {
 		History: o.History,
 	}
 	return Runner{
-		Saver: saving.Saver{Store: o.Save, Author: me.Name, Office: rules}, Log: slog.New(slog.DiscardHandler),
+		Saver: saving.Saver{SaveUnfiltered: o.Save, Author: me.Name, Office: rules}, Log: slog.New(slog.DiscardHandler),
 		Name: func(c *schema.Collection, _ *engine.View) string { return c.Label.EN },
 	}
 }
@@ -204,7 +204,7 @@ func TestAFailedSaveLeavesTheOtherRowsDoneAndHidesItsCause(t *testing.T) {
 	request.Rows = rowsOf(testkit.Must(o.as(hoa).Preview(t.Context(), request)))
 	runner, log := o.as(hoa), &strings.Builder{}
 	runner.Log = slog.New(slog.NewTextHandler(log, nil))
-	runner.Saver.Store = func(ctx context.Context, save engine.Save) ([]crdt.RecordID, error) {
+	runner.Saver.SaveUnfiltered = func(ctx context.Context, save engine.Save) ([]crdt.RecordID, error) {
 		if save.Changes[0].Record.String() == request.Rows[0].ID {
 			return nil, errors.New("bad sector")
 		}

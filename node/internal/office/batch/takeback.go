@@ -41,7 +41,7 @@ func (r Runner) takeBack(ctx context.Context, c *schema.Collection, v *engine.Vi
 		return nil, err
 	}
 	save := engine.Save{Officer: r.Saver.Author, Class: crdt.ClassRecords, Changes: []engine.Change{change}}
-	if _, err := r.Saver.Store(ctx, save); err != nil {
+	if _, err := r.Saver.SaveUnfiltered(ctx, save); err != nil {
 		return nil, err
 	}
 	return office.Whole.Get(ctx, c.ID, v.ID)

@@ -54,7 +54,7 @@ func withBook[I, O any](
 		if err != nil {
 			return none, err
 		}
-		book := &directives.Book{Desk: desk, Records: h.Engine, Officer: caller.Officer.Name}
+		book := &directives.Book{Desk: desk, Records: h.Records, Officer: caller.Officer.Name}
 		if h.Communes != nil {
 			book.SaveIn, book.Unconfirmed = h.Communes.SaveIn, downlink.Unconfirmed(h.Communes)
 		}

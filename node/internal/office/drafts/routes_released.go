@@ -7,11 +7,15 @@ import (
 
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
-	"github.com/vungxa/vungxa/node/internal/office/workspace"
 )
 
 // ReleasedHandlers serves the released routes of drafts, which keep one form under each key.
-type ReleasedHandlers struct{ Engine workspace.Engine }
+type ReleasedHandlers struct {
+	Store interface {
+		Draft(officer, key string) (form []byte, atMS int64, err error)
+		PutDraft(officer, key string, form []byte) error
+	}
+}
 
 // maxDraft is the maximum size of an unsaved form's draft, in bytes.
 const maxDraft = 64 << 10
@@ -29,7 +33,7 @@ func (h ReleasedHandlers) Routes() []route.Route {
 		route.Raw(route.Delete("/drafts/{key}", route.Anyone, "drop-draft",
 			"Forget it: the form is saved, or given up."),
 			func(_ context.Context, caller route.Caller, in *draftInput) (*struct{}, error) {
-				return nil, h.Engine.PutDraft(caller.Officer.ID, in.Key, nil)
+				return nil, h.Store.PutDraft(caller.Officer.ID, in.Key, nil)
 			}),
 	)
 }
@@ -51,7 +55,7 @@ type draftAnswer struct {
 }
 
 func (h ReleasedHandlers) draft(_ context.Context, caller route.Caller, in *draftInput) (draftAnswer, error) {
-	kept, at, err := h.Engine.Draft(caller.Officer.ID, in.Key)
+	kept, at, err := h.Store.Draft(caller.Officer.ID, in.Key)
 	out := draftAnswer{AtMS: at}
 	if err == nil && kept != nil {
 		out.Form.Value = new(map[string]any)
@@ -68,5 +72,5 @@ func (h ReleasedHandlers) keepDraft(_ context.Context, caller route.Caller, in *
 	if err != nil {
 		return nil, err
 	}
-	return nil, h.Engine.PutDraft(caller.Officer.ID, in.Key, form)
+	return nil, h.Store.PutDraft(caller.Officer.ID, in.Key, form)
 }

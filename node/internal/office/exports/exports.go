@@ -80,12 +80,12 @@ func (h Handlers) exportList(
 		return nil, err
 	}
 	l.Query.Cursor, l.Query.Limit = "", 1
-	first, err := h.Engine.Search(ctx, l.Query)
+	first, err := h.Records.Search(ctx, l.Query)
 	if err != nil {
 		return nil, err
 	}
 	return h.Stream(ctx, func(ctx context.Context, tell func(any) error) (any, error) {
-		return l.Send(ctx, h.Engine, tell)
+		return l.Send(ctx, h.Records, tell)
 	}), h.noteExport(ctx, caller.Officer.Name, c.Label.VI, first.Total, l.Format)
 }
 

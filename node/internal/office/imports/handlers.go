@@ -13,6 +13,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/saving"
 	"github.com/vungxa/vungxa/node/internal/office/workspace"
@@ -25,6 +26,10 @@ const maxImport = 4 << 20
 // Handlers has what the routes of imports need.
 type Handlers struct {
 	*workspace.Workspace
+	// Unfiltered matches rows with all records, so that none is made twice. A row's Allow refuses a hidden one.
+	Unfiltered interface {
+		Upsert(ctx context.Context, officer, collection string, rows []engine.Row, dry bool) ([]engine.Outcome, error)
+	}
 	// Scopes are those of this node's records. An office has one.
 	Scopes []crdt.Scope
 	// CommandLine admits only the command line, and Importer then returns the name under which its rows are saved.

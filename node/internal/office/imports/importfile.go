@@ -79,7 +79,7 @@ func (h Handlers) receive(ctx context.Context, in *uploadInput) (job imports.Job
 		return job, nil, err
 	}
 	if len(job.Choices.Accents) > 0 {
-		if err := infer.Accents.Require(h.Engine); err != nil {
+		if err := infer.Accents.Require(h.Records); err != nil {
 			return job, nil, err
 		}
 	}
@@ -99,7 +99,7 @@ func (h Handlers) receive(ctx context.Context, in *uploadInput) (job imports.Job
 }
 
 func (h Handlers) importMemory() imports.Memory {
-	return imports.Memory{Engine: h.Engine, Pack: h.Pack()}
+	return imports.Memory{Engine: h.Records, Pack: h.Pack()}
 }
 
 // ImportPreview says how a file would be read.
@@ -225,7 +225,7 @@ func (h Handlers) importFile(ctx context.Context, caller route.Caller, in *uploa
 		return fees.Check(job.Collection, stored, after)
 	}
 	sink := imports.EngineSink{
-		Engine: h.Engine, Officer: caller.Officer.Name, Collection: in.C, Dry: in.Dry, Allow: allow,
+		Engine: h.Unfiltered, Officer: caller.Officer.Name, Collection: in.C, Dry: in.Dry, Allow: allow,
 		Cautious: in.Cautious, Overwrite: in.Overwrite,
 	}
 	author, desk := caller.Current().ID, h.Desk()

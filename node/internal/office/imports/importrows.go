@@ -88,11 +88,11 @@ func (h Handlers) importRows(ctx context.Context, _ route.Caller, in *importInpu
 		})
 		places = append(places, i)
 	}
-	desk := &reception.Desk{Engine: h.Engine, Pack: h.Pack, Now: h.Now}
+	desk := &reception.Desk{Engine: h.Records, Pack: h.Pack, Now: h.Now}
 	if err := desk.AddDeadlines(c.ID, rows); err != nil {
 		return ImportOutcomes{}, err
 	}
-	outcomes, err := h.Engine.Upsert(ctx, h.Importer(ctx), c.ID, rows, in.Body.DryRun)
+	outcomes, err := h.Unfiltered.Upsert(ctx, h.Importer(ctx), c.ID, rows, in.Body.DryRun)
 	if err != nil {
 		return ImportOutcomes{}, err
 	}

@@ -88,7 +88,7 @@ func (h Handlers) findingsOf(ctx context.Context, collection, record string) ([]
 		return nil, err
 	}
 	own := findings.Record{Collection: c.ID, ID: id}
-	v, err := involvedRecord(ctx, h.Engine, own)
+	v, err := involvedRecord(ctx, h.Records, own)
 	if err != nil {
 		return nil, err
 	}
@@ -110,11 +110,11 @@ func (h Handlers) findingsInSight(
 		show := wanted(f)
 		for i := 0; show && i < len(f.Records); i++ {
 			// She hasn't asked for this record, so the access log has nothing to note.
-			v, err := involvedRecord(ctx, h.Unguarded, f.Records[i])
+			v, err := involvedRecord(ctx, h.Unfiltered, f.Records[i])
 			if code := node.CodeOf(err); err != nil && code != node.NotFound && code != node.Damaged {
 				return nil, err
 			}
-			show = err == nil && h.Sees(ctx, v.Collection, v.Values)
+			show = err == nil && h.Records.Sees(ctx, v.Collection, v.Values)
 		}
 		if show {
 			visible = append(visible, f)
@@ -124,7 +124,7 @@ func (h Handlers) findingsInSight(
 }
 
 // involvedRecord reads a finding's record, also if it was deleted.
-func involvedRecord(ctx context.Context, records workspace.Engine, r findings.Record) (*engine.View, error) {
+func involvedRecord(ctx context.Context, records recordReader, r findings.Record) (*engine.View, error) {
 	v, err := records.Get(ctx, r.Collection, r.ID)
 	if node.CodeOf(err) != node.NotFound {
 		return v, err
@@ -142,7 +142,7 @@ func (h Handlers) presentFindings(
 	for _, f := range open {
 		out := openFinding{ID: f.ID(), Kind: f.Kind, Question: payload.Label(f.Question), Fields: f.Fields}
 		for _, r := range f.Records {
-			v, errRecord := involvedRecord(ctx, h.Engine, r)
+			v, errRecord := involvedRecord(ctx, h.Records, r)
 			c, errCollection := route.Collection(h.Pack(), r.Collection)
 			if err := errors.Join(errRecord, errCollection); err != nil {
 				return nil, err

@@ -6,29 +6,44 @@ import (
 	"context"
 	"slices"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/feature/findings"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/workspace"
-	"github.com/vungxa/vungxa/node/schema"
 )
 
 // Handlers has what the routes of the inbox need.
 type Handlers struct {
 	*workspace.Workspace
+	// Unfiltered also has saves that belong to no record any more. Ask Records before showing anything from it.
+	Unfiltered Engine
 	// Findings are the features' rules about merged records.
 	Findings []findings.Rule
 	// Stuck returns the logs that peers refuse.
 	Stuck func() []Stuck
 	// Caller returns the officer behind a request.
 	Caller func(context.Context) route.Caller
-	// Sees reports whether she may see a record with these values.
-	Sees func(ctx context.Context, collection string, values map[string]any) bool
-	// IsKeptOut reports whether she lacks the right to a confidential collection.
-	IsKeptOut func(context.Context, *schema.Collection) bool
-	// HidesSave reports whether a record, or the values that one save wrote to it, are kept from her.
-	HidesSave func(ctx context.Context, collection, record string, values []workspace.Said) bool
+}
+
+// Engine is the part of the engine that has the inbox's items.
+type Engine interface {
+	recordReader
+	workspace.Searcher
+	Waiting(limit int) (engine.Waiting, error)
+	WaitingRefused(stuck []engine.Stuck, limit int) (int, error)
+	Inbox(ctx context.Context, kind engine.InboxKind, cursor string, limit int) ([]engine.InboxItem, string, error)
+	Refused(ctx context.Context, stuck []engine.Stuck, cursor string, limit int) ([]engine.Refused, string, error)
+	Hidden(ctx context.Context, cursor string, limit int) ([]engine.Refused, string, error)
+	Asides(ctx context.Context, cursor string, limit int) ([]engine.Refused, string, error)
+	Twins() ([]engine.Twin, error)
+	Dismiss(id string) error
+}
+
+type recordReader interface {
+	Get(ctx context.Context, collection string, id crdt.RecordID) (*engine.View, error)
+	DeletedRecord(ctx context.Context, collection string, id crdt.RecordID) (*engine.Deleted, error)
 }
 
 // Routes returns the routes of the inbox and of findings.

@@ -93,7 +93,7 @@ func (h Handlers) inboxRoutes() []route.Route {
 }
 
 func (h Handlers) inboxCounts(ctx context.Context, _ route.Caller, _ *struct{}) (inboxCounts, error) {
-	w, err := h.Engine.Waiting(countTo)
+	w, err := h.Unfiltered.Waiting(countTo)
 	if err == nil && w.Conflicts > 0 {
 		w.Conflicts, err = h.conflictsInSight(ctx)
 	}
@@ -110,7 +110,7 @@ func (h Handlers) inboxCounts(ctx context.Context, _ route.Caller, _ *struct{}) 
 		return inboxCounts{}, err
 	}
 	stuck, _ := h.stuck()
-	refused, err := h.Engine.WaitingRefused(stuck, countTo)
+	refused, err := h.Unfiltered.WaitingRefused(stuck, countTo)
 	return inboxCounts{min(len(forks), countTo), refused, w.Edited, w.Late, w.Numbers, w.Conflicts, countTo}, err
 }
 
@@ -120,11 +120,11 @@ func (h Handlers) conflictsInSight(ctx context.Context) (n int, err error) {
 	for _, c := range h.Pack().Collections {
 		// Only the total is used, so the access log has nothing to note.
 		query := engine.Query{Collection: c.ID, Conflicted: true, Limit: 1, Viewer: viewer}
-		page, err := h.Unguarded.Search(ctx, query)
+		page, err := h.Unfiltered.Search(ctx, query)
 		if err != nil && node.CodeOf(err) != node.Unavailable {
 			return 0, err
 		}
-		if !h.IsKeptOut(ctx, c) {
+		if !h.Limits(ctx).KeepOut(c) {
 			n += page.Total
 		}
 	}
@@ -136,7 +136,7 @@ func (h Handlers) dismiss(_ context.Context, _ route.Caller, in *dismissInput) (
 	if h.ReadOnly() {
 		return nil, node.Errorf(node.ReadOnly, "Máy này chỉ xem; hãy làm việc này ở máy của xã.", "this node only shows records; do this on the commune's node")
 	}
-	return nil, h.Engine.Dismiss(in.ID)
+	return nil, h.Unfiltered.Dismiss(in.ID)
 }
 
 // place is the position at which the next page of the inbox starts: a source and its cursor.
@@ -182,7 +182,11 @@ func (h Handlers) inbox(ctx context.Context, _ route.Caller, in *inboxInput) (In
 			return InboxAnswer{}, err
 		}
 		for _, item := range items {
-			if !h.HidesSave(ctx, item.Collection, item.Record, item.Wrote) {
+			wrote := map[string]any{}
+			for _, said := range item.Wrote {
+				wrote[said.Field] = said.Value
+			}
+			if !h.Records.HidesSave(ctx, item.Collection, item.Record, wrote) {
 				out.Items = append(out.Items, item)
 			}
 		}
@@ -219,7 +223,7 @@ func (h Handlers) conflicts(
 	if err != nil {
 		return nil, "", err
 	}
-	page, err := h.Engine.Search(ctx, engine.Query{Collection: c.ID, Conflicted: true, Cursor: cursor, Limit: limit})
+	page, err := h.Records.Search(ctx, engine.Query{Collection: c.ID, Conflicted: true, Cursor: cursor, Limit: limit})
 	if err != nil {
 		return nil, "", err
 	}
@@ -236,7 +240,7 @@ func (h Handlers) conflicts(
 		item := h.itemOf(engine.InboxItem{Kind: "conflict", Collection: c.ID, Record: v.ID, View: v, Officer: v.UpdatedBy, AtMS: v.UpdatedMS})
 		item.Conflicts = v.Conflicts
 		if len(v.Disputes) > 0 {
-			if v, err = h.Engine.Get(ctx, c.ID, v.ID); err != nil {
+			if v, err = h.Records.Get(ctx, c.ID, v.ID); err != nil {
 				return nil, "", err
 			}
 			if item.Findings, err = h.presentFindings(ctx, h.Saver(ctx).Findings(c, v)); err != nil {
@@ -271,7 +275,7 @@ func pageOf(all []inboxItem, cursor string, limit int) (items []inboxItem, next 
 }
 
 func (h Handlers) allForks() (all []inboxItem, err error) {
-	twins, err := h.Engine.Twins()
+	twins, err := h.Unfiltered.Twins()
 	for _, t := range twins {
 		all = append(all, inboxItem{Kind: "fork", ID: "fork." + t.Device.String(), DeviceName: h.DeviceName(t.Device), AtMS: t.AtMS, Twice: true})
 	}
@@ -281,7 +285,7 @@ func (h Handlers) allForks() (all []inboxItem, err error) {
 // waiting returns a function that lists, page by page, the items of one kind in the engine's inbox.
 func (h Handlers) waiting(kind engine.InboxKind) func(context.Context, string, int) ([]inboxItem, string, error) {
 	return func(ctx context.Context, cursor string, limit int) (items []inboxItem, next string, err error) {
-		found, next, err := h.Engine.Inbox(ctx, kind, cursor, limit)
+		found, next, err := h.Unfiltered.Inbox(ctx, kind, cursor, limit)
 		for _, i := range found {
 			items = append(items, h.itemOf(i))
 		}

@@ -22,7 +22,7 @@ func (h Handlers) coveredConflicts(ctx context.Context) (map[findings.Record]boo
 	}
 	covered := map[findings.Record]bool{}
 	for r, names := range settled {
-		v, err := involvedRecord(ctx, h.Unguarded, r)
+		v, err := involvedRecord(ctx, h.Unfiltered, r)
 		if err != nil {
 			return nil, err
 		}

@@ -26,7 +26,7 @@ func (h Handlers) stuck() (logs []engine.Stuck, said map[crdt.LogID]Stuck) {
 // refused lists the records with a save that a peer refuses.
 func (h Handlers) refused(ctx context.Context, cursor string, limit int) (items []inboxItem, next string, err error) {
 	stuck, said := h.stuck()
-	found, next, err := h.Engine.Refused(ctx, stuck, cursor, limit)
+	found, next, err := h.Unfiltered.Refused(ctx, stuck, cursor, limit)
 	for _, r := range found {
 		item := h.refusedItem(r)
 		why := payload.Label(said[r.Log].Why)
@@ -38,7 +38,7 @@ func (h Handlers) refused(ctx context.Context, cursor string, limit int) (items 
 
 // hidden lists the records with a save that a revocation or rejection by the province hides.
 func (h Handlers) hidden(ctx context.Context, cursor string, limit int) (items []inboxItem, next string, err error) {
-	found, next, err := h.Engine.Hidden(ctx, cursor, limit)
+	found, next, err := h.Unfiltered.Hidden(ctx, cursor, limit)
 	for _, r := range found {
 		item := h.refusedItem(r)
 		why := payload.Label(hiddenWhys[r.Why])
@@ -50,7 +50,7 @@ func (h Handlers) hidden(ctx context.Context, cursor string, limit int) (items [
 
 // aside lists the saves from the losing side of a forked log.
 func (h Handlers) aside(ctx context.Context, cursor string, limit int) (items []inboxItem, next string, err error) {
-	found, next, err := h.Engine.Asides(ctx, cursor, limit)
+	found, next, err := h.Unfiltered.Asides(ctx, cursor, limit)
 	for _, r := range found {
 		item := h.refusedItem(r)
 		item.Why = &asideWhy

@@ -55,7 +55,7 @@ func (h Handlers) Overview() (desk *overview.Desk, err error) {
 			return nil, err
 		}
 	}
-	if desk, err = overview.Open(h.Engine, h.Pack(), machines); err != nil {
+	if desk, err = overview.Open(h.Unfiltered, h.Pack(), machines); err != nil {
 		return nil, err
 	}
 	desk.Undecided = h.Undecided
@@ -183,7 +183,7 @@ func (h Handlers) figureRows(ctx context.Context, _ route.Caller, in *figureRows
 // rowBehind returns the list row for a record that a figure counts: why it counts, and the fields that can correct it.
 func (h Handlers) rowBehind(ctx context.Context, hit figures.Hit) (leaderRow, error) {
 	c := hit.Collection
-	v, err := h.Engine.Get(ctx, c.ID, hit.ID)
+	v, err := h.Records.Get(ctx, c.ID, hit.ID)
 	if err != nil {
 		return leaderRow{}, err
 	}

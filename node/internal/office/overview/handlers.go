@@ -14,6 +14,8 @@ import (
 // Handlers has what a leader's routes need.
 type Handlers struct {
 	*workspace.Workspace
+	// Unfiltered has the figures, which count all records. Read a record behind one through Records.
+	Unfiltered overview.Records
 	// Offices is nil except on a server.
 	Offices interface {
 		Offices() (officestatus.ProvinceOffices, error)

@@ -16,6 +16,12 @@ import (
 // KPIHandlers has what the route of a month's figures needs.
 type KPIHandlers struct {
 	*workspace.Workspace
+	// Unfiltered has the figures, which count all records.
+	Unfiltered interface {
+		KPIs(kpi.Month) (engine.KPIs, error)
+	}
+	// UnfilteredByToken finds each register's first month, also for a token that covers no register.
+	UnfilteredByToken workspace.Searcher
 	// Coverage lists the machines whose saves the figures may include.
 	Coverage func() (payload.Coverage, error)
 }
@@ -82,13 +88,13 @@ func (h KPIHandlers) kpis(ctx context.Context, _ route.Caller, in *kpisInput) (K
 		}
 		month = m
 	}
-	now, err := h.Engine.KPIs(0)
+	now, err := h.Unfiltered.KPIs(0)
 	if err != nil {
 		return KpisAnswer{}, err
 	}
 	k := now
 	if month != 0 {
-		if k, err = h.Engine.KPIs(month); err != nil {
+		if k, err = h.Unfiltered.KPIs(month); err != nil {
 			return KpisAnswer{}, err
 		}
 	}
@@ -194,7 +200,7 @@ func (h KPIHandlers) firstMonth(ctx context.Context, c *schema.Collection) (kpi.
 	if !ok || !f.Sortable {
 		return 0, nil
 	}
-	page, err := h.Engine.Search(ctx, engine.Query{Collection: c.ID, SortField: f.Name, Limit: 1})
+	page, err := h.UnfilteredByToken.Search(ctx, engine.Query{Collection: c.ID, SortField: f.Name, Limit: 1})
 	if err != nil || len(page.Items) == 0 {
 		return 0, err
 	}

@@ -85,7 +85,7 @@ func (h Handlers) leaderWork(ctx context.Context, work engine.Work) (leaderRows,
 			work.Collections = append(work.Collections, c.ID)
 		}
 	}
-	page, err := h.Engine.Work(ctx, work)
+	page, err := h.Records.Work(ctx, work)
 	out := leaderRows{Total: page.Total, More: page.Total > len(page.Items)}
 	for _, v := range page.Items {
 		c, _ := h.Pack().Collection(v.Collection)
@@ -110,7 +110,7 @@ func (h Handlers) approvals(ctx context.Context, _ route.Caller, in *leaderInput
 	for _, c := range h.Pack().Collections {
 		for _, queue := range registers.ApprovalQueues(c) {
 			queue.Query.Limit = in.Limit
-			page, err := h.Engine.Search(ctx, queue.Query)
+			page, err := h.Records.Search(ctx, queue.Query)
 			if err != nil {
 				return leaderRows{}, err
 			}

@@ -191,7 +191,7 @@ func (h Handlers) takeRow(ctx context.Context, r takenRecord) error {
 	if err != nil {
 		return err
 	}
-	before, err := h.Engine.Get(ctx, c.ID, id)
+	before, err := h.Records.Get(ctx, c.ID, id)
 	if err != nil {
 		return err
 	}

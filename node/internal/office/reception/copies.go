@@ -39,7 +39,7 @@ type nextAnswer struct {
 }
 
 func (h Handlers) next(_ context.Context, _ route.Caller, in *nextInput) (nextAnswer, error) {
-	number, err := h.Engine.NextNumber(in.C)
+	number, err := h.Unfiltered.NextNumber(in.C)
 	if err != nil {
 		return nextAnswer{}, err
 	}
@@ -60,7 +60,7 @@ type countOnInput struct {
 }
 
 func (h Handlers) countOn(ctx context.Context, caller route.Caller, in *countOnInput) (nextAnswer, error) {
-	if err := h.Engine.CountOn(in.C, in.Body.Next); err != nil {
+	if err := h.Unfiltered.CountOn(in.C, in.Body.Next); err != nil {
 		return nextAnswer{}, err
 	}
 	return h.next(ctx, caller, &nextInput{in.C})

@@ -42,7 +42,7 @@ func (h Handlers) dayOff(ctx context.Context, id string) ([]reception.Redated, e
 	if err != nil {
 		return nil, err
 	}
-	words, err := rules.Words(h.Engine, h.Pack(), "office_days")
+	words, err := rules.Words(h.Records, h.Pack(), "office_days")
 	if err != nil {
 		return nil, err
 	}
@@ -51,7 +51,7 @@ func (h Handlers) dayOff(ctx context.Context, id string) ([]reception.Redated, e
 			return h.Desk().DayOff(ctx, w.Values)
 		}
 	}
-	v, err := h.Engine.Get(ctx, "office_days", record)
+	v, err := h.Records.Get(ctx, "office_days", record)
 	if err != nil {
 		return nil, err
 	}

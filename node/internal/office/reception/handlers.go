@@ -16,6 +16,11 @@ import (
 // Handlers has what the routes of the counter need.
 type Handlers struct {
 	*workspace.Workspace
+	// Unfiltered numbers certified copies, among all that there are.
+	Unfiltered interface {
+		NextNumber(collection string) (string, error)
+		CountOn(collection string, next uint32) error
+	}
 	// IsProvince reports whether this node is a province's server.
 	IsProvince func() bool
 	// Leader describes the caller for the parser of questions.

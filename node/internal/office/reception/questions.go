@@ -59,7 +59,7 @@ type InterpretationAnswer struct {
 }
 
 func (h Handlers) question(ctx context.Context, _ route.Caller, in *questionInput) (InterpretationAnswer, error) {
-	if err := infer.Ask.Require(h.Engine); err != nil {
+	if err := infer.Ask.Require(h.Records); err != nil {
 		return InterpretationAnswer{}, err
 	}
 	leader, err := h.Leader(ctx)
@@ -73,7 +73,7 @@ func (h Handlers) question(ctx context.Context, _ route.Caller, in *questionInpu
 // readings returns the interpretations of the search bar's text as a question. It omits a text search that finds
 // nothing, since those words were misread.
 func (h Handlers) readings(ctx context.Context, words string, leader *ask.Leader) (all []Reading, err error) {
-	if on, err := infer.Ask.On(h.Engine); !on || err != nil {
+	if on, err := infer.Ask.On(h.Records); !on || err != nil {
 		return nil, err
 	}
 	sectors, err := h.sectors()
@@ -155,7 +155,7 @@ func (h Handlers) countOf(ctx context.Context, r ask.Reading) (_ *int, err error
 			return nil, err
 		}
 	}
-	page, err := h.Engine.Search(ctx, q.WithPredecessors(h.Pack()))
+	page, err := h.Records.Search(ctx, q.WithPredecessors(h.Pack()))
 	if node.CodeOf(err) == node.Unavailable {
 		return nil, nil
 	}

@@ -58,7 +58,8 @@ func (h Handlers) procedures(_ context.Context, _ route.Caller, in *wordsInput) 
 	out := jsontype.List[FoundProcedure]{}
 	for _, f := range found {
 		out = append(out, FoundProcedure{
-			f.Code, f.Name, f.Short, f.Field, f.MostUsed, f.Own, f.Province, suggest.SurenessOf(f.Guess), f.Replaces, f.Unsure,
+			f.Code, f.Name, f.Short, f.Field, f.MostUsed, f.Own, f.Province,
+			suggest.SurenessOf(f.Guess), f.Replaces, f.Unsure,
 		})
 	}
 	return out, err

@@ -25,6 +25,8 @@ import (
 // Handlers has what the routes of reports need.
 type Handlers struct {
 	*workspace.Workspace
+	// Unfiltered is what reports are counted in. They list no restricted record.
+	Unfiltered reports.Engine
 	// Undecided, unless nil, returns the records that wait for a person's decision, by collection.
 	Undecided func(context.Context) (map[string][]crdt.RecordID, error)
 	// Centre is set at the centre, which asks provinces instead of communes.
@@ -71,12 +73,13 @@ func (h Handlers) Routes() []route.Route {
 }
 
 func (h Handlers) reportDesk() *reports.Desk {
-	d := &reports.Desk{Engine: h.Engine, Pack: h.Pack, Now: h.Now, Undecided: h.Undecided, Centre: h.Centre}
+	records := unfilteredCounts{h.Unfiltered, h.Records}
+	d := &reports.Desk{Engine: records, Pack: h.Pack, Now: h.Now, Undecided: h.Undecided, Centre: h.Centre}
 	if h.Communes != nil {
 		d.SaveIn, d.Unconfirmed = h.Communes.SaveIn, downlink.Unconfirmed(h.Communes)
-		d.Scoped, _ = h.Unguarded.(reports.ScopedRecords)
+		d.Scoped, _ = h.Unfiltered.(reports.ScopedRecords)
 	} else {
-		d.Office, d.Unguarded = h.Desk().Commune, h.Unguarded
+		d.Office, d.Unguarded = h.Desk().Commune, h.Unfiltered
 	}
 	return d
 }
@@ -202,11 +205,11 @@ var errListsOthers = node.Errorf(node.Forbidden,
 
 // admit keeps a report from an officer who is limited to some fields of work, if it lists the records of all.
 func (h Handlers) admit(ctx context.Context, id string) error {
-	if h.FieldLimit(ctx) == nil {
+	if h.Limits(ctx).Fields == nil {
 		return nil
 	}
 	listed, err := h.desk().Listed(ctx, id)
-	if slices.ContainsFunc(listed, func(c *schema.Collection) bool { return h.IsLimited(ctx, c) }) {
+	if slices.ContainsFunc(listed, h.Limits(ctx).Narrow) {
 		return errListsOthers
 	}
 	return err
@@ -349,7 +352,7 @@ func (h Handlers) rows(ctx context.Context, _ route.Caller, in *reportRowsInput)
 	next := min(from+reportRowsPage, len(all))
 	out := reportRows{Left: len(all) - next, Next: next}
 	for _, row := range all[from:next] {
-		v, err := h.Engine.Get(ctx, row.Collection, row.ID)
+		v, err := h.Records.Get(ctx, row.Collection, row.ID)
 		if node.CodeOf(err) == node.NotFound {
 			out.Hidden++
 			continue

@@ -31,7 +31,7 @@ func (s Saver) checkCorrection(ctx context.Context, c *schema.Collection, change
 	if change.Record == nil || corrections.ReasonField(c) == "" || !slices.ContainsFunc(watched, isWritten) {
 		return nil
 	}
-	if s.Office.Relays || s.Engine == nil {
+	if s.Office.Relays || s.Unfiltered == nil {
 		if s.Reason == "" {
 			return nil
 		}
@@ -95,7 +95,7 @@ func (s Saver) movedDates(
 		case was != nil && is == nil && c.Closed(after) && staysEnded && !v.Cells[c.StatusField].Conflict:
 			times = append(times, *was)
 		case was == nil && is != nil && len(v.Cells[name].Siblings) > 0 && s.isTyped(*is):
-			history, err := s.Engine.History(ctx, c.ID, v.ID, "", engine.MaxPage)
+			history, err := s.Unfiltered.History(ctx, c.ID, v.ID, "", engine.MaxPage)
 			if err != nil {
 				return nil, err
 			}
@@ -137,7 +137,7 @@ func (s Saver) changedCash(c *schema.Collection, v *engine.View, after map[strin
 		}
 		return nil, err
 	}
-	book, _, err := s.Engine.FeeBook(c, v.ID)
+	book, _, err := s.Unfiltered.FeeBook(c, v.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -182,7 +182,7 @@ func (s Saver) checkClosedDates(c *schema.Collection, v *engine.View, written ma
 			}
 		}
 	}
-	if len(times) == 0 || s.Office.Relays || s.Engine == nil {
+	if len(times) == 0 || s.Office.Relays || s.Unfiltered == nil {
 		return nil
 	}
 	return s.checkClosedYears(c, v, times...)
@@ -195,7 +195,7 @@ func (s Saver) checkClosedYears(c *schema.Collection, v *engine.View, times ...i
 	if leads(s.Office.Me) || !slices.ContainsFunc(s.Office.Officers, leads) {
 		return nil
 	}
-	books, err := s.Engine.Books()
+	books, err := s.Unfiltered.Books()
 	for _, ms := range times {
 		b := books[closing.Key{Register: c.ID, Year: time.UnixMilli(ms).In(c.Zone()).Year()}]
 		if _, unlocked := b.Unlocked[v.ID]; b.Closed() && !unlocked {

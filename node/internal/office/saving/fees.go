@@ -16,8 +16,8 @@ import (
 
 // FeeGuard keeps a caller who lacks the right from changing or waiving fees. A nil FeeGuard allows everything.
 type FeeGuard struct {
-	Desk    *reception.Desk
-	Records registers.Engine // leaves out nothing
+	Desk       *reception.Desk
+	Unfiltered registers.Engine
 	// Refuse returns the error for a change to a fee in a collection.
 	Refuse func(*schema.Collection) error
 }
@@ -47,7 +47,7 @@ func (g *FeeGuard) CheckChanges(ctx context.Context, changes []engine.Change) er
 		if !ok || c.Fee == nil || len(change.Values) == 0 {
 			continue
 		}
-		before, err := stored(ctx, g.Records, c, change.Record)
+		before, err := stored(ctx, g.Unfiltered, c, change.Record)
 		if err != nil {
 			return err
 		}

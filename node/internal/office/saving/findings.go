@@ -74,7 +74,9 @@ func (s Saver) choice(c *schema.Collection, v *engine.View, kind disputes.Kind, 
 		Apply: func(ctx context.Context, _ route.Caller) error {
 			changes, err := prepare(ctx)
 			if err == nil {
-				_, err = s.Store(ctx, engine.Save{Officer: s.Author, Class: crdt.ClassRecords, Changes: changes})
+				_, err = s.SaveUnfiltered(ctx, engine.Save{
+					Officer: s.Author, Class: crdt.ClassRecords, Changes: changes,
+				})
 			}
 			return err
 		},

@@ -102,7 +102,9 @@ func TestKeepingOrDroppingAnExemptionNeedsTheRightToChangeFees(t *testing.T) {
 	o, v := afterWorkingApart(t, saves(values{"NgayThuPhi": testkit.Start.UnixMilli(), "NguoiThuPhi": "Páo"}),
 		saves(values{"Phi": int64(0), "LyDoMienPhi": "Hộ nghèo"}))
 	saver := o.as(clerk)
-	saver.Fees = &FeeGuard{Desk: o.desk, Records: o.Node, Refuse: func(*schema.Collection) error { return errNoFee }}
+	saver.Fees = &FeeGuard{
+		Desk: o.desk, Unfiltered: o.Node, Refuse: func(*schema.Collection) error { return errNoFee },
+	}
 	choices := saver.Findings(o.collection(v.Collection), v)[0].Choices
 	testkit.Equal(t, "the payment", choices[0].Refusal(t.Context(), route.Caller{}), errNoFee)
 	testkit.Equal(t, "the exemption", choices[1].Refusal(t.Context(), route.Caller{}), errNoFee)

@@ -22,7 +22,7 @@ const maxPayment = 1_000_000_000
 // version that she looked at. It must be the current one, so that a repeated request books nothing twice.
 func (s Saver) Book(ctx context.Context, c *schema.Collection, v *engine.View, seen string, b feebook.Booking) error {
 	switch {
-	case c.Fee == nil || s.Engine == nil:
+	case c.Fee == nil || s.Unfiltered == nil:
 		return node.Errorf(node.NotFound, "Sổ này không ghi hoàn tiền.", "this register takes no refunds")
 	case s.Fees != nil && b.Amount <= 0:
 		return s.Fees.Refuse(c)
@@ -30,7 +30,7 @@ func (s Saver) Book(ctx context.Context, c *schema.Collection, v *engine.View, s
 		return node.Errorf(node.Conflict, "Mục này vừa thay đổi. Hãy đóng hộp thoại, xem lại tiền đã hoàn rồi làm lại.",
 			"the record has just changed; close the dialog, look at its refunds, and start again")
 	}
-	book, _, err := s.Engine.FeeBook(c, v.ID)
+	book, _, err := s.Unfiltered.FeeBook(c, v.ID)
 	if err != nil {
 		return err
 	}
@@ -45,7 +45,9 @@ func (s Saver) Book(ctx context.Context, c *schema.Collection, v *engine.View, s
 	if err := book.Append(c, change.Values, b); err != nil {
 		return err
 	}
-	_, err = s.Store(ctx, engine.Save{Officer: s.Author, Class: crdt.ClassRecords, Changes: []engine.Change{change}})
+	_, err = s.SaveUnfiltered(ctx, engine.Save{
+		Officer: s.Author, Class: crdt.ClassRecords, Changes: []engine.Change{change},
+	})
 	return err
 }
 
@@ -84,10 +86,10 @@ func (s Saver) checkBooking(c *schema.Collection, v *engine.View, book feebook.B
 func (s Saver) moneyChoice(
 	c *schema.Collection, v *engine.View, kind disputes.Kind, values map[string]any,
 ) (refund int64, err error) {
-	if s.Engine == nil {
+	if s.Unfiltered == nil {
 		return 0, nil
 	}
-	book, _, err := s.Engine.FeeBook(c, v.ID)
+	book, _, err := s.Unfiltered.FeeBook(c, v.ID)
 	if err != nil {
 		return 0, err
 	}

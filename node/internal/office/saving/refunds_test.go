@@ -68,7 +68,9 @@ func (m counter) because(me auth.Officer, reason string) Saver {
 
 func (m counter) withoutFeeRight() Saver {
 	s := m.because(clerk, "Rút")
-	s.Fees = &FeeGuard{Desk: m.desk, Records: m.Node, Refuse: func(*schema.Collection) error { return errNoFee }}
+	s.Fees = &FeeGuard{
+		Desk: m.desk, Unfiltered: m.Node, Refuse: func(*schema.Collection) error { return errNoFee },
+	}
 	return s
 }
 

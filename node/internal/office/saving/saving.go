@@ -48,10 +48,10 @@ type Engine interface {
 type Saver struct {
 	// Office says who saves, and which records she may see.
 	Office *registers.Office
-	// Store saves without asking who may see a record, because the rules may reach linked records that she may not.
-	Store func(context.Context, engine.Save) ([]crdt.RecordID, error)
-	// Engine may be nil. Corrections then need no reason, and no refund can be booked.
-	Engine Engine
+	// SaveUnfiltered doesn't ask who may see a record, because the rules may reach linked records that she may not.
+	SaveUnfiltered func(context.Context, engine.Save) ([]crdt.RecordID, error)
+	// Unfiltered may be nil. Corrections then need no reason, and no refund can be booked.
+	Unfiltered Engine
 	// Reason is why she makes a correction or a refund.
 	Reason string
 	// Author is the name that the records' history shows.
@@ -158,7 +158,7 @@ func (s Saver) complete(ctx context.Context, c *schema.Collection, change engine
 	if err := s.checkCorrection(ctx, c, changes[0]); err != nil {
 		return nil, err
 	}
-	ids, err := s.Store(ctx, engine.Save{
+	ids, err := s.SaveUnfiltered(ctx, engine.Save{
 		Officer: s.Author, Class: crdt.ClassRecords, Changes: changes, Request: s.Request,
 	})
 	if err != nil {

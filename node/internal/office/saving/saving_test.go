@@ -43,7 +43,7 @@ func newOffice(t *testing.T) office {
 }
 
 func (o office) as(me auth.Officer) Saver {
-	return Saver{Store: o.Save, Engine: o.Engine, Author: me.Name, Office: &registers.Office{
+	return Saver{SaveUnfiltered: o.Save, Unfiltered: o.Engine, Author: me.Name, Office: &registers.Office{
 		Engine: o.Node, Whole: o.Node, Desk: o.desk, Officers: []auth.Officer{clerk, chairman}, Me: me,
 	}}
 }
@@ -169,7 +169,9 @@ func TestARepeatedRequestCreatesOneRecord(t *testing.T) {
 func TestOnlyAnOfficerWithTheRightChangesAFee(t *testing.T) {
 	o := newOffice(t)
 	limited := o.as(clerk)
-	limited.Fees = &FeeGuard{Desk: o.desk, Records: o.Node, Refuse: func(*schema.Collection) error { return errNoFee }}
+	limited.Fees = &FeeGuard{
+		Desk: o.desk, Unfiltered: o.Node, Refuse: func(*schema.Collection) error { return errNoFee },
+	}
 	copies := func(fee int64) values {
 		return values{"MaTTHC": certifiedCopy, "ChuHoSo": "A", "SoTrang": int64(2), "Phi": fee}
 	}

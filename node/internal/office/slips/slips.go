@@ -76,7 +76,7 @@ func (h Handlers) print(ctx context.Context, caller route.Caller, in *printInput
 		save.Changes = append(changes, engine.Change{Collection: c.ID, Record: &v.ID, Seen: v.Version, Values: saved})
 	}
 	if err == nil && len(save.Changes) > 0 {
-		_, err = h.Engine.Save(ctx, save)
+		_, err = h.Records.Save(ctx, save)
 	}
 	return out, err
 }

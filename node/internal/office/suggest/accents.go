@@ -38,7 +38,7 @@ type accentsAnswer struct {
 }
 
 func (h Handlers) suggestAccents(_ context.Context, _ route.Caller, in *accentsInput) (accentsAnswer, error) {
-	if err := infer.Accents.Require(h.Engine); err != nil {
+	if err := infer.Accents.Require(h.Records); err != nil {
 		return accentsAnswer{}, err
 	}
 	model, err := accents.Shipped()

@@ -29,7 +29,7 @@ type paperField struct {
 }
 
 func (h Handlers) readPaper(ctx context.Context, _ route.Caller, in *paperInput) (jsontype.List[paperField], error) {
-	if err := infer.Extract.Require(h.Engine); err != nil {
+	if err := infer.Extract.Require(h.Records); err != nil {
 		return nil, err
 	}
 	paper, page, err := suggest.Paper(ctx, in.Body.Text, in.Body.Picture)

@@ -24,6 +24,8 @@ import (
 // Handlers has what the routes of suggestions need.
 type Handlers struct {
 	*workspace.Workspace
+	// Unfiltered trains the model of delays, which all officers share.
+	Unfiltered suggest.Records
 	// Delays keeps the trained model of delays between requests.
 	Delays *suggest.Delays
 }
@@ -67,7 +69,7 @@ type suggestedField struct {
 
 func (h Handlers) suggestSorting(ctx context.Context, _ route.Caller, in *sortingInput) (sortingAnswer, error) {
 	c, err := route.Collection(h.Pack(), suggest.Petitions)
-	if err = cmp.Or(err, infer.Petition.Require(h.Engine)); err != nil {
+	if err = cmp.Or(err, infer.Petition.Require(h.Records)); err != nil {
 		return sortingAnswer{}, err
 	}
 	var self crdt.RecordID
@@ -80,7 +82,7 @@ func (h Handlers) suggestSorting(ctx context.Context, _ route.Caller, in *sortin
 	for name, typed := range in.Body.Values {
 		values[name] = typed
 	}
-	got, err := suggest.Sort(ctx, h.Engine, h.Pack(), c, self, values, h.Now())
+	got, err := suggest.Sort(ctx, h.Records, h.Pack(), c, self, values, h.Now())
 	if err != nil {
 		return sortingAnswer{}, err
 	}
@@ -122,10 +124,10 @@ type delay struct {
 
 // delayModel returns the model that predicts late dossiers. It learns from all records, whatever the caller may see.
 func (h Handlers) delayModel(ctx context.Context) (*late.Model, error) {
-	if err := infer.Late.Require(h.Engine); err != nil {
+	if err := infer.Late.Require(h.Records); err != nil {
 		return nil, err
 	}
-	return h.Delays.Model(ctx, h.Unguarded, h.Pack(), h.Desk().Calendar, h.Now())
+	return h.Delays.Model(ctx, h.Unfiltered, h.Pack(), h.Desk().Calendar, h.Now())
 }
 
 func (h Handlers) suggestDelays(ctx context.Context, _ route.Caller, in *delaysInput) (delaysAnswer, error) {
@@ -147,7 +149,7 @@ func (h Handlers) suggestDelays(ctx context.Context, _ route.Caller, in *delaysI
 		if err != nil {
 			return delaysAnswer{}, err
 		}
-		v, err := h.Engine.Get(ctx, c.ID, id)
+		v, err := h.Records.Get(ctx, c.ID, id)
 		if code := node.CodeOf(err); code == node.NotFound || code == node.Damaged {
 			continue
 		} else if err != nil {

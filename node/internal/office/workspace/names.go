@@ -63,8 +63,8 @@ func (w *Workspace) CommuneOfficer(ctx context.Context, commune crdt.Scope, sign
 	if !known || signInName == "" {
 		return signInName
 	}
-	// The guarded engine would log this as the viewer's reading of the list of officers.
-	page, err := w.Unguarded.Search(ctx, engine.Query{Collection: c.ID, Scope: commune, Limit: engine.MaxPage})
+	// The filter would log this as the viewer's reading of the list of officers.
+	page, err := w.unfiltered.Search(ctx, engine.Query{Collection: c.ID, Scope: commune, Limit: engine.MaxPage})
 	if err != nil {
 		w.Log.Warn("a commune's officers can't be read", "error", err)
 	}

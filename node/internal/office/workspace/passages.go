@@ -24,7 +24,7 @@ var yearInSearch = lazyregexp.New(`(?i)(^|\s)(năm\s+)?(19|20)\d\d(\s|$)`)
 
 // PassageOf returns the passage of a record that a search for some text has returned to the caller, or nil.
 func (w *Workspace) PassageOf(c *schema.Collection, v *engine.View, text string) (*Passage, error) {
-	items, hasItems := w.Unguarded.(localItems)
+	items, hasItems := w.unfiltered.(localItems)
 	if words, _ := filetext.Fields(c); words == nil || v.Values[words.Name] == nil || !hasItems || text == "" {
 		return nil, nil
 	}

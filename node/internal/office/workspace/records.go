@@ -30,7 +30,7 @@ func (w *Workspace) View(ctx context.Context, collection, record string) (*schem
 	if err != nil {
 		return nil, nil, err
 	}
-	v, err := w.Engine.Get(ctx, c.ID, id)
+	v, err := w.Records.Get(ctx, c.ID, id)
 	return c, v, err
 }
 

@@ -10,7 +10,7 @@ import (
 
 // Submitting returns the service that prepares submissions to the authority.
 func (w *Workspace) Submitting() submit.Office {
-	return submit.Office{Records: w.Engine, Save: w.Engine.Save, Adapters: w.Adapters}
+	return submit.Office{Records: w.Records, Save: w.Records.Save, Adapters: w.Adapters}
 }
 
 // SubmissionOf returns the state of a dossier's submission, or nil if there is nothing to show.

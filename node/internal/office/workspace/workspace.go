@@ -11,7 +11,9 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
+	"github.com/vungxa/vungxa/node/internal/feature/visible"
 	"github.com/vungxa/vungxa/node/internal/office/saving"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/registers"
@@ -21,14 +23,11 @@ import (
 
 // Workspace gives handlers the node's records. Its functions find the caller in the handler's context.
 type Workspace struct {
-	// Engine leaves out the records that the caller may not see, and notes those that it returns in the access log.
-	// That holds for Get, Search, Work, History, Deleted, DeletedRecord and Save. With other methods, ask Viewer.
-	Engine Engine
-	// Unguarded hides nothing and logs nothing. Don't show a caller the records that it returns.
-	Unguarded Engine
-	Pack      func() *schema.Pack
-	Now       func() time.Time
-	Log       *slog.Logger
+	// Records leaves out what the caller may not see. It is the same value as [route.Caller.Records].
+	Records *visible.Records
+	Pack    func() *schema.Pack
+	Now     func() time.Time
+	Log     *slog.Logger
 	// Communes is nil except on a server.
 	Communes downlink.Communes
 	// Adapters connect to the authorities' systems.
@@ -46,18 +45,29 @@ type Workspace struct {
 	Permits func([]schema.Right, schema.Right, *schema.Collection) bool
 	// IsProgram reports whether the request came with an API token.
 	IsProgram func(context.Context) bool
-	// FieldLimit returns the fields of work to which the caller is limited, or nil if she sees all of them.
-	FieldLimit func(context.Context) *schema.Limit
-	// IsLimited reports whether that limit applies to a collection.
-	IsLimited func(context.Context, *schema.Collection) bool
+	// Limits returns what an administrator has withheld from the caller.
+	Limits func(context.Context) visible.Limits
 	// SeesOnlyFigures is [route.Caller.SeesOnlyFigures].
 	SeesOnlyFigures func(context.Context) bool
 	// MayStep reports whether the caller may take workflow steps on this node.
 	MayStep func(context.Context) bool
 
-	// Desk and Registers return the services of reception and of the registers, which read through Engine.
+	// Desk and Registers return the services of reception and of the registers, which read through the filter.
 	Desk      func() *reception.Desk
 	Registers func(context.Context) *registers.Office
 	// Saver returns the service that saves in the caller's name, and within her limits.
 	Saver func(context.Context) saving.Saver
+
+	unfiltered Searcher
+}
+
+// Searcher is the part of the engine that a workspace needs for itself.
+type Searcher interface {
+	Search(context.Context, engine.Query) (engine.Page, error)
+}
+
+// New completes a workspace. It reads officers' names and the text of files unfiltered, but hands no engine on.
+func New(unfiltered Searcher, w Workspace) *Workspace {
+	w.unfiltered = unfiltered
+	return &w
 }

@@ -1,4 +1,4 @@
-package workspace
+package api
 
 import (
 	"context"
@@ -10,7 +10,8 @@ import (
 	"github.com/vungxa/vungxa/node/views/figures"
 )
 
-// Engine is the access to records that handlers need. *engine.Engine implements it.
+// Engine is the access to records that [New] needs. *engine.Engine implements it. It was released, so its methods stay
+// as they are. It hides nothing: handlers read through the filter that New puts in front of it.
 type Engine interface {
 	Save(context.Context, engine.Save) ([]crdt.RecordID, error)
 	Upsert(ctx context.Context, officer, collection string, rows []engine.Row, dry bool) ([]engine.Outcome, error)

@@ -1,0 +1,24 @@
+package reports
+
+import (
+	"context"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/feature/visible"
+	"github.com/vungxa/vungxa/node/reports"
+)
+
+// unfilteredCounts lets a report count all records, whoever opens it. It reads and saves single records as the caller.
+type unfilteredCounts struct {
+	reports.Engine
+	records *visible.Records
+}
+
+func (u unfilteredCounts) Get(ctx context.Context, collection string, id crdt.RecordID) (*engine.View, error) {
+	return u.records.Get(ctx, collection, id)
+}
+
+func (u unfilteredCounts) Save(ctx context.Context, save engine.Save) ([]crdt.RecordID, error) {
+	return u.records.Save(ctx, save)
+}
