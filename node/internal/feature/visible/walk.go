@@ -76,7 +76,7 @@ func (r *Records) EachPlaced(collection string, f func(engine.Placed) error) err
 func (r *Records) refuseRegister(collection string) error {
 	pack := r.cfg.Pack()
 	if c, known := pack.Collection(collection); known && !isReferenceData(pack, c) {
-		return fmt.Errorf("the collection %s can't be walked without a caller; use Each", c.ID)
+		return fmt.Errorf("the register %s can't be walked without a caller; use Each", c.ID)
 	}
 	return nil
 }
