@@ -1,11 +1,11 @@
 import { screen, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
-import type { Api } from '../base/api/client'
 import { SessionProvider } from '../base/ui/session'
 import { nodeState } from '../testkit/pack'
 import { draw, fakeApi } from '../testkit/render'
 import { useAlerts } from './Alerts'
+import type { FakeApi } from '../testkit/calls'
 
 const session = { secret: 's', officer: { id: 'o1', name: 'Lò Thị Hòa' }, passwordSet: true, byCode: false }
 
@@ -53,7 +53,7 @@ it('lists everything in full from the line above the page', async () => {
 
 it('closes the list when its last notice has been read', async () => {
   let unread = notices
-  const readNotices = vi.fn<Api['readNotices']>(() => {
+  const readNotices = vi.fn<FakeApi['readNotices']>(() => {
     unread = []
     return Promise.resolve(undefined as never)
   })

@@ -23,6 +23,7 @@ import { LockedContext } from '../base/ui/locked'
 import { useIdle } from './idle'
 import { askBeforeLeaving, navigate, paths } from '../base/ui/router'
 import { SessionProvider } from '../base/ui/session'
+import { signInCalls } from '../machine/signin/calls'
 
 // The pages for signing in aren't lazy: after an update, they are the only way back to what was typed.
 const SetupPage = lazyComponent(() => import('../joining/setup/SetupPage'), 'SetupPage')
@@ -90,7 +91,10 @@ export function SessionGate({ api, first, code: firstCode, onSignedOut, children
     setPhase({ kind: 'in', session })
   }
   const abandon = ({ secret }: SignedIn) => {
-    api.abandonSession(secret).catch(() => undefined) // It runs out by itself.
+    api
+      .with(signInCalls)
+      .abandonSession(secret)
+      .catch(() => undefined) // It runs out by itself.
     setPending(null)
   }
   const locked = phase.kind === 'expired'

@@ -3,6 +3,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { useEffect } from 'react'
 import type { Api } from '../base/api/client'
+import { signInCalls } from '../machine/signin/calls'
 
 /** For a node that sets no time of its own. */
 const defaultIdleMs = 10 * 60_000
@@ -21,7 +22,10 @@ export function useIdle(api: Api, watch: boolean, onIdle: () => void): void {
       timer = setTimeout(onIdle, idleMs)
       if (seconds === undefined || performance.now() - reportedAt < reportEveryMs) return
       reportedAt = performance.now()
-      api.reportActivity().catch(() => undefined) // The next action reports again.
+      api
+        .with(signInCalls)
+        .reportActivity()
+        .catch(() => undefined) // The next action reports again.
     }
     signs.forEach((sign) => window.addEventListener(sign, again, { capture: true, passive: true }))
     return () => {

@@ -1,12 +1,12 @@
 import { screen, waitFor } from '@testing-library/react'
 import { expect, it, vi } from 'vitest'
-import type { Api } from '../base/api/client'
 import type { Right } from '../base/api/types'
 import { boats, nodeState, schema } from '../testkit/pack'
 import { draw, fakeApi } from '../testkit/render'
 import { useMenu } from './menu'
 import { paths } from '../base/ui/router'
 import { useMatchedRoute } from './routes'
+import type { FakeApi } from '../testkit/calls'
 
 function Menu() {
   const { menu, others } = useMenu({ page: 'kpi' })
@@ -18,7 +18,7 @@ const collections = Object.entries({ dossiers: 'A', copies: 'B', petitions: 'C',
   id,
   label: { vi: name, en: name },
 }))
-const as = (roles: string[], ...rights: Right[]): Partial<Api> => ({
+const as = (roles: string[], ...rights: Right[]): Partial<FakeApi> => ({
   session: () =>
     Promise.resolve({ officer: { id: 'o', name: 'O' }, password_set: true, by_code: false, roles, rights }),
 })
@@ -70,7 +70,7 @@ it('counts the reports that are owed among what waits for a leader', async () =>
   const answers = {
     leaderRows: () => Promise.resolve({ rows: [], total: 2 }),
     reports: () => Promise.resolve([{ missing: 1 }, { missing: 0 }]),
-  } as unknown as Partial<Api>
+  } as unknown as Partial<FakeApi>
   await draw(<Count />, { api: fakeApi({ ...as(['lanh-dao'], 'read', 'write', 'figures'), ...answers }) })
   expect(await screen.findByText('3')).toBeDefined()
 })
@@ -83,7 +83,7 @@ it('counts the reports that are owed on the last entry while a USB drive has the
     schema: () => Promise.resolve({ ...schema, collections }),
     sticks: () => Promise.resolve(stick),
     reports: () => Promise.resolve([{ missing: 1 }, { missing: 1 }, { missing: 0 }]),
-  } as unknown as Partial<Api>
+  } as unknown as Partial<FakeApi>
   await draw(<Count />, { api: fakeApi({ ...may('read', 'write', 'figures'), ...answers }) })
   expect(await screen.findByText('Hôm nay;A;B;C;Mang bằng USB;Sổ khác2;')).toBeDefined()
 })
@@ -122,7 +122,7 @@ it.each([
   [1, 'Hôm nay, A, B, Văn bản, Hộ dân, Sổ khác'],
 ])('has the documents in the menu of an officer once she has entered some: %d', async (total, want) => {
   const all = { ...schema, collections: [...collections, { ...boats, id: 'documents' }] }
-  const search = vi.fn<Api['search']>(() => Promise.resolve({ items: [], total } as never))
+  const search = vi.fn<FakeApi['search']>(() => Promise.resolve({ items: [], total } as never))
   const hers = may('read', 'write', 'figures', 'residents')
   await draw(<Menu />, { api: fakeApi({ schema: () => Promise.resolve(all), search, ...hers }) })
   await waitFor(() => expect(search.mock.calls[0]?.[1].filters?.[0]?.field).toBe('NguoiVaoSo'))

@@ -1,16 +1,6 @@
 // The menu's six entries, chosen by the officer's seat and rights. Everything else is under "other registers".
 import { useReadsAccessLog } from '../machine/accesslog/columns'
-import {
-  useApart,
-  useAtProvince,
-  useInboxCounts,
-  useNode,
-  useRights,
-  useSchema,
-  useSearchPage,
-  useSignedIn,
-  useSticks,
-} from '../base/api/queries'
+import { useApart, useAtProvince, useNode, useRights, useSchema, useSearchPage, useSignedIn } from '../base/api/queries'
 import type { Collection } from '../base/api/types'
 import { useSeat, type Seat } from '../base/api/seat'
 import { useOfficeAsks, useWaitingAsks } from '../office/asks/queries'
@@ -23,11 +13,13 @@ import { provinceDocuments } from '../office/dispatch/queries'
 import { documentRegisters } from '../office/outgoing/proposals'
 import { useLeaderRows } from '../office/overview/queries'
 import { needsHand } from '../server/watch/search'
-import { useOffices } from '../feature/network/useOffices'
+import { useOffices } from '../server/watch/useOffices'
 import { hasPeriodicReport } from '../office/reports/periodic'
 import { useReports } from '../office/reports/queries'
 import { useKeepsScores, useWaitingSheets } from '../office/scores/waiting'
 import { paths, type Route } from '../base/ui/router'
+import { useSticks } from '../machine/usbdrive/queries'
+import { useInboxCounts } from '../office/inbox/queries'
 
 export type Entry = {
   id: string

@@ -2,7 +2,6 @@
 import { Button } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
 
-import type { Diagnosis, HealthCheck } from '../base/api/diagnosis'
 import { useApi } from '../base/api/queries'
 import { showBytes } from '../base/format/number'
 import { showMoment } from '../base/format/time'
@@ -11,13 +10,14 @@ import { Chip } from '../base/ui/Chip'
 import { Card } from '../base/ui/Page'
 import { ProblemNote } from '../base/ui/ProblemNote'
 import css from './checks.module.css'
+import { type Diagnosis, type HealthCheck, diagnosticsCalls } from './calls'
 
 const minuteMs = 60_000
 const worstFirst = ['failed', 'warning', 'note', 'ok'] as const
 const tones = { failed: 'bad', warning: 'wait', note: 'plain', ok: 'ok' } as const
 
 function useStatus() {
-  const api = useApi()
+  const api = useApi(diagnosticsCalls)
   // Under the key of the node, so that it is read again whenever a connection changes.
   return useQuery({ queryKey: ['node', 'status'], queryFn: api.nodeStatus, refetchInterval: minuteMs })
 }
@@ -26,7 +26,7 @@ const isProblem = ({ result }: HealthCheck) => result === 'failed' || result ===
 
 export function Checks() {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(diagnosticsCalls)
   const status = useStatus()
   const doctor = useMutation({ mutationFn: () => api.nodeDoctor() })
   const error = doctor.error ?? status.error

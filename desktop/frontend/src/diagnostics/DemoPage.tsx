@@ -6,11 +6,12 @@ import { useWords } from '../base/i18n'
 import { Page } from '../base/ui/Page'
 import { Table, type Column } from '../base/ui/Table'
 import { contactText, lineState } from '../feature/network/line'
+import { diagnosticsCalls } from './calls'
 
 export function DemoPage() {
   const { t } = useWords()
   const node = useNode()
-  const api = useApi()
+  const api = useApi(diagnosticsCalls)
   const line = useWrite(['node'], ({ device, cut }: { device: string; cut: boolean }) => api.cutLine(device, cut))
   const columns: Column<Peer>[] = [
     { id: 'name', header: t('demo.line'), value: ({ name }) => name },

@@ -1,7 +1,6 @@
 import { screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
-import type { Diagnosis, HealthCheck } from '../base/api/diagnosis'
 import type { NodeState, Peer } from '../base/api/types'
 import { useAlerts } from '../app/Alerts'
 import { SessionProvider } from '../base/ui/session'
@@ -10,6 +9,7 @@ import { nodeState } from '../testkit/pack'
 import { draw, fakeApi } from '../testkit/render'
 import { DemoPage } from './DemoPage'
 import { MachinePage } from './MachinePage'
+import type { Diagnosis, HealthCheck } from './calls'
 
 const session = { secret: 's', officer: { id: 'o1', name: 'Lò Thị Hòa' }, passwordSet: true, byCode: false }
 const Bare = ({ live }: { live: boolean }) => useAlerts(live).above

@@ -1,8 +1,8 @@
 // The node's drafts of one officer, in memory.
 import { cleanup, screen, waitFor } from '@testing-library/react'
 import { expect } from 'vitest'
-import type { Api } from '../base/api/client'
 import type { KeptDraft } from '../base/api/drafts'
+import type { FakeApi } from './calls'
 
 export function keptDraft(key: string, form: object, more: Partial<KeptDraft> = {}): KeptDraft {
   return { key, form: form as KeptDraft['form'], revision: 1, title: key, address: '/', at_ms: 0, ...more }
@@ -14,7 +14,7 @@ export function fakeDrafts(...kept: KeptDraft[]) {
     const at = kept.findIndex(matches)
     if (at >= 0) kept.splice(at, 1)
   }
-  const calls: Pick<Api, 'drafts' | 'keepForm' | 'dropForm'> = {
+  const calls: Pick<FakeApi, 'drafts' | 'keepForm' | 'dropForm'> = {
     drafts: () => Promise.resolve([...kept]),
     keepForm: ({ key, form, replaces, ...rest }) => {
       remove((draft) => draft.key === key)

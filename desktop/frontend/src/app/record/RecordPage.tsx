@@ -31,6 +31,7 @@ import { DeleteButton, useFocusAfterDeletion } from '../../feature/record/Deleti
 import { takePrefill } from '../../feature/record/prefill'
 import { RecordForm } from '../../feature/record/RecordForm'
 import { RecordView } from './RecordView'
+import { inboxCalls } from '../../office/inbox/calls'
 
 function useSaved() {
   const { t } = useWords()
@@ -49,7 +50,7 @@ function useSaved() {
 export function NewPage({ schema, collection }: CollectionProps) {
   const { t, label } = useWords()
   const title = t('record.new', { what: label(collection.label) })
-  const api = useApi()
+  const api = useApi(inboxCalls)
   const saved = useSaved()
   const [prefill] = useState(() => takePrefill(collection.id))
   const onSaved = (record: Rec) => {

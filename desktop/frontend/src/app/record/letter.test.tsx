@@ -1,7 +1,6 @@
 import { screen, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { beforeEach, expect, it, vi } from 'vitest'
-import type { Api } from '../../base/api/client'
 import { Problem } from '../../base/api/problem'
 import type { Collection, RecordFile } from '../../base/api/types'
 import { incoming } from '../../office/numbering/doubts'
@@ -9,6 +8,7 @@ import { boat, boats, schema } from '../../testkit/pack'
 import { letter, pdfOf } from '../../testkit/pdf'
 import { draw, fakeApi } from '../../testkit/render'
 import { RecordView } from './RecordView'
+import type { FakeApi } from '../../testkit/calls'
 
 const documents: Collection = { ...boats, id: incoming }
 const contents: Record<string, BlobPart> = {
@@ -23,7 +23,7 @@ const file = (name: string, more: Partial<RecordFile> = {}): RecordFile => {
   return { name, hash: name, size: 1, picture: name.endsWith('.png'), here: true, at_province: true, ...more }
 }
 
-const stored: Api['fileContent'] = (_collection, _id, hash) =>
+const stored: FakeApi['fileContent'] = (_collection, _id, hash) =>
   Promise.resolve(new Blob([contents[hash] ?? ''], { type: hash.endsWith('.png') ? 'image/png' : '' }))
 
 async function open(files: RecordFile[], content = stored) {

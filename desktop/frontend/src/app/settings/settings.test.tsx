@@ -1,11 +1,11 @@
 import { screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
-import type { Api } from '../../base/api/client'
 import type { OfficeOfficer, Session } from '../../base/api/types'
 import { boat, boats, nodeState, schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { SettingsPage } from './SettingsPage'
+import type { FakeApi } from '../../testkit/calls'
 
 async function unfoldAll() {
   await screen.findByRole('link', { name: /^Sao lưu/ })
@@ -56,7 +56,7 @@ const newYear = {
   confidence: 'V',
   from: 'country',
 } as const
-const calendar: Api['calendar'] = (year) =>
+const calendar: FakeApi['calendar'] = (year) =>
   Promise.resolve({
     year,
     known: true,
@@ -117,7 +117,7 @@ it('finds a setting without accents or case, and opens the first one on Enter', 
 })
 
 it('saves office hours with a Saturday morning, and refuses half a morning', async () => {
-  const create = vi.fn<Api['create']>(() => Promise.resolve(boat()))
+  const create = vi.fn<FakeApi['create']>(() => Promise.resolve(boat()))
   await draw(<SettingsPage schema={office} part="hours" />, { api: fakeApi({ calendar, create }) })
   await userEvent.click(await screen.findByRole('button', { name: 'Thêm giờ riêng cho một số ngày' }))
   const second = (label: string) => screen.getAllByLabelText(label)[1] as HTMLElement
@@ -188,7 +188,7 @@ it('lets who leaves keep their name, from today on', async () => {
 })
 
 it('backs up onto a stick that is plugged in, and shows the recovery key once', async () => {
-  const place = { path: '/media/hoa/USB', label: 'USB' } as Awaited<ReturnType<Api['backups']>>['places'][number]
+  const place = { path: '/media/hoa/USB', label: 'USB' } as Awaited<ReturnType<FakeApi['backups']>>['places'][number]
   const made = {
     to: '/media/hoa/USB/x',
     made_ms: Date.UTC(2026, 10, 23, 3),

@@ -1,20 +1,33 @@
 // How each setting stands now, in a few words for its row. A row says nothing until its answer has come.
-import { fields as switches, useSwitches } from '../../base/api/switches'
+import { fields as switches, useSwitches } from '../../office/suggest/switches'
 import { useNode, useSearchPage } from '../../base/api/queries'
 import type { Collection, Schema } from '../../base/api/types'
 import { showDate, showDay, showSince } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
-import { useOffices } from '../../feature/network/useOffices'
+import { useOffices } from '../../server/watch/useOffices'
 import { useOrder } from '../../office/portal/order'
 import { useProtection } from '../../machine/protection/notices'
 import { standing } from '../../office/rules/describe'
 import { Chip } from '../../base/ui/Chip'
-import { useCalendar, useOfficeDay, useSetting, useThisYear } from '../../base/api/settings'
+import { useOfficeDay, useSetting, useThisYear } from '../../base/api/settings'
 import { describeHours } from '../../office/reception/calendar/week'
+import { useCalendar } from '../../office/reception/calendar/useCalendar'
+import { provinceJoinCalls } from '../../joining/provincejoin/calls'
+import { auditLogCalls } from '../../machine/auditlog/calls'
+import { backupsCalls } from '../../machine/backups/calls'
+import { machinesCalls } from '../../machine/machines/calls'
+import { officersCalls } from '../../machine/officers/calls'
+import { tokensCalls } from '../../machine/tokens/calls'
+import { updatesCalls } from '../../machine/updates/calls'
+import { rulesCalls } from '../../office/rules/calls'
+import { submitCalls } from '../../office/submit/calls'
+import { alarmsCalls } from '../../server/alarms/calls'
+import { membersCalls } from '../../server/members/calls'
+import { provinceCalls } from '../../server/province/calls'
 
 export function OfficersState() {
   const { t } = useWords()
-  const officers = useSetting('officeOfficers').data
+  const officers = useSetting(officersCalls, 'officeOfficers').data
   return officers && t('settings.state.officers', { count: officers.filter(({ left }) => left === null).length })
 }
 
@@ -39,7 +52,7 @@ export function CalendarState() {
 /** The number of the province's rules that hold today, of one kind or of all. */
 function useRuleCount(kind?: string): number | undefined {
   const today = useOfficeDay()
-  const { data } = useSetting('rules')
+  const { data } = useSetting(rulesCalls, 'rules')
   return data?.rules.filter((rule) => {
     const its = data.kinds.find(({ id }) => id === rule.kind && (kind === undefined || id === kind))
     return its !== undefined && standing(its, rule, today) === 'holds'
@@ -78,14 +91,14 @@ export function KeysState() {
 
 export function BackupState() {
   const { t } = useWords()
-  const last = useSetting('backups').data?.last
+  const last = useSetting(backupsCalls, 'backups').data?.last
   if (last === null) return <Chip tone="wait">{t('settings.state.noBackup')}</Chip>
   return last && t('settings.state.latest', { what: showDay(last.made_ms) })
 }
 
 export function AuditState() {
   const { t } = useWords()
-  const events = useSetting('acts').data?.acts
+  const events = useSetting(auditLogCalls, 'acts').data?.acts
   const last = events?.[0]
   if (last === undefined) return events && t('settings.state.none')
   return t('settings.state.latest', { what: showDay(last.at_ms) })
@@ -97,14 +110,16 @@ export function AccessState() {
 
 export function UpdateState() {
   const { t } = useWords()
-  const update = useSetting('update').data
+  const update = useSetting(updatesCalls, 'update').data
   if (update?.ready === true) return <Chip tone="wait">{t('settings.state.ready', { version: update.offered })}</Chip>
   return update && t('settings.state.version', { version: update.running })
 }
 
 export function MachinesState() {
   const { t } = useWords()
-  const machines = useSetting('machines').data?.filter(({ role, lost }) => role !== 'province' && lost === undefined)
+  const machines = useSetting(machinesCalls, 'machines').data?.filter(
+    ({ role, lost }) => role !== 'province' && lost === undefined,
+  )
   return machines && t('settings.state.machines', { count: machines.length })
 }
 
@@ -121,7 +136,7 @@ export function ProvinceState() {
 
 export function CentreState() {
   const { t } = useWords()
-  const joining = useSetting('joining').data
+  const joining = useSetting(provinceJoinCalls, 'joining').data
   if (joining === undefined) return null
   if (joining.province !== '') return t('settings.state.joined')
   if (joining.since_ms !== null) return t('settings.state.joining')
@@ -144,7 +159,9 @@ export function SuggestionsState() {
 
 export function TokensState() {
   const { t } = useWords()
-  const count = useSetting('tokens').data?.tokens.filter(({ revoked_ms }) => revoked_ms === undefined).length
+  const count = useSetting(tokensCalls, 'tokens').data?.tokens.filter(
+    ({ revoked_ms }) => revoked_ms === undefined,
+  ).length
   return count === 0 ? t('settings.state.noTokens') : count && t('settings.state.tokens', { count })
 }
 
@@ -154,7 +171,7 @@ export function ApiState() {
 
 export function MembersState() {
   const { t } = useWords()
-  const cluster = useSetting('provinceMembers').data
+  const cluster = useSetting(membersCalls, 'provinceMembers').data
   if (cluster === undefined) return null
   if (!['alone', 'whole'].includes(cluster.state)) return <Chip tone="wait">{t('settings.state.check')}</Chip>
   return t('settings.state.machines', { count: Math.max(cluster.members.length, 1) })
@@ -162,7 +179,7 @@ export function MembersState() {
 
 export function FleetState() {
   const { t } = useWords()
-  const machines = useSetting('provinceMachines').data
+  const machines = useSetting(provinceCalls, 'provinceMachines').data
   return machines && t('settings.state.machines', { count: machines.filter(({ cut }) => cut === null).length })
 }
 
@@ -175,7 +192,7 @@ export function SitesState() {
 
 export function AlarmsState() {
   const { t } = useWords()
-  const channels = useSetting('alarms').data?.channels
+  const channels = useSetting(alarmsCalls, 'alarms').data?.channels
   if (channels === undefined) return null
   const ways = [channels.server === '' ? '' : channels.to, channels.webhook === '' ? '' : 'webhook'].filter(Boolean)
   return ways.length === 0 ? t('settings.state.off') : t('settings.state.alarms', { to: ways.join(', ') })
@@ -183,6 +200,6 @@ export function AlarmsState() {
 
 export function SubmissionsState() {
   const { t } = useWords()
-  const adapter = useSetting('submissions').data?.province?.settings.adapter
+  const adapter = useSetting(submitCalls, 'submissions').data?.province?.settings.adapter
   return adapter !== undefined && t(adapter === '' ? 'settings.state.off' : 'settings.state.on')
 }

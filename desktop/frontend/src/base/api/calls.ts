@@ -1,4 +1,4 @@
-// What the groups of calls in this folder share.
+// What the groups of calls of all folders share.
 import type { Client } from 'openapi-fetch'
 import type { components, paths } from './schema'
 
@@ -15,6 +15,12 @@ export type Run = {
   <Narrowed>(call: Promise<Answer>): Promise<Narrowed>
 }
 
+/** What calls are made with. `anonymous` sends no session, and a 401 to `knock` doesn't end one. */
+export type Transport = { client: Http; run: Run; anonymous: Http; knock: Run }
+
+/** A folder's group of calls, as its calls.ts exports it. */
+export type Calls<Group = object> = (transport: Transport) => Group
+
 /** The options of a call whose only parameters are in its path. */
 export const at = <Path>(path: Path) => ({ params: { path } })
 
@@ -24,3 +30,6 @@ export const fileBody = (file: File) => ({
   bodySerializer: (body: unknown) => body,
   headers: { 'Content-Type': 'application/octet-stream' },
 })
+
+/** A question that was asked anew, or whose page is gone, is not waited for. */
+export const until = (signal: AbortSignal | undefined) => (signal === undefined ? {} : { signal })

@@ -3,6 +3,8 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { createApi } from './client'
 import { asProblem, errorsByField, Problem, problemFrom } from './problem'
 import { readSession, takeSignInCode, writeSession } from './session'
+import { signInCalls } from '../../machine/signin/calls'
+import { inboxCalls } from '../../office/inbox/calls'
 
 const json = (status: number, body: unknown) =>
   new Response(status === 204 ? null : JSON.stringify(body), {
@@ -58,7 +60,7 @@ describe('the client', () => {
   it('tells an ended session from a wrong password', async () => {
     const { api, onSignedOut } = apiOver(() => json(401, { code: 'unauthenticated', detail: 'Chưa đăng nhập.' }))
     await failure(api.signIn({ officer: 'o1', password: 'x' }))
-    await failure(api.setPassword({ password: 'y', current: 'x' }))
+    await failure(api.with(signInCalls).setPassword({ password: 'y', current: 'x' }))
     expect(onSignedOut).not.toHaveBeenCalled()
     await failure(api.node())
     expect(onSignedOut).toHaveBeenCalledOnce()
@@ -102,7 +104,7 @@ describe('signing out', () => {
     vi.useFakeTimers()
     const answers: ((response: Response) => void)[] = []
     const { api, requests } = apiOver(() => new Promise((resolve) => answers.push(resolve)))
-    const calls = [api.inboxCounts(), api.signOut(), api.keepDraft('reception', { name: 'dở dang' })]
+    const calls = [api.with(inboxCalls).inboxCounts(), api.signOut(), api.keepDraft('reception', { name: 'dở dang' })]
     expect(readSession()).toBeNull()
     await vi.advanceTimersByTimeAsync(1_000)
     expect(requests.map(line)).toEqual([
@@ -135,7 +137,7 @@ describe('signing out', () => {
     const { api, requests } = apiOver(() => json(200, []))
     await api.signOut()
     expect(await failure(api.schema())).toMatchObject({ code: 'unauthenticated' })
-    await api.officers()
+    await api.with(signInCalls).officers()
     expect(requests.map(line)).toEqual(['DELETE /api/v0/session tag.secret', 'GET /api/v0/officers null'])
   })
 })

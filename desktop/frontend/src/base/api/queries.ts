@@ -4,15 +4,20 @@ import { keepPreviousData, QueryClient, useMutation, useQuery, useQueryClient } 
 import { createContext, useContext } from 'react'
 import type { Api } from './client'
 import { asProblem, Problem } from './problem'
-import type { Collection, Heap, InboxKind, Rec, Right, Search, SeparateRight, Values, Whose } from './types'
+import type { Collection, Rec, Right, Search, SeparateRight, Values } from './types'
+import type { Calls } from './calls'
 
 const ApiContext = createContext<Api | null>(null)
 export const ApiProvider = ApiContext.Provider
 
-export function useApi(): Api {
+/** The calls of all these groups in one type. */
+export type Joined<Groups> = Groups extends [Calls<infer First>, ...infer Rest] ? First & Joined<Rest> : unknown
+
+/** The shared calls, together with those of the given folders. */
+export function useApi<Groups extends Calls[]>(...groups: Groups): Api & Joined<Groups> {
   const api = useContext(ApiContext)
   if (api === null) throw new Error('useApi outside of ApiProvider')
-  return api
+  return groups.reduce<Api>((joined, calls) => joined.with(calls), api) as Api & Joined<Groups>
 }
 
 /** What isn't ready yet, as an index that is being made, is asked for again. */
@@ -48,7 +53,7 @@ export function useWrite<Input = void, Output = unknown>(
   })
 }
 
-const minuteMs = 60_000
+export const minuteMs = 60_000
 
 export function useNode() {
   const api = useApi()
@@ -56,24 +61,6 @@ export function useNode() {
 }
 
 export const useAtProvince = () => useNode().data?.role === 'province'
-
-/** What is plugged in is looked for while the page is open. */
-const plugMs = 3_000
-
-export function useSticks(enabled = true) {
-  const api = useApi()
-  return useQuery({ queryKey: ['sticks'], queryFn: api.sticks, refetchInterval: plugMs, enabled })
-}
-
-export function useStick(path: string, enabled = true) {
-  const api = useApi()
-  return useQuery({
-    queryKey: ['sticks', 'one', path],
-    queryFn: () => api.stick(path),
-    enabled,
-    placeholderData: keepPreviousData,
-  })
-}
 
 /** What the node says about the signed-in officer and her session. Undefined until it has answered. */
 export function useSignedIn() {
@@ -135,11 +122,6 @@ export function useRecord(collection: string, id: string) {
   return useQuery({ queryKey: ['records', collection, 'one', id], queryFn: () => api.record(collection, id) })
 }
 
-export function useLostFiles() {
-  const enabled = useRights().may('manage')
-  return useQuery({ queryKey: ['node', 'lostFiles'], queryFn: useApi().lostFiles, enabled, refetchInterval: 60_000 })
-}
-
 export function useHistory(collection: string, id: string, cursor: string | undefined) {
   const api = useApi()
   return useQuery({
@@ -159,55 +141,9 @@ export function useDeletedPage(collection: string, cursor: string | undefined, e
   })
 }
 
-export function useInboxCounts(enabled = true) {
-  const api = useApi()
-  return useQuery({ queryKey: ['inbox', 'counts'], queryFn: api.inboxCounts, enabled })
-}
-
-export function useFindings({ collection, id }: Rec) {
-  const api = useApi()
-  return useQuery({ queryKey: ['inbox', 'findings', collection, id], queryFn: () => api.findings(collection, id) })
-}
-
-export function useInbox(kind: InboxKind | null, cursor: string | undefined) {
-  const api = useApi()
-  return useQuery({
-    queryKey: ['inbox', 'page', kind, cursor],
-    queryFn: () => api.inbox({ ...(kind === null ? {} : { kind }), ...(cursor === undefined ? {} : { cursor }) }),
-    placeholderData: keepPreviousData,
-  })
-}
-
-/** What the officer has to do. It is of the records, and read again with them; time alone moves it too. */
-export function useToday(heap: Heap | null, limit: number, whose: Whose | null = null, byRisk = false) {
-  const api = useApi()
-  return useQuery({
-    queryKey: ['records', 'today', heap, limit, whose, byRisk],
-    queryFn: ({ signal }) => api.today(heap, limit, whose, signal, byRisk),
-    placeholderData: keepPreviousData,
-    refetchInterval: minuteMs,
-  })
-}
-
-/** What the officer, or anybody, is reminded of. */
-export function useReminders(everyone: boolean, limit: number) {
-  const api = useApi()
-  return useQuery({
-    queryKey: ['records', 'reminders', everyone, limit],
-    queryFn: () => api.reminders(everyone, limit),
-    refetchInterval: minuteMs,
-  })
-}
-
 export function useLinks(collection: string, id: string, enabled = true) {
   const api = useApi()
   return useQuery({ queryKey: ['records', collection, 'links', id], queryFn: () => api.links(collection, id), enabled })
-}
-
-/** Whom a record is about, and all that they have here. */
-export function usePersonOf(collection: string, id: string) {
-  const api = useApi()
-  return useQuery({ queryKey: ['records', 'person', collection, id], queryFn: () => api.personOf(collection, id) })
 }
 
 /** Asks the officer whether a record should go back for signature. It is given the node's reason. */

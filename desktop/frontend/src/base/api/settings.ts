@@ -2,6 +2,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { useApi, useNode } from './queries'
 import { officeDay } from '../format/time'
+import type { Calls } from './calls'
 
 /** Today in office time, such as "2026-11-23". Empty until the node has answered. */
 export function useOfficeDay(): string {
@@ -9,44 +10,18 @@ export function useOfficeDay(): string {
   return now === undefined ? '' : officeDay(now)
 }
 
-/** The days off of a year, and the working hours. Year 0 is not known yet, and isn't asked for. */
-export function useCalendar(year: number) {
-  const api = useApi()
-  return useQuery({ queryKey: ['records', 'calendar', year], queryFn: () => api.calendar(year), enabled: year > 0 })
-}
-
 export const useThisYear = () => Number(useOfficeDay().slice(0, 4))
 
-type Listing =
-  | 'officeOfficers'
-  | 'nameCollisions'
-  | 'officerReviews'
-  | 'sharedPasswords'
-  | 'machines'
-  | 'keys'
-  | 'backups'
-  | 'dailyBackups'
-  | 'workFields'
-  | 'update'
-  | 'tokens'
-  | 'acts'
-  | 'submissions'
-type ProvinceListing =
-  | 'provinceMembers'
-  | 'provinceMachines'
-  | 'alarms'
-  | 'joining'
-  | 'serverAddresses'
-  | 'publicSide'
-  | 'webSettings'
-  | 'rules'
-
-/** Reads one of the API's calls that take no arguments. Invalidating the key "office" reads it again. */
-export function useSetting<Call extends Listing | ProvinceListing>(call: Call, refetchInterval?: number) {
-  const api = useApi()
+/** Reads one of a folder's calls that takes no arguments. Invalidating the key "office" reads it again. */
+export function useSetting<Name extends string, Group extends Record<Name, () => Promise<unknown>>>(
+  calls: Calls<Group>,
+  name: Name,
+  refetchInterval?: number,
+) {
+  const group: Group = useApi().with(calls)
   return useQuery({
-    queryKey: ['office', call],
-    queryFn: () => api[call]() as Promise<Awaited<ReturnType<(typeof api)[Call]>>>,
+    queryKey: ['office', name],
+    queryFn: () => group[name]() as Promise<Awaited<ReturnType<Group[Name]>>>,
     ...(refetchInterval === undefined ? {} : { refetchInterval }),
   })
 }

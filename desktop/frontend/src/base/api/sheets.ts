@@ -1,30 +1,11 @@
 // Files in and out. Long work answers in lines: progress, pieces of a file, and at last a result.
 import { bytesOf } from './base64'
-import { at, fileBody, type Answer, type Http, type Run, type Schemas } from './calls'
+import { at, type Answer, type Http, type Run, type Schemas } from './calls'
 import { Problem, problemFrom } from './problem'
 import type { Search } from './types'
-
-export type Preview = Schemas['ImportPreview']
-export type PreviewColumn = Schemas['ImportColumn']
-export type ImportReport = Schemas['ImportReport']
-export type Layout = Schemas['FileLayout']
-export type SheetChoice = Schemas['SheetChoice']
 export type Written = Schemas['Written']
 export type Table = Pick<Schemas['ShownTable'], 'columns'> & { rows: (string | number | null)[][] }
 export type Format = Schemas['ShownTable']['format']
-
-/** A person's answers; the node finds out whatever is missing. */
-export type Choices = {
-  sheets?: SheetChoice[]
-  dates?: string
-  accents?: string[]
-  columns?: Record<string, string>
-  values?: Record<string, string>
-  words?: Record<string, Record<string, string>>
-}
-
-/** `overwrite` also applies the rows that would be held back. */
-export type ImportMode = { dry: boolean; overwrite?: boolean }
 
 /** The total is 0 while it isn't known. */
 export type Progress = { done: number; total: number }
@@ -55,30 +36,25 @@ export async function readLines<Result>(
   throw new Problem('unreachable', 0, '')
 }
 
-const streamed = ({ signal }: Watch) => ({ parseAs: 'stream' as const, signal })
+export const streamed = ({ signal }: Watch) => ({ parseAs: 'stream' as const, signal })
+
+/** Reads a streamed answer to its end. */
+export const follow = async <Result>(run: Run, call: Promise<Answer>, { onProgress }: Watch) =>
+  readLines<Result>(await run<ReadableStream<Uint8Array>>(call), onProgress)
 
 export function sheetCalls(client: Http, run: Run) {
-  const upload = (c: string, file: File, choices: Choices, mode: ImportMode) => ({
-    params: { path: { c }, query: { choices: JSON.stringify({ sheets: [], ...choices }), cautious: true, ...mode } },
-    ...fileBody(file),
-  })
-  const follow = async <Result>(call: Promise<Answer>, { onProgress }: Watch) =>
-    readLines<Result>(await run<ReadableStream<Uint8Array>>(call), onProgress)
   return {
-    lookAtFile: (c: string, file: File, choices: Choices) =>
-      run(client.POST('/api/v0/collections/{c}/import/look', upload(c, file, choices, { dry: true }))),
-    importFile: (c: string, file: File, choices: Choices, mode: ImportMode, watch: Watch) =>
-      follow<ImportReport>(
-        client.POST('/api/v0/collections/{c}/import', { ...upload(c, file, choices, mode), ...streamed(watch) }),
-        watch,
-      ),
     exportList: (
       c: string,
       body: { search: Search; columns: string[]; format: Format; english: boolean },
       watch: Watch,
     ) =>
-      follow<Written>(client.POST('/api/v0/collections/{c}/export', { ...at({ c }), body, ...streamed(watch) }), watch),
+      follow<Written>(
+        run,
+        client.POST('/api/v0/collections/{c}/export', { ...at({ c }), body, ...streamed(watch) }),
+        watch,
+      ),
     exportTable: (body: Table & { title: string; format: Format }, watch: Watch) =>
-      follow<Written>(client.POST('/api/v0/export', { body, ...streamed(watch) }), watch),
+      follow<Written>(run, client.POST('/api/v0/export', { body, ...streamed(watch) }), watch),
   }
 }

@@ -3,11 +3,11 @@ import userEvent from '@testing-library/user-event'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { fakeDrafts, keptDraft } from '../../testkit/drafts'
 import { draw, fakeApi } from '../../testkit/render'
-import type { Api } from '../api/client'
 import { Problem } from '../api/problem'
 import { Form } from '../ui/Form'
 import { chooseDraft } from './choice'
 import { useKeptText } from './useKeptDraft'
+import type { FakeApi } from '../../testkit/calls'
 
 const nothing = () => undefined
 
@@ -27,7 +27,7 @@ function Note({ onCancel = nothing }: { onCancel?: () => void }) {
   )
 }
 
-async function open(calls: Partial<Api>, onCancel?: () => void) {
+async function open(calls: Partial<FakeApi>, onCancel?: () => void) {
   const page = await draw(<Note onCancel={onCancel ?? nothing} />, { api: fakeApi(calls) })
   await waitFor(() => expect(page.container.querySelector('[data-ready=true]')).not.toBeNull())
   return { ...page, input: page.container.querySelector('input') as HTMLInputElement }

@@ -13,6 +13,7 @@ import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
 import { LearnersTable } from '../../peers/addresses/LearnersTable'
 import { PublicPortForm } from '../../server/websettings/WebSettings'
+import { lookupCalls } from './calls'
 
 type Side = components['schemas']['PublicSide']
 
@@ -21,7 +22,7 @@ const states = ['queued', 'arrived', 'answered'] as const
 
 export function PublicPage() {
   const { t } = useWords()
-  const { data: side, ...status } = useSetting('publicSide', lookMs)
+  const { data: side, ...status } = useSetting(lookupCalls, 'publicSide', lookMs)
   return (
     <Part title={t('settings.public')} hint={t('settings.publicHint')}>
       {status.isError && <ProblemNote error={status.error} />}
@@ -37,7 +38,7 @@ export function PublicPage() {
 /** The page's row in the index of the settings. */
 export function PublicState() {
   const { t } = useWords()
-  const side = useSetting('publicSide').data
+  const side = useSetting(lookupCalls, 'publicSide').data
   if (side === undefined) return undefined
   return side.port.serving ? side.address || t('publicSide.noAddress') : t('publicSide.off')
 }
@@ -59,7 +60,7 @@ function Port({ side: { port, address } }: { side: Side }) {
 
 function AddressForm({ address }: { address: string }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(lookupCalls)
   const [typed, setTyped] = useState<string>()
   const send = useWrite([], api.setPublicAddress, { onSuccess: () => setTyped(undefined) })
   return (

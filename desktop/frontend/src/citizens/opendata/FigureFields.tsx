@@ -1,11 +1,11 @@
 // The choice of figures, months and threshold, which a province and an office make alike.
 import { Checkbox, NativeSelect } from '@mantine/core'
 import type { ReactNode } from 'react'
-import type { FigureChoice, FigureOffer } from '../../base/api/opendata'
 import { showMonth } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { FieldGrid } from '../../base/ui/Form'
 import css from './opendata.module.css'
+import type { FigureChoice, FigureOffer } from './calls'
 
 /** The latest months that are over, with the lowest threshold and no figure. */
 export const emptyChoice = ({ months, thresholds }: FigureOffer, monthCount: number): FigureChoice => ({

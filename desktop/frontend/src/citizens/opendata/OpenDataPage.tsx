@@ -2,7 +2,6 @@
 import { Button, Group, NativeSelect } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
-import type { OpenData, Publication, PublicationChoice } from '../../base/api/opendata'
 import { useApi, useWrite } from '../../base/api/queries'
 import { showDay, showMonth } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
@@ -15,6 +14,7 @@ import { Table, type Column } from '../../base/ui/Table'
 import { emptyChoice, FigureFields } from './FigureFields'
 import { Preview } from './Preview'
 import { openDataKey, useDownload, useOpenData } from './queries'
+import { type OpenData, type Publication, type PublicationChoice, openDataCalls } from './calls'
 
 const currentOf = ({ publications }: OpenData) => publications.find(({ state }) => state === 'current')
 
@@ -63,7 +63,7 @@ function firstChoice({ offer, publications }: OpenData): PublicationChoice {
 
 function Choose({ data }: { data: OpenData }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(openDataCalls)
   const [choice, setChoice] = useState(() => firstChoice(data))
   const [checked, setChecked] = useState(false)
   const preview = useMutation({ mutationFn: (chosen: PublicationChoice) => api.previewOpenData(chosen) })
@@ -156,7 +156,7 @@ function History({ publications }: { publications: Publication[] }) {
 
 function Withdraw({ publication, onClose }: { publication: Publication; onClose: () => void }) {
   const { t } = useWords()
-  const withdraw = useWrite(openDataKey, useApi().withdrawOpenData, { onSuccess: onClose })
+  const withdraw = useWrite(openDataKey, useApi(openDataCalls).withdrawOpenData, { onSuccess: onClose })
   const title = t('openData.withdraw')
   return (
     <FormDialog

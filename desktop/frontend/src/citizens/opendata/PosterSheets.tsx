@@ -1,7 +1,7 @@
 // The sheets for the notice board. Citizens read them, so they are always in Vietnamese.
-import type { FiguresPoster, PostedProcedure } from '../../base/api/opendata'
 import { Sheet } from '../../base/ui/Paper'
 import css from './opendata.module.css'
+import type { FiguresPoster, PostedProcedure } from './calls'
 
 const paragraphs = (lines: string[]) => lines.map((line, i) => <p key={i}>{line}</p>)
 

@@ -2,7 +2,6 @@
 import { Button, Checkbox, Group } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { useState, type ReactNode } from 'react'
-import type { FigureChoice, PosterOffer } from '../../base/api/opendata'
 import { useApi } from '../../base/api/queries'
 import { useWords } from '../../base/i18n'
 import { procedureText } from '../../base/i18n/procedures'
@@ -14,13 +13,15 @@ import { ProblemNote } from '../../base/ui/ProblemNote'
 import { emptyChoice, FigureFields } from './FigureFields'
 import css from './opendata.module.css'
 import { FiguresSheet, ProceduresSheet } from './PosterSheets'
+import { type FigureChoice, type PosterOffer, openDataCalls } from './calls'
+import { receptionCalls } from '../../office/reception/calls'
 
 const kinds = ['procedures', 'figures'] as const
 
 export function PostersPage() {
   const { t } = useWords()
   const [kind, setKind] = useState<(typeof kinds)[number]>('procedures')
-  const query = useQuery({ queryKey: ['records', 'posters'], queryFn: useApi().posters })
+  const query = useQuery({ queryKey: ['records', 'posters'], queryFn: useApi(openDataCalls).posters })
   return (
     <Page title={t('posters.title')} lead={t('posters.lead')} query={query}>
       {(data) => (
@@ -50,7 +51,7 @@ type Props = { data: PosterOffer; shown: boolean }
 
 function Procedures({ data, shown }: Props) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(openDataCalls, receptionCalls)
   const [text, setText] = useState('')
   const [added, setAdded] = useState<PosterOffer['procedures']>([])
   const [chosen, setChosen] = useState(() => data.procedures.map(({ code }) => code))
@@ -116,7 +117,7 @@ const uprightMonths = 4
 
 function Figures({ data: { offer, day }, shown }: Props) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(openDataCalls)
   const [choice, setChoice] = useState<FigureChoice>(() => ({
     ...emptyChoice(offer, 3),
     figures: offer.figures.slice(0, 5).map(({ id }) => id),

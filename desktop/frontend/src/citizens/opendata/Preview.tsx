@@ -3,15 +3,15 @@ import { Button, NativeSelect } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useState, type SyntheticEvent } from 'react'
 import { bytesOf } from '../../base/api/base64'
-import type { PublicationChoice, PublicationPreview } from '../../base/api/opendata'
 import { useApi, useWrite } from '../../base/api/queries'
 import { useNotice } from '../../base/ui/notices'
 import { useWords } from '../../base/i18n'
 import { FormDialog } from '../../base/ui/Form'
 import { Loaded } from '../../base/ui/Page'
-import { useRollbackDoubt } from '../../feature/network/useRollback'
+import { useRollbackDoubt } from '../../machine/rollback/useRollback'
 import css from './opendata.module.css'
 import { openDataKey, useDownload } from './queries'
+import { type PublicationChoice, type PublicationPreview, openDataCalls } from './calls'
 
 type Props = { preview: PublicationPreview; choice: PublicationChoice; onAgain: () => void; onClose: () => void }
 
@@ -20,7 +20,7 @@ export function Preview({ preview, choice, onAgain, onClose }: Props) {
   const notice = useNotice()
   const download = useDownload()
   const [name, setName] = useState('index.html')
-  const publish = useWrite(openDataKey, useApi().publishOpenData, {
+  const publish = useWrite(openDataKey, useApi(openDataCalls).publishOpenData, {
     onSuccess: () => {
       notice(t('openData.published'))
       onClose()
@@ -70,7 +70,7 @@ const shownLines = 500
 
 function FileView({ digest, name, onLink }: { digest: string; name: string; onLink: (to: string) => void }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(openDataCalls)
   const file = useQuery({
     queryKey: ['open data file', digest, name],
     queryFn: async () => new TextDecoder().decode(bytesOf((await api.openDataFile(digest, name)).content)),

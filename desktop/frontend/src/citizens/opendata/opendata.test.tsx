@@ -1,10 +1,10 @@
 import { screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, test, vi } from 'vitest'
-import type { FigureOffer, OpenData, Publication } from '../../base/api/opendata'
 import { draw, fakeApi } from '../../testkit/render'
 import { OpenDataPage } from './OpenDataPage'
 import { PostersPage } from './PostersPage'
+import type { FigureOffer, OpenData, Publication } from './calls'
 
 const text = (vi: string) => ({ vi, en: '' })
 const offer: FigureOffer = {

@@ -1,12 +1,12 @@
 import { screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { describe, expect, it, vi } from 'vitest'
-import type { Api } from '../../base/api/client'
 import type { Page, Rec, Search } from '../../base/api/types'
 import { boat, boats, nodeState, schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { ListPage } from './ListPage'
 import { Register } from './Register'
+import type { FakeApi } from '../../testkit/calls'
 
 const page = <ListPage schema={schema} collection={boats} />
 
@@ -104,7 +104,7 @@ describe('a list', () => {
 
   it('has the commune as a column and a filter at a province', async () => {
     const items = [boat({}, { commune: 'Xã Bản Phố' })]
-    const search = vi.fn<Api['search']>(() => Promise.resolve({ items, total: 1, next: null, as_of_ms: 0 }))
+    const search = vi.fn<FakeApi['search']>(() => Promise.resolve({ items, total: 1, next: null, as_of_ms: 0 }))
     const node = () => Promise.resolve({ ...nodeState, role: 'province' as const })
     const joinedCommunes = () => Promise.resolve([{ code: '03646', name: 'Xã Bản Phố' }])
     await draw(page, { api: fakeApi({ search, node, joinedCommunes }) })

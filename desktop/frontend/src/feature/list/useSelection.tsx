@@ -1,11 +1,11 @@
 // A table's column of checkboxes, with Shift for a range, and its keys.
 import { useRef } from 'react'
-import { maxBatch } from '../../base/api/batches'
 import type { Rec } from '../../base/api/types'
 import { dotted } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
 import { useShortcuts } from '../../base/ui/shortcuts'
 import type { Column } from '../../base/ui/Table'
+import { maxBatch } from '../../office/batch/calls'
 
 export type Selection = { selected: string[]; select: (ids: string[]) => void }
 

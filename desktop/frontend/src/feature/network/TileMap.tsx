@@ -6,6 +6,7 @@ import { useWords } from '../../base/i18n'
 import { Link } from '../../base/ui/router'
 import { arrows, neighbour, place, type Placed } from './tiles'
 import css from './tiles.module.css'
+import { networkCalls } from './calls'
 
 /** A state, which has a colour and a sign, or an amount from 0 to 1, which is the size of a dot. */
 export type Look = 'well' | 'wait' | 'bad' | 'quiet' | number
@@ -24,7 +25,7 @@ const textOf = ({ island, name, unit }: Placed<Unit>) => {
 
 export function TileMap({ units, legend }: { units: Unit[]; legend: LegendEntry[] }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(networkCalls)
   const layout = useQuery({ queryKey: ['tiles', units.map(({ code }) => code)], queryFn: api.unitTiles })
   const list = useRef<HTMLUListElement>(null)
   const [focused, setFocused] = useState(-1)

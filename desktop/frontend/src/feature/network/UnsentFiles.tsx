@@ -1,7 +1,7 @@
 // Says how many attachments the province lacks, and names the allowance if they wait for it.
 import { showCount } from '../../base/format/number'
 import { useWords } from '../../base/i18n'
-import { useAllowance } from './useAllowance'
+import { useAllowance } from '../../peers/allowance/useAllowance'
 
 export function UnsentFiles({ count }: { count: number }) {
   const { t, language } = useWords()

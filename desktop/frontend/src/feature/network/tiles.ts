@@ -1,5 +1,5 @@
 // Puts units on the node's grid of tiles, and finds the tile to which an arrow key leads.
-import type { UnitTile } from '../../base/api/figures'
+import type { UnitTile } from './calls'
 
 type Cell = { column: number; row: number }
 export type Placed<Unit> = Cell & { name: string; island?: string; unit: Unit | undefined }

@@ -1,9 +1,10 @@
 import { useQuery } from '@tanstack/react-query'
 import { useApi } from '../../base/api/queries'
+import { networkCalls } from './calls'
 
 /** The communes that the province can write to. */
 export function useJoined(enabled = true) {
-  const api = useApi()
+  const api = useApi(networkCalls)
   return useQuery({ queryKey: ['joined'], queryFn: api.joinedCommunes, enabled })
 }
 

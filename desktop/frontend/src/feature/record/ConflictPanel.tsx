@@ -1,6 +1,6 @@
 // What has to be decided about a record: first its findings, then the single fields that have several values.
 import { Button } from '@mantine/core'
-import { useFindings, useSaveValues } from '../../base/api/queries'
+import { useSaveValues } from '../../base/api/queries'
 import type { CollectionProps, Field, Rec, Sibling, Value } from '../../base/api/types'
 import { useNotice } from '../../base/ui/notices'
 import { useWords } from '../../base/i18n'
@@ -15,6 +15,7 @@ import { Finding } from './Finding'
 import css from './record.module.css'
 import { fieldText } from './said'
 import { UncertainTime } from './UncertainTime'
+import { useFindings } from '../../office/inbox/queries'
 
 type Props = CollectionProps & { record: Rec; readOnly: boolean }
 

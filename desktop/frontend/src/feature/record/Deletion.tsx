@@ -14,7 +14,7 @@ import { Icon } from '../../base/ui/icons'
 import { Note } from '../../base/ui/Note'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import css from './record.module.css'
-import { useBookLock } from './useBookLock'
+import { useBookLock } from '../../office/books/useBookLock'
 
 export function DeleteButton({ record }: { record: Rec }) {
   const { t } = useWords()

@@ -9,6 +9,7 @@ import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Link, paths } from '../../base/ui/router'
 import css from './finding.module.css'
 import { fieldText } from './said'
+import { inboxCalls } from '../../office/inbox/calls'
 
 type Props = {
   schema: Schema
@@ -20,7 +21,7 @@ type Props = {
 
 export function Finding({ schema, finding, under, readOnly }: Props) {
   const { t, label } = useWords()
-  const api = useApi()
+  const api = useApi(inboxCalls)
   const notice = useNotice()
   const send = (choice: string) => api.settle(under.collection, under.id, { finding: finding.id, choice })
   const settle = useWrite([], send, {

@@ -10,10 +10,11 @@ import { CaseSelect } from '../../office/reception/PapersCard'
 import { papersOf, unlisted } from '../../office/reception/state'
 import { splitLines } from '../../base/schema/fields'
 import css from './record.module.css'
+import { receptionCalls } from '../../office/reception/calls'
 
 /** Null while it isn't known, and of what is in no list. */
 export function useProcedure(code: string): Procedure | null {
-  const api = useApi()
+  const api = useApi(receptionCalls)
   return (
     useQuery({
       queryKey: ['procedure', code],

@@ -1,12 +1,12 @@
 import { screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
-import type { Api } from '../../base/api/client'
 import type { Move } from '../../base/api/types'
 import { boat, boats, field, schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { DeriveButton } from './Derive'
 import { NextSteps } from './NextSteps'
+import type { FakeApi } from '../../testkit/calls'
 
 it('says of a step only what an officer has changed, so that the node works out the rest', async () => {
   const move: Move = {
@@ -63,7 +63,7 @@ it.each([
   const move: Move = { id: 'go', label: words('Ghi'), asks: [asked.name], offers: [], values: {}, slip: '' }
   const record = boat({ NgayBanHanh: '2026-11-23' }, { collection, moves: [move] })
   const taken = vi.fn(() => Promise.resolve(record))
-  const calendar: Api['calendar'] = (year) => {
+  const calendar: FakeApi['calendar'] = (year) => {
     const day = { day: '2027-01-01', name: words('Tết'), work: false, basis: '', confidence: null }
     return Promise.resolve({ year, known: true, weeks: [], days: [{ ...day, from: 'country' }] })
   }

@@ -30,6 +30,7 @@ import css from './record.module.css'
 import { doubtsAboutStep } from './stepDoubts'
 import { SecondLook, useSecondLook } from './useSecondLook'
 import { dotted } from '../../base/format/text'
+import { slipsCalls } from '../../office/slips/calls'
 
 /** What a step is taken with: a record, or a row that stands for one. */
 type Stepping = Pick<Rec, 'collection' | 'id' | 'version'>
@@ -130,7 +131,7 @@ export function useTakeStep({
 
 function useStep(record: Stepping, done: () => void) {
   const { t, label } = useWords()
-  const api = useApi()
+  const api = useApi(slipsCalls)
   const accept = useAcceptRecord()
   const notice = useNotice()
   const withReason = useWithReason()

@@ -1,13 +1,13 @@
 import { fireEvent, screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
-import type { Api } from '../../base/api/client'
 import type { Collection, Field, Procedure } from '../../base/api/types'
 import { fields } from '../../office/reception/state'
 import { fakeDrafts, reopen } from '../../testkit/drafts'
 import { boat, boats, field, schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { RecordForm } from './RecordForm'
+import type { FakeApi } from '../../testkit/calls'
 
 const types: Record<string, Field['type']> = {
   [fields.received]: 'datetime',
@@ -53,7 +53,7 @@ const later = '2026-11-25T10:00:00.000Z'
 /** Changes the procedure, and opens the form again on the draft that this leaves. */
 async function changeProcedure(typedDue?: string) {
   const { calls, kept } = fakeDrafts()
-  const change = vi.fn<Api['change']>(() => Promise.resolve(birth))
+  const change = vi.fn<FakeApi['change']>(() => Promise.resolve(birth))
   const api = fakeApi({
     ...calls,
     change,

@@ -14,6 +14,7 @@ import { Note } from '../../base/ui/Note'
 import { likelyCase, useProcedure } from './MissingPapers'
 import css from './record.module.css'
 import type { FormState } from './useRecordForm'
+import { receptionCalls } from '../../office/reception/calls'
 
 type Props = { collection: Collection; form: FormState }
 
@@ -63,7 +64,7 @@ function stillNeeded(procedure: Procedure, held: string[]): string[] {
 /** Fills in the new procedure's due date and papers, and puts the earlier ones back with the old procedure. */
 function OtherTerms({ collection, form, opened, fromDraft }: Props & { opened: Draft; fromDraft: boolean }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(receptionCalls)
   const code = form.typed(fields.code)
   const procedure = useProcedure(code)
   const received = parseDateTime(form.typed(fields.received))

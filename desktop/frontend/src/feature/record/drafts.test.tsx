@@ -1,17 +1,17 @@
 import { screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
-import type { Api } from '../../base/api/client'
 import type { Rec } from '../../base/api/types'
 import { fakeDrafts } from '../../testkit/drafts'
 import { boat, boats, schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { RecordForm } from './RecordForm'
+import type { FakeApi } from '../../testkit/calls'
 
 const nothing = () => undefined
 const titleInput = () => document.getElementById(`field-${boats.title}`) as HTMLInputElement
 
-const open = (record: Rec | null, calls: Partial<Api>) =>
+const open = (record: Rec | null, calls: Partial<FakeApi>) =>
   draw(<RecordForm schema={schema} collection={boats} record={record} onSaved={nothing} onCancel={nothing} />, {
     api: fakeApi(calls),
   })
@@ -24,7 +24,7 @@ it("saves an edit's draft on its own version, and sends none of the fields that 
   before.unmount()
 
   const other = boats.fields.find(({ name, type }) => type === 'text' && name !== boats.title)?.name ?? ''
-  const change = vi.fn<Api['change']>(() => Promise.resolve(boat()))
+  const change = vi.fn<FakeApi['change']>(() => Promise.resolve(boat()))
   await open({ ...boat({ [other]: 'Đồng nghiệp' }), version: 'newer' }, { ...calls, change })
   await screen.findByDisplayValue(typed)
   screen.getByDisplayValue('Đồng nghiệp')

@@ -1,12 +1,12 @@
 import { fireEvent, screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { beforeEach, expect, it, vi } from 'vitest'
-import type { Api } from '../../base/api/client'
 import { boat } from '../../testkit/pack'
 import { drawPictures } from '../../testkit/pictures'
 import { draw, fakeApi } from '../../testkit/render'
 import { FilesPanel } from './FilesPanel'
 import { isPhoto, shrink } from './photos'
+import type { FakeApi } from '../../testkit/calls'
 
 const gps = new Uint8Array([0x88, 0x25, 0, 4, 0, 0, 0, 1])
 const copyBytes = 450_000
@@ -26,7 +26,7 @@ function camera(width = 4000, height = 3000): string[] {
 }
 
 async function drop(...files: File[]) {
-  const attachFile = vi.fn<Api['attachFile']>(() => Promise.resolve(boat({}, { files: [] })))
+  const attachFile = vi.fn<FakeApi['attachFile']>(() => Promise.resolve(boat({}, { files: [] })))
   await draw(<FilesPanel record={boat({}, { files: [] })} readOnly={false} />, { api: fakeApi({ attachFile }) })
   fireEvent.drop(document.body, { dataTransfer: { types: ['Files'], files } })
   await screen.findByRole('dialog')

@@ -1,7 +1,6 @@
 import { screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, test, vi } from 'vitest'
-import type { Api } from '../../base/api/client'
 import { Problem } from '../../base/api/problem'
 import { useSaveValues } from '../../base/api/queries'
 import { boat } from '../../testkit/pack'
@@ -9,6 +8,7 @@ import { draw, fakeApi } from '../../testkit/render'
 import { FormDialog } from '../../base/ui/Form'
 import { SignAgainQuestion } from './SignAgain'
 import { SignatureNote } from './SignatureNote'
+import type { FakeApi } from '../../testkit/calls'
 
 const record = boat()
 const reason = 'Nội dung này đã được ký duyệt.'
@@ -20,7 +20,7 @@ function Rename({ close }: { close: () => void }) {
 
 async function renameSignedRecord() {
   const refusal = new Problem('invalid', 422, reason, [{ location: 'keep_signature', message: reason }])
-  const change = vi.fn<Api['change']>().mockRejectedValueOnce(refusal).mockResolvedValue(record)
+  const change = vi.fn<FakeApi['change']>().mockRejectedValueOnce(refusal).mockResolvedValue(record)
   const close = vi.fn()
   await draw(
     <SignAgainQuestion>
@@ -58,7 +58,7 @@ test('a record that differs from what was signed is submitted again with its pre
     values: { Ten: 'Khác' },
     flags: [{ check: 'changed-after-signing', message, fields: ['Ten'] }],
   }
-  const change = vi.fn<Api['change']>().mockResolvedValue(record)
+  const change = vi.fn<FakeApi['change']>().mockResolvedValue(record)
   await draw(<SignatureNote record={flagged} readOnly={false} />, { api: fakeApi({ change }) })
   screen.getByText(message.vi)
   await userEvent.click(screen.getByRole('button', { name: 'Trình ký lại' }))

@@ -7,6 +7,7 @@ import { textIn } from '../../base/schema/fields'
 import { outgoing } from '../../office/outgoing/proposals'
 import { fields } from '../../office/reception/state'
 import type { Doubt } from './useSecondLook'
+import { calendarCalls } from '../../office/reception/calendar/calls'
 
 type Words = Pick<ReturnType<typeof useWords>, 't' | 'label'>
 type Stepping = Pick<Rec, 'collection' | 'id'>
@@ -30,7 +31,7 @@ async function dayOff(api: Api, { t, label }: Words, values: Values) {
   const due = textIn(values, fields.due)
   if (due === '') return null
   const promised = officeDay(Date.parse(due))
-  const { days, known } = await api.calendar(Number(promised.slice(0, 4)))
+  const { days, known } = await api.with(calendarCalls).calendar(Number(promised.slice(0, 4)))
   const off = days.find(({ day, work }) => day === promised && !work)
   if (off === undefined) return null
   const isProposed = !known && off.from === 'country'

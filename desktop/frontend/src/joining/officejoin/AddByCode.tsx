@@ -5,10 +5,11 @@ import { useState } from 'react'
 import type { Api } from '../../base/api/client'
 import { useApi } from '../../base/api/queries'
 import { useSetting } from '../../base/api/settings'
-import type { Invitation } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
 import { Form } from '../../base/ui/Form'
 import { sleep } from '../../base/api/sleep'
+import { machinesCalls } from '../../machine/machines/calls'
+import { type Invitation, officeJoinCalls } from './calls'
 
 const openingMs = 500
 
@@ -17,7 +18,7 @@ export type NewMachine = { code: string; machine: string }
 /** Before its first invitation, the node opens again with a port for the others. */
 async function add(api: Api, machine: NewMachine): Promise<Invitation> {
   for (;;) {
-    const now = await api.addMachine(machine)
+    const now = await api.with(officeJoinCalls).addMachine(machine)
     if (now.state !== 'opening') return now
     await sleep(openingMs)
   }
@@ -25,7 +26,7 @@ async function add(api: Api, machine: NewMachine): Promise<Invitation> {
 
 function useFreeName() {
   const { t } = useWords()
-  const machines = (useSetting('machines').data ?? []).filter(({ role }) => role !== 'province')
+  const machines = (useSetting(machinesCalls, 'machines').data ?? []).filter(({ role }) => role !== 'province')
   for (let number = Math.max(2, machines.length + 1); ; number++) {
     const free = t('addMachine.proposedName', { number })
     if (!machines.some(({ name }) => name === free)) return free

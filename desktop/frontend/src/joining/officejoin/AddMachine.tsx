@@ -3,7 +3,6 @@ import { Button, Select, TextInput } from '@mantine/core'
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi } from '../../base/api/queries'
-import type { Invitation } from '../../base/api/types'
 import { showMoment } from '../../base/format/time'
 import { pick, useWords } from '../../base/i18n'
 import signIn from '../../machine/signin/signin.module.css'
@@ -18,13 +17,16 @@ import { useProtection } from '../../machine/protection/notices'
 import { AddByCode, type NewMachine } from './AddByCode'
 import { FirewallNote } from '../../peers/firewallports/FirewallNote'
 import css from '../../base/ui/settings.module.css'
+import { officersCalls } from '../../machine/officers/calls'
+import { protectionCalls } from '../../machine/protection/calls'
+import { type Invitation, officeJoinCalls } from './calls'
 
 const lookMs = 1000
 const key = ['office', 'invitation']
 
 export function AddMachine() {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(officeJoinCalls)
   const client = useQueryClient()
   const [open, setOpen] = useState(false)
   const close = () => {
@@ -47,7 +49,7 @@ export function AddMachine() {
 
 function Ways({ onDone }: { onDone: () => void }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(protectionCalls, officeJoinCalls)
   const client = useQueryClient()
   const protection = useProtection()
   const office = useQuery({ queryKey: ['office', 'sheet'], queryFn: api.officeSheet })
@@ -89,7 +91,7 @@ function Ways({ onDone }: { onDone: () => void }) {
 
 /** Begins an invitation unless there is one, and follows it until a machine has joined or it is over. */
 function useInvitation() {
-  const api = useApi()
+  const api = useApi(officeJoinCalls)
   const client = useQueryClient()
   const follow = () => {
     const last = client.getQueryData<Invitation>(key)
@@ -109,7 +111,7 @@ function useInvitation() {
 /** onRetype is given if the invitation is for a code that the new machine shows. */
 function Inviting({ onDone, onRetype }: { onDone: () => void; onRetype?: () => void }) {
   const { t, language } = useWords()
-  const api = useApi()
+  const api = useApi(officeJoinCalls)
   const client = useQueryClient()
   const invitation = useInvitation()
   const agree = useMutation({ mutationFn: api.agreeWords, onSuccess: (now) => client.setQueryData(key, now) })
@@ -211,7 +213,7 @@ function Code({ invitation }: { invitation: Invitation }) {
 /** A machine on no common network: its request is on a USB drive, and goes back with the answer and the records. */
 function ByStick({ onJoined }: { onJoined: (now: Invitation) => void }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(officeJoinCalls)
   const [code, setCode] = useState('')
   const take = useMutation({ mutationFn: () => api.inviteByStick(code.trim()), onSuccess: onJoined })
   return (
@@ -261,7 +263,7 @@ function Joined({ invitation, byStick, onDone }: JoinedProps & { byStick: boolea
 /** Without shared passwords, whoever works at the new machine signs in there by a code that needs no line. */
 function SignInCode({ invitation, onDone }: JoinedProps) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(officersCalls)
   const officers = useQuery({ queryKey: ['office', 'officers'], queryFn: api.officeOfficers })
   const here = (officers.data ?? []).filter(({ left }) => left === null)
   const [picked, setPicked] = useState<string | null>(null)

@@ -1,12 +1,12 @@
 import { screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
-import type { Api } from '../../base/api/client'
 import { Problem } from '../../base/api/problem'
-import type { Invitation } from '../../base/api/types'
 import { JoinCode } from '../setup/JoinCode'
 import { draw, fakeApi } from '../../testkit/render'
 import { AddMachine } from './AddMachine'
+import type { FakeApi } from '../../testkit/calls'
+import type { Invitation } from './calls'
 
 const waiting: Invitation = {
   state: 'waiting',
@@ -20,7 +20,7 @@ const waiting: Invitation = {
   problem: null,
 }
 
-async function openDialog(day: string | undefined, answers: Partial<Api>) {
+async function openDialog(day: string | undefined, answers: Partial<FakeApi>) {
   const office = { main: true, visited: false, shares: day !== undefined, machines: [], ...(day && { day }) }
   const api = fakeApi({ officeSheet: () => Promise.resolve(office), ...answers })
   await draw(<AddMachine />, { api })
@@ -31,7 +31,7 @@ async function openDialog(day: string | undefined, answers: Partial<Api>) {
 it('takes a code again after a mistake, and shows the administrator’s slip', async () => {
   const slip = { officer: 'Nông Thị Hoa', code: 'SLIP-CODE' }
   const api = await openDialog('2026-12-01', {
-    addMachine: vi.fn<Api['addMachine']>(({ code }) =>
+    addMachine: vi.fn<FakeApi['addMachine']>(({ code }) =>
       code === 'AB' ? Promise.reject(new Problem('invalid', 422, 'Mã gõ sai.')) : Promise.resolve(waiting),
     ),
     invitation: () => Promise.resolve({ ...waiting, state: 'joined', shared: true, slip }),
@@ -63,7 +63,7 @@ it('begins with the short code where each machine has its own sheet', async () =
 it('shows a new PC’s code, calls a typed address, and goes on when its node has opened', async () => {
   let joined = false
   const api = fakeApi({
-    joinCode: vi.fn<Api['joinCode']>((_, address) => {
+    joinCode: vi.fn<FakeApi['joinCode']>((_, address) => {
       const state = joined ? 'joined' : 'looking'
       joined ||= address !== undefined
       return Promise.resolve({ state, code: 'ABCD-EFGH', office: '', words: [], problem: null })

@@ -2,8 +2,7 @@
 import { Button, TextInput } from '@mantine/core'
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import { useState, type ReactNode } from 'react'
-import { useApi, useAtProvince, useSticks } from '../../base/api/queries'
-import type { Joining } from '../../base/api/types'
+import { useApi, useAtProvince } from '../../base/api/queries'
 import { showMoment } from '../../base/format/time'
 import { pick, useWords } from '../../base/i18n'
 import { Part } from '../../base/ui/Part'
@@ -13,6 +12,8 @@ import { Card } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Connection } from '../../peers/ways/Connection'
 import css from '../../server/province/province.module.css'
+import { useSticks } from '../../machine/usbdrive/queries'
+import { type Joining, provinceJoinCalls } from './calls'
 
 const lookMs = 3_000
 
@@ -26,7 +27,7 @@ export function JoinPage() {
 export function Join({ children }: { children?: ReactNode }) {
   const of = useLevel()
   const { t, language } = useWords()
-  const api = useApi()
+  const api = useApi(provinceJoinCalls)
   const client = useQueryClient()
   const joining = useQuery({ queryKey: ['joining'], queryFn: api.joining, refetchInterval: lookMs })
   const ask = useMutation({
@@ -139,7 +140,7 @@ type OfferProps = { state: Joining; busy: boolean; ask: (question: () => Promise
 /** A province has answered: nothing goes to it before somebody has read its name and agreed. */
 function Offer({ state, busy, ask }: OfferProps) {
   const { t, language } = useWords()
-  const api = useApi()
+  const api = useApi(provinceJoinCalls)
   return (
     <Card data-offer>
       {state.why !== null && <b role="status">{pick(state.why, language)}</b>}
@@ -160,7 +161,7 @@ type WaitingProps = OfferProps & { written: boolean }
 function Waiting({ state, written, busy, ask }: WaitingProps) {
   const of = useLevel()
   const { t, language } = useWords()
-  const api = useApi()
+  const api = useApi(provinceJoinCalls)
   const [path, setPath] = useState('')
   const byStick = of === 'join'
   const sticks = useSticks(byStick).data?.sticks ?? []

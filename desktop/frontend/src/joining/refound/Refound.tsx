@@ -12,10 +12,11 @@ import { readSession } from '../../base/api/session'
 import { OwnPassword } from '../../machine/protection/OfficeSheet'
 import { SheetForm, useSheet } from '../../machine/protection/Sheet'
 import { codeBySheet } from './codeBySheet'
+import { refoundCalls } from './calls'
 
 export function Refound() {
   const { t, language } = useWords()
-  const plan = useQuery({ queryKey: ['refounding'], queryFn: useApi().refounding })
+  const plan = useQuery({ queryKey: ['refounding'], queryFn: useApi(refoundCalls).refounding })
   const [begun, setBegun] = useState(false)
   const [accepted, setAccepted] = useState(false)
   const [founded, setFounded] = useState(false)
@@ -57,7 +58,7 @@ type ConfirmationProps = { needsSheet: boolean; done: () => void; cancel: () => 
 
 function Confirmation({ needsSheet, done, cancel }: ConfirmationProps) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(refoundCalls)
   const client = useQueryClient()
   const node = useNode().data
   const officer = readSession()?.officer.id ?? ''

@@ -4,7 +4,6 @@ import { useMutation, useQuery } from '@tanstack/react-query'
 import { useRef, useState } from 'react'
 import type { Schemas } from '../../base/api/calls'
 import type { Api } from '../../base/api/client'
-import type { RecoverySheet } from '../../base/api/protection'
 import { sleep } from '../../base/api/sleep'
 import type { SignedIn } from '../../base/api/types'
 import { showDate } from '../../base/format/time'
@@ -16,6 +15,8 @@ import { DigitsInput, SheetForm, useSheet } from '../../machine/protection/Sheet
 import { Entrance, useWhose } from '../../machine/signin/Entrance'
 import entrance from '../../machine/signin/signin.module.css'
 import { codeBySheet } from './codeBySheet'
+import { type RecoverySheet, protectionCalls } from '../../machine/protection/calls'
+import { refoundCalls } from './calls'
 
 const openingMs = 200
 const submitProps = { size: 'sm' }
@@ -26,15 +27,19 @@ type Props = { api: Api; onEnter: (entry: { signedIn: SignedIn }) => void; onClo
 export function RefoundBySheet({ api, onEnter, onClose }: Props) {
   const { t, language } = useWords()
   const whose = useWhose(api)
-  const query = useQuery({ queryKey: ['refounding-by-sheet'], queryFn: api.refoundingBySheet, gcTime: 0 })
+  const query = useQuery({
+    queryKey: ['refounding-by-sheet'],
+    queryFn: api.with(refoundCalls).refoundingBySheet,
+    gcTime: 0,
+  })
   const [step, setStep] = useState<'warning' | 'sheet' | 'found'>('warning')
   const [officeSheet, setOfficeSheet] = useState('')
   const [loseRestricted, setLoseRestricted] = useState(false)
   const check = useMutation({
     mutationFn: async (locked: boolean) => {
-      await api.unlockToRefound({ office_sheet: officeSheet })
+      await api.with(refoundCalls).unlockToRefound({ office_sheet: officeSheet })
       if (!locked) return setStep('found')
-      while ((await api.lockState()).locked) await sleep(openingMs)
+      while ((await api.with(protectionCalls).lockState()).locked) await sleep(openingMs)
       await query.refetch()
       setStep('warning') // Only now does the PC know what would be left behind.
     },
@@ -159,7 +164,8 @@ function Found({ api, onEnter, onClose, machine, request }: FoundProps) {
   const founded = useRef(false) // If only the sign-in has failed, only that is tried again.
   const send = useMutation({
     mutationFn: async (typedBack: RecoverySheet) => {
-      if (!founded.current) await api.refoundBySheet({ ...request, sheet: typedBack, officer: officer.trim() })
+      if (!founded.current)
+        await api.with(refoundCalls).refoundBySheet({ ...request, sheet: typedBack, officer: officer.trim() })
       founded.current = true
       return api.signIn({ code: await codeBySheet(api, typedBack.code, officer.trim()) })
     },

@@ -1,5 +1,6 @@
 import type { Api } from '../../base/api/client'
 import { sleep } from '../../base/api/sleep'
+import { protectionCalls } from '../../machine/protection/calls'
 
 const retryMs = 500
 const retries = 60
@@ -8,7 +9,7 @@ const retries = 60
 export async function codeBySheet(api: Api, code: string, officer: string): Promise<string> {
   for (let tried = 1; ; tried++) {
     try {
-      return (await api.recover({ code, officer })).sign_in_code
+      return (await api.with(protectionCalls).recover({ code, officer })).sign_in_code
     } catch (error) {
       if (tried === retries) throw error
       await sleep(retryMs)

@@ -1,17 +1,17 @@
 import { screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
-import type { Api } from '../../base/api/client'
 import { Problem } from '../../base/api/problem'
 import { LockGate } from '../../machine/protection/LockGate'
 import { draw, fakeApi } from '../../testkit/render'
+import type { FakeApi } from '../../testkit/calls'
 
 const plan = { needs_sheet: true, locked: false, sheet_day: '2026-03-01', others: [], readers: [] }
 const entry = 'Máy chính đã hỏng hoặc mất?'
 const press = async (name: string) => userEvent.click(await screen.findByRole('button', { name }))
 const next = () => screen.getByRole('button', { name: 'Tiếp tục' })
 
-async function drawRecovery(answers: Partial<Api>) {
+async function drawRecovery(answers: Partial<FakeApi>) {
   const onEnter = vi.fn()
   const api = fakeApi({
     lockState: () => Promise.resolve({ locked: false, protected: true, proxied: false }),

@@ -9,10 +9,11 @@ import { Note } from '../../base/ui/Note'
 import { Loaded } from '../../base/ui/Page'
 import { ReplaceDialog } from './Guide'
 import { Refound } from '../refound/Refound'
+import { blocklistCalls } from '../../peers/blocklist/calls'
 
 export function ReplaceAtOffice({ machine, close }: { machine: CoveredDevice; close: () => void }) {
   const { t, language } = useWords()
-  const api = useApi()
+  const api = useApi(blocklistCalls)
   const province = useNode().data?.province ?? ''
   const blocking = useQuery({ queryKey: ['blocking'], queryFn: api.blocking })
   const [blocked, setBlocked] = useState(false)

@@ -10,12 +10,13 @@ import { printHtml } from '../../base/ui/print'
 import { Note } from '../../base/ui/Note'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { ReplaceDialog } from './Guide'
+import { provinceCalls } from '../../server/province/calls'
 
 const letterDays = 30
 
 export function ReplaceAtProvince({ machine, close }: { machine: ProvinceMachine; close: () => void }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(provinceCalls)
   const [done, setDone] = useState<Revoked | null>(null)
   const [retiring, setRetiring] = useState(false)
   const communes = [machine.commune ?? '']

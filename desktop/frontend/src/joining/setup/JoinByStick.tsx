@@ -2,12 +2,13 @@
 import { Button } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import type { Api } from '../../base/api/client'
-import type { Entering, StickPlace } from '../../base/api/types'
+import type { StickPlace } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
 import settings from '../../base/ui/settings.module.css'
 import css from '../../machine/signin/signin.module.css'
 import { Note } from '../../base/ui/Note'
 import { ProblemNote } from '../../base/ui/ProblemNote'
+import { type Entering, setupCalls } from './calls'
 
 const plugMs = 3_000
 
@@ -15,7 +16,11 @@ type Props = { api: Api; secret: string; onEntered: (state: Entering) => void }
 
 function usePlugged({ api, secret }: Pick<Props, 'api' | 'secret'>): StickPlace[] {
   return (
-    useQuery({ queryKey: ['enter-sticks'], queryFn: () => api.enterSticks(secret), refetchInterval: plugMs }).data ?? []
+    useQuery({
+      queryKey: ['enter-sticks'],
+      queryFn: () => api.with(setupCalls).enterSticks(secret),
+      refetchInterval: plugMs,
+    }).data ?? []
   )
 }
 
@@ -26,7 +31,7 @@ export function StickFirst({ api, secret, machine, onEntered }: Props & { machin
   const { t } = useWords()
   const plugged = usePlugged({ api, secret })
   const write = useMutation({
-    mutationFn: (path: string) => api.enterByStick(secret, { path, machine }),
+    mutationFn: (path: string) => api.with(setupCalls).enterByStick(secret, { path, machine }),
     onSuccess: onEntered,
   })
   return (
@@ -55,7 +60,7 @@ export function StickOut({ api, secret, code, onChosen, onEntered }: OutProps) {
   const { t } = useWords()
   const plugged = usePlugged({ api, secret })
   const take = useMutation({
-    mutationFn: (path: string) => api.enterByStick(secret, { path, machine: '' }),
+    mutationFn: (path: string) => api.with(setupCalls).enterByStick(secret, { path, machine: '' }),
     onMutate: onChosen,
     onSuccess: onEntered,
   })

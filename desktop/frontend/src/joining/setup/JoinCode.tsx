@@ -9,6 +9,7 @@ import { Note } from '../../base/ui/Note'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import css from '../../base/ui/settings.module.css'
 import { opened } from './opened'
+import { setupCalls } from './calls'
 
 const lookMs = 1000
 
@@ -18,13 +19,13 @@ export function JoinCode({ api, secret, onJoined }: Props) {
   const { t, language } = useWords()
   const { data: now, error } = useQuery({
     queryKey: ['join-code'],
-    queryFn: () => api.joinCode(secret),
+    queryFn: () => api.with(setupCalls).joinCode(secret),
     gcTime: 0,
     refetchInterval: ({ state }) => (state.data?.state === 'joined' ? false : lookMs),
     refetchIntervalInBackground: true,
   })
   const [address, setAddress] = useState('')
-  const call = useMutation({ mutationFn: (typed: string) => api.joinCode(secret, typed) })
+  const call = useMutation({ mutationFn: (typed: string) => api.with(setupCalls).joinCode(secret, typed) })
   const joined = now?.state === 'joined'
   useEffect(() => {
     if (joined) void opened(api).then(onJoined)

@@ -3,8 +3,6 @@ import { TextInput } from '@mantine/core'
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import { useEffect, useState } from 'react'
 import type { Api } from '../../base/api/client'
-import type { RecoverySheet } from '../../base/api/protection'
-import type { Entering } from '../../base/api/types'
 import { pick, useWords } from '../../base/i18n'
 import { SheetForm, useSheet } from '../../machine/protection/Sheet'
 import { wideButton } from '../../machine/signin/Entrance'
@@ -13,6 +11,8 @@ import { FourWords } from '../../base/ui/FourWords'
 import { Note } from '../../base/ui/Note'
 import { opened } from './opened'
 import { StickFirst, StickOut } from './JoinByStick'
+import type { RecoverySheet } from '../../machine/protection/calls'
+import { type Entering, setupCalls } from './calls'
 
 const lookMs = 700
 const shortestCode = 8
@@ -24,15 +24,18 @@ export function JoinForm({ api, secret, onJoined }: Props) {
   const client = useQueryClient()
   const now = useEntering(api, secret)
   const take = (state: Entering) => client.setQueryData(['entering'], state)
-  const answer = useMutation({ mutationFn: (same: boolean) => api.sameWords(secret, same), onSuccess: take })
+  const answer = useMutation({
+    mutationFn: (same: boolean) => api.with(setupCalls).sameWords(secret, same),
+    onSuccess: take,
+  })
   const sheet = useSheet(api)
   const [drive, setDrive] = useState('')
   // A protected office gets the same request again, with the sheet.
   const withSheet = useMutation({
     mutationFn: (typedBack: RecoverySheet) =>
       now?.state === 'stick'
-        ? api.enterByStick(secret, { path: drive, machine: '', sheet: typedBack })
-        : api.enterOffice(secret, { ...trimmed(typed), sheet: typedBack }),
+        ? api.with(setupCalls).enterByStick(secret, { path: drive, machine: '', sheet: typedBack })
+        : api.with(setupCalls).enterOffice(secret, { ...trimmed(typed), sheet: typedBack }),
     onSuccess: take,
   })
   const joined = now?.state === 'joined'
@@ -80,7 +83,7 @@ function useEntering(api: Api, secret: string): Entering | undefined {
   const busy = (state: Entering['state'] | undefined) => state === 'looking' || state === 'words' || state === 'waiting'
   return useQuery({
     queryKey: ['entering'],
-    queryFn: () => api.entering(secret),
+    queryFn: () => api.with(setupCalls).entering(secret),
     refetchInterval: ({ state }) => (busy(state.data?.state) ? lookMs : false),
   }).data
 }
@@ -109,7 +112,7 @@ function Order({
   }
   const short = order.code.replace(/[^\p{L}\d]/gu, '').length < shortestCode
   const begin = useMutation({
-    mutationFn: () => api.enterOffice(secret, trimmed(Object.assign(typed, order))),
+    mutationFn: () => api.with(setupCalls).enterOffice(secret, trimmed(Object.assign(typed, order))),
     onSuccess: onBegun,
   })
   const submit = () => {

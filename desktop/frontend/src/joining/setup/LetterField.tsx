@@ -10,6 +10,7 @@ import { ProblemNote } from '../../base/ui/ProblemNote'
 import css from '../../machine/signin/signin.module.css'
 import { useDraft } from './draft'
 import { isWhole, lettersIn, type Letter } from './letterFile'
+import { setupCalls } from './calls'
 
 const pauseMs = 300
 
@@ -20,7 +21,7 @@ export function useLetter(api: Api, secret: string) {
   const [settled] = useDebouncedValue(letter, pauseMs)
   const asked = useQuery({
     queryKey: ['setup-letter', letter, commune],
-    queryFn: () => api.readLetter(secret, { letter, commune }),
+    queryFn: () => api.with(setupCalls).readLetter(secret, { letter, commune }),
     enabled: settled === letter && isWhole(letter),
     retry: false,
     staleTime: Infinity,

@@ -15,6 +15,7 @@ import css from '../../machine/signin/signin.module.css'
 import { useDraft } from './draft'
 import { LetterField, useLetter } from './LetterField'
 import { useFounding, type FoundingProps } from './useFounding'
+import { setupCalls } from './calls'
 
 const plugMs = 3_000
 
@@ -32,7 +33,7 @@ export function OfficeSetup({ api, secret, onFounded }: FoundingProps) {
   const [step] = useDraft('step')
   const places = useQuery({
     queryKey: ['setup-backup-places'],
-    queryFn: () => api.backupPlaces(secret),
+    queryFn: () => api.with(setupCalls).backupPlaces(secret),
     refetchInterval: commune === '' ? false : plugMs, // Until then, the machine may join another office instead.
     enabled: step === '', // the place is chosen by then, and a founded office no longer answers this
   }).data?.map(({ path }) => path)
@@ -58,7 +59,9 @@ export function OfficeSetup({ api, secret, onFounded }: FoundingProps) {
     machine: communeName,
     submitLabel: t('setup.submit'),
     send: (sheet) =>
-      api.found(secret, { commune, officer, sheet, shared: true, letter: letter.letter, backups: backups.trim() }),
+      api
+        .with(setupCalls)
+        .found(secret, { commune, officer, sheet, shared: true, letter: letter.letter, backups: backups.trim() }),
   })
   const submit = () => {
     setTried(true)
@@ -134,7 +137,7 @@ function CommuneField({ api, secret, error }: { api: Api; secret: string; error:
         setText(typed)
         setCode('')
       }}
-      find={(typed, signal) => api.communes(secret, typed, signal)}
+      find={(typed, signal) => api.with(setupCalls).communes(secret, typed, signal)}
       scope="communes"
       keyOf={({ code }) => code}
       show={({ name, province }) => (

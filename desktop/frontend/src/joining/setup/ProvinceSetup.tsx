@@ -12,10 +12,11 @@ import { ProblemNote } from '../../base/ui/ProblemNote'
 import { useDraft } from './draft'
 import { SafeDocument } from './SafeDocument'
 import { useFoundingSteps, type FoundingProps } from './useFounding'
+import { setupCalls } from './calls'
 
 export function ProvinceSetup({ api, secret, onFounded }: FoundingProps) {
   const { t } = useWords()
-  const provinces = useQuery({ queryKey: ['provinces'], queryFn: () => api.provinces(secret) })
+  const provinces = useQuery({ queryKey: ['provinces'], queryFn: () => api.with(setupCalls).provinces(secret) })
   const [province, setProvince] = useDraft('province')
   const [name, setName] = useDraft('name')
   const [password, setPassword] = useDraft('password')
@@ -27,7 +28,7 @@ export function ProvinceSetup({ api, secret, onFounded }: FoundingProps) {
     secret,
     onFounded,
     officer,
-    send: (sheet) => api.foundProvince(secret, { province, officer, sheet }),
+    send: (sheet) => api.with(setupCalls).foundProvince(secret, { province, officer, sheet }),
   })
   const submit = () => {
     setTried(true)

@@ -2,13 +2,14 @@
 import { Button } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import type { Api } from '../../base/api/client'
-import type { RecoverySheet } from '../../base/api/protection'
 import { useWords } from '../../base/i18n'
 import { Form } from '../../base/ui/Form'
 import { Loaded } from '../../base/ui/Page'
 import { printHtml } from '../../base/ui/print'
 import { DigitsInput } from '../../machine/protection/Sheet'
 import { useDraft } from './draft'
+import type { RecoverySheet } from '../../machine/protection/calls'
+import { setupCalls } from './calls'
 
 type Props = {
   api: Api
@@ -23,7 +24,7 @@ export function SafeDocument({ api, secret, province, found, onBack }: Props) {
   const [typed, setTyped] = useDraft('sheetTyped')
   const paper = useQuery({
     queryKey: ['safe-document', province],
-    queryFn: () => api.safeDocument(secret, province),
+    queryFn: () => api.with(setupCalls).safeDocument(secret, province),
     staleTime: Infinity,
     gcTime: 0,
   })

@@ -3,9 +3,9 @@
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { createContext, useContext, useEffect, useState, type ReactNode } from 'react'
 import type { Api } from '../../base/api/client'
-import type { DraftValues } from '../../base/api/wizard'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
+import { type DraftValues, setupCalls } from './calls'
 
 type Draft = { values: DraftValues; change: (some: DraftValues) => void }
 type Props = { api: Api; secret: string; children: ReactNode }
@@ -15,7 +15,7 @@ const DraftContext = createContext<Draft>({ values: {}, change: () => undefined 
 export function WizardDraft({ api, secret, children }: Props) {
   const kept = useQuery({
     queryKey: ['setup-draft'],
-    queryFn: () => api.setupDraft(secret),
+    queryFn: () => api.with(setupCalls).setupDraft(secret),
     staleTime: Infinity,
     gcTime: 0,
   })
@@ -31,7 +31,7 @@ function Keeping({ api, secret, first, children }: Props & { first: DraftValues 
   const [values, setValues] = useState(first)
   // The scope sends one draft after the other, so that an older one can't overtake the newest.
   const { mutate } = useMutation({
-    mutationFn: (newest: DraftValues) => api.keepSetupDraft(secret, newest),
+    mutationFn: (newest: DraftValues) => api.with(setupCalls).keepSetupDraft(secret, newest),
     scope: { id: 'setup-draft' },
     gcTime: 0,
   })

@@ -1,18 +1,19 @@
 import { screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
-import type { Api } from '../../base/api/client'
 import { Problem } from '../../base/api/problem'
-import type { DraftValues } from '../../base/api/wizard'
 import { draw, fakeApi } from '../../testkit/render'
 import { lettersIn } from './letterFile'
 import { SetupPage } from './SetupPage'
+import type { DraftValues } from './calls'
+import type { FakeApi } from '../../testkit/calls'
 
 const letter = 'https://tinh.example.org/D6JD-ZNFC-R6XK-A824-RGGG'
 const baoLam = { reached: true, code: '01290', name: 'Xã Bảo Lâm', province: 'Tỉnh Cao Bằng' }
 const password = 'mùa lúa chín vàng'
 
-const open = (api: Api) => draw(<SetupPage api={api} secret="xyz" onFounded={vi.fn()} onJoined={vi.fn()} />, { api })
+const open = (api: FakeApi) =>
+  draw(<SetupPage api={api} secret="xyz" onFounded={vi.fn()} onJoined={vi.fn()} />, { api })
 
 async function paste(label: string, text: string) {
   await userEvent.click(await screen.findByLabelText(label))

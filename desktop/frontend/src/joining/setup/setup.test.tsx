@@ -1,9 +1,9 @@
 import { screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
-import type { Entering } from '../../base/api/types'
 import { draw, fakeApi } from '../../testkit/render'
 import { SetupPage } from './SetupPage'
+import type { Entering } from './calls'
 
 const place = { code: '01290', name: 'Xã Bảo Lâm', province: 'Tỉnh Cao Bằng' }
 const signedIn = {

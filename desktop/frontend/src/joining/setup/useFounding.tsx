@@ -3,12 +3,13 @@
 import { useMutation } from '@tanstack/react-query'
 import { useEffect } from 'react'
 import type { Api } from '../../base/api/client'
-import type { RecoverySheet } from '../../base/api/protection'
 import type { SignedIn } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
 import { SheetForm, type useSheet } from '../../machine/protection/Sheet'
 import { useDraft } from './draft'
 import { opened } from './opened'
+import { type RecoverySheet, protectionCalls } from '../../machine/protection/calls'
+import { setupCalls } from './calls'
 
 export type FoundingProps = { api: Api; secret: string; onFounded: (signedIn: SignedIn) => void }
 type Officer = { name: string; password: string }
@@ -26,7 +27,11 @@ function useKeptSheet(api: Api): ReturnType<typeof useSheet> {
   const [code, setCode] = useDraft('sheet')
   const [printed, setPrinted] = useDraft('sheetPrinted')
   const [typed, setTyped] = useDraft('sheetTyped')
-  const draw = useMutation({ mutationFn: () => api.newRecoveryCode(), onSuccess: setCode, gcTime: 0 })
+  const draw = useMutation({
+    mutationFn: () => api.with(protectionCalls).newRecoveryCode(),
+    onSuccess: setCode,
+    gcTime: 0,
+  })
   const { mutate } = draw
   useEffect(() => {
     if (code === '') mutate()
@@ -54,7 +59,7 @@ export function useFoundingSteps({ api, secret, onFounded, officer, send }: Omit
     onSuccess: (signedIn) => onFounded(signedIn),
   })
   const check = useMutation({
-    mutationFn: (asked: Officer) => api.checkFirstPassword(secret, asked),
+    mutationFn: (asked: Officer) => api.with(setupCalls).checkFirstPassword(secret, asked),
     onSuccess: ({ guessable }) => {
       if (guessable) return
       found.reset()

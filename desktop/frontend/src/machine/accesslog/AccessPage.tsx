@@ -3,7 +3,6 @@ import { Button, NativeSelect } from '@mantine/core'
 import { keepPreviousData, useMutation, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi, useAtProvince, useRights } from '../../base/api/queries'
-import type { AccessLine, AccessQuery } from '../../base/api/safety'
 import { Link, paths } from '../../base/ui/router'
 import { readDay } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
@@ -18,12 +17,13 @@ import { Page } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Table, type Column } from '../../base/ui/Table'
 import { useAccessColumns } from './columns'
+import { type AccessLine, type AccessQuery, accessLogCalls } from './calls'
 
 const subjects = ['sign-ins', 'records', 'restricted', 'exports', 'refusals'] as const
 
 export function AccessPage() {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(accessLogCalls)
   const { may } = useRights()
   const atProvince = useAtProvince()
   const [query, setQuery] = useState<AccessQuery>({})

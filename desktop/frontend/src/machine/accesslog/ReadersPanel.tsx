@@ -7,11 +7,12 @@ import { useWords } from '../../base/i18n'
 import { Table } from '../../base/ui/Table'
 import css from './access.module.css'
 import { useAccessColumns, useReadsAccessLog } from './columns'
+import { accessLogCalls } from './calls'
 
 /** The log is searched only when the panel is unfolded, because that reads half a year of lines. */
 export function ReadersPanel({ collection, record }: { collection: Collection; record: Rec }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(accessLogCalls)
   const [open, setOpen] = useState(false)
   const columns = useAccessColumns()
   const readers = useQuery({

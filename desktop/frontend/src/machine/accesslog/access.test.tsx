@@ -1,11 +1,11 @@
 import { screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
-import type { AccessLine } from '../../base/api/safety'
 import { BackupWarning } from '../backups/BackupWarning'
 import { DailyBackups } from '../backups/DailyBackups'
 import { draw, fakeApi } from '../../testkit/render'
 import { AccessPage } from './AccessPage'
+import type { AccessLine } from './calls'
 
 const refusal: AccessLine = {
   at_ms: Date.UTC(2026, 10, 23, 17, 30),

@@ -1,10 +1,10 @@
 // The columns of the access log, which its page and a record's panel share.
 import { useRights } from '../../base/api/queries'
-import type { AccessLine } from '../../base/api/safety'
 import { useWords } from '../../base/i18n'
 import { byWhom } from '../auditlog/ActsPage'
 import { Chip } from '../../base/ui/Chip'
 import type { Column } from '../../base/ui/Table'
+import type { AccessLine } from './calls'
 
 /** Whether the officer may read the access log. */
 export function useReadsAccessLog(): boolean {

@@ -10,12 +10,13 @@ import { Alert } from '../../base/ui/alerts'
 import { FormDialog } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
 import { Link, paths } from '../../base/ui/router'
+import { attendanceCalls } from './calls'
 
 const refreshMs = 60_000
 
 /** Empty until the node has answered, and for an officer who doesn't manage the office. */
 export function useAttendance(): MachineAttendance[] {
-  const api = useApi()
+  const api = useApi(attendanceCalls)
   const enabled = useRights().may('manage')
   const queryKey = ['office', 'attendance']
   return useQuery({ queryKey, queryFn: api.attendance, refetchInterval: refreshMs, enabled }).data ?? []
@@ -83,7 +84,7 @@ export function UseButton({ machine }: { machine: MachineAttendance | undefined 
 
 function UseDialog({ machine, close }: { machine: MachineAttendance; close: () => void }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(attendanceCalls)
   const save = useWrite(['office'], () => api.setMachineUse(machine.device, machine.not_in_use), { onSuccess: close })
   const step = machine.not_in_use ? 'unmark' : 'mark'
   return (

@@ -1,17 +1,17 @@
 // What administrators have done, the newest first. It is only read here.
 import { TextInput } from '@mantine/core'
 import { useState } from 'react'
-import type { Acts } from '../../base/api/types'
 import { folded } from '../../base/format/fold'
 import { useWords, type Translate } from '../../base/i18n'
 import { Table, type Column } from '../../base/ui/Table'
 import { Part } from '../../base/ui/Part'
 import { useSetting } from '../../base/api/settings'
 import css from '../../base/ui/settings.module.css'
+import { type Acts, auditLogCalls } from './calls'
 
 export function ActsPage() {
   const { t, label } = useWords()
-  const log = useSetting('acts')
+  const log = useSetting(auditLogCalls, 'acts')
   const [typed, setTyped] = useState('')
   const { acts, total } = log.data ?? { acts: [], total: 0 }
   const found = acts.filter((act) =>

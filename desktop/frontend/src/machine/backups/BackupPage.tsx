@@ -1,7 +1,6 @@
 // Daily backups, and a single one by hand: a button for each USB drive that is plugged in.
 import { Button } from '@mantine/core'
 import { useApi, useWrite } from '../../base/api/queries'
-import type { BackupMade } from '../../base/api/types'
 import { showMoment } from '../../base/format/time'
 import { pick, useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
@@ -12,13 +11,14 @@ import { Part } from '../../base/ui/Part'
 import { useSetting } from '../../base/api/settings'
 import { RecoveryKey } from './RecoveryKey'
 import css from '../../base/ui/settings.module.css'
+import { type BackupMade, backupsCalls } from './calls'
 
 const plugMs = 3_000
 
 export function BackupPage() {
   const { t } = useWords()
-  const api = useApi()
-  const backups = useSetting('backups', plugMs)
+  const api = useApi(backupsCalls)
+  const backups = useSetting(backupsCalls, 'backups', plugMs)
   const make = useWrite(['office'], api.backUp)
   const { last, places } = backups.data ?? { last: null, places: [] }
   return (

@@ -5,12 +5,13 @@ import { Link, paths } from '../../base/ui/router'
 import { showDay } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { Alert } from '../../base/ui/alerts'
+import { backupsCalls } from './calls'
 
 const refreshMs = 60_000
 
 export function BackupWarning() {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(backupsCalls)
   const age = useQuery({ queryKey: ['office', 'backupAge'], queryFn: api.backupAge, refetchInterval: refreshMs }).data
   const manages = useRights().may('manage')
   if (age === undefined || age.warning === '') return null

@@ -2,7 +2,6 @@
 import { Button, TextInput } from '@mantine/core'
 import { useState } from 'react'
 import { useApi, useWrite } from '../../base/api/queries'
-import type { BackupDestination } from '../../base/api/safety'
 import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { Chip } from '../../base/ui/Chip'
@@ -13,13 +12,14 @@ import { Table, type Column } from '../../base/ui/Table'
 import { useSetting } from '../../base/api/settings'
 import { RecoveryKey } from './RecoveryKey'
 import css from '../../base/ui/settings.module.css'
+import { type BackupDestination, backupsCalls } from './calls'
 
 const refreshMs = 3_000
 
 export function DailyBackups() {
   const { t } = useWords()
-  const api = useApi()
-  const daily = useSetting('dailyBackups', refreshMs)
+  const api = useApi(backupsCalls)
+  const daily = useSetting(backupsCalls, 'dailyBackups', refreshMs)
   const [path, setPath] = useState('')
   const [key, setKey] = useState('')
   const [stopping, setStopping] = useState<BackupDestination | null>(null)

@@ -1,18 +1,19 @@
 // The attachments that have vanished from this machine, for an administrator to recover or to give up.
 import { Button, Group } from '@mantine/core'
 import { useState } from 'react'
-import type { LostFile, LostFiles as Losses } from '../../base/api/diagnosis'
-import { useApi, useLostFiles, useRecord, useSchema, useWrite } from '../../base/api/queries'
+import { useApi, useRecord, useSchema, useWrite } from '../../base/api/queries'
 import { useWords } from '../../base/i18n'
 import { FormDialog } from '../../base/ui/Form'
 import { Card } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Link, paths } from '../../base/ui/router'
+import { type LostFile, type LostFiles as Losses, lostFilesCalls } from './calls'
+import { useLostFiles } from './queries'
 
 export function LostFiles() {
   const { t } = useWords()
   const { data: losses, error } = useLostFiles()
-  const search = useWrite(['node'], useApi().searchLostFiles)
+  const search = useWrite(['node'], useApi(lostFilesCalls).searchLostFiles)
   // The dialog keeps the list that she was looking at, so that it accepts no later loss.
   const [accepting, setAccepting] = useState<Losses | null>(null)
   if (error !== null) return <ProblemNote error={error} />
@@ -61,7 +62,7 @@ function LostRow({ file }: { file: LostFile }) {
 
 function Acceptance({ losses, close }: { losses: Losses; close: () => void }) {
   const { t } = useWords()
-  const accept = useWrite(['node'], useApi().acceptLostFiles, { onSuccess: close })
+  const accept = useWrite(['node'], useApi(lostFilesCalls).acceptLostFiles, { onSuccess: close })
   return (
     <FormDialog
       title={t('files.losses.title', { n: losses.count })}

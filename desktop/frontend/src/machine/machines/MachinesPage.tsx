@@ -17,10 +17,11 @@ import { FirewallNote } from '../../peers/firewallports/FirewallNote'
 import { OpenPage } from './OpenPage'
 import { Part } from '../../base/ui/Part'
 import { useSetting } from '../../base/api/settings'
+import { machinesCalls } from './calls'
 
 export function MachinesPage() {
   const { t } = useWords()
-  const { data, error } = useSetting('machines')
+  const { data, error } = useSetting(machinesCalls, 'machines')
   const [lost, setLost] = useState<CoveredDevice | null>(null)
   const attendance = useAttendance()
   const attending = ({ device }: CoveredDevice) => attendance.find((machine) => machine.device === device)
@@ -118,7 +119,7 @@ function heardText(machine: CoveredDevice, attendance: MachineAttendance | undef
 /** The digit with which a machine's numbers begin, so that it gives them without asking another one. */
 function DigitChoice({ machine, taken }: { machine: CoveredDevice; taken: number[] }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(machinesCalls)
   const cache = useQueryClient()
   const give = useMutation({
     mutationFn: (digit: number) => api.giveDigit(machine.device, digit),

@@ -7,11 +7,12 @@ import type { CoveredDevice } from '../../base/api/types'
 import { useNotice } from '../../base/ui/notices'
 import { useWords } from '../../base/i18n'
 import { problemSentence } from '../../base/ui/ProblemNote'
+import { machinesCalls } from './calls'
 
 /** Goes to the other machine's page, which leads back here. */
 export function OpenPage({ machine }: { machine: Pick<CoveredDevice, 'device'> }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(machinesCalls)
   const notice = useNotice()
   const visited = useNode().data?.visited
   const open = useMutation({

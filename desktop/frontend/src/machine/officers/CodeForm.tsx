@@ -4,13 +4,16 @@ import { useMutation, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi, useNode } from '../../base/api/queries'
 import { useSetting } from '../../base/api/settings'
-import type { Officer, SignInCode } from '../../base/api/types'
+import type { Officer } from '../../base/api/types'
 import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { Form } from '../../base/ui/Form'
 import { Reading } from '../../base/ui/Reading'
 import { hasOrdinaryPC, MadeSlips, SlipsElsewhere, useMakeSlips } from '../passwords/Slips'
 import css from '../../base/ui/settings.module.css'
+import { passwordsCalls } from '../passwords/calls'
+import { membersCalls } from '../../server/members/calls'
+import { type SignInCode, officersCalls } from './calls'
 
 const here = ''
 const slip = 'slip'
@@ -18,9 +21,9 @@ const slip = 'slip'
 /** What a way in can be made for on this machine. It is undefined until the node has answered. */
 function useChoices() {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(membersCalls)
   const node = useNode().data
-  const { data: shared, isPending } = useSetting('sharedPasswords')
+  const { data: shared, isPending } = useSetting(passwordsCalls, 'sharedPasswords')
   // A server's peers are the offices' machines. Its fellow members have a list of their own.
   const atServer = node?.role === 'province'
   const cluster = useQuery({
@@ -60,8 +63,8 @@ type Props = {
 
 export function CodeForm({ officer, first, onDone }: Props) {
   const { t } = useWords()
-  const api = useApi()
-  const shared = useSetting('sharedPasswords').data
+  const api = useApi(officersCalls)
+  const shared = useSetting(passwordsCalls, 'sharedPasswords').data
   const choices = useChoices()
   const [picked, pick] = useState<string | null>(null)
   const chosen = picked ?? choices?.[0]?.value

@@ -1,16 +1,16 @@
 import { screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
-import type { Api } from '../../base/api/client'
 import { SessionProvider } from '../../base/ui/session'
 import { schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { OfficersPage } from './OfficersPage'
+import type { FakeApi } from '../../testkit/calls'
 
 it('names both people of an account, and shows their new sign-in names after separating them', async () => {
   const people = ['Thủy', 'Thúy'].map((name, i) => ({ name, fingerprint: `f${i}`, roles: [] }))
   const account = { id: 'thuy', name: 'Thủy', roles: [], fields: [], stand_in: '', left: null }
-  const settleCollision = vi.fn<Api['settleCollision']>(() => Promise.resolve({ officers: ['thuy-a', 'thuy-b'] }))
+  const settleCollision = vi.fn<FakeApi['settleCollision']>(() => Promise.resolve({ officers: ['thuy-a', 'thuy-b'] }))
   const api = fakeApi({
     settleCollision,
     officeOfficers: () => Promise.resolve([{ ...account, password_set: true, last_seen_ms: null }]),

@@ -4,17 +4,18 @@ import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi, useRights } from '../../base/api/queries'
 import { useSetting } from '../../base/api/settings'
-import type { NameCollision, Schema } from '../../base/api/types'
+import type { Schema } from '../../base/api/types'
 import { showDate } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { Alert } from '../../base/ui/alerts'
 import { Form } from '../../base/ui/Form'
 import { Link, paths } from '../../base/ui/router'
 import { useSession } from '../../base/ui/session'
+import { type NameCollision, officersCalls } from './calls'
 
 export function CollisionAlert() {
   const { t } = useWords()
-  const all = useSetting('nameCollisions').data ?? []
+  const all = useSetting(officersCalls, 'nameCollisions').data ?? []
   const manages = useRights().may('manage')
   const waiting = all.filter(({ undecided, retired }) => undecided || (retired && !manages))
   if (waiting.length === 0) return null
@@ -38,7 +39,7 @@ type Props = { schema: Schema; collision: NameCollision; onDone: () => void }
 
 export function CollisionForm({ schema, collision: { id, people, undecided, retired }, onDone }: Props) {
   const { t, label } = useWords()
-  const api = useApi()
+  const api = useApi(officersCalls)
   const client = useQueryClient()
   const isOwn = useSession().session.officer.id === id
   const [answer, setAnswer] = useState('')

@@ -1,6 +1,6 @@
 // The part of an officer's form that narrows her roles: the separate rights, and her fields of work.
 import { Checkbox } from '@mantine/core'
-import type { OfficeOfficer, OfficerFields, Schema, SeparateRight } from '../../base/api/types'
+import type { OfficeOfficer, Schema, SeparateRight } from '../../base/api/types'
 import { byFolded } from '../../base/format/fold'
 import { useKeepsHouseholds } from '../../people/households/rights'
 import { useWords } from '../../base/i18n'
@@ -8,6 +8,7 @@ import { ManyChoices } from '../../base/ui/ManyChoices'
 import { useSetting } from '../../base/api/settings'
 import { provinceRights, separateRights, withheldAtFirst } from './rights'
 import css from '../../base/ui/settings.module.css'
+import { type OfficerFields, officersCalls } from './calls'
 
 /** Only what the administrator has touched. The rest stays as it is, or follows the roles of a new officer. */
 export type Limits = Pick<OfficerFields, 'withheld' | 'fields_only' | 'sees_residents'>
@@ -46,7 +47,7 @@ type Props = {
 export function OfficerLimits({ schema, officer, roles, fields, setFields, limits, setLimits, atProvince }: Props) {
   const { t } = useWords()
   const keepsHouseholds = useKeepsHouseholds()
-  const known = useSetting('workFields').data ?? []
+  const known = useSetting(officersCalls, 'workFields').data ?? []
   const withheld = limits.withheld ?? (officer === null ? withheldAtFirst(schema, roles) : (officer.withheld ?? []))
   const fieldsOnly = limits.fields_only ?? officer?.fields_only ?? false
   const unlisted = fields.filter((field) => !known.some(({ code }) => code === field))

@@ -4,14 +4,7 @@ import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useSendOnce } from '../../base/api/idempotency'
 import { useApi, useAtProvince, useNode } from '../../base/api/queries'
-import type {
-  NameCollision,
-  OfficeOfficer,
-  OfficerFields,
-  OfficerReview,
-  Schema,
-  SignInCode,
-} from '../../base/api/types'
+import type { OfficeOfficer, Schema } from '../../base/api/types'
 import { useNotice } from '../../base/ui/notices'
 import { officeDay, showDate } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
@@ -31,6 +24,8 @@ import { SlipsNote } from '../passwords/Slips'
 import { StaffList } from '../stafflist/StaffList'
 import { StillUnlocks } from './StillUnlocks'
 import { Handover, useMayHandOver } from '../../office/batch/Handover'
+import { protectionCalls } from '../protection/calls'
+import { type NameCollision, type OfficerFields, type OfficerReview, type SignInCode, officersCalls } from './calls'
 
 type Open = {
   what: 'form' | 'leave' | 'work' | 'code' | 'collision' | 'review'
@@ -42,7 +37,7 @@ type Open = {
 
 export function OfficersPage({ schema }: { schema: Schema }) {
   const { t } = useWords()
-  const officers = useSetting('officeOfficers')
+  const officers = useSetting(officersCalls, 'officeOfficers')
   const [open, setOpen] = useState<Open | null>(null)
   const [printing, setPrinting] = useState(false)
   const close = () => setOpen(null)
@@ -119,9 +114,9 @@ type OfficersProps = {
 
 function Officers({ schema, officers, error, open }: OfficersProps) {
   const { t, label } = useWords()
-  const collisions = useSetting('nameCollisions').data
+  const collisions = useSetting(officersCalls, 'nameCollisions').data
   const collisionOf = (id: string) => collisions?.find((one) => one.id === id)
-  const reviews = useSetting('officerReviews').data
+  const reviews = useSetting(officersCalls, 'officerReviews').data
   const reviewOf = (id: string) => reviews?.find((one) => one.officer === id)
   const roles = (officer: OfficeOfficer) =>
     schema.roles.filter(({ id }) => officer.roles.includes(id)).map((role) => label(role.label))
@@ -222,7 +217,7 @@ function Actions({ officer, collision, review, open }: ActionsProps) {
 
 function useSaveOfficer(onDone?: () => void) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(officersCalls)
   const client = useQueryClient()
   const notice = useNotice()
   return useMutation({
@@ -245,7 +240,7 @@ type FormProps = {
 
 function OfficerForm({ schema, officer, others, onDone, onAdded }: FormProps) {
   const { t, label } = useWords()
-  const api = useApi()
+  const api = useApi(officersCalls)
   const once = useSendOnce()
   const client = useQueryClient()
   const [name, setName] = useState(officer?.name ?? '')
@@ -318,7 +313,11 @@ function Leave({ schema, officer, onDone }: { schema: Schema; officer: OfficeOff
   const { t } = useWords()
   const now = useNode().data?.now_ms
   const change = useSaveOfficer()
-  const holders = useQuery({ queryKey: ['office', 'holders'], queryFn: useApi().machineHolders, gcTime: 0 })
+  const holders = useQuery({
+    queryKey: ['office', 'holders'],
+    queryFn: useApi(protectionCalls).machineHolders,
+    gcTime: 0,
+  })
   const { id, name, roles, fields, stand_in } = officer
   const left = officer.left === null && now !== undefined ? { left: officeDay(now) } : {}
   const save = (onSuccess: () => void) => change.mutate({ id, name, roles, fields, stand_in, ...left }, { onSuccess })

@@ -4,16 +4,16 @@ import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi, useRights } from '../../base/api/queries'
 import { useSetting } from '../../base/api/settings'
-import type { OfficerReview } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
 import { Alert } from '../../base/ui/alerts'
 import { Form } from '../../base/ui/Form'
 import { Link, paths } from '../../base/ui/router'
+import { type OfficerReview, officersCalls } from './calls'
 
 /** An administrator needn't have an inbox, and an officer should know why she has lost rights. */
 export function ReviewAlert() {
   const { t } = useWords()
-  const waiting = useSetting('officerReviews').data ?? []
+  const waiting = useSetting(officersCalls, 'officerReviews').data ?? []
   const manages = useRights().may('manage')
   if (waiting.length === 0) return null
   return (
@@ -31,7 +31,7 @@ export function ReviewAlert() {
 
 export function ReviewForm({ review, onDone }: { review: OfficerReview; onDone: () => void }) {
   const { t, label } = useWords()
-  const api = useApi()
+  const api = useApi(officersCalls)
   const client = useQueryClient()
   const [choice, setChoice] = useState('')
   const settle = useMutation({

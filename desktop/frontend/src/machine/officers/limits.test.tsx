@@ -1,7 +1,6 @@
 import { screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
-import type { Api } from '../../base/api/client'
 import type { Schema } from '../../base/api/types'
 import { DeleteButton } from '../../feature/record/Deletion'
 import { boat, schema } from '../../testkit/pack'
@@ -9,6 +8,7 @@ import { draw, fakeApi } from '../../testkit/render'
 import { ExportMenu } from '../../base/ui/ExportMenu'
 import { OfficerLimits } from './OfficerLimits'
 import { OfficersPage } from './OfficersPage'
+import type { FakeApi } from '../../testkit/calls'
 
 const words = (text: string) => ({ vi: text, en: text })
 const office: Schema = {
@@ -20,7 +20,7 @@ const office: Schema = {
 }
 
 it('proposes the rights of a new officer by her roles, and sends what the administrator changes', async () => {
-  const addOfficer = vi.fn<Api['addOfficer']>(() => new Promise(() => {}))
+  const addOfficer = vi.fn<FakeApi['addOfficer']>(() => new Promise(() => {}))
   const api = fakeApi({ addOfficer, officeOfficers: () => Promise.resolve([]) })
   await draw(<OfficersPage schema={office} />, { api })
   await userEvent.click(await screen.findByRole('button', { name: /^Thêm cán bộ/ }))
@@ -36,7 +36,7 @@ it('proposes the rights of a new officer by her roles, and sends what the admini
 })
 
 it('sends the proposed rights also if the administrator touches none', async () => {
-  const addOfficer = vi.fn<Api['addOfficer']>(() => new Promise(() => {}))
+  const addOfficer = vi.fn<FakeApi['addOfficer']>(() => new Promise(() => {}))
   const api = fakeApi({ addOfficer, officeOfficers: () => Promise.resolve([]) })
   await draw(<OfficersPage schema={office} />, { api })
   await userEvent.click(await screen.findByRole('button', { name: /^Thêm cán bộ/ }))

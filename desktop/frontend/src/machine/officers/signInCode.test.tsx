@@ -1,11 +1,11 @@
 import { screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
-import type { Api } from '../../base/api/client'
 import type { OfficeOfficer } from '../../base/api/types'
 import { schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { OfficersPage } from './OfficersPage'
+import type { FakeApi } from '../../testkit/calls'
 
 const officer: OfficeOfficer = {
   id: 'hoa',
@@ -20,7 +20,7 @@ const officer: OfficeOfficer = {
 
 it("makes a sign-in code for another of the province's members", async () => {
   const node = await fakeApi().node()
-  const officerCode = vi.fn<Api['officerCode']>(() => new Promise(() => {}))
+  const officerCode = vi.fn<FakeApi['officerCode']>(() => new Promise(() => {}))
   const members = [
     { device: 'd1', name: 'Máy chủ 1', here: true },
     { device: 'd2', name: 'Máy chủ 2', here: false },
@@ -28,7 +28,7 @@ it("makes a sign-in code for another of the province's members", async () => {
   const api = fakeApi({
     node: () => Promise.resolve({ ...node, role: 'province', peers: [] }),
     officeOfficers: () => Promise.resolve([officer]),
-    provinceMembers: () => Promise.resolve({ members } as Awaited<ReturnType<Api['provinceMembers']>>),
+    provinceMembers: () => Promise.resolve({ members } as Awaited<ReturnType<FakeApi['provinceMembers']>>),
     officerCode,
   })
   await draw(<OfficersPage schema={schema} />, { api })
@@ -42,7 +42,7 @@ it("makes a sign-in code for another of the province's members", async () => {
 
 it("doesn't offer a revoked machine beside its replacement", async () => {
   const node = await fakeApi().node()
-  const officerCode = vi.fn<Api['officerCode']>(() => new Promise(() => {}))
+  const officerCode = vi.fn<FakeApi['officerCode']>(() => new Promise(() => {}))
   const laptop = {
     name: 'Laptop A',
     role: 'laptop',

@@ -14,12 +14,14 @@ import { OnPaper } from '../../base/ui/Paper'
 import { dotted } from '../../base/format/text'
 import { OpenPage } from '../machines/OpenPage'
 import css from './slips.module.css'
+import { officersCalls } from '../officers/calls'
+import { passwordsCalls } from './calls'
 
 type Slip = Schemas['SignInSlip']
 type Machine = Schemas['PasswordMachine']
 
 export function useMakeSlips() {
-  const api = useApi()
+  const api = useApi(passwordsCalls)
   return useWrite(['office'], (officers: string[]) => api.signInSlips(officers), { gcTime: 0 })
 }
 
@@ -30,7 +32,7 @@ export const hasOrdinaryPC = (machines: Machine[]) => machines.some(({ main, mar
 /** Says what to hand out instead, where slips won't let an officer start work at the main machine. */
 function SlipsLimit() {
   const { t } = useWords()
-  const machines = useSetting('sharedPasswords').data?.machines ?? []
+  const machines = useSetting(passwordsCalls, 'sharedPasswords').data?.machines ?? []
   const main = machines.find((machine) => machine.main)
   if (main === undefined || (!main.marked && hasOrdinaryPC(machines))) return null
   const { name, marked } = main
@@ -60,7 +62,7 @@ type NoteProps = { officers: OfficeOfficer[]; open: boolean; setOpen: (open: boo
 /** Says how many officers have no shared password yet, and offers their slips. */
 export function SlipsNote({ officers, open, setOpen }: NoteProps) {
   const { t } = useWords()
-  const shared = useSetting('sharedPasswords').data
+  const shared = useSetting(passwordsCalls, 'sharedPasswords').data
   if (shared?.shares !== true) return null
   const lacking = officers.filter(({ id, left }) => left === null && !shared.with_password.includes(id))
   return (
@@ -150,7 +152,7 @@ export function MadeSlips({ slips, onDone }: { slips: Slip[]; onDone: () => void
 function SlipList({ slips }: { slips: Slip[] }) {
   const { t } = useWords()
   const office = useNode().data?.commune?.name
-  const officers = useSetting('officeOfficers').data
+  const officers = useSetting(officersCalls, 'officeOfficers').data
   const postOf = (officer: string) => officers?.find(({ id }) => id === officer)?.post
   return (
     <div>

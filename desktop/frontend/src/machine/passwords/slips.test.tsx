@@ -2,7 +2,6 @@ import { screen, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import type { Schemas } from '../../base/api/calls'
-import type { Api } from '../../base/api/client'
 import type { OfficeOfficer } from '../../base/api/types'
 import { MarkingPage } from '../../personal/restricted/MarkingPage'
 import { schema } from '../../testkit/pack'
@@ -10,6 +9,7 @@ import { draw, fakeApi } from '../../testkit/render'
 import { PasswordDialog } from '../signin/PasswordDialog'
 import { SignInPage } from '../signin/SignInPage'
 import { OfficersPage } from '../officers/OfficersPage'
+import type { FakeApi } from '../../testkit/calls'
 
 const officer = (id: string, name: string, more: Partial<OfficeOfficer> = {}): OfficeOfficer => ({
   id,
@@ -31,7 +31,7 @@ const officers = [
   officer('cu', 'Cũ', { left: '2026-01-01' }),
 ]
 
-function office(here: string, more: Partial<Api> = {}, state: Partial<Schemas['SharedPasswordsState']> = {}) {
+function office(here: string, more: Partial<FakeApi> = {}, state: Partial<Schemas['SharedPasswordsState']> = {}) {
   const machine = (name: string, kind: object) => ({
     device: name,
     name,
@@ -178,7 +178,7 @@ it("offers the leader's code for a machine as soon as it is marked", async () =>
   const marking = { offices: [{ encrypts: false, province: false, machines }], exposed: 0, waiting: [] }
   const api = office('Hộp', {
     marking: () => Promise.resolve(marking),
-    markMachine: vi.fn<Api['markMachine']>().mockResolvedValue(marking),
+    markMachine: vi.fn<FakeApi['markMachine']>().mockResolvedValue(marking),
     officerCode: vi.fn(() => Promise.resolve({ code: 'AAAA-BBBB-CCCC', device_name: 'PC 1', until_ms: 0 })),
   })
   await draw(<MarkingPage />, { api })

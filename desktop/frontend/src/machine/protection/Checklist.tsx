@@ -7,10 +7,11 @@ import { useWords } from '../../base/i18n'
 import { Card } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import css from './protection.module.css'
+import { protectionCalls } from './calls'
 
 export function Checklist() {
   const { t, label } = useWords()
-  const api = useApi()
+  const api = useApi(protectionCalls)
   const { data, error } = useQuery({ queryKey: ['office', 'checklist'], queryFn: api.checklist })
   if (error !== null) return <ProblemNote error={error} />
   if (data === undefined || data.items.length === 0) return null

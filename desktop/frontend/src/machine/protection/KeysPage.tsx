@@ -4,7 +4,6 @@ import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import type { Api } from '../../base/api/client'
 import { Problem } from '../../base/api/problem'
-import type { KeyHolders, ProtectionChange } from '../../base/api/protection'
 import { useApi, useAtProvince, useNode } from '../../base/api/queries'
 import { useAtCentre } from '../../feature/network/level'
 import { showDate } from '../../base/format/time'
@@ -24,6 +23,7 @@ import { useProtection } from './notices'
 import { OwnPassword, SheetAtMain, SheetAtPC } from './OfficeSheet'
 import { ProvinceCards } from './ProvinceCards'
 import { SheetForm, useSheet } from './Sheet'
+import { type KeyHolders, type ProtectionChange, protectionCalls } from './calls'
 
 /** What an administrator can begin, and what the page says when it is done. */
 const after = { convert: 'converted', renew: 'renewed', move: 'moved', replace: 'replaced' } as const
@@ -32,7 +32,7 @@ const isChange = (stage: string): stage is Change => stage in after
 
 export function KeysPage() {
   const { t, label } = useWords()
-  const api = useApi()
+  const api = useApi(protectionCalls)
   const node = useNode().data
   const atCentre = useAtCentre()
   const status = useProtection()
@@ -128,10 +128,10 @@ const retries = 600
 
 /** The node answers again when it has converted itself. A long conversion outlasts a connection. */
 async function convert(api: Api, change: ProtectionChange) {
-  await api.protect(change)
+  await api.with(protectionCalls).protect(change)
   for (let tried = 0; tried < retries; tried++) {
     try {
-      const status = await api.protection()
+      const status = await api.with(protectionCalls).protection()
       if (status.protected || (status.failure !== undefined && tried > 0)) return
     } catch (error) {
       // The stricter rules end a session that began with a code, or that lacks a second factor.
@@ -144,7 +144,7 @@ async function convert(api: Api, change: ProtectionChange) {
 type StepProps = { onDone: () => void; onCancel: () => void }
 
 function useChange(converts: boolean, onDone: () => void) {
-  const api = useApi()
+  const api = useApi(protectionCalls)
   const client = useQueryClient()
   return useMutation({
     mutationFn: async (change: ProtectionChange) => {
@@ -253,7 +253,7 @@ function OwnSheet({ keys, onRenew }: { keys: KeyHolders; onRenew: () => void }) 
 /** The slots that were made on the command line. */
 function OtherSlots({ numbers }: { numbers: number[] }) {
   const { t } = useWords()
-  const slots = useSetting('keys').data?.slots.filter(({ number }) => numbers.includes(number)) ?? []
+  const slots = useSetting(protectionCalls, 'keys').data?.slots.filter(({ number }) => numbers.includes(number)) ?? []
   const columns: Column<(typeof slots)[number]>[] = [
     { id: 'kind', header: t('care.slot'), value: ({ kind }) => t(`care.kind.${kind}`), detail: (slot) => slot.label },
   ]

@@ -16,6 +16,7 @@ import { Note } from '../../base/ui/Note'
 import { sleep } from '../../base/api/sleep'
 import css from './protection.module.css'
 import { Digits, DigitsInput } from './Sheet'
+import { protectionCalls } from './calls'
 
 const lookMs = 5_000
 const openingMs = 200
@@ -37,7 +38,7 @@ export function LockGate({ api, onEnter, officer, keepsTyping = false, children 
   const busy = useIsMutating() > 0
   const state = useQuery({
     queryKey,
-    queryFn: api.lockState,
+    queryFn: api.with(protectionCalls).lockState,
     retry: false,
     gcTime: 0,
     refetchInterval: busy ? false : lookMs,
@@ -82,7 +83,12 @@ type Ways = Schemas['RecoveryRequest']
 
 /** What recovers this machine. A proxy isn't told, and then only the machine's own sheet is offered. */
 function useRecoveryWays(api: Api, enabled: boolean): Ways {
-  const query = useQuery({ queryKey: ['recovery-request'], queryFn: api.recoveryRequest, gcTime: 0, enabled })
+  const query = useQuery({
+    queryKey: ['recovery-request'],
+    queryFn: api.with(protectionCalls).recoveryRequest,
+    gcTime: 0,
+    enabled,
+  })
   return query.data ?? { request: '', own_sheet: true }
 }
 
@@ -93,8 +99,8 @@ function Whose({ api }: { api: Api }) {
 
 /** Resolves when the node has opened. Its answers wait while it does. */
 async function unlock(api: Api, secret: Schemas['UnlockRequest']) {
-  await api.unlock(secret)
-  while ((await api.lockState()).locked) await sleep(openingMs)
+  await api.with(protectionCalls).unlock(secret)
+  while ((await api.with(protectionCalls).lockState()).locked) await sleep(openingMs)
 }
 
 type UnlockProps = Omit<Props, 'children' | 'keepsTyping'> & {
@@ -168,7 +174,7 @@ function Recovery({ api, onEnter, ways, locked, proxied, onClose }: RecoveryProp
     mutationFn: async () => {
       await unlock(api, { code })
       if (!resets) return null
-      const { sign_in_code } = await api.recover({ code, officer: officer.trim() })
+      const { sign_in_code } = await api.with(protectionCalls).recover({ code, officer: officer.trim() })
       return api.signIn({ code: sign_in_code })
     },
     onSuccess: async (signedIn) => {

@@ -2,7 +2,6 @@
 import { Button, Group, PasswordInput, Select } from '@mantine/core'
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
-import type { OfficeSheet } from '../../base/api/protection'
 import { useApi } from '../../base/api/queries'
 import { showDate } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
@@ -12,6 +11,7 @@ import { Note } from '../../base/ui/Note'
 import { Card } from '../../base/ui/Page'
 import { Table } from '../../base/ui/Table'
 import { Digits, DigitsInput } from './Sheet'
+import { type OfficeSheet, protectionCalls } from './calls'
 
 type Machine = OfficeSheet['machines'][number]
 
@@ -72,7 +72,7 @@ export function SheetAtMain({ office, onPrint }: { office: OfficeSheet; onPrint:
 
 function CodeForMachine({ machines, onClose }: { machines: Machine[]; onClose: () => void }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(protectionCalls)
   const [machine, setMachine] = useState<string | null>(machines.length === 1 ? (machines[0]?.device ?? null) : null)
   const [sheet, setSheet] = useState('')
   const [request, setRequest] = useState('')
@@ -138,7 +138,7 @@ function CodeForMachine({ machines, onClose }: { machines: Machine[]; onClose: (
 /** On a protected PC whose office has a sheet. */
 export function SheetAtPC({ office, day }: { office: OfficeSheet; day: string }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(protectionCalls)
   const client = useQueryClient()
   const [password, setPassword] = useState('')
   const confirm = useMutation({

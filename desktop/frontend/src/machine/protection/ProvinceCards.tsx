@@ -4,17 +4,18 @@ import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi, useWrite } from '../../base/api/queries'
 import { useWords } from '../../base/i18n'
-import { useOffices } from '../../feature/network/useOffices'
+import { useOffices } from '../../server/watch/useOffices'
 import { Form } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
 import { Card } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { isProtected } from './offices'
 import { Digits, DigitsInput } from './Sheet'
+import { protectionCalls } from './calls'
 
 export function ProvinceCards({ required }: { required: boolean }) {
   const { t } = useWords()
-  const change = useWrite(['office'], useApi().requireProtection)
+  const change = useWrite(['office'], useApi(protectionCalls).requireProtection)
   const offices = useOffices().data?.offices
   return (
     <>
@@ -39,7 +40,7 @@ export function ProvinceCards({ required }: { required: boolean }) {
 
 function Answer() {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(protectionCalls)
   const [request, setRequest] = useState('')
   const [passphrase, setPassphrase] = useState('')
   const answer = useMutation({

@@ -3,17 +3,17 @@ import { Button, Textarea } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
 import { useEffect, useState, type ComponentProps } from 'react'
 import type { Api } from '../../base/api/client'
-import type { RecoverySheet } from '../../base/api/protection'
 import { useWords } from '../../base/i18n'
 import { Form } from '../../base/ui/Form'
 import { OnPaper } from '../../base/ui/Paper'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
 import css from './protection.module.css'
+import { type RecoverySheet, protectionCalls } from './calls'
 
 /** Draws one code. It is no query, because reading it again would change a code that is already on paper. */
 export function useSheet(api: Api) {
-  const draw = useMutation({ mutationFn: () => api.newRecoveryCode(), gcTime: 0 })
+  const draw = useMutation({ mutationFn: () => api.with(protectionCalls).newRecoveryCode(), gcTime: 0 })
   const { mutate } = draw
   useEffect(() => mutate(), [mutate])
   const [printed, setPrinted] = useState(false)

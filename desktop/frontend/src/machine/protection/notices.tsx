@@ -5,11 +5,12 @@ import { Link, paths } from '../../base/ui/router'
 import { useWords } from '../../base/i18n'
 import { Alert } from '../../base/ui/alerts'
 import css from './protection.module.css'
+import { protectionCalls } from './calls'
 
 const lookMs = 5 * 60_000
 
 export function useProtection() {
-  const api = useApi()
+  const api = useApi(protectionCalls)
   return useQuery({
     queryKey: ['protection'],
     queryFn: api.protection,

@@ -1,16 +1,16 @@
 import { screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
-import type { Api } from '../../base/api/client'
-import type { OfficeSheet } from '../../base/api/protection'
 import { draw, fakeApi } from '../../testkit/render'
 import { KeysPage } from './KeysPage'
 import { LockGate } from './LockGate'
+import type { OfficeSheet } from './calls'
+import type { FakeApi } from '../../testkit/calls'
 
 const pc = { device: 'd2', name: 'Máy số 2', marked: false, lost: false, current: false, day: '2026-11-02' }
 const sharing = { shares: true, day: '2026-12-01', key: 'k2', machines: [pc] }
 
-async function drawKeys(office: Partial<OfficeSheet>, answers: Partial<Api> = {}) {
+async function drawKeys(office: Partial<OfficeSheet>, answers: Partial<FakeApi> = {}) {
   const api = fakeApi({
     keyHolders: () => Promise.resolve({ officers: [], max_officers: 12, province: false, others: [], required: false }),
     officeSheet: () => Promise.resolve({ main: true, visited: false, shares: false, machines: [], ...office }),

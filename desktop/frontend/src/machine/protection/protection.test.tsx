@@ -1,7 +1,6 @@
 import { screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
-import type { Api } from '../../base/api/client'
 import { Problem } from '../../base/api/problem'
 import type { SignedIn } from '../../base/api/types'
 import { SignInPage } from '../signin/SignInPage'
@@ -9,6 +8,7 @@ import { draw, fakeApi } from '../../testkit/render'
 import { KeysPage } from './KeysPage'
 import { LockGate } from './LockGate'
 import { NotForRealData, ProtectionAsked } from './notices'
+import type { FakeApi } from '../../testkit/calls'
 
 const signedIn = { secret: 's', officer: { id: 'hoa', name: 'Nông Thị Hoa' } } as SignedIn
 
@@ -16,7 +16,7 @@ async function drawLocked(proxied = false) {
   let locked = true
   const api = fakeApi({
     lockState: () => Promise.resolve({ locked, protected: true, proxied }),
-    unlock: vi.fn<Api['unlock']>(({ password }) => {
+    unlock: vi.fn<FakeApi['unlock']>(({ password }) => {
       if (password === 'sai') return Promise.reject(new Problem('unauthenticated', 401, 'Mật khẩu này không mở được.'))
       locked = false
       return Promise.resolve({})

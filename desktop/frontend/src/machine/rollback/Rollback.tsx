@@ -2,7 +2,6 @@
 import { Button, Group } from '@mantine/core'
 import { useState } from 'react'
 import { useLocation } from 'wouter'
-import type { RollbackReport } from '../../base/api/diagnosis'
 import { useApi, useRights, useWrite } from '../../base/api/queries'
 import { useWords } from '../../base/i18n'
 import { Alert } from '../../base/ui/alerts'
@@ -10,7 +9,8 @@ import { FormDialog } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Link, paths } from '../../base/ui/router'
-import { useRollback } from '../../feature/network/useRollback'
+import { useRollback } from './useRollback'
+import { type RollbackReport, rollbackCalls } from './calls'
 
 /** An alert until an administrator closes it. It stands above the first page, and above all of hers. */
 export function RollbackNotice() {
@@ -46,7 +46,7 @@ export function RollbackNotice() {
 function Closing({ report }: { report: RollbackReport }) {
   const { t } = useWords()
   const [asking, setAsking] = useState(false)
-  const close = useWrite(['node'], useApi().closeRollback)
+  const close = useWrite(['node'], useApi(rollbackCalls).closeRollback)
   return (
     <Group gap="xs" mt="xs">
       {report.may_be_moved && (

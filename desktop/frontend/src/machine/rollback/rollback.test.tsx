@@ -1,12 +1,12 @@
 import { screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
-import type { RollbackReport } from '../../base/api/diagnosis'
-import type { Reach } from '../../base/api/figures'
 import { Problem } from '../../base/api/problem'
 import { ReachLine } from '../../office/overview/Reach'
 import { draw, fakeApi } from '../../testkit/render'
 import { RollbackNotice } from './Rollback'
+import type { Reach } from '../../office/overview/calls'
+import type { RollbackReport } from './calls'
 
 const text = (words: string) => ({ vi: words, en: words })
 const none: RollbackReport = { incomplete: false, may_be_moved: false }

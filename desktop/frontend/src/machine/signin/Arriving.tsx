@@ -2,9 +2,9 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { useEffect } from 'react'
 import type { Api } from '../../base/api/client'
-import type { Arriving as Progress } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
+import { type Arriving as Progress, signInCalls } from './calls'
 
 const lookMs = 1000
 
@@ -13,7 +13,7 @@ export function useArriving(api: Api): Progress | null {
   const client = useQueryClient()
   const arriving = useQuery({
     queryKey: ['arriving'],
-    queryFn: api.arriving,
+    queryFn: api.with(signInCalls).arriving,
     refetchInterval: ({ state }) => (state.data === null ? false : lookMs),
   }).data
   const have = arriving?.have

@@ -8,6 +8,7 @@ import { Form } from '../../base/ui/Form'
 import { OnPaper } from '../../base/ui/Paper'
 import { useWhose } from './Entrance'
 import css from './signin.module.css'
+import { signInCalls } from './calls'
 
 type Props = {
   secret: string
@@ -19,7 +20,7 @@ type Props = {
 
 export function Enrolment({ secret, replacing, onDone, onCancel }: Props) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(signInCalls)
   const [password, setPassword] = useState('')
   const [code, setCode] = useState('')
   const begin = useMutation({ mutationFn: () => api.beginSecondFactor(secret, password), gcTime: 0 })

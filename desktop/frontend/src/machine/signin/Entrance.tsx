@@ -10,6 +10,7 @@ import { shortcutsOff } from '../../base/ui/shortcuts'
 import { Heading } from '../../base/ui/Heading'
 import { LanguageSwitch } from '../../base/ui/LanguageSwitch'
 import css from './signin.module.css'
+import { signInCalls } from './calls'
 
 /** The props of these pages' submit buttons. */
 export const wideButton = { size: 'sm', fullWidth: true }
@@ -51,5 +52,5 @@ export function Entrance({ title, tabTitle = title, wide = false, topic = 'offic
 
 /** The names of this office and machine, which can be read without a session. */
 export function useWhose(api: Api): string | undefined {
-  return useQuery({ queryKey: ['whose'], queryFn: api.whose, staleTime: Infinity }).data
+  return useQuery({ queryKey: ['whose'], queryFn: api.with(signInCalls).whose, staleTime: Infinity }).data
 }

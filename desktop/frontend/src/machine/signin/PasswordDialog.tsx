@@ -9,6 +9,7 @@ import { countCharacters } from '../../base/schema/fields'
 import { Dialog } from '../../base/ui/Dialog'
 import { Form } from '../../base/ui/Form'
 import { DraftsOnOtherServers, WhichPassword } from './WhichPassword'
+import { signInCalls } from './calls'
 
 /** The shortest password that a node takes. */
 export const shortestPassword = 8
@@ -17,7 +18,7 @@ type Props = { opened: boolean; passwordSet: boolean; onDone: () => void; onLate
 
 export function PasswordDialog({ opened, passwordSet, onDone, onLater }: Props) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(signInCalls)
   const send = (password: string, current: string) => api.setPassword({ password, ...(passwordSet ? { current } : {}) })
   return (
     <Dialog

@@ -5,14 +5,15 @@ import { pick, useWords } from '../../base/i18n'
 import { Steps } from '../../joining/replace/Guide'
 import { Note } from '../../base/ui/Note'
 import { Entrance } from './Entrance'
+import { signInCalls } from './calls'
 
-type Revocation = NonNullable<Awaited<ReturnType<Api['revoked']>>>
+type Revocation = NonNullable<Awaited<ReturnType<ReturnType<typeof signInCalls>['revoked']>>>
 
 /** Why nobody can sign in here, or null. */
 export function useRevoked(api: Api): Revocation | null {
   const query = useQuery({
     queryKey: ['revoked'],
-    queryFn: api.revoked,
+    queryFn: api.with(signInCalls).revoked,
     networkMode: 'always',
     retry: false,
     staleTime: 0,

@@ -10,11 +10,12 @@ import { Form } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
 import { Card, Loaded } from '../../base/ui/Page'
 import { RenewalDialog } from './StaleCodes'
+import { signInCalls } from './calls'
 
 const idleMinutes = { min: 5, max: 120 }
 
 function useRules() {
-  return useQuery({ queryKey: ['office', 'signInRules'], queryFn: useApi().signInRules })
+  return useQuery({ queryKey: ['office', 'signInRules'], queryFn: useApi(signInCalls).signInRules })
 }
 
 export function SignInRulesState() {
@@ -54,7 +55,7 @@ function IdleForm({ minutes }: { minutes: number }) {
   const notice = useNotice()
   const [typed, setTyped] = useState(String(minutes))
   const [tried, setTried] = useState(false)
-  const save = useWrite([], useApi().setIdleMinutes, { onSuccess: () => notice(t('signInRules.saved')) })
+  const save = useWrite([], useApi(signInCalls).setIdleMinutes, { onSuccess: () => notice(t('signInRules.saved')) })
   const chosen = Number(typed)
   const valid = Number.isInteger(chosen) && chosen >= idleMinutes.min && chosen <= idleMinutes.max
   const submit = () => {

@@ -13,6 +13,7 @@ import { Arriving, useArriving } from './Arriving'
 import { Entrance, useWhose, wideButton } from './Entrance'
 import { RevokedPage, useRevoked } from './Revoked'
 import css from './signin.module.css'
+import { signInCalls } from './calls'
 
 export type Entry = { signedIn: SignedIn }
 
@@ -89,8 +90,17 @@ function PasswordForm({
   coming,
 }: Pick<Props, 'api' | 'officer' | 'keepsTyping' | 'refusal' | 'onEnter'> & { coming: boolean }) {
   const { t } = useWords()
-  const officers = useQuery({ queryKey: ['officers'], queryFn: api.officers, networkMode: 'always', retry: false })
-  const hidden = useQuery({ queryKey: ['officers', 'hidden'], queryFn: api.namesHidden, networkMode: 'always' }).data
+  const officers = useQuery({
+    queryKey: ['officers'],
+    queryFn: api.with(signInCalls).officers,
+    networkMode: 'always',
+    retry: false,
+  })
+  const hidden = useQuery({
+    queryKey: ['officers', 'hidden'],
+    queryFn: api.with(signInCalls).namesHidden,
+    networkMode: 'always',
+  }).data
   const [picked, setPicked] = useState(refusal?.officer ?? officer)
   const [password, setPassword] = useState('')
   const [tried, setTried] = useState(false)

@@ -7,12 +7,13 @@ import { useWords } from '../../base/i18n'
 import { Alert } from '../../base/ui/alerts'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import css from './signin.module.css'
+import { signInCalls } from './calls'
 
 const queryKey = ['office', 'notices']
 
 export function UnreadNotices() {
   const { t, label } = useWords()
-  const api = useApi()
+  const api = useApi(signInCalls)
   const unread = useQuery({ queryKey, queryFn: api.unreadNotices }).data ?? []
   const read = useWrite(queryKey, api.readNotices)
   if (unread.length === 0) return null

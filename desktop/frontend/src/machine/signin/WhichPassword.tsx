@@ -4,11 +4,13 @@ import { useApi, useAtProvince, useRights, useSignedIn } from '../../base/api/qu
 import { useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
 import { useSetting } from '../../base/api/settings'
+import { passwordsCalls } from '../passwords/calls'
+import { membersCalls } from '../../server/members/calls'
 
 export function WhichPassword() {
   const { t } = useWords()
   const session = useSignedIn()
-  const state = useSetting('sharedPasswords').data
+  const state = useSetting(passwordsCalls, 'sharedPasswords').data
   if (state?.shares !== true || session === undefined) return null
   if (session.shared !== true) {
     const mustDiffer = state.machines.some(({ here, main, marked }) => here && (main || marked))
@@ -30,7 +32,7 @@ export function WhichPassword() {
 export function DraftsOnOtherServers() {
   const { t } = useWords()
   const [atProvince, manages] = [useAtProvince(), useRights().may('manage')]
-  const queryFn = useApi().provinceMembers
+  const queryFn = useApi(membersCalls).provinceMembers
   const { data } = useQuery({ queryKey: ['province', 'members'], queryFn, enabled: atProvince && manages })
   return (data?.members.length ?? 0) > 1 && <Note tone="wait">{t('whichPassword.drafts')}</Note>
 }

@@ -2,7 +2,6 @@ import { act, fireEvent, screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { useEffect, type ReactNode } from 'react'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import type { Api } from '../../base/api/client'
 import { readSession, writePending, writeSession, type StoredSession } from '../../base/api/session'
 import type { Session } from '../../base/api/types'
 import { SessionGate, type Phase } from '../../app/SessionGate'
@@ -11,13 +10,14 @@ import { draw, fakeApi } from '../../testkit/render'
 import { Dialog } from '../../base/ui/Dialog'
 import { StaleCodesAlert } from './StaleCodes'
 import { UnreadNotices } from './UnreadNotices'
+import type { FakeApi } from '../../testkit/calls'
 
 const hoa = { id: 'hoa', name: 'Lò Thị Hòa' }
 const stored: StoredSession = { secret: 's1', officer: hoa, passwordSet: true, byCode: false }
 const session: Session = { officer: hoa, password_set: true, by_code: false, roles: [], rights: [], idle_seconds: 300 }
 const answer = <T,>(value: T) => vi.fn(() => Promise.resolve(value))
 
-async function gate(first: Phase, answers: Partial<Api>, page: ReactNode = <h1>Trang</h1>) {
+async function gate(first: Phase, answers: Partial<FakeApi>, page: ReactNode = <h1>Trang</h1>) {
   const api = fakeApi({ namesHidden: answer(true), officers: answer([]), session: answer(session), ...answers })
   writeSession(first.kind === 'in' ? stored : null)
   await draw(
@@ -106,7 +106,7 @@ it('never saves one officer’s last draft in the session of the next', async ()
 })
 
 it('marks as read only the notices that it has shown', async () => {
-  const unreadNotices = vi.fn<Api['unreadNotices']>().mockResolvedValue([])
+  const unreadNotices = vi.fn<FakeApi['unreadNotices']>().mockResolvedValue([])
   unreadNotices.mockResolvedValueOnce([{ id: 'n1', at_ms: 0, vi: 'Lan đã tự cấp vai trò.', en: '' }])
   const { api } = await draw(<UnreadNotices />, {
     api: fakeApi({ unreadNotices, readNotices: answer({ notices: [] }) }),

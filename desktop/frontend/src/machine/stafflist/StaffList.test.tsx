@@ -1,12 +1,12 @@
 import { screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, test, vi } from 'vitest'
-import type { Api } from '../../base/api/client'
-import type { StaffRow } from '../../base/api/communeLists'
 import type { Schema } from '../../base/api/types'
 import { schema as base } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { StaffList } from './StaffList'
+import type { StaffRow } from './calls'
+import type { FakeApi } from '../../testkit/calls'
 
 const both = (text: string) => ({ vi: text, en: text })
 const schema = {
@@ -32,8 +32,8 @@ test('a file is previewed, a role is chosen, and only then is anyone added', asy
     row('Nông Thị Lan', { state: 'present', add: false }),
     row('', { row: 9, state: 'unusable', add: false, fault: both('thiếu họ tên') }),
   ]
-  const acceptStaff = vi.fn<Api['acceptStaff']>(() => Promise.resolve({ added: ['hoa', 'mau'] }))
-  const previewStaff: Api['previewStaff'] = ({ content }) =>
+  const acceptStaff = vi.fn<FakeApi['acceptStaff']>(() => Promise.resolve({ added: ['hoa', 'mau'] }))
+  const previewStaff: FakeApi['previewStaff'] = ({ content }) =>
     Promise.resolve({ rows: content === undefined ? [] : rows })
   const onAdded = vi.fn()
   await draw(<StaffList schema={schema} onAdded={onAdded} />, { api: fakeApi({ previewStaff, acceptStaff }) })
@@ -56,7 +56,7 @@ test('a file is previewed, a role is chosen, and only then is anyone added', asy
 
 test('only proposals that nobody has reviewed are counted, and they can be dismissed', async () => {
   const rows = [row('Ma Thị Hoa'), row('Lý Văn Mẫu', { reviewed: true, add: false })]
-  const acceptStaff = vi.fn<Api['acceptStaff']>(() => Promise.resolve({ added: [] }))
+  const acceptStaff = vi.fn<FakeApi['acceptStaff']>(() => Promise.resolve({ added: [] }))
   const api = fakeApi({ previewStaff: () => Promise.resolve({ rows }), acceptStaff })
   await draw(<StaffList schema={schema} />, { api })
   await userEvent.click(await screen.findByRole('button', { name: 'Tỉnh đề xuất 1 cán bộ' }))

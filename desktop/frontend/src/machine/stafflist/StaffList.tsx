@@ -2,9 +2,7 @@
 import { Button, Checkbox, MultiSelect } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import type { StaffRow } from '../../base/api/communeLists'
 import { useApi, useNode, useWrite } from '../../base/api/queries'
-import type { Layout, SheetChoice } from '../../base/api/sheets'
 import type { Schema } from '../../base/api/types'
 import { capital, dotted } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
@@ -20,12 +18,14 @@ import { FileNotes } from '../../office/imports/FileNotes'
 import { listContent } from '../../office/imports/listContent'
 import { FileLayout } from '../../office/imports/FileLayout'
 import { useAcceptance } from '../../office/imports/useAcceptance'
+import type { Layout, SheetChoice } from '../../office/imports/calls'
+import { type StaffRow, staffListCalls } from './calls'
 
 type Props = { schema: Schema; onAdded?: () => void }
 
 /** The buttons that lead to the lists, among the actions of the officers' page. */
 export function StaffList(props: Props) {
-  const api = useApi()
+  const api = useApi(staffListCalls)
   const role = useNode().data?.role
   const atCentre = useAtCentre()
   if (role === undefined || atCentre) return null
@@ -38,7 +38,7 @@ export function StaffList(props: Props) {
 
 function ForOffice(props: Props) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(staffListCalls)
   const [start, setStart] = useState<StaffRow[]>()
   const proposals = useQuery({ queryKey: ['office', 'staffProposals'], queryFn: () => api.previewStaff({}) })
   const proposed = proposals.data?.rows ?? []
@@ -60,7 +60,7 @@ function ForOffice(props: Props) {
 
 function Review({ schema, start, onAdded, onClose }: Props & { start: StaffRow[]; onClose: () => void }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(staffListCalls)
   const notice = useNotice()
   const [rows, setRows] = useState(start)
   const fromProvince = start.length > 0

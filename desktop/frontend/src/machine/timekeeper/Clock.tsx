@@ -2,7 +2,6 @@
 import { Button, Checkbox, TextInput } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import type { ClockState } from '../../base/api/diagnosis'
 import { useApi, useWrite } from '../../base/api/queries'
 import { dayMs, inFull, isNoDay, officeOffsetMs, parseDateTime, showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
@@ -13,6 +12,7 @@ import { Note } from '../../base/ui/Note'
 import { Card } from '../../base/ui/Page'
 import { Link, paths } from '../../base/ui/router'
 import css from './clock.module.css'
+import { type ClockState, timekeeperCalls } from './calls'
 
 const minuteMs = 60_000
 /** Two times that are this close are the same answer. */
@@ -22,7 +22,8 @@ const farMs = 21 * dayMs
 const sundayFirst = [7, 1, 2, 3, 4, 5, 6] as const
 
 function useClock() {
-  return useQuery({ queryKey: ['node', 'clock'], queryFn: useApi().clock, refetchInterval: minuteMs }).data
+  return useQuery({ queryKey: ['node', 'clock'], queryFn: useApi(timekeeperCalls).clock, refetchInterval: minuteMs })
+    .data
 }
 
 /** Writes a day out with its weekday, by which a wrong year is easier to notice. */
@@ -118,7 +119,7 @@ export function ClockCard() {
 function ClockDialog({ clock, onClose }: { clock: ClockState; onClose?: () => void }) {
   const { t } = useWords()
   const { longDay, longMoment } = useLongDates()
-  const api = useApi()
+  const api = useApi(timekeeperCalls)
   const [typed, setTyped] = useState('')
   const [checkedMs, setCheckedMs] = useState<number | null>(null)
   const [tried, setTried] = useState(false)

@@ -1,9 +1,9 @@
 import { screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
-import type { ClockState } from '../../base/api/diagnosis'
 import { draw, fakeApi } from '../../testkit/render'
 import { ClockCard, ClockQuestion } from './Clock'
+import type { ClockState } from './calls'
 
 const at = (text: string) => Date.parse(`${text}+07:00`)
 const today = at('2026-12-30T08:15')

@@ -2,7 +2,6 @@
 import { Checkbox, TextInput } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useState, type ReactNode } from 'react'
-import { descriptionPath, type Content, type Description, type Operation, type Shape } from '../../base/api/programs'
 import { useApi } from '../../base/api/queries'
 import { folded } from '../../base/format/fold'
 import { useWords } from '../../base/i18n'
@@ -10,10 +9,11 @@ import { Part } from '../../base/ui/Part'
 import settings from '../../base/ui/settings.module.css'
 import { Loaded } from '../../base/ui/Page'
 import css from './programs.module.css'
+import { descriptionPath, type Content, type Description, type Operation, type Shape, tokensCalls } from './calls'
 
 export function ApiPage() {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(tokensCalls)
   const described = useQuery({ queryKey: ['description'], queryFn: api.description, staleTime: Infinity })
   return (
     <Part

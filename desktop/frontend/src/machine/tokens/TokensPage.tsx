@@ -2,7 +2,6 @@
 import { Button, Checkbox, TextInput } from '@mantine/core'
 import { useState } from 'react'
 import { useSendOnce } from '../../base/api/idempotency'
-import type { Token, TokenScope } from '../../base/api/programs'
 import { useApi, useNode, useWrite } from '../../base/api/queries'
 import { dayMs, officeOffsetMs, readDay, showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
@@ -17,12 +16,13 @@ import { Form } from '../../base/ui/Form'
 import { Icon } from '../../base/ui/icons'
 import { Table, type Column } from '../../base/ui/Table'
 import css from './programs.module.css'
+import { type Token, type TokenScope, tokensCalls } from './calls'
 
 type Offered = { id: string; name: string }[]
 
 export function TokensPage() {
   const { t, label } = useWords()
-  const list = useSetting('tokens')
+  const list = useSetting(tokensCalls, 'tokens')
   const [open, setOpen] = useState<'new' | Token | null>(null)
   const close = () => setOpen(null)
   const offered = list.data?.collections.map((c) => ({ id: c.id, name: label(c.label) })) ?? []
@@ -117,7 +117,7 @@ const separate: NonNullable<TokenScope['withheld']> = ['delete', 'deleted', 'fee
 
 function NewToken({ offered, onDone }: { offered: Offered; onDone: () => void }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(tokensCalls)
   const once = useSendOnce()
   const choices =
     useNode().data?.read_only === true ? (['read', 'figures'] as const) : (['read', 'write', 'figures'] as const)
@@ -208,7 +208,7 @@ function NewToken({ offered, onDone }: { offered: Offered; onDone: () => void })
 
 function Revoke({ name, onDone }: { name: string; onDone: () => void }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(tokensCalls)
   const revoke = useChange(() => api.revokeToken(name))
   return (
     <Form

@@ -2,7 +2,6 @@
 import { Button } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
 import { useApi, useNode } from '../../base/api/queries'
-import type { OfficeUpdate } from '../../base/api/types'
 import { showBytes } from '../../base/format/number'
 import { pick, useWords } from '../../base/i18n'
 import { Chip } from '../../base/ui/Chip'
@@ -12,6 +11,7 @@ import { Table, type Column } from '../../base/ui/Table'
 import { Part } from '../../base/ui/Part'
 import { useSetting } from '../../base/api/settings'
 import css from '../../base/ui/settings.module.css'
+import { type OfficeUpdate, updatesCalls } from './calls'
 
 const lookMs = 2_000
 
@@ -24,8 +24,8 @@ const tones: Record<string, 'ok' | 'wait' | 'bad' | undefined> = {
 
 export function UpdatePage() {
   const { t } = useWords()
-  const api = useApi()
-  const { data, error } = useSetting('update', lookMs)
+  const api = useApi(updatesCalls)
+  const { data, error } = useSetting(updatesCalls, 'update', lookMs)
   const now = useMutation({ mutationFn: api.updateNow })
   return (
     <Part title={t('settings.update')} hint={t('settings.updateHint')} narrow>

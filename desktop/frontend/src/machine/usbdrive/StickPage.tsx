@@ -1,8 +1,8 @@
 // Carrying by USB: which USB drive, what lies on it, for whom, and one button for both ways.
 import { Checkbox, Radio, TextInput } from '@mantine/core'
 import { useEffect, useRef, useState } from 'react'
-import { useApi, useAtProvince, useStick, useSticks, useWrite } from '../../base/api/queries'
-import type { StickFile, StickPlace, StickReader, StickSwapped } from '../../base/api/types'
+import { useApi, useAtProvince, useWrite } from '../../base/api/queries'
+import type { StickPlace } from '../../base/api/types'
 import { showBytes, showCount } from '../../base/format/number'
 import { dotted } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
@@ -14,6 +14,8 @@ import { Reading } from '../../base/ui/Reading'
 import { Table, type Column } from '../../base/ui/Table'
 import { CertifyDrive } from '../../server/province/Certify'
 import css from './stick.module.css'
+import { useStick, useSticks } from './queries'
+import { type StickFile, type StickReader, type StickSwapped, usbDriveCalls } from './calls'
 
 export function StickPage() {
   const { t } = useWords()
@@ -22,7 +24,7 @@ export function StickPage() {
   const [typed, setTyped] = useState('')
   const [marked, setMarked] = useState<Record<string, boolean>>({})
   const [goOn, setGoOn] = useState(false)
-  const swap = useWrite([], useApi().swapStick)
+  const swap = useWrite([], useApi(usbDriveCalls).swapStick)
   const sticks = places.data?.sticks ?? []
   // A USB drive that is plugged in alone needs no choosing; one that was pulled is chosen no more.
   const plugged = sticks.some((stick) => stick.path === chosen) ? chosen : null

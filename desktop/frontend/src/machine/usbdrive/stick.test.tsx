@@ -2,10 +2,12 @@ import { screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import { Problem } from '../../base/api/problem'
-import type { ProvinceCommunes, StickContents, StickFile, StickPlaces, StickSwapped } from '../../base/api/types'
+import type { StickContents, StickPlaces } from '../../base/api/types'
 import { nodeState } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { StickPage } from './StickPage'
+import type { ProvinceCommunes } from '../../server/province/calls'
+import type { StickFile, StickSwapped } from './calls'
 
 const path = '/media/canbo/USB'
 const places: StickPlaces = {

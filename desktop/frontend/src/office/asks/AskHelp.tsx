@@ -1,7 +1,6 @@
 // "Nhờ giúp": in the menu of every page of an office, and on F1 even in the middle of a form.
 import { useHotkeys } from '@mantine/hooks'
 import { useState } from 'react'
-import type { HelpRequest } from '../../base/api/asks'
 import { useApi, useNode } from '../../base/api/queries'
 import { useKeptText } from '../../base/drafts/useKeptDraft'
 import { isQuiet } from '../../base/ui/shortcuts'
@@ -15,6 +14,7 @@ import { MachineFacts } from './MachineFacts'
 import { Said } from './parts'
 import { useOfficeAsks } from './queries'
 import { Write } from './Write'
+import { type HelpRequest, asksCalls } from './calls'
 
 /** The page's address without a record's id: which citizen was open is none of the helper's business. */
 const whereabouts = () => location.pathname.replace(/[^/]{20,}/g, '…').slice(0, 100)
@@ -45,7 +45,7 @@ export function AskHelp() {
 
 function Question() {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(asksCalls)
   const [text, setText, draft] = useKeptText({ name: 'help', title: t('asks.help.title') })
   return (
     <Write

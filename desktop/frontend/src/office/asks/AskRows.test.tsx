@@ -1,8 +1,8 @@
 import { screen } from '@testing-library/react'
 import { expect, test } from 'vitest'
-import type { Ask } from '../../base/api/asks'
 import { draw } from '../../testkit/render'
 import { AskRows } from './AskRows'
+import type { Ask } from './calls'
 
 const check: Ask = {
   id: 'all',

@@ -2,7 +2,6 @@
 import { Button } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import type { Ask, AskedOffice } from '../../base/api/asks'
 import { useApi } from '../../base/api/queries'
 import { paths } from '../../base/ui/router'
 import { folded } from '../../base/format/fold'
@@ -19,6 +18,7 @@ import css from './asks.module.css'
 import { Due, Replies, Said } from './parts'
 import { useSend } from './queries'
 import { brief, countsText, officeText, replyText, states } from './words'
+import { type Ask, type AskedOffice, asksCalls } from './calls'
 
 export function AskRows({ asks }: { asks: Ask[] }) {
   const { t } = useWords()
@@ -72,7 +72,7 @@ const urgency = ({ state, troubled }: AskedOffice) => (troubled === true ? -1 : 
 
 function EachOffice({ id }: { id: string }) {
   const { t, label } = useWords()
-  const api = useApi()
+  const api = useApi(asksCalls)
   const nameOf = useCommuneName()
   const [find, setFind] = useState('')
   const { data: ask, error } = useQuery({
@@ -146,7 +146,7 @@ function EachOffice({ id }: { id: string }) {
 
 function Withdraw({ id }: { id: string }) {
   const { t } = useWords()
-  const withdraw = useSend(useApi().withdrawAsk)
+  const withdraw = useSend(useApi(asksCalls).withdrawAsk)
   const [sure, setSure] = useState(false)
   return (
     <>

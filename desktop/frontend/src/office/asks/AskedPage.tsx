@@ -1,6 +1,5 @@
 // An office's side: what the province has sent, with the replies, and this officer's requests for help.
 import { useState } from 'react'
-import type { Ask } from '../../base/api/asks'
 import { useApi, useRights } from '../../base/api/queries'
 import { useKeptText } from '../../base/drafts/useKeptDraft'
 import { useNotice } from '../../base/ui/notices'
@@ -15,6 +14,7 @@ import { Due, Replies, Said } from './parts'
 import { useOfficeAsks } from './queries'
 import { isForPeople } from './words'
 import { Write } from './Write'
+import { type Ask, asksCalls } from './calls'
 
 export function AskedPage() {
   const { t } = useWords()
@@ -57,7 +57,7 @@ function Asked({ ask }: { ask: Ask }) {
 
 function Reply({ ask }: { ask: Ask }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(asksCalls)
   const notice = useNotice()
   const [text, setText, draft] = useKeptText({ name: `reply.${ask.id}`, title: t('asks.reply') })
   const [adding, setAdding] = useState(false)

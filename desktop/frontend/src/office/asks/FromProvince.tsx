@@ -9,13 +9,14 @@ import css from './asks.module.css'
 import { Due } from './parts'
 import { useOfficeAsks, useSend } from './queries'
 import { brief, isForPeople } from './words'
+import { asksCalls } from './calls'
 
 export function FromProvince() {
   const { t } = useWords()
   const { may } = useRights()
   const { page } = useRoute()
   const { data } = useOfficeAsks()
-  const read = useSend(useApi().readHelp)
+  const read = useSend(useApi(asksCalls).readHelp)
   if (data === undefined) return null
   const answered = data.helps.find(({ state }) => state === 'arrived')
   const [ask, ...more] = data.asks

@@ -1,7 +1,6 @@
 // Officers' requests for help, as the province sees them.
 import { Button } from '@mantine/core'
 import { useState } from 'react'
-import type { HelpRequest } from '../../base/api/asks'
 import { useApi } from '../../base/api/queries'
 import { useKeptText } from '../../base/drafts/useKeptDraft'
 import { useNotice } from '../../base/ui/notices'
@@ -15,6 +14,7 @@ import { MachineFacts } from './MachineFacts'
 import { Said } from './parts'
 import { brief } from './words'
 import { Write } from './Write'
+import { type HelpRequest, asksCalls } from './calls'
 
 export function HelpRows({ helps }: { helps: HelpRequest[] }) {
   const { t } = useWords()
@@ -75,7 +75,7 @@ function Answer({ help, commune }: { help: HelpRequest; commune: string }) {
 
 function Reply({ help, close }: { help: HelpRequest; close: () => void }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(asksCalls)
   const notice = useNotice()
   const [text, setText, draft] = useKeptText({ name: `help.${help.id}`, title: t('asks.reply') }, help.answer)
   const send = async () => {

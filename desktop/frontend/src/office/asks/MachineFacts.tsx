@@ -1,9 +1,9 @@
 // A machine's state and log, exactly as they went to the province.
-import type { MachineState } from '../../base/api/asks'
 import { showBytes } from '../../base/format/number'
 import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import css from './asks.module.css'
+import type { MachineState } from './calls'
 
 export function MachineFacts({ machine, open = false }: { machine: MachineState; open?: boolean }) {
   const { t, language } = useWords()

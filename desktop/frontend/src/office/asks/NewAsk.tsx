@@ -1,7 +1,6 @@
 // The province sends something to some offices, whether or not they are in touch.
 import { Button, Group, Radio } from '@mantine/core'
 import { useState } from 'react'
-import type { Ask } from '../../base/api/asks'
 import { useApi } from '../../base/api/queries'
 import { useKeptText } from '../../base/drafts/useKeptDraft'
 import { useNotice } from '../../base/ui/notices'
@@ -15,6 +14,7 @@ import { DateField } from '../../base/ui/DateField'
 import { Dialog } from '../../base/ui/Dialog'
 import { isForPeople, kinds } from './words'
 import { Write } from './Write'
+import { type Ask, asksCalls } from './calls'
 
 /** Long enough for an office that is in touch once a week. */
 const usualMs = 7 * dayMs
@@ -22,7 +22,7 @@ const usualMs = 7 * dayMs
 /** With a kind to begin with, the form is open at once. */
 export function NewAsk({ communes, first }: { communes: string[]; first?: Ask['kind'] | undefined }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(asksCalls)
   const notice = useNotice()
   const now = useNow() ?? 0
   const joined = useJoined().data?.length ?? 0

@@ -1,8 +1,8 @@
 import { screen } from '@testing-library/react'
 import { expect, test } from 'vitest'
-import type { AskReply } from '../../base/api/asks'
 import { draw } from '../../testkit/render'
 import { Replies } from './parts'
+import type { AskReply } from './calls'
 
 const text = (vi: string) => ({ vi, en: vi })
 

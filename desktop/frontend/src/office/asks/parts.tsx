@@ -1,5 +1,4 @@
 // Pieces that the province's pages and the office's share.
-import type { Ask, AskedOffice } from '../../base/api/asks'
 import { showDate, showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { Chip } from '../../base/ui/Chip'
@@ -7,6 +6,7 @@ import { CheckList } from '../../diagnostics/Checks'
 import css from './asks.module.css'
 import { MachineFacts } from './MachineFacts'
 import { replyText } from './words'
+import type { Ask, AskedOffice } from './calls'
 
 export function Due({ ask }: { ask: Ask }) {
   const { t } = useWords()

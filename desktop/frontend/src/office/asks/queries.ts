@@ -1,5 +1,6 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import { useApart, useApi, useNode } from '../../base/api/queries'
+import { asksCalls } from './calls'
 
 /** In a commune's own office. */
 export function useInOffice(): boolean {
@@ -10,12 +11,12 @@ export function useInOffice(): boolean {
 
 /** Keys under "records" are read again whenever the node's records change. */
 export function useOfficeAsks() {
-  const api = useApi()
+  const api = useApi(asksCalls)
   return useQuery({ queryKey: ['records', 'asks'], queryFn: api.officeAsks, enabled: useInOffice() })
 }
 
 export function useProvinceAsks(commune = '') {
-  const api = useApi()
+  const api = useApi(asksCalls)
   return useQuery({ queryKey: ['records', 'asks', 'of', commune], queryFn: () => api.provinceAsks(commune) })
 }
 
@@ -23,7 +24,7 @@ const lookMs = 20_000
 
 /** For what stays open all day: a province's records change too often to follow each change. */
 export function useWaitingAsks(enabled = true) {
-  const api = useApi()
+  const api = useApi(asksCalls)
   const { data } = useQuery({
     queryKey: ['asks'],
     queryFn: () => api.provinceAsks(''),

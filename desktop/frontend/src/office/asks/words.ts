@@ -1,6 +1,6 @@
-import type { Ask, AskedOffice, AskReply } from '../../base/api/asks'
 import type { Translate } from '../../base/i18n'
 import { shortened } from '../../base/format/text'
+import type { Ask, AskedOffice, AskReply } from './calls'
 
 export const kinds = ['question', 'message', 'backup', 'log', 'doctor', 'verify', 'files'] as const
 export const states = ['failed', 'answered', 'arrived', 'queued'] as const

@@ -2,7 +2,6 @@
 import { Button, NativeSelect } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useState, type ReactNode } from 'react'
-import type { Assignee, BatchRequest, BatchRow } from '../../base/api/batches'
 import { useApi, useNode, useRights } from '../../base/api/queries'
 import type { Schema } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
@@ -11,6 +10,7 @@ import { Form } from '../../base/ui/Form'
 import { useSession } from '../../base/ui/session'
 import { Plan, Result } from './Outcomes'
 import { accepted, useAssignees, useBatch, type BatchResult } from './useBatch'
+import { type Assignee, type BatchRequest, type BatchRow, batchCalls } from './calls'
 
 export function useMayHandOver(): boolean {
   const node = useNode().data
@@ -32,7 +32,7 @@ type Props = {
 
 export function Handover({ schema, officer, why, standIn = '', first, onClose, children }: Props) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(batchCalls)
   const may = useMayHandOver()
   const assignees = useAssignees(may)
   const work = useQuery({

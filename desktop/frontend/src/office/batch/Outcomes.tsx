@@ -1,7 +1,6 @@
 // What a batch will do, and what it did.
 import { Button } from '@mantine/core'
 import { useEffect, useRef } from 'react'
-import type { BatchOutcome } from '../../base/api/batches'
 import { useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
 import { ProblemNote } from '../../base/ui/ProblemNote'
@@ -9,6 +8,7 @@ import { Reading } from '../../base/ui/Reading'
 import { Link, paths } from '../../base/ui/router'
 import css from './batch.module.css'
 import { accepted, refusedOf, useUndo, type BatchResult } from './useBatch'
+import type { BatchOutcome } from './calls'
 
 /** `to` is the name of the officer who gets the work. Without one, the rows are submitted. */
 export function Plan({ rows, to }: { rows: BatchOutcome[] | undefined; to: string | undefined }) {

@@ -2,7 +2,6 @@
 import { Button, Menu } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
 import { useRef, useState, type ReactNode } from 'react'
-import { maxBatch, type Assignee, type BatchRequest } from '../../base/api/batches'
 import { useApi, useReadOnly } from '../../base/api/queries'
 import type { Collection, Search } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
@@ -14,6 +13,7 @@ import { useListMemory } from '../../feature/list/memory'
 import css from './batch.module.css'
 import { Plan, Result } from './Outcomes'
 import { accepted, useAssignees, useBatch, type BatchResult } from './useBatch'
+import { maxBatch, type Assignee, type BatchRequest } from './calls'
 
 type Props = {
   collection: Collection

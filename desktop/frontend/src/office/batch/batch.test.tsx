@@ -1,8 +1,6 @@
 import { screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { describe, expect, it, vi } from 'vitest'
-import type { BatchRow } from '../../base/api/batches'
-import type { Api } from '../../base/api/client'
 import { Problem } from '../../base/api/problem'
 import type { Search } from '../../base/api/types'
 import { SessionProvider } from '../../base/ui/session'
@@ -10,6 +8,8 @@ import { boat, boats, nodeState, schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { ListPage } from '../../feature/list/ListPage'
 import { AwayButton, Handover } from './Handover'
+import type { BatchRow } from './calls'
+import type { FakeApi } from '../../testkit/calls'
 
 const work = { ...boats, assignable: true, submit: { vi: 'Trình ký', en: 'Submit' } }
 const ids = ['b1', 'b2', 'b3', 'b4', 'b5']
@@ -22,16 +22,16 @@ function answer(rows: BatchRow[], version: string, refuses: string, why: string)
 }
 
 /** Five boats, of which a page shows four. */
-function office(more: Partial<Api> = {}) {
+function office(more: Partial<FakeApi> = {}) {
   return fakeApi({
     search: vi.fn((_: string, { limit, ids: only }: Search) => {
       const items = (only ?? ids.slice(0, limit === 200 ? 5 : 4)).map((id) => boat({ Ten: id }, { id, title: id }))
       return Promise.resolve({ items, total: 5, next: limit === 200 ? null : 'p2', as_of_ms: nodeState.now_ms })
     }),
     assignees: () => Promise.resolve({ officers: ['Hoa', 'Sơn'].map((name) => ({ id: name.toLowerCase(), name })) }),
-    previewBatch: vi.fn<Api['previewBatch']>(({ rows }) => answer(rows, 'v1', 'b2', 'Đã xong')),
-    runBatch: vi.fn<Api['runBatch']>(({ rows }) => answer(rows, 'v2', '', '')),
-    takeBackBatch: vi.fn<Api['takeBackBatch']>((rows) => answer(rows, 'v3', 'b3', 'Đã có người sửa')),
+    previewBatch: vi.fn<FakeApi['previewBatch']>(({ rows }) => answer(rows, 'v1', 'b2', 'Đã xong')),
+    runBatch: vi.fn<FakeApi['runBatch']>(({ rows }) => answer(rows, 'v2', '', '')),
+    takeBackBatch: vi.fn<FakeApi['takeBackBatch']>((rows) => answer(rows, 'v3', 'b3', 'Đã có người sửa')),
     ...more,
   })
 }
@@ -104,7 +104,7 @@ describe('a batch', () => {
   })
 
   it('is repeated with the same key after its answer was lost', async () => {
-    const runBatch = vi.fn<Api['runBatch']>(({ rows }) => answer(rows, 'v2', '', ''))
+    const runBatch = vi.fn<FakeApi['runBatch']>(({ rows }) => answer(rows, 'v2', '', ''))
     runBatch.mockRejectedValueOnce(new Problem('unavailable', 503, 'Mất kết nối'))
     await draw(<ListPage schema={schema} collection={work} />, { api: office({ runBatch }) })
     await userEvent.click(await box('b1'))

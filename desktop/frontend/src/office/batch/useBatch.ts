@@ -1,9 +1,9 @@
 // A batch from its preview to its taking back. The node decides about each row.
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
-import { maxBatch, type BatchOutcome, type BatchRequest, type BatchRow } from '../../base/api/batches'
 import { newKey } from '../../base/api/idempotency'
 import { useApi } from '../../base/api/queries'
+import { maxBatch, type BatchOutcome, type BatchRequest, type BatchRow, batchCalls } from './calls'
 
 /** What a batch did, and what taking it back did. `to` is the name of the officer who was given the work. */
 export type BatchResult = { to: string | undefined; rows: BatchOutcome[]; undone?: BatchOutcome[] }
@@ -29,7 +29,7 @@ function useReadAgain() {
 }
 
 export function useAssignees(enabled: boolean) {
-  const api = useApi()
+  const api = useApi(batchCalls)
   return useQuery({ queryKey: ['office', 'assignees'], queryFn: api.assignees, enabled })
 }
 
@@ -38,7 +38,7 @@ export function useAssignees(enabled: boolean) {
  * a row that changes meanwhile is refused. Its key lets a run whose answer was lost be repeated.
  */
 export function useBatch(request: BatchRequest | null, to: string | undefined, onDone: (result: BatchResult) => void) {
-  const api = useApi()
+  const api = useApi(batchCalls)
   const preview = useQuery({
     queryKey: ['batch', request],
     queryFn: async () => ({
@@ -62,7 +62,7 @@ export function useBatch(request: BatchRequest | null, to: string | undefined, o
 }
 
 export function useUndo(result: BatchResult, onDone: (result: BatchResult) => void) {
-  const api = useApi()
+  const api = useApi(batchCalls)
   const [key] = useState(newKey)
   return useMutation({
     mutationFn: () => inParts(accepted(result.rows).map(toRow), (rows, at) => api.takeBackBatch(rows, `${key}-${at}`)),

@@ -6,7 +6,7 @@ import { useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Link, navigate, paths } from '../../base/ui/router'
-import { useBookLock, useHasBooks } from '../../feature/record/useBookLock'
+import { useBookLock, useHasBooks } from './useBookLock'
 import { ReasonDialog } from './Dialogs'
 
 export function BookButton({ collection }: { collection: Collection }) {

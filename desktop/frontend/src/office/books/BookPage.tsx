@@ -2,7 +2,6 @@
 import { Button, NativeSelect } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import type { YearBook } from '../../base/api/books'
 import { useApi, useWithheld } from '../../base/api/queries'
 import { useNow } from '../../base/api/useNow'
 import { officeDay, showDay } from '../../base/format/time'
@@ -17,6 +16,7 @@ import { saveFile } from '../../base/ui/saveFile'
 import { Table } from '../../base/ui/Table'
 import { Pager } from '../../feature/list/Pager'
 import { CloseDialog, ReasonDialog } from './Dialogs'
+import { type YearBook, booksCalls } from './calls'
 
 /** Without a year it shows the present one, and in January the one that has just ended. */
 export function BookPage({ register, year }: { register: string; year: string | undefined }) {
@@ -29,7 +29,7 @@ export function BookPage({ register, year }: { register: string; year: string | 
 
 function Book({ register, year }: { register: string; year: number }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(booksCalls)
   const [offsets, setOffsets] = useState<string[]>([])
   const offset = Number(offsets.at(-1) ?? 0)
   // The node reads the whole register for this, so it doesn't follow every save.

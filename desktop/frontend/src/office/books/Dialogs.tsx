@@ -1,17 +1,17 @@
 // A leader's decisions about a book.
 import { Checkbox, TextInput } from '@mantine/core'
 import { useState } from 'react'
-import type { BookDecision, YearBook } from '../../base/api/books'
 import { useApi, useWrite } from '../../base/api/queries'
 import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { FormDialog } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
+import { type BookDecision, type YearBook, booksCalls } from './calls'
 
 type Props = { register: string; year: number; close: () => void }
 
 function useDecision({ register, year, close }: Props) {
-  const api = useApi()
+  const api = useApi(booksCalls)
   return useWrite([], (decision: BookDecision) => api.decideBook(register, year, decision), { onSuccess: close })
 }
 

@@ -1,13 +1,13 @@
 import { screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
-import type { YearBook } from '../../base/api/books'
-import type { Api } from '../../base/api/client'
 import type { Collection } from '../../base/api/types'
 import { DeleteButton } from '../../feature/record/Deletion'
 import { boat, boats, schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { BookPage } from './BookPage'
+import type { YearBook } from './calls'
+import type { FakeApi } from '../../testkit/calls'
 
 const book: YearBook = {
   title: 'Sổ thử',
@@ -22,7 +22,7 @@ const book: YearBook = {
 }
 
 async function open(more: Partial<YearBook>) {
-  const decideBook = vi.fn<Api['decideBook']>().mockResolvedValue(undefined)
+  const decideBook = vi.fn<FakeApi['decideBook']>().mockResolvedValue(undefined)
   const yearBook = () => Promise.resolve({ ...book, ...more })
   await draw(<BookPage register="boats" year="2025" />, { api: fakeApi({ yearBook, decideBook }) })
   await screen.findByText(/Năm 2025 có 3 mục/)

@@ -3,7 +3,7 @@ import { Button } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi } from '../../base/api/queries'
-import type { Cash, Schema } from '../../base/api/types'
+import type { Schema } from '../../base/api/types'
 import { Link, paths } from '../../base/ui/router'
 import { useMoney } from '../copies/money'
 import { officeDay, readDay, showDate, showDay } from '../../base/format/time'
@@ -16,10 +16,11 @@ import { Table, type Column } from '../../base/ui/Table'
 import { dotted } from '../../base/format/text'
 import { originOf, type Entry } from './cashEntries'
 import css from '../reception/reception.module.css'
+import { type Cash, cashCalls } from './calls'
 
 export function CashPage({ schema }: { schema: Schema }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(cashCalls)
   const now = useNow()
   const [typed, setTyped] = useState({ from: '', to: '' })
   const from = now === null ? null : typed.from === '' ? officeDay(now) : readDay(typed.from, now)

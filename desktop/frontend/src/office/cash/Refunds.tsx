@@ -16,6 +16,7 @@ import { ReasonInput } from '../../feature/record/ReasonQuestion'
 import { useMoney } from '../copies/money'
 import { originOf, useRecordCash, type Entry } from './cashEntries'
 import css from '../reception/reception.module.css'
+import { cashCalls } from './calls'
 
 type Action = 'give' | 'retake' | 'more' | 'cancel'
 
@@ -67,7 +68,7 @@ export function Refunds({ collection, record, readOnly }: { collection: Collecti
 function RefundDialog({ action, most, version, entry, record, close }: Request & { record: Rec; close: () => void }) {
   const { t } = useWords()
   const { bare, money } = useMoney()
-  const api = useApi()
+  const api = useApi(cashCalls)
   const accept = useAcceptRecord()
   const notice = useNotice()
   const title = t(`refund.${action}`)

@@ -1,16 +1,17 @@
 // The entries of the cash: reading those of one record, and what is said beside each.
 import { useQuery } from '@tanstack/react-query'
 import { useApi, useNode } from '../../base/api/queries'
-import type { Cash, Collection } from '../../base/api/types'
+import type { Collection } from '../../base/api/types'
 import { dotted } from '../../base/format/text'
 import { officeDay, showMoment } from '../../base/format/time'
 import type { Translate } from '../../base/i18n'
+import { type Cash, cashCalls } from './calls'
 
 export type Entry = Cash['payments'][number]
 
 /** Only an office keeps cash. With the record's version, it is read again only when that record changes. */
 export function useRecordCash(collection: Collection, id: string, wanted: boolean, version?: string) {
-  const api = useApi()
+  const api = useApi(cashCalls)
   return useQuery({
     queryKey: version === undefined ? ['records', collection.id, 'cash', id] : ['record-cash', id, version],
     queryFn: () => api.recordCash(collection.id, id),

@@ -1,7 +1,6 @@
 import { screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
-import type { Api } from '../../base/api/client'
 import { Problem } from '../../base/api/problem'
 import type { Collection, Values } from '../../base/api/types'
 import { NextSteps } from '../../feature/record/NextSteps'
@@ -12,6 +11,7 @@ import type { Entry } from './cashEntries'
 import { CashPage } from './CashPage'
 import { DossierFee } from '../reception/DossierFee'
 import type { FeeFields } from '../reception/payment'
+import type { FakeApi } from '../../testkit/calls'
 
 const fee = { amount: 'Phi', paid: 'Luc', officer: 'Thu', receipt: 'BienLai', exemption: '' } as FeeFields
 const collection: Collection = { ...boats, fee }
@@ -35,9 +35,9 @@ async function open(values: Values, entries: Entry[], step = 'withdraw') {
   const saved = () => Promise.resolve(record)
   const held = entries.reduce((sum, { amount }) => sum + amount, 0)
   const calls = {
-    change: vi.fn<Api['change']>(saved),
-    move: vi.fn<Api['move']>(saved),
-    refund: vi.fn<Api['refund']>(saved),
+    change: vi.fn<FakeApi['change']>(saved),
+    move: vi.fn<FakeApi['move']>(saved),
+    refund: vi.fn<FakeApi['refund']>(saved),
   }
   const recordCash = () => Promise.resolve({ version: 'v1', held, refunded: values.Luc ? 8000 - held : 0, entries })
   await draw(

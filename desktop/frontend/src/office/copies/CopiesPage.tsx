@@ -3,7 +3,7 @@ import { Button, Menu } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi, useReadOnly } from '../../base/api/queries'
-import type { CollectionProps, NextCopy, Rec } from '../../base/api/types'
+import type { CollectionProps, Rec } from '../../base/api/types'
 import { useNotice } from '../../base/ui/notices'
 import { navigate, paths } from '../../base/ui/router'
 import { showCount } from '../../base/format/number'
@@ -26,6 +26,7 @@ import { NewCopy } from './NewCopy'
 import { PrintedRegister } from './PrintedRegister'
 import { SignDialog } from './SignDialog'
 import { BookButton } from '../books/BookLock'
+import { type NextCopy, copiesCalls } from './calls'
 
 type Props = CollectionProps & { fields: CopiesFields }
 
@@ -45,7 +46,7 @@ export function CopiesPage(props: Props) {
 
 function DayPage({ schema, collection, fields, openWhole }: Props & { openWhole: () => void }) {
   const { t, label } = useWords()
-  const api = useApi()
+  const api = useApi(copiesCalls)
   const now = useNow()
   const today = now === null ? null : officeDay(now)
   const [chosen, setDay] = useState<string | null>(null)

@@ -6,12 +6,13 @@ import { useApi } from '../../base/api/queries'
 import { useWords } from '../../base/i18n'
 import { FormDialog } from '../../base/ui/Form'
 import { onlyDigits } from './count'
+import { copiesCalls } from './calls'
 
 type Props = { close: () => void; collection: string; count: number }
 
 export function CountDialog({ close, collection, count }: Props) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(copiesCalls)
   const client = useQueryClient()
   const [typed, setTyped] = useState(String(count))
   const save = useMutation({

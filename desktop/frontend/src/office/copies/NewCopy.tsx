@@ -4,7 +4,7 @@ import { Button, TextInput } from '@mantine/core'
 import { useRef, useState, type KeyboardEvent } from 'react'
 import { newKey } from '../../base/api/idempotency'
 import { useAcceptRecord, useApi } from '../../base/api/queries'
-import type { CollectionProps, NextCopy, Rec, Values } from '../../base/api/types'
+import type { CollectionProps, Rec, Values } from '../../base/api/types'
 import { dotted } from '../../base/format/text'
 import { useKeptDraft } from '../../base/drafts/useKeptDraft'
 import { useSession } from '../../base/ui/session'
@@ -16,6 +16,7 @@ import { ProblemNote } from '../../base/ui/ProblemNote'
 import css from './copies.module.css'
 import { feeOf, findPapers, onlyDigits, shortNumber, sum, type CopiesFields } from './count'
 import { useMoney } from './money'
+import type { NextCopy } from './calls'
 
 const order = ['name', 'paper', 'pages', 'copies'] as const
 type Part = (typeof order)[number]

@@ -14,6 +14,7 @@ import { shortNumber } from './count'
 import { useDated } from './dated'
 import css from './register.module.css'
 import { books, dayOf, fillWording } from './wording'
+import { copiesCalls } from './calls'
 
 type Props = CollectionProps & { record: Rec }
 
@@ -34,7 +35,7 @@ export function WordingButton(props: Props) {
 
 export function WordingDialog({ schema, collection, record, close }: Props & { close: () => void }) {
   const { t, language } = useWords()
-  const api = useApi()
+  const api = useApi(copiesCalls)
   const wordings = useDated(schema, 'attestation_wordings', dayOf(collection, record))
   const office = useQuery({ queryKey: ['records', collection.id, 'next'], queryFn: () => api.nextCopy(collection.id) })
   const title = t('copies.wording.title', { number: shortNumber(record.values[collection.code ?? ''], language) })

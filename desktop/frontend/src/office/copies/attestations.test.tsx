@@ -1,7 +1,6 @@
 import { screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
-import type { Api } from '../../base/api/client'
 import type { Collection, Values } from '../../base/api/types'
 import { SessionProvider } from '../../base/ui/session'
 import { RecordForm } from '../../feature/record/RecordForm'
@@ -12,6 +11,7 @@ import { CopiesPage } from './CopiesPage'
 import { WordingDialog } from './WordingDialog'
 import { inWords } from '../../base/format/inWords'
 import { fillWording } from './wording'
+import type { FakeApi } from '../../testkit/calls'
 
 const both = (vi: string) => ({ vi, en: vi })
 const base = boats.collections[0] as Collection
@@ -91,7 +91,7 @@ it('fills a wording in by the office’s day, and leaves dots for what is unknow
 it('charges a transaction by its kind, and then offers the wording that applied on its day', async () => {
   const create = vi.fn((_: string, values: Values) => Promise.resolve(entry(values)))
   const own = boat({}, { values: { TuNgay: '2026-04-01', GiaoDich: 'Số {So}: {Ai}', CanCu: 'Văn bản mẫu' } })
-  const search = vi.fn<Api['search']>((collection) => {
+  const search = vi.fn<FakeApi['search']>((collection) => {
     const items = collection === 'attestation_wordings' ? [own] : []
     return Promise.resolve({ items, total: items.length, next: null, as_of_ms: nodeState.now_ms })
   })

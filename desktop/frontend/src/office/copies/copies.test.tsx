@@ -1,14 +1,15 @@
 import { screen, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
-import type { Api } from '../../base/api/client'
-import type { Collection, NextCopy, Rec, Values } from '../../base/api/types'
+import type { Collection, Rec, Values } from '../../base/api/types'
 import { SessionProvider } from '../../base/ui/session'
 import { boat, field, nodeState, schema as boats } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { CopiesPage } from './CopiesPage'
 import { feeOf, findPapers, readNumber } from './count'
 import { monthOf } from './day'
+import type { FakeApi } from '../../testkit/calls'
+import type { NextCopy } from './calls'
 
 const both = (vi: string) => ({ vi, en: vi })
 const fields = {
@@ -62,7 +63,7 @@ const row = (id: string, values: Values) =>
     },
   )
 
-async function open(answers: Partial<Api>) {
+async function open(answers: Partial<FakeApi>) {
   const api = fakeApi({
     nextCopy: () => Promise.resolve(next),
     search: () => Promise.resolve({ items: [], total: 0, next: null, as_of_ms: nodeState.now_ms }),

@@ -1,8 +1,9 @@
 // What is reckoned with certified copies: fees, sums, numbers, and which paper is meant.
 import { folded } from '../../base/format/fold'
-import type { CodeList, Collection, NextCopy, Rec, Value } from '../../base/api/types'
+import type { CodeList, Collection, Rec, Value } from '../../base/api/types'
 import { showCount } from '../../base/format/number'
 import { pick, type Language } from '../../base/i18n'
+import type { NextCopy } from './calls'
 
 export type CopiesFields = NonNullable<Collection['copies']>
 

@@ -1,7 +1,6 @@
 // One of the province's registers: which commune has which version, and which machines need a hand.
 import { Button } from '@mantine/core'
 import { useState } from 'react'
-import type { RegisterDelivery, RegisterDetail, RegisterMachine } from '../../base/api/definitions'
 import { useApi, useWrite } from '../../base/api/queries'
 import { Link, navigate, paths } from '../../base/ui/router'
 import { showMoment } from '../../base/format/time'
@@ -15,12 +14,13 @@ import { Table, type Column } from '../../base/ui/Table'
 import { DistributeButton } from '../imports/DistributeDialog'
 import { definitionsKey, useDefinition } from './queries'
 import { WithdrawDialog } from './WithdrawDialog'
+import { type RegisterDelivery, type RegisterDetail, type RegisterMachine, definitionsCalls } from './calls'
 
 type Action = 'retire' | 'reopen' | 'discard' | 'sendAll'
 
 export function RegisterPage({ id }: { id: string }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(definitionsCalls)
   const query = useDefinition(id)
   const [action, setAction] = useState<Action>()
   const [withdrawing, setWithdrawing] = useState(false)
@@ -171,7 +171,7 @@ function Communes({ detail: { communes, version: latest } }: { detail: RegisterD
 
 function Confirm({ detail, action, onClose }: { detail: RegisterDetail; action: Action; onClose: () => void }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(definitionsCalls)
   const { id } = detail.draft
   const run = async () => {
     if (action === 'sendAll') await api.sendDefinition(id, { revision: detail.revision })

@@ -1,12 +1,12 @@
 // The registers that the province has made, and how many communes have the latest version of each.
 import { Button, Menu } from '@mantine/core'
-import type { RegisterSummary } from '../../base/api/definitions'
 import { navigate, paths } from '../../base/ui/router'
 import { useWords } from '../../base/i18n'
 import { Chip } from '../../base/ui/Chip'
 import { Page } from '../../base/ui/Page'
 import { Table, type Column } from '../../base/ui/Table'
 import { useDefinitions } from './queries'
+import type { RegisterSummary } from './calls'
 
 export function RegistersPage() {
   const { t, label } = useWords()

@@ -2,7 +2,6 @@
 import { Radio } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import type { Handout } from '../../base/api/communeLists'
 import { useApi, useWrite } from '../../base/api/queries'
 import { showCount } from '../../base/format/number'
 import { showMoment } from '../../base/format/time'
@@ -12,10 +11,11 @@ import { Note } from '../../base/ui/Note'
 import { useNotice } from '../../base/ui/notices'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
+import { type Handout, definitionsCalls } from './calls'
 
 export function WithdrawDialog({ register, onClose }: { register: string; onClose: () => void }) {
   const { t, language } = useWords()
-  const api = useApi()
+  const api = useApi(definitionsCalls)
   const notice = useNotice()
   // The node reads the whole register for this, so live updates don't ask again.
   const queryKey = ['handouts', register]

@@ -1,16 +1,16 @@
 import { screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, test, vi } from 'vitest'
-import type { RegisterDelivery, RegisterDetail } from '../../base/api/definitions'
 import { Problem } from '../../base/api/problem'
 import { useSearchPage } from '../../base/api/queries'
-import type { Roadmap } from '../../base/api/roadmap'
 import { Rollouts } from '../../server/roadmap/Rollouts'
 import { nodeState } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { CommunesBehind, registerOfFigure } from './CommunesBehind'
 import { PendingRegisters } from './PendingRegisters'
 import { RegisterPage } from './RegisterPage'
+import type { Roadmap } from '../../server/roadmap/calls'
+import type { RegisterDelivery, RegisterDetail } from './calls'
 
 const definition = { id: 'tinh_sat_lo', label: '<b>Sạt lở</b>', fields: [], counts: [] }
 const commune = (name: string, row: Partial<RegisterDelivery>): RegisterDelivery => ({

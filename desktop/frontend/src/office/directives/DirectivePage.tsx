@@ -2,7 +2,6 @@
 import { Button } from '@mantine/core'
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
-import type { Comparison, Directive, DirectiveStep, Effect } from '../../base/api/figures'
 import { useApi, useAtProvince, useRights } from '../../base/api/queries'
 import type { Collection, Schema } from '../../base/api/types'
 import { useNotice } from '../../base/ui/notices'
@@ -12,7 +11,7 @@ import { showDate, showMoment } from '../../base/format/time'
 import { Value } from '../overview/Cards'
 import css from '../overview/kpi.module.css'
 import { periodText, showPeriod } from '../overview/periods'
-import { useDirectives, useFigures, withQuery } from '../overview/queries'
+import { useFigures, withQuery } from '../overview/queries'
 import { ReachLine } from '../overview/Reach'
 import { Awaited, Panel, Sheet } from '../overview/Sheet'
 import { useFigureWords } from '../overview/words'
@@ -25,6 +24,8 @@ import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Table, type Column } from '../../base/ui/Table'
 import { EffectLine } from './EffectLine'
 import { verdict } from './verdict'
+import { type Comparison, type Directive, type DirectiveStep, type Effect, directivesCalls } from './calls'
+import { useDirectives } from './queries'
 
 type Props = { directive: Directive }
 
@@ -34,7 +35,7 @@ type PageProps = { schema: Schema; collection: Collection | undefined; id: strin
 export function DirectivePage({ schema, collection, id }: PageProps) {
   const { t, label } = useFigureWords()
   const call = collection ? 'directive' : 'overviewDirective'
-  const found = useFigures([call, id], (api) => api[call](id))
+  const found = useFigures([call, id], (api) => api.with(directivesCalls)[call](id))
   const directive = found.data
   const atCentre = useAtCentre()
   const units = directive?.units.map((unit) => label(unit.label)).join(', ')
@@ -89,7 +90,7 @@ export function DirectivePage({ schema, collection, id }: PageProps) {
 
 function Steps({ directive }: Props) {
   const { t } = useFigureWords()
-  const api = useApi()
+  const api = useApi(directivesCalls)
   const client = useQueryClient()
   const notice = useNotice()
   const province = useAtProvince()

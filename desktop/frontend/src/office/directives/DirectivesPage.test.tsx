@@ -1,8 +1,8 @@
 import { screen } from '@testing-library/react'
 import { expect, it } from 'vitest'
-import type { Directive } from '../../base/api/figures'
 import { draw, fakeApi } from '../../testkit/render'
 import { DirectiveList } from './DirectivesPage'
+import type { Directive } from './calls'
 
 it('counts as unacknowledged only the communes that a directive is known to have gone to', async () => {
   const copy = (record: string) => ({ record, acknowledged_ms: null, tasks: 0, done: 0 })

@@ -1,15 +1,15 @@
 import { Button } from '@mantine/core'
 import { useState, type ReactNode } from 'react'
-import type { Directive } from '../../base/api/figures'
 import { Link, paths } from '../../base/ui/router'
 import { showDate } from '../../base/format/time'
 import { dotted } from '../../base/format/text'
 import { useAtCentre } from '../../feature/network/level'
 import css from '../overview/kpi.module.css'
-import { useDirectives } from '../overview/queries'
 import { Awaited, Panel, Sheet } from '../overview/Sheet'
 import { useFigureWords } from '../overview/words'
 import { IssueButton } from './IssueDialog'
+import type { Directive } from './calls'
+import { useDirectives } from './queries'
 
 const page = 25
 

@@ -1,8 +1,8 @@
 import { screen } from '@testing-library/react'
 import { expect, it } from 'vitest'
-import type { Effect } from '../../base/api/figures'
 import { draw } from '../../testkit/render'
 import { EffectLine, positionAmong } from './EffectLine'
+import type { Effect } from './calls'
 
 const days = ['2026-10-25', '2026-11-01', '2026-11-08']
 

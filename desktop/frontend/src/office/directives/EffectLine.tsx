@@ -1,9 +1,9 @@
 // A directive's figure as a line, with a mark on the day of issue.
-import type { Effect } from '../../base/api/figures'
 import { showDate } from '../../base/format/time'
 import { Drawn } from '../overview/Graph'
 import css from '../overview/kpi.module.css'
 import { useFigureWords } from '../overview/words'
+import type { Effect } from './calls'
 
 /** Returns where a day lies among evenly spaced days: 0 at the first, 1 at the second, and so on. */
 export function positionAmong(days: string[], day: string): number {

@@ -2,7 +2,6 @@
 import { Autocomplete, Button, MultiSelect, NativeSelect, Textarea, TextInput } from '@mantine/core'
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
-import { dimensions, type Card, type DirectiveDraft, type Question } from '../../base/api/figures'
 import { useSendOnce } from '../../base/api/idempotency'
 import { useApi, useAtProvince, useRights, useSchema } from '../../base/api/queries'
 import { dotted } from '../../base/format/text'
@@ -11,12 +10,15 @@ import { navigate, paths } from '../../base/ui/router'
 import { officeDay, plusDays, readDay, showDate } from '../../base/format/time'
 import { readQuantity } from '../../base/schema/numbers'
 import { showPeriod } from '../overview/periods'
-import { useDirectives, useFigures } from '../overview/queries'
+import { useFigures } from '../overview/queries'
 import { useFigureWords } from '../overview/words'
 import { useNow } from '../../base/api/useNow'
 import { CommunePicker } from '../../feature/network/CommunePicker'
 import { DateField } from '../../base/ui/DateField'
 import { FieldGrid, FormDialog } from '../../base/ui/Form'
+import { dimensions, type Card, type Question } from '../overview/calls'
+import { type DirectiveDraft, directivesCalls } from './calls'
+import { useDirectives } from './queries'
 
 type Typed = {
   text: string
@@ -87,7 +89,7 @@ function draftOf(typed: Typed, now: number): DirectiveDraft {
 
 function IssueDialog({ now, proposed, close }: { now: number; proposed: Typed; close: () => void }) {
   const { t, label, amount } = useFigureWords()
-  const api = useApi()
+  const api = useApi(directivesCalls)
   const once = useSendOnce()
   const client = useQueryClient()
   const province = useAtProvince()

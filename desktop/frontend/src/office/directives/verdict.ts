@@ -1,6 +1,6 @@
-import type { Comparison, Directive, Effect } from '../../base/api/figures'
 import { showDate } from '../../base/format/time'
 import { difference, meets, type useFigureWords } from '../overview/words'
+import type { Comparison, Directive, Effect } from './calls'
 
 /** What the figures show, in sentences that never name a cause. */
 export function verdict(

@@ -1,10 +1,10 @@
 // What has become of a document at each of its addressees, with their replies.
-import type { Addressee } from '../../base/api/dispatch'
 import { dotted } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
 import { Chip } from '../../base/ui/Chip'
 import { Link, paths } from '../../base/ui/router'
 import { Table, type Column } from '../../base/ui/Table'
+import type { Addressee } from './calls'
 
 const tones = {
   queued: 'plain',

@@ -2,7 +2,6 @@
 import { Button, Checkbox, Stack } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import type { DispatchStatus } from '../../base/api/dispatch'
 import { useApi, useWrite } from '../../base/api/queries'
 import type { Rec } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
@@ -13,10 +12,11 @@ import { Card } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Addressees } from './Addressees'
 import { dispatchKey } from './queries'
+import { type DispatchStatus, dispatchCalls } from './calls'
 
 export function DispatchCard({ record, readOnly }: { record: Rec; readOnly: boolean }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(dispatchCalls)
   const [sending, setSending] = useState(false)
   const { data: status, error } = useQuery({
     queryKey: [...dispatchKey, record.id, record.version],
@@ -50,7 +50,7 @@ function proposedFiles({ files = [] }: Rec): string[] {
 
 function SendDialog({ record, status, onClose }: { record: Rec; status: DispatchStatus; onClose: () => void }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(dispatchCalls)
   const notice = useNotice()
   const [to, setTo] = useState(status.choices.map(({ code }) => code).filter((code) => code === status.answers))
   const [files, setFiles] = useState(proposedFiles(record))

@@ -18,6 +18,7 @@ import { navigate, paths } from '../../base/ui/router'
 import { lowerFirst } from '../../base/format/text'
 import { CommunePicker } from '../../feature/network/CommunePicker'
 import { parts } from '../reading/queries'
+import { dispatchCalls } from './calls'
 
 const maxFiles = 16
 const maxBytes = 24 * 1024 * 1024
@@ -49,7 +50,7 @@ function IssueDialog({
   onClose,
 }: CollectionProps & { issuer: string; onClose: () => void }) {
   const { t, label } = useWords()
-  const api = useApi()
+  const api = useApi(dispatchCalls)
   const notice = useNotice()
   const now = useNow()
   const first = { number: '', date: '', issuer, kind: '', subject: '', communes: [] as string[] }

@@ -2,7 +2,6 @@
 import { Button, Group } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import type { Addressee } from '../../base/api/dispatch'
 import { useApi, useRights, useWrite } from '../../base/api/queries'
 import type { Rec } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
@@ -11,9 +10,10 @@ import { Dialog } from '../../base/ui/Dialog'
 import { Note } from '../../base/ui/Note'
 import { FormDialog } from '../../base/ui/Form'
 import { Card, Loaded } from '../../base/ui/Page'
-import { useOffices } from '../../feature/network/useOffices'
+import { useOffices } from '../../server/watch/useOffices'
 import { Addressees } from './Addressees'
 import { dispatchKey } from './queries'
+import { type Addressee, dispatchCalls } from './calls'
 
 /** A commune's receipt changes no record, so the states are asked for again from time to time. */
 const againMs = 10_000
@@ -27,7 +27,7 @@ const progressOf = (all: Addressee[]) => ({
 
 export function ProvinceCard({ record }: { record: Rec }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(dispatchCalls)
   const [asking, setAsking] = useState(false)
   const status = useQuery({
     queryKey: [...dispatchKey, record.id],
@@ -81,7 +81,7 @@ export function ProvinceCard({ record }: { record: Rec }) {
 
 function EraseButton({ id }: { id: string }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(dispatchCalls)
   const [asking, setAsking] = useState(false)
   const close = () => setAsking(false)
   const send = (confirmation: Confirmation) => api.eraseProvinceDocument(id, confirmation)

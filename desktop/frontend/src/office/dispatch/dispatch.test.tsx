@@ -1,8 +1,6 @@
 import { fireEvent, screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, test, vi } from 'vitest'
-import type { Api } from '../../base/api/client'
-import type { Addressee, DispatchStatus } from '../../base/api/dispatch'
 import { Problem } from '../../base/api/problem'
 import { boat, boats, field, nodeState, schema } from '../../testkit/pack'
 import { letter, pdfOf, stampsOf } from '../../testkit/pdf'
@@ -11,6 +9,8 @@ import { Arrivals, OriginNote } from './Arrivals'
 import { DispatchCard } from './DispatchCard'
 import { IssueButton } from './IssueButton'
 import { ProvinceCard } from './ProvinceCard'
+import type { Addressee, DispatchStatus } from './calls'
+import type { FakeApi } from '../../testkit/calls'
 
 const file = (name: string) => ({
   hash: `hash of ${name}`,
@@ -37,7 +37,7 @@ const addressees: Addressee[] = [
 const fill = (name: string, value: string) =>
   fireEvent.change(screen.getByRole('textbox', { name }), { target: { value } })
 
-async function drawCard(status: Partial<DispatchStatus>, record = issued, answers: Partial<Api> = {}) {
+async function drawCard(status: Partial<DispatchStatus>, record = issued, answers: Partial<FakeApi> = {}) {
   const whole = { addressees: [], choices, ...status }
   const dispatch = vi.fn(() => Promise.resolve(whole))
   const api = fakeApi({ dispatchStatus: () => Promise.resolve(whole), dispatch, ...answers })
@@ -93,7 +93,7 @@ test('the clerk sees what waits, and how many more there are', async () => {
 })
 
 test('an incoming document names its sender, what it answers, and an erasure there', async () => {
-  const dispatchOrigin: Api['dispatchOrigin'] = () =>
+  const dispatchOrigin: FakeApi['dispatchOrigin'] = () =>
     Promise.resolve({
       sender: { code: '01290', name: 'Xã Bảo Lâm' },
       answers: { ...reply, collection: 'outgoing' },
@@ -119,7 +119,7 @@ test('the province counts its communes, and withdraws only after a question', as
 
 test("the province's form needs a real date, and sends the file with the committee as the issuer", async () => {
   const sendProvinceDocument = vi.fn(() => Promise.resolve({ id: 'sent' }))
-  const node: Api['node'] = () => Promise.resolve({ ...nodeState, role: 'province', province: 'Tỉnh Cao Bằng' })
+  const node: FakeApi['node'] = () => Promise.resolve({ ...nodeState, role: 'province', province: 'Tỉnh Cao Bằng' })
   const names = ['SoVanBan', 'NgayVanBan', 'CoQuan', 'Loai', 'TrichYeu']
   const fields = names.map((name) => field(name, 'text', { label: { vi: name, en: name } }))
   const page = <IssueButton schema={schema} collection={{ ...boats, fields }} />
@@ -147,7 +147,7 @@ test("the province's form needs a real date, and sends the file with the committ
 })
 
 test('a province’s form is filled in from the chosen PDF, and keeps what was typed', async () => {
-  const node: Api['node'] = () => Promise.resolve({ ...nodeState, role: 'province', province: 'Tỉnh Cao Bằng' })
+  const node: FakeApi['node'] = () => Promise.resolve({ ...nodeState, role: 'province', province: 'Tỉnh Cao Bằng' })
   const fields = [field('TrichYeu', 'text', { label: { vi: 'TrichYeu', en: 'TrichYeu' } })]
   await draw(<IssueButton schema={schema} collection={{ ...boats, fields }} />, { api: fakeApi({ node }) })
   await userEvent.click(await screen.findByRole('button', { name: 'Gửi văn bản' }))

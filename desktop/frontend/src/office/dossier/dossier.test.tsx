@@ -1,7 +1,6 @@
 import { screen, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
-import type { Api } from '../../base/api/client'
 import type {
   Cell,
   Collection,
@@ -20,6 +19,7 @@ import { boat, boats, schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { fields, papersOf, punctuality, statuses } from './dossier'
 import { DossierPage } from './DossierPage'
+import type { FakeApi } from '../../testkit/calls'
 
 const words = (text: string) => ({ vi: text, en: text })
 
@@ -80,7 +80,7 @@ const dossier = (values: Values, more: Partial<Rec> = {}): Rec => ({
   ...more,
 })
 
-async function open(record: Rec, answers: Partial<Api> = {}) {
+async function open(record: Rec, answers: Partial<FakeApi> = {}) {
   const saved = () => Promise.resolve(record)
   const api = fakeApi({ record: saved, move: vi.fn(saved), change: vi.fn(saved), takeBack: vi.fn(saved), ...answers })
   await draw(<DossierPage schema={schema} collection={collection} record={record} readOnly={false} />, { api })

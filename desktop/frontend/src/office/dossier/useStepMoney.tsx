@@ -12,13 +12,14 @@ import { useMoney } from '../copies/money'
 import { useRecordCash } from '../cash/cashEntries'
 import { feeValues, noFee, unpaidFee } from '../reception/payment'
 import { moves } from './dossier'
+import { cashCalls } from '../cash/calls'
 
 const dropping = ['withdraw', 'refuse', 'stop']
 
 export function useStepMoney(collection: Collection, { id }: Pick<Rec, 'id'>, move: Move) {
   const { t } = useWords()
   const { bare, money } = useMoney()
-  const api = useApi()
+  const api = useApi(cashCalls)
   const accept = useAcceptRecord()
   const now = useNow()
   const officer = useSignedIn()?.officer.name ?? ''

@@ -15,7 +15,6 @@ import { useNow } from '../../base/api/useNow'
 import { copyText } from '../../base/ui/clipboard'
 import { declinedField } from '../reception/state'
 import { textIn } from '../../base/schema/fields'
-import { useCalendar } from '../../base/api/settings'
 import { gather } from '../exports/gather'
 import { DateField } from '../../base/ui/DateField'
 import { FormDialog } from '../../base/ui/Form'
@@ -37,6 +36,7 @@ import {
   toldValues,
   type Notice,
 } from './notices'
+import { useCalendar } from '../reception/calendar/useCalendar'
 
 /** What is being sent: a message with its text, or else paper. It doesn't follow later changes of the list. */
 type Sending = { notices: Notice[]; text?: string }

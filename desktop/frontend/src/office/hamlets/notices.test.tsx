@@ -1,7 +1,6 @@
 import { fireEvent, screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
-import type { Api } from '../../base/api/client'
 import type { Calendar, Rec, Values } from '../../base/api/types'
 import { officeDay } from '../../base/format/time'
 import { withHamlets } from '../../testkit/hamlets'
@@ -9,6 +8,7 @@ import { boat, nodeState } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { firstOpenDay, noticesOf, toldAt } from './notices'
 import { NoticesPage } from './NoticesPage'
+import type { FakeApi } from '../../testkit/calls'
 
 const dossier = (id: string, values: Values = {}): Rec => ({
   ...boat(),
@@ -61,7 +61,7 @@ it('proposes no day on which the office is closed', () => {
   expect(officeDay(firstOpenDay(saturday, { year: 2027, known: true, days: [holiday], weeks }))).toBe('2027-01-05')
 })
 
-async function open(answers: Partial<Api> = {}) {
+async function open(answers: Partial<FakeApi> = {}) {
   const dossiers = [
     dossier('Ready'),
     dossier('Papers', { TrangThaiHoSo: '5', NgaySinh: '1988-02-03' }),
@@ -71,11 +71,11 @@ async function open(answers: Partial<Api> = {}) {
     dossier('Nowhere', { Thon: null }),
     { ...dossier('Conflict'), conflicts: ['TrangThaiHoSo'] },
   ]
-  const search: Api['search'] = (_collection, { filters }) => {
+  const search: FakeApi['search'] = (_collection, { filters }) => {
     const items = dossiers.filter(({ values }) => values['TrangThaiHoSo'] === filters?.[0]?.value)
     return Promise.resolve({ items, total: items.length, next: null, as_of_ms: nodeState.now_ms })
   }
-  const change = vi.fn<Api['change']>(() => Promise.resolve(boat()))
+  const change = vi.fn<FakeApi['change']>(() => Promise.resolve(boat()))
   await draw(<NoticesPage schema={withHamlets} />, { api: fakeApi({ search, change, ...answers }) })
   await screen.findByText('Lò Thị Ready')
   return change

@@ -1,8 +1,8 @@
 import { screen } from '@testing-library/react'
 import { expect, it } from 'vitest'
-import type { PreviewColumn } from '../../base/api/sheets'
 import { draw } from '../../testkit/render'
 import { OpenQuestions } from './Columns'
+import type { PreviewColumn } from './calls'
 
 const column = (heading: string, field: string, unknown: string[]): PreviewColumn => ({
   letter: field,

@@ -1,7 +1,6 @@
 // The file's columns beside the fields proposed for them, and the questions that the file leaves open.
 import { Autocomplete, Checkbox, NativeSelect } from '@mantine/core'
-import { useSuggests } from '../../base/api/switches'
-import type { Choices, Preview, PreviewColumn } from '../../base/api/sheets'
+import { useSuggests } from '../suggest/switches'
 import type { CollectionProps } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
 import { findField, listOf } from '../../base/schema/fields'
@@ -10,6 +9,7 @@ import { Table, type Column } from '../../base/ui/Table'
 import { FieldChooser } from './FieldChooser'
 import { Converted } from './Outcome'
 import css from './sheets.module.css'
+import type { Choices, Preview, PreviewColumn } from './calls'
 
 type Props = CollectionProps & { preview: Preview; choices: Choices; choose: (choices: Choices) => void }
 

@@ -1,9 +1,9 @@
 import { screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, test, vi } from 'vitest'
-import type { CommuneList, Distribution } from '../../base/api/communeLists'
 import { draw } from '../../testkit/render'
 import { DistributeDialog } from './DistributeDialog'
+import type { CommuneList, Distribution } from './calls'
 
 const share = { code: '01290', name: 'Xã Bảo Lâm', new: 12, known: 0, others: 3 }
 

@@ -2,9 +2,7 @@
 import { Button, Checkbox } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
-import type { CommuneList, Distribution } from '../../base/api/communeLists'
 import { useWrite } from '../../base/api/queries'
-import type { Layout, SheetChoice } from '../../base/api/sheets'
 import { showCount } from '../../base/format/number'
 import { capital } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
@@ -19,6 +17,7 @@ import { FileNotes } from './FileNotes'
 import { listContent } from './listContent'
 import { FileLayout } from './FileLayout'
 import { useAcceptance, withoutQuestions } from './useAcceptance'
+import type { CommuneList, Distribution, Layout, SheetChoice } from './calls'
 
 type Kind = 'staff' | 'rows'
 type Props = { kind: Kind; distribute: (list: CommuneList) => Promise<Distribution>; onClose: () => void }

@@ -1,13 +1,13 @@
 // How a file's sheets and rows were read, for every importer. She can overrule all of it, and accepts what differs.
 import { Button, Checkbox, NativeSelect, Radio, TextInput } from '@mantine/core'
 import { useId, useState } from 'react'
-import type { Layout, SheetChoice } from '../../base/api/sheets'
 import { capital } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
 import { Table, type Column } from '../../base/ui/Table'
 import css from './layout.module.css'
 import type { Acceptance } from './useAcceptance'
+import type { Layout, SheetChoice } from './calls'
 
 type Sheet = Layout['sheets'][number]
 type Row = Sheet['rows'][number]

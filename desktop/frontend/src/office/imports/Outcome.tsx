@@ -1,7 +1,7 @@
 // What an import did or would do, with every kind of finding by row and column.
 import { Button } from '@mantine/core'
 import type { ReactNode } from 'react'
-import type { ImportReport, Made } from '../../base/api/sheets'
+import type { Made } from '../../base/api/sheets'
 import type { Label } from '../../base/api/types'
 import { showCount } from '../../base/format/number'
 import { capital, dotted } from '../../base/format/text'
@@ -14,6 +14,7 @@ import { Meter } from '../../base/ui/Meter'
 import css from './sheets.module.css'
 import { withoutQuestions } from './useAcceptance'
 import type { Import } from './useImport'
+import type { ImportReport } from './calls'
 
 const counts = ['created', 'changed', 'unchanged', 'repeated', 'held', 'rejected'] as const
 const levels = ['held', 'left-out', 'doubtful', 'flagged', 'noted'] as const

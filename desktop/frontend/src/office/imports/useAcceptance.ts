@@ -1,7 +1,7 @@
 // Whether a person has accepted a file's differences and doubts. No importer goes on until she has.
 import { useState } from 'react'
-import type { Layout } from '../../base/api/sheets'
 import type { Label } from '../../base/api/types'
+import type { Layout } from './calls'
 
 /** An acceptance holds for one file and one set of questions. `file` is anything that tells files apart. */
 export function useAcceptance(file: unknown, layout: Layout | undefined) {

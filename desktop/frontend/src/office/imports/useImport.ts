@@ -3,11 +3,11 @@ import { useMutation, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { Problem } from '../../base/api/problem'
 import { useApi } from '../../base/api/queries'
-import type { Choices, ImportMode, Preview } from '../../base/api/sheets'
 import { useWords } from '../../base/i18n'
 import { useWork } from '../../base/ui/useWork'
 import { withoutRows } from './withoutRows'
 import { useAcceptance } from './useAcceptance'
+import { type Choices, type ImportMode, type Preview, importsCalls } from './calls'
 
 type Chosen = { file: File; choices: Choices }
 
@@ -16,7 +16,7 @@ type Unfinished = { name: string; size: number; choices: Choices }
 
 export function useImport(collection: string) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(importsCalls)
   const draft = `import-${collection}`
   const [preview, setPreview] = useState<Preview | null>(null)
   const kept = useQuery({

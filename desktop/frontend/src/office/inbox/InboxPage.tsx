@@ -1,6 +1,6 @@
 // What a person has to look at, a sentence each, with what settles it.
 import { useState } from 'react'
-import { useInbox, useInboxCounts, useNode } from '../../base/api/queries'
+import { useNode } from '../../base/api/queries'
 import type { InboxKind, Schema } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
 import { Pager } from '../../feature/list/Pager'
@@ -9,6 +9,7 @@ import { Card, Page } from '../../base/ui/Page'
 import { countOf, countText, kinds } from './counts'
 import css from './inbox.module.css'
 import { Item } from './Item'
+import { useInbox, useInboxCounts } from './queries'
 
 /** As many as the node gives of one page. */
 const pageSize = 20

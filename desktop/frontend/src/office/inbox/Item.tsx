@@ -15,6 +15,7 @@ import { focusHeading } from '../../base/ui/focus'
 import { Icon } from '../../base/ui/icons'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import css from './inbox.module.css'
+import { inboxCalls } from './calls'
 
 type Props = { schema: Schema; item: InboxItem; readOnly: boolean }
 
@@ -242,7 +243,7 @@ function RefusedActions({ item, title, status }: { item: InboxItem; title: strin
 
 function useDismiss(item: InboxItem) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(inboxCalls)
   const client = useQueryClient()
   const notice = useNotice()
   return useMutation({

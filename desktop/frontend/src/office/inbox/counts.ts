@@ -1,7 +1,8 @@
 // The node counts each kind only so far; past that a number says "and more".
-import type { InboxCounts, InboxKind } from '../../base/api/types'
+import type { InboxKind } from '../../base/api/types'
 import { showCount } from '../../base/format/number'
 import type { Language } from '../../base/i18n'
+import type { InboxCounts } from './calls'
 
 export const kinds: readonly InboxKind[] = ['fork', 'refused', 'edited', 'late', 'number', 'conflict']
 

@@ -1,7 +1,6 @@
 // The decisions to rename and merge a province's communes, or an office's hamlets.
 import { Button } from '@mantine/core'
 import { useState } from 'react'
-import type { MergerDecision } from '../../base/api/mergers'
 import { useApi, useAtProvince } from '../../base/api/queries'
 import { useWords } from '../../base/i18n'
 import { Part } from '../../base/ui/Part'
@@ -10,6 +9,7 @@ import { Icon } from '../../base/ui/icons'
 import { Table, type Column } from '../../base/ui/Table'
 import { NewMerger } from './NewMerger'
 import { useDecide, useMergers } from './queries'
+import { type MergerDecision, mergersCalls } from './calls'
 
 export function MergersPage() {
   const { t, label } = useWords()
@@ -65,7 +65,7 @@ export function MergersPage() {
 
 function Withdraw({ decision, onClose }: { decision: MergerDecision; onClose: () => void }) {
   const { t, label } = useWords()
-  const withdraw = useDecide(useApi().withdrawMerger, onClose)
+  const withdraw = useDecide(useApi(mergersCalls).withdrawMerger, onClose)
   const title = t('mergers.withdraw')
   return (
     <FormDialog

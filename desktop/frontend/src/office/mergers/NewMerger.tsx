@@ -2,7 +2,6 @@
 import { Button, MultiSelect, Select, TextInput } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
-import type { MergerDraft, MergerPreview, Mergers } from '../../base/api/mergers'
 import { useApi } from '../../base/api/queries'
 import { useKeptDraft } from '../../base/drafts/useKeptDraft'
 import { folded } from '../../base/format/fold'
@@ -15,12 +14,13 @@ import { Dialog } from '../../base/ui/Dialog'
 import { Form } from '../../base/ui/Form'
 import { Table, type Column } from '../../base/ui/Table'
 import { useDecide } from './queries'
+import { type MergerDraft, type MergerPreview, type Mergers, mergersCalls } from './calls'
 
 type Typed = { into: string | null; merged: string[]; name: string; from: string; basis: string }
 
 export function NewMerger({ mergers, onClose }: { mergers: Mergers; onClose: () => void }) {
   const { t, label } = useWords()
-  const api = useApi()
+  const api = useApi(mergersCalls)
   const [typed, setTyped, kept] = useKeptDraft<Typed>(
     { into: null, merged: [], name: '', from: '', basis: '' },
     { name: 'merger', title: t('mergers.add') },

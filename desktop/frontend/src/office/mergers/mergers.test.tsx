@@ -1,9 +1,9 @@
 import { screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, test, vi } from 'vitest'
-import type { Mergers } from '../../base/api/mergers'
 import { draw, fakeApi } from '../../testkit/render'
 import { MergersPage } from './MergersPage'
+import type { Mergers } from './calls'
 
 const says = { vi: 'Từ 01/07/2027, Nà Pù đổi tên thành Đoàn Kết.', en: '' }
 const mergers: Mergers = {

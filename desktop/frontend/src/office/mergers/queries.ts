@@ -1,9 +1,9 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
-import type { Mergers } from '../../base/api/mergers'
 import { useApi } from '../../base/api/queries'
+import { type Mergers, mergersCalls } from './calls'
 
 export function useMergers() {
-  return useQuery({ queryKey: ['office', 'mergers'], queryFn: useApi().mergers })
+  return useQuery({ queryKey: ['office', 'mergers'], queryFn: useApi(mergersCalls).mergers })
 }
 
 /** Saves or withdraws a decision. Names and figures then change on every page, so everything is read again. */

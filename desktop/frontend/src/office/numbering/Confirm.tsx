@@ -10,6 +10,7 @@ import { DateField } from '../../base/ui/DateField'
 import { FormDialog } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
 import { padded, useNumbering, useSeriesName, type Series } from './series'
+import { numberingCalls } from './calls'
 
 export function ConfirmButton({ series }: { series: Series }) {
   const { t } = useWords()
@@ -28,7 +29,7 @@ export function ConfirmButton({ series }: { series: Series }) {
 
 function ConfirmDialog({ series, close }: { series: Series; close: () => void }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(numberingCalls)
   const now = useNow()
   const today = useNumbering().data?.today ?? ''
   // The number isn't proposed: this machine may not know of the latest ones, and a proposal would just be accepted.

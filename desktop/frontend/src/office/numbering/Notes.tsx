@@ -12,6 +12,7 @@ import { ProblemNote } from '../../base/ui/ProblemNote'
 import { ConfirmButton } from './Confirm'
 import { arrivalOf, yearOf } from './doubts'
 import { needsConfirmation, useNumbering, useSeriesName, useSeriesState, type Series } from './series'
+import { numberingCalls } from './calls'
 
 /** An alert, for as long as two documents share a number. */
 export function DuplicateNumbers() {
@@ -72,7 +73,7 @@ type Props = { collection: Collection; record: Rec; readOnly: boolean }
 /** On a document's page: why it has no number yet, or that another document has its number too. */
 export function NumberNote({ collection, record, readOnly }: Props) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(numberingCalls)
   const status = useNumbering().data
   const ask = useWrite(['records'], () => api.renumber(collection.id, record.id, { version: record.version }))
   const waitsIn = status?.series.find(({ waiting }) => waiting.includes(record.id))
@@ -115,7 +116,7 @@ export function NumberNote({ collection, record, readOnly }: Props) {
 
 export function RenumberButton({ collection, record }: Omit<Props, 'readOnly'>) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(numberingCalls)
   const [typed, setTyped] = useState<string | null>(null)
   const number = typed?.trim() ?? ''
   const close = () => setTyped(null)

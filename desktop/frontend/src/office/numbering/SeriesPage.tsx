@@ -12,6 +12,7 @@ import { ManyChoices } from '../../base/ui/ManyChoices'
 import { Table, type Column } from '../../base/ui/Table'
 import { ConfirmButton } from './Confirm'
 import { padded, useNumbering, useSeriesName, useSeriesState, type Series } from './series'
+import { numberingCalls } from './calls'
 
 const gives = ({ state, holder_confirmed, holder_name }: Series) =>
   state === 'ready' || state === 'external' || (state === 'elsewhere' && holder_confirmed && holder_name !== '')
@@ -76,7 +77,7 @@ type DialogProps = { series: Series; close: () => void }
 
 function HolderDialog({ series, machines, close }: DialogProps & { machines: Schemas['NumberingMachine'][] }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(numberingCalls)
   const choices = [
     ...machines.map(({ device, name }) => ({ value: device, label: name })),
     { value: 'external', label: t('numbering.external') },
@@ -107,7 +108,7 @@ function HolderDialog({ series, machines, close }: DialogProps & { machines: Sch
 
 function KindsDialog({ schema, series, close }: DialogProps & { schema: Schema }) {
   const { t, label } = useWords()
-  const api = useApi()
+  const api = useApi(numberingCalls)
   const [kinds, setKinds] = useState(series.kinds)
   const save = useWrite(['records'], () => api.setSeriesKinds(series.id, kinds), { onSuccess: close })
   const adding = series.kinds.length === 0

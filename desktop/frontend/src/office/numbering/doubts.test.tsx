@@ -1,13 +1,13 @@
 import { screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
-import type { Api } from '../../base/api/client'
 import type { Collection, Rec, Values } from '../../base/api/types'
 import { RecordForm } from '../../feature/record/RecordForm'
 import { boat, boats, field, schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { incoming, isSameDocument } from './doubts'
 import { NumberNote } from './Notes'
+import type { FakeApi } from '../../testkit/calls'
 
 const documents: Collection = {
   ...boats,
@@ -24,7 +24,7 @@ const paper = { SoVanBan: '05/QĐ-UBND', NgayVanBan: '2020-03-02', CoQuan: 'UBND
 const entry = (values: Values): Rec => ({ ...boat(), collection: incoming, title: 'Rà soát cầu treo', values })
 const earlier = entry({ ...paper, SoDen: '17', NgayDen: '2020-03-04T01:00:00Z' })
 
-async function form(initial: Values, record: Rec | null = null, answers: Partial<Api> = {}) {
+async function form(initial: Values, record: Rec | null = null, answers: Partial<FakeApi> = {}) {
   const save = vi.fn(() => Promise.resolve(boat()))
   const search = () => Promise.resolve({ items: [earlier], total: 1, next: null, as_of_ms: 0 })
   const api = fakeApi({ create: save, change: save, search, ...answers })

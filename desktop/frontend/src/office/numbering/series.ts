@@ -4,6 +4,7 @@ import type { Schemas } from '../../base/api/calls'
 import { useApi, useNode, useSchema } from '../../base/api/queries'
 import { codeText } from '../../feature/fields/FieldValue'
 import { useWords } from '../../base/i18n'
+import { numberingCalls } from './calls'
 
 export type Series = Schemas['NumberSeries']
 
@@ -12,7 +13,7 @@ export function useNumbering() {
   const role = useNode().data?.role
   return useQuery({
     queryKey: ['records', 'numbering'],
-    queryFn: useApi().numbering,
+    queryFn: useApi(numberingCalls).numbering,
     enabled: role !== undefined && role !== 'province',
     refetchInterval: 60_000,
   })

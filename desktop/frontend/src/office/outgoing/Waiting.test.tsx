@@ -1,10 +1,10 @@
 import { screen } from '@testing-library/react'
 import { expect, it } from 'vitest'
-import type { Api } from '../../base/api/client'
 import { SessionProvider, type SessionControl } from '../../base/ui/session'
 import { boat, boats, schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { WaitingDocuments } from './Waiting'
+import type { FakeApi } from '../../testkit/calls'
 
 it("names signed documents and the officer's own drafts, and says which were sent back", async () => {
   const documents = [
@@ -13,7 +13,7 @@ it("names signed documents and the officer's own drafts, and says which were sen
     boat({ TrangThai: 'draft', NguoiSoan: 'o1' }, { id: 'c', title: 'C' }),
     boat({ TrangThai: 'draft', NguoiSoan: 'o2' }, { id: 'd', title: 'D' }),
   ]
-  const search: Api['search'] = (_, { filters }) => {
+  const search: FakeApi['search'] = (_, { filters }) => {
     const items = documents.filter(({ values }) => filters?.every(({ field, value }) => values[field] === value))
     return Promise.resolve({ items, total: items.length, next: null, as_of_ms: 0 })
   }

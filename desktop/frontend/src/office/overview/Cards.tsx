@@ -1,5 +1,4 @@
 // A figure beside the period before and its target, as a tile or as a row. Each opens its list.
-import type { About, Amount, Card, Period, Question } from '../../base/api/figures'
 import { Link, paths } from '../../base/ui/router'
 import { capital } from '../../base/format/text'
 import { Table, type Column } from '../../base/ui/Table'
@@ -8,6 +7,7 @@ import { Graph } from './Graph'
 import css from './kpi.module.css'
 import { withQuery } from './queries'
 import { difference, useFigureWords } from './words'
+import type { About, Amount, Card, Period, Question } from './calls'
 
 type ValueProps = { of: About & Partial<Pick<Card, 'target'>>; amount: Amount; bounds?: boolean }
 

@@ -1,7 +1,6 @@
 // A province's communes side by side, each with what is missing of it.
 import { Button, NativeSelect, TextInput } from '@mantine/core'
 import { useState } from 'react'
-import type { Card, CommuneFigures, Period, Question } from '../../base/api/figures'
 import { Link, paths } from '../../base/ui/router'
 import { useCoverText } from './Cover'
 import { useAtCentre } from '../../feature/network/level'
@@ -20,6 +19,7 @@ import own from './ranking.module.css'
 import { Panel } from './Sheet'
 import { apartText } from './standing'
 import { useFigureWords } from './words'
+import type { Card, CommuneFigures, Period, Question } from './calls'
 
 /** With a key in `only`, just that part of each commune's records is counted. */
 type Props = { cards: Card[]; period: Period; ask: Ask; only?: Question; withMap?: boolean }

@@ -1,12 +1,11 @@
 // What the centre's figures cover, and as of when: of one province, or of all.
-import type { Cover } from '../../base/api/centre'
-import type { Reach } from '../../base/api/figures'
 import { showCount } from '../../base/format/number'
 import { capital } from '../../base/format/text'
 import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
-import { useRollbackDoubt } from '../../feature/network/useRollback'
+import { useRollbackDoubt } from '../../machine/rollback/useRollback'
 import css from './kpi.module.css'
+import type { Cover, Reach } from './calls'
 
 function useCoverWords() {
   const { t, language } = useWords()

@@ -1,7 +1,6 @@
 // Which of a province's communes the figures are complete for, each judged by its own rhythm of contact.
 import { Popover } from '@mantine/core'
 import { useState } from 'react'
-import type { About, Amount, Card, Coverage, Gap } from '../../base/api/figures'
 import { paths } from '../../base/ui/router'
 import { showMoment } from '../../base/format/time'
 import { useWords, type Translate } from '../../base/i18n'
@@ -9,6 +8,7 @@ import { Dialog } from '../../base/ui/Dialog'
 import { Table, type Column } from '../../base/ui/Table'
 import css from './kpi.module.css'
 import { useFigureWords } from './words'
+import type { About, Amount, Card, Coverage, Gap } from './calls'
 
 export function gapText({ reason, last_ms: last, unsent }: Gap, t: Translate): string {
   return [

@@ -1,6 +1,5 @@
 // One figure on the tiles of the communes.
 import type { ReactNode } from 'react'
-import type { Card, CommuneFigures, Question } from '../../base/api/figures'
 import { dotted } from '../../base/format/text'
 import { paths } from '../../base/ui/router'
 import { TileMap, type LegendEntry, type Look } from '../../feature/network/TileMap'
@@ -9,6 +8,7 @@ import { rankedValue } from './rank'
 import { Panel } from './Sheet'
 import { apartText } from './standing'
 import { meets, useFigureWords } from './words'
+import type { Card, CommuneFigures, Question } from './calls'
 
 /** `index` is the figure's place among each commune's values. */
 type Props = { card: Card; communes: CommuneFigures[]; index: number; question: Question; aside?: ReactNode }

@@ -1,7 +1,6 @@
 // One figure: its trend, its split, the records behind it, and why it is what it is.
 import { Button } from '@mantine/core'
 import { useState } from 'react'
-import type { Card, Explanation, Question } from '../../base/api/figures'
 import { Problem } from '../../base/api/problem'
 import { useApi, useAtProvince, useRights } from '../../base/api/queries'
 import { paths } from '../../base/ui/router'
@@ -24,6 +23,7 @@ import { Awaited, Panel, Sheet } from './Sheet'
 import { Source } from './Source'
 import { Split } from './Split'
 import { useFigureWords } from './words'
+import { type Card, type Explanation, type Question, overviewCalls } from './calls'
 
 type Props = { figure: Explanation; question: Question }
 
@@ -142,7 +142,7 @@ const mostExported = 5000
 
 function Behind({ figure: { card, listed }, question }: Props) {
   const { t, label, amount, plain } = useFigureWords()
-  const { figureRows } = useApi()
+  const { figureRows } = useApi(overviewCalls)
   const [skip, setSkip] = useState(0)
   const page = useFigures(['rows', card.id, question, skip], (api) =>
     api.figureRows(card.id, { ...question, skip, limit }),

@@ -1,5 +1,4 @@
 // What a leader's first page opens with: at most three unusual changes, or one line if there is none.
-import type { Finding, Question } from '../../base/api/figures'
 import { useAtProvince, useRights } from '../../base/api/queries'
 import { capital } from '../../base/format/text'
 import { Chip } from '../../base/ui/Chip'
@@ -12,6 +11,7 @@ import { periodText, showPeriod } from './periods'
 import { useFigures, withQuery } from './queries'
 import { Panel } from './Sheet'
 import { meets } from './words'
+import type { Finding, Question } from './calls'
 
 export function Findings() {
   const { t } = useChangeWords()

@@ -1,10 +1,10 @@
-import type { Card, Period } from '../../base/api/figures'
 import { showDate } from '../../base/format/time'
 import { lazyComponent } from '../../base/loading'
 import css from './kpi.module.css'
 import { showPeriod } from './periods'
 import type { Line } from './Plot'
 import { useFigureWords } from './words'
+import type { Card, Period } from './calls'
 
 // Figures stay readable if the library can't be loaded, or fails on the browser's locale.
 const Plot = lazyComponent(() => import('./Plot'), 'default', { quiet: true })

@@ -1,12 +1,12 @@
 import { Button, NativeSelect } from '@mantine/core'
 import { useState } from 'react'
-import type { Period } from '../../base/api/figures'
 import { officeDay, readDay, showDate } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { useNow } from '../../base/api/useNow'
 import { DateField } from '../../base/ui/DateField'
 import { around, beside, lengthOf, lengths, periodText } from './periods'
 import type { Ask } from './queries'
+import type { Period } from './calls'
 
 export function PeriodPicker({ period, asOfMs, ask }: { period: Period; asOfMs: number; ask: Ask }) {
   const { t } = useWords()

@@ -1,8 +1,8 @@
 import { screen, within } from '@testing-library/react'
 import { expect, it } from 'vitest'
-import type { Amount, Board, Card, CommuneFigures } from '../../base/api/figures'
 import { draw, fakeApi } from '../../testkit/render'
 import { Ranking } from './Ranking'
+import type { Amount, Board, Card, CommuneFigures } from './calls'
 
 const known = (value: number): Amount => ({ state: 'known', value, low: value, high: value })
 const reach = { as_of_ms: 0, machines: 1, missing: [], unsent: 0, unread: 0 }

@@ -1,7 +1,6 @@
 // A provincial leader's overview: four figures and, for the chosen one, all communes, the best and the worst.
 import { Button } from '@mantine/core'
 import { useState, type CSSProperties, type ReactNode } from 'react'
-import type { Board, Card, CommuneFigures } from '../../base/api/figures'
 import { Link, paths } from '../../base/ui/router'
 import { useAtCentre } from '../../feature/network/level'
 import { IssueButton } from '../directives/IssueDialog'
@@ -18,6 +17,7 @@ import own from './ranking.module.css'
 import { Awaited, Panel } from './Sheet'
 import { apartText } from './standing'
 import { meets, useFigureWords } from './words'
+import type { Board, Card, CommuneFigures } from './calls'
 
 export function Ranking({ board, ask }: { board: Board; ask: Ask }) {
   const { label } = useFigureWords()

@@ -1,11 +1,11 @@
 // What figures cover: as of when, and which machines are missing since when.
-import type { Card, Reach } from '../../base/api/figures'
 import { CoverLine } from './Cover'
 import { showMoment } from '../../base/format/time'
 import { useWords, type Translate } from '../../base/i18n'
 import { CoverageLine } from './Coverage'
-import { useRollbackDoubt } from '../../feature/network/useRollback'
+import { useRollbackDoubt } from '../../machine/rollback/useRollback'
 import css from './kpi.module.css'
+import type { Card, Reach } from './calls'
 
 function missingText({ name, connected, heard_ms: heard, unsent }: Reach['missing'][number], t: Translate): string {
   const since = connected

@@ -1,6 +1,5 @@
 // Records of any register, with who holds them and what can be done about them on the spot.
 import { Button } from '@mantine/core'
-import type { LeaderRow } from '../../base/api/figures'
 import { useSchema } from '../../base/api/queries'
 import type { Collection, Schema } from '../../base/api/types'
 import { Link, paths } from '../../base/ui/router'
@@ -12,6 +11,7 @@ import { singleClick, useTakeStep } from '../../feature/record/NextSteps'
 import { Chip } from '../../base/ui/Chip'
 import css from './kpi.module.css'
 import { holderText } from '../../feature/record/holder'
+import type { LeaderRow } from './calls'
 
 export function Rows({ rows, empty }: { rows: LeaderRow[]; empty: string }) {
   const schema = useSchema().data

@@ -1,6 +1,6 @@
-import type { Board } from '../../base/api/figures'
 import { useWords } from '../../base/i18n'
 import css from './kpi.module.css'
+import type { Board } from './calls'
 
 /** What a figure or a set means and where it is from, in words that are printed too. */
 export function Source({ of: { note, source, confidence } }: { of: Pick<Board, 'note' | 'source' | 'confidence'> }) {

@@ -1,13 +1,5 @@
 // A figure's parts, and how much of its change falls to each. A row opens that part's records.
 import { Button } from '@mantine/core'
-import {
-  splits,
-  type Breakdown,
-  type Card,
-  type Contribution,
-  type Explanation,
-  type Question,
-} from '../../base/api/figures'
 import { useRights } from '../../base/api/queries'
 import { dotted } from '../../base/format/text'
 import { Table, type Column } from '../../base/ui/Table'
@@ -18,6 +10,7 @@ import { periodText } from './periods'
 import type { Ask } from './queries'
 import { Panel } from './Sheet'
 import { decimals, difference } from './words'
+import { splits, type Breakdown, type Card, type Contribution, type Explanation, type Question } from './calls'
 
 type Row = Explanation['split'][number] & Partial<Contribution>
 type Props = { figure: Explanation; question: Question; whole: boolean; ask: Ask }

@@ -1,6 +1,6 @@
 // The sentences that the findings and a figure's page share.
-import type { Card, Contribution, Usual } from '../../base/api/figures'
 import { useFigureWords } from './words'
+import type { Card, Contribution, Usual } from './calls'
 
 export const sentences = (...all: (string | false | undefined)[]) => all.filter(Boolean).join(' ')
 

@@ -1,11 +1,11 @@
 import { screen } from '@testing-library/react'
 import { expect, it } from 'vitest'
-import type { Amount, Card, Finding } from '../../base/api/figures'
 import { draw, fakeApi } from '../../testkit/render'
 import { Judged } from './Cards'
 import { roundTogether } from './changeWords'
 import { Findings } from './Findings'
 import { KpiPage } from './KpiPage'
+import type { Amount, Card, Finding } from './calls'
 
 const period = { from: '2026-11-01', to: '2026-11-30' }
 const text = (words: string) => ({ vi: words, en: words })

@@ -1,6 +1,5 @@
 import { fireEvent, screen } from '@testing-library/react'
 import { expect, it, vi } from 'vitest'
-import type { About, Amount, Effect, Explanation, Gap, LeaderRow } from '../../base/api/figures'
 import { verdict } from '../directives/verdict'
 import { draw, fakeApi } from '../../testkit/render'
 import { Value } from './Cards'
@@ -10,6 +9,8 @@ import { FigurePage } from './FigurePage'
 import { beside, showPeriod } from './periods'
 import { ReachLine } from './Reach'
 import { useFigureWords } from './words'
+import type { Effect } from '../directives/calls'
+import type { About, Amount, Explanation, Gap, LeaderRow } from './calls'
 
 const words = { vi: 'đúng hạn', en: 'on time' }
 const figure: About = { id: 'boats.on_time', label: words, name: words, unit: 'percent', better: 'high', max: null }

@@ -1,6 +1,6 @@
 // Periods are ranges of days, written 2026-11-05. The arithmetic is in UTC, where no day is short.
-import type { Period } from '../../base/api/figures'
 import { dayMs, plusDays, showDate } from '../../base/format/time'
+import type { Period } from './calls'
 
 export const lengths = ['day', 'week', 'month', 'quarter', 'half', 'year'] as const
 type Length = (typeof lengths)[number]

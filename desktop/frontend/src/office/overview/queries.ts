@@ -1,13 +1,15 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { navigate, useSearch } from 'wouter/use-browser-location'
 import type { Api } from '../../base/api/client'
-import { splits, type Question } from '../../base/api/figures'
 import { asProblem } from '../../base/api/problem'
-import { useApi, useRights } from '../../base/api/queries'
+import { useApi } from '../../base/api/queries'
+import { splits, type Question, overviewCalls } from './calls'
+
+type FigureApi = Api & ReturnType<typeof overviewCalls>
 
 /** Reads again after every change, and every minute, since time alone moves figures. */
-export function useFigures<T>(key: unknown[], read: (api: Api) => Promise<T>, enabled = true) {
-  const api = useApi()
+export function useFigures<T>(key: unknown[], read: (api: FigureApi) => Promise<T>, enabled = true) {
+  const api = useApi(overviewCalls)
   return useQuery({
     queryKey: ['kpis', ...key],
     queryFn: () => read(api),
@@ -20,12 +22,6 @@ export function useFigures<T>(key: unknown[], read: (api: Api) => Promise<T>, en
 
 export const useLeaderRows = (of: 'overdue' | 'urgent' | 'approvals', limit: number, enabled = true) =>
   useFigures([of, limit], (api) => api.leaderRows(of, limit), enabled)
-
-export function useDirectives(limit: number, enabled = true) {
-  const { may, known } = useRights()
-  const call = may('read') ? 'directives' : 'overviewDirectives'
-  return useFigures([call, limit], (api) => api[call](limit), enabled && known)
-}
 
 /** What a leader's pages open with: this month or, in its first ten days, the last 30 days. */
 export const recent: Question = { period: 'recent' }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import type { About, CommuneFigures } from '../../base/api/figures'
 import { ends, figuresFor, rank } from './rank'
+import type { About, CommuneFigures } from './calls'
 
 const onTime = { id: 'dossiers.on_time', better: 'high' } as About
 const commune = (name: string, value: number | null, late = 0, inTime = 0) =>

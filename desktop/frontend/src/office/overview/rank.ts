@@ -1,5 +1,5 @@
 // Orders communes by one figure.
-import type { About, Amount, CommuneFigures } from '../../base/api/figures'
+import type { About, Amount, CommuneFigures } from './calls'
 
 export type Ranked = {
   commune: CommuneFigures

@@ -1,6 +1,6 @@
 // Why a commune isn't ranked, in words.
-import type { CommuneFigures } from '../../base/api/figures'
 import type { Translate } from '../../base/i18n'
+import type { CommuneFigures } from './calls'
 
 /** Empty if the commune is ranked by the figure with this index. */
 export function apartText({ standings }: CommuneFigures, index: number, t: Translate): string {

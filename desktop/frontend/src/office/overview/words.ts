@@ -1,6 +1,6 @@
 // Figures in words. Unknown, zero and "doesn't apply" never look alike.
-import type { About, Amount } from '../../base/api/figures'
 import { useWords } from '../../base/i18n'
+import type { About, Amount } from './calls'
 
 type Unit = About['unit']
 

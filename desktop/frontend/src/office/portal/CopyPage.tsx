@@ -2,7 +2,7 @@
 // code that the portal gives is pasted here.
 import { Button } from '@mantine/core'
 import { useState } from 'react'
-import { useRecord, useToday } from '../../base/api/queries'
+import { useRecord } from '../../base/api/queries'
 import type { Schema, Task } from '../../base/api/types'
 import { Link, paths } from '../../base/ui/router'
 import { isDropped } from '../dossier/dossier'
@@ -19,6 +19,7 @@ import { CodeBox } from './CodeBox'
 import { Fields } from './Fields'
 import { useOrder } from './order'
 import css from './portal.module.css'
+import { useToday } from '../today/queries'
 
 /** As many as the node gives at once. */
 const most = 200

@@ -4,7 +4,7 @@ import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi, useRights } from '../../base/api/queries'
 import { asProblem } from '../../base/api/problem'
-import type { Comparison, ListLine, Schema, Taken } from '../../base/api/types'
+import type { Comparison, ListLine, Schema } from '../../base/api/types'
 import { useNotice } from '../../base/ui/notices'
 import { paths } from '../../base/ui/router'
 import { useWords } from '../../base/i18n'
@@ -18,13 +18,14 @@ import { ListLines } from './ListLines'
 import css from './portal.module.css'
 import { StatusSelect } from './Words'
 import { useMeanWord } from './words'
+import { type Taken, portalCalls } from './calls'
 
 /** As many as the node takes at once. */
 const atOnce = 100
 
 export function OfficialListPage({ schema }: { schema: Schema }) {
   const { t, label } = useWords()
-  const api = useApi()
+  const api = useApi(portalCalls)
   const cache = useQueryClient()
   const notice = useNotice()
   const [file, setFile] = useState<File | null>(null)

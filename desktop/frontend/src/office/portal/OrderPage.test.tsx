@@ -1,16 +1,16 @@
 import { screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
-import type { Api } from '../../base/api/client'
 import { fakeDrafts, reopen } from '../../testkit/drafts'
 import { boat, boats, field, schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { officialField } from './entry'
 import { OrderPage } from './OrderPage'
+import type { FakeApi } from '../../testkit/calls'
 
 it('keeps the changed order until it is saved', async () => {
   const { kept, calls } = fakeDrafts()
-  const create = vi.fn<Api['create']>(() => Promise.resolve(boat({})))
+  const create = vi.fn<FakeApi['create']>(() => Promise.resolve(boat({})))
   const pack = { ...schema, collections: [{ ...boats, fields: [field(officialField, 'text')] }] }
   const open = () => draw(<OrderPage schema={pack} />, { api: fakeApi({ ...calls, create }) })
   await open()

@@ -2,9 +2,7 @@ import { act, fireEvent, screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import { NewPage } from '../../app/record/RecordPage'
-import type { Api } from '../../base/api/client'
 import { Problem } from '../../base/api/problem'
-import type { Signature, SignatureCheck } from '../../base/api/signatures'
 import type { Collection, Rec, RecordFile } from '../../base/api/types'
 import { navigate } from '../../base/ui/router'
 import { fakeDrafts, keptDraft, reopen } from '../../testkit/drafts'
@@ -14,6 +12,8 @@ import { drawPictures } from '../../testkit/pictures'
 import { draw, fakeApi } from '../../testkit/render'
 import { incoming } from '../numbering/doubts'
 import { ReadingPage } from './ReadingPage'
+import type { Signature, SignatureCheck } from '../signatures/calls'
+import type { FakeApi } from '../../testkit/calls'
 
 const fields = ['TrichYeu', 'SoVanBan', 'CoQuan'].map((name) => field(name, 'text'))
 const documents: Collection = {
@@ -38,11 +38,11 @@ const found = (...items: Rec[]) => Promise.resolve({ items, total: items.length,
 const checked = (state: Signature['state']) =>
   ({ signatures: [{ state, trust: 'unconfirmed' }], added_bytes: 0, added_annotations: 0 }) as SignatureCheck
 
-async function drop(files: File[], answers: Partial<Api> = {}) {
+async function drop(files: File[], answers: Partial<FakeApi> = {}) {
   const api = fakeApi({
     search: () => found(),
     create: vi.fn(() => Promise.resolve(entry())),
-    attachFile: vi.fn<Api['attachFile']>((_record, { name }) => Promise.resolve(entry(attached(name)))),
+    attachFile: vi.fn<FakeApi['attachFile']>((_record, { name }) => Promise.resolve(entry(attached(name)))),
     keepText: vi.fn(() => Promise.resolve({ files: [], stale: false })),
     signatures: () => Promise.resolve(checked('valid')),
     ...answers,
@@ -109,7 +109,7 @@ it('recognises another copy of a registered document by its number', async () =>
 })
 
 it('attaches the file again after a failure, without a second entry', async () => {
-  const attachFile = vi.fn<Api['attachFile']>().mockResolvedValue(entry(attached('11.pdf')))
+  const attachFile = vi.fn<FakeApi['attachFile']>().mockResolvedValue(entry(attached('11.pdf')))
   attachFile.mockRejectedValueOnce(new Problem('unreachable', 0, ''))
   const { api, onSaved } = await drop([signed('11')], { attachFile })
   await press('Lưu')

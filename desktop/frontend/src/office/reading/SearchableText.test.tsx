@@ -1,13 +1,13 @@
 import { screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
-import type { Api } from '../../base/api/client'
 import type { RecordFile } from '../../base/api/types'
 import { boat, boats, schema } from '../../testkit/pack'
 import { letter, pdfOf } from '../../testkit/pdf'
 import { draw, fakeApi } from '../../testkit/render'
 import { incoming } from '../numbering/doubts'
 import { BackgroundReader, SearchableText } from './SearchableText'
+import type { FakeApi } from '../../testkit/calls'
 
 /** A node whose documents each have one unread file. That of the document "lost" can't be fetched. */
 function nodeWith(...ids: string[]) {
@@ -16,10 +16,10 @@ function nodeWith(...ids: string[]) {
     schema: () => Promise.resolve({ ...schema, collections: [{ ...boats, id: incoming }] }),
     unreadDocuments: () => Promise.resolve({ ids: [...unread] }),
     unreadFiles: (id) => Promise.resolve({ files: unread.has(id) ? ['hash'] : [], stale: id === 'stale' }),
-    fileContent: vi.fn<Api['fileContent']>((_, id) =>
+    fileContent: vi.fn<FakeApi['fileContent']>((_, id) =>
       id === 'lost' ? Promise.reject(new Error('no file')) : Promise.resolve(new Blob([pdfOf(letter)])),
     ),
-    keepText: vi.fn<Api['keepText']>((id) => {
+    keepText: vi.fn<FakeApi['keepText']>((id) => {
       unread.delete(id)
       return Promise.resolve({ files: [], stale: false })
     }),

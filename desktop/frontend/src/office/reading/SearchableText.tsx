@@ -8,6 +8,7 @@ import { useWords } from '../../base/i18n'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { incoming } from '../numbering/doubts'
 import { updateText } from './queries'
+import { readingCalls } from './calls'
 
 /** A tab reads one document at a time, and so reads no file twice. */
 function useUpdateText() {
@@ -51,7 +52,7 @@ export function BackgroundReader({ paused }: { paused: boolean }) {
   const enabled = useRights().may('write') && writes && hasRegister && !paused
   const { data, dataUpdatedAt, refetch } = useQuery({
     queryKey: ['records', 'unread'],
-    queryFn: useApi().unreadDocuments,
+    queryFn: useApi(readingCalls).unreadDocuments,
     enabled,
   })
   const { mutateAsync, isPending, submittedAt } = useUpdateText()

@@ -1,7 +1,7 @@
 // Takes the files that are dropped on the incoming register's list or on its form.
 import { Button, FileButton } from '@mantine/core'
 import { useEffect, useState } from 'react'
-import { useSuggests } from '../../base/api/switches'
+import { useSuggests } from '../suggest/switches'
 import { useWords } from '../../base/i18n'
 import { navigate, paths } from '../../base/ui/router'
 import { useIncoming } from '../../feature/record/useUpload'

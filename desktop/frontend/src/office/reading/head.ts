@@ -4,8 +4,19 @@
 import { folded } from '../../base/format/fold'
 import { issuerOf } from './issuer'
 import { titleIn } from './title'
-import { beforeGap, boxAround, heightOf, isCapitals, lineOf, linesOf, middleOf, wordsIn } from './words'
-import type { Box, Line, Word } from './words'
+import {
+  beforeGap,
+  boxAround,
+  heightOf,
+  isCapitals,
+  lineOf,
+  linesOf,
+  middleOf,
+  wordsIn,
+  type Box,
+  type Line,
+  type Word,
+} from './words'
 
 export type Found = {
   /** It is empty where the place is known, but the clerk has to read it herself. */

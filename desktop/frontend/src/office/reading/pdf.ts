@@ -1,7 +1,12 @@
 // Opens and draws PDFs with pdf.js. It is large, so import this file and read.ts only with `import()`.
 // The legacy build also runs in the older browsers that offices have, and in the desktop window.
-import { AnnotationMode, getDocument, PDFWorker } from 'pdfjs-dist/legacy/build/pdf.mjs'
-import type { PDFDocumentProxy, PDFPageProxy } from 'pdfjs-dist/legacy/build/pdf.mjs'
+import {
+  AnnotationMode,
+  getDocument,
+  PDFWorker,
+  type PDFDocumentProxy,
+  type PDFPageProxy,
+} from 'pdfjs-dist/legacy/build/pdf.mjs'
 import { sleep } from '../../base/api/sleep'
 
 export type Pdf = PDFDocumentProxy

@@ -8,6 +8,8 @@ import { earlierEntry, incoming } from '../numbering/doubts'
 import { verdictOf } from '../signatures/verdict'
 import type { Head } from './head'
 import type { Reading } from './read'
+import { signaturesCalls } from '../signatures/calls'
+import { readingCalls } from './calls'
 
 /** The register's field for each value of a document's head. */
 export const fieldOf = {
@@ -35,7 +37,8 @@ export function idOf(file: Blob): number {
   return ids.get(file) ?? 0
 }
 
-const read = async (api: Api, file: Blob) => (await load(() => import('./read'))).readDocument(file, api.scannedWords)
+const read = async (api: Api, file: Blob) =>
+  (await load(() => import('./read'))).readDocument(file, api.with(readingCalls).scannedWords)
 
 export function useReading(file: File | undefined) {
   const api = useApi()
@@ -54,7 +57,7 @@ async function hashOf(file: File): Promise<string> {
 /** Finds the entry that has this very file, or else its number, date and issuer. */
 export async function registeredAs(api: Api, file: File, { head }: Reading): Promise<Rec | null> {
   // Browsers hash only for pages that come over HTTPS or from this machine.
-  const { id } = 'subtle' in crypto ? await api.registeredFile(await hashOf(file)) : { id: '' }
+  const { id } = 'subtle' in crypto ? await api.with(readingCalls).registeredFile(await hashOf(file)) : { id: '' }
   return id === '' ? ((await earlierEntry(api, valuesOf(head), null)) ?? null) : api.record(incoming, id)
 }
 
@@ -65,7 +68,8 @@ const addedFile = (before: Rec, saved: Rec) =>
 export async function attach(api: Api, record: Rec, file: File, { text, partial }: Reading): Promise<Rec> {
   const saved = await api.attachFile(record, file)
   const added = addedFile(record, saved)
-  if (added !== undefined) await api.keepText(record.id, { file: added.hash, ...(!partial && { text: shorten(text) }) })
+  if (added !== undefined)
+    await api.with(readingCalls).keepText(record.id, { file: added.hash, ...(!partial && { text: shorten(text) }) })
   return saved
 }
 
@@ -76,17 +80,17 @@ const shorten = (text: string) => text.slice(0, 1_300_000)
 export async function changedAfterSigning(api: Api, before: Rec, saved: Rec): Promise<RecordFile | undefined> {
   const file = addedFile(before, saved)
   if (file === undefined) return undefined
-  const verdict = verdictOf(await api.signatures(incoming, saved.id, file.hash))
+  const verdict = verdictOf(await api.with(signaturesCalls).signatures(incoming, saved.id, file.hash))
   return ['changed', 'added', 'edited', 'unchecked'].includes(verdict) ? file : undefined
 }
 
 /** Reads a document's unread PDFs and any others named, and drops the words of those that were taken off. */
 export async function updateText(api: Api, id: string, again: string[] = []): Promise<void> {
-  const { files, stale } = await api.unreadFiles(id)
-  if (stale) await api.keepText(id, { file: '' })
+  const { files, stale } = await api.with(readingCalls).unreadFiles(id)
+  if (stale) await api.with(readingCalls).keepText(id, { file: '' })
   for (const file of new Set([...files, ...again])) {
     const { readText } = await load(() => import('./read'))
-    const text = await readText(await api.fileContent(incoming, id, file), api.scannedWords)
-    await api.keepText(id, { file, text: shorten(text) })
+    const text = await readText(await api.fileContent(incoming, id, file), api.with(readingCalls).scannedWords)
+    await api.with(readingCalls).keepText(id, { file, text: shorten(text) })
   }
 }

@@ -2,7 +2,6 @@
 import { Select, TextInput, type ComboboxItem, type SelectProps } from '@mantine/core'
 import { useState } from 'react'
 import { useSchema } from '../../base/api/queries'
-import type { Preview } from '../../base/api/types'
 import { folded } from '../../base/format/fold'
 import { useWords } from '../../base/i18n'
 import { useNow } from '../../base/api/useNow'
@@ -10,6 +9,7 @@ import { DateField } from '../../base/ui/DateField'
 import { nameInput, offering, type Offer } from '../../base/ui/offers'
 import { readAnswer, type Question, type Said } from './answers'
 import css from './reception.module.css'
+import type { Preview } from './calls'
 
 export const questionInput = (field: string) => `said-${field}`
 

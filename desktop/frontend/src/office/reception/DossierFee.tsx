@@ -3,7 +3,7 @@
 import { Button } from '@mantine/core'
 import { useState } from 'react'
 import { useSaveValues, useSignedIn, useWithheld } from '../../base/api/queries'
-import type { Collection, Preview, Rec } from '../../base/api/types'
+import type { Collection, Rec } from '../../base/api/types'
 import { useNotice } from '../../base/ui/notices'
 import { useMoney } from '../copies/money'
 import { showDateTime } from '../../base/format/time'
@@ -19,6 +19,7 @@ import { feeValues, lacksAmount, type FeeDraft, type FeeFields } from './payment
 import css from './reception.module.css'
 import { Refunds } from '../cash/Refunds'
 import { usePreview } from './usePreview'
+import type { Preview } from './calls'
 
 type Props = { collection: Collection; record: Rec; readOnly: boolean }
 

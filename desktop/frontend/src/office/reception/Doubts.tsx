@@ -10,6 +10,7 @@ import { TickAll } from './PapersCard'
 import { slipsOf, type Slip } from './person'
 import css from './reception.module.css'
 import { missingPapers, momentOf, saidIn, toValues, type Draft } from './state'
+import { receptionCalls } from './calls'
 
 export type Doubts = {
   slips: Slip[]
@@ -29,8 +30,16 @@ export async function doubtsAbout(api: Api, collection: Collection, draft: Draft
   const said = saidIn(collection, draft, now)
   // If the node doesn't answer, the save will say so.
   const [procedure, preview] = await Promise.all([
-    draft.code === '' ? undefined : api.procedure(draft.code).catch(() => undefined),
-    api.preview(collection.id, toValues(collection, draft, undefined, undefined, now)).catch(() => undefined),
+    draft.code === ''
+      ? undefined
+      : api
+          .with(receptionCalls)
+          .procedure(draft.code)
+          .catch(() => undefined),
+    api
+      .with(receptionCalls)
+      .preview(collection.id, toValues(collection, draft, undefined, undefined, now))
+      .catch(() => undefined),
   ])
   const slips = slipsOf(draft.person, draft.received === '' ? null : momentOf(draft.received, now), now)
   const isSlip = (fields: string[]) => slips.includes('born') && fields[0] === collection.person?.born

@@ -1,7 +1,7 @@
 // Until when, and why that day.
 import { Select } from '@mantine/core'
 import { useState } from 'react'
-import type { DueAnswer, Procedure } from '../../base/api/types'
+import type { Procedure } from '../../base/api/types'
 import { dayMs, showDay, showMoment, showSince } from '../../base/format/time'
 import { pick, useWords } from '../../base/i18n'
 import { procedureText } from '../../base/i18n/procedures'
@@ -10,6 +10,7 @@ import { DateField } from '../../base/ui/DateField'
 import { Card } from '../../base/ui/Page'
 import css from './reception.module.css'
 import type { Draft } from './state'
+import type { DueAnswer } from './calls'
 
 type Props = {
   procedure: Procedure | undefined

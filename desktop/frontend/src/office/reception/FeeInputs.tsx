@@ -2,7 +2,7 @@
 import { Autocomplete, Checkbox, TextInput } from '@mantine/core'
 import { useState } from 'react'
 import { useSchema, useWithheld } from '../../base/api/queries'
-import type { Collection, Preview } from '../../base/api/types'
+import type { Collection } from '../../base/api/types'
 import { useMoney } from '../copies/money'
 import { useWords } from '../../base/i18n'
 import { procedureText } from '../../base/i18n/procedures'
@@ -10,6 +10,7 @@ import { findField } from '../../base/schema/fields'
 import { Card } from '../../base/ui/Page'
 import { amountOf, lacksAmount, type FeeDraft } from './payment'
 import css from './reception.module.css'
+import type { Preview } from './calls'
 
 type Props = {
   collection: Collection

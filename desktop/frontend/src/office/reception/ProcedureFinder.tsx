@@ -3,10 +3,10 @@
 import type { ReactNode } from 'react'
 import { ProcedureFacts } from '../suggest/ProcedureFacts'
 import { useApi } from '../../base/api/queries'
-import type { ProcedureFound } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
 import { procedureText } from '../../base/i18n/procedures'
 import { Finder } from '../../base/ui/Finder'
+import { type ProcedureFound, receptionCalls } from './calls'
 
 export type Choice = ProcedureFound | { code: ''; name: string }
 
@@ -23,7 +23,7 @@ type Props = {
 
 export function ProcedureFinder(props: Props) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(receptionCalls)
   const find = async (text: string, signal: AbortSignal): Promise<Choice[]> => [
     ...(await api.procedures(text, signal)),
     { code: '', name: text },

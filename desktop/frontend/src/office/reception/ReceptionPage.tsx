@@ -57,6 +57,8 @@ import { useDue } from './useDue'
 import { useHouseholdOffers } from './useHouseholdOffers'
 import { usePreviewState } from './usePreview'
 import { useSaveReception } from './useSaveReception'
+import { residentsCalls } from '../../people/residents/calls'
+import { receptionCalls } from './calls'
 
 type PageProps = { collection: Collection; openWhole: (values: Values) => void }
 
@@ -94,7 +96,7 @@ type Props = PageProps & {
 
 function Reception({ collection, begunWith, draft, set: keep, kept, openWhole }: Props) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(receptionCalls)
   const client = useQueryClient()
   const notice = useNotice()
   // An emptied form has no key, so each citizen's reception gets its own.
@@ -365,7 +367,7 @@ function Reception({ collection, begunWith, draft, set: keep, kept, openWhole }:
 const chosen = { variant: 0, here: [], waived: false, role: null, fee: noFee, term: null }
 
 function useAskedFor(asked: string, draft: Draft, set: Props['set'], toPerson: () => void) {
-  const api = useApi()
+  const api = useApi(receptionCalls)
   const found = useQuery({
     queryKey: ['current procedure', asked],
     queryFn: async () => {
@@ -386,7 +388,7 @@ function useAskedFor(asked: string, draft: Draft, set: Props['set'], toPerson: (
 
 /** Fills in whom a record is about, unless somebody is written there. */
 function useAskedBy(of: string, draft: Draft, set: Props['set']) {
-  const api = useApi()
+  const api = useApi(residentsCalls, receptionCalls)
   const [collection = '', id = ''] = of.split('/')
   const commune = useNode().data?.commune?.name
   const found = useQuery({

@@ -2,7 +2,6 @@ import { screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import { PaperReader } from '../suggest/PaperReader'
-import type { Api } from '../../base/api/client'
 import type { Collection, Procedure, Values } from '../../base/api/types'
 import { entriesOf, nextOf, readLine } from '../portal/entry'
 import { boat, boats, field, nodeState, schema } from '../../testkit/pack'
@@ -17,6 +16,7 @@ import { DossierFee } from './DossierFee'
 import { nobody } from './person'
 import { ReceptionPage } from './ReceptionPage'
 import { emptyDraft, fields, type Draft } from './state'
+import type { FakeApi } from '../../testkit/calls'
 
 const words = (text: string) => ({ vi: text, en: text })
 const answer = { answer: true }
@@ -55,7 +55,7 @@ const birth = { code: '1.1', name: 'Khai sinh', short: '', fees: [], other_terms
 const mother = { ...nobody, name: 'Lò Thị Mai', number: '004196000123', born: '1996' }
 const saveKeys = '{Control>}{Enter}{/Control}'
 
-async function receive(draft: Partial<Draft>, more: Partial<Api> = {}) {
+async function receive(draft: Partial<Draft>, more: Partial<FakeApi> = {}) {
   const kept = { ...emptyDraft, code: '1.1', what: 'Khai sinh', person: mother, said: { SinhNgay: '20/11' }, ...draft }
   const api = fakeApi({
     ...fakeDrafts(keptDraft('reception.dossiers', kept)).calls,
@@ -142,7 +142,7 @@ const stored = boat({
 
 it('shows what is open and what can’t be read, and saves only the answer that was typed', async () => {
   expect(openAnswers(dossiers, boat({ MaTTHC: '1.1' }))).toEqual([])
-  const change = vi.fn<Api['change']>(() => Promise.resolve(stored))
+  const change = vi.fn<FakeApi['change']>(() => Promise.resolve(stored))
   await draw(<DossierAnswers collection={dossiers} record={stored} readOnly={false} />, { api: fakeApi({ change }) })
   await screen.findByText('Trẻ sinh ngày: rằm tháng mười')
   screen.getByText('Bến Hạ')
@@ -159,7 +159,7 @@ it('puts the cursor in the amount when the fee is opened', async () => {
 })
 
 it('keeps the last keys when the window closes', async () => {
-  const keepForm = vi.fn<Api['keepForm']>(() => new Promise(() => undefined))
+  const keepForm = vi.fn<FakeApi['keepForm']>(() => new Promise(() => undefined))
   await receive({}, { keepForm })
   await userEvent.type(screen.getByLabelText('Địa chỉ'), 'Nà')
   window.dispatchEvent(new Event('pagehide'))
@@ -175,7 +175,7 @@ it('copies no choice and no fee of 0 to the portal', () => {
 })
 
 async function editFee(values: Values, button: string) {
-  const change = vi.fn<Api['change']>(() => Promise.resolve(stored))
+  const change = vi.fn<FakeApi['change']>(() => Promise.resolve(stored))
   await draw(<DossierFee collection={dossiers} record={boat(values)} readOnly={false} />, { api: fakeApi({ change }) })
   await userEvent.click(screen.getByRole('button', { name: button }))
   return async () => {
@@ -197,7 +197,7 @@ it('records a payment with the amount that was paid', async () => {
 
 it('keeps the reason for an exemption as a draft, and saves it on the version that was seen', async () => {
   const { kept, calls } = fakeDrafts()
-  const change = vi.fn<Api['change']>(() => Promise.resolve(stored))
+  const change = vi.fn<FakeApi['change']>(() => Promise.resolve(stored))
   const open = async (version: string) => {
     const record = boat({ Phi: 8000 }, { version })
     await draw(<DossierFee collection={dossiers} record={record} readOnly={false} />, {

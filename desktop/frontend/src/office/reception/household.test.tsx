@@ -2,8 +2,6 @@
 import { screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
-import type { Api } from '../../base/api/client'
-import type { ResidentCard } from '../../base/api/residents'
 import type { Collection, Procedure } from '../../base/api/types'
 import { fakeDrafts, keptDraft } from '../../testkit/drafts'
 import { boats, field, schema } from '../../testkit/pack'
@@ -12,6 +10,8 @@ import { nobody } from './person'
 import { ReceptionPage } from './ReceptionPage'
 import { spousesOf } from './spouses'
 import { emptyDraft, fields, type Draft } from './state'
+import type { ResidentCard } from '../../people/residents/calls'
+import type { FakeApi } from '../../testkit/calls'
 
 const words = (text: string) => ({ vi: text, en: text })
 const asks = (...names: string[]) => names.map((name) => ({ id: name, field: name, label: name, required: false }))
@@ -52,7 +52,7 @@ const pupil = member('Lò Văn Út', 'Con', '2015', { sex: 'nam', ethnicity: '03
 const daughter = member('Lò Thị Ón', 'Con', '2000', { sex: 'nu' })
 const members = [head, wife, son, mai, daughter, pupil]
 
-async function receive(code: string, draft: Partial<Draft> = {}, more: Partial<Api> = {}) {
+async function receive(code: string, draft: Partial<Draft> = {}, more: Partial<FakeApi> = {}) {
   const person = { ...nobody, name: mai.name, number: mai.number }
   const session = await fakeApi().session()
   const items = [

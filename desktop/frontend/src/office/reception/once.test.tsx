@@ -2,12 +2,13 @@ import { fireEvent, screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import { Problem } from '../../base/api/problem'
-import type { Collection, Person, Preview, Values } from '../../base/api/types'
+import type { Collection, Person, Values } from '../../base/api/types'
 import { boat, boats, field } from '../../testkit/pack'
 import { fakeDrafts, keptDraft } from '../../testkit/drafts'
 import { draw, fakeApi } from '../../testkit/render'
 import { ReceptionPage } from './ReceptionPage'
 import { emptyDraft, fields } from './state'
+import type { Preview } from './calls'
 
 const dossiers: Collection = {
   ...boats,

@@ -1,11 +1,12 @@
 import { act, screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
-import type { Collection, DueAnswer, Procedure, ProcedureFound, Values } from '../../base/api/types'
+import type { Collection, Procedure, Values } from '../../base/api/types'
 import { fakeDrafts, reopen } from '../../testkit/drafts'
 import { boat, boats, field } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { ReceptionPage } from './ReceptionPage'
+import type { DueAnswer, ProcedureFound } from './calls'
 
 const dossiers: Collection = {
   ...boats,

@@ -1,7 +1,7 @@
 // Who in a household may be a member's husband or wife. A list gives only each member's relation to the head.
-import type { ResidentCard } from '../../base/api/residents'
 import { folded } from '../../base/format/fold'
 import { readNumber } from './applicant'
+import type { ResidentCard } from '../../people/residents/calls'
 
 /** The relations that marry each other, without accents. */
 const couples = [

@@ -1,5 +1,5 @@
 // The draft of a reception. It is kept on this machine while it is typed, and becomes a record when it is saved.
-import type { Collection, DueAnswer, Procedure, Value, Values } from '../../base/api/types'
+import type { Collection, Procedure, Value, Values } from '../../base/api/types'
 import { completeDate, readMoment } from '../../base/format/time'
 import { findField, isEmpty } from '../../base/schema/fields'
 import {
@@ -15,6 +15,7 @@ import {
 import { knownAnswers, roleOf, rolesOf } from './applicant'
 import { noFee, type FeeDraft } from './payment'
 import { nobody, saysNone, type PersonDraft } from './person'
+import type { DueAnswer } from './calls'
 
 export type Draft = {
   /** What was typed to find the procedure; it says nothing until one is chosen. */

@@ -1,12 +1,12 @@
 import { useQuery } from '@tanstack/react-query'
 import { useApi } from '../../base/api/queries'
-import type { DueAnswer } from '../../base/api/types'
 import { momentOf, type Draft } from './state'
 import { askOf } from './useSaveReception'
+import { type DueAnswer, receptionCalls } from './calls'
 
 /** The due date of the dossier that is being received. */
 export function useDue(draft: Draft, now: number | null) {
-  const api = useApi()
+  const api = useApi(receptionCalls)
   const received =
     now === null ? null : draft.received === '' ? Math.floor(now / 60_000) * 60_000 : momentOf(draft.received, now)
   return useQuery<DueAnswer>({

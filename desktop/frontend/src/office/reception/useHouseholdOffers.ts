@@ -1,7 +1,6 @@
 // The answers that the list of households can offer at reception: the other parent, and an ethnicity.
 import { useQuery } from '@tanstack/react-query'
 import { useApi, useSchema } from '../../base/api/queries'
-import type { ResidentCard } from '../../base/api/residents'
 import { useThisYear } from '../../base/api/settings'
 import { dotted } from '../../base/format/text'
 import { showDate } from '../../base/format/time'
@@ -12,6 +11,7 @@ import type { Role } from './applicant'
 import { nobody, type PersonDraft } from './person'
 import { spousesOf } from './spouses'
 import { isSameName, useListed } from './useListed'
+import { type ResidentCard, residentsCalls } from '../../people/residents/calls'
 
 type Props = {
   person: PersonDraft
@@ -72,7 +72,7 @@ export function useHouseholdOffers({ person, roles, role, said, answer }: Props)
 
 /** Returns a person's household, and herself among its members. */
 function useHome(person: PersonDraft, wanted: boolean, withEthnicity: boolean) {
-  const api = useApi()
+  const api = useApi(residentsCalls)
   const id = useListed(person, wanted)?.id ?? ''
   const members =
     useQuery({

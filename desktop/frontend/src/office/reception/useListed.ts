@@ -2,11 +2,11 @@
 import { useDebouncedValue } from '@mantine/hooks'
 import { useQuery } from '@tanstack/react-query'
 import { useApi } from '../../base/api/queries'
-import type { ResidentCard } from '../../base/api/residents'
 import { folded, nameKey } from '../../base/format/fold'
 import { showDate } from '../../base/format/time'
 import { useSeesResidents } from '../../people/households/rights'
 import type { PersonDraft } from './person'
+import { type ResidentCard, residentsCalls } from '../../people/residents/calls'
 
 const pauseMs = 300
 
@@ -31,7 +31,7 @@ function wordsFor({ name, number, born }: PersonDraft): string {
 
 /** Returns the only resident who fits. A failed search offers nothing, and the officer types as she would have. */
 export function useListed(person: PersonDraft, wanted: boolean): ResidentCard | undefined {
-  const api = useApi()
+  const api = useApi(residentsCalls)
   const enabled = useSeesResidents() && wanted
   const [words] = useDebouncedValue(wordsFor(person), pauseMs)
   const found = useQuery({

@@ -7,13 +7,15 @@ import { useSeesResidents } from '../../people/households/rights'
 import { useSource } from '../../people/residents/SourceLine'
 import { useWords } from '../../base/i18n'
 import type { PersonDraft } from './person'
+import { residentsCalls } from '../../people/residents/calls'
+import { receptionCalls } from './calls'
 
 /** `resident` is the id of her record, if she was found in the list of households. */
 export type Found = PersonDraft & { about: string; resident?: string }
 
 export function usePeopleFinder() {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(receptionCalls, residentsCalls)
   const commune = useNode().data?.commune?.name
   const seesResidents = useSeesResidents()
   const source = useSource('residents')

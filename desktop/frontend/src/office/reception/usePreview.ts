@@ -3,7 +3,8 @@
 import { useDebouncedValue } from '@mantine/hooks'
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useApi } from '../../base/api/queries'
-import type { Preview, Values } from '../../base/api/types'
+import type { Values } from '../../base/api/types'
+import { type Preview, receptionCalls } from './calls'
 
 const pauseMs = 400
 
@@ -13,7 +14,7 @@ export function usePreview(collection: string, values: Values, enabled = true): 
 
 /** While values change, the last answer stays. `answeredFor` has the values that it is about. */
 export function usePreviewState(collection: string, values: Values, enabled: boolean) {
-  const api = useApi()
+  const api = useApi(receptionCalls)
   const [settled] = useDebouncedValue(JSON.stringify(values), pauseMs)
   const { data, isError } = useQuery({
     queryKey: ['preview', collection, settled],

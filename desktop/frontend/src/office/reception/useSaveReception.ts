@@ -9,6 +9,8 @@ import { useWords } from '../../base/i18n'
 import { feeValues } from './payment'
 import { printHtml } from '../../base/ui/print'
 import { deadlineOf, fields, filled, momentOf, toValues, type Draft } from './state'
+import { slipsCalls } from '../slips/calls'
+import { receptionCalls } from './calls'
 
 /** Of what the due date is asked. */
 export const askOf = ({ code, term }: Draft, received: number) => ({
@@ -21,21 +23,24 @@ export const askOf = ({ code, term }: Draft, received: number) => ({
 async function dossierOf(api: Api, collection: Collection, draft: Draft, now: number): Promise<Values> {
   const listed = draft.code !== ''
   const [procedure, due] = await Promise.all([
-    listed ? api.procedure(draft.code) : undefined,
+    listed ? api.with(receptionCalls).procedure(draft.code) : undefined,
     listed && deadlineOf(draft.due, now) === null
-      ? api.due(askOf(draft, momentOf(draft.received, now) ?? now))
+      ? api.with(receptionCalls).due(askOf(draft, momentOf(draft.received, now) ?? now))
       : undefined,
   ])
   const values = toValues(collection, draft, procedure, due, now)
   if (collection.fee === undefined) return values
-  const [{ fee }, { officer }] = await Promise.all([api.preview(collection.id, values), api.session()])
+  const [{ fee }, { officer }] = await Promise.all([
+    api.with(receptionCalls).preview(collection.id, values),
+    api.session(),
+  ])
   const taken = { at: new Date(now).toISOString(), officer: officer.name }
   return { ...values, ...filled(feeValues(collection.fee, draft.fee, fee, taken)) }
 }
 
 export function useSaveReception(collection: Collection, drop: () => void) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(slipsCalls)
   const accept = useAcceptRecord()
   const notice = useNotice()
   return useMutation({

@@ -5,6 +5,7 @@ import { useApi, useNode, useRights } from '../../base/api/queries'
 import { useWords } from '../../base/i18n'
 import { Alert } from '../../base/ui/alerts'
 import { Link, paths } from '../../base/ui/router'
+import { redatingCalls } from './calls'
 
 export function DatesAlert() {
   const { t } = useWords()
@@ -13,7 +14,7 @@ export function DatesAlert() {
   const pathname = usePathname()
   const { data } = useQuery({
     queryKey: ['redating', 'waiting'],
-    queryFn: useApi().datesWaiting,
+    queryFn: useApi(redatingCalls).datesWaiting,
     enabled: mayRead && role !== undefined && role !== 'province',
     refetchInterval: 60_000,
   })

@@ -3,7 +3,7 @@ import { Button } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi, useWrite } from '../../base/api/queries'
-import type { DateDecision, MisdatedRecord, Schema } from '../../base/api/types'
+import type { Schema } from '../../base/api/types'
 import { useNow } from '../../base/api/useNow'
 import { dotted } from '../../base/format/text'
 import { hourIn, readMoment, showDay, showMoment } from '../../base/format/time'
@@ -17,6 +17,7 @@ import { ProblemNote } from '../../base/ui/ProblemNote'
 import { paths } from '../../base/ui/router'
 import { Table, type Column } from '../../base/ui/Table'
 import css from './redating.module.css'
+import { type DateDecision, type MisdatedRecord, redatingCalls } from './calls'
 
 const reasons = ['wrong', 'set_back', 'possible', 'doubted'] as const
 
@@ -25,7 +26,7 @@ const moves = (date: MisdatedRecord['dates'][number]) => date.proposed_ms !== da
 
 export function RedatingPage({ schema }: { schema: Schema }) {
   const { t } = useWords()
-  const list = useQuery({ queryKey: ['redating', 'list'], queryFn: useApi().misdatedRecords, gcTime: 0 })
+  const list = useQuery({ queryKey: ['redating', 'list'], queryFn: useApi(redatingCalls).misdatedRecords, gcTime: 0 })
   return (
     <Page title={t('redating.title')} lead={t('redating.lead')} query={list}>
       {({ records, more, may_decide: mayDecide }) => (
@@ -50,7 +51,7 @@ function Group({ schema, reason, rows, mayDecide }: GroupProps) {
   const notice = useNotice()
   const [chosen, selectColumn] = useChosen(rows)
   const [dialog, setDialog] = useState<'keep' | 'other' | null>(null)
-  const decide = useWrite(['redating'], useApi().decideDates, {
+  const decide = useWrite(['redating'], useApi(redatingCalls).decideDates, {
     onSuccess: ({ decided }) => {
       setDialog(null)
       if (decided > 0) notice(t('redating.decided', { n: decided }), t('record.saved'))

@@ -1,12 +1,12 @@
 import { screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
-import type { Api } from '../../base/api/client'
-import type { MisdatedRecord } from '../../base/api/types'
 import { dayMs } from '../../base/format/time'
 import { schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { RedatingPage } from './RedatingPage'
+import type { FakeApi } from '../../testkit/calls'
+import type { MisdatedRecord } from './calls'
 
 const monday = Date.parse('2026-11-23T09:30+07:00')
 
@@ -26,7 +26,7 @@ const record = (id: string, more: Partial<MisdatedRecord> = {}): MisdatedRecord 
 })
 
 async function open(records: MisdatedRecord[], mayDecide = true) {
-  const decideDates = vi.fn<Api['decideDates']>().mockResolvedValue({ decided: 1, refused: [] })
+  const decideDates = vi.fn<FakeApi['decideDates']>().mockResolvedValue({ decided: 1, refused: [] })
   const misdatedRecords = () => Promise.resolve({ records, more: false, may_decide: mayDecide })
   await draw(<RedatingPage schema={schema} />, { api: fakeApi({ misdatedRecords, decideDates }) })
   await screen.findByRole('table')

@@ -1,11 +1,11 @@
 import { screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
-import type { Api } from '../../base/api/client'
 import { Problem } from '../../base/api/problem'
-import type { TotalPreview } from '../../base/api/reports'
 import { draw, fakeApi } from '../../testkit/render'
 import { Approval } from './Approval'
+import type { TotalPreview } from './calls'
+import type { FakeApi } from '../../testkit/calls'
 
 const coverage = { answered: 2, asked: 3 }
 const approved = { at_ms: 1, by: 'lan', coverage, arrived: false, outdated: false }
@@ -21,7 +21,7 @@ const press = async (name: string) => userEvent.click(await screen.findByRole('b
 
 it('shows the new total when a late answer refuses the approval, and approves that one next', async () => {
   const approveReportTotal = vi
-    .fn<Api['approveReportTotal']>()
+    .fn<FakeApi['approveReportTotal']>()
     .mockRejectedValueOnce(new Problem('conflict', 409, 'Số liệu vừa thay đổi.'))
     .mockResolvedValue(total('19', { approved }))
   const api = fakeApi({
@@ -41,7 +41,7 @@ it('shows the new total when a late answer refuses the approval, and approves th
 
 it('points out a change, and shows the sum with a long number before that is approved', async () => {
   const number = { key: 'k', commune: 'Xã Thử', name: 'Kinh phí', value: '2000000000', confirmed: false }
-  const approveReportTotal = vi.fn<Api['approveReportTotal']>().mockResolvedValue(total(''))
+  const approveReportTotal = vi.fn<FakeApi['approveReportTotal']>().mockResolvedValue(total(''))
   const api = fakeApi({
     reportTotal: () =>
       Promise.resolve(total('≥ 5', { long_numbers: [number], approved: { ...approved, outdated: true } })),
@@ -65,7 +65,7 @@ it('ticks the round amounts at once, and no other long number', async () => {
     value,
     confirmed: false,
   }))
-  const previewReportTotal = vi.fn<Api['previewReportTotal']>().mockResolvedValue(total(''))
+  const previewReportTotal = vi.fn<FakeApi['previewReportTotal']>().mockResolvedValue(total(''))
   const api = fakeApi({ reportTotal: () => Promise.resolve(total('', { long_numbers: numbers })), previewReportTotal })
   await draw(<Approval id="r" />, { api })
   await press('Xem bản gửi trung ương')

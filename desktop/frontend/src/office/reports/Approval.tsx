@@ -3,7 +3,6 @@ import { Button, Checkbox } from '@mantine/core'
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi, useRights } from '../../base/api/queries'
-import type { TotalPreview } from '../../base/api/reports'
 import { dotted } from '../../base/format/text'
 import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
@@ -13,13 +12,14 @@ import { ProblemNote } from '../../base/ui/ProblemNote'
 import css from './reports.module.css'
 import { Sheets } from './Sheets'
 import { Withheld, WithoutTotal } from './Withheld'
+import { type TotalPreview, reportsCalls } from './calls'
 
 /** The centre's receipt changes none of the province's records, so no event announces it. */
 const receiptPollMs = 5000
 
 export function Approval({ id }: { id: string }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(reportsCalls)
   const writes = useRights().may('write')
   const [opened, setOpened] = useState(false)
   const { data: total, error } = useQuery({
@@ -70,7 +70,7 @@ export function Approval({ id }: { id: string }) {
 /** It doesn't follow the answers that arrive meanwhile, so the version that is approved is the one that was read. */
 function Preview({ id, first, close }: { id: string; first: TotalPreview; close: () => void }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(reportsCalls)
   const client = useQueryClient()
   const [total, setTotal] = useState(first)
   const long = total.long_numbers ?? []

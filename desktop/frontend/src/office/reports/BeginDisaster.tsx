@@ -4,7 +4,6 @@ import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useSendOnce } from '../../base/api/idempotency'
 import { useApi } from '../../base/api/queries'
-import type { DisasterKind } from '../../base/api/reports'
 import { readMoment, showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { disastersVi } from '../../base/i18n/disasters'
@@ -13,13 +12,14 @@ import { FormDialog } from '../../base/ui/Form'
 import { navigate, paths } from '../../base/ui/router'
 import { CommunePicker } from '../../feature/network/CommunePicker'
 import { useKnownDisasters } from './queries'
+import { type DisasterKind, reportsCalls } from './calls'
 
 const kinds = Object.keys(disastersVi.kinds) as DisasterKind[]
 const recentMs = 30 * 24 * 3600_000
 
 export function BeginDisaster({ now, province, close }: { now: number; province: boolean; close: () => void }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(reportsCalls)
   const once = useSendOnce()
   const known = useKnownDisasters().filter(({ due_ms: due, began_ms: began = 0 }) => due > 0 || began > now - recentMs)
   const [choice, setChoice] = useState('')

@@ -1,8 +1,8 @@
 // What is in doubt about one cell of a disaster report, and the buttons that settle it.
-import type { ReportCell, ReportChange, ReportPage } from '../../base/api/reports'
 import { useWords } from '../../base/i18n'
 import { Link, paths } from '../../base/ui/router'
 import css from './reports.module.css'
+import type { ReportCell, ReportChange, ReportPage } from './calls'
 
 type Props = {
   page: ReportPage

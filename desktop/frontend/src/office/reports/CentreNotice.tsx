@@ -6,12 +6,13 @@ import { useApi, useWrite } from '../../base/api/queries'
 import { useWords } from '../../base/i18n'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import css from './reports.module.css'
+import { reportsCalls } from './calls'
 
 /** The centre's acknowledgement changes none of the province's records, so no event announces it. */
 const pollMs = 5000
 
 export function useCentreNotice(id: string, enabled = true) {
-  const api = useApi()
+  const api = useApi(reportsCalls)
   return useQuery({
     queryKey: ['records', 'centre-notice', id],
     queryFn: () => api.centreNotice(id),
@@ -22,7 +23,7 @@ export function useCentreNotice(id: string, enabled = true) {
 
 export function CentreNotice({ id, writes }: { id: string; writes: boolean }) {
   const { t, label } = useWords()
-  const api = useApi()
+  const api = useApi(reportsCalls)
   const { data: notice, error } = useCentreNotice(id)
   const tell = useWrite(['records'], (on: boolean) => api.tellCentre(id, on))
   // A hub without a province doesn't have the route.

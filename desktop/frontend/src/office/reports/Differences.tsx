@@ -1,9 +1,9 @@
 // The cells to which officers gave different values without knowing of each other.
-import type { ReportPage } from '../../base/api/reports'
 import { useSeat } from '../../base/api/seat'
 import { useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
 import css from './reports.module.css'
+import type { ReportPage } from './calls'
 
 export function Differences({ page: { differences, editing } }: { page: ReportPage }) {
   const { t } = useWords()

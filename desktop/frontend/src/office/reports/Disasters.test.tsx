@@ -1,9 +1,9 @@
 import { screen } from '@testing-library/react'
 import { expect, it } from 'vitest'
-import type { Report, ReportPage } from '../../base/api/reports'
 import { nodeState, schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { RunningDisasters } from './Disasters'
+import type { Report, ReportPage } from './calls'
 
 const report = { id: 'r', title: 'Lũ quét', disaster: true, households: true, due_ms: 2, sent_ms: 1 } as Report
 

@@ -1,6 +1,5 @@
 // What an office is told about its own disaster reports: when the next is due, and what is still unreported.
 import { usePathname } from 'wouter/use-browser-location'
-import type { Report } from '../../base/api/reports'
 import { useNow } from '../../base/api/useNow'
 import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
@@ -8,6 +7,7 @@ import { Alert } from '../../base/ui/alerts'
 import { Note } from '../../base/ui/Note'
 import { Link, paths } from '../../base/ui/router'
 import { useHasProvince, useOwnDisasters, useReport } from './queries'
+import type { Report } from './calls'
 
 /** Stands above an officer's and a leader's first page until the disaster's last report. */
 export function RunningDisasters() {

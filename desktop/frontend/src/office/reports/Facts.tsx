@@ -1,12 +1,12 @@
 import type { ReactNode } from 'react'
-import type { Report } from '../../base/api/reports'
 import { showDay, showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { useNow } from '../../base/api/useNow'
 import { useSeat } from '../../base/api/seat'
-import { useRollbackDoubt } from '../../feature/network/useRollback'
+import { useRollbackDoubt } from '../../machine/rollback/useRollback'
 import { useHasProvince } from './queries'
 import css from './reports.module.css'
+import type { Report } from './calls'
 
 /** One line on how a report stands. */
 export function Facts({ report, children }: { report: Report; children?: ReactNode }) {

@@ -2,7 +2,6 @@
 import { Button, Checkbox, NativeSelect } from '@mantine/core'
 import { useState } from 'react'
 import { useApi, useAtProvince, useWrite } from '../../base/api/queries'
-import type { DisasterState, Filing } from '../../base/api/reports'
 import { dotted } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
 import { FormDialog } from '../../base/ui/Form'
@@ -10,11 +9,12 @@ import { ProblemNote } from '../../base/ui/ProblemNote'
 import { navigate, paths } from '../../base/ui/router'
 import { useKnownDisasters } from './queries'
 import css from './reports.module.css'
+import { type DisasterState, type Filing, reportsCalls } from './calls'
 
 type DialogProps = { disaster: DisasterState; close: () => void }
 
 export function useFiling(id: string, done?: () => void) {
-  const api = useApi()
+  const api = useApi(reportsCalls)
   return useWrite(['records'], (decision: Filing) => api.fileDisaster(id, decision), {
     onSuccess: (next) => {
       done?.()

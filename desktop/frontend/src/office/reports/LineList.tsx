@@ -1,9 +1,9 @@
 // All tables, rows and columns of a template, with what each counts and whether the clerk has confirmed that.
-import type { ReportLine } from '../../base/api/reports'
 import { useWords } from '../../base/i18n'
 import { Chip } from '../../base/ui/Chip'
 import { Table, type Column } from '../../base/ui/Table'
 import { useAtCentre } from '../../feature/network/level'
+import type { ReportLine } from './calls'
 
 type Props = { lines: ReportLine[]; current: string | undefined; onOpen: (key: string) => void }
 

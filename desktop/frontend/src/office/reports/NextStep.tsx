@@ -1,13 +1,13 @@
 // A disaster's page has one box, with the next thing to do. Doubts about a number stand at its cell.
 import { Button } from '@mantine/core'
 import { useState, type ReactNode } from 'react'
-import type { DisasterState, ReportPage } from '../../base/api/reports'
 import { useWords } from '../../base/i18n'
 import { Note, type Tone } from '../../base/ui/Note'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { MergeDialog, useFiling } from './Filing'
 import { cellsOf, useHasProvince } from './queries'
 import css from './reports.module.css'
+import type { DisasterState, ReportPage } from './calls'
 
 type Props = { page: ReportPage; disaster: DisasterState }
 

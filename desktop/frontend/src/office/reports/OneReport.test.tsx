@@ -1,20 +1,20 @@
 import { screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
-import type { Api } from '../../base/api/client'
-import type { Delivery } from '../../base/api/relay'
-import type { ReportCommune, ReportPage } from '../../base/api/reports'
 import { reportsVi } from '../../base/i18n/reports'
 import { nodeState } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { OneReport } from './OneReport'
 import css from './reports.module.css'
+import type { Delivery } from '../../server/relay/calls'
+import type { ReportCommune, ReportPage } from './calls'
+import type { FakeApi } from '../../testkit/calls'
 
 async function showAtCentre(...communes: Partial<ReportCommune>[]) {
   const report = { id: 'r', title: 'Bến đò', asked_ms: 1, due_ms: 0, closed: false, answered: 1, communes: 1 }
   const blocks: ReportPage['blocks'] = []
   const page = { report, blocks, communes } as ReportPage
-  const closeReport = vi.fn<Api['closeReport']>().mockResolvedValue(page)
+  const closeReport = vi.fn<FakeApi['closeReport']>().mockResolvedValue(page)
   const api = fakeApi({
     node: () => Promise.resolve({ ...nodeState, role: 'province', scope: 'n' }),
     report: () => Promise.resolve(page),

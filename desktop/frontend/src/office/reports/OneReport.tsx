@@ -3,7 +3,6 @@ import { Button } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi, useRights } from '../../base/api/queries'
-import type { Report, ReportCell, ReportChange, ReportPage, Which } from '../../base/api/reports'
 import { useNotice } from '../../base/ui/notices'
 import { navigate, paths } from '../../base/ui/router'
 import { officeDay } from '../../base/format/time'
@@ -37,10 +36,11 @@ import { Sheets } from './Sheets'
 import { TakeWorkbook } from './TakeWorkbook'
 import { TotalNotes } from './TotalNotes'
 import { Withheld } from './Withheld'
+import { type Report, type ReportCell, type ReportChange, type ReportPage, type Which, reportsCalls } from './calls'
 
 export function OneReport({ id }: { id: string }) {
   const { t, label } = useWords()
-  const api = useApi()
+  const api = useApi(reportsCalls)
   const province = useSeat() === 'province'
   const atCentre = useAtCentre()
   const [which, setWhich] = useState<Which>({})
@@ -229,7 +229,7 @@ type Actions = { id: string; page: ReportPage; change: ReturnType<typeof useRepo
 
 function OfficeActions({ id, page, change }: Actions) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(reportsCalls)
   if (!page.editing)
     return (
       <Button onClick={() => change.mutate(() => api.fillReport(id, {}))}>
@@ -246,7 +246,7 @@ function OfficeActions({ id, page, change }: Actions) {
 
 function ProvinceActions({ id, page: { report }, change }: Actions) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(reportsCalls)
   const say = useNotice()
   // A province that has sent a total may still be collecting from its communes.
   const atCentre = useAtCentre()

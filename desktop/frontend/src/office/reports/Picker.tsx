@@ -1,15 +1,6 @@
 // What one table, row, column or cell of a template counts, with the number that this gives.
 import { Button, NativeSelect, Select } from '@mantine/core'
 import { useState, type ReactNode } from 'react'
-import type {
-  ReportCell,
-  ReportLine,
-  ReportTying,
-  Tie,
-  TieCondition,
-  TieField,
-  TieRegister,
-} from '../../base/api/reports'
 import { useWords } from '../../base/i18n'
 import { Form } from '../../base/ui/Form'
 import { ManyChoices } from '../../base/ui/ManyChoices'
@@ -17,6 +8,7 @@ import { Note } from '../../base/ui/Note'
 import css from './reports.module.css'
 import { HowAdded } from './TrialTotal'
 import { changedTie } from './useTying'
+import type { ReportCell, ReportLine, ReportTying, Tie, TieCondition, TieField, TieRegister } from './calls'
 
 type Props = {
   line: ReportLine

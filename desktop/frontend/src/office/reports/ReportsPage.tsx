@@ -2,7 +2,6 @@
 import { Button } from '@mantine/core'
 import { useState } from 'react'
 import { useNode, useRights, useSchema } from '../../base/api/queries'
-import type { Report } from '../../base/api/reports'
 import { navigate, paths } from '../../base/ui/router'
 import { openingMonth } from '../../base/format/time'
 import { AskBar } from '../today/FindBar'
@@ -19,6 +18,7 @@ import { OneReport } from './OneReport'
 import { periodicId, periodicKindOf, periodicKinds } from './periodic'
 import { useOwnDisasters, useReports } from './queries'
 import { RequestPage } from './RequestPage'
+import type { Report } from './calls'
 
 export function ReportsPage({ id }: { id: string | undefined }) {
   if (id === undefined) return <List />

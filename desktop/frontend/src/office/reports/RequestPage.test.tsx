@@ -1,11 +1,11 @@
 import { cleanup, screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
-import type { Api } from '../../base/api/client'
-import type { ReportPage } from '../../base/api/reports'
 import { fakeDrafts, reopen } from '../../testkit/drafts'
 import { draw, fakeApi } from '../../testkit/render'
 import { RequestPage } from './RequestPage'
+import type { ReportPage } from './calls'
+import type { FakeApi } from '../../testkit/calls'
 
 const days = { from: '2026-11-01', to: '2026-11-30' }
 const page = {
@@ -17,7 +17,7 @@ const page = {
 
 it('continues a request when the same workbook is chosen again, and not with another', async () => {
   const { kept, calls } = fakeDrafts()
-  const requestReport = vi.fn<Api['requestReport']>(() => Promise.resolve({ ...page.report, id: 'r1' }))
+  const requestReport = vi.fn<FakeApi['requestReport']>(() => Promise.resolve({ ...page.report, id: 'r1' }))
   const api = fakeApi({ ...calls, previewReport: () => Promise.resolve(page), requestReport })
   const open = async (contents = 'this workbook') => {
     const { container } = await draw(<RequestPage />, { api })

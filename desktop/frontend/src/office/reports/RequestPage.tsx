@@ -4,7 +4,6 @@ import { useMutation } from '@tanstack/react-query'
 import { useMemo, useRef, useState, type DragEvent } from 'react'
 import { useSendOnce } from '../../base/api/idempotency'
 import { useApi } from '../../base/api/queries'
-import type { Report, ReportCell, ReportLine, ReportOrder, Tie } from '../../base/api/reports'
 import { navigate, paths } from '../../base/ui/router'
 import { dayMs, readDay, readMoment, showDate, showDay, showMoment } from '../../base/format/time'
 import { useKeptDraft, type FormDraft } from '../../base/drafts/useKeptDraft'
@@ -28,6 +27,7 @@ import { Sheets } from './Sheets'
 import { TrialTotal } from './TrialTotal'
 import { Withheld } from './Withheld'
 import { nextWaiting, useTying, type Template } from './useTying'
+import { type Report, type ReportCell, type ReportLine, type ReportOrder, type Tie, reportsCalls } from './calls'
 
 export function RequestPage() {
   const { t } = useWords()
@@ -275,7 +275,7 @@ type OrderProps = {
 
 function Order({ template: { name: file, workbook }, report, ties, waiting, now, typing, set, draft }: OrderProps) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(reportsCalls)
   const once = useSendOnce()
   const named = (day: string) => (day !== '' ? showDate(day) : report.disaster ? showDay(now) : '')
   const [firstDays] = useState({

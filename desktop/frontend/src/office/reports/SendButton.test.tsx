@@ -1,8 +1,8 @@
 import { fireEvent, screen } from '@testing-library/react'
 import { expect, it } from 'vitest'
-import type { ReportPage } from '../../base/api/reports'
 import { draw, fakeApi } from '../../testkit/render'
 import { SendButton } from './SendButton'
+import type { ReportPage } from './calls'
 
 it('says which number cells hold words, since no sum includes them', async () => {
   const cells = [

@@ -2,7 +2,6 @@
 import { Button, Checkbox } from '@mantine/core'
 import { useState } from 'react'
 import { useApi } from '../../base/api/queries'
-import type { ReportPage } from '../../base/api/reports'
 import { officeDay } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { useNow } from '../../base/api/useNow'
@@ -10,10 +9,11 @@ import { FormDialog } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
 import { Differences } from './Differences'
 import { answeredInWords, cellsOf, tally, useHasProvince, useReportChange } from './queries'
+import { type ReportPage, reportsCalls } from './calls'
 
 export function SendButton({ id, page, saving }: { id: string; page: ReportPage; saving: boolean }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(reportsCalls)
   const now = useNow()
   const send = useReportChange(id)
   const [opened, setOpened] = useState(false)

@@ -1,10 +1,10 @@
 // A workbook's tables as the clerk laid them out, with the cells to fill in.
 import { Button } from '@mantine/core'
 import { Fragment, useEffect, useRef, useState, type ClipboardEvent, type KeyboardEvent, type ReactNode } from 'react'
-import type { ReportBlock, ReportCell, ReportPage } from '../../base/api/reports'
 import { beforeLeaving } from '../../base/drafts/leaving'
 import { useWords } from '../../base/i18n'
 import css from './reports.module.css'
+import type { ReportBlock, ReportCell, ReportPage } from './calls'
 
 type Handlers = {
   chosen: string | null

@@ -7,10 +7,11 @@ import { useWords } from '../../base/i18n'
 import { FormDialog } from '../../base/ui/Form'
 import { useNotice } from '../../base/ui/notices'
 import { encoded, type useReportChange } from './queries'
+import { reportsCalls } from './calls'
 
 export function TakeWorkbook({ id, change }: { id: string; change: ReturnType<typeof useReportChange> }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(reportsCalls)
   const say = useNotice()
   const forget = useRef<() => void>(null)
   const [questioned, setQuestioned] = useState<{ file: File; why: string } | null>(null)

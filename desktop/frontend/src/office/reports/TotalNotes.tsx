@@ -1,13 +1,13 @@
 // What stands beside a total: what it lacks and why, and the switches of its sums.
 import { Checkbox } from '@mantine/core'
 import { useApi } from '../../base/api/queries'
-import type { ReportPage } from '../../base/api/reports'
 import { useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { cellsOf, useReportChange } from './queries'
 import css from './reports.module.css'
 import { WithoutTotal } from './Withheld'
+import { type ReportPage, reportsCalls } from './calls'
 
 const namesOf = (items: { name: string }[]) => items.map(({ name }) => name).join('; ')
 
@@ -15,7 +15,7 @@ type Props = { id: string; page: ReportPage; writes: boolean }
 
 export function TotalNotes({ id, page, writes }: Props) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(reportsCalls)
   const change = useReportChange(id)
   const sums = page.sums ?? []
   const switchedOff = sums.filter(({ off }) => off)

@@ -1,9 +1,9 @@
 // Whoever sends a form sees the total of two made-up answers, and chooses what is added up.
 import { Button } from '@mantine/core'
-import type { ReportCell, ReportLine, ReportTying, Tie } from '../../base/api/reports'
 import { useWords } from '../../base/i18n'
 import css from './reports.module.css'
 import { WithoutTotal } from './Withheld'
+import type { ReportCell, ReportLine, ReportTying, Tie } from './calls'
 
 export function TrialTotal({ total }: { total: ReportTying['total'] }) {
   const { t } = useWords()

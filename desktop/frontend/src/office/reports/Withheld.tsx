@@ -1,6 +1,6 @@
-import type { ReportPage } from '../../base/api/reports'
 import { useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
+import type { ReportPage } from './calls'
 
 const namesShown = 4
 

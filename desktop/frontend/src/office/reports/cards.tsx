@@ -2,7 +2,6 @@
 import { useInfiniteQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi } from '../../base/api/queries'
-import type { ReportCell, ReportCommune, ReportPage } from '../../base/api/reports'
 import { Link, paths } from '../../base/ui/router'
 import { showDay, showMoment } from '../../base/format/time'
 import { dotted } from '../../base/format/text'
@@ -15,6 +14,7 @@ import { useDeliveries } from '../../server/relay/Deliveries'
 import { stateOf } from '../../server/relay/words'
 import { useHasProvince } from './queries'
 import css from './reports.module.css'
+import { type ReportCell, type ReportCommune, type ReportPage, reportsCalls } from './calls'
 
 export function CellCard({
   id,
@@ -57,7 +57,7 @@ export function CellCard({
 
 function Rows({ id, cell }: { id: string; cell: string }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(reportsCalls)
   const found = useInfiniteQuery({
     queryKey: ['records', 'report-rows', id, cell],
     queryFn: ({ pageParam }) => api.reportRows(id, cell, pageParam),

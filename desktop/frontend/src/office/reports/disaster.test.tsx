@@ -1,10 +1,10 @@
 import { fireEvent, screen, waitFor, within } from '@testing-library/react'
 import { expect, it, vi } from 'vitest'
-import type { Api } from '../../base/api/client'
-import type { Report, ReportPage } from '../../base/api/reports'
 import { draw, fakeApi } from '../../testkit/render'
 import { BeginDisaster } from './BeginDisaster'
 import { OneReport } from './OneReport'
+import type { Report, ReportPage } from './calls'
+import type { FakeApi } from '../../testkit/calls'
 
 const report = {
   id: 'r',
@@ -23,8 +23,8 @@ async function show(state: object, disaster: object = {}) {
   const blocks = [{ boxed: true, rows: [{ cells: [{ ref: 'D8', text: '1', input }] }] }]
   const page = { report, blocks, computable: true, disaster: { id: 'r', ...disaster }, ...state } as ReportPage
   const calls = {
-    fillReport: vi.fn<Api['fillReport']>().mockResolvedValue(page),
-    fileDisaster: vi.fn<Api['fileDisaster']>().mockResolvedValue(report),
+    fillReport: vi.fn<FakeApi['fillReport']>().mockResolvedValue(page),
+    fileDisaster: vi.fn<FakeApi['fileDisaster']>().mockResolvedValue(report),
   }
   await draw(<OneReport id="r" />, { api: fakeApi({ ...calls, report: () => Promise.resolve(page) }) })
   return { ...calls, step: within(await screen.findByLabelText('Việc tiếp theo')) }
@@ -58,7 +58,7 @@ it('settles a range by its button, and not by walking through it with Enter', as
 })
 
 it('begins no second disaster until she has passed over the known one', async () => {
-  const beginDisaster = vi.fn<Api['beginDisaster']>().mockResolvedValue({ id: 'n' })
+  const beginDisaster = vi.fn<FakeApi['beginDisaster']>().mockResolvedValue({ id: 'n' })
   const api = fakeApi({ beginDisaster, reports: () => Promise.resolve([report]) })
   await draw(<BeginDisaster now={Date.UTC(2026, 11, 31)} province={false} close={() => undefined} />, { api })
   await screen.findByLabelText('Lũ')

@@ -1,5 +1,5 @@
 // The reports that an office draws up by itself. The id of one names its kind and its period.
-import type { Period } from '../../base/api/figures'
+import type { Period } from '../overview/calls'
 
 /** Each kind, with the register without which an office doesn't have it. */
 export const periodicKinds = [

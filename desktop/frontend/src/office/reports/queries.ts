@@ -2,12 +2,12 @@ import { keepPreviousData, useMutation, useQuery, useQueryClient } from '@tansta
 import { base64Of } from '../../base/api/base64'
 import { Problem } from '../../base/api/problem'
 import { useApi, useNode, useRights } from '../../base/api/queries'
-import type { ReportPage, Which } from '../../base/api/reports'
 import type { Translate } from '../../base/i18n'
 import { useKeepsHouseholds } from '../../people/households/rights'
+import { type ReportPage, type Which, reportsCalls } from './calls'
 
 export function useReports(enabled = true) {
-  const api = useApi()
+  const api = useApi(reportsCalls)
   return useQuery({ queryKey: ['records', 'reports'], queryFn: () => api.reports(), enabled })
 }
 
@@ -32,7 +32,7 @@ export function useKnownDisasters() {
 }
 
 export function useReport(id: string, which: Which) {
-  const api = useApi()
+  const api = useApi(reportsCalls)
   return useQuery({
     queryKey: ['records', 'report', id, which],
     queryFn: () => api.report(id, which),

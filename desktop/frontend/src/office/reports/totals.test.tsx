@@ -1,9 +1,7 @@
 import { screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
-import type { Api } from '../../base/api/client'
 import { Problem } from '../../base/api/problem'
-import type { Report, ReportPage } from '../../base/api/reports'
 import { totalsVi } from '../../base/i18n/totals'
 import { fakeDrafts } from '../../testkit/drafts'
 import { draw, fakeApi } from '../../testkit/render'
@@ -11,6 +9,8 @@ import { OneReport } from './OneReport'
 import { OutdatedTotals } from './OutdatedTotals'
 import { RequestPage } from './RequestPage'
 import { TotalNotes } from './TotalNotes'
+import type { Report, ReportPage } from './calls'
+import type { FakeApi } from '../../testkit/calls'
 
 const days = { from: '2026-12-01', to: '2026-12-31' }
 const report = { id: 'r', title: 'Bến đò', asked_ms: 1, due_ms: 0, ...days }
@@ -23,7 +23,7 @@ it('shows the trial total again when a column is no longer added, and makes a ce
   const lines = [
     { tie: { line: 'column:C2', hand: true }, axis: 'column', name: 'Ngày', types: ['count'], waits: true },
   ]
-  const previewReport = vi.fn<Api['previewReport']>(({ ties }) => {
+  const previewReport = vi.fn<FakeApi['previewReport']>(({ ties }) => {
     const total = { blocks: table('C2', ties ? 'xem từng xã' : '30'), answers: { C2: ['10', '20'] } }
     const tying = { lines, figures: [], registers: [], total, ...days }
     return Promise.resolve(pageWith({ blocks: table('C4', ''), tying }))
@@ -51,7 +51,7 @@ it('says what a total lacks, and switches a sum off', async () => {
     communes: [{ name: 'Tỉnh Một', outdated: true }, { name: 'Tỉnh Hai' }],
     without_total: [{ why: { vi: 'Không cộng được', en: 'No sum' }, names: ['Xếp loại'], refs: ['E2'] }],
   })
-  const switchReportSum = vi.fn<Api['switchReportSum']>().mockResolvedValue(page)
+  const switchReportSum = vi.fn<FakeApi['switchReportSum']>().mockResolvedValue(page)
   const { container } = await draw(<TotalNotes id="r" page={page} writes />, { api: fakeApi({ switchReportSum }) })
   for (const text of ['Tỉnh Một: số liệu đã thay đổi', totalsVi.incomplete, 'Không cộng được: Xếp loại'])
     expect(container.textContent).toContain(text)
@@ -71,7 +71,7 @@ it('links to the reports that have changed since their approval', async () => {
 
 it('takes a workbook for another period only after a question', async () => {
   const page = pageWith({ editing: true })
-  const fillReport = vi.fn<Api['fillReport']>().mockResolvedValue(page)
+  const fillReport = vi.fn<FakeApi['fillReport']>().mockResolvedValue(page)
   fillReport.mockRejectedValueOnce(new Problem('conflict', 409, 'Tệp này ghi tháng 11.'))
   await draw(<OneReport id="r" />, { api: fakeApi({ report: () => Promise.resolve(page), fillReport }) })
   await screen.findByRole('button', { name: 'Nhập từ Excel' })

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import type { ReportLine, Tie } from '../../base/api/reports'
 import { changedTie, nextWaiting, withChoices } from './useTying'
+import type { ReportLine, Tie } from './calls'
 
 const proposed = (tie: Tie, waits = true): ReportLine => ({
   tie,

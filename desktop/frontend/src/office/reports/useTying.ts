@@ -2,7 +2,7 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi } from '../../base/api/queries'
-import type { ReportLine, ReportTrial, Tie } from '../../base/api/reports'
+import { type ReportLine, type ReportTrial, type Tie, reportsCalls } from './calls'
 
 /** `id` tells one chosen file from the next without comparing their contents. */
 export type Template = { id: number; name: string; workbook: string }
@@ -14,7 +14,7 @@ export function useTying(
   changed: Tie[] | undefined,
   setChanged: (ties: Tie[]) => void,
 ) {
-  const api = useApi()
+  const api = useApi(reportsCalls)
   const preview = useQuery({
     queryKey: ['template', id, changed, trial],
     queryFn: () => api.previewReport({ workbook, ...(changed && { ties: changed }), ...(trial && { trial }) }),

@@ -9,13 +9,15 @@ import { readDay, showDate } from '../../base/format/time'
 import { useKeptDraft } from '../../base/drafts/useKeptDraft'
 import { dotted } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
-import { useCalendar, useOfficeDay, useThisYear } from '../../base/api/settings'
+import { useOfficeDay, useThisYear } from '../../base/api/settings'
 import { DateField } from '../../base/ui/DateField'
 import { Form } from '../../base/ui/Form'
 import { Icon } from '../../base/ui/icons'
 import { Note } from '../../base/ui/Note'
 import { Loaded, Page } from '../../base/ui/Page'
 import css from './year.module.css'
+import { useCalendar } from '../reception/calendar/useCalendar'
+import { rulesCalls } from './calls'
 
 /** The government announces the next year's days off in the autumn. */
 const remindFromMonth = 10
@@ -72,7 +74,7 @@ type Row = { key: number; typed: string; name: string; work: boolean }
 
 function YearForm({ calendar, close }: { calendar: Calendar; close: () => void }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(rulesCalls)
   const notice = useNotice()
   const [{ rows, basis }, setTyping, draft] = useKeptDraft<{ rows: Row[]; basis: string }>(
     {

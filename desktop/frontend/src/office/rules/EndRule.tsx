@@ -1,17 +1,17 @@
 // Ends a rule after a day, or withdraws it.
 import { Button } from '@mantine/core'
 import { useState } from 'react'
-import type { Rule } from '../../base/api/asks'
 import { useApi } from '../../base/api/queries'
 import { useSend } from '../asks/queries'
 import { officeDay, readDay, showDate } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { DateField } from '../../base/ui/DateField'
 import { FormDialog } from '../../base/ui/Form'
+import { type Rule, rulesCalls } from './calls'
 
 export function EndRule({ rule, title, dated, now }: { rule: Rule; title: string; dated: boolean; now: number }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(rulesCalls)
   const [opened, setOpened] = useState(false)
   const [typed, setTyped] = useState(showDate(officeDay(now)))
   const end = useSend(

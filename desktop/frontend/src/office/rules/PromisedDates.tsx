@@ -3,7 +3,7 @@ import { Button } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi, useRights, useWrite } from '../../base/api/queries'
-import type { Promised, Rec } from '../../base/api/types'
+import type { Rec } from '../../base/api/types'
 import { useNotice } from '../../base/ui/notices'
 import { paths } from '../../base/ui/router'
 import { useWords } from '../../base/i18n'
@@ -12,12 +12,13 @@ import { Card } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Table, type Column } from '../../base/ui/Table'
 import css from '../../base/ui/settings.module.css'
+import { type Promised, rulesCalls } from './calls'
 
 /** A day with a name is one of several on its page, and keeps quiet unless it moves a date. */
 export function PromisedDates({ day, name }: { day: Pick<Rec, 'id' | 'version' | 'values'>; name?: string }) {
   const { t } = useWords()
   const { may } = useRights()
-  const api = useApi()
+  const api = useApi(rulesCalls)
   const notice = useNotice()
   const promised = useQuery({
     queryKey: ['records', 'promised', day.id, day.version],

@@ -1,7 +1,6 @@
 // A rule on the left, and on the right what it changes for one citizen.
 import { Button, Select } from '@mantine/core'
 import { useState } from 'react'
-import type { RuleTrial } from '../../base/api/asks'
 import type { Field } from '../../base/api/types'
 import { DraftNote } from '../../base/drafts/DraftNote'
 import { isAtRisk } from '../../base/drafts/useKeptDraft'
@@ -25,6 +24,7 @@ import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Table, type Column } from '../../base/ui/Table'
 import { kindName } from './describe'
 import { useRuleForm, type RuleFormProps } from './useRuleForm'
+import type { RuleTrial } from './calls'
 
 export function RuleForm(props: RuleFormProps) {
   const { schema, collection, kind, old, close } = props

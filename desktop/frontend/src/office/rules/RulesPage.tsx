@@ -2,7 +2,6 @@
 import { Button, Menu } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import type { Rule, RuleKind } from '../../base/api/asks'
 import { useApi, useRights } from '../../base/api/queries'
 import type { Schema } from '../../base/api/types'
 import { Link, paths } from '../../base/ui/router'
@@ -24,12 +23,13 @@ import { days, describe, kindName, standing } from './describe'
 import { EndRule } from './EndRule'
 import { RuleForm } from './RuleForm'
 import { WhoHas } from './WhoHas'
+import { type Rule, type RuleKind, rulesCalls } from './calls'
 
 const tones = { holds: 'ok', coming: 'wait', over: 'plain', withdrawn: 'plain' } as const
 
 export function RulesPage({ schema }: { schema: Schema }) {
   const { t, language } = useWords()
-  const api = useApi()
+  const api = useApi(rulesCalls)
   const now = useNow()
   const inOffice = useInOffice()
   const writes = useRights().may('manage') && !inOffice

@@ -1,9 +1,9 @@
 import { screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
-import type { Rule } from '../../base/api/asks'
 import { draw, fakeApi } from '../../testkit/render'
 import { WhoHas } from './WhoHas'
+import type { Rule } from './calls'
 
 const communes = [
   { code: '1', name: 'Xã A', needs: [{ kind: 'outdated', machine: 'Máy quầy' }] },

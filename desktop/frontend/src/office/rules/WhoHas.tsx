@@ -1,8 +1,7 @@
 // How many offices have a rule as it now stands, and behind that, which.
 import { useState } from 'react'
-import type { Rule } from '../../base/api/asks'
 import { useRights } from '../../base/api/queries'
-import { useOffices } from '../../feature/network/useOffices'
+import { useOffices } from '../../server/watch/useOffices'
 import { Link, paths } from '../../base/ui/router'
 import noteCss from '../../base/ui/note.module.css'
 import css from '../asks/asks.module.css'
@@ -11,6 +10,7 @@ import { useAtCentre } from '../../feature/network/level'
 import { DeliveriesButton } from '../../server/relay/Deliveries'
 import { useJoined } from '../../feature/network/useJoined'
 import { Dialog } from '../../base/ui/Dialog'
+import type { Rule } from './calls'
 
 const groups = ['outdated', 'queued', 'arrived', 'own', 'applied'] as const
 

@@ -1,10 +1,10 @@
 // A rule in words, by the fields of its kind.
-import type { Rule, RuleKind } from '../../base/api/asks'
 import type { Field, Schema } from '../../base/api/types'
 import { valueText } from '../../feature/fields/FieldValue'
 import { showDate } from '../../base/format/time'
 import { pick, type Language, type Translate } from '../../base/i18n'
 import { isDayKind } from '../../base/schema/fields'
+import type { Rule, RuleKind } from './calls'
 
 /** The collections are named for an office's own settings, so rules have names of their own. */
 const named = [

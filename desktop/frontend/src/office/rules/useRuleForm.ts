@@ -1,7 +1,6 @@
 // A rule's form: typed, tried on an example, and only then sent.
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
-import type { Rule, RuleDraft, RuleExample, RuleKind } from '../../base/api/asks'
 import { useSendOnce } from '../../base/api/idempotency'
 import { asProblem } from '../../base/api/problem'
 import { useApi } from '../../base/api/queries'
@@ -14,6 +13,7 @@ import { useWords, type Translate } from '../../base/i18n'
 import { complaintTexts, placeErrors } from '../../feature/record/complaints'
 import { completeDraft, openDraft, readNew, typeIn } from '../../base/schema/draft'
 import { standing } from './describe'
+import { type Rule, type RuleDraft, type RuleExample, type RuleKind, rulesCalls } from './calls'
 
 export type RuleFormProps = {
   schema: Schema
@@ -66,7 +66,7 @@ function firstValues({ collection, kind, old, now }: RuleFormProps): Values {
 export function useRuleForm(props: RuleFormProps) {
   const { schema, kind, old, slips, now, close } = props
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(rulesCalls)
   const once = useSendOnce()
   const notice = useNotice()
   const fields = fieldsOf(props, t)

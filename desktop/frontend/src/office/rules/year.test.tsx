@@ -1,15 +1,15 @@
 import { screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
-import type { Api } from '../../base/api/client'
 import type { Calendar } from '../../base/api/types'
 import { fakeDrafts, reopen } from '../../testkit/drafts'
 import { draw, fakeApi } from '../../testkit/render'
 import { ConfirmYear, YearReminder } from './ConfirmYear'
+import type { FakeApi } from '../../testkit/calls'
 
 /** Years up to `lastKnown` are announced. Each year has two days off. */
 const calendars =
-  (lastKnown: number): Api['calendar'] =>
+  (lastKnown: number): FakeApi['calendar'] =>
   (year) => {
     const days: Calendar['days'] = ['01-24', '01-25'].map((day) => ({
       day: `${year}-${day}`,
@@ -23,7 +23,7 @@ const calendars =
   }
 
 it('confirms the first open year with the corrected days, once each is in that year and has a basis', async () => {
-  const confirmYear = vi.fn<Api['confirmYear']>(() => new Promise(() => {}))
+  const confirmYear = vi.fn<FakeApi['confirmYear']>(() => new Promise(() => {}))
   await draw(<ConfirmYear year={null} close={vi.fn()} />, { api: fakeApi({ calendar: calendars(2027), confirmYear }) })
   await userEvent.click(await screen.findByRole('button', { name: 'Bỏ ngày 24/01/2028' }))
   await userEvent.click(screen.getByRole('button', { name: 'Thêm ngày' }))
@@ -51,7 +51,7 @@ it('confirms the first open year with the corrected days, once each is in that y
 
 it('keeps the corrected days and their basis until the year is confirmed', async () => {
   const { kept, calls } = fakeDrafts()
-  const confirmYear = vi.fn<Api['confirmYear']>()
+  const confirmYear = vi.fn<FakeApi['confirmYear']>()
   const api = fakeApi({ ...calls, calendar: calendars(2027), confirmYear })
   const open = () => draw(<ConfirmYear year={null} close={vi.fn()} />, { api })
   await open()

@@ -4,7 +4,6 @@ import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import { base64Of } from '../../base/api/base64'
 import { useWrite } from '../../base/api/queries'
-import type { CatalogueFile, CataloguePreview } from '../../base/api/scores'
 import { showDecimal } from '../../base/format/number'
 import { useWords } from '../../base/i18n'
 import { FormDialog } from '../../base/ui/Form'
@@ -13,6 +12,7 @@ import { Reading } from '../../base/ui/Reading'
 import { FileChooser } from '../imports/FileChooser'
 import { FileNotes } from '../imports/FileNotes'
 import { isYear, periodName, periodsUntil, useThisMonth } from './periods'
+import type { CatalogueFile, CataloguePreview } from './calls'
 
 type Props = {
   title: string

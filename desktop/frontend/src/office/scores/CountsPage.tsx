@@ -3,7 +3,6 @@ import { Button } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi, useRights } from '../../base/api/queries'
-import type { CatalogueFile, ScoreCount } from '../../base/api/scores'
 import { useWords } from '../../base/i18n'
 import { useNotice } from '../../base/ui/notices'
 import { Page } from '../../base/ui/Page'
@@ -12,10 +11,11 @@ import { Table, type Column } from '../../base/ui/Table'
 import { CatalogueDialog } from './CatalogueDialog'
 import { isYear, periodName, PeriodSelect } from './periods'
 import { grades } from './StepDialog'
+import { type CatalogueFile, type ScoreCount, scoresCalls } from './calls'
 
 export function CountsPage({ period }: { period: string }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(scoresCalls)
   const notice = useNotice()
   const [sending, setSending] = useState(false)
   const counts = useQuery({ queryKey: ['records', 'scores', period], queryFn: () => api.scoreCounts(period) })

@@ -1,6 +1,5 @@
 // The pieces of work on a sheet, and which of them stand behind each number.
 import { Button, NativeSelect } from '@mantine/core'
-import type { ScoreLine, ScoreRequest, ScoreSheet } from '../../base/api/scores'
 import { useWords } from '../../base/i18n'
 import { Card } from '../../base/ui/Page'
 import { navigate, paths } from '../../base/ui/router'
@@ -8,6 +7,7 @@ import { Table, type Column } from '../../base/ui/Table'
 import { dotted } from '../../base/format/text'
 import { showDay } from '../../base/format/time'
 import { usePoints } from './periods'
+import type { ScoreLine, ScoreRequest, ScoreSheet } from './calls'
 
 export type Step = { kind: ScoreRequest['kind']; line?: ScoreLine }
 

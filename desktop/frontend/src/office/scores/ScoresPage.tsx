@@ -2,7 +2,6 @@
 import { Button } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useApi, useNode, useRights } from '../../base/api/queries'
-import type { ScoreRow } from '../../base/api/scores'
 import { useNow } from '../../base/api/useNow'
 import { openingMonth } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
@@ -15,6 +14,7 @@ import { CountsPage } from './CountsPage'
 import { isYear, periodName, PeriodSelect, scoredMonths, usePoints } from './periods'
 import { SetupPage } from './SetupPage'
 import { SheetPage } from './SheetPage'
+import { type ScoreRow, scoresCalls } from './calls'
 
 type Props = { period?: string | undefined; officer?: string | undefined; show?: string | undefined }
 
@@ -31,7 +31,7 @@ export function ScoresPage({ period: named, officer, show }: Props) {
 
 function Officers({ period }: { period: string }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(scoresCalls)
   const manages = useRights().may('manage')
   const table = useQuery({ queryKey: ['records', 'scores', period], queryFn: () => api.scoreTable(period) })
   const columns = useColumns(period, table.data?.rows.some(({ score, locked }) => score ?? locked) === true)

@@ -3,7 +3,6 @@ import { Button, NativeSelect, Select } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi, useRights, useWrite } from '../../base/api/queries'
-import type { ScoreChoice, ScoreSetup } from '../../base/api/scores'
 import { showDate } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { FieldGrid, Form } from '../../base/ui/Form'
@@ -13,10 +12,11 @@ import { Card, Page } from '../../base/ui/Page'
 import { paths } from '../../base/ui/router'
 import { CatalogueDialog } from './CatalogueDialog'
 import { productOptions } from './StepDialog'
+import { type ScoreChoice, type ScoreSetup, scoresCalls } from './calls'
 
 export function SetupPage() {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(scoresCalls)
   const [importing, setImporting] = useState(false)
   const setup = useQuery({ queryKey: ['records', 'scores', 'setup'], queryFn: api.scoreSetup })
   return (
@@ -49,7 +49,7 @@ export function SetupPage() {
 
 function Choices({ setup: { catalogue, officers, ties } }: { setup: ScoreSetup }) {
   const { t, label } = useWords()
-  const api = useApi()
+  const api = useApi(scoresCalls)
   const notice = useNotice()
   const [changed, setChanged] = useState<Record<string, string>>({})
   const valueOf = ({ key, chosen, proposed }: ScoreChoice) => changed[key] ?? (chosen || proposed)

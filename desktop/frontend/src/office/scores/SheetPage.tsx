@@ -3,7 +3,6 @@ import { Button } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi, useSignedIn, useWithheld } from '../../base/api/queries'
-import type { ScoreSheet } from '../../base/api/scores'
 import { dotted } from '../../base/format/text'
 import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
@@ -18,12 +17,13 @@ import { isYear, monthOf, periodName, PeriodSelect, scoredMonths, usePoints } fr
 import css from './scores.module.css'
 import { headsTerms, StepDialog } from './StepDialog'
 import { useMarkSeen } from './waiting'
+import { type ScoreSheet, scoresCalls } from './calls'
 
 type Props = { period: string; officer: string; show?: string | undefined }
 
 export function SheetPage({ period, officer, show }: Props) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(scoresCalls)
   const [step, setStep] = useState<Step | null>(null)
   const query = useQuery({
     queryKey: ['records', 'scores', period, officer],

@@ -3,7 +3,6 @@ import { Checkbox, NativeSelect, Select, Textarea, TextInput } from '@mantine/co
 import { useQuery } from '@tanstack/react-query'
 import { Fragment, useState } from 'react'
 import { useApi, useWrite } from '../../base/api/queries'
-import type { ScoreProduct, ScoreRequest, ScoreSheet } from '../../base/api/scores'
 import { useKeptDraft } from '../../base/drafts/useKeptDraft'
 import { useWords } from '../../base/i18n'
 import { readQuantity } from '../../base/schema/numbers'
@@ -13,6 +12,7 @@ import { paths } from '../../base/ui/router'
 import { ownHandovers, type Step } from './Lines'
 import { isYear, monthOf, periodName, usePoints, useThisMonth } from './periods'
 import css from './scores.module.css'
+import { type ScoreProduct, type ScoreRequest, type ScoreSheet, scoresCalls } from './calls'
 
 /** A head's terms d, đ and e. */
 export const headsTerms = ['unit', 'organising', 'unity'] as const
@@ -46,7 +46,7 @@ type Props = { period: string; sheet: ScoreSheet; step: Step; onClose: () => voi
 
 export function StepDialog({ period, sheet, step, onClose }: Props) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(scoresCalls)
   const { kind } = step
   const [first] = useState(() => firstRequest(sheet, step))
   const [edits, setEdits, draft] = useKeptDraft<Partial<ScoreRequest>>(
@@ -227,7 +227,7 @@ function MarkFields({ request: { mark }, change }: Fields) {
 
 function SplitFields({ period, request, change }: Fields) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(scoresCalls)
   const table = useQuery({ queryKey: ['records', 'scores', period], queryFn: () => api.scoreTable(period) })
   return (
     <>

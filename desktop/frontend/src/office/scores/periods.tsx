@@ -1,10 +1,10 @@
 // A period is a month such as 2026-11, or a year such as 2026.
 import { NativeSelect } from '@mantine/core'
-import type { ScoreRow } from '../../base/api/scores'
 import { useNow } from '../../base/api/useNow'
 import { showDecimal } from '../../base/format/number'
 import { officeDay, showMonth } from '../../base/format/time'
 import { useWords, type Translate } from '../../base/i18n'
+import type { ScoreRow } from './calls'
 
 /** The decree applies from this year. */
 const firstYear = 2026

@@ -1,9 +1,7 @@
 import { screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
-import type { Api } from '../../base/api/client'
 import { Problem } from '../../base/api/problem'
-import type { ScoreLine, ScoreRow, ScoreSetup, ScoreSheet } from '../../base/api/scores'
 import { openingMonth } from '../../base/format/time'
 import { fakeDrafts, reopen } from '../../testkit/drafts'
 import { draw, fakeApi } from '../../testkit/render'
@@ -12,6 +10,8 @@ import { periodsUntil } from './periods'
 import { ScoresPage } from './ScoresPage'
 import { SetupPage } from './SetupPage'
 import { SheetPage } from './SheetPage'
+import type { ScoreLine, ScoreRow, ScoreSetup, ScoreSheet } from './calls'
+import type { FakeApi } from '../../testkit/calls'
 
 const both = (text: string) => ({ vi: text, en: text })
 const products = [{ code: 'DC.05', name: 'Báo cáo định kỳ', factor: 12 }]
@@ -66,7 +66,7 @@ const sheet = (more: Partial<ScoreSheet> = {}): ScoreSheet => ({
   ...more,
 })
 
-async function drawSheet(shown: ScoreSheet, { period = '2026-11', show = 'all' } = {}, more: Partial<Api> = {}) {
+async function drawSheet(shown: ScoreSheet, { period = '2026-11', show = 'all' } = {}, more: Partial<FakeApi> = {}) {
   const answer = () => Promise.resolve(shown)
   const api = fakeApi({ scoreSheet: vi.fn(answer), scoreStep: vi.fn(answer), ...more })
   await draw(<SheetPage period={period} officer="lan" show={show} />, { api })
@@ -259,7 +259,7 @@ it.each([
 
 it('shows what a catalogue has and leaves out, and saves none that could not be read', async () => {
   const previewCatalogue = vi
-    .fn<Api['previewCatalogue']>()
+    .fn<FakeApi['previewCatalogue']>()
     .mockRejectedValueOnce(new Problem('invalid', 400, 'Dòng 3 thiếu hệ số.'))
     .mockResolvedValue({ products, warnings: [both('tổng không khớp')], notes: [both('không đọc trang “Bìa”')] })
   const catalogue = { from: '', basis: '', province: false, products: [] }

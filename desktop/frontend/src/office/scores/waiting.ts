@@ -5,11 +5,12 @@ import { useApi, useNode, useRights, useSchema, useSignedIn } from '../../base/a
 import { useWords } from '../../base/i18n'
 import { paths } from '../../base/ui/router'
 import { periodName } from './periods'
+import { scoresCalls } from './calls'
 
 export const useKeepsScores = () => useSchema().data?.collections.some(({ id }) => id === 'score_rules') === true
 
 function useWaiting() {
-  const api = useApi()
+  const api = useApi(scoresCalls)
   const role = useNode().data?.role
   const reads = useRights().may('read')
   const enabled = useKeepsScores() && reads && role !== undefined && role !== 'province'

@@ -4,13 +4,13 @@ import { useMutation, useQuery } from '@tanstack/react-query'
 import { useRef, useState } from 'react'
 import { base64Of } from '../../base/api/base64'
 import { useApi, useWrite } from '../../base/api/queries'
-import type { Certificate } from '../../base/api/signatures'
 import { showDay } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { FormDialog } from '../../base/ui/Form'
 import { Card, Loaded } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import css from './signatures.module.css'
+import { type Certificate, signaturesCalls } from './calls'
 
 const certificatesKey = ['records', 'certificates']
 
@@ -19,7 +19,7 @@ const againMs = 10_000
 
 export function Certificates({ atProvince }: { atProvince: boolean }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(signaturesCalls)
   const forget = useRef<() => void>(null)
   const [removing, setRemoving] = useState<Certificate | null>(null)
   const all = useQuery({ queryKey: certificatesKey, queryFn: api.certificates, refetchInterval: atProvince && againMs })
@@ -88,7 +88,7 @@ type DialogProps = { atProvince: boolean; close: () => void }
 
 function AddDialog({ content, items, atProvince, close }: DialogProps & { content: string; items: Certificate[] }) {
   const { t } = useWords()
-  const add = useWrite(certificatesKey, useApi().addCertificates, { onSuccess: close })
+  const add = useWrite(certificatesKey, useApi(signaturesCalls).addCertificates, { onSuccess: close })
   return (
     <FormDialog
       title={t('signatures.certificates.add')}
@@ -109,7 +109,7 @@ function AddDialog({ content, items, atProvince, close }: DialogProps & { conten
 
 function RemoveDialog({ certificate, atProvince, close }: DialogProps & { certificate: Certificate }) {
   const { t } = useWords()
-  const remove = useWrite(certificatesKey, useApi().removeCertificate, { onSuccess: close })
+  const remove = useWrite(certificatesKey, useApi(signaturesCalls).removeCertificate, { onSuccess: close })
   return (
     <FormDialog
       title={certificate.name}

@@ -2,7 +2,6 @@
 import { Button } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { useApi, useRights } from '../../base/api/queries'
-import type { Signature, SignatureCheck } from '../../base/api/signatures'
 import type { Rec, RecordFile } from '../../base/api/types'
 import { showBytes } from '../../base/format/number'
 import { showMoment } from '../../base/format/time'
@@ -15,6 +14,7 @@ import { saveFile } from '../../base/ui/saveFile'
 import { Table, type Column } from '../../base/ui/Table'
 import css from './signatures.module.css'
 import { tones, verdictOf } from './verdict'
+import { type Signature, type SignatureCheck, signaturesCalls } from './calls'
 
 type Props = { record: Rec; file: RecordFile }
 
@@ -22,7 +22,7 @@ const isChecked = (file: RecordFile) => /\.pdf$/i.test(file.name) && file.here &
 
 /** A check reads the whole file, so it is repeated when the file is shown again, and not at every change of a record. */
 function useCheck({ record, file }: Props) {
-  const api = useApi()
+  const api = useApi(signaturesCalls)
   return useQuery({
     queryKey: ['signatures', record.id, file.hash],
     queryFn: () => api.signatures(record.collection, record.id, file.hash),

@@ -2,13 +2,13 @@ import { screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, test, vi } from 'vitest'
 import { Problem } from '../../base/api/problem'
-import type { Certificate, Signature, SignatureCheck } from '../../base/api/signatures'
 import type { RecordFile } from '../../base/api/types'
 import { FilesPanel } from '../../feature/record/FilesPanel'
 import { boat } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { Certificates } from './Certificates'
 import { verdictOf } from './verdict'
+import type { Certificate, Signature, SignatureCheck } from './calls'
 
 const good: Signature = {
   state: 'valid',

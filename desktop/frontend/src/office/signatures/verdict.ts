@@ -1,5 +1,5 @@
 // What a file's signatures come to, in a few words.
-import type { SignatureCheck } from '../../base/api/signatures'
+import type { SignatureCheck } from './calls'
 
 export const tones = {
   unread: 'wait',

@@ -9,6 +9,7 @@ import { useWords } from '../../base/i18n'
 import { printHtml } from '../../base/ui/print'
 import { dotted } from '../../base/format/text'
 import css from '../../feature/record/record.module.css'
+import { slipsCalls } from './calls'
 
 /** The form that a citizen gets at the counter. */
 export const receipt = 'receipt'
@@ -16,7 +17,7 @@ export const receipt = 'receipt'
 /** Prints a slip of a record: a new one, or one that was printed before. */
 export function usePrintSlip(record: Rec) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(slipsCalls)
   const notice = useNotice()
   const cache = useQueryClient()
   return useMutation({

@@ -2,7 +2,6 @@
 import { Button, Checkbox } from '@mantine/core'
 import { useState } from 'react'
 import { useRights } from '../../base/api/queries'
-import type { Submission } from '../../base/api/submissions'
 import type { Rec } from '../../base/api/types'
 import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
@@ -12,6 +11,7 @@ import { focusHeading } from '../../base/ui/focus'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { StateChip, usePrepare } from './state'
 import css from './submit.module.css'
+import type { Submission } from './calls'
 
 export function SubmissionCard({
   dossier,

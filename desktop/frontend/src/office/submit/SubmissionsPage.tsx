@@ -3,7 +3,6 @@ import { NativeSelect, TextInput } from '@mantine/core'
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { useState, type ChangeEvent } from 'react'
 import { useApi } from '../../base/api/queries'
-import type { Submissions, SubmitOverview } from '../../base/api/submissions'
 import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { Part } from '../../base/ui/Part'
@@ -15,6 +14,7 @@ import { SourceMark } from '../../base/ui/SourceMark'
 import { Table, type Column } from '../../base/ui/Table'
 import { StateChip, states } from './state'
 import css from './submit.module.css'
+import { type Submissions, type SubmitOverview, submitCalls } from './calls'
 
 type Adapters = Submissions['adapters']
 
@@ -25,7 +25,7 @@ export function SubmissionsPage() {
   const { t } = useWords()
   return (
     <Part title={t('settings.submissions')} hint={t('settings.submissionsHint')}>
-      <Loaded query={useSetting('submissions', 10_000)}>
+      <Loaded query={useSetting(submitCalls, 'submissions', 10_000)}>
         {({ adapters, province }) => (
           <>
             {province === undefined && <Note tone="plain">{t('submit.atProvince')}</Note>}
@@ -43,7 +43,7 @@ export function SubmissionsPage() {
 
 function Settings({ adapters, overview }: { adapters: Adapters; overview: SubmitOverview }) {
   const { t, label } = useWords()
-  const api = useApi()
+  const api = useApi(submitCalls)
   const cache = useQueryClient()
   const { settings, contact_ms: contact } = overview
   const trouble = label(overview.trouble)

@@ -1,8 +1,8 @@
 // What the pages share about a dossier's way to the authority.
 import { useApi, useWrite } from '../../base/api/queries'
-import type { Submission } from '../../base/api/submissions'
 import { useWords } from '../../base/i18n'
 import { Chip } from '../../base/ui/Chip'
+import { type Submission, submitCalls } from './calls'
 
 export type State = Submission['state']
 
@@ -33,7 +33,7 @@ export const underWay = (submission: Submission | undefined) =>
     : ['handed', 'taken', 'unknown', 'undecided'].includes(submission.state))
 
 export function usePrepare(done: () => void) {
-  const api = useApi()
+  const api = useApi(submitCalls)
   return useWrite(
     ['records'],
     ({ ids, absent = false }: { ids: string[]; absent?: boolean }) => api.prepareSubmissions(ids, absent),

@@ -7,7 +7,8 @@ import { useWords } from '../../base/i18n'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { AccentProposal } from './AccentProposal'
 import css from './ai.module.css'
-import { useSuggests } from '../../base/api/switches'
+import { useSuggests } from './switches'
+import { suggestCalls } from './calls'
 
 type TextField = HTMLInputElement | HTMLTextAreaElement
 
@@ -27,7 +28,7 @@ export function AccentKey() {
 
 function Listening() {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(suggestCalls)
   const [hint, setHint] = useState<CSSProperties | null>(null)
   const ask = useMutation({
     mutationFn: (field: TextField) => api.accents(field.value, field.closest('[data-person]') !== null),

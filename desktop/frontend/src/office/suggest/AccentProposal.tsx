@@ -1,9 +1,9 @@
 // A text with proposed accents. Each uncertain syllable, and each of a name, is a list of its spellings.
 import { Fragment, useEffect, useRef, useState, type KeyboardEvent } from 'react'
-import type { Accents } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
 import css from './ai.module.css'
 import { Suggested } from './Suggested'
+import type { Accents } from './calls'
 
 type Props = { proposal: Accents; onAccept: (text: string) => void; onRefuse: () => void }
 

@@ -1,16 +1,16 @@
 // The chance of being late, in words and with its main reason.
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useApi } from '../../base/api/queries'
-import type { Delay, Delays } from '../../base/api/suggestions'
 import type { Rec } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
 import css from './ai.module.css'
 import { SuggestionMark } from './Suggested'
-import { useSuggests } from '../../base/api/switches'
+import { useSuggests } from './switches'
+import { type Delay, type Delays, suggestCalls } from './calls'
 
 /** A request of its own, so that the list never waits for the model. Undefined until known, and when switched off. */
 export function useDelays(of: { collection: string; id: string }[]): Delays | undefined {
-  const api = useApi()
+  const api = useApi(suggestCalls)
   const records = of.map(({ collection, id }) => ({ collection, id }))
   const enabled = useSuggests('late')
   const { data } = useQuery({

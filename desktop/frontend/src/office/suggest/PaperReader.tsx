@@ -4,7 +4,6 @@ import { useMutation } from '@tanstack/react-query'
 import { useEffect, useEffectEvent, useState, type KeyboardEvent } from 'react'
 import { Problem } from '../../base/api/problem'
 import { useApi } from '../../base/api/queries'
-import type { PaperField } from '../../base/api/suggestions'
 import { showDate } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
@@ -13,7 +12,8 @@ import { Table, type Column } from '../../base/ui/Table'
 import css from './ai.module.css'
 import { pictureOf } from './picture'
 import { Suggested, SuggestionMark } from './Suggested'
-import { useSuggests } from '../../base/api/switches'
+import { useSuggests } from './switches'
+import { type PaperField, suggestCalls } from './calls'
 
 type Kind = PaperField['field']
 
@@ -31,7 +31,7 @@ export function PaperReader(props: Props) {
 
 function Reader({ wanted, has, onAccept }: Props) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(suggestCalls)
   const read = useMutation({
     mutationFn: async (paper: string | File) => {
       if (typeof paper === 'string') return api.readPaper({ text: paper.slice(0, longestText) })

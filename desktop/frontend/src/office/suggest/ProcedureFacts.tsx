@@ -1,18 +1,19 @@
 // A found procedure's term, fee and papers, which answer a citizen's question before anything is chosen.
 import { useQuery } from '@tanstack/react-query'
 import { useApi } from '../../base/api/queries'
-import type { Sureness } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
 import { procedureText } from '../../base/i18n/procedures'
 import { feeText } from '../reception/fees'
 import css from './ai.module.css'
 import { SuggestionMark } from './Suggested'
+import { receptionCalls } from '../reception/calls'
+import type { Sureness } from './calls'
 
 const freshMs = 60_000
 
 export function ProcedureFacts({ code, suggested }: { code: string; suggested: Sureness | undefined }) {
   const { t, label } = useWords()
-  const api = useApi()
+  const api = useApi(receptionCalls)
   const { data } = useQuery({
     queryKey: ['records', 'procedure facts', code],
     queryFn: () => api.procedure(code),

@@ -1,6 +1,5 @@
 // A question in the bar: how it was understood, and where each reading leads.
 import { Combobox } from '@mantine/core'
-import type { QuestionReading } from '../../base/api/suggestions'
 import { navigate, paths } from '../../base/ui/router'
 import css from '../today/find.module.css'
 import { showCount } from '../../base/format/number'
@@ -10,6 +9,7 @@ import { withQuery } from '../overview/queries'
 import { useListMemory } from '../../feature/list/memory'
 import { firstState } from '../../base/schema/search'
 import { SuggestionMark } from './Suggested'
+import type { QuestionReading } from './calls'
 
 export const readingKey = ({ suggested }: QuestionReading) => `reading ${suggested.why.vi}`
 

@@ -1,12 +1,12 @@
 import { screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
-import type { Api } from '../../base/api/client'
 import type { Schema } from '../../base/api/types'
 import { boats, field, schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { SortingSuggestion } from './Sorting'
-import { switchesRegister } from '../../base/api/switches'
+import { switchesRegister } from './switches'
+import type { FakeApi } from '../../testkit/calls'
 
 const collection = { ...boats, fields: [field('LinhVuc', 'text'), field('BoPhan', 'code', { list: 'BoPhan' })] }
 const suggested = { score: 0.9, why: { vi: 'vì', en: 'because' } }
@@ -28,7 +28,7 @@ it.each([
   const answers = {
     schema: () => Promise.resolve(pack),
     sorting: () => Promise.resolve({ fields, elsewhere: null, people: 0, earlier: [] }),
-  } as unknown as Partial<Api>
+  } as unknown as Partial<FakeApi>
   const onAccept = vi.fn()
   const typed = (name: string) => (name === 'NoiDung' ? 'Đường vào thôn bị sạt' : '')
   await draw(

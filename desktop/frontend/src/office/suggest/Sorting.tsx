@@ -3,7 +3,6 @@ import { useDebouncedValue } from '@mantine/hooks'
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi, useSaveValues } from '../../base/api/queries'
-import type { Sorting } from '../../base/api/suggestions'
 import type { CollectionProps, Rec, Value, Values } from '../../base/api/types'
 import { Link, paths } from '../../base/ui/router'
 import { valueText } from '../../feature/fields/FieldValue'
@@ -13,8 +12,9 @@ import { Note } from '../../base/ui/Note'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import css from './ai.module.css'
 import { Suggested, SuggestionMark } from './Suggested'
-import { useSuggests } from '../../base/api/switches'
+import { useSuggests } from './switches'
 import { dotted } from '../../base/format/text'
+import { type Sorting, suggestCalls } from './calls'
 
 /** The register that is sorted, the fields that it is sorted by, and the step before which sorting makes sense. */
 export const petitions = {
@@ -90,7 +90,7 @@ export function SortingSuggestion({ schema, collection, id, typed, onAccept }: P
 }
 
 function useSorting(id: string | undefined, typed: Props['typed']): Sorting | undefined {
-  const api = useApi()
+  const api = useApi(suggestCalls)
   const [asked] = useDebouncedValue(
     JSON.stringify(
       Object.fromEntries([petitions.text, petitions.topic, ...petitions.others].map((name) => [name, typed(name)])),

@@ -7,7 +7,7 @@ import { Part } from '../../base/ui/Part'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import css from './ai.module.css'
 import { useDelays } from './Delay'
-import { fields, switchesRegister, useSwitches } from '../../base/api/switches'
+import { fields, switchesRegister, useSwitches } from './switches'
 
 export function SwitchesPage() {
   const { t, label } = useWords()

@@ -1,9 +1,9 @@
 import { screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it } from 'vitest'
-import type { QuestionReading } from '../../base/api/suggestions'
 import { draw, fakeApi } from '../../testkit/render'
 import { FindBar } from '../today/FindBar'
+import type { QuestionReading } from './calls'
 
 /** Asks a question that the node reads as given, presses Enter, and returns the address. */
 async function ask(reading: Partial<QuestionReading>) {

@@ -2,10 +2,11 @@
 import { useQuery } from '@tanstack/react-query'
 import { useApi, useAtProvince } from '../../base/api/queries'
 import { useAtCentre } from '../../feature/network/level'
+import { suggestCalls } from './calls'
 
 /** While the next answer is awaited, it keeps the last one and is `stale`. */
 export function useAnswer(question: string, enabled: boolean) {
-  const api = useApi()
+  const api = useApi(suggestCalls)
   const query = useQuery({
     queryKey: ['kpis', 'question', question],
     queryFn: ({ signal }) => api.question(question, signal),

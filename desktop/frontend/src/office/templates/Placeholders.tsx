@@ -3,13 +3,13 @@ import { TextInput } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi } from '../../base/api/queries'
-import type { WordPlaceholder } from '../../base/api/word'
 import { folded } from '../../base/format/fold'
 import { useWords } from '../../base/i18n'
 import { Card } from '../../base/ui/Page'
 import { Table, type Column } from '../../base/ui/Table'
 import { templatesKey } from './queries'
 import css from './word.module.css'
+import { type WordPlaceholder, templatesCalls } from './calls'
 
 const formats = [
   ['HomNay|chữ', 'words'],
@@ -25,7 +25,7 @@ const typed = (name: string) => <code className={css.typed}>{`{{${name}}}`}</cod
 
 export function Placeholders({ register }: { register: string }) {
   const { t, label } = useWords()
-  const api = useApi()
+  const api = useApi(templatesCalls)
   const [words, setWords] = useState('')
   const all = useQuery({
     queryKey: [...templatesKey, 'placeholders', register],

@@ -1,7 +1,6 @@
 // Sending a province's template to communes, who has it, and taking a template away.
 import { useState } from 'react'
 import { useApi, useWrite } from '../../base/api/queries'
-import type { WordHolder, WordTemplate, WordUploaded } from '../../base/api/word'
 import { useNotice } from '../../base/ui/notices'
 import noteCss from '../../base/ui/note.module.css'
 import { useWords } from '../../base/i18n'
@@ -10,12 +9,13 @@ import { Dialog } from '../../base/ui/Dialog'
 import { FormDialog } from '../../base/ui/Form'
 import { Table, type Column } from '../../base/ui/Table'
 import { templatesKey } from './queries'
+import { type WordHolder, type WordTemplate, type WordUploaded, templatesCalls } from './calls'
 
 type Props = { template: WordTemplate; onClose: () => void }
 
 export function SendDialog({ template, onClose }: Props) {
   const { t, label } = useWords()
-  const api = useApi()
+  const api = useApi(templatesCalls)
   const notice = useNotice()
   const [communes, setCommunes] = useState<string[]>([])
   const send = useWrite(templatesKey, () => api.sendWordTemplate(template.id, communes), {
@@ -40,7 +40,7 @@ export function SendDialog({ template, onClose }: Props) {
 
 export function RemoveDialog({ template, onClose }: Props) {
   const { t, label } = useWords()
-  const remove = useWrite(templatesKey, useApi().removeWordTemplate, { onSuccess: onClose })
+  const remove = useWrite(templatesKey, useApi(templatesCalls).removeWordTemplate, { onSuccess: onClose })
   const action = template.owner === 'province' ? 'word.withdraw' : 'word.remove'
   return (
     <FormDialog

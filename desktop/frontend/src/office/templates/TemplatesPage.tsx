@@ -4,7 +4,6 @@ import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi, useAtProvince, useRights } from '../../base/api/queries'
 import type { Schema } from '../../base/api/types'
-import type { WordTemplate, WordUploaded } from '../../base/api/word'
 import { paths } from '../../base/ui/router'
 import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
@@ -19,13 +18,14 @@ import { Holders, RemoveDialog, SendDialog } from './Sending'
 import { TryDialog, UploadDialog } from './Upload'
 import css from './word.module.css'
 import { Braced } from './WordPreview'
+import { type WordTemplate, type WordUploaded, templatesCalls } from './calls'
 
 type Task = { kind: 'add' } | { kind: 'try' | 'replace' | 'send' | 'remove'; template: WordTemplate }
 
 /** `register` is the one whose stock templates and placeholders are shown first. */
 export function TemplatesPage({ schema, register: first }: { schema: Schema; register?: string | undefined }) {
   const { t, label } = useWords()
-  const api = useApi()
+  const api = useApi(templatesCalls)
   const mayManage = useRights().may('manage')
   const atProvince = useAtProvince()
   const registers = schema.collections.filter(hasWordFiles).map((c) => ({ value: c.id, label: label(c.label) }))

@@ -4,7 +4,6 @@ import { useQuery } from '@tanstack/react-query'
 import { useRef, useState } from 'react'
 import { base64Of } from '../../base/api/base64'
 import { useApi, useWrite } from '../../base/api/queries'
-import type { WordFindings, WordTemplate } from '../../base/api/word'
 import { useNotice } from '../../base/ui/notices'
 import { useWords } from '../../base/i18n'
 import { Dialog } from '../../base/ui/Dialog'
@@ -16,6 +15,7 @@ import { templatesKey, useOffered } from './queries'
 import css from './word.module.css'
 import { Braced } from './WordPreview'
 import { WordSheets } from './WordSheets'
+import { type WordFindings, type WordTemplate, templatesCalls } from './calls'
 
 /** The node takes at most 512 KB. It gets a little more of a larger file, from which it can tell what is wrong. */
 const sentBytes = 513 * 1024
@@ -32,7 +32,7 @@ type Picked = { name: string; content: string; count: number }
 
 export function UploadDialog({ registers, register: first, old, onClose }: Props) {
   const { t, label } = useWords()
-  const api = useApi()
+  const api = useApi(templatesCalls)
   const notice = useNotice()
   const forget = useRef<() => void>(null)
   const [file, setFile] = useState<Picked | null>(null)
@@ -127,7 +127,7 @@ const withoutEnding = (name: string) => name.replace(/\.\w+$/, '').slice(0, 100)
 
 export function TryDialog({ template, onClose }: { template: WordTemplate; onClose: () => void }) {
   const { t, label } = useWords()
-  const api = useApi()
+  const api = useApi(templatesCalls)
   const trial = useQuery({
     queryKey: [...templatesKey, 'trial', template.register, template.id],
     queryFn: () => api.tryWordTemplate(template.register, { template: template.id }),

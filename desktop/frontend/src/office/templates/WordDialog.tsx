@@ -3,7 +3,6 @@ import { Button, NativeSelect } from '@mantine/core'
 import { useState } from 'react'
 import { useRights, useWithheld } from '../../base/api/queries'
 import type { Collection, Rec } from '../../base/api/types'
-import type { WordFile, WordSource } from '../../base/api/word'
 import { Link, paths } from '../../base/ui/router'
 import { useWords } from '../../base/i18n'
 import { Dialog } from '../../base/ui/Dialog'
@@ -13,6 +12,7 @@ import { useSaveWord } from './files'
 import { hasWordFiles, useOffered } from './queries'
 import css from './word.module.css'
 import { PreviewOf, useWordPreview } from './WordPreview'
+import type { WordFile, WordSource } from './calls'
 
 const owners = ['office', 'province', 'stock'] as const
 

@@ -2,19 +2,19 @@
 import { useDebouncedValue } from '@mantine/hooks'
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useApi } from '../../base/api/queries'
-import type { WordSource } from '../../base/api/word'
 import { useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
 import css from './word.module.css'
 import { WordSheets } from './WordSheets'
+import { type WordSource, templatesCalls } from './calls'
 
 /** How long typing must pause before the preview follows it. */
 const pauseMs = 300
 
 export function useWordPreview(source: WordSource) {
-  const api = useApi()
+  const api = useApi(templatesCalls)
   const [settled] = useDebouncedValue(JSON.stringify(source), pauseMs)
   return useQuery({
     queryKey: ['records', source.collection, 'word', settled],

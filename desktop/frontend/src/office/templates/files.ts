@@ -2,10 +2,10 @@
 import { useMutation } from '@tanstack/react-query'
 import { bytesOf } from '../../base/api/base64'
 import { useApi } from '../../base/api/queries'
-import type { WordFile, WordSource } from '../../base/api/word'
 import { useNotice } from '../../base/ui/notices'
 import { useWords } from '../../base/i18n'
 import { saveFile } from '../../base/ui/saveFile'
+import { type WordFile, type WordSource, templatesCalls } from './calls'
 
 const mediaType = 'application/vnd.openxmlformats-officedocument.wordprocessingml.document'
 
@@ -15,7 +15,7 @@ export const saveWordFile = ({ content, name }: Pick<WordFile, 'content' | 'name
 /** Makes a Word file, and gives it to the browser's downloads. `hint` follows the notice. */
 export function useSaveWord(hint?: string) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(templatesCalls)
   const notice = useNotice()
   return useMutation({
     mutationFn: (source: WordSource) => api.wordFile(source),

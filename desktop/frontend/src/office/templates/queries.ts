@@ -2,12 +2,13 @@
 import { useQuery } from '@tanstack/react-query'
 import { useApi } from '../../base/api/queries'
 import type { Collection } from '../../base/api/types'
+import { templatesCalls } from './calls'
 
 /** Templates are records, so they are read again whenever records change. */
 export const templatesKey = ['records', 'word templates']
 
 export function useOffered(register: string) {
-  const api = useApi()
+  const api = useApi(templatesCalls)
   return useQuery({ queryKey: [...templatesKey, 'offered', register], queryFn: () => api.wordOffered(register) })
 }
 
@@ -15,7 +16,7 @@ export function useOffered(register: string) {
 const againMs = 10_000
 
 export function useUploaded() {
-  const api = useApi()
+  const api = useApi(templatesCalls)
   return useQuery({ queryKey: [...templatesKey, 'uploaded'], queryFn: api.wordUploaded, refetchInterval: againMs })
 }
 

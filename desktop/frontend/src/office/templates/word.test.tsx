@@ -3,9 +3,9 @@ import userEvent from '@testing-library/user-event'
 import { expect, test, vi } from 'vitest'
 import { base64Of, bytesOf } from '../../base/api/base64'
 import { Problem } from '../../base/api/problem'
-import type { WordFile, WordTemplate } from '../../base/api/word'
 import { draw, fakeApi } from '../../testkit/render'
 import { WordDialog } from './WordDialog'
+import type { WordFile, WordTemplate } from './calls'
 
 const template = (id: string, vi: string, owner: WordTemplate['owner']): WordTemplate => ({
   id,

@@ -8,7 +8,7 @@ import { readingKey, Readings, useOpenReading } from '../suggest/Readings'
 import { useAnswer, useExampleQuestion } from '../suggest/questions'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { useApi, useAtProvince, useRights, useSchema } from '../../base/api/queries'
-import type { FoundGroup, FoundItem, Schema } from '../../base/api/types'
+import type { Schema } from '../../base/api/types'
 import { navigate, paths } from '../../base/ui/router'
 import { useShortcuts } from '../../base/ui/shortcuts'
 import { showCount } from '../../base/format/number'
@@ -20,6 +20,7 @@ import { whenUncovered } from '../../base/ui/focus'
 import { findByLabel, namesSubject, usePlaces, type Place } from '../../base/ui/places'
 import { Passage } from '../../base/ui/Passage'
 import css from './find.module.css'
+import { type FoundGroup, type FoundItem, todayCalls } from './calls'
 
 /** Something that Enter can take. */
 type Choice = { key: string; to: string; item: FoundItem | null; group: FoundGroup }
@@ -59,7 +60,7 @@ export function FindBar({ schema, leads = false, filter }: Props) {
   const { may } = useRights()
   const atProvince = useAtProvince()
   const example = useExampleQuestion()
-  const api = useApi()
+  const api = useApi(todayCalls)
   const input = useRef<HTMLInputElement>(null)
   const [own, setOwn] = useState('')
   const [typed, setTyped] = [filter?.text ?? own, filter?.onText ?? setOwn]

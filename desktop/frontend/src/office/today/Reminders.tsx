@@ -1,8 +1,7 @@
 // What must not be forgotten: one line on the first page, and all of it on a sheet to print each morning.
 import { Button } from '@mantine/core'
 import { Fragment, useState } from 'react'
-import { useReminders } from '../../base/api/queries'
-import type { Reminder, Reminders, Schema } from '../../base/api/types'
+import type { Schema } from '../../base/api/types'
 import { Link, paths } from '../../base/ui/router'
 import { useSession } from '../../base/ui/session'
 import { showDay, showMoment } from '../../base/format/time'
@@ -17,6 +16,8 @@ import { ProblemNote } from '../../base/ui/ProblemNote'
 import css from './today.module.css'
 import { holderText } from '../../feature/record/holder'
 import { AwayButton } from '../batch/Handover'
+import { useReminders } from './queries'
+import type { Reminder, Reminders } from './calls'
 
 const reasons = ['overdue', 'nobody', 'unaccepted', 'approval', 'soon', 'undated'] as const
 

@@ -2,7 +2,6 @@
 import { Button } from '@mantine/core'
 import type { ReactNode } from 'react'
 import { DelayWords } from '../suggest/Delay'
-import type { Delay } from '../../base/api/suggestions'
 import type { Collection, Schema, Task } from '../../base/api/types'
 import { Link, navigate, paths } from '../../base/ui/router'
 import { useShortcuts } from '../../base/ui/shortcuts'
@@ -17,6 +16,7 @@ import { Table, type Column } from '../../base/ui/Table'
 import css from './today.module.css'
 import { dotted } from '../../base/format/text'
 import { holderText } from '../../feature/record/holder'
+import type { Delay } from '../suggest/calls'
 
 type Row = { task: Task; collection: Collection }
 

@@ -2,8 +2,8 @@
 import { Button } from '@mantine/core'
 import { useState } from 'react'
 import { useDelays } from '../suggest/Delay'
-import { useSuggests } from '../../base/api/switches'
-import { useApi, useNode, useRights, useToday } from '../../base/api/queries'
+import { useSuggests } from '../suggest/switches'
+import { useApi, useNode, useRights } from '../../base/api/queries'
 import type { Heap, Schema, Today } from '../../base/api/types'
 import { Link, navigate, paths } from '../../base/ui/router'
 import { useShortcuts } from '../../base/ui/shortcuts'
@@ -27,6 +27,8 @@ import { ReminderLine } from './Reminders'
 import { Tasks } from './Tasks'
 import { Unfinished } from './Unfinished'
 import css from './today.module.css'
+import { useToday } from './queries'
+import { todayCalls } from './calls'
 
 /** How many rows are read at first, and at each “show more”. */
 const sizes = [30, 100, 200] as const
@@ -45,7 +47,7 @@ export function TodayPage({ schema, heap }: { schema: Schema; heap: Heap | null 
   const byRisk = wanted && mayBeLate
   const today = useToday(heap, sizes[more] ?? 200, whose, byRisk)
   const delays = useDelays(today.data?.tasks ?? [])
-  const api = useApi()
+  const api = useApi(todayCalls)
   const readAll = () =>
     api
       .today(heap, maxRows, whose, undefined, byRisk)

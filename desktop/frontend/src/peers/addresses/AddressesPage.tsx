@@ -14,6 +14,7 @@ import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
 import { LearnersTable } from './LearnersTable'
 import { PageNameForm } from '../../server/websettings/WebSettings'
+import { addressesCalls } from './calls'
 
 type Addresses = components['schemas']['ServerAddresses']
 type Learner = components['schemas']['AddressLearner']
@@ -24,7 +25,7 @@ const hasLearned = (state: Learner['state']) => state === 'learned' || state ===
 
 export function AddressesPage() {
   const { t } = useWords()
-  const status = useSetting('serverAddresses', lookMs)
+  const status = useSetting(addressesCalls, 'serverAddresses', lookMs)
   return (
     <Part title={t('settings.addresses')} hint={t('settings.addressesHint')}>
       {status.isError && <ProblemNote error={status.error} />}
@@ -38,12 +39,12 @@ export function AddressesPage() {
 
 /** The page's row in the index of the settings. */
 export function AddressesState() {
-  return useSetting('serverAddresses').data?.addresses[0]
+  return useSetting(addressesCalls, 'serverAddresses').data?.addresses[0]
 }
 
 function AddressForm({ status }: { status: Addresses }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(addressesCalls)
   const [typed, setTyped] = useState<string>()
   const announce = useWrite([], api.announceAddresses, { onSuccess: () => setTyped(undefined) })
   const text = typed ?? status.addresses.join('\n')

@@ -1,7 +1,6 @@
 // A machine's monthly allowance of mobile data: what is used, what waits, and the form that sets it.
 import { Button, TextInput } from '@mantine/core'
 import { useState } from 'react'
-import type { Allowance } from '../../base/api/diagnosis'
 import { useApi, useRights, useWrite } from '../../base/api/queries'
 import { showBytes, showCount } from '../../base/format/number'
 import { showDay } from '../../base/format/time'
@@ -10,7 +9,8 @@ import { FormDialog } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
 import { Card } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
-import { useAllowance } from '../../feature/network/useAllowance'
+import { useAllowance } from './useAllowance'
+import { type Allowance, allowanceCalls } from './calls'
 
 const megabyte = 1024 * 1024
 const maxMegabytes = 1_000_000
@@ -68,7 +68,7 @@ function Usage({ allowance: { limit_mb, used_bytes, renews_ms, low, backlog } }:
 
 function AllowanceForm({ stored, close }: { stored: Allowance; close: () => void }) {
   const { t, language } = useWords()
-  const save = useWrite(['node'], useApi().setAllowance, { onSuccess: close })
+  const save = useWrite(['node'], useApi(allowanceCalls).setAllowance, { onSuccess: close })
   const [typed, setTyped] = useState({
     limit: String(stored.limit_mb || ''),
     day: String(stored.renewal_day),

@@ -3,6 +3,7 @@ import { useApi, useWrite } from '../../base/api/queries'
 import type { CoveredDevice } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
 import { ConfirmForm, type Confirmation } from '../../base/ui/ConfirmForm'
+import { blocklistCalls } from './calls'
 
 type Machine = Pick<CoveredDevice, 'device' | 'name'>
 
@@ -10,7 +11,7 @@ type Props = { machine: Machine; close: () => void; done: () => void }
 
 export function BlockForm({ machine, close, done }: Props) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(blocklistCalls)
   const send = (confirmation: Confirmation) => api.blockMachine(machine.device, confirmation)
   const block = useWrite(['office', 'machines'], send, { onSuccess: done, gcTime: 0 })
   return (

@@ -5,13 +5,14 @@ import { useApi } from '../../base/api/queries'
 import { useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
 import { ProblemNote } from '../../base/ui/ProblemNote'
+import { firewallCalls } from './calls'
 
 const key = ['office', 'firewall']
 const askingMs = 1000
 
 export function FirewallNote() {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(firewallCalls)
   const client = useQueryClient()
   const { data: status } = useQuery({
     queryKey: key,

@@ -1,12 +1,12 @@
 import { screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
-import type { FirewallStatus } from '../../base/api/firewall'
 import { useAlerts } from '../../app/Alerts'
 import { SessionProvider } from '../../base/ui/session'
 import { nodeState } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { MachinesPage } from '../../machine/machines/MachinesPage'
+import type { FirewallStatus } from './calls'
 
 it('offers to open the firewall where it blocks the program, and says when that failed', async () => {
   const status = (state: FirewallStatus['state']) => Promise.resolve({ state, ports: ['tcp/8790', 'udp/5353'] })

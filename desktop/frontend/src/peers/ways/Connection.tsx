@@ -4,7 +4,6 @@ import { useMutation, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi, useWrite } from '../../base/api/queries'
 import type { components } from '../../base/api/schema'
-import type { Way } from '../../base/api/types'
 import { pick, useWords } from '../../base/i18n'
 import { Chip } from '../../base/ui/Chip'
 import { FieldGrid, Form } from '../../base/ui/Form'
@@ -12,6 +11,7 @@ import { Note } from '../../base/ui/Note'
 import { Card } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Table, type Column } from '../../base/ui/Table'
+import { type Way, waysCalls } from './calls'
 
 type Settings = components['schemas']['ConnectionSettings']
 
@@ -30,7 +30,7 @@ export function Connection({ joined }: { joined: boolean }) {
 }
 
 function Opened({ joined }: { joined: boolean }) {
-  const api = useApi()
+  const api = useApi(waysCalls)
   const settings = useQuery({ queryKey: ['connection'], queryFn: api.connection, refetchInterval: lookMs })
   if (settings.data === undefined) return settings.isError && <ProblemNote error={settings.error} />
   return (
@@ -45,7 +45,7 @@ type Typed = { address?: string; proxy?: string; user?: string; password?: strin
 
 function SettingsForm({ stored, joined }: { stored: Settings; joined: boolean }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(waysCalls)
   const [typed, setTyped] = useState<Typed>({})
   const save = useWrite(['connection'], api.changeConnection, { gcTime: 0, onSuccess: () => setTyped({}) })
   const { address = stored.address, proxy = stored.proxy, user = stored.proxy_user, password = '' } = typed
@@ -96,7 +96,7 @@ function SettingsForm({ stored, joined }: { stored: Settings; joined: boolean })
 
 function Ways({ ways }: { ways: Way[] }) {
   const { t, language } = useWords()
-  const api = useApi()
+  const api = useApi(waysCalls)
   const probe = useMutation({ mutationFn: (way: Way) => api.probeWay(way) })
   const columns: Column<Way>[] = [
     {

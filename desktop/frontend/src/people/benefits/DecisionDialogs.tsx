@@ -1,7 +1,6 @@
 // The two decisions that need more than a click: one with a reason, and stopping a payment.
 import { NativeSelect, Radio, TextInput } from '@mantine/core'
 import { useState } from 'react'
-import type { Finding } from '../../base/api/benefits'
 import { dotted } from '../../base/format/text'
 import { useKeptDraft } from '../../base/drafts/useKeptDraft'
 import { showMonth } from '../../base/format/time'
@@ -9,6 +8,7 @@ import { useWords } from '../../base/i18n'
 import { FormDialog } from '../../base/ui/Form'
 import { useDecide } from './findings'
 import css from '../households/households.module.css'
+import type { Finding } from './calls'
 
 type Props = { finding: Finding; onClose: () => void }
 

@@ -1,18 +1,18 @@
 // Gives a list's row that matches nobody to a resident, or to her household.
 import { useState } from 'react'
-import type { Finding } from '../../base/api/benefits'
 import { useApi } from '../../base/api/queries'
-import type { ResidentCard } from '../../base/api/residents'
 import { useWords } from '../../base/i18n'
 import { Finder } from '../../base/ui/Finder'
 import { FormDialog } from '../../base/ui/Form'
 import { About } from './DecisionDialogs'
 import { aboutRow, useDecide } from './findings'
 import { describe } from '../residents/residents'
+import { type ResidentCard, residentsCalls } from '../residents/calls'
+import type { Finding } from './calls'
 
 export function GiveRowDialog({ finding, onClose }: { finding: Finding; onClose: () => void }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(residentsCalls)
   const decide = useDecide()
   const [text, setText] = useState('')
   const [chosen, setChosen] = useState<ResidentCard | null>(null)

@@ -1,7 +1,6 @@
 // Beside the findings: the choice of a hamlet, and the sheets for the hamlets' heads.
 import { NativeSelect } from '@mantine/core'
 import { useState } from 'react'
-import type { Finding, Findings } from '../../base/api/benefits'
 import type { Schema } from '../../base/api/types'
 import { showDate } from '../../base/format/time'
 import { byHamlet } from '../../office/hamlets/byHamlet'
@@ -10,6 +9,7 @@ import { useWords } from '../../base/i18n'
 import { Card } from '../../base/ui/Page'
 import { inLists, type List } from './findings'
 import css from '../households/households.module.css'
+import type { Finding, Findings } from './calls'
 
 type ChoiceProps = {
   schema: Schema

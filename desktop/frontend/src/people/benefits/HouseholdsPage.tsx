@@ -1,7 +1,6 @@
 // Nobody left out: what the office's copy of its households says that somebody should do.
 import { Button } from '@mantine/core'
 import { useState, type ReactNode } from 'react'
-import type { Findings } from '../../base/api/benefits'
 import { useRights, useSchema } from '../../base/api/queries'
 import type { Schema } from '../../base/api/types'
 import { Link, paths } from '../../base/ui/router'
@@ -22,6 +21,7 @@ import { LifeEvents } from '../residents/LifeEvents'
 import { showListDates } from '../residents/residents'
 import { useSeesResidents } from '../households/rights'
 import { useFindingRows } from './useFindingRows'
+import type { Findings } from './calls'
 
 export function HouseholdsPage() {
   const { t } = useWords()

@@ -1,6 +1,5 @@
 // For leaders: how many are eligible for the social pension and not yet served. It names nobody.
 import { useState } from 'react'
-import type { CommunePensions, PensionCount } from '../../base/api/benefits'
 import { useAtProvince, useRights } from '../../base/api/queries'
 import { Link, paths } from '../../base/ui/router'
 import { useAtCentre } from '../../feature/network/level'
@@ -12,6 +11,7 @@ import { Table, type Column } from '../../base/ui/Table'
 import { usePensionCounts } from './findings'
 import css from '../households/households.module.css'
 import { useSeesResidents } from '../households/rights'
+import type { CommunePensions, PensionCount } from './calls'
 
 /** At a province, `commune` chooses one by its code. `quiet` leaves the panel out while nothing is known. */
 export function Unserved({ commune, quiet = false }: { commune?: string | undefined; quiet?: boolean }) {

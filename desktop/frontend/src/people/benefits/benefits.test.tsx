@@ -1,8 +1,6 @@
 import { screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import type { CommunePensions, Finding, Findings } from '../../base/api/benefits'
-import type { Api } from '../../base/api/client'
 import type { Right } from '../../base/api/types'
 import { nodeState, schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
@@ -10,6 +8,8 @@ import { HouseholdsPage } from './HouseholdsPage'
 import { ListImportPage } from '../households/lists/ListImportPage'
 import { SourceLine } from '../residents/SourceLine'
 import { Unserved } from './Unserved'
+import type { CommunePensions, Finding, Findings } from './calls'
+import type { FakeApi } from '../../testkit/calls'
 
 const words = (text: string) => ({ vi: text, en: text })
 const finding = (kind: Finding['kind'], name: string, more: Partial<Finding> = {}): Finding => ({
@@ -44,7 +44,7 @@ const found: Findings = {
   ],
 }
 
-function apiOf(rights: Right[], answers: Partial<Api>, isProtected = true) {
+function apiOf(rights: Right[], answers: Partial<FakeApi>, isProtected = true) {
   const officer = { id: 'o', name: 'O' }
   return fakeApi({
     session: () => Promise.resolve({ officer, password_set: true, by_code: false, roles: [], rights }),
@@ -53,7 +53,7 @@ function apiOf(rights: Right[], answers: Partial<Api>, isProtected = true) {
   })
 }
 
-const open = (changed: Partial<Findings>, answers: Partial<Api> = {}, isProtected = true) =>
+const open = (changed: Partial<Findings>, answers: Partial<FakeApi> = {}, isProtected = true) =>
   draw(<HouseholdsPage />, {
     api: apiOf(
       ['read', 'write', 'residents'],
@@ -138,7 +138,7 @@ it('shows a province a commune without a list as unknown, and never as zero', as
 it('gives the dates of all lists that hold, and for a hamlet its own', async () => {
   await open({ list_latest: '2026-12-15' })
   expect(await screen.findByText(/ngày 01\/12\/2026 đến 15\/12\/2026/)).toBeDefined()
-  const residentSources: Api['residentSources'] = (hamlet) =>
+  const residentSources: FakeApi['residentSources'] = (hamlet) =>
     Promise.resolve({ lists: [{ kind: 'residents', source: `thôn ${hamlet}`, date: '2026-12-15' }] })
   await draw(<SourceLine collection="residents" hamlet="Đông" />, { api: apiOf(['residents'], { residentSources }) })
   expect(await screen.findByText(/của thôn Đông, ngày 15\/12\/2026\./)).toBeDefined()
@@ -183,7 +183,7 @@ it('counts the rows that match nobody, and gives one to a household only once so
     finding('unmatched_payment', 'Ama Sen', { payment: 'p3' }),
   ]
   // An option found for half of the words would be replaced while it is clicked.
-  const findResidents: Api['findResidents'] = (text) =>
+  const findResidents: FakeApi['findResidents'] = (text) =>
     Promise.resolve({ residents: text === 'co lau' ? residents : [] })
   await open({ findings: [], unmatched }, { decideReview, findResidents })
   await screen.findByRole('heading', { name: '2 dòng trong các danh sách chưa khớp với ai' })

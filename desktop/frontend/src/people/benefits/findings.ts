@@ -1,16 +1,21 @@
 // The findings on the households' page: how they are read, decided, and sorted into lists.
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
-import type { Finding, PaymentDecision, PensionDecision, ReviewDecision } from '../../base/api/benefits'
 import { useApi } from '../../base/api/queries'
+import { type Finding, type PaymentDecision, type PensionDecision, type ReviewDecision, benefitsCalls } from './calls'
 
 export function useFindings() {
-  return useQuery({ queryKey: ['records', 'benefits'], queryFn: useApi().benefits })
+  return useQuery({ queryKey: ['records', 'benefits'], queryFn: useApi(benefitsCalls).benefits })
 }
 
 /** The menu reads these on every page, so they follow the clock and not each change of a record. */
 export function usePensionCounts(enabled = true) {
   const minuteMs = 60_000
-  return useQuery({ queryKey: ['pension counts'], queryFn: useApi().pensionCounts, refetchInterval: minuteMs, enabled })
+  return useQuery({
+    queryKey: ['pension counts'],
+    queryFn: useApi(benefitsCalls).pensionCounts,
+    refetchInterval: minuteMs,
+    enabled,
+  })
 }
 
 export type Decision = { finding: Finding } & (
@@ -26,7 +31,7 @@ export function aboutRow(finding: Finding, answer: ReviewDecision): Decision {
 
 /** It stays pending until the findings were read again, so that nobody acts on a row that is gone. */
 export function useDecide() {
-  const api = useApi()
+  const api = useApi(benefitsCalls)
   const client = useQueryClient()
   return useMutation({
     mutationFn: (decision: Decision) =>

@@ -1,7 +1,6 @@
 // Turns findings into the rows of a card, each with the buttons that its kind offers.
 import { Button } from '@mantine/core'
 import { useEffect, useRef, useState, type MouseEvent, type ReactNode } from 'react'
-import type { Finding, Findings, PaymentDecision } from '../../base/api/benefits'
 import { useRights } from '../../base/api/queries'
 import type { Schema } from '../../base/api/types'
 import { useNotice } from '../../base/ui/notices'
@@ -17,6 +16,7 @@ import type { FindingRow } from './FindingsCard'
 import { GiveRowDialog } from './GiveRowDialog'
 import css from '../households/households.module.css'
 import { dotted } from '../../base/format/text'
+import type { Finding, Findings, PaymentDecision } from './calls'
 
 type Asked = { dialog: 'reason' | 'stop' | 'give'; finding: Finding } | { dialog: 'declaration'; dossier: string }
 

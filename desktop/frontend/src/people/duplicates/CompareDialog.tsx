@@ -2,7 +2,6 @@
 import { Button, Checkbox, Radio } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import type { DuplicateComparison, DuplicateFact, DuplicateVerdict } from '../../base/api/duplicates'
 import { useApi } from '../../base/api/queries'
 import { useNotice } from '../../base/ui/notices'
 import { Link, paths } from '../../base/ui/router'
@@ -14,6 +13,7 @@ import { Loaded } from '../../base/ui/Page'
 import { Table, type Column } from '../../base/ui/Table'
 import css from './duplicates.module.css'
 import { partsOf, useDecide, useDuplicateRights } from './queries'
+import { type DuplicateComparison, type DuplicateFact, type DuplicateVerdict, duplicatesCalls } from './calls'
 
 const sides = ['a', 'b'] as const
 
@@ -22,7 +22,7 @@ type OnClose = (decided: boolean) => void
 /** `a` and `b` name a record of each person, as COLLECTION/ID. */
 export function CompareDialog({ a, b, onClose }: { a: string; b: string; onClose: OnClose }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(duplicatesCalls)
   const comparison = useQuery({
     queryKey: ['records', 'duplicates', 'comparison', a, b],
     queryFn: () => api.compareDuplicates(a, b),
@@ -37,7 +37,7 @@ export function CompareDialog({ a, b, onClose }: { a: string; b: string; onClose
 
 function Verdict({ comparison, onClose }: { comparison: DuplicateComparison; onClose: OnClose }) {
   const { t, label } = useWords()
-  const api = useApi()
+  const api = useApi(duplicatesCalls)
   const say = useNotice()
   const { decides } = useDuplicateRights()
   const { warnings, refusal, dispute, sureness } = comparison

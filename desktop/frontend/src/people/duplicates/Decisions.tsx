@@ -1,7 +1,6 @@
 // Past decisions on duplicates, each of which can be taken back.
 import { Button } from '@mantine/core'
 import { useState } from 'react'
-import type { DuplicateDecision } from '../../base/api/duplicates'
 import { useApi } from '../../base/api/queries'
 import { useNotice } from '../../base/ui/notices'
 import { Link, paths } from '../../base/ui/router'
@@ -11,6 +10,7 @@ import { FormDialog } from '../../base/ui/Form'
 import { Card } from '../../base/ui/Page'
 import { Table, type Column } from '../../base/ui/Table'
 import { about, partsOf, useDecide, useDecisions, useDuplicateRights } from './queries'
+import { type DuplicateDecision, duplicatesCalls } from './calls'
 
 /** With `of`, a record as COLLECTION/ID, it lists only that person's, and draws nothing if she has none. */
 export function Decisions({ of }: { of?: string }) {
@@ -73,7 +73,7 @@ function Undo({ decision, onClose }: { decision: DuplicateDecision; onClose: () 
   const { t } = useWords()
   const say = useNotice()
   const { id, same, kept, other } = decision
-  const undo = useDecide(useApi().undoDuplicateDecision, () => {
+  const undo = useDecide(useApi(duplicatesCalls).undoDuplicateDecision, () => {
     say(t(same ? 'duplicates.separated' : 'duplicates.withdrawn'))
     onClose()
   })

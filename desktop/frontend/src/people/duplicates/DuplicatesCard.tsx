@@ -1,7 +1,6 @@
 // The people who may be recorded twice, as a card for any page. `useDuplicates` gives their count.
 import { Button } from '@mantine/core'
 import { useRef, useState } from 'react'
-import type { DuplicatePair } from '../../base/api/duplicates'
 import { Link, paths } from '../../base/ui/router'
 import { FindingsCard, type FindingRow } from '../benefits/FindingsCard'
 import { useWords } from '../../base/i18n'
@@ -9,6 +8,7 @@ import { ProblemNote } from '../../base/ui/ProblemNote'
 import { CompareDialog } from './CompareDialog'
 import css from './duplicates.module.css'
 import { about, partsOf, useDuplicateRights, useDuplicates } from './queries'
+import type { DuplicatePair } from './calls'
 
 type Props = {
   /** The code of the hamlet to show, which is empty for people without one. Null shows the whole commune. */

@@ -1,9 +1,9 @@
 import { screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, test, vi } from 'vitest'
-import type { DuplicateComparison } from '../../base/api/duplicates'
 import { draw, fakeApi } from '../../testkit/render'
 import { DuplicatesPage } from './DuplicatesPage'
+import type { DuplicateComparison } from './calls'
 
 const text = (vi: string) => ({ vi, en: '' })
 const a = { ref: 'residents/1', name: 'Giàng A Sử', born: '1964-03-07', hamlet: 'Nà Ca', place: 'Nà Ca' }

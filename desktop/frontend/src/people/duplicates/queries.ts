@@ -1,7 +1,7 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
-import type { DuplicatePerson } from '../../base/api/duplicates'
 import { useApi, useNode, useRights } from '../../base/api/queries'
 import { dotted } from '../../base/format/text'
+import { type DuplicatePerson, duplicatesCalls } from './calls'
 
 /** Whether this officer can look for duplicates, and whether she can decide on them. A province does neither. */
 export function useDuplicateRights() {
@@ -13,7 +13,7 @@ export function useDuplicateRights() {
 
 /** The pairs, with their `total` and their counts `by_hamlet`. A hamlet's code narrows the pairs and the total. */
 export function useDuplicates(among: 'residents' | 'everybody', hamlet = '') {
-  const api = useApi()
+  const api = useApi(duplicatesCalls)
   const { reads } = useDuplicateRights()
   return useQuery({
     queryKey: ['records', 'duplicates', 'pairs', among, hamlet],
@@ -24,7 +24,7 @@ export function useDuplicates(among: 'residents' | 'everybody', hamlet = '') {
 
 /** The office's decisions, or those about the person of one record. */
 export function useDecisions(of = '') {
-  const api = useApi()
+  const api = useApi(duplicatesCalls)
   const { reads } = useDuplicateRights()
   return useQuery({
     queryKey: ['records', 'duplicates', 'decisions', of],
@@ -35,7 +35,7 @@ export function useDecisions(of = '') {
 
 /** The ids of a register's records that were merged into another. Only residents are. */
 export function useMergedRecords(collection: string): string[] {
-  const api = useApi()
+  const api = useApi(duplicatesCalls)
   const enabled = collection === 'residents'
   const { data } = useQuery({ queryKey: ['records', 'duplicates', 'residents'], queryFn: api.mergedResidents, enabled })
   return enabled ? (data?.ids ?? []) : []

@@ -1,7 +1,7 @@
 // A person: how they are reached, and all that they have here.
 import { Button } from '@mantine/core'
 import { useState } from 'react'
-import { useNode, usePersonOf } from '../../base/api/queries'
+import { useNode } from '../../base/api/queries'
 import type { Schema, Task } from '../../base/api/types'
 import { navigate, paths } from '../../base/ui/router'
 import { useShortcuts } from '../../base/ui/shortcuts'
@@ -18,6 +18,7 @@ import { Tasks } from '../../office/today/Tasks'
 import { Page } from '../../base/ui/Page'
 import { dotted } from '../../base/format/text'
 import { SharedNumber } from './SharedNumber'
+import { usePersonOf } from '../../office/reception/usePersonOf'
 
 /** The address names one of the person's records, and so nothing of theirs. */
 export function PersonPage({ schema, collection, id }: { schema: Schema; collection: string; id: string }) {

@@ -8,6 +8,7 @@ import { Link, paths } from '../../base/ui/router'
 import { nameKey } from '../../base/format/fold'
 import { useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
+import { receptionCalls } from '../../office/reception/calls'
 
 type Named = { name: string; number: string }
 
@@ -21,7 +22,9 @@ export const holdersOf = (api: Api, number: string) =>
     queryFn: async () =>
       nameKey(number).length < shortestNumber
         ? []
-        : (await api.people(nameKey(number))).filter((found) => nameKey(found.number) === nameKey(number)),
+        : (await api.with(receptionCalls).people(nameKey(number))).filter(
+            (found) => nameKey(found.number) === nameKey(number),
+          ),
     staleTime: 0,
     gcTime: 0,
   })

@@ -3,7 +3,6 @@ import { Button, Group } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi, useReadOnly } from '../../base/api/queries'
-import type { HouseholdReview, HouseholdView, ResidentCard } from '../../base/api/residents'
 import type { Collection, Rec, Schema } from '../../base/api/types'
 import { Link, paths } from '../../base/ui/router'
 import { showDate } from '../../base/format/time'
@@ -19,12 +18,13 @@ import { Table, type Column } from '../../base/ui/Table'
 import { statusOf } from './residents'
 import { useSeesResidents } from '../households/rights'
 import { SourceLine } from './SourceLine'
+import { type HouseholdReview, type HouseholdView, type ResidentCard, residentsCalls } from './calls'
 
 /** The registers whose pages show a household instead of their links. */
 export const showsHousehold = ({ id }: Collection) => ['households', 'residents', 'payments'].includes(id)
 
 export function useHousehold(collection: string, id: string, number = '') {
-  const api = useApi()
+  const api = useApi(residentsCalls)
   return useQuery({
     queryKey: ['records', 'household', collection, id, number],
     queryFn: () => api.household(collection, id, number),

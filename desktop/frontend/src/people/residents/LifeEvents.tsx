@@ -3,7 +3,6 @@ import { Button, Flex, Radio } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi, useRights, useWrite } from '../../base/api/queries'
-import type { LifeEvent, LifeEventDecision, ResidentCard } from '../../base/api/residents'
 import { useNotice } from '../../base/ui/notices'
 import { Link, paths } from '../../base/ui/router'
 import { showDate } from '../../base/format/time'
@@ -17,10 +16,11 @@ import { useHousehold } from './HouseholdPanel'
 import { describe } from './residents'
 import { useSeesResidents } from '../households/rights'
 import { SourceLine } from './SourceLine'
+import { type LifeEvent, type LifeEventDecision, type ResidentCard, residentsCalls } from './calls'
 
 function useDecide(onDone?: () => void) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(residentsCalls)
   const notice = useNotice()
   const send = async ({ event, ...decision }: LifeEventDecision & { event: LifeEvent }) => {
     await api.decideLifeEvent(event.dossier, decision)
@@ -48,7 +48,7 @@ function useDays() {
 /** All open proposals and the recent decisions, or only those of one dossier. It draws nothing without any. */
 export function LifeEvents({ dossier = '' }: { dossier?: string }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(residentsCalls)
   const days = useDays()
   const writes = useRights().may('write')
   const [accepting, setAccepting] = useState<LifeEvent | null>(null)

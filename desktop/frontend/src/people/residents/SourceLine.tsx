@@ -1,11 +1,11 @@
 // Says whose list a page's data are a copy of, and how old it is.
 import { useQuery } from '@tanstack/react-query'
 import { useApi } from '../../base/api/queries'
-import type { ListSource } from '../../base/api/residents'
 import { useWords } from '../../base/i18n'
 import css from '../households/households.module.css'
 import { showListDates } from './residents'
 import { useSeesResidents } from '../households/rights'
+import { type ListSource, residentsCalls } from './calls'
 
 const listKinds: Record<string, ListSource['kind']> = {
   households: 'residents',
@@ -17,7 +17,7 @@ const listKinds: Record<string, ListSource['kind']> = {
 /** The sentence for a register, or for one hamlet's part. It is empty for other registers, and without a list. */
 export function useSource(collection: string, hamlet = ''): string {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(residentsCalls)
   const kind = listKinds[collection]
   const sources = useQuery({
     queryKey: ['records', 'resident sources', hamlet],

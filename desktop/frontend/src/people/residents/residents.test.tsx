@@ -2,12 +2,12 @@ import { screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { useState } from 'react'
 import { expect, it, vi } from 'vitest'
-import type { Api } from '../../base/api/client'
-import type { LifeEvent, ResidentCard } from '../../base/api/residents'
 import { nobody } from '../../office/reception/person'
 import { PersonCard } from '../../office/reception/PersonCard'
 import { draw, fakeApi } from '../../testkit/render'
 import { LifeEvents } from './LifeEvents'
+import type { LifeEvent, ResidentCard } from './calls'
+import type { FakeApi } from '../../testkit/calls'
 
 const pao: ResidentCard = {
   id: 'r1',
@@ -23,7 +23,7 @@ const pao: ResidentCard = {
   address: '',
 }
 
-async function withTheRight(answers: Partial<Api>) {
+async function withTheRight(answers: Partial<FakeApi>) {
   const session = await fakeApi().session()
   return fakeApi({
     session: () => Promise.resolve({ ...session, rights: [...session.rights, 'residents'] }),

@@ -1,8 +1,8 @@
 // How a resident is described, and what reception takes from her.
-import type { ResidentCard } from '../../base/api/residents'
 import { showDate } from '../../base/format/time'
 import { dotted } from '../../base/format/text'
 import type { Translate } from '../../base/i18n'
+import type { ResidentCard } from './calls'
 
 /** A copy that was made from lists of several dates is never shown with only the newest of them. */
 export function showListDates(t: Translate, oldest: string, latest = oldest): string {

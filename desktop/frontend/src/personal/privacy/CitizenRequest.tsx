@@ -1,7 +1,6 @@
 // A citizen asks to see, correct or erase her data. The officer says which records are hers.
 import { Button } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
-import type { Candidate, DisclosedRecord } from '../../base/api/privacy'
 import { useApi, useRights } from '../../base/api/queries'
 import { pick, useWords } from '../../base/i18n'
 import { Dialog } from '../../base/ui/Dialog'
@@ -11,12 +10,13 @@ import { Loaded } from '../../base/ui/Page'
 import { Sheet } from '../../base/ui/Paper'
 import { Printable } from './Printable'
 import { RecordChoice, Unsearched, useChoice } from './RecordChoice'
+import { type Candidate, type DisclosedRecord, privacyCalls } from './calls'
 
 type Props = { collection: string; id: string; name: string; close: () => void }
 
 export function CitizenRequest(props: Props) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(privacyCalls)
   const holdings = useQuery({
     queryKey: ['holdings', props.collection, props.id],
     queryFn: () => api.personHoldings(props.collection, props.id),
@@ -32,7 +32,7 @@ export function CitizenRequest(props: Props) {
 
 function Answer({ collection, id, name, close, candidates }: Props & { candidates: Candidate[] }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(privacyCalls)
   const { may } = useRights()
   const choice = useChoice(candidates)
   const extract = useMutation({ mutationFn: () => api.personExtract(collection, id, choice.chosen) })

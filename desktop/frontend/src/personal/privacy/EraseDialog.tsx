@@ -1,6 +1,5 @@
 // What an order would erase, and the order itself.
 import { useQuery } from '@tanstack/react-query'
-import type { ErasurePlan } from '../../base/api/privacy'
 import { asProblem } from '../../base/api/problem'
 import { useApi, useWrite } from '../../base/api/queries'
 import { pick, useWords } from '../../base/i18n'
@@ -10,13 +9,14 @@ import { Note } from '../../base/ui/Note'
 import { Loaded } from '../../base/ui/Page'
 import { Table, type Column } from '../../base/ui/Table'
 import { useRecordName, useSummaryColumn } from './RecordChoice'
+import { type ErasurePlan, privacyCalls } from './calls'
 
 type Props = { records: string[]; close: () => void; done: (count: number) => void }
 type Planned = ErasurePlan['records'][number]
 
 export function EraseDialog(props: Props) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(privacyCalls)
   // The plan is read once. If a record changes meanwhile, the node refuses the order, and the plan is read again.
   const plan = useQuery({
     queryKey: ['erasure-plan', props.records],
@@ -33,7 +33,7 @@ export function EraseDialog(props: Props) {
 
 function OrderForm({ records, close, done, plan, readAgain }: Props & { plan: ErasurePlan; readAgain: () => unknown }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(privacyCalls)
   const send = (confirmation: Confirmation) =>
     api.erase({ records, mark: plan.mark, ...confirmation }).catch((error: unknown) => {
       if (asProblem(error).code === 'conflict') readAgain()

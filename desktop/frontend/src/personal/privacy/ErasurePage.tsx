@@ -2,7 +2,6 @@
 import { Button, Group, TextInput } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import type { Candidate, ErasureOverview } from '../../base/api/privacy'
 import { useApi, useWrite } from '../../base/api/queries'
 import { pick, useWords } from '../../base/i18n'
 import { Part } from '../../base/ui/Part'
@@ -12,6 +11,7 @@ import { Card, Loaded } from '../../base/ui/Page'
 import { Table, type Column } from '../../base/ui/Table'
 import { EraseDialog } from './EraseDialog'
 import { RecordChoice, Unsearched, useChoice, useRecordName } from './RecordChoice'
+import { type Candidate, type ErasureOverview, privacyCalls } from './calls'
 
 type Preview = (records: string[]) => void
 type Request = ErasureOverview['requests'][number]
@@ -27,7 +27,7 @@ export function ErasureState() {
 
 export function ErasurePage() {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(privacyCalls)
   const overview = useQuery({ queryKey: ['erasures'], queryFn: api.erasures, refetchInterval: lookMs })
   const [previewed, setPreviewed] = useState<string[] | null>(null)
   const [done, setDone] = useState({ orders: 0, count: 0 })
@@ -60,7 +60,7 @@ export function ErasurePage() {
 
 function Search({ preview }: { preview: Preview }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(privacyCalls)
   const [text, setText] = useState('')
   const search = useMutation({ mutationFn: (typed: string) => api.searchErasure(typed) })
   return (
@@ -109,7 +109,7 @@ function Found({ candidates, preview }: { candidates: Candidate[]; preview: Prev
 
 function Requests({ requests, preview }: { requests: Request[]; preview: Preview }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(privacyCalls)
   const nameOf = useRecordName()
   const [dismissed, setDismissed] = useState<string | null>(null)
   const dismiss = useWrite(['erasures'], (id: string) => api.dismissErasureRequest(id), {

@@ -2,7 +2,6 @@
 import { Button } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import type { LostMachineReport } from '../../base/api/privacy'
 import { useApi } from '../../base/api/queries'
 import { showMoment } from '../../base/format/time'
 import { pick, useWords } from '../../base/i18n'
@@ -10,10 +9,11 @@ import { Dialog } from '../../base/ui/Dialog'
 import { Loaded } from '../../base/ui/Page'
 import { Sheet } from '../../base/ui/Paper'
 import { Printable } from './Printable'
+import { type LostMachineReport, privacyCalls } from './calls'
 
 export function LostReportButton({ machine }: { machine: { device: string; name: string } }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(privacyCalls)
   const [opened, setOpened] = useState(false)
   const report = useQuery({
     queryKey: ['lost-report', machine.device],

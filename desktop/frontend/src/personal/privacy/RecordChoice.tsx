@@ -1,12 +1,12 @@
 // Records to tick. Those that may be somebody else's begin unticked, and there is no way to tick them all at once.
 import { Checkbox } from '@mantine/core'
 import { useState } from 'react'
-import type { Candidate, Candidates, RecordSummary } from '../../base/api/privacy'
 import { showDay } from '../../base/format/time'
 import { pick, useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
 import { Table, type Column } from '../../base/ui/Table'
 import { dotted } from '../../base/format/text'
+import type { Candidate, Candidates, RecordSummary } from './calls'
 
 export function useRecordName() {
   const { language } = useWords()

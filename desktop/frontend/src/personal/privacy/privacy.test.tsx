@@ -1,10 +1,10 @@
 import { screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
-import type { Candidate } from '../../base/api/privacy'
 import { draw, fakeApi } from '../../testkit/render'
 import { CitizenRequest } from './CitizenRequest'
 import { ErasurePage } from './ErasurePage'
+import type { Candidate } from './calls'
 
 const text = (words: string) => ({ vi: words, en: words })
 const summary = { register: text('Hồ sơ'), at_ms: 0, status: text('Đã trả') }

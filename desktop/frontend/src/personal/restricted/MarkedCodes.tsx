@@ -8,13 +8,14 @@ import { useWords } from '../../base/i18n'
 import { Dialog } from '../../base/ui/Dialog'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { MadeCode } from '../../machine/officers/CodeForm'
+import { officersCalls } from '../../machine/officers/calls'
 
 type Props = { machine: { device: string; name: string; self: boolean }; close: () => void }
 
 export function MarkedCodes({ machine, close }: Props) {
   const { t } = useWords()
-  const api = useApi()
-  const officers = useSetting('officeOfficers').data ?? []
+  const api = useApi(officersCalls)
+  const officers = useSetting(officersCalls, 'officeOfficers').data ?? []
   const leaders = officers.filter(({ roles, left }) => left === null && roles.includes('lanh-dao'))
   const make = useMutation({ mutationFn: (officer: Officer) => api.officerCode(officer.id, machine.device), gcTime: 0 })
   return (

@@ -16,12 +16,14 @@ import { Table, type Column } from '../../base/ui/Table'
 import { useSetting } from '../../base/api/settings'
 import { MarkedCodes } from './MarkedCodes'
 import { Waiting } from './Waiting'
+import { passwordsCalls } from '../../machine/passwords/calls'
+import { restrictedCalls } from './calls'
 
 type Office = Schemas['MarkingOffice']
 type Machine = Schemas['MarkingMachine']
 
 function useMarking(refetchInterval: number | false) {
-  return useQuery({ queryKey: ['restricted'], queryFn: useApi().marking, refetchInterval })
+  return useQuery({ queryKey: ['restricted'], queryFn: useApi(restrictedCalls).marking, refetchInterval })
 }
 
 const markedIn = (office: Office) => office.machines.filter(({ marked }) => marked)
@@ -134,10 +136,10 @@ function Standing({ office }: { office: Office }) {
 
 function MarkDialog({ office, machine, close }: { office: Office; machine: Machine; close: () => void }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(restrictedCalls)
   const [password, setPassword] = useState('')
   const marked = atProvince(office) || !machine.marked
-  const needsCodes = useSetting('sharedPasswords').data?.shares === true && marked
+  const needsCodes = useSetting(passwordsCalls, 'sharedPasswords').data?.shares === true && marked
   const change = useWrite([], () => api.markMachine(machine.device, { marked, password }), {
     onSuccess: () => {
       if (!needsCodes) close()

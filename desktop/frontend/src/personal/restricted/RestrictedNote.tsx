@@ -7,10 +7,11 @@ import { useWords } from '../../base/i18n'
 import { OpenPage } from '../../machine/machines/OpenPage'
 import { Note } from '../../base/ui/Note'
 import { Waiting } from './Waiting'
+import { restrictedCalls } from './calls'
 
 export function RestrictedNote({ record }: { record: Rec }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(restrictedCalls)
   const { data } = useQuery({
     queryKey: ['restricted', record.id, record.version],
     queryFn: () => api.recordEncryption(record.id),

@@ -3,7 +3,6 @@ import { Button, NativeSelect, TextInput } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useState, type ChangeEvent } from 'react'
 import { useApi } from '../../base/api/queries'
-import type { Alarms, Channels } from '../../base/api/watch'
 import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { Part } from '../../base/ui/Part'
@@ -13,11 +12,12 @@ import { Card } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
 import css from '../watch/offices.module.css'
-import { useChange } from '../../feature/network/useOffices'
+import { useChange } from '../watch/useOffices'
+import { type Alarms, type Channels, alarmsCalls } from './calls'
 
 export function AlarmsPage() {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(alarmsCalls)
   const alarms = useQuery({ queryKey: ['offices', 'alarms'], queryFn: api.alarms, refetchInterval: 5_000 })
   return (
     <Part title={t('settings.alarms')} hint={t('settings.alarmsHint')}>
@@ -35,7 +35,7 @@ export function AlarmsPage() {
 
 function ChannelsForm({ alarms }: { alarms: Alarms }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(alarmsCalls)
   const [form, setForm] = useState(alarms.channels)
   const save = useChange(async (test: boolean) => {
     await api.setAlarms(form)
@@ -101,7 +101,7 @@ function ChannelsForm({ alarms }: { alarms: Alarms }) {
 
 function Metrics({ open }: { open: boolean }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(alarmsCalls)
   const set = useChange(async (on: boolean) => (on ? api.openMetrics() : api.closeMetrics()))
   return (
     <Card title="Prometheus">

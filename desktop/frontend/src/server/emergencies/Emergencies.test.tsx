@@ -2,10 +2,10 @@ import { screen, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import type { Schemas } from '../../base/api/calls'
-import type { Api } from '../../base/api/client'
 import { nodeState } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { Emergencies } from './Emergencies'
+import type { FakeApi } from '../../testkit/calls'
 
 const emergencies = ['1', '2'].map((id) => ({
   id,
@@ -18,20 +18,20 @@ const emergencies = ['1', '2'].map((id) => ({
   answers: [`a${id}`],
 }))
 const casualties = { summary: { vi: '3 người chết, 0 người mất tích', en: '' } } as Schemas['Casualties']
-const atProvince: Partial<Api> = {
+const atProvince: Partial<FakeApi> = {
   node: () => Promise.resolve({ ...nodeState, role: 'province' }),
   emergencies: () => Promise.resolve({ casualties, emergencies }),
 }
 
 it('acknowledges only the answers shown for one commune', async () => {
-  const acknowledgeEmergency = vi.fn<Api['acknowledgeEmergency']>(() => Promise.resolve({ emergencies }))
+  const acknowledgeEmergency = vi.fn<FakeApi['acknowledgeEmergency']>(() => Promise.resolve({ emergencies }))
   await draw(<Emergencies />, { api: fakeApi({ ...atProvince, acknowledgeEmergency }) })
   await userEvent.dblClick(within(await screen.findByRole('group', { name: 'Xã 2' })).getByRole('button'))
   expect(acknowledgeEmergency.mock.calls).toEqual([[{ report: 'r', commune: '2', answers: ['a2'] }]])
 })
 
 it('tells a viewer the numbers, and offers nothing that she may not do', async () => {
-  const session: Api['session'] = async () => ({ ...(await fakeApi().session()), rights: ['figures'] })
+  const session: FakeApi['session'] = async () => ({ ...(await fakeApi().session()), rights: ['figures'] })
   await draw(<Emergencies />, { api: fakeApi({ ...atProvince, session }) })
   await screen.findByText('2 tin khẩn về thiên tai. Tổng cộng: 3 người chết, 0 người mất tích.')
   expect(screen.queryByRole('button')).toBeNull()
@@ -39,9 +39,9 @@ it('tells a viewer the numbers, and offers nothing that she may not do', async (
 })
 
 it('keeps the alarm if the centre could not be told', async () => {
-  const acknowledgeEmergency = vi.fn<Api['acknowledgeEmergency']>().mockResolvedValue({ emergencies })
+  const acknowledgeEmergency = vi.fn<FakeApi['acknowledgeEmergency']>().mockResolvedValue({ emergencies })
   const notice = { title: '', joined: true, on: false, acknowledged: false }
-  const tellCentre = vi.fn<Api['tellCentre']>().mockRejectedValueOnce(new Error()).mockResolvedValue(notice)
+  const tellCentre = vi.fn<FakeApi['tellCentre']>().mockRejectedValueOnce(new Error()).mockResolvedValue(notice)
   const api = fakeApi({ ...atProvince, acknowledgeEmergency, tellCentre, centreNotice: () => Promise.resolve(notice) })
   await draw(<Emergencies />, { api })
   const group = within(await screen.findByRole('group', { name: 'Xã 2' }))

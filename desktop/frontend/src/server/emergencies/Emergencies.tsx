@@ -4,7 +4,6 @@ import { useQuery } from '@tanstack/react-query'
 import { usePathname } from 'wouter/use-browser-location'
 import { Problem } from '../../base/api/problem'
 import { useApi, useAtProvince, useRights, useWrite } from '../../base/api/queries'
-import type { Emergency, ReportPage } from '../../base/api/reports'
 import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { Alert } from '../../base/ui/alerts'
@@ -14,12 +13,14 @@ import { useAtCentre } from '../../feature/network/level'
 import { useCentreNotice } from '../../office/reports/CentreNotice'
 import { useHasProvince } from '../../office/reports/queries'
 import css from '../../office/reports/reports.module.css'
+import { type ReportPage, reportsCalls } from '../../office/reports/calls'
+import { type Emergency, emergenciesCalls } from './calls'
 
 const queryKey = ['records', 'emergencies']
 
 export function Emergencies() {
   const { t, label } = useWords()
-  const api = useApi()
+  const api = useApi(emergenciesCalls)
   const { may } = useRights()
   const onFirstPage = [paths.home, paths.communes, paths.reports, paths.kpi].includes(usePathname())
   const enabled = useAtProvince() && may('figures')
@@ -76,7 +77,7 @@ export function Emergencies() {
 
 function Details({ emergency: { report, commune, answers, title, help, sent_ms: sent } }: { emergency: Emergency }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(reportsCalls, emergenciesCalls)
   const { may } = useRights()
   const notice = useCentreNotice(report, !useAtCentre() && may('write')).data
   const offersCentre = notice?.joined === true && !notice.on

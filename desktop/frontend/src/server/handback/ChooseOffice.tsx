@@ -1,12 +1,12 @@
 // The choice between an office that the server had forgotten, and the one that it has for the same commune.
 import { Checkbox, PasswordInput, Radio, Stack } from '@mantine/core'
 import { useState } from 'react'
-import type { ForgottenOffice, RivalMachine } from '../../base/api/handback'
 import { useApi, useWrite } from '../../base/api/queries'
 import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { FormDialog } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
+import { type ForgottenOffice, type RivalMachine, handbackCalls } from './calls'
 
 const namesOf = (machines: RivalMachine[]) => machines.map(({ name }) => name).join(', ')
 
@@ -19,7 +19,7 @@ export function ChooseOffice({ office, onClose }: { office: ForgottenOffice; onC
   const [stays, setStays] = useState(rivals.length > 0 ? '' : 'forgotten')
   const [keep, setKeep] = useState<string[]>([])
   const [passphrase, setPassphrase] = useState('')
-  const answer = useWrite([], useApi().takeOfficeBack, { onSuccess: onClose })
+  const answer = useWrite([], useApi(handbackCalls).takeOfficeBack, { onSuccess: onClose })
   const accept = stays === 'forgotten'
   const needsPassphrase = accept && office.needs_passphrase === true
   const revoked = rivals.filter(({ device, waiting }) => waiting !== true && !keep.includes(device))

@@ -1,9 +1,9 @@
 import { screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, test, vi } from 'vitest'
-import type { HandedBack } from '../../base/api/handback'
 import { draw, fakeApi } from '../../testkit/render'
 import { HandedBackPage } from './HandedBackPage'
+import type { HandedBack } from './calls'
 
 const first = { code: '01290', name: 'Xã Bảo Lâm' }
 const second = { code: '01294', name: 'Xã Lý Bôn' }

@@ -2,7 +2,6 @@
 import { Button, Checkbox, Group, Stack } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import type { ForgottenOffice, ReturnedDecision } from '../../base/api/handback'
 import { useApi, useWrite } from '../../base/api/queries'
 import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
@@ -13,13 +12,18 @@ import { ProblemNote } from '../../base/ui/ProblemNote'
 import { paths } from '../../base/ui/router'
 import { Table, type Column } from '../../base/ui/Table'
 import { ChooseOffice } from './ChooseOffice'
+import { type ForgottenOffice, type ReturnedDecision, handbackCalls } from './calls'
 
 /** A verdict changes what many pages show, so all queries are read again. */
 const everything: string[] = []
 
 export function HandedBackPage() {
   const { t } = useWords()
-  const query = useQuery({ queryKey: ['handed-back'], queryFn: useApi().handedBack, refetchInterval: 15_000 })
+  const query = useQuery({
+    queryKey: ['handed-back'],
+    queryFn: useApi(handbackCalls).handedBack,
+    refetchInterval: 15_000,
+  })
   return (
     <Page
       title={t('handback.title')}
@@ -41,7 +45,7 @@ export function HandedBackPage() {
 function Offices({ offices }: { offices: ForgottenOffice[] }) {
   const { t } = useWords()
   const [refused, setRefused] = useState<ForgottenOffice | null>(null)
-  const answer = useWrite(everything, useApi().takeOfficeBack, { onSuccess: () => setRefused(null) })
+  const answer = useWrite(everything, useApi(handbackCalls).takeOfficeBack, { onSuccess: () => setRefused(null) })
   const [choosing, setChoosing] = useState<string | null>(null)
   const chosen = offices.find(({ id }) => id === choosing) // Its rivals may change while the dialog is open.
   const takeBack = ({ id, rivals, needs_passphrase }: ForgottenOffice) =>
@@ -154,7 +158,7 @@ function Decide({ decision, action, onClose }: Verdict & { onClose: () => void }
   const accept = action === 'confirm'
   const all = accept ? decision.lacking.map(({ code }) => code) : []
   const [communes, setCommunes] = useState(all)
-  const decide = useWrite(everything, useApi().decideHandedBack, { onSuccess: onClose })
+  const decide = useWrite(everything, useApi(handbackCalls).decideHandedBack, { onSuccess: onClose })
   return (
     <FormDialog
       title={t(`handback.${action}`)}

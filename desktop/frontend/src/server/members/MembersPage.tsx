@@ -13,6 +13,7 @@ import { Reading } from '../../base/ui/Reading'
 import { Table, type Column } from '../../base/ui/Table'
 import { useAtCentre } from '../../feature/network/level'
 import css from './members.module.css'
+import { membersCalls } from './calls'
 
 type Members = components['schemas']['ProvinceMembers']
 
@@ -40,7 +41,7 @@ const tones = {
 
 export function MembersPage() {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(membersCalls)
   const members = useQuery({ queryKey: ['province', 'members'], queryFn: api.provinceMembers, refetchInterval: lookMs })
   return (
     <Part title={t('settings.members')} hint={t('settings.membersHint')}>

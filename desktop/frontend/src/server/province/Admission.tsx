@@ -2,10 +2,10 @@
 import { Button, PasswordInput } from '@mantine/core'
 import { useState } from 'react'
 import { useApi, useWrite } from '../../base/api/queries'
-import type { ProvinceCommunes } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
 import { FormDialog } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
+import { type ProvinceCommunes, provinceCalls } from './calls'
 
 export function Admission({ admits, held }: { admits: boolean; held: ProvinceCommunes['on_hold'] }) {
   const { t, label } = useWords()
@@ -24,7 +24,7 @@ export function Admission({ admits, held }: { admits: boolean; held: ProvinceCom
 
 function Change({ state, onClose }: { state: 'on' | 'off'; onClose: () => void }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(provinceCalls)
   const [passphrase, setPassphrase] = useState('')
   const change = useWrite(['province'], () => api.setAdmission({ on: state === 'off', passphrase }), {
     onSuccess: onClose,

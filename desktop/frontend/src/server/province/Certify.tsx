@@ -2,8 +2,7 @@
 import { PasswordInput } from '@mantine/core'
 import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
-import { useApi, useStick, useWrite } from '../../base/api/queries'
-import type { Certifying, ProvinceCommunes } from '../../base/api/types'
+import { useApi, useWrite } from '../../base/api/queries'
 import { showMoment } from '../../base/format/time'
 import { dotted } from '../../base/format/text'
 import { pick, useWords } from '../../base/i18n'
@@ -13,6 +12,8 @@ import { Card } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Admission } from './Admission'
 import css from './province.module.css'
+import { useStick } from '../../machine/usbdrive/queries'
+import { type Certifying, type ProvinceCommunes, provinceCalls } from './calls'
 
 type CertifyProps = { province: ProvinceCommunes; waits: number }
 
@@ -27,7 +28,7 @@ export function Certify({ province, waits }: CertifyProps) {
 
 /** Answers the requests on one drive. Its path may have been typed, in which case the server doesn't know of it. */
 export function CertifyDrive({ path }: { path: string }) {
-  const api = useApi()
+  const api = useApi(provinceCalls)
   const requests = useStick(path).data?.asks?.length ?? 0
   const [hadRequests, setHadRequests] = useState(false) // The outcome stays in sight once they are answered.
   if (requests > 0 && !hadRequests) setHadRequests(true)
@@ -40,7 +41,7 @@ export function CertifyDrive({ path }: { path: string }) {
 
 function CertifyForm({ province, waits, drive }: CertifyProps & { drive?: { stick: string } }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(provinceCalls)
   const [passphrase, setPassphrase] = useState('')
   const queries = useQueryClient()
   const certify = useWrite(['province'], () => api.certify({ passphrase, ...drive }), {

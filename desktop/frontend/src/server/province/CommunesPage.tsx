@@ -3,7 +3,6 @@ import { Button, NumberInput, TextInput } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi, useWrite } from '../../base/api/queries'
-import type { ProvinceCommune, ProvinceCommunes } from '../../base/api/types'
 import { Link, navigate, paths } from '../../base/ui/router'
 import { useAtCentre } from '../../feature/network/level'
 import { folded } from '../../base/format/fold'
@@ -20,13 +19,14 @@ import { dotted } from '../../base/format/text'
 import { Certify } from './Certify'
 import { machinesOf } from './machinesOf'
 import css from './province.module.css'
+import { type ProvinceCommune, type ProvinceCommunes, provinceCalls } from './calls'
 
 /** Who joins while the page is open shows within seconds. */
 const lookMs = 3_000
 
 export function CommunesPage() {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(provinceCalls)
   const province = useQuery({ queryKey: ['province'], queryFn: api.province, refetchInterval: lookMs })
   return (
     <Page title={t('invite.title')} lead={t('invite.about')} query={province}>
@@ -39,7 +39,7 @@ type LettersOrder = { communes: string[]; invite?: { days: number; address: stri
 
 /** Prints or saves the letters of some communes, or of all. With `invite` it makes new ones first. */
 function useLetters() {
-  const api = useApi()
+  const api = useApi(provinceCalls)
   return useWrite(['province'], async ({ communes, invite, asFile = false }: LettersOrder) => {
     const invited = invite === undefined ? communes : (await api.invite({ communes, ...invite })).communes
     const { html } = await api.letters(invited)

@@ -18,13 +18,14 @@ import { Table, type Column } from '../../base/ui/Table'
 import { CutForm } from './CutForm'
 import { certifiedText, machineName } from './machineName'
 import css from './province.module.css'
+import { provinceCalls } from './calls'
 
 /** Who hears of a cut while the page is open shows within seconds. */
 const lookMs = 3_000
 
 export function LostPage() {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(provinceCalls)
   const machines = useQuery({
     queryKey: ['province', 'machines'],
     queryFn: api.provinceMachines,

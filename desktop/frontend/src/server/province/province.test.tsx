@@ -2,10 +2,11 @@ import { screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import { Problem } from '../../base/api/problem'
-import type { Joining, ProvinceCommune, ProvinceCommunes } from '../../base/api/types'
 import { draw, fakeApi } from '../../testkit/render'
 import { CommunesPage } from './CommunesPage'
 import { JoinPage } from '../../joining/provincejoin/JoinPage'
+import type { ProvinceCommune, ProvinceCommunes } from './calls'
+import type { Joining } from '../../joining/provincejoin/calls'
 
 const commune = (name: string, state: ProvinceCommune['state']): ProvinceCommune => ({
   code: name,

@@ -1,13 +1,13 @@
 import { screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
-import type { ProvinceCommunes } from '../../base/api/types'
 import { printedHtml } from '../../testkit/print'
 import { draw, fakeApi } from '../../testkit/render'
 import { WizardDraft } from '../../joining/setup/draft'
 import { ProvinceSetup } from '../../joining/setup/ProvinceSetup'
 import { Certify } from './Certify'
 import { PublicPortForm } from '../websettings/WebSettings'
+import type { ProvinceCommunes } from './calls'
 
 const province: ProvinceCommunes = {
   name: 'Tỉnh Cao Bằng',

@@ -3,15 +3,15 @@ import { Button } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi } from '../../base/api/queries'
-import type { Delivery } from '../../base/api/relay'
 import { useWords } from '../../base/i18n'
 import { Dialog } from '../../base/ui/Dialog'
 import { Table, type Column } from '../../base/ui/Table'
 import { countsOf, stateOf } from './words'
+import { type Delivery, relayCalls } from './calls'
 
 /** `id` is a directive's id, a rule's record, or "report/" and a report's id. */
 export function useDeliveries(id: string, enabled = true) {
-  const api = useApi()
+  const api = useApi(relayCalls)
   // A receipt changes no record, and is announced like a change of the figures.
   return useQuery({ queryKey: ['kpis', 'deliveries', id], queryFn: () => api.centreDeliveries(id), enabled })
 }

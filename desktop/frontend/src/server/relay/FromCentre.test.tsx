@@ -1,11 +1,11 @@
 import { screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
-import type { Api } from '../../base/api/client'
-import type { Message } from '../../base/api/relay'
 import { nodeState } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { FromCentre } from './FromCentre'
+import type { Message } from './calls'
+import type { FakeApi } from '../../testkit/calls'
 
 const request: Message = {
   id: 'report/a',
@@ -22,8 +22,8 @@ const request: Message = {
 }
 
 async function show(...messages: Message[]) {
-  const passOn = vi.fn<Api['passOn']>(() => Promise.resolve({ messages }))
-  const node: Api['node'] = () => Promise.resolve({ ...nodeState, role: 'province' })
+  const passOn = vi.fn<FakeApi['passOn']>(() => Promise.resolve({ messages }))
+  const node: FakeApi['node'] = () => Promise.resolve({ ...nodeState, role: 'province' })
   await draw(<FromCentre />, { api: fakeApi({ node, passOn, fromCentre: () => Promise.resolve({ messages }) }) })
   return passOn
 }

@@ -3,7 +3,6 @@ import { Button } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi, useRights } from '../../base/api/queries'
-import type { Message } from '../../base/api/relay'
 import { dotted } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
 import { Card } from '../../base/ui/Page'
@@ -12,6 +11,7 @@ import { Table, type Column } from '../../base/ui/Table'
 import { useAtCentre } from '../../feature/network/level'
 import { PassOnDialog } from './PassOnDialog'
 import { changeOf, countsOf, factsOf, stateOf, titleOf } from './words'
+import { type Message, relayCalls } from './calls'
 
 // The uplink has a store of its own, whose changes the node's events don't announce.
 const refetchInterval = 15_000
@@ -23,7 +23,7 @@ function pageOf({ kind, opens }: Message): string | undefined {
 
 export function FromCentre() {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(relayCalls)
   const { may } = useRights()
   const enabled = !useAtCentre() && may('read')
   const { data, error } = useQuery({

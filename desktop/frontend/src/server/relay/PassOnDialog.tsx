@@ -2,9 +2,7 @@
 import { Button } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import type { Rule } from '../../base/api/asks'
 import { useApi, useSchema, useWrite } from '../../base/api/queries'
-import type { Decision, Message } from '../../base/api/relay'
 import { useNow } from '../../base/api/useNow'
 import { dotted } from '../../base/format/text'
 import { readMoment, showDate, showDateTime, showMoment } from '../../base/format/time'
@@ -20,10 +18,12 @@ import { useFigureWords } from '../../office/overview/words'
 import { days, describe } from '../../office/rules/describe'
 import css from './relay.module.css'
 import { changeOf, factsOf, titleOf } from './words'
+import { type Rule, rulesCalls } from '../../office/rules/calls'
+import { type Decision, type Message, relayCalls } from './calls'
 
 export function PassOnDialog({ message, close }: { message: Message; close: () => void }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(relayCalls)
   const notice = useNotice()
   const now = useNow()
   const { id, edition, kind, withdrawn, amended, holders, communes_due_ms: listedMs } = message
@@ -90,7 +90,7 @@ export function PassOnDialog({ message, close }: { message: Message; close: () =
 
 function Content({ message }: { message: Message }) {
   const { t, label, number } = useFigureWords()
-  const api = useApi()
+  const api = useApi(relayCalls)
   const { id, title, owner, from, to = '', targets, rules } = message
   const download = useMutation({
     mutationFn: async () => saveFile(await api.centreTemplate(id), `${title.slice(0, 100)}.xlsx`),
@@ -124,7 +124,7 @@ function Content({ message }: { message: Message }) {
 
 function RuleLines({ rules }: { rules: Rule[] }) {
   const { t, language } = useWords()
-  const api = useApi()
+  const api = useApi(rulesCalls)
   const schema = useSchema().data
   const { data, error } = useQuery({ queryKey: ['records', 'rules'], queryFn: api.rules })
   if (error !== null) return <ProblemNote error={error} />

@@ -1,7 +1,7 @@
-import type { Delivery, Message } from '../../base/api/relay'
 import { dotted } from '../../base/format/text'
 import { showDay, showMoment } from '../../base/format/time'
 import type { Translate } from '../../base/i18n'
+import type { Delivery, Message } from './calls'
 
 export const titleOf = ({ kind, title }: Message, t: Translate) =>
   kind === 'calendar' ? t('relay.calendar', { year: title }) : title

@@ -1,7 +1,6 @@
 // Each commune's phase and what it lacks, those nearest to their next phase first.
 import { Button, NativeSelect, TextInput } from '@mantine/core'
 import { useState } from 'react'
-import type { CommunePhase, Roadmap } from '../../base/api/roadmap'
 import { paths } from '../../base/ui/router'
 import { folded } from '../../base/format/fold'
 import { showDate } from '../../base/format/time'
@@ -12,6 +11,7 @@ import { Card } from '../../base/ui/Page'
 import { Table, type Column } from '../../base/ui/Table'
 import { useOrder } from './queries'
 import { lackText } from './words'
+import type { CommunePhase, Roadmap } from './calls'
 
 const few = 6
 

@@ -2,7 +2,6 @@
 import { Button } from '@mantine/core'
 import { useState } from 'react'
 import { useRights } from '../../base/api/queries'
-import type { CommuneCounts, ProvinceProgress, RoadmapProgress } from '../../base/api/roadmap'
 import { dotted } from '../../base/format/text'
 import { showDate } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
@@ -18,6 +17,7 @@ import { useProgress } from './queries'
 import css from './roadmap.module.css'
 import { CatchingUp, SplitTable } from './Split'
 import { TargetDialog, TargetTable } from './Targets'
+import type { CommuneCounts, ProvinceProgress, RoadmapProgress } from './calls'
 
 export function CountryRoadmap() {
   const { t } = useWords()

@@ -1,7 +1,6 @@
 // An office's own place on the roadmap, and its word on what has come in a wave.
 import { TextInput } from '@mantine/core'
 import { useApi } from '../../base/api/queries'
-import type { OfficeNews } from '../../base/api/roadmap'
 import { useKeptText } from '../../base/drafts/useKeptDraft'
 import { Link } from '../../base/ui/router'
 import { useOfficeAsks, useSend } from '../../office/asks/queries'
@@ -14,6 +13,7 @@ import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
 import css from './roadmap.module.css'
 import { bounds, checkOf, titleOf } from './words'
+import { type OfficeNews, roadmapCalls } from './calls'
 
 /** `later` has the menu's entries that wait for a later phase. */
 export function OfficeRoadmap({ later }: { later: { to: string; label: string }[] }) {
@@ -76,7 +76,7 @@ export function OfficeRoadmap({ later }: { later: { to: string; label: string }[
 
 function News({ news }: { news: OfficeNews }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(roadmapCalls)
   const [text, setText, draft] = useKeptText({ name: `trouble.${news.id}`, title: t('roadmap.tell') })
   const tell = useSend((words: string) => api.tellTrouble(news.id, words), draft.discard)
   const told = news.trouble !== ''

@@ -1,9 +1,9 @@
 import type { CSSProperties } from 'react'
-import type { Phase } from '../../base/api/roadmap'
 import { showCount } from '../../base/format/number'
 import { useWords } from '../../base/i18n'
 import css from './roadmap.module.css'
 import { bounds } from './words'
+import type { Phase } from './calls'
 
 /** A card for each phase. `counts` has its communes, and `details` a line under that number. */
 export function Phases({ phases, counts, details }: { phases: Phase[]; counts: number[]; details?: string[] }) {

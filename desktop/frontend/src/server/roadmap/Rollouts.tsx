@@ -1,7 +1,6 @@
 // What goes out in waves: one card for each release, rule and phase.
 import { Button } from '@mantine/core'
 import { useState } from 'react'
-import type { Roadmap, RoadmapOrder, Rollout } from '../../base/api/roadmap'
 import { Link, paths } from '../../base/ui/router'
 import asks from '../../office/asks/asks.module.css'
 import { showDay } from '../../base/format/time'
@@ -16,6 +15,7 @@ import { Table, type Column } from '../../base/ui/Table'
 import { useOrder } from './queries'
 import css from './roadmap.module.css'
 import { eventText, nameOf, titleOf } from './words'
+import type { Roadmap, RoadmapOrder, Rollout } from './calls'
 
 const tones = { going: 'ok', paused: 'wait', stopped: 'bad', done: 'plain', back: 'plain' } as const
 

@@ -1,5 +1,4 @@
 // Region III beside the other communes. A province sees its own counts in the table in which the centre sees them.
-import type { CommuneCounts, Phase, RegionSplit } from '../../base/api/roadmap'
 import { capital } from '../../base/format/text'
 import { showDate } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
@@ -10,6 +9,7 @@ import { useFigureWords } from '../../office/overview/words'
 import { checkText, gapOf, groups, lacking, type Group } from './progress'
 import { useProgress } from './queries'
 import css from './roadmap.module.css'
+import type { CommuneCounts, Phase, RegionSplit } from './calls'
 
 type Row = { id: string; name: string; value: (group: Group) => string; detail?: (group: Group) => string }
 

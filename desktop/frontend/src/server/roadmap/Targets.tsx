@@ -2,7 +2,6 @@
 import { NativeSelect } from '@mantine/core'
 import { useState } from 'react'
 import { useApi, useWrite } from '../../base/api/queries'
-import type { PhaseTarget, ProvinceProgress, RoadmapProgress } from '../../base/api/roadmap'
 import { dotted } from '../../base/format/text'
 import { readDay, showDate } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
@@ -16,6 +15,7 @@ import { CommunePicker } from '../../feature/network/CommunePicker'
 import { groups, isOpen, reached, type Group } from './progress'
 import { useProgress } from './queries'
 import css from './roadmap.module.css'
+import { type PhaseTarget, type ProvinceProgress, type RoadmapProgress, roadmapCalls } from './calls'
 
 export function TargetTable({
   page,
@@ -71,7 +71,7 @@ type DialogProps = { page: RoadmapProgress; chosen: string[]; close: () => void 
 
 export function TargetDialog({ page, chosen, close }: DialogProps) {
   const { t, label } = useWords()
-  const send = useWrite(['roadmap'], useApi().setPhaseTarget)
+  const send = useWrite(['roadmap'], useApi(roadmapCalls).setPhaseTarget)
   const [provinces, setProvinces] = useState(chosen)
   const [phase, setPhase] = useState(1)
   const [edited, setEdited] = useState<Partial<Record<Group, string>>>({})

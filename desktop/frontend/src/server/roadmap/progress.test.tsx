@@ -1,11 +1,11 @@
 import { screen, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
-import type { ProvinceProgress, RoadmapProgress, SplitFigure } from '../../base/api/roadmap'
 import { draw, fakeApi } from '../../testkit/render'
 import { CountryRoadmap } from './CountryRoadmap'
 import { gapOf } from './progress'
 import { TargetDialog } from './Targets'
+import type { ProvinceProgress, RoadmapProgress, SplitFigure } from './calls'
 
 const label = { vi: 'Đúng hạn', en: 'On time' }
 const amount = (value: number | null) =>

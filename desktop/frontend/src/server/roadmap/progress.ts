@@ -1,15 +1,8 @@
 // What follows from the counts that provinces send to the centre.
-import type {
-  CommuneCounts,
-  Phase,
-  PhaseTarget,
-  ProvinceProgress,
-  RegionSplit,
-  SplitFigure,
-} from '../../base/api/roadmap'
 import { pick, type Language, type Translate } from '../../base/i18n'
 import { difference } from '../../office/overview/words'
 import { bounds, checkOf } from './words'
+import type { CommuneCounts, Phase, PhaseTarget, ProvinceProgress, RegionSplit, SplitFigure } from './calls'
 
 export const groups = ['region_iii', 'others'] as const
 export type Group = (typeof groups)[number]

@@ -1,22 +1,23 @@
 import { useQuery } from '@tanstack/react-query'
 import { useApi, useWrite } from '../../base/api/queries'
+import { roadmapCalls } from './calls'
 
 /** The roadmap moves by days. */
 const lookMs = 60_000
 
 export function useRoadmap(enabled = true) {
-  const api = useApi()
+  const api = useApi(roadmapCalls)
   return useQuery({ queryKey: ['roadmap'], queryFn: api.roadmap, refetchInterval: lookMs, staleTime: 0, enabled })
 }
 
 export function useOrder() {
-  const api = useApi()
+  const api = useApi(roadmapCalls)
   return useWrite(['roadmap'], api.steerRoadmap)
 }
 
 /** The counts that provinces send to the centre: at the centre all, and at a province its own. */
 export function useProgress() {
-  const api = useApi()
+  const api = useApi(roadmapCalls)
   return useQuery({
     queryKey: ['roadmap', 'progress'],
     queryFn: api.roadmapProgress,

@@ -1,7 +1,7 @@
 // The roadmap's checks and events, as sentences.
-import type { Lack, Phase, PhaseCheck, Roadmap, Rollout, RolloutEvent } from '../../base/api/roadmap'
 import { pick, type Language, type Translate } from '../../base/i18n'
 import { regionText } from '../watch/words'
+import type { Lack, Phase, PhaseCheck, Roadmap, Rollout, RolloutEvent } from './calls'
 
 export const checkOf = (phases: Phase[], { check }: Pick<Lack, 'check'>) =>
   phases.flatMap(({ needs, proof }) => [...needs, ...proof]).find(({ id }) => id === check)

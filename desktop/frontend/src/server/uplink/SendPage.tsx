@@ -2,7 +2,6 @@
 import { Button, Checkbox } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import type { CentreList } from '../../base/api/centre'
 import { useApi } from '../../base/api/queries'
 import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
@@ -13,6 +12,8 @@ import { Note } from '../../base/ui/Note'
 import { Card } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Table, type Column } from '../../base/ui/Table'
+import { type CentreList, uplinkCalls } from './calls'
+import { provinceJoinCalls } from '../../joining/provincejoin/calls'
 
 const lookMs = 3_000
 
@@ -21,7 +22,7 @@ const underWay = (list?: CentreList) =>
   list !== undefined && (list.figures_ms === 0 || (list.connected && list.unsent > 0))
 
 export function SendPage() {
-  const api = useApi()
+  const api = useApi(provinceJoinCalls, uplinkCalls)
   const joining = useQuery({ queryKey: ['joining'], queryFn: api.joining }).data
   // The list is another member's, or there is none any more: the part above says which.
   const elsewhere = joining?.province === '' && joining.why !== null
@@ -62,7 +63,7 @@ function Figures({ list }: { list: CentreList }) {
 
 function Records({ list, renew }: { list: CentreList; renew: () => Promise<unknown> }) {
   const { t, label } = useWords()
-  const api = useApi()
+  const api = useApi(uplinkCalls)
   // Nothing is chosen for her: what comes into the list while she reads it stays.
   const [chosen, setChosen] = useState<string[]>([])
   const send = useMutation({ mutationFn: api.sendToCentre, onSuccess: () => setChosen([]), onSettled: renew })

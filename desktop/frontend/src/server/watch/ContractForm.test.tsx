@@ -1,15 +1,15 @@
 import { screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
-import type { Api } from '../../base/api/client'
 import { fakeDrafts, reopen } from '../../testkit/drafts'
 import { office } from '../../testkit/offices'
 import { draw, fakeApi } from '../../testkit/render'
 import { ContractForm } from './ContractForm'
+import type { FakeApi } from '../../testkit/calls'
 
 it('keeps a note about an office’s line until it is saved', async () => {
   const { kept, calls } = fakeDrafts()
-  const expectOffice = vi.fn<Api['expectOffice']>()
+  const expectOffice = vi.fn<FakeApi['expectOffice']>()
   const api = fakeApi({ ...calls, expectOffice })
   const open = () => draw(<ContractForm office={office('Xã Thử')} proposed={null} />, { api })
   await open()

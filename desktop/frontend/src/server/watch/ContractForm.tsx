@@ -1,19 +1,20 @@
 // When an office is expected, how long it may be silent, and whom to call.
 import { Button, Checkbox, NumberInput, TextInput } from '@mantine/core'
 import { useApi } from '../../base/api/queries'
-import type { Expected, Office } from '../../base/api/types'
+import type { Office } from '../../base/api/types'
 import { useKeptDraft } from '../../base/drafts/useKeptDraft'
 import { dotted } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
 import { Form } from '../../base/ui/Form'
 import { Card } from '../../base/ui/Page'
 import css from './offices.module.css'
-import { useChange } from '../../feature/network/useOffices'
+import { useChange } from './useOffices'
 import { expectedText, weekdays } from './words'
+import { type Expected, watchCalls } from './calls'
 
 export function ContractForm({ office, proposed }: { office: Office; proposed: Expected | null }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(watchCalls)
   const [edits, setEdits, draft] = useKeptDraft<Partial<Expected>>(
     {},
     { name: `contract.${office.code}`, title: dotted(t('offices.contract'), office.name) },

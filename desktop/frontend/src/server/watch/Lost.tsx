@@ -3,17 +3,18 @@ import { Button } from '@mantine/core'
 import { useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi } from '../../base/api/queries'
-import type { OfficeMachine, Revoked } from '../../base/api/types'
+import type { Revoked } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
 import { CutForm } from '../province/CutForm'
 import { Dialog } from '../../base/ui/Dialog'
 import { Note } from '../../base/ui/Note'
 import { ProblemNote } from '../../base/ui/ProblemNote'
-import { useChange } from '../../feature/network/useOffices'
+import { useChange } from './useOffices'
+import { type OfficeMachine, watchCalls } from './calls'
 
 export function ReportLost({ machine }: { machine: OfficeMachine }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(watchCalls)
   const report = useChange((lost: boolean) => api.reportLost(machine.device, lost))
   return (
     <>

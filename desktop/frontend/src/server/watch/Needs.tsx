@@ -1,7 +1,7 @@
 // What needs a hand: an office a row, its most urgent reason, and one button.
 import { Button } from '@mantine/core'
 import { useState } from 'react'
-import type { Office, OfficeNeed, ProvinceOffices } from '../../base/api/types'
+import type { Office } from '../../base/api/types'
 import { Link, navigate, paths } from '../../base/ui/router'
 import { HelpRows } from '../../office/asks/HelpRows'
 import { useWaitingAsks } from '../../office/asks/queries'
@@ -18,6 +18,7 @@ import css from './offices.module.css'
 import { useProvinceNeeds, type ProvinceNeed } from './provinceNeeds'
 import { needsHand } from './search'
 import { needText } from './words'
+import type { OfficeNeed, ProvinceOffices } from './calls'
 
 const urgency = [
   'lost',

@@ -2,11 +2,11 @@ import { screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { useState } from 'react'
 import { expect, test, vi } from 'vitest'
-import type { NextStep } from '../../base/api/communeLists'
 import type { Office } from '../../base/api/types'
 import { office } from '../../testkit/offices'
 import { draw, fakeApi } from '../../testkit/render'
 import { NextSteps } from './NextSteps'
+import type { NextStep } from './calls'
 
 const next = (name: string, step: NextStep['step'], ...machines: string[]) => ({ code: name, name, step, machines })
 const show = (communes: NextStep[], offices: Office[]) =>

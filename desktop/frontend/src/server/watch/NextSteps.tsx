@@ -2,7 +2,6 @@
 import { Button, Group } from '@mantine/core'
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import type { NextStep } from '../../base/api/communeLists'
 import { useApi } from '../../base/api/queries'
 import type { Office } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
@@ -14,13 +13,14 @@ import { TableExport } from '../../base/ui/TableExport'
 import { useAtCentre } from '../../feature/network/level'
 import { unprotectedMachines } from '../../machine/protection/offices'
 import { BackupsNote } from './BackupsNote'
+import { type NextStep, watchCalls } from './calls'
 
 const steps = ['join', 'protect', 'backup', 'sign_in', 'unknown'] as const
 const refetchInterval = 60_000
 
 export function NextSteps({ offices, show }: { offices: Office[]; show: (search: string) => void }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(watchCalls)
   const enabled = !useAtCentre()
   // The steps are read again as soon as the offices show progress, so that the page's counts agree.
   const progress = offices.map((office) => [office.code, unprotectedMachines(office), office.backup_warning])

@@ -3,8 +3,7 @@ import { Button, NativeSelect, TextInput } from '@mantine/core'
 import { useState } from 'react'
 import { useSendOnce } from '../../base/api/idempotency'
 import { useApi } from '../../base/api/queries'
-import type { Office, ProvinceOffices } from '../../base/api/types'
-import type { Notice } from '../../base/api/watch'
+import type { Office } from '../../base/api/types'
 import { useKeptDraft } from '../../base/drafts/useKeptDraft'
 import { readMoment, showMoment, showSince } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
@@ -13,8 +12,9 @@ import { FormDialog } from '../../base/ui/Form'
 import { ManyChoices } from '../../base/ui/ManyChoices'
 import { Card } from '../../base/ui/Page'
 import css from './offices.module.css'
-import { useChange } from '../../feature/network/useOffices'
+import { useChange } from './useOffices'
 import { namesText, supplies } from './words'
+import { type ProvinceOffices, type Notice, watchCalls } from './calls'
 
 const kinds = ['power', 'line', 'storm', 'works'] as const
 
@@ -75,7 +75,7 @@ type FormProps = {
 
 function NoticeForm({ first, offices, now, close }: FormProps) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(watchCalls)
   const once = useSendOnce()
   const [tried, setTried] = useState(false)
   const save = useChange((body: Notice) => once(body, (key) => api.announce(body, key)))

@@ -2,7 +2,7 @@
 // is expected.
 import { useQuery } from '@tanstack/react-query'
 import { useApi } from '../../base/api/queries'
-import type { Office, OfficeMachine } from '../../base/api/types'
+import type { Office } from '../../base/api/types'
 import { Link, paths } from '../../base/ui/router'
 import { OfficeAsks } from '../../office/asks/cards'
 import { showBytes, showCount } from '../../base/format/number'
@@ -20,8 +20,9 @@ import { ReportLost } from './Lost'
 import css from './offices.module.css'
 import { SiteForm } from './Sites'
 import { useAtCentre } from '../../feature/network/level'
-import { useOffices } from '../../feature/network/useOffices'
+import { useOffices } from './useOffices'
 import { heapOf, lastText, needText, oldestText, silenceText } from './words'
+import { type OfficeMachine, watchCalls } from './calls'
 
 const lookMs = 20_000
 const shownMs = 90 * dayMs
@@ -29,7 +30,7 @@ const shownMs = 90 * dayMs
 export function OfficePage({ commune }: { commune: string }) {
   const { t } = useWords()
   const atCentre = useAtCentre()
-  const api = useApi()
+  const api = useApi(watchCalls)
   const history = useQuery({
     queryKey: ['offices', commune],
     queryFn: () => api.office(commune),

@@ -2,7 +2,7 @@
 // offices at a glance.
 import { Button, NativeSelect } from '@mantine/core'
 import { useMemo } from 'react'
-import type { Office, ProvinceOffices } from '../../base/api/types'
+import type { Office } from '../../base/api/types'
 import { Link, paths } from '../../base/ui/router'
 import { Awaited } from '../../office/asks/cards'
 import { Findings } from '../../office/overview/Findings'
@@ -29,8 +29,9 @@ import { Quiet } from './Quiet'
 import { isFilter, needsHand, readSearch } from './search'
 import { colourings, Tiles } from './Tiles'
 import { useAtCentre } from '../../feature/network/level'
-import { useOffices } from '../../feature/network/useOffices'
+import { useOffices } from './useOffices'
 import { heapOf } from './words'
+import type { ProvinceOffices } from './calls'
 
 /** A province sends no heartbeats, so the centre knows nothing of its disks, backups or unsent saves. */
 const centreColumns = ['name', 'state', 'last', 'machines', 'phone']

@@ -1,11 +1,12 @@
 // Who is silent for a reason, late, or expected now: nothing to do yet, so one line for each reason.
-import type { Office, ProvinceOffices } from '../../base/api/types'
+import type { Office } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
 import { Chip } from '../../base/ui/Chip'
 import { Card } from '../../base/ui/Page'
 import { Table, type Column } from '../../base/ui/Table'
 import { needsHand } from './search'
 import { namesText, silenceText } from './words'
+import type { ProvinceOffices } from './calls'
 
 type Line = { key: string; chip: string; why: string; sure?: string; all: Office[]; find: string }
 

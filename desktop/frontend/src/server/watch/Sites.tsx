@@ -3,7 +3,6 @@ import { Autocomplete, Button, FileButton, NativeSelect } from '@mantine/core'
 import { useRef, useState } from 'react'
 import { useApi } from '../../base/api/queries'
 import type { Office } from '../../base/api/types'
-import type { Site } from '../../base/api/watch'
 import { useWords } from '../../base/i18n'
 import { Part } from '../../base/ui/Part'
 import { Form } from '../../base/ui/Form'
@@ -14,12 +13,13 @@ import { saveFile } from '../../base/ui/saveFile'
 import { Table, type Column } from '../../base/ui/Table'
 import { csv } from './columns'
 import css from './offices.module.css'
-import { useChange, useOffices } from '../../feature/network/useOffices'
+import { useChange, useOffices } from './useOffices'
 import { regionText, supplies } from './words'
+import { type Site, watchCalls } from './calls'
 
 export function SiteForm({ office }: { office: Office }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(watchCalls)
   const offices = useOffices().data?.offices ?? []
   const [site, setSite] = useState(office.site)
   const save = useChange((body: Site) => api.setSite(office.code, body))
@@ -59,7 +59,7 @@ export function SiteForm({ office }: { office: Office }) {
 
 export function SitesPage() {
   const { t } = useWords()
-  const take = useChange(useApi().importSites)
+  const take = useChange(useApi(watchCalls).importSites)
   const offices = useOffices().data?.offices ?? []
   const forget = useRef<() => void>(null)
   const head = [

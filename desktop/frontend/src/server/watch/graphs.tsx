@@ -1,10 +1,10 @@
 // The few graphs of a province: lines without axes, with their figures in words beside them.
-import type { OfficeMachine } from '../../base/api/types'
 import { showCount } from '../../base/format/number'
 import { dayMs, officeOffsetMs, showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { Card } from '../../base/ui/Page'
 import css from './offices.module.css'
+import type { OfficeMachine } from './calls'
 
 const width = 340
 const height = 64

@@ -1,8 +1,7 @@
 import { screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { beforeEach, expect, it, vi } from 'vitest'
-import type { Api } from '../../base/api/client'
-import type { Expected, OfficeHistory, ProvinceCommunes, ProvinceOffices } from '../../base/api/types'
+import type { OfficeHistory } from '../../base/api/types'
 import { office } from '../../testkit/offices'
 import { nodeState } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
@@ -10,6 +9,9 @@ import { toExport } from '../../base/ui/columns'
 import { officeColumns } from './columns'
 import { OfficePage } from './OfficePage'
 import { OfficesPage } from './OfficesPage'
+import type { FakeApi } from '../../testkit/calls'
+import type { ProvinceCommunes } from '../province/calls'
+import type { Expected, ProvinceOffices } from './calls'
 
 const now = Date.UTC(2026, 11, 23, 5)
 const dayMs = 86_400_000
@@ -106,7 +108,7 @@ it('says what is at stake when a server with a recent backup copies its decision
 })
 
 it('names a full disk of the server', async () => {
-  const members = { state: 'full', centre: null } as Awaited<ReturnType<Api['provinceMembers']>>
+  const members = { state: 'full', centre: null } as Awaited<ReturnType<FakeApi['provinceMembers']>>
   const api = fakeApi({ offices: () => Promise.resolve(province), provinceMembers: () => Promise.resolve(members) })
   await draw(<OfficesPage />, { api })
   await screen.findByRole('row', { name: /Ổ đĩa đầy nên tạm ngừng nhận dữ liệu/ })
@@ -119,7 +121,7 @@ it('names at the centre the reports whose answers are late, and no others', asyn
   const api = fakeApi({
     node: () => Promise.resolve({ ...nodeState, role: 'province', scope: 'n' }),
     offices: () => Promise.resolve(province),
-    reports: () => Promise.resolve(reports as Awaited<ReturnType<Api['reports']>>),
+    reports: () => Promise.resolve(reports as Awaited<ReturnType<FakeApi['reports']>>),
   })
   await draw(<OfficesPage />, { api })
   const row = await screen.findByRole('row', { name: /Cầu dân sinh/ })

@@ -1,14 +1,18 @@
 // What needs attention at the province as a whole. These rows come before the offices' own.
 import { useQuery } from '@tanstack/react-query'
-import { useApi, useLostFiles, useRights } from '../../base/api/queries'
-import type { ProvinceOffices } from '../../base/api/types'
+import { useApi, useRights } from '../../base/api/queries'
 import { paths } from '../../base/ui/router'
 import { showDay, showSince } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
-import { useRollback } from '../../feature/network/useRollback'
+import { useRollback } from '../../machine/rollback/useRollback'
 import { useAtCentre } from '../../feature/network/level'
 import { useReports } from '../../office/reports/queries'
 import { namesText } from './words'
+import { useLostFiles } from '../../machine/lostfiles/queries'
+import { backupsCalls } from '../../machine/backups/calls'
+import { membersCalls } from '../members/calls'
+import { provinceCalls } from '../province/calls'
+import type { ProvinceOffices } from './calls'
 
 export type ProvinceNeed = { id: string; who: string; text: string; detail?: string; to: string; action: string }
 
@@ -17,7 +21,7 @@ const refetchInterval = 30_000
 /** Returns what the province itself needs, or null while no need is known and some answers are still to come. */
 export function useProvinceNeeds({ needs, now_ms: now }: ProvinceOffices): ProvinceNeed[] | null {
   const { t, label } = useWords()
-  const api = useApi()
+  const api = useApi(membersCalls, provinceCalls, backupsCalls)
   const { may } = useRights()
   const enabled = may('manage')
   const atCentre = useAtCentre()

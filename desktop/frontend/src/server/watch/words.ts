@@ -1,9 +1,9 @@
 // How an office is, in words.
-import type { Expected, Office, OfficeNeed, ProvinceOffices } from '../../base/api/types'
-import type { Silence } from '../../base/api/watch'
+import type { Office } from '../../base/api/types'
 import { showDay, showSince } from '../../base/format/time'
 import type { Translate } from '../../base/i18n'
 import { needsHand } from './search'
+import type { Expected, OfficeNeed, ProvinceOffices, Silence } from './calls'
 
 /** The bits of a contract's days, from the lowest. */
 export const weekdays = ['mon', 'tue', 'wed', 'thu', 'fri', 'sat', 'sun'] as const

@@ -7,6 +7,7 @@ import { useSetting } from '../../base/api/settings'
 import { useWords } from '../../base/i18n'
 import { Form } from '../../base/ui/Form'
 import { Card, Loaded } from '../../base/ui/Page'
+import { webSettingsCalls } from './calls'
 
 type Settings = components['schemas']['WebSettings']
 type Name = keyof Settings
@@ -16,8 +17,8 @@ export const PublicPortForm = () => <WebForm names={['public', 'public_proxies']
 
 function WebForm({ names }: { names: Name[] }): ReactNode {
   const { t } = useWords()
-  const api = useApi()
-  const stored = useSetting('webSettings')
+  const api = useApi(webSettingsCalls)
+  const stored = useSetting(webSettingsCalls, 'webSettings')
   const [typed, setTyped] = useState<Partial<Record<Name, string>>>({})
   // The server reopens itself after a change, so the answer is newer than what could be read at that moment.
   const change = useWrite([], api.changeWebSettings, { onSuccess: () => setTyped({}) })

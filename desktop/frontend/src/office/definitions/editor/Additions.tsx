@@ -1,6 +1,5 @@
 // The choices that a province adds to the lists of a built-in register.
 import { useState } from 'react'
-import type { BuiltInRegister, Definition } from '../../../base/api/editor'
 import { useWords } from '../../../base/i18n'
 import { FormDialog } from '../../../base/ui/Form'
 import { ChoicesInput, editedChoices, type ChoiceEdits } from './ChoicesInput'
@@ -8,6 +7,7 @@ import css from './editor.module.css'
 import { Problems } from './Problems'
 import { useDialogDraft } from './useDialogDraft'
 import type { Editing } from './useEditor'
+import type { BuiltInRegister, Definition } from './calls'
 
 type List = BuiltInRegister['lists'][number]
 

@@ -1,11 +1,11 @@
 // A field's choices: their names and order, and the spellings in the dropped list that each stands for.
 import { ActionIcon, Button, Checkbox, NativeSelect, Textarea, TextInput } from '@mantine/core'
-import type { Choice } from '../../../base/api/editor'
 import { useWords } from '../../../base/i18n'
 import { splitLines } from '../../../base/schema/fields'
 import { Icon } from '../../../base/ui/icons'
 import css from './editor.module.css'
 import { addChoices, byId, mergeChoice, moveTo, put, splitChoice, without } from './edits'
+import type { Choice } from './calls'
 
 /** What was done to some choices in an open dialog. */
 export type ChoiceEdits = { listed?: Choice[]; lines?: string }

@@ -1,13 +1,13 @@
 // One count: of what, under which conditions, split by what, and with which target.
 import { Button, Checkbox, NativeSelect, TextInput } from '@mantine/core'
 import { useState } from 'react'
-import type { Count, CountCondition, DefinedField, Definition, FieldType } from '../../../base/api/editor'
 import { useWords } from '../../../base/i18n'
 import { readNumber } from '../../../base/schema/numbers'
 import { FieldGrid, FormDialog } from '../../../base/ui/Form'
 import css from './editor.module.css'
 import { byId } from './edits'
 import { useDialogDraft } from './useDialogDraft'
+import type { Count, CountCondition, DefinedField, Definition, FieldType } from './calls'
 
 const kinds = ['count', 'sum', 'share'] as const
 const maxConditions = 5

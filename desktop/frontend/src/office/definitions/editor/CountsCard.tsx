@@ -1,7 +1,6 @@
 // What the province counts, with each count's value on the dropped list.
 import { Checkbox } from '@mantine/core'
 import { Fragment, useState } from 'react'
-import type { Count, Trial } from '../../../base/api/editor'
 import { showDecimal } from '../../../base/format/number'
 import { useWords } from '../../../base/i18n'
 import { Card } from '../../../base/ui/Page'
@@ -11,6 +10,7 @@ import css from './editor.module.css'
 import { byId, nextId, put, without } from './edits'
 import { Problems } from './Problems'
 import type { Editing } from './useEditor'
+import type { Count, Trial } from './calls'
 
 export function CountsCard(editing: Editing) {
   const { t, label } = useWords()

@@ -2,10 +2,7 @@
 import { Button, FileButton, Menu, TextInput } from '@mantine/core'
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import { useState, type DragEvent, type ReactNode } from 'react'
-import type { RegisterDetail } from '../../../base/api/definitions'
-import type { Catalog, Definition, Recipients } from '../../../base/api/editor'
 import { useApi } from '../../../base/api/queries'
-import type { SheetChoice } from '../../../base/api/sheets'
 import { navigate, paths } from '../../../base/ui/router'
 import { definitionsKey, useDefinitions } from '../queries'
 import { useWords } from '../../../base/i18n'
@@ -26,12 +23,15 @@ import { SendCard } from './SendCard'
 import { useFile, useVerdict, type Dropped, type Work } from './useEditor'
 import { FileLayout } from '../../imports/FileLayout'
 import { useAcceptance } from '../../imports/useAcceptance'
+import { type RegisterDetail, definitionsCalls } from '../calls'
+import type { SheetChoice } from '../../imports/calls'
+import { type Catalog, type Definition, type Recipients, editorCalls } from './calls'
 
 const accepted = '.xlsx,.xls,.csv,.txt,.yaml,.yml'
 const isUnsaved = ({ unsaved }: Work) => unsaved
 
 function useDetail(catalog: Catalog | undefined, id: string | undefined) {
-  const api = useApi()
+  const api = useApi(definitionsCalls)
   const stored = catalog?.registers.some((one) => one.id === id) === true
   return useQuery({
     queryKey: [...definitionsKey, id, stored],
@@ -167,7 +167,7 @@ type EditorProps = {
 
 function Editor({ catalog, detail, start, work, definition, set, kept, file, takesFile }: EditorProps) {
   const { t, label } = useWords()
-  const api = useApi()
+  const api = useApi(editorCalls, definitionsCalls)
   const client = useQueryClient()
   const [asking, setAsking] = useState<'name' | 'discard'>()
   const verdict = useVerdict(definition, file.dropped)

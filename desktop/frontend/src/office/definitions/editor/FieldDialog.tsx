@@ -1,12 +1,12 @@
 // The rest of a field: its hint, unit, choices and place, and removing or retiring it.
 import { Button, Checkbox, NativeSelect, TextInput } from '@mantine/core'
-import type { DefinedField } from '../../../base/api/editor'
 import { useWords } from '../../../base/i18n'
 import { FieldGrid, FormDialog } from '../../../base/ui/Form'
 import { ChoicesInput, editedChoices, type ChoiceEdits } from './ChoicesInput'
 import { byId, hasChoices, hasUnit, moveTo, put, removeField, without } from './edits'
 import { useDialogDraft } from './useDialogDraft'
 import type { Editing } from './useEditor'
+import type { DefinedField } from './calls'
 
 type Props = Editing & { field: DefinedField; close: () => void }
 

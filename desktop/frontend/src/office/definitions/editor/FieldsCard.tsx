@@ -1,7 +1,6 @@
 // What a register records: a row for each field.
 import { ActionIcon, Checkbox, NativeSelect, TextInput } from '@mantine/core'
 import { useState } from 'react'
-import type { BuiltInRegister, DefinedField, FieldType } from '../../../base/api/editor'
 import { useWords } from '../../../base/i18n'
 import { Icon } from '../../../base/ui/icons'
 import { Card } from '../../../base/ui/Page'
@@ -13,6 +12,7 @@ import { FieldDialog } from './FieldDialog'
 import { Problems } from './Problems'
 import type { Editing } from './useEditor'
 import { dotted } from '../../../base/format/text'
+import type { BuiltInRegister, DefinedField, FieldType } from './calls'
 
 const typeGroups = {
   plain: ['text', 'multiline', 'integer', 'decimal', 'money', 'date', 'bool', 'choice', 'choices'],

@@ -1,6 +1,5 @@
 // The form that a commune's officer will get, drawn by the same components. It can be typed into, and saves nothing.
 import { useCallback, useState } from 'react'
-import type { Checked, ProposalSource } from '../../../base/api/editor'
 import type { Schema } from '../../../base/api/types'
 import { useWords } from '../../../base/i18n'
 import { complaintText } from '../../../feature/record/complaints'
@@ -10,6 +9,7 @@ import { findField, fromTyped, listOf } from '../../../base/schema/fields'
 import { Card } from '../../../base/ui/Page'
 import css from './editor.module.css'
 import type { Editing } from './useEditor'
+import type { Checked, ProposalSource } from './calls'
 
 export function Preview({ verdict: { preview, problems }, dropped }: Editing) {
   const { t } = useWords()

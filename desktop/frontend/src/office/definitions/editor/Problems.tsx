@@ -1,6 +1,6 @@
-import type { DefinitionProblem } from '../../../base/api/editor'
 import { useWords } from '../../../base/i18n'
 import css from './editor.module.css'
+import type { DefinitionProblem } from './calls'
 
 /** The reasons why the node refuses one part of a definition. */
 export function Problems({ of }: { of: DefinitionProblem[] }) {

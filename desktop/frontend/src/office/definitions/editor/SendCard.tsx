@@ -1,14 +1,14 @@
 // Sending the register: to a few communes that try it first, and then to all.
 import { Button, Radio } from '@mantine/core'
 import { useState } from 'react'
-import type { RegisterDelivery } from '../../../base/api/definitions'
-import type { Recipients } from '../../../base/api/editor'
 import { useWords } from '../../../base/i18n'
 import { CommunePicker } from '../../../feature/network/CommunePicker'
 import { useJoined } from '../../../feature/network/useJoined'
 import { FormDialog } from '../../../base/ui/Form'
 import { Card } from '../../../base/ui/Page'
 import css from './editor.module.css'
+import type { RegisterDelivery } from '../calls'
+import type { Recipients } from './calls'
 
 /** So many communes try a register first, unless others are chosen. */
 const firstFew = 3

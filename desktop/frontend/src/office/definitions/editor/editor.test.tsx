@@ -1,8 +1,6 @@
 import { cleanup, screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
-import type { Api } from '../../../base/api/client'
-import type { BuiltInRegister, Choice, DefinedField, Definition } from '../../../base/api/editor'
 import { fakeDrafts, reopen } from '../../../testkit/drafts'
 import { draw, fakeApi } from '../../../testkit/render'
 import { Additions } from './Additions'
@@ -12,6 +10,8 @@ import { mergeChoice, removeField, retype, splitChoice } from './edits'
 import { FieldDialog } from './FieldDialog'
 import { SendCard } from './SendCard'
 import type { Editing } from './useEditor'
+import type { BuiltInRegister, Choice, DefinedField, Definition } from './calls'
+import type { FakeApi } from '../../../testkit/calls'
 
 const high: Choice = { id: 1, label: 'Cao', also: ['Cao', 'C'] }
 const low: Choice = { id: 2, label: 'Thấp', also: ['Thấp'] }
@@ -47,7 +47,7 @@ it('removes a field with the counts that depend on it, and keeps one that was on
 })
 
 it('shows a refusal at its field, and keeps nothing of the dropped rows', async () => {
-  const keepForm = vi.fn<Api['keepForm']>(() => Promise.resolve(undefined))
+  const keepForm = vi.fn<FakeApi['keepForm']>(() => Promise.resolve(undefined))
   const sources = [{ field: 1, sample: 'Giàng A Thử' }]
   const problems = [{ field: 2, message: { vi: 'Đã có ô này.', en: 'It exists.' } }]
   const api = fakeApi({
@@ -71,7 +71,7 @@ it('shows a refusal at its field, and keeps nothing of the dropped rows', async 
 
 it('asks before it sends to the first communes, since that is for good', async () => {
   const send = vi.fn()
-  const joined = [{ code: '00721', name: 'Xã Đồng Văn' }] as Awaited<ReturnType<Api['joinedCommunes']>>
+  const joined = [{ code: '00721', name: 'Xã Đồng Văn' }] as Awaited<ReturnType<FakeApi['joinedCommunes']>>
   const api = fakeApi({ joinedCommunes: () => Promise.resolve(joined) })
   await draw(<SendCard deliveries={[]} waves={false} problems={0} busy={false} send={send} />, { api })
   await userEvent.click(await screen.findByRole('button', { name: 'Gửi 1 xã' }))

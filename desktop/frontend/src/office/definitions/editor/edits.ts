@@ -1,5 +1,5 @@
 // Changes to a definition. They return a new one, and leave judging it to the node.
-import type { Choice, Count, DefinedField, Definition, FieldType } from '../../../base/api/editor'
+import type { Choice, Count, DefinedField, Definition, FieldType } from './calls'
 
 type Numbered = { id: number }
 

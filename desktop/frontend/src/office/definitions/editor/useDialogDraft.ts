@@ -1,8 +1,8 @@
 // The draft of one of the editor's dialogs. What is typed there joins the register's own draft only with "Xong".
-import type { Definition } from '../../../base/api/editor'
 import { useKeptDraft } from '../../../base/drafts/useKeptDraft'
 import { fingerprint } from '../../../base/format/fingerprint'
 import { dotted } from '../../../base/format/text'
+import type { Definition } from './calls'
 
 /** Returns the changes to a part of a register, and a function that adds to them. */
 export function useDialogDraft<T extends object>(definition: Definition, part: string, title: string) {

@@ -3,12 +3,12 @@ import { useDebouncedValue } from '@mantine/hooks'
 import { keepPreviousData, useMutation, useQuery } from '@tanstack/react-query'
 import { useRef, useState } from 'react'
 import { base64Of } from '../../../base/api/base64'
-import type { Definition, DroppedList, Proposal } from '../../../base/api/editor'
 import { Problem } from '../../../base/api/problem'
 import { useApi } from '../../../base/api/queries'
-import type { SheetChoice } from '../../../base/api/sheets'
 import type { Label } from '../../../base/api/types'
 import { useWords } from '../../../base/i18n'
+import type { SheetChoice } from '../../imports/calls'
+import { type Definition, type DroppedList, type Proposal, editorCalls } from './calls'
 
 /** What is kept on this machine while it is typed. It has nothing of the list's rows. */
 export type Work = {
@@ -27,7 +27,7 @@ const pauseMs = 400
 
 /** Reads a list or a YAML file, and hands its definition to `take`. */
 export function useFile(take: (definition: Definition, revision?: string) => void) {
-  const api = useApi()
+  const api = useApi(editorCalls)
   const { t } = useWords()
   const [dropped, setDropped] = useState<Dropped | null>(null)
   const [leftOut, setLeftOut] = useState<Label[]>([])
@@ -59,7 +59,7 @@ export function useFile(take: (definition: Definition, revision?: string) => voi
 
 /** Checks a definition shortly after each change, and tries it on the dropped list. */
 export function useVerdict(definition: Definition, dropped: Dropped | null) {
-  const api = useApi()
+  const api = useApi(editorCalls)
   const [settled] = useDebouncedValue(definition, pauseMs)
   const once = { placeholderData: keepPreviousData, staleTime: Infinity, gcTime: 0 }
   const check = useQuery({ ...once, queryKey: ['editor', settled], queryFn: () => api.checkDefinition(settled) })

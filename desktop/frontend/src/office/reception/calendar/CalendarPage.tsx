@@ -12,7 +12,8 @@ import { Note } from '../../../base/ui/Note'
 import { SourceMark } from '../../../base/ui/SourceMark'
 import { Table, type Column } from '../../../base/ui/Table'
 import { Part } from '../../../base/ui/Part'
-import { useCalendar, useOfficeDay, useThisYear } from '../../../base/api/settings'
+import { useOfficeDay, useThisYear } from '../../../base/api/settings'
+import { useCalendar } from './useCalendar'
 
 type Day = Calendar['days'][number]
 

@@ -1,15 +1,15 @@
 import { screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
-import type { Api } from '../../../base/api/client'
 import { fakeDrafts, reopen } from '../../../testkit/drafts'
 import { boat } from '../../../testkit/pack'
 import { draw, fakeApi } from '../../../testkit/render'
 import { HoursPage } from './HoursPage'
+import type { FakeApi } from '../../../testkit/calls'
 
 it('keeps changed hours until they are saved', async () => {
   const { kept, calls } = fakeDrafts()
-  const create = vi.fn<Api['create']>(() => Promise.resolve(boat({})))
+  const create = vi.fn<FakeApi['create']>(() => Promise.resolve(boat({})))
   const weeks = [
     { since: '2026-01-01', hours: [{ weekdays: [1, 2, 3, 4, 5], spans: [{ from: '07:30', to: '11:30' }] }] },
   ]

@@ -4,7 +4,7 @@ import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useSendOnce } from '../../../base/api/idempotency'
 import { useApi, useSearchPage, useWrite } from '../../../base/api/queries'
-import type { OfficeWeek, Values } from '../../../base/api/types'
+import type { Values } from '../../../base/api/types'
 import { useNotice } from '../../../base/ui/notices'
 import { readDay, showDate } from '../../../base/format/time'
 import { useKeptDraft } from '../../../base/drafts/useKeptDraft'
@@ -15,7 +15,7 @@ import { Form } from '../../../base/ui/Form'
 import { Card, Loaded } from '../../../base/ui/Page'
 import { ProblemNote } from '../../../base/ui/ProblemNote'
 import { Part } from '../../../base/ui/Part'
-import { useCalendar, useOfficeDay, useThisYear } from '../../../base/api/settings'
+import { useOfficeDay, useThisYear } from '../../../base/api/settings'
 import css from '../../../base/ui/settings.module.css'
 import {
   describeHours,
@@ -27,6 +27,8 @@ import {
   weekdays,
   type Schedule,
 } from './week'
+import { useCalendar } from './useCalendar'
+import type { OfficeWeek } from './calls'
 
 const collection = 'office_hours'
 

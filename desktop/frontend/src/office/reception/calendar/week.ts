@@ -1,7 +1,8 @@
 // The working week: in words, as a form holds it, and as the records that save it.
-import type { OfficeHours, Values } from '../../../base/api/types'
+import type { Values } from '../../../base/api/types'
 import { capital } from '../../../base/format/text'
 import type { Translate } from '../../../base/i18n'
+import type { OfficeHours } from './calls'
 
 /** Monday to Sunday, as the node numbers them. */
 export const weekdays = [1, 2, 3, 4, 5, 6, 7] as const

@@ -4,7 +4,6 @@ import { useRef, useState } from 'react'
 import { useSendOnce } from '../../../base/api/idempotency'
 import { asProblem } from '../../../base/api/problem'
 import { useApi, useWrite } from '../../../base/api/queries'
-import type { AffectedHousehold } from '../../../base/api/reports'
 import type { Values } from '../../../base/api/types'
 import { useKeptDraft } from '../../../base/drafts/useKeptDraft'
 import { nameKey } from '../../../base/format/fold'
@@ -22,6 +21,7 @@ import { SecondLook, useSecondLook } from '../../../feature/record/useSecondLook
 import { Matches } from './Matches'
 import { damageFields, damages, namingOf, useTexts, valuesOf, type Pack } from './relief'
 import css from './relief.module.css'
+import type { AffectedHousehold } from '../calls'
 
 type Props = {
   pack: Pack

@@ -8,6 +8,7 @@ import { useWords } from '../../../base/i18n'
 import { Note } from '../../../base/ui/Note'
 import { takenFrom } from './PickDialog'
 import { useTexts, type Pack } from './relief'
+import { residentsCalls } from '../../../people/residents/calls'
 
 type Props = { pack: Pack; onTake: (values: Values) => void }
 
@@ -24,7 +25,7 @@ export function Matches({ head, hamlet, ...props }: Props & { head: string; haml
 
 function Match({ id, pack, onTake }: Props & { id: string }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(residentsCalls)
   const { describe } = useTexts(pack)
   const { data } = useQuery({ queryKey: ['members', id], queryFn: () => api.household('households', id) })
   if (data === undefined) return null

@@ -2,11 +2,9 @@
 import { NativeSelect, TextInput } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { maxBatch } from '../../../base/api/batches'
 import type { Schemas } from '../../../base/api/calls'
 import { newKey } from '../../../base/api/idempotency'
 import { useApi, useSearchPage, useWrite } from '../../../base/api/queries'
-import type { ReliefList } from '../../../base/api/reports'
 import type { Rec, Values } from '../../../base/api/types'
 import { nameKey } from '../../../base/format/fold'
 import { dotted } from '../../../base/format/text'
@@ -17,6 +15,9 @@ import { Table, type Column } from '../../../base/ui/Table'
 import { useSelection } from '../../../feature/list/useSelection'
 import { damages, namingOf, useTexts, type Pack } from './relief'
 import css from './relief.module.css'
+import { maxBatch } from '../../batch/calls'
+import type { ReliefList } from '../calls'
+import { residentsCalls } from '../../../people/residents/calls'
 
 /** What an entry takes over. It stays as it was on that day, whatever later lists say. */
 export function takenFrom({ id, head, hamlet_code: hamlet, members, reviews }: Schemas['HouseholdView']): Values {
@@ -33,7 +34,7 @@ export function takenFrom({ id, head, hamlet_code: hamlet, members, reviews }: S
 
 export function PickDialog({ pack, list, close }: { pack: Pack; list: ReliefList; close: () => void }) {
   const { t, label } = useWords()
-  const api = useApi()
+  const api = useApi(residentsCalls)
   const { heading, text } = useTexts(pack)
   const [key] = useState(newKey)
   const [typed, setTyped] = useState('')
@@ -118,7 +119,7 @@ export function PickDialog({ pack, list, close }: { pack: Pack; list: ReliefList
 
 /** Tells the households of namesakes apart. */
 function Members({ id }: { id: string }) {
-  const api = useApi()
+  const api = useApi(residentsCalls)
   const { data } = useQuery({ queryKey: ['members', id], queryFn: () => api.household('households', id) })
   return data?.members
     .slice(0, 3)

@@ -3,7 +3,6 @@ import { Button } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi, useReadOnly } from '../../../base/api/queries'
-import type { AffectedHousehold, ReliefList } from '../../../base/api/reports'
 import type { Schema } from '../../../base/api/types'
 import { chosenDraft } from '../../../base/drafts/choice'
 import { draftsKey } from '../../../base/drafts/useKeptDraft'
@@ -27,10 +26,11 @@ import { PickDialog } from './PickDialog'
 import { damageFields, damages, sumOf, useTexts, type Pack } from './relief'
 import css from './relief.module.css'
 import { ReliefSheets } from './ReliefSheets'
+import { type AffectedHousehold, type ReliefList, reportsCalls } from '../calls'
 
 export function ReliefPage({ schema, id }: { schema: Schema; id: string }) {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(reportsCalls)
   const collection = schema.collections.find((known) => known.id === damages)
   const query = useQuery({
     queryKey: ['records', damages, 'relief', id],

@@ -1,11 +1,11 @@
 // The relief list on paper, in Vietnamese: a summary, and for each hamlet its own sheets on which households sign.
-import type { AffectedHousehold } from '../../../base/api/reports'
 import { inWords } from '../../../base/format/inWords'
 import { showCount } from '../../../base/format/number'
 import { showDate } from '../../../base/format/time'
 import { Sheet } from '../../../base/ui/Paper'
 import { damageFields, sumOf, useTexts, type Pack } from './relief'
 import css from './relief.module.css'
+import type { AffectedHousehold } from '../calls'
 
 type Homes = { homes: AffectedHousehold[] }
 

@@ -1,9 +1,7 @@
 import { cleanup, fireEvent, screen, waitFor } from '@testing-library/react'
 import { expect, it, vi } from 'vitest'
-import { maxBatch } from '../../../base/api/batches'
 import type { Schemas } from '../../../base/api/calls'
 import { Problem } from '../../../base/api/problem'
-import type { AffectedHousehold } from '../../../base/api/reports'
 import type { Values } from '../../../base/api/types'
 import { chooseDraft } from '../../../base/drafts/choice'
 import { useSelection, type Selection } from '../../../feature/list/useSelection'
@@ -13,6 +11,8 @@ import { draw, fakeApi } from '../../../testkit/render'
 import { DamageDialog } from './DamageDialog'
 import { ReliefPage } from './ReliefPage'
 import { ReliefSheets } from './ReliefSheets'
+import { maxBatch } from '../../batch/calls'
+import type { AffectedHousehold } from '../calls'
 
 const day = '2026-07-20'
 const label = { vi: 'Gạo', en: 'Rice' }

@@ -1,9 +1,9 @@
 // What the list of affected households, its dialogs and its printed sheets share.
-import type { AffectedHousehold } from '../../../base/api/reports'
 import type { Collection, Schema, Values } from '../../../base/api/types'
 import { useWords } from '../../../base/i18n'
 import { findField } from '../../../base/schema/fields'
 import { valueText } from '../../../feature/fields/FieldValue'
+import type { AffectedHousehold } from '../calls'
 
 export const damages = 'damages'
 

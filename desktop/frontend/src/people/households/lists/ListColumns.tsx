@@ -1,6 +1,5 @@
 // How the node has understood a list's columns and words, for the officer to correct.
 import { Button, NativeSelect } from '@mantine/core'
-import type { ListColumn, ListPreview, ListWord } from '../../../base/api/householdLists'
 import type { Schema } from '../../../base/api/types'
 import { useWords } from '../../../base/i18n'
 import { listsVi } from '../../../base/i18n/lists'
@@ -8,6 +7,7 @@ import { Card } from '../../../base/ui/Page'
 import { Table, type Column } from '../../../base/ui/Table'
 import css from './lists.module.css'
 import type { ListImport } from './useListImport'
+import type { ListColumn, ListPreview, ListWord } from './calls'
 
 type Props = { preview: ListPreview; steps: ListImport }
 

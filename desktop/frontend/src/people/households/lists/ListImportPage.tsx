@@ -1,7 +1,6 @@
 // A list on its way into the households' registers: drop it, name it, see what it would change, import.
 import { Button, Checkbox, NativeSelect, TextInput } from '@mantine/core'
 import { useState } from 'react'
-import type { ListPreview } from '../../../base/api/householdLists'
 import { useRights } from '../../../base/api/queries'
 import type { Schema } from '../../../base/api/types'
 import { Link, paths } from '../../../base/ui/router'
@@ -28,6 +27,7 @@ import css from './lists.module.css'
 import { useListImport, type ListImport } from './useListImport'
 import { FileLayout } from '../../../office/imports/FileLayout'
 import { withoutQuestions } from '../../../office/imports/useAcceptance'
+import type { ListPreview } from './calls'
 
 export function ListImportPage({ schema }: { schema: Schema }) {
   const { t } = useWords()

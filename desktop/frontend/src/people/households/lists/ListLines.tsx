@@ -1,7 +1,6 @@
 // Who is new, changed or gone in a list, and which rows are held back or refused.
 import { Checkbox, NativeSelect } from '@mantine/core'
 import { useState } from 'react'
-import type { ListLine, ListPreview } from '../../../base/api/householdLists'
 import { showCount } from '../../../base/format/number'
 import { showDate } from '../../../base/format/time'
 import { dotted } from '../../../base/format/text'
@@ -10,6 +9,7 @@ import { Card } from '../../../base/ui/Page'
 import { Table, type Column } from '../../../base/ui/Table'
 import css from './lists.module.css'
 import type { ListImport } from './useListImport'
+import type { ListLine, ListPreview } from './calls'
 
 /** Those that need a look come first. */
 const outcomes = ['died', 'doubtful', 'held', 'unmatched', 'refused', 'gone', 'changed', 'new', 'noted'] as const

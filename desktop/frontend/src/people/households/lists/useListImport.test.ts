@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import type { ListUpload } from '../../../base/api/householdLists'
 import type { Progress } from '../../../base/api/sheets'
 import { importInSteps } from './useListImport'
+import type { ListUpload } from './calls'
 
 async function importWith(remaining: number[]) {
   const expected: (string | undefined)[] = []

@@ -2,7 +2,6 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import { base64Of } from '../../../base/api/base64'
-import type { ListChoices, ListPreview, ListUpload } from '../../../base/api/householdLists'
 import { Problem } from '../../../base/api/problem'
 import { useApi } from '../../../base/api/queries'
 import type { Watch } from '../../../base/api/sheets'
@@ -10,6 +9,7 @@ import { useWords } from '../../../base/i18n'
 import { useWork } from '../../../base/ui/useWork'
 import { useAcceptance } from '../../../office/imports/useAcceptance'
 import { withoutRows } from '../../../office/imports/withoutRows'
+import { type ListChoices, type ListPreview, type ListUpload, householdListsCalls } from './calls'
 
 const maxMegabytes = 8
 
@@ -33,7 +33,7 @@ let picks = 0
 
 export function useListImport() {
   const { t } = useWords()
-  const api = useApi()
+  const api = useApi(householdListsCalls)
   const client = useQueryClient()
   const [choices, setChoices] = useState<ListChoices>({ sheets: [] })
   const read = useMutation({

@@ -1,0 +1,26 @@
+// What an officer's first page reads.
+import { keepPreviousData, useQuery } from '@tanstack/react-query'
+import { useApi, minuteMs } from '../../base/api/queries'
+import type { Heap, Whose } from '../../base/api/types'
+import { todayCalls } from './calls'
+
+/** What the officer has to do. It is of the records, and read again with them; time alone moves it too. */
+export function useToday(heap: Heap | null, limit: number, whose: Whose | null = null, byRisk = false) {
+  const api = useApi(todayCalls)
+  return useQuery({
+    queryKey: ['records', 'today', heap, limit, whose, byRisk],
+    queryFn: ({ signal }) => api.today(heap, limit, whose, signal, byRisk),
+    placeholderData: keepPreviousData,
+    refetchInterval: minuteMs,
+  })
+}
+
+/** What the officer, or anybody, is reminded of. */
+export function useReminders(everyone: boolean, limit: number) {
+  const api = useApi(todayCalls)
+  return useQuery({
+    queryKey: ['records', 'reminders', everyone, limit],
+    queryFn: () => api.reminders(everyone, limit),
+    refetchInterval: minuteMs,
+  })
+}
