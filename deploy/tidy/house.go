@@ -29,12 +29,10 @@ var httpServers = Excuses{
 var pageOnlyFolders = Excuses{
 	pageSource + "joining/replace":  "it guides a person through the steps of several other features",
 	pageSource + "machine/machines": "its routes need the released interface api.Node, so they are in node/api",
-	pageSource + "office/copies":    "it uses the routes of records, and gets only the next number from reception",
 	pageSource + "office/dossier":   "the pack defines a dossier, and the routes of records serve it",
 	pageSource + "office/hamlets":   "it groups by hamlet what the routes of records return",
 	pageSource + "office/outgoing":  "the pack defines an outgoing document, and the routes of records serve it",
 	pageSource + "office/papers":    "it prints instructions that are built into the page",
-	pageSource + "office/today":     "it gathers what reception, registers, drafts and others have for today",
 }
 
 // newPublicPackages are meant to be public from the next release on.

@@ -72,7 +72,7 @@ func userTexts(f *File) func(yield func(int, string) bool) {
 		switch {
 		case f.Go != nil && speaksToUsers(f):
 			goTexts(f, yield)
-		case f.Dir() == PageTexts && !strings.Contains(f.Path, ".test."):
+		case holdsPageTexts(f):
 			matchedTexts(f, pageString, "//", yield)
 		case IsPack(f.Path):
 			matchedTexts(f, packString, "#", yield)
@@ -80,8 +80,14 @@ func userTexts(f *File) func(yield func(int, string) bool) {
 	}
 }
 
-// PageTexts is the folder of the page's texts.
+// PageTexts is the folder of the texts that all pages share.
 const PageTexts = "desktop/frontend/src/base/i18n"
+
+// holdsPageTexts reports whether a file has shared texts of the page, or those of one of its folders.
+func holdsPageTexts(f *File) bool {
+	ofFolder := strings.HasPrefix(f.Path, pageSource) && strings.HasPrefix(path.Base(f.Path), "texts.")
+	return (ofFolder || f.Dir() == PageTexts) && !strings.Contains(f.Path, ".test.")
+}
 
 // IsPack reports whether a file belongs to a built-in pack.
 func IsPack(file string) bool {

@@ -15,6 +15,11 @@ func TestVocabularyFindsRetiredWordsWhereUsersReadThem(t *testing.T) {
 		"node/packs/commune/a.yaml": "id: a\nlabel: {vi: Việc, en: Kind of act}",
 	}, "node/a/a.go:2", "node/a/a.go:3", "node/a/a.go:4", "node/a/a.go:5", "node/a/a.go:6", "sync/b/b.go:3",
 		PageTexts+"/a.ts:2", "node/packs/commune/a.yaml:2")
+	english := pageSource + "office/a/b/texts.en.ts"
+	planted(t, Vocabulary, map[string]string{
+		english:                          "export default { full: 'The stick is full' }",
+		pageSource + "office/a/calls.ts": "const key = 'the stick'",
+	}, english+":1")
 }
 
 func TestVocabularyAllowsNamesAndOrdinaryMeanings(t *testing.T) {

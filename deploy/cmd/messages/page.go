@@ -10,12 +10,8 @@ import (
 // pageScript prints the page's texts as JSON. The place of a text is its key.
 const pageScript = `
 import { runnerImport } from 'vite'
-const load = async (name) => (await runnerImport('./src/base/i18n/' + name + '.ts')).module[name]
-const pairs = (vi, en, path) =>
-  typeof vi === 'string'
-    ? [{ vi, en, place: path.join('.') }]
-    : Object.keys(vi).flatMap((key) => pairs(vi[key], en?.[key], [...path, key]))
-console.log(JSON.stringify(pairs(await load('vi'), await load('en'), [])))
+const { vietnameseByFile, english } = (await runnerImport('./src/testkit/texts.ts')).module
+console.log(JSON.stringify(vietnameseByFile.flat().map(([place, vi]) => ({ vi, en: english.get(place), place }))))
 `
 
 // pageMessages returns the texts of the page whose source is in a directory.

@@ -129,7 +129,8 @@ func countArguments(command *kong.Node, words []string) (arguments int, err erro
 // The guides set the page's labels in italics, and a path through the menu as *Settings › Backup*.
 func TestManualLabelsAreOnThePage(t *testing.T) {
 	var source strings.Builder
-	for _, text := range textsOf(t, "desktop/frontend/src/base/i18n/*.ts", "node/packs/commune/*.yaml", "node/demo/demo.go") {
+	source.WriteString(pageTexts(t))
+	for _, text := range textsOf(t, "node/packs/commune/*.yaml", "node/demo/demo.go") {
 		source.WriteString(text)
 	}
 	guides := textsOf(t, "README*.md", "docs/README*.md", "docs/*/*.md", "docs/configuration.md", "docs/http-api.md")

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"io/fs"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -29,10 +30,28 @@ func textsOf(t *testing.T, patterns ...string) map[string]string {
 	return texts
 }
 
+// pageTexts returns the source of the texts of all the page's folders, in both languages.
+func pageTexts(t *testing.T) string {
+	var all strings.Builder
+	err := filepath.WalkDir("../../../desktop/frontend/src", func(file string, entry fs.DirEntry, err error) error {
+		if err != nil || !strings.HasPrefix(entry.Name(), "texts.") {
+			return err
+		}
+		source, err := os.ReadFile(file)
+		all.Write(source)
+		return err
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return all.String()
+}
+
 // What the papers set in bold, the program says; what they have people type, it understands.
 func TestPapersAreTrue(t *testing.T) {
 	var said strings.Builder
-	for _, text := range textsOf(t, "desktop/frontend/src/base/i18n/*.ts", "firmware/cmd/boxinit/*.go", "node/store/space.go", "node/store/keyring/protection.go") {
+	said.WriteString(pageTexts(t))
+	for _, text := range textsOf(t, "firmware/cmd/boxinit/*.go", "node/store/space.go", "node/store/keyring/protection.go") {
 		said.WriteString(text)
 	}
 	commands := newParser(&console{english: true}).Model.Node

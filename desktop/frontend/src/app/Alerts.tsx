@@ -26,12 +26,14 @@ import noteCss from '../base/ui/note.module.css'
 import { useHasToday } from './menu'
 import css from './shell.module.css'
 import { readVisit } from './tour/visit'
+import { numberingTexts } from '../office/numbering/texts'
+import { appTexts } from './texts'
 
 export type Indicator = { count: number; open: () => void }
 
 /** Returns what goes above the page, and what the menu needs for its indicator. */
 export function useAlerts(live: boolean): { above: ReactNode; indicator: Indicator } {
-  const { t } = useWords()
+  const { t } = useWords(appTexts)
   const { post, first, count, isEmpty } = usePostedAlerts()
   const [line, setLine] = useState<HTMLElement | null>(null)
   const [list, setList] = useState<HTMLElement | null>(null)
@@ -84,7 +86,7 @@ function OfOffice() {
 }
 
 function OfThisMachine({ live }: { live: boolean }) {
-  const { t } = useWords()
+  const { t } = useWords(appTexts, numberingTexts)
   const node = useNode().data
   const { session, askPassword } = useSession()
   const home = readHome()

@@ -9,6 +9,17 @@ import { receives } from '../office/reception/state'
 import { useOwnDisasters } from '../office/reports/queries'
 import { useHasOffices, useHasToday, useMenu } from './menu'
 import { useSettings } from './settings/useSettings'
+import { cashPaths } from '../office/cash/routes'
+import { hamletsPaths } from '../office/hamlets/routes'
+import { portalPaths } from '../office/portal/routes'
+import { reportsPaths } from '../office/reports/routes'
+import { provincePaths } from '../server/province/routes'
+import { cashFirstTexts } from '../office/cash/texts.first'
+import { hamletsFirstTexts } from '../office/hamlets/texts.first'
+import { portalFirstTexts } from '../office/portal/texts.first'
+import { reportsFirstTexts } from '../office/reports/texts.first'
+import { provinceFirstTexts } from '../server/province/texts.first'
+import { appTexts } from './texts'
 
 export function AllPlaces({ route, children }: { route: Route; children: ReactNode }) {
   const { menu, others } = useMenu(route)
@@ -27,21 +38,21 @@ export function AllPlaces({ route, children }: { route: Route; children: ReactNo
 }
 
 function useDisasterPages(): Place[] {
-  const { t } = useWords()
+  const { t } = useWords(appTexts, reportsFirstTexts)
   const disasters = useOwnDisasters()
   if (disasters === null) return []
   return [
-    { to: paths.reports, label: t('reports.disaster') },
+    { to: reportsPaths.reports, label: t('reports.disaster') },
     ...disasters.flatMap(({ id, title, from, households }) => [
-      { to: paths.report(id), label: title },
-      ...(households ? [{ to: paths.relief(id), label: t('relief.place', { day: showDate(from) }) }] : []),
+      { to: reportsPaths.report(id), label: title },
+      ...(households ? [{ to: reportsPaths.relief(id), label: t('relief.place', { day: showDate(from) }) }] : []),
     ]),
   ]
 }
 
 /** The pages that are in no menu, because a button on another page leads to them. */
 function useSubpages(): Place[] {
-  const { t, label } = useWords()
+  const { t, label } = useWords(cashFirstTexts, hamletsFirstTexts, portalFirstTexts, provinceFirstTexts)
   const collections = useSchema().data?.collections ?? []
   const hasOffices = useHasOffices()
   const writes = useNode().data?.read_only === false
@@ -51,11 +62,11 @@ function useSubpages(): Place[] {
   const otherBooks = atCounter ? collections.filter(({ copies }) => copies !== null).slice(1) : []
   return [
     receiving !== undefined && { to: paths.new(receiving.id), label: t('reception.title') },
-    receiving?.hamlet !== undefined && { to: paths.hamletNotices, label: t('hamlets.notices.title') },
-    receiving !== undefined && { to: paths.portal, label: t('portal.title') },
-    receiving !== undefined && { to: paths.portalList, label: t('portal.list') },
-    atCounter && collections.some(({ fee }) => fee !== undefined) && { to: paths.cash, label: t('cash.title') },
-    hasOffices && { to: paths.communes, label: t('invite.title') },
+    receiving?.hamlet !== undefined && { to: hamletsPaths.hamletNotices, label: t('hamlets.notices.title') },
+    receiving !== undefined && { to: portalPaths.portal, label: t('portal.title') },
+    receiving !== undefined && { to: portalPaths.portalList, label: t('portal.list') },
+    atCounter && collections.some(({ fee }) => fee !== undefined) && { to: cashPaths.cash, label: t('cash.title') },
+    hasOffices && { to: provincePaths.communes, label: t('invite.title') },
     ...otherBooks.map((book) => ({ to: paths.list(book.id), label: label(book.label) })),
   ].filter((place) => place !== false)
 }

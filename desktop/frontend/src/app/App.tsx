@@ -14,6 +14,7 @@ import { theme } from '../base/styles/theme'
 import { Notices } from '../base/ui/notices'
 import { SessionGate, type Phase } from './SessionGate'
 import { Shell } from './Shell'
+import { appTexts } from './texts'
 
 const TourPage = lazyComponent(() => import('./tour/TourPage'), 'TourPage')
 
@@ -50,7 +51,7 @@ export function App({ first, code, tour = false }: { first: Phase; code: string 
 
 /** The theme, with the labels that Mantine would otherwise give in English. */
 function useTranslatedTheme() {
-  const toggle = useWords().t('signIn.reveal')
+  const toggle = useWords(appTexts).t('signIn.reveal')
   return useMemo(() => {
     const defaultProps = { visibilityToggleButtonProps: { 'aria-label': toggle } }
     return mergeThemeOverrides(theme, { components: { PasswordInput: { defaultProps } } })
@@ -80,7 +81,7 @@ class Catch extends Component<{ children: ReactNode }, { error: Error | null }> 
 }
 
 function Broken({ error }: { error: Error }) {
-  const { t } = useWords()
+  const { t } = useWords(appTexts)
   return (
     <main style={{ padding: 24, maxWidth: 640 }}>
       <h1>{t('app.broken')}</h1>

@@ -10,6 +10,8 @@ import { Switch } from '../feature/list/ViewBar'
 import { useAtCentre } from '../feature/network/level'
 import css from './shell.module.css'
 import { topicOf } from './topics'
+import { recordTexts } from '../feature/record/texts'
+import { appTexts } from './texts'
 
 const keys = [
   ['/', 'search'],
@@ -33,7 +35,7 @@ const keys = [
 ] as const
 
 export function HelpDialog({ close }: { close: () => void }) {
-  const { t } = useWords()
+  const { t } = useWords(appTexts)
   const topic = topicOf(useRoute(), useSeat(), useAtCentre())
   const [showsKeys, setShowsKeys] = useState(false)
   return (
@@ -53,7 +55,7 @@ export function HelpDialog({ close }: { close: () => void }) {
 }
 
 function Shortcuts() {
-  const { t } = useWords()
+  const { t } = useWords(appTexts, recordTexts)
   const hint = useTickHint()
   const ticks = useTicks()
   return (

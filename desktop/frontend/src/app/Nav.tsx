@@ -16,9 +16,11 @@ import { useSession } from '../base/ui/session'
 import css from './shell.module.css'
 import { useShortcuts } from '../base/ui/shortcuts'
 import { Standing } from '../feature/network/Standing'
+import { listTexts } from '../feature/list/texts'
+import { appTexts } from './texts'
 
 export function Nav({ route, alerts, onHelp }: { route: Route; alerts: Indicator; onHelp: () => void }) {
-  const { t } = useWords()
+  const { t } = useWords(appTexts)
   const node = useNode().data
   const { menu, inSettings } = useMenu(route)
   const schema = useSchema().data
@@ -71,7 +73,7 @@ export function Nav({ route, alerts, onHelp }: { route: Route; alerts: Indicator
 }
 
 function Officer({ onHelp, inSettings }: { onHelp: () => void; inSettings: boolean }) {
-  const { t } = useWords()
+  const { t } = useWords(appTexts, listTexts)
   const { may } = useRights()
   const { session, signOut, lock, askPassword } = useSession()
   const inOffice = useInOffice()

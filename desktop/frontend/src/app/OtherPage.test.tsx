@@ -5,7 +5,7 @@ import { boats, schema } from '../testkit/pack'
 import { draw, fakeApi } from '../testkit/render'
 import { AllPlaces } from './AllPlaces'
 import { OtherPage } from './OtherPage'
-import { groups, isPart, parts, type NodeKind } from './settings/parts'
+import { groups, parts } from './settings/parts'
 
 it('groups what is not in the menu, says how much a register holds, and searches without accents', async () => {
   const collections = ['A', 'B', 'Đơn thư'].map((vi, i) => ({ ...boats, id: `r${i}`, label: { vi, en: vi } }))
@@ -47,9 +47,8 @@ it.each([
 
 it.each(['commune', 'organisation', 'province', 'centre'] as const)('has at most twelve settings at a %s', (kind) => {
   const atOffice = kind === 'commune' || kind === 'organisation'
-  const has = (id: string) =>
-    isPart(id) ? (parts[id].at as NodeKind[]).includes(kind) : id === 'rules' ? kind === 'province' : atOffice
+  const has = (id: string) => parts.get(id)?.at.includes(kind) ?? (id === 'rules' ? kind === 'province' : atOffice)
   const topics: (readonly string[])[] = Object.values(groups).flat()
   expect(topics.filter((topic) => topic.some(has)).length).toBeLessThanOrEqual(12)
-  expect(Object.keys(parts).filter((id) => !topics.flat().includes(id))).toEqual([])
+  expect([...parts.keys()].filter((id) => !topics.flat().includes(id))).toEqual([])
 })

@@ -4,8 +4,10 @@ import { showCount } from '../base/format/number'
 import { useWords } from '../base/i18n'
 import { Chip } from '../base/ui/Chip'
 import { Directory } from '../base/ui/Directory'
-import { useMenu, type Entry } from './menu'
+import { useMenu } from './menu'
 import type { Route } from '../base/ui/router'
+import type { Entry } from '../base/ui/menu'
+import { appTexts } from './texts'
 
 /** The groups and their entries, in order. "*" stands for the registers that aren't named here, "?" for other pages. */
 const groups = {
@@ -48,7 +50,7 @@ const groupIds = Object.keys(groups) as (keyof typeof groups)[]
 const nameOf = ({ id, collection }: Entry) => (named.includes(id) ? id : collection === undefined ? '?' : '*')
 
 export function OtherPage({ route }: { route: Route }) {
-  const { t } = useWords()
+  const { t } = useWords(appTexts)
   const { others } = useMenu(route)
   const topicOf = (entry: Entry) => [{ ...entry, keywords: entry.hint, state: <State {...entry} /> }]
   const topicsOf = (name: string) => others.filter((entry) => nameOf(entry) === name).map(topicOf)
@@ -62,13 +64,13 @@ export function OtherPage({ route }: { route: Route }) {
 }
 
 function State({ collection, count, hint }: Entry) {
-  const { t } = useWords()
+  const { t } = useWords(appTexts)
   if (collection !== undefined) return <Size collection={collection} />
   return count === undefined ? hint : <Chip tone="wait">{t('other.waiting', { n: count })}</Chip>
 }
 
 function Size({ collection }: { collection: string }) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(appTexts)
   const total = useSearchPage(collection, { limit: 1 }).data?.total
   if (total === undefined) return null
   return total === 0 ? t('other.empty') : t('other.size', { count: total, n: showCount(total, language) })

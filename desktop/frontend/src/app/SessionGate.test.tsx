@@ -56,7 +56,7 @@ it('hides a half-written form when the session ends and gives it back to the sam
 
 it('ends its session and keeps its typing when the officer leaves the desk in another tab', async () => {
   const { api } = await gate({ kind: 'in', session })
-  const signOut = vi.spyOn(api, 'signOut').mockResolvedValue()
+  const signOut = vi.mocked(api.signOut).mockResolvedValue()
   await userEvent.type(screen.getByLabelText('draft'), 'dở dang')
   fireEvent(window, new StorageEvent('storage', { key: 'another key', newValue: 'now' }))
   expect(signOut).not.toHaveBeenCalled()
@@ -69,7 +69,7 @@ it('ends its session and keeps its typing when the officer leaves the desk in an
 
 it('locks when another officer signs in in another tab, but not when its own does', async () => {
   const { api } = await gate({ kind: 'in', session })
-  const signOut = vi.spyOn(api, 'signOut').mockResolvedValue()
+  const signOut = vi.mocked(api.signOut).mockResolvedValue()
   fireEvent(window, new StorageEvent('storage', { key: 'vungxa.signedIn', newValue: hoa.id }))
   expect(signOut).not.toHaveBeenCalled()
   fireEvent(window, new StorageEvent('storage', { key: 'vungxa.signedIn', newValue: pao.id }))

@@ -17,19 +17,22 @@ import css from './shell.module.css'
 import { useShortcuts } from '../base/ui/shortcuts'
 import { useSeat } from '../base/api/seat'
 import { TourBar } from './tour/TourBar'
+import { inboxPaths } from '../office/inbox/routes'
+import { todayPaths } from '../office/reception/today/routes'
+import { appTexts } from './texts'
 
 export function Shell() {
-  const { t } = useWords()
+  const { t } = useWords(appTexts)
   const [help, setHelp] = useState(false)
   const { route, page } = useMatchedRoute()
   const pathname = usePathname()
   const supervises = useSupervises()
-  const bar = useSeat() === 'leader' || supervises ? paths.today : paths.home
+  const bar = useSeat() === 'leader' || supervises ? todayPaths.today : paths.home
   const alerts = useAlerts(useLiveUpdates())
   useCentreWords()
   useShortcuts({
     '?': () => setHelp(true),
-    i: () => navigate(paths.inbox),
+    i: () => navigate(inboxPaths.inbox),
     ...(searched.includes(route.page) && route.part === undefined ? {} : { '/': () => navigate(bar) }),
   })
   useEffect(() => {

@@ -7,6 +7,7 @@ import { useMenu } from './menu'
 import { paths } from '../base/ui/router'
 import { useMatchedRoute } from './routes'
 import type { FakeApi } from '../testkit/calls'
+import { reportsPaths } from '../office/reports/routes'
 
 function Menu() {
   const { menu, others } = useMenu({ page: 'kpi' })
@@ -137,5 +138,5 @@ it("starts a province's supervisor on the first entry of her menu", async () => 
   history.replaceState(null, '', paths.home)
   const node = () => Promise.resolve({ ...nodeState, role: 'province' as const, province: '04' })
   await draw(<Start />, { api: fakeApi({ ...may('read', 'figures'), node }) })
-  await waitFor(() => expect(location.pathname).toBe(paths.reports))
+  await waitFor(() => expect(location.pathname).toBe(reportsPaths.reports))
 })

@@ -1,39 +1,19 @@
 // The menu's six entries, chosen by the officer's seat and rights. Everything else is under "other registers".
-import { useReadsAccessLog } from '../machine/accesslog/columns'
-import { useApart, useAtProvince, useNode, useRights, useSchema, useSearchPage, useSignedIn } from '../base/api/queries'
+import { useNode, useRights, useSchema, useSearchPage, useSignedIn } from '../base/api/queries'
 import type { Collection } from '../base/api/types'
 import { useSeat, type Seat } from '../base/api/seat'
-import { useOfficeAsks, useWaitingAsks } from '../office/asks/queries'
-import { sentRecords, useAtCentre } from '../feature/network/level'
-import { usePensionCounts } from '../people/benefits/findings'
-import { useKeepsHouseholds, useSeesResidents } from '../people/households/rights'
-import { countText, total } from '../office/inbox/counts'
+import { useOfficeAsks } from '../office/asks/queries'
+import { useAtCentre } from '../feature/network/level'
+import { useSeesResidents } from '../people/households/rights'
+import { countText } from '../office/inbox/counts'
 import { useWords } from '../base/i18n'
-import { provinceDocuments } from '../office/dispatch/queries'
 import { documentRegisters } from '../office/outgoing/proposals'
-import { useLeaderRows } from '../office/overview/queries'
-import { needsHand } from '../server/watch/search'
-import { useOffices } from '../server/watch/useOffices'
-import { hasPeriodicReport } from '../office/reports/periodic'
-import { useReports } from '../office/reports/queries'
-import { useKeepsScores, useWaitingSheets } from '../office/scores/waiting'
 import { paths, type Route } from '../base/ui/router'
-import { useSticks } from '../machine/usbdrive/queries'
-import { useInboxCounts } from '../office/inbox/queries'
-
-export type Entry = {
-  id: string
-  to: string
-  label: string
-  current: boolean
-  count?: string
-  hint?: string
-  /** The register that it opens, if it opens one. */
-  collection?: string
-}
-
-/** A pinned row is in every seat's menu. A later one waits for a later phase of the roadmap, unless it has work. */
-type Row = Entry & { shown: boolean; pinned?: boolean; later?: boolean }
+import type { Entry, MenuRow } from '../base/ui/menu'
+import { menuFiles } from './folders'
+import { listTexts } from '../feature/list/texts'
+import { outgoingTexts } from '../office/outgoing/texts'
+import { appTexts } from './texts'
 
 const entries = 6
 
@@ -42,6 +22,41 @@ const menus: Record<Seat, string[]> = {
   officer: ['today', 'c/dossiers', 'c/copies', 'c/petitions', 'documents', 'households', 'reports', 'overview'],
   leader: ['morning', 'approvals', 'c/tasks', 'overview', 'today', 'households'],
   province: ['offices', 'reports', 'directives', 'rules', 'overview', 'roadmap', 'sent'],
+}
+
+/** The order of the rows. "*" stands for the registers, and a row that isn't named comes last. */
+const order = [
+  'today',
+  'offices',
+  'inbox',
+  'reminders',
+  'households',
+  '*',
+  'overview',
+  'sent',
+  'morning',
+  'approvals',
+  'directives',
+  'reports',
+  'scores',
+  'duplicates',
+  'posters',
+  'stick',
+  'rules',
+  'provinceDocuments',
+  'registers',
+  'roadmap',
+  'asks',
+  'access',
+  'machine',
+  'papers',
+  'settings',
+  'demo',
+]
+
+function rank({ id, collection }: MenuRow): number {
+  const index = order.indexOf(collection === undefined ? id : '*')
+  return index < 0 ? order.length : index
 }
 
 /** The centre has these rows and no others. */
@@ -68,53 +83,24 @@ export function useSupervises(): boolean {
   return !useAtCentre() && node?.role === 'province' && node.province !== '' && may('read') && !may('manage')
 }
 
-/** A province's viewer of figures is told nothing about machines. */
-export function useSeesOnlyFigures(): boolean {
-  const { may, known } = useRights()
-  return useAtProvince() && known && !may('read') && !may('manage')
-}
-
 /** Every place that this officer can go to, in the order of "other registers". */
-function useRows(route: Route): Row[] {
-  const { t, label, language } = useWords()
+function useRows(route: Route): MenuRow[] {
+  const { t, label, language } = useWords(appTexts, listTexts)
   const { may } = useRights()
   const seat = useSeat()
   const registers = (useSchema().data?.collections ?? []).filter(
     // Poverty reviews name nobody, and are shown on their households' pages.
     (c) => c.place === undefined && c.kept_by === undefined && c.id !== 'poverty_reviews',
   )
-  const keepsScores = useKeepsScores()
   const node = useNode().data
   const hasToday = useHasToday() === true
   const hasOffices = useHasOffices()
-  const needy =
-    (useOffices(hasOffices).data?.offices ?? []).filter(needsHand).length + useWaitingAsks(hasOffices).helps.length
   const inProvince = node !== undefined && node.province !== ''
-  const plugged = (useSticks(may('write')).data?.sticks ?? []).length > 0
-  const hasReports = may('read') && (inProvince || (seat !== 'province' && registers.some(hasPeriodicReport)))
-  const owed = (useReports(hasReports && inProvince && seat !== 'province').data ?? []).filter(
-    ({ missing }) => missing > 0,
-  ).length
   const atCentre = useAtCentre()
-  const apart = useApart()
-  const inbox = useInboxCounts(may('write')).data
   const road = useOfficeAsks().data?.roadmap
   const leads = useRights().roles.includes('lanh-dao')
-  const seesOnlyFigures = useSeesOnlyFigures()
-  const readsAccessLog = useReadsAccessLog()
-  const seesResidents = useSeesResidents()
-  const keepsHouseholds = useKeepsHouseholds()
-  const findings = usePensionCounts(useSeesResidents() && may('figures')).data?.waiting ?? 0
-  const approvals = (useLeaderRows('approvals', 1, hasToday).data?.total ?? 0) + useWaitingSheets().length
   const at = (...pages: Route['page'][]) => pages.includes(route.page)
   const counted = (count: number, more = false) => (count === 0 ? {} : { count: countText({ count, more }, language) })
-  const tool = (id: 'inbox' | 'stick' | 'machine' | 'settings' | 'demo') => ({
-    id,
-    to: paths[id],
-    label: t(`other.${id}`),
-    hint: t(`other.${id}Hint`),
-    current: at(id),
-  })
   const open =
     'collection' in route ? route.collection : at('home') && !hasToday && !hasOffices ? registers[0]?.id : undefined
   // The books of certification share the entry of the first, and their page switches between them.
@@ -127,203 +113,38 @@ function useRows(route: Route): Row[] {
     label: seat === 'leader' && id === 'tasks' ? t('other.given') : label(name),
     current: !at('person') && id === entryOfOpen,
   })
-  const rows: Row[] = [
-    {
-      id: 'today',
-      shown: hasToday,
-      to: seat === 'leader' ? paths.today : paths.home,
-      label: t('today.title'),
-      hint: t('other.todayHint'),
-      current: at('home', 'person', 'cash', 'hamletNotices', 'portal', 'portalList'),
-    },
-    {
-      id: 'offices',
-      shown: hasOffices,
-      to: paths.home,
-      label: t('offices.title'),
-      current: at('home', 'office', 'communes'),
-      ...counted(needy),
-    },
-    {
-      ...tool('inbox'),
-      // A province settles nothing here, so it sees the inbox only when something is in it.
-      shown: may('write') && (seat !== 'province' || (inbox !== undefined && total(inbox).count > 0)),
-      ...(inbox === undefined ? {} : counted(total(inbox).count, total(inbox).more)),
-    },
-    {
-      id: 'reminders',
-      shown: hasToday && registers.some((c) => c.due !== undefined),
-      to: paths.reminders,
-      label: t('remind.title'),
-      hint: t('remind.hint'),
-      current: at('reminders'),
-    },
-    {
-      id: 'households',
-      // Without the right, it is among the other registers, where its page says how to get that.
-      shown: seesResidents || (keepsHouseholds && may('read')),
-      to: paths.households,
-      label: t('benefits.menu'),
-      hint: t('benefits.menuHint'),
-      current: at('households'),
-      ...counted(findings),
-    },
+  const context = { at, open, registers, may, seat, leads, hasToday, hasOffices, inProvince, atCentre, counted }
+  const rows: MenuRow[] = [
+    // oxlint-disable-next-line react/rules-of-hooks -- The files are fixed at the build, so the hooks keep their order.
+    ...menuFiles.flatMap(({ useMenuRows }) => useMenuRows(context)),
     ...registers.map((c) => ({ ...register(c), shown: !otherBooks.includes(c.id) })),
     {
-      id: 'overview',
-      shown: may('figures'),
-      to: paths.kpi,
-      label: t('app.kpi'),
-      hint: t('other.overviewHint'),
-      current: at('kpi', 'figure') || (atCentre && !hasOffices && at('home')),
-    },
-    {
-      id: 'sent',
-      shown: atCentre && may('read'),
-      to: paths.list(sentRecords),
-      label: t('centre.records'),
-      current: open === sentRecords,
-    },
-    {
-      id: 'morning',
-      shown: leads || (seat === 'province' && may('read')),
-      to: paths.morning,
-      label: t('figures.morning'),
-      hint: t('other.morningHint'),
-      current: at('morning'),
-    },
-    {
-      id: 'approvals',
-      shown: leads || approvals > 0,
-      to: paths.approvals,
-      label: t('figures.approvals'),
-      current: at('approvals'),
-      ...counted(approvals + owed), // its page also lists the reports that are owed
-    },
-    {
-      id: 'directives',
-      shown: may('figures') && (may('read') || seat !== 'province'),
-      pinned: !may('read'),
-      to: paths.directives,
-      label: t('directives.title'),
-      hint: t('other.directivesHint'),
-      current: at('directives') || open?.endsWith('directives') === true,
-    },
-    {
-      id: 'reports',
-      shown: hasReports,
-      to: paths.reports,
-      label: t('reports.title'),
-      hint: t('other.reportsHint'),
-      current: at('reports'),
-      ...counted(seat === 'province' ? 0 : owed),
-    },
-    {
-      id: 'scores',
-      shown: keepsScores && (seat === 'province' ? inProvince && may('figures') : may('read') || may('manage')),
-      to: paths.scores(),
-      label: t('scores.title'),
-      hint: t('scores.menuHint'),
-      current: at('scores'),
-    },
-    {
-      id: 'duplicates',
-      shown: hasToday && registers.some((c) => Boolean(c.person)),
-      to: paths.duplicates,
-      label: t('duplicates.title'),
-      hint: t('duplicates.hint'),
-      current: at('duplicates'),
-    },
-    {
-      id: 'posters',
-      shown: hasToday && may('figures') && !apart,
-      to: paths.posters,
-      label: t('posters.title'),
-      hint: t('posters.menuHint'),
-      current: at('posters'),
-    },
-    { ...tool('stick'), shown: may('write'), pinned: plugged },
-    {
-      id: 'rules',
-      shown: inProvince && (may('read') || may('manage')),
-      to: paths.rules,
-      label: t(seat === 'province' ? 'rules.title' : 'rules.titleOffice'),
-      hint: t('rules.menuHint'),
-      current: at('rules'),
-    },
-    {
-      id: 'provinceDocuments',
-      shown: seat === 'province' && inProvince && may('read'),
-      to: paths.list(provinceDocuments),
-      label: t('dispatch.menu'),
-      hint: t('dispatch.menuHint'),
-      current: open === provinceDocuments,
-    },
-    {
-      id: 'registers',
-      shown: hasOffices,
-      to: paths.registers,
-      label: t('definitions.title'),
-      hint: t('definitions.menuHint'),
-      current: at('registers'),
-    },
-    {
-      id: 'roadmap',
-      shown: atCentre ? may('figures') : hasOffices || road !== undefined,
-      to: paths.roadmap,
-      label: t('roadmap.title'),
-      hint: t('roadmap.menuHint'),
-      current: at('roadmap'),
-    },
-    {
-      id: 'asks',
-      shown: seat === 'province' ? hasOffices : inProvince,
-      to: paths.asks,
-      label: t(seat === 'province' ? 'asks.title' : 'asks.titleOffice'),
-      hint: t('asks.menuHint'),
-      current: at('asks'),
-    },
-    {
-      id: 'access',
-      shown: readsAccessLog && (leads || !may('manage')), // Administrators find it in the settings.
-      to: paths.access,
-      label: t('settings.access'),
-      hint: t('access.menuHint'),
-      current: at('access'),
-    },
-    { ...tool('machine'), shown: !seesOnlyFigures },
-    {
-      id: 'papers',
-      shown: true,
-      to: paths.papers,
-      label: t('papers.title'),
-      hint: t('papers.hint'),
-      current: at('papers'),
-    },
-    {
-      ...tool('settings'),
+      id: 'settings',
+      to: paths.settings,
+      label: t('other.settings'),
+      hint: t('other.settingsHint'),
       shown: may('manage'),
       pinned: !may('read'),
       current: at('settings') || (at('home') && seat !== 'province' && !may('read')),
     },
-    { ...tool('demo'), shown: node?.demo === true && may('write') },
   ]
   return rows
     .filter(({ id, shown }) => shown && (!atCentre || ofCentre.includes(id)))
+    .sort((a, b) => rank(a) - rank(b))
     .map((row) => ({ ...row, later: road?.later.includes(row.id) === true && row.count === undefined }))
 }
 
 /** What leaves an officer's menu while there is no room, first to last. Petitions also reach her in today's work. */
 const givingWay = ['overview', 'reports', 'c/petitions', 'c/copies']
 
-function fitted(wanted: Row[], room: number): Row[] {
+function fitted(wanted: MenuRow[], room: number): MenuRow[] {
   const leaving = givingWay.filter((id) => wanted.some((row) => row.id === id))
   const left = leaving.slice(0, Math.max(0, wanted.length - room))
   return wanted.filter(({ id }) => !left.includes(id))
 }
 
 /** One entry for both registers of documents, if there are any. */
-function documentsRow(rows: Row[], label: string): Row[] {
+function documentsRow(rows: MenuRow[], label: string): MenuRow[] {
   const registers = rows.filter(({ collection }) => documentRegisters.includes(collection ?? ''))
   const current = registers.some((row) => row.current)
   return registers.slice(0, 1).map(({ to }) => ({ id: 'documents', to, label, shown: true, current }))
@@ -337,7 +158,7 @@ function useKeepsDocuments(enabled: boolean): boolean {
 }
 
 export function useMenu(route: Route): { menu: Entry[]; others: Entry[]; later: Entry[]; inSettings: boolean } {
-  const { t } = useWords()
+  const { t } = useWords(appTexts, outgoingTexts)
   const all = useRows(route)
   const rows = all.filter((row) => row.later !== true)
   const collections = useSchema().data?.collections ?? []

@@ -5,6 +5,10 @@ import { gather } from './live'
 import { Link, navigate, paths, useLeaveGuard } from '../base/ui/router'
 import { useMatchedRoute } from './routes'
 import { shortcutFor, useShortcuts } from '../base/ui/shortcuts'
+import { inboxPaths } from '../office/inbox/routes'
+import { overviewPaths } from '../office/overview/routes'
+import { todayPaths } from '../office/reception/today/routes'
+import { routeFiles } from './folders'
 
 function routeAt(address: string) {
   act(() => navigate(address))
@@ -19,12 +23,16 @@ describe('addresses', () => {
     expect(routeAt(paths.record('x', id))).toEqual({ page: 'record', collection: 'x', id })
     expect(routeAt(paths.edit('x', id))).toEqual({ page: 'record', collection: 'x', id })
     expect(routeAt('/')).toEqual({ page: 'home' })
-    expect(routeAt(paths.heap('overdue'))).toEqual({ page: 'home', heap: 'overdue' })
-    expect(routeAt(paths.kpi)).toEqual({ page: 'kpi' })
-    expect(routeAt(paths.inbox)).toEqual({ page: 'inbox' })
+    expect(routeAt(todayPaths.heap('overdue'))).toEqual({ page: 'home', heap: 'overdue' })
+    expect(routeAt(overviewPaths.kpi)).toEqual({ page: 'kpi' })
+    expect(routeAt(inboxPaths.inbox)).toEqual({ page: 'inbox' })
   })
 
-  it.each(Object.entries(paths))('of %s lead to a page', (_, path) => {
+  type Addresses = Record<string, string | ((...parts: string[]) => string)>
+  const ofFolders = routeFiles.flatMap((file) => Object.entries(file).filter(([name]) => name.endsWith('Paths')))
+  const tables = [paths, ...ofFolders.map(([, table]) => table)] as Addresses[]
+
+  it.each(tables.flatMap((table) => Object.entries(table)))('of %s lead to a page', (_, path) => {
     const address = typeof path === 'string' ? path : path('mine', 'b', 'c')
     expect(routeAt(address).page).not.toBe('unknown')
   })

@@ -11,6 +11,7 @@ import { Card } from '../base/ui/Page'
 import { ProblemNote } from '../base/ui/ProblemNote'
 import css from './checks.module.css'
 import { type Diagnosis, type HealthCheck, diagnosticsCalls } from './calls'
+import { diagnosticsFirstTexts } from './texts.first'
 
 const minuteMs = 60_000
 const worstFirst = ['failed', 'warning', 'note', 'ok'] as const
@@ -25,7 +26,7 @@ function useStatus() {
 const isProblem = ({ result }: HealthCheck) => result === 'failed' || result === 'warning'
 
 export function Checks() {
-  const { t } = useWords()
+  const { t } = useWords(diagnosticsFirstTexts)
   const api = useApi(diagnosticsCalls)
   const status = useStatus()
   const doctor = useMutation({ mutationFn: () => api.nodeDoctor() })
@@ -67,7 +68,7 @@ export function CheckList({ checks }: { checks: Check[] }) {
 }
 
 function CheckRow({ check }: { check: Check }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(diagnosticsFirstTexts)
   return (
     <li data-check={check.id} data-result={check.result}>
       <span>
@@ -88,7 +89,7 @@ function CheckRow({ check }: { check: Check }) {
 }
 
 export function Facts() {
-  const { t } = useWords()
+  const { t } = useWords(diagnosticsFirstTexts)
   const { data } = useStatus()
   return (
     data && (
@@ -100,7 +101,7 @@ export function Facts() {
 }
 
 function FactList({ diagnosis }: { diagnosis: Diagnosis }) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(diagnosticsFirstTexts)
   const { disk_free_bytes: free, disk_total_bytes: total, backup_ms: backup } = diagnosis
   const room = t('machine.room', { free: showBytes(free, language), total: showBytes(total, language) })
   const facts = [

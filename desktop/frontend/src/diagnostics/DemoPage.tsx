@@ -7,9 +7,12 @@ import { Page } from '../base/ui/Page'
 import { Table, type Column } from '../base/ui/Table'
 import { contactText, lineState } from '../feature/network/line'
 import { diagnosticsCalls } from './calls'
+import { networkTexts } from '../feature/network/texts'
+import { provinceJoinFirstTexts } from '../joining/provincejoin/texts.first'
+import { diagnosticsTexts } from './texts'
 
 export function DemoPage() {
-  const { t } = useWords()
+  const { t } = useWords(diagnosticsTexts, networkTexts, provinceJoinFirstTexts)
   const node = useNode()
   const api = useApi(diagnosticsCalls)
   const line = useWrite(['node'], ({ device, cut }: { device: string; cut: boolean }) => api.cutLine(device, cut))

@@ -1,7 +1,7 @@
 // This machine: its lines, what hasn't arrived, and how well its data are kept. For when someone asks.
 import { useNode, useRights } from '../base/api/queries'
 import type { NodeState, Peer } from '../base/api/types'
-import { Link, paths } from '../base/ui/router'
+import { Link } from '../base/ui/router'
 import { showCount } from '../base/format/number'
 import { pick, useWords } from '../base/i18n'
 import { Card, Page } from '../base/ui/Page'
@@ -17,9 +17,15 @@ import { roleText } from '../feature/network/role'
 import { UnsentFiles } from '../feature/network/UnsentFiles'
 import { ageText } from '../feature/network/age'
 import { useNow } from '../base/api/useNow'
+import { usbDrivePaths } from '../machine/usbdrive/routes'
+import { networkTexts } from '../feature/network/texts'
+import { provinceJoinFirstTexts } from '../joining/provincejoin/texts.first'
+import { backupsTexts } from '../machine/backups/texts'
+import { usbDriveFirstTexts } from '../machine/usbdrive/texts.first'
+import { diagnosticsTexts } from './texts'
 
 export function MachinePage() {
-  const { t } = useWords()
+  const { t } = useWords(diagnosticsTexts)
   const node = useNode()
   return (
     <Page title={node.data?.name ?? t('machine.title')} tabTitle={t('machine.title')} width="narrow" query={node}>
@@ -43,7 +49,7 @@ export function MachinePage() {
 }
 
 function Connections({ peers }: { peers: Peer[] }) {
-  const { t } = useWords()
+  const { t } = useWords(diagnosticsTexts, networkTexts, provinceJoinFirstTexts, backupsTexts, usbDriveFirstTexts)
   const { may } = useRights()
   const columns: Column<Peer>[] = [
     {
@@ -60,7 +66,11 @@ function Connections({ peers }: { peers: Peer[] }) {
     },
   ]
   return (
-    <Card title={t('machine.lines')} aside={may('write') && <Link to={paths.stick}>{t('other.stick')}</Link>} flush>
+    <Card
+      title={t('machine.lines')}
+      aside={may('write') && <Link to={usbDrivePaths.stick}>{t('other.stick')}</Link>}
+      flush
+    >
       <Table
         label={t('machine.lines')}
         columns={columns}
@@ -76,7 +86,7 @@ function Connections({ peers }: { peers: Peer[] }) {
 }
 
 function Waiting({ node: { unsent, peers } }: { node: NodeState }) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(diagnosticsTexts, networkTexts)
   const now = useNow()
   const hint = t(refuserOf(peers) === undefined ? 'header.unsentHint' : 'machine.unsentRefused')
   const files = unsent.files ?? 0
@@ -96,7 +106,7 @@ const megabytes = (bytes: number) => Math.ceil(bytes / 1_000_000)
 
 /** What protects the disk, and what is being read or made anew behind the office's back. */
 function Keeping({ node: { protection, checking, views } }: { node: NodeState }) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(diagnosticsTexts)
   return (
     <Card title={t('machine.keeping')}>
       <p data-protection={protection.class}>{pick(protection.says, language)}</p>
@@ -111,14 +121,14 @@ function Keeping({ node: { protection, checking, views } }: { node: NodeState })
 }
 
 function Checking({ left, total }: NodeState['checking']) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(diagnosticsTexts)
   const done = Math.floor((100 * (total - left)) / total)
   const sizes = { left: showCount(megabytes(left), language), total: showCount(megabytes(total), language) }
   return <p>{`${t('checking.title', { done })}, ${t('checking.left', sizes)}.`}</p>
 }
 
 function ViewState({ view }: { view: NodeState['views'][number] }) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(diagnosticsTexts)
   if (view.state === 'computing')
     return <p data-view={view.name}>{t(`view.${view.name}`, { done: showCount(view.done, language) })}</p>
   if (view.unread > 0) return <p data-view={view.name}>{t('view.unread', { count: view.unread })}</p>

@@ -4,9 +4,11 @@ import type { NodeState } from '../base/api/types'
 import { useWords } from '../base/i18n'
 import { Note } from '../base/ui/Note'
 import { sendingText } from '../feature/network/mainAway'
+import { networkTexts } from '../feature/network/texts'
+import { diagnosticsTexts } from './texts'
 
 export function MainAway({ node }: { node: NodeState }) {
-  const { t } = useWords()
+  const { t } = useWords(diagnosticsTexts, networkTexts)
   const away = node.main_away
   if (away === undefined || node.lost === true) return null
   const travel = away.sending === 'none' ? hasProvince(node) && t('mainAway.none') : sendingText(away, t)

@@ -32,9 +32,13 @@ import { takePrefill } from '../../feature/record/prefill'
 import { RecordForm } from '../../feature/record/RecordForm'
 import { RecordView } from './RecordView'
 import { inboxCalls } from '../../office/inbox/calls'
+import { listTexts } from '../../feature/list/texts'
+import { inboxFirstTexts } from '../../office/inbox/texts.first'
+import { readingTexts } from '../../office/reading/texts'
+import { recordPageTexts } from './texts'
 
 function useSaved() {
-  const { t } = useWords()
+  const { t } = useWords(recordPageTexts)
   const notice = useNotice()
   const node = useNode().data
   const joined = node !== undefined && hasProvince(node)
@@ -48,7 +52,7 @@ function useSaved() {
 }
 
 export function NewPage({ schema, collection }: CollectionProps) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(listTexts, readingTexts)
   const title = t('record.new', { what: label(collection.label) })
   const api = useApi(inboxCalls)
   const saved = useSaved()
@@ -118,7 +122,7 @@ function officeName(name: string): string {
 type RecordPageProps = CollectionProps & { id: string; editing: boolean }
 
 export function RecordPage({ schema, collection, id, editing }: RecordPageProps) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(recordPageTexts)
   const record = useRecord(collection.id, id)
   useFocusAfterDeletion(record.data)
   const readOnly = useReadOnly(collection)
@@ -192,7 +196,7 @@ function aboutOf(collection: Collection, record: Rec): string {
 
 /** The form of a record, with what wasn't taken of it where the inbox sent the officer here. */
 function EditForm(props: CollectionProps & { record: Rec; onSaved: (record: Rec) => void; onCancel: () => void }) {
-  const { t } = useWords()
+  const { t } = useWords(recordPageTexts, inboxFirstTexts)
   const [prefill] = useState(() => takePrefill(props.collection.id, props.record.id))
   return (
     <>

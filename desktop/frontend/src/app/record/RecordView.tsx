@@ -3,8 +3,8 @@ import { useState } from 'react'
 import { ReadersPanel } from '../../machine/accesslog/ReadersPanel'
 import { petitions, SavedSorting } from '../../office/suggest/Sorting'
 import type { Collection, CollectionProps, Field, Rec } from '../../base/api/types'
-import { Link, paths } from '../../base/ui/router'
-import { WordingButton } from '../../office/copies/WordingDialog'
+import { Link } from '../../base/ui/router'
+import { WordingButton } from '../../office/reception/copies/WordingDialog'
 import { Refunds } from '../../office/cash/Refunds'
 import { ResidentNote } from '../../people/duplicates/ResidentNote'
 import { showMoment } from '../../base/format/time'
@@ -37,11 +37,14 @@ import { StatusMoves } from '../../feature/record/StatusMoves'
 import { Fact, Ticks } from '../../feature/record/Facts'
 import { UncertainTime } from '../../feature/record/UncertainTime'
 import { BookLock } from '../../office/books/BookLock'
+import { householdsPaths } from '../../people/households/routes'
+import { householdsTexts } from '../../people/households/texts'
+import { recordPageTexts } from './texts'
 
 type Props = CollectionProps & { record: Rec; readOnly: boolean }
 
 export function RecordView({ schema, collection, record, readOnly }: Props) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(recordPageTexts, householdsTexts)
   const [whole, setWhole] = useState(false)
   const deleted = record.deleted !== undefined
   const locked = record.locked === true
@@ -103,7 +106,7 @@ export function RecordView({ schema, collection, record, readOnly }: Props) {
               <h2>
                 {label(section.label)}
                 {!deleted && section.fields.some(({ name }) => name === collection.person?.name) && (
-                  <Link to={paths.person(collection.id, record.id)} className={css.toPerson}>
+                  <Link to={householdsPaths.person(collection.id, record.id)} className={css.toPerson}>
                     {t('person.page')}
                   </Link>
                 )}
@@ -155,7 +158,7 @@ function repeatsTitle(collection: Collection, record: Rec, { name }: Field): boo
 }
 
 function Flags({ flags }: Pick<Rec, 'flags'>) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(recordPageTexts)
   if (flags.length === 0) return null
   return (
     <section className={css.card} aria-label={t('record.flags')}>
@@ -173,7 +176,7 @@ function Flags({ flags }: Pick<Rec, 'flags'>) {
 }
 
 function About({ record }: { record: Rec }) {
-  const { t } = useWords()
+  const { t } = useWords(recordPageTexts)
   return (
     <section className={css.card} aria-label={t('record.about')}>
       <h2>{t('record.about')}</h2>

@@ -9,9 +9,11 @@ import { Directory } from '../../base/ui/Directory'
 import { Note } from '../../base/ui/Note'
 import { Reading } from '../../base/ui/Reading'
 import { SourceMark } from '../../base/ui/SourceMark'
-import { isPart, parts, type NodeKind } from './parts'
+import { parts } from './parts'
 import css from '../../base/ui/settings.module.css'
 import { useNodeKind, useSettings } from './useSettings'
+import type { NodeKind } from '../../base/ui/settings'
+import { settingsTexts } from './texts'
 
 export function SettingsPage({ schema, part }: { schema: Schema; part: string | undefined }) {
   const { t } = useWords()
@@ -20,13 +22,12 @@ export function SettingsPage({ schema, part }: { schema: Schema; part: string | 
   useShortcuts(part === undefined ? {} : { Escape: () => navigate(paths.settings) })
   if (!known || kind === null) return <Reading />
   if (!may('manage')) return <Note tone="plain">{t('problem.forbidden')}</Note>
-  if (!isPart(part)) return <Index schema={schema} kind={kind} />
-  const { Page } = parts[part]
-  return <Page schema={schema} />
+  const chosen = parts.get(part ?? '')
+  return chosen === undefined ? <Index schema={schema} kind={kind} /> : <chosen.Page schema={schema} />
 }
 
 function Index({ schema, kind }: { schema: Schema; kind: NodeKind }) {
-  const { t } = useWords()
+  const { t } = useWords(settingsTexts)
   return (
     <Directory
       title={t('settings.title')}
@@ -41,7 +42,7 @@ function Index({ schema, kind }: { schema: Schema; kind: NodeKind }) {
 
 /** How sure the pack is of its registers and lists: said here, once, and not beside each field. */
 function Unsure({ schema }: { schema: Schema }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(settingsTexts)
   const registers = schema.collections
     .filter(({ confidence }) => confidence !== null && confidence !== 'V')
     .map((c) => ({ ...c, open: false }))

@@ -3,10 +3,13 @@ import { useApart, useNode, useRights, useSearchPage } from '../../base/api/quer
 import type { Collection, Schema } from '../../base/api/types'
 import { paths } from '../../base/ui/router'
 import { useAtCentre } from '../../feature/network/level'
-import { useWords } from '../../base/i18n'
+import { useWords, type Texts, type Translate } from '../../base/i18n'
 import type { DirectoryRow } from '../../base/ui/Directory'
-import { groups, isPart, partOfRegister, parts, type NodeKind } from './parts'
+import { groups, partOfRegister, parts } from './parts'
 import { RegisterState, RulesState } from './states'
+import type { NodeKind } from '../../base/ui/settings'
+import { rulesPaths } from '../../office/rules/routes'
+import { settingsTexts } from './texts'
 
 export function useNodeKind(): NodeKind | null {
   const role = useNode().data?.role
@@ -22,7 +25,7 @@ const groupIds = Object.keys(groups) as (keyof typeof groups)[]
 
 /** The groups of the settings. Whoever may not manage has none. */
 export function useSettings(schema: Schema | undefined): { title: string; topics: DirectoryRow[][] }[] {
-  const { t, label } = useWords()
+  const { t, label } = useWords(settingsTexts)
   const { may } = useRights()
   const kind = useNodeKind()
   const collections = schema?.collections ?? []
@@ -48,7 +51,7 @@ export function useSettings(schema: Schema | undefined): { title: string; topics
     keywords: collection.fields.map((field) => label(field.label)).join(' '),
   })
   const rulesRow: DirectoryRow = {
-    to: paths.rules,
+    to: rulesPaths.rules,
     label: t('settings.rules'),
     state: <RulesState />,
     keywords: t('settings.keywords.rules'),
@@ -57,10 +60,12 @@ export function useSettings(schema: Schema | undefined): { title: string; topics
     if (id === '*') return registers.filter((collection) => !named.includes(collection.id)).map(registerRow)
     if (id === 'hamlets') return hamlets.map(registerRow)
     if (id === 'rules') return kind === 'province' ? [rulesRow] : []
-    if (!isPart(id)) return registers.filter((collection) => collection.id === id).map(registerRow)
-    const { State, at } = parts[id]
-    const keywords = `${t(`settings.${id}Hint`)} ${t(`settings.keywords.${id}`, '')}`
-    const row = { to: paths.setting(id), label: t(`settings.${id}`), state: <State schema={schema} />, keywords }
+    const part = parts.get(id)
+    if (part === undefined) return registers.filter((collection) => collection.id === id).map(registerRow)
+    const { State, at } = part
+    const say = t as Translate<Texts> // Each part has loaded its own texts.
+    const keywords = part.keywords.map((key) => say(key)).join(' ')
+    const row = { to: paths.setting(id), label: say(part.label), state: <State schema={schema} />, keywords }
     return at.some((usable) => usable === kind) ? [row] : []
   }
   return groupIds.map((id) => ({

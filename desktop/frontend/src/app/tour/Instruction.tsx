@@ -2,9 +2,10 @@
 import { useWords } from '../../base/i18n'
 import type { Stop } from './stops'
 import css from './tour.module.css'
+import { tourTexts } from './texts'
 
 export function Instruction({ stop: { id }, code = '' }: { stop: Stop; code?: string }) {
-  const { t } = useWords()
+  const { t } = useWords(tourTexts)
   return (
     <p>
       {t(`tour.stops.${id}.text`)}{' '}

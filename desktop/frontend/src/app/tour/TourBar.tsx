@@ -6,9 +6,10 @@ import { Instruction } from './Instruction'
 import { steps, stops } from './stops'
 import css from './tour.module.css'
 import { readVisit, withLanguage } from './visit'
+import { tourTexts } from './texts'
 
 export function TourBar() {
-  const { t } = useWords()
+  const { t } = useWords(tourTexts)
   const visit = readVisit()
   if (useNode().data?.demo !== true || visit === null) return null
   const index = stops.findIndex(({ id }) => id === visit.stop)

@@ -13,6 +13,7 @@ import { Instruction } from './Instruction'
 import { roles, steps, stops, type Demo, type Destination, type Stop } from './stops'
 import css from './tour.module.css'
 import { withLanguage } from './visit'
+import { tourTexts } from './texts'
 
 type Answer = Demo & { page: string; code?: string }
 
@@ -34,7 +35,7 @@ async function addressOf(key: string, { id = '', role, offline, path }: Destinat
 }
 
 export function TourPage() {
-  const { t } = useWords()
+  const { t } = useWords(tourTexts)
   const fragment = new URLSearchParams(useLocationProperty(() => location.hash).slice(1))
   const key = fragment.get('key') ?? ''
   const next = stops.find(({ id }) => id === fragment.get('next'))
@@ -75,7 +76,7 @@ export function TourPage() {
 }
 
 function Steps({ code, next, go }: { code: string; next: Stop | undefined; go: (to: Stop) => void }) {
-  const { t } = useWords()
+  const { t } = useWords(tourTexts)
   const row = (stop: Stop) => (
     <div key={stop.id} className={css.stop} data-stop={stop.id} aria-current={stop === next ? 'step' : undefined}>
       <Instruction stop={stop} code={code} />

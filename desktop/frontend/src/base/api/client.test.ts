@@ -5,6 +5,7 @@ import { asProblem, errorsByField, Problem, problemFrom } from './problem'
 import { readSession, takeSignInCode, writeSession } from './session'
 import { signInCalls } from '../../machine/signin/calls'
 import { inboxCalls } from '../../office/inbox/calls'
+import type { Transport } from './calls'
 
 const json = (status: number, body: unknown) =>
   new Response(status === 204 ? null : JSON.stringify(body), {
@@ -180,4 +181,17 @@ describe('the session', () => {
     expect(location.pathname + location.hash).toBe('/kpi')
     expect(takeSignInCode(location, history)).toBeNull()
   })
+})
+
+it("adds a folder's calls to the shared ones, and makes them only once", async () => {
+  const { api, requests } = apiOver(() => Response.json({}))
+  const tokens = ({ client, run }: Transport) => ({ tokens: () => run(client.GET('/api/v0/office/tokens')) })
+  const rules = ({ client, run }: Transport) => ({ rules: () => run(client.GET('/api/v0/rules')) })
+  const both = api.with(tokens).with(rules)
+  await both.tokens()
+  await both.rules()
+  await both.node()
+  expect(requests.map(({ url }) => url.split('/v0/')[1])).toEqual(['office/tokens', 'rules', 'node'])
+  expect(api.with(tokens).with(rules)).toBe(both)
+  expect(api).not.toHaveProperty('tokens')
 })

@@ -9,3 +9,9 @@ export function useSeat(): Seat {
   if (useAtProvince()) return 'province'
   return roles.includes('lanh-dao') && !roles.includes('mot-cua') ? 'leader' : 'officer'
 }
+
+/** A province's viewer of figures is told nothing about machines. */
+export function useSeesOnlyFigures(): boolean {
+  const { may, known } = useRights()
+  return useAtProvince() && known && !may('read') && !may('manage')
+}

@@ -1,25 +1,24 @@
 import i18next from 'i18next'
 import { describe, expect, it } from 'vitest'
-import { overrideTexts, startI18n } from '.'
-import { en } from './en'
-import { vi as vietnamese } from './vi'
-
-type Tree = { [key: string]: string | Tree }
-
-function leaves(tree: Tree, prefix = ''): Map<string, string> {
-  const found = new Map<string, string>()
-  for (const [key, value] of Object.entries(tree)) {
-    if (typeof value === 'string') found.set(prefix + key, value)
-    else for (const [k, v] of leaves(value, `${prefix}${key}.`)) found.set(k, v)
-  }
-  return found
-}
+import { startI18n } from '.'
+import { publishTexts } from './catalogue'
+import { english as enWords, vietnameseByFile } from '../../testkit/texts'
 
 const placeholders = (text: string) => [...text.matchAll(/{{\w+}}/g)].map(String).sort()
 
 describe('the two languages', () => {
-  const viWords = leaves(vietnamese)
-  const enWords = leaves(en)
+  const viEntries = vietnameseByFile.flat()
+  const viWords = new Map(viEntries)
+
+  it('give each key to one folder, so that no text depends on the order of loading', () => {
+    const keys = viEntries.map(([key]) => key).sort()
+    expect(keys.filter((key, index) => `${keys[index + 1] ?? ''}.`.startsWith(`${key}.`))).toEqual([])
+  })
+
+  it("keep the centre's wording of a text in the file of that text", () => {
+    for (const own of vietnameseByFile.map((pairs) => new Map(pairs)))
+      expect([...own.keys()].filter((key) => !own.has(key.replace(/^atCentre\./, '')))).toEqual([])
+  })
 
   it('have the same keys', () => {
     expect([...enWords.keys()].sort()).toEqual([...viWords.keys()].sort())
@@ -44,9 +43,9 @@ describe('the two languages', () => {
 
   it('keep their original texts when some are overridden', async () => {
     await startI18n('en')
-    overrideTexts('en', [{ role: { box: 'Crate' } }])
-    expect(i18next.t('role.box')).toBe('Crate')
-    expect(i18next.t('role.laptop')).toBe(en.role.laptop)
+    publishTexts({ atCentre: true })
+    expect(i18next.t('role.box')).toBe('Province')
+    expect(i18next.t('role.laptop')).toBe(enWords.get('role.laptop'))
     await startI18n('en')
     expect(i18next.t('role.box')).toBe(enWords.get('role.box'))
   })
@@ -59,7 +58,7 @@ describe('the two languages', () => {
   it('name a command only to those who look after a machine', () => {
     const forAdministrators = /^(acts|care|centre|handback|invite|members|officeSheet|protect|replace|rollback)\./
     for (const [key, text] of [...viWords, ...enWords])
-      if (!forAdministrators.test(key)) expect(text, key).not.toMatch(/vungxa [a-z]|--[a-z]/)
+      if (!forAdministrators.test(key.replace(/^atCentre\./, ''))) expect(text, key).not.toMatch(/vungxa [a-z]|--[a-z]/)
   })
 
   it('use every key that the code may build from a code of the API', () => {

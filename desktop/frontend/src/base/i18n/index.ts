@@ -1,18 +1,30 @@
 // Vietnamese first, English by a switch. Words of the pack (labels of fields,
-// codes, figures) come from the node in both languages; only the page's own words are here.
-import i18next, { type TFunction } from 'i18next'
+// codes, figures) come from the node in both languages; the page's own are in each folder's texts.ts.
+import i18next from 'i18next'
 import { useSyncExternalStore } from 'react'
 import type { Label } from '../api/types'
-import { en } from './en'
-import { vi } from './vi'
+import { Problem } from '../api/problem'
+import { load } from '../loading/load'
+import { addTexts, publishTexts, type Texts } from './catalogue'
+import type { Language } from './level'
+import './texts'
+import type { sharedTexts } from './texts'
 
 export const languages = ['vi', 'en'] as const
-export type Language = (typeof languages)[number]
+export type { Language, Texts }
 
-declare module 'i18next' {
-  interface CustomTypeOptions {
-    resources: { translation: typeof vi }
-  }
+/** The keys of some folders' texts, and the shared ones. */
+export type TextKey<Own extends Texts = never> = NonNullable<(Own | typeof sharedTexts)['key']>
+
+type LookUp<Key> = (key: Key, values?: object) => string
+
+/** Any `t` that knows at least these texts. The `infer` makes TypeScript compare the keys, and not the texts. */
+export type Translate<Own extends Texts = never> = TextKey<Own> extends infer Key ? LookUp<Key> : never
+
+export type PageWords<Own extends Texts = never> = {
+  t: LookUp<TextKey<Own>>
+  language: Language
+  label: (label: Label) => string
 }
 
 const storageKey = 'vungxa.language'
@@ -31,27 +43,45 @@ export function currentLanguage(): Language {
   return i18next.language === 'en' ? 'en' : 'vi'
 }
 
-export async function startI18n(language: Language = chosenLanguage() ?? 'vi'): Promise<void> {
+/** The built-in procedures' texts by their Vietnamese. It is filled when English loads. */
+export const englishProcedures = new Map<string, string>()
+
+/** Resolves to false if the node doesn't give the texts. `load` has then told the officer. */
+async function loadEnglish(): Promise<boolean> {
+  try {
+    const { texts, procedures } = await load(() => import('./en'))
+    for (const ofFolder of texts) addTexts('en', ofFolder)
+    for (const [vi, en] of Object.entries(procedures)) englishProcedures.set(vi, en)
+    return true
+  } catch (error) {
+    if (error instanceof Problem) return false
+    throw error
+  }
+}
+
+export async function startI18n(wanted: Language = chosenLanguage() ?? 'vi'): Promise<void> {
+  const language = wanted === 'en' && (await loadEnglish()) ? 'en' : 'vi'
   await i18next.init({
     lng: language,
-    resources: { vi: { translation: vi }, en: { translation: en } },
+    resources: { vi: { translation: {} } },
     // A missing English text shows Vietnamese, never a bare key. The unit test keeps both sets equal.
     fallbackLng: 'vi',
     interpolation: { escapeValue: false },
   })
+  publishTexts({ atCentre: false })
   i18next.services.formatter?.add('plural', (value, _, forms: { one: string; other: string }) =>
     String(value) === '1' ? forms.one : forms.other,
   )
   document.documentElement.lang = language
 }
 
-/** Replaces some of a language's texts. i18next writes into the texts that it holds, so it gets a copy first. */
-export function overrideTexts(language: Language, overrides: object[]) {
-  i18next.addResourceBundle(language, 'translation', structuredClone({ vi, en }[language]))
-  for (const texts of overrides) i18next.addResourceBundle(language, 'translation', texts, true, true)
-}
+let lastChosen: Language | undefined
 
+/** The page stays as it is until the texts have arrived, and a choice made in the meantime wins. */
 export async function setLanguage(language: Language): Promise<void> {
+  lastChosen = language
+  const arrived = language === 'vi' || (await loadEnglish())
+  if (!arrived || lastChosen !== language) return
   rememberLanguage(language)
   document.documentElement.lang = language
   await i18next.changeLanguage(language)
@@ -63,18 +93,22 @@ export function pick(label: Label, language: Language): string {
 }
 
 /** A page asks for the same plain texts hundreds of times, and i18next is slow to look one up. */
-function withCache(translate: TFunction): TFunction {
-  const lookUp = translate as (key: string, options?: object) => string
+function withCache(lookUp: LookUp<string>): LookUp<string> {
   const texts = new Map<string, string>()
-  return ((key: string, options?: object) => {
-    if (options !== undefined) return lookUp(key, options)
-    if (!texts.has(key)) texts.set(key, lookUp(key))
-    return texts.get(key)
-  }) as TFunction
+  return (key, values) => {
+    if (values !== undefined) return lookUp(key, values)
+    const text = texts.get(key) ?? lookUp(key)
+    texts.set(key, text)
+    return text
+  }
 }
 
 function wordsOf(language: Language) {
-  return { t: withCache(i18next.getFixedT(language)), language, label: (label: Label) => pick(label, language) }
+  return {
+    t: withCache(i18next.getFixedT(language) as LookUp<string>),
+    language,
+    label: (label: Label) => pick(label, language),
+  }
 }
 
 let words = wordsOf('vi')
@@ -89,7 +123,10 @@ function subscribe(listener: () => void) {
   return () => i18next.off('languageChanged', listener)
 }
 
-/** The words of the page (`t`), of the pack (`label`), and the language. */
-export const useWords = () => useSyncExternalStore(subscribe, currentWords)
-
-export type Translate = TFunction
+/**
+ * The words of the page (`t`), of the pack (`label`), and the language. `t` takes only the shared keys and those of
+ * the given texts, so a component can't name a text without importing it.
+ */
+export function useWords<Own extends Texts[] = []>(..._texts: Own): PageWords<Own[number]> {
+  return useSyncExternalStore(subscribe, currentWords)
+}

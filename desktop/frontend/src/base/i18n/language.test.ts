@@ -1,5 +1,5 @@
 import { afterEach, expect, it, vi } from 'vitest'
-import { firstLanguage, rememberLanguage } from '.'
+import { firstLanguage, rememberLanguage, startI18n } from '.'
 import { procedureText } from './procedures'
 
 afterEach(() => localStorage.clear())
@@ -18,7 +18,8 @@ it.each([
   expect(await firstLanguage(() => Promise.resolve(demo))).toBe(want)
 })
 
-it("translates a built-in procedure's name, and nothing that an officer wrote", () => {
+it("translates a built-in procedure's name, and nothing that an officer wrote", async () => {
+  await startI18n('en')
   expect(procedureText('Thủ tục đăng ký khai sinh', 'en')).toBe('Birth registration')
   expect(procedureText('Thủ tục đăng ký khai sinh', 'vi')).toBe('Thủ tục đăng ký khai sinh')
   for (const own of ['Khai sinh cho cháu', 'constructor']) expect(procedureText(own, 'en')).toBe(own)

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { languages } from '.'
-import { centreTexts, raise, type Texts } from './level'
+import { centreTexts, raise } from './level'
 
 it.each([
   ['vi', 'Xã chưa gửi lên tỉnh số liệu xã hội của cả tỉnh', 'Tỉnh chưa gửi lên trung ương số liệu xã hội của cả nước'],
@@ -15,7 +15,7 @@ it.each([
 })
 
 it.each(languages)('leaves the texts alone that were written for the centre, in %s', (language) => {
-  const members = centreTexts(language)[0]?.['members'] as Texts
-  expect(members).toHaveProperty('steps')
-  expect(members).not.toHaveProperty('noCentre')
+  const texts = { members: { steps: 'xã commune', noCentre: 'xã commune' }, reports: { willFill: 'xã commune' } }
+  const steps = { vi: 'tỉnh commune', en: 'xã province' }[language]
+  expect(centreTexts(texts, language)[0]).toEqual({ members: { steps }, reports: {} })
 })

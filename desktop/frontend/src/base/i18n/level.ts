@@ -1,14 +1,11 @@
 // The centre has a province's pages, one level up: where they say commune and province, it says province and centre.
 // Only the page's own texts are reworded, before names and users' texts are inserted into them.
-import type { Language } from '.'
-import { raised } from './centre'
-import { en } from './en'
-import { vi } from './vi'
 
-export type Texts = { [key: string]: string | Texts }
+export type Language = 'vi' | 'en'
+export type Tree = { [key: string]: string | Tree }
 
 /** The sections whose texts both levels share. */
-const shared: (keyof typeof vi)[] = [
+const shared = [
   'access',
   'addresses',
   'attention',
@@ -27,6 +24,9 @@ const shared: (keyof typeof vi)[] = [
   'settings',
   'watch',
 ]
+
+/** A form is filled in by communes, even when the centre asks for it. */
+const aboutCommunes = ['reports.willFill', 'reports.tie.hand', 'reports.tie.older', 'reports.tie.unconfirmed']
 
 /** A phrase stands before the words that it contains. One that maps to itself is no level of government. */
 const vocabulary: Record<Language, Record<string, string>> = {
@@ -61,16 +61,19 @@ export function raise(text: string, language: Language): string {
 }
 
 /** Whatever has "centre" in its key was written with the centre in mind, and stays as it is. */
-function raiseAll(texts: Texts, language: Language): Texts {
+function raiseAll(texts: Tree, language: Language, prefix = ''): Tree {
   return Object.fromEntries(
     Object.entries(texts)
-      .filter(([key]) => !/centre/i.test(key))
-      .map(([key, text]) => [key, typeof text === 'string' ? raise(text, language) : raiseAll(text, language)]),
+      .filter(([key]) => !/centre/i.test(key) && !aboutCommunes.includes(prefix + key))
+      .map(([key, text]) => [
+        key,
+        typeof text === 'string' ? raise(text, language) : raiseAll(text, language, `${prefix}${key}.`),
+      ]),
   )
 }
 
-/** The texts that replace a province's at the centre, in the order in which to apply them. */
-export function centreTexts(language: Language): Texts[] {
-  const texts = { vi, en }[language]
-  return [raiseAll(Object.fromEntries(shared.map((section) => [section, texts[section]])), language), raised[language]]
+/** What replaces these texts at the centre, in order: the reworded ones, and then their own section `atCentre`. */
+export function centreTexts({ atCentre, ...texts }: Tree, language: Language): Tree[] {
+  const ofBothLevels = Object.fromEntries(Object.entries(texts).filter(([section]) => shared.includes(section)))
+  return [raiseAll(ofBothLevels, language), typeof atCentre === 'object' ? atCentre : {}]
 }

@@ -14,6 +14,9 @@ import { Reading } from '../../base/ui/Reading'
 import { LearnersTable } from '../../peers/addresses/LearnersTable'
 import { PublicPortForm } from '../../server/websettings/WebSettings'
 import { lookupCalls } from './calls'
+import { addressesTexts } from '../../peers/addresses/texts'
+import { lookupFirstTexts } from './texts.first'
+import { lookupTexts } from './texts'
 
 type Side = components['schemas']['PublicSide']
 
@@ -21,7 +24,7 @@ const lookMs = 5_000
 const states = ['queued', 'arrived', 'answered'] as const
 
 export function PublicPage() {
-  const { t } = useWords()
+  const { t } = useWords(lookupFirstTexts)
   const { data: side, ...status } = useSetting(lookupCalls, 'publicSide', lookMs)
   return (
     <Part title={t('settings.public')} hint={t('settings.publicHint')}>
@@ -35,16 +38,8 @@ export function PublicPage() {
   )
 }
 
-/** The page's row in the index of the settings. */
-export function PublicState() {
-  const { t } = useWords()
-  const side = useSetting(lookupCalls, 'publicSide').data
-  if (side === undefined) return undefined
-  return side.port.serving ? side.address || t('publicSide.noAddress') : t('publicSide.off')
-}
-
 function Port({ side: { port, address } }: { side: Side }) {
-  const { t } = useWords()
+  const { t } = useWords(lookupTexts)
   if (port.serving)
     return (
       <Note tone="plain" title={t('publicSide.serving', { listen: port.listen })}>
@@ -59,7 +54,7 @@ function Port({ side: { port, address } }: { side: Side }) {
 }
 
 function AddressForm({ address }: { address: string }) {
-  const { t } = useWords()
+  const { t } = useWords(lookupTexts, addressesTexts)
   const api = useApi(lookupCalls)
   const [typed, setTyped] = useState<string>()
   const send = useWrite([], api.setPublicAddress, { onSuccess: () => setTyped(undefined) })
@@ -95,7 +90,7 @@ function AddressForm({ address }: { address: string }) {
 }
 
 function Learners({ side: { communes, address } }: { side: Side }) {
-  const { t } = useWords()
+  const { t } = useWords(lookupTexts)
   const learned = communes.filter(({ state }) => state === 'answered').length
   const title = t(address === '' ? 'publicSide.ended' : 'publicSide.learned', { learned, all: communes.length })
   return (

@@ -6,6 +6,7 @@ import { useWords } from '../../base/i18n'
 import { FieldGrid } from '../../base/ui/Form'
 import css from './opendata.module.css'
 import type { FigureChoice, FigureOffer } from './calls'
+import { openDataTexts } from './texts'
 
 /** The latest months that are over, with the lowest threshold and no figure. */
 export const emptyChoice = ({ months, thresholds }: FigureOffer, monthCount: number): FigureChoice => ({
@@ -26,7 +27,7 @@ type Props = {
 }
 
 export function FigureFields({ offer, choice, onChange, checked, children }: Props) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(openDataTexts)
   const months = offer.months.map((value) => ({ value, label: showMonth(value) }))
   const names = offer.restricted.map(label).join(', ')
   const example = { low: 4 * choice.threshold, high: 5 * choice.threshold - 1 }

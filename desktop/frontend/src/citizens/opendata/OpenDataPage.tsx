@@ -6,23 +6,22 @@ import { useApi, useWrite } from '../../base/api/queries'
 import { showDay, showMonth } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { Part } from '../../base/ui/Part'
-import { Chip } from '../../base/ui/Chip'
 import { Form, FormDialog } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
 import { Card, Loaded } from '../../base/ui/Page'
 import { Table, type Column } from '../../base/ui/Table'
 import { emptyChoice, FigureFields } from './FigureFields'
 import { Preview } from './Preview'
-import { openDataKey, useDownload, useOpenData } from './queries'
+import { openDataKey, useDownload, useOpenData, currentOf } from './queries'
 import { type OpenData, type Publication, type PublicationChoice, openDataCalls } from './calls'
-
-const currentOf = ({ publications }: OpenData) => publications.find(({ state }) => state === 'current')
+import { openDataFirstTexts } from './texts.first'
+import { openDataTexts } from './texts'
 
 const monthsOf = ({ choice: { from, to } }: Publication) =>
   from === to ? showMonth(from) : `${showMonth(from)}–${showMonth(to)}`
 
 export function OpenDataPage() {
-  const { t } = useWords()
+  const { t } = useWords(openDataFirstTexts)
   return (
     <Part title={t('settings.openData')} hint={t('settings.openDataHint')}>
       <Loaded query={useOpenData()}>
@@ -39,7 +38,7 @@ export function OpenDataPage() {
 }
 
 function Standing({ data }: { data: OpenData }) {
-  const { t } = useWords()
+  const { t } = useWords(openDataTexts)
   const current = currentOf(data)
   if (current === undefined) return <Note tone="plain" title={t('openData.none')} />
   const out = t('openData.out', { months: monthsOf(current), day: showDay(data.update_by_ms) })
@@ -62,7 +61,7 @@ function firstChoice({ offer, publications }: OpenData): PublicationChoice {
 }
 
 function Choose({ data }: { data: OpenData }) {
-  const { t } = useWords()
+  const { t } = useWords(openDataTexts)
   const api = useApi(openDataCalls)
   const [choice, setChoice] = useState(() => firstChoice(data))
   const [checked, setChecked] = useState(false)
@@ -108,7 +107,7 @@ function Choose({ data }: { data: OpenData }) {
 }
 
 function History({ publications }: { publications: Publication[] }) {
-  const { t } = useWords()
+  const { t } = useWords(openDataTexts)
   const download = useDownload()
   const [withdrawing, setWithdrawing] = useState<Publication | null>(null)
   const columns: Column<Publication>[] = [
@@ -155,7 +154,7 @@ function History({ publications }: { publications: Publication[] }) {
 }
 
 function Withdraw({ publication, onClose }: { publication: Publication; onClose: () => void }) {
-  const { t } = useWords()
+  const { t } = useWords(openDataTexts)
   const withdraw = useWrite(openDataKey, useApi(openDataCalls).withdrawOpenData, { onSuccess: onClose })
   const title = t('openData.withdraw')
   return (
@@ -169,14 +168,4 @@ function Withdraw({ publication, onClose }: { publication: Publication; onClose:
       <p>{t('openData.withdrawHint')}</p>
     </FormDialog>
   )
-}
-
-/** The page's row in the index of the settings. */
-export function OpenDataState() {
-  const { t } = useWords()
-  const { data } = useOpenData()
-  if (data === undefined) return null
-  if (data.stale) return <Chip tone="wait">{t('openData.stale')}</Chip>
-  const current = currentOf(data)
-  return current === undefined ? t('openData.none') : t('openData.since', { day: showDay(current.at_ms) })
 }

@@ -15,11 +15,12 @@ import css from './opendata.module.css'
 import { FiguresSheet, ProceduresSheet } from './PosterSheets'
 import { type FigureChoice, type PosterOffer, openDataCalls } from './calls'
 import { receptionCalls } from '../../office/reception/calls'
+import { openDataTexts } from './texts'
 
 const kinds = ['procedures', 'figures'] as const
 
 export function PostersPage() {
-  const { t } = useWords()
+  const { t } = useWords(openDataTexts)
   const [kind, setKind] = useState<(typeof kinds)[number]>('procedures')
   const query = useQuery({ queryKey: ['records', 'posters'], queryFn: useApi(openDataCalls).posters })
   return (
@@ -50,7 +51,7 @@ export function PostersPage() {
 type Props = { data: PosterOffer; shown: boolean }
 
 function Procedures({ data, shown }: Props) {
-  const { t } = useWords()
+  const { t } = useWords(openDataTexts)
   const api = useApi(openDataCalls, receptionCalls)
   const [text, setText] = useState('')
   const [added, setAdded] = useState<PosterOffer['procedures']>([])
@@ -116,7 +117,7 @@ function Procedures({ data, shown }: Props) {
 const uprightMonths = 4
 
 function Figures({ data: { offer, day }, shown }: Props) {
-  const { t } = useWords()
+  const { t } = useWords(openDataTexts)
   const api = useApi(openDataCalls)
   const [choice, setChoice] = useState<FigureChoice>(() => ({
     ...emptyChoice(offer, 3),
@@ -151,7 +152,7 @@ function Figures({ data: { offer, day }, shown }: Props) {
 
 /** Shows a sheet, which is then also what the browser prints. */
 function Printable({ title, upright, children }: { title: string; upright: boolean; children: ReactNode }) {
-  const { t } = useWords()
+  const { t } = useWords(openDataTexts)
   return (
     <Card flush title={title} aside={<Button onClick={() => window.print()}>{t('posters.print')}</Button>}>
       <div className={css.scroll}>{children}</div>

@@ -12,11 +12,12 @@ import { useRollbackDoubt } from '../../machine/rollback/useRollback'
 import css from './opendata.module.css'
 import { openDataKey, useDownload } from './queries'
 import { type PublicationChoice, type PublicationPreview, openDataCalls } from './calls'
+import { openDataTexts } from './texts'
 
 type Props = { preview: PublicationPreview; choice: PublicationChoice; onAgain: () => void; onClose: () => void }
 
 export function Preview({ preview, choice, onAgain, onClose }: Props) {
-  const { t } = useWords()
+  const { t } = useWords(openDataTexts)
   const notice = useNotice()
   const download = useDownload()
   const [name, setName] = useState('index.html')
@@ -69,7 +70,7 @@ export function Preview({ preview, choice, onAgain, onClose }: Props) {
 const shownLines = 500
 
 function FileView({ digest, name, onLink }: { digest: string; name: string; onLink: (to: string) => void }) {
-  const { t } = useWords()
+  const { t } = useWords(openDataTexts)
   const api = useApi(openDataCalls)
   const file = useQuery({
     queryKey: ['open data file', digest, name],

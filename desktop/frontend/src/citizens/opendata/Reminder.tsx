@@ -3,10 +3,11 @@ import { Link, paths } from '../../base/ui/router'
 import { useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
 import { useOpenData } from './queries'
+import { openDataTexts } from './texts'
 
 /** Tells a province's administrator on her first page that the open data is out of date. */
 export function OpenDataReminder() {
-  const { t } = useWords()
+  const { t } = useWords(openDataTexts)
   const { data } = useOpenData(useRights().may('manage'))
   if (data?.stale !== true) return null
   return (

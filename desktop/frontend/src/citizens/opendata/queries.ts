@@ -2,7 +2,7 @@ import { useMutation, useQuery } from '@tanstack/react-query'
 import { bytesOf } from '../../base/api/base64'
 import { useApi } from '../../base/api/queries'
 import { saveFile } from '../../base/ui/saveFile'
-import { openDataCalls } from './calls'
+import { openDataCalls, type OpenData } from './calls'
 
 export const openDataKey = ['office', 'open data']
 
@@ -19,3 +19,5 @@ export function useDownload() {
       saveFile(new Blob([bytesOf(content)], { type: 'application/zip' }), `du-lieu-mo-${digest.slice(0, 8)}.zip`),
   })
 }
+
+export const currentOf = ({ publications }: OpenData) => publications.find(({ state }) => state === 'current')

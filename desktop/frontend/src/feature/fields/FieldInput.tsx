@@ -14,6 +14,8 @@ import { dotted } from '../../base/format/text'
 import css from './fields.module.css'
 import { EmptyListOffer } from './FillList'
 import { useSuggestions } from './suggestions'
+import { recordTexts } from '../record/texts'
+import { fieldsTexts } from './texts'
 
 type FieldInputProps = {
   collection: Collection
@@ -78,7 +80,7 @@ function useCommon({ field, error }: InputProps, format?: string) {
 }
 
 function PlainInput(props: InputProps) {
-  const { t } = useWords()
+  const { t } = useWords(fieldsTexts)
   const { field, typed, onType } = props
   const common = useCommon(props)
   const unit = unitOf(field)
@@ -122,7 +124,7 @@ function DayInput(props: InputProps) {
 }
 
 function BoolInput(props: InputProps) {
-  const { t } = useWords()
+  const { t } = useWords(fieldsTexts)
   const common = useCommon(props)
   const data = [
     { value: 'true', label: t('record.yes') },
@@ -142,7 +144,7 @@ function BoolInput(props: InputProps) {
 
 /** An empty value means a day off, so it shows as one. */
 function DayKindInput(props: InputProps) {
-  const { t } = useWords()
+  const { t } = useWords(recordTexts)
   const label = t('record.dayKind.label')
   return (
     <Select
@@ -173,7 +175,7 @@ function useChoices(list: CodeList, chosen: string[]) {
 }
 
 function ChoiceInput(props: WithList) {
-  const { t } = useWords()
+  const { t } = useWords(fieldsTexts)
   const common = useCommon(props)
   const data = useChoices(props.list, props.typed === '' ? [] : [props.typed])
   // Tab takes the only item that the typed letters leave. Otherwise they would be dropped without a word.
@@ -227,7 +229,7 @@ function SuggestionInput(props: WithList) {
 }
 
 function ListInput(props: InputProps) {
-  const { t } = useWords()
+  const { t } = useWords(recordTexts)
   const { list, typed, onType } = props
   const common = useCommon(props, list === null ? t('form.onePerLine') : undefined)
   if (list === null)

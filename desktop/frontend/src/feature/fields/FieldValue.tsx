@@ -8,6 +8,8 @@ import { procedureText } from '../../base/i18n/procedures'
 import { isTemporary, listOf, showMomentOf } from '../../base/schema/fields'
 import { unitOf } from '../../base/schema/numbers'
 import css from './fields.module.css'
+import { batchTexts } from '../../office/batch/texts'
+import { fieldsTexts } from './texts'
 
 /** The label of a code; a code that the list doesn't know is shown as it is. */
 export function codeText(list: CodeList | null, code: string, language: Language): string {
@@ -21,7 +23,7 @@ export function valueText(
   field: Field,
   value: Value | undefined,
   language: Language,
-  t: Translate,
+  t: Translate<typeof fieldsTexts>,
 ): string | null {
   if (value === null || value === undefined || value === '') return null
   const list = listOf(schema, field)
@@ -58,7 +60,7 @@ function hasLeft(list: CodeList | null, value: Value | undefined): boolean {
 type Props = { schema: Schema; field: Field; value: Value | undefined }
 
 export function FieldValue({ schema, field, value }: Props) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(fieldsTexts, batchTexts)
   const text = valueText(schema, field, value, language, t)
   if (text === null) return <span className={css.missing}>{t('record.missing')}</span>
   return (
@@ -75,7 +77,7 @@ export function FieldValue({ schema, field, value }: Props) {
 }
 
 function TemporaryMark() {
-  const { t } = useWords()
+  const { t } = useWords(fieldsTexts)
   return (
     <Tooltip label={t('record.temporaryHint')}>
       <span className={css.temporary} tabIndex={0}>

@@ -9,6 +9,7 @@ import { useWords } from '../../base/i18n'
 import { splitLines } from '../../base/schema/fields'
 import { FormDialog } from '../../base/ui/Form'
 import css from './fields.module.css'
+import { fieldsTexts } from './texts'
 
 type Filling = { collection: string; right: Right; values: (name: string) => Values; proposed: string[] }
 
@@ -59,7 +60,7 @@ export function EmptyListOffer({ list }: { list: string | null }) {
 }
 
 function Offer({ list }: { list: FillableList }) {
-  const { t } = useWords()
+  const { t } = useWords(fieldsTexts)
   const atProvince = useAtProvince() // It shows its communes' lists, and has none of its own.
   const empty = useSchema().data?.code_lists[list]?.items.length === 0 && !atProvince
   const [opened, setOpened] = useState(false)
@@ -78,7 +79,7 @@ function Offer({ list }: { list: FillableList }) {
 
 /** Opens the dialog, or says who can. */
 export function FillButton({ list, open }: { list: FillableList; open: () => void }) {
-  const { t } = useWords()
+  const { t } = useWords(fieldsTexts)
   const { may } = useRights()
   const writes = useNode().data?.read_only === false
   if (!writes) return null
@@ -93,7 +94,7 @@ export function FillButton({ list, open }: { list: FillableList; open: () => voi
 const comparable = (name: string) => name.normalize('NFC').toLowerCase().replace(/\s+/g, ' ')
 
 export function FillDialog({ list, close }: { list: FillableList; close: () => void }) {
-  const { t } = useWords()
+  const { t } = useWords(fieldsTexts)
   const api = useApi()
   const { collection, values, proposed }: Filling = fillings[list]
   const title = t(`firstSteps.${list}.add`)

@@ -14,6 +14,8 @@ import { Chip, ProgressChip } from '../../base/ui/Chip'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import css from './list.module.css'
 import { dotted } from '../../base/format/text'
+import { fieldsTexts } from '../fields/texts'
+import { listTexts } from './texts'
 
 const cardsInColumn = 20
 
@@ -25,7 +27,7 @@ type Props = CollectionProps & {
 }
 
 export function Board({ schema, collection, state, set, total, onOpen }: Props) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(listTexts)
   const api = useApi()
   const status = collection.status ?? ''
   const field = findField(collection, status)
@@ -130,7 +132,7 @@ function useDrag({ schema, collection }: CollectionProps) {
 }
 
 function Card({ schema, collection, record }: CollectionProps & { record: Rec }) {
-  const { t, label, language } = useWords()
+  const { t, label, language } = useWords(fieldsTexts)
   const assigned = findField(collection, collection.assigned ?? '')
   const holder = assigned && valueText(schema, assigned, record.values[assigned.name], language, t)
   return (

@@ -5,9 +5,11 @@ import { useWords } from '../../base/i18n'
 import { fromTyped, listOf, toTyped } from '../../base/schema/fields'
 import { Card } from '../../base/ui/Page'
 import { Table } from '../../base/ui/Table'
+import { fieldsTexts } from '../fields/texts'
+import { listTexts } from './texts'
 
 export function Defaults({ schema, collection, hasOwn }: CollectionProps & { hasOwn: boolean }) {
-  const { t, label, language } = useWords()
+  const { t, label, language } = useWords(fieldsTexts, listTexts)
   const rows = (collection.defaults ?? []) as Values[]
   // A record replaces a single default. Several are about different things, and stay in force beside records.
   if (rows.length === 0 || (rows.length === 1 && hasOwn)) return null

@@ -11,11 +11,13 @@ import { focusHeading } from '../../base/ui/focus'
 import { Table, type Column } from '../../base/ui/Table'
 import css from './list.module.css'
 import { dotted } from '../../base/format/text'
+import { recordTexts } from '../record/texts'
+import { listTexts } from './texts'
 
 type Props = CollectionProps & { records: Rec[]; readOnly: boolean; onOpen: (id: string) => void; footer: ReactNode }
 
 export function DeletedTable({ collection, records, readOnly, onOpen, footer }: Props) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(listTexts, recordTexts)
   const notice = useNotice()
   const mayRestore = !useWithheld(collection.id, 'delete') && !readOnly
   const existence = useExistence((record) => {

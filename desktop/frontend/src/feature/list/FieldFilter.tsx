@@ -10,6 +10,9 @@ import { readNumber } from '../../base/schema/numbers'
 import { filterKind, type Condition } from '../../base/schema/search'
 import { DateField } from '../../base/ui/DateField'
 import css from './list.module.css'
+import { fieldsTexts } from '../fields/texts'
+import { recordTexts } from '../record/texts'
+import { listTexts } from './texts'
 
 type Props = { schema: Schema; field: Field; condition: Condition; set: (condition: Condition) => void }
 
@@ -24,7 +27,7 @@ export function FieldFilter(props: Props) {
 const emptyChoice = '\u0000'
 
 function ChoiceFilter({ schema, field, condition, set }: Props) {
-  const { t, label, language } = useWords()
+  const { t, label, language } = useWords(fieldsTexts, listTexts)
   const items = listOf(schema, field)?.items.map((item) => ({ value: item.code, label: pick(item.label, language) }))
   const answers = [
     { value: 'true', label: t('record.yes') },
@@ -75,7 +78,7 @@ function SuggestionFilter({ codes, typed, onType, ...common }: SuggestionProps) 
 }
 
 function RangeFilter({ schema, field, condition, set }: Props) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(listTexts, recordTexts)
   const amount = (at: 'from' | 'to') => {
     const key = at === 'from' ? 'least' : 'most'
     const typed = condition[key] ?? ''
@@ -118,7 +121,7 @@ type DayProps = { name: string; typed: string; type: (typed: string) => void; di
 
 /** What is no day narrows nothing, and says so once the input is left, or holds a day that no calendar has. */
 function DayInput({ name, typed, type, disabled }: DayProps) {
-  const { t } = useWords()
+  const { t } = useWords(listTexts)
   const [typing, setTyping] = useState(false)
   const wrong = typed.trim() !== '' && parseDate(typed) === null && (!typing || isNoDay(typed))
   return (
@@ -136,7 +139,7 @@ function DayInput({ name, typed, type, disabled }: DayProps) {
 }
 
 function EmptyBox({ condition, set, name }: Pick<Props, 'condition' | 'set'> & { name: string }) {
-  const { t } = useWords()
+  const { t } = useWords(listTexts)
   return (
     <Checkbox
       size="xs"

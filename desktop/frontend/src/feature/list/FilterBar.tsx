@@ -25,6 +25,9 @@ import { FieldFilter } from './FieldFilter'
 import css from './list.module.css'
 import { SearchBox } from './SearchBox'
 import { Switch } from './ViewBar'
+import { todayTexts } from '../../office/reception/today/texts'
+import { suggestTexts } from '../../office/suggest/texts'
+import { listTexts } from './texts'
 
 type Props = CollectionProps & {
   state: ListState
@@ -36,7 +39,7 @@ type Props = CollectionProps & {
 
 export function FilterBar(props: Props) {
   const { collection, state, set, toRows } = props
-  const { t, label } = useWords()
+  const { t, label } = useWords(listTexts, suggestTexts)
   const atProvince = useAtProvince()
   const hasCommunes = !useAtCentre() && atProvince && collection.place === undefined
   const filters = countFilters(state)
@@ -81,7 +84,7 @@ export function FilterBar(props: Props) {
 type PartProps = Props & { atProvince: boolean }
 
 function Tabs({ collection, state, set, counts, atProvince }: PartProps) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(listTexts)
   const tabs: Tab[] = [
     ...(collection.due === undefined ? [] : (['open'] as const)),
     ...(collection.assigned === undefined || atProvince || collection.place !== undefined ? [] : (['mine'] as const)),
@@ -97,7 +100,7 @@ function Tabs({ collection, state, set, counts, atProvince }: PartProps) {
 }
 
 function CommuneFilter({ state, set }: Props) {
-  const { t } = useWords()
+  const { t } = useWords(listTexts)
   const communes = useSuccessors()
   return (
     <Select
@@ -114,7 +117,7 @@ function CommuneFilter({ state, set }: Props) {
 }
 
 function Toggles({ collection, state, set, reset, atProvince }: PartProps) {
-  const { t } = useWords()
+  const { t } = useWords(listTexts, todayTexts)
   const quick: Exclude<QuickFilter, 'open'>[] = [
     ...(collection.due === undefined ? [] : (['overdue'] as const)),
     'conflicted',
@@ -162,7 +165,7 @@ function Toggles({ collection, state, set, reset, atProvince }: PartProps) {
 }
 
 function Conditions({ schema, collection, state, set, atProvince }: PartProps) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(listTexts)
   const ticks = useTicks()
   const sort = toSearch(collection, state).sort ?? collection.sort
   const orders = collection.fields

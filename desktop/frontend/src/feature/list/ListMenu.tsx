@@ -13,9 +13,11 @@ import { ExportMenu, type Offer } from '../../base/ui/ExportMenu'
 import { hasWordFiles } from '../../office/templates/queries'
 import { WordDialog } from '../../office/templates/WordDialog'
 import { usePrintRegister } from './Register'
+import { templatesFirstTexts } from '../../office/templates/texts.first'
+import { listTexts } from './texts'
 
 export function ListMenu({ schema, collection, state }: CollectionProps & { state: ListState }) {
-  const { t, label, language } = useWords()
+  const { t, label, language } = useWords(listTexts, templatesFirstTexts)
   const api = useApi()
   const ofSelection = state.only && t('batch.onlySelected', { n: state.only.length })
   const mayImport =

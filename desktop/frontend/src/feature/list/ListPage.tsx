@@ -37,9 +37,10 @@ import { RecordTable } from './RecordTable'
 import { Register } from './Register'
 import { SelectionBar } from '../../office/batch/SelectionBar'
 import { BookButton } from '../../office/books/BookLock'
+import { listTexts } from './texts'
 
 export function ListPage({ schema, collection }: CollectionProps) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(listTexts)
   const pack = { schema, collection }
   const { state, set, select, reset } = useListState(collection)
   const { selected } = state
@@ -167,7 +168,7 @@ function useReturnToRow(rows: RefObject<HTMLElement | null>, takeOpened: () => s
 }
 
 function Attention({ counts }: { counts: Counts }) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(listTexts)
   return (['urgent', 'overdue'] as const)
     .filter((kind) => (counts[kind] ?? 0) > 0)
     .map((kind) => t(`list.count.${kind}`, { n: showCount(counts[kind] ?? 0, language) }))
@@ -195,7 +196,7 @@ function Footer({ page, state, set }: StateProps & { page: Found | DeletedPage }
 }
 
 function Nothing({ collection, state, set, hasAny }: StateProps & { collection: Collection; hasAny: boolean }) {
-  const { t } = useWords()
+  const { t } = useWords(listTexts)
   const tab = tabOf(collection, state)
   if (!isNarrowed(state)) return t(tab === 'mine' ? 'list.noneMine' : hasAny ? 'list.noneOpen' : 'list.noneYet')
   return (

@@ -5,6 +5,7 @@ import { showCount } from '../../base/format/number'
 import { useWords } from '../../base/i18n'
 import { Icon } from '../../base/ui/icons'
 import css from './list.module.css'
+import { listTexts } from './texts'
 
 /** `total` is null where nobody counts. */
 type Props = {
@@ -17,7 +18,7 @@ type Props = {
 }
 
 export function Pager({ from, count, total, back, forth, turn }: Props) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(listTexts)
   const isPaged = back !== null || forth !== null
   useShortcuts(isPaged ? { ArrowLeft: () => turn(back), ArrowRight: () => turn(forth) } : {})
   if (count === 0 && back === null) return null

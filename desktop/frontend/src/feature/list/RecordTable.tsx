@@ -23,6 +23,11 @@ import { dotted } from '../../base/format/text'
 import css from './list.module.css'
 import { useSelection, type Selection } from './useSelection'
 import { holderText } from '../record/holder'
+import { fieldsTexts } from '../fields/texts'
+import { recordTexts } from '../record/texts'
+import { todayTexts } from '../../office/reception/today/texts'
+import { duplicatesFirstTexts } from '../../people/duplicates/texts.first'
+import { listTexts } from './texts'
 
 type Props = CollectionProps & {
   records: Rec[]
@@ -72,7 +77,7 @@ function whyUntitled({ locked, erased }: Rec) {
 const isDate = ({ type }: Field) => type === 'date' || type === 'datetime'
 
 function useColumns({ schema, collection }: CollectionProps, records: Rec[]): Column<Rec>[] {
-  const { t, label, language } = useWords()
+  const { t, label, language } = useWords(fieldsTexts, listTexts, todayTexts, duplicatesFirstTexts)
   const now = useNow()
   const merged = useMergedRecords(collection.id)
   const text = (record: Rec, field: Field) =>
@@ -153,7 +158,7 @@ function useColumns({ schema, collection }: CollectionProps, records: Rec[]): Co
 
 /** The line below a record's content: its other columns, and whatever is amiss with it. */
 function Facts({ record, facts, code }: { record: Rec; facts: (string | null)[]; code: string | null }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(listTexts)
   const undelivered = useUndelivered()
   const amiss = [
     record.conflicts.length > 0 ? t('list.conflicted') : null,
@@ -177,7 +182,7 @@ function Facts({ record, facts, code }: { record: Rec; facts: (string | null)[];
 }
 
 function Deadline({ record }: { record: Rec }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(todayTexts)
   const due = record.task?.due ?? null
   if (isUrgent(record))
     return (
@@ -191,7 +196,7 @@ function Deadline({ record }: { record: Rec }) {
 }
 
 function Handling({ record: { task }, needsHolder }: { record: Rec; needsHolder: boolean }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(recordTexts)
   if (task === undefined) return null
   const status = task.status && label(task.status)
   if (task.holder_left !== undefined)

@@ -14,6 +14,9 @@ import { isNarrowed, tabOf, toSearch, type ListState } from '../../base/schema/s
 import { gather } from '../../office/exports/gather'
 import { PrintOnce, Sheet } from '../../base/ui/Paper'
 import { ProblemNote } from '../../base/ui/ProblemNote'
+import { fieldsTexts } from '../fields/texts'
+import { todayTexts } from '../../office/reception/today/texts'
+import { listTexts } from './texts'
 
 /** An old PC's browser lays out no more in reasonable time. */
 export const mostRows = 3000
@@ -25,7 +28,7 @@ export function Register({
   below = '',
   skipped = 0,
 }: CollectionProps & { records: Rec[]; below?: string; skipped?: number }) {
-  const { t, label, language } = useWords()
+  const { t, label, language } = useWords(fieldsTexts, listTexts)
   const columns = (collection.printed?.columns ?? []).flatMap((column) => {
     const field = findField(collection, column.field)
     return field === undefined && column.field !== '' ? [] : [{ ...column, field }]
@@ -114,7 +117,7 @@ function asIssued({ consecutive = '' }: Collection, records: Rec[]): Rec[] {
  * those conditions are. `printing` has to be drawn.
  */
 export function usePrintRegister({ schema, collection }: CollectionProps, state: ListState, scope?: string) {
-  const { t } = useWords()
+  const { t } = useWords(listTexts, todayTexts)
   const api = useApi()
   const sort = { field: (state.sort ?? collection.sort).field, desc: false }
   const search = { ...toSearch(collection, { ...state, cursors: [], sort }), limit: 200 }

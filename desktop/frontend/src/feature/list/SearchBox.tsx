@@ -5,13 +5,14 @@ import { useEffect, useRef, useState, type KeyboardEvent } from 'react'
 import { useShortcuts } from '../../base/ui/shortcuts'
 import { useWords } from '../../base/i18n'
 import css from './list.module.css'
+import { listTexts } from './texts'
 
 const pauseMs = 250
 
 type Props = { text: string; onText: (text: string) => void; toRows: () => void }
 
 export function SearchBox({ text, onText, toRows }: Props) {
-  const { t } = useWords()
+  const { t } = useWords(listTexts)
   const [typed, setTyped] = useState(text)
   const [asked, setAsked] = useState(text)
   if (asked !== text) {

@@ -6,6 +6,7 @@ import { useWords } from '../../base/i18n'
 import { useShortcuts } from '../../base/ui/shortcuts'
 import type { Column } from '../../base/ui/Table'
 import { maxBatch } from '../../office/batch/calls'
+import { listTexts } from './texts'
 
 export type Selection = { selected: string[]; select: (ids: string[]) => void }
 
@@ -15,7 +16,7 @@ export function useSelection<Row extends Pick<Rec, 'id' | 'title' | 'task'>>(
   { selected, select }: Selection,
   limit = maxBatch,
 ): Column<Row> {
-  const { t } = useWords()
+  const { t } = useWords(listTexts)
   const ids = records.map(({ id }) => id)
   const anchor = useRef('')
   const mark = (some: string[], on: boolean) =>

@@ -1,12 +1,13 @@
 import { useWords } from '../../base/i18n'
 import { ManyChoices } from '../../base/ui/ManyChoices'
 import { useJoined } from './useJoined'
+import { networkTexts } from './texts'
 
 type Props = { value: string[]; onChange: (codes: string[]) => void; label?: string }
 
 /** Chooses communes by a few letters of their names. Choosing none means all, here and in the API. */
 export function CommunePicker({ value, onChange, label }: Props) {
-  const { t } = useWords()
+  const { t } = useWords(networkTexts)
   const joined = useJoined().data ?? []
   return (
     <ManyChoices

@@ -9,7 +9,10 @@ import { UnsentFiles } from './UnsentFiles'
 import { ageText } from './age'
 import { hasProvince } from '../../base/api/hasProvince'
 import { useNow } from '../../base/api/useNow'
-import { Link, paths } from '../../base/ui/router'
+import { Link } from '../../base/ui/router'
+import { diagnosticsPaths } from '../../diagnostics/routes'
+import { diagnosticsFirstTexts } from '../../diagnostics/texts.first'
+import { networkTexts } from './texts'
 
 /** An old save is told of by its age from here on. */
 const oldMs = 86_400_000
@@ -21,14 +24,14 @@ export function lineOf(node: NodeState): 'none' | 'connected' | 'down' | 'cut' {
 }
 
 /** A machine that was cut off isn't just offline: what is saved there goes nowhere. */
-function refusalOf({ lost, peers }: NodeState, t: Translate): string | null {
+function refusalOf({ lost, peers }: NodeState, t: Translate<typeof networkTexts>): string | null {
   if (lost === true) return t('lost.here')
   const who = refuserOf(peers)
   return who === undefined ? null : t('lost.refused', { who: who.name })
 }
 
 export function Standing({ node }: { node: NodeState }) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(diagnosticsFirstTexts, networkTexts)
   const now = useNow()
   const line = lineOf(node)
   const refusal = refusalOf(node, t)
@@ -47,7 +50,12 @@ export function Standing({ node }: { node: NodeState }) {
   // "Online" would mislead on a PC that has only a colleague's.
   const main = away?.locked === true ? 'locked' : away !== undefined && line === 'connected' ? 'unreachable' : null
   return (
-    <Link to={paths.machine} data-line={line} data-unsent={alone ? undefined : count} title={t('standing.more')}>
+    <Link
+      to={diagnosticsPaths.machine}
+      data-line={line}
+      data-unsent={alone ? undefined : count}
+      title={t('standing.more')}
+    >
       {refusal !== null && <b>{refusal}</b>}
       {main !== null && <b>{t(`mainAway.${main}`)}</b>}
       {refusal === null && main === null && line !== 'none' && (

@@ -7,6 +7,8 @@ import { Link } from '../../base/ui/router'
 import { arrows, neighbour, place, type Placed } from './tiles'
 import css from './tiles.module.css'
 import { networkCalls } from './calls'
+import { overviewTexts } from '../../office/overview/texts'
+import { networkTexts } from './texts'
 
 /** A state, which has a colour and a sign, or an amount from 0 to 1, which is the size of a dot. */
 export type Look = 'well' | 'wait' | 'bad' | 'quiet' | number
@@ -24,7 +26,7 @@ const textOf = ({ island, name, unit }: Placed<Unit>) => {
 }
 
 export function TileMap({ units, legend }: { units: Unit[]; legend: LegendEntry[] }) {
-  const { t } = useWords()
+  const { t } = useWords(networkTexts, overviewTexts)
   const api = useApi(networkCalls)
   const layout = useQuery({ queryKey: ['tiles', units.map(({ code }) => code)], queryFn: api.unitTiles })
   const list = useRef<HTMLUListElement>(null)

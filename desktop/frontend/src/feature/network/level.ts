@@ -2,8 +2,7 @@
 import i18next from 'i18next'
 import { useLayoutEffect } from 'react'
 import { useNode } from '../../base/api/queries'
-import { languages, overrideTexts } from '../../base/i18n'
-import { centreTexts } from '../../base/i18n/level'
+import { publishTexts } from '../../base/i18n/catalogue'
 
 /** The register of the records that provinces have sent. */
 export const sentRecords = 'province_records'
@@ -15,7 +14,7 @@ export function useCentreWords() {
   const atCentre = useAtCentre()
   useLayoutEffect(() => {
     if (!atCentre) return
-    for (const language of languages) overrideTexts(language, centreTexts(language))
+    publishTexts({ atCentre })
     void i18next.changeLanguage(i18next.language)
   }, [atCentre])
 }

@@ -2,6 +2,8 @@
 import type { Peer } from '../../base/api/types'
 import { showMoment } from '../../base/format/time'
 import type { Translate } from '../../base/i18n'
+import type { provinceJoinFirstTexts } from '../../joining/provincejoin/texts.first'
+import type { networkTexts } from './texts'
 
 type LineState = 'connected' | 'down' | 'cut' | 'lost' | 'refuses'
 
@@ -18,7 +20,7 @@ export function refuserOf(peers: Peer[]): Peer | undefined {
   return peers.find(({ refuses, role }) => refuses === true && (role === 'province' || !connected))
 }
 
-export function contactText(peer: Peer, t: Translate): string {
+export function contactText(peer: Peer, t: Translate<typeof networkTexts | typeof provinceJoinFirstTexts>): string {
   const last =
     peer.last_contact_ms === null ? t('line.never') : t('line.lastContact', { at: showMoment(peer.last_contact_ms) })
   const why = peer.why_not === null || peer.why_not === '' ? '' : ` · ${t('line.reason', { why: peer.why_not })}`

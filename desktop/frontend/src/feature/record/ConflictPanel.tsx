@@ -16,12 +16,15 @@ import css from './record.module.css'
 import { fieldText } from './said'
 import { UncertainTime } from './UncertainTime'
 import { useFindings } from '../../office/inbox/queries'
+import { fieldsTexts } from '../fields/texts'
+import { outgoingTexts } from '../../office/outgoing/texts'
+import { recordTexts } from './texts'
 
 type Props = CollectionProps & { record: Rec; readOnly: boolean }
 
 export function ConflictPanel(props: Props) {
   const { schema, collection, record, readOnly } = props
-  const { t } = useWords()
+  const { t } = useWords(recordTexts)
   const { data, error, isPending } = useFindings(record)
   // A disputed step is settled as a whole, so its fields aren't offered while its finding is being read.
   if (isPending && record.conflicts.some((name) => name === collection.status)) return null
@@ -44,7 +47,7 @@ export function ConflictPanel(props: Props) {
 }
 
 function FieldConflicts({ schema, collection, record, readOnly, fields }: Props & { fields: Field[] }) {
-  const { t } = useWords()
+  const { t } = useWords(recordTexts)
   const notice = useNotice()
   // Settling is a save like any other, on the newest version that was seen, with the chosen value.
   const settle = useSaveValues(record, () => {
@@ -78,7 +81,7 @@ function FieldConflicts({ schema, collection, record, readOnly, fields }: Props 
 type SiblingsProps = CollectionProps & { field: Field; siblings: Sibling[]; keep: ((value: Value) => void) | null }
 
 function Siblings({ schema, collection, field, siblings, keep }: SiblingsProps) {
-  const { t, label, language } = useWords()
+  const { t, label, language } = useWords(fieldsTexts, recordTexts, outgoingTexts)
   const text = (value: Value) => fieldText(schema, collection, field, value, language, t) ?? t('conflict.emptyValue')
   const name = label(field.label)
   const columns: Column<Sibling>[] = [

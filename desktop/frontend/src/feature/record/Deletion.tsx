@@ -15,9 +15,11 @@ import { Note } from '../../base/ui/Note'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import css from './record.module.css'
 import { useBookLock } from '../../office/books/useBookLock'
+import { inboxFirstTexts } from '../../office/inbox/texts.first'
+import { recordTexts } from './texts'
 
 export function DeleteButton({ record }: { record: Rec }) {
-  const { t } = useWords()
+  const { t } = useWords(recordTexts)
   const { allowed, ask, dialog } = useDeletion(record)
   if (!allowed) return null
   return (
@@ -32,7 +34,7 @@ export function DeleteButton({ record }: { record: Rec }) {
 
 /** Asks once, and says what a deletion does. Enter keeps the record. `dialog` has to be drawn. */
 export function useDeletion(record: Rec) {
-  const { t } = useWords()
+  const { t } = useWords(recordTexts)
   const [asking, setAsking] = useState(false)
   const notice = useNotice()
   const existence = useExistence(() => {
@@ -70,7 +72,7 @@ export function useDeletion(record: Rec) {
 
 /** What stands above a deleted record: who deleted it, and the ways on. */
 export function DeletedNote({ record, readOnly }: { record: Rec; readOnly: boolean }) {
-  const { t } = useWords()
+  const { t } = useWords(recordTexts, inboxFirstTexts)
   const notice = useNotice()
   const existence = useExistence((saved) => {
     notice(saved.deleted === undefined ? t('deleted.restored') : t('deleted.kept'))

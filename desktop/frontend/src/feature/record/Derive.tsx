@@ -23,6 +23,7 @@ import { ProblemNote } from '../../base/ui/ProblemNote'
 import { complaintTexts, placeErrors } from './complaints'
 import { bullet } from './conclusions'
 import { SecondLook, useSecondLook } from './useSecondLook'
+import { recordTexts } from './texts'
 
 type Props = {
   schema: Schema
@@ -33,7 +34,7 @@ type Props = {
 }
 
 export function DeriveButton(props: Props) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(recordTexts)
   const { collection, name, link } = props.target
   const [opened, setOpened] = useState(false)
   const links = useLinks(link.to, props.origin, opened)
@@ -82,7 +83,7 @@ export function DeriveButton(props: Props) {
 type FormProps = Props & { proposed: Draft; close: () => void }
 
 function DeriveForm({ schema, target: { collection, name, link }, origin, proposed, close }: FormProps) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(recordTexts)
   const api = useApi()
   const once = useSendOnce()
   const accept = useAcceptRecord()

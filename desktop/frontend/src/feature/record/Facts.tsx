@@ -6,11 +6,12 @@ import { Icon } from '../../base/ui/icons'
 import { TickSteps } from '../../base/ui/Tick'
 import { FieldValue } from '../fields/FieldValue'
 import css from './record.module.css'
+import { recordTexts } from './texts'
 
 type FactProps = { schema: Schema; field: Field; record: Rec; flags: Rec['flags'] }
 
 export function Fact({ schema, field, record, flags }: FactProps) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(recordTexts)
   const dayKind = isDayKind({ id: record.collection }, field)
   const value = withNames(record, record.values[field.name], listOf(schema, field)?.records === 'officers')
   return (

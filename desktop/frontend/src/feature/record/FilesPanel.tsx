@@ -21,6 +21,8 @@ import page from './record.module.css'
 import { PhotosDialog } from './PhotosDialog'
 import { Ending, Shown } from './Shown'
 import { useIncoming, useUpload } from './useUpload'
+import { allowanceFirstTexts } from '../../peers/allowance/texts.first'
+import { recordTexts } from './texts'
 
 type Props = {
   record: Rec
@@ -32,7 +34,7 @@ type Props = {
 }
 
 export function FilesPanel({ record, readOnly, keeps = false, letter = false }: Props) {
-  const { t } = useWords()
+  const { t } = useWords(recordTexts)
   const { add, saving, refused, failed, offer } = useUpload(record)
   const over = useIncoming(!readOnly && record.files !== undefined, add)
   const [open, setOpen] = useState<string | null>(null)
@@ -158,7 +160,7 @@ function Picture({ record, file }: { record: Rec; file: RecordFile }) {
 
 /** A picture or a PDF, large enough to be read. */
 function Whole({ record, file }: { record: Rec; file: RecordFile }) {
-  const { t } = useWords()
+  const { t } = useWords(recordTexts)
   const { data, error } = useContent(record, file)
   if (error) return <ProblemNote error={error} title={t('files.unread')} />
   return (
@@ -183,7 +185,7 @@ function Opened({
   onShow: boolean
   close: () => void
 }) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(recordTexts, allowanceFirstTexts)
   const api = useApi()
   const accept = useAcceptRecord()
   const notice = useNotice()

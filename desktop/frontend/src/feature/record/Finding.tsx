@@ -10,6 +10,9 @@ import { Link, paths } from '../../base/ui/router'
 import css from './finding.module.css'
 import { fieldText } from './said'
 import { inboxCalls } from '../../office/inbox/calls'
+import { fieldsTexts } from '../fields/texts'
+import { outgoingTexts } from '../../office/outgoing/texts'
+import { recordTexts } from './texts'
 
 type Props = {
   schema: Schema
@@ -20,7 +23,7 @@ type Props = {
 }
 
 export function Finding({ schema, finding, under, readOnly }: Props) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(recordTexts)
   const api = useApi(inboxCalls)
   const notice = useNotice()
   const send = (choice: string) => api.settle(under.collection, under.id, { finding: finding.id, choice })
@@ -64,7 +67,7 @@ export function Finding({ schema, finding, under, readOnly }: Props) {
 }
 
 function Outcome({ schema, of, values }: { schema: Schema; of: string | undefined; values: Record<string, unknown> }) {
-  const { t, label, language } = useWords()
+  const { t, label, language } = useWords(fieldsTexts, recordTexts, outgoingTexts)
   const collection = schema.collections.find(({ id }) => id === of)
   return collection?.fields
     .filter(({ name }) => name in values)

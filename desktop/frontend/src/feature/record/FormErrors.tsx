@@ -8,9 +8,10 @@ import { Note } from '../../base/ui/Note'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import css from './record.module.css'
 import type { FormState } from './useRecordForm'
+import { recordTexts } from './texts'
 
 export function FormErrors({ collection, form }: { collection: Collection; form: FormState }) {
-  const { t } = useWords()
+  const { t } = useWords(recordTexts)
   const ref = useRef<HTMLDivElement>(null)
   const { failures } = form
   useEffect(() => {

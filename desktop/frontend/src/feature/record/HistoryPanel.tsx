@@ -21,6 +21,11 @@ import css from './history.module.css'
 import page from './record.module.css'
 import { saidText, stepSentence } from './said'
 import { UncertainTime } from './UncertainTime'
+import { fieldsTexts } from '../fields/texts'
+import { dossierTexts } from '../../office/dossier/texts'
+import { outgoingTexts } from '../../office/outgoing/texts'
+import { submitFirstTexts } from '../../office/submit/texts.first'
+import { recordTexts } from './texts'
 
 /** As many as the node gives of one page. */
 const pageSize = 20
@@ -28,7 +33,7 @@ const pageSize = 20
 const fieldsShown = 6
 
 export function HistoryPanel({ schema, collection, record }: CollectionProps & { record: Rec }) {
-  const { t } = useWords()
+  const { t } = useWords(recordTexts)
   const [open, setOpen] = useState(false)
   const toggle = () => setOpen(!open)
   const button = useRef<HTMLButtonElement>(null)
@@ -56,7 +61,7 @@ export function HistoryPanel({ schema, collection, record }: CollectionProps & {
 }
 
 function Saves({ schema, collection, record }: CollectionProps & { record: Rec }) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(recordTexts)
   const [cursors, setCursors] = useState<string[]>([])
   const history = useHistory(record.collection, record.id, cursors.at(-1))
   const panel = useRef<HTMLDivElement>(null)
@@ -95,7 +100,7 @@ function Saves({ schema, collection, record }: CollectionProps & { record: Rec }
 }
 
 function SaveItem({ schema, collection, save }: CollectionProps & { save: Saved }) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(fieldsTexts, recordTexts, dossierTexts, outgoingTexts)
   const [whole, setWhole] = useState(false)
   // What the program notes for itself, such as the time of the first save, is in no form. A field that this machine
   // doesn't know comes as "unread", and is shown.
@@ -139,7 +144,7 @@ function SaveItem({ schema, collection, save }: CollectionProps & { save: Saved 
 
 /** The claimed time is the device's own; what the province makes of it stands beside it where that is known. */
 function TimeRemark({ save }: { save: Saved }) {
-  const { t } = useWords()
+  const { t } = useWords(recordTexts)
   if (save.corrected_ms !== undefined)
     return <p className={css.remark}>({t('redating.corrected', { at: showMoment(save.at_ms) })})</p>
   const isVouchedFor = save.witnessed && (save.uncertain !== true || save.effective_ms !== save.at_ms)
@@ -152,7 +157,7 @@ function TimeRemark({ save }: { save: Saved }) {
 }
 
 function WroteItem({ schema, collection, wrote }: CollectionProps & { wrote: Wrote }) {
-  const { t, label, language } = useWords()
+  const { t, label, language } = useWords(fieldsTexts, recordTexts, outgoingTexts, submitFirstTexts)
   const field = wrote.field === undefined ? undefined : findField(collection, wrote.field)
   if (wrote.what === 'created' || wrote.what === 'restored' || wrote.what === 'deleted')
     return (
@@ -207,7 +212,7 @@ function WroteItem({ schema, collection, wrote }: CollectionProps & { wrote: Wro
 }
 
 function Before({ past, text }: { past: Past; text: string }) {
-  const { t } = useWords()
+  const { t } = useWords(recordTexts)
   return (
     <span data-replaced title={`${past.officer}, ${past.device_name}, ${showMoment(past.at_ms)}`}>
       {t('history.instead')} <del>{text}</del> <small>({past.officer})</small>
@@ -217,7 +222,7 @@ function Before({ past, text }: { past: Past; text: string }) {
 
 /** `waits`: a person has to choose between the values of the field; of others a rule has chosen. */
 function Marks({ wrote, waits = false }: { wrote: Wrote; waits?: boolean }) {
-  const { t } = useWords()
+  const { t } = useWords(recordTexts)
   return (
     <>
       {wrote.conflict && (

@@ -14,6 +14,7 @@ import { OfferToClose } from './OfferToClose'
 import page from './record.module.css'
 import { dotted } from '../../base/format/text'
 import { holderText } from './holder'
+import { recordTexts } from './texts'
 
 type Props = CollectionProps & {
   record: Pick<Rec, 'id'> & Partial<Rec>
@@ -22,7 +23,7 @@ type Props = CollectionProps & {
 }
 
 export function Links({ schema, collection, record, brief = false }: Props) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(recordTexts)
   const targets = linksTo(schema, collection.id)
   const { data, error } = useLinks(
     collection.id,
@@ -63,7 +64,7 @@ export function Links({ schema, collection, record, brief = false }: Props) {
 }
 
 function Origins({ origins }: Pick<Linked, 'origins'>) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(recordTexts)
   return (
     <section className={page.section} aria-label={t('links.origins')}>
       <h2>{t('links.origins')}</h2>
@@ -87,7 +88,7 @@ function Origins({ origins }: Pick<Linked, 'origins'>) {
 
 /** A numbered child, such as a conclusion, is given away from its own row. */
 function Child({ schema, record, ordinal, progress }: LinkGroup['children'][number] & { schema: Schema }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(recordTexts)
   const { due, status } = record
   const targets = ordinal > 0 ? linksTo(schema, record.collection) : []
   return (

@@ -11,6 +11,7 @@ import { papersOf, unlisted } from '../../office/reception/state'
 import { splitLines } from '../../base/schema/fields'
 import css from './record.module.css'
 import { receptionCalls } from '../../office/reception/calls'
+import { recordTexts } from './texts'
 
 /** Null while it isn't known, and of what is in no list. */
 export function useProcedure(code: string): Procedure | null {
@@ -43,7 +44,7 @@ type Props = {
 }
 
 export function MissingPapers({ field, code, held, typed, onType, error }: Props) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(recordTexts)
   const procedure = useProcedure(code)
   const [chosen, setChosen] = useState<{ code: string; variant: number } | null>(null)
   const variant =

@@ -31,6 +31,9 @@ import { doubtsAboutStep } from './stepDoubts'
 import { SecondLook, useSecondLook } from './useSecondLook'
 import { dotted } from '../../base/format/text'
 import { slipsCalls } from '../../office/slips/calls'
+import { outgoingTexts } from '../../office/outgoing/texts'
+import { receptionTexts } from '../../office/reception/texts'
+import { recordTexts } from './texts'
 
 /** What a step is taken with: a record, or a row that stands for one. */
 type Stepping = Pick<Rec, 'collection' | 'id' | 'version'>
@@ -40,7 +43,7 @@ type Props = { schema: Schema; collection: Collection; record: Stepping }
 const mostSteps = 2
 
 export function NextSteps({ record, ...pack }: Props & { record: Rec }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(recordTexts)
   const { take, asking } = useTakeStep({ ...pack, record })
   const moves = (record.moves ?? []) as Move[]
   const nextFirst = [...moves.filter(({ next }) => next === true), ...moves.filter(({ next }) => next !== true)]
@@ -130,7 +133,7 @@ export function useTakeStep({
 }
 
 function useStep(record: Stepping, done: () => void) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(recordTexts, receptionTexts)
   const api = useApi(slipsCalls)
   const accept = useAcceptRecord()
   const notice = useNotice()
@@ -171,7 +174,7 @@ type DialogProps = Props & {
 }
 
 function StepDialog({ schema, collection, record, move, task, error, saving, go, close }: DialogProps) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(recordTexts, outgoingTexts)
   const api = useApi()
   const now = useNow()
   const look = useSecondLook()
@@ -267,7 +270,7 @@ function PapersToBring({
 
 /** Shows the deadline in force instead of the field's hint, which is about new records. */
 function NewDeadline({ record, field, ...rest }: ComponentProps<typeof FieldInput> & { record: Stepping }) {
-  const { t } = useWords()
+  const { t } = useWords(recordTexts)
   const due = useRecord(record.collection, record.id).data?.values[field.name]
   const hint = typeof due === 'string' ? t('links.currentDue', { at: toTyped(field, due) }) : ''
   return <FieldInput {...rest} field={{ ...field, hint: { vi: hint, en: hint } }} />

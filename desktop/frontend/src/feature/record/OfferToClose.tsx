@@ -5,6 +5,7 @@ import type { CollectionProps, Links, Move, Rec } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
 import { useTakeStep } from './NextSteps'
+import { recordTexts } from './texts'
 
 const incoming = 'documents'
 
@@ -29,7 +30,7 @@ function WhenTasksAreDone({ id, ...pack }: Props) {
 }
 
 function Offer({ finish, ...props }: CollectionProps & { record: Rec; finish: Move }) {
-  const { t } = useWords()
+  const { t } = useWords(recordTexts)
   const { take, asking } = useTakeStep(props)
   return (
     <Note tone="plain">

@@ -8,6 +8,7 @@ import dialog from '../../base/ui/dialog.module.css'
 import css from './files.module.css'
 import { Shown } from './Shown'
 import type { Photo } from './usePhotoOffer'
+import { recordTexts } from './texts'
 
 type Props = {
   photos: Photo[]
@@ -18,7 +19,7 @@ type Props = {
 }
 
 export function PhotosDialog({ photos, onAttach, onCancel, onAdd }: Props) {
-  const { t } = useWords()
+  const { t } = useWords(recordTexts)
   const [originals, setOriginals] = useState<Photo[]>([])
   const [enlarged, setEnlarged] = useState<Photo>()
   const keep = (photo: Photo, kept: boolean) =>
@@ -68,7 +69,7 @@ type RowProps = {
 }
 
 function Row({ photo, kept, onKeep, enlarged, onToggle }: RowProps) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(recordTexts)
   const [small, setSmall] = useState<File>()
   useEffect(() => void photo.small.then(setSmall), [photo])
   const { name, size } = photo.original

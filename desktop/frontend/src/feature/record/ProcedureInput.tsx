@@ -15,11 +15,12 @@ import { likelyCase, useProcedure } from './MissingPapers'
 import css from './record.module.css'
 import type { FormState } from './useRecordForm'
 import { receptionCalls } from '../../office/reception/calls'
+import { recordTexts } from './texts'
 
 type Props = { collection: Collection; form: FormState }
 
 export function ProcedureInput({ collection, form }: Props) {
-  const { t } = useWords()
+  const { t } = useWords(recordTexts)
   const [opened] = useState(() => typedIn(form, [fields.code, ...following]))
   const [picked, setPicked] = useState(false)
   const [asked, setAsked] = useState<string | null>(null)
@@ -63,7 +64,7 @@ function stillNeeded(procedure: Procedure, held: string[]): string[] {
 
 /** Fills in the new procedure's due date and papers, and puts the earlier ones back with the old procedure. */
 function OtherTerms({ collection, form, opened, fromDraft }: Props & { opened: Draft; fromDraft: boolean }) {
-  const { t } = useWords()
+  const { t } = useWords(recordTexts)
   const api = useApi(receptionCalls)
   const code = form.typed(fields.code)
   const procedure = useProcedure(code)

@@ -4,6 +4,7 @@ import { useCallback, useState, type ReactNode } from 'react'
 import { ReasonContext } from '../../base/api/queries'
 import { useWords } from '../../base/i18n'
 import { FormDialog } from '../../base/ui/Form'
+import { recordTexts } from './texts'
 
 type Question = { text: string; resolve: (reason: string | null) => void }
 
@@ -23,7 +24,7 @@ export function ReasonQuestion({ children }: { children: ReactNode }) {
 }
 
 function ReasonDialog({ text, resolve }: Question) {
-  const { t } = useWords()
+  const { t } = useWords(recordTexts)
   const [reason, setReason] = useState('')
   const [tried, setTried] = useState(false)
   return (
@@ -43,7 +44,7 @@ function ReasonDialog({ text, resolve }: Question) {
 }
 
 export function ReasonInput({ value, set, tried }: { value: string; set: (text: string) => void; tried: boolean }) {
-  const { t } = useWords()
+  const { t } = useWords(recordTexts)
   return (
     <TextInput
       data-autofocus

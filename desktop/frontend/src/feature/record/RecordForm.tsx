@@ -26,6 +26,8 @@ import css from './record.module.css'
 import { SimilarNote } from './SimilarNote'
 import { useRecordForm, type FormState } from './useRecordForm'
 import { SecondLook } from './useSecondLook'
+import { receptionTexts } from '../../office/reception/texts'
+import { recordTexts } from './texts'
 
 type Props = {
   schema: Schema
@@ -57,7 +59,7 @@ export function RecordForm({
   onEscape,
   ...beginning
 }: Props) {
-  const { t } = useWords()
+  const { t } = useWords(recordTexts, receptionTexts)
   const [openedOn] = useState(record)
   const form = useRecordForm(schema, collection, openedOn, onSaved, beginning)
   useSaveKeys(form.submit)
@@ -148,7 +150,7 @@ type FieldsProps = { schema: Schema; collection: Collection; record: Rec | null;
 /** A new record's form asks first for what the pack names, what is required and what is `filled` from the start. */
 export function RecordFields({ filled, ...props }: FieldsProps & { filled: string[] }) {
   const { collection, record, form } = props
-  const { t } = useWords()
+  const { t } = useWords(recordTexts)
   const [unfolded, setUnfolded] = useState(false)
   // The procedure's name stands in the field in which it is chosen.
   const editable = ({ name, retired }: Field) =>
@@ -195,7 +197,7 @@ export function RecordFields({ filled, ...props }: FieldsProps & { filled: strin
 type Layout = ReturnType<typeof layout>
 
 function FoldedParts({ parts, ...props }: FieldsProps & { parts: Layout }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(recordTexts)
   const { collection, record, form } = props
   const stored = openDraft(collection, record)
   const first = firstToEdit(

@@ -5,11 +5,12 @@ import { SignAgainContext } from '../../base/api/queries'
 import { useWords } from '../../base/i18n'
 import { Dialog } from '../../base/ui/Dialog'
 import css from '../../base/ui/dialog.module.css'
+import { recordTexts } from './texts'
 
 type Question = { reason: string; resolve: (agreed: boolean) => void }
 
 export function SignAgainQuestion({ children }: { children: ReactNode }) {
-  const { t } = useWords()
+  const { t } = useWords(recordTexts)
   const [question, setQuestion] = useState<Question | null>(null)
   const ask = useCallback((reason: string) => new Promise<boolean>((resolve) => setQuestion({ reason, resolve })), [])
   const answer = (agreed: boolean) => {

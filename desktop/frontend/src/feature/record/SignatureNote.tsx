@@ -6,6 +6,7 @@ import type { Rec } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
 import { ProblemNote } from '../../base/ui/ProblemNote'
+import { recordTexts } from './texts'
 
 const afterHandOver = 'changed-after-hand-over'
 
@@ -13,7 +14,7 @@ export const signatureFlag = (record: Rec) =>
   record.flags.find(({ check }) => check === 'changed-after-signing' || check === afterHandOver)
 
 export function SignatureNote({ record, readOnly }: { record: Rec; readOnly: boolean }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(recordTexts)
   const api = useApi()
   const accept = useAcceptRecord()
   // Saving the new values as they are sends the record back for signature.

@@ -7,11 +7,12 @@ import { Link, paths } from '../../base/ui/router'
 import { showDay } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
+import { recordTexts } from './texts'
 
 type Props = { collection: Collection; person: NonNullable<Collection['person']>; typed: (name: string) => string }
 
 export function SimilarNote({ collection, person, typed }: Props) {
-  const { t } = useWords()
+  const { t } = useWords(recordTexts)
   const api = useApi()
   const [name] = useDebouncedValue(typed(person.name).trim(), 250)
   const [phone] = useDebouncedValue(typed(person.phone), 250)

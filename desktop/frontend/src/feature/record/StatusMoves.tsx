@@ -13,9 +13,10 @@ import { ProblemNote } from '../../base/ui/ProblemNote'
 import { DueWords, NextSteps } from './NextSteps'
 import { TakeBackButton } from './TakeBack'
 import css from './record.module.css'
+import { recordTexts } from './texts'
 
 export function StatusMoves({ schema, collection, record }: CollectionProps & { record: Rec }) {
-  const { t } = useWords()
+  const { t } = useWords(recordTexts)
   const field = collection.status === null ? undefined : findField(collection, collection.status)
   const notice = useNotice()
   const move = useSaveValues(record, () => notice(t('status.moved'), t('record.saved')))
@@ -47,7 +48,7 @@ export function StatusMoves({ schema, collection, record }: CollectionProps & { 
 type MovesProps = { list: CodeList | null; go: (code: string) => void }
 
 function NextStatuses({ list, next, go }: MovesProps & { next: string[] }) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(recordTexts)
   if (next.length === 0) return <p className={css.small}>{t('status.none')}</p>
   return (
     <div className={css.moves} role="group" aria-label={t('status.to')}>
@@ -69,7 +70,7 @@ function NextStatuses({ list, next, go }: MovesProps & { next: string[] }) {
 }
 
 function AnyStatus({ list, now, go }: MovesProps & { now: unknown }) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(recordTexts)
   const [chosen, setChosen] = useState<string | null>(null)
   const data = (list?.items ?? [])
     .filter((item) => item.code !== now)

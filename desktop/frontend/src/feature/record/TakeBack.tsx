@@ -10,6 +10,7 @@ import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { FormDialog } from '../../base/ui/Form'
 import { takeBackTitle } from './said'
+import { recordTexts } from './texts'
 
 type Last = NonNullable<Rec['take_back']>
 
@@ -29,7 +30,7 @@ export function TakeBackButton({ record }: { record: Rec }) {
 
 /** `title` is null if the officer has no step to take back. `dialog` has to be drawn. */
 export function useTakeBack(record: Rec) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(recordTexts)
   // The dialog keeps to the step that it was opened for, even if a colleague takes another one meanwhile.
   const [chosen, setChosen] = useState<Last | null>(null)
   const last = record.take_back
@@ -41,7 +42,7 @@ export function useTakeBack(record: Rec) {
 }
 
 function TakeBackDialog({ record, last: { id, step }, close }: { record: Rec; last: Last; close: () => void }) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(recordTexts)
   const api = useApi()
   const accept = useAcceptRecord()
   const notice = useNotice()

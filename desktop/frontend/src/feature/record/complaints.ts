@@ -3,13 +3,17 @@ import type { Collection } from '../../base/api/types'
 import { errorsByField, type Problem } from '../../base/api/problem'
 import type { Translate } from '../../base/i18n'
 import type { Complaint } from '../../base/schema/fields'
+import type { recordTexts } from './texts'
 
-export function complaintText(complaint: Complaint, t: Translate): string {
+export function complaintText(complaint: Complaint, t: Translate<typeof recordTexts>): string {
   if (complaint.kind === 'tooLong') return t('form.tooLong', { max: complaint.max, length: complaint.length })
   return t(`form.${complaint.kind}`)
 }
 
-export function complaintTexts(complaints: Record<string, Complaint>, t: Translate): Record<string, string> {
+export function complaintTexts(
+  complaints: Record<string, Complaint>,
+  t: Translate<typeof recordTexts>,
+): Record<string, string> {
   return Object.fromEntries(Object.entries(complaints).map(([name, complaint]) => [name, complaintText(complaint, t)]))
 }
 

@@ -5,8 +5,15 @@ import { lowerFirst } from '../../base/format/text'
 import { pick, type Language, type Translate } from '../../base/i18n'
 import { findField } from '../../base/schema/fields'
 import { saidText } from './said'
+import type { fieldsTexts } from '../fields/texts'
+import type { dossierTexts } from '../../office/dossier/texts'
+import type { outgoingTexts } from '../../office/outgoing/texts'
+import type { recordTexts } from './texts'
 
-type Context = CollectionProps & { t: Translate; language: Language }
+type Context = CollectionProps & {
+  t: Translate<typeof fieldsTexts | typeof recordTexts | typeof dossierTexts | typeof outgoingTexts>
+  language: Language
+}
 
 /** Null for any other save. */
 export function correctionSentence(context: Context, save: Saved): string | null {

@@ -4,9 +4,10 @@ import type { Task } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
 import { draw, fakeApi } from '../../testkit/render'
 import { holderText } from './holder'
+import { recordTexts } from './texts'
 
 function Holder({ task }: { task: Pick<Task, 'approver'> }) {
-  return <p>{holderText({ holder: 'Sơn', ...task }, useWords().t)}</p>
+  return <p>{holderText({ holder: 'Sơn', ...task }, useWords(recordTexts).t)}</p>
 }
 
 it.each([

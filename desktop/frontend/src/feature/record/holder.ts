@@ -2,12 +2,13 @@
 import type { Task } from '../../base/api/types'
 import { showDay } from '../../base/format/time'
 import type { Translate } from '../../base/i18n'
+import type { recordTexts } from './texts'
 
 /**
  * An approver who answers for the work is named in its holder's place. Work of an officer who has left is marked as
  * unassigned. Undefined if nobody was given it.
  */
-export function holderText(task: Pick<Task, 'holder' | 'holder_left' | 'approver'>, t: Translate) {
+export function holderText(task: Pick<Task, 'holder' | 'holder_left' | 'approver'>, t: Translate<typeof recordTexts>) {
   const { holder, holder_left: left, approver } = task
   if (approver === undefined) return left === undefined ? holder : t('batch.holderLeft', { name: left })
   const name = approver.name ?? t('batch.aLeader')

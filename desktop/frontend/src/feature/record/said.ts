@@ -4,6 +4,9 @@ import { valueText } from '../fields/FieldValue'
 import { pick, type Language, type Translate } from '../../base/i18n'
 import { outgoing } from '../../office/outgoing/proposals'
 import { findField } from '../../base/schema/fields'
+import type { fieldsTexts } from '../fields/texts'
+import type { outgoingTexts } from '../../office/outgoing/texts'
+import type { recordTexts } from './texts'
 
 /** Null for a value that is missing, and of a field that the pack doesn't know. */
 export function saidText(
@@ -11,7 +14,7 @@ export function saidText(
   collection: Collection,
   said: Said,
   language: Language,
-  t: Translate,
+  t: Translate<typeof fieldsTexts | typeof recordTexts | typeof outgoingTexts>,
 ): string | null {
   if (said.what === 'erased' || said.what === 'unread') return t(`history.${said.what}`)
   const field = said.field === undefined ? undefined : findField(collection, said.field)
@@ -25,7 +28,7 @@ export function fieldText(
   field: Field,
   value: Value | undefined,
   language: Language,
-  t: Translate,
+  t: Translate<typeof fieldsTexts | typeof recordTexts | typeof outgoingTexts>,
 ): string | null {
   if (collection.id === outgoing && field.name === 'Mau')
     return t(typeof value === 'string' ? 'outgoing.ownTemplate' : 'outgoing.byKind')
@@ -33,7 +36,7 @@ export function fieldText(
 }
 
 /** A step in one sentence, with whom it gave the record to and why it was taken, or taken back. */
-export function stepSentence(step: TakenStep, t: Translate, language: Language): string {
+export function stepSentence(step: TakenStep, t: Translate<typeof recordTexts>, language: Language): string {
   const { label, to, note, back, handover, from } = step
   const given = handover === undefined ? t('dossier.givenTo', { to }) : t(`batch.step.${handover}`, { to, from })
   const taken = to === undefined ? pick(label, language) : given
@@ -42,6 +45,10 @@ export function stepSentence(step: TakenStep, t: Translate, language: Language):
 }
 
 /** A change of status without a move has no name to quote. */
-export function takeBackTitle({ move, label }: TakenStep, t: Translate, language: Language): string {
+export function takeBackTitle(
+  { move, label }: TakenStep,
+  t: Translate<typeof recordTexts>,
+  language: Language,
+): string {
   return move === '' ? t('takeBack.status') : t('takeBack.title', { step: pick(label, language) })
 }

@@ -2,14 +2,15 @@
 import type { Api } from '../../base/api/client'
 import type { Rec, Values } from '../../base/api/types'
 import { officeDay, showDate } from '../../base/format/time'
-import type { useWords } from '../../base/i18n'
+import type { PageWords } from '../../base/i18n'
 import { textIn } from '../../base/schema/fields'
 import { outgoing } from '../../office/outgoing/proposals'
 import { fields } from '../../office/reception/state'
 import type { Doubt } from './useSecondLook'
 import { calendarCalls } from '../../office/reception/calendar/calls'
+import type { recordTexts } from './texts'
 
-type Words = Pick<ReturnType<typeof useWords>, 't' | 'label'>
+type Words = Pick<PageWords<typeof recordTexts>, 't' | 'label'>
 type Stepping = Pick<Rec, 'collection' | 'id'>
 
 /** A check that can't be made doesn't hold the step up. */

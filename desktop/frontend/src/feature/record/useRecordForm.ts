@@ -22,6 +22,8 @@ import {
 } from '../../base/schema/draft'
 import { complaintTexts, placeErrors } from './complaints'
 import { useSecondLook, type Doubt } from './useSecondLook'
+import { numberingTexts } from '../../office/numbering/texts'
+import { recordTexts } from './texts'
 
 export type FormState = {
   typed: (name: string) => string
@@ -68,7 +70,7 @@ export function useRecordForm(
   onSaved: (record: Rec) => void,
   { initial = {}, again = [], begun = false, file }: Beginning = {},
 ): FormState & { draft: FormDraft; version: Rec['version'] | null } {
-  const { t, label } = useWords()
+  const { t, label } = useWords(recordTexts, numberingTexts)
   const api = useApi()
   const change = useChange()
   const accept = useAcceptRecord()

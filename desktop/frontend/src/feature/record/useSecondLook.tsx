@@ -2,6 +2,7 @@
 import { useRef, useState, type ReactNode } from 'react'
 import { useWords } from '../../base/i18n'
 import { bringIntoView, Note } from '../../base/ui/Note'
+import { receptionTexts } from '../../office/reception/texts'
 
 /** `key` changes with what the doubt is about, so that a corrected value that is still doubtful asks again. */
 export type Doubt = { key: string; says: ReactNode }
@@ -28,7 +29,7 @@ export function useSecondLook() {
 
 /** `again` says how to go ahead all the same. */
 export function SecondLook({ doubts, again }: { doubts: Doubt[]; again: string }) {
-  const { t } = useWords()
+  const { t } = useWords(receptionTexts)
   if (doubts.length === 0) return null
   return (
     <div ref={bringIntoView} key={keysOf(doubts).join()} data-doubts={doubts.length}>

@@ -7,6 +7,7 @@ import { isQuiet } from '../../base/ui/shortcuts'
 import { useWords } from '../../base/i18n'
 import { isPhoto } from './photos'
 import { usePhotoOffer } from './usePhotoOffer'
+import { recordTexts } from './texts'
 
 /** As much as the node keeps of one. */
 export const maxBytes = 50 * 1024 * 1024
@@ -14,7 +15,7 @@ export const maxBytes = 50 * 1024 * 1024
 type Failed = { name: string; error: unknown }
 
 export function useUpload(record: Rec) {
-  const { t } = useWords()
+  const { t } = useWords(recordTexts)
   const api = useApi()
   const accept = useAcceptRecord()
   const last = useRef(Promise.resolve())
@@ -57,7 +58,7 @@ export function useUpload(record: Rec) {
 
 /** Files that are dropped anywhere or pasted; says whether some hover over the page. */
 export function useIncoming(wanted: boolean, add: (files: File[]) => void): boolean {
-  const { t } = useWords()
+  const { t } = useWords(recordTexts)
   const [over, setOver] = useState(false)
   const pasted = t('files.pasted')
   const latest = useRef(add)

@@ -10,6 +10,8 @@ import { Form } from '../../base/ui/Form'
 import { sleep } from '../../base/api/sleep'
 import { machinesCalls } from '../../machine/machines/calls'
 import { type Invitation, officeJoinCalls } from './calls'
+import { setupTexts } from '../setup/texts'
+import { officeJoinTexts } from './texts'
 
 const openingMs = 500
 
@@ -25,7 +27,7 @@ async function add(api: Api, machine: NewMachine): Promise<Invitation> {
 }
 
 function useFreeName() {
-  const { t } = useWords()
+  const { t } = useWords(officeJoinTexts)
   const machines = (useSetting(machinesCalls, 'machines').data ?? []).filter(({ role }) => role !== 'province')
   for (let number = Math.max(2, machines.length + 1); ; number++) {
     const free = t('addMachine.proposedName', { number })
@@ -36,7 +38,7 @@ function useFreeName() {
 type Props = { typed: NewMachine | null; onBegun: (now: Invitation, typed: NewMachine) => void }
 
 export function AddByCode({ typed, onBegun }: Props) {
-  const { t } = useWords()
+  const { t } = useWords(officeJoinTexts, setupTexts)
   const api = useApi()
   const free = useFreeName()
   const [code, setCode] = useState(typed?.code ?? '')

@@ -20,12 +20,13 @@ import css from '../../base/ui/settings.module.css'
 import { officersCalls } from '../../machine/officers/calls'
 import { protectionCalls } from '../../machine/protection/calls'
 import { type Invitation, officeJoinCalls } from './calls'
+import { officeJoinTexts } from './texts'
 
 const lookMs = 1000
 const key = ['office', 'invitation']
 
 export function AddMachine() {
-  const { t } = useWords()
+  const { t } = useWords(officeJoinTexts)
   const api = useApi(officeJoinCalls)
   const client = useQueryClient()
   const [open, setOpen] = useState(false)
@@ -48,7 +49,7 @@ export function AddMachine() {
 }
 
 function Ways({ onDone }: { onDone: () => void }) {
-  const { t } = useWords()
+  const { t } = useWords(officeJoinTexts)
   const api = useApi(protectionCalls, officeJoinCalls)
   const client = useQueryClient()
   const protection = useProtection()
@@ -110,7 +111,7 @@ function useInvitation() {
 
 /** onRetype is given if the invitation is for a code that the new machine shows. */
 function Inviting({ onDone, onRetype }: { onDone: () => void; onRetype?: () => void }) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(officeJoinTexts)
   const api = useApi(officeJoinCalls)
   const client = useQueryClient()
   const invitation = useInvitation()
@@ -171,7 +172,7 @@ function Inviting({ onDone, onRetype }: { onDone: () => void; onRetype?: () => v
 }
 
 function Awaiting({ invitation, onRetype }: { invitation: Invitation; onRetype: () => void }) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(officeJoinTexts)
   const failed = invitation.state === 'failed'
   return (
     <div className={dialog.words} data-invitation={invitation.state}>
@@ -197,7 +198,7 @@ function Awaiting({ invitation, onRetype }: { invitation: Invitation; onRetype: 
 }
 
 function Code({ invitation }: { invitation: Invitation }) {
-  const { t } = useWords()
+  const { t } = useWords(officeJoinTexts)
   return (
     <>
       <p>{t('addMachine.onNew')}</p>
@@ -212,7 +213,7 @@ function Code({ invitation }: { invitation: Invitation }) {
 
 /** A machine on no common network: its request is on a USB drive, and goes back with the answer and the records. */
 function ByStick({ onJoined }: { onJoined: (now: Invitation) => void }) {
-  const { t } = useWords()
+  const { t } = useWords(officeJoinTexts)
   const api = useApi(officeJoinCalls)
   const [code, setCode] = useState('')
   const take = useMutation({ mutationFn: () => api.inviteByStick(code.trim()), onSuccess: onJoined })
@@ -236,7 +237,7 @@ function ByStick({ onJoined }: { onJoined: (now: Invitation) => void }) {
 type JoinedProps = { invitation: Invitation; onDone: () => void }
 
 function Joined({ invitation, byStick, onDone }: JoinedProps & { byStick: boolean }) {
-  const { t } = useWords()
+  const { t } = useWords(officeJoinTexts)
   const { machine, shared, slip } = invitation
   return (
     <div className={dialog.words} data-invitation="joined">
@@ -262,7 +263,7 @@ function Joined({ invitation, byStick, onDone }: JoinedProps & { byStick: boolea
 
 /** Without shared passwords, whoever works at the new machine signs in there by a code that needs no line. */
 function SignInCode({ invitation, onDone }: JoinedProps) {
-  const { t } = useWords()
+  const { t } = useWords(officeJoinTexts)
   const api = useApi(officersCalls)
   const officers = useQuery({ queryKey: ['office', 'officers'], queryFn: api.officeOfficers })
   const here = (officers.data ?? []).filter(({ left }) => left === null)

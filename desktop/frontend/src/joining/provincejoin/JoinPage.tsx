@@ -14,6 +14,7 @@ import { Connection } from '../../peers/ways/Connection'
 import css from '../../server/province/province.module.css'
 import { useSticks } from '../../machine/usbdrive/queries'
 import { type Joining, provinceJoinCalls } from './calls'
+import { provinceJoinTexts } from './texts'
 
 const lookMs = 3_000
 
@@ -26,7 +27,7 @@ export function JoinPage() {
 
 export function Join({ children }: { children?: ReactNode }) {
   const of = useLevel()
-  const { t, language } = useWords()
+  const { t, language } = useWords(provinceJoinTexts)
   const api = useApi(provinceJoinCalls)
   const client = useQueryClient()
   const joining = useQuery({ queryKey: ['joining'], queryFn: api.joining, refetchInterval: lookMs })
@@ -95,7 +96,7 @@ export function Join({ children }: { children?: ReactNode }) {
 }
 
 function Cannot() {
-  const { t } = useWords()
+  const { t } = useWords(provinceJoinTexts)
   return (
     <Note tone="wait" title={t('join.cannot')}>
       {t('join.cannotLost')}
@@ -107,7 +108,7 @@ type CodeProps = { about: string; first?: boolean; busy: boolean; submit: (code:
 
 function CodeForm({ about, first = false, busy, submit }: CodeProps) {
   const of = useLevel()
-  const { t } = useWords()
+  const { t } = useWords(provinceJoinTexts)
   const [code, setCode] = useState('')
   return (
     <Card>
@@ -139,7 +140,7 @@ type OfferProps = { state: Joining; busy: boolean; ask: (question: () => Promise
 
 /** A province has answered: nothing goes to it before somebody has read its name and agreed. */
 function Offer({ state, busy, ask }: OfferProps) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(provinceJoinTexts)
   const api = useApi(provinceJoinCalls)
   return (
     <Card data-offer>
@@ -160,7 +161,7 @@ type WaitingProps = OfferProps & { written: boolean }
 
 function Waiting({ state, written, busy, ask }: WaitingProps) {
   const of = useLevel()
-  const { t, language } = useWords()
+  const { t, language } = useWords(provinceJoinTexts)
   const api = useApi(provinceJoinCalls)
   const [path, setPath] = useState('')
   const byStick = of === 'join'

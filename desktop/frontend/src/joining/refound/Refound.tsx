@@ -13,9 +13,10 @@ import { OwnPassword } from '../../machine/protection/OfficeSheet'
 import { SheetForm, useSheet } from '../../machine/protection/Sheet'
 import { codeBySheet } from './codeBySheet'
 import { refoundCalls } from './calls'
+import { refoundTexts } from './texts'
 
 export function Refound() {
-  const { t, language } = useWords()
+  const { t, language } = useWords(refoundTexts)
   const plan = useQuery({ queryKey: ['refounding'], queryFn: useApi(refoundCalls).refounding })
   const [begun, setBegun] = useState(false)
   const [accepted, setAccepted] = useState(false)
@@ -57,7 +58,7 @@ export function Refound() {
 type ConfirmationProps = { needsSheet: boolean; done: () => void; cancel: () => void }
 
 function Confirmation({ needsSheet, done, cancel }: ConfirmationProps) {
-  const { t } = useWords()
+  const { t } = useWords(refoundTexts)
   const api = useApi(refoundCalls)
   const client = useQueryClient()
   const node = useNode().data

@@ -17,6 +17,8 @@ import entrance from '../../machine/signin/signin.module.css'
 import { codeBySheet } from './codeBySheet'
 import { type RecoverySheet, protectionCalls } from '../../machine/protection/calls'
 import { refoundCalls } from './calls'
+import { protectionFirstTexts } from '../../machine/protection/texts.first'
+import { refoundTexts } from './texts'
 
 const openingMs = 200
 const submitProps = { size: 'sm' }
@@ -25,7 +27,7 @@ type Plan = Schemas['SheetRefounding']
 type Props = { api: Api; onEnter: (entry: { signedIn: SignedIn }) => void; onClose: () => void }
 
 export function RefoundBySheet({ api, onEnter, onClose }: Props) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(refoundTexts, protectionFirstTexts)
   const whose = useWhose(api)
   const query = useQuery({
     queryKey: ['refounding-by-sheet'],
@@ -114,7 +116,7 @@ type WarningProps = {
 }
 
 function Warning({ plan, accepted, lose, setLose, onAccept, onClose }: WarningProps) {
-  const { t } = useWords()
+  const { t } = useWords(refoundTexts)
   const [trusts, setTrusts] = useState(accepted)
   const { locked, others, readers } = plan
   return (
@@ -158,7 +160,7 @@ function Warning({ plan, accepted, lose, setLose, onAccept, onClose }: WarningPr
 type FoundProps = Props & { machine: string; request: { office_sheet: string; lose_restricted: boolean } }
 
 function Found({ api, onEnter, onClose, machine, request }: FoundProps) {
-  const { t } = useWords()
+  const { t } = useWords(refoundTexts, protectionFirstTexts)
   const sheet = useSheet(api)
   const [officer, setOfficer] = useState('')
   const founded = useRef(false) // If only the sign-in has failed, only that is tried again.

@@ -10,9 +10,10 @@ import { Loaded } from '../../base/ui/Page'
 import { ReplaceDialog } from './Guide'
 import { Refound } from '../refound/Refound'
 import { blocklistCalls } from '../../peers/blocklist/calls'
+import { replaceTexts } from './texts'
 
 export function ReplaceAtOffice({ machine, close }: { machine: CoveredDevice; close: () => void }) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(replaceTexts)
   const api = useApi(blocklistCalls)
   const province = useNode().data?.province ?? ''
   const blocking = useQuery({ queryKey: ['blocking'], queryFn: api.blocking })

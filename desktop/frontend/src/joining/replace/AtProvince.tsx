@@ -11,11 +11,12 @@ import { Note } from '../../base/ui/Note'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { ReplaceDialog } from './Guide'
 import { provinceCalls } from '../../server/province/calls'
+import { provinceTexts } from '../../server/province/texts'
 
 const letterDays = 30
 
 export function ReplaceAtProvince({ machine, close }: { machine: ProvinceMachine; close: () => void }) {
-  const { t } = useWords()
+  const { t } = useWords(provinceTexts)
   const api = useApi(provinceCalls)
   const [done, setDone] = useState<Revoked | null>(null)
   const [retiring, setRetiring] = useState(false)

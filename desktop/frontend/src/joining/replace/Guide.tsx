@@ -5,6 +5,7 @@ import { useWords } from '../../base/i18n'
 import css from '../../server/members/members.module.css'
 import { Dialog } from '../../base/ui/Dialog'
 import { stepsFor, type Situation, type Step } from './steps'
+import { replaceTexts } from './texts'
 
 type Props = Pick<Situation, 'main' | 'revoked' | 'joined'> & {
   name: string
@@ -16,7 +17,7 @@ type Props = Pick<Situation, 'main' | 'revoked' | 'joined'> & {
 }
 
 export function ReplaceDialog({ name, main, revoked, joined, hasRevoked = false, controls, close }: Props) {
-  const { t } = useWords()
+  const { t } = useWords(replaceTexts)
   const [stolen, setStolen] = useState<boolean>()
   const [backup, setBackup] = useState<boolean>()
   const [survivor, setSurvivor] = useState<boolean>()
@@ -49,7 +50,7 @@ type QuestionProps = {
 }
 
 function Question({ id, answer, onAnswer, disabled = false }: QuestionProps) {
-  const { t } = useWords()
+  const { t } = useWords(replaceTexts)
   return (
     <Radio.Group
       name={id}
@@ -66,7 +67,7 @@ function Question({ id, answer, onAnswer, disabled = false }: QuestionProps) {
 }
 
 export function Steps({ steps, controls = {} }: { steps: Step[]; controls?: Props['controls'] }) {
-  const { t } = useWords()
+  const { t } = useWords(replaceTexts)
   const commands: Partial<Record<Step, string[]>> = {
     restore: [t('replace.command.restore')],
     rescue: [t('replace.command.rescue')],

@@ -1,7 +1,7 @@
 // Which steps replace a machine. They never restore an identity that is revoked, or is going to be.
-import type { replaceVi } from '../../base/i18n/replace'
+import type { replaceTexts } from './texts'
 
-export type Step = keyof typeof replaceVi.replace.step
+export type Step = keyof typeof replaceTexts.vi.replace.step
 
 export type Situation = {
   /** The machine holds the office's key. */

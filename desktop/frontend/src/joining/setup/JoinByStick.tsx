@@ -9,6 +9,7 @@ import css from '../../machine/signin/signin.module.css'
 import { Note } from '../../base/ui/Note'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { type Entering, setupCalls } from './calls'
+import { setupTexts } from './texts'
 
 const plugMs = 3_000
 
@@ -28,7 +29,7 @@ const nameOf = (stick: StickPlace) => stick.label || stick.path
 
 /** The request goes on a USB drive that is plugged in. */
 export function StickFirst({ api, secret, machine, onEntered }: Props & { machine: string }) {
-  const { t } = useWords()
+  const { t } = useWords(setupTexts)
   const plugged = usePlugged({ api, secret })
   const write = useMutation({
     mutationFn: (path: string) => api.with(setupCalls).enterByStick(secret, { path, machine }),
@@ -57,7 +58,7 @@ type OutProps = Props & { code: string; onChosen: (path: string) => void }
 
 /** The USB drive is under way, or back. */
 export function StickOut({ api, secret, code, onChosen, onEntered }: OutProps) {
-  const { t } = useWords()
+  const { t } = useWords(setupTexts)
   const plugged = usePlugged({ api, secret })
   const take = useMutation({
     mutationFn: (path: string) => api.with(setupCalls).enterByStick(secret, { path, machine: '' }),

@@ -10,13 +10,14 @@ import { ProblemNote } from '../../base/ui/ProblemNote'
 import css from '../../base/ui/settings.module.css'
 import { opened } from './opened'
 import { setupCalls } from './calls'
+import { setupTexts } from './texts'
 
 const lookMs = 1000
 
 type Props = { api: Api; secret: string; onJoined: () => void }
 
 export function JoinCode({ api, secret, onJoined }: Props) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(setupTexts)
   const { data: now, error } = useQuery({
     queryKey: ['join-code'],
     queryFn: () => api.with(setupCalls).joinCode(secret),

@@ -13,6 +13,8 @@ import { opened } from './opened'
 import { StickFirst, StickOut } from './JoinByStick'
 import type { RecoverySheet } from '../../machine/protection/calls'
 import { type Entering, setupCalls } from './calls'
+import { refoundTexts } from '../refound/texts'
+import { setupTexts } from './texts'
 
 const lookMs = 700
 const shortestCode = 8
@@ -20,7 +22,7 @@ const shortestCode = 8
 type Props = { api: Api; secret: string; onJoined: () => void }
 
 export function JoinForm({ api, secret, onJoined }: Props) {
-  const { t } = useWords()
+  const { t } = useWords(refoundTexts, setupTexts)
   const client = useQueryClient()
   const now = useEntering(api, secret)
   const take = (state: Entering) => client.setQueryData(['entering'], state)
@@ -103,7 +105,7 @@ function Order({
   problem,
   onBegun,
 }: Omit<Props, 'onJoined'> & { problem: Entering['problem']; onBegun: (state: Entering) => void }) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(setupTexts)
   const [order, setOrder] = useState({ ...typed, machine: typed.machine || t('enter.machineFirst') })
   const [tried, setTried] = useState(false)
   const say = (change: Partial<typeof typed>) => {

@@ -11,6 +11,7 @@ import css from '../../machine/signin/signin.module.css'
 import { useDraft } from './draft'
 import { isWhole, lettersIn, type Letter } from './letterFile'
 import { setupCalls } from './calls'
+import { setupTexts } from './texts'
 
 const pauseMs = 300
 
@@ -37,7 +38,7 @@ export function useLetter(api: Api, secret: string) {
 type Props = { state: ReturnType<typeof useLetter>; tried: boolean }
 
 export function LetterField({ state, tried }: Props) {
-  const { t } = useWords()
+  const { t } = useWords(setupTexts)
   const { text, set, asked, incomplete } = state
   const [inFile, setInFile] = useState<Letter[] | null>(null)
   const take = (one: Letter | undefined) => one !== undefined && set(one.letter, one.commune)

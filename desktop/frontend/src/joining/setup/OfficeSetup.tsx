@@ -16,11 +16,14 @@ import { useDraft } from './draft'
 import { LetterField, useLetter } from './LetterField'
 import { useFounding, type FoundingProps } from './useFounding'
 import { setupCalls } from './calls'
+import { refoundTexts } from '../refound/texts'
+import { signInTexts } from '../../machine/signin/texts'
+import { setupTexts } from './texts'
 
 const plugMs = 3_000
 
 export function OfficeSetup({ api, secret, onFounded }: FoundingProps) {
-  const { t } = useWords()
+  const { t } = useWords(refoundTexts, setupTexts, signInTexts)
   const letter = useLetter(api, secret)
   const [chosen, setChosen] = useDraft('commune')
   const [chosenName, setChosenName] = useDraft('communeName')
@@ -124,7 +127,7 @@ export function OfficeSetup({ api, secret, onFounded }: FoundingProps) {
 }
 
 function CommuneField({ api, secret, error }: { api: Api; secret: string; error: string | undefined }) {
-  const { t } = useWords()
+  const { t } = useWords(setupTexts)
   const [, setCode] = useDraft('commune')
   const [text, setText] = useDraft('communeName')
   return (

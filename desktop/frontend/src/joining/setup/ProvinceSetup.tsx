@@ -13,9 +13,12 @@ import { useDraft } from './draft'
 import { SafeDocument } from './SafeDocument'
 import { useFoundingSteps, type FoundingProps } from './useFounding'
 import { setupCalls } from './calls'
+import { refoundTexts } from '../refound/texts'
+import { signInTexts } from '../../machine/signin/texts'
+import { setupTexts } from './texts'
 
 export function ProvinceSetup({ api, secret, onFounded }: FoundingProps) {
-  const { t } = useWords()
+  const { t } = useWords(refoundTexts, setupTexts, signInTexts)
   const provinces = useQuery({ queryKey: ['provinces'], queryFn: () => api.with(setupCalls).provinces(secret) })
   const [province, setProvince] = useDraft('province')
   const [name, setName] = useDraft('name')

@@ -10,6 +10,8 @@ import { DigitsInput } from '../../machine/protection/Sheet'
 import { useDraft } from './draft'
 import type { RecoverySheet } from '../../machine/protection/calls'
 import { setupCalls } from './calls'
+import { protectionFirstTexts } from '../../machine/protection/texts.first'
+import { setupTexts } from './texts'
 
 type Props = {
   api: Api
@@ -20,7 +22,7 @@ type Props = {
 }
 
 export function SafeDocument({ api, secret, province, found, onBack }: Props) {
-  const { t } = useWords()
+  const { t } = useWords(setupTexts, protectionFirstTexts)
   const [typed, setTyped] = useDraft('sheetTyped')
   const paper = useQuery({
     queryKey: ['safe-document', province],

@@ -10,6 +10,7 @@ import { JoinCode } from './JoinCode'
 import { JoinForm } from './JoinForm'
 import { OfficeSetup } from './OfficeSetup'
 import { ProvinceSetup } from './ProvinceSetup'
+import { setupTexts } from './texts'
 
 type Props<Secret> = { api: Api; secret: Secret; onFounded: (signedIn: SignedIn) => void; onJoined: () => void }
 
@@ -20,7 +21,7 @@ const back = {
 } as const
 
 export function SetupPage({ secret, ...props }: Props<string | null>) {
-  const { t } = useWords()
+  const { t } = useWords(setupTexts)
   if (secret === null)
     return (
       <Entrance title={t('setup.title')} topic="office/README" wide>
@@ -35,7 +36,7 @@ export function SetupPage({ secret, ...props }: Props<string | null>) {
 }
 
 function Wizard({ api, secret, onFounded, onJoined }: Props<string>) {
-  const { t } = useWords()
+  const { t } = useWords(setupTexts)
   const [way, setWay] = useDraft('way')
   const [step] = useDraft('step')
   const link = (to: string, words: string) =>

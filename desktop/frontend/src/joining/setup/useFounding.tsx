@@ -10,6 +10,8 @@ import { useDraft } from './draft'
 import { opened } from './opened'
 import { type RecoverySheet, protectionCalls } from '../../machine/protection/calls'
 import { setupCalls } from './calls'
+import { protectionFirstTexts } from '../../machine/protection/texts.first'
+import { setupTexts } from './texts'
 
 export type FoundingProps = { api: Api; secret: string; onFounded: (signedIn: SignedIn) => void }
 type Officer = { name: string; password: string }
@@ -48,7 +50,7 @@ function useKeptSheet(api: Api): ReturnType<typeof useSheet> {
 
 /** `atSheet` is true once the password is accepted. */
 export function useFoundingSteps({ api, secret, onFounded, officer, send }: Omit<Options, 'machine' | 'submitLabel'>) {
-  const { t } = useWords()
+  const { t } = useWords(setupTexts)
   const [step, setStep] = useDraft('step')
   const found = useMutation({
     mutationFn: async (typedBack: RecoverySheet) => {
@@ -76,7 +78,7 @@ export function useFoundingSteps({ api, secret, onFounded, officer, send }: Omit
 
 /** `sheetForm` takes the place of the first form once the password is accepted. Until then it is null. */
 export function useFounding({ machine, submitLabel, ...options }: Options) {
-  const { t } = useWords()
+  const { t } = useWords(setupTexts, protectionFirstTexts)
   const { check, refusal, found, atSheet, back } = useFoundingSteps(options)
   const sheet = useKeptSheet(options.api)
   const sheetForm = atSheet ? (

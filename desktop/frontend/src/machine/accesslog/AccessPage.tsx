@@ -18,11 +18,13 @@ import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Table, type Column } from '../../base/ui/Table'
 import { useAccessColumns } from './columns'
 import { type AccessLine, type AccessQuery, accessLogCalls } from './calls'
+import { auditLogTexts } from '../auditlog/texts'
+import { accessLogTexts } from './texts'
 
 const subjects = ['sign-ins', 'records', 'restricted', 'exports', 'refusals'] as const
 
 export function AccessPage() {
-  const { t } = useWords()
+  const { t } = useWords(accessLogTexts, auditLogTexts)
   const api = useApi(accessLogCalls)
   const { may } = useRights()
   const atProvince = useAtProvince()
@@ -82,7 +84,7 @@ export function AccessPage() {
 }
 
 function useAboutColumn(mayRead: boolean): Column<AccessLine> {
-  const { t, label } = useWords()
+  const { t, label } = useWords(accessLogTexts)
   return {
     id: 'about',
     header: t('access.about'),
@@ -101,7 +103,7 @@ function useAboutColumn(mayRead: boolean): Column<AccessLine> {
 }
 
 function Checked({ lines, findings }: { lines: number; findings: AccessLine['what'][] }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(accessLogTexts)
   if (findings.length === 0) return <Note tone="plain" alert title={t('access.intact', { n: lines })} />
   return (
     <Note tone="bad" alert title={t('access.tampered')}>
@@ -123,7 +125,7 @@ type FiltersProps = {
 }
 
 function Filters({ query, setQuery, lines, byCommune }: FiltersProps) {
-  const { t } = useWords()
+  const { t } = useWords(accessLogTexts)
   const now = useNow()
   const communes = useJoined(byCommune).data ?? []
   const [typed, setTyped] = useState({ from: '', to: '' })

@@ -8,10 +8,11 @@ import { Table } from '../../base/ui/Table'
 import css from './access.module.css'
 import { useAccessColumns, useReadsAccessLog } from './columns'
 import { accessLogCalls } from './calls'
+import { accessLogFirstTexts } from './texts.first'
 
 /** The log is searched only when the panel is unfolded, because that reads half a year of lines. */
 export function ReadersPanel({ collection, record }: { collection: Collection; record: Rec }) {
-  const { t } = useWords()
+  const { t } = useWords(accessLogFirstTexts)
   const api = useApi(accessLogCalls)
   const [open, setOpen] = useState(false)
   const columns = useAccessColumns()

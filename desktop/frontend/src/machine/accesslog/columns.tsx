@@ -1,10 +1,12 @@
 // The columns of the access log, which its page and a record's panel share.
 import { useRights } from '../../base/api/queries'
 import { useWords } from '../../base/i18n'
-import { byWhom } from '../auditlog/ActsPage'
 import { Chip } from '../../base/ui/Chip'
 import type { Column } from '../../base/ui/Table'
 import type { AccessLine } from './calls'
+import { byWhom } from '../auditlog/byWhom'
+import { auditLogTexts } from '../auditlog/texts'
+import { accessLogFirstTexts } from './texts.first'
 
 /** Whether the officer may read the access log. */
 export function useReadsAccessLog(): boolean {
@@ -13,7 +15,7 @@ export function useReadsAccessLog(): boolean {
 }
 
 export function useAccessColumns(): Column<AccessLine>[] {
-  const { t, label } = useWords()
+  const { t, label } = useWords(accessLogFirstTexts, auditLogTexts)
   const what = (line: AccessLine) =>
     label(line.what) + (line.repeats ? ` (${t('access.times', { n: line.repeats + 1 })})` : '')
   const failed = ({ kind }: AccessLine) => kind === 'refused' || kind === 'sign-in-failed' || kind === 'lost'

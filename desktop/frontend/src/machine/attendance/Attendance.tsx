@@ -11,6 +11,7 @@ import { FormDialog } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
 import { Link, paths } from '../../base/ui/router'
 import { attendanceCalls } from './calls'
+import { attendanceTexts } from './texts'
 
 const refreshMs = 60_000
 
@@ -25,7 +26,7 @@ export function useAttendance(): MachineAttendance[] {
 const useUnheard = () => useAttendance().filter((machine) => machine.unheard_ms !== undefined)
 
 function Sentences({ machines }: { machines: MachineAttendance[] }) {
-  const { t } = useWords()
+  const { t } = useWords(attendanceTexts)
   return machines.map(({ device, name, last_ms: last }) => (
     <p key={device}>
       {last === undefined ? t('attendance.never', { name }) : t('attendance.since', { name, day: showDay(last) })}
@@ -34,7 +35,7 @@ function Sentences({ machines }: { machines: MachineAttendance[] }) {
 }
 
 export function UnheardAlert() {
-  const { t } = useWords()
+  const { t } = useWords(attendanceTexts)
   const unheard = useUnheard()
   if (unheard.length === 0) return null
   return (
@@ -48,7 +49,7 @@ export function UnheardAlert() {
 }
 
 export function UnheardNote() {
-  const { t } = useWords()
+  const { t } = useWords(attendanceTexts)
   const unheard = useUnheard()
   if (unheard.length === 0) return null
   return (
@@ -63,7 +64,7 @@ export function UnheardNote() {
 
 /** Marks a PC as not in use, or takes that back. */
 export function UseButton({ machine }: { machine: MachineAttendance | undefined }) {
-  const { t } = useWords()
+  const { t } = useWords(attendanceTexts)
   const [opened, setOpened] = useState<MachineAttendance | null>(null)
   if (machine === undefined || machine.main) return null
   const label = t(machine.not_in_use ? 'attendance.unmark' : 'attendance.mark')
@@ -83,7 +84,7 @@ export function UseButton({ machine }: { machine: MachineAttendance | undefined 
 }
 
 function UseDialog({ machine, close }: { machine: MachineAttendance; close: () => void }) {
-  const { t } = useWords()
+  const { t } = useWords(attendanceTexts)
   const api = useApi(attendanceCalls)
   const save = useWrite(['office'], () => api.setMachineUse(machine.device, machine.not_in_use), { onSuccess: close })
   const step = machine.not_in_use ? 'unmark' : 'mark'

@@ -2,15 +2,17 @@
 import { TextInput } from '@mantine/core'
 import { useState } from 'react'
 import { folded } from '../../base/format/fold'
-import { useWords, type Translate } from '../../base/i18n'
+import { useWords } from '../../base/i18n'
 import { Table, type Column } from '../../base/ui/Table'
 import { Part } from '../../base/ui/Part'
 import { useSetting } from '../../base/api/settings'
 import css from '../../base/ui/settings.module.css'
 import { type Acts, auditLogCalls } from './calls'
+import { byWhom } from './byWhom'
+import { auditLogTexts } from './texts'
 
 export function ActsPage() {
-  const { t, label } = useWords()
+  const { t, label } = useWords(auditLogTexts)
   const log = useSetting(auditLogCalls, 'acts')
   const [typed, setTyped] = useState('')
   const { acts, total } = log.data ?? { acts: [], total: 0 }
@@ -56,10 +58,4 @@ export function ActsPage() {
       />
     </Part>
   )
-}
-
-/** An officer, the user at the command line, or the program itself. */
-export function byWhom(by: string, t: Translate): string {
-  if (by === '') return t('acts.program')
-  return by.startsWith('console:') ? t('acts.console', { user: by.slice('console:'.length) }) : by
 }

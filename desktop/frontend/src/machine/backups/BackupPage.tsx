@@ -12,11 +12,12 @@ import { useSetting } from '../../base/api/settings'
 import { RecoveryKey } from './RecoveryKey'
 import css from '../../base/ui/settings.module.css'
 import { type BackupMade, backupsCalls } from './calls'
+import { backupsTexts } from './texts'
 
 const plugMs = 3_000
 
 export function BackupPage() {
-  const { t } = useWords()
+  const { t } = useWords(backupsTexts)
   const api = useApi(backupsCalls)
   const backups = useSetting(backupsCalls, 'backups', plugMs)
   const make = useWrite(['office'], api.backUp)
@@ -53,7 +54,7 @@ export function BackupPage() {
 }
 
 function Made({ made }: { made: BackupMade }) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(backupsTexts)
   return (
     <>
       <Note

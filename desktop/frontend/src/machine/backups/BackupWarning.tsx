@@ -6,11 +6,12 @@ import { showDay } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { Alert } from '../../base/ui/alerts'
 import { backupsCalls } from './calls'
+import { backupsFirstTexts } from './texts.first'
 
 const refreshMs = 60_000
 
 export function BackupWarning() {
-  const { t } = useWords()
+  const { t } = useWords(backupsFirstTexts)
   const api = useApi(backupsCalls)
   const age = useQuery({ queryKey: ['office', 'backupAge'], queryFn: api.backupAge, refetchInterval: refreshMs }).data
   const manages = useRights().may('manage')

@@ -13,11 +13,12 @@ import { useSetting } from '../../base/api/settings'
 import { RecoveryKey } from './RecoveryKey'
 import css from '../../base/ui/settings.module.css'
 import { type BackupDestination, backupsCalls } from './calls'
+import { backupsTexts } from './texts'
 
 const refreshMs = 3_000
 
 export function DailyBackups() {
-  const { t } = useWords()
+  const { t } = useWords(backupsTexts)
   const api = useApi(backupsCalls)
   const daily = useSetting(backupsCalls, 'dailyBackups', refreshMs)
   const [path, setPath] = useState('')
@@ -89,7 +90,7 @@ export function DailyBackups() {
 }
 
 function Destinations({ rows, stop }: { rows: BackupDestination[]; stop: (row: BackupDestination) => void }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(backupsTexts)
   const state = ({ running, connected, problem, good_ms }: BackupDestination) => {
     if (running) return <Chip tone="plain">{t('daily.running')}</Chip>
     if (!connected) return <Chip tone="wait">{t('daily.absent')}</Chip>

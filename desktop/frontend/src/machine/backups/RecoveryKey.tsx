@@ -3,9 +3,10 @@ import { Button } from '@mantine/core'
 import { useWords } from '../../base/i18n'
 import { Card } from '../../base/ui/Page'
 import css from '../../base/ui/settings.module.css'
+import { backupsTexts } from './texts'
 
 export function RecoveryKey({ text }: { text: string }) {
-  const { t } = useWords()
+  const { t } = useWords(backupsTexts)
   return (
     <Card title={t('care.recovery')} data-recovery>
       <p className={css.key}>{text}</p>

@@ -9,9 +9,10 @@ import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Link, paths } from '../../base/ui/router'
 import { type LostFile, type LostFiles as Losses, lostFilesCalls } from './calls'
 import { useLostFiles } from './queries'
+import { lostFilesTexts } from './texts'
 
 export function LostFiles() {
-  const { t } = useWords()
+  const { t } = useWords(lostFilesTexts)
   const { data: losses, error } = useLostFiles()
   const search = useWrite(['node'], useApi(lostFilesCalls).searchLostFiles)
   // The dialog keeps the list that she was looking at, so that it accepts no later loss.
@@ -45,7 +46,7 @@ export function LostFiles() {
 
 /** The names come from the record, so only somebody who may read it sees them. */
 function LostRow({ file }: { file: LostFile }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(lostFilesTexts)
   const record = useRecord(file.collection, file.record).data
   const collection = useSchema().data?.collections.find(({ id }) => id === file.collection)
   if (record === undefined || collection === undefined) return <li>{t('files.losses.unnamed')}</li>
@@ -61,7 +62,7 @@ function LostRow({ file }: { file: LostFile }) {
 }
 
 function Acceptance({ losses, close }: { losses: Losses; close: () => void }) {
-  const { t } = useWords()
+  const { t } = useWords(lostFilesTexts)
   const accept = useWrite(['node'], useApi(lostFilesCalls).acceptLostFiles, { onSuccess: close })
   return (
     <FormDialog

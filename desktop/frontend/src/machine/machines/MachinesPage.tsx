@@ -18,9 +18,12 @@ import { OpenPage } from './OpenPage'
 import { Part } from '../../base/ui/Part'
 import { useSetting } from '../../base/api/settings'
 import { machinesCalls } from './calls'
+import { networkTexts } from '../../feature/network/texts'
+import { watchTexts } from '../../server/watch/texts'
+import { machinesTexts } from './texts'
 
 export function MachinesPage() {
-  const { t } = useWords()
+  const { t } = useWords(networkTexts, machinesTexts, watchTexts)
   const { data, error } = useSetting(machinesCalls, 'machines')
   const [lost, setLost] = useState<CoveredDevice | null>(null)
   const attendance = useAttendance()
@@ -99,12 +102,16 @@ function rowOf({ device, name }: MachineAttendance): CoveredDevice {
   return { device, name, role: 'laptop', self: false, entries: 0, last_heard_ms: null, newest_entry_ms: null }
 }
 
-function stateText(machine: MachineAttendance | undefined, t: Translate): string | false {
+function stateText(machine: MachineAttendance | undefined, t: Translate<typeof machinesTexts>): string | false {
   if (machine?.not_in_use === true) return t('attendance.notInUse')
   return machine?.unheard_ms !== undefined && t('attendance.unheard')
 }
 
-function heardText(machine: CoveredDevice, attendance: MachineAttendance | undefined, t: Translate): string {
+function heardText(
+  machine: CoveredDevice,
+  attendance: MachineAttendance | undefined,
+  t: Translate<typeof machinesTexts>,
+): string {
   const { self, lost } = machine
   const heard = attendance?.last_ms ?? machine.last_heard_ms
   if (lost !== undefined) {
@@ -118,7 +125,7 @@ function heardText(machine: CoveredDevice, attendance: MachineAttendance | undef
 
 /** The digit with which a machine's numbers begin, so that it gives them without asking another one. */
 function DigitChoice({ machine, taken }: { machine: CoveredDevice; taken: number[] }) {
-  const { t } = useWords()
+  const { t } = useWords(machinesTexts)
   const api = useApi(machinesCalls)
   const cache = useQueryClient()
   const give = useMutation({

@@ -8,10 +8,11 @@ import { useNotice } from '../../base/ui/notices'
 import { useWords } from '../../base/i18n'
 import { problemSentence } from '../../base/ui/ProblemNote'
 import { machinesCalls } from './calls'
+import { machinesFirstTexts } from './texts.first'
 
 /** Goes to the other machine's page, which leads back here. */
 export function OpenPage({ machine }: { machine: Pick<CoveredDevice, 'device'> }) {
-  const { t } = useWords()
+  const { t } = useWords(machinesFirstTexts)
   const api = useApi(machinesCalls)
   const notice = useNotice()
   const visited = useNode().data?.visited

@@ -14,13 +14,15 @@ import css from '../../base/ui/settings.module.css'
 import { passwordsCalls } from '../passwords/calls'
 import { membersCalls } from '../../server/members/calls'
 import { type SignInCode, officersCalls } from './calls'
+import { passwordsTexts } from '../passwords/texts'
+import { officersTexts } from './texts'
 
 const here = ''
 const slip = 'slip'
 
 /** What a way in can be made for on this machine. It is undefined until the node has answered. */
 function useChoices() {
-  const { t } = useWords()
+  const { t } = useWords(officersTexts)
   const api = useApi(membersCalls)
   const node = useNode().data
   const { data: shared, isPending } = useSetting(passwordsCalls, 'sharedPasswords')
@@ -62,7 +64,7 @@ type Props = {
 }
 
 export function CodeForm({ officer, first, onDone }: Props) {
-  const { t } = useWords()
+  const { t } = useWords(officersTexts, passwordsTexts)
   const api = useApi(officersCalls)
   const shared = useSetting(passwordsCalls, 'sharedPasswords').data
   const choices = useChoices()
@@ -94,7 +96,7 @@ export function CodeForm({ officer, first, onDone }: Props) {
 type MadeProps = { officer: Officer; code: SignInCode; forHere: boolean; onDone: () => void }
 
 export function MadeCode({ officer, code, forHere, onDone }: MadeProps) {
-  const { t } = useWords()
+  const { t } = useWords(officersTexts)
   return (
     <>
       <p className={css.code} data-code>

@@ -12,9 +12,10 @@ import { Form } from '../../base/ui/Form'
 import { Link, paths } from '../../base/ui/router'
 import { useSession } from '../../base/ui/session'
 import { type NameCollision, officersCalls } from './calls'
+import { officersFirstTexts } from './texts.first'
 
 export function CollisionAlert() {
-  const { t } = useWords()
+  const { t } = useWords(officersFirstTexts)
   const all = useSetting(officersCalls, 'nameCollisions').data ?? []
   const manages = useRights().may('manage')
   const waiting = all.filter(({ undecided, retired }) => undecided || (retired && !manages))
@@ -38,7 +39,7 @@ export function CollisionAlert() {
 type Props = { schema: Schema; collision: NameCollision; onDone: () => void }
 
 export function CollisionForm({ schema, collision: { id, people, undecided, retired }, onDone }: Props) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(officersFirstTexts)
   const api = useApi(officersCalls)
   const client = useQueryClient()
   const isOwn = useSession().session.officer.id === id

@@ -9,6 +9,7 @@ import { useSetting } from '../../base/api/settings'
 import { provinceRights, separateRights, withheldAtFirst } from './rights'
 import css from '../../base/ui/settings.module.css'
 import { type OfficerFields, officersCalls } from './calls'
+import { officersTexts } from './texts'
 
 /** Only what the administrator has touched. The rest stays as it is, or follows the roles of a new officer. */
 export type Limits = Pick<OfficerFields, 'withheld' | 'fields_only' | 'sees_residents'>
@@ -17,7 +18,7 @@ type RightsProps<Right> = { rights: Right[]; withheld: Right[]; onChange: (withh
 
 /** A tick gives a right, although the node stores those that are withheld. */
 export function SeparateRights<Right extends SeparateRight>({ rights, withheld, onChange }: RightsProps<Right>) {
-  const { t } = useWords()
+  const { t } = useWords(officersTexts)
   return (
     <Checkbox.Group
       label={t('limits.rights')}
@@ -45,7 +46,7 @@ type Props = {
 }
 
 export function OfficerLimits({ schema, officer, roles, fields, setFields, limits, setLimits, atProvince }: Props) {
-  const { t } = useWords()
+  const { t } = useWords(officersTexts)
   const keepsHouseholds = useKeepsHouseholds()
   const known = useSetting(officersCalls, 'workFields').data ?? []
   const withheld = limits.withheld ?? (officer === null ? withheldAtFirst(schema, roles) : (officer.withheld ?? []))

@@ -7,7 +7,7 @@ import { useApi, useAtProvince, useNode } from '../../base/api/queries'
 import type { OfficeOfficer, Schema } from '../../base/api/types'
 import { useNotice } from '../../base/ui/notices'
 import { officeDay, showDate } from '../../base/format/time'
-import { useWords } from '../../base/i18n'
+import { useWords, type Translate } from '../../base/i18n'
 import { Dialog } from '../../base/ui/Dialog'
 import { Form } from '../../base/ui/Form'
 import { Icon } from '../../base/ui/icons'
@@ -26,6 +26,8 @@ import { StillUnlocks } from './StillUnlocks'
 import { Handover, useMayHandOver } from '../../office/batch/Handover'
 import { protectionCalls } from '../protection/calls'
 import { type NameCollision, type OfficerFields, type OfficerReview, type SignInCode, officersCalls } from './calls'
+import { batchTexts } from '../../office/batch/texts'
+import { officersTexts } from './texts'
 
 type Open = {
   what: 'form' | 'leave' | 'work' | 'code' | 'collision' | 'review'
@@ -36,7 +38,7 @@ type Open = {
 }
 
 export function OfficersPage({ schema }: { schema: Schema }) {
-  const { t } = useWords()
+  const { t } = useWords(officersTexts)
   const officers = useSetting(officersCalls, 'officeOfficers')
   const [open, setOpen] = useState<Open | null>(null)
   const [printing, setPrinting] = useState(false)
@@ -94,7 +96,7 @@ export function OfficersPage({ schema }: { schema: Schema }) {
   )
 }
 
-function titleOf({ what, officer }: Open, t: ReturnType<typeof useWords>['t']): string {
+function titleOf({ what, officer }: Open, t: Translate<typeof officersTexts>): string {
   if (officer === null) return t('officers.add')
   if (what === 'collision') return t('collision.title')
   if (what === 'review') return t('officerReview.open')
@@ -113,7 +115,7 @@ type OfficersProps = {
 }
 
 function Officers({ schema, officers, error, open }: OfficersProps) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(officersTexts)
   const collisions = useSetting(officersCalls, 'nameCollisions').data
   const collisionOf = (id: string) => collisions?.find((one) => one.id === id)
   const reviews = useSetting(officersCalls, 'officerReviews').data
@@ -172,7 +174,7 @@ type ActionsProps = {
 }
 
 function Actions({ officer, collision, review, open }: ActionsProps) {
-  const { t } = useWords()
+  const { t } = useWords(officersTexts, batchTexts)
   const mayHandOver = useMayHandOver()
   const isOrdinary = collision === undefined || !(collision.undecided || collision.retired)
   if (review !== undefined)
@@ -239,7 +241,7 @@ type FormProps = {
 }
 
 function OfficerForm({ schema, officer, others, onDone, onAdded }: FormProps) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(officersTexts)
   const api = useApi(officersCalls)
   const once = useSendOnce()
   const client = useQueryClient()
@@ -310,7 +312,7 @@ function OfficerForm({ schema, officer, others, onDone, onAdded }: FormProps) {
 
 /** She is disabled before her work is handed over, so that none is moved if the office can't do without her. */
 function Leave({ schema, officer, onDone }: { schema: Schema; officer: OfficeOfficer; onDone: () => void }) {
-  const { t } = useWords()
+  const { t } = useWords(officersTexts)
   const now = useNode().data?.now_ms
   const change = useSaveOfficer()
   const holders = useQuery({

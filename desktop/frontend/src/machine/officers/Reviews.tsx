@@ -9,10 +9,11 @@ import { Alert } from '../../base/ui/alerts'
 import { Form } from '../../base/ui/Form'
 import { Link, paths } from '../../base/ui/router'
 import { type OfficerReview, officersCalls } from './calls'
+import { officersFirstTexts } from './texts.first'
 
 /** An administrator needn't have an inbox, and an officer should know why she has lost rights. */
 export function ReviewAlert() {
-  const { t } = useWords()
+  const { t } = useWords(officersFirstTexts)
   const waiting = useSetting(officersCalls, 'officerReviews').data ?? []
   const manages = useRights().may('manage')
   if (waiting.length === 0) return null
@@ -30,7 +31,7 @@ export function ReviewAlert() {
 }
 
 export function ReviewForm({ review, onDone }: { review: OfficerReview; onDone: () => void }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(officersFirstTexts)
   const api = useApi(officersCalls)
   const client = useQueryClient()
   const [choice, setChoice] = useState('')

@@ -3,13 +3,14 @@ import type { Schemas } from '../../base/api/calls'
 import type { Officer } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
+import { officersTexts } from './texts'
 
 type Machine = Schemas['MachineHolders']
 
 const names = (machines: Machine[]) => machines.map(({ name }) => name).join(', ')
 
 export function StillUnlocks({ officer, machines }: { officer: Officer; machines: Machine[] }) {
-  const { t } = useWords()
+  const { t } = useWords(officersTexts)
   const hers = machines.filter(({ unlocking }) => unlocking.includes(officer.id))
   const onlyHers = hers.filter(({ unlocking }) => unlocking.length === 1)
   const elsewhere = hers.filter(({ here }) => !here)

@@ -16,6 +16,7 @@ import { OpenPage } from '../machines/OpenPage'
 import css from './slips.module.css'
 import { officersCalls } from '../officers/calls'
 import { passwordsCalls } from './calls'
+import { passwordsTexts } from './texts'
 
 type Slip = Schemas['SignInSlip']
 type Machine = Schemas['PasswordMachine']
@@ -31,7 +32,7 @@ export const hasOrdinaryPC = (machines: Machine[]) => machines.some(({ main, mar
 
 /** Says what to hand out instead, where slips won't let an officer start work at the main machine. */
 function SlipsLimit() {
-  const { t } = useWords()
+  const { t } = useWords(passwordsTexts)
   const machines = useSetting(passwordsCalls, 'sharedPasswords').data?.machines ?? []
   const main = machines.find((machine) => machine.main)
   if (main === undefined || (!main.marked && hasOrdinaryPC(machines))) return null
@@ -45,7 +46,7 @@ function SlipsLimit() {
 
 /** Shows the way to the main machine's page, unless this is it. */
 export function SlipsElsewhere({ machines }: { machines: Machine[] }) {
-  const { t } = useWords()
+  const { t } = useWords(passwordsTexts)
   const main = machines.find((machine) => machine.main)
   if (isAtMain(machines)) return null
   if (main === undefined) return <p>{t('slips.noMain')}</p>
@@ -61,7 +62,7 @@ type NoteProps = { officers: OfficeOfficer[]; open: boolean; setOpen: (open: boo
 
 /** Says how many officers have no shared password yet, and offers their slips. */
 export function SlipsNote({ officers, open, setOpen }: NoteProps) {
-  const { t } = useWords()
+  const { t } = useWords(passwordsTexts)
   const shared = useSetting(passwordsCalls, 'sharedPasswords').data
   if (shared?.shares !== true) return null
   const lacking = officers.filter(({ id, left }) => left === null && !shared.with_password.includes(id))
@@ -96,7 +97,7 @@ type FormProps = { officers: OfficeOfficer[]; withSlip: string[]; onDone: () => 
 
 /** A new slip ends the one that an officer may be holding, so she is ticked only if everybody has one. */
 function SlipsForm({ officers, withSlip, onDone }: FormProps) {
-  const { t } = useWords()
+  const { t } = useWords(passwordsTexts)
   const all = officers.map(({ id }) => id)
   const without = all.filter((id) => !withSlip.includes(id))
   const [chosen, choose] = useState(without.length > 0 ? without : all)
@@ -128,7 +129,7 @@ function SlipsForm({ officers, withSlip, onDone }: FormProps) {
 }
 
 export function MadeSlips({ slips, onDone }: { slips: Slip[]; onDone: () => void }) {
-  const { t } = useWords()
+  const { t } = useWords(passwordsTexts)
   return (
     <Stack>
       <SlipsLimit />
@@ -150,7 +151,7 @@ export function MadeSlips({ slips, onDone }: { slips: Slip[]; onDone: () => void
 }
 
 function SlipList({ slips }: { slips: Slip[] }) {
-  const { t } = useWords()
+  const { t } = useWords(passwordsTexts)
   const office = useNode().data?.commune?.name
   const officers = useSetting(officersCalls, 'officeOfficers').data
   const postOf = (officer: string) => officers?.find(({ id }) => id === officer)?.post

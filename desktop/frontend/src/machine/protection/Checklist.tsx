@@ -8,9 +8,10 @@ import { Card } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import css from './protection.module.css'
 import { protectionCalls } from './calls'
+import { protectionTexts } from './texts'
 
 export function Checklist() {
-  const { t, label } = useWords()
+  const { t, label } = useWords(protectionTexts)
   const api = useApi(protectionCalls)
   const { data, error } = useQuery({ queryKey: ['office', 'checklist'], queryFn: api.checklist })
   if (error !== null) return <ProblemNote error={error} />

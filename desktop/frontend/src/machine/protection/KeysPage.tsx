@@ -24,6 +24,7 @@ import { OwnPassword, SheetAtMain, SheetAtPC } from './OfficeSheet'
 import { ProvinceCards } from './ProvinceCards'
 import { SheetForm, useSheet } from './Sheet'
 import { type KeyHolders, type ProtectionChange, protectionCalls } from './calls'
+import { protectionTexts } from './texts'
 
 /** What an administrator can begin, and what the page says when it is done. */
 const after = { convert: 'converted', renew: 'renewed', move: 'moved', replace: 'replaced' } as const
@@ -31,7 +32,7 @@ type Change = keyof typeof after
 const isChange = (stage: string): stage is Change => stage in after
 
 export function KeysPage() {
-  const { t, label } = useWords()
+  const { t, label } = useWords(protectionTexts)
   const api = useApi(protectionCalls)
   const node = useNode().data
   const atCentre = useAtCentre()
@@ -105,7 +106,7 @@ export function KeysPage() {
 }
 
 function Unprotected({ demo, onProtect }: { demo: boolean; onProtect: () => void }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(protectionTexts)
   const node = useNode().data
   return (
     <Card title={t('protect.unprotected')}>
@@ -159,7 +160,7 @@ function useChange(converts: boolean, onDone: () => void) {
 
 /** Protects a PC whose office has a sheet. */
 function WithoutSheet({ onDone, onCancel }: StepProps) {
-  const { t } = useWords()
+  const { t } = useWords(protectionTexts)
   const [password, setPassword] = useState('')
   const send = useChange(true, onDone)
   return (
@@ -178,7 +179,7 @@ function WithoutSheet({ onDone, onCancel }: StepProps) {
 }
 
 function NewSheet({ change, shared, onDone, onCancel }: StepProps & { change: Change; shared: boolean }) {
-  const { t } = useWords()
+  const { t } = useWords(protectionTexts)
   const node = useNode().data
   const sheet = useSheet(useApi())
   const [password, setPassword] = useState('')
@@ -203,7 +204,7 @@ function NewSheet({ change, shared, onDone, onCancel }: StepProps & { change: Ch
 }
 
 function Holders({ keys }: { keys: KeyHolders }) {
-  const { t } = useWords()
+  const { t } = useWords(protectionTexts)
   const atProvince = useAtProvince()
   const full = keys.officers.filter(({ unlocks }) => unlocks).length >= keys.max_officers
   const columns: Column<KeyHolders['officers'][number]>[] = [
@@ -230,7 +231,7 @@ function Holders({ keys }: { keys: KeyHolders }) {
 }
 
 function OwnSheet({ keys, onRenew }: { keys: KeyHolders; onRenew: () => void }) {
-  const { t } = useWords()
+  const { t } = useWords(protectionTexts)
   return (
     <Card title={t('protect.sheet.title')}>
       <p>
@@ -252,7 +253,7 @@ function OwnSheet({ keys, onRenew }: { keys: KeyHolders; onRenew: () => void }) 
 
 /** The slots that were made on the command line. */
 function OtherSlots({ numbers }: { numbers: number[] }) {
-  const { t } = useWords()
+  const { t } = useWords(protectionTexts)
   const slots = useSetting(protectionCalls, 'keys').data?.slots.filter(({ number }) => numbers.includes(number)) ?? []
   const columns: Column<(typeof slots)[number]>[] = [
     { id: 'kind', header: t('care.slot'), value: ({ kind }) => t(`care.kind.${kind}`), detail: (slot) => slot.label },

@@ -17,6 +17,8 @@ import { sleep } from '../../base/api/sleep'
 import css from './protection.module.css'
 import { Digits, DigitsInput } from './Sheet'
 import { protectionCalls } from './calls'
+import { signInTexts } from '../signin/texts'
+import { protectionFirstTexts } from './texts.first'
 
 const lookMs = 5_000
 const openingMs = 200
@@ -34,7 +36,7 @@ type Props = Entering & {
 }
 
 export function LockGate({ api, onEnter, officer, keepsTyping = false, children }: Props) {
-  const { t } = useWords()
+  const { t } = useWords(protectionFirstTexts)
   const busy = useIsMutating() > 0
   const state = useQuery({
     queryKey,
@@ -109,7 +111,7 @@ type UnlockProps = Omit<Props, 'children' | 'keepsTyping'> & {
 }
 
 function UnlockForm({ api, onEnter, officer, onRefused }: UnlockProps) {
-  const { t } = useWords()
+  const { t } = useWords(protectionFirstTexts, signInTexts)
   const client = useQueryClient()
   const [name, setName] = useState(officer ?? '')
   const [password, setPassword] = useState('')
@@ -163,7 +165,7 @@ function UnlockForm({ api, onEnter, officer, onRefused }: UnlockProps) {
 type RecoveryProps = Entering & { ways: Ways; locked: boolean; proxied: boolean; onClose: () => void }
 
 function Recovery({ api, onEnter, ways, locked, proxied, onClose }: RecoveryProps) {
-  const { t } = useWords()
+  const { t } = useWords(protectionFirstTexts)
   const client = useQueryClient()
   const [code, setCode] = useState('')
   const [forgotten, setForgotten] = useState(false)

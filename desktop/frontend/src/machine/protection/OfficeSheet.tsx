@@ -12,12 +12,14 @@ import { Card } from '../../base/ui/Page'
 import { Table } from '../../base/ui/Table'
 import { Digits, DigitsInput } from './Sheet'
 import { type OfficeSheet, protectionCalls } from './calls'
+import { officeJoinTexts } from '../../joining/officejoin/texts'
+import { protectionTexts } from './texts'
 
 type Machine = OfficeSheet['machines'][number]
 
 /** On a protected main machine. onPrint begins a new sheet. */
 export function SheetAtMain({ office, onPrint }: { office: OfficeSheet; onPrint: () => void }) {
-  const { t } = useWords()
+  const { t } = useWords(protectionTexts)
   const [answering, setAnswering] = useState(false)
   const columns: Column<Machine>[] = [
     { id: 'name', header: t('care.machine'), value: ({ name }) => name },
@@ -71,7 +73,7 @@ export function SheetAtMain({ office, onPrint }: { office: OfficeSheet; onPrint:
 }
 
 function CodeForMachine({ machines, onClose }: { machines: Machine[]; onClose: () => void }) {
-  const { t } = useWords()
+  const { t } = useWords(officeJoinTexts, protectionTexts)
   const api = useApi(protectionCalls)
   const [machine, setMachine] = useState<string | null>(machines.length === 1 ? (machines[0]?.device ?? null) : null)
   const [sheet, setSheet] = useState('')
@@ -137,7 +139,7 @@ function CodeForMachine({ machines, onClose }: { machines: Machine[]; onClose: (
 
 /** On a protected PC whose office has a sheet. */
 export function SheetAtPC({ office, day }: { office: OfficeSheet; day: string }) {
-  const { t } = useWords()
+  const { t } = useWords(protectionTexts)
   const api = useApi(protectionCalls)
   const client = useQueryClient()
   const [password, setPassword] = useState('')
@@ -159,7 +161,7 @@ export function SheetAtPC({ office, day }: { office: OfficeSheet; day: string })
 }
 
 export function OwnPassword({ value, onChange }: { value: string; onChange: (value: string) => void }) {
-  const { t } = useWords()
+  const { t } = useWords(protectionTexts)
   return (
     <PasswordInput
       label={t('protect.yourPassword')}

@@ -12,9 +12,11 @@ import { ProblemNote } from '../../base/ui/ProblemNote'
 import { isProtected } from './offices'
 import { Digits, DigitsInput } from './Sheet'
 import { protectionCalls } from './calls'
+import { provinceTexts } from '../../server/province/texts'
+import { protectionTexts } from './texts'
 
 export function ProvinceCards({ required }: { required: boolean }) {
-  const { t } = useWords()
+  const { t } = useWords(protectionTexts)
   const change = useWrite(['office'], useApi(protectionCalls).requireProtection)
   const offices = useOffices().data?.offices
   return (
@@ -39,7 +41,7 @@ export function ProvinceCards({ required }: { required: boolean }) {
 }
 
 function Answer() {
-  const { t } = useWords()
+  const { t } = useWords(protectionTexts, provinceTexts)
   const api = useApi(protectionCalls)
   const [request, setRequest] = useState('')
   const [passphrase, setPassphrase] = useState('')

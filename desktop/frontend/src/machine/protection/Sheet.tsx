@@ -10,6 +10,7 @@ import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
 import css from './protection.module.css'
 import { type RecoverySheet, protectionCalls } from './calls'
+import { protectionFirstTexts } from './texts.first'
 
 /** Draws one code. It is no query, because reading it again would change a code that is already on paper. */
 export function useSheet(api: Api) {
@@ -38,7 +39,7 @@ type Props = Omit<ComponentProps<typeof Form>, 'onSubmit'> & {
 }
 
 export function SheetForm({ sheet, machine, shared = false, onSubmit, children, ...form }: Props) {
-  const { t } = useWords()
+  const { t } = useWords(protectionFirstTexts)
   const { code, draw, printed, setPrinted, typed, setTyped } = sheet
   if (draw.isError)
     return (
@@ -111,7 +112,7 @@ type InputProps = {
 const countDigits = (text: string) => text.replace(/\D/g, '').length
 
 export function DigitsInput({ label, name, code, value, onChange, focus = true }: InputProps) {
-  const { t } = useWords()
+  const { t } = useWords(protectionFirstTexts)
   const complete = code !== undefined && countDigits(value) >= countDigits(code)
   return (
     <Textarea
@@ -135,7 +136,7 @@ export function DigitsInput({ label, name, code, value, onChange, focus = true }
 }
 
 function Paper({ code, machine, shared }: { code: string; machine: string; shared: boolean }) {
-  const { t } = useWords()
+  const { t } = useWords(protectionFirstTexts)
   return (
     <OnPaper>
       <div className={css.paper}>

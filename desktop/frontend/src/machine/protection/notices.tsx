@@ -6,6 +6,7 @@ import { useWords } from '../../base/i18n'
 import { Alert } from '../../base/ui/alerts'
 import css from './protection.module.css'
 import { protectionCalls } from './calls'
+import { protectionFirstTexts } from './texts.first'
 
 const lookMs = 5 * 60_000
 
@@ -20,14 +21,14 @@ export function useProtection() {
 }
 
 export function NotForRealData() {
-  const { t } = useWords()
+  const { t } = useWords(protectionFirstTexts)
   const status = useProtection().data
   if (status?.protected !== false) return null
   return <span className={css.unprotected}>{t(status.demo ? 'protect.demo' : 'protect.unprotected')}</span>
 }
 
 export function ProtectionAsked() {
-  const { t } = useWords()
+  const { t } = useWords(protectionFirstTexts)
   const askedBy = useProtection().data?.asked_by
   const { may } = useRights()
   if (askedBy === undefined) return null

@@ -11,10 +11,11 @@ import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Link, paths } from '../../base/ui/router'
 import { useRollback } from './useRollback'
 import { type RollbackReport, rollbackCalls } from './calls'
+import { rollbackTexts } from './texts'
 
 /** An alert until an administrator closes it. It stands above the first page, and above all of hers. */
 export function RollbackNotice() {
-  const { t, label } = useWords()
+  const { t, label } = useWords(rollbackTexts)
   const report = useRollback()
   const manages = useRights().may('manage')
   const [location] = useLocation()
@@ -44,7 +45,7 @@ export function RollbackNotice() {
 }
 
 function Closing({ report }: { report: RollbackReport }) {
-  const { t } = useWords()
+  const { t } = useWords(rollbackTexts)
   const [asking, setAsking] = useState(false)
   const close = useWrite(['node'], useApi(rollbackCalls).closeRollback)
   return (

@@ -3,6 +3,7 @@ import { useQuery } from '@tanstack/react-query'
 import { useApi } from '../../base/api/queries'
 import { useWords } from '../../base/i18n'
 import { rollbackCalls } from './calls'
+import { rollbackTexts } from './texts'
 
 const minuteMs = 60_000
 
@@ -14,6 +15,6 @@ export function useRollback() {
 
 /** The doubt that belongs beside any coverage until an administrator has closed the notice, or else false. */
 export function useRollbackDoubt() {
-  const { t } = useWords()
+  const { t } = useWords(rollbackTexts)
   return useRollback()?.finding !== undefined && t('rollback.incomplete')
 }

@@ -5,6 +5,7 @@ import type { Api } from '../../base/api/client'
 import { useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
 import { type Arriving as Progress, signInCalls } from './calls'
+import { signInTexts } from './texts'
 
 const lookMs = 1000
 
@@ -24,7 +25,7 @@ export function useArriving(api: Api): Progress | null {
 }
 
 export function Arriving({ have, of }: Progress) {
-  const { t } = useWords()
+  const { t } = useWords(signInTexts)
   const percent = Math.min(99, Math.floor((100 * have) / of))
   const title = t('enter.arriving', { percent })
   return (

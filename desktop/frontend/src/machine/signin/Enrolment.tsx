@@ -9,6 +9,7 @@ import { OnPaper } from '../../base/ui/Paper'
 import { useWhose } from './Entrance'
 import css from './signin.module.css'
 import { signInCalls } from './calls'
+import { signInTexts } from './texts'
 
 type Props = {
   secret: string
@@ -19,7 +20,7 @@ type Props = {
 }
 
 export function Enrolment({ secret, replacing, onDone, onCancel }: Props) {
-  const { t } = useWords()
+  const { t } = useWords(signInTexts)
   const api = useApi(signInCalls)
   const [password, setPassword] = useState('')
   const [code, setCode] = useState('')
@@ -74,7 +75,7 @@ export function Enrolment({ secret, replacing, onDone, onCancel }: Props) {
 }
 
 function PrintedCodes({ codes, onDone }: { codes: string[]; onDone: () => void }) {
-  const { t } = useWords()
+  const { t } = useWords(signInTexts)
   const api = useApi()
   const whose = useWhose(api)
   const [kept, setKept] = useState(false)

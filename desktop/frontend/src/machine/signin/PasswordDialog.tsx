@@ -10,6 +10,7 @@ import { Dialog } from '../../base/ui/Dialog'
 import { Form } from '../../base/ui/Form'
 import { DraftsOnOtherServers, WhichPassword } from './WhichPassword'
 import { signInCalls } from './calls'
+import { signInTexts } from './texts'
 
 /** The shortest password that a node takes. */
 export const shortestPassword = 8
@@ -17,7 +18,7 @@ export const shortestPassword = 8
 type Props = { opened: boolean; passwordSet: boolean; onDone: () => void; onLater: () => void }
 
 export function PasswordDialog({ opened, passwordSet, onDone, onLater }: Props) {
-  const { t } = useWords()
+  const { t } = useWords(signInTexts)
   const api = useApi(signInCalls)
   const send = (password: string, current: string) => api.setPassword({ password, ...(passwordSet ? { current } : {}) })
   return (
@@ -42,7 +43,7 @@ type FormProps = Omit<Props, 'opened'> & {
 }
 
 export function PasswordForm({ passwordSet, send, reason, onDone, onLater, children }: FormProps) {
-  const { t } = useWords()
+  const { t } = useWords(signInTexts)
   const notice = useNotice()
   const [current, setCurrent] = useState('')
   const [next, setNext] = useState('')

@@ -6,6 +6,7 @@ import { Steps } from '../../joining/replace/Guide'
 import { Note } from '../../base/ui/Note'
 import { Entrance } from './Entrance'
 import { signInCalls } from './calls'
+import { signInTexts } from './texts'
 
 type Revocation = NonNullable<Awaited<ReturnType<ReturnType<typeof signInCalls>['revoked']>>>
 
@@ -22,7 +23,7 @@ export function useRevoked(api: Api): Revocation | null {
 }
 
 export function RevokedPage({ why, main, inOffice }: Revocation) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(signInTexts)
   return (
     <Entrance wide topic="office/lost-machine" title={t('app.name')} tabTitle={t('block.revoked')}>
       <Note tone="bad" title={t('block.revoked')} alert>

@@ -1,6 +1,5 @@
 // The settings for signing in: when a screen locks, who has no password here yet, and one's own second factor.
 import { Button, TextInput } from '@mantine/core'
-import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi, useSignedIn, useWrite } from '../../base/api/queries'
 import { useNotice } from '../../base/ui/notices'
@@ -11,21 +10,13 @@ import { Note } from '../../base/ui/Note'
 import { Card, Loaded } from '../../base/ui/Page'
 import { RenewalDialog } from './StaleCodes'
 import { signInCalls } from './calls'
+import { useRules } from './queries'
+import { signInTexts } from './texts'
 
 const idleMinutes = { min: 5, max: 120 }
 
-function useRules() {
-  return useQuery({ queryKey: ['office', 'signInRules'], queryFn: useApi(signInCalls).signInRules })
-}
-
-export function SignInRulesState() {
-  const { t } = useWords()
-  const rules = useRules().data
-  return rules && (rules.enforced ? t('signInRules.state', { minutes: rules.idle_minutes }) : t('signInRules.stateOff'))
-}
-
 export function SignInRulesPage() {
-  const { t } = useWords()
+  const { t } = useWords(signInTexts)
   return (
     <Part title={t('settings.signin')} hint={t('settings.signinHint')}>
       <Loaded query={useRules()}>
@@ -51,7 +42,7 @@ export function SignInRulesPage() {
 }
 
 function IdleForm({ minutes }: { minutes: number }) {
-  const { t } = useWords()
+  const { t } = useWords(signInTexts)
   const notice = useNotice()
   const [typed, setTyped] = useState(String(minutes))
   const [tried, setTried] = useState(false)
@@ -78,7 +69,7 @@ function IdleForm({ minutes }: { minutes: number }) {
 }
 
 function SecondFactor({ missing }: { missing: string[] }) {
-  const { t } = useWords()
+  const { t } = useWords(signInTexts)
   const { printed_codes: left, stale_codes: stale } = useSignedIn() ?? {}
   const [open, setOpen] = useState(false)
   if (left === undefined) return null

@@ -14,6 +14,7 @@ import { Entrance, useWhose, wideButton } from './Entrance'
 import { RevokedPage, useRevoked } from './Revoked'
 import css from './signin.module.css'
 import { signInCalls } from './calls'
+import { signInTexts } from './texts'
 
 export type Entry = { signedIn: SignedIn }
 
@@ -40,7 +41,7 @@ type Props = {
 
 export function SignInPage(props: Props) {
   const { api, code, reason, why, officer, keepsTyping = false, refusal = null, onEnter, children } = props
-  const { t } = useWords()
+  const { t } = useWords(signInTexts)
   const byCode = useMutation({
     networkMode: 'always',
     mutationFn: (typed: string) => api.signIn({ code: typed }),
@@ -89,7 +90,7 @@ function PasswordForm({
   onEnter,
   coming,
 }: Pick<Props, 'api' | 'officer' | 'keepsTyping' | 'refusal' | 'onEnter'> & { coming: boolean }) {
-  const { t } = useWords()
+  const { t } = useWords(signInTexts)
   const officers = useQuery({
     queryKey: ['officers'],
     queryFn: api.with(signInCalls).officers,
@@ -172,7 +173,7 @@ function onlyOne(officers: Officer[] | undefined): string | null {
 }
 
 function CodeForm({ send }: { send: (code: string) => void }) {
-  const { t } = useWords()
+  const { t } = useWords(signInTexts)
   const [typed, setTyped] = useState('')
   const isSlip = /^(\w{4}[ -]?){4}$/.test(typed.trim()) // A one-time code has three groups.
   const submit = () => {

@@ -8,9 +8,10 @@ import { Dialog } from '../../base/ui/Dialog'
 import noteCss from '../../base/ui/note.module.css'
 import { useSession } from '../../base/ui/session'
 import { Enrolment } from './Enrolment'
+import { signInTexts } from './texts'
 
 export function StaleCodesAlert() {
-  const { t } = useWords()
+  const { t } = useWords(signInTexts)
   const stale = useSignedIn()?.stale_codes === true
   const [open, setOpen] = useState(false)
   return (

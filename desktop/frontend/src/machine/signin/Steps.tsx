@@ -12,6 +12,7 @@ import { Entrance } from './Entrance'
 import { PasswordForm } from './PasswordDialog'
 import css from './signin.module.css'
 import { signInCalls } from './calls'
+import { signInTexts } from './texts'
 
 type Props = {
   pending: SignedIn
@@ -23,7 +24,7 @@ type Props = {
 }
 
 export function Steps({ pending, reloaded, onStep, onCancel }: Props) {
-  const { t } = useWords()
+  const { t } = useWords(signInTexts)
   const api = useApi(signInCalls)
   const { secret, next_step: step = 'password' } = pending
   const next = useMutation({
@@ -61,7 +62,7 @@ function whyPassword({ shared, reused, by_code }: SignedIn) {
 }
 
 function SecondFactorForm({ secret, onDone, onCancel }: { secret: string; onDone: () => void; onCancel: () => void }) {
-  const { t } = useWords()
+  const { t } = useWords(signInTexts)
   const api = useApi(signInCalls)
   const [code, setCode] = useState('')
   const verify = useMutation({ mutationFn: () => api.verifySecondFactor(secret, code), onSuccess: onDone })

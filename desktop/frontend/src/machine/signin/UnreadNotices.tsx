@@ -8,11 +8,12 @@ import { Alert } from '../../base/ui/alerts'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import css from './signin.module.css'
 import { signInCalls } from './calls'
+import { signInTexts } from './texts'
 
 const queryKey = ['office', 'notices']
 
 export function UnreadNotices() {
-  const { t, label } = useWords()
+  const { t, label } = useWords(signInTexts)
   const api = useApi(signInCalls)
   const unread = useQuery({ queryKey, queryFn: api.unreadNotices }).data ?? []
   const read = useWrite(queryKey, api.readNotices)

@@ -6,9 +6,10 @@ import { Note } from '../../base/ui/Note'
 import { useSetting } from '../../base/api/settings'
 import { passwordsCalls } from '../passwords/calls'
 import { membersCalls } from '../../server/members/calls'
+import { signInTexts } from './texts'
 
 export function WhichPassword() {
-  const { t } = useWords()
+  const { t } = useWords(signInTexts)
   const session = useSignedIn()
   const state = useSetting(passwordsCalls, 'sharedPasswords').data
   if (state?.shares !== true || session === undefined) return null
@@ -30,7 +31,7 @@ export function WhichPassword() {
 
 /** A province's servers share their officers' passwords, but not their drafts. */
 export function DraftsOnOtherServers() {
-  const { t } = useWords()
+  const { t } = useWords(signInTexts)
   const [atProvince, manages] = [useAtProvince(), useRights().may('manage')]
   const queryFn = useApi(membersCalls).provinceMembers
   const { data } = useQuery({ queryKey: ['province', 'members'], queryFn, enabled: atProvince && manages })

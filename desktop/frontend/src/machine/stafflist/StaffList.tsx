@@ -20,6 +20,9 @@ import { FileLayout } from '../../office/imports/FileLayout'
 import { useAcceptance } from '../../office/imports/useAcceptance'
 import type { Layout, SheetChoice } from '../../office/imports/calls'
 import { type StaffRow, staffListCalls } from './calls'
+import { officersTexts } from '../officers/texts'
+import { importsTexts } from '../../office/imports/texts'
+import { staffListTexts } from './texts'
 
 type Props = { schema: Schema; onAdded?: () => void }
 
@@ -37,7 +40,7 @@ export function StaffList(props: Props) {
 }
 
 function ForOffice(props: Props) {
-  const { t } = useWords()
+  const { t } = useWords(staffListTexts)
   const api = useApi(staffListCalls)
   const [start, setStart] = useState<StaffRow[]>()
   const proposals = useQuery({ queryKey: ['office', 'staffProposals'], queryFn: () => api.previewStaff({}) })
@@ -59,7 +62,7 @@ function ForOffice(props: Props) {
 }
 
 function Review({ schema, start, onAdded, onClose }: Props & { start: StaffRow[]; onClose: () => void }) {
-  const { t } = useWords()
+  const { t } = useWords(staffListTexts, importsTexts)
   const api = useApi(staffListCalls)
   const notice = useNotice()
   const [rows, setRows] = useState(start)
@@ -131,7 +134,7 @@ function Review({ schema, start, onAdded, onClose }: Props & { start: StaffRow[]
 }
 
 function People({ schema, rows, setRows }: { schema: Schema; rows: StaffRow[]; setRows: (rows: StaffRow[]) => void }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(officersTexts, staffListTexts, importsTexts)
   const change = (row: StaffRow, to: Partial<StaffRow>) =>
     setRows(rows.map((other) => (other === row ? { ...row, ...to } : other)))
   const remark = ({ state, fault, doubt, namesake, reviewed, roles }: StaffRow) =>

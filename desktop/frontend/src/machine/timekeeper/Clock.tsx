@@ -10,9 +10,12 @@ import { Dialog } from '../../base/ui/Dialog'
 import { Form } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
 import { Card } from '../../base/ui/Page'
-import { Link, paths } from '../../base/ui/router'
+import { Link } from '../../base/ui/router'
 import css from './clock.module.css'
 import { type ClockState, timekeeperCalls } from './calls'
+import { diagnosticsPaths } from '../../diagnostics/routes'
+import { calendarFirstTexts } from '../../office/reception/calendar/texts.first'
+import { timekeeperTexts } from './texts'
 
 const minuteMs = 60_000
 /** Two times that are this close are the same answer. */
@@ -28,7 +31,7 @@ function useClock() {
 
 /** Writes a day out with its weekday, by which a wrong year is easier to notice. */
 function useLongDates() {
-  const { t, language } = useWords()
+  const { t, language } = useWords(timekeeperTexts, calendarFirstTexts)
   const longDay = (ms: number) => {
     const date = new Date(ms + officeOffsetMs)
     return t('clock.day', {
@@ -67,7 +70,7 @@ function readTyped(typed: string, nowMs: number): number | null {
 
 /** Stands before every page while the time is in doubt, and once for a foreign zone. Who can't answer is only told. */
 export function ClockQuestion() {
-  const { t } = useWords()
+  const { t } = useWords(timekeeperTexts)
   const clock = useClock()
   if (clock === undefined) return null
   const asks = clock.doubt !== undefined || clock.zone_shift_ms !== undefined
@@ -82,20 +85,20 @@ export function ClockQuestion() {
 
 /** The question isn't repeated, but a wrong answer must not go unnoticed while another machine knows better. */
 function Disagreement({ clock: { peer, now_ms } }: { clock: ClockState }) {
-  const { t } = useWords()
+  const { t } = useWords(timekeeperTexts)
   if (peer === undefined || Math.abs(peer.time_ms - now_ms) < 60 * minuteMs) return null
   return (
     <Alert tone="wait" urgency="clock">
       <p>
         {t('clock.differs', { now: showMoment(now_ms), peer: peer.name, other: showMoment(peer.time_ms) })}{' '}
-        <Link to={paths.machine}>{t('clock.title')}</Link>
+        <Link to={diagnosticsPaths.machine}>{t('clock.title')}</Link>
       </p>
     </Alert>
   )
 }
 
 export function ClockCard() {
-  const { t } = useWords()
+  const { t } = useWords(timekeeperTexts)
   const { longMoment } = useLongDates()
   const clock = useClock()
   const [correcting, setCorrecting] = useState(false)
@@ -117,7 +120,7 @@ export function ClockCard() {
 }
 
 function ClockDialog({ clock, onClose }: { clock: ClockState; onClose?: () => void }) {
-  const { t } = useWords()
+  const { t } = useWords(timekeeperTexts)
   const { longDay, longMoment } = useLongDates()
   const api = useApi(timekeeperCalls)
   const [typed, setTyped] = useState('')

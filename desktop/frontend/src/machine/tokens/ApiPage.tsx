@@ -10,9 +10,10 @@ import settings from '../../base/ui/settings.module.css'
 import { Loaded } from '../../base/ui/Page'
 import css from './programs.module.css'
 import { descriptionPath, type Content, type Description, type Operation, type Shape, tokensCalls } from './calls'
+import { tokensTexts } from './texts'
 
 export function ApiPage() {
-  const { t } = useWords()
+  const { t } = useWords(tokensTexts)
   const api = useApi(tokensCalls)
   const described = useQuery({ queryKey: ['description'], queryFn: api.description, staleTime: Infinity })
   return (
@@ -34,7 +35,7 @@ export function ApiPage() {
 }
 
 function Operations({ doc }: { doc: Description }) {
-  const { t } = useWords()
+  const { t } = useWords(tokensTexts)
   const [typed, setTyped] = useState('')
   const [all, setAll] = useState(false)
   const found = Object.entries(doc.paths)
@@ -95,7 +96,7 @@ function Opens({ head, children }: { head: ReactNode; children: ReactNode }) {
 }
 
 function Details({ doc, op }: { doc: Description; op: Operation }) {
-  const { t } = useWords()
+  const { t } = useWords(tokensTexts)
   const parameters = op.parameters ?? []
   const asShape: Shape = {
     properties: Object.fromEntries(parameters.map((p) => [p.name, { ...p.schema, description: p.description ?? '' }])),
@@ -133,7 +134,7 @@ function Details({ doc, op }: { doc: Description; op: Operation }) {
 }
 
 function Fields({ doc, shape }: { doc: Description; shape: Shape }) {
-  const { t } = useWords()
+  const { t } = useWords(tokensTexts)
   return (
     <ul>
       {Object.entries(shape.properties ?? {}).map(([name, field]) => {

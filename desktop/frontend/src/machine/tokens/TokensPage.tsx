@@ -6,7 +6,6 @@ import { useApi, useNode, useWrite } from '../../base/api/queries'
 import { dayMs, officeOffsetMs, readDay, showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { useNow } from '../../base/api/useNow'
-import { byWhom } from '../auditlog/ActsPage'
 import { SeparateRights } from '../officers/OfficerLimits'
 import { Part } from '../../base/ui/Part'
 import { useSetting } from '../../base/api/settings'
@@ -17,11 +16,14 @@ import { Icon } from '../../base/ui/icons'
 import { Table, type Column } from '../../base/ui/Table'
 import css from './programs.module.css'
 import { type Token, type TokenScope, tokensCalls } from './calls'
+import { byWhom } from '../auditlog/byWhom'
+import { auditLogTexts } from '../auditlog/texts'
+import { tokensTexts } from './texts'
 
 type Offered = { id: string; name: string }[]
 
 export function TokensPage() {
-  const { t, label } = useWords()
+  const { t, label } = useWords(tokensTexts)
   const list = useSetting(tokensCalls, 'tokens')
   const [open, setOpen] = useState<'new' | Token | null>(null)
   const close = () => setOpen(null)
@@ -57,7 +59,7 @@ export function TokensPage() {
 type TokensProps = { tokens: Token[] | undefined; error: unknown; offered: Offered; revoke: (token: Token) => void }
 
 function Tokens({ tokens, error, offered, revoke }: TokensProps) {
-  const { t } = useWords()
+  const { t } = useWords(auditLogTexts, tokensTexts)
   const columns: Column<Token>[] = [
     { id: 'name', header: t('programs.name'), value: ({ name }) => name },
     {
@@ -116,7 +118,7 @@ function useChange<T>(change: () => Promise<T>) {
 const separate: NonNullable<TokenScope['withheld']> = ['delete', 'deleted', 'fee']
 
 function NewToken({ offered, onDone }: { offered: Offered; onDone: () => void }) {
-  const { t } = useWords()
+  const { t } = useWords(tokensTexts)
   const api = useApi(tokensCalls)
   const once = useSendOnce()
   const choices =
@@ -207,7 +209,7 @@ function NewToken({ offered, onDone }: { offered: Offered; onDone: () => void })
 }
 
 function Revoke({ name, onDone }: { name: string; onDone: () => void }) {
-  const { t } = useWords()
+  const { t } = useWords(tokensTexts)
   const api = useApi(tokensCalls)
   const revoke = useChange(() => api.revokeToken(name))
   return (

@@ -12,6 +12,9 @@ import { Part } from '../../base/ui/Part'
 import { useSetting } from '../../base/api/settings'
 import css from '../../base/ui/settings.module.css'
 import { type OfficeUpdate, updatesCalls } from './calls'
+import { backupsTexts } from '../backups/texts'
+import { machinesFirstTexts } from '../machines/texts.first'
+import { updatesTexts } from './texts'
 
 const lookMs = 2_000
 
@@ -23,7 +26,7 @@ const tones: Record<string, 'ok' | 'wait' | 'bad' | undefined> = {
 }
 
 export function UpdatePage() {
-  const { t } = useWords()
+  const { t } = useWords(updatesTexts)
   const api = useApi(updatesCalls)
   const { data, error } = useSetting(updatesCalls, 'update', lookMs)
   const now = useMutation({ mutationFn: api.updateNow })
@@ -57,7 +60,7 @@ export function UpdatePage() {
 }
 
 function Offered({ update }: { update: OfficeUpdate }) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(backupsTexts, machinesFirstTexts, updatesTexts)
   const own = useNode().data?.device
   const size = ({ device, bytes }: OfficeUpdate['machines'][number]) =>
     device === own

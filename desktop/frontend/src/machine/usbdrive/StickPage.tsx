@@ -16,9 +16,12 @@ import { CertifyDrive } from '../../server/province/Certify'
 import css from './stick.module.css'
 import { useStick, useSticks } from './queries'
 import { type StickFile, type StickReader, type StickSwapped, usbDriveCalls } from './calls'
+import { diagnosticsTexts } from '../../diagnostics/texts'
+import { provinceJoinFirstTexts } from '../../joining/provincejoin/texts.first'
+import { usbDriveTexts } from './texts'
 
 export function StickPage() {
-  const { t } = useWords()
+  const { t } = useWords(usbDriveTexts)
   const places = useSticks()
   const [chosen, setChosen] = useState<string | null>(null)
   const [typed, setTyped] = useState('')
@@ -88,7 +91,7 @@ type SticksProps = {
 }
 
 function Sticks({ sticks, path, typed, choose, type }: SticksProps) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(usbDriveTexts)
   return (
     <Card>
       <Radio.Group
@@ -123,7 +126,7 @@ function Sticks({ sticks, path, typed, choose, type }: SticksProps) {
 }
 
 function Contents({ path }: { path: string }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(usbDriveTexts)
   const contents = useStick(path)
   if (contents.isError) return <ProblemNote error={contents.error} />
   if (contents.data === undefined) return <Reading />
@@ -146,7 +149,7 @@ function Contents({ path }: { path: string }) {
 }
 
 function Files({ files }: { files: StickFile[] }) {
-  const { t, label, language } = useWords()
+  const { t, label, language } = useWords(usbDriveTexts)
   const route = ({ by, to }: StickFile) => [
     by && t('stick.from', { name: by }),
     to.length > 0 && t('stick.to', { name: to.join(', ') }),
@@ -187,7 +190,7 @@ function Readers({
   to: string[]
   mark: (device: string, on: boolean) => void
 }) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(diagnosticsTexts, provinceJoinFirstTexts, usbDriveTexts)
   return (
     <Card title={t('stick.for')} role="group" aria-label={t('stick.for')}>
       {readers.length === 0 && <p className={css.quiet}>{t('stick.nobody')}</p>}
@@ -218,7 +221,7 @@ const notForHere = new Set<StickFile['state']>(['ours', 'foreign', 'irregular', 
 const broken = new Set<StickFile['state']>(['short', 'altered', 'partial', 'unread', 'refused', 'stuck', 'no-room'])
 
 function Done({ done, asks }: { done: StickSwapped; asks: boolean }) {
-  const { t, label, language } = useWords()
+  const { t, label, language } = useWords(usbDriveTexts)
   const ref = useRef<HTMLDivElement>(null)
   useEffect(() => ref.current?.focus(), [done])
   // Received attachments aren't counted, so two zeros don't mean that nothing came.

@@ -15,12 +15,13 @@ import { Said } from './parts'
 import { useOfficeAsks } from './queries'
 import { Write } from './Write'
 import { type HelpRequest, asksCalls } from './calls'
+import { asksTexts } from './texts'
 
 /** The page's address without a record's id: which citizen was open is none of the helper's business. */
 const whereabouts = () => location.pathname.replace(/[^/]{20,}/g, '…').slice(0, 100)
 
 export function AskHelp() {
-  const { t } = useWords()
+  const { t } = useWords(asksTexts)
   const alone = useNode().data?.province === ''
   const helps = useOfficeAsks().data?.helps ?? []
   const [opened, setOpened] = useState(false)
@@ -44,7 +45,7 @@ export function AskHelp() {
 }
 
 function Question() {
-  const { t } = useWords()
+  const { t } = useWords(asksTexts)
   const api = useApi(asksCalls)
   const [text, setText, draft] = useKeptText({ name: 'help', title: t('asks.help.title') })
   return (
@@ -61,7 +62,7 @@ function Question() {
 }
 
 export function OwnHelp({ help }: { help: HelpRequest }) {
-  const { t } = useWords()
+  const { t } = useWords(asksTexts)
   return (
     <article className={css.item}>
       <div className={css.head}>

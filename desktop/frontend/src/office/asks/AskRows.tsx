@@ -3,7 +3,6 @@ import { Button } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi } from '../../base/api/queries'
-import { paths } from '../../base/ui/router'
 import { folded } from '../../base/format/fold'
 import { useWords } from '../../base/i18n'
 import { useCommuneName } from '../../feature/network/useJoined'
@@ -19,9 +18,12 @@ import { Due, Replies, Said } from './parts'
 import { useSend } from './queries'
 import { brief, countsText, officeText, replyText, states } from './words'
 import { type Ask, type AskedOffice, asksCalls } from './calls'
+import { watchPaths } from '../../server/watch/routes'
+import { watchTexts } from '../../server/watch/texts'
+import { asksTexts } from './texts'
 
 export function AskRows({ asks }: { asks: Ask[] }) {
-  const { t } = useWords()
+  const { t } = useWords(asksTexts)
   const [shown, setShown] = useState<Ask | null>(null)
   const columns: Column<Ask>[] = [
     { id: 'kind', header: t('asks.kindOf'), width: '110px', value: ({ kind }) => t(`asks.kind.${kind}`) },
@@ -71,7 +73,7 @@ const tones = { answered: 'ok', failed: 'bad', arrived: 'wait', queued: 'plain' 
 const urgency = ({ state, troubled }: AskedOffice) => (troubled === true ? -1 : states.indexOf(state))
 
 function EachOffice({ id }: { id: string }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(asksTexts, watchTexts)
   const api = useApi(asksCalls)
   const nameOf = useCommuneName()
   const [find, setFind] = useState('')
@@ -137,7 +139,7 @@ function EachOffice({ id }: { id: string }) {
         columns={columns}
         rows={rows}
         rowKey={({ commune }) => commune}
-        href={({ commune }) => paths.office(commune)}
+        href={({ commune }) => watchPaths.office(commune)}
         empty={t('offices.nothing')}
       />
     </>
@@ -145,7 +147,7 @@ function EachOffice({ id }: { id: string }) {
 }
 
 function Withdraw({ id }: { id: string }) {
-  const { t } = useWords()
+  const { t } = useWords(asksTexts)
   const withdraw = useSend(useApi(asksCalls).withdrawAsk)
   const [sure, setSure] = useState(false)
   return (

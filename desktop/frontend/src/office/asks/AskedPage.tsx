@@ -15,9 +15,10 @@ import { useOfficeAsks } from './queries'
 import { isForPeople } from './words'
 import { Write } from './Write'
 import { type Ask, asksCalls } from './calls'
+import { asksTexts } from './texts'
 
 export function AskedPage() {
-  const { t } = useWords()
+  const { t } = useWords(asksTexts)
   const { data, error } = useOfficeAsks()
   return (
     <Page title={t('asks.titleOffice')} width="narrow">
@@ -38,7 +39,7 @@ export function AskedPage() {
 }
 
 function Asked({ ask }: { ask: Ask }) {
-  const { t } = useWords()
+  const { t } = useWords(asksTexts)
   const { may } = useRights()
   const office = ask.offices?.[0]
   return (
@@ -56,7 +57,7 @@ function Asked({ ask }: { ask: Ask }) {
 }
 
 function Reply({ ask }: { ask: Ask }) {
-  const { t } = useWords()
+  const { t } = useWords(asksTexts)
   const api = useApi(asksCalls)
   const notice = useNotice()
   const [text, setText, draft] = useKeptText({ name: `reply.${ask.id}`, title: t('asks.reply') })

@@ -16,6 +16,7 @@ import { HelpRows } from './HelpRows'
 import { NewAsk } from './NewAsk'
 import { useProvinceAsks } from './queries'
 import { kinds } from './words'
+import { asksTexts } from './texts'
 
 export function AsksPage() {
   const role = useNode().data?.role
@@ -24,7 +25,7 @@ export function AsksPage() {
 }
 
 function AskingPage() {
-  const { t } = useWords()
+  const { t } = useWords(asksTexts)
   const nameOf = useCommuneName()
   const { data, error } = useProvinceAsks()
   const [find, setFind] = useState('')

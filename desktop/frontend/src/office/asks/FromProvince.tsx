@@ -1,6 +1,6 @@
 // An office's alerts about its province: its answers, and what it waits for.
 import { useApi, useRights } from '../../base/api/queries'
-import { Link, paths, useRoute } from '../../base/ui/router'
+import { Link, useRoute } from '../../base/ui/router'
 import noteCss from '../../base/ui/note.module.css'
 import { useWords } from '../../base/i18n'
 import { Alert } from '../../base/ui/alerts'
@@ -10,9 +10,12 @@ import { Due } from './parts'
 import { useOfficeAsks, useSend } from './queries'
 import { brief, isForPeople } from './words'
 import { asksCalls } from './calls'
+import { rulesPaths } from '../rules/routes'
+import { asksPaths } from './routes'
+import { asksTexts } from './texts'
 
 export function FromProvince() {
-  const { t } = useWords()
+  const { t } = useWords(asksTexts)
   const { may } = useRights()
   const { page } = useRoute()
   const { data } = useOfficeAsks()
@@ -43,7 +46,7 @@ export function FromProvince() {
       {asked && (
         <Alert tone="plain" count={1 + more.length}>
           <p className={css.said}>
-            <Link to={paths.asks}>{t(`asks.from.${ask.kind}`)}</Link>
+            <Link to={asksPaths.asks}>{t(`asks.from.${ask.kind}`)}</Link>
             {ask.text !== '' && `: ${brief(ask.text)}`} <Due ask={ask} />{' '}
             {more.length > 0 && t('asks.more', { n: more.length })}
           </p>
@@ -51,7 +54,7 @@ export function FromProvince() {
       )}
       {ruled && (
         <Alert tone="plain">
-          <Link to={paths.rules}>{t('rules.unseen', { n: data.unseen_rules })}</Link>
+          <Link to={rulesPaths.rules}>{t('rules.unseen', { n: data.unseen_rules })}</Link>
         </Alert>
       )}
     </>

@@ -4,7 +4,6 @@ import { useState } from 'react'
 import { useApi } from '../../base/api/queries'
 import { useKeptText } from '../../base/drafts/useKeptDraft'
 import { useNotice } from '../../base/ui/notices'
-import { paths } from '../../base/ui/router'
 import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { useCommuneName } from '../../feature/network/useJoined'
@@ -15,9 +14,11 @@ import { Said } from './parts'
 import { brief } from './words'
 import { Write } from './Write'
 import { type HelpRequest, asksCalls } from './calls'
+import { watchPaths } from '../../server/watch/routes'
+import { asksTexts } from './texts'
 
 export function HelpRows({ helps }: { helps: HelpRequest[] }) {
-  const { t } = useWords()
+  const { t } = useWords(asksTexts)
   const nameOf = useCommuneName()
   const columns: Column<HelpRequest>[] = [
     {
@@ -50,14 +51,14 @@ export function HelpRows({ helps }: { helps: HelpRequest[] }) {
       columns={columns}
       rows={helps}
       rowKey={({ id }) => id}
-      href={({ commune }) => paths.office(commune)}
+      href={({ commune }) => watchPaths.office(commune)}
       rowProps={({ state }) => ({ 'data-help': state })}
     />
   )
 }
 
 function Answer({ help, commune }: { help: HelpRequest; commune: string }) {
-  const { t } = useWords()
+  const { t } = useWords(asksTexts)
   const [opened, setOpened] = useState(false)
   return (
     <>
@@ -74,7 +75,7 @@ function Answer({ help, commune }: { help: HelpRequest; commune: string }) {
 }
 
 function Reply({ help, close }: { help: HelpRequest; close: () => void }) {
-  const { t } = useWords()
+  const { t } = useWords(asksTexts)
   const api = useApi(asksCalls)
   const notice = useNotice()
   const [text, setText, draft] = useKeptText({ name: `help.${help.id}`, title: t('asks.reply') }, help.answer)

@@ -4,9 +4,10 @@ import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import css from './asks.module.css'
 import type { MachineState } from './calls'
+import { asksTexts } from './texts'
 
 export function MachineFacts({ machine, open = false }: { machine: MachineState; open?: boolean }) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(asksTexts)
   const facts = [
     `${machine.version} ${machine.system}`,
     t('asks.machine.clock', { at: showMoment(machine.clock_ms) }),

@@ -15,13 +15,14 @@ import { Dialog } from '../../base/ui/Dialog'
 import { isForPeople, kinds } from './words'
 import { Write } from './Write'
 import { type Ask, asksCalls } from './calls'
+import { asksTexts } from './texts'
 
 /** Long enough for an office that is in touch once a week. */
 const usualMs = 7 * dayMs
 
 /** With a kind to begin with, the form is open at once. */
 export function NewAsk({ communes, first }: { communes: string[]; first?: Ask['kind'] | undefined }) {
-  const { t } = useWords()
+  const { t } = useWords(asksTexts)
   const api = useApi(asksCalls)
   const notice = useNotice()
   const now = useNow() ?? 0

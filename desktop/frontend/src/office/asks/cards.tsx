@@ -1,5 +1,5 @@
 // What the province's pages of offices show of questions and requests for help.
-import { Link, paths } from '../../base/ui/router'
+import { Link } from '../../base/ui/router'
 import { useWords } from '../../base/i18n'
 import offices from '../../server/watch/offices.module.css'
 import { Card } from '../../base/ui/Page'
@@ -9,9 +9,11 @@ import css from './asks.module.css'
 import { HelpRows } from './HelpRows'
 import { NewAsk } from './NewAsk'
 import { useProvinceAsks, useWaitingAsks } from './queries'
+import { asksPaths } from './routes'
+import { asksTexts } from './texts'
 
 export function Awaited() {
-  const { t } = useWords()
+  const { t } = useWords(asksTexts)
   const { asks } = useWaitingAsks()
   return (
     <Card
@@ -19,7 +21,7 @@ export function Awaited() {
       title={t('asks.awaited')}
       aside={
         <span className={css.buttons}>
-          <Link to={paths.asks}>{t('asks.all')}</Link>
+          <Link to={asksPaths.asks}>{t('asks.all')}</Link>
           <NewAsk communes={[]} />
         </span>
       }
@@ -32,7 +34,7 @@ export function Awaited() {
 
 /** All that is open in one office, or else the last thing that it was asked. */
 export function OfficeAsks({ commune }: { commune: string }) {
-  const { t } = useWords()
+  const { t } = useWords(asksTexts)
   const { data, error } = useProvinceAsks(commune)
   const asks = data?.asks.filter(({ open }, i) => open || i < 1) ?? []
   const helps = data?.helps.filter(({ state }) => state !== 'read') ?? []
@@ -42,7 +44,7 @@ export function OfficeAsks({ commune }: { commune: string }) {
       title={t('asks.title')}
       aside={
         <span className={css.buttons}>
-          <Link to={paths.asks}>{t('asks.all')}</Link>
+          <Link to={asksPaths.asks}>{t('asks.all')}</Link>
           <NewAsk communes={[commune]} />
         </span>
       }

@@ -7,9 +7,10 @@ import css from './asks.module.css'
 import { MachineFacts } from './MachineFacts'
 import { replyText } from './words'
 import type { Ask, AskedOffice } from './calls'
+import { asksTexts } from './texts'
 
 export function Due({ ask }: { ask: Ask }) {
-  const { t } = useWords()
+  const { t } = useWords(asksTexts)
   if (ask.withdrawn) return <Chip tone="plain">{t('asks.withdrawn')}</Chip>
   if (!ask.open) return <Chip tone="ok">{t('asks.done')}</Chip>
   return (
@@ -28,7 +29,7 @@ export function Said({ text, by, at }: { text: string; by: string; at: number })
 }
 
 export function Replies({ office }: { office: AskedOffice | undefined }) {
-  const { t } = useWords()
+  const { t } = useWords(asksTexts)
   return office?.replies?.map((reply, i) => (
     <div key={i}>
       <Said text={replyText(reply, t)} by={reply.by} at={reply.at_ms} />

@@ -1,6 +1,7 @@
 import type { Translate } from '../../base/i18n'
 import { shortened } from '../../base/format/text'
 import type { Ask, AskedOffice, AskReply } from './calls'
+import type { asksTexts } from './texts'
 
 export const kinds = ['question', 'message', 'backup', 'log', 'doctor', 'verify', 'files'] as const
 export const states = ['failed', 'answered', 'arrived', 'queued'] as const
@@ -10,21 +11,21 @@ export const isForPeople = (kind: Ask['kind']) => kind === 'question' || kind ==
 
 export const brief = (text: string) => shortened(text, 120).replace(/\s+/g, ' ')
 
-const stateText = (ask: Ask, state: AskedOffice['state'], t: Translate) =>
+const stateText = (ask: Ask, state: AskedOffice['state'], t: Translate<typeof asksTexts>) =>
   t(state === 'answered' ? `asks.answered.${ask.kind}` : `asks.state.${state}`)
 
 /** A check that has found a problem isn't merely done. */
-export const officeText = (ask: Ask, { state, troubled }: AskedOffice, t: Translate) =>
+export const officeText = (ask: Ask, { state, troubled }: AskedOffice, t: Translate<typeof asksTexts>) =>
   troubled === true ? t('asks.state.troubled') : stateText(ask, state, t)
 
-export function replyText({ outcome, text, report }: AskReply, t: Translate): string {
+export function replyText({ outcome, text, report }: AskReply, t: Translate<typeof asksTexts>): string {
   if (outcome === 'said') return text
   const problems = (report?.findings.filter(({ result }) => result !== 'ok').length ?? 0) + (report?.omitted ?? 0)
   return problems > 0 ? t('asks.problems', { n: problems }) : t(`asks.outcome.${outcome}`)
 }
 
 /** "12 xã · 9 đã làm, 3 chờ lần nối tới" */
-export function countsText(ask: Ask, t: Translate): string {
+export function countsText(ask: Ask, t: Translate<typeof asksTexts>): string {
   const all = Object.values(ask.counts).reduce((sum, n) => sum + n, 0)
   const parts = states
     .filter((state) => state in ask.counts)

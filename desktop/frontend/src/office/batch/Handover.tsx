@@ -11,6 +11,7 @@ import { useSession } from '../../base/ui/session'
 import { Plan, Result } from './Outcomes'
 import { accepted, useAssignees, useBatch, type BatchResult } from './useBatch'
 import { type Assignee, type BatchRequest, type BatchRow, batchCalls } from './calls'
+import { batchTexts } from './texts'
 
 export function useMayHandOver(): boolean {
   const node = useNode().data
@@ -31,7 +32,7 @@ type Props = {
 }
 
 export function Handover({ schema, officer, why, standIn = '', first, onClose, children }: Props) {
-  const { t } = useWords()
+  const { t } = useWords(batchTexts)
   const api = useApi(batchCalls)
   const may = useMayHandOver()
   const assignees = useAssignees(may)
@@ -87,7 +88,7 @@ export function Handover({ schema, officer, why, standIn = '', first, onClose, c
 
 /** It reads the same whether or not there is restricted work that the officer can't see. */
 function Holdings({ schema, rows }: { schema: Schema; rows: BatchRow[] }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(batchTexts)
   const counts = schema.collections.flatMap((collection) => {
     const n = rows.filter((row) => row.collection === collection.id).length
     return n === 0 ? [] : `${label(collection.label)} (${n})`
@@ -116,7 +117,7 @@ function OfficerSelect({ label, none, officers, value, onChange }: SelectProps) 
 
 /** For officers and leaders who don't manage the office, and so can't open its list of officers. */
 export function AwayButton({ schema }: { schema: Schema }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(batchTexts)
   const me = useSession().session.officer.id
   const [away, setAway] = useState<string | null>(null)
   const present = useAssignees(away !== null).data?.officers ?? []

@@ -9,10 +9,11 @@ import { Link, paths } from '../../base/ui/router'
 import css from './batch.module.css'
 import { accepted, refusedOf, useUndo, type BatchResult } from './useBatch'
 import type { BatchOutcome } from './calls'
+import { batchTexts } from './texts'
 
 /** `to` is the name of the officer who gets the work. Without one, the rows are submitted. */
 export function Plan({ rows, to }: { rows: BatchOutcome[] | undefined; to: string | undefined }) {
-  const { t } = useWords()
+  const { t } = useWords(batchTexts)
   if (rows === undefined) return <Reading />
   const n = accepted(rows).length
   const will = to === undefined ? t('batch.willSubmit', { n }) : t('batch.willAssign', { n, to })
@@ -25,7 +26,7 @@ export function Plan({ rows, to }: { rows: BatchOutcome[] | undefined; to: strin
 }
 
 function Refusals({ rows, title }: { rows: BatchOutcome[]; title: 'willRefuse' | 'refused' | 'notUndone' }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(batchTexts)
   const refusals = refusedOf(rows)
   if (refusals.length === 0) return null
   return (
@@ -45,7 +46,7 @@ function Refusals({ rows, title }: { rows: BatchOutcome[]; title: 'willRefuse' |
 type ResultProps = { result: BatchResult; onChange: (result: BatchResult) => void; onClose: () => void }
 
 export function Result({ result, onChange, onClose }: ResultProps) {
-  const { t } = useWords()
+  const { t } = useWords(batchTexts)
   const undo = useUndo(result, onChange)
   const { to, rows, undone } = result
   const n = accepted(undone ?? rows).length

@@ -14,6 +14,7 @@ import css from './batch.module.css'
 import { Plan, Result } from './Outcomes'
 import { accepted, useAssignees, useBatch, type BatchResult } from './useBatch'
 import { maxBatch, type Assignee, type BatchRequest } from './calls'
+import { batchTexts } from './texts'
 
 type Props = {
   collection: Collection
@@ -50,7 +51,7 @@ export function SelectionBar(props: Props) {
 type Done = { onDone: (result: BatchResult) => void }
 
 function Actions({ collection, selected, select, search, total, children, onDone }: Props & Done) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(batchTexts)
   const api = useApi()
   const mayWrite = !useReadOnly(collection)
   const assigns = mayWrite && collection.assignable === true
@@ -116,7 +117,7 @@ function Actions({ collection, selected, select, search, total, children, onDone
 type DialogProps = Done & { title: string; to?: Assignee; rows: BatchRequest['rows']; onClose: () => void }
 
 function BatchDialog({ title, to, rows, onDone, onClose }: DialogProps) {
-  const { t } = useWords()
+  const { t } = useWords(batchTexts)
   const request: BatchRequest = to === undefined ? { action: 'submit', rows } : { action: 'assign', to: to.id, rows }
   const { planned, error, run } = useBatch(request, to?.name, onDone)
   const n = accepted(planned ?? []).length

@@ -5,22 +5,24 @@ import type { Collection, Rec } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
 import { ProblemNote } from '../../base/ui/ProblemNote'
-import { Link, navigate, paths } from '../../base/ui/router'
+import { Link, navigate } from '../../base/ui/router'
 import { useBookLock, useHasBooks } from './useBookLock'
 import { ReasonDialog } from './Dialogs'
+import { booksPaths } from './routes'
+import { booksFirstTexts } from './texts.first'
 
 export function BookButton({ collection }: { collection: Collection }) {
-  const { t } = useWords()
+  const { t } = useWords(booksFirstTexts)
   if (!useHasBooks(collection)) return null
   return (
-    <Button variant="default" onClick={() => navigate(paths.book(collection.id))}>
+    <Button variant="default" onClick={() => navigate(booksPaths.book(collection.id))}>
       {t('books.title')}
     </Button>
   )
 }
 
 export function BookLock({ collection, record }: { collection: Collection; record: Rec }) {
-  const { t } = useWords()
+  const { t } = useWords(booksFirstTexts)
   const [asking, setAsking] = useState(false)
   const { data, error } = useBookLock(collection, record)
   if (error !== null) return <ProblemNote error={error} />
@@ -29,7 +31,7 @@ export function BookLock({ collection, record }: { collection: Collection; recor
   return (
     <Note tone="plain">
       <p>
-        <Link to={paths.book(collection.id, year)}>{t('books.closed', { year })}</Link>
+        <Link to={booksPaths.book(collection.id, year)}>{t('books.closed', { year })}</Link>
         {'. '}
         {t(data.unfinished ? 'books.goesOn' : 'books.locked')}
       </p>

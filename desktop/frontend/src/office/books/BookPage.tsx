@@ -17,6 +17,9 @@ import { Table } from '../../base/ui/Table'
 import { Pager } from '../../feature/list/Pager'
 import { CloseDialog, ReasonDialog } from './Dialogs'
 import { type YearBook, booksCalls } from './calls'
+import { inboxPaths } from '../inbox/routes'
+import { booksPaths } from './routes'
+import { booksTexts } from './texts'
 
 /** Without a year it shows the present one, and in January the one that has just ended. */
 export function BookPage({ register, year }: { register: string; year: string | undefined }) {
@@ -28,7 +31,7 @@ export function BookPage({ register, year }: { register: string; year: string | 
 }
 
 function Book({ register, year }: { register: string; year: number }) {
-  const { t } = useWords()
+  const { t } = useWords(booksTexts)
   const api = useApi(booksCalls)
   const [offsets, setOffsets] = useState<string[]>([])
   const offset = Number(offsets.at(-1) ?? 0)
@@ -58,7 +61,7 @@ function Book({ register, year }: { register: string; year: number }) {
         aria-label={t('books.year')}
         data={book.years.map(String)}
         value={year}
-        onChange={(event) => navigate(paths.book(register, Number(event.currentTarget.value)))}
+        onChange={(event) => navigate(booksPaths.book(register, Number(event.currentTarget.value)))}
       />
       {book.leads && closed && (
         <Button variant="default" onClick={() => setAsking('reopen')}>
@@ -136,7 +139,7 @@ function Book({ register, year }: { register: string; year: number }) {
 }
 
 function Closing({ register, book }: { register: string; book: YearBook }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(booksTexts)
   return (
     <>
       {book.closings && (
@@ -161,7 +164,7 @@ function Closing({ register, book }: { register: string; book: YearBook }) {
               {label(text)}.
             </p>
           ))}
-          {book.leads && <Link to={paths.inbox}>{t('books.toInbox')}</Link>}
+          {book.leads && <Link to={inboxPaths.inbox}>{t('books.toInbox')}</Link>}
         </Note>
       )}
     </>
@@ -169,7 +172,7 @@ function Closing({ register, book }: { register: string; book: YearBook }) {
 }
 
 function Events({ book: { events = [], closings = [] } }: { book: YearBook }) {
-  const { t } = useWords()
+  const { t } = useWords(booksTexts)
   if (events.length === closings.length) return null
   return (
     <Card flush title={t('books.events')}>

@@ -7,6 +7,7 @@ import { useWords } from '../../base/i18n'
 import { FormDialog } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
 import { type BookDecision, type YearBook, booksCalls } from './calls'
+import { booksFirstTexts } from './texts.first'
 
 type Props = { register: string; year: number; close: () => void }
 
@@ -16,7 +17,7 @@ function useDecision({ register, year, close }: Props) {
 }
 
 export function CloseDialog({ book, ...props }: Props & { book: YearBook }) {
-  const { t } = useWords()
+  const { t } = useWords(booksFirstTexts)
   const decide = useDecision(props)
   const [anyway, setAnyway] = useState(false)
   const { year, total, unfinished, machines = [] } = book
@@ -57,7 +58,7 @@ export function CloseDialog({ book, ...props }: Props & { book: YearBook }) {
 
 /** Unlocks an entry, or without one reopens the whole book. */
 export function ReasonDialog({ entry = '', ...props }: Props & { entry?: string }) {
-  const { t } = useWords()
+  const { t } = useWords(booksFirstTexts)
   const decide = useDecision(props)
   const [reason, setReason] = useState('')
   const action = entry === '' ? 'reopen' : 'unlock'

@@ -5,7 +5,7 @@ import { useState } from 'react'
 import { useApi } from '../../base/api/queries'
 import type { Schema } from '../../base/api/types'
 import { Link, paths } from '../../base/ui/router'
-import { useMoney } from '../copies/money'
+import { useMoney } from '../reception/copies/money'
 import { officeDay, readDay, showDate, showDay } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { useNow } from '../../base/api/useNow'
@@ -17,9 +17,13 @@ import { dotted } from '../../base/format/text'
 import { originOf, type Entry } from './cashEntries'
 import css from '../reception/reception.module.css'
 import { type Cash, cashCalls } from './calls'
+import { recordTexts } from '../../feature/record/texts'
+import { inboxTexts } from '../inbox/texts'
+import { receptionTexts } from '../reception/texts'
+import { cashTexts } from './texts'
 
 export function CashPage({ schema }: { schema: Schema }) {
-  const { t } = useWords()
+  const { t } = useWords(cashTexts, receptionTexts)
   const api = useApi(cashCalls)
   const now = useNow()
   const [typed, setTyped] = useState({ from: '', to: '' })
@@ -75,7 +79,7 @@ const doubtOf = (payment: Entry) =>
   (['deleted', 'twice', 'conflict', 'overdrawn'] as const).find((doubt) => payment[doubt])
 
 function Sums({ schema, cash }: { schema: Schema; cash: Cash }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(recordTexts, cashTexts, receptionTexts)
   const { bare, money } = useMoney()
   const registers = schema.collections.filter(({ fee }) => fee !== undefined)
   const nameOf = (id: string) => registers.flatMap((one) => (one.id === id ? label(one.label) : [])).join('')
@@ -150,7 +154,7 @@ function Sums({ schema, cash }: { schema: Schema; cash: Cash }) {
 
 /** The payments that may make the sums wrong. */
 function Doubtful({ payments }: Pick<Cash, 'payments'>) {
-  const { t } = useWords()
+  const { t } = useWords(cashTexts, inboxTexts)
   const doubtful = payments.filter((payment) => payment.repeats !== undefined || doubtOf(payment) !== undefined)
   if (doubtful.length === 0) return null
   const byRecord = new Map(doubtful.map((payment) => [payment.id, payment]))

@@ -13,10 +13,13 @@ import { FormDialog } from '../../base/ui/Form'
 import { useNotice } from '../../base/ui/notices'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { ReasonInput } from '../../feature/record/ReasonQuestion'
-import { useMoney } from '../copies/money'
+import { useMoney } from '../reception/copies/money'
 import { originOf, useRecordCash, type Entry } from './cashEntries'
 import css from '../reception/reception.module.css'
 import { cashCalls } from './calls'
+import { recordTexts } from '../../feature/record/texts'
+import { receptionTexts } from '../reception/texts'
+import { cashFirstTexts } from './texts.first'
 
 type Action = 'give' | 'retake' | 'more' | 'cancel'
 
@@ -27,7 +30,7 @@ const maxPayment = 1_000_000_000
 type Request = { action: Action; most: number; version: string; entry: Entry | undefined }
 
 export function Refunds({ collection, record, readOnly }: { collection: Collection; record: Rec; readOnly: boolean }) {
-  const { t } = useWords()
+  const { t } = useWords(recordTexts, cashFirstTexts)
   const { money } = useMoney()
   const { data, error } = useRecordCash(collection, record.id, !record.deleted, record.version)
   const withheld = useWithheld(collection.id, 'fee')
@@ -66,7 +69,7 @@ export function Refunds({ collection, record, readOnly }: { collection: Collecti
 }
 
 function RefundDialog({ action, most, version, entry, record, close }: Request & { record: Rec; close: () => void }) {
-  const { t } = useWords()
+  const { t } = useWords(cashFirstTexts, receptionTexts)
   const { bare, money } = useMoney()
   const api = useApi(cashCalls)
   const accept = useAcceptRecord()

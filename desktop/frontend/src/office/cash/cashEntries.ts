@@ -6,6 +6,8 @@ import { dotted } from '../../base/format/text'
 import { officeDay, showMoment } from '../../base/format/time'
 import type { Translate } from '../../base/i18n'
 import { type Cash, cashCalls } from './calls'
+import type { recordTexts } from '../../feature/record/texts'
+import type { cashFirstTexts } from './texts.first'
 
 export type Entry = Cash['payments'][number]
 
@@ -21,7 +23,10 @@ export function useRecordCash(collection: Collection, id: string, wanted: boolea
 }
 
 /** Why an entry was made, and by whom and when if that was afterwards. */
-export function originOf({ kind, paid_ms, saved_ms = paid_ms, saved_by, reason, removed }: Entry, t: Translate) {
+export function originOf(
+  { kind, paid_ms, saved_ms = paid_ms, saved_by, reason, removed }: Entry,
+  t: Translate<typeof recordTexts | typeof cashFirstTexts>,
+) {
   const afterwards = kind === 'correction' || officeDay(saved_ms) !== officeDay(paid_ms)
   return dotted(
     afterwards ? t('refund.savedBy', { who: saved_by ?? '', at: showMoment(saved_ms) }) : '',

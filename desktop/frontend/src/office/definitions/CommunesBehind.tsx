@@ -1,10 +1,12 @@
 // Beside a register's figures and records at the province: the communes that don't use its latest version. Without
 // this, a commune that can't enter something yet would look like one that has nothing to report.
 import { useAtProvince, useRights } from '../../base/api/queries'
-import { Link, paths } from '../../base/ui/router'
+import { Link } from '../../base/ui/router'
 import { useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
 import { useCommunesBehind } from './queries'
+import { definitionsPaths } from './routes'
+import { definitionsFirstTexts } from './texts.first'
 
 /** So many communes are named, and the others are counted. */
 const mostNamed = 5
@@ -25,7 +27,7 @@ export function CommunesBehind({ register, commune }: Props) {
 }
 
 function Behind({ register, commune }: Props & { register: string }) {
-  const { t } = useWords()
+  const { t } = useWords(definitionsFirstTexts)
   const { may } = useRights()
   const all = useCommunesBehind(register).data?.communes ?? []
   const behind = all.filter(({ code }) => commune === undefined || code === commune)
@@ -42,7 +44,7 @@ function Behind({ register, commune }: Props & { register: string }) {
       <p>
         {sentence('without', without)}
         {sentence('older', older)}
-        {may('manage') && <Link to={paths.register(register)}>{t('definitions.whoHas')}</Link>}
+        {may('manage') && <Link to={definitionsPaths.register(register)}>{t('definitions.whoHas')}</Link>}
       </p>
     </Note>
   )

@@ -3,9 +3,10 @@ import { useRights } from '../../base/api/queries'
 import { useWords } from '../../base/i18n'
 import { Alert } from '../../base/ui/alerts'
 import { usePendingRegisters } from './queries'
+import { definitionsFirstTexts } from './texts.first'
 
 export function PendingRegisters() {
-  const { t } = useWords()
+  const { t } = useWords(definitionsFirstTexts)
   const { may } = useRights()
   const pending = usePendingRegisters().data
   if (pending === undefined) return null

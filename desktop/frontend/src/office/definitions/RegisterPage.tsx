@@ -15,11 +15,16 @@ import { DistributeButton } from '../imports/DistributeDialog'
 import { definitionsKey, useDefinition } from './queries'
 import { WithdrawDialog } from './WithdrawDialog'
 import { type RegisterDelivery, type RegisterDetail, type RegisterMachine, definitionsCalls } from './calls'
+import { roadmapPaths } from '../../server/roadmap/routes'
+import { watchPaths } from '../../server/watch/routes'
+import { definitionsPaths } from './routes'
+import { roadmapTexts } from '../../server/roadmap/texts'
+import { definitionsTexts } from './texts'
 
 type Action = 'retire' | 'reopen' | 'discard' | 'sendAll'
 
 export function RegisterPage({ id }: { id: string }) {
-  const { t } = useWords()
+  const { t } = useWords(definitionsTexts)
   const api = useApi(definitionsCalls)
   const query = useDefinition(id)
   const [action, setAction] = useState<Action>()
@@ -34,7 +39,7 @@ export function RegisterPage({ id }: { id: string }) {
   return (
     <Page
       title={(sent ?? detail?.draft)?.label ?? t('definitions.register')}
-      back={{ to: paths.registers, label: t('definitions.title') }}
+      back={{ to: definitionsPaths.registers, label: t('definitions.title') }}
       lead={detail !== undefined && <Lead detail={detail} />}
       query={query}
       actions={
@@ -56,7 +61,7 @@ export function RegisterPage({ id }: { id: string }) {
             {sent !== undefined && id.startsWith('tinh_') && offer(sent.retired === true ? 'reopen' : 'retire')}
             {!detail.changed && detail.communes.some((row) => row.sent < detail.version) && offer('sendAll')}
             {detail.changed && offer('discard')}
-            <Button onClick={() => navigate(paths.editRegister(id))}>{t('definitions.edit')}</Button>
+            <Button onClick={() => navigate(definitionsPaths.editRegister(id))}>{t('definitions.edit')}</Button>
           </>
         )
       }
@@ -75,7 +80,7 @@ export function RegisterPage({ id }: { id: string }) {
 }
 
 function Lead({ detail: { version, communes, sent } }: { detail: RegisterDetail }) {
-  const { t } = useWords()
+  const { t } = useWords(definitionsTexts)
   if (version === 0) return t('definitions.neverSent')
   const joined = communes.filter((row) => row.joined)
   const current = joined.filter((row) => row.using >= version).length
@@ -85,7 +90,7 @@ function Lead({ detail: { version, communes, sent } }: { detail: RegisterDetail 
 
 /** Says why communes weren't sent the latest version, while that goes out in waves. */
 function InWaves({ detail: { draft, version, communes } }: { detail: RegisterDetail }) {
-  const { t } = useWords()
+  const { t } = useWords(definitionsTexts, roadmapTexts)
   const unsent = communes.some((row) => row.joined && row.sent < version)
   const rollout = useRoadmap(unsent).data?.rollouts.find(
     ({ kind, subject, state }) =>
@@ -97,7 +102,7 @@ function InWaves({ detail: { draft, version, communes } }: { detail: RegisterDet
     <Note tone={state === 'going' ? 'plain' : 'wait'}>
       <p>
         {t('definitions.inWaves', { version, n, of: waves.length, state: t(`roadmap.state.${state}`) })}{' '}
-        <Link to={paths.roadmap}>{t('roadmap.title')}</Link>
+        <Link to={roadmapPaths.roadmap}>{t('roadmap.title')}</Link>
       </p>
     </Note>
   )
@@ -113,7 +118,7 @@ function stateOf({ state, sent }: RegisterDelivery, latest: number): (typeof sta
 }
 
 function Communes({ detail: { communes, version: latest } }: { detail: RegisterDetail }) {
-  const { t } = useWords()
+  const { t } = useWords(definitionsTexts)
   const machineText = ({ name, program, state, reason }: RegisterMachine) =>
     t(`definitions.machine.${state}`, { name, program: program === '' ? '?' : program, reason: reason ?? '' })
   const remarks = ({ state, machines }: RegisterDelivery) =>
@@ -160,7 +165,7 @@ function Communes({ detail: { communes, version: latest } }: { detail: RegisterD
         columns={columns}
         rows={communes.filter((row) => row.joined)}
         rowKey={({ code }) => code}
-        href={({ code }) => paths.office(code)}
+        href={({ code }) => watchPaths.office(code)}
         sort={{ column: 'state', desc: false }}
         empty={t('definitions.noCommunes')}
       />
@@ -170,7 +175,7 @@ function Communes({ detail: { communes, version: latest } }: { detail: RegisterD
 }
 
 function Confirm({ detail, action, onClose }: { detail: RegisterDetail; action: Action; onClose: () => void }) {
-  const { t } = useWords()
+  const { t } = useWords(definitionsTexts)
   const api = useApi(definitionsCalls)
   const { id } = detail.draft
   const run = async () => {
@@ -178,7 +183,7 @@ function Confirm({ detail, action, onClose }: { detail: RegisterDetail; action: 
     else if (action !== 'discard') await api.retireDefinition(id, action === 'retire')
     else {
       await api.discardDefinition(id)
-      if (detail.version === 0) navigate(paths.registers)
+      if (detail.version === 0) navigate(definitionsPaths.registers)
     }
   }
   const write = useWrite(definitionsKey, run, { onSuccess: onClose })

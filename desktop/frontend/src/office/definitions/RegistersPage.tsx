@@ -1,15 +1,17 @@
 // The registers that the province has made, and how many communes have the latest version of each.
 import { Button, Menu } from '@mantine/core'
-import { navigate, paths } from '../../base/ui/router'
+import { navigate } from '../../base/ui/router'
 import { useWords } from '../../base/i18n'
 import { Chip } from '../../base/ui/Chip'
 import { Page } from '../../base/ui/Page'
 import { Table, type Column } from '../../base/ui/Table'
 import { useDefinitions } from './queries'
 import type { RegisterSummary } from './calls'
+import { definitionsPaths } from './routes'
+import { definitionsTexts } from './texts'
 
 export function RegistersPage() {
-  const { t, label } = useWords()
+  const { t, label } = useWords(definitionsTexts)
   const catalog = useDefinitions()
   const remark = ({ extends: isExtension, retired, version, changed }: RegisterSummary) =>
     [
@@ -51,13 +53,13 @@ export function RegistersPage() {
             </Menu.Target>
             <Menu.Dropdown>
               {catalog.data?.built_in.map(({ id, label: name }) => (
-                <Menu.Item key={id} onClick={() => navigate(paths.editRegister(id))}>
+                <Menu.Item key={id} onClick={() => navigate(definitionsPaths.editRegister(id))}>
                   {label(name)}
                 </Menu.Item>
               ))}
             </Menu.Dropdown>
           </Menu>
-          <Button onClick={() => navigate(paths.newRegister)}>{t('definitions.add')}</Button>
+          <Button onClick={() => navigate(definitionsPaths.newRegister)}>{t('definitions.add')}</Button>
         </>
       }
     >
@@ -68,7 +70,7 @@ export function RegistersPage() {
         rows={catalog.data?.registers}
         error={catalog.error}
         rowKey={({ id }) => id}
-        href={({ id, version }) => (version === 0 ? paths.editRegister(id) : paths.register(id))}
+        href={({ id, version }) => (version === 0 ? definitionsPaths.editRegister(id) : definitionsPaths.register(id))}
         empty={t('definitions.none')}
       />
     </Page>

@@ -12,9 +12,10 @@ import { useNotice } from '../../base/ui/notices'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
 import { type Handout, definitionsCalls } from './calls'
+import { definitionsTexts } from './texts'
 
 export function WithdrawDialog({ register, onClose }: { register: string; onClose: () => void }) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(definitionsTexts)
   const api = useApi(definitionsCalls)
   const notice = useNotice()
   // The node reads the whole register for this, so live updates don't ask again.

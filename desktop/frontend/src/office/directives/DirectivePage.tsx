@@ -26,6 +26,9 @@ import { EffectLine } from './EffectLine'
 import { verdict } from './verdict'
 import { type Comparison, type Directive, type DirectiveStep, type Effect, directivesCalls } from './calls'
 import { useDirectives } from './queries'
+import { overviewPaths } from '../overview/routes'
+import { relayTexts } from '../../server/relay/texts'
+import { directivesTexts } from './texts'
 
 type Props = { directive: Directive }
 
@@ -33,7 +36,7 @@ type Props = { directive: Directive }
 type PageProps = { schema: Schema; collection: Collection | undefined; id: string }
 
 export function DirectivePage({ schema, collection, id }: PageProps) {
-  const { t, label } = useFigureWords()
+  const { t, label } = useFigureWords(directivesTexts, relayTexts)
   const call = collection ? 'directive' : 'overviewDirective'
   const found = useFigures([call, id], (api) => api.with(directivesCalls)[call](id))
   const directive = found.data
@@ -89,7 +92,7 @@ export function DirectivePage({ schema, collection, id }: PageProps) {
 }
 
 function Steps({ directive }: Props) {
-  const { t } = useFigureWords()
+  const { t } = useFigureWords(directivesTexts)
   const api = useApi(directivesCalls)
   const client = useQueryClient()
   const notice = useNotice()
@@ -143,7 +146,7 @@ function Steps({ directive }: Props) {
 type EffectRow = Comparison & { name: string; code?: string; silent?: boolean }
 
 function EffectPanel({ directive, effect }: Props & { effect: Effect }) {
-  const words = useFigureWords()
+  const words = useFigureWords(directivesTexts)
   const { t, label, number } = words
   const { figure, baseline, directed, others } = effect
   const rows: EffectRow[] = [
@@ -170,7 +173,7 @@ function EffectPanel({ directive, effect }: Props & { effect: Effect }) {
       kind: 'number' as const,
       cell: (row: EffectRow) => (
         <Link
-          to={withQuery(paths.figure(figure.id), {
+          to={withQuery(overviewPaths.figure(figure.id), {
             period: periodText(directive[side]),
             by: directive.by,
             commune: row.code,
@@ -198,7 +201,7 @@ function EffectPanel({ directive, effect }: Props & { effect: Effect }) {
 
 /** The tasks below this table are those of the open copy. */
 function Copies({ directive, open }: Props & { open: string }) {
-  const { t } = useFigureWords()
+  const { t } = useFigureWords(directivesTexts)
   const province = useAtProvince()
   const columns: Column<Directive['copies'][number]>[] = [
     { id: 'name', header: t('figures.commune'), value: ({ name }) => name, sortable: 'asc' },

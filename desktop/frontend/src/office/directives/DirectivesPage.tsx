@@ -10,11 +10,14 @@ import { useFigureWords } from '../overview/words'
 import { IssueButton } from './IssueDialog'
 import type { Directive } from './calls'
 import { useDirectives } from './queries'
+import { todayTexts } from '../reception/today/texts'
+import { directivesFirstTexts } from './texts.first'
+import { directivesTexts } from './texts'
 
 const page = 25
 
 export function DirectivesPage() {
-  const { t } = useFigureWords()
+  const { t } = useFigureWords(directivesFirstTexts, todayTexts)
   const [limit, setLimit] = useState(page)
   const more = useDirectives(limit).data?.directives.length === limit
   return (
@@ -30,7 +33,7 @@ export function DirectivesPage() {
 }
 
 export function DirectiveList({ limit, aside }: { limit: number; aside?: ReactNode }) {
-  const { t } = useFigureWords()
+  const { t } = useFigureWords(directivesTexts)
   const list = useDirectives(limit)
   return (
     <Panel title={t('directives.results')} aside={aside}>
@@ -46,7 +49,7 @@ export function DirectiveList({ limit, aside }: { limit: number; aside?: ReactNo
 }
 
 function Row({ directive }: { directive: Directive }) {
-  const { t, label, amount } = useFigureWords()
+  const { t, label, amount } = useFigureWords(directivesTexts)
   const atCentre = useAtCentre()
   const { copies, early, withdrawn } = directive
   const [effect] = directive.effects

@@ -4,6 +4,7 @@ import { Drawn } from '../overview/Graph'
 import css from '../overview/kpi.module.css'
 import { useFigureWords } from '../overview/words'
 import type { Effect } from './calls'
+import { directivesTexts } from './texts'
 
 /** Returns where a day lies among evenly spaced days: 0 at the first, 1 at the second, and so on. */
 export function positionAmong(days: string[], day: string): number {
@@ -12,7 +13,7 @@ export function positionAmong(days: string[], day: string): number {
 }
 
 export function EffectLine({ effect, issued }: { effect: Effect; issued: string }) {
-  const { t, number, language } = useFigureWords()
+  const { t, number, language } = useFigureWords(directivesTexts)
   const points = effect.line?.points ?? []
   if (points.every(({ value }) => value === null)) return null
   const days = points.map(({ day }) => day)

@@ -19,6 +19,7 @@ import { FieldGrid, FormDialog } from '../../base/ui/Form'
 import { dimensions, type Card, type Question } from '../overview/calls'
 import { type DirectiveDraft, directivesCalls } from './calls'
 import { useDirectives } from './queries'
+import { directivesTexts } from './texts'
 
 type Typed = {
   text: string
@@ -43,7 +44,7 @@ export function IssueButton({
   communes?: string[]
   procedures?: string[]
 }) {
-  const { t } = useFigureWords()
+  const { t } = useFigureWords(directivesTexts)
   const now = useNow()
   const province = useAtProvince()
   const may = useDirectives(0, useRights().may('write')).data?.may_issue === true
@@ -88,7 +89,7 @@ function draftOf(typed: Typed, now: number): DirectiveDraft {
 }
 
 function IssueDialog({ now, proposed, close }: { now: number; proposed: Typed; close: () => void }) {
-  const { t, label, amount } = useFigureWords()
+  const { t, label, amount } = useFigureWords(directivesTexts)
   const api = useApi(directivesCalls)
   const once = useSendOnce()
   const client = useQueryClient()

@@ -1,12 +1,13 @@
 import { showDate } from '../../base/format/time'
 import { difference, meets, type useFigureWords } from '../overview/words'
 import type { Comparison, Directive, Effect } from './calls'
+import type { directivesTexts } from './texts'
 
 /** What the figures show, in sentences that never name a cause. */
 export function verdict(
   { early, after }: Pick<Directive, 'early' | 'after'>,
   { figure, target, directed, others }: Effect,
-  { t, plain, number }: ReturnType<typeof useFigureWords>,
+  { t, plain, number }: ReturnType<typeof useFigureWords<[typeof directivesTexts]>>,
 ): string {
   if (early) return t('directives.says.early', { day: showDate(after.to) })
   const amount = (n: number) =>

@@ -5,6 +5,7 @@ import { Chip } from '../../base/ui/Chip'
 import { Link, paths } from '../../base/ui/router'
 import { Table, type Column } from '../../base/ui/Table'
 import type { Addressee } from './calls'
+import { dispatchTexts } from './texts'
 
 const tones = {
   queued: 'plain',
@@ -23,7 +24,7 @@ type Props = {
 }
 
 export function Addressees({ addressees, filesWaitAt = [] }: Props) {
-  const { t } = useWords()
+  const { t } = useWords(dispatchTexts)
   const explain = ({ state, number, reason }: Addressee) => {
     if (state === 'queued' || state === 'arrived') return undefined
     if (state === 'registered') return number === undefined ? undefined : t('dispatch.number', { number })

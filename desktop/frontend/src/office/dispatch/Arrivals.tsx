@@ -7,10 +7,11 @@ import { Link, paths } from '../../base/ui/router'
 import { shortened } from '../../base/format/text'
 import { dispatchKey } from './queries'
 import { dispatchCalls } from './calls'
+import { dispatchTexts } from './texts'
 
 /** They belong to nobody and have no deadline yet, so no list of work has them. */
 export function Arrivals() {
-  const { t } = useWords()
+  const { t } = useWords(dispatchTexts)
   const { data } = useQuery({ queryKey: [...dispatchKey, 'arrivals'], queryFn: useApi(dispatchCalls).arrivals })
   if (data === undefined || data.total === 0) return null
   return (
@@ -29,7 +30,7 @@ export function Arrivals() {
 
 /** On an incoming document's page. Unlike the issuer, which anybody can type, the sender is the province's word. */
 export function OriginNote({ id }: { id: string }) {
-  const { t } = useWords()
+  const { t } = useWords(dispatchTexts)
   const api = useApi(dispatchCalls)
   const { data } = useQuery({ queryKey: [...dispatchKey, 'origin', id], queryFn: () => api.dispatchOrigin(id) })
   if (data?.sender === undefined) return null

@@ -13,9 +13,11 @@ import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Addressees } from './Addressees'
 import { dispatchKey } from './queries'
 import { type DispatchStatus, dispatchCalls } from './calls'
+import { networkTexts } from '../../feature/network/texts'
+import { dispatchTexts } from './texts'
 
 export function DispatchCard({ record, readOnly }: { record: Rec; readOnly: boolean }) {
-  const { t } = useWords()
+  const { t } = useWords(dispatchTexts)
   const api = useApi(dispatchCalls)
   const [sending, setSending] = useState(false)
   const { data: status, error } = useQuery({
@@ -49,7 +51,7 @@ function proposedFiles({ files = [] }: Rec): string[] {
 }
 
 function SendDialog({ record, status, onClose }: { record: Rec; status: DispatchStatus; onClose: () => void }) {
-  const { t } = useWords()
+  const { t } = useWords(networkTexts, dispatchTexts)
   const api = useApi(dispatchCalls)
   const notice = useNotice()
   const [to, setTo] = useState(status.choices.map(({ code }) => code).filter((code) => code === status.answers))

@@ -19,6 +19,7 @@ import { lowerFirst } from '../../base/format/text'
 import { CommunePicker } from '../../feature/network/CommunePicker'
 import { parts } from '../reading/queries'
 import { dispatchCalls } from './calls'
+import { dispatchTexts } from './texts'
 
 const maxFiles = 16
 const maxBytes = 24 * 1024 * 1024
@@ -30,7 +31,7 @@ async function headOf(file: File) {
 }
 
 export function IssueButton(props: CollectionProps) {
-  const { t } = useWords()
+  const { t } = useWords(dispatchTexts)
   const [opened, setOpened] = useState(false)
   const node = useNode().data
   if (!useRights().may('write') || node?.role !== 'province') return null
@@ -49,7 +50,7 @@ function IssueDialog({
   issuer,
   onClose,
 }: CollectionProps & { issuer: string; onClose: () => void }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(dispatchTexts)
   const api = useApi(dispatchCalls)
   const notice = useNotice()
   const now = useNow()

@@ -14,6 +14,8 @@ import { useOffices } from '../../server/watch/useOffices'
 import { Addressees } from './Addressees'
 import { dispatchKey } from './queries'
 import { type Addressee, dispatchCalls } from './calls'
+import { privacyFirstTexts } from '../../personal/privacy/texts.first'
+import { dispatchTexts } from './texts'
 
 /** A commune's receipt changes no record, so the states are asked for again from time to time. */
 const againMs = 10_000
@@ -26,7 +28,7 @@ const progressOf = (all: Addressee[]) => ({
 })
 
 export function ProvinceCard({ record }: { record: Rec }) {
-  const { t } = useWords()
+  const { t } = useWords(dispatchTexts)
   const api = useApi(dispatchCalls)
   const [asking, setAsking] = useState(false)
   const status = useQuery({
@@ -80,7 +82,7 @@ export function ProvinceCard({ record }: { record: Rec }) {
 }
 
 function EraseButton({ id }: { id: string }) {
-  const { t } = useWords()
+  const { t } = useWords(dispatchTexts, privacyFirstTexts)
   const api = useApi(dispatchCalls)
   const [asking, setAsking] = useState(false)
   const close = () => setAsking(false)

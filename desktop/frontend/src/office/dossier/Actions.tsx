@@ -16,6 +16,9 @@ import { MoreMenu } from '../../base/ui/MoreMenu'
 import { useRecordWord } from '../templates/WordDialog'
 import { ControlSlip } from './ControlSlip'
 import { awaitsPapers, isUnsigned, movesOf, type DossierProps } from './dossier'
+import { recordTexts } from '../../feature/record/texts'
+import { templatesFirstTexts } from '../templates/texts.first'
+import { dossierTexts } from './texts'
 
 /** The steps that few dossiers take. They stand last in the menu. */
 const rareMoves = ['assign-by-field', 'extend', 'request-extension', 'refuse', 'withdraw', 'stop']
@@ -23,7 +26,7 @@ const rareMoves = ['assign-by-field', 'extend', 'request-extension', 'refuse', '
 const down = <Icon name="down" size={12} />
 
 export function Actions({ record, take }: { record: Rec; take: (move: Move) => void }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(recordTexts)
   const deletion = useDeletion(record)
   const takeBack = useTakeBack(record)
   const edit = () => navigate(paths.edit(record.collection, record.id))
@@ -62,7 +65,7 @@ export function Actions({ record, take }: { record: Rec; take: (move: Move) => v
 
 /** New slips say what the dossier says now. Those that were printed come out again just as the citizen has them. */
 export function PrintMenu({ readOnly, ...dossier }: DossierProps & { readOnly: boolean }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(dossierTexts, templatesFirstTexts)
   const { record } = dossier
   const print = usePrintSlip(record)
   const word = useRecordWord(dossier.collection, record)

@@ -9,6 +9,8 @@ import { findField } from '../../base/schema/fields'
 import { PrintOnce, Sheet } from '../../base/ui/Paper'
 import { fields, isDropped, momentOf, moves, punctuality, textOf, type DossierProps } from './dossier'
 import css from './dossier.module.css'
+import { fieldsTexts } from '../../feature/fields/texts'
+import { dossierTexts } from './texts'
 
 /** An empty name is written in by hand. */
 type Handover = { from: string; to: string; atMs: number | null; note: string; judged: boolean }
@@ -20,7 +22,7 @@ const rowsAtLeast = 6
 
 /** Prints as soon as it is drawn. */
 export function ControlSlip({ schema, collection, record, onPrinted }: DossierProps & { onPrinted: () => void }) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(fieldsTexts, dossierTexts)
   const shown = (name: string) => {
     const field = findField(collection, name)
     return field && valueText(schema, field, record.values[name], language, t)
@@ -84,7 +86,7 @@ export function ControlSlip({ schema, collection, record, onPrinted }: DossierPr
 /** The steps at which a dossier changes hands, or ends. */
 const handing = ['submit', 'send-back', moves.sign, moves.finish, 'refuse', 'withdraw', 'stop']
 
-function handovers(record: Rec, t: Translate, language: Language): Handover[] {
+function handovers(record: Rec, t: Translate<typeof dossierTexts>, language: Language): Handover[] {
   const steps = record.steps ?? []
   const receiver = record.cells?.[fields.received]?.siblings[0]
   const reception = {

@@ -34,9 +34,13 @@ import { Story } from './Story'
 import { useDeadline, useWhen } from './useWhen'
 import { dotted } from '../../base/format/text'
 import { BookLock } from '../books/BookLock'
+import { householdsPaths } from '../../people/households/routes'
+import { fieldsTexts } from '../../feature/fields/texts'
+import { householdsTexts } from '../../people/households/texts'
+import { dossierTexts } from './texts'
 
 export function DossierPage({ readOnly, ...dossier }: DossierProps & { readOnly: boolean }) {
-  const { t, label, language } = useWords()
+  const { t, label, language } = useWords(fieldsTexts)
   const { schema, collection, record } = dossier
   const back = { to: paths.list(collection.id), label: label(collection.label) }
   useShortcuts({ Escape: () => navigate(back.to) })
@@ -103,7 +107,7 @@ function prepared(move: Move, record: Rec): Move {
 }
 
 function Lead({ collection, record }: { collection: Collection; record: Rec }) {
-  const { t } = useWords()
+  const { t } = useWords(dossierTexts)
   const when = useWhen()
   const deadline = useDeadline()
   const official = textOf(record, fields.official)
@@ -122,7 +126,7 @@ function Lead({ collection, record }: { collection: Collection; record: Rec }) {
 
 /** What waits for a leader, and what a leader has just said. */
 function Remarks({ record }: { record: Rec }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(dossierTexts)
   const when = useWhen()
   const last = record.steps?.at(-1)
   return (
@@ -182,7 +186,7 @@ const ofDossier = [fields.number, fields.what, fields.status, fields.holder, fie
 
 /** The citizen and the few facts that an officer looks for. The others are folded, unless they are amiss. */
 function Details({ schema, collection, record, readOnly }: DossierProps & { readOnly: boolean }) {
-  const { t } = useWords()
+  const { t } = useWords(dossierTexts, householdsTexts)
   const [whole, setWhole] = useState(false)
   // Warnings about answers stand beside the answers.
   const flags = record.flags.filter((flag) => findField(collection, flag.fields[0] ?? '')?.answer !== true)
@@ -210,7 +214,7 @@ function Details({ schema, collection, record, readOnly }: DossierProps & { read
     <>
       <Card
         title={t('dossier.citizen')}
-        aside={<Link to={paths.person(collection.id, record.id)}>{t('person.page')}</Link>}
+        aside={<Link to={householdsPaths.person(collection.id, record.id)}>{t('person.page')}</Link>}
       >
         {facts(citizen)}
       </Card>

@@ -12,9 +12,10 @@ import { awaitsPapers, fields, isOpen, momentOf, moves, movesOf, papersOf, textO
 import css from './dossier.module.css'
 import { useWhen } from './useWhen'
 import { dotted } from '../../base/format/text'
+import { dossierTexts } from './texts'
 
 export function MissingCard({ record, take }: { record: Rec; take: ((move: Move) => void) | null }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(dossierTexts)
   const when = useWhen()
   const notice = useNotice()
   const save = useSaveValues(record, () => notice(t('record.saved')))
@@ -66,7 +67,7 @@ export function MissingCard({ record, take }: { record: Rec; take: ((move: Move)
 }
 
 export function ReceivedCard({ record }: { record: Rec }) {
-  const { t } = useWords()
+  const { t } = useWords(dossierTexts)
   const { received } = papersOf(record)
   return (
     received.length > 0 && (

@@ -21,11 +21,13 @@ import {
 } from './dossier'
 import css from './dossier.module.css'
 import { useDeadline, useWhen } from './useWhen'
+import { fieldsTexts } from '../../feature/fields/texts'
+import { dossierTexts } from './texts'
 
 type Stage = { id: string; name: string; detail: string | null; reached: boolean }
 
 export function Progress({ take, ...dossier }: DossierProps & { take: ((move: Move) => void) | null }) {
-  const { t } = useWords()
+  const { t } = useWords(dossierTexts)
   const { record } = dossier
   const stages = useStages(dossier)
   const current = awaitsPapers(record) ? 1 : stages.findLastIndex(({ reached }) => reached)
@@ -53,7 +55,7 @@ export function Progress({ take, ...dossier }: DossierProps & { take: ((move: Mo
 }
 
 function useStages({ schema, collection, record }: DossierProps): Stage[] {
-  const { t, language } = useWords()
+  const { t, language } = useWords(fieldsTexts, dossierTexts)
   const when = useWhen()
   const deadline = useDeadline()
   const shown = (name: string) => {

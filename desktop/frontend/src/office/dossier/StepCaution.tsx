@@ -8,6 +8,7 @@ import { receives } from '../reception/state'
 import { signatureFlag } from '../../feature/record/SignatureNote'
 import { Note } from '../../base/ui/Note'
 import { moves, papersOf, signatureRequest } from './dossier'
+import { dossierTexts } from './texts'
 
 type Caution = {
   loading: boolean
@@ -36,7 +37,7 @@ export function useCaution(collection: Collection, { id }: Pick<Rec, 'id'>, move
 }
 
 export function StepCaution({ openAnswers: open, unsigned, papersCome, changed }: Caution) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(dossierTexts)
   return (
     <>
       {open.length > 0 && (

@@ -9,9 +9,13 @@ import css from './dossier.module.css'
 import { sentenceOf } from './sentences'
 import { useWhen } from './useWhen'
 import type { DossierProps } from './dossier'
+import { fieldsTexts } from '../../feature/fields/texts'
+import { recordTexts } from '../../feature/record/texts'
+import { outgoingTexts } from '../outgoing/texts'
+import { dossierTexts } from './texts'
 
 export function Story({ schema, collection, record }: DossierProps) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(fieldsTexts, recordTexts, dossierTexts, outgoingTexts)
   const when = useWhen()
   const history = useHistory(record.collection, record.id, undefined)
   return (

@@ -9,9 +9,10 @@ import { firstState } from '../../base/schema/search'
 import { DateField } from '../../base/ui/DateField'
 import { FieldGrid, FormDialog } from '../../base/ui/Form'
 import { fields } from './dossier'
+import { dossierTexts } from './texts'
 
 export function TrackingBookDialog({ close, ...pack }: CollectionProps & { close: () => void }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(dossierTexts)
   const now = useNow() ?? 0
   const [typedFrom, setFrom] = useState(() => showDate(`${officeDay(now).slice(0, 8)}01`))
   const [typedTo, setTo] = useState(() => showDate(officeDay(now)))

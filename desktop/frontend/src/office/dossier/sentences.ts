@@ -10,9 +10,17 @@ import { saidText, stepSentence } from '../../feature/record/said'
 import { findField } from '../../base/schema/fields'
 import { states } from '../submit/state'
 import { fields, noHour, statuses } from './dossier'
+import type { fieldsTexts } from '../../feature/fields/texts'
+import type { recordTexts } from '../../feature/record/texts'
+import type { outgoingTexts } from '../outgoing/texts'
+import type { dossierTexts } from './texts'
 
 /** `earlier` holds the saves before the one that is told, newest first. */
-type Context = CollectionProps & { t: Translate; language: Language; earlier: Saved[] }
+type Context = CollectionProps & {
+  t: Translate<typeof fieldsTexts | typeof recordTexts | typeof dossierTexts | typeof outgoingTexts>
+  language: Language
+  earlier: Saved[]
+}
 
 /** These follow from other fields, which say it better. */
 const derived: string[] = [fields.said, 'CachTinhHan', 'ThoiHan']

@@ -8,16 +8,19 @@ import type { Collection, Move, Rec } from '../../base/api/types'
 import { useNow } from '../../base/api/useNow'
 import { useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
-import { useMoney } from '../copies/money'
+import { useMoney } from '../reception/copies/money'
 import { useRecordCash } from '../cash/cashEntries'
 import { feeValues, noFee, unpaidFee } from '../reception/payment'
 import { moves } from './dossier'
 import { cashCalls } from '../cash/calls'
+import { recordTexts } from '../../feature/record/texts'
+import { receptionTexts } from '../reception/texts'
+import { dossierTexts } from './texts'
 
 const dropping = ['withdraw', 'refuse', 'stop']
 
 export function useStepMoney(collection: Collection, { id }: Pick<Rec, 'id'>, move: Move) {
-  const { t } = useWords()
+  const { t } = useWords(recordTexts, dossierTexts, receptionTexts)
   const { bare, money } = useMoney()
   const api = useApi(cashCalls)
   const accept = useAcceptRecord()

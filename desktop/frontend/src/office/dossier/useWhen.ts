@@ -2,6 +2,7 @@ import { showDay, showMoment, showStoredMoment, showStoredSince } from '../../ba
 import { useWords } from '../../base/i18n'
 import { useNow } from '../../base/api/useNow'
 import { noHour } from './dossier'
+import { dossierTexts } from './texts'
 
 /** Words a moment as briefly as today allows, such as "8:40" or "8:40, 5/11". */
 export function useWhen(): (ms: number) => string {
@@ -11,7 +12,7 @@ export function useWhen(): (ms: number) => string {
 
 /** Words a deadline, such as "trước 8:40, 5/11". One of 00:00 or 23:59 is a day without an hour. */
 export function useDeadline(): (ms: number) => string {
-  const { t } = useWords()
+  const { t } = useWords(dossierTexts)
   const when = useWhen()
   return (ms) =>
     noHour.test(showMoment(ms))

@@ -6,10 +6,13 @@ import { findField } from '../../base/schema/fields'
 import { ExportTable } from './Export'
 import { gather } from './gather'
 import css from '../imports/sheets.module.css'
+import { fieldsTexts } from '../../feature/fields/texts'
+import { listTexts } from '../../feature/list/texts'
+import { exportsTexts } from './texts'
 
 /** A register's deleted records, with who deleted each and when. */
 export function ExportDeleted({ schema, collection }: CollectionProps) {
-  const { t, label, language } = useWords()
+  const { t, label, language } = useWords(fieldsTexts, listTexts, exportsTexts)
   const api = useApi()
   const fields = collection.columns.flatMap((name) => findField(collection, name) ?? [])
   const cell = (field: Field, value: Value | undefined) => {

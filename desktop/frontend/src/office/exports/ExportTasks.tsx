@@ -2,6 +2,8 @@ import type { Task } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
 import { ExportTable } from './Export'
 import type { Gathered } from './gather'
+import { todayTexts } from '../reception/today/texts'
+import { exportsTexts } from './texts'
 
 const headings = [
   'sheets.code',
@@ -18,7 +20,7 @@ type Tasks = Gathered<Omit<Task, 'next'> & { remark?: string }>
 
 /** For rows of work that come from several registers. */
 export function ExportTasks({ title, read }: { title: string; read: () => Tasks | Promise<Tasks> }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(exportsTexts, todayTexts)
   const table = async () => {
     const { items, cut } = await read()
     return {

@@ -10,6 +10,7 @@ import { useNow } from '../../base/api/useNow'
 import { OnPaper, Sheet, usePrintOnce } from '../../base/ui/Paper'
 import { byHamlet } from './byHamlet'
 import css from './hamlets.module.css'
+import { hamletsFirstTexts } from './texts.first'
 
 export type SheetRow = {
   /** The hamlet's code, or empty. */
@@ -37,7 +38,7 @@ type Props = {
 
 /** A button that offers both kinds of sheet. */
 export function HamletSheets({ button, ...sheets }: Props & { button?: ButtonProps }) {
-  const { t } = useWords()
+  const { t } = useWords(hamletsFirstTexts)
   const [purpose, setPurpose] = useState<Purpose | null>(null)
   const count = byHamlet(sheets.schema, sheets.rows).length
   return (
@@ -58,7 +59,7 @@ export function HamletSheets({ button, ...sheets }: Props & { button?: ButtonPro
 }
 
 export function PurposeItems({ choose }: { choose: (purpose: Purpose) => void }) {
-  const { t } = useWords()
+  const { t } = useWords(hamletsFirstTexts)
   return (['answer', 'signature'] as const).map((purpose) => (
     <Menu.Item key={purpose} onClick={() => choose(purpose)}>
       {t(`hamlets.for.${purpose}`)}

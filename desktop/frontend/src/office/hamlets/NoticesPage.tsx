@@ -37,12 +37,15 @@ import {
   type Notice,
 } from './notices'
 import { useCalendar } from '../reception/calendar/useCalendar'
+import { todayPaths } from '../reception/today/routes'
+import { todayTexts } from '../reception/today/texts'
+import { hamletsTexts } from './texts'
 
 /** What is being sent: a message with its text, or else paper. It doesn't follow later changes of the list. */
 type Sending = { notices: Notice[]; text?: string }
 
 export function NoticesPage({ schema }: { schema: Schema }) {
-  const { t } = useWords()
+  const { t } = useWords(hamletsTexts, todayTexts)
   const now = useNow()
   const node = useNode().data
   const office = useSearchPage('office', { limit: 1 }).data
@@ -82,7 +85,7 @@ export function NoticesPage({ schema }: { schema: Schema }) {
     <Page
       title={t('hamlets.notices.title')}
       lead={t('hamlets.notices.lead')}
-      back={{ to: paths.today, label: t('today.title') }}
+      back={{ to: todayPaths.today, label: t('today.title') }}
       query={waiting}
       actions={
         <Button disabled={count === 0} onClick={() => setSending({ notices: all })}>
@@ -160,7 +163,7 @@ function useMark(onSuccess?: () => void) {
 }
 
 function People({ hamlet }: { hamlet: Hamlet<Notice> }) {
-  const { t } = useWords()
+  const { t } = useWords(hamletsTexts, todayTexts)
   const when = useWhen()
   const now = useNow()
   const mark = useMark()
@@ -233,7 +236,7 @@ function Send({
   closing,
   close,
 }: Sending & { schema: Schema; closing: string; close: () => void }) {
-  const { t } = useWords()
+  const { t } = useWords(hamletsTexts)
   const now = useNow()
   const notify = useNotice()
   const mark = useMark(close)

@@ -11,6 +11,8 @@ import { isNarrowed, toSearch, type ListState } from '../../base/schema/search'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { PrintedSheets, PurposeItems, type Purpose, type SheetRow } from './HamletSheets'
 import { yearOfBirth } from './notices'
+import { fieldsTexts } from '../../feature/fields/texts'
+import { listTexts } from '../../feature/list/texts'
 
 /** By register: the fields that stand beside a name. They are listed here so that no identity number can get in. */
 const notes: Record<string, string[]> = {
@@ -21,7 +23,7 @@ const notes: Record<string, string[]> = {
 
 /** Returns the items for the list's menu, or null for other registers, and `printing`, which has to be drawn. */
 export function useListSheets({ schema, collection }: CollectionProps, state: ListState) {
-  const { t } = useWords()
+  const { t } = useWords(fieldsTexts, listTexts)
   const api = useApi()
   const search = { ...toSearch(collection, { ...state, cursors: [] }), limit: 200 }
   const read = useMutation({

@@ -10,11 +10,12 @@ import { FieldChooser } from './FieldChooser'
 import { Converted } from './Outcome'
 import css from './sheets.module.css'
 import type { Choices, Preview, PreviewColumn } from './calls'
+import { importsTexts } from './texts'
 
 type Props = CollectionProps & { preview: Preview; choices: Choices; choose: (choices: Choices) => void }
 
 export function Columns({ disabled, ...props }: Props & { disabled: boolean }) {
-  const { t } = useWords()
+  const { t } = useWords(importsTexts)
   const { preview, choices, choose } = props
   const orders = [
     { value: '', label: t('sheets.byColumn') },
@@ -90,7 +91,7 @@ const wordsNamed = 3
 
 /** Names the words that still have no meaning, because their column is often too far down to be seen. */
 export function OpenQuestions({ columns, choices }: { columns: PreviewColumn[]; choices: Choices }) {
-  const { t } = useWords()
+  const { t } = useWords(importsTexts)
   return columns.map((column) => {
     const words = unanswered(column, choices).map((word) => `“${word}”`)
     const named = words.slice(0, wordsNamed).join(', ') + (words.length > wordsNamed ? '…' : '')
@@ -106,7 +107,7 @@ export function OpenQuestions({ columns, choices }: { columns: PreviewColumn[]; 
 
 /** The field that a column goes into, and the questions about it. */
 function Target({ column, ...props }: Props & { column: PreviewColumn }) {
-  const { t } = useWords()
+  const { t } = useWords(importsTexts)
   const { collection, preview, choices, choose } = props
   const { letter, heading, field } = column
   const codes = useCodes(props, field)
@@ -146,7 +147,7 @@ function Target({ column, ...props }: Props & { column: PreviewColumn }) {
 }
 
 function AddAccents({ field, choices, choose }: Props & { field: string }) {
-  const { t } = useWords()
+  const { t } = useWords(importsTexts)
   const { accents = [] } = choices
   const checked = accents.includes(field)
   if (!useSuggests('accents') && !checked) return null
@@ -156,7 +157,7 @@ function AddAccents({ field, choices, choose }: Props & { field: string }) {
 }
 
 function Lacking({ name, ...props }: Props & { name: string }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(importsTexts)
   const { collection, choices, choose } = props
   const codes = useCodes(props, name)
   const field = findField(collection, name)

@@ -18,6 +18,7 @@ import { listContent } from './listContent'
 import { FileLayout } from './FileLayout'
 import { useAcceptance, withoutQuestions } from './useAcceptance'
 import type { CommuneList, Distribution, Layout, SheetChoice } from './calls'
+import { importsTexts } from './texts'
 
 type Kind = 'staff' | 'rows'
 type Props = { kind: Kind; distribute: (list: CommuneList) => Promise<Distribution>; onClose: () => void }
@@ -25,7 +26,7 @@ type Props = { kind: Kind; distribute: (list: CommuneList) => Promise<Distributi
 const total = (list: Distribution, count: 'new' | 'others') => list.communes.reduce((sum, one) => sum + one[count], 0)
 
 export function DistributeButton(props: Omit<Props, 'onClose'>) {
-  const { t } = useWords()
+  const { t } = useWords(importsTexts)
   const [open, setOpen] = useState(false)
   return (
     <>
@@ -38,7 +39,7 @@ export function DistributeButton(props: Omit<Props, 'onClose'>) {
 }
 
 export function DistributeDialog({ kind, distribute, onClose }: Props) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(importsTexts)
   const notice = useNotice()
   const counts = (list: Distribution) => ({
     rows: showCount(total(list, 'new'), language),
@@ -117,7 +118,7 @@ export function DistributeDialog({ kind, distribute, onClose }: Props) {
 }
 
 function Shares({ kind, list }: { kind: Kind; list: Distribution }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(importsTexts)
   const shares: Column<Distribution['communes'][number]>[] = [
     { id: 'name', header: t('figures.commune'), sortable: 'asc', value: ({ name }) => name },
     { id: 'new', header: t('communeLists.new'), kind: 'number', sortable: 'desc', value: (share) => share.new },

@@ -3,6 +3,8 @@ import { NativeSelect } from '@mantine/core'
 import { useState } from 'react'
 import type { Collection } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
+import { receptionTexts } from '../reception/texts'
+import { importsTexts } from './texts'
 
 type Props = { collection: Collection; heading: string; value: string; onChange: (field: string) => void }
 
@@ -11,7 +13,7 @@ type Props = { collection: Collection; heading: string; value: string; onChange:
  * listing every field for each of them is too slow on an old PC.
  */
 export function FieldChooser({ collection, heading, value, onChange }: Props) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(importsTexts, receptionTexts)
   const [used, setUsed] = useState(false)
   const options = (answers: boolean) =>
     collection.fields

@@ -2,6 +2,7 @@
 import { Button, FileButton } from '@mantine/core'
 import { useRef } from 'react'
 import { useWords } from '../../base/i18n'
+import { importsTexts } from './texts'
 
 type Props = {
   pick: (file: File | null) => void
@@ -11,7 +12,7 @@ type Props = {
 }
 
 export function FileChooser({ pick, first, disabled }: Props) {
-  const { t } = useWords()
+  const { t } = useWords(importsTexts)
   const reset = useRef<() => void>(null)
   const take = (file: File | null) => {
     pick(file)

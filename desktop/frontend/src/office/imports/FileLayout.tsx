@@ -8,6 +8,7 @@ import { Table, type Column } from '../../base/ui/Table'
 import css from './layout.module.css'
 import type { Acceptance } from './useAcceptance'
 import type { Layout, SheetChoice } from './calls'
+import { importsTexts } from './texts'
 
 type Sheet = Layout['sheets'][number]
 type Row = Sheet['rows'][number]
@@ -24,7 +25,7 @@ type Props = {
 }
 
 export function FileLayout({ layout, choices = [], choose, acceptance, oneSheet = false, disabled = false }: Props) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(importsTexts)
   const group = useId()
   if (layout === undefined) return null
   const { sheets, questions } = layout
@@ -80,7 +81,7 @@ type RowsProps = { sheet: Sheet; choice: SheetChoice; change: (to: SheetChoice, 
 
 /** The rows are drawn only once they are wanted, because a workbook may have a sheet for each hamlet. */
 function SheetRows(props: RowsProps) {
-  const { t } = useWords()
+  const { t } = useWords(importsTexts)
   const [open, setOpen] = useState<boolean>()
   const { rows, left_out } = props.sheet
   if (open === undefined && left_out === undefined && rows.some(({ doubted }) => doubted === true)) setOpen(true)
@@ -95,7 +96,7 @@ function SheetRows(props: RowsProps) {
 }
 
 function Rows({ sheet, choice, change }: RowsProps) {
-  const { t } = useWords()
+  const { t } = useWords(importsTexts)
   const { take_rows: taken = [], leave_rows: left = [], header, ...unchosen } = choice
   const isTaken = ({ number, kind }: Row) =>
     taken.includes(number) || ((kind === 'data' || kind === 'unstored') && !left.includes(number))

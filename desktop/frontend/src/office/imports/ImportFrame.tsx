@@ -5,12 +5,13 @@ import { useWords } from '../../base/i18n'
 import { Dialog } from '../../base/ui/Dialog'
 import { useLeaveGuard } from '../../base/ui/router'
 import css from './sheets.module.css'
+import { importsTexts } from './texts'
 
 /** `ifStopped` tells a person who wants to leave what would become of the import. */
 type Props = { pick: (file: File | undefined) => void; running: boolean; ifStopped: string; children: ReactNode }
 
 export function ImportFrame({ pick, running, ifStopped, children }: Props) {
-  const { t } = useWords()
+  const { t } = useWords(importsTexts)
   const guard = useLeaveGuard(running)
   const drop = (event: DragEvent) => {
     event.preventDefault()

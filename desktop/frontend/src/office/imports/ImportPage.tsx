@@ -20,9 +20,10 @@ import css from './sheets.module.css'
 import { useImport, type Import } from './useImport'
 import { ImportFrame } from './ImportFrame'
 import { useWork } from '../../base/ui/useWork'
+import { importsTexts } from './texts'
 
 export function ImportPage({ schema, collection }: CollectionProps) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(importsTexts)
   const steps = useImport(collection.id)
   const { chosen, preview, look, work } = steps
   const saved = work.data?.result !== undefined && work.variables?.dry === false
@@ -77,7 +78,7 @@ export function ImportPage({ schema, collection }: CollectionProps) {
 }
 
 function Start({ collection, steps }: { collection: Collection; steps: Import }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(importsTexts)
   const api = useApi()
   const template = useWork(async (title: string, watch) => {
     const columns = collection.fields
@@ -119,7 +120,7 @@ function Chooser({ steps: { pick, preview, work } }: { steps: Import }) {
 /** One button leads through all steps, and keeps the focus. A double click takes just one step. */
 function NextStep({ collection, steps }: { collection: Collection; steps: Import }) {
   const { work, look, resumes, run, acceptance } = steps
-  const { t, language } = useWords()
+  const { t, language } = useWords(importsTexts)
   const next = (): [text: string, act: () => void, unaccepted?: boolean] => {
     const report = work.data?.result
     const saves = work.variables === undefined ? resumes : !work.variables.dry

@@ -15,6 +15,7 @@ import css from './sheets.module.css'
 import { withoutQuestions } from './useAcceptance'
 import type { Import } from './useImport'
 import type { ImportReport } from './calls'
+import { importsTexts } from './texts'
 
 const counts = ['created', 'changed', 'unchanged', 'repeated', 'held', 'rejected'] as const
 const levels = ['held', 'left-out', 'doubtful', 'flagged', 'noted'] as const
@@ -22,7 +23,7 @@ const levels = ['held', 'left-out', 'doubtful', 'flagged', 'noted'] as const
 type Props = Pick<Import, 'work' | 'overwrite'> & { notes: Label[]; questions: ReactNode; unaccepted: boolean }
 
 export function Outcome({ work, overwrite, notes, questions, unaccepted }: Props) {
-  const { t, label, language } = useWords()
+  const { t, label, language } = useWords(importsTexts)
   const made = work.data ?? null
   const dry = work.variables?.dry ?? true
   const waits = made === null && !work.isPending
@@ -61,7 +62,7 @@ function Report({
   overwrite,
   unaccepted,
 }: Made<ImportReport> & Pick<Props, 'overwrite' | 'unaccepted'> & { dry: boolean }) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(importsTexts)
   return (
     <>
       <ul className={css.counts}>
@@ -103,7 +104,7 @@ function Report({
 }
 
 function Findings({ level, column, count, first }: ImportReport['groups'][number]) {
-  const { t, label, language } = useWords()
+  const { t, label, language } = useWords(importsTexts)
   return (
     <details className={css.findings} data-level={level} open>
       <summary>
@@ -122,7 +123,7 @@ function Findings({ level, column, count, first }: ImportReport['groups'][number
 }
 
 function BothValues({ given, stored }: { given: string; stored: string }) {
-  const { t } = useWords()
+  const { t } = useWords(importsTexts)
   return (
     <dl className={css.both}>
       <dt>{t('sheets.inFile')}</dt>

@@ -8,6 +8,7 @@ import { useWork } from '../../base/ui/useWork'
 import { withoutRows } from './withoutRows'
 import { useAcceptance } from './useAcceptance'
 import { type Choices, type ImportMode, type Preview, importsCalls } from './calls'
+import { importsTexts } from './texts'
 
 type Chosen = { file: File; choices: Choices }
 
@@ -15,7 +16,7 @@ type Chosen = { file: File; choices: Choices }
 type Unfinished = { name: string; size: number; choices: Choices }
 
 export function useImport(collection: string) {
-  const { t } = useWords()
+  const { t } = useWords(importsTexts)
   const api = useApi(importsCalls)
   const draft = `import-${collection}`
   const [preview, setPreview] = useState<Preview | null>(null)

@@ -10,12 +10,14 @@ import { countOf, countText, kinds } from './counts'
 import css from './inbox.module.css'
 import { Item } from './Item'
 import { useInbox, useInboxCounts } from './queries'
+import { listTexts } from '../../feature/list/texts'
+import { inboxTexts } from './texts'
 
 /** As many as the node gives of one page. */
 const pageSize = 20
 
 export function InboxPage({ schema }: { schema: Schema }) {
-  const { t } = useWords()
+  const { t } = useWords(inboxTexts)
   const [kind, setKind] = useState<InboxKind | null>(null)
   const [cursors, setCursors] = useState<string[]>([])
   const page = useInbox(kind, cursors.at(-1))
@@ -60,7 +62,7 @@ export function InboxPage({ schema }: { schema: Schema }) {
 
 /** Offers only the kinds of which something waits. */
 function Kinds({ kind, choose }: { kind: InboxKind | null; choose: (kind: InboxKind | null) => void }) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(listTexts, inboxTexts)
   const counts = useInboxCounts().data
   if (counts === undefined) return null
   const waiting = kinds.filter((one) => one === kind || countOf(counts, one).count > 0)

@@ -16,6 +16,14 @@ import { Icon } from '../../base/ui/icons'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import css from './inbox.module.css'
 import { inboxCalls } from './calls'
+import { reportsPaths } from '../reports/routes'
+import { fieldsTexts } from '../../feature/fields/texts'
+import { listTexts } from '../../feature/list/texts'
+import { recordTexts } from '../../feature/record/texts'
+import { booksTexts } from '../books/texts'
+import { outgoingTexts } from '../outgoing/texts'
+import { inboxFirstTexts } from './texts.first'
+import { inboxTexts } from './texts'
 
 type Props = { schema: Schema; item: InboxItem; readOnly: boolean }
 
@@ -32,7 +40,7 @@ const icons = {
 const reportFinding = (item: InboxItem) => item.findings?.find(({ kind }) => kind === 'report_cells')
 
 export function Item({ schema, item, readOnly }: Props) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(listTexts, booksTexts, inboxTexts)
   const collection = schema.collections.find((known) => known.id === item.collection)
   const what = collection === undefined ? item.collection : label(collection.label)
   return (
@@ -64,7 +72,7 @@ export function Item({ schema, item, readOnly }: Props) {
 }
 
 function Sentence({ item, collection }: { item: InboxItem; collection: Collection | undefined }) {
-  const { t, label, language } = useWords()
+  const { t, label, language } = useWords(inboxTexts)
   if (item.kind === 'fork') {
     const device = item.device_name === '' ? t('inbox.forkUnknown') : item.device_name
     const twice = item.twice === true
@@ -128,7 +136,7 @@ function Sentence({ item, collection }: { item: InboxItem; collection: Collectio
 }
 
 function Content({ schema, collection, wrote }: { schema: Schema; collection: Collection | undefined; wrote: Said[] }) {
-  const { t, label, language } = useWords()
+  const { t, label, language } = useWords(fieldsTexts, recordTexts, outgoingTexts)
   if (collection === undefined || wrote.length === 0) return null
   return (
     <dl className={css.content}>
@@ -155,13 +163,13 @@ function Actions({
   collection: Collection | undefined
   readOnly: boolean
 }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(inboxTexts)
   if (item.kind === 'fork') return null // the province settles it, or who switches a machine off
   if (item.kind === 'late' || (item.kind === 'refused' && item.gone === true))
     return readOnly ? null : <LateActions item={item} collection={collection} />
   const open = t(item.kind === 'conflict' && item.findings === undefined && !readOnly ? 'inbox.settle' : 'inbox.open')
   const report = reportFinding(item)
-  const to = report === undefined ? paths.record(item.collection, item.record) : paths.report(item.title)
+  const to = report === undefined ? paths.record(item.collection, item.record) : reportsPaths.report(item.title)
   const title = report === undefined ? item.title || item.record : label(report.question)
   return (
     <div className={css.actions}>
@@ -177,7 +185,7 @@ function Actions({
 }
 
 function EditedActions({ item, title }: { item: InboxItem; title: string }) {
-  const { t } = useWords()
+  const { t } = useWords(recordTexts, inboxFirstTexts)
   const notice = useNotice()
   const existence = useExistence((record) => {
     notice(record.deleted === undefined ? t('deleted.restored') : t('deleted.kept'), title)
@@ -210,7 +218,7 @@ function EditedActions({ item, title }: { item: InboxItem; title: string }) {
 
 /** Opens the record's form with what wasn't taken; saving sends it again. */
 function RefusedActions({ item, title, status }: { item: InboxItem; title: string; status: string | null }) {
-  const { t } = useWords()
+  const { t } = useWords(inboxTexts)
   const dismiss = useDismiss(item)
   // A step that the province has rejected is made again, if at all, by the record's own panel of steps.
   const wrote = item.wrote.filter(
@@ -242,7 +250,7 @@ function RefusedActions({ item, title, status }: { item: InboxItem; title: strin
 }
 
 function useDismiss(item: InboxItem) {
-  const { t } = useWords()
+  const { t } = useWords(inboxTexts)
   const api = useApi(inboxCalls)
   const client = useQueryClient()
   const notice = useNotice()
@@ -257,7 +265,7 @@ function useDismiss(item: InboxItem) {
 }
 
 function LateActions({ item, collection }: { item: InboxItem; collection: Collection | undefined }) {
-  const { t } = useWords()
+  const { t } = useWords(inboxTexts)
   const dismiss = useDismiss(item)
   const values = collection === undefined ? {} : writtenValues(item.wrote)
   const remake = () => {

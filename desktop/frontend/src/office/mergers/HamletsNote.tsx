@@ -2,9 +2,10 @@
 import type { Schema } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
+import { mergersFirstTexts } from './texts.first'
 
 export function HamletsNote({ schema }: { schema: Schema }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(mergersFirstTexts)
   const hamlets = schema.code_lists['Thon']?.items ?? []
   const sentences = hamlets.flatMap((hamlet) => {
     const successor = hamlets.find(({ code }) => code === hamlet.successor)

@@ -10,9 +10,10 @@ import { Table, type Column } from '../../base/ui/Table'
 import { NewMerger } from './NewMerger'
 import { useDecide, useMergers } from './queries'
 import { type MergerDecision, mergersCalls } from './calls'
+import { mergersTexts } from './texts'
 
 export function MergersPage() {
-  const { t, label } = useWords()
+  const { t, label } = useWords(mergersTexts)
   const { data, error } = useMergers()
   const part = useAtProvince() ? 'communeMergers' : 'hamletMergers'
   const [open, setOpen] = useState<'new' | MergerDecision | null>(null)
@@ -64,7 +65,7 @@ export function MergersPage() {
 }
 
 function Withdraw({ decision, onClose }: { decision: MergerDecision; onClose: () => void }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(mergersTexts)
   const withdraw = useDecide(useApi(mergersCalls).withdrawMerger, onClose)
   const title = t('mergers.withdraw')
   return (
@@ -79,12 +80,4 @@ function Withdraw({ decision, onClose }: { decision: MergerDecision; onClose: ()
       <p>{t('mergers.withdrawHint')}</p>
     </FormDialog>
   )
-}
-
-/** The page's row in the index of the settings. */
-export function MergersState() {
-  const { t } = useWords()
-  const count = useMergers().data?.decisions.filter(({ state }) => state !== 'withdrawn').length
-  if (count === undefined) return null
-  return count === 0 ? t('mergers.none') : t('mergers.count', { count })
 }

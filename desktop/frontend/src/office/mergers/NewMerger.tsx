@@ -15,11 +15,13 @@ import { Form } from '../../base/ui/Form'
 import { Table, type Column } from '../../base/ui/Table'
 import { useDecide } from './queries'
 import { type MergerDraft, type MergerPreview, type Mergers, mergersCalls } from './calls'
+import { networkTexts } from '../../feature/network/texts'
+import { mergersTexts } from './texts'
 
 type Typed = { into: string | null; merged: string[]; name: string; from: string; basis: string }
 
 export function NewMerger({ mergers, onClose }: { mergers: Mergers; onClose: () => void }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(mergersTexts)
   const api = useApi(mergersCalls)
   const [typed, setTyped, kept] = useKeptDraft<Typed>(
     { into: null, merged: [], name: '', from: '', basis: '' },
@@ -76,7 +78,7 @@ export function NewMerger({ mergers, onClose }: { mergers: Mergers; onClose: () 
 type FieldsProps = { mergers: Mergers; typed: Typed; set: (typed: Typed) => void; tried: boolean; hasDay: boolean }
 
 function Fields({ mergers: { kind, units }, typed, set, tried, hasDay }: FieldsProps) {
-  const { t } = useWords()
+  const { t } = useWords(networkTexts, mergersTexts)
   const options = units
     .filter(({ successor }) => successor === undefined)
     .map(({ code, name }) => ({ value: code, label: name }))
@@ -130,7 +132,7 @@ function Fields({ mergers: { kind, units }, typed, set, tried, hasDay }: FieldsP
 }
 
 function Figures({ preview: { year, figures, rows }, kind }: { preview: MergerPreview; kind: Mergers['kind'] }) {
-  const { t, label, amount } = useFigureWords()
+  const { t, label, amount } = useFigureWords(mergersTexts)
   const named = rows.map((row, i) => (i < rows.length - 1 ? row : { ...row, name: t('mergers.after', row) }))
   const columns: Column<(typeof rows)[number]>[] = [
     { id: 'name', header: t(`mergers.${kind}.unit`), value: ({ name }) => name },

@@ -11,9 +11,10 @@ import { FormDialog } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
 import { padded, useNumbering, useSeriesName, type Series } from './series'
 import { numberingCalls } from './calls'
+import { numberingTexts } from './texts'
 
 export function ConfirmButton({ series }: { series: Series }) {
-  const { t } = useWords()
+  const { t } = useWords(numberingTexts)
   const { may } = useRights()
   const [opened, setOpened] = useState(false)
   if (!series.confirmable || !(may('write') || may('manage'))) return null
@@ -28,7 +29,7 @@ export function ConfirmButton({ series }: { series: Series }) {
 }
 
 function ConfirmDialog({ series, close }: { series: Series; close: () => void }) {
-  const { t } = useWords()
+  const { t } = useWords(numberingTexts)
   const api = useApi(numberingCalls)
   const now = useNow()
   const today = useNumbering().data?.today ?? ''

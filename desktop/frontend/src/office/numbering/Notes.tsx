@@ -13,10 +13,11 @@ import { ConfirmButton } from './Confirm'
 import { arrivalOf, yearOf } from './doubts'
 import { needsConfirmation, useNumbering, useSeriesName, useSeriesState, type Series } from './series'
 import { numberingCalls } from './calls'
+import { numberingTexts } from './texts'
 
 /** An alert, for as long as two documents share a number. */
 export function DuplicateNumbers() {
-  const { t } = useWords()
+  const { t } = useWords(numberingTexts)
   const duplicates = useNumbering().data?.duplicates ?? []
   const mayRead = useRights().may('read')
   const [first] = duplicates
@@ -54,7 +55,7 @@ export function StalledSeries({ collection }: { collection: Collection }) {
 }
 
 function SeriesLine({ series, name = '' }: { series: Series; name?: string }) {
-  const { t } = useWords()
+  const { t } = useWords(numberingTexts)
   const state = useSeriesState()
   const count = series.waiting.length
   return (
@@ -72,7 +73,7 @@ type Props = { collection: Collection; record: Rec; readOnly: boolean }
 
 /** On a document's page: why it has no number yet, or that another document has its number too. */
 export function NumberNote({ collection, record, readOnly }: Props) {
-  const { t } = useWords()
+  const { t } = useWords(numberingTexts)
   const api = useApi(numberingCalls)
   const status = useNumbering().data
   const ask = useWrite(['records'], () => api.renumber(collection.id, record.id, { version: record.version }))
@@ -115,7 +116,7 @@ export function NumberNote({ collection, record, readOnly }: Props) {
 }
 
 export function RenumberButton({ collection, record }: Omit<Props, 'readOnly'>) {
-  const { t } = useWords()
+  const { t } = useWords(numberingTexts)
   const api = useApi(numberingCalls)
   const [typed, setTyped] = useState<string | null>(null)
   const number = typed?.trim() ?? ''

@@ -6,28 +6,16 @@ import { useApi, useWrite } from '../../base/api/queries'
 import type { Schema } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
 import { Part } from '../../base/ui/Part'
-import { Chip } from '../../base/ui/Chip'
 import { FormDialog } from '../../base/ui/Form'
 import { ManyChoices } from '../../base/ui/ManyChoices'
 import { Table, type Column } from '../../base/ui/Table'
 import { ConfirmButton } from './Confirm'
 import { padded, useNumbering, useSeriesName, useSeriesState, type Series } from './series'
 import { numberingCalls } from './calls'
-
-const gives = ({ state, holder_confirmed, holder_name }: Series) =>
-  state === 'ready' || state === 'external' || (state === 'elsewhere' && holder_confirmed && holder_name !== '')
-
-export function SeriesState() {
-  const { t } = useWords()
-  const all = useNumbering().data?.series
-  if (all === undefined) return null
-  if (all.every(({ state }) => state === 'unheld')) return t('settings.state.notSet')
-  const count = all.filter((series) => !gives(series)).length
-  return count === 0 ? t('numbering.allGive') : <Chip tone="wait">{t('numbering.stalled', { count })}</Chip>
-}
+import { numberingTexts } from './texts'
 
 export function SeriesPage({ schema }: { schema: Schema }) {
-  const { t } = useWords()
+  const { t } = useWords(numberingTexts)
   const { data, error } = useNumbering()
   const [name, state] = [useSeriesName(), useSeriesState()]
   const [appointing, appoint] = useState<Series | null>(null)
@@ -76,7 +64,7 @@ export function SeriesPage({ schema }: { schema: Schema }) {
 type DialogProps = { series: Series; close: () => void }
 
 function HolderDialog({ series, machines, close }: DialogProps & { machines: Schemas['NumberingMachine'][] }) {
-  const { t } = useWords()
+  const { t } = useWords(numberingTexts)
   const api = useApi(numberingCalls)
   const choices = [
     ...machines.map(({ device, name }) => ({ value: device, label: name })),
@@ -107,7 +95,7 @@ function HolderDialog({ series, machines, close }: DialogProps & { machines: Sch
 }
 
 function KindsDialog({ schema, series, close }: DialogProps & { schema: Schema }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(numberingTexts)
   const api = useApi(numberingCalls)
   const [kinds, setKinds] = useState(series.kinds)
   const save = useWrite(['records'], () => api.setSeriesKinds(series.id, kinds), { onSuccess: close })

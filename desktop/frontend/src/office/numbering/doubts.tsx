@@ -7,6 +7,7 @@ import { officeDay, showDate } from '../../base/format/time'
 import type { Translate } from '../../base/i18n'
 import type { Doubt } from '../../feature/record/useSecondLook'
 import { textIn } from '../../base/schema/fields'
+import type { numberingTexts } from './texts'
 
 export const incoming = 'documents'
 
@@ -56,7 +57,11 @@ export async function earlierEntry(api: Api, values: Values, except: Rec | null)
 
 type Saving = { record: Rec | null; changes: Values; nowMs: number | null }
 
-export async function doubtsAboutDocument(api: Api, t: Translate, saving: Saving): Promise<Doubt[]> {
+export async function doubtsAboutDocument(
+  api: Api,
+  t: Translate<typeof numberingTexts>,
+  saving: Saving,
+): Promise<Doubt[]> {
   const { record, changes } = saving
   const doubts = dateDoubts(saving, t).map((says): Doubt => ({ key: says, says }))
   if (!['SoVanBan', 'NgayVanBan', 'CoQuan'].some((name) => name in changes)) return doubts
@@ -68,7 +73,7 @@ export async function doubtsAboutDocument(api: Api, t: Translate, saving: Saving
   }
 }
 
-function repeatDoubt({ id, title, values }: Rec, t: Translate): Doubt {
+function repeatDoubt({ id, title, values }: Rec, t: Translate<typeof numberingTexts>): Doubt {
   const number = arrivalNumber(values)
   const says = (
     <>
@@ -78,7 +83,7 @@ function repeatDoubt({ id, title, values }: Rec, t: Translate): Doubt {
   return { key: id, says }
 }
 
-function dateDoubts({ record, changes, nowMs }: Saving, t: Translate): string[] {
+function dateDoubts({ record, changes, nowMs }: Saving, t: Translate<typeof numberingTexts>): string[] {
   const [arrived, dated] = [arrivalOf(changes), textIn(changes, 'NgayVanBan')]
   if (nowMs === null) return []
   const today = officeDay(nowMs)

@@ -5,6 +5,7 @@ import { useApi, useNode, useSchema } from '../../base/api/queries'
 import { codeText } from '../../feature/fields/FieldValue'
 import { useWords } from '../../base/i18n'
 import { numberingCalls } from './calls'
+import { numberingTexts } from './texts'
 
 export type Series = Schemas['NumberSeries']
 
@@ -26,7 +27,7 @@ export const padded = (number: number) => String(number).padStart(2, '0')
 
 /** An administrator sees no registers, so their names don't come from the schema. */
 export function useSeriesName(): (series: Series) => string {
-  const { t, language } = useWords()
+  const { t, language } = useWords(numberingTexts)
   const kinds = useSchema().data?.code_lists.LoaiVanBanDi ?? null
   return (series) =>
     series.kinds.length > 0
@@ -36,7 +37,7 @@ export function useSeriesName(): (series: Series) => string {
 
 /** One sentence on who gives a series' numbers, or on what it waits for. */
 export function useSeriesState(): (series: Series) => string {
-  const { t } = useWords()
+  const { t } = useWords(numberingTexts)
   return ({ state, confirmable, holder_name: name, holder_confirmed, doubted }) => {
     if (state === 'ready' && doubted === true) return t('numbering.state.doubted')
     if (state === 'unheld' && confirmable) return t('numbering.state.unstarted')

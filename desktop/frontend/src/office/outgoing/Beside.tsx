@@ -8,6 +8,7 @@ import { useSaveWord } from '../templates/files'
 import { WordPreview } from '../templates/WordPreview'
 import css from './outgoing.module.css'
 import { outgoing } from './proposals'
+import { outgoingTexts } from './texts'
 
 type Props = {
   record: Rec | null
@@ -18,7 +19,7 @@ type Props = {
 }
 
 export function Beside({ record, values, hidden = false, children }: Props) {
-  const { t } = useWords()
+  const { t } = useWords(outgoingTexts)
   return (
     <div className={css.beside}>
       <div className={css.column}>{children}</div>

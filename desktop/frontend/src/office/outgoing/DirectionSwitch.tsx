@@ -4,9 +4,10 @@ import { useWords } from '../../base/i18n'
 import { Switch } from '../../feature/list/ViewBar'
 import { documentRegisters } from './proposals'
 import type { CollectionProps } from '../../base/api/types'
+import { outgoingTexts } from './texts'
 
 export function DirectionSwitch({ schema, collection }: CollectionProps) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(outgoingTexts)
   const registers = schema.collections.filter(({ id }) => documentRegisters.includes(id))
   if (registers.length < 2 || !documentRegisters.includes(collection.id)) return null
   return (

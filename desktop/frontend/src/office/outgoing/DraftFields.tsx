@@ -23,13 +23,15 @@ import {
 } from './proposals'
 import type { DraftState } from './useDraft'
 import { dotted } from '../../base/format/text'
+import { templatesFirstTexts } from '../templates/texts.first'
+import { outgoingTexts } from './texts'
 
 type Props = CollectionProps & { form: DraftState; recent: Rec[]; office: Values | undefined }
 
 const folded = ['BoPhan', 'KyHieu', 'HanChe']
 
 export function DraftFields(props: Props) {
-  const { t } = useWords()
+  const { t } = useWords(outgoingTexts)
   const { draft, errors, type } = props.form
   const [unfolded, setUnfolded] = useState(false)
   const open = unfolded || folded.some((name) => name in errors)
@@ -80,7 +82,7 @@ function Input({ schema, collection, form, name }: Props & { name: string }) {
 }
 
 function NamesInput({ collection, form, recent, name }: Props & { name: string }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(outgoingTexts)
   const field = findField(collection, name)
   return (
     <TagsInput
@@ -101,7 +103,7 @@ const byKind = 'by kind'
 
 /** It is there once the office or its province has a template for documents, or for what this one answers. */
 function TemplateInput({ collection, form }: Props) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(outgoingTexts, templatesFirstTexts)
   const ofDocuments = useOffered(collection.id).data ?? []
   const ofOrigin = useOffered(originIn(collection, form.draft)?.register ?? collection.id).data ?? []
   const own = [...ofDocuments, ...ofOrigin].filter(({ owner }) => owner !== 'stock')
@@ -125,7 +127,7 @@ const someoneElse = 'other'
 /** One choice sets the name, the title and the authority. They are typed only for somebody who hasn't signed before. */
 function SignerInput(props: Props) {
   const { schema, form, recent, office } = props
-  const { t, language } = useWords()
+  const { t, language } = useWords(outgoingTexts)
   const [typing, setTyping] = useState(false)
   const signers = signersOf(recent, office)
   const chosen = signers.find((signer) => signerKey(signer) === signerKey(signerIn(form.draft)))

@@ -16,6 +16,7 @@ import { Beside, useOpenInWord } from './Beside'
 import { lacksText } from './proposals'
 import { Stages } from './Stages'
 import { useDraft, type DraftSource } from './useDraft'
+import { outgoingTexts } from './texts'
 
 type Props = DraftSource & { office: Values | undefined; above?: ReactNode; below?: ReactNode }
 
@@ -24,7 +25,7 @@ type Then = 'stay' | 'word' | 'submit' | 'sign'
 
 export function DraftForm({ above, below, ...props }: Props) {
   const { collection, record } = props
-  const { t, label } = useWords()
+  const { t, label } = useWords(outgoingTexts)
   const api = useApi()
   const accept = useAcceptRecord()
   const notice = useNotice()

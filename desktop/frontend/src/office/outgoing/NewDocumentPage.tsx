@@ -15,10 +15,11 @@ import { shortened } from '../../base/format/text'
 import { DraftForm } from './DraftForm'
 import { usePrecedents } from './OutgoingPage'
 import { invitation, invitationTo, letter, openingFor, signersOf, symbolFor } from './proposals'
+import { outgoingTexts } from './texts'
 
 export function NewDocumentPage(pack: CollectionProps) {
   const { collection } = pack
-  const { t, label } = useWords()
+  const { t, label } = useWords(outgoingTexts)
   const [name = '', id = ''] = (new URLSearchParams(location.search).get('from') ?? '').split('/')
   const field = findField(collection, name)
   const to = field?.link?.to
@@ -70,7 +71,7 @@ type OpenedProps = CollectionProps & { given: Values; recent: Rec[]; office: Val
 
 /** The proposals are made once, so that a colleague's save doesn't change the form. */
 function Opened({ given, ...props }: OpenedProps) {
-  const { t } = useWords()
+  const { t } = useWords(outgoingTexts)
   const me = useSession().session.officer.id
   const [initial] = useState<Values>(() => {
     const kind = textIn(given, 'Loai') || letter

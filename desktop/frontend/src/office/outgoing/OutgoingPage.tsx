@@ -28,6 +28,8 @@ import { DraftForm } from './DraftForm'
 import { outgoing } from './proposals'
 import { Stages } from './Stages'
 import { BookLock } from '../books/BookLock'
+import { recordTexts } from '../../feature/record/texts'
+import { outgoingTexts } from './texts'
 
 /** The office's settings and its latest documents, from which a draft's proposals come. Null while they are read. */
 export function usePrecedents(): { recent: Rec[]; office: Values | undefined } | null {
@@ -41,7 +43,7 @@ type Props = CollectionProps & { record: Rec; readOnly: boolean }
 
 export function OutgoingPage(props: Props) {
   const { collection, record, readOnly } = props
-  const { t, label } = useWords()
+  const { t, label } = useWords(outgoingTexts)
   const precedents = usePrecedents()
   const status = textIn(record.values, 'TrangThai')
   const frozen = collection.frozen?.statuses.includes(status) === true || record.values.SoDi !== null
@@ -101,7 +103,7 @@ export function OutgoingPage(props: Props) {
 }
 
 function Lead({ record }: { record: Rec }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(recordTexts, outgoingTexts)
   const [origin] = useLinks(record.collection, record.id).data?.origins ?? []
   return (
     <>
@@ -126,7 +128,7 @@ function Lead({ record }: { record: Rec }) {
 
 function Steps({ readOnly, ...props }: Props) {
   const { record, collection } = props
-  const { t, label } = useWords()
+  const { t, label } = useWords(outgoingTexts)
   const { take, asking } = useTakeStep(props)
   const word = useOpenInWord()
   const open = useMutation({ mutationFn: () => word.open(record) })

@@ -7,13 +7,14 @@ import { useWords } from '../../base/i18n'
 import { textIn } from '../../base/schema/fields'
 import { Card } from '../../base/ui/Page'
 import css from './outgoing.module.css'
+import { outgoingTexts } from './texts'
 
 const names = ['draft', 'sign', 'issue'] as const
 const stageOf: Record<string, number> = { '': 0, draft: 0, submitted: 1 }
 
 /** `children` are the buttons. `record` is null for a document that isn't saved yet. */
 export function Stages({ record, children }: { record: Rec | null; children: ReactNode }) {
-  const { t } = useWords()
+  const { t } = useWords(outgoingTexts)
   const value = (name: string) => textIn(record?.values, name)
   const current = stageOf[value('TrangThai')] ?? 2
   const last = record?.steps?.at(-1)

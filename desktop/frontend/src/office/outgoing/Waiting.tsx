@@ -4,12 +4,14 @@ import type { Schema, Search } from '../../base/api/types'
 import { Link, paths } from '../../base/ui/router'
 import { useSession } from '../../base/ui/session'
 import { useWords } from '../../base/i18n'
-import css from '../today/today.module.css'
+import css from '../reception/today/today.module.css'
 import { textIn } from '../../base/schema/fields'
 import { Chip } from '../../base/ui/Chip'
 import { shortened } from '../../base/format/text'
 import { Arrivals } from '../dispatch/Arrivals'
 import { outgoing } from './proposals'
+import { numberingTexts } from '../numbering/texts'
+import { outgoingTexts } from './texts'
 
 const limit = 5
 
@@ -30,7 +32,7 @@ const equal = (values: Record<string, string>): Search => ({
 })
 
 function Waiting() {
-  const { t } = useWords()
+  const { t } = useWords(numberingTexts, outgoingTexts)
   const me = useSession().session.officer.id
   const drafts = useSearchPage(outgoing, equal({ TrangThai: 'draft', NguoiSoan: me })).data
   const signed = useSearchPage(outgoing, equal({ TrangThai: 'signed' })).data

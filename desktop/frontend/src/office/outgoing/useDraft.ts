@@ -13,6 +13,8 @@ import { complaintTexts, placeErrors } from '../../feature/record/complaints'
 import { changedFields, openDraft, readChanges, typeIn, type Draft } from '../../base/schema/draft'
 import { textIn } from '../../base/schema/fields'
 import { needsSignsFor, originIn, signsFor, symbolFor } from './proposals'
+import { recordTexts } from '../../feature/record/texts'
+import { outgoingTexts } from './texts'
 
 export type DraftSource = CollectionProps & {
   /** Null for a new document, which begins with `initial`. */
@@ -30,7 +32,7 @@ type Typing = {
 const untouched: Typing = { edits: {}, version: null }
 
 export function useDraft({ schema, collection, record, initial = {}, recent }: DraftSource) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(recordTexts, outgoingTexts)
   const api = useApi()
   const once = useSendOnce()
   const accept = useAcceptRecord()

@@ -1,6 +1,6 @@
 import { Button } from '@mantine/core'
 import { useNode } from '../../base/api/queries'
-import { Link, paths } from '../../base/ui/router'
+import { Link } from '../../base/ui/router'
 import { useWords } from '../../base/i18n'
 import { useReports } from '../reports/queries'
 import { useChangedSheets, useWaitingSheets } from '../scores/waiting'
@@ -8,10 +8,14 @@ import css from './kpi.module.css'
 import { useLeaderRows } from './queries'
 import { Rows } from './Rows'
 import { Awaited, Panel, Sheet } from './Sheet'
+import { reportsPaths } from '../reports/routes'
+import { overviewPaths } from './routes'
+import { overviewFirstTexts } from './texts.first'
+import { overviewTexts } from './texts'
 
 /** On a page that already has the title, the panel is headed by how much waits. */
 export function Approvals({ limit, counted = false }: { limit: number; counted?: boolean }) {
-  const { t } = useWords()
+  const { t } = useWords(overviewTexts)
   const waiting = useLeaderRows('approvals', limit)
   const { data } = waiting
   const node = useNode().data
@@ -28,7 +32,7 @@ export function Approvals({ limit, counted = false }: { limit: number; counted?:
       title={counted && data ? t('figures.waiting', { n: (data.total ?? 0) + others }) : t('figures.approvals')}
       aside={
         data?.more ? (
-          <Link to={paths.approvals}>{t('figures.firstOf', { n: data.rows.length, all: data.total })}</Link>
+          <Link to={overviewPaths.approvals}>{t('figures.firstOf', { n: data.rows.length, all: data.total })}</Link>
         ) : null
       }
     >
@@ -38,7 +42,7 @@ export function Approvals({ limit, counted = false }: { limit: number; counted?:
         {reports.slice(0, limit).map(({ id, title }) => (
           <li key={id}>
             <span className={css.what}>{title}</span>
-            <Button component={Link} to={paths.report(id)} variant="default" className={css.tools}>
+            <Button component={Link} to={reportsPaths.report(id)} variant="default" className={css.tools}>
               {t('figures.sendReport')}
             </Button>
           </li>
@@ -57,7 +61,7 @@ export function Approvals({ limit, counted = false }: { limit: number; counted?:
 }
 
 export function ApprovalsPage() {
-  const { t } = useWords()
+  const { t } = useWords(overviewFirstTexts)
   return (
     <Sheet title={t('figures.approvals')}>
       <Approvals limit={200} counted />

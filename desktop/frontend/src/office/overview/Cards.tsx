@@ -1,5 +1,5 @@
 // A figure beside the period before and its target, as a tile or as a row. Each opens its list.
-import { Link, paths } from '../../base/ui/router'
+import { Link } from '../../base/ui/router'
 import { capital } from '../../base/format/text'
 import { Table, type Column } from '../../base/ui/Table'
 import { useChangeWords } from './changeWords'
@@ -8,6 +8,7 @@ import css from './kpi.module.css'
 import { withQuery } from './queries'
 import { difference, useFigureWords } from './words'
 import type { About, Amount, Card, Period, Question } from './calls'
+import { overviewPaths } from './routes'
 
 type ValueProps = { of: About & Partial<Pick<Card, 'target'>>; amount: Amount; bounds?: boolean }
 
@@ -80,7 +81,12 @@ export function Tiles({ cards, periods, question }: Props) {
   return (
     <div className={css.tiles}>
       {cards.map((card) => (
-        <Link key={card.id} className={css.tile} to={withQuery(paths.figure(card.id), question)} data-figure={card.id}>
+        <Link
+          key={card.id}
+          className={css.tile}
+          to={withQuery(overviewPaths.figure(card.id), question)}
+          data-figure={card.id}
+        >
           <small>{label(card.label)}</small>
           <Value of={card} amount={card.now} />
           <Judged card={card} />
@@ -113,7 +119,7 @@ export function CardTable({ title, cards, periods, question }: Props & { title: 
       columns={columns}
       rows={cards}
       rowKey={({ id }) => id}
-      href={({ id }) => withQuery(paths.figure(id), question)}
+      href={({ id }) => withQuery(overviewPaths.figure(id), question)}
       rowProps={({ id }) => ({ 'data-figure': id })}
     />
   )

@@ -1,7 +1,7 @@
 // A province's communes side by side, each with what is missing of it.
 import { Button, NativeSelect, TextInput } from '@mantine/core'
 import { useState } from 'react'
-import { Link, paths } from '../../base/ui/router'
+import { Link } from '../../base/ui/router'
 import { useCoverText } from './Cover'
 import { useAtCentre } from '../../feature/network/level'
 import { folded } from '../../base/format/fold'
@@ -20,12 +20,15 @@ import { Panel } from './Sheet'
 import { apartText } from './standing'
 import { useFigureWords } from './words'
 import type { Card, CommuneFigures, Period, Question } from './calls'
+import { overviewPaths } from './routes'
+import { watchTexts } from '../../server/watch/texts'
+import { overviewTexts } from './texts'
 
 /** With a key in `only`, just that part of each commune's records is counted. */
 type Props = { cards: Card[]; period: Period; ask: Ask; only?: Question; withMap?: boolean }
 
 export function Communes({ cards, period, ask, only, withMap = true }: Props) {
-  const { t, label, amount } = useFigureWords()
+  const { t, label, amount } = useFigureWords(watchTexts)
   const ids = cards.map(({ id }) => id)
   const question = { ...(only?.key !== undefined && only), period: periodText(period) }
   const communes = useFigures(['communes', ids, question], (api) => api.figuresByCommune(ids, question))
@@ -52,8 +55,8 @@ export function Communes({ cards, period, ask, only, withMap = true }: Props) {
       one && (one.value === null ? amount(one, 'count') : Number(one.value.toFixed(card.unit === 'decimal' ? 4 : 2))),
     cell: (commune) => (
       <Link
-        to={withQuery(paths.figure(card.id), { ...question, commune: commune.code })}
-        onClick={() => location.pathname === paths.figure(card.id) && ask({ commune: commune.code })}
+        to={withQuery(overviewPaths.figure(card.id), { ...question, commune: commune.code })}
+        onClick={() => location.pathname === overviewPaths.figure(card.id) && ask({ commune: commune.code })}
       >
         {commune.values[i] && <Value of={card} amount={commune.values[i]} bounds={atCentre} />}
         {commune.values[i]?.state === 'known' && <small className={own.apart}>{apartText(commune, i, t)}</small>}
@@ -136,7 +139,7 @@ export function Communes({ cards, period, ask, only, withMap = true }: Props) {
 
 /** Names the one commune that a province's page is about, and leads back to all. */
 export function OneCommune({ code, ask }: { code: string; ask: Ask }) {
-  const { t } = useWords()
+  const { t } = useWords(overviewTexts)
   const name = [...useSuccessors(), ...(useJoined().data ?? [])].find((commune) => commune.code === code)?.name
   return (
     <div className={css.line}>

@@ -6,9 +6,10 @@ import { useWords } from '../../base/i18n'
 import { useRollbackDoubt } from '../../machine/rollback/useRollback'
 import css from './kpi.module.css'
 import type { Cover, Reach } from './calls'
+import { overviewTexts } from './texts'
 
 function useCoverWords() {
-  const { t, language } = useWords()
+  const { t, language } = useWords(overviewTexts)
   const communes = ({ heard, communes: all }: Cover) => ({
     n: showCount(heard, language),
     all: showCount(all, language),

@@ -1,7 +1,6 @@
 // Which of a province's communes the figures are complete for, each judged by its own rhythm of contact.
 import { Popover } from '@mantine/core'
 import { useState } from 'react'
-import { paths } from '../../base/ui/router'
 import { showMoment } from '../../base/format/time'
 import { useWords, type Translate } from '../../base/i18n'
 import { Dialog } from '../../base/ui/Dialog'
@@ -9,8 +8,11 @@ import { Table, type Column } from '../../base/ui/Table'
 import css from './kpi.module.css'
 import { useFigureWords } from './words'
 import type { About, Amount, Card, Coverage, Gap } from './calls'
+import { watchPaths } from '../../server/watch/routes'
+import { watchTexts } from '../../server/watch/texts'
+import { overviewTexts } from './texts'
 
-export function gapText({ reason, last_ms: last, unsent }: Gap, t: Translate): string {
+export function gapText({ reason, last_ms: last, unsent }: Gap, t: Translate<typeof overviewTexts>): string {
   return [
     t(`figures.coverage.reason.${reason}`),
     last !== null && t('figures.coverage.lastAt', { at: showMoment(last) }),
@@ -32,7 +34,7 @@ function Bounds({ of }: { of: Bounded[] }) {
 
 /** The mark on an incomplete commune's row. The reason and the bounds are behind it. */
 export function GapMark({ gap, values }: { gap: Gap | undefined; values: Bounded[] }) {
-  const { t } = useWords()
+  const { t } = useWords(overviewTexts)
   if (gap === undefined) return null
   return (
     <Popover width={300} shadow="md" withArrow>
@@ -59,7 +61,7 @@ type LineProps = { coverage: Coverage; cards: Card[]; unsure: boolean }
 
 /** While it is unsure, as after a restore, it calls no commune complete. */
 export function CoverageLine({ coverage: { communes, gaps }, cards, unsure }: LineProps) {
-  const { t } = useWords()
+  const { t } = useWords(overviewTexts, watchTexts)
   const [opened, setOpened] = useState(false)
   const columns: Column<Gap>[] = [
     { id: 'name', header: t('figures.commune'), value: ({ name }) => name, sortable: 'asc' },
@@ -96,7 +98,7 @@ export function CoverageLine({ coverage: { communes, gaps }, cards, unsure }: Li
           columns={columns}
           rows={gaps}
           rowKey={({ code }) => code}
-          href={({ code }) => paths.office(code)}
+          href={({ code }) => watchPaths.office(code)}
           exportable
         />
       </Dialog>

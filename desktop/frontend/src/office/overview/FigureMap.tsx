@@ -1,7 +1,6 @@
 // One figure on the tiles of the communes.
 import type { ReactNode } from 'react'
 import { dotted } from '../../base/format/text'
-import { paths } from '../../base/ui/router'
 import { TileMap, type LegendEntry, type Look } from '../../feature/network/TileMap'
 import { withQuery } from './queries'
 import { rankedValue } from './rank'
@@ -9,6 +8,7 @@ import { Panel } from './Sheet'
 import { apartText } from './standing'
 import { meets, useFigureWords } from './words'
 import type { Card, CommuneFigures, Question } from './calls'
+import { overviewPaths } from './routes'
 
 /** `index` is the figure's place among each commune's values. */
 type Props = { card: Card; communes: CommuneFigures[]; index: number; question: Question; aside?: ReactNode }
@@ -34,7 +34,7 @@ export function FigureMap({ card, communes, index, question, aside }: Props) {
     const { band, own_target: own } = commune.standings[index] ?? {}
     return {
       code: commune.code,
-      to: withQuery(paths.figure(card.id), { ...question, commune: commune.code }),
+      to: withQuery(overviewPaths.figure(card.id), { ...question, commune: commune.code }),
       look: lookOf(commune),
       text: dotted(
         commune.name,

@@ -3,7 +3,6 @@ import { Button } from '@mantine/core'
 import { useState } from 'react'
 import { Problem } from '../../base/api/problem'
 import { useApi, useAtProvince, useRights } from '../../base/api/queries'
-import { paths } from '../../base/ui/router'
 import { CommunesBehind, registerOfFigure } from '../definitions/CommunesBehind'
 import { IssueButton } from '../directives/IssueDialog'
 import { capital, dotted } from '../../base/format/text'
@@ -24,6 +23,7 @@ import { Source } from './Source'
 import { Split } from './Split'
 import { useFigureWords } from './words'
 import { type Card, type Explanation, type Question, overviewCalls } from './calls'
+import { overviewPaths } from './routes'
 
 type Props = { figure: Explanation; question: Question }
 
@@ -124,7 +124,7 @@ function Why({ figure, question }: Props) {
           columns={columns}
           rows={parts}
           rowKey={({ id }) => id}
-          href={({ id }) => withQuery(paths.figure(id), question)}
+          href={({ id }) => withQuery(overviewPaths.figure(id), question)}
         />
       )}
       <details className={css.remark}>

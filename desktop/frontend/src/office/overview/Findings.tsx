@@ -2,7 +2,7 @@
 import { useAtProvince, useRights } from '../../base/api/queries'
 import { capital } from '../../base/format/text'
 import { Chip } from '../../base/ui/Chip'
-import { Link, paths } from '../../base/ui/router'
+import { Link } from '../../base/ui/router'
 import { useAtCentre } from '../../feature/network/level'
 import { IssueButton } from '../directives/IssueDialog'
 import { sentences, useChangeWords } from './changeWords'
@@ -12,6 +12,7 @@ import { useFigures, withQuery } from './queries'
 import { Panel } from './Sheet'
 import { meets } from './words'
 import type { Finding, Question } from './calls'
+import { overviewPaths } from './routes'
 
 export function Findings() {
   const { t } = useChangeWords()
@@ -66,7 +67,7 @@ function Row({ finding: { card, by, only, part, period, worse, procedures } }: {
     <li data-finding={(only ?? part)?.key ?? ''}>
       <Chip tone={worse ? 'bad' : 'plain'}>{t(worse ? 'figures.changes.worse' : 'figures.changes.better')}</Chip>
       <div className={css.finding}>
-        <Link to={withQuery(paths.figure(card.id), { period: periodText(period), by: split, ...about(only) })}>
+        <Link to={withQuery(overviewPaths.figure(card.id), { period: periodText(period), by: split, ...about(only) })}>
           {only && `${capital(words.partName(by, only))} · `}
           {t('figures.changes.finding', {
             figure: `${capital(label(card.label))} (${showPeriod(period)})`,

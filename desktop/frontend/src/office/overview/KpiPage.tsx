@@ -6,7 +6,7 @@ import { useAtCentre } from '../../feature/network/level'
 import { CommunesBehind, registerOfFigure } from '../definitions/CommunesBehind'
 import { Unserved } from '../../people/benefits/Unserved'
 import { CatchingUp } from '../../server/roadmap/Split'
-import { AskBar } from '../today/FindBar'
+import { AskBar } from '../reception/today/FindBar'
 import { useWords } from '../../base/i18n'
 import { CardTable, Tiles } from './Cards'
 import { Communes, OneCommune } from './Communes'
@@ -21,12 +21,13 @@ import { Ranking } from './Ranking'
 import { ReachLine } from './Reach'
 import { Awaited, Panel, Sheet } from './Sheet'
 import { Source } from './Source'
+import { overviewTexts } from './texts'
 
 /** The set of figures by which a province ranks its communes. */
 const rankingSet = 'province'
 
 export function KpiPage() {
-  const { t, label } = useWords()
+  const { t, label } = useWords(overviewTexts)
   const { may } = useRights()
   const province = useAtProvince()
   const seat = useSeat()

@@ -1,10 +1,9 @@
 // The chairman's first page.
-import { useEffect } from 'react'
-import { Link, navigate, paths } from '../../base/ui/router'
+import { Link } from '../../base/ui/router'
 import { DirectiveList } from '../directives/DirectivesPage'
 import { officeDay } from '../../base/format/time'
 import { Unserved } from '../../people/benefits/Unserved'
-import { AskBar } from '../today/FindBar'
+import { AskBar } from '../reception/today/FindBar'
 import { useWords } from '../../base/i18n'
 import { useAtProvince } from '../../base/api/queries'
 import { Approvals } from './Approvals'
@@ -17,9 +16,12 @@ import { ReachLine } from './Reach'
 import { Rows } from './Rows'
 import { Awaited, Panel, Sheet } from './Sheet'
 import { Urgent } from './Urgent'
+import { directivesPaths } from '../directives/routes'
+import { overviewPaths } from './routes'
+import { overviewTexts } from './texts'
 
 export function MorningPage() {
-  const { t, language } = useWords()
+  const { t, language } = useWords(overviewTexts)
   const province = useAtProvince()
   const board = useFigures(['set', 'morning'], (api) => api.figureSet('morning', recent))
   const { data } = board
@@ -51,7 +53,7 @@ export function MorningPage() {
       <div className={css.columns}>
         <Overdue />
         <div className={css.stack}>
-          <DirectiveList limit={3} aside={<Link to={paths.directives}>{t('directives.all')}</Link>} />
+          <DirectiveList limit={3} aside={<Link to={directivesPaths.directives}>{t('directives.all')}</Link>} />
           {!province && <Approvals limit={3} />}
           <div className={css.screenOnly}>{!province && <Unserved quiet />}</div>
         </div>
@@ -61,20 +63,15 @@ export function MorningPage() {
 }
 
 export function Overdue() {
-  const { t } = useWords()
+  const { t } = useWords(overviewTexts)
   const overdue = useLeaderRows('overdue', 7)
   return (
     <Panel
       title={t('figures.overdue')}
-      aside={<Link to={paths.figure('all.overdue')}>{t('figures.everyRegister')}</Link>}
+      aside={<Link to={overviewPaths.figure('all.overdue')}>{t('figures.everyRegister')}</Link>}
     >
       <Awaited query={overdue} />
       {overdue.data && <Rows rows={overdue.data.rows} empty={t('figures.noOverdue')} />}
     </Panel>
   )
-}
-
-export function ToMorning() {
-  useEffect(() => navigate(paths.morning, { replace: true }), [])
-  return null
 }

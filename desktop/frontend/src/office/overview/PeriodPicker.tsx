@@ -7,9 +7,10 @@ import { DateField } from '../../base/ui/DateField'
 import { around, beside, lengthOf, lengths, periodText } from './periods'
 import type { Ask } from './queries'
 import type { Period } from './calls'
+import { overviewTexts } from './texts'
 
 export function PeriodPicker({ period, asOfMs, ask }: { period: Period; asOfMs: number; ask: Ask }) {
-  const { t } = useWords()
+  const { t } = useWords(overviewTexts)
   const now = useNow() ?? asOfMs
   const [typed, setTyped] = useState<Period | null>(null)
   const length = typed === null ? lengthOf(period) : undefined

@@ -1,7 +1,7 @@
 // A provincial leader's overview: four figures and, for the chosen one, all communes, the best and the worst.
 import { Button } from '@mantine/core'
 import { useState, type CSSProperties, type ReactNode } from 'react'
-import { Link, paths } from '../../base/ui/router'
+import { Link } from '../../base/ui/router'
 import { useAtCentre } from '../../feature/network/level'
 import { IssueButton } from '../directives/IssueDialog'
 import { Table, type Column } from '../../base/ui/Table'
@@ -18,6 +18,8 @@ import { Awaited, Panel } from './Sheet'
 import { apartText } from './standing'
 import { meets, useFigureWords } from './words'
 import type { Board, Card, CommuneFigures } from './calls'
+import { overviewPaths } from './routes'
+import { watchTexts } from '../../server/watch/texts'
 
 export function Ranking({ board, ask }: { board: Board; ask: Ask }) {
   const { label } = useFigureWords()
@@ -68,7 +70,7 @@ function RankedBy({ card, board, ask, all, setAll }: Props) {
       <Awaited query={communes} />
       <Panel
         title={title}
-        aside={<Link to={withQuery(paths.figure(card.id), { period })}>{t('figures.ranking.details')}</Link>}
+        aside={<Link to={withQuery(overviewPaths.figure(card.id), { period })}>{t('figures.ranking.details')}</Link>}
       >
         {ranked.length > 1 && <Spread card={card} ranked={ranked} />}
       </Panel>
@@ -97,7 +99,7 @@ function RankedBy({ card, board, ask, all, setAll }: Props) {
 }
 
 function Unranked({ card, communes, period }: { card: Card; communes: CommuneFigures[]; period: string }) {
-  const { t, label } = useFigureWords()
+  const { t, label } = useFigureWords(watchTexts)
   const title = t('figures.ranking.unranked', { n: communes.length })
   const columns: Column<CommuneFigures>[] = [
     {
@@ -106,7 +108,7 @@ function Unranked({ card, communes, period }: { card: Card; communes: CommuneFig
       primary: true,
       cell: ({ code, name, reach, values: [amount] }) => (
         <>
-          <Link to={withQuery(paths.figure(card.id), { commune: code, period })}>{name}</Link>
+          <Link to={withQuery(overviewPaths.figure(card.id), { commune: code, period })}>{name}</Link>
           <GapMark gap={reach.coverage?.gaps[0]} values={amount ? [{ figure: card, amount }] : []} />
         </>
       ),
@@ -187,7 +189,7 @@ function End({ title, rows, card, period, most, children }: EndProps) {
       header: t('figures.commune'),
       primary: true,
       cell: ({ commune }) => (
-        <Link to={withQuery(paths.figure(card.id), { commune: commune.code, period })}>{commune.name}</Link>
+        <Link to={withQuery(overviewPaths.figure(card.id), { commune: commune.code, period })}>{commune.name}</Link>
       ),
     },
     {

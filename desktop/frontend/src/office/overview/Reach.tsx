@@ -6,8 +6,12 @@ import { CoverageLine } from './Coverage'
 import { useRollbackDoubt } from '../../machine/rollback/useRollback'
 import css from './kpi.module.css'
 import type { Card, Reach } from './calls'
+import { overviewTexts } from './texts'
 
-function missingText({ name, connected, heard_ms: heard, unsent }: Reach['missing'][number], t: Translate): string {
+function missingText(
+  { name, connected, heard_ms: heard, unsent }: Reach['missing'][number],
+  t: Translate<typeof overviewTexts>,
+): string {
   const since = connected
     ? t('figures.reach.sending', { name })
     : heard === null
@@ -20,7 +24,7 @@ type Props = { reach: Reach; cards?: Card[]; directed?: boolean; children?: stri
 
 /** A province counts communes, the centre provinces, and an office its own machines. */
 export function ReachLine({ reach, cards = [], directed = false, children }: Props) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(overviewTexts)
   const { cover, coverage, missing, unread, undecided = 0 } = reach
   const doubt = useRollbackDoubt()
   if (cover !== undefined)
@@ -55,7 +59,7 @@ export function ReachLine({ reach, cards = [], directed = false, children }: Pro
 }
 
 function Machines({ reach, unsure }: { reach: Reach; unsure: boolean }) {
-  const { t } = useWords()
+  const { t } = useWords(overviewTexts)
   const { as_of_ms: asOf, machines, missing, unsent } = reach
   const counts = { at: showMoment(asOf), n: machines - missing.length, all: machines }
   return (

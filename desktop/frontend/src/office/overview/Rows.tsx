@@ -12,6 +12,8 @@ import { Chip } from '../../base/ui/Chip'
 import css from './kpi.module.css'
 import { holderText } from '../../feature/record/holder'
 import type { LeaderRow } from './calls'
+import { recordTexts } from '../../feature/record/texts'
+import { overviewTexts } from './texts'
 
 export function Rows({ rows, empty }: { rows: LeaderRow[]; empty: string }) {
   const schema = useSchema().data
@@ -32,7 +34,7 @@ export function Rows({ rows, empty }: { rows: LeaderRow[]; empty: string }) {
 }
 
 function Row({ schema, collection, row }: { schema: Schema; collection: Collection; row: LeaderRow }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(recordTexts, overviewTexts)
   const { task } = row
   const { take, asking } = useTakeStep({ schema, collection, record: task, task })
   const day = row.date_ms === null ? '' : showDate(officeDay(row.date_ms))

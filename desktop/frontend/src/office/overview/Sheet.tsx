@@ -8,6 +8,7 @@ import { Card, Page } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
 import css from './kpi.module.css'
+import { overviewTexts } from './texts'
 
 // The meeting goes on from page to page.
 let meeting = false
@@ -33,7 +34,7 @@ function endWithFullScreen() {
 type Props = { title: string; lead?: ReactNode; tools?: ReactNode; children: ReactNode }
 
 export function Sheet({ title, lead, tools, children }: Props) {
-  const { t } = useWords()
+  const { t } = useWords(overviewTexts)
   const node = useNode().data
   const large = useSyncExternalStore(subscribe, () => meeting)
   useShortcuts(large ? { Escape: () => setMeeting(false) } : {})

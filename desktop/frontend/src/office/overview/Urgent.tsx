@@ -5,13 +5,14 @@ import { useWords } from '../../base/i18n'
 import { useLeaderRows } from './queries'
 import { Rows } from './Rows'
 import { Awaited, Panel } from './Sheet'
+import { overviewTexts } from './texts'
 
 const few = 3
 const most = 200
 
 /** With a collection, only its records are shown. */
 export function Urgent({ collection }: { collection?: string }) {
-  const { t } = useWords()
+  const { t } = useWords(overviewTexts)
   const [all, setAll] = useState(false)
   const urgent = useLeaderRows('urgent', most)
   if (urgent.isError) return <Awaited query={urgent} />

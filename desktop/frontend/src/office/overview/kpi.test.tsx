@@ -11,6 +11,7 @@ import { ReachLine } from './Reach'
 import { useFigureWords } from './words'
 import type { Effect } from '../directives/calls'
 import type { About, Amount, Explanation, Gap, LeaderRow } from './calls'
+import { directivesTexts } from '../directives/texts'
 
 const words = { vi: 'đúng hạn', en: 'on time' }
 const figure: About = { id: 'boats.on_time', label: words, name: words, unit: 'percent', better: 'high', max: null }
@@ -90,7 +91,11 @@ function Verdict({ early, after }: { early: boolean; after: Amount }) {
     directed: { ...compared, after },
     others: { ...compared, after: known(69) },
   }
-  return <h1>{verdict({ early, after: { from: '2026-12-01', to: '2026-12-28' } }, effect, useFigureWords())}</h1>
+  return (
+    <h1>
+      {verdict({ early, after: { from: '2026-12-01', to: '2026-12-28' } }, effect, useFigureWords(directivesTexts))}
+    </h1>
+  )
 }
 
 it.each([

@@ -1,6 +1,7 @@
 // Figures in words. Unknown, zero and "doesn't apply" never look alike.
-import { useWords } from '../../base/i18n'
+import { useWords, type Texts } from '../../base/i18n'
 import type { About, Amount } from './calls'
+import { overviewTexts } from './texts'
 
 type Unit = About['unit']
 
@@ -36,9 +37,9 @@ export function difference(before: Amount, after: Amount, unit: Unit): number | 
 export const meets = (value: number, target: number, { better }: About) =>
   better === 'low' ? value <= target : value >= target
 
-export function useFigureWords() {
-  const words = useWords()
-  const { t, language } = words
+export function useFigureWords<More extends Texts[] = []>(...more: More) {
+  const words = useWords(overviewTexts, ...more)
+  const { t, language } = useWords(overviewTexts)
   const plain = (n: number) => formats[language].format(n)
   const number = (n: number, unit: Unit) => t(`figures.unit.${unit}`, { n: plain(rounded(n, unit)) })
   return {

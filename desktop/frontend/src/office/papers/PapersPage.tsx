@@ -8,12 +8,13 @@ import { OnPaper } from '../../base/ui/Paper'
 import { usePages } from '../../base/manual/Manual'
 import css from './papers.module.css'
 import { useSeat } from '../../base/api/seat'
+import { papersTexts } from './texts'
 
 const papers = { officer: 'can-bo', helper: 'nguoi-ho-tro', province: 'quan-tri-tinh' }
 type Reader = keyof typeof papers
 
 export function PapersPage() {
-  const { t } = useWords()
+  const { t } = useWords(papersTexts)
   const seat = useSeat()
   const [chosen, choose] = useState<Reader | null>(null)
   const reader = chosen ?? (seat === 'province' ? 'province' : 'officer')

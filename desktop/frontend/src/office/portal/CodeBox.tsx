@@ -11,6 +11,7 @@ import { problemSentence } from '../../base/ui/ProblemNote'
 import { officialField } from './entry'
 import { codeInput } from './Fields'
 import css from './portal.module.css'
+import { portalFirstTexts } from './texts.first'
 
 export function CodeBox({
   record,
@@ -23,7 +24,7 @@ export function CodeBox({
   hint?: string
   done: () => void
 }) {
-  const { t } = useWords()
+  const { t } = useWords(portalFirstTexts)
   const notice = useNotice()
   const [typed, setTyped] = useState('')
   const save = useSaveValues(record, (saved) => {

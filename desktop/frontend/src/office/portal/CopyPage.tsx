@@ -19,7 +19,11 @@ import { CodeBox } from './CodeBox'
 import { Fields } from './Fields'
 import { useOrder } from './order'
 import css from './portal.module.css'
-import { useToday } from '../today/queries'
+import { useToday } from '../reception/today/queries'
+import { todayPaths } from '../reception/today/routes'
+import { receptionTexts } from '../reception/texts'
+import { submitFirstTexts } from '../submit/texts.first'
+import { portalTexts } from './texts'
 
 /** As many as the node gives at once. */
 const most = 200
@@ -27,7 +31,7 @@ const most = 200
 type Which = Pick<Task, 'collection' | 'id'>
 
 export function CopyPage({ schema, first }: { schema: Schema; first?: Which | undefined }) {
-  const { t } = useWords()
+  const { t } = useWords(portalTexts)
   const [shown, setShown] = useState<Which | undefined>(first)
   const [passed, setPassed] = useState<string[]>([])
   const waiting = useToday('official', most)
@@ -45,7 +49,7 @@ export function CopyPage({ schema, first }: { schema: Schema; first?: Which | un
       title={t('portal.title')}
       lead={
         waiting.data && (
-          <Link to={paths.heap('official')} data-waiting={waiting.data.total}>
+          <Link to={todayPaths.heap('official')} data-waiting={waiting.data.total}>
             {t('portal.waiting', { count: waiting.data.total })}
           </Link>
         )
@@ -88,7 +92,7 @@ type DossierProps = {
 }
 
 function Dossier({ schema, which, order, more, pass }: DossierProps) {
-  const { t } = useWords()
+  const { t } = useWords(portalTexts, receptionTexts, submitFirstTexts)
   const { data: record, error } = useRecord(which.collection, which.id)
   const collection = schema.collections.find(({ id }) => id === which.collection)
   if (error !== null) return <ProblemNote error={error} />
@@ -127,7 +131,7 @@ function Dossier({ schema, which, order, more, pass }: DossierProps) {
 
 /** Opens this page in a window of its own, as narrow as it needs to be. */
 function Narrow() {
-  const { t } = useWords()
+  const { t } = useWords(portalTexts)
   const [refused, setRefused] = useState(false)
   const open = () =>
     setRefused(

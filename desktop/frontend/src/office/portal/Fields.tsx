@@ -7,13 +7,14 @@ import { copyText } from '../../base/ui/clipboard'
 import { useCopied } from './copied'
 import { entriesOf, nextOf, type Entry, type Line } from './entry'
 import css from './portal.module.css'
+import { portalFirstTexts } from './texts.first'
 
 export const codeInput = 'official-code'
 
 type Props = { schema: Schema; collection: Collection; record: Rec; order: Line[] }
 
 export function Fields({ schema, collection, record, order }: Props) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(portalFirstTexts)
   const { copied, last, add } = useCopied(record.id)
   const [failed, setFailed] = useState<string | null>(null)
   const button = useRef<HTMLButtonElement>(null)

@@ -7,6 +7,7 @@ import { findField, listOf, toTyped } from '../../base/schema/fields'
 import { Table, type Column } from '../../base/ui/Table'
 import { isOpen, keyOf, toggle } from './choice'
 import { dotted } from '../../base/format/text'
+import { portalTexts } from './texts'
 
 type Props = {
   schema: Schema
@@ -16,7 +17,7 @@ type Props = {
 }
 
 export function ListLines({ schema, lines, chosen, choose }: Props) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(portalTexts)
   const fieldOf = (line: ListLine, name: string) => {
     const collection = schema.collections.find(({ id }) => id === line.collection)
     return collection === undefined ? undefined : findField(collection, name)

@@ -6,7 +6,6 @@ import { useApi, useRights } from '../../base/api/queries'
 import { asProblem } from '../../base/api/problem'
 import type { Comparison, ListLine, Schema } from '../../base/api/types'
 import { useNotice } from '../../base/ui/notices'
-import { paths } from '../../base/ui/router'
 import { useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
 import { Page } from '../../base/ui/Page'
@@ -19,12 +18,14 @@ import css from './portal.module.css'
 import { StatusSelect } from './Words'
 import { useMeanWord } from './words'
 import { type Taken, portalCalls } from './calls'
+import { todayPaths } from '../reception/today/routes'
+import { portalTexts } from './texts'
 
 /** As many as the node takes at once. */
 const atOnce = 100
 
 export function OfficialListPage({ schema }: { schema: Schema }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(portalTexts)
   const api = useApi(portalCalls)
   const cache = useQueryClient()
   const notice = useNotice()
@@ -69,7 +70,7 @@ export function OfficialListPage({ schema }: { schema: Schema }) {
     <Page
       title={t('portal.list')}
       lead={t('portal.listHint')}
-      back={{ to: paths.heap('official'), label: t('portal.title') }}
+      back={{ to: todayPaths.heap('official'), label: t('portal.title') }}
     >
       <div className={css.buttons}>
         <FileButton
@@ -141,7 +142,7 @@ function Refused({ refused }: { refused: Taken['refused'] }) {
 
 /** Words for a status that nobody has explained yet; who manages the office does it here. */
 function Unknown({ schema, words, again }: { schema: Schema; words: Comparison['words']; again: () => void }) {
-  const { t } = useWords()
+  const { t } = useWords(portalTexts)
   const { may } = useRights()
   const mean = useMeanWord(again)
   return words
@@ -159,7 +160,7 @@ function Unknown({ schema, words, again }: { schema: Schema; words: Comparison['
 }
 
 function Rest({ data }: { data: Comparison }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(portalTexts)
   return (
     <>
       {data.absent > 0 && (

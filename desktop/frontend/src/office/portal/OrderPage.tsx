@@ -18,9 +18,10 @@ import { officialField, writeLine, type Line } from './entry'
 import { orderRegister, useOrder, type Order } from './order'
 import css from './portal.module.css'
 import { Words } from './Words'
+import { portalTexts } from './texts'
 
 export function OrderPage({ schema }: { schema: Schema }) {
-  const { t } = useWords()
+  const { t } = useWords(portalTexts)
   const { order, proposed, source, error } = useOrder(schema)
   const collection = schema.collections.find(({ fields }) => fields.some(({ name }) => name === officialField))
   return (
@@ -38,7 +39,7 @@ export function OrderPage({ schema }: { schema: Schema }) {
 }
 
 function Lines({ collection, order, proposed }: { collection: Collection; order: Order; proposed: Order }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(portalTexts)
   const api = useApi()
   const once = useSendOnce()
   const accept = useAcceptRecord()

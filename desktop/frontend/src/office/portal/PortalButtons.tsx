@@ -1,21 +1,23 @@
 // Above the dossiers that wait for an official code: the ways to get them one.
 import { Button } from '@mantine/core'
 import type { ReactNode } from 'react'
-import { navigate, paths } from '../../base/ui/router'
+import { navigate } from '../../base/ui/router'
 import { useWords } from '../../base/i18n'
 import css from './portal.module.css'
+import { portalPaths } from './routes'
+import { portalFirstTexts } from './texts.first'
 
 export function PortalButtons({ waiting, children }: { waiting: boolean; children?: ReactNode }) {
-  const { t } = useWords()
+  const { t } = useWords(portalFirstTexts)
   return (
     <div className={css.buttons}>
       {children}
       {waiting && (
-        <Button size="sm" onClick={() => navigate(paths.portal)}>
+        <Button size="sm" onClick={() => navigate(portalPaths.portal)}>
           {t('portal.open')}
         </Button>
       )}
-      <Button size="sm" variant="default" onClick={() => navigate(paths.portalList)}>
+      <Button size="sm" variant="default" onClick={() => navigate(portalPaths.portalList)}>
         {t('portal.list')}
       </Button>
     </div>

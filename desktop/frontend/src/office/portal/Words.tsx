@@ -11,9 +11,11 @@ import { Card } from '../../base/ui/Page'
 import { Table, type Column } from '../../base/ui/Table'
 import { FilterInput } from '../../base/ui/FilterInput'
 import { useMeanWord, useStatusWords, wordsRegister, type Word } from './words'
+import { exportsTexts } from '../exports/texts'
+import { portalTexts } from './texts'
 
 export function Words({ schema }: { schema: Schema }) {
-  const { t } = useWords()
+  const { t } = useWords(exportsTexts, portalTexts)
   const { words, error } = useStatusWords(schema)
   const notice = useNotice()
   const [text, setText] = useState('')
@@ -74,7 +76,7 @@ export function Words({ schema }: { schema: Schema }) {
 type SelectProps = { schema: Schema; word: string; value: string | null; onChange: (status: string) => void }
 
 export function StatusSelect({ schema, word, value, onChange }: SelectProps) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(portalTexts)
   const field = schema.collections
     .find(({ id }) => id === wordsRegister)
     ?.fields.find(({ name }) => name === 'TrangThai')

@@ -25,6 +25,8 @@ import { attach, changedAfterSigning, idOf, once, registeredAs, useReading, valu
 import type { Reading } from './read'
 import css from './reading.module.css'
 import { Sheet } from './Sheet'
+import { recordTexts } from '../../feature/record/texts'
+import { readingTexts } from './texts'
 
 type Props = CollectionProps & {
   files: File[]
@@ -34,7 +36,7 @@ type Props = CollectionProps & {
 }
 
 export function ReadingPage({ schema, collection, files, add, onSaved }: Props) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(readingTexts)
   const [done, setDone] = useState(0)
   const [attached, setAttached] = useState(-1) // The last file that was attached may still be on show.
   const [last, setLast] = useState<Rec | null>(null)
@@ -83,7 +85,7 @@ const mostNamed = 5
 
 /** A browser can't keep dropped files for later, so leaving them behind asks first. */
 function AskBeforeLosing({ files }: { files: File[] }) {
-  const { t } = useWords()
+  const { t } = useWords(readingTexts)
   const guard = useLeaveGuard(files.length > 0)
   return (
     <LeaveDialog guard={guard} title={t('reading.waiting', { n: files.length })} leaveLabel={t('reading.leave')}>
@@ -100,7 +102,7 @@ function AskBeforeLosing({ files }: { files: File[] }) {
 
 /** The clerk writes the arrival number on the paper. It may come a moment after the save. */
 function JustSaved({ record }: { record: Rec }) {
-  const { t } = useWords()
+  const { t } = useWords(readingTexts)
   const now = useRecord(record.collection, record.id).data ?? record
   const name = textIn(now.values, 'SoVanBan') || now.title.slice(0, 30)
   return <strong> · {t('reading.saved', { name, number: arrivalNumber(now.values) })}</strong>
@@ -125,7 +127,7 @@ function ChosenFile({ names, file, ...rest }: FileProps & { names: string[] }) {
         ? new Promise<File | null>((resolve) => offerCopy(file, resolve))
         : file,
   })
-  const { t } = useWords()
+  const { t } = useWords(readingTexts)
   const skip = () => {
     offer.onCancel()
     rest.next(null)
@@ -137,7 +139,7 @@ function ChosenFile({ names, file, ...rest }: FileProps & { names: string[] }) {
 }
 
 function OneFile({ schema, collection, file, reading, last, onAttached, next }: FileProps) {
-  const { t } = useWords()
+  const { t } = useWords(recordTexts, readingTexts)
   const api = useApi()
   const accept = useAcceptRecord()
   const [anyway, setAnyway] = useState(false)
@@ -248,7 +250,7 @@ function Remarks({
   file: File
   reading: Reading
 }) {
-  const { t } = useWords()
+  const { t } = useWords(recordTexts, readingTexts)
   if (file.size > maxBytes) return <Note tone="bad">{t('files.tooLarge', { name: file.name })}</Note>
   if (ocrError !== undefined)
     return (

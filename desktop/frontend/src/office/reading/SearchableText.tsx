@@ -9,6 +9,7 @@ import { ProblemNote } from '../../base/ui/ProblemNote'
 import { incoming } from '../numbering/doubts'
 import { updateText } from './queries'
 import { readingCalls } from './calls'
+import { readingTexts } from './texts'
 
 /** A tab reads one document at a time, and so reads no file twice. */
 function useUpdateText() {
@@ -21,7 +22,7 @@ function useUpdateText() {
 
 /** Keeps an open incoming document's searchable text in step with its files, and offers to read them again. */
 export function SearchableText({ record: { id, files } }: { record: Rec }) {
-  const { t } = useWords()
+  const { t } = useWords(readingTexts)
   const { mutate, error, variables, status } = useUpdateText()
   const state = JSON.stringify(files?.map(({ hash, here }) => [hash, here]))
   useEffect(() => mutate({ id }), [mutate, id, state])

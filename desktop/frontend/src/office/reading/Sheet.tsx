@@ -11,6 +11,7 @@ import type { Drawing, Viewer } from './pdf'
 import { idOf, once, parts } from './queries'
 import css from './reading.module.css'
 import type { Box } from './words'
+import { readingTexts } from './texts'
 
 function useDrawing(file: Blob, number: number) {
   const viewer = useRef<Viewer>(null)
@@ -35,7 +36,7 @@ function useDrawing(file: Blob, number: number) {
 
 /** Give it a new `key` for another file. */
 export function Sheet({ file, head = {} }: { file: Blob; head?: Head }) {
-  const { t } = useWords()
+  const { t } = useWords(readingTexts)
   const [number, setNumber] = useState(1)
   const { data, error, isFetching } = useDrawing(file, number)
   const [pages, setPages] = useState(1) // It outlasts a page that can't be drawn.
@@ -73,12 +74,12 @@ export function Sheet({ file, head = {} }: { file: Blob; head?: Head }) {
 
 /** Takes a page's room while it is fetched and drawn, so that nothing below it moves. */
 export function Blank() {
-  const { t } = useWords()
+  const { t } = useWords(readingTexts)
   return <p className={css.blank}>{t('reading.opening')}</p>
 }
 
 function Drawn({ drawing: { picture, number, pages, width, height }, head }: { drawing: Drawing; head: Head }) {
-  const { t } = useWords()
+  const { t } = useWords(readingTexts)
   const place = ({ left, right, top, bottom }: Box) => ({
     left: `${((left - 2) / width) * 100}%`,
     top: `${((top - 1) / height) * 100}%`,

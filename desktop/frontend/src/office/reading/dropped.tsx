@@ -7,6 +7,7 @@ import { navigate, paths } from '../../base/ui/router'
 import { useIncoming } from '../../feature/record/useUpload'
 import { incoming } from '../numbering/doubts'
 import css from './reading.module.css'
+import { readingTexts } from './texts'
 
 /** The files on their way from the list to the form. */
 let handedOver: File[] = []
@@ -29,7 +30,7 @@ export function useDroppedFiles(collection: string) {
 }
 
 export function DropInvitation({ add }: { add: (files: File[]) => void }) {
-  const { t } = useWords()
+  const { t } = useWords(readingTexts)
   const reads = useSuggests('paper')
   const over = useIncoming(reads, add)
   if (!reads) return null

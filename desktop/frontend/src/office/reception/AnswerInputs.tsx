@@ -10,6 +10,8 @@ import { nameInput, offering, type Offer } from '../../base/ui/offers'
 import { readAnswer, type Question, type Said } from './answers'
 import css from './reception.module.css'
 import type { Preview } from './calls'
+import { fieldsTexts } from '../../feature/fields/texts'
+import { receptionTexts } from './texts'
 
 export const questionInput = (field: string) => `said-${field}`
 
@@ -33,7 +35,7 @@ type Props = {
 }
 
 export function AnswerInputs({ questions, said, set, known = {}, open = [], warnings, offers = {} }: Props) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(receptionTexts)
   const labelOf = useQuestionLabel()
   const now = useNow()
   const lists = useSchema().data?.code_lists
@@ -111,7 +113,7 @@ type ChoiceProps = SelectProps & { items: ComboboxItem[]; code: string; choose: 
 
 /** An item of a list, chosen by its first letters and Tab. */
 function Choice({ items, code, choose, ...input }: ChoiceProps) {
-  const { t } = useWords()
+  const { t } = useWords(fieldsTexts)
   return (
     <Select
       {...input}

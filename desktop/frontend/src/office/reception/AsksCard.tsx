@@ -7,6 +7,7 @@ import { Card } from '../../base/ui/Page'
 import { AnswerInputs } from './AnswerInputs'
 import type { Role } from './applicant'
 import css from './reception.module.css'
+import { receptionTexts } from './texts'
 
 type Props = ComponentProps<typeof AnswerInputs> & {
   /** Who the applicant may be, and who she is. */
@@ -18,7 +19,7 @@ type Props = ComponentProps<typeof AnswerInputs> & {
 const somebodyElse = '-'
 
 export function AsksCard({ roles, role, setRole, ...inputs }: Props) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(receptionTexts)
   return (
     <Card title={t('reception.asks')} aside={t('answers.noneHint')}>
       {roles.length > 0 && (
@@ -38,7 +39,7 @@ export function AsksCard({ roles, role, setRole, ...inputs }: Props) {
 
 /** Offers to save without the missing answers. It stands beside the form's buttons, which are always in sight. */
 export function LaterHint({ print, goOn }: { print: boolean; goOn: () => void }) {
-  const { t } = useWords()
+  const { t } = useWords(receptionTexts)
   return (
     <p className={css.later} role="status">
       {t('reception.laterHint')}

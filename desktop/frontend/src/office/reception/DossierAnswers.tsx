@@ -27,12 +27,13 @@ import {
 } from './answers'
 import css from './reception.module.css'
 import { usePreview } from './usePreview'
+import { receptionTexts } from './texts'
 
 type Props = { collection: Collection; record: Rec; readOnly: boolean }
 
 /** Draws nothing for a dossier without questions or answers. */
 export function DossierAnswers({ collection, record, readOnly }: Props) {
-  const { t, label, language } = useWords()
+  const { t, label, language } = useWords(receptionTexts)
   const labelOf = useQuestionLabel()
   const schema = useSchema().data
   const [editing, setEditing] = useState(false)
@@ -78,7 +79,7 @@ export function DossierAnswers({ collection, record, readOnly }: Props) {
 }
 
 function AsWritten({ lines }: { lines: string[] }) {
-  const { t } = useWords()
+  const { t } = useWords(receptionTexts)
   return (
     <div>
       <p className={css.small}>{t('answers.asWritten')}</p>
@@ -93,7 +94,7 @@ function AsWritten({ lines }: { lines: string[] }) {
 
 /** Saves only the answers that were typed in, on the version that it opened with, so a colleague's answers stay. */
 function AnswersDialog({ collection, record: current, close }: Omit<Props, 'readOnly'> & { close: () => void }) {
-  const { t } = useWords()
+  const { t } = useWords(receptionTexts)
   const notice = useNotice()
   const now = useNow() ?? 0
   const [record] = useState(current)

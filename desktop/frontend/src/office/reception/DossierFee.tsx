@@ -5,7 +5,7 @@ import { useState } from 'react'
 import { useSaveValues, useSignedIn, useWithheld } from '../../base/api/queries'
 import type { Collection, Rec } from '../../base/api/types'
 import { useNotice } from '../../base/ui/notices'
-import { useMoney } from '../copies/money'
+import { useMoney } from './copies/money'
 import { showDateTime } from '../../base/format/time'
 import { useKeptDraft } from '../../base/drafts/useKeptDraft'
 import { dotted } from '../../base/format/text'
@@ -20,11 +20,12 @@ import css from './reception.module.css'
 import { Refunds } from '../cash/Refunds'
 import { usePreview } from './usePreview'
 import type { Preview } from './calls'
+import { receptionTexts } from './texts'
 
 type Props = { collection: Collection; record: Rec; readOnly: boolean }
 
 export function DossierFee({ collection, record, readOnly }: Props) {
-  const { t } = useWords()
+  const { t } = useWords(receptionTexts)
   const { money } = useMoney()
   const [editing, setEditing] = useState(false)
   const fields = collection.fee
@@ -84,7 +85,7 @@ type DialogProps = Omit<Props, 'readOnly'> & {
 }
 
 function FeeDialog({ collection, record: current, fields, preview, paying, close }: DialogProps) {
-  const { t } = useWords()
+  const { t } = useWords(receptionTexts)
   const notice = useNotice()
   const now = useNow()
   const officer = useSignedIn()?.officer.name

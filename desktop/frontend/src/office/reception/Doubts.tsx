@@ -11,6 +11,7 @@ import { slipsOf, type Slip } from './person'
 import css from './reception.module.css'
 import { missingPapers, momentOf, saidIn, toValues, type Draft } from './state'
 import { receptionCalls } from './calls'
+import { receptionTexts } from './texts'
 
 export type Doubts = {
   slips: Slip[]
@@ -79,7 +80,7 @@ export function inputOfNew({ slips, open }: Doubts, shown: Doubts): string | und
 }
 
 export function DoubtsNote({ doubts }: { doubts: Doubts }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(receptionTexts)
   const sentences = [
     ...doubts.slips.map((slip) => t(`reception.odd.${slip}`)),
     ...doubts.warnings.map((warning) => label(warning)),
@@ -106,7 +107,7 @@ export function DoubtsNote({ doubts }: { doubts: Doubts }) {
 
 /** Stands beside the buttons that save, from where the note is out of sight. */
 export function DoubtsHint({ doubts: { slips, warnings, unreadable } }: { doubts: Doubts }) {
-  const { t } = useWords()
+  const { t } = useWords(receptionTexts)
   if (slips.length + warnings.length + unreadable.length === 0) return null
   return <p className={css.later}>{`${t('reception.lookAbove')} ${t('reception.lookAgain')}`}</p>
 }
@@ -114,7 +115,7 @@ export function DoubtsHint({ doubts: { slips, warnings, unreadable } }: { doubts
 type MissingProps = { papers: string[]; supplement: () => void; tickAll: () => void; waive: () => void }
 
 export function MissingNote({ papers, supplement, tickAll, waive }: MissingProps) {
-  const { t } = useWords()
+  const { t } = useWords(receptionTexts)
   return (
     <div ref={bringIntoView} data-missing={papers.length}>
       <Note tone="wait" title={t('reception.missing', { papers: papers.join(' · ') })} alert>

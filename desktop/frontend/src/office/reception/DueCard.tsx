@@ -3,7 +3,7 @@ import { Select } from '@mantine/core'
 import { useState } from 'react'
 import type { Procedure } from '../../base/api/types'
 import { dayMs, showDay, showMoment, showSince } from '../../base/format/time'
-import { pick, useWords } from '../../base/i18n'
+import { pick, useWords, type Translate } from '../../base/i18n'
 import { procedureText } from '../../base/i18n/procedures'
 import { useNow } from '../../base/api/useNow'
 import { DateField } from '../../base/ui/DateField'
@@ -11,6 +11,7 @@ import { Card } from '../../base/ui/Page'
 import css from './reception.module.css'
 import type { Draft } from './state'
 import type { DueAnswer } from './calls'
+import { receptionTexts } from './texts'
 
 type Props = {
   procedure: Procedure | undefined
@@ -22,7 +23,7 @@ type Props = {
 }
 
 export function DueCard({ procedure, draft, set, due, loading }: Props) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(receptionTexts)
   const now = useNow()
   const [why, setWhy] = useState(false)
   const [own, setOwn] = useState(draft.due !== '' || draft.received !== '')
@@ -90,7 +91,7 @@ export function DueCard({ procedure, draft, set, due, loading }: Props) {
   )
 }
 
-type T = ReturnType<typeof useWords>['t']
+type T = Translate<typeof receptionTexts>
 
 function whenText(at: number, now: number, t: T): string {
   const day = showDay(at)

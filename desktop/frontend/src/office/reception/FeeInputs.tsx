@@ -3,7 +3,7 @@ import { Autocomplete, Checkbox, TextInput } from '@mantine/core'
 import { useState } from 'react'
 import { useSchema, useWithheld } from '../../base/api/queries'
 import type { Collection } from '../../base/api/types'
-import { useMoney } from '../copies/money'
+import { useMoney } from './copies/money'
 import { useWords } from '../../base/i18n'
 import { procedureText } from '../../base/i18n/procedures'
 import { findField } from '../../base/schema/fields'
@@ -11,6 +11,7 @@ import { Card } from '../../base/ui/Page'
 import { amountOf, lacksAmount, type FeeDraft } from './payment'
 import css from './reception.module.css'
 import type { Preview } from './calls'
+import { receptionTexts } from './texts'
 
 type Props = {
   collection: Collection
@@ -24,7 +25,7 @@ type Props = {
 }
 
 export function FeeInputs({ collection, draft, set, preview, recorded = false, focused = false }: Props) {
-  const { t } = useWords()
+  const { t } = useWords(receptionTexts)
   const { bare } = useMoney()
   const reasons = useSchema().data?.code_lists[findField(collection, collection.fee?.exemption ?? '')?.list ?? '']
   const quoted = preview?.fee ?? null
@@ -83,7 +84,7 @@ export function FeeInputs({ collection, draft, set, preview, recorded = false, f
 
 /** The fee at reception. What is free takes one line, and no key. */
 export function FeeCard({ rules, loading, ...inputs }: Props & { rules: string; loading: boolean }) {
-  const { t } = useWords()
+  const { t } = useWords(receptionTexts)
   const { money } = useMoney()
   const [unfolded, setUnfolded] = useState(false)
   const { draft, preview } = inputs

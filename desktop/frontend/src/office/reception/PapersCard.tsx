@@ -7,13 +7,14 @@ import { Card } from '../../base/ui/Page'
 import css from './reception.module.css'
 import { isTicked, missingPapers, papersOf, withRequiredPapers, type Draft } from './state'
 import { dotted } from '../../base/format/text'
+import { receptionTexts } from './texts'
 
 export const tickAllKey = 'F4'
 
 type Props = { procedure: Procedure; draft: Draft; set: (change: Partial<Draft>) => void }
 
 export function PapersCard({ procedure, draft, set }: Props) {
-  const { t } = useWords()
+  const { t } = useWords(receptionTexts)
   const papers = procedure.cases[draft.variant]?.papers ?? []
   const notes = papers.filter((paper) => !isTicked(paper))
   const names = papersOf(procedure, draft.variant)
@@ -61,7 +62,7 @@ export function PapersCard({ procedure, draft, set }: Props) {
 }
 
 export function TickAll({ onClick }: { onClick: () => void }) {
-  const { t } = useWords()
+  const { t } = useWords(receptionTexts)
   return (
     <Button variant="default" rightSection={<kbd>{tickAllKey}</kbd>} aria-keyshortcuts={tickAllKey} onClick={onClick}>
       {t('reception.tickAll')}
@@ -73,7 +74,7 @@ type CaseProps = { procedure: Procedure; value: number; onChange: (variant: numb
 
 /** Chooses among a procedure's cases, if it has several. */
 export function CaseSelect({ procedure: { cases }, value, onChange }: CaseProps) {
-  const { t } = useWords()
+  const { t } = useWords(receptionTexts)
   if (cases.length < 2) return null
   return (
     <Select

@@ -12,6 +12,7 @@ import { isToCome, knownPerson, nobody, readCard, type PersonDraft } from './per
 import css from './reception.module.css'
 import { useListed } from './useListed'
 import { usePeopleFinder, type Found } from './usePeopleFinder'
+import { receptionTexts } from './texts'
 
 type Props = {
   person: PersonDraft
@@ -22,7 +23,7 @@ type Props = {
 }
 
 export function PersonCard({ person, set, wrong, hamlet }: Props) {
-  const { t } = useWords()
+  const { t } = useWords(receptionTexts)
   const now = useNow()
   const change = (part: Partial<PersonDraft>) => set({ ...person, ...part })
   const common = { ...usePeopleFinder(), onPick: (found: Found) => set(knownPerson(found)) }

@@ -7,6 +7,8 @@ import { useWords } from '../../base/i18n'
 import { procedureText } from '../../base/i18n/procedures'
 import { Finder } from '../../base/ui/Finder'
 import { type ProcedureFound, receptionCalls } from './calls'
+import { receptionTexts } from './texts'
+import { todayTexts } from './today/texts'
 
 export type Choice = ProcedureFound | { code: ''; name: string }
 
@@ -22,7 +24,7 @@ type Props = {
 }
 
 export function ProcedureFinder(props: Props) {
-  const { t } = useWords()
+  const { t } = useWords(receptionTexts, todayTexts)
   const api = useApi(receptionCalls)
   const find = async (text: string, signal: AbortSignal): Promise<Choice[]> => [
     ...(await api.procedures(text, signal)),

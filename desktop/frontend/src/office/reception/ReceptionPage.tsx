@@ -59,11 +59,13 @@ import { usePreviewState } from './usePreview'
 import { useSaveReception } from './useSaveReception'
 import { residentsCalls } from '../../people/residents/calls'
 import { receptionCalls } from './calls'
+import { hamletsFirstTexts } from '../hamlets/texts.first'
+import { receptionTexts } from './texts'
 
 type PageProps = { collection: Collection; openWhole: (values: Values) => void }
 
 export function ReceptionPage({ collection, openWhole }: PageProps) {
-  const { t } = useWords()
+  const { t } = useWords(receptionTexts)
   // A reception that begins from the search has its procedure, and one from a person's page has that person. Each has
   // its own draft, so that one citizen's data never gets into another's form.
   const search = new URLSearchParams(useSearch())
@@ -95,7 +97,7 @@ type Props = PageProps & {
 }
 
 function Reception({ collection, begunWith, draft, set: keep, kept, openWhole }: Props) {
-  const { t } = useWords()
+  const { t } = useWords(hamletsFirstTexts, receptionTexts)
   const api = useApi(receptionCalls)
   const client = useQueryClient()
   const notice = useNotice()

@@ -7,10 +7,11 @@ import { Note } from '../../base/ui/Note'
 import { Link, paths } from '../../base/ui/router'
 import css from './reception.module.css'
 import { toValues, type Draft } from './state'
+import { receptionTexts } from './texts'
 
 /** The same person with the same request that is still open. */
 export function Similar({ collection, draft }: { collection: Collection; draft: Draft }) {
-  const { t } = useWords()
+  const { t } = useWords(receptionTexts)
   const api = useApi()
   const { name, number, phone } = draft.person
   const asked = draft.what !== '' && name.trim() !== ''

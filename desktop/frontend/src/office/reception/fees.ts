@@ -2,8 +2,9 @@
 import type { Procedure } from '../../base/api/types'
 import type { Translate } from '../../base/i18n'
 import { procedureText } from '../../base/i18n/procedures'
+import type { receptionTexts } from './texts'
 
-export function feeText(procedure: Procedure | undefined, t: Translate): string {
+export function feeText(procedure: Procedure | undefined, t: Translate<typeof receptionTexts>): string {
   const fees = procedure?.fees ?? []
   if (fees.every(({ amount, text }) => amount === 0 && text === '')) return t('reception.free')
   const much = (amount: number | null, text: string) =>

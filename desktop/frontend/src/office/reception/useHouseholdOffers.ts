@@ -12,6 +12,7 @@ import { nobody, type PersonDraft } from './person'
 import { spousesOf } from './spouses'
 import { isSameName, useListed } from './useListed'
 import { type ResidentCard, residentsCalls } from '../../people/residents/calls'
+import { receptionTexts } from './texts'
 
 type Props = {
   person: PersonDraft
@@ -28,7 +29,7 @@ const partner = { name: 'TenVoChong', number: 'SoDinhDanhVoChong', ethnicity: 'D
 
 /** Returns the offers by field, for the questions that are asked and not answered yet. */
 export function useHouseholdOffers({ person, roles, role, said, answer }: Props): Record<string, Offer[]> {
-  const { t, label } = useWords()
+  const { t, label } = useWords(receptionTexts)
   const thisYear = useThisYear()
   const groups = useSchema().data?.code_lists.DanToc?.items
   const isOpen = (field: string) => said[field]?.trim() === ''

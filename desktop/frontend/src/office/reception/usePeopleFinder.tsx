@@ -9,12 +9,14 @@ import { useWords } from '../../base/i18n'
 import type { PersonDraft } from './person'
 import { residentsCalls } from '../../people/residents/calls'
 import { receptionCalls } from './calls'
+import { residentsTexts } from '../../people/residents/texts'
+import { receptionTexts } from './texts'
 
 /** `resident` is the id of her record, if she was found in the list of households. */
 export type Found = PersonDraft & { about: string; resident?: string }
 
 export function usePeopleFinder() {
-  const { t } = useWords()
+  const { t } = useWords(receptionTexts, residentsTexts)
   const api = useApi(receptionCalls, residentsCalls)
   const commune = useNode().data?.commune?.name
   const seesResidents = useSeesResidents()

@@ -11,6 +11,7 @@ import { printHtml } from '../../base/ui/print'
 import { deadlineOf, fields, filled, momentOf, toValues, type Draft } from './state'
 import { slipsCalls } from '../slips/calls'
 import { receptionCalls } from './calls'
+import { receptionTexts } from './texts'
 
 /** Of what the due date is asked. */
 export const askOf = ({ code, term }: Draft, received: number) => ({
@@ -39,7 +40,7 @@ async function dossierOf(api: Api, collection: Collection, draft: Draft, now: nu
 }
 
 export function useSaveReception(collection: Collection, drop: () => void) {
-  const { t } = useWords()
+  const { t } = useWords(receptionTexts)
   const api = useApi(slipsCalls)
   const accept = useAcceptRecord()
   const notice = useNotice()

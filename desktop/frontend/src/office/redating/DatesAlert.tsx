@@ -4,11 +4,13 @@ import { usePathname } from 'wouter/use-browser-location'
 import { useApi, useNode, useRights } from '../../base/api/queries'
 import { useWords } from '../../base/i18n'
 import { Alert } from '../../base/ui/alerts'
-import { Link, paths } from '../../base/ui/router'
+import { Link } from '../../base/ui/router'
 import { redatingCalls } from './calls'
+import { redatingPaths } from './routes'
+import { redatingFirstTexts } from './texts.first'
 
 export function DatesAlert() {
-  const { t } = useWords()
+  const { t } = useWords(redatingFirstTexts)
   const role = useNode().data?.role
   const mayRead = useRights().may('read')
   const pathname = usePathname()
@@ -18,11 +20,11 @@ export function DatesAlert() {
     enabled: mayRead && role !== undefined && role !== 'province',
     refetchInterval: 60_000,
   })
-  if (data?.waiting !== true || pathname === paths.redating) return null
+  if (data?.waiting !== true || pathname === redatingPaths.redating) return null
   return (
     <Alert tone="wait" urgency="dates">
       <p>
-        {t('redating.alert')} <Link to={paths.redating}>{t('redating.title')}</Link>
+        {t('redating.alert')} <Link to={redatingPaths.redating}>{t('redating.title')}</Link>
       </p>
     </Alert>
   )

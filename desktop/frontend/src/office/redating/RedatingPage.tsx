@@ -18,6 +18,8 @@ import { paths } from '../../base/ui/router'
 import { Table, type Column } from '../../base/ui/Table'
 import css from './redating.module.css'
 import { type DateDecision, type MisdatedRecord, redatingCalls } from './calls'
+import { listTexts } from '../../feature/list/texts'
+import { redatingTexts } from './texts'
 
 const reasons = ['wrong', 'set_back', 'possible', 'doubted'] as const
 
@@ -25,7 +27,7 @@ const nameOf = (record: MisdatedRecord) => dotted(record.code, record.title)
 const moves = (date: MisdatedRecord['dates'][number]) => date.proposed_ms !== date.recorded_ms
 
 export function RedatingPage({ schema }: { schema: Schema }) {
-  const { t } = useWords()
+  const { t } = useWords(redatingTexts)
   const list = useQuery({ queryKey: ['redating', 'list'], queryFn: useApi(redatingCalls).misdatedRecords, gcTime: 0 })
   return (
     <Page title={t('redating.title')} lead={t('redating.lead')} query={list}>
@@ -47,7 +49,7 @@ export function RedatingPage({ schema }: { schema: Schema }) {
 type GroupProps = { schema: Schema; reason: MisdatedRecord['reason']; rows: MisdatedRecord[]; mayDecide: boolean }
 
 function Group({ schema, reason, rows, mayDecide }: GroupProps) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(redatingTexts)
   const notice = useNotice()
   const [chosen, selectColumn] = useChosen(rows)
   const [dialog, setDialog] = useState<'keep' | 'other' | null>(null)
@@ -145,7 +147,7 @@ function Group({ schema, reason, rows, mayDecide }: GroupProps) {
 }
 
 function useChosen(rows: MisdatedRecord[]): [MisdatedRecord[], Column<MisdatedRecord>] {
-  const { t } = useWords()
+  const { t } = useWords(listTexts, redatingTexts)
   const all = rows.map(({ key }) => key)
   // A proposal that may be worse than the recorded date is never selected for her.
   const certain = rows.filter(({ reason, estimated }) => reason === 'wrong' && !estimated)
@@ -173,7 +175,7 @@ function useChosen(rows: MisdatedRecord[]): [MisdatedRecord[], Column<MisdatedRe
 }
 
 function Dates({ dates }: Pick<MisdatedRecord, 'dates'>) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(redatingTexts)
   return dates.map((date, i) => {
     const show = date.day_only === true ? showDay : showMoment
     return (
@@ -197,7 +199,7 @@ type OtherProps = {
 }
 
 function OtherDate({ chosen, mutation, send, close }: OtherProps) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(redatingTexts)
   const now = useNow()
   const [first] = chosen
   const date = first?.dates[0]

@@ -13,12 +13,13 @@ import css from './reports.module.css'
 import { Sheets } from './Sheets'
 import { Withheld, WithoutTotal } from './Withheld'
 import { type TotalPreview, reportsCalls } from './calls'
+import { reportsTexts } from './texts'
 
 /** The centre's receipt changes none of the province's records, so no event announces it. */
 const receiptPollMs = 5000
 
 export function Approval({ id }: { id: string }) {
-  const { t } = useWords()
+  const { t } = useWords(reportsTexts)
   const api = useApi(reportsCalls)
   const writes = useRights().may('write')
   const [opened, setOpened] = useState(false)
@@ -69,7 +70,7 @@ export function Approval({ id }: { id: string }) {
 
 /** It doesn't follow the answers that arrive meanwhile, so the version that is approved is the one that was read. */
 function Preview({ id, first, close }: { id: string; first: TotalPreview; close: () => void }) {
-  const { t } = useWords()
+  const { t } = useWords(reportsTexts)
   const api = useApi(reportsCalls)
   const client = useQueryClient()
   const [total, setTotal] = useState(first)

@@ -6,19 +6,20 @@ import { useSendOnce } from '../../base/api/idempotency'
 import { useApi } from '../../base/api/queries'
 import { readMoment, showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
-import { disastersVi } from '../../base/i18n/disasters'
 import { DateField } from '../../base/ui/DateField'
 import { FormDialog } from '../../base/ui/Form'
-import { navigate, paths } from '../../base/ui/router'
+import { navigate } from '../../base/ui/router'
 import { CommunePicker } from '../../feature/network/CommunePicker'
 import { useKnownDisasters } from './queries'
 import { type DisasterKind, reportsCalls } from './calls'
+import { reportsPaths } from './routes'
+import { reportsTexts } from './texts'
 
-const kinds = Object.keys(disastersVi.kinds) as DisasterKind[]
+const kinds = Object.keys(reportsTexts.vi.reports.storm.kinds) as DisasterKind[]
 const recentMs = 30 * 24 * 3600_000
 
 export function BeginDisaster({ now, province, close }: { now: number; province: boolean; close: () => void }) {
-  const { t } = useWords()
+  const { t } = useWords(reportsTexts)
   const api = useApi(reportsCalls)
   const once = useSendOnce()
   const known = useKnownDisasters().filter(({ due_ms: due, began_ms: began = 0 }) => due > 0 || began > now - recentMs)
@@ -35,11 +36,11 @@ export function BeginDisaster({ now, province, close }: { now: number; province:
       const body = { began: at, kind: picked ? ('other' as const) : kind, communes }
       return once(body, (key) => api.beginDisaster(body, key))
     },
-    onSuccess: ({ id }) => navigate(paths.report(id)),
+    onSuccess: ({ id }) => navigate(reportsPaths.report(id)),
   })
   const submit = () => {
     if (!picked && !isNew) setAsked(true)
-    else if (picked && !province) navigate(paths.report(picked.id))
+    else if (picked && !province) navigate(reportsPaths.report(picked.id))
     else if (began !== null) begin.mutate(began)
   }
   return (

@@ -1,8 +1,10 @@
 // What is in doubt about one cell of a disaster report, and the buttons that settle it.
 import { useWords } from '../../base/i18n'
-import { Link, paths } from '../../base/ui/router'
+import { Link } from '../../base/ui/router'
 import css from './reports.module.css'
 import type { ReportCell, ReportChange, ReportPage } from './calls'
+import { reportsPaths } from './routes'
+import { reportsTexts } from './texts'
 
 type Props = {
   page: ReportPage
@@ -12,7 +14,7 @@ type Props = {
 }
 
 export function CellDoubts({ page, cell: { ref, input, sum }, onChange }: Props) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(reportsTexts)
   const range = sum ? undefined : page.ranges?.find((one) => one.ref === ref)
   // In a total, a difference has the address of its commune's own report. Only the built-in form's are the same.
   const differences = page.communes && !page.report.households ? [] : (page.differences ?? [])
@@ -49,7 +51,7 @@ export function CellDoubts({ page, cell: { ref, input, sum }, onChange }: Props)
       {lines.map((line, i) => (
         <p key={i}>{line}</p>
       ))}
-      {onChange && range?.list && <Link to={paths.relief(page.report.id)}>{t('reports.storm.toList')}</Link>}
+      {onChange && range?.list && <Link to={reportsPaths.relief(page.report.id)}>{t('reports.storm.toList')}</Link>}
       {onChange &&
         choices.map(([name, change]) => (
           <button

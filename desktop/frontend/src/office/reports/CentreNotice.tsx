@@ -7,6 +7,7 @@ import { useWords } from '../../base/i18n'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import css from './reports.module.css'
 import { reportsCalls } from './calls'
+import { reportsFirstTexts } from './texts.first'
 
 /** The centre's acknowledgement changes none of the province's records, so no event announces it. */
 const pollMs = 5000
@@ -22,7 +23,7 @@ export function useCentreNotice(id: string, enabled = true) {
 }
 
 export function CentreNotice({ id, writes }: { id: string; writes: boolean }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(reportsFirstTexts)
   const api = useApi(reportsCalls)
   const { data: notice, error } = useCentreNotice(id)
   const tell = useWrite(['records'], (on: boolean) => api.tellCentre(id, on))

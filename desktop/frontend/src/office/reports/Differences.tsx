@@ -4,9 +4,10 @@ import { useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
 import css from './reports.module.css'
 import type { ReportPage } from './calls'
+import { reportsTexts } from './texts'
 
 export function Differences({ page: { differences, editing } }: { page: ReportPage }) {
-  const { t } = useWords()
+  const { t } = useWords(reportsTexts)
   const province = useSeat() === 'province'
   if (!differences) return null
   const show = (value: string) => value || t('reports.differences.empty')

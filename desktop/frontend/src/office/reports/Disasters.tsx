@@ -5,9 +5,11 @@ import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { Alert } from '../../base/ui/alerts'
 import { Note } from '../../base/ui/Note'
-import { Link, paths } from '../../base/ui/router'
+import { Link } from '../../base/ui/router'
 import { useHasProvince, useOwnDisasters, useReport } from './queries'
 import type { Report } from './calls'
+import { reportsPaths } from './routes'
+import { reportsFirstTexts } from './texts.first'
 
 /** Stands above an officer's and a leader's first page until the disaster's last report. */
 export function RunningDisasters() {
@@ -24,7 +26,7 @@ export function RunningDisasters() {
 }
 
 function Running({ report: { id, title, due_ms: due, sent_ms: sent } }: { report: Report }) {
-  const { t } = useWords()
+  const { t } = useWords(reportsFirstTexts)
   const page = useReport(id, {}).data
   const seen = page?.acknowledgement
   const late = due < (useNow() ?? 0)
@@ -32,7 +34,8 @@ function Running({ report: { id, title, due_ms: due, sent_ms: sent } }: { report
   const when = t(late ? 'reports.overdue' : 'reports.due', { at: showMoment(due) })
   return (
     <p>
-      <Link to={paths.report(id)}>{title}</Link>: <b>{t(sent > 0 ? 'relief.nextDue' : 'relief.firstDue', { when })}</b>{' '}
+      <Link to={reportsPaths.report(id)}>{title}</Link>:{' '}
+      <b>{t(sent > 0 ? 'relief.nextDue' : 'relief.firstDue', { when })}</b>{' '}
       {joined && seen?.waiting === true && t('reports.emergency.waiting')}
       {seen?.waiting === false &&
         t('reports.emergency.acknowledged', { by: seen.by, at: showMoment(seen.at_ms ?? 0) })}{' '}
@@ -43,12 +46,12 @@ function Running({ report: { id, title, due_ms: due, sent_ms: sent } }: { report
 
 /** Until its numbers were sent, the list alerts nobody. So an officer who enters a death is led to the report. */
 export function Unreported({ id }: { id: string }) {
-  const { t } = useWords()
+  const { t } = useWords(reportsFirstTexts)
   const { unreported, list_differs: differs } = useReport(id, {}).data?.disaster ?? {}
   if (!unreported && !differs) return null
   return (
     <Note tone={unreported ? 'bad' : 'wait'}>
-      <Link to={paths.report(id)}>{t(unreported ? 'relief.unreported' : 'relief.outdated')}</Link>
+      <Link to={reportsPaths.report(id)}>{t(unreported ? 'relief.unreported' : 'relief.outdated')}</Link>
     </Note>
   )
 }

@@ -7,10 +7,12 @@ import { useRollbackDoubt } from '../../machine/rollback/useRollback'
 import { useHasProvince } from './queries'
 import css from './reports.module.css'
 import type { Report } from './calls'
+import { directivesTexts } from '../directives/texts'
+import { reportsTexts } from './texts'
 
 /** One line on how a report stands. */
 export function Facts({ report, children }: { report: Report; children?: ReactNode }) {
-  const { t } = useWords()
+  const { t } = useWords(directivesTexts, reportsTexts)
   const province = useSeat() === 'province'
   const unsent = !useHasProvince() && report.disaster
   const doubt = useRollbackDoubt()

@@ -6,10 +6,12 @@ import { dotted } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
 import { FormDialog } from '../../base/ui/Form'
 import { ProblemNote } from '../../base/ui/ProblemNote'
-import { navigate, paths } from '../../base/ui/router'
+import { navigate } from '../../base/ui/router'
 import { useKnownDisasters } from './queries'
 import css from './reports.module.css'
 import { type DisasterState, type Filing, reportsCalls } from './calls'
+import { reportsPaths } from './routes'
+import { reportsTexts } from './texts'
 
 type DialogProps = { disaster: DisasterState; close: () => void }
 
@@ -18,7 +20,7 @@ export function useFiling(id: string, done?: () => void) {
   return useWrite(['records'], (decision: Filing) => api.fileDisaster(id, decision), {
     onSuccess: (next) => {
       done?.()
-      navigate(paths.report(next.id), { replace: true })
+      navigate(reportsPaths.report(next.id), { replace: true })
     },
   })
 }
@@ -26,7 +28,7 @@ export function useFiling(id: string, done?: () => void) {
 const useOthers = (own: string) => useKnownDisasters().filter(({ id }) => id !== own)
 
 export function FilingCard({ disaster, writes }: { disaster: DisasterState; writes: boolean }) {
-  const { t } = useWords()
+  const { t } = useWords(reportsTexts)
   const province = useAtProvince()
   const undo = useFiling(disaster.id)
   const [dialog, setDialog] = useState<'merge' | 'move' | null>(null)
@@ -66,7 +68,7 @@ export function FilingCard({ disaster, writes }: { disaster: DisasterState; writ
 }
 
 export function MergeDialog({ disaster, close }: DialogProps) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(reportsTexts)
   const file = useFiling(disaster.id, close)
   const [others, setOthers] = useState<string[]>([])
   const near = disaster.near ?? []
@@ -116,7 +118,7 @@ export function MergeDialog({ disaster, close }: DialogProps) {
 }
 
 function MoveDialog({ disaster: { id: own, parts }, close }: DialogProps) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(reportsTexts)
   const file = useFiling(own, close)
   const [commune, setCommune] = useState('')
   const [to, setTo] = useState('')

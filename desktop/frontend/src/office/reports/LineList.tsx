@@ -4,11 +4,12 @@ import { Chip } from '../../base/ui/Chip'
 import { Table, type Column } from '../../base/ui/Table'
 import { useAtCentre } from '../../feature/network/level'
 import type { ReportLine } from './calls'
+import { reportsTexts } from './texts'
 
 type Props = { lines: ReportLine[]; current: string | undefined; onOpen: (key: string) => void }
 
 export function LineList({ lines, current, onOpen }: Props) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(reportsTexts)
   const atCentre = useAtCentre()
   const counts = ({ tie, waits, counts: words }: ReportLine) => {
     if (tie.hand === true || (!waits && tie.confirmed !== true)) return t('reports.tie.hand')

@@ -8,11 +8,12 @@ import { MergeDialog, useFiling } from './Filing'
 import { cellsOf, useHasProvince } from './queries'
 import css from './reports.module.css'
 import type { DisasterState, ReportPage } from './calls'
+import { reportsTexts } from './texts'
 
 type Props = { page: ReportPage; disaster: DisasterState }
 
 function Step({ tone = 'wait', says, children }: { tone?: Tone; says: string; children?: ReactNode }) {
-  const { t } = useWords()
+  const { t } = useWords(reportsTexts)
   return (
     <Note tone={tone}>
       <section className={css.step} aria-label={t('reports.storm.step.title')} aria-live="polite">
@@ -24,7 +25,7 @@ function Step({ tone = 'wait', says, children }: { tone?: Tone; says: string; ch
 }
 
 export function OfficeStep({ page, disaster, onTakeList }: Props & { onTakeList: () => void }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(reportsTexts)
   const file = useFiling(disaster.id)
   const joined = useHasProvince()
   const wrong = cellsOf(page).find(({ input }) => input?.fault)?.input
@@ -60,7 +61,7 @@ export function OfficeStep({ page, disaster, onTakeList }: Props & { onTakeList:
 }
 
 export function ServerStep({ page, disaster, writes }: Props & { writes: boolean }) {
-  const { t } = useWords()
+  const { t } = useWords(reportsTexts)
   const [merging, setMerging] = useState(false)
   const names = [...new Set(page.differences?.map(({ commune }) => commune))].join(', ')
   if (disaster.near)
@@ -81,7 +82,7 @@ export function ServerStep({ page, disaster, writes }: Props & { writes: boolean
 
 /** A server's sums of the casualties. They are printed too. */
 export function TollLine({ disaster: { summary, parts, stale } }: { disaster: DisasterState }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(reportsTexts)
   return (
     <p data-toll>
       <b>{t('reports.storm.whole', { summary: label(summary) })}</b>{' '}

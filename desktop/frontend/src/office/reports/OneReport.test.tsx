@@ -1,7 +1,6 @@
 import { screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
-import { reportsVi } from '../../base/i18n/reports'
 import { nodeState } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { OneReport } from './OneReport'
@@ -9,6 +8,7 @@ import css from './reports.module.css'
 import type { Delivery } from '../../server/relay/calls'
 import type { ReportCommune, ReportPage } from './calls'
 import type { FakeApi } from '../../testkit/calls'
+import { reportsTexts } from './texts'
 
 async function showAtCentre(...communes: Partial<ReportCommune>[]) {
   const report = { id: 'r', title: 'Bến đò', asked_ms: 1, due_ms: 0, closed: false, answered: 1, communes: 1 }
@@ -27,7 +27,7 @@ async function showAtCentre(...communes: Partial<ReportCommune>[]) {
 
 it('lets the centre close a report when no answer is due', async () => {
   const closeReport = await showAtCentre()
-  await userEvent.click(await screen.findByRole('button', { name: reportsVi.close }))
+  await userEvent.click(await screen.findByRole('button', { name: reportsTexts.vi.reports.close }))
   expect(closeReport.mock.calls).toEqual([['r', true]])
 })
 
@@ -46,7 +46,9 @@ it('leaves an empty cell of a merged report empty, and prints one line instead o
   } as ReportPage
   await draw(<OneReport id="r" />, { api: fakeApi({ report: () => Promise.resolve(page) }) })
   expect((await screen.findByLabelText(/^Nhà hỏng/)).textContent).toBe('')
-  expect(screen.getByText(reportsVi.merged).closest(`.${css.onScreen}`)?.textContent).toContain('Tạm tính: 2')
+  expect(screen.getByText(reportsTexts.vi.reports.merged).closest(`.${css.onScreen}`)?.textContent).toContain(
+    'Tạm tính: 2',
+  )
   expect(document.querySelector('[data-sheets]')?.textContent).toBe('Số liệu chưa thống nhất (1 ô)')
 })
 

@@ -4,7 +4,7 @@ import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi, useRights } from '../../base/api/queries'
 import { useNotice } from '../../base/ui/notices'
-import { navigate, paths } from '../../base/ui/router'
+import { navigate } from '../../base/ui/router'
 import { officeDay } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { PeriodPicker } from '../overview/PeriodPicker'
@@ -37,9 +37,13 @@ import { TakeWorkbook } from './TakeWorkbook'
 import { TotalNotes } from './TotalNotes'
 import { Withheld } from './Withheld'
 import { type Report, type ReportCell, type ReportChange, type ReportPage, type Which, reportsCalls } from './calls'
+import { reportsPaths } from './routes'
+import { overviewTexts } from '../overview/texts'
+import { reliefTexts } from './relief/texts'
+import { reportsTexts } from './texts'
 
 export function OneReport({ id }: { id: string }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(overviewTexts, reliefTexts, reportsTexts)
   const api = useApi(reportsCalls)
   const province = useSeat() === 'province'
   const atCentre = useAtCentre()
@@ -111,7 +115,7 @@ export function OneReport({ id }: { id: string }) {
         </Button>
       )}
       {report.households && !province && (
-        <Button variant="default" onClick={() => navigate(paths.relief(id))}>
+        <Button variant="default" onClick={() => navigate(reportsPaths.relief(id))}>
           {t('relief.title')}
         </Button>
       )}
@@ -128,7 +132,7 @@ export function OneReport({ id }: { id: string }) {
       title={report.title}
       lead={lead}
       actions={actions}
-      back={kind && { to: paths.reports, label: t('reports.title') }}
+      back={kind && { to: reportsPaths.reports, label: t('reports.title') }}
       width="full"
       className={css.page}
       data-periodic={kind}
@@ -204,7 +208,7 @@ const isUnanswered = (cells: ReportCell[]) =>
 type PeriodicProps = { kind: PeriodicKind; report: Report }
 
 function PeriodicFacts({ kind, report }: PeriodicProps) {
-  const { t } = useWords()
+  const { t } = useWords(reportsTexts)
   const now = useNow()
   return (
     <p className={css.facts}>
@@ -220,7 +224,7 @@ function ChoosePeriod({ kind, report }: PeriodicProps) {
   const now = useNow()
   const open = ({ period = '' }) => {
     const [from = '', to = ''] = period.split('..')
-    navigate(paths.report(periodicId(kind, { from, to })), { replace: true })
+    navigate(reportsPaths.report(periodicId(kind, { from, to })), { replace: true })
   }
   return now !== null && <PeriodPicker period={report} asOfMs={now} ask={open} />
 }
@@ -228,7 +232,7 @@ function ChoosePeriod({ kind, report }: PeriodicProps) {
 type Actions = { id: string; page: ReportPage; change: ReturnType<typeof useReportChange> }
 
 function OfficeActions({ id, page, change }: Actions) {
-  const { t } = useWords()
+  const { t } = useWords(reportsTexts)
   const api = useApi(reportsCalls)
   if (!page.editing)
     return (
@@ -245,7 +249,7 @@ function OfficeActions({ id, page, change }: Actions) {
 }
 
 function ProvinceActions({ id, page: { report }, change }: Actions) {
-  const { t } = useWords()
+  const { t } = useWords(reportsTexts)
   const api = useApi(reportsCalls)
   const say = useNotice()
   // A province that has sent a total may still be collecting from its communes.

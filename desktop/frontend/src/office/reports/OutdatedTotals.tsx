@@ -2,11 +2,13 @@
 import { useRights } from '../../base/api/queries'
 import { useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
-import { Link, paths } from '../../base/ui/router'
+import { Link } from '../../base/ui/router'
 import { useReports } from './queries'
+import { reportsPaths } from './routes'
+import { reportsTexts } from './texts'
 
 export function OutdatedTotals() {
-  const { t } = useWords()
+  const { t } = useWords(reportsTexts)
   const { data = [] } = useReports(useRights().may('read'))
   const outdated = data.filter(({ approval }) => approval === 'outdated')
   return (
@@ -14,7 +16,7 @@ export function OutdatedTotals() {
       <Note tone="wait" title={t('totals.approveAgain')}>
         {outdated.map(({ id, title }) => (
           <div key={id}>
-            <Link to={paths.report(id)}>{title}</Link>
+            <Link to={reportsPaths.report(id)}>{title}</Link>
           </div>
         ))}
       </Note>

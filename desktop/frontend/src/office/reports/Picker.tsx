@@ -9,6 +9,7 @@ import css from './reports.module.css'
 import { HowAdded } from './TrialTotal'
 import { changedTie } from './useTying'
 import type { ReportCell, ReportLine, ReportTying, Tie, TieCondition, TieField, TieRegister } from './calls'
+import { reportsTexts } from './texts'
 
 type Props = {
   line: ReportLine
@@ -31,7 +32,7 @@ const timings = ['early', 'on_day', 'in_time', 'late'] as const
 const periods = ['year', 'previous', 'last_year'] as const
 
 export function Picker({ line, inherited, tying, cells, counting, onChange, onConfirm, onClose, children }: Props) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(reportsTexts)
   const { tie, axis } = line
   const edit: Edit = (change) => onChange(changedTie(tie, { ...change, confirmed: false, edited: true }))
   const inTable = axis === 'cell' && line.table !== undefined
@@ -130,7 +131,7 @@ const noFields = { where: undefined, date: '', sum: '', shows: '', figure: '' } 
 const noSelection = { ...noFields, stage: '', timing: '', period: '', percent: false } as const
 
 function Origin({ line, inherited, tying, edit }: Pick<Props, 'line' | 'inherited' | 'tying'> & { edit: Edit }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(reportsTexts)
   const { tie, axis } = line
   const own = tying.registers.find(({ id }) => id === inherited)
   const nones = {
@@ -169,7 +170,7 @@ function Origin({ line, inherited, tying, edit }: Pick<Props, 'line' | 'inherite
 type Part = { register: TieRegister | undefined; edit: Edit }
 
 function Shown({ tie, register, edit }: Part & { tie: Tie }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(reportsTexts)
   const fields = register?.fields.filter(({ words }) => words !== true) ?? []
   return (
     <Choice
@@ -186,7 +187,7 @@ const dated = 'date:'
 const share = ':percent'
 
 function Selection({ line: { tie, axis, shape }, register, edit }: Part & { line: ReportLine }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(reportsTexts)
   const fields = (use: TieField['use']) => register?.fields.filter((field) => field.use === use) ?? []
   const where = tie.where ?? []
   const any = t('reports.tie.any')
@@ -276,7 +277,7 @@ type ConditionProps = {
 const missing = '∅'
 
 function Condition({ condition, field, hasNeighbours, onChange }: ConditionProps) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(reportsTexts)
   const [search, setSearch] = useState('')
   const name = field ? label(field.label) : condition.field
   const codes = condition.codes ?? []

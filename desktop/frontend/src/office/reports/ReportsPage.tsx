@@ -2,9 +2,9 @@
 import { Button } from '@mantine/core'
 import { useState } from 'react'
 import { useNode, useRights, useSchema } from '../../base/api/queries'
-import { navigate, paths } from '../../base/ui/router'
+import { navigate } from '../../base/ui/router'
 import { openingMonth } from '../../base/format/time'
-import { AskBar } from '../today/FindBar'
+import { AskBar } from '../reception/today/FindBar'
 import { useWords } from '../../base/i18n'
 import { Findings } from '../overview/Findings'
 import { around } from '../overview/periods'
@@ -19,6 +19,9 @@ import { periodicId, periodicKindOf, periodicKinds } from './periodic'
 import { useOwnDisasters, useReports } from './queries'
 import { RequestPage } from './RequestPage'
 import type { Report } from './calls'
+import { reportsPaths } from './routes'
+import { overviewTexts } from '../overview/texts'
+import { reportsTexts } from './texts'
 
 export function ReportsPage({ id }: { id: string | undefined }) {
   if (id === undefined) return <List />
@@ -27,7 +30,7 @@ export function ReportsPage({ id }: { id: string | undefined }) {
 }
 
 function List() {
-  const { t } = useWords()
+  const { t } = useWords(overviewTexts, reportsTexts)
   const { may } = useRights()
   const province = useSeat() === 'province'
   const joined = Boolean(useNode().data?.province)
@@ -48,7 +51,7 @@ function List() {
       <Button variant="default" onClick={() => setDisaster(true)}>
         {t('reports.disaster')}
       </Button>
-      {province && <Button onClick={() => navigate(paths.report('new'))}>{t('reports.request')}</Button>}
+      {province && <Button onClick={() => navigate(reportsPaths.report('new'))}>{t('reports.request')}</Button>}
     </>
   )
   return (
@@ -66,7 +69,7 @@ function List() {
           error={reports.error}
           empty={t(province ? 'reports.noneAsked' : 'reports.none')}
           rowKey={({ id }) => id}
-          href={({ id }) => paths.report(id)}
+          href={({ id }) => reportsPaths.report(id)}
         />
       )}
       {!province && now !== null && <Periodic month={openingMonth(now)} />}
@@ -76,13 +79,13 @@ function List() {
 }
 
 function ApprovalState({ report }: { report: Report }) {
-  const { t } = useWords()
+  const { t } = useWords(reportsTexts)
   if (report.approval === 'approved') return <span>{t('reports.centre.approved')}</span>
   return report.from_centre && report.answered > 0 && <b>{t(`reports.centre.${report.approval ?? 'waiting'}`)}</b>
 }
 
 function Periodic({ month }: { month: string }) {
-  const { t } = useWords()
+  const { t } = useWords(reportsTexts)
   const collections = useSchema().data?.collections ?? []
   const kinds = periodicKinds.filter(({ register }) => collections.some(({ id }) => id === register))
   return (
@@ -98,7 +101,7 @@ function Periodic({ month }: { month: string }) {
         rows={kinds}
         empty={t('reports.periodic.none')}
         rowKey={({ kind }) => kind}
-        href={({ kind }) => paths.report(periodicId(kind, around(`${month}-01`, 'month')))}
+        href={({ kind }) => reportsPaths.report(periodicId(kind, around(`${month}-01`, 'month')))}
       />
     </Card>
   )

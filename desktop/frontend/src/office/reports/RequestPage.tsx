@@ -4,7 +4,7 @@ import { useMutation } from '@tanstack/react-query'
 import { useMemo, useRef, useState, type DragEvent } from 'react'
 import { useSendOnce } from '../../base/api/idempotency'
 import { useApi } from '../../base/api/queries'
-import { navigate, paths } from '../../base/ui/router'
+import { navigate } from '../../base/ui/router'
 import { dayMs, readDay, readMoment, showDate, showDay, showMoment } from '../../base/format/time'
 import { useKeptDraft, type FormDraft } from '../../base/drafts/useKeptDraft'
 import { fingerprint } from '../../base/format/fingerprint'
@@ -28,9 +28,11 @@ import { TrialTotal } from './TrialTotal'
 import { Withheld } from './Withheld'
 import { nextWaiting, useTying, type Template } from './useTying'
 import { type Report, type ReportCell, type ReportLine, type ReportOrder, type Tie, reportsCalls } from './calls'
+import { reportsPaths } from './routes'
+import { reportsTexts } from './texts'
 
 export function RequestPage() {
-  const { t } = useWords()
+  const { t } = useWords(reportsTexts)
   const now = useNow()
   const forget = useRef<() => void>(null)
   const files = useRef(0)
@@ -84,7 +86,7 @@ type Typing = {
 }
 
 function Tying({ template, now }: { template: Template; now: number }) {
-  const { t } = useWords()
+  const { t } = useWords(reportsTexts)
   const joined = useJoined().data ?? []
   const [picked, setPicked] = useState<string>()
   // No draft keeps a file, so this one is continued when the same file is chosen again.
@@ -233,7 +235,7 @@ const axes = ['table', 'row', 'column', 'cell'] as const
 
 /** Switches between the table, the row, the column and the cell itself, and says what they count together. */
 function LinesOfCell(props: { cell: ReportCell; current: ReportLine; onOpen: (key: string) => void }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(reportsTexts)
   const { cell, current, onOpen } = props
   const keys = cell.input?.tie?.lines ?? [...new Set([current.tie.line, `cell:${cell.ref}`])]
   const counts = cell.input?.tie?.counts
@@ -274,7 +276,7 @@ type OrderProps = {
 }
 
 function Order({ template: { name: file, workbook }, report, ties, waiting, now, typing, set, draft }: OrderProps) {
-  const { t } = useWords()
+  const { t } = useWords(reportsTexts)
   const api = useApi(reportsCalls)
   const once = useSendOnce()
   const named = (day: string) => (day !== '' ? showDate(day) : report.disaster ? showDay(now) : '')
@@ -294,7 +296,7 @@ function Order({ template: { name: file, workbook }, report, ties, waiting, now,
     mutationFn: (order: ReportOrder) => once(order, (key) => api.requestReport(order, key)),
     onSuccess: ({ id }) => {
       draft.saved()
-      navigate(paths.report(id))
+      navigate(reportsPaths.report(id))
     },
   })
   const from = readDay(typed.from, now)

@@ -10,9 +10,10 @@ import { Note } from '../../base/ui/Note'
 import { Differences } from './Differences'
 import { answeredInWords, cellsOf, tally, useHasProvince, useReportChange } from './queries'
 import { type ReportPage, reportsCalls } from './calls'
+import { reportsTexts } from './texts'
 
 export function SendButton({ id, page, saving }: { id: string; page: ReportPage; saving: boolean }) {
-  const { t } = useWords()
+  const { t } = useWords(reportsTexts)
   const api = useApi(reportsCalls)
   const now = useNow()
   const send = useReportChange(id)
@@ -63,7 +64,7 @@ export function SendButton({ id, page, saving }: { id: string; page: ReportPage;
 }
 
 function OpenRanges({ page }: { page: ReportPage }) {
-  const { t } = useWords()
+  const { t } = useWords(reportsTexts)
   return cellsOf(page).map(({ ref, input }) => {
     const range = page.ranges?.find((one) => one.ref === ref)
     const difference = page.differences?.find((one) => one.ref === ref)
@@ -85,7 +86,7 @@ const findingsShown = 3
 
 /** With `atCells`, it leaves out what the cells themselves say. */
 export function Warnings({ page, atCells = false }: { page: ReportPage; atCells?: boolean }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(reportsTexts)
   const wrong = cellsOf(page).find(({ input }) => input?.fault !== undefined)?.input
   return (
     <>

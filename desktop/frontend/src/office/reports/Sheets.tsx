@@ -5,6 +5,7 @@ import { beforeLeaving } from '../../base/drafts/leaving'
 import { useWords } from '../../base/i18n'
 import css from './reports.module.css'
 import type { ReportBlock, ReportCell, ReportPage } from './calls'
+import { reportsTexts } from './texts'
 
 type Handlers = {
   chosen: string | null
@@ -37,7 +38,7 @@ export function Sheets({ blocks, reveal, footnote, ...handlers }: Props) {
     if (reveal !== undefined && matchMedia('(min-width: 901px)').matches)
       frame.current?.querySelector('[data-marked]')?.scrollIntoView({ block: 'nearest', inline: 'nearest' })
   }, [reveal])
-  const { t } = useWords()
+  const { t } = useWords(reportsTexts)
   const { onType } = handlers
   return (
     <section ref={frame} className={css.sheets} tabIndex={0} aria-label={t('reports.title')} data-sheets>
@@ -116,7 +117,7 @@ function Lines({ rows, ...handlers }: Handlers & Pick<ReportBlock, 'rows'>) {
 }
 
 function Content({ cell, onChoose, onType, ranges, anyCell = false }: Handlers & { cell: ReportCell }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(reportsTexts)
   const [typed, setTyped] = useState<string | null>(null)
   const { input, ref } = cell
   const range = ranges?.find((one) => one.ref === ref)

@@ -8,9 +8,10 @@ import { FormDialog } from '../../base/ui/Form'
 import { useNotice } from '../../base/ui/notices'
 import { encoded, type useReportChange } from './queries'
 import { reportsCalls } from './calls'
+import { reportsTexts } from './texts'
 
 export function TakeWorkbook({ id, change }: { id: string; change: ReturnType<typeof useReportChange> }) {
-  const { t } = useWords()
+  const { t } = useWords(reportsTexts)
   const api = useApi(reportsCalls)
   const say = useNotice()
   const forget = useRef<() => void>(null)

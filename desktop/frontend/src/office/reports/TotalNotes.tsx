@@ -8,13 +8,14 @@ import { cellsOf, useReportChange } from './queries'
 import css from './reports.module.css'
 import { WithoutTotal } from './Withheld'
 import { type ReportPage, reportsCalls } from './calls'
+import { reportsTexts } from './texts'
 
 const namesOf = (items: { name: string }[]) => items.map(({ name }) => name).join('; ')
 
 type Props = { id: string; page: ReportPage; writes: boolean }
 
 export function TotalNotes({ id, page, writes }: Props) {
-  const { t } = useWords()
+  const { t } = useWords(reportsTexts)
   const api = useApi(reportsCalls)
   const change = useReportChange(id)
   const sums = page.sums ?? []

@@ -4,9 +4,10 @@ import { useWords } from '../../base/i18n'
 import css from './reports.module.css'
 import { WithoutTotal } from './Withheld'
 import type { ReportCell, ReportLine, ReportTying, Tie } from './calls'
+import { reportsTexts } from './texts'
 
 export function TrialTotal({ total }: { total: ReportTying['total'] }) {
-  const { t } = useWords()
+  const { t } = useWords(reportsTexts)
   if (total === undefined) return null
   const drawCell = ({ ref, head, text, rows, cols, words }: ReportCell) => {
     const answers = total.answers[ref]
@@ -50,7 +51,7 @@ const choices = [
 
 /** The three usual kinds of a line's cells. None is pressed while its cells differ. */
 export function HowAdded({ line, onChange }: { line: ReportLine; onChange: (type: Tie['type']) => void }) {
-  const { t } = useWords()
+  const { t } = useWords(reportsTexts)
   const types = new Set((line.tie.type ? [line.tie.type] : line.types).map((own) => (own === 'count' ? 'amount' : own)))
   return (
     <div role="group" aria-label={t('totals.how')}>

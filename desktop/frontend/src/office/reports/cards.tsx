@@ -15,6 +15,8 @@ import { stateOf } from '../../server/relay/words'
 import { useHasProvince } from './queries'
 import css from './reports.module.css'
 import { type ReportCell, type ReportCommune, type ReportPage, reportsCalls } from './calls'
+import { relayTexts } from '../../server/relay/texts'
+import { reportsTexts } from './texts'
 
 export function CellCard({
   id,
@@ -28,7 +30,7 @@ export function CellCard({
   showsLast: boolean
   onReset: ((ref: string) => void) | undefined
 }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(reportsTexts)
   if (cell?.input === undefined) return <p className={css.facts}>{t('reports.choose')}</p>
   const { name, value, counts, counted, last } = cell.input
   const differs = counted !== undefined && counted !== value
@@ -56,7 +58,7 @@ export function CellCard({
 }
 
 function Rows({ id, cell }: { id: string; cell: string }) {
-  const { t } = useWords()
+  const { t } = useWords(reportsTexts)
   const api = useApi(reportsCalls)
   const found = useInfiniteQuery({
     queryKey: ['records', 'report-rows', id, cell],
@@ -111,7 +113,7 @@ export function Sendings({
   shown: number | undefined
   onOpen: (sending: number) => void
 }) {
-  const { t } = useWords()
+  const { t } = useWords(reportsTexts)
   const unsent = !useHasProvince() && report.disaster
   const [expanded, setExpanded] = useState(false)
   if (!sendings) return null
@@ -144,7 +146,7 @@ export function Sendings({
 }
 
 export function Communes({ page, onOpen }: { page: ReportPage; onOpen: (code: string) => void }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(reportsTexts, relayTexts)
   const partOf = (c: ReportCommune) => page.disaster?.parts?.find(({ code }) => code === c.code)
   const all = [...(page.communes ?? [])].sort((a, b) => a.name.localeCompare(b.name, 'vi'))
   const lacks = (c: ReportCommune) => c.missing || (c.sent_ms === 0 && !partOf(c)?.told)

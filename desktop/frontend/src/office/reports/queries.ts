@@ -5,6 +5,7 @@ import { useApi, useNode, useRights } from '../../base/api/queries'
 import type { Translate } from '../../base/i18n'
 import { useKeepsHouseholds } from '../../people/households/rights'
 import { type ReportPage, type Which, reportsCalls } from './calls'
+import type { reportsFirstTexts } from './texts.first'
 
 export function useReports(enabled = true) {
   const api = useApi(reportsCalls)
@@ -77,7 +78,7 @@ export const answeredInWords = (page: ReportPage) =>
 const maxBytes = 512 << 10
 
 /** A workbook as JSON carries it. */
-export async function encoded(file: File, t: Translate): Promise<string> {
+export async function encoded(file: File, t: Translate<typeof reportsFirstTexts>): Promise<string> {
   if (file.size > maxBytes) throw new Problem('too_large', 413, t('reports.tooLarge'))
   return base64Of(file)
 }

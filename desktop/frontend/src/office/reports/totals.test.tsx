@@ -2,7 +2,6 @@ import { screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import { Problem } from '../../base/api/problem'
-import { totalsVi } from '../../base/i18n/totals'
 import { fakeDrafts } from '../../testkit/drafts'
 import { draw, fakeApi } from '../../testkit/render'
 import { OneReport } from './OneReport'
@@ -11,6 +10,7 @@ import { RequestPage } from './RequestPage'
 import { TotalNotes } from './TotalNotes'
 import type { Report, ReportPage } from './calls'
 import type { FakeApi } from '../../testkit/calls'
+import { reportsTexts } from './texts'
 
 const days = { from: '2026-12-01', to: '2026-12-31' }
 const report = { id: 'r', title: 'Bến đò', asked_ms: 1, due_ms: 0, ...days }
@@ -30,9 +30,9 @@ it('shows the trial total again when a column is no longer added, and makes a ce
   })
   await draw(<RequestPage />, { api: fakeApi({ ...fakeDrafts().calls, previewReport }) })
   await upload()
-  const trial = within(await screen.findByRole('region', { name: totalsVi.trial }))
+  const trial = within(await screen.findByRole('region', { name: reportsTexts.vi.totals.trial }))
   expect(trial.getByText('30').previousSibling?.textContent).toBe('10 và 20')
-  await userEvent.click(screen.getByRole('button', { name: totalsVi.dontAdd }))
+  await userEvent.click(screen.getByRole('button', { name: reportsTexts.vi.totals.dontAdd }))
   await trial.findByText('xem từng xã')
   await userEvent.click(screen.getByRole('button', { name: 'C4' }))
   await userEvent.click(screen.getByRole('button', { name: 'Cho điền ô C4' }))
@@ -53,9 +53,9 @@ it('says what a total lacks, and switches a sum off', async () => {
   })
   const switchReportSum = vi.fn<FakeApi['switchReportSum']>().mockResolvedValue(page)
   const { container } = await draw(<TotalNotes id="r" page={page} writes />, { api: fakeApi({ switchReportSum }) })
-  for (const text of ['Tỉnh Một: số liệu đã thay đổi', totalsVi.incomplete, 'Không cộng được: Xếp loại'])
+  for (const text of ['Tỉnh Một: số liệu đã thay đổi', reportsTexts.vi.totals.incomplete, 'Không cộng được: Xếp loại'])
     expect(container.textContent).toContain(text)
-  await userEvent.click(screen.getByText(totalsVi.switches))
+  await userEvent.click(screen.getByText(reportsTexts.vi.totals.switches))
   await userEvent.click(screen.getByRole('checkbox', { name: /Ngày/ }))
   expect(switchReportSum.mock.calls).toEqual([['r', 'column:C2', true]])
 })
@@ -77,6 +77,6 @@ it('takes a workbook for another period only after a question', async () => {
   await screen.findByRole('button', { name: 'Nhập từ Excel' })
   await upload()
   expect((await screen.findByRole('dialog')).textContent).toContain('tháng 11')
-  await userEvent.click(screen.getByRole('button', { name: totalsVi.takeAnyway }))
+  await userEvent.click(screen.getByRole('button', { name: reportsTexts.vi.totals.takeAnyway }))
   await waitFor(() => expect(fillReport.mock.calls.map(([, body]) => body.confirmed)).toEqual([false, true]))
 })

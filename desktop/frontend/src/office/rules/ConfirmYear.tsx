@@ -18,6 +18,8 @@ import { Loaded, Page } from '../../base/ui/Page'
 import css from './year.module.css'
 import { useCalendar } from '../reception/calendar/useCalendar'
 import { rulesCalls } from './calls'
+import { asksTexts } from '../asks/texts'
+import { rulesTexts } from './texts'
 
 /** The government announces the next year's days off in the autumn. */
 const remindFromMonth = 10
@@ -26,7 +28,7 @@ const isOpen = ({ known, days }: Calendar) => !known || days.some(({ from }) => 
 
 /** Reminds an administrator of a year whose slips are, or soon will be, provisional. */
 export function YearReminder({ begin }: { begin: (year: number) => void }) {
-  const { t } = useWords()
+  const { t } = useWords(rulesTexts)
   const thisYear = useThisYear()
   const autumn = Number(useOfficeDay().slice(5, 7)) >= remindFromMonth
   const calendars = [useCalendar(thisYear).data, useCalendar(autumn ? thisYear + 1 : 0).data]
@@ -44,7 +46,7 @@ export function YearReminder({ begin }: { begin: (year: number) => void }) {
 
 /** Without a year, it opens the first that the program doesn't have. */
 export function ConfirmYear({ year, close }: { year: number | null; close: () => void }) {
-  const { t } = useWords()
+  const { t } = useWords(rulesTexts)
   const thisYear = useThisYear()
   const [picked, pick] = useState(year)
   const queries = [useCalendar(thisYear), useCalendar(thisYear + 1), useCalendar(thisYear + 2)]
@@ -73,7 +75,7 @@ export function ConfirmYear({ year, close }: { year: number | null; close: () =>
 type Row = { key: number; typed: string; name: string; work: boolean }
 
 function YearForm({ calendar, close }: { calendar: Calendar; close: () => void }) {
-  const { t } = useWords()
+  const { t } = useWords(asksTexts, rulesTexts)
   const api = useApi(rulesCalls)
   const notice = useNotice()
   const [{ rows, basis }, setTyping, draft] = useKeptDraft<{ rows: Row[]; basis: string }>(

@@ -8,9 +8,10 @@ import { useWords } from '../../base/i18n'
 import { DateField } from '../../base/ui/DateField'
 import { FormDialog } from '../../base/ui/Form'
 import { type Rule, rulesCalls } from './calls'
+import { rulesTexts } from './texts'
 
 export function EndRule({ rule, title, dated, now }: { rule: Rule; title: string; dated: boolean; now: number }) {
-  const { t } = useWords()
+  const { t } = useWords(rulesTexts)
   const api = useApi(rulesCalls)
   const [opened, setOpened] = useState(false)
   const [typed, setTyped] = useState(showDate(officeDay(now)))

@@ -13,10 +13,11 @@ import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Table, type Column } from '../../base/ui/Table'
 import css from '../../base/ui/settings.module.css'
 import { type Promised, rulesCalls } from './calls'
+import { rulesFirstTexts } from './texts.first'
 
 /** A day with a name is one of several on its page, and keeps quiet unless it moves a date. */
 export function PromisedDates({ day, name }: { day: Pick<Rec, 'id' | 'version' | 'values'>; name?: string }) {
-  const { t } = useWords()
+  const { t } = useWords(rulesFirstTexts)
   const { may } = useRights()
   const api = useApi(rulesCalls)
   const notice = useNotice()

@@ -25,10 +25,12 @@ import { Table, type Column } from '../../base/ui/Table'
 import { kindName } from './describe'
 import { useRuleForm, type RuleFormProps } from './useRuleForm'
 import type { RuleTrial } from './calls'
+import { asksTexts } from '../asks/texts'
+import { rulesTexts } from './texts'
 
 export function RuleForm(props: RuleFormProps) {
   const { schema, collection, kind, old, close } = props
-  const { t } = useWords()
+  const { t } = useWords(asksTexts, rulesTexts)
   const atCentre = useAtCentre()
   const form = useRuleForm(props)
   const communes = (useJoined().data ?? []).filter(
@@ -138,7 +140,7 @@ function FindProcedure({ label, hint, onPick }: { label: string; hint: string; o
 }
 
 function Trial({ trial }: { trial: RuleTrial }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(rulesTexts)
   const example = (
     <p className={offices.soft}>{t('rules.visit', { commune: trial.commune, at: showMoment(trial.received_ms) })}</p>
   )

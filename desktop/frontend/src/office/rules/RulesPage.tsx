@@ -24,11 +24,16 @@ import { EndRule } from './EndRule'
 import { RuleForm } from './RuleForm'
 import { WhoHas } from './WhoHas'
 import { type Rule, type RuleKind, rulesCalls } from './calls'
+import { fieldsTexts } from '../../feature/fields/texts'
+import { recordTexts } from '../../feature/record/texts'
+import { asksTexts } from '../asks/texts'
+import { directivesTexts } from '../directives/texts'
+import { rulesTexts } from './texts'
 
 const tones = { holds: 'ok', coming: 'wait', over: 'plain', withdrawn: 'plain' } as const
 
 export function RulesPage({ schema }: { schema: Schema }) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(fieldsTexts, recordTexts, asksTexts, directivesTexts, rulesTexts)
   const api = useApi(rulesCalls)
   const now = useNow()
   const inOffice = useInOffice()
@@ -159,7 +164,7 @@ export function RulesPage({ schema }: { schema: Schema }) {
 type NewRuleProps = { kinds: RuleKind[]; begin: (kind: RuleKind) => void; beginYear: () => void }
 
 function NewRule({ kinds, begin, beginYear }: NewRuleProps) {
-  const { t } = useWords()
+  const { t } = useWords(rulesTexts)
   return (
     <Menu position="bottom-end">
       <Menu.Target>
@@ -178,7 +183,7 @@ function NewRule({ kinds, begin, beginYear }: NewRuleProps) {
 }
 
 function Here({ rule }: { rule: Rule }) {
-  const { t } = useWords()
+  const { t } = useWords(rulesTexts)
   return (
     <>
       {rule.unseen && <Chip tone="wait">{t('rules.fresh')}</Chip>}{' '}

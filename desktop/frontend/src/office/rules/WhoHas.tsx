@@ -2,7 +2,7 @@
 import { useState } from 'react'
 import { useRights } from '../../base/api/queries'
 import { useOffices } from '../../server/watch/useOffices'
-import { Link, paths } from '../../base/ui/router'
+import { Link } from '../../base/ui/router'
 import noteCss from '../../base/ui/note.module.css'
 import css from '../asks/asks.module.css'
 import { useWords } from '../../base/i18n'
@@ -11,6 +11,8 @@ import { DeliveriesButton } from '../../server/relay/Deliveries'
 import { useJoined } from '../../feature/network/useJoined'
 import { Dialog } from '../../base/ui/Dialog'
 import type { Rule } from './calls'
+import { watchPaths } from '../../server/watch/routes'
+import { rulesTexts } from './texts'
 
 const groups = ['outdated', 'queued', 'arrived', 'own', 'applied'] as const
 
@@ -29,7 +31,7 @@ function useOutdated(rule: Rule): Map<string, string[]> {
 }
 
 export function WhoHas({ rule, title }: { rule: Rule; title: string }) {
-  const { t } = useWords()
+  const { t } = useWords(rulesTexts)
   const joined = useJoined().data
   const [opened, setOpened] = useState(false)
   const outdated = useOutdated(rule)
@@ -56,7 +58,7 @@ export function WhoHas({ rule, title }: { rule: Rule; title: string }) {
                 <ul className={css.names}>
                   {of(group).map(({ code, name }) => (
                     <li key={code}>
-                      <Link to={paths.office(code)}>{name}</Link>
+                      <Link to={watchPaths.office(code)}>{name}</Link>
                       {group === 'outdated' && `: ${outdated.get(code)?.join(', ')}`}
                     </li>
                   ))}

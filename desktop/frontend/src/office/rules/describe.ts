@@ -5,6 +5,9 @@ import { showDate } from '../../base/format/time'
 import { pick, type Language, type Translate } from '../../base/i18n'
 import { isDayKind } from '../../base/schema/fields'
 import type { Rule, RuleKind } from './calls'
+import type { fieldsTexts } from '../../feature/fields/texts'
+import type { recordTexts } from '../../feature/record/texts'
+import type { rulesFirstTexts } from './texts.first'
 
 /** The collections are named for an office's own settings, so rules have names of their own. */
 const named = [
@@ -18,12 +21,18 @@ const named = [
   'code_items',
 ] as const
 
-export function kindName(id: string, t: Translate): string {
+export function kindName(id: string, t: Translate<typeof rulesFirstTexts>): string {
   const known = named.find((name) => name === id)
   return known === undefined ? id : t(`rules.kind.${known}`)
 }
 
-export function describe(schema: Schema, kind: RuleKind, rule: Rule, language: Language, t: Translate) {
+export function describe(
+  schema: Schema,
+  kind: RuleKind,
+  rule: Rule,
+  language: Language,
+  t: Translate<typeof fieldsTexts | typeof recordTexts | typeof rulesFirstTexts>,
+) {
   const collection = schema.collections.find(({ id }) => id === kind.id)
   const said = (collection?.fields ?? [])
     .filter(({ name, type }) => kind.fields.includes(name) && type !== 'multiline')
@@ -52,7 +61,7 @@ export function standing(
   return last !== '' && last < today ? 'over' : 'holds'
 }
 
-export function days(kind: RuleKind, { from, until }: Rule, t: Translate): string {
+export function days(kind: RuleKind, { from, until }: Rule, t: Translate<typeof rulesFirstTexts>): string {
   if (kind.one_day) return showDate(from)
   return until < from ? t('rules.since', { day: showDate(from) }) : `${showDate(from)} – ${showDate(until)}`
 }

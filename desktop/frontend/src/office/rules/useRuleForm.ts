@@ -14,6 +14,9 @@ import { complaintTexts, placeErrors } from '../../feature/record/complaints'
 import { completeDraft, openDraft, readNew, typeIn } from '../../base/schema/draft'
 import { standing } from './describe'
 import { type Rule, type RuleDraft, type RuleExample, type RuleKind, rulesCalls } from './calls'
+import { recordTexts } from '../../feature/record/texts'
+import { asksTexts } from '../asks/texts'
+import { rulesTexts } from './texts'
 
 export type RuleFormProps = {
   schema: Schema
@@ -26,7 +29,7 @@ export type RuleFormProps = {
 }
 
 /** The kind's own fields, a rule's days and basis, and the example's fields: all are typed and read alike. */
-function fieldsOf({ collection, kind }: RuleFormProps, t: Translate) {
+function fieldsOf({ collection, kind }: RuleFormProps, t: Translate<typeof rulesTexts>) {
   const own = collection.fields.filter(({ name }) => kind.fields.includes(name))
   const field = (name: string, type: Field['type'], label: string, required = false): Field[] =>
     own.slice(0, 1).map((like) => ({
@@ -65,7 +68,7 @@ function firstValues({ collection, kind, old, now }: RuleFormProps): Values {
 
 export function useRuleForm(props: RuleFormProps) {
   const { schema, kind, old, slips, now, close } = props
-  const { t } = useWords()
+  const { t } = useWords(recordTexts, asksTexts, rulesTexts)
   const api = useApi(rulesCalls)
   const once = useSendOnce()
   const notice = useNotice()

@@ -13,6 +13,7 @@ import { FileChooser } from '../imports/FileChooser'
 import { FileNotes } from '../imports/FileNotes'
 import { isYear, periodName, periodsUntil, useThisMonth } from './periods'
 import type { CatalogueFile, CataloguePreview } from './calls'
+import { scoresTexts } from './texts'
 
 type Props = {
   title: string
@@ -22,7 +23,7 @@ type Props = {
 }
 
 export function CatalogueDialog({ title, look, send, onClose }: Props) {
-  const { t } = useWords()
+  const { t } = useWords(scoresTexts)
   const thisMonth = useThisMonth() ?? ''
   const preview = useMutation({ gcTime: 0, mutationFn: async (chosen: File) => look(await base64Of(chosen)) })
   const file = preview.variables
@@ -73,7 +74,7 @@ export function CatalogueDialog({ title, look, send, onClose }: Props) {
 }
 
 function Found({ preview: { products, warnings, notes } }: { preview: CataloguePreview }) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(scoresTexts)
   const [first] = products
   return (
     <>

@@ -6,15 +6,17 @@ import { useApi, useRights } from '../../base/api/queries'
 import { useWords } from '../../base/i18n'
 import { useNotice } from '../../base/ui/notices'
 import { Page } from '../../base/ui/Page'
-import { navigate, paths } from '../../base/ui/router'
+import { navigate } from '../../base/ui/router'
 import { Table, type Column } from '../../base/ui/Table'
 import { CatalogueDialog } from './CatalogueDialog'
 import { isYear, periodName, PeriodSelect } from './periods'
 import { grades } from './StepDialog'
 import { type CatalogueFile, type ScoreCount, scoresCalls } from './calls'
+import { scoresPaths } from './routes'
+import { scoresTexts } from './texts'
 
 export function CountsPage({ period }: { period: string }) {
-  const { t } = useWords()
+  const { t } = useWords(scoresTexts)
   const api = useApi(scoresCalls)
   const notice = useNotice()
   const [sending, setSending] = useState(false)
@@ -30,7 +32,7 @@ export function CountsPage({ period }: { period: string }) {
   ]
   const actions = (
     <>
-      <PeriodSelect period={period} onChange={(next) => navigate(paths.scores(next))} />
+      <PeriodSelect period={period} onChange={(next) => navigate(scoresPaths.scores(next))} />
       {useRights().may('manage') && (
         <Button variant="default" onClick={() => setSending(true)}>
           {t('scores.send')}

@@ -1,6 +1,6 @@
 // The pieces of work on a sheet, and which of them stand behind each number.
 import { Button, NativeSelect } from '@mantine/core'
-import { useWords } from '../../base/i18n'
+import { useWords, type PageWords } from '../../base/i18n'
 import { Card } from '../../base/ui/Page'
 import { navigate, paths } from '../../base/ui/router'
 import { Table, type Column } from '../../base/ui/Table'
@@ -8,6 +8,8 @@ import { dotted } from '../../base/format/text'
 import { showDay } from '../../base/format/time'
 import { usePoints } from './periods'
 import type { ScoreLine, ScoreRequest, ScoreSheet } from './calls'
+import { scoresPaths } from './routes'
+import { scoresTexts } from './texts'
 
 export type Step = { kind: ScoreRequest['kind']; line?: ScoreLine }
 
@@ -36,7 +38,7 @@ export const filterOf = (name: string | undefined) => filterNames.find((known) =
 
 export function lineName(
   { kind, title, subject, stated, record }: ScoreLine,
-  { t, label }: ReturnType<typeof useWords>,
+  { t, label }: PageWords<typeof scoresTexts>,
 ) {
   if (stated) return `${t('scores.stated')}: ${title ?? ''}`
   if (kind === undefined) return t('scores.gone')
@@ -49,14 +51,16 @@ export const ownHandovers = (sheet: ScoreSheet) =>
 type WorkProps = { period: string; sheet: ScoreSheet; filter: Filter; onStep: (step: Step) => void }
 
 export function Work({ period, sheet, filter, onStep }: WorkProps) {
-  const { t } = useWords()
+  const { t } = useWords(scoresTexts)
   const offered = sheet.score === undefined ? filterNames.slice(0, filterNames.indexOf('assigned')) : filterNames
   const choice = (
     <NativeSelect
       aria-label={t('scores.work')}
       value={filter}
       data={offered.map((value) => ({ value, label: t(`scores.show.${value}`) }))}
-      onChange={(event) => navigate(paths.scores(period, sheet.officer, event.currentTarget.value), { replace: true })}
+      onChange={(event) =>
+        navigate(scoresPaths.scores(period, sheet.officer, event.currentTarget.value), { replace: true })
+      }
     />
   )
   return (
@@ -69,7 +73,7 @@ export function Work({ period, sheet, filter, onStep }: WorkProps) {
 type LinesProps = { label: string; sheet: ScoreSheet; lines: ScoreLine[]; onStep?: (step: Step) => void }
 
 export function Lines({ label, sheet, lines, onStep }: LinesProps) {
-  const words = useWords()
+  const words = useWords(scoresTexts)
   const { t } = words
   const points = usePoints()
   const fault = (text: string, excused: boolean | undefined) => (excused ? t('scores.excused', { fault: text }) : text)

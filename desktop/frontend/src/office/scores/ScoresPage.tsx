@@ -7,7 +7,7 @@ import { openingMonth } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
 import { Page } from '../../base/ui/Page'
-import { Link, navigate, paths } from '../../base/ui/router'
+import { Link, navigate } from '../../base/ui/router'
 import { Table, type Column } from '../../base/ui/Table'
 import { dotted } from '../../base/format/text'
 import { CountsPage } from './CountsPage'
@@ -15,6 +15,8 @@ import { isYear, periodName, PeriodSelect, scoredMonths, usePoints } from './per
 import { SetupPage } from './SetupPage'
 import { SheetPage } from './SheetPage'
 import { type ScoreRow, scoresCalls } from './calls'
+import { scoresPaths } from './routes'
+import { scoresTexts } from './texts'
 
 type Props = { period?: string | undefined; officer?: string | undefined; show?: string | undefined }
 
@@ -30,7 +32,7 @@ export function ScoresPage({ period: named, officer, show }: Props) {
 }
 
 function Officers({ period }: { period: string }) {
-  const { t } = useWords()
+  const { t } = useWords(scoresTexts)
   const api = useApi(scoresCalls)
   const manages = useRights().may('manage')
   const table = useQuery({ queryKey: ['records', 'scores', period], queryFn: () => api.scoreTable(period) })
@@ -39,9 +41,9 @@ function Officers({ period }: { period: string }) {
   if (only !== undefined && others.length === 0 && !manages) return <SheetPage period={period} officer={only.officer} />
   const actions = (
     <>
-      <PeriodSelect period={period} onChange={(next) => navigate(paths.scores(next))} />
+      <PeriodSelect period={period} onChange={(next) => navigate(scoresPaths.scores(next))} />
       {manages && (
-        <Button variant="default" onClick={() => navigate(paths.scores('setup'))}>
+        <Button variant="default" onClick={() => navigate(scoresPaths.scores('setup'))}>
           {t('scores.setup')}
         </Button>
       )}
@@ -57,7 +59,7 @@ function Officers({ period }: { period: string }) {
             columns={columns}
             rows={rows}
             rowKey={(row) => row.officer}
-            href={(row) => paths.scores(period, row.officer)}
+            href={(row) => scoresPaths.scores(period, row.officer)}
             exportable
             pageKeys
           />
@@ -68,13 +70,14 @@ function Officers({ period }: { period: string }) {
 }
 
 function useColumns(period: string, scored: boolean): Column<ScoreRow>[] {
-  const { t } = useWords()
+  const { t } = useWords(scoresTexts)
   const points = usePoints()
   const number = (id: string, header: string, value: (row: ScoreRow) => number | null | undefined) =>
     ({ id, header, kind: 'number', sortable: 'desc', value, cell: (row) => points(value(row)) }) as Column<ScoreRow>
   const work = (['received', 'finished', 'late', 'open'] as const).map((id) => ({
     ...number(id, t(`scores.show.${id}`), (row) => row[id]),
-    cell: (row: ScoreRow) => (row[id] === 0 ? 0 : <Link to={paths.scores(period, row.officer, id)}>{row[id]}</Link>),
+    cell: (row: ScoreRow) =>
+      row[id] === 0 ? 0 : <Link to={scoresPaths.scores(period, row.officer, id)}>{row[id]}</Link>,
   }))
   const details = [
     ...(['quantity', 'quality', 'timeliness'] as const).map((id) =>

@@ -9,20 +9,21 @@ import { FieldGrid, Form } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
 import { useNotice } from '../../base/ui/notices'
 import { Card, Page } from '../../base/ui/Page'
-import { paths } from '../../base/ui/router'
 import { CatalogueDialog } from './CatalogueDialog'
 import { productOptions } from './StepDialog'
 import { type ScoreChoice, type ScoreSetup, scoresCalls } from './calls'
+import { scoresPaths } from './routes'
+import { scoresTexts } from './texts'
 
 export function SetupPage() {
-  const { t } = useWords()
+  const { t } = useWords(scoresTexts)
   const api = useApi(scoresCalls)
   const [importing, setImporting] = useState(false)
   const setup = useQuery({ queryKey: ['records', 'scores', 'setup'], queryFn: api.scoreSetup })
   return (
     <Page
       title={t('scores.setup')}
-      back={useRights().may('read') ? { to: paths.scores(), label: t('scores.title') } : undefined}
+      back={useRights().may('read') ? { to: scoresPaths.scores(), label: t('scores.title') } : undefined}
       actions={
         <Button variant="default" onClick={() => setImporting(true)}>
           {t('scores.import')}
@@ -48,7 +49,7 @@ export function SetupPage() {
 }
 
 function Choices({ setup: { catalogue, officers, ties } }: { setup: ScoreSetup }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(scoresTexts)
   const api = useApi(scoresCalls)
   const notice = useNotice()
   const [changed, setChanged] = useState<Record<string, string>>({})

@@ -9,7 +9,7 @@ import { useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
 import { Card, Page } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
-import { navigate, paths } from '../../base/ui/router'
+import { navigate } from '../../base/ui/router'
 import { Table, type Column } from '../../base/ui/Table'
 import { saveWordFile } from '../templates/files'
 import { filterOf, lineName, Lines, ownHandovers, Work, type Step } from './Lines'
@@ -18,11 +18,13 @@ import css from './scores.module.css'
 import { headsTerms, StepDialog } from './StepDialog'
 import { useMarkSeen } from './waiting'
 import { type ScoreSheet, scoresCalls } from './calls'
+import { scoresPaths } from './routes'
+import { scoresTexts } from './texts'
 
 type Props = { period: string; officer: string; show?: string | undefined }
 
 export function SheetPage({ period, officer, show }: Props) {
-  const { t } = useWords()
+  const { t } = useWords(scoresTexts)
   const api = useApi(scoresCalls)
   const [step, setStep] = useState<Step | null>(null)
   const query = useQuery({
@@ -38,7 +40,7 @@ export function SheetPage({ period, officer, show }: Props) {
   )
   const actions = (
     <>
-      <PeriodSelect period={period} onChange={(next) => navigate(paths.scores(next, officer))} />
+      <PeriodSelect period={period} onChange={(next) => navigate(scoresPaths.scores(next, officer))} />
       {query.data?.score !== undefined && mayExport && (
         <Button variant="default" loading={form.isPending} onClick={() => form.mutate()}>
           {t('scores.form', { number: isYear(period) ? '02' : '01' })}
@@ -61,7 +63,7 @@ export function SheetPage({ period, officer, show }: Props) {
       tabTitle={t('scores.title')}
       subtitle={periodName(period, t)}
       lead={t('scores.evidence')}
-      back={{ to: paths.scores(period), label: t('scores.title') }}
+      back={{ to: scoresPaths.scores(period), label: t('scores.title') }}
       actions={actions}
       query={query}
     >
@@ -90,7 +92,7 @@ export function SheetPage({ period, officer, show }: Props) {
 const stepsOf = (sheet: ScoreSheet, kind: Step['kind']) => sheet.events.filter((event) => event.kind === kind)
 
 function Total({ period, sheet }: { period: string; sheet: ScoreSheet }) {
-  const { t } = useWords()
+  const { t } = useWords(scoresTexts)
   const points = usePoints()
   const n = scoredMonths(sheet)
   const mean = n === 12 ? t('scores.yearMean') : t('scores.meanOf', { n })
@@ -112,7 +114,7 @@ function Total({ period, sheet }: { period: string; sheet: ScoreSheet }) {
 
 /** What heads have changed, and where the confirmed points differ from the officer's own. */
 function Changes({ period, sheet }: { period: string; sheet: ScoreSheet }) {
-  const words = useWords()
+  const words = useWords(scoresTexts)
   const { t, label } = words
   const points = usePoints()
   const events = sheet.events.filter(({ changes }) => changes)
@@ -146,7 +148,7 @@ function Changes({ period, sheet }: { period: string; sheet: ScoreSheet }) {
 }
 
 function Notes({ sheet }: { sheet: ScoreSheet }) {
-  const { t } = useWords()
+  const { t } = useWords(scoresTexts)
   if (sheet.locked) {
     const n = stepsOf(sheet, 'state').length
     return (
@@ -190,7 +192,7 @@ function Notes({ sheet }: { sheet: ScoreSheet }) {
 type Term = { name: string; value: string; to?: string; detail?: string | undefined }
 
 function Numbers({ period, sheet }: { period: string; sheet: ScoreSheet }) {
-  const { t } = useWords()
+  const { t } = useWords(scoresTexts)
   const points = usePoints()
   const { score, own, decided, officer } = sheet
   const grade = (given: ScoreSheet['grade']) => (given === undefined ? '–' : t(`scores.grades.${given}`))
@@ -200,7 +202,7 @@ function Numbers({ period, sheet }: { period: string; sheet: ScoreSheet }) {
         ...(sheet.months ?? []).map((value, i) => {
           const month = monthOf(period, i + 1)
           const detail = sheet.on_paper?.includes(i + 1) ? t('scores.onPaper') : undefined
-          return { name: periodName(month, t), value: points(value), to: paths.scores(month, officer), detail }
+          return { name: periodName(month, t), value: points(value), to: scoresPaths.scores(month, officer), detail }
         }),
         ...(sheet.quarters ?? []).map((value, i) => ({
           name: t('scores.quarter', { n: i + 1 }),
@@ -213,7 +215,7 @@ function Numbers({ period, sheet }: { period: string; sheet: ScoreSheet }) {
         ...(['assigned', 'extra', 'quantity', 'quality', 'timeliness'] as const).map((id) => ({
           name: t(`scores.show.${id}`),
           value: points(score?.result === null ? null : score?.[id]),
-          to: paths.scores(period, officer, id),
+          to: scoresPaths.scores(period, officer, id),
         })),
         {
           name: t('scores.result'),
@@ -255,7 +257,7 @@ function Numbers({ period, sheet }: { period: string; sheet: ScoreSheet }) {
 }
 
 function History({ sheet }: { sheet: ScoreSheet }) {
-  const words = useWords()
+  const words = useWords(scoresTexts)
   const { t } = words
   const columns: Column<ScoreSheet['events'][number]>[] = [
     {
@@ -276,7 +278,7 @@ function History({ sheet }: { sheet: ScoreSheet }) {
 }
 
 function Choices({ sheet: { basis, catalogue, fault } }: { sheet: ScoreSheet }) {
-  const { t } = useWords()
+  const { t } = useWords(scoresTexts)
   return (
     <Card title={t('scores.how')}>
       <p>{t('scores.basis', { basis, catalogue, fault })}</p>

@@ -8,11 +8,12 @@ import { useWords } from '../../base/i18n'
 import { readQuantity } from '../../base/schema/numbers'
 import { FormDialog } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
-import { paths } from '../../base/ui/router'
 import { ownHandovers, type Step } from './Lines'
 import { isYear, monthOf, periodName, usePoints, useThisMonth } from './periods'
 import css from './scores.module.css'
 import { type ScoreProduct, type ScoreRequest, type ScoreSheet, scoresCalls } from './calls'
+import { scoresPaths } from './routes'
+import { scoresTexts } from './texts'
 
 /** A head's terms d, đ and e. */
 export const headsTerms = ['unit', 'organising', 'unity'] as const
@@ -45,7 +46,7 @@ const mistyped = -1
 type Props = { period: string; sheet: ScoreSheet; step: Step; onClose: () => void }
 
 export function StepDialog({ period, sheet, step, onClose }: Props) {
-  const { t } = useWords()
+  const { t } = useWords(scoresTexts)
   const api = useApi(scoresCalls)
   const { kind } = step
   const [first] = useState(() => firstRequest(sheet, step))
@@ -55,7 +56,7 @@ export function StepDialog({ period, sheet, step, onClose }: Props) {
       name: `score.${period}.${sheet.officer}.${kind}.${step.line?.key ?? 'sheet'}`,
       register: 'score_steps',
       title: `${t(`scores.steps.${kind}`)} · ${sheet.name} · ${periodName(period, t)}`,
-      address: paths.scores(period, sheet.officer),
+      address: scoresPaths.scores(period, sheet.officer),
     },
   )
   const request = { ...first, ...edits }
@@ -139,7 +140,7 @@ type AmountProps = {
 
 /** It keeps what is typed while the form has the number, and never turns a mistake into another number. */
 function Amount({ label, hint, value, min = 0, max, places = 0, set, clear }: AmountProps) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(scoresTexts)
   const show = (n: number) => String(n).replace('.', language === 'vi' ? ',' : '.')
   const [first] = useState(value === undefined || value === mistyped ? '' : show(value))
   const read = (typed: string) => {
@@ -163,7 +164,7 @@ function Amount({ label, hint, value, min = 0, max, places = 0, set, clear }: Am
 }
 
 function StatementFields({ sheet, request: { statement }, change }: Fields) {
-  const { t } = useWords()
+  const { t } = useWords(scoresTexts)
   if (statement === undefined) return null
   const set = (part: Partial<typeof statement>) => change({ statement: { ...statement, ...part } })
   return (
@@ -199,7 +200,7 @@ function StatementFields({ sheet, request: { statement }, change }: Fields) {
 }
 
 function MarkFields({ request: { mark }, change }: Fields) {
-  const { t } = useWords()
+  const { t } = useWords(scoresTexts)
   if (mark === undefined) return null
   const set = (part: typeof mark) => change({ mark: { ...mark, ...part } })
   return (
@@ -226,7 +227,7 @@ function MarkFields({ request: { mark }, change }: Fields) {
 }
 
 function SplitFields({ period, request, change }: Fields) {
-  const { t } = useWords()
+  const { t } = useWords(scoresTexts)
   const api = useApi(scoresCalls)
   const table = useQuery({ queryKey: ['records', 'scores', period], queryFn: () => api.scoreTable(period) })
   return (
@@ -250,7 +251,7 @@ function SplitFields({ period, request, change }: Fields) {
 
 /** The totals of a year's months that have begun, and have no confirmed score here. */
 function PaperFields({ period, sheet, request: { assessment }, change }: Fields) {
-  const { t } = useWords()
+  const { t } = useWords(scoresTexts)
   const thisMonth = useThisMonth() ?? period
   const months = Array.from({ length: 12 }, (_, i) => i + 1)
     .filter((month) => monthOf(period, month) <= thisMonth)
@@ -278,7 +279,7 @@ function PaperFields({ period, sheet, request: { assessment }, change }: Fields)
 }
 
 function AssessmentFields({ period, sheet, request: { kind, assessment }, change }: Fields) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(scoresTexts)
   const points = usePoints()
   if (assessment === undefined) return null
   const set = (part: typeof assessment) => change({ assessment: { ...assessment, ...part } })

@@ -5,13 +5,14 @@ import { showDecimal } from '../../base/format/number'
 import { officeDay, showMonth } from '../../base/format/time'
 import { useWords, type Translate } from '../../base/i18n'
 import type { ScoreRow } from './calls'
+import { scoresFirstTexts } from './texts.first'
 
 /** The decree applies from this year. */
 const firstYear = 2026
 
 export const isYear = (period: string) => period.length === 4
 
-export const periodName = (period: string, t: Translate) =>
+export const periodName = (period: string, t: Translate<typeof scoresFirstTexts>) =>
   isYear(period) ? t('scores.year', { year: period }) : t('scores.month', { month: showMonth(period) })
 
 export const monthOf = (year: number | string, month: number) => `${year}-${String(month).padStart(2, '0')}`
@@ -35,7 +36,7 @@ export function useThisMonth(): string | null {
 }
 
 export function PeriodSelect({ period, onChange }: { period: string; onChange: (period: string) => void }) {
-  const { t } = useWords()
+  const { t } = useWords(scoresFirstTexts)
   const periods = new Set([...periodsUntil(useThisMonth() ?? period), period])
   return (
     <NativeSelect

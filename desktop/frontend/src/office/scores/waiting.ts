@@ -3,9 +3,10 @@ import { useQuery } from '@tanstack/react-query'
 import { useEffect } from 'react'
 import { useApi, useNode, useRights, useSchema, useSignedIn } from '../../base/api/queries'
 import { useWords } from '../../base/i18n'
-import { paths } from '../../base/ui/router'
 import { periodName } from './periods'
 import { scoresCalls } from './calls'
+import { scoresPaths } from './routes'
+import { scoresFirstTexts } from './texts.first'
 
 export const useKeepsScores = () => useSchema().data?.collections.some(({ id }) => id === 'score_rules') === true
 
@@ -21,9 +22,9 @@ type Row = { to: string; text: string }
 
 /** One row for each period. A leader can also ask for the sheets that wait for the heads of departments. */
 export function useWaitingSheets(which: 'periods' | 'with_heads' = 'periods'): Row[] {
-  const { t } = useWords()
+  const { t } = useWords(scoresFirstTexts)
   return (useWaiting()?.[which] ?? []).map(({ period, sheets }) => ({
-    to: paths.scores(period),
+    to: scoresPaths.scores(period),
     text: t(which === 'periods' ? 'scores.waiting' : 'scores.withHeads', { n: sheets, period: periodName(period, t) }),
   }))
 }
@@ -32,12 +33,12 @@ export function useWaitingSheets(which: 'periods' | 'with_heads' = 'periods'): R
 const seenKey = (key: string) => `vungxa.score-change.${key}`
 
 export function useChangedSheets(): Row[] {
-  const { t } = useWords()
+  const { t } = useWords(scoresFirstTexts)
   const officer = useSignedIn()?.officer.id ?? ''
   return (useWaiting()?.changed ?? [])
     .filter(({ key }) => localStorage.getItem(seenKey(key)) === null)
     .map(({ period, unsure }) => ({
-      to: paths.scores(period, officer),
+      to: scoresPaths.scores(period, officer),
       text: t(unsure ? 'scores.maybeChanged' : 'scores.changedIn', { period: periodName(period, t) }),
     }))
 }

@@ -11,6 +11,7 @@ import { Card, Loaded } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import css from './signatures.module.css'
 import { type Certificate, signaturesCalls } from './calls'
+import { signaturesTexts } from './texts'
 
 const certificatesKey = ['records', 'certificates']
 
@@ -18,7 +19,7 @@ const certificatesKey = ['records', 'certificates']
 const againMs = 10_000
 
 export function Certificates({ atProvince }: { atProvince: boolean }) {
-  const { t } = useWords()
+  const { t } = useWords(signaturesTexts)
   const api = useApi(signaturesCalls)
   const forget = useRef<() => void>(null)
   const [removing, setRemoving] = useState<Certificate | null>(null)
@@ -72,7 +73,7 @@ export function Certificates({ atProvince }: { atProvince: boolean }) {
 }
 
 function Facts({ certificate: { name, issuer, until_ms, fingerprint } }: { certificate: Certificate }) {
-  const { t } = useWords()
+  const { t } = useWords(signaturesTexts)
   return (
     <div className={css.facts}>
       <strong>{name}</strong>
@@ -87,7 +88,7 @@ function Facts({ certificate: { name, issuer, until_ms, fingerprint } }: { certi
 type DialogProps = { atProvince: boolean; close: () => void }
 
 function AddDialog({ content, items, atProvince, close }: DialogProps & { content: string; items: Certificate[] }) {
-  const { t } = useWords()
+  const { t } = useWords(signaturesTexts)
   const add = useWrite(certificatesKey, useApi(signaturesCalls).addCertificates, { onSuccess: close })
   return (
     <FormDialog
@@ -108,7 +109,7 @@ function AddDialog({ content, items, atProvince, close }: DialogProps & { conten
 }
 
 function RemoveDialog({ certificate, atProvince, close }: DialogProps & { certificate: Certificate }) {
-  const { t } = useWords()
+  const { t } = useWords(signaturesTexts)
   const remove = useWrite(certificatesKey, useApi(signaturesCalls).removeCertificate, { onSuccess: close })
   return (
     <FormDialog

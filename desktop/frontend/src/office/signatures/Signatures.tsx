@@ -15,6 +15,8 @@ import { Table, type Column } from '../../base/ui/Table'
 import css from './signatures.module.css'
 import { tones, verdictOf } from './verdict'
 import { type Signature, type SignatureCheck, signaturesCalls } from './calls'
+import { recordTexts } from '../../feature/record/texts'
+import { signaturesTexts } from './texts'
 
 type Props = { record: Rec; file: RecordFile }
 
@@ -33,7 +35,7 @@ function useCheck({ record, file }: Props) {
 }
 
 export function SignatureMark(props: Props) {
-  const { t } = useWords()
+  const { t } = useWords(signaturesTexts)
   const { data, isError } = useCheck(props)
   if (!isChecked(props.file)) return null
   const verdict = isError ? 'unread' : data && verdictOf(data)
@@ -45,7 +47,7 @@ export function SignatureMark(props: Props) {
 }
 
 export function Signatures(props: Props) {
-  const { t } = useWords()
+  const { t } = useWords(signaturesTexts)
   const query = useCheck(props)
   if (!isChecked(props.file)) return null
   return (
@@ -56,7 +58,7 @@ export function Signatures(props: Props) {
 }
 
 function Findings({ check, ...props }: Props & { check: SignatureCheck }) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(signaturesTexts)
   const manages = useRights().may('manage')
   const verdict = verdictOf(check)
   const { unread, signatures, added_bytes: added, added_annotations: count } = check
@@ -87,7 +89,7 @@ function Findings({ check, ...props }: Props & { check: SignatureCheck }) {
 }
 
 function Signers({ record, file, signatures }: Props & { signatures: Signature[] }) {
-  const { t } = useWords()
+  const { t } = useWords(recordTexts, signaturesTexts)
   const api = useApi()
   const rows = signatures.map((signature, i) => ({ ...signature, number: i + 1 }))
   type Row = (typeof rows)[number]

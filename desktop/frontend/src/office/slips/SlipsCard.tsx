@@ -10,13 +10,15 @@ import { printHtml } from '../../base/ui/print'
 import { dotted } from '../../base/format/text'
 import css from '../../feature/record/record.module.css'
 import { slipsCalls } from './calls'
+import { receptionTexts } from '../reception/texts'
+import { slipsTexts } from './texts'
 
 /** The form that a citizen gets at the counter. */
 export const receipt = 'receipt'
 
 /** Prints a slip of a record: a new one, or one that was printed before. */
 export function usePrintSlip(record: Rec) {
-  const { t } = useWords()
+  const { t } = useWords(receptionTexts)
   const api = useApi(slipsCalls)
   const notice = useNotice()
   const cache = useQueryClient()
@@ -32,7 +34,7 @@ export function usePrintSlip(record: Rec) {
 }
 
 export function SlipsCard({ record }: { record: Rec }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(slipsTexts)
   const print = usePrintSlip(record)
   const printed = record.printed ?? []
   if (printed.length === 0) return null

@@ -5,9 +5,10 @@ import type { Task } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
 import { FormDialog } from '../../base/ui/Form'
 import { usePrepare } from './state'
+import { submitFirstTexts } from './texts.first'
 
 export function SendReady({ tasks }: { tasks: Task[] }) {
-  const { t } = useWords()
+  const { t } = useWords(submitFirstTexts)
   // Those that she was asked about: what arrives meanwhile doesn't go with them.
   const [ids, setIds] = useState<string[] | null>(null)
   const close = () => setIds(null)

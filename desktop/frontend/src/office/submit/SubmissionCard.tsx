@@ -12,6 +12,7 @@ import { ProblemNote } from '../../base/ui/ProblemNote'
 import { StateChip, usePrepare } from './state'
 import css from './submit.module.css'
 import type { Submission } from './calls'
+import { submitFirstTexts } from './texts.first'
 
 export function SubmissionCard({
   dossier,
@@ -22,7 +23,7 @@ export function SubmissionCard({
   submission: Submission
   readOnly: boolean
 }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(submitFirstTexts)
   const { may } = useRights()
   const [absent, setAbsent] = useState(false)
   const prepare = usePrepare(() => {

@@ -15,6 +15,8 @@ import { Table, type Column } from '../../base/ui/Table'
 import { StateChip, states } from './state'
 import css from './submit.module.css'
 import { type Submissions, type SubmitOverview, submitCalls } from './calls'
+import { alarmsTexts } from '../../server/alarms/texts'
+import { submitTexts } from './texts'
 
 type Adapters = Submissions['adapters']
 
@@ -22,7 +24,7 @@ type Adapters = Submissions['adapters']
 const usualWaitS = 1800
 
 export function SubmissionsPage() {
-  const { t } = useWords()
+  const { t } = useWords(submitTexts)
   return (
     <Part title={t('settings.submissions')} hint={t('settings.submissionsHint')}>
       <Loaded query={useSetting(submitCalls, 'submissions', 10_000)}>
@@ -42,7 +44,7 @@ export function SubmissionsPage() {
 }
 
 function Settings({ adapters, overview }: { adapters: Adapters; overview: SubmitOverview }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(submitTexts, alarmsTexts)
   const api = useApi(submitCalls)
   const cache = useQueryClient()
   const { settings, contact_ms: contact } = overview
@@ -101,7 +103,7 @@ function Settings({ adapters, overview }: { adapters: Adapters; overview: Submit
 }
 
 function UnderWay({ overview: { counts, open, waiting } }: { overview: SubmitOverview }) {
-  const { t } = useWords()
+  const { t } = useWords(submitTexts)
   const counted = states.filter((state) => (counts[state] ?? 0) > 0)
   if (counted.length === 0 && waiting === 0) return null
   const columns: Column<SubmitOverview['open'][number]>[] = [
@@ -127,7 +129,7 @@ function UnderWay({ overview: { counts, open, waiting } }: { overview: SubmitOve
 }
 
 function Assumptions({ adapter }: { adapter: Adapters[number] }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(submitTexts)
   const columns: Column<Adapters[number]['assumes'][number]>[] = [
     { id: 'assumes', header: t('submit.column.assumes'), value: ({ says }) => label(says) },
     {

@@ -9,6 +9,7 @@ import { AccentProposal } from './AccentProposal'
 import css from './ai.module.css'
 import { useSuggests } from './switches'
 import { suggestCalls } from './calls'
+import { suggestTexts } from './texts'
 
 type TextField = HTMLInputElement | HTMLTextAreaElement
 
@@ -27,7 +28,7 @@ export function AccentKey() {
 }
 
 function Listening() {
-  const { t } = useWords()
+  const { t } = useWords(suggestTexts)
   const api = useApi(suggestCalls)
   const [hint, setHint] = useState<CSSProperties | null>(null)
   const ask = useMutation({

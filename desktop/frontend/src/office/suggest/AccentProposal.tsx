@@ -4,11 +4,12 @@ import { useWords } from '../../base/i18n'
 import css from './ai.module.css'
 import { Suggested } from './Suggested'
 import type { Accents } from './calls'
+import { suggestTexts } from './texts'
 
 type Props = { proposal: Accents; onAccept: (text: string) => void; onRefuse: () => void }
 
 export function AccentProposal({ proposal: { text, doubts, suggested }, onAccept, onRefuse }: Props) {
-  const { t } = useWords()
+  const { t } = useWords(suggestTexts)
   const shown = useRef<HTMLParagraphElement>(null)
   const [chosen, setChosen] = useState<Record<number, string>>({})
   useEffect(() => shown.current?.focus({ preventScroll: true }), [])

@@ -7,6 +7,7 @@ import css from './ai.module.css'
 import { SuggestionMark } from './Suggested'
 import { useSuggests } from './switches'
 import { type Delay, type Delays, suggestCalls } from './calls'
+import { suggestTexts } from './texts'
 
 /** A request of its own, so that the list never waits for the model. Undefined until known, and when switched off. */
 export function useDelays(of: { collection: string; id: string }[]): Delays | undefined {
@@ -24,7 +25,7 @@ export function useDelays(of: { collection: string; id: string }[]): Delays | un
 }
 
 export function DelayWords({ delay: { level, chance, why } }: { delay: Delay }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(suggestTexts)
   const inTen = Math.min(9, Math.round(chance * 10))
   return (
     <span className={css.delay} data-delay={level}>

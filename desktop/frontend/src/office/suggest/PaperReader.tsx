@@ -14,6 +14,7 @@ import { pictureOf } from './picture'
 import { Suggested, SuggestionMark } from './Suggested'
 import { useSuggests } from './switches'
 import { type PaperField, suggestCalls } from './calls'
+import { suggestTexts } from './texts'
 
 type Kind = PaperField['field']
 
@@ -30,7 +31,7 @@ export function PaperReader(props: Props) {
 }
 
 function Reader({ wanted, has, onAccept }: Props) {
-  const { t } = useWords()
+  const { t } = useWords(suggestTexts)
   const api = useApi(suggestCalls)
   const read = useMutation({
     mutationFn: async (paper: string | File) => {
@@ -141,7 +142,7 @@ function Proposal({
   onAccept: (fields: PaperField[]) => void
   onRefuse: () => void
 }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(suggestTexts)
   const [left, setLeft] = useState(() => found.map(({ field }) => field).filter((field) => has(field) !== ''))
   const columns: Column<PaperField>[] = [
     {

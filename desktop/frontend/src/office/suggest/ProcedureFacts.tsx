@@ -8,11 +8,13 @@ import css from './ai.module.css'
 import { SuggestionMark } from './Suggested'
 import { receptionCalls } from '../reception/calls'
 import type { Sureness } from './calls'
+import { receptionTexts } from '../reception/texts'
+import { suggestTexts } from './texts'
 
 const freshMs = 60_000
 
 export function ProcedureFacts({ code, suggested }: { code: string; suggested: Sureness | undefined }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(receptionTexts, suggestTexts)
   const api = useApi(receptionCalls)
   const { data } = useQuery({
     queryKey: ['records', 'procedure facts', code],

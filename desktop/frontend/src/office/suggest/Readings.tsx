@@ -1,7 +1,7 @@
 // A question in the bar: how it was understood, and where each reading leads.
 import { Combobox } from '@mantine/core'
 import { navigate, paths } from '../../base/ui/router'
-import css from '../today/find.module.css'
+import css from '../reception/today/find.module.css'
 import { showCount } from '../../base/format/number'
 import { showDate } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
@@ -10,32 +10,44 @@ import { useListMemory } from '../../feature/list/memory'
 import { firstState } from '../../base/schema/search'
 import { SuggestionMark } from './Suggested'
 import type { QuestionReading } from './calls'
+import { asksPaths } from '../asks/routes'
+import { directivesPaths } from '../directives/routes'
+import { overviewPaths } from '../overview/routes'
+import { reportsPaths } from '../reports/routes'
+import { rulesPaths } from '../rules/routes'
+import { scoresPaths } from '../scores/routes'
+import { todayPaths } from '../reception/today/routes'
+import { benefitsPaths } from '../../people/benefits/routes'
+import { roadmapPaths } from '../../server/roadmap/routes'
+import { watchPaths } from '../../server/watch/routes'
+import { listTexts } from '../../feature/list/texts'
+import { suggestTexts } from './texts'
 
 export const readingKey = ({ suggested }: QuestionReading) => `reading ${suggested.why.vi}`
 
 /** The addresses of the pages that the node names. */
 const pages: Record<string, [path: string, query?: Record<string, string>]> = {
-  overview: [paths.kpi, { set: 'operations' }],
-  qd766: [paths.kpi, { set: 'qd766' }],
-  quality: [paths.kpi, { set: 'quality' }],
-  ranking: [paths.kpi],
-  coverage: [paths.kpi],
-  unserved: [paths.kpi],
-  morning: [paths.morning],
-  approvals: [paths.approvals],
-  reminders: [paths.reminders],
+  overview: [overviewPaths.kpi, { set: 'operations' }],
+  qd766: [overviewPaths.kpi, { set: 'qd766' }],
+  quality: [overviewPaths.kpi, { set: 'quality' }],
+  ranking: [overviewPaths.kpi],
+  coverage: [overviewPaths.kpi],
+  unserved: [overviewPaths.kpi],
+  morning: [overviewPaths.morning],
+  approvals: [overviewPaths.approvals],
+  reminders: [todayPaths.reminders],
   meetings: [paths.list('meetings')],
   conclusions: [paths.list('conclusions')],
-  reports: [paths.reports],
-  directives: [paths.directives],
-  scores: [paths.scores()],
-  rules: [paths.rules],
-  roadmap: [paths.roadmap],
-  asks: [paths.asks],
+  reports: [reportsPaths.reports],
+  directives: [directivesPaths.directives],
+  scores: [scoresPaths.scores()],
+  rules: [rulesPaths.rules],
+  roadmap: [roadmapPaths.roadmap],
+  asks: [asksPaths.asks],
   offices: [paths.home, { view: 'table' }],
   silent: [paths.home, { q: 'mất liên lạc' }],
-  households: [paths.households],
-  benefits: [paths.households],
+  households: [benefitsPaths.households],
+  benefits: [benefitsPaths.households],
 }
 
 export function useOpenReading() {
@@ -58,9 +70,9 @@ export function useOpenReading() {
     suggested,
   }: QuestionReading) => {
     const scope = { commune, period: from && `${from}..${to ?? from}` }
-    if (figure !== undefined) return navigate(withQuery(paths.figure(figure), { by, key, ...scope }))
+    if (figure !== undefined) return navigate(withQuery(overviewPaths.figure(figure), { by, key, ...scope }))
     const [path, query] = pages[page] ?? []
-    if (path === paths.home && commune !== undefined) return navigate(paths.office(commune))
+    if (path === paths.home && commune !== undefined) return navigate(watchPaths.office(commune))
     if (path !== undefined) return navigate(withQuery(path, { ...query, ...scope }))
     if (collection === undefined) return
     const conditions = Object.fromEntries(Object.entries(equal).map(([field, value]) => [field, { eq: String(value) }]))
@@ -78,7 +90,7 @@ export function useOpenReading() {
 }
 
 export function Readings({ readings, first }: { readings: QuestionReading[]; first: string | undefined }) {
-  const { t, label, language } = useWords()
+  const { t, label, language } = useWords(listTexts, suggestTexts)
   return (
     <Combobox.Group label={t(readings[0]?.sure ? 'ai.understood' : 'ai.didYouMean')}>
       {readings.map((reading) => (

@@ -15,6 +15,8 @@ import { Suggested, SuggestionMark } from './Suggested'
 import { useSuggests } from './switches'
 import { dotted } from '../../base/format/text'
 import { type Sorting, suggestCalls } from './calls'
+import { fieldsTexts } from '../../feature/fields/texts'
+import { suggestTexts } from './texts'
 
 /** The register that is sorted, the fields that it is sorted by, and the step before which sorting makes sense. */
 export const petitions = {
@@ -35,7 +37,7 @@ type Props = CollectionProps & {
 
 /** Offers values only for fields that are still empty. */
 export function SortingSuggestion({ schema, collection, id, typed, onAccept }: Props) {
-  const { t, label, language } = useWords()
+  const { t, label, language } = useWords(fieldsTexts, suggestTexts)
   const [refused, setRefused] = useState(false)
   const sorting = useSorting(id, typed)
   if (sorting === undefined) return null
@@ -110,7 +112,7 @@ function useSorting(id: string | undefined, typed: Props['typed']): Sorting | un
 }
 
 function Earlier({ sorting: { people, earlier } }: { sorting: Sorting }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(suggestTexts)
   return (
     <Note tone="wait" title={t('ai.reported', { count: people })}>
       {earlier.map((task) => (

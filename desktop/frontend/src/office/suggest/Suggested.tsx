@@ -4,10 +4,11 @@ import { useEffect, useEffectEvent, useRef, type ReactNode } from 'react'
 import type { Label } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
 import css from './ai.module.css'
+import { suggestTexts } from './texts'
 
 /** The mark alone, for a row of a list. */
 export function SuggestionMark({ score }: { score?: number | undefined }) {
-  const { t } = useWords()
+  const { t } = useWords(suggestTexts)
   const sureness =
     score === undefined ? '' : ` · ${t(score >= 0.8 ? 'ai.sure' : score >= 0.4 ? 'ai.likely' : 'ai.unsure')}`
   return <span className={css.mark}>{t('ai.mark') + sureness}</span>
@@ -36,7 +37,7 @@ export function Suggested({
   unmarked = false,
   children,
 }: Props) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(suggestTexts)
   const box = useRef<HTMLDivElement>(null)
   const onKey = useEffectEvent((event: KeyboardEvent) => {
     const act = event.key === 'Escape' ? onRefuse : event.key === 'Enter' && event.altKey ? onAccept : undefined

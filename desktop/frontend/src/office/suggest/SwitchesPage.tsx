@@ -8,9 +8,10 @@ import { ProblemNote } from '../../base/ui/ProblemNote'
 import css from './ai.module.css'
 import { useDelays } from './Delay'
 import { fields, switchesRegister, useSwitches } from './switches'
+import { suggestTexts } from './texts'
 
 export function SwitchesPage() {
-  const { t, label } = useWords()
+  const { t, label } = useWords(suggestTexts)
   const api = useApi()
   const once = useSendOnce()
   const { register, record, error, known, isOn } = useSwitches()

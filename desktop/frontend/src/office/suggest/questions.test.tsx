@@ -2,7 +2,7 @@ import { screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it } from 'vitest'
 import { draw, fakeApi } from '../../testkit/render'
-import { FindBar } from '../today/FindBar'
+import { FindBar } from '../reception/today/FindBar'
 import type { QuestionReading } from './calls'
 
 /** Asks a question that the node reads as given, presses Enter, and returns the address. */

@@ -6,13 +6,15 @@ import type { Rec, RecordFile } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { WordSheets } from './WordSheets'
+import { recordTexts } from '../../feature/record/texts'
+import { templatesFirstTexts } from './texts.first'
 
 /** A larger file would keep an old PC busy for too long. */
 const maxBytes = 2 * 1024 * 1024
 
 /** The node hasn't checked an attachment as it checks a template, so it is drawn only on request. */
 export function AttachedWord({ record, file }: { record: Rec; file: RecordFile }) {
-  const { t } = useWords()
+  const { t } = useWords(recordTexts, templatesFirstTexts)
   const api = useApi()
   const read = useMutation({ mutationFn: () => api.fileContent(record.collection, record.id, file.hash) })
   if (!/\.docx$/i.test(file.name) || !file.here || file.locked === true || file.size > maxBytes) return null

@@ -10,6 +10,7 @@ import { Table, type Column } from '../../base/ui/Table'
 import { templatesKey } from './queries'
 import css from './word.module.css'
 import { type WordPlaceholder, templatesCalls } from './calls'
+import { templatesTexts } from './texts'
 
 const formats = [
   ['HomNay|chữ', 'words'],
@@ -24,7 +25,7 @@ const formats = [
 const typed = (name: string) => <code className={css.typed}>{`{{${name}}}`}</code>
 
 export function Placeholders({ register }: { register: string }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(templatesTexts)
   const api = useApi(templatesCalls)
   const [words, setWords] = useState('')
   const all = useQuery({

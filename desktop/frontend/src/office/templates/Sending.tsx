@@ -10,11 +10,12 @@ import { FormDialog } from '../../base/ui/Form'
 import { Table, type Column } from '../../base/ui/Table'
 import { templatesKey } from './queries'
 import { type WordHolder, type WordTemplate, type WordUploaded, templatesCalls } from './calls'
+import { templatesTexts } from './texts'
 
 type Props = { template: WordTemplate; onClose: () => void }
 
 export function SendDialog({ template, onClose }: Props) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(templatesTexts)
   const api = useApi(templatesCalls)
   const notice = useNotice()
   const [communes, setCommunes] = useState<string[]>([])
@@ -39,7 +40,7 @@ export function SendDialog({ template, onClose }: Props) {
 }
 
 export function RemoveDialog({ template, onClose }: Props) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(templatesTexts)
   const remove = useWrite(templatesKey, useApi(templatesCalls).removeWordTemplate, { onSuccess: onClose })
   const action = template.owner === 'province' ? 'word.withdraw' : 'word.remove'
   return (
@@ -57,7 +58,7 @@ export function RemoveDialog({ template, onClose }: Props) {
 
 /** How many communes have a template as it now stands, and behind that, which. */
 export function Holders({ template, holders = [] }: WordUploaded) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(templatesTexts)
   const [opened, setOpened] = useState(false)
   const count = (wanted: WordHolder['state']) => holders.filter(({ state }) => state === wanted).length
   if (count('none') === holders.length) return t('word.state.none')

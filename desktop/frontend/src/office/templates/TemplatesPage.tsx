@@ -19,12 +19,14 @@ import { TryDialog, UploadDialog } from './Upload'
 import css from './word.module.css'
 import { Braced } from './WordPreview'
 import { type WordTemplate, type WordUploaded, templatesCalls } from './calls'
+import { recordTexts } from '../../feature/record/texts'
+import { templatesTexts } from './texts'
 
 type Task = { kind: 'add' } | { kind: 'try' | 'replace' | 'send' | 'remove'; template: WordTemplate }
 
 /** `register` is the one whose stock templates and placeholders are shown first. */
 export function TemplatesPage({ schema, register: first }: { schema: Schema; register?: string | undefined }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(recordTexts, templatesTexts)
   const api = useApi(templatesCalls)
   const mayManage = useRights().may('manage')
   const atProvince = useAtProvince()
@@ -156,7 +158,7 @@ export function TemplatesPage({ schema, register: first }: { schema: Schema; reg
 }
 
 function State({ findings, problem }: WordUploaded) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(templatesTexts)
   if (findings === undefined) return <span className={css.warning}>{problem && label(problem)}</span>
   if (findings.unknown.length + findings.broken.length === 0) return t('word.allKnown')
   return (
@@ -164,12 +166,4 @@ function State({ findings, problem }: WordUploaded) {
       {t('word.notKnown')}: <Braced names={findings.unknown} /> {findings.broken.join(', ')}
     </span>
   )
-}
-
-/** The page's row in the index of the settings. */
-export function TemplatesState() {
-  const { t } = useWords()
-  const count = useUploaded().data?.length
-  if (count === undefined) return null
-  return count === 0 ? t('word.onlyStock') : t('word.count', { n: count })
 }

@@ -16,6 +16,7 @@ import css from './word.module.css'
 import { Braced } from './WordPreview'
 import { WordSheets } from './WordSheets'
 import { type WordFindings, type WordTemplate, templatesCalls } from './calls'
+import { templatesTexts } from './texts'
 
 /** The node takes at most 512 KB. It gets a little more of a larger file, from which it can tell what is wrong. */
 const sentBytes = 513 * 1024
@@ -31,7 +32,7 @@ type Props = {
 type Picked = { name: string; content: string; count: number }
 
 export function UploadDialog({ registers, register: first, old, onClose }: Props) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(templatesTexts)
   const api = useApi(templatesCalls)
   const notice = useNotice()
   const forget = useRef<() => void>(null)
@@ -126,7 +127,7 @@ export function UploadDialog({ registers, register: first, old, onClose }: Props
 const withoutEnding = (name: string) => name.replace(/\.\w+$/, '').slice(0, 100)
 
 export function TryDialog({ template, onClose }: { template: WordTemplate; onClose: () => void }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(templatesTexts)
   const api = useApi(templatesCalls)
   const trial = useQuery({
     queryKey: [...templatesKey, 'trial', template.register, template.id],
@@ -149,7 +150,7 @@ export function TryDialog({ template, onClose }: { template: WordTemplate; onClo
 }
 
 function Findings({ unknown, broken, notes }: WordFindings) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(templatesTexts)
   return (
     <>
       {unknown.length > 0 && (

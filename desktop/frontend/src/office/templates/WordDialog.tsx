@@ -3,7 +3,7 @@ import { Button, NativeSelect } from '@mantine/core'
 import { useState } from 'react'
 import { useRights, useWithheld } from '../../base/api/queries'
 import type { Collection, Rec } from '../../base/api/types'
-import { Link, paths } from '../../base/ui/router'
+import { Link } from '../../base/ui/router'
 import { useWords } from '../../base/i18n'
 import { Dialog } from '../../base/ui/Dialog'
 import { Form } from '../../base/ui/Form'
@@ -13,13 +13,15 @@ import { hasWordFiles, useOffered } from './queries'
 import css from './word.module.css'
 import { PreviewOf, useWordPreview } from './WordPreview'
 import type { WordFile, WordSource } from './calls'
+import { templatesPaths } from './routes'
+import { templatesFirstTexts } from './texts.first'
 
 const owners = ['office', 'province', 'stock'] as const
 
 type Props = { source: WordSource; takesFiles?: boolean; onClose: () => void }
 
 export function WordDialog({ source, takesFiles = false, onClose }: Props) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(templatesFirstTexts)
   const [chosen, setChosen] = useState<string>()
   // Without the right to export, an officer gets here only for a dossier's declaration.
   const withheld = useWithheld(null, 'export')
@@ -48,7 +50,7 @@ export function WordDialog({ source, takesFiles = false, onClose }: Props) {
         onCancel={onClose}
         cancelLabel={t('app.close')}
         actions={
-          <Link to={paths.templates(source.collection)} className={css.atEnd}>
+          <Link to={templatesPaths.templates(source.collection)} className={css.atEnd}>
             {t('word.templates')}
           </Link>
         }
@@ -71,7 +73,7 @@ export function WordDialog({ source, takesFiles = false, onClose }: Props) {
 
 /** How many of a list's rows the file has, and in which form. */
 function Extent({ file }: { file: WordFile }) {
-  const { t } = useWords()
+  const { t } = useWords(templatesFirstTexts)
   return [
     t(file.pages ? 'word.pages' : 'word.oneDocument', { n: file.records }),
     file.partial ? t('word.partial') : '',
@@ -95,7 +97,7 @@ export function useRecordWord(collection: Collection, record: Rec) {
 }
 
 export function WordButton({ collection, record }: { collection: Collection; record: Rec }) {
-  const { t } = useWords()
+  const { t } = useWords(templatesFirstTexts)
   const { open, dialog } = useRecordWord(collection, record)
   return (
     open !== null && (

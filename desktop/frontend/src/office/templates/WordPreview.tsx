@@ -9,6 +9,7 @@ import { Reading } from '../../base/ui/Reading'
 import css from './word.module.css'
 import { WordSheets } from './WordSheets'
 import { type WordSource, templatesCalls } from './calls'
+import { templatesFirstTexts } from './texts.first'
 
 /** How long typing must pause before the preview follows it. */
 const pauseMs = 300
@@ -30,7 +31,7 @@ export function WordPreview(source: WordSource) {
 }
 
 export function PreviewOf({ query }: { query: ReturnType<typeof useWordPreview> }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(templatesFirstTexts)
   const file = query.data
   if (query.isError) return <ProblemNote error={query.error} title={t('word.notMade')} />
   if (file === undefined) return <Reading />

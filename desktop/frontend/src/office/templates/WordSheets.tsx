@@ -6,6 +6,7 @@ import { useWords } from '../../base/i18n'
 import { load } from '../../base/loading'
 import { Note } from '../../base/ui/Note'
 import css from './word.module.css'
+import { templatesFirstTexts } from './texts.first'
 
 /** An A4 page in CSS pixels, until the file's own size is known. */
 const a4 = { width: 796, height: 1125 }
@@ -15,7 +16,7 @@ const a4 = { width: 796, height: 1125 }
  * anything else in it can reach the page.
  */
 export function WordSheets({ content }: { content: string | Blob }) {
-  const { t } = useWords()
+  const { t } = useWords(templatesFirstTexts)
   const { ref, width: room } = useElementSize<HTMLDivElement>()
   const [body, setBody] = useState<HTMLElement | null>(null)
   const [size, setSize] = useState(a4)

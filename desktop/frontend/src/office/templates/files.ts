@@ -6,6 +6,7 @@ import { useNotice } from '../../base/ui/notices'
 import { useWords } from '../../base/i18n'
 import { saveFile } from '../../base/ui/saveFile'
 import { type WordFile, type WordSource, templatesCalls } from './calls'
+import { templatesFirstTexts } from './texts.first'
 
 const mediaType = 'application/vnd.openxmlformats-officedocument.wordprocessingml.document'
 
@@ -14,7 +15,7 @@ export const saveWordFile = ({ content, name }: Pick<WordFile, 'content' | 'name
 
 /** Makes a Word file, and gives it to the browser's downloads. `hint` follows the notice. */
 export function useSaveWord(hint?: string) {
-  const { t } = useWords()
+  const { t } = useWords(templatesFirstTexts)
   const api = useApi(templatesCalls)
   const notice = useNotice()
   return useMutation({

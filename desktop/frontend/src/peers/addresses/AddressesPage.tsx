@@ -15,6 +15,8 @@ import { Reading } from '../../base/ui/Reading'
 import { LearnersTable } from './LearnersTable'
 import { PageNameForm } from '../../server/websettings/WebSettings'
 import { addressesCalls } from './calls'
+import { addressesFirstTexts } from './texts.first'
+import { addressesTexts } from './texts'
 
 type Addresses = components['schemas']['ServerAddresses']
 type Learner = components['schemas']['AddressLearner']
@@ -24,7 +26,7 @@ const states = ['queued', 'arrived', 'learned', 'reached'] as const
 const hasLearned = (state: Learner['state']) => state === 'learned' || state === 'reached'
 
 export function AddressesPage() {
-  const { t } = useWords()
+  const { t } = useWords(addressesFirstTexts)
   const status = useSetting(addressesCalls, 'serverAddresses', lookMs)
   return (
     <Part title={t('settings.addresses')} hint={t('settings.addressesHint')}>
@@ -37,13 +39,8 @@ export function AddressesPage() {
   )
 }
 
-/** The page's row in the index of the settings. */
-export function AddressesState() {
-  return useSetting(addressesCalls, 'serverAddresses').data?.addresses[0]
-}
-
 function AddressForm({ status }: { status: Addresses }) {
-  const { t } = useWords()
+  const { t } = useWords(addressesTexts)
   const api = useApi(addressesCalls)
   const [typed, setTyped] = useState<string>()
   const announce = useWrite([], api.announceAddresses, { onSuccess: () => setTyped(undefined) })
@@ -74,7 +71,7 @@ function AddressForm({ status }: { status: Addresses }) {
 }
 
 function Learners({ status: { communes, announced_ms } }: { status: Addresses }) {
-  const { t } = useWords()
+  const { t } = useWords(addressesTexts)
   const learned = communes.filter(({ state }) => hasLearned(state)).length
   const reached = communes.filter(({ state }) => state === 'reached').length
   return (

@@ -2,6 +2,7 @@
 import { useWords } from '../../base/i18n'
 import { Chip } from '../../base/ui/Chip'
 import { Table, type Column } from '../../base/ui/Table'
+import { addressesTexts } from './texts'
 
 type Props<State> = {
   label: string
@@ -16,7 +17,7 @@ type Props<State> = {
 
 export function LearnersTable<State extends string>(props: Props<State>) {
   const { label, communes, states, nameOf, hasLearned, unanswered } = props
-  const { t } = useWords()
+  const { t } = useWords(addressesTexts)
   const columns: Column<(typeof communes)[number]>[] = [
     {
       id: 'name',

@@ -11,6 +11,7 @@ import { Card } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { useAllowance } from './useAllowance'
 import { type Allowance, allowanceCalls } from './calls'
+import { allowanceTexts } from './texts'
 
 const megabyte = 1024 * 1024
 const maxMegabytes = 1_000_000
@@ -18,7 +19,7 @@ const maxCounted = 1000
 
 /** Only a machine that calls the province itself is offered an allowance. */
 export function AllowanceCard({ callsProvince }: { callsProvince: boolean }) {
-  const { t } = useWords()
+  const { t } = useWords(allowanceTexts)
   const { may } = useRights()
   const [editing, setEditing] = useState(false)
   const { data, error } = useAllowance()
@@ -41,7 +42,7 @@ export function AllowanceCard({ callsProvince }: { callsProvince: boolean }) {
 }
 
 function Usage({ allowance: { limit_mb, used_bytes, renews_ms, low, backlog } }: { allowance: Allowance }) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(allowanceTexts)
   const day = showDay(renews_ms)
   const count = (n: number) => showCount(n, language) + (n >= maxCounted ? '+' : '')
   const tone = used_bytes >= limit_mb * megabyte ? 'bad' : low ? 'wait' : 'accent'
@@ -67,7 +68,7 @@ function Usage({ allowance: { limit_mb, used_bytes, renews_ms, low, backlog } }:
 }
 
 function AllowanceForm({ stored, close }: { stored: Allowance; close: () => void }) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(allowanceTexts)
   const save = useWrite(['node'], useApi(allowanceCalls).setAllowance, { onSuccess: close })
   const [typed, setTyped] = useState({
     limit: String(stored.limit_mb || ''),

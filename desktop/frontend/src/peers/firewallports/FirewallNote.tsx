@@ -6,12 +6,13 @@ import { useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { firewallCalls } from './calls'
+import { firewallTexts } from './texts'
 
 const key = ['office', 'firewall']
 const askingMs = 1000
 
 export function FirewallNote() {
-  const { t } = useWords()
+  const { t } = useWords(firewallTexts)
   const api = useApi(firewallCalls)
   const client = useQueryClient()
   const { data: status } = useQuery({

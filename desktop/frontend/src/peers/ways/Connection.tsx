@@ -12,6 +12,8 @@ import { Card } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Table, type Column } from '../../base/ui/Table'
 import { type Way, waysCalls } from './calls'
+import { addressesTexts } from '../addresses/texts'
+import { waysTexts } from './texts'
 
 type Settings = components['schemas']['ConnectionSettings']
 
@@ -19,7 +21,7 @@ const lookMs = 3_000
 
 /** Folded away, since most offices need none of it. The node is asked only while it is open. */
 export function Connection({ joined }: { joined: boolean }) {
-  const { t } = useWords()
+  const { t } = useWords(waysTexts)
   const [open, setOpen] = useState(false)
   return (
     <details onToggle={(event) => setOpen(event.currentTarget.open)}>
@@ -44,7 +46,7 @@ function Opened({ joined }: { joined: boolean }) {
 type Typed = { address?: string; proxy?: string; user?: string; password?: string }
 
 function SettingsForm({ stored, joined }: { stored: Settings; joined: boolean }) {
-  const { t } = useWords()
+  const { t } = useWords(waysTexts)
   const api = useApi(waysCalls)
   const [typed, setTyped] = useState<Typed>({})
   const save = useWrite(['connection'], api.changeConnection, { gcTime: 0, onSuccess: () => setTyped({}) })
@@ -95,7 +97,7 @@ function SettingsForm({ stored, joined }: { stored: Settings; joined: boolean })
 }
 
 function Ways({ ways }: { ways: Way[] }) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(addressesTexts, waysTexts)
   const api = useApi(waysCalls)
   const probe = useMutation({ mutationFn: (way: Way) => api.probeWay(way) })
   const columns: Column<Way>[] = [

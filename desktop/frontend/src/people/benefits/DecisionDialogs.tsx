@@ -9,6 +9,7 @@ import { FormDialog } from '../../base/ui/Form'
 import { useDecide } from './findings'
 import css from '../households/households.module.css'
 import type { Finding } from './calls'
+import { benefitsTexts } from './texts'
 
 type Props = { finding: Finding; onClose: () => void }
 
@@ -25,7 +26,7 @@ export function About({ finding }: { finding: Finding }) {
 
 /** Notes why somebody gets no pension, or why a row of the payment list goes on. */
 export function ReasonDialog({ finding, onClose }: Props) {
-  const { t } = useWords()
+  const { t } = useWords(benefitsTexts)
   const decide = useDecide()
   const isPension = finding.kind === 'due'
   const title = t(isPension ? 'benefits.none' : 'benefits.keep')
@@ -83,7 +84,7 @@ function monthsBetween(first: string, last: string): string[] {
 }
 
 export function StopDialog({ finding, nextMonth, onClose }: Props & { nextMonth: string }) {
-  const { t } = useWords()
+  const { t } = useWords(benefitsTexts)
   const decide = useDecide()
   const proposed = finding.stop_from ?? nextMonth
   const [from, setFrom] = useState(proposed)

@@ -5,6 +5,7 @@ import { useWords } from '../../base/i18n'
 import { Card } from '../../base/ui/Page'
 import { Table, type Column } from '../../base/ui/Table'
 import css from '../households/households.module.css'
+import { benefitsFirstTexts } from './texts.first'
 
 export type FindingRow = {
   key: string
@@ -29,7 +30,7 @@ type Props = {
 
 /** Draws nothing without rows. */
 export function FindingsCard({ title, aside, rows, first = 3 }: Props) {
-  const { t } = useWords()
+  const { t } = useWords(benefitsFirstTexts)
   const [whole, setWhole] = useState(false)
   if (rows.length === 0) return null
   const columns: Column<FindingRow>[] = [

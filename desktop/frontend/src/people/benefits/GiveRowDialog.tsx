@@ -9,9 +9,12 @@ import { aboutRow, useDecide } from './findings'
 import { describe } from '../residents/residents'
 import { type ResidentCard, residentsCalls } from '../residents/calls'
 import type { Finding } from './calls'
+import { duplicatesTexts } from '../duplicates/texts'
+import { residentsTexts } from '../residents/texts'
+import { benefitsTexts } from './texts'
 
 export function GiveRowDialog({ finding, onClose }: { finding: Finding; onClose: () => void }) {
-  const { t } = useWords()
+  const { t } = useWords(benefitsTexts, duplicatesTexts, residentsTexts)
   const api = useApi(residentsCalls)
   const decide = useDecide()
   const [text, setText] = useState('')

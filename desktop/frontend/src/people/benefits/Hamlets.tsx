@@ -10,6 +10,7 @@ import { Card } from '../../base/ui/Page'
 import { inLists, type List } from './findings'
 import css from '../households/households.module.css'
 import type { Finding, Findings } from './calls'
+import { benefitsTexts } from './texts'
 
 type ChoiceProps = {
   schema: Schema
@@ -23,7 +24,7 @@ type ChoiceProps = {
 const countOf = (rows: ChoiceProps['rows']) => rows.filter(({ counts }) => counts).length
 
 export function HamletChoice({ schema, rows, chosen, choose }: ChoiceProps) {
-  const { t } = useWords()
+  const { t } = useWords(benefitsTexts)
   const hamlets = byHamlet(schema, rows).sort((a, b) => countOf(b.rows) - countOf(a.rows))
   const choice = (code: string | null, name: string, count: number) => (
     <li key={code ?? 0}>
@@ -58,7 +59,7 @@ const questions: Partial<Record<Finding['kind'], string>> = {
 type SheetsProps = { schema: Schema; found: Findings; findings: Finding[] }
 
 export function AskTheHeads({ schema, found, findings }: SheetsProps) {
-  const { t } = useWords()
+  const { t } = useWords(benefitsTexts)
   const [list, setList] = useState<List | ''>('')
   const chosen = list === '' ? inLists(findings, 'due', 'gone', 'twice') : inLists(findings, list)
   const dates = [...new Set([found.list_date, found.list_latest ?? found.list_date])].map((day) => showDate(day))

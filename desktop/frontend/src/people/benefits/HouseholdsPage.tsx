@@ -22,9 +22,13 @@ import { showListDates } from '../residents/residents'
 import { useSeesResidents } from '../households/rights'
 import { useFindingRows } from './useFindingRows'
 import type { Findings } from './calls'
+import { householdListsPaths } from '../households/lists/routes'
+import { protectionFirstTexts } from '../../machine/protection/texts.first'
+import { residentsTexts } from '../residents/texts'
+import { benefitsTexts } from './texts'
 
 export function HouseholdsPage() {
-  const { t } = useWords()
+  const { t } = useWords(protectionFirstTexts, benefitsTexts)
   const { may, known } = useRights()
   const seesResidents = useSeesResidents()
   const protection = useProtection().data
@@ -55,13 +59,13 @@ export function HouseholdsPage() {
 }
 
 function FindingsPage() {
-  const { t } = useWords()
+  const { t } = useWords(benefitsTexts)
   const writes = useRights().may('write')
   const schema = useSchema().data
   const findings = useFindings()
   const hasList = findings.data?.has_list === true
   const importButton = writes && (
-    <Button variant={hasList ? 'default' : 'filled'} component={Link} to={paths.householdsImport}>
+    <Button variant={hasList ? 'default' : 'filled'} component={Link} to={householdListsPaths.householdsImport}>
       {t(hasList ? 'benefits.import' : 'benefits.importFirst')}
     </Button>
   )
@@ -82,7 +86,7 @@ function FindingsPage() {
 }
 
 function Source({ found }: { found: Findings }) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(benefitsTexts, residentsTexts)
   const { source } = found
   const listDates = showListDates(t, found.list_date, found.list_latest)
   const paymentDates = showListDates(t, found.payment_date, found.payment_latest)
@@ -105,7 +109,7 @@ function Source({ found }: { found: Findings }) {
 }
 
 function Lists({ schema, found }: { schema: Schema; found: Findings }) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(benefitsTexts)
   const { rowOf, dialogs } = useFindingRows(schema, found)
   const [chosen, choose] = useState<string | null>(null)
   // The hamlets count what the menu counts. It leaves out duplicates, which cost too much to look for on every page.

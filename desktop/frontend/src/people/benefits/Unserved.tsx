@@ -1,7 +1,7 @@
 // For leaders: how many are eligible for the social pension and not yet served. It names nobody.
 import { useState } from 'react'
 import { useAtProvince, useRights } from '../../base/api/queries'
-import { Link, paths } from '../../base/ui/router'
+import { Link } from '../../base/ui/router'
 import { useAtCentre } from '../../feature/network/level'
 import { showDate } from '../../base/format/time'
 import { useWords, type Translate } from '../../base/i18n'
@@ -12,10 +12,12 @@ import { usePensionCounts } from './findings'
 import css from '../households/households.module.css'
 import { useSeesResidents } from '../households/rights'
 import type { CommunePensions, PensionCount } from './calls'
+import { benefitsPaths } from './routes'
+import { benefitsTexts } from './texts'
 
 /** At a province, `commune` chooses one by its code. `quiet` leaves the panel out while nothing is known. */
 export function Unserved({ commune, quiet = false }: { commune?: string | undefined; quiet?: boolean }) {
-  const { t } = useWords()
+  const { t } = useWords(benefitsTexts)
   const atProvince = useAtProvince()
   const atCentre = useAtCentre()
   const seesResidents = useSeesResidents()
@@ -25,14 +27,17 @@ export function Unserved({ commune, quiet = false }: { commune?: string | undefi
   return (
     <Panel
       title={t('benefits.unserved')}
-      aside={seesResidents && <Link to={paths.households}>{t('benefits.seeWho')}</Link>}
+      aside={seesResidents && <Link to={benefitsPaths.households}>{t('benefits.seeWho')}</Link>}
     >
       {one === undefined ? <ByCommune communes={communes} /> : <ByHamlet commune={one} />}
     </Panel>
   )
 }
 
-function countColumns<Row>(t: Translate, countOf: (row: Row) => PensionCount | undefined): Column<Row>[] {
+function countColumns<Row>(
+  t: Translate<typeof benefitsTexts>,
+  countOf: (row: Row) => PensionCount | undefined,
+): Column<Row>[] {
   return (['unserved', 'in_hand', 'unsure', 'declined'] as const).map((id) => ({
     id,
     header: t(`benefits.count.${id}`),
@@ -42,7 +47,7 @@ function countColumns<Row>(t: Translate, countOf: (row: Row) => PensionCount | u
 }
 
 function ByHamlet({ commune: { state, total, hamlets, list_date } }: { commune: CommunePensions }) {
-  const { t } = useWords()
+  const { t } = useWords(benefitsTexts)
   const [whole, setWhole] = useState(false)
   if (total === undefined)
     return <p className={css.unknown}>{`${t('benefits.unknown')}: ${t(`benefits.state.${state}`)}`}</p>
@@ -72,7 +77,7 @@ function ByHamlet({ commune: { state, total, hamlets, list_date } }: { commune: 
 }
 
 function ByCommune({ communes }: { communes: CommunePensions[] }) {
-  const { t } = useWords()
+  const { t } = useWords(benefitsTexts)
   const [whole, setWhole] = useState(false)
   const [opened, setOpened] = useState<CommunePensions | null>(null)
   const known = communes.filter(({ total }) => total !== undefined)

@@ -17,11 +17,13 @@ import { GiveRowDialog } from './GiveRowDialog'
 import css from '../households/households.module.css'
 import { dotted } from '../../base/format/text'
 import type { Finding, Findings, PaymentDecision } from './calls'
+import { residentsTexts } from '../residents/texts'
+import { benefitsTexts } from './texts'
 
 type Asked = { dialog: 'reason' | 'stop' | 'give'; finding: Finding } | { dialog: 'declaration'; dossier: string }
 
 export function useFindingRows(schema: Schema, found: Findings) {
-  const { t, label, language } = useWords()
+  const { t, label, language } = useWords(benefitsTexts, residentsTexts)
   const writes = useRights().may('write')
   const notice = useNotice()
   const decide = useDecide()

@@ -14,6 +14,7 @@ import { Table, type Column } from '../../base/ui/Table'
 import css from './duplicates.module.css'
 import { partsOf, useDecide, useDuplicateRights } from './queries'
 import { type DuplicateComparison, type DuplicateFact, type DuplicateVerdict, duplicatesCalls } from './calls'
+import { duplicatesTexts } from './texts'
 
 const sides = ['a', 'b'] as const
 
@@ -21,7 +22,7 @@ type OnClose = (decided: boolean) => void
 
 /** `a` and `b` name a record of each person, as COLLECTION/ID. */
 export function CompareDialog({ a, b, onClose }: { a: string; b: string; onClose: OnClose }) {
-  const { t } = useWords()
+  const { t } = useWords(duplicatesTexts)
   const api = useApi(duplicatesCalls)
   const comparison = useQuery({
     queryKey: ['records', 'duplicates', 'comparison', a, b],
@@ -36,7 +37,7 @@ export function CompareDialog({ a, b, onClose }: { a: string; b: string; onClose
 }
 
 function Verdict({ comparison, onClose }: { comparison: DuplicateComparison; onClose: OnClose }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(duplicatesTexts)
   const api = useApi(duplicatesCalls)
   const say = useNotice()
   const { decides } = useDuplicateRights()
@@ -104,7 +105,7 @@ function Verdict({ comparison, onClose }: { comparison: DuplicateComparison; onC
 }
 
 function Facts({ comparison }: { comparison: DuplicateComparison }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(duplicatesTexts)
   const value = (fact: DuplicateFact, side: 'a' | 'b') => {
     const text = label(fact[side])
     if (text === '') return <span className={css.quiet}>{t('duplicates.unknown')}</span>

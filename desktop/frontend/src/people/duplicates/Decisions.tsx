@@ -3,7 +3,7 @@ import { Button } from '@mantine/core'
 import { useState } from 'react'
 import { useApi } from '../../base/api/queries'
 import { useNotice } from '../../base/ui/notices'
-import { Link, paths } from '../../base/ui/router'
+import { Link } from '../../base/ui/router'
 import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { FormDialog } from '../../base/ui/Form'
@@ -11,10 +11,13 @@ import { Card } from '../../base/ui/Page'
 import { Table, type Column } from '../../base/ui/Table'
 import { about, partsOf, useDecide, useDecisions, useDuplicateRights } from './queries'
 import { type DuplicateDecision, duplicatesCalls } from './calls'
+import { householdsPaths } from '../households/routes'
+import { benefitsFirstTexts } from '../benefits/texts.first'
+import { duplicatesTexts } from './texts'
 
 /** With `of`, a record as COLLECTION/ID, it lists only that person's, and draws nothing if she has none. */
 export function Decisions({ of }: { of?: string }) {
-  const { t } = useWords()
+  const { t } = useWords(benefitsFirstTexts, duplicatesTexts)
   const { decides } = useDuplicateRights()
   const { data, error } = useDecisions(of)
   const [undoing, setUndoing] = useState<DuplicateDecision | null>(null)
@@ -23,7 +26,8 @@ export function Decisions({ of }: { of?: string }) {
     {
       id: 'kept',
       header: t('benefits.person'),
-      cell: ({ kept }) => (of === undefined ? <Link to={paths.person(...partsOf(kept))}>{kept.name}</Link> : kept.name),
+      cell: ({ kept }) =>
+        of === undefined ? <Link to={householdsPaths.person(...partsOf(kept))}>{kept.name}</Link> : kept.name,
       detail: ({ kept }) => about(kept),
     },
     {
@@ -70,7 +74,7 @@ export function Decisions({ of }: { of?: string }) {
 const undoLabel = ({ same }: DuplicateDecision) => (same ? 'duplicates.separate' : 'duplicates.withdraw')
 
 function Undo({ decision, onClose }: { decision: DuplicateDecision; onClose: () => void }) {
-  const { t } = useWords()
+  const { t } = useWords(duplicatesTexts)
   const say = useNotice()
   const { id, same, kept, other } = decision
   const undo = useDecide(useApi(duplicatesCalls).undoDuplicateDecision, () => {

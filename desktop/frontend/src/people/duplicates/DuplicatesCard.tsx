@@ -1,7 +1,7 @@
 // The people who may be recorded twice, as a card for any page. `useDuplicates` gives their count.
 import { Button } from '@mantine/core'
 import { useRef, useState } from 'react'
-import { Link, paths } from '../../base/ui/router'
+import { Link } from '../../base/ui/router'
 import { FindingsCard, type FindingRow } from '../benefits/FindingsCard'
 import { useWords } from '../../base/i18n'
 import { ProblemNote } from '../../base/ui/ProblemNote'
@@ -9,6 +9,9 @@ import { CompareDialog } from './CompareDialog'
 import css from './duplicates.module.css'
 import { about, partsOf, useDuplicateRights, useDuplicates } from './queries'
 import type { DuplicatePair } from './calls'
+import { householdsPaths } from '../households/routes'
+import { duplicatesPaths } from './routes'
+import { duplicatesTexts } from './texts'
 
 type Props = {
   /** The code of the hamlet to show, which is empty for people without one. Null shows the whole commune. */
@@ -19,7 +22,7 @@ type Props = {
 
 /** Draws nothing without pairs. */
 export function DuplicatesCard({ hamlet = null, whole = false }: Props) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(duplicatesTexts)
   const { decides } = useDuplicateRights()
   const { data, error } = useDuplicates(whole ? 'everybody' : 'residents', hamlet ?? '')
   const [open, setOpen] = useState<DuplicatePair | null>(null)
@@ -32,7 +35,7 @@ export function DuplicatesCard({ hamlet = null, whole = false }: Props) {
     return {
       key: pair.a.ref + pair.b.ref,
       name: pair.a.name,
-      href: paths.person(...partsOf(pair.a)),
+      href: householdsPaths.person(...partsOf(pair.a)),
       about: about(pair.a),
       reason: label(pair.reason) + (pair.a.name === pair.b.name ? '' : `: “${pair.b.name}”`),
       detail: label(pair.sureness),
@@ -66,7 +69,7 @@ export function DuplicatesCard({ hamlet = null, whole = false }: Props) {
         title={t('duplicates.found', { count: total })}
         aside={
           whole ? undefined : (
-            <Link to={paths.duplicates} className={css.quiet}>
+            <Link to={duplicatesPaths.duplicates} className={css.quiet}>
               {undoable}
             </Link>
           )

@@ -5,9 +5,10 @@ import { Page } from '../../base/ui/Page'
 import { Decisions } from './Decisions'
 import { DuplicatesCard } from './DuplicatesCard'
 import { useDuplicateRights, useDuplicates } from './queries'
+import { duplicatesTexts } from './texts'
 
 export function DuplicatesPage() {
-  const { t } = useWords()
+  const { t } = useWords(duplicatesTexts)
   const { reads, known } = useDuplicateRights()
   const pairs = useDuplicates('everybody')
   if (known && !reads) return <Page title={t('app.notFound')} lead={t('app.notFoundHint')} />

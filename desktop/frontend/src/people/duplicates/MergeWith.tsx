@@ -10,6 +10,7 @@ import { Dialog } from '../../base/ui/Dialog'
 import { Finder } from '../../base/ui/Finder'
 import { CompareDialog } from './CompareDialog'
 import { receptionCalls } from '../../office/reception/calls'
+import { duplicatesTexts } from './texts'
 
 type Found = { ref: string; name: string; facts: string[] }
 
@@ -28,7 +29,7 @@ function ofResident({ collection, id, values }: Rec, listed: string): Found {
 
 /** `of` names one of the person's records, as COLLECTION/ID. */
 export function MergeWith({ of, onClose }: { of: string; onClose: () => void }) {
-  const { t } = useWords()
+  const { t } = useWords(duplicatesTexts)
   const api = useApi(receptionCalls)
   const seesResidents = useSeesResidents()
   const [text, setText] = useState('')

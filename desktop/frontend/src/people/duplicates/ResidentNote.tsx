@@ -1,13 +1,15 @@
 // On a resident's record: whether it was merged into another, and the way to her own page, where that is decided.
-import { Link, paths } from '../../base/ui/router'
+import { Link } from '../../base/ui/router'
 import { useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
 import { useMergedRecords } from './queries'
+import { householdsPaths } from '../households/routes'
+import { duplicatesFirstTexts } from './texts.first'
 
 export function ResidentNote({ id }: { id: string }) {
-  const { t } = useWords()
+  const { t } = useWords(duplicatesFirstTexts)
   const merged = useMergedRecords('residents').includes(id)
-  const link = <Link to={paths.person('residents', id)}>{t('duplicates.toPerson')}</Link>
+  const link = <Link to={householdsPaths.person('residents', id)}>{t('duplicates.toPerson')}</Link>
   if (!merged) return <div>{link}</div>
   return (
     <Note tone="plain" title={t('duplicates.mark')}>

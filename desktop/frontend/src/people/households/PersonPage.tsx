@@ -14,22 +14,26 @@ import { useWords } from '../../base/i18n'
 import { CitizenRequest } from '../../personal/privacy/CitizenRequest'
 import { receives } from '../../office/reception/state'
 import { ExportTasks } from '../../office/exports/ExportTasks'
-import { Tasks } from '../../office/today/Tasks'
+import { Tasks } from '../../office/reception/today/Tasks'
 import { Page } from '../../base/ui/Page'
 import { dotted } from '../../base/format/text'
 import { SharedNumber } from './SharedNumber'
 import { usePersonOf } from '../../office/reception/usePersonOf'
+import { receptionPaths } from '../../office/reception/routes'
+import { duplicatesTexts } from '../duplicates/texts'
+import { privacyFirstTexts } from '../../personal/privacy/texts.first'
+import { householdsTexts } from './texts'
 
 /** The address names one of the person's records, and so nothing of theirs. */
 export function PersonPage({ schema, collection, id }: { schema: Schema; collection: string; id: string }) {
-  const { t } = useWords()
+  const { t } = useWords(duplicatesTexts, householdsTexts, privacyFirstTexts)
   const person = usePersonOf(collection, id)
   const node = useNode().data
   const [asked, setAsked] = useState(false)
   const [merging, setMerging] = useState(false)
   const { decides } = useDuplicateRights()
   const receiving = schema.collections.find(receives)
-  const receive = () => receiving !== undefined && navigate(paths.receiveFor(receiving.id, collection, id))
+  const receive = () => receiving !== undefined && navigate(receptionPaths.receiveFor(receiving.id, collection, id))
   useShortcuts(asked ? {} : { Escape: () => navigate(paths.home), n: receive })
   const data = person.data
   if (data === undefined)

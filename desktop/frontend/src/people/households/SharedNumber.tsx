@@ -4,11 +4,13 @@ import { queryOptions, useQuery } from '@tanstack/react-query'
 import type { Api } from '../../base/api/client'
 import { useApi } from '../../base/api/queries'
 import type { Person } from '../../base/api/types'
-import { Link, paths } from '../../base/ui/router'
+import { Link } from '../../base/ui/router'
 import { nameKey } from '../../base/format/fold'
 import { useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
 import { receptionCalls } from '../../office/reception/calls'
+import { householdsPaths } from './routes'
+import { householdsTexts } from './texts'
 
 type Named = { name: string; number: string }
 
@@ -35,7 +37,7 @@ export const otherThan = (name: string, holders: Person[]) =>
 
 /** `except` is the record that is being edited, whose former name is nobody else's. */
 export function SharedNumber({ name, number, except }: Named & { except?: string | undefined }) {
-  const { t } = useWords()
+  const { t } = useWords(householdsTexts)
   const api = useApi()
   const [settled] = useDebouncedValue(number, 250)
   const { data = [] } = useQuery(holdersOf(api, settled))
@@ -47,7 +49,7 @@ export function SharedNumber({ name, number, except }: Named & { except?: string
         {others.map(({ name: other, last }, i) => (
           <span key={last.id}>
             {i > 0 && ', '}
-            <Link to={paths.person(last.collection, last.id)}>{other}</Link>
+            <Link to={householdsPaths.person(last.collection, last.id)}>{other}</Link>
           </span>
         ))}
         . {t('reception.sharedNumberHint')}

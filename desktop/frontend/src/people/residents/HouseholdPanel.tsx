@@ -19,6 +19,9 @@ import { statusOf } from './residents'
 import { useSeesResidents } from '../households/rights'
 import { SourceLine } from './SourceLine'
 import { type HouseholdReview, type HouseholdView, type ResidentCard, residentsCalls } from './calls'
+import { receptionPaths } from '../../office/reception/routes'
+import { privacyFirstTexts } from '../../personal/privacy/texts.first'
+import { residentsTexts } from './texts'
 
 /** The registers whose pages show a household instead of their links. */
 export const showsHousehold = ({ id }: Collection) => ['households', 'residents', 'payments'].includes(id)
@@ -47,7 +50,7 @@ export function PersonsHousehold({ collection, id, number }: { collection: strin
 type Props = { schema: Schema; collection: Collection; record: Rec }
 
 export function HouseholdPanel(props: Props) {
-  const { t } = useWords()
+  const { t } = useWords(residentsTexts)
   const { schema, collection, record } = props
   const { data, error } = useHousehold(collection.id, record.id)
   const add = (register: string) => {
@@ -77,14 +80,18 @@ export function HouseholdPanel(props: Props) {
 
 /** What a person's page offers, for a resident who may have none. */
 function Services({ schema, collection, resident }: Props & { resident: ResidentCard }) {
-  const { t } = useWords()
+  const { t } = useWords(privacyFirstTexts)
   const [asked, setAsked] = useState(false)
   const receiving = schema.collections.find(receives)
   const readOnly = useReadOnly(collection)
   return (
     <Group gap="xs">
       {receiving !== undefined && !readOnly && resident.status !== 'died' && (
-        <Button variant="default" component={Link} to={paths.receiveFor(receiving.id, collection.id, resident.id)}>
+        <Button
+          variant="default"
+          component={Link}
+          to={receptionPaths.receiveFor(receiving.id, collection.id, resident.id)}
+        >
           {t('reception.title')}
         </Button>
       )}
@@ -104,7 +111,7 @@ function Services({ schema, collection, resident }: Props & { resident: Resident
 }
 
 function HerHousehold({ household }: { household: HouseholdView }) {
-  const { t } = useWords()
+  const { t } = useWords(residentsTexts)
   const [newest] = household.reviews
   const poverty =
     newest !== undefined && t('residents.inRound', { class: t(`residents.class.${newest.class}`), year: newest.year })
@@ -119,7 +126,7 @@ function HerHousehold({ household }: { household: HouseholdView }) {
 }
 
 function Members({ household: { members, person } }: { household: HouseholdView }) {
-  const { t } = useWords()
+  const { t } = useWords(residentsTexts)
   const columns: Column<ResidentCard>[] = [
     { id: 'name', header: t('residents.name'), value: ({ name }) => name, detail: (member) => statusOf(member, t) },
     { id: 'relation', header: t('residents.relation'), value: ({ relation }) => relation },
@@ -142,7 +149,7 @@ function Members({ household: { members, person } }: { household: HouseholdView 
 }
 
 function Reviews({ reviews }: { reviews: HouseholdReview[] }) {
-  const { t } = useWords()
+  const { t } = useWords(residentsTexts)
   const columns: Column<HouseholdReview>[] = [
     { id: 'year', header: t('residents.year'), value: ({ year }) => String(year) },
     {

@@ -17,9 +17,10 @@ import { describe } from './residents'
 import { useSeesResidents } from '../households/rights'
 import { SourceLine } from './SourceLine'
 import { type LifeEvent, type LifeEventDecision, type ResidentCard, residentsCalls } from './calls'
+import { residentsTexts } from './texts'
 
 function useDecide(onDone?: () => void) {
-  const { t } = useWords()
+  const { t } = useWords(residentsTexts)
   const api = useApi(residentsCalls)
   const notice = useNotice()
   const send = async ({ event, ...decision }: LifeEventDecision & { event: LifeEvent }) => {
@@ -37,7 +38,7 @@ function useDecide(onDone?: () => void) {
 }
 
 function useDays() {
-  const { t } = useWords()
+  const { t } = useWords(residentsTexts)
   return ({ born, died }: LifeEvent) =>
     dotted(
       born !== '' && t('residents.events.bornOn', { day: showDate(born) }),
@@ -47,7 +48,7 @@ function useDays() {
 
 /** All open proposals and the recent decisions, or only those of one dossier. It draws nothing without any. */
 export function LifeEvents({ dossier = '' }: { dossier?: string }) {
-  const { t } = useWords()
+  const { t } = useWords(residentsTexts)
   const api = useApi(residentsCalls)
   const days = useDays()
   const writes = useRights().may('write')
@@ -129,7 +130,7 @@ export function LifeEvents({ dossier = '' }: { dossier?: string }) {
 
 /** Namesakes who each head a household may differ in nothing but their families, so these are named too. */
 function Candidate({ resident }: { resident: ResidentCard }) {
-  const { t } = useWords()
+  const { t } = useWords(residentsTexts)
   const { data, isError } = useHousehold('residents', resident.id)
   const family = (data?.members ?? [])
     .filter(({ id }) => id !== resident.id)
@@ -146,7 +147,7 @@ function Candidate({ resident }: { resident: ResidentCard }) {
 
 /** Nobody is chosen beforehand unless an identity number says who it is, however few the candidates are. */
 function AcceptDialog({ event, close }: { event: LifeEvent; close: () => void }) {
-  const { t } = useWords()
+  const { t } = useWords(residentsTexts)
   const days = useDays()
   const { kind, name, number, sure, candidates } = event
   const [resident, setResident] = useState(sure ? (candidates[0]?.id ?? '') : '')

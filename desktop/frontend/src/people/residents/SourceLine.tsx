@@ -6,6 +6,7 @@ import css from '../households/households.module.css'
 import { showListDates } from './residents'
 import { useSeesResidents } from '../households/rights'
 import { type ListSource, residentsCalls } from './calls'
+import { residentsTexts } from './texts'
 
 const listKinds: Record<string, ListSource['kind']> = {
   households: 'residents',
@@ -16,7 +17,7 @@ const listKinds: Record<string, ListSource['kind']> = {
 
 /** The sentence for a register, or for one hamlet's part. It is empty for other registers, and without a list. */
 export function useSource(collection: string, hamlet = ''): string {
-  const { t } = useWords()
+  const { t } = useWords(residentsTexts)
   const api = useApi(residentsCalls)
   const kind = listKinds[collection]
   const sources = useQuery({

@@ -11,11 +11,12 @@ import { Sheet } from '../../base/ui/Paper'
 import { Printable } from './Printable'
 import { RecordChoice, Unsearched, useChoice } from './RecordChoice'
 import { type Candidate, type DisclosedRecord, privacyCalls } from './calls'
+import { privacyFirstTexts } from './texts.first'
 
 type Props = { collection: string; id: string; name: string; close: () => void }
 
 export function CitizenRequest(props: Props) {
-  const { t } = useWords()
+  const { t } = useWords(privacyFirstTexts)
   const api = useApi(privacyCalls)
   const holdings = useQuery({
     queryKey: ['holdings', props.collection, props.id],
@@ -31,7 +32,7 @@ export function CitizenRequest(props: Props) {
 }
 
 function Answer({ collection, id, name, close, candidates }: Props & { candidates: Candidate[] }) {
-  const { t } = useWords()
+  const { t } = useWords(privacyFirstTexts)
   const api = useApi(privacyCalls)
   const { may } = useRights()
   const choice = useChoice(candidates)
@@ -71,7 +72,7 @@ function Answer({ collection, id, name, close, candidates }: Props & { candidate
 }
 
 function Extract({ name, records }: { name: string; records: DisclosedRecord[] }) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(privacyFirstTexts)
   return (
     <Sheet title={t('privacy.extractTitle')} below={name}>
       {records.map(({ register, deleted, facts, withheld }, index) => (

@@ -10,12 +10,13 @@ import { Loaded } from '../../base/ui/Page'
 import { Table, type Column } from '../../base/ui/Table'
 import { useRecordName, useSummaryColumn } from './RecordChoice'
 import { type ErasurePlan, privacyCalls } from './calls'
+import { privacyTexts } from './texts'
 
 type Props = { records: string[]; close: () => void; done: (count: number) => void }
 type Planned = ErasurePlan['records'][number]
 
 export function EraseDialog(props: Props) {
-  const { t } = useWords()
+  const { t } = useWords(privacyTexts)
   const api = useApi(privacyCalls)
   // The plan is read once. If a record changes meanwhile, the node refuses the order, and the plan is read again.
   const plan = useQuery({
@@ -32,7 +33,7 @@ export function EraseDialog(props: Props) {
 }
 
 function OrderForm({ records, close, done, plan, readAgain }: Props & { plan: ErasurePlan; readAgain: () => unknown }) {
-  const { t } = useWords()
+  const { t } = useWords(privacyTexts)
   const api = useApi(privacyCalls)
   const send = (confirmation: Confirmation) =>
     api.erase({ records, mark: plan.mark, ...confirmation }).catch((error: unknown) => {
@@ -57,7 +58,7 @@ function OrderForm({ records, close, done, plan, readAgain }: Props & { plan: Er
 }
 
 function Plan({ plan }: { plan: ErasurePlan }) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(privacyTexts)
   const nameOf = useRecordName()
   const columns: Column<Planned>[] = [
     useSummaryColumn<Planned>(),

@@ -12,6 +12,7 @@ import { Table, type Column } from '../../base/ui/Table'
 import { EraseDialog } from './EraseDialog'
 import { RecordChoice, Unsearched, useChoice, useRecordName } from './RecordChoice'
 import { type Candidate, type ErasureOverview, privacyCalls } from './calls'
+import { privacyTexts } from './texts'
 
 type Preview = (records: string[]) => void
 type Request = ErasureOverview['requests'][number]
@@ -21,12 +22,8 @@ type Term = ErasureOverview['terms'][number]
 /** How often the page looks for machines' confirmations. */
 const lookMs = 10_000
 
-export function ErasureState() {
-  return useWords().t('privacy.state')
-}
-
 export function ErasurePage() {
-  const { t } = useWords()
+  const { t } = useWords(privacyTexts)
   const api = useApi(privacyCalls)
   const overview = useQuery({ queryKey: ['erasures'], queryFn: api.erasures, refetchInterval: lookMs })
   const [previewed, setPreviewed] = useState<string[] | null>(null)
@@ -59,7 +56,7 @@ export function ErasurePage() {
 }
 
 function Search({ preview }: { preview: Preview }) {
-  const { t } = useWords()
+  const { t } = useWords(privacyTexts)
   const api = useApi(privacyCalls)
   const [text, setText] = useState('')
   const search = useMutation({ mutationFn: (typed: string) => api.searchErasure(typed) })
@@ -91,7 +88,7 @@ function Search({ preview }: { preview: Preview }) {
 }
 
 function Found({ candidates, preview }: { candidates: Candidate[]; preview: Preview }) {
-  const { t } = useWords()
+  const { t } = useWords(privacyTexts)
   const choice = useChoice(candidates)
   return (
     <>
@@ -108,7 +105,7 @@ function Found({ candidates, preview }: { candidates: Candidate[]; preview: Prev
 }
 
 function Requests({ requests, preview }: { requests: Request[]; preview: Preview }) {
-  const { t } = useWords()
+  const { t } = useWords(privacyTexts)
   const api = useApi(privacyCalls)
   const nameOf = useRecordName()
   const [dismissed, setDismissed] = useState<string | null>(null)
@@ -153,7 +150,7 @@ function Requests({ requests, preview }: { requests: Request[]; preview: Preview
 }
 
 function Orders({ orders, preview }: { orders: Order[]; preview: Preview }) {
-  const { t } = useWords()
+  const { t } = useWords(privacyTexts)
   const nameOf = useRecordName()
   const machine = ({ name, lost, program }: Order['waiting'][number]) => {
     if (lost) return t('privacy.lostMachine', { name })
@@ -196,7 +193,7 @@ function Orders({ orders, preview }: { orders: Order[]; preview: Preview }) {
 }
 
 function Retention({ overview: { terms, expired }, preview }: { overview: ErasureOverview; preview: Preview }) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(privacyTexts)
   const termOf = ({ forever, years }: Term) => {
     if (forever) return t('privacy.forever')
     return years === 0 ? t('privacy.noTerm') : t('privacy.years', { years })

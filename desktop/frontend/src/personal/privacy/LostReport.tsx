@@ -10,9 +10,10 @@ import { Loaded } from '../../base/ui/Page'
 import { Sheet } from '../../base/ui/Paper'
 import { Printable } from './Printable'
 import { type LostMachineReport, privacyCalls } from './calls'
+import { privacyTexts } from './texts'
 
 export function LostReportButton({ machine }: { machine: { device: string; name: string } }) {
-  const { t } = useWords()
+  const { t } = useWords(privacyTexts)
   const api = useApi(privacyCalls)
   const [opened, setOpened] = useState(false)
   const report = useQuery({
@@ -46,7 +47,7 @@ export function LostReportButton({ machine }: { machine: { device: string; name:
 }
 
 function Report({ report }: { report: LostMachineReport }) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(privacyTexts)
   return (
     <Sheet title={t('privacy.reportTitle')} below={`${report.machine} · ${showMoment(report.as_of_ms)}`}>
       <h3>{t(`privacy.protection.${report.protection}`)}</h3>

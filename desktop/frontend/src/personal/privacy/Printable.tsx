@@ -3,9 +3,10 @@ import { Button, Group } from '@mantine/core'
 import type { ReactNode } from 'react'
 import { useWords } from '../../base/i18n'
 import { OnPaper } from '../../base/ui/Paper'
+import { privacyFirstTexts } from './texts.first'
 
 export function Printable({ children, close }: { children: ReactNode; close: () => void }) {
-  const { t } = useWords()
+  const { t } = useWords(privacyFirstTexts)
   return (
     <>
       <Group gap="xs">

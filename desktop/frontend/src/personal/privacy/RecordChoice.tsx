@@ -7,6 +7,7 @@ import { Note } from '../../base/ui/Note'
 import { Table, type Column } from '../../base/ui/Table'
 import { dotted } from '../../base/format/text'
 import type { Candidate, Candidates, RecordSummary } from './calls'
+import { privacyFirstTexts } from './texts.first'
 
 export function useRecordName() {
   const { language } = useWords()
@@ -15,7 +16,7 @@ export function useRecordName() {
 
 /** What an administrator may know of a record. */
 export function useSummaryColumn<Row extends RecordSummary>(): Column<Row> {
-  const { t, language } = useWords()
+  const { t, language } = useWords(privacyFirstTexts)
   return {
     id: 'record',
     header: t('privacy.record'),
@@ -36,7 +37,7 @@ export function useChoice(candidates: Candidate[]) {
 type Props = ReturnType<typeof useChoice> & { candidates: Candidate[] }
 
 export function RecordChoice({ candidates, chosen, choose }: Props) {
-  const { t } = useWords()
+  const { t } = useWords(privacyFirstTexts)
   const nameOf = useRecordName()
   const columns: Column<Candidate>[] = [
     {

@@ -9,11 +9,13 @@ import { Dialog } from '../../base/ui/Dialog'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { MadeCode } from '../../machine/officers/CodeForm'
 import { officersCalls } from '../../machine/officers/calls'
+import { officersTexts } from '../../machine/officers/texts'
+import { restrictedTexts } from './texts'
 
 type Props = { machine: { device: string; name: string; self: boolean }; close: () => void }
 
 export function MarkedCodes({ machine, close }: Props) {
-  const { t } = useWords()
+  const { t } = useWords(officersTexts, restrictedTexts)
   const api = useApi(officersCalls)
   const officers = useSetting(officersCalls, 'officeOfficers').data ?? []
   const leaders = officers.filter(({ roles, left }) => left === null && roles.includes('lanh-dao'))

@@ -1,6 +1,5 @@
 // Which machines can read restricted records. A province sees only the offices that have lost all marked machines.
 import { Button, Group, PasswordInput, Stack } from '@mantine/core'
-import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import type { Schemas } from '../../base/api/calls'
 import { useApi, useWrite } from '../../base/api/queries'
@@ -8,7 +7,6 @@ import { pick, useWords } from '../../base/i18n'
 import { OpenPage } from '../../machine/machines/OpenPage'
 import { Part } from '../../base/ui/Part'
 import { passwordError } from '../../base/ui/ConfirmForm'
-import { Chip } from '../../base/ui/Chip'
 import { FormDialog } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
 import { Loaded } from '../../base/ui/Page'
@@ -18,29 +16,13 @@ import { MarkedCodes } from './MarkedCodes'
 import { Waiting } from './Waiting'
 import { passwordsCalls } from '../../machine/passwords/calls'
 import { restrictedCalls } from './calls'
+import { type Office, useMarking, markedIn, atProvince } from './queries'
+import { restrictedTexts } from './texts'
 
-type Office = Schemas['MarkingOffice']
 type Machine = Schemas['MarkingMachine']
 
-function useMarking(refetchInterval: number | false) {
-  return useQuery({ queryKey: ['restricted'], queryFn: useApi(restrictedCalls).marking, refetchInterval })
-}
-
-const markedIn = (office: Office) => office.machines.filter(({ marked }) => marked)
-const atProvince = (office: Office) => office.name !== undefined
-
-export function MarkingState() {
-  const { t } = useWords()
-  const offices = useMarking(false).data?.offices
-  const office = offices?.[0]
-  if (offices === undefined) return null
-  if (office === undefined || atProvince(office)) return t('restricted.stateProvince', { count: offices.length })
-  const count = markedIn(office).length
-  return count === 0 ? <Chip tone="wait">{t('restricted.stateOff')}</Chip> : t('restricted.state', { count })
-}
-
 export function MarkingPage() {
-  const { t } = useWords()
+  const { t } = useWords(restrictedTexts)
   const marking = useMarking(10_000)
   return (
     <Part title={t('settings.restricted')} hint={t('settings.restrictedHint')}>
@@ -65,7 +47,7 @@ export function MarkingPage() {
 }
 
 function OfficeMarks({ office }: { office: Office }) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(restrictedTexts)
   const [chosen, choose] = useState<Machine | null>(null)
   const stateOf = ({ marked, all_keys }: Machine) => {
     if (!office.encrypts) return t('restricted.everything')
@@ -111,7 +93,7 @@ function OfficeMarks({ office }: { office: Office }) {
 
 /** Says first of all what would be lost, or read, as things stand. */
 function Standing({ office }: { office: Office }) {
-  const { t } = useWords()
+  const { t } = useWords(restrictedTexts)
   const marked = markedIn(office)
   const [first] = marked
   if (first === undefined) {
@@ -135,7 +117,7 @@ function Standing({ office }: { office: Office }) {
 }
 
 function MarkDialog({ office, machine, close }: { office: Office; machine: Machine; close: () => void }) {
-  const { t } = useWords()
+  const { t } = useWords(restrictedTexts)
   const api = useApi(restrictedCalls)
   const [password, setPassword] = useState('')
   const marked = atProvince(office) || !machine.marked

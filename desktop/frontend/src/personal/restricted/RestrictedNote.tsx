@@ -8,9 +8,11 @@ import { OpenPage } from '../../machine/machines/OpenPage'
 import { Note } from '../../base/ui/Note'
 import { Waiting } from './Waiting'
 import { restrictedCalls } from './calls'
+import { listTexts } from '../../feature/list/texts'
+import { restrictedFirstTexts } from './texts.first'
 
 export function RestrictedNote({ record }: { record: Rec }) {
-  const { t } = useWords()
+  const { t } = useWords(listTexts, restrictedFirstTexts)
   const api = useApi(restrictedCalls)
   const { data } = useQuery({
     queryKey: ['restricted', record.id, record.version],

@@ -2,9 +2,10 @@
 import type { Schemas } from '../../base/api/calls'
 import { useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
+import { restrictedFirstTexts } from './texts.first'
 
 export function Waiting({ machines }: { machines: Schemas['HoldingMachine'][] }) {
-  const { t } = useWords()
+  const { t } = useWords(restrictedFirstTexts)
   if (machines.length === 0) return null
   const names = machines.map(({ name, lost, program }) => {
     if (lost) return t('restricted.waitingLost', { name })

@@ -14,9 +14,12 @@ import { Reading } from '../../base/ui/Reading'
 import css from '../watch/offices.module.css'
 import { useChange } from '../watch/useOffices'
 import { type Alarms, type Channels, alarmsCalls } from './calls'
+import { watchTexts } from '../watch/texts'
+import { alarmsFirstTexts } from './texts.first'
+import { alarmsTexts } from './texts'
 
 export function AlarmsPage() {
-  const { t } = useWords()
+  const { t } = useWords(alarmsFirstTexts)
   const api = useApi(alarmsCalls)
   const alarms = useQuery({ queryKey: ['offices', 'alarms'], queryFn: api.alarms, refetchInterval: 5_000 })
   return (
@@ -34,7 +37,7 @@ export function AlarmsPage() {
 }
 
 function ChannelsForm({ alarms }: { alarms: Alarms }) {
-  const { t } = useWords()
+  const { t } = useWords(alarmsTexts, watchTexts)
   const api = useApi(alarmsCalls)
   const [form, setForm] = useState(alarms.channels)
   const save = useChange(async (test: boolean) => {
@@ -100,7 +103,7 @@ function ChannelsForm({ alarms }: { alarms: Alarms }) {
 }
 
 function Metrics({ open }: { open: boolean }) {
-  const { t } = useWords()
+  const { t } = useWords(alarmsTexts)
   const api = useApi(alarmsCalls)
   const set = useChange(async (on: boolean) => (on ? api.openMetrics() : api.closeMetrics()))
   return (

@@ -15,14 +15,22 @@ import { useHasProvince } from '../../office/reports/queries'
 import css from '../../office/reports/reports.module.css'
 import { type ReportPage, reportsCalls } from '../../office/reports/calls'
 import { type Emergency, emergenciesCalls } from './calls'
+import { overviewPaths } from '../../office/overview/routes'
+import { reportsPaths } from '../../office/reports/routes'
+import { provincePaths } from '../province/routes'
+import { numberingTexts } from '../../office/numbering/texts'
+import { reportsFirstTexts } from '../../office/reports/texts.first'
+import { emergenciesTexts } from './texts'
 
 const queryKey = ['records', 'emergencies']
 
 export function Emergencies() {
-  const { t, label } = useWords()
+  const { t, label } = useWords(numberingTexts, reportsFirstTexts, emergenciesTexts)
   const api = useApi(emergenciesCalls)
   const { may } = useRights()
-  const onFirstPage = [paths.home, paths.communes, paths.reports, paths.kpi].includes(usePathname())
+  const onFirstPage = [paths.home, provincePaths.communes, reportsPaths.reports, overviewPaths.kpi].includes(
+    usePathname(),
+  )
   const enabled = useAtProvince() && may('figures')
   const { data, error } = useQuery({ queryKey, queryFn: () => api.emergencies(), enabled })
   const all = data?.emergencies ?? []
@@ -33,7 +41,7 @@ export function Emergencies() {
   const summary = data?.casualties ? label(data.casualties.summary) : ''
   const sums = disasters.map(({ id, title, summary: own, stale }) => (
     <p key={id}>
-      {may('read') ? <Link to={paths.report(id)}>{title}</Link> : title}: <b>{label(own)}</b>.{' '}
+      {may('read') ? <Link to={reportsPaths.report(id)}>{title}</Link> : title}: <b>{label(own)}</b>.{' '}
       {stale && t('reports.storm.centre.stale', { names: stale.join(', ') })}
     </p>
   ))
@@ -76,7 +84,7 @@ export function Emergencies() {
 }
 
 function Details({ emergency: { report, commune, answers, title, help, sent_ms: sent } }: { emergency: Emergency }) {
-  const { t } = useWords()
+  const { t } = useWords(reportsFirstTexts, emergenciesTexts)
   const api = useApi(reportsCalls, emergenciesCalls)
   const { may } = useRights()
   const notice = useCentreNotice(report, !useAtCentre() && may('write')).data
@@ -91,7 +99,7 @@ function Details({ emergency: { report, commune, answers, title, help, sent_ms: 
         <p key={text}>{t('reports.emergency.help', { text })}</p>
       ))}
       <p>
-        {may('read') ? <Link to={paths.report(report)}>{title}</Link> : title} ·{' '}
+        {may('read') ? <Link to={reportsPaths.report(report)}>{title}</Link> : title} ·{' '}
         {t('reports.sentAt', { at: showMoment(sent) })}
       </p>
       {/* A double click must not reach the next commune's button, which moves into this one's place. */}
@@ -115,7 +123,7 @@ function Details({ emergency: { report, commune, answers, title, help, sent_ms: 
 
 /** Says on a commune's report whether a person at the province has seen its urgent news. */
 export function Acknowledgement({ page: { acknowledgement } }: { page: ReportPage }) {
-  const { t } = useWords()
+  const { t } = useWords(reportsFirstTexts, emergenciesTexts)
   const province = useAtProvince()
   const joined = useHasProvince()
   if (!acknowledgement) return null

@@ -7,11 +7,13 @@ import { useWords } from '../../base/i18n'
 import { FormDialog } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
 import { type ForgottenOffice, type RivalMachine, handbackCalls } from './calls'
+import { provinceTexts } from '../province/texts'
+import { handbackTexts } from './texts'
 
 const namesOf = (machines: RivalMachine[]) => machines.map(({ name }) => name).join(', ')
 
 export function ChooseOffice({ office, onClose }: { office: ForgottenOffice; onClose: () => void }) {
-  const { t } = useWords()
+  const { t } = useWords(handbackTexts, provinceTexts)
   const rivals = office.rivals ?? []
   const pcs = rivals.filter(({ main }) => main !== true)
   const mains = rivals.filter(({ main }) => main === true)

@@ -13,12 +13,13 @@ import { paths } from '../../base/ui/router'
 import { Table, type Column } from '../../base/ui/Table'
 import { ChooseOffice } from './ChooseOffice'
 import { type ForgottenOffice, type ReturnedDecision, handbackCalls } from './calls'
+import { handbackTexts } from './texts'
 
 /** A verdict changes what many pages show, so all queries are read again. */
 const everything: string[] = []
 
 export function HandedBackPage() {
-  const { t } = useWords()
+  const { t } = useWords(handbackTexts)
   const query = useQuery({
     queryKey: ['handed-back'],
     queryFn: useApi(handbackCalls).handedBack,
@@ -43,7 +44,7 @@ export function HandedBackPage() {
 }
 
 function Offices({ offices }: { offices: ForgottenOffice[] }) {
-  const { t } = useWords()
+  const { t } = useWords(handbackTexts)
   const [refused, setRefused] = useState<ForgottenOffice | null>(null)
   const answer = useWrite(everything, useApi(handbackCalls).takeOfficeBack, { onSuccess: () => setRefused(null) })
   const [choosing, setChoosing] = useState<string | null>(null)
@@ -108,7 +109,7 @@ function useNameOf() {
 }
 
 function Decisions({ decisions }: { decisions: ReturnedDecision[] }) {
-  const { t } = useWords()
+  const { t } = useWords(handbackTexts)
   const nameOf = useNameOf()
   const [open, setOpen] = useState<Verdict | null>(null)
   const button = (decision: ReturnedDecision, action: Verdict['action']) => (
@@ -153,7 +154,7 @@ function Decisions({ decisions }: { decisions: ReturnedDecision[] }) {
 }
 
 function Decide({ decision, action, onClose }: Verdict & { onClose: () => void }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(handbackTexts)
   const nameOf = useNameOf()
   const accept = action === 'confirm'
   const all = accept ? decision.lacking.map(({ code }) => code) : []

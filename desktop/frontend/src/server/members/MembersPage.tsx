@@ -14,6 +14,8 @@ import { Table, type Column } from '../../base/ui/Table'
 import { useAtCentre } from '../../feature/network/level'
 import css from './members.module.css'
 import { membersCalls } from './calls'
+import { membersFirstTexts } from './texts.first'
+import { membersTexts } from './texts'
 
 type Members = components['schemas']['ProvinceMembers']
 
@@ -40,7 +42,7 @@ const tones = {
 } as const
 
 export function MembersPage() {
-  const { t } = useWords()
+  const { t } = useWords(membersFirstTexts)
   const api = useApi(membersCalls)
   const members = useQuery({ queryKey: ['province', 'members'], queryFn: api.provinceMembers, refetchInterval: lookMs })
   return (
@@ -53,7 +55,7 @@ export function MembersPage() {
 }
 
 function Standing({ all }: { all: Members }) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(membersTexts)
   const level = useAtCentre() ? 'centre' : 'province'
   const programs = new Set(all.members.map(({ program }) => program).filter((program) => program !== ''))
   const columns: Column<Members['members'][number]>[] = [
@@ -108,7 +110,11 @@ const quoted = (path: string) => (/^[\w/.:\\-]+$/.test(path) ? path : `'${path.r
 
 type Guide = { title: string; fits: boolean; steps: [text: string, command?: string][] }
 
-function guides({ state, dir, members }: Members, level: 'centre' | 'province', t: Translate): Guide[] {
+function guides(
+  { state, dir, members }: Members,
+  level: 'centre' | 'province',
+  t: Translate<typeof membersTexts>,
+): Guide[] {
   const here = `--dir ${quoted(dir)}`
   const there = `--dir ${t('members.folder')}`
   const away = members.find((m) => m.state === 'away')

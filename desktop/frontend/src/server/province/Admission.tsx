@@ -6,9 +6,10 @@ import { useWords } from '../../base/i18n'
 import { FormDialog } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
 import { type ProvinceCommunes, provinceCalls } from './calls'
+import { provinceTexts } from './texts'
 
 export function Admission({ admits, held }: { admits: boolean; held: ProvinceCommunes['on_hold'] }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(provinceTexts)
   const [changing, setChanging] = useState(false)
   const state = admits ? 'on' : 'off'
   return (
@@ -23,7 +24,7 @@ export function Admission({ admits, held }: { admits: boolean; held: ProvinceCom
 }
 
 function Change({ state, onClose }: { state: 'on' | 'off'; onClose: () => void }) {
-  const { t } = useWords()
+  const { t } = useWords(provinceTexts)
   const api = useApi(provinceCalls)
   const [passphrase, setPassphrase] = useState('')
   const change = useWrite(['province'], () => api.setAdmission({ on: state === 'off', passphrase }), {

@@ -14,6 +14,7 @@ import { Admission } from './Admission'
 import css from './province.module.css'
 import { useStick } from '../../machine/usbdrive/queries'
 import { type Certifying, type ProvinceCommunes, provinceCalls } from './calls'
+import { provinceTexts } from './texts'
 
 type CertifyProps = { province: ProvinceCommunes; waits: number }
 
@@ -40,7 +41,7 @@ export function CertifyDrive({ path }: { path: string }) {
 }
 
 function CertifyForm({ province, waits, drive }: CertifyProps & { drive?: { stick: string } }) {
-  const { t } = useWords()
+  const { t } = useWords(provinceTexts)
   const api = useApi(provinceCalls)
   const [passphrase, setPassphrase] = useState('')
   const queries = useQueryClient()
@@ -95,7 +96,7 @@ function CertifyForm({ province, waits, drive }: CertifyProps & { drive?: { stic
 }
 
 function Done({ done }: { done: Certifying }) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(provinceTexts)
   return (
     <Note tone={done.problems.length > 0 ? 'wait' : 'plain'} alert>
       {t('invite.certified', { n: done.certified })} {done.answers > 0 && t('invite.answers', { n: done.answers })}

@@ -20,12 +20,14 @@ import { Certify } from './Certify'
 import { machinesOf } from './machinesOf'
 import css from './province.module.css'
 import { type ProvinceCommune, type ProvinceCommunes, provinceCalls } from './calls'
+import { handbackPaths } from '../handback/routes'
+import { provinceTexts } from './texts'
 
 /** Who joins while the page is open shows within seconds. */
 const lookMs = 3_000
 
 export function CommunesPage() {
-  const { t } = useWords()
+  const { t } = useWords(provinceTexts)
   const api = useApi(provinceCalls)
   const province = useQuery({ queryKey: ['province'], queryFn: api.province, refetchInterval: lookMs })
   return (
@@ -65,7 +67,7 @@ function isIn(heap: Shown, commune: ProvinceCommune): boolean {
 }
 
 function Communes({ province }: { province: ProvinceCommunes }) {
-  const { t } = useWords()
+  const { t } = useWords(provinceTexts)
   const [heap, setHeap] = useState<Shown>('all')
   const [typed, setTyped] = useState('')
   const [address, setAddress] = useState(province.address)
@@ -198,7 +200,7 @@ function Communes({ province }: { province: ProvinceCommunes }) {
   )
 }
 
-function stateText(commune: ProvinceCommune, t: Translate): string {
+function stateText(commune: ProvinceCommune, t: Translate<typeof provinceTexts>): string {
   const { state, until_ms, joined_ms, machine, forgotten } = commune
   const day = (ms: number | null) => (ms === null ? '' : showDay(ms))
   return dotted(
@@ -217,7 +219,7 @@ type ButtonsProps = {
 }
 
 function Buttons({ commune, busy, invite, print, save, lost }: ButtonsProps) {
-  const { t } = useWords()
+  const { t } = useWords(provinceTexts)
   const { state, name } = commune
   const button = (words: string, onClick: () => void) => (
     <Button size="xs" variant="default" disabled={busy} onClick={onClick} aria-label={`${words}: ${name}`}>
@@ -226,7 +228,7 @@ function Buttons({ commune, busy, invite, print, save, lost }: ButtonsProps) {
   )
   return (
     <>
-      {commune.forgotten === true && button(t('invite.review'), () => navigate(paths.handedBack))}
+      {commune.forgotten === true && button(t('invite.review'), () => navigate(handbackPaths.handedBack))}
       {(state === 'invited' || state === 'invited-anew') && button(t('invite.letter'), print)}
       {(state === 'invited' || state === 'invited-anew') && save !== undefined && button(t('invite.file'), save)}
       {(state === 'invited' || state === 'invited-anew') && button(t('invite.again'), invite)}

@@ -4,11 +4,12 @@ import type { Revoked } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
 import { ConfirmForm, type Confirmation } from '../../base/ui/ConfirmForm'
 import { provinceCalls } from './calls'
+import { provinceTexts } from './texts'
 
 type CutProps = { machine: { device: string }; done: (revoked: Revoked) => void; cancel?: () => void }
 
 export function CutForm({ machine, done, cancel }: CutProps) {
-  const { t } = useWords()
+  const { t } = useWords(provinceTexts)
   const api = useApi(provinceCalls)
   const send = (confirmation: Confirmation) => api.revoke({ machine: machine.device, ...confirmation })
   const revoke = useWrite(['province', 'machines'], send, { onSuccess: done, gcTime: 0 })

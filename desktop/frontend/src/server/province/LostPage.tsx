@@ -10,7 +10,6 @@ import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { LostReportButton } from '../../personal/privacy/LostReport'
 import { ReplaceAtProvince } from '../../joining/replace/AtProvince'
-import { byWhom } from '../../machine/auditlog/ActsPage'
 import { Part } from '../../base/ui/Part'
 import { Dialog } from '../../base/ui/Dialog'
 import { Note } from '../../base/ui/Note'
@@ -19,12 +18,16 @@ import { CutForm } from './CutForm'
 import { certifiedText, machineName } from './machineName'
 import css from './province.module.css'
 import { provinceCalls } from './calls'
+import { byWhom } from '../../machine/auditlog/byWhom'
+import { auditLogTexts } from '../../machine/auditlog/texts'
+import { watchTexts } from '../watch/texts'
+import { provinceTexts } from './texts'
 
 /** Who hears of a cut while the page is open shows within seconds. */
 const lookMs = 3_000
 
 export function LostPage() {
-  const { t } = useWords()
+  const { t } = useWords(provinceTexts, watchTexts)
   const api = useApi(provinceCalls)
   const machines = useQuery({
     queryKey: ['province', 'machines'],
@@ -131,7 +134,7 @@ export function LostPage() {
 }
 
 function WhoHeard({ cut }: { cut: NonNullable<ProvinceMachine['cut']> }) {
-  const { t } = useWords()
+  const { t } = useWords(auditLogTexts, provinceTexts)
   return (
     <>
       {t(cut.reason === '' ? 'replace.was' : 'lost.was', {

@@ -2,11 +2,15 @@
 import type { ProvinceMachine } from '../../base/api/types'
 import { showMoment } from '../../base/format/time'
 import type { Translate } from '../../base/i18n'
+import type { provinceTexts } from './texts'
 
-export function certifiedText({ certified_ms: at }: ProvinceMachine, t: Translate): string | undefined {
+export function certifiedText(
+  { certified_ms: at }: ProvinceMachine,
+  t: Translate<typeof provinceTexts>,
+): string | undefined {
   return at === undefined ? undefined : t('lost.certified', { at: showMoment(at) })
 }
 
-export function machineName(machine: ProvinceMachine, t: Translate): string {
+export function machineName(machine: ProvinceMachine, t: Translate<typeof provinceTexts>): string {
   return [machine.name, machine.office, certifiedText(machine, t)].filter(Boolean).join(', ')
 }

@@ -8,6 +8,7 @@ import { Dialog } from '../../base/ui/Dialog'
 import { Table, type Column } from '../../base/ui/Table'
 import { countsOf, stateOf } from './words'
 import { type Delivery, relayCalls } from './calls'
+import { relayTexts } from './texts'
 
 /** `id` is a directive's id, a rule's record, or "report/" and a report's id. */
 export function useDeliveries(id: string, enabled = true) {
@@ -17,7 +18,7 @@ export function useDeliveries(id: string, enabled = true) {
 }
 
 export function Deliveries({ id }: { id: string }) {
-  const { t } = useWords()
+  const { t } = useWords(relayTexts)
   const { data, error } = useDeliveries(id)
   const columns: Column<Delivery>[] = [
     { id: 'name', header: t('relay.province'), value: ({ name }) => name, sortable: 'asc' },
@@ -38,7 +39,7 @@ export function Deliveries({ id }: { id: string }) {
 }
 
 export function DeliveriesButton({ id, title }: { id: string; title: string }) {
-  const { t } = useWords()
+  const { t } = useWords(relayTexts)
   const [opened, setOpened] = useState(false)
   return (
     <>

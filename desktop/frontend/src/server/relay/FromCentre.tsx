@@ -12,17 +12,19 @@ import { useAtCentre } from '../../feature/network/level'
 import { PassOnDialog } from './PassOnDialog'
 import { changeOf, countsOf, factsOf, stateOf, titleOf } from './words'
 import { type Message, relayCalls } from './calls'
+import { reportsPaths } from '../../office/reports/routes'
+import { relayTexts } from './texts'
 
 // The uplink has a store of its own, whose changes the node's events don't announce.
 const refetchInterval = 15_000
 
 function pageOf({ kind, opens }: Message): string | undefined {
   if (opens === undefined) return undefined
-  return kind === 'report' ? paths.report(opens) : paths.record('province_directives', opens)
+  return kind === 'report' ? reportsPaths.report(opens) : paths.record('province_directives', opens)
 }
 
 export function FromCentre() {
-  const { t } = useWords()
+  const { t } = useWords(relayTexts)
   const api = useApi(relayCalls)
   const { may } = useRights()
   const enabled = !useAtCentre() && may('read')

@@ -20,9 +20,14 @@ import css from './relay.module.css'
 import { changeOf, factsOf, titleOf } from './words'
 import { type Rule, rulesCalls } from '../../office/rules/calls'
 import { type Decision, type Message, relayCalls } from './calls'
+import { fieldsTexts } from '../../feature/fields/texts'
+import { recordTexts } from '../../feature/record/texts'
+import { directivesTexts } from '../../office/directives/texts'
+import { rulesFirstTexts } from '../../office/rules/texts.first'
+import { relayTexts } from './texts'
 
 export function PassOnDialog({ message, close }: { message: Message; close: () => void }) {
-  const { t } = useWords()
+  const { t } = useWords(directivesTexts, relayTexts)
   const api = useApi(relayCalls)
   const notice = useNotice()
   const now = useNow()
@@ -89,7 +94,7 @@ export function PassOnDialog({ message, close }: { message: Message; close: () =
 }
 
 function Content({ message }: { message: Message }) {
-  const { t, label, number } = useFigureWords()
+  const { t, label, number } = useFigureWords(relayTexts)
   const api = useApi(relayCalls)
   const { id, title, owner, from, to = '', targets, rules } = message
   const download = useMutation({
@@ -123,7 +128,7 @@ function Content({ message }: { message: Message }) {
 }
 
 function RuleLines({ rules }: { rules: Rule[] }) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(fieldsTexts, recordTexts, rulesFirstTexts)
   const api = useApi(rulesCalls)
   const schema = useSchema().data
   const { data, error } = useQuery({ queryKey: ['records', 'rules'], queryFn: api.rules })

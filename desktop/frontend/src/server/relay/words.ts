@@ -2,11 +2,15 @@ import { dotted } from '../../base/format/text'
 import { showDay, showMoment } from '../../base/format/time'
 import type { Translate } from '../../base/i18n'
 import type { Delivery, Message } from './calls'
+import type { relayTexts } from './texts'
 
-export const titleOf = ({ kind, title }: Message, t: Translate) =>
+export const titleOf = ({ kind, title }: Message, t: Translate<typeof relayTexts>) =>
   kind === 'calendar' ? t('relay.calendar', { year: title }) : title
 
-export const factsOf = ({ kind, sent_ms: sent, due_ms: due, reminded_ms: reminded }: Message, t: Translate) =>
+export const factsOf = (
+  { kind, sent_ms: sent, due_ms: due, reminded_ms: reminded }: Message,
+  t: Translate<typeof relayTexts>,
+) =>
   dotted(
     t(`relay.kind.${kind}`),
     t('relay.sent', { day: showDay(sent) }),
@@ -14,14 +18,14 @@ export const factsOf = ({ kind, sent_ms: sent, due_ms: due, reminded_ms: reminde
     reminded !== undefined && t('relay.reminded', { at: showMoment(reminded) }),
   )
 
-export function stateOf({ state, withdrawn }: Message | Delivery, t: Translate): string {
+export function stateOf({ state, withdrawn }: Message | Delivery, t: Translate<typeof relayTexts>): string {
   const text = t(`relay.state.${state}`)
   return withdrawn ? t('relay.withdrawal', { state: text }) : text
 }
 
 /** The counts are left out while they are about an earlier edition. */
-export const countsOf = ({ state, arrived, communes }: Message | Delivery, t: Translate) =>
+export const countsOf = ({ state, arrived, communes }: Message | Delivery, t: Translate<typeof relayTexts>) =>
   state === 'passed' ? t('relay.have', { n: arrived, of: communes }) : ''
 
-export const changeOf = ({ withdrawn, amended }: Message, t: Translate) =>
+export const changeOf = ({ withdrawn, amended }: Message, t: Translate<typeof relayTexts>) =>
   withdrawn ? t('relay.withdrawn') : amended ? t('relay.amended') : ''

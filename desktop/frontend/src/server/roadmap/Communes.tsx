@@ -1,7 +1,6 @@
 // Each commune's phase and what it lacks, those nearest to their next phase first.
 import { Button, NativeSelect, TextInput } from '@mantine/core'
 import { useState } from 'react'
-import { paths } from '../../base/ui/router'
 import { folded } from '../../base/format/fold'
 import { showDate } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
@@ -12,11 +11,14 @@ import { Table, type Column } from '../../base/ui/Table'
 import { useOrder } from './queries'
 import { lackText } from './words'
 import type { CommunePhase, Roadmap } from './calls'
+import { watchPaths } from '../watch/routes'
+import { asksTexts } from '../../office/asks/texts'
+import { roadmapTexts } from './texts'
 
 const few = 6
 
 export function Communes({ page, all, showAll }: { page: Roadmap; all: boolean; showAll: () => void }) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(asksTexts, roadmapTexts)
   const order = useOrder()
   const [find, setFind] = useState('')
   const [noting, setNoting] = useState<CommunePhase | null>(null)
@@ -108,7 +110,7 @@ export function Communes({ page, all, showAll }: { page: Roadmap; all: boolean; 
         error={order.error}
         empty={t(page.communes.length === 0 ? 'roadmap.nobody' : 'roadmap.noMatch')}
         rowKey={({ c }) => c.code}
-        href={({ c }) => paths.office(c.code)}
+        href={({ c }) => watchPaths.office(c.code)}
         rowProps={({ c }) => ({ 'data-commune': c.code })}
         footer={
           more && (
@@ -124,7 +126,7 @@ export function Communes({ page, all, showAll }: { page: Roadmap; all: boolean; 
 }
 
 function NoteForm({ page, commune, close }: { page: Roadmap; commune: CommunePhase; close: () => void }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(roadmapTexts)
   const order = useOrder()
   const [trained, setTrained] = useState(String(commune.trained))
   const [phase, setPhase] = useState(commune.phase)

@@ -18,9 +18,10 @@ import css from './roadmap.module.css'
 import { CatchingUp, SplitTable } from './Split'
 import { TargetDialog, TargetTable } from './Targets'
 import type { CommuneCounts, ProvinceProgress, RoadmapProgress } from './calls'
+import { roadmapTexts } from './texts'
 
 export function CountryRoadmap() {
-  const { t } = useWords()
+  const { t } = useWords(roadmapTexts)
   const { data, error } = useProgress()
   const manages = useRights().may('manage')
   const [openCode, setOpenCode] = useState('')
@@ -63,7 +64,7 @@ export function CountryRoadmap() {
 }
 
 function Provinces({ page, open }: { page: RoadmapProgress; open: (code: string) => void }) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(roadmapTexts)
   /** All communes, with those of region III in a second line, or in an export in a second column. */
   const count = (id: string, header: string, of: (counts: CommuneCounts) => number): Column<ProvinceProgress>[] => [
     {

@@ -14,10 +14,11 @@ import { Reading } from '../../base/ui/Reading'
 import css from './roadmap.module.css'
 import { bounds, checkOf, titleOf } from './words'
 import { type OfficeNews, roadmapCalls } from './calls'
+import { roadmapTexts } from './texts'
 
 /** `later` has the menu's entries that wait for a later phase. */
 export function OfficeRoadmap({ later }: { later: { to: string; label: string }[] }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(roadmapTexts)
   const { data, error, isLoading } = useOfficeAsks()
   if (isLoading) return <Reading />
   const road = data?.roadmap
@@ -75,7 +76,7 @@ export function OfficeRoadmap({ later }: { later: { to: string; label: string }[
 }
 
 function News({ news }: { news: OfficeNews }) {
-  const { t } = useWords()
+  const { t } = useWords(roadmapTexts)
   const api = useApi(roadmapCalls)
   const [text, setText, draft] = useKeptText({ name: `trouble.${news.id}`, title: t('roadmap.tell') })
   const tell = useSend((words: string) => api.tellTrouble(news.id, words), draft.discard)

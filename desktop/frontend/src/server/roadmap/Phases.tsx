@@ -4,10 +4,11 @@ import { useWords } from '../../base/i18n'
 import css from './roadmap.module.css'
 import { bounds } from './words'
 import type { Phase } from './calls'
+import { roadmapTexts } from './texts'
 
 /** A card for each phase. `counts` has its communes, and `details` a line under that number. */
 export function Phases({ phases, counts, details }: { phases: Phase[]; counts: number[]; details?: string[] }) {
-  const { t, label, language } = useWords()
+  const { t, label, language } = useWords(roadmapTexts)
   const all = counts.reduce((a, b) => a + b, 0)
   return (
     <ol className={css.phases}>

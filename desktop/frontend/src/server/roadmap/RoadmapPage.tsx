@@ -13,9 +13,10 @@ import css from './roadmap.module.css'
 import { Rollouts } from './Rollouts'
 import { ReceivedTargets } from './Targets'
 import { checkOf } from './words'
+import { roadmapTexts } from './texts'
 
 export function RoadmapPage() {
-  const { t } = useWords()
+  const { t } = useWords(roadmapTexts)
   const { data, error } = useRoadmap()
   const [all, setAll] = useState(false)
   if (data === undefined) return error === null ? <Reading /> : <ProblemNote error={error} />

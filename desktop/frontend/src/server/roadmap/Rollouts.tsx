@@ -1,10 +1,9 @@
 // What goes out in waves: one card for each release, rule and phase.
 import { Button } from '@mantine/core'
 import { useState } from 'react'
-import { Link, paths } from '../../base/ui/router'
+import { Link } from '../../base/ui/router'
 import asks from '../../office/asks/asks.module.css'
 import { showDay } from '../../base/format/time'
-import { byWhom } from '../../machine/auditlog/ActsPage'
 import { useWords } from '../../base/i18n'
 import offices from '../watch/offices.module.css'
 import { Chip } from '../../base/ui/Chip'
@@ -16,6 +15,10 @@ import { useOrder } from './queries'
 import css from './roadmap.module.css'
 import { eventText, nameOf, titleOf } from './words'
 import type { Roadmap, RoadmapOrder, Rollout } from './calls'
+import { watchPaths } from '../watch/routes'
+import { byWhom } from '../../machine/auditlog/byWhom'
+import { auditLogTexts } from '../../machine/auditlog/texts'
+import { roadmapTexts } from './texts'
 
 const tones = { going: 'ok', paused: 'wait', stopped: 'bad', done: 'plain', back: 'plain' } as const
 
@@ -25,7 +28,7 @@ const ended = ({ state }: Rollout) => state === 'done' || state === 'back'
 const stays = ({ kind }: Rollout) => kind === 'register'
 
 export function Rollouts({ page }: { page: Roadmap }) {
-  const { t } = useWords()
+  const { t } = useWords(roadmapTexts)
   const order = useOrder()
   const [asking, setAsking] = useState<{ text: string; what: RoadmapOrder } | null>(null)
   const { rollouts, communes, phases } = page
@@ -86,7 +89,7 @@ export function Rollouts({ page }: { page: Roadmap }) {
 }
 
 function RolloutCard({ page, r }: { page: Roadmap; r: Rollout }) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(auditLogTexts, roadmapTexts)
   const [open] = useState(!ended(r))
   const stop =
     r.state === 'stopped' || r.state === 'back' ? r.story.filter(({ what }) => what === 'stopped').at(-1) : undefined
@@ -136,7 +139,7 @@ function RolloutCard({ page, r }: { page: Roadmap; r: Rollout }) {
 const states = ['well', 'took', 'fault', 'returned', 'waiting', 'silent'] as const
 
 function WaveCell({ page, r, n }: { page: Roadmap; r: Rollout; n: number }) {
-  const { t } = useWords()
+  const { t } = useWords(roadmapTexts)
   const before = r.waves[n - 2]
   if (n > r.open) {
     if (ended(r)) return t('roadmap.notSent')
@@ -158,7 +161,7 @@ function WaveCell({ page, r, n }: { page: Roadmap; r: Rollout; n: number }) {
         {heaps.flatMap(({ state, of }) =>
           of.map(({ code }) => {
             const says = `${nameOf(page, code)}: ${stateText(state)}`
-            return <Link key={code} to={paths.office(code)} title={says} aria-label={says} data-state={state} />
+            return <Link key={code} to={watchPaths.office(code)} title={says} aria-label={says} data-state={state} />
           }),
         )}
       </div>
@@ -168,7 +171,7 @@ function WaveCell({ page, r, n }: { page: Roadmap; r: Rollout; n: number }) {
 }
 
 function Steering({ r }: { r: Rollout }) {
-  const { t } = useWords()
+  const { t } = useWords(roadmapTexts)
   const order = useOrder()
   const [asking, setAsking] = useState<'back' | 'onward' | null>(null)
   const give = (what: RoadmapOrder['do']) =>
@@ -213,7 +216,7 @@ function Steering({ r }: { r: Rollout }) {
 }
 
 function ByDay({ r: { days, recipients } }: { r: Rollout }) {
-  const { t } = useWords()
+  const { t } = useWords(roadmapTexts)
   const of = { all: recipients.length, hard: recipients.filter(({ hard }) => hard).length }
   const shares = (who: 'all' | 'hard') => days.map((day) => Math.round((100 * day[who]) / Math.max(1, of[who])))
   const line = (who: 'all' | 'hard') => ['0,100', ...shares(who).map((share, i) => `${i + 1},${100 - share}`)].join(' ')

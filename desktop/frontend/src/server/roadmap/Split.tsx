@@ -10,11 +10,12 @@ import { checkText, gapOf, groups, lacking, type Group } from './progress'
 import { useProgress } from './queries'
 import css from './roadmap.module.css'
 import type { CommuneCounts, Phase, RegionSplit } from './calls'
+import { roadmapTexts } from './texts'
 
 type Row = { id: string; name: string; value: (group: Group) => string; detail?: (group: Group) => string }
 
 export function SplitTable({ title, split, phases }: { title: string; split: RegionSplit; phases: Phase[] }) {
-  const { t, label, language, plain, amount } = useFigureWords()
+  const { t, label, language, plain, amount } = useFigureWords(roadmapTexts)
   const count = (id: string, name: string, of: (counts: CommuneCounts) => number | undefined): Row => ({
     id,
     name,
@@ -57,7 +58,7 @@ export function SplitTable({ title, split, phases }: { title: string; split: Reg
 
 /** One line on whether the hardest places are catching up, in the country or in the province with a code. */
 export function CatchingUp({ province }: { province?: string | undefined }) {
-  const { t, label, plain, amount } = useFigureWords()
+  const { t, label, plain, amount } = useFigureWords(roadmapTexts)
   const { data } = useProgress()
   if (data === undefined || data.provinces.length === 0) return null
   const fresh = data.provinces.filter(({ split, stale }) => split !== undefined && !stale)
@@ -94,7 +95,7 @@ export function CatchingUp({ province }: { province?: string | undefined }) {
 
 /** At a province: what the centre is told about its roadmap. */
 export function SentProgress() {
-  const { t } = useWords()
+  const { t } = useWords(roadmapTexts)
   const { data, error } = useProgress()
   const own = data?.provinces[0]
   if (data === undefined || own?.split === undefined) return error && <ProblemNote error={error} />

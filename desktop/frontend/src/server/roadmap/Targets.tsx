@@ -16,6 +16,7 @@ import { groups, isOpen, reached, type Group } from './progress'
 import { useProgress } from './queries'
 import css from './roadmap.module.css'
 import { type PhaseTarget, type ProvinceProgress, type RoadmapProgress, roadmapCalls } from './calls'
+import { roadmapTexts } from './texts'
 
 export function TargetTable({
   page,
@@ -24,7 +25,7 @@ export function TargetTable({
   page: RoadmapProgress
   province: ProvinceProgress
 }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(roadmapTexts)
   const name = ({ phase }: PhaseTarget) => {
     const known = page.phases[phase - 1]
     return dotted(String(phase), known !== undefined && label(known.label))
@@ -56,7 +57,7 @@ export function TargetTable({
 
 /** At a province: the dates that the centre has sent, if any. */
 export function ReceivedTargets() {
-  const { t } = useWords()
+  const { t } = useWords(roadmapTexts)
   const { data } = useProgress()
   const own = data?.provinces[0]
   if (data === undefined || own === undefined || own.targets.length === 0) return null
@@ -70,7 +71,7 @@ export function ReceivedTargets() {
 type DialogProps = { page: RoadmapProgress; chosen: string[]; close: () => void }
 
 export function TargetDialog({ page, chosen, close }: DialogProps) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(roadmapTexts)
   const send = useWrite(['roadmap'], useApi(roadmapCalls).setPhaseTarget)
   const [provinces, setProvinces] = useState(chosen)
   const [phase, setPhase] = useState(1)

@@ -3,6 +3,7 @@ import { pick, type Language, type Translate } from '../../base/i18n'
 import { difference } from '../../office/overview/words'
 import { bounds, checkOf } from './words'
 import type { CommuneCounts, Phase, PhaseTarget, ProvinceProgress, RegionSplit, SplitFigure } from './calls'
+import type { roadmapTexts } from './texts'
 
 export const groups = ['region_iii', 'others'] as const
 export type Group = (typeof groups)[number]
@@ -18,7 +19,7 @@ export function lacking(...all: CommuneCounts[]): { check: string; n: number }[]
   return [...sums].map(([check, n]) => ({ check, n })).sort((a, b) => b.n - a.n)
 }
 
-export function checkText(phases: Phase[], id: string, t: Translate, language: Language): string {
+export function checkText(phases: Phase[], id: string, t: Translate<typeof roadmapTexts>, language: Language): string {
   const check = checkOf(phases, { check: id })
   return check === undefined ? t('progress.ownCheck') : `${pick(check.label, language)}, ${bounds(check, t)}`
 }

@@ -2,11 +2,12 @@
 import { pick, type Language, type Translate } from '../../base/i18n'
 import { regionText } from '../watch/words'
 import type { Lack, Phase, PhaseCheck, Roadmap, Rollout, RolloutEvent } from './calls'
+import type { roadmapTexts } from './texts'
 
 export const checkOf = (phases: Phase[], { check }: Pick<Lack, 'check'>) =>
   phases.flatMap(({ needs, proof }) => [...needs, ...proof]).find(({ id }) => id === check)
 
-export function bounds({ at_least, at_most }: PhaseCheck, t: Translate): string {
+export function bounds({ at_least, at_most }: PhaseCheck, t: Translate<typeof roadmapTexts>): string {
   return [
     at_least === undefined ? '' : t('roadmap.atLeast', { n: at_least }),
     at_most === undefined ? '' : t('roadmap.atMost', { n: at_most }),
@@ -16,7 +17,7 @@ export function bounds({ at_least, at_most }: PhaseCheck, t: Translate): string 
 }
 
 /** A value is rounded away from its bound, so that 89.6 doesn't read as the 90 that it lacks. */
-export function lackText(phases: Phase[], lack: Lack, t: Translate, language: Language): string {
+export function lackText(phases: Phase[], lack: Lack, t: Translate<typeof roadmapTexts>, language: Language): string {
   const check = checkOf(phases, lack)
   if (check === undefined) return lack.check
   const value =
@@ -24,12 +25,12 @@ export function lackText(phases: Phase[], lack: Lack, t: Translate, language: La
   return `${pick(check.label, language)}: ${value}, ${bounds(check, t)}`
 }
 
-export function titleOf({ kind, title }: { kind: string; title: string }, t: Translate): string {
+export function titleOf({ kind, title }: { kind: string; title: string }, t: Translate<typeof roadmapTexts>): string {
   const known = (['release', 'rule', 'phase', 'register'] as const).find((one) => one === kind)
   return known === undefined ? title : t(`roadmap.kind.${known}`, { title })
 }
 
-function traitText(trait: string, t: Translate): string {
+function traitText(trait: string, t: Translate<typeof roadmapTexts>): string {
   const [name, ...rest] = trait.split(':')
   const known = (['memory', 'system', 'region', 'line'] as const).find((one) => one === name)
   return known === undefined
@@ -39,7 +40,13 @@ function traitText(trait: string, t: Translate): string {
 
 export const nameOf = (page: Roadmap, code: string) => page.communes.find((c) => c.code === code)?.name ?? code
 
-export function eventText(page: Roadmap, { kind }: Rollout, e: RolloutEvent, t: Translate, language: Language): string {
+export function eventText(
+  page: Roadmap,
+  { kind }: Rollout,
+  e: RolloutEvent,
+  t: Translate<typeof roadmapTexts>,
+  language: Language,
+): string {
   const reason = kind === 'release' && Object.hasOwn(page.reasons, e.why ?? '') ? page.reasons[e.why ?? ''] : undefined
   const values = {
     wave: e.wave ?? 0,

@@ -14,6 +14,8 @@ import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Table, type Column } from '../../base/ui/Table'
 import { type CentreList, uplinkCalls } from './calls'
 import { provinceJoinCalls } from '../../joining/provincejoin/calls'
+import { asksTexts } from '../../office/asks/texts'
+import { uplinkTexts } from './texts'
 
 const lookMs = 3_000
 
@@ -43,7 +45,7 @@ export function SendPage() {
 }
 
 function Figures({ list }: { list: CentreList }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(uplinkTexts)
   return (
     <Card title={t('centre.figures')} data-figures={list.figures_ms > 0}>
       <p>{t('centre.figuresHow')}</p>
@@ -62,7 +64,7 @@ function Figures({ list }: { list: CentreList }) {
 }
 
 function Records({ list, renew }: { list: CentreList; renew: () => Promise<unknown> }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(asksTexts, uplinkTexts)
   const api = useApi(uplinkCalls)
   // Nothing is chosen for her: what comes into the list while she reads it stays.
   const [chosen, setChosen] = useState<string[]>([])

@@ -11,9 +11,10 @@ import css from './offices.module.css'
 import { useChange } from './useOffices'
 import { expectedText, weekdays } from './words'
 import { type Expected, watchCalls } from './calls'
+import { watchTexts } from './texts'
 
 export function ContractForm({ office, proposed }: { office: Office; proposed: Expected | null }) {
-  const { t } = useWords()
+  const { t } = useWords(watchTexts)
   const api = useApi(watchCalls)
   const [edits, setEdits, draft] = useKeptDraft<Partial<Expected>>(
     {},

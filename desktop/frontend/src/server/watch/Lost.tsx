@@ -11,9 +11,11 @@ import { Note } from '../../base/ui/Note'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { useChange } from './useOffices'
 import { type OfficeMachine, watchCalls } from './calls'
+import { provinceTexts } from '../province/texts'
+import { watchTexts } from './texts'
 
 export function ReportLost({ machine }: { machine: OfficeMachine }) {
-  const { t } = useWords()
+  const { t } = useWords(watchTexts)
   const api = useApi(watchCalls)
   const report = useChange((lost: boolean) => api.reportLost(machine.device, lost))
   return (
@@ -30,7 +32,7 @@ export type Lost = { device: string; name: string }
 
 /** Stays open after the cut, to say what follows from it. */
 export function CutDialog({ machine, close }: { machine: Lost; close: () => void }) {
-  const { t } = useWords()
+  const { t } = useWords(provinceTexts)
   const client = useQueryClient()
   const [done, setDone] = useState<Revoked | null>(null)
   const cut = (revoked: Revoked) => {

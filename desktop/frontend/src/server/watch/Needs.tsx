@@ -2,7 +2,7 @@
 import { Button } from '@mantine/core'
 import { useState } from 'react'
 import type { Office } from '../../base/api/types'
-import { Link, navigate, paths } from '../../base/ui/router'
+import { Link, navigate } from '../../base/ui/router'
 import { HelpRows } from '../../office/asks/HelpRows'
 import { useWaitingAsks } from '../../office/asks/queries'
 import { showSince } from '../../base/format/time'
@@ -19,6 +19,9 @@ import { useProvinceNeeds, type ProvinceNeed } from './provinceNeeds'
 import { needsHand } from './search'
 import { needText } from './words'
 import type { OfficeNeed, ProvinceOffices } from './calls'
+import { provincePaths } from '../province/routes'
+import { watchPaths } from './routes'
+import { watchTexts } from './texts'
 
 const urgency = [
   'lost',
@@ -46,7 +49,7 @@ const first = 6
 const urgent = (office: Office) => urgency.indexOf(office.needs[0]?.kind ?? '')
 
 export function Needs({ province }: { province: ProvinceOffices }) {
-  const { t } = useWords()
+  const { t } = useWords(watchTexts)
   const { offices, now_ms: now } = province
   const own = useProvinceNeeds(province)
   const [whole, setWhole] = useState(false)
@@ -93,7 +96,7 @@ export function Needs({ province }: { province: ProvinceOffices }) {
           empty={t('offices.noNeeds')}
           footer={more}
           rowKey={({ office }) => office.code}
-          href={({ office }) => paths.office(office.code)}
+          href={({ office }) => watchPaths.office(office.code)}
           rowProps={({ office }) => ({ 'data-commune': office.code })}
         />
       )}
@@ -103,7 +106,7 @@ export function Needs({ province }: { province: ProvinceOffices }) {
 }
 
 function ProvinceRows({ needs }: { needs: ProvinceNeed[] }) {
-  const { t } = useWords()
+  const { t } = useWords(watchTexts)
   const columns: Column<ProvinceNeed>[] = [
     { id: 'who', header: t('offices.column.name'), width: '170px', value: ({ who }) => who },
     { id: 'need', header: t('offices.column.reason'), value: ({ text }) => text, detail: ({ detail }) => detail },
@@ -123,7 +126,7 @@ function ProvinceRows({ needs }: { needs: ProvinceNeed[] }) {
 
 type Cut = (machine: Lost) => void
 
-function needDetail(need: OfficeNeed, office: Office, now: number, t: Translate): string {
+function needDetail(need: OfficeNeed, office: Office, now: number, t: Translate<typeof watchTexts>): string {
   return dotted(
     ...(need.kind === 'silent'
       ? [t(need.value > 0 ? 'watch.neighbours' : 'watch.noReason'), office.expected.note]
@@ -139,7 +142,7 @@ function needDetail(need: OfficeNeed, office: Office, now: number, t: Translate)
 
 /** The one thing that helps most: the machine's own page while there is a line, else the telephone. */
 function NeedButton({ office, need: { kind, device, machine }, cut }: { office: Office; need: OfficeNeed; cut: Cut }) {
-  const { t } = useWords()
+  const { t } = useWords(watchTexts)
   const atCentre = useAtCentre()
   const { phone } = office.expected
   if (kind === 'lost')
@@ -152,7 +155,7 @@ function NeedButton({ office, need: { kind, device, machine }, cut }: { office: 
     return (
       <Button
         component={Link}
-        to={atCentre ? paths.communes : machinesOf(office.name)}
+        to={atCentre ? provincePaths.communes : machinesOf(office.name)}
         variant="default"
         size="compact-sm"
       >
@@ -172,7 +175,7 @@ function NeedButton({ office, need: { kind, device, machine }, cut }: { office: 
       variant="default"
       size="compact-sm"
       aria-label={`${t('offices.open')}: ${office.name}`}
-      onClick={() => navigate(paths.office(office.code))}
+      onClick={() => navigate(watchPaths.office(office.code))}
     >
       {t('offices.open')}
     </Button>

@@ -7,19 +7,21 @@ import type { Office } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
 import { Card } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
-import { paths } from '../../base/ui/router'
 import { Table, type Column } from '../../base/ui/Table'
 import { TableExport } from '../../base/ui/TableExport'
 import { useAtCentre } from '../../feature/network/level'
 import { unprotectedMachines } from '../../machine/protection/offices'
 import { BackupsNote } from './BackupsNote'
 import { type NextStep, watchCalls } from './calls'
+import { provincePaths } from '../province/routes'
+import { watchPaths } from './routes'
+import { watchTexts } from './texts'
 
 const steps = ['join', 'protect', 'backup', 'sign_in', 'unknown'] as const
 const refetchInterval = 60_000
 
 export function NextSteps({ offices, show }: { offices: Office[]; show: (search: string) => void }) {
-  const { t } = useWords()
+  const { t } = useWords(watchTexts)
   const api = useApi(watchCalls)
   const enabled = !useAtCentre()
   // The steps are read again as soon as the offices show progress, so that the page's counts agree.
@@ -82,7 +84,7 @@ export function NextSteps({ offices, show }: { offices: Office[]; show: (search:
               columns={columns}
               rows={rows}
               rowKey={({ code }) => code}
-              href={({ code, step }) => (step === 'join' ? paths.communes : paths.office(code))}
+              href={({ code, step }) => (step === 'join' ? provincePaths.communes : watchPaths.office(code))}
             />
           )}
         </Card>

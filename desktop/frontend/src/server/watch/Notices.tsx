@@ -15,6 +15,7 @@ import css from './offices.module.css'
 import { useChange } from './useOffices'
 import { namesText, supplies } from './words'
 import { type ProvinceOffices, type Notice, watchCalls } from './calls'
+import { watchTexts } from './texts'
 
 const kinds = ['power', 'line', 'storm', 'works'] as const
 
@@ -22,7 +23,7 @@ const kinds = ['power', 'line', 'storm', 'works'] as const
 type Draft = Omit<Notice, 'from_ms' | 'until_ms'> & { from: string; until: string }
 
 export function Notices({ province }: { province: ProvinceOffices }) {
-  const { t } = useWords()
+  const { t } = useWords(watchTexts)
   const { notices, offices, now_ms: now } = province
   const [opened, setOpened] = useState<Draft | null>(null)
   const open = ({ from_ms: from, until_ms: until, ...rest }: Notice) =>
@@ -74,7 +75,7 @@ type FormProps = {
 }
 
 function NoticeForm({ first, offices, now, close }: FormProps) {
-  const { t } = useWords()
+  const { t } = useWords(watchTexts)
   const api = useApi(watchCalls)
   const once = useSendOnce()
   const [tried, setTried] = useState(false)

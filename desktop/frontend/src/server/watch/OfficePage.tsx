@@ -23,12 +23,14 @@ import { useAtCentre } from '../../feature/network/level'
 import { useOffices } from './useOffices'
 import { heapOf, lastText, needText, oldestText, silenceText } from './words'
 import { type OfficeMachine, watchCalls } from './calls'
+import { machinesTexts } from '../../machine/machines/texts'
+import { watchTexts } from './texts'
 
 const lookMs = 20_000
 const shownMs = 90 * dayMs
 
 export function OfficePage({ commune }: { commune: string }) {
-  const { t } = useWords()
+  const { t } = useWords(watchTexts)
   const atCentre = useAtCentre()
   const api = useApi(watchCalls)
   const history = useQuery({
@@ -80,7 +82,7 @@ export function OfficePage({ commune }: { commune: string }) {
 }
 
 function Why({ commune }: { commune: string }) {
-  const { t } = useWords()
+  const { t } = useWords(watchTexts)
   const province = useOffices().data
   const silence = province?.silences.find(({ communes }) => communes.includes(commune))
   if (province === undefined || silence === undefined) return null
@@ -91,7 +93,7 @@ function Why({ commune }: { commune: string }) {
 }
 
 function Waiting({ office, now }: { office: Office; now: number }) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(watchTexts)
   const lines = [
     ...office.needs.slice(1).map((need) => `${need.machine}: ${needText(need, office, now, t)}`),
     ...(office.unsent > 0
@@ -113,7 +115,7 @@ function Waiting({ office, now }: { office: Office; now: number }) {
 }
 
 function Machine({ machine, from, now }: { machine: OfficeMachine; from: number; now: number }) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(machinesTexts, watchTexts)
   const atCentre = useAtCentre() // A province's uplink has no page, and sends no heartbeats.
   const { said_ms: said } = machine
   const facts =

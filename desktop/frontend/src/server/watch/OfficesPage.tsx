@@ -3,13 +3,13 @@
 import { Button, NativeSelect } from '@mantine/core'
 import { useMemo } from 'react'
 import type { Office } from '../../base/api/types'
-import { Link, paths } from '../../base/ui/router'
+import { Link } from '../../base/ui/router'
 import { Awaited } from '../../office/asks/cards'
 import { Findings } from '../../office/overview/Findings'
 import { FromCentre } from '../relay/FromCentre'
 import { OutdatedTotals } from '../../office/reports/OutdatedTotals'
 import { useAnswer } from '../../office/suggest/questions'
-import { FindBar } from '../../office/today/FindBar'
+import { FindBar } from '../../office/reception/today/FindBar'
 import { useWords } from '../../base/i18n'
 import { OpenDataReminder } from '../../citizens/opendata/Reminder'
 import { sortRows } from '../../base/ui/columns'
@@ -32,12 +32,16 @@ import { useAtCentre } from '../../feature/network/level'
 import { useOffices } from './useOffices'
 import { heapOf } from './words'
 import type { ProvinceOffices } from './calls'
+import { provincePaths } from '../province/routes'
+import { watchPaths } from './routes'
+import { overviewTexts } from '../../office/overview/texts'
+import { watchTexts } from './texts'
 
 /** A province sends no heartbeats, so the centre knows nothing of its disks, backups or unsent saves. */
 const centreColumns = ['name', 'state', 'last', 'machines', 'phone']
 
 export function OfficesPage() {
-  const { t } = useWords()
+  const { t } = useWords(watchTexts)
   const offices = useOffices()
   if (offices.isError) return <ProblemNote error={offices.error} />
   if (offices.data === undefined) return <Reading />
@@ -48,7 +52,7 @@ export function OfficesPage() {
       <FromCentre />
       <p className={css.soft}>{t('offices.noneHint')}</p>
       <div>
-        <Button component={Link} to={paths.communes}>
+        <Button component={Link} to={provincePaths.communes}>
           {t('offices.invite')}
         </Button>
       </div>
@@ -57,7 +61,7 @@ export function OfficesPage() {
 }
 
 function Province({ province }: { province: ProvinceOffices }) {
-  const { t } = useWords()
+  const { t } = useWords(overviewTexts, watchTexts)
   const [shown, change, reread] = useShown()
   const { offices, now_ms: now } = province
   const atCentre = useAtCentre()
@@ -118,7 +122,7 @@ function Province({ province }: { province: ProvinceOffices }) {
             rows={found}
             empty={t(matches ? 'offices.nothing' : 'offices.noName')}
             rowKey={({ code }) => code}
-            href={({ code }) => paths.office(code)}
+            href={({ code }) => watchPaths.office(code)}
             rowProps={(office) => ({ 'data-heap': heapOf(office) })}
             sort={{ column: shown.sort, desc: shown.desc }}
             onSort={({ column, desc }) => change({ sort: column, desc })}
@@ -157,7 +161,7 @@ function Province({ province }: { province: ProvinceOffices }) {
                 <button type="button" className={css.link} onClick={() => change({ view: 'table' })}>
                   {t('offices.table')}
                 </button>
-                <Link to={paths.communes}>{t('offices.notJoined')}</Link>
+                <Link to={provincePaths.communes}>{t('offices.notJoined')}</Link>
               </p>
             </Card>
             {!atCentre && <UnsentGraph days={province.unsent} />}
@@ -171,7 +175,7 @@ function Province({ province }: { province: ProvinceOffices }) {
 
 /** How the province is, in one breath. */
 function Sentence({ offices }: { offices: Office[] }) {
-  const { t } = useWords()
+  const { t } = useWords(watchTexts)
   const count = (is: (office: Office) => boolean) => offices.filter(is).length
   const well = count((office) => heapOf(office) === 'well')
   const rest = (['explained', 'late', 'new'] as const).flatMap((state) => {

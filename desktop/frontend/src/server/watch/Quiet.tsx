@@ -7,6 +7,7 @@ import { Table, type Column } from '../../base/ui/Table'
 import { needsHand } from './search'
 import { namesText, silenceText } from './words'
 import type { ProvinceOffices } from './calls'
+import { watchTexts } from './texts'
 
 type Line = { key: string; chip: string; why: string; sure?: string; all: Office[]; find: string }
 
@@ -14,7 +15,7 @@ type Line = { key: string; chip: string; why: string; sure?: string; all: Office
 type Show = (line: string) => void
 
 export function Quiet({ province, show }: { province: ProvinceOffices; show: Show }) {
-  const { t } = useWords()
+  const { t } = useWords(watchTexts)
   const { offices, silences } = province
   const byCode = new Map(offices.map((office) => [office.code, office]))
   const explained = silences.map((silence) => ({
@@ -39,7 +40,7 @@ export function Quiet({ province, show }: { province: ProvinceOffices; show: Sho
 }
 
 function Lines({ title, lines, show }: { title: string; lines: Line[]; show: Show }) {
-  const { t } = useWords()
+  const { t } = useWords(watchTexts)
   if (lines.length === 0) return null
   const unsent = ({ all }: Line) => all.reduce((sum, office) => sum + office.unsent, 0)
   const columns: Column<Line>[] = [

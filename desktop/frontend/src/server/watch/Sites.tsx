@@ -16,9 +16,10 @@ import css from './offices.module.css'
 import { useChange, useOffices } from './useOffices'
 import { regionText, supplies } from './words'
 import { type Site, watchCalls } from './calls'
+import { watchTexts } from './texts'
 
 export function SiteForm({ office }: { office: Office }) {
-  const { t } = useWords()
+  const { t } = useWords(watchTexts)
   const api = useApi(watchCalls)
   const offices = useOffices().data?.offices ?? []
   const [site, setSite] = useState(office.site)
@@ -58,7 +59,7 @@ export function SiteForm({ office }: { office: Office }) {
 }
 
 export function SitesPage() {
-  const { t } = useWords()
+  const { t } = useWords(watchTexts)
   const take = useChange(useApi(watchCalls).importSites)
   const offices = useOffices().data?.offices ?? []
   const forget = useRef<() => void>(null)

@@ -1,6 +1,5 @@
 // The province as tiles: one an office, coloured by its state or by a figure.
 import type { Office } from '../../base/api/types'
-import { paths } from '../../base/ui/router'
 import { dayMs } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { TileMap, type LegendEntry } from '../../feature/network/TileMap'
@@ -8,6 +7,9 @@ import { unprotectedMachines } from '../../machine/protection/offices'
 import { cellContent } from '../../base/ui/columns'
 import { officeColumns, reasonText } from './columns'
 import { heapOf, type Heap } from './words'
+import { watchPaths } from './routes'
+import { overviewTexts } from '../../office/overview/texts'
+import { watchTexts } from './texts'
 
 export const colourings = ['state', 'unsent', 'full', 'backup', 'protection', 'last', 'conflicts', 'region'] as const
 
@@ -27,7 +29,7 @@ const shares: Record<string, (office: Office, most: number, now: number) => numb
 type Props = { offices: Office[]; now: number; by: string }
 
 export function Tiles({ offices, now, by }: Props) {
-  const { t } = useWords()
+  const { t } = useWords(overviewTexts, watchTexts)
   const share = shares[by]
   const most = Math.max(0, ...offices.map(({ unsent, conflicts }) => (by === 'conflicts' ? conflicts : unsent)))
   const column = officeColumns(now, t).find(({ id }) => id === by)
@@ -36,7 +38,7 @@ export function Tiles({ offices, now, by }: Props) {
     const isPlain = typeof shown === 'string' || typeof shown === 'number'
     return {
       code: office.code,
-      to: paths.office(office.code),
+      to: watchPaths.office(office.code),
       text: `${office.name}: ${isPlain ? shown : reasonText(office, now, t)}`,
       look: share === undefined ? heapOf(office) : (share(office, most, now) ?? ('quiet' as const)),
     }

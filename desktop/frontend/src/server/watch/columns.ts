@@ -1,10 +1,10 @@
 // The table of offices: what its columns show, how they sort, and the file that it becomes.
 import type { Office } from '../../base/api/types'
 import type { Translate } from '../../base/i18n'
-import type { officesVi } from '../../base/i18n/offices'
 import { unprotectedMachines } from '../../machine/protection/offices'
 import type { Column } from '../../base/ui/columns'
 import { dayText, heapOf, lastText, needText, regionText } from './words'
+import type { watchTexts } from './texts'
 
 const heaps = ['bad', 'wait', 'quiet', 'well']
 const alphabet = new Intl.Collator('vi')
@@ -12,9 +12,9 @@ const alphabet = new Intl.Collator('vi')
 /** The order of offices that are equal in the sorted column. */
 export const byName = (offices: Office[]) => [...offices].sort((a, b) => alphabet.compare(a.name, b.name))
 
-export function officeColumns(now: number, t: Translate): Column<Office>[] {
+export function officeColumns(now: number, t: Translate<typeof watchTexts>): Column<Office>[] {
   const column = (
-    id: keyof typeof officesVi.offices.column,
+    id: keyof typeof watchTexts.vi.offices.column,
     rest: Omit<Column<Office>, 'id' | 'header'>,
   ): Column<Office> => ({
     id,
@@ -61,7 +61,7 @@ export function officeColumns(now: number, t: Translate): Column<Office>[] {
 }
 
 /** The state, or what needs a hand. */
-export function reasonText(office: Office, now: number, t: Translate): string {
+export function reasonText(office: Office, now: number, t: Translate<typeof watchTexts>): string {
   const [first] = office.needs
   return first === undefined ? t(`offices.state.${office.state}`) : needText(first, office, now, t)
 }

@@ -5,6 +5,7 @@ import { useWords } from '../../base/i18n'
 import { Card } from '../../base/ui/Page'
 import css from './offices.module.css'
 import type { OfficeMachine } from './calls'
+import { watchTexts } from './texts'
 
 const width = 340
 const height = 64
@@ -23,7 +24,7 @@ function Line({ at, values, most }: { at: number[]; values: number[]; most: numb
 
 /** What had not reached the province on each of the last days. */
 export function UnsentGraph({ days }: { days: number[] }) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(watchTexts)
   const most = Math.max(0, ...days)
   const today = days.at(-1) ?? 0
   return (
@@ -54,7 +55,7 @@ export function TimelineGraph({
   from: number
   until: number
 }) {
-  const { t } = useWords()
+  const { t } = useWords(watchTexts)
   const share = (ms: number) => Math.min(100, Math.max(0, ((ms - from) / (until - from)) * 100))
   const kinds = [...new Set(stretches.map(({ kind }) => kind))]
   return (
@@ -85,7 +86,7 @@ export function TimelineGraph({
 
 /** A machine's unsent saves and its disk, as it said. */
 export function PointGraphs({ points }: { points: OfficeMachine['points'] }) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(watchTexts)
   if (points.length < 2) return null
   const at = points.map(({ at_ms }) => at_ms)
   const unsent = points.map((point) => point.unsent)
@@ -114,7 +115,7 @@ export function PointGraphs({ points }: { points: OfficeMachine['points'] }) {
 
 /** The hours of the last 90 days with a contact: a column a day, from midnight down. */
 export function TouchedGraph({ hours, now }: { hours: number[]; now: number }) {
-  const { t } = useWords()
+  const { t } = useWords(watchTexts)
   const today = Math.floor((now + officeOffsetMs) / dayMs)
   const places = hours.map((ms) => {
     const local = ms + officeOffsetMs

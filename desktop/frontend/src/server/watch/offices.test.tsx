@@ -62,13 +62,13 @@ it('finds by a line that stays in the address, by the keyboard alone', async () 
 })
 
 it('gives Excel numbers and moments, not their words', () => {
-  const columns = officeColumns(now, ((key: string) => key) as never)
+  const columns = officeColumns(now, (key) => key)
   const { rows } = toExport([{ ...office('Xã Thử'), full: 42, backup_ms: now - 1 }], columns)
   expect(rows[0]).toEqual(expect.arrayContaining(['Xã Thử', 42, now - 1]))
 })
 
 it('tells an office that has reported no backup from one that has reported nothing', () => {
-  const column = officeColumns(now, ((key: string) => key) as never).find(({ id }) => id === 'backup')
+  const column = officeColumns(now, (key) => key).find(({ id }) => id === 'backup')
   const unheard = office('Xã Thử', { backup_ms: null })
   expect(column?.cell?.(unheard, 0)).toBe('offices.unknown')
   expect(column?.cell?.({ ...unheard, backup_warning: 'none' }, 0)).toBe('offices.backupNone')

@@ -4,6 +4,7 @@ import { showDay, showSince } from '../../base/format/time'
 import type { Translate } from '../../base/i18n'
 import { needsHand } from './search'
 import type { Expected, OfficeNeed, ProvinceOffices, Silence } from './calls'
+import type { watchTexts } from './texts'
 
 /** The bits of a contract's days, from the lowest. */
 export const weekdays = ['mon', 'tue', 'wed', 'thu', 'fri', 'sat', 'sun'] as const
@@ -13,13 +14,13 @@ const workDays = 0b0011111
 const everyDay = 0b1111111
 
 /** "3 ngày", "5 giờ": without the "ago" of other ages. */
-function spanText(hours: number, t: Translate): string {
+function spanText(hours: number, t: Translate<typeof watchTexts>): string {
   return hours >= 48
     ? t('offices.daysLong', { n: Math.floor(hours / 24) })
     : t('offices.hours', { n: Math.max(1, Math.floor(hours)) })
 }
 
-function daysText(days: number, t: Translate): string {
+function daysText(days: number, t: Translate<typeof watchTexts>): string {
   if (days === everyDay) return t('offices.everyDay')
   if (days === workDays) return t('offices.workDays')
   return weekdays
@@ -28,12 +29,12 @@ function daysText(days: number, t: Translate): string {
     .join(', ')
 }
 
-export function expectedText(e: Expected, t: Translate): string {
+export function expectedText(e: Expected, t: Translate<typeof watchTexts>): string {
   if (e.days === 0) return t('offices.expected.any', { silent: spanText(e.silent_hours, t) })
   return t('offices.expected.days', { days: daysText(e.days, t), from: e.from, to: e.to })
 }
 
-export function needText(need: OfficeNeed, office: Office, now: number, t: Translate): string {
+export function needText(need: OfficeNeed, office: Office, now: number, t: Translate<typeof watchTexts>): string {
   const value = Math.abs(need.value)
   const last = need.last_ms ?? 0
   switch (need.kind) {
@@ -76,14 +77,14 @@ export function needText(need: OfficeNeed, office: Office, now: number, t: Trans
 export function lastText(
   { connected, last_ms: last }: Pick<Office, 'connected' | 'last_ms'>,
   now: number,
-  t: Translate,
+  t: Translate<typeof watchTexts>,
 ): string {
   if (connected) return t('offices.now')
   return last === null ? t('offices.never') : showSince(last, now)
 }
 
 /** Days since something, as a column shows it. */
-export function dayText(ms: number | null, t: Translate): string {
+export function dayText(ms: number | null, t: Translate<typeof watchTexts>): string {
   return ms === null ? t('offices.unknown') : showDay(ms)
 }
 
@@ -102,7 +103,7 @@ const heapOfState: Record<Office['state'], Heap> = {
 
 export const heapOf = (office: Office): Heap => (needsHand(office) ? 'bad' : heapOfState[office.state])
 
-export const oldestText = (office: Office, now: number, t: Translate): string =>
+export const oldestText = (office: Office, now: number, t: Translate<typeof watchTexts>): string =>
   office.oldest_ms === null ? '' : spanText((now - office.oldest_ms) / 3_600_000, t)
 
 export const regionText = (region: number): string => 'I'.repeat(region)
@@ -114,7 +115,7 @@ export const supplies = (offices: Office[], by: 'feeder' | 'line'): string[] =>
 /** How many are named; the rest is counted. */
 const named = 3
 
-export function namesText(all: { name: string }[], t: Translate): string {
+export function namesText(all: { name: string }[], t: Translate<typeof watchTexts>): string {
   const names = all.slice(0, named).map(({ name }) => name.replace(/^(Xã|Phường) /, ''))
   return names.join(', ') + (all.length > named ? ` ${t('offices.others', { n: all.length - named })}` : '')
 }
@@ -123,7 +124,7 @@ export function namesText(all: { name: string }[], t: Translate): string {
 export function silenceText(
   { cause, name, sure, over, first_ms: first, last_ms: last }: Silence,
   { notices, now_ms: now }: ProvinceOffices,
-  t: Translate,
+  t: Translate<typeof watchTexts>,
 ) {
   const notice = notices.find(({ id }) => id === name)
   const at = [...new Set([showSince(first, now), showSince(last, now)])].join(' – ')

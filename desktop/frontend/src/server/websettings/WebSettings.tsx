@@ -8,6 +8,7 @@ import { useWords } from '../../base/i18n'
 import { Form } from '../../base/ui/Form'
 import { Card, Loaded } from '../../base/ui/Page'
 import { webSettingsCalls } from './calls'
+import { webSettingsTexts } from './texts'
 
 type Settings = components['schemas']['WebSettings']
 type Name = keyof Settings
@@ -16,7 +17,7 @@ export const PageNameForm = () => <WebForm names={['page_name']} />
 export const PublicPortForm = () => <WebForm names={['public', 'public_proxies']} />
 
 function WebForm({ names }: { names: Name[] }): ReactNode {
-  const { t } = useWords()
+  const { t } = useWords(webSettingsTexts)
   const api = useApi(webSettingsCalls)
   const stored = useSetting(webSettingsCalls, 'webSettings')
   const [typed, setTyped] = useState<Partial<Record<Name, string>>>({})

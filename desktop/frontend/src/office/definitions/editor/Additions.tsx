@@ -8,6 +8,7 @@ import { Problems } from './Problems'
 import { useDialogDraft } from './useDialogDraft'
 import type { Editing } from './useEditor'
 import type { BuiltInRegister, Definition } from './calls'
+import { editorTexts } from './texts'
 
 type List = BuiltInRegister['lists'][number]
 
@@ -15,7 +16,7 @@ const addedTo = (definition: Definition | null, { id }: List) =>
   definition?.additions?.find(({ list }) => list === id)?.choices ?? []
 
 export function Additions({ lists, ...editing }: Editing & { lists: List[] }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(editorTexts)
   const [opened, setOpened] = useState<List>()
   return (
     <>
@@ -42,7 +43,7 @@ export function Additions({ lists, ...editing }: Editing & { lists: List[] }) {
 }
 
 function AdditionDialog({ definition, sent, change, list, close }: Editing & { list: List; close: () => void }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(editorTexts)
   const [edits, edit, draft] = useDialogDraft<ChoiceEdits>(definition, `list.${list.id}`, label(list.label))
   const choices = editedChoices(addedTo(definition, list), addedTo(sent, list), edits, edit)
   const finish = () => {

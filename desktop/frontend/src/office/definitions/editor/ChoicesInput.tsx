@@ -6,6 +6,8 @@ import { Icon } from '../../../base/ui/icons'
 import css from './editor.module.css'
 import { addChoices, byId, mergeChoice, moveTo, put, splitChoice, without } from './edits'
 import type { Choice } from './calls'
+import { recordTexts } from '../../../feature/record/texts'
+import { editorTexts } from './texts'
 
 /** What was done to some choices in an open dialog. */
 export type ChoiceEdits = { listed?: Choice[]; lines?: string }
@@ -26,7 +28,7 @@ export function editedChoices(
 type Props = { choices: ReturnType<typeof editedChoices>; isStatus?: boolean }
 
 export function ChoicesInput({ choices, isStatus = false }: Props) {
-  const { t } = useWords()
+  const { t } = useWords(recordTexts, editorTexts)
   const list = () => {
     choices.setListed(choices.all)
     choices.setLines('')
@@ -60,7 +62,7 @@ export function ChoicesInput({ choices, isStatus = false }: Props) {
 }
 
 function ChoiceRow({ choices: { listed, setListed, sent }, isStatus, choice }: Props & { choice: Choice }) {
-  const { t } = useWords()
+  const { t } = useWords(editorTexts)
   const wasSent = byId(sent, choice.id) !== undefined
   const place = listed.indexOf(choice)
   const set = (change: Partial<Choice>) => setListed(put(listed, { ...choice, ...change }))

@@ -8,6 +8,8 @@ import css from './editor.module.css'
 import { byId } from './edits'
 import { useDialogDraft } from './useDialogDraft'
 import type { Count, CountCondition, DefinedField, Definition, FieldType } from './calls'
+import { recordTexts } from '../../../feature/record/texts'
+import { editorTexts } from './texts'
 
 const kinds = ['count', 'sum', 'share'] as const
 const maxConditions = 5
@@ -40,7 +42,7 @@ function describe(count: Count, fields: DefinedField[]): string {
 type Props = { definition: Definition; count: Count; keep: (count: Count) => void; close: () => void }
 
 export function CountDialog({ definition, count: opened, keep, close }: Props) {
-  const { t } = useWords()
+  const { t } = useWords(recordTexts, editorTexts)
   const { target: firstTarget, ...first } = opened
   const [edits, set, draft] = useDialogDraft<Count & { typedTarget: string }>(
     definition,
@@ -161,7 +163,7 @@ type ConditionProps = {
 }
 
 function ConditionRow({ fields, condition, set }: ConditionProps) {
-  const { t } = useWords()
+  const { t } = useWords(editorTexts)
   const field = byId(fields, condition.field)
   const choose = (id: string) => {
     const chosen = byId(fields, Number(id))

@@ -11,9 +11,10 @@ import { byId, nextId, put, without } from './edits'
 import { Problems } from './Problems'
 import type { Editing } from './useEditor'
 import type { Count, Trial } from './calls'
+import { editorTexts } from './texts'
 
 export function CountsCard(editing: Editing) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(editorTexts)
   const { definition, sent, change, verdict } = editing
   const [opened, setOpened] = useState<Count>()
   // A count that was unticked stays in its row, so that it can be ticked again.
@@ -90,7 +91,7 @@ export function CountsCard(editing: Editing) {
 }
 
 function Target({ count, target }: { count: Count; target: number }) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(editorTexts)
   const value = showDecimal(target, language) + (count.kind === 'share' ? '%' : '')
   return <small>{t(count.better === 'low' ? 'editor.atMost' : 'editor.atLeast', { value })}</small>
 }

@@ -3,7 +3,7 @@ import { Button, FileButton, Menu, TextInput } from '@mantine/core'
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import { useState, type DragEvent, type ReactNode } from 'react'
 import { useApi } from '../../../base/api/queries'
-import { navigate, paths } from '../../../base/ui/router'
+import { navigate } from '../../../base/ui/router'
 import { definitionsKey, useDefinitions } from '../queries'
 import { useWords } from '../../../base/i18n'
 import { DraftNote } from '../../../base/drafts/DraftNote'
@@ -26,6 +26,9 @@ import { useAcceptance } from '../../imports/useAcceptance'
 import { type RegisterDetail, definitionsCalls } from '../calls'
 import type { SheetChoice } from '../../imports/calls'
 import { type Catalog, type Definition, type Recipients, editorCalls } from './calls'
+import { definitionsPaths } from '../routes'
+import { definitionsFirstTexts } from '../texts.first'
+import { editorTexts } from './texts'
 
 const accepted = '.xlsx,.xls,.csv,.txt,.yaml,.yml'
 const isUnsaved = ({ unsaved }: Work) => unsaved
@@ -113,7 +116,7 @@ function ChooseFile({ file, variant, children }: { file: File; variant: string; 
 }
 
 function Start({ file, begin }: { file: File; begin: (definition: Definition) => void }) {
-  const { t } = useWords()
+  const { t } = useWords(editorTexts, definitionsFirstTexts)
   const [label, setLabel] = useState('')
   const name = { id: 1, label: 'Họ và tên', type: 'name', required: true, personal: true } as const
   const hamlet = { id: 2, label: 'Thôn', type: 'hamlet' } as const
@@ -123,7 +126,7 @@ function Start({ file, begin }: { file: File; begin: (definition: Definition) =>
       title={t('editor.new')}
       lead={t('editor.lead')}
       width="narrow"
-      back={{ to: paths.registers, label: t('definitions.title') }}
+      back={{ to: definitionsPaths.registers, label: t('definitions.title') }}
     >
       {file.reading.isError && <ProblemNote error={file.reading.error} title={t('sheets.unreadable')} />}
       <div className={css.drop}>
@@ -166,7 +169,7 @@ type EditorProps = {
 }
 
 function Editor({ catalog, detail, start, work, definition, set, kept, file, takesFile }: EditorProps) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(editorTexts, definitionsFirstTexts)
   const api = useApi(editorCalls, definitionsCalls)
   const client = useQueryClient()
   const [asking, setAsking] = useState<'name' | 'discard'>()
@@ -190,7 +193,7 @@ function Editor({ catalog, detail, start, work, definition, set, kept, file, tak
       return draft.id
     },
     onSettled: () => client.invalidateQueries({ queryKey: definitionsKey }),
-    onSuccess: (id, to) => to !== null && navigate(paths.register(id)),
+    onSuccess: (id, to) => to !== null && navigate(definitionsPaths.register(id)),
   })
   const writeOut = useMutation({
     mutationFn: () => api.writeDefinition(definition),
@@ -229,7 +232,7 @@ function Editor({ catalog, detail, start, work, definition, set, kept, file, tak
             {t('editor.discard')}
           </Menu.Item>
           {detail !== null && (
-            <Menu.Item onClick={() => navigate(paths.register(detail.draft.id))}>
+            <Menu.Item onClick={() => navigate(definitionsPaths.register(detail.draft.id))}>
               {t(detail.version === 0 ? 'editor.removeDraft' : 'definitions.whoHas')}
             </Menu.Item>
           )}
@@ -294,7 +297,7 @@ function Editor({ catalog, detail, start, work, definition, set, kept, file, tak
 
 /** Says what was read from the dropped list. */
 function Origin({ dropped: { list, proposal } }: { dropped: Dropped }) {
-  const { t } = useWords()
+  const { t } = useWords(editorTexts)
   const facts = [
     t('editor.from', { name: list.name, rows: proposal.rows, fields: proposal.sources.length }),
     proposal.dropped.length > 0 && t('editor.droppedColumns', { names: proposal.dropped.join(', ') }),
@@ -304,7 +307,7 @@ function Origin({ dropped: { list, proposal } }: { dropped: Dropped }) {
 }
 
 function NameDialog(props: { definition: Definition; change: (definition: Definition) => void; close: () => void }) {
-  const { t } = useWords()
+  const { t } = useWords(editorTexts)
   const [label, setLabel] = useState(props.definition.label)
   const finish = () => {
     props.change({ ...props.definition, label })

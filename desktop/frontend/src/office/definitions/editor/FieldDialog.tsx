@@ -7,6 +7,7 @@ import { byId, hasChoices, hasUnit, moveTo, put, removeField, without } from './
 import { useDialogDraft } from './useDialogDraft'
 import type { Editing } from './useEditor'
 import type { DefinedField } from './calls'
+import { editorTexts } from './texts'
 
 type Props = Editing & { field: DefinedField; close: () => void }
 
@@ -16,7 +17,7 @@ type Edits = ChoiceEdits & Pick<DefinedField, 'label' | 'hint' | 'unit'> & { pla
 const yearUnit = 'năm dương lịch'
 
 export function FieldDialog({ definition, sent, change, field: opened, close }: Props) {
-  const { t } = useWords()
+  const { t } = useWords(editorTexts)
   const name = opened.label || t('editor.newField')
   const [edits, edit, draft] = useDialogDraft<Edits>(definition, `field.${opened.id}.${opened.type}`, name)
   const {

@@ -13,6 +13,7 @@ import { Problems } from './Problems'
 import type { Editing } from './useEditor'
 import { dotted } from '../../../base/format/text'
 import type { BuiltInRegister, DefinedField, FieldType } from './calls'
+import { editorTexts } from './texts'
 
 const typeGroups = {
   plain: ['text', 'multiline', 'integer', 'decimal', 'money', 'date', 'bool', 'choice', 'choices'],
@@ -23,7 +24,7 @@ const typeGroups = {
 type Props = Editing & { builtIn: BuiltInRegister | undefined }
 
 export function FieldsCard({ builtIn, ...editing }: Props) {
-  const { t } = useWords()
+  const { t } = useWords(editorTexts)
   const { definition, sent, change, verdict, dropped } = editing
   const [opened, setOpened] = useState<number>()
   const [added, setAdded] = useState<number>()
@@ -161,7 +162,7 @@ export function FieldsCard({ builtIn, ...editing }: Props) {
 
 /** What the row doesn't show: the field's choices or unit, one of its values, and the rows that don't fit it. */
 function Summary({ field, dropped, verdict, open }: Editing & { field: DefinedField; open: () => void }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(editorTexts)
   if (field.retired === true) return t('editor.retired')
   const choices = (field.choices ?? []).filter(({ retired }) => retired !== true)
   const spellings = choices.reduce((n, { also }) => n + Math.max(1, also?.length ?? 0), 0)

@@ -10,9 +10,11 @@ import { Card } from '../../../base/ui/Page'
 import css from './editor.module.css'
 import type { Editing } from './useEditor'
 import type { Checked, ProposalSource } from './calls'
+import { recordTexts } from '../../../feature/record/texts'
+import { editorTexts } from './texts'
 
 export function Preview({ verdict: { preview, problems }, dropped }: Editing) {
-  const { t } = useWords()
+  const { t } = useWords(editorTexts)
   return (
     <Card
       title={t('editor.preview')}
@@ -40,7 +42,7 @@ function withExamples(schema: Schema): Schema {
 type Props = { schema: Schema; checked: Checked; sources: ProposalSource[] }
 
 function PreviewForm({ schema: own, checked, sources }: Props) {
-  const { t } = useWords()
+  const { t } = useWords(recordTexts)
   const [typedIn, setTypedIn] = useState<Record<string, string>>({})
   const type = useCallback((name: string, text: string) => setTypedIn((last) => ({ ...last, [name]: text })), [])
   const schema = withExamples(own)

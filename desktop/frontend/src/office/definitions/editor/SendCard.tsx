@@ -9,6 +9,7 @@ import { Card } from '../../../base/ui/Page'
 import css from './editor.module.css'
 import type { RegisterDelivery } from '../calls'
 import type { Recipients } from './calls'
+import { editorTexts } from './texts'
 
 /** So many communes try a register first, unless others are chosen. */
 const firstFew = 3
@@ -23,7 +24,7 @@ type Props = {
 }
 
 export function SendCard({ deliveries = [], waves, problems, busy, send }: Props) {
-  const { t } = useWords()
+  const { t } = useWords(editorTexts)
   const joined = (useJoined().data ?? []).filter(({ successor }) => successor === undefined)
   const [chosen, setChosen] = useState<string[]>()
   const [asking, setAsking] = useState<'who' | 'some' | 'all'>()
@@ -84,7 +85,7 @@ export function SendCard({ deliveries = [], waves, problems, busy, send }: Props
 }
 
 function CommunesDialog(props: { codes: string[]; choose: (codes: string[]) => void; close: () => void }) {
-  const { t } = useWords()
+  const { t } = useWords(editorTexts)
   const all = useJoined().data ?? []
   const [codes, setCodes] = useState(props.codes)
   const finish = () => {
@@ -99,7 +100,7 @@ function CommunesDialog(props: { codes: string[]; choose: (codes: string[]) => v
 }
 
 function ProvinceDialog({ waves, send, close }: Pick<Props, 'waves' | 'send'> & { close: () => void }) {
-  const { t } = useWords()
+  const { t } = useWords(editorTexts)
   const [how, setHow] = useState('now')
   const finish = () => {
     send({ waves: how === 'waves' })

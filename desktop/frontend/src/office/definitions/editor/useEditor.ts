@@ -9,6 +9,7 @@ import type { Label } from '../../../base/api/types'
 import { useWords } from '../../../base/i18n'
 import type { SheetChoice } from '../../imports/calls'
 import { type Definition, type DroppedList, type Proposal, editorCalls } from './calls'
+import { editorTexts } from './texts'
 
 /** What is kept on this machine while it is typed. It has nothing of the list's rows. */
 export type Work = {
@@ -28,7 +29,7 @@ const pauseMs = 400
 /** Reads a list or a YAML file, and hands its definition to `take`. */
 export function useFile(take: (definition: Definition, revision?: string) => void) {
   const api = useApi(editorCalls)
-  const { t } = useWords()
+  const { t } = useWords(editorTexts)
   const [dropped, setDropped] = useState<Dropped | null>(null)
   const [leftOut, setLeftOut] = useState<Label[]>([])
   const latest = useRef<DroppedList>(null)

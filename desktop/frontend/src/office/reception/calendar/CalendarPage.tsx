@@ -14,13 +14,17 @@ import { Table, type Column } from '../../../base/ui/Table'
 import { Part } from '../../../base/ui/Part'
 import { useOfficeDay, useThisYear } from '../../../base/api/settings'
 import { useCalendar } from './useCalendar'
+import { rulesPaths } from '../../rules/routes'
+import { listTexts } from '../../../feature/list/texts'
+import { rulesTexts } from '../../rules/texts'
+import { calendarTexts } from './texts'
 
 type Day = Calendar['days'][number]
 
 const collection = 'office_days'
 
 export function CalendarPage() {
-  const { t, label } = useWords()
+  const { t, label } = useWords(listTexts, calendarTexts, rulesTexts)
   const today = useOfficeDay()
   const thisYear = useThisYear()
   const writable = useNode().data?.read_only === false
@@ -84,9 +88,9 @@ function Basis({ basis }: Day) {
 }
 
 function Origin({ from, confidence }: Day) {
-  const { t } = useWords()
+  const { t } = useWords(calendarTexts)
   if (from === 'office') return t('care.own')
-  if (from === 'province') return <Link to={paths.rules}>{t('rules.ofProvince')}</Link>
+  if (from === 'province') return <Link to={rulesPaths.rules}>{t('rules.ofProvince')}</Link>
   return (
     <>
       {t('care.country')}

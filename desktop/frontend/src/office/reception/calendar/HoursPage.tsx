@@ -29,11 +29,14 @@ import {
 } from './week'
 import { useCalendar } from './useCalendar'
 import type { OfficeWeek } from './calls'
+import { recordTexts } from '../../../feature/record/texts'
+import { calendarFirstTexts } from './texts.first'
+import { calendarTexts } from './texts'
 
 const collection = 'office_hours'
 
 export function HoursPage() {
-  const { t } = useWords()
+  const { t } = useWords(calendarTexts)
   return (
     <Part title={t('settings.hours')} hint={t('settings.hoursHint')} narrow>
       <Loaded query={useCalendar(useThisYear())}>
@@ -58,13 +61,13 @@ export function HoursPage() {
 }
 
 function Week({ week }: { week: OfficeWeek }) {
-  const { t } = useWords()
+  const { t } = useWords(calendarFirstTexts)
   return week.hours.map((hours) => <p key={hours.weekdays[0]}>{describeHours(hours, t)}</p>)
 }
 
 /** The office can delete hours that it has set and that haven't begun. It can't delete the province's. */
 function ComingWeek({ week }: { week: OfficeWeek }) {
-  const { t } = useWords()
+  const { t } = useWords(recordTexts, calendarTexts)
   const api = useApi()
   const day = showDate(week.since)
   const newest = useSearchPage(collection, { sort: { field: 'TuNgay', desc: true }, limit: 200 }).data?.items ?? []
@@ -110,7 +113,7 @@ function useSaveWeek(onSaved: () => void) {
 }
 
 function HoursForm({ current }: { current: OfficeWeek }) {
-  const { t } = useWords()
+  const { t } = useWords(recordTexts, calendarTexts)
   const now = useNow()
   const today = useOfficeDay()
   const first = current.hours.length === 0 ? [emptySchedule] : current.hours.map(toSchedule)
@@ -165,7 +168,7 @@ function HoursForm({ current }: { current: OfficeWeek }) {
 type ScheduleProps = { schedule: Schedule; error: string | undefined; onChange: (schedule: Schedule) => void }
 
 function ScheduleFields({ schedule, error, onChange }: ScheduleProps) {
-  const { t } = useWords()
+  const { t } = useWords(calendarTexts)
   return (
     <div className={css.schedule}>
       <Checkbox.Group

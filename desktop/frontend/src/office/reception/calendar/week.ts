@@ -3,6 +3,7 @@ import type { Values } from '../../../base/api/types'
 import { capital } from '../../../base/format/text'
 import type { Translate } from '../../../base/i18n'
 import type { OfficeHours } from './calls'
+import type { calendarFirstTexts } from './texts.first'
 
 /** Monday to Sunday, as the node numbers them. */
 export const weekdays = [1, 2, 3, 4, 5, 6, 7] as const
@@ -16,7 +17,7 @@ export type Schedule = { weekdays: number[] } & Record<(typeof timeFields)[numbe
 export const emptySchedule: Schedule = { weekdays: [], SangTu: '', SangDen: '', ChieuTu: '', ChieuDen: '' }
 
 /** Such as "Thứ Hai đến thứ Sáu, 7:30–11:30 và 13:30–17:00". */
-export function describeHours({ weekdays: days, spans }: OfficeHours, t: Translate): string {
+export function describeHours({ weekdays: days, spans }: OfficeHours, t: Translate<typeof calendarFirstTexts>): string {
   const names = weekdays.filter((day) => days.includes(day)).map((day) => t(`hours.weekday${day}`))
   const inARow = days.length > 2 && Math.max(...days) - Math.min(...days) === days.length - 1
   const when = inARow ? t('hours.range', { first: names[0], last: names.at(-1) }) : names.join(', ')

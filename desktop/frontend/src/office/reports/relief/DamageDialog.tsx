@@ -22,6 +22,9 @@ import { Matches } from './Matches'
 import { damageFields, damages, namingOf, useTexts, valuesOf, type Pack } from './relief'
 import css from './relief.module.css'
 import type { AffectedHousehold } from '../calls'
+import { recordTexts } from '../../../feature/record/texts'
+import { reportsTexts } from '../texts'
+import { reliefTexts } from './texts'
 
 type Props = {
   pack: Pack
@@ -48,7 +51,7 @@ const isUnsettled = ({ differing, entries, values }: AffectedHousehold) =>
 
 export function DamageDialog({ pack, day, disaster, homes, listed, onSaved, close }: Props) {
   const { schema, collection } = pack
-  const { t, label } = useWords()
+  const { t, label } = useWords(recordTexts, reliefTexts, reportsTexts)
   const api = useApi()
   const once = useSendOnce()
   const look = useSecondLook()
@@ -208,7 +211,7 @@ export function DamageDialog({ pack, day, disaster, homes, listed, onSaved, clos
 }
 
 function Entries({ pack, home, close }: { pack: Pack; home: AffectedHousehold; close: () => void }) {
-  const { t } = useWords()
+  const { t } = useWords(reliefTexts)
   const api = useApi()
   const { text, describe } = useTexts(pack)
   const separate = useWrite(

@@ -9,6 +9,7 @@ import { Note } from '../../../base/ui/Note'
 import { takenFrom } from './PickDialog'
 import { useTexts, type Pack } from './relief'
 import { residentsCalls } from '../../../people/residents/calls'
+import { reliefTexts } from './texts'
 
 type Props = { pack: Pack; onTake: (values: Values) => void }
 
@@ -24,7 +25,7 @@ export function Matches({ head, hamlet, ...props }: Props & { head: string; haml
 }
 
 function Match({ id, pack, onTake }: Props & { id: string }) {
-  const { t } = useWords()
+  const { t } = useWords(reliefTexts)
   const api = useApi(residentsCalls)
   const { describe } = useTexts(pack)
   const { data } = useQuery({ queryKey: ['members', id], queryFn: () => api.household('households', id) })

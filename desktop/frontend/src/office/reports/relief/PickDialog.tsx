@@ -18,6 +18,7 @@ import css from './relief.module.css'
 import { maxBatch } from '../../batch/calls'
 import type { ReliefList } from '../calls'
 import { residentsCalls } from '../../../people/residents/calls'
+import { reliefTexts } from './texts'
 
 /** What an entry takes over. It stays as it was on that day, whatever later lists say. */
 export function takenFrom({ id, head, hamlet_code: hamlet, members, reviews }: Schemas['HouseholdView']): Values {
@@ -33,7 +34,7 @@ export function takenFrom({ id, head, hamlet_code: hamlet, members, reviews }: S
 }
 
 export function PickDialog({ pack, list, close }: { pack: Pack; list: ReliefList; close: () => void }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(reliefTexts)
   const api = useApi(residentsCalls)
   const { heading, text } = useTexts(pack)
   const [key] = useState(newKey)

@@ -27,9 +27,15 @@ import { damageFields, damages, sumOf, useTexts, type Pack } from './relief'
 import css from './relief.module.css'
 import { ReliefSheets } from './ReliefSheets'
 import { type AffectedHousehold, type ReliefList, reportsCalls } from '../calls'
+import { inboxPaths } from '../../inbox/routes'
+import { reportsPaths } from '../routes'
+import { batchTexts } from '../../batch/texts'
+import { reportsFirstTexts } from '../texts.first'
+import { benefitsTexts } from '../../../people/benefits/texts'
+import { reliefTexts } from './texts'
 
 export function ReliefPage({ schema, id }: { schema: Schema; id: string }) {
-  const { t } = useWords()
+  const { t } = useWords(reliefTexts, reportsFirstTexts, benefitsTexts)
   const api = useApi(reportsCalls)
   const collection = schema.collections.find((known) => known.id === damages)
   const query = useQuery({
@@ -37,7 +43,7 @@ export function ReliefPage({ schema, id }: { schema: Schema; id: string }) {
     queryFn: () => api.reliefList(id),
     enabled: collection !== undefined,
   })
-  const back = { to: paths.report(id), label: t('reports.disaster') }
+  const back = { to: reportsPaths.report(id), label: t('reports.disaster') }
   if (collection === undefined) return <Page title={t('relief.title')} lead={t('benefits.noRight')} back={back} />
   return <Loaded query={query}>{(list) => <Households pack={{ schema, collection }} list={list} report={id} />}</Loaded>
 }
@@ -45,7 +51,7 @@ export function ReliefPage({ schema, id }: { schema: Schema; id: string }) {
 type Row = AffectedHousehold & { title: string }
 
 function Households({ pack, list, report }: { pack: Pack; list: ReliefList; report: string }) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(batchTexts, reliefTexts, reportsFirstTexts)
   const api = useApi()
   const { text, describe } = useTexts(pack)
   const writes = !useReadOnly(pack.collection)
@@ -88,7 +94,7 @@ function Households({ pack, list, report }: { pack: Pack; list: ReliefList; repo
     <Page
       title={title}
       lead={t('relief.lead', { day: showDate(list.day), n: all.length, money })}
-      back={{ to: paths.report(report), label: t('reports.disaster') }}
+      back={{ to: reportsPaths.report(report), label: t('reports.disaster') }}
       actions={actions}
       width="full"
     >
@@ -122,7 +128,7 @@ function Households({ pack, list, report }: { pack: Pack; list: ReliefList; repo
         rowKey={({ id }) => id}
         rowProps={(row) => ({ tone: (row.differing ?? row.deleted) ? 'urgent' : undefined })}
         empty={t(all.length > 0 ? 'relief.noneFound' : 'relief.none')}
-        {...(writes ? { onOpen: (row: Row) => (row.deleted ? navigate(paths.inbox) : setEditing([row])) } : {})}
+        {...(writes ? { onOpen: (row: Row) => (row.deleted ? navigate(inboxPaths.inbox) : setEditing([row])) } : {})}
       />
       {editing !== null && (
         <DamageDialog
@@ -160,7 +166,7 @@ function useChosenDraft(day: string, rows: Row[], open: (homes: Row[]) => void) 
 }
 
 function useColumns(pack: Pack): Column<Row>[] {
-  const { t } = useWords()
+  const { t } = useWords(reliefTexts)
   const { heading, text, describe } = useTexts(pack)
   const words = (id: string): Column<Row> => ({ id, header: heading(id), value: (row) => text(row, id) })
   const number = (id: string): Column<Row> => ({

@@ -4,6 +4,8 @@ import { useWords } from '../../../base/i18n'
 import { findField } from '../../../base/schema/fields'
 import { valueText } from '../../../feature/fields/FieldValue'
 import type { AffectedHousehold } from '../calls'
+import { fieldsTexts } from '../../../feature/fields/texts'
+import { reportsTexts } from '../texts'
 
 export const damages = 'damages'
 
@@ -21,7 +23,7 @@ export const damageFields = 'Chet MatTich BiThuong Nha SoTan Lua HoaMau Ao GiaSu
 
 /** Writes out a household's or an entry's values. Paper is in Vietnamese, whatever the page's language. */
 export function useTexts({ schema, collection }: Pack, onPaper = false) {
-  const words = useWords()
+  const words = useWords(fieldsTexts, reportsTexts)
   const language = onPaper ? 'vi' : words.language
   const heading = (name: string) => findField(collection, name)?.label[language] ?? name
   const text = (of: { values: unknown } & Pick<AffectedHousehold, 'ranges'>, name: string) => {

@@ -2,19 +2,20 @@
 import { Button, NativeSelect } from '@mantine/core'
 import type { Schema } from '../../../base/api/types'
 import { useWords } from '../../../base/i18n'
-import { listsVi } from '../../../base/i18n/lists'
 import { Card } from '../../../base/ui/Page'
 import { Table, type Column } from '../../../base/ui/Table'
 import css from './lists.module.css'
 import type { ListImport } from './useListImport'
 import type { ListColumn, ListPreview, ListWord } from './calls'
+import { importsTexts } from '../../../office/imports/texts'
+import { householdListsTexts } from './texts'
 
 type Props = { preview: ListPreview; steps: ListImport }
 
-const roles = Object.keys(listsVi.roles) as (keyof typeof listsVi.roles)[]
+const roles = Object.keys(householdListsTexts.vi.lists.roles) as (keyof typeof householdListsTexts.vi.lists.roles)[]
 
 export function ListColumns({ preview, steps: { choices, choose } }: Props) {
-  const { t } = useWords()
+  const { t } = useWords(importsTexts, householdListsTexts)
   const options = [
     { value: '', label: t('sheets.skip') },
     ...roles.map((value) => ({ value, label: t(`lists.roles.${value}`) })),
@@ -71,7 +72,7 @@ const [addHamlet, none] = ['+', '-']
 
 /** The hamlets, classes and kinds of payment that the list names. It is open while the node needs an answer. */
 export function ListWords({ schema, preview, steps: { choices, choose } }: Props & { schema: Schema }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(householdListsTexts)
   if (preview.words.length === 0) return null
   const chosen = ({ topic, word }: ListWord) => choices.words?.[topic]?.[word]
   const answer = (words: ListWord[], code: string) => {

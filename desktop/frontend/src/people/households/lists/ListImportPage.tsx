@@ -3,7 +3,7 @@ import { Button, Checkbox, NativeSelect, TextInput } from '@mantine/core'
 import { useState } from 'react'
 import { useRights } from '../../../base/api/queries'
 import type { Schema } from '../../../base/api/types'
-import { Link, paths } from '../../../base/ui/router'
+import { Link } from '../../../base/ui/router'
 import { showCount } from '../../../base/format/number'
 import { readDay, showDate, showMoment } from '../../../base/format/time'
 import { useWords } from '../../../base/i18n'
@@ -28,21 +28,25 @@ import { useListImport, type ListImport } from './useListImport'
 import { FileLayout } from '../../../office/imports/FileLayout'
 import { withoutQuestions } from '../../../office/imports/useAcceptance'
 import type { ListPreview } from './calls'
+import { benefitsPaths } from '../../benefits/routes'
+import { importsTexts } from '../../../office/imports/texts'
+import { benefitsFirstTexts } from '../../benefits/texts.first'
+import { householdListsTexts } from './texts'
 
 export function ListImportPage({ schema }: { schema: Schema }) {
-  const { t } = useWords()
+  const { t } = useWords(benefitsFirstTexts, householdListsTexts)
   const { may, known } = useRights()
   const seesResidents = useSeesResidents()
   if (seesResidents && may('write')) return <Steps schema={schema} />
   return (
-    <Page title={t('lists.title')} back={{ to: paths.households, label: t('benefits.menu') }}>
+    <Page title={t('lists.title')} back={{ to: benefitsPaths.households, label: t('benefits.menu') }}>
       {known ? <Note tone="plain">{t('lists.noRight')}</Note> : <Reading />}
     </Page>
   )
 }
 
 function Steps({ schema }: { schema: Schema }) {
-  const { t, label } = useWords()
+  const { t, label } = useWords(importsTexts, benefitsFirstTexts, householdListsTexts)
   const steps = useListImport()
   const { file, preview, work, error } = steps
   const imported = work.data ?? null
@@ -53,7 +57,7 @@ function Steps({ schema }: { schema: Schema }) {
       <Page
         title={t('lists.title')}
         lead={file?.name ?? t('lists.lead')}
-        back={{ to: paths.households, label: t('benefits.menu') }}
+        back={{ to: benefitsPaths.households, label: t('benefits.menu') }}
         actions={preview !== undefined && chooser}
       >
         {error !== null && <ProblemNote error={error} title={t('sheets.unreadable')} />}
@@ -95,12 +99,12 @@ function Steps({ schema }: { schema: Schema }) {
 }
 
 function Imported({ preview }: { preview: ListPreview }) {
-  const { t } = useWords()
+  const { t } = useWords(householdListsTexts)
   return (
     <div className={css.stack}>
       <Note tone="plain" title={t('lists.done')} alert>
         <div>
-          <Button component={Link} to={paths.households} autoFocus>
+          <Button component={Link} to={benefitsPaths.households} autoFocus>
             {t('lists.open')}
           </Button>
         </div>
@@ -115,7 +119,7 @@ const yearsOffered = 8
 
 /** What the list is, whose it is and of when, with the button that imports it. */
 function AboutList({ preview, steps }: { preview: ListPreview; steps: ListImport }) {
-  const { t, language } = useWords()
+  const { t, language } = useWords(importsTexts, householdListsTexts)
   const now = useNow() ?? 0
   const { choices, choose, work } = steps
   const [source, setSource] = useState(preview.source)

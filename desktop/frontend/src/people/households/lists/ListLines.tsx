@@ -10,6 +10,8 @@ import { Table, type Column } from '../../../base/ui/Table'
 import css from './lists.module.css'
 import type { ListImport } from './useListImport'
 import type { ListLine, ListPreview } from './calls'
+import { importsTexts } from '../../../office/imports/texts'
+import { householdListsTexts } from './texts'
 
 /** Those that need a look come first. */
 const outcomes = ['died', 'doubtful', 'held', 'unmatched', 'refused', 'gone', 'changed', 'new', 'noted'] as const
@@ -24,7 +26,7 @@ const takeWords = {
 
 /** Without `steps` the list is imported, and nothing can be chosen any more. */
 export function ListLines({ preview, steps }: { preview: ListPreview; steps?: ListImport }) {
-  const { t, label, language } = useWords()
+  const { t, label, language } = useWords(importsTexts, householdListsTexts)
   const [picked, setPicked] = useState<Outcome>()
   const { counts } = preview
   const present = outcomes.filter((outcome) => counts[outcome] > 0)
@@ -146,7 +148,7 @@ export function ListLines({ preview, steps }: { preview: ListPreview; steps?: Li
 }
 
 function Absent({ steps: { choices, choose } }: { steps: ListImport }) {
-  const { t } = useWords()
+  const { t } = useWords(householdListsTexts)
   return (
     <NativeSelect
       size="xs"

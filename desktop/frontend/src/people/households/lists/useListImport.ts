@@ -10,6 +10,7 @@ import { useWork } from '../../../base/ui/useWork'
 import { useAcceptance } from '../../../office/imports/useAcceptance'
 import { withoutRows } from '../../../office/imports/withoutRows'
 import { type ListChoices, type ListPreview, type ListUpload, householdListsCalls } from './calls'
+import { householdListsTexts } from './texts'
 
 const maxMegabytes = 8
 
@@ -32,7 +33,7 @@ export async function importInSteps(step: Step, upload: ListUpload, plan: string
 let picks = 0
 
 export function useListImport() {
-  const { t } = useWords()
+  const { t } = useWords(householdListsTexts)
   const api = useApi(householdListsCalls)
   const client = useQueryClient()
   const [choices, setChoices] = useState<ListChoices>({ sheets: [] })

@@ -1,0 +1,78 @@
+import { defineTexts } from '../base/i18n/catalogue'
+
+export const appTexts = defineTexts({
+  app: {
+    skip: 'Bỏ qua, tới nội dung chính',
+    menu: 'Các mục',
+    unfold: 'Mục khác',
+    other: 'Sổ khác',
+    readOnly: 'Chỉ xem',
+    broken: 'Trang gặp lỗi',
+    brokenHint:
+      'Dữ liệu đã lưu không bị ảnh hưởng. Tải lại trang để tiếp tục; nếu còn lỗi, hãy báo người quản trị dòng chữ sau:',
+  },
+  header: {
+    officer: 'Cán bộ',
+    signOut: 'Đăng xuất',
+    changeOfficer: 'Đổi người',
+    lock: 'Khóa màn hình',
+    setPassword: 'Đặt mật khẩu',
+    changePassword: 'Đổi mật khẩu',
+  },
+  unflushed: {
+    title: 'Đừng dùng bản chương trình này cho hồ sơ thật',
+    advice: 'Nó không ghi xuống đĩa ngay, nên mất điện có thể làm mất hồ sơ đã lưu. Hãy nhờ cài bản chính thức.',
+  },
+  damage: {
+    title: 'Kho dữ liệu có {{count}} chỗ hỏng',
+    known: 'Dữ liệu khác không bị ảnh hưởng. Hãy báo người quản trị; trang Máy này cho biết cần làm gì.',
+    readOnly: 'Tạm thời chỉ xem được. Hãy báo người quản trị; trang Máy này cho biết cách sửa.',
+  },
+  view: { failed: 'Không tính lại được: hãy báo người quản trị.' },
+  problem: {
+    nodeLost:
+      'Chương trình Vùng Xa trên máy này không trả lời. Những gì đang thấy là của lần đọc trước; trang tự nối lại.',
+  },
+  alerts: { title: 'Thông báo' },
+  other: {
+    search: 'Tìm sổ hoặc chức năng',
+    group: { registers: 'Các sổ', people: 'Dân cư', work: 'Điều hành', tools: 'Máy và trợ giúp' },
+    size_one: '{{n}} mục',
+    size_other: '{{n}} mục',
+    empty: 'Chưa có mục nào',
+    waiting: '{{n}} việc đang chờ',
+    given: 'Việc đã giao',
+    settingsHint: 'Cán bộ, sao lưu, kết nối',
+  },
+  care: { visiting: 'Bạn đang xem trang của {{name}} từ máy khác.', home: 'Về trang của máy này' },
+  officerReview: {
+    noRights: 'Tài khoản này hiện chưa có quyền nào',
+    noRightsHint: 'Bạn sẽ làm việc tiếp được sau khi người quản trị xử lý.',
+  },
+  relief: { place: 'Danh sách cứu trợ, thiên tai từ {{day}}' },
+  signIn: { reveal: 'Hiện hoặc ẩn ký tự đã gõ' },
+  password: { byCode: 'Bạn vào bằng mã một lần.' },
+  help: {
+    title: 'Phím tắt',
+    thisPage: 'Về trang này',
+    notTyping: 'Phím chữ chỉ có tác dụng khi không gõ trong ô nhập.',
+    search: 'tới ô tìm kiếm',
+    new: 'thêm mới vào sổ đang xem',
+    edit: 'sửa mục đang xem',
+    history: 'mở, đóng lịch sử của mục đang xem',
+    remove: 'xóa mục đang xem (có hỏi lại)',
+    inbox: 'tới việc cần xem',
+    cancel: 'hủy, đóng hộp thoại, về danh sách',
+    select: 'chọn dòng; chọn cả khoảng; chọn cả trang',
+    selected: 'tới các việc làm được với dòng đã chọn',
+    rows: 'xuống, lên một dòng trong danh sách',
+    open: 'mở dòng đang chọn',
+    pages: 'trang trước, trang sau',
+    sections: 'tới mục thứ nhất, thứ hai…',
+    papers: 'đánh dấu đủ giấy tờ bắt buộc khi tiếp nhận',
+    capitals: 'viết hoa họ tên trong ô đang gõ',
+    accents: 'thêm dấu cho chữ trong ô đang gõ',
+    help: 'mở hướng dẫn',
+    ticks: 'Các tình trạng gửi',
+  },
+})

@@ -1,0 +1,31 @@
+// What a folder's settings.tsx declares its pages among the settings with.
+import type { ComponentType } from 'react'
+import type { Schema } from '../api/types'
+import type { Texts, TextKey } from '../i18n'
+
+/** An organisation, such as the Fatherland Front, is an office that joins no province. */
+export type NodeKind = 'commune' | 'organisation' | 'province' | 'centre'
+
+type View = ComponentType<{ schema: Schema }>
+
+export type SettingsPart<Own extends Texts = Texts> = {
+  Page: View
+  /** How the setting stands now, in a few words for its row. It says nothing until its answer has come. */
+  State: View
+  label: TextKey<Own>
+  /** Further texts by which a search finds the row. */
+  keywords: TextKey<Own>[]
+  /** The part of the manual that explains it. */
+  topic: string
+  at: NodeKind[]
+}
+
+export const atOffices: NodeKind[] = ['commune', 'organisation']
+
+export const belowCentre: NodeKind[] = [...atOffices, 'province']
+
+export const everywhere: NodeKind[] = [...belowCentre, 'centre']
+
+/** The parts are named by the end of their address. It takes the texts, so that they are loaded with their keys. */
+export const defineSettings = <Own extends Texts>(_texts: Own, parts: Record<string, SettingsPart<NoInfer<Own>>>) =>
+  parts

@@ -1,0 +1,83 @@
+import type { setupTexts } from './texts'
+
+export default {
+  enter: {
+    choose: 'Other ways: by USB drive, or with an older main machine',
+    found: 'Back',
+    title: 'Join an office',
+    about:
+      'On the office’s main machine, open Settings › Machines and press “Add a machine”, then “Other ways”. Type the code that appears there.',
+    showCode: 'On the main machine, open Settings › Machines, press “Add a machine”, and type this code.',
+    notFound: 'The main machine doesn’t find this one?',
+    addressShown: 'The main machine shows it once you have typed the code.',
+    call: 'Call this address',
+    calling: 'Calling {{address}}. The main machine answers only once the code is typed there.',
+    code: 'Code',
+    codeNeeded: 'A code has 8 letters and digits.',
+    machineFirst: 'Second machine',
+    address: 'Address of the main machine',
+    addressHint: 'You can leave it empty. It is only needed where this machine doesn’t find the other by itself.',
+    submit: 'Join the office',
+    looking: 'Looking for the main machine…',
+    compare: 'Does the machine of {{office}} show these same four words?',
+    waiting: 'Waiting until somebody presses “The same” on the other machine…',
+    opening: 'This machine has joined the office. Opening it…',
+    failed: 'Not joined yet',
+    byStick: 'The other machine is elsewhere, on no common network? Plug a USB drive in here.',
+    useStick: 'Use {{stick}}',
+    stickOut:
+      'Take this USB drive to the machine that founded the office. There open Settings, Machines, Add a machine, Other ways, press “Use a USB drive” and type the code:',
+    stickBack:
+      'When the USB drive is back, plug it in here and press the button that appears. You can turn this machine off meanwhile.',
+    stickEnter: 'Join the office from {{stick}}',
+    stickNotYet: 'The office’s answer isn’t on the USB drive yet. Take it to the other machine first.',
+  },
+  setup: {
+    title: 'Set up this machine',
+    first: 'This is the office’s first machine',
+    further: 'The office has a main machine',
+    letter: 'The province’s letter',
+    letterHint:
+      'Type the line in its frame. The office’s records will go to the province. Leave it empty if you have none.',
+    letterShort: 'Type the address, the slash and all 20 letters of the code, or leave this empty.',
+    letterAsking: 'Asking the province…',
+    letterLater:
+      'The province couldn’t confirm this letter yet. Go on: this machine calls again, or you use a USB drive.',
+    letterFile: 'Take the letter from a USB drive or a file…',
+    letterNoFile: 'This isn’t a file of letters that the province has saved. Choose another, or type the code.',
+    letterWhich: 'The file has several letters. Which commune’s?',
+    backups: 'Where should the daily backups go?',
+    backupsHint: 'Another disk, or a USB drive that stays in the office. Leave it empty to choose later.',
+    backupsNoDrive: 'Plug in a USB drive that serves only for this. Leave it empty to choose later.',
+    commune: 'Commune, ward or special zone',
+    communeHint: 'Type its name, with or without accents',
+    noCommune: 'No commune has such a name.',
+    communeNeeded: 'Choose a commune from the list that appears as you type.',
+    machine: 'Name of this machine',
+    machineHint: 'It tells it from the office’s other machines.',
+    name: 'Your name',
+    again: 'The password again',
+    submit: 'Start to work',
+    working: 'Setting up…',
+    byLink: 'This machine isn’t set up yet. Open the page with the link that the program printed when it started.',
+  },
+  foundProvince: {
+    choose: 'Is this a province’s server?',
+    title: 'Found a province’s server',
+    back: 'Found a commune’s office',
+    about:
+      'This machine will receive the records of the province’s communes, and invite them. It should always run, at an address that the communes can call. Give it a DNS name, so that it is easy to move.',
+    province: 'Province or city',
+    needed: 'Choose the province.',
+    document: 'The document for the safe',
+    documentWhy:
+      'One page has the recovery code, the province’s key, that key’s passphrase, and how each is used. Print it now for the safe: it can’t be printed again once the server is founded.',
+    print: 'Print the document',
+    typeBack: 'The recovery code from part 1 of the printout',
+    submit: 'Found the province’s server',
+  },
+  protect: {
+    guessable: 'This password is too easy to guess. Avoid names, dates and usual words; choose a phrase.',
+    sheet: { joining: 'This office is protected, so the new machine needs a recovery sheet of its own.' },
+  },
+} satisfies typeof setupTexts.vi

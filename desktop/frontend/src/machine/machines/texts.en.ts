@@ -1,0 +1,25 @@
+import type { machinesFirstTexts } from './texts.first'
+import type { machinesTexts } from './texts'
+
+export default {
+  kpi: { lastHeard: 'Last heard from', neverHeard: 'never heard from', self: 'this machine' },
+  attendance: { unheard: 'Unheard for longer than usual', notInUse: 'Not in use' },
+  settings: {
+    machines: 'Machines',
+    machinesHint: 'The office’s machines, when each last connected, and the digit that begins its numbers.',
+    keywords: { machines: 'add, firewall' },
+  },
+  care: {
+    firstDigit: 'First digit',
+    contact: 'Connection',
+    digit: 'Digit of {{name}}',
+    digitIs: 'Its numbers begin with {{digit}}',
+    noDigit: 'Receives no dossiers',
+    digitHow:
+      'Each machine that receives citizens has a digit of its own, so that it gives numbers without a network. One without a digit gives temporary codes. A restored machine takes a new digit when it has synced.',
+    openPage: 'Open its page',
+    lost: 'Revoked {{at}}',
+    lostWhy: 'Revoked {{at}}: {{reason}}',
+  },
+  block: { was: 'Blocked {{at}}', wasWhy: 'Blocked {{at}}: {{reason}}' },
+} satisfies typeof machinesTexts.vi & typeof machinesFirstTexts.vi

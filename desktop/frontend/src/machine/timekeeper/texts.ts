@@ -1,0 +1,38 @@
+import { defineTexts } from '../../base/i18n/catalogue'
+
+export const timekeeperTexts = defineTexts({
+  clock: {
+    isToday: 'Hôm nay có phải là {{day}} không?',
+    whatDay: 'Hôm nay là ngày nào?',
+    day: '{{weekday}}, ngày {{day}} tháng {{month}} năm {{year}}',
+    before_program: 'Đồng hồ của máy chỉ {{system}}. Có lẽ pin đồng hồ đã hết.',
+    before_last_run: 'Đồng hồ của máy chỉ {{system}}, nhưng lần trước Vùng Xa đã chạy đến khoảng {{now}}.',
+    long_downtime: 'Theo đồng hồ của máy, đã {{days}} ngày kể từ lần trước Vùng Xa chạy.',
+    jumped: 'Có vẻ đồng hồ của máy đã bị chỉnh. Nó đang chỉ {{system}}.',
+    differs_from_peer: 'Ngày giờ ở máy này khác với ở {{peer}}.',
+    differs_from_offices: 'Ngày giờ ở máy chủ này khác với phần lớn các đơn vị vừa liên lạc ({{offices}} đơn vị).',
+    foreignZone:
+      'Máy này không đặt múi giờ Việt Nam, nên giờ có thể lệch. Hãy trả lời trước, rồi chọn múi giờ UTC+07:00.',
+    why: 'Số phiếu và hạn xử lý sẽ tính theo ngày bạn chọn. Hãy xem điện thoại rồi trả lời.',
+    yes: 'Đúng, bây giờ là {{time}}',
+    no: 'Không, bây giờ là {{time}}',
+    byPeer: 'Theo {{peer}}',
+    bySystem: 'Theo đồng hồ của máy này',
+    byScreen: 'Theo giờ hiện trên màn hình của máy này',
+    byNode: 'Theo giờ Vùng Xa đang tính',
+    typed: 'Ngày và giờ lúc này',
+    other: 'Hoặc gõ ngày và giờ lúc này',
+    needsBoth: 'Hãy gõ đủ ngày, tháng, năm và giờ, ví dụ 30/12/2026 8:15.',
+    farAhead: 'Ngày này muộn hơn giờ Vùng Xa đang tính tới {{days}} ngày. Hãy xem lại tháng và năm.',
+    back: 'Ngày giờ này sớm hơn giờ Vùng Xa đang tính. Hãy xem lại.',
+    noSuchDay: 'Lịch không có ngày này.',
+    sure: 'Tôi đã xem lại, đúng là ngày này',
+    differs: 'Ở máy này đang là {{now}}, nhưng ở {{peer}} là {{other}}.',
+    use: 'Dùng ngày giờ đã gõ',
+    logged: 'Câu trả lời được ghi vào nhật ký cùng tên bạn.',
+    waits: 'Ngày giờ của máy này chưa chắc đúng, nên hạn xử lý và số liệu có thể sai. Hãy báo người quản trị.',
+    title: 'Ngày giờ',
+    corrected: 'Đây là giờ đã sửa. Đồng hồ của máy vẫn chỉ {{system}}.',
+    correct: 'Sửa ngày giờ…',
+  },
+})

@@ -1,0 +1,16 @@
+import { defineTexts } from '../../base/i18n/catalogue'
+
+export const tokensFirstTexts = defineTexts({
+  settings: {
+    tokens: 'Phần mềm khác',
+    tokensHint: 'Mã truy cập để phần mềm khác đọc hoặc ghi các sổ trên máy này.',
+    api: 'Giao diện lập trình (API)',
+    apiHint: 'Tài liệu cho người viết phần mềm, xem được cả khi mất mạng.',
+    state: {
+      tokens_one: '{{count}} mã truy cập đang dùng',
+      tokens_other: '{{count}} mã truy cập đang dùng',
+      noTokens: 'Chưa có phần mềm nào được truy cập',
+      api: 'Tài liệu kỹ thuật',
+    },
+  },
+})

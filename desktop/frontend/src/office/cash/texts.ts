@@ -1,0 +1,38 @@
+import { defineTexts } from '../../base/i18n/catalogue'
+import { cashFirstTexts } from './texts.first'
+
+export const cashTexts = defineTexts({
+  cash: {
+    lead: 'Phí hồ sơ và phí chứng thực, theo dữ liệu đã có trên máy này. Bảng này không thay biên lai.',
+    from: 'Từ ngày',
+    to: 'Đến ngày',
+    today: 'hôm nay',
+    sameDay: 'cùng ngày',
+    thisMonth: 'Tháng này',
+    day: 'Ngày',
+    officer: 'Người thu',
+    nobody: 'Không ghi người thu',
+    sum: 'Cộng (đồng)',
+    total: 'Tổng cộng: {{amount}}',
+    payments: 'Từng khoản thu',
+    number: 'Số',
+    register: 'Sổ',
+    paid: 'Lúc',
+    none: 'Chưa thu khoản nào.',
+    damaged: 'Có {{n}} mục bị hỏng, chưa được cộng vào.',
+    doubtful: 'Hãy xem lại các khoản sau',
+    repeats: '{{code}} trùng người, ngày và số tiền với số chứng thực {{repeats}}, nên có thể bị cộng hai lần.',
+    conflict: '{{code}}: hai máy ghi khoản thu này khác nhau. Ở đây chỉ cộng một lần thu.',
+    twice: '{{code}}: phí được thu ở hai máy. Mỗi lần thu đều được cộng cho tới khi có người quyết định.',
+    deleted: '{{code}} đã thu tiền nhưng bị xóa ở máy khác. Khoản này vẫn được cộng cho tới khi có người quyết định.',
+    overdrawn: '{{code}}: có thể đã ghi hoàn tiền quá số thực trả. Hãy mở ra và hủy khoản ghi nhầm, nếu có.',
+    markOverdrawn: 'Cần xem lại khoản hoàn',
+    kind: 'Loại',
+    parts: 'Đã thu {{payment}} · hoàn tiền {{refund}} · đính chính {{correction}}',
+    otherDays: 'Đính chính cho những ngày khác (không cộng ở đây)',
+    remark: 'Ghi chú',
+    markTwice: 'Thu hai lần',
+    markDeleted: 'Bị xóa ở máy khác',
+    markConflict: 'Hai máy ghi khác nhau',
+  },
+}).including(cashFirstTexts)

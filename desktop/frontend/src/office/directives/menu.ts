@@ -1,0 +1,19 @@
+import { useWords } from '../../base/i18n'
+import type { MenuRow, MenuContext } from '../../base/ui/menu'
+import { directivesPaths } from './routes'
+import { directivesFirstTexts } from './texts.first'
+
+export function useMenuRows({ at, open, may, seat }: MenuContext): MenuRow[] {
+  const { t } = useWords(directivesFirstTexts)
+  return [
+    {
+      id: 'directives',
+      shown: may('figures') && (may('read') || seat !== 'province'),
+      pinned: !may('read'),
+      to: directivesPaths.directives,
+      label: t('directives.title'),
+      hint: t('other.directivesHint'),
+      current: at('directives') || open?.endsWith('directives') === true,
+    },
+  ]
+}

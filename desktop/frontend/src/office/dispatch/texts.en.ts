@@ -1,0 +1,61 @@
+import type { dispatchTexts } from './texts'
+
+export default {
+  dispatch: {
+    title: 'Sent through the program',
+    open: 'Send to other offices',
+    reply: 'Send the reply',
+    send: 'Send',
+    sent: 'The dispatch is saved',
+    sentHint: 'It leaves with the next sync, over the network or by USB drive.',
+    notOfficial: "This doesn't replace sending it through the official document system.",
+    provinceReads: "The province relays the document and can read it. What was sent can't be taken back.",
+    needsFile: 'Attach the signed copy to send this document to another office.',
+    to: 'Addressees',
+    files: 'Files to send',
+    status: 'Status',
+    replies: 'Reply',
+    number: 'number {{number}}',
+    state: {
+      queued: 'on its way',
+      unjoined: "hasn't joined the province",
+      arrived: 'arrived',
+      registered: 'registered',
+      returned: 'returned',
+      refused: 'not relayed',
+      unsent: 'not sent',
+    },
+    why: {
+      unjoined: 'It waits at the province until that commune joins. Send it in another way.',
+      returned: 'No reason came with it.',
+      refused: 'It was withdrawn, erased or restricted, or lost a file, before the province could relay it.',
+      unsent:
+        "Sending was interrupted, or this commune hasn't synced since the server was restored. Send the same document again; no commune gets it twice.",
+    },
+    waiting: 'New documents to register',
+    more: 'and {{n}} more',
+    from: '{{name}} sent it through the program.',
+    answers: 'It answers',
+    recall: {
+      erased:
+        "The sender has erased this document's personal data. Ask the administrator to consider erasing this copy.",
+      restricted: "The sender has restricted this document since. This copy isn't restricted.",
+      withdrawn: 'The sender has withdrawn this document.',
+    },
+    menu: 'Documents sent to communes',
+    menuHint: "Send into the communes' incoming registers, and see who has registered and answered",
+    issue: 'Send a document',
+    issued: 'The document is sent',
+    noDate: 'Type a date, such as 23/11/2026',
+    filesHint: 'The signed copy and its annexes, at most 24 MB together',
+    tooLarge: 'At most 16 files and 24 MB can be sent together',
+    communes: 'Addressed communes',
+    progress: '{{arrived}} of {{all}} received, {{registered}} registered, {{answered}} answered',
+    erase: 'Erase for good',
+    eraseHint:
+      'The subject and files of the province’s copy are erased. Its number and date stay. The communes are told. Each one’s copy stays, on this server too, until that commune erases it.',
+    withdraw: 'Withdraw the document',
+    withdrawHint: 'The communes are told that it is withdrawn. It stays in their registers.',
+  },
+  allowance: { addressee: 'The attachments may still be waiting for the commune’s allowance of mobile data.' },
+} satisfies typeof dispatchTexts.vi

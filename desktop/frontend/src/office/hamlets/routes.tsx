@@ -1,0 +1,14 @@
+import { lazyComponent } from '../../base/loading'
+import { route, withSchema } from '../../base/ui/routes'
+
+const NoticesPage = lazyComponent(() => import('./NoticesPage'), 'NoticesPage')
+
+export const hamletsPaths = {
+  hamletNotices: '/hamlet-notices',
+}
+
+export const routes = [
+  route('hamletNotices', '/hamlet-notices', () => withSchema((schema) => <NoticesPage schema={schema} />)),
+]
+
+export const topics = { hamletNotices: 'officer/dossiers#tell-the-hamlets' }

@@ -1,0 +1,41 @@
+import type { hamletsFirstTexts } from './texts.first'
+import type { hamletsTexts } from './texts'
+
+export default {
+  hamlets: {
+    print_one: 'Print for {{count}} hamlet',
+    print_other: 'Print for {{count}} hamlets',
+    printNone: 'Print for the hamlets',
+    for: { answer: "Print by hamlet, for the hamlet's head", signature: 'Print by hamlet, for signatures' },
+    notices: {
+      title: 'Tell the hamlets',
+      lead: "Ask each hamlet's head to say whose result is ready and who should come. No procedure or paper is named.",
+      by: 'Ask them to come by',
+      badDay: 'Give a day from today on.',
+      closed: 'The office is closed on that day. A working day is better.',
+      noPhone: 'The office has no telephone number yet, so citizens see none. An administrator enters it in Settings.',
+      again: 'Include those who were told before',
+      nobody: 'Nobody needs to be told.',
+      cut: 'Too many dossiers are waiting for citizens, so this page shows only the newest.',
+      noHamlet: 'Hamlet unknown',
+      noHamletHint: 'Telephone them, or open the dossier and enter the hamlet',
+      says: { 'ket-qua': 'The result is ready', 'moi-den': 'Needs to come to continue the dossier' },
+      notTold: 'not told yet',
+      toldAt: 'told at {{at}}',
+      declined: "Doesn't want to be told through the hamlet's head",
+      conflict: 'Two machines disagree, so it is not printed; open the dossier',
+      tell: 'Mark as told',
+      untell: 'Mark as not told',
+      decline: 'Keep off the sheet',
+      agree: 'Allow on the sheet',
+      message: 'Message',
+      copy: 'Copy',
+      copied: "Copied. Paste it into a private message to the hamlet's head.",
+      notCopied: 'Copying failed. Select the text and press Ctrl+C.',
+      printed: "Has it gone to the hamlet's head?",
+      afterSending: "Once it has gone out, mark these people as told, so that the next sheet doesn't repeat them.",
+      tellAll_one: 'Mark {{count}} person as told',
+      tellAll_other: 'Mark {{count}} people as told',
+    },
+  },
+} satisfies typeof hamletsTexts.vi & typeof hamletsFirstTexts.vi

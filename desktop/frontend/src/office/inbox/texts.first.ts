@@ -1,0 +1,11 @@
+import { defineTexts } from '../../base/i18n/catalogue'
+
+export const inboxFirstTexts = defineTexts({
+  inbox: {
+    resend: 'Sửa và gửi lại',
+    restore: 'Khôi phục',
+    keepDeleted: 'Vẫn xóa',
+    readOnly: 'Những việc này được giải quyết tại cơ quan xã, không ở trang này.',
+  },
+  other: { inbox: 'Việc cần xem', inboxHint: 'Không có việc nào đang chờ' },
+})

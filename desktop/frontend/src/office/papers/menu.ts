@@ -1,0 +1,18 @@
+import { useWords } from '../../base/i18n'
+import type { MenuRow, MenuContext } from '../../base/ui/menu'
+import { papersPaths } from './routes'
+import { papersTexts } from './texts'
+
+export function useMenuRows({ at }: MenuContext): MenuRow[] {
+  const { t } = useWords(papersTexts)
+  return [
+    {
+      id: 'papers',
+      shown: true,
+      to: papersPaths.papers,
+      label: t('papers.title'),
+      hint: t('papers.hint'),
+      current: at('papers'),
+    },
+  ]
+}

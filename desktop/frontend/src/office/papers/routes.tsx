@@ -1,0 +1,10 @@
+import { lazyComponent } from '../../base/loading'
+import { route } from '../../base/ui/routes'
+
+const PapersPage = lazyComponent(() => import('./PapersPage'), 'PapersPage')
+
+export const papersPaths = {
+  papers: '/papers',
+}
+
+export const routes = [route('papers', '/papers', () => <PapersPage />)]

@@ -1,0 +1,48 @@
+import type { calendarFirstTexts } from './texts.first'
+import type { calendarTexts } from './texts'
+
+export default {
+  settings: {
+    calendar: 'Days off',
+    calendarHint: 'The country’s, the province’s and the office’s own. Due dates are counted by them.',
+    hours: 'Office hours',
+    hoursHint: 'Due dates are counted in office hours.',
+    keywords: { hours: 'opening, working, Saturday, summer, winter', calendar: 'holidays, calendar' },
+    state: { nextDayOff: 'Next: {{name}}, {{day}}', noDayOff: 'No coming day off is known' },
+  },
+  hours: {
+    weekday1: 'Monday',
+    weekday2: 'Tuesday',
+    weekday3: 'Wednesday',
+    weekday4: 'Thursday',
+    weekday5: 'Friday',
+    weekday6: 'Saturday',
+    weekday7: 'Sunday',
+    range: '{{first}} to {{last}}',
+    and: 'and',
+    current: 'In force',
+    coming: 'From {{day}}',
+    change: 'Change the hours',
+    days: 'Working days',
+    SangTu: 'Morning from',
+    SangDen: 'Morning to',
+    ChieuTu: 'Afternoon from',
+    ChieuDen: 'Afternoon to',
+    more: 'Add other hours for some days',
+    since: 'Applies from',
+    sinceHint: 'Dossiers that were already received keep their due dates.',
+    remove: 'Delete the hours from {{day}}',
+    noDays: 'Choose at least one working day.',
+    badTime: 'Write a time like 7:30.',
+    incomplete: 'A morning or an afternoon needs both its start and its end.',
+    order: 'Each time must be later than the one before. Write afternoon times like 13:30.',
+  },
+  care: {
+    setBy: 'Calendar',
+    country: 'national',
+    noDays: 'This year has no days off yet.',
+    own: 'the office’s own',
+    unknownYear: 'This year’s days off are only proposed. Due dates are provisional until the province confirms them.',
+  },
+  rules: { ofProvince: "the province's" },
+} satisfies typeof calendarTexts.vi & typeof calendarFirstTexts.vi

@@ -1,0 +1,269 @@
+// One bar that finds people, records, procedures and pages by any words, answers questions, and begins a reception.
+// What is found stands below in groups; Enter takes the first, unless that is an unsure guess.
+import { Combobox, useCombobox } from '@mantine/core'
+import { useQuery } from '@tanstack/react-query'
+import { useEffect, useRef, useState, type KeyboardEvent } from 'react'
+import { ProcedureFacts } from '../../suggest/ProcedureFacts'
+import { readingKey, Readings, useOpenReading } from '../../suggest/Readings'
+import { useAnswer, useExampleQuestion } from '../../suggest/questions'
+import { ProblemNote } from '../../../base/ui/ProblemNote'
+import { useApi, useAtProvince, useRights, useSchema } from '../../../base/api/queries'
+import type { Schema } from '../../../base/api/types'
+import { navigate, paths } from '../../../base/ui/router'
+import { useShortcuts } from '../../../base/ui/shortcuts'
+import { showCount } from '../../../base/format/number'
+import { useWords } from '../../../base/i18n'
+import { procedureText } from '../../../base/i18n/procedures'
+import { useListMemory } from '../../../feature/list/memory'
+import { firstState } from '../../../base/schema/search'
+import { whenUncovered } from '../../../base/ui/focus'
+import { findByLabel, namesSubject, usePlaces, type Place } from '../../../base/ui/places'
+import { Passage } from '../../../base/ui/Passage'
+import css from './find.module.css'
+import { type FoundGroup, type FoundItem, todayCalls } from './calls'
+import { receptionPaths } from '../routes'
+import { householdsPaths } from '../../../people/households/routes'
+import { suggestTexts } from '../../suggest/texts'
+import { todayTexts } from './texts'
+
+/** Something that Enter can take. */
+type Choice = { key: string; to: string; item: FoundItem | null; group: FoundGroup }
+
+/** One letter means too much to be worth an answer. */
+const shortest = 2
+
+const pagesAtMost = 4
+
+const pageKey = ({ to, label }: Place) => `page ${to} ${label}`
+
+/** A page's own filter, which shares the bar. Only a text that matches none of its rows is read as a question. */
+type Filter = {
+  label: string
+  hint: string
+  text: string
+  matches: boolean
+  onText: (text: string) => void
+  onOpened: () => void
+}
+
+/** The bar of a leader's first pages. */
+export function AskBar() {
+  const schema = useSchema().data
+  if (!useRights().may('figures')) return null
+  return (
+    <div className={css.row}>
+      <FindBar schema={schema} leads />
+    </div>
+  )
+}
+
+type Props = { schema?: Schema | undefined; leads?: boolean; filter?: Filter }
+
+export function FindBar({ schema, leads = false, filter }: Props) {
+  const { t, label } = useWords(todayTexts, suggestTexts)
+  const { may } = useRights()
+  const atProvince = useAtProvince()
+  const example = useExampleQuestion()
+  const api = useApi(todayCalls)
+  const input = useRef<HTMLInputElement>(null)
+  const [own, setOwn] = useState('')
+  const [typed, setTyped] = [filter?.text ?? own, filter?.onText ?? setOwn]
+  const asked = typed.trim()
+  const combobox = useCombobox({ onDropdownClose: () => combobox.resetSelectedOption() })
+  const ready = asked.length >= shortest && filter?.matches !== true
+  const searches = !leads || (may('read') && !atProvince)
+  const answer = useAnswer(asked, leads && ready)
+  const found = useQuery({
+    queryKey: ['records', 'find', asked],
+    queryFn: ({ signal }) => api.find(asked, signal),
+    enabled: searches && ready && combobox.dropdownOpened,
+    placeholderData: (last) => last,
+  })
+  const result = ready ? found.data : undefined
+  const readings = leads ? answer.readings : (result?.readings ?? [])
+  // A leader doesn't begin receptions here.
+  const groups = result?.groups.filter(({ kind }) => !leads || kind !== 'procedures') ?? []
+  const choices = groups.flatMap(choicesOf)
+  const places = usePlaces()
+  const pages = ready ? findByLabel(places, asked).slice(0, pagesAtMost) : []
+  // Words that were only partly understood as a question yield to what they find.
+  const asking = groups.length === 0 || (readings[0]?.suggested.score ?? 0) >= 0.5
+  const isUnsure = choices[0] === undefined || choices[0].item?.unsure === true
+  const offTopic =
+    groups[0]?.kind === 'procedures' &&
+    !groups[0].items.some(({ title }) => namesSubject(procedureText(title), asked) || namesSubject(title, asked))
+  const pagesLead = isUnsure || (offTopic && pages.length > 0)
+  const sureKey = pagesLead ? pages.map(pageKey)[0] : choices[0]?.key
+  const firstReading = asking ? readings[0] : undefined
+  const doubted = leads && firstReading?.sure === false
+  const firstKey = doubted ? undefined : firstReading === undefined ? sureKey : readingKey(firstReading)
+  const name = filter?.label ?? t(leads ? 'ai.ask.label' : 'find.label')
+  const takesFocus = !leads || filter !== undefined
+  const understood = readings.length > 0 && <Readings readings={readings} first={firstKey} />
+  const showList = useShowList()
+  const openReading = useOpenReading()
+  useShortcuts({ '/': () => input.current?.focus() })
+  useEffect(
+    () => (takesFocus ? whenUncovered(() => input.current?.focus({ preventScroll: true })) : undefined),
+    [takesFocus],
+  )
+  const take = (key: string | undefined) => {
+    const reading = readings.find((one) => readingKey(one) === key)
+    if (reading !== undefined) {
+      combobox.closeDropdown()
+      filter?.onText('') // A question doesn't stay in the browser's history.
+      openReading(reading)
+      return filter?.onOpened()
+    }
+    const page = pages.find((one) => pageKey(one) === key)
+    if (page !== undefined) return navigate(page.to)
+    const choice = choices.find((one) => one.key === key)
+    if (choice === undefined) return
+    combobox.closeDropdown()
+    if (choice.item === null) showList(choice.group.collection, asked)
+    navigate(choice.to)
+  }
+  const onKey = (event: KeyboardEvent) => {
+    if (event.nativeEvent.isComposing) return
+    if (typed === '' && event.key === '/') return event.preventDefault() // it only leads here
+    if ((typed === '' || filter?.matches === true) && event.key === 'ArrowDown') {
+      event.preventDefault()
+      document.querySelector<HTMLElement>(filter ? '[data-row]' : '[data-next]')?.focus()
+    }
+    if (event.key === 'Escape' && filter !== undefined) return setTyped('')
+    if (event.key === 'Escape' && (typed === '' || !combobox.dropdownOpened)) input.current?.blur()
+    // What was typed a moment ago isn't answered yet: what stands there is of other words.
+    const stale = answer.stale || (found.isPlaceholderData && !(leads && firstReading?.sure))
+    if (event.key === 'Enter' && combobox.getSelectedOptionIndex() < 0 && !stale) take(firstKey)
+  }
+  return (
+    <Combobox store={combobox} transitionProps={{ duration: 0 }} onOptionSubmit={take}>
+      <Combobox.DropdownTarget>
+        <label className={css.bar}>
+          <kbd aria-hidden="true">/</kbd>
+          <Combobox.EventsTarget withExpandedAttribute>
+            <input
+              ref={input}
+              name="find"
+              type="text"
+              role="combobox"
+              autoComplete="off"
+              aria-label={name}
+              title={filter?.hint}
+              maxLength={200}
+              aria-keyshortcuts="/"
+              placeholder={leads ? t(filter ? 'ai.ask.filterHint' : 'ai.ask.hint', { example }) : t('find.hint')}
+              value={typed}
+              onChange={(event) => {
+                setTyped(event.currentTarget.value)
+                combobox.openDropdown()
+              }}
+              onFocus={() => combobox.openDropdown()}
+              onBlur={() => combobox.closeDropdown()}
+              onKeyDown={onKey}
+            />
+          </Combobox.EventsTarget>
+        </label>
+      </Combobox.DropdownTarget>
+      <Combobox.Dropdown hidden={!ready || (leads ? !answer.arrived : found.data === undefined)}>
+        {answer.error !== null && <ProblemNote error={answer.error} />}
+        {answer.refusal && <Combobox.Header role="status">{label(answer.refusal)}</Combobox.Header>}
+        {doubted && <Combobox.Header role="status">{t('ai.ask.unsure')}</Combobox.Header>}
+        {!leads && firstKey === undefined && choices.length > 0 && (
+          <Combobox.Header role="status">{t('ai.chooseProcedure')}</Combobox.Header>
+        )}
+        <Combobox.Options mah={520} style={{ overflowY: 'auto' }} aria-label={leads ? t('ai.understood') : name}>
+          {asking && understood}
+          {pagesLead && <Pages pages={pages} first={firstKey} />}
+          {groups.map((group) => (
+            <Group key={`${group.kind} ${group.collection}`} schema={schema} group={group} first={firstKey} />
+          ))}
+          {!pagesLead && <Pages pages={pages} first={firstKey} />}
+          {!asking && understood}
+          {groups.length + readings.length + pages.length === 0 && !answer.refusal && !answer.error && (
+            <Combobox.Empty>{leads ? t('ai.ask.none', { example }) : t('find.none')}</Combobox.Empty>
+          )}
+        </Combobox.Options>
+      </Combobox.Dropdown>
+    </Combobox>
+  )
+}
+
+const addresses = {
+  people: (item: FoundItem) => householdsPaths.person(item.collection, item.id),
+  records: (item: FoundItem) => paths.record(item.collection, item.id),
+  procedures: (item: FoundItem, group: FoundGroup) => receptionPaths.receive(group.collection, item.id),
+} as const
+
+function choicesOf(group: FoundGroup): Choice[] {
+  const all = group.items.map((item) => ({
+    key: `${group.kind} ${item.collection} ${item.id}`,
+    to: addresses[group.kind](item, group),
+    item,
+    group,
+  }))
+  if (group.total <= group.items.length) return all
+  return [...all, { key: `all ${group.collection}`, to: paths.list(group.collection), item: null, group }]
+}
+
+/** The register's own list, searched for the same words. */
+function useShowList() {
+  const { remember } = useListMemory()
+  return (id: string, text: string) => remember(id, { ...firstState(), text })
+}
+
+function Pages({ pages, first }: { pages: Place[]; first: string | undefined }) {
+  const { t } = useWords(todayTexts)
+  if (pages.length === 0) return null
+  return (
+    <Combobox.Group label={t('other.pages')}>
+      {pages.map((page) => {
+        const key = pageKey(page)
+        return (
+          <Combobox.Option key={key} value={key} className={css.option} data-first={key === first || undefined}>
+            {page.label}
+          </Combobox.Option>
+        )
+      })}
+    </Combobox.Group>
+  )
+}
+
+function Group({ schema, group, first }: { schema: Schema | undefined; group: FoundGroup; first: string | undefined }) {
+  const { t, label, language } = useWords(todayTexts)
+  const collection = schema?.collections.find(({ id }) => id === group.collection)
+  const name =
+    group.kind === 'records' ? (collection === undefined ? '' : label(collection.label)) : t(`find.${group.kind}`)
+  return (
+    <Combobox.Group label={name}>
+      {choicesOf(group).map(({ key, item }) => (
+        <Combobox.Option key={key} value={key} className={css.option} data-first={key === first || undefined}>
+          {item === null ? (
+            <span className={css.all}>{t('find.all', { total: showCount(group.total, language) })}</span>
+          ) : (
+            <>
+              <span className={css.words}>
+                <b>{procedureText(item.title)}</b>
+                <small>
+                  {item.detail
+                    .split(' · ')
+                    .map((part) => procedureText(part))
+                    .join(' · ')}
+                </small>
+                <Passage passage={item.passage} />
+                {group.kind === 'procedures' && (item === group.items[0] || item.suggested !== undefined) && (
+                  <ProcedureFacts code={item.id} suggested={item.suggested} />
+                )}
+              </span>
+              {item.due !== null && (
+                <span className={css.due} data-late={item.due.late || undefined}>
+                  {label(item.due)}
+                </span>
+              )}
+            </>
+          )}
+        </Combobox.Option>
+      ))}
+    </Combobox.Group>
+  )
+}

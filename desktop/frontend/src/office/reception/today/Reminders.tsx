@@ -1,0 +1,137 @@
+// What must not be forgotten: all of it on a sheet to print each morning.
+import { Button } from '@mantine/core'
+import { Fragment, useState } from 'react'
+import type { Schema } from '../../../base/api/types'
+import { Link, paths } from '../../../base/ui/router'
+import { useSession } from '../../../base/ui/session'
+import { showDay, showMoment } from '../../../base/format/time'
+import { dotted } from '../../../base/format/text'
+import { useWords } from '../../../base/i18n'
+import { procedureText } from '../../../base/i18n/procedures'
+import { Switch } from '../../../feature/list/ViewBar'
+import { ExportTasks } from '../../exports/ExportTasks'
+import { Card, Page } from '../../../base/ui/Page'
+import { OnPaper, Sheet } from '../../../base/ui/Paper'
+import css from './today.module.css'
+import { holderText } from '../../../feature/record/holder'
+import { AwayButton } from '../../batch/Handover'
+import { useReminders, groupsOf } from './queries'
+import type { Reminder, Reminders } from './calls'
+import { listTexts } from '../../../feature/list/texts'
+import { recordTexts } from '../../../feature/record/texts'
+import { overviewTexts } from '../../overview/texts'
+import { todayTexts } from './texts'
+
+function useRegisterName(schema: Schema) {
+  const { label } = useWords()
+  return ({ collection }: Reminder['record']) =>
+    schema.collections.filter(({ id }) => id === collection).map((c) => label(c.label))[0]
+}
+
+export function RemindersPage({ schema }: { schema: Schema }) {
+  const { t } = useWords(todayTexts)
+  const { officer } = useSession().session
+  const [everyone, setEveryone] = useState(false)
+  const reminders = useReminders(everyone, 1000)
+  const { data } = reminders
+  const whose = everyone ? t('whose.all') : officer.name
+  const listed = ({ items, total, partial }: Reminders) => ({
+    items: items.map(({ record, reason }) => ({ ...record, remark: t(`remind.${reason}`) })),
+    cut: partial || items.length < total,
+  })
+  const actions = (
+    <>
+      <Switch
+        name={t('whose.label')}
+        options={[false, true]}
+        chosen={everyone}
+        words={(all) => t(all ? 'whose.all' : 'remind.me')}
+        choose={setEveryone}
+      />
+      <AwayButton schema={schema} />
+      {data !== undefined && <ExportTasks title={t('remind.title')} read={() => listed(data)} />}
+      <Button onClick={() => window.print()} disabled={data === undefined}>
+        {t('remind.print')}
+      </Button>
+    </>
+  )
+  return (
+    <Page title={t('remind.title')} actions={actions} query={reminders}>
+      {(all) => (
+        <Card flush className={css.sheet}>
+          <MorningSheet schema={schema} data={all} whose={whose} />
+          <OnPaper>
+            <MorningSheet schema={schema} data={all} whose={whose} discreet />
+          </OnPaper>
+        </Card>
+      )}
+    </Page>
+  )
+}
+
+const columns = [
+  ['register', '20%'],
+  ['what', '36%'],
+  ['who', '19%'],
+  ['due', '13%'],
+  ['reached', '12%'],
+] as const
+
+/** Paper gets passed around, so a `discreet` sheet has only the number of a restricted record. */
+function MorningSheet({
+  schema,
+  data,
+  whose,
+  discreet = false,
+}: {
+  schema: Schema
+  data: Reminders
+  whose: string
+  discreet?: boolean
+}) {
+  const { t } = useWords(listTexts, recordTexts, overviewTexts, todayTexts)
+  const registerOf = useRegisterName(schema)
+  const row = ({ record, due_ms, level }: Reminder) => (
+    <tr key={record.id}>
+      <td>{dotted(registerOf(record), record.code)}</td>
+      <td>
+        {discreet && record.secret === true ? (
+          t('links.secret')
+        ) : (
+          <Link to={paths.record(record.collection, record.id)}>{dotted(record.who, procedureText(record.about))}</Link>
+        )}
+      </td>
+      <td>{dotted(holderText(record, t), record.department)}</td>
+      <td>{due_ms !== null && showMoment(due_ms)}</td>
+      <td>{level !== 'holder' && t(`remind.${level}`)}</td>
+    </tr>
+  )
+  return (
+    <Sheet
+      title={`${t('remind.sheet')} ${showDay(data.as_of_ms)}`}
+      below={dotted(whose, t('remind.asOf', { at: showMoment(data.as_of_ms) }))}
+    >
+      {data.total === 0 && <p>{t('remind.nothing')}</p>}
+      {(data.partial || data.items.length < data.total) && <p>{t('remind.partial')}</p>}
+      {groupsOf(data).map(({ reason, count, items }) => (
+        <Fragment key={reason}>
+          <h3>
+            {t(reason === 'urgent' ? 'figures.urgent' : `remind.${reason}`)} ({count})
+          </h3>
+          <table data-reason={reason}>
+            <thead>
+              <tr>
+                {columns.map(([name, width]) => (
+                  <th key={name} style={{ width }}>
+                    {t(`remind.${name}`)}
+                  </th>
+                ))}
+              </tr>
+            </thead>
+            <tbody>{items.map(row)}</tbody>
+          </table>
+        </Fragment>
+      ))}
+    </Sheet>
+  )
+}

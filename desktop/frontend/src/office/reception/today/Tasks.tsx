@@ -1,0 +1,187 @@
+// Records as rows of what has to be done: until when, who, what, and one button for the next step.
+import { Button } from '@mantine/core'
+import type { ReactNode } from 'react'
+import { DelayWords } from '../../suggest/Delay'
+import type { Collection, Schema, Task } from '../../../base/api/types'
+import { Link, navigate, paths } from '../../../base/ui/router'
+import { useShortcuts } from '../../../base/ui/shortcuts'
+import { useWords } from '../../../base/i18n'
+import { procedureText } from '../../../base/i18n/procedures'
+import { singleClick, useTakeStep } from '../../../feature/record/NextSteps'
+import { findField, isTemporary } from '../../../base/schema/fields'
+import { StateChip } from '../../submit/state'
+import { Chip } from '../../../base/ui/Chip'
+import { Card } from '../../../base/ui/Page'
+import { Table, type Column } from '../../../base/ui/Table'
+import css from './today.module.css'
+import { dotted } from '../../../base/format/text'
+import { holderText } from '../../../feature/record/holder'
+import type { Delay } from '../../suggest/calls'
+import { recordTexts } from '../../../feature/record/texts'
+import { todayTexts } from './texts'
+
+type Row = { task: Task; collection: Collection }
+
+type Props = {
+  schema: Schema
+  title: string
+  aside?: ReactNode
+  tools?: ReactNode
+  tasks: Task[]
+  delays?: Delay[] | undefined
+  empty: ReactNode
+  /** All are of one person, whose name needn't stand in every row. */
+  ofOne?: boolean
+  children?: ReactNode
+}
+
+export function Tasks({ schema, title, aside, tools, tasks, delays, empty, ofOne = false, children }: Props) {
+  const { t, label } = useWords(todayTexts)
+  useShortcuts({ ArrowDown: () => focusButton(1), ArrowUp: () => focusButton(-1) })
+  const rows = tasks.flatMap((task) => {
+    const collection = schema.collections.find(({ id }) => id === task.collection)
+    return collection === undefined ? [] : [{ task, collection }]
+  })
+  const nameOf = ({ task, collection }: Row) =>
+    ofOne ? task.code : task.who || (collection.person === null ? label(collection.label) : t('today.nobody'))
+  // A task made from a document or a letter has the same text as its origin, so both rows lead with their register.
+  const hasTwin = ({ task }: Row) =>
+    task.about !== '' && tasks.some((other) => other.about === task.about && other.collection !== task.collection)
+  const columns: Column<Row>[] = [
+    { id: 'due', header: t('today.table.due'), kind: 'badge', width: '142px', cell: ({ task }) => <Due {...task} /> },
+    {
+      id: 'who',
+      header: t('today.table.who'),
+      primary: true,
+      width: '22%',
+      cell: (row) => (
+        <Link className={css.name} to={paths.record(row.task.collection, row.task.id)}>
+          {nameOf(row)}
+        </Link>
+      ),
+      detail: (row) =>
+        ofOne || (row.task.who !== '' && hasTemporaryCode(row)) ? (
+          label(row.collection.label)
+        ) : (
+          <span data-code>{row.task.code}</span>
+        ),
+    },
+    {
+      id: 'what',
+      header: t('today.table.what'),
+      cell: (row) => (
+        <About
+          task={row.task}
+          register={hasTwin(row) ? label(row.collection.label) : undefined}
+          delay={delays?.find(({ id }) => id === row.task.id)}
+        />
+      ),
+    },
+    {
+      id: 'next',
+      header: t('today.table.next'),
+      kind: 'actions',
+      cell: (row) => <NextStep schema={schema} {...row} />,
+    },
+  ]
+  const head = (
+    <>
+      {tools}
+      {aside !== undefined && <span className={css.aside}>{aside}</span>}
+    </>
+  )
+  return (
+    <Card title={title} aside={head} flush>
+      <Table
+        label={title}
+        columns={columns}
+        rows={rows}
+        rowKey={({ task }) => task.id}
+        rowProps={({ task }) => ({ 'data-task': task.id })}
+        empty={empty}
+        footer={children}
+        hideHeader
+        plain
+      />
+    </Card>
+  )
+}
+
+/** A temporary code tells an officer nothing, so the row names its register instead. */
+function hasTemporaryCode({ task, collection }: Row): boolean {
+  const field = findField(collection, collection.code ?? '')
+  return field !== undefined && isTemporary(field, task.code)
+}
+
+function focusBeside(id: string) {
+  const rows = Array.from(document.querySelectorAll<HTMLElement>('[data-task]'))
+  const at = rows.findIndex((row) => row.dataset.task === id)
+  const beside = rows[at + 1] ?? rows[at - 1]
+  // After the dialog, which gives the focus back to the button that opened it.
+  setTimeout(() => beside?.querySelector<HTMLElement>('[data-next]')?.focus())
+}
+
+/** The next or last row's button, of all such tables on the page. */
+function focusButton(step: number) {
+  const buttons = Array.from(document.querySelectorAll<HTMLElement>('[data-next]'))
+  const now = buttons.findIndex((button) => button === document.activeElement)
+  const to = now === -1 ? (step > 0 ? 0 : buttons.length - 1) : Math.min(Math.max(now + step, 0), buttons.length - 1)
+  buttons[to]?.focus()
+}
+
+function Due({ due }: Task) {
+  const { label } = useWords()
+  return due && <Chip tone={due.late ? 'bad' : due.urgent ? 'wait' : 'plain'}>{label(due)}</Chip>
+}
+
+function About({ task, register, delay }: { task: Task; register: string | undefined; delay: Delay | undefined }) {
+  const { t, label } = useWords(recordTexts, todayTexts)
+  const { missing, phone, status, submission } = task
+  const state =
+    missing.length > 0
+      ? [
+          phone && t('today.call', { phone }),
+          t('today.missing', { papers: missing.map((paper) => procedureText(paper)).join(', ') }),
+        ]
+      : [status && label(status)]
+  const details = [
+    ...state,
+    holderText(task, t) ?? task.department,
+    submission?.reason,
+    ...(submission?.lacks ?? []).map(label),
+  ]
+  return (
+    <>
+      <div className={css.about}>
+        {task.urgent === true && <Chip tone="bad">{t('ai.urgent')}</Chip>}{' '}
+        {register !== undefined && <b>{register}: </b>}
+        {procedureText(task.about)}{' '}
+        {submission !== undefined && submission.state !== 'unsent' && <StateChip state={submission.state} />}
+      </div>
+      <small>{dotted(...details)}</small>
+      {delay !== undefined && <DelayWords delay={delay} />}
+    </>
+  )
+}
+
+function NextStep({ schema, collection, task }: Row & { schema: Schema }) {
+  const { t, label } = useWords(todayTexts)
+  // Once the step is taken its row goes, and the focus moves on to the next one.
+  const { take, asking } = useTakeStep({
+    schema,
+    collection,
+    record: task,
+    task,
+    onDone: () => focusBeside(task.id),
+  })
+  const { next } = task
+  const act = () => (next === null ? navigate(paths.record(task.collection, task.id)) : take(next))
+  return (
+    <>
+      <Button variant="default" className={css.next} data-next={next?.id ?? ''} onClick={singleClick(act)}>
+        {next === null ? t('today.open') : label(next.label)}
+      </Button>
+      {asking}
+    </>
+  )
+}

@@ -1,0 +1,174 @@
+// An officer's first page: what do I do next? One search bar, figures that open their lists, and one list of work.
+import { Button } from '@mantine/core'
+import { useState } from 'react'
+import { useDelays } from '../../suggest/Delay'
+import { useSuggests } from '../../suggest/switches'
+import { useApi, useNode, useRights } from '../../../base/api/queries'
+import type { Heap, Schema, Today } from '../../../base/api/types'
+import { Link, navigate, paths } from '../../../base/ui/router'
+import { useShortcuts } from '../../../base/ui/shortcuts'
+import { Standing } from '../../../feature/network/Standing'
+import { FindBar } from './FindBar'
+import { showCount } from '../../../base/format/number'
+import { useWords } from '../../../base/i18n'
+import { useListMemory } from '../../../feature/list/memory'
+import { Switch } from '../../../feature/list/ViewBar'
+import { WaitingDocuments } from '../../outgoing/Waiting'
+import { receives } from '../state'
+import { PortalButtons } from '../../portal/PortalButtons'
+import { ExportTasks } from '../../exports/ExportTasks'
+import { maxRows } from '../../exports/gather'
+import { SendReady } from '../../submit/SendReady'
+import { Loaded, Page } from '../../../base/ui/Page'
+import { FirstSteps } from './FirstSteps'
+import { ProvinceRegisters } from './ProvinceRegisters'
+import { SheetNotices } from '../../scores/SheetNotices'
+import { Tasks } from './Tasks'
+import { Unfinished } from './Unfinished'
+import css from './today.module.css'
+import { useToday } from './queries'
+import { todayCalls } from './calls'
+import { cashPaths } from '../../cash/routes'
+import { hamletsPaths } from '../../hamlets/routes'
+import { todayPaths } from './routes'
+import { ReminderLine } from './ReminderLine'
+import { cashFirstTexts } from '../../cash/texts.first'
+import { hamletsFirstTexts } from '../../hamlets/texts.first'
+import { todayTexts } from './texts'
+
+/** How many rows are read at first, and at each “show more”. */
+const sizes = [30, 100, 200] as const
+
+/** Lists in which what has lain longest is first, whenever it is due. */
+const byAge: (Heap | null)[] = ['papers', 'ready', 'official']
+
+export function TodayPage({ schema, heap }: { schema: Schema; heap: Heap | null }) {
+  const { t } = useWords(cashFirstTexts, hamletsFirstTexts, todayTexts)
+  const node = useNode().data
+  const [more, setMore] = useState(0)
+  const { whose: remembered, setWhose, byRisk: wanted, setByRisk } = useListMemory()
+  // What is assigned to the officer has its own figure here, so the switch doesn't offer it a second time.
+  const whose = remembered === 'mine' ? null : remembered
+  const mayBeLate = useSuggests('late') && [null, 'today', 'mine'].includes(heap)
+  const byRisk = wanted && mayBeLate
+  const today = useToday(heap, sizes[more] ?? 200, whose, byRisk)
+  const delays = useDelays(today.data?.tasks ?? [])
+  const api = useApi(todayCalls)
+  const readAll = () =>
+    api
+      .today(heap, maxRows, whose, undefined, byRisk)
+      .then(({ tasks, total }) => ({ items: tasks, cut: tasks.length < total }))
+  const title = heap === null ? t(byRisk ? 'ai.late.title' : 'today.first') : t(`today.heap.${heap}`)
+  const tools = (
+    <>
+      <Switch<typeof whose>
+        name={t('whose.label')}
+        options={[null, 'concerning']}
+        chosen={whose}
+        words={(option) => t(`whose.${option ?? 'all'}`)}
+        choose={setWhose}
+      />
+      {mayBeLate && (byRisk || delays?.silent === null) && (
+        <Switch
+          name={t('ai.late.order')}
+          options={[false, true]}
+          chosen={byRisk}
+          words={(risk) => t(risk ? 'ai.late.byRisk' : 'ai.late.byDue')}
+          choose={setByRisk}
+        />
+      )}
+    </>
+  )
+  const mayReceive = useRights().may('write') && node?.read_only === false
+  const receiving = schema.collections.find(receives)
+  const receive = () => receiving !== undefined && navigate(paths.new(receiving.id))
+  useShortcuts({ n: receive })
+  const standing = node !== undefined && (
+    <div className={css.standing}>
+      <Standing node={node} />
+    </div>
+  )
+  const keys = [...(byAge.includes(heap) || byRisk ? [] : [t('today.urgentFirst')]), t('today.keys')].join(' · ')
+  return (
+    <Page title={t('today.title')} lead={standing} focus={false}>
+      <div className={css.find}>
+        <FindBar schema={schema} />
+        {receiving !== undefined && mayReceive && (
+          <Button size="sm" onClick={receive} rightSection={<kbd>n</kbd>} aria-keyshortcuts="n">
+            {t('reception.title')}
+          </Button>
+        )}
+        {receiving?.hamlet !== undefined && mayReceive && (
+          <Button size="sm" variant="default" onClick={() => navigate(hamletsPaths.hamletNotices)}>
+            {t('hamlets.notices.title')}
+          </Button>
+        )}
+        {node?.read_only === false && schema.collections.some(({ fee }) => fee !== undefined) && (
+          <Button size="sm" variant="default" onClick={() => navigate(cashPaths.cash)}>
+            {t('cash.title')}
+          </Button>
+        )}
+      </div>
+      <Loaded query={today}>
+        {({ heaps, tasks, total }) => (
+          <>
+            <Heaps heaps={heaps} shown={heap} />
+            {heap === null && <Unfinished />}
+            {heap === null && <SheetNotices />}
+            {heap === null && <ReminderLine />}
+            {heap === null && <WaitingDocuments schema={schema} />}
+            {heap === null && <FirstSteps schema={schema} />}
+            {heap === 'official' && mayReceive && (
+              <PortalButtons waiting={total > 0}>
+                <SendReady tasks={tasks} />
+              </PortalButtons>
+            )}
+            <Tasks
+              schema={schema}
+              title={title}
+              tools={tools}
+              delays={delays?.chances.filter(({ level }) => byRisk || level !== 'low')}
+              aside={tasks.length === 0 ? undefined : keys}
+              tasks={tasks}
+              empty={heap === null ? `${t('today.nothing')} ${t('today.nothingHint')}` : t('today.nothingHere')}
+            >
+              {total > 0 && (
+                <>
+                  {t('today.shown', { shown: tasks.length, total })}
+                  {tasks.length < total && more < sizes.length - 1 && (
+                    <Button variant="default" onClick={() => setMore(more + 1)}>
+                      {t('today.more')}
+                    </Button>
+                  )}
+                  <ExportTasks title={title} read={readAll} />
+                </>
+              )}
+            </Tasks>
+            {heap === null && <ProvinceRegisters schema={schema} />}
+          </>
+        )}
+      </Loaded>
+    </Page>
+  )
+}
+
+function Heaps({ heaps, shown }: { heaps: Today['heaps']; shown: Heap | null }) {
+  const { t, language } = useWords(todayTexts)
+  return (
+    <ul className={css.heaps}>
+      {heaps.map(({ id, count }) => (
+        <li key={id}>
+          <Link
+            to={id === shown ? paths.home : todayPaths.heap(id)}
+            data-heap={id}
+            data-count={count}
+            aria-current={id === shown || undefined}
+          >
+            <b>{showCount(count, language)}</b>
+            {t(`today.heap.${id}`)}
+          </Link>
+        </li>
+      ))}
+    </ul>
+  )
+}

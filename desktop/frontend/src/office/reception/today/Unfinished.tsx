@@ -1,0 +1,72 @@
+// On the first page: the officer's parked receptions and other unsaved forms, on one line.
+import { CloseButton } from '@mantine/core'
+import { useQuery } from '@tanstack/react-query'
+import { useState } from 'react'
+import type { KeptDraft } from '../../../base/api/drafts'
+import { useApi, useWrite } from '../../../base/api/queries'
+import { chooseDraft } from '../../../base/drafts/choice'
+import { draftsKey } from '../../../base/drafts/useKeptDraft'
+import { showMoment } from '../../../base/format/time'
+import { useWords } from '../../../base/i18n'
+import { Chip } from '../../../base/ui/Chip'
+import { FormDialog } from '../../../base/ui/Form'
+import { Link } from '../../../base/ui/router'
+import css from './today.module.css'
+import { todayTexts } from './texts'
+
+const shownFirst = 3
+
+export function Unfinished() {
+  const { t } = useWords(todayTexts)
+  const api = useApi()
+  const [all, setAll] = useState(false)
+  const [discarding, setDiscarding] = useState<KeptDraft | null>(null)
+  const kept = useQuery({ queryKey: draftsKey, queryFn: api.drafts, staleTime: 0, gcTime: 0 }).data ?? []
+  const discard = useWrite(draftsKey, api.dropForm, { onSuccess: () => setDiscarding(null) })
+  // An import's choices and an earlier release's drafts have no address. Their own pages still open them.
+  const drafts = kept
+    .filter(({ address, locked }) => address !== '' || locked === true)
+    .toSorted((a, b) => Number(b.parked ?? false) - Number(a.parked ?? false))
+  if (drafts.length === 0) return null
+  const shown = all ? drafts : drafts.slice(0, shownFirst)
+  const titleOf = ({ title, locked }: KeptDraft) => (locked === true ? t('drafts.locked') : title)
+  return (
+    <section className={css.unfinished} aria-label={t('drafts.title')}>
+      {t('drafts.title')}:
+      {shown.map((draft) => (
+        <span key={draft.key} title={`${titleOf(draft)} · ${showMoment(draft.at_ms)}`}>
+          {draft.locked === true ? (
+            titleOf(draft)
+          ) : (
+            <Link to={draft.address} onClick={() => chooseDraft(draft.key)}>
+              {draft.title}
+            </Link>
+          )}
+          {draft.parked === true && <Chip tone="wait">{t('drafts.parkedChip')}</Chip>}
+          <CloseButton
+            size={24}
+            iconSize={14}
+            aria-label={t('drafts.discardOne', { title: titleOf(draft) })}
+            onClick={() => setDiscarding(draft)}
+          />
+        </span>
+      ))}
+      {shown.length < drafts.length && (
+        <button type="button" className={css.moreDrafts} onClick={() => setAll(true)}>
+          {t('drafts.more', { n: drafts.length - shown.length })}
+        </button>
+      )}
+      {discarding !== null && (
+        <FormDialog
+          title={titleOf(discarding)}
+          onClose={() => setDiscarding(null)}
+          mutation={discard}
+          submitLabel={t('drafts.discard')}
+          onSubmit={() => discard.mutate(discarding)}
+        >
+          <p>{t('drafts.discardQuestion')}</p>
+        </FormDialog>
+      )}
+    </section>
+  )
+}

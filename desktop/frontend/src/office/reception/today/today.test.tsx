@@ -1,0 +1,166 @@
+import { screen, waitFor } from '@testing-library/react'
+import userEvent from '@testing-library/user-event'
+import { expect, it, vi } from 'vitest'
+import type { Heap, Task } from '../../../base/api/types'
+import { Places } from '../../../base/ui/places'
+import { paths } from '../../../base/ui/router'
+import { draw, fakeApi } from '../../../testkit/render'
+import { boats, field, nodeState, schema } from '../../../testkit/pack'
+import { FindBar } from './FindBar'
+import { FirstSteps } from './FirstSteps'
+import { TodayPage } from './TodayPage'
+import { todayPaths } from './routes'
+
+const task = (id: string, more: Partial<Task> = {}): Task => ({
+  collection: 'boats',
+  id,
+  version: 'v1',
+  who: `Chủ ${id}`,
+  code: `S-${id}`,
+  about: 'Neo đậu',
+  status: { vi: 'Đã đến', en: 'Arrived' },
+  missing: [],
+  phone: '0000 123 456',
+  due: { vi: 'Quá 1 ngày', en: '1 day late', late: true, urgent: false, done: false },
+  next: null,
+  ...more,
+})
+
+const answer = (heaps: Partial<Record<Heap, number>>, tasks: Task[]) =>
+  vi.fn(() =>
+    Promise.resolve({
+      as_of_ms: nodeState.now_ms,
+      heaps: Object.entries(heaps).map(([id, count]) => ({ id: id as Heap, count })),
+      tasks,
+      total: tasks.length,
+    }),
+  )
+
+it('shows what to do first; figures open their lists, and arrows lead along the buttons', async () => {
+  const waits = task('b', { missing: ['Giấy tàu'], due: null })
+  const api = fakeApi({ today: answer({ today: 1, overdue: 2 }, [task('a'), waits]) })
+  await draw(<TodayPage schema={schema} heap={null} />, { api })
+  const overdue = await screen.findByRole('link', { name: '2 Quá hạn' })
+  expect(overdue.getAttribute('href')).toBe(todayPaths.heap('overdue'))
+  expect(screen.getByText('gọi 0000 123 456 · thiếu Giấy tàu')).toBeDefined()
+  await userEvent.keyboard('{ArrowDown}{ArrowDown}')
+  expect(document.activeElement?.closest('tr')?.dataset.task).toBe('b')
+})
+
+it('shows a reminded record once, and gives no second count of what is overdue', async () => {
+  const reminders = () =>
+    Promise.resolve({
+      as_of_ms: nodeState.now_ms,
+      items: [
+        { record: { ...task('a'), next: null }, reason: 'overdue' as const, level: 'holder' as const, due_ms: 1 },
+      ],
+      counts: { overdue: 8, soon: 4, nobody: 3 },
+      total: 15,
+      partial: false,
+    })
+  const api = fakeApi({ today: answer({ overdue: 19, mine: 2 }, [task('a')]), reminders })
+  await draw(<TodayPage schema={schema} heap={null} />, { api })
+  expect((await screen.findByRole('region', { name: 'Nhắc việc' })).textContent).toContain(
+    'Nhắc bạn: 3 việc chưa phân công.',
+  )
+  for (const once of [/Chủ a/, /quá hạn/i, /Giao cho tôi/]) expect(screen.getAllByText(once)).toHaveLength(1)
+})
+
+it('finds by one bar: Enter takes the first, arrows any other', async () => {
+  const find = vi.fn(() =>
+    Promise.resolve({
+      readings: [],
+      groups: [
+        {
+          kind: 'procedures' as const,
+          collection: 'boats',
+          total: 1,
+          items: [{ collection: '', id: '1.1', title: 'Đăng ký thuyền', detail: '', due: null }],
+        },
+        {
+          kind: 'records' as const,
+          collection: 'boats',
+          total: 9,
+          items: [{ collection: 'boats', id: 'r1', title: 'Sao Mai', detail: '', due: null }],
+        },
+      ],
+    }),
+  )
+  await draw(<TodayPage schema={schema} heap={null} />, { api: fakeApi({ find }) })
+  await userEvent.keyboard('/thuyen')
+  await screen.findByText('Đăng ký thuyền')
+  await waitFor(() => expect(find).toHaveBeenCalledWith('thuyen', expect.anything()))
+  await userEvent.keyboard('{Enter}')
+  expect(location.pathname + location.search).toBe('/c/boats/new?procedure=1.1')
+  await userEvent.keyboard(' ')
+  await screen.findByText('Sao Mai')
+  await userEvent.keyboard('{ArrowDown}{ArrowDown}{Enter}')
+  expect(location.pathname).toBe(paths.record('boats', 'r1'))
+})
+
+it('tells apart rows of two registers that have the same text', async () => {
+  const jobs = { ...boats, id: 'jobs', label: { vi: 'Nhiệm vụ', en: 'Tasks' } }
+  const tasks = [task('a'), task('b', { collection: 'jobs' }), task('c', { collection: 'jobs', about: 'Nạo vét' })]
+  await draw(<TodayPage schema={{ ...schema, collections: [boats, jobs] }} heap={null} />, {
+    api: fakeApi({ today: answer({ today: 3 }, tasks) }),
+  })
+  const rows = await screen.findAllByText(/^(Neo đậu|Nạo vét)$/)
+  expect(rows.map((row) => row.textContent.trim())).toEqual([
+    `${boats.label.vi}: Neo đậu`,
+    'Nhiệm vụ: Neo đậu',
+    'Nạo vét',
+  ])
+})
+
+it('names the subject in a step’s dialog, and no temporary code', async () => {
+  const next = { id: 'give', label: { vi: 'Giao', en: 'Assign' }, asks: ['GhiChu'], offers: [], values: {}, slip: '' }
+  const api = fakeApi({ today: answer({ today: 1 }, [task('a', { who: '', code: 'TẠM-AAAA', next })]) })
+  await draw(<TodayPage schema={schema} heap={null} />, { api })
+  await userEvent.click(await screen.findByRole('button', { name: 'Giao' }))
+  const dialog = await screen.findByRole('dialog')
+  expect(dialog.textContent).toContain('Neo đậu')
+  expect(dialog.textContent).not.toContain('TẠM')
+})
+
+it.each([
+  { manages: true, shown: true },
+  { manages: false, shown: false },
+])('shows the first steps only to an officer who can take one: %o', async ({ manages, shown }) => {
+  const base = fakeApi()
+  const session = async () => ({ ...(await base.session()), rights: manages ? ['manage' as const] : [] })
+  const search = vi.fn(() => Promise.resolve({ items: [], total: 0, next: null, as_of_ms: nodeState.now_ms }))
+  const fields = ['MaTTHC', 'TenTTHC', 'NgayTiepNhan', 'NgayHenTra', 'GiayToDaNhan', 'GiayToConThieu', 'NoiDungKhai']
+  const person = { name: 'Ai', number: '', phone: '', address: '', email: '', born: '' }
+  const dossiers = { ...boats, id: 'dossiers', person, fields: fields.map((name) => field(name, 'text')) }
+  await draw(<FirstSteps schema={{ ...schema, collections: [dossiers] }} />, { api: fakeApi({ session, search }) })
+  await waitFor(() => expect(search).toHaveBeenCalledTimes(2))
+  await waitFor(() => expect(screen.queryByText('Những việc đầu tiên') !== null).toBe(shown))
+})
+
+it('leaves the empty search box with one Esc, so that the keys of the page work', async () => {
+  await draw(<TodayPage schema={schema} heap={null} />, { api: fakeApi({ today: answer({}, []) }) })
+  const search = await screen.findByRole('combobox', { name: 'Tìm hoặc tiếp nhận' })
+  await waitFor(() => expect(document.activeElement).toBe(search))
+  await userEvent.keyboard('{Escape}')
+  expect(document.activeElement).not.toBe(search)
+})
+
+it.each([
+  ['thien tai', 'Báo cáo thiên tai', 'Trợ cấp tai nạn cho lực lượng xung kích phòng chống thiên tai', 'Báo cáo'],
+  ['khai sinh', 'Sổ khai sinh', 'Đăng ký khai sinh', 'Đăng ký'],
+  ['chung thuc', 'Chứng thực', 'Chứng thực chữ ký', 'chữ ký'],
+])('puts a page first unless a procedure is about %j', async (typed, label, title, first) => {
+  const items = [{ collection: '', id: '1.1', title, detail: '', due: null }]
+  const groups = [{ kind: 'procedures' as const, collection: 'boats', total: 1, items }]
+  const api = fakeApi({ find: () => Promise.resolve({ readings: [], groups }) })
+  await draw(
+    <Places value={[{ to: '/page', label }]}>
+      <FindBar schema={schema} />
+    </Places>,
+    { api },
+  )
+  await userEvent.type(screen.getByRole('combobox'), typed)
+  await screen.findByText(title)
+  expect(document.querySelector('[role="option"]')?.textContent).toContain(first)
+  expect(document.querySelector('[data-first]')?.textContent).toContain(first)
+})

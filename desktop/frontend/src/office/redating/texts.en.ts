@@ -1,0 +1,41 @@
+import type { redatingFirstTexts } from './texts.first'
+import type { redatingTexts } from './texts'
+
+export default {
+  redating: {
+    title: 'Dates to review',
+    lead: 'Deadlines follow the corrected dates. Numbers and printed slips stay as they are.',
+    alert: 'Some work was saved while a machine’s clock was wrong or in doubt.',
+    none: 'There are no dates to review.',
+    onlyLeaders: 'Only a leader decides these dates.',
+    more: 'More records will be listed when you have decided these.',
+    wrong: 'Saved under a wrong clock',
+    wrongHint: 'The machine’s time was corrected afterwards. The proposals follow from that correction.',
+    set_back: 'Saved after somebody set the time back',
+    set_backHint:
+      'No machine has borne the new time out. Compare with the papers, and keep the dates if they are right.',
+    possible: 'Possibly misdated',
+    possibleHint: 'The machine’s time was corrected later, but may have been right for these. Compare with the papers.',
+    doubted: 'Saved while the time was in doubt',
+    doubtedHint: 'Dates will be proposed when somebody confirms the time on the machine that saved them.',
+    record: 'Record',
+    savedBy: 'Saved by · machine',
+    dates: 'Recorded → proposed',
+    deadline: 'Deadline',
+    unchanged: 'unchanged',
+    estimated: 'The proposal is an estimate.',
+    turnsLate: 'It will count as late.',
+    selectAll: 'Select all',
+    accept: 'Accept the proposals ({{n}})',
+    keep: 'Keep as recorded…',
+    keepTitle: 'Keep the dates of {{n}} {{n, plural(one: record; other: records)}}?',
+    keepHint: 'They leave this list, and go on counting by their recorded dates.',
+    keepConfirm: 'Keep as recorded',
+    other: 'Give another date…',
+    otherTitle: 'Another date for {{n}} {{n, plural(one: record; other: records)}}',
+    otherHint: 'The other dates of the selected records move by as much.',
+    noMoment: 'Type the day and the hour, such as 30/12/2026 08:15.',
+    decided: '{{n}} {{n, plural(one: record; other: records)}} decided.',
+    refused: '{{n}} {{n, plural(one: record; other: records)}} couldn’t be corrected. Each row says why.',
+  },
+} satisfies typeof redatingTexts.vi & typeof redatingFirstTexts.vi

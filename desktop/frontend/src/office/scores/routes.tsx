@@ -1,0 +1,18 @@
+import { lazyComponent } from '../../base/loading'
+import { route } from '../../base/ui/routes'
+
+const ScoresPage = lazyComponent(() => import('./ScoresPage'), 'ScoresPage')
+const ScoringPage = lazyComponent(() => import('./SetupPage'), 'SetupPage')
+
+export const scoresPaths = {
+  scores: (...parts: string[]) => ['/scores', ...parts.map(encodeURIComponent)].join('/'),
+}
+
+export const routes = [
+  route('scores', '/scores/setup', () => <ScoringPage />),
+  route('scores', '/scores/:period?/:officer?/:show?', ({ period, officer, show }) => (
+    <ScoresPage period={period} officer={officer} show={show} />
+  )),
+]
+
+export const topics = { scores: 'leader/scores' }

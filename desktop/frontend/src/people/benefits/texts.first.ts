@@ -1,0 +1,15 @@
+import { defineTexts } from '../../base/i18n/catalogue'
+
+export const benefitsFirstTexts = defineTexts({
+  benefits: {
+    menu: 'Hộ dân',
+    menuHint: 'Ai đủ tuổi mà chưa có trợ cấp, ai đã mất mà còn tên chi trả',
+    person: 'Họ và tên',
+    reason: 'Lý do',
+    actions: 'Việc cần làm',
+    more_one: 'và {{count}} mục nữa',
+    more_other: 'và {{count}} mục nữa',
+    show_one: 'Xem {{count}} mục',
+    show_other: 'Xem {{count}} mục',
+  },
+})

@@ -1,0 +1,23 @@
+import { defineTexts } from '../../base/i18n/catalogue'
+
+export const restrictedFirstTexts = defineTexts({
+  links: { secretHint: 'Chỉ lãnh đạo, người ghi và những người được giao mới thấy việc này.' },
+  settings: {
+    restricted: 'Máy được đọc hồ sơ hạn chế',
+    restrictedHint: 'Đơn tố cáo và các hồ sơ hạn chế người xem chỉ đọc được trên máy được đánh dấu và ở tỉnh.',
+  },
+  restricted: {
+    waiting: 'Các máy chưa xác nhận đã xóa bản chưa mã hóa',
+    waitingHint: 'Mỗi máy xóa ở lần đồng bộ tới. Máy chạy chương trình cũ chỉ xóa sau khi được cập nhật.',
+    waitingLost: '{{name}} (đã mất, không nhận được lệnh)',
+    waitingProgram: '{{name}} (chạy bản {{program}})',
+    locked: 'Đã mã hóa: máy này không đọc được nội dung',
+    lockedHint: 'Để đọc hoặc sửa, hãy làm việc trên trang của một máy được đánh dấu:',
+    lockedNoKey: 'Máy này chưa nhận được khóa của hồ sơ.',
+    encrypted:
+      'Nội dung ghi từ nay được mã hóa cho các máy được đánh dấu và cho tỉnh. Nếu có máy đã lưu hồ sơ này trước khi biết về hạn chế, nội dung và tệp lúc đó có thể đã có người xem hoặc in.',
+    stateOff: 'Chưa đánh dấu máy nào',
+    state: '{{count}} máy được đánh dấu',
+    stateProvince: '{{count}} xã cần cấp lại khóa',
+  },
+})

@@ -1,0 +1,52 @@
+import { defineTexts } from '../../base/i18n/catalogue'
+import { restrictedFirstTexts } from './texts.first'
+
+export const restrictedTexts = defineTexts({
+  restricted: {
+    machine: 'Máy',
+    thisMachine: '{{name}} (máy này)',
+    reads: 'Hồ sơ hạn chế',
+    actions: 'Thao tác',
+    everything: 'Đọc được, vì chưa mã hóa',
+    marked: 'Đọc được',
+    someKeys: 'Đã đánh dấu, còn chờ khóa của hồ sơ cũ',
+    unmarked: 'Không đọc được',
+    mark: 'Đánh dấu…',
+    confirm: 'Cấp khóa…',
+    unmark: 'Bỏ đánh dấu…',
+    markTitle: 'Đánh dấu {{name}}',
+    markSubmit: 'Đánh dấu máy này',
+    markEffect:
+      'Ai giữ máy này sẽ đọc được mọi hồ sơ hạn chế người xem, cả hồ sơ cũ. Ai mở được một bản sao lưu trước đây của máy cũng vậy. Chỉ chọn máy của lãnh đạo hoặc máy đặt trong phòng có khóa. Lãnh đạo sẽ được báo.',
+    markFirst:
+      'Từ đó các máy khác không đọc được những hồ sơ này nữa, và không tìm được chúng theo tên hay nội dung. Việc mã hóa không tắt lại được.',
+    markProvince: 'Máy này sẽ nhận khóa của mọi hồ sơ hạn chế của xã. Hãy gọi cho lãnh đạo xã để xác nhận trước.',
+    unmarkTitle: 'Bỏ đánh dấu {{name}}',
+    unmarkSubmit: 'Bỏ đánh dấu',
+    unmarkEffect:
+      'Máy này không đọc được những gì các máy khác ghi sau khi đã đồng bộ. Những gì nó từng đọc được thì người giữ máy có thể đã chép lại. Lãnh đạo sẽ được báo.',
+    off: 'Chưa đánh dấu máy nào',
+    offHint:
+      'Hồ sơ hạn chế người xem chỉ được ẩn trên trang. Chúng vẫn nằm trên mọi máy, nên ai giữ máy vẫn có cách đọc được.',
+    lost: 'Không còn máy được đánh dấu',
+    lostHint:
+      'Hãy đánh dấu một máy khác. Khóa của hồ sơ cũ do tỉnh cấp lại, hoặc nằm trong bản sao lưu của máy đã mất.',
+    alone: 'Chỉ {{name}} giữ khóa',
+    aloneHint:
+      'Nếu máy đó hỏng hoặc mất mà không có bản sao lưu thì không ai đọc được các hồ sơ này nữa. Hãy sao lưu máy đó hằng ngày, và đánh dấu thêm một máy hoặc kết nối với tỉnh.',
+    keysDue:
+      'Máy còn chờ khóa sẽ nhận khi một máy được đánh dấu khác đồng bộ. Nếu máy giữ khóa đã mất, hãy nhờ người quản trị của tỉnh cấp khóa.',
+    province: 'Máy chủ của tỉnh cũng giữ khóa, và cấp lại được khi các máy được đánh dấu bị mất.',
+    noOffice: 'Không có xã nào cần cấp lại khóa. Một xã hiện ở đây khi mọi máy được đánh dấu của xã đã bị cắt.',
+    exposed: '{{count}} hồ sơ hạn chế còn nội dung chưa mã hóa trên máy này',
+    exposedHint: 'Một máy được đánh dấu sẽ mã hóa chúng khi đã nhận đủ hồ sơ và các tệp kèm theo.',
+  },
+  slips: {
+    marked: {
+      before:
+        'Máy đã đánh dấu không nhận mật khẩu chung hay phiếu. Ai làm việc ở đó cần một mã đăng nhập để đặt mật khẩu riêng của máy.',
+      title: 'Đã đánh dấu {{name}}',
+      next: 'Hãy để lãnh đạo dùng mã ở máy đó trước khi tắt máy; nếu chưa ai có mật khẩu riêng ở đó, chỉ tờ khôi phục mới mở lại được. Mã cho người khác lấy ở Cài đặt › Cán bộ.',
+    },
+  },
+}).including(restrictedFirstTexts)

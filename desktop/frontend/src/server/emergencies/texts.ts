@@ -1,0 +1,20 @@
+import { defineTexts } from '../../base/i18n/catalogue'
+
+export const emergenciesTexts = defineTexts({
+  reports: {
+    storm: {
+      sum: 'Tổng cộng: {{summary}}.',
+      messages: '{{n}} tin khẩn về thiên tai.',
+      centre: { acknowledge: 'Xác nhận và báo trung ương', running: 'Thiên tai chưa kết thúc: {{summary}}.' },
+    },
+    emergency: {
+      title: '{{name}} báo thiên tai: {{summary}}.',
+      help: 'Đề nghị hỗ trợ: {{text}}',
+      open: 'Xem và xác nhận',
+      acknowledge: 'Xác nhận đã nhận tin',
+      byOthers: 'Chưa ai xác nhận. Hãy báo ngay cho quản trị tỉnh.',
+      unknown: 'Chưa kiểm tra được tin khẩn về thiên tai. Hãy xem mục Báo cáo.',
+      call: 'Nếu gấp, hãy gọi điện.',
+    },
+  },
+})

@@ -1,0 +1,46 @@
+import type { handbackTexts } from './texts'
+
+export default {
+  handback: {
+    title: 'To confirm after the restore',
+    lead: 'The server had lost these. A later withdrawal or revocation may be lost too.',
+    back: 'First page',
+    none: 'Nothing waits for confirmation. A commune that calls late may hand back more.',
+    offices: 'Offices that wait to be taken back',
+    officesHint:
+      "Take one back only if you know that its machine isn't lost. Until then, nothing is exchanged with it.",
+    office: 'Office',
+    joined: 'Joined',
+    rival: 'It has another main machine. Call and ask which one is in use.',
+    takeBack: 'Take back',
+    refuse: 'Refuse',
+    refuseHint: "This machine won't be listed again. To join, the office then needs a new letter.",
+    choose: {
+      title: 'Choose the office that stays',
+      hint: 'Every machine that stays gets all of their records. Call them, and ask for the machine’s code under Other registers › This machine on their main machine.',
+      which: 'Keep',
+      joined: '{{name}} (code {{id}}…), joined {{when}}',
+      forgottenHint: 'The server had forgotten it. It has sent nothing since.',
+      waiting: '{{name}} (code {{id}}…), asked to join {{when}}',
+      revokes: 'These are revoked for good: {{names}}.',
+      sentStays:
+        'What they have sent stays, including officers that they added. Ask the office to check Settings › Officers.',
+      cancels: 'The letter of the waiting machine is cancelled: {{names}}.',
+      keep: 'Don’t revoke these PCs',
+      keepHint: 'Tick only those that you know to belong to the office that stays.',
+      refuses: '{{name}} is refused. Records that only it has won’t arrive here.',
+      submit: 'Keep this office',
+    },
+    decisions: 'What communes have handed back',
+    decision: 'Decision',
+    holders: 'Held by',
+    change: { sent: 'sent', changed: 'changed', withdrawn: 'withdrawn' },
+    confirm: 'Confirm',
+    confirmHint: 'It stays as it is in the communes that have handed it back.',
+    passOn: 'Pass on to',
+    passOnHint: "The server no longer knows which communes it was for. Untick those that it doesn't concern.",
+    all: 'All',
+    withdraw: 'Withdraw',
+    withdrawHint: 'It is withdrawn in the communes that hold it, at their next sync.',
+  },
+} satisfies typeof handbackTexts.vi
