@@ -75,7 +75,7 @@ func httpLayer(t *Tree) []Finding {
 		for spec, p := range f.imports {
 			if reaches(p) {
 				found = append(found, f.at(spec, "a feature depends on the HTTP layer through "+p,
-					"declare routes with feature/route, and connect the feature to api.Config in node/daemon"))
+					"declare routes with feature/route, and list the feature in node/daemon/parts.go"))
 			}
 		}
 	}

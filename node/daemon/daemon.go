@@ -217,23 +217,23 @@ type services struct {
 	loader      *definitions.Loader
 
 	// In an office.
-	errands       *asks.Office
+	asks          *asks.Office
 	officeUpdates *updates.Office
 	merges        *duplicates.Index // see duplicates
 
 	// At a province or the centre.
-	decisions   *backupjournal.Journal // see backupJournal
-	desk        *province.Desk
-	signer      *province.Signer
-	admin       *members.Admin
-	monitoring  *watch.Service
-	updater     *updates.Province
-	roadmap     *roadmap.Province
-	sender      *submit.Sender
-	uplink      *uplink.Uplink
-	rules       *rules.Book
-	definitions *definitions.Book
-	publicSide  *public.Server
+	decisions       *backupjournal.Journal // see backupJournal
+	desk            *province.Desk
+	signer          *province.Signer
+	admin           *members.Admin
+	watch           *watch.Service
+	provinceUpdates *updates.Province
+	roadmap         *roadmap.Province
+	sender          *submit.Sender
+	uplink          *uplink.Uplink
+	rules           *rules.Book
+	definitions     *definitions.Book
+	publicSide      *public.Server
 }
 
 // New opens the node in a data directory, and starts listening. Call Run to serve it, and Close afterwards.

@@ -55,7 +55,7 @@ func (d *Daemon) Scans() *scanstore.Service { return d.scans }
 func (d *Daemon) StoreOf() *store.Store { return d.store }
 
 // Asked is how this machine replies to its province.
-func (d *Daemon) Asked() *asks.Office { return d.errands.Asks }
+func (d *Daemon) Asked() *asks.Office { return d.asks.Asks }
 
 // RuleBook has the province's rules.
 func (d *Daemon) RuleBook() *rules.Book { return d.rules }

@@ -61,7 +61,7 @@ func (d *Daemon) serverOverview(ctx context.Context) (*overview.Desk, error) {
 }
 
 func (d *Daemon) contacts() (map[string]overview.Contact, error) {
-	offices, err := d.monitoring.Offices()
+	offices, err := d.watch.Offices()
 	return contactsOf(offices), err
 }
 

@@ -87,14 +87,14 @@ func (p *Past) Say(by crdt.Device, word []byte) error {
 }
 
 // Watch returns the service in which the administrator enters facts about the offices.
-func (p *Past) Watch() api.Watch { return p.d.monitoring.Watch }
+func (p *Past) Watch() api.Watch { return p.d.watch.Watch }
 
 // Roadmap returns the province's roadmap. The caller has to run its rounds.
 func (p *Past) Roadmap() *roadmap.Province { return p.d.Roadmap() }
 
 // Trust makes the province trust the releases that a key signs.
 func (p *Past) Trust(key ed25519.PublicKey) error {
-	return p.d.updater.Releases.Trust(p.key, []ed25519.PublicKey{key})
+	return p.d.provinceUpdates.Releases.Trust(p.key, []ed25519.PublicKey{key})
 }
 
 // Engine returns the province's engine, which includes the records that its Device has written for offices.

@@ -35,16 +35,16 @@ func (d *Daemon) Visit(ctx context.Context, to string) (api.Visited, error) {
 }
 
 // Offices returns the status of all offices that have joined the province.
-func (d *Daemon) Offices() (api.ProvinceOffices, error) { return d.monitoring.Offices() }
+func (d *Daemon) Offices() (api.ProvinceOffices, error) { return d.watch.Offices() }
 
 // Office returns the status and history of one commune's office, as the province sees it.
 func (d *Daemon) Office(commune string) (api.OfficeHistory, error) {
-	return d.monitoring.Office(commune)
+	return d.watch.Office(commune)
 }
 
 // Expect sets when a commune's office is expected to contact the province, on behalf of the officer by.
 func (d *Daemon) Expect(by, commune string, e api.Expected) error {
-	return d.monitoring.Expect(by, commune, e)
+	return d.watch.Expect(by, commune, e)
 }
 
 // NoteJob records in the audit log that the command line is about to have this node do a job.

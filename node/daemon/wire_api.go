@@ -53,8 +53,8 @@ func (d *Daemon) configureOffice(cfg *api.Config) {
 		cfg.Arriving = d.enrolment.firstSync.Progress
 		cfg.SaveTimes = d.redating().SaveTimes
 	}
-	if d.errands != nil {
-		cfg.Asked, cfg.OnRoad = d.errands.Asks, d.errands.Roadmap
+	if d.asks != nil {
+		cfg.Asked, cfg.OnRoad = d.asks.Asks, d.asks.Roadmap
 	}
 	if d.officeUpdates != nil {
 		cfg.Updating = d.officeUpdates.Machine
@@ -64,9 +64,9 @@ func (d *Daemon) configureOffice(cfg *api.Config) {
 // configureAuthority adds the services of a province or of the centre.
 func (d *Daemon) configureAuthority(cfg *api.Config) {
 	cfg.Province, cfg.Communes, cfg.Members, cfg.Cutting = d.desk, d.communeRecords(), d.admin, d.revoker()
-	cfg.Offices, cfg.Watch, cfg.Alarms = d.monitoring, d.monitoring.Watch, d.monitoring.Alarms
+	cfg.Offices, cfg.Watch, cfg.Alarms = d.watch, d.watch.Watch, d.watch.Alarms
 	cfg.Asking, cfg.Rules = asks.NewProvince(d.asksConfig(), d.SaveIn), d.rules
-	cfg.Releases, cfg.Roadmap, cfg.Sender = d.updater.Releases, d.roadmap, d.sender
+	cfg.Releases, cfg.Roadmap, cfg.Sender = d.provinceUpdates.Releases, d.roadmap, d.sender
 	if !d.isCentre() {
 		cfg.Joining, cfg.Upwards = d.uplink, d.uplink
 	}

@@ -23,8 +23,8 @@ func (d *Daemon) asksConfig() askspart.Config {
 	return askspart.Config{Env: d.env(), LoadedPack: d.pack}
 }
 
-func (d *Daemon) officeAsksPart() part.Part {
-	d.errands = askspart.NewOffice(d.asksConfig(), askspart.Machine{
+func (d *Daemon) newOfficeAsks() *askspart.Office {
+	d.asks = askspart.NewOffice(d.asksConfig(), askspart.Machine{
 		Device: d.self.Claims.Device, Name: d.self.Claims.Name, Version: d.opts.Program, Dir: d.dir,
 		Journal: &d.journal,
 		Measure: d.heartbeats.Measure, Damaged: func() int { return d.damage().Count },
@@ -42,7 +42,7 @@ func (d *Daemon) officeAsksPart() part.Part {
 	}, d.newRuleBook(), &roadmap.Office{
 		Engine: d.engine, Pack: d.pack, Map: roadmappart.Shipped(d.opts.Roadmap, d.pack), Now: d.opts.Now,
 	})
-	return d.errands.Part()
+	return d.asks
 }
 
 func (d *Daemon) doctorForProvince(ctx context.Context) (findings []asks.CheckFinding) {
@@ -73,8 +73,8 @@ func (d *Daemon) roadmapPart() part.Part {
 	d.roadmap = &roadmap.Province{
 		Engine: d.engine, Scope: d.self.Config.Scopes[0], Pack: d.pack, SaveIn: d.SaveIn, Beats: d.health.Beats,
 		Map:      roadmappart.Current(d.opts.Roadmap, d.pack, d.cluster.RoadmapOverride),
-		Communes: func() ([]roadmap.Commune, error) { return roadmappart.Communes(d.monitoring) },
-		Rules:    d.rules, Releases: d.updater.Releases, Now: d.opts.Now, Rand: d.opts.Rand,
+		Communes: func() ([]roadmap.Commune, error) { return roadmappart.Communes(d.watch) },
+		Rules:    d.rules, Releases: d.provinceUpdates.Releases, Now: d.opts.Now, Rand: d.opts.Rand,
 	}
 	if d.isCentre() { // A round writes to communes, which the centre may not do.
 		return part.Part{Name: "roadmap"}

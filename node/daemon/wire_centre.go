@@ -8,7 +8,7 @@ import (
 
 // This file wires what passes between a province and the centre through the uplink.
 
-// newRelay must be listed after the uplink and the errands.
+// newRelay must be listed after the uplink and the rules.
 func (d *Daemon) newRelay() *relay.Province {
 	p := &relay.Province{
 		Env: d.env(), Uplink: d.uplink.Records, Communes: d.desk.Records(), All: d.rules.Communes,
@@ -34,7 +34,7 @@ func (d *Daemon) newCentreProgress() *progress.Centre {
 func (d *Daemon) newProgress() *progress.Province {
 	province := &progress.Province{
 		Config: d.progressConfig(), Code: d.self.Config.Province.Code, Figures: d.engine.Figures,
-		Roadmap: d.roadmap.Read, Offices: d.monitoring.Offices, Regions: d.monitoring.Regions, Uplink: d.uplink.Records,
+		Roadmap: d.roadmap.Read, Offices: d.watch.Offices, Regions: d.watch.Regions, Uplink: d.uplink.Records,
 	}
 	if d.roadmap != nil { // In a program that has none, Map fails, and the routes answer with its error.
 		d.uplink.OnSend(province.Send)

@@ -66,7 +66,7 @@ func (d *Daemon) openHealth() (err error) {
 		Protected:    d.self.Config.Protected,
 	})
 	d.attendance = d.newAttendance()
-	d.monitoring = d.newMonitoring()
+	d.watch = d.newWatch()
 	return nil
 }
 
@@ -120,13 +120,13 @@ func (d *Daemon) digitPart() part.Part {
 	}}}
 }
 
-func (d *Daemon) remotePagePart() part.Part {
+func (d *Daemon) newRemotePages() *remotepage.Service {
 	d.remotePages = remotepage.New(remotepage.Config{
 		Device: d.self.Claims.Device, Certificate: d.self.Certificate, Directory: d.self.Directory,
 		Host: func() *link.Host { return d.host }, Peers: d.peerStates, DeviceName: d.DeviceName,
 		API: d.apiConfig, Shutdown: d.shutDownServer, Log: d.opts.Log,
 	})
-	return d.remotePages.Part()
+	return d.remotePages
 }
 
 func (d *Daemon) discoveryPart() part.Part {

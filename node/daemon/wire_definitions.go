@@ -10,7 +10,6 @@ import (
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
-	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
 	"github.com/vungxa/vungxa/node/internal/office/definitions/handout"
 	"github.com/vungxa/vungxa/node/internal/office/definitions/proposal"
@@ -90,7 +89,7 @@ func (d *Daemon) newDefinitions() *definitions.Book {
 	d.definitions = &definitions.Book{
 		Env: d.env(), Packs: d.packWith, SaveIn: d.SaveIn, CatchUp: d.cluster.CatchUp, Program: d.opts.Program,
 		Describe: func(p *schema.Pack, c *schema.Collection) any { return api.SchemaOf(p, c) },
-		Communes: func() ([]roadmap.Commune, error) { return roadmappart.Communes(d.monitoring) },
+		Communes: func() ([]roadmap.Commune, error) { return roadmappart.Communes(d.watch) },
 		MachineName: func(device crdt.Device) string {
 			claims, _ := d.self.Directory.ByDevice(device)
 			return claims.Name
@@ -110,10 +109,10 @@ func (d *Daemon) newHandouts() *handout.Service {
 	return &handout.Service{Env: d.env(), Communes: d.communeIndex, Detail: d.definitions.Detail, SaveIn: d.SaveIn}
 }
 
-func (d *Daemon) editedHandoutsPart() part.Part {
-	saveIn := d.SaveIn
-	if d.kind() == route.Office {
-		saveIn = nil
-	}
-	return part.Part{Name: "handouts", Loops: []loop.Loop{handout.KeepEdited(d.engine, d.pack, saveIn)}}
+func (d *Daemon) provinceHandoutsPart() part.Part {
+	return part.Part{Name: "handouts", Loops: []loop.Loop{handout.KeepEdited(d.engine, d.pack, d.SaveIn)}}
+}
+
+func (d *Daemon) officeHandoutsPart() part.Part {
+	return part.Part{Name: "handouts", Loops: []loop.Loop{handout.KeepEdited(d.engine, d.pack, nil)}}
 }

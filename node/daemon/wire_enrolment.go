@@ -7,7 +7,6 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/api"
-	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/joining/officejoin"
 	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
 	"github.com/vungxa/vungxa/node/internal/joining/refound"
@@ -68,11 +67,11 @@ func (d *Daemon) inviter() *officejoin.Inviter {
 	return e.inviter
 }
 
-func (d *Daemon) firstSyncPart() part.Part {
+func (d *Daemon) firstSync() *officejoin.FirstSync {
 	s := &d.enrolment.firstSync
 	s.Dir, s.Records, s.Log = d.dir, d.engine, d.opts.Log
 	s.Import = func(ctx context.Context, r usbdrive.Request) (api.StickSwapped, error) { return d.usb.Import(ctx, r) }
-	return s.Part()
+	return s
 }
 
 func (d *Daemon) newRefounding() *refound.Service {

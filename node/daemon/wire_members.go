@@ -56,10 +56,10 @@ func (d *Daemon) makeCluster() {
 				return d.uplink.Answer(ctx, request)
 			},
 			topicMissingParts: func(_ context.Context, request []byte) ([]byte, error) {
-				return d.updater.CountMissing(request)
+				return d.provinceUpdates.CountMissing(request)
 			},
 		},
-		BeforeClustering: func() error { return d.updater.SeedItems() },
+		BeforeClustering: func() error { return d.provinceUpdates.SeedItems() },
 		BeforeFirstCopy:  func() error { return d.signer.SeedItems() },
 	})
 	d.writer = &province.Writer{Self: d.self, Engine: d.engine, Cluster: d.cluster, Raft: d.currentHub}
@@ -85,7 +85,7 @@ func (d *Daemon) accountsPart() part.Part {
 	return d.cluster.AccountsPart(memberspart.Accounts{Merge: merge, Changed: d.accountsChanged})
 }
 
-func (d *Daemon) clusterAdminPart() part.Part {
+func (d *Daemon) newMembersAdmin() *memberspart.Admin {
 	d.admin = memberspart.NewAdmin(memberspart.AdminConfig{
 		Cluster: d.cluster, Desk: d.desk, Rand: d.opts.Rand,
 		UplinkDevice:  func() (string, error) { return d.uplink.SoleMember() },
@@ -101,7 +101,7 @@ func (d *Daemon) clusterAdminPart() part.Part {
 			return n.Close()
 		},
 	})
-	return d.admin.Part()
+	return d.admin
 }
 
 // disconnect ends the connections to a revoked or blocked machine.

@@ -74,7 +74,7 @@ func (d *Daemon) newDispatch() *dispatch.Service {
 func (d *Daemon) newMergers() *mergers.Service {
 	cfg := mergers.Config{Env: d.env()}
 	if d.self.Config.Province != nil {
-		cfg.Province = &mergers.Province{Scope: d.self.Config.Scopes[0], Communes: d.communes(), SaveIn: d.SaveIn}
+		cfg.Province = &mergers.Province{Communes: d.communes(), SaveIn: d.SaveIn}
 	}
 	service := mergers.New(cfg)
 	if cfg.Province != nil {

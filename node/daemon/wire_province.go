@@ -48,21 +48,21 @@ func (d *Daemon) ChangeWebSettings(ctx context.Context, r websettings.WebSetting
 	return d.webSettings(func(_ context.Context, change func(string) error) error { return change(d.dir) }).Do(ctx, r)
 }
 
-func (d *Daemon) signerPart() part.Part {
+func (d *Daemon) newSigner() *province.Signer {
 	d.signer = province.NewSigner(province.SignerConfig{
 		Env: d.env(), Self: d.self, Store: d.store, Cluster: d.cluster, Checkpoints: d.checkpoints,
 		Raft: d.currentHub,
 	})
-	return d.signer.Part()
+	return d.signer
 }
 
-// revoker returns the service that revokes machines. It must be called after signerPart.
+// revoker returns the service that revokes machines. It must be called after newSigner.
 func (d *Daemon) revoker() *province.Revoker {
 	return &province.Revoker{
 		Env: d.env(), Self: d.self, Cluster: d.cluster, Checkpoints: d.checkpoints, Signer: d.signer,
 		Desk: d.desk, AuditLog: d.acts(), Console: d.atConsole(), Replica: d.currentReplica,
 		Health:     d.currentHealth,
-		ReportLost: func(device string) error { return d.monitoring.ReportLost(device, true) },
+		ReportLost: func(device string) error { return d.watch.ReportLost(device, true) },
 	}
 }
 

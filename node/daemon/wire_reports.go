@@ -22,5 +22,5 @@ func (d *Daemon) newTotals() totals.Service {
 
 func (d *Daemon) newEmergencies() *emergencies.Service {
 	desk := &reports.Desk{Engine: d.engine, Pack: d.Pack, Now: d.opts.Now, SaveIn: d.SaveIn, Centre: d.isCentre()}
-	return &emergencies.Service{Reports: desk, Revisions: d.engine, Alarms: d.monitoring.Alarms}
+	return &emergencies.Service{Reports: desk, Revisions: d.engine, Alarms: d.watch.Alarms}
 }

@@ -45,7 +45,7 @@ func (d *Daemon) officesSinceRollback() (total int, unheard []string, err error)
 	if d.desk == nil { // It isn't running, or belongs to no province.
 		return 0, nil, nil
 	}
-	all, err := d.monitoring.Offices()
+	all, err := d.watch.Offices()
 	codes := officestatus.Unheard(all)
 	for _, office := range all.Offices {
 		if slices.Contains(codes, office.Code) {

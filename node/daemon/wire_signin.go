@@ -6,7 +6,6 @@ import (
 
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
-	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
 	"github.com/vungxa/vungxa/node/internal/machine/passwords"
 	"github.com/vungxa/vungxa/node/internal/machine/protection"
@@ -56,9 +55,9 @@ func NeedsRecoveryCode(dir string) bool {
 	return err == nil && slots.HasSheet() && !slots.Has(keyring.Beside)
 }
 
-func (d *Daemon) guardPart() part.Part {
+func (d *Daemon) newRunningGuard() *cmdguard.Guard {
 	d.guard = d.newGuard(d.accounts, d.newTokens().Tokens)
-	return d.guard.Part()
+	return d.guard
 }
 
 // announceToken tells the leaders of a token for commands, also when it is made on a node at rest.

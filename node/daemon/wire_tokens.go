@@ -3,7 +3,6 @@ package daemon
 import (
 	"context"
 
-	"github.com/vungxa/vungxa/node/internal/feature/part"
 	postgrespart "github.com/vungxa/vungxa/node/internal/machine/postgres"
 	tokenspart "github.com/vungxa/vungxa/node/internal/machine/tokens"
 	"github.com/vungxa/vungxa/node/internal/server/members"
@@ -12,9 +11,9 @@ import (
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
-func (d *Daemon) tokensPart() part.Part {
+func (d *Daemon) newRunningTokens() *tokenspart.Service {
 	d.tokens = d.newTokens()
-	return d.tokens.Part()
+	return d.tokens
 }
 
 func (d *Daemon) newTokens() *tokenspart.Service {

@@ -51,7 +51,7 @@ func (d *Daemon) officeUpdatesPart() part.Part {
 	return d.officeUpdates.Part()
 }
 
-func (d *Daemon) provinceUpdatesPart() part.Part {
+func (d *Daemon) newProvinceUpdates() *updatespart.Province {
 	cfg := updatespart.ProvinceConfig{
 		Transfer: d.transfer, Console: d.updatesConsole(), Store: d.store, StoreItem: d.engine.StoreLocal,
 		SaveIn: d.SaveIn, Joined: d.desk.JoinedCommunes, Now: d.opts.Now,
@@ -65,8 +65,8 @@ func (d *Daemon) provinceUpdatesPart() part.Part {
 			Announce: func(hash [32]byte) { d.replica.Came(hash) },
 		}
 	}
-	d.updater = updatespart.NewProvince(cfg)
-	return d.updater.Part()
+	d.provinceUpdates = updatespart.NewProvince(cfg)
+	return d.provinceUpdates
 }
 
 func (d *Daemon) askForMissingParts(ctx context.Context, question []byte) iter.Seq[[]byte] {

@@ -19,13 +19,13 @@ const (
 	uplinkStall     = 20 * time.Second
 )
 
-func (d *Daemon) uplinkPart() part.Part {
+func (d *Daemon) newUplink() *uplink.Uplink {
 	d.uplink = uplink.New(uplink.Config{
 		Env: d.env(), Dir: d.dir, Self: d.self, AuditLog: d.acts(), Console: d.atConsole(),
 		Open: d.openUplinkNode, Machines: d.Writers, MachinesChanged: d.Changed, DeviceName: d.DeviceName,
 		Contacts: d.contacts, Members: d.cluster,
 	})
-	return d.uplink.Part()
+	return d.uplink
 }
 
 func (d *Daemon) openUplinkNode(dir string, secret keyring.Secret) (uplink.Node, error) {

@@ -3,7 +3,6 @@ package daemon
 import (
 	"context"
 
-	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
 	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
 	"github.com/vungxa/vungxa/sync/bundle"
@@ -24,7 +23,7 @@ func OpenSticks(dir string, opts Options) (*Daemon, error) {
 		})
 }
 
-func (d *Daemon) usbDrivePart() part.Part {
+func (d *Daemon) newUSBDrives() *usbdrive.Service {
 	d.usb = usbdrive.New(usbdrive.Config{
 		Dir: d.dir, Self: d.self, Syncer: func() usbdrive.Syncer { return d.replica }, Deliveries: d.engine,
 		DeviceName: d.DeviceName, RoleNames: roleNames, IsMember: d.cluster.InGroup, Notices: d.revocation,
@@ -35,8 +34,8 @@ func (d *Daemon) usbDrivePart() part.Part {
 		},
 		BeforeExport: func(ctx context.Context) {
 			d.loader.AdoptNow(ctx)
-			if d.errands != nil {
-				d.errands.RunNow(ctx)
+			if d.asks != nil {
+				d.asks.RunNow(ctx)
 			}
 		},
 		Ready: func(ctx context.Context) error {
@@ -52,5 +51,5 @@ func (d *Daemon) usbDrivePart() part.Part {
 			return provincejoin.CommunesOn(path, d.desk.Desk)
 		},
 	})
-	return d.usb.Part()
+	return d.usb
 }

@@ -10,7 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node/watch"
 )
 
-func (d *Daemon) newMonitoring() *watchpart.Service {
+func (d *Daemon) newWatch() *watchpart.Service {
 	service := watchpart.New(watchpart.Config{
 		Env: d.env(), Device: d.self.Claims.Device, Directory: d.self.Directory, Heartbeats: d.health,
 		Store: d.cluster.SharingEngine(), Connected: d.cluster.Connected, AtCentre: d.isCentre(),
@@ -44,6 +44,6 @@ func (d *Daemon) outdatedMachines() *watchpart.Outdated {
 
 func (d *Daemon) newNextSteps() *watchpart.Steps {
 	return &watchpart.Steps{
-		Unfiltered: d.engine, Pack: d.Pack, Monitor: d.monitoring, EachSignIn: d.accessLog().EachSignIn,
+		Unfiltered: d.engine, Pack: d.Pack, Monitor: d.watch, EachSignIn: d.accessLog().EachSignIn,
 	}
 }

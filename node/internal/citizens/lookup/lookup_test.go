@@ -286,8 +286,9 @@ func TestAMergedCommunesDossierIsFoundUnderTheNewName(t *testing.T) {
 	Must(mergers.New(mergers.Config{
 		Env: part.Env{
 			Unfiltered: s.hub.Engine, Pack: s.pack, Now: s.Now, Audit: (&acts.Log{Engine: s.hub.Engine}).Note,
+			Scope: ProvinceScope,
 		},
-		Province: &mergers.Province{Scope: ProvinceScope, Communes: communes, SaveIn: s.hub.SaveIn},
+		Province: &mergers.Province{Communes: communes, SaveIn: s.hub.SaveIn},
 	}).Add(t.Context(), "admin", mergers.MergerDraft{
 		From: Start.AddDate(0, 0, -1).Format(time.DateOnly), Merged: []string{commune}, Into: neighbour,
 		Name: "Xã Sông Gâm",

@@ -28,14 +28,20 @@ type withPart interface{ Part() Part }
 
 type withRoutes interface{ Routes() []route.Route }
 
-// Plain lists a part that needs nothing but the [Env]. It panics if the service has neither of an [Entry]'s methods.
+// Plain lists a part that needs nothing but the [Env]. It panics if the service's methods don't fit an [Entry].
 func Plain[Service any](on route.Nodes, construct func(Env) Service) Entry {
 	var zero Service
-	switch any(zero).(type) {
-	case withPart, withRoutes:
-		return Entry{on: on, construct: func(env Env) any { return construct(env) }, zero: zero}
+	_, hasPart := any(zero).(withPart)
+	_, hasRoutes := any(zero).(withRoutes)
+	_, pointerHasPart := any(&zero).(withPart)
+	_, pointerHasRoutes := any(&zero).(withRoutes)
+	switch {
+	case pointerHasPart && !hasPart, pointerHasRoutes && !hasRoutes:
+		panic(fmt.Sprintf("%T is listed as a part, but its methods need a pointer", zero))
+	case !hasPart && !hasRoutes:
+		panic(fmt.Sprintf("%T is listed as a part, but has neither Part() part.Part nor Routes() []route.Route", zero))
 	}
-	panic(fmt.Sprintf("%T is listed as a part, but has neither Part() part.Part nor Routes() []route.Route", zero))
+	return Entry{on: on, construct: func(env Env) any { return construct(env) }, zero: zero}
 }
 
 // Wired lists a part to which the daemon gives further dependencies.

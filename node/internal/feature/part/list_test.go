@@ -105,11 +105,23 @@ func TestDescribeKeepsDifferentRoutesWithOneID(t *testing.T) {
 	testkit.Equal(t, "the routes", fmt.Sprint(pathsOf(list.Describe())), "[/counts /totals /sums]")
 }
 
-func TestServiceThatDeclaresNothingIsRefusedByName(t *testing.T) {
-	defer func() {
-		if message := fmt.Sprint(recover()); !strings.Contains(message, "part_test.letters is listed") {
-			t.Errorf("the panic is %s", message)
-		}
-	}()
-	part.Built(route.Office, letters{}) // Its methods need a pointer.
+// mixed would lose its part if it were listed by value.
+type mixed struct{ counts }
+
+func (*mixed) Part() part.Part { return part.Part{Name: "mixed"} }
+
+func TestServiceWhoseMethodsDoNotFitIsRefusedByName(t *testing.T) {
+	for want, list := range map[string]func(){
+		"part.Env is listed as a part, but has neither":             func() { part.Built(route.Office, part.Env{}) },
+		"mixed is listed as a part, but its methods need a pointer": func() { part.Built(route.Office, mixed{}) },
+	} {
+		t.Run(want, func(t *testing.T) {
+			defer func() {
+				if message := fmt.Sprint(recover()); !strings.Contains(message, want) {
+					t.Errorf("the panic is %s", message)
+				}
+			}()
+			list()
+		})
+	}
 }

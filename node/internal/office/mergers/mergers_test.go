@@ -54,13 +54,16 @@ func newSite(t *testing.T, w *testkit.World, n *testkit.Node, province *Province
 		Env:      part.Env{Unfiltered: n.Engine, Pack: pack, Audit: (&acts.Log{Engine: n.Engine}).Note, Now: w.Now},
 		Province: province,
 	}
+	if province != nil {
+		cfg.Scope = testkit.ProvinceScope
+	}
 	return site{n, New(cfg), t}
 }
 
 func newProvince(t *testing.T, w *testkit.World) site {
 	n := w.Province(a.Code, b.Code, c.Code)
 	communes := []places.Commune{a, b, c}
-	return newSite(t, w, n, &Province{Scope: testkit.ProvinceScope, Communes: communes, SaveIn: n.SaveIn})
+	return newSite(t, w, n, &Province{Communes: communes, SaveIn: n.SaveIn})
 }
 
 func newOffice(t *testing.T, w *testkit.World, commune places.Commune, hamlets ...string) site {

@@ -8,7 +8,6 @@ import (
 	"sync"
 	"time"
 
-	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/engine"
@@ -32,7 +31,6 @@ type Config struct {
 
 // Province is what a province needs to change its communes.
 type Province struct {
-	Scope    crdt.Scope       // its own
 	Communes []places.Commune // whether or not they have joined
 	SaveIn   downlink.SaveIn
 }
@@ -261,7 +259,7 @@ func (s *Service) save(ctx context.Context, officer string, change engine.Change
 		err = s.log.Save(ctx, s.cfg.Unfiltered, officer, change)
 	} else {
 		out := downlink.NewOutbox(s.log, officer)
-		out.Add(s.cfg.Province.Scope, change)
+		out.Add(s.cfg.Scope, change)
 		err = out.Send(ctx, s.cfg.Province.SaveIn)
 	}
 	if err == nil {

@@ -162,6 +162,7 @@ func TestAConfirmedSheetKeepsItsNumbersAndPointsOutLaterRecords(t *testing.T) {
 	m.node.Write(engine.Change{Collection: "tasks", Record: &deleted, Delete: true})
 	m.take("lan", "lan", ScoreRequest{Kind: object, Reason: "Thiếu một việc"})
 	m.node.Restart()
+	m.Unfiltered = m.node.Engine
 	sheet := m.sheet("lan")
 	m.wantResult("kept", "lan", 70)
 	testkit.Equal(t, "its lines", describe(sheet.Lines), "[DC.05 12 finished][DC.01 1 finished]")

@@ -67,8 +67,9 @@ func (s *server) run(n *testkit.Node) {
 	s.mergers = mergers.New(mergers.Config{
 		Env: part.Env{
 			Unfiltered: n.Engine, Pack: s.cfg.Pack, Audit: (&acts.Log{Engine: n.Engine}).Note, Now: s.world.Now,
+			Scope: testkit.ProvinceScope,
 		},
-		Province: &mergers.Province{Scope: testkit.ProvinceScope, Communes: communes, SaveIn: s.saveIn},
+		Province: &mergers.Province{Communes: communes, SaveIn: s.saveIn},
 	})
 	s.AddSource(mergers.PeriodCollection, s.mergers)
 }

@@ -58,7 +58,7 @@ var ErrNoProvince = level.Errorf(node.NotFound,
 
 // DeskConfig is what a Desk needs.
 type DeskConfig struct {
-	part.Env
+	part.Env // Without its Pack, the communes have the names of the national list.
 
 	Dir         string // the data directory
 	Self        *home.Self
