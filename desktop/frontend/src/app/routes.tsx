@@ -12,6 +12,8 @@ import { useWords } from '../base/i18n'
 import { ListPage } from '../feature/list/ListPage'
 import { NewPage, RecordPage } from './record/RecordPage'
 import { partOfRegister } from './settings/parts'
+import { SettingsPage } from './settings/SettingsPage'
+import { PersonPage } from '../people/households/PersonPage'
 import { TodayPage } from '../office/reception/today/TodayPage'
 import { Loaded, Page } from '../base/ui/Page'
 import { Reading } from '../base/ui/Reading'
@@ -27,7 +29,6 @@ import { OfficesPage } from '../server/watch/routes'
 import { routeFiles } from './folders'
 import { appTexts } from './texts'
 
-const SettingsPage = lazyComponent(() => import('./settings/SettingsPage'), 'SettingsPage')
 const ImportPage = lazyComponent(() => import('../office/imports/ImportPage'), 'ImportPage')
 
 /** The first that matches is taken. No address matches the routes of two folders, so their order is free. */
@@ -43,6 +44,9 @@ export const routes = [
   route('record', '/c/:collection/r/:id/edit', ({ collection, id }) => (
     <Register name={collection} show="edit" id={id} />
   )),
+  route('person', '/people/:collection/:id', ({ collection, id }) =>
+    withSchema((schema) => <PersonPage key={id} schema={schema} collection={collection} id={id} />),
+  ),
   route('roadmap', '/roadmap', () => <Roadmap />),
 
   route('settings', '/settings/:part?', ({ part }) =>
