@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/findings"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/feature/visible/visibletest"
 	"github.com/vungxa/vungxa/node/internal/office/reception"
 	. "github.com/vungxa/vungxa/node/internal/testkit"
 )
@@ -42,7 +43,7 @@ func TestAPromiseForADayThatAnotherMachineDeclaredOffIsAskedAbout(t *testing.T) 
 
 	for n, inbox := range inboxes { // Both move it, again apart.
 		Equal(t, "questions", len(inbox()), 1)
-		caller := route.Caller{Officer: auth.Officer{Name: "Lan"}, Records: n.Engine}
+		caller := route.Caller{Officer: auth.Officer{Name: "Lan"}, Records: visibletest.All(n.Engine)}
 		Check(t, findings.Settle(t.Context(), caller, inbox(), inbox()[0].ID(), "move"))
 	}
 	s.Sync(s.box, laptop)

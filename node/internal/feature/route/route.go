@@ -16,17 +16,17 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/feature/visible"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
 // Caller is the signed-in officer who sent a request.
 type Caller struct {
 	Officer auth.Officer
-	// Records leaves out the restricted records that she may not see. Pass it the handler's context.
-	Records Records
+	// Records leaves out the records that she may not see. Pass it the handler's context.
+	Records *visible.Records
 	// Current returns her with the name and roles that she has now, which may have changed since she signed in.
 	Current func() auth.Officer
 	// SeesOnlyFigures reports whether she works at a server and may see figures alone. She is told no names of people,
@@ -44,14 +44,6 @@ type Caller struct {
 	Move func(ctx context.Context, record *engine.View, move string, values map[string]any) error
 	// OpenFile opens an attachment of a record that she may see, and decrypts it if need be.
 	OpenFile func(ctx context.Context, collection, record, hash string) (schema.File, io.ReadCloser, error)
-}
-
-// Records reads and saves records on a caller's behalf.
-type Records interface {
-	Get(ctx context.Context, collection string, id crdt.RecordID) (*engine.View, error)
-	DeletedRecord(ctx context.Context, collection string, id crdt.RecordID) (*engine.Deleted, error)
-	Search(context.Context, engine.Query) (engine.Page, error)
-	Save(context.Context, engine.Save) ([]crdt.RecordID, error)
 }
 
 // Route is an operation with its handler. Make one with [New] or [Raw].

@@ -11,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/feature/visible/visibletest"
 	"github.com/vungxa/vungxa/node/internal/peers/attachsync"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
@@ -32,7 +33,7 @@ type machine struct {
 
 func newMachine(t *testing.T) *machine {
 	m := &machine{t: t, node: testkit.NewWorld(t).Box(testkit.Commune), dir: t.TempDir()}
-	m.caller.Records = m.node.Engine
+	m.caller.Records = visibletest.All(m.node.Engine)
 	files := &attachsync.Files{
 		Attachments: testkit.Must(attach.OpenStore(m.dir, attach.Options{Keys: keyring.Keys{Data: [32]byte{1}}})),
 		Engine:      func() *engine.Engine { return m.node.Engine }, Scopes: []crdt.Scope{testkit.CommuneScope},

@@ -18,6 +18,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/feature/visible"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -215,7 +216,9 @@ func (s *Service) save(ctx context.Context, caller route.Caller, b closing.Book,
 func (s *Service) now() time.Time { return s.Now().In(s.Pack().Zone()) }
 
 // lastView returns a record, or its last values if it is deleted.
-func lastView(ctx context.Context, from route.Records, c *schema.Collection, id crdt.RecordID) (*engine.View, error) {
+func lastView(
+	ctx context.Context, from *visible.Records, c *schema.Collection, id crdt.RecordID,
+) (*engine.View, error) {
 	v, err := from.Get(ctx, c.ID, id)
 	if node.CodeOf(err) != node.NotFound {
 		return v, err

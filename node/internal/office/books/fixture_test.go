@@ -18,6 +18,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/feature/visible/visibletest"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -65,7 +66,8 @@ func (m *machine) sync(other *machine) { m.world.Sync(m.Node, other.Node) }
 
 func (m *machine) as(role string) route.Caller {
 	return route.Caller{
-		Records: m.Engine, Current: func() auth.Officer { return auth.Officer{Name: "Hà", Roles: []string{role}} },
+		Records: visibletest.All(m.Engine),
+		Current: func() auth.Officer { return auth.Officer{Name: "Hà", Roles: []string{role}} },
 		OpenFile: func(_ context.Context, _, _, hash string) (schema.File, io.ReadCloser, error) {
 			if content, ok := m.files[hash]; ok {
 				return schema.File{}, io.NopCloser(strings.NewReader(content)), nil

@@ -7,6 +7,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/feature/visible/visibletest"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -30,7 +31,7 @@ func TestCountAddsDossiersAndCopiesByDayAndOfficer(t *testing.T) {
 	})
 	service := &Service{Env: part.Env{Unfiltered: box.Engine, Pack: func() *schema.Pack { return pack }}}
 	count := func(from, to string) (Cash, error) {
-		return service.Count(t.Context(), route.Caller{Records: box}, &Period{from, to})
+		return service.Count(t.Context(), route.Caller{Records: visibletest.All(box)}, &Period{from, to})
 	}
 
 	day := testkit.Must(count("2026-11-23", ""))
@@ -69,7 +70,8 @@ func TestCountMarksRepeatedAndConflictingPayments(t *testing.T) {
 	world.Sync(box, laptop)
 
 	service := &Service{Env: part.Env{Unfiltered: box.Engine, Pack: func() *schema.Pack { return pack }}}
-	cash := testkit.Must(service.Count(t.Context(), route.Caller{Records: box}, &Period{From: "2026-11-23"}))
+	caller := route.Caller{Records: visibletest.All(box)}
+	cash := testkit.Must(service.Count(t.Context(), caller, &Period{From: "2026-11-23"}))
 	testkit.Equal(t, "the total", cash.Total, int64(16000))
 	entry := cash.Payments[0].Code
 	testkit.Equal(t, "the entry has a number", entry != "", true)
@@ -93,7 +95,8 @@ func TestCountMarksAPaymentWhoseAmountWasChangedElsewhere(t *testing.T) {
 
 	service := &Service{Env: part.Env{Unfiltered: box.Engine, Pack: func() *schema.Pack { return pack }}}
 	conflicts := func() bool {
-		cash := testkit.Must(service.Count(t.Context(), route.Caller{Records: box}, &Period{From: "2026-11-23"}))
+		caller := route.Caller{Records: visibletest.All(box)}
+		cash := testkit.Must(service.Count(t.Context(), caller, &Period{From: "2026-11-23"}))
 		return cash.Payments[0].Conflict
 	}
 	testkit.Equal(t, "a conflict", conflicts(), true)
@@ -108,7 +111,8 @@ func TestTheLoopSparesTheNextCountTheWholeRegister(t *testing.T) {
 	})
 	service := &Service{Env: part.Env{Unfiltered: box.Engine, Pack: func() *schema.Pack { return pack }}}
 	entries := func() int {
-		cash := testkit.Must(service.Count(t.Context(), route.Caller{Records: box}, &Period{From: "2026-11-23"}))
+		caller := route.Caller{Records: visibletest.All(box)}
+		cash := testkit.Must(service.Count(t.Context(), caller, &Period{From: "2026-11-23"}))
 		return len(cash.Payments)
 	}
 	follow := service.Part().Loops[0].Run

@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/feature/visible"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -48,7 +49,7 @@ func (s *Service) ofRecord(ctx context.Context, caller route.Caller, in *recordI
 
 // read adds to the cash a period's entries in one register.
 func (s *Service) read(
-	ctx context.Context, records route.Records, c *schema.Collection, from, to int64, cash *Cash,
+	ctx context.Context, records *visible.Records, c *schema.Collection, from, to int64, cash *Cash,
 ) error {
 	done := map[crdt.RecordID]bool{}
 	add := func(v *engine.View, removed bool) error {
@@ -102,7 +103,7 @@ func (s *Service) read(
 
 // viewOf returns a record, even if it is damaged or has been deleted.
 func viewOf(
-	ctx context.Context, records route.Records, c *schema.Collection, id crdt.RecordID,
+	ctx context.Context, records *visible.Records, c *schema.Collection, id crdt.RecordID,
 ) (v *engine.View, removed bool, err error) {
 	switch v, err = records.Get(ctx, c.ID, id); node.CodeOf(err) {
 	case node.Damaged:

@@ -11,6 +11,8 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/feature/visible"
+	"github.com/vungxa/vungxa/node/internal/feature/visible/visibletest"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -38,9 +40,9 @@ func (c counters) pay(on *testkit.Node, officer string, amount int64, receipt an
 	})
 }
 
-func (c counters) count(on *testkit.Node, records route.Records, day string) Cash {
+func (c counters) count(on *testkit.Node, records visible.Source, day string) Cash {
 	s := &Service{Env: part.Env{Unfiltered: on.Engine, Pack: func() *schema.Pack { return testkit.Pack(c.t) }}}
-	return testkit.Must(s.Count(c.t.Context(), route.Caller{Records: records}, &Period{From: day}))
+	return testkit.Must(s.Count(c.t.Context(), route.Caller{Records: visibletest.All(records)}, &Period{From: day}))
 }
 
 // expect syncs, and compares a day's payments on both machines.
@@ -57,7 +59,7 @@ func (c counters) expect(day string, want ...string) {
 }
 
 // outOfSight answers as the API does for an officer with other fields of work.
-type outOfSight struct{ route.Records }
+type outOfSight struct{ visible.Source }
 
 func (outOfSight) Get(context.Context, string, crdt.RecordID) (*engine.View, error) {
 	return nil, node.Errorf(node.NotFound, "Không có.", "no such record")

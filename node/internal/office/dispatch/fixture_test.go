@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/feature/visible/visibletest"
 	"github.com/vungxa/vungxa/node/internal/personal/erasures"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/places"
@@ -70,7 +71,7 @@ func (n *network) serve(at *testkit.Node, commune string) *machine {
 		eraser: erasures.New(erasures.Config{
 			Env: part.Env{Unfiltered: at.Engine, Now: n.Now}, LoadedPack: pack, SaveIn: at.SaveIn,
 		}),
-		node: at, t: n.t, caller: route.Caller{Officer: auth.Officer{Name: "Lý Văn Sơn"}, Records: at},
+		node: at, t: n.t, caller: route.Caller{Officer: auth.Officer{Name: "Lý Văn Sơn"}, Records: visibletest.All(at)},
 	}
 }
 

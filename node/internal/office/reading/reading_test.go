@@ -17,6 +17,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/feature/visible/visibletest"
 	"github.com/vungxa/vungxa/node/internal/personal/erasures"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
@@ -49,7 +50,7 @@ func newOffice(t *testing.T) *office {
 
 // start gives the machine a new service, as a start of the program does.
 func (o *office) start() {
-	o.caller.Records, o.service = o.box, &Service{
+	o.caller.Records, o.service = visibletest.All(o.box), &Service{
 		Env:     part.Env{Unfiltered: o.box.Engine, Pack: func() *schema.Pack { return testkit.Pack(o.t) }},
 		Store:   o.box.Store,
 		HasFile: func(attach.Hash) (bool, error) { return !o.onTheirWay, nil },

@@ -13,6 +13,8 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/steplog"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/feature/visible"
+	"github.com/vungxa/vungxa/node/internal/feature/visible/visibletest"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/schema"
@@ -222,7 +224,7 @@ func TestKeptDatesStayAndLeaveEveryMachinesList(t *testing.T) {
 }
 
 // hidden answers as the API does for a record that the officer may not read.
-type hidden struct{ route.Records }
+type hidden struct{ visible.Source }
 
 func (hidden) Get(context.Context, string, crdt.RecordID) (*engine.View, error) {
 	return nil, node.Errorf(node.NotFound, "Không có.", "there is no such record")
@@ -233,7 +235,7 @@ func TestOnlyALeaderWhoMayReadARecordDecidesIt(t *testing.T) {
 	pc.create("petitions", values{"NoiDung": "Thử", "HanChe": true})
 	pc.answer(0)
 	said := &struct{ Body DateDecision }{DateDecision{Keys: []string{pc.list()[0].Key, "nonsense"}}}
-	accused, clerk := route.Caller{Officer: chairman, Records: hidden{}}, pc.leader()
+	accused, clerk := route.Caller{Officer: chairman, Records: visibletest.All(hidden{})}, pc.leader()
 	clerk.Officer.Roles = []string{"mot-cua"}
 	_, err := pc.Decide(t.Context(), clerk, said)
 	testkit.Refused(t, "a clerk", err, node.Forbidden)

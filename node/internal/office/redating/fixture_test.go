@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/clock/clocktest"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/feature/visible/visibletest"
 	"github.com/vungxa/vungxa/node/internal/office/saving"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/reception"
@@ -120,7 +121,7 @@ func (m *machine) register(id string) *schema.Collection {
 }
 
 func (m *machine) saver() saving.Saver {
-	return saving.Saver{Store: m.node.Save, Author: chairman.Name, Office: &registers.Office{
+	return saving.Saver{SaveUnfiltered: m.node.Save, Author: chairman.Name, Office: &registers.Office{
 		Engine: m.node, Whole: m.node, Desk: m.desk, Officers: []auth.Officer{chairman, deputy}, Me: chairman,
 	}}
 }
@@ -157,7 +158,9 @@ func (m *machine) expect(v *engine.View, field, want string) {
 	equal(m.t, field, m.show(momentOf(m.register(v.Collection), field, m.get(v).Values)), want)
 }
 
-func (m *machine) leader() route.Caller { return route.Caller{Officer: chairman, Records: m.node} }
+func (m *machine) leader() route.Caller {
+	return route.Caller{Officer: chairman, Records: visibletest.All(m.node)}
+}
 
 func (m *machine) list() []MisdatedRecord {
 	m.t.Helper()

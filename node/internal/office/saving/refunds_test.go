@@ -18,6 +18,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/findings"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/feature/visible/visibletest"
 	"github.com/vungxa/vungxa/node/internal/office/cash"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/reception"
@@ -129,7 +130,8 @@ func (m counter) expectPointedOut(want ...string) {
 }
 
 func (m counter) count(day string) cash.Cash {
-	return testkit.Must(m.cash.Count(m.t.Context(), route.Caller{Records: m.Node}, &cash.Period{From: day}))
+	caller := route.Caller{Records: visibletest.All(m.Node)}
+	return testkit.Must(m.cash.Count(m.t.Context(), caller, &cash.Period{From: day}))
 }
 
 func (m counter) expectCash(day string, want ...string) {

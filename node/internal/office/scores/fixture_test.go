@@ -9,12 +9,12 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/steplog"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/feature/visible/visibletest"
 	"github.com/vungxa/vungxa/node/internal/personal/restricted"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/internal/testkit/testbook"
@@ -104,31 +104,11 @@ func (m *machine) choose(choices map[string]string) {
 	testkit.Must(m.Choose(m.t.Context(), m.as("chair"), ScoreChoices{choices}))
 }
 
-// guarded hides records from an officer by the pack's rules, as package api does.
-type guarded struct {
-	*testkit.Node
-	pack   *schema.Pack
-	viewer *schema.Viewer
-}
-
-func (g guarded) Get(ctx context.Context, collection string, id crdt.RecordID) (*engine.View, error) {
-	v, err := g.Node.Get(ctx, collection, id)
-	if c, _ := g.pack.Collection(collection); err == nil && !g.viewer.Sees(c, v.Values) {
-		return nil, node.Errorf(node.NotFound, "Không có.", "there is no such record")
-	}
-	return v, err
-}
-
-func (g guarded) Search(ctx context.Context, q engine.Query) (engine.Page, error) {
-	q.Viewer = g.viewer
-	return g.Node.Search(ctx, q)
-}
-
 func (m *machine) as(id string) route.Caller {
 	officer, _ := staff{officers: m.people}.officer(id)
 	return route.Caller{
 		Officer: auth.Officer{ID: id, Name: officer.Name, Roles: officer.Roles},
-		Records: guarded{m.node, m.Pack(), &schema.Viewer{Names: []string{id}, Roles: officer.Roles}},
+		Records: visibletest.As(m.node, m.Pack(), &schema.Viewer{Names: []string{id}, Roles: officer.Roles}),
 		Need:    func(context.Context, schema.Right) error { return nil },
 	}
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/feature/visible/visibletest"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -52,7 +53,7 @@ func serve(t *testing.T, world *testkit.World, n *testkit.Node, scope crdt.Scope
 		},
 	}
 	o.caller = route.Caller{
-		Officer: auth.Officer{Name: "Lý Văn Sơn"}, Records: n, Query: queryOf,
+		Officer: auth.Officer{Name: "Lý Văn Sơn"}, Records: visibletest.All(n), Query: queryOf,
 		Need: func(context.Context, schema.Right) error { return nil },
 	}
 	return o

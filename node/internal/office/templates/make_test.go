@@ -12,6 +12,8 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/docx/docxtest"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/feature/visible"
+	"github.com/vungxa/vungxa/node/internal/feature/visible/visibletest"
 	"github.com/vungxa/vungxa/node/internal/office/templates/stock"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
@@ -52,14 +54,14 @@ func TestAListGivesAPageForEachRowAndOnlyTheFileIsAudited(t *testing.T) {
 
 // altered changes what the engine returns, as an officer's rights or a machine's keys do.
 type altered struct {
-	route.Records
+	visible.Source
 	hidden crdt.RecordID
 	locked bool
 	total  int
 }
 
 func (a altered) Get(ctx context.Context, collection string, id crdt.RecordID) (*engine.View, error) {
-	v, err := a.Records.Get(ctx, collection, id)
+	v, err := a.Source.Get(ctx, collection, id)
 	if id == a.hidden {
 		return nil, errNoRecord
 	}
@@ -68,7 +70,7 @@ func (a altered) Get(ctx context.Context, collection string, id crdt.RecordID) (
 }
 
 func (a altered) Search(ctx context.Context, q engine.Query) (engine.Page, error) {
-	page, err := a.Records.Search(ctx, q)
+	page, err := a.Source.Search(ctx, q)
 	page.Total = max(page.Total, a.total)
 	for _, v := range page.Items {
 		v.Locked = a.locked
@@ -83,7 +85,7 @@ func TestADraftShowsNothingOfARecordThatTheOfficerMayNotSee(t *testing.T) {
 	own := order
 	own.Template = template
 	contains(t, o.text(order)+o.text(own), "sạt lở", "Nông Thị Hoa")
-	o.caller.Records = altered{Records: o.Node, hidden: petition}
+	o.caller.Records = visibletest.All(altered{Source: o.Node, hidden: petition})
 	if text := o.text(order) + o.text(own); strings.Contains(text, "sạt lở") || strings.Contains(text, "Hoa") {
 		t.Errorf("the hidden petition shows in:\n%s", text)
 	}
@@ -107,8 +109,8 @@ func TestWhatCannotBecomeAFileIsRefusedAndNotAudited(t *testing.T) {
 		"the program's own books": {ofList("access", "", all), altered{}, node.NotFound},
 		"an unknown field":        {ofValues("tasks", values{"Nothing": "a"}), altered{}, node.Invalid},
 	} {
-		c.records.Records = o.Node
-		o.caller.Records = c.records
+		c.records.Source = o.Node
+		o.caller.Records = visibletest.All(c.records)
 		_, err := o.make(t.Context(), o.caller, c.order)
 		testkit.Refused(t, name, err, c.want)
 	}

@@ -16,6 +16,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/findings"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/feature/visible/visibletest"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/schema"
@@ -62,7 +63,7 @@ func office(t *testing.T) (a, b *machine, sync func(questions int)) {
 func (m *machine) open() []findings.Finding { return testkit.Must(m.service.Findings(m.t.Context())) }
 
 func (m *machine) choose(choice string) error {
-	caller := route.Caller{Officer: auth.Officer{Name: "Hoa"}, Records: m.Engine}
+	caller := route.Caller{Officer: auth.Officer{Name: "Hoa"}, Records: visibletest.All(m.Engine)}
 	caller.Need = func(_ context.Context, right schema.Right) error {
 		if right == m.withheld {
 			return node.Errorf(node.Forbidden, "Không được.", "withheld")

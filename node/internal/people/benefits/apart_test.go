@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/feature/findings"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/feature/visible/visibletest"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
@@ -43,7 +44,7 @@ func (m *machine) meet(other *machine, want ...string) {
 func (m *machine) chooseWithout(withheld schema.Right, words string) error {
 	m.t.Helper()
 	m.world.Advance(time.Minute)
-	caller := route.Caller{Officer: auth.Officer{Name: officer}, Records: m.Node}
+	caller := route.Caller{Officer: auth.Officer{Name: officer}, Records: visibletest.All(m.Node)}
 	caller.Need = func(_ context.Context, right schema.Right) error {
 		if right == withheld {
 			return node.Errorf(node.Forbidden, "Không có quyền.", "no right")

@@ -14,6 +14,8 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/feature/visible"
+	"github.com/vungxa/vungxa/node/internal/feature/visible/visibletest"
 	"github.com/vungxa/vungxa/node/internal/people/benefits/pension"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -278,15 +280,15 @@ func TestADeathRegistrationIsMentionedBesideAProposal(t *testing.T) {
 	m.Service = New(m.cfg)
 	testkit.Equal(t, "dossiers after a restart", len(m.expectWords(Due, "có hồ sơ khai tử").Dossiers), 1)
 
-	for records, want := range map[route.Records]bool{m.Engine: true, otherFields{}: false} {
-		f := testkit.Must(m.list(t.Context(), route.Caller{Records: records}, nil)).Findings[0]
+	for records, want := range map[visible.Source]bool{m.Engine: true, otherFields{}: false} {
+		f := testkit.Must(m.list(t.Context(), route.Caller{Records: visibletest.All(records)}, nil)).Findings[0]
 		testkit.Equal(t, "linked", len(f.Dossiers) > 0, want)
 		testkit.Equal(t, "mentioned", strings.Contains(f.Detail.VI, "khai tử"), want)
 	}
 }
 
 // otherFields are the records of an officer who is limited to other fields of work.
-type otherFields struct{ route.Records }
+type otherFields struct{ visible.Source }
 
 func (otherFields) Get(context.Context, string, crdt.RecordID) (*engine.View, error) {
 	return nil, node.Errorf(node.NotFound, "Không có.", "no such record")

@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/internal/feature/findings"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/feature/visible/visibletest"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
@@ -20,7 +21,9 @@ func (m *machine) inbox() []findings.Finding {
 // choose settles the only question by the choice that has some English words.
 func (m *machine) choose(words string) {
 	m.t.Helper()
-	caller := route.Caller{Officer: nhung, Records: m.Node, Need: func(context.Context, schema.Right) error { return nil }}
+	caller := route.Caller{
+		Officer: nhung, Records: visibletest.All(m.Node), Need: func(context.Context, schema.Right) error { return nil },
+	}
 	open := m.inbox()
 	for _, f := range open {
 		for _, choice := range f.Choices {

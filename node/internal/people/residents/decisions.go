@@ -11,7 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
-	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/feature/visible"
 	"github.com/vungxa/vungxa/node/internal/people/duplicates"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/schema"
@@ -88,7 +88,7 @@ var errChanged = node.Errorf(node.Conflict, "Việc này vừa thay đổi. Chư
 // Decide accepts or dismisses a dossier's proposal, or takes that back. The decision and the change to the copy are
 // saved together.
 func (s *Service) Decide(
-	ctx context.Context, records route.Records, by auth.Officer, dossier string, said LifeEventDecision,
+	ctx context.Context, records *visible.Records, by auth.Officer, dossier string, said LifeEventDecision,
 ) error {
 	s.deciding.Lock()
 	defer s.deciding.Unlock()

@@ -11,7 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/names"
-	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/feature/visible"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/views/search"
@@ -60,7 +60,7 @@ type LifeEvents struct {
 }
 
 // Events returns the open proposals and the recent decisions, or only what belongs to one dossier.
-func (s *Service) Events(ctx context.Context, records route.Records, dossier string) (LifeEvents, error) {
+func (s *Service) Events(ctx context.Context, records *visible.Records, dossier string) (LifeEvents, error) {
 	all := LifeEvents{Events: []LifeEvent{}}
 	list, err := households.SourceOf(s.cfg.Unfiltered, s.cfg.Pack(), households.ResidentList, "")
 	if err != nil || list.Oldest == "" {

@@ -8,7 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/feature/visible"
 	"github.com/vungxa/vungxa/node/internal/people/duplicates"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/schema"
@@ -45,7 +45,7 @@ var yearPattern = lazyregexp.New(`\b(19|20)\d\d\b`)
 
 // Find returns the residents with some words or digits. A year among the words is the year of birth.
 func (s *Service) Find(
-	ctx context.Context, records route.Records, words string, withDead bool,
+	ctx context.Context, records *visible.Records, words string, withDead bool,
 ) (FoundResidents, error) {
 	found := FoundResidents{Residents: []ResidentCard{}}
 	r, err := s.reader(ctx, records)

@@ -7,7 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/names"
-	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/feature/visible"
 	"github.com/vungxa/vungxa/node/internal/people/duplicates"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 )
@@ -34,7 +34,7 @@ type HouseholdReview struct {
 
 // Household returns a household, or that of the person whom a record is about.
 func (s *Service) Household(
-	ctx context.Context, records route.Records, collection, id string, asked HouseholdSearch,
+	ctx context.Context, records *visible.Records, collection, id string, asked HouseholdSearch,
 ) (HouseholdView, error) {
 	view := HouseholdView{Members: []ResidentCard{}, Reviews: []HouseholdReview{}}
 	r, err := s.reader(ctx, records)

@@ -161,15 +161,21 @@ func (s *Service) Routes() []route.Route {
 	)
 }
 
+// source is a caller's records, or the unfiltered engine for the findings, which the inbox filters.
+type source interface {
+	Get(ctx context.Context, collection string, id crdt.RecordID) (*engine.View, error)
+	Search(context.Context, engine.Query) (engine.Page, error)
+}
+
 // reader reads the copy on behalf of one request.
 type reader struct {
 	ctx     context.Context
-	records route.Records
+	records source
 	pack    *schema.Pack
 	merges  *duplicates.Groups
 }
 
-func (s *Service) reader(ctx context.Context, records route.Records) (reader, error) {
+func (s *Service) reader(ctx context.Context, records source) (reader, error) {
 	merges, err := s.cfg.Merges.Groups()
 	return reader{ctx, records, s.cfg.Pack(), merges}, err
 }

@@ -12,6 +12,8 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/succession"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/internal/feature/visible"
+	"github.com/vungxa/vungxa/node/internal/feature/visible/visibletest"
 	"github.com/vungxa/vungxa/node/internal/people/duplicates"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -96,12 +98,14 @@ func (o *office) finished(procedure string, answers values) string {
 	return o.Create(dossiers, all).String()
 }
 
+func (m *machine) all() *visible.Records { return visibletest.All(m.Node) }
+
 func (m *machine) events() []LifeEvent {
-	return testkit.Must(m.Events(m.t.Context(), m.Node, "")).Events
+	return testkit.Must(m.Events(m.t.Context(), m.all(), "")).Events
 }
 
 func (m *machine) decide(dossier string, verdict Verdict, candidate households.ID) error {
-	return m.Decide(m.t.Context(), m.Node, nhung, dossier, LifeEventDecision{verdict, candidate.String()})
+	return m.Decide(m.t.Context(), m.all(), nhung, dossier, LifeEventDecision{verdict, candidate.String()})
 }
 
 func born(cards []ResidentCard) (all []string) {
@@ -115,10 +119,10 @@ func TestFindOffersTheLivingByNameYearOrNumber(t *testing.T) {
 	o := newOffice(t)
 	o.add(households.Resident{Name: pao, Born: "1931", Status: households.Died})
 	find := func(words string) []ResidentCard {
-		return testkit.Must(o.Find(t.Context(), o.Node, words, false)).Residents
+		return testkit.Must(o.Find(t.Context(), o.all(), words, false)).Residents
 	}
 	equal(t, "by name", len(find("van pao")), 2)
-	equal(t, "with the dead", len(testkit.Must(o.Find(t.Context(), o.Node, "van pao", true)).Residents), 3)
+	equal(t, "with the dead", len(testkit.Must(o.Find(t.Context(), o.all(), "van pao", true)).Residents), 3)
 	equal(t, "with the year", born(find("pao 1960")), []string{"1960"})
 	equal(t, "by a number with a year in it", born(find("004 198 000 003")), []string{"1998-03-02"})
 	equal(t, "by a year alone", len(find("1960")), 0)
@@ -134,7 +138,7 @@ func TestADossierLeadsToAHouseholdOnlyByNumberAndNameOrByAMerge(t *testing.T) {
 	o := newOffice(t)
 	householdOf := func(applicant values, number string) HouseholdView {
 		dossier := o.finished("2.000815", applicant)
-		return testkit.Must(o.Household(t.Context(), o.Node, dossiers, dossier, HouseholdSearch{Number: number}))
+		return testkit.Must(o.Household(t.Context(), o.all(), dossiers, dossier, HouseholdSearch{Number: number}))
 	}
 	equal(t, "by a name", householdOf(values{"ChuHoSo": my}, "").ID, "")
 	equal(t, "by another person's number", householdOf(values{"ChuHoSo": my, "MaDoiTuong": paosNumber}, "").ID, "")
@@ -146,7 +150,7 @@ func TestADossierLeadsToAHouseholdOnlyByNumberAndNameOrByAMerge(t *testing.T) {
 	dossier := o.Create(dossiers, values{"ChuHoSo": "Nông Văn Pao", "MaTTHC": "2.000815"})
 	applicant := duplicates.Ref{Collection: dossiers, ID: dossier}
 	check(t, o.cfg.Merges.Merge(t.Context(), nhung, duplicates.Resident(o.namesake), applicant))
-	view = testkit.Must(o.Household(t.Context(), o.Node, dossiers, dossier.String(), HouseholdSearch{}))
+	view = testkit.Must(o.Household(t.Context(), o.all(), dossiers, dossier.String(), HouseholdSearch{}))
 	equal(t, "by a merge", view.ID, o.otherHome)
 }
 
@@ -156,9 +160,9 @@ func TestEthnicityIsGivenOnlyToWhoeverAsksForIt(t *testing.T) {
 		Name: "Nông Văn Sín", Born: "1999", Sex: households.Male, Ethnicity: "07", Phone: "0900000001", Household: o.home,
 	})
 	member := func(asked HouseholdSearch) ResidentCard {
-		return testkit.Must(o.Household(t.Context(), o.Node, households.Residents, son.String(), asked)).Members[2]
+		return testkit.Must(o.Household(t.Context(), o.all(), households.Residents, son.String(), asked)).Members[2]
 	}
-	found := testkit.Must(o.Find(t.Context(), o.Node, "sin", false)).Residents[0]
+	found := testkit.Must(o.Find(t.Context(), o.all(), "sin", false)).Residents[0]
 	equal(t, "in a search", []string{found.Sex, found.Phone, found.Ethnicity}, []string{households.Male, "0900000001", ""})
 	equal(t, "in the household", member(HouseholdSearch{}).Ethnicity, "")
 	equal(t, "when asked for", member(HouseholdSearch{WithEthnicity: true}).Ethnicity, "07")
@@ -174,7 +178,7 @@ func TestAHouseholdShowsEachYearsClassAndWhichResultWasReplaced(t *testing.T) {
 		o.world.Advance(time.Minute)
 	}
 	var got []string
-	view := testkit.Must(o.Household(t.Context(), o.Node, households.Households, o.home.String(), HouseholdSearch{}))
+	view := testkit.Must(o.Household(t.Context(), o.all(), households.Households, o.home.String(), HouseholdSearch{}))
 	for _, r := range view.Reviews {
 		got = append(got, fmt.Sprintln(r.Year, r.Class, r.Replaced))
 	}
@@ -198,10 +202,10 @@ func TestADeathIsSureOnlyByNumberAndName(t *testing.T) {
 		if c.number != "" {
 			answers["SoDinhDanhNguoiMat"] = c.number
 		}
-		event := testkit.Must(o.Events(t.Context(), o.Node, o.finished(deathProcedure, answers))).Events[0]
+		event := testkit.Must(o.Events(t.Context(), o.all(), o.finished(deathProcedure, answers))).Events[0]
 		equal(t, what, []any{event.Sure, len(event.Candidates)}, []any{c.sure, c.candidates})
 	}
-	unknown := testkit.Must(o.Events(t.Context(), o.Node, households.ID{1}.String()))
+	unknown := testkit.Must(o.Events(t.Context(), o.all(), households.ID{1}.String()))
 	equal(t, "the proposals of a dossier that isn't here", len(unknown.Events), 0)
 	equal(t, "his status before any decision", o.resident(o.pao).Status, households.Present)
 }
@@ -257,7 +261,8 @@ func TestTwoMachinesThatAcceptOneBirthAddOneChild(t *testing.T) {
 	check(t, laptop.decide(dossier, Accepted, o.my))
 	o.world.Sync(o.Node, laptop.Node)
 	members := func() []ResidentCard {
-		return testkit.Must(o.Household(t.Context(), o.Node, households.Households, o.home.String(), HouseholdSearch{})).Members
+		return testkit.Must(o.Household(t.Context(), o.all(), households.Households, o.home.String(),
+			HouseholdSearch{})).Members
 	}
 	equal(t, "the members", born(members()), []string{"1952", "1998-03-02", "2026-11-10"})
 	equal(t, "the child", []string{members()[2].Relation, members()[2].ID}, []string{"Cháu", o.events()[0].Resident})
@@ -314,10 +319,11 @@ func TestAMergedResidentLivesWhereHerPresentRecordSays(t *testing.T) {
 	moved := o.add(households.Resident{Name: my, Born: "1998", Household: o.otherHome, Hamlet: "Nà Ca"})
 	check(t, o.cfg.Merges.Merge(t.Context(), nhung, duplicates.Resident(o.my), duplicates.Resident(moved)))
 
-	found := testkit.Must(o.Find(t.Context(), o.Node, my, false)).Residents
+	found := testkit.Must(o.Find(t.Context(), o.all(), my, false)).Residents
 	equal(t, "at reception", []any{len(found), found[0].Number, found[0].Status, found[0].Hamlet},
 		[]any{1, mysNumber, "present", "Nà Ca"})
-	view := testkit.Must(o.Household(t.Context(), o.Node, households.Households, o.otherHome.String(), HouseholdSearch{}))
+	view := testkit.Must(o.Household(t.Context(), o.all(), households.Households, o.otherHome.String(),
+		HouseholdSearch{}))
 	equal(t, "her new household", born(view.Members), []string{"1960", "1998"})
 	check(t, o.Count(t.Context()))
 	equal(t, "its hamlet's people", testkit.Must(o.Get(t.Context(), hamlets, hamlet)).Values[fieldPeople], 2)
@@ -329,7 +335,7 @@ func TestADeathStaysWithItsIdentityNumberWhenAWrongMergeIsUndone(t *testing.T) {
 	check(t, o.cfg.Merges.Merge(t.Context(), nhung, duplicates.Resident(living), duplicates.Resident(o.pao)))
 	dossier := o.finished(deathProcedure, values{"TenNguoiMat": pao, "SoDinhDanhNguoiMat": paosNumber})
 	check(t, o.decide(dossier, Accepted, living))
-	found := testkit.Must(o.Find(t.Context(), o.Node, "pao 1952", false))
+	found := testkit.Must(o.Find(t.Context(), o.all(), "pao 1952", false))
 	equal(t, "found while they are one", len(found.Residents), 0)
 	equal(t, "the records", []any{o.resident(living).Status, o.resident(o.pao).Status}, []any{"present", "died"})
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/findings"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/feature/visible/visibletest"
 	"github.com/vungxa/vungxa/node/internal/personal/erasures"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
@@ -37,7 +38,7 @@ func (o *office) questions() []findings.Finding { return testkit.Must(o.Findings
 // answer takes a choice of the first question: 0 asks for the erasure, and 1 keeps the record.
 func (o *office) answer(choice int) {
 	open := o.questions()
-	caller := route.Caller{Officer: admin, Records: o.box.Engine}
+	caller := route.Caller{Officer: admin, Records: visibletest.All(o.box.Engine)}
 	check(o.t, findings.Settle(o.t.Context(), caller, open, open[0].ID(), open[0].Choices[choice].ID))
 }
 

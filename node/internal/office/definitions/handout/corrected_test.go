@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/findings"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/feature/visible/visibletest"
 	"github.com/vungxa/vungxa/node/internal/office/twins"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
@@ -62,7 +63,7 @@ func (c *crossing) wantQuestions(kinds ...string) {
 
 func (c *crossing) choose(n *testkit.Node, choice int) {
 	c.t.Helper()
-	caller := route.Caller{Officer: auth.Officer{Name: "Lan"}, Records: n.Engine}
+	caller := route.Caller{Officer: auth.Officer{Name: "Lan"}, Records: visibletest.All(n.Engine)}
 	caller.Need = func(context.Context, schema.Right) error { return nil }
 	open := c.questions(n)
 	testkit.Check(c.t, findings.Settle(c.t.Context(), caller, open, open[0].ID(), open[0].Choices[choice].ID))

@@ -7,7 +7,6 @@ import (
 	"strconv"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/people/duplicates"
 	"github.com/vungxa/vungxa/node/internal/people/households"
@@ -149,16 +148,6 @@ func presenceWarnings(a, b side) []node.Text {
 
 func (s side) resident() households.Resident { return households.ResidentOf(s.ID, s.view.Values) }
 
-// visibleRecords lets reception search as the officer.
-type visibleRecords struct {
-	*engine.Engine
-	records route.Records
-}
-
-func (r visibleRecords) Search(ctx context.Context, q engine.Query) (engine.Page, error) {
-	return r.records.Search(ctx, q)
-}
-
 func (v *view) side(text string) (side, error) {
 	ref, ok := duplicates.ParseRef(text)
 	if r := v.record(ref); ok && r != nil {
@@ -172,9 +161,7 @@ func (v *view) sideOf(r *record) (side, error) {
 	if s.facts, _ = factsOf(r.c, r.ID, r.view.Values); r.IsResident() {
 		return s, nil
 	}
-	desk := reception.Desk{
-		Engine: visibleRecords{v.engine, v.caller.Records}, Pack: func() *schema.Pack { return v.pack },
-	}
+	desk := reception.Desk{Engine: v.caller.Records, Pack: func() *schema.Pack { return v.pack }}
 	p, views, err := desk.PersonOf(v.ctx, r.view)
 	s.facts = facts{name: p.Name, number: p.Number, phone: p.Phone, address: p.Address, born: p.Born}
 	for _, other := range slices.Backward(views) { // the oldest first

@@ -16,6 +16,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/feature/visible/visibletest"
 	"github.com/vungxa/vungxa/node/internal/people/duplicates"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/internal/people/samplecommune"
@@ -92,7 +93,8 @@ func (w without) Search(ctx context.Context, q engine.Query) (engine.Page, error
 
 func (o *office) officer(hidden ...string) route.Caller {
 	return route.Caller{
-		Officer: auth.Officer{ID: "nhung", Name: "Hà Thị Nhung"}, Records: without{o.box.Engine, hidden},
+		Officer: auth.Officer{ID: "nhung", Name: "Hà Thị Nhung"},
+		Records: visibletest.All(without{o.box.Engine, hidden}),
 		Need: func(_ context.Context, right schema.Right) error {
 			if slices.Contains(hidden, string(right)) {
 				return node.Errorf(node.Forbidden, "không", "no")

@@ -18,7 +18,6 @@ type view struct {
 	ctx           context.Context
 	caller        route.Caller
 	seesResidents bool
-	engine        *engine.Engine
 	pack          *schema.Pack
 	groups        *duplicates.Groups
 	err           error // the first failure to read a record, other than that it is gone
@@ -28,7 +27,7 @@ func (s *Service) viewOf(ctx context.Context, caller route.Caller) (*view, error
 	groups, err := s.cfg.Index.Groups()
 	return &view{
 		ctx: ctx, caller: caller, seesResidents: caller.Need(ctx, schema.SeeResidents) == nil,
-		engine: s.cfg.Unfiltered, pack: s.cfg.Pack(), groups: groups,
+		pack: s.cfg.Pack(), groups: groups,
 	}, err
 }
 
