@@ -7,6 +7,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/citizens/lookup/slipcode"
+	"github.com/vungxa/vungxa/node/internal/feature/findings"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/directives"
 	"github.com/vungxa/vungxa/node/internal/office/drafts"
@@ -18,13 +19,13 @@ import (
 	receptionpart "github.com/vungxa/vungxa/node/internal/office/reception"
 	registerspart "github.com/vungxa/vungxa/node/internal/office/registers"
 	"github.com/vungxa/vungxa/node/internal/office/reports"
-	"github.com/vungxa/vungxa/node/internal/office/saving"
 	"github.com/vungxa/vungxa/node/internal/office/slips"
 	"github.com/vungxa/vungxa/node/internal/office/submit"
 	suggestpart "github.com/vungxa/vungxa/node/internal/office/suggest"
 	"github.com/vungxa/vungxa/node/internal/office/workspace"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/registers"
+	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/suggest"
 )
 
@@ -34,7 +35,7 @@ func (s *server) newWorkspace() *workspace.Workspace {
 		Records: s.Records, Pack: s.Pack, Now: s.Now, Log: s.Log, Communes: s.Communes,
 		Viewer: s.viewer, Rights: s.rightsOf, Permits: may, Limits: limitsOf,
 		SeesOnlyFigures: s.seesOnlyFigures, MayStep: s.mayStep, Desk: s.desk, Registers: s.registers,
-		Saver: s.saver, Adapters: s.Adapters,
+		Adapters:   s.Adapters,
 		DeviceName: func(d crdt.Device) string { return s.Node.DeviceName(d) },
 		ReadOnly:   func() bool { return s.basicInfo().ReadOnly },
 		IsProgram:  func(ctx context.Context) bool { return programOf(ctx) != nil },
@@ -76,13 +77,19 @@ func (s *server) registerDailyWork() {
 	s.add(submit.Handlers{Workspace: s.ws, Sender: s.Sender}.Routes()...)
 	s.add(portal.Handlers{
 		Workspace: s.ws, Explain: s.explain,
-		Save: func(ctx context.Context, by saving.Saver, c string, change engine.Change, values map[string]any) error {
+		Save: func(ctx context.Context, c string, change engine.Change, values map[string]any) error {
+			by := s.saver(ctx)
+			by.Office.Relays = true // The portal's list says it, so it needs no leader's approval.
+			by.Office.KeepSignature = true
 			_, err := s.save(ctx, by, c, change, values)
 			return err
 		},
 	}.Routes()...)
 	s.add(inbox.Handlers{
 		Workspace: s.ws, Unfiltered: s.Unfiltered, Findings: s.Findings,
+		Disputes: func(ctx context.Context, c *schema.Collection, v *engine.View) []findings.Finding {
+			return s.saver(ctx).Findings(c, v)
+		},
 		Stuck:  func() []Stuck { return s.Node.Info().Stuck },
 		Caller: func(ctx context.Context) route.Caller { return s.caller(sessionOf(ctx)) },
 	}.Routes()...)

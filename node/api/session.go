@@ -13,11 +13,8 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
-	"github.com/vungxa/vungxa/node/internal/base/access"
-	"github.com/vungxa/vungxa/node/internal/base/closing"
-	"github.com/vungxa/vungxa/node/internal/base/naturalkey"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
-	"github.com/vungxa/vungxa/node/internal/people/duplicates"
+	"github.com/vungxa/vungxa/node/internal/feature/visible"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -117,14 +114,10 @@ func (s *server) require(right schema.Right, also []schema.Right) middleware {
 	}
 }
 
-// keptPasswords keeps the officers' credentials, against which a reader could guess their passwords.
-const keptPasswords = "passwords"
-
 // may reports whether rights suffice for an operation that needs right, on the collection c unless that is nil. In the
 // settings, administrators see everything, and only they may write.
 func may(rights []schema.Right, right schema.Right, c *schema.Collection) bool {
-	unlisted := []string{access.Digests, duplicates.Collection, naturalkey.Decisions, closing.Collection}
-	if c != nil && (slices.Contains(unlisted, c.ID) || c.KeptBy == keptPasswords) {
+	if c != nil && visible.IsUnlisted(c) {
 		return false
 	}
 	if c != nil && c.Confidential && !slices.Contains(rights, schema.SeeResidents) {

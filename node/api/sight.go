@@ -11,8 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// viewer returns the officer behind a request. It is nil, and sees everything, for the command
-// line, whose user can read the disk anyway.
+// viewer returns the officer behind a request. It is nil without a session, and the filter then refuses to read.
 func (s *server) viewer(ctx context.Context) *schema.Viewer {
 	session := sessionOf(ctx)
 	if session == nil {
@@ -59,6 +58,8 @@ func (s *server) filterEngine() {
 	cfg := visible.Config{
 		Unfiltered: s.Unfiltered, Pack: s.Pack, Viewer: s.viewer, Limits: limitsOf, Need: need,
 		BeyondToken: beyondToken, ResolveCode: s.resolveCode, CheckSave: s.checkSave,
+		HasCaller: func(ctx context.Context) bool { return sessionOf(ctx) != nil },
+
 		Saw: func(ctx context.Context, inList bool, v ...*engine.View) { trailOf(ctx).saw(s.Pack(), inList, v...) },
 		Hid: func(ctx context.Context, id crdt.RecordID, reason string) { trailOf(ctx).hid(id, reason) },
 	}

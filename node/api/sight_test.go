@@ -77,6 +77,9 @@ func TestWorkspaceHandsOutNoUnfilteredEngine(t *testing.T) {
 			t.Errorf("%s: got a %T", name, records)
 		}
 	}
+	if _, err := s.ws.Records.Search(t.Context(), engine.Query{Collection: "petitions", Limit: 1}); err == nil {
+		t.Error("a context without a caller can search")
+	}
 	if office.Whole != nil || office.History != nil || s.Config.Engine != nil {
 		t.Error("the whole engine can be reached under another name than Unfiltered")
 	}

@@ -8,6 +8,8 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/access"
+	"github.com/vungxa/vungxa/node/internal/base/closing"
+	"github.com/vungxa/vungxa/node/internal/base/naturalkey"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -25,10 +27,17 @@ func (l Limits) KeepOut(c *schema.Collection) bool {
 	return c.Confidential && slices.Contains(l.Withheld, schema.SeeResidents)
 }
 
+// IsUnlisted reports whether nobody may list a collection, whatever her rights: the access log, the credentials, and
+// decisions that only their own feature shows.
+func IsUnlisted(c *schema.Collection) bool {
+	unlisted := []string{access.Digests, "person_decisions", naturalkey.Decisions, closing.Collection}
+	return slices.Contains(unlisted, c.ID) || c.KeptBy == "passwords"
+}
+
 // Sees reports whether the caller may see a record that the unfiltered engine's Get has returned. It logs nothing.
 func (r *Records) Sees(ctx context.Context, collection string, values map[string]any) bool {
 	c, known := r.cfg.Pack().Collection(collection)
-	return !known || r.sees(ctx, c, values, r.cfg.Viewer)
+	return r.cfg.HasCaller(ctx) && (!known || r.sees(ctx, c, values, r.cfg.Viewer))
 }
 
 // sees asks for the viewer only if the answer depends on her.
@@ -96,7 +105,7 @@ func (r *Records) check(ctx context.Context, collection string, id crdt.RecordID
 func (r *Records) HidesSave(ctx context.Context, collection, record string, wrote map[string]any) bool {
 	id, err := crdt.ParseRecordID(record)
 	c, known := r.cfg.Pack().Collection(collection)
-	if known && r.cfg.Limits(ctx).KeepOut(c) || r.cfg.Pack().IsSafeCopy(collection) {
+	if !r.cfg.HasCaller(ctx) || known && r.cfg.Limits(ctx).KeepOut(c) || r.cfg.Pack().IsSafeCopy(collection) {
 		return true
 	}
 	if err != nil || !known {

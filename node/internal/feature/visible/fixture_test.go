@@ -16,7 +16,7 @@ import (
 type values = map[string]any
 
 var viewers = map[string]*schema.Viewer{
-	"command":  nil,
+	"nil":      nil,
 	"chairman": {Names: []string{"chairman"}, Roles: []string{"lanh-dao"}, SeesResidents: true},
 	"accused":  {Names: []string{"deputy"}, Roles: []string{"lanh-dao"}},
 	"holder":   {Names: []string{"hoa"}},

@@ -107,7 +107,7 @@ func TestEveryMethodHasAProbeAndNoFieldIsReachable(t *testing.T) {
 func TestEveryMethodReachesExactlyWhatTheCallerMaySee(t *testing.T) {
 	const all = "petition complaint birth land resident"
 	sees := map[string]string{
-		"command":  all,
+		"nil":      all,
 		"chairman": all,
 		"accused":  "petition birth land",
 		"holder":   "petition complaint birth land",
@@ -127,6 +127,17 @@ func TestEveryMethodReachesExactlyWhatTheCallerMaySee(t *testing.T) {
 					t.Errorf("%s as %s reaches the %s: %v, %v; want %v", method, who, name, got, err, want)
 				}
 			}
+		}
+	}
+}
+
+func TestContextWithoutACallerReachesNothing(t *testing.T) {
+	o := newOffice(t)
+	cfg := o.config("chairman")
+	cfg.HasCaller = func(context.Context) bool { return false }
+	for method, probe := range probes {
+		if reached, err := probe(t.Context(), visible.New(cfg), o.samples["petition"]); reached {
+			t.Errorf("%s reaches a petition, with the error %v", method, err)
 		}
 	}
 }

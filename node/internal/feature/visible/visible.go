@@ -9,6 +9,7 @@ package visible
 
 import (
 	"context"
+	"errors"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
@@ -20,6 +21,8 @@ import (
 // ErrNoRecord answers for a record that doesn't exist, and for one that the caller may not see.
 var ErrNoRecord = node.Errorf(node.NotFound,
 	"Không có hồ sơ này trên máy này.", "there is no such record on this device")
+
+var errNoCaller = errors.New("the context names no caller; pass that of the handler")
 
 // Source has all records. *engine.Engine implements it.
 type Source interface {
@@ -40,6 +43,8 @@ type Config struct {
 	Unfiltered Source
 	Pack       func() *schema.Pack
 
+	// HasCaller reports whether a context is that of an officer's or a program's request. Any other is refused.
+	HasCaller func(context.Context) bool
 	// Viewer returns the caller's names and roles, or nil if she sees everything. It costs more than Limits does.
 	Viewer func(context.Context) *schema.Viewer
 	Limits func(context.Context) Limits

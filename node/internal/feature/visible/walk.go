@@ -11,12 +11,15 @@ import (
 )
 
 // Each calls f with every record of a collection that the caller may see, in no particular order, until f returns an
-// error. f must not save, or change the values.
+// error. f must not save, or change the values. An unlisted collection has no such records.
 func (r *Records) Each(
 	ctx context.Context, collection string, f func(id crdt.RecordID, values map[string]any) error,
 ) error {
+	if !r.cfg.HasCaller(ctx) {
+		return errNoCaller
+	}
 	c, known := r.cfg.Pack().Collection(collection)
-	if !known {
+	if !known || IsUnlisted(c) {
 		return nil
 	}
 	viewer := r.cfg.Viewer(ctx)
@@ -84,7 +87,7 @@ func (r *Records) refuseRegister(collection string) error {
 // isReferenceData reports whether a collection is the same for every officer, and holds settings, the program's own
 // records or the items of a code list.
 func isReferenceData(pack *schema.Pack, c *schema.Collection) bool {
-	if c.Secret != nil || c.Confidential || c.Working().Field != "" {
+	if c.Secret != nil || c.Confidential || c.Working().Field != "" || IsUnlisted(c) {
 		return false
 	}
 	if c.Place == schema.PlaceSettings || c.KeptBy != "" {

@@ -50,6 +50,17 @@ func TestEachSkipsARestrictedRecordThatIsDeletedMeanwhile(t *testing.T) {
 	}
 }
 
+func TestNobodyWalksAnUnlistedCollection(t *testing.T) {
+	records := visibletest.All(nil) // It must not ask the engine.
+	for _, collection := range []string{"credentials", "access", "person_decisions", "twin_decisions", "book_events"} {
+		c, _ := testkit.Pack(t).Collection(collection)
+		for _, method := range []string{"Each", "EachRecord", "EachPlaced"} {
+			reached := testkit.Must(probes[method](t.Context(), records, sample{c: c}))
+			testkit.Equal(t, method+" of "+collection, reached, false)
+		}
+	}
+}
+
 func TestOnlyReferenceDataIsWalkedWithoutACaller(t *testing.T) {
 	o := newOffice(t)
 	for _, office := range []string{"03646", "03646/party", "03646/front"} {

@@ -12,7 +12,6 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
-	"github.com/vungxa/vungxa/node/internal/office/saving"
 	"github.com/vungxa/vungxa/node/internal/office/workspace"
 	"github.com/vungxa/vungxa/node/portal"
 	"github.com/vungxa/vungxa/node/schema"
@@ -21,8 +20,8 @@ import (
 // Handlers has what the routes of the portal's list need.
 type Handlers struct {
 	*workspace.Workspace
-	// Save parses a form's values and saves them, as the routes of records do.
-	Save func(ctx context.Context, _ saving.Saver, collection string, _ engine.Change, values map[string]any) error
+	// Save saves values as the routes of records do, but as decided elsewhere. It refuses to change what was signed.
+	Save func(ctx context.Context, collection string, _ engine.Change, values map[string]any) error
 	// Explain logs an error that a handler reports within its answer, and returns what the caller may be told of it.
 	Explain func(operation string, err error) *payload.Label
 }
@@ -195,11 +194,8 @@ func (h Handlers) takeRow(ctx context.Context, r takenRecord) error {
 	if err != nil {
 		return err
 	}
-	saver := h.Saver(ctx)
-	saver.Office.Relays = true // The portal's list says it, so it needs no leader's approval.
-	saver.Office.KeepSignature = true
 	given := portal.ValuesToSave(c, before.Values, r.Values)
-	return h.Save(ctx, saver, c.ID, engine.Change{Record: &id, Seen: r.Version}, given)
+	return h.Save(ctx, c.ID, engine.Change{Record: &id, Seen: r.Version}, given)
 }
 
 // firstField returns an error's first field error, which is more specific than its overall message.

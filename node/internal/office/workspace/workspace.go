@@ -14,7 +14,6 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/visible"
-	"github.com/vungxa/vungxa/node/internal/office/saving"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/registers"
 	"github.com/vungxa/vungxa/node/schema"
@@ -52,11 +51,10 @@ type Workspace struct {
 	// MayStep reports whether the caller may take workflow steps on this node.
 	MayStep func(context.Context) bool
 
-	// Desk and Registers return the services of reception and of the registers, which read through the filter.
+	// Desk and Registers return the services of reception and of the registers, which read through the filter. That of
+	// the registers also searches beyond a token, to count linked records, and it can't prepare a save.
 	Desk      func() *reception.Desk
 	Registers func(context.Context) *registers.Office
-	// Saver returns the service that saves in the caller's name, and within her limits.
-	Saver func(context.Context) saving.Saver
 
 	unfiltered Searcher
 }

@@ -44,6 +44,7 @@ func Config(source visible.Source, pack *schema.Pack, viewer *schema.Viewer, wit
 	return visible.Config{
 		Unfiltered: source,
 		Pack:       func() *schema.Pack { return pack },
+		HasCaller:  func(context.Context) bool { return true },
 		Viewer:     func(context.Context) *schema.Viewer { return viewer },
 		Limits:     func(context.Context) visible.Limits { return limits },
 		Need: func(_ context.Context, right schema.Right, _ *schema.Collection) error {
