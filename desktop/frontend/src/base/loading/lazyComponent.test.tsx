@@ -1,6 +1,4 @@
 import { screen } from '@testing-library/react'
-import userEvent from '@testing-library/user-event'
-import { useState } from 'react'
 import { expect, test, vi } from 'vitest'
 import { draw } from '../../testkit/render'
 import { lazyComponent } from '.'
@@ -25,26 +23,4 @@ test('a component that failed to load is asked for again when it is next drawn',
   await screen.findByRole('alert')
   rerender(<Plain key="another" />)
   expect((await screen.findByRole('heading')).textContent).toBe('Chào')
-})
-
-function Echo() {
-  const [text, setText] = useState('')
-  return (
-    <>
-      <input autoFocus value={text} onChange={(event) => setText(event.currentTarget.value)} />
-      <h1>{text}</h1>
-    </>
-  )
-}
-
-test('keys that are typed while a form loads go into its first field', async () => {
-  let arrive: (value: { Echo: typeof Echo }) => void = () => {}
-  const loading = new Promise<{ Echo: typeof Echo }>((resolve) => (arrive = resolve))
-  const LazyEcho = lazyComponent(() => loading, 'Echo', { typeAhead: true })
-  await draw(<LazyEcho />)
-  await userEvent.keyboard('khai')
-  arrive({ Echo })
-  await screen.findByRole('heading', { name: 'khai' })
-  await userEvent.keyboard(' sinh')
-  expect(screen.getByRole('heading').textContent).toBe('khai sinh')
 })

@@ -1,27 +1,22 @@
 // React's own `lazy` remembers a failure for good, and `Suspense` holds back what has arrived for up to 300 ms.
-import { useEffect, useLayoutEffect, useRef, useState, type ComponentType, type ReactNode } from 'react'
-import { flushSync } from 'react-dom'
-import { useWords } from '../i18n'
+import { useLayoutEffect, useState, type ComponentType, type ReactNode } from 'react'
 import { ProblemNote } from '../ui/ProblemNote'
 import { Reading } from '../ui/Reading'
 import { isMissingPart, load } from './load'
 import { MissingPage } from './MissingPart'
-import { TypeAhead, typeIntoFocusedField } from './TypeAhead'
 
 type PropsOf<Component> = Component extends (props: infer Props) => unknown ? Props & object : never
 
 type Options = {
   /** For a dialog or a graph: it takes no room while it is missing, and the page around it never reloads unasked. */
   quiet?: boolean
-  /** For a form that a key opens: what is typed while it loads goes into the field that it focuses. */
-  typeAhead?: boolean
 }
 
 /** Returns a component that loads the module's export `name` when it is first drawn, and later draws it at once. */
 export function lazyComponent<Name extends string, Module extends Record<Name, (props: never) => unknown>>(
   importer: () => Promise<Module>,
   name: Name,
-  { quiet = false, typeAhead = false }: Options = {},
+  { quiet = false }: Options = {},
 ): (props: PropsOf<Module[Name]>) => ReactNode {
   type Loaded = ComponentType<PropsOf<Module[Name]>>
   let loaded: Loaded | undefined
@@ -31,26 +26,15 @@ export function lazyComponent<Name extends string, Module extends Record<Name, (
     return loaded
   }
   return function Lazy(props) {
-    const { t } = useWords()
     const [Component, setComponent] = useState(() => loaded)
     const [error, setError] = useState<unknown>(null)
-    const typed = useRef('')
     useLayoutEffect(() => {
       if (Component !== undefined) return
-      // Drawn at once, so that no key comes between the form and what was typed ahead.
-      loadComponent().then((arrived) => flushSync(() => setComponent(() => arrived)), setError)
-    }, [Component])
-    useEffect(() => {
-      if (Component !== undefined) typeIntoFocusedField(typed.current)
+      loadComponent().then((arrived) => setComponent(() => arrived), setError)
     }, [Component])
     if (Component !== undefined) return <Component {...props} />
     if (quiet) return null
-    if (error !== null) return isMissingPart(error) ? <MissingPage /> : <ProblemNote error={error} />
-    return (
-      <>
-        <Reading />
-        {typeAhead && <TypeAhead label={t('app.reading')} onText={(text) => (typed.current = text)} />}
-      </>
-    )
+    if (error === null) return <Reading />
+    return isMissingPart(error) ? <MissingPage /> : <ProblemNote error={error} />
   }
 }

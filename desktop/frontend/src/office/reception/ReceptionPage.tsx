@@ -52,7 +52,7 @@ import {
   withRequiredPapers,
   type Draft,
 } from './state'
-import { TypeAhead } from '../../base/loading/TypeAhead'
+import { TypeAhead } from './TypeAhead'
 import { useDue } from './useDue'
 import { useHouseholdOffers } from './useHouseholdOffers'
 import { usePreviewState } from './usePreview'
@@ -83,7 +83,7 @@ export function ReceptionPage({ collection, openWhole }: PageProps) {
     return (
       <Page title={title} focus={asked.procedure !== ''}>
         <Reading />
-        {asked.procedure === '' && <TypeAhead label={t('reception.what')} onText={(text) => set({ asked: text })} />}
+        {asked.procedure === '' && <TypeAhead onText={(text) => set({ asked: text })} />}
       </Page>
     )
   return <Reception key={name} {...{ collection, draft, set, kept, openWhole }} begunWith={asked} />
