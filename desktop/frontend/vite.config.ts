@@ -1,8 +1,8 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import react from '@vitejs/plugin-react'
-import type { Plugin } from 'vite'
+import type { Plugin, Rolldown } from 'vite'
 import { defineConfig } from 'vitest/config'
 
 // VUNGXA_NODE names a running node for `npm run dev`, for example
@@ -21,8 +21,36 @@ const compressAssets: Plugin = {
   },
 }
 
+/** Vite would drop the import of a sheet whose classes aren't used there, but src/app/styles.ts relies on such. */
+const keepStyleImports: Plugin = {
+  name: 'keep-style-imports',
+  transform: {
+    order: 'post',
+    filter: { id: /\.module\.css$/ },
+    handler: (code) => ({ code, map: null, moduleSideEffects: 'no-treeshake' }),
+  },
+}
+
+/** These bring a large library, so they don't load with the rest of their folder. */
+const heavy = /\/(Plot|render)\.tsx?$/
+
+/**
+ * Names a module's chunk after the folder whose lazy parts need it, or "shared" if those of several do. So no folder's
+ * chunk imports another's, and the chunks form no cycle.
+ */
+function chunkOf(id: string, graph: Rolldown.ChunkingContext): string {
+  const users = new Set([id])
+  const folders = new Set<string>()
+  for (const user of users) {
+    const { importers = [], dynamicImporters = [] } = graph.getModuleInfo(user) ?? {}
+    if (dynamicImporters.length > 0) folders.add(heavy.exec(user)?.[1] ?? basename(dirname(user)))
+    for (const importer of importers) users.add(importer)
+  }
+  return folders.size === 1 ? [...folders].join() : 'shared'
+}
+
 export default defineConfig({
-  plugins: [react(), compressAssets],
+  plugins: [react(), keepStyleImports, compressAssets],
   build: {
     // The oldest browsers. Safari stands for WebKitGTK, in the window on Linux. public/browser.js turns older ones
     // away, and `lib` in tsconfig.json keeps out the functions of a newer JavaScript.
@@ -31,8 +59,25 @@ export default defineConfig({
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
     license: { fileName: 'licences.txt' },
-    // One file, read from the node beside the browser: cutting it up would save nothing.
-    chunkSizeWarningLimit: 800,
+    // With one style sheet, the order of the rules doesn't depend on which pages were opened before.
+    cssCodeSplit: false,
+    // e2e/firstpage.mjs holds the budget.
+    chunkSizeWarningLimit: Infinity,
+    rolldownOptions: {
+      preserveEntrySignatures: false,
+      output: {
+        codeSplitting: {
+          includeDependenciesRecursively: false,
+          groups: [
+            { name: 'index', tags: ['$initial'] },
+            // A chunk changes with each one that it imports. These two import none, which keeps updates small.
+            { name: 'manual-text', test: /\.md\?raw$/ },
+            { name: 'pdfjs', test: /pdfjs-dist/ },
+            { name: chunkOf, debugName: 'folders' },
+          ],
+        },
+      },
+    },
   },
   server: {
     fs: { allow: ['.', '../../deploy/papers', '../../docs', '../../node/procedures/data'] },

@@ -6,20 +6,26 @@ import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import * as as from './officer.mjs'
 
-const password = 'mùa lúa chín vàng'
+export const password = 'mùa lúa chín vàng'
 
-/** A machine on which nothing is yet; its page is to be opened at `url`. */
-export async function newMachine(binary, dir) {
+/** Starts the program in a data directory, and doesn't wait for it. */
+export function runMachine(binary, dir, ...flags) {
   // Its other machine is called on the loopback: nothing of this leaves the computer.
-  const child = spawn(binary, ['run', '--json', '--until-eof', '--network', '127.0.0.1', '--dir', dir], {
+  const child = spawn(binary, ['run', '--json', '--until-eof', '--network', '127.0.0.1', '--dir', dir, ...flags], {
     stdio: ['pipe', 'pipe', 'inherit'],
   })
   const gone = new Promise((resolve) => child.once('exit', resolve))
-  const line = await new Promise((resolve) => createInterface({ input: child.stdout }).once('line', resolve))
   const stop = () => {
     child.stdin.end()
     return gone
   }
+  return { output: child.stdout, stop }
+}
+
+/** A machine on which nothing is yet; its page is to be opened at `url`. */
+export async function newMachine(binary, dir) {
+  const { output, stop } = runMachine(binary, dir)
+  const line = await new Promise((resolve) => createInterface({ input: output }).once('line', resolve))
   return { node: { role: 'new', url: new URL('/', JSON.parse(line).setup).href }, setup: JSON.parse(line).setup, stop }
 }
 

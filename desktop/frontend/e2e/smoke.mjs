@@ -4,6 +4,7 @@
 //
 // runner.mjs describes the output.
 import { equal } from 'node:assert/strict'
+import { weighFirstPage } from './firstpage.mjs'
 import * as as from './officer.mjs'
 import { runTest } from './runner.mjs'
 
@@ -24,6 +25,8 @@ async function showsBothEdits(office) {
 }
 
 await runTest([
+  ["an officer's first page is within its budget, and has no English", ({ laptop }) => weighFirstPage(laptop)],
+
   [
     'a dossier is received on the laptop, and reaches the box and the province',
     async ({ laptop, box }) => {

@@ -1,3 +1,4 @@
+import './app/styles'
 import { createRoot } from 'react-dom/client'
 import { readSession, takeHome, takeSignInCode } from './base/api/session'
 import { App } from './app/App'
