@@ -59,7 +59,8 @@ export default defineConfig({
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
     license: { fileName: 'licences.txt' },
-    // With one style sheet, the order of the rules doesn't depend on which pages were opened before.
+    // With one style sheet, the order of the rules doesn't depend on which pages were opened before. And
+    // src/base/loading recovers only from a missing script, not from a missing sheet.
     cssCodeSplit: false,
     // e2e/firstpage.mjs holds the budget.
     chunkSizeWarningLimit: Infinity,

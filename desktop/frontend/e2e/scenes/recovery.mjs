@@ -24,7 +24,7 @@ async function openInEarlierVersion({ page, base }, path) {
 }
 
 async function unlock(page) {
-  await page.getByText('Máy đang khóa').waitFor()
+  await page.getByText('Máy đang khóa', { exact: true }).waitFor()
   await page.locator('input[name="officer"]').fill('Nông Thị Thử')
   await page.locator('input[name="password"]').fill(password)
   await page.keyboard.press('Enter')
@@ -34,8 +34,8 @@ async function unlock(page) {
 const applicant = (page) => page.locator('input[name="person-name"]')
 const showsApplicant = (page, name) => page.locator(`input[name="person-name"][value="${name}"]`).waitFor()
 const reloadButton = (page) => page.getByRole('button', { name: 'Tải lại trang' })
-const toSettings = (page) => page.locator('nav').getByRole('link', { name: 'Cài đặt' }).click()
-const showsSettings = (page) => page.getByRole('heading', { level: 1, name: 'Cài đặt' }).waitFor()
+const machinesLink = (page) => page.getByRole('link', { name: /^Các máy/ })
+const showsMachines = (page) => page.getByRole('heading', { level: 1, name: 'Các máy' }).waitFor()
 
 /** Gives a step a protected office of its own, whose node it can stop and start. */
 const inOwnOffice = (step) =>
@@ -78,7 +78,7 @@ export const scenes = [
       await accessible(page, 'a missing part')
 
       node.start()
-      await page.getByText('Máy đang khóa').waitFor()
+      await page.getByText('Máy đang khóa', { exact: true }).waitFor()
       await reloadButton(page).click()
       await page.getByText('có thể chưa được lưu').waitFor()
       const stored = await page.evaluate(() => JSON.stringify([globalThis.sessionStorage, globalThis.localStorage]))
@@ -100,8 +100,10 @@ export const scenes = [
       await applicant(page).waitFor()
       await update()
       await applicant(page).fill('Vàng A Thử')
-      await Promise.all([page.waitForEvent('load'), toSettings(page)])
-      await showsSettings(page)
+      await as.toSection(desk, 'Cài đặt')
+      await Promise.all([page.waitForEvent('load'), machinesLink(page).click()])
+      await showsMachines(page)
+      await page.goBack()
       await page.goBack()
       await showsApplicant(page, 'Vàng A Thử')
     }),
@@ -110,32 +112,34 @@ export const scenes = [
   [
     'a page that is opened while the node restarts comes after the unlock',
     inOwnOffice(async ({ page }, node) => {
-      await page.locator('nav').getByRole('link', { name: 'Cài đặt' }).waitFor()
+      await as.toSection({ page }, 'Cài đặt')
+      await machinesLink(page).waitFor()
       await node.stop()
-      await toSettings(page)
+      await machinesLink(page).click()
       await reloadButton(page).waitFor()
       await Promise.all([page.waitForEvent('load'), node.start()])
       await unlock(page)
-      await showsSettings(page)
+      await showsMachines(page)
     }),
   ],
 
   [
     'a page that never arrives reloads the tab once, and then waits for her',
     inOwnOffice(async ({ page, base }) => {
+      await as.toSection({ page }, 'Cài đặt')
       const index = await (await page.request.get(base)).text()
       await page.route('**/assets/*.js', (route) =>
         index.includes(new URL(route.request().url()).pathname) ? route.continue() : route.abort(),
       )
       let attempts = 0 // Each begins by asking whether the node answers.
       page.on('request', (request) => request.method() === 'HEAD' && attempts++)
-      await Promise.all([page.waitForEvent('load'), toSettings(page)])
+      await Promise.all([page.waitForEvent('load'), machinesLink(page).click()])
       await reloadButton(page).waitFor()
       await accessible(page, 'a missing page')
       equal(attempts, 1)
       await page.unrouteAll()
       await reloadButton(page).press('Enter')
-      await showsSettings(page)
+      await showsMachines(page)
     }),
   ],
 ]

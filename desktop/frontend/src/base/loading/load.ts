@@ -23,14 +23,14 @@ export const missingPart = {
 
 /**
  * Use it as `load(() => import('./part'))`. If the node doesn't give the part, it rejects with a `Problem`, and the
- * page offers to reload itself.
+ * page offers to reload itself, unless the part is for work in the `background`.
  */
-export async function load<Module>(importer: () => Promise<Module>): Promise<Module> {
+export async function load<Module>(importer: () => Promise<Module>, { background = false } = {}): Promise<Module> {
   try {
     return await importer()
   } catch (cause) {
     if (!isMissingPart(cause)) throw cause
-    missingPart.set(true)
+    if (!background) missingPart.set(true)
     throw Object.assign(new Problem('unreachable', 0, i18next.t('loading.failed')), { cause })
   }
 }

@@ -118,6 +118,21 @@ test('a search and a form that has closed do not hold up a reload', async () => 
   expect(await prepareReload()).toBeNull()
 })
 
+test('a chosen file holds up a reload even beside a kept draft, and the bar of the first page does not', async () => {
+  await draw(
+    <>
+      <input aria-keyshortcuts="/" />
+      <div data-draft-kept>
+        <input type="file" aria-label="Tệp" />
+      </div>
+    </>,
+  )
+  await userEvent.type(screen.getByRole('textbox'), 'khai')
+  expect(await prepareReload()).toBeNull()
+  await userEvent.upload(screen.getByLabelText('Tệp'), new File(['%PDF-'], 'cong-van.pdf'))
+  expect(await prepareReload()).toBe('typing')
+})
+
 test('a reload waits for a save that is under way', async () => {
   writeSession({ secret: 's', officer: { id: 'o1', name: 'Hòa' }, passwordSet: true, byCode: false })
   let respond: (value: Response) => void = () => {}
@@ -133,6 +148,7 @@ test('a reload waits for a save that is under way', async () => {
 test('load explains a missing part, and passes on an error in the part itself', async () => {
   await draw(null)
   await expect(load(() => Promise.reject(new RangeError('locale')))).rejects.toThrow(RangeError)
+  await expect(load(gone, { background: true })).rejects.toThrow(Problem)
   expect(missingPart.get()).toBe(false)
   await expect(load(gone)).rejects.toMatchObject({ detail: 'Chưa tải được một phần của trang.' })
   expect(missingPart.get()).toBe(true)

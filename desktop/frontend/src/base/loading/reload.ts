@@ -4,6 +4,10 @@ import { requestsAnswered } from '../api/inSession'
 import { sleep } from '../api/sleep'
 import { sendUnsentTyping } from '../drafts/leaving'
 
+const searchBox = '[type="search"], [aria-keyshortcuts="/"]'
+/** No draft keeps a chosen file. */
+const keptField = '[data-draft-kept] :not([type="file"])'
+
 /** The path of the page on which she last did something. Null until she does. */
 let lastUsedPath: string | null = null
 let typedFields: Element[] = []
@@ -14,7 +18,7 @@ for (const type of ['click', 'keydown', 'input', 'drop']) {
 window.addEventListener(
   'input',
   ({ target }) => {
-    if (!(target instanceof Element) || target.matches('[type="search"]')) return
+    if (!(target instanceof Element) || target.matches(searchBox)) return
     typedFields = [...typedFields.filter((field) => field.isConnected && field !== target), target]
   },
   true,
@@ -29,7 +33,7 @@ export const hasJustArrived = () => lastUsedPath !== null && lastUsedPath !== lo
 function mayLoseTyping(): boolean {
   // Forms already object to this event. We ask them ourselves, because not every window shows the browser's question.
   const formObjects = !window.dispatchEvent(new Event('beforeunload', { cancelable: true }))
-  return formObjects || typedFields.some((field) => field.isConnected && field.closest('[data-draft-kept]') === null)
+  return formObjects || typedFields.some((field) => field.isConnected && !field.matches(keptField))
 }
 
 const longestWaitMs = 20_000

@@ -89,7 +89,7 @@ export async function updateText(api: Api, id: string, again: string[] = []): Pr
   const { files, stale } = await api.with(readingCalls).unreadFiles(id)
   if (stale) await api.with(readingCalls).keepText(id, { file: '' })
   for (const file of new Set([...files, ...again])) {
-    const { readText } = await load(() => import('./read'))
+    const { readText } = await load(() => import('./read'), { background: true })
     const text = await readText(await api.fileContent(incoming, id, file), api.with(readingCalls).scannedWords)
     await api.with(readingCalls).keepText(id, { file, text: shorten(text) })
   }
