@@ -3,7 +3,7 @@
 .PHONY: write-api write-commands write-packs page screenshots translated messages models
 
 write-api: build ## regenerate the API's description, the page's types and the golden table of operations
-	@./bin/vungxa openapi >$(UI)/openapi.json
+	@./bin/vungxa openapi >bin/openapi.json && mv bin/openapi.json $(UI)/openapi.json
 	@cd $(UI) && npm run --silent gen:api
 	@go test -count=1 -vet=off -tags integration -run '^TestOperationsAndTheir' ./node/daemon -update-operations
 

@@ -29,7 +29,7 @@ describe('the two languages', () => {
     for (const [key, text] of viWords) {
       const other = enWords.get(key) ?? ''
       expect(text.trim(), key).not.toBe('')
-      expect(other.trim(), key).not.toBe('')
+      expect(other.trim(), `${key} needs its English in its folder's texts.en.ts`).not.toBe('')
       expect(placeholders(other), key).toEqual(placeholders(text))
     }
   })
