@@ -37,6 +37,9 @@ type Beat struct {
 	DailyBackup uint64 // 1: daily backups are set up
 	Generation  uint64 // see the constant
 	FilesWait   uint64 // 1: its monthly data allowance is low, so files and updates wait
+
+	// Codes has a bit for each trouble that the machine has found in itself. FORMAT.md says where they are declared.
+	Codes uint64 `json:",omitempty"`
 }
 
 // Generation is what this program reports in its heartbeats. Raise it with each new kind of request or rule, so that a
@@ -91,7 +94,7 @@ func (b *Beat) fields() []any {
 		&b.AtMin, &b.UpMin, &b.Starts, &b.Cuts, &b.OffMin, &b.Bye, &b.Unsent, &b.OldestMin, &b.Full, &b.FreeMiB, &b.BackupDay,
 		&b.Keys, &b.Conflicts, &b.Refused, &b.Saves, &b.Version, &b.Single, &b.LostFiles, &b.TimeHeld,
 		&b.MainLocked,
-		&b.Damaged, &b.DailyBackup, &b.Generation, &b.FilesWait,
+		&b.Damaged, &b.DailyBackup, &b.Generation, &b.FilesWait, &b.Codes,
 	}
 }
 
