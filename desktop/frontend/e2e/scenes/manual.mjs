@@ -23,7 +23,7 @@ export const scenes = [
       const { page } = laptop
       await as.toSection(laptop, 'Báo cáo')
       await page.locator('main h1').focus()
-      await Promise.all([page.waitForRequest(/\/assets\/pages-/), page.keyboard.press('?')])
+      await Promise.all([page.waitForRequest(/\/assets\/manual-text-/), page.keyboard.press('?')])
       await isAt(page, 'Báo cáo')
       await accessible(page, 'manual')
       if (process.env.PICTURES) await page.screenshot({ path: `${process.env.PICTURES}/manual.png` })

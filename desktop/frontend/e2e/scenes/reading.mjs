@@ -66,13 +66,13 @@ export const scenes = [
             .join(),
         )
       await openForm(box)
-      equal(/assets\/(read|pdf|worker)-/.test(await loaded()), false, 'pdf.js is loaded before it is needed')
+      equal(/assets\/(reading|pdfjs|worker)-/.test(await loaded()), false, 'pdf.js is loaded before it is needed')
       await page.getByRole('main').getByRole('link', { name: 'Văn bản đến' }).click()
       await page.locator('main [data-total]').waitFor()
       await drop(page, Object.fromEntries(Array.from({ length: 20 }, (_, i) => [`${i}.pdf`, letter(7001 + i)])))
 
       await formOf(page, '1/20')
-      match(await loaded(), /assets\/read-/)
+      match(await loaded(), /assets\/pdfjs-/)
       const names = ['SoVanBan', 'NgayVanBan', 'CoQuan', 'Han']
       const values = await Promise.all(names.map((name) => field(page, name).inputValue()))
       deepEqual(values, ['7001/SXD-GT', '22/10/2026', 'Sở Xây dựng, UBND tỉnh Sơn Mây', ''])
