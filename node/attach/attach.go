@@ -70,6 +70,7 @@ type Store struct {
 
 	trackPuts bool
 	remote    Remote // nil if there is none
+	damage    damageList
 
 	mu     sync.Mutex // guards pinned, and that nothing is pinned while it is removed
 	pinned map[name]struct{}
@@ -99,6 +100,9 @@ func OpenStore(dir string, opts Options) (*Store, error) {
 	}
 	if err := os.RemoveAll(filepath.Join(dir, dirIncoming)); err != nil {
 		return nil, fmt.Errorf("open the attachments: %w", err)
+	}
+	if err := s.damage.load(dir); err != nil {
+		return nil, err
 	}
 	return s, nil
 }
@@ -215,7 +219,7 @@ func (s *Store) install(from string, n name) error {
 	if err := errors.Join(durable.SyncDir(filepath.Dir(to)), durable.SyncDir(s.dir)); err != nil {
 		return fmt.Errorf("keep an attachment: %w", err)
 	}
-	return nil
+	return s.damage.set(n, false)
 }
 
 // Pin protects a stored attachment from collection until the program ends; call it before saving a reference to it. The
@@ -238,16 +242,31 @@ func (f *File) Close() error { return f.file.Close() }
 // Open returns a reader for an attachment, after verifying all of it against its hash, so that no damaged bytes are
 // returned. The error is node.NotFound if it isn't here, and node.Damaged if it is corrupt.
 func (s *Store) Open(h Hash) (*File, error) {
-	f, err := os.Open(s.path(s.name(h)))
-	if errors.Is(err, fs.ErrNotExist) && s.remote != nil {
-		if err := s.fetch(h); err != nil {
-			return nil, err
+	f, err := s.openLocal(h)
+	if err != nil && s.remote != nil {
+		if failed := s.fetch(h); failed == nil {
+			f, err = s.openLocal(h)
+		} else if errors.Is(err, fs.ErrNotExist) || node.CodeOf(failed) != node.NotFound {
+			return nil, failed
 		}
-		f, err = os.Open(s.path(s.name(h)))
 	}
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, node.Errorf(node.NotFound, "Tệp đính kèm này chưa có trên máy này.", "this attachment is not on this device")
 	}
+	return f, err
+}
+
+// openLocal opens the directory's copy of an attachment, and notes whether it is damaged.
+func (s *Store) openLocal(h Hash) (*File, error) {
+	f, err := s.openVerified(h)
+	if err = s.damage.noteRead(s.name(h), err); err != nil && f != nil {
+		return nil, errors.Join(err, f.Close())
+	}
+	return f, err
+}
+
+func (s *Store) openVerified(h Hash) (*File, error) {
+	f, err := os.Open(s.path(s.name(h)))
 	if err != nil {
 		return nil, fmt.Errorf("open an attachment: %w", err)
 	}
@@ -270,6 +289,7 @@ func (s *Store) Open(h Hash) (*File, error) {
 
 // readNamed reads a whole file, checks that its content matches its name, and returns the content's hash.
 func (s *Store) readNamed(path string, n name) (h Hash, err error) {
+	defer func() { err = s.damage.noteRead(n, err) }()
 	f, err := os.Open(path)
 	if err != nil {
 		return h, err
@@ -323,6 +343,9 @@ func (s *Store) Erase(h Hash) error {
 
 func (s *Store) remove(n name) error {
 	delete(s.sound, n)
+	if err := s.damage.set(n, false); err != nil {
+		return fmt.Errorf("remove an attachment: %w", err)
+	}
 	err := os.Remove(s.path(n))
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil

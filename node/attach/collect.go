@@ -8,6 +8,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 )
 
 // Kind classifies a problem with an attachment's file.
@@ -84,9 +85,11 @@ func (s *Store) empty(ctx context.Context) (bool, error) {
 // Verify reads every attachment, and reports damaged and foreign files and those that referenced lists but that are
 // missing. It returns how many it read.
 func (s *Store) Verify(ctx context.Context, referenced func(func(Hash) error) error, report func(Finding)) (read int, err error) {
+	told := map[name]struct{}{}
 	err = s.walk(ctx, func(path string, n name, _ int64) error {
 		read++
 		if _, err := s.readNamed(path, n); err != nil && !errors.Is(err, fs.ErrNotExist) {
+			told[n] = struct{}{}
 			report(Finding{Kind: Damaged, File: filepath.Base(path), Err: err})
 		}
 		return nil
@@ -94,7 +97,6 @@ func (s *Store) Verify(ctx context.Context, referenced func(func(Hash) error) er
 	if err != nil {
 		return read, err
 	}
-	told := map[name]struct{}{}
 	return read, referenced(func(h Hash) error {
 		n := s.name(h)
 		if _, ok := told[n]; ok {
@@ -121,7 +123,7 @@ func (s *Store) walk(ctx context.Context, f func(path string, n name, size int64
 		return fmt.Errorf("list the attachments: %w", err)
 	}
 	for _, shelf := range shelves {
-		if shelf.Name() == dirIncoming || shelf.Name() == dirPartial || shelf.Name() == dirUnclaimed {
+		if slices.Contains([]string{dirIncoming, dirPartial, dirUnclaimed, dirDamaged}, shelf.Name()) {
 			continue
 		}
 		dir := filepath.Join(s.dir, shelf.Name())

@@ -92,16 +92,17 @@ func (s *Store) dropPartial(n name) error {
 	return durable.SyncDir(filepath.Join(s.dir, dirPartial))
 }
 
-// HasLocal reports whether a whole attachment is in the directory. It doesn't read it.
+// HasLocal reports whether a whole attachment is in the directory, and not known to be damaged. It doesn't read it.
 func (s *Store) HasLocal(h Hash) (bool, error) {
-	_, err := os.Lstat(s.path(s.name(h)))
+	n := s.name(h)
+	_, err := os.Lstat(s.path(n))
 	if errors.Is(err, fs.ErrNotExist) {
 		return false, nil
 	}
 	if err != nil {
 		return false, fmt.Errorf("look for an attachment: %w", err)
 	}
-	return true, nil
+	return !s.damage.has(n), nil
 }
 
 // maxSound bounds the cache of attachments that were verified.
@@ -114,13 +115,13 @@ func (s *Store) Piece(h Hash, offset uint64, most int) ([]byte, uint64, error) {
 	s.mu.Lock()
 	known := s.sound[n]
 	s.mu.Unlock()
-	if !known {
+	if !known || s.damage.has(n) {
 		if err := s.check(h); err != nil {
 			return nil, 0, err
 		}
 	}
 	b, total, err := s.piece(n, offset, most)
-	if errors.Is(err, fs.ErrNotExist) { // It has vanished since it was checked. The remote may have it.
+	if err != nil { // It has vanished or was damaged since it was checked. The remote may have it.
 		if err = s.check(h); err == nil {
 			b, total, err = s.piece(n, offset, most)
 		}

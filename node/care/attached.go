@@ -17,7 +17,10 @@ var attachedWords = map[attach.Kind]node.Text{
 }
 
 var attachedDo = node.Text{
-	VI: "Dừng nút rồi chạy `vungxa repair --from BẢN_SAO_LƯU`.", EN: "Stop the node and run `vungxa repair --from BACKUP`.",
+	VI: "Khi đang chạy, nút tự lấy lại tệp từ ổ sao lưu đang cắm hoặc từ máy khác. " +
+		"Với bản sao lưu ở nơi khác, hãy dừng nút rồi chạy `vungxa repair --from BẢN_SAO_LƯU`.",
+	EN: "A running node gets it back from a connected backup or another machine. " +
+		"For a backup elsewhere, stop the node and run `vungxa repair --from BACKUP`.",
 }
 
 var attachedUnknown = Finding{Part: "attachments", Kind: "unknown", Place: home.DirAttachments, What: node.Text{

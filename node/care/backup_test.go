@@ -115,9 +115,19 @@ func TestBackupPlaceRefusesWhatWouldBeLostWithTheNode(t *testing.T) {
 func TestABackupThatLacksADamagedScanRemovesNoOlderOne(t *testing.T) {
 	o := newOffice(t)
 	o.backUp(0)
-	check(t, flip(o.scanFile("first")))
-	equal(t, "the files left out", len(o.backUp(1).LeftOut), 1)
+	o.save("second")
+	check(t, flip(o.scanFile("second")))
+	o.wantVanished(0, 1)
 	o.wantBackups("[1 2]", "[]")
+}
+
+func TestABackupCarriesTheSoundCopyOfADamagedScanForward(t *testing.T) {
+	o := newOffice(t)
+	o.backUp(0)
+	check(t, flip(o.scanFile("first")))
+	o.wantVanished(1, 0)
+	o.wantBackups("[2]", "[]")
+	o.restored(0).wantPetitions("first")
 }
 
 func TestTheKeyOfAProtectedNodeOpensItsBackupsWithoutTheNode(t *testing.T) {

@@ -19,24 +19,23 @@ import (
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
-// attachmentsToBackUp returns the node's attachments, with the set's own copies of those that have vanished. It adds to
-// the report what it carries forward and what it leaves out.
+// attachmentsToBackUp returns the node's attachments, with the set's own copies of those that have vanished or are
+// damaged. It adds to the report what it carries forward and what it leaves out.
 func (n *Node) attachmentsToBackUp(ctx context.Context, set *backup.Set, r *BackupReport) ([]backup.File, error) {
-	files, damaged := map[attach.Hash]backup.File{}, map[string]bool{}
+	files := map[attach.Hash]backup.File{}
 	add := func(h attach.Hash) error {
 		files[h] = storedFile(n.Attached, h)
 		return nil
 	}
-	err := n.Attached.Each(ctx, add, func(f attach.Finding) {
-		r.LeftOut, damaged[f.File] = append(r.LeftOut, ofAttachments(f)), true
-	})
+	err := n.Attached.Each(ctx, add, func(attach.Finding) {}) // The search below finds a damaged one as a loss.
 	if err != nil {
 		return nil, err
 	}
 	index, sources := n.attachmentIndex(), map[attach.Hash]*backup.Manifest{}
 	search := refs.LossSearch{
+		Damaged: n.Attached.IsDamaged,
 		Has: func(h attach.Hash) (bool, error) {
-			if _, added := files[h]; added || damaged[n.Attached.FileOf(h)] {
+			if _, added := files[h]; added {
 				return true, nil
 			}
 			if here, err := n.Attached.HasLocal(h); err != nil {
@@ -69,7 +68,11 @@ func (n *Node) attachmentsToBackUp(ctx context.Context, set *backup.Set, r *Back
 		}
 		if loss.Open() && !reported[h] {
 			reported[h] = true
-			*findings = append(*findings, ofAttachments(attach.Finding{Kind: attach.Missing, File: n.Attached.FileOf(h)}))
+			found := attach.Finding{Kind: attach.Missing, File: n.Attached.FileOf(h)}
+			if n.Attached.IsDamaged(h) {
+				found.Kind = attach.Damaged
+			}
+			*findings = append(*findings, ofAttachments(found))
 		}
 	}
 	return slices.Collect(maps.Values(files)), err

@@ -17,7 +17,7 @@ import (
 // kindLost is the kind of the local items that each hold a [Loss]. Unlike the rest of the index, they can't be rebuilt.
 const kindLost = "filelost"
 
-// Loss is an attachment that this machine has held, and that has vanished from it.
+// Loss is an attachment that this machine has held, and that has vanished from it or is damaged.
 type Loss struct {
 	Scope crdt.Scope  `json:"-"`
 	Hash  attach.Hash `json:"-"`
@@ -72,6 +72,8 @@ func putLoss(tx *store.Tx, l Loss) error {
 type LossSearch struct {
 	// Has reports whether an attachment is here or in the bucket.
 	Has func(attach.Hash) (bool, error)
+	// Damaged, unless nil, reports whether a damaged copy is here, which shows that the attachment has been.
+	Damaged func(attach.Hash) bool
 	// Author is this machine, if it is an office's. A server passes on references to files that it has never held.
 	Author *crdt.Device
 	// BackedUp, unless nil, returns those of some attachments that this machine's backups have.
@@ -94,6 +96,9 @@ func (x *Index) FindLosses(ctx context.Context, search LossSearch) ([]Loss, erro
 	absent, err := x.states(ctx, kind, search.Has, false)
 	if err != nil || len(absent) == 0 {
 		return nil, err
+	}
+	for i, s := range absent {
+		absent[i].wasHeld = s.wasHeld || search.Damaged != nil && search.Damaged(s.Hash)
 	}
 	var backedUp map[attach.Hash]bool
 	if search.BackedUp != nil {

@@ -44,3 +44,14 @@ func (s *Scheduler) Copies(ctx context.Context, wanted []attach.Hash, found func
 	}
 	return err
 }
+
+// lacksAttachments reports whether a backup has left out attachments that may yet come back.
+func lacksAttachments(report care.BackupReport) bool {
+	return slices.ContainsFunc(report.LeftOut, func(f care.Finding) bool { return f.Part == "attachments" })
+}
+
+// filesAreBack reports whether all lost attachments are known to be back, or their loss to be accepted.
+func (s *Scheduler) filesAreBack() bool {
+	losses, err := s.cfg.Node.Engine.AttachmentIndex().OpenLosses(context.Background(), s.cfg.Node.Attached.Has)
+	return err == nil && len(losses) == 0
+}

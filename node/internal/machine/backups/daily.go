@@ -53,6 +53,8 @@ func (s *Scheduler) isDue(d destination, root string) bool {
 		return now.Sub(last.at).Abs() >= retryStalledAfter
 	case tried && !last.written && last.err != nil:
 		return now.Sub(last.at).Abs() >= retryAfter
+	case last.awaitsFiles && s.filesAreBack():
+		return true
 	case tried: // The stored time may be older, if this machine's own disk is full.
 		return s.dayOf(last.at) != s.dayOf(now) || last.keys != keys
 	}
@@ -76,7 +78,10 @@ func (s *Scheduler) backUp(ctx context.Context, d destination, root string) (rep
 	defer func() {
 		s.mu.Lock()
 		defer s.mu.Unlock()
-		s.running, s.attempts[d.ID] = "", attempt{s.cfg.Node.Now(), err, written, postponed, keys}
+		// A full disk can't note losses, so they always seem to be back. Hence a repetition isn't repeated.
+		now, last := s.cfg.Node.Now(), s.attempts[d.ID]
+		repeated := last.awaitsFiles && s.dayOf(last.at) == s.dayOf(now)
+		s.running, s.attempts[d.ID] = "", attempt{now, err, written, postponed, keys, lacksAttachments(report) && !repeated}
 	}()
 	plan, err := s.load()
 	if err != nil {

@@ -96,6 +96,8 @@ type attempt struct {
 	written   bool   // The backup was read back, so another one today would be no better.
 	postponed bool   // the old backups are still to be removed
 	keys      string // the stamp of the key file when it began
+	// awaitsFiles has the backup repeated when the attachments that it lacked are back.
+	awaitsFiles bool
 }
 
 // NewScheduler returns a Scheduler that does nothing until its loop runs.

@@ -1,5 +1,5 @@
 // Package lostfiles is the part that gets back attachments which have vanished from this machine, as when an antivirus
-// program removes one.
+// program removes one. A file that any read has found damaged counts as vanished.
 //
 // Package refs decides what counts as lost, and has peers asked for it. This package searches every hour, restores what
 // a connected backup has, and reports the rest until an administrator accepts the loss. Each machine answers for its
@@ -42,13 +42,18 @@ type Config struct {
 type Service struct {
 	cfg        Config
 	wake       loop.Signal
+	searched   loop.Signal
 	suspicious atomic.Bool // The next pass looks at every file, even in a large store.
 	recovering sync.Mutex  // held while backups are read
 	reported   []refs.Loss // belongs to the loop that reports
 }
 
 // New returns a Service that does nothing until its loops run.
-func New(cfg Config) *Service { return &Service{cfg: cfg, wake: loop.NewSignal()} }
+func New(cfg Config) *Service {
+	s := &Service{cfg: cfg, wake: loop.NewSignal(), searched: loop.NewSignal()}
+	cfg.Attachments.OnDamage(s.Wake)
+	return s
+}
 
 // Part returns what the feature adds to a node. The first search waits, so that it doesn't slow down the start.
 func (s *Service) Part() part.Part {
@@ -57,11 +62,11 @@ func (s *Service) Part() part.Part {
 			Name: "lostfiles.recover", Run: s.recoverAll, Delay: time.Minute, Every: time.Hour, Wake: s.wake,
 			Backoff: loop.Backoff{Min: time.Hour},
 		},
-		{Name: "lostfiles.report", Run: s.report, Every: time.Minute, InStep: true},
+		{Name: "lostfiles.report", Run: s.report, Every: time.Minute, InStep: true, Wake: s.searched},
 	}}
 }
 
-// Wake starts a search in the background, because a file was found to be missing.
+// Wake starts a search in the background, because a file was found to be missing or damaged.
 func (s *Service) Wake() {
 	s.suspicious.Store(true)
 	s.wake.Notify()
@@ -71,7 +76,8 @@ func (s *Service) Wake() {
 // scrubs, unless there is a reason.
 func (s *Service) search(ctx context.Context, everyFile bool) (lost []attach.Hash, err error) {
 	losses, err := s.cfg.Index.FindLosses(ctx, refs.LossSearch{
-		Has: s.cfg.Attachments.Has, Author: s.cfg.Author, Quick: !everyFile && s.cfg.Index.Store.Large(),
+		Has: s.cfg.Attachments.Has, Damaged: s.cfg.Attachments.IsDamaged, Author: s.cfg.Author,
+		Quick: !everyFile && s.cfg.Index.Store.Large(),
 	})
 	for _, loss := range losses {
 		if loss.Open() {
@@ -99,12 +105,16 @@ func (s *Service) Recover(ctx context.Context) (lost, restored int, err error) {
 
 func (s *Service) recoverAll(ctx context.Context) error {
 	_, _, err := s.recoverFiles(ctx)
+	s.searched.Notify()
 	return err
 }
 
 func (s *Service) recoverFiles(ctx context.Context) (count, restored int, err error) {
 	s.recovering.Lock()
 	defer s.recovering.Unlock()
+	if err := s.cfg.Attachments.RereadDamaged(ctx); err != nil {
+		return 0, 0, err
+	}
 	lost, err := s.search(ctx, s.suspicious.Swap(false))
 	if err != nil || len(lost) == 0 {
 		return len(lost), 0, err
@@ -117,7 +127,7 @@ func (s *Service) recoverFiles(ctx context.Context) (count, restored int, err er
 		s.cfg.Offer(h)
 		return nil
 	})
-	s.cfg.Log.Warn("attachments have vanished from this machine", "count", len(lost), "restored", restored)
+	s.cfg.Log.Warn("attachments have vanished or are damaged", "count", len(lost), "restored", restored)
 	return len(lost), restored, err
 }
 

@@ -104,19 +104,16 @@ func (f *Files) isStored(h attach.Hash) (bool, error) {
 	return err == nil, err
 }
 
-// Piece returns part of an attachment. It returns nothing of a damaged one, which is then requested from peers.
+// Piece returns part of an attachment. It returns nothing of a damaged one, which package lostfiles then gets back.
 func (f *Files) Piece(scopes []crdt.Scope, hash [32]byte, offset uint64, most int) ([]byte, uint64, error) {
 	points, err := f.Engine().PointsTo(scopes, hash)
 	if err != nil || !points {
 		return nil, 0, err
 	}
 	b, total, err := f.Attachments.Piece(hash, offset, most)
-	switch node.CodeOf(err) {
-	case node.NotFound, node.Unavailable: // While the object store is down, records keep syncing.
-		return nil, 0, nil
-	case node.Damaged:
-		f.Log.Warn("an attachment is damaged, so it is asked for again", "error", err)
-		return nil, 0, f.Engine().Lost(hash)
+	code := node.CodeOf(err)
+	if code == node.NotFound || code == node.Unavailable || code == node.Damaged || f.Attachments.IsDamaged(hash) {
+		return nil, 0, nil // Records keep syncing, also while the object store is down.
 	}
 	return b, total, err
 }

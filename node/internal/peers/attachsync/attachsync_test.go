@@ -10,6 +10,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/attach"
+	"github.com/vungxa/vungxa/node/attach/refs"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
@@ -174,6 +175,7 @@ func TestADamagedScanIsNotSentAndIsRequestedAgain(t *testing.T) {
 	check(t, os.Truncate(filepath.Join(box.dir, name[:2], name), 20))
 	box.reopen()
 	equal(t, "the damaged scan", box.offered(commune, scan), "")
+	testkit.Must(box.Engine().AttachmentIndex().FindLosses(t.Context(), refs.LossSearch{Has: box.Attachments.Has}))
 	box.wantRequest(scan, 0)
 
 	check(t, box.receive(scan, 0, len(scan)))
