@@ -104,6 +104,7 @@ func (d *Daemon) replicaConfig(peers []replica.Peer, carrier replica.Carrier) re
 		FilesRoom:   d.routing.meter.Room,
 		Checkpoints: watchedCheckpoints{d.checkpoints, d.rollback},
 		Incarnation: d.engine.Incarnation, SharesRaft: d.cluster.SharesRaft,
+		Statements: d.heartbeats.Statements(), Copied: d.health.NoteCopy,
 		DiskFull: func(err error) bool { return readonly.Is(err) && !d.store.ReadOnly() },
 
 		Cut: func(log crdt.LogID) (uint64, bool) { return d.engine.Authority(log.Scope).Cut(log) },

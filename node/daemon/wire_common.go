@@ -49,7 +49,7 @@ func (d *Daemon) openHealth() (err error) {
 		Own: d.self.Claims.Device, Store: d.store, Sign: d.sign, Claims: d.self.Directory.ByDevice,
 		Boot: heartbeat.BootID(), Now: d.opts.Now, Clock: d.opts.clock, Log: d.opts.Log,
 		Revoked: func(c identity.Claims) bool { return d.checkpoints != nil && d.checkpoints.RevokedAtMS(c) != 0 },
-		Relay:   func() { d.replica.Speak() },
+		Relay:   func() { d.replica.Speak() }, Remeasure: func() { d.heartbeats.SendNow() },
 	})
 	if err != nil {
 		return err

@@ -76,6 +76,9 @@ func dropFuture(m *fleet.Machine, now time.Time) bool {
 	lastMS := last.UnixMilli()
 	m.Touched, m.TouchMS = past, min(m.TouchMS, lastMS)
 	m.FirstMS, m.UpdatedMS = min(m.FirstMS, lastMS), min(m.UpdatedMS, lastMS)
+	if m.CopiedMS > lastMS {
+		m.CopiedSinceMS, m.CopiedMS = 0, 0
+	}
 	m.CutsMin = slices.DeleteFunc(slices.Clone(m.CutsMin), func(at uint64) bool { return at > minutes(now) })
 	m.Troubles = maps.Clone(m.Troubles)
 	for trouble, sinceMS := range m.Troubles {

@@ -35,6 +35,9 @@ type Config struct {
 	Revoked func(identity.Claims) bool
 	// Relay, unless nil, wakes the sync sessions when a peer has brought a heartbeat that they may have to pass on.
 	Relay func()
+	// Remeasure, unless nil, asks for a new heartbeat, because a peer has later ones than this machine remembers. It
+	// must not block.
+	Remeasure func()
 }
 
 // Keeper stores and exchanges heartbeats. It is safe for concurrent use.
@@ -47,6 +50,7 @@ type Keeper struct {
 	mu       sync.Mutex // guards what follows
 	began    time.Time
 	self     self
+	stated   uint64                                 // the number of the heartbeat in the last statement
 	started  bool                                   // this start is counted in self
 	machines map[crdt.Device]*fleet.Machine         // this one too
 	dirty    map[crdt.Device]bool                   // machines with unstored changes
@@ -55,6 +59,7 @@ type Keeper struct {
 	known    map[crdt.Device]map[crdt.Device]uint64 // the newest heartbeat that each peer has of each machine
 	hubs     int                                    // the number of open sessions with a hub
 	said     chan struct{}                          // closed when a hub has this machine's newest heartbeat
+	unstored bool                                   // the last write has failed
 	together bool                                   // writes are collected in waiting
 	waiting  []func(*store.Tx) error
 }
@@ -217,7 +222,7 @@ func (k *Keeper) store(more ...write) error {
 		writes = append(writes, putJSON(kindMachine, d.String(), k.machines[d]))
 	}
 	err := store.UpdateEach(k.cfg.Store, writes, func(tx *store.Tx, w write) error { return w(tx) })
-	if err == nil {
+	if k.unstored = err != nil; err == nil {
 		clear(k.dirty)
 	}
 	if store.DiskFull(err) || node.CodeOf(err) == node.ReadOnly {
@@ -305,6 +310,19 @@ func (k *Keeper) Touch(devices ...crdt.Device) {
 			k.changed(d)
 		}
 	}
+}
+
+// NoteCopy records a contact which has shown that two machines run with the keys of an office's machine.
+func (k *Keeper) NoteCopy(d crdt.Device) {
+	if k.isMember(d) {
+		return
+	}
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	m := k.machine(d)
+	k.touch(m)
+	m.NoteCopy()
+	k.changed(d)
 }
 
 // Flush writes what has changed, with the times of contact. Those change too often to go with every other write.

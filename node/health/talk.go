@@ -256,6 +256,9 @@ func (k *Keeper) read(by crdt.Device, word []byte, live bool) (answer, gap fleet
 		if answer = k.holds(w.Device); fresh && answer.First == 0 && w.Beats[len(w.Beats)-1].Bye == 0 {
 			answer = fleet.Held{} // nothing is missing, and no reply is awaited
 		}
+		if w.Device == by && w.To() == m.Last.Number && w.Beats[len(w.Beats)-1].News(m.Last.Beat) {
+			answer.To++ // It has used this number before, for a heartbeat that it couldn't store. Now it takes another.
+		}
 		return answer, gap, err
 	case *fleet.Held:
 		k.heldBy(by, w)
@@ -285,6 +288,9 @@ func (k *Keeper) heldBy(peer crdt.Device, h *fleet.Held) {
 	}
 	if h.To > k.self.Number { // this store was restored, so its next heartbeat must count as new
 		k.self.Number, k.self.Last = h.To, fleet.Beat{}
+		if k.cfg.Remeasure != nil {
+			k.cfg.Remeasure()
+		}
 	}
 	if c, _ := k.cfg.Claims(peer); c.Role == identity.RoleHub && h.To == k.self.Number {
 		close(k.said)

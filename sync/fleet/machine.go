@@ -23,6 +23,10 @@ type Machine struct {
 	ByesMin   []uint64 `json:"byes_min,omitempty"`   // when it said its latest goodbyes
 	UpdatedMS int64    `json:"updated_ms,omitempty"` // when it first reported another version than before
 
+	// The first and the last contact that showed a second machine with its keys.
+	CopiedSinceMS int64 `json:"copied_since_ms,omitempty"`
+	CopiedMS      int64 `json:"copied_ms,omitempty"`
+
 	// Checkpoints are the newest that it is known to hold. Members note them only after a revocation.
 	Checkpoints map[crdt.Scope]crdt.Cite `json:"checkpoints,omitempty"`
 }
@@ -131,6 +135,12 @@ func (m Machine) Needs(now time.Time) Troubles {
 			out = Troubles{}
 		}
 		out[TroublePower] = msOf(m.CutsMin[powerCuts-1])
+	}
+	if m.isCopied() {
+		if out == nil {
+			out = Troubles{}
+		}
+		out[TroubleCopied] = m.CopiedSinceMS
 	}
 	return out
 }

@@ -68,6 +68,7 @@ func Earlier(a, b Heard) int {
 // history returns the machine's summary as JSON without its contact times and checkpoints, to break ties in Merge.
 func (m Machine) history() []byte {
 	m.Touched, m.TouchMS, m.FirstMS, m.Checkpoints = Hours{}, 0, 0, nil
+	m.CopiedSinceMS, m.CopiedMS = 0, 0
 	b, _ := json.Marshal(m) // it is plain data
 	return b
 }
@@ -85,6 +86,7 @@ func (m Machine) WithContacts(other Machine) Machine {
 	if m.FirstMS == 0 || other.FirstMS != 0 && other.FirstMS < m.FirstMS {
 		m.FirstMS = other.FirstMS
 	}
+	m.mergeCopy(other)
 	for scope, at := range other.Checkpoints {
 		m.HoldsCheckpoint(scope, at)
 	}

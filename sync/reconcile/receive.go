@@ -276,6 +276,7 @@ func (s *Session) anew() {
 }
 
 func (s *Session) heardCounter(n uint64) {
+	s.counter = n
 	s.memory.CounterBack = n <= s.memory.Its
 	s.memory.Its = max(s.memory.Its, n)
 }

@@ -30,6 +30,7 @@ type Session struct {
 
 	said      uint8        // this side's first message: kindHello or kindResume
 	first     bool         // whether the peer's came
+	counter   uint64       // the session counter in it
 	informed  bool         // what the peer holds is known or believed
 	scopes    []crdt.Scope // that are shared, sorted
 	listed    []crdt.Scope // the scopes that messages refer to by index; a bundle may list unshared ones
@@ -208,6 +209,9 @@ func scopeTexts(scopes []crdt.Scope) []string {
 
 // Peer returns the peer's claims, and whether its first message has been accepted.
 func (s *Session) Peer() (identity.Claims, bool) { return s.peer, s.first }
+
+// PeerCounter returns the session counter in the peer's first message, once Peer is known.
+func (s *Session) PeerCounter() uint64 { return s.counter }
 
 // Scopes returns the scopes that both sides serve, once Peer is known. From then on, the view that Changed is given
 // needs no others. The caller must not modify them.

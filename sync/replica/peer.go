@@ -28,7 +28,8 @@ type peer struct {
 
 	end func() // stops tend and waits for it; nil before it starts; guarded by Replica.listing
 
-	offered time.Time // when refused items were last offered again; only tend uses it
+	offered  time.Time    // when refused items were last offered again; only tend uses it
+	counters counterWatch // only tend uses it
 
 	mu        sync.Mutex // guards what follows, and Cut
 	state     State      // but for Peer

@@ -36,6 +36,10 @@ type Config struct {
 	Cut         func(crdt.LogID) (seq uint64, cut bool) // where a revocation ends a log; may be nil
 	// DiskFull reports whether a failure to store is due to a full disk, which the peer is then told. It may be nil.
 	DiskFull func(error) bool
+	// Statements says why this node can't store, and hears that of peers. It may be nil.
+	Statements Statements
+	// Copied is told of each session which shows that two machines run with a peer's key. It may be nil.
+	Copied func(crdt.Device)
 	// Incarnation returns the incarnation under which this device writes now. If it is nil, bundles omit that.
 	Incarnation func() crdt.Incarnation
 	// Meets decides whether a device that isn't in Peers, and connects or is found nearby, becomes a peer. Nil accepts
@@ -56,7 +60,7 @@ type Config struct {
 	Unanswered func(peer ed25519.PublicKey, err error) time.Duration
 
 	Now    func() time.Time
-	Rand   io.Reader    // for jitter
+	Rand   io.Reader    // for jitter and challenges
 	Logger *slog.Logger // nil discards the log
 
 	// RetryMin and RetryMax bound the wait between two calls of a peer: 1 s and

@@ -52,6 +52,7 @@ type drive struct {
 	writes    chan [][]byte // to be written; holds one batch
 	wrote     chan struct{}
 	unwritten chan error // why writing has ended
+	lastFrame []byte     // the last that the session was given
 
 	more     chan struct{} // signals that there may be new attachments to fetch
 	watch    watch
@@ -127,11 +128,12 @@ func (r *Replica) session(ctx context.Context, p *peer, conn Conn) (err error) {
 			d.talk.Close(d.spoke)
 		}
 	}()
-	if err := d.open(ctx); err != nil {
-		return err
-	}
+	err = d.open(ctx)
 	wg.Go(func() { d.read(running) })
 	wg.Go(func() { d.write(running) })
+	if err != nil {
+		return errors.Join(err, d.refuseUnopened(ctx, err))
+	}
 	defer func() { err = errors.Join(err, d.end()) }()
 	defer d.watch.checks.Wait()
 	ctx, cancel := context.WithCancel(ctx)
@@ -220,7 +222,7 @@ func (d *drive) loop(ctx context.Context) error {
 		}
 		select {
 		case frame := <-d.frames:
-			d.spoke = true
+			d.spoke, d.lastFrame = true, frame
 			d.received += uint64(len(frame))
 			d.watch.heard()
 			d.s.Receive(frame, len(d.frames) > 0)
@@ -228,6 +230,7 @@ func (d *drive) loop(ctx context.Context) error {
 				known, d.withHub = true, peer.Role == identity.RoleHub
 				d.moreContent()
 				limit.Stop()
+				d.watchCounter()
 				d.r.noteHeld(d.p, d.s.Memory())
 				d.r.note(d.p, true, reconcile.Text{}, "")
 			}
@@ -332,7 +335,7 @@ func (d *drive) act(ctx context.Context) error {
 		case reconcile.Aside:
 			d.aside(a.Word)
 		case reconcile.Close:
-			return errors.Join(a.Refusal, d.own)
+			return errors.Join(a.Refusal, d.own, d.afterRefusal(ctx, a.Refusal))
 		}
 	}
 	return nil
@@ -483,11 +486,7 @@ func (d *drive) trouble(err error) {
 		d.own = fmt.Errorf("%w: %w", errLocal, err)
 	}
 	d.changed, d.urgent, d.delayed = nil, nil, nil // nothing is read again
-	where := "store"
-	if full := d.r.cfg.DiskFull; full != nil && full(err) {
-		where = reconcile.WhereDiskFull
-	}
-	d.s.Refuse(reconcile.Refuse(reconcile.Unavailable, "%s", where))
+	d.s.Refuse(d.r.unavailable(err))
 }
 
 // timer returns a channel that fires when the session's time is up, or nil if there is no limit.
