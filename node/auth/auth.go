@@ -117,6 +117,8 @@ type Auth struct {
 
 	pace   pacer
 	policy *Policy // nil: none is enforced
+
+	pairPrefix uint16 // gave the first symbols of the last code for another machine; mu guards it
 }
 
 type account struct {

@@ -379,8 +379,8 @@ func TestCodes(t *testing.T) {
 
 	code, err := d.NewCode("lan")
 	d.must(err)
-	if len(code) != 14 || strings.Count(code, "-") != 2 {
-		t.Errorf("code %q; want XXXX-XXXX-XXXX", code)
+	if len(code) != 15 || strings.Count(code, "-") != 2 || strings.ContainsAny(code, "ADEWY") {
+		t.Errorf("code %q; want XXXX-XXXX-XXXXX, in typable symbols", code)
 	}
 	s, _, err := d.SignInByCode("s", " "+strings.ToLower(strings.ReplaceAll(code, "-", " ")))
 	d.must(err)

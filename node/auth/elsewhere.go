@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/internal/typable"
 	"github.com/vungxa/vungxa/node"
 )
 
@@ -21,6 +22,8 @@ import (
 //
 // with the X25519 agreement of the two machines' Noise keys, their device names, and the
 // day since 1970 (UTC) on which it was made. The target machine accepts it once, on that day or the next.
+//
+// About 130 of a day's 1,024 codes are typable, and only those are issued. A guess is no likelier to be right for that.
 
 // Pair is two machines of an office and the secret that only they can compute. From issues one-time codes that To
 // accepts.
@@ -30,6 +33,7 @@ type Pair struct {
 }
 
 const (
+	pairSymbols  = 12
 	drawnSymbols = 2
 	oneDay       = 24 * time.Hour
 	// keepUsed is how many used codes are remembered even after their days, since the date may be set back.
@@ -50,12 +54,19 @@ func (a *Auth) NewCodeElsewhere(pair Pair, officer string) (code string, until t
 	if _, ok := a.find(officer); !ok {
 		return "", until, node.Errorf(node.NotFound, "Văn phòng không có cán bộ đó.", "the office has no such officer")
 	}
-	b, err := a.draw(drawnSymbols)
-	if err != nil {
-		return "", until, err
+	if a.pairPrefix == 0 {
+		b, err := a.draw(2)
+		if err != nil {
+			return "", until, err
+		}
+		a.pairPrefix = binary.BigEndian.Uint16(b)
 	}
 	day := dayOf(a.now())
-	return grouped(pair.code(officer, day, spell(b))), time.Unix(0, 0).Add(time.Duration(day+2) * oneDay), nil
+	for code == "" || !typable.Is(code) { // Counting on keeps a second code from repeating the first.
+		a.pairPrefix++
+		code = pair.code(officer, day, spell([]byte{byte(a.pairPrefix >> 5), byte(a.pairPrefix)}))
+	}
+	return grouped(code), time.Unix(0, 0).Add(time.Duration(day+2) * oneDay), nil
 }
 
 func dayOf(t time.Time) int64 { return t.Unix() / int64(oneDay/time.Second) }
@@ -67,13 +78,13 @@ func (p Pair) code(officer string, day int64, drawn string) string {
 	h.Write(p.To[:])
 	h.Write(binary.BigEndian.AppendUint64(nil, uint64(day)))
 	h.Write([]byte(drawn + officer))
-	return drawn + spell(h.Sum(nil)[:codeSymbols-drawnSymbols])
+	return drawn + spell(h.Sum(nil)[:pairSymbols-drawnSymbols])
 }
 
 // fromElsewhere redeems a code that another machine of the office has issued, and returns its officer and that machine.
 // fresh is false if the code is wrong or already used. a.mu is held.
 func (a *Auth) fromElsewhere(symbols string) (owner account, from crdt.Device, fresh bool, err error) {
-	if a.Neighbours == nil || len(symbols) != codeSymbols {
+	if a.Neighbours == nil || len(symbols) != pairSymbols {
 		return owner, from, false, nil
 	}
 	days := a.validDays()

@@ -3,6 +3,7 @@ package auth
 import (
 	"bytes"
 	"context"
+	"strings"
 	"testing"
 	"time"
 
@@ -72,5 +73,22 @@ func TestGuessedCodesFromAnotherMachine(t *testing.T) {
 	}
 	if asked != steps[byCode].free {
 		t.Errorf("%d guesses were judged; want %d", asked, steps[byCode].free)
+	}
+}
+
+func TestCodesForAnotherMachineAreTypableAndDifferAndEarlierOnesStillWork(t *testing.T) {
+	box, laptop := newDesk(t), newDesk(t)
+	laptop.Neighbours = func() []Pair { return []Pair{boxToLaptop} }
+	codes := []string{boxToLaptop.code("lan", dayOf(box.clock), "EW")}
+	for range 50 {
+		code, _, err := box.NewCodeElsewhere(boxToLaptop, "lan")
+		box.must(err)
+		if codes = append(codes, code); len(code) != 14 || strings.ContainsAny(code, "ADEWY") {
+			t.Errorf("the code is %s", code)
+		}
+	}
+	for _, code := range codes {
+		_, _, err := laptop.SignInByCode("s", code)
+		laptop.must(err)
 	}
 }

@@ -13,6 +13,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/vungxa/vungxa/internal/typable"
 	"github.com/vungxa/vungxa/node"
 )
 
@@ -168,11 +169,11 @@ func (a *Auth) FinishEnrolment(s *Session, typed string) (printed []string, err 
 		return nil, wrongSecondFactor()
 	}
 	for range printedCodes {
-		b, err := a.draw(codeSymbols)
+		symbols, err := typable.Draw(a.rand, alphabet, codeSymbols)
 		if err != nil {
 			return nil, err
 		}
-		printed, f.Printed = append(printed, grouped(spell(b))), append(f.Printed, hashOfCode(spell(b)))
+		printed, f.Printed = append(printed, grouped(symbols)), append(f.Printed, hashOfCode(symbols))
 	}
 	if err := a.storeFactor(i, f); err != nil {
 		return nil, err

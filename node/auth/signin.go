@@ -10,6 +10,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/internal/typable"
 	"github.com/vungxa/vungxa/node"
 )
 
@@ -19,7 +20,7 @@ const CodeLifetime = 24 * time.Hour
 // MaxCodes is how many unused codes an officer may have; one more ends the oldest.
 const MaxCodes = 4
 
-const codeSymbols = 12 // of 5 bits each
+const codeSymbols = 13 // of 27 typable ones, which makes 61 bits
 
 // alphabet is Crockford's base 32: no letter is mistaken for another.
 const alphabet = "0123456789ABCDEFGHJKMNPQRSTVWXYZ"
@@ -39,7 +40,7 @@ type Issuer struct {
 	Machine crdt.Device // zero for this machine
 }
 
-// NewCode makes a one-time code for an officer: three groups of four symbols.
+// NewCode makes a one-time code for an officer: 13 symbols in three groups.
 func (a *Auth) NewCode(officer string) (string, error) { return a.NewCodeBy(Issuer{}, officer) }
 
 // NewCodeBy is like NewCode, and remembers who issues the code.
@@ -49,11 +50,10 @@ func (a *Auth) NewCodeBy(issuer Issuer, officer string) (string, error) {
 	if _, ok := a.find(officer); !ok {
 		return "", node.Errorf(node.NotFound, "Máy này không có cán bộ đó.", "this device has no such officer")
 	}
-	b, err := a.draw(codeSymbols)
+	symbols, err := typable.Draw(a.rand, alphabet, codeSymbols)
 	if err != nil {
 		return "", err
 	}
-	symbols := spell(b)
 	a.dropCodes(officer, MaxCodes-1)
 	a.codes[sha256.Sum256([]byte(symbols))] = code{officer, a.steady(), issuer}
 	return grouped(symbols), nil

@@ -10,7 +10,7 @@ import (
 	"github.com/vungxa/vungxa/internal/passhash"
 )
 
-// Carried is the length of a code that authenticates files on a USB drive: 12 letters, or 59 bits. Whoever finds the
+// Carried is the length of a code that authenticates files on a USB drive: 12 letters, or 55 bits. Whoever finds the
 // drive can guess offline, so each guess costs 64 MiB and a tenth of a second.
 const Carried = 12
 

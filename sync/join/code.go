@@ -9,15 +9,17 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+
+	"github.com/vungxa/vungxa/internal/typable"
 )
 
 // The lengths of invitation codes, in letters.
 const (
-	Short = 8  // 39 bits, typed by hand; people compare the words
-	Long  = 20 // 99 bits, printed; enough by itself
+	Short = 8  // 37 bits, typed by hand; people compare the words
+	Long  = 20 // 92 bits, printed; enough by itself
 )
 
-// letters is the alphabet of codes, which has no look-alike characters.
+// letters is the alphabet of codes, which has no look-alike characters. New codes use the 25 that are typable.
 const letters = "23456789ABCDEFGHJKMNPQRSTUVWXYZ"
 
 // group is how many letters of an invitation code are written between dashes. The first group is the code's ID.
@@ -35,35 +37,22 @@ type Code struct {
 // NewCode generates a code of length letters, written in groups of four. taken reports whether an ID is in use.
 func NewCode(rand io.Reader, length int, taken func(id [4]byte) bool) (string, error) {
 	for {
-		drawn, err := draw(rand, length)
+		drawn, err := typable.Draw(rand, letters, length)
 		if err != nil {
 			return "", err
 		}
-		if !taken([4]byte(drawn)) {
+		if !taken([4]byte([]byte(drawn))) {
 			return spaced(drawn), nil
 		}
 	}
 }
 
-func draw(rand io.Reader, length int) ([]byte, error) {
-	out, b := make([]byte, 0, length), make([]byte, 1)
-	for len(out) < length {
-		if _, err := io.ReadFull(rand, b); err != nil {
-			return nil, fmt.Errorf("draw a code: %w", err)
-		}
-		if most := 256 / len(letters) * len(letters); int(b[0]) < most { // avoids modulo bias
-			out = append(out, letters[int(b[0])%len(letters)])
-		}
-	}
-	return out, nil
-}
-
-func spaced(code []byte) string {
+func spaced(code string) string {
 	var groups []string
 	for ; len(code) > group; code = code[group:] {
-		groups = append(groups, string(code[:group]))
+		groups = append(groups, code[:group])
 	}
-	return strings.Join(append(groups, string(code)), "-")
+	return strings.Join(append(groups, code), "-")
 }
 
 // ParseCode reads a code; dashes, spaces and the case of letters don't matter.

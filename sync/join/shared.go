@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/internal/typable"
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
@@ -66,13 +67,17 @@ func (a *MachineAnswer) TakeAccess(key *ecdh.PrivateKey) (access Access, err err
 	return access, err
 }
 
-// NewCheckedCode generates a Long code whose last letter checks the others, for a machine to show.
+// NewCheckedCode generates a Long code whose last letter checks the others, for a machine to show. It has 87 bits.
 func NewCheckedCode(rand io.Reader) (string, error) {
-	drawn, err := draw(rand, Long-1)
-	if err != nil {
-		return "", err
+	for {
+		drawn, err := typable.Draw(rand, letters, Long-1)
+		if err != nil {
+			return "", err
+		}
+		if code := drawn + string(checkLetter(drawn)); typable.Is(code) {
+			return spaced(code), nil
+		}
 	}
-	return spaced(append(drawn, checkLetter(string(drawn)))), nil
 }
 
 // ParseCheckedCode is like [ParseCode], for a code from NewCheckedCode. It always notices one wrong letter, and two

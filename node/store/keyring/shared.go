@@ -21,6 +21,7 @@ import (
 
 	"github.com/vungxa/vungxa/internal/drivefs"
 	"github.com/vungxa/vungxa/internal/passhash"
+	"github.com/vungxa/vungxa/internal/typable"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/store/durable"
 )
@@ -40,7 +41,7 @@ const (
 	sharedLabel = "officer passwords"
 
 	slipAlphabet = "0123456789ABCDEFGHJKMNPQRSTVWXYZ"
-	slipSymbols  = 16
+	slipSymbols  = 17
 )
 
 var errReplacesShared = node.Errorf(node.Conflict,
@@ -59,14 +60,11 @@ func KeysOfPassword(password string, salt [16]byte) PasswordKeys {
 	return passwordKeys(passhash.Key([]byte(norm.NFC.String(password)), salt[:], passes, memoryKiB, 1, KeySize), salt)
 }
 
-// NewSlipCode generates the code of a slip: four groups of four symbols, which hold 80 bits.
+// NewSlipCode generates the code of a slip: 17 typable symbols in four groups, which hold 80 bits.
 func NewSlipCode(rand io.Reader) (string, error) {
-	b := make([]byte, slipSymbols)
-	if _, err := io.ReadFull(rand, b); err != nil {
-		return "", fmt.Errorf("draw a slip's code: %w", err)
-	}
-	for i := range b {
-		b[i] = slipAlphabet[b[i]&31]
+	b, err := typable.Draw(rand, slipAlphabet, slipSymbols)
+	if err != nil {
+		return "", err
 	}
 	return fmt.Sprintf("%s-%s-%s-%s", b[:4], b[4:8], b[8:12], b[12:]), nil
 }
