@@ -1,6 +1,11 @@
 import type { sharedTexts } from './texts'
 
 export default {
+  picture: { turn: 'Turn', enlarge: 'Enlarge', fit: 'Fit' },
+  keyboard: {
+    plain: 'The Vietnamese keyboard is on, and has added an accent. Switch it off and type this again.',
+    password: 'The Vietnamese keyboard is on: this has an accent. Unless you meant that, switch it off and retype.',
+  },
   app: {
     name: 'Vùng Xa',
     help: 'Manual',

@@ -2,6 +2,11 @@
 import { defineTexts } from './catalogue'
 
 export const sharedTexts = defineTexts({
+  picture: { turn: 'Xoay', enlarge: 'Phóng to', fit: 'Vừa khung' },
+  keyboard: {
+    plain: 'Bộ gõ tiếng Việt đang bật nên chữ bị thêm dấu. Hãy tắt bộ gõ rồi gõ lại.',
+    password: 'Bộ gõ tiếng Việt đang bật: mật khẩu vừa gõ có dấu. Nếu không cố ý, hãy tắt bộ gõ rồi gõ lại.',
+  },
   app: {
     name: 'Vùng Xa',
     help: 'Hướng dẫn',

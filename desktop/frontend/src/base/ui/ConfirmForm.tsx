@@ -1,6 +1,7 @@
 // Confirms something that can't be undone, with a reason and the administrator's password.
-import { PasswordInput, TextInput } from '@mantine/core'
+import { TextInput } from '@mantine/core'
 import { useState, type ReactNode } from 'react'
+import { PasswordInput } from './literal'
 import { asProblem } from '../api/problem'
 import { useWords } from '../i18n'
 import { Form } from './Form'

@@ -1,6 +1,6 @@
 // Whether a province's public side is on, the address that slips name, and which communes know it.
-import { TextInput } from '@mantine/core'
 import { useState } from 'react'
+import { LiteralInput } from '../../base/ui/literal'
 import { useApi, useWrite } from '../../base/api/queries'
 import type { components } from '../../base/api/schema'
 import { useWords } from '../../base/i18n'
@@ -67,12 +67,11 @@ function AddressForm({ address }: { address: string }) {
         onSubmit={() => send.mutate(typed ?? address)}
         actions={send.isSuccess && typed === undefined && <span role="status">{t('connection.saved')}</span>}
       >
-        <TextInput
+        <LiteralInput
           label={t('publicSide.field')}
           description={t('publicSide.fieldHint')}
           name="address"
           placeholder="https://tracuu.example.org"
-          spellCheck={false}
           value={typed ?? address}
           onChange={(event) => setTyped(event.currentTarget.value)}
         />

@@ -13,6 +13,7 @@ import { Note } from '../../base/ui/Note'
 import { Dialog } from '../../base/ui/Dialog'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { saveFile } from '../../base/ui/saveFile'
+import { Turnable } from '../../base/ui/Turnable'
 import { Blank, Sheet } from '../../office/reading/Sheet'
 import { SignatureMark, Signatures } from '../../office/signatures/Signatures'
 import { AttachedWord } from '../../office/templates/AttachedWord'
@@ -166,7 +167,16 @@ function Whole({ record, file }: { record: Rec; file: RecordFile }) {
   return (
     <div className={css.whole} role="group" aria-label={file.name}>
       {data === undefined && !file.picture && <Blank />}
-      {data !== undefined && (file.picture ? <Shown blob={data} name={file.name} /> : <Sheet file={data} />)}
+      {data !== undefined && !file.picture && <Sheet file={data} />}
+      {data !== undefined &&
+        file.picture &&
+        (data.type.startsWith('image/') ? (
+          <Turnable>
+            <Shown blob={data} name={file.name} />
+          </Turnable>
+        ) : (
+          <Ending name={file.name} />
+        ))}
     </div>
   )
 }
@@ -203,10 +213,9 @@ function Opened({
     },
   })
   return (
-    <div className={css.opened}>
+    <div>
       {download.isError && <ProblemNote error={download.error} title={t('files.unread')} />}
       {remove.isError && <ProblemNote error={remove.error} title={t('problem.notSaved')} />}
-      {shows && file.picture && <Whole record={record} file={file} />}
       <AttachedWord record={record} file={file} />
       <Signatures record={record} file={file} />
       <p className={css.none}>
@@ -224,7 +233,7 @@ function Opened({
           </Button>
         )}
       </div>
-      {shows && !file.picture && <Whole record={record} file={file} />}
+      {shows && <Whole record={record} file={file} />}
     </div>
   )
 }

@@ -4,8 +4,10 @@ import { useEffect, useState } from 'react'
 import { showBytes } from '../../base/format/number'
 import { useWords } from '../../base/i18n'
 import { Dialog } from '../../base/ui/Dialog'
+import { Note } from '../../base/ui/Note'
 import dialog from '../../base/ui/dialog.module.css'
 import css from './files.module.css'
+import { flawOf, type Flaw } from './flaws'
 import { Shown } from './Shown'
 import type { Photo } from './usePhotoOffer'
 import { recordTexts } from './texts'
@@ -72,6 +74,9 @@ function Row({ photo, kept, onKeep, enlarged, onToggle }: RowProps) {
   const { t, language } = useWords(recordTexts)
   const [small, setSmall] = useState<File>()
   useEffect(() => void photo.small.then(setSmall), [photo])
+  const [flaw, setFlaw] = useState<Flaw | null>(null)
+  // A file that has become unreadable fails when it is uploaded.
+  useEffect(() => void flawOf(photo.original).then(setFlaw, () => setFlaw(null)), [photo])
   const { name, size } = photo.original
   const isUnchanged = small === photo.original
   const before = showBytes(size, language)
@@ -90,6 +95,7 @@ function Row({ photo, kept, onKeep, enlarged, onToggle }: RowProps) {
       <div>
         <span className={css.name}>{name}</span>
         <b>{kept || isUnchanged ? t('files.photos.unchanged', { size: before }) : `${before} → ${after}`}</b>
+        {flaw !== null && <Note tone="wait">{t(`files.photos.${flaw}`)}</Note>}
       </div>
       {!isUnchanged && (
         <Checkbox

@@ -5,6 +5,7 @@ import { boat } from '../../testkit/pack'
 import { drawPictures } from '../../testkit/pictures'
 import { draw, fakeApi } from '../../testkit/render'
 import { FilesPanel } from './FilesPanel'
+import { flawOf } from './flaws'
 import { isPhoto, shrink } from './photos'
 import type { FakeApi } from '../../testkit/calls'
 
@@ -101,4 +102,36 @@ it('adds a photo that is dropped on the dialog, once', async () => {
   await screen.findByText('b.jpg')
   await userEvent.click(screen.getByRole('button', { name: 'Đính kèm' }))
   await waitFor(() => expect(attached()).toEqual(['a.jpg 450000', 'b.jpg 450000']))
+})
+
+it.each(['png', 'webp'])('makes a JPEG of a small %s photo that has its location at the end', async (kind) => {
+  camera()
+  const photo = new File([new Uint8Array(300_000), gps], `a.${kind}`, { type: `image/${kind}` })
+  expect([await isPhoto(photo, []), await isPhoto(photo, ['a.p7s'])]).toEqual([true, false])
+  const copy = await shrink(photo)
+  expect([copy.name, copy.type]).toEqual(['a.jpg', 'image/jpeg'])
+})
+
+const bytesOf = (text: string) => Uint8Array.from(text, (letter) => letter.charCodeAt(0))
+const headWithThumbnail = '\xff\xd8\xff\xe1\0\x06\xff\xd8\xff\xd9\xff\xda\0\x02pixels\xff\0'
+
+it.each([
+  ['\0\0\0\x18ftypheic', 'heic'],
+  ['\0\0\0\x18ftypmp42', null],
+  ['II*\0', 'tiff'],
+  ['MM\0*', 'tiff'],
+  ['\xff\xd8\xff\xe1', 'truncated'],
+  [headWithThumbnail, 'truncated'],
+  [`${headWithThumbnail}\xff\xd9`, null],
+  [`${headWithThumbnail}\xff\xd9 and a short film`, null],
+])('finds the flaw of file %#', async (content, flaw) => {
+  expect(await flawOf(new Blob([bytesOf(content)]))).toBe(flaw)
+})
+
+it('advises against a TIFF, and attaches it unchanged if she goes on', async () => {
+  camera()
+  const attached = await drop(jpeg('scan.jpg', 3e6, bytesOf('II*\0')))
+  await screen.findByText(/Nên quét lại thành PDF/)
+  await userEvent.click(screen.getByRole('button', { name: 'Đính kèm' }))
+  await waitFor(() => expect(attached()).toEqual(['scan.jpg 3000004']))
 })

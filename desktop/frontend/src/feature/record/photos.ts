@@ -1,5 +1,8 @@
 // Makes a photographed paper small enough for a slow connection. Drawing it anew drops all of the camera's metadata.
 import { drawPicture } from '../../base/ui/drawPicture'
+import { flawOf } from './flaws'
+
+const photoTypes = ['image/jpeg', 'image/png', 'image/webp']
 
 /** A4 at 200 dpi has 2339 by 1654 pixels. The rest is for the table around the paper, a seventh of each side. */
 const leastSides = { longer: 2730, shorter: 1930 }
@@ -11,12 +14,13 @@ const smallBytes = 500_000
 /** Encoding loses detail, so a copy must save at least this share of the bytes. */
 const leastSaving = 0.2
 
-/** The Exif entry that points to GPS data, in both byte orders, and a latitude in XMP. */
-const locationMarks = ['\x88\x25\0\x04\0\0\0\x01', '\x25\x88\x04\0\x01\0\0\0', 'GPSLatitude']
+/** The Exif entry that points to GPS data, in both byte orders, a latitude in XMP, and a PNG's packed metadata. */
+const locationMarks = ['\x88\x25\0\x04\0\0\0\x01', '\x25\x88\x04\0\x01\0\0\0', 'GPSLatitude', 'Raw profile type']
 const metadataBytes = 128 * 1024
 
+/** PNG and WebP files may have their metadata at the end. */
 async function hasLocation(file: Blob): Promise<boolean> {
-  const bytes = new Uint8Array(await file.slice(0, metadataBytes).arrayBuffer())
+  const bytes = new Uint8Array(await new Blob([file.slice(0, metadataBytes), file.slice(-metadataBytes)]).arrayBuffer())
   const text = Array.from(bytes, (byte) => String.fromCharCode(byte)).join('')
   return locationMarks.some((mark) => text.includes(mark))
 }
@@ -27,14 +31,16 @@ const withoutEnding = (name: string) => name.replace(/\.[^.]*$/, '')
 const isSignedBy = ({ name }: File, other: string) =>
   /\.(p7s|sig|asc)$/i.test(other) && [name, withoutEnding(name)].includes(withoutEnding(other))
 
-/** Whether to offer a smaller copy of a file. `names` are those of the files that it is attached with. */
+/** Whether a file gets a smaller copy or advice. `names` are those of the files that it is attached with. */
 export async function isPhoto(file: File, names: string[]): Promise<boolean> {
-  if (file.type !== 'image/jpeg' || names.some((name) => isSignedBy(file, name))) return false
-  return file.size > smallBytes || hasLocation(file)
+  if (names.some((name) => isSignedBy(file, name))) return false
+  if ((await flawOf(file)) !== null) return true
+  return photoTypes.includes(file.type) && (file.size > smallBytes || hasLocation(file))
 }
 
 /** Returns a smaller copy, or the photo itself if it can't be decoded or a copy would gain nothing. */
 export async function shrink(photo: File): Promise<File> {
+  if ((await flawOf(photo)) !== null) return photo // A browser might draw only a part, such as a TIFF's first page.
   const canvas = await drawPicture(photo, (longer, shorter) =>
     Math.max(leastSides.longer / longer, leastSides.shorter / shorter),
   )
@@ -42,5 +48,6 @@ export async function shrink(photo: File): Promise<File> {
   const copy = await new Promise<Blob | null>((resolve) => canvas.toBlob(resolve, 'image/jpeg', quality))
   canvas.width = 0 // This frees its pixels before the next photo is decoded.
   const gains = copy !== null && (copy.size <= photo.size * (1 - leastSaving) || (await hasLocation(photo)))
-  return gains ? new File([copy], photo.name, { type: copy.type }) : photo
+  const name = photo.type === 'image/jpeg' ? photo.name : `${withoutEnding(photo.name)}.jpg`
+  return gains ? new File([copy], name, { type: copy.type }) : photo
 }

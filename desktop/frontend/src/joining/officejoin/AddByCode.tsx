@@ -2,6 +2,7 @@
 import { TextInput } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
+import { LiteralInput } from '../../base/ui/literal'
 import type { Api } from '../../base/api/client'
 import { useApi } from '../../base/api/queries'
 import { useSetting } from '../../base/api/settings'
@@ -52,16 +53,13 @@ export function AddByCode({ typed, onBegun }: Props) {
       busyLabel={t('addMachine.opening')}
     >
       <p>{t('addMachine.typeCode')}</p>
-      <TextInput
+      <LiteralInput
         label={t('addMachine.stickCode')}
-        description={t('addMachine.keyboard')}
         placeholder="XXXX-XXXX-XXXX-XXXX-XXXX"
         value={code}
-        onChange={(event) => setCode(event.currentTarget.value.toUpperCase())}
+        onChange={(event) => setCode(event.currentTarget.value)}
         name="machine-code"
         maxLength={64}
-        autoComplete="off"
-        spellCheck={false}
         autoFocus
         data-autofocus
       />

@@ -1,7 +1,8 @@
 // Another machine joins the office: by the code that it shows, by a short code and four words, or by USB drive.
-import { Button, Select, TextInput } from '@mantine/core'
+import { Button, Select } from '@mantine/core'
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
+import { LiteralInput } from '../../base/ui/literal'
 import { useApi } from '../../base/api/queries'
 import { showMoment } from '../../base/format/time'
 import { pick, useWords } from '../../base/i18n'
@@ -220,13 +221,12 @@ function ByStick({ onJoined }: { onJoined: (now: Invitation) => void }) {
   return (
     <Form onSubmit={() => code.trim() !== '' && take.mutate()} mutation={take} submitLabel={t('addMachine.stickTake')}>
       <p>{t('addMachine.stickHow')}</p>
-      <TextInput
+      <LiteralInput
         label={t('addMachine.stickCode')}
         placeholder="XXXX-XXXX-XXXX"
         value={code}
-        onChange={(e) => setCode(e.currentTarget.value.toUpperCase())}
+        onChange={(e) => setCode(e.currentTarget.value)}
         name="stick-code"
-        autoComplete="off"
         data-autofocus
       />
       {take.isPending && <p role="status">{t('addMachine.stickWorking')}</p>}

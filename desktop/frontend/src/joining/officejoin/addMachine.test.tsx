@@ -32,7 +32,7 @@ it('takes a code again after a mistake, and shows the administrator’s slip', a
   const slip = { officer: 'Nông Thị Hoa', code: 'SLIP-CODE' }
   const api = await openDialog('2026-12-01', {
     addMachine: vi.fn<FakeApi['addMachine']>(({ code }) =>
-      code === 'AB' ? Promise.reject(new Problem('invalid', 422, 'Mã gõ sai.')) : Promise.resolve(waiting),
+      code === 'ab' ? Promise.reject(new Problem('invalid', 422, 'Mã gõ sai.')) : Promise.resolve(waiting),
     ),
     invitation: () => Promise.resolve({ ...waiting, state: 'joined', shared: true, slip }),
   })
@@ -42,7 +42,7 @@ it('takes a code again after a mistake, and shows the administrator’s slip', a
   await userEvent.type(field, 'c{Enter}')
   await screen.findByText('SLIP-CODE')
   await screen.findByText(/Hồ sơ đang được chép sang/)
-  expect(api.addMachine).toHaveBeenLastCalledWith({ code: 'ABC', machine: 'Máy số 2' })
+  expect(api.addMachine).toHaveBeenLastCalledWith({ code: 'abc', machine: 'Máy số 2' })
   expect(api.inviteMachine).not.toHaveBeenCalled()
 })
 

@@ -5,7 +5,6 @@ export default {
     open: 'Add a machine',
     opening: 'Getting ready to connect…',
     typeCode: 'Open Vùng Xa on the new machine, and type the 20 letters and digits that it shows.',
-    keyboard: 'If letters get accents, switch the Vietnamese input method off for a moment.',
     name: 'Name of the new machine',
     proposedName: 'Machine {{number}}',
     add: 'Add this machine',

@@ -5,7 +5,6 @@ export const officeJoinTexts = defineTexts({
     open: 'Thêm máy',
     opening: 'Đang chuẩn bị kết nối…',
     typeCode: 'Mở Vùng Xa trên máy mới, rồi gõ vào đây mã 20 chữ và số mà nó hiện.',
-    keyboard: 'Nếu chữ bị thêm dấu, hãy tạm tắt bộ gõ tiếng Việt.',
     name: 'Tên của máy mới',
     proposedName: 'Máy số {{number}}',
     add: 'Thêm máy này',

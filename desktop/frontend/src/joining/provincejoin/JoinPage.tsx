@@ -2,6 +2,7 @@
 import { Button, TextInput } from '@mantine/core'
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import { useState, type ReactNode } from 'react'
+import { LiteralInput } from '../../base/ui/literal'
 import { useApi, useAtProvince } from '../../base/api/queries'
 import { showMoment } from '../../base/format/time'
 import { pick, useWords } from '../../base/i18n'
@@ -120,15 +121,13 @@ function CodeForm({ about, first = false, busy, submit }: CodeProps) {
         onSubmit={() => submit(code)}
       >
         <p>{about}</p>
-        <TextInput
+        <LiteralInput
           label={t('join.code')}
           description={t('join.codeHint')}
           placeholder="vungxa.tinh.gov.vn/XXXX-XXXX-XXXX-XXXX-XXXX"
           name="code"
           value={code}
           onChange={(e) => setCode(e.currentTarget.value)}
-          autoComplete="off"
-          spellCheck={false}
           autoFocus={first}
         />
       </Form>

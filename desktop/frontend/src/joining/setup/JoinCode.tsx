@@ -1,7 +1,7 @@
 // A new PC shows a code, and waits until an administrator has typed it on the office's main machine.
-import { TextInput } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { useEffect, useState } from 'react'
+import { LiteralInput } from '../../base/ui/literal'
 import type { Api } from '../../base/api/client'
 import { pick, useWords } from '../../base/i18n'
 import { Form } from '../../base/ui/Form'
@@ -47,14 +47,13 @@ export function JoinCode({ api, secret, onJoined }: Props) {
       <details>
         <summary>{t('enter.notFound')}</summary>
         <Form onSubmit={() => call.mutate(address.trim())} mutation={call} submitLabel={t('enter.call')}>
-          <TextInput
+          <LiteralInput
             label={t('enter.address')}
             description={t('enter.addressShown')}
             value={address}
             onChange={(event) => setAddress(event.currentTarget.value)}
             name="main-address"
             maxLength={255}
-            autoComplete="off"
           />
           {call.isSuccess && (
             <p role="status">

@@ -2,6 +2,7 @@
 import { TextInput } from '@mantine/core'
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import { useEffect, useState } from 'react'
+import { LiteralInput } from '../../base/ui/literal'
 import type { Api } from '../../base/api/client'
 import { pick, useWords } from '../../base/i18n'
 import { SheetForm, useSheet } from '../../machine/protection/Sheet'
@@ -136,13 +137,12 @@ function Order({
             <p>{pick(problem, language)}</p>
           </Note>
         )}
-        <TextInput
+        <LiteralInput
           label={t('enter.code')}
           placeholder="XXXX-XXXX"
           value={order.code}
-          onChange={(e) => say({ code: e.currentTarget.value.toUpperCase() })}
+          onChange={(e) => say({ code: e.currentTarget.value })}
           name="join-code"
-          autoComplete="off"
           autoFocus
           error={tried && short ? t('enter.codeNeeded') : undefined}
         />
@@ -155,13 +155,12 @@ function Order({
           maxLength={64}
           error={tried && order.machine.trim() === '' ? t('form.required') : undefined}
         />
-        <TextInput
+        <LiteralInput
           label={t('enter.address')}
           description={t('enter.addressHint')}
           value={order.address}
           onChange={(e) => say({ address: e.currentTarget.value })}
           name="address"
-          autoComplete="off"
         />
       </Form>
       <StickFirst api={api} secret={secret} machine={order.machine.trim()} onEntered={onBegun} />

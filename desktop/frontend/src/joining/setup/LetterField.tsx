@@ -1,8 +1,9 @@
 // The wizard's first question: the province's letter, typed or from a file. The province then says whose it is.
-import { Button, FileButton, Select, TextInput } from '@mantine/core'
+import { Button, FileButton, Select } from '@mantine/core'
 import { useDebouncedValue } from '@mantine/hooks'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
+import { LiteralInput } from '../../base/ui/literal'
 import type { Api } from '../../base/api/client'
 import { byFolded } from '../../base/format/fold'
 import { useWords } from '../../base/i18n'
@@ -50,7 +51,7 @@ export function LetterField({ state, tried }: Props) {
   }
   return (
     <>
-      <TextInput
+      <LiteralInput
         label={t('setup.letter')}
         description={t('setup.letterHint')}
         placeholder="vungxa.tinh.gov.vn/XXXX-XXXX-XXXX-XXXX-XXXX"
@@ -58,8 +59,6 @@ export function LetterField({ state, tried }: Props) {
         value={text}
         onChange={(event) => set(event.currentTarget.value)}
         maxLength={400}
-        autoComplete="off"
-        spellCheck={false}
         error={tried && incomplete ? t('setup.letterShort') : undefined}
         autoFocus
       />

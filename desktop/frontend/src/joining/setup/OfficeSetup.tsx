@@ -1,8 +1,9 @@
 // Founds an office: the province's letter or the commune, who works here first, and where the backups go.
 // Nothing is written before the last button, and after it she is signed in.
-import { Autocomplete, PasswordInput, TextInput } from '@mantine/core'
+import { Autocomplete, TextInput } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
+import { PasswordInput } from '../../base/ui/literal'
 import type { Api } from '../../base/api/client'
 import { useWords } from '../../base/i18n'
 import { countCharacters } from '../../base/schema/fields'

@@ -1,7 +1,8 @@
 // The first start of a province's server.
-import { PasswordInput, Select, TextInput } from '@mantine/core'
+import { Select, TextInput } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
+import { PasswordInput } from '../../base/ui/literal'
 import { byFolded } from '../../base/format/fold'
 import { useWords } from '../../base/i18n'
 import { countCharacters } from '../../base/schema/fields'

@@ -101,6 +101,6 @@ it('joins an office by its code once the four words are the same, and keeps what
   await screen.findByText('chuông gió')
   await userEvent.click(screen.getByRole('button', { name: 'Giống hệt' }))
   await waitFor(() => expect(onJoined).toHaveBeenCalled())
-  expect(api.enterOffice).toHaveBeenLastCalledWith('xyz', { code: 'HD3Z-M5FG', machine: 'Máy số 2', address: '' })
+  expect(api.enterOffice).toHaveBeenLastCalledWith('xyz', { code: 'hd3z-m5fg', machine: 'Máy số 2', address: '' })
   expect(api.sameWords).toHaveBeenCalledWith('xyz', true)
 })

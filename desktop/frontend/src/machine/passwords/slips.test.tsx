@@ -165,11 +165,11 @@ it.each([
   expect(screen.queryByText(/ở các máy khác được mã hóa bằng mật khẩu hiện tại/) !== null).toBe(shared)
 })
 
-it("says where a slip's code belongs when it is typed as a one-time code", async () => {
-  const api = fakeApi()
+it("moves a slip's code to the password, and waits for the name, when it is typed as a one-time code", async () => {
+  const api = fakeApi({ namesHidden: () => Promise.resolve(true), officers: () => Promise.resolve([]) })
   await draw(<SignInPage api={api} code={null} reason="none" officer={null} onEnter={() => {}} />, { api })
   await userEvent.type(await screen.findByLabelText('Mã hoặc đường dẫn đăng nhập'), 'ABCD-EFGH-JKMN-PQRS{Enter}')
-  expect(screen.getByText(/^Đây là mã trên phiếu/)).toBeTruthy()
+  expect(screen.getByLabelText<HTMLInputElement>('Mật khẩu').value).toBe('ABCD-EFGH-JKMN-PQRS')
   expect(api.signIn).not.toHaveBeenCalled()
 })
 

@@ -1,7 +1,8 @@
 // Before the sign-in page: a protected machine that has just started waits for a password or a recovery code.
-import { Checkbox, PasswordInput, TextInput } from '@mantine/core'
+import { Checkbox, TextInput } from '@mantine/core'
 import { useIsMutating, useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import { useState, type ReactNode } from 'react'
+import { PasswordInput } from '../../base/ui/literal'
 import type { Api } from '../../base/api/client'
 import type { Schemas } from '../../base/api/calls'
 import type { SignedIn } from '../../base/api/types'

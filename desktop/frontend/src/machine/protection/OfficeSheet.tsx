@@ -1,7 +1,8 @@
 // The office's one recovery sheet: moving to it, which machines take it, and the code that unlocks one of them.
-import { Button, Group, PasswordInput, Select } from '@mantine/core'
+import { Button, Group, Select } from '@mantine/core'
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
+import { PasswordInput } from '../../base/ui/literal'
 import { useApi } from '../../base/api/queries'
 import { showDate } from '../../base/format/time'
 import { useWords } from '../../base/i18n'

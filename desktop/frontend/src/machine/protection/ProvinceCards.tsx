@@ -1,7 +1,8 @@
 // What a province does for its offices' keys: it requires protection, and answers an office that is locked out.
-import { Button, PasswordInput } from '@mantine/core'
+import { Button } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
+import { PasswordInput } from '../../base/ui/literal'
 import { useApi, useWrite } from '../../base/api/queries'
 import { useWords } from '../../base/i18n'
 import { useOffices } from '../../server/watch/useOffices'

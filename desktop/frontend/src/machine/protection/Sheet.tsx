@@ -1,7 +1,8 @@
 // A new recovery sheet is shown, printed, and typed back from the paper while the screen hides it.
-import { Button, Textarea } from '@mantine/core'
+import { Button } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
 import { useEffect, useState, type ComponentProps } from 'react'
+import { LiteralInput } from '../../base/ui/literal'
 import type { Api } from '../../base/api/client'
 import { useWords } from '../../base/i18n'
 import { Form } from '../../base/ui/Form'
@@ -115,7 +116,7 @@ export function DigitsInput({ label, name, code, value, onChange, focus = true }
   const { t } = useWords(protectionFirstTexts)
   const complete = code !== undefined && countDigits(value) >= countDigits(code)
   return (
-    <Textarea
+    <LiteralInput
       label={label}
       description={t('protect.sheet.howToType')}
       name={name}
@@ -128,8 +129,6 @@ export function DigitsInput({ label, name, code, value, onChange, focus = true }
       }}
       rows={3}
       inputMode="numeric"
-      autoComplete="off"
-      spellCheck={false}
       autoFocus={focus}
     />
   )

@@ -1,7 +1,8 @@
 // Setting up the second factor: a key for the phone's app, a code that shows it works, and codes to print.
-import { Button, Checkbox, PasswordInput, TextInput } from '@mantine/core'
+import { Button, Checkbox } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
+import { LiteralInput, PasswordInput } from '../../base/ui/literal'
 import { useApi } from '../../base/api/queries'
 import { useWords } from '../../base/i18n'
 import { Form } from '../../base/ui/Form'
@@ -61,7 +62,7 @@ export function Enrolment({ secret, replacing, onDone, onCancel }: Props) {
         <img src={begin.data.picture} alt={t('factor.picture')} width={176} height={176} />
         <code data-key>{begin.data.key.replace(/.{4}(?=.)/g, '$& ')}</code>
       </div>
-      <TextInput
+      <LiteralInput
         label={t('factor.appCode')}
         value={code}
         onChange={(e) => setCode(e.currentTarget.value)}

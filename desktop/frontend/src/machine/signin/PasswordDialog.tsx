@@ -1,7 +1,7 @@
 // Setting a password after a one-time sign-in, or changing it.
-import { PasswordInput } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
 import { useState, type ReactNode } from 'react'
+import { PasswordInput } from '../../base/ui/literal'
 import { useApi } from '../../base/api/queries'
 import { useNotice } from '../../base/ui/notices'
 import { useWords } from '../../base/i18n'

@@ -1,7 +1,8 @@
 // The way in: a one-time code from the printed link, or an officer and a password.
-import { PasswordInput, Select, TextInput } from '@mantine/core'
+import { Select, TextInput } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
-import { useEffect, useRef, useState, type ReactNode } from 'react'
+import { useEffect, useImperativeHandle, useRef, useState, type ReactNode, type Ref } from 'react'
+import { LiteralInput, PasswordInput } from '../../base/ui/literal'
 import type { Api } from '../../base/api/client'
 import { codeOfLink } from '../../base/api/session'
 import type { Officer, SignedIn } from '../../base/api/types'
@@ -39,6 +40,24 @@ type Props = {
   children?: ReactNode
 }
 
+/** A slip's code stands for a password, so it needs the officer's name. A one-time code doesn't. */
+const slipCode = /^(\w[ -]?){16,17}$/
+const oneTimeCode = /^\w{4}[ -]\w{4}[ -]\w{4,5}$/
+
+type PasswordEntry = { enter: (password: string) => void }
+
+/** A refused password that is written like a one-time code is tried as one. If that fails too, the refusal stands. */
+async function signInByPassword(api: Api, body: { officer: string; password: string }) {
+  try {
+    return await api.signIn(body)
+  } catch (refusal) {
+    const code = body.password.trim()
+    const signedIn = oneTimeCode.test(code) ? await api.signIn({ code }).catch(() => null) : null
+    if (signedIn === null) throw refusal
+    return signedIn
+  }
+}
+
 export function SignInPage(props: Props) {
   const { api, code, reason, why, officer, keepsTyping = false, refusal = null, onEnter, children } = props
   const { t } = useWords(signInTexts)
@@ -48,6 +67,8 @@ export function SignInPage(props: Props) {
     onSuccess: (signedIn) => onEnter({ signedIn }),
   })
   useOnce(code, byCode.mutate)
+  const passwordForm = useRef<PasswordEntry>(null)
+  const sendCode = (typed: string) => (slipCode.test(typed) ? passwordForm.current?.enter(typed) : byCode.mutate(typed))
   const whose = useWhose(api)
   const arriving = useArriving(api)
   const revoked = useRevoked(api)
@@ -65,8 +86,12 @@ export function SignInPage(props: Props) {
       {byCode.isPending && <p role="status">{t('signIn.withCode')}</p>}
       {byCode.isError && <ProblemNote error={byCode.error} title={t('signIn.codeFailed')} />}
       {arriving !== null && <Arriving {...arriving} />}
-      <PasswordForm {...{ api, officer, keepsTyping, refusal, onEnter }} coming={arriving !== null} />
-      <CodeForm send={byCode.mutate} />
+      <PasswordForm
+        {...{ api, officer, keepsTyping, refusal, onEnter }}
+        coming={arriving !== null}
+        ref={passwordForm}
+      />
+      <CodeForm send={sendCode} />
       {children}
     </Entrance>
   )
@@ -89,7 +114,11 @@ function PasswordForm({
   refusal,
   onEnter,
   coming,
-}: Pick<Props, 'api' | 'officer' | 'keepsTyping' | 'refusal' | 'onEnter'> & { coming: boolean }) {
+  ref,
+}: Pick<Props, 'api' | 'officer' | 'keepsTyping' | 'refusal' | 'onEnter'> & {
+  coming: boolean
+  ref: Ref<PasswordEntry>
+}) {
   const { t } = useWords(signInTexts)
   const officers = useQuery({
     queryKey: ['officers'],
@@ -108,19 +137,21 @@ function PasswordForm({
   const chosen = picked ?? onlyOne(officers.data)
   const signIn = useMutation({
     networkMode: 'always',
-    mutationFn: (body: { officer: string; password: string }) => api.signIn(body),
+    mutationFn: (body: { officer: string; password: string }) => signInByPassword(api, body),
     onSuccess: (signedIn) => onEnter({ signedIn }),
   })
-  const submit = () => {
+  const enter = (typed: string) => {
     setTried(true)
-    if (chosen !== null && password !== '') signIn.mutate({ officer: chosen, password })
+    setPassword(typed)
+    if (chosen !== null && typed !== '') signIn.mutate({ officer: chosen, password: typed })
   }
+  useImperativeHandle(ref, () => ({ enter }))
   if (officers.isError) return <ProblemNote error={officers.error} />
   if (hidden !== true && officers.data?.length === 0)
     return coming || hidden === undefined ? null : <Note tone="plain">{t('signIn.noOfficers')}</Note>
   return (
     <Form
-      onSubmit={submit}
+      onSubmit={() => enter(password)}
       mutation={signIn}
       error={signIn.isIdle ? refusal?.error : signIn.error}
       errorTitle={t('signIn.failed')}
@@ -175,10 +206,9 @@ function onlyOne(officers: Officer[] | undefined): string | null {
 function CodeForm({ send }: { send: (code: string) => void }) {
   const { t } = useWords(signInTexts)
   const [typed, setTyped] = useState('')
-  const isSlip = /^(\w{4}[ -]?){4}$/.test(typed.trim()) // A one-time code has three groups.
   const submit = () => {
     const code = (codeOfLink(typed) ?? typed).trim()
-    if (code !== '' && !isSlip) send(code)
+    if (code !== '') send(code)
   }
   return (
     <Form
@@ -188,12 +218,11 @@ function CodeForm({ send }: { send: (code: string) => void }) {
       submitProps={{ variant: 'default', size: 'sm' }}
       inline
     >
-      <TextInput
+      <LiteralInput
         label={t('signIn.codeLabel')}
-        placeholder="XXXX-XXXX-XXXX"
+        placeholder="XXXX-XXXX-XXXXX"
         value={typed}
         onChange={(e) => setTyped(e.currentTarget.value)}
-        error={isSlip && t('signIn.isSlip')}
         name="code"
         autoComplete="one-time-code"
       />

@@ -1,7 +1,7 @@
 // What a protected machine asks for between a code or a password and the first page.
-import { TextInput } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
 import { useEffect, useState } from 'react'
+import { LiteralInput } from '../../base/ui/literal'
 import { useApi } from '../../base/api/queries'
 import type { SignedIn } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
@@ -74,7 +74,7 @@ function SecondFactorForm({ secret, onDone, onCancel }: { secret: string; onDone
       submitLabel={t('signIn.submit')}
       onCancel={onCancel}
     >
-      <TextInput
+      <LiteralInput
         label={t('factor.code')}
         value={code}
         onChange={(e) => setCode(e.currentTarget.value)}

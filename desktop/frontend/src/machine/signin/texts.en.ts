@@ -34,7 +34,6 @@ export default {
       'Password forgotten? Ask an administrator for a code or a link, and paste it below; opening it in this tab would lose what you were entering.',
     codeLabel: 'Sign-in code or link',
     useCode: 'Use code',
-    isSlip: 'This is the code of a sign-in slip. Type your name above, and this code as the password.',
     signedOut: 'Signed out.',
     locked: 'The screen is locked.',
     lockedKeep: 'The screen is locked. What you were typing is still there.',

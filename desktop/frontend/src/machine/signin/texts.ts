@@ -34,7 +34,6 @@ export const signInTexts = defineTexts({
       'Quên mật khẩu? Xin người quản trị mã hoặc đường dẫn đăng nhập rồi dán vào ô dưới đây. Đừng mở đường dẫn trong thẻ này, kẻo mất nội dung đang nhập dở.',
     codeLabel: 'Mã hoặc đường dẫn đăng nhập',
     useCode: 'Dùng mã',
-    isSlip: 'Đây là mã trên phiếu đăng nhập. Hãy gõ họ tên ở trên, và gõ mã này vào ô Mật khẩu.',
     signedOut: 'Đã đăng xuất.',
     locked: 'Màn hình đã khóa.',
     lockedKeep: 'Màn hình đã khóa. Những gì đang nhập dở vẫn còn.',

@@ -6,6 +6,7 @@ import { useWords } from '../../base/i18n'
 import { load } from '../../base/loading'
 import { Note } from '../../base/ui/Note'
 import { useShortcuts } from '../../base/ui/shortcuts'
+import { Turnable } from '../../base/ui/Turnable'
 import type { Head } from './head'
 import type { Drawing, Viewer } from './pdf'
 import { idOf, once, parts } from './queries'
@@ -67,7 +68,13 @@ export function Sheet({ file, head = {} }: { file: Blob; head?: Head }) {
         <Note tone="wait">{t(error.name === 'PasswordException' ? 'reading.locked' : 'reading.notDrawn')}</Note>
       )}
       {data?.incomplete === true && <Note tone="wait">{t('reading.incomplete')}</Note>}
-      {data === undefined ? !error && <Blank /> : <Drawn drawing={data} head={data.number === 1 ? head : {}} />}
+      {data?.tooLarge === true && <Note tone="wait">{t('reading.pageTooLarge')}</Note>}
+      {data === undefined && !error && <Blank />}
+      {data !== undefined && !data.tooLarge && (
+        <Turnable>
+          <Drawn drawing={data} head={data.number === 1 ? head : {}} />
+        </Turnable>
+      )}
     </div>
   )
 }

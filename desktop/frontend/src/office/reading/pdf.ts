@@ -4,6 +4,7 @@ import {
   AnnotationMode,
   getDocument,
   PDFWorker,
+  VerbosityLevel,
   type PDFDocumentProxy,
   type PDFPageProxy,
 } from 'pdfjs-dist/legacy/build/pdf.mjs'
@@ -25,12 +26,18 @@ const newThread = () =>
   typeof Worker === 'undefined' ? undefined : new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' })
 
 /** Gives up with `TooSlow` when `signal` is aborted. A file's scripts are never run, and nothing is fetched. */
-export async function withPdf<T>(file: Blob, signal: AbortSignal, work: (pdf: Pdf) => Promise<T>): Promise<T> {
+export async function withPdf<T>(
+  file: Blob,
+  signal: AbortSignal,
+  work: (pdf: Pdf) => Promise<T>,
+  onTooLarge?: () => void,
+): Promise<T> {
   const data = new Uint8Array(await file.arrayBuffer())
   const port = newThread()
+  port?.addEventListener('message', (event) => event.data === 'too large' && onTooLarge?.())
   const task = getDocument({
     data,
-    ...(port && { worker: PDFWorker.create({ port }) }),
+    ...(port && { worker: PDFWorker.create({ port, verbosity: VerbosityLevel.WARNINGS }) }),
     isEvalSupported: false,
     useWasm: false,
     useSystemFonts: true,
@@ -90,6 +97,8 @@ export type Drawing = {
   height: number
   /** One of the page's pictures couldn't be decoded, such as one in JPEG 2000. */
   incomplete: boolean
+  /** One has more than `mostPixels`, and was left out. */
+  tooLarge: boolean
 }
 
 const pageLimitMs = 60_000
@@ -97,6 +106,7 @@ const pageLimitMs = 60_000
 /** Keeps a file open while a person turns its pages, since starting pdf.js takes seconds on an old PC. */
 export class Viewer {
   private readonly file: Blob
+  private picturesLeftOut = 0
   private opened: { stop: AbortController; pdf: Promise<Pdf>; ended: Promise<never> } | undefined
 
   constructor(file: Blob) {
@@ -108,7 +118,9 @@ export class Viewer {
     const { pdf, ended } = (this.opened ??= this.open())
     const timer = setTimeout(() => this.close(), pageLimitMs)
     try {
-      return await Promise.race([ended, pdf.then((opened) => drawingOf(opened, number))])
+      const before = this.picturesLeftOut
+      const drawing = await Promise.race([ended, pdf.then((opened) => drawingOf(opened, number))])
+      return { ...drawing, tooLarge: this.picturesLeftOut > before }
     } finally {
       clearTimeout(timer)
     }
@@ -123,11 +135,12 @@ export class Viewer {
     const stop = new AbortController()
     let lend: (pdf: Pdf) => void
     const pdf = new Promise<Pdf>((resolve) => (lend = resolve))
-    return { stop, pdf, ended: withPdf(this.file, stop.signal, (opened) => new Promise<never>(() => lend(opened))) }
+    const hold = (opened: Pdf) => new Promise<never>(() => lend(opened))
+    return { stop, pdf, ended: withPdf(this.file, stop.signal, hold, () => this.picturesLeftOut++) }
   }
 }
 
-async function drawingOf(pdf: Pdf, number: number): Promise<Drawing> {
+async function drawingOf(pdf: Pdf, number: number): Promise<Omit<Drawing, 'tooLarge'>> {
   const page = await pdf.getPage(number)
   const { width, height } = page.getViewport({ scale: 1 })
   const picture = await render(pdf, page, 'screen')

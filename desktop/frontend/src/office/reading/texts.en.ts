@@ -38,6 +38,7 @@ export default {
     opening: 'Opening the file…',
     notDrawn: 'This page can’t be shown. Open the file in another program.',
     locked: 'The file has a password, so it can’t be shown here. Download it, and open it in another program.',
+    pageTooLarge: 'This page is too large to show. Open the file in another program, or scan it again at 300 dpi.',
     incomplete: 'A picture on this page can’t be shown here. To see all of it, open the file in another program.',
     pasted: 'The number or the date is a picture on the page, and was read from that. Check each digit.',
     waiting: '{{n}} {{n, plural(one: file isn’t; other: files aren’t)}} registered yet',

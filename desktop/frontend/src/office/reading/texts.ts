@@ -38,6 +38,7 @@ export const readingTexts = defineTexts({
     opening: 'Đang mở tệp…',
     notDrawn: 'Không hiện được trang này. Hãy mở tệp bằng chương trình khác.',
     locked: 'Tệp có mật khẩu nên không hiện được ở đây. Hãy tải về rồi mở bằng chương trình khác.',
+    pageTooLarge: 'Trang này quá lớn nên không hiện được. Hãy mở tệp bằng chương trình khác, hoặc quét lại ở 300 dpi.',
     incomplete: 'Trang này có ảnh không hiện được ở đây. Để xem đầy đủ, hãy mở tệp bằng chương trình khác.',
     pasted: 'Số hoặc ngày là ảnh chèn vào trang nên máy phải đọc từ ảnh. Hãy soát kỹ từng chữ số.',
     waiting: 'Còn {{n}} tệp chưa vào sổ',

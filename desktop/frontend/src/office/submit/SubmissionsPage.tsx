@@ -1,7 +1,8 @@
 // Where a province sends dossiers, what is under way, and what each adapter assumes.
 import { NativeSelect, TextInput } from '@mantine/core'
 import { useMutation, useQueryClient } from '@tanstack/react-query'
-import { useState, type ChangeEvent } from 'react'
+import { useState } from 'react'
+import { LiteralInput, PasswordInput } from '../../base/ui/literal'
 import { useApi } from '../../base/api/queries'
 import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
@@ -61,8 +62,7 @@ function Settings({ adapters, overview }: { adapters: Adapters; overview: Submit
   const field = (name: keyof typeof form) => ({
     label: t(`submit.form.${name}`),
     value: form[name],
-    onChange: (e: ChangeEvent<HTMLInputElement | HTMLSelectElement>) =>
-      setForm({ ...form, [name]: e.currentTarget.value }),
+    onChange: (e: { currentTarget: { value: string } }) => setForm({ ...form, [name]: e.currentTarget.value }),
   })
   const answered = contact !== 0 && trouble === ''
   const status = answered ? t('submit.answered', { at: showMoment(contact) }) : save.isSuccess && t('officers.saved')
@@ -78,12 +78,11 @@ function Settings({ adapters, overview }: { adapters: Adapters; overview: Submit
         />
         {form.adapter !== '' && (
           <FieldGrid>
-            <TextInput {...field('sign_in')} placeholder="https://" />
-            <TextInput {...field('address')} placeholder="https://" />
+            <LiteralInput {...field('sign_in')} placeholder="https://" />
+            <LiteralInput {...field('address')} placeholder="https://" />
             <TextInput {...field('user')} autoComplete="off" />
-            <TextInput
+            <PasswordInput
               {...field('password')}
-              type="password"
               autoComplete="new-password"
               placeholder={settings.user === '' ? '' : t('alarms.kept')}
             />

@@ -1,6 +1,6 @@
 // Where a server announces its addresses, and sees which communes have learned them.
-import { Textarea } from '@mantine/core'
 import { useState } from 'react'
+import { LiteralInput } from '../../base/ui/literal'
 import { useApi, useWrite } from '../../base/api/queries'
 import type { components } from '../../base/api/schema'
 import { showMoment } from '../../base/format/time'
@@ -55,12 +55,11 @@ function AddressForm({ status }: { status: Addresses }) {
         actions={announce.isSuccess && typed === undefined && <span role="status">{t('connection.saved')}</span>}
       >
         {status.announced_ms === 0 && <Note tone="wait">{t('addresses.unset')}</Note>}
-        <Textarea
+        <LiteralInput
           label={t('addresses.field')}
           description={t('addresses.fieldHint')}
           name="addresses"
           rows={4}
-          spellCheck={false}
           value={text}
           onChange={(event) => setTyped(event.currentTarget.value)}
         />

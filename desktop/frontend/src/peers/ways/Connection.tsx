@@ -1,7 +1,8 @@
 // This machine's proxy, a new address of its server, and the ways to the server that result.
-import { Button, PasswordInput, TextInput } from '@mantine/core'
+import { Button, TextInput } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
+import { LiteralInput, PasswordInput } from '../../base/ui/literal'
 import { useApi, useWrite } from '../../base/api/queries'
 import type { components } from '../../base/api/schema'
 import { pick, useWords } from '../../base/i18n'
@@ -58,7 +59,8 @@ function SettingsForm({ stored, joined }: { stored: Settings; joined: boolean })
     value,
     autoComplete: name === 'password' ? 'new-password' : 'off',
     spellCheck: false,
-    onChange: (event: { currentTarget: HTMLInputElement }) => setTyped({ ...typed, [name]: event.currentTarget.value }),
+    onChange: (event: { currentTarget: { value: string } }) =>
+      setTyped({ ...typed, [name]: event.currentTarget.value }),
   })
   return (
     <Form
@@ -68,7 +70,7 @@ function SettingsForm({ stored, joined }: { stored: Settings; joined: boolean })
       actions={save.isSuccess && !dirty && <span role="status">{t('connection.saved')}</span>}
     >
       <p>{t('connection.about')}</p>
-      <TextInput
+      <LiteralInput
         label={t('connection.proxy')}
         description={t('connection.proxyHint')}
         placeholder="proxy.tinh.gov.vn:3128"
@@ -85,7 +87,7 @@ function SettingsForm({ stored, joined }: { stored: Settings; joined: boolean })
         </FieldGrid>
       )}
       {joined && (
-        <TextInput
+        <LiteralInput
           label={t('connection.address')}
           description={t('connection.addressHint')}
           placeholder="https://vungxa.tinh.gov.vn"

@@ -1,6 +1,7 @@
 // Which machines can read restricted records. A province sees only the offices that have lost all marked machines.
-import { Button, Group, PasswordInput, Stack } from '@mantine/core'
+import { Button, Group, Stack } from '@mantine/core'
 import { useState } from 'react'
+import { PasswordInput } from '../../base/ui/literal'
 import type { Schemas } from '../../base/api/calls'
 import { useApi, useWrite } from '../../base/api/queries'
 import { pick, useWords } from '../../base/i18n'

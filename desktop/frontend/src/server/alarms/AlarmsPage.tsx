@@ -1,7 +1,8 @@
 // Where a province's alarms go, and the token for Prometheus.
 import { Button, NativeSelect, TextInput } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
-import { useState, type ChangeEvent } from 'react'
+import { useState } from 'react'
+import { LiteralInput, PasswordInput } from '../../base/ui/literal'
 import { useApi } from '../../base/api/queries'
 import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
@@ -47,8 +48,7 @@ function ChannelsForm({ alarms }: { alarms: Alarms }) {
   const field = (name: keyof Channels) => ({
     label: t(`alarms.${name}`),
     value: form[name] ?? '',
-    onChange: (e: ChangeEvent<HTMLInputElement | HTMLSelectElement>) =>
-      setForm({ ...form, [name]: e.currentTarget.value }),
+    onChange: (e: { currentTarget: { value: string } }) => setForm({ ...form, [name]: e.currentTarget.value }),
   })
   return (
     <Card title={t('alarms.channels')}>
@@ -65,9 +65,9 @@ function ChannelsForm({ alarms }: { alarms: Alarms }) {
         }
       >
         <FieldGrid>
-          <TextInput {...field('server')} placeholder={t('alarms.serverHint')} />
-          <TextInput {...field('from')} />
-          <TextInput {...field('to')} placeholder={t('alarms.toHint')} />
+          <LiteralInput {...field('server')} placeholder={t('alarms.serverHint')} />
+          <LiteralInput {...field('from')} />
+          <LiteralInput {...field('to')} placeholder={t('alarms.toHint')} />
           <NativeSelect
             {...field('security')}
             data={[
@@ -77,14 +77,13 @@ function ChannelsForm({ alarms }: { alarms: Alarms }) {
             ]}
           />
           <TextInput {...field('user')} autoComplete="off" />
-          <TextInput
+          <PasswordInput
             {...field('password')}
-            type="password"
             autoComplete="new-password"
             placeholder={alarms.channels.user === '' ? '' : t('alarms.kept')}
           />
         </FieldGrid>
-        <TextInput {...field('webhook')} placeholder="https://" />
+        <LiteralInput {...field('webhook')} placeholder="https://" />
       </Form>
       {alarms.deliveries.map(({ channel, at_ms: at, error }) => (
         <Note

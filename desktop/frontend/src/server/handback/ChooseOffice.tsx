@@ -1,6 +1,7 @@
 // The choice between an office that the server had forgotten, and the one that it has for the same commune.
-import { Checkbox, PasswordInput, Radio, Stack } from '@mantine/core'
+import { Checkbox, Radio, Stack } from '@mantine/core'
 import { useState } from 'react'
+import { PasswordInput } from '../../base/ui/literal'
 import { useApi, useWrite } from '../../base/api/queries'
 import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'

@@ -1,6 +1,7 @@
 // Whether invited communes join without a person. The passphrase of the province's key turns that on or off.
-import { Button, PasswordInput } from '@mantine/core'
+import { Button } from '@mantine/core'
 import { useState } from 'react'
+import { PasswordInput } from '../../base/ui/literal'
 import { useApi, useWrite } from '../../base/api/queries'
 import { useWords } from '../../base/i18n'
 import { FormDialog } from '../../base/ui/Form'

@@ -1,7 +1,7 @@
 // Who waits for the province's key: its passphrase, typed once, certifies all of them.
-import { PasswordInput } from '@mantine/core'
 import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
+import { PasswordInput } from '../../base/ui/literal'
 import { useApi, useWrite } from '../../base/api/queries'
 import { showMoment } from '../../base/format/time'
 import { dotted } from '../../base/format/text'

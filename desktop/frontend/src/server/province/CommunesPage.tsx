@@ -2,6 +2,7 @@
 import { Button, NumberInput, TextInput } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
+import { LiteralInput } from '../../base/ui/literal'
 import { useApi, useWrite } from '../../base/api/queries'
 import { Link, navigate, paths } from '../../base/ui/router'
 import { useAtCentre } from '../../feature/network/level'
@@ -112,7 +113,7 @@ function Communes({ province }: { province: ProvinceCommunes }) {
       {letters.isError && <ProblemNote error={letters.error} />}
       <Card>
         <div className={css.form}>
-          <TextInput
+          <LiteralInput
             className={css.address}
             label={t('invite.address')}
             description={t('invite.addressHint')}

@@ -1,6 +1,6 @@
 // The name under which a reverse proxy serves this server's page, and the port of its public side.
-import { TextInput } from '@mantine/core'
 import { useState, type ReactNode } from 'react'
+import { LiteralInput } from '../../base/ui/literal'
 import { useApi, useWrite } from '../../base/api/queries'
 import type { components } from '../../base/api/schema'
 import { useSetting } from '../../base/api/settings'
@@ -40,12 +40,11 @@ function WebForm({ names }: { names: Name[] }): ReactNode {
             actions={change.isSuccess && !dirty && <span role="status">{t('connection.saved')}</span>}
           >
             {names.map((name) => (
-              <TextInput
+              <LiteralInput
                 key={name}
                 label={t(`webSettings.${name}.label`)}
                 description={t(`webSettings.${name}.hint`)}
                 name={name}
-                spellCheck={false}
                 value={typed[name] ?? [(change.data ?? settings)[name] ?? []].flat().join(', ')}
                 onChange={(event) => setTyped({ ...typed, [name]: event.currentTarget.value })}
               />
