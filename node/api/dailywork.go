@@ -106,6 +106,7 @@ func (s *server) registerDailyWork() {
 func (s *server) registerLeadership() {
 	s.add(reports.Handlers{
 		Workspace: s.ws, Unfiltered: s.Unfiltered, Undecided: s.Undecided, Centre: s.Kind == route.Centre,
+		Colleagues: s.colleagues,
 	}.Routes()...)
 	s.add(s.overview().Routes()...)
 	s.add(directives.Handlers{

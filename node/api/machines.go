@@ -6,8 +6,10 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/roster"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/machine/attendance"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -22,7 +24,7 @@ func (s *server) registerMachines() {
 }
 
 func (s *server) machines(context.Context, route.Caller, *struct{}) (list[payload.CoveredDevice], error) {
-	all, err := s.devices()
+	all, _, err := s.devices()
 	if err != nil {
 		return nil, err
 	}
@@ -56,20 +58,14 @@ func (s *server) giveDigit(
 // complete only while all others that are in use are connected to this node or to another member of its province, since
 // a disconnected device may have saves that are unknown here. After a rollback, a whole device may be unknown.
 func (s *server) coverage() (payload.Coverage, error) {
-	all, err := s.devices()
+	all, machines, err := s.devices()
 	if err != nil {
 		return payload.Coverage{}, err
 	}
 	out, spare := payload.Coverage{Complete: s.RolledBack == nil || !s.RolledBack()}, map[string]bool{}
-	if s.Attendance != nil {
-		machines, err := s.Attendance()
-		if err != nil {
-			return payload.Coverage{}, err
-		}
-		for _, m := range machines {
-			if spare[m.Device.String()] = m.NotInUse; !m.Certified {
-				all = append(all, payload.CoveredDevice{Device: m.Device.String(), Name: m.Name, Role: "laptop"})
-			}
+	for _, m := range machines {
+		if spare[m.Device.String()] = m.NotInUse; !m.Certified {
+			all = append(all, payload.CoveredDevice{Device: m.Device.String(), Name: m.Name, Role: "laptop"})
 		}
 	}
 	for _, d := range all {
@@ -81,11 +77,31 @@ func (s *server) coverage() (payload.Coverage, error) {
 	return out, nil
 }
 
-// devices lists all devices that are certified here.
-func (s *server) devices() (all list[payload.CoveredDevice], err error) {
+// roster returns the offices' machines. It is empty if the Config has no Attendance.
+func (s *server) roster() ([]attendance.Machine, error) {
+	if s.Attendance == nil {
+		return nil, nil
+	}
+	return s.Attendance()
+}
+
+func (s *server) colleagues() ([]roster.Colleague, error) {
+	all, err := s.roster()
+	return attendance.ColleaguesIn(all), err
+}
+
+// devices lists all devices that are certified here. It also returns the roster, which says when they were heard.
+func (s *server) devices() (all list[payload.CoveredDevice], machines []attendance.Machine, err error) {
 	held, err := s.status.Devices()
+	if err == nil {
+		machines, err = s.roster()
+	}
 	if err != nil {
-		return nil, err
+		return nil, nil, err
+	}
+	heardMS := map[string]int64{}
+	for _, m := range machines {
+		heardMS[m.Device.String()] = m.LastMS
 	}
 	info := s.Node.Info()
 	for _, d := range s.Node.Certified() {
@@ -104,9 +120,12 @@ func (s *server) devices() (all list[payload.CoveredDevice], err error) {
 				addHeld(&row, h)
 			}
 		}
+		if ms := heardMS[d.Device]; ms != 0 && !row.Self {
+			row.LastHeardMS = &ms
+		}
 		all = append(all, row)
 	}
-	return all, nil
+	return all, machines, nil
 }
 
 // addHeld fills in the device's number of entries, newest entry and last contact from what the engine has stored.

@@ -32,7 +32,8 @@ type Info struct {
 	Peers    []Peer
 	Stuck    []Stuck // logs that a peer refuses
 
-	MainAway *payload.MainMachine // nil except on a PC whose main machine is away
+	MainAway *payload.MainMachine  // nil except on a PC whose main machine is away
+	Link     *payload.ProvinceLink // nil on a server
 
 	Protection Protection
 	Damage     Damage
@@ -97,7 +98,8 @@ type nodeAnswer struct {
 	Peers     list[Peer]        `json:"peers"`
 	Unsent    unsent            `json:"unsent"`
 
-	MainAway *payload.MainMachine `json:"main_away,omitempty" doc:"Only on a PC whose main machine is away."`
+	MainAway *payload.MainMachine  `json:"main_away,omitempty" doc:"Only on a PC whose main machine is away."`
+	Link     *payload.ProvinceLink `json:"province_link,omitempty" doc:"Only in an office."`
 
 	Protection protection `json:"protection"`
 	Damage     damage     `json:"damage"`
@@ -260,7 +262,7 @@ func (s *server) node(ctx context.Context, _ route.Caller, _ *struct{}) (nodeAns
 		Name: i.Name, Role: i.Role, Device: i.Device, Scope: i.Scope, Commune: optional[Commune]{Value: i.Commune},
 		Province: i.Province,
 		Demo:     s.Lines != nil, ReadOnly: i.ReadOnly, Lost: i.Lost, Visited: s.Visit == nil, Pack: packRef{p.ID, strconv.FormatUint(uint64(p.Version), 10)},
-		NowMS: s.Now().UnixMilli(), Peers: i.Peers, Unsent: waiting, MainAway: i.MainAway,
+		NowMS: s.Now().UnixMilli(), Peers: i.Peers, Unsent: waiting, MainAway: i.MainAway, Link: i.Link,
 		Protection: protectionOf(i.Protection),
 		Damage:     damage(i.Damage),
 		Checking:   checking(i.Checking),

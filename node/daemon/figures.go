@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node/centre"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/officestatus"
+	"github.com/vungxa/vungxa/node/internal/machine/attendance"
 	"github.com/vungxa/vungxa/node/overview"
 	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/sync/fleet"
@@ -95,40 +96,29 @@ func (d *Daemon) Writers() (all []overview.Machine, err error) {
 	if err != nil {
 		return nil, err
 	}
-	spare := map[crdt.Device]bool{}
-	for _, m := range attending {
-		spare[m.Device] = m.NotInUse
-		if code := m.Commune(); !m.Certified && !m.NotInUse && packs.Organisation(code) == "" {
-			all = append(all, overview.Machine{
-				Name: m.Name, Commune: code, Office: overview.OfficeName(pack, code), Laptop: true, CompleteMS: m.JoinedMS,
-			})
-		}
-	}
-	var revoked []overview.Machine
-	for _, c := range d.self.Directory.All() {
-		for _, scope := range c.Scopes {
-			code, ok := strings.CutPrefix(string(scope), "c/")
-			isOffice := ok && packs.Organisation(code) == "" && c.Role != identity.RoleHub
-			if !isOffice || !d.self.Claims.Covers(scope) || spare[c.Device] {
+	isServer := d.self.Claims.Role == identity.RoleHub
+	describe := func(machines []attendance.Machine) (described []overview.Machine) {
+		for _, listed := range machines {
+			code := listed.Commune()
+			if listed.NotInUse || packs.Organisation(code) != "" {
 				continue
 			}
 			m := overview.Machine{
-				Name: c.Name, Commune: code, Office: overview.OfficeName(pack, code), Connected: connected[c.Device],
-				Laptop: c.Role == identity.RoleLaptop,
+				Name: listed.Name, Commune: code, Office: overview.OfficeName(pack, code), Laptop: !listed.Main,
+				Connected: connected[listed.Device], CompleteMS: listed.JoinedMS,
 			}
-			m.Hear(held[c.Device], beats[c.Device], d.opts.Now())
+			if listed.Certified {
+				m.Hear(held[listed.Device], beats[listed.Device], d.opts.Now())
+			}
 			// Only a province can bound its figures, since an office may lack other saves than the province does.
-			m.Single = m.Single && d.self.Claims.Role == identity.RoleHub
-			if d.isLost(c) {
-				revoked = append(revoked, m)
-			} else {
-				all = append(all, m)
-			}
+			m.Single = m.Single && isServer
+			described = append(described, m)
 		}
+		return described
 	}
-	if d.self.Claims.Role == identity.RoleHub {
+	if all = describe(attending); isServer {
 		overview.ConnectRelayed(all, d.opts.Now())
-		all = overview.AddRevoked(all, revoked, pack.Successors.Communes.Successor)
+		all = overview.AddRevoked(all, describe(d.attendance.Lost()), pack.Successors.Communes.Successor)
 	}
 	return all, nil
 }

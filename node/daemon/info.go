@@ -59,6 +59,7 @@ func (d *Daemon) Info() api.Info {
 	info := d.BasicInfo()
 	info.Province, info.Protection, info.Damage = d.provinceName(), d.protection(), d.damage()
 	info.Lost, info.MainAway = d.revokedAtMS() != 0, d.routing.caller.Status()
+	info.Link = d.routing.online.Link()
 	info.Checking.Left, info.Checking.Total = d.store.Checking()
 	for _, s := range d.cluster.VisiblePeers() {
 		other, _ := d.self.Directory.ByDevice(s.Device)

@@ -94,6 +94,7 @@ func (d *Daemon) partList() part.List {
 		part.Wired(office, d.officeAddressesPart),
 		part.Wired(office, d.newAllowance),
 		part.Wired(office, d.redialPart),
+		part.Wired(office, d.newOnline),
 		part.Wired(office, d.fallbackPart),
 		part.Plain(office, lookup.OfficePart).If(d.packHas(slipcode.AddressCollection)),
 		part.Wired(office, d.firstSync),

@@ -16,6 +16,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/clock/clocktest"
 	"github.com/vungxa/vungxa/node/internal/machine/attendance"
+	"github.com/vungxa/vungxa/node/internal/office/books"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/overview"
 )
@@ -102,6 +103,13 @@ func TestUnheardPCIsANeedAndAGapUntilItSyncsOrIsNotInUse(t *testing.T) {
 			}
 			return differs(got, names)
 		})
+		eventually(t, "the book's machines", func() error {
+			var book books.YearBook
+			path := fmt.Sprint("collections/copies/books/", clock.System().Year()-1)
+			testkit.Check(t, json.NewDecoder(page.get(path, "").Body).Decode(&book))
+			isSpare := func(m books.BookMachine) bool { return m.Name == "spare" }
+			return differs(slices.ContainsFunc(book.Machines, isSpare), slices.Contains(names, "spare"))
+		})
 		eventually(t, "the figures' coverage", func() error {
 			var atOffice, atProvince overview.Explanation
 			const figure = "figures/dossiers.received"
@@ -145,6 +153,17 @@ func TestUnheardPCIsANeedAndAGapUntilItSyncsOrIsNotInUse(t *testing.T) {
 	wantUnheard()
 	setInUse(true)
 	wantUnheard("spare")
+
+	// The PCs stay connected to the main machine, but that isn't being online.
+	server := testkit.Must(daemon.ReadDevice(serverDir)).String()
+	for _, state := range []string{"connected", "down", "connected"} {
+		testkit.Check(t, main.Cut(server, state == "down"))
+		for _, at := range pages {
+			eventually(t, "the way to the province", func() error {
+				return differs(at.ask("GET", "node", nil)["province_link"].(map[string]any)["state"], state)
+			})
+		}
+	}
 }
 
 func differs(got, want any) error {

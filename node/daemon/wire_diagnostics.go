@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/internal/base/firewall"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
+	"github.com/vungxa/vungxa/node/internal/base/roster"
 	"github.com/vungxa/vungxa/node/internal/diagnostics"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/machine/signin"
@@ -149,22 +150,13 @@ func (d *Daemon) lastContacts() (map[crdt.Device]int64, error) {
 
 func (d *Daemon) knownMachines() (all []diagnostics.MachineFacts, err error) {
 	devices, err := d.engine.Devices()
-	heard := map[crdt.Device]int64{}
-	for _, device := range devices {
-		if device.LastHeardMS != nil {
-			heard[device.Device] = *device.LastHeardMS
-		}
-		// A USB drive can bring saves without a heartbeat.
-		if device.NewestEntryMS != nil && *device.NewestEntryMS <= d.opts.Now().UnixMilli() {
-			heard[device.Device] = max(heard[device.Device], *device.NewestEntryMS)
-		}
-	}
-	heartbeats, relayed := d.health.Machines(), d.health.LastContacts() // by USB drive and through other machines too
+	heartbeats := d.health.Machines()
+	heard := roster.AllLastHeard(devices, heartbeats, d.opts.Now())
 	for _, c := range d.self.Directory.All() {
 		all = append(all, diagnostics.MachineFacts{
 			Claims: c, Office: d.officeOf(c),
 			RevokedMS: d.checkpoints.RevokedAtMS(c), BlockedMS: d.blocks.BlockedAtMS(c.Device),
-			LastContactMS: max(heard[c.Device], relayed[c.Device]), Version: heartbeats[c.Device].Last.Version,
+			LastContactMS: heard[c.Device], Version: heartbeats[c.Device].Last.Version,
 		})
 	}
 	return all, err

@@ -4,11 +4,23 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/peers/discovery"
 	"github.com/vungxa/vungxa/node/internal/peers/fallback"
+	"github.com/vungxa/vungxa/node/internal/peers/online"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/replica"
 )
+
+// newOnline must be listed before fallbackPart.
+func (d *Daemon) newOnline() *online.Watch {
+	d.routing.online = &online.Watch{
+		Peers: d.peerStates, RoleOf: d.roleOf, Unsent: d.engine.Unsent, Elapsed: d.opts.clock.Elapsed,
+		OfMain:  func() *payload.ProvinceLink { return d.routing.caller.MainsLink() },
+		Changed: []func() <-chan struct{}{d.Changed, d.engine.Changed}, Announce: func() { d.replica.Announce() },
+	}
+	return d.routing.online
+}
 
 // fallbackPart lets a main machine publish its servers, and a PC call them while that machine is away.
 func (d *Daemon) fallbackPart() part.Part {
@@ -17,7 +29,7 @@ func (d *Daemon) fallbackPart() part.Part {
 		d.routing.publisher = &fallback.Publisher{
 			Directory: d.self.Directory, Settings: d.routing.settings, Peers: d.configuredPeers, Revoked: revoked,
 			PeersChanged: d.Changed, SettingsChanged: d.routing.changed, Speak: func() { d.replica.Speak() },
-			AllowanceMB: d.routing.meter.LimitMB,
+			AllowanceMB: d.routing.meter.LimitMB, Link: d.routing.online.Link,
 		}
 		return d.routing.publisher.Part()
 	}

@@ -23,15 +23,7 @@ import (
 func (d *Daemon) newBooks() *books.Service {
 	return &books.Service{
 		Env: d.env(), Doubted: d.opts.clock.Doubted, Letterhead: d.letterhead, Notify: d.noticeBoard().Post,
-		Machines: func() (others []books.BookMachine, err error) {
-			all, err := d.attendance.Machines()
-			for _, m := range all {
-				if m.Device != d.self.Claims.Device {
-					others = append(others, books.BookMachine{Name: m.Name, LastMS: m.LastMS})
-				}
-			}
-			return others, err
-		},
+		Colleagues: d.attendance.Colleagues,
 	}
 }
 
@@ -117,7 +109,7 @@ func (d *Daemon) letterhead() (map[string]string, error) {
 
 func (d *Daemon) newScores() *scores.Office {
 	return &scores.Office{
-		Env: d.env(), Letterhead: d.letterhead, Officers: d.scoredOfficers, Machines: d.otherOfficeMachines,
+		Env: d.env(), Letterhead: d.letterhead, Officers: d.scoredOfficers, Colleagues: d.attendance.Colleagues,
 		LogRead: api.LogRestricted,
 	}
 }
@@ -130,16 +122,6 @@ func (d *Daemon) scoredOfficers() (all []scores.Officer, err error) {
 	listed, err := d.signIn.Office.List()
 	for _, o := range listed {
 		all = append(all, scores.Officer{ID: o.ID, Name: o.Name, Post: o.Post, Roles: o.Roles, Left: o.Left})
-	}
-	return all, err
-}
-
-func (d *Daemon) otherOfficeMachines() (all []scores.ScoreMachine, err error) {
-	known, err := d.knownMachines()
-	for _, m := range known {
-		if c := m.Claims; c.Role != identity.RoleHub && c.Device != d.self.Claims.Device && !d.isLost(c) {
-			all = append(all, scores.ScoreMachine{Name: d.displayName(c), HeardMS: m.LastContactMS})
-		}
 	}
 	return all, err
 }

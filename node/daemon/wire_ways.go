@@ -15,6 +15,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/peers/addresses"
 	"github.com/vungxa/vungxa/node/internal/peers/allowance"
 	"github.com/vungxa/vungxa/node/internal/peers/fallback"
+	"github.com/vungxa/vungxa/node/internal/peers/online"
 	"github.com/vungxa/vungxa/node/internal/peers/redial"
 	"github.com/vungxa/vungxa/node/internal/peers/ways"
 	"github.com/vungxa/vungxa/node/internal/server/province"
@@ -32,6 +33,7 @@ type routing struct {
 	caller    *fallback.Caller       // on a running PC
 	meter     *allowance.Meter       // on an office's machine
 	pacer     *redial.Pacer          // likewise
+	online    *online.Watch          // likewise
 }
 
 // makeRouter constructs the router, which chooses the address and proxy by which to reach the province or the centre.

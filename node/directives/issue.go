@@ -87,7 +87,7 @@ func (b *Book) check(d Draft) error {
 	case dayOf(d.Deadline) < dayOf(d.Issued):
 		return refuse("Hạn phải là một ngày không sớm hơn ngày giao.", "the deadline must be a day, and not before the day of issue")
 	case b.SaveIn != nil && (d.By != "" || len(d.Units) == 0):
-		return refuse("Chỉ đạo của tỉnh gửi cho cả xã, và cần ít nhất một xã đã kết nối với tỉnh.", "a province directs whole communes, and at least one must have joined")
+		return refuse("Chỉ đạo của tỉnh gửi cho cả xã, và cần ít nhất một xã đã tham gia tỉnh.", "a province directs whole communes, and at least one must have joined")
 	case d.By != "" && len(d.Units) == 0:
 		return refuse("Hãy chọn ít nhất một đơn vị.", "choose at least one unit")
 	}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/roster"
 	"github.com/vungxa/vungxa/node/views/figures"
 	"github.com/vungxa/vungxa/sync/fleet"
 )
@@ -105,12 +106,8 @@ func (m *Machine) Hear(held engine.Device, beats fleet.Machine, now time.Time) {
 		m.Unsent = new(int(min(last.Saves-min(last.Saves, held.Entries), math.MaxInt32)))
 		m.Single = last.Single == 1
 	}
-	// A heartbeat or a save that another machine relayed also counts as hearing from it.
-	beatMS := int64(min(last.AtMin, last.GotMin)) * time.Minute.Milliseconds()
-	heard := slices.DeleteFunc([]int64{beats.TouchMS, orZero(held.LastHeardMS), orZero(held.NewestEntryMS), beatMS},
-		func(ms int64) bool { return ms <= 0 || ms > now.Add(time.Hour).UnixMilli() }) // A wrong date is no contact.
-	if len(heard) > 0 {
-		m.HeardMS = new(min(slices.Max(heard), now.UnixMilli()))
+	if heardMS := roster.LastHeard(held, beats, now); heardMS > 0 {
+		m.HeardMS = &heardMS
 	}
 	m.CompleteMS = m.completeMS(orZero(held.NewestEntryMS), last, now)
 }

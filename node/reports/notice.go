@@ -152,7 +152,7 @@ func (t *Totals) Tell(ctx context.Context, officer, id string, on bool) error {
 	case !r.disaster:
 		return invalid("Đây không phải báo cáo thiên tai.", "this is no disaster report")
 	case up == nil:
-		return node.Errorf(node.Conflict, "Tỉnh chưa kết nối với trung ương. Hãy gọi điện.",
+		return node.Errorf(node.Conflict, "Tỉnh chưa tham gia trung ương. Hãy gọi điện.",
 			"the province hasn't joined the centre; telephone it")
 	}
 	sent, _, errSent := sentNotices(up)

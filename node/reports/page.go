@@ -5,6 +5,7 @@ import (
 	"context"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/roster"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/reports/form"
 )
@@ -30,6 +31,8 @@ type ReportPage struct {
 	Acknowledgement *ReportAcknowledgement `json:"acknowledgement,omitempty" doc:"Of casualties or a request for help."`
 
 	Undecided int64 `json:"undecided,omitempty" doc:"Counted records that wait for a decision, or did at the sending."`
+
+	Unheard []roster.Colleague `json:"unheard,omitempty" doc:"Machines whose work a draft's counted cells may lack."`
 
 	Coverage *ReportCoverage  `json:"coverage,omitempty" doc:"At the centre."`
 	Withheld []ReportWithheld `json:"withheld,omitempty" doc:"At the centre: what provinces never send."`
@@ -198,6 +201,9 @@ func (d *Desk) open(ctx context.Context, id, commune string, sending int) (*Repo
 	case w.editing && sending == 0:
 		if page, err = d.draftPage(w); err == nil {
 			page.Undecided, err = d.undecidedIn(ctx, w)
+		}
+		if err == nil {
+			page.Unheard, err = d.unheardIn(w)
 		}
 	case p == nil || sending < 0 || max(sending, 1) > len(p.answers):
 		return nil, errNoReport

@@ -16,6 +16,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/roster"
 	"github.com/vungxa/vungxa/node/internal/base/savetime"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/reports/sources"
@@ -50,6 +51,8 @@ type Desk struct {
 	Scoped ScopedRecords // for a preview's trial numbers; without it there are none
 	// Unconfirmed, unless nil, returns the communes that a restored province may have asked, by the report's ID.
 	Unconfirmed func(collection string) (map[string][]crdt.Scope, error)
+	// Colleagues, unless nil, returns the office's other machines that count.
+	Colleagues func() ([]roster.Colleague, error)
 	// Undecided, unless nil, returns the records that wait for a person's decision, by collection.
 	Undecided func(context.Context) (map[string][]crdt.RecordID, error)
 	// Centre is set beside SaveIn at the centre, where provinces take the place of communes.

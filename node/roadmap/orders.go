@@ -80,7 +80,7 @@ func (p *Province) choose(ctx context.Context, codes []string) (*Map, []*Commune
 	}
 	for _, code := range codes {
 		if !slices.ContainsFunc(list, func(c *CommunePhase) bool { return c.Code == code }) {
-			return nil, nil, node.Errorf(node.Invalid, "Không có xã nào mang mã %.8q đã kết nối với tỉnh.", "no office with the code %.8q has joined the province", code)
+			return nil, nil, node.Errorf(node.Invalid, "Không có xã nào mang mã %.8q đã tham gia tỉnh.", "no office with the code %.8q has joined the province", code)
 		}
 	}
 	return m, slices.DeleteFunc(list, func(c *CommunePhase) bool { return !slices.Contains(codes, c.Code) }), nil

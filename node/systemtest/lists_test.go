@@ -62,8 +62,8 @@ func TestProvinceDividesListsAmongAllCommunes(t *testing.T) {
 	eventually(t, "the office's next step", func() error {
 		var steps struct{ Communes []struct{ Step string } }
 		err := server.page.ask("GET", "province/next-steps", nil, &steps)
-		if err == nil && (len(steps.Communes) != len(all) || steps.Communes[0].Step == "join") {
-			err = fmt.Errorf("the first step is %+v", steps.Communes[:1])
+		if err == nil && (len(steps.Communes) != 1 || steps.Communes[0].Step == "join") { // Only one was invited.
+			err = fmt.Errorf("the steps are %+v", steps.Communes)
 		}
 		return err
 	})

@@ -19,7 +19,7 @@ func (w *Watch) Office(commune string) (out officestatus.OfficeHistory, err erro
 	}
 	at := slices.IndexFunc(s.offices, func(o *office) bool { return o.Code == commune })
 	if at < 0 {
-		return out, s.level.Select(level.Errorf(node.NotFound, "Không có {xã} nào mang mã %q đã kết nối với {tỉnh}.",
+		return out, s.level.Select(level.Errorf(node.NotFound, "Không có {xã} nào mang mã %q đã tham gia {tỉnh}.",
 			"no {office} with the code %q has joined the {province}", commune))
 	}
 	o := s.offices[at]

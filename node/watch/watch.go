@@ -38,6 +38,7 @@ type Facts struct {
 type Commune struct {
 	Code, Name string
 	JoinedMS   int64 // 0 if it hasn't joined
+	Uninvited  bool
 	Machines   []Machine
 	// Unheard are its machines that have been unheard for too long. Machines lacks those that have sent nothing.
 	Unheard []attendance.Machine

@@ -127,7 +127,7 @@ func (p provinceSend) Run(ctx context.Context, c *console) error {
 func (p provinceSend) print(c *console, list centre.List, code string) {
 	c.say("Tự gửi: %d số đếm, theo ngày, cộng cho cả tỉnh.", "Sent by themselves: %d counts, by day, over the whole province.", len(list.Counts))
 	if list.FiguresMS == 0 {
-		c.say("Chưa gửi số liệu lần nào: tỉnh chưa kết nối với trung ương (vungxa join cho biết còn chờ gì), hoặc máy chủ chưa chạy từ đó.", "No figures were sent yet: the province hasn't joined the centre (vungxa join says what it waits for), or the server hasn't run since.")
+		c.say("Chưa gửi số liệu lần nào: tỉnh chưa tham gia trung ương (vungxa join cho biết còn chờ gì), hoặc máy chủ chưa chạy từ đó.", "No figures were sent yet: the province hasn't joined the centre (vungxa join says what it waits for), or the server hasn't run since.")
 	} else {
 		c.say("Số liệu tới %s. Hồ sơ đã gửi: %d. Lần lưu trung ương chưa ký nhận: %d.", "Figures as of %s. Records sent: %d. Saves that the centre hasn't signed for: %d.", c.when(list.FiguresMS), list.Sent, list.Unsent)
 	}

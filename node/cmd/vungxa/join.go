@@ -74,12 +74,12 @@ func (j joinCmd) Run(ctx context.Context, c *console) error {
 		return nil
 	}
 	if c.level == level.Centre {
-		c.say("Tỉnh đã kết nối với %s. Số liệu tự gửi lên khi máy chủ chạy. Xem các hồ sơ chờ gửi: vungxa province send --dir %s",
+		c.say("Tỉnh đã tham gia %s. Số liệu tự gửi lên khi máy chủ chạy. Xem các hồ sơ chờ gửi: vungxa province send --dir %s",
 			"The province has joined %s. Its figures go up while the server runs. See the records that wait: "+
 				"vungxa province send --dir %s", state.Province, osfile.Quote(j.Dir))
 		return nil
 	}
-	c.say("Văn phòng đã kết nối với %s. Những gì đã lưu được gửi lên khi nút chạy; nơi không có mạng thì mang bằng USB (vungxa bundle export).",
+	c.say("Văn phòng đã tham gia %s. Những gì đã lưu được gửi lên khi nút chạy; nơi không có mạng thì mang bằng USB (vungxa bundle export).",
 		"The office has joined %s. What it has saved goes up while the node runs; where there is no connection, a USB drive carries it (vungxa bundle export).", state.Province)
 	return nil
 }

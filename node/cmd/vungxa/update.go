@@ -99,7 +99,7 @@ func (u updateAdd) Run(ctx context.Context, c *console) error {
 type toCommunes struct {
 	Version  string   `arg:"" help:"The version." vi:"Phiên bản."`
 	Communes []string `arg:"" optional:"" help:"Communes: codes, or names that only one of them has." vi:"Các xã: mã, hoặc tên chỉ một xã có."`
-	All      bool     `help:"All communes that have joined." vi:"Mọi xã đã kết nối với tỉnh."`
+	All      bool     `help:"All communes that have joined." vi:"Mọi xã đã tham gia tỉnh."`
 	atRunning
 }
 

@@ -79,7 +79,7 @@ export const scenes = [
         .waitFor()
       await page
         .getByRole('row', { name: /Thục Phán/ })
-        .getByText('chưa kết nối với tỉnh')
+        .getByText('chưa tham gia tỉnh')
         .waitFor()
       await accessible(page, "a document's addressees")
 

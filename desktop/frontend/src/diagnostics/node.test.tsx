@@ -39,7 +39,7 @@ it.each<[string, Partial<NodeState>]>([
   ],
   ['Mất mạng từ 9:00. 12 việc đã lưu ở đây, chưa tới tỉnh.', { peers: [peer({ connected: false })], unsent }],
   [
-    'Chưa nối được máy khác. Mọi việc ở đây đã tới tỉnh.',
+    'Chưa nối được với tỉnh. Mọi việc ở đây đã tới tỉnh.',
     { peers: [peer({ connected: false, last_contact_ms: null })] },
   ],
   [
@@ -54,6 +54,16 @@ it.each<[string, Partial<NodeState>]>([
     },
   ],
   ['Mọi việc được lưu trên máy này.', { unsent }],
+  [
+    'Mất mạng từ 8:00. Mọi việc ở đây đã tới tỉnh.',
+    { peers: [peer({ role: 'laptop' })], province_link: { state: 'down', since_ms: Date.UTC(2026, 10, 23, 1) } },
+  ],
+  [
+    'Tỉnh chưa trả lời. 12 việc đã lưu ở đây, chưa tới tỉnh.',
+    { peers: [peer()], unsent, province_link: { state: 'unanswered' } },
+  ],
+  ['Đã nối với máy chính. Mọi việc ở đây đã tới tỉnh.', { peers: [peer()], province_link: { state: 'unknown' } }],
+  ['Có mạng. Mọi việc được lưu trên máy này.', { peers: [peer()], province: '', province_link: { state: 'down' } }],
   [
     'Máy chính đang khóa. Máy này đang gửi thẳng lên tỉnh. Tệp đính kèm chờ máy chính. Mọi việc ở đây đã tới tỉnh.',
     { peers: [peer({ role: 'province' })], main_away: { locked: true, sending: 'direct', records_only: true } },

@@ -49,7 +49,7 @@ func Chosen(from Communes, codes []string) ([]places.Commune, error) {
 	}
 	for _, code := range codes {
 		if !slices.ContainsFunc(all, func(c places.Commune) bool { return c.Code == code }) {
-			return nil, level.Errorf(node.Invalid, "Không có {xã} nào mang mã %q đã kết nối với {tỉnh}.",
+			return nil, level.Errorf(node.Invalid, "Không có {xã} nào mang mã %q đã tham gia {tỉnh}.",
 				"no {office} with the code %q has joined the {province}", code)
 		}
 	}

@@ -76,7 +76,7 @@ func errForeignProvince(answered, commune, own string) error {
 }
 
 func errAlreadyJoined(joined, answered string) error {
-	return level.Errorf(node.Conflict, "{Văn phòng} này đã kết nối với %s rồi. Mã này là của %s.",
+	return level.Errorf(node.Conflict, "{Văn phòng} này đã tham gia %s rồi. Mã này là của %s.",
 		"this {office} has joined %s already; this code is from %s", joined, answered)
 }
 

@@ -109,7 +109,7 @@ func (s *Service) readers() []identity.Claims {
 var (
 	errIsMain = node.Errorf(node.Conflict, "Máy này đang là máy chính của văn phòng.",
 		"this is the office's main machine")
-	errHasProvince = node.Errorf(node.Conflict, "Văn phòng đã kết nối với tỉnh. Hãy xin tỉnh thư mời mới.",
+	errHasProvince = node.Errorf(node.Conflict, "Văn phòng đã tham gia tỉnh. Hãy xin tỉnh thư mời mới.",
 		"the office has joined its province; ask there for a new letter")
 	errNeedsNewSheet = node.Errorf(node.Invalid, "Văn phòng mới cần một tờ khôi phục mới.",
 		"the new office needs a new recovery sheet")

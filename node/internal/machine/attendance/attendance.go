@@ -18,6 +18,7 @@ import (
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/memo"
+	"github.com/vungxa/vungxa/node/internal/base/roster"
 	"github.com/vungxa/vungxa/sync/fleet"
 	"github.com/vungxa/vungxa/sync/identity"
 )
@@ -55,7 +56,7 @@ type Service struct {
 // New returns a Service. It reads nothing yet.
 func New(cfg Config) *Service { return &Service{cfg: cfg} }
 
-// Machine is an office's machine that is neither revoked nor blocked.
+// Machine is an office's machine.
 type Machine struct {
 	Device crdt.Device
 	Scope  crdt.Scope
@@ -69,6 +70,7 @@ type Machine struct {
 	NotInUse  bool
 	UnheardMS int64 // since when it has been unheard for too long; 0 if it isn't
 
+	isSelf         bool
 	saves, missing uint64 // its saves that are here, and those that it has declared and that aren't
 	heard          fleet.Machine
 }
@@ -85,6 +87,22 @@ func (s *Service) Machines() ([]Machine, error) {
 		return nil, err
 	}
 	return s.From(devices, s.cfg.Heartbeats())
+}
+
+// Colleagues returns the office's other machines that are in use.
+func (s *Service) Colleagues() ([]roster.Colleague, error) {
+	all, err := s.Machines()
+	return ColleaguesIn(all), err
+}
+
+// ColleaguesIn is [Service.Colleagues] for a caller that has the result of [Service.Machines].
+func ColleaguesIn(all []Machine) (others []roster.Colleague) {
+	for _, m := range all {
+		if !m.isSelf && !m.NotInUse {
+			others = append(others, roster.Colleague{Name: m.Name, HeardMS: m.LastMS})
+		}
+	}
+	return others
 }
 
 // From is Machines for a caller that has already read the engine's devices and the heartbeats.
@@ -110,7 +128,7 @@ func (s *Service) From(devices []engine.Device, heartbeats map[crdt.Device]fleet
 	for i := range all {
 		m := &all[i]
 		m.hear(held[m.Device], heartbeats[m.Device], now)
-		if connected[m.Device] || m.Device == s.cfg.Self.Device {
+		if m.isSelf = m.Device == s.cfg.Self.Device; m.isSelf || connected[m.Device] {
 			m.LastMS = now.UnixMilli()
 		}
 		m.NotInUse = marks.cover(m)
@@ -130,12 +148,7 @@ func (s *Service) From(devices []engine.Device, heartbeats map[crdt.Device]fleet
 func (m *Machine) hear(held engine.Device, heard fleet.Machine, now time.Time) {
 	m.heard, m.saves = heard, held.Entries
 	m.missing = heard.Last.Saves - min(heard.Last.Saves, held.Entries)
-	heartbeatMS := int64(min(heard.Last.Dated().AtMin, heard.Last.GotMin)) * time.Minute.Milliseconds()
-	for _, ms := range []*int64{&heard.TouchMS, &heartbeatMS, held.LastHeardMS, held.NewestEntryMS} {
-		if ms != nil && *ms <= now.UnixMilli() { // A wrong date is no contact.
-			m.LastMS = max(m.LastMS, *ms)
-		}
-	}
+	m.LastMS = roster.LastHeard(held, heard, now)
 }
 
 // canHear reports whether a machine's heartbeats would come here. A PC gets those of other PCs from the main machine,
@@ -146,6 +159,27 @@ func (s *Service) canHear(m *Machine, office []*Machine) bool {
 	})
 }
 
+// inOffices returns a machine for each office of a certificate whose records are kept here. A server is in none.
+func (s *Service) inOffices(c identity.Claims, certified bool) (all []Machine) {
+	for _, scope := range c.Scopes {
+		if strings.HasPrefix(string(scope), communePrefix) && c.Role != identity.RoleHub && s.cfg.Self.Covers(scope) {
+			main := c.Role == identity.RoleBox
+			all = append(all, Machine{Device: c.Device, Scope: scope, Name: c.Name, Main: main, Certified: certified})
+		}
+	}
+	return all
+}
+
+// Lost returns the revoked and blocked machines, which Machines leaves out. It doesn't say when they were heard.
+func (s *Service) Lost() (all []Machine) {
+	for _, c := range s.cfg.Certified() {
+		if s.cfg.IsLost(c) {
+			all = append(all, s.inOffices(c, true)...)
+		}
+	}
+	return all
+}
+
 // roster lists the machines that have a certificate here, or that an office has admitted according to its audit log.
 func (s *Service) roster(now time.Time) (all []Machine, err error) {
 	admissions, err := s.admissions(now)
@@ -153,12 +187,8 @@ func (s *Service) roster(now time.Time) (all []Machine, err error) {
 		return nil, err
 	}
 	add := func(c identity.Claims, certified bool) {
-		for _, scope := range c.Scopes {
-			isOffice := strings.HasPrefix(string(scope), communePrefix) && c.Role != identity.RoleHub
-			if isOffice && s.cfg.Self.Covers(scope) && !s.cfg.IsLost(c) {
-				main := c.Role == identity.RoleBox
-				all = append(all, Machine{Device: c.Device, Scope: scope, Name: c.Name, Main: main, Certified: certified})
-			}
+		if !s.cfg.IsLost(c) {
+			all = append(all, s.inOffices(c, certified)...)
 		}
 	}
 	known, joinedMS := map[crdt.Device]bool{}, map[crdt.Device]int64{}

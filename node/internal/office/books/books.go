@@ -5,7 +5,6 @@ package books
 import (
 	"cmp"
 	"context"
-	"slices"
 	"sync"
 	"time"
 
@@ -14,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/closing"
 	"github.com/vungxa/vungxa/node/internal/base/memo"
+	"github.com/vungxa/vungxa/node/internal/base/roster"
 	"github.com/vungxa/vungxa/node/internal/feature/findings"
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
@@ -26,9 +26,8 @@ import (
 type Service struct {
 	part.Env
 	// Doubted reports whether Now is in doubt.
-	Doubted func() bool
-	// Machines returns the office's other machines. It needn't set Unheard.
-	Machines func() ([]BookMachine, error)
+	Doubted    func() bool
+	Colleagues func() ([]roster.Colleague, error)
 	// Letterhead returns the office's "name", and the body "above" it.
 	Letterhead func() (map[string]string, error)
 	Notify     func(context.Context, notices.Notice) error
@@ -185,16 +184,12 @@ func (s *Service) close(
 	return s.save(ctx, caller, b, event)
 }
 
-// clockSlack is how far ahead a contact may be dated. A later one comes from a wrong clock, and proves nothing.
-const clockSlack = 10 * time.Minute
-
 // machines returns the other machines, and which of them may still hold entries of a year.
-func (s *Service) machines(year int) ([]BookMachine, error) {
-	all, err := s.Machines()
-	all = slices.Clone(all)
-	for i, m := range all {
-		last := time.UnixMilli(m.LastMS).In(s.Pack().Zone())
-		all[i].Unheard = last.Year() <= year || last.After(s.Now().Add(clockSlack))
+func (s *Service) machines(year int) (all []BookMachine, err error) {
+	end := time.Date(year+1, 1, 1, 0, 0, 0, 0, s.Pack().Zone())
+	colleagues, err := s.Colleagues()
+	for _, c := range colleagues {
+		all = append(all, BookMachine{Name: c.Name, LastMS: c.HeardMS, Unheard: c.IsUnheard(end, s.Now())})
 	}
 	return all, err
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node/decisions/erasure"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/closing"
+	"github.com/vungxa/vungxa/node/internal/base/roster"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -258,9 +259,11 @@ func TestMistakenDecisionsAreRefused(t *testing.T) {
 
 func TestClosingNamesUnheardMachines(t *testing.T) {
 	box, _ := newOffice(t)
-	box.others = []BookMachine{{Name: "away", LastMS: lastYear}, {Name: "here", LastMS: thisYear}, {Name: "never"}}
+	box.others = []roster.Colleague{
+		{Name: "away", HeardMS: lastYear}, {Name: "here", HeardMS: thisYear}, {Name: "never"},
+	}
 	for name, ahead := range map[string]time.Duration{"nearly": time.Minute, "ahead": 24 * time.Hour} {
-		box.others = append(box.others, BookMachine{Name: name, LastMS: box.Clock.Now().Add(ahead).UnixMilli()})
+		box.others = append(box.others, roster.Colleague{Name: name, HeardMS: box.Clock.Now().Add(ahead).UnixMilli()})
 	}
 	box.certify()
 	box.closeBook("copies")

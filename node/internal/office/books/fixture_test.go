@@ -15,6 +15,7 @@ import (
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/closing"
+	"github.com/vungxa/vungxa/node/internal/base/roster"
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
@@ -37,7 +38,7 @@ type machine struct {
 	*testkit.Node
 	t       testing.TB
 	world   *testkit.World
-	others  []BookMachine
+	others  []roster.Colleague
 	notices []notices.Notice
 	files   map[string]string // by hash
 	service *Service
@@ -50,7 +51,7 @@ func newOffice(t testing.TB) (box, laptop *machine) {
 		m.service = &Service{
 			Env:        part.Env{Unfiltered: n.Engine, Pack: func() *schema.Pack { return pack }, Now: n.Clock.Now},
 			Doubted:    func() bool { return false },
-			Machines:   func() ([]BookMachine, error) { return m.others, nil },
+			Colleagues: func() ([]roster.Colleague, error) { return m.others, nil },
 			Letterhead: func() (map[string]string, error) { return map[string]string{"name": "UBND XÃ MẪU"}, nil },
 			Notify: func(_ context.Context, n notices.Notice) error {
 				m.notices = append(m.notices, n)

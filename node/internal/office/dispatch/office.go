@@ -119,7 +119,7 @@ func isDue(attempts []*engine.Held) bool {
 func (s *Service) checkSendable(v *engine.View) error {
 	switch recalled := s.recallsOf(v.Values, v.Erased); {
 	case s.Province != nil || !s.InProvince():
-		return node.Errorf(node.Conflict, "Chỉ xã đã kết nối với tỉnh mới gửi được văn bản đi cho nơi khác.",
+		return node.Errorf(node.Conflict, "Chỉ xã đã tham gia tỉnh mới gửi được văn bản đi cho nơi khác.",
 			"only a commune that has joined its province can send its outgoing documents")
 	case slices.Contains(recalled, recallRestricted):
 		return node.Errorf(node.Forbidden, "Văn bản hạn chế người xem không gửi qua phần mềm được.",

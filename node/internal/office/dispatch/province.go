@@ -139,7 +139,7 @@ func (s *Service) joinedAmong(chosen []string) (codes []string, err error) {
 	}
 	for _, code := range chosen {
 		if !has(joined, code) {
-			return nil, node.Errorf(node.Invalid, "Không có xã nào mang mã %.16q đã kết nối với tỉnh.",
+			return nil, node.Errorf(node.Invalid, "Không có xã nào mang mã %.16q đã tham gia tỉnh.",
 				"no office with the code %.16q has joined the province", code)
 		}
 	}

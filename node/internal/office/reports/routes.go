@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/access"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
+	"github.com/vungxa/vungxa/node/internal/base/roster"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/workspace"
@@ -29,6 +30,8 @@ type Handlers struct {
 	Unfiltered reports.Engine
 	// Undecided, unless nil, returns the records that wait for a person's decision, by collection.
 	Undecided func(context.Context) (map[string][]crdt.RecordID, error)
+	// Colleagues, unless nil, returns the office's other machines that count.
+	Colleagues func() ([]roster.Colleague, error)
 	// Centre is set at the centre, which asks provinces instead of communes.
 	Centre bool
 
@@ -75,6 +78,7 @@ func (h Handlers) Routes() []route.Route {
 func (h Handlers) reportDesk() *reports.Desk {
 	records := unfilteredCounts{h.Unfiltered, h.Records}
 	d := &reports.Desk{Engine: records, Pack: h.Pack, Now: h.Now, Undecided: h.Undecided, Centre: h.Centre}
+	d.Colleagues = h.Colleagues
 	if h.Communes != nil {
 		d.SaveIn, d.Unconfirmed = h.Communes.SaveIn, downlink.Unconfirmed(h.Communes)
 		d.Scoped, _ = h.Unfiltered.(reports.ScopedRecords)

@@ -11,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/roster"
 	"github.com/vungxa/vungxa/node/internal/base/steplog"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
@@ -53,7 +54,7 @@ type machine struct {
 	world  *testkit.World
 	node   *testkit.Node
 	people []Officer
-	others []ScoreMachine
+	others []roster.Colleague
 	vault  *restricted.Vault // only in an encrypting office
 	logged int               // how often a sheet was put into the access log
 }
@@ -61,10 +62,12 @@ type machine struct {
 func machineOf(t *testing.T, world *testkit.World, n *testkit.Node) *machine {
 	m := &machine{t: t, world: world, node: n, people: slices.Clone(people)}
 	m.Office = &Office{
-		Env:      part.Env{Unfiltered: n.Engine, Pack: func() *schema.Pack { return testkit.Pack(t) }, Now: world.Now},
-		Officers: func() ([]Officer, error) { return m.people, nil },
-		Machines: func() ([]ScoreMachine, error) { return m.others, nil },
-		LogRead:  func(context.Context, string, crdt.RecordID) { m.logged++ },
+		Env: part.Env{
+			Unfiltered: n.Engine, Pack: func() *schema.Pack { return testkit.Pack(t) }, Now: world.Now,
+		},
+		Officers:   func() ([]Officer, error) { return m.people, nil },
+		Colleagues: func() ([]roster.Colleague, error) { return m.others, nil },
+		LogRead:    func(context.Context, string, crdt.RecordID) { m.logged++ },
 		Letterhead: func() (map[string]string, error) {
 			return map[string]string{"name": "ỦY BAN NHÂN DÂN XÃ MẪU", "place": "Mẫu"}, nil
 		},

@@ -24,6 +24,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/internal/base/access"
 	"github.com/vungxa/vungxa/node/internal/base/memo"
+	"github.com/vungxa/vungxa/node/internal/base/roster"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/findings"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
@@ -40,16 +41,13 @@ type Officer struct {
 }
 
 // ScoreMachine is another machine of the office.
-type ScoreMachine struct {
-	Name    string `json:"name"`
-	HeardMS int64  `json:"heard_ms" doc:"0: never."`
-}
+type ScoreMachine roster.Colleague
 
 // Office keeps a commune's score sheets.
 type Office struct {
 	part.Env
-	Officers func() ([]Officer, error)
-	Machines func() ([]ScoreMachine, error)
+	Officers   func() ([]Officer, error)
+	Colleagues func() ([]roster.Colleague, error)
 	// LogRead adds a restricted record to the access log of a request.
 	LogRead func(ctx context.Context, collection string, id crdt.RecordID)
 	// Letterhead returns the office's name, the body above it and its place, as name, above and place.

@@ -11,12 +11,10 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/roster"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/scores/formula"
 )
-
-// recently is how long ago a machine may have been heard, in a running month, without being pointed out.
-const recently = time.Hour
 
 // ScoreLine is a piece of work on a sheet.
 type ScoreLine struct {
@@ -109,13 +107,14 @@ func (o *Office) sheetOf(ctx context.Context, caller route.Caller, r *reading, o
 	sheet := ScoreSheet{
 		ScoreRow: r.row(officer), May: r.allowed(caller.Officer.ID, officer.ID), Products: r.catalogue.Products,
 		Criteria: []ScoreCriterion{}, Lines: []ScoreLine{}, Later: []ScoreLine{}, Events: []ScoreEvent{},
+		Unheard: []ScoreMachine{},
 	}
-	machines, err := o.Machines()
-	sheet.Unheard = slices.DeleteFunc(append([]ScoreMachine{}, machines...), func(m ScoreMachine) bool {
-		return m.HeardMS >= min(r.span.To, o.nowMS()-recently.Milliseconds())
-	})
+	colleagues, err := o.Colleagues()
 	if err != nil {
 		return sheet, err
+	}
+	for _, c := range roster.Unheard(colleagues, time.UnixMilli(r.span.To), o.Now()) {
+		sheet.Unheard = append(sheet.Unheard, ScoreMachine(c))
 	}
 	st, shown := r.state(officer.ID), r.shown(officer.ID)
 	if sheet.Locked {

@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/roster"
 	"github.com/vungxa/vungxa/node/internal/base/steplog"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
@@ -157,11 +158,12 @@ func TestARestrictedRecordCountsButIsNamedOnlyToItsReaders(t *testing.T) {
 
 func TestSheetNamesTheMachinesThatWereNotHeard(t *testing.T) {
 	m := newScoringOffice(t)
-	m.others = []ScoreMachine{{"never", 0}, {"mid-month", day(15)}, {"afterwards", day(33)}}
+	m.others = []roster.Colleague{{Name: "never"}, {Name: "mid-month", HeardMS: day(15)}}
 	m.goTo(15)
 	testkit.Equal(t, "in the month", len(m.sheet("lan").Unheard), 1)
 	m.goTo(50)
-	testkit.Equal(t, "after it", m.sheet("lan").Unheard, m.others[:2])
+	m.others = append(m.others, roster.Colleague{Name: "afterwards", HeardMS: day(33)})
+	testkit.Equal(t, "after it", m.sheet("lan").Unheard, []ScoreMachine{{Name: "never"}, ScoreMachine(m.others[1])})
 }
 
 func TestALaterFormulaAppliesFromItsDate(t *testing.T) {

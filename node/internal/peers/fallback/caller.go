@@ -141,6 +141,7 @@ func (c *Caller) last() received {
 }
 
 func (c *Caller) store(r received) error {
+	r.Link = nil
 	if reflect.DeepEqual(r, c.stored) {
 		return nil
 	}
@@ -280,6 +281,14 @@ func (c *Caller) Inherited() *ways.Inherited {
 	return &ways.Inherited{Address: last.Address, Proxy: last.Proxy}
 }
 
+// MainsLink returns what the main machine has last said of its way to the province, or nil.
+func (c *Caller) MainsLink() *payload.ProvinceLink {
+	if c == nil {
+		return nil
+	}
+	return c.last().Link
+}
+
 // Asides makes a PC's sync sessions take the publications of a main machine.
 func (c *Caller) Asides(inner replica.Asides) replica.Asides { return receiving{inner, c} }
 
@@ -304,6 +313,7 @@ type receivingTalk struct {
 func (t receivingTalk) Heard(word []byte) error {
 	if p, ok := decode(word); ok {
 		t.caller.receive(received{p, t.main.String()})
+		t.caller.cfg.Syncer().Announce()
 		return nil
 	}
 	return t.Talk.Heard(word)

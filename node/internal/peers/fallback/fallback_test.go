@@ -79,6 +79,7 @@ func newOffice(t *testing.T) *office {
 		Directory: o.main.Directory, Peers: func() ([]home.Peer, error) { return o.published, nil },
 		Settings: ways.Settings{Items: testkit.EngineOf(t, o.main), Environment: http.ProxyURL(nil)},
 		Revoked:  func() bool { return o.mainLost }, Speak: func() {},
+		Link: func() *payload.ProvinceLink { return &payload.ProvinceLink{State: "down", SinceMS: 7} },
 	}
 	o.restart()
 	return o
@@ -411,4 +412,12 @@ func TestAMainMachinesAllowanceMakesItsPCsLeaveFilesToIt(t *testing.T) {
 		testkit.Equal(t, "only records go", terms.RecordsOnly, allowance > 0)
 		testkit.Equal(t, "its periods", len(terms.Hours), 1)
 	}
+}
+
+func TestAPCHearsWhetherItsMainMachineIsOnlineAndForgetsItAtARestart(t *testing.T) {
+	o := newOffice(t)
+	o.mainIsBack()
+	testkit.Equal(t, "the main machine's link", *o.caller.MainsLink(), payload.ProvinceLink{State: "down", SinceMS: 7})
+	o.restart()
+	testkit.Equal(t, "after a restart", o.caller.MainsLink(), nil)
 }

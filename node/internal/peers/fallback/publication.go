@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/ports"
+	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/sync/fleet"
 )
 
@@ -22,6 +23,8 @@ type publication struct {
 	Proxy   string      `json:"proxy,omitempty"`   // host and port, never a user or a password
 	// Revoked is set by a main machine that knows of its revocation, and so can't pass anything on.
 	Revoked bool `json:"revoked,omitempty"`
+	// Link reports whether the main machine reaches the province now. A PC doesn't store it.
+	Link *payload.ProvinceLink `json:"link,omitempty"`
 }
 
 type message struct {

@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/base/ports"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/peers/ways"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/replica"
@@ -25,6 +26,8 @@ type Publisher struct {
 	Peers func() ([]home.Peer, error)
 	// Revoked reports whether this machine knows of its own revocation.
 	Revoked func() bool
+	// Link reports whether this machine reaches the province now.
+	Link func() *payload.ProvinceLink
 	// PeersChanged returns a channel that is closed when a peer is added, or a connection changes.
 	PeersChanged func() <-chan struct{}
 	// SettingsChanged receives after an administrator has changed the settings.
@@ -50,7 +53,7 @@ func (p *Publisher) publish(context.Context) error {
 	if err != nil {
 		return err
 	}
-	next := publication{Servers: calledServers(p.Directory, peers), Revoked: p.Revoked()}
+	next := publication{Servers: calledServers(p.Directory, peers), Revoked: p.Revoked(), Link: p.Link()}
 	for i, server := range next.Servers {
 		next.Servers[i].Terms = p.terms(server)
 	}

@@ -159,7 +159,7 @@ func ignoreHeld(err error) error {
 func (s *Service) passOn(ctx context.Context, by string, m *message, chosen []string, all []province.Standing) error {
 	for _, code := range chosen {
 		if !slices.ContainsFunc(all, func(c province.Standing) bool { return c.Code == code && c.JoinedMS != 0 }) {
-			return node.Errorf(node.Invalid, "Không có xã nào mang mã %.8q đã kết nối với tỉnh.",
+			return node.Errorf(node.Invalid, "Không có xã nào mang mã %.8q đã tham gia tỉnh.",
 				"no office with the code %.8q has joined the province", code)
 		}
 	}

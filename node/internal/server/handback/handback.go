@@ -162,7 +162,7 @@ func (s *Service) checks(context.Context) (checks []rollback.Check, err error) {
 	all, err := s.List()
 	if n := len(all.Offices); n > 0 {
 		checks = append(checks, rollback.Check{Page: page, Required: true, Text: node.Textf(
-			"Có %d văn phòng đã kết nối sau thời điểm đó và đang chờ được nhận lại.",
+			"Có %d văn phòng đã tham gia sau thời điểm đó và đang chờ được nhận lại.",
 			"Offices that joined after that moment and wait to be taken back: %d.", n)})
 	}
 	if n := len(all.Decisions); n > 0 {

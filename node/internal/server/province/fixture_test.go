@@ -72,7 +72,7 @@ func newServerOf(t *testing.T, code string) *server {
 	testkit.Check(t, err)
 	sync := testkit.Replica(t, self, bare.Engine)
 	s.Revoker = &Revoker{
-		Env: part.Env{Unfiltered: bare.Engine}, Self: self, Cluster: c, Checkpoints: follower, Desk: desk,
+		Env: part.Env{Unfiltered: bare.Engine, Now: now}, Self: self, Cluster: c, Checkpoints: follower, Desk: desk,
 		Signer: NewSigner(SignerConfig{
 			Env: part.Env{Unfiltered: bare.Engine, Now: now, Log: testkit.Log}, Self: self, Store: bare.Store,
 			Cluster: c, Checkpoints: follower, Raft: currentRaft,

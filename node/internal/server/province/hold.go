@@ -116,7 +116,7 @@ func (d *Desk) rollbackChecks(context.Context) (checks []rollback.Check, err err
 	if slices.ContainsFunc(all, isOpen) {
 		checks = append(checks, rollback.Check{Page: "/communes", Text: d.level().Textf(
 			"Thư mời đã dùng từ lúc đó có thể lại dùng được, nên máy chủ không tự tiếp nhận {xã} nào cho tới khi bạn "+
-				"đóng thông báo này. {Xã} đã kết nối mà vẫn ghi là được mời thì hãy chờ {xã} đó liên lạc lại.",
+				"đóng thông báo này. {Xã} đã tham gia mà vẫn ghi là được mời thì hãy chờ {xã} đó liên lạc lại.",
 			"Letters that were used since then may work again, so the server admits nobody by itself until you close "+
 				"this notice. If a {commune} had joined and shows as invited, wait until it has been in touch.")})
 	}

@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/level"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
+	"github.com/vungxa/vungxa/node/internal/base/roster"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
@@ -73,7 +74,7 @@ func CannotRevoke(province string) error {
 			province)
 	}
 	return node.Errorf(node.Conflict,
-		"Văn phòng chưa kết nối với tỉnh thì chưa cắt được máy. Hãy chặn máy đó ở trang của máy chính, "+
+		"Văn phòng chưa tham gia tỉnh thì chưa cắt được máy. Hãy chặn máy đó ở trang của máy chính, "+
 			"trong Cài đặt › Các máy; tỉnh sẽ cắt nó sau khi kết nối (vungxa join).",
 		"an office that is in no province can't revoke a machine; block it on the main machine's page, under "+
 			"Settings › Machines, and the province revokes it after the office has joined (vungxa join)")
@@ -196,12 +197,7 @@ func (r *Revoker) Machines() (machines []payload.ProvinceMachine, err error) {
 	if err != nil {
 		return nil, err
 	}
-	lastHeard := r.Health().LastContacts() // These include contacts by USB drive and through other machines.
-	for _, d := range devices {
-		if d.LastHeardMS != nil {
-			lastHeard[d.Device] = max(lastHeard[d.Device], *d.LastHeardMS)
-		}
-	}
+	lastHeard := roster.AllLastHeard(devices, r.Health().Machines(), r.Now())
 	events, err := r.AuditLog.List()
 	if err != nil {
 		return nil, err

@@ -36,7 +36,7 @@ type approvalResult struct {
 }
 
 var errNotJoined = node.Errorf(node.Conflict,
-	"Tỉnh chưa kết nối với trung ương. Hãy gõ mã trên thư mời trước (vungxa join).",
+	"Tỉnh chưa tham gia trung ương. Hãy gõ mã trên thư mời trước (vungxa join).",
 	"the province hasn't joined the centre; type the code of its letter first (vungxa join)")
 
 // ForCentre lists what is sent automatically, and the records that wait for an administrator's approval.

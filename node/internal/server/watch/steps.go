@@ -54,7 +54,7 @@ func (s *Steps) Routes() []route.Route {
 	)
 }
 
-// List returns the next steps. It leaves out the communes that were merged into others.
+// List returns the next steps. It leaves out the communes that weren't invited, or were merged into others.
 func (s *Steps) List(ctx context.Context) (all NextSteps, err error) {
 	facts, errFacts := s.Monitor.Facts()
 	staff, errStaff := s.staff()
@@ -63,7 +63,7 @@ func (s *Steps) List(ctx context.Context) (all NextSteps, err error) {
 	}
 	changes := s.Pack().Successors.Communes
 	for _, c := range facts.Communes {
-		if changes.IsMerged(c.Code) {
+		if c.Uninvited || changes.IsMerged(c.Code) {
 			continue
 		}
 		next, err := s.nextOf(ctx, c, staff[downlink.ScopeOf(c.Code)])

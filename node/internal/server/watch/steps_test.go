@@ -88,3 +88,17 @@ func TestNextStepsLeaveOutACommuneThatWasMergedAway(t *testing.T) {
 	pack.Successors.Communes = succession.On("2026-01-01", []succession.Change{merger}, strings.ToUpper)
 	testkit.Equal(t, "steps", testkit.Must(observed{}.steps(pack).List(t.Context())), NextSteps{})
 }
+
+// pilot is a province that has invited one of its two communes.
+type pilot struct{}
+
+func (pilot) Facts() (watch.Facts, error) {
+	return watch.Facts{Communes: []watch.Commune{{Code: "01294", Uninvited: true}, {Code: testkit.Commune}}}, nil
+}
+
+func TestNextStepsCountOnlyInvitedCommunes(t *testing.T) {
+	steps := observed{}.steps(&schema.Pack{})
+	steps.Monitor = pilot{}
+	want := NextSteps{Communes: []NextStep{{Code: testkit.Commune, Step: "join"}}}
+	testkit.Equal(t, "steps", testkit.Must(steps.List(t.Context())), want)
+}

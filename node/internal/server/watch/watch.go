@@ -122,6 +122,7 @@ func (s *Service) Facts() (watch.Facts, error) {
 	for _, c := range communes {
 		facts.Communes = append(facts.Communes, watch.Commune{
 			Code: c.Code, Name: c.Name, JoinedMS: c.JoinedMS, Machines: machines[c.Code], Unheard: unheard[c.Code],
+			Uninvited: c.State == province.Uninvited && c.JoinedMS == 0,
 		})
 	}
 	return facts, err
@@ -156,7 +157,7 @@ func (s *Service) Expect(by, commune string, e officestatus.Expected) error {
 		return err
 	}
 	if !slices.ContainsFunc(communes, func(c province.Standing) bool { return c.Code == commune && c.JoinedMS != 0 }) {
-		return node.Errorf(node.NotFound, "Không có xã nào mang mã %q đã kết nối với tỉnh.",
+		return node.Errorf(node.NotFound, "Không có xã nào mang mã %q đã tham gia tỉnh.",
 			"no office with the code %q has joined the province", commune)
 	}
 	return s.Watch.Expect(by, commune, e)

@@ -109,6 +109,6 @@ it('shows a warning once, and leaves the title to the heading', async () => {
 it('awaits no province in an office that has joined none', async () => {
   const node = () => Promise.resolve({ ...nodeState, province: '' })
   await draw(view(boat({}, { tick: 'office' })), { api: fakeApi({ node }) })
-  await screen.findByText(/chưa kết nối với tỉnh/)
+  await screen.findByText(/chưa tham gia tỉnh/)
   expect(screen.queryByText('Tỉnh đã nhận')).toBeNull()
 })

@@ -7680,6 +7680,14 @@ export interface components {
             /** @description Another machine of the office; empty: this one. */
             device?: string;
         };
+        Colleague: {
+            /**
+             * Format: int64
+             * @description 0: never.
+             */
+            heard_ms: number;
+            name: string;
+        };
         Collection: {
             /** @description What each procedure asks. */
             answers?: components["schemas"]["AnswersLayout"];
@@ -10647,6 +10655,8 @@ export interface components {
             protection: components["schemas"]["Protection"];
             /** @description The name of the province whose server this is, or that the office has joined; empty: none. */
             province: string;
+            /** @description Only in an office. */
+            province_link?: components["schemas"]["ProvinceLink"];
             read_only: boolean;
             /** @enum {string} */
             role: "box" | "laptop" | "province";
@@ -12467,6 +12477,18 @@ export interface components {
             /** @description With it, the server is a protected one. */
             sheet?: components["schemas"]["RecoverySheet"];
         };
+        ProvinceLink: {
+            /**
+             * Format: int64
+             * @description If it is down: the last contact, unless there was none.
+             */
+            since_ms?: number;
+            /**
+             * @description unknown: the main machine doesn't say.
+             * @enum {string}
+             */
+            state: "connected" | "unanswered" | "down" | "unknown";
+        };
         ProvinceMachine: {
             /**
              * Format: int64
@@ -13634,6 +13656,8 @@ export interface components {
              * @description Counted records that wait for a decision, or did at the sending.
              */
             undecided?: number;
+            /** @description Machines whose work a draft's counted cells may lack. */
+            unheard?: components["schemas"]["Colleague"][] | null;
             /** @description Of the draft; sending needs it. */
             version?: string;
             /** @description At the centre: what provinces never send. */

@@ -17,10 +17,15 @@ import { networkTexts } from './texts'
 /** An old save is told of by its age from here on. */
 const oldMs = 86_400_000
 
-export function lineOf(node: NodeState): 'none' | 'connected' | 'down' | 'cut' {
-  if (node.peers.length === 0) return 'none'
-  const states = node.peers.map(lineState).filter((state) => state !== 'lost')
-  return states.includes('connected') ? 'connected' : states.includes('cut') ? 'cut' : 'down'
+/** The way to the province, where there is one. Otherwise any other machine counts. */
+function lineOf(node: NodeState) {
+  const states = node.peers.map(lineState)
+  const { state, since_ms: last = 0 } = (hasProvince(node) ? node.province_link : undefined) ?? {
+    state: states.includes('connected') ? 'connected' : 'down',
+    since_ms: Math.max(0, ...node.peers.map((peer) => peer.last_contact_ms ?? 0)),
+  }
+  if (states.length === 0) return { line: 'none', last } as const
+  return { line: state === 'down' && states.includes('cut') ? 'cut' : state, last } as const
 }
 
 /** A machine that was cut off isn't just offline: what is saved there goes nowhere. */
@@ -33,10 +38,9 @@ function refusalOf({ lost, peers }: NodeState, t: Translate<typeof networkTexts>
 export function Standing({ node }: { node: NodeState }) {
   const { t, language } = useWords(diagnosticsFirstTexts, networkTexts)
   const now = useNow()
-  const line = lineOf(node)
+  const { line, last } = lineOf(node)
   const refusal = refusalOf(node, t)
   const { count, oldest_ms: oldest, carried, files = 0 } = node.unsent
-  const last = Math.max(0, ...node.peers.map((peer) => peer.last_contact_ms ?? 0))
   const aged =
     oldest !== null && now !== null && now - oldest >= oldMs
       ? ` ${t('standing.oldest', { age: ageText(oldest, now, t) })}`
@@ -47,8 +51,8 @@ export function Standing({ node }: { node: NodeState }) {
   const alone = line === 'none' || node.role === 'province' || !hasProvince(node)
   const away = refusal === null ? node.main_away : undefined
   const sending = away === undefined ? '' : sendingText(away, t)
-  // "Online" would mislead on a PC that has only a colleague's.
-  const main = away?.locked === true ? 'locked' : away !== undefined && line === 'connected' ? 'unreachable' : null
+  const hasNetwork = node.peers.some((peer) => peer.connected)
+  const main = away?.locked === true ? 'locked' : away !== undefined && hasNetwork ? 'unreachable' : null
   return (
     <Link
       to={diagnosticsPaths.machine}
@@ -60,9 +64,9 @@ export function Standing({ node }: { node: NodeState }) {
       {main !== null && <b>{t(`mainAway.${main}`)}</b>}
       {refusal === null && main === null && line !== 'none' && (
         <b>
-          {last === 0 || now === null
-            ? t(`standing.${line}`)
-            : t(`standing.${line}Since`, { at: showSince(last, now) })}
+          {(line === 'down' || line === 'cut') && last !== 0 && now !== null
+            ? t(`standing.${line}Since`, { at: showSince(last, now) })
+            : t(line === 'down' && !alone ? 'standing.never' : `standing.${line}`)}
         </b>
       )}
       {sending !== '' && `${sending} `}

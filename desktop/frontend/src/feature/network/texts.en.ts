@@ -9,7 +9,9 @@ export default {
   },
   standing: {
     connected: 'Online.',
-    connectedSince: 'Online.',
+    unanswered: 'The province hasn’t answered.',
+    unknown: 'Connected to the main machine.',
+    never: 'The province can’t be reached.',
     down: 'Not connected to another machine yet.',
     downSince: 'Offline since {{at}}.',
     cut: 'The connection has been cut.',
@@ -21,6 +23,10 @@ export default {
     more: 'Show this machine’s connections',
   },
   line: { never: 'no contact so far', reason: 'Reason: {{why}}' },
+  roster: {
+    heard: '{{name}}: last heard {{at}}',
+    neverHeard: '{{name}}: never heard',
+  },
   age: {
     now: 'just now',
     minutes: '{{count}} min',

@@ -4,7 +4,9 @@ export const networkTexts = defineTexts({
   role: { box: 'Máy chính của cơ quan', formerBox: 'Máy chính cũ', laptop: 'Máy cán bộ', province: 'Tỉnh' },
   standing: {
     connected: 'Có mạng.',
-    connectedSince: 'Có mạng.',
+    unanswered: 'Tỉnh chưa trả lời.',
+    unknown: 'Đã nối với máy chính.',
+    never: 'Chưa nối được với tỉnh.',
     down: 'Chưa nối được máy khác.',
     downSince: 'Mất mạng từ {{at}}.',
     cut: 'Đường truyền đã bị cắt.',
@@ -16,6 +18,10 @@ export const networkTexts = defineTexts({
     more: 'Xem các đường truyền của máy này',
   },
   line: { never: 'chưa liên lạc lần nào', reason: 'Lý do: {{why}}' },
+  roster: {
+    heard: '{{name}}: liên lạc lần cuối {{at}}',
+    neverHeard: '{{name}}: chưa liên lạc lần nào',
+  },
   age: { now: 'vừa xong', minutes: '{{count}} phút', hours: '{{count}} giờ', days: '{{count}} ngày' },
   lost: {
     here: 'Tỉnh đã cắt máy này. Hãy gọi người quản trị.',

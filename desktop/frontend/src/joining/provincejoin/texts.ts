@@ -5,7 +5,7 @@ export const provinceJoinTexts = defineTexts({
   join: {
     title: 'Kết nối với tỉnh',
     hint: 'Kết nối văn phòng với máy chủ của tỉnh, bằng mã trên thư mời.',
-    joined: 'Văn phòng đã kết nối với {{province}}.',
+    joined: 'Văn phòng đã tham gia {{province}}.',
     joinedHow:
       'Dữ liệu lưu ở đây tự gửi lên tỉnh khi có mạng. Nơi không có mạng thì chuyển bằng USB. Hồ sơ chưa tới tỉnh có ghi chú bên cạnh.',
     moved: 'Tỉnh gửi mã mới?',
@@ -33,7 +33,7 @@ export const provinceJoinTexts = defineTexts({
     join: {
       title: 'Trung ương',
       hint: 'Trung ương chỉ nhận những gì nêu ở trang này, và không truy cập được hồ sơ của các xã.',
-      joined: 'Tỉnh đã kết nối với {{province}}.',
+      joined: 'Tỉnh đã tham gia {{province}}.',
       joinedHow: 'Khóa, các xã và mọi hồ sơ của tỉnh giữ nguyên.',
       moved: 'Trung ương gửi mã mới?',
       movedHow: 'Máy chủ trung ương đã đổi địa chỉ: gõ mã mới.',

@@ -94,7 +94,7 @@ export const asksTexts = defineTexts({
       fromOffices: 'Các xã nhờ giúp',
       what: 'Bạn đang vướng việc gì?',
       hint: 'Tỉnh sẽ nhận nội dung bạn viết, tên trang này và tình trạng máy. Không ghi tên hay số giấy tờ của người dân.',
-      alone: 'Xã chưa kết nối với tỉnh. Yêu cầu sẽ được gửi sau khi kết nối.',
+      alone: 'Xã chưa tham gia tỉnh. Yêu cầu sẽ được gửi sau khi tham gia.',
       send: 'Gửi tỉnh',
       officer: 'cán bộ nhờ giúp',
       withState: 'kèm tình trạng máy',

@@ -48,7 +48,7 @@ test('each commune says how it stands, and those that need a hand come first', a
     expect.stringMatching(/Cô Ba.*Chưa gửi bản mới/),
     expect.stringMatching(/Bảo Lâm.*Có bản mới nhất/),
   ])
-  expect(screen.getByText(/1 xã chưa kết nối/)).toBeTruthy()
+  expect(screen.getByText(/1 xã chưa tham gia/)).toBeTruthy()
 })
 
 test('retiring a register asks first', async () => {

@@ -40,7 +40,7 @@ export const definitionsTexts = defineTexts({
     delivery: 'Tình trạng',
     heard: 'Liên lạc lần cuối',
     noCommunes: 'Chưa có xã nào kết nối với tỉnh.',
-    later: '{{n}} xã chưa kết nối với tỉnh sẽ nhận sổ ngay khi kết nối.',
+    later: '{{n}} xã chưa tham gia tỉnh sẽ nhận sổ ngay khi tham gia.',
     inWaves: 'Bản {{version}} được gửi theo đợt: đợt {{n}} trên {{of}}, {{state}}.',
     state: {
       using: 'Có bản mới nhất',

@@ -18,7 +18,7 @@ export const dispatchTexts = defineTexts({
     number: 'số đến {{number}}',
     state: {
       queued: 'đang chuyển',
-      unjoined: 'chưa kết nối với tỉnh',
+      unjoined: 'chưa tham gia tỉnh',
       arrived: 'đã đến',
       registered: 'đã vào sổ',
       returned: 'bị trả lại',

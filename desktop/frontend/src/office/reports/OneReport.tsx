@@ -6,6 +6,7 @@ import { useApi, useRights } from '../../base/api/queries'
 import { useNotice } from '../../base/ui/notices'
 import { navigate } from '../../base/ui/router'
 import { officeDay } from '../../base/format/time'
+import { Unheard } from '../../feature/network/Unheard'
 import { useWords } from '../../base/i18n'
 import { PeriodPicker } from '../overview/PeriodPicker'
 import { showPeriod } from '../overview/periods'
@@ -156,6 +157,7 @@ export function OneReport({ id }: { id: string }) {
           <OfficeStep page={page} disaster={disaster} onTakeList={() => fill({ take_list: true })} />
         )}
         <Acknowledgement page={page} />
+        <Unheard title={t('reports.unheard')} machines={page.unheard ?? []} />
         {page.merged && !(disaster && writes) && <Note tone="plain">{t('reports.merged')}</Note>}
         {combined.length > 0 && (
           <p className={css.caution}>{t('reports.mergedIn', { communes: combined.join(', ') })}</p>

@@ -136,6 +136,7 @@ export default {
     stillEmpty: '{{n}} number {{n, plural(one: cell is; other: cells are)}} empty, which the province counts as 0.',
     running: "The period hasn't ended: the registers are counted up to now.",
     doubts: "The form's own check fails: {{rows}}",
+    unheard: 'The figures may lack work that was entered on these machines',
     undecided: 'Records in these figures that awaited a decision when they were sent: {{n}}.',
     mergedIn:
       '{{communes}}: answers from several machines were combined, and may count something twice until an update is sent.',

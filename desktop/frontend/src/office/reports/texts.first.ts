@@ -7,7 +7,7 @@ export const reportsFirstTexts = defineTexts({
     unreported: 'Danh sách hộ có người chết hoặc mất tích chưa được báo cáo. Hãy cập nhật báo cáo ngay.',
     firstDue: 'báo cáo lần đầu, {{when}}.',
     nextDue: 'lần cập nhật tới, {{when}}.',
-    keepHint: 'Xã chưa kết nối với tỉnh nên báo cáo không tự gửi đi. Hãy in hoặc xuất Excel; nếu gấp, hãy gọi điện.',
+    keepHint: 'Xã chưa tham gia tỉnh nên báo cáo không tự gửi đi. Hãy in hoặc xuất Excel; nếu gấp, hãy gọi điện.',
   },
   reports: {
     storm: {

@@ -109,6 +109,7 @@ export const reportsTexts = defineTexts({
     stillEmpty: '{{n}} ô số còn trống; tỉnh sẽ tính là 0.',
     running: 'Kỳ báo cáo chưa hết: số từ sổ mới tính đến lúc này.',
     doubts: 'Chưa khớp phép kiểm tra của biểu: {{rows}}',
+    unheard: 'Số liệu có thể thiếu việc đã ghi trên các máy này',
     undecided: 'Lúc gửi, số liệu này có {{n}} mục còn chờ quyết định sau khi đồng bộ.',
     mergedIn: 'Số liệu của {{communes}} được gộp từ nhiều máy, nên có thể tính trùng đến khi xã gửi lại.',
     merged: 'Bản này gộp các lần gửi từ những máy chưa đồng bộ với nhau. Từng bản gốc có ở “Các lần gửi”.',

@@ -5,6 +5,7 @@ import { useState } from 'react'
 import { useApi, useSignedIn, useWithheld } from '../../base/api/queries'
 import { dotted } from '../../base/format/text'
 import { showMoment } from '../../base/format/time'
+import { Unheard } from '../../feature/network/Unheard'
 import { useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
 import { Card, Page } from '../../base/ui/Page'
@@ -176,15 +177,7 @@ function Notes({ sheet }: { sheet: ScoreSheet }) {
         </Note>
       )}
       {sheet.outdated && <Note tone="wait">{t('scores.outdated')}</Note>}
-      {sheet.unheard.length > 0 && (
-        <Note tone="wait" title={t('scores.unheard')}>
-          {sheet.unheard.map(({ name, heard_ms: ms }, i) => (
-            <p key={i}>
-              {ms === 0 ? t('scores.neverHeard', { name }) : t('scores.heard', { name, at: showMoment(ms) })}
-            </p>
-          ))}
-        </Note>
-      )}
+      <Unheard title={t('scores.unheard')} machines={sheet.unheard} />
     </>
   )
 }

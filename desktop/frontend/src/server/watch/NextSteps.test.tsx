@@ -48,8 +48,8 @@ test('the counts follow at once when another office appears', async () => {
     )
   }
   await draw(<Joining />, { api: fakeApi({ nextSteps }) })
-  await screen.findByRole('button', { name: 'Chưa kết nối 1' })
+  await screen.findByRole('button', { name: 'Chưa tham gia 1' })
   await userEvent.click(screen.getByRole('button', { name: 'join' }))
   await screen.findByRole('button', { name: 'Chưa sao lưu 2' })
-  expect(screen.queryByRole('button', { name: /Chưa kết nối/ })).toBeNull()
+  expect(screen.queryByRole('button', { name: /Chưa tham gia/ })).toBeNull()
 })

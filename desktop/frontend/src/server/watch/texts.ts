@@ -19,7 +19,7 @@ export const watchTexts = defineTexts({
     what: 'Việc tiếp theo',
     machines: 'Máy',
     step: {
-      join: 'Chưa kết nối',
+      join: 'Chưa tham gia',
       protect: 'Chưa bảo vệ',
       backup: 'Chưa sao lưu',
       sign_in: 'Chưa có cán bộ đăng nhập',
@@ -72,7 +72,7 @@ export const watchTexts = defineTexts({
     others: 'và {{n}} xã khác',
     waits: '{{n}} việc chờ gửi',
     count: '{{n}} xã',
-    joined: '{{n}} xã đã kết nối',
+    joined: '{{n}} xã đã tham gia',
     by: 'Tô màu theo',
     table: 'Xem dạng bảng',
     unsentTitle: 'Việc chưa có biên nhận của tỉnh',
