@@ -64,6 +64,7 @@ func (d *Daemon) openHealth() (err error) {
 		FilesWait:    func() bool { return d.routing.meter.IsLow() },
 		MainLocked:   func() bool { return d.routing.caller.ReportsLocked() },
 		Protected:    d.self.Config.Protected,
+		Troubles:     d.troubles,
 	})
 	d.attendance = d.newAttendance()
 	d.watch = d.newWatch()

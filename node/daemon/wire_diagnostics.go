@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/firewall"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/base/roster"
@@ -15,6 +16,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/machine/signin"
 	"github.com/vungxa/vungxa/node/internal/peers/addresses"
 	"github.com/vungxa/vungxa/node/internal/peers/ways"
+	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/node/updates"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/replica"
@@ -61,7 +63,9 @@ func (d *Daemon) Diagnostics() *diagnostics.Service {
 	if d.forRunning {
 		cfg.State, cfg.Live = diagnostics.Running, &diagnostics.Live{
 			Page: d.URL, Loops: d.runner.Statuses, ColleaguesBackup: d.colleaguesBackup, Journal: d.journalState(),
-			FilesWait: d.filesWait,
+			FilesWait: d.filesWait, Others: d.otherTroubles, IsBackedUp: d.isBackedUp,
+			ReadSelf:    func() (*home.Self, error) { return home.ReadSelf(d.dir, d.ring.Keys()) },
+			ReadKeyFile: func() (keyring.Protection, error) { return keyring.Read(d.dir) },
 			Update: func() (updates.Standing, error) {
 				if d.officeUpdates == nil {
 					return updates.Standing{}, nil

@@ -4,13 +4,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node/internal/base/officestatus"
-	"github.com/vungxa/vungxa/sync/fleet"
-)
-
-// Kinds of needs about backups, beside fleet.TroubleBackup.
-const (
-	needDrive    = "drive"
-	needNoBackup = "no-backup"
+	"github.com/vungxa/vungxa/node/internal/base/trouble"
 )
 
 const (
@@ -30,7 +24,7 @@ func (o *office) backupNeeds(now time.Time) (needs []officestatus.OfficeNeed) {
 			continue
 		}
 		if since := m.missedSinceMS(*last); since != 0 {
-			needs = append(needs, m.need(needDrive, since, int(m.Last.BackupDay)-1))
+			needs = append(needs, m.need(trouble.Drive, since, int(m.Last.BackupDay)-1))
 		}
 	}
 	if len(needs) > 0 || o.BackupWarning == "" {
@@ -40,11 +34,11 @@ func (o *office) backupNeeds(now time.Time) (needs []officestatus.OfficeNeed) {
 		if o.BackupMS == nil {
 			if since := m.missedSinceMS(0); since != 0 && now.Sub(o.known.Joined) >= firstBackupWithin {
 				since = max(since, o.known.Joined.Add(firstBackupWithin).UnixMilli())
-				return []officestatus.OfficeNeed{{Kind: needNoBackup, SinceMS: since}}
+				return []officestatus.OfficeNeed{{Kind: string(trouble.NoBackup), SinceMS: since}}
 			}
 		} else if since := m.missedSinceMS(*o.BackupMS); since != 0 {
 			days := int((now.UnixMilli() - *o.BackupMS) / dayMS)
-			return []officestatus.OfficeNeed{{Kind: string(fleet.TroubleBackup), SinceMS: since, Value: days}}
+			return []officestatus.OfficeNeed{{Kind: string(trouble.Backup), SinceMS: since, Value: days}}
 		}
 	}
 	return nil
@@ -64,8 +58,8 @@ func (m *Machine) missedSinceMS(backupMS int64) int64 {
 	return 0
 }
 
-func (m *Machine) need(kind string, sinceMS int64, value int) officestatus.OfficeNeed {
+func (m *Machine) need(code trouble.Code, sinceMS int64, value int) officestatus.OfficeNeed {
 	return officestatus.OfficeNeed{
-		Kind: kind, Device: m.Device.String(), Machine: m.Name, SinceMS: sinceMS, Value: value,
+		Kind: string(code), Device: m.Device.String(), Machine: m.Name, SinceMS: sinceMS, Value: value,
 	}
 }

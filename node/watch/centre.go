@@ -5,6 +5,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/internal/base/level"
 	"github.com/vungxa/vungxa/node/internal/base/officestatus"
+	"github.com/vungxa/vungxa/node/internal/base/trouble"
 	"github.com/vungxa/vungxa/sync/fleet"
 )
 
@@ -23,6 +24,6 @@ func (w *Watch) level() level.Level {
 // keepCentreNeeds drops the needs of single uplinks, because a province looks after its own servers.
 func (o *office) keepCentreNeeds() {
 	o.Needs = slices.DeleteFunc(o.Needs, func(need officestatus.OfficeNeed) bool {
-		return !slices.Contains([]string{needSilent, needLost, needReplace}, need.Kind)
+		return !trouble.Of(trouble.Code(need.Kind)).AtCentre
 	})
 }

@@ -2,6 +2,7 @@ package watch
 
 import (
 	"github.com/vungxa/vungxa/node/internal/base/officestatus"
+	"github.com/vungxa/vungxa/node/internal/base/trouble"
 	"github.com/vungxa/vungxa/sync/fleet"
 )
 
@@ -24,7 +25,7 @@ func (o *office) lockedMain(m *Machine) (need officestatus.OfficeNeed, locked bo
 	if seenMS == 0 || ranMS > seenMS || ranMS == seenMS && m.Last.Bye == 0 {
 		return need, false
 	}
-	need = officestatus.OfficeNeed{Kind: needLocked, SinceMS: ranMS, LastMS: seenMS}
+	need = officestatus.OfficeNeed{Kind: string(trouble.Locked), SinceMS: ranMS, LastMS: seenMS}
 	if ranMS == 0 {
 		need.SinceMS = seenMS
 	}

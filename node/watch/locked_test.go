@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/internal/base/trouble"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/sync/fleet"
 )
@@ -64,12 +65,12 @@ func TestALockedMainMachineIsNamedUntilItRunsAgain(t *testing.T) {
 			s.findNeeds()
 			var named, alarms, want, wantAlarms string
 			for _, need := range s.offices[0].Needs {
-				if need.Kind == needLocked {
+				if need.Kind == string(trouble.Locked) {
 					named += need.Machine
 				}
 			}
 			for _, alarm := range s.alarms() {
-				if alarm.Kind == needLocked {
+				if alarm.Kind == string(trouble.Locked) {
 					alarms += alarm.English
 				}
 			}

@@ -13,6 +13,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/alarms"
+	"github.com/vungxa/vungxa/node/internal/base/trouble"
 	"github.com/vungxa/vungxa/sync/fleet"
 )
 
@@ -84,7 +85,7 @@ func (g gauges) add(name, help string, labels ...string) func(values ...string) 
 }
 
 func (g gauges) ofProvince(s *survey, deliveries []alarms.Delivery) {
-	states := g.add("offices", "Offices in each state.", "state")
+	states := g.add("offices", "Offices in each state of contact.", "state")
 	for _, state := range []fleet.State{fleet.Well, fleet.Due, fleet.Late, fleet.Explained, fleet.Silent, fleet.CutOff, fleet.New} {
 		states(string(state)).Set(0)
 	}
@@ -98,6 +99,19 @@ func (g gauges) ofProvince(s *survey, deliveries []alarms.Delivery) {
 	outages := g.add("outage_offices", "Offices in an unannounced outage that is worth an alarm.", "cause", "name")
 	for _, one := range s.alarming() {
 		outages(one.Cause, one.Name).Set(float64(len(one.Communes)))
+	}
+	own := g.add("server_needs", "What needs attention at this server.", "kind")
+	for _, need := range s.serverTroubles() {
+		own(need.Kind).Set(1)
+	}
+	if len(s.MembersOut) > 0 {
+		own(string(trouble.Member)).Set(float64(len(s.MembersOut)))
+	}
+	if s.CentreSilent {
+		own(string(trouble.Centre)).Set(1)
+	}
+	if len(s.unreachable().Communes) > 0 {
+		own(string(trouble.Unreachable)).Set(1)
 	}
 	failing := g.add("alarm_channel_failing", "1 if the last alarm on a channel wasn't accepted.", "channel")
 	for _, d := range deliveries {
@@ -129,7 +143,11 @@ func seconds(ms *int64) (float64, bool) {
 func (g gauges) ofOffices(all []*office) {
 	info := g.add("office_info", "Always 1; the labels describe the office.", "commune", "name", "state", "version", "region")
 	needs := g.add("office_needs", "What needs a hand at an office.", "commune", "name", "kind")
+	well := g.add("office_well", "1 if the office keeps to its schedule and has no trouble.", "commune", "name")
 	for _, o := range all {
+		if gauge := well(o.Code, o.Name); o.Well {
+			gauge.Set(1)
+		}
 		info(o.Code, o.Name, o.State, o.Version, "III"[:o.Site.Region]).Set(1)
 		for _, need := range o.Needs {
 			needs(o.Code, o.Name, need.Kind).Inc()

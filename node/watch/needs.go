@@ -1,31 +1,14 @@
 package watch
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
 	"github.com/vungxa/vungxa/node/internal/base/level"
 	"github.com/vungxa/vungxa/node/internal/base/officestatus"
+	"github.com/vungxa/vungxa/node/internal/base/trouble"
 	"github.com/vungxa/vungxa/sync/fleet"
 )
-
-// Kinds of needs, which are problems that need attention, other than a machine's own troubles.
-const (
-	needLost    = "lost"
-	needReplace = "replace"
-	needVersion = "version"
-	needSilent  = "silent"
-	needMissing = "missing"
-	needLocked  = "locked"
-	needUnheard = "unheard"
-
-	needOutdated = "outdated"
-)
-
-var urgency = slices.Concat(
-	[]fleet.Trouble{needLost, needReplace, needVersion, needLocked, needSilent, needMissing, needUnheard},
-	fleet.Order, []fleet.Trouble{needDrive, needNoBackup, needOutdated})
 
 func (s *survey) findNeeds() {
 	alike, supplied := map[fleet.Reason]int{}, map[officestatus.Site][]*office{}
@@ -38,33 +21,38 @@ func (s *survey) findNeeds() {
 	for _, o := range s.offices {
 		if main := o.revokedMain(); main != nil {
 			o.Needs = append(o.Needs, officestatus.OfficeNeed{
-				Kind: needReplace, Device: main.Device.String(), Machine: main.Name,
+				Kind: string(trouble.Replace), Device: main.Device.String(), Machine: main.Name,
 				SinceMS: main.CutMS, Value: o.Machines,
 			})
 		} else if o.reason.Cause == fleet.CauseVersion {
-			o.Needs = append(o.Needs, officestatus.OfficeNeed{Kind: needVersion, SinceMS: o.since().UnixMilli(), Value: alike[o.reason], Version: o.reason.Name})
+			o.Needs = append(o.Needs, officestatus.OfficeNeed{
+				Kind: string(trouble.Version), SinceMS: o.since().UnixMilli(),
+				Value: alike[o.reason], Version: o.reason.Name,
+			})
 		} else if o.is(fleet.Silent) {
-			o.Needs = append(o.Needs, officestatus.OfficeNeed{Kind: needSilent, SinceMS: o.SinceMS, Value: heardAfter(supplied[o.supply()], o.since().AddDate(0, 0, 1))})
+			o.Needs = append(o.Needs, officestatus.OfficeNeed{
+				Kind: string(trouble.Silent), SinceMS: o.SinceMS,
+				Value: heardAfter(supplied[o.supply()], o.since().AddDate(0, 0, 1)),
+			})
 		}
+		o.Needs = append(o.Needs, o.backupNeeds(s.Now)...) // These know more than a machine's own report of its drive.
 		for _, m := range o.alive {
 			for _, need := range append(s.whereabouts(o, m), m.troubles(s.Now)...) {
 				need.Device, need.Machine = m.Device.String(), m.Name
 				o.Needs = append(o.Needs, need)
 			}
 			if unusable := s.unusable[m.Device]; unusable > 0 && !m.NotInUse {
-				need := m.need(needOutdated, 0, unusable)
+				need := m.need(trouble.Outdated, 0, unusable)
 				need.Version = m.Last.Version
 				o.Needs = append(o.Needs, need)
 			}
 		}
-		o.Needs = append(o.Needs, o.backupNeeds(s.Now)...)
 		o.addUnheard()
 		if s.level == level.Centre {
 			o.keepCentreNeeds()
 		}
-		slices.SortStableFunc(o.Needs, func(a, b officestatus.OfficeNeed) int {
-			return cmp.Compare(slices.Index(urgency, fleet.Trouble(a.Kind)), slices.Index(urgency, fleet.Trouble(b.Kind)))
-		})
+		o.Needs = describe(o.Needs, s.level)
+		o.Well = len(o.Needs) == 0 && (o.is(fleet.Well) || o.is(fleet.Due))
 	}
 }
 
@@ -78,7 +66,7 @@ func (o *office) addUnheard() {
 		})
 		if !named && (!m.Main || m.LastMS == 0) {
 			o.Needs = append(o.Needs, officestatus.OfficeNeed{
-				Kind: needUnheard, Device: device, Machine: m.Name, SinceMS: m.UnheardMS, LastMS: m.LastMS,
+				Kind: string(trouble.Unheard), Device: device, Machine: m.Name, SinceMS: m.UnheardMS, LastMS: m.LastMS,
 			})
 		}
 	}
@@ -121,7 +109,7 @@ func heardAfter(all []*office, t time.Time) (n int) {
 func (s *survey) whereabouts(o *office, m *Machine) []officestatus.OfficeNeed {
 	last := m.lastMS(s.Now)
 	if at := s.Lost[m.Device.String()]; at != 0 {
-		return []officestatus.OfficeNeed{{Kind: needLost, SinceMS: at, LastMS: last}}
+		return []officestatus.OfficeNeed{{Kind: string(trouble.Lost), SinceMS: at, LastMS: last}}
 	}
 	if need, locked := o.lockedMain(m); locked {
 		return []officestatus.OfficeNeed{need}
@@ -141,35 +129,5 @@ func (s *survey) whereabouts(o *office, m *Machine) []officestatus.OfficeNeed {
 	if standing.State != fleet.Silent || without < 3 || o.since().Before(standing.Since) {
 		return nil
 	}
-	return []officestatus.OfficeNeed{{Kind: needMissing, SinceMS: standing.Since.UnixMilli(), LastMS: last}}
-}
-
-// losses are the troubles that are named even for a spare PC. Its others harm nobody while it is off, and would stay
-// for ever.
-var losses = []fleet.Trouble{fleet.TroubleDamage, fleet.TroubleRefused, fleet.TroubleFiles}
-
-func (m *Machine) troubles(now time.Time) (all []officestatus.OfficeNeed) {
-	for kind, since := range m.Needs(now) {
-		if m.NotInUse && !slices.Contains(losses, kind) {
-			continue
-		}
-		need := officestatus.OfficeNeed{Kind: string(kind), SinceMS: since}
-		switch kind {
-		case fleet.TroubleDisk:
-			need.Value = int(m.Last.Full)
-			if days, ok := m.DiskDays(); ok {
-				need.Days = &days
-			}
-		case fleet.TroubleClock:
-			need.Value = int(m.Last.AheadMin)
-		case fleet.TroubleDamage:
-			need.Value = int(m.Last.Damaged)
-		case fleet.TroubleRefused:
-			need.Value = int(m.Last.Refused)
-		case fleet.TroubleFiles:
-			need.Value = int(m.Last.LostFiles)
-		}
-		all = append(all, need)
-	}
-	return all
+	return []officestatus.OfficeNeed{{Kind: string(trouble.Missing), SinceMS: standing.Since.UnixMilli(), LastMS: last}}
 }

@@ -4,9 +4,9 @@ import (
 	"context"
 	"time"
 
-	"github.com/vungxa/vungxa/node/alarms"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/base/officestatus"
+	"github.com/vungxa/vungxa/node/internal/base/trouble"
 	"github.com/vungxa/vungxa/sync/fleet"
 )
 
@@ -42,6 +42,8 @@ func (s *survey) unreachable() (none officestatus.ProvinceNeed) {
 	if s.Now.Sub(time.UnixMilli(need.SinceMS)) < unreachableAfter {
 		return none
 	}
+	t := trouble.Of(trouble.Unreachable)
+	need.Text, need.Advice = t.Title(s.level, "", 0), t.Advice
 	return need
 }
 
@@ -87,15 +89,7 @@ const (
 // MajorityLoop returns the loop with which the named member raises the alarm when it can't reach most of the members,
 // which lost reports. There is no leader then, so every member that runs sends its own.
 func (w *Watch) MajorityLoop(member string, lost func() bool) loop.Loop {
-	alarm := alarms.Alarm{
-		ID: "majority/" + member, Kind: "majority", Communes: []string{},
-		Text: "Vùng Xa: máy chủ " + member +
-			w.level().Fill(" không thấy đa số máy chủ của {tỉnh}, nên ngừng nhận dữ liệu. ") +
-			"Các máy đó tắt, mất mạng hoặc đầy ổ đĩa.",
-		English: "Vùng Xa: the member " + member +
-			w.level().Fill(" can't reach most of the {province}'s members, and takes no saves. ") +
-			"They are off, out of reach, or have full disks.",
-	}
+	alarm := serverAlarm(trouble.Majority, w.level(), member)
 	var wasLost bool
 	var since time.Time // of the current state
 	return loop.Loop{Name: "monitoring.majority", Every: majorityEvery, Run: func(ctx context.Context) error {
@@ -116,12 +110,7 @@ func (w *Watch) MajorityLoop(member string, lost func() bool) loop.Loop {
 // ClockLoop returns the loop with which the named server raises the alarm while its time is in doubt. Each member has a
 // clock of its own, so each sends its own alarm.
 func (w *Watch) ClockLoop(server string) loop.Loop {
-	alarm := alarms.Alarm{
-		ID: "server-clock/" + server, Kind: "server-clock", Communes: []string{},
-		Text: "Vùng Xa: ngày giờ của máy chủ " + server + " có thể sai. " +
-			"Hãy mở trang của máy đó để xác nhận hoặc sửa lại.",
-		English: "Vùng Xa: the date of the server " + server + " may be wrong. Open its page to confirm or correct it.",
-	}
+	alarm := serverAlarm(trouble.ServerClock, w.level(), server)
 	c := w.cfg.Clock.Or(w.cfg.Now)
 	// The delay gives the system's time service a chance after a start.
 	return loop.Loop{Name: "monitoring.clock", Delay: time.Minute, Every: time.Minute,

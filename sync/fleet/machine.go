@@ -1,6 +1,7 @@
 package fleet
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"time"
@@ -26,6 +27,9 @@ type Machine struct {
 	// The first and the last contact that showed a second machine with its keys.
 	CopiedSinceMS int64 `json:"copied_since_ms,omitempty"`
 	CopiedMS      int64 `json:"copied_ms,omitempty"`
+
+	// CodesSinceMS says when each bit of Last.Codes was first reported, by the bit's value.
+	CodesSinceMS map[uint64]int64 `json:"codes_since_ms,omitempty"`
 
 	// Checkpoints are the newest that it is known to hold. Members note them only after a revocation.
 	Checkpoints map[crdt.Scope]crdt.Cite `json:"checkpoints,omitempty"`
@@ -79,7 +83,20 @@ func (m *Machine) follow(h Heard) {
 	if !h.Direct && !m.Last.impossible() {
 		h.AheadMin = m.Last.AheadMin // a relayed heartbeat can't show a small clock error, so keep the last
 	}
-	m.Troubles, m.Last = m.Troubles.Then(h), h
+	m.Troubles, m.CodesSinceMS, m.Last = m.Troubles.Then(h), codesSince(m.CodesSinceMS, h), h
+}
+
+func codesSince(before map[uint64]int64, h Heard) map[uint64]int64 {
+	if h.Codes == 0 {
+		return nil
+	}
+	since := map[uint64]int64{}
+	for bit := uint64(1); bit != 0; bit <<= 1 {
+		if h.Codes&bit != 0 {
+			since[bit] = cmp.Or(before[bit], msOf(h.GotMin))
+		}
+	}
+	return since
 }
 
 func keepLast(all []uint64, next uint64, most int) []uint64 {

@@ -33,6 +33,9 @@ func Merge(a, b Machine, runs []Received) Machine {
 	if b.Last.Number > a.Last.Number { // its run has expired
 		a.follow(b.Last)
 	}
+	if a.Last.Number == b.Last.Number && a.Last.Codes == 0 { // An older member drops the codes.
+		a.Last.Codes, a.CodesSinceMS = b.Last.Codes, b.CodesSinceMS
+	}
 	for _, s := range b.Held {
 		a.Held, _ = a.Held.Add(s.First, s.Last)
 	}

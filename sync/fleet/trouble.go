@@ -75,7 +75,7 @@ var allBounds = []bounds{
 	{TroubleClock, func(h Heard) int64 { return max(h.AheadMin, -h.AheadMin, 15*int64(min(h.TimeHeld, 1))) }, 15, 5},
 }
 
-// Order lists the troubles, the most urgent first.
+// Order lists the troubles that follow from measurements, the most urgent first. Others travel in [Beat.Codes].
 var Order = []Trouble{
 	TroubleDisk, TroubleDamage, TroubleRefused, TroubleFiles, TroubleClock, TroublePower, TroubleBackup,
 }

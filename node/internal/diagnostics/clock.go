@@ -8,6 +8,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/due"
 	"github.com/vungxa/vungxa/node/internal/base/clock"
+	"github.com/vungxa/vungxa/node/internal/base/trouble"
 )
 
 // clockTolerance is far more than a slow connection adds to a reading.
@@ -22,12 +23,7 @@ type clockReading struct {
 func (r clockReading) differs() bool { return r.ahead.Abs() > clockTolerance }
 
 func adviseOnClock(c HealthCheck) []HealthCheck {
-	return []HealthCheck{c.advise(
-		"Hãy sửa ngày, giờ và múi giờ ở máy bị sai, và bật tự đặt giờ. "+
-			"Nếu cứ tắt máy là lại sai, hãy thay pin đồng hồ. Đồng hồ sai làm sai hạn xử lý và thứ tự các lần lưu.",
-		"Correct the date, time and time zone on the machine that is wrong, and switch on automatic time. If it is "+
-			"wrong again after each start, replace the clock's battery. "+
-			"A wrong clock falsifies due dates and the order of saves.")}
+	return []HealthCheck{c.adviseAs(trouble.Of(trouble.ClockEarly))}
 }
 
 // checkDoubt reports that the node waits for a person's word on the time.
@@ -39,27 +35,28 @@ func (s *Service) checkDoubt() []HealthCheck {
 	if status.Doubt == "" {
 		return nil
 	}
-	found := check("clock", Failed, "Đồng hồ chỉ %s, chưa chắc đúng. Vùng Xa tạm tính là %s.",
+	found := troubled(trouble.Clock, "Đồng hồ chỉ %s, chưa chắc đúng. Vùng Xa tạm tính là %s.",
 		"The clock says %s, which is in doubt. Meanwhile Vùng Xa takes it to be %s.",
 		moment(status.System), moment(status.Now))
 	if peer := status.Peer; peer != nil && !status.Held() {
 		found = compareClock(status.Now, clockReading{name: peer.Name, ahead: status.Now.Sub(peer.Time)})[0]
 	}
-	return []HealthCheck{found.advise("Hãy xác nhận hoặc sửa ngày giờ trên trang, hoặc bằng lệnh `vungxa clock`.",
-		"Confirm or correct the time on the page, or with `vungxa clock`.")}
+	return []HealthCheck{found.adviseAs(trouble.Of(trouble.Clock))}
 }
 
 // checkSystemClock points out what is wrong with the system's clock although the node's time may be right.
 func (s *Service) checkSystemClock() (found []HealthCheck) {
 	if s.cfg.Clock != nil {
 		if status := s.cfg.Clock(); status.Doubt == "" && status.Now.Sub(status.System).Abs() > clockTolerance {
-			found = append(found, check("clock", Warning, "Đồng hồ của máy chỉ %s. Vùng Xa dùng giờ đã sửa: %s.",
+			found = append(found, troubled(trouble.SystemClock, "Đồng hồ của máy chỉ %s. Vùng Xa dùng giờ đã sửa: %s.",
 				"The system's clock says %s. Vùng Xa uses the corrected time, %s.",
-				moment(status.System), moment(status.Now)).advise(
-				"Nếu giờ đã sửa mới là sai, hãy chạy `vungxa clock --confirm`. Nếu không, hãy chỉnh đồng hồ của máy.",
-				"If the correction is wrong, run `vungxa clock --confirm`. Otherwise set the system's clock."))
+				moment(status.System), moment(status.Now)))
 		}
 	}
+	return found
+}
+
+func (s *Service) checkZone() (found []HealthCheck) {
 	if s.cfg.Zone == nil {
 		return found
 	}
@@ -73,8 +70,11 @@ func (s *Service) checkSystemClock() (found []HealthCheck) {
 	return found
 }
 
-// checkClockAlone finds a clock that is earlier than something that has already happened.
+// checkClockAlone finds a clock that is in doubt, or earlier than something that has already happened.
 func (s *Service) checkClockAlone(d *Diagnosis) []HealthCheck {
+	if doubt := s.checkDoubt(); doubt != nil {
+		return doubt
+	}
 	latestMS := max(clock.Built().UnixMilli(), d.BackupMS)
 	for _, p := range d.Peers {
 		latestMS = max(latestMS, p.LastContactMS)
@@ -83,15 +83,15 @@ func (s *Service) checkClockAlone(d *Diagnosis) []HealthCheck {
 	if time.UnixMilli(latestMS).Sub(now) <= clockTolerance {
 		return nil
 	}
-	return adviseOnClock(check("clock", Warning, "Đồng hồ chỉ %s, sớm hơn những việc đã xảy ra.",
-		"The clock says %s, which is before things that have already happened.", moment(now)))
+	return []HealthCheck{troubled(trouble.ClockEarly, "Đồng hồ chỉ %s, sớm hơn những việc đã xảy ra.",
+		"The clock says %s, which is before things that have already happened.", moment(now))}
 }
 
 // checkClock compares this machine's clock with the best that the survey has found: that of the server above, or else
 // those of its other peers, or else that of the web server in front of the province.
 func (s *Service) checkClock(d *Diagnosis, seen survey) []HealthCheck {
-	if doubt := s.checkDoubt(); doubt != nil {
-		return doubt
+	if s.checkDoubt() != nil { // The local checks have said so.
+		return nil
 	}
 	readings := seen.clocks
 	if d.IsServer() && len(readings) > 0 {
@@ -103,8 +103,8 @@ func (s *Service) checkClock(d *Diagnosis, seen survey) []HealthCheck {
 		}
 	}
 	if len(readings) == 0 {
-		if alone := s.checkClockAlone(d); alone != nil {
-			return alone
+		if s.checkClockAlone(d) != nil {
+			return nil
 		}
 		return []HealthCheck{check("clock", Note, "Đồng hồ chỉ %s. Không có máy nào để so; hãy tự xem có đúng không.",
 			"The clock says %s. No other machine can be asked, so check it yourself.", moment(time.UnixMilli(d.NowMS)))}
@@ -123,7 +123,7 @@ func compareClock(now time.Time, other clockReading) []HealthCheck {
 	if other.ahead < 0 {
 		direction = node.Text{VI: "chậm", EN: "behind"}
 	}
-	return adviseOnClock(check("clock", Failed,
+	return adviseOnClock(troubled(trouble.Clock,
 		"Đồng hồ máy này %[2]s %[1]s so với %[3]s: ở đây là %[4]s, ở đó là %[5]s.",
 		"This machine's clock is %[1]s %[2]s %[3]s: it is %[4]s here, and %[5]s there.",
 		span(other.ahead), impersonal(direction), other.name, moment(now), moment(now.Add(-other.ahead))))

@@ -11,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
+	"github.com/vungxa/vungxa/node/internal/base/trouble"
 	"github.com/vungxa/vungxa/node/internal/peers/blocklist"
 	"github.com/vungxa/vungxa/node/internal/peers/checkpoints"
 	"github.com/vungxa/vungxa/node/internal/peers/ways"
@@ -140,34 +141,26 @@ func checkConnections(d *Diagnosis) (checks []HealthCheck) {
 		case p.State == Refuses:
 			checks = append(checks, refusedBy("connection", p))
 		case p.State == Connected && p.Why != nil:
-			checks = append(checks, check("connection", Warning, "%s không nhận một phần dữ liệu: %s",
-				"%s doesn't take some of the data: %s", p.label(), *p.Why).
-				advise("Hãy mở Việc cần xem để lưu lại phần đó.", "Open Needs a decision to save them again."))
+			checks = append(checks, troubled(trouble.Refused, "%s không nhận một phần dữ liệu: %s",
+				"%s doesn't take some of the data: %s", p.label(), *p.Why))
 		case p.State == Down && p.diskFull() && needed:
-			checks = append(checks, check("connection", Failed, "Ổ đĩa của %s đã đầy nên nó không nhận gì.",
-				"The disk of %s is full, so it takes nothing.", p.label()).advise(
-				"Hãy báo cho người quản trị máy đó. Việc đã lưu vẫn còn trên máy này; đừng nhập lại.",
-				"Tell its administrator. What was saved is safe on this machine; don't enter it again."))
+			checks = append(checks, troubled(trouble.PeerFull, "Ổ đĩa của %s đã đầy nên nó không nhận gì.",
+				"The disk of %s is full, so it takes nothing.", p.label()))
 		case p.State == Connected && needed:
 			checks = append(checks, check("connection", OK, "Đang kết nối với %s.", "Connected to %s.", p.Name))
 		case needed && p.State != Revoked && p.Why != nil:
-			checks = append(checks, check("connection", Warning, "Chưa nối được %s. %s", "Not connected to %s. %s",
-				p.label(), *p.Why).because(p.err).advise("Việc đã lưu vẫn còn trên máy; đừng nhập lại.",
-				"What was saved is safe on this machine; don't enter it again."))
+			checks = append(checks, troubled(trouble.Offline, "Chưa nối được %s. %s", "Not connected to %s. %s",
+				p.label(), *p.Why).because(p.err))
 		}
 	}
 	return checks
 }
 
 func refusedBy(id string, peer PeerStatus) HealthCheck {
-	return check(id, Failed, "%s trả lời, nhưng từ chối máy này.",
-		"%s answers, but refuses this machine.", peer.label()).advise(
-		"Hãy hỏi quản trị viên xem máy này có bị cắt hoặc chặn không: lệnh vungxa machines ở máy kia cho biết. "+
-			"Nếu máy kia vừa khôi phục từ bản sao lưu cũ, có thể nó chưa biết máy này: khi đó quản trị viên của tỉnh "+
-			"bấm Nhận lại, theo thông báo ở trang đầu. Việc đã lưu vẫn còn ở đây.",
-		"Ask the administrator whether this machine is revoked or blocked: vungxa machines on the other one tells. "+
-			"If that was just restored from an old backup, it may not know this machine. A province's administrator "+
-			"then presses Take back, from the notice on its first page. What was saved here is safe.")
+	found := troubled(trouble.Rejected, "%s trả lời, nhưng từ chối máy này.",
+		"%s answers, but refuses this machine.", peer.label())
+	found.ID = id
+	return found
 }
 
 type stopRequestKey struct{}

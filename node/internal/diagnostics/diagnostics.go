@@ -4,6 +4,9 @@
 // facts, and a list of checks, each with a finding and advice. [Service.Status] only looks at what the node knows.
 // [Service.Doctor] also tries the network, but contacts nothing except the node's own peers and proxies.
 //
+// Each warning or failure of the status is a trouble, which package trouble declares. This package finds it, and words
+// its particulars.
+//
 // How much can be said depends on how far the node is open. Its public files are always readable. [Stored] needs the
 // store's key, and [Live] a running node. What can't be known is left out, and never reported as healthy.
 //
@@ -22,6 +25,7 @@ import (
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/clock"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
+	"github.com/vungxa/vungxa/node/internal/base/trouble"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
@@ -30,6 +34,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/peers/ways"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
+	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/node/updates"
 )
 
@@ -124,6 +129,13 @@ type Live struct {
 	Update func() (updates.Standing, error)
 	// FilesWait reports whether attachments and updates wait for a data allowance. It may be nil.
 	FilesWait func() bool
+	// Others returns the troubles that other parts have found. It may be nil.
+	Others func() ([]trouble.Code, error)
+	// ReadSelf and ReadKeyFile read again what the node has read at its start. They may be nil.
+	ReadSelf    func() (*home.Self, error)
+	ReadKeyFile func() (keyring.Protection, error)
+	// IsBackedUp reports whether a member of the cluster has a recent backup.
+	IsBackedUp func(crdt.Device) (bool, error)
 }
 
 // Service diagnoses one node.
@@ -181,12 +193,8 @@ func (s *Service) Routes() []route.Route {
 func (s *Service) Status(ctx context.Context) Diagnosis {
 	d := s.facts()
 	d.Checks = s.localChecks(ctx, &d)
-	if doubt := s.checkDoubt(); doubt != nil {
-		d.add(doubt...)
-	} else {
-		d.add(s.checkClockAlone(&d)...)
-	}
 	s.adviseBox(&d)
+	d.Troubles = troublesOf(d.Checks)
 	return d
 }
 
@@ -203,7 +211,8 @@ func (s *Service) Doctor(ctx context.Context) Diagnosis {
 	d.add(s.checkOwnNames(ctx)...)
 	d.add(s.checkListening()...)
 	d.add(s.checkClock(&d, seen)...)
-	d.add(s.checkSystemClock()...)
+	d.add(s.checkZone()...)
 	s.adviseBox(&d)
+	d.Troubles = troublesOf(d.Checks)
 	return d
 }

@@ -1,6 +1,10 @@
 package diagnostics
 
-import "context"
+import (
+	"context"
+
+	"github.com/vungxa/vungxa/node/internal/base/trouble"
+)
 
 // searchFiles looks for vanished attachments, which checkFiles then reports.
 func (s *Service) searchFiles(ctx context.Context) []HealthCheck {
@@ -20,26 +24,30 @@ type Files struct {
 	Unsent func() (int, error)
 }
 
-func (s *Service) checkFiles(d *Diagnosis) []HealthCheck {
+func (s *Service) countUnsentFiles(d *Diagnosis) []HealthCheck {
+	if s.cfg.Stored == nil || s.cfg.Stored.Files == nil {
+		return nil
+	}
+	var err error
+	if d.UnsentFiles, err = s.cfg.Stored.Files.Unsent(); err != nil {
+		return unreadable("files", err)
+	}
+	return nil
+}
+
+func (s *Service) checkFiles() []HealthCheck {
 	if s.cfg.Stored == nil || s.cfg.Stored.Files == nil {
 		return nil
 	}
 	lost, err := s.cfg.Stored.Files.Lost()
-	if err == nil {
-		d.UnsentFiles, err = s.cfg.Stored.Files.Unsent()
-	}
 	if err != nil {
 		return unreadable("files", err)
 	}
 	if lost == 0 {
 		return nil
 	}
-	return []HealthCheck{check("files", Failed, "%d tệp đính kèm đã mất khỏi máy này và chưa lấy lại được.",
-		"Attachments that have vanished from this machine, and aren't back yet: %d.", lost).advise(
-		"Hãy cắm ổ sao lưu, bật các máy khác và xem mục cách ly của phần mềm diệt vi-rút. "+
-			"Ở trang Máy này, quản trị viên xem được đó là những tệp nào và có thể chấp nhận mất tệp.",
-		"Connect the backup drive, switch the other machines on, and look in the antivirus program's quarantine. "+
-			"On the page This machine, an administrator sees which files they are, and can accept the loss.")}
+	return []HealthCheck{troubled(trouble.Files, "%d tệp đính kèm đã mất khỏi máy này và chưa lấy lại được.",
+		"Attachments that have vanished from this machine, and aren't back yet: %d.", lost)}
 }
 
 // checkAllowance says why files wait. That is no fault, since an administrator has asked for it.

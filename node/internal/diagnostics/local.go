@@ -6,43 +6,48 @@ import (
 	"strings"
 	"time"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/level"
 	"github.com/vungxa/vungxa/node/internal/base/officestatus"
+	"github.com/vungxa/vungxa/node/internal/base/trouble"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
-	"github.com/vungxa/vungxa/node/internal/machine/backups"
 	"github.com/vungxa/vungxa/node/province"
 	"github.com/vungxa/vungxa/node/updates"
+	"github.com/vungxa/vungxa/sync/fleet"
 )
 
 // This file has the checks that need no network.
 
 const (
-	diskWarnPercent = 90 // as for the province's list of machines that need attention
-	unsentOldAfter  = 24 * time.Hour
-	loopFailsAfter  = 3 // failures in a row
+	unsentOldAfter = 24 * time.Hour
+	loopFailsAfter = 3 // failures in a row
 )
 
 // localChecks also completes the facts that can fail to be read.
 func (s *Service) localChecks(ctx context.Context, d *Diagnosis) []HealthCheck {
 	return slices.Concat(
-		s.checkNode(), s.checkCertificate(d), checkConnections(d), s.checkUnsent(d), s.checkMembers(ctx),
-		s.checkWaitingOffices(), s.checkDisk(d), s.checkStore(), s.checkBackup(d), s.checkUpdate(d), s.checkLoops(),
-		s.checkRollback(ctx), s.checkFiles(d), s.checkAllowance(), s.checkUnheard(d),
+		s.machineChecks(ctx, d), s.checkUnsent(d), s.countUnsentFiles(d), s.checkWaitingOffices(), s.checkAllowance(),
+		s.checkUnheard(d),
+	)
+}
+
+// machineChecks find every trouble that heartbeats carry. Their cost doesn't grow with the records.
+func (s *Service) machineChecks(ctx context.Context, d *Diagnosis) []HealthCheck {
+	return slices.Concat(
+		s.checkNode(), s.checkCertificate(d), checkConnections(d), s.checkMembers(ctx), s.checkDisk(d), s.checkStore(),
+		s.checkOthers(), s.checkBackup(d), s.checkUpdate(d), s.checkLoops(), s.checkRollback(ctx), s.checkFiles(),
+		s.checkFirewall(), s.checkClockAlone(d), s.checkSystemClock(),
 	)
 }
 
 func (s *Service) checkNode() (checks []HealthCheck) {
 	switch s.cfg.State {
 	case Locked:
-		return []HealthCheck{check("node", Failed, "Máy đang khóa nên không đồng bộ.",
-			"The node is locked, so it doesn't sync.").advise(
-			"Hãy mở trang của nó và gõ mật khẩu của một cán bộ.", "Open its page and type an officer's password.")}
+		return []HealthCheck{troubled(trouble.Locked, "Máy đang khóa nên không đồng bộ.",
+			"The node is locked, so it doesn't sync.")}
 	case Stopped:
-		checks = append(checks, check("node", Failed, "Nút không chạy nên không đồng bộ.",
-			"The node isn't running, so it doesn't sync.").advise(
-			"Hãy mở cửa sổ Vùng Xa, khởi động dịch vụ của nó, hoặc dùng vungxa run.",
-			"Open the Vùng Xa window, start its service, or use vungxa run."))
+		checks = append(checks, declared(trouble.Stopped))
 	}
 	switch err := s.cfg.Unopened; {
 	case node.CodeOf(err) == node.Unauthenticated:
@@ -52,7 +57,7 @@ func (s *Service) checkNode() (checks []HealthCheck) {
 			"Hãy chạy nút, hoặc thêm --password-stdin hay --key-file.",
 			"Start the node, or add --password-stdin or --key-file."))
 	case err != nil:
-		checks = append(checks, check("store", Failed, "%s", "%s", node.Reason(err)))
+		checks = append(checks, troubled(trouble.Unopened, "%s", "%s", node.Reason(err)))
 	}
 	return checks
 }
@@ -61,20 +66,12 @@ func (s *Service) checkNode() (checks []HealthCheck) {
 func (s *Service) checkCertificate(d *Diagnosis) (checks []HealthCheck) {
 	const id = "certificate"
 	if d.RevokedMS != 0 {
-		return []HealthCheck{check(id, Failed,
+		return []HealthCheck{troubled(trouble.Revoked,
 			"Tỉnh đã cắt máy này lúc %s. Không gì lưu ở đây tới được máy khác nữa.",
 			"The province revoked this machine at %s. Nothing that is saved here reaches another one any more.",
-			moment(time.UnixMilli(d.RevokedMS))).advise(
-			"Hãy lấy việc chưa gửi ra bằng vungxa rescue, rồi nhờ quản trị viên thay máy. "+
-				"Khôi phục bản sao lưu không giúp được.",
-			"Take the unsent work out with vungxa rescue, and have the administrator replace the machine. "+
-				"Restoring a backup doesn't help.")}
+			moment(time.UnixMilli(d.RevokedMS)))}
 	}
-	for _, file := range slices.Concat(s.cfg.Self.Bad, s.cfg.Self.Lacking) {
-		checks = append(checks, check(id, Failed, "Tệp %s bị mất hoặc hỏng.", "The file %s is missing or damaged.",
-			file.Name).advise("Hãy dừng chương trình và chạy vungxa repair --from BẢN_SAO_LƯU.",
-			"Stop the program, and run vungxa repair --from BACKUP."))
-	}
+	checks = s.checkIdentity()
 	if s.cfg.Stored == nil {
 		return checks
 	}
@@ -84,15 +81,19 @@ func (s *Service) checkCertificate(d *Diagnosis) (checks []HealthCheck) {
 	case err != nil:
 		return append(checks, unreadable(id, err)...)
 	case joining.Offer != "":
-		return append(checks, check(id, Failed, "%s đã chứng nhận, nhưng ở đây chưa ai đồng ý nên chưa gửi gì.",
-			"%s has certified this node, but nothing is sent until somebody here agrees.", joining.Offer).advise(
-			"Hãy đồng ý trong Cài đặt, hoặc bằng vungxa join.", "Agree in the settings, or with vungxa join."))
+		return append(checks, troubled(trouble.Unconfirmed,
+			"%s đã chứng nhận, nhưng ở đây chưa ai đồng ý nên chưa gửi gì.",
+			"%s has certified this node, but nothing is sent until somebody here agrees.", joining.Offer))
 	case joining.SinceMS != nil && waits:
-		return append(checks, check(id, Warning, "Đang xin tham gia từ %s. %s", "It has asked to join since %s. %s",
+		return append(checks, troubled(trouble.Joining,
+			"Đang xin tham gia từ %s. %s", "It has asked to join since %s. %s",
 			moment(time.UnixMilli(*joining.SinceMS)), why.Text()))
 	case d.Province == "" && !d.IsServer() && !slices.ContainsFunc(d.Peers, PeerStatus.IsServer):
 		return append(checks, check(id, Note, "Văn phòng chưa tham gia tỉnh nào, nên không gửi gì lên tỉnh.",
 			"The office has joined no province, so nothing is sent to one."))
+	}
+	if checks != nil {
+		return checks
 	}
 	return append(checks, check(id, OK, "Chứng thư hợp lệ; máy này không biết lệnh cắt nào đối với nó.",
 		"The certificate is valid, and this machine knows of no revocation of it."))
@@ -118,9 +119,8 @@ func (s *Service) checkUnsent(d *Diagnosis) []HealthCheck {
 	if d.Province == "" || d.RevokedMS != 0 || age < unsentOldAfter {
 		return nil
 	}
-	return []HealthCheck{check("unsent", Warning, "%d việc chưa tới tỉnh, lâu nhất %s.",
-		"%d saves haven't reached the province, the oldest for %s.", d.Unsent, span(age)).advise(
-		"Nếu chưa có mạng, hãy mang bằng USB.", "Until there is a connection, carry them on a USB drive.")}
+	return []HealthCheck{troubled(trouble.Unsent, "%d việc chưa tới tỉnh, lâu nhất %s.",
+		"%d saves haven't reached the province, the oldest for %s.", d.Unsent, span(age))}
 }
 
 // checkUnheard warns of colleagues whose work may be missing here. A server names them on its page of communes.
@@ -136,10 +136,8 @@ func (s *Service) checkUnheard(d *Diagnosis) []HealthCheck {
 	if len(names) == 0 {
 		return nil
 	}
-	return []HealthCheck{check(id, Warning, "Có %d máy vắng tin lâu hơn thường lệ: %s.",
-		"Machines that have been unheard for longer than usual (%d): %s.", len(names), someOf(names)).advise(
-		"Hãy bật máy đó trong mạng của văn phòng. Nếu là máy dự phòng, hãy đánh dấu ở Cài đặt › Các máy.",
-		"Switch each on in the office's network. If it is a spare, mark it under Settings › Machines.")}
+	return []HealthCheck{troubled(trouble.Unheard, "Có %d máy vắng tin lâu hơn thường lệ: %s.",
+		"Machines that have been unheard for longer than usual (%d): %s.", len(names), someOf(names))}
 }
 
 // checkWaitingOffices warns of offices that can send nothing until an administrator certifies them.
@@ -159,13 +157,12 @@ func (s *Service) checkWaitingOffices() []HealthCheck {
 		return nil
 	}
 	fill := level.Of(s.cfg.Self.Config.Province.Code).Fill
-	return []HealthCheck{check(id, Warning, fill("%d {văn phòng} đang chờ chứng nhận."),
-		fill("{Offices} that wait to be certified: %d."), len(waiting)).advise(
-		fill("Xem bằng vungxa {province} list, rồi chứng nhận bằng vungxa {province} certify."),
-		fill("See them with vungxa {province} list, and certify them with vungxa {province} certify."))}
+	advice := trouble.Of(trouble.Uncertified).Advice
+	return []HealthCheck{troubled(trouble.Uncertified, fill("%d {văn phòng} đang chờ chứng nhận."),
+		fill("{Offices} that wait to be certified: %d."), len(waiting)).advise(fill(advice.VI), fill(advice.EN))}
 }
 
-func (s *Service) checkMembers(ctx context.Context) []HealthCheck {
+func (s *Service) checkMembers(ctx context.Context) (checks []HealthCheck) {
 	const id = "members"
 	if s.cfg.Live == nil || s.cfg.Live.Members == nil {
 		return nil
@@ -174,29 +171,51 @@ func (s *Service) checkMembers(ctx context.Context) []HealthCheck {
 	if err != nil {
 		return unreadable(id, err)
 	}
-	var found HealthCheck
 	switch all.State {
 	case "alone":
-		return nil
 	case "whole":
-		return []HealthCheck{check(id, OK, "Cả %d máy chủ đều làm việc.",
-			"All %d servers are at work.", len(all.Members))}
+		checks = append(checks, check(id, OK, "Cả %d máy chủ đều làm việc.",
+			"All %d servers are at work.", len(all.Members)))
 	case "changing":
-		found = check(id, Note, "Một máy chủ đang được thêm hoặc bỏ.", "A server is being added or removed.")
+		checks = append(checks, check(id, Note, "Một máy chủ đang được thêm hoặc bỏ.",
+			"A server is being added or removed.").adviseAs(trouble.Of(trouble.Member)))
 	case "short":
-		found = check(id, Warning, "Có máy chủ không làm việc.", "One of the servers isn't at work.")
+		checks = append(checks, declared(trouble.Member))
 	case "full":
-		return []HealthCheck{check(id, Failed, "Ổ đĩa của máy chủ đã đầy, nên không nhận gì từ các nơi gửi lên.",
-			"A server's disk is full, so nothing that is sent here is taken.").advise(
-			"Hãy xóa bớt tệp khác hoặc tăng dung lượng ổ.", "Remove other files, or enlarge the disk.")}
+		checks = append(checks, declared(trouble.MemberFull))
 	case "removed":
-		found = check(id, Failed, "Máy này không còn là máy chủ của tỉnh.", "This machine is no member any more.")
+		return []HealthCheck{declared(trouble.Removed)}
 	default:
-		found = check(id, Failed, "Máy này không thấy đa số máy chủ, nên không nhận gì.",
-			"This machine reaches no majority of the servers, so it takes nothing.")
+		checks = append(checks, declared(trouble.Majority))
 	}
-	return []HealthCheck{found.advise("Lệnh vungxa province member status cho biết cần làm gì.",
-		"vungxa province member status says what to do.")}
+	if _, silent := all.Centre.Get(); silent {
+		checks = append(checks, declared(trouble.Centre))
+	}
+	return append(checks, s.checkSoleBackup(all)...)
+}
+
+// checkSoleBackup warns a cluster that would survive the loss of a member, but would make no backups afterwards.
+func (s *Service) checkSoleBackup(all payload.ProvinceMembers) []HealthCheck {
+	if len(all.Members) < 2 {
+		return nil
+	}
+	var names []string
+	for _, member := range all.Members {
+		device, err := crdt.ParseDevice(member.Device)
+		if err != nil {
+			return unreadable("backup", err)
+		}
+		if backedUp, err := s.cfg.Live.IsBackedUp(device); err != nil {
+			return unreadable("backup", err)
+		} else if backedUp {
+			names = append(names, member.Name)
+		}
+	}
+	if len(names) != 1 {
+		return nil
+	}
+	return []HealthCheck{troubled(trouble.SoleBackup, "Chỉ %s có sao lưu. Mất máy đó là không còn máy chủ nào sao lưu.",
+		"Only %s makes backups. If it is lost, no server makes any.", names[0])}
 }
 
 func (s *Service) checkDisk(d *Diagnosis) []HealthCheck {
@@ -206,49 +225,52 @@ func (s *Service) checkDisk(d *Diagnosis) []HealthCheck {
 	}
 	d.DiskFree, d.DiskTotal = room.Free, room.Total
 	used := 100 - min(100, room.Free*100/max(room.Total, 1))
-	var found HealthCheck
+	// Package fleet has the bound, since it also judges the heartbeats of older programs.
+	_, nearlyFull := fleet.Troubles{}.Then(fleet.Heard{Beat: fleet.Beat{Full: used}})[fleet.TroubleDisk]
 	switch {
 	case room.TooLow():
-		found = check("disk", Failed, "Ổ đĩa đầy, nên không lưu được gì.", "The disk is full, so nothing can be saved.")
-	case used >= diskWarnPercent:
-		found = check("disk", Warning, "Ổ đĩa đã dùng %d %%.", "The disk is %d %% full.", used)
-	default:
-		return []HealthCheck{check("disk", OK, "Ổ đĩa đã dùng %d %%.", "The disk is %d %% full.", used)}
+		return []HealthCheck{declared(trouble.DiskFull)}
+	case nearlyFull:
+		return []HealthCheck{troubled(trouble.Disk, "Ổ đĩa đã dùng %d %%.", "The disk is %d %% full.", used)}
 	}
-	return []HealthCheck{found.advise("Hãy xóa bớt tệp khác trên ổ đó, nhưng đừng xóa gì trong thư mục dữ liệu.",
-		"Remove other files from that disk, but nothing in the data directory.")}
+	return []HealthCheck{check("disk", OK, "Ổ đĩa đã dùng %d %%.", "The disk is %d %% full.", used)}
 }
 
-func (s *Service) checkStore() []HealthCheck {
+func (s *Service) checkStore() (checks []HealthCheck) {
 	if s.cfg.Stored == nil {
 		return nil
 	}
 	if damage := s.cfg.Stored.Damage(); damage.Count > 0 {
-		return []HealthCheck{check("store", Failed, "Kho dữ liệu có %d chỗ hỏng.", "The store is damaged in %d places.",
-			damage.Count).advise("Lệnh vungxa verify cho biết chỗ hỏng, và vungxa repair dựng lại kho.",
-			"vungxa verify shows where, and vungxa repair rebuilds the store.")}
+		checks = append(checks, troubled(trouble.Damage, "Kho dữ liệu có %d chỗ hỏng.",
+			"The store is damaged in %d places.", damage.Count))
+	}
+	return checks
+}
+
+// checkJournal warns if a running server's decisions don't reach its backups.
+func (s *Service) checkJournal(d *Diagnosis, destinations int) []HealthCheck {
+	if s.cfg.Live == nil || s.cfg.Live.Journal == nil {
+		return nil
+	}
+	switch state := s.cfg.Live.Journal(); {
+	case destinations == 0:
+		// A backup by hand would otherwise make all seem well.
+		if s.isRecent(time.UnixMilli(d.BackupMS)) && !s.isRecent(s.cfg.Live.ColleaguesBackup()) {
+			return []HealthCheck{declared(trouble.Journal)}
+		}
+	case state.Problem != nil:
+		return []HealthCheck{troubled(trouble.Journal, "Không chép được các quyết định vào bản sao lưu: %s",
+			"Decisions can't be copied to the backups: %s", *state.Problem)}
+	case !state.BehindSince.IsZero():
+		return []HealthCheck{troubled(trouble.Journal,
+			"Các quyết định từ %s chưa được chép vào bản sao lưu, nên khôi phục lúc này sẽ làm mất chúng.",
+			"Decisions since %s aren't in the backups, so a restore would lose them.", moment(state.BehindSince))}
 	}
 	return nil
 }
 
-// checkJournal warns if a running server's decisions don't reach its backups.
-func (s *Service) checkJournal(destinations int) []HealthCheck {
-	const id = "backup"
-	if s.cfg.Live == nil || s.cfg.Live.Journal == nil || destinations == 0 {
-		return nil
-	}
-	switch state := s.cfg.Live.Journal(); {
-	case state.Problem != nil:
-		return []HealthCheck{check(id, Warning, "Không chép được các quyết định vào bản sao lưu: %s",
-			"Decisions can't be copied to the backups: %s", *state.Problem)}
-	case !state.BehindSince.IsZero():
-		return []HealthCheck{check(id, Warning,
-			"Các quyết định từ %s chưa được chép vào bản sao lưu, nên khôi phục lúc này sẽ làm mất chúng.",
-			"Decisions since %s aren't in the backups, so a restore would lose them.", moment(state.BehindSince)).advise(
-			"Hãy cắm lại ổ sao lưu, rồi xem ở Cài đặt › Sao lưu.",
-			"Connect the drive for backups again, and see Settings › Backup.")}
-	}
-	return nil
+func (s *Service) isRecent(backup time.Time) bool {
+	return s.cfg.Now().Sub(backup) < officestatus.BackupOldAfter
 }
 
 func (s *Service) checkBackup(d *Diagnosis) (checks []HealthCheck) {
@@ -260,38 +282,43 @@ func (s *Service) checkBackup(d *Diagnosis) (checks []HealthCheck) {
 	if err != nil {
 		return unreadable(id, err)
 	}
+	var connected, writing bool
 	for _, to := range daily.Destinations {
+		connected, writing = connected || to.Connected, writing || to.Running
 		if to.Problem != nil && !to.Connected {
-			checks = append(checks, check(id, Warning, "Lúc này không tự sao lưu được: %s",
+			checks = append(checks, troubled(trouble.Drive, "Lúc này không tự sao lưu được: %s",
 				"No daily backup can be made just now: %s", *to.Problem))
 		} else if to.Problem != nil {
-			checks = append(checks, check(id, Warning, "Lần tự sao lưu gần nhất không thành: %s",
+			checks = append(checks, troubled(trouble.BackupFailed, "Lần tự sao lưu gần nhất không thành: %s",
 				"The latest daily backup has failed: %s", *to.Problem))
 		}
 	}
-	checks = append(checks, s.checkJournal(len(daily.Destinations))...)
-	isRecent := func(made time.Time) bool { return s.cfg.Now().Sub(made) < officestatus.BackupOldAfter }
+	if len(daily.Destinations) > 0 && !connected && checks == nil { // Of drives that take turns, one is enough.
+		checks = append(checks, declared(trouble.Drive))
+	}
+	checks = append(checks, s.checkJournal(d, len(daily.Destinations))...)
 	own := time.UnixMilli(d.BackupMS)
-	found := check(id, Warning, "Bản sao lưu mới nhất đã cũ: %s.", "The newest backup is old: %s.", moment(own))
+	found := troubled(trouble.Backup, "Bản sao lưu mới nhất đã cũ: %s.", "The newest backup is old: %s.", moment(own))
 	switch {
-	case isRecent(own):
+	case s.isRecent(own):
 		return append(checks, check(id, OK, "Đã sao lưu lúc %s.", "It was backed up at %s.", moment(own)))
-	case len(daily.Destinations) == 0 && s.cfg.Live != nil && isRecent(s.cfg.Live.ColleaguesBackup()):
+	case len(daily.Destinations) == 0 && s.cfg.Live != nil && s.isRecent(s.cfg.Live.ColleaguesBackup()):
 		return append(checks, check(id, OK, "Một máy khác có cùng hồ sơ đã sao lưu gần đây.",
 			"Another machine with the same records was backed up recently."))
+	case writing:
+		return append(checks, check(id, Note, "Đang sao lưu.", "A backup is being made."))
 	case d.BackupMS == 0:
-		found = check(id, Warning, "Máy này chưa sao lưu lần nào.", "This machine has never been backed up.")
+		found = troubled(trouble.NoBackup, "Máy này chưa sao lưu lần nào.", "This machine has never been backed up.")
 	}
-	if slices.ContainsFunc(daily.Destinations, func(to backups.BackupDestination) bool { return to.Connected }) {
+	if connected {
 		return append(checks, found.advise(
 			"Ổ sao lưu đang cắm. Khi nút chạy, nó tự sao lưu trong vài phút; hãy xem ở Cài đặt › Sao lưu.",
 			"The drive is connected. A running node backs up within minutes; see Settings › Backup."))
 	}
 	if len(daily.Destinations) > 0 {
-		return append(checks, found.advise("Hãy cắm lại ổ sao lưu.", "Connect the drive for backups again."))
+		return append(checks, found.adviseAs(trouble.Of(trouble.Drive)))
 	}
-	return append(checks, found.advise("Hãy bật tự sao lưu hằng ngày ở Cài đặt › Sao lưu.",
-		"Set up daily backups under Settings › Backup."))
+	return append(checks, found)
 }
 
 func (s *Service) checkUpdate(d *Diagnosis) []HealthCheck {
@@ -308,10 +335,10 @@ func (s *Service) checkUpdate(d *Diagnosis) []HealthCheck {
 	}
 	found := check("update", Note, "Phiên bản %s chưa được cài.", "Version %s isn't installed yet.", standing.Offered)
 	if standing.Machines[i].State == updates.Failed {
-		found = check("update", Warning, "Không cài được phiên bản %s.",
+		found = troubled(trouble.Update, "Không cài được phiên bản %s.",
 			"Version %s can't be installed.", constant(standing.Offered))
 	}
-	return []HealthCheck{found.advise("Lệnh vungxa update status cho biết lý do.", "vungxa update status says why.")}
+	return []HealthCheck{found.adviseAs(trouble.Of(trouble.Update))}
 }
 
 func (s *Service) checkLoops() (checks []HealthCheck) {
@@ -323,14 +350,13 @@ func (s *Service) checkLoops() (checks []HealthCheck) {
 		if l.Failures == 0 {
 			continue
 		}
-		result := Warning
+		code := trouble.TaskRetried
 		if l.Failures >= loopFailsAfter {
-			result = Failed
+			code = trouble.Task
 		}
-		checks = append(checks, check("loops", result, "Việc nền %s đã lỗi %d lần liền, và đang được thử lại.",
+		checks = append(checks, troubled(code, "Việc nền %s đã lỗi %d lần liền, và đang được thử lại.",
 			"The background task %s has failed %d times in a row, and is being retried.", constant(l.Name), l.Failures).
-			because(l.LastError).advise("Nếu kéo dài, hãy khởi động lại nút và gửi nhật ký cho người hỗ trợ.",
-			"If that lasts, restart the node, and send its log to whoever supports it."))
+			because(l.LastError))
 	}
 	if checks == nil {
 		return []HealthCheck{check("loops", OK, "Không việc nào trong %d việc nền bị lỗi.",

@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/due"
+	"github.com/vungxa/vungxa/node/internal/base/trouble"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/sync/identity"
 )
@@ -43,6 +44,8 @@ type Diagnosis struct {
 
 	Peers  []PeerStatus  `json:"peers" nullable:"false"`
 	Checks []HealthCheck `json:"checks" nullable:"false"`
+
+	Troubles []MachineTrouble `json:"troubles,omitempty" doc:"Those that no other explains, the most urgent first."`
 }
 
 // IsServer reports whether the node is a province's or the centre's.
@@ -59,14 +62,15 @@ func (d *Diagnosis) add(checks ...HealthCheck) { d.Checks = append(d.Checks, che
 const (
 	OK      = "ok"
 	Note    = "note" // nothing to do, or nothing is known
-	Warning = "warning"
-	Failed  = "failed"
+	Warning = string(trouble.Warning)
+	Failed  = string(trouble.Failed)
 )
 
 // HealthCheck is one finding.
 type HealthCheck struct {
 	ID      string     `json:"id" enum:"node,certificate,connection,unsent,members,disk,store,backup,update,loops,dns,proxy,port,tls,listen,clock,rollback,files"`
 	Result  string     `json:"result" enum:"ok,note,warning,failed"`
+	Code    string     `json:"code,omitempty" doc:"The trouble that it reports."`
 	Finding node.Text  `json:"finding"`
 	Advice  *node.Text `json:"advice,omitempty" doc:"What to do."`
 	Detail  string     `json:"detail,omitempty" doc:"The underlying error, in English. Only administrators get it."`
@@ -94,7 +98,9 @@ func (c HealthCheck) because(err error) HealthCheck {
 
 // unreadable is the check of something whose state can't be read.
 func unreadable(id string, err error) []HealthCheck {
-	return []HealthCheck{check(id, Warning, "Không đọc được: %s", "It can't be read: %s", node.Reason(err))}
+	found := troubled(trouble.Unreadable, "Không đọc được: %s", "It can't be read: %s", node.Reason(err))
+	found.ID = id
+	return []HealthCheck{found}
 }
 
 func moment(t time.Time) phrase {

@@ -16,6 +16,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/firewall"
 	"github.com/vungxa/vungxa/node/internal/base/ports"
+	"github.com/vungxa/vungxa/node/internal/base/trouble"
 	"github.com/vungxa/vungxa/node/internal/peers/ways"
 	"github.com/vungxa/vungxa/node/internal/peers/webport"
 	"github.com/vungxa/vungxa/sync/link"
@@ -287,13 +288,14 @@ func (s *Service) checkListening() (checks []HealthCheck) {
 			}
 		}
 	}
-	if s.cfg.Firewall != nil && s.cfg.Firewall() != firewall.Clear {
-		checks = append(checks, check(id, Warning, "Tường lửa của Windows không cho máy khác gọi vào máy này.",
-			"Windows Firewall doesn't let other machines call this one.").advise(
-			"Hãy mở tường lửa ở Cài đặt › Các máy, hoặc bằng vungxa firewall.",
-			"Open the firewall under Settings › Machines, or with vungxa firewall."))
-	}
 	return checks
+}
+
+func (s *Service) checkFirewall() []HealthCheck {
+	if s.cfg.Firewall == nil || s.cfg.Firewall() == firewall.Clear {
+		return nil
+	}
+	return []HealthCheck{declared(trouble.Firewall)}
 }
 
 func tryListening(address string) error {

@@ -2,7 +2,7 @@ import { screen, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import { SessionProvider } from '../base/ui/session'
-import { nodeState } from '../testkit/pack'
+import { trouble, troubled } from '../testkit/troubles'
 import { draw, fakeApi } from '../testkit/render'
 import { useAlerts } from './Alerts'
 import type { FakeApi } from '../testkit/calls'
@@ -27,7 +27,7 @@ function Board({ live }: { live: boolean }) {
 
 const notices = ['một', 'hai'].map((id) => ({ id, at_ms: 0, vi: `Tin ${id}`, en: id }))
 const unreadNotices = () => Promise.resolve(notices)
-const damaged = () => Promise.resolve({ ...nodeState, damage: { ...nodeState.damage, count: 3, read_only: true } })
+const damaged = troubled(trouble('Tạm thời chỉ xem được.', { gravity: 'failed', alert: 'banner' }))
 const line = () => screen.getAllByRole('status')[0]?.textContent
 
 it('puts nothing above the page while nothing must be done now, and counts the rest', async () => {
@@ -38,13 +38,13 @@ it('puts nothing above the page while nothing must be done now, and counts the r
 })
 
 it('has only the gravest above the page, and counts what that hides', async () => {
-  await draw(<Frame live={false} />, { api: fakeApi({ unreadNotices, node: damaged }) })
+  await draw(<Frame live={false} />, { api: fakeApi({ unreadNotices, nodeStatus: damaged }) })
   await screen.findByRole('button', { name: '3 more' })
   expect(line()).toMatch(/^Chương trình Vùng Xa trên máy này không trả lời\.[^.]*\.$/)
 })
 
 it('lists everything in full from the line above the page', async () => {
-  await draw(<Frame />, { api: fakeApi({ unreadNotices, node: damaged }) })
+  await draw(<Frame />, { api: fakeApi({ unreadNotices, nodeStatus: damaged }) })
   await userEvent.click(await screen.findByRole('button', { name: 'Xem cần làm gì' }))
   const list = within(await screen.findByRole('dialog', { name: 'Thông báo' }))
   expect(await list.findByText(/Tạm thời chỉ xem được/)).toBeDefined()
@@ -63,4 +63,32 @@ it('closes the list when its last notice has been read', async () => {
   await screen.findByRole('button', { name: '0 more' })
   expect(readNotices.mock.calls[0]?.[0]).toEqual(['một', 'hai'])
   expect(screen.queryByRole('dialog')).toBeNull()
+})
+
+it('lists whatever trouble the node names, without a banner, and keeps quiet about a missing connection', async () => {
+  const nodeStatus = troubled(
+    trouble('Việc nền bị lỗi.', { gravity: 'failed' }),
+    trouble('Chưa sao lưu.', { page: '/settings/backup' }),
+    trouble('Chưa nối được.', { alert: 'none' }),
+  )
+  await draw(<Frame />, { api: fakeApi({ nodeStatus }) })
+  const indicator = await screen.findByRole('button', { name: '2 more' })
+  expect(line()).toBe('')
+  await userEvent.click(indicator)
+  const list = await screen.findByRole('dialog')
+  const links = await within(list).findAllByRole('link')
+  expect(links.map((link) => link.getAttribute('href'))).toEqual(['/machine', '/settings/backup'])
+  expect(list.textContent).toMatch(/Việc nền bị lỗi.*Hãy sửa.*Chưa sao lưu/)
+})
+
+it('gives an officer only the advice that she can follow', async () => {
+  const nodeStatus = troubled(trouble('Việc nền bị lỗi.'), trouble('Ổ đĩa sắp đầy.', { mender: 'officer' }))
+  const usual = await fakeApi().session()
+  await draw(<Frame />, {
+    api: fakeApi({ nodeStatus, session: () => Promise.resolve({ ...usual, rights: ['read'] }) }),
+  })
+  await userEvent.click(await screen.findByRole('button', { name: '2 more' }))
+  await screen.findByText('Hãy báo người quản trị.')
+  expect(screen.getByRole('dialog').textContent).toMatch(/bị lỗi.Hãy báo người quản trị.*sắp đầy.Hãy sửa/)
+  expect(screen.queryByRole('link')).toBeNull()
 })

@@ -15,7 +15,6 @@ import { UnreadNotices } from '../machine/signin/UnreadNotices'
 import { ProtectionAsked } from '../machine/protection/notices'
 import { ClockQuestion } from '../machine/timekeeper/Clock'
 import { RollbackNotice } from '../machine/rollback/Rollback'
-import { BackupWarning } from '../machine/backups/BackupWarning'
 import { UnheardAlert } from '../machine/attendance/Attendance'
 import { CollisionAlert } from '../machine/officers/Collisions'
 import { ReviewAlert } from '../machine/officers/Reviews'
@@ -26,7 +25,7 @@ import noteCss from '../base/ui/note.module.css'
 import { useHasToday } from './menu'
 import css from './shell.module.css'
 import { readVisit } from './tour/visit'
-import { numberingTexts } from '../office/numbering/texts'
+import { TroubleAlerts } from './TroubleAlerts'
 import { appTexts } from './texts'
 
 export type Indicator = { count: number; open: () => void }
@@ -56,6 +55,7 @@ export function useAlerts(live: boolean): { above: ReactNode; indicator: Indicat
       <Emergencies />
       <RunningDisasters />
       <OfThisMachine live={live} />
+      <TroubleAlerts />
       <ClockQuestion />
       <RollbackNotice />
       <StaleCodesAlert />
@@ -73,44 +73,21 @@ export function useAlerts(live: boolean): { above: ReactNode; indicator: Indicat
   return { above, indicator: { count, open } }
 }
 
-/** A server's first page says itself that backups or machines are missing. */
+/** A server's first page says itself that machines are missing. */
 function OfOffice() {
-  return (
-    useHasToday() === true && (
-      <>
-        <BackupWarning />
-        <UnheardAlert />
-      </>
-    )
-  )
+  return useHasToday() === true && <UnheardAlert />
 }
 
 function OfThisMachine({ live }: { live: boolean }) {
-  const { t } = useWords(appTexts, numberingTexts)
+  const { t } = useWords(appTexts)
   const node = useNode().data
   const { session, askPassword } = useSession()
   const home = readHome()
-  const details = t('alerts.details')
   return (
     <>
       {!live && (
         <Alert tone="wait" urgency="lost">
           {t('problem.nodeLost')}
-        </Alert>
-      )}
-      {node !== undefined && node.damage.count > 0 && (
-        <Alert
-          tone="bad"
-          urgency="damage"
-          title={t('damage.title', { count: node.damage.count })}
-          detailsLabel={details}
-        >
-          {t(node.damage.read_only ? 'damage.readOnly' : 'damage.known')}
-        </Alert>
-      )}
-      {node?.unflushed === true && (
-        <Alert tone="bad" urgency="damage" title={t('unflushed.title')} detailsLabel={details}>
-          {t('unflushed.advice')}
         </Alert>
       )}
       {node?.visited === true && (
@@ -130,7 +107,6 @@ function OfThisMachine({ live }: { live: boolean }) {
           </p>
         </Alert>
       )}
-      {node?.views.some((view) => view.state === 'failed') === true && <Alert tone="bad">{t('view.failed')}</Alert>}
     </>
   )
 }

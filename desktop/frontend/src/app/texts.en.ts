@@ -19,17 +19,7 @@ export default {
     setPassword: 'Set a password',
     changePassword: 'Change password',
   },
-  unflushed: {
-    title: 'Do not use this copy of the program for real records',
-    advice:
-      'It does not write to the disk at once, so a power cut can destroy saved records. Ask for an official version to be installed.',
-  },
-  damage: {
-    title: 'The data on this machine is damaged in {{count}} {{count, plural(one: place; other: places)}}',
-    known: 'Nothing else is affected. Tell the administrator; the page This machine says what to do.',
-    readOnly: 'Records can only be read for now. Tell the administrator; the page This machine says how to repair it.',
-  },
-  view: { failed: 'They can’t be computed: tell the administrator.' },
+  trouble: { tell: 'Tell the administrator.', open: 'See the details' },
   problem: {
     nodeLost:
       'The Vùng Xa program on this machine does not answer. What you see was read before; the page reconnects by itself.',

@@ -19,16 +19,7 @@ export const appTexts = defineTexts({
     setPassword: 'Đặt mật khẩu',
     changePassword: 'Đổi mật khẩu',
   },
-  unflushed: {
-    title: 'Đừng dùng bản chương trình này cho hồ sơ thật',
-    advice: 'Nó không ghi xuống đĩa ngay, nên mất điện có thể làm mất hồ sơ đã lưu. Hãy nhờ cài bản chính thức.',
-  },
-  damage: {
-    title: 'Kho dữ liệu có {{count}} chỗ hỏng',
-    known: 'Dữ liệu khác không bị ảnh hưởng. Hãy báo người quản trị; trang Máy này cho biết cần làm gì.',
-    readOnly: 'Tạm thời chỉ xem được. Hãy báo người quản trị; trang Máy này cho biết cách sửa.',
-  },
-  view: { failed: 'Không tính lại được: hãy báo người quản trị.' },
+  trouble: { tell: 'Hãy báo người quản trị.', open: 'Xem chi tiết' },
   problem: {
     nodeLost:
       'Chương trình Vùng Xa trên máy này không trả lời. Những gì đang thấy là của lần đọc trước; trang tự nối lại.',

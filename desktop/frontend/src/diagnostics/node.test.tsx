@@ -7,6 +7,7 @@ import { SessionProvider } from '../base/ui/session'
 import { Standing } from '../feature/network/Standing'
 import { nodeState } from '../testkit/pack'
 import { draw, fakeApi } from '../testkit/render'
+import { trouble, troubled } from '../testkit/troubles'
 import { DemoPage } from './DemoPage'
 import { MachinePage } from './MachinePage'
 import type { Diagnosis, HealthCheck } from './calls'
@@ -100,7 +101,7 @@ it('speaks above the page only of what needs a hand', async () => {
   unmount()
   await draw(<Alerts live />, {
     api: fakeApi({
-      node: () => Promise.resolve({ ...nodeState, damage: { count: 2, read_only: true, since_ms: null } }),
+      nodeStatus: troubled(trouble('Kho dữ liệu có 2 chỗ hỏng', { alert: 'banner' })),
     }),
   })
   expect(await screen.findByText('Kho dữ liệu có 2 chỗ hỏng')).toBeDefined()

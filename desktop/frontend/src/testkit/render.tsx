@@ -80,7 +80,6 @@ const usualAnswers = (): Partial<FakeApi> => ({
   keys: () => Promise.resolve({ slots: [], protection: nodeState.protection }),
   backups: () => Promise.resolve({ last: null, places: [] }),
   attendance: () => Promise.resolve([]),
-  backupAge: () => Promise.resolve({ warning: '' as const }),
   dailyBackups: () => Promise.resolve({ destinations: [], drives: [], keep: 30 }),
   workFields: () => Promise.resolve([]),
   provinces: () => Promise.resolve([]),

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/sync/fleet"
 )
@@ -39,6 +40,9 @@ type ProvinceNeed struct {
 	Kind     string                `json:"kind" enum:"unreachable,restored" doc:"unreachable: no office is connected, although these should be; restored: the server was restored, and these offices haven't been in touch since."`
 	SinceMS  int64                 `json:"since_ms"`
 	Communes jsontype.List[string] `json:"communes"`
+
+	Text   node.Text `json:"text,omitzero" required:"false" doc:"What is wrong."`
+	Advice node.Text `json:"advice,omitzero" required:"false" doc:"What to do."`
 }
 
 // Unheard returns the codes of the offices that haven't been in touch since the server went back in time.
@@ -72,6 +76,8 @@ type Office struct {
 	Needs     jsontype.List[OfficeNeed] `json:"needs" doc:"What needs a hand, the most urgent first."`
 	Site      Site                      `json:"site"`
 
+	Well bool `json:"well" required:"false" doc:"It keeps to its schedule of contact, and has no need."`
+
 	BackupWarning string `json:"backup_warning,omitempty" enum:"none,old" doc:"As of its latest heartbeat."`
 
 	FilesWait bool `json:"files_wait,omitempty" doc:"A machine's data allowance is low, so files and updates wait."`
@@ -96,7 +102,7 @@ func (e Expected) Contract() fleet.Contract {
 
 // OfficeNeed is a problem of an office that needs attention.
 type OfficeNeed struct {
-	Kind    string `json:"kind" enum:"lost,replace,version,locked,silent,missing,unheard,disk,refused,files,clock,power,backup,damage,drive,no-backup,outdated" doc:"lost: reported lost and not revoked; replace: its main machine is revoked and has no successor; version: silent since an update, like others; locked: a PC sees that the main machine waits to be unlocked; missing: the box is silent and other machines aren't; unheard: a machine has been unheard for longer than it usually is; drive: its daily backups have stopped; outdated: its program can't use what it was sent."`
+	Kind    string `json:"kind" doc:"A trouble's code. Later versions add more."`
 	Device  string `json:"device" doc:"Of the machine; empty: the whole office."`
 	Machine string `json:"machine" doc:"Its name."`
 	SinceMS int64  `json:"since_ms" doc:"0: unknown."`
@@ -104,6 +110,12 @@ type OfficeNeed struct {
 	LastMS  int64  `json:"last_ms,omitempty" doc:"When a lost, missing or unheard machine was last in touch, or a locked one was last seen."`
 	Version string `json:"version,omitempty" doc:"The one that is suspected, or too old."`
 	Days    *int   `json:"days" doc:"In how many days a disk is full if it fills on as it did; null: unknown."`
+
+	Text    node.Text `json:"text,omitzero" required:"false" doc:"What is wrong."`
+	Advice  node.Text `json:"advice,omitzero" required:"false" doc:"What to do."`
+	Rank    int       `json:"rank,omitempty" doc:"The lower, the more urgent."`
+	Gravity string    `json:"gravity,omitempty" enum:"warning,failed"`
+	Mender  string    `json:"mender,omitempty" enum:"officer,administrator,province" doc:"Who can end it."`
 }
 
 // LacksMachine reports whether a need means that one of the office's machines may have saves that don't arrive.

@@ -6,10 +6,15 @@
 package trouble
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
+	"strings"
+	"unicode"
+	"unicode/utf8"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/level"
 )
 
 // Code names a trouble in the API, in alarms and in metrics. A released code never changes.
@@ -34,17 +39,102 @@ const (
 	Province      Mender = "province"      // the administrator of the level above
 )
 
+// Alert says how a machine's own page tells of a trouble. Without one, it is listed behind the indicator of alerts.
+type Alert string
+
+// The alerts.
+const (
+	Banner  Alert = "banner" // above every page, since an officer's work is at stake
+	NoAlert Alert = "none"   // it is normal in an office without a network, or a notice with its own buttons tells it
+)
+
 // Trouble is the declaration of one thing that can be wrong.
 type Trouble struct {
 	Code Code
-	// Bit is its number in a [Set], from 1 to 64, and is never used for another. It is 0 if heartbeats don't carry it.
+	// Bit is its number in a [Set], from 1 to 64, and is never used for another. It is 0 if the province
+	// finds the trouble itself, or if the trouble is that the province can't be reached.
 	Bit     int
 	Gravity Gravity
 	Mender  Mender
 	// Text says what is wrong, and Advice what to do. They leave the office, so they name no machine and no path.
 	Text, Advice node.Text
-	// ExplainedBy are the troubles of the same machine that cause this one. It isn't shown beside them.
+	// ExplainedBy are the troubles of the same machine that cause this one. Only doctor lists it beside them.
 	ExplainedBy []Code
+	// Detailed replaces Text where a number {n} or a name {name} is known. It may be empty.
+	Detailed node.Text
+
+	Check string // the ID under which vungxa doctor reports it; empty if only a server's monitoring finds it
+	Page  string // where it is mended, if not on the page This machine
+	Alert Alert
+	// OftenBrief is set if it often ends by itself within a minute. Heartbeats carry it only if it lasts.
+	OftenBrief bool
+	// Loss is set if it matters even on a spare PC. Its other troubles harm nobody while it is off.
+	Loss bool
+	// AtCentre is set if the centre names it for a province. A province looks after the rest itself.
+	AtCentre bool
+}
+
+// Rank returns a trouble's place by urgency, from 0. Unknown ones come last.
+func Rank(code Code) int {
+	for i := range All {
+		if All[i].Code == code {
+			return i
+		}
+	}
+	return len(All)
+}
+
+// Of returns a code's declaration. A code from a later program is a trouble too.
+func Of(code Code) Trouble {
+	if i := Rank(code); i < len(All) {
+		return All[i]
+	}
+	return Trouble{
+		Code: code, Gravity: Warning, Mender: Province, Check: "node",
+		Text: text("máy báo một sự cố mà phiên bản này chưa biết",
+			"a machine reports a trouble that this version doesn't know"),
+		Advice: text("Hãy yêu cầu kiểm tra máy đó, và cập nhật máy chủ.",
+			"Ask that machine for a check, and update the server."),
+	}
+}
+
+// Causes returns those of one machine's troubles that no other explains: each once, the most urgent first.
+func Causes(codes []Code) []Code {
+	causes := slices.DeleteFunc(slices.Clone(codes), func(code Code) bool {
+		return slices.ContainsFunc(Of(code).ExplainedBy, func(cause Code) bool { return slices.Contains(codes, cause) })
+	})
+	slices.SortFunc(causes, func(a, b Code) int { return cmp.Or(cmp.Compare(Rank(a), Rank(b)), cmp.Compare(a, b)) })
+	return slices.Compact(causes)
+}
+
+// Clause says what is wrong, for use within a sentence. name and n may be empty and 0.
+func (t Trouble) Clause(at level.Level, name string, n int) node.Text {
+	template := t.Text
+	if name != "" || n != 0 {
+		template = cmp.Or(t.Detailed, t.Text)
+	}
+	fill := func(s string) string {
+		return strings.ReplaceAll(strings.ReplaceAll(at.Fill(s), "{n}", strconv.Itoa(n)), "{name}", name)
+	}
+	return text(fill(template.VI), fill(template.EN))
+}
+
+// Title is [Trouble.Clause] with a capital letter.
+func (t Trouble) Title(at level.Level, name string, n int) node.Text {
+	capital := func(s string) string {
+		first, size := utf8.DecodeRuneInString(s)
+		return string(unicode.ToUpper(first)) + s[size:]
+	}
+	clause := t.Clause(at, name, n)
+	return text(capital(clause.VI), capital(clause.EN))
+}
+
+// Set returns the set with only this trouble, which is empty if heartbeats don't carry it.
+func (t Trouble) Set() Set {
+	if t.Bit == 0 {
+		return 0
+	}
+	return 1 << (t.Bit - 1)
 }
 
 // Set is a machine's troubles as they travel: bit n-1 stands for the trouble whose Bit is n.
@@ -52,15 +142,13 @@ type Set uint64
 
 // SetOf returns the set of those codes that heartbeats carry.
 func SetOf(codes ...Code) (set Set) {
-	for _, t := range All {
-		if t.Bit != 0 && slices.Contains(codes, t.Code) {
-			set |= 1 << (t.Bit - 1)
-		}
+	for _, code := range codes {
+		set |= Of(code).Set()
 	}
 	return set
 }
 
-// Codes returns the set's codes by their bits. A bit from a later program becomes a code such as "unknown-41".
+// Codes returns the set's codes by their bits. A bit from a later program becomes [Unknown].
 func (s Set) Codes() (codes []Code) {
 	for bit := 1; s != 0; bit, s = bit+1, s>>1 {
 		if s&1 == 0 {
@@ -69,7 +157,7 @@ func (s Set) Codes() (codes []Code) {
 		if i := slices.IndexFunc(All, func(t Trouble) bool { return t.Bit == bit }); i >= 0 {
 			codes = append(codes, All[i].Code)
 		} else {
-			codes = append(codes, Code("unknown-"+strconv.Itoa(bit)))
+			codes = append(codes, Unknown)
 		}
 	}
 	return codes

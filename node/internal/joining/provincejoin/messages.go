@@ -99,9 +99,12 @@ func textAwaitingKey(l level.Level) node.Text {
 }
 
 func textUnreachable(l level.Level, address string, cause error) node.Text {
-	text := l.Textf("Chưa gọi được máy chủ của {tỉnh} ở %s. Máy này tự gọi lại; hoặc dùng USB.",
-		"The {province}'s server at %s can't be reached yet. This machine calls again by itself; or use a USB drive.",
-		address)
+	var otherWay node.Text
+	if l == level.Province { // The centre is joined only over the network.
+		otherWay = node.Text{VI: "; hoặc dùng USB", EN: "; or use a USB drive"}
+	}
+	text := l.Textf("Chưa gọi được máy chủ của {tỉnh} ở %s. Máy này tự gọi lại%s.",
+		"The {province}'s server at %s can't be reached yet. This machine calls again by itself%s.", address, otherWay)
 	if why, known := ways.Explain(cause); known {
 		text = node.Text{VI: text.VI + " " + why.VI, EN: text.EN + " " + why.EN}
 	}

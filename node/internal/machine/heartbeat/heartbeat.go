@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/health"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
+	"github.com/vungxa/vungxa/node/internal/base/trouble"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/sync/replica"
@@ -43,18 +44,21 @@ type Config struct {
 	FilesWait func() bool
 	// BacksUpDaily, unless nil, reports whether daily backups are set up.
 	BacksUpDaily func() (bool, error)
+	// Troubles, unless nil, returns what is wrong with this machine now. It is called every minute.
+	Troubles func(context.Context) trouble.Set
 	// Announce tells the open sync sessions that there is a new heartbeat.
 	Announce func()
 }
 
 // Sender sends one machine's heartbeats.
 type Sender struct {
-	cfg  Config
-	wake loop.Signal
+	cfg    Config
+	wake   loop.Signal
+	damper damper
 }
 
 // New returns a Sender that does nothing until its loops run.
-func New(cfg Config) *Sender { return &Sender{cfg, loop.NewSignal()} }
+func New(cfg Config) *Sender { return &Sender{cfg: cfg, wake: loop.NewSignal()} }
 
 // SendNow has the machine measured without waiting for the hour, after a change that the province is waiting to see.
 func (s *Sender) SendNow() { s.wake.Notify() }
@@ -62,7 +66,7 @@ func (s *Sender) SendNow() { s.wake.Notify() }
 // OfficePart returns what heartbeats add to an office's machine. That may be switched off every evening, so it prunes
 // old heartbeats with each new one, and not by a daily timer.
 func (s *Sender) OfficePart() part.Part {
-	return part.Part{Name: "heartbeats", Loops: []loop.Loop{s.sendLoop(s.cfg.Keeper.Tend)}}
+	return part.Part{Name: "heartbeats", Loops: []loop.Loop{s.sendLoop(s.cfg.Keeper.Tend), s.lookLoop()}}
 }
 
 // ServerPart returns what heartbeats add to a server, which also records who is connected. The argument returns the
@@ -82,6 +86,7 @@ func (s *Sender) ServerPart(connected func() []crdt.Device) part.Part {
 			Name: "heartbeats.prune", Delay: pruneEvery, Every: pruneEvery, Backoff: loop.Backoff{Min: time.Hour},
 			Run: func(context.Context) error { return keeper.Tend() },
 		},
+		s.lookLoop(),
 	}}
 }
 
@@ -89,8 +94,8 @@ func (s *Sender) sendLoop(afterwards func() error) loop.Loop {
 	return loop.Loop{
 		Name: "heartbeats.send", Delay: s.cfg.Keeper.Due(), Every: health.Every, Wake: s.wake,
 		Backoff: loop.Backoff{Min: health.Every}, Changed: []func() <-chan struct{}{s.cfg.Clock.Or(s.cfg.Now).Changed},
-		Run: func(context.Context) error {
-			if err := s.send(false); err != nil {
+		Run: func(ctx context.Context) error {
+			if err := s.send(ctx, false); err != nil {
 				return err
 			}
 			return afterwards()
@@ -99,10 +104,11 @@ func (s *Sender) sendLoop(afterwards func() error) loop.Loop {
 }
 
 // send measures the machine, and announces the heartbeat if it says something new.
-func (s *Sender) send(stopping bool) error {
+func (s *Sender) send(ctx context.Context, stopping bool) error {
 	beat, err := s.Measure()
+	beat.Codes = s.codes(ctx)
 	if err != nil {
-		if beat.Damaged == 0 { // A damaged store may not be measurable, and that is the news.
+		if beat.Damaged == 0 && beat.Codes == 0 { // A troubled machine may not be measurable, and that is the news.
 			return err
 		}
 		repeatUnmeasured(&beat, s.cfg.Keeper.Last())
@@ -126,7 +132,7 @@ func (s *Sender) UntilGoodbye(ctx context.Context) (context.Context, context.Can
 		defer close(done)
 		defer stop()
 		sent := s.cfg.Keeper.Said()
-		if err := s.send(true); err != nil {
+		if err := s.send(ctx, true); err != nil {
 			s.cfg.Log.Warn("this machine stops without a last heartbeat", "error", err)
 			return
 		}

@@ -1,6 +1,7 @@
 package heartbeat_test
 
 import (
+	"context"
 	"errors"
 	"testing"
 	"time"
@@ -8,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/health"
+	"github.com/vungxa/vungxa/node/internal/base/trouble"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/machine/heartbeat"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -77,4 +79,30 @@ func TestADamagedMachineRepeatsWhatItCannotMeasure(t *testing.T) {
 	testkit.Must(e.Store.Scrub(t.Context(), nil))
 	unreadable = errors.New("the list of lost files is damaged")
 	testkit.Equal(t, what, startAndSend(), []uint64{1, 1, 2, 0, 1})
+}
+
+func TestOnlyAChangeOfTroublesSendsAHeartbeat(t *testing.T) {
+	self := testkit.NewAuthority(t).Certify("Box", identity.RoleBox, "c/03646")
+	e := testkit.EngineOf(t, self)
+	keeper := testkit.Must(health.Open(health.Config{
+		Own: self.Claims.Device, Store: e.Store, Claims: self.Directory.ByDevice, Now: testkit.Now, Log: testkit.Log,
+	}))
+	var found trouble.Set
+	var sent []uint64
+	loops := heartbeat.New(heartbeat.Config{
+		Env: part.Env{Unfiltered: e.Engine, Now: testkit.Now}, Dir: t.TempDir(), Store: e.Store, Keeper: keeper,
+		LastBackup: func() (time.Time, bool) { return time.Time{}, false },
+		Peers:      func() []replica.State { return nil },
+		Troubles:   func(context.Context) trouble.Set { return found },
+		Announce:   func() { sent = append(sent, keeper.Last().Codes) },
+	}).OfficePart().Loops
+	send, look := loops[0], loops[1]
+	for _, found = range []trouble.Set{0, 0, 2, 2, 2, 0, 0} {
+		testkit.Check(t, look.Run(t.Context()))
+		if len(send.Wake) > 0 {
+			<-send.Wake
+			testkit.Check(t, send.Run(t.Context()))
+		}
+	}
+	testkit.Equal(t, "the heartbeats' codes", sent, "[2 0]")
 }

@@ -108,6 +108,8 @@ func (s *Sender) measureSaves(beat *fleet.Beat, now time.Time) error {
 // repeatUnmeasured fills in what a failed measurement has left at zero, which the province would take for good news.
 // Single isn't repeated, since it is a promise about saves that may have been made since.
 func repeatUnmeasured(beat *fleet.Beat, last fleet.Beat) {
+	beat.Full, beat.FreeMiB = cmp.Or(beat.Full, last.Full), cmp.Or(beat.FreeMiB, last.FreeMiB)
+	beat.BackupDay, beat.Keys = cmp.Or(beat.BackupDay, last.BackupDay), cmp.Or(beat.Keys, last.Keys)
 	beat.Saves = cmp.Or(beat.Saves, last.Saves)
 	beat.Unsent = cmp.Or(beat.Unsent, last.Unsent)
 	beat.OldestMin = cmp.Or(beat.OldestMin, last.OldestMin)

@@ -1,6 +1,7 @@
 package heartbeat
 
 import (
+	"context"
 	"errors"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -17,7 +18,7 @@ type measured struct {
 }
 
 func (m measured) State(peer crdt.Device, challenge []byte) ([]byte, error) {
-	unstored := m.sender.send(false)
+	unstored := m.sender.send(context.Background(), false)
 	statement, err := m.Statements.State(peer, challenge)
 	return statement, errors.Join(unstored, err)
 }

@@ -8200,6 +8200,8 @@ export interface components {
             state: "running" | "locked" | "stopped";
             /** @description If false, the six fields that follow are unknown. */
             store_read: boolean;
+            /** @description Those that no other explains, the most urgent first. */
+            troubles?: components["schemas"]["MachineTrouble"][] | null;
             /**
              * Format: int64
              * @description Saves for which the province hasn't signed.
@@ -9374,6 +9376,8 @@ export interface components {
         HealthCheck: {
             /** @description What to do. */
             advice?: components["schemas"]["Text"];
+            /** @description The trouble that it reports. */
+            code?: string;
             /** @description The underlying error, in English. Only administrators get it. */
             detail?: string;
             finding: components["schemas"]["Text"];
@@ -10389,6 +10393,25 @@ export interface components {
             unsent: number;
             version: string;
         };
+        MachineTrouble: {
+            advice: components["schemas"]["Text"];
+            /**
+             * @description Absent: it is listed among the page's alerts.
+             * @enum {string}
+             */
+            alert?: "banner" | "none";
+            code: string;
+            /** @enum {string} */
+            gravity: "warning" | "failed";
+            /**
+             * @description Who can end it.
+             * @enum {string}
+             */
+            mender: "officer" | "administrator" | "province";
+            /** @description Where it is mended. */
+            page: string;
+            text: components["schemas"]["Text"];
+        };
         MachineUse: {
             in_use: boolean;
         };
@@ -10811,6 +10834,8 @@ export interface components {
             unsent: number;
             /** @description The oldest that one of its machines runs; empty: unknown. */
             version: string;
+            /** @description It keeps to its schedule of contact, and has no need. */
+            well?: boolean;
         };
         OfficeHistory: {
             machines: components["schemas"]["OfficeMachine"][];
@@ -10880,6 +10905,8 @@ export interface components {
             version: string;
         };
         OfficeNeed: {
+            /** @description What to do. */
+            advice?: components["schemas"]["Text"];
             /**
              * Format: int64
              * @description In how many days a disk is full if it fills on as it did; null: unknown.
@@ -10887,11 +10914,13 @@ export interface components {
             days: number | null;
             /** @description Of the machine; empty: the whole office. */
             device: string;
+            /** @enum {string} */
+            gravity?: "warning" | "failed";
             /**
-             * @description lost: reported lost and not revoked; replace: its main machine is revoked and has no successor; version: silent since an update, like others; locked: a PC sees that the main machine waits to be unlocked; missing: the box is silent and other machines aren't; unheard: a machine has been unheard for longer than it usually is; drive: its daily backups have stopped; outdated: its program can't use what it was sent.
+             * @description A trouble's code. Later versions add more.
              * @enum {string}
              */
-            kind: "lost" | "replace" | "version" | "locked" | "silent" | "missing" | "unheard" | "disk" | "refused" | "files" | "clock" | "power" | "backup" | "damage" | "drive" | "no-backup" | "outdated";
+            kind: "unknown" | "lost" | "replace" | "version" | "locked" | "stopped" | "unopened" | "revoked" | "copied" | "disk-full" | "cannot-store" | "silent" | "missing" | "unheard" | "majority" | "removed" | "member-full" | "member" | "centre" | "unreachable" | "disk" | "damage" | "unflushed" | "key-file" | "identity" | "rejected" | "peer-full" | "refused" | "files" | "clock" | "server-clock" | "clock-early" | "system-clock" | "rollback" | "temporary-codes" | "view" | "task" | "task-retried" | "unreadable" | "power" | "drive" | "backup-failed" | "backup" | "no-backup" | "journal" | "sole-backup" | "update" | "outdated" | "firewall" | "unconfirmed" | "joining" | "uncertified" | "offline" | "unsent" | "outage-power" | "outage-line" | "outage-together" | "outage-province";
             /**
              * Format: int64
              * @description When a lost, missing or unheard machine was last in touch, or a locked one was last seen.
@@ -10900,10 +10929,22 @@ export interface components {
             /** @description Its name. */
             machine: string;
             /**
+             * @description Who can end it.
+             * @enum {string}
+             */
+            mender?: "officer" | "administrator" | "province";
+            /**
+             * Format: int64
+             * @description The lower, the more urgent.
+             */
+            rank?: number;
+            /**
              * Format: int64
              * @description 0: unknown.
              */
             since_ms: number;
+            /** @description What is wrong. */
+            text?: components["schemas"]["Text"];
             /**
              * Format: int64
              * @description How full the disk is in percent; how many minutes the clock is ahead; how old the backup is in days; how many logs are refused; how many attachments are lost; how many places are damaged; how many things an old program can't use; how many offices a version has silenced; how many on a silent office's feeder or connection were heard since; how many machines an office without a main one has left.
@@ -12544,6 +12585,8 @@ export interface components {
             state: "alone" | "whole" | "changing" | "short" | "full" | "lost" | "removed";
         };
         ProvinceNeed: {
+            /** @description What to do. */
+            advice?: components["schemas"]["Text"];
             communes: string[];
             /**
              * @description unreachable: no office is connected, although these should be; restored: the server was restored, and these offices haven't been in touch since.
@@ -12552,6 +12595,8 @@ export interface components {
             kind: "unreachable" | "restored";
             /** Format: int64 */
             since_ms: number;
+            /** @description What is wrong. */
+            text?: components["schemas"]["Text"];
         };
         ProvinceOffices: {
             /** @description What needs attention at the province as a whole. */

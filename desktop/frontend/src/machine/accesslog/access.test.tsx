@@ -1,7 +1,6 @@
 import { screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
-import { BackupWarning } from '../backups/BackupWarning'
 import { DailyBackups } from '../backups/DailyBackups'
 import { draw, fakeApi } from '../../testkit/render'
 import { AccessPage } from './AccessPage'
@@ -41,11 +40,4 @@ it('keeps the recovery key on the page when a second drive is chosen', async () 
   await userEvent.type(screen.getByLabelText('Thư mục trên ổ đĩa khác'), '/mnt/b {Enter}')
   expect(addDailyBackup.mock.calls).toEqual([[{ path: '/media/USB' }], [{ path: '/mnt/b' }]])
   expect(screen.getByText('AGE-SECRET-KEY-1')).toBeDefined()
-})
-
-it('warns of an old backup, and leads an administrator to the setting', async () => {
-  const backupAge = () => Promise.resolve({ warning: 'old' as const, last_ms: refusal.at_ms })
-  await draw(<BackupWarning />, { api: fakeApi({ backupAge }) })
-  expect((await screen.findByRole('link')).getAttribute('href')).toBe('/settings/backup')
-  expect(screen.getByText(/là từ 24\/11\/2026/)).toBeDefined()
 })

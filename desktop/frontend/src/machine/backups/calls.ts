@@ -6,7 +6,6 @@ type NewDailyBackup = Schemas['NewDailyBackup']
 export type BackupMade = Schemas['BackupMade']
 
 export const backupsCalls = ({ client, run }: Transport) => ({
-  backupAge: () => run(client.GET('/api/v0/office/backup/age')),
   dailyBackups: () => run(client.GET('/api/v0/office/backup/daily')),
   addDailyBackup: (body: NewDailyBackup) => run(client.POST('/api/v0/office/backup/daily', { body })),
   stopDailyBackup: (id: string) => run(client.DELETE('/api/v0/office/backup/daily/{id}', at({ id }))),

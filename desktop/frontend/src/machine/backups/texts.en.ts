@@ -44,9 +44,6 @@ export default {
     stopTitle: 'Stop daily backups',
     stopHow: 'This machine will no longer back up to {{place}}. The backups that are there stay.',
     byHand: 'A single backup',
-    warning: { office: { none: 'The office has no backup.', old: 'The office’s newest backup is from {{day}}.' } },
-    setUp: 'Open the backups',
-    tell: 'Tell the administrator.',
   },
   files: {
     carried:

@@ -15,20 +15,19 @@ import { asksTexts } from './texts'
 export function Awaited() {
   const { t } = useWords(asksTexts)
   const { asks } = useWaitingAsks()
+  // The button stays in place when the first question makes the card appear, and so keeps the focus.
   return (
-    <Card
-      flush
-      title={t('asks.awaited')}
-      aside={
-        <span className={css.buttons}>
-          <Link to={asksPaths.asks}>{t('asks.all')}</Link>
-          <NewAsk communes={[]} />
-        </span>
-      }
-    >
-      {asks.length === 0 && <p className={offices.empty}>{t('asks.noneAwaited')}</p>}
-      <AskRows asks={asks} />
-    </Card>
+    <>
+      {asks.length > 0 && (
+        <Card flush title={t('asks.awaited')}>
+          <AskRows asks={asks} />
+        </Card>
+      )}
+      <div className={offices.tools}>
+        <NewAsk communes={[]} />
+        <Link to={asksPaths.asks}>{t('asks.allAsked')}</Link>
+      </div>
+    </>
   )
 }
 

@@ -130,7 +130,7 @@ export default {
     send: 'Send to the province',
     sendNow: 'Send',
     back: 'Look again',
-    sendHint: 'It goes with the next sync or USB drive. You can correct it and send it again.',
+    sendHint: 'It goes with the next sync. You can correct it and send it again.',
     inWords: 'Number cells that hold words: {{n}}, such as “{{name}}”. The province’s sums leave them out.',
     stillLast: '{{n}} {{n, plural(one: cell still shows; other: cells still show)}} the last value.',
     stillEmpty: '{{n}} number {{n, plural(one: cell is; other: cells are)}} empty, which the province counts as 0.',

@@ -103,7 +103,7 @@ export const reportsTexts = defineTexts({
     send: 'Gửi tỉnh',
     sendNow: 'Gửi',
     back: 'Xem lại',
-    sendHint: 'Báo cáo được gửi ở lần đồng bộ hoặc chuyến USB tới. Gửi rồi vẫn sửa và gửi lại được.',
+    sendHint: 'Báo cáo được gửi ở lần đồng bộ tới. Gửi rồi vẫn sửa và gửi lại được.',
     inWords: '{{n}} ô số đang ghi bằng chữ, như ô “{{name}}”; tỉnh không cộng các ô này.',
     stillLast: '{{n}} ô vẫn để số lần trước.',
     stillEmpty: '{{n}} ô số còn trống; tỉnh sẽ tính là 0.',

@@ -17,36 +17,16 @@ import { CutDialog, type Lost } from './Lost'
 import css from './offices.module.css'
 import { useProvinceNeeds, type ProvinceNeed } from './provinceNeeds'
 import { needsHand } from './search'
-import { needText } from './words'
+import { adviceText, needText } from './words'
 import type { OfficeNeed, ProvinceOffices } from './calls'
 import { provincePaths } from '../province/routes'
 import { watchPaths } from './routes'
 import { watchTexts } from './texts'
 
-const urgency = [
-  'lost',
-  'replace',
-  'version',
-  'locked',
-  'silent',
-  'missing',
-  'unheard',
-  'disk',
-  'damage',
-  'refused',
-  'files',
-  'clock',
-  'power',
-  'backup',
-  'drive',
-  'no-backup',
-  'outdated',
-]
-
 /** So many leave room on the screen for who is silent and why. */
 const first = 6
 
-const urgent = (office: Office) => urgency.indexOf(office.needs[0]?.kind ?? '')
+const urgent = (office: Office) => office.needs[0]?.rank ?? 0
 
 export function Needs({ province }: { province: ProvinceOffices }) {
   const { t } = useWords(watchTexts)
@@ -82,18 +62,19 @@ export function Needs({ province }: { province: ProvinceOffices }) {
       {t('watch.showMore', { n: all.length - first })}
     </button>
   )
+  if (all.length + helps.length + (own?.length ?? 0) === 0 && lost === null)
+    return own !== null && <p className={css.soft}>{t('offices.noNeeds')}</p>
   return (
     <Card flush title={t('offices.needs')} aside={all.length > 0 && t('offices.needsCount', { n: all.length })}>
       {own !== null && own.length > 0 && <ProvinceRows needs={own} />}
       <HelpRows helps={helps} />
-      {(all.length > 0 || (helps.length === 0 && own?.length === 0)) && (
+      {all.length > 0 && (
         <Table
           plain
           hideHeader
           label={t('offices.needs')}
           columns={columns}
           rows={rows}
-          empty={t('offices.noNeeds')}
           footer={more}
           rowKey={({ office }) => office.code}
           href={({ office }) => watchPaths.office(office.code)}
@@ -131,12 +112,13 @@ function needDetail(need: OfficeNeed, office: Office, now: number, t: Translate<
     ...(need.kind === 'silent'
       ? [t(need.value > 0 ? 'watch.neighbours' : 'watch.noReason'), office.expected.note]
       : []),
-    need.kind === 'locked' && t('watch.unlockHow'),
-    !['silent', 'lost', 'missing', 'locked', 'unheard', 'outdated'].includes(need.kind) &&
+    need.kind !== 'silent' &&
+      need.last_ms === undefined &&
+      need.since_ms > 0 &&
       t('offices.needSince', { at: showSince(need.since_ms, now) }),
-    need.kind === 'outdated' && t('offices.needsUpdate'),
     office.unsent > 0 && t('offices.waits', { n: office.unsent }),
     office.needs.length > 1 && t('offices.more', { n: office.needs.length - 1 }),
+    adviceText(need),
   )
 }
 

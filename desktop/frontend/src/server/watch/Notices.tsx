@@ -32,38 +32,43 @@ export function Notices({ province }: { province: ProvinceOffices }) {
     ({ id, until_ms: until }) =>
       until > now || province.silences.some(({ cause, name }) => cause === 'notice' && name === id),
   )
-  return (
-    <Card
-      flush
-      title={t('watch.notices')}
-      aside={
-        <Button
-          size="compact-sm"
-          variant="default"
-          onClick={() => open({ kind: 'power', text: '', from_ms: now, until_ms: 0, communes: [] })}
-        >
-          {t('watch.announce')}
-        </Button>
-      }
+  const announce = (
+    <Button
+      size="compact-sm"
+      variant="default"
+      onClick={() => open({ kind: 'power', text: '', from_ms: now, until_ms: 0, communes: [] })}
     >
-      <ul className={css.lines}>
-        {shown.map((notice) => (
-          <li key={notice.id}>
-            <button type="button" className={css.link} onClick={() => open(notice)}>
-              {t(`watch.kind.${notice.kind}`)}: {showSince(notice.from_ms, now)} – {showSince(notice.until_ms, now)}
-            </button>
-            <p className={css.soft}>
-              {namesText(
-                offices.filter(({ code }) => notice.communes.includes(code)),
-                t,
-              )}
-            </p>
-          </li>
-        ))}
-        {shown.length === 0 && <li className={css.soft}>{t('watch.noNotices')}</li>}
-      </ul>
+      {t('watch.announce')}
+    </Button>
+  )
+  return (
+    <>
+      {shown.length === 0 ? (
+        <p className={css.tools} title={t('watch.noNotices')}>
+          <span className={css.soft}>{t('watch.notices')}</span>
+          {announce}
+        </p>
+      ) : (
+        <Card flush title={t('watch.notices')} aside={announce}>
+          <ul className={css.lines}>
+            {shown.map((notice) => (
+              <li key={notice.id}>
+                <button type="button" className={css.link} onClick={() => open(notice)}>
+                  {t(`watch.kind.${notice.kind}`)}: {showSince(notice.from_ms, now)} – {showSince(notice.until_ms, now)}
+                </button>
+                <p className={css.soft}>
+                  {namesText(
+                    offices.filter(({ code }) => notice.communes.includes(code)),
+                    t,
+                  )}
+                </p>
+              </li>
+            ))}
+          </ul>
+        </Card>
+      )}
       {opened !== null && <NoticeForm first={opened} offices={offices} now={now} close={() => setOpened(null)} />}
-    </Card>
+    </>
   )
 }
 

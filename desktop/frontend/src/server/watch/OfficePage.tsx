@@ -21,7 +21,7 @@ import css from './offices.module.css'
 import { SiteForm } from './Sites'
 import { useAtCentre } from '../../feature/network/level'
 import { useOffices } from './useOffices'
-import { heapOf, lastText, needText, oldestText, silenceText } from './words'
+import { adviceText, heapOf, lastText, needText, oldestText, silenceText } from './words'
 import { type OfficeMachine, watchCalls } from './calls'
 import { machinesTexts } from '../../machine/machines/texts'
 import { watchTexts } from './texts'
@@ -58,6 +58,7 @@ export function OfficePage({ commune }: { commune: string }) {
   )
   return (
     <Page title={office.name} lead={lead} back={{ to: paths.home, label: t('offices.back') }} width="full">
+      {office.needs[0] && <p>{dotted(office.needs[0].machine, adviceText(office.needs[0]))}</p>}
       <Why commune={commune} />
       <div className={css.columns}>
         <div className={css.left}>
@@ -95,7 +96,7 @@ function Why({ commune }: { commune: string }) {
 function Waiting({ office, now }: { office: Office; now: number }) {
   const { t, language } = useWords(watchTexts)
   const lines = [
-    ...office.needs.slice(1).map((need) => `${need.machine}: ${needText(need, office, now, t)}`),
+    ...office.needs.slice(1).map((need) => dotted(need.machine, needText(need, office, now, t), adviceText(need))),
     ...(office.unsent > 0
       ? [t('offices.waitingUnsent', { n: showCount(office.unsent, language), age: oldestText(office, now, t) })]
       : []),

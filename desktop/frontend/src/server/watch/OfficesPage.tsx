@@ -131,10 +131,10 @@ function Province({ province }: { province: ProvinceOffices }) {
       ) : (
         <div className={css.columns}>
           <div className={css.left}>
-            <Findings />
+            <Needs province={province} />
             {!atCentre && <OutdatedTotals />}
             <FromCentre />
-            <Needs province={province} />
+            <Findings />
             <NextSteps offices={offices} show={(q) => change({ q })} />
             {!atCentre && <OpenDataReminder />}
             <Quiet province={province} show={(q) => change({ q })} />
@@ -178,12 +178,14 @@ function Sentence({ offices }: { offices: Office[] }) {
   const { t } = useWords(watchTexts)
   const count = (is: (office: Office) => boolean) => offices.filter(is).length
   const well = count((office) => heapOf(office) === 'well')
+  const needs = count(needsHand)
   const rest = (['explained', 'late', 'new'] as const).flatMap((state) => {
     const n = count((office) => office.state === state && !needsHand(office))
     return n === 0 ? [] : [t(`offices.sum.${state}`, { n })]
   })
   return (
     <p className={css.sentence}>
+      {needs > 0 && <b>{t('offices.sum.needs', { n: needs })}</b>}{' '}
       {well > 0 && <b>{well === offices.length ? t('offices.allWell') : t('offices.well', { n: well })}</b>}{' '}
       {rest.join(' ')}
     </p>

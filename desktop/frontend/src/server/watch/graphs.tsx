@@ -27,18 +27,15 @@ export function UnsentGraph({ days }: { days: number[] }) {
   const { t, language } = useWords(watchTexts)
   const most = Math.max(0, ...days)
   const today = days.at(-1) ?? 0
+  if (most === 0) return null
   return (
     <Card flush title={t('offices.unsentTitle')} aside={t('offices.unsentDays')}>
       <figure className={css.graph}>
-        {most > 0 && (
-          <svg viewBox={`0 0 ${width} ${height}`} aria-hidden="true">
-            <Line at={days.map((_, i) => i)} values={days} most={most} />
-          </svg>
-        )}
+        <svg viewBox={`0 0 ${width} ${height}`} aria-hidden="true">
+          <Line at={days.map((_, i) => i)} values={days} most={most} />
+        </svg>
         <figcaption>
-          {most === 0
-            ? t('offices.noneUnsent')
-            : t('offices.unsentGraph', { most: showCount(most, language), today: showCount(today, language) })}
+          {t('offices.unsentGraph', { most: showCount(most, language), today: showCount(today, language) })}
         </figcaption>
       </figure>
     </Card>

@@ -5,6 +5,7 @@ import type { OfficeHistory } from '../../base/api/types'
 import { office } from '../../testkit/offices'
 import { nodeState } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
+import { trouble, troubled } from '../../testkit/troubles'
 import { toExport } from '../../base/ui/columns'
 import { officeColumns } from './columns'
 import { OfficePage } from './OfficePage'
@@ -87,10 +88,11 @@ it('shows one office, and takes when it is expected', async () => {
 })
 
 it('never says that nothing needs a hand while nobody is reachable or the server has no backup', async () => {
-  const needs = [{ kind: 'unreachable' as const, since_ms: now - dayMs, communes: [] }]
+  const { text, advice } = trouble('Không xã nào kết nối được')
+  const needs = [{ kind: 'unreachable' as const, text, advice, since_ms: now - dayMs, communes: [] }]
   const api = fakeApi({
     offices: () => Promise.resolve({ ...province, offices: [office('Xã Bảo Lâm')], needs }),
-    backupAge: () => Promise.resolve({ warning: 'none' as const }),
+    nodeStatus: troubled(trouble('Máy chủ chưa có bản sao lưu nào.')),
   })
   await draw(<OfficesPage />, { api })
   await screen.findByRole('row', { name: /Không xã nào kết nối được/ })
@@ -98,20 +100,32 @@ it('never says that nothing needs a hand while nobody is reachable or the server
   expect(screen.queryByText('Không có việc gì cần xử lý.')).toBeNull()
 })
 
-it('says what is at stake when a server with a recent backup copies its decisions nowhere', async () => {
-  const api = fakeApi({
-    offices: () => Promise.resolve({ ...province, offices: [office('Xã Bảo Lâm')], needs: [] }),
-    backupAge: () => Promise.resolve({ warning: '' as const, last_ms: now, decisions_at_risk: true }),
-  })
-  await draw(<OfficesPage />, { api })
-  await screen.findByRole('row', { name: /không có ổ tự sao lưu nào.*có thể mất/ })
+it('counts the troubled communes in its headline, and begins with them in the node’s order and words', async () => {
+  const withNeed = (name: string, words: string, rank: number) => {
+    const { text, advice } = trouble(words)
+    return office(name, {
+      needs: [{ kind: 'unknown', device: '', machine: '', since_ms: 0, value: 0, days: null, text, advice, rank }],
+    })
+  }
+  const offices = [withNeed('Xã Một', 'Sự cố nhẹ', 9), withNeed('Xã Hai', 'Sự cố nặng', 2), office('Xã Ba')]
+  await draw(<OfficesPage />, { api: fakeApi({ offices: () => Promise.resolve({ ...province, offices }) }) })
+  expect((await screen.findByText('2 xã cần xử lý.')).parentElement?.textContent).toMatch(/^2 xã cần xử lý. 1 xã bình/)
+  expect(screen.getAllByRole('heading', { level: 2 })[0]?.textContent).toBe('Cần xử lý')
+  expect(screen.getByRole('table', { name: 'Cần xử lý' }).textContent).toMatch(/Xã Hai.*nặng.*Hãy sửa.*Xã Một.*nhẹ/)
 })
 
-it('names a full disk of the server', async () => {
-  const members = { state: 'full', centre: null } as Awaited<ReturnType<FakeApi['provinceMembers']>>
-  const api = fakeApi({ offices: () => Promise.resolve(province), provinceMembers: () => Promise.resolve(members) })
-  await draw(<OfficesPage />, { api })
-  await screen.findByRole('row', { name: /Ổ đĩa đầy nên tạm ngừng nhận dữ liệu/ })
+it('draws no empty card, and still lets an outage be entered', async () => {
+  const calm = { ...province, unsent: [0, 0], offices: [office('Xã Ba')] }
+  await draw(<OfficesPage />, { api: fakeApi({ offices: () => Promise.resolve(calm), nodeStatus: troubled() }) })
+  await screen.findByText('Không có việc gì cần xử lý.')
+  expect(screen.getAllByRole('heading', { level: 2 })).toHaveLength(1)
+  await userEvent.click(screen.getByRole('button', { name: 'Thêm thông báo' }))
+  await screen.findByRole('dialog')
+})
+
+it('says so when the server’s own state cannot be read', async () => {
+  await draw(<OfficesPage />, { api: fakeApi({ offices: () => Promise.resolve(province) }) })
+  await screen.findByRole('row', { name: /Không đọc được tình trạng của máy chủ/ })
 })
 
 it('names at the centre the reports whose answers are late, and no others', async () => {
@@ -141,14 +155,14 @@ it('leads to what waits for confirmation after a restore', async () => {
 })
 
 it('does not say that nothing needs a hand before all answers have come', async () => {
-  let answerBackup: (age: { warning: '' }) => void = () => {}
+  let answer = () => {}
   const api = fakeApi({
     offices: () => Promise.resolve({ ...province, offices: [office('Xã Bảo Lâm')], needs: [] }),
-    backupAge: () => new Promise((resolve) => (answerBackup = resolve)),
+    nodeStatus: () => new Promise<void>((resolve) => (answer = resolve)).then(troubled()),
   })
   await draw(<OfficesPage />, { api })
-  await screen.findByRole('heading', { name: 'Cần xử lý' })
+  await screen.findByLabelText('Tìm xã')
   expect(screen.queryByText('Không có việc gì cần xử lý.')).toBeNull()
-  answerBackup({ warning: '' })
+  answer()
   await screen.findByText('Không có việc gì cần xử lý.')
 })

@@ -15,9 +15,7 @@ export default {
   attention: {
     whole: 'The province',
     server: 'The server',
-    unreachable: 'No office has been connected since {{since}}',
-    unreachableDo:
-      'Check the server’s firewall, name and connection with “Check this machine” on the page This machine',
+    unknown: 'The server’s state can’t be read',
   },
   nextSteps: {
     title:
@@ -48,22 +46,19 @@ export default {
     },
   },
   daily: {
-    warning: { server: { none: 'The server has no backup.', old: 'The server’s newest backup is from {{day}}.' } },
-    notCopied: 'The server has no working drive for daily backups.',
-    atStake:
-      'If the server has to be restored, what was decided since its last backup may be lost: what was sent, mergers, revocations and changes of officers.',
     communes_one: '{{count}} commune has no backup, or only an old one.',
     communes_other: '{{count}} communes have no backup, or only an old one.',
     communesShow: 'Show them',
     communesSearch: 'backup missing',
   },
-  members: { noCentre: 'Nothing goes to the centre.', steps: 'See what to do' },
+  members: { steps: 'See what to do' },
   offices: {
     title: 'Communes',
     find: 'Find communes',
     hint: 'late · version<1.2 · unsent>3 days · region III · not …',
     well: '{{n}} {{n, plural(one: commune is; other: communes are)}} well.',
     sum: {
+      needs: '{{n}} {{n, plural(one: commune needs; other: communes need)}} attention.',
       explained: '{{n}} {{n, plural(one: commune is; other: communes are)}} silent for a reason.',
       late: '{{n}} {{n, plural(one: commune is; other: communes are)}} late.',
       new: '{{n}} {{n, plural(one: commune is; other: communes are)}} new.',
@@ -89,7 +84,6 @@ export default {
     table: 'Show as a table',
     unsentTitle: 'Saves without the province’s receipt',
     unsentDays: '30 days',
-    noneUnsent: 'No commune has reported unsent work. Those out of touch may have saved more since.',
     unsentGraph:
       'In 30 days {{most}} at most; {{today}} today. A commune counts its machine with the most. Some may have arrived.',
     found: '{{n}} {{n, plural(one: commune; other: communes)}} found',
@@ -131,22 +125,12 @@ export default {
       silent: 'Silent for {{age}}; {{expected}}',
       disk: 'The disk is {{value}} % full',
       diskDays: 'The disk is {{value}} % full, enough for some {{days}} {{days, plural(one: day; other: days)}}',
-      refused: 'Other machines don’t take its saves',
-      files: 'Attachments that have vanished and aren’t back yet: {{value}}',
       clockAhead: 'Its clock is {{value}} minutes fast',
       clockBehind: 'Its clock is {{value}} minutes slow',
       clockDay: 'Its clock says that it is {{day}}',
       clockHeld: 'Its date is waiting for an officer to confirm it',
-      power: 'Several power cuts within a week',
-      backup: 'Its newest backup is {{value}} {{value, plural(one: day; other: days)}} old',
-      damage: 'Its store is damaged in {{value}} {{value, plural(one: place; other: places)}}',
-      drive:
-        'Its backup drive is missing or doesn’t work; no backup for {{value}} {{value, plural(one: day; other: days)}}',
-      'no-backup': 'None of its machines has ever made a backup',
-      outdated: 'Its program ({{version}}) is too old for {{value}} sent {{value, plural(one: item; other: items)}}',
     },
     needSince: 'since {{at}}',
-    needsUpdate: 'send it a newer release',
     neverIn: 'never in touch since it joined',
     expected: { days: 'usually there on {{days}}, {{from}} to {{to}} h', any: 'usually silent for {{silent}} at most' },
     everyDay: 'every day',
@@ -228,7 +212,6 @@ export default {
     over: 'probably over; waiting for their usual hours',
     neighbours: 'its neighbours are in touch; no reason is known',
     noReason: 'no reason is known',
-    unlockHow: 'someone at the office has to type a password on it',
     need: {
       lost: 'Reported lost {{since}}; not in touch since',
       lostCalls: 'Reported lost {{since}}; still in touch at {{last}}',

@@ -10,8 +10,7 @@ export const watchTexts = defineTexts({
   attention: {
     whole: 'Cả tỉnh',
     server: 'Máy chủ',
-    unreachable: 'Không xã nào kết nối được từ {{since}}',
-    unreachableDo: 'Kiểm tra tường lửa, tên miền và đường truyền của máy chủ, bằng nút “Kiểm tra máy” ở trang Máy này',
+    unknown: 'Không đọc được tình trạng của máy chủ',
   },
   nextSteps: {
     title: 'Triển khai: {{done}}/{{all}} xã đã xong',
@@ -35,23 +34,18 @@ export const watchTexts = defineTexts({
   },
   protect: { province: { some: '{{n}} trên {{all}} máy', machine: 'đã được bảo vệ', machineNot: 'chưa được bảo vệ' } },
   daily: {
-    warning: {
-      server: { none: 'Máy chủ chưa có bản sao lưu nào.', old: 'Bản sao lưu gần nhất của máy chủ là từ {{day}}.' },
-    },
-    notCopied: 'Máy chủ không có ổ tự sao lưu nào đang dùng được.',
-    atStake:
-      'Nếu phải khôi phục máy chủ, những gì đã quyết định sau bản sao lưu gần nhất có thể mất: văn bản đã gửi, sáp nhập, lệnh cắt máy, thay đổi cán bộ.',
     communes_one: '{{count}} xã chưa có bản sao lưu, hoặc bản sao lưu đã cũ.',
     communes_other: '{{count}} xã chưa có bản sao lưu, hoặc bản sao lưu đã cũ.',
     communesShow: 'Xem danh sách',
     communesSearch: 'thiếu sao lưu',
   },
-  members: { noCentre: 'Dữ liệu không gửi được lên trung ương.', steps: 'Xem cần làm gì' },
+  members: { steps: 'Xem cần làm gì' },
   offices: {
     find: 'Tìm xã',
     hint: 'trễ · phiên bản<1.2 · chưa gửi>3 ngày · khu vực III · không …',
     well: '{{n}} xã bình thường.',
     sum: {
+      needs: '{{n}} xã cần xử lý.',
       explained: '{{n}} xã mất liên lạc, đã rõ lý do.',
       late: '{{n}} xã trễ lịch kết nối.',
       new: '{{n}} xã mới tham gia.',
@@ -77,7 +71,6 @@ export const watchTexts = defineTexts({
     table: 'Xem dạng bảng',
     unsentTitle: 'Việc chưa có biên nhận của tỉnh',
     unsentDays: '30 ngày',
-    noneUnsent: 'Không xã nào báo còn việc chưa gửi. Xã chưa kết nối lại có thể đã lưu thêm.',
     unsentGraph:
       'Trong 30 ngày, nhiều nhất {{most}}; hôm nay {{today}}. Mỗi xã tính theo máy báo nhiều nhất; một phần có thể đã tới.',
     found: 'Tìm thấy {{n}} xã',
@@ -119,21 +112,12 @@ export const watchTexts = defineTexts({
       silent: 'Mất liên lạc {{age}}; {{expected}}',
       disk: 'Ổ đĩa đầy {{value}} %',
       diskDays: 'Ổ đĩa đầy {{value}} %, còn khoảng {{days}} ngày',
-      refused: 'Các máy khác từ chối dữ liệu của máy này',
-      files: '{{value}} tệp đính kèm bị mất, chưa lấy lại được',
       clockAhead: 'Đồng hồ nhanh {{value}} phút',
       clockBehind: 'Đồng hồ chậm {{value}} phút',
       clockDay: 'Đồng hồ đang chỉ ngày {{day}}',
       clockHeld: 'Ngày giờ của máy đang chờ cán bộ xác nhận',
-      power: 'Mất điện nhiều lần trong tuần',
-      backup: 'Bản sao lưu đã cũ {{value}} ngày',
-      damage: 'Kho dữ liệu có {{value}} chỗ hỏng',
-      drive: 'Ổ sao lưu bị rút hoặc hỏng; đã {{value}} ngày chưa sao lưu',
-      'no-backup': 'Chưa máy nào của xã sao lưu',
-      outdated: 'Chương trình đã cũ ({{version}}), không dùng được {{value}} mục tỉnh đã gửi',
     },
     needSince: 'từ {{at}}',
-    needsUpdate: 'hãy gửi cho xã phiên bản mới',
     neverIn: 'chưa kết nối lần nào từ khi tham gia',
     expected: { days: 'thường kết nối {{days}}, {{from}}–{{to}} giờ', any: 'thường gián đoạn không quá {{silent}}' },
     everyDay: 'mọi ngày',
@@ -208,7 +192,6 @@ export const watchTexts = defineTexts({
     over: 'có lẽ đã khắc phục, chờ tới giờ xã thường kết nối',
     neighbours: 'các xã lân cận vẫn kết nối, chưa rõ lý do',
     noReason: 'chưa rõ lý do',
-    unlockHow: 'cần một người ở xã nhập mật khẩu trên máy đó',
     need: {
       lost: 'Báo mất {{since}}; từ đó không kết nối',
       lostCalls: 'Báo mất {{since}}; còn kết nối lúc {{last}}',

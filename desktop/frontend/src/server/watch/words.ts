@@ -1,7 +1,7 @@
 // How an office is, in words.
 import type { Office } from '../../base/api/types'
 import { showDay, showSince } from '../../base/format/time'
-import type { Translate } from '../../base/i18n'
+import { currentLanguage, pick, type Translate } from '../../base/i18n'
 import { needsHand } from './search'
 import type { Expected, OfficeNeed, ProvinceOffices, Silence } from './calls'
 import type { watchTexts } from './texts'
@@ -34,6 +34,9 @@ export function expectedText(e: Expected, t: Translate<typeof watchTexts>): stri
   return t('offices.expected.days', { days: daysText(e.days, t), from: e.from, to: e.to })
 }
 
+export const adviceText = ({ advice }: OfficeNeed) => (advice === undefined ? '' : pick(advice, currentLanguage()))
+
+/** The node words every need. Those that have a time or a schedule to tell are worded more exactly here. */
 export function needText(need: OfficeNeed, office: Office, now: number, t: Translate<typeof watchTexts>): string {
   const value = Math.abs(need.value)
   const last = need.last_ms ?? 0
@@ -70,7 +73,7 @@ export function needText(need: OfficeNeed, office: Office, now: number, t: Trans
       if (value >= 24 * 60) return t('offices.need.clockDay', { day: showDay(now + need.value * 60_000) })
       return t(need.value > 0 ? 'offices.need.clockAhead' : 'offices.need.clockBehind', { value })
     default:
-      return t(`offices.need.${need.kind}`, { value, version: need.version ?? '' })
+      return need.text === undefined ? need.kind : pick(need.text, currentLanguage())
   }
 }
 

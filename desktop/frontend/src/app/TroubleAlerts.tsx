@@ -1,0 +1,30 @@
+// An alert for each trouble that the node has found in itself.
+import { useAtProvince, useRights } from '../base/api/queries'
+import { useWords } from '../base/i18n'
+import { Alert } from '../base/ui/alerts'
+import { Link } from '../base/ui/router'
+import { useTroubles } from '../diagnostics/useTroubles'
+import { numberingTexts } from '../office/numbering/texts'
+import { appTexts } from './texts'
+
+export function TroubleAlerts() {
+  const { t, label } = useWords(appTexts, numberingTexts)
+  const manages = useRights().may('manage')
+  const atServer = useAtProvince()
+  // A server's first page lists the others.
+  const troubles = useTroubles().data?.filter(({ alert }) => !atServer || alert === 'banner')
+  return troubles?.map(({ code, gravity, mender, alert, text, advice, page }) => (
+    <Alert
+      key={code}
+      tone={gravity === 'failed' ? 'bad' : 'wait'}
+      urgency={alert === 'banner' ? 'damage' : undefined}
+      title={label(text)}
+      detailsLabel={t('alerts.details')}
+    >
+      <p data-trouble={code}>
+        {manages || mender === 'officer' ? label(advice) : t('trouble.tell')}{' '}
+        {manages && <Link to={page}>{t('trouble.open')}</Link>}
+      </p>
+    </Alert>
+  ))
+}

@@ -1,0 +1,35 @@
+package daemon
+
+import (
+	"context"
+	"slices"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/trouble"
+	"github.com/vungxa/vungxa/node/store"
+)
+
+// troubles returns what this machine's heartbeats report. A province looks after its own uplink.
+func (d *Daemon) troubles(ctx context.Context) trouble.Set {
+	if d.isUplink {
+		return 0
+	}
+	return d.Diagnostics().Troubles(ctx)
+}
+
+// otherTroubles returns the troubles that need no wording of their own in package diagnostics.
+func (d *Daemon) otherTroubles() (codes []trouble.Code, err error) {
+	if !store.Flushes() {
+		codes = append(codes, trouble.Unflushed)
+	}
+	if d.health.CannotStore() || d.damage().ReadOnly {
+		codes = append(codes, trouble.CannotStore)
+	}
+	views, err := d.engine.Views()
+	failed := func(v engine.ViewState) bool { return v.Err != nil && node.CodeOf(v.Err) != node.ReadOnly }
+	if slices.ContainsFunc(views, failed) {
+		codes = append(codes, trouble.View)
+	}
+	return codes, err
+}

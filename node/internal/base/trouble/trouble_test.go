@@ -1,0 +1,30 @@
+package trouble
+
+import (
+	"fmt"
+	"testing"
+)
+
+func TestBitsKeepTheirMeaning(t *testing.T) {
+	const want = "[copied disk-full cannot-store damage files disk unflushed key-file identity refused clock-early " +
+		"system-clock rollback temporary-codes view task task-retried unreadable drive backup-failed journal " +
+		"sole-backup update firewall unknown]"
+	if got := fmt.Sprint(Set(1<<25 - 1).Codes()); got != want {
+		t.Errorf("got %s", got)
+	}
+}
+
+func TestDeclarationsAreDistinctAndCausesComeFirst(t *testing.T) {
+	var taken Set
+	for i, declared := range All {
+		if Rank(declared.Code) != i || taken&declared.Set() != 0 || declared.Bit > 64 {
+			t.Errorf("%s shares its code or its bit", declared.Code)
+		}
+		taken |= declared.Set()
+		for _, cause := range declared.ExplainedBy {
+			if Rank(cause) >= i { // So no troubles can hide each other.
+				t.Errorf("%s stands before its cause %s", declared.Code, cause)
+			}
+		}
+	}
+}

@@ -1,0 +1,222 @@
+package diagnostics
+
+import (
+	"context"
+	"os"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/base/clock"
+	"github.com/vungxa/vungxa/node/internal/base/firewall"
+	"github.com/vungxa/vungxa/node/internal/base/loop"
+	"github.com/vungxa/vungxa/node/internal/base/officestatus"
+	"github.com/vungxa/vungxa/node/internal/base/trouble"
+	"github.com/vungxa/vungxa/node/internal/feature/payload"
+	"github.com/vungxa/vungxa/node/internal/machine/attendance"
+	"github.com/vungxa/vungxa/node/internal/machine/backups"
+	"github.com/vungxa/vungxa/node/internal/machine/rollback"
+	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/node/store/keyring"
+	"github.com/vungxa/vungxa/node/updates"
+	"github.com/vungxa/vungxa/node/watch"
+	"github.com/vungxa/vungxa/sync/fleet"
+	"github.com/vungxa/vungxa/sync/reconcile"
+)
+
+// planting says how to cause a trouble. Each of its functions is tried by itself.
+type planting struct {
+	// machine causes it on a machine. The province then has to name it, unless stays says why not.
+	machine func(*situation)
+	stays   string
+	// province causes what the province finds itself, also from the heartbeats of older programs.
+	province func(*watched)
+	// metric is the line that shows a trouble of the whole province, or noMetric. It is empty for an office's.
+	metric string
+}
+
+const (
+	noContact = "the province can't be told while it lasts"
+	inferred  = "the province finds it itself"
+	ofServer  = "only a server has it"
+	noMetric  = "none"
+)
+
+// private must never reach the province.
+var private = node.Text{VI: `D:\Lan`, EN: `D:\Lan`}
+
+// planted has a row for every declared trouble. The codes are spelled out, since they must never change.
+var planted = map[trouble.Code]planting{
+	"lost":    {province: func(p *watched) { testkit.Check(p.t, p.ReportLost(p.box(0).Device.String(), true)) }},
+	"replace": {province: func(p *watched) { p.box(0).CutMS = noon.UnixMilli() }},
+	"version": {province: func(p *watched) {
+		p.silence(5*day, 0, 1)
+		p.box(0).UpdatedMS, p.box(1).UpdatedMS = p.box(0).TouchMS, p.box(1).TouchMS
+	}},
+	"locked": {machine: func(s *situation) { s.State = Locked }, stays: noContact, province: func(p *watched) {
+		p.silence(time.Hour, 0)
+		p.addPC(fleet.Beat{MainLocked: 1})
+	}},
+	"stopped":      {machine: func(s *situation) { s.State = Stopped }, stays: noContact},
+	"unopened":     {machine: func(s *situation) { s.Unopened = os.ErrPermission }, stays: noContact},
+	"revoked":      {machine: func(s *situation) { s.revokedMS = 1 }, stays: noContact},
+	"copied":       {machine: foundElsewhere("copied")},
+	"disk-full":    {machine: func(s *situation) { s.room.Free = 1 << 20 }},
+	"cannot-store": {machine: foundElsewhere("cannot-store")},
+	"silent":       {province: func(p *watched) { p.silence(10*day, 0) }},
+	"missing": {province: func(p *watched) {
+		p.silence(10*day, 0)
+		p.addPC(fleet.Beat{})
+	}},
+	"unheard": {stays: inferred,
+		machine:  func(s *situation) { s.Stored.Unheard = func() ([]string, error) { return []string{"Lan"}, nil } },
+		province: func(p *watched) { p.Communes[0].Unheard = []attendance.Machine{{Device: crdt.Device{9}}} }},
+	"majority": {machine: cluster("lost", 3), stays: ofServer, metric: noMetric,
+		province: func(p *watched) { p.majorityLost = true }},
+	"removed":     {machine: cluster("removed", 3), stays: ofServer},
+	"member-full": {machine: cluster("full", 3), stays: ofServer},
+	"member": {machine: cluster("short", 3), stays: ofServer, metric: `server_needs{kind="member"} 1`,
+		province: func(p *watched) { p.MembersOut = []string{"two"} }},
+	"centre": {stays: ofServer, metric: `server_needs{kind="centre"} 1`,
+		province: func(p *watched) { p.CentreSilent = true },
+		machine: func(s *situation) {
+			all := payload.ProvinceMembers{State: "alone"}
+			all.Centre.Value = &payload.Label{}
+			s.Live.Members = func(context.Context) (payload.ProvinceMembers, error) { return all, nil }
+		}},
+	"unreachable": {metric: `server_needs{kind="unreachable"} 1`,
+		province: func(p *watched) { p.silence(5*time.Hour, 0, 1, 2, 3) }},
+	"disk": {machine: func(s *situation) { s.room.Free = 10 << 30 }, province: measured(fleet.Beat{Full: 90})},
+	"damage": {province: measured(fleet.Beat{Damaged: 1}),
+		machine: func(s *situation) { s.Stored.Damage = func() payload.Damage { return payload.Damage{Count: 1} } }},
+	"unflushed": {machine: foundElsewhere("unflushed")},
+	"key-file": {machine: func(s *situation) {
+		s.Live.ReadKeyFile = func() (keyring.Protection, error) { return keyring.Protection{Damaged: true}, nil }
+	}},
+	"identity": {machine: func(s *situation) {
+		s.Live.ReadSelf = func() (*home.Self, error) { return &home.Self{Bad: []home.BadFile{{Name: "Lan"}}}, nil }
+	}},
+	"rejected": {machine: func(s *situation) { s.peer.State = Refuses }, stays: noContact},
+	"peer-full": {stays: noContact, machine: func(s *situation) {
+		s.peer.State = Down
+		s.peer.err = &reconcile.Refusal{Remote: true, Code: reconcile.Unavailable, Where: reconcile.WhereDiskFull}
+	}},
+	"refused": {machine: func(s *situation) { s.peer.Why = &private }, province: measured(fleet.Beat{Refused: 1})},
+	"files": {province: measured(fleet.Beat{LostFiles: 1}), machine: func(s *situation) {
+		one := func() (int, error) { return 1, nil }
+		s.Stored.Files = &Files{Search: func(context.Context) error { return nil }, Lost: one, Unsent: one}
+	}},
+	"clock": {stays: inferred, province: measured(fleet.Beat{TimeHeld: 1}), machine: func(s *situation) {
+		s.Clock = func() clock.Status { return clock.Status{Now: noon, System: noon, Doubt: clock.DiffersFromPeer} }
+	}},
+	"server-clock": {metric: noMetric, province: func(p *watched) { p.hearTime(day) }},
+	"clock-early":  {machine: func(s *situation) { s.peer.LastContactMS = noon.Add(day).UnixMilli() }},
+	"system-clock": {machine: func(s *situation) {
+		s.Clock = func() clock.Status { return clock.Status{Now: noon, System: noon.Add(day)} }
+	}},
+	"rollback":        {machine: wentBack(rollback.RollbackReport{Finding: &private})},
+	"temporary-codes": {machine: wentBack(rollback.RollbackReport{TemporaryCodes: &private})},
+	"view":            {machine: foundElsewhere("view")},
+	"task":            {machine: func(s *situation) { s.loops = []loop.Status{{Name: "scrub", Failures: 3}} }},
+	"task-retried":    {machine: func(s *situation) { s.loops = []loop.Status{{Name: "scrub", Failures: 1}} }},
+	"unreadable": {machine: func(s *situation) {
+		s.Live.Others = func() ([]trouble.Code, error) { return nil, os.ErrPermission }
+	}},
+	"power": {province: func(p *watched) {
+		for cuts := range uint64(3) {
+			p.hear(p.box(0), noon, fleet.Beat{Cuts: cuts + 1, BackupDay: 1})
+		}
+	}},
+	"backup": {machine: func(s *situation) { s.backup = noon.Add(-9 * day) }, stays: inferred,
+		province: forDays(fleet.Beat{BackupDay: 9})},
+	"drive": {machine: backsUpTo(backups.BackupDestination{Path: private.EN}),
+		province: forDays(fleet.Beat{BackupDay: 9, DailyBackup: 1})},
+	"backup-failed": {machine: backsUpTo(backups.BackupDestination{Connected: true, Problem: &private})},
+	"no-backup": {machine: func(s *situation) { s.backup = time.Time{} }, stays: inferred,
+		province: forDays(fleet.Beat{})},
+	"journal": {machine: func(s *situation) {
+		s.Live.Journal = func() backups.JournalState { return backups.JournalState{} }
+	}},
+	"sole-backup": {machine: cluster("whole", 1)},
+	"update": {machine: func(s *situation) {
+		own := []updates.Report{{Device: s.Self.Claims.Device.String(), State: updates.Failed}}
+		s.Live.Update = func() (updates.Standing, error) { return updates.Standing{Offered: "v2", Machines: own}, nil }
+	}},
+	"outdated":    {province: func(p *watched) { p.unusable = map[crdt.Device]int{p.box(0).Device: 1} }},
+	"firewall":    {machine: func(s *situation) { s.Firewall = func() string { return firewall.Blocked } }},
+	"unconfirmed": {machine: func(s *situation) { s.joining.Offer = "Cao Bằng" }, stays: noContact},
+	"joining": {stays: noContact,
+		machine: func(s *situation) { s.joining.SinceMS, s.joining.Why.Value = new(int64(1)), &payload.Label{} }},
+	"uncertified": {stays: ofServer, machine: func(s *situation) {
+		s.Self.Config.Province = &home.Commune{Code: "04"}
+		s.Live.Communes = func() (payload.ProvinceCommunes, error) {
+			return payload.ProvinceCommunes{Communes: []payload.ProvinceCommune{{State: "waits"}}}, nil
+		}
+	}},
+	"offline": {machine: func(s *situation) { s.peer.State, s.peer.Why = Down, &private }, stays: noContact},
+	"unsent": {stays: noContact, machine: func(s *situation) {
+		s.Stored.Unsent = func() (int, *int64, error) { return 1, new(noon.Add(-2 * day).UnixMilli()), nil }
+	}},
+	"outage-power":    outage("power", officestatus.Site{Feeder: "371"}, 0, 1),
+	"outage-line":     outage("line", officestatus.Site{Line: "1"}, 0, 1),
+	"outage-together": outage("together", officestatus.Site{}, 0, 1, 2),
+	"outage-province": outage("province", officestatus.Site{}, 0, 1, 2, 3),
+}
+
+func foundElsewhere(codes ...trouble.Code) func(*situation) {
+	return func(s *situation) { s.Live.Others = func() ([]trouble.Code, error) { return codes, nil } }
+}
+
+// cluster makes the machine one of three members, of which some make backups.
+func cluster(state string, backedUp byte) func(*situation) {
+	all := payload.ProvinceMembers{State: state}
+	for i := range byte(3) {
+		all.Members = append(all.Members, payload.ProvinceMember{Device: crdt.Device{i + 1}.String()})
+	}
+	return func(s *situation) {
+		s.Live.Members = func(context.Context) (payload.ProvinceMembers, error) { return all, nil }
+		s.Live.IsBackedUp = func(d crdt.Device) (bool, error) { return d[0] <= backedUp, nil }
+	}
+}
+
+func wentBack(report rollback.RollbackReport) func(*situation) {
+	return func(s *situation) {
+		s.Stored.Rollback = func(context.Context) (rollback.RollbackReport, error) { return report, nil }
+	}
+}
+
+func backsUpTo(all ...backups.BackupDestination) func(*situation) {
+	return func(s *situation) {
+		s.Stored.Daily = func() (backups.DailyBackups, error) { return backups.DailyBackups{Destinations: all}, nil }
+	}
+}
+
+func measured(beat fleet.Beat) func(*watched) {
+	beat.BackupDay = 1
+	return func(p *watched) { p.hear(p.box(0), noon, beat) }
+}
+
+func forDays(beat fleet.Beat) func(*watched) {
+	return func(p *watched) {
+		for at := noon.Add(-3 * day); !at.After(noon); at = at.Add(day) {
+			p.hear(p.box(0), at, beat)
+		}
+	}
+}
+
+func outage(cause string, shared officestatus.Site, offices ...int) planting {
+	return planting{metric: `outage_offices{cause="` + cause, province: func(p *watched) {
+		p.silence(5*time.Hour, offices...)
+		for _, i := range offices {
+			testkit.Check(p.t, p.SetSite(p.Communes[i].Code, shared))
+		}
+	}}
+}
+
+func (p *watched) addPC(beat fleet.Beat) {
+	pc := watch.Machine{Device: crdt.Device{9}, Role: "laptop", Connected: true}
+	pc.Touched = p.Hub.Touched
+	p.hear(&pc, noon, beat)
+	p.Communes[0].Machines = append(p.Communes[0].Machines, pc)
+}
