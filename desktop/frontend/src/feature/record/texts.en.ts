@@ -214,7 +214,7 @@ export default {
     here: 'not at the province yet',
     there: 'the province has it',
     coming: 'awaited from another machine',
-    lost: 'vanished from this machine',
+    lost: 'lost or damaged on this machine',
     accepted: 'lost, as an administrator has accepted',
     lostAdvice:
       'This machine gets the file back if a backup or another machine has it. Otherwise attach it again, or tell an administrator.',

@@ -203,7 +203,7 @@ export const recordTexts = defineTexts({
     here: 'chưa tới tỉnh',
     there: 'tỉnh đã có',
     coming: 'đang chờ từ máy khác',
-    lost: 'đã mất khỏi máy này',
+    lost: 'bị mất hoặc hỏng trên máy này',
     accepted: 'đã mất, quản trị viên đã chấp nhận',
     lostAdvice:
       'Máy sẽ tự lấy lại tệp này nếu bản sao lưu hoặc máy khác còn giữ. Nếu không, hãy đính kèm lại hoặc báo quản trị viên.',

@@ -47,6 +47,6 @@ export default {
   },
   files: {
     carried:
-      'Attachments that have vanished here, and were taken from an older backup: {{n}}. Leave the drive connected to get them back.',
+      'Attachments that are lost or damaged here, and were taken from an older backup: {{n}}. Leave the drive connected to get them back.',
   },
 } satisfies typeof backupsTexts.vi & typeof backupsFirstTexts.vi

@@ -41,6 +41,6 @@ export const backupsTexts = defineTexts({
   },
   files: {
     carried:
-      '{{n}} tệp đính kèm đã mất khỏi máy này nên được chép từ bản sao lưu trước. Hãy để nguyên ổ để máy lấy lại.',
+      '{{n}} tệp đính kèm bị mất hoặc hỏng nên được chép từ bản sao lưu trước. Hãy để nguyên ổ để máy lấy lại.',
   },
 }).including(backupsFirstTexts)
