@@ -189,6 +189,25 @@ func TestRotationWaitsForAGoodBackup(t *testing.T) {
 	p.wantBackups(drive, "[5 6]")
 }
 
+func TestABackupThatLackedAFileIsRepeatedOnceWhenNoneIsLost(t *testing.T) {
+	p, drive := newPC(t), t.TempDir()
+	p.configure(drive, 9)
+	p.make = func(ctx context.Context, request care.BackupOrder) (care.BackupReport, error) {
+		report, err := p.cfg.Make(ctx, request)
+		report.LeftOut = []care.Finding{{Part: "attachments"}}
+		return report, err
+	}
+	for _, pause := range []time.Duration{day, time.Minute, time.Minute, retryAfter} {
+		p.after(pause)
+	}
+	p.wantBackups(drive, "[1 2 3]")
+	p.after(day)
+	p.make = p.cfg.Make
+	p.after(time.Minute)
+	p.wantBackups(drive, "[1 2 3 4 5]")
+	equal(t, "the problem has gone", p.destination().Problem == nil, true)
+}
+
 func TestAFullDriveLosesOldBackupsButNeverTheLastGoodOne(t *testing.T) {
 	p, drive := newPC(t), t.TempDir()
 	p.configure(drive, 0)

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/node/attach"
+	"github.com/vungxa/vungxa/node/attach/refs"
 	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/store/backup"
 )
@@ -52,6 +53,7 @@ func lacksAttachments(report care.BackupReport) bool {
 
 // filesAreBack reports whether all lost attachments are known to be back, or their loss to be accepted.
 func (s *Scheduler) filesAreBack() bool {
-	losses, err := s.cfg.Node.Engine.AttachmentIndex().OpenLosses(context.Background(), s.cfg.Node.Attached.Has)
+	index := refs.Index{Store: s.cfg.Node.Store} // A command has no engine, and this only reads.
+	losses, err := index.OpenLosses(context.Background(), s.cfg.Node.Attached.Has)
 	return err == nil && len(losses) == 0
 }
