@@ -88,13 +88,19 @@ func TestTheProvinceNamesADiskThatFillsSuddenly(t *testing.T) {
 		disk.full.Store(true)
 		testkit.Equal(t, "the store", node.CodeOf(m.StoreOf().Tend()), node.ReadOnly)
 		saveText(t, map[*fleetMachine]*fleetMachine{pc: box, box: pc}[m].Daemon, "Không nhận được")
-		f.wantNeeds(box, "disk")
+		f.wantNeeds(box, "disk-full disk")
 
 		f.restartOn(m, disk) // It has no session from now on, and has forgotten its last heartbeats.
 		f.pass(1)
-		f.wantNeeds(box, "disk")
+		f.wantNeeds(box, "disk-full disk")
 
-		f.restartOn(m, newFullDisk())
+		if disk.full.Store(false); m == box {
+			f.restartOn(m, disk)
+		} else {
+			testkit.Check(t, m.WithRoom())
+			m.MeasureNow() // It would do so within a minute.
+			m.Redial()
+		}
 		f.wantNeeds(box, "")
 	}
 }
