@@ -103,6 +103,8 @@ type Options struct {
 	// SharedPC lets the node take free ports where those in node.json are in use, as by another account's node. A main
 	// machine or a server keeps its port for syncing, since others call it there.
 	SharedPC bool
+	// Window, unless it is nil, receives the lines of JSON by which the desktop window follows its node.
+	Window io.Writer
 	// Network is the address on which this machine opens ports to the office's network. Empty means all addresses.
 	Network string
 	// Roadmap is the content of deploy/roadmap. Without it, a province runs no roadmap.

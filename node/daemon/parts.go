@@ -96,6 +96,7 @@ func (d *Daemon) partList() part.List {
 		part.Wired(office, d.redialPart),
 		part.Wired(office, d.newOnline),
 		part.Wired(office, d.fallbackPart),
+		part.Wired(office, d.windowPart),
 		part.Plain(office, lookup.OfficePart).If(d.packHas(slipcode.AddressCollection)),
 		part.Wired(office, d.firstSync),
 		part.Built(office, d.officeSheet),

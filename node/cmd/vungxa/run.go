@@ -8,6 +8,8 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"os/signal"
+	"syscall"
 	"time"
 
 	"github.com/vungxa/vungxa/deploy/roadmap"
@@ -46,6 +48,9 @@ type opened struct {
 
 // Run runs one node until it is told to stop.
 func (r runCmd) Run(ctx context.Context, c *console) error {
+	if r.Ask { // A line for a window that has just quit must not kill the node before it has closed its store.
+		signal.Notify(make(chan os.Signal, 1), syscall.SIGPIPE)
+	}
 	if os.Getenv(update.Launched) != "" {
 		return r.launched(ctx, c)
 	}
@@ -71,6 +76,9 @@ func (r runCmd) serve(ctx context.Context, c *console, opts daemon.Options) erro
 	defer stop(nil)
 	opts.Network, opts.Listen, opts.Again = r.Network, r.Listen, func() { stop(update.ErrAgain) }
 	opts.SharedPC = r.Ask // Only the window passes that flag, and it shows whichever address it is told.
+	if r.Ask {
+		opts.Window = c.out
+	}
 	d, err := r.open(ctx, c, opts)
 	if d == nil || err != nil {
 		return daemon.FailTrial(r.Dir, opts, err)
