@@ -2,6 +2,7 @@ import './app/styles'
 import { createRoot } from 'react-dom/client'
 import { readSession, takeHome, takeSignInCode } from './base/api/session'
 import { App } from './app/App'
+import { forDesktopWindow } from './app/desktopWindow'
 import type { Phase } from './app/SessionGate'
 import { takeVisit } from './app/tour/visit'
 import { createApi } from './base/api/client'
@@ -15,11 +16,13 @@ const session = readSession()
 const first: Phase = code === null && session !== null ? { kind: 'in', session } : { kind: 'out', reason: 'none' }
 
 const tour = location.pathname === '/tour'
-const { isDemo } = createApi({ language: currentLanguage, onSignedOut: () => {} })
+const api = createApi({ language: currentLanguage, onSignedOut: () => {} })
 const root = document.getElementById('root')
 if (root === null) throw new Error('index.html has no #root')
+const pages = createRoot(root)
+Object.assign(window, { vungxaPage: forDesktopWindow(api, () => pages.unmount()) })
 // If the node doesn't answer, the page says so once it is drawn.
 // An `await` here could wait for ever, since a part that is loaded later, such as English, waits for this module.
-void firstLanguage(async () => tour || isDemo().catch(() => false))
+void firstLanguage(async () => tour || api.isDemo().catch(() => false))
   .then(startI18n)
-  .then(() => createRoot(root).render(<App first={first} code={code} tour={tour} />))
+  .then(() => pages.render(<App first={first} code={code} tour={tour} />))

@@ -137,7 +137,7 @@ export function DigitsInput({ label, name, code, value, onChange, focus = true }
 function Paper({ code, machine, shared }: { code: string; machine: string; shared: boolean }) {
   const { t } = useWords(protectionFirstTexts)
   return (
-    <OnPaper>
+    <OnPaper upright>
       <div className={css.paper}>
         <h2>{`${t('app.name')} · ${t('protect.sheet.title')}`}</h2>
         <b>{machine}</b>

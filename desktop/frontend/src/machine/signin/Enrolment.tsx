@@ -102,7 +102,7 @@ function PrintedCodes({ codes, onDone }: { codes: string[]; onDone: () => void }
       }
     >
       {sheet}
-      <OnPaper>{sheet}</OnPaper>
+      <OnPaper upright>{sheet}</OnPaper>
       <Checkbox label={t('factor.kept')} checked={kept} onChange={(e) => setKept(e.currentTarget.checked)} />
     </Form>
   )
