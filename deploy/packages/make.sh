@@ -64,6 +64,7 @@ deb() {
   mkdir "$tree/DEBIAN"
   sed -e "s/\$VERSION/$VERSION/; s/\$ARCH/$arch/; s/\$KIB/$kib/" $here/"$kind"/control >"$tree/DEBIAN/control"
   [ ! -e $here/"$kind"/vungxa.service ] || scripts "$kind" "$tree/DEBIAN"
+  [ ! -e $here/"$kind"/prerm ] || install -m 755 $here/"$kind"/prerm "$tree/DEBIAN"
   dpkg-deb --root-owner-group -Zxz --build "$tree" "$OUT/${name}_${VERSION}_$arch.deb" >/dev/null
 }
 

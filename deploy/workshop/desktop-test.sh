@@ -1,24 +1,27 @@
 #!/usr/bin/env bash
-# Opens the officer's window on a screen in memory, and works in it by keyboard as she would. She founds a protected
-# office, prints its recovery sheet, receives a citizen, prints the slip, loses the node in the middle of a form, closes
-# the window, and unlocks the office again. Pictures of each step are put in bin/desktop/pictures: look at them.
+# Opens the officer's window on a screen in memory, and plays her day in it. She founds a protected office, receives a
+# citizen, prints, drops, pastes and downloads files, loses the node in the middle of a form, and closes and reopens the
+# window. Pictures of each step and the printed papers are put in bin/desktop/pictures: look at them.
 #
 # Each step waits until its words can be read on the screen, so a slow machine only takes longer.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 . deploy/workshop/install.sh
 installed Xvfb:xvfb openbox wmctrl xdotool import:imagemagick dbus-run-session:dbus pdftotext:poppler-utils
+installed xclip chromium
+/usr/bin/python3 -c 'import gi; gi.require_version("Gtk", "3.0")' 2>/dev/null || packages python3-gi gir1.2-gtk-3.0
+fc-list | grep -i 'liberation serif' >/dev/null || packages fonts-liberation
 fc-list | grep -i 'noto sans' >/dev/null || packages fonts-noto-core
 tesseract --list-langs 2>&1 | grep -x vie >/dev/null || packages tesseract-ocr tesseract-ocr-vie
 
-program=$PWD/bin/desktop pictures=$PWD/bin/desktop/pictures
+scripts=$PWD/deploy/workshop program=$PWD/bin/desktop pictures=$PWD/bin/desktop/pictures
 officer='Nguyen Thi Thu' password='mot cau de nho'
 patience=${PATIENCE:-120} # seconds that one step may take
 rm -rf "$pictures"
 mkdir -p "$pictures"
-export HOME XDG_DATA_HOME LANG=C.UTF-8
+export HOME XDG_DATA_HOME XDG_CONFIG_HOME XDG_CACHE_HOME LANG=C.UTF-8
 HOME=$(mktemp -d)
-XDG_DATA_HOME=$HOME/data
+XDG_DATA_HOME=$HOME/data XDG_CONFIG_HOME=$HOME/config XDG_CACHE_HOME=$HOME/cache
 office=$XDG_DATA_HOME/vungxa/office
 cd "$HOME"
 exec 3<>"$(mkdir at && mkfifo at/display && echo at/display)"
@@ -28,6 +31,22 @@ trap 'kill $screen; wait; rm -rf "$HOME"' EXIT
 read -r display <&3
 export DISPLAY=:$display
 openbox >/dev/null 2>&1 &
+
+# Her browser is a Chromium that prints to a file without asking. The real system isn't kept awake.
+mkdir -p bin browser/Default printed
+cat >browser/Default/Preferences <<END
+{"savefile": {"default_directory": "$HOME/printed"}, "printing": {"print_preview_sticky_settings": {"appState":
+"{\"version\":2,\"recentDestinations\":[{\"id\":\"Save as PDF\",\"origin\":\"local\",\"account\":\"\"}]}"}}}
+END
+cat >bin/xdg-open <<END
+#!/bin/sh
+exec chromium $([ "$(id -u)" != 0 ] || echo --no-sandbox) --user-data-dir="$HOME/browser" --kiosk-printing \\
+  --no-first-run --disable-gpu --disable-background-networking --disable-component-update --disable-sync \\
+  --password-store=basic --host-resolver-rules='MAP * ~NOTFOUND, EXCLUDE 127.0.0.1' "\$1"
+END
+printf '#!/bin/sh\nshift 3\nexec "$@"\n' >bin/systemd-inhibit
+chmod +x bin/*
+PATH=$HOME/bin:$PATH
 
 failed() {
   picture failed
@@ -72,24 +91,72 @@ sees() {
   still
   [ $# = 1 ] || picture "$2"
 }
+# clicks WORDS clicks the first line that has the words.
+place_of() {
+  local size=${sizes[readings++ % ${#sizes[@]}]}
+  import -window root -colorspace Gray -resize "$size%" -depth 8 at/read.pgm
+  OMP_THREAD_LIMIT=1 tesseract at/read.pgm - -l vie --psm 11 tsv 2>/dev/null |
+    LC_ALL=C awk -F '\t' -v size="$size" -v words="$(consonants <<<"$1")" '
+      $1 != 5 { line = ""; next }
+      { line = line tolower($12); gsub(/[^bcghklmnprstvx]/, "", line) }
+      !found && index(line, words) { found = 1; printf "%d %d", (2 * $7 + $9) * 50 / size, (2 * $8 + $10) * 50 / size }
+      END { exit !found }' >at/place
+}
+clicks() {
+  until_true place_of "$1"
+  xdotool mousemove $(cat at/place) click 1
+}
+hides() { ! shows "$1" && ! shows "$1"; }
+menu_is() { place_of 'Chứng thực' && [ "$(cut -d ' ' -f 2 at/place)" "$@" ]; }
+drops() {
+  /usr/bin/python3 "$scripts/drag-source.py" "$1" 2>>at/says &
+  until_true to_front Files
+  still
+  xdotool mousemove 80 580 mousedown 1
+  for x in 120 300 500 600 620 640; do xdotool mousemove $x 560 sleep 0.3; done
+  [ $# = 1 ] || sees "$2"
+  xdotool mouseup 1
+  until_true windows 1
+}
+pastes() {
+  xclip -selection clipboard -target "$1" >/dev/null 2>&1
+  still
+  keys ctrl+v
+}
 
 # The window and its node. The window runs under timeout and dbus-run-session, and writes down its own process id.
 open_window() {
   local begun
   begun=$(date +%s%3N)
-  timeout 1200 dbus-run-session -- bash -c 'echo "$DBUS_SESSION_BUS_ADDRESS" >at/bus; echo $$ >at/pid; exec "$0"' \
-    "$program/vungxa-window" >at/says 2>&1 &
+  timeout 1800 dbus-run-session -- \
+    bash -c 'echo "$DBUS_SESSION_BUS_ADDRESS" >at/bus; echo $$ >at/pid; eval "exec $0"' \
+    "${1:-${program@Q}/vungxa-window}" >at/says 2>&1 &
   window=$!
   until_true to_front 'Vùng Xa'
   until_true shows_more_than 150
   echo "first page after $(($(date +%s%3N) - begun)) ms"
 }
-close_window() {
+start_again() {
+  local status=0
+  DBUS_SESSION_BUS_ADDRESS=$(cat at/bus) timeout "$patience" "$program/vungxa-window" "$@" 2>/dev/null || status=$?
+  [ $status != 124 ] || failed "a second start leaves the work to the first"
+}
+ask_to_close() {
+  wmctrl -c 'Vùng Xa'
+  sees 'Dữ liệu vẫn mở khóa cho đến khi tắt máy' "$@"
+}
+hide_window() {
+  ask_to_close "$@"
+  keys Return
+  until_true windows 0
+}
+# quits COMMAND... expects the command to end the program and its node.
+quits() {
   local node_id
   node_id=$(child vungxa-node)
-  wmctrl -c 'Vùng Xa'
-  until_true windows 0
-  wait "$window" || failed "the window closes"
+  "$@"
+  until_true ended "$(cat at/pid)"
+  wait "$window" || failed "the program ends without an error"
   until_true ended "$node_id"
 }
 child() { pgrep -P "$(cat at/pid)" "$1"; }
@@ -106,14 +173,33 @@ print_dialog() {
   to_front In
   sees 'Cài đặt giấy' "$@"
 }
-# print_to FILE WORDS answers the print dialog, and waits for a PDF with the words.
-printed() { [[ $(pdftotext 'đầu ra.pdf' - 2>/dev/null) = *$1* ]]; }
+# paper FILE NAME MILLIMETRES PAGES WORDS waits for a PDF with the words, checks its size, and keeps it.
+printed() { [[ $(pdftotext -raw "$1" - 2>/dev/null | tr '\n' ' ') = *$2* ]]; }
+paper() {
+  local has
+  until_true printed "$1" "$5"
+  mv "$1" "$pictures/$2.pdf"
+  has=$(pdfinfo "$pictures/$2.pdf" |
+    awk '/^Pages/ { n = $2 } /^Page size/ { printf "%.0fx%.0f %d", $3 * 25.4 / 72, $5 * 25.4 / 72, n }')
+  [ "$has" = "$3 $4" ] || failed "$2 has the size and pages $has, not $3 $4"
+}
 print_to() {
-  keys Tab Tab Down space alt+i
-  until_true printed "$2"
-  mv 'đầu ra.pdf' "$1"
+  keys alt+i
+  paper 'đầu ra.pdf' "$@"
   until_true windows 1
   still
+}
+print_in_browser() {
+  paper 'printed/Vùng Xa.pdf' "$@"
+  sees 'You can close this tab'
+  wmctrl -c Chromium
+  until_true windows 1
+}
+sign_in() {
+  types "$officer"
+  keys Tab
+  types "$1"
+  keys Return
 }
 # begin_reception WORDS PROCEDURE NAME starts on the page "Hôm nay".
 begin_reception() {
@@ -147,7 +233,8 @@ keys Return
 sees 'Hãy in hoặc chép' 02-sheet
 keys Return
 print_dialog
-print_to "$pictures/02-sheet.pdf" 'Người giữ'
+keys Tab Tab Down space # She chooses her printer only this once.
+print_to 02-sheet 210x297 1 'Người giữ'
 code=$(pdftotext -layout "$pictures/02-sheet.pdf" - | grep -oE '[0-9]{6}' | xargs) || failed "the sheet has a code"
 keys Tab Return
 sees 'Gõ lại mã từ tờ giấy'
@@ -161,14 +248,13 @@ begin_reception 'khai sinh' 'đăng ký khai sinh' 'Tran Thi Mai'
 picture 04-reception
 save_reception
 print_dialog 05-print
-print_to "$pictures/05-slip.pdf" 'Tran Thi Mai'
-echo "ok: a citizen is received, and has a slip"
+print_to 05-slip 148x210 1 'Tran Thi Mai'
+echo "ok: a citizen is received, and has a slip on A5 from the remembered printer"
 
 echo "memory: window $(pss "$(cat at/pid)" $(child WebKit)), node $(pss "$(child vungxa-node)")"
 
-second=0
-DBUS_SESSION_BUS_ADDRESS=$(cat at/bus) timeout $patience "$program/vungxa-window" 2>/dev/null || second=$?
-[ $second != 124 ] && windows 1 || failed "a second start shows the first window"
+start_again
+windows 1 || failed "a second start shows the first window"
 echo "ok: a second start shows the first window"
 
 xdotool mousemove 100 104 click 1 # Hôm nay
@@ -186,24 +272,114 @@ until_true windows 1
 sees 'Diễn biến của hồ sơ' 08-saved
 echo "ok: the node has crashed, and what she was typing is saved all the same"
 
-close_window
+scan='at/Trích lục 100%.pdf'
+cp "$pictures/05-slip.pdf" "$scan"
+drops "$scan" 'Thả để thêm vào hồ sơ này'
+keys End
+sees 'Trích lục' 09-dropped
+cp "$pictures/02-sheet.pdf" at/ban-chup-them.pdf
+printf 'file://%s\r\n' "$HOME/at/ban-chup-them.pdf" | pastes text/uri-list
+sees 'ban-chup-th'
+convert rose: png:- | pastes image/png
+sees 'ảnh dán.png' 10-pasted
+clicks 'Trích lục'
+sees 'Hình con dấu hay chữ ký'
+xdotool mousemove 300 240 click 1 # Tải về
+until_true cmp -s "$scan" "${scan#at/}"
+echo "ok: dropped and pasted files are attached, and a download has the same bytes"
+
+keys F5
+until_true hides 'Hình con dấu hay chữ ký'
+sees 'Le Van Ba'
+keys ctrl+plus ctrl+plus ctrl+plus
+until_true menu_is -gt 200
+picture 11-zoomed
+keys ctrl+0
+until_true menu_is -lt 200
+echo "ok: the page reloads and zooms"
+
+xdotool mousemove 100 142 click 1 # Hồ sơ
+sees 'Tran Thi Mai'
+drops "$scan" # Nothing takes it here, and the page stays.
+clicks 'Sổ theo năm'
+clicks 'Sổ theo dõi hồ sơ'
+keys Tab End # this year
+sees 'lãnh đạo mới khóa sổ được'
+clicks 'Sổ theo dõi hồ sơ'
+keys Tab Tab Return
+print_in_browser 12-book 297x210 2 'Tran Thi Mai'
+printed "$pictures/12-book.pdf" 2/2 || failed "the book's pages are numbered"
+echo "ok: the browser prints the book in landscape, with page numbers"
+
+xdotool mousemove 100 104 click 1
+begin_reception 'khai sinh' 'đăng ký khai sinh' 'Hoang Van Chinh'
+node_id=$(child vungxa-node)
+hide_window 13-closing
+! ended "$node_id" || failed "the node goes on"
+start_again
+until_true windows 1
+sees 'Mật khẩu' 14-reopened
+! shows 'Máy đang khóa' || failed "the machine stays unlocked"
+sign_in "$password"
+sees 'Hoang Van Chinh' 15-draft
+echo "ok: closing signs her out and keeps her draft, and the office goes on"
+
+hide_window
+kill -9 "$node_id"
+sees 'Máy đang khóa'
+sign_in "$password"
+sees 'Cần làm trước'
+echo "ok: a closed window comes back when its node needs a password"
+
+ask_to_close
+quits keys Tab Tab Return # Khóa và thoát
 node verify >at/verify || failed "the store is whole"
 [ "$(node dump --collection dossiers | grep -cE 'Tran Thi Mai|Le Van Ba')" = 2 ] || failed "both receptions are stored"
-echo "ok: closed; both receptions are stored"
+! grep -rlaE "Tran Thi Mai|$password" browser data config cache || failed "no name or password is left in a file"
+echo "ok: locked and quit; both receptions are stored, and nothing readable is left"
 
-open_window
-sees 'Máy đang khóa' 09-locked
-types "$officer"
-keys Tab
-types 'khong phai cau nay'
-keys Return
-sees 'Mật khẩu này không mở được' 10-refused
+open_window "$(sed -n 's/^Exec=//p' config/autostart/vungxa.desktop)"
+sees 'Máy đang khóa' 16-locked
+sign_in 'khong phai cau nay'
+sees 'Mật khẩu này không mở được' 17-refused
+wmctrl -c 'Vùng Xa'
+sees 'Có nội dung chưa lưu' 17-typing # No draft keeps this form.
+keys Return # Ở lại
+still
 keys ctrl+a
 types "$password"
 keys Return
 sees 'Cần làm trước'
-xdotool mousemove 100 142 click 1 # Hồ sơ
+xdotool mousemove 100 142 click 1
 sees 'Tran Thi Mai'
-sees 'Le Van Ba' 11-dossiers
-close_window
-echo "ok: opened again, the office is locked, refuses a wrong password, and shows both dossiers after the right one"
+start_again --quit
+sees 'Le Van Ba' 18-dossiers
+echo "ok: started as at sign-in, the office is locked, refuses a wrong password, and opens with the right one"
+
+hide_window
+quits start_again --quit
+open_window
+sees 'Máy đang khóa'
+sign_in "$password"
+sees 'Cần làm trước'
+quits kill -TERM "$(cat at/pid)"
+echo "ok: an installer ends only a closed window, and signing out of the system ends an open one too"
+
+# A script stands in for the node of a PC that is no longer the main machine. node/daemon tests the real one's lines.
+mkdir other
+mkfifo at/sent
+cp "$program/vungxa-window" other
+sed -i "s|$program|$HOME/other|" config/autostart/vungxa.desktop
+cat >other/vungxa-node <<'END'
+#!/bin/sh
+echo '{"office":{"unsent":true}}'
+timeout 600 cat at/sent
+read -r _
+END
+chmod +x other/vungxa-node
+open_window other/vungxa-window
+until_true test ! -e config/autostart/vungxa.desktop
+wmctrl -c 'Vùng Xa'
+sees 'nhưng chưa rời máy này' 19-unsent
+quits tee at/sent <<<'{"office":{"unsent":false}}' >/dev/null
+echo "ok: another PC doesn't start at sign-in, warns of unsent saves, and quits once they are sent"

@@ -5,15 +5,17 @@ import (
 	"errors"
 	"os"
 	"os/signal"
+	"runtime"
 	"syscall"
 	"time"
 
 	"github.com/vungxa/vungxa/desktop/window/child"
+	"github.com/vungxa/vungxa/desktop/window/internal/mainmachine"
 )
 
 // inBrowser runs the node, and opens its page in the browser, until the officer is done.
 // Where the node runs already, its page opens once more and nothing else happens.
-func inBrowser(n child.Node) error {
+func inBrowser(n child.Node, duties *mainmachine.Duties) error {
 	if page := n.Running(); page != "" {
 		return openInBrowser(page)
 	}
@@ -22,6 +24,7 @@ func inBrowser(n child.Node) error {
 	opened := make(chan error, 1)
 	shown := "" // The node names its page again when it is unlocked.
 	keeper := child.NewKeeper(n, time.Now, func(s child.State) {
+		duties.Follow(s)
 		var err error
 		switch {
 		case s.Page != "" && s.Page != shown:
@@ -40,6 +43,9 @@ func inBrowser(n child.Node) error {
 		default: // a node that had to start again: its page is open
 		}
 	})
+	if runtime.GOOS == "windows" { // Elsewhere, this runs in a terminal.
+		go duties.Run(ctx)
+	}
 	go keeper.Keep(ctx)
 	select {
 	case <-ctx.Done():
@@ -50,7 +56,11 @@ func inBrowser(n child.Node) error {
 			return err
 		}
 	}
-	untilDone(ctx, say(n.English, "Vùng Xa đang mở trong trình duyệt. Khi xong việc, hãy đóng hộp này.", "Vùng Xa is open in the browser. Close this box when you are done."))
+	untilDone(ctx, say(n.English,
+		"Vùng Xa đang mở trong trình duyệt. Đóng hộp này thì máy ngừng đồng bộ và sao lưu, "+
+			"và những gì chưa gửi sẽ chờ đến lần mở sau.",
+		"Vùng Xa is open in the browser. Closing this box stops syncing and backups, "+
+			"and what isn't sent yet waits for the next start."))
 	return nil
 }
 

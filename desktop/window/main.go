@@ -5,9 +5,12 @@
 // then navigates there. If there is no office yet, the node's page offers to found one. If no window can be opened, the
 // page opens in the browser instead. The native window needs the build tags desktop and production, and on Linux also
 // the tag webkit2_41 and GTK's headers.
+//
+// On an office's main machine, closing only hides the window. DESIGN.md explains that, and printing.
 package main
 
 import (
+	"errors"
 	"flag"
 	"fmt"
 	"os"
@@ -16,26 +19,42 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/desktop/window/child"
+	"github.com/vungxa/vungxa/desktop/window/internal/mainmachine"
 )
 
 func main() {
 	home := flag.String("home", defaultHome(), "the folder of the office's data")
 	browser := flag.Bool("browser", !canShow(), "open the page in the browser, not in a window")
+	quit := flag.Bool("quit", false, "end the program if it runs with its window closed, as an installer must")
 	flag.Parse()
 	speakVietnamese()
-	program, err := os.Executable()
-	if err == nil {
-		n := child.Node{Program: nodeBeside(program), Home: *home, English: strings.HasPrefix(os.Getenv("LANG"), "en")}
-		if *browser {
-			err = inBrowser(n)
-		} else {
-			err = inWindow(n)
-		}
-	}
+	err := launch(*home, *browser, *quit)
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "vungxa-window:", err)
 		os.Exit(1)
 	}
+}
+
+func launch(home string, browser, quit bool) error {
+	program, err := os.Executable()
+	if err != nil {
+		return err
+	}
+	if home == "" {
+		return errors.New("this user has no home folder; name a folder with --home")
+	}
+	if home, err = filepath.Abs(home); err != nil {
+		return err
+	}
+	n := child.Node{Program: nodeBeside(program), Home: home, English: strings.HasPrefix(os.Getenv("LANG"), "en")}
+	duties := mainmachine.New(program, home)
+	switch {
+	case !browser:
+		return inWindow(n, duties, quit)
+	case quit:
+		return nil // Without a window, the program is never hidden.
+	}
+	return inBrowser(n, duties)
 }
 
 // defaultHome is where this user's programs keep their data.

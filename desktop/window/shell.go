@@ -5,30 +5,39 @@ package main
 import (
 	"context"
 	_ "embed"
+	"slices"
 	"strconv"
 	"sync"
 	"time"
 
+	"github.com/wailsapp/wails/v2/pkg/options"
 	"github.com/wailsapp/wails/v2/pkg/runtime"
 
 	"github.com/vungxa/vungxa/desktop/window/child"
+	"github.com/vungxa/vungxa/desktop/window/internal/mainmachine"
 )
 
-// inPage is the script that every page gets.
-//
-//go:embed page.js
-var inPage string
+// The scripts that every page gets.
+var (
+	//go:embed inpage/window.js
+	windowScript string
+	//go:embed inpage/leaving.js
+	leavingScript string
+)
 
 // Shell is what the window's own page, start/index.html, can call. Wails lets no page of
 // another origin do so, that of the node neither.
 type Shell struct {
-	node *child.Keeper
+	node   *child.Keeper
+	duties *mainmachine.Duties
+	end    func()          // stops the node and the program
+	ending <-chan struct{} // closed by end
 
-	mu      sync.Mutex // guards the rest
-	ctx     context.Context
-	state   child.State
-	closing bool
-	asked   []time.Time // when closing was asked for
+	mu     sync.Mutex // guards the rest
+	ctx    context.Context
+	state  child.State
+	hidden bool
+	asked  []time.Time // when closing was asked for
 }
 
 // State is what the page shows.
@@ -44,20 +53,48 @@ func (s *Shell) Open(password string) { s.node.Answer(password) }
 // Again starts a node that has ended.
 func (s *Shell) Again() { s.node.Again() }
 
-// Left says that the node's page has let the window go: nothing typed is lost by closing.
-func (s *Shell) Left() {
-	s.mu.Lock()
-	s.closing = true
-	s.mu.Unlock()
-	runtime.Quit(s.ctx)
+// Closing says what the officer must be told before the window closes.
+type Closing struct {
+	GoesOn    bool   `json:"goesOn"` // the node keeps running
+	Protected bool   `json:"protected"`
+	Unsent    bool   `json:"unsent"`
+	Trouble   string `json:"trouble"` // why the program can't start by itself or keep the PC awake
 }
+
+// Left is called once the node's page is gone. That page has signed out if it could. Since a session needs its cookie,
+// removing the cookies also shuts the sessions that it couldn't end.
+func (s *Shell) Left() Closing {
+	s.mu.Lock()
+	ctx, state := s.ctx, s.state
+	s.mu.Unlock()
+	if state.Office == nil {
+		return Closing{}
+	}
+	forgetSessions(ctx)
+	return Closing{state.ServesOffice(), state.Office.Protected, state.Office.Unsent, s.duties.Trouble()}
+}
+
+// Hide closes the window and leaves the node running.
+func (s *Shell) Hide() {
+	s.mu.Lock()
+	s.hidden, s.asked = true, nil
+	ctx := s.ctx
+	s.mu.Unlock()
+	runtime.WindowHide(ctx)
+}
+
+// Quit stops the node, which locks a protected machine, and ends the program.
+func (s *Shell) Quit() { s.end() }
 
 // begin notes the window, which Wails' functions want.
 func (s *Shell) begin(ctx context.Context) {
 	s.mu.Lock()
 	s.ctx = ctx
 	s.mu.Unlock()
-	setUpWebView(func(name, folder string) { run(ctx, "saved", name, folder) })
+	go func() {
+		<-s.ending
+		runtime.Quit(ctx)
+	}()
 }
 
 // show takes a state of the node in. A page whose node has ended is covered: somebody else
@@ -66,10 +103,11 @@ func (s *Shell) begin(ctx context.Context) {
 func (s *Shell) show(state child.State) {
 	s.mu.Lock()
 	s.state = state
-	ctx := s.ctx
+	ctx, hidden := s.ctx, s.hidden
 	s.mu.Unlock()
-	if ctx == nil {
-		return
+	s.duties.Follow(state)
+	if hidden && !state.ServesOffice() { // Somebody has to see that the office has stopped.
+		s.raise()
 	}
 	s.tell(ctx, state)
 	runtime.EventsEmit(ctx, "state", state)
@@ -81,7 +119,7 @@ func (s *Shell) tell(ctx context.Context, state child.State) {
 	case state.Page != "":
 		run(ctx, "goOn", state.Page)
 	case state.Ask || state.Said != "":
-		run(ctx, "leave", startPage, "back")
+		run(ctx, "back", startPage)
 	default:
 		run(ctx, "cover")
 	}
@@ -89,17 +127,32 @@ func (s *Shell) tell(ctx context.Context, state child.State) {
 
 // loaded gives each page the shell's few functions.
 func (s *Shell) loaded(ctx context.Context) {
-	runtime.WindowExecJS(ctx, inPage)
+	runtime.WindowExecJS(ctx, "if (!window.vungxa) {\n"+windowScript+leavingScript+webViewScripts+"}")
 	s.tell(ctx, s.State())
 }
 
-// raise brings the window to the front.
+// startedAgain handles a second start of the program. An installer never ends a window in which somebody may work.
+func (s *Shell) startedAgain(second options.SecondInstanceData) {
+	s.mu.Lock()
+	hidden := s.hidden
+	s.mu.Unlock()
+	if hidden && (slices.Contains(second.Args, "--quit") || slices.Contains(second.Args, "-quit")) {
+		s.Quit()
+		return
+	}
+	s.raise()
+}
+
+// raise shows the window, in front of the others.
 func (s *Shell) raise() {
 	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.ctx != nil {
-		runtime.WindowUnminimise(s.ctx)
-		runtime.WindowShow(s.ctx)
+	ctx := s.ctx
+	s.hidden = false
+	s.mu.Unlock()
+	if ctx != nil {
+		runtime.EventsEmit(ctx, "raised")
+		runtime.WindowShow(ctx)
+		presentWindow(ctx)
 	}
 }
 
@@ -112,19 +165,22 @@ const (
 // mayClose asks the page first: it goes to the window's own, unless something typed isn't
 // saved and the officer wants to stay.
 func (s *Shell) mayClose(ctx context.Context) (prevent bool) {
+	select {
+	case <-s.ending:
+		return false
+	default:
+	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.asked = append(s.asked, time.Now())
 	if n := len(s.asked) - stubborn; n >= 0 && time.Since(s.asked[n]) < patience {
 		return false
 	}
-	if !s.closing {
-		run(ctx, "leave", startPage, "close", strconv.FormatInt(time.Now().UnixMilli(), 10))
-	}
-	return !s.closing
+	run(ctx, "close", startPage, strconv.FormatInt(time.Now().UnixMilli(), 10))
+	return true
 }
 
-// run calls one of the functions of page.js, where the page has them.
+// run calls one of the functions in inpage/, where the page has them.
 func run(ctx context.Context, function string, args ...string) {
 	js := "window.vungxa?." + function + "("
 	for i, arg := range args {

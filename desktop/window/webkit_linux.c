@@ -1,10 +1,8 @@
 //go:build desktop
 
-// What WebKitGTK leaves to the program around it: it writes downloads to the home folder
-// and says nothing, prints no page that still reads something, as ours always does (live
-// events), leaves an empty window when a page's process dies, and asks in English whether
-// to leave a form.
-#include <webkit2/webkit2.h>
+// What WebKitGTK leaves to the program around it: it writes downloads to the home folder and says nothing, has no keys
+// for zooming, leaves an empty window when a page's process dies, and asks in English whether to leave a form.
+#include "webkit_linux.h"
 #include "_cgo_export.h"
 
 static gboolean choose(WebKitDownload *download, char *suggested, gpointer data)
@@ -34,11 +32,49 @@ static void started(WebKitWebContext *context, WebKitDownload *download, gpointe
     g_signal_connect(download, "finished", G_CALLBACK(finished), NULL);
 }
 
-static void print_page(WebKitUserContentManager *manager, WebKitJavascriptResult *message, gpointer view)
+static void zoom_by(WebKitWebView *view, double steps)
 {
-    WebKitPrintOperation *print = webkit_print_operation_new(WEBKIT_WEB_VIEW(view));
-    webkit_print_operation_run_dialog(print, GTK_WINDOW(gtk_widget_get_toplevel(GTK_WIDGET(view))));
-    g_object_unref(print);
+    webkit_web_view_set_zoom_level(view, CLAMP(webkit_web_view_get_zoom_level(view) + steps / 10, 0.5, 3));
+}
+
+static gboolean zoom_by_key(WebKitWebView *view, GdkEventKey *event, gpointer data)
+{
+    if (!(event->state & GDK_CONTROL_MASK))
+        return FALSE;
+    gunichar key = gdk_keyval_to_unicode(event->keyval);
+    if (key == '0')
+        webkit_web_view_set_zoom_level(view, 1);
+    else if (key == '+' || key == '=' || key == '-')
+        zoom_by(view, key == '-' ? -1 : 1);
+    else
+        return FALSE;
+    return TRUE;
+}
+
+static gboolean zoom_by_wheel(WebKitWebView *view, GdkEventScroll *event, gpointer data)
+{
+    if (!(event->state & GDK_CONTROL_MASK))
+        return FALSE;
+    int notches = (event->direction == GDK_SCROLL_UP) - (event->direction == GDK_SCROLL_DOWN);
+    zoom_by(view, event->direction == GDK_SCROLL_SMOOTH ? -event->delta_y : notches);
+    return TRUE;
+}
+
+static gboolean clear_sessions(gpointer data)
+{
+    webkit_website_data_manager_clear(webkit_web_context_get_website_data_manager(webkit_web_context_get_default()),
+        WEBKIT_WEBSITE_DATA_COOKIES | WEBKIT_WEBSITE_DATA_SESSION_STORAGE, 0, NULL, NULL, NULL);
+    return G_SOURCE_REMOVE;
+}
+
+void forget_sessions(void) { g_idle_add(clear_sessions, NULL); }
+
+void on_message(WebKitWebView *view, const char *name, GCallback handle)
+{
+    WebKitUserContentManager *manager = webkit_web_view_get_user_content_manager(view);
+    g_autofree char *signal = g_strconcat("script-message-received::", name, NULL);
+    g_signal_connect_swapped(manager, signal, handle, view);
+    webkit_user_content_manager_register_script_message_handler(manager, name);
 }
 
 // died brings the page back after its process has crashed, or was ended for its memory.
@@ -93,15 +129,20 @@ static gboolean set_up(gpointer language)
     g_list_foreach(windows, (GFunc)find_view, &view);
     g_list_free(windows);
     if (view) {
-        WebKitUserContentManager *manager = webkit_web_view_get_user_content_manager(WEBKIT_WEB_VIEW(view));
-        g_signal_connect(manager, "script-message-received::print", G_CALLBACK(print_page), view);
-        webkit_user_content_manager_register_script_message_handler(manager, "print");
+        set_up_printing(WEBKIT_WEB_VIEW(view));
+        set_up_files(WEBKIT_WEB_VIEW(view));
+        g_signal_connect(view, "key-press-event", G_CALLBACK(zoom_by_key), NULL);
+        g_signal_connect(view, "scroll-event", G_CALLBACK(zoom_by_wheel), NULL);
         g_signal_connect(view, "web-process-terminated", G_CALLBACK(died), NULL);
         g_signal_connect(view, "script-dialog", G_CALLBACK(ask_to_leave), NULL);
     }
     return G_SOURCE_REMOVE;
 }
 
-// GTK's functions want GTK's thread. language is what pages are told that the officer
-// reads, or NULL for the locale's.
-void set_up_webkit(char *language) { g_idle_add(set_up, language); }
+// Go calls this from any thread. language is what pages are told that the officer reads, or NULL for the locale's.
+// printer is the file that remembers her printer.
+void set_up_webkit(char *language, char *printer)
+{
+    printer_file = printer;
+    g_idle_add(set_up, language);
+}

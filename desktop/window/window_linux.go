@@ -2,16 +2,22 @@
 
 package main
 
-// #cgo pkg-config: webkit2gtk-4.1
-// void set_up_webkit(char *language);
+// #cgo pkg-config: webkit2gtk-4.1 gtk+-unix-print-3.0
+// void set_up_webkit(char *language, char *printer);
+// void forget_sessions(void);
 import "C"
 
 import (
+	"context"
+	_ "embed"
 	"os"
 	"path/filepath"
 	"strings"
 
+	"github.com/wailsapp/wails/v2/pkg/runtime"
+
 	"github.com/vungxa/vungxa/desktop/window/download"
+	"github.com/vungxa/vungxa/desktop/window/internal/handover"
 )
 
 const startPage = "wails://wails/"
@@ -19,17 +25,47 @@ const startPage = "wails://wails/"
 // canShow tells whether there is a screen to open a window on.
 func canShow() bool { return os.Getenv("DISPLAY") != "" || os.Getenv("WAYLAND_DISPLAY") != "" }
 
-// saved is told of each download; set once, before there are any.
-var saved func(name, folder string)
+// The scripts that make up for what WebKitGTK lacks.
+var (
+	//go:embed inpage/files.js
+	filesScript string
+	//go:embed inpage/print.js
+	printScript string
 
-func setUpWebView(to func(name, folder string)) {
-	saved = to
+	webViewScripts = filesScript + printScript
+)
+
+// window is for the functions that C calls. It is set once, before any of them runs.
+var window context.Context
+
+// setUpWebView passes strings that C keeps as long as the program runs.
+func setUpWebView(ctx context.Context, home string) {
+	window = ctx
+	var language *C.char
 	if mute {
-		C.set_up_webkit(C.CString("vi")) // kept as long as the program runs
-		return
+		language = C.CString("vi")
 	}
-	C.set_up_webkit(nil)
+	C.set_up_webkit(language, C.CString(filepath.Join(home, "printer.ini")))
 }
+
+func forgetSessions(context.Context) { C.forget_sessions() }
+
+func presentWindow(ctx context.Context) { runtime.WindowUnminimise(ctx) }
+
+//export printInBrowser
+func printInBrowser(html *C.char) {
+	paper := C.GoString(html)
+	go func() {
+		if err := handover.Once(window, paper, openInBrowser); err != nil {
+			run(window, "notPrinted", err.Error())
+		}
+	}()
+}
+
+// callPage calls a function in inpage/ with one argument.
+//
+//export callPage
+func callPage(function, argument *C.char) { run(window, C.GoString(function), C.GoString(argument)) }
 
 // mute is set where the machine's locale names no language.
 var mute bool
@@ -50,7 +86,7 @@ func speakVietnamese() {
 //export downloaded
 func downloaded(path *C.char) {
 	folder, name := filepath.Split(C.GoString(path))
-	saved(name, filepath.Clean(folder))
+	run(window, "saved", name, filepath.Clean(folder))
 }
 
 //export destination

@@ -3,6 +3,11 @@
 package main
 
 import (
+	"context"
+	"errors"
+	"reflect"
+
+	"github.com/wailsapp/go-webview2/pkg/edge"
 	"github.com/wailsapp/go-webview2/webviewloader"
 )
 
@@ -22,8 +27,51 @@ func canShow() bool {
 	return err == nil && order >= 0
 }
 
-// setUpWebView does nothing: WebView2 shows its own list of downloads.
-func setUpWebView(func(name, folder string)) {}
+// webViewScripts is empty, because WebView2 prints, and takes dropped and pasted files, as a browser does.
+const webViewScripts = ""
+
+// setUpWebView switches off autofill, which would keep citizens' details outside the encrypted store. It switches on
+// the keys for zooming and finding.
+func setUpWebView(ctx context.Context, _ string) {
+	withWebView(ctx, func(view *edge.Chromium) error {
+		settings, err := view.GetSettings()
+		if err != nil {
+			return err
+		}
+		return errors.Join(view.PutIsGeneralAutofillEnabled(false), view.PutIsPasswordAutosaveEnabled(false),
+			settings.PutAreBrowserAcceleratorKeysEnabled(true))
+	})
+}
+
+func forgetSessions(ctx context.Context) {
+	withWebView(ctx, func(view *edge.Chromium) error {
+		cookies, err := view.GetCookieManager()
+		if err != nil {
+			return err
+		}
+		defer cookies.Release()
+		return cookies.DeleteAllCookies()
+	})
+}
+
+// presentWindow does nothing: on Windows, showing a window also restores it and brings it to the front.
+func presentWindow(context.Context) {}
+
+// withWebView calls use on the window's thread, and shows its error. Wails has no option for these settings, so this
+// reads two of its private fields. TestWailsStillHasTheFieldsThatWindowsReads fails if they change.
+func withWebView(ctx context.Context, use func(*edge.Chromium) error) {
+	frontend := reflect.ValueOf(ctx.Value("frontend")).Elem()
+	field := func(name string) any {
+		pointer := frontend.FieldByName(name)
+		return reflect.NewAt(pointer.Type().Elem(), pointer.UnsafePointer()).Interface()
+	}
+	field("mainWindow").(interface{ Invoke(func()) bool }).Invoke(func() {
+		if err := use(field("chromium").(*edge.Chromium)); err != nil {
+			go untilDone(ctx, "Cửa sổ có thể còn nhớ những gì đã gõ. Hãy báo cho người quản trị.\n"+
+				"The window may remember what was typed. Tell your administrator.\n\nWebView2: "+err.Error())
+		}
+	})
+}
 
 // speakVietnamese does nothing: Windows always has a language.
 func speakVietnamese() {}

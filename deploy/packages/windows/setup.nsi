@@ -12,6 +12,8 @@ BrandingText "Vùng Xa ${VERSION}"
 Icon "${ICON}"
 UninstallIcon "${ICON}"
 !define LISTED "Software\Microsoft\Windows\CurrentVersion\Uninstall\VungXa"
+; A main machine's program adds itself here.
+!define AUTOSTART "Software\Microsoft\Windows\CurrentVersion\Run"
 
 !include MUI2.nsh
 !insertmacro MUI_PAGE_INSTFILES
@@ -24,14 +26,24 @@ UninstallIcon "${ICON}"
 LangString StillOpen ${LANG_VIETNAMESE} "Vùng Xa đang mở. Hãy đóng cửa sổ của nó, rồi bấm Thử lại."
 LangString StillOpen ${LANG_ENGLISH} "Vùng Xa is open. Close its window, then press Retry."
 
-; A program that runs can't be deleted, so this says whether it does.
+; A program that runs can't be deleted, so this says whether it does. One whose window is closed is asked to quit,
+; and gets 15 seconds to close its store.
 !macro UntilClosed un
 Function ${un}UntilClosed
   again:
+    IfFileExists "$INSTDIR\VungXa.exe" 0 +2
+    Exec '"$INSTDIR\VungXa.exe" --quit'
+    StrCpy $0 0
+  remove:
     ClearErrors
     Delete "$INSTDIR\VungXa.exe"
+    IfErrors running
     Delete "$INSTDIR\vungxa-node.exe"
     IfErrors 0 closed
+  running:
+    Sleep 500
+    IntOp $0 $0 + 1
+    IntCmp $0 30 0 remove
     MessageBox MB_RETRYCANCEL|MB_ICONEXCLAMATION "$(StillOpen)" /SD IDCANCEL IDRETRY again
     Abort
   closed:
@@ -52,6 +64,12 @@ Section
   WriteRegStr HKCU "${LISTED}" DisplayIcon "$INSTDIR\VungXa.exe"
   WriteRegStr HKCU "${LISTED}" UninstallString '"$INSTDIR\uninstall.exe"'
   WriteRegStr HKCU "${LISTED}" QuietUninstallString '"$INSTDIR\uninstall.exe" /S'
+  ; A silent upgrade has no last page from which to start the main machine again.
+  ReadRegStr $0 HKCU "${AUTOSTART}" VungXa
+  ${If} ${Silent}
+  ${AndIf} $0 != ""
+    Exec $0
+  ${EndIf}
 SectionEnd
 
 Section Uninstall
@@ -62,5 +80,6 @@ Section Uninstall
   RMDir "$INSTDIR"
   Delete "$SMPROGRAMS\Vùng Xa.lnk"
   Delete "$DESKTOP\Vùng Xa.lnk"
+  DeleteRegValue HKCU "${AUTOSTART}" VungXa
   DeleteRegKey HKCU "${LISTED}"
 SectionEnd

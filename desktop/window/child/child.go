@@ -29,10 +29,20 @@ type Node struct {
 	English bool
 }
 
-// Told is what a node says: one of the two.
+// Told is one message of a node: its page, its question or its office's status.
 type Told struct {
-	Page string // it listens at this address
-	Ask  bool   // it waits for the password of its store, as a line of its input
+	Page   string // it listens at this address
+	Locked bool   // the page only unlocks or sets up the machine
+	Ask    bool   // it waits for the password of its store, as a line of its input
+	Office *Office
+}
+
+// Office is the status of a running node. Older nodes report none.
+type Office struct {
+	Main        bool `json:"main"` // this is the office's main machine
+	Protected   bool `json:"protected"`
+	OfficeHours bool `json:"office_hours"`
+	Unsent      bool `json:"unsent"` // some saves have reached no other machine
 }
 
 // Run runs the node until ctx ends, when it leaves the node to close by itself, or until
@@ -103,19 +113,25 @@ func (n Node) language() string {
 	return "vi"
 }
 
-// listen reads what the node says until it ends. Of its objects the page's address and
-// the question for a password matter; others may come in later versions.
+// listen reads what the node says until it ends. It ignores what later versions may add.
 func listen(out io.Reader, told func(Told)) {
 	lines := bufio.NewScanner(out)
 	for lines.Scan() {
-		var says struct{ URL, Setup, Ask string }
+		var says struct {
+			URL, Setup, Ask string
+			Locked          bool
+			Office          *Office
+		}
 		if json.Unmarshal(lines.Bytes(), &says) != nil {
 			continue
 		}
 		for _, page := range []string{says.URL, says.Setup} {
 			if isOwn(page) {
-				told(Told{Page: page})
+				told(Told{Page: page, Locked: says.Locked || says.Setup != ""})
 			}
+		}
+		if says.Office != nil {
+			told(Told{Office: says.Office})
 		}
 		if says.Ask == "password" {
 			told(Told{Ask: true})

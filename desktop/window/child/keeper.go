@@ -11,6 +11,15 @@ type State struct {
 	Page string `json:"page"` // where the node listens; "" while it doesn't
 	Ask  bool   `json:"ask"`  // it waits for the password of its store
 	Said string `json:"said"` // why it doesn't run, or the last password was wrong
+
+	Locked bool `json:"locked"` // the page only unlocks or sets up the machine
+	// Office is the last status that the node has reported, or nil. It outlasts a restart.
+	Office *Office `json:"office"`
+}
+
+// ServesOffice reports whether this is a main machine that works, or is restarting, without a person's help.
+func (s State) ServesOffice() bool {
+	return s.Office != nil && s.Office.Main && !s.Locked && !s.Ask && (s.Page != "" || s.Said == "")
 }
 
 // Keeper runs a node again when it ends by itself, as on a full disk, and stops
@@ -23,6 +32,7 @@ type Keeper struct {
 
 	answers chan string
 	again   chan struct{}
+	office  *Office // the last status
 
 	mu     sync.Mutex // guards these passwords
 	typed  string     // the last one
@@ -73,7 +83,7 @@ const (
 func (k *Keeper) Keep(ctx context.Context) {
 	said := ""
 	for tried := 1; ; tried++ {
-		k.Show(State{})
+		k.Show(State{Office: k.office})
 		began := k.Now()
 		asked, err := k.live(ctx, said)
 		if ctx.Err() != nil {
@@ -86,10 +96,10 @@ func (k *Keeper) Keep(ctx context.Context) {
 		case asked: // the password was wrong: the next question says so
 			said, tried = err.Error(), 0
 		case tried < tries:
-			k.Show(State{})
+			k.Show(State{Office: k.office})
 			k.Wait(ctx, pause)
 		default:
-			k.Show(State{Said: err.Error()})
+			k.Show(State{Said: err.Error(), Office: k.office})
 			select {
 			case <-ctx.Done():
 				return
@@ -106,13 +116,23 @@ func (k *Keeper) live(ctx context.Context, said string) (asked bool, err error) 
 	case <-k.answers: // typed for the life before
 	default:
 	}
+	var state State
 	err = k.Run(ctx, func(t Told) {
+		if t.Office != nil {
+			k.office, state.Office = t.Office, t.Office
+			k.Show(state)
+			return
+		}
+		if k.office != nil { // An older program may have taken over, which would never report the end of the day.
+			k.office = &Office{Main: k.office.Main, Protected: k.office.Protected, Unsent: k.office.Unsent}
+		}
 		if known := k.known(t); t.Ask && known != "" {
 			send(k.answers, known)
 			return
 		}
 		asked = asked || t.Ask
-		k.Show(State{Page: t.Page, Ask: t.Ask, Said: said})
+		state = State{Page: t.Page, Ask: t.Ask, Said: said, Locked: t.Locked, Office: k.office}
+		k.Show(state)
 	}, k.answers)
 	return asked, err
 }

@@ -36,7 +36,7 @@ at('again').addEventListener('click', () => {
 })
 
 if (why === '#close') {
-  window.go.main.Shell.Left()
+  beginClosing(window.go.main.Shell)
 } else {
   window.runtime.EventsOn('state', show)
   window.go.main.Shell.State().then(show)

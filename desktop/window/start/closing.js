@@ -1,0 +1,59 @@
+// Tells the officer what closing the window means for the office. With nothing to tell, the program quits.
+function beginClosing(shell) {
+  let hidden = false
+  const reopen = () => location.replace(location.pathname)
+  at('hide').textContent = say('Đóng cửa sổ', 'Close the window')
+  at('return').textContent = say('Quay lại', 'Go back')
+  at('hide').onclick = () => {
+    hidden = true
+    shell.Hide()
+  }
+  at('return').onclick = reopen
+  at('quit').onclick = () => shell.Quit()
+
+  async function tell() {
+    const closing = await shell.Left()
+    if (hidden) return
+    if (!closing.goesOn && !closing.unsent) return shell.Quit()
+    at('said').textContent = (closing.goesOn ? goesOnTexts(closing) : unsentTexts()).filter(Boolean).join('\n\n')
+    at('quit').textContent = closing.protected ? say('Khóa và thoát', 'Lock and quit') : say('Thoát hẳn', 'Quit')
+    at('hide').hidden = !closing.goesOn
+    at('closing').hidden = false
+    if (document.activeElement === document.body) at(closing.goesOn ? 'hide' : 'return').focus()
+  }
+  window.runtime.EventsOn('state', tell)
+  window.runtime.EventsOn('raised', () => hidden && reopen())
+  tell()
+}
+
+const goesOnTexts = (closing) => [
+  say(
+    'Đây là máy chính của văn phòng. Khi đóng cửa sổ, máy vẫn đồng bộ và sao lưu. Bạn đã được đăng xuất.',
+    "This is the office's main machine. With the window closed, it still syncs and backs up. You are signed out.",
+  ),
+  closing.protected &&
+    say(
+      'Dữ liệu vẫn mở khóa cho đến khi tắt máy. Nếu không ai trông máy, hãy chọn Khóa và thoát.',
+      'Its data stay unlocked until the PC is shut down. If nobody watches over it, choose Lock and quit.',
+    ),
+  say(
+    'Nếu thoát, máy ngừng đồng bộ và sao lưu cho đến khi có người mở lại Vùng Xa.',
+    'If you quit, it neither syncs nor backs up until somebody opens Vùng Xa again.',
+  ),
+  closing.trouble &&
+    say(
+      `Máy có thể tự ngủ, hoặc không tự mở Vùng Xa. Hãy báo cho người quản trị: ${closing.trouble}`,
+      `The PC may fall asleep, or not start Vùng Xa by itself. Tell your administrator: ${closing.trouble}`,
+    ),
+]
+
+const unsentTexts = () => [
+  say(
+    'Có nội dung đã lưu nhưng chưa rời máy này. Nếu thoát bây giờ, nội dung đó vẫn còn và sẽ được gửi ở lần mở sau.',
+    "Some saves haven't left this machine. If you quit now, they are kept, and sent after the next start.",
+  ),
+  say(
+    'Hãy xem máy chính đã bật và mở khóa chưa. Gửi xong, cửa sổ này sẽ tự đóng.',
+    'Check that the main machine is on and unlocked. This window closes by itself once they are sent.',
+  ),
+]
