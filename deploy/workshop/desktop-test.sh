@@ -36,7 +36,8 @@ openbox >/dev/null 2>&1 &
 mkdir -p bin browser/Default printed
 cat >browser/Default/Preferences <<END
 {"savefile": {"default_directory": "$HOME/printed"}, "printing": {"print_preview_sticky_settings": {"appState":
-"{\"version\":2,\"recentDestinations\":[{\"id\":\"Save as PDF\",\"origin\":\"local\",\"account\":\"\"}]}"}}}
+"{\"version\":2,\"isHeaderFooterEnabled\":false,\
+\"recentDestinations\":[{\"id\":\"Save as PDF\",\"origin\":\"local\",\"account\":\"\"}]}"}}}
 END
 cat >bin/xdg-open <<END
 #!/bin/sh
