@@ -109,26 +109,7 @@ func (m *Machine) Hear(held engine.Device, beats fleet.Machine, now time.Time) {
 	if heardMS := roster.LastHeard(held, beats, now); heardMS > 0 {
 		m.HeardMS = &heardMS
 	}
-	m.CompleteMS = m.completeMS(orZero(held.NewestEntryMS), last, now)
-}
-
-// completeMS returns the time up to which all of a machine's saves have arrived. It ignores the last contact, because a
-// USB drive or a laptop counts as a contact when it arrives, although its data may be days old.
-func (m *Machine) completeMS(newestSaveMS int64, last fleet.Heard, now time.Time) int64 {
-	if newestSaveMS > now.UnixMilli() { // Its clock is wrong.
-		newestSaveMS = 0
-	}
-	beatMin := min(last.AtMin, last.GotMin)
-	if last.Direct { // It came without delay, so the machine's clock doesn't matter.
-		beatMin = last.GotMin
-	}
-	switch {
-	case orZero(m.Unsent) > 0:
-		return newestSaveMS
-	case m.Connected:
-		return now.UnixMilli()
-	}
-	return max(newestSaveMS, int64(beatMin)*time.Minute.Milliseconds())
+	m.CompleteMS = roster.CompleteUntil(held, last, m.Connected, now)
 }
 
 // justHeard is how long a machine counts as connected after another machine has relayed news of it.

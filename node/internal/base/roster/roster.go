@@ -44,15 +44,36 @@ func AllLastHeard(held []engine.Device, heartbeats map[crdt.Device]fleet.Machine
 	return all
 }
 
+// CompleteUntil returns the time up to which all of a machine's saves have arrived. It ignores the last contact,
+// because a USB drive or a laptop counts as a contact when it arrives, although its data may be days old.
+func CompleteUntil(held engine.Device, last fleet.Heard, connected bool, now time.Time) (untilMS int64) {
+	if newest := held.NewestEntryMS; newest != nil && *newest <= now.UnixMilli() { // Otherwise its clock is wrong.
+		untilMS = *newest
+	}
+	heartbeatMin := min(last.AtMin, last.GotMin)
+	if last.Direct { // It came without delay, so the machine's clock doesn't matter.
+		heartbeatMin = last.GotMin
+	}
+	switch {
+	case last.Saves > held.Entries:
+		return untilMS
+	case connected:
+		return now.UnixMilli()
+	}
+	return max(untilMS, int64(heartbeatMin)*time.Minute.Milliseconds())
+}
+
 // Colleague is another machine of the office that counts.
 type Colleague struct {
 	Name    string `json:"name"`
 	HeardMS int64  `json:"heard_ms" doc:"0: never."`
+	// BehindMS is how long before HeardMS its saves cease to be complete here.
+	BehindMS int64 `json:"-"`
 }
 
 // IsUnheard reports whether the machine may hold work of a period that ends at a moment, which may be in the future.
 func (c Colleague) IsUnheard(end, now time.Time) bool {
-	since, heard := end, time.UnixMilli(c.HeardMS)
+	since, heard := end, time.UnixMilli(c.HeardMS-c.BehindMS)
 	if now.Before(end) {
 		since = now.Add(-recently)
 	}

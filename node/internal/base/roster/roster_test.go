@@ -55,12 +55,25 @@ func TestAllLastHeardHasMachinesWithOnlySavesOrOnlyHeartbeats(t *testing.T) {
 
 func TestUnheardDependsOnWhetherThePeriodHasEnded(t *testing.T) {
 	all := []Colleague{
-		{"never", 0}, {"from tomorrow", minutesAgo(-1440)}, {"yesterday", minutesAgo(1440)},
-		{"half an hour ago", minutesAgo(30)}, {"connected", minutesAgo(0)},
+		{"never", 0, 0}, {"from tomorrow", minutesAgo(-1440), 0}, {"a drive from yesterday", minutesAgo(1), 86_400_000},
+		{"half an hour ago", minutesAgo(30), 0}, {"connected", minutesAgo(0), 0},
 	}
 	for endsIn, unheard := range map[time.Duration]int{-72 * time.Hour: 2, -10 * time.Minute: 4, 72 * time.Hour: 3} {
 		if got := Unheard(all, now.Add(endsIn), now); !slices.Equal(got, all[:unheard]) {
 			t.Errorf("a period that ends in %v: got %v, want %v", endsIn, got, all[:unheard])
+		}
+	}
+}
+
+func TestAMachineIsCompleteOnlyUpToItsNewestSaveWhileDeclaredOnesAreMissing(t *testing.T) {
+	held := engine.Device{Entries: 5, NewestEntryMS: new(minutesAgo(900))}
+	last := heartbeat(minutesAgo(60), minutesAgo(1)).Last
+	for saves, want := range map[uint64][2]int64{5: {60, 0}, 6: {900, 900}} {
+		last.Saves = saves
+		for i, connected := range []bool{false, true} {
+			if got := CompleteUntil(held, last, connected, now); got != minutesAgo(want[i]) {
+				t.Errorf("%d saves, connected %t: got %d, want %d minutes ago", saves, connected, got, want[i])
+			}
 		}
 	}
 }

@@ -70,6 +70,7 @@ type Machine struct {
 	NotInUse  bool
 	UnheardMS int64 // since when it has been unheard for too long; 0 if it isn't
 
+	completeMS     int64
 	isSelf         bool
 	saves, missing uint64 // its saves that are here, and those that it has declared and that aren't
 	heard          fleet.Machine
@@ -99,7 +100,8 @@ func (s *Service) Colleagues() ([]roster.Colleague, error) {
 func ColleaguesIn(all []Machine) (others []roster.Colleague) {
 	for _, m := range all {
 		if !m.isSelf && !m.NotInUse {
-			others = append(others, roster.Colleague{Name: m.Name, HeardMS: m.LastMS})
+			behindMS := m.LastMS - m.completeMS
+			others = append(others, roster.Colleague{Name: m.Name, HeardMS: m.LastMS, BehindMS: behindMS})
 		}
 	}
 	return others
@@ -131,6 +133,7 @@ func (s *Service) From(devices []engine.Device, heartbeats map[crdt.Device]fleet
 		if m.isSelf = m.Device == s.cfg.Self.Device; m.isSelf || connected[m.Device] {
 			m.LastMS = now.UnixMilli()
 		}
+		m.completeMS = roster.CompleteUntil(held[m.Device], m.heard.Last, connected[m.Device], now)
 		m.NotInUse = marks.cover(m)
 		offices[m.Scope] = append(offices[m.Scope], m)
 	}

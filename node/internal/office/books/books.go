@@ -48,7 +48,7 @@ func (s *Service) Part() part.Part {
 type BookMachine struct {
 	Name    string `json:"name"`
 	LastMS  int64  `json:"last_ms" doc:"When it was last heard; 0: never."`
-	Unheard bool   `json:"unheard" doc:"It isn't known to have been heard since the year ended."`
+	Unheard bool   `json:"unheard" doc:"Not all of its saves of that year are known to be here."`
 }
 
 // BookDecision is a leader's request.

@@ -89,13 +89,13 @@ func (w *Watch) way() (payload.ProvinceLink, contact) {
 	servers, main, said := byRole[identity.RoleHub], byRole[identity.RoleBox], w.OfMain()
 	switch {
 	case servers.connected:
-		return payload.ProvinceLink{State: connected}, servers
+		return payload.ProvinceLink{State: connected, Refuses: servers.refuses}, servers
 	case said != nil && said.State == down:
 		return payload.ProvinceLink{State: down, SinceMS: max(servers.lastMS, said.SinceMS)}, main
 	case !main.connected:
 		return payload.ProvinceLink{State: down, SinceMS: max(servers.lastMS, main.lastMS)}, main
 	case said != nil && (said.State == connected || said.State == unanswered):
-		return payload.ProvinceLink{State: said.State}, main
+		return payload.ProvinceLink{State: said.State, Refuses: said.Refuses || main.refuses}, main
 	}
 	return payload.ProvinceLink{State: unknown}, main
 }
@@ -105,7 +105,7 @@ func (w *Watch) way() (payload.ProvinceLink, contact) {
 func (w *Watch) follow(context.Context) (err error) {
 	link, first := w.way()
 	unsent := 0
-	if link.State == connected && !first.refuses {
+	if link.State == connected && !link.Refuses {
 		unsent, _, err = w.Unsent()
 	}
 	if !w.waiting || first.lastMS != w.heardMS {

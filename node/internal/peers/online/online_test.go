@@ -104,4 +104,9 @@ func TestARefusedSaveHasBeenAnswered(t *testing.T) {
 	m.unsent, m.peers[0].Held = 1, map[crdt.LogID]reconcile.Held{{}: {}}
 	m.expectAfter(t, 0, connected)
 	m.expectAfter(t, 60, connected)
+
+	behind := newMachine(peers{peer(main, true, 1)}, m.Link())
+	behind.unsent = 1
+	behind.expectAfter(t, 0, connected)
+	behind.expectAfter(t, 60, connected)
 }

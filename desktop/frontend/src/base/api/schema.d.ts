@@ -7307,7 +7307,7 @@ export interface components {
              */
             last_ms: number;
             name: string;
-            /** @description It isn't known to have been heard since the year ended. */
+            /** @description Not all of its saves of that year are known to be here. */
             unheard: boolean;
         };
         BookRow: {
@@ -12519,6 +12519,8 @@ export interface components {
             sheet?: components["schemas"]["RecoverySheet"];
         };
         ProvinceLink: {
+            /** @description It is connected, but some saves are refused. */
+            refuses?: boolean;
             /**
              * Format: int64
              * @description If it is down: the last contact, unless there was none.

@@ -220,7 +220,7 @@ export default {
       'This machine gets the file back if a backup or another machine has it. Otherwise attach it again, or tell an administrator.',
     photos: {
       heic: 'A HEIC photo can’t be shown here, or cleared of its location. Better save it as JPEG or PDF.',
-      tiff: 'A TIFF picture can’t be shown here. Better scan it again as PDF or JPEG.',
+      tiff: 'A TIFF picture can’t be shown here, or cleared of its location. Better scan it again as PDF or JPEG.',
       truncated: 'The end of this picture is missing; perhaps copying it didn’t finish. Better copy or take it again.',
       title: 'Make photos smaller before attaching them',
       why: 'A smaller photo reaches the province sooner, and no longer says where it was taken. Press one to check it. Keep the original of a map, or of a paper larger than A4.',

@@ -9,7 +9,7 @@ export const booksFirstTexts = defineTexts({
     heard: '{{name}}: liên lạc lần cuối {{at}}.',
     heardHint: 'Máy đã liên lạc vẫn có thể còn mục chưa gửi xong. Hãy đối chiếu tổng số trên từng máy.',
     neverHeard: '{{name}}: chưa liên lạc lần nào.',
-    unheard: 'Có máy chưa liên lạc từ khi hết năm',
+    unheard: 'Có máy chưa đồng bộ từ khi hết năm',
     unheardHint: 'Nên đồng bộ các máy này trước. Mục nào về sau vẫn được giữ, và chờ lãnh đạo xác nhận.',
     anyway: 'Vẫn khóa sổ bây giờ',
     closed: 'Sổ năm {{year}} đã khóa',

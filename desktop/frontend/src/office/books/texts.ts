@@ -15,7 +15,7 @@ export const booksTexts = defineTexts({
     missing:
       'Thư mục thiếu {{n}} tệp mà máy này chưa có hoặc bị hỏng; mục lục ghi tên từng tệp. Hãy đồng bộ rồi tải lại.',
     closedBy: '{{leader}} khóa ngày {{day}}, khi sổ có {{n}} mục.',
-    wereUnheard: 'Máy chưa liên lạc khi đó: {{names}}.',
+    wereUnheard: 'Máy chưa đồng bộ khi đó: {{names}}.',
     waiting: 'Chờ lãnh đạo xác nhận',
     anEntry: 'Một mục',
     toInbox: 'Xem và xác nhận',

@@ -1,10 +1,10 @@
 // Where the code goes that the official system gave: pasting it is all, and the next dossier comes.
-import { TextInput } from '@mantine/core'
 import { useState } from 'react'
 import { asProblem, errorsByField } from '../../base/api/problem'
 import { useSaveValues } from '../../base/api/queries'
 import type { Rec } from '../../base/api/types'
 import { useNotice } from '../../base/ui/notices'
+import { LiteralInput } from '../../base/ui/literal'
 import { useWords } from '../../base/i18n'
 import { Form } from '../../base/ui/Form'
 import { problemSentence } from '../../base/ui/ProblemNote'
@@ -47,14 +47,12 @@ export function CodeBox({
       submitProps={{ size: 'sm' }}
       inline
     >
-      <TextInput
+      <LiteralInput
         id={codeInput}
         label={t('portal.code', { system })}
         description={typeof has === 'string' ? t('portal.hasCode', { code: has }) : (hint ?? t('portal.codeHint'))}
         value={typed}
         error={why}
-        autoComplete="off"
-        spellCheck={false}
         onChange={(event) => setTyped(event.currentTarget.value)}
         onPaste={(event) => {
           const pasted = event.clipboardData.getData('text').trim()

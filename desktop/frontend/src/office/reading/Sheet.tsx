@@ -70,7 +70,7 @@ export function Sheet({ file, head = {} }: { file: Blob; head?: Head }) {
       {data?.incomplete === true && <Note tone="wait">{t('reading.incomplete')}</Note>}
       {data?.tooLarge === true && <Note tone="wait">{t('reading.pageTooLarge')}</Note>}
       {data === undefined && !error && <Blank />}
-      {data !== undefined && !data.tooLarge && (
+      {data !== undefined && (
         <Turnable>
           <Drawn drawing={data} head={data.number === 1 ? head : {}} />
         </Turnable>

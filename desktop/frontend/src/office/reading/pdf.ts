@@ -115,12 +115,17 @@ export class Viewer {
 
   /** A page that takes too long closes the file, and the next one opens it again. */
   async draw(number: number): Promise<Drawing> {
-    const { pdf, ended } = (this.opened ??= this.open())
+    const opened = (this.opened ??= this.open())
+    const { pdf, ended } = opened
+    const drawing = pdf.then(async (document) => {
+      const before = this.picturesLeftOut
+      return { ...(await drawingOf(document, number)), tooLarge: this.picturesLeftOut > before }
+    })
+    // Pages take turns, because pdf.js doesn't say on which one it has left a picture out.
+    opened.pdf = Promise.allSettled([drawing]).then(() => pdf)
     const timer = setTimeout(() => this.close(), pageLimitMs)
     try {
-      const before = this.picturesLeftOut
-      const drawing = await Promise.race([ended, pdf.then((opened) => drawingOf(opened, number))])
-      return { ...drawing, tooLarge: this.picturesLeftOut > before }
+      return await Promise.race([ended, drawing])
     } finally {
       clearTimeout(timer)
     }
