@@ -62,6 +62,8 @@ type Keeper struct {
 	unstored bool                                   // the last write has failed
 	together bool                                   // writes are collected in waiting
 	waiting  []func(*store.Tx) error
+
+	refusedAt time.Time // when it gave the last statement; zero once a session has succeeded
 }
 
 // self is the stored state of this machine's own heartbeats.

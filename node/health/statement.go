@@ -5,6 +5,7 @@ import (
 	"encoding/binary"
 	"errors"
 	"slices"
+	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/sync/fleet"
@@ -50,6 +51,7 @@ func (k *Keeper) State(peer crdt.Device, challenge []byte) ([]byte, error) {
 	}
 	k.mu.Lock()
 	defer k.mu.Unlock()
+	k.refusedAt = k.cfg.Now()
 	if k.self.Last.AtMin == 0 {
 		return nil, nil // It hasn't been measured yet.
 	}
@@ -90,9 +92,22 @@ func (k *Keeper) TakeStatement(peer crdt.Device, challenge, statement []byte) er
 	return err
 }
 
-// CannotStore reports whether the store has failed the keeper's last write, for whatever cause, and still does.
+// refusalLasts is how long a refused session counts as a trouble, if no other one follows it.
+const refusalLasts = 5 * time.Minute
+
+// noteInSync ends the trouble of a refused session. The caller holds mu.
+func (k *Keeper) noteInSync() {
+	if k.refusedAt.IsZero() {
+		return
+	}
+	if k.refusedAt = (time.Time{}); k.cfg.Remeasure != nil {
+		k.cfg.Remeasure()
+	}
+}
+
+// CannotStore reports whether this machine has to refuse sessions, or its store still fails the keeper's writes.
 func (k *Keeper) CannotStore() bool {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	return k.unstored && (k.store() != nil || k.unstored)
+	return k.unstored && (k.store() != nil || k.unstored) || k.cfg.Now().Sub(k.refusedAt).Abs() < refusalLasts
 }

@@ -64,11 +64,25 @@ func TestAHeartbeatWhoseNumberWasForgottenIsStillSuperseded(t *testing.T) {
 				testkit.Check(t, hub.TakeStatement(boxID, challenge, testkit.Must(restarted.State(hubID, challenge))))
 			} else {
 				v.meet(restarted, boxID, hub, hubID)
+				pc, pcID := v.open(3, identity.RoleLaptop)
+				testkit.Equal(t, "bytes before it has measured again", v.meet(restarted, boxID, pc, pcID), 0)
 				testkit.Must(restarted.Beat(fleet.Beat{Full: 7}))
 				v.meet(restarted, boxID, hub, hubID)
 			}
 			testkit.Equal(t, "the disk", hub.Machines()[boxID].Last.Full, 7)
 		}
+	}
+}
+
+func TestARefusedSessionIsATroubleUntilOneSucceedsOrNoneFollows(t *testing.T) {
+	v := newValley(t)
+	hub, hubID := v.open(1, identity.RoleHub)
+	box, boxID := v.open(2, identity.RoleBox)
+	for _, end := range []func(){func() { v.meet(box, boxID, hub, hubID) }, func() { v.beats(box, 1) }} {
+		testkit.Must(box.State(hubID, hub.Challenge(boxID, [16]byte{})))
+		testkit.Equal(t, "after the refusal", box.CannotStore(), true)
+		end()
+		testkit.Equal(t, "in the end", box.CannotStore(), false)
 	}
 }
 

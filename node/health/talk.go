@@ -70,6 +70,9 @@ func (t *talk) Next(idle bool) ([]byte, error) {
 	k := t.k
 	k.mu.Lock()
 	defer k.mu.Unlock()
+	if idle {
+		k.noteInSync()
+	}
 	if err := t.hearEarly(); err != nil {
 		return nil, err
 	}
@@ -82,7 +85,7 @@ func (t *talk) Next(idle bool) ([]byte, error) {
 	if k.hub || besideHub && !k.main {
 		return nil, nil
 	}
-	if k.self.Number > max(k.known[t.peer][k.cfg.Own], t.told[k.cfg.Own]) {
+	if k.self.Last != (fleet.Beat{}) && k.self.Number > max(k.known[t.peer][k.cfg.Own], t.told[k.cfg.Own]) {
 		t.told[k.cfg.Own] = k.self.Number
 		return k.newest()
 	}
@@ -256,7 +259,7 @@ func (k *Keeper) read(by crdt.Device, word []byte, live bool) (answer, gap fleet
 		if answer = k.holds(w.Device); fresh && answer.First == 0 && w.Beats[len(w.Beats)-1].Bye == 0 {
 			answer = fleet.Held{} // nothing is missing, and no reply is awaited
 		}
-		if w.Device == by && w.To() == m.Last.Number && w.Beats[len(w.Beats)-1].News(m.Last.Beat) {
+		if w.Device == by && w.To() == m.Last.Number && w.Beats[len(w.Beats)-1] != m.Last.Beat {
 			answer.To++ // It has used this number before, for a heartbeat that it couldn't store. Now it takes another.
 		}
 		return answer, gap, err
@@ -323,7 +326,7 @@ func (k *Keeper) Write(to crdt.Device, most int) (words [][]byte, err error) {
 		return words, nil
 	}
 	from := k.known[to][k.cfg.Own] + 1
-	if from <= k.self.Number {
+	if k.self.Last != (fleet.Beat{}) && from <= k.self.Number {
 		word, err := k.newest()
 		if err != nil {
 			return nil, err
