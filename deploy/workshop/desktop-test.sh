@@ -19,18 +19,18 @@ officer='Nguyen Thi Thu' password='mot cau de nho'
 patience=${PATIENCE:-120} # seconds that one step may take
 rm -rf "$pictures"
 mkdir -p "$pictures"
-export HOME XDG_DATA_HOME XDG_CONFIG_HOME XDG_CACHE_HOME LANG=C.UTF-8
+export HOME XDG_DATA_HOME XDG_CONFIG_HOME XDG_CACHE_HOME LANG=C.UTF-8 OMP_THREAD_LIMIT=1
 HOME=$(mktemp -d)
 XDG_DATA_HOME=$HOME/data XDG_CONFIG_HOME=$HOME/config XDG_CACHE_HOME=$HOME/cache
 office=$XDG_DATA_HOME/vungxa/office
 cd "$HOME"
 exec 3<>"$(mkdir at && mkfifo at/display && echo at/display)"
-Xvfb -displayfd 3 -screen 0 1280x800x24 2>/dev/null &
+Xvfb -displayfd 3 -noreset -screen 0 1280x800x24 2>/dev/null &
 screen=$!
 trap 'kill $screen; wait; rm -rf "$HOME"' EXIT
 read -r display <&3
 export DISPLAY=:$display
-openbox >/dev/null 2>&1 &
+openbox --startup "touch $HOME/at/desktop" >/dev/null 2>&1 &
 
 # Her browser is a Chromium that prints to a file without asking. The real system isn't kept awake.
 mkdir -p bin browser/Default printed
@@ -83,7 +83,7 @@ consonants() { LC_ALL=C tr A-Z a-z | LC_ALL=C tr -cd 'bcghklmnprstvx\n'; }
 sizes=(150 200 125 175 100) readings=0
 shows() {
   import -window root -colorspace Gray -resize "${sizes[readings++ % ${#sizes[@]}]}%" -depth 8 at/read.pgm
-  OMP_THREAD_LIMIT=1 tesseract at/read.pgm - -l vie --psm 11 2>/dev/null | consonants >at/read
+  tesseract at/read.pgm - -l vie --psm 11 2>/dev/null | consonants >at/read
   grep -qF "$(consonants <<<"$1")" at/read
 }
 # sees WORDS [PICTURE] waits until one line of the screen has the words, and the screen is still.
@@ -96,7 +96,7 @@ sees() {
 place_of() {
   local size=${sizes[readings++ % ${#sizes[@]}]}
   import -window root -colorspace Gray -resize "$size%" -depth 8 at/read.pgm
-  OMP_THREAD_LIMIT=1 tesseract at/read.pgm - -l vie --psm 11 tsv 2>/dev/null |
+  tesseract at/read.pgm - -l vie --psm 11 tsv 2>/dev/null |
     LC_ALL=C awk -F '\t' -v size="$size" -v words="$(consonants <<<"$1")" '
       $1 != 5 { line = ""; next }
       { line = line tolower($12); gsub(/[^bcghklmnprstvx]/, "", line) }
@@ -219,6 +219,7 @@ save_reception() {
   keys ctrl+Return
 }
 
+until_true test -e at/desktop
 open_window
 sees 'Thiết lập máy này' 01-new
 keys Tab Tab # The office has no letter.
