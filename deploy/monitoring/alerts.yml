@@ -12,6 +12,11 @@ groups:
         for: 10m
         labels: {severity: critical}
         annotations: {summary: "Đĩa của máy chủ tỉnh sắp đầy"}
+      - alert: VungxaServerNeedsAttention
+        expr: vungxa_server_needs{kind!="disk"} > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations: {summary: "Máy chủ tỉnh cần xử lý: {{ $labels.kind }}"}
       - alert: VungxaOfficeNeedsAHand
         expr: vungxa_office_needs > 0
         for: 10m

@@ -4,6 +4,8 @@ tests:
     input_series:
       - {series: 'up{job="vungxa"}', values: 0x20}
       - {series: vungxa_server_disk_used_ratio, values: 0.95x20}
+      - {series: 'vungxa_server_needs{kind="damage"}', values: 1x20}
+      - {series: 'vungxa_server_needs{kind="disk"}', values: 1x20}
       - {series: 'vungxa_office_needs{kind="disk"}', values: 1x20}
       - {series: 'vungxa_outage_offices{cause="power"}', values: 9x20}
       - {series: 'vungxa_silence_offices{cause="notice"}', values: 4x20}
@@ -19,3 +21,4 @@ tests:
           - {labels: '{alertname="VungxaOfficeNeedsAHand"}', value: 1}
           - {labels: '{alertname="VungxaOutage"}', value: 1}
           - {labels: '{alertname="VungxaAlarmsUndelivered"}', value: 1}
+          - {labels: '{alertname="VungxaServerNeedsAttention"}', value: 1}

@@ -138,6 +138,8 @@ type Daemon struct {
 
 	operator cmdguard.Operator // who runs the command for which a protected node is opened
 
+	identityCache diagnostics.IdentityCache
+
 	// Identity and storage.
 	self        *home.Self
 	ring        *keyring.Ring

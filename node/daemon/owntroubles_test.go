@@ -59,7 +59,7 @@ func TestARunningOfficeAndItsProvinceNameItsTroublesAtOnce(t *testing.T) {
 	want("")
 
 	testkit.Check(t, os.Rename(m.drive, m.drive+" elsewhere"))
-	want("drive")
+	want("") // Its backup is recent.
 	testkit.Check(t, os.Rename(m.drive+" elsewhere", m.drive))
 	want("")
 

@@ -63,7 +63,7 @@ func (d *Daemon) Diagnostics() *diagnostics.Service {
 	if d.forRunning {
 		cfg.State, cfg.Live = diagnostics.Running, &diagnostics.Live{
 			Page: d.URL, Loops: d.runner.Statuses, ColleaguesBackup: d.colleaguesBackup, Journal: d.journalState(),
-			FilesWait: d.filesWait, Others: d.otherTroubles, IsBackedUp: d.isBackedUp,
+			FilesWait: d.filesWait, Others: d.otherTroubles, IsBackedUp: d.isBackedUpDaily, Identity: &d.identityCache,
 			ReadSelf:    func() (*home.Self, error) { return home.ReadSelf(d.dir, d.ring.Keys()) },
 			ReadKeyFile: func() (keyring.Protection, error) { return keyring.Read(d.dir) },
 			Update: func() (updates.Standing, error) {
@@ -77,7 +77,7 @@ func (d *Daemon) Diagnostics() *diagnostics.Service {
 			cfg.Live.Communes = d.desk.Communes
 		}
 		if d.admin != nil {
-			cfg.Live.Members = d.admin.Members
+			cfg.Live.Members, cfg.Live.OtherMembers = d.admin.Members, d.otherMembers
 		}
 	}
 	return diagnostics.New(cfg)

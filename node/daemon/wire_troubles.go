@@ -4,10 +4,12 @@ import (
 	"context"
 	"slices"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/trouble"
 	"github.com/vungxa/vungxa/node/store"
+	"github.com/vungxa/vungxa/sync/identity"
 )
 
 // troubles returns what this machine's heartbeats report. A province looks after its own uplink.
@@ -32,4 +34,19 @@ func (d *Daemon) otherTroubles() (codes []trouble.Code, err error) {
 		codes = append(codes, trouble.View)
 	}
 	return codes, err
+}
+
+func (d *Daemon) otherMembers() (all []identity.Claims) {
+	for _, peer := range d.cluster.Others() {
+		all = append(all, peer.Claims)
+	}
+	return all
+}
+
+// isBackedUpDaily is like isBackedUp, but doesn't count a machine that is only backed up by hand.
+func (d *Daemon) isBackedUpDaily(device crdt.Device) (bool, error) {
+	if device != d.self.Claims.Device && d.health.Machines()[device].Last.DailyBackup == 0 {
+		return false, nil
+	}
+	return d.isBackedUp(device)
 }

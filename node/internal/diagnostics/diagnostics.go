@@ -36,6 +36,7 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/node/updates"
+	"github.com/vungxa/vungxa/sync/identity"
 )
 
 // The jobs of the command line.
@@ -134,7 +135,11 @@ type Live struct {
 	// ReadSelf and ReadKeyFile read again what the node has read at its start. They may be nil.
 	ReadSelf    func() (*home.Self, error)
 	ReadKeyFile func() (keyring.Protection, error)
-	// IsBackedUp reports whether a member of the cluster has a recent backup.
+	// Identity spares most calls of ReadSelf. It may be nil.
+	Identity *IdentityCache
+	// OtherMembers lists the rest of the cluster without calling it. It is nil in an office.
+	OtherMembers func() []identity.Claims
+	// IsBackedUp reports whether a member of the cluster has a recent daily backup.
 	IsBackedUp func(crdt.Device) (bool, error)
 }
 
@@ -202,6 +207,9 @@ func (s *Service) Status(ctx context.Context) Diagnosis {
 func (s *Service) Doctor(ctx context.Context) Diagnosis {
 	s.probing.Lock()
 	defer s.probing.Unlock()
+	if live := s.cfg.Live; live != nil && live.Identity != nil {
+		live.Identity.whole.Store(nil)
+	}
 	seen := s.survey(ctx)
 	unsearched := s.searchFiles(ctx)
 	d := s.facts() // after the survey, during which a connection may have come back

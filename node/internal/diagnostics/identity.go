@@ -1,9 +1,15 @@
 package diagnostics
 
 import (
+	"fmt"
+	"os"
+	"path/filepath"
 	"slices"
+	"sync/atomic"
+	"time"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/trouble"
 )
 
@@ -17,10 +23,17 @@ func (s *Service) checkIdentity() (checks []HealthCheck) {
 		}
 	}
 	if live != nil && live.ReadSelf != nil {
+		stamp := s.identityStamp()
+		if live.Identity.has(stamp) {
+			return checks
+		}
 		var err error
 		if self, err = live.ReadSelf(); err != nil {
 			return append(checks, troubled(trouble.Identity, "Máy sẽ không khởi động lại được: %s",
 				"The node won't start again: %s", node.Reason(err)))
+		}
+		if live.Identity != nil && len(self.Bad)+len(self.Lacking) == 0 {
+			live.Identity.whole.Store(&stamp)
 		}
 	}
 	for _, file := range slices.Concat(self.Bad, self.Lacking) {
@@ -28,4 +41,33 @@ func (s *Service) checkIdentity() (checks []HealthCheck) {
 			"The file %s is missing or damaged.", file.Name))
 	}
 	return checks
+}
+
+// IdentityCache remembers that the keys and certificates were whole, since a server has thousands to verify.
+type IdentityCache struct {
+	whole atomic.Pointer[string] // the stamp that they had
+}
+
+func (c *IdentityCache) has(stamp string) bool {
+	if c == nil {
+		return false
+	}
+	whole := c.whole.Load()
+	return whole != nil && *whole == stamp
+}
+
+// identityStamp changes with the machine's own files, when another's certificate comes or goes, and every hour.
+func (s *Service) identityStamp() string {
+	stamp := fmt.Appendln(nil, s.cfg.Now().Truncate(time.Hour).Unix())
+	for _, name := range []string{
+		home.FileConfig, home.FileCertificate, home.FileSealKey, home.FilePeerKey, home.FileNoiseKey, home.FileHPKEKey,
+		home.FileNoiseBefore, home.FileOfficeKey, home.DirCertificates,
+	} {
+		if info, err := os.Stat(filepath.Join(s.cfg.Dir, name)); err != nil {
+			stamp = fmt.Appendln(stamp, err)
+		} else {
+			stamp = fmt.Appendln(stamp, info.Size(), info.ModTime().UnixNano(), info.Mode())
+		}
+	}
+	return string(stamp)
 }

@@ -6,12 +6,12 @@ import (
 	"strings"
 	"time"
 
-	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/level"
 	"github.com/vungxa/vungxa/node/internal/base/officestatus"
 	"github.com/vungxa/vungxa/node/internal/base/trouble"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
+	"github.com/vungxa/vungxa/node/internal/machine/backups"
 	"github.com/vungxa/vungxa/node/province"
 	"github.com/vungxa/vungxa/node/updates"
 	"github.com/vungxa/vungxa/sync/fleet"
@@ -28,14 +28,14 @@ const (
 func (s *Service) localChecks(ctx context.Context, d *Diagnosis) []HealthCheck {
 	return slices.Concat(
 		s.machineChecks(ctx, d), s.checkUnsent(d), s.countUnsentFiles(d), s.checkWaitingOffices(), s.checkAllowance(),
-		s.checkUnheard(d),
+		s.checkUnheard(d), s.checkMembers(ctx),
 	)
 }
 
-// machineChecks find every trouble that heartbeats carry. Their cost doesn't grow with the records.
+// machineChecks find every trouble that heartbeats carry. They call no other machine, and read no records.
 func (s *Service) machineChecks(ctx context.Context, d *Diagnosis) []HealthCheck {
 	return slices.Concat(
-		s.checkNode(), s.checkCertificate(d), checkConnections(d), s.checkMembers(ctx), s.checkDisk(d), s.checkStore(),
+		s.checkNode(), s.checkCertificate(d), checkConnections(d), s.checkSoleBackup(), s.checkDisk(d), s.checkStore(),
 		s.checkOthers(), s.checkBackup(d), s.checkUpdate(d), s.checkLoops(), s.checkRollback(ctx), s.checkFiles(),
 		s.checkFirewall(), s.checkClockAlone(d), s.checkSystemClock(),
 	)
@@ -191,21 +191,21 @@ func (s *Service) checkMembers(ctx context.Context) (checks []HealthCheck) {
 	if _, silent := all.Centre.Get(); silent {
 		checks = append(checks, declared(trouble.Centre))
 	}
-	return append(checks, s.checkSoleBackup(all)...)
+	return checks
 }
 
 // checkSoleBackup warns a cluster that would survive the loss of a member, but would make no backups afterwards.
-func (s *Service) checkSoleBackup(all payload.ProvinceMembers) []HealthCheck {
-	if len(all.Members) < 2 {
+func (s *Service) checkSoleBackup() []HealthCheck {
+	if s.cfg.Live == nil || s.cfg.Live.OtherMembers == nil {
+		return nil
+	}
+	others := s.cfg.Live.OtherMembers()
+	if len(others) == 0 {
 		return nil
 	}
 	var names []string
-	for _, member := range all.Members {
-		device, err := crdt.ParseDevice(member.Device)
-		if err != nil {
-			return unreadable("backup", err)
-		}
-		if backedUp, err := s.cfg.Live.IsBackedUp(device); err != nil {
+	for _, member := range append(others, s.cfg.Self.Claims) {
+		if backedUp, err := s.cfg.Live.IsBackedUp(member.Device); err != nil {
 			return unreadable("backup", err)
 		} else if backedUp {
 			names = append(names, member.Name)
@@ -282,19 +282,23 @@ func (s *Service) checkBackup(d *Diagnosis) (checks []HealthCheck) {
 	if err != nil {
 		return unreadable(id, err)
 	}
-	var connected, writing bool
+	connected := slices.ContainsFunc(daily.Destinations,
+		func(to backups.BackupDestination) bool { return to.Connected })
+	var writing bool
 	for _, to := range daily.Destinations {
-		connected, writing = connected || to.Connected, writing || to.Running
-		if to.Problem != nil && !to.Connected {
-			checks = append(checks, troubled(trouble.Drive, "Lúc này không tự sao lưu được: %s",
-				"No daily backup can be made just now: %s", *to.Problem))
-		} else if to.Problem != nil {
+		writing = writing || to.Running
+		switch {
+		case to.Problem == nil:
+		case to.Connected:
 			checks = append(checks, troubled(trouble.BackupFailed, "Lần tự sao lưu gần nhất không thành: %s",
 				"The latest daily backup has failed: %s", *to.Problem))
+		case connected: // Of drives that take turns, one is enough.
+			checks = append(checks, check(id, Note, "Một ổ sao lưu khác đã gặp lỗi: %s",
+				"Another drive for backups has had a problem: %s", *to.Problem))
+		default:
+			checks = append(checks, troubled(trouble.Drive, "Lúc này không tự sao lưu được: %s",
+				"No daily backup can be made just now: %s", *to.Problem))
 		}
-	}
-	if len(daily.Destinations) > 0 && !connected && checks == nil { // Of drives that take turns, one is enough.
-		checks = append(checks, declared(trouble.Drive))
 	}
 	checks = append(checks, s.checkJournal(d, len(daily.Destinations))...)
 	own := time.UnixMilli(d.BackupMS)
@@ -316,6 +320,7 @@ func (s *Service) checkBackup(d *Diagnosis) (checks []HealthCheck) {
 			"The drive is connected. A running node backs up within minutes; see Settings › Backup."))
 	}
 	if len(daily.Destinations) > 0 {
+		found.Code = string(trouble.Drive)
 		return append(checks, found.adviseAs(trouble.Of(trouble.Drive)))
 	}
 	return append(checks, found)

@@ -292,10 +292,18 @@ func (s *Service) checkListening() (checks []HealthCheck) {
 }
 
 func (s *Service) checkFirewall() []HealthCheck {
-	if s.cfg.Firewall == nil || s.cfg.Firewall() == firewall.Clear {
+	if s.cfg.Firewall == nil {
 		return nil
 	}
-	return []HealthCheck{declared(trouble.Firewall)}
+	switch s.cfg.Firewall() {
+	case firewall.Clear:
+		return nil
+	case firewall.Blocked:
+		return []HealthCheck{declared(trouble.Firewall)}
+	}
+	// No rule opens the ports, but one may allow the program, or nobody may need to call.
+	return []HealthCheck{check("listen", Note, "Tường lửa của Windows có thể không cho máy khác gọi vào máy này.",
+		"Windows Firewall may keep other machines from calling this one.").adviseAs(trouble.Of(trouble.Firewall))}
 }
 
 func tryListening(address string) error {

@@ -22,6 +22,7 @@ import (
 	"github.com/vungxa/vungxa/node/updates"
 	"github.com/vungxa/vungxa/node/watch"
 	"github.com/vungxa/vungxa/sync/fleet"
+	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/reconcile"
 )
 
@@ -130,8 +131,10 @@ var planted = map[trouble.Code]planting{
 	}},
 	"backup": {machine: func(s *situation) { s.backup = noon.Add(-9 * day) }, stays: inferred,
 		province: forDays(fleet.Beat{BackupDay: 9})},
-	"drive": {machine: backsUpTo(backups.BackupDestination{Path: private.EN}),
-		province: forDays(fleet.Beat{BackupDay: 9, DailyBackup: 1})},
+	"drive": {machine: func(s *situation) {
+		s.backup = noon.Add(-9 * day)
+		backsUpTo(backups.BackupDestination{Path: private.EN})(s)
+	}, province: forDays(fleet.Beat{BackupDay: 9, DailyBackup: 1})},
 	"backup-failed": {machine: backsUpTo(backups.BackupDestination{Connected: true, Problem: &private})},
 	"no-backup": {machine: func(s *situation) { s.backup = time.Time{} }, stays: inferred,
 		province: forDays(fleet.Beat{})},
@@ -176,7 +179,12 @@ func cluster(state string, backedUp byte) func(*situation) {
 	}
 	return func(s *situation) {
 		s.Live.Members = func(context.Context) (payload.ProvinceMembers, error) { return all, nil }
-		s.Live.IsBackedUp = func(d crdt.Device) (bool, error) { return d[0] <= backedUp, nil }
+		s.Live.OtherMembers = func() []identity.Claims {
+			return []identity.Claims{{Device: crdt.Device{2, 1}}, {Device: crdt.Device{3, 1}}}
+		}
+		s.Live.IsBackedUp = func(d crdt.Device) (bool, error) {
+			return d == s.Self.Claims.Device || d[0] <= backedUp, nil
+		}
 	}
 }
 

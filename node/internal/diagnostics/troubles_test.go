@@ -1,12 +1,19 @@
 package diagnostics
 
 import (
+	"context"
 	"fmt"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
+	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/base/firewall"
 	"github.com/vungxa/vungxa/node/internal/base/trouble"
+	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/machine/backups"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/sync/fleet"
@@ -149,6 +156,10 @@ func TestOrdinarySituationsRaiseNoAlert(t *testing.T) {
 		"two members make backups": cluster("whole", 2),
 		"drives take turns":        backsUpTo(backups.BackupDestination{}, backups.BackupDestination{Connected: true}),
 		"a disk is 89 % full":      func(s *situation) { s.room.Free = 11 << 30 },
+		"the drive is locked away": backsUpTo(backups.BackupDestination{}),
+		"no rule names the ports":  func(s *situation) { s.Firewall = func() string { return firewall.Closed } },
+		"a failed drive is away": backsUpTo(
+			backups.BackupDestination{Problem: &private}, backups.BackupDestination{Connected: true}),
 		"a backup is under way": func(s *situation) {
 			planted["no-backup"].machine(s)
 			backsUpTo(backups.BackupDestination{Connected: true, Running: true})(s)
@@ -161,4 +172,50 @@ func TestOrdinarySituationsRaiseNoAlert(t *testing.T) {
 			testkit.Equal(t, name, shown.Alert, "none")
 		}
 	}
+}
+
+func TestAnOldBackupDoesNotHideWhyBackupsFail(t *testing.T) {
+	p := newWatched(t)
+	forDays(fleet.Beat{BackupDay: 9, DailyBackup: 1, Codes: uint64(trouble.SetOf("backup-failed"))})(p)
+	var kinds []string
+	for _, need := range testkit.Must(p.Offices()).Offices[0].Needs {
+		kinds = append(kinds, need.Kind)
+	}
+	testkit.Equal(t, "the needs", kinds, "[backup-failed drive]")
+}
+
+func TestAHeartbeatCallsNoMember(t *testing.T) {
+	s := healthy()
+	cluster("short", 1)(s)
+	s.Live.Members = func(context.Context) (payload.ProvinceMembers, error) {
+		t.Error("the members were polled")
+		return payload.ProvinceMembers{}, nil
+	}
+	testkit.Equal(t, "the troubles", New(s.Config).Troubles(t.Context()).Codes(), "[sole-backup]")
+}
+
+func TestCertificatesAreReadAgainOnlyForAReason(t *testing.T) {
+	s, self, reads := healthy(), &home.Self{}, 0
+	s.Dir, s.Live.Identity = t.TempDir(), new(IdentityCache)
+	s.Live.ReadSelf = func() (*home.Self, error) {
+		reads++
+		return self, nil
+	}
+	lookTwice := func(when string, wantReads int, wantCodes string) {
+		t.Helper()
+		for range 2 {
+			testkit.Equal(t, when, New(s.Config).Troubles(t.Context()).Codes(), wantCodes)
+		}
+		testkit.Equal(t, "reads "+when, reads, wantReads)
+	}
+	lookTwice("at the start", 1, "[]")
+	testkit.Check(t, os.WriteFile(filepath.Join(s.Dir, home.FileSealKey), nil, 0o600))
+	lookTwice("after a change", 2, "[]")
+	s.Now = func() time.Time { return noon.Add(time.Hour) }
+	lookTwice("an hour later", 3, "[]")
+	self.Bad = []home.BadFile{{Name: "other.cose"}}
+	New(s.Config).Doctor(t.Context())
+	lookTwice("once doctor has found damage", 6, "[identity]")
+	self.Bad = nil
+	lookTwice("after the repair", 7, "[]")
 }

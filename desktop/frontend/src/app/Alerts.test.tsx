@@ -92,3 +92,13 @@ it('gives an officer only the advice that she can follow', async () => {
   expect(screen.getByRole('dialog').textContent).toMatch(/bị lỗi.Hãy báo người quản trị.*sắp đầy.Hãy sửa/)
   expect(screen.queryByRole('link')).toBeNull()
 })
+
+it('gives every officer the advice for a failure, since it may say what not to do', async () => {
+  const nodeStatus = troubled(trouble('Tệp khóa bị hỏng.', { gravity: 'failed' }))
+  const usual = await fakeApi().session()
+  await draw(<Frame />, {
+    api: fakeApi({ nodeStatus, session: () => Promise.resolve({ ...usual, rights: ['read'] }) }),
+  })
+  await userEvent.click(await screen.findByRole('button', { name: '1 more' }))
+  expect(await screen.findByText('Hãy báo người quản trị. Hãy sửa.')).toBeDefined()
+})

@@ -22,7 +22,8 @@ export function TroubleAlerts() {
       detailsLabel={t('alerts.details')}
     >
       <p data-trouble={code}>
-        {manages || mender === 'officer' ? label(advice) : t('trouble.tell')}{' '}
+        {!manages && mender !== 'officer' && `${t('trouble.tell')} `}
+        {(manages || mender === 'officer' || gravity === 'failed') && label(advice)}{' '}
         {manages && <Link to={page}>{t('trouble.open')}</Link>}
       </p>
     </Alert>

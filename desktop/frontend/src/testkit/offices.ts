@@ -6,6 +6,7 @@ export function office(name: string, rest: Partial<Office> = {}): Office {
     code: name,
     name,
     state: 'well',
+    well: ['well', 'due'].includes(rest.state ?? 'well') && (rest.needs ?? []).length === 0,
     since_ms: Date.UTC(2026, 11, 20),
     connected: false,
     last_ms: null,

@@ -78,7 +78,10 @@ func (r *Runner) Run(ctx context.Context, loops ...Loop) error {
 		repeat := func(ctx context.Context) error { return r.repeat(ctx, l, statuses[i]) }
 		group.Go(func() error {
 			if l.LeaderOnly && r.WhileLeading != nil {
-				return r.WhileLeading(ctx, repeat)
+				return r.WhileLeading(ctx, func(ctx context.Context) error {
+					defer r.forgetFailures(statuses[i]) // A follower makes no pass that could end them.
+					return repeat(ctx)
+				})
 			}
 			return repeat(ctx)
 		})
@@ -104,7 +107,7 @@ func (r *Runner) repeat(ctx context.Context, l Loop, status *Status) error {
 			triggers{wake: l.Wake}.wait(ctx, l.Backoff.after(failures))
 		case l.Next != nil:
 			changes.wait(ctx, l.Next())
-		case l.Every == 0 && l.Wake == nil && len(l.Watch)+len(l.Changed) == 0:
+		case l.runsOnce():
 			return nil
 		case l.InStep && l.Every > 0:
 			changes.wait(ctx, l.Every-r.Now().Sub(r.began).Abs()%l.Every)
@@ -115,10 +118,28 @@ func (r *Runner) repeat(ctx context.Context, l Loop, status *Status) error {
 	return nil
 }
 
+// servesAfter is how long the retry of a loop with a single pass must last to count as working. Such a pass may serve a
+// port, and then returns only when the node stops.
+const servesAfter = time.Minute
+
+// runsOnce reports whether the loop ends with its first successful pass.
+func (l Loop) runsOnce() bool {
+	return l.Next == nil && l.Every == 0 && l.Wake == nil && len(l.Watch)+len(l.Changed) == 0
+}
+
+func (r *Runner) forgetFailures(status *Status) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	status.Failures = 0
+}
+
 // pass runs a loop once and records the outcome. It returns the number of consecutive failures.
 func (r *Runner) pass(ctx context.Context, l Loop, status *Status) (failures int, err error) {
 	r.mu.Lock()
 	status.Running, status.LastRun = true, r.Now()
+	if status.Failures > 0 && l.runsOnce() {
+		defer time.AfterFunc(servesAfter, func() { r.forgetFailures(status) }).Stop()
+	}
 	r.mu.Unlock()
 
 	err = l.Run(ctx)

@@ -262,3 +262,34 @@ func TestLoopStaysInStepAfterAChange(t *testing.T) {
 		f.wantPasses(t, 0, 5, 7, 10, 15)
 	})
 }
+
+func TestFailuresEndWhenNoPassWillReturn(t *testing.T) {
+	for name, c := range map[string]struct {
+		loop loop.Loop
+		want int
+	}{
+		"a port is served at last": {loop.Loop{}, 0},
+		"the lead is lost":         {loop.Loop{Every: time.Hour, LeaderOnly: true}, 0},
+		"a periodic pass hangs":    {loop.Loop{Every: time.Hour}, 3},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			f, passes := newFixture(), 0
+			f.runner.WhileLeading = func(ctx context.Context, run func(context.Context) error) error { return run(ctx) }
+			c.loop.Run = func(ctx context.Context) error {
+				if passes++; passes <= 3 {
+					return errors.New("busy")
+				}
+				<-ctx.Done()
+				return ctx.Err()
+			}
+			ctx, cancel := context.WithTimeout(t.Context(), 24*time.Hour)
+			defer cancel()
+			if err := f.runner.Run(ctx, c.loop); err != nil {
+				t.Fatal(err)
+			}
+			if got := f.runner.Statuses()[0].Failures; got != c.want {
+				t.Errorf("%s: %d failures, want %d", name, got, c.want)
+			}
+		})
+	}
+}

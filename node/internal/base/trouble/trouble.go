@@ -68,6 +68,8 @@ type Trouble struct {
 	Alert Alert
 	// OftenBrief is set if it often ends by itself within a minute. Heartbeats carry it only if it lasts.
 	OftenBrief bool
+	// FoundByTrying is set if a machine that has just started knows of it only after another attempt.
+	FoundByTrying bool
 	// Loss is set if it matters even on a spare PC. Its other troubles harm nobody while it is off.
 	Loss bool
 	// AtCentre is set if the centre names it for a province. A province looks after the rest itself.

@@ -17,6 +17,8 @@ const (
 	flapsAfter = 2
 	// calmAfter is how long a flapping trouble must stay away before its end is reported.
 	calmAfter = time.Hour
+	// retriedWithin is how long after a start a backup or a task has had the time to fail again.
+	retriedWithin = 10 * time.Minute
 )
 
 // damper decides which troubles are reported. A trouble's beginning and end are reported at once, but one that comes
@@ -29,6 +31,7 @@ type damper struct {
 type sighting struct {
 	first, last time.Time // first is zero while the trouble is absent
 	ended       time.Time // when its end was last reported
+	presumed    time.Time // until when it counts as lasting from before the start
 	returns     int       // how often in a row it has come back soon
 }
 
@@ -38,16 +41,22 @@ func (d *damper) next(reported, found trouble.Set, now time.Time) (report troubl
 	defer d.mu.Unlock()
 	if d.history == nil {
 		d.history = map[trouble.Code]sighting{}
+		for _, code := range trouble.Causes(reported.Codes()) {
+			if trouble.Of(code).FoundByTrying {
+				d.history[code] = sighting{presumed: now.Add(retriedWithin)}
+			}
+		}
 	}
 	for _, t := range trouble.All {
 		bit, seen := t.Set(), d.history[t.Code]
 		if found&bit == 0 {
 			seen.first = time.Time{}
 		} else if seen.last = now; seen.first.IsZero() {
-			seen.first = now
+			seen.first, seen.presumed = now, time.Time{}
 		}
+		held := now.Before(seen.presumed) || seen.returns >= flapsAfter && now.Sub(seen.last) < calmAfter
 		switch wasReported := reported&bit != 0; {
-		case wasReported && (found&bit != 0 || seen.returns >= flapsAfter && now.Sub(seen.last) < calmAfter):
+		case wasReported && (found&bit != 0 || held):
 			report |= bit
 		case wasReported:
 			seen.ended = now

@@ -37,3 +37,23 @@ func TestARestartDoesNotInterruptATrouble(t *testing.T) {
 	lasting := trouble.SetOf(trouble.SoleBackup)
 	testkit.Equal(t, "the report", new(damper).next(lasting, lasting, testkit.Now()), lasting)
 }
+
+func TestARestartWaitsForTheNextAttempt(t *testing.T) {
+	for name, c := range map[string]struct {
+		before      trouble.Set
+		found, want string // a character for each minute
+	}{
+		"it fails again, and is mended": {trouble.SetOf(trouble.BackupFailed), "...xx.", "xxxxx."},
+		"the restart has helped":        {trouble.SetOf(trouble.Task), "...........", "xxxxxxxxxx."},
+		"its cause has gone":            {trouble.SetOf(trouble.Task, trouble.DiskFull), ".", "."},
+	} {
+		var d damper
+		reported, got := c.before, ""
+		for minute, found := range c.found {
+			now := testkit.Now().Add(time.Duration(minute) * time.Minute)
+			reported = d.next(reported, map[rune]trouble.Set{'x': c.before}[found], now)
+			got += map[trouble.Set]string{0: ".", c.before: "x"}[reported]
+		}
+		testkit.Equal(t, name, got, c.want)
+	}
+}

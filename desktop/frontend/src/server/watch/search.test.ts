@@ -48,3 +48,9 @@ it.each([
       .join(', '),
   ).toBe(want)
 })
+
+it('finds as well the offices that the node calls so', () => {
+  const isWell = readSearch('bình thường')
+  expect(isWell(office('Xã Cô Ba', { state: 'due', well: true }), 0)).toBe(true)
+  expect(isWell(office('Xã Cô Ba', { state: 'well', well: false }), 0)).toBe(false)
+})

@@ -12,7 +12,7 @@ const hourMs = 3_600_000
 /** Words for a state, in both languages, without accents. */
 const words: [string[], Test][] = [
   [['can xu ly', 'needs attention', 'needs a hand'], needsHand],
-  [['tot', 'binh thuong', 'well'], (office) => office.state === 'well' && !needsHand(office)],
+  [['tot', 'binh thuong', 'well'], ({ well }) => well === true],
   [['den hen', 'due'], ({ state }) => state === 'due'],
   [['tre', 'late'], ({ state }) => state === 'late'],
   [['im co ly do', 'mat lien lac co ly do', 'explained'], ({ state }) => state === 'explained'],

@@ -94,17 +94,11 @@ export function dayText(ms: number | null, t: Translate<typeof watchTexts>): str
 /** What a tile's colour says. */
 export type Heap = 'well' | 'wait' | 'bad' | 'quiet'
 
-const heapOfState: Record<Office['state'], Heap> = {
-  well: 'well',
-  due: 'well',
-  late: 'wait',
-  explained: 'wait',
-  silent: 'bad',
-  cut: 'quiet',
-  new: 'quiet',
+export function heapOf(office: Office): Heap {
+  if (office.well === true) return 'well'
+  if (needsHand(office) || office.state === 'silent') return 'bad'
+  return office.state === 'cut' || office.state === 'new' ? 'quiet' : 'wait'
 }
-
-export const heapOf = (office: Office): Heap => (needsHand(office) ? 'bad' : heapOfState[office.state])
 
 export const oldestText = (office: Office, now: number, t: Translate<typeof watchTexts>): string =>
   office.oldest_ms === null ? '' : spanText((now - office.oldest_ms) / 3_600_000, t)
