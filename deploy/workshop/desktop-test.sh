@@ -337,7 +337,8 @@ ask_to_close
 quits keys Tab Tab Return # Khóa và thoát
 node verify >at/verify || failed "the store is whole"
 [ "$(node dump --collection dossiers | grep -cE 'Tran Thi Mai|Le Van Ba')" = 2 ] || failed "both receptions are stored"
-! grep -rlaE "Tran Thi Mai|$password" browser data config cache || failed "no name or password is left in a file"
+find browser data config cache -type f -exec cat {} + | tr -d '\0' >at/left # Browsers also store UTF-16.
+! grep -qaE "Tran Thi Mai|$password" at/left || failed "no name or password is left in a file"
 echo "ok: locked and quit; both receptions are stored, and nothing readable is left"
 
 open_window "$(sed -n 's/^Exec=//p' config/autostart/vungxa.desktop)"

@@ -56,7 +56,9 @@ static void paste(WebKitWebView *view)
 {
     GtkClipboard *clipboard = gtk_clipboard_get(GDK_SELECTION_CLIPBOARD);
     g_auto(GStrv) addresses = gtk_clipboard_wait_for_uris(clipboard);
-    if (gdk_selection_owner_get(GDK_SELECTION_CLIPBOARD) || offer(addresses))
+    GdkWindow *owner = gdk_selection_owner_get(GDK_SELECTION_CLIPBOARD);
+    gboolean copied_here = owner && gdk_window_get_window_type(owner) != GDK_WINDOW_FOREIGN;
+    if (!copied_here && offer(addresses))
         return;
     g_autoptr(GdkPixbuf) picture = gtk_clipboard_wait_for_image(clipboard);
     g_autofree char *png = NULL;

@@ -36,9 +36,9 @@ Function ${un}UntilClosed
     StrCpy $0 0
   remove:
     ClearErrors
-    Delete "$INSTDIR\VungXa.exe"
-    IfErrors running
     Delete "$INSTDIR\vungxa-node.exe"
+    IfErrors running
+    Delete "$INSTDIR\VungXa.exe"
     IfErrors 0 closed
   running:
     Sleep 500

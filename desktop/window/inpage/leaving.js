@@ -46,7 +46,7 @@ vungxa.close = (start, askedMs) =>
   oneAtATime(async () => {
     if (Date.now() - askedMs > 5000) return
     if (own) {
-      if (location.hash === '#close') return document.querySelector('#hide:not([hidden]), #quit').click()
+      if (location.hash === '#close') return // A double click must not skip the notice.
       location.hash = 'close'
       return location.reload()
     }
