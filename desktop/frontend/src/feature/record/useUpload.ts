@@ -19,12 +19,14 @@ export function useUpload(record: Rec) {
   const api = useApi()
   const accept = useAcceptRecord()
   const last = useRef(Promise.resolve())
+  const lastExamined = useRef(Promise.resolve())
+  const [examining, setExamining] = useState(0)
   const { offerCopy, offer } = usePhotoOffer()
   const [saving, setSaving] = useState<File[]>([])
   const [refused, setRefused] = useState<string[]>([])
   const [failed, setFailed] = useState<Failed[]>([])
   // Uploads go on behind another page of the program, but not after the window is closed.
-  const isBusy = saving.length + offer.photos.length > 0
+  const isBusy = examining + saving.length + offer.photos.length > 0
   useEffect(() => {
     if (!isBusy) return
     const warn = (event: BeforeUnloadEvent) => event.preventDefault()
@@ -39,6 +41,17 @@ export function useUpload(record: Rec) {
       .then(accept, (error: unknown) => fail(file, error))
       .then(() => setSaving((now) => now.filter((other) => other !== file)))
   }
+  // Files take turns here too, so that they are attached in the order in which they were chosen.
+  const examine = (file: File, names: string[]) => {
+    setExamining((count) => count + 1)
+    lastExamined.current = lastExamined.current
+      .then(async () => {
+        if (await isPhoto(file, names)) offerCopy(file, (content) => content !== null && upload(record, file, content))
+        else upload(record, file)
+      })
+      .catch((error: unknown) => fail(file, error))
+      .then(() => setExamining((count) => count - 1))
+  }
   const add = (files: File[]) => {
     const fits = files.filter(({ size }) => size <= maxBytes)
     setRefused(files.filter((file) => !fits.includes(file)).map(({ name }) => name))
@@ -46,12 +59,7 @@ export function useUpload(record: Rec) {
     const names = [...files, ...(record.files ?? [])].map(({ name }) => name)
     for (const file of fits)
       if (file.size === 0) fail(file, new Problem('invalid', 0, t('files.emptyFile')))
-      else
-        isPhoto(file, names).then(
-          (is) =>
-            is ? offerCopy(file, (content) => content !== null && upload(record, file, content)) : upload(record, file),
-          (error: unknown) => fail(file, error),
-        )
+      else examine(file, names)
   }
   return { add, saving, refused, failed, offer }
 }

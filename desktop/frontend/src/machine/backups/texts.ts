@@ -40,7 +40,6 @@ export const backupsTexts = defineTexts({
     byHand: 'Sao lưu một lần',
   },
   files: {
-    carried:
-      '{{n}} tệp đính kèm bị mất hoặc hỏng nên được chép từ bản sao lưu trước. Hãy để nguyên ổ để máy lấy lại.',
+    carried: '{{n}} tệp đính kèm bị mất hoặc hỏng nên được chép từ bản sao lưu trước. Hãy để nguyên ổ để máy lấy lại.',
   },
 }).including(backupsFirstTexts)
