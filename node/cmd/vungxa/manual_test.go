@@ -130,7 +130,7 @@ func countArguments(command *kong.Node, words []string) (arguments int, err erro
 func TestManualLabelsAreOnThePage(t *testing.T) {
 	var source strings.Builder
 	source.WriteString(pageTexts(t))
-	for _, text := range textsOf(t, "node/packs/commune/*.yaml", "node/demo/demo.go") {
+	for _, text := range textsOf(t, "node/packs/commune/*.yaml", "node/demo/demo.go", "desktop/window/start/*.js") {
 		source.WriteString(text)
 	}
 	guides := textsOf(t, "README*.md", "docs/README*.md", "docs/*/*.md", "docs/configuration.md", "docs/http-api.md")

@@ -10,6 +10,9 @@ import (
 	"testing"
 
 	"github.com/alecthomas/kong"
+
+	"github.com/vungxa/vungxa/node/internal/base/level"
+	"github.com/vungxa/vungxa/node/internal/base/trouble"
 )
 
 func textsOf(t *testing.T, patterns ...string) map[string]string {
@@ -43,6 +46,10 @@ func pageTexts(t *testing.T) string {
 	})
 	if err != nil {
 		t.Fatal(err)
+	}
+	for _, declared := range trouble.All { // The page gets these from the node.
+		declared.Detailed.VI = strings.ReplaceAll(declared.Detailed.VI, "{n}", "…")
+		all.WriteString(declared.Title(level.Province, "…", 0).VI + "\n")
 	}
 	return all.String()
 }
