@@ -17,7 +17,7 @@ import { CutDialog, type Lost } from './Lost'
 import css from './offices.module.css'
 import { useProvinceNeeds, type ProvinceNeed } from './provinceNeeds'
 import { needsHand } from './search'
-import { adviceText, needText } from './words'
+import { adviceText, needText, otherNeeds } from './words'
 import type { OfficeNeed, ProvinceOffices } from './calls'
 import { provincePaths } from '../province/routes'
 import { watchPaths } from './routes'
@@ -117,7 +117,7 @@ function needDetail(need: OfficeNeed, office: Office, now: number, t: Translate<
       need.since_ms > 0 &&
       t('offices.needSince', { at: showSince(need.since_ms, now) }),
     office.unsent > 0 && t('offices.waits', { n: office.unsent }),
-    office.needs.length > 1 && t('offices.more', { n: office.needs.length - 1 }),
+    otherNeeds(office).length > 0 && t('offices.more', { n: otherNeeds(office).length }),
     adviceText(need),
   )
 }

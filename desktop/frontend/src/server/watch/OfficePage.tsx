@@ -21,7 +21,7 @@ import css from './offices.module.css'
 import { SiteForm } from './Sites'
 import { useAtCentre } from '../../feature/network/level'
 import { useOffices } from './useOffices'
-import { adviceText, heapOf, lastText, needText, oldestText, silenceText } from './words'
+import { adviceText, heapOf, lastText, needText, oldestText, otherNeeds, silenceText } from './words'
 import { type OfficeMachine, watchCalls } from './calls'
 import { machinesTexts } from '../../machine/machines/texts'
 import { watchTexts } from './texts'
@@ -96,7 +96,7 @@ function Why({ commune }: { commune: string }) {
 function Waiting({ office, now }: { office: Office; now: number }) {
   const { t, language } = useWords(watchTexts)
   const lines = [
-    ...office.needs.slice(1).map((need) => dotted(need.machine, needText(need, office, now, t), adviceText(need))),
+    ...otherNeeds(office).map((need) => dotted(need.machine, needText(need, office, now, t), adviceText(need))),
     ...(office.unsent > 0
       ? [t('offices.waitingUnsent', { n: showCount(office.unsent, language), age: oldestText(office, now, t) })]
       : []),

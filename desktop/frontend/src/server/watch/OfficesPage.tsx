@@ -185,7 +185,7 @@ function Sentence({ offices }: { offices: Office[] }) {
   })
   return (
     <p className={css.sentence}>
-      {needs > 0 && <b>{t('offices.sum.needs', { n: needs })}</b>}{' '}
+      {needs > 0 && <b data-heap="bad">{t('offices.sum.needs', { n: needs })}</b>}{' '}
       {well > 0 && <b>{well === offices.length ? t('offices.allWell') : t('offices.well', { n: well })}</b>}{' '}
       {rest.join(' ')}
     </p>

@@ -114,6 +114,19 @@ it('counts the troubled communes in its headline, and begins with them in the no
   expect(screen.getByRole('table', { name: 'Cần xử lý' }).textContent).toMatch(/Xã Hai.*nặng.*Hãy sửa.*Xã Một.*nhẹ/)
 })
 
+it('counts a full disk once, and marks the headline as bad', async () => {
+  const need = { machine: '', since_ms: 0, value: 100, days: null, text: trouble('Ổ đĩa đầy').text }
+  const needs = [
+    { ...need, kind: 'disk-full' as const, device: 'box' },
+    { ...need, kind: 'disk' as const, device: 'box' },
+    { ...need, kind: 'disk' as const, device: 'laptop' },
+  ]
+  const offices = [office('Xã Một', { needs })]
+  await draw(<OfficesPage />, { api: fakeApi({ offices: () => Promise.resolve({ ...province, offices }) }) })
+  await screen.findByRole('row', { name: /và 1 việc khác/ })
+  expect(screen.getByText('1 xã cần xử lý.').getAttribute('data-heap')).toBe('bad')
+})
+
 it('draws no empty card, and still lets an outage be entered', async () => {
   const calm = { ...province, unsent: [0, 0], offices: [office('Xã Ba')] }
   await draw(<OfficesPage />, { api: fakeApi({ offices: () => Promise.resolve(calm), nodeStatus: troubled() }) })

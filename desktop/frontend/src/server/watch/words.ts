@@ -139,3 +139,9 @@ export function silenceText(
     sure: t(`watch.sure.${sure}`),
   }
 }
+
+/** Returns the needs after the first. A full disk is also reported as nearly full, which only alarms need. */
+export function otherNeeds({ needs }: Office): Office['needs'] {
+  const full = new Set(needs.filter(({ kind }) => kind === 'disk-full').map(({ device }) => device))
+  return needs.slice(1).filter(({ kind, device }) => kind !== 'disk' || !full.has(device))
+}
