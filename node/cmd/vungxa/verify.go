@@ -33,12 +33,12 @@ func (v verifyCmd) Run(ctx context.Context, c *console) error {
 		return node.Errorf(node.Invalid, "Hãy nói kiểm tra gì: --dir THƯ_MỤC, --backup THƯ_MỤC, hoặc cả hai.", "say what to verify: --dir DIR, --backup DIR, or both")
 	}
 	var sum daemon.Verified
+	var running bool
 	if v.Dir != "" {
-		done, err := v.node(ctx, c)
-		if err != nil {
+		var err error
+		if sum, running, err = v.node(ctx, c); err != nil {
 			return err
 		}
-		sum = done
 	}
 	if v.Backup != "" {
 		done, err := v.backups(ctx, c)
@@ -47,10 +47,10 @@ func (v verifyCmd) Run(ctx context.Context, c *console) error {
 		}
 		sum.Backups, sum.Findings = done.Backups, sum.Findings+done.Findings
 	}
-	return v.sum(c, sum)
+	return v.sum(c, sum, running)
 }
 
-func (v verifyCmd) sum(c *console, sum daemon.Verified) (err error) {
+func (v verifyCmd) sum(c *console, sum daemon.Verified, running bool) (err error) {
 	if v.JSON {
 		err = json.NewEncoder(c.out).Encode(sum)
 	} else {
@@ -60,10 +60,20 @@ func (v verifyCmd) sum(c *console, sum daemon.Verified) (err error) {
 		if v.Backup != "" {
 			c.say("Đã đọc %d bản sao lưu.", "Read %d backups.", sum.Backups)
 		}
-		if sum.Findings == 0 {
+		switch {
+		case sum.Findings == 0 && running:
+			c.say("Mọi thứ đúng như lúc ghi, trong phạm vi nút đang chạy thấy được.",
+				"Everything is as it was written, as far as the running node can see.")
+		case sum.Findings == 0:
 			c.say("Mọi thứ đúng như lúc ghi.", "Everything is as it was written.")
-		} else {
+		default:
 			c.say("Có %d mục hỏng như trên.", "%d things are wrong, as listed above.", sum.Findings)
+		}
+		if running {
+			c.say("Chưa kiểm tra các tệp của kho trên đĩa, vì nút đang chạy đọc một phần từ bộ nhớ. "+
+				"Muốn kiểm tra, hãy sao lưu, dừng nút rồi chạy lại lệnh này.",
+				"The store's files on disk weren't checked, because a running node reads partly from memory. "+
+					"To check them, make a backup, stop the node and run this again.")
 		}
 	}
 	if err == nil && sum.Findings > 0 {
@@ -118,13 +128,15 @@ func heading(c *console, f daemon.Finding) string {
 }
 
 // node verifies a node's directory. A store that can't be opened is a finding.
-func (v verifyCmd) node(ctx context.Context, c *console) (daemon.Verified, error) {
+func (v verifyCmd) node(ctx context.Context, c *console) (_ daemon.Verified, running bool, _ error) {
+	running = true
 	tell, unopened := v.tell(c), 0
 	at := atNode{ctx: ctx, console: c, dir: v.Dir, unlock: v.unlock, open: openToVerify(func(f daemon.Finding) error {
 		unopened++
 		return tell(f)
 	})}
 	done, err := ask(at, "verify", struct{}{}, func(d *daemon.Daemon) (daemon.Verified, error) {
+		running = false
 		return d.Verify(ctx, tell)
 	}, func(line json.RawMessage) error {
 		var f daemon.Finding
@@ -135,10 +147,10 @@ func (v verifyCmd) node(ctx context.Context, c *console) (daemon.Verified, error
 	})
 	if finding := daemon.Unopened(err); finding != nil {
 		unopened++
-		err = tell(*finding)
+		running, err = false, tell(*finding)
 	}
 	done.Findings += unopened
-	return done, err
+	return done, running, err
 }
 
 // openToVerify opens a node with its records, or where those can't be, tells so and
