@@ -289,10 +289,10 @@ func (s *Service) checkBackup(d *Diagnosis) (checks []HealthCheck) {
 		writing = writing || to.Running
 		switch {
 		case to.Problem == nil:
-		case to.Connected:
+		case to.Connected && !to.Foreseen:
 			checks = append(checks, troubled(trouble.BackupFailed, "Lần tự sao lưu gần nhất không thành: %s",
 				"The latest daily backup has failed: %s", *to.Problem))
-		case connected: // Of drives that take turns, one is enough.
+		case connected && !to.Connected: // Of drives that take turns, one is enough.
 			checks = append(checks, check(id, Note, "Một ổ sao lưu khác đã gặp lỗi: %s",
 				"Another drive for backups has had a problem: %s", *to.Problem))
 		default:

@@ -174,6 +174,12 @@ func TestOrdinarySituationsRaiseNoAlert(t *testing.T) {
 	}
 }
 
+func TestADriveThatCannotBeWrittenIsATroubleBeforeABackupFails(t *testing.T) {
+	s := healthy()
+	backsUpTo(backups.BackupDestination{Connected: true, Problem: &private, Foreseen: true})(s)
+	testkit.Equal(t, "the troubles", New(s.Config).Troubles(t.Context()), trouble.SetOf("drive"))
+}
+
 func TestAnOldBackupDoesNotHideWhyBackupsFail(t *testing.T) {
 	p := newWatched(t)
 	forDays(fleet.Beat{BackupDay: 9, DailyBackup: 1, Codes: uint64(trouble.SetOf("backup-failed"))})(p)

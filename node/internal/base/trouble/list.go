@@ -124,8 +124,12 @@ var All = []Trouble{
 				" version to be installed.")},
 	{Code: KeyFile, Bit: 8, Gravity: Failed, Mender: Administrator, Check: "store",
 		Text: text("tệp khóa của kho dữ liệu bị mất hoặc hỏng", "the store's key file is missing or damaged"),
-		Advice: text("Đừng tắt máy trước khi gửi hết việc đã lưu. Lệnh vungxa verify cho biết cách sửa.",
-			"Don't switch it off until all its saves are sent. vungxa verify says how to mend it.")},
+		Advice: text("Đừng tắt máy trước khi gửi hết việc đã lưu. Hãy tìm tệp keys hoặc keys.copy trong thùng "+
+			"rác hay mục cách ly của phần mềm diệt vi-rút, và trả về thư mục dữ liệu. Còn một tệp lành thì khởi "+
+			"động lại là xong. Nếu không, hãy khôi phục bản sao lưu bằng vungxa restore.",
+			"Don't switch it off until all its saves are sent. Look for the file keys or keys.copy in the bin or "+
+				"the antivirus program's quarantine, and put it back in the data directory. With one of them sound, "+
+				"a restart mends the other. With neither, restore a backup with vungxa restore.")},
 	{Code: Identity, Bit: 9, Gravity: Failed, Mender: Administrator, Check: "certificate",
 		Text: text("một tệp chứng thư, khóa hoặc cấu hình bị mất hoặc hỏng",
 			"a certificate, key or configuration file is missing or damaged"),
@@ -227,7 +231,8 @@ var All = []Trouble{
 		Text: text("ổ sao lưu bị rút hoặc hỏng", "a backup drive is missing or doesn't work"),
 		Detailed: text("ổ sao lưu bị rút hoặc hỏng; đã {n} ngày chưa sao lưu",
 			"a backup drive is missing or doesn't work; its last backup is {n} days old"),
-		Advice: text("Hãy cắm lại ổ sao lưu.", "Connect the drive for backups again.")},
+		Advice: text("Hãy cắm lại ổ sao lưu. Nếu ổ đang cắm, hãy xem nó có đầy hoặc bị khóa ghi không.",
+			"Connect the drive for backups again. If it is connected, see whether it is full or write-protected.")},
 	{Code: Backup, Gravity: Warning, Mender: Administrator, Check: "backup", Page: "/settings/backup",
 		ExplainedBy: []Code{Drive, BackupFailed},
 		Text:        text("bản sao lưu đã cũ", "the newest backup is old"),

@@ -53,12 +53,9 @@ type Service struct {
 
 // Part returns what backups add to a node.
 func (s Service) Part() part.Part {
-	verify := func(ctx context.Context, _ struct{}, send func(any) error) (care.Verified, error) {
-		return s.Node.Verify(ctx, func(f care.Finding) error { return send(f) })
-	}
 	return part.Part{
 		Name: "backups",
-		Jobs: []part.Job{part.NewJob("backup", s.Make), part.NewStreamingJob("verify", verify)},
+		Jobs: []part.Job{part.NewJob("backup", s.Make), part.NewStreamingJob("verify", s.verify)},
 	}
 }
 

@@ -42,7 +42,7 @@ func (s *Scheduler) HasRecent() (bool, error) {
 
 func (s *Scheduler) lastDaily(plan schedule) (last time.Time) {
 	for _, d := range plan.Destinations {
-		if made := time.UnixMilli(d.GoodMS); d.GoodMS != 0 && made.After(last) && !s.isMisdated(made) {
+		if made := time.UnixMilli(d.GoodMS); d.heldMS() != 0 && made.After(last) && !s.isMisdated(made) {
 			last = made
 		}
 	}

@@ -31,11 +31,22 @@ func (s *Scheduler) RunDue(ctx context.Context) error {
 	defer s.working.Unlock()
 	plan, err := s.load()
 	for _, d := range plan.Destinations {
-		if root, connected := s.locate(d); connected && s.isDue(d, root) {
+		root, connected := s.locate(d)
+		if !connected {
+			continue
+		}
+		s.noteObstacle(d, root)
+		due := s.isDue(d, root)
+		if !due && s.hasVanished(d, root) {
+			// A store that can't note the loss couldn't note the new backup either, and would repeat it every minute.
+			failed := s.forget(d)
+			due, err = failed == nil, errors.Join(err, readonly.Ignore(failed))
+		}
+		if due {
 			if _, err := s.backUp(ctx, d, root); err != nil && ctx.Err() == nil {
 				s.cfg.Node.Log.Warn("a daily backup has failed", "destination", d.ID, "error", err)
 			}
-		} else if connected {
+		} else {
 			s.catchUpRotation(d, root, plan.Keep)
 		}
 	}
@@ -58,7 +69,7 @@ func (s *Scheduler) isDue(d destination, root string) bool {
 	case tried: // The stored time may be older, if this machine's own disk is full.
 		return s.dayOf(last.at) != s.dayOf(now) || last.keys != keys
 	}
-	if d.GoodMS == 0 || s.dayOf(time.UnixMilli(d.GoodMS)) != s.dayOf(now) || d.Keys != keys {
+	if d.heldMS() == 0 || s.dayOf(time.UnixMilli(d.GoodMS)) != s.dayOf(now) || d.Keys != keys {
 		return true
 	}
 	_, canAdd := s.ownSet(d, root)
@@ -102,7 +113,8 @@ func (s *Scheduler) backUp(ctx context.Context, d destination, root string) (rep
 		return report, err
 	}
 	written = true
-	if len(report.LeftOut) > 0 { // An older backup may be the only one that still has what is damaged.
+	defer s.noteObstacle(d, root) // Removing old backups may have made room.
+	if len(report.LeftOut) > 0 {  // An older backup may be the only one that still has what is damaged.
 		return report, node.Errorf(node.Damaged,
 			"Đã sao lưu, nhưng thiếu %d tệp bị hỏng hoặc mất trên máy này, nên các bản cũ đều được giữ. "+
 				"Hãy chạy `vungxa verify`.",

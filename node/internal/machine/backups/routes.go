@@ -80,6 +80,8 @@ type BackupDestination struct {
 	Running   bool       `json:"running" doc:"A backup is being written or read back."`
 	GoodMS    int64      `json:"good_ms,omitempty" doc:"The newest complete backup that was read back."`
 	Problem   *node.Text `json:"problem,omitempty" doc:"Why the latest attempt failed."`
+	// Foreseen says that no attempt has failed yet, and that Problem is why the next one would.
+	Foreseen bool `json:"-"`
 }
 
 // BackupDrive is a connected drive.
@@ -97,7 +99,7 @@ func (s *Scheduler) Status() (DailyBackups, error) {
 	plan, err := s.load()
 	answer, taken := DailyBackups{Keep: plan.Keep}, map[string]bool{}
 	for _, d := range plan.Destinations {
-		one := BackupDestination{ID: d.ID, Path: d.Path, GoodMS: d.GoodMS}
+		one := BackupDestination{ID: d.ID, Path: d.Path, GoodMS: d.heldMS()}
 		if root, connected := s.locate(d); connected {
 			one.Path, one.Connected, taken[root] = root, true, true
 		}
@@ -105,6 +107,8 @@ func (s *Scheduler) Status() (DailyBackups, error) {
 		one.Running = s.running == d.ID
 		if failure := s.attempts[d.ID].err; failure != nil {
 			one.Problem = new(node.Reason(failure))
+		} else if obstacle := s.obstacles[d.ID]; obstacle != nil && one.Connected {
+			one.Problem, one.Foreseen = obstacle, true
 		}
 		s.mu.Unlock()
 		if !one.Connected && drivefs.Place(d.Path).Stalled() {

@@ -47,6 +47,16 @@ type destination struct {
 	Keys   string `json:"keys,omitempty"`    // and the stamp of the key file that it was made with
 	// Extra has the numbers of the backups that a change of keys has added to their day's. They don't count in Keep.
 	Extra []uint64 `json:"extra,omitempty"`
+	// Gone says that the last good backup was deleted. GoodMS stays, or the drive would seem to be ahead of the store.
+	Gone bool `json:"gone,omitempty"`
+}
+
+// heldMS returns the time of the last good backup, or 0 if there is none or it has gone.
+func (d destination) heldMS() int64 {
+	if d.Gone {
+		return 0
+	}
+	return d.GoodMS
 }
 
 func (d destination) marker(root string) string { return filepath.Join(root, dailyFolder, d.ID+".txt") }
@@ -79,15 +89,17 @@ type SchedulerConfig struct {
 
 // Scheduler makes a backup every day on each destination that is connected.
 type Scheduler struct {
-	cfg  SchedulerConfig
-	wake loop.Signal
-	make func(context.Context, care.BackupOrder) (care.BackupReport, error)
+	cfg        SchedulerConfig
+	wake       loop.Signal
+	make       func(context.Context, care.BackupOrder) (care.BackupReport, error)
+	obstacleAt func(dir string) *node.Text
 
 	working sync.Mutex // held during a pass
 
-	mu       sync.Mutex         // guards changes of the stored schedule, and what follows
-	running  string             // the destination that is being written
-	attempts map[string]attempt // the latest since the program started, by destination
+	mu        sync.Mutex            // guards changes of the stored schedule, and what follows
+	running   string                // the destination that is being written
+	attempts  map[string]attempt    // the latest since the program started, by destination
+	obstacles map[string]*node.Text // why each destination couldn't be written when it was last connected
 }
 
 type attempt struct {
@@ -102,7 +114,10 @@ type attempt struct {
 
 // NewScheduler returns a Scheduler that does nothing until its loop runs.
 func NewScheduler(cfg SchedulerConfig) *Scheduler {
-	return &Scheduler{cfg: cfg, wake: loop.NewSignal(), make: cfg.Make, attempts: map[string]attempt{}}
+	return &Scheduler{
+		cfg: cfg, wake: loop.NewSignal(), make: cfg.Make, obstacleAt: obstacleAt,
+		attempts: map[string]attempt{}, obstacles: map[string]*node.Text{},
+	}
 }
 
 // Part returns what daily backups add to a node. The first pass waits, so that it doesn't slow down a PC's start. A
