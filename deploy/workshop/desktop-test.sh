@@ -51,6 +51,7 @@ PATH=$HOME/bin:$PATH
 
 failed() {
   picture failed
+  cp at/says "$pictures/failed.txt"
   echo "failed: $*; see $pictures" >&2
   tail -n 5 at/says "$XDG_DATA_HOME/vungxa/log" >&2
   exit 1

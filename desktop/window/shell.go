@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strconv"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/wailsapp/wails/v2/pkg/options"
@@ -32,6 +33,8 @@ type Shell struct {
 	duties *mainmachine.Duties
 	end    func()          // stops the node and the program
 	ending <-chan struct{} // closed by end
+
+	quitting atomic.Bool
 
 	mu     sync.Mutex // guards the rest
 	ctx    context.Context
@@ -167,7 +170,7 @@ const (
 func (s *Shell) mayClose(ctx context.Context) (prevent bool) {
 	select {
 	case <-s.ending:
-		return false
+		return s.quitting.Swap(true) // Wails asks too at a signal, and GTK's loop must be ended only once.
 	default:
 	}
 	s.mu.Lock()
