@@ -128,6 +128,12 @@ it.each([
   expect(await flawOf(new Blob([bytesOf(content)]))).toBe(flaw)
 })
 
+it('never replaces a truncated photo by what a browser draws of it', async () => {
+  camera()
+  const photo = jpeg('a.jpg', 3e6, bytesOf(headWithThumbnail))
+  expect(await shrink(photo)).toBe(photo)
+})
+
 it('advises against a TIFF, and attaches it unchanged if she goes on', async () => {
   camera()
   const attached = await drop(jpeg('scan.jpg', 3e6, bytesOf('II*\0')))

@@ -40,8 +40,8 @@ export async function isPhoto(file: File, names: string[]): Promise<boolean> {
 
 /** Returns a smaller copy, or the photo itself if it can't be decoded or a copy would gain nothing. */
 export async function shrink(photo: File): Promise<File> {
-  const flaw = await flawOf(photo)
-  if (flaw === 'tiff' || flaw === 'heic') return photo // A browser might draw only the first of its pages.
+  // A browser may draw only a TIFF's first page, and WebKitGTK draws a truncated JPEG all white.
+  if ((await flawOf(photo)) !== null) return photo
   const canvas = await drawPicture(photo, (longer, shorter) =>
     Math.max(leastSides.longer / longer, leastSides.shorter / shorter),
   )
