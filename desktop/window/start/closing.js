@@ -28,8 +28,8 @@ function beginClosing(shell) {
 
 const goesOnTexts = (closing) => [
   say(
-    'Đây là máy chính của văn phòng. Khi đóng cửa sổ, máy vẫn đồng bộ và sao lưu. Bạn đã được đăng xuất.',
-    "This is the office's main machine. With the window closed, it still syncs and backs up. You are signed out.",
+    'Đây là máy chính của văn phòng. Khi đóng cửa sổ, việc đồng bộ và sao lưu đã đặt vẫn chạy. Bạn đã được đăng xuất.',
+    "This is the office's main machine. Closing doesn't stop any syncing or backups. You are signed out.",
   ),
   closing.protected &&
     say(
@@ -37,8 +37,8 @@ const goesOnTexts = (closing) => [
       'Its data stay unlocked until the PC is shut down. If nobody watches over it, choose Lock and quit.',
     ),
   say(
-    'Nếu thoát, máy ngừng đồng bộ và sao lưu cho đến khi có người mở lại Vùng Xa.',
-    'If you quit, it neither syncs nor backs up until somebody opens Vùng Xa again.',
+    'Nếu thoát, máy ngừng đồng bộ và sao lưu cho đến khi có người mở lại Vùng Xa, và mở khóa nếu cần.',
+    'If you quit, it neither syncs nor backs up until somebody opens Vùng Xa again, and unlocks it if need be.',
   ),
   closing.trouble &&
     say(
