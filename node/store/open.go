@@ -355,7 +355,7 @@ func (s *Store) begin(i *inspection) error {
 		return err
 	}
 	if i.suspect || s.distrusted() { // the latter by what was read just now
-		if _, err := s.Scrub(context.Background(), nil); err != nil {
+		if _, err := s.scrubKeys(context.Background(), nil); err != nil {
 			return fmt.Errorf("check the store: %w", err)
 		}
 	}

@@ -21,11 +21,19 @@ type Scrubbed struct {
 // scrubPiece is how many keys one transaction of Scrub reads.
 const scrubPiece = 8192
 
-// Scrub reads everything: tables whose digest wasn't checked since the store was opened,
+// Scrub reads everything: each table's file against its digest,
 // each value's MAC, each log's entries and chain up to its head, and its newest seal.
 // Afterwards the damage list says what is wrong. The store may be used
 // meanwhile; progress, if set, gets the number of keys read.
 func (s *Store) Scrub(ctx context.Context, progress func(keys uint64)) (Scrubbed, error) {
+	if err := s.recheckTables(ctx, progress); err != nil {
+		return Scrubbed{}, fmt.Errorf("scrub: %w", err)
+	}
+	return s.scrubKeys(ctx, progress)
+}
+
+// scrubKeys is like Scrub, but trusts the tables that were verified since the store was opened.
+func (s *Store) scrubKeys(ctx context.Context, progress func(keys uint64)) (Scrubbed, error) {
 	if err := s.readRest(ctx); err != nil {
 		return Scrubbed{}, fmt.Errorf("scrub: %w", err)
 	}

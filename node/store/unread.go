@@ -152,10 +152,14 @@ func (s *Store) leaveUnread(marks []tableMark) {
 // holdTable verifies a table against its digest. An unreadable table counts as damaged.
 func (s *Store) holdTable(mark tableMark) {
 	if ok, err := s.files.checkTable(s.gen, mark, make([]byte, pieceOfFile)); err != nil || !ok {
-		name := table.IDToFilename(mark.ID)
-		s.found(Damage{Kind: DamagedFile, Place: name})
-		s.found(Damage{Kind: DamagedRange, Place: name, first: mark.First, last: mark.Last})
+		s.distrustTable(mark)
 	}
+}
+
+func (s *Store) distrustTable(mark tableMark) {
+	name := table.IDToFilename(mark.ID)
+	s.found(Damage{Kind: DamagedFile, Place: name})
+	s.found(Damage{Kind: DamagedRange, Place: name, first: mark.First, last: mark.Last})
 }
 
 // readRest verifies the remaining tables, before everything is read or rewritten.

@@ -69,12 +69,6 @@ func (v verifyCmd) sum(c *console, sum daemon.Verified, running bool) (err error
 		default:
 			c.say("Có %d mục hỏng như trên.", "%d things are wrong, as listed above.", sum.Findings)
 		}
-		if running {
-			c.say("Chưa kiểm tra các tệp của kho trên đĩa, vì nút đang chạy đọc một phần từ bộ nhớ. "+
-				"Muốn kiểm tra, hãy sao lưu, dừng nút rồi chạy lại lệnh này.",
-				"The store's files on disk weren't checked, because a running node reads partly from memory. "+
-					"To check them, make a backup, stop the node and run this again.")
-		}
 	}
 	if err == nil && sum.Findings > 0 {
 		err = errDamage

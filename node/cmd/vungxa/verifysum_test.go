@@ -13,6 +13,6 @@ func TestVerifySaysWhatARunningNodeHasNotRead(t *testing.T) {
 		var out strings.Builder
 		testkit.Check(t, verifyCmd{}.sum(&console{out: &out, english: true}, daemon.Verified{}, running))
 		testkit.Equal(t, "it vouches for all", strings.Contains(out.String(), "as it was written."), !running)
-		testkit.Equal(t, "it names the limit", strings.Contains(out.String(), "on disk weren't checked"), running)
+		testkit.Equal(t, "it names the limit", strings.Contains(out.String(), "as far as the running node"), running)
 	}
 }
