@@ -3,6 +3,7 @@
 package daemon_test
 
 import (
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -143,7 +144,15 @@ func TestTheProvinceNamesACopiedMainMachineButNotAMovedOne(t *testing.T) {
 	f.start(twin)
 	wantCopied(true)
 	twin.switchOff()
-	box.Redial()
+	// The copy may just have displaced the box's session, and a heartbeat that is sent on that one is lost.
+	_, scan := saveWithScan(t, box.Daemon, "alone again")
+	patiently(t, "the box's own session", func() error {
+		box.Redial()
+		if arrived, err := box.AtProvince(scan); arrived || err != nil {
+			return err
+		}
+		return errors.New("its scan hasn't arrived")
+	})
 	f.pass(1)
 	wantCopied(false)
 }

@@ -312,3 +312,28 @@ func TestALaterContactInTheSameHourIsKept(t *testing.T) {
 		t.Errorf("after reopening, the last contact is %v, want %v", time.UnixMilli(got).UTC(), v.now)
 	}
 }
+
+func TestARestoredMachinesHeartbeatArrivesAlthoughItCrossesTheConfirmationOfItsNumber(t *testing.T) {
+	v := newValley(t)
+	box, boxID := v.open(1, identity.RoleBox)
+	hub, hubID := v.open(9, identity.RoleHub)
+	v.beats(box, 2)
+	v.meet(box, boxID, hub, hubID)
+
+	restored, _ := v.open(1, identity.RoleBox)
+	v.beats(restored, 1)
+	up, down := restored.Talk(hubID), hub.Talk(boxID)
+	testkit.Check(t, down.Heard(testkit.Must(up.Next(true))))
+	news := fleet.Beat{Full: 99}
+	testkit.Must(restored.Beat(news)) // It takes the number 2, which the province is about to confirm.
+	for range 3 {
+		if answer := testkit.Must(down.Next(true)); answer != nil {
+			testkit.Check(t, up.Heard(answer))
+		}
+		testkit.Must(restored.Beat(news))
+		if message := testkit.Must(up.Next(true)); message != nil {
+			testkit.Check(t, down.Heard(message))
+		}
+	}
+	testkit.Equal(t, "how full the disk is", hub.Machines()[boxID].Last.Full, 99)
+}

@@ -19,6 +19,7 @@ type talk struct {
 	hub     bool                   // the peer is a province's hub
 	answers [][]byte               // replies to send
 	told    map[crdt.Device]uint64 // the newest heartbeat sent, by machine
+	had     uint64                 // this machine's newest heartbeat that the peer had before the session
 	wanted  []fleet.Held           // gaps that the peer wants to have filled
 	early   map[crdt.Device][]byte // relayed heartbeats that wait for their machine's certificate
 }
@@ -32,7 +33,7 @@ func (k *Keeper) Talk(peer crdt.Device) replica.Talk {
 	defer k.mu.Unlock()
 	c, _ := k.cfg.Claims(peer)
 	t := &talk{
-		k: k, peer: peer, hub: c.Role == identity.RoleHub,
+		k: k, peer: peer, hub: c.Role == identity.RoleHub, had: k.known[peer][k.cfg.Own],
 		told: map[crdt.Device]uint64{}, early: map[crdt.Device][]byte{},
 	}
 	if t.hub {
@@ -85,7 +86,9 @@ func (t *talk) Next(idle bool) ([]byte, error) {
 	if k.hub || besideHub && !k.main {
 		return nil, nil
 	}
-	if k.self.Last != (fleet.Beat{}) && k.self.Number > max(k.known[t.peer][k.cfg.Own], t.told[k.cfg.Own]) {
+	// If the peer confirms a number that wasn't sent, it may have another heartbeat under it, from before a restore.
+	confirmed := min(k.known[t.peer][k.cfg.Own], t.had)
+	if k.self.Last != (fleet.Beat{}) && k.self.Number > max(confirmed, t.told[k.cfg.Own]) {
 		t.told[k.cfg.Own] = k.self.Number
 		return k.newest()
 	}
