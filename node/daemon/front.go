@@ -58,12 +58,19 @@ func (f *front) setHandler(h http.Handler) {
 	close(f.ready)
 }
 
-// drain removes the handler, and waits until its requests are answered or ctx ends.
-func (f *front) drain(ctx context.Context) {
+// removeHandler makes new requests wait for the next handler.
+func (f *front) removeHandler() {
 	f.mu.Lock()
+	defer f.mu.Unlock()
 	if f.handler != nil {
 		f.handler, f.ready = nil, make(chan struct{})
 	}
+}
+
+// drain removes the handler, and waits until its requests are answered or ctx ends.
+func (f *front) drain(ctx context.Context) {
+	f.removeHandler()
+	f.mu.Lock()
 	drained := make(chan struct{})
 	if f.drained = drained; f.active == 0 {
 		close(drained)

@@ -36,6 +36,7 @@ func (d *Daemon) reload(ctx context.Context, change func(dir string) error) erro
 	defer stop()
 	select {
 	case d.reopen <- change:
+		<-d.closing // Otherwise the caller's next request could still reach this node.
 		return nil
 	case <-ctx.Done():
 		return node.Errorf(node.Unavailable, "Chương trình đang dừng hoặc khởi động lại. Hãy thử lại sau vài giây.",

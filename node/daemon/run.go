@@ -67,6 +67,7 @@ func (d *Daemon) run(ctx context.Context) (change func(dir string) error, err er
 	})
 	group.Go(func() error {
 		<-ctx.Done()
+		d.front.removeHandler()
 		d.stopping.Do(func() { close(d.closing) }) // This ends the event streams.
 		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), shutdownTimeout)
 		defer cancel()
