@@ -29,10 +29,20 @@ export function Value({ of, amount, bounds: bounded = true }: ValueProps) {
   )
 }
 
-/** Only what is more than usual gets a colour. */
-function toneOf({ usual, better }: Card) {
-  if (!usual?.direction || better === undefined) return undefined
-  return usual.direction > 0 === (better === 'high') ? 'good' : 'poor'
+/** The rating and an unusual change as one phrase, which is green only if both are good. */
+function Verdict({ card: { band, usual, better } }: { card: Card }) {
+  const { t, direction } = useChangeWords()
+  const rating = band && t(`figures.band.${band}`)
+  // With communes left out, the judgement is about another value, and stands among the caveats.
+  if (!usual?.direction || usual.left_out > 0) return band && <b data-tone={band}>{rating}</b>
+  const tone = better && (usual.direction > 0 === (better === 'high') ? 'good' : 'poor')
+  if (band === undefined) return <b data-tone={tone}>{direction(usual)}</b>
+  const agree = (band === 'good') === (tone === 'good')
+  return (
+    <b data-tone={band === 'good' && !agree ? 'fair' : band}>
+      {t(agree ? 'figures.bothAgree' : 'figures.bothDiffer', { band: rating, direction: direction(usual) })}
+    </b>
+  )
 }
 
 function Change({ card }: { card: Card }) {
@@ -43,33 +53,21 @@ function Change({ card }: { card: Card }) {
   if (by === 0) return <small>{t('figures.same')}</small>
   return (
     <small>
-      {by !== null && (
-        <b
-          data-tone={Math.sign(by) === card.usual?.direction && card.usual.left_out === 0 ? toneOf(card) : undefined}
-        >{`${by > 0 ? '▲' : '▼'} ${plain(Math.abs(by))} · `}</b>
-      )}
+      {by !== null && `${by > 0 ? '▲' : '▼'} ${plain(Math.abs(by))} · `}
       {t('figures.before', { value: amount(card.before, card.unit) })}
     </small>
   )
 }
 
 export function Judged({ card }: { card: Card }) {
-  const { t, number, direction, judgedValue } = useChangeWords()
-  const value = card.usual && judgedValue(card.usual, card)
+  const { t, number } = useFigureWords()
   return (
     <span className={css.judged}>
       <Change card={card} />
-      {card.usual && card.usual.direction !== 0 && (
-        <small>
-          {value && `${value}, `}
-          <b data-tone={toneOf(card)}>{direction(card.usual)}</b>
-        </small>
-      )}
       <small>
-        {card.band !== undefined && <b data-tone={card.band}>{t(`figures.band.${card.band}`)}</b>}
-        {card.band !== undefined && card.target !== null && ' · '}
-        {card.target !== null && t('figures.target', { value: number(card.target, card.unit) })}
+        <Verdict card={card} />
       </small>
+      {card.target !== null && <small>{t('figures.target', { value: number(card.target, card.unit) })}</small>}
     </span>
   )
 }
@@ -88,7 +86,7 @@ export function Tiles({ cards, periods, question }: Props) {
           data-figure={card.id}
         >
           <small>{label(card.label)}</small>
-          <Value of={card} amount={card.now} />
+          <Value of={card} amount={card.now} bounds={false} />
           <Judged card={card} />
           <Graph card={card} periods={periods} />
         </Link>

@@ -3,8 +3,6 @@ import { showCount } from '../../base/format/number'
 import { capital } from '../../base/format/text'
 import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
-import { useRollbackDoubt } from '../../machine/rollback/useRollback'
-import css from './kpi.module.css'
 import type { Cover, Reach } from './calls'
 import { overviewTexts } from './texts'
 
@@ -51,28 +49,17 @@ export function useCoverText() {
   }
 }
 
-type Props = { reach: Reach; cover: Cover; directed: boolean; children?: string | undefined }
-
-/** With `directed`, the line is about a directive's provinces only. */
-export function CoverLine({ reach, cover, directed, children }: Props) {
+/** Undefined but at the centre. With `directed`, the line is about a directive's provinces only. */
+export function useCountryCover(reach: Reach, directed: boolean) {
   const { t, communes, completeness, doubts } = useCoverWords()
+  const { cover } = reach
+  if (cover === undefined) return undefined
   const open = doubts(reach, cover, false)
-  const doubt = useRollbackDoubt()
-  return (
-    <p
-      className={css.reach}
-      data-coverage={open.length === 0 && !doubt && cover.complete === cover.communes ? 'complete' : 'incomplete'}
-    >
-      {cover.provinces === 0
-        ? t('centre.cover.none')
-        : t(directed ? 'centre.cover.directed' : 'centre.cover.all', {
-            provinces: cover.provinces,
-            ...communes(cover),
-            at: showMoment(cover.as_of_ms),
-          })}{' '}
-      {completeness(cover) !== '' && `${capital(completeness(cover))}. `}
-      {children} {open.length > 0 && <b className={css.doubt}>{capital(open.join('; '))}.</b>}
-      {doubt && <b className={css.doubt}> {doubt}</b>}
-    </p>
-  )
+  const counts = { provinces: cover.provinces, ...communes(cover), at: showMoment(cover.as_of_ms) }
+  const line = t(directed ? 'centre.cover.directed' : 'centre.cover.all', counts)
+  return {
+    line: cover.provinces === 0 ? t('centre.cover.none') : line,
+    complete: open.length === 0 && cover.complete === cover.communes,
+    caveats: [completeness(cover), ...open].filter(Boolean).map((text) => `${capital(text)}.`),
+  }
 }

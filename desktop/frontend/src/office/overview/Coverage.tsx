@@ -7,7 +7,7 @@ import { Dialog } from '../../base/ui/Dialog'
 import { Table, type Column } from '../../base/ui/Table'
 import css from './kpi.module.css'
 import { useFigureWords } from './words'
-import type { About, Amount, Card, Coverage, Gap } from './calls'
+import type { About, Amount, Gap } from './calls'
 import { watchPaths } from '../../server/watch/routes'
 import { watchTexts } from '../../server/watch/texts'
 import { overviewTexts } from './texts'
@@ -57,10 +57,8 @@ export function GapMark({ gap, values }: { gap: Gap | undefined; values: Bounded
   )
 }
 
-type LineProps = { coverage: Coverage; cards: Card[]; unsure: boolean }
-
-/** While it is unsure, as after a restore, it calls no commune complete. */
-export function CoverageLine({ coverage: { communes, gaps }, cards, unsure }: LineProps) {
+/** Opens the list of the communes whose data are incomplete. */
+export function GapsButton({ gaps }: { gaps: Gap[] }) {
   const { t } = useWords(overviewTexts, watchTexts)
   const [opened, setOpened] = useState(false)
   const columns: Column<Gap>[] = [
@@ -79,20 +77,11 @@ export function CoverageLine({ coverage: { communes, gaps }, cards, unsure }: Li
   const title = t('figures.coverage.title')
   return (
     <>
-      {t(unsure ? 'rollback.communes' : 'figures.coverage.line', { n: communes - gaps.length, all: communes })}
-      {gaps.length > 0 && (
-        <span className={css.warning}>
-          {' · '}
-          <button type="button" className={css.link} onClick={() => setOpened(true)}>
-            {t('figures.coverage.show', { n: gaps.length })} <i className={css.mark} />
-          </button>
-        </span>
-      )}
+      <button type="button" className={css.link} onClick={() => setOpened(true)}>
+        {t('figures.coverage.show', { n: gaps.length })}
+      </button>
       <Dialog size={860} opened={opened} onClose={() => setOpened(false)} title={title}>
         <p>{t('figures.coverage.how')}</p>
-        <div>
-          <Bounds of={cards.map((card) => ({ figure: card, amount: card.now }))} />
-        </div>
         <Table
           label={title}
           columns={columns}

@@ -5,6 +5,7 @@ import { Chip } from '../../base/ui/Chip'
 import { Link } from '../../base/ui/router'
 import { useAtCentre } from '../../feature/network/level'
 import { IssueButton } from '../directives/IssueDialog'
+import { Caveats } from './Caveats'
 import { sentences, useChangeWords } from './changeWords'
 import css from './kpi.module.css'
 import { periodText, showPeriod } from './periods'
@@ -20,22 +21,28 @@ export function Findings() {
   const { data, isError } = useFigures(['findings'], (api) => api.figureFindings(), useRights().may('figures'))
   if (isError) return <p className={css.reach}>{t('figures.changes.unavailable')}</p>
   if (data === undefined) return null
-  const caveats = sentences(
-    data.more > 0 && t('figures.changes.more', { n: data.more }),
+  const caveats = [
     data.incomplete > 0 &&
       (province ? t('figures.changes.leftOut', { n: data.incomplete }) : t('figures.changes.usual.incomplete')),
     data.judged > 0 && data.unjudged > 0 && t('figures.changes.unjudged'),
-  )
+  ]
   if (data.findings.length === 0) {
     const verdict = data.judged > 0 ? 'nothing' : 'cannotTell'
     return (
       <p className={css.reach} data-findings={verdict}>
-        {sentences(t(`figures.changes.${verdict}`, { period: showPeriod(data.period) }), caveats)}
+        {t(`figures.changes.${verdict}`, { period: showPeriod(data.period) })} <Caveats items={caveats} />
       </p>
     )
   }
   return (
-    <Panel title={t('figures.changes.title')} aside={<span className={css.reach}>{caveats}</span>}>
+    <Panel
+      title={t('figures.changes.title')}
+      aside={
+        <span className={css.reach}>
+          {data.more > 0 && t('figures.changes.more', { n: data.more })} <Caveats items={caveats} />
+        </span>
+      }
+    >
       <ul className={css.rows} data-findings="some">
         {data.findings.map((finding) => (
           <Row key={`${finding.card.id} ${finding.only?.key}`} finding={finding} />

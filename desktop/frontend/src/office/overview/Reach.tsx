@@ -1,12 +1,14 @@
 // What figures cover: as of when, and which machines are missing since when.
-import { CoverLine } from './Cover'
+import { Caveats } from './Caveats'
+import { sentences, useChangeWords } from './changeWords'
+import { useCountryCover } from './Cover'
 import { showMoment } from '../../base/format/time'
-import { useWords, type Translate } from '../../base/i18n'
-import { CoverageLine } from './Coverage'
+import type { Translate } from '../../base/i18n'
+import { GapsButton } from './Coverage'
 import { useRollbackDoubt } from '../../machine/rollback/useRollback'
 import css from './kpi.module.css'
 import type { Card, Reach } from './calls'
-import { overviewTexts } from './texts'
+import type { overviewTexts } from './texts'
 
 function missingText(
   { name, connected, heard_ms: heard, unsent }: Reach['missing'][number],
@@ -24,53 +26,47 @@ type Props = { reach: Reach; cards?: Card[]; directed?: boolean; children?: stri
 
 /** A province counts communes, the centre provinces, and an office its own machines. */
 export function ReachLine({ reach, cards = [], directed = false, children }: Props) {
-  const { t, label } = useWords(overviewTexts)
-  const { cover, coverage, missing, unread, undecided = 0 } = reach
+  const { t, label, bounds, judgedValue, direction } = useChangeWords()
+  const { cover, coverage, machines, missing, unsent, unread, undecided = 0, mergers = [] } = reach
   const doubt = useRollbackDoubt()
-  if (cover !== undefined)
-    return (
-      <CoverLine reach={reach} cover={cover} directed={directed}>
-        {children}
-      </CoverLine>
-    )
-  const mergers = (reach.mergers ?? []).map(label)
-  const lacking = (coverage?.gaps ?? missing).length + unread
-  const asOf = coverage && t('figures.coverage.asOf', { at: showMoment(reach.as_of_ms) })
-  const note = [asOf, children].filter(Boolean).join(' ')
+  const country = useCountryCover(reach, directed)
+  const at = showMoment(reach.as_of_ms)
+  const all = coverage?.communes ?? machines
+  const lacking = (coverage?.gaps ?? missing).length
+  const counts = { at, n: all - lacking, all }
+  // While there is a doubt, as after a restore, nothing is called complete.
+  const line = coverage
+    ? t(doubt ? 'rollback.communes' : 'figures.coverage.line', counts)
+    : t(doubt ? 'rollback.machines' : 'figures.reach.asOf', counts)
+  const ofCard = (card: Card) => {
+    const { usual } = card
+    const value = usual !== undefined && usual.direction !== 0 && judgedValue(usual, card)
+    const said = [bounds(card.now, card.unit), usual && value && `${value}, ${direction(usual)}`].filter(Boolean)
+    return said.length > 0 && `${label(card.label)} – ${said.join('. ')}.`
+  }
+  const caveats = [
+    doubt,
+    ...(country?.caveats ?? []),
+    coverage && lacking > 0 && <GapsButton key="gaps" gaps={coverage.gaps} />,
+    !cover &&
+      !coverage &&
+      lacking > 0 &&
+      sentences(
+        `${missing.map((machine) => missingText(machine, t)).join('; ')}.`,
+        unsent > 0 && t('figures.reach.bounds', { n: unsent }),
+        t('figures.reach.since'),
+      ),
+    sentences(...cards.map(ofCard)),
+    unread > 0 && t('figures.reach.unread', { n: unread }),
+    undecided > 0 && t('figures.reach.undecided', { n: undecided }),
+    mergers.length > 0 && sentences(...mergers.map(label), t('mergers.regrouped')),
+  ]
+  const complete = !doubt && (country?.complete ?? lacking + unread === 0)
+  const note = sentences(coverage && t('figures.coverage.asOf', { at }), children)
   return (
-    <p className={css.reach} title={note} data-coverage={lacking === 0 && !doubt ? 'complete' : 'incomplete'}>
-      {coverage === undefined ? (
-        <Machines reach={reach} unsure={doubt !== false} />
-      ) : (
-        <CoverageLine coverage={coverage} cards={cards} unsure={doubt !== false} />
-      )}{' '}
-      {doubt && <b className={css.doubt}>{doubt} </b>}
-      {unread > 0 && <b className={css.doubt}>{t('figures.reach.unread', { n: unread })}</b>}{' '}
-      {undecided > 0 && <span>· {t('figures.reach.undecided', { n: undecided })} </span>}
-      {mergers.length > 0 && (
-        <span title={mergers.join('\n')} data-mergers>
-          · {mergers.length === 1 ? mergers[0] : t('mergers.several', { n: mergers.length })}{' '}
-          {t('mergers.regrouped')}{' '}
-        </span>
-      )}
+    <p className={css.reach} title={note} data-coverage={complete ? 'complete' : 'incomplete'}>
+      {country?.line ?? line} <Caveats items={caveats} />
       <span className={css.onPaper}>{note}</span>
     </p>
-  )
-}
-
-function Machines({ reach, unsure }: { reach: Reach; unsure: boolean }) {
-  const { t } = useWords(overviewTexts)
-  const { as_of_ms: asOf, machines, missing, unsent } = reach
-  const counts = { at: showMoment(asOf), n: machines - missing.length, all: machines }
-  return (
-    <>
-      {t(unsure ? 'rollback.machines' : 'figures.reach.asOf', counts)}{' '}
-      {missing.length > 0 && (
-        <span className={css.warning}>
-          <b className={css.doubt}>{missing.map((machine) => missingText(machine, t)).join('; ')}</b>.{' '}
-          {unsent > 0 && t('figures.reach.bounds', { n: unsent })} {t('figures.reach.since')}
-        </span>
-      )}
-    </>
   )
 }

@@ -5,12 +5,13 @@ import { Judged } from './Cards'
 import { roundTogether } from './changeWords'
 import { Findings } from './Findings'
 import { KpiPage } from './KpiPage'
+import { ReachLine } from './Reach'
 import type { Amount, Card, Finding } from './calls'
 
 const period = { from: '2026-11-01', to: '2026-11-30' }
 const text = (words: string) => ({ vi: words, en: words })
 const known = (value: number): Amount => ({ state: 'known', value, low: value, high: value })
-const card = (direction: number, before = 4): Card => ({
+const card = (direction: number): Card => ({
   id: 'all.overdue',
   label: text('Overdue'),
   name: text('overdue'),
@@ -20,7 +21,7 @@ const card = (direction: number, before = 4): Card => ({
   target: null,
   trend: [],
   now: known(30),
-  before: known(before),
+  before: known(4),
   usual: {
     verdict: direction === 0 ? 'usual' : 'outside',
     direction,
@@ -32,12 +33,15 @@ const card = (direction: number, before = 4): Card => ({
 })
 
 it.each([
-  [0, 4, []],
-  [1, 4, ['▲ 26 · ', 'higher than usual']],
-  [1, 35, ['higher than usual']],
-])('colours only what is unusual: direction %i after %i', async (direction, before, coloured) => {
-  await draw(<Judged card={card(direction, before)} />, { language: 'en' })
-  expect([...document.querySelectorAll('[data-tone]')].map((b) => b.textContent)).toEqual(coloured)
+  [0, undefined, []],
+  [0, 'good', ['good: good']],
+  [1, undefined, ['poor: higher than usual']],
+  [1, 'poor', ['poor: poor, and higher than usual']],
+  [-1, 'poor', ['poor: poor, though lower than usual']],
+  [1, 'good', ['fair: good, though higher than usual']],
+] as const)('gives one verdict for direction %i and rating %s', async (direction, band, coloured) => {
+  await draw(<Judged card={{ ...card(direction), ...(band && { band }) }} />, { language: 'en' })
+  expect([...document.querySelectorAll('b')].map((b) => `${b.dataset.tone}: ${b.textContent}`)).toEqual(coloured)
 })
 
 it('rounds parts so that they still add up', () => {
@@ -61,9 +65,16 @@ it.each([
 it('gives the value that was judged when communes are left out', async () => {
   const all = { ...card(1), now: known(90) }
   if (all.usual) all.usual.left_out = 2
-  await draw(<Judged card={all} />, { language: 'en' })
+  const reach = { as_of_ms: 0, machines: 1, missing: [], unsent: 0, unread: 0 }
+  await draw(
+    <>
+      <ReachLine reach={reach} cards={[all]} />
+      <Judged card={all} />
+    </>,
+    { language: 'en' },
+  )
   expect(document.body.textContent).toContain('with complete data: 30, higher than usual')
-  expect(document.querySelectorAll('[data-tone]')).toHaveLength(1)
+  expect(document.querySelectorAll('[data-tone]')).toHaveLength(0)
 })
 
 it('opens an office’s overview with the findings', async () => {

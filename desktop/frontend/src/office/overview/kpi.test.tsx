@@ -4,7 +4,7 @@ import { verdict } from '../directives/verdict'
 import { draw, fakeApi } from '../../testkit/render'
 import { Value } from './Cards'
 import { Communes } from './Communes'
-import { CoverageLine } from './Coverage'
+import { GapsButton } from './Coverage'
 import { FigurePage } from './FigurePage'
 import { beside, showPeriod } from './periods'
 import { ReachLine } from './Reach'
@@ -62,11 +62,27 @@ it.each([0, 3])('mentions undecided records only if there are any: %i', async (u
   expect(screen.queryAllByText(new RegExp(`await a decision.*: ${undecided}`))).toHaveLength(Math.sign(undecided))
 })
 
+it('counts all caveats in one mark that opens', async () => {
+  const mergers = ['A joined B.', 'C joined D.'].map((en) => ({ vi: en, en }))
+  const reach = { as_of_ms: 0, machines: 1, missing: [], unsent: 0, unread: 2, undecided: 3, mergers }
+  const card = { ...figure, now: known(84, 80, 88), before: known(80), target: null, trend: [] }
+  await draw(<ReachLine reach={reach} cards={[card]} />, { language: 'en' })
+  fireEvent.click(screen.getByRole('button', { name: '4 caveats', expanded: false }))
+  expect(screen.getByRole('button', { expanded: true }).nextSibling?.textContent).toMatch(
+    /80.*88.*Damaged.*2.*await a decision.*3.*A joined B. C joined D./,
+  )
+})
+
+it('has no mark without a caveat', async () => {
+  await draw(<ReachLine reach={{ as_of_ms: 0, machines: 1, missing: [], unsent: 0, unread: 0 }} />)
+  expect(screen.queryByRole('button')).toBeNull()
+})
+
 const never: Gap = { code: '1', name: 'Lũng Cú', reason: 'never', last_ms: null, unsent: 0 }
 
 it('doesn’t count the unsent saves of a commune that was never in touch as 0', async () => {
-  await draw(<CoverageLine coverage={{ communes: 3, gaps: [never] }} cards={[]} unsure={false} />, { language: 'en' })
-  fireEvent.click(screen.getByRole('button', { name: /see the other/ }))
+  await draw(<GapsButton gaps={[never]} />, { language: 'en' })
+  fireEvent.click(screen.getByRole('button', { name: /incomplete data/ }))
   expect((await screen.findByRole('row', { name: /Lũng Cú/ })).textContent).toMatch(/unknown$/)
 })
 

@@ -25,7 +25,6 @@ export default {
   },
   mergers: {
     regrouped: 'Earlier periods are grouped by today’s boundaries too.',
-    several: 'There have been {{n}} mergers.',
   },
   scores: { review: 'Review' },
   rollback: {
@@ -87,11 +86,14 @@ export default {
     figure: 'Figure',
     value: 'Value',
     trend: 'Graph',
+    caveats: '{{n}} {{n, plural(one: caveat; other: caveats)}}',
+    bothAgree: '{{band}}, and {{direction}}',
+    bothDiffer: '{{band}}, though {{direction}}',
     noBefore: 'no earlier figure',
     coverage: {
       line: 'Complete for {{n}} of {{all}} {{all, plural(one: commune; other: communes)}}',
       asOf: 'As of {{at}}.',
-      show: 'see the other {{n}}',
+      show: 'See the {{n}} with incomplete data',
       title: 'Communes with incomplete figures',
       incomplete: 'incomplete figures',
       how: 'A commune counts as complete while it keeps its own rhythm of contact, as on the page Communes, has no unheard machine and has nothing waiting to be sent, even if it is new or needs attention for another reason. What it has saved since its last contact isn’t counted.',
