@@ -11,7 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/office/reception"
 )
 
-func TestSortingLearnsFromACorrection(t *testing.T) {
+func TestCorrectionsAreCountedAndDoNotChangeTheSorting(t *testing.T) {
 	b := newOffice(t).signIn("lan")
 	sort := func() *answer {
 		return b.ask("POST", "/api/v0/suggestions/petition", map[string]any{"values": map[string]string{"NoiDung": "Đèn đường đầu ngõ không sáng mấy hôm nay"}})
@@ -30,7 +30,7 @@ func TestSortingLearnsFromACorrection(t *testing.T) {
 	b.saved("petitions", map[string]any{"NoiDung": "Rác đổ đầy bờ suối", "LinhVuc": "waste"})
 	for _, sender := range []string{"Lò Thị Mẫu", "lo thi mau", "Vi Văn Mẫu"} {
 		b.saved("petitions", map[string]any{"NoiDung": "Đèn đường đầu ngõ bị hỏng, không sáng", "NguoiGui": sender, "LinhVuc": "roads", "BoPhan": "Tổ hạ tầng"})
-		if got := said(); !strings.HasPrefix(got, "[roads Tổ hạ tầng false]") {
+		if got := said(); !strings.HasPrefix(got, "[electricity Kinh tế false]") {
 			t.Errorf("after a correction: %s", got)
 		}
 	}

@@ -28,8 +28,7 @@ const (
 )
 
 const (
-	newest    = 200 // petitions are learned from,
-	corrected = 100 // and so many more for each field that was corrected
+	newest = 200 // petitions are searched for earlier reports
 	// A resolved petition is the same matter as a new one for so long after it came.
 	sameMatterFor = 14 * 24 * time.Hour
 )
@@ -74,11 +73,7 @@ func mentions(text, phrase string) bool {
 func caseOf(p *schema.Pack, c *schema.Collection, values map[string]any) petition.Case {
 	w := c.Working()
 	one := petition.Case{Text: fields.Text(c.TitleField).Get(values), Hamlet: fields.Text(w.Hamlet).Get(values),
-		Topic: fields.Text(w.Kind).Get(values), Unit: fields.Text(w.Department).Get(values)}
-	if urgent, said := fields.Flag(Urgent).Lookup(values); said {
-		one.Urgent = &urgent
-	}
-	one.Corrected = values[saidTopic] != nil || values[saidUnit] != nil || values[saidUrgent] != nil
+		Topic: fields.Text(w.Kind).Get(values)}
 	if one.Hamlet == "" {
 		where := fields.Text(place).Get(values) + " " + one.Text
 		hamlets := itemsOf(p, c, w.Hamlet)
@@ -100,14 +95,14 @@ type Sorting struct {
 // Elsewhere reports whether the commune seems not to be competent.
 func (s Sorting) Elsewhere() bool { return s.Unit.Value == petition.Elsewhere }
 
-// Sort classifies the petition with these values; self is its ID, once it has one. It learns from and refers to only
+// Sort classifies the petition with these values; self is its ID, once it has one. It refers to only
 // the petitions visible through records, so a secret petition leaks nothing.
 func Sort(ctx context.Context, records Records, p *schema.Pack, c *schema.Collection, self crdt.RecordID, values map[string]any, now time.Time) (Sorting, error) {
 	model, err := petition.Shipped()
 	if err != nil {
 		return Sorting{}, err
 	}
-	views, err := teachers(ctx, records, c, self)
+	views, err := newestOthers(ctx, records, c, self)
 	if err != nil {
 		return Sorting{}, err
 	}
@@ -128,16 +123,12 @@ func Sort(ctx context.Context, records Records, p *schema.Pack, c *schema.Collec
 	return out, nil
 }
 
-// teachers returns the petitions to learn from, the most recently saved first.
-func teachers(ctx context.Context, records Records, c *schema.Collection, self crdt.RecordID) ([]*engine.View, error) {
+// newestOthers returns the newest petitions apart from self, the most recently saved first.
+func newestOthers(
+	ctx context.Context, records Records, c *schema.Collection, self crdt.RecordID,
+) ([]*engine.View, error) {
 	byID := map[crdt.RecordID]*engine.View{}
-	keep := func(v *engine.View) { byID[v.ID] = v }
-	err := each(ctx, records, engine.Query{Collection: c.ID}, newest, keep)
-	for field, least := range map[string]any{saidTopic: "0", saidUnit: "0", saidUrgent: false} {
-		if err == nil {
-			err = each(ctx, records, engine.Query{Collection: c.ID, Filters: []engine.Filter{{Field: field, Op: engine.From, Value: least}}}, corrected, keep)
-		}
-	}
+	err := each(ctx, records, engine.Query{Collection: c.ID}, newest, func(v *engine.View) { byID[v.ID] = v })
 	delete(byID, self)
 	return slices.SortedFunc(maps.Values(byID), func(a, b *engine.View) int {
 		return cmp.Or(cmp.Compare(b.UpdatedMS, a.UpdatedMS), slices.Compare(a.ID[:], b.ID[:]))
@@ -145,7 +136,7 @@ func teachers(ctx context.Context, records Records, c *schema.Collection, self c
 }
 
 // Corrections returns what to save with an officer's change of a petition: the shipped model's
-// answers, where hers differ. Figures count them, and Sort gives such petitions more weight.
+// answers, where hers differ. Figures count them.
 func Corrections(records infer.Records, p *schema.Pack, c *schema.Collection, before, said map[string]any) (map[string]any, error) {
 	w := c.Working()
 	chose := func(field string) bool { return said[field] != nil && said[field] != before[field] }

@@ -95,6 +95,9 @@ func (o Office) readAsAny(q question) (all []infer.Suggestion[Reading]) {
 	if strings.Contains(q.figure, ".") { // It belongs to no register.
 		return best(o.readAs(nil, q))
 	}
+	if q.register == "" && q.figure != "satisfaction" && slices.ContainsFunc(q.mentions, mention.isSector) {
+		q.register = dossiers // A topic of petitions may have the same name.
+	}
 	for _, c := range o.Pack.Collections {
 		if c.Place == "" && c.KPI != nil && (q.register == c.ID || q.register == "" && (c.KPI.Due != "" || q.figure != "")) {
 			all = append(all, o.readAs(c, q)...)
@@ -105,8 +108,7 @@ func (o Office) readAsAny(q question) (all []infer.Suggestion[Reading]) {
 	}
 	// Without a register, a figure is of all together. But leaders' rates, sectors and procedures are those of dossiers.
 	var usual *schema.Collection
-	if q.by == bySector || slices.ContainsFunc(q.mentions, mention.isSector) ||
-		o.Leader != nil && !q.has("work") && (q.figure != "" || q.by == "kind") {
+	if q.by == bySector || o.Leader != nil && !q.has("work") && (q.figure != "" || q.by == "kind") {
 		usual, _ = o.Pack.Collection(dossiers)
 	}
 	likeliest := o.readAs(usual, q)

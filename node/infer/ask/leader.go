@@ -195,8 +195,11 @@ func (o Office) chooseSplit(q *question) {
 			above && q.has("most") && !q.has("duration") || !above && q.has("change") && q.has("province", "country")
 	}
 	if len(q.mentions) == 2 && q.by == "" && q.has("change") { // Two of a kind are compared in the split that has both.
-		splits := map[string]string{bySector: bySector, "Thon": "hamlet", "BoPhan": "department"}
-		if list := q.mentions[0].meanings[0].list; splits[list] != "" && list == q.mentions[1].meanings[0].list {
+		splits := map[string]string{"Thon": "hamlet", "BoPhan": "department"}
+		if q.mentions[0].isSector() && q.mentions[1].isSector() {
+			q.by, q.mentions = bySector, nil
+		} else if list := q.mentions[0].meanings[0].list; splits[list] != "" &&
+			list == q.mentions[1].meanings[0].list {
 			q.by, q.mentions = splits[list], nil
 		}
 	}

@@ -89,7 +89,7 @@ func (o Office) parse(all []words.Word, q question) question {
 			baseline := at > 0 && slices.Contains([]string{"voi", "hon", "so", "bang", "vs"}, all[at-1].Plain)
 			q.periods = append(q.periods, namedPeriod{period, words.Typed(all[at : at+n]), baseline})
 		case n == 1 && slices.Contains(q.names, all[at].Typed) && slices.Contains([]string{"filler", "cue"}, meanings[0].list),
-			n > 0 && at > unknown && meanings[0].list == bySector && o.namesProcedure(words.Typed(all[unknown:at+n])):
+			n > 0 && at > unknown && (mention{meanings: meanings}).isSector() && o.namesProcedure(words.Typed(all[unknown:at+n])):
 			at += n // It is part of a person's or a procedure's name.
 			continue
 		case n == 0 || n == 1 && at > unknown && meanings[0].list != "state" && at+1 < len(all) && isUnknown(book, all[at+1:], today), !q.take(meanings, words.Typed(all[at:at+n])):

@@ -1,8 +1,8 @@
 // Package petition classifies a citizen's petition by topic, by who should handle it, and by urgency.
 //
 // The built-in model consists of three softmax classifiers over words, word pairs and notions (groups of synonyms).
-// Package train trains it on model-written petitions. The office's own petitions outweigh the model when they resemble
-// the new one (office.go), and also show who has reported the same problem before.
+// Package train trains it on model-written petitions. The office's own petitions only show who has reported the same
+// problem before (office.go).
 package petition
 
 import (
@@ -28,7 +28,10 @@ const (
 
 // The classes into which petitions are sorted. The model's weights are in this order: topics, units, urgencies.
 var (
-	Topics    = []string{"roads", "waste", "water", "electricity", "street_order", "security", "building", "pollution", "health_education", "officers", "food_safety", "other"}
+	Topics = []string{
+		"roads", "waste", "water", "electricity", "street_order", "security", "building", "pollution",
+		"health_education", "officers", "food_safety", "other", "irrigation", "land", "benefits", "farming",
+	}
 	Units     = []string{"Kinh tế", "Văn hóa - Xã hội", "Văn phòng", "Trung tâm hành chính công", "Công an xã", Elsewhere}
 	Urgencies = []string{"false", "true"}
 	Classes   = [...][]string{Topics, Units, Urgencies}
@@ -90,19 +93,19 @@ type Sorted struct {
 	Urgent      infer.Suggestion[bool]
 }
 
-// Suggest classifies a petition by the shipped model alone.
-func (m *Model) Suggest(text string) Sorted {
-	return sorted(m.read(text).ballot)
-}
+// Suggest classifies a petition.
+func (m *Model) Suggest(text string) Sorted { return m.read(text).sorted() }
 
-func sorted(vote func(question int) ballot) Sorted {
-	b := vote(urgency)
-	urgent := b.votes["true"] >= urgentFrom*b.total()
-	said := b.suggest(fmt.Sprint(urgent))
+func (r reading) sorted() Sorted {
+	urgent := r.chances[urgency][slices.Index(Urgencies, "true")] >= urgentFrom
+	said := r.suggest(urgency, fmt.Sprint(urgent))
 	if !urgent {
 		said.Score = min(said.Score, 0.75) // it misses some urgent ones that it is sure of
 	}
-	return Sorted{vote(topic).best(), vote(unit).best(), infer.Suggestion[bool]{Value: urgent, Score: said.Score, Why: said.Why}}
+	return Sorted{
+		r.suggest(topic, r.likeliest(topic)), r.suggest(unit, r.likeliest(unit)),
+		infer.Suggestion[bool]{Value: urgent, Score: said.Score, Why: said.Why},
+	}
 }
 
 // term is a feature with what the model knows of it.
@@ -165,39 +168,9 @@ func (r reading) likeliest(question int) string {
 	return Classes[question][slices.Index(r.chances[question], slices.Max(r.chances[question]))]
 }
 
-// ballot is the votes for the answers to one question, and why an answer has them.
-type ballot struct {
-	votes map[string]float64
-	why   func(answer string) node.Text
-}
-
-func (r reading) ballot(question int) ballot {
-	b := ballot{map[string]float64{}, func(answer string) node.Text { return r.why(question, answer) }}
-	for i, class := range Classes[question] {
-		b.votes[class] = r.chances[question][i]
-	}
-	return b
-}
-
-func (b ballot) total() (sum float64) {
-	for _, votes := range b.votes {
-		sum += votes
-	}
-	return sum
-}
-
-func (b ballot) best() infer.Suggestion[string] {
-	best := ""
-	for answer, votes := range b.votes {
-		if best == "" || votes > b.votes[best] || votes == b.votes[best] && answer < best {
-			best = answer
-		}
-	}
-	return b.suggest(best)
-}
-
-func (b ballot) suggest(answer string) infer.Suggestion[string] {
-	return infer.Suggestion[string]{Value: answer, Score: infer.Round(b.votes[answer] / b.total()), Why: b.why(answer)}
+func (r reading) suggest(question int, answer string) infer.Suggestion[string] {
+	chance := r.chances[question][slices.Index(Classes[question], answer)]
+	return infer.Suggestion[string]{Value: answer, Score: infer.Round(chance), Why: r.why(question, answer)}
 }
 
 // why quotes the two phrases of the lexicon that spoke most for an answer, or says nothing if none did. Other features

@@ -38,18 +38,30 @@ func TestSuggest(t *testing.T) {
 	}
 }
 
-func TestOneCorrectionTeaches(t *testing.T) {
-	office := Office{Cases: []Case{{Text: "Chó thả rông không rọ mõm đuổi cắn người đi đường", Topic: "animals", Unit: "Thú y", Corrected: true}}}
-	s, _ := shipped(t).SuggestIn(office, Case{Text: "Xóm tôi nhiều chó thả rông, hôm qua đuổi cắn một cháu"})
-	if s.Topic.Value != "animals" || s.Unit.Value != "Thú y" || !strings.Contains(s.Topic.Why.EN, "the office") {
-		t.Errorf("a similar petition: got %+v", s)
+func TestAnOfficesPetitionsDoNotChangeTheSuggestion(t *testing.T) {
+	const formula = "Kính gửi ủy ban, cử tri trân trọng đề nghị các cấp quan tâm xem xét giải quyết việc "
+	text := formula + "đường nhiều ổ gà"
+	earlier := Case{Text: formula + "mất điện", Topic: "electricity", Unit: "Điện lực", Urgent: new(true)}
+	got, same := shipped(t).SuggestIn(Office{Cases: []Case{earlier, earlier, earlier}}, Case{Text: text})
+	if got != shipped(t).Suggest(text) || got.Topic.Value != "roads" || len(same) > 0 {
+		t.Errorf("got %+v and the earlier reports %v; want roads and none", got, same)
 	}
-	if s, _ = shipped(t).SuggestIn(office, Case{Text: "Đường đi vào xóm nhiều ổ gà"}); s.Topic.Value != "roads" || s.Unit.Value != "Kinh tế" {
-		t.Errorf("another matter: got %+v", s)
-	}
-	office = Office{Cases: []Case{{Text: "Xe rác không tới lấy", Topic: "waste", Unit: "Tổ môi trường", Corrected: true}}}
-	if s, _ = shipped(t).SuggestIn(office, Case{Text: "Ai đổ xà bần thành đống bên bờ ruộng"}); s.Unit.Value != "Tổ môi trường" {
-		t.Errorf("the same topic in other words: got %+v", s)
+}
+
+func TestRuralPetitionsHaveTopics(t *testing.T) {
+	for text, want := range map[string]string{
+		"Phai đầu nguồn vỡ rồi, ruộng cả bản không có nước cấy":      "irrigation",
+		"Bể nước sinh hoạt của bản đã cạn":                           "water",
+		"Hai nhà tranh chấp mảnh nương, mong xã lên đo lại":          "land",
+		"Nhà bên xây ba tầng không phép":                             "building",
+		"Mẹ tôi 82 tuổi, ba tháng chưa được nhận trợ cấp":            "benefits",
+		"Trạm y tế hết thuốc":                                        "health_education",
+		"Trâu trong xóm bị lở mồm long móng, chưa thấy thú y đến":    "farming",
+		"de nghi kien co hoa kenh muong de co nuoc tuoi cho vu xuan": "irrigation",
+	} {
+		if got := shipped(t).Suggest(text).Topic.Value; got != want {
+			t.Errorf("%s: got %s; want %s", text, got, want)
+		}
 	}
 }
 

@@ -48,6 +48,11 @@ code_lists:
       - {code: health, label: {vi: "Y tế, trường học", en: Health and schools}, source: nguồn thứ cấp, confidence: S}
       - {code: conduct, label: {vi: Thái độ cán bộ, en: Officers' conduct}, source: nguồn thứ cấp, confidence: S}
       - {code: food, label: {vi: An toàn thực phẩm, en: Food safety}, source: nguồn thứ cấp, confidence: S}
+      # Our own additions for rural communes. The list is open, so a machine that lacks them keeps and shows the code.
+      - {code: irrigation, label: {vi: Thủy lợi, en: Irrigation}}
+      - {code: land, label: {vi: Đất đai, en: Land}}
+      - {code: benefits, label: {vi: "Chế độ, trợ cấp", en: Benefits}}
+      - {code: farming, label: {vi: "Nông, lâm nghiệp", en: Farming and forests}}
       - {code: other, label: {vi: Khác, en: Other}, source: nguồn thứ cấp, confidence: S}
 
   MucDoHaiLong:

@@ -42,6 +42,7 @@ func Train(corpus fs.FS) (models.Sections, error) {
 	if err != nil {
 		return nil, err
 	}
+	refineTopics(all)
 	var heldOut strings.Builder
 	all = slices.DeleteFunc(all, func(s sample) bool {
 		if crc32.ChecksumIEEE([]byte(s.text))%7 != 0 {
@@ -57,6 +58,30 @@ func Train(corpus fs.FS) (models.Sections, error) {
 	sections, err := fit(all, corrections)
 	sections[petition.HeldOutSection] = heldOut.String()
 	return sections, err
+}
+
+// formerTopics lists where the corpus, which has only the first twelve topics, puts the petitions of each later one.
+var formerTopics = map[string][]string{
+	"irrigation": {"water", "other"}, "land": {"building", "other"}, "benefits": {"health_education", "other"},
+	"farming": {"other"},
+}
+
+// refineTopics moves a petition to a later topic if it has more of that topic's phrases than of its own.
+func refineTopics(all []sample) {
+	lexicon, _ := readLexicon(all)
+	for i, s := range all {
+		counts := map[string]float64{}
+		for _, f := range lexicon.Features(s.text) {
+			if family, found := strings.CutPrefix(f.Key, petition.KindFamily); found {
+				counts[family] = f.Count
+			}
+		}
+		for _, topic := range petition.Topics {
+			if slices.Contains(formerTopics[topic], s.answers[0]) && counts[topic] > counts[all[i].answers[0]] {
+				all[i].answers[0] = topic
+			}
+		}
+	}
 }
 
 func fit(all []sample, corrections map[string]float64) (models.Sections, error) {
