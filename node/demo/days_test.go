@@ -19,6 +19,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/office/scores"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/overview"
+	"github.com/vungxa/vungxa/node/reception"
 )
 
 func TestTourIsRightOnAnyDay(t *testing.T) {
@@ -32,6 +33,7 @@ func TestTourIsRightOnAnyDay(t *testing.T) {
 		t.Run(day.name, func(t *testing.T) {
 			s := runTour(t, testkit.Must(time.Parse(time.RFC3339, day.now)).UTC())
 			chairman, province, centre := s.signIn(asChairman), s.signIn(atProvince), s.signIn(atCentre)
+			checkDesk(t, s.signIn(atBox))
 			checkCards(t, chairman, "morning")
 			checkCards(t, province, "province")
 			checkRanking(t, province)
@@ -95,6 +97,16 @@ func get[T any](t *testing.T, s *session, path string) (answer T) {
 	_, err := s.send("GET "+path, "", &answer)
 	testkit.Check(t, err)
 	return answer
+}
+
+func checkDesk(t *testing.T, clerk *session) {
+	counts := map[string]int{}
+	for _, heap := range get[struct{ Heaps []reception.Figure }](t, clerk, "today").Heaps {
+		counts[heap.ID] = heap.Count
+	}
+	if counts["overdue"] != 2 || counts["papers"] == 0 || counts["ready"] == 0 || counts["official"] == 0 {
+		t.Errorf("the clerk's first page counts %v, want two overdue and some of each other kind", counts)
+	}
 }
 
 func checkCards(t *testing.T, s *session, set string) {

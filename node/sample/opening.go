@@ -18,7 +18,7 @@ var openings = map[string]struct{ arrived, statusField, status string }{
 
 // outcomes are the fields that nobody can fill in on a record's arrival.
 var outcomes = []string{
-	"NgayKetThucXuLy", "NgayTra", "NgayYeuCauBoSung", "GiayToConThieu", "LyDo",
+	"NgayKetThucXuLy", "NgayTra", "NgayYeuCauBoSung", "GiayToConThieu", "LyDo", "HenTraLanDau",
 	"NgayChuyen", "CanBoXuLy", "NgayGiaiQuyet", "TraLoi", "CongKhai", "NgayXong", "KetQua", "HanDau",
 }
 
@@ -31,8 +31,10 @@ func (r Record) Opening() (Record, bool) {
 	}
 	r.At, r.Values = time.UnixMilli(arrived).In(r.At.Location()), maps.Clone(r.Values)
 	r.Officer, r.Values[opening.statusField] = onDuty(r.At), opening.status
-	if firstDue := r.Values["HanDau"]; firstDue != nil {
-		r.Values["Han"] = firstDue
+	for first, due := range map[string]string{"HanDau": "Han", "HenTraLanDau": "NgayHenTra"} {
+		if r.Values[first] != nil {
+			r.Values[due] = r.Values[first]
+		}
 	}
 	for _, name := range outcomes {
 		delete(r.Values, name)
