@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/infer"
 	"github.com/vungxa/vungxa/node/infer/procedure"
+	"github.com/vungxa/vungxa/node/internal/base/spelling"
 	"github.com/vungxa/vungxa/node/procedures"
 )
 
@@ -15,8 +16,8 @@ type Asked struct {
 	procedures.Found
 	Guess *infer.Suggestion[string] // nil if the words match its name or an everyday name
 
-	// Unsure reports that it must not be preselected: it is a guess with a low score, or the words are only scattered
-	// over its name.
+	// Unsure reports that it must not be preselected: it is a guess with a low score, the words are only scattered
+	// over its name, or another procedure differs from it only in a legal condition.
 	Unsure bool
 }
 
@@ -47,7 +48,7 @@ func (d *Desk) Procedures(words string, limit int) ([]Asked, error) {
 	if len(found) > 0 && found[0].Unsure {
 		order = slices.Concat(guessed, found)
 	}
-	for _, a := range order {
+	for _, a := range withVariants(words, order, list, own) {
 		if len(all) < limit && !slices.ContainsFunc(all, func(b Asked) bool { return a.Code == b.Code }) {
 			all = append(all, a)
 		}
@@ -62,15 +63,32 @@ func (d *Desk) Named(words string) (code, name string) {
 		return "", ""
 	}
 	found, err := d.Procedures(words, 1)
-	if err != nil || len(found) == 0 || found[0].Guess != nil {
+	if err != nil || len(found) == 0 || found[0].Guess != nil || found[0].Unsure {
 		return "", ""
 	}
 	list, _ := procedures.All() // Procedures has just read it
-	f, phrase := found[0].Found, " "+fold(words)+" "
-	if !slices.ContainsFunc(append([]string{f.Name, f.Short}, list.Said(f.Code)...), func(name string) bool { return strings.Contains(" "+fold(name)+" ", phrase) }) {
+	f := found[0].Found
+	action, _ := splitName(f.Name)
+	names := append([]string{f.Name, action, f.Short}, list.Said(f.Code)...)
+	if !slices.ContainsFunc(names, func(name string) bool { return isMostOf(words, name) }) {
 		return "", ""
 	}
 	return f.Code, cmp.Or(f.Short, f.Name)
+}
+
+// isMostOf reports whether a text is more than half of a name, or its second half as in "(đăng ký) khai sinh".
+func isMostOf(text, name string) bool {
+	typed, whole := procedure.Words(text), procedure.Words(name)
+	same := func(a, b procedure.Word) bool {
+		return a.Plain == b.Plain && (fold(a.Typed) != a.Plain || spelling.Fits([]string{a.Typed}, []string{b.Typed}))
+	}
+	for end := len(typed); end <= len(whole); end++ {
+		enough := 2*len(typed) > len(whole) || 2*len(typed) == len(whole) && end == len(whole)
+		if enough && slices.EqualFunc(typed, whole[end-len(typed):end], same) {
+			return true
+		}
+	}
+	return false
 }
 
 // byAccident reports whether a search found a procedure only by coincidence: the words are scattered over its name, and
@@ -96,10 +114,8 @@ func (d *Desk) guess(words string, list *procedures.List, own []procedures.Own) 
 		if best[0].Score < minBest || s.Score < minGuess {
 			break
 		}
-		for _, f := range list.Find(s.Value, own, 1) {
-			if f.Code == s.Value {
-				guessed = append(guessed, Asked{Found: f, Guess: &s, Unsure: s.Score < procedure.Sure})
-			}
+		if f, offered := findByCode(list, own, s.Value); offered {
+			guessed = append(guessed, Asked{Found: f, Guess: &s, Unsure: s.Score < procedure.Sure})
 		}
 	}
 	return guessed, nil

@@ -7,8 +7,10 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/infer/extract"
 	"github.com/vungxa/vungxa/node/infer/late"
+	"github.com/vungxa/vungxa/node/infer/petition"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/schema"
@@ -113,4 +115,27 @@ func TestPaperReadsAPastedTextAndRefusesWhatIsNoPicture(t *testing.T) {
 	}
 	_, _, err = suggest.Paper(t.Context(), "", []byte("no picture"))
 	testkit.Refused(t, "a file that is no picture", err, node.Invalid)
+}
+
+func TestEveryTopicOfTheModelIsInThePack(t *testing.T) {
+	for _, topic := range petition.Topics {
+		_, listed := testkit.Pack(t).CodeLists["LinhVucPhanAnh"].Item(petition.Code(topic))
+		testkit.Equal(t, topic, listed, true)
+	}
+}
+
+func TestAMachineThatLacksATopicKeepsItThroughAnEdit(t *testing.T) {
+	o := newOffice(t)
+	older, topics := *o.pack, o.pack.CodeLists["LinhVucPhanAnh"]
+	older.CodeLists = maps.Clone(older.CodeLists)
+	older.CodeLists["LinhVucPhanAnh"] = &schema.CodeList{Label: topics.Label, Open: true}
+	laptop := o.Laptop("00001")
+	laptop.RestartWith(&older)
+	id := o.report("A", map[string]any{"LinhVuc": "irrigation"})
+	o.Sync(o.box, laptop)
+	laptop.Edit(suggest.Petitions, id, map[string]any{"DiaDiem": "Đầu bản", "LinhVuc": "irrigation"})
+	o.Sync(o.box, laptop)
+	got := testkit.Must(o.box.Search(t.Context(), engine.Query{Collection: suggest.Petitions, Limit: 1})).Items[0]
+	testkit.Equal(t, "the topic", got.Values["LinhVuc"], "irrigation")
+	testkit.Equal(t, "the place", got.Values["DiaDiem"], "Đầu bản")
 }
