@@ -2,11 +2,12 @@
 // query for a filtered list or for a figure.
 //
 // It matches phrases rather than using a trained model. The phrases are the names of the office's own registers, lists
-// and figures, and fixed words for states (phrases.go) and periods (periods.go). The longest match wins. If a question
-// is ambiguous or has unmatched words, each interpretation gets a low score and the page asks the user.
+// and figures, and fixed words for states (phrases.txt) and periods (periods.go). The longest match wins. If a question
+// is ambiguous, or has words that an interpretation doesn't account for (account.go), the score is low and the page
+// asks the user.
 //
 // A leader's question is parsed in the same way, with more words (vocabulary.txt). It may also compare, name a commune,
-// lead to a page, or be refused (leader.go, pages.go).
+// lead to a page, or be refused (leader.go, pages.go). She can change its reading as filters (filters.go).
 package ask
 
 import (
@@ -32,6 +33,17 @@ type Office struct {
 	Sectors []string
 	// Leader is nil at the counter, where the same words more often describe what a citizen needs.
 	Leader *Leader
+	// Usual is the period of a question that names none. If it is zero, that is this month.
+	Usual tally.Range
+}
+
+func (o Office) usual() tally.Range { return cmp.Or(o.Usual, o.today().Month()) }
+
+func (o Office) usualWords() node.Text {
+	if o.usual() == o.today().Month() {
+		return text("tháng này", "this month")
+	}
+	return periodWords(o.usual())
 }
 
 func (o Office) today() tally.Day { return tally.DayOf(o.Now.In(o.Pack.Zone())) }
@@ -54,6 +66,9 @@ type Reading struct {
 	Page    string
 	Refusal string // why there is no answer
 	Partial bool   // some words weren't understood, so no count may be shown
+
+	Unused        []string // the phrases that it doesn't account for
+	ProcedureName string   // of the procedure whose code is in Equal or Key
 }
 
 // Sure is the score of a question's only reading, if every word of it was understood.
@@ -71,12 +86,9 @@ func (o Office) Read(text string) (all []infer.Suggestion[Reading]) {
 		return o.readForLeader(text)
 	}
 	q := o.parse(words.Split(text, maxWords), question{})
-	for _, further := range q.periods[min(1, len(q.periods)):] {
-		q.ignored = append(q.ignored, further.typed)
-	}
 	q.settle(o.today())
 	if q.period == nil && q.state == resolved && !q.wantsFigure() {
-		q.period = new(o.today().Month())
+		q.period = new(o.usual())
 	}
 	if !q.isQuestion() {
 		return nil
@@ -134,8 +146,9 @@ func best(all []infer.Suggestion[Reading]) []infer.Suggestion[Reading] {
 // draft is an interpretation of a question while it is being built.
 type draft struct {
 	Reading
-	says []node.Text
-	left []string // words that it makes no use of
+	says     []node.Text
+	used     []string // the phrases that became its filters
+	subjects []string // what it is about, beyond what its Reading shows
 }
 
 func (d draft) saying(vi, en string) draft {
@@ -143,8 +156,13 @@ func (d draft) saying(vi, en string) draft {
 	return d
 }
 
-func (d draft) leaving(typed string) draft {
-	d.left = append(slices.Clip(d.left), typed)
+func (d draft) using(typed string) draft {
+	d.used = append(slices.Clip(d.used), typed)
+	return d
+}
+
+func (d draft) about(subjects ...string) draft {
+	d.subjects = slices.Concat(d.subjects, subjects)
 	return d
 }
 
@@ -154,7 +172,6 @@ func (o Office) readAs(c *schema.Collection, q question) (all []infer.Suggestion
 	if !ok {
 		return nil
 	}
-	first.left = slices.Concat(first.left, q.ignored)
 	drafts := []draft{first}
 	for _, m := range q.mentions {
 		var next []draft
@@ -167,7 +184,8 @@ func (o Office) readAs(c *schema.Collection, q question) (all []infer.Suggestion
 		for _, rest := range q.rest {
 			d = o.withRest(c, d, rest)
 		}
-		all = append(all, o.within(d.during(c, q), q).finished())
+		d = o.within(o.during(d, c, q), q)
+		all = append(all, d.finished(o.unused(d, q)))
 	}
 	return all
 }
@@ -177,25 +195,26 @@ func (o Office) withRest(c *schema.Collection, d draft, rest string) draft {
 	if c != nil && c.Clock != nil && o.Procedure != nil {
 		if code, name := o.Procedure(rest); code != "" {
 			if with, fits := d.with(c, c.Clock.Procedure, code); fits {
-				return with.saying("thủ tục: "+name, "procedure: "+name)
+				with.ProcedureName = name
+				return with.using(rest).saying("thủ tục: "+name, "procedure: "+name)
 			}
 		}
 	}
 	if d.Figure != "" {
-		return d.leaving(rest)
+		return d
 	}
 	d.Text = strings.TrimSpace(d.Text + " " + rest)
-	return d
+	return d.using(rest)
 }
 
-func (d draft) finished() infer.Suggestion[Reading] {
+func (d draft) finished(unused []string) infer.Suggestion[Reading] {
 	score := Sure
-	d.Partial = d.Text != "" || len(d.left) > 0
+	d.Unused, d.Partial = unused, d.Text != "" || len(unused) > 0
 	if d.Text != "" {
 		d, score = d.saying("có chữ “"+d.Text+"”", "with the words “"+d.Text+"”"), 0.45
 	}
-	if left := strings.Join(d.left, ", "); left != "" {
-		d, score = d.saying("không xét “"+left+"”", "ignoring “"+left+"”"), 0.3/float64(len(d.left))
+	if left := strings.Join(unused, ", "); left != "" {
+		d, score = d.saying("không xét “"+left+"”", "ignoring “"+left+"”"), 0.3/float64(len(unused))
 	}
 	var vi, en []string
 	for _, said := range d.says {

@@ -43,25 +43,69 @@ func (o Office) readForLeader(text string) []infer.Suggestion[Reading] {
 	text = norm.NFC.String(text)
 	all, names := words.Split(writeOut(text), 2*maxWords), properNames(text)
 	q := o.parse(all, question{names: names})
-	if q.register != "" && len(q.topics) > 0 {
-		q = o.parse(all, question{names: names, noTopics: true})
+	first := o.answer(q)
+	if len(q.topics)+len(q.pages) == 0 || q.isGeneral() || isSure(first) {
+		return first
 	}
+	if second := o.answer(o.parse(all, question{names: names, noTopics: true})); q.register != "" || isSure(second) {
+		return second
+	}
+	return first
+}
+
+func isSure(all []infer.Suggestion[Reading]) bool { return len(all) > 0 && all[0].Score >= Sure }
+
+func (o Office) answer(q question) []infer.Suggestion[Reading] {
 	q.compare(o.today())
 	q.chooseFigure(o.today())
 	q.settle(o.today())
-	if reason := o.reasonToRefuse(q); reason != "" {
-		return refuse(reason)
-	}
+	reason := o.reasonToRefuse(q)
 	o.chooseSplit(&q)
 	if ids := o.pagesFor(q); len(ids) > 0 {
-		return o.readAsPages(ids, q)
+		// One word is no reason to refuse, if a page accounts for it along with all the others.
+		byOneWord := reason == "outside" || reason == "future" && (q.period == nil || q.period.From <= o.today())
+		found := o.readAsPages(ids, q)
+		if ids[0] == "ranking" {
+			found = unlessVague(q, found)
+		}
+		if reason == "" || byOneWord && isSure(found) {
+			return found
+		}
+	}
+	if reason != "" {
+		return refuse(reason)
+	}
+	if q.isGeneral() && q.has("procedure") && q.has("count") && q.period != nil {
+		q.register = dossiers
 	}
 	if q.isGeneral() && !q.has("work", "quality", "rank", "handling") && (q.by == "" || !q.has("most", "change")) {
 		if len(q.rest) != 1 || !q.has("count", "change", "most") || !o.namesProcedure(q.rest[0]) {
 			return nil
 		}
 	}
-	return o.readAsWork(q)
+	return unlessVague(q, o.readAsWork(q))
+}
+
+// unlessVague lets no reading be sure if the question doesn't say that it is about the office's work. "Có bao nhiêu
+// trường học?" uses every word as a count of petitions, and "Xã nào lớn nhất?" as a ranking.
+func unlessVague(q question, all []infer.Suggestion[Reading]) []infer.Suggestion[Reading] {
+	isTopic := func(m mention) bool { return m.isSector() || m.meanings[0].list == "LinhVucPhanAnh" }
+	switch {
+	case q.register != "" || q.figure != "" || q.has("work", "procedure", "handling"):
+		return all
+	case slices.ContainsFunc(q.mentions, isTopic):
+		if q.state != "" && slices.ContainsFunc(q.mentions, mention.isSector) {
+			return all
+		}
+	case q.state != "" || len(q.rest) > 0 || q.by == "kind" || q.by == bySector,
+		q.has("quality", "rank", "news", "general", "change", "points"),
+		slices.ContainsFunc(q.mentions, func(m mention) bool { return m.split() == "" }):
+		return all
+	}
+	for i := range all {
+		all[i].Score = min(all[i].Score, 0.5)
+	}
+	return all
 }
 
 func (o Office) namesProcedure(text string) bool {
@@ -98,8 +142,6 @@ func (q *question) compare(today tally.Day) {
 	for _, p := range q.periods {
 		if p.Range == shown.Shift(-1) {
 			q.cues["change"] = p.typed
-		} else if p.Range != shown {
-			q.ignored = append(q.ignored, p.typed)
 		}
 	}
 }
@@ -120,11 +162,11 @@ func (q *question) chooseFigure(today tally.Day) {
 	}
 	switch {
 	case q.figure == "satisfaction" && q.register == dossiers: // Only petitions are rated.
-		q.register, q.ignored = "", append(q.ignored, "hồ sơ")
+		q.register = ""
 	case q.figure != "":
-		if !neutral && q.figure != "on_time" {
-			q.ignored = append(q.ignored, cmp.Or(q.states[q.state], q.states[overdue]))
-		}
+	case q.has("yet") && !q.has("count", "quality", "general") && q.share == "" &&
+		(q.state == resolved || q.state == "" && q.has("handling")): // "Is it done yet?" asks what is open.
+		q.state, q.used = open, append(q.used, q.states[resolved])
 	case neutral && q.has("duration") && (!q.isGeneral() || q.by != "" || q.has("handling", "average")):
 		q.figure = "days"
 	case q.state == inTime && (!q.has("count") || q.states[overdue] != ""), q.state == running && q.share != "":
@@ -132,24 +174,13 @@ func (q *question) chooseFigure(today tally.Day) {
 	case q.state == overdue && q.period != nil && q.period.To < today && !strings.Contains(plain(q.states[overdue]), "qua"):
 		q.state = doneLate
 	}
-	if q.has("average") && q.figure == "" && q.share == "" {
-		q.ignored = append(q.ignored, q.cues["average"])
-	}
-	if q.figure == "" && q.state == resolved { // One figure can't count two states.
-		if other := cmp.Or(q.states[open], q.states[received]); other != "" {
-			q.ignored = append(q.ignored, other)
-		}
-	}
 	if q.figure == "qd766.scanned" && q.share != "" && !q.has("points") {
 		q.figure = "dossiers.scanned_share"
 	}
-	withoutShare := []string{"extended", "withdrawn", "made", "fees", "qd766.results", "qd766.synced"}
-	if q.share != "" && slices.Contains(withoutShare, q.figure) {
-		q.ignored = append(q.ignored, q.share)
-	}
 	// Neither "tăng bao nhiêu phần trăm" nor "đạt mục tiêu 95 %" asks for a share of something.
-	if q.has("change") && q.has("count") && neutral || q.has("quality") && q.isGeneral() {
-		q.share = ""
+	if q.has("change") && q.has("count") && neutral && q.figure == "" && plain(q.share) == "phan tram" ||
+		q.has("quality") && q.isGeneral() {
+		q.share, q.used = "", append(q.used, q.share)
 	}
 }
 
@@ -162,7 +193,7 @@ func (q *question) takeAsFigure(m mention) bool {
 			id = ids[1]
 		}
 		if id != "" && (q.figure == "" || q.figure == id) {
-			q.figure = id
+			q.figure, q.used = id, append(q.used, m.typed)
 			return true
 		}
 	}
@@ -172,6 +203,9 @@ func (q *question) takeAsFigure(m mention) bool {
 // chooseSplit decides what "which unit" and "where" mean at the leader's level.
 func (o Office) chooseSplit(q *question) {
 	above := o.Leader.Level > Commune && len(q.units) != 1
+	if q.by == "" && q.has("most", "rank") && len(q.mentions) == 0 { // as in "thôn có nhiều hồ sơ nhất"
+		q.by = q.splitInPassing()
+	}
 	if q.by == "" && q.has("where") && !q.has("why", "change") {
 		q.by = "unit"
 		if q.register == "petitions" {
@@ -191,16 +225,12 @@ func (o Office) chooseSplit(q *question) {
 	case q.by == "place":
 		q.by = "hamlet"
 	case q.by == "" && o.Leader.Level > Commune:
-		q.sideBySide = q.has("rank") && !q.has("why") ||
+		q.sideBySide = q.has("rank") && !q.has("why") || above && q.has("commune") ||
 			above && q.has("most") && !q.has("duration") || !above && q.has("change") && q.has("province", "country")
 	}
 	if len(q.mentions) == 2 && q.by == "" && q.has("change") { // Two of a kind are compared in the split that has both.
-		splits := map[string]string{"Thon": "hamlet", "BoPhan": "department"}
-		if q.mentions[0].isSector() && q.mentions[1].isSector() {
-			q.by, q.mentions = bySector, nil
-		} else if list := q.mentions[0].meanings[0].list; splits[list] != "" &&
-			list == q.mentions[1].meanings[0].list {
-			q.by, q.mentions = splits[list], nil
+		if a, b := q.mentions[0], q.mentions[1]; a.split() != "" && a.split() == b.split() {
+			q.by, q.mentions, q.used = a.split(), nil, append(q.used, a.typed, b.typed)
 		}
 	}
 	if q.sideBySide = q.sideBySide || len(q.units) > 1; q.sideBySide {
@@ -208,16 +238,58 @@ func (o Office) chooseSplit(q *question) {
 	}
 }
 
+// splitInPassing returns the split that a bare word such as "cán bộ" stands for, or "".
+func (q question) splitInPassing() string {
+	for _, p := range q.phrases {
+		if p.is("with") {
+			value, _ := p.meanings[0].value.(string)
+			if by, found := strings.CutPrefix(value, "by-"); found {
+				return by
+			}
+		}
+	}
+	return ""
+}
+
+// split returns the split that has a row for what a phrase names, or "".
+func (m mention) split() string {
+	for by, list := range splitLists {
+		if m.meanings[0].list == list {
+			return by
+		}
+	}
+	if m.isSector() {
+		return bySector
+	}
+	return ""
+}
+
+// reasonNotToSplit returns why the leader can't have a figure split in some way, or "".
+func (l *Leader) reasonNotToSplit(by string, inOneUnit bool) string {
+	switch {
+	case l.Level == Centre && by != "":
+		return "summed"
+	case !l.may(schema.Read) && by == "officer":
+		return "rights"
+	case l.Level == Province && !inOneUnit && splitLists[by] != "":
+		return "commune" // Those of one name in different communes would be added up.
+	}
+	return ""
+}
+
 // readAsWork prefers a figure, whose page also has the records. It takes a list if only that uses every word.
 func (o Office) readAsWork(q question) []infer.Suggestion[Reading] {
 	l := o.Leader
-	switch {
-	case l.Level == Centre && (q.by != "" || len(q.mentions) > 0):
+	if q.register == "" && q.has("work") && q.has("given") {
+		q.register = "tasks"
+	}
+	switch reason := l.reasonNotToSplit(q.by, len(q.units) > 0); {
+	case reason != "":
+		return refuse(reason)
+	case l.Level == Centre && len(q.mentions) > 0:
 		return refuse("summed")
-	case !l.may(schema.Read) && (q.by == "officer" || q.state == dueThen):
+	case !l.may(schema.Read) && q.state == dueThen:
 		return refuse("rights")
-	case l.Level == Province && len(q.units) == 0 && slices.Contains([]string{"hamlet", "department", "officer"}, q.by):
-		return refuse("commune") // Those of one name in different communes would be added up.
 	case q.figure != "" || q.state != "":
 	case q.has("remaining"):
 		q.state = open
@@ -231,27 +303,15 @@ func (o Office) readAsWork(q question) []infer.Suggestion[Reading] {
 		q.state = open
 	}
 	q.qualifyFigure()
-	if q.ignored = append(q.ignored, q.asides...); q.has("points") && !strings.Contains(q.figure, ".") {
-		q.ignored = append(q.ignored, q.cues["points"])
-	}
-	if q.figure == "" && q.state == "" && !q.has("count", "change", "most") && q.by == "" {
-		for _, vague := range []string{"news", "why"} { // What was received doesn't answer these.
-			if q.has(vague) && q.register != "petitions" && q.register != "letters" {
-				q.ignored = append(q.ignored, q.cues[vague])
-			}
-		}
-	}
 	var lists []infer.Suggestion[Reading]
 	if l.may(schema.Read) && l.Level != Centre && !q.wantsFigure() && !q.sideBySide && len(q.units) == 0 &&
 		!q.has("why", "change") {
 		asList := q
-		if q.state == resolved && q.period == nil {
-			asList.period = new(o.today().Month())
+		countsReceived := (q.state == "" || q.state == received) && q.has("count") && len(q.mentions) == 0
+		if q.period == nil && (q.state == resolved || countsReceived) {
+			asList.period = new(o.usual())
 		}
 		lists = o.readAsAny(asList)
-	}
-	if q.states[received] != "" && q.period != nil && (q.state == open || q.state == overdue) {
-		q.ignored = append(slices.Clip(q.ignored), q.states[received]) // The figure counts whatever is open.
 	}
 	q.asFigure = true
 	figures := o.readAsAny(q)
@@ -272,9 +332,12 @@ func (q *question) qualifyFigure() {
 	named := plain(q.typed["figure"])
 	q.withOverdue = q.withOverdue || q.state == overdue || named == "ty le qua han" || named == "ty le tre han"
 	if q.figure == "fees" && q.register == "" { // Only the fees of certification have a figure.
-		q.ignored = append(q.ignored, "lệ phí hồ sơ")
+		q.phrases = append(q.phrases, phrase{typed: "lệ phí hồ sơ"})
 	}
 }
+
+// sideBySide are the subjects of a reading that compares communes or provinces.
+var sideBySide = []string{"side-by-side", "compared", "by-unit", "by-place"}
 
 // within adds a question's commune or province, and its comparison, to a figure or a page.
 func (o Office) within(d draft, q question) draft {
@@ -283,9 +346,9 @@ func (o Office) within(d draft, q question) draft {
 		d.Commune = q.units[0]
 		d = d.saying(o.Leader.Units[d.Commune], o.Leader.Units[d.Commune])
 	case q.sideBySide && o.Leader.Level == Centre:
-		d = d.saying("theo tỉnh", "by province")
+		d = d.about(sideBySide...).about("by-province").saying("theo tỉnh", "by province")
 	case q.sideBySide:
-		d = d.saying("theo xã", "by commune")
+		d = d.about(sideBySide...).about("by-commune", "commune").saying("theo xã", "by commune")
 	}
 	if q.has("why") && d.Figure != "" {
 		if o.Leader.Level == Province && d.Commune != "" && d.By == "" && strings.HasPrefix(d.Figure, dossiers) {

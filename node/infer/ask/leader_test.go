@@ -103,22 +103,29 @@ func explanations(all []infer.Suggestion[Reading]) string {
 
 func TestVocabularyNamesOnlyWhatExists(t *testing.T) {
 	o := office(t)
-	for phrase, meanings := range vocabulary() {
-		for _, m := range meanings {
-			value, exists := m.value.(string)
-			switch m.list {
-			case bySector:
-				exists = slices.Contains(o.Sectors, value)
-			case "page", "topic":
-				exists = pages[value].vi != "" || refusals[value].VI != ""
-			case "figure":
-				exists = slices.ContainsFunc(o.Pack.Figures, func(f *schema.Figure) bool {
-					return strings.HasSuffix("."+f.ID, "."+value)
-				})
-			}
-			if !exists || m.list != meanings[0].list || len(strings.Fields(phrase)) > maxPhrase {
-				t.Errorf("%q can't mean %s %s", phrase, m.list, value)
-			}
+	isFigure := func(name string) bool {
+		return slices.ContainsFunc(o.Pack.Figures, func(f *schema.Figure) bool {
+			return strings.Contains("."+f.ID+".", "."+name+".")
+		})
+	}
+	kinds := map[string]string{}
+	for _, d := range vocabulary() {
+		exists := true
+		switch d.kind {
+		case bySector:
+			exists = slices.Contains(o.Sectors, d.value)
+		case "page", "topic":
+			exists = pages[d.value].vi != "" || refusals[d.value].VI != ""
+		case "figure":
+			exists = isFigure(d.value)
+		case "with":
+			exists = answers[d.value] != "" || isFigure(d.value) || o.Pack.CodeLists[d.value] != nil ||
+				splitWords[strings.TrimPrefix(d.value, "by-")].VI != "" || d.value == "above" || d.value == "centre"
+		}
+		phrase := strings.Join(d.spelled, " ")
+		clashes := kinds[phrase] != "" && kinds[phrase] != d.kind && (d.kind != "with" || kinds[phrase] == "filler")
+		if kinds[phrase] = d.kind; !exists || clashes || len(d.spelled) > maxPhrase {
+			t.Errorf("%q can't mean %s %s", phrase, d.kind, d.value)
 		}
 	}
 }

@@ -2,6 +2,7 @@ package ask
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/infer"
@@ -27,6 +28,9 @@ var pages = map[string]page{
 	"meetings":    {"Cuộc họp", "Meetings", Commune, Commune, schema.Read, ""},
 	"conclusions": {"Kết luận họp", "Conclusions of meetings", Commune, Commune, schema.Read, ""},
 	"reports":     {"Báo cáo", "Reports", Commune, Centre, schema.Read, ""},
+	"disasters":   {"Thiệt hại do thiên tai", "Damage by disasters", Commune, Centre, schema.Read, ""},
+	"hardest":     {"Các xã khu vực III", "Communes of region III", Province, Province, schema.Manage, "regions"},
+	"regions":     {"Lộ trình: khu vực III", "Roadmap: region III", Centre, Centre, schema.Figures, ""},
 	"directives":  {"Chỉ đạo và kết quả", "Directives and their effects", Commune, Centre, schema.Figures, ""},
 	"scores":      {"Chấm điểm cán bộ", "Officers' scores", Commune, Province, schema.Read, ""},
 	"rules":       {"Quy định", "Rules", Commune, Centre, schema.Read, ""},
@@ -38,6 +42,19 @@ var pages = map[string]page{
 	"households":  {"Hộ dân", "Households", Commune, Commune, schema.Read, ""},
 	"benefits":    {"Hộ dân: trợ cấp", "Households: benefits", Commune, Commune, schema.SeeResidents, "unserved"},
 	"unserved":    {"Tổng quan: trợ cấp chưa hưởng", "Overview: benefits owed", Commune, Province, schema.Figures, ""},
+}
+
+var (
+	pagesOfFigures = []string{"overview", "ranking", "qd766", "quality"}   // can show one unit and one period
+	pagesOfUnits   = []string{"offices", "silent", "coverage", "unserved"} // can show one unit
+)
+
+// rowLabels says what the rows of a page without filters are labelled with.
+var rowLabels = map[string]string{
+	"reports": "period unit", "directives": "period unit register sector",
+	"disasters": "period unit hamlet", "roadmap": "unit",
+	"asks": "unit", "meetings": "period", "conclusions": "period", "scores": "period unit officer",
+	"households": "hamlet", "benefits": "hamlet",
 }
 
 // provinceRights replaces the rights of pages that are different ones at a province.
@@ -77,7 +94,8 @@ func (o Office) reasonToRefuse(q question) string {
 	case q.state != dueThen && !hasPage &&
 		(slices.Contains(named, "future") || q.period != nil && q.period.From > o.today()):
 		return "future"
-	case level == Commune && (q.by == "commune" || q.has("province") || q.has("rank") && q.by == "" && !hasPage),
+	case level == Commune && (q.by == "commune" || q.has("province") ||
+		q.has("rank") && q.by == "" && q.splitInPassing() == "" && !hasPage),
 		level < Centre && (q.by == "province" || q.has("country")):
 		return "others"
 	case level == Centre && q.by == "commune" && len(named) == 0:
@@ -88,16 +106,14 @@ func (o Office) reasonToRefuse(q question) string {
 
 // pagesFor returns the pages that a question asks for, or none if it asks for a figure or a list.
 func (o Office) pagesFor(q question) []string {
-	named := q.pages
+	named := slices.Concat(q.pages, q.topics)
 	uncounted := q.register == "" && q.figure == ""
 	switch {
-	case len(named) > 0:
-	case uncounted && q.has("report") && q.share == "" && !q.has("work", "rank"):
+	case len(q.pages) > 0:
+	case uncounted && q.has("report") && q.share == "" && !q.has("work", "rank") && len(named) == 0:
 		return []string{"reports"}
 	case slices.Contains(q.topics, "benefits"):
 		return []string{"benefits"}
-	default:
-		named = q.topics
 	}
 	if named = slices.DeleteFunc(slices.Clone(named), func(id string) bool { return pages[id].vi == "" }); len(named) > 0 {
 		return named
@@ -106,7 +122,7 @@ func (o Office) pagesFor(q question) []string {
 	switch {
 	case setsOfFigures[q.figure] != "" && whole && !q.sideBySide:
 		return []string{setsOfFigures[q.figure]}
-	case q.isGeneral() && q.has("points") && (q.by == "officer" || len(q.asides) > 0 && plain(q.asides[0]) == "can bo"),
+	case q.isGeneral() && q.has("points") && (q.by == "officer" || q.splitInPassing() == "officer"),
 		q.has("points") && uncounted && len(q.mentions) == 1 && q.mentions[0].meanings[0].list == "CanBo":
 		return []string{"scores"}
 	case !whole || q.figure != "":
@@ -128,28 +144,55 @@ func (o Office) pagesFor(q question) []string {
 	return nil
 }
 
+// readAsPages returns the pages that account for most of a question. It refuses only if the leader can open none.
 func (o Office) readAsPages(ids []string, q question) (all []infer.Suggestion[Reading]) {
+	var refusal string
+	var seen []string
 	for _, id := range ids {
-		id, refusal := o.Leader.reachable(id)
-		if refusal != "" {
-			return refuse(refusal)
+		if id, refusal = o.Leader.reachable(id); refusal != "" || slices.Contains(seen, id) {
+			continue
 		}
-		// A page shows all of its rows, so a bare number, as in "silent for 3 days", doesn't make it another page.
-		left := slices.DeleteFunc(slices.Clone(q.rest), func(rest string) bool { return number(rest) > 0 })
-		d := draft{Reading: Reading{Page: id}, left: left}.saying(pages[id].vi, pages[id].en)
-		switch id {
-		case "overview", "ranking", "qd766", "quality":
-			d = o.within(d, q)
-			d.left = slices.Concat(q.rest, q.ignored, q.asides)
-			if d.Period = q.period; q.period != nil {
-				d = d.saying(periodWords(*q.period).VI, periodWords(*q.period).EN)
-			}
-		case "offices", "silent", "coverage", "unserved":
-			d = o.within(d, question{units: q.units})
+		seen = append(seen, id)
+		d := draft{Reading: Reading{Page: id}}.saying(pages[id].vi, pages[id].en)
+		switch {
+		case slices.Contains(pagesOfFigures, id):
+			d = o.during(o.within(d, q), nil, q)
+		case slices.Contains(pagesOfUnits, id):
+			d = o.withRows(o.within(d, question{units: q.units}), q)
+		default:
+			d = o.withRows(d, q)
 		}
-		all = append(all, d.finished())
+		all = append(all, d.finished(o.unused(d, q)))
+	}
+	if len(all) == 0 {
+		return refuse(refusal)
 	}
 	return best(all)
+}
+
+// withRows says which rows to look for on a page that shows all of them, as they are today.
+func (o Office) withRows(d draft, q question) draft {
+	lookFor := func(label, typed string) {
+		if slices.Contains(strings.Fields(rowLabels[d.Page]), label) {
+			d = d.using(typed).saying("xem phần “"+typed+"”", "look for “"+typed+"”")
+		}
+	}
+	for _, p := range q.periods {
+		if p.From <= o.today() && o.today() <= p.To {
+			d = d.using(p.typed)
+		}
+		lookFor("period", p.typed)
+	}
+	for _, m := range q.mentions {
+		lookFor(m.split(), m.typed)
+	}
+	named := false // "chỉ đạo về hồ sơ" is a directive, but "hồ sơ cần chỉ đạo" isn't
+	for _, p := range q.phrases {
+		if named = named || p.is("page"); !p.negated && (p.is("unit") || named && p.is("register")) {
+			lookFor(p.meanings[0].list, p.typed)
+		}
+	}
+	return d
 }
 
 // reachable returns a page or its substitute if the leader can open it, and otherwise the reason to refuse.

@@ -36,7 +36,8 @@ type question struct {
 	long                        bool // the state was said in several words, which no name or request has by accident
 	period                      *tally.Range
 	mentions                    []mention
-	ignored                     []string // phrases that no list or figure can express
+	phrases                     []phrase // all of its words
+	used                        []string // phrases that were turned into its figure, state or split
 	rest                        []string // runs of words that aren't in the book
 	periods                     []namedPeriod
 	states, cues                map[string]string // the words that said each
@@ -44,12 +45,12 @@ type question struct {
 	asFigure                    bool              // a list won't do
 
 	// Only a leader's question has these.
-	pages, topics, asides []string // see vocabulary.txt
-	units                 []string // the codes of communes or provinces
-	sideBySide            bool     // it compares those units
-	names                 []string // words that were capitalised
-	withOverdue           bool     // a share on time has to count overdue open work
-	noTopics              bool     // topics count as unknown words
+	pages, topics []string // see vocabulary.txt
+	units         []string // the codes of communes or provinces
+	sideBySide    bool     // it compares those units
+	names         []string // words that were capitalised
+	withOverdue   bool     // a share on time has to count overdue open work
+	noTopics      bool     // topics have only their other meanings
 }
 
 // isQuestion reports whether enough was understood that the words aren't a name or a request.
@@ -64,7 +65,8 @@ func (q question) isQuestion() bool {
 	case q.figure != "":
 		return true
 	case q.register != "":
-		return conditions > 0 || q.asking || len(q.rest) == 1 || len(q.ignored) > 0
+		return conditions > 0 || q.asking || len(q.rest) == 1 || q.share != "" ||
+			slices.ContainsFunc(q.phrases, func(p phrase) bool { return p.negated })
 	case q.expiry && !q.asking && len(q.rest)+len(q.mentions) > 0:
 		return false
 	case len(q.rest) > 0:
@@ -75,33 +77,44 @@ func (q question) isQuestion() bool {
 
 const maxPhrase = 8
 
-// parse adds what some words say to q.
+// parse divides some words into phrases, and adds what they say to q.
 func (o Office) parse(all []words.Word, q question) question {
-	book, today := o.book(), o.today()
+	b, today := o.book(), o.today()
+	b.accented = hasAccents(all)
 	q.states, q.cues, q.typed = map[string]string{}, map[string]string{}, map[string]string{}
 	unknown := 0 // where the run of unknown words began
 	for at := 0; at < len(all); {
-		n, meanings := phraseAt(book, all[at:])
+		n, p := b.phraseAt(all[at:])
+		p.typed = words.Typed(all[at : at+n])
 		period, length := readPeriod(all[at:], today)
+		inRun := at > unknown
 		switch {
 		case length > 0 && length >= n:
-			q.period, n = cmp.Or(q.period, &period), length
-			baseline := at > 0 && slices.Contains([]string{"voi", "hon", "so", "bang", "vs"}, all[at-1].Plain)
-			q.periods = append(q.periods, namedPeriod{period, words.Typed(all[at : at+n]), baseline})
-		case n == 1 && slices.Contains(q.names, all[at].Typed) && slices.Contains([]string{"filler", "cue"}, meanings[0].list),
-			n > 0 && at > unknown && (mention{meanings: meanings}).isSector() && o.namesProcedure(words.Typed(all[unknown:at+n])):
-			at += n // It is part of a person's or a procedure's name.
-			continue
-		case n == 0 || n == 1 && at > unknown && meanings[0].list != "state" && at+1 < len(all) && isUnknown(book, all[at+1:], today), !q.take(meanings, words.Typed(all[at:at+n])):
-			at += max(n, 1) // a small word between unknown ones belongs to them
+			q.period, n, p = cmp.Or(q.period, &period), length, phrase{typed: words.Typed(all[at : at+length])}
+			baseline := !inRun && at > 0 && q.phrases[len(q.phrases)-1].typed == q.cues["than"]
+			q.periods = append(q.periods, namedPeriod{period, p.typed, baseline})
+		case n == 0,
+			// It is part of a person's or a procedure's name.
+			n == 1 && slices.Contains(q.names, p.typed) && p.is("filler", "cue", "with"),
+			inRun && (mention{meanings: p.meanings}).isSector() && o.namesProcedure(words.Typed(all[unknown:at+n])),
+			// A small word between unknown ones belongs to them.
+			n == 1 && inRun && !p.is("state") && at+1 < len(all) && b.isUnknown(all[at+1:], today),
+			!p.negated && !q.take(p.meanings, p.typed):
+			at += max(n, 1)
 			continue
 		}
 		q.noteRest(all[unknown:at])
+		q.phrases = append(q.phrases, p)
 		at += n
 		unknown = at
 	}
 	q.noteRest(all[unknown:])
 	return q
+}
+
+// is reports whether a phrase is read as one of some kinds.
+func (p phrase) is(kinds ...string) bool {
+	return len(p.meanings) > 0 && slices.Contains(kinds, p.meanings[0].list)
 }
 
 // settle resolves the ambiguities that depend on the whole question.
@@ -112,12 +125,8 @@ func (q *question) settle(today tally.Day) {
 	if q.state == overdue {
 		q.mentions = slices.DeleteFunc(q.mentions, q.takeFinalStatus)
 	}
-	if q.share != "" && q.figure == "" {
-		if slices.Contains([]string{inTime, doneLate, overdue}, q.state) {
-			q.figure = "on_time"
-		} else {
-			q.ignored = append(q.ignored, q.share)
-		}
+	if q.share != "" && q.figure == "" && slices.Contains([]string{inTime, doneLate, overdue}, q.state) {
+		q.figure = "on_time"
 	}
 	if ahead, due := map[string]tally.Day{dueThen: 0, expires: 0, soon: 3, running: 365}[q.state]; due {
 		q.state, q.period = dueThen, cmp.Or(q.period, &tally.Range{From: today, To: today + ahead})
@@ -132,13 +141,12 @@ func (q *question) takeFinalStatus(m mention) bool {
 		}
 		switch item.value {
 		case "10": // handed over
-			q.state = doneLate
+			q.state, q.used = doneLate, append(q.used, m.typed)
 		case "9": // "Not handed over yet" is true of all overdue work.
-			if !strings.HasPrefix(plain(m.typed), "chua tra") {
-				q.ignored = append(q.ignored, m.typed)
+			if strings.HasPrefix(plain(m.typed), "chua tra") {
+				q.used = append(q.used, m.typed)
 			}
 		case "3", "7", "8":
-			q.ignored = append(q.ignored, m.typed)
 		default:
 			return false
 		}
@@ -149,54 +157,51 @@ func (q *question) takeFinalStatus(m mention) bool {
 
 // phraseAt is the longest phrase with which some words begin. "Không" or "chưa" turns the next
 // into its opposite; at the end, it only makes a question.
-func phraseAt(book map[string][]meaning, all []words.Word) (n int, meanings []meaning) {
-	n, meanings = longest(book, all)
-	if following, _ := longest(book, all[n:]); n > 1 && following == 0 {
-		if overlapping, _ := longest(book, all[n-1:]); overlapping > 1 { // Its last word begins the next phrase.
-			n, meanings = longest(book, all[:n-1])
+func (b book) phraseAt(all []words.Word) (n int, p phrase) {
+	n, p.meanings = b.longest(all)
+	if n > 1 { // Its last words may rather begin the next phrase.
+		following, _ := b.longest(all[n:])
+		overlapping, _ := b.longest(all[n-1:])
+		if shorter, meanings := b.longest(all[:n-1]); overlapping > 1 && following == 0 ||
+			shorter == n-1 && overlapping > 1+following {
+			n, p.meanings = shorter, meanings
 		}
 	}
-	if n == 0 || meanings[0].list != "not" {
-		return n, meanings
+	if !p.is("not") {
+		return n, p
 	}
-	if n == len(all) {
-		return n, []meaning{{list: "filler"}}
+	more, denied := b.longest(all[n:])
+	if n == len(all) || more > 0 && denied[0].value == "particle" {
+		if all[0].Plain == "chua" {
+			return n, phrase{meanings: []meaning{{list: "cue", value: "yet"}}}
+		}
+		return n, phrase{meanings: []meaning{{list: "filler"}}}
 	}
-	more, denied := longest(book, all[n:])
 	if more == 0 {
-		return 0, nil
+		return 0, phrase{}
 	}
-	if next := denied[0]; next.list == "page" || next.list == "topic" ||
-		slices.Contains([]any{"particle", "change", "why", "quality", "general", "report"}, next.value) {
-		return n + more, denied // The same page answers the question and its opposite.
+	p.meanings = denied
+	switch value, _ := denied[0].value.(string); {
+	case p.is("state", "cue") && opposites[value] != "":
+		p.meanings = []meaning{{list: "state", value: opposites[value]}}
+	case p.is("page", "topic"), slices.Contains([]string{"change", "why", "quality", "general", "report"}, value):
+		// The same page answers the question and its opposite.
+	default:
+		p.negated = true
 	}
-	if state, _ := denied[0].value.(string); denied[0].list == "state" && opposites[state] != "" {
-		return n + more, []meaning{{list: "state", value: opposites[state]}}
-	}
-	return n + more, meanings
+	return n + more, p
 }
 
-func isUnknown(book map[string][]meaning, all []words.Word, today tally.Day) bool {
-	n, _ := longest(book, all)
+func (b book) isUnknown(all []words.Word, today tally.Day) bool {
+	n, _ := b.longest(all)
 	_, length := readPeriod(all, today)
 	return n+length == 0
-}
-
-func longest(book map[string][]meaning, all []words.Word) (n int, meanings []meaning) {
-	for n := min(maxPhrase, len(all)); n > 0; n-- {
-		if n == 1 && book[spelling(all[0])] != nil {
-			return 1, book[spelling(all[0])]
-		}
-		if meanings := book[words.Plain(all[:n])]; meanings != nil && (n > 1 || !onlyResembles(all[0])) {
-			return n, meanings
-		}
-	}
-	return 0, nil
 }
 
 func (q *question) noteRest(run []words.Word) {
 	if len(run) > 0 {
 		q.rest = append(q.rest, words.Typed(run))
+		q.phrases = append(q.phrases, phrase{typed: words.Typed(run)})
 	}
 }
 
@@ -204,20 +209,21 @@ func (q *question) noteRest(run []words.Word) {
 func (q *question) take(meanings []meaning, typed string) bool {
 	value, _ := meanings[0].value.(string)
 	switch kind := meanings[0].list; kind {
-	case "filler":
+	case "filler", "with":
 	case "unknown":
 		return false
 	case "cue":
 		q.cues[value] = typed
-	case "aside":
-		q.asides = append(q.asides, typed)
+		if wider := map[string]string{"than": "change", "urgent": "news"}[value]; wider != "" {
+			q.cues[wider] = typed
+		}
 	case "page", "topic", "unit":
-		if kind == "topic" && q.noTopics {
-			return false
+		if bound := meanings[len(meanings)-1].list == "with"; q.noTopics && (kind == "topic" || kind == "page" && bound) {
+			return bound
 		}
 		named := map[string]*[]string{"page": &q.pages, "topic": &q.topics, "unit": &q.units}[kind]
 		for _, m := range meanings {
-			if id, _ := m.value.(string); !slices.Contains(*named, id) {
+			if id, _ := m.value.(string); m.list == kind && !slices.Contains(*named, id) {
 				*named = append(*named, id)
 			}
 		}
@@ -227,8 +233,6 @@ func (q *question) take(meanings []meaning, typed string) bool {
 		q.mine, q.long = typed, q.long || strings.Count(typed, " ") > 1
 	case "share":
 		q.share = typed
-	case "not":
-		q.ignored = append(q.ignored, typed)
 	case "state":
 		q.state, q.states[value] = together(q.state, value), typed
 		q.long = q.long || value != received && strings.Contains(typed, " ")
@@ -236,7 +240,7 @@ func (q *question) take(meanings []meaning, typed string) bool {
 	case "register", "figure", "by":
 		part := map[string]*string{"register": &q.register, "figure": &q.figure, "by": &q.by}[kind]
 		if *part != "" {
-			return *part == value
+			return *part == value || kind == "by"
 		}
 		*part, q.typed[kind] = value, typed
 	default:

@@ -3,6 +3,7 @@ package ask
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -11,12 +12,14 @@ import (
 	"github.com/vungxa/vungxa/kpi/tally"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/infer/words"
+	"github.com/vungxa/vungxa/node/internal/base/spelling"
 )
 
-// day matches 5/11 and 5/11/2026, whose slashes are spaces by now, and "5 tháng 11 năm 2026".
 const (
-	year = `(?: (?:nam )?(20\d\d|nay|ngoai|truoc))?`
-	day  = `(?:ngay )?(\d\d?) (?:thang )?(\d\d?)` + year
+	recently = `(qua|gan day|gan nhat|vua qua|vua roi|nay|toi)`
+	year     = `(?: (?:nam )?(20\d\d|nay|ngoai|truoc))?`
+	// day matches 5/11 and 5/11/2026, whose slashes are spaces by now, and "5 tháng 11 năm 2026".
+	day = `(?:ngay )?(\d\d?) (?:thang )?(\d\d?)` + year
 )
 
 // periods lists the patterns that name a period of time. A longer pattern comes before any that it begins with.
@@ -43,7 +46,7 @@ var periods = []struct {
 	{starts(`(\d\d?) thang dau(?: nam)?` + year), func(s []string, today tally.Day) tally.Range {
 		return tally.Range{From: parsed("%d", yearOf(s[2], today)).From, To: parsed("%d-%02d", yearOf(s[2], today), number(s[1])).To}
 	}},
-	{starts(`(\d{1,3}) (ngay|tuan|thang) (qua|gan day|gan nhat|vua qua|toi)`), func(s []string, today tally.Day) tally.Range {
+	{starts(`(\d{1,3}) (ngay|tuan|thang) ` + recently), func(s []string, today tally.Day) tally.Range {
 		days := tally.Day(number(s[1]) * map[string]int{"ngay": 1, "tuan": 7, "thang": 30}[s[2]])
 		if s[3] == "toi" {
 			return tally.Range{From: today, To: today + days}
@@ -71,9 +74,27 @@ func current(said []string, today tally.Day) tally.Range { return around(said[1]
 
 func starts(pattern string) *lazyregexp.Regexp { return lazyregexp.New(`^` + pattern + `\b`) }
 
+// periodSpellings are the words of the patterns that have accents.
+var periodSpellings = strings.Fields("từ đến tới hết đầu cuối cả nửa giờ hôm ngày sáng chiều tuần tháng quý quí " +
+	"năm này ngoái trước vừa rồi gần đây nhất hạn")
+
+var digits = map[string]string{"hai": "2", "ba": "3", "bốn": "4", "sáu": "6", "bảy": "7", "chín": "9", "mười": "10"}
+
+// periodText writes words as the patterns expect them. It ends at a word with other accents, such as "tôi".
+func periodText(all []words.Word) string {
+	var parts []string
+	for _, w := range all {
+		if digits[w.Typed] == "" && spelling.Accents(w.Typed) != "" && !slices.Contains(periodSpellings, w.Typed) {
+			return strings.Join(append(parts, "_"), " ")
+		}
+		parts = append(parts, cmp.Or(digits[w.Typed], w.Plain))
+	}
+	return strings.Join(parts, " ")
+}
+
 // readPeriod returns the period with which some words begin, and how many of them name it.
 func readPeriod(all []words.Word, today tally.Day) (_ tally.Range, n int) {
-	text := words.Plain(all)
+	text := periodText(all)
 	for _, p := range periods {
 		if said := p.says.FindStringSubmatch(text); said != nil {
 			if strings.HasSuffix(said[0], " qua") && strings.HasPrefix(text[len(said[0]):]+" ", " han ") {

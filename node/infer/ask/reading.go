@@ -54,21 +54,29 @@ func (o Office) begin(c *schema.Collection, q question) (d draft, ok bool) {
 	}
 	d.Figure, d.By = id, q.by
 	d = d.saying(o.Pack.Figures[i].Label.VI, o.Pack.Figures[i].Label.EN)
-	if d.By == bySector && c != nil && (c.Clock == nil || c.Clock.Procedure == "") {
+	if d.By == bySector && c != nil && !hasProcedures(c) {
 		d.By = "kind"
 	}
-	if at := slices.Index(tally.Dimensions[:], d.By); at >= 0 && !slices.ContainsFunc(o.Pack.Figures[i].Counts(),
-		func(count *schema.Figure) bool { return count.Counted.Dimensions[at] != "" }) {
+	if !canSplit(o.Pack.Figures[i], d.By) {
 		d.By = ""
-		d = d.leaving(splitWords[q.by].VI)
 	} else if d.By != "" {
 		d = d.saying(splitWords[d.By].VI, splitWords[d.By].EN)
 	}
-	if q.mine != "" {
-		d = d.leaving(q.mine)
-	}
 	return d, true
 }
+
+func hasProcedures(c *schema.Collection) bool {
+	return c != nil && c.Clock != nil && c.Clock.Procedure != ""
+}
+
+func canSplit(f *schema.Figure, by string) bool {
+	at := slices.Index(tally.Dimensions[:], by)
+	return at < 0 ||
+		slices.ContainsFunc(f.Counts(), func(count *schema.Figure) bool { return count.Counted.Dimensions[at] != "" })
+}
+
+// splitLists are the lists whose items all registers can be split by.
+var splitLists = map[string]string{"hamlet": "Thon", "department": "BoPhan", "officer": "CanBo"}
 
 var splitWords = map[string]node.Text{
 	"hamlet": {VI: "theo thôn", EN: "by hamlet"}, "department": {VI: "theo bộ phận", EN: "by department"},
@@ -83,8 +91,8 @@ func (d draft) narrowed(p *schema.Pack, c *schema.Collection, m mention) (all []
 		c = p.Collections[max(i, 0)]
 	}
 	for _, meaning := range m.meanings {
-		if meaning.list == bySector && d.Figure != "" && d.By == "" && c.Clock != nil && c.Clock.Procedure != "" {
-			with := d
+		if meaning.list == bySector && d.Figure != "" && d.By == "" && hasProcedures(c) {
+			with := d.using(m.typed)
 			with.By = bySector
 			with.Key, _ = meaning.value.(string)
 			all = append(all, with.saying("lĩnh vực: "+with.Key, "sector: "+with.Key))
@@ -96,14 +104,15 @@ func (d draft) narrowed(p *schema.Pack, c *schema.Collection, m mention) (all []
 			continue
 		}
 		f := c.Fields[i]
-		if with, fits := d.with(c, f.Name, meaning.value); fits && meaning.value == true {
+		with, fits := d.using(m.typed).about(meaning.list).with(c, f.Name, meaning.value)
+		if fits && meaning.value == true {
 			all = append(all, with.saying(strings.ToLower(f.Label.VI), strings.ToLower(f.Label.EN)))
 		} else if fits {
 			all = append(all, with.saying(labelled(f.Label.VI, meaning.label.VI), labelled(f.Label.EN, meaning.label.EN)))
 		}
 	}
 	if len(all) == 0 {
-		return []draft{d.leaving(m.typed)}
+		return []draft{d}
 	}
 	return all
 }
@@ -149,13 +158,13 @@ func (d draft) with(c *schema.Collection, field string, value any) (_ draft, fit
 }
 
 // during applies the period to the date that the state is about.
-func (d draft) during(c *schema.Collection, q question) draft {
-	if d.Period = q.period; q.period == nil && d.Figure != "" {
-		return d.saying("tháng này", "this month")
+func (o Office) during(d draft, c *schema.Collection, q question) draft {
+	if d.Period = q.period; q.period == nil && d.Collection == "" {
+		return d.saying(o.usualWords().VI, o.usualWords().EN)
 	}
 	date := node.Text{}
 	switch {
-	case d.Figure != "":
+	case d.Collection == "":
 	case q.state == overdue || q.state == dueThen:
 		d.Dated, date = c.KPI.Due, node.Text{VI: "có hạn ", EN: "due "}
 	case q.state == resolved:
@@ -166,6 +175,15 @@ func (d draft) during(c *schema.Collection, q question) draft {
 	if q.period == nil {
 		d.Dated = ""
 		return d
+	}
+	// "Last month's work that isn't done" is open today, while the figure counts what was open then.
+	stillOpen := d.Figure != "" && q.state == open && q.period.To < o.today() && !q.has("change", "why") &&
+		!strings.Contains(plain(q.states[open]), "ton")
+	for _, p := range q.periods {
+		beside := p.Range == q.period.Shift(-1) && d.Collection == "" && o.Leader != nil // the page shows both
+		if p.Range == *q.period && !stillOpen || beside {
+			d = d.using(p.typed)
+		}
 	}
 	when := periodWords(*q.period)
 	return d.saying(date.VI+when.VI, date.EN+when.EN)

@@ -96,7 +96,7 @@ func (h Handlers) find(ctx context.Context, _ route.Caller, in *wordsInput) (Fin
 		groups = slices.Insert(groups, 1, asked)
 	}
 	groups = slices.DeleteFunc(groups, func(g findGroup) bool { return len(g.Items) == 0 })
-	readings, err := h.readings(ctx, in.Q, nil)
+	readings, err := h.readings(ctx, leaderQuestion{Q: in.Q}, nil)
 	return FindAnswer{groups, readings}, err
 }
 

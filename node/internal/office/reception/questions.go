@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/vungxa/vungxa/kpi/tally"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/infer"
@@ -35,7 +36,7 @@ type Reading struct {
 	Mine       bool           `json:"mine,omitempty"`
 	Text       string         `json:"text,omitempty"`
 	Dated      string         `json:"dated,omitempty" doc:"The field that lies in the period."`
-	From       string         `json:"from,omitempty" doc:"The period's first day."`
+	From       string         `json:"from,omitempty" doc:"The period's first day. A figure without one is of the period recent."`
 	To         string         `json:"to,omitempty" doc:"Its last."`
 
 	Figure string `json:"figure,omitempty"`
@@ -45,12 +46,17 @@ type Reading struct {
 	Commune string `json:"commune,omitempty" doc:"The code of the commune or, at the centre, the province that was named."`
 	Page    string `json:"page,omitempty" doc:"The page that has the answer, such as approvals or ranking."`
 	Refusal string `json:"refusal,omitempty" enum:"future,outside,judgement,others,summed,commune,rights" doc:"Why there is no answer."`
+
+	Unused  []string            `json:"unused,omitempty" doc:"The question's phrases that it doesn't account for."`
+	Filters []ask.ReadingFilter `json:"filters,omitempty" doc:"Of a leader's first reading: what she can change."`
 }
 
 type questionInput struct{ Body leaderQuestion }
 
 type leaderQuestion struct {
 	Q string `json:"q" maxLength:"200" doc:"A question in Vietnamese, with or without accents."`
+
+	Filters map[string]string `json:"filters,omitempty" maxProperties:"20" doc:"Values for the first reading, by name."`
 }
 
 // InterpretationAnswer says how a leader's question was understood.
@@ -66,13 +72,13 @@ func (h Handlers) question(ctx context.Context, _ route.Caller, in *questionInpu
 	if err != nil {
 		return InterpretationAnswer{}, err
 	}
-	readings, err := h.readings(ctx, in.Body.Q, leader)
+	readings, err := h.readings(ctx, in.Body, leader)
 	return InterpretationAnswer{readings}, err
 }
 
 // readings returns the interpretations of the search bar's text as a question. It omits a text search that finds
 // nothing, since those words were misread.
-func (h Handlers) readings(ctx context.Context, words string, leader *ask.Leader) (all []Reading, err error) {
+func (h Handlers) readings(ctx context.Context, in leaderQuestion, leader *ask.Leader) (all []Reading, err error) {
 	if on, err := infer.Ask.On(h.Records); !on || err != nil {
 		return nil, err
 	}
@@ -81,17 +87,22 @@ func (h Handlers) readings(ctx context.Context, words string, leader *ask.Leader
 		return nil, err
 	}
 	office := ask.Office{Pack: h.Pack(), Now: h.Now(), Sectors: sectors, Leader: leader}
+	office.Usual = overview.FindingsPeriod(tally.DayOf(office.Now.In(office.Pack.Zone())))
 	if leader == nil || leader.Level != ask.Centre {
 		office.Procedure = h.Desk().Named
 	}
-	for _, got := range office.Read(words) {
+	for _, got := range office.Read(in.Q) {
+		var filters []ask.ReadingFilter
+		if len(all) == 0 {
+			got, filters = office.Refine(got, in.Filters)
+		}
 		q := got.Value
 		r := Reading{
 			Suggested: *suggest.SurenessOf(&got), Sure: got.Score >= ask.Sure, Figure: q.Figure, By: q.By, Key: q.Key,
 			Collection: q.Collection, Equal: q.Equal, Open: q.Open, Overdue: q.Overdue, Mine: q.Mine, Text: q.Text, Dated: q.Dated,
-			Commune: q.Commune, Page: q.Page, Refusal: q.Refusal,
+			Commune: q.Commune, Page: q.Page, Refusal: q.Refusal, Unused: q.Unused, Filters: filters,
 		}
-		asked := overview.Question{Commune: q.Commune, By: q.By, Key: q.Key}
+		asked := overview.Question{Period: "recent", Commune: q.Commune, By: q.By, Key: q.Key}
 		if q.Period != nil {
 			r.From, r.To = q.Period.From.String(), q.Period.To.String()
 			asked.Period = r.From + ".." + r.To

@@ -1,0 +1,127 @@
+package ask
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/vungxa/vungxa/node/infer/words"
+	"github.com/vungxa/vungxa/node/internal/base/spelling"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// wording is a phrase as the book spells it.
+type wording struct {
+	plain   string
+	spelled []string
+	accents string // of all its words
+}
+
+func wordingOf(text string) wording { return newWording(words.Split(text, maxWords)) }
+
+// newWording spells words as they were typed, but an abbreviation as it is written out, without accents.
+func newWording(all []words.Word) wording {
+	out := wording{plain: words.Plain(all)}
+	for _, w := range all {
+		if len(schema.Fold(w.Typed)) != len(w.Plain) {
+			w.Typed = w.Plain
+		}
+		out.spelled, out.accents = append(out.spelled, w.Typed), out.accents+spelling.Accents(w.Typed)+" "
+	}
+	return out
+}
+
+// entry is a phrase with its meanings. The first decides how the phrase is read.
+type entry struct {
+	wording
+	meanings []meaning
+}
+
+// book holds the known phrases, by their letters without accents.
+type book struct {
+	entries  map[string][]*entry
+	accented bool // the question was typed with accents, so a single word without any is meant as it stands
+}
+
+// entry returns the entry of a phrase, and adds it if it is new.
+func (b book) entry(w wording) *entry {
+	if i := slices.IndexFunc(b.entries[w.plain], func(e *entry) bool { return e.accents == w.accents }); i >= 0 {
+		return b.entries[w.plain][i]
+	}
+	e := &entry{wording: w}
+	b.entries[w.plain] = append(b.entries[w.plain], e)
+	return e
+}
+
+func (e *entry) add(m meaning) {
+	if !slices.Contains(e.meanings, m) {
+		e.meanings = append(e.meanings, m)
+	}
+}
+
+// longest returns the length and the meanings of the longest phrase with which some words begin.
+func (b book) longest(all []words.Word) (n int, meanings []meaning) {
+	for n := min(maxPhrase, len(all)); n > 0; n-- {
+		if meanings := b.lookUp(all[:n]); meanings != nil {
+			return n, meanings
+		}
+	}
+	return 0, nil
+}
+
+// lookUp returns the meanings of every phrase that some words may be, in the order in which the book got them.
+func (b book) lookUp(all []words.Word) (meanings []meaning) {
+	for _, e := range b.entries[words.Plain(all)] {
+		typed := newWording(all)
+		strict := b.accented && len(all) == 1 && typed.spelled[0] == all[0].Typed
+		if b.accented && e.accents == typed.accents {
+			return e.meanings
+		} else if !strict && spelling.Fits(typed.spelled, e.spelled) {
+			meanings = append(meanings, e.meanings...)
+		}
+	}
+	// Without its accents, a small word mustn't become a subject: "ho" is "họ" and "hở" as well as "hộ".
+	if len(all) == 1 && len(meanings) > 1 && slices.Contains([]string{"page", "topic", bySector}, meanings[0].list) &&
+		slices.ContainsFunc(meanings, func(m meaning) bool { return m.list == "filler" }) {
+		return nil
+	}
+	return meanings
+}
+
+// hasAccents reports whether at least half of some words have accents, as in ordinary Vietnamese.
+func hasAccents(all []words.Word) bool {
+	n := 0
+	for _, w := range all {
+		if spelling.Accents(w.Typed) != "" {
+			n++
+		}
+	}
+	return 2*n >= len(all)
+}
+
+// definition gives a phrase one meaning.
+type definition struct {
+	wording
+	kind, value string
+}
+
+// readDefinitions reads lines like "kind value value: phrase|phrase".
+func readDefinitions(file string) (all []definition) {
+	for line := range strings.Lines(file) {
+		head, phrases, found := strings.Cut(strings.TrimSpace(line), ": ")
+		if !found || strings.HasPrefix(line, "#") {
+			continue
+		}
+		kind, value, _ := strings.Cut(head, " ")
+		values := strings.Fields(value)
+		if kind == bySector {
+			values = []string{value}
+		}
+		for text := range strings.SplitSeq(phrases, "|") {
+			w := wordingOf(text)
+			for _, value := range values {
+				all = append(all, definition{w, kind, value})
+			}
+		}
+	}
+	return all
+}
