@@ -44,3 +44,18 @@ func TestLeadersQuestionsAreCountedWithinTheirRights(t *testing.T) {
 	}
 	o.signIn("admin").ask("POST", "/api/v0/questions", fieldValues{"q": "hồ sơ quá hạn"}).is(403)
 }
+
+func TestALeaderChangesAReadingsFiltersAndGetsTheNewCount(t *testing.T) {
+	b := newOffice(t).signIn("lan")
+	for _, code := range []string{"1.012766", "1.012796", "1.001193"} { // two of land, and a birth
+		b.saved("dossiers", fieldValues{"MaTTHC": code, "ChuHoSo": "Người Mẫu"})
+	}
+	for sector, want := range map[string]int{"Đất đai": 2, "Hộ tịch": 1, "Thuế": 0} {
+		var got reception.InterpretationAnswer
+		body := fieldValues{"q": "hồ sơ đất đai chưa xong", "filters": fieldValues{"key": sector}}
+		b.ask("POST", "/api/v0/questions", body).is(200).read(&got)
+		if r := got.Readings[0]; r.Key != sector || r.Total == nil || *r.Total != want || len(r.Filters) == 0 {
+			t.Errorf("%s gives %+v; want %d dossiers", sector, r, want)
+		}
+	}
+}

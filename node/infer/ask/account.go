@@ -21,7 +21,7 @@ var answers = map[string]string{
 	"any":  "count general what work yet province country report",
 	"list": "handling",
 
-	"figure":   "handling change than why",
+	"figure":   "change than why",
 	"compared": "most where rank quality",
 	"why":      "where rank",
 	"change":   "where quality",
@@ -64,11 +64,11 @@ var answers = map[string]string{
 	"/meetings":    "received",
 	"/conclusions": "/meetings tasks given mine " + progressAnswers,
 	"/reports":     "due soon expires " + progressAnswers + unitAnswers,
-	"/directives":  "tasks given mine change than " + progressAnswers + unitAnswers,
+	"/directives":  "tasks given mine change than share " + progressAnswers + unitAnswers,
 	"/disasters":   "/reports /households /asks by-hamlet received" + unitAnswers,
 	"/scores":      "points by-officer most rank resolved open average",
 	"/rules":       "received",
-	"/roadmap":     "/offices share " + progressAnswers + unitAnswers,
+	"/roadmap":     "/offices share than " + progressAnswers + unitAnswers,
 	"/hardest":     "by-commune commune",
 	"/regions":     "/hardest /roadmap dossiers procedure handling on_time in_time share change than by-commune commune",
 	"/asks":        "open handling" + unitAnswers,
@@ -100,7 +100,10 @@ func (o Office) subjects(d draft, q question) []string {
 	add(d.Figure != "", "figure", d.Figure, register, measure)
 	add(d.Collection != "", "list", d.Collection, q.state)
 	add(d.Mine, "mine")
-	add(d.By != "", "by-"+d.By)
+	add(d.Figure != "" && measure != received, "handling")
+	// A complaint's officer is who handles it, and neither who sent it nor whom it is about.
+	complaints := measure == received && (register == "petitions" || register == "letters")
+	add(d.By != "" && (d.By != "officer" || !complaints), "by-"+d.By)
 	add(d.By != "" && d.Key == "", "compared")
 	add(d.By != "" && q.by == bySector, "by-sector") // Other registers have kinds in place of sectors.
 	add(d.By == "department" && d.Key == "", "by-unit")
@@ -149,7 +152,7 @@ func (o Office) unused(d draft, q question) (left []string) {
 	// A page that lists all rows answers both a question and its opposite.
 	listsAll := d.Page != "" && !slices.Contains(pagesOfFigures, d.Page)
 	for _, p := range q.phrases {
-		applied := slices.Contains(q.used, p.typed) || slices.Contains(d.used, p.typed)
+		applied := slices.Contains(q.used, p.typed) && !listsAll || slices.Contains(d.used, p.typed)
 		if !applied && (p.negated && !listsAll || !slices.ContainsFunc(p.meanings, fits)) {
 			left = append(left, p.typed)
 		}

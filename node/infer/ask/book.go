@@ -34,13 +34,17 @@ func newWording(all []words.Word) wording {
 type entry struct {
 	wording
 	meanings []meaning
+	common   bool // it is in phrases.txt, and so the likeliest of the words with its letters
 }
 
-// book holds the known phrases, by their letters without accents.
+// book holds the known phrases that occur in one question, by their letters without accents.
 type book struct {
 	entries  map[string][]*entry
-	accented bool // the question was typed with accents, so a single word without any is meant as it stands
+	question string // without accents
+	accented bool   // the question was typed with accents, so a single word without any is meant as it stands
 }
+
+func (b book) needs(w wording) bool { return strings.Contains(b.question, w.plain) }
 
 // entry returns the entry of a phrase, and adds it if it is new.
 func (b book) entry(w wording) *entry {
@@ -70,21 +74,24 @@ func (b book) longest(all []words.Word) (n int, meanings []meaning) {
 
 // lookUp returns the meanings of every phrase that some words may be, in the order in which the book got them.
 func (b book) lookUp(all []words.Word) (meanings []meaning) {
+	var fitting []*entry
 	for _, e := range b.entries[words.Plain(all)] {
 		typed := newWording(all)
-		strict := b.accented && len(all) == 1 && typed.spelled[0] == all[0].Typed
 		if b.accented && e.accents == typed.accents {
 			return e.meanings
-		} else if !strict && spelling.Fits(typed.spelled, e.spelled) {
-			meanings = append(meanings, e.meanings...)
+		}
+		strict := b.accented && len(all) == 1 && typed.spelled[0] == all[0].Typed
+		if !strict && spelling.Fits(typed.spelled, e.spelled) {
+			fitting, meanings = append(fitting, e), append(meanings, e.meanings...)
 		}
 	}
-	// Without its accents, a small word mustn't become a subject: "ho" is "họ" and "hở" as well as "hộ".
-	if len(all) == 1 && len(meanings) > 1 && slices.Contains([]string{"page", "topic", bySector}, meanings[0].list) &&
-		slices.ContainsFunc(meanings, func(m meaning) bool { return m.list == "filler" }) {
-		return nil
+	if len(all) > 1 || len(fitting) < 2 || fitting[0].common ||
+		!slices.Contains([]string{"page", "topic", "state", "register", bySector}, meanings[0].list) {
+		return meanings
 	}
-	return meanings
+	// "Muon" is both "muộn" (late) and "muốn" (want). It neither decides the reading nor passes as a filler.
+	meanings = slices.DeleteFunc(meanings, func(m meaning) bool { return m.list == "filler" })
+	return slices.Insert(meanings, 0, meaning{list: "with"})
 }
 
 // hasAccents reports whether at least half of some words have accents, as in ordinary Vietnamese.

@@ -94,7 +94,7 @@ func unlessVague(q question, all []infer.Suggestion[Reading]) []infer.Suggestion
 	case q.register != "" || q.figure != "" || q.has("work", "procedure", "handling"):
 		return all
 	case slices.ContainsFunc(q.mentions, isTopic):
-		if q.state != "" && slices.ContainsFunc(q.mentions, mention.isSector) {
+		if (q.state != "" || q.sideBySide && q.has("quality")) && slices.ContainsFunc(q.mentions, mention.isSector) {
 			return all
 		}
 	case q.state != "" || len(q.rest) > 0 || q.by == "kind" || q.by == bySector,
@@ -156,6 +156,11 @@ var itemFigures = map[[2]any][2]string{
 
 // chooseFigure finds the figure that a question implies without naming it.
 func (q *question) chooseFigure(today tally.Day) {
+	// "Đang làm tốt" and "hoàn thành kém" ask how well the work is done, and not how much of it.
+	if said := q.states[q.state]; q.has("quality") && !q.has("count") &&
+		(q.state == resolved || q.state == open && strings.HasPrefix(plain(said), "dang ")) {
+		q.state, q.cues["handling"], q.used = "", said, append(q.used, said)
+	}
 	neutral := q.state == "" || q.state == received || q.state == resolved
 	if neutral && (q.register == "" || q.register == dossiers) {
 		q.mentions = slices.DeleteFunc(q.mentions, q.takeAsFigure)
@@ -307,8 +312,9 @@ func (o Office) readAsWork(q question) []infer.Suggestion[Reading] {
 	if l.may(schema.Read) && l.Level != Centre && !q.wantsFigure() && !q.sideBySide && len(q.units) == 0 &&
 		!q.has("why", "change") {
 		asList := q
-		countsReceived := (q.state == "" || q.state == received) && q.has("count") && len(q.mentions) == 0
-		if q.period == nil && (q.state == resolved || countsReceived) {
+		countsReceived := (q.state == "" || q.state == received) && q.has("count")
+		if q.period == nil && (q.state == resolved || countsReceived) &&
+			!slices.ContainsFunc(q.mentions, mention.isStatus) {
 			asList.period = new(o.usual())
 		}
 		lists = o.readAsAny(asList)

@@ -14,7 +14,11 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-var questionsFile = flag.String("questions", "testdata/leaders.tsv", "questions; those without a label are printed")
+var (
+	questionsFile  = flag.String("questions", "testdata/leaders.tsv", "questions; those without a label are printed")
+	questionsSeed  = flag.Uint64("questions.seed", 0, "repeats a run of generated questions")
+	questionsCount = flag.Int("questions.count", 40, "generated questions for each level")
+)
 
 // leaders returns those who ask: a chairman, Cao Bằng's and the centre's administrators, and two viewers of figures.
 func leaders() map[string]*Leader {

@@ -51,10 +51,10 @@ var (
 
 // rowLabels says what the rows of a page without filters are labelled with.
 var rowLabels = map[string]string{
-	"reports": "period unit", "directives": "period unit register sector",
-	"disasters": "period unit hamlet", "roadmap": "unit",
+	"reports": "period unit", "directives": "period unit register figure sector",
+	"disasters": "period unit hamlet number", "roadmap": "unit",
 	"asks": "unit", "meetings": "period", "conclusions": "period", "scores": "period unit officer",
-	"households": "hamlet", "benefits": "hamlet",
+	"households": "hamlet", "benefits": "hamlet", "silent": "number",
 }
 
 // provinceRights replaces the rights of pages that are different ones at a province.
@@ -126,8 +126,11 @@ func (o Office) pagesFor(q question) []string {
 		q.has("points") && uncounted && len(q.mentions) == 1 && q.mentions[0].meanings[0].list == "CanBo":
 		return []string{"scores"}
 	case !whole || q.figure != "":
-	case q.state == dueThen && uncounted && len(q.periods)+len(q.rest) == 0 && o.Leader.Level == Commune:
+	case q.state == dueThen && uncounted && len(q.rest) == 0 && o.Leader.Level == Commune &&
+		q.period.From <= o.today() && q.period.To >= o.today() && (len(q.periods) == 0 || q.states[soon] != ""):
 		return []string{"reminders"}
+	case q.state == received && q.has("handling") && (uncounted || q.register == dossiers) && !q.sideBySide:
+		return []string{"overview"}
 	case q.state != "":
 	case uncounted && q.has("why") && q.has("rank", "quality"):
 	case uncounted && q.sideBySide && (len(q.rest) == 0 || q.has("quality", "rank", "news")):
@@ -186,9 +189,14 @@ func (o Office) withRows(d draft, q question) draft {
 	for _, m := range q.mentions {
 		lookFor(m.split(), m.typed)
 	}
+	for _, rest := range q.rest {
+		if number(rest) > 0 {
+			lookFor("number", rest)
+		}
+	}
 	named := false // "chỉ đạo về hồ sơ" is a directive, but "hồ sơ cần chỉ đạo" isn't
 	for _, p := range q.phrases {
-		if named = named || p.is("page"); !p.negated && (p.is("unit") || named && p.is("register")) {
+		if named = named || p.is("page"); !p.negated && (p.is("unit") || named && p.is("register", "figure")) {
 			lookFor(p.meanings[0].list, p.typed)
 		}
 	}

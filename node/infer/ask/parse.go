@@ -19,6 +19,11 @@ func (m mention) isSector() bool {
 	return slices.ContainsFunc(m.meanings, func(one meaning) bool { return one.list == bySector })
 }
 
+// isStatus reports whether it says how a record stands today, whenever that was received.
+func (m mention) isStatus() bool {
+	return strings.HasPrefix(m.meanings[0].list, "TrangThai") || m.meanings[0].value == true
+}
+
 // namedPeriod is a period in a question.
 type namedPeriod struct {
 	tally.Range
@@ -79,8 +84,7 @@ const maxPhrase = 8
 
 // parse divides some words into phrases, and adds what they say to q.
 func (o Office) parse(all []words.Word, q question) question {
-	b, today := o.book(), o.today()
-	b.accented = hasAccents(all)
+	b, today := o.book(all), o.today()
 	q.states, q.cues, q.typed = map[string]string{}, map[string]string{}, map[string]string{}
 	unknown := 0 // where the run of unknown words began
 	for at := 0; at < len(all); {
@@ -162,7 +166,7 @@ func (b book) phraseAt(all []words.Word) (n int, p phrase) {
 	if n > 1 { // Its last words may rather begin the next phrase.
 		following, _ := b.longest(all[n:])
 		overlapping, _ := b.longest(all[n-1:])
-		if shorter, meanings := b.longest(all[:n-1]); overlapping > 1 && following == 0 ||
+		if shorter, meanings := b.longest(all[:n-1]); overlapping > 1 && (following == 0 || p.is("unknown")) ||
 			shorter == n-1 && overlapping > 1+following {
 			n, p.meanings = shorter, meanings
 		}

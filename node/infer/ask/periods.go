@@ -39,6 +39,7 @@ var periods = []struct {
 	}},
 	{starts(`tu dau (tuan|thang|quy|nam)(?: nay)?(?: (?:den|toi) nay)?`), current},
 	{starts(`dau (tuan|thang|quy|nam) (?:den|toi) (?:nay|gio)`), current},
+	{starts(`tu (sang) (?:den|toi) (?:nay|gio)`), current},
 	{starts(`ca (tuan|thang|quy|nam)$`), current},
 	{starts(`(?:6 thang|sau thang|nua) (dau|cuoi)(?: nam)?` + year), func(s []string, today tally.Day) tally.Range {
 		return parsed("%d-H%d", yearOf(s[2], today), map[string]int{"dau": 1, "cuoi": 2}[s[1]])
@@ -52,6 +53,12 @@ var periods = []struct {
 			return tally.Range{From: today, To: today + days}
 		}
 		return tally.Range{From: today - days + 1, To: today}
+	}},
+	{starts(`thang (\d\d?) vua (?:qua|roi)`), func(s []string, today tally.Day) tally.Range {
+		if r := month(s[1], "nay", today); r.From <= today {
+			return r
+		}
+		return month(s[1], "truoc", today)
 	}},
 	{starts(`thang (\d\d?)` + year), func(s []string, today tally.Day) tally.Range { return month(s[1], s[2], today) }},
 	{starts(`quy ([1-4]|i{1,3}|iv)` + year), func(s []string, today tally.Day) tally.Range {

@@ -45,10 +45,14 @@ var fixed = sync.OnceValue(func() []definition { return readDefinitions(phrasesF
 
 func plain(text string) string { return words.Plain(words.Split(text, maxWords)) }
 
-// book returns the meanings of all phrases, the office's own with the fixed ones.
-func (o Office) book() book {
-	b := book{entries: make(map[string][]*entry, len(fixed())+len(vocabulary()))}
-	add := func(phrase string, m meaning) { b.entry(wordingOf(phrase)).add(m) }
+// book returns the meanings of a question's phrases, the office's own with the fixed ones.
+func (o Office) book(question []words.Word) book {
+	b := book{entries: map[string][]*entry{}, question: words.Plain(question), accented: hasAccents(question)}
+	add := func(phrase string, m meaning) {
+		if strings.Contains(b.question, plain(phrase)) {
+			b.entry(wordingOf(phrase)).add(m)
+		}
+	}
 	listed := map[string]bool{}
 	for _, c := range o.Pack.Collections {
 		if c.Place != "" || c.KPI == nil {
@@ -73,13 +77,17 @@ func (o Office) book() book {
 		}
 	}
 	for _, d := range fixed() {
+		if !b.needs(d.wording) {
+			continue
+		}
 		if list := o.Pack.CodeLists[d.kind]; list != nil {
 			item, _ := list.Item(d.value)
 			b.entry(d.wording).add(meaning{d.kind, item.Code, item.Label})
 		} else if d.kind == "flag" {
 			b.entry(d.wording).add(meaning{list: d.value, value: true})
 		} else if d.kind == strings.ToLower(d.kind) { // a state means more than a status of the same name
-			b.entry(d.wording).meanings = []meaning{{list: d.kind, value: d.value}}
+			e := b.entry(d.wording)
+			e.meanings, e.common = []meaning{{list: d.kind, value: d.value}}, true
 		}
 	}
 	o.addVocabulary(b)
@@ -98,7 +106,7 @@ var (
 // waysToSay returns a name as it is, a person's by title and given name, and a hamlet's with
 // any word for a hamlet.
 func waysToSay(name string, person, hamlet bool) []string {
-	name = strings.Join(wordingOf(name).spelled, " ")
+	name = strings.ToLower(strings.Join(strings.Fields(name), " "))
 	all, short, before := []string{name}, name, []string(nil)
 	if person {
 		short, before = name[strings.LastIndex(name, " ")+1:], titles

@@ -91,6 +91,9 @@ func (d draft) narrowed(p *schema.Pack, c *schema.Collection, m mention) (all []
 		c = p.Collections[max(i, 0)]
 	}
 	for _, meaning := range m.meanings {
+		if meaning.value == d.Key { // It was said twice.
+			return []draft{d.using(m.typed)}
+		}
 		if meaning.list == bySector && d.Figure != "" && d.By == "" && hasProcedures(c) {
 			with := d.using(m.typed)
 			with.By = bySector

@@ -18,12 +18,13 @@ var vocabulary = sync.OnceValue(func() []definition { return readDefinitions(voc
 // addVocabulary adds the sectors to a book and, for a leader, her words and the names of her units.
 func (o Office) addVocabulary(b book) {
 	for _, name := range o.Sectors {
-		if w := wordingOf(name); len(w.spelled) > 1 {
+		if w := wordingOf(name); len(w.spelled) > 1 && b.needs(w) {
 			b.entry(w).add(meaning{list: bySector, value: name})
 		}
 	}
 	for _, d := range vocabulary() {
-		if d.kind == bySector && !slices.Contains(o.Sectors, d.value) || d.kind != bySector && o.Leader == nil {
+		if !b.needs(d.wording) ||
+			d.kind == bySector && !slices.Contains(o.Sectors, d.value) || d.kind != bySector && o.Leader == nil {
 			continue
 		}
 		e, m := b.entry(d.wording), meaning{list: d.kind, value: d.value}

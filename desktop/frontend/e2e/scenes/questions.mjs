@@ -5,7 +5,7 @@ import { accessible } from '../accessible.mjs'
 /** Types a question into the page's only bar, and returns the text of the reading that it waits for. */
 async function ask(page, question, reading) {
   await page.locator('input[name="find"]').fill(question)
-  return page.getByRole('option', { name: reading }).first().innerText()
+  return page.getByRole('listbox').getByRole('option', { name: reading }).first().innerText()
 }
 
 export const scenes = [
@@ -23,12 +23,21 @@ export const scenes = [
     },
   ],
   [
+    'the keyboard changes a filter of the reading',
+    async ({ box: { page, base } }) => {
+      await page.goto(`${base}/morning`)
+      await ask(page, 'Hồ sơ chưa xong', /Hồ sơ: đang giải quyết/)
+      for (const key of ['Tab', 'Tab', 'ArrowDown', 'Enter']) await page.keyboard.press(key)
+      await page.waitForURL(/figures\/dossiers\.overdue\?period=recent/)
+    },
+  ],
+  [
     'a forecast is refused, and unknown words get no count',
     async ({ box: { page, base } }) => {
       await page.goto(`${base}/morning`)
       await page.locator('input[name="find"]').fill('Dự báo hồ sơ tháng sau')
       await page.getByText('Máy không dự báo').waitFor()
-      assert.doesNotMatch(await ask(page, 'Hồ sơ tàu ngầm quá hạn', /không xét/), /\d/)
+      assert.match(await ask(page, 'Hồ sơ tàu ngầm quá hạn', /không xét/), /số liệu$/)
     },
   ],
   [

@@ -9914,6 +9914,10 @@ export interface components {
             step: components["schemas"]["TakenStep"];
         };
         LeaderQuestion: {
+            /** @description Values for the first reading, by name. */
+            filters?: {
+                [key: string]: string;
+            };
             /** @description A question in Vietnamese, with or without accents. */
             q: string;
         };
@@ -12739,7 +12743,9 @@ export interface components {
                 [key: string]: unknown;
             };
             figure?: string;
-            /** @description The period's first day. */
+            /** @description Of a leader's first reading: what she can change. */
+            filters?: components["schemas"]["ReadingFilter"][] | null;
+            /** @description The period's first day. A figure without one is of the period recent. */
             from?: string;
             key?: string;
             mine?: boolean;
@@ -12764,6 +12770,19 @@ export interface components {
              * @description Of a list or a counted figure, if every word was understood.
              */
             total?: number;
+            /** @description The question's phrases that it doesn't account for. */
+            unused?: string[] | null;
+        };
+        ReadingFilter: {
+            label: components["schemas"]["Text"];
+            name: string;
+            options: components["schemas"]["ReadingOption"][];
+            /** @description That of one of the options. */
+            value: string;
+        };
+        ReadingOption: {
+            label: components["schemas"]["Text"];
+            value: string;
         };
         Reason: {
             en: string;

@@ -5,7 +5,7 @@ import css from '../reception/today/find.module.css'
 import { showCount } from '../../base/format/number'
 import { showDate } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
-import { withQuery } from '../overview/queries'
+import { recent, withQuery } from '../overview/queries'
 import { useListMemory } from '../../feature/list/memory'
 import { firstState } from '../../base/schema/search'
 import { SuggestionMark } from './Suggested'
@@ -13,6 +13,7 @@ import type { QuestionReading } from './calls'
 import { asksPaths } from '../asks/routes'
 import { directivesPaths } from '../directives/routes'
 import { overviewPaths } from '../overview/routes'
+import { useReports } from '../reports/queries'
 import { reportsPaths } from '../reports/routes'
 import { rulesPaths } from '../rules/routes'
 import { scoresPaths } from '../scores/routes'
@@ -39,6 +40,9 @@ const pages: Record<string, [path: string, query?: Record<string, string>]> = {
   meetings: [paths.list('meetings')],
   conclusions: [paths.list('conclusions')],
   reports: [reportsPaths.reports],
+  disasters: [reportsPaths.reports],
+  hardest: [paths.home, { q: 'khu vực III' }],
+  regions: [roadmapPaths.roadmap],
   directives: [directivesPaths.directives],
   scores: [scoresPaths.scores()],
   rules: [rulesPaths.rules],
@@ -50,7 +54,8 @@ const pages: Record<string, [path: string, query?: Record<string, string>]> = {
   benefits: [benefitsPaths.households],
 }
 
-export function useOpenReading() {
+export function useOpenReading(readings: QuestionReading[]) {
+  const reports = useReports(readings.some(({ page }) => page === 'disasters')).data
   const { remember } = useListMemory()
   return ({
     page = '',
@@ -70,7 +75,13 @@ export function useOpenReading() {
     suggested,
   }: QuestionReading) => {
     const scope = { commune, period: from && `${from}..${to ?? from}` }
-    if (figure !== undefined) return navigate(withQuery(overviewPaths.figure(figure), { by, key, ...scope }))
+    if (figure !== undefined)
+      return navigate(
+        withQuery(overviewPaths.figure(figure), { by, key, commune, period: scope.period ?? recent.period }),
+      )
+    // Among several disasters, or none, she chooses in the list of reports.
+    const [disaster, another] = reports?.filter((report) => report.disaster) ?? []
+    if (page === 'disasters' && disaster && !another) return navigate(reportsPaths.report(disaster.id))
     const [path, query] = pages[page] ?? []
     if (path === paths.home && commune !== undefined) return navigate(watchPaths.office(commune))
     if (path !== undefined) return navigate(withQuery(path, { ...query, ...scope }))

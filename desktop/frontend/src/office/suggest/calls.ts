@@ -12,7 +12,8 @@ export type Sureness = Schemas['Sureness']
 export const suggestCalls = ({ client, run }: Transport) => ({
   sorting: (body: { id?: string; values: Record<string, string> }, signal: AbortSignal) =>
     run(client.POST('/api/v0/suggestions/petition', { body, signal })),
-  question: (q: string, signal: AbortSignal) => run(client.POST('/api/v0/questions', { body: { q }, signal })),
+  question: (q: string, filters: Record<string, string>, signal: AbortSignal) =>
+    run(client.POST('/api/v0/questions', { body: { q, filters }, signal })),
   delays: (records: Schemas['RecordRef'][]) => run(client.POST('/api/v0/suggestions/late', { body: { records } })),
   /** A picture is a JPEG or PNG file in base64. */
   readPaper: (body: { text: string } | { picture: string }) => run(client.POST('/api/v0/suggestions/paper', { body })),

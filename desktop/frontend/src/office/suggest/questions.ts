@@ -1,15 +1,19 @@
 // A leader's question, as the node reads it.
 import { useQuery } from '@tanstack/react-query'
+import { useState } from 'react'
 import { useApi, useAtProvince } from '../../base/api/queries'
 import { useAtCentre } from '../../feature/network/level'
 import { suggestCalls } from './calls'
 
-/** While the next answer is awaited, it keeps the last one and is `stale`. */
+/** While the next answer is awaited, it keeps the last one and is `stale`. Another question forgets her filters. */
 export function useAnswer(question: string, enabled: boolean) {
   const api = useApi(suggestCalls)
+  const [choice, setChoice] = useState({ question, filters: {} })
+  if (choice.question !== question) setChoice({ question, filters: {} })
+  const filters: Record<string, string> = choice.question === question ? choice.filters : {}
   const query = useQuery({
-    queryKey: ['kpis', 'question', question],
-    queryFn: ({ signal }) => api.question(question, signal),
+    queryKey: ['kpis', 'question', question, filters],
+    queryFn: ({ signal }) => api.question(question, filters, signal),
     enabled,
     placeholderData: (last) => last,
   })
@@ -17,6 +21,10 @@ export function useAnswer(question: string, enabled: boolean) {
   return {
     arrived: all !== undefined || query.isError,
     stale: enabled && (query.isPlaceholderData || query.isPending),
+    pending: query.isPlaceholderData ? filters : {},
+    choose: (name: string, value: string) => setChoice({ question, filters: { ...filters, [name]: value } }),
+    /** The first reading under her latest choice. If that fails, `error` says why. */
+    latest: async () => (query.isPlaceholderData ? await query.refetch() : query).data?.readings[0],
     error: query.error,
     readings: all?.filter(({ refusal }) => refusal === undefined) ?? [],
     refusal: all?.find(({ refusal }) => refusal !== undefined)?.suggested.why,

@@ -54,6 +54,8 @@ export default {
     },
     understood: 'Understood as',
     didYouMean: 'Which do you mean?',
+    filters: 'Press Tab to change how it was understood',
+    open: 'Show the answer',
     figure: 'figure',
     page: 'page',
   },

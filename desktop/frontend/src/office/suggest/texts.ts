@@ -54,6 +54,8 @@ export const suggestTexts = defineTexts({
     },
     understood: 'Đang tìm theo',
     didYouMean: 'Bạn muốn xem gì?',
+    filters: 'Bấm Tab để sửa cách máy hiểu',
+    open: 'Xem kết quả',
     figure: 'số liệu',
     page: 'mở trang',
   },

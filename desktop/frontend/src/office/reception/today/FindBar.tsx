@@ -2,9 +2,11 @@
 // What is found stands below in groups; Enter takes the first, unless that is an unsure guess.
 import { Combobox, useCombobox } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
-import { useEffect, useRef, useState, type KeyboardEvent } from 'react'
+import { useEffect, useRef, useState, type FocusEvent, type KeyboardEvent } from 'react'
 import { ProcedureFacts } from '../../suggest/ProcedureFacts'
 import { readingKey, Readings, useOpenReading } from '../../suggest/Readings'
+import { ReadingFilters } from '../../suggest/ReadingFilters'
+import type { QuestionReading } from '../../suggest/calls'
 import { useAnswer, useExampleQuestion } from '../../suggest/questions'
 import { ProblemNote } from '../../../base/ui/ProblemNote'
 import { useApi, useAtProvince, useRights, useSchema } from '../../../base/api/queries'
@@ -66,6 +68,7 @@ export function FindBar({ schema, leads = false, filter }: Props) {
   const example = useExampleQuestion()
   const api = useApi(todayCalls)
   const input = useRef<HTMLInputElement>(null)
+  const dropdown = useRef<HTMLDivElement>(null)
   const [own, setOwn] = useState('')
   const [typed, setTyped] = [filter?.text ?? own, filter?.onText ?? setOwn]
   const asked = typed.trim()
@@ -101,20 +104,24 @@ export function FindBar({ schema, leads = false, filter }: Props) {
   const takesFocus = !leads || filter !== undefined
   const understood = readings.length > 0 && <Readings readings={readings} first={firstKey} />
   const showList = useShowList()
-  const openReading = useOpenReading()
+  const openReading = useOpenReading(readings)
   useShortcuts({ '/': () => input.current?.focus() })
   useEffect(
     () => (takesFocus ? whenUncovered(() => input.current?.focus({ preventScroll: true })) : undefined),
     [takesFocus],
   )
+  const open = (reading: QuestionReading) => {
+    combobox.closeDropdown()
+    filter?.onText('') // A question doesn't stay in the browser's history.
+    openReading(reading)
+    filter?.onOpened()
+  }
+  const onBlur = ({ relatedTarget }: FocusEvent) => {
+    if (relatedTarget !== input.current && !dropdown.current?.contains(relatedTarget)) combobox.closeDropdown()
+  }
   const take = (key: string | undefined) => {
     const reading = readings.find((one) => readingKey(one) === key)
-    if (reading !== undefined) {
-      combobox.closeDropdown()
-      filter?.onText('') // A question doesn't stay in the browser's history.
-      openReading(reading)
-      return filter?.onOpened()
-    }
+    if (reading !== undefined) return open(reading)
     const page = pages.find((one) => pageKey(one) === key)
     if (page !== undefined) return navigate(page.to)
     const choice = choices.find((one) => one.key === key)
@@ -137,7 +144,7 @@ export function FindBar({ schema, leads = false, filter }: Props) {
     if (event.key === 'Enter' && combobox.getSelectedOptionIndex() < 0 && !stale) take(firstKey)
   }
   return (
-    <Combobox store={combobox} transitionProps={{ duration: 0 }} onOptionSubmit={take}>
+    <Combobox store={combobox} withinPortal={!leads} transitionProps={{ duration: 0 }} onOptionSubmit={take}>
       <Combobox.DropdownTarget>
         <label className={css.bar}>
           <kbd aria-hidden="true">/</kbd>
@@ -159,18 +166,32 @@ export function FindBar({ schema, leads = false, filter }: Props) {
                 combobox.openDropdown()
               }}
               onFocus={() => combobox.openDropdown()}
-              onBlur={() => combobox.closeDropdown()}
+              onBlur={onBlur}
               onKeyDown={onKey}
             />
           </Combobox.EventsTarget>
         </label>
       </Combobox.DropdownTarget>
-      <Combobox.Dropdown hidden={!ready || (leads ? !answer.arrived : found.data === undefined)}>
+      <Combobox.Dropdown
+        ref={dropdown}
+        tabIndex={-1}
+        onBlur={onBlur}
+        hidden={!ready || (leads ? !answer.arrived : found.data === undefined)}
+      >
         {answer.error !== null && <ProblemNote error={answer.error} />}
         {answer.refusal && <Combobox.Header role="status">{label(answer.refusal)}</Combobox.Header>}
         {doubted && <Combobox.Header role="status">{t('ai.ask.unsure')}</Combobox.Header>}
         {!leads && firstKey === undefined && choices.length > 0 && (
           <Combobox.Header role="status">{t('ai.chooseProcedure')}</Combobox.Header>
+        )}
+        {readings[0] && (
+          <ReadingFilters
+            reading={readings[0]}
+            pending={answer.pending}
+            onChoose={answer.choose}
+            onOpen={() => void answer.latest().then((reading) => reading && open(reading))}
+            onLeave={() => input.current?.focus()}
+          />
         )}
         <Combobox.Options mah={520} style={{ overflowY: 'auto' }} aria-label={leads ? t('ai.understood') : name}>
           {asking && understood}

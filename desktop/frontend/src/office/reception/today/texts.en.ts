@@ -89,7 +89,7 @@ export default {
       hint: 'Ask in Vietnamese: {{example}}',
       filterHint: 'A name, a state, or a question: {{example}}',
       none: 'That wasn’t understood. Ask in Vietnamese, such as “{{example}}”',
-      unsure: 'This may not be what you meant. Choose a row, or ask in other words.',
+      unsure: 'This may not be what you meant. Choose a row, change the filters, or ask in other words.',
     },
   },
 } satisfies typeof todayTexts.vi

@@ -89,7 +89,7 @@ export const todayTexts = defineTexts({
       hint: 'Hỏi, ví dụ: {{example}}',
       filterHint: 'Gõ tên, tình trạng, hoặc hỏi: {{example}}',
       none: 'Máy chưa hiểu câu này. Hãy thử hỏi như: “{{example}}”',
-      unsure: 'Máy chưa chắc đã hiểu đúng. Hãy chọn một dòng, hoặc hỏi cách khác.',
+      unsure: 'Máy chưa chắc đã hiểu đúng. Hãy chọn một dòng, sửa bộ lọc hoặc hỏi cách khác.',
     },
   },
 })
