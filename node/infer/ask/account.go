@@ -54,8 +54,8 @@ var answers = map[string]string{
 	"quality.score":    "points " + shareAnswers,
 
 	"page":         "why quality news remaining",
-	"/overview":    "dossiers procedure handling change than where received",
-	"/ranking":     "dossiers procedure handling change than points",
+	"/overview":    "where received " + trendAnswers,
+	"/ranking":     "points " + trendAnswers,
 	"/qd766":       "qd766.measured points change than most where average share",
 	"/quality":     "quality.score points change than most where share dossiers",
 	"/morning":     "urgent handling most mine",
@@ -70,7 +70,7 @@ var answers = map[string]string{
 	"/rules":       "received",
 	"/roadmap":     "/offices share than " + progressAnswers + unitAnswers,
 	"/hardest":     "by-commune commune",
-	"/regions":     "/hardest /roadmap dossiers procedure handling on_time in_time share change than by-commune commune",
+	"/regions":     "/hardest /roadmap by-commune commune on_time in_time share " + trendAnswers,
 	"/asks":        "open handling" + unitAnswers,
 	"/offices":     "duration" + unitAnswers,
 	"/silent":      "/offices duration overdue" + unitAnswers,
@@ -81,6 +81,7 @@ var answers = map[string]string{
 }
 
 const (
+	trendAnswers    = "dossiers procedure handling change than"
 	shareAnswers    = "share quality average remaining rank"
 	onTimeAnswers   = "on_time in_time late overdue running resolved news " + shareAnswers
 	progressAnswers = "received open overdue resolved late in_time handling"

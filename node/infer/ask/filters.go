@@ -110,7 +110,8 @@ func (r *refiner) figure() {
 		measure = received
 	}
 	for _, f := range r.Pack.Figures {
-		if id, found := strings.CutPrefix(f.ID, register+"."); found && (id == measure || slices.Contains(measures, id)) {
+		id, found := strings.CutPrefix(f.ID, register+".")
+		if found && (id == measure || slices.Contains(measures, id)) {
 			figures = append(figures, ReadingOption{id, cmp.Or(f.Name, f.Label)})
 		}
 	}

@@ -222,7 +222,8 @@ func (q *question) take(meanings []meaning, typed string) bool {
 			q.cues[wider] = typed
 		}
 	case "page", "topic", "unit":
-		if bound := meanings[len(meanings)-1].list == "with"; q.noTopics && (kind == "topic" || kind == "page" && bound) {
+		bound := meanings[len(meanings)-1].list == "with"
+		if q.noTopics && (kind == "topic" || kind == "page" && bound) {
 			return bound
 		}
 		named := map[string]*[]string{"page": &q.pages, "topic": &q.topics, "unit": &q.units}[kind]

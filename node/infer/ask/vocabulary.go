@@ -59,7 +59,8 @@ var (
 	kindOfUnit  = lazyregexp.New(`(?i)^(x[aã]|ph[uư][oờ]ng|đặc khu|t[iỉ]nh|thành phố) `)
 	shortPeriod = lazyregexp.New(`(?i)(^|\s)([tq])(\d\d?)\b`)
 	// A table shows all units with their values, so neither "top 5" nor "95 %" narrows it.
-	topCount   = lazyregexp.New(`(?i)\btop ?\d+|(^|tôi |toi |xem |sách |sach |kê |biết |anh |chị |, )(?:\d+|ba|năm|mười) (x[aã]|t[iỉ]nh) `)
+	topCount = lazyregexp.New(`(?i)\btop ?\d+|(^|tôi |toi |xem |sách |sach |kê |biết |anh |chị |, )` +
+		`(?:\d+|ba|năm|mười) (x[aã]|t[iỉ]nh) `)
 	percentage = lazyregexp.New(`(\d+([.,]\d+)? ?)?%`)
 	// A negation before a punctuation mark only ends the first of two questions.
 	endOfClause = lazyregexp.New(`(?i) (không|khong|ko|chưa|chua) ?[,?.;]+( *\pL)`)

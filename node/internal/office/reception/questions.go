@@ -36,7 +36,7 @@ type Reading struct {
 	Mine       bool           `json:"mine,omitempty"`
 	Text       string         `json:"text,omitempty"`
 	Dated      string         `json:"dated,omitempty" doc:"The field that lies in the period."`
-	From       string         `json:"from,omitempty" doc:"The period's first day. A figure without one is of the period recent."`
+	From       string         `json:"from,omitempty" doc:"The period's first day. A figure's default is recent."`
 	To         string         `json:"to,omitempty" doc:"Its last."`
 
 	Figure string `json:"figure,omitempty"`

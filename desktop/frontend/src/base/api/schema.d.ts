@@ -12745,7 +12745,7 @@ export interface components {
             figure?: string;
             /** @description Of a leader's first reading: what she can change. */
             filters?: components["schemas"]["ReadingFilter"][] | null;
-            /** @description The period's first day. A figure without one is of the period recent. */
+            /** @description The period's first day. A figure's default is recent. */
             from?: string;
             key?: string;
             mine?: boolean;
