@@ -3,14 +3,18 @@ import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import { draw, fakeApi } from '../../testkit/render'
 import { FindBar } from '../reception/today/FindBar'
+import type { Report } from '../reports/calls'
 import type { QuestionReading, suggestCalls } from './calls'
 
 /** Asks a question that the node reads as given, presses Enter, and returns the address. */
-async function ask(reading: Partial<QuestionReading>, reports: object[] = []) {
+async function ask(reading: Partial<QuestionReading>, reports: Partial<Report>[] = []) {
   history.replaceState(null, '', '/morning')
   const readings = [{ sure: true, suggested: { score: 0.9, why: { vi: 'Cách hiểu', en: 'Reading' } }, ...reading }]
   await draw(<FindBar leads />, {
-    api: fakeApi({ question: () => Promise.resolve({ readings }), reports: () => Promise.resolve(reports) }),
+    api: fakeApi({
+      question: () => Promise.resolve({ readings }),
+      reports: () => Promise.resolve(reports as Report[]),
+    }),
   })
   await userEvent.click(screen.getByRole('combobox'))
   await userEvent.paste('câu hỏi')
