@@ -61,6 +61,7 @@ func TestEveryOptionCanBeChosenAndNoChoiceChangesNothing(t *testing.T) {
 		for _, question := range []string{
 			"hồ sơ quá hạn", "việc chưa xong tháng 11", "hồ sơ khai sinh", "phản ánh theo loại", "điểm 766 tháng 3",
 			"tỷ lệ thanh toán trực tuyến", "phí chứng thực", "chất lượng dữ liệu theo thôn", "ngân sách",
+			"bao nhiêu đăng ký khai sinh",
 		} {
 			first := o.Read(question)[0]
 			same, filters := o.Refine(first, nil)
@@ -74,7 +75,8 @@ func TestEveryOptionCanBeChosenAndNoChoiceChangesNothing(t *testing.T) {
 						return g.Name == f.Name && g.Value == option.Value
 					})
 					_, exists := o.Pack.Figure(got.Value.Figure)
-					if !taken || option.Label.VI == "" || got.Value.Figure != "" && !exists ||
+					if !taken || option.Label.VI == "" || option.Label.VI == "1.001193" ||
+						got.Value.Figure != "" && !exists ||
 						asker == "@party" && got.Value.By == "officer" {
 						t.Errorf("%s %s with %s=%v: got %+v", asker, question, f.Name, option, got)
 					}

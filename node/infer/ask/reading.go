@@ -108,6 +108,9 @@ func (d draft) narrowed(p *schema.Pack, c *schema.Collection, m mention) (all []
 		}
 		f := c.Fields[i]
 		with, fits := d.using(m.typed).about(meaning.list).with(c, f.Name, meaning.value)
+		if hasProcedures(c) && f.Name == c.Clock.Procedure {
+			with.ProcedureName = meaning.label.VI
+		}
 		if fits && meaning.value == true {
 			all = append(all, with.saying(strings.ToLower(f.Label.VI), strings.ToLower(f.Label.EN)))
 		} else if fits {
