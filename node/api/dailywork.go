@@ -75,8 +75,16 @@ func (s *server) registerDailyWork() {
 	}.Routes()...)
 	s.add(slips.Handlers{Workspace: s.ws, RegisterCode: s.registerCode, CodeKeeper: slipcode.Keeper}.Routes()...)
 	s.add(submit.Handlers{Workspace: s.ws, Sender: s.Sender}.Routes()...)
+	held, _ := s.Unfiltered.(portal.Store) // The released interface Engine can gain no method.
 	s.add(portal.Handlers{
-		Workspace: s.ws, Explain: s.explain,
+		Workspace: s.ws, Explain: s.explain, Unfiltered: held,
+		Identity: func() (machine, commune string) {
+			info := s.basicInfo()
+			if info.Commune != nil {
+				commune = info.Commune.Code
+			}
+			return info.Device, commune
+		},
 		Save: func(ctx context.Context, c string, change engine.Change, values map[string]any) error {
 			by := s.saver(ctx)
 			by.Office.Relays = true // The portal's list says it, so it needs no leader's approval.

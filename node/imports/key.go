@@ -19,6 +19,9 @@ import (
 func (v *converter) identify(row sheet.Row, j *judged) (whole bool) {
 	if v.Mapping != nil {
 		v.mappedKey(row, j)
+		if v.Sparse && v.CodeLists != nil { // The file may have a procedure's name and lack its code.
+			j.Defaults = v.defaults(j.Values)
+		}
 		return !v.Mapping.Partial
 	}
 	j.Defaults = v.defaults(j.Values)

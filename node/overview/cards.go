@@ -56,8 +56,9 @@ func (d *Desk) frame(ctx context.Context, q figures.Query, ids ...string) (Frame
 	for n := 1 - trend; n <= 0; n++ {
 		f.Periods = append(f.Periods, PeriodOf(q.Range.Shift(n)))
 	}
-	if d.Undecided == nil {
-		return f, nil
+	var err error
+	if f.Reach.PortalListMS, err = d.portalListMS(q, ids); err != nil || d.Undecided == nil {
+		return f, err
 	}
 	records, err := d.Undecided(ctx)
 	if err != nil {

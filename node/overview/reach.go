@@ -41,6 +41,8 @@ type Reach struct {
 	Mergers []node.Text `json:"mergers,omitempty" doc:"Mergers by which the figures are grouped, in earlier periods too."`
 
 	Undecided int `json:"undecided,omitempty" doc:"Counted records that wait for a decision; in a set or one figure."`
+
+	PortalListMS int64 `json:"portal_list_ms,omitempty" doc:"The latest event in the portal's last imported list."`
 }
 
 // Reach returns what a query's figures cover. A missing save may correct any period.

@@ -1,57 +1,40 @@
 package portal
 
 import (
-	"cmp"
 	"context"
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/schema"
-	"github.com/vungxa/vungxa/node/sheet"
 )
 
 // wordsCollection stores the office's translations of the portal's status texts into its own statuses.
 const wordsCollection = "portal_words"
 
-// statusColumn is the column with the status texts in the portal's list, as list.yaml calls it.
-const statusColumn = "Trạng thái"
-
-// maxCells bounds a list, all of which is held in memory. It is a busy commune's year: 20,000 rows of 20 columns.
-const maxCells = 400_000
-
 // Compare reads a list that the official system exported, and compares it with the office's dossiers. If the file can't
 // be read, the error says why.
 func Compare(ctx context.Context, d *reception.Desk, content []byte) (*Comparison, error) {
-	m, err := imports.ReadMapping("list.yaml", listMapping)
+	p, err := read(ctx, d, content)
 	if err != nil {
 		return nil, err
 	}
-	c, ok := d.Pack().Collection(m.Collection)
-	if !ok {
-		return nil, node.Errorf(node.NotFound, "Mẫu của văn phòng không có hồ sơ.", "the office's pack has no dossiers")
-	}
-	known, err := statusWords(d, c)
+	waiting, err := d.Work(ctx, reception.Officer{}, reception.OfficialFigure, engine.MaxCounted)
 	if err != nil {
 		return nil, err
 	}
-	out := &Comparison{}
-	job := imports.Job{File: sheet.Bytes(content), Collection: c, Now: d.Now(), Mapping: m, Sparse: true, Rewrite: map[string]func(string) string{
-		statusColumn:  func(text string) string { return out.read(text, known) },
-		m.Key.From[0]: func(text string) string { return cmp.Or(schema.TypedOfficialCode(text), text) },
-	}}
-	job.MaxCells = maxCells
-	rows := &reader{}
-	report, err := job.Run(ctx, rows)
+	open, err := p.matchCodes(ctx)
 	if err != nil {
 		return nil, err
 	}
-	out.Rows, out.Faults = report.Rows, report.Faults
-	return out, (&comparing{d, c, out}).all(ctx, rows.rows)
+	mine := slices.DeleteFunc(waiting.Items, func(v *engine.View) bool { return v.Collection != p.c.ID || v.Damaged })
+	for _, row := range p.propose(open, mine) {
+		p.out.Missing = append(p.out.Missing, p.missing(row))
+	}
+	return p.out, nil
 }
 
 // read records a status text from the list, and returns the status that it maps to.
@@ -89,39 +72,26 @@ func statusWords(d *reception.Desk, c *schema.Collection) (map[string]string, er
 	})
 }
 
-// reader is a sink that keeps the rows and writes nothing.
-type reader struct{ rows []imports.Row }
-
-func (r *reader) Upsert(_ context.Context, rows []imports.Row) ([]imports.Outcome, error) {
-	r.rows = append(r.rows, rows...)
-	out := make([]imports.Outcome, len(rows))
-	for i := range out {
-		out[i].State = imports.Unchanged
-	}
-	return out, nil
-}
-
 // comparing holds the state while Compare matches the portal's list against the office's dossiers.
 type comparing struct {
 	desk *reception.Desk
 	c    *schema.Collection
 	out  *Comparison
+
+	rows   []imports.Row
+	units  map[int]string // each row's receiving unit, by its number
+	report *imports.Report
 }
 
-func (p *comparing) all(ctx context.Context, rows []imports.Row) error {
-	waiting, err := p.desk.Work(ctx, reception.Officer{}, reception.OfficialFigure, engine.MaxCounted)
-	if err != nil {
-		return err
-	}
-	mine := slices.DeleteFunc(waiting.Items, func(v *engine.View) bool { return v.Collection != p.c.ID || v.Damaged })
-	var open []imports.Row // rows whose code nobody has
-	for _, row := range rows {
+// matchCodes compares each row with the dossiers that have its code, and returns the rows that have none.
+func (p *comparing) matchCodes(ctx context.Context) (open []imports.Row, _ error) {
+	for _, row := range p.rows {
 		if err := ctx.Err(); err != nil {
-			return err
+			return nil, err
 		}
 		found, err := p.desk.WithCode(ctx, p.c, row.Key)
 		if err != nil {
-			return err
+			return nil, err
 		}
 		if len(found) == 0 {
 			open = append(open, row)
@@ -130,19 +100,27 @@ func (p *comparing) all(ctx context.Context, rows []imports.Row) error {
 			p.add(row, v, ByCode, "", nil)
 		}
 	}
-	p.propose(open, mine)
-	return nil
+	return open, nil
+}
+
+func (p *comparing) missing(row imports.Row) Missing {
+	return Missing{row.Number, row.Key, fields.Text(p.c.Person.Name).Get(row.Values), p.asked(row.Values)}
 }
 
 // add adds a matched row and dossier to the result, unless they agree. first is listed before their other differences.
 func (p *comparing) add(row imports.Row, v *engine.View, by By, doubt Doubt, first []Change) {
 	changes := append(first, p.differences(row.Values, v.Values)...)
+	changes = slices.DeleteFunc(changes, func(c Change) bool { return slices.Contains(v.Erased, c.Field) })
 	if len(changes) == 0 {
 		p.out.Same++
 		return
 	}
+	var safe []string
 	for i := range changes {
+		if changes[i].Take {
+			safe = append(safe, changes[i].Field)
+		}
 		changes[i].Take = changes[i].Take && doubt == ""
 	}
-	p.out.Lines = append(p.out.Lines, Line{row.Number, row.Key, by, doubt, v, changes})
+	p.out.Lines = append(p.out.Lines, Line{row.Number, row.Key, by, doubt, v, changes, safe})
 }

@@ -1,6 +1,7 @@
 package portal
 
 import (
+	"slices"
 	"strings"
 	"time"
 
@@ -81,5 +82,14 @@ func plain(s string) string {
 // that may be older than ours.
 func (p *comparing) goesOn(ours map[string]any, status any) bool {
 	now := fields.Text(p.c.StatusField).Get(ours)
-	return !p.c.Closed(ours) && (p.c.Closed(map[string]any{p.c.StatusField: status}) || now == "" || now == p.c.Starts)
+	next, _ := status.(string)
+	leads := func(from, to string) bool {
+		return slices.ContainsFunc(p.c.Moves, func(m *schema.Move) bool {
+			return m.To == to && slices.Contains(m.From, from)
+		})
+	}
+	if p.c.Closed(map[string]any{p.c.StatusField: next}) {
+		return !p.c.Closed(ours) || leads(now, next)
+	}
+	return !p.c.Closed(ours) && (now == "" || leads(now, p.c.Starts) || now == p.c.Starts && !leads(next, now))
 }

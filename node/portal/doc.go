@@ -1,6 +1,6 @@
-// Package portal reconciles an office's dossiers with the official system, in which officers have to enter them a
-// second time. It reads a list exported from that system, matches each row to a dossier, and reports the differences.
-// It writes nothing: an officer chooses, row by row, which values to accept.
+// Package portal keeps an office's dossiers in step with the official system, so that nothing is typed twice. It reads
+// a list exported from that system and matches each row to a dossier. [Compare] only reports the differences, while an
+// [Importer] also saves them and adds the commune's missing dossiers. DESIGN.md has the rules.
 //
 // A row matches the dossier that has its code. If there is none, the candidates are the dossiers that have no code yet
 // and are for the same person (by identity number or by name) and the same procedure. They must have been received on
@@ -41,6 +41,7 @@ type Line struct {
 	Doubt   Doubt
 	Record  *engine.View
 	Changes []Change
+	Safe    []string // the fields that are proposed once a doubtful match is confirmed
 }
 
 // By is how a row's dossier was found.

@@ -18,7 +18,10 @@ names:
   Ngày kết thúc xử lý: [Ngày kết thúc, Ngày xử lý xong, Ngày hoàn thành, Ngày có kết quả, Ngày giải quyết xong]
   Ngày trả kết quả: [Ngày trả, Thời gian trả kết quả]
   Trạng thái: [Trạng thái hồ sơ, Tình trạng, Tình trạng hồ sơ, Tình trạng xử lý, Trạng thái xử lý]
+  Đơn vị tiếp nhận: [Cơ quan tiếp nhận, Nơi tiếp nhận, Đơn vị, Tên đơn vị, Cơ quan, Cơ quan thực hiện, Đơn vị thực hiện]
+# No fee is read: the portal has collected it, and it must stay out of the office's cash.
 columns:
+  MaDonViTiepNhan: {from: Đơn vị tiếp nhận}
   MaTTHC: {from: Mã thủ tục}
   TenTTHC: {from: Thủ tục}
   ChuHoSo: {from: Chủ hồ sơ}

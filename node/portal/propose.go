@@ -30,7 +30,8 @@ type match struct {
 }
 
 // propose suggests matches between the portal's rows whose code no dossier has, and the dossiers without a code.
-func (p *comparing) propose(rows []imports.Row, waiting []*engine.View) {
+// It returns the rows without a match.
+func (p *comparing) propose(rows []imports.Row, waiting []*engine.View) (missing []imports.Row) {
 	people := map[string][]*engine.View{} // by number, and by name
 	for _, v := range waiting {
 		for _, key := range p.keys(v.Values) {
@@ -71,10 +72,10 @@ func (p *comparing) propose(rows []imports.Row, waiting []*engine.View) {
 			p.add(row, m.v, m.by, m.doubt, []Change{{p.c.OfficialField, row.Key, true}})
 		}
 		if len(matches[row.Number]) == 0 {
-			who := fields.Text(p.c.Person.Name).Get(row.Values)
-			p.out.Missing = append(p.out.Missing, Missing{row.Number, row.Key, who, p.asked(row.Values)})
+			missing = append(missing, row)
 		}
 	}
+	return missing
 }
 
 // keys returns the keys by which a person is looked up: their identity number and their name.
@@ -100,6 +101,9 @@ func (p *comparing) mayMean(row imports.Row, v *engine.View) (match, bool) {
 		}
 	}
 	procedure, day := p.sameProcedure(row.Values, v.Values), p.sameDay(row.Values, v.Values)
+	if procedure == no && row.Defaults != nil { // The catalogue knows the row's procedure under another name.
+		procedure = p.sameProcedure(row.Defaults, v.Values)
+	}
 	if procedure == no || day == no {
 		return m, false
 	}
@@ -137,10 +141,7 @@ func (p *comparing) asked(values map[string]any) string {
 // sameProcedure returns how surely a row (theirs) and a dossier (ours) are for the same procedure. It compares the
 // national part of the codes, such as 1.001193, or else the names, of which one may be longer.
 func (p *comparing) sameProcedure(theirs, ours map[string]any) answer {
-	code := func(values map[string]any) string {
-		parts := strings.SplitN(fields.Text(p.c.Clock.Procedure).Get(values), ".", 3)
-		return strings.Join(parts[:min(2, len(parts))], ".")
-	}
+	code := func(values map[string]any) string { return nationalCode(fields.Text(p.c.Clock.Procedure).Get(values)) }
 	if a, b := code(theirs), code(ours); a != "" && a == b {
 		return yes
 	}

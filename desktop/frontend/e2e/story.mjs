@@ -219,7 +219,7 @@ const story = [
         .getByRole('checkbox', { name: /0912 000 555/ })
         .check()
       await accessible(page, 'a list of the portal')
-      await page.getByRole('button', { name: 'Cập nhật 1 hồ sơ' }).click()
+      await page.getByRole('button', { name: 'Thêm 0 và cập nhật 1 hồ sơ' }).click()
       await page.getByText('1 trên 1 dòng đã khớp').waitFor()
       await as.openRecord(laptop, known.created)
     },

@@ -60,3 +60,31 @@ collections:
     sections:
       - label: {vi: Chữ trạng thái, en: Word for a status}
         fields: [Chu, TrangThai]
+
+  # Whose rows of the portal's lists are this commune's, as an officer has answered.
+  - id: portal_sources
+    label: {vi: Đơn vị trong danh sách của Cổng, en: Agencies in the portal's lists}
+    place: settings
+    kept_by: portal
+    title: DonVi
+    columns: [DonVi, CuaXa]
+    sort: {field: DonVi}
+    fields:
+      - {id: 1, name: DonVi, label: {vi: Đơn vị, en: Agency}, type: text, max: 100, sortable: true, policy: lww}
+      - {id: 2, name: CuaXa, label: {vi: Là xã mình, en: It is this commune}, type: bool, policy: lww}
+    sections:
+      - {label: {vi: Đơn vị, en: Agency}, fields: [DonVi, CuaXa]}
+
+  # How far the lists reach that each machine has imported.
+  - id: portal_lists
+    label: {vi: Danh sách đã nhập từ Cổng, en: Lists imported from the portal}
+    place: settings
+    kept_by: portal
+    title: May
+    columns: [May, DenLuc]
+    sort: {field: May}
+    fields:
+      - {id: 1, name: May, label: {vi: Máy, en: Machine}, type: text, max: 100, sortable: true, policy: lww}
+      - {id: 2, name: DenLuc, label: {vi: Có số liệu đến, en: Latest event}, type: datetime, policy: lww}
+    sections:
+      - {label: {vi: Danh sách, en: List}, fields: [May, DenLuc]}

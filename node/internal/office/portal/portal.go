@@ -1,10 +1,11 @@
-// Package portal serves the routes that compare the national portal's list with an office's dossiers, and save what an
-// officer accepts of it. The public package portal has the rules.
+// Package portal serves the routes that bring the national portal's list into an office's dossiers. The page uses
+// /portal/import, and the other two remain for earlier callers. The public package portal has the rules.
 package portal
 
 import (
 	"context"
 	"errors"
+	"sync"
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
@@ -17,6 +18,9 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
+// Store is the engine as an import needs it.
+type Store = portal.Store
+
 // Handlers has what the routes of the portal's list need.
 type Handlers struct {
 	*workspace.Workspace
@@ -24,6 +28,12 @@ type Handlers struct {
 	Save func(ctx context.Context, collection string, _ engine.Change, values map[string]any) error
 	// Explain logs an error that a handler reports within its answer, and returns what the caller may be told of it.
 	Explain func(operation string, err error) *payload.Label
+	// Unfiltered finds deleted and hidden dossiers too, so that a list adds none a second time. It may be nil.
+	Unfiltered Store
+	// Identity returns this machine's ID and its commune's code.
+	Identity func() (machine, commune string)
+
+	importing *sync.Mutex // lets a repeated request see what the first has saved
 }
 
 // Routes returns the routes of the portal's list.
@@ -33,12 +43,13 @@ func (h Handlers) Routes() []route.Route {
 	op.Slow = true
 	op.MaxFileBytes = imports.MaxPlain
 	op.Upload = true
-	return route.Group(route.TagReception, route.Everywhere,
+	h.importing = new(sync.Mutex)
+	return append(h.importRoutes(), route.Group(route.TagReception, route.Everywhere,
 		route.New(op, h.compareList),
 		route.New(route.Post("/portal/take", schema.Write, "take-from-list",
 			"Save what an officer chose of a list. Each dossier is saved or refused by itself; a date that isn't given is none."),
 			h.takeFromList),
-	)
+	)...)
 }
 
 // mostLines is the maximum number of dossiers in a response. Once those are handled, the list is compared again.
@@ -71,6 +82,7 @@ type listLine struct {
 	About      string                    `json:"about"`
 	Number     string                    `json:"number" doc:"The office's own."`
 	Changes    jsontype.List[listChange] `json:"changes"`
+	Safe       jsontype.List[string]     `json:"safe" doc:"The fields to take once a doubtful match is confirmed."`
 }
 
 type listChange struct {
@@ -104,20 +116,33 @@ func (h Handlers) compareList(ctx context.Context, _ route.Caller, in *compareLi
 	if err != nil {
 		return comparisonAnswer{}, err
 	}
+	return h.answerOf(found), nil
+}
+
+func (h Handlers) answerOf(found *portal.Comparison) comparisonAnswer {
 	out := comparisonAnswer{Rows: found.Rows, Same: found.Same, Total: len(found.Lines), Absent: len(found.Missing)}
 	for _, l := range found.Lines[:min(mostLines, len(found.Lines))] {
 		out.Lines = append(out.Lines, h.listLineOf(l))
 	}
-	for _, m := range found.Missing[:min(mostLines, len(found.Missing))] {
-		out.Missing = append(out.Missing, missingRow(m))
-	}
 	for _, w := range found.Words {
 		out.Words = append(out.Words, statusWord(w))
 	}
-	for _, f := range found.Faults {
-		out.Faults = append(out.Faults, listFault{f.Row, f.Column, payload.Label(f.Reason)})
+	out.Missing, out.Faults = firstRows(found.Missing), faultsOf(found.Faults)
+	return out
+}
+
+func firstRows(rows []portal.Missing) (first jsontype.List[missingRow]) {
+	for _, m := range rows[:min(mostLines, len(rows))] {
+		first = append(first, missingRow(m))
 	}
-	return out, nil
+	return first
+}
+
+func faultsOf(findings []imports.RowError) (all jsontype.List[listFault]) {
+	for _, f := range findings {
+		all = append(all, listFault{f.Row, f.Column, payload.Label(f.Reason)})
+	}
+	return all
 }
 
 func (h Handlers) listLineOf(l portal.Line) listLine {
@@ -125,7 +150,7 @@ func (h Handlers) listLineOf(l portal.Line) listLine {
 	words := h.TaskWords(c, l.Record)
 	out := listLine{
 		Row: l.Row, Code: l.Code, By: string(l.By), Doubt: string(l.Doubt), Collection: c.ID, ID: words.ID, Version: words.Version,
-		Who: words.Who, About: words.About, Number: words.Code,
+		Who: words.Who, About: words.About, Number: words.Code, Safe: l.Safe,
 	}
 	for _, change := range l.Changes {
 		f, _ := c.Field(change.Field)

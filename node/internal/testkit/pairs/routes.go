@@ -47,6 +47,8 @@ var excuses = map[string]string{
 		decide-book`,
 	"Not paired: taking a mark back is meant to win without a question. Package attendance tests that.": `
 		set-machine-use`,
+	"Not paired: package portal tests equal and different lists on machines that are apart.": `
+		import-portal-list`,
 	"Not paired: it needs a province that is connected to the national portal.": `prepare-submissions`,
 }
 

@@ -3817,6 +3817,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/portal/import": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Update the known dossiers from the portal's list, and add the commune's missing ones. It can be repeated.
+         * @description Needs the right write.
+         */
+        post: operations["import-portal-list"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/portal/list": {
         parameters: {
             query?: never;
@@ -9989,6 +10009,14 @@ export interface components {
         LineBody: {
             cut: boolean;
         };
+        LineChoice: {
+            /** @description Those whose values are taken. */
+            fields: string[];
+            id: string;
+            /** Format: int64 */
+            row: number;
+            version: string;
+        };
         LinkChild: {
             /**
              * Format: int64
@@ -10138,6 +10166,8 @@ export interface components {
              * @description Of the file, as a spreadsheet counts.
              */
             row: number;
+            /** @description The fields to take once a doubtful match is confirmed. */
+            safe: string[];
             version: string;
             who: string;
         };
@@ -11597,6 +11627,11 @@ export interface components {
             missing: components["schemas"]["OverviewMachine"][];
             /**
              * Format: int64
+             * @description The latest event in the portal's last imported list.
+             */
+            portal_list_ms?: number;
+            /**
+             * Format: int64
              * @description Counted records that wait for a decision; in a set or one figure.
              */
             undecided?: number;
@@ -12124,6 +12159,66 @@ export interface components {
             /** @description Its host:port; empty if it is turned off. */
             listen: string;
             serving: boolean;
+        };
+        PortalImport: {
+            /** Format: int64 */
+            added: number;
+            /**
+             * Format: int64
+             * @description Rows whose dossier was deleted.
+             */
+            deleted: number;
+            /** @description Rows that may be a deleted, erased or hidden dossier. */
+            doubtful: components["schemas"]["MissingRow"][];
+            /**
+             * Format: int64
+             * @description Lines beyond those listed that have a proposed change.
+             */
+            further: number;
+            /** @description As it was before. Its missing rows are those to add. */
+            list: components["schemas"]["Comparison"];
+            /** @description About the whole file. */
+            notes: components["schemas"]["Label"][];
+            /** @description A list with later events has been imported. */
+            older: boolean;
+            /**
+             * Format: int64
+             * @description Rows that aren't taken; see the list's faults.
+             */
+            rejected: number;
+            /** @description The first doubtful values, which are taken. */
+            remarks: components["schemas"]["ListFault"][];
+            /**
+             * Format: int64
+             * @description Rows that equal an earlier one.
+             */
+            repeated: number;
+            /** @description The agencies that have rows without a dossier here. */
+            sources: components["schemas"]["PortalSource"][];
+            /** @description Why it stopped after some were saved. */
+            stopped?: components["schemas"]["Label"];
+            /** Format: int64 */
+            updated: number;
+        };
+        PortalListInputBody: {
+            /** @description Absent: only say what would happen. */
+            apply?: boolean;
+            /** @description Other lines get what is proposed. */
+            choices?: components["schemas"]["LineChoice"][] | null;
+            /** @description A workbook or CSV of at most 24 MiB. */
+            content: string;
+            /** @description Rows to add despite a possible match. */
+            separate?: number[] | null;
+            /** @description Whether a source is this commune, by its name. */
+            sources?: {
+                [key: string]: boolean;
+            };
+        };
+        PortalSource: {
+            name: string;
+            ours: boolean;
+            /** Format: int64 */
+            rows: number;
         };
         PossibleMove: {
             /** @description The fields that the step needs values for. */
@@ -23519,6 +23614,39 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Person"][];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "import-portal-list": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PortalListInputBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PortalImport"];
                 };
             };
             /** @description A problem */

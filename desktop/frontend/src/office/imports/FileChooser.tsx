@@ -22,7 +22,7 @@ export function FileChooser({ pick, first, disabled }: Props) {
     <FileButton
       onChange={take}
       resetRef={reset}
-      accept=".xlsx,.xlsm,.xls,.csv,.tsv,.txt"
+      accept=".xlsx,.xlsm,.xls,.csv,.tsv,.txt,.htm,.html"
       inputProps={{ 'aria-label': t('sheets.choose') }}
     >
       {(props) => (

@@ -2,7 +2,7 @@
 import { Caveats } from './Caveats'
 import { sentences, useChangeWords } from './changeWords'
 import { useCountryCover } from './Cover'
-import { showMoment } from '../../base/format/time'
+import { showDay, showMoment } from '../../base/format/time'
 import type { Translate } from '../../base/i18n'
 import { GapsButton } from './Coverage'
 import { useRollbackDoubt } from '../../machine/rollback/useRollback'
@@ -58,6 +58,8 @@ export function ReachLine({ reach, cards = [], directed = false, children }: Pro
       ),
     sentences(...cards.map(ofCard)),
     unread > 0 && t('figures.reach.unread', { n: unread }),
+    reach.portal_list_ms !== undefined &&
+      t(coverage ? 'figures.reach.portalLists' : 'figures.reach.portalList', { day: showDay(reach.portal_list_ms) }),
     undecided > 0 && t('figures.reach.undecided', { n: undecided }),
     mergers.length > 0 && sentences(...mergers.map(label), t('mergers.regrouped')),
   ]

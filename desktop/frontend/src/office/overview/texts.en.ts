@@ -215,6 +215,8 @@ export default {
       unsent: 'saves declared unsent: {{n}}',
       bounds: 'Any ranges allow only for the declared saves ({{n}}).',
       since: 'What was saved there since can’t be known.',
+      portalList: 'The last list from the portal reaches only to {{day}}.',
+      portalLists: 'In some commune, the last list from the portal reaches only to {{day}}.',
       undecided: 'Records in these figures that await a decision after syncing: {{n}}.',
       unread: 'Damaged records, in no figure: {{n}}.',
     },

@@ -5,8 +5,9 @@ import { Link, paths } from '../../base/ui/router'
 import { useWords } from '../../base/i18n'
 import { findField, listOf, toTyped } from '../../base/schema/fields'
 import { Table, type Column } from '../../base/ui/Table'
-import { isOpen, keyOf, toggle } from './choice'
+import { isOpen, keyOf, separateKey, toggle, toggleSeparate } from './choice'
 import { dotted } from '../../base/format/text'
+import { officialField } from './entry'
 import { portalTexts } from './texts'
 
 type Props = {
@@ -39,12 +40,22 @@ export function ListLines({ schema, lines, chosen, choose }: Props) {
       my={4}
       checked={chosen.has(keyOf(line, change)) && isOpen(line, chosen, change)}
       disabled={!isOpen(line, chosen, change)}
-      label={t('portal.change', {
+      label={t(change.field === officialField ? 'portal.same' : 'portal.change', {
         field: nameOf(line, change),
         ours: words(line, change, change.ours),
         theirs: words(line, change, change.theirs),
       })}
       onChange={() => choose(toggle(lines, chosen, line, change))}
+    />
+  )
+  const separate = ({ row }: ListLine) => (
+    <Checkbox
+      key="separate"
+      size="xs"
+      my={4}
+      checked={chosen.has(separateKey(row))}
+      label={t('portal.separate')}
+      onChange={() => choose(toggleSeparate(lines, chosen, row))}
     />
   )
   const columns: Column<ListLine>[] = [
@@ -60,7 +71,11 @@ export function ListLines({ schema, lines, chosen, choose }: Props) {
       value: ({ row, code }) => `${row} · ${code}`,
       detail: ({ by, doubt }) => dotted(t(`portal.by.${by}`), doubt && t(`portal.doubt.${doubt}`)),
     },
-    { id: 'changes', header: t('portal.changes'), cell: (line) => line.changes.map((change) => tick(line, change)) },
+    {
+      id: 'changes',
+      header: t('portal.changes'),
+      cell: (line) => [...line.changes.map((change) => tick(line, change)), line.by !== 'code' && separate(line)],
+    },
   ]
   return (
     <Table

@@ -1,142 +1,148 @@
-// Compares the portal's exported list with the dossiers here. A difference is taken over only if an officer says so.
-import { Button, FileButton } from '@mantine/core'
+// Imports the portal's list: after a preview, one click updates the known dossiers and adds the missing ones.
+import { Button } from '@mantine/core'
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi, useRights } from '../../base/api/queries'
-import { asProblem } from '../../base/api/problem'
-import type { Comparison, ListLine, Schema } from '../../base/api/types'
-import { useNotice } from '../../base/ui/notices'
+import type { Comparison, Schema } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
 import { Page } from '../../base/ui/Page'
-import { ProblemNote, problemSentence } from '../../base/ui/ProblemNote'
+import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
-import { dotted } from '../../base/format/text'
-import { proposed, toTake } from './choice'
+import { FileChooser } from '../imports/FileChooser'
+import { ImportFrame } from '../imports/ImportFrame'
+import { listContent } from '../imports/listContent'
+import { importsTexts } from '../imports/texts'
+import { todayPaths } from '../reception/today/routes'
+import { type ListRequest, type PortalImport, portalCalls } from './calls'
+import { decided, proposed } from './choice'
 import { ListLines } from './ListLines'
+import { Doubtful, Faults, NewRows, Sources } from './ListRows'
 import css from './portal.module.css'
+import { portalTexts } from './texts'
 import { StatusSelect } from './Words'
 import { useMeanWord } from './words'
-import { type Taken, portalCalls } from './calls'
-import { todayPaths } from '../reception/today/routes'
-import { portalTexts } from './texts'
 
-/** As many as the node takes at once. */
-const atOnce = 100
+type Upload = { file: File; sources: ListRequest['sources'] }
 
 export function OfficialListPage({ schema }: { schema: Schema }) {
-  const { t, label } = useWords(portalTexts)
+  const { t, label } = useWords(portalTexts, importsTexts)
   const api = useApi(portalCalls)
   const cache = useQueryClient()
-  const notice = useNotice()
-  const [file, setFile] = useState<File | null>(null)
+  // The last preview stays while the next is read, so that the keyboard's focus isn't lost.
+  const [shown, setShown] = useState<{ request: ListRequest; plan: PortalImport }>()
   const [chosen, setChosen] = useState<ReadonlySet<string>>(new Set())
-  const compare = useMutation({
-    mutationFn: (list: File) => api.compareList(list),
-    onSuccess: ({ lines }) => setChosen(proposed(lines)),
-  })
-  const read = (list: File | null) => {
-    if (list === null) return
-    setFile(list)
-    compare.mutate(list)
-  }
-  const take = useMutation({
-    mutationFn: async (lines: ListLine[]) => {
-      const records = toTake(lines, chosen)
-      const all: Taken = { saved: 0, refused: [] }
-      for (let from = 0; from < records.length && all.stopped === undefined; from += atOnce) {
-        const { saved, refused, stopped } = await api
-          .takeFromList(records.slice(from, from + atOnce))
-          .catch((error: unknown) => {
-            if (all.saved === 0) throw error
-            const said = problemSentence(asProblem(error), t)
-            return { saved: 0, refused: [], stopped: { vi: said, en: said } }
-          })
-        all.saved += saved
-        all.refused.push(...refused)
-        if (stopped !== undefined) all.stopped = stopped
-      }
-      return all
+  const preview = useMutation({
+    mutationFn: async ({ file, sources }: Upload) => {
+      const request = { content: await listContent(file, t), sources }
+      return { request, plan: await api.importPortalList(request) }
     },
-    onSuccess: ({ saved, stopped }) => stopped === undefined && notice(t('portal.taken', { count: saved })),
+  })
+  const upload = preview.variables
+  const read = (next: Upload | undefined) =>
+    next &&
+    preview.mutate(next, {
+      onSuccess: (answer) => {
+        const { lines } = answer.plan.list
+        const isSame = next.file === upload?.file && JSON.stringify(lines) === JSON.stringify(shown?.plan.list.lines)
+        if (!isSame) setChosen(proposed(lines))
+        setShown(answer)
+      },
+      onError: () => setShown(undefined),
+    })
+  const save = useMutation({
+    mutationFn: (request: ListRequest) => api.importPortalList(request),
     onSettled: () => {
       void cache.invalidateQueries()
-      read(file)
+      read(upload)
     },
   })
-  const { data } = compare
-  const count = data === undefined ? 0 : toTake(data.lines, chosen).length
+  const pick = (file: File | null | undefined) => {
+    if (!file || save.isPending) return
+    save.reset()
+    setShown(undefined)
+    read({ file, sources: {} })
+  }
+  const busy = save.isPending || preview.isPending
+  const body = (request: ListRequest, plan: PortalImport, { file, sources }: Upload) => {
+    const { list } = plan
+    const { choices, separate, added, updated, unanswered } = decided(plan, chosen)
+    const refused = save.data ?? plan
+    return (
+      <>
+        <p role="status">
+          {t('portal.rows', { rows: list.rows, same: list.same })}{' '}
+          {plan.repeated > 0 && t('portal.repeated', { count: plan.repeated })}{' '}
+          {plan.deleted > 0 && t('portal.deleted', { count: plan.deleted })}
+        </p>
+        {plan.older && <Note tone="wait" title={t('portal.older')} />}
+        {plan.notes.map((note) => (
+          <Note key={note.en} tone="wait" title={label(note)} />
+        ))}
+        <Unknown
+          schema={schema}
+          words={list.words}
+          again={() => {
+            save.reset()
+            read(upload)
+          }}
+        />
+        <Sources
+          sources={plan.sources}
+          answers={sources}
+          answer={(name, ours) => {
+            if (save.isPending) return
+            save.reset()
+            read({ file, sources: { ...sources, [name]: ours } })
+          }}
+        />
+        <NewRows list={list} />
+        <Doubtful rows={plan.doubtful} chosen={chosen} choose={setChosen} />
+        <Faults title={t('portal.unread', { count: refused.rejected })} faults={refused.list.faults} />
+        <Faults title={t('portal.remarks')} faults={plan.remarks} />
+        {list.lines.length > 0 && <ListLines schema={schema} lines={list.lines} chosen={chosen} choose={setChosen} />}
+        {list.lines.length < list.total && <p>{t('portal.first', { shown: list.lines.length })}</p>}
+        <div className={`${css.take} ${css.buttons}`}>
+          <Button
+            size="sm"
+            variant={added + updated > 0 ? 'filled' : 'default'}
+            aria-disabled={busy}
+            onClick={() => busy || save.mutate({ ...request, apply: true, choices, separate })}
+          >
+            {busy ? t('portal.taking') : t(added + updated > 0 ? 'portal.take' : 'portal.confirm', { added, updated })}
+          </Button>
+          {unanswered > 0 && <span>{t('portal.unanswered', { count: unanswered })}</span>}
+        </div>
+      </>
+    )
+  }
   return (
-    <Page
-      title={t('portal.list')}
-      lead={t('portal.listHint')}
-      back={{ to: todayPaths.heap('official'), label: t('portal.title') }}
-    >
-      <div className={css.buttons}>
-        <FileButton
-          onChange={read}
-          accept=".xlsx,.xls,.csv,.txt,.htm,.html"
-          inputProps={{ 'aria-label': t('portal.choose') }}
-        >
-          {(props) => (
-            <Button {...props} size="sm" variant={data === undefined ? 'filled' : 'default'}>
-              {t('portal.choose')}
-            </Button>
-          )}
-        </FileButton>
-        {file !== null && <span>{file.name}</span>}
-      </div>
-      {compare.isError && <ProblemNote error={compare.error} />}
-      {compare.isPending && data === undefined && <Reading />}
-      {take.isError && <ProblemNote error={take.error} title={t('problem.notSaved')} />}
-      {take.data?.stopped !== undefined && (
-        <Note tone="bad" title={t('portal.stopped', { count: take.data.saved })} alert>
-          {label(take.data.stopped)}
-        </Note>
-      )}
-      {take.data !== undefined && take.data.refused.length > 0 && (
-        <Note tone="bad" title={t('portal.refused')}>
-          <Refused refused={take.data.refused} />
-        </Note>
-      )}
-      {data !== undefined && (
-        <>
-          <p role="status">
-            {data.total === 0
-              ? t('portal.nothing', { same: data.same, rows: data.rows })
-              : t('portal.rows', { rows: data.rows, same: data.same, total: data.total })}
-          </p>
-          <Unknown schema={schema} words={data.words} again={() => read(file)} />
-          {data.lines.length > 0 && (
-            <>
-              <ListLines schema={schema} lines={data.lines} chosen={chosen} choose={setChosen} />
-              {data.lines.length < data.total && <p>{t('portal.first', { shown: data.lines.length })}</p>}
-              <div className={css.take}>
-                <Button
-                  size="sm"
-                  disabled={count === 0 || take.isPending || compare.isPending}
-                  onClick={() => take.mutate(data.lines)}
-                >
-                  {take.isPending ? t('portal.taking') : t('portal.take', { count })}
-                </Button>
-              </div>
-            </>
-          )}
-          <Rest data={data} />
-        </>
-      )}
-    </Page>
+    <ImportFrame pick={pick} running={save.isPending} ifStopped={t('portal.ifLeft')}>
+      <Page
+        title={t('portal.list')}
+        lead={t('portal.listHint')}
+        back={{ to: todayPaths.heap('official'), label: t('portal.title') }}
+      >
+        <div className={css.buttons}>
+          <FileChooser pick={pick} first={upload === undefined} disabled={save.isPending} />
+          <span>{upload?.file.name}</span>
+        </div>
+        {preview.isError && <ProblemNote error={preview.error} />}
+        {preview.isPending && shown === undefined && <Reading />}
+        {save.isError && <ProblemNote error={save.error} />}
+        {save.data !== undefined && <Result result={save.data} />}
+        {shown && upload && body(shown.request, shown.plan, upload)}
+      </Page>
+    </ImportFrame>
   )
 }
 
-function Refused({ refused }: { refused: Taken['refused'] }) {
-  const { label } = useWords()
+function Result({ result: { added, updated, stopped } }: { result: PortalImport }) {
+  const { t, label } = useWords(portalTexts)
   return (
-    <ul>
-      {refused.map(({ id, reason }) => (
-        <li key={id}>{label(reason)}</li>
-      ))}
-    </ul>
+    <Note tone={stopped ? 'bad' : 'plain'} title={t('portal.taken', { added, updated })} alert>
+      {stopped && `${t('portal.stopped')} ${label(stopped)}`}
+    </Note>
   )
 }
 
@@ -157,32 +163,4 @@ function Unknown({ schema, words, again }: { schema: Schema; words: Comparison['
         {mean.isError && <ProblemNote error={mean.error} />}
       </Note>
     ))
-}
-
-function Rest({ data }: { data: Comparison }) {
-  const { t, label } = useWords(portalTexts)
-  return (
-    <>
-      {data.absent > 0 && (
-        <details>
-          <summary>{t('portal.absent', { count: data.absent })}</summary>
-          <ul>
-            {data.missing.map(({ row, code, who, about }) => (
-              <li key={row}>{dotted(code, who, about)}</li>
-            ))}
-          </ul>
-        </details>
-      )}
-      {data.faults.length > 0 && (
-        <details>
-          <summary>{t('portal.unread', { count: data.faults.length })}</summary>
-          <ul>
-            {data.faults.map(({ row, column, reason }, i) => (
-              <li key={i}>{`${t('portal.row')} ${row}, ${column}: ${label(reason)}`}</li>
-            ))}
-          </ul>
-        </details>
-      )}
-    </>
-  )
 }

@@ -1,12 +1,18 @@
-// Comparing dossiers with the official system's list.
-import { fileBody, type Transport, type Schemas } from '../../base/api/calls'
-import type { Comparison, Rec, Values } from '../../base/api/types'
+// Importing the official system's list of dossiers.
+import type { Transport, Schemas } from '../../base/api/calls'
+import type { Comparison } from '../../base/api/types'
 
-export type Taken = Schemas['Taken']
+export type PortalImport = Omit<Schemas['PortalImport'], 'list'> & { list: Comparison }
+
+export type ListRequest = {
+  content: string
+  sources: Record<string, boolean>
+  /** Without it, nothing is changed. */
+  apply?: boolean
+  choices?: Schemas['LineChoice'][]
+  separate?: number[]
+}
 
 export const portalCalls = ({ client, run }: Transport) => ({
-  /** Reads a list that the official system exported; nothing is changed by it. */
-  compareList: (file: File) => run<Comparison>(client.POST('/api/v0/portal/list', fileBody(file))),
-  takeFromList: (records: { collection: string; id: string; version: Rec['version']; values: Values }[]) =>
-    run(client.POST('/api/v0/portal/take', { body: { records } })),
+  importPortalList: (body: ListRequest) => run<PortalImport>(client.POST('/api/v0/portal/import', { body })),
 })

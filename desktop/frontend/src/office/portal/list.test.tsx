@@ -1,9 +1,10 @@
-import { screen, waitFor } from '@testing-library/react'
+import { fireEvent, screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import type { Comparison, ListLine } from '../../base/api/types'
 import { boats, field, schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
+import type { ListRequest, PortalImport } from './calls'
 import { OfficialListPage } from './OfficialListPage'
 
 const code = (theirs: string, take: boolean) => ({ field: 'MaTrenCong', ours: null, theirs, take })
@@ -19,7 +20,8 @@ const line = (row: number, id: string, more: Partial<ListLine>): ListLine => ({
   who: `Thuyền ${id}`,
   about: '',
   number: id,
-  changes: [code(`H01.23-261223-000${row}`, false)],
+  changes: [code(`H01.23-261223-000${row}`, false), { field: 'TinhTrang', ours: null, theirs: 'den', take: false }],
+  safe: ['MaTrenCong', 'TinhTrang'],
   ...more,
 })
 
@@ -45,37 +47,64 @@ const told: Comparison = {
   ],
 }
 
+const plan: PortalImport = {
+  list: told,
+  further: 0,
+  sources: [],
+  doubtful: [],
+  deleted: 0,
+  repeated: 0,
+  rejected: 0,
+  remarks: [],
+  notes: [],
+  older: false,
+  added: 0,
+  updated: 0,
+}
+
+async function drop(answer: (request: ListRequest) => PortalImport | Promise<PortalImport>) {
+  const importPortalList = vi.fn((request: ListRequest) => Promise.resolve(answer(request)))
+  const collections = [{ ...boats, fields: [...boats.fields, field('MaTrenCong', 'text')] }]
+  await draw(<OfficialListPage schema={{ ...schema, collections }} />, { api: fakeApi({ importPortalList }) })
+  fireEvent.drop(screen.getByRole('heading', { level: 1 }), { dataTransfer: { files: [new File(['x'], 'ds.csv')] } })
+  await screen.findByText(/dòng đã khớp/)
+  const saves = () => importPortalList.mock.calls.map(([request]) => request).filter(({ apply }) => apply)
+  return { user: userEvent.setup(), importPortalList, saves }
+}
+
 it('takes over what is proposed and what is ticked, and one dossier alone for a row', async () => {
-  const user = userEvent.setup()
-  const takeFromList = vi.fn(() =>
-    Promise.resolve({ saved: 1, refused: [], stopped: { vi: 'Ổ đĩa đầy.', en: 'The disk is full.' } }),
-  )
-  const compareList = vi.fn(() => Promise.resolve(told))
-  await draw(
-    <OfficialListPage
-      schema={{ ...schema, collections: [{ ...boats, fields: [...boats.fields, field('MaTrenCong', 'text')] }] }}
-    />,
-    { api: fakeApi({ compareList, takeFromList }) },
-  )
-  const input = document.querySelector<HTMLInputElement>('input[type="file"]')
-  if (input === null) throw new Error('there is no place for a file')
-  await user.upload(input, new File(['x'], 'ds.csv', { type: 'text/csv' }))
-  await screen.findByRole('checkbox', { name: 'TinhTrang (vi): Đã đến → Đã rời', checked: true })
-  expect(screen.getByRole('checkbox', { name: 'Ten (vi): Sao Mai → Sao Hôm', checked: false })).toBeDefined()
-  const [first, second] = screen.getAllByRole('checkbox', { name: /H01.23-261223-0002/ })
-  if (first === undefined || second === undefined) throw new Error('the proposals are missing')
-  await user.click(first)
-  await user.click(second)
-  expect(screen.getAllByRole('checkbox', { name: /H01.23-261223-0002/, checked: true })).toEqual([second])
-  await user.click(screen.getByRole('button', { name: 'Cập nhật 2 hồ sơ' }))
-  await waitFor(() =>
-    expect(takeFromList).toHaveBeenCalledWith([
-      { collection: 'boats', id: 'a', version: 'v1', values: { TinhTrang: 'roi' } },
-      { collection: 'boats', id: 'c', version: 'v1', values: { MaTrenCong: 'H01.23-261223-0002' } },
-    ]),
-  )
-  await waitFor(() => expect(compareList).toHaveBeenCalledTimes(2))
-  expect(
-    (await screen.findByText(/^Đã cập nhật 1 hồ sơ thì bị dừng/)).closest('[role="alert"]')?.textContent,
-  ).toContain('Ổ đĩa đầy.')
+  const stopped = { vi: 'Ổ đĩa đầy.', en: 'The disk is full.' }
+  const { user, importPortalList, saves } = await drop(({ apply }) => (apply ? { ...plan, updated: 1, stopped } : plan))
+  screen.getByRole('checkbox', { name: 'TinhTrang (vi): Đã đến → Đã rời', checked: true })
+  screen.getByRole('checkbox', { name: 'Ten (vi): Sao Mai → Sao Hôm', checked: false })
+  screen.getByText(/^1 dòng có thể trùng/)
+  for (const same of screen.getAllByLabelText(/^Đúng là hồ sơ này/)) await user.click(same)
+  expect(screen.queryByText(/dòng có thể trùng/)).toBeNull()
+  await user.click(screen.getByRole('button', { name: 'Thêm 0 và cập nhật 2 hồ sơ' }))
+  await waitFor(() => expect(importPortalList).toHaveBeenCalledTimes(3))
+  expect(saves()[0]?.choices).toEqual([
+    { row: 1, id: 'a', version: 'v1', fields: ['TinhTrang'] },
+    { row: 2, id: 'b', version: 'v1', fields: [] },
+    { row: 2, id: 'c', version: 'v1', fields: ['MaTrenCong', 'TinhTrang'] },
+  ])
+  expect((await screen.findByRole('alert')).textContent).toMatch(/cập nhật 1 hồ sơ.*Ổ đĩa đầy/)
+})
+
+it('keeps her answers when she names her commune, and saves once for a double click', async () => {
+  const { user, saves } = await drop(({ apply, sources }) => {
+    if (apply) return new Promise(() => {})
+    const ours = sources['H01.23'] === true
+    return {
+      ...plan,
+      list: { ...told, total: 1, lines: [line(2, 'b', {})], absent: ours ? 4 : 0 },
+      sources: [{ name: 'H01.23', rows: 4, ours }],
+      doubtful: [{ row: 9, code: 'H01.23-261223-0009', who: 'Sao Kim', about: '' }],
+    }
+  })
+  await user.click(screen.getByLabelText(/^Đúng là hồ sơ này/))
+  await user.click(screen.getByLabelText('Là hồ sơ khác, thêm mới'))
+  await user.click(screen.getByLabelText(/Sao Kim/))
+  await user.click(screen.getByLabelText('H01.23: 4 hồ sơ'))
+  await user.dblClick(await screen.findByRole('button', { name: 'Thêm 6 và cập nhật 0 hồ sơ' }))
+  expect(saves()).toMatchObject([{ sources: { 'H01.23': true }, separate: [2, 9], choices: [{ fields: [] }] }])
 })

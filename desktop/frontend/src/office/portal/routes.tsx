@@ -21,5 +21,5 @@ export const routes = [
 
 export const topics = {
   portal: 'officer/dossiers#enter-a-dossier-on-the-portal',
-  portalList: 'officer/dossiers#enter-a-dossier-on-the-portal',
+  portalList: 'officer/dossiers#import-the-portals-list',
 }

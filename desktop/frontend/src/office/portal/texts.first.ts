@@ -17,7 +17,7 @@ export const portalFirstTexts = defineTexts({
     hasCode: 'Hồ sơ này đã có mã {{code}}.',
     save: 'Lưu mã',
     closed: 'Đã nhập Cổng: {{name}}',
-    list: 'Đối chiếu với danh sách của Cổng',
+    list: 'Nhập danh sách từ Cổng',
   },
   settings: {
     portal: 'Cổng dịch vụ công',

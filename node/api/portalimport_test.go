@@ -1,0 +1,75 @@
+package api
+
+import (
+	"fmt"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/node/submit"
+)
+
+func TestOneRequestImportsThePortalsListWithoutFeesOrSubmissions(t *testing.T) {
+	o := newOffice(t)
+	b := o.signIn("lan")
+	b.saved("dossiers", map[string]any{
+		"MaTTHC": "1.001193", "ChuHoSo": "Vàng A Pao", "MaDoiTuong": "004094000118",
+		"NgayTiepNhan": "2026-11-23T01:00:00Z",
+	})
+	const list = `Mã hồ sơ;Mã TTHC;Người nộp;CCCD;Ngày tiếp nhận;Tình trạng;Ngày kết thúc;Lệ phí;Thu phí lúc
+H01.23-261123-0001;1.001193;Vàng A Pao;004094000118;23/11/2026 08:10;Đã giải quyết;23/11/2026 08:40;;
+H01.23-261123-0002;2.000635;Lò Thị Mai;;23/11/2026 08:20;Đang xử lý;;8000;23/11/2026 08:20
+`
+	reach := func(figure string) any {
+		o.engine.Figures().Wait()
+		frame := b.ask("GET", "/api/v0/figures/"+figure, nil).is(200).json
+		return frame["reach"].(map[string]any)["portal_list_ms"]
+	}
+	b.ask("POST", "/api/v0/portal/import", map[string]any{"content": []byte(list)}).is(200)
+	testkit.Equal(t, "the figures' list after a preview", reach("dossiers.on_time"), nil)
+
+	var clicks sync.WaitGroup
+	var answers [2]*answer
+	for i := range answers {
+		clicks.Go(func() {
+			answers[i] = b.ask("POST", "/api/v0/portal/import", map[string]any{"content": []byte(list), "apply": true})
+		})
+	}
+	clicks.Wait()
+	for count, want := range map[string]int{"added": 1, "updated": 1, "rejected": 0} {
+		sum := answers[0].is(200).json[count].(float64) + answers[1].is(200).json[count].(float64)
+		testkit.Equal(t, count+" by a double click", sum, want)
+	}
+	latest := time.Date(2026, 11, 23, 1, 40, 0, 0, time.UTC)
+	testkit.Equal(t, "the figures' list", reach("dossiers.on_time"), float64(latest.UnixMilli()))
+	testkit.Equal(t, "that of petitions", reach("petitions.on_time"), nil)
+	testkit.Equal(t, "to enter on the portal", items(b.ask("GET", "/api/v0/today?heap=official", nil), "tasks"), "[]")
+
+	// An earlier release reads the same values: it submits nothing with a code, and counts only fees that were paid.
+	c, _ := o.pack.Collection("dossiers")
+	testkit.Check(t, o.engine.EachRecord(c.ID, func(id crdt.RecordID, _ int64, v map[string]any) error {
+		cash, _, err := o.engine.FeeBook(c, id)
+		testkit.Equal(t, "entries in the cash", cash.Entries, "[]")
+		if submit.StateOf(v) != "" || v["NgayThuPhi"] != nil || v["ChuHoSo"] == "Lò Thị Mai" && v["Phi"] != nil {
+			t.Errorf("this dossier could be submitted or charged: %v", v)
+		}
+		return err
+	}))
+}
+
+func TestAnImportAlsoUpdatesTheDossiersThatThePreviewHasNoRoomFor(t *testing.T) {
+	b := newOffice(t).signIn("lan")
+	drop := func(status string) map[string]any {
+		list := "Mã hồ sơ;Mã TTHC;Người nộp;Ngày tiếp nhận;Hẹn trả;Tình trạng\n"
+		for i := range 305 {
+			list += fmt.Sprintf("H01.23-261120-%04d;1.001193;Lò Thị Mai;20/11/2026;30/11/2026;%s\n", i, status)
+		}
+		body := map[string]any{"content": []byte(list), "apply": true}
+		return b.ask("POST", "/api/v0/portal/import", body).is(200).json
+	}
+	testkit.Equal(t, "added", drop("Đã tiếp nhận")["added"], 305)
+	second := drop("Đang xử lý")
+	testkit.Equal(t, "updated, and not listed", []any{second["updated"], second["further"]}, "[305 5]")
+}

@@ -1,0 +1,33 @@
+// Package portallists records how far the imported lists of the national portal reach.
+//
+// Package portal writes this, and the figures show it. Each machine has a record of its own, so an older list that is
+// imported on another machine can't replace a newer one.
+package portallists
+
+import (
+	"context"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
+)
+
+var lists = fields.Declare[struct {
+	fields.Collection
+	Machine fields.Text   `field:"May"`
+	UntilMS fields.Number `field:"DenLuc"`
+}]("portal_lists", "portal")
+
+// Note records that a machine has imported a list whose latest event was at untilMS.
+func Note(ctx context.Context, office fields.Saver, officer, machine string, untilMS int64) error {
+	return lists.Save(ctx, office, officer, lists.Put(machine, lists.Machine.Set(machine), lists.UntilMS.Set(untilMS)))
+}
+
+// Latest returns the latest event in the lists of each commune that has imported any.
+func Latest(records fields.Records) (map[crdt.Scope]int64, error) {
+	all, err := lists.List(records)
+	latest := map[crdt.Scope]int64{}
+	for _, r := range all {
+		latest[r.Scope] = max(latest[r.Scope], lists.UntilMS.Get(r.Values))
+	}
+	return latest, err
+}

@@ -1,0 +1,132 @@
+package portal
+
+import (
+	"context"
+	"slices"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/communes"
+	"github.com/vungxa/vungxa/node/internal/base/jsontype"
+	"github.com/vungxa/vungxa/node/internal/feature/payload"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/portal"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/submit"
+)
+
+func (h Handlers) importRoutes() []route.Route {
+	op := route.Post("/portal/import", schema.Write, "import-portal-list",
+		"Update the known dossiers from the portal's list, and add the commune's missing ones. It can be repeated.")
+	op.Slow = true
+	return route.Group(route.TagReception, route.Office, route.New(op.WithFile(communes.MaxListBytes), h.importList))
+}
+
+type portalListInput struct {
+	Body struct {
+		Content  []byte          `json:"content" doc:"A workbook or CSV of at most 24 MiB."`
+		Apply    bool            `json:"apply,omitempty" doc:"Absent: only say what would happen."`
+		Sources  map[string]bool `json:"sources,omitempty" doc:"Whether a source is this commune, by its name."`
+		Choices  []lineChoice    `json:"choices,omitempty" maxItems:"300" doc:"Other lines get what is proposed."`
+		Separate []int           `json:"separate,omitempty" maxItems:"600" doc:"Rows to add despite a possible match."`
+	}
+}
+
+type lineChoice struct {
+	Row     int      `json:"row"`
+	ID      string   `json:"id" maxLength:"64"`
+	Version string   `json:"version"`
+	Fields  []string `json:"fields" maxItems:"50" nullable:"false" doc:"Those whose values are taken."`
+}
+
+type portalImport struct {
+	List     comparisonAnswer             `json:"list" doc:"As it was before. Its missing rows are those to add."`
+	Further  int                          `json:"further" doc:"Lines beyond those listed that have a proposed change."`
+	Sources  jsontype.List[portalSource]  `json:"sources" doc:"The agencies that have rows without a dossier here."`
+	Doubtful jsontype.List[missingRow]    `json:"doubtful" doc:"Rows that may be a deleted, erased or hidden dossier."`
+	Deleted  int                          `json:"deleted" doc:"Rows whose dossier was deleted."`
+	Repeated int                          `json:"repeated" doc:"Rows that equal an earlier one."`
+	Rejected int                          `json:"rejected" doc:"Rows that aren't taken; see the list's faults."`
+	Remarks  jsontype.List[listFault]     `json:"remarks" doc:"The first doubtful values, which are taken."`
+	Notes    jsontype.List[payload.Label] `json:"notes" doc:"About the whole file."`
+	Older    bool                         `json:"older" doc:"A list with later events has been imported."`
+	Added    int                          `json:"added"`
+	Updated  int                          `json:"updated"`
+	Stopped  *payload.Label               `json:"stopped,omitempty" doc:"Why it stopped after some were saved."`
+}
+
+type portalSource struct {
+	Name string `json:"name"`
+	Rows int    `json:"rows"`
+	Ours bool   `json:"ours"`
+}
+
+func (h Handlers) importList(ctx context.Context, caller route.Caller, in *portalListInput) (portalImport, error) {
+	if h.Unfiltered == nil {
+		return portalImport{}, node.Errorf(node.Unavailable,
+			"Máy này không nhập được danh sách của Cổng.", "this node can't import the portal's list")
+	}
+	h.importing.Lock()
+	defer h.importing.Unlock()
+	plan, err := h.importer(ctx, caller).Plan(ctx, in.Body.Content, in.Body.Sources)
+	if err != nil {
+		return portalImport{}, err
+	}
+	var out portalImport
+	if in.Body.Apply {
+		var choices []portal.Choice
+		for _, choice := range in.Body.Choices {
+			choices = append(choices, portal.Choice(choice))
+		}
+		if out.Added, out.Updated, err = plan.Apply(ctx, choices, in.Body.Separate); err != nil {
+			if out.Added+out.Updated == 0 {
+				return portalImport{}, err
+			}
+			out.Stopped = h.Explain("import-portal-list", err)
+		}
+	}
+	return h.describe(ctx, plan, out)
+}
+
+func (h Handlers) importer(ctx context.Context, caller route.Caller) portal.Importer {
+	im := portal.Importer{Desk: h.Desk(), Store: h.Unfiltered, Officer: caller.Officer.Name}
+	im.Machine, im.Commune = h.Identity()
+	im.Sees = func(values map[string]any) bool { return h.Records.Sees(ctx, submit.Collection, values) }
+	im.Save = func(ctx context.Context, v *engine.View, values map[string]any) error {
+		c, _ := h.Pack().Collection(v.Collection)
+		taken := takenRecord{c.ID, v.ID.String(), v.Version, map[string]any{}}
+		for name, value := range values {
+			f, _ := c.Field(name)
+			taken.Values[name] = f.Present(value)
+		}
+		return firstField(h.takeRow(ctx, taken))
+	}
+	return im
+}
+
+// describe completes an answer. The possible matches come first, so that a long list doesn't hide a question.
+func (h Handlers) describe(ctx context.Context, plan *portal.Plan, out portalImport) (portalImport, error) {
+	if i := slices.IndexFunc(plan.Lines, func(l portal.Line) bool { return l.By != portal.ByCode }); i > 0 {
+		plan.Lines = slices.Concat(plan.Lines[i:], plan.Lines[:i])
+	}
+	for i, line := range plan.Lines {
+		if i >= mostLines && slices.ContainsFunc(line.Changes, func(c portal.Change) bool { return c.Take }) {
+			out.Further++
+		}
+		if i < mostLines && line.By != portal.ByCode { // The access log hasn't seen this dossier yet.
+			if _, err := h.Records.Get(ctx, line.Record.Collection, line.Record.ID); err != nil {
+				return out, err
+			}
+		}
+	}
+	out.List, out.Older, out.Remarks = h.answerOf(plan.Comparison), plan.Older, faultsOf(plan.Remarks)
+	out.Deleted, out.Repeated, out.Rejected = plan.Deleted, plan.Repeated, plan.Rejected
+	out.Doubtful = firstRows(plan.Doubtful)
+	for _, s := range plan.Sources {
+		out.Sources = append(out.Sources, portalSource{s.Name, s.Rows, s.Ours})
+	}
+	for _, note := range plan.Notes {
+		out.Notes = append(out.Notes, payload.Label(note))
+	}
+	return out, nil
+}

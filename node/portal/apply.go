@@ -1,0 +1,148 @@
+package portal
+
+import (
+	"context"
+	"maps"
+	"slices"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/imports"
+	"github.com/vungxa/vungxa/node/internal/base/portallists"
+)
+
+// rowsPerSave is how many rows of the largest size fit into one entry of the log.
+const rowsPerSave = 10
+
+// Choice says which values of a Line an officer takes.
+type Choice struct {
+	Row         int
+	ID, Version string // of the dossier, as the preview showed it
+	Fields      []string
+}
+
+// Apply updates the known dossiers and adds the missing ones. A line without a choice gets what is proposed. separate
+// are the rows of which the officer says that they are none of the dossiers that they resemble.
+//
+// A refused row is added to the plan's faults. After an error, importing the list again does the rest.
+func (p *Plan) Apply(ctx context.Context, choices []Choice, separate []int) (added, updated int, err error) {
+	wanted := map[int]bool{}
+	for _, row := range separate {
+		wanted[row] = p.unknown[row]
+	}
+	for _, m := range p.Missing {
+		wanted[m.Row] = true
+	}
+	var bulk []imports.Row
+	for _, line := range p.Lines {
+		values, byHand := p.chosen(line, choices)
+		if len(values) == 0 {
+			continue
+		}
+		if wanted[line.Row] = false; line.Record.Imported && !byHand {
+			bulk = append(bulk, imports.Row{Number: line.Row, Key: line.Record.ID.String(), Values: values})
+			continue
+		}
+		switch err := p.by.Save(ctx, line.Record, values); {
+		case err == nil:
+			updated++
+		case slices.Contains([]node.Code{node.Invalid, node.NotFound, node.Forbidden, node.Conflict}, node.CodeOf(err)):
+			p.reject(line.Row, node.Reason(err))
+		default:
+			return 0, updated, err
+		}
+	}
+	bulk, err = p.upsert(ctx, imports.EngineSink{Overwrite: true}, bulk)
+	if updated += len(bulk); err != nil {
+		return 0, updated, err
+	}
+	rows := slices.DeleteFunc(slices.Clone(p.list.rows), func(row imports.Row) bool { return !wanted[row.Number] })
+	if rows, err = p.create(ctx, rows, false); err == nil {
+		err = sources.Save(ctx, p.by.Store, p.by.Officer, p.newAnswers()...)
+	}
+	if err == nil && p.untilMS > 0 && p.Same+len(p.Lines)+len(rows) > 0 {
+		err = portallists.Note(ctx, p.by.Store, p.by.Officer, p.by.Machine, p.untilMS)
+	}
+	return len(rows), updated, err
+}
+
+// chosen returns the values to take from a line, and whether an officer has worked on them or on the status here.
+func (p *Plan) chosen(line Line, choices []Choice) (values map[string]any, byHand bool) {
+	c, id, typed := p.list.c, line.Record.ID.String(), p.byHand[line.Record.ID]
+	i := slices.IndexFunc(choices, func(choice Choice) bool { return choice.Row == line.Row && choice.ID == id })
+	values, byHand = map[string]any{}, slices.Contains(typed, c.StatusField)
+	for _, change := range line.Changes {
+		if i < 0 && !change.Take || i >= 0 && !slices.Contains(choices[i].Fields, change.Field) {
+			continue
+		}
+		if !change.Take && choices[i].Version != line.Record.Version {
+			p.reject(line.Row, changedMeanwhile)
+			return nil, false
+		}
+		values[change.Field], byHand = change.Theirs, byHand || slices.Contains(typed, change.Field)
+	}
+	if line.By != ByCode && values[c.OfficialField] == nil {
+		return nil, false
+	}
+	return values, byHand
+}
+
+// create imports rows as new dossiers, and returns those that were accepted. A dossier's ID follows from its code, so
+// two machines make the same record.
+func (p *Plan) create(ctx context.Context, rows []imports.Row, dry bool) ([]imports.Row, error) {
+	hasUnknownWords := slices.ContainsFunc(p.Words, func(w Word) bool { return w.Status == "" })
+	var fit []imports.Row
+	for _, row := range rows {
+		switch row.Values, row.Defaults = p.newValues(row), nil; {
+		case row.Values[p.list.c.Clock.Procedure] == nil:
+			p.reject(row.Number, noProcedure)
+		case row.Values[p.list.c.Person.Name] == nil:
+			p.reject(row.Number, noName)
+		case !p.by.Sees(row.Values):
+			p.reject(row.Number, notHers)
+		case hasUnknownWords && row.Values[p.list.c.StatusField] == nil: // It would count as open, and soon as late.
+			p.reject(row.Number, noStatus)
+		default:
+			fit = append(fit, row)
+		}
+	}
+	onlyNew := func(_, _ map[string]any) error { return &node.Error{Code: node.Conflict, Message: changedMeanwhile} }
+	return p.upsert(ctx, imports.EngineSink{Dry: dry, Allow: onlyNew, Complete: p.complete}, fit)
+}
+
+// complete adds missing deadlines, and turns all values but the code into defaults. The engine then takes any two rows
+// with one code for the same row, so a deletion also holds against another machine's import of a different list.
+func (p *Plan) complete(collection string, rows []engine.Row) error {
+	if err := p.by.Desk.AddDeadlines(collection, rows); err != nil {
+		return err
+	}
+	for i, row := range rows {
+		all := map[string]any{}
+		maps.Copy(all, row.Defaults)
+		maps.Copy(all, row.Values)
+		rows[i].Values, rows[i].Defaults = map[string]any{p.list.c.CodeField: row.Key}, all
+	}
+	return nil
+}
+
+// upsert passes rows to the import's sink, and returns those that have changed something.
+func (p *Plan) upsert(ctx context.Context, sink imports.EngineSink, rows []imports.Row) (done []imports.Row, _ error) {
+	sink.Engine, sink.Officer, sink.Collection = p.by.Store, p.by.Officer, p.list.c.ID
+	for batch := range slices.Chunk(rows, rowsPerSave) {
+		outcomes, err := sink.Upsert(ctx, batch)
+		if err != nil {
+			return done, err
+		}
+		for i, o := range outcomes {
+			switch o.State {
+			case imports.Created, imports.Changed:
+				done = append(done, batch[i])
+			case imports.Refused:
+				p.reject(batch[i].Number, o.Reason)
+			case imports.Held:
+				p.reject(batch[i].Number, changedMeanwhile)
+			}
+		}
+	}
+	return done, nil
+}

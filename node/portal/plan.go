@@ -1,0 +1,211 @@
+package portal
+
+import (
+	"context"
+	"maps"
+	"slices"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/imports"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/reception"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// Store holds all of an office's records, whoever may see them. The engine implements it.
+type Store interface {
+	EachHeld(*schema.Collection, crdt.Scope, func(engine.Held)) error
+	EachPlaced(collection string, f func(engine.Placed) error) error
+	Upsert(ctx context.Context, officer, collection string, rows []engine.Row, dry bool) ([]engine.Outcome, error)
+	Save(context.Context, engine.Save) ([]crdt.RecordID, error)
+}
+
+// Importer brings the portal's list into an office on behalf of one officer.
+type Importer struct {
+	Desk    *reception.Desk // reads what she may see
+	Store   Store
+	Officer string
+	Machine string // identifies this machine
+	Commune string // the office's code
+	// Sees reports whether she may see a dossier.
+	Sees func(values map[string]any) bool
+	// Save changes a dossier by the rules of its page.
+	Save func(ctx context.Context, v *engine.View, values map[string]any) error
+}
+
+// Plan says what importing a list would do. Its Missing rows are those that would become new dossiers.
+type Plan struct {
+	*Comparison
+	Sources []Source
+	// Doubtful rows may be a dossier that has no code, and is deleted, erased or hidden from the officer.
+	Doubtful []Missing
+	Deleted  int  // rows whose dossier was deleted
+	Repeated int  // rows that equal an earlier one
+	Rejected int  // rows that can't be taken; Faults has the first reasons
+	Older    bool // a list with later events has been imported
+	// Remarks are the first doubtful values that would be taken, and Notes concern the whole file.
+	Remarks []imports.RowError
+	Notes   []node.Text
+
+	by         Importer
+	list       *comparing
+	untilMS    int64 // the list's latest event, if that is later than those of all imported lists
+	byHand     map[crdt.RecordID][]string
+	procedures map[string]string // the codes of the office's dossiers by name, or "" for a name with several
+	unknown    map[int]bool      // the rows whose code no dossier has
+}
+
+// Plan reads a list and writes nothing. ours has the officer's answers on whether a Source is the commune's.
+func (im Importer) Plan(ctx context.Context, content []byte, ours map[string]bool) (*Plan, error) {
+	list, err := read(ctx, im.Desk, content)
+	if err != nil {
+		return nil, err
+	}
+	p := &Plan{
+		Comparison: list.out, Repeated: list.report.Repeated, Rejected: list.report.Rejected,
+		Remarks: list.report.Remarks, Notes: list.report.Notes, by: im, list: list,
+		byHand: map[crdt.RecordID][]string{}, procedures: map[string]string{}, unknown: map[int]bool{},
+	}
+	held, err := p.readDossiers()
+	if err != nil {
+		return nil, err
+	}
+	open, err := list.matchCodes(ctx)
+	if err != nil {
+		return nil, err
+	}
+	open = slices.DeleteFunc(open, func(row imports.Row) bool { return !p.isUnknown(row, held) })
+	missing, err := p.ofCommune(list.propose(open, held.waiting), ours)
+	if err != nil {
+		return nil, err
+	}
+	if missing, err = p.create(ctx, missing, true); err != nil {
+		return nil, err
+	}
+	for _, row := range missing {
+		if p.mayBeUnavailable(row, held) {
+			p.Doubtful = append(p.Doubtful, list.missing(row))
+		} else {
+			p.Missing = append(p.Missing, list.missing(row))
+		}
+	}
+	return p, p.compareAge()
+}
+
+// dossiers describes all that the office has ever held.
+type dossiers struct {
+	exists  map[string]bool // by official code; false if the dossier was deleted
+	waiting []*engine.View  // those without a code that a row can be linked to
+	// unavailable are the others without a code, by their person's keys or, once those are erased, their procedure.
+	unavailable map[string][]*engine.View
+}
+
+func (p *Plan) readDossiers() (dossiers, error) {
+	c, all := p.list.c, dossiers{exists: map[string]bool{}, unavailable: map[string][]*engine.View{}}
+	err := p.by.Store.EachHeld(c, "", func(h engine.Held) {
+		p.byHand[h.ID] = h.ByHand
+		name, procedure := plain(p.list.asked(h.Values)), fields.Text(c.Clock.Procedure).Get(h.Values)
+		if other, seen := p.procedures[name]; name == "" || seen && other != procedure {
+			p.procedures[name] = ""
+		} else {
+			p.procedures[name] = procedure
+		}
+		for _, field := range []string{c.OfficialField, c.CodeField} {
+			if code := schema.TypedOfficialCode(fields.Text(field).Get(h.Values)); code != "" {
+				all.exists[code] = all.exists[code] || !h.Deleted
+				return
+			}
+		}
+		v := &engine.View{ID: h.ID, Collection: c.ID, Version: h.Version, Values: h.Values, Erased: h.Erased}
+		switch {
+		case h.Values[c.OfficialField] != nil:
+		case h.Values[c.Person.Name] == nil:
+			all.unavailable[procedure] = append(all.unavailable[procedure], v)
+		case h.Deleted || !p.by.Sees(h.Values):
+			for _, key := range p.list.keys(h.Values) {
+				all.unavailable[key] = append(all.unavailable[key], v)
+			}
+		default:
+			all.waiting = append(all.waiting, v)
+		}
+	})
+	return all, err
+}
+
+// isUnknown reports whether a row has an official code that no dossier has had. It accounts for any other row.
+func (p *Plan) isUnknown(row imports.Row, held dossiers) bool {
+	switch exists, known := held.exists[row.Key]; {
+	case schema.TypedOfficialCode(row.Key) == "":
+		p.reject(row.Number, noCode)
+	case exists:
+		p.reject(row.Number, notHers)
+	case known:
+		p.Deleted++
+	default:
+		p.unknown[row.Number] = true
+	}
+	return p.unknown[row.Number]
+}
+
+func (p *Plan) mayBeUnavailable(row imports.Row, held dossiers) bool {
+	mayMean := func(v *engine.View) bool {
+		_, may := p.list.mayMean(row, v)
+		return may
+	}
+	keys := append(p.list.keys(row.Values), fields.Text(p.list.c.Clock.Procedure).Get(row.Values))
+	return slices.ContainsFunc(keys, func(key string) bool {
+		return slices.ContainsFunc(held.unavailable[key], mayMean)
+	})
+}
+
+// newValues returns the dossier that a row describes. The mapping has no fee, so none can reach the office's cash.
+func (p *Plan) newValues(row imports.Row) map[string]any {
+	c, values := p.list.c, map[string]any{}
+	if code := p.procedures[plain(p.list.asked(row.Values))]; code != "" {
+		values[c.Clock.Procedure] = code
+	}
+	maps.Copy(values, row.Defaults)
+	for name, value := range row.Values {
+		if f, _ := c.Field(name); f.Type == schema.Datetime {
+			value = p.list.moment(f, fields.Number(name).Get(row.Values), row.Values)
+		}
+		values[name] = value
+	}
+	return values
+}
+
+func (p *Plan) reject(row int, why node.Text) {
+	if p.Rejected++; len(p.Faults) < imports.MaxListed {
+		p.Faults = append(p.Faults, imports.RowError{Row: row, Level: imports.LeftOut, Reason: why})
+	}
+}
+
+// These are reasons why a row isn't taken.
+var (
+	noCode = node.Text{
+		VI: "mã này không có dạng mã của Cổng, như H01.23-261223-0001",
+		EN: "the code doesn't look like one of the portal's, such as H01.23-261223-0001",
+	}
+	notHers = node.Text{
+		VI: "bạn không có quyền xem hồ sơ này; hãy nhờ người phụ trách lĩnh vực đó nhập cùng tệp",
+		EN: "you may not see this dossier; ask whoever works in its field to import the same file",
+	}
+	noProcedure = node.Text{
+		VI: "không nhận ra thủ tục; hãy xuất danh sách có cột “Mã thủ tục”, hoặc thêm cột đó vào tệp",
+		EN: "the procedure isn't recognised; export the list with the column “Mã thủ tục”, or add that to the file",
+	}
+	noName = node.Text{
+		VI: "thiếu tên người nộp; hãy xuất danh sách có cột “Chủ hồ sơ”",
+		EN: "the applicant's name is missing; export the list with the column “Chủ hồ sơ”",
+	}
+	noStatus = node.Text{
+		VI: "chưa rõ trạng thái; hồ sơ sẽ được thêm sau khi khai báo các trạng thái trong danh sách",
+		EN: "its status is unknown; the dossier can be added once the list's statuses have a meaning",
+	}
+	changedMeanwhile = node.Text{
+		VI: "hồ sơ vừa được sửa sau lúc bạn xem trước; hãy xem lại",
+		EN: "the dossier has changed since the preview; look at it again",
+	}
+)

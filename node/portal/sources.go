@@ -1,0 +1,86 @@
+package portal
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/imports"
+	"github.com/vungxa/vungxa/node/internal/base/communes"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
+)
+
+const keeper = "portal"
+
+// sources holds the officers' answers on whose rows are the commune's. A record's key is its name.
+var sources = fields.Declare[struct {
+	fields.Collection
+	Title fields.Text `field:"DonVi"`
+	Ours  fields.Flag `field:"CuaXa"`
+}]("portal_sources", keeper)
+
+// Source is an agency that has rows without a dossier here.
+type Source struct {
+	Name string // the first part of its codes, and the receiving unit if the list names one
+	Rows int
+	Ours bool
+
+	stored bool // what the office last said of Ours
+}
+
+func (p *Plan) sourceOf(row imports.Row) string {
+	agency, _, _ := strings.Cut(row.Key, "-")
+	return strings.TrimSpace(fmt.Sprintf("%.32s %.60s", agency, p.list.units[row.Number]))
+}
+
+// ofCommune lists the rows' sources, and returns the rows of the commune's own. Where nobody has answered, a source is
+// proposed if its unit is this commune, or if it is alone in the office's first list and names no other commune.
+func (p *Plan) ofCommune(rows []imports.Row, answers map[string]bool) ([]imports.Row, error) {
+	records, err := sources.List(p.by.Store)
+	if err != nil {
+		return nil, err
+	}
+	stored := map[string]bool{}
+	for _, r := range records {
+		stored[sources.Title.Get(r.Values)] = sources.Ours.Get(r.Values)
+	}
+	isSole := len(stored) == 0 && !slices.ContainsFunc(p.list.rows, func(row imports.Row) bool {
+		return len(rows) > 0 && p.sourceOf(row) != p.sourceOf(rows[0])
+	})
+	index, found := communes.AtOffice(p.by.Commune, p.by.Desk.Pack().Successors), map[string]int{}
+	var own []imports.Row
+	for _, row := range rows {
+		name := p.sourceOf(row)
+		if _, seen := found[name]; !seen {
+			ours := isSole
+			if index != nil {
+				named := index.Find(p.list.units[row.Number]).Code
+				ours = named == p.by.Commune || named == "" && isSole
+			}
+			for _, said := range []map[string]bool{stored, answers} {
+				if answer, given := said[name]; given {
+					ours = answer
+				}
+			}
+			found[name], p.Sources = len(p.Sources), append(p.Sources, Source{name, 0, ours, stored[name]})
+		}
+		source := &p.Sources[found[name]]
+		if source.Rows++; source.Ours {
+			own = append(own, row)
+		}
+	}
+	slices.SortFunc(p.Sources, func(a, b Source) int { return cmp.Compare(a.Name, b.Name) })
+	return own, nil
+}
+
+// newAnswers returns the changes that remember the sources for the next list.
+func (p *Plan) newAnswers() (changes []engine.Change) {
+	for _, s := range p.Sources {
+		if s.Ours != s.stored {
+			changes = append(changes, sources.Put(s.Name, sources.Title.Set(s.Name), sources.Ours.Set(s.Ours)))
+		}
+	}
+	return changes
+}
