@@ -52,7 +52,7 @@ func TestLimitsAndSignalsAgreeWithNHSRplotthedots(t *testing.T) {
 				t.Errorf("%v: the signals are %v", row, got)
 			}
 		}
-		j := Judge(Share, points[:12], points[12])
+		j := judge(Share, points[:12], points[12])
 		if want := got != [3]int{} && math.Abs(j.z) > sigmas; (j.Direction != 0) != want {
 			t.Errorf("%v: the judgement is %+v", row, j)
 		}

@@ -1,6 +1,10 @@
 package change
 
-import "math"
+import (
+	"math"
+
+	"github.com/vungxa/vungxa/kpi/internal/yardstick"
+)
 
 // Verdict is the result of comparing a value with its past.
 type Verdict string
@@ -27,15 +31,27 @@ type Judgement struct {
 	Low, High float64 // the rates that chance or the usual movement can explain
 	Periods   int     // how many earlier periods had a value
 	Excess    float64 // how many more events there are than the past suggests
+	Back      bool    // the period before was outside the usual range, and this one is within it again
 
 	z        float64 // against sampling noise
 	distance float64 // from the centre line
 	noise    float64 // the sampling variance
-	drift    float64 // the variance between periods that sampling noise doesn't explain
+	past     yardstick.Past
 }
 
 // Judge compares now with the periods before it, which are given oldest first.
 func Judge(k Kind, history []Point, now Point) Judgement {
+	// An unusual period shifts the centre line, and a mere return would then look like a change.
+	if last := len(history) - 1; last >= 0 && judge(k, history[:last], history[last]).Verdict == Outside {
+		if j := judge(k, history[:last], now); j.Verdict == Usual {
+			j.Back = true
+			return j
+		}
+	}
+	return judge(k, history, now)
+}
+
+func judge(k Kind, history []Point, now Point) Judgement {
 	k = k.fitting(history...).fitting(now)
 	var past Point
 	var rates []float64
@@ -56,13 +72,7 @@ func Judge(k Kind, history []Point, now Point) Judgement {
 	if k.Counted() {
 		j.Low = max(0, min(j.Low, k.chanceLimit(past, now.Cases, 0)))
 		j.High = min(k.ceiling(), max(j.High, k.chanceLimit(past, now.Cases, k.ceiling())))
-		j.z, j.Excess, j.distance = k.z(past, now), now.Events-past.Rate()*now.Cases, math.Abs(now.Rate()-centre)
-		var variance float64
-		for _, rate := range rates {
-			variance += (rate - centre) * (rate - centre) / float64(j.Periods-1)
-		}
-		j.noise = k.variance(past.Rate(), now.Cases)
-		j.drift = max(0, variance-k.variance(past.Rate(), past.Cases/float64(j.Periods)))
+		j.measure(k, past, rates, now)
 	}
 	shift, trend := runs(append(rates, now.Rate()), centre)
 	if j.Direction = side(now.Rate(), j.Low, j.High); j.Direction != 0 {
@@ -73,13 +83,17 @@ func Judge(k Kind, history []Point, now Point) Judgement {
 	return j
 }
 
+// measure compares now with the rates of earlier periods, whose sum is past.
+func (j *Judgement) measure(k Kind, past Point, rates []float64, now Point) {
+	j.past = yardstick.Of(rates, k.variance(past.Rate(), past.Cases/float64(len(rates))))
+	j.z, j.Excess = k.z(past, now), now.Events-past.Rate()*now.Cases
+	j.distance, j.noise = math.Abs(now.Rate()-j.past.Level), k.variance(past.Rate(), now.Cases)
+}
+
 // Notable reports whether a count or a share is worth a leader's time, if it was picked from so many judgements.
 // Among hundreds, some lie outside their range every month.
 func (j Judgement) Notable(among int) bool {
-	// The drift is estimated from a few periods, so its threshold is Student's, by the first term of the
-	// Cornish-Fisher expansion. The centre line is an estimate too.
 	z := threshold(among)
-	t := z + (z*z*z+z)/(4*float64(j.Periods-1))
-	limit := math.Sqrt((z*z*j.noise + t*t*j.drift) * (1 + 1/float64(j.Periods)))
-	return j.Verdict == Outside && math.Abs(j.Excess) >= minEvents && math.Abs(j.z) > z && j.distance > limit
+	return j.Verdict == Outside && math.Abs(j.Excess) >= minEvents && math.Abs(j.z) > z &&
+		j.distance > j.past.Margin(z, j.noise)
 }

@@ -1,21 +1,22 @@
 // Package rebound judges whether the units that got a directive improved by more than they would have anyway.
 //
-// Directives go to the worst units, and those tend to recover by themselves (regression to the mean). So their gain on
-// the other units is compared with that of placebos: the units that held the same ranks in each of six earlier periods.
-// A directive that does nothing still beats all six up to one time in seven. It proves no cause.
+// Directives go to the worst units, and those tend to recover by themselves (regression to the mean). So their lead on
+// the other units is compared with their own lead in six earlier periods, and a return to that level is no effect.
+// Some directives that do nothing still pass, as docs/benchmarks.md measures. It proves no cause.
 package rebound
 
 import (
-	"cmp"
 	"math"
 	"slices"
+
+	"github.com/vungxa/vungxa/kpi/internal/yardstick"
 )
 
 // Placebos is the number of earlier comparisons that a verdict needs.
 const Placebos = 6
 
 // Value returns the figure of a group of units, before or after the day of a comparison. Comparison 0 is the
-// directive's, and 1 to [Placebos] are earlier ones of the same shape that end before it was issued. A higher value must
+// directive's, and 1 to [Placebos] are earlier ones of which only the value before is read. A higher value must
 // be better, and groups of different sizes must be comparable. ok is false if there is no value.
 type Value func(units []string, comparison int, after bool) (value float64, ok bool)
 
@@ -24,7 +25,7 @@ type Verdict string
 
 // The verdicts.
 const (
-	Beyond   Verdict = "beyond"  // the directed units gained on the others by more than chance and every placebo
+	Beyond   Verdict = "beyond"  // the directed units lead the others by clearly more than before and than usual
 	Within   Verdict = "within"  // their gain can't be told from the usual recovery
 	TooShort Verdict = "short"   // there isn't enough history
 	Unknown  Verdict = "unknown" // one of the two groups has no value
@@ -34,34 +35,52 @@ const (
 type Result struct {
 	Verdict Verdict
 	Gain    float64 // the directed units' change, less that of the others
-	Usual   float64 // the placebos' mean gain
-	Most    float64 // their largest
+	Usual   float64 // the gain that brings them back to their usual lead
+	Most    float64 // the largest gain that needs no directive to explain it
+	Back    bool    // they were worse than usual, and have returned to their level
 }
 
-// Judge compares the gain of the directed units with those of the placebos. The gain also has to exceed chance, which
-// is how far the directed units' figure moves by sampling noise alone.
+// sigmas is exceeded by chance one time in fifteen. That leaves room for a bias: findings pick units whose past
+// happened to be calm.
+const sigmas = 1.5
+
+// Judge compares the directed units with their own past, less what has moved the others too. chance is two standard
+// errors of the change in the directed units' figure.
 func Judge(directed, others []string, chance float64, value Value) Result {
-	gain, ok := value.gain(directed, others, 0)
-	if !ok {
+	before, hasBefore := value.lead(directed, others, 0, false)
+	after, hasAfter := value.lead(directed, others, 0, true)
+	if !hasBefore || !hasAfter {
 		return Result{Verdict: Unknown}
 	}
-	all := slices.Concat(directed, others)
-	ranked := value.rank(all, 0)
-	result := Result{Verdict: Within, Gain: gain, Most: math.Inf(-1)}
-	for comparison := 1; comparison <= Placebos; comparison++ {
-		earlier := value.rank(all, comparison)
-		chosen, rest := sameRanks(ranked, directed, earlier)
-		placebo, ok := value.gain(chosen, rest, comparison)
-		if !ok || 2*len(earlier) < len(ranked) {
-			return Result{Verdict: TooShort, Gain: gain}
+	r := Result{Verdict: TooShort, Gain: after - before}
+	// The period just before the directive is left out of the level, because the units were chosen by it.
+	leads := make([]float64, Placebos)
+	for i := range leads {
+		var ok bool
+		if leads[i], ok = value.lead(directed, others, Placebos-i, false); !ok {
+			return r
 		}
-		result.Usual, result.Most = result.Usual+placebo/Placebos, max(result.Most, placebo)
+	}
+	// A group's past is its own only if its units kept records then.
+	if 10*value.active(directed, Placebos) < 9*value.active(directed, 0) ||
+		2*value.active(others, Placebos) < value.active(others, 0) {
+		return r
 	}
 	const roundingError = 1e-9
-	if gain > max(result.Most, chance)+roundingError {
-		result.Verdict = Beyond
+	noise := chance * chance / 8 // A change has the variance of two periods.
+	past := yardstick.Recent(leads, noise)
+	margin := past.Margin(sigmas, noise) + roundingError
+	// A dip of several periods lowers the recent level. Returning from it to the median is no effect either.
+	slices.Sort(leads)
+	usual := (leads[Placebos/2-1] + leads[Placebos/2]) / 2
+	r.Verdict, r.Usual = Within, usual-before
+	r.Most = max(max(past.Level-before, 0)+margin, r.Usual+sigmas*math.Sqrt(noise)+roundingError, chance)
+	if r.Gain > r.Most {
+		r.Verdict = Beyond
+	} else {
+		r.Back = r.Usual > margin && after >= usual-margin && r.Gain > r.Usual/2
 	}
-	return result
+	return r
 }
 
 // ShareChance returns two standard errors of the change in a percentage, with some cases in each of the two periods.
@@ -73,51 +92,22 @@ func ShareChance(before, after, cases float64) float64 {
 // CountChance returns two standard errors of the change in a count.
 func CountChance(before, after float64) float64 { return 2 * math.Sqrt(math.Abs(before+after)) }
 
-func (value Value) gain(chosen, rest []string, comparison int) (float64, bool) {
-	var changes [2]float64
-	for i, group := range [][]string{chosen, rest} {
-		if len(group) == 0 {
-			return 0, false
-		}
-		before, hasBefore := value(group, comparison, false)
-		after, hasAfter := value(group, comparison, true)
-		if !hasBefore || !hasAfter {
-			return 0, false
-		}
-		changes[i] = after - before
+// lead returns by how much the directed units are better than the others.
+func (value Value) lead(directed, others []string, comparison int, after bool) (float64, bool) {
+	if len(directed) == 0 || len(others) == 0 {
+		return 0, false
 	}
-	return changes[0] - changes[1], true
+	own, hasOwn := value(directed, comparison, after)
+	rest, hasRest := value(others, comparison, after)
+	return own - rest, hasOwn && hasRest
 }
 
-// rank returns the units that had a value before a comparison, the worst first.
-func (value Value) rank(units []string, comparison int) (ranked []string) {
-	before := map[string]float64{}
+// active counts the units that had a value before a comparison.
+func (value Value) active(units []string, comparison int) (n int) {
 	for _, unit := range units {
-		if v, ok := value([]string{unit}, comparison, false); ok {
-			before[unit], ranked = v, append(ranked, unit)
+		if _, ok := value([]string{unit}, comparison, false); ok {
+			n++
 		}
 	}
-	slices.SortFunc(ranked, func(a, b string) int {
-		return cmp.Or(cmp.Compare(before[a], before[b]), cmp.Compare(a, b))
-	})
-	return ranked
-}
-
-// sameRanks splits an earlier ranking at the places that the directed units have in the present one. The places are
-// scaled if the two have different lengths.
-func sameRanks(present, directed, earlier []string) (chosen, rest []string) {
-	places := map[int]bool{}
-	for place, unit := range present {
-		if slices.Contains(directed, unit) {
-			places[place*len(earlier)/len(present)] = true
-		}
-	}
-	for place, unit := range earlier {
-		if places[place] {
-			chosen = append(chosen, unit)
-		} else {
-			rest = append(rest, unit)
-		}
-	}
-	return chosen, rest
+	return n
 }

@@ -13,13 +13,14 @@ import (
 	"github.com/vungxa/vungxa/node/views/figures"
 )
 
-// Rebound says whether the directed units gained more on the others than units of their rank do without a directive. A
-// positive gain is an improvement. That of a count or a sum is for one unit.
+// Rebound reports whether the directed units lead the others by more than their own past explains. A positive gain is
+// an improvement. That of a count or a sum is for one unit.
 type Rebound struct {
 	Verdict string  `json:"verdict" enum:"beyond,within,short,unknown" doc:"short: too little history."`
 	Gain    float64 `json:"gain"`
-	Usual   float64 `json:"usual" doc:"The mean gain in six earlier periods."`
-	Most    float64 `json:"most" doc:"The largest of those."`
+	Usual   float64 `json:"usual" doc:"The gain that brings them back to their usual level."`
+	Most    float64 `json:"most" doc:"The largest gain that needs no directive to explain it."`
+	Back    bool    `json:"back,omitempty" doc:"They have merely returned to their usual level."`
 }
 
 // addRebounds judges each effect that this node has compared with other units.
@@ -52,7 +53,7 @@ func (b *Book) addRebounds(ctx context.Context, d *Directive, all []*Directive) 
 }
 
 // lacksData reports whether a server may lack work that a unit did in some days. That work would look overdue, but only
-// in the latest comparison and in no placebo.
+// in the latest comparison and in no earlier one.
 func (b *Book) lacksData(scope string, days tally.Range) bool {
 	if b.SaveIn == nil {
 		return false
@@ -69,7 +70,7 @@ func (b *Book) lacksData(scope string, days tally.Range) bool {
 // weekend is the longest time for which an office that syncs every working day is silent.
 const weekend = 64 * time.Hour
 
-// chance returns how far a figure moves by sampling noise. That of a mean isn't known, so only the placebos judge it.
+// chance returns how far a figure moves by sampling noise. That of a mean isn't known, so only its past judges it.
 func (c Comparison) chance(f *schema.Figure) float64 {
 	switch before, after := c.Before.Value, c.After.Value; {
 	case before == nil || after == nil:
@@ -92,12 +93,10 @@ func (b *Book) judge(
 	q.Unsent, q.UnsentIn = 0, nil // No bounds are needed.
 	var failed error
 	r := rebound.Judge(directed, rest, c.chance(f), func(units []string, comparison int, after bool) (float64, bool) {
-		if *selected, q.Range = units, d.before(); after {
+		back := tally.Day(comparison) * window
+		*selected, q.Range = units, tally.Range{From: d.before().From - back, To: d.before().To - back}
+		if after {
 			q.Range = afterDays
-		}
-		if comparison > 0 { // The latest placebo ends on the day before the directive.
-			back := afterDays.To - d.before().To + tally.Day(comparison-1)*window
-			q.Range = tally.Range{From: q.Range.From - back, To: q.Range.To - back}
 		}
 		values, err := b.Figures.Values(ctx, q, ids...)
 		if failed = cmp.Or(failed, err); err != nil {
@@ -106,7 +105,7 @@ func (b *Book) judge(
 		active := slices.ContainsFunc(values, func(v formula.Value) bool { return v.State == formula.Known && v.N != 0 })
 		return score(f, values[0].N, len(units)), active && values[0].State == formula.Known
 	})
-	return &Rebound{string(r.Verdict), r.Gain, r.Usual, r.Most}, failed
+	return &Rebound{string(r.Verdict), r.Gain, r.Usual, r.Most, r.Back}, failed
 }
 
 // activity returns the IDs of all counts in a figure's registers. If all are zero, a unit wasn't using those registers

@@ -26,17 +26,17 @@ func resolve(t *testing.T, office *testkit.Node, periodsAgo, late int) {
 	}
 }
 
-// Two communes take turns at being the worse one, with eight and four late petitions.
+// Both communes usually have eight late petitions. The directed one had twenty just before the directive.
 func TestADirectiveHasToBeatTheUsualRecovery(t *testing.T) {
 	for _, c := range []struct {
 		name                           string
 		periods, lateAfter, silentDays int
 		share, count                   string
 	}{
-		{"the usual recovery", 7, 4, 0, "within 20 20", "within 8 8"},
-		{"more than that", 7, 0, 0, "beyond 30 20", "beyond 12 8"},
-		{"a short history", 6, 0, 0, "short 30 0", "short 12 0"},
-		{"a silent commune", 7, 0, 4, "unknown 0 0", "unknown 0 0"},
+		{"the usual recovery", 7, 8, 0, "within 30 30 true", "within 12 12 true"},
+		{"more than that", 7, 0, 0, "beyond 50 30 false", "beyond 20 12 false"},
+		{"a short history", 6, 0, 0, "short 50 0 false", "short 20 0 false"},
+		{"a silent commune", 7, 0, 4, "unknown 0 0 false", "unknown 0 0 false"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			w := testkit.NewWorld(t)
@@ -44,8 +44,12 @@ func TestADirectiveHasToBeatTheUsualRecovery(t *testing.T) {
 			resolve(t, directed, 0, c.lateAfter)
 			resolve(t, other, 0, 8)
 			for ago := 1; ago <= c.periods; ago++ {
-				resolve(t, directed, ago, 4+4*(ago%2))
-				resolve(t, other, ago, 8-4*(ago%2))
+				late := 8
+				if ago == 1 {
+					late = 20
+				}
+				resolve(t, directed, ago, late)
+				resolve(t, other, ago, 8)
 			}
 			w.Sync(province, directed)
 			w.Sync(province, other)
@@ -66,7 +70,8 @@ func TestADirectiveHasToBeatTheUsualRecovery(t *testing.T) {
 			book = directives.Book{Desk: testkit.Must(overview.Open(directed, testkit.Pack(t), nil)), Records: directed}
 			for i, want := range []string{c.share, c.count} {
 				r := testkit.Must(book.Get(t.Context(), id)).Effects[i].Others.Rebound
-				testkit.Equal(t, "verdict, gain and usual", fmt.Sprintf("%s %.0f %.0f", r.Verdict, r.Gain, r.Usual), want)
+				got := fmt.Sprintf("%s %.0f %.0f %t", r.Verdict, r.Gain, r.Usual, r.Back)
+				testkit.Equal(t, "verdict, gain, usual and back", got, want)
 			}
 		})
 	}
