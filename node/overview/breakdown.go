@@ -19,7 +19,7 @@ type Breakdown struct {
 	By      string         `json:"by" enum:"sector,kind,hamlet,department,officer,commune" doc:"What the parts are. At the centre, commune stands for province."`
 	Total   float64        `json:"total" doc:"The whole change, in the figure's unit."`
 	Parts   []Contribution `json:"parts" nullable:"false" doc:"The largest contribution first."`
-	Verdict string         `json:"verdict" enum:"named,none,few,incomplete,untested" doc:"Whether a part stands out. few, incomplete: there are too few cases or data to tell. untested: officers, sums and averages are never named."`
+	Verdict string         `json:"verdict" enum:"named,none,few,short,incomplete,untested" doc:"Whether a part stands out. few, short, incomplete: there are too few cases, periods or data to tell. untested: officers, sums and averages are never named."`
 	Named   *Contribution  `json:"named,omitempty" doc:"The part that stands out."`
 	Wider   *Period        `json:"wider,omitempty" doc:"With few cases, a longer period to try."`
 
@@ -65,7 +65,11 @@ func (d *Desk) splitBy(q figures.Query, by string, keys ...string) (figures.Quer
 // locate splits a change by the query's dimension. Without one, a server splits by commune, and an office by the
 // dimension in which a part stands out most. It returns nil if the change can't be split.
 func (d *Desk) locate(ctx context.Context, q figures.Query, f *schema.Figure) (*Breakdown, error) {
-	all, err := d.breakdowns(ctx, q, f)
+	earlier := pastPeriods
+	if q.Keys = nil; q.By != "" && q.Scopes == nil && !d.Figures.KeepsSplits() {
+		earlier = shortestPast // This split reads the records of a whole province.
+	}
+	all, err := d.history(q, earlier).breakdowns(ctx, f)
 	if err != nil || len(all) == 0 {
 		return nil, err
 	}
@@ -81,25 +85,26 @@ func (d *Desk) locate(ctx context.Context, q figures.Query, f *schema.Figure) (*
 }
 
 // breakdowns returns the splits that locate chooses from.
-func (d *Desk) breakdowns(ctx context.Context, q figures.Query, f *schema.Figure) (all []*Breakdown, err error) {
-	if q.Keys = nil; q.By != "" || d.isServer() && q.Scopes == nil {
-		b, err := d.breakdown(ctx, q, f)
+func (h *history) breakdowns(ctx context.Context, f *schema.Figure) (all []*Breakdown, err error) {
+	if h.q.By != "" || h.isServer() && h.q.Scopes == nil {
+		b, err := h.breakdown(ctx, f)
 		if b == nil {
 			return nil, err
 		}
 		return []*Breakdown{b}, err
 	}
-	if !d.Figures.KeepsSplits() {
+	if !h.Figures.KeepsSplits() {
 		return nil, nil
 	}
 	for _, by := range []string{figures.BySector, "kind", byHamlet, "department"} {
 		if !slices.Contains(Dimensions(f), by) && (by != figures.BySector || !hasSectors(f)) {
 			continue
 		}
-		if q, err = d.splitBy(q, by); err != nil {
+		split, err := h.split(by)
+		if err != nil {
 			return nil, err
 		}
-		b, err := d.breakdown(ctx, q, f)
+		b, err := split.breakdown(ctx, f)
 		if b == nil || err != nil {
 			return nil, err
 		}
@@ -108,13 +113,13 @@ func (d *Desk) breakdowns(ctx context.Context, q figures.Query, f *schema.Figure
 	return all, nil
 }
 
-func (d *Desk) breakdown(ctx context.Context, q figures.Query, f *schema.Figure) (*Breakdown, error) {
-	h, r := d.history(q, 1), ratioOf(f)
+func (h *history) breakdown(ctx context.Context, f *schema.Figure) (*Breakdown, error) {
+	d, q, r, last := h.Desk, h.q, ratioOf(f), len(h.periods)-1
 	if r.events == nil || q.Range.From > d.Clock.Today() || d.unknown(q) {
 		return nil, nil
 	}
 	groups, err := h.grouped(ctx, f.Counts(), h.partOf)
-	keys, pairs := pairsOf(groups, f, r)
+	keys, pairs := pairsOf(groups, f, r, last)
 	all := change.Total(r.kind, pairs)
 	if err != nil || len(keys) == 0 || all.Before.Cases <= 0 || all.Now.Cases <= 0 {
 		return nil, err
@@ -124,7 +129,7 @@ func (d *Desk) breakdown(ctx context.Context, q figures.Query, f *schema.Figure)
 	for i, key := range keys {
 		b.Parts = append(b.Parts, Contribution{
 			Unit: d.partName(f, b.By, key), Change: r.scale * pairs[i].Contribution(all),
-			Before: AmountOf(groups[key].value(f, 0)), Now: AmountOf(groups[key].value(f, 1)),
+			Before: AmountOf(groups[key].value(f, last-1)), Now: AmountOf(groups[key].value(f, last)),
 			Incomplete: b.By == byCommune && apart[key],
 		})
 	}
@@ -139,7 +144,7 @@ func (d *Desk) breakdown(ctx context.Context, q figures.Query, f *schema.Figure)
 	if q.By == "officer" || !r.kind.Counted() || !d.canJudge(f) {
 		return b, nil
 	}
-	return b, h.nameStandout(ctx, b, f, r)
+	return b, h.nameStandout(ctx, b, f)
 }
 
 func (h *history) partOf(cell figures.Cell) string {
@@ -165,54 +170,17 @@ func (d *Desk) nameCommune(u *Unit) {
 	u.Label = node.Text{VI: name, EN: name}
 }
 
-func pairsOf(groups map[string]sums, f *schema.Figure, r ratio) (keys []string, pairs []change.Pair) {
-	keys = slices.Sorted(maps.Keys(groups))
-	for _, key := range keys {
-		pairs = append(pairs, change.Pair{Before: groups[key].point(f, r, 0), Now: groups[key].point(f, r, 1)})
+// pairsOf returns the groups that count anything in a period or in the one before it.
+func pairsOf(groups map[string]sums, f *schema.Figure, r ratio, period int) (keys []string, pairs []change.Pair) {
+	for _, key := range slices.Sorted(maps.Keys(groups)) {
+		group := groups[key]
+		for _, values := range group {
+			if values[period-1] != 0 || values[period] != 0 {
+				keys = append(keys, key)
+				pairs = append(pairs, change.Pair{Before: group.point(f, r, period-1), Now: group.point(f, r, period)})
+				break
+			}
+		}
 	}
 	return keys, pairs
-}
-
-// nameStandout gives a breakdown its verdict, on the evidence of the complete communes alone.
-func (h *history) nameStandout(ctx context.Context, b *Breakdown, f *schema.Figure, r ratio) error {
-	apart := h.apart(f)
-	groups, err := h.grouped(ctx, f.Counts(), func(cell figures.Cell) string {
-		if apart[h.communeOf(cell)] {
-			return ""
-		}
-		return h.partOf(cell)
-	})
-	var communes past
-	if err == nil && b.By == byCommune {
-		communes, err = h.history(h.q, pastPeriods).pastOf(ctx, f)
-	}
-	if err != nil {
-		return err
-	}
-	keys, pairs := pairsOf(groups, f, r)
-	for i, z := range change.Evidence(r.kind, pairs) {
-		if h.underAWeek() {
-			break
-		}
-		// Communes move by more than chance all the time, so one must be unusual by its own past too.
-		if z == 0 || keys[i] == NoKey || b.By == byCommune && communes.judge(keys[i]).Direction == 0 {
-			continue
-		}
-		part := &b.Parts[slices.IndexFunc(b.Parts, func(c Contribution) bool { return c.Key == keys[i] })]
-		b.standouts = append(b.standouts, standout{part, b, math.Abs(z)})
-	}
-	switch {
-	case len(b.standouts) > 0:
-		b.Verdict, b.Named = "named", strongestFirst(b)[0].Contribution
-	case len(keys) == 0:
-		b.Verdict = verdictIncomplete
-	case h.underAWeek(), change.Total(r.kind, pairs).Sparse(r.kind):
-		grows := slices.ContainsFunc(f.Counts(), func(count *schema.Figure) bool { return !count.Measure.Stock })
-		if b.Verdict = "few"; grows && h.q.Range.Days() <= 31 {
-			b.Wider = new(PeriodOf(wider(h.q.Range)))
-		}
-	default:
-		b.Verdict = "none"
-	}
-	return nil
 }

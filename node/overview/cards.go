@@ -44,7 +44,7 @@ type Card struct {
 type Frame struct {
 	Period  Period   `json:"period" doc:"The period that the figures are about."`
 	Before  Period   `json:"before" doc:"The period before, shortened to as many days as have passed of this one."`
-	Periods []Period `json:"periods" nullable:"false" doc:"Those of the graphs, ending with this one."`
+	Periods []Period `json:"periods" nullable:"false" doc:"Those of the graphs, ending with before and this one."`
 	Reach   Reach    `json:"reach" doc:"Which machines or communes the figures cover, and what is missing."`
 }
 
@@ -54,7 +54,7 @@ const trend = 7
 func (d *Desk) frame(ctx context.Context, q figures.Query, ids ...string) (Frame, error) {
 	f := Frame{Period: PeriodOf(q.Range), Before: PeriodOf(d.before(q.Range)), Reach: d.Reach(q)}
 	for n := 1 - trend; n <= 0; n++ {
-		f.Periods = append(f.Periods, PeriodOf(q.Range.Shift(n)))
+		f.Periods = append(f.Periods, PeriodOf(d.earlierPeriod(q.Range, -n)))
 	}
 	var err error
 	if f.Reach.PortalListMS, err = d.portalListMS(q, ids); err != nil || d.Undecided == nil {
@@ -73,10 +73,10 @@ func (d *Desk) frame(ctx context.Context, q figures.Query, ids ...string) (Frame
 // whole one.
 func (d *Desk) before(r tally.Range) tally.Range { return d.earlierPeriod(r, 1) }
 
-// earlierPeriod is like before, for the nth period before r.
+// earlierPeriod is like before, for the nth period before r. The 0th is r.
 func (d *Desk) earlierPeriod(r tally.Range, n int) tally.Range {
 	before := r.Shift(-n)
-	if today := d.Clock.Today(); r.From <= today && today < r.To {
+	if today := d.Clock.Today(); n > 0 && r.From <= today && today < r.To {
 		before.To = min(before.To, before.From+today-r.From)
 	}
 	return before
@@ -93,25 +93,21 @@ func (d *Desk) Values(ctx context.Context, q figures.Query, r tally.Range, ids .
 }
 
 func (d *Desk) cards(ctx context.Context, q figures.Query, ids ...string) ([]Card, error) {
-	before, err := d.Values(ctx, q, d.before(q.Range), ids...)
-	if err != nil {
-		return nil, err
-	}
 	cards := make([]Card, len(ids))
 	for n := 1 - trend; n <= 0; n++ {
-		values, err := d.Values(ctx, q, q.Range.Shift(n), ids...)
+		values, err := d.Values(ctx, q, d.earlierPeriod(q.Range, -n), ids...)
 		if err != nil {
 			return nil, err
 		}
 		for i, v := range values {
-			cards[i].Now = AmountOf(v)
+			cards[i].Before, cards[i].Now = cards[i].Now, AmountOf(v)
 			cards[i].Trend = append(cards[i].Trend, cards[i].Now.Value)
 		}
 	}
 	for i, id := range ids {
 		f, _ := d.Pack.Figure(id)
 		c := &cards[i]
-		c.About, c.Before, c.Target = AboutOf(f), AmountOf(before[i]), d.target(f, q)
+		c.About, c.Target = AboutOf(f), d.target(f, q)
 		if c.Now.Value != nil {
 			c.Band = band(f, c.Target, *c.Now.Value)
 		}

@@ -3,7 +3,6 @@ package overview
 import (
 	"cmp"
 	"context"
-	"maps"
 	"math"
 	"slices"
 
@@ -15,7 +14,7 @@ import (
 
 // Findings are the unusual changes with which a leader's first page opens.
 type Findings struct {
-	Period     Period    `json:"period" doc:"This month or, in its first ten days, the last."`
+	Period     Period    `json:"period" doc:"This month or, in its first ten days, the last 30 days."`
 	Findings   []Finding `json:"findings" nullable:"false" doc:"At most three: changes for the worse first, then by the records affected."`
 	More       int       `json:"more" doc:"How many further findings there are."`
 	Judged     int       `json:"judged" doc:"How many figures were compared with their past, counting each commune's."`
@@ -36,17 +35,13 @@ type Finding struct {
 	figure *schema.Figure
 	q      figures.Query
 	usual  *Usual
+	alike  bool // it is a commune that has moved no further than the others
 }
 
 const mostFindings = 3
 
-// FindingsPeriod returns the period in which findings are sought: this month or, in its first days, the last.
-func FindingsPeriod(today tally.Day) tally.Range {
-	if month := today.Month(); recent(today) == month {
-		return month
-	}
-	return today.Month().Shift(-1)
-}
+// FindingsPeriod returns the period of a leader's first page: this month or, in its first days, the last 30 days.
+func FindingsPeriod(today tally.Day) tally.Range { return recent(today) }
 
 // Findings searches the figures of a leader's first page for unusual changes. It reads no counted record.
 func (d *Desk) Findings(ctx context.Context) (Findings, error) {
@@ -71,7 +66,9 @@ func (d *Desk) Findings(ctx context.Context) (Findings, error) {
 			out.Unjudged++
 		}
 	}
-	all = distinct(slices.DeleteFunc(all, func(c Finding) bool { return !c.usual.judgement.Notable(out.Judged) }))
+	all = distinct(slices.DeleteFunc(all, func(c Finding) bool {
+		return c.alike || !c.usual.judgement.Notable(out.Judged)
+	}))
 	out.More = max(0, len(all)-mostFindings)
 	for _, found := range all[:len(all)-out.More] {
 		if err := d.describe(ctx, &found); err != nil {
@@ -110,26 +107,29 @@ func (d *Desk) candidates(ctx context.Context, f *schema.Figure, month, quarter 
 	if err != nil {
 		return nil, err
 	}
-	candidate := func(judge func(past) *Usual) Finding {
+	candidate := func(judge func(past) *Usual) (Finding, *history) {
 		if u := judge(short); u.judgement.Verdict != change.Few {
-			return Finding{figure: f, q: short.q, usual: u}
+			return Finding{figure: f, q: short.q, usual: u}, month
 		}
-		return Finding{figure: f, q: long.q, usual: judge(long)}
+		return Finding{figure: f, q: long.q, usual: judge(long)}, quarter
 	}
-	all, apart := []Finding{candidate(past.whole)}, month.apart(f)
-	for _, code := range slices.Sorted(maps.Keys(short.units)) {
-		if d.isServer() && len(short.units) > 1 && !apart[code] {
-			c := candidate(func(p past) *Usual { return p.judge(code) })
-			c.By, c.Only = byCommune, &Unit{Key: code}
-			all = append(all, c)
-		}
+	whole, h := candidate(past.whole)
+	if err := h.narrow(ctx, &whole); err != nil || !d.isServer() || len(short.units) < 2 {
+		return []Finding{whole}, err
 	}
-	return all, d.narrow(ctx, &all[0])
+	all := []Finding{whole}
+	evidence := map[*history]map[string]float64{month: short.communeEvidence(), quarter: long.communeEvidence()}
+	for _, code := range short.complete() {
+		c, h := candidate(func(p past) *Usual { return p.judge(code) })
+		c.By, c.Only, c.alike = byCommune, &Unit{Key: code}, evidence[h][code] == 0
+		all = append(all, c)
+	}
+	return all, nil
 }
 
 // narrow adds the part that stands out to a finding. If the whole hides a part's change, the part takes its place.
-func (d *Desk) narrow(ctx context.Context, c *Finding) error {
-	all, err := d.breakdowns(ctx, c.q, c.figure)
+func (h *history) narrow(ctx context.Context, c *Finding) error {
+	all, err := h.breakdowns(ctx, c.figure)
 	if err != nil {
 		return err
 	}
@@ -141,11 +141,11 @@ func (d *Desk) narrow(ctx context.Context, c *Finding) error {
 		if notable && c.isWorse() || s.in.By == byCommune { // Each commune is a candidate anyway.
 			continue
 		}
-		q, err := d.splitBy(c.q, s.in.By, s.Key)
+		q, err := h.splitBy(c.q, s.in.By, s.Key)
 		if err != nil {
 			return err
 		}
-		p, err := d.history(q, pastPeriods).pastOf(ctx, c.figure)
+		p, err := h.history(q, pastPeriods).pastOf(ctx, c.figure)
 		if err != nil {
 			return err
 		}

@@ -139,18 +139,18 @@ func TestAnOfficeFindsTheSectorButNamesNoOfficer(t *testing.T) {
 }
 
 func TestAPartIsFoundThatTheWholeHidesAlsoEarlyInTheNextMonth(t *testing.T) {
-	r := newRegion(t, 1, lateNovember.AddDate(0, 0, 6))
+	r := newRegion(t, 1, lateNovember.AddDate(0, 0, 3))
 	r.work(0, births, 60, 20, 50, 15, 55, 15) // Its swing is larger, but usual.
 	r.work(0, land, 20, 0, 1, 0, 0, 12)
 	found := r.findings()
-	testkit.Equal(t, "period", found.Period, overview.Period{From: "2026-11-01", To: "2026-11-30"})
+	testkit.Equal(t, "period", found.Period, overview.Period{From: "2026-11-02", To: "2026-12-01"})
 	testkit.Equal(t, "the whole", r.onTime(overview.Question{Period: "2026-11"}).Card.Usual.Verdict, "usual")
 	testkit.Equal(t, "findings", worsened(found), []string{landSector})
 }
 
 func TestNoPartIsNamedInUnderAWeek(t *testing.T) {
 	r := newRegion(t, 1, lateNovember)
-	r.work(0, births, 24, 24, 24)
+	r.work(0, births, 24, 24, 24, 24)
 	r.work(0, land, 96, 96)
 	for period, want := range map[string]string{"2026-11-02..2026-11-07": "few", "2026-11-02..2026-11-08": "named"} {
 		q := testkit.Must(r.desk().Query(overview.Question{Period: period, By: "sector"}))

@@ -63,17 +63,29 @@ type history struct {
 	incomplete map[string]bool // by the code of today's commune, or at the centre of the province
 	stale      map[string]bool // those, and the communes whose data are too old for a stock
 	read       map[*schema.Figure]map[figures.Cell][]int64
+	splits     map[string]*history // see split
 }
 
 func (d *Desk) history(q figures.Query, earlier int) *history {
 	h := &history{Desk: d, q: q, incomplete: d.incompleteUnits(q), read: map[*schema.Figure]map[figures.Cell][]int64{}}
-	h.stale = d.staleUnits(q)
+	h.stale, h.splits = d.staleUnits(q), map[string]*history{}
 	maps.Copy(h.stale, h.incomplete)
-	for n := earlier; n > 0; n-- {
+	for n := earlier; n >= 0; n-- {
 		h.periods = append(h.periods, d.earlierPeriod(q.Range, n))
 	}
-	h.periods = append(h.periods, q.Range)
 	return h
+}
+
+// split returns the same history by a dimension. Figures that share a count then read it once.
+func (h *history) split(by string) (*history, error) {
+	if h.splits[by] == nil {
+		q, err := h.splitBy(h.q, by)
+		if err != nil {
+			return nil, err
+		}
+		h.splits[by] = h.history(q, len(h.periods)-1)
+	}
+	return h.splits[by], nil
 }
 
 // apart returns the communes or provinces that mustn't be judged by a figure.

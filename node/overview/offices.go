@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/kpi/formula"
 	"github.com/vungxa/vungxa/kpi/tally"
+	"github.com/vungxa/vungxa/node/internal/base/fairness"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/views/figures"
 )
@@ -30,9 +31,6 @@ type Standing struct {
 
 	OwnTarget *float64 `json:"own_target,omitempty" doc:"The commune's own target, if it isn't the common one."`
 }
-
-// minCases is the fewest cases that are ranked. With fewer, a single late one would miss a target of 95%.
-const minCases = 20
 
 // Offices returns some figures for each of today's communes.
 func (d *Desk) Offices(ctx context.Context, r tally.Range, ids []string) (offices []Office, err error) {
@@ -106,7 +104,7 @@ func (c criterion) judge(value formula.Value, cases *int, incomplete bool) Stand
 		s.Apart = "incomplete"
 	case value.State != formula.Known:
 		s.Apart = "no_value"
-	case cases != nil && *cases < minCases:
+	case cases != nil && *cases < fairness.MinCases:
 		s.Apart = "few"
 	default:
 		s.Band = band(c.figure, c.target, value.N)
@@ -120,10 +118,9 @@ func (r Reach) incomplete() bool {
 	case r.Coverage != nil:
 		return len(r.Coverage.Gaps) > 0
 	case c != nil:
-		// Some commune is always out of touch, so a province needs only most of them.
-		const minCompletePercent, maxAge = 80, 24 * time.Hour
+		const maxAge = 24 * time.Hour
 		return c.Heard == 0 || c.Differs || r.AsOfMS-c.AsOfMS > maxAge.Milliseconds() ||
-			100*(c.Heard-c.Behind) < minCompletePercent*max(c.Joined, c.Heard)
+			!fairness.Covered(c.Heard-c.Behind, max(c.Joined, c.Heard))
 	}
 	return r.Unheard() || r.Unsent > 0
 }

@@ -20,6 +20,8 @@ type Usual struct {
 	Points    []PeriodValue `json:"points" nullable:"false" doc:"The periods compared, ending with this one. Each has as many days as have passed of this one."`
 	LeftOut   int           `json:"left_out" doc:"Communes, or at the centre provinces, that aren't in the points because their data are incomplete."`
 
+	Back bool `json:"back,omitempty" doc:"The period before was unusual, and this one is back to usual."`
+
 	judgement change.Judgement
 }
 
@@ -31,7 +33,9 @@ type PeriodValue struct {
 
 const (
 	// pastPeriods is how many earlier periods are read: twelve to compare with, and one that shows who had begun by then.
-	pastPeriods       = 13
+	pastPeriods = 13
+	// shortestPast is like pastPeriods, with the fewest that allow a verdict.
+	shortestPast      = 4
 	verdictIncomplete = "incomplete"
 )
 
@@ -40,7 +44,8 @@ type past struct {
 	*history
 	figure *schema.Figure
 	ratio  ratio
-	intake terms // the first count of each of its registers, which shows when that was in use
+	intake terms            // the first count of each of its registers, which shows when that was in use
+	counts []*schema.Figure // the figure's, and those of intake
 	units  map[string]sums
 }
 
@@ -55,14 +60,20 @@ func (h *history) pastOf(ctx context.Context, f *schema.Figure) (p past, err err
 			}
 		}
 	}
+	p.counts = counts
 	p.units, err = h.grouped(ctx, counts, h.communeOf)
 	return p, err
 }
 
+// complete returns the codes of the communes that may be judged, in order.
+func (p past) complete() []string {
+	apart := p.apart(p.figure)
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(p.units)), func(code string) bool { return apart[code] })
+}
+
 // whole judges all complete communes together.
 func (p past) whole() *Usual {
-	apart := p.apart(p.figure)
-	complete := slices.DeleteFunc(slices.Sorted(maps.Keys(p.units)), func(code string) bool { return apart[code] })
+	apart, complete := p.apart(p.figure), p.complete()
 	if len(complete) == 0 && len(apart) > 0 {
 		return &Usual{Verdict: verdictIncomplete, Points: []PeriodValue{}}
 	}
@@ -71,28 +82,38 @@ func (p past) whole() *Usual {
 	return u
 }
 
-// judge compares some communes together with their past.
-func (p past) judge(codes ...string) *Usual {
-	all := sums{}
+// compared returns the sums of some communes, and the periods in which they can be compared, ending with the last.
+func (p past) compared(codes ...string) (all sums, periods []int) {
+	all = sums{}
 	for _, code := range codes {
 		for count, values := range p.units[code] {
 			all.add(count, values)
 		}
 	}
-	var points []change.Point
-	shown, last := []PeriodValue{}, len(p.periods)-1
-	for i := p.firstComparable(codes); i <= last; i++ {
-		point := all.point(p.figure, p.ratio, i)
-		if i == last || point.Cases > 0 && all.total(p.intake, i) != 0 {
-			points = append(points, point)
-			shown = append(shown, PeriodValue{PeriodOf(p.periods[i]), p.ratio.value(point.Rate())})
+	last := len(p.periods) - 1
+	for i := p.firstComparable(codes); i < last; i++ {
+		if all.point(p.figure, p.ratio, i).Cases > 0 && all.total(p.intake, i) != 0 {
+			periods = append(periods, i)
 		}
+	}
+	return all, append(periods, last)
+}
+
+// judge compares some communes together with their past.
+func (p past) judge(codes ...string) *Usual {
+	all, periods := p.compared(codes...)
+	var points []change.Point
+	var shown []PeriodValue
+	for _, i := range periods {
+		point := all.point(p.figure, p.ratio, i)
+		points = append(points, point)
+		shown = append(shown, PeriodValue{PeriodOf(p.periods[i]), p.ratio.value(point.Rate())})
 	}
 	j := change.Judge(p.ratio.kind, points[:len(points)-1], points[len(points)-1])
 	if p.underAWeek() {
 		j = change.Judgement{Verdict: change.Few}
 	}
-	u := &Usual{Verdict: string(j.Verdict), Direction: j.Direction, Points: []PeriodValue{}, judgement: j}
+	u := &Usual{Verdict: string(j.Verdict), Direction: j.Direction, Back: j.Back, Points: []PeriodValue{}, judgement: j}
 	if j.Verdict == change.Few || j.Verdict == change.Short {
 		return u
 	}

@@ -75,7 +75,7 @@ figure_sets:
       - {label: {vi: Cán bộ sửa gợi ý của máy, en: Suggestions that officers corrected}, figures: [petitions.topic_corrected, petitions.unit_corrected, petitions.urgency_corrected]}
   - id: morning
     label: {vi: Sáng nay, en: This morning}
-    figures: [dossiers.on_time, dossiers.open, petitions.on_time, all.overdue, quality.score]
+    figures: [dossiers.punctual, dossiers.open, petitions.punctual, all.overdue, quality.score]
   - id: province
     label: {vi: Xếp hạng, en: Ranking}
     figures: [dossiers.punctual, dossiers.received, dossiers.overdue, petitions.punctual]

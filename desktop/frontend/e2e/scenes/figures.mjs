@@ -45,7 +45,7 @@ export const scenes = [
       })
       const { page } = chairman
       await as.signInByLink(chairman)
-      await page.locator('[data-figure="dossiers.on_time"] canvas').waitFor()
+      await page.locator('[data-figure="dossiers.punctual"] canvas').waitFor()
       await page.locator('[data-coverage="incomplete"]', { hasText: 'chưa gửi số liệu từ' }).waitFor()
       await panel(page, 'Trễ lâu nhất').locator('li').first().waitFor()
       await page.locator('[data-findings]').waitFor()

@@ -154,7 +154,7 @@ async function tryRoles(page) {
   await page.getByRole('button', { name: 'English' }).click()
   const firstPages = {
     officer: 'input[name="find"]',
-    chairman: '[data-figure="dossiers.on_time"] [data-state="known"]',
+    chairman: '[data-figure="dossiers.punctual"] [data-state="known"]',
     province: 'a[href^="/offices/"]',
     centre: 'a[href="/offices/04"]',
   }

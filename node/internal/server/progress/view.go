@@ -51,6 +51,7 @@ type RegionSplit struct {
 	RegionIII CommuneCounts `json:"region_iii"`
 	Others    CommuneCounts `json:"others"`
 	Figures   []SplitFigure `json:"figures" nullable:"false" doc:"The main figures."`
+	Gap       *RegionGap    `json:"gap,omitempty"`
 }
 
 // SplitFigure is a figure for both groups of communes.
@@ -120,7 +121,7 @@ func (c Config) view(provinces []places.Commune, held shared) (RoadmapProgress, 
 			row.Day, row.OwnRoadmap = r.day, r.counts.OwnRoadmap
 			row.Stale = r.day < day(-staleDays) || r.day > day(staleDays)
 			row.Split = addCounts(len(national.Phases), r)
-			row.Split.Figures = splitFigures(main, r)
+			row.Split.Figures, row.Split.Gap = splitFigures(main, r), regionGap(c.Pack(), r)
 			all = append(all, r)
 			if !row.Stale {
 				fresh = append(fresh, r)
@@ -130,7 +131,7 @@ func (c Config) view(provinces []places.Commune, held shared) (RoadmapProgress, 
 	}
 	if len(all) > 0 {
 		view.Total = addCounts(len(national.Phases), all...)
-		view.Total.Figures = splitFigures(main, fresh...)
+		view.Total.Figures, view.Total.Gap = splitFigures(main, fresh...), regionGap(c.Pack(), fresh...)
 	}
 	return view, nil
 }

@@ -72,9 +72,10 @@ export default {
       missed: 'The target isn’t met, by the records on this machine.',
       unsure: 'With saves still missing, the target may or may not be met.',
       few: 'With so few records, the difference may be chance.',
-      gain: 'On average, the gain on the others is {{gain}}. In six earlier periods, units of the same rank gained at most {{most}}.',
+      gain: 'On average, the gain on the others is {{gain}}. Judging by six earlier periods, up to {{most}} can come without a directive.',
       rebound: {
         beyond: 'The directive seems to have helped.',
+        back: 'The figure is back to usual, which often happens without a directive too.',
         within: 'No effect shows beyond chance and the usual recovery.',
         short:
           'The worst usually recover by themselves. The history is too short to allow for that, which takes at least seven months.',

@@ -74,9 +74,10 @@ export const directivesTexts = defineTexts({
       missed: 'Chưa đạt mục tiêu, theo số liệu máy này đang có.',
       unsure: 'Còn thiếu số liệu nên chưa biết đã đạt mục tiêu chưa.',
       few: 'Ít hồ sơ, nên chênh lệch có thể chỉ do ngẫu nhiên.',
-      gain: 'Tính bình quân, mức tiến bộ so với nơi khác là {{gain}}; trong sáu kỳ trước, các đơn vị cùng thứ hạng đạt nhiều nhất {{most}}.',
+      gain: 'Tính bình quân, mức tiến bộ so với nơi khác là {{gain}}; theo sáu kỳ trước, không có chỉ đạo cũng có thể đạt tới {{most}}.',
       rebound: {
         beyond: 'Chỉ đạo có vẻ đã có tác dụng.',
+        back: 'Chỉ số đã về mức thường lệ; không có chỉ đạo thì điều này cũng hay xảy ra.',
         within: 'Chưa thấy tác dụng vượt dao động ngẫu nhiên và mức tự khá lên thường gặp.',
         short:
           'Nơi kém nhất thường tự khá lên; cần ít nhất bảy tháng số liệu trước chỉ đạo mới biết có hơn mức đó không.',

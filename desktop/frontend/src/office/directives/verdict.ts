@@ -31,7 +31,7 @@ export function verdict(
     rebound &&
       (rebound.verdict === 'beyond' || rebound.verdict === 'within') &&
       t('directives.says.gain', { gain: amount(rebound.gain), most: amount(rebound.most) }),
-    t(`directives.says.rebound.${rebound?.verdict ?? 'unknown'}`),
+    t(`directives.says.rebound.${rebound?.back ? 'back' : (rebound?.verdict ?? 'unknown')}`),
     t(!sure ? 'directives.says.unsure' : meets(low, target, figure) ? 'directives.says.met' : 'directives.says.missed'),
     (directed.few || (there && others?.few)) && t('directives.says.few'),
     t('directives.says.noCause'),

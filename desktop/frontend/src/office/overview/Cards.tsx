@@ -33,6 +33,10 @@ export function Value({ of, amount, bounds: bounded = true }: ValueProps) {
 function Verdict({ card: { band, usual, better } }: { card: Card }) {
   const { t, direction } = useChangeWords()
   const rating = band && t(`figures.band.${band}`)
+  if (usual?.back && usual.left_out === 0) {
+    const back = t('figures.changes.back')
+    return <b data-tone={band}>{band ? t('figures.bothAgree', { band: rating, direction: back }) : back}</b>
+  }
   // With communes left out, the judgement is about another value, and stands among the caveats.
   if (!usual?.direction || usual.left_out > 0) return band && <b data-tone={band}>{rating}</b>
   const tone = better && (usual.direction > 0 === (better === 'high') ? 'good' : 'poor')

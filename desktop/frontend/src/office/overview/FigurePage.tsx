@@ -98,9 +98,9 @@ function UsualRange({ card }: { card: Card }) {
     <small data-usual={usual.verdict}>
       {sentences(
         value && `${value}.`,
-        t(`figures.changes.usual.${usual.verdict}`),
+        t(`figures.changes.usual.${usual.back ? 'back' : usual.verdict}`),
         range(usual, card),
-        judged && t('figures.changes.chart'),
+        judged && usual.left_out === 0 && t('figures.changes.chart'),
         judged && usual.left_out > 0 && t('figures.changes.leftOut', { n: usual.left_out }),
       )}
     </small>

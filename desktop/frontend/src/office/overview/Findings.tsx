@@ -1,6 +1,6 @@
 // What a leader's first page opens with: at most three unusual changes, or one line if there is none.
 import { useAtProvince, useRights } from '../../base/api/queries'
-import { capital } from '../../base/format/text'
+import { capital, dotted } from '../../base/format/text'
 import { Chip } from '../../base/ui/Chip'
 import { Link } from '../../base/ui/router'
 import { useAtCentre } from '../../feature/network/level'
@@ -45,14 +45,20 @@ export function Findings() {
     >
       <ul className={css.rows} data-findings="some">
         {data.findings.map((finding) => (
-          <Row key={`${finding.card.id} ${finding.only?.key}`} finding={finding} />
+          <Row
+            key={`${finding.card.id} ${finding.only?.key}`}
+            finding={finding}
+            wider={finding.period.from !== data.period.from}
+          />
         ))}
       </ul>
     </Panel>
   )
 }
 
-function Row({ finding: { card, by, only, part, period, worse, procedures } }: { finding: Finding }) {
+/** A finding about a `wider` period gives no value, which would seem to contradict the page's. */
+function Row({ finding, wider }: { finding: Finding; wider: boolean }) {
+  const { card, by, only, part, period, worse, procedures } = finding
   const words = useChangeWords()
   const { t, label } = words
   const atCentre = useAtCentre()
@@ -67,6 +73,8 @@ function Row({ finding: { card, by, only, part, period, worse, procedures } }: {
   const split = only && !atCentre ? (card.id.startsWith('dossiers.') ? 'sector' : 'kind') : undefined
   const stillShort =
     !worse &&
+    !wider &&
+    usual.left_out === 0 &&
     card.target !== null &&
     !meets(now.value, card.target, card) &&
     t('figures.changes.stillShort', { target: words.number(card.target, card.unit) })
@@ -76,8 +84,12 @@ function Row({ finding: { card, by, only, part, period, worse, procedures } }: {
       <div className={css.finding}>
         <Link to={withQuery(overviewPaths.figure(card.id), { period: periodText(period), by: split, ...about(only) })}>
           {only && `${capital(words.partName(by, only))} · `}
-          {t('figures.changes.finding', {
-            figure: `${capital(label(card.label))} (${showPeriod(period)})`,
+          {t(wider ? 'figures.changes.findingWider' : 'figures.changes.finding', {
+            period: showPeriod(period),
+            figure: dotted(
+              capital(label(card.label)),
+              usual.left_out > 0 ? t('figures.changes.onlyComplete') : undefined,
+            ),
             value: words.number(now.value, card.unit),
             direction: words.direction(usual),
           })}

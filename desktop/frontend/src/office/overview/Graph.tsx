@@ -12,8 +12,9 @@ const Plot = lazyComponent(() => import('./Plot'), 'default', { quiet: true })
 /** A figure over the last periods, or if it is large, over those that it was judged by. Its name tells all its values. */
 export function Graph({ card, periods: last, large = false }: { card: Card; periods: Period[]; large?: boolean }) {
   const { number, language } = useFigureWords()
-  const { low = null, high = null, points = [] } = card.usual ?? {}
-  const band = large && low !== null && high !== null && { low, high }
+  const { low = null, high = null, points = [], left_out: leftOut } = card.usual ?? {}
+  // With communes left out, the judged values aren't those of the number above the graph.
+  const band = large && leftOut === 0 && low !== null && high !== null && { low, high }
   const periods = band ? points : last
   const values: (number | null)[] = band ? points.map(({ value }) => value) : card.trend
   if (values.every((value) => value === null)) return null

@@ -40,6 +40,7 @@ export function KpiPage() {
   const board = useFigures(['set', set, question], (api) => api.figureSet(set, question), useNode().data !== undefined)
   const { data } = board
   const ranking = set === rankingSet
+  const withGap = atCentre && asked.period === undefined // Provinces report it only for the last 30 days.
   const period = data ? showPeriod(data.period) : ''
   const sets = (
     <div className={css.sets}>
@@ -87,13 +88,13 @@ export function KpiPage() {
       {province && question.commune !== undefined && <OneCommune code={question.commune} ask={ask} />}
       <Awaited query={board} />
       {data && ranking && <Ranking board={data} ask={ask} />}
-      {data && ranking && atCentre && <CatchingUp province={undefined} />}
+      {data && ranking && withGap && <CatchingUp brief />}
       {data && !ranking && (
         <>
           <Source of={data} />
           <CommunesBehind register={registerOfFigure(data.cards[0]?.id)} commune={question.commune} />
           <Tiles cards={data.cards} periods={data.periods} question={question} />
-          {atCentre && set === 'operations' && <CatchingUp province={question.commune} />}
+          {withGap && set === 'operations' && <CatchingUp brief province={question.commune} />}
           {whole && <Communes key={data.cards[0]?.id} cards={data.cards} period={data.period} ask={ask} />}
           {may('read') && !atCentre && set === 'operations' && Object.keys(asked).length === 0 && <Overdue />}
           {set === 'operations' ? (

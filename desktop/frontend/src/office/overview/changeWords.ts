@@ -18,10 +18,14 @@ export function useChangeWords() {
       const now = points.at(-1)
       return left_out > 0 && now !== undefined && t('figures.changes.ofComplete', { value: number(now.value, unit) })
     },
-    range: ({ low, high, points }: Usual, { unit }: Card) =>
+    range: ({ low, high, points, back }: Usual, { unit }: Card) =>
       low !== null &&
       high !== null &&
-      t('figures.changes.range', { low: number(low, unit), high: number(high, unit), n: points.length - 1 }),
+      t('figures.changes.range', {
+        low: number(low, unit),
+        high: number(high, unit),
+        n: points.length - (back ? 2 : 1),
+      }),
     named: (by: string | undefined, part: Contribution, { unit }: Card) =>
       t('figures.changes.named', {
         part: partName(by, part),

@@ -82,3 +82,21 @@ it('opens an office’s overview with the findings', async () => {
   await draw(<KpiPage />, { api: fakeApi({ figureFindings: () => Promise.resolve(answer) }), language: 'en' })
   expect(await screen.findByText(/the sector Land stands out/)).toBeTruthy()
 })
+
+it('calls a return back to usual, without a colour', async () => {
+  const returned = card(0)
+  if (returned.usual) returned.usual.back = true
+  await draw(<Judged card={returned} />, { language: 'en' })
+  expect(screen.getByText('back to usual').dataset.tone).toBeUndefined()
+})
+
+it.each([
+  [period.from, true],
+  ['2026-09-01', false],
+])('gives a value and a missed target only for the page’s period: from %s', async (from, given) => {
+  const better = { card: { ...card(-1), target: 10 }, period: { ...period, from }, worse: false }
+  const answer = { period, findings: [better], judged: 3, more: 0, unjudged: 0, incomplete: 0 }
+  await draw(<Findings />, { api: fakeApi({ figureFindings: () => Promise.resolve(answer) }), language: 'en' })
+  const { textContent: said } = await screen.findByRole('listitem')
+  expect([said.includes('Overdue: 30'), said.includes('still misses')]).toEqual([given, given])
+})

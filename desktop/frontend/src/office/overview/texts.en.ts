@@ -174,12 +174,16 @@ export default {
       better: 'Better',
       higher: 'higher than usual',
       lower: 'lower than usual',
+      back: 'back to usual',
+      onlyComplete: 'only communes with complete data',
+      findingWider: '{{figure}}: {{direction}} over three periods together ({{period}}).',
       finding: '{{figure}}: {{value}}, which is {{direction}}.',
       range:
         'The usual range is {{low}} to {{high}}, judging by {{n}} earlier {{n, plural(one: period; other: periods)}}.',
       chart: 'It is shaded in the chart.',
       usual: {
         usual: 'This period is within the usual range.',
+        back: 'After an unusual period, this one is back to usual.',
         outside: 'This period is outside the usual range.',
         run: 'Seven periods in a row have gone the same way.',
         few: 'This period has too few cases or days to tell whether it is unusual.',
@@ -189,6 +193,7 @@ export default {
       named: 'Of this, {{part}} stands out: from {{before}} in the period before to {{now}}.',
       sector: 'the sector {{name}}',
       parts: {
+        short: 'The earlier periods aren’t enough to tell whether a part stands out.',
         none: 'No part stands out.',
         few: 'There are too few cases to tell whether a part stands out.',
         incomplete: 'The data are too incomplete to tell whether a part stands out.',

@@ -163,11 +163,15 @@ export const overviewTexts = defineTexts({
       better: 'Tốt lên',
       higher: 'cao hơn thường lệ',
       lower: 'thấp hơn thường lệ',
+      back: 'đã về mức thường lệ',
+      onlyComplete: 'riêng các xã đủ số liệu',
+      findingWider: '{{figure}}: {{direction}}, khi gộp ba kỳ ({{period}}).',
       finding: '{{figure}}: {{value}}, {{direction}}.',
       range: 'Mức thường lệ là từ {{low}} đến {{high}}, tính theo {{n}} kỳ trước.',
       chart: 'Đó là dải tô màu trên biểu đồ.',
       usual: {
         usual: 'Kỳ này nằm trong mức thường lệ.',
+        back: 'Sau một kỳ bất thường, kỳ này đã về mức thường lệ.',
         outside: 'Kỳ này nằm ngoài mức thường lệ.',
         run: 'Đã bảy kỳ liền lệch về một phía.',
         few: 'Kỳ này còn ít việc hoặc ít ngày, chưa thể nói có bất thường hay không.',
@@ -177,6 +181,7 @@ export const overviewTexts = defineTexts({
       named: 'Trong đó nổi bật là {{part}}: từ {{before}} ở kỳ trước thành {{now}}.',
       sector: 'lĩnh vực {{name}}',
       parts: {
+        short: 'Các kỳ trước chưa đủ để biết phần nào nổi bật.',
         none: 'Không phần nào nổi bật.',
         few: 'Còn ít việc, chưa thể nói phần nào nổi bật.',
         incomplete: 'Số liệu chưa đủ, chưa thể nói phần nào nổi bật.',

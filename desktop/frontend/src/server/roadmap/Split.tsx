@@ -5,8 +5,9 @@ import { useWords } from '../../base/i18n'
 import { Card } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Table, type Column } from '../../base/ui/Table'
-import { useFigureWords } from '../../office/overview/words'
-import { checkText, gapOf, groups, lacking, type Group } from './progress'
+import { Caveats } from '../../office/overview/Caveats'
+import { difference, useFigureWords } from '../../office/overview/words'
+import { checkText, groups, lacking, type Group } from './progress'
 import { useProgress } from './queries'
 import css from './roadmap.module.css'
 import type { CommuneCounts, Phase, RegionSplit } from './calls'
@@ -29,7 +30,7 @@ export function SplitTable({ title, split, phases }: { title: string; split: Reg
     },
     ...(['well', 'silent'] as const).map((id) => count(id, t(`progress.${id}`), (counts) => counts[id])),
     ...phases.map((_, i) => count(`phase/${i}`, t('progress.phase', { n: i + 1 }), (counts) => counts.phases[i])),
-    ...split.figures.map((figure): Row => ({
+    ...[...(split.gap ? [split.gap.figure] : []), ...split.figures].map((figure): Row => ({
       id: figure.id,
       name: t('progress.figure', { name: label(figure.label) }),
       value: (group) => amount(figure[group].now, figure.unit),
@@ -57,38 +58,38 @@ export function SplitTable({ title, split, phases }: { title: string; split: Reg
 }
 
 /** One line on whether the hardest places are catching up, in the country or in the province with a code. */
-export function CatchingUp({ province }: { province?: string | undefined }) {
+export function CatchingUp({ province, brief = false }: { province?: string | undefined; brief?: boolean }) {
   const { t, label, plain, amount } = useFigureWords(roadmapTexts)
   const { data } = useProgress()
   if (data === undefined || data.provinces.length === 0) return null
   const fresh = data.provinces.filter(({ split, stale }) => split !== undefined && !stale)
   const split = province === undefined ? data.total : fresh.find(({ code }) => code === province)?.split
-  // Only a share compares groups of different sizes.
-  const figure = split?.figures.find(({ unit, better }) => unit === 'percent' && better === 'high')
+  const { figure, verdict = 'incomplete' } = split?.gap ?? {}
   const hardest = split?.region_iii
-  const gap = figure && gapOf(figure)
+  const points = (when: 'now' | 'before') =>
+    plain(Math.max(0, (figure && difference(figure.region_iii[when], figure.others[when], figure.unit)) ?? 0))
+  const values =
+    figure &&
+    t('progress.line', {
+      name: label(figure.label),
+      hardest: amount(figure.region_iii.now, figure.unit),
+      others: amount(figure.others.now, figure.unit),
+    })
+  // The overview has a period of its own, and shares that can't be compared would read as a verdict.
+  const folded = brief || verdict === 'few' || verdict === 'incomplete'
+  const caveats = [
+    folded && values,
+    hardest && hardest.well < hardest.communes && t('progress.partial', { n: hardest.well, all: hardest.communes }),
+    province === undefined &&
+      fresh.length < data.provinces.length &&
+      t('progress.reporting', { n: fresh.length, all: data.provinces.length }),
+  ]
   return (
-    <p data-gap={gap?.trend ?? 'unknown'}>
-      {figure && gap ? (
-        <>
-          <b className={gap.trend === 'widening' ? css.waiting : undefined}>
-            {t(`progress.gap.${gap.trend}`, { now: plain(gap.now), before: plain(gap.before) })}
-          </b>{' '}
-          {t('progress.line', {
-            name: label(figure.label),
-            hardest: amount(figure.region_iii.now, figure.unit),
-            others: amount(figure.others.now, figure.unit),
-          })}{' '}
-          {hardest &&
-            hardest.well < hardest.communes &&
-            t('progress.partial', { n: hardest.well, all: hardest.communes })}
-        </>
-      ) : (
-        t('progress.gap.unknown')
-      )}{' '}
-      {province === undefined &&
-        fresh.length < data.provinces.length &&
-        t('progress.reporting', { n: fresh.length, all: data.provinces.length })}
+    <p data-gap={verdict}>
+      <b className={verdict === 'widening' ? css.waiting : undefined}>
+        {t(`progress.gap.${verdict}`, { now: points('now'), before: points('before') })}
+      </b>{' '}
+      {!folded && values} <Caveats items={caveats} />
     </p>
   )
 }

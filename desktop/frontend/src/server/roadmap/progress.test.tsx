@@ -3,7 +3,7 @@ import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import { draw, fakeApi } from '../../testkit/render'
 import { CountryRoadmap } from './CountryRoadmap'
-import { gapOf } from './progress'
+import { CatchingUp } from './Split'
 import { TargetDialog } from './Targets'
 import type { ProvinceProgress, RoadmapProgress, SplitFigure } from './calls'
 
@@ -13,7 +13,7 @@ const amount = (value: number | null) =>
 
 /** Region III's share, while the others stay at 90. */
 const share = (before: number | null, now: number | null): SplitFigure => ({
-  id: 'all.on_time',
+  id: 'all.punctual',
   label,
   name: label,
   unit: 'percent',
@@ -24,7 +24,8 @@ const share = (before: number | null, now: number | null): SplitFigure => ({
 })
 
 const counts = { communes: 5, joined: 5, well: 4, silent: 1, phases: [5], lacks: {} }
-const split = { region_iii: { ...counts, communes: 6 }, others: counts, figures: [share(70, 85)] }
+const gap = { figure: share(70, 85), verdict: 'closing' as const }
+const split = { region_iii: { ...counts, communes: 6 }, others: counts, figures: [], gap }
 const outdated: ProvinceProgress = {
   code: '96',
   name: 'Tỉnh Cà Mau',
@@ -42,15 +43,11 @@ const page: RoadmapProgress = {
   provinces: [{ ...outdated, code: '04', name: 'Tỉnh Cao Bằng', day: '2026-12-23', split, targets }, outdated],
 }
 
-it.each([
-  [70, 85, 'closing'],
-  [95, 85, 'widening'],
-  [85.01, 85, 'steady'],
-  [70, 90, 'none'],
-  [null, 85, 'first'],
-  [70, null, undefined],
-])('calls the gap from %s to %s %s', (before, now, trend) => {
-  expect(gapOf(share(before, now))?.trend).toBe(trend)
+it('folds away a perfect share that rests on few cases', async () => {
+  const total = { ...split, gap: { figure: share(null, 100), verdict: 'few' as const } }
+  await draw(<CatchingUp />, { api: fakeApi({ roadmapProgress: () => Promise.resolve({ ...page, total }) }) })
+  await screen.findByText(/quá ít việc/)
+  expect(screen.getByRole('button', { expanded: false }).nextSibling?.textContent).toContain('khu vực III 100')
 })
 
 it('shows no number for a province that does not report, and the first target that is missed', async () => {
@@ -58,7 +55,7 @@ it('shows no number for a province that does not report, and the first target th
   expect((await screen.findByRole('row', { name: /Cà Mau.*chưa báo tiến độ/ })).textContent).not.toContain('0')
   within(screen.getByRole('row', { name: /Cao Bằng/ })).getByText('Bước 1 · 30/11/2026 · quá mốc')
   screen.getByText('Khu vực III đang bắt kịp: còn kém 5 điểm, trước đó 20.')
-  screen.getByText(/Chỉ 4 trên 6 xã khu vực III.*1 trên 2 tỉnh/)
+  expect(document.querySelector('[data-gap]')?.textContent).toMatch(/Chỉ 4 trên 6 xã khu vực III.*1 trên 2 tỉnh/)
 })
 
 it('refuses a day that does not exist, and keeps the date that was not edited', async () => {

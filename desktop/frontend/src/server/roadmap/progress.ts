@@ -1,8 +1,7 @@
 // What follows from the counts that provinces send to the centre.
 import { pick, type Language, type Translate } from '../../base/i18n'
-import { difference } from '../../office/overview/words'
 import { bounds, checkOf } from './words'
-import type { CommuneCounts, Phase, PhaseTarget, ProvinceProgress, RegionSplit, SplitFigure } from './calls'
+import type { CommuneCounts, Phase, PhaseTarget, ProvinceProgress, RegionSplit } from './calls'
 import type { roadmapTexts } from './texts'
 
 export const groups = ['region_iii', 'others'] as const
@@ -36,18 +35,4 @@ export function nextTarget({ targets, split }: ProvinceProgress) {
         .map((group) => ({ phase: target.phase, day: target[group] })),
     )
     .sort((a, b) => a.day.localeCompare(b.day))[0]
-}
-
-type Gap = { trend: 'none' | 'closing' | 'widening' | 'steady' | 'first'; now: number; before: number }
-
-/** By how many points region III is behind in a share, and how that has changed. Null if it isn't known. */
-export function gapOf({ region_iii: hardest, others, unit }: SplitFigure): Gap | null {
-  const now = difference(hardest.now, others.now, unit)
-  const before = difference(hardest.before, others.before, unit)
-  if (now === null) return null
-  const points = { now, before: Math.max(0, before ?? 0) }
-  if (now <= 0) return { trend: 'none', ...points }
-  if (before === null) return { trend: 'first', ...points }
-  if (now.toFixed(1) === before.toFixed(1)) return { trend: 'steady', ...points }
-  return { trend: now < before ? 'closing' : 'widening', ...points }
 }
