@@ -60,7 +60,7 @@ func TestClusteredDelaysRarelyNameAPart(t *testing.T) {
 			named += anyNamed(Standouts(Share, parts))
 			withoutPast += anyNamed(Evidence(Share, lastTwo(parts)))
 		}
-		t.Logf("%d earlier months: a part is named in %d of 500; from two months alone, in %d", history, named, withoutPast)
+		t.Logf("%d earlier months: named in %d of 500; from two months alone, in %d", history, named, withoutPast)
 		if named > 50 {
 			t.Error("want at most 10 %")
 		}

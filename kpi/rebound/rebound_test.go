@@ -91,7 +91,7 @@ func (o *outcomes) add(all map[string][]month, directed []string, last int) {
 func (o outcomes) check(t *testing.T, name string, imaginaryPercent, plantedPercent int) {
 	t.Logf("%s: %+v", name, o)
 	if o.all == 0 || 100*o.imaginary > imaginaryPercent*o.all || 100*o.planted < plantedPercent*o.all {
-		t.Errorf("want at most %d %% of the imaginary, and at least %d %% of the planted", imaginaryPercent, plantedPercent)
+		t.Errorf("want at most %d %% imaginary, and at least %d %% planted", imaginaryPercent, plantedPercent)
 	}
 }
 
@@ -99,7 +99,9 @@ func (o outcomes) check(t *testing.T, name string, imaginaryPercent, plantedPerc
 func directEachMonth(all map[string][]month, worst, found *outcomes) {
 	units := slices.Sorted(maps.Keys(all))
 	for last := Placebos; last < months-1; last++ {
-		slices.SortStableFunc(units, func(a, b string) int { return cmp.Compare(all[b][last].Rate(), all[a][last].Rate()) })
+		slices.SortStableFunc(units, func(a, b string) int {
+			return cmp.Compare(all[b][last].Rate(), all[a][last].Rate())
+		})
 		worst.add(all, units[:5], last)
 		for _, unit := range units {
 			j := change.Judge(change.Share, all[unit][max(0, last-12):last], all[unit][last])

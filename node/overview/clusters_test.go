@@ -39,7 +39,8 @@ func TestAnUnchangedOfficeWithClusteredDelaysRarelyNamesAPart(t *testing.T) {
 	}
 	verdicts := map[string]int{}
 	for month := range months {
-		verdicts[r.onTime(overview.Question{Period: lateNovember.AddDate(0, -month, 0).Format("2006-01")}).Change.Verdict]++
+		period := lateNovember.AddDate(0, -month, 0).Format("2006-01")
+		verdicts[r.onTime(overview.Question{Period: period}).Change.Verdict]++
 	}
 	if t.Logf("seed %d: %v", seed, verdicts); 10*verdicts["none"] < 9*months {
 		t.Error("want that no sector or procedure stands out in 90 % of the months")

@@ -44,7 +44,8 @@ func TestLeavingLateWorkOpenIsNoImprovement(t *testing.T) {
 	at := lateNovember.AddDate(0, 0, -9).UnixMilli()
 	for range 30 {
 		r.Create("dossiers", map[string]any{
-			"MaTTHC": births, "ChuHoSo": "Người Mẫu", "TrangThaiHoSo": "4", "NgayTiepNhan": at, "NgayHenTra": at + hourMS,
+			"MaTTHC": births, "ChuHoSo": "Người Mẫu", "TrangThaiHoSo": "4",
+			"NgayTiepNhan": at, "NgayHenTra": at + hourMS,
 		})
 	}
 	if found := r.findings().Findings; len(found) != 1 || !found[0].Worse {

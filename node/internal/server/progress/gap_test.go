@@ -23,7 +23,8 @@ func TestGapIsNamedOnlyBeyondChance(t *testing.T) {
 		{share{70, 1000}, share{80, 1000}, "closing"},
 		{share{95, 1000}, share{80, 1000}, "widening"},
 	} {
-		got := gapVerdict([groups]share{regionIII: c.before, others: rest}, [groups]share{regionIII: c.now, others: rest})
+		got := gapVerdict([groups]share{regionIII: c.before, others: rest},
+			[groups]share{regionIII: c.now, others: rest})
 		testkit.Equal(t, fmt.Sprint(c.before, c.now), got, c.want)
 	}
 }

@@ -8375,16 +8375,18 @@ export interface components {
             until: string;
         };
         DirectivesRebound: {
+            /** @description They have merely returned to their usual level. */
+            back?: boolean;
             /** Format: double */
             gain: number;
             /**
              * Format: double
-             * @description The largest of those.
+             * @description The largest gain that needs no directive to explain it.
              */
             most: number;
             /**
              * Format: double
-             * @description The mean gain in six earlier periods.
+             * @description The gain that brings them back to their usual level.
              */
             usual: number;
             /**
@@ -11259,7 +11261,7 @@ export interface components {
             note: components["schemas"]["Text"];
             /** @description The period that the figures are about. */
             period: components["schemas"]["OverviewPeriod"];
-            /** @description Those of the graphs, ending with this one. */
+            /** @description Those of the graphs, ending with before and this one. */
             periods: components["schemas"]["OverviewPeriod"][];
             /** @description Which machines or communes the figures cover, and what is missing. */
             reach: components["schemas"]["OverviewReach"];
@@ -11284,10 +11286,10 @@ export interface components {
              */
             total: number;
             /**
-             * @description Whether a part stands out. few, incomplete: there are too few cases or data to tell. untested: officers, sums and averages are never named.
+             * @description Whether a part stands out. few, short, incomplete: there are too few cases, periods or data to tell. untested: officers, sums and averages are never named.
              * @enum {string}
              */
-            verdict: "named" | "none" | "few" | "incomplete" | "untested";
+            verdict: "named" | "none" | "few" | "short" | "incomplete" | "untested";
             /** @description With few cases, a longer period to try. */
             wider?: components["schemas"]["OverviewPeriod"];
         };
@@ -11441,7 +11443,7 @@ export interface components {
             parts: components["schemas"]["OverviewPart"][];
             /** @description The period that the figures are about. */
             period: components["schemas"]["OverviewPeriod"];
-            /** @description Those of the graphs, ending with this one. */
+            /** @description Those of the graphs, ending with before and this one. */
             periods: components["schemas"]["OverviewPeriod"][];
             /** @description Those of the sector, to which a directive can go. */
             procedures?: string[] | null;
@@ -11489,7 +11491,7 @@ export interface components {
              * @description How many further findings there are.
              */
             more: number;
-            /** @description This month or, in its first ten days, the last. */
+            /** @description This month or, in its first ten days, the last 30 days. */
             period: components["schemas"]["OverviewPeriod"];
             /**
              * Format: int64
@@ -11683,6 +11685,8 @@ export interface components {
             label: components["schemas"]["Text"];
         };
         OverviewUsual: {
+            /** @description The period before was unusual, and this one is back to usual. */
+            back?: boolean;
             /**
              * Format: int64
              * @description 1 if it is unusually high, -1 if it is unusually low, and otherwise 0.
@@ -13122,9 +13126,16 @@ export interface components {
             register: components["schemas"]["Text"];
             status: components["schemas"]["Text"];
         };
+        RegionGap: {
+            /** @description The share on time, counting overdue work. */
+            figure: components["schemas"]["SplitFigure"];
+            /** @enum {string} */
+            verdict: "incomplete" | "few" | "unclear" | "none" | "behind" | "closing" | "widening";
+        };
         RegionSplit: {
             /** @description The main figures. */
             figures: components["schemas"]["SplitFigure"][];
+            gap?: components["schemas"]["RegionGap"];
             others: components["schemas"]["CommuneCounts"];
             region_iii: components["schemas"]["CommuneCounts"];
         };
