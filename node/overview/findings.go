@@ -119,9 +119,10 @@ func (d *Desk) candidates(ctx context.Context, f *schema.Figure, month, quarter 
 	}
 	all := []Finding{whole}
 	evidence := map[*history]map[string]float64{month: short.communeEvidence(), quarter: long.communeEvidence()}
+	hasPeers := short.severalHaveAPast()
 	for _, code := range short.complete() {
 		c, h := candidate(func(p past) *Usual { return p.judge(code) })
-		c.By, c.Only, c.alike = byCommune, &Unit{Key: code}, evidence[h][code] == 0
+		c.By, c.Only, c.alike = byCommune, &Unit{Key: code}, hasPeers && evidence[h][code] == 0
 		all = append(all, c)
 	}
 	return all, nil

@@ -41,6 +41,12 @@ func (p past) communeEvidence() map[string]float64 {
 	return p.evidence(p.complete(), func(code string) change.Series { return p.series(p.compared(code)) })
 }
 
+// severalHaveAPast reports whether there are communes that could have moved alike.
+func (p past) severalHaveAPast() bool {
+	isNew := func(code string) bool { return p.firstComparable([]string{code}) == len(p.periods)-1 }
+	return len(slices.DeleteFunc(p.complete(), isNew)) > 1
+}
+
 // partEvidence judges each value of the query's dimension in the complete communes.
 func (p past) partEvidence(ctx context.Context, periods []int) (map[string]float64, error) {
 	if p.q.By == "" {

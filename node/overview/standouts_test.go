@@ -66,3 +66,10 @@ func TestFindingsCardsAndGraphsShareTheirPeriods(t *testing.T) {
 		testkit.Equal(t, "the graph's value before", *card.Trend[5], *card.Before.Value)
 	}
 }
+
+func TestTheOnlyCommuneWithAPastIsJudgedByIt(t *testing.T) {
+	r := newRegion(t, 2, lateNovember)
+	r.work(0, births, 30, 3, 2, 4, 3, 24)
+	r.work(1, births, 30, 3)
+	testkit.Equal(t, "findings", worsened(r.findings()), []string{codeOf(0)})
+}

@@ -94,7 +94,7 @@ function Row({ directive }: { directive: Directive }) {
               ? t('directives.early')
               : effect.others
                 ? t('directives.elsewhere', { moved: moved(effect.others) })
-                : t('directives.measured', { name: label(effect.figure.name) })}
+                : t('directives.measured', { name: label(effect.figure.label) })}
           </small>
         </div>
       )}
