@@ -27,7 +27,8 @@ type Props = { reach: Reach; cards?: Card[]; directed?: boolean; children?: stri
 /** A province counts communes, the centre provinces, and an office its own machines. */
 export function ReachLine({ reach, cards = [], directed = false, children }: Props) {
   const { t, label, bounds, judgedValue, direction } = useChangeWords()
-  const { cover, coverage, machines, missing, unsent, unread, undecided = 0, mergers = [] } = reach
+  const { cover, coverage, machines, missing, unsent, unread, undecided = 0 } = reach
+  const mergers = reach.mergers ?? []
   const doubt = useRollbackDoubt()
   const country = useCountryCover(reach, directed)
   const at = showMoment(reach.as_of_ms)
