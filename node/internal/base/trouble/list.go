@@ -150,7 +150,7 @@ var All = []Trouble{
 			"Tell its administrator. What was saved is safe on this machine; don't enter it again.")},
 	{Code: Refused, Bit: 10, Gravity: Warning, Mender: Officer, Check: "connection", Loss: true,
 		Text:   text("các máy khác từ chối dữ liệu của máy này", "other machines refuse its saves"),
-		Advice: text("Hãy mở Việc cần xem để lưu lại phần đó.", "Open Needs a decision to save them again.")},
+		Advice: text("Hãy mở trang Hôm nay để lưu lại phần đó.", "Open Today to save them again.")},
 	{Code: Files, Bit: 5, Gravity: Failed, Mender: Administrator, Check: "files", Loss: true,
 		Text: text("có tệp đính kèm bị mất hoặc hỏng", "attachments have vanished or are damaged"),
 		Detailed: text("{n} tệp đính kèm bị mất hoặc hỏng, chưa lấy lại được",

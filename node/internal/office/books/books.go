@@ -87,14 +87,14 @@ func (s *Service) book(key closing.Key) (*schema.Collection, closing.Book, error
 
 // decide closes or reopens a book, or unlocks one of its entries.
 func (s *Service) decide(ctx context.Context, caller route.Caller, key closing.Key, d BookDecision) error {
+	if d.Action == closing.Close {
+		return s.closeAll(ctx, caller, key.Year, map[string]int{key.Register: d.Total})
+	}
 	s.deciding.Lock()
 	defer s.deciding.Unlock()
 	c, b, err := s.book(key)
 	if err := cmp.Or(s.checkLeader(ctx, caller), err); err != nil {
 		return err
-	}
-	if d.Action == closing.Close {
-		return s.close(ctx, caller, c, b, d.Total)
 	}
 	if !b.Closed() {
 		return errNotClosed
@@ -146,42 +146,43 @@ func (s *Service) parseReason(typed string) (string, error) {
 	return reason, nil
 }
 
-func (s *Service) close(
-	ctx context.Context, caller route.Caller, c *schema.Collection, b closing.Book, total int,
-) error {
+// closingOf returns the event that closes a book, or why it can't be closed.
+func (s *Service) closingOf(c *schema.Collection, b closing.Book, total int) (event closing.Event, _ error) {
 	var seen []crdt.Pos
 	found, err := s.scan(c, b.Year, func(e closing.Entry) { seen = closing.Union(seen, e.Known()) })
 	switch {
 	case err != nil:
-		return err
+		return event, err
 	case b.Closed():
-		return node.Errorf(node.Conflict, "%s đã khóa sổ này.", "%s has already closed it", b.Closings[0].Leader)
+		return event, node.Errorf(node.Conflict, "%s đã khóa sổ này.",
+			"%s has already closed it", b.Closings[0].Leader)
 	case s.Doubted():
-		return node.Errorf(node.Conflict, "Ngày giờ của máy chưa chắc đúng. Hãy xác nhận ngày giờ rồi khóa sổ.",
+		return event, node.Errorf(node.Conflict, "Ngày giờ của máy chưa chắc đúng. Hãy xác nhận ngày giờ rồi khóa sổ.",
 			"this machine's time is in doubt; confirm it before you close a book")
 	case b.Year >= s.now().Year():
-		return node.Errorf(node.Conflict, "Năm %d chưa hết nên chưa khóa sổ được.",
+		return event, node.Errorf(node.Conflict, "Năm %d chưa hết nên chưa khóa sổ được.",
 			"%d isn't over, so its book can't be closed yet", b.Year)
 	case len(found.entries) == 0:
-		return node.Errorf(node.Conflict, "Sổ năm %d không có mục nào.", "the book of %d has no entries", b.Year)
+		return event, node.Errorf(node.Conflict, "Sổ năm %d không có mục nào.",
+			"the book of %d has no entries", b.Year)
 	case len(found.entries) != total:
-		return node.Errorf(node.Conflict, "Sổ vừa thay đổi, nay có %d mục. Hãy xem lại rồi khóa.",
+		return event, node.Errorf(node.Conflict, "Sổ vừa thay đổi, nay có %d mục. Hãy xem lại rồi khóa.",
 			"the book has just changed, and its total is now %d; look at it again", len(found.entries))
 	}
 	if err := s.refuseUnconfirmed(c, b.Key); err != nil {
-		return err
+		return event, err
 	}
 	machines, err := s.machines(b.Year)
 	if err != nil {
-		return err
+		return event, err
 	}
-	event := closing.Event{Action: closing.Close, Seen: seen, Total: total, Unfinished: found.unfinished}
+	event = closing.Event{Action: closing.Close, Seen: seen, Total: total, Unfinished: found.unfinished}
 	for _, m := range machines {
 		if m.Unheard {
 			event.Unheard = append(event.Unheard, m.Name)
 		}
 	}
-	return s.save(ctx, caller, b, event)
+	return event, nil
 }
 
 // machines returns the other machines, and which of them may still hold entries of a year.
@@ -196,15 +197,22 @@ func (s *Service) machines(year int) (all []BookMachine, err error) {
 
 // save adds an event to a book. The caller holds s.deciding.
 func (s *Service) save(ctx context.Context, caller route.Caller, b closing.Book, event closing.Event) error {
-	event.Key, event.Seq, event.Leader, event.AtMS = b.Key, b.NextSeq(), caller.Current().Name, s.Now().UnixMilli()
-	values, err := event.Values()
-	if err != nil {
-		return err
+	event.Key, event.Seq = b.Key, b.NextSeq()
+	return s.saveAll(ctx, caller, event)
+}
+
+// saveAll stores events, which have their books and numbers, in one save.
+func (s *Service) saveAll(ctx context.Context, caller route.Caller, events ...closing.Event) error {
+	save := engine.Save{Officer: caller.Current().Name, Class: crdt.ClassRecords, Keeper: closing.Keeper}
+	for _, event := range events {
+		event.Leader, event.AtMS = save.Officer, s.Now().UnixMilli()
+		values, err := event.Values()
+		if err != nil {
+			return err
+		}
+		save.Changes = append(save.Changes, engine.Change{Collection: closing.Collection, Values: values})
 	}
-	_, err = s.Unfiltered.Save(ctx, engine.Save{
-		Officer: event.Leader, Class: crdt.ClassRecords, Keeper: closing.Keeper,
-		Changes: []engine.Change{{Collection: closing.Collection, Values: values}},
-	})
+	_, err := s.Unfiltered.Save(ctx, save)
 	return err
 }
 

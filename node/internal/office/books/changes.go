@@ -104,8 +104,8 @@ func (s *Service) refuseUnconfirmed(c *schema.Collection, key closing.Key) error
 	waits := func(ch change) bool { return ch.Key == key && (ch.Removed || len(ch.Fields) > 0) }
 	if slices.ContainsFunc(changes, waits) {
 		return node.Errorf(node.Conflict,
-			"Sổ còn mục bị sửa hoặc xóa sau khi khóa. Hãy xác nhận các mục đó ở Việc cần xem trước.",
-			"entries were changed or deleted after the closing; confirm them in the inbox first")
+			"Sổ còn mục bị sửa hoặc xóa sau khi khóa. Hãy xác nhận các mục đó ở trang Hôm nay trước.",
+			"entries were changed or deleted after the closing; confirm them on Today first")
 	}
 	return err
 }

@@ -17,7 +17,10 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-const dayLayout = "02/01/2006"
+const (
+	dayLayout   = "02/01/2006"
+	signerField = "NguoiKy"
+)
 
 // contents is what one reading of a register has found.
 type contents struct {
@@ -35,6 +38,7 @@ type entry struct {
 	count      int    // the number's first digits
 	atMS       int64
 	restricted bool
+	unsigned   bool // Its register records a signer, and it has none.
 }
 
 // numberParts matches "117-1/2026", and the beginning of "05/QĐ-UBND".
@@ -57,6 +61,7 @@ func (s *Service) contentsOf(c *schema.Collection, year int) (contents, error) {
 // scan reads a book's contents, and calls visit with the register's records of all years.
 func (s *Service) scan(c *schema.Collection, year int, visit func(closing.Entry)) (contents, error) {
 	severalSeries := c.Numbering != nil && c.Numbering.Kind != ""
+	_, hasSigner := c.Field(signerField)
 	found := contents{years: map[int]bool{}}
 	err := s.Unfiltered.EachBookEntry(c, func(e closing.Entry) {
 		visit(e)
@@ -69,7 +74,7 @@ func (s *Service) scan(c *schema.Collection, year int, visit func(closing.Entry)
 		}
 		one := entry{
 			id: e.ID, number: numberOf(c, e.Values), atMS: *c.Moment(c.Book.Date, e.Values),
-			restricted: c.IsSecret(e.Values),
+			restricted: c.IsSecret(e.Values), unsigned: hasSigner && fields.Text(signerField).Get(e.Values) == "",
 		}
 		if parts := numberParts.FindStringSubmatch(one.number); parts != nil {
 			one.count, _ = strconv.Atoi(parts[1]) // Nine digits always fit.

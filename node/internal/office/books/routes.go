@@ -34,6 +34,21 @@ type decisionInput struct {
 	Body BookDecision
 }
 
+// YearPath names a year in a request.
+type YearPath struct {
+	Year int `path:"year" minimum:"1" maximum:"9999"`
+}
+
+// YearClosing is a leader's request to close several books.
+type YearClosing struct {
+	Totals map[string]int `json:"totals" minProperties:"1" doc:"By register, the number of entries that she has seen."`
+}
+
+type yearClosingInput struct {
+	YearPath
+	Body YearClosing
+}
+
 type lockInput struct {
 	C  string `path:"c" maxLength:"48"`
 	ID string `path:"id" maxLength:"64"`
@@ -58,6 +73,15 @@ func (s *Service) Routes() []route.Route {
 		return fmt.Sprintf("%s năm %d, %s", s.formOf(c).Title.VI, in.Year, form)
 	}
 	return route.Group(route.TagDocuments, route.Office,
+		route.New(route.Get("/year-end", schema.Read, "books-due", "How many of last year's books are open."), s.due),
+		route.New(route.Get("/year-end/{year}", schema.Read, "year-end", "All books of a year, with what they lack."),
+			func(ctx context.Context, caller route.Caller, in *YearPath) (YearEnd, error) {
+				return s.yearEnd(ctx, caller, in.Year)
+			}),
+		route.Raw(route.Post("/year-end/{year}", schema.Write, "close-books", "A leader closes these books, or none."),
+			func(ctx context.Context, caller route.Caller, in *yearClosingInput) (*struct{}, error) {
+				return nil, s.closeAll(ctx, caller, in.Year, in.Body.Totals)
+			}),
 		route.New(route.Get(book, schema.Read, "year-book", "One year of a register, with its closing and a page of rows."),
 			func(ctx context.Context, caller route.Caller, in *pageInput) (YearBook, error) {
 				return s.page(ctx, caller, in.key(), in.Offset)

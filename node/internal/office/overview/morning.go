@@ -3,7 +3,6 @@ package overview
 import (
 	"context"
 	"math"
-	"slices"
 	"time"
 
 	"github.com/vungxa/vungxa/node/engine"
@@ -11,7 +10,6 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/workspace"
-	"github.com/vungxa/vungxa/node/registers"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -103,51 +101,4 @@ func (h Handlers) leaderWork(ctx context.Context, work engine.Work) (leaderRows,
 		out.Rows = append(out.Rows, row)
 	}
 	return out, err
-}
-
-func (h Handlers) approvals(ctx context.Context, _ route.Caller, in *leaderInput) (leaderRows, error) {
-	var out leaderRows
-	for _, c := range h.Pack().Collections {
-		for _, queue := range registers.ApprovalQueues(c) {
-			queue.Query.Limit = in.Limit
-			page, err := h.Records.Search(ctx, queue.Query)
-			if err != nil {
-				return leaderRows{}, err
-			}
-			out.Total += page.Total
-			for _, v := range page.Items[:min(len(page.Items), in.Limit-len(out.Rows))] {
-				row, err := h.approvalRow(ctx, c, v, queue)
-				if err != nil {
-					return leaderRows{}, err
-				}
-				out.Rows = append(out.Rows, row)
-			}
-		}
-	}
-	out.More = out.Total > len(out.Rows)
-	return out, nil
-}
-
-// approvalRow returns a leader's list row for a record that awaits approval, with its notes and the deciding steps.
-func (h Handlers) approvalRow(
-	ctx context.Context, c *schema.Collection, v *engine.View, queue registers.ApprovalQueue,
-) (leaderRow, error) {
-	row := h.leaderRow(ctx, c, v)
-	for _, said := range queue.Says(v.Values) {
-		row.Why = append(row.Why, payload.Label{VI: workspace.Beginning(said.VI), EN: workspace.Beginning(said.EN)})
-	}
-	if v.Damaged || !h.MayStep(ctx) {
-		return row, nil
-	}
-	steps, err := h.MovesOf(ctx, c, v)
-	if err != nil {
-		return row, err
-	}
-	row.Steps = slices.DeleteFunc(*steps, func(step workspace.PossibleMove) bool {
-		return !slices.ContainsFunc(c.Moves, func(m *schema.Move) bool { return m.ID == step.ID && queue.DecidedBy(m) })
-	})
-	for i := range row.Steps {
-		row.Steps[i].Offers = nil // approving takes one click; the record's page offers the rest
-	}
-	return row, nil
 }

@@ -44,7 +44,7 @@ var excuses = map[string]string{
 	"Not paired: it needs a wrong clock. Package redating tests it on machines that are apart.": `
 		decide-dates`,
 	"Not paired: it needs a year that is over. Package books tests it on machines that are apart.": `
-		decide-book`,
+		decide-book close-books`,
 	"Not paired: taking a mark back is meant to win without a question. Package attendance tests that.": `
 		set-machine-use`,
 	"Not paired: package portal tests equal and different lists on machines that are apart.": `

@@ -1,0 +1,169 @@
+package books
+
+import (
+	"context"
+	"errors"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/closing"
+	"github.com/vungxa/vungxa/node/internal/base/jsontype"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// namedUnsigned is how many of a book's entries without a signer are named.
+const namedUnsigned = 10
+
+// BooksDue is the year's end as an item of a leader's queue.
+type BooksDue struct {
+	Year int `json:"year" doc:"The last one that has ended."`
+	Open int `json:"open" doc:"Its unclosed books with entries. It is 0 unless the officer can close them now."`
+}
+
+// YearEnd is what a leader checks before she closes a year's books.
+type YearEnd struct {
+	Over     bool                       `json:"over" doc:"The year has ended, by this machine's clock."`
+	Leads    bool                       `json:"leads" doc:"The officer may close books."`
+	Books    jsontype.List[BookSummary] `json:"books" doc:"Those that have entries or are closed."`
+	Machines jsontype.List[BookMachine] `json:"machines"`
+}
+
+// BookSummary is one book at the year's end.
+type BookSummary struct {
+	Register      string                   `json:"register"`
+	Title         string                   `json:"title"`
+	Closed        bool                     `json:"closed"`
+	Total         int                      `json:"total"`
+	Unfinished    int                      `json:"unfinished"`
+	Unsigned      int                      `json:"unsigned" doc:"Entries without a signer, except restricted ones."`
+	FirstUnsigned jsontype.List[BookEntry] `json:"first_unsigned" doc:"Up to ten of them that she may see."`
+}
+
+// BookEntry names an entry of a book.
+type BookEntry struct {
+	ID     string `json:"id"`
+	Number string `json:"number"`
+}
+
+// due counts last year's open books. Every page of a leader asks for it, so it reads the index and no whole register.
+func (s *Service) due(ctx context.Context, caller route.Caller, _ *struct{}) (BooksDue, error) {
+	due := BooksDue{Year: s.now().Year() - 1}
+	if s.checkLeader(ctx, caller) != nil || s.Doubted() {
+		return due, nil
+	}
+	all, err := s.Unfiltered.Books()
+	if err != nil {
+		return due, err
+	}
+	for _, c := range s.Pack().Collections {
+		if c.Book == nil || all[closing.Key{Register: c.ID, Year: due.Year}].Closed() {
+			continue
+		}
+		has, err := s.hasEntries(ctx, c, due.Year)
+		if err != nil {
+			return due, err
+		}
+		if has {
+			due.Open++
+		}
+	}
+	return due, nil
+}
+
+func (s *Service) hasEntries(ctx context.Context, c *schema.Collection, year int) (bool, error) {
+	date, _ := c.Field(c.Book.Date)
+	if !date.Sortable { // An office's own pack may have no index of the date.
+		found, err := s.contentsOf(c, year)
+		return len(found.entries) > 0, err
+	}
+	bound := func(op engine.Op, at time.Time) engine.Filter {
+		if date.Type == schema.Date {
+			return engine.Filter{Field: date.Name, Op: op, Value: at.Format(time.DateOnly)}
+		}
+		return engine.Filter{Field: date.Name, Op: op, Value: at.UnixMilli()}
+	}
+	start := time.Date(year, 1, 1, 0, 0, 0, 0, c.Zone())
+	q := engine.Query{Collection: c.ID, SortField: date.Name, Limit: 1, Filters: []engine.Filter{
+		bound(engine.From, start), bound(engine.To, start.AddDate(1, 0, 0).Add(-time.Millisecond)),
+	}}
+	for {
+		page, err := s.Unfiltered.Search(ctx, q)
+		// A draft may have a date, but is in no book.
+		has := slices.ContainsFunc(page.Items, func(v *engine.View) bool { return closing.YearOf(c, v.Values) == year })
+		if has || err != nil || page.Next == "" {
+			return has, err
+		}
+		q.Cursor, q.Limit = page.Next, engine.MaxPage
+	}
+}
+
+func (s *Service) yearEnd(ctx context.Context, caller route.Caller, year int) (out YearEnd, err error) {
+	out = YearEnd{Over: year < s.now().Year(), Leads: s.checkLeader(ctx, caller) == nil}
+	for _, c := range s.Pack().Collections {
+		if c.Book == nil {
+			continue
+		}
+		book, err := s.summary(ctx, caller, closing.Key{Register: c.ID, Year: year})
+		if err != nil {
+			return out, err
+		}
+		if book.Total > 0 || book.Closed {
+			out.Books = append(out.Books, book)
+		}
+	}
+	out.Machines, err = s.machines(year)
+	return out, err
+}
+
+func (s *Service) summary(ctx context.Context, caller route.Caller, key closing.Key) (BookSummary, error) {
+	r, err := s.read(ctx, caller, key)
+	if err != nil {
+		return BookSummary{}, err
+	}
+	unsigned := slices.DeleteFunc(r.listed(), func(e entry) bool { return !e.unsigned })
+	book := BookSummary{
+		Register: key.Register, Title: r.Title, Closed: len(r.Closings) > 0,
+		Total: r.Total, Unfinished: r.Unfinished, Unsigned: len(unsigned),
+	}
+	for _, e := range unsigned[:min(len(unsigned), namedUnsigned)] {
+		v, err := r.quotable(ctx, e.id)
+		if err != nil {
+			return book, err
+		}
+		if v != nil {
+			book.FirstUnsigned = append(book.FirstUnsigned, BookEntry{e.id.String(), e.number})
+		}
+	}
+	return book, nil
+}
+
+// closeAll closes a year's books in one save, or none of them. totals has the number of entries that the leader has
+// seen in each.
+func (s *Service) closeAll(ctx context.Context, caller route.Caller, year int, totals map[string]int) error {
+	s.deciding.Lock()
+	defer s.deciding.Unlock()
+	if err := s.checkLeader(ctx, caller); err != nil {
+		return err
+	}
+	var events []closing.Event
+	for _, register := range slices.Sorted(maps.Keys(totals)) {
+		c, b, err := s.book(closing.Key{Register: register, Year: year})
+		if err != nil {
+			return err
+		}
+		event, err := s.closingOf(c, b, totals[register])
+		if refusal, ok := errors.AsType[*node.Error](err); ok && refusal.Code == node.Conflict {
+			return node.Errorf(node.Conflict, "%s: %s", "%s: %s", s.formOf(c).Title, refusal.Message)
+		}
+		if err != nil {
+			return err
+		}
+		event.Key, event.Seq = b.Key, b.NextSeq()
+		events = append(events, event)
+	}
+	return s.saveAll(ctx, caller, events...)
+}
