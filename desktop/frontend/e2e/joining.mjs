@@ -11,7 +11,7 @@ import * as as from './officer.mjs'
 const passphrase = 'tỉnh dùng thử'
 
 /** Founds an office and runs it; resolves to it, signed in, and how to end it. */
-async function found(binary, browser, commune) {
+export async function found(binary, browser, commune) {
   const dir = await mkdtemp(join(tmpdir(), 'vungxa-joins-'))
   const office = join(dir, 'office')
   const founding = spawn(

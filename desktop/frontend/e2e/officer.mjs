@@ -124,9 +124,6 @@ export async function fromDirectory({ page }, name) {
   await page.locator('main').getByRole('link', { name }).first().click()
 }
 
-/** Opens the list of what the program has to tell. */
-export const openAlerts = ({ page }) => page.locator('nav [data-alerts]').click()
-
 /** Cuts or restores every line of this node. */
 export async function setLines(office, action) {
   const { page } = office
@@ -281,7 +278,7 @@ export async function openTabs({ page }, count) {
 export async function openInbox({ page }) {
   await page.locator('main').focus()
   await page.keyboard.press('i')
-  await page.getByRole('heading', { level: 1, name: 'Việc cần xem' }).waitFor()
+  await page.getByRole('heading', { level: 1, name: 'Hôm nay' }).waitFor()
 }
 
 export async function openHistory({ page }) {

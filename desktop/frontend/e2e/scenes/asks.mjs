@@ -95,7 +95,7 @@ export const scenes = [
       await cutOff([box, laptop], false)
       await laptop.page.getByRole('dialog').getByText('tỉnh đã nhận').waitFor()
       await laptop.page.keyboard.press('Escape')
-      await as.openAlerts(box)
+      await as.openInbox(box)
       await box.page.getByRole('link', { name: /^Tỉnh (hỏi|đề nghị sao lưu)$/ }).click()
       await field(box.page.locator('[data-ask]', { hasText: question }), 'Trả lời').fill('Còn, chỉ xe máy')
       await box.page.keyboard.press('Control+Enter')
@@ -126,7 +126,7 @@ export const scenes = [
         .waitFor()
       await field(page, 'Trả lời').fill('Chọn in dạng ảnh trong hộp thoại in.')
       await page.keyboard.press('Control+Enter')
-      await as.openAlerts(laptop)
+      await as.openInbox(laptop)
       await laptop.page.getByText('Chọn in dạng ảnh').waitFor()
     },
   ],
@@ -140,7 +140,7 @@ export const scenes = [
       await ourRule(province.page)
         .getByRole('button', { name: /^1 trên \d+ xã$/ })
         .waitFor()
-      await as.openAlerts(box)
+      await as.openInbox(box)
       await box.page.getByRole('link', { name: /quy định mới/ }).click()
       await box.page.getByRole('row', { name: /QĐ 12\/UBND/ }).waitFor()
       await as.until(

@@ -54,9 +54,9 @@ export const scenes = [
       await accessible(page, 'morning')
       await picture(page, 'morning')
 
-      const waiting = await panel(page, 'Chờ duyệt').locator('[data-task]').first().getAttribute('data-task')
-      await press(panel(page, 'Chờ duyệt'), 'Duyệt hoàn thành')
-      await panel(page, 'Chờ duyệt').locator(`[data-task="${waiting}"]`).waitFor({ state: 'detached' })
+      const waiting = await panel(page, 'Cần làm trước').locator('[data-task]').first().getAttribute('data-task')
+      await panel(page, 'Cần làm trước').locator('[data-next]').first().click()
+      await panel(page, 'Cần làm trước').locator(`[data-task="${waiting}"]`).waitFor({ state: 'detached' })
 
       const pdf = await page.pdf({
         preferCSSPageSize: true,

@@ -1,6 +1,10 @@
-import { screen, within } from '@testing-library/react'
+import { screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
+import { NoticeBoard } from '../base/ui/alerts'
+import { MessagesPage } from '../office/reception/today/QueueRows'
+import type { Report, ReportPage } from '../office/reports/calls'
+import { schema } from '../testkit/pack'
 import { SessionProvider } from '../base/ui/session'
 import { trouble, troubled } from '../testkit/troubles'
 import { draw, fakeApi } from '../testkit/render'
@@ -16,12 +20,14 @@ const Frame = ({ live = true }: { live?: boolean }) => (
 )
 
 function Board({ live }: { live: boolean }) {
-  const { above, indicator } = useAlerts(live)
+  const board = useAlerts(live)
   return (
-    <>
-      {above}
-      <button type="button" onClick={indicator.open}>{`${indicator.count} more`}</button>
-    </>
+    <NoticeBoard value={board.notices}>
+      {board.above}
+      <main>
+        <MessagesPage schema={schema} />
+      </main>
+    </NoticeBoard>
   )
 }
 
@@ -30,39 +36,64 @@ const unreadNotices = () => Promise.resolve(notices)
 const damaged = troubled(trouble('Tạm thời chỉ xem được.', { gravity: 'failed', alert: 'banner' }))
 const line = () => screen.getAllByRole('status')[0]?.textContent
 
-it('puts nothing above the page while nothing must be done now, and counts the rest', async () => {
+it('puts notices into the queue, and nothing above the page', async () => {
   await draw(<Frame />, { api: fakeApi({ unreadNotices }) })
-  await screen.findByRole('button', { name: '2 more' })
+  await within(screen.getByRole('main')).findByText(/Tin một/)
   expect(line()).toBe('')
+  await userEvent.click(screen.getByRole('button', { name: 'Thu gọn: 2 thông báo' }))
   expect(screen.queryByText(/Tin một/)).toBeNull()
 })
 
-it('has only the gravest above the page, and counts what that hides', async () => {
+it('has only the gravest banner above the page, and a count that opens the others', async () => {
   await draw(<Frame live={false} />, { api: fakeApi({ unreadNotices, nodeStatus: damaged }) })
-  await screen.findByRole('button', { name: '3 more' })
+  const others = await screen.findByRole('button', { name: '1 cảnh báo khác' })
   expect(line()).toMatch(/^Chương trình Vùng Xa trên máy này không trả lời\.[^.]*\.$/)
+  await userEvent.click(others)
+  const list = await screen.findByRole('dialog', { name: 'Cảnh báo' })
+  await within(list).findByText(/Tạm thời chỉ xem được/)
+  expect(list.textContent).toContain('không trả lời')
+  expect(list.textContent).not.toContain('Tin một')
 })
 
-it('lists everything in full from the line above the page', async () => {
-  await draw(<Frame />, { api: fakeApi({ unreadNotices, nodeStatus: damaged }) })
+it("opens a brief banner's advice", async () => {
+  await draw(<Frame />, { api: fakeApi({ nodeStatus: damaged }) })
   await userEvent.click(await screen.findByRole('button', { name: 'Xem cần làm gì' }))
-  const list = within(await screen.findByRole('dialog', { name: 'Thông báo' }))
-  expect(await list.findByText(/Tạm thời chỉ xem được/)).toBeDefined()
-  expect(list.getAllByRole('listitem')).toHaveLength(2)
+  expect(await within(await screen.findByRole('dialog')).findByText(/Hãy sửa/)).toBeDefined()
 })
 
-it('closes the list when its last notice has been read', async () => {
+it.each([
+  { unreported: true, waiting: false, shown: true },
+  { unreported: false, waiting: true, shown: true },
+  { unreported: false, waiting: false, shown: false },
+])(
+  'folds a disaster behind a graver banner only without unseen casualties: %o',
+  async ({ unreported, waiting, shown }) => {
+    const report = { id: 'r', title: 'Lũ quét', disaster: true, due_ms: 2, sent_ms: 1 } as Report
+    const api = fakeApi({
+      nodeStatus: damaged,
+      schema: () => Promise.resolve({ ...schema, pack: { ...schema.pack, id: 'commune' } }),
+      reports: () => Promise.resolve([report]),
+      report: () =>
+        Promise.resolve({ report, acknowledgement: { waiting, by: 'Lan' }, disaster: { unreported } } as ReportPage),
+    })
+    await draw(<Frame live={false} />, { api })
+    await waitFor(() => expect(line()?.includes('Lũ quét')).toBe(shown))
+    await screen.findByText(`${shown ? 1 : 2} cảnh báo khác`)
+    expect(line()).toContain('không trả lời')
+  },
+)
+
+it('empties the queue and keeps the focus when its last notice has been read', async () => {
   let unread = notices
   const readNotices = vi.fn<FakeApi['readNotices']>(() => {
     unread = []
     return Promise.resolve(undefined as never)
   })
   await draw(<Frame />, { api: fakeApi({ unreadNotices: () => Promise.resolve(unread), readNotices }) })
-  await userEvent.click(await screen.findByRole('button', { name: '2 more' }))
   await userEvent.click(await screen.findByRole('button', { name: 'Đã đọc (2)' }))
-  await screen.findByRole('button', { name: '0 more' })
+  await screen.findByText('Không có việc nào.')
   expect(readNotices.mock.calls[0]?.[0]).toEqual(['một', 'hai'])
-  expect(screen.queryByRole('dialog')).toBeNull()
+  await waitFor(() => expect(document.activeElement?.tagName).toBe('H1'))
 })
 
 it('lists whatever trouble the node names, without a banner, and keeps quiet about a missing connection', async () => {
@@ -72,10 +103,9 @@ it('lists whatever trouble the node names, without a banner, and keeps quiet abo
     trouble('Chưa nối được.', { alert: 'none' }),
   )
   await draw(<Frame />, { api: fakeApi({ nodeStatus }) })
-  const indicator = await screen.findByRole('button', { name: '2 more' })
+  await screen.findByText('2 thông báo')
   expect(line()).toBe('')
-  await userEvent.click(indicator)
-  const list = await screen.findByRole('dialog')
+  const list = screen.getByRole('main')
   const links = await within(list).findAllByRole('link')
   expect(links.map((link) => link.getAttribute('href'))).toEqual(['/machine', '/settings/backup'])
   expect(list.textContent).toMatch(/Việc nền bị lỗi.*Hãy sửa.*Chưa sao lưu/)
@@ -87,9 +117,8 @@ it('gives an officer only the advice that she can follow', async () => {
   await draw(<Frame />, {
     api: fakeApi({ nodeStatus, session: () => Promise.resolve({ ...usual, rights: ['read'] }) }),
   })
-  await userEvent.click(await screen.findByRole('button', { name: '2 more' }))
   await screen.findByText('Hãy báo người quản trị.')
-  expect(screen.getByRole('dialog').textContent).toMatch(/bị lỗi.Hãy báo người quản trị.*sắp đầy.Hãy sửa/)
+  expect(screen.getByRole('main').textContent).toMatch(/bị lỗi.Hãy báo người quản trị.*sắp đầy.Hãy sửa/)
   expect(screen.queryByRole('link')).toBeNull()
 })
 
@@ -99,6 +128,5 @@ it('gives every officer the advice for a failure, since it may say what not to d
   await draw(<Frame />, {
     api: fakeApi({ nodeStatus, session: () => Promise.resolve({ ...usual, rights: ['read'] }) }),
   })
-  await userEvent.click(await screen.findByRole('button', { name: '1 more' }))
   expect(await screen.findByText('Hãy báo người quản trị. Hãy sửa.')).toBeDefined()
 })

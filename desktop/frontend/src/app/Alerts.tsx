@@ -1,5 +1,5 @@
 // Everything that the program tells on any page, such as a node that doesn't answer, or a question of the province.
-import { useState, type ReactNode } from 'react'
+import { useMemo, useState, type ReactNode } from 'react'
 import { usePathname } from 'wouter/use-browser-location'
 import { useNode } from '../base/api/queries'
 import { readHome } from '../base/api/session'
@@ -18,7 +18,7 @@ import { RollbackNotice } from '../machine/rollback/Rollback'
 import { UnheardAlert } from '../machine/attendance/Attendance'
 import { CollisionAlert } from '../machine/officers/Collisions'
 import { ReviewAlert } from '../machine/officers/Reviews'
-import { Alert, AlertBoard, usePostedAlerts } from '../base/ui/alerts'
+import { Alert, AlertBoard, usePostedAlerts, type NoticeBoard } from '../base/ui/alerts'
 import { Dialog } from '../base/ui/Dialog'
 import { useSession } from '../base/ui/session'
 import noteCss from '../base/ui/note.module.css'
@@ -28,23 +28,30 @@ import { readVisit } from './tour/visit'
 import { TroubleAlerts } from './TroubleAlerts'
 import { appTexts } from './texts'
 
-export type Indicator = { count: number; open: () => void }
-
-/** Returns what goes above the page, and what the menu needs for its indicator. */
-export function useAlerts(live: boolean): { above: ReactNode; indicator: Indicator } {
+/** Returns what goes above the page, and what the queue needs for the notices. */
+export function useAlerts(live: boolean): { above: ReactNode; notices: NoticeBoard } {
   const { t } = useWords(appTexts)
-  const { post, first, count, isEmpty } = usePostedAlerts()
+  const { post, shown, folded, notices: count } = usePostedAlerts()
+  const [queue, setPlace] = useState<HTMLElement | null>(null)
+  const notices = useMemo(() => ({ count, setPlace }), [count])
   const [line, setLine] = useState<HTMLElement | null>(null)
   const [list, setList] = useState<HTMLElement | null>(null)
   // The list belongs to the page on which it was opened, and closes with its last alert.
   const pathname = usePathname()
   const [openedAt, setOpenedAt] = useState<string | null>(null)
-  if (openedAt !== null && (isEmpty || openedAt !== pathname)) setOpenedAt(null)
+  if (openedAt !== null && (shown.length === 0 || openedAt !== pathname)) setOpenedAt(null)
   const open = () => setOpenedAt(pathname)
   const close = () => setOpenedAt(null)
   const above = (
-    <AlertBoard value={{ post, first, line, list, openList: open }}>
-      <div ref={setLine} role="status" className={css.line} />
+    <AlertBoard value={{ post, shown, line, list, queue, openList: open }}>
+      <div className={css.line} data-shown={shown.length > 0}>
+        <div ref={setLine} role="status" className={css.alerts} />
+        {folded > 0 && (
+          <button type="button" className={noteCss.inNote} onClick={open}>
+            {t('alerts.others', { n: folded })}
+          </button>
+        )}
+      </div>
       <Dialog opened={openedAt !== null} title={t('alerts.title')} onClose={close} size="lg">
         <div
           ref={setList}
@@ -70,7 +77,7 @@ export function useAlerts(live: boolean): { above: ReactNode; indicator: Indicat
       <PendingRegisters />
     </AlertBoard>
   )
-  return { above, indicator: { count, open } }
+  return { above, notices }
 }
 
 /** A server's first page says itself that machines are missing. */

@@ -9,8 +9,10 @@ import { useWords } from '../base/i18n'
 import { NotForRealData } from '../machine/protection/notices'
 import { Icon } from '../base/ui/icons'
 import { LanguageSwitch } from '../base/ui/LanguageSwitch'
-import type { Indicator } from './Alerts'
-import { useMenu } from './menu'
+import { inboxPaths } from '../office/inbox/routes'
+import { useMessages } from '../office/reception/today/queue'
+import { todayTexts } from '../office/reception/today/texts'
+import { useHasToday, useMenu } from './menu'
 import { Link, navigate, paths, type Route } from '../base/ui/router'
 import { useSession } from '../base/ui/session'
 import css from './shell.module.css'
@@ -19,7 +21,7 @@ import { Standing } from '../feature/network/Standing'
 import { listTexts } from '../feature/list/texts'
 import { appTexts } from './texts'
 
-export function Nav({ route, alerts, onHelp }: { route: Route; alerts: Indicator; onHelp: () => void }) {
+export function Nav({ route, onHelp }: { route: Route; onHelp: () => void }) {
   const { t } = useWords(appTexts)
   const node = useNode().data
   const { menu, inSettings } = useMenu(route)
@@ -35,7 +37,7 @@ export function Nav({ route, alerts, onHelp }: { route: Route; alerts: Indicator
       aria-label={t('app.menu')}
       aria-busy={!settled}
       data-unfolded={unfolded}
-      onClick={({ target }) => (target as Element).closest('a, [data-alerts]') !== null && setUnfolded(false)}
+      onClick={({ target }) => (target as Element).closest('a') !== null && setUnfolded(false)}
       onKeyDown={({ key }) => key === 'Escape' && setUnfolded(false)}
     >
       <div className={css.who} data-role={node?.role}>
@@ -54,11 +56,7 @@ export function Nav({ route, alerts, onHelp }: { route: Route; alerts: Indicator
           </li>
         ))}
       </ul>
-      {alerts.count > 0 && (
-        <button type="button" className={css.indicator} data-alerts={alerts.count} onClick={alerts.open}>
-          <Icon name="bell" /> <span>{t('alerts.title')}</span> <span className={css.count}>{alerts.count}</span>
-        </button>
-      )}
+      <QueueLink />
       {node !== undefined && route.page !== 'home' && (
         <div className={css.standing}>
           <Standing node={node} />
@@ -69,6 +67,18 @@ export function Nav({ route, alerts, onHelp }: { route: Route; alerts: Indicator
         {t(unfolded ? 'app.close' : 'app.unfold')}
       </button>
     </nav>
+  )
+}
+
+/** Somebody without work on records is led to her queue only while something waits there. */
+function QueueLink() {
+  const { t } = useWords(todayTexts)
+  const { count } = useMessages()
+  if (useHasToday() !== false || count === 0) return null
+  return (
+    <Link to={inboxPaths.inbox} className={css.indicator}>
+      <Icon name="bell" /> <span>{t('today.title')}</span> <span className={css.count}>{count}</span>
+    </Link>
   )
 }
 

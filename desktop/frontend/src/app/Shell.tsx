@@ -5,6 +5,7 @@ import { AccentKey } from '../office/suggest/AccentKey'
 import { BackgroundReader } from '../office/reading/SearchableText'
 import { useCentreWords } from '../feature/network/level'
 import { useWords } from '../base/i18n'
+import { NoticeBoard } from '../base/ui/alerts'
 import { useAlerts } from './Alerts'
 import { AllPlaces } from './AllPlaces'
 import { HelpDialog } from './HelpDialog'
@@ -41,22 +42,24 @@ export function Shell() {
   }, [pathname])
   return (
     <RouteContext value={route}>
-      <div className={css.shell} data-page={route.page}>
-        <a className="skip" href="#main" onClick={skipToMain}>
-          {t('app.skip')}
-        </a>
-        <Nav route={route} alerts={alerts.indicator} onHelp={() => setHelp(true)} />
-        <div className={css.content}>
-          <TourBar />
-          {alerts.above}
-          <main id="main" tabIndex={-1} className={css.main}>
-            <AllPlaces route={route}>{page}</AllPlaces>
-          </main>
+      <NoticeBoard value={alerts.notices}>
+        <div className={css.shell} data-page={route.page}>
+          <a className="skip" href="#main" onClick={skipToMain}>
+            {t('app.skip')}
+          </a>
+          <Nav route={route} onHelp={() => setHelp(true)} />
+          <div className={css.content}>
+            <TourBar />
+            {alerts.above}
+            <main id="main" tabIndex={-1} className={css.main}>
+              <AllPlaces route={route}>{page}</AllPlaces>
+            </main>
+          </div>
+          <AccentKey />
+          <BackgroundReader paused={route.page === 'new'} />
+          {help && <HelpDialog close={() => setHelp(false)} />}
         </div>
-        <AccentKey />
-        <BackgroundReader paused={route.page === 'new'} />
-        {help && <HelpDialog close={() => setHelp(false)} />}
-      </div>
+      </NoticeBoard>
     </RouteContext>
   )
 }

@@ -31,14 +31,18 @@ it.each([
   [
     'an officer with a stick',
     { ...may('read', 'write', 'figures'), sticks: () => Promise.resolve(stick) },
-    'Hôm nay, A, B, C, Mang bằng USB, Sổ khác',
+    'Hôm nay, A, B, Báo cáo, Mang bằng USB, Sổ khác',
   ],
   [
     'a chairman',
     as(['lanh-dao'], 'read', 'write', 'figures'),
-    'Sáng nay, Chờ duyệt, Việc đã giao, Tổng quan, Hôm nay, Sổ khác',
+    'Sáng nay, Hôm nay, Việc đã giao, Tổng quan, Báo cáo, Sổ khác',
   ],
-  ['an officer who sees residents', may('read', 'write', 'figures', 'residents'), 'Hôm nay, A, B, C, Hộ dân, Sổ khác'],
+  [
+    'an officer who sees residents',
+    may('read', 'write', 'figures', 'residents'),
+    'Hôm nay, A, B, Hộ dân, Báo cáo, Sổ khác',
+  ],
   [
     'a specialist who sees residents',
     as(['chuyen-mon'], 'read', 'write', 'figures', 'residents'),
@@ -66,7 +70,7 @@ it.each([
 
 it('counts the reports that are owed among what waits for a leader', async () => {
   function Count() {
-    return <p>{useMenu({ page: 'kpi' }).menu.find(({ id }) => id === 'approvals')?.count}</p>
+    return <p>{useMenu({ page: 'kpi' }).menu.find(({ id }) => id === 'today')?.count}</p>
   }
   const answers = {
     leaderRows: () => Promise.resolve({ rows: [], total: 2 }),
@@ -76,7 +80,7 @@ it('counts the reports that are owed among what waits for a leader', async () =>
   expect(await screen.findByText('3')).toBeDefined()
 })
 
-it('counts the reports that are owed on the last entry while a USB drive has their place', async () => {
+it('keeps the reports and their count in the menu beside a USB drive', async () => {
   function Count() {
     return <p>{useMenu({ page: 'kpi' }).menu.map(({ label, count }) => `${label}${count ?? ''};`)}</p>
   }
@@ -86,7 +90,7 @@ it('counts the reports that are owed on the last entry while a USB drive has the
     reports: () => Promise.resolve([{ missing: 1 }, { missing: 1 }, { missing: 0 }]),
   } as unknown as Partial<FakeApi>
   await draw(<Count />, { api: fakeApi({ ...may('read', 'write', 'figures'), ...answers }) })
-  expect(await screen.findByText('Hôm nay;A;B;C;Mang bằng USB;Sổ khác2;')).toBeDefined()
+  expect(await screen.findByText('Hôm nay2;A;B;Báo cáo2;Mang bằng USB;Sổ khác;')).toBeDefined()
 })
 
 it('leaves out the pages that a later phase brings', async () => {
@@ -119,8 +123,8 @@ it("has the documents in a specialist's menu, in place of certification", async 
 })
 
 it.each([
-  [0, 'Hôm nay, A, B, C, Hộ dân, Sổ khác'],
-  [1, 'Hôm nay, A, B, Văn bản, Hộ dân, Sổ khác'],
+  [0, 'Hôm nay, A, B, Hộ dân, Báo cáo, Sổ khác'],
+  [1, 'Hôm nay, A, B, Văn bản, Báo cáo, Sổ khác'],
 ])('has the documents in the menu of an officer once she has entered some: %d', async (total, want) => {
   const all = { ...schema, collections: [...collections, { ...boats, id: 'documents' }] }
   const search = vi.fn<FakeApi['search']>(() => Promise.resolve({ items: [], total } as never))

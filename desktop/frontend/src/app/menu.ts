@@ -20,7 +20,7 @@ const entries = 6
 /** The rows that each seat wants in its menu, as far as there is room. Further registers fill what is left. */
 const menus: Record<Seat, string[]> = {
   officer: ['today', 'c/dossiers', 'c/copies', 'c/petitions', 'documents', 'households', 'reports', 'overview'],
-  leader: ['morning', 'approvals', 'c/tasks', 'overview', 'today', 'households'],
+  leader: ['morning', 'today', 'c/tasks', 'overview', 'reports', 'households'],
   province: ['offices', 'reports', 'directives', 'rules', 'overview', 'roadmap', 'sent'],
 }
 
@@ -28,14 +28,12 @@ const menus: Record<Seat, string[]> = {
 const order = [
   'today',
   'offices',
-  'inbox',
   'reminders',
   'households',
   '*',
   'overview',
   'sent',
   'morning',
-  'approvals',
   'directives',
   'reports',
   'scores',
@@ -135,7 +133,7 @@ function useRows(route: Route): MenuRow[] {
 }
 
 /** What leaves an officer's menu while there is no room, first to last. Petitions also reach her in today's work. */
-const givingWay = ['overview', 'reports', 'c/petitions', 'c/copies']
+const givingWay = ['overview', 'c/petitions', 'households', 'c/copies']
 
 function fitted(wanted: MenuRow[], room: number): MenuRow[] {
   const leaving = givingWay.filter((id) => wanted.some((row) => row.id === id))
@@ -183,9 +181,6 @@ export function useMenu(route: Route): { menu: Entry[]; others: Entry[]; later: 
   const room = entries - (useAtCentre() ? 0 : 1) - pinned.length
   const menu = [...[...(isOfficer ? fitted(wanted, room) : wanted), ...spare].slice(0, room), ...pinned]
   const others = rows.filter((row) => !menu.includes(row))
-  const countOf = (id: string) => others.find((row) => row.id === id)?.count
-  // The reports may have left an officer's menu. A leader finds them among her approvals.
-  const count = countOf('inbox') ?? (seat === 'officer' ? countOf('reports') : undefined)
   const current =
     !menu.some((row) => row.id === 'documents' && row.current) &&
     (route.page === 'other' || others.some((row) => row.current && row.id !== 'settings'))
@@ -193,10 +188,7 @@ export function useMenu(route: Route): { menu: Entry[]; others: Entry[]; later: 
     route.page === 'settings' ||
     ('collection' in route && collections.some((c) => c.id === route.collection && c.place === 'settings'))
   return {
-    menu: [
-      ...menu,
-      { id: 'other', to: paths.other, label: t('app.other'), current, ...(count === undefined ? {} : { count }) },
-    ],
+    menu: [...menu, { id: 'other', to: paths.other, label: t('app.other'), current }],
     others,
     later: all.filter((row) => row.later === true),
     inSettings,

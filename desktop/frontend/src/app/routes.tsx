@@ -14,6 +14,7 @@ import { NewPage, RecordPage } from './record/RecordPage'
 import { partOfRegister } from './settings/parts'
 import { SettingsPage } from './settings/SettingsPage'
 import { PersonPage } from '../people/households/PersonPage'
+import { MessagesPage } from '../office/reception/today/QueueRows'
 import { TodayPage } from '../office/reception/today/TodayPage'
 import { Loaded, Page } from '../base/ui/Page'
 import { Reading } from '../base/ui/Reading'
@@ -35,6 +36,8 @@ const ImportPage = lazyComponent(() => import('../office/imports/ImportPage'), '
 export const routes = [
   route('home', '/', () => <Home />),
   route('home', '/today/:heap?', ({ heap }) => <Home heap={heap} />),
+  route('home', '/approvals', () => <Queue unfolded={false} />),
+  route('inbox', '/inbox', () => <Queue unfolded />),
   route('other', '/other', () => <OtherPage route={{ page: 'other' }} />),
 
   route('list', '/c/:collection', ({ collection }) => <Register name={collection} show="list" />),
@@ -114,6 +117,19 @@ function Home({ heap }: { heap?: string | undefined }) {
     const [first] = schema.collections
     return first === undefined ? <KpiPage /> : <Register name={first.id} show="list" />
   })
+}
+
+/** The queue, whatever the officer's first page is. */
+function Queue({ unfolded }: { unfolded: boolean }) {
+  const hasToday = useHasToday()
+  if (hasToday === null) return <Reading />
+  return withSchema((schema) =>
+    hasToday ? (
+      <TodayPage key={String(unfolded)} schema={schema} heap={null} unfolded={unfolded} />
+    ) : (
+      <MessagesPage schema={schema} />
+    ),
+  )
 }
 
 function ToFirstEntry() {

@@ -24,7 +24,7 @@ export default {
     nodeLost:
       'The Vùng Xa program on this machine does not answer. What you see was read before; the page reconnects by itself.',
   },
-  alerts: { title: 'Notices' },
+  alerts: { title: 'Warnings', others: '{{n}} more {{n, plural(one: warning; other: warnings)}}' },
   other: {
     search: 'Find a register or a tool',
     group: { registers: 'Registers', people: 'People', work: 'Daily work', tools: 'Machine and help' },
@@ -52,7 +52,7 @@ export default {
     edit: 'edit the record on the page',
     history: 'open, close the history of the record on the page',
     remove: 'delete the record on the page (asks first)',
-    inbox: 'go to what needs a decision',
+    inbox: 'go to the decisions and notices',
     cancel: 'stop editing, close a dialog, back to the list',
     select: 'select a row; a range; the whole page',
     selected: 'go to the actions for the selected rows',

@@ -24,7 +24,7 @@ export const appTexts = defineTexts({
     nodeLost:
       'Chương trình Vùng Xa trên máy này không trả lời. Những gì đang thấy là của lần đọc trước; trang tự nối lại.',
   },
-  alerts: { title: 'Thông báo' },
+  alerts: { title: 'Cảnh báo', others: '{{n}} cảnh báo khác' },
   other: {
     search: 'Tìm sổ hoặc chức năng',
     group: { registers: 'Các sổ', people: 'Dân cư', work: 'Điều hành', tools: 'Máy và trợ giúp' },
@@ -52,7 +52,7 @@ export const appTexts = defineTexts({
     edit: 'sửa mục đang xem',
     history: 'mở, đóng lịch sử của mục đang xem',
     remove: 'xóa mục đang xem (có hỏi lại)',
-    inbox: 'tới việc cần xem',
+    inbox: 'tới việc cần quyết định và thông báo',
     cancel: 'hủy, đóng hộp thoại, về danh sách',
     select: 'chọn dòng; chọn cả khoảng; chọn cả trang',
     selected: 'tới các việc làm được với dòng đã chọn',

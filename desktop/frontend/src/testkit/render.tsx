@@ -109,6 +109,8 @@ const usualAnswers = (): Partial<FakeApi> => ({
   preview: () => Promise.resolve({ warnings: [], fee: null, fee_basis: '' }),
   datesWaiting: () => Promise.resolve({ waiting: false }),
   recordCash: () => Promise.resolve({ version: 'v1', held: 0, refunded: 0, entries: [] }),
+  leaderRows: () => Promise.resolve({ rows: [], more: false }),
+  booksDue: () => Promise.resolve({ year: 2025, open: 0 }),
   scoresWaiting: () => Promise.resolve({ periods: [] }),
   procedures: () => Promise.resolve([]),
   registeredFile: () => Promise.resolve({ id: '' }),

@@ -57,7 +57,7 @@ export default {
       },
       morning: {
         go: 'Be the chairman',
-        text: 'The page has found that dossiers in “Đất đai” (land) are piling up. Under To approve, send something back with a note.',
+        text: 'The page has found that dossiers in “Đất đai” (land) are piling up. Under To do first, send something back with a note.',
         type: 'Please add the figures',
       },
       communes: {

@@ -57,7 +57,7 @@ export const tourTexts = defineTexts({
       },
       morning: {
         go: 'Vào vai chủ tịch',
-        text: 'Đầu trang cho thấy hồ sơ đất đai đang dồn lại. Ở mục Chờ duyệt, hãy trả lại một việc kèm ý kiến.',
+        text: 'Đầu trang cho thấy hồ sơ đất đai đang dồn lại. Ở mục Cần làm trước, hãy trả lại một việc kèm ý kiến.',
         type: 'Cần bổ sung số liệu',
       },
       communes: {

@@ -18,6 +18,8 @@ export type DataAttributes = Record<`data-${string}`, string | number | boolean 
 /** `urgent` marks the row in red, `muted` greys it, and `current` highlights it. */
 type RowProps = DataAttributes & { tone?: 'urgent' | 'muted' | 'current' | undefined }
 
+export type Insert = { at: number; key: string; content: ReactNode }
+
 type Props<Row> = DataAttributes & {
   /** The table's name, for screen readers, an export and a printed sheet. It must not name a citizen. */
   label: string
@@ -47,6 +49,8 @@ type Props<Row> = DataAttributes & {
   pageKeys?: boolean
   /** Draws every row at once, for rows that a person must see before a button acts on them. */
   allRows?: boolean
+  /** Rows of the full width. Each stands before the row with the index `at`, or last if there is none. */
+  inserts?: Insert[] | undefined
   footer?: ReactNode
 }
 
@@ -70,6 +74,13 @@ export function Table<Row>(props: Props<Row>) {
   const primary = shown.find((column) => column.primary === true) ?? shown.find(({ kind }) => kind !== 'select')
   const exportable = props.exportable === true && rows.length > 0
   const data = Object.fromEntries(Object.entries(props).filter(([name]) => name.startsWith('data-')))
+  const body = sorted
+    .slice(0, limit)
+    .map((row, index) => <BodyRow key={rowKey(row, index)} table={props} {...{ shown, primary, row, index }} />)
+  for (const [before, { at, key, content }] of (props.inserts ?? []).toSorted((a, b) => a.at - b.at).entries()) {
+    const cell = <td colSpan={shown.length}>{content}</td>
+    body.splice(at + before, 0, <tr key={key}>{cell}</tr>)
+  }
   const onKeyDown = (event: KeyboardEvent) => {
     const move = isInside(event) ? shortcutFor(event.nativeEvent, keys) : undefined
     if (move === undefined || frame.current?.querySelector('[data-row]') === null) return
@@ -80,16 +91,12 @@ export function Table<Row>(props: Props<Row>) {
     <>
       {problem}
       <div ref={frame} className={css.frame} data-plain={props.plain} {...data}>
-        {rows.length === 0 ? (
+        {body.length === 0 ? (
           <div className={css.empty}>{empty ?? t('table.empty')}</div>
         ) : (
           <table className={css.table} aria-label={label} data-headless={props.hideHeader} onKeyDown={onKeyDown}>
             <Head columns={shown} sort={onSort === undefined ? ownSort : props.sort} onSort={onSort ?? setOwnSort} />
-            <tbody>
-              {sorted.slice(0, limit).map((row, index) => (
-                <BodyRow key={rowKey(row, index)} table={props} {...{ shown, primary, row, index }} />
-              ))}
-            </tbody>
+            <tbody>{body}</tbody>
           </table>
         )}
         {(Boolean(footer) || exportable || rows.length > limit) && (

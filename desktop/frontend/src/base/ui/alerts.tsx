@@ -1,16 +1,16 @@
-// What the program has to tell, apart from the open page. All of it is behind one indicator, and of what must be done
-// now, the gravest also stands in one line above the page.
+// What the program has to tell, apart from the open page. An alert with an urgency is a banner: the gravest stands
+// above the page, with a count of the others. One without is a notice, and waits in the officer's queue.
 import { createContext, useContext, useId, useLayoutEffect, useMemo, useState, type ReactNode } from 'react'
 import { createPortal } from 'react-dom'
 import { Note, type Tone } from './Note'
 import css from './note.module.css'
 
-/** Why an alert can't wait, the gravest first. */
+/** Why an alert can't wait, the gravest first. A `disaster` tells of casualties, and is shown beside a graver one. */
 const urgencies = [
   'lost',
-  'disaster',
   'damage',
   'clock',
+  'disaster',
   'visit',
   'rollback',
   'numbers',
@@ -26,17 +26,28 @@ type Posted = { id: string; count: number; urgency: Urgency | undefined }
 type Board = {
   /** Adds an alert, and returns what takes it away again. */
   post: (alert: Posted) => () => void
-  /** The alert that stands above the page. */
-  first: string | undefined
+  /** The banners that stand above the page. */
+  shown: string[]
   line: HTMLElement | null
-  /** Where all alerts are listed. Null while that is closed. */
+  /** Where all banners are listed. Null while that is closed. */
   list: HTMLElement | null
   openList: () => void
+  /** Where the queue lists the notices. Null while they are folded. */
+  queue: HTMLElement | null
 }
 
 export const AlertBoard = createContext<Board | null>(null)
 
-/** Keeps the alerts that are posted. `count` leaves out the one above the page, which is in sight anyway. */
+export type NoticeBoard = { count: number; setPlace: (place: HTMLElement | null) => void }
+
+/** Tells the queue how many notices there are, and lets it give them a place. */
+export const NoticeBoard = createContext<NoticeBoard>({ count: 0, setPlace: () => undefined })
+
+export const useNoticeBoard = () => useContext(NoticeBoard)
+
+const countOf = (alerts: Posted[]) => alerts.reduce((sum, { count }) => sum + count, 0)
+
+/** Keeps the alerts that are posted. `folded` counts the banners that aren't shown. */
 export function usePostedAlerts() {
   const [posted, setPosted] = useState<Posted[]>([])
   const post = useMemo<Board['post']>(
@@ -46,9 +57,10 @@ export function usePostedAlerts() {
     },
     [],
   )
-  const [first] = urgencies.flatMap((urgency) => posted.filter((alert) => alert.urgency === urgency))
-  const count = posted.reduce((sum, alert) => sum + (alert === first ? 0 : alert.count), 0)
-  return { post, first: first?.id, count, isEmpty: posted.length === 0 }
+  const banners = urgencies.flatMap((urgency) => posted.filter((alert) => alert.urgency === urgency))
+  const shown = banners.filter(({ urgency }, i) => i === 0 || urgency === 'disaster')
+  const notices = countOf(posted) - countOf(banners)
+  return { post, shown: shown.map(({ id }) => id), folded: countOf(banners) - countOf(shown), notices }
 }
 
 type Props = {
@@ -74,8 +86,9 @@ export function Alert({ tone, title, urgency, detailsLabel, count = 1, children 
     </Note>
   )
   if (board === null) return whole
+  if (urgency === undefined) return board.queue && createPortal(whole, board.queue)
   if (board.list !== null) return createPortal(whole, board.list)
-  if (board.first !== id || board.line === null) return null
+  if (!board.shown.includes(id) || board.line === null) return null
   if (detailsLabel === undefined) return createPortal(whole, board.line)
   const brief = (
     <Note tone={tone}>

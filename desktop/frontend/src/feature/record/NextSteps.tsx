@@ -29,7 +29,7 @@ import { MissingPapers } from './MissingPapers'
 import css from './record.module.css'
 import { doubtsAboutStep } from './stepDoubts'
 import { SecondLook, useSecondLook } from './useSecondLook'
-import { dotted } from '../../base/format/text'
+import { dotted, shortened } from '../../base/format/text'
 import { slipsCalls } from '../../office/slips/calls'
 import { outgoingTexts } from '../../office/outgoing/texts'
 import { receptionTexts } from '../../office/reception/texts'
@@ -80,7 +80,11 @@ export const singleClick = (act: () => void) => (event: MouseEvent) => {
 const submitsDraft = ({ collection }: Stepping, { id }: Move) => collection === outgoing && id === 'submit'
 
 /** What a dialog opened from a list says about its record. */
-type Subject = Pick<Task, 'who' | 'code' | 'about'>
+type Subject = Pick<Task, 'who' | 'code' | 'about' | 'secret'>
+
+/** A confirmation may be read on a meeting room's wall, so it has only the number of a restricted record. */
+const nameOf = ({ who, code, about, secret }: Subject) =>
+  secret === true ? code : who || shortened(procedureText(about), 60) || code
 
 /** Takes a step: at once, or after asking for what it needs. `asking` is the question, or why it wasn't done. */
 export function useTakeStep({
@@ -92,7 +96,7 @@ export function useTakeStep({
 }: Props & { task?: Subject | undefined; onDone?: () => void }) {
   const { t } = useWords()
   const [chosen, setChosen] = useState<Move | null>(null)
-  const step = useStep(record, () => {
+  const step = useStep(record, task, () => {
     setChosen(null)
     onDone?.()
   })
@@ -132,7 +136,7 @@ export function useTakeStep({
   return { take, asking }
 }
 
-function useStep(record: Stepping, done: () => void) {
+function useStep(record: Stepping, task: Subject | undefined, done: () => void) {
   const { t, label } = useWords(recordTexts, receptionTexts)
   const api = useApi(slipsCalls)
   const accept = useAcceptRecord()
@@ -158,7 +162,10 @@ function useStep(record: Stepping, done: () => void) {
       // The number comes later, from the machine that holds the series.
       const waits = record.collection === outgoing && move.id === 'issue'
       const what = waits ? t('outgoing.numberAsked') : t('record.done', { action: label(move.label) })
-      notice(what, move.slip !== '' && slip === null ? t('reception.notPrinted') : t('record.saved'))
+      notice(
+        dotted(what, task && nameOf(task)),
+        move.slip !== '' && slip === null ? t('reception.notPrinted') : t('record.saved'),
+      )
       if (slip !== null) printHtml(slip.html)
     },
   })

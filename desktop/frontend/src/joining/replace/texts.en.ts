@@ -45,7 +45,7 @@ export default {
       finish:
         'Under Settings › Backup, check that the new machine makes daily backups. A protected box needs a new key of its own.',
       unsent:
-        'Bring back work that hadn’t reached the province. On the other machines it waits under “Needs a decision”. From a backup, take it out with these commands, and import the workbooks on the new machine.',
+        'Bring back work that hadn’t reached the province. On the other machines it waits on “Today”. From a backup, take it out with these commands, and import the workbooks on the new machine.',
       refound:
         'Make one of the remaining PCs the main machine, in a new office with all its records, files and officers. The old machine and its key no longer count there.',
     },

@@ -44,7 +44,7 @@ export const replaceTexts = defineTexts({
         'Ở từng máy khác, đóng Vùng Xa và đổi tên thư mục dữ liệu. Rồi mở lại và thêm nó như máy mới. Trước đó máy ấy không đồng bộ với ai ở đây, và vẫn tin máy cũ.',
       finish: 'Ở Cài đặt › Sao lưu, xem máy mới đã tự sao lưu hằng ngày chưa. Hộp đã được bảo vệ cần khóa mới của nó.',
       unsent:
-        'Lấy lại những việc chưa tới tỉnh. Ở các máy khác, chúng nằm trong “Việc cần xem”. Từ bản sao lưu, lấy ra bằng các lệnh sau rồi Nhập từ Excel ở máy mới.',
+        'Lấy lại những việc chưa tới tỉnh. Ở các máy khác, chúng nằm ở trang “Hôm nay”. Từ bản sao lưu, lấy ra bằng các lệnh sau rồi Nhập từ Excel ở máy mới.',
       refound:
         'Chọn một máy còn lại làm máy chính của văn phòng mới, giữ nguyên hồ sơ, tệp và cán bộ. Máy cũ và khóa của nó không còn giá trị ở đó.',
     },

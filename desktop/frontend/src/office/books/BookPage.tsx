@@ -15,7 +15,7 @@ import { Link, navigate, paths } from '../../base/ui/router'
 import { saveFile } from '../../base/ui/saveFile'
 import { Table } from '../../base/ui/Table'
 import { Pager } from '../../feature/list/Pager'
-import { CloseDialog, ReasonDialog } from './Dialogs'
+import { ReasonDialog } from './Dialogs'
 import { type YearBook, booksCalls } from './calls'
 import { inboxPaths } from '../inbox/routes'
 import { booksPaths } from './routes'
@@ -44,7 +44,7 @@ function Book({ register, year }: { register: string; year: number }) {
   const book = query.data
   const closed = book?.closings !== undefined
   const mayExport = !useWithheld(register, 'export')
-  const [asking, setAsking] = useState<'close' | 'reopen' | null>(null)
+  const [reopening, setReopening] = useState(false)
   const print = useMutation({
     mutationFn: () => api.printBook(register, year),
     onSuccess: ({ html }) => printHtml(html),
@@ -53,8 +53,6 @@ function Book({ register, year }: { register: string; year: number }) {
     mutationFn: () => api.bookFolder(register, year),
     onSuccess: ({ file, name }) => saveFile(file, name),
   })
-  const dialog = { register, year, close: () => setAsking(null) }
-  const askToClose = () => void query.refetch().then(() => setAsking('close'))
   const actions = book && (
     <>
       <NativeSelect
@@ -64,7 +62,7 @@ function Book({ register, year }: { register: string; year: number }) {
         onChange={(event) => navigate(booksPaths.book(register, Number(event.currentTarget.value)))}
       />
       {book.leads && closed && (
-        <Button variant="default" onClick={() => setAsking('reopen')}>
+        <Button variant="default" onClick={() => setReopening(true)}>
           {t('books.action.reopen')}…
         </Button>
       )}
@@ -79,7 +77,9 @@ function Book({ register, year }: { register: string; year: number }) {
         </Button>
       )}
       {book.leads && !closed && book.over && book.total > 0 && (
-        <Button onClick={askToClose}>{t('books.action.close')}…</Button>
+        <Button onClick={() => navigate(`${booksPaths.yearEnd(year)}?only=${register}`)}>
+          {t('books.action.close')}…
+        </Button>
       )}
     </>
   )
@@ -132,8 +132,7 @@ function Book({ register, year }: { register: string; year: number }) {
           </>
         )}
       </Loaded>
-      {asking === 'close' && book && <CloseDialog {...dialog} book={book} />}
-      {asking === 'reopen' && <ReasonDialog {...dialog} />}
+      {reopening && <ReasonDialog register={register} year={year} close={() => setReopening(false)} />}
     </Page>
   )
 }

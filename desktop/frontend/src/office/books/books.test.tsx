@@ -1,13 +1,12 @@
 import { screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
-import { expect, it, vi } from 'vitest'
+import { expect, it } from 'vitest'
 import type { Collection } from '../../base/api/types'
 import { DeleteButton } from '../../feature/record/Deletion'
 import { boat, boats, schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { BookPage } from './BookPage'
 import type { YearBook } from './calls'
-import type { FakeApi } from '../../testkit/calls'
 
 const book: YearBook = {
   title: 'Sổ thử',
@@ -22,22 +21,15 @@ const book: YearBook = {
 }
 
 async function open(more: Partial<YearBook>) {
-  const decideBook = vi.fn<FakeApi['decideBook']>().mockResolvedValue(undefined)
   const yearBook = () => Promise.resolve({ ...book, ...more })
-  await draw(<BookPage register="boats" year="2025" />, { api: fakeApi({ yearBook, decideBook }) })
+  await draw(<BookPage register="boats" year="2025" />, { api: fakeApi({ yearBook }) })
   await screen.findByText(/Năm 2025 có 3 mục/)
-  return decideBook
 }
 
-it('closes a book only after the leader has noted the unheard machines', async () => {
-  const decide = await open({ machines: [{ name: 'Máy B', last_ms: 0, unheard: true }] })
+it("leads to the year's end, with only this book chosen", async () => {
+  await open({})
   await userEvent.click(screen.getByText('Khóa sổ…'))
-  await screen.findByText('Máy B: chưa liên lạc lần nào.')
-  await userEvent.click(screen.getByText('Khóa sổ năm 2025'))
-  expect(decide).not.toHaveBeenCalled()
-  await userEvent.click(screen.getByLabelText('Vẫn khóa sổ bây giờ'))
-  await userEvent.click(screen.getByText('Khóa sổ năm 2025'))
-  expect(decide).toHaveBeenCalledWith('boats', 2025, { action: 'close', total: 3 })
+  expect(location.pathname + location.search).toBe('/year-end/2025?only=boats')
 })
 
 it.each([{ over: false }, { leads: false }])('offers no closing with %o', async (more) => {

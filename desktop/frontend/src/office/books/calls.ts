@@ -2,6 +2,7 @@
 import { at, type Schemas, type Transport } from '../../base/api/calls'
 
 export type YearBook = Schemas['YearBook']
+export type YearEnd = Schemas['YearEnd']
 export type BookDecision = Schemas['BookDecision']
 
 export const booksCalls = ({ client, run }: Transport) => ({
@@ -9,6 +10,10 @@ export const booksCalls = ({ client, run }: Transport) => ({
     run(client.GET('/api/v0/collections/{c}/books/{year}', { params: { path: { c, year }, query: { offset } } })),
   decideBook: (c: string, year: number, body: BookDecision) =>
     run(client.POST('/api/v0/collections/{c}/books/{year}', { ...at({ c, year }), body })),
+  booksDue: () => run(client.GET('/api/v0/year-end')),
+  yearEnd: (year: number) => run(client.GET('/api/v0/year-end/{year}', at({ year }))),
+  closeBooks: (year: number, totals: Record<string, number>) =>
+    run(client.POST('/api/v0/year-end/{year}', { ...at({ year }), body: { totals } })),
   bookLock: (c: string, id: string) => run(client.GET('/api/v0/collections/{c}/records/{id}/lock', at({ c, id }))),
   printBook: (c: string, year: number) =>
     run(client.POST('/api/v0/collections/{c}/books/{year}/print', at({ c, year }))),

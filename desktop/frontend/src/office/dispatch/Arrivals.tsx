@@ -9,10 +9,13 @@ import { dispatchKey } from './queries'
 import { dispatchCalls } from './calls'
 import { dispatchTexts } from './texts'
 
+export const useArrivals = (enabled = true) =>
+  useQuery({ queryKey: [...dispatchKey, 'arrivals'], queryFn: useApi(dispatchCalls).arrivals, enabled })
+
 /** They belong to nobody and have no deadline yet, so no list of work has them. */
 export function Arrivals() {
   const { t } = useWords(dispatchTexts)
-  const { data } = useQuery({ queryKey: [...dispatchKey, 'arrivals'], queryFn: useApi(dispatchCalls).arrivals })
+  const { data } = useArrivals()
   if (data === undefined || data.total === 0) return null
   return (
     <Note tone="wait" title={t('dispatch.waiting')}>

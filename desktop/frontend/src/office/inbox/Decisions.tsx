@@ -1,11 +1,11 @@
 // What a person has to look at, a sentence each, with what settles it.
-import { useState } from 'react'
+import { useRef, useState } from 'react'
 import { useNode } from '../../base/api/queries'
 import type { InboxKind, Schema } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
 import { Pager } from '../../feature/list/Pager'
 import { Switch } from '../../feature/list/ViewBar'
-import { Card, Page } from '../../base/ui/Page'
+import { Loaded } from '../../base/ui/Page'
 import { countOf, countText, kinds } from './counts'
 import css from './inbox.module.css'
 import { Item } from './Item'
@@ -16,10 +16,11 @@ import { inboxTexts } from './texts'
 /** As many as the node gives of one page. */
 const pageSize = 20
 
-export function InboxPage({ schema }: { schema: Schema }) {
+export function Decisions({ schema }: { schema: Schema }) {
   const { t } = useWords(inboxTexts)
   const [kind, setKind] = useState<InboxKind | null>(null)
   const [cursors, setCursors] = useState<string[]>([])
+  const top = useRef<HTMLParagraphElement>(null)
   const page = useInbox(kind, cursors.at(-1))
   const readOnly = useNode().data?.read_only !== false
   const next = page.data?.next ?? null
@@ -27,18 +28,21 @@ export function InboxPage({ schema }: { schema: Schema }) {
   const forth = next === null ? null : [...cursors, next]
   const turn = (to: string[] | null) => {
     if (to !== null) setCursors(to)
-    document.getElementById('main')?.scrollTo(0, 0)
+    top.current?.scrollIntoView()
   }
   const choose = (chosen: InboxKind | null) => {
     setCursors([])
     setKind(chosen)
   }
   return (
-    <Page title={t('inbox.title')} lead={t(readOnly ? 'inbox.readOnly' : 'inbox.hint')} width="narrow" query={page}>
+    <Loaded query={page}>
       {({ items }) => (
         <>
+          <p ref={top} className={css.small}>
+            {t(readOnly ? 'inbox.readOnly' : 'inbox.hint')}
+          </p>
           <Kinds kind={kind} choose={choose} />
-          {items.length === 0 && <Card>{t(kind === null ? 'inbox.none' : 'inbox.noneOfKind')}</Card>}
+          {items.length === 0 && <p>{t(kind === null ? 'inbox.none' : 'inbox.noneOfKind')}</p>}
           <ul className={css.items}>
             {items.map((item) => (
               <Item key={`${item.kind} ${item.id} ${item.record}`} schema={schema} item={item} readOnly={readOnly} />
@@ -56,7 +60,7 @@ export function InboxPage({ schema }: { schema: Schema }) {
           )}
         </>
       )}
-    </Page>
+    </Loaded>
   )
 }
 

@@ -5,7 +5,7 @@ import type { InboxItem } from '../../base/api/types'
 import { NewPage, RecordPage } from '../../app/record/RecordPage'
 import { boat, boats, nodeState, schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
-import { InboxPage } from './InboxPage'
+import { Decisions } from './Decisions'
 
 const item = (kind: InboxItem['kind'], more: Partial<InboxItem> = {}): InboxItem => ({
   kind,
@@ -36,7 +36,7 @@ const conflict = item('conflict', { conflicts: ['BenDau'], device_name: '' })
 const fork = item('fork', { collection: '', record: '', title: '', officer: '', device_name: 'Hộp xã' })
 const counts = { forks: 1, refused: 2, edited: 1, late: 1, numbers: 0, conflicts: 1000, counted_to: 1000 }
 
-const page = <InboxPage schema={schema} />
+const page = <Decisions schema={schema} />
 const inboxOf = (...items: InboxItem[]) => ({
   inbox: vi.fn(() => Promise.resolve({ items, next: null })),
   inboxCounts: () => Promise.resolve(counts),

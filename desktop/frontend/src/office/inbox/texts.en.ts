@@ -3,7 +3,6 @@ import type { inboxTexts } from './texts'
 
 export default {
   inbox: {
-    title: 'Needs a decision',
     none: 'Nothing needs a decision.',
     noneOfKind: 'Nothing of this kind waits.',
     hint: 'These need an officer’s decision. No data is lost while they wait.',
@@ -50,5 +49,4 @@ export default {
     readOnly: 'These are settled at the commune office, not on this page.',
   },
   cash: { paidAndDeleted: 'A fee of {{amount}} đồng was taken. If this stays deleted, it leaves the day’s cash.' },
-  other: { inbox: 'Needs a decision', inboxHint: 'Nothing is waiting' },
 } satisfies typeof inboxTexts.vi & typeof inboxFirstTexts.vi

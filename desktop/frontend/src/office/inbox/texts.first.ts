@@ -7,5 +7,4 @@ export const inboxFirstTexts = defineTexts({
     keepDeleted: 'Vẫn xóa',
     readOnly: 'Những việc này được giải quyết tại cơ quan xã, không ở trang này.',
   },
-  other: { inbox: 'Việc cần xem', inboxHint: 'Không có việc nào đang chờ' },
 })

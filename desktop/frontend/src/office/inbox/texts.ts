@@ -3,7 +3,6 @@ import { inboxFirstTexts } from './texts.first'
 
 export const inboxTexts = defineTexts({
   inbox: {
-    title: 'Việc cần xem',
     none: 'Không có việc nào cần xem.',
     noneOfKind: 'Không có việc nào thuộc loại này.',
     hint: 'Những việc cần cán bộ quyết định. Trong lúc chờ, không dữ liệu nào bị mất.',

@@ -1,12 +1,16 @@
-import { screen } from '@testing-library/react'
+import { screen, waitFor } from '@testing-library/react'
 import { expect, it } from 'vitest'
-import { SessionProvider, type SessionControl } from '../../base/ui/session'
 import { boat, boats, schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
-import { WaitingDocuments } from './Waiting'
+import { useWaitingDocuments } from './waiting'
 import type { FakeApi } from '../../testkit/calls'
 
-it("names signed documents and the officer's own drafts, and says which were sent back", async () => {
+function Waiting() {
+  const errands = useWaitingDocuments({ ...schema, collections: [{ ...boats, id: 'outgoing' }] })
+  return errands.map(({ to, text, detail = '' }) => <li key={to}>{`${text}: ${detail}`}</li>)
+}
+
+it("names arrivals, signed documents and the officer's own drafts, and says which were sent back", async () => {
   const documents = [
     boat({ TrangThai: 'signed', NguoiSoan: 'o2' }, { id: 'a', title: 'A' }),
     boat({ TrangThai: 'draft', NguoiSoan: 'o1', LyDo: 'Thiếu số liệu' }, { id: 'b', title: 'B' }),
@@ -17,10 +21,16 @@ it("names signed documents and the officer's own drafts, and says which were sen
     const items = documents.filter(({ values }) => filters?.every(({ field, value }) => values[field] === value))
     return Promise.resolve({ items, total: items.length, next: null, as_of_ms: 0 })
   }
-  const page = <WaitingDocuments schema={{ ...schema, collections: [{ ...boats, id: 'outgoing' }] }} />
-  const control = { session: { officer: { id: 'o1' } } } as SessionControl
-  await draw(<SessionProvider value={control}>{page}</SessionProvider>, { api: fakeApi({ search }) })
-  await screen.findByText('A')
-  await screen.findByText('C')
-  expect(screen.getByRole('region').textContent).toBe('Văn bản đi:A đã ký, chưa ban hànhB bị trả lạiC đang soạn')
+  const arrivals = () =>
+    Promise.resolve({ total: 3, first: [{ collection: 'documents', id: 'e', number: '12/UBND', subject: 'E' }] })
+  await draw(<Waiting />, { api: fakeApi({ search, arrivals }) })
+  await waitFor(() =>
+    expect(screen.getAllByRole('listitem').map((item) => item.textContent)).toEqual([
+      '12/UBND E: Văn bản mới đến, chờ vào sổ',
+      'và 2 văn bản nữa: ',
+      'A: Văn bản đi · đã ký, chưa ban hành',
+      'B: Văn bản đi · bị trả lại',
+      'C: Văn bản đi · đang soạn',
+    ]),
+  )
 })

@@ -6,7 +6,7 @@ import { Unserved } from '../../people/benefits/Unserved'
 import { AskBar } from '../reception/today/FindBar'
 import { useWords } from '../../base/i18n'
 import { useAtProvince } from '../../base/api/queries'
-import { Approvals } from './Approvals'
+import { QueueHead } from './QueueHead'
 import { Tiles } from './Cards'
 import { Findings } from './Findings'
 import css from './kpi.module.css'
@@ -53,8 +53,8 @@ export function MorningPage() {
       <div className={css.columns}>
         <Overdue />
         <div className={css.stack}>
+          {!province && <QueueHead />}
           <DirectiveList limit={3} aside={<Link to={directivesPaths.directives}>{t('directives.all')}</Link>} />
-          {!province && <Approvals limit={3} />}
           <div className={css.screenOnly}>{!province && <Unserved quiet />}</div>
         </div>
       </div>

@@ -21,8 +21,10 @@ export function PeriodPicker({ period, asOfMs, ask }: { period: Period; asOfMs: 
   }
   const choose = (value: string) => {
     const chosen = lengths.find((known) => known === value)
+    // The new period holds the last day of the one on show, or today if that one hasn't ended.
+    const today = officeDay(asOfMs)
     if (chosen === undefined) setTyped(ends)
-    else go(around(officeDay(asOfMs), chosen))
+    else go(around(period.to < today ? period.to : today, chosen))
   }
   const type = (next: Period) => {
     setTyped(next)

@@ -7,7 +7,7 @@ import { officeDay, showDate } from '../../base/format/time'
 import { dotted } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
 import { procedureText } from '../../base/i18n/procedures'
-import { singleClick, useTakeStep } from '../../feature/record/NextSteps'
+import { useRowStep } from '../reception/today/useRowStep'
 import { Chip } from '../../base/ui/Chip'
 import css from './kpi.module.css'
 import { holderText } from '../../feature/record/holder'
@@ -36,7 +36,7 @@ export function Rows({ rows, empty }: { rows: LeaderRow[]; empty: string }) {
 function Row({ schema, collection, row }: { schema: Schema; collection: Collection; row: LeaderRow }) {
   const { t, label } = useWords(recordTexts, overviewTexts)
   const { task } = row
-  const { take, asking } = useTakeStep({ schema, collection, record: task, task })
+  const { button, asking } = useRowStep(schema, collection, task)
   const day = row.date_ms === null ? '' : showDate(officeDay(row.date_ms))
   const holder = holderText(task, t) ?? (task.due?.done === false ? t('figures.nobody') : '')
   return (
@@ -62,7 +62,8 @@ function Row({ schema, collection, row }: { schema: Schema; collection: Collecti
             key={step.id}
             variant={i === 0 && (row.steps.length > 1 || task.urgent) ? 'filled' : 'default'}
             data-move={step.id}
-            onClick={singleClick(() => take(step))}
+            data-next={i === 0 ? step.id : undefined}
+            {...button(step)}
           >
             {label(step.label)}
           </Button>

@@ -38,5 +38,9 @@ export const overviewCalls = ({ client, run }: Transport) => ({
   figuresByCommune: (figures: string[], query: Omit<Question, 'commune'>) =>
     run(client.GET('/api/v0/overview/communes', { params: { query: { ...query, figures: [figures.join(',')] } } })),
   leaderRows: (of: 'overdue' | 'urgent' | 'approvals', limit: number) =>
-    run<LeaderRows>(client.GET(`/api/v0/overview/${of}`, { params: { query: { limit } } })),
+    run<LeaderRows>(
+      of === 'approvals'
+        ? client.GET('/api/v0/overview/approvals', { params: { query: { limit, mine: true } } })
+        : client.GET(`/api/v0/overview/${of}`, { params: { query: { limit } } }),
+    ),
 })

@@ -1,16 +1,11 @@
 import { useWords } from '../../base/i18n'
 import type { MenuRow, MenuContext } from '../../base/ui/menu'
-import { useOwedReports } from '../reports/menu'
-import { useWaitingSheets } from '../scores/waiting'
-import { useLeaderRows } from './queries'
 import { overviewPaths } from './routes'
 import { overviewFirstTexts } from './texts.first'
 
 export function useMenuRows(context: MenuContext): MenuRow[] {
-  const { at, may, seat, leads, hasToday, hasOffices, atCentre, counted } = context
-  const { owed } = useOwedReports(context)
+  const { at, may, seat, leads, hasOffices, atCentre } = context
   const { t } = useWords(overviewFirstTexts)
-  const approvals = (useLeaderRows('approvals', 1, hasToday).data?.total ?? 0) + useWaitingSheets().length
   return [
     {
       id: 'overview',
@@ -27,14 +22,6 @@ export function useMenuRows(context: MenuContext): MenuRow[] {
       label: t('figures.morning'),
       hint: t('other.morningHint'),
       current: at('morning'),
-    },
-    {
-      id: 'approvals',
-      shown: leads || approvals > 0,
-      to: overviewPaths.approvals,
-      label: t('figures.approvals'),
-      current: at('approvals'),
-      ...counted(approvals + owed), // its page also lists the reports that are owed
     },
   ]
 }

@@ -26,7 +26,6 @@ export default {
   mergers: {
     regrouped: 'Earlier periods are grouped by today’s boundaries too.',
   },
-  scores: { review: 'Review' },
   rollback: {
     communes: 'Recent figures from {{n}} of {{all}} {{all, plural(one: commune; other: communes)}}',
     machines: 'As of {{at}}, from {{n}} of {{all}} {{all, plural(one: machine; other: machines)}}.',
@@ -34,10 +33,8 @@ export default {
   figures: {
     morning: 'This morning',
     lastDays: '{{day}} · the last 30 days',
-    approvals: 'To approve',
     waiting: 'Waiting: {{n}}',
     noApprovals: 'Nothing waits for approval.',
-    sendReport: 'Review and send',
     firstOf: '{{n}} of {{all}}',
     overdue: 'Overdue the longest',
     urgent: 'Urgent work',

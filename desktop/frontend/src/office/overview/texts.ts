@@ -22,7 +22,6 @@ export const overviewTexts = defineTexts({
     },
   },
   mergers: { regrouped: 'Các kỳ trước cũng được gộp theo địa giới hiện nay.' },
-  scores: { review: 'Xem phiếu' },
   rollback: {
     communes: 'Có số liệu mới của {{n}} trên {{all}} xã',
     machines: 'Số liệu tới {{at}}, của {{n}} trên {{all}} máy.',
@@ -31,7 +30,6 @@ export const overviewTexts = defineTexts({
     lastDays: '{{day}} · số liệu 30 ngày qua',
     waiting: '{{n}} việc đang chờ',
     noApprovals: 'Không có gì chờ duyệt.',
-    sendReport: 'Xem và gửi',
     firstOf: '{{n}} trên {{all}}',
     overdue: 'Trễ lâu nhất',
     urgent: 'Việc khẩn',

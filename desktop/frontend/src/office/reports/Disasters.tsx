@@ -13,16 +13,9 @@ import { reportsFirstTexts } from './texts.first'
 
 /** Stands above an officer's and a leader's first page until the disaster's last report. */
 export function RunningDisasters() {
-  const onFirstPage = /^\/(today.*|morning)?$/.test(usePathname())
+  const onFirstPage = /^\/(today.*|morning|approvals|inbox)?$/.test(usePathname())
   const running = useOwnDisasters()?.filter(({ due_ms: due }) => due > 0) ?? []
-  if (!onFirstPage || running.length === 0) return null
-  return (
-    <Alert tone="wait" urgency="report">
-      {running.map((report) => (
-        <Running key={report.id} report={report} />
-      ))}
-    </Alert>
-  )
+  return onFirstPage && running.map((report) => <Running key={report.id} report={report} />)
 }
 
 function Running({ report: { id, title, due_ms: due, sent_ms: sent } }: { report: Report }) {
@@ -32,15 +25,18 @@ function Running({ report: { id, title, due_ms: due, sent_ms: sent } }: { report
   const late = due < (useNow() ?? 0)
   const joined = useHasProvince()
   const when = t(late ? 'reports.overdue' : 'reports.due', { at: showMoment(due) })
+  const hasUnseenCasualties = seen?.waiting === true || page?.disaster?.unreported === true
   return (
-    <p>
-      <Link to={reportsPaths.report(id)}>{title}</Link>:{' '}
-      <b>{t(sent > 0 ? 'relief.nextDue' : 'relief.firstDue', { when })}</b>{' '}
-      {joined && seen?.waiting === true && t('reports.emergency.waiting')}
-      {seen?.waiting === false &&
-        t('reports.emergency.acknowledged', { by: seen.by, at: showMoment(seen.at_ms ?? 0) })}{' '}
-      {page?.disaster?.unreported && <b>{t('relief.unreported')}</b>}
-    </p>
+    <Alert tone="wait" urgency={hasUnseenCasualties ? 'disaster' : 'report'}>
+      <p>
+        <Link to={reportsPaths.report(id)}>{title}</Link>:{' '}
+        <b>{t(sent > 0 ? 'relief.nextDue' : 'relief.firstDue', { when })}</b>{' '}
+        {joined && seen?.waiting === true && t('reports.emergency.waiting')}
+        {seen?.waiting === false &&
+          t('reports.emergency.acknowledged', { by: seen.by, at: showMoment(seen.at_ms ?? 0) })}{' '}
+        {page?.disaster?.unreported && <b>{t('relief.unreported')}</b>}
+      </p>
+    </Alert>
   )
 }
 

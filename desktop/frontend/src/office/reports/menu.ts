@@ -6,7 +6,7 @@ import { reportsPaths } from './routes'
 import { reportsFirstTexts } from './texts.first'
 
 /** Whether this officer has reports, and how many of them her office still owes. */
-export function useOwedReports({ may, inProvince, seat, registers }: MenuContext) {
+function useOwedReports({ may, inProvince, seat, registers }: MenuContext) {
   const hasReports = may('read') && (inProvince || (seat !== 'province' && registers.some(hasPeriodicReport)))
   const owed = (useReports(hasReports && inProvince && seat !== 'province').data ?? []).filter(
     ({ missing }) => missing > 0,

@@ -2,26 +2,25 @@ import { screen } from '@testing-library/react'
 import { expect, it } from 'vitest'
 import { boats, schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
-import { Approvals } from '../overview/Approvals'
-import { SheetNotices } from './SheetNotices'
+import { QueueHead } from '../overview/QueueHead'
+import { TodayPage } from '../reception/today/TodayPage'
 
 const text = '2 phiếu chấm điểm chờ bạn xác nhận (Tháng 11/2026)'
 
 const withSheets = () =>
   fakeApi({
     schema: () => Promise.resolve({ ...schema, collections: [{ ...boats, id: 'score_rules' }] }),
-    leaderRows: () => Promise.resolve({ rows: [], more: false }),
+    today: () => Promise.resolve({ as_of_ms: 0, heaps: [], tasks: [], total: 0 }),
     scoresWaiting: () => Promise.resolve({ periods: [{ period: '2026-11', sheets: 2 }] }),
   })
 
 it('reminds a head of the sheets that wait for her, even if nothing else does', async () => {
-  await draw(<SheetNotices />, { api: withSheets() })
+  await draw(<TodayPage schema={schema} heap={null} />, { api: withSheets() })
   expect((await screen.findByRole('link', { name: text })).getAttribute('href')).toBe('/scores/2026-11')
 })
 
-it('lists and counts them among a leader’s approvals', async () => {
-  await draw(<Approvals limit={3} counted />, { api: withSheets() })
-  await screen.findByText(text)
+it('counts them on a leader’s morning', async () => {
+  await draw(<QueueHead />, { api: withSheets() })
   await screen.findByText('1 việc đang chờ')
-  expect(screen.getByRole('link', { name: 'Xem phiếu' }).getAttribute('href')).toBe('/scores/2026-11')
+  expect(screen.getByRole('link', { name: '1 việc đang chờ' }).getAttribute('href')).toBe('/today')
 })

@@ -35,7 +35,7 @@ const pages: Record<string, [path: string, query?: Record<string, string>]> = {
   coverage: [overviewPaths.kpi],
   unserved: [overviewPaths.kpi],
   morning: [overviewPaths.morning],
-  approvals: [overviewPaths.approvals],
+  approvals: [todayPaths.today],
   reminders: [todayPaths.reminders],
   meetings: [paths.list('meetings')],
   conclusions: [paths.list('conclusions')],

@@ -95,7 +95,7 @@ export default {
     effect:
       'From this moment the province takes nothing from this machine and sends it nothing. The office’s other machines refuse it too once they hear of it, over the network or by USB drive.',
     later:
-      'What this machine saves from now on is kept apart at the office, under “Needs a decision”: somebody there looks at it, and saves again what is right.',
+      'What this machine saves from now on is kept apart at the office, on “Today”: somebody there looks at it, and saves again what is right.',
     forGood: 'This can’t be undone. If it is found, rescue its unsent work, remove its data, and add it as a new one.',
     submit: 'Revoke this machine',
     done: '{{machine}}, {{office}}, is revoked.',

@@ -88,7 +88,7 @@ export const provinceTexts = defineTexts({
     effect:
       'Tỉnh không nhận và không gửi gì cho máy này nữa, ngay từ lúc bấm. Các máy khác của văn phòng cũng từ chối máy này khi nhận được thông báo, qua mạng hoặc USB.',
     later:
-      'Những gì máy này lưu từ giờ được giữ riêng ở văn phòng, trong “Việc cần xem”: ở đó có người xem và lưu lại cái đúng.',
+      'Những gì máy này lưu từ giờ được giữ riêng ở văn phòng, trên trang “Hôm nay”: ở đó có người xem và lưu lại cái đúng.',
     forGood: 'Không thể hoàn tác. Nếu tìm thấy máy, hãy lấy việc chưa gửi ra, xóa dữ liệu rồi thêm nó như máy mới.',
     submit: 'Cắt máy này',
     done: 'Đã cắt {{machine}}, {{office}}.',

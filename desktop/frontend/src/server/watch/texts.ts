@@ -99,7 +99,7 @@ export const watchTexts = defineTexts({
       protection: 'Đã bảo vệ',
       version: 'Phiên bản',
       machines: 'Số máy',
-      conflicts: 'Việc cần xem',
+      conflicts: 'Việc cần quyết định',
       phone: 'Điện thoại',
       reason: 'Lý do',
     },

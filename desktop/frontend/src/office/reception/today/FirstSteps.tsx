@@ -1,4 +1,4 @@
-// What a new office still has to set up. It leaves the first page when that is done, or when the office is at work.
+// What a new office still has to set up, on one line that opens. It leaves once that is done or the office is at work.
 import { Button } from '@mantine/core'
 import { useState } from 'react'
 import { useRights, useSearchPage } from '../../../base/api/queries'
@@ -8,7 +8,6 @@ import { fillableLists, FillButton, FillDialog, type FillableList } from '../../
 import { useWords } from '../../../base/i18n'
 import { receives } from '../state'
 import { Chip } from '../../../base/ui/Chip'
-import { Card } from '../../../base/ui/Page'
 import css from './today.module.css'
 import { fieldsTexts } from '../../../feature/fields/texts'
 import { todayTexts } from './texts'
@@ -46,7 +45,11 @@ export function FirstSteps({ schema }: { schema: Schema }) {
   return (
     <>
       {dossiers < atWork && offices !== undefined && hasWork && (
-        <Card title={t('firstSteps.title')} aside={t('firstSteps.lead')}>
+        <details className={css.setUp}>
+          <summary>
+            <b>{t('firstSteps.title')}</b>: {t('firstSteps.left', { n: steps.filter(({ done }) => !done).length })}
+          </summary>
+          <p>{t('firstSteps.lead')}</p>
           <ul className={css.firstSteps}>
             {steps.map(({ id, done, action }) => (
               <li key={id}>
@@ -55,7 +58,7 @@ export function FirstSteps({ schema }: { schema: Schema }) {
               </li>
             ))}
           </ul>
-        </Card>
+        </details>
       )}
       {filling !== null && <FillDialog list={filling} close={() => setFilling(null)} />}
     </>

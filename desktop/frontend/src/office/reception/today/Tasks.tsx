@@ -7,20 +7,22 @@ import { Link, navigate, paths } from '../../../base/ui/router'
 import { useShortcuts } from '../../../base/ui/shortcuts'
 import { useWords } from '../../../base/i18n'
 import { procedureText } from '../../../base/i18n/procedures'
-import { singleClick, useTakeStep } from '../../../feature/record/NextSteps'
+import { singleClick } from '../../../feature/record/NextSteps'
 import { findField, isTemporary } from '../../../base/schema/fields'
 import { StateChip } from '../../submit/state'
 import { Chip } from '../../../base/ui/Chip'
 import { Card } from '../../../base/ui/Page'
-import { Table, type Column } from '../../../base/ui/Table'
+import { Table, type Column, type Insert } from '../../../base/ui/Table'
 import css from './today.module.css'
 import { dotted } from '../../../base/format/text'
 import { holderText } from '../../../feature/record/holder'
 import type { Delay } from '../../suggest/calls'
 import { recordTexts } from '../../../feature/record/texts'
+import type { LeaderRow } from '../../overview/calls'
 import { todayTexts } from './texts'
+import { useRowStep } from './useRowStep'
 
-type Row = { task: Task; collection: Collection }
+type Row = { task: Task; collection: Collection; asked: LeaderRow | undefined }
 
 type Props = {
   schema: Schema
@@ -28,6 +30,9 @@ type Props = {
   aside?: ReactNode
   tools?: ReactNode
   tasks: Task[]
+  /** What the officer is asked to decide about some of the tasks. It replaces their next step. */
+  asked?: LeaderRow[]
+  inserts?: Insert[]
   delays?: Delay[] | undefined
   empty: ReactNode
   /** All are of one person, whose name needn't stand in every row. */
@@ -35,12 +40,13 @@ type Props = {
   children?: ReactNode
 }
 
-export function Tasks({ schema, title, aside, tools, tasks, delays, empty, ofOne = false, children }: Props) {
+export function Tasks(props: Props) {
+  const { schema, title, aside, tools, tasks, asked, inserts, delays, empty, ofOne = false, children } = props
   const { t, label } = useWords(todayTexts)
   useShortcuts({ ArrowDown: () => focusButton(1), ArrowUp: () => focusButton(-1) })
   const rows = tasks.flatMap((task) => {
     const collection = schema.collections.find(({ id }) => id === task.collection)
-    return collection === undefined ? [] : [{ task, collection }]
+    return collection === undefined ? [] : [{ task, collection, asked: asked?.find((row) => row.task.id === task.id) }]
   })
   const nameOf = ({ task, collection }: Row) =>
     ofOne ? task.code : task.who || (collection.person === null ? label(collection.label) : t('today.nobody'))
@@ -71,7 +77,7 @@ export function Tasks({ schema, title, aside, tools, tasks, delays, empty, ofOne
       header: t('today.table.what'),
       cell: (row) => (
         <About
-          task={row.task}
+          {...row}
           register={hasTwin(row) ? label(row.collection.label) : undefined}
           delay={delays?.find(({ id }) => id === row.task.id)}
         />
@@ -81,7 +87,7 @@ export function Tasks({ schema, title, aside, tools, tasks, delays, empty, ofOne
       id: 'next',
       header: t('today.table.next'),
       kind: 'actions',
-      cell: (row) => <NextStep schema={schema} {...row} />,
+      cell: (row) => <NextSteps schema={schema} {...row} />,
     },
   ]
   const head = (
@@ -98,6 +104,7 @@ export function Tasks({ schema, title, aside, tools, tasks, delays, empty, ofOne
         rows={rows}
         rowKey={({ task }) => task.id}
         rowProps={({ task }) => ({ 'data-task': task.id })}
+        inserts={inserts}
         empty={empty}
         footer={children}
         hideHeader
@@ -113,14 +120,6 @@ function hasTemporaryCode({ task, collection }: Row): boolean {
   return field !== undefined && isTemporary(field, task.code)
 }
 
-function focusBeside(id: string) {
-  const rows = Array.from(document.querySelectorAll<HTMLElement>('[data-task]'))
-  const at = rows.findIndex((row) => row.dataset.task === id)
-  const beside = rows[at + 1] ?? rows[at - 1]
-  // After the dialog, which gives the focus back to the button that opened it.
-  setTimeout(() => beside?.querySelector<HTMLElement>('[data-next]')?.focus())
-}
-
 /** The next or last row's button, of all such tables on the page. */
 function focusButton(step: number) {
   const buttons = Array.from(document.querySelectorAll<HTMLElement>('[data-next]'))
@@ -134,7 +133,7 @@ function Due({ due }: Task) {
   return due && <Chip tone={due.late ? 'bad' : due.urgent ? 'wait' : 'plain'}>{label(due)}</Chip>
 }
 
-function About({ task, register, delay }: { task: Task; register: string | undefined; delay: Delay | undefined }) {
+function About({ task, asked, register, delay }: Row & { register: string | undefined; delay: Delay | undefined }) {
   const { t, label } = useWords(recordTexts, todayTexts)
   const { missing, phone, status, submission } = task
   const state =
@@ -147,6 +146,7 @@ function About({ task, register, delay }: { task: Task; register: string | undef
   const details = [
     ...state,
     holderText(task, t) ?? task.department,
+    ...(asked?.why ?? []).map(label).filter((why) => !state.includes(why)),
     submission?.reason,
     ...(submission?.lacks ?? []).map(label),
   ]
@@ -164,23 +164,29 @@ function About({ task, register, delay }: { task: Task; register: string | undef
   )
 }
 
-function NextStep({ schema, collection, task }: Row & { schema: Schema }) {
+function NextSteps({ schema, collection, task, asked }: Row & { schema: Schema }) {
   const { t, label } = useWords(todayTexts)
-  // Once the step is taken its row goes, and the focus moves on to the next one.
-  const { take, asking } = useTakeStep({
-    schema,
-    collection,
-    record: task,
-    task,
-    onDone: () => focusBeside(task.id),
-  })
-  const { next } = task
-  const act = () => (next === null ? navigate(paths.record(task.collection, task.id)) : take(next))
+  const { button, asking } = useRowStep(schema, collection, task)
+  const steps = asked?.steps ?? (task.next === null ? [] : [task.next])
+  const open = () => navigate(paths.record(task.collection, task.id))
   return (
     <>
-      <Button variant="default" className={css.next} data-next={next?.id ?? ''} onClick={singleClick(act)}>
-        {next === null ? t('today.open') : label(next.label)}
-      </Button>
+      {steps.map((step, i) => (
+        // Keyed by its place, a button keeps the focus when its step changes.
+        <Button
+          key={i}
+          variant="default"
+          {...(i === 0 && { className: css.next, 'data-next': step.id })}
+          {...button(step)}
+        >
+          {label(step.label)}
+        </Button>
+      ))}
+      {steps.length === 0 && (
+        <Button variant="default" className={css.next} data-next="" onClick={singleClick(open)}>
+          {t('today.open')}
+        </Button>
+      )}
       {asking}
     </>
   )

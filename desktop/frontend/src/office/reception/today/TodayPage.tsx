@@ -4,7 +4,7 @@ import { useState } from 'react'
 import { useDelays } from '../../suggest/Delay'
 import { useSuggests } from '../../suggest/switches'
 import { useApi, useNode, useRights } from '../../../base/api/queries'
-import type { Heap, Schema, Today } from '../../../base/api/types'
+import type { Heap, Schema, Task, Today } from '../../../base/api/types'
 import { Link, navigate, paths } from '../../../base/ui/router'
 import { useShortcuts } from '../../../base/ui/shortcuts'
 import { Standing } from '../../../feature/network/Standing'
@@ -13,7 +13,6 @@ import { showCount } from '../../../base/format/number'
 import { useWords } from '../../../base/i18n'
 import { useListMemory } from '../../../feature/list/memory'
 import { Switch } from '../../../feature/list/ViewBar'
-import { WaitingDocuments } from '../../outgoing/Waiting'
 import { receives } from '../state'
 import { PortalButtons } from '../../portal/PortalButtons'
 import { ExportTasks } from '../../exports/ExportTasks'
@@ -22,7 +21,9 @@ import { SendReady } from '../../submit/SendReady'
 import { Loaded, Page } from '../../../base/ui/Page'
 import { FirstSteps } from './FirstSteps'
 import { ProvinceRegisters } from './ProvinceRegisters'
-import { SheetNotices } from '../../scores/SheetNotices'
+import { useSeat } from '../../../base/api/seat'
+import { distinct, sizes } from './queue'
+import { QueueList } from './QueueList'
 import { Tasks } from './Tasks'
 import { Unfinished } from './Unfinished'
 import css from './today.module.css'
@@ -36,37 +37,41 @@ import { cashFirstTexts } from '../../cash/texts.first'
 import { hamletsFirstTexts } from '../../hamlets/texts.first'
 import { todayTexts } from './texts'
 
-/** How many rows are read at first, and at each “show more”. */
-const sizes = [30, 100, 200] as const
-
 /** Lists in which what has lain longest is first, whenever it is due. */
 const byAge: (Heap | null)[] = ['papers', 'ready', 'official']
 
-export function TodayPage({ schema, heap }: { schema: Schema; heap: Heap | null }) {
+type Props = { schema: Schema; heap: Heap | null; unfolded?: boolean }
+
+export function TodayPage({ schema, heap, unfolded = false }: Props) {
   const { t } = useWords(cashFirstTexts, hamletsFirstTexts, todayTexts)
   const node = useNode().data
   const [more, setMore] = useState(0)
   const { whose: remembered, setWhose, byRisk: wanted, setByRisk } = useListMemory()
   // What is assigned to the officer has its own figure here, so the switch doesn't offer it a second time.
   const whose = remembered === 'mine' ? null : remembered
-  const mayBeLate = useSuggests('late') && [null, 'today', 'mine'].includes(heap)
+  // A leader's queue has only her own work. The office's is one switch away.
+  const hasOwn = useSeat() === 'leader' && heap === null
+  const [wantsOwn, setWantsOwn] = useState(true)
+  const own = hasOwn && wantsOwn
+  const source = own ? 'mine' : heap
+  const limit = sizes[more] ?? 200
+  const mayBeLate = useSuggests('late') && !own && !unfolded && [null, 'today', 'mine'].includes(heap)
   const byRisk = wanted && mayBeLate
-  const today = useToday(heap, sizes[more] ?? 200, whose, byRisk)
+  const today = useToday(source, limit, whose, byRisk)
   const delays = useDelays(today.data?.tasks ?? [])
   const api = useApi(todayCalls)
-  const readAll = () =>
-    api
-      .today(heap, maxRows, whose, undefined, byRisk)
-      .then(({ tasks, total }) => ({ items: tasks, cut: tasks.length < total }))
   const title = heap === null ? t(byRisk ? 'ai.late.title' : 'today.first') : t(`today.heap.${heap}`)
   const tools = (
     <>
-      <Switch<typeof whose>
+      <Switch<typeof remembered>
         name={t('whose.label')}
-        options={[null, 'concerning']}
-        chosen={whose}
-        words={(option) => t(`whose.${option ?? 'all'}`)}
-        choose={setWhose}
+        options={hasOwn ? ['mine', null, 'concerning'] : [null, 'concerning']}
+        chosen={own ? 'mine' : whose}
+        words={(option) => t(option === 'mine' ? 'remind.me' : `whose.${option ?? 'all'}`)}
+        choose={(option) => {
+          setWantsOwn(option === 'mine')
+          setWhose(option === 'mine' ? null : option)
+        }}
       />
       {mayBeLate && (byRisk || delays?.silent === null) && (
         <Switch
@@ -89,6 +94,40 @@ export function TodayPage({ schema, heap }: { schema: Schema; heap: Heap | null 
     </div>
   )
   const keys = [...(byAge.includes(heap) || byRisk ? [] : [t('today.urgentFirst')]), t('today.keys')].join(' · ')
+  const list = {
+    schema,
+    title,
+    tools,
+    delays: delays?.chances.filter(({ level }) => byRisk || level !== 'low'),
+    aside: today.data?.total === 0 ? undefined : keys,
+    empty: heap === null ? `${t('today.nothing')} ${t('today.nothingHint')}` : t('today.nothingHere'),
+  }
+  const footer = (listed: Task[], moreApprovals: boolean) => {
+    if (today.data === undefined || listed.length === 0) return null
+    const { tasks, total } = today.data
+    const readAll = async () => {
+      const all = await api.today(source, maxRows, whose, undefined, byRisk)
+      return { items: distinct([...listed, ...all.tasks]), cut: moreApprovals || all.tasks.length < all.total }
+    }
+    // Approvals may or may not be among the records that weren't read, so with them the total isn't known.
+    const knowsTotal = listed.length === tasks.length && !moreApprovals
+    const isCut = tasks.length < total || moreApprovals
+    return (
+      <>
+        <span>
+          {knowsTotal
+            ? t('today.shown', { shown: tasks.length, total })
+            : isCut && t('queue.first', { n: listed.length })}
+        </span>
+        {isCut && more < sizes.length - 1 && (
+          <Button variant="default" onClick={() => setMore(more + 1)}>
+            {t('today.more')}
+          </Button>
+        )}
+        <ExportTasks title={title} read={readAll} />
+      </>
+    )
+  }
   return (
     <Page title={t('today.title')} lead={standing} focus={false}>
       <div className={css.find}>
@@ -110,40 +149,28 @@ export function TodayPage({ schema, heap }: { schema: Schema; heap: Heap | null 
         )}
       </div>
       <Loaded query={today}>
-        {({ heaps, tasks, total }) => (
+        {({ heaps, tasks, total, as_of_ms: nowMs }) => (
           <>
             <Heaps heaps={heaps} shown={heap} />
-            {heap === null && <Unfinished />}
-            {heap === null && <SheetNotices />}
-            {heap === null && <ReminderLine />}
-            {heap === null && <WaitingDocuments schema={schema} />}
-            {heap === null && <FirstSteps schema={schema} />}
+            {heap === null && (
+              <div className={css.remarks}>
+                <FirstSteps schema={schema} />
+                <Unfinished />
+                <ReminderLine />
+              </div>
+            )}
             {heap === 'official' && mayReceive && (
               <PortalButtons waiting={total > 0}>
                 <SendReady tasks={tasks} />
               </PortalButtons>
             )}
-            <Tasks
-              schema={schema}
-              title={title}
-              tools={tools}
-              delays={delays?.chances.filter(({ level }) => byRisk || level !== 'low')}
-              aside={tasks.length === 0 ? undefined : keys}
-              tasks={tasks}
-              empty={heap === null ? `${t('today.nothing')} ${t('today.nothingHint')}` : t('today.nothingHere')}
-            >
-              {total > 0 && (
-                <>
-                  {t('today.shown', { shown: tasks.length, total })}
-                  {tasks.length < total && more < sizes.length - 1 && (
-                    <Button variant="default" onClick={() => setMore(more + 1)}>
-                      {t('today.more')}
-                    </Button>
-                  )}
-                  <ExportTasks title={title} read={readAll} />
-                </>
-              )}
-            </Tasks>
+            {heap === null && !byRisk ? (
+              <QueueList {...list} {...{ tasks, nowMs, limit, unfolded, footer }} />
+            ) : (
+              <Tasks {...list} tasks={tasks}>
+                {footer(tasks, false)}
+              </Tasks>
+            )}
             {heap === null && <ProvinceRegisters schema={schema} />}
           </>
         )}
@@ -159,7 +186,7 @@ function Heaps({ heaps, shown }: { heaps: Today['heaps']; shown: Heap | null }) 
       {heaps.map(({ id, count }) => (
         <li key={id}>
           <Link
-            to={id === shown ? paths.home : todayPaths.heap(id)}
+            to={id === shown ? todayPaths.today : todayPaths.heap(id)}
             data-heap={id}
             data-count={count}
             aria-current={id === shown || undefined}

@@ -1,11 +1,13 @@
 import { useWords } from '../../../base/i18n'
 import type { MenuRow, MenuContext } from '../../../base/ui/menu'
 import { paths } from '../../../base/ui/router'
+import { useQueue } from './queue'
 import { todayPaths } from './routes'
 import { todayTexts } from './texts'
 
-export function useMenuRows({ at, registers, seat, hasToday }: MenuContext): MenuRow[] {
+export function useMenuRows({ at, registers, seat, hasToday, counted }: MenuContext): MenuRow[] {
   const { t } = useWords(todayTexts)
+  const { count } = useQueue(hasToday)
   return [
     {
       id: 'today',
@@ -13,7 +15,8 @@ export function useMenuRows({ at, registers, seat, hasToday }: MenuContext): Men
       to: seat === 'leader' ? todayPaths.today : paths.home,
       label: t('today.title'),
       hint: t('other.todayHint'),
-      current: at('home', 'person', 'cash', 'hamletNotices', 'portal', 'portalList'),
+      current: at('home', 'inbox', 'person', 'cash', 'hamletNotices', 'portal', 'portalList'),
+      ...counted(count),
     },
     {
       id: 'reminders',

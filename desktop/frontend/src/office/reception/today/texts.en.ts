@@ -62,6 +62,17 @@ export default {
     open: 'Open',
     table: { due: 'Due', next: 'Next step' },
   },
+  queue: {
+    decisions: 'To decide: {{n}}',
+    notices: '{{n}} {{n, plural(one: notice; other: notices)}}',
+    fold: 'Hide',
+    first: 'The first {{n}}',
+    review: 'Review',
+    sendReport: 'Review and send',
+    yearEnd: 'Close the books of {{year}}',
+    openBooks: 'Still open: {{n}} {{n, plural(one: book; other: books)}}',
+    closeBooks: 'Review and close',
+  },
   find: {
     label: 'Find or receive',
     hint: 'A name, a number, a code, or what the citizen needs…',
@@ -73,6 +84,7 @@ export default {
   firstSteps: {
     title: 'First steps',
     lead: 'You can receive dossiers right away, and take these steps at any time.',
+    left: '{{n}} left',
     done: 'done',
     office: { what: 'The office’s name and its signer, for the slips', add: 'Add the office’s details' },
     officers: { what: 'The other officers, who are assigned work and sign', add: 'Add officers' },

@@ -62,6 +62,17 @@ export const todayTexts = defineTexts({
     open: 'Xem',
     table: { due: 'Hạn', next: 'Bước tiếp theo' },
   },
+  queue: {
+    decisions: '{{n}} việc cần quyết định',
+    notices: '{{n}} thông báo',
+    fold: 'Thu gọn',
+    first: '{{n}} việc đầu tiên',
+    review: 'Xem phiếu',
+    sendReport: 'Xem và gửi',
+    yearEnd: 'Khóa sổ năm {{year}}',
+    openBooks: 'Còn {{n}} sổ chưa khóa',
+    closeBooks: 'Xem và khóa sổ',
+  },
   find: {
     label: 'Tìm hoặc tiếp nhận',
     hint: 'Tên, số giấy tờ, mã hồ sơ, hoặc điều người dân cần…',
@@ -73,6 +84,7 @@ export const todayTexts = defineTexts({
   firstSteps: {
     title: 'Những việc đầu tiên',
     lead: 'Có thể tiếp nhận hồ sơ ngay. Các việc dưới đây làm lúc nào cũng được.',
+    left: 'còn {{n}} việc',
     done: 'đã có',
     office: { what: 'Tên cơ quan và người ký, để in trên phiếu', add: 'Thêm thông tin văn phòng' },
     officers: { what: 'Các cán bộ khác, để giao việc và trình ký', add: 'Thêm cán bộ' },

@@ -135,6 +135,7 @@ it.each([
   await draw(<FirstSteps schema={{ ...schema, collections: [dossiers] }} />, { api: fakeApi({ session, search }) })
   await waitFor(() => expect(search).toHaveBeenCalledTimes(2))
   await waitFor(() => expect(screen.queryByText('Những việc đầu tiên') !== null).toBe(shown))
+  expect(document.querySelector('details:not([open])') !== null).toBe(shown)
 })
 
 it('leaves the empty search box with one Esc, so that the keys of the page work', async () => {

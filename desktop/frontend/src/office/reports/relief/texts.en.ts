@@ -27,7 +27,7 @@ export default {
     maybeTwice: 'may duplicate another row',
     by: 'by {{by}}',
     unassigned: 'This household may belong to another disaster. Settling it here counts it for this one.',
-    deleted: 'deleted on one machine and edited on another: decide in the inbox',
+    deleted: 'deleted on one machine and edited on another: decide on Today',
     separate: 'This is another household',
     differs: 'differing: {{fields}}',
     differing:

@@ -27,7 +27,7 @@ export const reliefTexts = defineTexts({
     maybeTwice: 'có thể trùng với một dòng khác',
     by: '{{by}} ghi',
     unassigned: 'Chưa rõ hộ này thuộc đợt thiên tai nào. Chốt ở đây thì hộ được tính vào đợt này.',
-    deleted: 'một máy xóa, máy khác sửa: hãy quyết định ở Việc cần xem',
+    deleted: 'một máy xóa, máy khác sửa: hãy quyết định ở trang Hôm nay',
     separate: 'Đây là hộ khác',
     differs: 'khác nhau: {{fields}}',
     differing: '{{n}} hộ có các lần ghi khác nhau, đang tạm tính số lớn hơn. Hãy mở từng hộ để chốt.',

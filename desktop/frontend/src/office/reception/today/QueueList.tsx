@@ -1,0 +1,47 @@
+// A person's one queue: her work on records, joined with everything else that waits for her.
+import type { ComponentProps, ReactNode } from 'react'
+import { useRights } from '../../../base/api/queries'
+import type { Task } from '../../../base/api/types'
+import { ProblemNote } from '../../../base/ui/ProblemNote'
+import { Reading } from '../../../base/ui/Reading'
+import { useWaitingDocuments } from '../../outgoing/waiting'
+import { useLeaderRows } from '../../overview/queries'
+import { joinQueues, useQueue } from './queue'
+import { ErrandRow, useMessageRows } from './QueueRows'
+import { Tasks } from './Tasks'
+
+/** So many records come before the other rows, even if none of them is due today. */
+const recordsFirst = 3
+
+type Props = Omit<ComponentProps<typeof Tasks>, 'children'> & {
+  nowMs: number
+  limit: number
+  /** She has asked for the decisions and notices, so they come first and are open. */
+  unfolded: boolean
+  /** Draws the footer, given the records that are listed and whether more approvals wait. */
+  footer: (listed: Task[], more: boolean) => ReactNode
+}
+
+export function QueueList({ tasks: work, nowMs, limit, unfolded, footer, ...list }: Props) {
+  const { approvals, errands, error } = useQueue(true, limit)
+  const documents = useWaitingDocuments(list.schema)
+  const messages = useMessageRows(list.schema, unfolded)
+  const urgent = useLeaderRows('urgent', 200, useRights().roles.includes('lanh-dao'))
+  const toAssign = urgent.data?.rows.filter(({ steps }) => steps.length > 0) ?? []
+  const asked = [...(approvals.data?.rows ?? []), ...toAssign]
+  const { tasks, pressing } = joinQueues([asked.map(({ task }) => task), work], nowMs)
+  const at = Math.max(pressing, recordsFirst)
+  const inserts = [
+    ...[...errands, ...documents].map((one) => ({ at, key: one.to + one.text, content: <ErrandRow {...one} /> })),
+    ...messages.map((row) => ({ ...row, at: unfolded ? 0 : at })),
+  ]
+  const problem = error ?? urgent.error
+  return (
+    <>
+      {problem !== null && <ProblemNote error={problem} />}
+      <Tasks {...list} {...{ tasks, asked, inserts }} empty={approvals.isPending ? <Reading /> : list.empty}>
+        {footer(tasks, approvals.data?.more === true)}
+      </Tasks>
+    </>
+  )
+}

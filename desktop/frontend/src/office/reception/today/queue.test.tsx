@@ -1,0 +1,184 @@
+import { fireEvent, screen, waitFor, within } from '@testing-library/react'
+import userEvent from '@testing-library/user-event'
+import { expect, it, vi } from 'vitest'
+import { useMatchedRoute } from '../../../app/routes'
+import { Problem } from '../../../base/api/problem'
+import type { Move, Right, Task } from '../../../base/api/types'
+import { dayMs } from '../../../base/format/time'
+import type { FakeApi } from '../../../testkit/calls'
+import { boat, nodeState, schema } from '../../../testkit/pack'
+import { draw, fakeApi } from '../../../testkit/render'
+import { QueueHead } from '../../overview/QueueHead'
+import type { Report } from '../../reports/calls'
+import { TodayPage } from './TodayPage'
+
+const task = (id: string, dueInDays: number, more: Partial<Task> = {}): Task => ({
+  collection: 'boats',
+  id,
+  version: 'v1',
+  who: `Chủ ${id}`,
+  code: `S-${id}`,
+  about: 'Neo đậu',
+  status: null,
+  missing: [],
+  phone: '',
+  due: null,
+  due_ms: nodeState.now_ms + dueInDays * dayMs,
+  next: null,
+  ...more,
+})
+
+const step = (id: string, name: string): Move => ({
+  id,
+  label: { vi: name, en: name },
+  asks: [],
+  offers: [],
+  values: {},
+  slip: '',
+})
+const steps = [step('sign', 'Ký duyệt'), step('back', 'Trả lại')]
+const oneConflict = { forks: 0, refused: 0, edited: 0, late: 0, numbers: 0, conflicts: 1, counted_to: 1000 }
+
+const signedIn =
+  (role: string, rights: Right[] = ['read', 'write']) =>
+  () =>
+    Promise.resolve({ officer: { id: 'o', name: 'O' }, password_set: true, by_code: false, roles: [role], rights })
+
+type Lists = Partial<Record<'approvals' | 'urgent' | 'overdue' | 'mine' | 'office', Task[]>>
+
+/** A chairman's node, whose approvals leave when they are signed. */
+function office(lists: Lists, more: Partial<FakeApi> = {}) {
+  const signed = new Set<string>()
+  return fakeApi({
+    session: signedIn('lanh-dao'),
+    today: (heap) => {
+      const tasks = lists[heap === 'mine' ? 'mine' : 'office'] ?? []
+      return Promise.resolve({ as_of_ms: nodeState.now_ms, heaps: [], tasks, total: tasks.length })
+    },
+    leaderRows: (of, limit) => {
+      const all = (lists[of] ?? []).filter(({ id }) => !signed.has(id))
+      const rows = all.slice(0, limit).map((one) => ({ task: one, steps, why: [], commune: '', date_ms: null }))
+      return Promise.resolve({ rows, total: all.length, more: all.length > limit })
+    },
+    move: vi.fn<FakeApi['move']>((_, id) => {
+      signed.add(id)
+      return Promise.resolve(boat())
+    }),
+    ...more,
+  })
+}
+
+const today = <TodayPage schema={schema} heap={null} />
+const Routed = () => useMatchedRoute().page
+const listed = () => Array.from(document.querySelectorAll('tbody tr'), (row) => row.querySelector('a, b')?.textContent)
+const focusedTask = () => document.activeElement?.closest('[data-task]')?.getAttribute('data-task')
+
+it("joins all that waits for a leader in one list, with today's work before old arrears", async () => {
+  const lists = {
+    approvals: [task('today', 0), task('old', -136)],
+    mine: [task('own', 0), task('old', -136)],
+    urgent: [task('urgent', 5, { urgent: true })],
+    office: [task('other', 0)],
+  }
+  const reports = [
+    { id: 'a', title: 'Báo cáo năm', missing: 1, due_ms: 9 },
+    { id: 'b', title: 'Báo cáo tháng', missing: 1, due_ms: 1 },
+    { id: 'c', title: 'Đã gửi', missing: 0, due_ms: 1 },
+  ] as Report[]
+  const api = office(lists, {
+    reports: () => Promise.resolve(reports),
+    booksDue: () => Promise.resolve({ year: 2025, open: 7 }),
+    inboxCounts: () => Promise.resolve(oneConflict),
+  })
+  await draw(today, { api })
+  await waitFor(() =>
+    expect(listed()).toEqual([
+      'Chủ urgent',
+      'Chủ today',
+      'Chủ own',
+      'Báo cáo tháng',
+      'Báo cáo năm',
+      'Khóa sổ năm 2025',
+      '1 việc cần quyết định',
+      'Chủ old',
+    ]),
+  )
+  expect(screen.getByText('Khóa sổ năm 2025').getAttribute('href')).toBe('/year-end/2025')
+  await userEvent.click(screen.getByText('Toàn cơ quan'))
+  await waitFor(() => expect(listed()).toContain('Chủ other'))
+})
+
+it("shows a clerk the office's work, and doesn't ask about the year's end", async () => {
+  const api = office({ office: [task('a', 0)] }, { session: signedIn('mot-cua') })
+  await draw(today, { api })
+  await waitFor(() => expect(listed()).toEqual(['Chủ a']))
+  expect(api.booksDue).not.toHaveBeenCalled()
+})
+
+it.each([
+  ['the queue', today],
+  [
+    'the morning',
+    <div key="morning">
+      <h1 tabIndex={-1}>Sáng nay</h1>
+      <QueueHead />
+    </div>,
+  ],
+])('signs one after another by Enter alone in %s, and says for whom', async (_, page) => {
+  const api = office({ approvals: [task('a', 0), task('b', 1, { secret: true })] })
+  await draw(page, { api })
+  const [first] = await screen.findAllByRole('button', { name: 'Ký duyệt' })
+  first?.focus()
+  await userEvent.keyboard('{Enter}')
+  await screen.findByText(/Ký duyệt.* · Chủ a$/)
+  await waitFor(() => expect(focusedTask()).toBe('b'))
+  await waitFor(() => expect(screen.getAllByText('Trả lại')).toHaveLength(1))
+  await userEvent.keyboard('{Enter}')
+  await screen.findByText(/Ký duyệt.* · S-b$/)
+  await waitFor(() => expect(document.activeElement?.tagName).toBe('H1'))
+})
+
+it('signs only one record while Enter is held down', async () => {
+  const api = office({ approvals: [task('a', 0), task('b', 1)] })
+  await draw(today, { api })
+  await userEvent.click((await screen.findAllByText('Ký duyệt'))[0] as HTMLElement)
+  await waitFor(() => expect(focusedTask()).toBe('b'))
+  const goesOn = fireEvent.keyDown(document.activeElement as Element, { key: 'Enter', repeat: true })
+  expect(goesOn).toBe(false)
+})
+
+it('reads more approvals on request', async () => {
+  await draw(today, { api: office({ approvals: Array.from({ length: 31 }, (_, i) => task(String(i), i)) }) })
+  await screen.findByText('30 việc đầu tiên')
+  await userEvent.click(screen.getByText('Hiện thêm'))
+  await screen.findByText('Chủ 30')
+  expect(screen.queryByText('Hiện thêm')).toBeNull()
+})
+
+it('says so when a part of the queue cannot be read', async () => {
+  const booksDue = () => Promise.reject(new Problem('conflict', 409, 'Chưa đọc được sổ.'))
+  await draw(today, { api: office({ mine: [task('a', 0)] }, { booksDue }) })
+  expect(within(await screen.findByRole('alert')).getByText(/Chưa đọc được sổ/)).toBeDefined()
+  expect(listed()).toEqual(['Chủ a'])
+})
+
+it.each([
+  ['/approvals', 'box', false],
+  ['/inbox', 'box', true],
+  ['/inbox', 'province', true],
+] as const)('opens the queue at %s on a %s', async (path, role, expanded) => {
+  history.replaceState(null, '', path)
+  const api = office(
+    {},
+    {
+      node: () => Promise.resolve({ ...nodeState, role }),
+      inboxCounts: () => Promise.resolve(oneConflict),
+      inbox: () => Promise.resolve({ items: [], next: null }),
+    },
+  )
+  await draw(<Routed />, { api })
+  const fold = await screen.findByRole('button', { name: /1 việc cần quyết định/, expanded })
+  expect(screen.getByRole('heading', { level: 1 }).textContent).toBe('Hôm nay')
+  if (!expanded) await userEvent.click(fold)
+  await screen.findByText('Cần chọn hoặc xác nhận (1)')
+})

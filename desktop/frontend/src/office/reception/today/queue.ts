@@ -1,0 +1,83 @@
+// What waits for one officer, from every source. Her first page, a leader's morning and the menu all read it here.
+import { useNode, useRights } from '../../../base/api/queries'
+import type { Task } from '../../../base/api/types'
+import { officeDay, showMoment } from '../../../base/format/time'
+import { useWords } from '../../../base/i18n'
+import { useNoticeBoard } from '../../../base/ui/alerts'
+import { useBooksDue } from '../../books/queries'
+import { booksPaths } from '../../books/routes'
+import { total } from '../../inbox/counts'
+import { useInboxCounts } from '../../inbox/queries'
+import { useLeaderRows } from '../../overview/queries'
+import { useReports } from '../../reports/queries'
+import { reportsPaths } from '../../reports/routes'
+import { reportsFirstTexts } from '../../reports/texts.first'
+import { useChangedSheets, useWaitingSheets } from '../../scores/waiting'
+import { todayTexts } from './texts'
+
+/** How many rows are read at first, and at each “show more”. */
+export const sizes = [30, 100, 200] as const
+
+/** An item of the queue that is done on a page of its own. */
+export type Errand = { to: string; text: string; detail?: string; action?: string }
+
+/** The decisions and notices, which a server and an officer who reads no records have too. */
+export function useMessages() {
+  const { data, error } = useInboxCounts(useRights().may('write'))
+  const decisions = data === undefined ? { count: 0, more: false } : total(data)
+  const notices = useNoticeBoard().count
+  return { decisions, notices, count: decisions.count + notices, error }
+}
+
+/** `count` is what waits for her decision or her reading. It leaves out the ordinary work on records. */
+export function useQueue(enabled: boolean, limit: number = sizes[0]) {
+  const { t } = useWords(reportsFirstTexts, todayTexts)
+  const writes = useRights().may('write') && enabled
+  const inProvince = Boolean(useNode().data?.province)
+  const approvals = useLeaderRows('approvals', limit, enabled)
+  const messages = useMessages()
+  const reports = useReports(writes && inProvince)
+  const books = useBooksDue(writes)
+  const review = (sheets: Errand) => ({ ...sheets, action: t('queue.review') })
+  const errands: Errand[] = [
+    ...(writes && inProvince ? (reports.data ?? []) : [])
+      .filter(({ missing }) => missing > 0)
+      .toSorted((a, b) => a.due_ms - b.due_ms)
+      .map(({ id, title, due_ms: due }) => ({
+        to: reportsPaths.report(id),
+        text: title,
+        detail: due > 0 ? t('reports.due', { at: showMoment(due) }) : '',
+        action: t('queue.sendReport'),
+      })),
+    ...[...useWaitingSheets(), ...useChangedSheets()].map(review),
+  ]
+  if (books.data !== undefined && books.data.open > 0) {
+    const { year, open } = books.data
+    const words = { text: t('queue.yearEnd', { year }), detail: t('queue.openBooks', { n: open }) }
+    errands.push({ to: booksPaths.yearEnd(year), ...words, action: t('queue.closeBooks') })
+  }
+  return {
+    approvals,
+    errands: [...errands, ...useWaitingSheets('with_heads').map(review)],
+    count: (approvals.data?.total ?? 0) + errands.length + messages.count,
+    error: approvals.error ?? messages.error ?? reports.error ?? books.error,
+  }
+}
+
+/** Keeps each record at its first place. */
+export const distinct = (tasks: Task[]) => [...new Map(tasks.map((task) => [task.id, task])).values()]
+
+/**
+ * Joins lists that the node has ordered, with each record once. What is urgent or due today in any of them comes
+ * first, and `pressing` counts it.
+ */
+export function joinQueues(lists: Task[][], nowMs: number): { tasks: Task[]; pressing: number } {
+  const all = distinct(lists.flat())
+  const isPressing = ({ urgent, due_ms: due }: Task) =>
+    urgent === true || (typeof due === 'number' && officeDay(due) === officeDay(nowMs))
+  const dueOf = (task: Task) => task.due_ms ?? Number.MAX_SAFE_INTEGER
+  const first = all
+    .filter(isPressing)
+    .sort((a, b) => Number(b.urgent === true) - Number(a.urgent === true) || dueOf(a) - dueOf(b))
+  return { tasks: [...first, ...all.filter((task) => !isPressing(task))], pressing: first.length }
+}

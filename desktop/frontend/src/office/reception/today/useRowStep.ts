@@ -1,0 +1,30 @@
+// Takes a step from a row of a list. The row may then leave, so the keyboard's focus moves on to its neighbour.
+import { useRef, type KeyboardEvent, type MouseEvent } from 'react'
+import type { Collection, Move, Schema, Task } from '../../../base/api/types'
+import { focusHeading } from '../../../base/ui/focus'
+import { singleClick, useTakeStep } from '../../../feature/record/NextSteps'
+
+/** `button` gives the props of a step's button. Each row's first button must have `data-next`. */
+export function useRowStep(schema: Schema, collection: Collection, task: Task) {
+  // They are noted at the press, because a live update may remove the row before the node has answered.
+  const neighbours = useRef<(Element | null | undefined)[]>([])
+  const moveFocus = () => {
+    const buttons = neighbours.current.map((row) => row?.querySelector<HTMLElement>('[data-next]'))
+    const next = buttons.find((button) => button?.isConnected)
+    if (next) next.focus()
+    else focusHeading()
+  }
+  // After the dialog, which gives the focus back to the button that opened it.
+  const onDone = () => void setTimeout(moveFocus)
+  const { take, asking } = useTakeStep({ schema, collection, record: task, task, onDone })
+  const button = (move: Move) => ({
+    onClick: (event: MouseEvent) => {
+      const row = event.currentTarget.closest('[data-task]')
+      neighbours.current = [row?.nextElementSibling, row?.previousElementSibling]
+      singleClick(() => take(move))(event)
+    },
+    // An Enter that is held down must not go on to sign the next row.
+    onKeyDown: (event: KeyboardEvent) => event.repeat && event.key === 'Enter' && event.preventDefault(),
+  })
+  return { button, asking }
+}
