@@ -18,7 +18,8 @@ func submitDossiers(o *office) {
 	at := func(d time.Duration) string { return o.Now().Add(d).UTC().Format(time.RFC3339) }
 	for i, due := range slices.Backward([]time.Duration{time.Hour, -day, day, -136 * day, -20 * day, 30 * day}) {
 		r := clerk.put("dossiers", fieldValues{
-			"MaTTHC": "1.001193", "ChuHoSo": queueOrder[i], "NgayTiepNhan": at(-150 * day), "NgayHenTra": at(due),
+			"MaTTHC": "1.001193", "ChuHoSo": queueOrder[i], "TrangThaiHoSo": "4",
+			"NgayTiepNhan": at(-150 * day), "NgayHenTra": at(due),
 		})
 		clerk.press(r, "assign", fieldValues{"GiaoCho": "worker"}).is(200)
 		worker.press(r, "submit", nil).is(200)
@@ -32,14 +33,16 @@ func TestQueueHasTodaysWorkBeforeOldArrearsAtEveryLimit(t *testing.T) {
 	worker := o.signIn("worker")
 	petitions, _ := testkit.Pack(t).Collection("petitions")
 	worker.put("petitions", fieldValues{"NoiDung": "Sạt lở", "NguoiGui": "Urgent", petitions.Working().Urgent: true})
-	for query, all := range map[string][]string{"": append([]string{"Urgent"}, queueOrder...), "&heap=mine": queueOrder} {
+	lists := map[string][]string{"": append([]string{"Urgent"}, queueOrder...), "&heap=mine": queueOrder}
+	for query, all := range lists {
 		for limit := 1; limit <= len(all)+1; limit++ {
 			answer := worker.ask("GET", fmt.Sprint("/api/v0/today?limit=", limit, query), nil).is(200)
 			var got []string
 			for _, task := range items(answer, "tasks") {
 				got = append(got, task["who"].(string))
 			}
-			if want := all[:min(limit, len(all))]; !slices.Equal(got, want) || answer.json["total"] != float64(len(all)) {
+			want := all[:min(limit, len(all))]
+			if !slices.Equal(got, want) || answer.json["total"] != float64(len(all)) {
 				t.Errorf("%q lists %q of %v; want %q of %d", query, got, answer.json["total"], want, len(all))
 			}
 		}

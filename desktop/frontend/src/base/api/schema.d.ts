@@ -6805,6 +6805,50 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/year-end": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * How many of last year's books are open.
+         * @description Needs the right read.
+         */
+        get: operations["books-due"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/year-end/{year}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * All books of a year, with what they lack.
+         * @description Needs the right read.
+         */
+        get: operations["year-end"];
+        put?: never;
+        /**
+         * A leader closes these books, or none.
+         * @description Needs the right write.
+         */
+        post: operations["close-books"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
 }
 export type webhooks = Record<string, never>;
 export interface components {
@@ -7295,6 +7339,10 @@ export interface components {
              */
             total?: number;
         };
+        BookEntry: {
+            id: string;
+            number: string;
+        };
         BookEvent: {
             /** @enum {string} */
             action: "close" | "reopen" | "unlock" | "accept";
@@ -7333,6 +7381,34 @@ export interface components {
         BookRow: {
             cells: string[];
             id: string;
+        };
+        BookSummary: {
+            closed: boolean;
+            /** @description Up to ten of them that she may see. */
+            first_unsigned: components["schemas"]["BookEntry"][];
+            register: string;
+            title: string;
+            /** Format: int64 */
+            total: number;
+            /** Format: int64 */
+            unfinished: number;
+            /**
+             * Format: int64
+             * @description Entries without a signer, except restricted ones.
+             */
+            unsigned: number;
+        };
+        BooksDue: {
+            /**
+             * Format: int64
+             * @description Its unclosed books with entries. It is 0 unless the officer can close them now.
+             */
+            open: number;
+            /**
+             * Format: int64
+             * @description The last one that has ended.
+             */
+            year: number;
         };
         Calendar: {
             days: components["schemas"]["CalendarDay"][];
@@ -16354,11 +16430,26 @@ export interface components {
             basis: string;
             days: components["schemas"]["YearDay"][];
         };
+        YearClosing: {
+            /** @description By register, the number of entries that she has seen. */
+            totals: {
+                [key: string]: number;
+            };
+        };
         YearDay: {
             /** Format: date */
             day: string;
             name: string;
             work?: boolean;
+        };
+        YearEnd: {
+            /** @description Those that have entries or are closed. */
+            books: components["schemas"]["BookSummary"][];
+            /** @description The officer may close books. */
+            leads: boolean;
+            machines: components["schemas"]["BookMachine"][];
+            /** @description The year has ended, by this machine's clock. */
+            over: boolean;
         };
     };
     responses: never;
@@ -23216,6 +23307,8 @@ export interface operations {
         parameters: {
             query?: {
                 limit?: number;
+                /** @description Only what the officer can decide. A leader gets everything. */
+                mine?: boolean;
             };
             header?: never;
             path?: never;
@@ -29364,6 +29457,99 @@ export interface operations {
                 content: {
                     "application/json": components["schemas"]["WordSent"];
                 };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "books-due": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BooksDue"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "year-end": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                year: number;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["YearEnd"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "close-books": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                year: number;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["YearClosing"];
+            };
+        };
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
             };
             /** @description A problem */
             default: {
