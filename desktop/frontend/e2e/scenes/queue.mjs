@@ -7,6 +7,14 @@ import * as as from '../officer.mjs'
 
 const small = { width: 1093, height: 500 }
 
+const dossierOf = (ChuHoSo) => ({
+  MaTTHC: '1.001193',
+  ChuHoSo,
+  TrangThaiHoSo: '4',
+  NgayTiepNhan: new Date(Date.now() - 60_000).toISOString(),
+  NgayHenTra: new Date(Date.now() + 3_600_000).toISOString(),
+})
+
 async function expectRowsInSight({ page, base }, rows, name) {
   await page.setViewportSize(small)
   await page.goto(`${base}/today`)
@@ -26,7 +34,7 @@ export const scenes = [
       try {
         await as.signInByLink(office)
         for (const ChuHoSo of ['Lý Thị Thử', 'Vàng A Mẫu'])
-          await as.post(office, 'collections/dossiers/records', { values: { MaTTHC: '1.001193', ChuHoSo } })
+          await as.post(office, 'collections/dossiers/records', { values: dossierOf(ChuHoSo) })
         await expectRowsInSight(office, 2, 'queue-new-office')
         await office.page.getByText('Những việc đầu tiên').click()
         await office.page.getByRole('button', { name: 'Thêm cán bộ' }).waitFor()
@@ -38,8 +46,10 @@ export const scenes = [
   [
     'the chairman signs from his queue by the keyboard, and is told for whom',
     async ({ box }) => {
+      const wide = box.page.viewportSize()
+      await expectRowsInSight(box, 1, 'queue-clerk').finally(() => box.page.setViewportSize(wide))
       const name = 'Sùng Thị Trình Ký'
-      const values = { MaTTHC: '1.001193', ChuHoSo: name, TrangThaiHoSo: '4' }
+      const values = dossierOf(name)
       const { id, version } = await as.post(box, 'collections/dossiers/records', { values })
       await as.post(box, `collections/dossiers/records/${id}/moves/submit`, { version, values: {} })
       const { code } = await as.post(box, 'office/officers/chu-tich/code', {})

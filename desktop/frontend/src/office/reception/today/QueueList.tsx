@@ -1,6 +1,7 @@
 // A person's one queue: her work on records, joined with everything else that waits for her.
 import type { ComponentProps, ReactNode } from 'react'
 import { useRights } from '../../../base/api/queries'
+import { useSeat } from '../../../base/api/seat'
 import type { Task } from '../../../base/api/types'
 import { ProblemNote } from '../../../base/ui/ProblemNote'
 import { Reading } from '../../../base/ui/Reading'
@@ -29,7 +30,10 @@ export function QueueList({ tasks: work, nowMs, limit, unfolded, footer, ...list
   const urgent = useLeaderRows('urgent', 200, useRights().roles.includes('lanh-dao'))
   const toAssign = urgent.data?.rows.filter(({ steps }) => steps.length > 0) ?? []
   const asked = [...(approvals.data?.rows ?? []), ...toAssign]
-  const { tasks, pressing } = joinQueues([asked.map(({ task }) => task), work], nowMs)
+  const toDecide = asked.map(({ task }) => task)
+  // Deciding is a leader's main work. For others, what has a deadline keeps its place in the office's list.
+  const ahead = useSeat() === 'leader' ? toDecide : toDecide.filter(({ due }) => due === null)
+  const { tasks, pressing } = joinQueues([ahead, work, toDecide], nowMs)
   const at = Math.max(pressing, recordsFirst)
   const inserts = [
     ...[...errands, ...documents].map((one) => ({ at, key: one.to + one.text, content: <ErrandRow {...one} /> })),

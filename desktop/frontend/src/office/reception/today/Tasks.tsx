@@ -142,11 +142,11 @@ function About({ task, asked, register, delay }: Row & { register: string | unde
           phone && t('today.call', { phone }),
           t('today.missing', { papers: missing.map((paper) => procedureText(paper)).join(', ') }),
         ]
-      : [status && label(status)]
+      : [asked === undefined ? status && label(status) : null]
   const details = [
     ...state,
     holderText(task, t) ?? task.department,
-    ...(asked?.why ?? []).map(label).filter((why) => !state.includes(why)),
+    ...(asked?.why ?? []).map(label),
     submission?.reason,
     ...(submission?.lacks ?? []).map(label),
   ]

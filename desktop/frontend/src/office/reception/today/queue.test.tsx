@@ -115,6 +115,15 @@ it("shows a clerk the office's work, and doesn't ask about the year's end", asyn
   expect(api.booksDue).not.toHaveBeenCalled()
 })
 
+it("keeps a head's approvals at their deadlines among the office's work", async () => {
+  const due = { vi: 'Còn hạn', en: 'In time', late: false, urgent: false, done: false }
+  const approvals = [task('b', 2, { due }), task('far', 90, { due })]
+  const lists = { approvals, office: [task('a', 1), task('b', 2), task('c', 3)] }
+  await draw(today, { api: office(lists, { session: signedIn('chuyen-mon') }) })
+  await waitFor(() => expect(listed()).toEqual(['Chủ a', 'Chủ b', 'Chủ c', 'Chủ far']))
+  expect(screen.getAllByText('Ký duyệt')).toHaveLength(2)
+})
+
 it.each([
   ['the queue', today],
   [

@@ -20,7 +20,9 @@ export function useRowStep(schema: Schema, collection: Collection, task: Task) {
   const button = (move: Move) => ({
     onClick: (event: MouseEvent) => {
       const row = event.currentTarget.closest('[data-task]')
-      neighbours.current = [row?.nextElementSibling, row?.previousElementSibling]
+      const rows = Array.from(row?.parentElement?.querySelectorAll('[data-task]') ?? [])
+      const at = rows.findIndex((other) => other === row)
+      neighbours.current = [rows[at + 1], rows[at - 1], row?.nextElementSibling]
       singleClick(() => take(move))(event)
     },
     // An Enter that is held down must not go on to sign the next row.
