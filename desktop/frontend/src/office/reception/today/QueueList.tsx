@@ -19,11 +19,13 @@ type Props = Omit<ComponentProps<typeof Tasks>, 'children'> & {
   limit: number
   /** She has asked for the decisions and notices, so they come first and are open. */
   unfolded: boolean
+  /** The node has ordered the tasks by their risk of being late, and that order stays. */
+  byRisk: boolean
   /** Draws the footer, given the records that are listed and whether more approvals wait. */
   footer: (listed: Task[], more: boolean) => ReactNode
 }
 
-export function QueueList({ tasks: work, nowMs, limit, unfolded, footer, ...list }: Props) {
+export function QueueList({ tasks: work, nowMs, limit, unfolded, byRisk, footer, ...list }: Props) {
   const { approvals, errands, error } = useQueue(true, limit)
   const documents = useWaitingDocuments(list.schema)
   const messages = useMessageRows(list.schema, unfolded)
@@ -33,7 +35,7 @@ export function QueueList({ tasks: work, nowMs, limit, unfolded, footer, ...list
   const toDecide = asked.map(({ task }) => task)
   // Deciding is a leader's main work. For others, what has a deadline keeps its place in the office's list.
   const ahead = useSeat() === 'leader' ? toDecide : toDecide.filter(({ due }) => due === null)
-  const { tasks, pressing } = joinQueues([ahead, work, toDecide], nowMs)
+  const { tasks, pressing } = byRisk ? { tasks: work, pressing: 0 } : joinQueues([ahead, work, toDecide], nowMs)
   const at = Math.max(pressing, recordsFirst)
   const inserts = [
     ...[...errands, ...documents].map((one) => ({ at, key: one.to + one.text, content: <ErrandRow {...one} /> })),

@@ -8,13 +8,13 @@ import { todayPaths } from './routes'
 import { todayTexts } from './texts'
 import css from './today.module.css'
 
-/** Says only what the first page doesn't: that page already lists and counts what is urgent, overdue or soon due. */
+/** Says only what the first page doesn't: its queue has what is urgent, overdue, soon due or to be approved. */
 export function ReminderLine() {
   const { t } = useWords(todayTexts)
   const { data, error } = useReminders(false, urgentAtMost)
   if (data === undefined || data.total === 0) return error && <ProblemNote error={error} />
   const others = groupsOf(data).flatMap(({ reason, count }) =>
-    reason === 'urgent' || reason === 'overdue' || reason === 'soon'
+    reason === 'urgent' || reason === 'overdue' || reason === 'soon' || reason === 'approval'
       ? []
       : t('remind.some', { n: count, reason: t(`remind.${reason}`).toLowerCase() }),
   )

@@ -99,7 +99,7 @@ export function TodayPage({ schema, heap, unfolded = false }: Props) {
     title,
     tools,
     delays: delays?.chances.filter(({ level }) => byRisk || level !== 'low'),
-    aside: today.data?.total === 0 ? undefined : keys,
+    aside: today.data?.total === 0 && !own ? undefined : keys,
     empty: heap === null ? `${t('today.nothing')} ${t('today.nothingHint')}` : t('today.nothingHere'),
   }
   const footer = (listed: Task[], moreApprovals: boolean) => {
@@ -164,8 +164,8 @@ export function TodayPage({ schema, heap, unfolded = false }: Props) {
                 <SendReady tasks={tasks} />
               </PortalButtons>
             )}
-            {heap === null && !byRisk ? (
-              <QueueList {...list} {...{ tasks, nowMs, limit, unfolded, footer }} />
+            {heap === null ? (
+              <QueueList {...list} {...{ tasks, nowMs, limit, unfolded, byRisk, footer }} />
             ) : (
               <Tasks {...list} tasks={tasks}>
                 {footer(tasks, false)}

@@ -54,8 +54,8 @@ it('shows a reminded record once, and gives no second count of what is overdue',
       items: [
         { record: { ...task('a'), next: null }, reason: 'overdue' as const, level: 'holder' as const, due_ms: 1 },
       ],
-      counts: { overdue: 8, soon: 4, nobody: 3 },
-      total: 15,
+      counts: { overdue: 8, soon: 4, nobody: 3, approval: 2 },
+      total: 17,
       partial: false,
     })
   const api = fakeApi({ today: answer({ overdue: 19, mine: 2 }, [task('a')]), reminders })
