@@ -85,6 +85,10 @@ type SheetPath struct {
 }
 
 type (
+	previewInput struct {
+		SheetPath
+		Body ScoreAssessment
+	}
 	stepInput struct {
 		SheetPath
 		Body ScoreRequest
@@ -116,6 +120,8 @@ func (o *Office) Routes() []route.Route {
 			func(ctx context.Context, caller route.Caller, in *stepInput) (ScoreSheet, error) {
 				return o.Take(ctx, caller, &in.SheetPath, in.Body)
 			}),
+		route.New(route.Post(sheet+"/preview", schema.Read, "preview-score",
+			"The score that an assessment would give. Nothing is saved."), o.preview),
 		route.New(route.Post(sheet+"/form", schema.Read, "score-form",
 			"A month as form 01, or a year as form 02, in a Word file. It counts as an export.").
 			With(route.Policy{Access: access.Export}), o.Form),

@@ -80,6 +80,14 @@ func (o *Office) Sheet(ctx context.Context, caller route.Caller, path *SheetPath
 	return o.sheetOf(ctx, caller, r, officer)
 }
 
+func (o *Office) preview(ctx context.Context, caller route.Caller, in *previewInput) (formula.Score, error) {
+	r, officer, err := o.open(ctx, caller, &in.SheetPath)
+	if err != nil {
+		return formula.Score{}, err
+	}
+	return r.live(officer.ID, in.Body).Score, nil
+}
+
 // open reads a sheet's period, and refuses a caller who may not see the sheet.
 func (o *Office) open(ctx context.Context, caller route.Caller, path *SheetPath) (*reading, Officer, error) {
 	r, err := o.read(ctx, path.Period)

@@ -19,7 +19,8 @@ var excuses = map[string]string{
 		search word-list word-list-preview preview-directive due erasure-plan erasure-search export-table
 		find-by-body preview-merger person-by-body people-by-body compare-list figures-poster procedures-by-body
 		recognise-words preview-report resident-search score-form inspect-stick suggest-accents suggest-delays
-		read-paper read-question suggest-sorting word-try probe-way node-doctor visit preview-score-catalogue`,
+		read-paper read-question suggest-sorting word-try probe-way node-doctor visit preview-score-catalogue
+		preview-score`,
 	"The generated test of package reports merges disasters apart, also in opposite directions.": `file-disaster`,
 	"Only a province's server has it, where Raft puts all writes into one order.": `
 		send-province-document withdraw-province-document erase-province-document require-protection answer-recovery

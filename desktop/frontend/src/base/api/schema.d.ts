@@ -1895,7 +1895,7 @@ export interface paths {
         };
         /**
          * Says that something changed, until the session ends.
-         * @description Server-sent events, read by fetch. `change` with {"position": n} when records or their delivery status changed; `node` with {} when peers or what is unsent changed; a comment every 15 s. What changed is read again by the other operations.
+         * @description Server-sent events, read by fetch. `change` with {"position": n} when records or their delivery status changed. Unless anything may have changed, it also has "only": {"registers": the changed ones, "delivered": whether records may have reached the province}; `node` with {} when peers or what is unsent changed; a comment every 15 s. What changed is read again by the other operations.
          */
         get: operations["events"];
         put?: never;
@@ -6019,6 +6019,26 @@ export interface paths {
          * @description Needs the right read.
          */
         post: operations["score-form"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/scores/{period}/{officer}/preview": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * The score that an assessment would give. Nothing is saved.
+         * @description Needs the right read.
+         */
+        post: operations["preview-score"];
         delete?: never;
         options?: never;
         head?: never;
@@ -27833,6 +27853,44 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["ScoreForm"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "preview-score": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description A month as 2026-11, or a year as 2026. */
+                period: string;
+                /** @description Her sign-in name. */
+                officer: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ScoreAssessment"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Score"];
                 };
             };
             /** @description A problem */

@@ -10,6 +10,7 @@ import { FormDialog } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
 import { ownHandovers, type Step } from './Lines'
 import { isYear, monthOf, periodName, usePoints, useThisMonth } from './periods'
+import { PreviewedTotal } from './PreviewedTotal'
 import css from './scores.module.css'
 import { type ScoreProduct, type ScoreRequest, type ScoreSheet, scoresCalls } from './calls'
 import { scoresPaths } from './routes'
@@ -68,6 +69,7 @@ export function StepDialog({ period, sheet, step, onClose }: Props) {
   })
   const amounts = [request.statement?.quantity, request.mark?.errors, request.percent, request.assessment?.general]
   amounts.push(request.assessment?.paper?.map(({ total }) => total))
+  const valid = !amounts.flat().includes(mistyped)
   const selfSet = sheet.lines.filter((line) => line.self_set).length
   const fields = {
     period,
@@ -83,10 +85,13 @@ export function StepDialog({ period, sheet, step, onClose }: Props) {
       mutation={take}
       draft={draft}
       onSubmit={() => {
-        if (!amounts.flat().includes(mistyped)) take.mutate()
+        if (valid) take.mutate()
       }}
       submitLabel={request.assessment === undefined && kind !== 'retract' ? undefined : t(`scores.steps.${kind}`)}
     >
+      {request.assessment !== undefined && (
+        <PreviewedTotal {...{ period, sheet, valid }} assessment={request.assessment} />
+      )}
       {step.line !== undefined && <p>{step.line.subject ?? step.line.title}</p>}
       {kind === 'confirm' && ownHandovers(sheet) > 0 && (
         <Note tone="wait">{t('scores.ownHandovers', { n: ownHandovers(sheet) })}</Note>

@@ -18,6 +18,8 @@ export const scoresCalls = ({ client, run }: Transport) => ({
     run(client.GET('/api/v0/scores/{period}/{officer}', at({ period, officer }))),
   scoreStep: (period: string, officer: string, body: ScoreRequest) =>
     run(client.POST('/api/v0/scores/{period}/{officer}/steps', { ...at({ period, officer }), body })),
+  previewScore: (period: string, officer: string, body: Schemas['ScoreAssessment']) =>
+    run(client.POST('/api/v0/scores/{period}/{officer}/preview', { ...at({ period, officer }), body })),
   scoreForm: (period: string, officer: string) =>
     run(client.POST('/api/v0/scores/{period}/{officer}/form', at({ period, officer }))),
   scoresWaiting: () => run(client.GET('/api/v0/scoring/waiting')),

@@ -117,6 +117,18 @@ it('submits the points that the officer types, with a decimal comma', async () =
   await waitFor(() => expect(api.scoreStep).toHaveBeenCalledWith('2026-11', 'lan', sent))
 })
 
+it('leads a confirmation with the total of the typed points, and with none while they are mistyped', async () => {
+  const previewScore: FakeApi['previewScore'] = (_period, _officer, { general }) =>
+    Promise.resolve({ ...score, result: 67.08, total: general?.[1] === 1 ? 73.08 : 74.58 })
+  await drawSheet(sheet({ status: 'submitted', may: ['confirm'] }), {}, { previewScore })
+  const dialog = await open('Xác nhận phiếu')
+  await dialog.findByText('74,58 / 100')
+  await userEvent.clear(dialog.getByLabelText(/Năng lực/))
+  await dialog.findByText('… / 100')
+  await userEvent.type(dialog.getByLabelText(/Năng lực/), '1')
+  await dialog.findByText('73,08 / 100')
+})
+
 it('confirms the version that was on show, and keeps the form when the node refuses', async () => {
   const scoreStep = vi.fn(() => Promise.reject(new Problem('conflict', 409, 'Phiếu vừa thay đổi.')))
   await drawSheet(sheet({ status: 'submitted', may: ['confirm'] }), {}, { scoreStep })
