@@ -2,6 +2,7 @@ package api
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"io"
 	"net/http"
@@ -58,7 +59,8 @@ func (s *server) registerEvents() {
 	add := s.group(route.TagRecords, route.Everywhere)
 	op := route.Get("/events", route.Anyone, "events", "Says that something changed, until the session ends.")
 	op.Description = "Server-sent events, read by fetch. `change` with {\"position\": n} when records or their " +
-		"delivery status changed; " +
+		"delivery status changed. Unless anything may have changed, it also has \"only\": {\"registers\": the " +
+		"changed ones, \"delivered\": whether records may have reached the province}; " +
 		"`node` with {} when peers or what is unsent changed; a comment every 15 s. What changed is read again by the other operations."
 	add(route.Raw(op, func(ctx context.Context, _ route.Caller, _ *struct{}) (*huma.StreamResponse, error) {
 		session := sessionOf(ctx)
@@ -84,8 +86,9 @@ type stream struct {
 	w       http.ResponseWriter
 	control *http.ResponseController
 
-	position uint64 // the engine's position at the last event
-	waiting  unsent // the unsent saves at the last event
+	position uint64     // the engine's position at the last event
+	mark     changeMark // its counters at the last event
+	waiting  unsent     // the unsent saves at the last event
 }
 
 // run sends change events until the client disconnects, the session ends or the node closes.
@@ -101,7 +104,7 @@ func (t *stream) run() {
 	// The server writes the stream's last bytes after this, when the last event's deadline may have passed. Without
 	// them, the browser reports a broken stream.
 	defer func() { _ = t.control.SetWriteDeadline(time.Now().Add(eventTimeout)) }()
-	t.position = t.status.Position()
+	t.position, t.mark = t.status.Position(), t.changeMark()
 	ok := t.noteUnsent() == nil && t.send(": open\n\n")
 	clock := t.Clock.Or(t.Now).Changed()
 	for ok {
@@ -136,12 +139,14 @@ func (t *stream) tell() bool {
 	if p == t.position {
 		return true
 	}
-	t.position = p
+	mark := t.changeMark()
+	data, _ := json.Marshal(changeEvent{Position: p, Only: mark.since(t.mark)}) // It is plain data.
+	t.position, t.mark = p, mark
 	before := t.waiting
 	if err := t.noteUnsent(); err != nil {
 		return false
 	}
-	text := fmt.Sprintf("event: change\ndata: {\"position\":%d}\n\n", p)
+	text := fmt.Sprintf("event: change\ndata: %s\n\n", data)
 	if !same(before, t.waiting) {
 		text += "event: node\ndata: {}\n\n"
 	}

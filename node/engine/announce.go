@@ -36,8 +36,11 @@ func (e *Engine) ChangedIn(scopes ...crdt.Scope) <-chan struct{} {
 	return w.changed
 }
 
-// announce wakes everyone who waits for a change.
-func (e *Engine) announce() { e.announceIn() }
+// announce wakes everyone who waits for a change, after one that may affect how any record reads.
+func (e *Engine) announce() {
+	e.countGeneralChange()
+	e.announceIn()
+}
 
 // announceIn announces a change in some scopes, or in all if none is given. While the store is damaged, every change
 // concerns all scopes, because finding or mending a hole moves a log's head without an announcement of its own.

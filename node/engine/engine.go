@@ -124,6 +124,7 @@ type Engine struct {
 	changed     chan struct{}
 	watches     scopeWatches
 	position    uint64
+	general     uint64              // see Counters.General
 	revisions   map[string]revision // by collection
 
 	views   []views.View // all views, including the two below, which also answer queries
@@ -170,7 +171,7 @@ func (e *Engine) connect() {
 		Store: cfg.Store, Pack: cfg.Pack, Device: cfg.Device, Incarnation: e.Incarnation, Decided: e.decided, Ticks: e.arrival,
 		Show: e.listed, Edits: e.editsAfterDeletion, Numbered: numbered, NowMS: e.nowMS, Write: &e.write, Tell: e.announce,
 	}
-	e.files = &refs.Index{Store: cfg.Store, Write: &e.write, Tell: e.announce, TellIn: e.announceIn}
+	e.files = &refs.Index{Store: cfg.Store, Write: &e.write, Tell: func() { e.announceIn() }, TellIn: e.announceIn}
 }
 
 // Close stops background work and waits for running writes. It doesn't close the store.

@@ -123,6 +123,9 @@ func (e *Engine) publish(b *batch) {
 	if e.rebuild.failed() != nil {
 		e.rebuild.start(e) // there is room again, perhaps
 	}
+	if slices.ContainsFunc(b.changes, touchesRestricted) {
+		e.countGeneralChange()
+	}
 	changed := make([]ledger.RecordName, len(b.order))
 	for i, t := range b.order {
 		changed[i] = ledger.NameOf(t.record)
@@ -136,7 +139,7 @@ func (e *Engine) publish(b *batch) {
 		return
 	}
 	if b.saving { // It may go with a change that has no announcement of its own, such as a new certificate.
-		e.announce()
+		e.announceIn()
 		return
 	}
 	var scopes []crdt.Scope

@@ -103,12 +103,22 @@ func (t *Tracker) keepReceipt(r *identity.Receipt) {
 	if !known {
 		return
 	}
+	if role == identity.RoleHub {
+		t.hubReceipts++
+	}
 	if t.covered[role] == nil {
 		t.covered[role] = map[crdt.LogID]uint64{}
 	}
 	for _, h := range r.Heads {
 		t.covered[role][h.Log] = max(t.covered[role][h.Log], h.Head.Seq)
 	}
+}
+
+// HubReceipts counts the receipts of hubs that the Tracker has taken.
+func (t *Tracker) HubReceipts() uint64 {
+	t.state.Lock()
+	defer t.state.Unlock()
+	return t.hubReceipts
 }
 
 // Receipts returns each signer's newest receipt for a scope.

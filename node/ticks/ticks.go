@@ -42,6 +42,8 @@ type Tracker struct {
 	couriers  map[string]courier                      // by name
 	heard     map[crdt.Device]int64                   // ms
 	unwritten map[crdt.Device]bool                    // heard from since it was last written
+
+	hubReceipts uint64
 }
 
 // New returns an empty Tracker. Call Load before using it.
