@@ -23,11 +23,8 @@ async function weigh(url) {
 
 /** Opens the first page in a new browser profile, with the session of `office`. */
 export async function weighFirstPage(office) {
-  const desk = await as.openOffice(office.page.context().browser(), office.node)
+  const desk = await as.openBeside(office)
   const { page } = desk
-  const session = await office.page.evaluate(() => globalThis.sessionStorage.getItem('vungxa.session'))
-  await page.context().addCookies(await office.page.context().cookies())
-  await page.addInitScript((value) => globalThis.sessionStorage.setItem('vungxa.session', value), session)
   const urls = new Set()
   const unanswered = new Set()
   page.on('request', (request) => {

@@ -39,13 +39,22 @@ export async function signInByLink({ page, node }) {
 export const officers = async ({ page, base }) =>
   (await (await page.request.get(`${base}/api/v0/officers`)).json()).length
 
+const storedSession = ({ page }) => page.evaluate(() => globalThis.sessionStorage.getItem('vungxa.session'))
+
+export const sessionHeaders = async (office) => ({ 'X-Vungxa-Session': JSON.parse(await storedSession(office)).secret })
+
+/** Opens a new browser profile with the session of `office`. */
+export async function openBeside(office) {
+  const desk = await openOffice(office.page.context().browser(), office.node)
+  await desk.page.context().addCookies(await office.page.context().cookies())
+  const session = await storedSession(office)
+  await desk.page.addInitScript((value) => globalThis.sessionStorage.setItem('vungxa.session', value), session)
+  return desk
+}
+
 /** With which the numbers begin that this machine gives; undefined: it has none. */
 export async function digit({ page, base }) {
-  const headers = {
-    'X-Vungxa-Session': await page.evaluate(
-      () => JSON.parse(globalThis.sessionStorage.getItem('vungxa.session') ?? '{}').secret,
-    ),
-  }
+  const headers = await sessionHeaders({ page })
   const machines = await (await page.request.get(`${base}/api/v0/office/machines`, { headers })).json()
   return machines.find(({ self }) => self)?.digit
 }

@@ -6,6 +6,7 @@
 import { equal } from 'node:assert/strict'
 import { weighFirstPage } from './firstpage.mjs'
 import * as as from './officer.mjs'
+import { checkFirstReads, checkReadsAfterSaves } from './reads.mjs'
 import { runTest } from './runner.mjs'
 
 const name = 'Giàng Thử Nghiệm'
@@ -26,6 +27,8 @@ async function showsBothEdits(office) {
 
 await runTest([
   ["an officer's first page is within its budget, and has no English", ({ laptop }) => weighFirstPage(laptop)],
+
+  ['the first page asks for nothing twice', ({ laptop }) => checkFirstReads(laptop)],
 
   [
     'a dossier is received on the laptop, and reaches the box and the province',
@@ -68,5 +71,10 @@ await runTest([
       await as.openRecord(province, dossier)
       await showsBothEdits(province)
     },
+  ],
+
+  [
+    "a colleague's save in another register costs a page little, and one in its own shows",
+    ({ laptop, box }) => checkReadsAfterSaves(laptop, box),
   ],
 ])

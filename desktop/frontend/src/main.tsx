@@ -8,6 +8,8 @@ import { takeVisit } from './app/tour/visit'
 import { createApi } from './base/api/client'
 import { currentLanguage, firstLanguage, startI18n } from './base/i18n'
 
+// Each font that arrives after the first drawing has the whole page laid out again. Text can do without them.
+document.fonts.forEach((font) => void font.load().catch(() => undefined))
 takeVisit(location, history)
 // Before anything is drawn: the code leaves the address bar at once.
 const code = takeSignInCode(location, history)

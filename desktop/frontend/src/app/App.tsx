@@ -12,6 +12,7 @@ import { ReasonQuestion } from '../feature/record/ReasonQuestion'
 import { SignAgainQuestion } from '../feature/record/SignAgain'
 import { theme } from '../base/styles/theme'
 import { Notices } from '../base/ui/notices'
+import { LiveUpdates } from './live'
 import { SessionGate, type Phase } from './SessionGate'
 import { Shell } from './Shell'
 import { appTexts } from './texts'
@@ -35,7 +36,9 @@ export function App({ first, code, tour = false }: { first: Phase; code: string 
                   <ListMemory>
                     <SignAgainQuestion>
                       <ReasonQuestion>
-                        <Shell />
+                        <LiveUpdates>
+                          <Shell />
+                        </LiveUpdates>
                       </ReasonQuestion>
                     </SignAgainQuestion>
                   </ListMemory>

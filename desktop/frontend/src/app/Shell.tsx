@@ -9,7 +9,7 @@ import { NoticeBoard } from '../base/ui/alerts'
 import { useAlerts } from './Alerts'
 import { AllPlaces } from './AllPlaces'
 import { HelpDialog } from './HelpDialog'
-import { useLiveUpdates } from './live'
+import { useIsLive } from './live'
 import { useSupervises } from './menu'
 import { Nav } from './Nav'
 import { navigate, paths, RouteContext, type Route } from '../base/ui/router'
@@ -29,7 +29,7 @@ export function Shell() {
   const pathname = usePathname()
   const supervises = useSupervises()
   const bar = useSeat() === 'leader' || supervises ? todayPaths.today : paths.home
-  const alerts = useAlerts(useLiveUpdates())
+  const alerts = useAlerts(useIsLive())
   useCentreWords()
   useShortcuts({
     '?': () => setHelp(true),

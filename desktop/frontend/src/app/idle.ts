@@ -2,6 +2,7 @@
 // A protected node ends the session by its own clock, and counts only the actions that are reported from here.
 import { useQuery } from '@tanstack/react-query'
 import { useEffect } from 'react'
+import { sessionQuery } from '../base/api/queries'
 import type { Api } from '../base/api/client'
 import { signInCalls } from '../machine/signin/calls'
 
@@ -11,7 +12,7 @@ const reportEveryMs = 15_000
 const signs = ['pointerdown', 'keydown', 'input', 'wheel', 'touchstart'] as const
 
 export function useIdle(api: Api, watch: boolean, onIdle: () => void): void {
-  const seconds = useQuery({ queryKey: ['session'], queryFn: api.session, enabled: watch }).data?.idle_seconds
+  const seconds = useQuery({ ...sessionQuery(api), enabled: watch }).data?.idle_seconds
   useEffect(() => {
     if (!watch) return
     const idleMs = seconds === undefined ? defaultIdleMs : seconds * 1000

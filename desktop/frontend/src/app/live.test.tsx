@@ -1,14 +1,15 @@
 import { act, screen, waitFor } from '@testing-library/react'
 import { afterEach, expect, it, vi } from 'vitest'
-import { useNode } from '../base/api/queries'
+import { useNode, useSchema, useSearchPage, useSignedIn } from '../base/api/queries'
 import { writeSession, type StoredSession } from '../base/api/session'
-import { nodeState } from '../testkit/pack'
+import type { Tick } from '../base/api/types'
+import { boat, nodeState, schema } from '../testkit/pack'
 import { draw, fakeApi } from '../testkit/render'
-import { useLiveUpdates } from './live'
+import { LiveUpdates, useIsLive } from './live'
 import { SessionProvider } from '../base/ui/session'
 
 function Page() {
-  const live = useLiveUpdates()
+  const live = useIsLive()
   return (
     <>
       <p>{live ? 'live' : 'lost'}</p>
@@ -17,12 +18,12 @@ function Page() {
   )
 }
 
-function as(secret: string) {
+function as(secret: string, page = <Page />) {
   const session: StoredSession = { secret, officer: { id: 'o1', name: 'Lò Thị Hòa' }, passwordSet: true, byCode: false }
   writeSession(session)
   return (
     <SessionProvider value={{ session, signOut: () => undefined, lock: () => undefined, askPassword: () => undefined }}>
-      <Page />
+      <LiveUpdates>{page}</LiveUpdates>
     </SessionProvider>
   )
 }
@@ -51,8 +52,9 @@ it('follows the node again once the officer whose session had ended is back on t
 /** Web Locks as a browser's tabs share them: who asks for a name waits for those before. */
 function shareLocks() {
   const last = new Map<string, Promise<void>>()
-  const request = (name: string, { signal }: { signal: AbortSignal }, run: () => Promise<void>) => {
-    const turn = (last.get(name) ?? Promise.resolve()).then(() => (signal.aborted ? undefined : run()))
+  const request = (name: string, { signal, ifAvailable }: LockOptions, run: (lock?: null) => Promise<void>) => {
+    if (ifAvailable && last.has(name)) return run(null)
+    const turn = (last.get(name) ?? Promise.resolve()).then(() => (signal?.aborted ? undefined : run()))
     last.set(name, turn)
     return turn
   }
@@ -73,7 +75,7 @@ function wire() {
   const tab = async (secret: string) => {
     const api = fakeApi({ node: vi.fn(() => Promise.resolve({ ...nodeState, ...node })) })
     const drawn = await draw(as(secret), { api })
-    await waitFor(() => expect(api.node).toHaveBeenCalledTimes(2)) // as it is drawn, and as it begins to listen
+    await waitFor(() => expect(api.node).toHaveBeenCalledTimes(1))
     return drawn
   }
   return { node, streams, tab }
@@ -108,4 +110,34 @@ it('holds no stream out of view, and reads again when it is back', async () => {
   turn('visible')
   await screen.findByText('two')
   expect(streams.size).toBe(1)
+})
+
+function ListPage() {
+  const [list, pack, session] = [useSearchPage('boats', {}).data, useSchema().data, useSignedIn()]
+  return list && pack && session && <Page />
+}
+
+const only = (registers: string[], delivered = false) => JSON.stringify({ only: { registers, delivered } })
+
+it.each<[string, Tick, string | null, number[]]>([
+  ['a save in another register', 'province', only(['other'], true), [1, 1]],
+  ['a save in its register', 'province', only(['boats']), [2, 1]],
+  ["a colleague's receipt while the province is away", 'office', only([]), [1, 1]],
+  ["the province's receipt", 'office', only([], true), [2, 1]],
+  ["the main machine's receipt", 'here', only([]), [2, 1]],
+  ['a change of rights, a restriction or any event of an earlier release', 'province', '{"position":7}', [2, 2]],
+  ['a missed event', 'province', null, [2, 2]],
+])('reads a list and the schema again only as needed after %s', async (_, tick, data, reads) => {
+  const { node, streams } = wire()
+  const search = vi.fn().mockResolvedValue({ items: [{ ...boat({}), tick }], total: 1, next: null })
+  const pack = vi.fn(() => Promise.resolve(schema))
+  const api = fakeApi({ search, schema: pack, node: () => Promise.resolve({ ...nodeState, ...node }) })
+  await draw(as('only', <ListPage />), { api })
+  await screen.findByText('one')
+  node.name = 'two'
+  for (const stream of streams)
+    if (data === null) stream.error(new Error('cut'))
+    else stream.enqueue(new TextEncoder().encode(`event: change\ndata: ${data}\n\n`))
+  await screen.findByText('two')
+  expect([search.mock.calls.length, pack.mock.calls.length]).toEqual(reads)
 })

@@ -1,4 +1,5 @@
 import { useQuery } from '@tanstack/react-query'
+import { readsSettings } from '../base/api/changes'
 import { useApi } from '../base/api/queries'
 import { useSeesOnlyFigures } from '../base/api/seat'
 import { diagnosticsCalls } from './calls'
@@ -11,6 +12,7 @@ export function useTroubles() {
   return useQuery({
     // Under 'node', it would be read again after every save.
     queryKey: ['office', 'troubles'],
+    ...readsSettings,
     queryFn: api.nodeStatus,
     select: ({ troubles }) => (troubles ?? []).filter(({ alert }) => alert !== 'none'),
     enabled: !useSeesOnlyFigures(),

@@ -2,9 +2,10 @@
 // machine, so no read waits for a line; what is shown stays while a new answer is read.
 import { keepPreviousData, QueryClient, useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import { createContext, useContext } from 'react'
+import { changesWhen, followedMs, readsSettings, touches } from './changes'
 import type { Api } from './client'
 import { asProblem, Problem } from './problem'
-import type { Collection, Rec, Right, Search, SeparateRight, Values } from './types'
+import type { Collection, Page, Rec, Right, Search, SeparateRight, Values } from './types'
 import type { Calls } from './calls'
 
 const ApiContext = createContext<Api | null>(null)
@@ -55,16 +56,25 @@ export function useWrite<Input = void, Output = unknown>(
 
 export const minuteMs = 60_000
 
+// Every page needs these three.
+export const nodeQuery = (api: Api) => ({ queryKey: ['node'], queryFn: api.node, staleTime: followedMs })
+export const sessionQuery = (api: Api) => ({ queryKey: ['session'], queryFn: api.session, ...readsSettings })
+export const schemaQuery = (api: Api) => ({
+  queryKey: ['schema'],
+  queryFn: api.schema,
+  ...readsSettings,
+  staleTime: Infinity,
+})
+
 export function useNode() {
-  const api = useApi()
-  return useQuery({ queryKey: ['node'], queryFn: api.node, refetchInterval: minuteMs })
+  return useQuery({ ...nodeQuery(useApi()), refetchInterval: minuteMs })
 }
 
 export const useAtProvince = () => useNode().data?.role === 'province'
 
 /** What the node says about the signed-in officer and her session. Undefined until it has answered. */
 export function useSignedIn() {
-  return useQuery({ queryKey: ['session'], queryFn: useApi().session }).data
+  return useQuery(sessionQuery(useApi())).data
 }
 
 /** What the signed-in officer may do; nothing until the node has said it. */
@@ -92,13 +102,20 @@ export function useReadOnly(collection: Collection): boolean {
 }
 
 export function useSchema() {
-  const api = useApi()
-  return useQuery({ queryKey: ['schema'], queryFn: api.schema, staleTime: Infinity })
+  return useQuery(schemaQuery(useApi()))
 }
 
 /** The index of a register that has just arrived is ready within moments, so the first refusals aren't shown. */
 const quietRetries = 8
 const quietRetryMs = 500
+
+/** A list changes with its register, and when one of its records may have been delivered. */
+export const readsList = (collection: string, search: Search) =>
+  changesWhen((change, schema, page) => {
+    if (page === undefined || search.tick !== undefined) return true
+    const moved = ({ tick }: Rec) => tick === 'here' || (tick === 'office' && change.delivered)
+    return (page as Page).items.some(moved) || touches(change, schema, ({ id }) => id === collection)
+  })
 
 export function useSearchPage(collection: string, search: Search, enabled = true) {
   const api = useApi()
@@ -106,6 +123,7 @@ export function useSearchPage(collection: string, search: Search, enabled = true
   const queryKey = ['records', collection, 'search', search]
   return useQuery({
     queryKey,
+    ...readsList(collection, search),
     retry: (failures, error) =>
       asProblem(error).code === 'unavailable' &&
       failures < quietRetries &&

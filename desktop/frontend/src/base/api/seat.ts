@@ -4,11 +4,12 @@ import { useAtProvince, useRights } from './queries'
 export type Seat = 'officer' | 'leader' | 'province'
 
 /** A leader who also works at the counter has an officer's menu. */
-export function useSeat(): Seat {
-  const { roles } = useRights()
-  if (useAtProvince()) return 'province'
+export function seatOf(atProvince: boolean, roles: string[]): Seat {
+  if (atProvince) return 'province'
   return roles.includes('lanh-dao') && !roles.includes('mot-cua') ? 'leader' : 'officer'
 }
+
+export const useSeat = () => seatOf(useAtProvince(), useRights().roles)
 
 /** A province's viewer of figures is told nothing about machines. */
 export function useSeesOnlyFigures(): boolean {

@@ -3,7 +3,8 @@
 
 /**
  * Runs `hold` in one of the tabs that share a name, and in the next when that one goes. Every tab hears
- * what it tells: bare words, so that each tab reads with its own session what it may.
+ * what it tells: no data, so that each tab reads with its own session what it may. A tab that has to wait for its
+ * turn first hears "shared".
  */
 export async function inOneTab(
   name: string,
@@ -19,8 +20,14 @@ export async function inOneTab(
     hear(word)
     others.postMessage(word)
   }
+  const waitForTurn = () => {
+    hear('shared')
+    return navigator.locks.request(name, { signal }, () => hold(tell))
+  }
   // It is refused when the signal ends the waiting; that is no fault.
-  await navigator.locks.request(name, { signal }, () => hold(tell)).catch(() => undefined)
+  await navigator.locks
+    .request(name, { ifAvailable: true }, (lock) => (lock === null ? waitForTurn() : hold(tell)))
+    .catch(() => undefined)
   others.close()
 }
 

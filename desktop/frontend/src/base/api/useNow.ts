@@ -9,8 +9,10 @@ const staleMs = 60_000
 /** Unix milliseconds by the node's clock, renewed every few seconds; null before its first answer. */
 export function useNow(): number | null {
   const node = useNode()
-  const [passedMs, setPassedMs] = useState(0)
   const { dataUpdatedAt } = node
+  const [passedMs, setPassedMs] = useState(() =>
+    node.data === undefined ? 0 : Math.min(Math.max(0, Date.now() - dataUpdatedAt), staleMs),
+  )
   useEffect(() => {
     const passed = () => Math.min(Math.max(0, Date.now() - dataUpdatedAt), performance.now() - since + staleMs)
     const since = performance.now()

@@ -53,7 +53,6 @@ export function ListPage({ schema, collection }: CollectionProps) {
   const deleted = useDeletedPage(collection.id, state.cursors.at(-1), state.deleted)
   const query = state.deleted ? deleted : found
   const inWorkOrder = useWorkOrder(collection, state, search)
-  const counts = useCounts(collection, state)
   const { markOpened, takeOpened } = useListMemory()
   const readOnly = useReadOnly(collection)
   // What needs an origin is made on the origin's page.
@@ -64,8 +63,9 @@ export function ListPage({ schema, collection }: CollectionProps) {
   const create = () => navigate(paths.new(collection.id))
   const rows = useRef<HTMLDivElement>(null)
   useShortcuts({ ...useRowKeys(rows), ...(mayCreate ? { n: create } : {}) })
-  // When the rows arrive, those that fit on the screen are painted first.
+  // When the rows arrive, those that fit on the screen are painted first. The others and the counts follow.
   const whole = useDeferredValue(query.data !== undefined)
+  const counts = useCounts(collection, state, whole)
   useReturnToRow(rows, takeOpened, whole)
 
   const draw = (page: Found | DeletedPage) => {

@@ -8,24 +8,24 @@ import type { ListState } from '../../base/schema/search'
 export type Counts = Record<'all' | 'open' | 'mine' | 'overdue' | 'urgent', number | undefined>
 
 /** Of a list's conditions, only the commune narrows the counts. */
-export function useCounts(collection: Collection, { commune }: ListState): Counts {
+export function useCounts(collection: Collection, { commune }: ListState, wanted: boolean): Counts {
   const role = useNode().data?.role
   const hasMine = collection.assigned !== undefined && role !== undefined && role !== 'province'
   const urgent = findField(collection, collection.urgent ?? '')
   const open = { open: true, ...(commune === null ? {} : { commune }) }
   return {
-    all: useCount(collection, { ...open, open: false }),
-    open: useCount(collection, open),
-    mine: useCount(collection, { ...open, whose: 'mine' }, hasMine),
-    overdue: useCount(collection, { ...open, overdue: true }),
+    all: useCount(collection, { ...open, open: false }, wanted),
+    open: useCount(collection, open, wanted),
+    mine: useCount(collection, { ...open, whose: 'mine' }, wanted && hasMine),
+    overdue: useCount(collection, { ...open, overdue: true }, wanted),
     urgent: useCount(
       collection,
       { ...open, filters: [{ field: urgent?.name ?? '', op: 'eq', value: true }] },
-      urgent?.filter === true,
+      wanted && urgent?.filter === true,
     ),
   }
 }
 
-function useCount(collection: Collection, search: Search, applies = true): number | undefined {
+function useCount(collection: Collection, search: Search, applies: boolean): number | undefined {
   return useSearchPage(collection.id, { ...search, limit: 1 }, applies && collection.due !== undefined).data?.total
 }

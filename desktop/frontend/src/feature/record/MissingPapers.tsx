@@ -2,6 +2,7 @@
 import { Checkbox, Textarea } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
+import { readsSettings } from '../../base/api/changes'
 import { useApi } from '../../base/api/queries'
 import type { Field, Procedure } from '../../base/api/types'
 import { inputId } from '../fields/FieldInput'
@@ -19,6 +20,7 @@ export function useProcedure(code: string): Procedure | null {
   return (
     useQuery({
       queryKey: ['procedure', code],
+      ...readsSettings,
       queryFn: () => api.procedure(code),
       enabled: code !== '' && code !== unlisted,
       staleTime: Infinity,

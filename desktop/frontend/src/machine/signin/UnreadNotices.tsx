@@ -1,6 +1,7 @@
 // What the program has to tell this officer. It stays among her alerts until she says that she has read it.
 import { Button } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
+import { readsSettings } from '../../base/api/changes'
 import { useApi, useWrite } from '../../base/api/queries'
 import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
@@ -15,7 +16,7 @@ const queryKey = ['office', 'notices']
 export function UnreadNotices() {
   const { t, label } = useWords(signInTexts)
   const api = useApi(signInCalls)
-  const unread = useQuery({ queryKey, queryFn: api.unreadNotices }).data ?? []
+  const unread = useQuery({ queryKey, ...readsSettings, queryFn: api.unreadNotices }).data ?? []
   const read = useWrite(queryKey, api.readNotices)
   if (unread.length === 0) return null
   return (

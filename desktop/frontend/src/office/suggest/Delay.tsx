@@ -1,5 +1,6 @@
 // The chance of being late, in words and with its main reason.
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
+import { readsWork } from '../../base/api/changes'
 import { useApi } from '../../base/api/queries'
 import type { Rec } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
@@ -16,6 +17,7 @@ export function useDelays(of: { collection: string; id: string }[]): Delays | un
   const enabled = useSuggests('late')
   const { data } = useQuery({
     queryKey: ['records', 'delays', records],
+    ...readsWork,
     queryFn: () => api.delays(records),
     enabled,
     placeholderData: keepPreviousData,

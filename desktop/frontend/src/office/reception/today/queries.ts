@@ -1,15 +1,25 @@
 // What an officer's first page reads.
-import { keepPreviousData, useQuery } from '@tanstack/react-query'
+import { keepPreviousData, queryOptions, useQuery } from '@tanstack/react-query'
+import { readsWork } from '../../../base/api/changes'
+import type { Api } from '../../../base/api/client'
 import { useApi, minuteMs } from '../../../base/api/queries'
 import type { Heap, Whose } from '../../../base/api/types'
 import { todayCalls, type Reminders } from './calls'
 
+/** How many rows the first page opens with. */
+export const firstRows = 30
+
+export const todayQuery = (api: Api, heap: Heap | null, limit: number, whose: Whose | null = null, byRisk = false) =>
+  queryOptions({
+    queryKey: ['records', 'today', heap, limit, whose, byRisk],
+    queryFn: ({ signal }) => api.with(todayCalls).today(heap, limit, whose, signal, byRisk),
+    ...readsWork,
+  })
+
 /** What the officer has to do. It is of the records, and read again with them; time alone moves it too. */
 export function useToday(heap: Heap | null, limit: number, whose: Whose | null = null, byRisk = false) {
-  const api = useApi(todayCalls)
   return useQuery({
-    queryKey: ['records', 'today', heap, limit, whose, byRisk],
-    queryFn: ({ signal }) => api.today(heap, limit, whose, signal, byRisk),
+    ...todayQuery(useApi(), heap, limit, whose, byRisk),
     placeholderData: keepPreviousData,
     refetchInterval: minuteMs,
   })
@@ -20,6 +30,7 @@ export function useReminders(everyone: boolean, limit: number) {
   const api = useApi(todayCalls)
   return useQuery({
     queryKey: ['records', 'reminders', everyone, limit],
+    ...readsWork,
     queryFn: () => api.reminders(everyone, limit),
     refetchInterval: minuteMs,
   })

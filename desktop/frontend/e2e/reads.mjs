@@ -1,0 +1,100 @@
+// Counts what a page reads from its node. docs/benchmarks.md has the figures.
+import { deepEqual, equal, ok } from 'node:assert/strict'
+import * as as from './officer.mjs'
+
+const budgetBytes = 20_000
+/** This is longer than the page gathers events. */
+const quietMs = 2_000
+
+/** Opens a tab with the session of `office`, in which nothing is read by a timer. `reads` lists its requests. */
+async function openWatched(office) {
+  const desk = await as.openBeside(office)
+  await desk.page.addInitScript(() => (globalThis.setInterval = () => 0))
+  const reads = []
+  let lastMs = 0
+  let unanswered = 0
+  desk.page.on('request', (request) => {
+    const [, path] = request.url().split('/api/v0/')
+    if (path === undefined || path === 'events') return
+    const read = { asked: `${path} ${request.postData() ?? ''}`, bytes: 0 }
+    reads.push(read)
+    unanswered++
+    request
+      .sizes()
+      .then(
+        ({ responseBodySize }) => (read.bytes = responseBodySize),
+        () => undefined,
+      ) // The page has cancelled it.
+      .finally(() => {
+        unanswered--
+        lastMs = performance.now()
+      })
+  })
+  /** Returns the reads since the last call, once there are some and the page has come to rest. */
+  const settled = async () => {
+    const rests = async () => {
+      await desk.page.evaluate(() => new Promise((resolve) => globalThis.requestIdleCallback(() => resolve())))
+      return reads.length > 0 && unanswered === 0 && performance.now() - lastMs > quietMs
+    }
+    await as.until('the page at rest', rests, Boolean)
+    return reads.splice(0)
+  }
+  return { ...desk, settled }
+}
+
+async function save(colleague, register, values) {
+  const url = `${colleague.base}/api/v0/collections/${register}/records`
+  const answer = await colleague.page.request.post(url, {
+    headers: await as.sessionHeaders(colleague),
+    data: { values },
+  })
+  equal(answer.status(), 201, await answer.text())
+}
+
+export async function checkFirstReads(office) {
+  const { page, base, settled } = await openWatched(office)
+  // An event would rightly have the page ask again, so the real stream is opened and its events are held back.
+  await page.addInitScript(() => {
+    const send = globalThis.fetch
+    globalThis.fetch = async (url, init) => {
+      const answer = await send(url, init)
+      return url === '/api/v0/events' ? new Response(new ReadableStream(), answer) : answer
+    }
+  })
+  await page.goto(base)
+  await page.locator('[data-heap]').first().waitFor()
+  const asked = (await settled()).map((read) => read.asked)
+  console.log(`# the first page: ${asked.length} requests`)
+  deepEqual(
+    asked.filter((one, i) => asked.indexOf(one) < i),
+    [],
+  )
+  await page.context().close()
+}
+
+export async function checkReadsAfterSaves(office, colleague) {
+  const desk = await openWatched(office)
+  const { page, base, settled } = desk
+  const weigh = async (path, drawn, register, values) => {
+    await page.goto(base + path)
+    await page.locator(drawn).first().waitFor()
+    await settled()
+    await save(colleague, register, values)
+    const reads = await settled()
+    const bytes = reads.reduce((sum, read) => sum + read.bytes, 0)
+    console.log(`# ${path} after a save in ${register}: ${reads.length} requests, ${bytes} bytes`)
+    ok(bytes <= budgetBytes, reads.map((read) => `${read.bytes} ${read.asked}`).join('\n'))
+  }
+  const received = { NgayTiepNhan: new Date().toISOString() }
+  await weigh('/', '[data-heap]', 'copies', { NguoiYeuCau: 'Nông Văn Mẫu', GiayTo: 'Giấy khai sinh', SoBan: 1 })
+  await weigh('/c/dossiers', '[data-row]', 'petitions', { ...received, NoiDung: 'Đường hỏng' })
+
+  const before = await as.total(desk)
+  await save(colleague, 'dossiers', { ...received, MaTTHC: '2.000815', ChuHoSo: 'Nông Văn Mẫu' })
+  await as.until(
+    'the open list',
+    () => as.total(desk),
+    (total) => total === before + 1,
+  )
+  await page.context().close()
+}
