@@ -3,6 +3,7 @@ import type { Api } from '../api/client'
 import { canOutlivePage, type DraftRequest, type KeptDraft } from '../api/drafts'
 import { asProblem } from '../api/problem'
 import { claimDraft, newDraftKey, pickDraft } from './choice'
+import { redrawForm } from './ownText'
 
 /** It isn't put off by each key, so whoever types on and on has her draft kept too. */
 const pauseMs = 1_000
@@ -217,6 +218,6 @@ export class Keeper<T extends object | string> {
 
   private update(change: Partial<DraftState<T>>): void {
     this.state = { ...this.state, ...change }
-    this.listeners.forEach((listener) => listener())
+    this.listeners.forEach(redrawForm)
   }
 }

@@ -2,6 +2,7 @@
 // browser's calendar. Read its text with `readDay` or `readMoment`.
 import { ActionIcon, TextInput, type TextInputProps } from '@mantine/core'
 import { useRef } from 'react'
+import { useOwnText } from '../drafts/ownText'
 import { completeDate, parseDate, showDate, type DateKind } from '../format/time'
 import { useWords } from '../i18n'
 import { useNow } from '../api/useNow'
@@ -16,7 +17,8 @@ type Props = Omit<TextInputProps, 'value' | 'onChange'> & {
   near?: number
 }
 
-export function DateField({ kind = 'day', typed, onType, near, ...shown }: Props) {
+export function DateField({ kind = 'day', typed: inForm, onType, near, ...shown }: Props) {
+  const [typed, setTyped] = useOwnText(inForm, onType)
   const { t } = useWords()
   const now = useNow()
   const picker = useRef<HTMLInputElement>(null)
@@ -36,7 +38,7 @@ export function DateField({ kind = 'day', typed, onType, near, ...shown }: Props
         autoComplete="off"
         {...shown}
         value={typed}
-        onChange={(e) => onType(e.currentTarget.value)}
+        onChange={(e) => setTyped(e.currentTarget.value)}
         onBlur={(event) => {
           complete()
           shown.onBlur?.(event)

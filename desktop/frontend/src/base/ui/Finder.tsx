@@ -4,9 +4,12 @@ import { Combobox, InputBase, useCombobox } from '@mantine/core'
 import { useDebouncedValue } from '@mantine/hooks'
 import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { useRef, type FocusEventHandler, type KeyboardEvent, type KeyboardEventHandler, type ReactNode } from 'react'
+import { useOwnText } from '../drafts/ownText'
 import css from './finder.module.css'
 
 const pauseMs = 120
+/** Where the text may stand for itself, she usually types on, so the node isn't asked between two keys. */
+const longPauseMs = 250
 const freshMs = 5_000
 
 type Props<T> = {
@@ -36,12 +39,14 @@ type Props<T> = {
   inputContainer?: (input: ReactNode) => ReactNode
   /** Asks at each key, without waiting for a pause. */
   eager?: boolean
+  /** The text may stand for itself. Enter then takes only a find that is shown as chosen, and goes on to the form. */
+  optional?: boolean
 }
 
 export function Finder<T>({
   label,
   name,
-  text,
+  text: inForm,
   onText,
   find,
   scope,
@@ -52,12 +57,14 @@ export function Finder<T>({
   nothing,
   autoFocus = false,
   eager = false,
+  optional = false,
   ...shown
 }: Props<T>) {
+  const [text, setText] = useOwnText(inForm, onText)
   const client = useQueryClient()
   const latest = useRef('')
   const combobox = useCombobox({ onDropdownClose: () => combobox.resetSelectedOption() })
-  const [settled] = useDebouncedValue(text.trim(), pauseMs)
+  const [settled] = useDebouncedValue(text.trim(), optional ? longPauseMs : pauseMs)
   const asked = eager ? text.trim() : settled
   const found = useQuery({
     queryKey: ['find', scope, asked],
@@ -88,6 +95,10 @@ export function Finder<T>({
       (asked === wanted && !found.isPlaceholderData && combobox.getSelectedOptionIndex() >= 0)
     )
       return
+    if (optional) {
+      combobox.resetSelectedOption() // It was marked for an earlier text.
+      return asked === wanted && isSure(items[0]) ? take(items[0]) : undefined
+    }
     event.preventDefault()
     event.stopPropagation()
     latest.current = wanted
@@ -119,7 +130,7 @@ export function Finder<T>({
           {...shown}
           onChange={(event) => {
             latest.current = event.currentTarget.value.trim()
-            onText(event.currentTarget.value)
+            setText(event.currentTarget.value)
             combobox.openDropdown()
           }}
           onKeyDownCapture={enter}
@@ -136,7 +147,7 @@ export function Finder<T>({
               key={keyOf(item)}
               value={keyOf(item)}
               className={css.option}
-              data-first={(i === 0 && isSure(item)) || undefined}
+              data-first={(i === 0 && isSure(item) && (!optional || asked === text.trim())) || undefined}
             >
               {show(item, i)}
             </Combobox.Option>

@@ -1,6 +1,7 @@
 // The input of any field of any pack, chosen by the field's type and list alone.
 import { Autocomplete, Select, TagsInput, Textarea, TextInput } from '@mantine/core'
 import { memo, useState, type KeyboardEvent } from 'react'
+import { useOwnText } from '../../base/drafts/ownText'
 import { useWithheld } from '../../base/api/queries'
 import type { CodeList, Collection, Field } from '../../base/api/types'
 import { hasTyped } from '../../base/format/fold'
@@ -81,7 +82,8 @@ function useCommon({ field, error }: InputProps, format?: string) {
 
 function PlainInput(props: InputProps) {
   const { t } = useWords(fieldsTexts)
-  const { field, typed, onType } = props
+  const { field } = props
+  const [typed, onType] = useOwnText(props.typed, props.onType)
   const common = useCommon(props)
   const unit = unitOf(field)
   if (field.generated !== '')

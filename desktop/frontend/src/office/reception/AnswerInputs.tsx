@@ -7,6 +7,7 @@ import { useWords } from '../../base/i18n'
 import { useNow } from '../../base/api/useNow'
 import { DateField } from '../../base/ui/DateField'
 import { nameInput, offering, type Offer } from '../../base/ui/offers'
+import { TextField } from '../../base/ui/TextField'
 import { readAnswer, type Question, type Said } from './answers'
 import css from './reception.module.css'
 import type { Preview } from './calls'
@@ -87,13 +88,13 @@ export function AnswerInputs({ questions, said, set, known = {}, open = [], warn
             />
           )
         return (
-          <TextInput
+          <TextField
             key={name}
             {...common}
             {...(person === true && nameInput(typed, (text) => set(name, text), offers[name]))}
             inputMode={type === 'integer' ? 'numeric' : 'text'}
-            value={typed}
-            onChange={(event) => set(name, event.currentTarget.value)}
+            typed={typed}
+            onType={(text) => set(name, text)}
           />
         )
       })}

@@ -1,13 +1,12 @@
 // Who it is for. An earlier visitor or a resident fills the form by name, number or telephone; so does a card's code.
-import { TextInput } from '@mantine/core'
 import type { ReactNode } from 'react'
 import { useWords } from '../../base/i18n'
 import { useNow } from '../../base/api/useNow'
 import { DateField } from '../../base/ui/DateField'
-import { Deferred } from '../../base/ui/Deferred'
 import { Finder } from '../../base/ui/Finder'
 import { nameInput, offering } from '../../base/ui/offers'
 import { Card } from '../../base/ui/Page'
+import { TextField } from '../../base/ui/TextField'
 import { isToCome, knownPerson, nobody, readCard, type PersonDraft } from './person'
 import css from './reception.module.css'
 import { useListed } from './useListed'
@@ -49,24 +48,25 @@ export function PersonCard({ person, set, wrong, hamlet }: Props) {
             {...common}
             label={t('reception.name')}
             name="person-name"
+            unsure={{ ...common.unsure, is: (found) => person.number !== '' || common.unsure.is(found) }}
             {...nameInput(person.name, (name) => change({ name }))}
             text={person.name}
             onText={(name) => set(readCard(name) ?? { ...person, name })}
             error={wrong ? t('form.required') : undefined}
           />
         </div>
-        <TextInput
+        <TextField
           label={t('reception.number')}
           name="person-number"
           inputMode="numeric"
-          autoComplete="off"
-          value={person.number}
-          onChange={(e) => set(readCard(e.currentTarget.value) ?? { ...person, number: e.currentTarget.value })}
+          typed={person.number}
+          onType={(number) => set(readCard(number) ?? { ...person, number })}
         />
         <Finder<Found>
           {...common}
           label={t('reception.phone')}
           name="person-phone"
+          unsure={{ ...common.unsure, is: (found) => person.name !== '' || common.unsure.is(found) }}
           {...offering(phones)}
           text={person.phone}
           onText={(typed) => change({ phone: typed })}
@@ -79,14 +79,13 @@ export function PersonCard({ person, set, wrong, hamlet }: Props) {
           onType={(born) => change({ born })}
           error={isToCome(person.born, now) ? t('reception.toCome') : undefined}
         />
-        <Deferred>{hamlet}</Deferred>
+        {hamlet}
         <div className={css.wide}>
-          <TextInput
+          <TextField
             label={t('reception.address')}
             name="person-address"
-            autoComplete="off"
-            value={person.address}
-            onChange={(e) => change({ address: e.currentTarget.value })}
+            typed={person.address}
+            onType={(address) => change({ address })}
           />
         </div>
       </div>

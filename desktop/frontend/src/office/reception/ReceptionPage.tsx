@@ -4,6 +4,7 @@ import { Button, Checkbox } from '@mantine/core'
 import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import { useSearch } from 'wouter/use-browser-location'
+import { readsSettings } from '../../base/api/changes'
 import { PaperReader, type FromPaper } from '../suggest/PaperReader'
 import { isKeyUsed, newKey } from '../../base/api/idempotency'
 import { useApi, useNode } from '../../base/api/queries'
@@ -19,7 +20,6 @@ import { procedureText } from '../../base/i18n/procedures'
 import { useNow } from '../../base/api/useNow'
 import { holdersOf, otherThan, SharedNumber } from '../../people/households/SharedNumber'
 import { findField } from '../../base/schema/fields'
-import { Deferred } from '../../base/ui/Deferred'
 import { Form } from '../../base/ui/Form'
 import { bringIntoView } from '../../base/ui/Note'
 import { Card, Page } from '../../base/ui/Page'
@@ -33,6 +33,7 @@ import { DueCard } from './DueCard'
 import { FeeCard } from './FeeInputs'
 import { feeText } from './fees'
 import { HamletInput } from './HamletInput'
+import { enterGoesOn } from './nextEmpty'
 import { PapersCard, tickAllKey } from './PapersCard'
 import { lacksAmount, noFee } from './payment'
 import { PersonCard } from './PersonCard'
@@ -107,6 +108,7 @@ function Reception({ collection, begunWith, draft, set: keep, kept, openWhole }:
   const now = useNow()
   const procedure = useQuery({
     queryKey: ['procedure', draft.code],
+    ...readsSettings,
     queryFn: () => api.procedure(draft.code),
     enabled: draft.code !== '',
     staleTime: Infinity,
@@ -266,78 +268,67 @@ function Reception({ collection, begunWith, draft, set: keep, kept, openWhole }:
         }
       >
         <div className={css.columns}>
-          <div className={css.column}>
-            <Deferred>
-              <PaperReader
-                wanted={['procedure', 'name', 'number', 'born', 'address', 'phone']}
-                has={(part) => (part === 'procedure' ? draft.what : draft.person[part])}
-                onAccept={fromPaper}
-              />
-            </Deferred>
-            <Deferred>
-              <ProcedureFinder
-                label={t('reception.what')}
-                text={draft.asked}
-                onText={(text) => set({ ...chosen, asked: text, code: '', what: '' })}
-                onPick={({ code, name }) => {
-                  set({ ...chosen, asked: procedureText(name), code, what: name })
-                  toPerson()
-                }}
-                error={lacking && draft.what === '' ? t('reception.whatNeeded') : undefined}
-                autoFocus
-              />
-            </Deferred>
-            <Deferred>
-              <PersonCard
-                person={draft.person}
-                set={(person) => set({ person, ...(isOther(person) ? { hamlet: '' } : {}) })}
-                hamlet={<HamletInput collection={collection} draft={draft} set={set} />}
-                wrong={lacking && draft.person.name.trim() === ''}
-              />
-            </Deferred>
+          <div className={css.column} onKeyDown={enterGoesOn}>
+            <PaperReader
+              wanted={['procedure', 'name', 'number', 'born', 'address', 'phone']}
+              has={(part) => (part === 'procedure' ? draft.what : draft.person[part])}
+              onAccept={fromPaper}
+            />
+            <ProcedureFinder
+              label={t('reception.what')}
+              text={draft.asked}
+              onText={(text) => set({ ...chosen, asked: text, code: '', what: '' })}
+              onPick={({ code, name }) => {
+                set({ ...chosen, asked: procedureText(name), code, what: name })
+                focus('person-name') // A frame later, her next keys would already have gone astray.
+              }}
+              error={lacking && draft.what === '' ? t('reception.whatNeeded') : undefined}
+              autoFocus
+            />
+            <PersonCard
+              person={draft.person}
+              set={(person) => set({ person, ...(isOther(person) ? { hamlet: '' } : {}) })}
+              hamlet={<HamletInput collection={collection} draft={draft} set={set} />}
+              wrong={lacking && draft.person.name.trim() === ''}
+            />
             <SharedNumber name={draft.person.name} number={draft.person.number} />
-            <Deferred>
-              <Similar collection={collection} draft={draft} />
-            </Deferred>
+            <Similar collection={collection} draft={draft} />
             {questions.length > 0 && (
-              <Deferred>
-                <AsksCard
-                  questions={questions}
-                  said={said}
-                  set={(field, typed) => answer({ [field]: typed })}
-                  offers={offers}
-                  known={knownIn(collection, draft, now ?? 0)}
-                  open={stillOpen}
-                  warnings={preview?.warnings ?? []}
-                  roles={roles}
-                  role={role}
-                  setRole={(name) => set({ role: name })}
-                />
-              </Deferred>
+              <AsksCard
+                questions={questions}
+                said={said}
+                set={(field, typed) => answer({ [field]: typed })}
+                offers={offers}
+                known={knownIn(collection, draft, now ?? 0)}
+                open={stillOpen}
+                warnings={preview?.warnings ?? []}
+                roles={roles}
+                role={role}
+                setRole={(name) => set({ role: name })}
+              />
             )}
           </div>
           <div className={css.column}>
-            {procedure !== undefined && (
-              <Deferred>
-                <PapersCard procedure={procedure} draft={draft} set={set} />
-              </Deferred>
-            )}
+            {procedure !== undefined && <PapersCard procedure={procedure} draft={draft} set={set} />}
             {draft.what !== '' && (
-              <Deferred key={kept.restoredMs}>
-                <DueCard procedure={procedure} draft={draft} set={set} due={due} loading={dueLoading} />
-              </Deferred>
+              <DueCard
+                key={kept.restoredMs}
+                procedure={procedure}
+                draft={draft}
+                set={set}
+                due={due}
+                loading={dueLoading}
+              />
             )}
             {draft.what !== '' && collection.fee !== undefined && (
-              <Deferred>
-                <FeeCard
-                  collection={collection}
-                  draft={draft.fee}
-                  set={(fee) => set({ fee })}
-                  preview={preview}
-                  loading={feeLoading}
-                  rules={(procedure?.fees ?? []).length > 0 ? feeText(procedure, t) : ''}
-                />
-              </Deferred>
+              <FeeCard
+                collection={collection}
+                draft={draft.fee}
+                set={(fee) => set({ fee })}
+                preview={preview}
+                loading={feeLoading}
+                rules={(procedure?.fees ?? []).length > 0 ? feeText(procedure, t) : ''}
+              />
             )}
             <Card title={t('reception.slip')} aside={t('reception.slipHint')}>
               {findField(collection, declinedField) !== undefined && (

@@ -15,14 +15,22 @@ function cardDay(digits: string): string {
 
 /** Reads a scanned identity card: number|older number|name|born|sex|address|issued. Null for anything else. */
 export function readCard(text: string): PersonDraft | null {
-  const [number, , name, born, , address] = text.split('|').map((part) => part.trim())
+  const [number, , name, born, , address, issued = ''] = text.split('|').map((part) => part.trim())
   if (number === undefined || !/^\d{12}$/.test(number) || name === undefined || name === '') return null
+  if (cardDay(issued) === '') return null // A scanner types key by key, and hasn't finished yet.
   return { name, number, phone: '', address: address ?? '', born: cardDay(born ?? '') }
 }
 
 /** Somebody who was here before. */
 export function knownPerson({ name, number, phone, address, born }: PersonDraft): PersonDraft {
   return { name, number, phone, address, born: showDate(born) }
+}
+
+/** Whether typed text is all of somebody's name, number or telephone. Accents count if any were typed. */
+export function identifies(typed: string, { name, number, phone }: PersonDraft): boolean {
+  const plain = (text: string) => text.normalize().toLowerCase().split(/\s+/).join(' ').trim()
+  if (/\d/.test(typed)) return [number, phone].map(digits).includes(digits(typed))
+  return [plain(name), folded(plain(name))].includes(plain(typed))
 }
 
 /** Whether text says that there is no such thing, such as no identity card. */

@@ -197,3 +197,57 @@ it('forgets its warnings when the draft is discarded', async () => {
   await userEvent.click(screen.getByRole('button', { name: 'Bỏ bản nháp' }))
   expect(screen.queryByText('Hãy kiểm tra lại:')).toBeNull()
 })
+
+const input = (name: string) => document.querySelector(`input[name="${name}"]`) as HTMLInputElement
+const visitor = {
+  name: 'Lò Thị Hòa',
+  number: '099196000123',
+  phone: '0900000001',
+  address: 'Bản Mới',
+  born: '1996-02-14',
+}
+
+async function openWithVisitors(...visitors: (typeof visitor)[]) {
+  await open(() => Promise.resolve(due), whole, { people: vi.fn().mockResolvedValue(visitors) }, asking)
+  await waitFor(() => expect(document.activeElement).toBe(input('person-name')))
+}
+
+async function enterOverList(text: string) {
+  await userEvent.keyboard(text)
+  await screen.findAllByRole('option', { name: /Bản Mới/ })
+  await userEvent.keyboard('{Enter}')
+}
+
+it.each(['lo thi hoa', 'Lò Thị Hòa', '0900 000 001'])(
+  'takes the visitor at "%s", and skips what is known',
+  async (text) => {
+    await openWithVisitors(visitor)
+    await enterOverList(text)
+    expect(input('person-number').value).toBe(visitor.number)
+    await waitFor(() => expect(document.activeElement).toBe(input('said-TenTre')))
+  },
+)
+
+it.each([
+  ['Lò Thị Mới', [visitor]],
+  ['Lò Thị Hoa', [visitor]],
+  ['Lò Thị Hòa', [visitor, { ...visitor, number: '099171000124' }]],
+])('keeps "%s" at Enter, which names no single visitor', async (name, visitors) => {
+  await openWithVisitors(...visitors)
+  await enterOverList(name)
+  expect([input('person-name').value, input('person-number').value]).toEqual([name, ''])
+  expect(document.activeElement).toBe(input('person-number'))
+})
+
+it("keeps the applicant who gives a relative's telephone", async () => {
+  await openWithVisitors(visitor)
+  await enterOverList('Lò Văn Con{Enter}{Enter}0900000001')
+  expect([input('person-name').value, input('person-phone').value]).toEqual(['Lò Văn Con', '0900000001'])
+})
+
+it('reads a card that a scanner types key by key, and prefers it to a namesake', async () => {
+  await openWithVisitors(visitor)
+  await enterOverList('099171000124||Lò Thị Hòa|01031971|Nữ|Bản Cũ|02012022')
+  const shown = ['name', 'number', 'born', 'address'].map((name) => input(`person-${name}`).value)
+  expect(shown).toEqual(['Lò Thị Hòa', '099171000124', '01/03/1971', 'Bản Cũ'])
+})

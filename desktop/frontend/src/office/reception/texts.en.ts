@@ -47,7 +47,7 @@ export default {
   drafts: { park: 'Park', parked: 'The reception is parked.', parkedHint: 'Open it again on the page Today.' },
   reception: {
     kept: 'Draft saved.',
-    keys: 'Ctrl Enter saves and prints the slip.',
+    keys: 'Enter: next field. Ctrl Enter: save, print.',
     clear: 'Start over',
     what: 'What does the citizen need?',
     whatHint: 'Type a few words of the procedure’s name; accents are optional',

@@ -47,7 +47,7 @@ export const receptionTexts = defineTexts({
   drafts: { park: 'Tạm gác', parked: 'Đã tạm gác hồ sơ.', parkedHint: 'Mở lại ở trang Hôm nay.' },
   reception: {
     kept: 'Đã lưu nháp.',
-    keys: 'Ctrl Enter để lưu và in phiếu.',
+    keys: 'Enter: sang ô trống. Ctrl Enter: lưu, in.',
     clear: 'Nhập lại từ đầu',
     what: 'Người dân cần gì?',
     whatHint: 'Gõ vài chữ, không cần dấu: khai sinh, chung thuc…',

@@ -6,14 +6,14 @@ import { asApplicant, describe } from '../../people/residents/residents'
 import { useSeesResidents } from '../../people/households/rights'
 import { useSource } from '../../people/residents/SourceLine'
 import { useWords } from '../../base/i18n'
-import type { PersonDraft } from './person'
+import { identifies, type PersonDraft } from './person'
 import { residentsCalls } from '../../people/residents/calls'
 import { receptionCalls } from './calls'
 import { residentsTexts } from '../../people/residents/texts'
 import { receptionTexts } from './texts'
 
-/** `resident` is the id of her record, if she was found in the list of households. */
-export type Found = PersonDraft & { about: string; resident?: string }
+/** `resident` is her id in the list of households. `sure` marks the only visitor whom the typed text names in full. */
+export type Found = PersonDraft & { about: string; resident?: string; sure?: boolean }
 
 export function usePeopleFinder() {
   const { t } = useWords(receptionTexts, residentsTexts)
@@ -30,9 +30,11 @@ export function usePeopleFinder() {
     const newcomers = listed.residents.filter(
       ({ name, number }) => !visitors.some((known) => number !== '' && known.number === number && known.name === name),
     )
+    const named = visitors.filter((known) => identifies(text, known))
     return [
-      ...visitors.map((known) => ({
+      ...[...new Set([...named, ...visitors])].map((known) => ({
         ...known,
+        sure: named.length === 1 && named[0] === known,
         about: dotted(showDate(known.born), known.address, known.phone, known.number),
       })),
       ...newcomers.map((resident) => ({
@@ -44,6 +46,7 @@ export function usePeopleFinder() {
   }
   return {
     find,
+    optional: true,
     scope: seesResidents ? 'people and residents' : 'people',
     keyOf: (found: Found) => found.resident ?? `${found.name}|${found.number}|${found.phone}|${found.address}`,
     show: (found: Found) => (
@@ -51,7 +54,7 @@ export function usePeopleFinder() {
         {found.name} <small>{found.about}</small>
       </>
     ),
-    // Many residents share a name, so Enter takes none that the officer hasn't marked.
-    unsure: { is: (found: Found) => found.resident !== undefined, hint: `${source} ${t('residents.askFirst')}` },
+    // Many people share a name, so Enter takes no other unless the officer has marked her.
+    unsure: { is: (found: Found) => found.sure !== true, hint: `${source} ${t('residents.askFirst')}` },
   }
 }
