@@ -57,7 +57,7 @@ func (d *drive) aside(word []byte) {
 	var err error
 	switch {
 	case d.talk != nil:
-		err = d.talk.Heard(word)
+		err, d.mayAnswer = d.talk.Heard(word), true
 	case d.alone && d.r.cfg.Asides != nil:
 		err = d.r.cfg.Asides.Read(d.p.Device, word)
 	}

@@ -71,6 +71,7 @@ type drive struct {
 	overtime          bool             // the session's time is up
 	spoke             bool             // the peer said something
 	talk              Talk             // nil without Config.Asides
+	mayAnswer         bool             // talk has heard something since it was last asked for a message
 	own               error            // what went wrong on this node
 }
 
@@ -218,6 +219,10 @@ func (d *drive) loop(ctx context.Context) error {
 		}
 		if d.behind() {
 			d.noteChange(ctx)
+			continue
+		}
+		if d.mayAnswer { // Nothing else would wake an idle session for the answer.
+			d.mayAnswer = false
 			continue
 		}
 		select {
