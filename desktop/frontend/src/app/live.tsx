@@ -19,7 +19,7 @@ const longestMs = 1600
 const patienceMs = 3_000
 // The schema and procedures too: what the office or its province adds to them are records.
 const followed: unknown[] = ['session', 'office', 'node', 'records', 'inbox', 'kpis', 'schema', 'procedure']
-// Figures say which machines are out of touch.
+// Figures say which machines are out of touch, unless they declare what they read.
 const ofLines: unknown[] = ['node', 'kpis']
 
 const LiveContext = createContext(true)
@@ -53,7 +53,7 @@ export function LiveUpdates({ children }: { children: ReactNode }) {
 function refresh(client: QueryClient, messages: string[]) {
   const schema = client.getQueryData<Schema>(['schema'])
   const tests = messages.map((message) => {
-    if (message === 'node') return (query: Query) => ofLines.includes(query.queryKey[0])
+    if (message === 'node') return (query: Query) => ofLines.includes(query.queryKey[0]) && query.meta === undefined
     const { only } = (message.startsWith('{') ? JSON.parse(message) : {}) as { only?: Change }
     return (query: Query) => only === undefined || schema === undefined || isConcerned(query, only, schema)
   })

@@ -1,5 +1,6 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { navigate, useSearch } from 'wouter/use-browser-location'
+import { readsRegisters } from '../../base/api/changes'
 import type { Api } from '../../base/api/client'
 import { asProblem } from '../../base/api/problem'
 import { useApi } from '../../base/api/queries'
@@ -7,13 +8,21 @@ import { splits, type Question, overviewCalls } from './calls'
 
 type FigureApi = Api & ReturnType<typeof overviewCalls>
 
+const readsSteps = readsRegisters(({ due, moves }) => due !== undefined || moves.length > 0)
+
 /** Reads again after every change, and every minute, since time alone moves figures. */
-export function useFigures<T>(key: unknown[], read: (api: FigureApi) => Promise<T>, enabled = true) {
+export function useFigures<T>(
+  key: unknown[],
+  read: (api: FigureApi) => Promise<T>,
+  enabled = true,
+  reads?: typeof readsSteps,
+) {
   const api = useApi(overviewCalls)
   return useQuery({
     queryKey: ['kpis', ...key],
     queryFn: () => read(api),
     enabled,
+    ...reads,
     placeholderData: keepPreviousData,
     refetchInterval: ({ state }) =>
       state.error !== null && asProblem(state.error).code === 'unavailable' ? 2_000 : 60_000,
@@ -21,7 +30,7 @@ export function useFigures<T>(key: unknown[], read: (api: FigureApi) => Promise<
 }
 
 export const useLeaderRows = (of: 'overdue' | 'urgent' | 'approvals', limit: number, enabled = true) =>
-  useFigures([of, limit], (api) => api.leaderRows(of, limit), enabled)
+  useFigures([of, limit], (api) => api.leaderRows(of, limit), enabled, readsSteps)
 
 /** What a leader's pages open with: this month or, in its first ten days, the last 30 days. */
 export const recent: Question = { period: 'recent' }

@@ -7,7 +7,7 @@ import { todayTexts } from './texts'
 
 export function useMenuRows({ at, registers, seat, hasToday, counted }: MenuContext): MenuRow[] {
   const { t } = useWords(todayTexts)
-  const { count } = useQueue(hasToday)
+  const { count } = useQueue(hasToday, 1)
   return [
     {
       id: 'today',

@@ -13,10 +13,11 @@ import { useReports } from '../../reports/queries'
 import { reportsPaths } from '../../reports/routes'
 import { reportsFirstTexts } from '../../reports/texts.first'
 import { useChangedSheets, useWaitingSheets } from '../../scores/waiting'
+import { firstRows } from './queries'
 import { todayTexts } from './texts'
 
 /** How many rows are read at first, and at each “show more”. */
-export const sizes = [30, 100, 200] as const
+export const sizes = [firstRows, 100, 200] as const
 
 /** An item of the queue that is done on a page of its own. */
 export type Errand = { to: string; text: string; detail?: string; action?: string }
