@@ -5,7 +5,7 @@ package main
 type cli struct {
 	Run        runCmd        `cmd:"" group:"everyone" help:"Run the node of a directory; where there is none yet, the page founds an office." vi:"Chạy nút của một thư mục; nếu chưa có, trang sẽ giúp lập văn phòng."`
 	Status     statusCmd     `cmd:"" group:"everyone" help:"Show who a node is, whom it reaches, what waits, its disk, backup and version." vi:"Cho biết nút là máy nào, nối với ai, việc đang chờ, ổ đĩa, sao lưu và phiên bản."`
-	Doctor     doctorCmd     `cmd:"" group:"everyone" help:"Check the network, clock, certificate, disk and background work, and say what to do." vi:"Kiểm tra mạng, đồng hồ, chứng thư, ổ đĩa và việc nền, rồi nói cần làm gì."`
+	Doctor     doctorCmd     `cmd:"" group:"everyone" help:"Check the network, clock, certificate, disk and background work, and say what to do." vi:"Kiểm tra mạng, đồng hồ, chứng thư, ổ đĩa và tác vụ tự động, rồi nói cần làm gì."`
 	Clock      clockCmd      `cmd:"" group:"everyone" help:"Show or correct the time." vi:"Xem hoặc sửa ngày giờ."`
 	SignIn     signInCmd     `cmd:"" group:"everyone" name:"signin" help:"Print a new one-time sign-in link for a running node." vi:"In một liên kết đăng nhập một lần mới của nút đang chạy."`
 	Demo       demoCmd       `cmd:"" group:"everyone" help:"Run a province and the box and laptop of one commune, with generated data." vi:"Chạy thử máy chủ tỉnh, hộp văn phòng và máy xách tay của một xã, với dữ liệu do máy sinh."`

@@ -290,7 +290,7 @@ func (s *Service) checkBackup(d *Diagnosis) (checks []HealthCheck) {
 		switch {
 		case to.Problem == nil:
 		case to.Connected && !to.Foreseen:
-			checks = append(checks, troubled(trouble.BackupFailed, "Lần tự sao lưu gần nhất không thành: %s",
+			checks = append(checks, troubled(trouble.BackupFailed, "Lần tự sao lưu gần nhất không thành công: %s",
 				"The latest daily backup has failed: %s", *to.Problem))
 		case connected && !to.Connected: // Of drives that take turns, one is enough.
 			checks = append(checks, check(id, Note, "Một ổ sao lưu khác đã gặp lỗi: %s",
@@ -359,12 +359,12 @@ func (s *Service) checkLoops() (checks []HealthCheck) {
 		if l.Failures >= loopFailsAfter {
 			code = trouble.Task
 		}
-		checks = append(checks, troubled(code, "Việc nền %s đã lỗi %d lần liền, và đang được thử lại.",
+		checks = append(checks, troubled(code, "Tác vụ tự động %s đã lỗi %d lần liền, và đang được thử lại.",
 			"The background task %s has failed %d times in a row, and is being retried.", constant(l.Name), l.Failures).
 			because(l.LastError))
 	}
 	if checks == nil {
-		return []HealthCheck{check("loops", OK, "Không việc nào trong %d việc nền bị lỗi.",
+		return []HealthCheck{check("loops", OK, "Cả %d tác vụ tự động đều không bị lỗi.",
 			"None of the %d background tasks is failing.", len(loops))}
 	}
 	return checks

@@ -10,6 +10,7 @@ import { DuplicateNumbers } from '../office/numbering/Notes'
 import { DatesAlert } from '../office/redating/DatesAlert'
 import { RunningDisasters } from '../office/reports/Disasters'
 import { Emergencies } from '../server/emergencies/Emergencies'
+import { SharedPasswordAlert } from '../machine/signin/SecondPassword'
 import { StaleCodesAlert } from '../machine/signin/StaleCodes'
 import { UnreadNotices } from '../machine/signin/UnreadNotices'
 import { ProtectionAsked } from '../machine/protection/notices'
@@ -66,6 +67,7 @@ export function useAlerts(live: boolean): { above: ReactNode; notices: NoticeBoa
       <ClockQuestion />
       <RollbackNotice />
       <StaleCodesAlert />
+      <SharedPasswordAlert />
       <DuplicateNumbers />
       <DatesAlert />
       <CollisionAlert />

@@ -22,7 +22,7 @@ export const appTexts = defineTexts({
   trouble: { tell: 'Hãy báo người quản trị.', open: 'Xem chi tiết' },
   problem: {
     nodeLost:
-      'Chương trình Vùng Xa trên máy này không trả lời. Những gì đang thấy là của lần đọc trước; trang tự nối lại.',
+      'Chương trình Vùng Xa trên máy này không trả lời. Thông tin đang hiện có thể đã cũ; trang sẽ tự kết nối lại.',
   },
   alerts: { title: 'Cảnh báo', others: '{{n}} cảnh báo khác' },
   other: {

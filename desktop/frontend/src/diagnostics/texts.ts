@@ -22,7 +22,12 @@ export const diagnosticsTexts = defineTexts({
     search: 'Đang lập lại mục lục tìm kiếm (đã xong {{done}} hồ sơ)',
     unread: '{{count}} hồ sơ bị hỏng, không có trong số liệu.',
   },
-  line: { down: 'mất kết nối', cut: 'đã cắt (trình diễn)', lost: 'máy đã bị cắt', refuses: 'từ chối máy này' },
+  line: {
+    down: 'mất kết nối',
+    cut: 'đã cắt (trình diễn)',
+    lost: 'máy đã bị cắt khỏi hệ thống',
+    refuses: 'từ chối máy này',
+  },
   demo: {
     title: 'Trình diễn: cắt và nối đường truyền',
     explain: 'Cắt một đường để thấy mọi việc vẫn chạy: lưu vẫn được, số chưa gửi tăng lên, rồi tự gửi khi nối lại.',
@@ -43,8 +48,8 @@ export const diagnosticsTexts = defineTexts({
   mainAway: {
     none: 'Máy này chưa tự gọi lên tỉnh được: việc đã lưu chờ máy chính, hoặc chuyển bằng USB.',
     whoUnlocks:
-      'Hãy nhờ người có mật khẩu riêng của máy chính tới mở khóa tại máy đó; mật khẩu dùng chung không mở được. Nếu những người đó đều vắng, quản trị viên mở bằng tờ khôi phục.',
+      'Hãy nhờ người có mật khẩu riêng của máy chính tới mở khóa tại máy đó; mật khẩu chung không mở được. Nếu những người đó đều vắng, người quản trị mở bằng tờ khôi phục.',
     check: 'Nếu đang ở trụ sở, hãy xem máy chính đã bật và có mạng chưa.',
-    goOn: 'Vẫn làm việc bình thường trên máy này được.',
+    goOn: 'Bạn vẫn có thể làm việc bình thường trên máy này.',
   },
 }).including(diagnosticsFirstTexts)

@@ -95,6 +95,7 @@ const usualAnswers = (): Partial<FakeApi> => ({
   namesHidden: () => Promise.resolve(false),
   abandonSession: () => Promise.resolve(undefined),
   reportActivity: () => Promise.resolve(undefined),
+  atOffice: () => Promise.resolve(true),
   sharedPasswords: () =>
     Promise.resolve({ shares: false, passwords: 0, behind: [], machines: [], with_password: [], with_slip: [] }),
   officerReviews: () => Promise.resolve([]),

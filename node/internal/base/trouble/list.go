@@ -10,7 +10,7 @@ var (
 		"vungxa province member status says what to do.")
 	freeSpace = text("Hãy xóa bớt tệp khác trên ổ đó, nhưng đừng xóa gì trong thư mục dữ liệu.",
 		"Remove other files from that disk, but nothing in the data directory.")
-	sendLog = text("Nếu kéo dài, hãy khởi động lại nút và gửi nhật ký cho người hỗ trợ.",
+	sendLog = text("Nếu kéo dài, hãy khởi động lại Vùng Xa và gửi nhật ký cho người hỗ trợ.",
 		"If that lasts, restart the node, and send its log to whoever supports it.")
 	setUpBackups = text("Hãy bật tự sao lưu hằng ngày ở Cài đặt › Sao lưu.",
 		"Set up daily backups under Settings › Backup.")
@@ -25,7 +25,7 @@ var (
 var All = []Trouble{
 	{Code: Lost, Gravity: Failed, Mender: Province, AtCentre: true,
 		Text:   text("một máy được báo mất và chưa bị cắt", "a machine was reported lost and isn't revoked"),
-		Advice: text("Hãy cắt máy đó, hoặc báo đã tìm thấy.", "Revoke it, or report that it was found.")},
+		Advice: text("Hãy cắt máy đó khỏi hệ thống, hoặc báo đã tìm thấy.", "Revoke it, or report that it was found.")},
 	{Code: Replace, Gravity: Failed, Mender: Province, AtCentre: true,
 		Text:   text("máy chính đã bị cắt và chưa được thay", "the main machine is revoked and not yet replaced"),
 		Advice: text("Hãy gửi thư mời cho máy thay thế.", "Send an invitation for the machine that replaces it.")},
@@ -36,18 +36,18 @@ var All = []Trouble{
 	{Code: Locked, Gravity: Failed, Mender: Officer, Check: "node",
 		Text: text("máy chính đang khóa, chờ nhập mật khẩu",
 			"the main machine is locked, and waits for a password"),
-		Advice: text("Hãy mở trang của nó và gõ mật khẩu của một cán bộ.",
+		Advice: text("Hãy mở trang của máy chính và gõ mật khẩu của một cán bộ.",
 			"Open its page and type an officer's password.")},
 	{Code: Stopped, Gravity: Failed, Mender: Officer, Check: "node",
-		Text: text("nút không chạy nên không đồng bộ", "the node isn't running, so it doesn't sync"),
-		Advice: text("Hãy mở cửa sổ Vùng Xa, khởi động dịch vụ của nó, hoặc dùng vungxa run.",
+		Text: text("chương trình không chạy nên không đồng bộ", "the node isn't running, so it doesn't sync"),
+		Advice: text("Hãy mở cửa sổ Vùng Xa, khởi động dịch vụ Vùng Xa, hoặc dùng vungxa run.",
 			"Open the Vùng Xa window, start its service, or use vungxa run.")},
 	{Code: Unopened, Gravity: Failed, Mender: Administrator, Check: "store",
 		Text:   text("không mở được kho dữ liệu", "the store can't be opened"),
 		Advice: text("Lệnh vungxa verify cho biết thêm.", "vungxa verify says more.")},
 	{Code: Revoked, Gravity: Failed, Mender: Province, Check: "certificate", Alert: NoAlert,
 		Text: text("tỉnh đã cắt máy này", "the province has revoked this machine"),
-		Advice: text("Hãy lấy việc chưa gửi ra bằng vungxa rescue, rồi nhờ quản trị viên thay máy. Khôi phục bản "+
+		Advice: text("Hãy lấy việc chưa gửi ra bằng vungxa rescue, rồi nhờ người quản trị thay máy. Khôi phục bản "+
 			"sao lưu không giúp được.",
 			"Take the unsent work out with vungxa rescue, and have the administrator replace the machine. "+
 				"Restoring a backup doesn't help.")},
@@ -118,14 +118,14 @@ var All = []Trouble{
 	{Code: Unflushed, Bit: 7, Gravity: Failed, Mender: Administrator, Check: "store", Alert: Banner,
 		Text: text("đừng dùng bản chương trình này cho hồ sơ thật",
 			"do not use this copy of the program for real records"),
-		Advice: text("Nó không ghi xuống đĩa ngay, nên mất điện có thể làm mất hồ sơ đã lưu. Hãy nhờ cài bản chính"+
-			" thức.",
+		Advice: text("Bản này không ghi xuống đĩa ngay, nên mất điện có thể làm mất hồ sơ đã lưu. Hãy nhờ cài bản"+
+			" chính thức.",
 			"It does not write to the disk at once, so a power cut can destroy saved records. Ask for an official"+
 				" version to be installed.")},
 	{Code: KeyFile, Bit: 8, Gravity: Failed, Mender: Administrator, Check: "store",
 		Text: text("tệp khóa của kho dữ liệu bị mất hoặc hỏng", "the store's key file is missing or damaged"),
 		Advice: text("Đừng tắt máy trước khi gửi hết việc đã lưu. Hãy tìm tệp keys hoặc keys.copy trong thùng "+
-			"rác hay mục cách ly của phần mềm diệt vi-rút, và trả về thư mục dữ liệu. Còn một tệp lành thì khởi "+
+			"rác hay mục cách ly của phần mềm diệt vi-rút, và trả về thư mục dữ liệu. Còn một tệp tốt thì khởi "+
 			"động lại là xong. Nếu không, hãy khôi phục bản sao lưu bằng vungxa restore.",
 			"Don't switch it off until all its saves are sent. Look for the file keys or keys.copy in the bin or "+
 				"the antivirus program's quarantine, and put it back in the data directory. With one of them sound, "+
@@ -137,9 +137,9 @@ var All = []Trouble{
 			"Stop the program, and run vungxa repair --from BACKUP.")},
 	{Code: Rejected, Gravity: Failed, Mender: Administrator, Check: "connection", Alert: NoAlert,
 		Text: text("máy khác từ chối máy này", "another machine refuses this one"),
-		Advice: text("Hãy hỏi quản trị viên xem máy này có bị cắt hoặc chặn không: lệnh vungxa machines ở máy kia "+
-			"cho biết. Nếu máy kia vừa khôi phục từ bản sao lưu cũ, có thể nó chưa biết máy này: khi đó "+
-			"quản trị viên của tỉnh bấm Nhận lại, theo thông báo ở trang đầu. Việc đã lưu vẫn còn ở đây.",
+		Advice: text("Hãy hỏi người quản trị xem máy này có bị cắt hoặc chặn không: lệnh vungxa machines ở máy kia "+
+			"cho biết. Nếu máy kia vừa khôi phục từ bản sao lưu cũ, có thể máy đó chưa biết máy này: khi đó "+
+			"người quản trị của tỉnh bấm Nhận lại, theo thông báo ở trang đầu. Việc đã lưu vẫn còn ở đây.",
 			"Ask the administrator whether this machine is revoked or blocked: vungxa machines on the other one "+
 				"tells. If that was just restored from an old backup, it may not know this machine. A province's "+
 				"administrator then presses Take back, from the notice on its first page. What was saved here is "+
@@ -156,7 +156,7 @@ var All = []Trouble{
 		Detailed: text("{n} tệp đính kèm bị mất hoặc hỏng, chưa lấy lại được",
 			"attachments that have vanished or are damaged, and aren't back yet: {n}"),
 		Advice: text("Hãy cắm ổ sao lưu, bật các máy khác và xem mục cách ly của phần mềm diệt vi-rút. Ở trang Máy"+
-			" này, quản trị viên xem được đó là những tệp nào và có thể chấp nhận mất tệp.",
+			" này, người quản trị xem được đó là những tệp nào và có thể chấp nhận mất tệp.",
 			"Connect the backup drive, switch the other machines on, and look in the antivirus program's "+
 				"quarantine. On the page This machine, an administrator sees which files they are, and can accept the"+
 				" loss.")},
@@ -171,7 +171,7 @@ var All = []Trouble{
 			"Open its page to confirm or correct it.")},
 	{Code: ClockEarly, Bit: 11, Gravity: Warning, Mender: Administrator, Check: "clock",
 		ExplainedBy: []Code{Clock},
-		Text: text("đồng hồ chỉ sớm hơn những việc đã xảy ra",
+		Text: text("đồng hồ bị chậm so với những việc đã ghi",
 			"the clock is before things that have already happened"),
 		Advice: text("Hãy sửa ngày, giờ và múi giờ ở máy bị sai, và bật tự đặt giờ. Nếu cứ tắt máy là lại sai, "+
 			"hãy thay pin đồng hồ. Đồng hồ sai làm sai hạn xử lý và thứ tự các lần lưu.",
@@ -182,15 +182,15 @@ var All = []Trouble{
 		ExplainedBy: []Code{Clock},
 		Text: text("đồng hồ của máy khác với giờ đã sửa trong Vùng Xa",
 			"the system's clock differs from the corrected time"),
-		Advice: text("Nếu giờ đã sửa mới là sai, hãy chạy `vungxa clock --confirm`. Nếu không, hãy chỉnh đồng "+
+		Advice: text("Nếu đã sửa nhầm giờ, hãy chạy `vungxa clock --confirm`. Nếu không, hãy chỉnh đồng "+
 			"hồ của máy.",
 			"If the correction is wrong, run `vungxa clock --confirm`. Otherwise set the system's clock.")},
 	{Code: Rollback, Bit: 13, Gravity: Warning, Mender: Administrator, Check: "rollback", Alert: NoAlert,
 		ExplainedBy: []Code{Copied},
-		Text: text("dữ liệu của máy đã được khôi phục hoặc chép từ nơi khác, và quản trị viên chưa kiểm tra "+
+		Text: text("dữ liệu của máy đã được khôi phục hoặc chép từ nơi khác, và người quản trị chưa kiểm tra "+
 			"xong",
 			"the machine has gone back in time or was copied, and no administrator has finished checking it"),
-		Advice: text("Quản trị viên đóng thông báo này trên trang đầu khi đã kiểm tra xong.",
+		Advice: text("Người quản trị đóng thông báo này trên trang đầu khi đã kiểm tra xong.",
 			"An administrator closes this on the first page once all is checked.")},
 	{Code: TemporaryCodes, Bit: 14, Gravity: Warning, Mender: Administrator,
 		Check: "rollback", Alert: NoAlert, OftenBrief: true,
@@ -205,17 +205,17 @@ var All = []Trouble{
 		Advice: sendLog},
 	{Code: Task, Bit: 16, Gravity: Failed, Mender: Administrator, Check: "loops", FoundByTrying: true,
 		ExplainedBy: []Code{DiskFull, CannotStore, Damage},
-		Text:        text("một việc nền bị lỗi liên tục", "a background task keeps failing"),
+		Text:        text("một tác vụ tự động bị lỗi liên tục", "a background task keeps failing"),
 		Advice:      sendLog},
 	{Code: TaskRetried, Bit: 17, Gravity: Warning, Mender: Administrator,
 		Check: "loops", Alert: NoAlert, OftenBrief: true, FoundByTrying: true,
 		ExplainedBy: []Code{DiskFull, CannotStore, Damage, Task},
-		Text: text("một việc nền bị lỗi và đang chờ thử lại",
+		Text: text("một tác vụ tự động bị lỗi và đang chờ thử lại",
 			"a background task has failed, and waits for a retry"),
 		Advice: sendLog},
 	{Code: Unreadable, Bit: 18, Gravity: Warning, Mender: Administrator, Check: "store", OftenBrief: true,
 		ExplainedBy: []Code{DiskFull, CannotStore, Damage},
-		Text: text("máy không đọc được một phần tình trạng của chính nó",
+		Text: text("máy không tự kiểm tra được đầy đủ tình trạng",
 			"the machine can't read some of its own state"),
 		Advice: sendLog},
 	{Code: Power, Gravity: Warning, Mender: Administrator,
@@ -224,7 +224,7 @@ var All = []Trouble{
 			"Check its backup battery, and shut it down properly.")},
 	{Code: BackupFailed, Bit: 20, Gravity: Warning, Mender: Administrator, Check: "backup", Page: "/settings/backup",
 		ExplainedBy: []Code{Damage, Files}, FoundByTrying: true,
-		Text: text("lần tự sao lưu gần nhất không thành", "the latest daily backup has failed"),
+		Text: text("lần tự sao lưu gần nhất không thành công", "the latest daily backup has failed"),
 		Advice: text("Hãy xem lý do ở Cài đặt › Sao lưu: ổ có thể đã đầy, bị khóa ghi hoặc hỏng.",
 			"Settings › Backup says why: the drive may be full, write-protected or broken.")},
 	{Code: Drive, Bit: 19, Gravity: Warning, Mender: Officer, Check: "backup", Page: "/settings/backup",
@@ -265,7 +265,7 @@ var All = []Trouble{
 			"a machine's program ({name}) is too old for what the province has sent (items: {n})"),
 		Advice: text("Hãy gửi cho xã phiên bản mới.", "Send it a newer release.")},
 	{Code: Firewall, Bit: 24, Gravity: Warning, Mender: Administrator, Check: "listen", Alert: NoAlert,
-		Text: text("tường lửa của Windows không cho máy khác gọi vào máy này",
+		Text: text("tường lửa của Windows không cho máy khác kết nối tới máy này",
 			"Windows Firewall doesn't let other machines call this one"),
 		Advice: text("Hãy mở tường lửa ở Cài đặt › Các máy, hoặc bằng vungxa firewall.",
 			"Open the firewall under Settings › Machines, or with vungxa firewall.")},

@@ -3,7 +3,7 @@ import { defineTexts } from '../../base/i18n/catalogue'
 export const tourTexts = defineTexts({
   tour: {
     title: 'Dùng thử Vùng Xa',
-    lead: 'Sổ sách của xã, dùng được cả khi mất mạng. Mọi thứ ở đây chạy trên máy của bạn; người và hồ sơ do máy sinh ra.',
+    lead: 'Sổ sách của xã, dùng được cả khi mất mạng. Mọi thứ ở đây chạy trên máy của bạn; người và hồ sơ đều là giả định.',
     chooseRole: 'Chọn một vai',
     name: 'Tham quan',
     take: 'Hoặc tham quan trong mười phút',
@@ -48,7 +48,7 @@ export const tourTexts = defineTexts({
       },
       merge: {
         go: 'Nối mạng lại',
-        text: 'Hai máy gặp lại nhau. Nếu bạn đã sửa tên ở cả hai máy, cả hai tên đều còn: hãy chọn tên đúng.',
+        text: 'Hai máy đã kết nối lại. Nếu bạn đã sửa tên ở cả hai máy, cả hai tên đều còn: hãy chọn tên đúng.',
       },
       people: {
         go: 'Xem các hộ dân',
@@ -62,7 +62,7 @@ export const tourTexts = defineTexts({
       },
       communes: {
         go: 'Xem các xã',
-        text: 'Tỉnh thấy xã nào im lặng và vì sao. Tìm xã của bạn, rồi bấm vào dòng của xã để xem các máy.',
+        text: 'Tỉnh thấy xã nào mất liên lạc và vì sao. Tìm xã của bạn, rồi bấm vào dòng của xã để xem các máy.',
         type: 'bao lam',
       },
       register: {

@@ -80,7 +80,7 @@ export const sharedTexts = defineTexts({
     rate_limited: 'Thử quá nhiều lần. Chờ một lát rồi thử lại.',
     read_only: 'Trang này chỉ để xem.',
     too_large: 'Nội dung quá lớn. Rút gọn rồi lưu lại.',
-    unavailable: 'Máy này chưa phục vụ được. Thử lại sau ít phút; nếu còn lỗi, báo người quản trị.',
+    unavailable: 'Máy này chưa sẵn sàng. Thử lại sau ít phút; nếu còn lỗi, báo người quản trị.',
     damaged: 'Dữ liệu trên máy này có chỗ hỏng. Báo người quản trị; đừng xóa gì.',
     internal: 'Máy này gặp lỗi. Thử lại; nếu còn lỗi, báo người quản trị.',
     unreachable: 'Chương trình Vùng Xa trên máy này không trả lời. Kiểm tra chương trình còn chạy không rồi thử lại.',
@@ -143,7 +143,7 @@ export const sharedTexts = defineTexts({
   figures: { commune: 'Xã' },
   reception: { title: 'Tiếp nhận' },
   reading: {
-    unchecked: 'Tệp có các từ này, nhưng máy này chưa đọc hết tệp nên chưa rõ chúng có đứng liền nhau không.',
+    unchecked: 'Tệp có các từ này, nhưng máy này chưa đọc hết tệp nên chưa rõ các từ có đứng liền nhau không.',
   },
   asks: { standing: 'Tình trạng', text: 'Nội dung' },
   submit: {

@@ -24,7 +24,7 @@ export const networkTexts = defineTexts({
   },
   age: { now: 'vừa xong', minutes: '{{count}} phút', hours: '{{count}} giờ', days: '{{count}} ngày' },
   lost: {
-    here: 'Tỉnh đã cắt máy này. Hãy gọi người quản trị.',
+    here: 'Tỉnh đã cắt máy này khỏi hệ thống. Hãy gọi người quản trị.',
     refused: '{{who}} không nhận máy này nữa. Hãy gọi người quản trị.',
   },
   mainAway: {

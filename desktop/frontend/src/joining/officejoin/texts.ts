@@ -4,11 +4,11 @@ export const officeJoinTexts = defineTexts({
   addMachine: {
     open: 'Thêm máy',
     opening: 'Đang chuẩn bị kết nối…',
-    typeCode: 'Mở Vùng Xa trên máy mới, rồi gõ vào đây mã 20 chữ và số mà nó hiện.',
+    typeCode: 'Mở Vùng Xa trên máy mới, rồi gõ vào đây mã 20 chữ và số hiện trên máy đó.',
     name: 'Tên của máy mới',
     proposedName: 'Máy số {{number}}',
     add: 'Thêm máy này',
-    awaiting: 'Đang chờ {{name}} gọi tới…',
+    awaiting: 'Đang chờ {{name}} kết nối…',
     notCalling: 'Nếu chờ lâu, ở máy mới hãy bấm “Máy chính không tìm thấy máy này?” và gõ địa chỉ: {{address}}',
     retype: 'Gõ lại mã',
     otherWays: 'Cách khác: mã ngắn hoặc USB',

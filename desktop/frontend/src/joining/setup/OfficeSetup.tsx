@@ -114,6 +114,7 @@ export function OfficeSetup({ api, secret, onFounded }: FoundingProps) {
           error={say(!faults.short && faults.different, t('password.different'))}
         />
       </div>
+      <p className={css.hint}>{t('setup.secondPassword')}</p>
       <Autocomplete
         label={t('setup.backups')}
         description={t(places?.length === 0 ? 'setup.backupsNoDrive' : 'setup.backupsHint')}

@@ -9,9 +9,9 @@ export const setupTexts = defineTexts({
       'Trên máy chính của văn phòng, mở Cài đặt › Các máy, bấm “Thêm máy” rồi “Cách khác”, và gõ mã hiện ở đó vào đây.',
     showCode: 'Trên máy chính, mở Cài đặt › Các máy, bấm “Thêm máy” và gõ mã này.',
     notFound: 'Máy chính không tìm thấy máy này?',
-    addressShown: 'Máy chính hiện địa chỉ của nó sau khi bạn gõ mã.',
+    addressShown: 'Địa chỉ sẽ hiện trên máy chính sau khi bạn gõ mã ở đó.',
     call: 'Gọi địa chỉ này',
-    calling: 'Đang gọi {{address}}. Máy chính chỉ trả lời sau khi mã được gõ ở đó.',
+    calling: 'Đang gọi {{address}}. Máy chính chỉ trả lời sau khi bạn gõ mã ở đó.',
     code: 'Mã',
     codeNeeded: 'Mã gồm 8 chữ và số.',
     machineFirst: 'Máy số 2',
@@ -39,7 +39,7 @@ export const setupTexts = defineTexts({
     letterHint: 'Gõ dòng trong khung của thư. Hồ sơ của văn phòng sẽ được gửi lên tỉnh. Chưa có thư thì để trống.',
     letterShort: 'Hãy gõ đủ địa chỉ, dấu gạch chéo và 20 chữ của mã, hoặc để trống ô này.',
     letterAsking: 'Đang hỏi tỉnh…',
-    letterLater: 'Tỉnh chưa xác nhận được thư này. Bạn cứ tiếp tục: máy sẽ tự gọi lại, hoặc bạn gửi qua USB.',
+    letterLater: 'Tỉnh chưa xác nhận được thư này. Bạn cứ tiếp tục: máy sẽ tự kết nối lại, hoặc bạn gửi qua USB.',
     letterFile: 'Lấy thư từ USB hoặc tệp…',
     letterNoFile: 'Tệp này không phải thư mời do tỉnh lưu ra. Hãy chọn tệp khác, hoặc gõ mã.',
     letterWhich: 'Tệp có nhiều thư. Thư của xã nào?',
@@ -53,6 +53,8 @@ export const setupTexts = defineTexts({
     machine: 'Tên máy này',
     machineHint: 'Để phân biệt với các máy khác của cơ quan.',
     name: 'Họ tên của bạn',
+    secondPassword:
+      'Mật khẩu này chỉ dùng ở máy này. Khi có thêm máy, hãy in phiếu ở Cài đặt › Cán bộ để đặt mật khẩu chung.',
     again: 'Nhập lại mật khẩu',
     submit: 'Bắt đầu làm việc',
     working: 'Đang thiết lập…',
@@ -75,6 +77,6 @@ export const setupTexts = defineTexts({
   },
   protect: {
     guessable: 'Mật khẩu này quá dễ đoán. Đừng dùng tên, ngày sinh hay từ quen thuộc; hãy chọn một câu riêng.',
-    sheet: { joining: 'Văn phòng này được bảo vệ, nên máy mới cần có tờ khôi phục của riêng nó.' },
+    sheet: { joining: 'Văn phòng này được bảo vệ, nên máy mới cần có tờ khôi phục riêng.' },
   },
 })

@@ -10,7 +10,8 @@ export const accessLogTexts = defineTexts({
     here: 'Máy này',
     others: 'Các máy khác',
     communes: 'Các xã',
-    othersHint: 'Các máy khác chỉ gửi việc đăng nhập, xuất dữ liệu, xem hồ sơ hạn chế và bị từ chối, chậm nửa ngày.',
+    othersHint:
+      'Các máy khác chỉ gửi về các lượt đăng nhập, xuất dữ liệu, xem hồ sơ hạn chế và bị từ chối. Thông tin về chậm nửa ngày.',
     all: 'Tất cả',
     filter: { only: 'Loại việc', officer: 'Cán bộ', commune: 'Xã', from: 'Từ ngày', to: 'Đến ngày' },
     only: {

@@ -10,7 +10,7 @@ export const attendanceTexts = defineTexts({
     mark: 'Không dùng…',
     markTitle: 'Đánh dấu “{{name}}” là không dùng',
     markEffect:
-      'Văn phòng và tỉnh sẽ không chờ tin của máy này nữa, và số liệu được tính là đủ dù thiếu máy. Dấu tự hết khi một lần lưu mới của máy về tới.',
+      'Văn phòng và tỉnh sẽ không chờ tin của máy này nữa, và số liệu được tính là đủ dù thiếu máy. Khi máy gửi về dữ liệu mới, máy lại được tính là đang dùng.',
     markWarning: 'Nếu đã có ai làm việc trên máy này từ lần đồng bộ cuối, hãy cho máy đồng bộ trước.',
     markSubmit: 'Đánh dấu không dùng',
     unmark: 'Dùng lại…',

@@ -19,8 +19,8 @@ export const backupsTexts = defineTexts({
   },
   daily: {
     title: 'Tự sao lưu hằng ngày',
-    none: 'Máy này chưa tự sao lưu. Hãy cắm một USB rồi chọn nó, hoặc ghi thư mục trên một ổ đĩa khác.',
-    how: 'Mỗi ngày một bản, lúc 2:00 hoặc ngay khi máy bật và có ổ. Bản nào cũng được đọc lại; mỗi nơi giữ {{keep}} bản.',
+    none: 'Máy này chưa tự sao lưu. Hãy cắm và chọn một USB, hoặc nhập thư mục trên một ổ đĩa khác.',
+    how: 'Mỗi ngày một bản, lúc 2:00 hoặc ngay khi máy bật và có ổ. Bản nào cũng được kiểm tra lại; mỗi nơi giữ {{keep}} bản.',
     to: 'Tự sao lưu vào {{place}}',
     path: 'Thư mục trên ổ đĩa khác',
     pathHint: 'Đường dẫn đầy đủ, ví dụ E:\\ hoặc /mnt/sao-luu',

@@ -11,7 +11,7 @@ export const lostFilesTexts = defineTexts({
       searched: 'Không tìm thấy các tệp này trong bản sao lưu nào đang cắm. Máy vẫn tiếp tục hỏi các máy khác.',
       accept: 'Chấp nhận mất tệp',
       consequence:
-        'Máy này và tỉnh sẽ thôi cảnh báo, và các bản sao lưu cũ lại được xóa dần. Trên máy này, hồ sơ vẫn ghi là tệp đã mất. Việc này được ghi vào nhật ký cùng tên của bạn.',
+        'Máy này và tỉnh sẽ ngừng cảnh báo, và các bản sao lưu cũ lại được xóa dần. Trên máy này, hồ sơ vẫn ghi là tệp đã mất. Việc này được ghi vào nhật ký cùng tên của bạn.',
     },
   },
 })

@@ -34,8 +34,8 @@ export const officersTexts = defineTexts({
     leaving: {
       last: '{{name}} là người cuối cùng mở được {{names}}.',
       lastHow:
-        'Sau việc này, không còn mật khẩu nào mở được máy đó, và sẽ phải cần đến tờ khôi phục. Trước hết hãy để một đồng nghiệp đặt mật khẩu ở đó, bằng phiếu hoặc mã đăng nhập.',
-      untilSync: 'Cán bộ này vẫn mở khóa và đăng nhập được ở các máy sau cho tới khi chúng đồng bộ: {{names}}.',
+        'Nếu tiếp tục, sẽ phải dùng tờ khôi phục mới mở được máy đó. Trước hết hãy để một đồng nghiệp đặt mật khẩu ở đó, bằng phiếu hoặc mã đăng nhập.',
+      untilSync: 'Cán bộ này vẫn mở khóa và đăng nhập được ở các máy sau cho tới khi đồng bộ xong: {{names}}.',
     },
   },
   limits: {

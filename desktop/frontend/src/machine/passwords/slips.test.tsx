@@ -150,7 +150,7 @@ it('sends an administrator at a PC to the main machine for slips', async () => {
 
 it.each([
   [true, /đổi mật khẩu chung cho.*có 2 mật khẩu.*mật khẩu cũ của bạn: PC 3/],
-  [false, /mật khẩu riêng của máy này. Nó phải khác/],
+  [false, /mật khẩu riêng của máy này. Mật khẩu này phải khác/],
 ])('says which password is being changed (shared: %s)', async (shared, text) => {
   const session = await fakeApi().session()
   const api = office(

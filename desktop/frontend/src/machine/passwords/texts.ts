@@ -12,10 +12,10 @@ export const passwordsTexts = defineTexts({
     print: 'In',
     onlyNow: 'Các mã chỉ hiện lần này. Hãy in, cắt rời và đưa tận tay từng người.',
     signInName: 'tên đăng nhập: {{name}}',
-    how: 'Ở một máy thường của văn phòng, hãy gõ họ tên, gõ mã trên vào ô Mật khẩu, rồi đặt mật khẩu của mình. Phiếu dùng một lần, trước ngày {{day}}. Đừng cho ai xem; dùng xong hãy hủy phiếu.',
+    how: 'Ở một máy thường (không phải máy chính hay máy được đọc hồ sơ hạn chế), hãy gõ họ tên, gõ mã trên vào ô Mật khẩu, rồi đặt mật khẩu của mình. Phiếu dùng một lần, trước ngày {{day}}. Đừng cho ai xem; dùng xong hãy hủy phiếu.',
     notAtMain: {
       only: 'Văn phòng chưa có máy thường nào, mà phiếu không mở khóa được {{name}} sau khi bật máy.',
-      marked: '{{name}} đã được đánh dấu, nên phiếu không mở khóa hay đăng nhập được ở đó.',
+      marked: '{{name}} đã được đánh dấu để đọc hồ sơ hạn chế, nên phiếu không mở khóa hay đăng nhập được ở đó.',
       instead:
         'Ai làm việc ở máy đó cần mã riêng của máy: bấm “Cấp mã đăng nhập” cạnh tên người đó, rồi chọn {{name}}.',
     },

@@ -35,7 +35,7 @@ it('moves an office to one sheet, and leads on to the slips', async () => {
   expect(api.renewSheet).toHaveBeenCalledExactlyOnceWith({ password: 'mùa lúa', sheet, shared: true })
 })
 
-const oldHolds = /chưa chuyển, nên hãy giữ tờ hiện có/
+const oldHolds = /chưa chuyển sang dùng chung, nên hãy giữ tờ hiện có/
 const newHolds = /Tờ trước đó của máy này.*chỉ còn mở được các bản sao lưu cũ/
 
 it.each([

@@ -18,7 +18,7 @@ export const protectionTexts = defineTexts({
     demoHow: 'Đây là bản dùng thử. Để làm việc thật, hãy lập một văn phòng mới: văn phòng đó được bảo vệ ngay từ đầu.',
     what: 'Sau khi bật bảo vệ, mỗi lần bật máy phải có mật khẩu của một cán bộ mới mở được dữ liệu. Bạn cần máy in hoặc giấy bút để ghi tờ khôi phục. Đã bật thì không tắt được.',
     atServer:
-      'Để máy chủ tự khởi động không cần người, hãy dừng nó và chạy lệnh vungxa protect: lệnh đó tạo cả khóa cho systemd.',
+      'Muốn máy chủ tự khởi động mà không cần người mở khóa, hãy dừng chương trình rồi chạy lệnh vungxa protect. Lệnh này tạo cả khóa cho systemd.',
     withoutScreen:
       'Máy không có màn hình sẽ không tự mở được: ở đó, hãy dùng lệnh vungxa protect với --tpm hoặc --key-drive.',
     yourPassword: 'Mật khẩu của bạn',
@@ -75,36 +75,36 @@ export const protectionTexts = defineTexts({
     moveWhy:
       'Hiện mỗi máy có tờ khôi phục và mật khẩu riêng. Sau khi chuyển, một tờ dùng cho mọi máy, mỗi cán bộ có một mật khẩu cho các máy thường, và thêm máy chỉ cần gõ một mã. Mật khẩu và tờ riêng của các máy khác vẫn dùng được. Đã chuyển thì không quay lại được.',
     notMoved:
-      'Văn phòng chưa chuyển, nên hãy giữ tờ hiện có của từng máy. Tờ nào in ra trong một lần chuyển bị gián đoạn thì không mở được gì.',
+      'Văn phòng chưa chuyển sang dùng chung, nên hãy giữ tờ hiện có của từng máy. Tờ đã in trong lần chuyển dở dang không có giá trị.',
     earlier:
       'Tờ trước đó của máy này, nếu có, chỉ còn mở được các bản sao lưu cũ. Tờ riêng của máy khác vẫn mở được máy đó.',
     keepBoth: 'Chưa hủy tờ cũ. Nếu mất điện giữa chừng, hãy giữ cả hai tờ và mở lại trang này để xem tờ nào đang dùng.',
     move: 'Chuyển sang dùng chung',
     use: 'Dùng tờ này cho cả văn phòng',
-    moved: 'Văn phòng đã có tờ khôi phục chung. Hãy sao lưu lại máy này, rồi hủy tờ cũ của nó.',
+    moved: 'Văn phòng đã có tờ khôi phục chung. Hãy sao lưu lại máy này, rồi hủy tờ cũ của máy.',
     toSlips: 'Tiếp theo: in phiếu đăng nhập cho cán bộ',
     renewed: 'Đã thay tờ khôi phục. Hãy giữ tờ cũ tới khi mọi máy đã nhận tờ mới và đã sao lưu lại.',
-    ofMain: 'Tờ đang dùng được in ngày {{day}}. Chỉ gõ nó trên máy chính này.',
+    ofMain: 'Tờ đang dùng được in ngày {{day}}. Chỉ gõ mã của tờ đó trên máy chính này.',
     ofPC: 'Máy này dùng tờ của văn phòng, in ngày {{day}}. Đừng gõ tờ đó ở đây: khi cần, máy chính sẽ cấp mã mở máy này.',
     outdated:
-      'Tờ của máy chính này không phải tờ mà các máy khác dùng, chẳng hạn vì máy vừa được khôi phục hoặc thay. Hãy in tờ mới.',
+      'Máy chính và các máy khác đang dùng hai tờ khác nhau, có thể do máy chính vừa được khôi phục hoặc thay. Hãy in tờ mới.',
     machines: 'Tờ khôi phục của từng máy',
     takes: 'Tờ mở được máy',
     current: 'Tờ đang dùng',
     former: 'Tờ cũ, in ngày {{day}}',
     none: 'Chưa nhận tờ của văn phòng',
     afterSync: 'Máy tự nhận khi đã được bảo vệ, cập nhật và đồng bộ.',
-    confirmThere: 'Máy đã đánh dấu: cần xác nhận ngay tại máy đó, trong Cài đặt › Khóa dữ liệu.',
-    keepFormer: 'Hãy giữ tờ cũ hoặc tờ riêng của một máy cho tới khi máy đó nhận tờ đang dùng.',
+    confirmThere: 'Máy được đọc hồ sơ hạn chế: cần xác nhận ngay tại máy đó, trong Cài đặt › Khóa dữ liệu.',
+    keepFormer: 'Máy nào chưa nhận tờ đang dùng thì vẫn phải giữ tờ cũ hoặc tờ riêng của máy đó.',
     answer: 'Cấp mã mở một máy khác',
     typeSheet: 'Mã trên tờ khôi phục của văn phòng',
     byRequest: 'Mở bản sao lưu, hoặc mã lần trước không mở được?',
     request: 'Mã yêu cầu hiện trên máy đó',
     lostName: '{{name}} (đã báo mất)',
-    lostWarning: 'Máy này đã được báo mất. Đừng đọc mã cho ai mà bạn không biết rõ.',
+    lostWarning: 'Máy này đã được báo mất. Chỉ đọc mã cho người bạn biết rõ.',
     codeOf: 'Mã mở {{name}}',
     codeHow:
-      'Ở trang đăng nhập của máy đó, bấm “Quên mật khẩu?” rồi gõ mã này. Mã chỉ mở khóa máy đó, một lần. Nếu không được, hãy quay lại và gõ thêm mã yêu cầu hiện ở đó.',
+      'Ở trang đăng nhập của máy đó, bấm “Quên mật khẩu?” rồi gõ mã này. Mã chỉ dùng được một lần, để mở khóa máy đó. Nếu không được, hãy quay lại và gõ thêm mã yêu cầu hiện ở đó.',
     confirmWhy:
       'Máy chính đã in tờ khôi phục của văn phòng ngày {{day}}. Ai giữ tờ đó sẽ mở được cả máy này và hồ sơ hạn chế trên đó. Chỉ xác nhận khi lãnh đạo biết tờ đó đang nằm trong két. Lãnh đạo sẽ nhận được thông báo.',
     confirm: 'Cho tờ đó mở máy này',

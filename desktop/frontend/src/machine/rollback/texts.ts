@@ -11,6 +11,6 @@ export const rollbackTexts = defineTexts({
       'Vẫn còn nơi chưa liên lạc lại. Sau khi đóng, số liệu và báo cáo không còn được đánh dấu là có thể thiếu.',
     checked: 'Đã kiểm tra xong',
     onlyMoved: 'Chỉ chuyển sang ổ khác, không mất gì',
-    incomplete: 'Có thể còn thiếu: dữ liệu vừa lùi về thời điểm cũ.',
+    incomplete: 'Có thể còn thiếu: máy vừa trở lại bản dữ liệu cũ.',
   },
 })

@@ -10,6 +10,7 @@ import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Enrolment } from './Enrolment'
 import { Entrance } from './Entrance'
 import { PasswordForm } from './PasswordDialog'
+import { SecondPassword } from './SecondPassword'
 import css from './signin.module.css'
 import { signInCalls } from './calls'
 import { signInTexts } from './texts'
@@ -47,7 +48,9 @@ export function Steps({ pending, reloaded, onStep, onCancel }: Props) {
           send={(password) => api.setFirstPassword(secret, password)}
           onDone={done}
           onLater={onCancel}
-        />
+        >
+          <SecondPassword session={pending} />
+        </PasswordForm>
       )}
       {step === 'enrol' && <Enrolment secret={secret} replacing={false} onDone={done} onCancel={onCancel} />}
       {next.isError && <ProblemNote error={next.error} />}

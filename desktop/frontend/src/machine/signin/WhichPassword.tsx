@@ -6,6 +6,7 @@ import { Note } from '../../base/ui/Note'
 import { useSetting } from '../../base/api/settings'
 import { passwordsCalls } from '../passwords/calls'
 import { membersCalls } from '../../server/members/calls'
+import { SecondPassword } from './SecondPassword'
 import { signInTexts } from './texts'
 
 export function WhichPassword() {
@@ -15,11 +16,17 @@ export function WhichPassword() {
   if (state?.shares !== true || session === undefined) return null
   if (session.shared !== true) {
     const mustDiffer = state.machines.some(({ here, main, marked }) => here && (main || marked))
-    return <p>{t(mustDiffer ? 'whichPassword.own' : 'whichPassword.ownAtPC')}</p>
+    return (
+      <>
+        <p>{t(mustDiffer ? 'whichPassword.own' : 'whichPassword.ownAtPC')}</p>
+        {state.passwords === 0 && <SecondPassword session={session} />}
+      </>
+    )
   }
   return (
     <>
       <p>{t('whichPassword.shared')}</p>
+      <SecondPassword session={session} />
       <Note tone="wait">{t('whichPassword.drafts')}</Note>
       {state.passwords > 1 && <Note tone="wait">{t('whichPassword.several', { count: state.passwords })}</Note>}
       {state.behind.length > 0 && (

@@ -9,6 +9,7 @@ export const signInCalls = ({ client, run, anonymous, knock }: Transport) => {
   const as = (secret: string) => ({ headers: { [sessionHeader]: secret } })
   return {
     namesHidden: async () => (await knock(anonymous.GET('/api/v0/setup'))).names_hidden === true,
+    atOffice: async () => (await knock(anonymous.GET('/api/v0/setup'))).office !== undefined,
     sessionOf: (secret: string) => knock(anonymous.GET('/api/v0/session', as(secret))),
     abandonSession: (secret: string) => knock(anonymous.DELETE('/api/v0/session', as(secret))),
     setFirstPassword: (secret: string, password: string) =>

@@ -135,5 +135,5 @@ it('asks for new printed codes after a rollback, until she has them', async () =
   await userEvent.type(await screen.findByLabelText('Sáu chữ số mà ứng dụng đang hiện'), '123456{Enter}')
   await userEvent.click(await screen.findByLabelText('Tôi đã in hoặc chép lại các mã này'))
   await userEvent.click(screen.getByRole('button', { name: 'Tiếp tục' }))
-  await waitFor(() => expect(screen.queryByText(/có thể lại dùng được/)).toBeNull())
+  await waitFor(() => expect(screen.queryByText(/có thể lại có hiệu lực/)).toBeNull())
 })

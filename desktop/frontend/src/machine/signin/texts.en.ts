@@ -56,12 +56,30 @@ export default {
     password: 'Set a password',
     passwordByCode: 'You signed in by a one-time code. Set a password before you start work.',
     passwordCommon: 'Your password is too easy to guess. Set another one before you start work.',
-    passwordBySlip:
-      'Set your shared password. It works on each of the office’s ordinary PCs once that has synced. If you have a password of the main or a marked machine, choose a different one here.',
+    passwordBySlip: 'Set your shared password. It works on each of the office’s ordinary PCs once that has synced.',
     passwordReused:
       'Your password of this machine is also your shared one, but this machine needs one of its own. Set another for this machine. The shared one stays as it is.',
     second_factor: 'Second factor',
     enrol: 'Set up the second factor',
+  },
+  secondPassword: {
+    onlyHere: 'This password works only on this machine. On another, such as a laptop, you need a second one.',
+    how: {
+      officer: 'If you have none, ask an administrator for a slip or a sign-in code.',
+      administrator: 'If you have none, get a slip or a sign-in code under Settings › Officers.',
+    },
+    own: {
+      officer:
+        'Unlocking the main machine, or using one that reads restricted records, takes a different password. If you need one, ask an administrator for that machine’s sign-in code.',
+      administrator:
+        'On the main machine, or one that reads restricted records, you need a different password. If you have none, ask for a sign-in code from the main machine.',
+    },
+    lacking: 'You haven’t set a shared password for the other PCs',
+    slip: {
+      officer: 'Ask an administrator for a slip and use it there now, before anything is urgent.',
+      administrator:
+        'Print a slip under Settings › Officers on the main machine, and use it on another PC now, before anything is urgent.',
+    },
   },
   whichPassword: {
     shared: 'You are changing your shared password for the ordinary PCs. Each takes the old one until it has synced.',

@@ -10,7 +10,7 @@ export const signInTexts = defineTexts({
     signin: 'Mật khẩu và đăng nhập',
     signinHint: 'Khi nào màn hình tự khóa, ai đã có mật khẩu ở máy này, và xác thực hai bước.',
   },
-  block: { revoked: 'Máy này đã bị cắt' },
+  block: { revoked: 'Máy này đã bị cắt khỏi hệ thống' },
   replace: {
     trapped: 'Để văn phòng làm việc lại và không mất việc chưa gửi:',
     trappedPC: 'Đây không phải máy chính. Hãy lấy những việc chưa gửi ra, rồi thêm lại máy này như một máy mới:',
@@ -56,35 +56,52 @@ export const signInTexts = defineTexts({
     password: 'Đặt mật khẩu',
     passwordByCode: 'Bạn vào bằng mã một lần. Hãy đặt mật khẩu trước khi làm việc.',
     passwordCommon: 'Mật khẩu hiện tại quá dễ đoán. Hãy đặt mật khẩu khác trước khi làm việc.',
-    passwordBySlip:
-      'Hãy đặt mật khẩu chung của bạn. Nó dùng được ở mọi máy thường của văn phòng, sau khi máy đó đồng bộ. Nếu bạn có mật khẩu riêng ở máy chính hay máy đã đánh dấu, hãy chọn mật khẩu khác với mật khẩu đó.',
+    passwordBySlip: 'Hãy đặt mật khẩu chung của bạn, để dùng ở mọi máy thường của văn phòng sau khi đồng bộ.',
     passwordReused:
-      'Mật khẩu của bạn ở máy này trùng với mật khẩu chung, mà máy này cần một mật khẩu riêng. Hãy đặt mật khẩu khác cho máy này. Mật khẩu chung vẫn giữ nguyên.',
+      'Máy này cần mật khẩu riêng, nhưng bạn đang dùng trùng với mật khẩu chung. Hãy đặt mật khẩu khác cho máy này. Mật khẩu chung vẫn giữ nguyên.',
     second_factor: 'Xác thực hai bước',
     enrol: 'Bật xác thực hai bước',
   },
+  secondPassword: {
+    onlyHere: 'Mật khẩu này chỉ dùng ở máy này. Ở máy khác, kể cả máy xách tay, bạn cần mật khẩu thứ hai.',
+    how: {
+      officer: 'Nếu chưa có, hãy xin người quản trị phiếu hoặc mã đăng nhập.',
+      administrator: 'Nếu chưa có, hãy lấy phiếu hoặc mã đăng nhập ở Cài đặt › Cán bộ.',
+    },
+    own: {
+      officer:
+        'Để mở khóa máy chính hoặc dùng máy được đọc hồ sơ hạn chế, bạn cần mật khẩu riêng, khác mật khẩu này. Nếu cần, hãy xin người quản trị mã đăng nhập của máy đó.',
+      administrator:
+        'Để đăng nhập ở máy chính hoặc máy được đọc hồ sơ hạn chế, bạn cần mật khẩu riêng, khác mật khẩu này. Nếu chưa có, hãy xin mã đăng nhập cấp từ máy chính.',
+    },
+    lacking: 'Bạn chưa đặt mật khẩu chung để dùng ở máy khác',
+    slip: {
+      officer: 'Hãy xin người quản trị phiếu đăng nhập và dùng ngay ở máy đó, phòng khi có việc gấp.',
+      administrator: 'Hãy in phiếu ở Cài đặt › Cán bộ của máy chính và dùng ngay ở máy kia, phòng khi có việc gấp.',
+    },
+  },
   whichPassword: {
-    shared: 'Bạn đang đổi mật khẩu chung cho các máy thường. Mỗi máy vẫn nhận mật khẩu cũ cho tới khi nó đồng bộ.',
-    own: 'Bạn đang đổi mật khẩu riêng của máy này. Nó phải khác mật khẩu chung của bạn.',
+    shared: 'Bạn đang đổi mật khẩu chung cho các máy thường. Máy nào chưa đồng bộ thì vẫn dùng mật khẩu cũ.',
+    own: 'Bạn đang đổi mật khẩu riêng của máy này. Mật khẩu này phải khác mật khẩu chung của bạn.',
     drafts:
-      'Bản nháp phản ánh, đơn thư, nhiệm vụ và văn bản đi của bạn ở các máy khác được mã hóa bằng mật khẩu hiện tại, nên sẽ không mở được sau khi đổi. Hãy làm xong chúng trước. Bản nháp ở máy này vẫn còn.',
+      'Bản nháp phản ánh, đơn thư, nhiệm vụ và văn bản đi của bạn ở các máy khác được mã hóa bằng mật khẩu hiện tại, nên sẽ không mở được sau khi đổi. Hãy làm xong các bản nháp đó trước. Bản nháp ở máy này vẫn còn.',
     ownAtPC:
       'Bạn đang đổi mật khẩu riêng của máy này. Muốn đặt hay đổi mật khẩu chung, hãy đăng nhập bằng phiếu hoặc bằng mật khẩu chung.',
     several:
-      'Mật khẩu chung đã được đổi ở nhiều máy khi chúng chưa đồng bộ, nên hiện có {{count}} mật khẩu cùng dùng được. Hãy đổi lần nữa để chỉ còn một.',
+      'Mật khẩu chung đã được đổi ở nhiều máy chưa đồng bộ với nhau, nên hiện có {{count}} mật khẩu cùng dùng được. Hãy đổi lần nữa để chỉ còn một.',
     behind:
-      'Các máy sau có thể vẫn nhận một mật khẩu cũ của bạn: {{names}}. Máy đó chưa đồng bộ, chưa được cập nhật hay bảo vệ, hoặc bạn chưa dùng mật khẩu chung ở đó.',
+      'Các máy sau có thể vẫn nhận một mật khẩu cũ của bạn: {{names}}. Hãy cho máy đó đồng bộ rồi đăng nhập ở đó bằng mật khẩu chung. Nếu không được, hãy nhờ người quản trị cập nhật và bật bảo vệ cho máy.',
   },
   factor: {
     code: 'Mã trong ứng dụng, hoặc mã dự phòng',
     lost: 'Mất điện thoại? Hãy gõ một mã dự phòng đã in. Nếu mất cả mã, hãy xin người quản trị khác một mã đăng nhập, hoặc dùng tờ khôi phục.',
-    why: 'Ngoài mật khẩu, người quản trị cần mã từ một ứng dụng xác thực trên điện thoại. Hãy cài một ứng dụng như vậy; ứng dụng không cần mạng.',
+    why: 'Ngoài mật khẩu, người quản trị cần mã từ một ứng dụng xác thực trên điện thoại. Nếu chưa có, hãy cài trước. Ứng dụng dùng được cả khi mất mạng.',
     whyAgain: 'Khi làm xong, mã của điện thoại cũ và các mã dự phòng cũ sẽ không dùng được nữa.',
     scan: 'Trong ứng dụng xác thực, hãy quét hình này hoặc gõ dãy chữ bên cạnh.',
     picture: 'Mã QR cho ứng dụng xác thực',
     appCode: 'Sáu chữ số mà ứng dụng đang hiện',
     printed:
-      'Mã dự phòng, cấp ở {{machine}}. Mỗi mã thay được điện thoại một lần. Hãy cất riêng, xa điện thoại; các mã chỉ hiện lần này.',
+      'Mã dự phòng, cấp ở {{machine}}. Mỗi mã dùng được một lần khi không có điện thoại. Đừng cất chung với điện thoại. Các mã chỉ hiện lần này.',
     print: 'In',
     kept: 'Tôi đã in hoặc chép lại các mã này',
     next: 'Tiếp tục',
@@ -105,7 +122,7 @@ export const signInTexts = defineTexts({
     printedLeft_one: 'Bạn còn {{count}} mã dự phòng cho máy chủ này.',
     printedLeft_other: 'Bạn còn {{count}} mã dự phòng cho máy chủ này.',
     withoutFactor: 'Sẽ phải thiết lập ở lần đăng nhập tới: {{names}}.',
-    stale: 'Máy chủ đã lùi về trạng thái cũ, nên mã dự phòng mà bạn đã dùng có thể lại dùng được.',
+    stale: 'Máy chủ đã trở lại bản dữ liệu cũ, nên các mã dự phòng đã dùng có thể lại có hiệu lực.',
     renewStale: 'Lấy mã dự phòng mới',
     renew: 'Đổi điện thoại hoặc lấy mã dự phòng mới',
   },

@@ -6,9 +6,9 @@ export const timekeeperTexts = defineTexts({
     whatDay: 'Hôm nay là ngày nào?',
     day: '{{weekday}}, ngày {{day}} tháng {{month}} năm {{year}}',
     before_program: 'Đồng hồ của máy chỉ {{system}}. Có lẽ pin đồng hồ đã hết.',
-    before_last_run: 'Đồng hồ của máy chỉ {{system}}, nhưng lần trước Vùng Xa đã chạy đến khoảng {{now}}.',
-    long_downtime: 'Theo đồng hồ của máy, đã {{days}} ngày kể từ lần trước Vùng Xa chạy.',
-    jumped: 'Có vẻ đồng hồ của máy đã bị chỉnh. Nó đang chỉ {{system}}.',
+    before_last_run: 'Đồng hồ của máy chỉ {{system}}, nhưng lần dùng Vùng Xa gần nhất là khoảng {{now}}.',
+    long_downtime: 'Theo đồng hồ của máy, đã {{days}} ngày kể từ lần dùng Vùng Xa gần nhất.',
+    jumped: 'Có vẻ đồng hồ của máy đã bị chỉnh, hiện đang chỉ {{system}}.',
     differs_from_peer: 'Ngày giờ ở máy này khác với ở {{peer}}.',
     differs_from_offices: 'Ngày giờ ở máy chủ này khác với phần lớn các đơn vị vừa liên lạc ({{offices}} đơn vị).',
     foreignZone:

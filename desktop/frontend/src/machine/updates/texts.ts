@@ -13,8 +13,8 @@ export const updatesTexts = defineTexts({
     fetched: '{{have}} trên {{all}}',
     now: 'Cập nhật ngay',
     nowHow:
-      'Chương trình dừng vài giây, rồi mọi người ở máy này đăng nhập lại. Nếu bản mới không chạy được, bản cũ chạy tiếp.',
-    asked: 'Máy đang cập nhật. Khi trang hỏi, hãy đăng nhập lại.',
+      'Chương trình dừng vài giây, rồi mọi người ở máy này đăng nhập lại. Nếu bản mới không chạy được, máy sẽ dùng lại bản cũ.',
+    asked: 'Máy đang cập nhật. Khi có yêu cầu, hãy đăng nhập lại.',
     how: 'Mỗi máy tự cập nhật ngoài giờ làm việc, kể cả giờ nghỉ trưa.',
     listed: 'Danh sách chỉ có những máy đã báo kết quả.',
   },

@@ -33,7 +33,7 @@ export const privacyFirstTexts = defineTexts({
     passOn: 'Gửi đề nghị xóa',
     passedOn: 'Đã gửi đề nghị cho người quản trị. Chưa có gì bị xóa cho tới khi người đó ra lệnh.',
     readFirst:
-      'Hãy đọc lại trước khi giao: nội dung gõ tự do có thể nhắc tới người khác. Muốn có tệp, bấm In rồi chọn lưu thành PDF.',
+      'Hãy đọc lại trước khi giao: phần nội dung do cán bộ ghi có thể nhắc tới người khác. Muốn có tệp, bấm In rồi chọn lưu thành PDF.',
     print: 'In',
     extractTitle: 'Dữ liệu cá nhân đang lưu tại cơ quan',
     deleted: '(đã xóa khỏi danh sách, vẫn còn lưu)',

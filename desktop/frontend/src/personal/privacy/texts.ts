@@ -12,7 +12,7 @@ export const privacyTexts = defineTexts({
     planTitle: 'Những gì sẽ bị xóa',
     goes: 'Các ô sẽ xóa, cả trong lịch sử',
     files: 'Số tệp',
-    derived: 'Được lập từ hoặc nói về một hồ sơ đã chọn.',
+    derived: 'Mục này được lập từ hồ sơ đã chọn, hoặc có nội dung về hồ sơ đó.',
     open: 'Hồ sơ này chưa xong.',
     someOpen: 'Có hồ sơ chưa giải quyết xong',
     finishFirst: 'Xóa rồi thì không còn biết hồ sơ của ai. Hãy nhờ cán bộ trả kết quả hoặc ghi rút hồ sơ trước.',

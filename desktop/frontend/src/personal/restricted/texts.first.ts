@@ -12,10 +12,10 @@ export const restrictedFirstTexts = defineTexts({
     waitingLost: '{{name}} (đã mất, không nhận được lệnh)',
     waitingProgram: '{{name}} (chạy bản {{program}})',
     locked: 'Đã mã hóa: máy này không đọc được nội dung',
-    lockedHint: 'Để đọc hoặc sửa, hãy làm việc trên trang của một máy được đánh dấu:',
+    lockedHint: 'Để đọc hoặc sửa, hãy mở trang của máy được đọc hồ sơ hạn chế:',
     lockedNoKey: 'Máy này chưa nhận được khóa của hồ sơ.',
     encrypted:
-      'Nội dung ghi từ nay được mã hóa cho các máy được đánh dấu và cho tỉnh. Nếu có máy đã lưu hồ sơ này trước khi biết về hạn chế, nội dung và tệp lúc đó có thể đã có người xem hoặc in.',
+      'Nội dung ghi từ nay được mã hóa, chỉ tỉnh và máy được đọc hồ sơ hạn chế mới mở được. Nếu có máy đã lưu hồ sơ này trước khi nhận lệnh hạn chế, nội dung và tệp lúc đó có thể đã có người xem hoặc in.',
     stateOff: 'Chưa đánh dấu máy nào',
     state: '{{count}} máy được đánh dấu',
     stateProvince: '{{count}} xã cần cấp lại khóa',

@@ -19,15 +19,15 @@ export const restrictedTexts = defineTexts({
     markEffect:
       'Ai giữ máy này sẽ đọc được mọi hồ sơ hạn chế người xem, cả hồ sơ cũ. Ai mở được một bản sao lưu trước đây của máy cũng vậy. Chỉ chọn máy của lãnh đạo hoặc máy đặt trong phòng có khóa. Lãnh đạo sẽ được báo.',
     markFirst:
-      'Từ đó các máy khác không đọc được những hồ sơ này nữa, và không tìm được chúng theo tên hay nội dung. Việc mã hóa không tắt lại được.',
+      'Từ đó các máy khác không đọc được những hồ sơ này nữa, và không ai tìm được theo tên hay nội dung. Đã bật mã hóa thì không tắt được.',
     markProvince: 'Máy này sẽ nhận khóa của mọi hồ sơ hạn chế của xã. Hãy gọi cho lãnh đạo xã để xác nhận trước.',
     unmarkTitle: 'Bỏ đánh dấu {{name}}',
     unmarkSubmit: 'Bỏ đánh dấu',
     unmarkEffect:
-      'Máy này không đọc được những gì các máy khác ghi sau khi đã đồng bộ. Những gì nó từng đọc được thì người giữ máy có thể đã chép lại. Lãnh đạo sẽ được báo.',
+      'Sau khi các máy khác đồng bộ, máy này sẽ không đọc được nội dung mới ghi ở các máy đó. Nội dung cũ thì người giữ máy có thể đã chép lại. Lãnh đạo sẽ được báo.',
     off: 'Chưa đánh dấu máy nào',
     offHint:
-      'Hồ sơ hạn chế người xem chỉ được ẩn trên trang. Chúng vẫn nằm trên mọi máy, nên ai giữ máy vẫn có cách đọc được.',
+      'Hồ sơ hạn chế người xem chỉ được ẩn trên trang. Dữ liệu vẫn nằm trên mọi máy, nên ai giữ máy vẫn có cách đọc được.',
     lost: 'Không còn máy được đánh dấu',
     lostHint:
       'Hãy đánh dấu một máy khác. Khóa của hồ sơ cũ do tỉnh cấp lại, hoặc nằm trong bản sao lưu của máy đã mất.',
@@ -35,11 +35,12 @@ export const restrictedTexts = defineTexts({
     aloneHint:
       'Nếu máy đó hỏng hoặc mất mà không có bản sao lưu thì không ai đọc được các hồ sơ này nữa. Hãy sao lưu máy đó hằng ngày, và đánh dấu thêm một máy hoặc kết nối với tỉnh.',
     keysDue:
-      'Máy còn chờ khóa sẽ nhận khi một máy được đánh dấu khác đồng bộ. Nếu máy giữ khóa đã mất, hãy nhờ người quản trị của tỉnh cấp khóa.',
+      'Máy đang chờ sẽ nhận được khóa sau khi máy giữ khóa đồng bộ. Nếu máy giữ khóa đã mất, hãy nhờ người quản trị của tỉnh cấp khóa.',
     province: 'Máy chủ của tỉnh cũng giữ khóa, và cấp lại được khi các máy được đánh dấu bị mất.',
-    noOffice: 'Không có xã nào cần cấp lại khóa. Một xã hiện ở đây khi mọi máy được đánh dấu của xã đã bị cắt.',
+    noOffice:
+      'Không có xã nào cần cấp lại khóa. Xã chỉ có tên ở đây khi mọi máy được đọc hồ sơ hạn chế của xã đã bị cắt khỏi hệ thống.',
     exposed: '{{count}} hồ sơ hạn chế còn nội dung chưa mã hóa trên máy này',
-    exposedHint: 'Một máy được đánh dấu sẽ mã hóa chúng khi đã nhận đủ hồ sơ và các tệp kèm theo.',
+    exposedHint: 'Một máy được đánh dấu sẽ mã hóa các hồ sơ này khi đã nhận đủ hồ sơ và các tệp kèm theo.',
   },
   slips: {
     marked: {
