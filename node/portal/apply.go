@@ -3,6 +3,7 @@ package portal
 import (
 	"context"
 	"maps"
+	"reflect"
 	"slices"
 
 	"github.com/vungxa/vungxa/node"
@@ -21,8 +22,9 @@ type Choice struct {
 	Fields      []string
 }
 
-// Apply updates the known dossiers and adds the missing ones. A line without a choice gets what is proposed. separate
-// are the rows of which the officer says that they are none of the dossiers that they resemble.
+// Apply updates the known dossiers and adds the missing ones. A line without a choice gets what is proposed, but is
+// never linked to a dossier without its code. separate are the rows of which the officer says that they are none of
+// the dossiers that they resemble.
 //
 // A refused row is added to the plan's faults. After an error, importing the list again does the rest.
 func (p *Plan) Apply(ctx context.Context, choices []Choice, separate []int) (added, updated int, err error) {
@@ -52,7 +54,7 @@ func (p *Plan) Apply(ctx context.Context, choices []Choice, separate []int) (add
 			return 0, updated, err
 		}
 	}
-	bulk, err = p.upsert(ctx, imports.EngineSink{Overwrite: true}, bulk)
+	bulk, err = p.upsert(ctx, imports.EngineSink{Overwrite: true, Complete: p.refuseChanged()}, bulk)
 	if updated += len(bulk); err != nil {
 		return 0, updated, err
 	}
@@ -64,6 +66,27 @@ func (p *Plan) Apply(ctx context.Context, choices []Choice, separate []int) (add
 		err = portallists.Note(ctx, p.by.Store, p.by.Officer, p.by.Machine, p.untilMS)
 	}
 	return len(rows), updated, err
+}
+
+// refuseChanged returns a step that keeps an update from overwriting what somebody has saved since the plan was made.
+func (p *Plan) refuseChanged() func(string, []engine.Row) error {
+	seen := map[string]map[string]any{}
+	for _, line := range p.Lines {
+		seen[line.Record.ID.String()] = line.Record.Values
+	}
+	return func(_ string, rows []engine.Row) error {
+		for i, row := range rows {
+			rows[i].Allow = func(stored, _ map[string]any) error {
+				for name := range row.Values {
+					if !reflect.DeepEqual(stored[name], seen[row.Key][name]) {
+						return &node.Error{Code: node.Conflict, Message: changedMeanwhile}
+					}
+				}
+				return nil
+			}
+		}
+		return nil
+	}
 }
 
 // chosen returns the values to take from a line, and whether an officer has worked on them or on the status here.
@@ -81,7 +104,7 @@ func (p *Plan) chosen(line Line, choices []Choice) (values map[string]any, byHan
 		}
 		values[change.Field], byHand = change.Theirs, byHand || slices.Contains(typed, change.Field)
 	}
-	if line.By != ByCode && values[c.OfficialField] == nil {
+	if line.By != ByCode && (i < 0 || values[c.OfficialField] == nil) {
 		return nil, false
 	}
 	return values, byHand

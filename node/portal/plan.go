@@ -120,14 +120,15 @@ func (p *Plan) readDossiers() (dossiers, error) {
 		}
 		v := &engine.View{ID: h.ID, Collection: c.ID, Version: h.Version, Values: h.Values, Erased: h.Erased}
 		switch {
-		case h.Values[c.OfficialField] != nil:
 		case h.Values[c.Person.Name] == nil:
-			all.unavailable[procedure] = append(all.unavailable[procedure], v)
+			for _, key := range p.procedureKeys(h.Values) {
+				all.unavailable[key] = append(all.unavailable[key], v)
+			}
 		case h.Deleted || !p.by.Sees(h.Values):
 			for _, key := range p.list.keys(h.Values) {
 				all.unavailable[key] = append(all.unavailable[key], v)
 			}
-		default:
+		case h.Values[c.OfficialField] == nil:
 			all.waiting = append(all.waiting, v)
 		}
 	})
@@ -154,10 +155,15 @@ func (p *Plan) mayBeUnavailable(row imports.Row, held dossiers) bool {
 		_, may := p.list.mayMean(row, v)
 		return may
 	}
-	keys := append(p.list.keys(row.Values), fields.Text(p.list.c.Clock.Procedure).Get(row.Values))
+	keys := slices.Concat(p.list.keys(row.Values), p.procedureKeys(row.Values), p.procedureKeys(row.Defaults))
 	return slices.ContainsFunc(keys, func(key string) bool {
 		return slices.ContainsFunc(held.unavailable[key], mayMean)
 	})
+}
+
+// procedureKeys returns the code and the name by which two dossiers can be of one procedure.
+func (p *Plan) procedureKeys(values map[string]any) []string {
+	return []string{nationalCode(fields.Text(p.list.c.Clock.Procedure).Get(values)), plain(p.list.asked(values))}
 }
 
 // newValues returns the dossier that a row describes. The mapping has no fee, so none can reach the office's cash.

@@ -27,7 +27,7 @@ type Source struct {
 	Rows int
 	Ours bool
 
-	stored bool // what the office last said of Ours
+	unsaved bool // Ours has to be remembered
 }
 
 func (p *Plan) sourceOf(row imports.Row) string {
@@ -64,7 +64,10 @@ func (p *Plan) ofCommune(rows []imports.Row, answers map[string]bool) ([]imports
 					ours = answer
 				}
 			}
-			found[name], p.Sources = len(p.Sources), append(p.Sources, Source{name, 0, ours, stored[name]})
+			last, known := stored[name]
+			_, answered := answers[name]
+			unsaved := ours != last || answered && !known
+			found[name], p.Sources = len(p.Sources), append(p.Sources, Source{name, 0, ours, unsaved})
 		}
 		source := &p.Sources[found[name]]
 		if source.Rows++; source.Ours {
@@ -78,7 +81,7 @@ func (p *Plan) ofCommune(rows []imports.Row, answers map[string]bool) ([]imports
 // newAnswers returns the changes that remember the sources for the next list.
 func (p *Plan) newAnswers() (changes []engine.Change) {
 	for _, s := range p.Sources {
-		if s.Ours != s.stored {
+		if s.unsaved {
 			changes = append(changes, sources.Put(s.Name, sources.Title.Set(s.Name), sources.Ours.Set(s.Ours)))
 		}
 	}
