@@ -53,13 +53,11 @@ async function save(colleague, register, values) {
 
 export async function checkFirstReads(office) {
   const { page, base, settled } = await openWatched(office)
-  // An event would rightly have the page ask again, so the real stream is opened and its events are held back.
+  // An event, or a stream that opens late, would rightly have the page ask again. This stream is open and silent.
   await page.addInitScript(() => {
     const send = globalThis.fetch
-    globalThis.fetch = async (url, init) => {
-      const answer = await send(url, init)
-      return url === '/api/v0/events' ? new Response(new ReadableStream(), answer) : answer
-    }
+    globalThis.fetch = async (url, init) =>
+      url === '/api/v0/events' ? new Response(new ReadableStream()) : send(url, init)
   })
   await page.goto(base)
   await page.locator('[data-heap]').first().waitFor()

@@ -43,10 +43,10 @@ export const scenes = [
     },
   ],
   [
-    'it takes 12 for a mother who has been here before',
+    'it takes 12 for a mother who has been here before, and gives her number',
     async ({ box }) => {
       const keys = await receiveBirth(box, async (enter) => {
-        await box.page.keyboard.type('mua thi phim')
+        await box.page.keyboard.type('099196000123')
         await box.page.locator('[role="option"][data-first]', { hasText: 'Mùa Thị Phím' }).waitFor()
         await enter('')
       })

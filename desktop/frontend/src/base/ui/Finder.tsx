@@ -39,8 +39,8 @@ type Props<T> = {
   inputContainer?: (input: ReactNode) => ReactNode
   /** Asks at each key, without waiting for a pause. */
   eager?: boolean
-  /** The text may stand for itself. Enter then takes only a find that is shown as chosen, and goes on to the form. */
-  optional?: boolean
+  /** Whether a text may stand for itself. Enter then waits for no results, and goes on to the form. */
+  optional?: (text: string) => boolean
 }
 
 export function Finder<T>({
@@ -57,7 +57,7 @@ export function Finder<T>({
   nothing,
   autoFocus = false,
   eager = false,
-  optional = false,
+  optional,
   ...shown
 }: Props<T>) {
   const [text, setText] = useOwnText(inForm, onText)
@@ -95,7 +95,7 @@ export function Finder<T>({
       (asked === wanted && !found.isPlaceholderData && combobox.getSelectedOptionIndex() >= 0)
     )
       return
-    if (optional) {
+    if (optional && (optional(wanted) || (asked === wanted && found.isSuccess))) {
       combobox.resetSelectedOption() // It was marked for an earlier text.
       return asked === wanted && isSure(items[0]) ? take(items[0]) : undefined
     }

@@ -42,11 +42,23 @@ function showOffers({ currentTarget }: KeyboardEvent) {
   currentTarget.querySelector(':scope > button:last-child')?.scrollIntoView({ block: 'nearest' })
 }
 
+/** An offer that follows from the typed text appears when she pauses, after her last key. */
+function showIfFocused(offer: HTMLElement | null) {
+  if (offer?.parentElement?.contains(document.activeElement)) offer.scrollIntoView({ block: 'nearest' })
+}
+
 /** Tab passes it, so that it is in nobody's way to the next field. */
 function Capitals({ name, take }: { name: string; take: () => void }) {
   const { t } = useWords()
   return (
-    <button type="button" className={css.offer} tabIndex={-1} aria-keyshortcuts="Shift+F3" {...taking(take)}>
+    <button
+      type="button"
+      ref={showIfFocused}
+      className={css.offer}
+      tabIndex={-1}
+      aria-keyshortcuts="Shift+F3"
+      {...taking(take)}
+    >
       {t('form.capitals', { name })} <kbd>Shift+F3</kbd>
     </button>
   )

@@ -128,7 +128,9 @@ export function useRecordForm(
 
   const type = (name: string, text: string) => {
     setDraft((last) => typeField(schema, collection, last, name, text))
-    setErrors((last) => Object.fromEntries(Object.entries(last).filter(([field]) => field !== name)))
+    setErrors((last) =>
+      name in last ? Object.fromEntries(Object.entries(last).filter(([field]) => field !== name)) : last,
+    )
     setNothingChanged(false)
   }
 

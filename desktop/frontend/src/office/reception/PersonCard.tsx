@@ -48,7 +48,7 @@ export function PersonCard({ person, set, wrong, hamlet }: Props) {
             {...common}
             label={t('reception.name')}
             name="person-name"
-            unsure={{ ...common.unsure, is: (found) => person.number !== '' || common.unsure.is(found) }}
+            optional={(text) => !/^[\d\s.]+$/.test(text)}
             {...nameInput(person.name, (name) => change({ name }))}
             text={person.name}
             onText={(name) => set(readCard(name) ?? { ...person, name })}
@@ -66,6 +66,7 @@ export function PersonCard({ person, set, wrong, hamlet }: Props) {
           {...common}
           label={t('reception.phone')}
           name="person-phone"
+          optional={() => true}
           unsure={{ ...common.unsure, is: (found) => person.name !== '' || common.unsure.is(found) }}
           {...offering(phones)}
           text={person.phone}

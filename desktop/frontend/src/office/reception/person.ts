@@ -26,12 +26,9 @@ export function knownPerson({ name, number, phone, address, born }: PersonDraft)
   return { name, number, phone, address, born: showDate(born) }
 }
 
-/** Whether typed text is all of somebody's name, number or telephone. Accents count if any were typed. */
-export function identifies(typed: string, { name, number, phone }: PersonDraft): boolean {
-  const plain = (text: string) => text.normalize().toLowerCase().split(/\s+/).join(' ').trim()
-  if (/\d/.test(typed)) return [number, phone].map(digits).includes(digits(typed))
-  return [plain(name), folded(plain(name))].includes(plain(typed))
-}
+/** Whether typed text is all of somebody's number or telephone. A name identifies nobody, since many share one. */
+export const identifies = (typed: string, { number, phone }: PersonDraft) =>
+  /\d/.test(typed) && [number, phone].map(digits).includes(digits(typed))
 
 /** Whether text says that there is no such thing, such as no identity card. */
 export const saysNone = (text: string) => /^(khong|khong co|chua co|khong ro|none)$/.test(folded(text).trim())

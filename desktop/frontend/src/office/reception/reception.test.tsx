@@ -218,22 +218,29 @@ async function enterOverList(text: string) {
   await userEvent.keyboard('{Enter}')
 }
 
-it.each(['lo thi hoa', 'Lò Thị Hòa', '0900 000 001'])(
-  'takes the visitor at "%s", and skips what is known',
-  async (text) => {
-    await openWithVisitors(visitor)
-    await enterOverList(text)
-    expect(input('person-number').value).toBe(visitor.number)
-    await waitFor(() => expect(document.activeElement).toBe(input('said-TenTre')))
-  },
-)
+it.each(['099196000123', '0900 000 001'])('takes the visitor at "%s", and skips what is known', async (text) => {
+  await openWithVisitors(visitor)
+  await enterOverList(text)
+  expect(input('person-number').value).toBe(visitor.number)
+  await waitFor(() => expect(document.activeElement).toBe(input('said-TenTre')))
+})
 
-it.each([
-  ['Lò Thị Mới', [visitor]],
-  ['Lò Thị Hoa', [visitor]],
-  ['Lò Thị Hòa', [visitor, { ...visitor, number: '099171000124' }]],
-])('keeps "%s" at Enter, which names no single visitor', async (name, visitors) => {
-  await openWithVisitors(...visitors)
+it('takes a visitor by name once she is marked', async () => {
+  await openWithVisitors(visitor)
+  await userEvent.keyboard('lo thi hoa')
+  await screen.findByRole('option', { name: /Bản Mới/ })
+  await userEvent.keyboard('{ArrowDown}{Enter}')
+  expect(input('person-number').value).toBe(visitor.number)
+})
+
+it('waits for the visitor whose number was entered quickly', async () => {
+  await openWithVisitors(visitor)
+  await userEvent.keyboard(`${visitor.number}{Enter}`)
+  await waitFor(() => expect(input('person-name').value).toBe(visitor.name))
+})
+
+it.each(['Lò Thị Mới', 'Lò Thị Hòa'])('keeps "%s" at Enter, who may be somebody new', async (name) => {
+  await openWithVisitors(visitor)
   await enterOverList(name)
   expect([input('person-name').value, input('person-number').value]).toEqual([name, ''])
   expect(document.activeElement).toBe(input('person-number'))

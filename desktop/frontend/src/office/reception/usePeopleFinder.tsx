@@ -12,7 +12,7 @@ import { receptionCalls } from './calls'
 import { residentsTexts } from '../../people/residents/texts'
 import { receptionTexts } from './texts'
 
-/** `resident` is her id in the list of households. `sure` marks the only visitor whom the typed text names in full. */
+/** `resident` is her id in the list of households. `sure` marks the only visitor whom the typed text identifies. */
 export type Found = PersonDraft & { about: string; resident?: string; sure?: boolean }
 
 export function usePeopleFinder() {
@@ -46,7 +46,6 @@ export function usePeopleFinder() {
   }
   return {
     find,
-    optional: true,
     scope: seesResidents ? 'people and residents' : 'people',
     keyOf: (found: Found) => found.resident ?? `${found.name}|${found.number}|${found.phone}|${found.address}`,
     show: (found: Found) => (
