@@ -301,7 +301,7 @@ func (o Office) readAsWork(q question) []infer.Suggestion[Reading] {
 	case q.has("quality", "rank") && !q.has("count") && q.register != "copies",
 		q.has("handling") && q.has("general"),
 		q.register == "" && q.has("general", "change") && len(q.rest) == 0 && !q.has("most", "count"):
-		q.figure, q.withOverdue = "on_time", true
+		q.figure = "on_time"
 	case q.has("handling"):
 		q.state = resolved
 	case q.register == "tasks" && q.has("general"), q.has("work") && q.register == "" && q.period == nil:
@@ -335,8 +335,6 @@ func (o Office) readAsWork(q question) []infer.Suggestion[Reading] {
 
 // qualifyFigure notes where a figure would answer less than was asked.
 func (q *question) qualifyFigure() {
-	named := plain(q.typed["figure"])
-	q.withOverdue = q.withOverdue || q.state == overdue || named == "ty le qua han" || named == "ty le tre han"
 	if q.figure == "fees" && q.register == "" { // Only the fees of certification have a figure.
 		q.phrases = append(q.phrases, phrase{typed: "lệ phí hồ sơ"})
 	}

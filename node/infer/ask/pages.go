@@ -23,7 +23,7 @@ var pages = map[string]page{
 	"quality":     {"Chất lượng dữ liệu", "Data quality", Commune, Centre, schema.Figures, ""},
 	"ranking":     {"Xếp hạng", "Ranking", Province, Centre, schema.Figures, ""},
 	"morning":     {"Sáng nay", "This morning", Commune, Commune, schema.Read, "overview"},
-	"approvals":   {"Chờ duyệt", "To approve", Commune, Commune, schema.Read, ""},
+	"approvals":   {"Hôm nay: việc chờ duyệt", "Today: approvals", Commune, Commune, schema.Read, ""},
 	"reminders":   {"Nhắc việc", "Reminders", Commune, Commune, schema.Read, ""},
 	"meetings":    {"Cuộc họp", "Meetings", Commune, Commune, schema.Read, ""},
 	"conclusions": {"Kết luận họp", "Conclusions of meetings", Commune, Commune, schema.Read, ""},

@@ -54,7 +54,6 @@ type question struct {
 	units         []string // the codes of communes or provinces
 	sideBySide    bool     // it compares those units
 	names         []string // words that were capitalised
-	withOverdue   bool     // a share on time has to count overdue open work
 	noTopics      bool     // topics have only their other meanings
 }
 

@@ -22,6 +22,12 @@ func (q question) wantsFigure() bool {
 	return q.asFigure || q.figure != "" || q.by != "" || q.state == doneLate || q.state == inTime
 }
 
+// onlyFinished reports whether a question is about work that has ended. A bare "giải quyết" says only "to handle".
+func (q question) onlyFinished() bool {
+	said := strings.Fields(plain(q.states[resolved] + " " + q.states[inTime]))
+	return q.states[doneLate] != "" || slices.Contains(said, "da") || slices.Contains(said, "xong")
+}
+
 // begin starts the interpretation of a question, as either a list of records or a figure.
 func (o Office) begin(c *schema.Collection, q question) (d draft, ok bool) {
 	if !q.wantsFigure() {
@@ -42,8 +48,8 @@ func (o Office) begin(c *schema.Collection, q question) (d draft, ok bool) {
 	if strings.Contains(q.figure, ".") {
 		id = q.figure
 	}
-	// Units are compared as in the ranking, where overdue open work counts against them.
-	if of, found := strings.CutSuffix(id, ".on_time"); found && (q.sideBySide || q.has("rank") || q.withOverdue) {
+	// Overdue open work counts against the share, as on the first page and in the ranking.
+	if of, found := strings.CutSuffix(id, ".on_time"); found && (q.sideBySide || q.has("rank") || !q.onlyFinished()) {
 		if _, has := o.Pack.Figure(of + ".punctual"); has {
 			id = of + ".punctual"
 		}
