@@ -71,16 +71,32 @@ func Judge(directed, others []string, chance float64, value Value) Result {
 	past := yardstick.Recent(leads, noise)
 	margin := past.Margin(sigmas, noise) + roundingError
 	// A dip of several periods lowers the recent level. Returning from it to the median is no effect either.
-	slices.Sort(leads)
-	usual := (leads[Placebos/2-1] + leads[Placebos/2]) / 2
+	usual := median(leads)
 	r.Verdict, r.Usual = Within, usual-before
 	r.Most = max(max(past.Level-before, 0)+margin, r.Usual+sigmas*math.Sqrt(noise)+roundingError, chance)
 	if r.Gain > r.Most {
 		r.Verdict = Beyond
 	} else {
-		r.Back = r.Usual > margin && after >= usual-margin && r.Gain > r.Usual/2
+		r.Back = r.Usual > margin && after >= usual-margin && r.Gain > r.Usual/2 && value.returned(directed, margin)
 	}
 	return r
+}
+
+// returned reports whether the units' own figure has risen to within margin of its usual level. Their lead also
+// returns when the others fall. The units must have a value in every comparison.
+func (value Value) returned(units []string, margin float64) bool {
+	past := make([]float64, Placebos)
+	for i := range past {
+		past[i], _ = value(units, i+1, false)
+	}
+	before, _ := value(units, 0, false)
+	after, _ := value(units, 0, true)
+	return after > before && math.Abs(after-median(past)) <= margin
+}
+
+func median(values []float64) float64 {
+	sorted := slices.Sorted(slices.Values(values))
+	return (sorted[(len(sorted)-1)/2] + sorted[len(sorted)/2]) / 2
 }
 
 // ShareChance returns two standard errors of the change in a percentage, with some cases in each of the two periods.

@@ -178,6 +178,8 @@ func TestAReturnToTheLevelIsNoEffect(t *testing.T) {
 		want                       string
 	}{
 		{400, 200, 200, "within true"},
+		{500, 500, 500, "within false"}, // Only the gap is back, because the others fell.
+		{500, 400, 400, "within false"},
 		{400, 300, 200, "within false"},
 		{400, 100, 200, "beyond false"},
 		{200, 100, 100, "within false"}, // All improved.
