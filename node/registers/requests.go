@@ -42,6 +42,12 @@ func (q ApprovalQueue) DecidedBy(m *schema.Move) bool {
 	return q.request == "" && m.Approves || q.request != "" && m.Decides == q.request
 }
 
+// MayDecideIn reports whether any record of a queue could be the officer's to decide.
+func (o *Office) MayDecideIn(q ApprovalQueue) bool {
+	openToOthers := func(m *schema.Move) bool { return q.DecidedBy(m) && !m.ForLeader() }
+	return o.decides() || slices.ContainsFunc(q.c.Moves, openToOthers)
+}
+
 // Says returns what a record of the queue waits for, and what was said when it was submitted.
 func (q ApprovalQueue) Says(values map[string]any) (says []node.Text) {
 	if f, ok := q.c.Field(q.request); ok {

@@ -324,3 +324,13 @@ func TestCorrectedProcedureBringsItsTerm(t *testing.T) {
 	testkit.Check(t, r.edit(clerk, values{"MaTTHC": maritalStatus}))
 	r.has(values{"NgayHenTra": closing(12, 7)})
 }
+
+func TestOnlyWhoDecidesNeedsToReadALeadersQueue(t *testing.T) {
+	led, alone := newDossier(t, clerk, chairman), newDossier(t, clerk)
+	signing := registers.ApprovalQueues(led.c)[0]
+	testkit.Equal(t, "a clerk", led.office(clerk).MayDecideIn(signing), false)
+	testkit.Equal(t, "the chairman", led.office(chairman).MayDecideIn(signing), true)
+	testkit.Equal(t, "a clerk without a leader", alone.office(clerk).MayDecideIn(signing), true)
+	tasks, _ := testkit.Pack(t).Collection("tasks")
+	testkit.Equal(t, "her own tasks", led.office(clerk).MayDecideIn(registers.ApprovalQueues(tasks)[0]), true)
+}

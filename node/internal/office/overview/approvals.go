@@ -28,74 +28,101 @@ type approval struct {
 
 // approvals lists what waits for approval in all registers, in the order of a person's queue.
 func (h Handlers) approvals(ctx context.Context, caller route.Caller, in *approvalsInput) (leaderRows, error) {
-	waiting, err := h.awaitingApproval(ctx)
-	if err != nil {
-		return leaderRows{}, err
+	read := h.decidable
+	if !in.Mine || h.Pack().Oversees(caller.Officer.Roles) {
+		read = h.waitingIn
+	}
+	var waiting []approval
+	for _, c := range h.Pack().Collections {
+		for _, queue := range registers.ApprovalQueues(c) {
+			some, err := read(ctx, c, queue)
+			if err != nil {
+				return leaderRows{}, err
+			}
+			waiting = append(waiting, some...)
+		}
 	}
 	order := workorder.At(h.Now().In(h.Pack().Zone()))
 	slices.SortStableFunc(waiting, func(a, b approval) int { return order.Compare(a.Item, b.Item) })
-	out := leaderRows{Total: len(waiting)}
-	everything := !in.Mine || h.Pack().Oversees(caller.Officer.Roles)
-	if everything {
-		waiting = waiting[:min(len(waiting), in.Limit)]
-	}
-	for _, a := range waiting {
-		row, err := h.approvalRow(ctx, a.register, a.view, a.queue)
-		switch {
-		case err != nil:
+	out := leaderRows{Total: len(waiting), More: len(waiting) > in.Limit}
+	for _, a := range waiting[:min(len(waiting), in.Limit)] {
+		row, err := h.approvalRow(ctx, a)
+		if err != nil {
 			return leaderRows{}, err
-		case !everything && len(row.Steps) == 0:
-			out.Total--
-		case len(out.Rows) < in.Limit:
-			out.Rows = append(out.Rows, row)
 		}
+		out.Rows = append(out.Rows, row)
 	}
-	out.More = out.Total > len(out.Rows)
 	return out, nil
 }
 
-// awaitingApproval reads every queue to its end, because the last that was submitted may be the first that is due.
-func (h Handlers) awaitingApproval(ctx context.Context) (all []approval, _ error) {
-	for _, c := range h.Pack().Collections {
-		for _, queue := range registers.ApprovalQueues(c) {
-			q := queue.Query
-			q.Limit = engine.MaxPage
-			for more := true; more; more = q.Cursor != "" {
-				page, err := h.Records.Search(ctx, q)
-				if err != nil {
-					return nil, err
-				}
-				for _, v := range page.Items {
-					_, _, due := c.Fact(v.Values)
-					all = append(all, approval{workorder.Item{Urgent: c.IsUrgent(v.Values), DueMS: due}, c, v, queue})
-				}
-				q.Cursor = page.Next
-			}
+// waitingIn reads a queue to its end, because the last that was submitted may be the first that is due.
+func (h Handlers) waitingIn(
+	ctx context.Context, c *schema.Collection, queue registers.ApprovalQueue,
+) (all []approval, _ error) {
+	q := queue.Query
+	q.Limit = engine.MaxPage
+	for more := true; more; more = q.Cursor != "" {
+		page, err := h.Records.Search(ctx, q)
+		if err != nil {
+			return nil, err
 		}
+		for _, v := range page.Items {
+			_, _, due := c.Fact(v.Values)
+			all = append(all, approval{workorder.Item{Urgent: c.IsUrgent(v.Values), DueMS: due}, c, v, queue})
+		}
+		q.Cursor = page.Next
 	}
 	return all, nil
 }
 
+// decidable returns what the officer can decide in a queue. It doesn't read one that is a leader's alone.
+func (h Handlers) decidable(
+	ctx context.Context, c *schema.Collection, queue registers.ApprovalQueue,
+) (mine []approval, _ error) {
+	if !h.MayStep(ctx) || !h.Registers(ctx).MayDecideIn(queue) {
+		return nil, nil
+	}
+	all, err := h.waitingIn(ctx, c, queue)
+	if err != nil {
+		return nil, err
+	}
+	for _, a := range all {
+		steps, err := h.decisions(ctx, a)
+		if err != nil {
+			return nil, err
+		}
+		if len(steps) > 0 {
+			mine = append(mine, a)
+		}
+	}
+	return mine, nil
+}
+
 // approvalRow returns a leader's list row for a record that awaits approval, with its notes and the deciding steps.
-func (h Handlers) approvalRow(
-	ctx context.Context, c *schema.Collection, v *engine.View, queue registers.ApprovalQueue,
-) (leaderRow, error) {
-	row := h.leaderRow(ctx, c, v)
-	for _, said := range queue.Says(v.Values) {
+func (h Handlers) approvalRow(ctx context.Context, a approval) (row leaderRow, err error) {
+	row = h.leaderRow(ctx, a.register, a.view)
+	for _, said := range a.queue.Says(a.view.Values) {
 		row.Why = append(row.Why, payload.Label{VI: workspace.Beginning(said.VI), EN: workspace.Beginning(said.EN)})
 	}
-	if v.Damaged || !h.MayStep(ctx) {
-		return row, nil
+	row.Steps, err = h.decisions(ctx, a)
+	return row, err
+}
+
+// decisions returns the officer's steps that take a record out of its queue.
+func (h Handlers) decisions(ctx context.Context, a approval) (deciding []workspace.PossibleMove, _ error) {
+	if a.view.Damaged || !h.MayStep(ctx) {
+		return nil, nil
 	}
-	steps, err := h.MovesOf(ctx, c, v)
+	steps, err := h.MovesOf(ctx, a.register, a.view)
 	if err != nil {
-		return row, err
+		return nil, err
 	}
-	row.Steps = slices.DeleteFunc(*steps, func(step workspace.PossibleMove) bool {
-		return !slices.ContainsFunc(c.Moves, func(m *schema.Move) bool { return m.ID == step.ID && queue.DecidedBy(m) })
-	})
-	for i := range row.Steps {
-		row.Steps[i].Offers = nil // approving takes one click; the record's page offers the rest
+	for _, step := range *steps {
+		decides := func(m *schema.Move) bool { return m.ID == step.ID && a.queue.DecidedBy(m) }
+		if slices.ContainsFunc(a.register.Moves, decides) {
+			step.Offers = nil // Approving takes one click; the record's page offers the rest.
+			deciding = append(deciding, step)
+		}
 	}
-	return row, nil
+	return deciding, nil
 }
