@@ -87,7 +87,7 @@ func (i instructions) send(
 		book.SaveIn = p.SaveIn
 		_, err = book.Issue(ctx, directives.Draft{
 			Text: "Giải quyết dứt điểm hồ sơ quá hạn", Owner: "Chủ tịch UBND xã", Deadline: dayAfter(now, 30),
-			Units: i.directed, Aims: []directives.Aim{{Figure: "dossiers.on_time", Target: 95}},
+			Units: i.directed, Aims: []directives.Aim{{Figure: "dossiers.punctual", Target: 95}},
 		})
 	}
 	return errors.Join(errRule, errQuestion, err)

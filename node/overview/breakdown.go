@@ -51,7 +51,10 @@ type Contribution struct {
 	Incomplete bool    `json:"incomplete,omitempty" doc:"It is a commune or a province whose data are incomplete."`
 }
 
-const byCommune = "commune"
+const (
+	byCommune      = "commune"
+	longestQuarter = 92 // days
+)
 
 // wider returns a range with the two before it.
 func wider(r tally.Range) tally.Range { return tally.Range{From: r.Shift(-2).From, To: r.To} }
@@ -68,6 +71,9 @@ func (d *Desk) locate(ctx context.Context, q figures.Query, f *schema.Figure) (*
 	earlier := pastPeriods
 	if q.Keys = nil; q.By != "" && q.Scopes == nil && !d.Figures.KeepsSplits() {
 		earlier = shortestPast // This split reads the records of a whole province.
+		if q.Range.Days() > longestQuarter {
+			earlier = 1
+		}
 	}
 	all, err := d.history(q, earlier).breakdowns(ctx, f)
 	if err != nil || len(all) == 0 {
@@ -141,7 +147,7 @@ func (h *history) breakdown(ctx context.Context, f *schema.Figure) (*Breakdown, 
 	slices.SortStableFunc(b.Parts, func(x, y Contribution) int {
 		return cmp.Compare(math.Abs(y.Change), math.Abs(x.Change))
 	})
-	if q.By == "officer" || !r.kind.Counted() || !d.canJudge(f) {
+	if q.By == "officer" || !r.kind.Counted() || !d.canJudge(f) || last < shortestPast {
 		return b, nil
 	}
 	return b, h.nameStandout(ctx, b, f)

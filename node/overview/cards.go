@@ -145,6 +145,9 @@ func (d *Desk) Board(ctx context.Context, q figures.Query, id string) (b Board, 
 		return b, node.Errorf(node.NotFound, "Không có chỉ số hay bộ chỉ số %q.", "there is no figure or set of figures %q", id)
 	}
 	set := d.Pack.FigureSets[i]
+	if id == "morning" {
+		set.Figures = d.withFinishedShares(set.Figures)
+	}
 	b = Board{Note: set.Note, Source: set.Source, Confidence: string(set.Confidence), Groups: []Group{}}
 	for _, s := range d.Pack.FigureSets {
 		b.Sets = append(b.Sets, Unit{s.ID, s.Label})
@@ -161,6 +164,17 @@ func (d *Desk) Board(ctx context.Context, q figures.Query, id string) (b Board, 
 		b.Groups, cards = append(b.Groups, Group{g.Label, cards[:len(g.Figures)]}), cards[len(g.Figures):]
 	}
 	return b, nil
+}
+
+// withFinishedShares appends the cards that the morning's set had in earlier releases, since programs may read them.
+func (d *Desk) withFinishedShares(ids []string) []string {
+	all := slices.Clone(ids)
+	for _, id := range ids {
+		if f, has := d.Pack.Figure(finishedShare(id)); has && !slices.Contains(all, f.ID) {
+			all = append(all, f.ID)
+		}
+	}
+	return all
 }
 
 // CommuneName returns the name in the national list, or else the code.

@@ -139,13 +139,28 @@ func TestAnOfficeFindsTheSectorButNamesNoOfficer(t *testing.T) {
 }
 
 func TestAPartIsFoundThatTheWholeHidesAlsoEarlyInTheNextMonth(t *testing.T) {
-	r := newRegion(t, 1, lateNovember.AddDate(0, 0, 3))
-	r.work(0, births, 60, 20, 50, 15, 55, 15) // Its swing is larger, but usual.
-	r.work(0, land, 20, 0, 1, 0, 0, 12)
-	found := r.findings()
-	testkit.Equal(t, "period", found.Period, overview.Period{From: "2026-11-02", To: "2026-12-01"})
-	testkit.Equal(t, "the whole", r.onTime(overview.Question{Period: "2026-11"}).Card.Usual.Verdict, "usual")
-	testkit.Equal(t, "findings", worsened(found), []string{landSector})
+	for days, period := range map[int]overview.Period{
+		3: {From: "2026-11-02", To: "2026-12-01"}, 6: {From: "2026-11-05", To: "2026-12-04"},
+	} {
+		r := newRegion(t, 1, lateNovember.AddDate(0, 0, days))
+		r.work(0, births, 60, 20, 50, 15, 55, 15) // Its swing is larger, but usual.
+		r.work(0, land, 20, 0, 1, 0, 0, 12)
+		found := r.findings()
+		testkit.Equal(t, "period", found.Period, period)
+		testkit.Equal(t, "the whole", r.onTime(overview.Question{Period: "2026-11"}).Card.Usual.Verdict, "usual")
+		testkit.Equal(t, "findings on "+period.To, worsened(found), []string{landSector})
+	}
+}
+
+func TestAProvinceJudgesNoSplitOfMoreThanAQuarter(t *testing.T) {
+	r := newRegion(t, 2, lateNovember)
+	r.work(0, births, 4, slices.Repeat([]int{1}, 14)...)
+	for period, untested := range map[string]bool{"2026-Q3": false, "2026-H2": true, "2026": true} {
+		b := r.onTime(overview.Question{Period: period, By: "sector"}).Change
+		if (b.Verdict == "untested") != untested || len(b.Parts) != 1 {
+			t.Errorf("%s: %+v", period, b)
+		}
+	}
 }
 
 func TestNoPartIsNamedInUnderAWeek(t *testing.T) {

@@ -133,3 +133,26 @@ func TestOwnTargetRatesTheCardButNotTheRanking(t *testing.T) {
 		t.Errorf("among the communes it has %+v", s)
 	}
 }
+
+func TestTheMorningKeepsItsReleasedCardsAndTheirTargets(t *testing.T) {
+	o := officeWithBacklog(t, 18, 2)
+	for id, target := range map[string]int64{"petitions.on_time": 85, "dossiers.on_time": 80, "dossiers.punctual": 70} {
+		o.saveCopies(1, "targets", map[string]any{"ChiSo": id, "MucTieu": target, "TuNgay": "2025-01-01"})
+	}
+	desk := o.desk(connectedBox)
+	q, err := desk.Query(overview.Question{})
+	o.must(err)
+	board, err := desk.Board(t.Context(), q, "morning")
+	o.must(err)
+	targets := map[string]*float64{}
+	for _, card := range board.Cards {
+		targets[card.ID] = card.Target
+	}
+	for id, want := range map[string]float64{
+		"petitions.on_time": 85, "petitions.punctual": 85, "dossiers.on_time": 80, "dossiers.punctual": 70,
+	} {
+		if got := targets[id]; got == nil || *got != want {
+			t.Errorf("%s has the target %v, want %v", id, shown(got), want)
+		}
+	}
+}

@@ -192,12 +192,29 @@ func (d *Desk) target(f *schema.Figure, q figures.Query) *float64 {
 	if q.Scopes == nil {
 		q = d.Within(q, d.Communes())
 	}
-	for _, t := range d.targets {
-		covered := d.Pack.Successors.Communes.Members(strings.TrimPrefix(t.scope, scopePrefix))
-		isOther := func(scope string) bool { return !slices.Contains(covered, strings.TrimPrefix(scope, scopePrefix)) }
-		if t.figure == f.ID && t.from <= q.Range.To.String() && !slices.ContainsFunc(q.Scopes, isOther) {
-			return t.value
+	for _, id := range []string{f.ID, finishedShare(f.ID)} {
+		if value, found := d.ownTarget(id, q); found {
+			return value
 		}
 	}
 	return f.Target
+}
+
+// finishedShare returns the share of finished work whose place on the first page a figure has taken, or else id.
+func finishedShare(id string) string {
+	if register, found := strings.CutSuffix(id, ".punctual"); found {
+		return register + ".on_time"
+	}
+	return id
+}
+
+func (d *Desk) ownTarget(id string, q figures.Query) (value *float64, found bool) {
+	for _, t := range d.targets {
+		covered := d.Pack.Successors.Communes.Members(strings.TrimPrefix(t.scope, scopePrefix))
+		isOther := func(scope string) bool { return !slices.Contains(covered, strings.TrimPrefix(scope, scopePrefix)) }
+		if t.figure == id && t.from <= q.Range.To.String() && !slices.ContainsFunc(q.Scopes, isOther) {
+			return t.value, true
+		}
+	}
+	return nil, false
 }
