@@ -125,7 +125,7 @@ function Queue({ unfolded }: { unfolded: boolean }) {
   if (hasToday === null) return <Reading />
   return withSchema((schema) =>
     hasToday ? (
-      <TodayPage key={String(unfolded)} schema={schema} heap={null} unfolded={unfolded} />
+      <TodayPage key={String(unfolded)} schema={schema} heap={null} unfolded={unfolded} approvalsFirst={!unfolded} />
     ) : (
       <MessagesPage schema={schema} />
     ),

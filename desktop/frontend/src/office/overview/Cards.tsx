@@ -2,7 +2,7 @@
 import { Link } from '../../base/ui/router'
 import { capital } from '../../base/format/text'
 import { Table, type Column } from '../../base/ui/Table'
-import { useChangeWords } from './changeWords'
+import { besideFinishedShare, useChangeWords } from './changeWords'
 import { Graph } from './Graph'
 import css from './kpi.module.css'
 import { withQuery } from './queries'
@@ -63,13 +63,21 @@ function Change({ card }: { card: Card }) {
   )
 }
 
-export function Judged({ card }: { card: Card }) {
+export function Judged({ card, beside = [] }: { card: Card; beside?: Card[] }) {
   const { t, number } = useFigureWords()
+  // Leaving late work unfinished improves the share of finished work, so it earns no praise then.
+  const flattered =
+    (card.band === 'good' || card.usual?.direction === 1) &&
+    besideFinishedShare(card, 'overdue', beside)?.usual?.direction === 1
   return (
     <span className={css.judged}>
       <Change card={card} />
       <small>
-        <Verdict card={card} />
+        {flattered ? (
+          <b data-tone={card.band === 'poor' ? 'poor' : 'fair'}>{t('figures.omitsOverdue')}</b>
+        ) : (
+          <Verdict card={card} />
+        )}
       </small>
       {card.target !== null && <small>{t('figures.target', { value: number(card.target, card.unit) })}</small>}
     </span>
@@ -91,7 +99,7 @@ export function Tiles({ cards, periods, question }: Props) {
         >
           <small>{label(card.label)}</small>
           <Value of={card} amount={card.now} bounds={false} />
-          <Judged card={card} />
+          <Judged card={card} beside={cards} />
           <Graph card={card} periods={periods} />
         </Link>
       ))}
@@ -104,7 +112,7 @@ export function CardTable({ title, cards, periods, question }: Props & { title: 
   const columns: Column<Card>[] = [
     { id: 'name', header: t('figures.figure'), value: (card) => capital(label(card.name)) },
     { id: 'now', header: t('figures.value'), kind: 'badge', cell: (card) => <Value of={card} amount={card.now} /> },
-    { id: 'judged', header: t('figures.earlier'), width: '32%', cell: (card) => <Judged card={card} /> },
+    { id: 'judged', header: t('figures.earlier'), width: '32%', cell: (card) => <Judged card={card} beside={cards} /> },
     {
       id: 'trend',
       header: t('figures.trend'),

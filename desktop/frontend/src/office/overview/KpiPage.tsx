@@ -39,6 +39,7 @@ export function KpiPage() {
     chosen !== undefined && chosen !== '' && chosen !== rankingSet ? chosen : whole ? rankingSet : 'operations'
   const board = useFigures(['set', set, question], (api) => api.figureSet(set, question), useNode().data !== undefined)
   const { data } = board
+  const grouped = data?.groups.flatMap(({ cards }) => cards) ?? []
   const ranking = set === rankingSet
   const withGap = atCentre && asked.period === undefined // Provinces report it only for the last 30 days.
   const period = data ? showPeriod(data.period) : ''
@@ -74,7 +75,7 @@ export function KpiPage() {
       title={`${t(whole ? 'figures.province' : 'app.kpi')} ${period}`.trim()}
       lead={
         data && (
-          <ReachLine reach={data.reach} cards={data.cards}>
+          <ReachLine reach={data.reach} cards={[...data.cards, ...grouped]}>
             {t('figures.compared', { period, before: showPeriod(data.before) })}
           </ReachLine>
         )
@@ -97,11 +98,7 @@ export function KpiPage() {
           {withGap && set === 'operations' && <CatchingUp brief province={question.commune} />}
           {whole && <Communes key={data.cards[0]?.id} cards={data.cards} period={data.period} ask={ask} />}
           {may('read') && !atCentre && set === 'operations' && Object.keys(asked).length === 0 && <Overdue />}
-          {set === 'operations' ? (
-            <Folded count={data.groups.flatMap(({ cards }) => cards).length}>{groups}</Folded>
-          ) : (
-            groups
-          )}
+          {set === 'operations' ? <Folded count={grouped.length}>{groups}</Folded> : groups}
         </>
       )}
       {data && (ranking || set === 'operations') && <Unserved commune={question.commune} />}

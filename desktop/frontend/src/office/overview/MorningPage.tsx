@@ -8,6 +8,7 @@ import { useWords } from '../../base/i18n'
 import { useAtProvince } from '../../base/api/queries'
 import { QueueHead } from './QueueHead'
 import { Tiles } from './Cards'
+import { besideFinishedShare } from './changeWords'
 import { Findings } from './Findings'
 import css from './kpi.module.css'
 import { lengthOf, showPeriod } from './periods'
@@ -25,6 +26,8 @@ export function MorningPage() {
   const province = useAtProvince()
   const board = useFigures(['set', 'morning'], (api) => api.figureSet('morning', recent))
   const { data } = board
+  // The answer keeps the shares of finished work for programs. Those that count overdue work stand for them here.
+  const cards = data?.cards.filter((card) => besideFinishedShare(card, 'punctual', data.cards) === undefined) ?? []
   const day =
     data &&
     new Date(officeDay(data.reach.as_of_ms)).toLocaleDateString(language, {
@@ -39,7 +42,7 @@ export function MorningPage() {
       title={title ?? t('figures.morning')}
       lead={
         data && (
-          <ReachLine reach={data.reach} cards={data.cards}>
+          <ReachLine reach={data.reach} cards={cards}>
             {t('figures.compared', { period: showPeriod(data.period), before: showPeriod(data.before) })}
           </ReachLine>
         )
@@ -49,7 +52,7 @@ export function MorningPage() {
       <Urgent />
       <Findings />
       <Awaited query={board} />
-      {data && <Tiles cards={data.cards} periods={data.periods} question={recent} />}
+      {data && <Tiles cards={cards} periods={data.periods} question={recent} />}
       <div className={css.columns}>
         <Overdue />
         <div className={css.stack}>

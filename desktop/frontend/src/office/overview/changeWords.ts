@@ -4,6 +4,10 @@ import type { Card, Contribution, Usual } from './calls'
 
 export const sentences = (...all: (string | false | undefined)[]) => all.filter(Boolean).join(' ')
 
+/** If a card is the share on time of finished work, returns another figure of its register among some cards. */
+export const besideFinishedShare = ({ id }: Card, figure: string, cards: Card[]) =>
+  id.endsWith('.on_time') ? cards.find((other) => other.id === id.replace(/on_time$/, figure)) : undefined
+
 export function useChangeWords() {
   const words = useFigureWords()
   const { t, label, number, amount } = words

@@ -1,10 +1,11 @@
-import { screen } from '@testing-library/react'
+import { screen, waitFor } from '@testing-library/react'
 import { expect, it } from 'vitest'
 import { draw, fakeApi } from '../../testkit/render'
-import { Judged } from './Cards'
+import { Judged, Tiles } from './Cards'
 import { roundTogether } from './changeWords'
 import { Findings } from './Findings'
 import { KpiPage } from './KpiPage'
+import { MorningPage } from './MorningPage'
 import { ReachLine } from './Reach'
 import type { Amount, Card, Finding } from './calls'
 
@@ -99,4 +100,36 @@ it.each([
   await draw(<Findings />, { api: fakeApi({ figureFindings: () => Promise.resolve(answer) }), language: 'en' })
   const { textContent: said } = await screen.findByRole('listitem')
   expect([said.includes('Overdue: 30'), said.includes('still misses')]).toEqual([given, given])
+})
+
+const share = (id: string): Card => ({ ...card(1), id, unit: 'percent', better: 'high', band: 'good' })
+
+it.each([
+  ['all.on_time', 1, 'fair: leaves out overdue work, which is unusually high'],
+  ['all.on_time', 0, 'good: good, and higher than usual'],
+  ['tasks.on_time', 1, 'good: good, and higher than usual'],
+])('rates %s beside all overdue work with direction %i', async (id, direction, said) => {
+  await draw(<Tiles cards={[share(id), card(direction)]} periods={[]} question={{}} />, { language: 'en' })
+  const verdict = document.querySelector('b')
+  expect(`${verdict?.dataset.tone}: ${verdict?.textContent}`).toBe(said)
+})
+
+function withBoard(cards: Card[], grouped: Card[]) {
+  const reach = { as_of_ms: 0, machines: 1, missing: [], unsent: 0, unread: 0 }
+  const frame = { period, before: period, periods: [], reach, sets: [], note: text(''), source: '', confidence: '' }
+  const board = { ...frame, cards, groups: [{ label: text('Group'), cards: grouped }] }
+  return { api: fakeApi({ figureSet: () => Promise.resolve(board) }), language: 'en' as const }
+}
+
+it("keeps the verdict of a group's card when communes are left out", async () => {
+  const partial = card(1)
+  if (partial.usual) partial.usual.left_out = 2
+  await draw(<KpiPage />, withBoard([], [partial]))
+  await waitFor(() => expect(document.body.textContent).toContain('with complete data: 30, higher than usual'))
+})
+
+it('shows one share on time for each register in the morning', async () => {
+  await draw(<MorningPage />, withBoard(['dossiers.punctual', 'tasks.on_time', 'dossiers.on_time'].map(share), []))
+  const tiles = () => Array.from(document.querySelectorAll<HTMLElement>('[data-figure]'), (a) => a.dataset.figure)
+  await waitFor(() => expect(tiles()).toEqual(['dossiers.punctual', 'tasks.on_time']))
 })

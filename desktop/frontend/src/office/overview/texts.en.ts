@@ -84,6 +84,7 @@ export default {
     value: 'Value',
     trend: 'Graph',
     caveats: '{{n}} {{n, plural(one: caveat; other: caveats)}}',
+    omitsOverdue: 'leaves out overdue work, which is unusually high',
     bothAgree: '{{band}}, and {{direction}}',
     bothDiffer: '{{band}}, though {{direction}}',
     noBefore: 'no earlier figure',

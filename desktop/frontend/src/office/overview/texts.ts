@@ -79,6 +79,7 @@ export const overviewTexts = defineTexts({
     value: 'Giá trị',
     trend: 'Biểu đồ',
     caveats: '{{n}} lưu ý',
+    omitsOverdue: 'chưa tính việc quá hạn đang cao bất thường',
     bothAgree: '{{band}}, {{direction}}',
     bothDiffer: '{{band}}, tuy {{direction}}',
     noBefore: 'kỳ trước chưa có số liệu',

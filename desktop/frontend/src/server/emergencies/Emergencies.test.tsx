@@ -1,7 +1,9 @@
-import { screen, within } from '@testing-library/react'
+import { screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import type { Schemas } from '../../base/api/calls'
+import { Problem } from '../../base/api/problem'
+import { AlertBoard } from '../../base/ui/alerts'
 import { nodeState } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { Emergencies } from './Emergencies'
@@ -51,4 +53,17 @@ it('keeps the alarm if the centre could not be told', async () => {
   await userEvent.click(group.getByText('Xác nhận và báo trung ương'))
   expect(tellCentre).toHaveBeenLastCalledWith('r', true)
   expect(acknowledgeEmergency).toHaveBeenCalledOnce()
+})
+
+it('is as urgent as a disaster when it cannot check for one', async () => {
+  const post = vi.fn<() => () => void>(() => () => undefined)
+  const board = { post, shown: [], line: null, list: null, queue: null, openList: () => undefined }
+  const api = fakeApi({ ...atProvince, emergencies: () => Promise.reject(new Problem('conflict', 409, '')) })
+  await draw(
+    <AlertBoard value={board}>
+      <Emergencies />
+    </AlertBoard>,
+    { api },
+  )
+  await waitFor(() => expect(post).toHaveBeenCalledWith(expect.objectContaining({ urgency: 'disaster' })))
 })

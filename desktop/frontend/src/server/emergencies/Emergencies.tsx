@@ -45,7 +45,12 @@ export function Emergencies() {
       {stale && t('reports.storm.centre.stale', { names: stale.join(', ') })}
     </p>
   ))
-  if (first === undefined && failed) return <Alert tone="wait">{t('reports.emergency.unknown')}</Alert>
+  if (first === undefined && failed)
+    return (
+      <Alert tone="wait" urgency="disaster">
+        {t('reports.emergency.unknown')}
+      </Alert>
+    )
   // At the centre, a disaster's sums stay on the first page after they were acknowledged.
   if (first === undefined)
     return (

@@ -1,17 +1,17 @@
 // A person's one queue: her work on records, joined with everything else that waits for her.
 import type { ComponentProps, ReactNode } from 'react'
 import { useRights } from '../../../base/api/queries'
-import { useSeat } from '../../../base/api/seat'
 import type { Task } from '../../../base/api/types'
 import { ProblemNote } from '../../../base/ui/ProblemNote'
 import { Reading } from '../../../base/ui/Reading'
 import { useWaitingDocuments } from '../../outgoing/waiting'
 import { useLeaderRows } from '../../overview/queries'
-import { joinQueues, useQueue } from './queue'
+import { distinct, useQueue } from './queue'
 import { ErrandRow, useMessageRows } from './QueueRows'
 import { Tasks } from './Tasks'
+import { isPressing, workOrder } from './workOrder'
 
-/** So many records come before the other rows, even if none of them is due today. */
+/** So many records come before the rows without a deadline, even if none of them is due today. */
 const recordsFirst = 3
 
 type Props = Omit<ComponentProps<typeof Tasks>, 'children'> & {
@@ -19,13 +19,14 @@ type Props = Omit<ComponentProps<typeof Tasks>, 'children'> & {
   limit: number
   /** She has asked for the decisions and notices, so they come first and are open. */
   unfolded: boolean
+  approvalsFirst: boolean
   /** The node has ordered the tasks by their risk of being late, and that order stays. */
   byRisk: boolean
   /** Draws the footer, given the records that are listed and whether more approvals wait. */
   footer: (listed: Task[], more: boolean) => ReactNode
 }
 
-export function QueueList({ tasks: work, nowMs, limit, unfolded, byRisk, footer, ...list }: Props) {
+export function QueueList({ tasks: work, nowMs, limit, unfolded, approvalsFirst, byRisk, footer, ...list }: Props) {
   const { approvals, errands, error } = useQueue(true, limit)
   const documents = useWaitingDocuments(list.schema)
   const messages = useMessageRows(list.schema, unfolded)
@@ -33,12 +34,19 @@ export function QueueList({ tasks: work, nowMs, limit, unfolded, byRisk, footer,
   const toAssign = urgent.data?.rows.filter(({ steps }) => steps.length > 0) ?? []
   const asked = [...(approvals.data?.rows ?? []), ...toAssign]
   const toDecide = asked.map(({ task }) => task)
-  // Deciding is a leader's main work. For others, what has a deadline keeps its place in the office's list.
-  const ahead = useSeat() === 'leader' ? toDecide : toDecide.filter(({ due }) => due === null)
-  const { tasks, pressing } = byRisk ? { tasks: work, pressing: 0 } : joinQueues([ahead, work, toDecide], nowMs)
-  const at = Math.max(pressing, recordsFirst)
+  const order = workOrder(nowMs)
+  const first = approvalsFirst ? distinct(approvals.data?.rows.map(({ task }) => task) ?? []) : []
+  const tasks = distinct([...first, ...(byRisk ? [...work, ...toDecide] : [...toDecide, ...work].sort(order))])
+  const placeAfter = (isAhead: (task: Task) => boolean) =>
+    first.length + tasks.slice(first.length).filter(isAhead).length
+  // Rows without a deadline follow today's work, because a long list has no end at which they would be seen.
+  const at = Math.max(byRisk ? 0 : placeAfter((task) => isPressing(task, nowMs)), recordsFirst)
   const inserts = [
-    ...[...errands, ...documents].map((one) => ({ at, key: one.to + one.text, content: <ErrandRow {...one} /> })),
+    ...[...errands, ...documents].sort(order).map((one) => ({
+      at: byRisk || one.due_ms === undefined ? at : placeAfter((task) => order(task, one) <= 0),
+      key: one.to + one.text,
+      content: <ErrandRow {...one} />,
+    })),
     ...messages.map((row) => ({ ...row, at: unfolded ? 0 : at })),
   ]
   const problem = error ?? urgent.error

@@ -1,6 +1,6 @@
 // Records as rows of what has to be done: until when, who, what, and one button for the next step.
 import { Button } from '@mantine/core'
-import type { ReactNode } from 'react'
+import { Fragment, type ReactNode } from 'react'
 import { DelayWords } from '../../suggest/Delay'
 import type { Collection, Schema, Task } from '../../../base/api/types'
 import { Link, navigate, paths } from '../../../base/ui/router'
@@ -22,7 +22,7 @@ import type { LeaderRow } from '../../overview/calls'
 import { todayTexts } from './texts'
 import { useRowStep } from './useRowStep'
 
-type Row = { task: Task; collection: Collection; asked: LeaderRow | undefined }
+type Row = { task: Task; collection: Collection; asked: LeaderRow[] }
 
 type Props = {
   schema: Schema
@@ -41,12 +41,12 @@ type Props = {
 }
 
 export function Tasks(props: Props) {
-  const { schema, title, aside, tools, tasks, asked, inserts, delays, empty, ofOne = false, children } = props
+  const { schema, title, aside, tools, tasks, asked = [], inserts, delays, empty, ofOne = false, children } = props
   const { t, label } = useWords(todayTexts)
   useShortcuts({ ArrowDown: () => focusButton(1), ArrowUp: () => focusButton(-1) })
   const rows = tasks.flatMap((task) => {
     const collection = schema.collections.find(({ id }) => id === task.collection)
-    return collection === undefined ? [] : [{ task, collection, asked: asked?.find((row) => row.task.id === task.id) }]
+    return collection === undefined ? [] : [{ task, collection, asked: asked.filter((row) => row.task.id === task.id) }]
   })
   const nameOf = ({ task, collection }: Row) =>
     ofOne ? task.code : task.who || (collection.person === null ? label(collection.label) : t('today.nobody'))
@@ -142,11 +142,11 @@ function About({ task, asked, register, delay }: Row & { register: string | unde
           phone && t('today.call', { phone }),
           t('today.missing', { papers: missing.map((paper) => procedureText(paper)).join(', ') }),
         ]
-      : [asked === undefined ? status && label(status) : null]
+      : [asked.length === 0 ? status && label(status) : null]
   const details = [
     ...state,
     holderText(task, t) ?? task.department,
-    ...(asked?.why ?? []).map(label),
+    ...asked.flatMap(({ why }) => why).map(label),
     submission?.reason,
     ...(submission?.lacks ?? []).map(label),
   ]
@@ -167,10 +167,12 @@ function About({ task, asked, register, delay }: Row & { register: string | unde
 function NextSteps({ schema, collection, task, asked }: Row & { schema: Schema }) {
   const { t, label } = useWords(todayTexts)
   const { button, asking } = useRowStep(schema, collection, task)
-  const steps = asked?.steps ?? (task.next === null ? [] : [task.next])
+  const usual = task.next === null ? [] : [task.next]
+  const steps = asked.length > 0 ? asked.flatMap((row) => row.steps) : usual
+  const Steps = asked.length > 1 ? StepPairs : Fragment
   const open = () => navigate(paths.record(task.collection, task.id))
   return (
-    <>
+    <Steps>
       {steps.map((step, i) => (
         // Keyed by its place, a button keeps the focus when its step changes.
         <Button
@@ -188,6 +190,9 @@ function NextSteps({ schema, collection, task, asked }: Row & { schema: Schema }
         </Button>
       )}
       {asking}
-    </>
+    </Steps>
   )
 }
+
+/** Each decision has a yes and a no, so several decisions get a line each. */
+const StepPairs = ({ children }: { children: ReactNode }) => <div className={css.pairs}>{children}</div>

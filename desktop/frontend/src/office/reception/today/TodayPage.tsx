@@ -40,9 +40,9 @@ import { todayTexts } from './texts'
 /** Lists in which what has lain longest is first, whenever it is due. */
 const byAge: (Heap | null)[] = ['papers', 'ready', 'official']
 
-type Props = { schema: Schema; heap: Heap | null; unfolded?: boolean }
+type Props = { schema: Schema; heap: Heap | null; unfolded?: boolean; approvalsFirst?: boolean }
 
-export function TodayPage({ schema, heap, unfolded = false }: Props) {
+export function TodayPage({ schema, heap, unfolded = false, approvalsFirst = false }: Props) {
   const { t } = useWords(cashFirstTexts, hamletsFirstTexts, todayTexts)
   const node = useNode().data
   const [more, setMore] = useState(0)
@@ -55,7 +55,8 @@ export function TodayPage({ schema, heap, unfolded = false }: Props) {
   const own = hasOwn && wantsOwn
   const source = own ? 'mine' : heap
   const limit = sizes[more] ?? 200
-  const mayBeLate = useSuggests('late') && !own && !unfolded && [null, 'today', 'mine'].includes(heap)
+  const mayBeLate =
+    useSuggests('late') && !own && !unfolded && !approvalsFirst && [null, 'today', 'mine'].includes(heap)
   const byRisk = wanted && mayBeLate
   const today = useToday(source, limit, whose, byRisk)
   const delays = useDelays(today.data?.tasks ?? [])
@@ -128,6 +129,7 @@ export function TodayPage({ schema, heap, unfolded = false }: Props) {
       </>
     )
   }
+  const queue = { ...list, limit, unfolded, approvalsFirst, byRisk, footer }
   return (
     <Page title={t('today.title')} lead={standing} focus={false}>
       <div className={css.find}>
@@ -165,7 +167,7 @@ export function TodayPage({ schema, heap, unfolded = false }: Props) {
               </PortalButtons>
             )}
             {heap === null ? (
-              <QueueList {...list} {...{ tasks, nowMs, limit, unfolded, byRisk, footer }} />
+              <QueueList {...queue} tasks={tasks} nowMs={nowMs} />
             ) : (
               <Tasks {...list} tasks={tasks}>
                 {footer(tasks, false)}
@@ -175,6 +177,10 @@ export function TodayPage({ schema, heap, unfolded = false }: Props) {
           </>
         )}
       </Loaded>
+      {/* The notices may say why the work can't be read. They stay while it is tried again. */}
+      {heap === null && today.data === undefined && today.errorUpdateCount > 0 && (
+        <QueueList {...queue} tasks={[]} nowMs={node?.now_ms ?? today.errorUpdatedAt} empty={null} />
+      )}
     </Page>
   )
 }

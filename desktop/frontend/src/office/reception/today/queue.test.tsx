@@ -10,6 +10,7 @@ import { boat, nodeState, schema } from '../../../testkit/pack'
 import { draw, fakeApi } from '../../../testkit/render'
 import { QueueHead } from '../../overview/QueueHead'
 import type { Report } from '../../reports/calls'
+import { QueueList } from './QueueList'
 import { TodayPage } from './TodayPage'
 
 const task = (id: string, dueInDays: number, more: Partial<Task> = {}): Task => ({
@@ -81,8 +82,8 @@ it("joins all that waits for a leader in one list, with today's work before old 
     office: [task('other', 0)],
   }
   const reports = [
-    { id: 'a', title: 'Báo cáo năm', missing: 1, due_ms: 9 },
-    { id: 'b', title: 'Báo cáo tháng', missing: 1, due_ms: 1 },
+    { id: 'a', title: 'Báo cáo năm', missing: 1, due_ms: nodeState.now_ms + dayMs },
+    { id: 'b', title: 'Báo cáo tháng', missing: 1, due_ms: nodeState.now_ms + 1 },
     { id: 'c', title: 'Đã gửi', missing: 0, due_ms: 1 },
   ] as Report[]
   const api = office(lists, {
@@ -190,4 +191,62 @@ it.each([
   expect(screen.getByRole('heading', { level: 1 }).textContent).toBe('Hôm nay')
   if (!expanded) await userEvent.click(fold)
   await screen.findByText('Cần chọn hoặc xác nhận (1)')
+})
+
+const reportDueToday = () =>
+  Promise.resolve([{ id: 'r', title: 'Báo cáo', missing: 1, due_ms: nodeState.now_ms }] as Report[])
+
+it('orders reports, approvals and her own work alike', async () => {
+  const undated = task('undated', 0)
+  delete undated.due_ms
+  const lists = {
+    approvals: [task('-7', -7), task('-90', -90), task('-8', -8), undated],
+    mine: [task('1', 1), task('7', 7), task('8', 8)],
+  }
+  await draw(today, { api: office(lists, { reports: reportDueToday }) })
+  const records = ['-7', '1', '7', '-90', '-8', '8', 'undated'].map((id) => `Chủ ${id}`)
+  await waitFor(() => expect(listed()).toEqual(['Báo cáo', ...records]))
+})
+
+it('leads with the approvals at their own address', async () => {
+  history.replaceState(null, '', '/approvals')
+  const lists = { approvals: [task('old', -90)], mine: [task('own', 1)] }
+  await draw(<Routed />, { api: office(lists, { reports: reportDueToday }) })
+  await waitFor(() => expect(listed()).toEqual(['Chủ old', 'Báo cáo', 'Chủ own']))
+})
+
+it('keeps the approvals in a list that is ordered by risk', async () => {
+  const list = { schema, title: '', empty: '', nowMs: nodeState.now_ms, limit: 30, footer: () => null }
+  const tasks = [task('risky', 5), task('safe', 1)]
+  const api = office({ approvals: [task('a', 2)] })
+  await draw(<QueueList {...list} tasks={tasks} unfolded={false} approvalsFirst={false} byRisk />, { api })
+  await waitFor(() => expect(listed()).toEqual(['Chủ risky', 'Chủ safe', 'Chủ a']))
+})
+
+it('keeps the rest of the queue when the work cannot be read', async () => {
+  const failing = () => Promise.reject(new Problem('conflict', 409, 'Chưa đọc được việc.'))
+  const api = office({ approvals: [task('a', 0)] }, { today: failing, inboxCounts: () => Promise.resolve(oneConflict) })
+  await draw(today, { api })
+  await screen.findByText(/Chưa đọc được việc/)
+  await waitFor(() => expect(listed()).toEqual(['Chủ a', '1 việc cần quyết định']))
+})
+
+it('offers both decisions that one record waits for', async () => {
+  const row = { task: task('a', 0), steps, why: [], commune: '', date_ms: null }
+  const rows = [row, { ...row, steps: [step('extend', 'Gia hạn')], why: [{ vi: 'Chờ đo đạc', en: '' }] }]
+  const leaderRows: FakeApi['leaderRows'] = (of) =>
+    Promise.resolve({ rows: of === 'approvals' ? rows : [], more: false })
+  await draw(today, { api: office({}, { leaderRows }) })
+  const shown = within((await screen.findByText(/Chờ đo đạc/)).closest('tr') as HTMLElement)
+  expect(shown.getAllByRole('button').map((one) => one.textContent)).toEqual(['Ký duyệt', 'Trả lại', 'Gia hạn'])
+})
+
+it.each([
+  ['Báo cáo', { reports: reportDueToday }],
+  ['Khóa sổ năm 2025', { booksDue: () => Promise.resolve({ year: 2025, open: 7 }) }],
+  ['1 việc cần quyết định', { inboxCounts: () => Promise.resolve(oneConflict) }],
+])("shows what the morning's count stands for: %s", async (name, more) => {
+  await draw(<QueueHead />, { api: office({}, more) })
+  await screen.findByRole('link', { name })
+  expect(screen.queryByText('Không có gì chờ duyệt.')).toBeNull()
 })

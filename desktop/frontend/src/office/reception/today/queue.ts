@@ -1,7 +1,7 @@
 // What waits for one officer, from every source. Her first page, a leader's morning and the menu all read it here.
 import { useNode, useRights } from '../../../base/api/queries'
 import type { Task } from '../../../base/api/types'
-import { officeDay, showMoment } from '../../../base/format/time'
+import { showMoment } from '../../../base/format/time'
 import { useWords } from '../../../base/i18n'
 import { useNoticeBoard } from '../../../base/ui/alerts'
 import { useBooksDue } from '../../books/queries'
@@ -20,7 +20,7 @@ import { todayTexts } from './texts'
 export const sizes = [firstRows, 100, 200] as const
 
 /** An item of the queue that is done on a page of its own. */
-export type Errand = { to: string; text: string; detail?: string; action?: string }
+export type Errand = { to: string; text: string; detail?: string; action?: string; due_ms?: number }
 
 /** The decisions and notices, which a server and an officer who reads no records have too. */
 export function useMessages() {
@@ -43,10 +43,10 @@ export function useQueue(enabled: boolean, limit: number = sizes[0]) {
   const errands: Errand[] = [
     ...(writes && inProvince ? (reports.data ?? []) : [])
       .filter(({ missing }) => missing > 0)
-      .toSorted((a, b) => a.due_ms - b.due_ms)
       .map(({ id, title, due_ms: due }) => ({
         to: reportsPaths.report(id),
         text: title,
+        ...(due > 0 && { due_ms: due }),
         detail: due > 0 ? t('reports.due', { at: showMoment(due) }) : '',
         action: t('queue.sendReport'),
       })),
@@ -67,18 +67,3 @@ export function useQueue(enabled: boolean, limit: number = sizes[0]) {
 
 /** Keeps each record at its first place. */
 export const distinct = (tasks: Task[]) => [...new Map(tasks.map((task) => [task.id, task])).values()]
-
-/**
- * Joins lists that the node has ordered, with each record once. What is urgent or due today in any of them comes
- * first, and `pressing` counts it.
- */
-export function joinQueues(lists: Task[][], nowMs: number): { tasks: Task[]; pressing: number } {
-  const all = distinct(lists.flat())
-  const isPressing = ({ urgent, due_ms: due }: Task) =>
-    urgent === true || (typeof due === 'number' && officeDay(due) === officeDay(nowMs))
-  const dueOf = (task: Task) => task.due_ms ?? Number.MAX_SAFE_INTEGER
-  const first = all
-    .filter(isPressing)
-    .sort((a, b) => Number(b.urgent === true) - Number(a.urgent === true) || dueOf(a) - dueOf(b))
-  return { tasks: [...first, ...all.filter((task) => !isPressing(task))], pressing: first.length }
-}
