@@ -80,7 +80,7 @@ describe('the form of a new record', () => {
     await draw(short())
     await userEvent.click(screen.getByRole('button', { name: 'Thông tin khác' }))
     await userEvent.type(input('SoNguoi'), 'ba')
-    await userEvent.click(screen.getByRole('button', { name: 'Thông tin khác (đã điền 1 ô)' }))
+    await userEvent.click(await screen.findByRole('button', { name: 'Thông tin khác (đã điền 1 ô)' }))
     expect(names()).not.toContain('SoNguoi')
     await userEvent.click(screen.getByRole('button', { name: 'Lưu' }))
     expect(input('SoNguoi').getAttribute('aria-invalid')).toBe('true')
