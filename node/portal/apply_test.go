@@ -1,6 +1,7 @@
 package portal_test
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -41,4 +42,17 @@ func TestEvenASureMatchIsNotLinkedUnseen(t *testing.T) {
 	p := testkit.Must(m.Plan(t.Context(), []byte(list), nil))
 	testkit.Equal(t, "the link is proposed", p.Lines[0].Changes[0].Take, true)
 	testkit.Equal(t, "the import", m.apply(p, nil), "0 added, 0 updated")
+}
+
+func TestThePreviewPointsOutDatesThatReportsCouldNotCount(t *testing.T) {
+	m, _, _ := newMachines(t)
+	for row, want := range map[string]string{
+		mau + "Đã giải quyết,25/11/2026":          "has no day for that",
+		strings.ReplaceAll(mai, "/2026", "/2027"): "still to come",
+	} {
+		if p := m.preview(nil, row); len(p.Remarks) != 1 || !strings.Contains(p.Remarks[0].Reason.EN, want) {
+			t.Errorf("%s has the remarks %+v, want %q", row, p.Remarks, want)
+		}
+	}
+	testkit.Equal(t, "remarks on sound rows", m.preview(nil, finished, mai).Remarks, "[]")
 }

@@ -89,9 +89,27 @@ func (im Importer) Plan(ctx context.Context, content []byte, ours map[string]boo
 			p.Doubtful = append(p.Doubtful, list.missing(row))
 		} else {
 			p.Missing = append(p.Missing, list.missing(row))
+			p.checkDates(row)
 		}
 	}
+	slices.SortStableFunc(p.Faults, func(a, b imports.RowError) int { return a.Row - b.Row })
 	return p, p.compareAge()
+}
+
+// checkDates points out a new dossier that the figures and reports couldn't count rightly.
+func (p *Plan) checkDates(row imports.Row) {
+	remark := imports.RowError{Row: row.Number, Level: imports.Doubtful}
+	switch received, ended, _ := p.list.c.Fact(row.Values); {
+	case received != nil && *received > p.by.Desk.Now().AddDate(0, 0, 1).UnixMilli():
+		remark.Reason = receivedLater
+	case ended == nil && p.list.c.Closed(row.Values):
+		remark.Reason = noEnding
+	default:
+		return
+	}
+	if len(p.Remarks) < imports.MaxListed {
+		p.Remarks = append(p.Remarks, remark)
+	}
 }
 
 // dossiers describes all that the office has ever held.
@@ -188,8 +206,16 @@ func (p *Plan) reject(row int, why node.Text) {
 	}
 }
 
-// These are reasons why a row isn't taken.
+// These are reasons why a row isn't taken, or is pointed out.
 var (
+	receivedLater = node.Text{
+		VI: "ngày tiếp nhận sau ngày hôm nay; hãy xem lại năm",
+		EN: "the day of receipt is still to come; check its year",
+	}
+	noEnding = node.Text{
+		VI: "hồ sơ đã kết thúc nhưng thiếu ngày kết thúc; hãy ghi ngày đó vào hồ sơ để báo cáo khớp số",
+		EN: "the dossier has ended, but has no day for that; enter the day there, so that the reports add up",
+	}
 	noCode = node.Text{
 		VI: "mã này không có dạng mã của Cổng, như H01.23-261223-0001",
 		EN: "the code doesn't look like one of the portal's, such as H01.23-261223-0001",

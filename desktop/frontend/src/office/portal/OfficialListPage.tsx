@@ -107,7 +107,7 @@ export function OfficialListPage({ schema }: { schema: Schema }) {
             size="sm"
             variant={added + updated > 0 ? 'filled' : 'default'}
             aria-disabled={busy}
-            onClick={() => busy || save.mutate({ ...request, apply: true, choices, separate })}
+            onClick={({ detail }) => busy || detail > 1 || save.mutate({ ...request, apply: true, choices, separate })}
           >
             {busy ? t('portal.taking') : t(added + updated > 0 ? 'portal.take' : 'portal.confirm', { added, updated })}
           </Button>
