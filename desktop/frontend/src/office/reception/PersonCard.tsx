@@ -70,7 +70,7 @@ export function PersonCard({ person, set, wrong, hamlet }: Props) {
           unsure={{ ...common.unsure, is: (found) => person.name !== '' || common.unsure.is(found) }}
           {...offering(phones)}
           text={person.phone}
-          onText={(typed) => change({ phone: typed })}
+          onText={(typed) => set(readCard(typed) ?? { ...person, phone: typed })}
         />
         <DateField
           label={t('reception.born')}

@@ -37,7 +37,7 @@ import { enterGoesOn } from './nextEmpty'
 import { PapersCard, tickAllKey } from './PapersCard'
 import { lacksAmount, noFee } from './payment'
 import { PersonCard } from './PersonCard'
-import { knownPerson } from './person'
+import { knownPerson, readCard } from './person'
 import { ProcedureFinder } from './ProcedureFinder'
 import css from './reception.module.css'
 import { Similar } from './Similar'
@@ -277,7 +277,15 @@ function Reception({ collection, begunWith, draft, set: keep, kept, openWhole }:
             <ProcedureFinder
               label={t('reception.what')}
               text={draft.asked}
-              onText={(text) => set({ ...chosen, asked: text, code: '', what: '' })}
+              onText={(text) => {
+                const person = readCard(text) // The form opens in this field, and she may scan the card first.
+                set({
+                  ...chosen,
+                  code: '',
+                  what: '',
+                  ...(person === null ? { asked: text } : { asked: '', person, hamlet: '' }),
+                })
+              }}
               onPick={({ code, name }) => {
                 set({ ...chosen, asked: procedureText(name), code, what: name })
                 focus('person-name') // A frame later, her next keys would already have gone astray.

@@ -258,3 +258,11 @@ it('reads a card that a scanner types key by key, and prefers it to a namesake',
   const shown = ['name', 'number', 'born', 'address'].map((name) => input(`person-${name}`).value)
   expect(shown).toEqual(['Lò Thị Hòa', '099171000124', '01/03/1971', 'Bản Cũ'])
 })
+
+it.each(['procedure', 'person-number', 'person-phone'])('reads a card that is scanned into "%s"', async (name) => {
+  await openWithVisitors()
+  await userEvent.clear(input(name))
+  await userEvent.keyboard('099171000124||Lò Thị Hòa|01031971|Nữ|Bản Cũ|02012022{Enter}')
+  expect(input('person-name').value).toBe('Lò Thị Hòa')
+  expect(input(name).value).not.toContain('|')
+})
