@@ -41,9 +41,9 @@ func (p past) communeEvidence() map[string]float64 {
 	return p.evidence(p.complete(), func(code string) change.Series { return p.series(p.compared(code)) })
 }
 
-// severalHaveAPast reports whether there are communes that could have moved alike.
+// severalHaveAPast reports whether several communes have enough periods to show that they moved alike.
 func (p past) severalHaveAPast() bool {
-	isNew := func(code string) bool { return p.firstComparable([]string{code}) == len(p.periods)-1 }
+	isNew := func(code string) bool { return len(p.periods)-p.firstComparable([]string{code}) < shortestPast }
 	return len(slices.DeleteFunc(p.complete(), isNew)) > 1
 }
 

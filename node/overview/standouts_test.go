@@ -73,3 +73,12 @@ func TestTheOnlyCommuneWithAPastIsJudgedByIt(t *testing.T) {
 	r.work(1, births, 30, 3)
 	testkit.Equal(t, "findings", worsened(r.findings()), []string{codeOf(0)})
 }
+
+func TestASmallCommuneWithAShortPastHidesNoFinding(t *testing.T) {
+	r := newRegion(t, 2, lateNovember)
+	r.work(0, births, 30, 3, 2, 4, 3, 20)
+	r.work(1, births, 2, 0, 0, 0, 0)
+	whole := r.onTime(overview.Question{})
+	testkit.Equal(t, "the whole and its parts", whole.Card.Usual.Verdict+" "+whole.Change.Verdict, "short short")
+	testkit.Equal(t, "findings", worsened(r.findings()), []string{codeOf(0)})
+}
