@@ -29,7 +29,12 @@ export const stops = [
   { id: 'communes', step: 'communes', role: 'province' },
   { id: 'register', step: 'register', role: 'officer', path: ({ register }) => `${paths.list(register)}/new` },
   { id: 'centre', step: 'centre', role: 'centre', path: () => paths.list(sentRecords) },
-  { id: 'direct', step: 'loop', role: 'centre', path: () => overviewPaths.figure('dossiers.overdue') },
+  {
+    id: 'direct',
+    step: 'loop',
+    role: 'centre',
+    path: () => `${overviewPaths.figure('dossiers.overdue')}?period=recent`,
+  },
   { id: 'pass', step: 'loop', role: 'province' },
   { id: 'acknowledge', step: 'loop', role: 'chairman', path: () => directivesPaths.directives },
   { id: 'follow', step: 'loop', role: 'centre', path: () => directivesPaths.directives },

@@ -5,6 +5,7 @@ import { showDate } from '../../base/format/time'
 import { dotted } from '../../base/format/text'
 import { useAtCentre } from '../../feature/network/level'
 import css from '../overview/kpi.module.css'
+import { showPeriod } from '../overview/periods'
 import { Awaited, Panel, Sheet } from '../overview/Sheet'
 import { useFigureWords } from '../overview/words'
 import { IssueButton } from './IssueDialog'
@@ -51,7 +52,7 @@ export function DirectiveList({ limit, aside }: { limit: number; aside?: ReactNo
 function Row({ directive }: { directive: Directive }) {
   const { t, label, amount } = useFigureWords(directivesTexts)
   const atCentre = useAtCentre()
-  const { copies, early, withdrawn } = directive
+  const { copies, early, withdrawn, before, after } = directive
   const [effect] = directive.effects
   const sum = (of: 'tasks' | 'done') => copies.reduce((total, copy) => total + copy[of], 0)
   // A copy without a record is a restored server's guess: the directive may never have gone to that commune.
@@ -81,9 +82,19 @@ function Row({ directive }: { directive: Directive }) {
             </b>
           )}
         </small>
+        {effect && (
+          <div>
+            <small>
+              {t('directives.measured', {
+                name: label(effect.figure.label),
+                periods: (early ? [before] : [before, after]).map(showPeriod).join(' → '),
+              })}
+            </small>
+          </div>
+        )}
       </div>
       {effect && (
-        <div className={css.number} title={label(effect.figure.label)}>
+        <div className={css.number}>
           <b>
             {early
               ? t('directives.baselineIs', { value: amount(effect.directed.before, effect.figure.unit) })
@@ -92,9 +103,7 @@ function Row({ directive }: { directive: Directive }) {
           <small>
             {early
               ? t('directives.early')
-              : effect.others
-                ? t('directives.elsewhere', { moved: moved(effect.others) })
-                : t('directives.measured', { name: label(effect.figure.label) })}
+              : effect.others && t('directives.elsewhere', { moved: moved(effect.others) })}
           </small>
         </div>
       )}

@@ -40,7 +40,7 @@ export default {
     waiting: 'from the province, not acknowledged',
     waitingAt: 'not acknowledged by {{n}}',
     early: 'too early to say',
-    measured: 'figure: “{{name}}”',
+    measured: '“{{name}}” where directed: {{periods}}',
     elsewhere: 'without a directive: {{moved}}',
     acknowledge: 'Acknowledge',
     acknowledged: 'acknowledged by {{by}}, {{at}}',

@@ -38,7 +38,7 @@ export const directivesTexts = defineTexts({
     waiting: 'của tỉnh, xã chưa xác nhận',
     waitingAt: '{{n}} xã chưa xác nhận',
     early: 'chưa đủ thời gian đánh giá',
-    measured: 'chỉ tiêu “{{name}}”',
+    measured: '“{{name}}” ở nơi nhận chỉ đạo: {{periods}}',
     elsewhere: 'nơi không có chỉ đạo: {{moved}}',
     acknowledge: 'Xác nhận đã nhận',
     acknowledged: '{{by}} xác nhận lúc {{at}}',

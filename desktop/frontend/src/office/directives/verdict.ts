@@ -23,6 +23,10 @@ export function verdict(
   const [here, there] = [change(directed), others && change(others)]
   if (here === null) return t('directives.says.nothing')
   const rebound = others?.rebound
+  const outcome = rebound?.back ? 'back' : (rebound?.verdict ?? 'unknown')
+  const rise = difference(directed.before, directed.after, figure.unit) ?? 0
+  const improved = figure.better === 'low' ? rise < 0 : rise > 0
+  const warnsOfRecovery = outcome === 'unknown' || outcome === 'short'
   const { low, high } = directed.after
   const sure = low !== null && high !== null && meets(low, target, figure) === meets(high, target, figure)
   return [
@@ -31,7 +35,7 @@ export function verdict(
     rebound &&
       (rebound.verdict === 'beyond' || rebound.verdict === 'within') &&
       t('directives.says.gain', { gain: amount(rebound.gain), most: amount(rebound.most) }),
-    t(`directives.says.rebound.${rebound?.back ? 'back' : (rebound?.verdict ?? 'unknown')}`),
+    (improved || !warnsOfRecovery) && t(`directives.says.rebound.${outcome}`),
     t(!sure ? 'directives.says.unsure' : meets(low, target, figure) ? 'directives.says.met' : 'directives.says.missed'),
     (directed.few || (there && others?.few)) && t('directives.says.few'),
     t('directives.says.noCause'),

@@ -54,11 +54,7 @@ export function FigurePage({ id }: { id: string }) {
   return (
     <Sheet
       title={dotted(capital(label(card.label)), only ? label(only.label) : question.key, showPeriod(figure.period))}
-      lead={
-        <ReachLine reach={figure.reach} cards={[card]}>
-          {t('figures.compared', { period: showPeriod(figure.period), before: showPeriod(figure.before) })}
-        </ReachLine>
-      }
+      lead={<ReachLine reach={figure.reach} cards={[card]} compared={figure} />}
       tools={tools}
     >
       {province && question.commune !== undefined && <OneCommune code={question.commune} ask={ask} />}

@@ -27,7 +27,7 @@ export function Findings() {
     data.judged > 0 && data.unjudged > 0 && t('figures.changes.unjudged'),
   ]
   if (data.findings.length === 0) {
-    const verdict = data.judged > 0 ? 'nothing' : 'cannotTell'
+    const verdict = data.judged === 0 ? 'cannotTell' : data.unjudged + data.incomplete > 0 ? 'partly' : 'nothing'
     return (
       <p className={css.reach} data-findings={verdict}>
         {t(`figures.changes.${verdict}`, { period: showPeriod(data.period) })} <Caveats items={caveats} />

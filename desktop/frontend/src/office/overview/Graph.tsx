@@ -1,7 +1,6 @@
-import { showDate } from '../../base/format/time'
 import { lazyComponent } from '../../base/loading'
 import css from './kpi.module.css'
-import { showPeriod } from './periods'
+import { axisLabel, showPeriod } from './periods'
 import type { Line } from './Plot'
 import { useFigureWords } from './words'
 import type { Card, Period } from './calls'
@@ -20,9 +19,7 @@ export function Graph({ card, periods: last, large = false }: { card: Card; peri
   if (values.every((value) => value === null)) return null
   const names = periods.map(showPeriod)
   const told = values.map((value, i) => `${names[i]}: ${value === null ? '–' : number(value, card.unit)}`).join('; ')
-  const labels = periods.map((period) =>
-    showPeriod(period).includes('–') ? showDate(period.from) : showPeriod(period),
-  )
+  const labels = periods.map((period) => axisLabel(period, last))
   return (
     <Drawn
       description={told}

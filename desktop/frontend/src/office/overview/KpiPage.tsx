@@ -73,13 +73,7 @@ export function KpiPage() {
   return (
     <Sheet
       title={`${t(whole ? 'figures.province' : 'app.kpi')} ${period}`.trim()}
-      lead={
-        data && (
-          <ReachLine reach={data.reach} cards={[...data.cards, ...grouped]}>
-            {t('figures.compared', { period, before: showPeriod(data.before) })}
-          </ReachLine>
-        )
-      }
+      lead={data && <ReachLine reach={data.reach} cards={[...data.cards, ...grouped]} compared={data} />}
       tools={data && <PeriodPicker period={data.period} asOfMs={data.reach.as_of_ms} ask={ask} />}
     >
       <AskBar />

@@ -11,8 +11,8 @@ import { Tiles } from './Cards'
 import { besideFinishedShare } from './changeWords'
 import { Findings } from './Findings'
 import css from './kpi.module.css'
-import { lengthOf, showPeriod } from './periods'
-import { recent, useFigures, useLeaderRows } from './queries'
+import { lengthOf } from './periods'
+import { recent, useFigures, useLeaderRows, withQuery } from './queries'
 import { ReachLine } from './Reach'
 import { Rows } from './Rows'
 import { Awaited, Panel, Sheet } from './Sheet'
@@ -40,13 +40,7 @@ export function MorningPage() {
   return (
     <Sheet
       title={title ?? t('figures.morning')}
-      lead={
-        data && (
-          <ReachLine reach={data.reach} cards={cards}>
-            {t('figures.compared', { period: showPeriod(data.period), before: showPeriod(data.before) })}
-          </ReachLine>
-        )
-      }
+      lead={data && <ReachLine reach={data.reach} cards={cards} compared={data} />}
     >
       <AskBar />
       <Urgent />
@@ -71,7 +65,7 @@ export function Overdue() {
   return (
     <Panel
       title={t('figures.overdue')}
-      aside={<Link to={overviewPaths.figure('all.overdue')}>{t('figures.everyRegister')}</Link>}
+      aside={<Link to={withQuery(overviewPaths.figure('all.overdue'), recent)}>{t('figures.everyRegister')}</Link>}
     >
       <Awaited query={overdue} />
       {overdue.data && <Rows rows={overdue.data.rows} empty={t('figures.noOverdue')} />}

@@ -38,6 +38,7 @@ it('shows communes with few cases or incomplete data apart, and proposes no dire
   })
   await draw(<Ranking board={board} ask={() => {}} />, { api, language: 'en' })
   expect(await screen.findByRole('button', { name: 'Direct these communes (1)' })).toBeDefined()
+  screen.getByRole('table', { name: 'Lowest of those ranked (2 not ranked)' })
   const apart = within(screen.getByRole('table', { name: /^Not ranked/ }))
   expect(apart.getByRole('row', { name: /Small/ }).textContent).toContain('only 10 cases')
   expect(apart.getByRole('row', { name: /Silent/ }).textContent).toContain('incomplete data')

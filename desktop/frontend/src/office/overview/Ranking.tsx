@@ -65,6 +65,10 @@ function RankedBy({ card, board, ask, all, setAll }: Props) {
   const figure = label(card.label)
   const title = ranked.length === 0 ? figure : t('figures.ranking.title', { figure, n: ranked.length })
   const low = card.better === 'low'
+  const endTitle = (which: 'lowest' | 'highest') => {
+    const end = t(`figures.ranking.${which}`)
+    return unranked.length === 0 ? end : t('figures.ranking.ofRanked', { end, n: unranked.length })
+  }
   return (
     <>
       <Awaited query={communes} />
@@ -75,13 +79,13 @@ function RankedBy({ card, board, ask, all, setAll }: Props) {
         {ranked.length > 1 && <Spread card={card} ranked={ranked} />}
       </Panel>
       <div className={own.ends}>
-        <End {...list} title={t(low ? 'figures.ranking.lowest' : 'figures.ranking.highest')} rows={best}>
+        <End {...list} title={endTitle(low ? 'lowest' : 'highest')} rows={best}>
           <Button variant="subtle" size="compact-sm" aria-expanded={all} onClick={() => setAll(!all)}>
             {t(all ? 'figures.ranking.fewer' : 'figures.ranking.all', { n: communes.data.length })}
           </Button>
         </End>
         {worst.length > 0 && (
-          <End {...list} title={t(low ? 'figures.ranking.highest' : 'figures.ranking.lowest')} rows={worst}>
+          <End {...list} title={endTitle(low ? 'highest' : 'lowest')} rows={worst}>
             <span>{behind.length > 0 && t('figures.ranking.missedHere', { n: behind.length })}</span>
             {behind.length > 0 && <IssueButton figure={card} question={{}} communes={behind} />}
           </End>

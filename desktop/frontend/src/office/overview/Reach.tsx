@@ -7,7 +7,8 @@ import type { Translate } from '../../base/i18n'
 import { GapsButton } from './Coverage'
 import { useRollbackDoubt } from '../../machine/rollback/useRollback'
 import css from './kpi.module.css'
-import type { Card, Reach } from './calls'
+import { isShortened, showPeriod } from './periods'
+import type { Card, Period, Reach } from './calls'
 import type { overviewTexts } from './texts'
 
 function missingText(
@@ -22,10 +23,10 @@ function missingText(
   return unsent ? `${since} (${t('figures.reach.unsent', { n: unsent })})` : since
 }
 
-type Props = { reach: Reach; cards?: Card[]; directed?: boolean; children?: string | undefined }
+type Props = { reach: Reach; cards?: Card[]; directed?: boolean; compared?: { period: Period; before: Period } }
 
 /** A province counts communes, the centre provinces, and an office its own machines. */
-export function ReachLine({ reach, cards = [], directed = false, children }: Props) {
+export function ReachLine({ reach, cards = [], directed = false, compared }: Props) {
   const { t, label, bounds, judgedValue, direction } = useChangeWords()
   const { cover, coverage, machines, missing, unsent, unread, undecided = 0 } = reach
   const mergers = reach.mergers ?? []
@@ -65,10 +66,13 @@ export function ReachLine({ reach, cards = [], directed = false, children }: Pro
     mergers.length > 0 && sentences(...mergers.map(label), t('mergers.regrouped')),
   ]
   const complete = !doubt && (country?.complete ?? lacking + unread === 0)
-  const note = sentences(coverage && t('figures.coverage.asOf', { at }), children)
+  const dates = compared && { period: showPeriod(compared.period), before: showPeriod(compared.before) }
+  const running = dates && isShortened(compared.before, compared.period)
+  const note = sentences(coverage && t('figures.coverage.asOf', { at }), dates && t('figures.compared', dates))
   return (
     <p className={css.reach} title={note} data-coverage={complete ? 'complete' : 'incomplete'}>
       {country?.line ?? line} <Caveats items={caveats} />
+      {running && <span> · {t('figures.sameDays', dates)} </span>}
       <span className={css.onPaper}>{note}</span>
     </p>
   )

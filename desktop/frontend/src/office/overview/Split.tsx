@@ -84,6 +84,7 @@ export function Split({ figure, question, whole, ask }: Props) {
   }
   return (
     <Panel title={t('figures.split')} aside={<div className={css.sets}>{buttons}</div>}>
+      {question.key !== undefined && <p className={css.remark}>{t('figures.changes.allParts')}</p>}
       {change && <Verdict total={total} change={change} card={card} ask={ask} />}
       {shown !== undefined && (
         <div className={css.scrolls}>
@@ -100,6 +101,7 @@ export function Split({ figure, question, whole, ask }: Props) {
           />
         </div>
       )}
+      {change && card.unit === 'percent' && <p className={css.remark}>{t('figures.changes.contributionIs')}</p>}
     </Panel>
   )
 }

@@ -7,7 +7,8 @@ import { Findings } from './Findings'
 import { KpiPage } from './KpiPage'
 import { MorningPage } from './MorningPage'
 import { ReachLine } from './Reach'
-import type { Amount, Card, Finding } from './calls'
+import { Split } from './Split'
+import type { Amount, Card, Explanation, Finding } from './calls'
 
 const period = { from: '2026-11-01', to: '2026-11-30' }
 const text = (words: string) => ({ vi: words, en: words })
@@ -132,4 +133,26 @@ it('shows one share on time for each register in the morning', async () => {
   await draw(<MorningPage />, withBoard(['dossiers.punctual', 'tasks.on_time', 'dossiers.on_time'].map(share), []))
   const tiles = () => Array.from(document.querySelectorAll<HTMLElement>('[data-figure]'), (a) => a.dataset.figure)
   await waitFor(() => expect(tiles()).toEqual(['dossiers.punctual', 'tasks.on_time']))
+})
+
+it.each([{ unjudged: 9 }, { incomplete: 1 }])('gives no all-clear with %o', async (lacking) => {
+  const answer = { period, findings: [], judged: 3, more: 0, unjudged: 0, incomplete: 0, ...lacking }
+  await draw(<Findings />, { api: fakeApi({ figureFindings: () => Promise.resolve(answer) }), language: 'en' })
+  expect(await screen.findByText(/only some figures could be judged/)).toBeDefined()
+})
+
+it('keeps the morning’s period in every link to a figure', async () => {
+  await draw(<MorningPage />, withBoard([card(0)], []))
+  const queries = () => Array.from(document.querySelectorAll<HTMLAnchorElement>('[href^="/figures/"]'), (a) => a.search)
+  await waitFor(() => expect(queries()).toEqual(['?period=recent', '?period=recent']))
+})
+
+it.each([
+  [card(0), { key: 'Land' }, [true, false]],
+  [share('all.punctual'), {}, [false, true]],
+])('explains a split under one part’s number, and a share’s contributions: %#', async (of, question, said) => {
+  const change = { by: 'sector', total: 24, parts: [part], verdict: 'none' }
+  const figure = { card: of, change, dimensions: ['sector'] } as Explanation
+  await draw(<Split figure={figure} question={question} whole={false} ask={() => {}} />, { language: 'en' })
+  expect([/about all parts/, /rate and its volume/].map((words) => screen.queryByText(words) !== null)).toEqual(said)
 })

@@ -6,7 +6,7 @@ import { Value } from './Cards'
 import { Communes } from './Communes'
 import { GapsButton } from './Coverage'
 import { FigurePage } from './FigurePage'
-import { beside, showPeriod } from './periods'
+import { axisLabel, beside, showPeriod } from './periods'
 import { ReachLine } from './Reach'
 import { useFigureWords } from './words'
 import type { Effect } from '../directives/calls'
@@ -21,6 +21,7 @@ const known = (value: number, low: number | null = value, high: number | null = 
   low,
   high,
 })
+const periodOf = (text: string) => ({ from: text.slice(0, 10), to: text.slice(12) })
 const none = (state: Amount['state']): Amount => ({ state, value: null, low: null, high: null })
 
 it.each([
@@ -98,10 +99,10 @@ it('says that the total includes the rows handed out to a commune whose figures 
   expect(await screen.findByText(/handed out to it still count/)).toBeDefined()
 })
 
-function Verdict({ early, after }: { early: boolean; after: Amount }) {
+function Verdict({ early, after, of = figure }: { early: boolean; after: Amount; of?: About }) {
   const compared = { before: known(71), until: '', units: 1, few: false }
   const effect: Effect = {
-    figure,
+    figure: of,
     baseline: 71,
     target: 80,
     directed: { ...compared, after },
@@ -117,6 +118,8 @@ function Verdict({ early, after }: { early: boolean; after: Amount }) {
 it.each([
   [/^It is too early to say: four full weeks end on 28\/12\/2026.$/, true, known(99)],
   [/rose by 13 percentage points.*fell by 2 .*usually recovers.*The target is met.*don’t prove/, false, known(84)],
+  [/^(?!.*recover).*fell by 15/, false, known(56)],
+  [/^(?!.*recover).*fell by 2/, false, known(71)],
   [/may or may not be met/, false, known(84, 78, 90)],
   [/^There is nothing to compare/, false, none('not_applicable')],
 ])('claims no more than %s', async (said, early, after) => {
@@ -166,4 +169,25 @@ it.each([120, 5001])('exports all %i rows behind a figure, or says why not', asy
   const said = await screen.findByRole('dialog') // the fake node makes no file
   expect(vi.mocked(api.exportTable).mock.calls.map(([{ rows }]) => rows.length)).toEqual(n > 5000 ? [] : [n])
   expect(said.textContent.includes('more than 5,000 rows')).toBe(n > 5000)
+})
+
+it.each([
+  [56, true],
+  [84, false],
+])('speaks of recovery only after a fall if low is better: %i', async (after, said) => {
+  await draw(<Verdict early={false} after={known(after)} of={{ ...figure, better: 'low' }} />, { language: 'en' })
+  expect(screen.getByRole('heading').textContent.includes('recovers')).toBe(said)
+})
+
+it.each([
+  ['2026-12-01..2026-12-02', '2027-01-01..2027-01-31', '12/2026 01/2027', '01/12 – 02/12/2026'],
+  ['2026-11-01..2026-11-30', '2026-12-01..2026-12-31', '11/2026 12/2026', undefined],
+  ['2026-11-04..2026-12-03', '2026-12-04..2027-01-02', '03/12/2026 02/01/2027', undefined],
+  ['2026-12-21..2026-12-23', '2026-12-28..2027-01-03', '23/12/2026 30/12/2026', '21/12 – 23/12/2026'],
+])('dates %s and %s alike, and says if the first is shortened', async (first, second, labels, shortened) => {
+  const [before, period] = [periodOf(first), periodOf(second)]
+  expect([before, period].map((point) => axisLabel(point, [before, period])).join(' ')).toBe(labels)
+  const reach = { as_of_ms: 0, machines: 1, missing: [], unsent: 0, unread: 0 }
+  await draw(<ReachLine reach={reach} compared={{ period, before }} />, { language: 'en' })
+  expect(/have passed: (.*?)\./.exec(document.body.textContent)?.[1]).toBe(shortened)
 })

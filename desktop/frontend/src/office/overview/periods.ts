@@ -45,3 +45,15 @@ export function showPeriod(period: Period): string {
   }
   return short[lengthOf(period) ?? 'range'] ?? `${from.slice(6) === to.slice(6) ? from.slice(0, 5) : from} – ${to}`
 }
+
+/** Whether the period before was cut to as many days as have passed of a running one. */
+export const isShortened = (before: Period, period: Period) => plusDays(before.to, 1) < period.from
+
+/** Names a point by its month, quarter or year, or else by its last day. `latest` ends with the page's period. */
+export function axisLabel(point: Period, latest: Period[]): string {
+  const [before, now = point] = [latest.at(-2), latest.at(-1)]
+  const length = lengthOf(now)
+  if (length === 'month' || length === 'quarter' || length === 'year') return showPeriod(around(point.from, length))
+  const running = point.from === now.from && before !== undefined && isShortened(before, now)
+  return showDate(running ? plusDays(now.from, (Date.parse(before.to) - Date.parse(before.from)) / dayMs) : point.to)
+}

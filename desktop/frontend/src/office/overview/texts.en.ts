@@ -56,6 +56,7 @@ export default {
     same: 'as before',
     before: 'was {{value}}',
     compared: '{{period}}, compared with {{before}}.',
+    sameDays: 'The period before counts only as many days as have passed: {{before}}.',
     target: 'target {{value}}',
     secondary: 'Secondary source:',
     period: 'Period',
@@ -125,6 +126,7 @@ export default {
       missedHere: 'Of these, short of the target: {{n}}',
       highest: 'Highest',
       lowest: 'Lowest',
+      ofRanked: '{{end}} of those ranked ({{n}} not ranked)',
       place: 'Rank',
       late: '{{late}} of {{all}} late',
       done: '{{all}} finished',
@@ -161,6 +163,7 @@ export default {
       title: 'Notable changes',
       nothing: '{{period}}: no large change is unusual.',
       cannotTell: '{{period}}: there aren’t enough data to tell whether anything is unusual.',
+      partly: '{{period}}: only some figures could be judged. None of those stands out; the rest is unknown.',
       unavailable: 'Changes in the figures can’t be checked just now.',
       unjudged: 'Figures with few cases or a short history weren’t judged.',
       leftOut:
@@ -199,6 +202,9 @@ export default {
       widen: 'Show a period three times as long',
       now: 'This period',
       contribution: 'Part of the change',
+      contributionIs:
+        'A contribution depends on both a part’s rate and its volume, so a part whose rate fell can have a plus sign if it has more of the work, and vice versa.',
+      allParts: 'The number above is that of the chosen part alone. What follows is about all parts.',
       total: 'The parts add up to {{change}} against the period before.',
       points: '{{n}} (in percentage points)',
     },

@@ -12,7 +12,7 @@ import { Reading } from '../../base/ui/Reading'
 import { Table, type Column } from '../../base/ui/Table'
 import { TableExport } from '../../base/ui/TableExport'
 import { Phases } from './Phases'
-import { checkText, lacking, nextTarget } from './progress'
+import { checkText, freshOnes, lacking, nextTarget } from './progress'
 import { useProgress } from './queries'
 import css from './roadmap.module.css'
 import { CatchingUp, SplitTable } from './Split'
@@ -47,7 +47,7 @@ export function CountryRoadmap() {
       <Provinces page={data} open={setOpenCode} />
       {total && (
         <Card flush title={t('progress.country')}>
-          <SplitTable title={t('progress.country')} split={total} phases={phases} />
+          <SplitTable title={t('progress.country')} split={total} provinces={freshOnes(provinces)} phases={phases} />
         </Card>
       )}
       {open && targeted === null && (
@@ -55,7 +55,7 @@ export function CountryRoadmap() {
           <CatchingUp province={open.code} />
           {open.targets.length > 0 && <TargetTable page={data} province={open} />}
           <div>{targetButton([open.code])}</div>
-          {open.split && <SplitTable title={open.name} split={open.split} phases={phases} />}
+          {open.split && <SplitTable title={open.name} split={open.split} provinces={[open]} phases={phases} />}
         </Dialog>
       )}
       {targeted !== null && <TargetDialog page={data} chosen={targeted} close={() => setTargeted(null)} />}

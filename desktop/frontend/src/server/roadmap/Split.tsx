@@ -7,15 +7,17 @@ import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Table, type Column } from '../../base/ui/Table'
 import { Caveats } from '../../office/overview/Caveats'
 import { difference, useFigureWords } from '../../office/overview/words'
-import { checkText, groups, lacking, type Group } from './progress'
+import { checkText, countedPeriod, freshOnes, groups, lacking, type Group } from './progress'
 import { useProgress } from './queries'
 import css from './roadmap.module.css'
-import type { CommuneCounts, Phase, RegionSplit } from './calls'
+import type { CommuneCounts, Phase, ProvinceProgress, RegionSplit } from './calls'
 import { roadmapTexts } from './texts'
 
 type Row = { id: string; name: string; value: (group: Group) => string; detail?: (group: Group) => string }
 
-export function SplitTable({ title, split, phases }: { title: string; split: RegionSplit; phases: Phase[] }) {
+type TableProps = { title: string; split: RegionSplit; phases: Phase[]; provinces: ProvinceProgress[] }
+
+export function SplitTable({ title, split, phases, provinces }: TableProps) {
   const { t, label, language, plain, amount } = useFigureWords(roadmapTexts)
   const count = (id: string, name: string, of: (counts: CommuneCounts) => number | undefined): Row => ({
     id,
@@ -32,7 +34,7 @@ export function SplitTable({ title, split, phases }: { title: string; split: Reg
     ...phases.map((_, i) => count(`phase/${i}`, t('progress.phase', { n: i + 1 }), (counts) => counts.phases[i])),
     ...[...(split.gap ? [split.gap.figure] : []), ...split.figures].map((figure): Row => ({
       id: figure.id,
-      name: t('progress.figure', { name: label(figure.label) }),
+      name: t('progress.figure', { name: label(figure.label), period: countedPeriod(provinces, t) }),
       value: (group) => amount(figure[group].now, figure.unit),
       detail: (group) => t('progress.before', { value: amount(figure[group].before, figure.unit) }),
     })),
@@ -62,8 +64,8 @@ export function CatchingUp({ province, brief = false }: { province?: string | un
   const { t, label, plain, amount } = useFigureWords(roadmapTexts)
   const { data } = useProgress()
   if (data === undefined || data.provinces.length === 0) return null
-  const fresh = data.provinces.filter(({ split, stale }) => split !== undefined && !stale)
-  const split = province === undefined ? data.total : fresh.find(({ code }) => code === province)?.split
+  const fresh = freshOnes(data.provinces).filter(({ code }) => province === undefined || code === province)
+  const split = province === undefined ? data.total : fresh[0]?.split
   const { figure, verdict = 'incomplete' } = split?.gap ?? {}
   const hardest = split?.region_iii
   const points = (when: 'now' | 'before') =>
@@ -72,9 +74,18 @@ export function CatchingUp({ province, brief = false }: { province?: string | un
     figure &&
     t('progress.line', {
       name: label(figure.label),
+      period: countedPeriod(fresh, t),
       hardest: amount(figure.region_iii.now, figure.unit),
       others: amount(figure.others.now, figure.unit),
     })
+  const inTouch = (group: Group) => {
+    const sum = (of: 'well' | 'joined') => plain(fresh.reduce((n, one) => n + (one.split?.[group][of] ?? 0), 0))
+    return `${sum('well')}/${sum('joined')}`
+  }
+  const missing =
+    fresh.length === 0
+      ? t('progress.noFreshReport')
+      : figure && t('progress.needsContact', { hardest: inTouch('region_iii'), others: inTouch('others') })
   // The overview has a period of its own, and shares that can't be compared would read as a verdict.
   const folded = brief || verdict === 'few' || verdict === 'incomplete'
   const caveats = [
@@ -89,7 +100,7 @@ export function CatchingUp({ province, brief = false }: { province?: string | un
       <b className={verdict === 'widening' ? css.waiting : undefined}>
         {t(`progress.gap.${verdict}`, { now: points('now'), before: points('before') })}
       </b>{' '}
-      {!folded && values} <Caveats items={caveats} />
+      {verdict === 'incomplete' ? missing : !folded && values} <Caveats items={caveats} />
     </p>
   )
 }
@@ -108,7 +119,7 @@ export function SentProgress() {
           {data.preview ? t('progress.preview') : capital(t('progress.countedOn', { day: showDate(own.day) }))}
           {own.own_roadmap && ` · ${t('progress.ownRoadmap')}`}
         </summary>
-        <SplitTable title={t('progress.sent')} split={own.split} phases={data.phases} />
+        <SplitTable title={t('progress.sent')} split={own.split} provinces={[own]} phases={data.phases} />
       </details>
     </Card>
   )

@@ -79,3 +79,24 @@ it('warns of a target date before today', async () => {
   await userEvent.type(screen.getByLabelText('Các xã khác'), '22/12/2026')
   screen.getByText(/Có ngày đã qua/)
 })
+
+it.each([
+  ['2026-12-23', false, '23/11 – 22/12/2026'],
+  ['2026-12-20', false, '30 ngày của mỗi tỉnh, trong khoảng 20/11 – 22/12/2026'],
+  ['2026-10-01', true, '23/11 – 22/12/2026'],
+])('dates the figures if another province counted on %s', async (day, stale, dates) => {
+  const provinces = [...page.provinces, { ...outdated, code: '12', day, stale, split }]
+  await draw(<CountryRoadmap />, { api: fakeApi({ roadmapProgress: () => Promise.resolve({ ...page, provinces }) }) })
+  await screen.findByText(`Đúng hạn, ${dates}`)
+  expect(document.querySelector('[data-gap]')?.textContent).toContain(`(${dates})`)
+})
+
+it.each([
+  [false, /khu vực III có 3\/5, các xã khác 4\/5/],
+  [true, /Chưa có báo cáo tiến độ nào/],
+])('says what a comparison lacks (stale: %s)', async (stale, said) => {
+  const total = { ...split, region_iii: { ...counts, well: 3 }, gap: { ...gap, verdict: 'incomplete' as const } }
+  const answer = { ...page, total, provinces: [{ ...outdated, day: page.today, stale, split: total }] }
+  await draw(<CatchingUp />, { api: fakeApi({ roadmapProgress: () => Promise.resolve(answer) }) })
+  expect(await screen.findByText(said)).toBeDefined()
+})

@@ -1,5 +1,7 @@
 // What follows from the counts that provinces send to the centre.
+import { plusDays } from '../../base/format/time'
 import { pick, type Language, type Translate } from '../../base/i18n'
+import { showPeriod } from '../../office/overview/periods'
 import { bounds, checkOf } from './words'
 import type { CommuneCounts, Phase, PhaseTarget, ProvinceProgress, RegionSplit } from './calls'
 import type { roadmapTexts } from './texts'
@@ -35,4 +37,16 @@ export function nextTarget({ targets, split }: ProvinceProgress) {
         .map((group) => ({ phase: target.phase, day: target[group] })),
     )
     .sort((a, b) => a.day.localeCompare(b.day))[0]
+}
+
+/** The provinces whose figures are in the country's total. */
+export const freshOnes = (all: ProvinceProgress[]) => all.filter(({ split, stale }) => split !== undefined && !stale)
+
+/** The dates of some provinces' figures. Each reports the 30 days before the day on which it counted. */
+export function countedPeriod(provinces: ProvinceProgress[], t: Translate<typeof roadmapTexts>): string {
+  const days = provinces.map(({ day }) => day).sort()
+  const [first, last] = [days[0], days.at(-1)]
+  if (!first || !last) return t('roadmap.unknown')
+  const period = showPeriod({ from: plusDays(first, -30), to: plusDays(last, -1) })
+  return first === last ? period : t('progress.within', { period })
 }

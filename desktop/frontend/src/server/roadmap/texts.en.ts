@@ -27,10 +27,14 @@ export default {
     lacksMost: 'Most often lacking',
     lacks: 'Not met, or no figures yet: {{check}}',
     ownCheck: 'a check of the province’s own',
-    figure: '{{name}}, last 30 days',
+    figure: '{{name}}, {{period}}',
     before: 'the 30 days before: {{value}}',
-    line: '{{name}} (last 30 days): {{hardest}} in region III, {{others}} elsewhere.',
+    line: '{{name}} ({{period}}): {{hardest}} in region III, {{others}} elsewhere.',
     partial: 'Region III communes that send their figures regularly: only {{n}} of {{all}}.',
+    within: 'each province’s 30 days within {{period}}',
+    noFreshReport: 'There is no progress report from the last seven days.',
+    needsContact:
+      'Each group needs communes that have joined, and 80% of them must send figures regularly; region III has {{hardest}}, and the others {{others}}.',
     gap: {
       none: 'Region III isn’t behind the others.',
       closing: 'Region III is catching up: the gap in points is {{now}}, down from {{before}}.',

@@ -27,10 +27,14 @@ export const roadmapTexts = defineTexts({
     lacksMost: 'Hay thiếu nhất',
     lacks: 'Chưa đạt hoặc chưa có số liệu: {{check}}',
     ownCheck: 'điều kiện riêng của tỉnh',
-    figure: '{{name}}, 30 ngày qua',
+    figure: '{{name}}, {{period}}',
     before: '30 ngày trước đó: {{value}}',
-    line: '{{name}} (30 ngày qua): khu vực III {{hardest}}, các xã khác {{others}}.',
+    line: '{{name}} ({{period}}): khu vực III {{hardest}}, các xã khác {{others}}.',
     partial: 'Chỉ {{n}} trên {{all}} xã khu vực III gửi số liệu đều.',
+    within: '30 ngày của mỗi tỉnh, trong khoảng {{period}}',
+    noFreshReport: 'Chưa có báo cáo tiến độ nào trong bảy ngày qua.',
+    needsContact:
+      'Mỗi nhóm cần có xã tham gia, và ít nhất 80 % số đó gửi số liệu đều; hiện khu vực III có {{hardest}}, các xã khác {{others}}.',
     gap: {
       none: 'Khu vực III không kém các xã khác.',
       closing: 'Khu vực III đang bắt kịp: còn kém {{now}} điểm, trước đó {{before}}.',
