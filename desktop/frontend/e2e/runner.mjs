@@ -69,7 +69,14 @@ async function play(steps, offices) {
     } catch (error) {
       console.log(`not ok ${number} - ${name}`)
       console.log(String(error.stack ?? error).replace(/^/gm, '# '))
-      await takePictures(offices, number, failures)
+      const own = Object.values(offices).map(({ page }) => page)
+      const all = own[0]
+        .context()
+        .browser()
+        .contexts()
+        .flatMap((context) => context.pages())
+      const others = all.filter((page) => !own.includes(page)).map((page, n) => [`other${n}`, { page }])
+      await takePictures({ ...offices, ...Object.fromEntries(others) }, number, failures)
       count.failed++
       break
     }
