@@ -27,14 +27,17 @@ H01.23-261123-0002;2.000635;Lò Thị Mai;;23/11/2026 08:20;Đang xử lý;;8000
 		frame := b.ask("GET", "/api/v0/figures/"+figure, nil).is(200).json
 		return frame["reach"].(map[string]any)["portal_list_ms"]
 	}
-	b.ask("POST", "/api/v0/portal/import", map[string]any{"content": []byte(list)}).is(200)
+	preview := b.ask("POST", "/api/v0/portal/import", map[string]any{"content": []byte(list)}).is(200).json
+	match := preview["list"].(map[string]any)["lines"].([]any)[0].(map[string]any)
+	choice := map[string]any{"row": 2, "id": match["id"], "version": match["version"], "fields": match["safe"]}
+	request := map[string]any{"content": []byte(list), "apply": true, "choices": []any{choice}}
 	testkit.Equal(t, "the figures' list after a preview", reach("dossiers.on_time"), nil)
 
 	var clicks sync.WaitGroup
 	var answers [2]*answer
 	for i := range answers {
 		clicks.Go(func() {
-			answers[i] = b.ask("POST", "/api/v0/portal/import", map[string]any{"content": []byte(list), "apply": true})
+			answers[i] = b.ask("POST", "/api/v0/portal/import", request)
 		})
 	}
 	clicks.Wait()
