@@ -42,10 +42,11 @@ export function QueueHead() {
   )
 }
 
+/** These are her own links, which the sheet for the meeting has no room for. */
 function Errands({ errands }: { errands: Errand[] }) {
   if (errands.length === 0) return null
   return (
-    <ul className={css.rows}>
+    <ul className={`${css.rows} ${css.screenOnly}`}>
       {errands.map(({ to, text, detail }) => (
         <li key={to + text}>
           <div className={css.what}>
