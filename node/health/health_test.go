@@ -337,3 +337,21 @@ func TestARestoredMachinesHeartbeatArrivesAlthoughItCrossesTheConfirmationOfItsN
 	}
 	testkit.Equal(t, "how full the disk is", hub.Machines()[boxID].Last.Full, 99)
 }
+
+func TestAHeartbeatArrivesAlthoughItsNumberFillsAGapThatACopyHasLeft(t *testing.T) {
+	v := newValley(t)
+	box, boxID := v.open(1, identity.RoleBox)
+	hub, hubID := v.open(9, identity.RoleHub)
+	v.beats(box, 1)
+	v.meet(box, boxID, hub, hubID)
+	twin, _ := v.open(1, identity.RoleBox)
+	v.beats(twin, 3)
+	testkit.Check(t, hub.Talk(boxID).Heard(testkit.Must(twin.Talk(hubID).Next(true)))) // Number 2 stays missing.
+
+	v.now = v.now.Add(24 * time.Hour)
+	for range 2 { // The province's answer has the box measured again.
+		testkit.Must(box.Beat(fleet.Beat{Full: 99}))
+		v.meet(box, boxID, hub, hubID)
+	}
+	testkit.Equal(t, "how full the disk is", hub.Machines()[boxID].Last.Full, 99)
+}

@@ -259,10 +259,13 @@ func (k *Keeper) read(by crdt.Device, word []byte, live bool) (answer, gap fleet
 			k.changed(w.Device)
 		}
 		fresh, err := k.take(w, live && w.Device == by)
-		if answer = k.holds(w.Device); fresh && answer.First == 0 && w.Beats[len(w.Beats)-1].Bye == 0 {
+		last := w.Beats[len(w.Beats)-1]
+		// A later heartbeat with a lower number may fill a gap, but its machine must learn that its count is behind.
+		behind := w.Device == by && w.To() < m.Last.Number && last.AtMin > m.Last.AtMin
+		if answer = k.holds(w.Device); fresh && answer.First == 0 && last.Bye == 0 && !behind {
 			answer = fleet.Held{} // nothing is missing, and no reply is awaited
 		}
-		if w.Device == by && w.To() == m.Last.Number && w.Beats[len(w.Beats)-1] != m.Last.Beat {
+		if w.Device == by && w.To() == m.Last.Number && last != m.Last.Beat {
 			answer.To++ // It has used this number before, for a heartbeat that it couldn't store. Now it takes another.
 		}
 		return answer, gap, err
