@@ -69,6 +69,7 @@ func Rules(std []string) []Rule {
 		{"switched-off rules of the store", Switches},
 		{"sleeping tests", Sleeps(sleepingTests)},
 		{"silent skips", Skips},
+		{"tests without a target", testsWithoutTarget},
 		{"switched-off scripts", Scripts},
 		{"cut error chains", Wraps},
 		{"formats of messages", messageFormats},
