@@ -14,7 +14,7 @@ endif
 UI := desktop/frontend
 MAIN := ./node/cmd/vungxa
 WORKSHOP := deploy/workshop
-VERSION := $(shell git describe --tags --always --dirty 2>/dev/null || echo dev)
+BUILT_VERSION = "$$($(WORKSHOP)/version.sh)"
 
 # Everything is compiled as the program is, so that Go compiles each package once. `tools` reports a missing Go.
 export GOFLAGS := $(shell $(WORKSHOP)/go.sh env GOFLAGS 2>/dev/null)
@@ -28,7 +28,7 @@ SUBJECTS := tests generate faults release bench
 INCLUDES := $(dir $(firstword $(MAKEFILE_LIST)))deploy/make
 include $(SUBJECTS:%=$(INCLUDES)/%.mk)
 
-.PHONY: help $(SUBJECTS:%=help-%) tools run build desktop packages lint test test-slow test-all clean
+.PHONY: help $(SUBJECTS:%=help-%) tools run build desktop packages release lint test test-slow test-all clean
 
 run: tools build ## build the program and start the demo, which prints one link
 	@$(WORKSHOP)/foreground.sh ./bin/vungxa demo --tour --dir ./var
@@ -36,13 +36,16 @@ run: tools build ## build the program and start the demo, which prints one link
 build: $(UI)/dist/index.html ## build the program with its page, as bin/vungxa
 	@echo "Đang biên dịch bin/vungxa. Lần đầu mất 2 đến 5 phút trên máy 2 lõi, những lần sau mất vài giây."
 	@echo "Compiling bin/vungxa. The first time takes 2 to 5 minutes on 2 cores, and later ones some seconds."
-	@$(ROOMY) $(WORKSHOP)/program.sh bin/vungxa $(VERSION)
+	@$(ROOMY) $(WORKSHOP)/program.sh bin/vungxa $(BUILT_VERSION)
 
 desktop: $(UI)/dist/index.html ## build the officer's window, bin/desktop/vungxa-window
 	@$(WORKSHOP)/desktop.sh bin/desktop
 
-packages: $(UI)/dist/index.html ## build what people install, with checksums, into bin/packages
+packages: $(UI)/dist/index.html ## build only the installers, or the one named by ONLY, into bin/packages
 	@deploy/packages/make.sh $(ONLY)
+
+release: tools $(UI)/dist/index.html ## build all that a province needs, with checksums, into bin/release
+	@deploy/packages/release.sh
 
 # together STEPS: runs them two at a time, in the order given. What they share has to be built before.
 define together

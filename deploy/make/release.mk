@@ -10,17 +10,17 @@ bin/releases/%:
 	@source=$$(mktemp -d) && trap 'rm -rf "$$source"' EXIT && git archive $* | tar -x -C "$$source" && \
 	  $(call build-older,"$$source","$(CURDIR)/$@")
 
-# build-older CHECKOUT,FILE builds a checkout as version 1.0.0, in the way in which it was shipped.
-build-older = if [ -x $(1)/$(WORKSHOP)/program.sh ]; then $(1)/$(WORKSHOP)/program.sh $(2) 1.0.0; \
-  else CGO_ENABLED=0 go build -C $(1) -trimpath -ldflags "-s -w -X main.version=1.0.0" -o $(2) $(MAIN); fi
+# build-older CHECKOUT,FILE builds a checkout as version 0.9.0, in the way in which it was shipped.
+build-older = if [ -x $(1)/$(WORKSHOP)/program.sh ]; then $(1)/$(WORKSHOP)/program.sh $(2) 0.9.0; \
+  else CGO_ENABLED=0 go build -C $(1) -trimpath -ldflags "-s -w -X main.version=0.9.0" -o $(2) $(MAIN); fi
 
 .PHONY: build-windows image release-check installed packages-test desktop-test windows-test windows-powercut
-.PHONY: image-test fat updates members one-port postgres office-files centre monitoring object-store open-data
+.PHONY: image-test fat updates postgres members one-port office-files centre monitoring object-store open-data
 .PHONY: libreoffice stock-templates upgrade compat-renew
 
 build-windows: $(UI)/dist/index.html ## build the UI and the node for Windows, bin/vungxa.exe, as an update carries it
 	@echo "Building bin/vungxa.exe..."
-	@GOOS=windows GOARCH=amd64 $(WORKSHOP)/program.sh bin/vungxa.exe $(VERSION)
+	@GOOS=windows GOARCH=amd64 $(WORKSHOP)/program.sh bin/vungxa.exe $(BUILT_VERSION)
 
 image: $(UI)/dist/index.html ## build the USB image that installs a box, and its system as VERSION, into bin/image
 	@firmware/disk/make.sh
@@ -55,11 +55,11 @@ fat: ## carry bundles on a real FAT image, and pull it N times (100); needs root
 
 updates: $(UI)/dist/index.html $(if $(OLDER),,$(LATEST)) ## update real nodes from the latest release or the checkout OLDER; ONLY=size only weighs the delta
 	@bash -c '. $(WORKSHOP)/install.sh && installed bsdiff'
-	@$(if $(OLDER),$(call build-older,"$(OLDER)","$(CURDIR)/bin/vungxa-1.0.0"),cp $(LATEST) bin/vungxa-1.0.0)
+	@$(if $(OLDER),$(call build-older,"$(OLDER)","$(CURDIR)/bin/vungxa-0.9.0"),cp $(LATEST) bin/vungxa-0.9.0)
 	@$(WORKSHOP)/program.sh bin/vungxa-1.1.0 1.1.0
 	@go test -tags integration,ondemand -count=1 -timeout 0 -parallel 2 \
 	  -run '^TestUpdates$$/$(ONLY)' -v ./node/systemtest \
-	  -older $(CURDIR)/bin/vungxa-1.0.0 -newer $(CURDIR)/bin/vungxa-1.1.0
+	  -older $(CURDIR)/bin/vungxa-0.9.0 -newer $(CURDIR)/bin/vungxa-1.1.0
 
 upgrade: $(WITHOUT_BOOKS) ## upgrade a working province of a8faf07 in every order, and roll it back; ONLY=rollback picks one
 	@go test -tags integration,ondemand -count=1 -timeout 0 -run '^TestUpgrade$$/$(ONLY)' -v ./node/systemtest \

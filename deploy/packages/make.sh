@@ -7,7 +7,7 @@
 #   windows                VungXa-VERSION.zip to unpack and run, VungXa-VERSION-setup.exe to install
 #
 # and writes SHA256SUMS of all that lies there. The same commit gives the same bytes:
-# every time in a package is the commit's. VERSION and OUT can be set, for tests.
+# every time in a package is the commit's. VERSION and OUT can be set.
 set -euo pipefail
 umask 022
 cd "$(dirname "$0")/../.."

@@ -12,7 +12,8 @@ installed mmdebstrap systemd-nspawn:systemd-container
 export DPKG_DEB_COMPRESSOR_LEVEL=0 # Nobody downloads these, and full compression takes a minute for each.
 dir=$(mktemp -d)
 trap 'rm -rf --one-file-system "$dir"' EXIT
-. /etc/os-release
+# The file sets VERSION too, so it is read apart.
+read -r VERSION_CODENAME PRETTY_NAME < <(. /etc/os-release && echo "$VERSION_CODENAME $PRETTY_NAME")
 shopt -s nullglob
 sources=(/etc/apt/source[s].list /etc/apt/sources.list.d/*.{list,sources})
 

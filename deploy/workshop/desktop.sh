@@ -6,6 +6,6 @@ cd "$(dirname "$0")/../.."
 . deploy/workshop/install.sh
 has() { pkg-config --exists "$1" 2>/dev/null; }
 { has gtk+-3.0 && has webkit2gtk-4.1; } || packages pkg-config libgtk-3-dev libwebkit2gtk-4.1-dev
-version=${VERSION:-$(git describe --tags --always --dirty)}
+version=$(deploy/workshop/version.sh)
 CGO_ENABLED=1 go build -trimpath -buildvcs=false -ldflags "-s -w" -tags desktop,production,webkit2_41 -o "$1/vungxa-window" ./desktop/window
 deploy/workshop/program.sh "$1/vungxa-node" "$version" -buildvcs=false

@@ -10,7 +10,7 @@ trap 'exec 3>&-; wait; chmod -R u+w "$dir"; rm -rf "$dir"' EXIT
 # The module comes from git alone; what it needs comes from where it always does.
 export GIT_CONFIG_COUNT=1 GIT_CONFIG_KEY_0=url.file://$PWD.insteadOf GIT_CONFIG_VALUE_0=https://$module
 (cd "$dir" && GOPRIVATE=$module GOBIN=$dir GOFLAGS=-trimpath go install "$module/node/cmd/vungxa@$(git -C "$OLDPWD" rev-parse HEAD)")
-"$dir/vungxa" version
+"$dir/vungxa" version | grep -Fx "vungxa $(VERSION= deploy/workshop/version.sh)"
 
 mkfifo "$dir/in"
 "$dir/vungxa" run --json --until-eof --dir "$dir/office" <"$dir/in" >"$dir/says" &

@@ -28,7 +28,7 @@ import (
 )
 
 var (
-	older = flag.String("older", "", "a build of the program that calls itself 1.0.0")
+	older = flag.String("older", "", "a build of the program that calls itself 0.9.0")
 	newer = flag.String("newer", "", "another that calls itself 1.1.0")
 	kept  = flag.String("releases", "", "a folder in which their key and releases stay for the next run")
 )
@@ -168,8 +168,8 @@ func TestUpdates(t *testing.T) {
 	if r.sign("1.0.9", *older) == nil || !isAbsent(filepath.Join(r.releases, "1.0.9")) {
 		t.Error("a program was signed as a version that it isn't")
 	}
-	r.must(r.sign("1.0.0", *older))
-	r.must(r.sign("1.1.0", *newer, "--from", filepath.Join(r.releases, "1.0.0")))
+	r.must(r.sign("0.9.0", *older))
+	r.must(r.sign("1.1.0", *newer, "--from", filepath.Join(r.releases, "0.9.0")))
 	t.Run("size", func(t *testing.T) { r.in(t).weighDelta() })
 	t.Run("line", func(t *testing.T) { r.in(t).byLine() })
 	t.Run("waves", func(t *testing.T) { r.in(t).byWaves() })
@@ -231,7 +231,7 @@ func (r *rollout) byLine() {
 	r.do(r.province, "", "update", "withdraw", "1.1.0", "--all")
 	r.hears("1.1.0", "back back")
 	for _, p := range []*place{r.box, r.laptop} {
-		r.runs(p, "1.0.0")
+		r.runs(p, "0.9.0")
 		p.has(t, saved)
 	}
 	t.Log("\n" + r.do(r.province, "", "update", "status"))
@@ -246,7 +246,7 @@ func (r *rollout) byWaves() {
 	inTheEnd(r.t, "a rollout", func() error {
 		return r.province.page.ask("POST", "/province/roadmap", roadmap.RoadmapOrder{Do: roadmap.Release, Version: "1.1.0"}, nil)
 	})
-	for _, want := range []struct{ version, state string }{{"1.1.0", waves.Took}, {"1.0.0", waves.Returned}} {
+	for _, want := range []struct{ version, state string }{{"1.1.0", waves.Took}, {"0.9.0", waves.Returned}} {
 		r.runs(r.box, want.version)
 		inTheEnd(r.t, "the office on the roadmap", func() error {
 			<-r.looks.C
@@ -327,7 +327,7 @@ func (r *rollout) bySlowLine(thin bool) {
 	} else if thin {
 		inTheEnd(t, "half of the delta", func() error {
 			a, err := r.status(r.box)
-			if err == nil && a.Office.Fetched < size/2 && a.Office.Running == "1.0.0" {
+			if err == nil && a.Office.Fetched < size/2 && a.Office.Running == "0.9.0" {
 				err = fmt.Errorf("it has %d bytes", a.Office.Fetched)
 			}
 			return err

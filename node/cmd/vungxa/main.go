@@ -9,7 +9,6 @@ import (
 	"log/slog"
 	"os"
 	"os/signal"
-	"runtime/debug"
 	"strings"
 	"syscall"
 	"time"
@@ -24,24 +23,6 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// version is set when a release is built; else the go tool may know it.
-var version = "dev"
-
-func versionOf(info *debug.BuildInfo, known bool) string {
-	if version != "dev" || !known || info.Main.Version == "" || info.Main.Version == "(devel)" {
-		return version
-	}
-	return info.Main.Version
-}
-
-type versionCmd struct{}
-
-// Run prints the version.
-func (versionCmd) Run(c *console) error {
-	_, err := fmt.Fprintln(c.out, "vungxa", version)
-	return err
-}
-
 // Exit codes besides 0 (done).
 const (
 	exitFailed   = 1
@@ -54,7 +35,6 @@ const (
 func main() { os.Exit(run()) }
 
 func run() int {
-	version = versionOf(debug.ReadBuildInfo())
 	english, err := tongue(os.Args[1:], os.Getenv)
 	var logLevel slog.LevelVar
 	log := logthrottle.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: &logLevel}))
