@@ -15,7 +15,11 @@ build=(test -c -trimpath -tags integration,ondemand -vet=off ./node/systemtest -
 go "${build[@]}" "$dir/tests"
 GOOS=windows GOARCH=amd64 deploy/workshop/go.sh "${build[@]}" "$dir/patched.exe"
 GOOS=windows GOARCH=amd64 go "${build[@]}" "$dir/unpatched.exe"
+GOOS=windows GOARCH=amd64 go test -c -vet=off ./internal/osfile -o "$dir/files.exe"
 start_wine "$dir"
+
+wine "$dir/files.exe" -test.run '^Test(RenameOutlastsAnotherHandle|ADirectoryIsFlushed)$'
+echo "ok: a file is renamed while it is open, and a directory is flushed"
 
 calls=TestWindowsFlushesBeforeItAcknowledges
 "$dir/tests" -test.v -test.run "^($calls|TestPowerCut)\$" -windows "$dir/patched.exe" -powercuts "$1" -seed "$2" |
