@@ -3,6 +3,9 @@
 // Officers fill it in on machines that are apart, so one household may have several entries. They are combined when
 // they are read, and never in the store: all machines get the same list without anybody's decision, and an officer can
 // separate namesakes again without a loss.
+//
+// Two picked entries are one household if the same one was picked. A typed entry joins another if their names agree,
+// and neither hamlet nor year of birth differs. One that fits several namesakes counts as a further household.
 package damages
 
 import (

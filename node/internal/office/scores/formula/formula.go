@@ -1,7 +1,8 @@
 // Package formula computes officers' scores as Decree 335/2025/NĐ-CP prescribes, and decides to whose month a piece of
 // work belongs. It is pure: it knows no records and reads no clock.
 //
-// The decree leaves some questions open. This package answers them, and docs/leader/scores.md lists the answers.
+// The decree leaves some questions open. This package answers them. Each sheet lists the answers, and
+// docs/leader/scores.md has those about approvals and handovers.
 package formula
 
 import "math"

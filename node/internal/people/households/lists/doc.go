@@ -21,6 +21,11 @@
 //     as no longer listed, and only in the hamlets that the list has.
 //   - What an officer wrote stays, unless she takes the list's value for that row. Imports are bulk saves, which is
 //     how the engine tells their values from hers.
+//   - A sheet's name, a title or a section such as "Đã chết" counts like a note in each row below it.
+//   - A row is refused if its name or birth can't be read, if it has only a name, if it is struck through, or if its
+//     person has left. A hidden row is unclear, unless most are hidden. A list in two halves side by side is refused.
+//   - A list is partial in a hamlet of which it lacks more than five and more than half. A poor household that it
+//     lacks keeps its class while a row of that hamlet is refused or has no household, unless the officer ticks it.
 package lists
 
 // The limits of one file. A larger commune imports a few hamlets at a time.
