@@ -143,7 +143,7 @@ export default {
       "It follows {{basis}}, with the catalogue {{catalogue}}. Each delay or major error takes {{fault}}% of that work's time or quality mark. The decree is silent on the following, so the program chooses:",
     choices: {
       delay:
-        'One delay is one missed deadline, however long: the first, and then an extended one. It belongs to whoever had the work then, even if it was waiting for approval.',
+        'One delay is one missed deadline, however long: the first, and then an extended one. It belongs to whoever had the work then. Time spent waiting for approval does not count.',
       months:
         'Work counts in the month in which it is finished. Until then, overdue work also counts as unfinished in each month, except that in which it was received already overdue.',
       back: 'Work that goes to somebody else counts as given back, unless it is handed over for leave, or within 24 hours without missing its deadline.',

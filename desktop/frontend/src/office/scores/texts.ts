@@ -138,7 +138,7 @@ export const scoresTexts = defineTexts({
       'Theo {{basis}}. Danh mục: {{catalogue}}. Mỗi lần chậm hoặc sai sót lớn trừ {{fault}}% điểm tiến độ hoặc chất lượng của việc đó. Nghị định không quy định các điểm sau, nên chương trình chọn:',
     choices: {
       delay:
-        'Một lần chậm là một lần lỡ hạn, dù trễ bao lâu: hạn ban đầu, rồi hạn đã gia hạn. Lần chậm thuộc người giữ việc lúc lỡ hạn, kể cả khi việc đang chờ duyệt.',
+        'Một lần chậm là một lần lỡ hạn, dù trễ bao lâu: hạn ban đầu, rồi hạn đã gia hạn. Lần chậm thuộc người giữ việc lúc lỡ hạn. Không tính thời gian chờ duyệt.',
       months:
         'Việc được tính vào tháng làm xong. Việc quá hạn còn bị tính là chưa xong trong từng tháng cho tới lúc đó, trừ tháng nhận việc khi việc đã quá hạn.',
       back: 'Việc chuyển cho người khác bị tính là trả lại, trừ khi bàn giao vì nghỉ, hoặc chuyển trong vòng 24 giờ mà không để lỡ hạn.',
