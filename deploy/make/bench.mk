@@ -4,7 +4,7 @@ COMMUNES ?= 168
 ROWS ?= 100000
 
 .PHONY: bench budgets bench-sync bench-peers bench-peers-sync bench-members province-year long-list fleet roadmap
-.PHONY: comeback bench-start bench-households
+.PHONY: comeback bench-links bench-start bench-households
 
 bench: build ## measure this machine: the Go benchmarks, a save, a figure, a start
 	@go test $(ALL_TIERS) -run '^$$' -bench . -benchmem \
@@ -16,10 +16,11 @@ bench-start: build $(LATEST) ## compare a start's processor time and memory with
 	  -programs '$(abspath $(LATEST)),$(CURDIR)/bin/vungxa'
 
 STORES ?= bin/budgets
-budgets: build ## measure every budget (or the part ONLY), and rewrite their table; keeps 3 GB in STORES; needs root
+budgets: build $(LATEST) ## measure every budget (or the part ONLY), and rewrite their table; keeps 3 GB in STORES; needs root
 	@bash -c '. $(WORKSHOP)/install.sh && installed sqlite3 strace rsync'
 	@go test -tags integration,ondemand -count=1 -vet=off -timeout 0 -v \
-	  -run '^TestBudgets$$/$(ONLY)' ./node/systemtest -budgets '$(abspath $(STORES))'
+	  -run '^TestBudgets$$/$(ONLY)' ./node/systemtest -budgets '$(abspath $(STORES))' \
+	  -budgets-against '$(abspath $(LATEST))'
 
 bench-sync: build ## measure a sync on LAN, 2G, satellite and the traces UP and DOWN; needs root and 45 minutes
 	@./bin/vungxa bench sync $(if $(UP),--up $(UP) --down $(DOWN))

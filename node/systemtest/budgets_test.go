@@ -21,15 +21,18 @@ import (
 	"github.com/vungxa/vungxa/sync/reconcile"
 )
 
-var budgetStores = flag.String("budgets", "", "measure the budgets, and keep their large stores in this directory")
+var (
+	budgetStores  = flag.String("budgets", "", "measure the budgets, and keep their large stores in this directory")
+	budgetRelease = flag.String("budgets-against", "", "the program of f83b1fc, with which times are compared")
+)
 
 const repositoryRoot = "../.."
 
 // TestBudgets is `make budgets`. It measures the built program, and fails only if something can't be measured. A
 // budget that is missed is reported, since times depend on the machine.
 func TestBudgets(t *testing.T) {
-	if *budgetStores == "" {
-		t.Fatal("-budgets is missing; run make budgets")
+	if *budgetStores == "" || *budgetRelease == "" {
+		t.Fatal("-budgets or -budgets-against is missing; run make budgets")
 	}
 	useShippedProgram(t)
 	program = func() (string, error) { return filepath.Abs(filepath.Join(repositoryRoot, "bin", "vungxa")) }
@@ -65,6 +68,16 @@ func (b budget) report(t *testing.T, measured float64, notes ...string) {
 	page, err := withBudgetRow(string(testkit.Must(os.ReadFile(path))), row)
 	testkit.Check(t, err)
 	testkit.Check(t, os.WriteFile(path, []byte(page), 0o644))
+}
+
+// reportWorst reports the highest ratio among some comparisons.
+func (b budget) reportWorst(t *testing.T, all ...comparison) {
+	t.Helper()
+	for _, c := range all {
+		t.Log(c)
+	}
+	ratio, notes := b.worst(all)
+	b.report(t, ratio, notes...)
 }
 
 // toolOutput runs a command at the top of the repository, however long it takes, and returns its standard output.

@@ -15,15 +15,22 @@ import (
 )
 
 func measureOffice(t *testing.T) {
-	o := largeOffice(t, "office", 100_000)
-	o.measureStart()
-	o.start()
-	o.useSuggestions()
-	o.awaitQuiet()
-	o.measureAnswers("The slowest list, filter or search", listRequests())
-	o.measureAnswers("The slowest words in the search bar", searchBarRequests())
-	o.measureAnswers("The records behind the slowest figure", figureRequests(t))
-	o.measureSaves()
+	o, earlier := officesToCompare(t)
+	budget{"A start's processor time, against f83b1fc", 0.5, "times"}.reportWorst(t,
+		o.compare(earlier, "up to the first page", 5, (*measuredOffice).startCost))
+	for _, each := range []*measuredOffice{o, earlier} {
+		each.start()
+		each.useSuggestions()
+		each.awaitQuiet()
+	}
+	o.measureAnswers(earlier, "Lists, filters and searches", listRequests())
+	o.measureAnswers(earlier, "Words in the search bar", searchBarRequests())
+	o.measureAnswers(earlier, "The records behind a figure", figureRequests(t))
+	budget{"A save, against f83b1fc", 1.1, "times"}.reportWorst(t,
+		o.compare(earlier, "a new dossier", 900, func(each *measuredOffice) time.Duration {
+			return timed(func() { each.dossier(t, "Nông Văn Mẫu") })
+		}))
+	earlier.stop()
 	o.measureIdleMinute()
 	budget{"Memory at rest, after that work", 64, "MiB"}.report(t, float64(o.process.anonymous())/(1<<20))
 }
@@ -36,15 +43,22 @@ func measureMillion(t *testing.T) {
 	budget{"Memory at rest with 1,000,000 records", 96, "MiB"}.report(t, float64(o.restingMemory())/(1<<20))
 }
 
-func (o *measuredOffice) measureStart() {
-	var starts []time.Duration
-	for range 5 {
-		ready := o.start()
-		starts = append(starts, ready+timed(func() { o.call("GET", "today", nil, nil) }))
-		o.stop()
+// compare returns the medians of a job in both offices. They take turns, so that other load slows both alike.
+func (o *measuredOffice) compare(
+	earlier *measuredOffice, what string, rounds int, job func(*measuredOffice) time.Duration,
+) comparison {
+	var ours, theirs []time.Duration
+	for range rounds {
+		ours, theirs = append(ours, job(o)), append(theirs, job(earlier))
 	}
-	budget{"From the start to the first page, without checking the password; median of 5", 1000, "ms"}.report(o.t,
-		percentileMS(starts, 50), fmt.Sprintf("at worst %.0f", percentileMS(starts, 100)))
+	return comparison{what, percentileMS(ours, 50), percentileMS(theirs, 50)}
+}
+
+// startCost returns the processor time up to the first page, without the check of the password.
+func (o *measuredOffice) startCost() time.Duration {
+	used := o.start()
+	defer o.stop()
+	return used + time.Duration(o.processorSeconds(func() { o.call("GET", "today", nil, nil) })*float64(time.Second))
 }
 
 // useSuggestions has the node load its models, and what it keeps of the residents.
@@ -115,46 +129,15 @@ func figureRequests(t *testing.T) map[string]measuredRequest {
 	return requests
 }
 
-// measureAnswers makes each request 100 times, or for five seconds, and reports the one with the highest p99.
-func (o *measuredOffice) measureAnswers(what string, requests map[string]measuredRequest) {
-	const limitMS = 50
-	slowest, slowestMS, over := "", 0.0, 0
+func (o *measuredOffice) measureAnswers(earlier *measuredOffice, what string, requests map[string]measuredRequest) {
+	var all []comparison
 	for _, name := range slices.Sorted(maps.Keys(requests)) {
 		r := requests[name]
-		var took []time.Duration
-		used := o.processorSeconds(func() {
-			for began := time.Now(); len(took) < 100 && time.Since(began) < 5*time.Second; {
-				took = append(took, timed(func() { o.call(r.method, r.path, r.body, nil) }))
-			}
-		})
-		ms := percentileMS(took, 99)
-		if ms > limitMS {
-			over++
-			o.t.Logf("%s: p99 %.0f ms, mean processor time %.0f ms", name, ms, used*1000/float64(len(took)))
-		}
-		if ms > slowestMS {
-			slowest, slowestMS = name, ms
-		}
-	}
-	budget{what + ", p99", limitMS, "ms"}.report(o.t, slowestMS, slowest,
-		fmt.Sprintf("%d of %d are over", over, len(requests)))
-}
-
-// measureSaves alternates saves with an fsync of 4 KiB on the same disk.
-func (o *measuredOffice) measureSaves() {
-	file := testkit.Must(os.Create(filepath.Join(o.t.TempDir(), "fsync")))
-	defer file.Close()
-	var saves, syncs []time.Duration
-	for range 900 {
-		saves = append(saves, timed(func() { o.dossier(o.t, "Nông Văn Mẫu") }))
-		syncs = append(syncs, timed(func() {
-			testkit.Must(file.Write(make([]byte, 4096)))
-			testkit.Check(o.t, file.Sync())
+		all = append(all, o.compare(earlier, name, 100, func(each *measuredOffice) time.Duration {
+			return timed(func() { each.call(r.method, r.path, r.body, nil) })
 		}))
 	}
-	budget{"A save, p99", 10, "ms"}.report(o.t, percentileMS(saves, 99),
-		fmt.Sprintf("p50 %.1f", percentileMS(saves, 50)),
-		fmt.Sprintf("an fsync's p50 %.1f and p99 %.1f", percentileMS(syncs, 50), percentileMS(syncs, 99)))
+	budget{what + ", against f83b1fc", 1.1, "times"}.reportWorst(o.t, all...)
 }
 
 func (o *measuredOffice) measureIdleMinute() {

@@ -3,7 +3,6 @@
 package systemtest
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -21,25 +20,27 @@ func browserScript(t *testing.T, input, script string, args ...string) string {
 }
 
 func measurePage(t *testing.T) {
-	o := largeOffice(t, "office", 100_000)
+	o, earlier := officesToCompare(t)
+	ours, theirs := o.timePage(), earlier.timePage()
+	report := func(what string, steps ...string) {
+		var all []comparison
+		for _, step := range steps {
+			all = append(all, comparison{step, numberIn(t, ours, step+": # ms"), numberIn(t, theirs, step+": # ms")})
+		}
+		budget{what + ", against f83b1fc", 0.6, "times"}.reportWorst(t, all...)
+	}
+	report("The first page in a browser slowed four times, with an empty cache", "start")
+	report("A change of page there", "list", "dossier", "today", "reception")
+	report("The slowest key of a word there", "search", "procedure", "name")
+}
+
+// timePage returns what speed.mjs prints for an officer at the counter.
+func (o *measuredOffice) timePage() string {
 	o.start()
+	defer o.stop()
 	o.call("PUT", "office/officers/"+hoa, values{
 		"name": "Nông Thị Hoa", "roles": []string{"mot-cua", "quan-tri"}, "sees_residents": true,
 	}, nil)
 	o.awaitQuiet()
-	out := browserScript(t, hoasPassword, "speed.mjs", o.page.url, hoa)
-	t.Log(out)
-	slowest := func(b budget, steps ...string) {
-		var worst float64
-		var each []string
-		for _, step := range steps {
-			ms := numberIn(t, out, step+": # ms")
-			worst, each = max(worst, ms), append(each, fmt.Sprintf("%s %.0f", step, ms))
-		}
-		b.report(t, worst, strings.Join(each, ", "))
-	}
-	budget{"The first page in a browser slowed four times, with an empty cache; median of 5", 2500, "ms"}.report(t,
-		numberIn(t, out, "start: # ms"))
-	slowest(budget{"The slowest change of page there; medians of 5", 500, "ms"}, "list", "dossier", "today", "reception")
-	slowest(budget{"The slowest key of a word there; medians of 5", 100, "ms"}, "search", "procedure", "name")
+	return browserScript(o.t, hoasPassword, "speed.mjs", o.page.url, hoa)
 }
