@@ -26,7 +26,7 @@ import { Card, Page } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
 import { questionsOf, unanswered, type Said } from './answers'
-import { roleOf, rolesOf } from './applicant'
+import { birthYear, roleOf, rolesOf } from './applicant'
 import { AsksCard, LaterHint } from './AsksCard'
 import { doubtsAbout, DoubtsHint, DoubtsNote, hasNew, inputOfNew, MissingNote, noDoubts } from './Doubts'
 import { DueCard } from './DueCard'
@@ -126,8 +126,9 @@ function Reception({ collection, begunWith, draft, set: keep, kept, openWhole }:
   const questions = questionsOf(collection, draft.code)
   const roles = rolesOf(collection, draft.code)
   const said = saidIn(collection, draft, now ?? 0)
-  const role = roleOf(roles, draft.role, draft.person, now ?? 0)
-  const answer = (answers: Said) => set({ said: { ...draft.said, ...answers } })
+  const role = roleOf(roles, draft, now ?? 0)
+  const answeredAs = birthYear(draft.person) === undefined ? undefined : role?.name
+  const answer = (answers: Said) => set({ said: { ...draft.said, ...answers }, answeredAs })
   const offers = useHouseholdOffers({ person: draft.person, roles, role, said, answer })
   const missing = missingPapers(procedure, draft)
   const asksForPapers = missing.length > 0 && missing.every((paper) => doubts.papers.includes(paper))
@@ -295,7 +296,7 @@ function Reception({ collection, begunWith, draft, set: keep, kept, openWhole }:
             />
             <PersonCard
               person={draft.person}
-              set={(person) => set({ person, ...(isOther(person) ? { hamlet: '' } : {}) })}
+              set={(person) => set({ person, ...(isOther(person) ? { hamlet: '', answeredAs: undefined } : {}) })}
               hamlet={<HamletInput collection={collection} draft={draft} set={set} />}
               wrong={lacking && draft.person.name.trim() === ''}
             />
@@ -365,7 +366,7 @@ function Reception({ collection, begunWith, draft, set: keep, kept, openWhole }:
 }
 
 /** What another procedure asks anew. Answers stay, and count again wherever it asks the same. */
-const chosen = { variant: 0, here: [], waived: false, role: null, fee: noFee, term: null }
+const chosen = { variant: 0, here: [], waived: false, role: null, answeredAs: undefined, fee: noFee, term: null }
 
 function useAskedFor(asked: string, draft: Draft, set: Props['set'], toPerson: () => void) {
   const api = useApi(receptionCalls)

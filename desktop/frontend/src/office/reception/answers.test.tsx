@@ -15,7 +15,7 @@ import { DossierAnswers } from './DossierAnswers'
 import { DossierFee } from './DossierFee'
 import { nobody } from './person'
 import { ReceptionPage } from './ReceptionPage'
-import { emptyDraft, fields, type Draft } from './state'
+import { emptyDraft, fields, saidIn, type Draft } from './state'
 import type { FakeApi } from '../../testkit/calls'
 
 const words = (text: string) => ({ vi: text, en: text })
@@ -129,8 +129,39 @@ it.each([
   [{ name: 'Vàng Thị Dợ', born: '1960' }, undefined],
   [{ name: 'Vàng Mí Sính' }, undefined],
 ])('takes the applicant %j for %s', (person, role) =>
-  expect(roleOf(rolesOf(dossiers, '1.1'), null, { ...nobody, ...person }, nodeState.now_ms)?.name).toBe(role),
+  expect(
+    roleOf(rolesOf(dossiers, '1.1'), { ...emptyDraft, person: { ...nobody, ...person } }, nodeState.now_ms)?.name,
+  ).toBe(role),
 )
+
+async function correctYear(from: string, to: string) {
+  const input = screen.getByDisplayValue(from)
+  await userEvent.clear(input)
+  await userEvent.type(input, to)
+}
+
+it('keeps the applicant as the mother when her age is corrected after the questions were answered', async () => {
+  const { saved } = await receive({ waived: true, person: { ...mother, number: '004178000123' } })
+  await userEvent.type(screen.getByLabelText('Nơi sinh', { selector: 'input' }), 'ben h{Tab}')
+  await correctYear('1996', '1978')
+  await userEvent.keyboard(saveKeys)
+  expect(await saved()).toMatchObject({ NamSinh: 1978, TenMe: 'Lò Thị Mai', SoMe: '004178000123' })
+})
+
+it('keeps a typed mother when a corrected age makes the applicant young enough to be her', async () => {
+  const { saved } = await receive({ waived: true, person: { ...mother, born: '1969' } })
+  await userEvent.type(screen.getByLabelText(/^Họ tên mẹ/), 'Vàng Thị Dợ')
+  await correctYear('1969', '1996')
+  await userEvent.keyboard(saveKeys)
+  const values = await saved()
+  expect([values?.NamSinh, values?.TenMe, values?.SoMe]).toEqual([1996, 'Vàng Thị Dợ', undefined])
+})
+
+it('lets only a chosen role cover a typed answer', () => {
+  const draft = { ...emptyDraft, code: '1.1', person: mother, said: { SoMe: '004199000999' } }
+  expect(saidIn(dossiers, draft, nodeState.now_ms).SoMe).toBe('004199000999')
+  expect(saidIn(dossiers, { ...draft, role: 'TenMe' }, nodeState.now_ms).SoMe).toBe(mother.number)
+})
 
 const stored = boat({
   MaTTHC: '1.1.000.00',

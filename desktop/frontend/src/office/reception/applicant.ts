@@ -18,14 +18,27 @@ export function readNumber(number: string) {
   return { sex: Number(code) % 2 === 1 ? 'female' : 'male', year: 1900 + 100 * (Number(code) >> 1) + Number(year) }
 }
 
-/** The role that the officer has chosen, by its name's field, or with null the likeliest. */
-export function roleOf(roles: Role[], chosen: string | null, person: PersonDraft, nowMs: number): Role | undefined {
+export function birthYear({ born, number }: PersonDraft): number | undefined {
+  const typed = /\d{4}$/.exec(born)?.[0]
+  return typed === undefined ? readNumber(number)?.year : Number(typed)
+}
+
+type Applicant = { role: string | null; answeredAs?: string | undefined; person: PersonDraft; said: Said }
+
+/** The role that the officer has chosen, or else the likeliest, unless she has typed another name for it. */
+export function roleOf(
+  roles: Role[],
+  { role: chosen, answeredAs, person, said }: Applicant,
+  nowMs: number,
+): Role | undefined {
   if (chosen !== null) return roles.find(({ name }) => name === chosen)
   const card = readNumber(person.number)
   const sex = card?.sex ?? (/ th[ịi] /iu.test(person.name) ? 'female' : / v[ăa]n /iu.test(person.name) ? 'male' : '')
-  const born = Number(/\d{4}$/.exec(person.born)?.[0] ?? card?.year ?? Infinity) // an unknown age rules nobody out
+  const born = birthYear(person) ?? Infinity // an unknown age rules nobody out
   const young = Number(officeDay(nowMs).slice(0, 4)) - born <= oldestParent
-  return roles.find((role) => role.sex === '' || (role.sex === sex && young))
+  const guess = roles.find((role) => role.sex === '' || (role.sex === sex && (young || role.name === answeredAs)))
+  const typed = guess && said[guess.name]?.trim()
+  return typed && typed !== person.name.trim() ? undefined : guess
 }
 
 /** The answers that follow from the applicant's role. */

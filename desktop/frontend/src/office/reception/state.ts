@@ -36,6 +36,8 @@ export type Draft = {
   said: Said
   /** Who the applicant is among the people that the procedure asks about; null until the officer says so. */
   role: string | null
+  /** The role that was shown, with a known age, at the last answer. Correcting the age doesn't take it away. */
+  answeredAs?: string | undefined
   fee: FeeDraft
   /** Which of the terms holds: null for the usual one. */
   term: number | null
@@ -111,9 +113,10 @@ export function withRequiredPapers(procedure: Procedure, draft: Draft): Partial<
   return { here: [...draft.here, ...missingPapers(procedure, { ...draft, waived: false })], waived: false }
 }
 
-/** The answers that follow from who the applicant is. */
+/** The answers that follow from who the applicant is. A guessed role replaces nothing that was typed. */
 export function knownIn(collection: Collection, draft: Draft, nowMs: number): Said {
-  return knownAnswers(roleOf(rolesOf(collection, draft.code), draft.role, draft.person, nowMs), draft.person)
+  const known = knownAnswers(roleOf(rolesOf(collection, draft.code), draft, nowMs), draft.person)
+  return Object.fromEntries(Object.entries(known).filter(([name]) => draft.role !== null || !draft.said[name]?.trim()))
 }
 
 /** All answers to the procedure's questions. A draft that an older program kept has them by the questions' ids. */
