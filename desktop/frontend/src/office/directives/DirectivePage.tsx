@@ -68,6 +68,9 @@ export function DirectivePage({ schema, collection, id }: PageProps) {
               })}
             </small>
             {units && <small>{`${t('directives.units')}: ${units}`}</small>}
+            {(atCentre || directive.from_centre) && (
+              <small>{t(atCentre ? 'relay.coversProvinces' : 'relay.coversCommunes')}</small>
+            )}
             {directive.withdrawn !== '' && (
               <b data-tone="poor">{t('directives.withdrawn', { day: showDate(directive.withdrawn) })}</b>
             )}
