@@ -120,12 +120,10 @@ const story = [
         numbers.push(number)
         if (citizen.name === applicant) known.created = new URL(office.page.url()).pathname
       }
-      if (
-        new Set(numbers).size !== 5 ||
-        !/-2001$/.test(numbers[0]) ||
-        !/-2003$/.test(numbers[4]) ||
-        !/-1\d{3}$/.test(numbers[2])
-      )
+      // A number ends with its day and a serial, which begins again at midnight.
+      const laptops = numbers.filter((_, i) => citizens[i][0] === laptop).map((number) => number.split('-').slice(-2))
+      const isNext = ([day, serial], i) => Number(serial) === 2001 + i - laptops.findIndex(([other]) => other === day)
+      if (new Set(numbers).size !== 5 || !laptops.every(isNext) || !/-1\d{3}$/.test(numbers[2]))
         throw new Error(`the numbers are ${numbers.join(', ')}`)
       await as.openRecord(laptop, known.created)
       if ((await as.tickOfRecord(laptop)) !== 'here') throw new Error('the tick claims more than "saved here"')
