@@ -2,6 +2,7 @@ package reports_test
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"math/rand/v2"
 	"strconv"
@@ -171,8 +172,9 @@ func TestTheReportOnPetitionsEqualsACountByHand(t *testing.T) {
 	const otherRow, totalRow = 16, 17
 	topics := []string{
 		"waste", "roads", "water", "electricity", "order", "security", "building", "pollution", "health", "food",
-		"other", "conduct", "a topic of the office's own",
+		"other", "conduct", "a topic of the office's own", "irrigation", "land", "benefits", "farming",
 	}
+	sharedRows := map[string]int{"irrigation": 8, "land": 12, "benefits": 14}
 	for range 300 {
 		topic := draw.IntN(len(topics))
 		status := []string{"processing", "resolved", "published", "forwarded", "refused"}[draw.IntN(5)]
@@ -207,7 +209,7 @@ func TestTheReportOnPetitionsEqualsACountByHand(t *testing.T) {
 		default:
 			columns += "FH"
 		}
-		want.add(min(6+topic, otherRow), columns, 1)
+		want.add(cmp.Or(sharedRows[topics[topic]], min(6+topic, otherRow)), columns, 1)
 		want.add(totalRow, columns, 1)
 	}
 	o.agrees("petitions"+november, want, "CDEFGHIJKLM", 6, totalRow)

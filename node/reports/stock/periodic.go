@@ -61,14 +61,15 @@ TRONG SỐ HỒ SƠ ĐÃ GIẢI QUYẾT
 }
 
 // petitionTable sketches the periodic report on petitions. Complaints about officers are counted under "other", because
-// few may know of them.
+// few may know of them. A rural topic shares the row under which a machine without that topic files its petitions, so
+// that periods stay comparable. For farming, that is "other".
 func petitionTable() string {
 	return table([]string{
 		"TT|Lĩnh vực|Tiếp nhận|<|<|Đã xử lý|<|<|<|<|Đang xử lý|<|<|~Kiểm tra",
 		"^|^|Tổng số|Trong kỳ|Từ kỳ trước|Tổng số|Đúng hạn|Quá hạn|Chuyển nơi khác|Từ chối|Tổng số|Trong hạn|Quá hạn|^",
 	}, []string{
-		"Rác thải", "Đường giao thông", "Cấp, thoát nước", "Điện", "Trật tự đường phố", "An ninh",
-		"Xây dựng không phép", "Ô nhiễm", "Y tế, trường học", "An toàn thực phẩm", "Khác",
+		"Rác thải", "Đường giao thông", "Cấp, thoát nước; thủy lợi", "Điện", "Trật tự đường phố", "An ninh",
+		"Xây dựng không phép; đất đai", "Ô nhiễm", "Y tế, trường học; chế độ, trợ cấp", "An toàn thực phẩm", "Khác",
 	}, "=SUM(D#:E#)|{0}|{0}|=SUM(G#:J#)|{0}|{0}|{0}|{0}|=SUM(L#:M#)|{0}|{0}|=C#-F#-K#") + signatures(13)
 }
 
