@@ -70,7 +70,7 @@ func (s *server) registerDailyWork() {
 	}.Routes()...)
 	s.add(receptionpart.Handlers{
 		Workspace: s.ws, Unfiltered: s.Unfiltered, ResolveCode: s.resolveCode, ByRisk: suggesting.ByRisk,
-		Leader: s.overview().Leader, CountFigure: s.overview().Count,
+		Leader: s.overview().Leader, CountFigure: s.overview().Count, PredatesRecords: s.overview().PredatesRecords,
 		IsProvince: func() bool { return s.basicInfo().Role == "province" },
 	}.Routes()...)
 	s.add(slips.Handlers{Workspace: s.ws, RegisterCode: s.registerCode, CodeKeeper: slipcode.Keeper}.Routes()...)

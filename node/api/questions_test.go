@@ -1,6 +1,7 @@
 package api
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/vungxa/vungxa/node/auth"
@@ -56,6 +57,35 @@ func TestALeaderChangesAReadingsFiltersAndGetsTheNewCount(t *testing.T) {
 		b.ask("POST", "/api/v0/questions", body).is(200).read(&got)
 		if r := got.Readings[0]; r.Key != sector || r.Total == nil || *r.Total != want || len(r.Filters) == 0 {
 			t.Errorf("%s gives %+v; want %d dossiers", sector, r, want)
+		}
+	}
+}
+
+func TestAQuestionAboutATimeBeforeTheFirstRecordGetsNoZero(t *testing.T) {
+	b := newOffice(t).signIn("lan")
+	b.saved("dossiers", fieldValues{
+		"MaTTHC": "1.001193", "ChuHoSo": "Người Mẫu", "NgayTiepNhan": "2026-03-31T03:00:00Z",
+	})
+	const unrecorded = -1
+	for question, want := range map[string]int{
+		"hồ sơ tiếp nhận năm 2025":                 unrecorded,
+		"hồ sơ tiếp nhận tháng 2 năm 2026":         unrecorded,
+		"hồ sơ đất đai tiếp nhận tháng 2 năm 2026": unrecorded,
+		"tỷ lệ hồ sơ đúng hạn năm 2025":            unrecorded,
+		"hồ sơ tiếp nhận tháng 3 năm 2026":         1,
+		"hồ sơ đất đai tiếp nhận tháng 3 năm 2026": 0,
+		"hồ sơ tiếp nhận tháng 4 năm 2026":         0,
+		"phản ánh tiếp nhận hôm nay":               0,
+	} {
+		var got reception.InterpretationAnswer
+		b.ask("POST", "/api/v0/questions", fieldValues{"q": question}).is(200).read(&got)
+		r := got.Readings[0]
+		right := r.Refusal == "" && r.Total != nil && *r.Total == want
+		if want == unrecorded {
+			right = r.Refusal != "" && !r.Sure && r.Total == nil && strings.Contains(r.Suggested.Why.EN, "no records")
+		}
+		if !right {
+			t.Errorf("%q gives %+v; want %d", question, r, want)
 		}
 	}
 }

@@ -266,3 +266,26 @@ func (f *Figures) Split(ctx context.Context, q Query, id string) (parts []Part, 
 	}
 	return parts, nil
 }
+
+// Predates reports whether a query's period is over, and ended before anything that is counted in some registers of its
+// scopes. It reports false for registers without figures.
+func (f *Figures) Predates(q Query, registers ...string) (predates bool, err error) {
+	err = f.withTable(q, func(t *tally.Table, scopes []string) {
+		if q.Range.To >= t.Clock().Today() {
+			return
+		}
+		for _, count := range f.of.Pack.Figures {
+			if count.Counted == nil || !slices.Contains(registers, count.Counted.ID) {
+				continue
+			}
+			predates = true
+			for day := range t.Steps(count.Measure, scopes) {
+				if day != tally.Undated && day <= q.Range.To {
+					predates = false
+					return
+				}
+			}
+		}
+	})
+	return predates, err
+}

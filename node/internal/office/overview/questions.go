@@ -57,3 +57,24 @@ func (h Handlers) Count(ctx context.Context, id string, asked overview.Question)
 	}
 	return nil, nil
 }
+
+// PredatesRecords reports whether a reading's period ended before the first record of its list's or figure's registers.
+func (h Handlers) PredatesRecords(ctx context.Context, r ask.Reading) (bool, error) {
+	if r.Period == nil || r.Collection == "" && r.Figure == "" {
+		return false, nil
+	}
+	registers := []string{r.Collection}
+	if f, found := h.Pack().Figure(r.Figure); found {
+		for _, count := range f.Counts() {
+			registers = append(registers, count.Counted.ID)
+		}
+	}
+	desk, q, err := h.question(ctx, overview.Question{Commune: r.Commune})
+	if node.CodeOf(err) == node.Unavailable {
+		return false, nil // The figures are still being counted.
+	} else if err != nil {
+		return false, err
+	}
+	q.Range = *r.Period
+	return desk.Figures.Predates(q, registers...)
+}

@@ -27,6 +27,8 @@ type Handlers struct {
 	Leader func(context.Context) (*ask.Leader, error)
 	// CountFigure returns a figure's value, or nil unless that is a known count.
 	CountFigure func(ctx context.Context, id string, _ overview.Question) (*int, error)
+	// PredatesRecords reports whether a reading's period ended before the records that it asks about began.
+	PredatesRecords func(context.Context, ask.Reading) (bool, error)
 	// ResolveCode replaces a slip's look-up code by its dossier's number, and returns other words as they are.
 	ResolveCode func(ctx context.Context, words string) (string, error)
 	// ByRisk sorts records by their chance of being late.

@@ -123,11 +123,25 @@ func (h Handlers) readings(ctx context.Context, in leaderQuestion, leader *ask.L
 		if !q.Partial {
 			r.Total = total
 		}
+		if total == nil || *total == 0 {
+			if early, err := h.PredatesRecords(ctx, q); err != nil {
+				return nil, err
+			} else if early {
+				r.refuseAsUnrecorded()
+			}
+		}
 		if q.Text == "" || total == nil || *total > 0 {
 			all = append(all, r)
 		}
 	}
 	return all, nil
+}
+
+// refuseAsUnrecorded replaces a count of zero, which would claim that nothing happened then.
+func (r *Reading) refuseAsUnrecorded() {
+	r.Refusal, r.Sure, r.Total = "outside", false, nil
+	r.Suggested.Why.VI = "Máy này không có dữ liệu của thời gian đó: " + r.Suggested.Why.VI
+	r.Suggested.Why.EN = "This machine has no records from then: " + r.Suggested.Why.EN
 }
 
 // sectors returns the names under which figures count procedures. There the national list decides, so an office's own
