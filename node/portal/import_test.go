@@ -12,6 +12,11 @@ import (
 	"github.com/vungxa/vungxa/node/decisions/erasure"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/portallists"
+	"github.com/vungxa/vungxa/node/internal/feature/findings"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/feature/visible/visibletest"
+	"github.com/vungxa/vungxa/node/internal/office/twins"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/portal"
 	"github.com/vungxa/vungxa/node/reception"
@@ -333,4 +338,70 @@ func TestTheLongestRowsFitIntoTheirSaves(t *testing.T) {
 	p := testkit.Must(m.Plan(t.Context(), []byte(list), nil))
 	testkit.Equal(t, "the import", m.apply(p, nil), "25 added, 0 updated")
 	testkit.Equal(t, "procedures", slices.Compact(m.column("MaTTHC")), "[1.001193]")
+}
+
+func TestADeadlineThatIsNotProposedIsPointedOut(t *testing.T) {
+	m, _, _ := newMachines(t)
+	m.drop(working)
+	extended := mau + "Đang xử lý,04/12/2026"
+	notes := m.preview(nil, extended).Notes
+	if len(notes) != 1 || !strings.Contains(notes[0].EN, "another deadline in the list: 1.") {
+		t.Errorf("a list without a later event has the notes %v", notes)
+	}
+	testkit.Equal(t, "notes of a newer list", m.preview(nil, extended, mai).Notes, "[]")
+	m.drop(extended, mai)
+	testkit.Equal(t, "notes of an older list", m.preview(nil, working).Notes, "[]")
+}
+
+func (m *machine) duplicates() []findings.Finding {
+	return testkit.Must(twins.New(part.Env{Unfiltered: m.Engine, Pack: m.Desk.Pack}).Findings(m.t.Context()))
+}
+
+func TestARowImportedApartFromItsReceptionIsAskedAbout(t *testing.T) {
+	daysBefore := func(n int) map[string]any {
+		return map[string]any{"NgayTiepNhan": testkit.Start.AddDate(0, 0, -n).UnixMilli()}
+	}
+	for name, c := range map[string]struct {
+		row, number string
+		reception   map[string]any
+		questions   int
+	}{
+		"open, without a number": {working, "", nil, 1},
+		"open, with her number":  {working, "004090000001", nil, 1},
+		"finished":               {returned, "004090000001", nil, 1},
+		"without accents":        {returned, "", map[string]any{"ChuHoSo": "NONG VAN MAU"}, 1},
+		"with its code":          {returned, "", map[string]any{"MaTrenCong": code}, 1},
+		"typed 30 days later":    {returned, "", daysBefore(30), 1},
+		"typed 31 days later":    {returned, "", daysBefore(31), 0},
+		"received after the row": {returned, "", daysBefore(-1), 0},
+		"a namesake":             {returned, "004090000002", nil, 0},
+		"another code":           {returned, "", map[string]any{"MaTrenCong": "H04.1-261123-0777"}, 0},
+		"another procedure":      {returned, "", map[string]any{"MaTTHC": "1.000894"}, 0},
+	} {
+		t.Run(name, func(t *testing.T) {
+			box, laptop, sync := newMachines(t)
+			laptop.receive(c.reception)
+			list := "Số định danh," + columns + c.number + "," + c.row + "\n"
+			p := testkit.Must(box.Plan(t.Context(), []byte(list), nil))
+			testkit.Equal(t, "the import", box.apply(p, nil), "1 added, 0 updated")
+			sync()
+			testkit.Equal(t, "questions on the box", len(box.duplicates()), c.questions)
+			testkit.Equal(t, "questions on the laptop", len(laptop.duplicates()), c.questions)
+		})
+	}
+}
+
+func TestAReceptionThatIsKeptInsteadOfItsImportedCopyFollowsTheNextList(t *testing.T) {
+	box, laptop, sync := newMachines(t)
+	laptop.receive(map[string]any{"TrangThaiHoSo": "4"})
+	kept := laptop.only().ID
+	box.drop(working)
+	sync()
+	open, caller := box.duplicates(), route.Caller{Records: visibletest.All(box.Engine)}
+	caller.Officer.Name, caller.Need = "Lan", func(context.Context, schema.Right) error { return nil }
+	testkit.Check(t, findings.Settle(t.Context(), caller, open, open[0].ID(), kept.String()))
+	sync()
+	testkit.Equal(t, "the next list", laptop.drop(finished), "0 added, 1 updated")
+	testkit.Equal(t, "the dossier", laptop.only().ID, kept)
+	testkit.Equal(t, "questions", len(laptop.duplicates()), 0)
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/naturalkey"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -93,7 +94,28 @@ func (im Importer) Plan(ctx context.Context, content []byte, ours map[string]boo
 		}
 	}
 	slices.SortStableFunc(p.Faults, func(a, b imports.RowError) int { return a.Row - b.Row })
-	return p, p.compareAge()
+	if err := p.compareAge(); err != nil {
+		return nil, err
+	}
+	p.noteDeadlines()
+	return p, nil
+}
+
+// noteDeadlines points out the differing deadlines that aren't proposed, because they decide what counts as overdue.
+func (p *Plan) noteDeadlines() {
+	isLeft, n := func(c Change) bool { return c.Field == p.list.c.KPI.Due && !c.Take }, 0
+	for _, line := range p.Lines {
+		if line.By == ByCode && slices.ContainsFunc(line.Changes, isLeft) {
+			n++
+		}
+	}
+	if n > 0 && !p.Older {
+		p.Notes = append(p.Notes, node.Textf(
+			"%d hồ sơ có ngày hẹn trả khác với danh sách. Nếu bạn không đánh dấu ngày của danh sách, "+
+				"máy vẫn tính quá hạn theo ngày đang ghi ở đây.",
+			"Dossiers with another deadline in the list: %d. Unless you tick the list's, "+
+				"the one recorded here decides whether they are overdue.", n))
+	}
 }
 
 // checkDates points out a new dossier that the figures and reports couldn't count rightly.
@@ -181,7 +203,8 @@ func (p *Plan) mayBeUnavailable(row imports.Row, held dossiers) bool {
 
 // procedureKeys returns the code and the name by which two dossiers can be of one procedure.
 func (p *Plan) procedureKeys(values map[string]any) []string {
-	return []string{nationalCode(fields.Text(p.list.c.Clock.Procedure).Get(values)), plain(p.list.asked(values))}
+	code := naturalkey.NationalCode(fields.Text(p.list.c.Clock.Procedure).Get(values))
+	return []string{code, plain(p.list.asked(values))}
 }
 
 // newValues returns the dossier that a row describes. The mapping has no fee, so none can reach the office's cash.

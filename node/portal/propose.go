@@ -4,21 +4,17 @@ import (
 	"cmp"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/naturalkey"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-const (
-	// typedWithin is how long after its reception a dossier may be typed into the official system.
-	typedWithin = 30 * 24 * time.Hour
-	// mostProposed is how many dossiers are offered for one row.
-	mostProposed = 3
-)
+// mostProposed is how many dossiers are offered for one row.
+const mostProposed = 3
 
 // match is a dossier that may belong to a row.
 type match struct {
@@ -141,7 +137,9 @@ func (p *comparing) asked(values map[string]any) string {
 // sameProcedure returns how surely a row (theirs) and a dossier (ours) are for the same procedure. It compares the
 // national part of the codes, such as 1.001193, or else the names, of which one may be longer.
 func (p *comparing) sameProcedure(theirs, ours map[string]any) answer {
-	code := func(values map[string]any) string { return nationalCode(fields.Text(p.c.Clock.Procedure).Get(values)) }
+	code := func(values map[string]any) string {
+		return naturalkey.NationalCode(fields.Text(p.c.Clock.Procedure).Get(values))
+	}
 	if a, b := code(theirs), code(ours); a != "" && a == b {
 		return yes
 	}
@@ -168,7 +166,7 @@ func (p *comparing) sameDay(theirs, ours map[string]any) answer {
 	if p.day(*there) == p.day(*here) {
 		return yes
 	}
-	if late := *there - *here; late < 0 || late > typedWithin.Milliseconds() {
+	if late := *there - *here; late < 0 || late > naturalkey.TypedWithin.Milliseconds() {
 		return no
 	}
 	return perhaps

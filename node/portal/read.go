@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/naturalkey"
 	"github.com/vungxa/vungxa/node/procedures"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/schema"
@@ -55,7 +56,7 @@ func read(ctx context.Context, d *reception.Desk, content []byte) (*comparing, e
 	job.Rewrite = map[string]func(string) string{
 		m.Key.From[0]:   func(text string) string { return cmp.Or(schema.TypedOfficialCode(text), text) },
 		statusColumn:    func(text string) string { return p.out.read(text, known) },
-		procedureColumn: func(text string) string { return restoredCode(catalogue, nationalCode(text)) },
+		procedureColumn: func(text string) string { return restoredCode(catalogue, naturalkey.NationalCode(text)) },
 		unitColumn: func(text string) string {
 			numbers[text] = cmp.Or(numbers[text], strconv.Itoa(len(numbers)))
 			units[numbers[text]] = strings.Join(strings.Fields(text), " ")
@@ -91,10 +92,4 @@ func restoredCode(catalogue *procedures.List, code string) string {
 		return restored
 	}
 	return code
-}
-
-// nationalCode returns the national part of a procedure's code, such as 1.001193 of 1.001193.000.00.00.H14.
-func nationalCode(code string) string {
-	parts := strings.SplitN(code, ".", 3)
-	return strings.Join(parts[:min(2, len(parts))], ".")
 }

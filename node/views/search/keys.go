@@ -48,6 +48,8 @@ func (x *Index) keysOf(r *views.Record) (all [][]byte) {
 		}
 		if key.Strict() {
 			origin = r.ID[:]
+		} else if key.Kind == naturalkey.Listed && !r.Ref.ByKey() { // Two receptions are no pair under this key.
+			origin = bytes.Repeat([]byte{0xff}, originBytes)
 		}
 		sum := sha256.Sum256(fmt.Appendf(nil, "%s %d %s", r.Scope, i, value))
 		all = append(all, store.Row(r.Collection.ID, []byte{indexKey}, sum[:8], r.ID[:], origin[:originBytes]))

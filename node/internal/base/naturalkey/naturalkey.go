@@ -27,6 +27,7 @@ const (
 	Request       // the same person's request, while it is open
 	Name
 	Official
+	Listed // a reception without the portal's code, and a dossier from the portal's list, open or not
 )
 
 // Key is one way in which two records of a collection can be the same thing.
@@ -68,11 +69,17 @@ func Of(c *schema.Collection) (keys []Key) {
 		add(Request, []string{p.Phone, p.Name, procedure}, p.Number, p.Born)
 		add(Request, []string{p.Born, p.Name, procedure}, p.Number)
 	}
+	if HasLists(c) {
+		add(Listed, []string{c.Person.Name, c.ProcedureField()})
+	}
 	return keys
 }
 
 // Value returns the form in which a record's key is compared, or "" if the record has none.
 func (k Key) Value(c *schema.Collection, values map[string]any) string {
+	if k.Kind == Listed {
+		return listedValue(c, values)
+	}
 	if k.Strict() {
 		first, _ := values[k.Fields[0]].(string)
 		last, _ := values[k.Fields[len(k.Fields)-1]].(string)
@@ -101,7 +108,8 @@ func (k Key) Matches(c *schema.Collection, a, b map[string]any) bool {
 		return x != "" && y != "" && !strings.HasPrefix(x+" ", y+" ") && !strings.HasPrefix(y, x+" ")
 	}
 	value := k.Value(c, a)
-	return value != "" && value == k.Value(c, b) && !slices.ContainsFunc(k.Unless, differs)
+	return value != "" && value == k.Value(c, b) && !slices.ContainsFunc(k.Unless, differs) &&
+		(k.Kind != Listed || listedMatch(c, a, b))
 }
 
 func plainName(name string) string { return strings.ToLower(strings.Join(strings.Fields(name), " ")) }

@@ -1,0 +1,74 @@
+package naturalkey
+
+import (
+	"cmp"
+	"strings"
+	"time"
+
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// TypedWithin is how long after its reception a dossier may be typed into the official system.
+const TypedWithin = 30 * 24 * time.Hour
+
+// NationalCode returns the national part of a procedure's code, such as 1.001193 of 1.001193.000.00.00.H14.
+func NationalCode(code string) string {
+	parts := strings.SplitN(code, ".", 3)
+	return strings.Join(parts[:min(2, len(parts))], ".")
+}
+
+// Dossier is what ties a reception to its row in the portal's list, apart from the person. It outlasts an erasure.
+type Dossier struct {
+	Code     string // the portal's, or "" if it has none yet
+	FromList bool   // its own number is the portal's code, so no machine of the office received it
+
+	procedure string
+	day       time.Time // of receipt; zero if it is unknown
+}
+
+// HasLists reports whether a collection's records may come from the portal's list.
+func HasLists(c *schema.Collection) bool {
+	return c.OfficialField != "" && c.Person != nil && c.Clock != nil && c.KPI != nil
+}
+
+// DossierOf reads a record of a collection for which [HasLists] holds.
+func DossierOf(c *schema.Collection, values map[string]any) Dossier {
+	number, _ := values[c.CodeField].(string)
+	code, _ := values[c.OfficialField].(string)
+	procedure, _ := values[c.Clock.Procedure].(string)
+	number = schema.OfficialCode(number)
+	d := Dossier{Code: cmp.Or(code, number), FromList: number != "", procedure: NationalCode(procedure)}
+	if ms := c.Moment(c.KPI.Received, values); ms != nil {
+		year, month, day := time.UnixMilli(*ms).In(c.Zone()).Date()
+		d.day = time.Date(year, month, day, 0, 0, 0, 0, time.UTC)
+	}
+	return d
+}
+
+// MayCopy reports whether d came from a list, and may be a reception that hasn't got its code.
+func (d Dossier) MayCopy(reception Dossier) bool {
+	if !d.FromList || reception.Code != "" || d.procedure != reception.procedure {
+		return false
+	}
+	late := d.day.Sub(reception.day)
+	return d.day.IsZero() || reception.day.IsZero() || 0 <= late && late <= TypedWithin
+}
+
+// listedValue is the value of a [Listed] key. A list may write a name without its accents.
+func listedValue(c *schema.Collection, values map[string]any) string {
+	name, _ := values[c.Person.Name].(string)
+	d := DossierOf(c, values)
+	if name == "" || d.Code != "" && !d.FromList {
+		return ""
+	}
+	return strings.Join(schema.Words(name), " ") + "\x00" + d.procedure
+}
+
+// listedMatch reports whether one of two records with the same [Listed] value may be the list's copy of the other.
+func listedMatch(c *schema.Collection, a, b map[string]any) bool {
+	number := func(values map[string]any) string { // A spreadsheet drops leading zeros.
+		return strings.TrimLeft(normalize(c, c.Person.Number, values), "0")
+	}
+	x, y := DossierOf(c, a), DossierOf(c, b)
+	return (x.MayCopy(y) || y.MayCopy(x)) && (number(a) == "" || number(b) == "" || number(a) == number(b))
+}
