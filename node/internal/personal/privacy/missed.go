@@ -11,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/memo"
+	"github.com/vungxa/vungxa/node/internal/base/naturalkey"
 	"github.com/vungxa/vungxa/node/internal/feature/findings"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/personal/erasures"
@@ -28,15 +29,18 @@ type missedRecord struct {
 	record
 	order     crdt.RecordID // which erased the origin
 	requested bool          // an administrator has been asked to erase it
+	// copyOf is set if the record only may be a copy of an erased one. It may be another citizen's.
+	copyOf *erasedDossier
 }
 
 // missedCache follows the missed records, so that an ordinary save doesn't have its whole register read.
 type missedCache struct {
 	mu        sync.Mutex // guards the fields below
 	orders    memo.Mark[uint64]
-	erasedBy  map[string]crdt.RecordID // the orders that erase for good, by the references that they name
-	revisions map[string]uint64        // up to which each collection has been read
-	records   map[string]missedRecord  // by reference
+	erasedBy  map[string]crdt.RecordID   // the orders that erase for good, by the references that they name
+	revisions map[string]uint64          // up to which each collection has been read
+	records   map[string]missedRecord    // by reference
+	dossiers  map[string][]erasedDossier // by collection
 }
 
 // missed returns the missed records, except those that an officer has kept. A request to erase outweighs that.
@@ -47,7 +51,11 @@ func (s *Service) missed() (all []missedRecord, err error) {
 	if err != nil || len(s.cache.erasedBy) == 0 {
 		return nil, err
 	}
-	for _, c := range s.derivedRegisters() {
+	derived := s.derivedRegisters()
+	for _, c := range s.cfg.Pack().Collections {
+		if !slices.Contains(derived, c) && !naturalkey.HasLists(c) {
+			continue
+		}
 		if err := s.readMissed(c); err != nil {
 			return nil, err
 		}
@@ -84,6 +92,7 @@ func (s *Service) readErased() error {
 	}
 	if !maps.Equal(erasedBy, s.cache.erasedBy) {
 		s.cache.erasedBy, s.cache.revisions, s.cache.records = erasedBy, map[string]uint64{}, map[string]missedRecord{}
+		s.cache.dossiers = map[string][]erasedDossier{}
 	}
 	return err
 }
@@ -94,6 +103,9 @@ func (s *Service) readMissed(c *schema.Collection) error {
 		r := record{Held: held, c: c}
 		_, ordered := s.cache.erasedBy[r.ref()]
 		delete(s.cache.records, r.ref())
+		if m, ok := r.asCopy(s.cache.dossiers[c.ID]); ok && !ordered && r.refusal() == nil {
+			s.cache.records[r.ref()] = m
+		}
 		for _, origin := range s.origins(r) {
 			if order, ok := s.cache.erasedBy[origin]; ok && !ordered && !c.Privacy.Reusable && r.refusal() == nil {
 				s.cache.records[r.ref()] = missedRecord{record: r, order: order}
@@ -102,8 +114,16 @@ func (s *Service) readMissed(c *schema.Collection) error {
 	}
 	since, wasRead := s.cache.revisions[c.ID]
 	changed, revision, known := s.cfg.Unfiltered.ChangedSince(c.ID, since)
-	if !wasRead || !known {
-		changed = nil
+	isErased := func(id crdt.RecordID) bool {
+		_, ordered := s.cache.erasedBy[c.ID+"/"+id.String()]
+		return ordered
+	}
+	if !wasRead || !known || naturalkey.HasLists(c) && slices.ContainsFunc(changed, isErased) {
+		erased, err := s.erasedDossiers(c)
+		if err != nil {
+			return err
+		}
+		changed, s.cache.dossiers[c.ID] = nil, erased
 		maps.DeleteFunc(s.cache.records, func(_ string, m missedRecord) bool { return m.c.ID == c.ID })
 		if err := s.cfg.Unfiltered.EachHeld(c, s.cfg.OfficeScope, note); err != nil {
 			return err
@@ -142,13 +162,13 @@ func (s *Service) Findings(context.Context) (all []findings.Finding, err error) 
 	missed, err := s.missed()
 	for _, m := range missed {
 		if !m.requested {
-			all = append(all, s.askAbout(m.record))
+			all = append(all, s.askAbout(m))
 		}
 	}
 	return all, err
 }
 
-func (s *Service) askAbout(r record) findings.Finding {
+func (s *Service) askAbout(r missedRecord) findings.Finding {
 	f := findings.Finding{
 		Kind: "erasure", Records: []findings.Record{{Collection: r.c.ID, ID: r.ID}}, Question: missedQuestion,
 		Uncounted: true,
@@ -163,13 +183,18 @@ func (s *Service) askAbout(r record) findings.Finding {
 	if event := r.bookEvent(); r.isBookReason() {
 		f.Records, f.Question = []findings.Record{{Collection: event.Register, ID: event.Entry}}, missedReasonQuestion
 	}
-	if r.isBookReason() || r.Deleted { // Nothing is gained by keeping these.
+	if r.copyOf != nil {
+		f.Question = r.copyOf.question()
+	} else if r.isBookReason() || r.Deleted { // Nothing is gained by keeping these.
 		return f
 	}
 	f.Choices = append(f.Choices, findings.Choice{
 		ID:   "keep",
 		Text: node.Text{VI: "Không có thông tin của người đó: giữ nguyên", EN: "It doesn't name her: keep it"},
 		Check: func(ctx context.Context, _ route.Caller) error {
+			if r.Deleted {
+				return nil
+			}
 			v, err := s.cfg.Unfiltered.Get(ctx, r.c.ID, r.ID)
 			if err == nil && v.Locked {
 				return engine.ErrLocked

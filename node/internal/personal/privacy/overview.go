@@ -65,7 +65,9 @@ func (s *Service) Overview() (o ErasureOverview, err error) {
 	}
 	byOrder := map[crdt.RecordID][]RecordSummary{}
 	for _, m := range missed {
-		byOrder[m.order] = append(byOrder[m.order], s.summary(m.record))
+		if m.copyOf == nil || m.requested { // One button erases all that are listed, so a guess waits for an officer.
+			byOrder[m.order] = append(byOrder[m.order], s.summary(m.record))
+		}
 	}
 	statuses, err := s.cfg.Erasures.Statuses()
 	o.Orders = []ErasureStatus{}

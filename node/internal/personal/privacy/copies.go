@@ -1,0 +1,66 @@
+package privacy
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/naturalkey"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// This file finds an erased dossier's copy, which a machine that didn't know the dossier took from the portal's list.
+
+type erasedDossier struct {
+	naturalkey.Dossier
+	order  crdt.RecordID
+	number string
+}
+
+// erasedDossiers returns the records of a collection that the orders name. The caller holds s.cache.mu.
+func (s *Service) erasedDossiers(c *schema.Collection) (all []erasedDossier, err error) {
+	for _, ref := range slices.Sorted(maps.Keys(s.cache.erasedBy)) {
+		if !naturalkey.HasLists(c) || !strings.HasPrefix(ref, c.ID+"/") {
+			continue
+		}
+		r, err := s.get(ref)
+		if code := node.CodeOf(err); code == node.NotFound || code == node.Damaged {
+			continue // The register is read again when the record arrives.
+		} else if err != nil {
+			return nil, err
+		}
+		all = append(all, erasedDossier{naturalkey.DossierOf(c, r.Values), s.cache.erasedBy[ref], r.text(c.CodeField)})
+	}
+	return all, nil
+}
+
+// asCopy reports whether a record may be the same dossier as an erased one. A shared code comes before a resemblance.
+func (r record) asCopy(erased []erasedDossier) (missedRecord, bool) {
+	if len(erased) == 0 {
+		return missedRecord{}, false
+	}
+	d := naturalkey.DossierOf(r.c, r.Values)
+	i := slices.IndexFunc(erased, func(e erasedDossier) bool { return d.Code != "" && d.Code == e.Code })
+	if i < 0 {
+		i = slices.IndexFunc(erased, func(e erasedDossier) bool { return d.MayCopy(e.Dossier) })
+	}
+	if i < 0 {
+		return missedRecord{}, false
+	}
+	return missedRecord{record: r, order: erased[i].order, copyOf: &erased[i]}, true
+}
+
+// question asks about a possible copy. The name is gone, so only a person can tell.
+func (e erasedDossier) question() node.Text {
+	shared := node.Text{VI: "cùng mã trên Cổng", EN: "the same portal code"}
+	if e.Code == "" {
+		shared = node.Text{VI: "cùng thủ tục, ngày tiếp nhận gần nhau", EN: "the same procedure at about the same time"}
+	}
+	return node.Textf(
+		"Hồ sơ này có thể trùng với hồ sơ %s đã bị xóa vĩnh viễn dữ liệu cá nhân (%s). "+
+			"Cũng có thể là của người khác: hãy đối chiếu họ tên với đơn đề nghị xóa.",
+		"This may be a copy of dossier %s, whose personal data were erased for good (%s). "+
+			"It may also be somebody else's, so compare the name with the citizen's request.", e.number, shared)
+}

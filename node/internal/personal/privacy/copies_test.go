@@ -1,0 +1,74 @@
+package privacy
+
+import (
+	"testing"
+
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/testkit"
+)
+
+const portalCode = "H04.1-261123-0001"
+
+// listed imports a dossier under the portal's code.
+func (o *office) listed(code, applicant, procedure string) string {
+	values := map[string]any{
+		"MaHoSo": code, "ChuHoSo": applicant, "MaTTHC": procedure, "NgayTiepNhan": o.Now().UnixMilli(),
+	}
+	testkit.Must(o.box.Upsert(o.t.Context(), "Lan", "dossiers", []engine.Row{{Key: code, Values: values}}, false))
+	for _, r := range o.box.All("dossiers") {
+		if r.Values["MaHoSo"] == code {
+			return "dossiers/" + r.ID.String()
+		}
+	}
+	o.t.Fatalf("%s wasn't imported", code)
+	return ""
+}
+
+func TestACitizensRequestOffersTheImportedCopyOfHerDossier(t *testing.T) {
+	o := newOffice(t)
+	o.listed(portalCode, name, "1.001193")
+	equal(t, "her records", len(testkit.Must(o.Holdings(o.dossier(name), seesAll))), 2)
+}
+
+func TestAnErasureAsksAboutACopyThatWasImportedMeanwhile(t *testing.T) {
+	for kind, more := range map[string][]any{"without a code": nil, "with its code": {"MaTrenCong", portalCode}} {
+		t.Run(kind, func(t *testing.T) {
+			box := newOffice(t)
+			laptop := box.on(box.Laptop("00001"))
+			check(t, box.erase("theo đơn", box.dossier(name, more...)))
+			box.wantMissed(0)
+			copied := laptop.listed(portalCode, name, "1.001193")
+			laptop.listed("H04.1-261123-0002", "Vi Thị Khác", "1.000894")
+			laptop.dossier("Vi Thị Khác")
+			box.meet(laptop)
+			laptop.wantMissed(1)
+			box.wantMissed(1)
+			box.answer(0)
+			box.wantMissed(0, copied)
+			check(t, box.erase("theo đơn", copied))
+			box.meet(laptop)
+			laptop.wantMissed(0)
+			query := engine.Query{Collection: "dossiers", Text: name, Limit: 1}
+			equal(t, "her name is found", testkit.Must(laptop.box.Search(t.Context(), query)).Total, 0)
+		})
+	}
+}
+
+func TestAnotherCitizensImportedDossierCanBeKeptAfterAnErasure(t *testing.T) {
+	o := newOffice(t)
+	check(t, o.erase("theo đơn", o.dossier(name)))
+	o.listed(portalCode, "Vi Thị Khác", "1.001193")
+	o.answer(1)
+	o.wantMissed(0)
+	equal(t, "requests", len(testkit.Must(o.Requests())), 0)
+}
+
+func TestGivingAnErasedDossierItsCodeEndsTheQuestionsAboutOthers(t *testing.T) {
+	o := newOffice(t)
+	ref := o.dossier(name)
+	check(t, o.erase("theo đơn", ref))
+	o.listed(portalCode, "Vi Thị Khác", "1.001193")
+	o.wantMissed(1)
+	o.box.Edit("dossiers", o.record(ref).ID, map[string]any{"MaTrenCong": "H04.1-261123-0002"})
+	o.wantMissed(0)
+}
