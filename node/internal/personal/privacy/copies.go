@@ -36,16 +36,14 @@ func (s *Service) erasedDossiers(c *schema.Collection) (all []erasedDossier, err
 	return all, nil
 }
 
-// asCopy reports whether a record may be the same dossier as an erased one. A shared code comes before a resemblance.
+// asCopy reports whether a record has the portal code of an erased dossier. Without the name, nothing else ties them:
+// many citizens ask for one procedure on one day.
 func (r record) asCopy(erased []erasedDossier) (missedRecord, bool) {
 	if len(erased) == 0 {
 		return missedRecord{}, false
 	}
 	d := naturalkey.DossierOf(r.c, r.Values)
 	i := slices.IndexFunc(erased, func(e erasedDossier) bool { return d.Code != "" && d.Code == e.Code })
-	if i < 0 {
-		i = slices.IndexFunc(erased, func(e erasedDossier) bool { return d.MayCopy(e.Dossier) })
-	}
 	if i < 0 {
 		return missedRecord{}, false
 	}
@@ -54,13 +52,9 @@ func (r record) asCopy(erased []erasedDossier) (missedRecord, bool) {
 
 // question asks about a possible copy. The name is gone, so only a person can tell.
 func (e erasedDossier) question() node.Text {
-	shared := node.Text{VI: "cùng mã trên Cổng", EN: "the same portal code"}
-	if e.Code == "" {
-		shared = node.Text{VI: "cùng thủ tục, ngày tiếp nhận gần nhau", EN: "the same procedure at about the same time"}
-	}
 	return node.Textf(
-		"Hồ sơ này có thể trùng với hồ sơ %s đã bị xóa vĩnh viễn dữ liệu cá nhân (%s). "+
+		"Hồ sơ này có thể trùng với hồ sơ %s đã bị xóa vĩnh viễn dữ liệu cá nhân (cùng mã trên Cổng). "+
 			"Cũng có thể là của người khác: hãy đối chiếu họ tên với đơn đề nghị xóa.",
-		"This may be a copy of dossier %s, whose personal data were erased for good (%s). "+
-			"It may also be somebody else's, so compare the name with the citizen's request.", e.number, shared)
+		"This may be a copy of dossier %s, whose personal data were erased for good (the same portal code). "+
+			"It may also be somebody else's, so compare the name with the citizen's request.", e.number)
 }

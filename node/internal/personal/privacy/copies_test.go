@@ -31,44 +31,45 @@ func TestACitizensRequestOffersTheImportedCopyOfHerDossier(t *testing.T) {
 }
 
 func TestAnErasureAsksAboutACopyThatWasImportedMeanwhile(t *testing.T) {
-	for kind, more := range map[string][]any{"without a code": nil, "with its code": {"MaTrenCong", portalCode}} {
-		t.Run(kind, func(t *testing.T) {
-			box := newOffice(t)
-			laptop := box.on(box.Laptop("00001"))
-			check(t, box.erase("theo đơn", box.dossier(name, more...)))
-			box.wantMissed(0)
-			copied := laptop.listed(portalCode, name, "1.001193")
-			laptop.listed("H04.1-261123-0002", "Vi Thị Khác", "1.000894")
-			laptop.dossier("Vi Thị Khác")
-			box.meet(laptop)
-			laptop.wantMissed(1)
-			box.wantMissed(1)
-			box.answer(0)
-			box.wantMissed(0, copied)
-			check(t, box.erase("theo đơn", copied))
-			box.meet(laptop)
-			laptop.wantMissed(0)
-			query := engine.Query{Collection: "dossiers", Text: name, Limit: 1}
-			equal(t, "her name is found", testkit.Must(laptop.box.Search(t.Context(), query)).Total, 0)
-		})
-	}
+	box := newOffice(t)
+	laptop := box.on(box.Laptop("00001"))
+	check(t, box.erase("theo đơn", box.dossier(name, "MaTrenCong", portalCode)))
+	box.wantMissed(0)
+	copied := laptop.listed(portalCode, name, "1.001193")
+	laptop.listed("H04.1-261123-0002", "Vi Thị Khác", "1.000894")
+	laptop.dossier("Vi Thị Khác")
+	box.meet(laptop)
+	laptop.wantMissed(1)
+	box.wantMissed(1)
+	box.answer(0)
+	box.wantMissed(0, copied)
+	check(t, box.erase("theo đơn", copied))
+	box.meet(laptop)
+	laptop.wantMissed(0)
+	query := engine.Query{Collection: "dossiers", Text: name, Limit: 1}
+	equal(t, "her name is found", testkit.Must(laptop.box.Search(t.Context(), query)).Total, 0)
 }
 
 func TestAnotherCitizensImportedDossierCanBeKeptAfterAnErasure(t *testing.T) {
 	o := newOffice(t)
-	check(t, o.erase("theo đơn", o.dossier(name)))
-	o.listed(portalCode, "Vi Thị Khác", "1.001193")
+	laptop := o.on(o.Laptop("00001"))
+	check(t, o.erase("theo đơn", o.dossier(name, "MaTrenCong", portalCode)))
+	laptop.listed(portalCode, "Vi Thị Khác", "1.001193")
+	o.meet(laptop)
 	o.answer(1)
 	o.wantMissed(0)
 	equal(t, "requests", len(testkit.Must(o.Requests())), 0)
 }
 
-func TestGivingAnErasedDossierItsCodeEndsTheQuestionsAboutOthers(t *testing.T) {
+func TestAnErasedDossierLeadsToNoOtherUntilItHasItsCode(t *testing.T) {
 	o := newOffice(t)
+	laptop := o.on(o.Laptop("00001"))
 	ref := o.dossier(name)
 	check(t, o.erase("theo đơn", ref))
-	o.listed(portalCode, "Vi Thị Khác", "1.001193")
-	o.wantMissed(1)
-	o.box.Edit("dossiers", o.record(ref).ID, map[string]any{"MaTrenCong": "H04.1-261123-0002"})
+	o.listed("H04.1-261123-0002", "Vi Thị Khác", "1.001193")
 	o.wantMissed(0)
+	o.box.Edit("dossiers", o.record(ref).ID, map[string]any{"MaTrenCong": portalCode})
+	laptop.listed(portalCode, name, "1.001193")
+	o.meet(laptop)
+	o.wantMissed(1)
 }
