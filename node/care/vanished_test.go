@@ -54,12 +54,23 @@ func TestAScanInNoBackupStopsExpiryUntilItsLossIsAccepted(t *testing.T) {
 	o.save("second")
 	check(t, os.Remove(o.scanFile("second")))
 	o.wantVanished(0, 1)
-	o.wantBackups("[1 2]", "[]")
+	o.wantBackups("[1 2]", "[backup/incomplete]")
 	index := o.Engine.AttachmentIndex()
 	check(t, index.AcceptLosses(testkit.Must(index.OpenLosses(t.Context(), o.Attached.Has))))
 	testkit.Must(o.repair(t.Context(), care.RepairOrder{}))
 	o.start().wantVanished(0, 0)
 	o.wantBackups("[3]", "[]")
+}
+
+func TestVerifyReportsALackingScanUntilANewerBackupHasIt(t *testing.T) {
+	o := newOffice(t)
+	scan := testkit.Must(os.ReadFile(o.scanFile("first")))
+	check(t, os.Remove(o.scanFile("first")))
+	o.backUp(0)
+	o.wantBackups("[1]", "[backup/incomplete]")
+	check(t, os.WriteFile(o.scanFile("first"), scan, 0o600))
+	o.backUp(0)
+	o.wantBackups("[1 2]", "[]")
 }
 
 func TestACopyIsFoundBehindBackupsThatLackItOrAreDamaged(t *testing.T) {

@@ -8,6 +8,8 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/attach"
+	"github.com/vungxa/vungxa/node/attach/refs"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/store/backup"
 )
@@ -51,6 +53,41 @@ func verifyFiles(ctx context.Context, set *backup.Set, number uint64) (*Finding,
 	return nil, nil
 }
 
+// verifyLosses returns a finding if a backup lacks attachments that its node had noted as lost. As in [Node.Backup],
+// a loss that an administrator has accepted doesn't count.
+func verifyLosses(ctx context.Context, set *backup.Set, number uint64) (*Finding, error) {
+	m, err := set.Manifest(number)
+	if err != nil {
+		return nil, err
+	}
+	lacking := map[attach.Hash]bool{}
+	err = set.StoreItems(ctx, m, func(key, value []byte) error {
+		loss, err := refs.ExportedLoss(key, value)
+		if err != nil || !loss.Open() {
+			return err
+		}
+		_, carried, err := readCopy(ctx, set, m, loss.Hash)
+		if !carried {
+			lacking[loss.Hash] = true
+		}
+		return err
+	})
+	if err != nil || len(lacking) == 0 {
+		return nil, err
+	}
+	return &Finding{
+		Part: "backup", Kind: "incomplete", Place: fmt.Sprintf("%06d", number),
+		What: node.Textf(
+			"Bản sao lưu thiếu %d tệp đính kèm đã mất hoặc hỏng trên máy. Phần còn lại vẫn khôi phục được.",
+			"The backup lacks attachments (%d) that were lost or damaged on its machine. The rest can be restored.",
+			len(lacking)),
+		Do: node.Text{
+			VI: "Hãy lấy lại các tệp đó hoặc chấp nhận đã mất, rồi chạy lại `vungxa backup`.",
+			EN: "Get those files back or accept their loss, and run `vungxa backup` again.",
+		},
+	}, nil
+}
+
 // verifyAllFiles calls tell for each backup that lacks needed files and isn't in broken already, and counts them.
 func verifyAllFiles(
 	ctx context.Context, set *backup.Set, broken []brokenBackup, tell func(Finding) error,
@@ -65,6 +102,9 @@ func verifyAllFiles(
 			continue
 		}
 		finding, err := verifyFiles(ctx, set, number)
+		if err == nil && finding == nil && number == slices.Max(numbers) { // An older one's losses may be settled.
+			finding, err = verifyLosses(ctx, set, number)
+		}
 		if err == nil && finding != nil {
 			found++
 			err = tell(*finding)

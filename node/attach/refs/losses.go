@@ -68,6 +68,17 @@ func putLoss(tx *store.Tx, l Loss) error {
 	return tx.PutLocal(kindLost, l.file().name(), value)
 }
 
+// ExportedLoss returns the loss in an item of [store.Store.Export], or the zero Loss if the item is something else.
+func ExportedLoss(key, value []byte) (l Loss, err error) {
+	if kind, name, _ := store.LocalOf(key); kind == kindLost {
+		if f, ok := fileNamed(name); ok {
+			l.Scope, l.Hash = f.scope, f.hash
+			err = json.Unmarshal(value, &l)
+		}
+	}
+	return l, err
+}
+
 // LossSearch says how [Index.FindLosses] searches.
 type LossSearch struct {
 	// Has reports whether an attachment is here or in the bucket.

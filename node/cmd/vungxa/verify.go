@@ -59,6 +59,10 @@ func (v verifyCmd) sum(c *console, sum daemon.Verified, running bool) (err error
 		}
 		if v.Backup != "" {
 			c.say("Đã đọc %d bản sao lưu.", "Read %d backups.", sum.Backups)
+			c.say("Bản sao lưu chỉ có những tệp đính kèm đã nằm trên máy đó. Lệnh này không tìm các tệp chưa tới máy, "+
+				"đã được chấp nhận là mất, hay nằm trong kho đối tượng.",
+				"A backup has only attachments that were on its machine. Those that hadn't arrived, were accepted as "+
+					"lost or are in an object store aren't looked for.")
 		}
 		switch {
 		case sum.Findings == 0 && running:

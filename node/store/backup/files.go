@@ -11,7 +11,17 @@ import (
 func (s *Set) FilesFrom(
 	ctx context.Context, m *Manifest, from string, f func(name string, offset uint64, piece []byte) error,
 ) error {
-	start := string(append([]byte{itemFile}, from...))
+	return s.itemsFrom(ctx, m, itemFile, from, Sink{File: f})
+}
+
+// StoreItems calls f with the store's items in a node's backup, without reading its attachments.
+func (s *Set) StoreItems(ctx context.Context, m *Manifest, f func(key, value []byte) error) error {
+	return s.itemsFrom(ctx, m, itemStore, "", Sink{Item: f})
+}
+
+// itemsFrom passes to a sink the items of one kind whose keys don't sort before from.
+func (s *Set) itemsFrom(ctx context.Context, m *Manifest, kind byte, from string, to Sink) error {
+	start := string(append([]byte{kind}, from...))
 	count := len(m.table) / partRow
 	row := func(i int) part { return readPart(m.table[i*partRow:]) }
 	var err error
@@ -25,15 +35,15 @@ func (s *Set) FilesFrom(
 	if err != nil {
 		return err
 	}
-	errEnd := errors.New("past the files")
+	errEnd := errors.New("past the wanted items")
 	r := reader{f: func(key, value []byte) error {
 		switch {
 		case string(key) < start:
 			return nil
-		case key[0] != itemFile:
+		case key[0] != kind:
 			return errEnd
 		}
-		return Sink{File: f}.take(key, value)
+		return to.take(key, value)
 	}}
 	for i := max(0, after-1); i < count && ctx.Err() == nil; i++ {
 		plain, err := s.readPart(row(i))
