@@ -83,6 +83,8 @@ export function Steps({ steps, controls = {} }: { steps: Step[]; controls?: Prop
             {commands[step]?.map((command) => (
               <code key={command}>{command}</code>
             ))}
+            {step in commands && <div>{t('replace.program')}</div>}
+            {step in commands && step !== 'restore' && <div>{t('replace.unencrypted')}</div>}
             {step in controls && <div>{controls[step]}</div>}
           </li>
         ))}

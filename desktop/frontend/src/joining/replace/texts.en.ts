@@ -9,6 +9,10 @@ export default {
     survivor: { ask: 'Does another machine of the office still work?', no: 'None is left', yes: 'Another one works' },
     revoked: 'This machine is revoked, so don’t restore it for work: nobody would take its saves.',
     call: 'The province does this. Call the administrator of {{province}}.',
+    unencrypted:
+      'The ZIP file isn’t encrypted, and includes restricted records. Lock it away, and delete it after use.',
+    program:
+      'On a PC, type %LOCALAPPDATA%\\Programs\\VungXa\\vungxa-node.exe (Windows) or /usr/lib/vungxa/vungxa-node (Linux) in place of vungxa.',
     command: {
       restore: 'vungxa restore --from BACKUP_FOLDER --dir DATA_DIRECTORY',
       rescueBackup: 'vungxa restore --for-rescue --from BACKUP_FOLDER --dir SPARE_DIRECTORY',
@@ -38,7 +42,7 @@ export default {
       foundAlone:
         'Install Vùng Xa on the new machine and found a new office, without restoring. Enter the officers, hamlets and settings again.',
       moveAll:
-        'Take all records out of the backup with these commands. Import each workbook on the new machine, and attach the files again. The history of changes doesn’t move.',
+        'Take all records out of the backup with these commands. Import each workbook on the new machine, and attach the files again. The history of changes doesn’t move. Book any refunds again from refunds.xlsx.',
       nothingLeft: 'The old records are nowhere else. Enter them again from paper, or from earlier exports.',
       addAgain:
         'On each other PC, close Vùng Xa and rename its data directory. Then start it, and add it as a new machine. Until then it syncs with nobody here, and still trusts the old machine.',

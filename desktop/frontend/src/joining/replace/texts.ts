@@ -9,6 +9,9 @@ export const replaceTexts = defineTexts({
     survivor: { ask: 'Văn phòng còn máy nào khác chạy được không?', no: 'Không còn máy nào', yes: 'Còn máy khác' },
     revoked: 'Máy này đã bị cắt khỏi hệ thống, không gửi được dữ liệu đi đâu nữa. Đừng khôi phục máy để làm việc.',
     call: 'Việc này do tỉnh làm: hãy gọi người quản trị của {{province}}.',
+    unencrypted: 'Tệp ZIP không được mã hóa và có cả hồ sơ hạn chế. Hãy cất kỹ, và xóa khi dùng xong.',
+    program:
+      'Trên máy tính của cán bộ, gõ %LOCALAPPDATA%\\Programs\\VungXa\\vungxa-node.exe (Windows) hoặc /usr/lib/vungxa/vungxa-node (Linux) thay cho vungxa.',
     command: {
       restore: 'vungxa restore --from THƯ_MỤC_SAO_LƯU --dir THƯ_MỤC_DỮ_LIỆU',
       rescueBackup: 'vungxa restore --for-rescue --from THƯ_MỤC_SAO_LƯU --dir THƯ_MỤC_TẠM',
@@ -38,7 +41,7 @@ export const replaceTexts = defineTexts({
       foundAlone:
         'Cài Vùng Xa lên máy mới và lập văn phòng mới, không khôi phục. Thêm lại cán bộ, thôn và các cài đặt.',
       moveAll:
-        'Lấy mọi hồ sơ ra khỏi bản sao lưu bằng các lệnh sau. Ở máy mới, Nhập từ Excel từng bảng và đính kèm lại các tệp. Lịch sử sửa không được chuyển sang.',
+        'Lấy mọi hồ sơ ra khỏi bản sao lưu bằng các lệnh sau. Ở máy mới, Nhập từ Excel từng bảng và đính kèm lại các tệp. Lịch sử sửa không được chuyển sang. Nếu có khoản hoàn tiền, hãy ghi lại theo refunds.xlsx.',
       nothingLeft: 'Không nơi nào còn giữ hồ sơ cũ. Hãy nhập lại từ sổ giấy hoặc từ các tệp đã xuất.',
       addAgain:
         'Ở từng máy khác, đóng Vùng Xa và đổi tên thư mục dữ liệu. Rồi mở lại và thêm vào văn phòng như máy mới. Máy nào chưa làm thì chưa đồng bộ được với văn phòng mới, và vẫn cho máy cũ kết nối.',

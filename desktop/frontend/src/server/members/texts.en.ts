@@ -49,8 +49,7 @@ export default {
       code: 'On this machine, get a code. The command asks for the passphrase of the province’s key.',
       join: 'On the new machine, type that code.',
       run: 'Run the new machine. It fetches the data, and offices learn its address. Go on to three: two are no safer than one.',
-      password:
-        'Make a sign-in code for it under Settings › Officers, and set your password there: each keeps its own.',
+      password: 'Sign in there with your usual password. The members share passwords once all of them are updated.',
     },
     replace: {
       title: 'If a member isn’t at work',

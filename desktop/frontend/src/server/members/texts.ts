@@ -43,7 +43,8 @@ export const membersTexts = defineTexts({
       code: 'Trên máy này, lấy mã. Lệnh hỏi câu mật khẩu của khóa tỉnh.',
       join: 'Trên máy mới, gõ mã đó.',
       run: 'Chạy máy mới. Nó tự lấy dữ liệu, và các xã tự biết địa chỉ của nó. Hãy thêm cho đủ ba máy: hai máy không an toàn hơn một.',
-      password: 'Ở Cài đặt › Cán bộ, cấp mã đăng nhập cho máy mới rồi đặt mật khẩu ở đó: mỗi máy giữ mật khẩu riêng.',
+      password:
+        'Đăng nhập ở máy mới bằng mật khẩu đang dùng. Các máy chủ dùng chung mật khẩu khi tất cả đã được cập nhật.',
     },
     replace: {
       title: 'Nếu một máy chủ không làm việc',

@@ -19,7 +19,7 @@ export default {
     counts: 'The {{n}} counts that are sent',
     waiting: 'Records: sent only when you agree',
     waitingHow:
-      'Only the fields below, and never of a restricted record. One that is deleted or restricted later leaves the centre’s list by itself, but the history there keeps what was sent.',
+      'Only the fields below, and never of a restricted record. One that is deleted or restricted later leaves the centre’s list by itself, and an order goes to erase its text from the history there. The centre doesn’t confirm the erasure.',
     standing: 'Sent: {{sent}}. Waiting: {{waiting}}.',
     all: 'Choose all ({{n}})',
     send: 'Send records ({{n}})',

@@ -12,7 +12,7 @@ export const uplinkTexts = defineTexts({
     counts: '{{n}} chỉ tiêu được gửi',
     waiting: 'Hồ sơ: chỉ gửi khi bạn đồng ý',
     waitingHow:
-      'Chỉ những trường dưới đây, và không bao giờ của hồ sơ hạn chế người xem. Hồ sơ bị xóa hoặc bị hạn chế về sau thì tự được rút khỏi danh sách ở trung ương, nhưng lịch sử ở đó vẫn giữ những gì đã gửi.',
+      'Chỉ những trường dưới đây, và không bao giờ của hồ sơ hạn chế người xem. Hồ sơ bị xóa hoặc bị hạn chế về sau thì tự được rút khỏi danh sách ở trung ương, kèm lệnh xóa nội dung khỏi lịch sử ở đó. Trung ương không báo lại việc đã xóa.',
     standing: 'Đã gửi {{sent}}, đang chờ {{waiting}}.',
     all: 'Chọn cả {{n}} hồ sơ',
     send: 'Gửi {{n}} hồ sơ',

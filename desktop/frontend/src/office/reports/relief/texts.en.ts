@@ -31,7 +31,7 @@ export default {
     separate: 'This is another household',
     differs: 'differing: {{fields}}',
     differing:
-      'The entries of {{n}} {{n, plural(one: household; other: households)}} differ, and the greater numbers count. Open each to settle it.',
+      'The entries of {{n}} {{n, plural(one: household; other: households)}} differ. For now, casualties count as a range, and of other numbers the greater counts. Open each to settle it.',
     namesake: 'has a namesake in the hamlet, counted separately',
     alreadyListed: '{{who}} is listed. For a namesake in that hamlet, use “Another household with the same name”.',
     strays: 'Entries that aren’t counted, because their day fits no disaster: {{n}}.',

@@ -30,7 +30,8 @@ export const reliefTexts = defineTexts({
     deleted: 'một máy xóa, máy khác sửa: hãy quyết định ở trang Hôm nay',
     separate: 'Đây là hộ khác',
     differs: 'khác nhau: {{fields}}',
-    differing: '{{n}} hộ có các lần ghi khác nhau, đang tạm tính số lớn hơn. Hãy mở từng hộ để chốt.',
+    differing:
+      '{{n}} hộ có các lần ghi khác nhau. Số thương vong tạm tính theo khoảng, các số khác tạm lấy số lớn hơn. Hãy mở từng hộ để chốt.',
     namesake: 'trùng tên trong thôn, đang tính riêng',
     alreadyListed: 'Đã ghi hộ {{who}}. Nếu đây là hộ khác cùng thôn, hãy chọn ở ô “Là hộ khác, chỉ trùng tên”.',
     strays: 'Sổ có {{n}} dòng không được tính vì ngày không khớp đợt thiên tai nào.',
