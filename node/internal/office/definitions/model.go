@@ -14,7 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// Limits of definitions. The manual states them.
+// Limits of definitions.
 const (
 	MaxRegisters  = 60  // of a province, with extensions and retired registers
 	MaxFields     = 60  // of a register, with retired ones
