@@ -134,6 +134,7 @@ func TestProvince(t *testing.T) {
 
 	command(t, "join", code, "--yes", "--dir", near.dir, "--lang", "en").says(t, 0, "still has to certify it")
 	told(t, passphrase+"\n", "province", "certify", "--dir", province.dir, "--password-stdin")
+	command(t, "join", "--dir", near.dir, "--lang", "en").says(t, 0, "The office has joined")
 	near.joined(t)
 	province.has(t, first)
 	command(t, "join", code, "--dir", near.dir, "--lang", "en").says(t, 0, "has joined")

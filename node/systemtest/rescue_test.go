@@ -46,6 +46,7 @@ func TestTwoProcessesOnOneDirectory(t *testing.T) {
 	command(t, "--lang", "en", "backup", "--dir", c.box.dir, "--to", to, "--new-recovery", key).says(t, 0, "backup 1")
 	command(t, "--lang", "en", "verify", "--dir", c.box.dir, "--backup", to, "--identity", key).says(t, 0, "Everything is as it was written")
 	command(t, "--lang", "en", "dump", "--dir", c.box.dir, "--collection", "petitions").says(t, 0, "Đường hỏng số 2")
+	command(t, "--lang", "en", "dump", "--dir", c.box.dir, "--log").says(t, 0, "It has no attached files")
 	for _, args := range [][]string{
 		{"run", "--dir", c.box.dir},
 		{"repair", "--dir", c.box.dir},

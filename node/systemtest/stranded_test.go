@@ -167,7 +167,8 @@ func TestTheSheetFoundsAgainOnAMarkedPCThatNobodyCanUnlock(t *testing.T) {
 	request := values{"machine": "Máy số 2", "sheet": main.sheet, "password": passwordOfNewMain}
 	testkit.Check(t, marked.page.ask("POST", "protection/office-sheet/code", request, &answer))
 	archive := filepath.Join(t.TempDir(), "rescued.zip")
-	given(t, answer.Code+"\n", "rescue", archive, "--all", "--dir", ordinary.dir, "--password-stdin").says(t, 0, "")
+	given(t, answer.Code+"\n", "rescue", archive, "--all", "--restricted", "--dir", ordinary.dir, "--password-stdin",
+		"--lang", "en").says(t, 0, "can't decrypt some restricted records or files (1)")
 
 	added := addPC(t, marked, "Máy số 3")
 	lansPage = added.asLan(withPassword(lansPassword))

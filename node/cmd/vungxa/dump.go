@@ -29,8 +29,12 @@ func (r dumpCmd) Run(ctx context.Context, c *console) (err error) {
 		return err
 	}
 	defer func() { err = done(err) }()
-	c.warn("Bản kết xuất không được mã hóa và có đủ mọi dữ liệu cá nhân: hãy giữ như hồ sơ giấy, và xóa khi dùng xong.",
-		"A dump is not encrypted and holds all personal data: keep it as you keep the files on paper, and delete it after use.")
+	c.warn("Bản kết xuất không được mã hóa và có chứa dữ liệu cá nhân: hãy giữ như hồ sơ giấy, và xóa khi dùng xong.",
+		"A dump is not encrypted and holds personal data: keep it like the files on paper, and delete it after use.")
+	c.warn("Bản này không có tệp đính kèm, và hồ sơ hạn chế đã mã hóa thì vẫn không đọc được. "+
+		"Để lấy cả hai, hãy dùng vungxa rescue --all --restricted.",
+		"It has no attached files, and encrypted restricted records stay unreadable. "+
+			"For both, use vungxa rescue --all --restricted.")
 	tell := dump.Lines[any](out)
 	order := daemon.DumpOrder{Log: r.Log, Collection: r.Collection}
 	at := atNode{ctx: ctx, console: c, dir: r.Dir, unlock: r.unlock, open: daemon.OpenStore}

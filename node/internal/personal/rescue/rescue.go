@@ -12,8 +12,8 @@ import (
 	"fmt"
 	"io"
 	"maps"
-	"path"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/engine"
@@ -28,7 +28,7 @@ import (
 type Request struct {
 	English    bool `json:"english"`
 	Restricted bool `json:"restricted"` // includes restricted records, such as denunciations
-	// All takes every record, for an office that has lost its key and has no province to get its records back from.
+	// All takes every record, for an office that leaves, or that has lost its key and has no province.
 	All bool `json:"all,omitempty"`
 }
 
@@ -38,6 +38,9 @@ type Result struct {
 	Attachments int `json:"attachments"`
 	Restricted  int `json:"restricted"` // records that were left out because the request didn't ask for them
 	Damaged     int `json:"damaged"`    // records and attachments that can't be read
+	Missing     int `json:"missing"`    // attachments that aren't on this machine
+	Locked      int `json:"locked"`     // records and attachments that this machine can't decrypt
+	Refunded    int `json:"refunded"`   // records whose money an import doesn't reproduce
 }
 
 // Source is the node whose work is rescued.
@@ -71,7 +74,11 @@ func (s Source) Send(ctx context.Context, r Request, send func(any) error) (Resu
 		if c.KeptBy != "" {
 			continue // Nobody can import what the program keeps.
 		}
+		w.listed, w.omitted, w.rows = nil, nil, map[crdt.RecordID]int64{}
 		if err := w.addRegister(ctx, c); err != nil {
+			return w.result, err
+		}
+		if err := w.addRefunds(ctx, c); err != nil {
 			return w.result, err
 		}
 	}
@@ -83,7 +90,9 @@ type writer struct {
 	request Request
 	archive *zip.Writer
 	result  Result
-	listed  []*engine.View // the records of the workbook that is being written
+	listed  []*engine.View          // the records of the workbook that is being written
+	rows    map[crdt.RecordID]int64 // their rows in it
+	omitted [][]any                 // the rows of its OmittedFile
 }
 
 // Search implements exports.Records, and remembers the records for their attachments.
@@ -111,7 +120,6 @@ func (w *writer) addRegister(ctx context.Context, c *schema.Collection) error {
 		English: w.request.English, SkipSecret: !w.request.Restricted,
 		Baseline: func(record *engine.View) (map[string]any, error) { return w.confirmed(ctx, c, record) },
 	}
-	w.listed = nil
 	written, err := list.Write(ctx, w, file, func(int, int) error { return nil })
 	if err != nil {
 		return err
@@ -119,17 +127,21 @@ func (w *writer) addRegister(ctx context.Context, c *schema.Collection) error {
 	w.result.Records += written.Rows
 	w.result.Restricted += written.Secret
 	w.result.Damaged += written.Damaged
-	row := 1 // The headings are in the first row.
+	row := int64(1) // The headings are in the first row.
 	for _, record := range w.listed {
 		if record.Damaged || list.SkipSecret && c.IsSecret(record.Values) {
 			continue
 		}
 		row++
-		if err := w.addAttachments(ctx, c, record, fmt.Sprintf("%s/%d", c.ID, row)); err != nil {
+		w.rows[record.ID] = row
+		if record.Locked {
+			w.result.Locked++
+		}
+		if err := w.addAttachments(ctx, c, record, row); err != nil {
 			return err
 		}
 	}
-	return nil
+	return w.addList(c, OmittedFile, w.omitted, sheet.Column{Heading: w.say("Tệp", "File"), Width: 40})
 }
 
 // confirmed returns a record's values as they were before its unsent saves. An import then applies just those saves,
@@ -165,7 +177,7 @@ func (w *writer) confirmed(ctx context.Context, c *schema.Collection, record *en
 }
 
 // addAttachments puts a record's files into a folder that is named after its row in the workbook.
-func (w *writer) addAttachments(ctx context.Context, c *schema.Collection, listed *engine.View, folder string) error {
+func (w *writer) addAttachments(ctx context.Context, c *schema.Collection, listed *engine.View, row int64) error {
 	field, has := c.Kept(schema.KeeperFiles)
 	if !has {
 		return nil
@@ -182,16 +194,21 @@ func (w *writer) addAttachments(ctx context.Context, c *schema.Collection, liste
 		}
 		file, content, err := w.open(file)
 		switch {
-		case node.CodeOf(err) == node.NotFound, errors.Is(err, engine.ErrLocked):
-			continue // It was attached on another machine, which has it, or only a marked machine can read it.
+		case errors.Is(err, engine.ErrLocked):
+			w.result.Locked++
+		case node.CodeOf(err) == node.NotFound:
+			w.result.Missing++
 		case node.CodeOf(err) == node.Damaged:
 			w.result.Damaged++
-			continue
 		case err != nil:
 			return err
 		}
+		if err != nil {
+			w.omitted = append(w.omitted, []any{row, fields.Text(c.CodeField).Get(record.Values), file.Name})
+			continue
+		}
 		name := upload.SafeName(file.Name)
-		if err := w.addFile(content, path.Join(folder, fmt.Sprintf("%d-%s", i+1, name))); err != nil {
+		if err := w.addFile(content, fmt.Sprintf("%s/%d/%d-%s", c.ID, row, i+1, name)); err != nil {
 			return err
 		}
 	}
