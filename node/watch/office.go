@@ -4,8 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"golang.org/x/mod/semver"
-
+	"github.com/vungxa/vungxa/firmware/update"
 	"github.com/vungxa/vungxa/node/internal/base/level"
 	"github.com/vungxa/vungxa/node/internal/base/officestatus"
 	"github.com/vungxa/vungxa/node/internal/machine/attendance"
@@ -139,7 +138,7 @@ func (o *office) add(m *Machine) {
 	if at := m.backupMS(); at != nil && (o.BackupMS == nil || *at > *o.BackupMS) {
 		o.BackupMS = at
 	}
-	if o.Version == "" || semver.Compare(last.Version, o.Version) < 0 {
+	if o.Version == "" || update.Compare(last.Version, o.Version) < 0 {
 		o.Version = last.Version
 	}
 }
