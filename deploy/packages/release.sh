@@ -14,9 +14,8 @@ fi
 export OUT=$PWD/bin/release.partial
 rm -rf "$OUT"
 mkdir -p "$OUT"
-# The image comes first, because it is the part that only Debian can build.
+deploy/packages/make.sh # It clears the folder, so it comes first.
 firmware/disk/make.sh
-deploy/packages/make.sh
 for system in linux/amd64 linux/arm64 windows/amd64; do
   program=vungxa-$VERSION-${system/\//-}
   [[ $system != windows/* ]] || program+=.exe

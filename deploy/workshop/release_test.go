@@ -17,7 +17,7 @@ func sourceArchive(t *testing.T) string {
 	root := shop(t, "version.sh", "../packages/version.sh", releaseScript)
 	place(t, root, "node/cmd/vungxa/version.go", "package main\n\nvar version = \"3.4.5\"\n")
 	place(t, root, "firmware/disk/make.sh", "#!/bin/sh\necho $VERSION $SOURCE_DATE_EPOCH >$OUT/vungxa-box.img\n")
-	place(t, root, "deploy/packages/make.sh", "#!/bin/sh\necho >$OUT/VungXa-$VERSION.zip\n")
+	place(t, root, "deploy/packages/make.sh", "#!/bin/sh\nrm -f $OUT/vungxa*\necho >$OUT/VungXa-$VERSION.zip\n")
 	place(t, root, "deploy/workshop/program.sh", "#!/bin/sh\necho $2 >$1\n")
 	committed := time.Unix(1_750_000_000, 0)
 	if err := os.Chtimes(filepath.Join(root, "go.mod"), committed, committed); err != nil {
