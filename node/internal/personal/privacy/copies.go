@@ -14,13 +14,13 @@ import (
 // This file finds an erased dossier's copy, which a machine that didn't know the dossier took from the portal's list.
 
 type erasedDossier struct {
-	naturalkey.Dossier
 	order  crdt.RecordID
 	number string
 }
 
-// erasedDossiers returns the records of a collection that the orders name. The caller holds s.cache.mu.
-func (s *Service) erasedDossiers(c *schema.Collection) (all []erasedDossier, err error) {
+// erasedDossiers returns the dossiers that the orders name, by their portal codes. The caller holds s.cache.mu.
+func (s *Service) erasedDossiers(c *schema.Collection) (map[string]*erasedDossier, error) {
+	all := map[string]*erasedDossier{}
 	for _, ref := range slices.Sorted(maps.Keys(s.cache.erasedBy)) {
 		if !naturalkey.HasLists(c) || !strings.HasPrefix(ref, c.ID+"/") {
 			continue
@@ -31,23 +31,24 @@ func (s *Service) erasedDossiers(c *schema.Collection) (all []erasedDossier, err
 		} else if err != nil {
 			return nil, err
 		}
-		all = append(all, erasedDossier{naturalkey.DossierOf(c, r.Values), s.cache.erasedBy[ref], r.text(c.CodeField)})
+		if code := naturalkey.DossierOf(c, r.Values).Code; code != "" {
+			all[code] = &erasedDossier{s.cache.erasedBy[ref], r.text(c.CodeField)}
+		}
 	}
 	return all, nil
 }
 
 // asCopy reports whether a record has the portal code of an erased dossier. Without the name, nothing else ties them:
 // many citizens ask for one procedure on one day.
-func (r record) asCopy(erased []erasedDossier) (missedRecord, bool) {
+func (r record) asCopy(erased map[string]*erasedDossier) (missedRecord, bool) {
 	if len(erased) == 0 {
 		return missedRecord{}, false
 	}
-	d := naturalkey.DossierOf(r.c, r.Values)
-	i := slices.IndexFunc(erased, func(e erasedDossier) bool { return d.Code != "" && d.Code == e.Code })
-	if i < 0 {
+	e, ok := erased[naturalkey.DossierOf(r.c, r.Values).Code]
+	if !ok {
 		return missedRecord{}, false
 	}
-	return missedRecord{record: r, order: erased[i].order, copyOf: &erased[i]}, true
+	return missedRecord{record: r, order: e.order, copyOf: e}, true
 }
 
 // question asks about a possible copy. The name is gone, so only a person can tell.

@@ -73,3 +73,32 @@ func TestAnErasedDossierLeadsToNoOtherUntilItHasItsCode(t *testing.T) {
 	o.meet(laptop)
 	o.wantMissed(1)
 }
+
+func TestAnErasureAsksAboutADeletedCopy(t *testing.T) {
+	o := newOffice(t)
+	laptop := o.on(o.Laptop("00001"))
+	check(t, o.erase("theo đơn", o.dossier(name, "MaTrenCong", portalCode)))
+	id := laptop.record(laptop.listed(portalCode, name, "1.001193")).ID
+	laptop.box.Write(engine.Change{Collection: "dossiers", Record: &id, Delete: true})
+	o.meet(laptop)
+	o.wantMissed(1)
+}
+
+func TestAnErasureWithoutAPortalCodeReadsNoOtherDossier(t *testing.T) {
+	o := newSerialOffice(t)
+	check(t, o.erase("theo đơn", o.dossier(name)))
+	allocations := func() float64 {
+		return testing.AllocsPerRun(3, func() {
+			clear(o.cache.revisions)
+			testkit.Must(o.missed())
+		})
+	}
+	const others = 100
+	before := allocations()
+	for range others {
+		o.dossier("Vi Thị Khác")
+	}
+	if more := allocations() - before; more >= others {
+		t.Errorf("%d other dossiers cost %.0f allocations", others, more)
+	}
+}

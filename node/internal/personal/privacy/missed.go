@@ -37,10 +37,11 @@ type missedRecord struct {
 type missedCache struct {
 	mu        sync.Mutex // guards the fields below
 	orders    memo.Mark[uint64]
-	erasedBy  map[string]crdt.RecordID   // the orders that erase for good, by the references that they name
-	revisions map[string]uint64          // up to which each collection has been read
-	records   map[string]missedRecord    // by reference
-	dossiers  map[string][]erasedDossier // by collection
+	erasedBy  map[string]crdt.RecordID // the orders that erase for good, by the references that they name
+	revisions map[string]uint64        // up to which each collection has been read
+	records   map[string]missedRecord  // by reference
+
+	dossiers map[string]map[string]*erasedDossier // by collection and portal code
 }
 
 // missed returns the missed records, except those that an officer has kept. A request to erase outweighs that.
@@ -53,10 +54,11 @@ func (s *Service) missed() (all []missedRecord, err error) {
 	}
 	derived := s.derivedRegisters()
 	for _, c := range s.cfg.Pack().Collections {
-		if !slices.Contains(derived, c) && !naturalkey.HasLists(c) {
+		isDerived := slices.Contains(derived, c)
+		if !isDerived && !naturalkey.HasLists(c) {
 			continue
 		}
-		if err := s.readMissed(c); err != nil {
+		if err := s.readMissed(c, isDerived); err != nil {
 			return nil, err
 		}
 	}
@@ -92,13 +94,13 @@ func (s *Service) readErased() error {
 	}
 	if !maps.Equal(erasedBy, s.cache.erasedBy) {
 		s.cache.erasedBy, s.cache.revisions, s.cache.records = erasedBy, map[string]uint64{}, map[string]missedRecord{}
-		s.cache.dossiers = map[string][]erasedDossier{}
+		s.cache.dossiers = map[string]map[string]*erasedDossier{}
 	}
 	return err
 }
 
 // readMissed brings the cache up to date with a collection.
-func (s *Service) readMissed(c *schema.Collection) error {
+func (s *Service) readMissed(c *schema.Collection, isDerived bool) error {
 	note := func(held engine.Held) {
 		r := record{Held: held, c: c}
 		_, ordered := s.cache.erasedBy[r.ref()]
@@ -125,8 +127,10 @@ func (s *Service) readMissed(c *schema.Collection) error {
 		}
 		changed, s.cache.dossiers[c.ID] = nil, erased
 		maps.DeleteFunc(s.cache.records, func(_ string, m missedRecord) bool { return m.c.ID == c.ID })
-		if err := s.cfg.Unfiltered.EachHeld(c, s.cfg.OfficeScope, note); err != nil {
-			return err
+		if isDerived || len(erased) > 0 { // No index has the deleted records, which still hold their data.
+			if err := s.cfg.Unfiltered.EachHeld(c, s.cfg.OfficeScope, note); err != nil {
+				return err
+			}
 		}
 	}
 	for _, id := range changed {

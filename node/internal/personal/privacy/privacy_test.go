@@ -42,6 +42,11 @@ type office struct {
 
 func newOffice(t *testing.T) *office {
 	t.Parallel()
+	return newSerialOffice(t)
+}
+
+// newSerialOffice is for a test that counts allocations.
+func newSerialOffice(t *testing.T) *office {
 	o := &office{World: testkit.NewWorld(t), t: t}
 	o.box = o.Box("00001")
 	pack := testkit.Pack(t)
