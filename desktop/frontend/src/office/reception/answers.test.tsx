@@ -134,7 +134,7 @@ it.each([
   ).toBe(role),
 )
 
-async function correctYear(from: string, to: string) {
+async function retype(from: string, to: string) {
   const input = screen.getByDisplayValue(from)
   await userEvent.clear(input)
   await userEvent.type(input, to)
@@ -143,7 +143,7 @@ async function correctYear(from: string, to: string) {
 it('keeps the applicant as the mother when her age is corrected after the questions were answered', async () => {
   const { saved } = await receive({ waived: true, person: { ...mother, number: '004178000123' } })
   await userEvent.type(screen.getByLabelText('Nơi sinh', { selector: 'input' }), 'ben h{Tab}')
-  await correctYear('1996', '1978')
+  await retype('1996', '1978')
   await userEvent.keyboard(saveKeys)
   expect(await saved()).toMatchObject({ NamSinh: 1978, TenMe: 'Lò Thị Mai', SoMe: '004178000123' })
 })
@@ -151,10 +151,26 @@ it('keeps the applicant as the mother when her age is corrected after the questi
 it('keeps a typed mother when a corrected age makes the applicant young enough to be her', async () => {
   const { saved } = await receive({ waived: true, person: { ...mother, born: '1969' } })
   await userEvent.type(screen.getByLabelText(/^Họ tên mẹ/), 'Vàng Thị Dợ')
-  await correctYear('1969', '1996')
+  await retype('1969', '1996')
   await userEvent.keyboard(saveKeys)
   const values = await saved()
   expect([values?.NamSinh, values?.TenMe, values?.SoMe]).toEqual([1996, 'Vàng Thị Dợ', undefined])
+})
+
+it.each([
+  ['TenMe', 'Vàng Thị Do', 'Vàng Thị Dợ'],
+  ['SoMe', '004199000998', '004199000999'],
+])('lets %s be emptied and typed again while the role is only guessed', async (name, wrong, right) => {
+  const { saved } = await receive({ waived: true, said: { SinhNgay: '20/11', [name]: wrong } })
+  await retype(wrong, right)
+  await userEvent.keyboard(saveKeys)
+  expect(await saved()).toMatchObject({ [name]: right })
+})
+
+it('fills no emptied answer from a guessed role', () => {
+  const draft = { ...emptyDraft, code: '1.1', person: mother }
+  expect(saidIn(dossiers, { ...draft, said: { SoMe: '' } }, nodeState.now_ms).SoMe).toBe('')
+  expect(saidIn(dossiers, { ...draft, said: { TenMe: '' } }, nodeState.now_ms)).toMatchObject({ TenMe: '', SoMe: '' })
 })
 
 it('lets only a chosen role cover a typed answer', () => {

@@ -38,7 +38,7 @@ export function roleOf(
   const young = Number(officeDay(nowMs).slice(0, 4)) - born <= oldestParent
   const guess = roles.find((role) => role.sex === '' || (role.sex === sex && (young || role.name === answeredAs)))
   const typed = guess && said[guess.name]?.trim()
-  return typed && typed !== person.name.trim() ? undefined : guess
+  return typed !== undefined && typed !== person.name.trim() ? undefined : guess
 }
 
 /** The answers that follow from the applicant's role. */

@@ -113,10 +113,10 @@ export function withRequiredPapers(procedure: Procedure, draft: Draft): Partial<
   return { here: [...draft.here, ...missingPapers(procedure, { ...draft, waived: false })], waived: false }
 }
 
-/** The answers that follow from who the applicant is. A guessed role replaces nothing that was typed. */
+/** The answers that follow from who the applicant is. A guessed role replaces nothing that was typed or emptied. */
 export function knownIn(collection: Collection, draft: Draft, nowMs: number): Said {
   const known = knownAnswers(roleOf(rolesOf(collection, draft.code), draft, nowMs), draft.person)
-  return Object.fromEntries(Object.entries(known).filter(([name]) => draft.role !== null || !draft.said[name]?.trim()))
+  return Object.fromEntries(Object.entries(known).filter(([name]) => draft.role !== null || !(name in draft.said)))
 }
 
 /** All answers to the procedure's questions. A draft that an older program kept has them by the questions' ids. */
