@@ -6,9 +6,11 @@ import (
 	"reflect"
 	"slices"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/imports"
+	"github.com/vungxa/vungxa/node/internal/base/naturalkey"
 	"github.com/vungxa/vungxa/node/internal/base/portallists"
 )
 
@@ -59,6 +61,9 @@ func (p *Plan) Apply(ctx context.Context, choices []Choice, separate []int) (add
 		return 0, updated, err
 	}
 	rows := slices.DeleteFunc(slices.Clone(p.list.rows), func(row imports.Row) bool { return !wanted[row.Number] })
+	if err := p.noteSeparate(ctx, rows); err != nil {
+		return 0, updated, err
+	}
 	if rows, err = p.create(ctx, rows, false); err == nil {
 		err = sources.Save(ctx, p.by.Store, p.by.Officer, p.newAnswers()...)
 	}
@@ -66,6 +71,35 @@ func (p *Plan) Apply(ctx context.Context, choices []Choice, separate []int) (add
 		err = portallists.Note(ctx, p.by.Store, p.by.Officer, p.by.Machine, p.untilMS)
 	}
 	return len(rows), updated, err
+}
+
+// noteSeparate records that new rows differ from the dossiers that the officer was shown beside them, so that the inbox
+// doesn't ask again. It precedes their creation, after which a repeated import would no longer show those dossiers.
+func (p *Plan) noteSeparate(ctx context.Context, rows []imports.Row) error {
+	if _, ok := p.by.Desk.Pack().Collection(naturalkey.Decisions); !ok {
+		return nil
+	}
+	codes := map[int]string{}
+	for _, row := range rows {
+		codes[row.Number] = row.Key
+	}
+	var decisions []engine.Change
+	for _, line := range p.Lines {
+		if code, isNew := codes[line.Row]; isNew {
+			id := crdt.RefByKey(line.Record.Scope, p.list.c.ID, code).ID()
+			decisions = append(decisions, engine.Change{
+				Collection: naturalkey.Decisions, Key: naturalkey.PairKey(id, line.Record.ID),
+				Values: map[string]any{naturalkey.FieldDecision: naturalkey.Different},
+			})
+		}
+	}
+	for batch := range slices.Chunk(decisions, crdt.MaxRecords) {
+		save := engine.Save{Officer: p.by.Officer, Class: crdt.ClassRecords, Keeper: naturalkey.Keeper, Changes: batch}
+		if _, err := p.by.Store.Save(ctx, save); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // refuseChanged returns a step that keeps an update from overwriting what somebody has saved since the plan was made.

@@ -368,6 +368,8 @@ func TestARowImportedApartFromItsReceptionIsAskedAbout(t *testing.T) {
 	}{
 		"open, without a number": {working, "", nil, 1},
 		"open, with her number":  {working, "004090000001", nil, 1},
+		"a row without a date":   {strings.Replace(working, "23/11/2026 09:00", "", 1), "", nil, 1},
+		"in the next quarter":    {strings.Replace(working, "23/11", "01/10", 1), "", daysBefore(54), 1},
 		"finished":               {returned, "004090000001", nil, 1},
 		"without accents":        {returned, "", map[string]any{"ChuHoSo": "NONG VAN MAU"}, 1},
 		"with its code":          {returned, "", map[string]any{"MaTrenCong": code}, 1},
@@ -397,11 +399,73 @@ func TestAReceptionThatIsKeptInsteadOfItsImportedCopyFollowsTheNextList(t *testi
 	kept := laptop.only().ID
 	box.drop(working)
 	sync()
-	open, caller := box.duplicates(), route.Caller{Records: visibletest.All(box.Engine)}
-	caller.Officer.Name, caller.Need = "Lan", func(context.Context, schema.Right) error { return nil }
-	testkit.Check(t, findings.Settle(t.Context(), caller, open, open[0].ID(), kept.String()))
+	testkit.Check(t, box.keep(kept))
 	sync()
 	testkit.Equal(t, "the next list", laptop.drop(finished), "0 added, 1 updated")
 	testkit.Equal(t, "the dossier", laptop.only().ID, kept)
 	testkit.Equal(t, "questions", len(laptop.duplicates()), 0)
+}
+
+// keep answers the first question about two copies.
+func (m *machine) keep(id crdt.RecordID) error {
+	open, caller := m.duplicates(), route.Caller{Records: visibletest.All(m.Engine)}
+	caller.Officer.Name, caller.Need = "Lan", func(context.Context, schema.Right) error { return nil }
+	return findings.Settle(m.t.Context(), caller, open, open[0].ID(), id.String())
+}
+
+func TestAPaidReceptionCanBeKeptUnlessAnOfficerMovedItsCopyOn(t *testing.T) {
+	for name, byHand := range map[string]bool{"moved by the list": false, "moved by an officer": true} {
+		t.Run(name, func(t *testing.T) {
+			box, laptop, sync := newMachines(t)
+			laptop.receive(map[string]any{"Phi": int64(8000), "NgayThuPhi": testkit.Start.UnixMilli()})
+			paid := laptop.only().ID
+			if box.drop(working); byHand {
+				box.Edit("dossiers", box.only().ID, map[string]any{"TrangThaiHoSo": "5"})
+			}
+			sync()
+			testkit.Equal(t, "it is refused", box.keep(paid) != nil, byHand)
+			testkit.Equal(t, "the copy stays", len(box.All("dossiers")) == 2, byHand)
+		})
+	}
+}
+
+func TestASeparateRowIsAskedAboutOnlyBesideAReceptionThatWasNotShown(t *testing.T) {
+	box, laptop, sync := newMachines(t)
+	laptop.receive(nil)
+	shown := laptop.only().ID
+	sync()
+	laptop.receive(nil)
+	box.drop(finished)
+	testkit.Equal(t, "decisions without an answer", len(box.All("twin_decisions")), 0)
+	testkit.Equal(t, "the import", box.apply(box.preview(nil, finished), nil, 2), "1 added, 0 updated")
+	testkit.Equal(t, "questions", len(box.duplicates()), 0)
+	sync()
+	isShown := func(r findings.Record) bool { return r.ID == shown }
+	if open := laptop.duplicates(); len(open) != 1 || slices.ContainsFunc(open[0].Records, isShown) {
+		t.Errorf("got %d questions, want only one about the second reception", len(open))
+	}
+}
+
+func TestEarlierNamesakesDoNotHideACopy(t *testing.T) {
+	box, laptop, sync := newMachines(t)
+	for month := range 20 {
+		day := testkit.Start.AddDate(0, -month-2, 0).UnixMilli()
+		laptop.receive(map[string]any{"NgayTiepNhan": day, "MaDoiTuong": fmt.Sprintf("0040900001%02d", month)})
+	}
+	sync()
+	laptop.receive(nil)
+	box.drop(returned)
+	sync()
+	testkit.Equal(t, "questions", []int{len(box.duplicates()), len(laptop.duplicates())}, "[1 1]")
+}
+
+func TestCorrectingAMisspeltNameAsksAboutTheCopy(t *testing.T) {
+	box, laptop, sync := newMachines(t)
+	laptop.receive(map[string]any{"ChuHoSo": "Nông Văn Mẫn"})
+	id := laptop.only().ID
+	box.drop(returned)
+	sync()
+	laptop.Edit("dossiers", id, map[string]any{"ChuHoSo": "Nông Văn Mẫu"})
+	testkit.Equal(t, "decisions", len(laptop.All("twin_decisions")), 0)
+	testkit.Equal(t, "questions", len(laptop.duplicates()), 1)
 }

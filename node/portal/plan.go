@@ -158,7 +158,9 @@ func (p *Plan) readDossiers() (dossiers, error) {
 				return
 			}
 		}
-		v := &engine.View{ID: h.ID, Collection: c.ID, Version: h.Version, Values: h.Values, Erased: h.Erased}
+		v := &engine.View{
+			ID: h.ID, Collection: c.ID, Scope: h.Scope, Version: h.Version, Values: h.Values, Erased: h.Erased,
+		}
 		switch {
 		case h.Values[c.Person.Name] == nil:
 			for _, key := range p.procedureKeys(h.Values) {

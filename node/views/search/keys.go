@@ -37,22 +37,24 @@ func keysForm(c *schema.Collection, keys []naturalkey.Key) []any {
 
 // keysOf returns the term and the holder of each natural key that a record has. The origin is the machine that created
 // the record, and all imported records have the same. Under a strict key, each record is an origin of its own.
-func (x *Index) keysOf(r *views.Record) (all [][]byte) {
+func (x *Index) keysOf(r *views.Record, except ...naturalkey.Kind) (all [][]byte) {
 	if !r.Shown() {
 		return nil
 	}
 	for i, key := range x.keys[r.Collection.ID] {
-		value, origin := key.Value(r.Collection, r.Values), r.Ref.Dot.Log.Device[:]
-		if value == "" {
+		if slices.Contains(except, key.Kind) {
 			continue
 		}
+		origin := r.Ref.Dot.Log.Device[:]
 		if key.Strict() {
 			origin = r.ID[:]
 		} else if key.Kind == naturalkey.Listed && !r.Ref.ByKey() { // Two receptions are no pair under this key.
 			origin = bytes.Repeat([]byte{0xff}, originBytes)
 		}
-		sum := sha256.Sum256(fmt.Appendf(nil, "%s %d %s", r.Scope, i, value))
-		all = append(all, store.Row(r.Collection.ID, []byte{indexKey}, sum[:8], r.ID[:], origin[:originBytes]))
+		for _, term := range key.Terms(r.Collection, r.Values) {
+			sum := sha256.Sum256(fmt.Appendf(nil, "%s %d %s", r.Scope, i, term))
+			all = append(all, store.Row(r.Collection.ID, []byte{indexKey}, sum[:8], r.ID[:], origin[:originBytes]))
+		}
 	}
 	return all
 }
@@ -132,9 +134,10 @@ func (x *Index) SharedKeys(tx *store.Tx, c *schema.Collection) (pairs [][2]crdt.
 }
 
 // KeyHolders returns the records of other origins that have a natural key which a change would give to its record. It
-// finds none while the keys are being indexed.
+// finds none while the keys are being indexed. It leaves out the key that ties a reception to the portal's list,
+// because no save warns the officer of such a copy.
 func (x *Index) KeyHolders(tx *store.Tx, change views.Change) (ids []crdt.RecordID, err error) {
-	gained := without(x.keysOf(change.After), x.keysOf(change.Before))
+	gained := without(x.keysOf(change.After, naturalkey.Listed), x.keysOf(change.Before, naturalkey.Listed))
 	if len(gained) == 0 {
 		return nil, nil
 	}

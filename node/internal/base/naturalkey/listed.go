@@ -2,6 +2,8 @@ package naturalkey
 
 import (
 	"cmp"
+	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -10,6 +12,9 @@ import (
 
 // TypedWithin is how long after its reception a dossier may be typed into the official system.
 const TypedWithin = 30 * 24 * time.Hour
+
+// dayInCode is the layout of the date that stands before the serial number in a portal code.
+const dayInCode = "060102"
 
 // NationalCode returns the national part of a procedure's code, such as 1.001193 of 1.001193.000.00.00.H14.
 func NationalCode(code string) string {
@@ -23,7 +28,7 @@ type Dossier struct {
 	FromList bool   // its own number is the portal's code, so no machine of the office received it
 
 	procedure string
-	day       time.Time // of receipt; zero if it is unknown
+	day       time.Time // of receipt, or else the one in a list's code; zero if it is unknown
 }
 
 // HasLists reports whether a collection's records may come from the portal's list.
@@ -41,6 +46,10 @@ func DossierOf(c *schema.Collection, values map[string]any) Dossier {
 	if ms := c.Moment(c.KPI.Received, values); ms != nil {
 		year, month, day := time.UnixMilli(*ms).In(c.Zone()).Date()
 		d.day = time.Date(year, month, day, 0, 0, 0, 0, time.UTC)
+	} else if end := strings.LastIndex(number, "-"); end >= len(dayInCode) {
+		if day, err := time.Parse(dayInCode, number[end-len(dayInCode):end]); err == nil {
+			d.day = day
+		}
 	}
 	return d
 }
@@ -51,7 +60,17 @@ func (d Dossier) MayCopy(reception Dossier) bool {
 		return false
 	}
 	late := d.day.Sub(reception.day)
-	return d.day.IsZero() || reception.day.IsZero() || 0 <= late && late <= TypedWithin
+	return !d.day.IsZero() && 0 <= late && late <= TypedWithin
+}
+
+// terms adds to a [Listed] value each quarter in which the list may date the dossier. Finished dossiers keep the key,
+// so a common name would otherwise soon have more of them than an index compares.
+func (d Dossier) terms(value string) []string {
+	term := func(day time.Time) string { return fmt.Sprintf("%s\x00%d %d", value, day.Year(), (day.Month()-1)/3) }
+	if d.FromList {
+		return []string{term(d.day)}
+	}
+	return slices.Compact([]string{term(d.day), term(d.day.Add(TypedWithin))})
 }
 
 // listedValue is the value of a [Listed] key. A list may write a name without its accents.

@@ -70,7 +70,7 @@ func Of(c *schema.Collection) (keys []Key) {
 		add(Request, []string{p.Born, p.Name, procedure}, p.Number)
 	}
 	if HasLists(c) {
-		add(Listed, []string{c.Person.Name, c.ProcedureField()})
+		add(Listed, []string{c.Person.Name, c.ProcedureField(), c.KPI.Received})
 	}
 	return keys
 }
@@ -99,6 +99,18 @@ func (k Key) Value(c *schema.Collection, values map[string]any) string {
 		return ""
 	}
 	return strings.Join(parts, "\x00")
+}
+
+// Terms returns the texts under which an index lists a record. Two records that match have one in common.
+func (k Key) Terms(c *schema.Collection, values map[string]any) []string {
+	switch value := k.Value(c, values); {
+	case value == "":
+		return nil
+	case k.Kind == Listed:
+		return DossierOf(c, values).terms(value)
+	default:
+		return []string{value}
+	}
 }
 
 // Matches reports whether the key takes two records for the same thing.
@@ -137,6 +149,9 @@ func normalize(c *schema.Collection, name string, values map[string]any) string 
 
 // Decisions is the collection that has one record for each pair that has been decided.
 const Decisions = "twin_decisions"
+
+// Keeper is the name under which [Decisions] are saved.
+const Keeper = "twins"
 
 // PairKey returns the key of the decision on two records.
 func PairKey(a, b crdt.RecordID) string {

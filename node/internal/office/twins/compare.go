@@ -28,7 +28,11 @@ func (r *register) isWorkedOn(t twin) bool {
 	}
 	status := fields.Text(r.StatusField).Get(t.Values)
 	hasMoved := status != "" && status != r.Starts && !r.IsPrepared(t.Values)
-	return hasMoved || t.Values[r.AssignedField] != nil || r.ExtendedAt(t.Values) != nil
+	return hasMoved || r.isAssignedOrExtended(t)
+}
+
+func (r *register) isAssignedOrExtended(t twin) bool {
+	return t.Values[r.AssignedField] != nil || r.ExtendedAt(t.Values) != nil
 }
 
 // sharesPortalCode reports whether both records exist and have one portal code.

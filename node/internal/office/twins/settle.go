@@ -112,12 +112,23 @@ func (r *register) mayKeep(ctx context.Context, caller route.Caller, kept, remov
 	case r.Numbering != nil && values[r.Numbering.Sender] != nil:
 		return errDelivered
 	case r.isWorkedOn(removed) && !r.isWorkedOn(kept):
-		return errWorkedOn
+		if err := r.refuseLostWork(removed); err != nil {
+			return err
+		}
 	}
 	if kept.deleted {
 		return r.need(ctx, caller, schema.Delete, schema.SeeDeleted)
 	}
 	return r.need(ctx, caller, schema.Delete)
+}
+
+// refuseLostWork refuses to delete a copy that was worked on. A status that only an import wrote is no work.
+func (r *register) refuseLostWork(removed twin) error {
+	held, err := r.engine.GetHeld(r.Collection, removed.ID)
+	if err == nil && (slices.Contains(held.ByHand, r.StatusField) || r.isAssignedOrExtended(removed)) {
+		return errWorkedOn
+	}
+	return err
 }
 
 // isAsRestricted reports whether the kept record is restricted, and keeps out every officer whom the removed one does.

@@ -23,7 +23,7 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-const keeper = "twins"
+const keeper = naturalkey.Keeper
 
 // Service finds the pairs among one node's records.
 type Service struct {
