@@ -61,9 +61,10 @@ updates: $(UI)/dist/index.html $(if $(OLDER),,$(LATEST)) ## update real nodes fr
 	  -run '^TestUpdates$$/$(ONLY)' -v ./node/systemtest \
 	  -older $(CURDIR)/bin/vungxa-0.9.0 -newer $(CURDIR)/bin/vungxa-1.1.0
 
-upgrade: $(WITHOUT_BOOKS) ## upgrade a working province of a8faf07 in every order, and roll it back; ONLY=rollback picks one
+upgrade: $(LATEST) ## upgrade a working province and centre of the latest release, roll back and restore; ONLY=rollback picks one
+	@$(WORKSHOP)/program.sh bin/vungxa-upgraded $(BUILT_VERSION)
 	@go test -tags integration,ondemand -count=1 -timeout 0 -run '^TestUpgrade$$/$(ONLY)' -v ./node/systemtest \
-	  -upgrade-from '$(abspath $<)'
+	  -upgrade-from '$(abspath $<)' -upgrade-to '$(CURDIR)/bin/vungxa-upgraded'
 
 FAULTS ?= 25
 members: build $(or $(OLDER),$(WITHOUT_MEMBERS)) $(or $(EARLIER),$(WITHOUT_BOOKS)) ## kill, cut off, wipe and fill a province's members FAULTS times (25) under work, from SEED; tries a program from before members (OLDER), and a8faf07 (EARLIER) as one; needs root

@@ -3,15 +3,15 @@
 package systemtest
 
 import (
+	"errors"
 	"fmt"
-	"maps"
 	"net/http"
 	"path"
 	"slices"
 	"strings"
-	"time"
+	"syscall"
 
-	"github.com/vungxa/vungxa/node/reports"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 const keptCitizen = "Nông Văn Mẫu"
@@ -20,25 +20,29 @@ const keptCitizen = "Nông Văn Mẫu"
 func (u *upgrade) work() {
 	u.round++
 	if u.round == 1 || u.box.upgraded() != u.laptop.upgraded() { // Its restarts take longer than all the rest.
-		u.editApart()
+		u.workApart()
 	}
 	for _, pair := range [][2]*upgradeMachine{{u.box, u.laptop}, {u.laptop, u.box}, {u.second, u.second}} {
 		author, colleague := pair[0], pair[1]
 		u.editAndAttach(author, colleague)
 		u.handOver(author, colleague)
 		u.signReply(author, colleague)
+		u.importPortalList(author, colleague)
+		u.useNewTopics(author, colleague)
+		if author != colleague {
+			u.bookMoney(author, colleague)
+			u.closeBook(author, colleague)
+		}
 		u.erase(author, colleague)
 	}
 	// While the members' releases differ, the first is upgraded and the last is not.
-	u.direct(u.members[0], u.box)
-	u.direct(u.members[2], u.laptop)
-	u.report(u.members[0], u.box, u.laptop)
-	u.report(u.members[2], u.laptop, u.box)
-	u.reportCasualties()
-	u.closeBook()
-	u.refund()
+	first, last := u.members[0], u.members[len(u.members)-1]
+	u.direct(first, u.box)
+	u.directFromCentre(last, u.laptop)
+	u.report(first, last)
+	u.reportRequestedDisaster(last, first)
+	u.countHouseholds(first)
 	u.addPartyHead()
-	u.countClockHours()
 	u.settle()
 }
 
@@ -47,32 +51,55 @@ func (u *upgrade) text(m *upgradeMachine) string {
 	return fmt.Sprintf("Lần %d tại %s", u.round, m.name)
 }
 
-// editApart has the box and the laptop edit one dossier, each while the other is switched off.
-func (u *upgrade) editApart() {
+// workApart has the box and the laptop work, each while the other is switched off. They edit one dossier, take two
+// steps of another that can follow each other, and report one death each, which may be the same.
+func (u *upgrade) workApart() {
+	disaster, _ := u.beginDisaster(u.box)
+	stepped := u.box.create("dossiers", values{"MaTTHC": "2.000815", "ChuHoSo": keptCitizen, "TrangThaiHoSo": "2"})
 	dossier := u.box.create("dossiers", values{"MaTTHC": "2.000815", "ChuHoSo": keptCitizen})
 	atLaptop := values{"ChuHoSo": "Nông Văn Một", "DiaChi": u.text(u.laptop)}
 	atBox := values{"ChuHoSo": "Nông Văn Hai", "SoDienThoai": "0900000000"}
 	u.laptop.read(dossier, nil)
+	u.await(expectation{disaster, u.laptop.is, cellsCheck(disaster, nil)})
+	signalMembers := func(signal syscall.Signal) {
+		for _, m := range u.members {
+			testkit.Check(u.T, m.process.Process.Signal(signal))
+		}
+	}
+	signalMembers(syscall.SIGSTOP) // The laptop's work would otherwise reach the box through the province.
 	u.stop(u.box)
 	u.laptop.edit(dossier, atLaptop)
+	u.laptop.move(stepped, "finish", values{})
+	u.laptop.sendReport(disaster, 0, values{deadCell: "1"})
 	u.stop(u.laptop)
 	u.start(u.box)
 	u.box.edit(dossier, atBox)
+	u.box.move(stepped, "process", values{})
+	u.box.sendReport(disaster, 0, values{deadCell: "1"})
+	signalMembers(syscall.SIGCONT)
 	u.start(u.laptop)
+	u.awaitMembers(u.members)
 	u.expectRecord(dossier, u.box.inOfficeOrProvince, atLaptop)
 	u.expectRecord(dossier, u.box.inOfficeOrProvince, atBox)
 	expectAnswer(u, dossier, u.box.inOffice, func(r record) bool { return slices.Contains(r.Conflicts, "ChuHoSo") })
+	u.expectRecord(stepped, u.box.inOfficeOrProvince, values{"TrangThaiHoSo": "9", "GiaoCho": hoa})
+	expectAnswer(u, stepped, onceUpgraded(u.box.inOfficeOrProvince), func(r record) bool {
+		return r.Values["TrangThaiHoSo"] == "9" && r.Values["NgayKetThucXuLy"] != nil && len(r.Conflicts) == 0
+	})
+	u.expectDead(disaster, u.box.inOfficeOrProvince, 1, 2)
 }
 
+// editAndAttach attaches a file of several pieces, which the releases ask for differently.
 func (u *upgrade) editAndAttach(author, colleague *upgradeMachine) {
 	text := u.text(author)
 	petition := author.create("petitions", values{"NoiDung": text, "NguoiGui": keptCitizen})
 	var attached struct{ Files []struct{ Hash string } }
-	author.do("POST", petition+"/files?name=a.txt", text, &attached)
+	scan := strings.Repeat(text, 30_000)
+	author.do("POST", petition+"/files?name=a.txt", scan, &attached)
 	colleague.edit(petition, values{"DiaDiem": u.text(colleague)})
 	u.expectRecord(petition, author.inOfficeOrProvince, values{"NoiDung": text, "DiaDiem": u.text(colleague)})
 	file := petition + "/files/" + attached.Files[0].Hash
-	expectAnswer(u, file, author.inOfficeOrProvince, func(content string) bool { return content == text })
+	expectAnswer(u, file, author.inOfficeOrProvince, func(content string) bool { return content == scan })
 }
 
 // handOver gives an overdue task to another officer.
@@ -84,127 +111,35 @@ func (u *upgrade) handOver(author, colleague *upgradeMachine) {
 	u.expectRecord(task, author.inOfficeOrProvince, values{"NguoiLam": "lo-van-nam"})
 }
 
-// signReply signs a document, which this release notes in a new field. The colleague's edit must keep that field.
+// signReply signs a document, to which the colleague adds a note.
 func (u *upgrade) signReply(author, colleague *upgradeMachine) {
 	petition := author.create("petitions", values{"NoiDung": "Xin trả lời"})
 	reply := author.create("outgoing", values{
 		"Loai": "CV", "TrichYeu": u.text(author), "NguoiKy": upgradeOfficer, "TuPhanAnh": path.Base(petition),
 	})
 	author.move(reply, "sign", values{})
-	if author.upgraded() {
-		u.signedAfterUpgrade = append(u.signedAfterUpgrade, path.Base(reply))
-	}
 	colleague.read(reply, values{"TrangThai": "signed"})
 	colleague.edit(reply, values{"GhiChu": u.text(colleague)})
 	u.expectRecord(reply, author.inOfficeOrProvince, values{"TrangThai": "signed", "GhiChu": u.text(colleague)})
 }
 
-// erase has the colleague erase the author's dossier. If she can, she also records two damaged households and erases
-// one, so that older machines get records and an order for a register that they don't know.
+// erase has the colleague erase the author's dossier. An upgraded author first names the citizen in the reason for a
+// refund, which is in a field that the last release doesn't know.
 func (u *upgrade) erase(author, colleague *upgradeMachine) {
-	dossier := author.create("dossiers", values{"MaTTHC": "2.000815", "ChuHoSo": erasedCitizen})
-	refs := []string{"dossiers/" + colleague.read(dossier, nil).ID}
+	dossier := u.takeFee(author, erasedCitizen)
+	if author.upgraded() {
+		u.refund(author, dossier, "Trả lại "+erasedCitizen)
+	}
+	author.edit(dossier, values{"SoBienLai": "9"})
+	refs := []string{"dossiers/" + colleague.read(dossier, values{"SoBienLai": "9"}).ID}
 	isErased := func(r record) bool { return len(r.Erased) > 0 && !strings.Contains(fmt.Sprint(r), erasedCitizen) }
 	expectAnswer(u, dossier, author.inOfficeOrProvince, isErased)
-	if colleague.upgraded() && colleague != u.second { // Only a protected machine saves households.
-		kept := values{"ChuHo": keptCitizen, "Ngay": "2026-03-04", "Nha": "4", "GhiChu": u.text(colleague)}
-		u.expectRecord(colleague.create("damages", kept), onceUpgraded(author.inOffice), kept)
-		household := colleague.create("damages", values{"ChuHo": erasedCitizen, "Ngay": "2026-03-04"})
-		refs = append(refs, "damages/"+path.Base(household))
-		expectAnswer(u, household, onceUpgraded(author.inOffice), isErased)
-	}
 	eventually(u.T, "the values at the province before their erasure", colleague.settled)
 	order := values{"records": refs}
 	var plan struct{ Mark any }
 	colleague.do("POST", "erasures/plan", order, &plan)
 	order["mark"], order["reason"], order["password"] = plan.Mark, "theo đơn đề nghị", colleague.password
 	colleague.do("POST", "erasures", order, nil)
-}
-
-// direct sends a directive, which both offices acknowledge. This release aims at a figure that the last one lacks.
-func (u *upgrade) direct(member, office *upgradeMachine) {
-	type directive struct {
-		ID, Text string
-		Copies   []struct {
-			By string `json:"acknowledged_by"`
-		}
-	}
-	aim := values{"figure": "dossiers.on_time", "target": 95}
-	if member.upgraded() {
-		aim["figure"] = "dossiers.punctual"
-	}
-	var sent directive
-	member.do("POST", "directives", values{
-		"text": u.text(member), "owner": "Văn phòng", "units": smallCommunes, "aims": []values{aim},
-		"deadline": time.Now().AddDate(0, 1, 0).Format(time.DateOnly),
-	}, &sent)
-	for _, m := range []*upgradeMachine{office, u.second} {
-		eventually(u.T, "the directive at "+m.name, func() error {
-			var list struct{ Directives []directive }
-			if err := m.page.ask("GET", "directives?limit=20", nil, &list); err != nil {
-				return err
-			}
-			for _, d := range list.Directives {
-				if d.Text == u.text(member) {
-					return m.page.ask("PATCH", "directives/"+d.ID, values{"step": "acknowledge"}, nil)
-				}
-			}
-			return fmt.Errorf("it has %v", list)
-		})
-	}
-	expectAnswer(u, "directives/"+sent.ID, isMember, func(d directive) bool {
-		return len(d.Copies) == 2 && d.Copies[0].By != "" && d.Copies[1].By != ""
-	})
-}
-
-// report asks both offices for two numbers. The colleague corrects one of the author's, and the province adds them up.
-func (u *upgrade) report(member, author, colleague *upgradeMachine) {
-	var asked struct{ ID string }
-	member.do("POST", "reports", values{
-		"title": u.text(member), "from": "2026-01-01", "to": "2026-01-31", "due": time.Now().AddDate(0, 1, 0),
-		"workbook": (&workingDay{cluster: &cluster{T: u.T}}).reportForm(), "communes": smallCommunes,
-	}, &asked)
-	report := "reports/" + asked.ID
-	author.sendReport(report, 0, values{"C2": "5", "C3": "7"})
-	colleague.sendReport(report, 1, values{"C2": "3"})
-	u.second.sendReport(report, 0, values{"C2": "10", "C3": "20"})
-	expectAnswer(u, report, isMember, func(page reports.ReportPage) bool {
-		totals := map[string]string{}
-		for _, block := range page.Blocks {
-			for _, row := range block.Rows {
-				for _, cell := range row.Cells {
-					totals[cell.Ref] = cell.Text
-				}
-			}
-		}
-		return totals["C2"] == "13" && totals["C3"] == "27"
-	})
-}
-
-// sendReport waits for a report and the office's earlier answers to it, and sends another.
-func (m *upgradeMachine) sendReport(report string, earlier int, cells values) {
-	var page reports.ReportPage
-	eventually(m.t, "the report at "+m.name, func() error {
-		err := m.page.ask("GET", report, nil, &page)
-		if err == nil && len(page.Sendings) != earlier {
-			err = fmt.Errorf("it has %d answers", len(page.Sendings))
-		}
-		return err
-	})
-	m.do("PATCH", report, values{"cells": cells}, &page)
-	m.do("POST", report+"/send", values{"version": page.Version}, nil)
-}
-
-// reportCasualties sends a disaster report, which must alert the province once that is upgraded.
-func (u *upgrade) reportCasualties() {
-	var begun struct{ ID string }
-	began := time.Now().AddDate(0, 0, -5*u.round) // An earlier release takes three days for one disaster.
-	u.laptop.do("POST", "reports/disaster", values{"began": began}, &begun)
-	u.laptop.sendReport("reports/"+begun.ID, 0, values{"D9": "2"})
-	type emergency struct{ Report string }
-	expectAnswer(u, "province/emergencies", onceUpgraded(isMember), func(open struct{ Emergencies []emergency }) bool {
-		return slices.Contains(open.Emergencies, emergency{begun.ID})
-	})
 }
 
 // newestFirst returns the protected office's machines. If only one is upgraded, it is the first.
@@ -215,85 +150,80 @@ func (u *upgrade) newestFirst() (first, other *upgradeMachine) {
 	return u.box, u.laptop
 }
 
-// closeBook closes a year of meetings. An older machine can still edit one, and the book then points that out.
-func (u *upgrade) closeBook() {
-	leader, other := u.newestFirst()
-	if !leader.upgraded() {
-		return
-	}
-	year := 2026 - u.round
-	meeting := other.create("meetings", values{"Ten": "Giao ban", "Ngay": fmt.Sprint(year, "-06-02")})
+// closeBook closes a year of meetings, after which neither machine changes one.
+func (u *upgrade) closeBook(leader, colleague *upgradeMachine) {
+	year := 2026 - 2*u.round + slices.Index(u.offices(), leader)
+	meeting := colleague.create("meetings", values{"Ten": "Giao ban", "Ngay": fmt.Sprint(year, "-06-02")})
 	leader.read(meeting, nil)
 	book := fmt.Sprint("collections/meetings/books/", year)
 	leader.do("POST", book, values{"action": "close", "total": 1}, nil)
-	renamed, changes := values{"Ten": "Giao ban tuần"}, 0
-	_, err := leader.page.change("meetings", leader.read(meeting, nil), renamed)
-	wantStatus(u.T, http.StatusUnprocessableEntity, err)
-	if !other.upgraded() {
-		other.edit(meeting, renamed)
-		u.expectRecord(meeting, other.inOfficeOrProvince, renamed)
-		changes++
+	isClosed := func(b struct{ Closings, Changes []values }) bool { return len(b.Closings) == 1 && len(b.Changes) == 0 }
+	waitForAnswer(u, book, leader.inOffice, isClosed)
+	for _, m := range []*upgradeMachine{leader, colleague} {
+		_, err := m.page.change("meetings", m.read(meeting, nil), values{"Ten": "Giao ban tuần"})
+		wantStatus(u.T, http.StatusUnprocessableEntity, err)
 	}
-	expectAnswer(u, book, onceUpgraded(leader.inOffice), func(b struct{ Closings, Changes []values }) bool {
-		return len(b.Closings) == 1 && len(b.Changes) == changes
-	})
+	expectAnswer(u, book, leader.inOffice, isClosed)
 }
 
-// addPartyHead gives somebody the new role. A protected office refuses it while it has an older machine.
+// addPartyHead gives a role that a protected office refuses while it takes one of its machines for too old.
 func (u *upgrade) addPartyHead() {
 	type officer struct {
 		Name  string
 		Roles []string
 	}
 	name, roles := fmt.Sprintf("Lý Văn %c", 'A'+u.round), []string{"dang-mat-tran"}
-	admin, other := u.newestFirst()
-	add := func() error {
-		return admin.page.ask("POST", "office/officers", values{"name": name, "roles": roles}, nil)
-	}
-	switch {
-	case other.upgraded():
-		eventually(u.T, "the Party's role in an upgraded office", add)
-		expectAnswer(u, "office/officers", admin.inOffice, func(all []officer) bool {
-			return slices.ContainsFunc(all, func(o officer) bool { return o.Name == name && slices.Equal(o.Roles, roles) })
-		})
-	case admin.upgraded():
-		if err := add(); err == nil || !strings.Contains(err.Error(), "runs an earlier release") {
-			u.Errorf("the Party's role at %s, beside an older machine: %v", admin.name, err)
-		}
-	}
+	admin, _ := u.newestFirst()
+	admin.do("POST", "office/officers", values{"name": name, "roles": roles}, nil)
+	expectAnswer(u, "office/officers", admin.inOffice, func(all []officer) bool {
+		return slices.ContainsFunc(all, func(o officer) bool { return o.Name == name && slices.Equal(o.Roles, roles) })
+	})
 }
 
-// countClockHours sends a term in clock hours. Older machines keep the earlier term for their own dossiers, and their
-// edits leave the due dates of the others' dossiers as they are.
-func (u *upgrade) countClockHours() {
-	const procedure = "1.001193"
-	friday := time.Date(2026, time.November, 27, 2, 0, 0, 0, time.UTC) // 09:00 in Vietnam
-	if !u.sentClockHours {
-		if !u.members[0].upgraded() {
-			return
-		}
-		u.sentClockHours = true
-		u.members[0].do("POST", "province/rules", values{
-			"kind": "own_procedures", "from": "2026-11-01", "basis": "QĐ 24",
-			"values": values{"Ma": procedure, "Ten": "Đăng ký khai sinh", "DonVi": "clock_hours", "ThoiHan": 24},
-		}, nil)
-		everywhere := func(*upgradeMachine) bool { return true }
-		expectAnswer(u, "rules", everywhere, func(list struct{ Rules []values }) bool { return len(list.Rules) == 1 })
-		u.settle()
+// importPortalList has an upgraded author add a dossier from the portal's list. The colleague edits and finishes it,
+// which the same list mustn't undo. Its fee was paid on the portal, and so belongs in nobody's cash.
+func (u *upgrade) importPortalList(author, colleague *upgradeMachine) {
+	if !author.upgraded() {
+		return
 	}
-	for author, colleague := range map[*upgradeMachine]*upgradeMachine{u.box: u.laptop, u.laptop: u.box} {
-		due := friday.Add(8 * time.Hour)
-		if author.upgraded() {
-			due = friday.Add(24 * time.Hour)
+	machine := slices.Index(u.offices(), author)
+	code := fmt.Sprintf("H01.23-261123-%02d%02d", u.round, machine)
+	citizen := fmt.Sprintf("Lò Thị %c%c", 'A'+u.round, 'a'+machine)
+	list := "Mã hồ sơ;Mã TTHC;Người nộp;Ngày tiếp nhận;Tình trạng;Lệ phí;Thu phí lúc\n" +
+		code + ";2.000635;" + citizen + ";23/11/2026 08:20;Đang xử lý;8000;23/11/2026 08:20\n"
+	take := func() (result struct{ Added, Updated, Rejected int }) {
+		author.do("POST", "portal/import", values{"content": []byte(list), "apply": true}, &result)
+		return result
+	}
+	testkit.Equal(u.T, "added, updated and rejected", take(), "{1 0 0}")
+	u.received[receivedKey{author.commune, "dossiers", "2026-11"}]++
+	var dossier string
+	eventually(u.T, "the portal's dossier at "+author.name, func() error {
+		all, err := author.page.all("dossiers")
+		for _, r := range all {
+			if r.Values["ChuHoSo"] == citizen {
+				dossier = "collections/dossiers/records/" + r.ID
+				return nil
+			}
 		}
-		var form struct{ Values values }
-		author.do("POST", "due", values{"procedure": procedure, "received_ms": friday.UnixMilli()}, &form)
-		maps.Copy(form.Values, values{"MaTTHC": procedure, "ChuHoSo": keptCitizen, "NgayTiepNhan": friday})
-		dossier := author.create("dossiers", form.Values)
-		colleague.edit(dossier, values{"DiaChi": u.text(colleague)})
-		expectAnswer(u, dossier, author.inOfficeOrProvince, func(r record) bool {
-			got, err := time.Parse(time.RFC3339, fmt.Sprint(r.Values["NgayHenTra"]))
-			return err == nil && got.Equal(due) && r.Values["DiaChi"] != nil
-		})
+		return errors.Join(err, errors.New("it isn't listed"))
+	})
+	colleague.edit(dossier, values{"DiaChi": u.text(colleague)})
+	colleague.move(dossier, "finish", values{})
+	want := values{"MaTrenCong": code, "DiaChi": u.text(colleague), "TrangThaiHoSo": "9", "Phi": nil}
+	author.read(dossier, want)
+	testkit.Equal(u.T, "added, updated and rejected by the same list", take(), "{0 0 0}")
+	u.expectRecord(dossier, author.inOfficeOrProvince, want)
+}
+
+// useNewTopics has a colleague on the last release edit petitions whose topics it doesn't know.
+func (u *upgrade) useNewTopics(author, colleague *upgradeMachine) {
+	if !author.upgraded() || colleague.upgraded() {
+		return
+	}
+	for _, topic := range []string{"irrigation", "land", "benefits", "farming"} {
+		petition := author.create("petitions", values{"NoiDung": u.text(author), "LinhVuc": topic})
+		colleague.edit(petition, values{"DiaDiem": u.text(colleague)})
+		u.expectRecord(petition, author.inOfficeOrProvince, values{"LinhVuc": topic, "DiaDiem": u.text(colleague)})
 	}
 }
