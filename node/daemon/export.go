@@ -25,9 +25,7 @@ func (d *Daemon) ExportList(ctx context.Context, o exports.Order, tell func(any)
 		return exports.Written{}, err
 	}
 	if d.self.Claims.Role == identity.RoleHub && list.Collection.Place == "" && len(o.Columns) == 0 {
-		list.CommuneOf = func(v *engine.View) string {
-			return overview.SuccessorName(list.Pack, downlink.CommuneOf(v.Scope))
-		}
+		list.CommuneOf = d.communeOfRecord
 	}
 	if d.self.Claims.Role != identity.RoleHub {
 		office, err := d.Desk().Office()
@@ -66,4 +64,8 @@ func (d *Daemon) ImportWords(ctx context.Context, r ImportWordsRequest, _ func(a
 // codeLists gives the command line the office's own hamlets, officers and other codes.
 func (d *Daemon) codeLists(context.Context, struct{}, func(any) error) (map[string]*schema.CodeList, error) {
 	return d.Pack().CodeLists, nil
+}
+
+func (d *Daemon) communeOfRecord(v *engine.View) string {
+	return overview.SuccessorName(d.Pack(), downlink.CommuneOf(v.Scope))
 }

@@ -39,6 +39,9 @@ func (d *Daemon) revokedPart() part.Part {
 func (d *Daemon) Rescue(ctx context.Context, r rescue.Request, send func(any) error) (rescue.Result, error) {
 	source := rescue.Source{Pack: d.Pack(), Engine: d.engine, Attachments: d.attachments, Decrypt: d.vault.OpenFile}
 	source.Main = d.self.Claims.Role == identity.RoleBox
+	if d.self.Claims.Role == identity.RoleHub {
+		source.CommuneOf = d.communeOfRecord
+	}
 	return source.Send(ctx, r, send)
 }
 

@@ -6,6 +6,7 @@ import (
 	"crypto/rand"
 	"io"
 	"io/fs"
+	"slices"
 	"testing"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -100,4 +101,19 @@ func TestRefundsAreListedWithTheirPayments(t *testing.T) {
 	result, cells = rescueAll(t, source, "copies/refunds.xlsx", 0, 3)
 	testkit.Equal(t, "the result after a deletion", result, rescue.Result{Records: 2, Refunded: 1})
 	testkit.Equal(t, "the list after a deletion", cells, "[Deleted 10000 Deleted -4000]")
+}
+
+func TestAServersArchiveNamesEachRecordsCommune(t *testing.T) {
+	holder := testkit.NewWorld(t).Box("01290")
+	holder.Create("petitions", map[string]any{"NoiDung": "đèn hỏng"})
+	source := rescue.Source{
+		Pack: testkit.Pack(t), Engine: holder.Engine, CommuneOf: func(*engine.View) string { return "Xã Thử" },
+	}
+	var columns []int
+	for column := range 100 {
+		columns = append(columns, column)
+	}
+	if _, row := rescueAll(t, source, "petitions.xlsx", columns...); !slices.Contains(row, "Xã Thử") {
+		t.Errorf("the row lacks its commune: %q", row)
+	}
 }

@@ -51,6 +51,8 @@ type Source struct {
 	// Main is set on an office's main machine. Its saves count as being at the office from the start, so there only the
 	// province confirms them.
 	Main bool
+	// CommuneOf names a record's commune on a server, and is nil in an office.
+	CommuneOf func(*engine.View) string
 	// Decrypt, unless nil, opens an encrypted attachment.
 	Decrypt func(schema.File) (schema.File, io.ReadCloser, error)
 }
@@ -119,6 +121,9 @@ func (w *writer) addRegister(ctx context.Context, c *schema.Collection) error {
 		Pack: w.Pack, Collection: c, Query: query, Format: sheet.XLSX,
 		English: w.request.English, SkipSecret: !w.request.Restricted,
 		Baseline: func(record *engine.View) (map[string]any, error) { return w.confirmed(ctx, c, record) },
+	}
+	if c.Place == "" {
+		list.CommuneOf = w.CommuneOf
 	}
 	written, err := list.Write(ctx, w, file, func(int, int) error { return nil })
 	if err != nil {
