@@ -83,7 +83,9 @@ func (e *Engine) bookEntry(
 	entry := closing.Entry{Register: c, ID: r.Ref.ID(), Values: values, Known: sync.OnceValue(r.Known)}
 	entry.At = func(seen []crdt.Pos) map[string]any {
 		covered := func(p crdt.Pos) bool { return crdt.Covers(seen, p) }
-		if !r.Ref.ByKey() && !covered(crdt.Pos{Log: r.Ref.Dot.Log, Seq: r.Ref.Dot.Seq}) {
+		// A record that was saved again after a fork is named after a log that nobody writes.
+		namesItsCreation := !r.Ref.ByKey() && r.Ref.Dot.Log.Class&crdt.ClassBranch == 0
+		if namesItsCreation && !covered(crdt.Pos{Log: r.Ref.Dot.Log, Seq: r.Ref.Dot.Seq}) {
 			return nil
 		}
 		if !slices.ContainsFunc(entry.Known(), func(p crdt.Pos) bool { return !covered(p) }) {
@@ -128,6 +130,9 @@ func (e *Engine) bookEntry(
 func (e *Engine) valuesAt(tx *store.Tx, c *schema.Collection, r *crdt.Record, seen []crdt.Pos) (map[string]any, error) {
 	now := e.reader(tx, r, e.authorities())
 	entries := slices.DeleteFunc(now.entries(), func(entry *crdt.Entry) bool { return !crdt.Covers(seen, entry.Pos()) })
+	if len(entries) == 0 {
+		return nil, now.err
+	}
 	past, held := crdt.NewRecord(r.Scope, r.Collection, r.Ref), ledger.HeldIn(tx, &now.err)
 	for _, entry := range entries {
 		for i := range entry.Ops {
