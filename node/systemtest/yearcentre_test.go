@@ -50,6 +50,10 @@ func (y *year) passOnDirective() {
 
 // checkCentre wants the directive in its commune, the recounted sums at the centre, and no officer's text there.
 func (y *year) checkCentre() {
+	// A record that a wrong clock has dated ahead counts once its time has come. Without a change, the centre hears of
+	// that at the hourly refresh, whose timer doesn't follow the skipped days.
+	y.create(y.directed.main(), yearRegisters[0])
+	y.settle(y.directed)
 	want := recount{}
 	for _, o := range y.communes {
 		want.add(o.main())

@@ -212,6 +212,7 @@ func (m *yearMachine) hasSave(path string, save *acknowledgedSave) bool {
 			}
 		}
 	}
+	m.t.Logf("the history of %s is %v", save.record, history.Saves)
 	return false
 }
 
@@ -344,6 +345,7 @@ func (y *year) checkErased(m *yearMachine) {
 	for _, o := range offices {
 		for _, save := range o.saves {
 			switch place := foundIn[fmt.Sprint(save.value)]; {
+			case save.afterErasure:
 			case o.erased[save.record] && place != "":
 				y.Errorf("%s still has an erased word in %s: %+v", m.name, place, *save)
 			case !o.erased[save.record] && place == "" && yearWord.MatchString(fmt.Sprint(save.value)):

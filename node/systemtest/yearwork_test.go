@@ -58,12 +58,16 @@ type acknowledgedSave struct {
 	value                   any
 	by                      string // the machine and its date
 	replaced                bool   // an officer has seen it, and saved another
+	// afterErasure marks a new value in an erased household. Its erasure covers only the values so far, and a machine
+	// that has gone back in time still shows it.
+	afterErasure bool
 }
 
 func (m *yearMachine) acknowledge(register, word, field string, r record) {
 	m.office.saves = append(m.office.saves, &acknowledgedSave{
 		register: register, record: word, field: field, value: r.Values[field],
-		by: m.name + " on " + m.clock.right().In(vietnam).Format(time.DateOnly),
+		by:           m.name + " on " + m.clock.right().In(vietnam).Format(time.DateOnly),
+		afterErasure: m.office.erased[word] && (yearRegister{id: register}).collection().Privacy.Reusable,
 	})
 }
 
