@@ -199,3 +199,36 @@ func TestAnEntryArrivesForWhichManyRecordsWait(t *testing.T) {
 		})
 	}
 }
+
+// A machine that was put back may learn of it, and begin new logs, before its fork is resolved. An edit in between
+// isn't part of the losing history, so it isn't saved again with its record. DESIGN.md has the fault that remains if
+// the winning history is the shorter one.
+func TestAnOwnEditFromANewLogOnALosingRecordWaitsForAPerson(t *testing.T) {
+	for _, forgotten := range []int{2, 3} {
+		at := laptops(t)
+		original, colleague := at("maker"), at("colleague")
+		putBack := original.twin()
+		for range forgotten {
+			original.create(map[string]any{"subject": "Forgotten"})
+		}
+		colleague.pull(original)
+		id := putBack.create(map[string]any{"subject": "New"})
+		putBack.edit(id, "", map[string]any{"subject": "New, corrected"})
+		if begun, err := putBack.GoOnElsewhere(putBack.ownLog(crdt.ClassRecords)); err != nil || !begun {
+			t.Fatal(begun, err)
+		}
+		putBack.saveAll(Change{Record: &id, Values: map[string]any{"subject": "New, finished", "note": "Handed over"}})
+
+		putBack.giveWayTo(original)
+		putBack.pull(colleague)
+		colleague.pull(putBack)
+		for _, p := range []*peer{putBack, colleague} {
+			if items := p.inbox(); len(items) != 1 || items[0].Kind != InboxLate || len(items[0].Wrote) != 2 {
+				t.Errorf("with %d forgotten saves the inbox has %+v; want the edit", forgotten, items)
+			}
+			if winner := p.get(id).Values; winner["note"] != nil {
+				t.Errorf("with %d forgotten saves the edit went into another record: %v", forgotten, winner)
+			}
+		}
+	}
+}

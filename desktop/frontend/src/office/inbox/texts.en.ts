@@ -22,7 +22,7 @@ export default {
     edited:
       '{{by}} edited it at {{at}} without knowing that {{who}} had deleted the record at {{deletedAt}}. The record is hidden.',
     editedOnly: '{{by}} edited it at {{at}} without knowing that the record had been deleted. The record is hidden.',
-    late: '{{by}} edited at {{at}} a record that all machines had deleted and cleared. The record is not created again by itself.',
+    late: '{{by}} edited at {{at}} a record that was deleted for good, or that came from a machine which had gone back in time. The edit wasn’t applied. If the record is still in its list, repeat the edit there.',
     lateForgotten:
       'An edit came after all machines had deleted and cleared the record. What it said is no longer on this machine; the province keeps it.',
     fork: 'two different copies of the data bear this machine’s name, because its disk was copied or it went on from an older backup. This was noticed at {{at}}. No data is lost: both are kept and shown.',

@@ -21,7 +21,7 @@ export const inboxTexts = defineTexts({
       'số {{number}} trùng với một hồ sơ khác. Mở một trong hai hồ sơ, xóa trống ô số rồi lưu: máy sẽ cấp số mới.',
     edited: '{{by}} đã sửa lúc {{at}}, khi chưa biết {{who}} đã xóa mục này lúc {{deletedAt}}. Mục này đang bị ẩn.',
     editedOnly: '{{by}} đã sửa lúc {{at}}, khi chưa biết mục này đã bị xóa. Mục này đang bị ẩn.',
-    late: 'Lúc {{at}}, {{by}} đã sửa một mục đã bị xóa hẳn ở mọi máy. Mục đó không được tự khôi phục.',
+    late: 'Lúc {{at}}, {{by}} đã sửa một mục đã bị xóa hẳn, hoặc được lập trên một máy bị đưa về trạng thái cũ. Lần sửa này chưa được áp dụng. Nếu mục đó còn trong sổ, hãy sửa lại ở đó.',
     lateForgotten:
       'Có người sửa một mục đã bị xóa hẳn ở mọi máy. Nội dung sửa không còn ở máy này, nhưng tỉnh vẫn giữ.',
     fork: 'có hai bản dữ liệu khác nhau cùng mang tên máy này, do ổ đĩa bị sao chép hoặc máy chạy lại từ bản sao lưu cũ. Phát hiện lúc {{at}}. Không dữ liệu nào bị mất: cả hai bản đều được giữ và hiển thị.',
