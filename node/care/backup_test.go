@@ -118,7 +118,7 @@ func TestABackupThatLacksADamagedScanRemovesNoOlderOne(t *testing.T) {
 	o.save("second")
 	check(t, flip(o.scanFile("second")))
 	o.wantVanished(0, 1)
-	o.wantBackups("[1 2]", "[]")
+	o.wantBackups("[1 2]", "[backup/incomplete]")
 }
 
 func TestABackupCarriesTheSoundCopyOfADamagedScanForward(t *testing.T) {
