@@ -52,6 +52,7 @@ async function importList({ box }) {
 async function stayDeleted({ box }) {
   const [{ id }] = await search(box, 'Tẩn Sài Phẩy')
   await box.page.goto(`${box.base}/c/dossiers/r/${id}`)
+  await as.tickOfRecord(box) // Keys do nothing until the record has loaded.
   await as.deleteRecord(box)
   await drop(box)
   await box.page.getByText('1 hồ sơ xã đã xóa').waitFor()
