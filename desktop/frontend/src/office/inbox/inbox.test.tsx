@@ -50,7 +50,7 @@ describe('the inbox', () => {
         /Vàng A Páo \(Máy xách tay\) đã sửa lúc 23\/11\/2026 16:30, khi chưa biết Lò Thị Hòa đã xóa mục này lúc 22\/11\/2026 09:00/,
       ),
     ).toBeDefined()
-    expect(screen.getByText(/đã bị xóa hẳn ở mọi máy/)).toBeDefined()
+    expect(screen.getByText(/Lần sửa này chưa được áp dụng/)).toBeDefined()
     expect(screen.getByText('03/11/2026')).toBeDefined()
     expect(screen.getByText(/hai máy cùng sửa BenDau \(vi\)/)).toBeDefined()
     expect(screen.getByRole('link', { name: 'Xem và chọn: Sao Mai' }).getAttribute('href')).toBe('/c/boats/r/b1')
@@ -190,7 +190,7 @@ describe('the inbox', () => {
     await draw(page, {
       api: fakeApi({ ...inboxOf(edited, late), node: () => Promise.resolve({ ...nodeState, read_only: true }) }),
     })
-    await screen.findByText(/đã bị xóa hẳn ở mọi máy/)
+    await screen.findByText(/Lần sửa này chưa được áp dụng/)
     expect(screen.queryByRole('button', { name: /Khôi phục|Vẫn xóa|Lập bản ghi|bỏ khỏi/ })).toBeNull()
     expect(screen.getByText(/giải quyết tại cơ quan xã/)).toBeDefined()
   })
