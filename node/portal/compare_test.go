@@ -67,6 +67,8 @@ func TestAMatchIsSureOnlyByNumberProcedureAndDay(t *testing.T) {
 		"Nông Văn Mẫu,004090000001,Đăng ký kết hôn,23/11/2026":         "[]",
 		"Nông Văn Mẫu,004090000001,Đăng ký khai sinh,22/11/2026":       "[]", // before the citizen came
 		"Nông Văn Mẫu,004090000001,Đăng ký khai sinh,25/12/2026":       "[]", // more than 30 days later
+		"Nông Văn Mẫu,004090000001,Đăng ký khai sinh,23/12/2026 23:59": "[number/day/false]",
+		"Nông Văn Mẫu,004090000001,Đăng ký khai sinh,24/12/2026 00:01": "[]",
 	} {
 		c := o.compare(code + "," + row + ",")
 		testkit.Equal(t, row, proposed(c), want)

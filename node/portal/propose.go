@@ -166,7 +166,7 @@ func (p *comparing) sameDay(theirs, ours map[string]any) answer {
 	if p.day(*there) == p.day(*here) {
 		return yes
 	}
-	if late := *there - *here; late < 0 || late > naturalkey.TypedWithin.Milliseconds() {
+	if !naturalkey.TypedInTime(p.at(*here), p.at(*there)) {
 		return no
 	}
 	return perhaps

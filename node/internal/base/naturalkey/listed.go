@@ -10,8 +10,20 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// TypedWithin is how long after its reception a dossier may be typed into the official system.
-const TypedWithin = 30 * 24 * time.Hour
+// typedWithin is how long after its reception a dossier may be typed into the official system.
+const typedWithin = 30 * 24 * time.Hour
+
+// TypedInTime reports whether the portal's date of receipt may belong to a reception. It counts calendar days, each in
+// its own time zone, since a list may have no hours.
+func TypedInTime(received, listed time.Time) bool {
+	late := dayOf(listed).Sub(dayOf(received))
+	return 0 <= late && late <= typedWithin
+}
+
+func dayOf(t time.Time) time.Time {
+	year, month, day := t.Date()
+	return time.Date(year, month, day, 0, 0, 0, 0, time.UTC)
+}
 
 // dayInCode is the layout of the date that stands before the serial number in a portal code.
 const dayInCode = "060102"
@@ -44,8 +56,7 @@ func DossierOf(c *schema.Collection, values map[string]any) Dossier {
 	number = schema.OfficialCode(number)
 	d := Dossier{Code: cmp.Or(code, number), FromList: number != "", procedure: NationalCode(procedure)}
 	if ms := c.Moment(c.KPI.Received, values); ms != nil {
-		year, month, day := time.UnixMilli(*ms).In(c.Zone()).Date()
-		d.day = time.Date(year, month, day, 0, 0, 0, 0, time.UTC)
+		d.day = dayOf(time.UnixMilli(*ms).In(c.Zone()))
 	} else if end := strings.LastIndex(number, "-"); end >= len(dayInCode) {
 		if day, err := time.Parse(dayInCode, number[end-len(dayInCode):end]); err == nil {
 			d.day = day
@@ -59,8 +70,7 @@ func (d Dossier) MayCopy(reception Dossier) bool {
 	if !d.FromList || reception.Code != "" || d.procedure != reception.procedure {
 		return false
 	}
-	late := d.day.Sub(reception.day)
-	return !d.day.IsZero() && 0 <= late && late <= TypedWithin
+	return !d.day.IsZero() && TypedInTime(reception.day, d.day)
 }
 
 // terms adds to a [Listed] value each quarter in which the list may date the dossier. Finished dossiers keep the key,
@@ -70,7 +80,7 @@ func (d Dossier) terms(value string) []string {
 	if d.FromList {
 		return []string{term(d.day)}
 	}
-	return slices.Compact([]string{term(d.day), term(d.day.Add(TypedWithin))})
+	return slices.Compact([]string{term(d.day), term(d.day.Add(typedWithin))})
 }
 
 // listedValue is the value of a [Listed] key. A list may write a name without its accents.
