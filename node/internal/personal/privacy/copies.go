@@ -13,6 +13,38 @@ import (
 
 // This file finds an erased dossier's copy, which a machine that didn't know the dossier took from the portal's list.
 
+// possibleCopies returns the dossiers that may be the same as one that is about to be erased, where one of the
+// two has no portal code. Only the name ties them, so this is the last moment at which they can be found.
+func (s *Service) possibleCopies(planned []record) (copies []RefusedRecord, err error) {
+	key := naturalkey.Key{Kind: naturalkey.Listed}
+	byValue := map[string]map[string][]record{} // by collection first
+	for _, r := range planned {
+		if !naturalkey.HasLists(r.c) || r.restricted() {
+			continue
+		}
+		if value := key.Value(r.c, r.Values); value != "" {
+			if byValue[r.c.ID] == nil {
+				byValue[r.c.ID] = map[string][]record{}
+			}
+			byValue[r.c.ID][value] = append(byValue[r.c.ID][value], r)
+		}
+	}
+	err = s.each(s.cfg.OfficeScope, func(c *schema.Collection) bool { return byValue[c.ID] != nil }, func(r record) {
+		alike := byValue[r.c.ID][key.Value(r.c, r.Values)]
+		i := slices.IndexFunc(alike, func(other record) bool { return key.Matches(r.c, r.Values, other.Values) })
+		if i < 0 || r.restricted() {
+			return
+		}
+		copies = append(copies, RefusedRecord{s.summary(r), node.Textf(
+			"Có thể trùng với hồ sơ %s: cùng họ tên, cùng thủ tục, ngày tiếp nhận gần nhau. "+
+				"Hãy nhờ cán bộ đối chiếu trước. Nếu đúng là một người, hãy tìm theo số hồ sơ này và xóa nốt.",
+			"It may be a copy of dossier %s: the same name and procedure at about the same time. "+
+				"Have an officer compare them first. If it is the same person's, search for its number and erase it too.",
+			alike[i].text(r.c.CodeField))})
+	})
+	return copies, err
+}
+
 type erasedDossier struct {
 	order  crdt.RecordID
 	number string

@@ -1,8 +1,10 @@
 package privacy
 
 import (
+	"strings"
 	"testing"
 
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
@@ -101,4 +103,44 @@ func TestAnErasureWithoutAPortalCodeReadsNoOtherDossier(t *testing.T) {
 	if more := allocations() - before; more >= others {
 		t.Errorf("%d other dossiers cost %.0f allocations", others, more)
 	}
+}
+
+// staying returns the records that a preview lists as not to be erased.
+func (o *office) staying(chosen ...string) (refs []string) {
+	for _, r := range testkit.Must(o.Plan(chosen)).Refused {
+		refs = append(refs, r.Ref)
+	}
+	return refs
+}
+
+func TestAPreviewPointsOutAPossibleCopyAndTheOrderLeavesIt(t *testing.T) {
+	o := newOffice(t)
+	received := o.dossier(name)
+	early := o.dossier(name, "NgayTiepNhan", o.Now().AddDate(0, 0, -31).UnixMilli())
+	copied := o.listed(portalCode, "LO THI MAU", "1.001193")
+	o.listed("H04.1-261123-0002", "Vi Thị Khác", "1.001193")
+	o.listed("H04.1-261123-0003", name, "1.000894")
+	equal(t, "beside the reception", o.staying(received), []string{copied})
+	equal(t, "beside the copy", o.staying(copied), []string{received})
+	equal(t, "beside both", o.staying(received, copied), "[]")
+	equal(t, "beside a reception 31 days before", o.staying(early), "[]")
+	shown := asJSON(testkit.Must(o.Plan([]string{received})))
+	equal(t, "the preview names her", strings.Contains(shown, name) || strings.Contains(shown, "THI MAU"), false)
+
+	o.box.Write(engine.Change{Collection: "dossiers", Record: new(o.record(copied).ID), Delete: true})
+	equal(t, "once the copy is deleted", o.staying(received), []string{copied})
+	check(t, o.erase("theo đơn", received))
+	equal(t, "erased", []bool{o.record(received).erased(), o.record(copied).erased()}, "[true false]")
+	equal(t, "found by its number", testkit.Must(o.Find(portalCode))[0].Ref, copied)
+}
+
+func TestACopyThatArrivesAfterThePreviewStopsTheOrder(t *testing.T) {
+	o := newOffice(t)
+	laptop := o.on(o.Laptop("00001"))
+	refs := []string{o.dossier(name)}
+	laptop.listed(portalCode, name, "1.001193")
+	plan := testkit.Must(o.Plan(refs))
+	o.meet(laptop)
+	_, err := o.Order(t.Context(), admin, refs, plan.Mark, "theo đơn")
+	refused(t, "the outdated preview", err, node.Conflict)
 }

@@ -28,7 +28,7 @@ const (
 // ErasurePlan is exactly what an order would erase.
 type ErasurePlan struct {
 	Records []PlannedRecord `json:"records" nullable:"false"`
-	Refused []RefusedRecord `json:"refused" nullable:"false" doc:"Chosen records that stay as they are."`
+	Refused []RefusedRecord `json:"refused" nullable:"false" doc:"Chosen records and possible copies that stay."`
 	Mark    string          `json:"mark" doc:"The order must repeat it. It changes when one of the records does."`
 
 	records []record // of Records
@@ -43,7 +43,7 @@ type PlannedRecord struct {
 	Derived bool        `json:"derived" doc:"It was created from a chosen record, and may quote it."`
 }
 
-// RefusedRecord is a record that can't be erased.
+// RefusedRecord is a record that can't be erased, or that only may be a copy of a chosen one.
 type RefusedRecord struct {
 	RecordSummary
 	Reason node.Text `json:"reason"`
@@ -73,7 +73,7 @@ func (r record) refusal() *node.Text {
 }
 
 // Plan returns what an order for some records would erase. It includes the records that were created from them, and
-// the leaders' reasons in books that are about them.
+// the leaders' reasons in books that are about them. A possible copy is pointed out, and stays.
 func (s *Service) Plan(refs []string) (plan ErasurePlan, err error) {
 	if err := s.atOffice(); err != nil {
 		return plan, err
@@ -118,6 +118,16 @@ func (s *Service) Plan(refs []string) (plan ErasurePlan, err error) {
 		queue = append(queue, derived[r.ref()]...)
 		queue = append(queue, r.namedIn(reasons)...)
 		fmt.Fprintln(mark, r.ref(), r.Version)
+	}
+	copies, err := s.possibleCopies(plan.records)
+	if err != nil {
+		return plan, err
+	}
+	for _, c := range copies {
+		if !seen[c.Ref] {
+			plan.Refused = append(plan.Refused, c)
+			fmt.Fprintln(mark, c.Ref) // One that arrives after the preview has to be shown too.
+		}
 	}
 	plan.Mark = hex.EncodeToString(mark.Sum(nil)[:16])
 	return plan, nil

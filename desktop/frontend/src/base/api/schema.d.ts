@@ -8904,7 +8904,7 @@ export interface components {
             /** @description The order must repeat it. It changes when one of the records does. */
             mark: string;
             records: components["schemas"]["PlannedRecord"][];
-            /** @description Chosen records that stay as they are. */
+            /** @description Chosen records and possible copies that stay. */
             refused: components["schemas"]["RefusedRecord"][];
         };
         ErasureRequest: {
