@@ -3,6 +3,7 @@
 package daemon_test
 
 import (
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -11,6 +12,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/node/store/backup"
 )
 
 func TestVanishedScansComeBackOrAreReported(t *testing.T) {
@@ -55,6 +57,16 @@ func TestVanishedScansComeBackOrAreReported(t *testing.T) {
 	shows(box.browser, "GET", "collections/dossiers/records/"+lostID.String(), "loss:accepted", true)
 	shows(box.browser, "POST", "node/doctor", "id:files", false)
 	shows(admin, "GET", "province/offices", "kind:files", false)
+
+	// A scan that never reached the province is no fault of the province's backup.
+	recovery := recoveryKey(t)
+	backups = filepath.Join(t.TempDir(), "backups")
+	testkit.Must(province.Engine().Get(t.Context(), "dossiers", lostID))
+	backUp(t, province, backups, recovery.Recipient().String())
+	set := testkit.Must(backup.Open(backups, recovery))
+	verified, err := daemon.VerifyBackups(t.Context(), set, func(f daemon.Finding) error { return errors.New(f.What.EN) })
+	testkit.Check(t, errors.Join(err, set.Close()))
+	testkit.Equal(t, "verified backups", verified.Backups, 1)
 
 	// The province fetches a scan again over the connection that has brought it.
 	removeScans(provinceDir)
