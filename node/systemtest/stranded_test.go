@@ -168,7 +168,8 @@ func TestTheSheetFoundsAgainOnAMarkedPCThatNobodyCanUnlock(t *testing.T) {
 	testkit.Check(t, marked.page.ask("POST", "protection/office-sheet/code", request, &answer))
 	archive := filepath.Join(t.TempDir(), "rescued.zip")
 	given(t, answer.Code+"\n", "rescue", archive, "--all", "--restricted", "--dir", ordinary.dir, "--password-stdin",
-		"--lang", "en").says(t, 0, "can't decrypt some restricted records or files (1)")
+		"--lang", "en").says(t, 4, "can't decrypt some restricted records or files (1)")
+	testkit.Check(t, testkit.Must(zip.OpenReader(archive)).Close())
 
 	added := addPC(t, marked, "Máy số 3")
 	lansPage = added.asLan(withPassword(lansPassword))

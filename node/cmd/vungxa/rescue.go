@@ -33,10 +33,13 @@ func (r rescueCmd) Run(ctx context.Context, c *console) error {
 
 // report says what the archive holds and what it lacks.
 func (r rescueCmd) report(c *console, result rescue.Result) error {
-	c.say("Đã ghi %d hồ sơ và %d tệp đính kèm vào %s. Tệp không được mã hóa. Hãy xem từng bảng, rồi Nhập từ Excel ở "+
-		"một máy khác của văn phòng.",
-		"Records (%d) and attachments (%d) were written to %s. The file isn't encrypted. Look through each "+
-			"workbook, then import it on another machine of the office.", result.Records, result.Attachments, r.File)
+	c.say("Đã ghi %d hồ sơ và %d tệp đính kèm vào %s. Tệp không được mã hóa.",
+		"Records (%d) and attachments (%d) were written to %s. The file isn't encrypted.",
+		result.Records, result.Attachments, r.File)
+	if !result.Server {
+		c.say("Hãy xem từng bảng, rồi Nhập từ Excel ở một máy khác của văn phòng.",
+			"Look through each workbook, then import it on another machine of the office.")
+	}
 	c.say("Các bảng không có lịch sử sửa và những gì chương trình tự ghi, như các bước, cán bộ và báo cáo.",
 		"The workbooks lack the history and what the program keeps itself, such as steps, officers and reports.")
 	if result.Refunded > 0 {
@@ -58,6 +61,11 @@ func (r rescueCmd) report(c *console, result rescue.Result) error {
 			"Attachments (%d) aren't on this machine and are missing; see %s in each register's folder. "+
 				"Another machine or a backup may have them.", result.Missing, rescue.OmittedFile)
 	}
+	if result.Lost > 0 {
+		c.warn("Thiếu %d tệp đính kèm mà người quản trị đã chấp nhận là mất; xem %s trong thư mục của từng sổ.",
+			"Attachments (%d) whose loss an administrator has accepted are left out; see %s in each register's folder.",
+			result.Lost, rescue.OmittedFile)
+	}
 	if result.Restricted > 0 {
 		c.warn("Đã bỏ qua %d hồ sơ hạn chế người xem; thêm --restricted nếu cần lấy cả.",
 			"%d restricted records were left out; add --restricted to include them.", result.Restricted)
@@ -66,7 +74,8 @@ func (r rescueCmd) report(c *console, result rescue.Result) error {
 		c.warn("Thiếu %d hồ sơ hoặc tệp không đọc được; hãy chạy vungxa verify.",
 			"%d records or files can't be read and are missing; run vungxa verify.", result.Damaged)
 	}
-	if result.Damaged > 0 || r.All && result.Missing > 0 { // Unsent work needn't include other machines' files.
+	// Unsent work needn't include other machines' files.
+	if result.Damaged > 0 || result.Locked > 0 || r.All && result.Missing > 0 {
 		return errDamage
 	}
 	return nil

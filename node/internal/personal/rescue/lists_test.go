@@ -6,11 +6,15 @@ import (
 	"crypto/rand"
 	"io"
 	"io/fs"
+	"os"
+	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/attach"
+	"github.com/vungxa/vungxa/node/attach/refs"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/exports"
 	"github.com/vungxa/vungxa/node/internal/base/feebook"
@@ -68,6 +72,31 @@ func TestMissingAndLockedAttachmentsAreCountedAndListed(t *testing.T) {
 	}
 }
 
+func TestAcceptedLossesAreListedAndCountedApart(t *testing.T) {
+	box, dir := testkit.NewWorld(t).Box("01290"), t.TempDir()
+	files := testkit.Must(attach.OpenStore(dir, attach.Options{Keys: keyring.Keys{Data: [32]byte{1}}}))
+	add := func(name string) (path string) {
+		hash, size, err := files.Put(t.Context(), strings.NewReader(name))
+		check(t, err)
+		scan := schema.File{Hash: hash, Size: size, Type: "application/pdf", Name: name}
+		box.Create("petitions", map[string]any{"NoiDung": name, "TepDinhKem": []string{scan.Item()}})
+		return filepath.Join(dir, files.FileOf(hash)[:2], files.FileOf(hash))
+	}
+	check(t, os.Remove(add("vanished.pdf")))
+	check(t, os.Truncate(add("damaged.pdf"), 10))
+	source := rescue.Source{Pack: testkit.Pack(t), Engine: box.Engine, Attachments: files}
+	result, _ := rescueAll(t, source, "petitions/omitted-files.xlsx")
+	testkit.Equal(t, "the result", result, rescue.Result{Records: 2, Missing: 1, Damaged: 1})
+
+	index := box.AttachmentIndex()
+	check(t, index.AcceptLosses(testkit.Must(index.FindLosses(t.Context(), refs.LossSearch{Has: files.Has}))))
+	check(t, os.Remove(add("later.pdf")))
+	result, names := rescueAll(t, source, "petitions/omitted-files.xlsx", 2)
+	testkit.Equal(t, "the result after the acceptance", result, rescue.Result{Records: 3, Missing: 1, Lost: 2})
+	slices.Sort(names)
+	testkit.Equal(t, "the list", names, "[damaged.pdf later.pdf vanished.pdf]")
+}
+
 func TestRefundsAreListedWithTheirPayments(t *testing.T) {
 	world, pack := testkit.NewWorld(t), testkit.Pack(t)
 	box, now := world.Box("01290"), world.Now().UnixMilli()
@@ -113,7 +142,9 @@ func TestAServersArchiveNamesEachRecordsCommune(t *testing.T) {
 	for column := range 100 {
 		columns = append(columns, column)
 	}
-	if _, row := rescueAll(t, source, "petitions.xlsx", columns...); !slices.Contains(row, "Xã Thử") {
+	result, row := rescueAll(t, source, "petitions.xlsx", columns...)
+	testkit.Equal(t, "the result", result, rescue.Result{Records: 1, Server: true})
+	if !slices.Contains(row, "Xã Thử") {
 		t.Errorf("the row lacks its commune: %q", row)
 	}
 }

@@ -41,6 +41,9 @@ type Result struct {
 	Missing     int `json:"missing"`    // attachments that aren't on this machine
 	Locked      int `json:"locked"`     // records and attachments that this machine can't decrypt
 	Refunded    int `json:"refunded"`   // records whose money an import doesn't reproduce
+	Lost        int `json:"lost"`       // attachments whose loss was accepted here; not in Missing or Damaged
+
+	Server bool `json:"server"` // The archive is a server's, and not an office's.
 }
 
 // Source is the node whose work is rescued.
@@ -71,7 +74,7 @@ func (s Source) Send(ctx context.Context, r Request, send func(any) error) (Resu
 		return Result{}, err
 	}
 	pieces := exports.Pieces(send)
-	w := &writer{Source: s, request: r, archive: zip.NewWriter(pieces)}
+	w := &writer{Source: s, request: r, archive: zip.NewWriter(pieces), result: Result{Server: s.CommuneOf != nil}}
 	for _, c := range s.Pack.Collections {
 		if c.KeptBy != "" {
 			continue // Nobody can import what the program keeps.
@@ -198,17 +201,10 @@ func (w *writer) addAttachments(ctx context.Context, c *schema.Collection, liste
 			continue
 		}
 		file, content, err := w.open(file)
-		switch {
-		case errors.Is(err, engine.ErrLocked):
-			w.result.Locked++
-		case node.CodeOf(err) == node.NotFound:
-			w.result.Missing++
-		case node.CodeOf(err) == node.Damaged:
-			w.result.Damaged++
-		case err != nil:
-			return err
-		}
 		if err != nil {
+			if err := w.countOmitted(record.Scope, file.Hash, err); err != nil {
+				return err
+			}
 			w.omitted = append(w.omitted, []any{row, fields.Text(c.CodeField).Get(record.Values), file.Name})
 			continue
 		}
@@ -216,6 +212,30 @@ func (w *writer) addAttachments(ctx context.Context, c *schema.Collection, liste
 		if err := w.addFile(content, fmt.Sprintf("%s/%d/%d-%s", c.ID, row, i+1, name)); err != nil {
 			return err
 		}
+	}
+	return nil
+}
+
+// countOmitted counts an attachment by the reason why it can't be opened. It returns a cause that it doesn't expect.
+func (w *writer) countOmitted(scope crdt.Scope, h attach.Hash, cause error) error {
+	if errors.Is(cause, engine.ErrLocked) {
+		w.result.Locked++
+		return nil
+	}
+	code := node.CodeOf(cause)
+	if code != node.NotFound && code != node.Damaged {
+		return cause
+	}
+	loss, err := w.Engine.AttachmentIndex().LossOf(scope, h)
+	switch {
+	case err != nil && node.CodeOf(err) != node.Damaged: // A damaged index mustn't cost the rest of the archive.
+		return err
+	case loss != nil && loss.Accepted:
+		w.result.Lost++
+	case code == node.NotFound:
+		w.result.Missing++
+	default:
+		w.result.Damaged++
 	}
 	return nil
 }
