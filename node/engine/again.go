@@ -52,7 +52,7 @@ func (e *Engine) saveAsideAgain() error {
 	if err != nil {
 		return fmt.Errorf("save again what another history has taken the place of: %w", err)
 	}
-	return nil
+	return e.makeAnew() // Edits from other logs may have stayed under the records' former ids.
 }
 
 func (e *Engine) saveAgain(places again, moved movedIDs, a *ledger.Aside) error {

@@ -214,6 +214,9 @@ func (b *batch) take(entry *crdt.Entry, only *ledger.RecordName) error {
 	if err := b.awaitPins(entry); err != nil {
 		return err
 	}
+	if err := b.noteAmbiguous(entry, only); err != nil {
+		return err
+	}
 	for _, name := range ledger.RecordsOf(entry) {
 		if only != nil && *only != name {
 			continue

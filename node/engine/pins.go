@@ -24,6 +24,20 @@ func (b *batch) awaitPins(entry *crdt.Entry) error {
 	return b.failed
 }
 
+// noteAmbiguous notes the former ids of the records that an entry saves again after a fork, or only that of one record.
+func (b *batch) noteAmbiguous(entry *crdt.Entry, only *ledger.RecordName) error {
+	for i := range entry.Ops {
+		op := &entry.Ops[i]
+		if only != nil && *only != ledger.RecordOf(op) {
+			continue
+		}
+		if err := ledger.NoteAmbiguous(b.tx, entry.Log.Device, op); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 // checkPins rebuilds the records of the saves whose pins have turned out to name another history. Damage only puts
 // that off, since the engine must go on working to mend it.
 func (e *Engine) checkPins() (err error) {

@@ -201,10 +201,9 @@ func TestAnEntryArrivesForWhichManyRecordsWait(t *testing.T) {
 }
 
 // A machine that was put back may learn of it, and begin new logs, before its fork is resolved. An edit in between
-// isn't part of the losing history, so it isn't saved again with its record. DESIGN.md has the fault that remains if
-// the winning history is the shorter one.
+// isn't part of the losing history, so it isn't saved again with its record.
 func TestAnOwnEditFromANewLogOnALosingRecordWaitsForAPerson(t *testing.T) {
-	for _, forgotten := range []int{2, 3} {
+	for _, forgotten := range []int{1, 2, 3} {
 		at := laptops(t)
 		original, colleague := at("maker"), at("colleague")
 		putBack := original.twin()

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"strings"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
@@ -30,7 +31,19 @@ var dismissed = []byte{0} // no item begins so
 
 // lateName returns the name of the local item that marks an entry's operation i as late.
 func lateName(entry *crdt.Entry, i int) string {
-	return fmt.Sprintf("%v/%016x/%04x", entry.Log, entry.Seq, i)
+	return fmt.Sprintf("%s%04x", latePrefix(entry.Pos()), i)
+}
+
+func latePrefix(entry crdt.Pos) string { return fmt.Sprintf("%v/%016x/", entry.Log, entry.Seq) }
+
+// hasLates reports whether any operation of an entry is marked as late.
+func hasLates(tx *store.Tx, entry crdt.Pos) (has bool, err error) {
+	prefix := latePrefix(entry)
+	err = tx.LocalsAfter(KindLate, prefix, func(name string, _ []byte) (bool, error) {
+		has = strings.HasPrefix(name, prefix)
+		return false, nil
+	})
+	return has, err
 }
 
 func lateItemAt(tx *store.Tx, entry *crdt.Entry, i int) ([]byte, error) {

@@ -27,6 +27,9 @@ func (p AwaitedPin) name() string {
 	return fmt.Sprintf("%v/%016x/%v/%016x", p.Log.in(p.Scope), p.Seq, p.ByLog.in(p.Scope), p.BySeq)
 }
 
+// afterPinsOf returns a name that sorts after those of all pins on a log, as "g" does after hexadecimal numbers.
+func afterPinsOf(log crdt.LogID) string { return fmt.Sprintf("%v/g", log) }
+
 // AwaitPin notes that the entry at by has a pin that is still to be checked.
 func AwaitPin(tx *store.Tx, by crdt.Pos, pin crdt.Pin) error {
 	p := AwaitedPin{
@@ -45,8 +48,8 @@ func AwaitPin(tx *store.Tx, by crdt.Pos, pin crdt.Pin) error {
 	return tx.PutLocal(kindPin, p.name(), raw)
 }
 
-// CheckPins removes the awaited pins whose entries have arrived, and reports whether others remain. If a pin names
-// another history than the stored one, it marks the records that the pinning entry wrote for rebuilding (KindAnew).
+// CheckPins removes the awaited pins whose entries have arrived, and reports whether others remain. It marks
+// the records for rebuilding (KindAnew) whose merge the check may change.
 func (led *Ledger) CheckPins() (remain bool, err error) {
 	for after := ""; ; {
 		var due []AwaitedPin
@@ -81,7 +84,7 @@ func duePins(tx *store.Tx, after string) (due []AwaitedPin, next string, err err
 			return false, err
 		}
 		if p.Seq > l.Head.Seq {
-			next = fmt.Sprintf("%v/g", l.ID) // This sorts after all numbers, so the log's later pins are passed over.
+			next = afterPinsOf(l.ID)
 			return false, nil
 		}
 		if due = append(due, p); len(due) == pinsAtOnce {
@@ -117,16 +120,22 @@ func (led *Ledger) settlePins(due []AwaitedPin) error {
 	})
 }
 
-// doubted returns the records of the pinning entry if the pin is refuted. It returns none if either entry is damaged
-// or no longer stored, because nothing could be rebuilt from it.
+// doubted returns the records of the pinning entry if the pin is refuted, or if one of its operations was kept out
+// while the pin couldn't be checked. It returns none if either entry is damaged or no longer stored, because nothing
+// could be rebuilt from it.
 func (p AwaitedPin) doubted(tx *store.Tx) ([]RecordName, error) {
 	pinned, err := tx.Log(p.Log.in(p.Scope))
 	if err != nil {
 		return nil, err
 	}
 	hash, _, err := HashHeld(tx, pinned, p.Seq)
-	if err != nil || hash == p.Hash || hash == (crdt.Hash{}) {
+	if err != nil || hash == (crdt.Hash{}) {
 		return nil, err
+	}
+	if hash == p.Hash {
+		if late, err := hasLates(tx, crdt.Pos{Log: p.ByLog.in(p.Scope), Seq: p.BySeq}); !late || err != nil {
+			return nil, err
+		}
 	}
 	l, err := tx.Log(p.ByLog.in(p.Scope))
 	if err != nil || p.BySeq <= l.Dropped.Seq || p.BySeq > l.Head.Seq {

@@ -74,6 +74,7 @@ var localKinds = map[string]LocalKind{
 
 	// What follows from the entries.
 	"pin":          {true, Dropped, NoValues},
+	"ambiguous-id": {true, Dropped, NoValues},
 	"ahead":        {true, Dropped, NoValues},
 	"cited":        {true, Dropped, NoValues},
 	"equal-number": {true, Dropped, NoValues},

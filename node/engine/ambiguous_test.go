@@ -1,0 +1,120 @@
+package engine
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"testing"
+
+	"github.com/vungxa/vungxa/crdt/wire"
+)
+
+// currentLog returns the entries of the log that p writes.
+func (p *peer) currentLog() *wire.Segment {
+	all := must(p.segmentsAll())
+	return all[slices.IndexFunc(all, func(s *wire.Segment) bool { return p.writes(s.Log) })]
+}
+
+// inEveryOrder gives three segments to a new reader in each order, with restarts between them, and checks the reader.
+func inEveryOrder(t *testing.T, at func(string) *peer, segments [3]*wire.Segment, check func(name string, p *peer)) {
+	t.Helper()
+	for _, order := range [][]int{{0, 1, 2}, {0, 2, 1}, {1, 0, 2}, {1, 2, 0}, {2, 0, 1}, {2, 1, 0}} {
+		name := fmt.Sprint("order ", order)
+		reader := at(name)
+		for _, i := range order {
+			reader.close()
+			reader.open()
+			if err := errors.Join(reader.take(segments[i])...); err != nil {
+				t.Fatal(name, err)
+			}
+		}
+		check(name, reader)
+		reader.sound()
+	}
+}
+
+// The winning history has one entry, so the editor's pin is never refuted. With no earlier saves on the losing side,
+// the edited record's id is also that of the winner's record. With one, it is nobody's.
+func TestAnEditOfALosingRecordWaitsForAPersonIfTheWinningHistoryIsShorter(t *testing.T) {
+	for earlier := range 2 {
+		t.Run(fmt.Sprint(earlier, " earlier saves"), func(t *testing.T) {
+			at := laptops(t)
+			original, editor := at("maker"), at("editor")
+			putBack := original.twin()
+			won := original.create(map[string]any{"subject": "Forgotten"})
+			for range earlier {
+				putBack.create(map[string]any{"subject": "Earlier"})
+			}
+			lost := putBack.create(map[string]any{"subject": "New"})
+			putBack.edit(lost, "", map[string]any{"subject": "New, corrected"})
+			editor.pull(putBack)
+			editor.edit(lost, "", map[string]any{"subject": "New, finished", "note": "Handed over"})
+			putBack.giveWayTo(original)
+			editor.giveWayTo(original)
+			segments := [3]*wire.Segment{original.currentLog(), putBack.currentLog(), editor.currentLog()}
+			editor.pullOwn(original, putBack)
+			putBack.pull(editor)
+
+			check := func(name string, p *peer) {
+				if got := p.get(won).Values; got["subject"] != "Forgotten" || got["note"] != nil {
+					t.Errorf("%s: the edit went into another record: %v", name, got)
+				}
+				if items := p.inbox(); len(items) != 1 || items[0].Kind != InboxLate || len(items[0].Wrote) != 2 {
+					t.Errorf("%s: the inbox has %+v; want the edit", name, items)
+				}
+				if p.stateHash() != editor.stateHash() {
+					t.Errorf("%s: the records differ from the editor's", name)
+				}
+			}
+			check("the editor", editor)
+			check("the machine that was put back", putBack)
+			inEveryOrder(t, at, segments, check)
+		})
+	}
+}
+
+func TestAnEditOfTheWinningRecordIsMergedOnceItsPinIsConfirmed(t *testing.T) {
+	at := laptops(t)
+	original, editor := at("maker"), at("editor")
+	putBack := original.twin()
+	won := original.create(map[string]any{"subject": "Old"})
+	created := original.currentLog()
+	putBack.create(map[string]any{"subject": "New"})
+	putBack.giveWayTo(original)
+	original.edit(won, "", map[string]any{"subject": "Old, corrected"})
+	editor.pullOwn(original, putBack)
+	editor.edit(won, "", map[string]any{"subject": "Old, finished"})
+
+	segments := [3]*wire.Segment{created, putBack.currentLog(), editor.currentLog()}
+	inEveryOrder(t, at, segments, func(name string, p *peer) {
+		p.pull(original)
+		if got := p.get(won).Values["subject"]; got != "Old, finished" || p.stateHash() != editor.stateHash() {
+			t.Errorf("%s: the subject is %q, or the records differ from the editor's", name, got)
+		}
+		if slices.ContainsFunc(p.inbox(), func(item InboxItem) bool { return item.Kind == InboxLate }) {
+			t.Errorf("%s: the edit still waits in the inbox", name)
+		}
+	})
+}
+
+// The pinned entry may never come, for example because the peers refuse it.
+func TestAnEditOfAnUnambiguousRecordDoesNotWaitForItsPin(t *testing.T) {
+	at := laptops(t)
+	original, editor := at("maker"), at("editor")
+	putBack := original.twin()
+	original.create(map[string]any{"subject": "First"})
+	second := original.create(map[string]any{"subject": "Second"})
+	created := original.currentLog()
+	putBack.create(map[string]any{"subject": "New"})
+	putBack.giveWayTo(original)
+	original.edit(second, "", map[string]any{"note": "Refused"})
+	editor.pull(original)
+	editor.saveAll(setNote(second, "Accepted"))
+
+	segments := [3]*wire.Segment{created, putBack.currentLog(), editor.currentLog()}
+	inEveryOrder(t, at, segments, func(name string, p *peer) {
+		if got := p.get(second).Values["note"]; got != "Accepted" || len(p.inbox()) > 0 {
+			t.Errorf("%s: the note is %v, and the inbox has %+v", name, got, p.inbox())
+		}
+	})
+}
