@@ -190,11 +190,33 @@ func (y *year) checkSaves(o *yearOffice) {
 		}
 	}
 	for _, save := range o.saves {
-		if path := paths[save.record]; !o.erased[save.record] && (path == "" || !o.main().hasSave(path, save)) {
+		switch path := paths[save.record]; {
+		case o.erased[save.record], path != "" && o.main().hasSave(path, save):
+		case path != "" && !strings.HasSuffix(path, save.id) && o.main().hasLateSave(save):
+			y.say("an edit of a record that a fork has given another id waits in the inbox: %+v", *save)
+		default:
 			y.Errorf("an acknowledged save is lost: %+v (%s)", *save, path)
 		}
 	}
 	y.say("%s has %d acknowledged values and %d erased records", o.code, len(o.saves), len(o.erased))
+}
+
+// hasLateSave reports whether the inbox shows a save's value under the id that its record had then.
+func (m *yearMachine) hasLateSave(save *acknowledgedSave) bool {
+	var inbox struct {
+		Items []struct {
+			Record string
+			Wrote  []values
+		}
+	}
+	m.do("GET", "inbox?kind=late&limit=100", nil, &inbox)
+	isSave := func(write values) bool { return write["field"] == save.field && write["value"] == save.value }
+	for _, item := range inbox.Items {
+		if item.Record == save.id && slices.ContainsFunc(item.Wrote, isSave) {
+			return true
+		}
+	}
+	return false
 }
 
 func (m *yearMachine) hasSave(path string, save *acknowledgedSave) bool {

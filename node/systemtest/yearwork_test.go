@@ -56,6 +56,7 @@ func (r yearRegister) collection() *schema.Collection {
 type acknowledgedSave struct {
 	register, record, field string
 	value                   any
+	id                      string // the record's id at that time
 	by                      string // the machine and its date
 	replaced                bool   // an officer has seen it, and saved another
 	// afterErasure marks a new value in an erased household. Its erasure covers only the values so far, and a machine
@@ -65,7 +66,7 @@ type acknowledgedSave struct {
 
 func (m *yearMachine) acknowledge(register, word, field string, r record) {
 	m.office.saves = append(m.office.saves, &acknowledgedSave{
-		register: register, record: word, field: field, value: r.Values[field],
+		register: register, record: word, field: field, value: r.Values[field], id: r.ID,
 		by:           m.name + " on " + m.clock.right().In(vietnam).Format(time.DateOnly),
 		afterErasure: m.office.erased[word] && (yearRegister{id: register}).collection().Privacy.Reusable,
 	})
