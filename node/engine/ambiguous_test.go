@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/node/store"
 )
 
 // currentLog returns the entries of the log that p writes.
@@ -73,8 +74,8 @@ func TestAnEditOfALosingRecordWaitsForAPersonIfTheWinningHistoryIsShorter(t *tes
 	}
 }
 
-func TestAnEditOfTheWinningRecordIsMergedOnceItsPinIsConfirmed(t *testing.T) {
-	at := laptops(t)
+// editOfWinner returns the editor of a winning record with an ambiguous id, and all entries but the one that she pins.
+func editOfWinner(at func(string) *peer) (editor *peer, segments [3]*wire.Segment) {
 	original, editor := at("maker"), at("editor")
 	putBack := original.twin()
 	won := original.create(map[string]any{"subject": "Old"})
@@ -84,17 +85,44 @@ func TestAnEditOfTheWinningRecordIsMergedOnceItsPinIsConfirmed(t *testing.T) {
 	original.edit(won, "", map[string]any{"subject": "Old, corrected"})
 	editor.pullOwn(original, putBack)
 	editor.edit(won, "", map[string]any{"subject": "Old, finished"})
+	return editor, [3]*wire.Segment{created, putBack.currentLog(), editor.currentLog()}
+}
 
-	segments := [3]*wire.Segment{created, putBack.currentLog(), editor.currentLog()}
+func (p *peer) wantMerged(name string, editor *peer) {
+	p.t.Helper()
+	if items := p.inbox(); len(items) > 0 || p.stateHash() != editor.stateHash() {
+		p.t.Errorf("%s: the records differ from the editor's, or the inbox isn't empty: %+v", name, items)
+	}
+}
+
+func TestAnEditOfTheWinningRecordIsMergedOnceItsPinIsConfirmed(t *testing.T) {
+	at := laptops(t)
+	editor, segments := editOfWinner(at)
 	inEveryOrder(t, at, segments, func(name string, p *peer) {
-		p.pull(original)
-		if got := p.get(won).Values["subject"]; got != "Old, finished" || p.stateHash() != editor.stateHash() {
-			t.Errorf("%s: the subject is %q, or the records differ from the editor's", name, got)
-		}
-		if slices.ContainsFunc(p.inbox(), func(item InboxItem) bool { return item.Kind == InboxLate }) {
-			t.Errorf("%s: the edit still waits in the inbox", name)
-		}
+		p.pull(editor)
+		p.wantMerged(name, editor)
 	})
+}
+
+// A repair keeps the late marks and drops the awaited pins. An older program drops a confirmed pin without a rebuild.
+func TestAnEditWhoseAwaitedPinWasDroppedIsMergedAtTheNextStart(t *testing.T) {
+	at := laptops(t)
+	reader := at("reader")
+	editor, segments := editOfWinner(at)
+	err := errors.Join(reader.take(segments[:]...)...)
+	err = errors.Join(err, reader.Store.Update(func(tx *store.Tx) error {
+		return tx.Locals("pin", func(name string, _ []byte) error { return tx.DeleteLocal("pin", name) })
+	}))
+	if err != nil {
+		t.Fatal(err)
+	}
+	reader.pull(editor)
+	if len(reader.inbox()) != 1 {
+		t.Fatal("the edit wasn't kept out")
+	}
+	reader.close()
+	reader.open()
+	reader.wantMerged("after a start", editor)
 }
 
 // The pinned entry may never come, for example because the peers refuse it.

@@ -100,6 +100,7 @@ func (e *Engine) fill(s *wire.Segment, entries []*crdt.Entry, l store.Log, vouch
 	if !filled {
 		return nil
 	}
+	e.owe(jobLates)
 	for _, entry := range entries[:vouched] {
 		if err := e.mend(entry); err != nil {
 			return fmt.Errorf("mend what entry %d of %v wrote: %w", entry.Seq, entry.Log, err)

@@ -14,6 +14,7 @@ const (
 	jobStaged
 	jobPartings
 	jobPins
+	jobLates
 	jobSaveAgain
 	jobErasures
 	jobJoined
@@ -22,7 +23,7 @@ const (
 	allJobs jobs = 1<<iota - 1
 	// urgentJobs come before any other write, and run with Engine.write held. The others take
 	// the lock themselves.
-	urgentJobs = jobCheckpoints | jobStaged | jobPartings | jobPins | jobSaveAgain
+	urgentJobs = jobCheckpoints | jobStaged | jobPartings | jobPins | jobLates | jobSaveAgain
 )
 
 type job struct {
@@ -38,6 +39,7 @@ func (e *Engine) jobTable() []job {
 		{jobStaged, e.completeStaged},       // "staged": entries too large for one transaction
 		{jobPartings, e.settlePartings},     // "parting", "anew": a log that gives way, and its records
 		{jobPins, e.checkPins},              // "pin", "anew": saves that came before the entries that they pin
+		{jobLates, e.mergeConfirmed},        // "late": saves that were kept out until those entries came
 		{jobSaveAgain, e.saveAsideAgain},    // "givenup": this device's entries that gave way
 		{jobErasures, e.finishErasures},     // "erasure", "erasure-rule", "erasedfile": unfinished orders
 		{jobJoined, e.finishJoining},        // "joined": records to recompute after jobForks

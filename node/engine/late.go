@@ -21,10 +21,10 @@ func (b *batch) late(r *crdt.Record, entry *crdt.Entry, i int) (bool, error) {
 		if noted || b.again || err != nil {
 			return noted, err
 		}
-	}
-	if told, err := b.tellsMaker(entry, i); !told || err != nil {
-		b.lates = append(b.lates, written{entry, i})
-		return true, err
+		if told, err := b.tellsMaker(entry, i); !told || err != nil {
+			b.lates = append(b.lates, written{entry, i})
+			return true, err
+		}
 	}
 	if len(r.Cells) > 0 {
 		return false, nil
@@ -81,14 +81,11 @@ func (b *batch) tellsMaker(entry *crdt.Entry, i int) (bool, error) {
 		return hash == pin.Hash || hash == (crdt.Hash{}), b.failed
 	}
 	// What hasn't come is taken for the same history, unless two records are known to have had this id. The winning
-	// history may end before the pinned position, so waiting for a refutation isn't enough then. A compacted record
-	// couldn't be rebuilt when the pin is confirmed, but every working device has its history.
-	l, err := b.log(made.Log)
-	if err != nil || made.Seq <= l.Dropped.Seq {
+	// history may end before the pinned position, so waiting for a refutation isn't enough then.
+	if ambiguous, err := ledger.IsAmbiguous(b.tx, op); !ambiguous || err != nil {
 		return true, err
 	}
-	ambiguous, err := ledger.IsAmbiguous(b.tx, op)
-	return !ambiguous, err
+	return isCompacted(b.tx) // Such a node couldn't rebuild the record when the pin is confirmed.
 }
 
 // noteLates marks the operations that came too late for the snapshot's records, and unmarks those that its records

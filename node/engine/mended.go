@@ -57,8 +57,15 @@ func (e *Engine) allWritten(tx *store.Tx, collection string, id crdt.RecordID, l
 	if err != nil {
 		return nil, false, err
 	}
-	return ops, whole, tx.Logs(func(l store.Log) error {
-		whole = whole && l.Dropped.Seq == 0
+	compacted, err := isCompacted(tx)
+	return ops, whole && !compacted, err
+}
+
+// isCompacted reports whether any log has dropped entries.
+func isCompacted(tx *store.Tx) (compacted bool, err error) {
+	err = tx.Logs(func(l store.Log) error {
+		compacted = compacted || l.Dropped.Seq > 0
 		return nil
 	})
+	return compacted, err
 }

@@ -5,6 +5,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/ledger"
+	"github.com/vungxa/vungxa/node/store"
 )
 
 // An entry that arrives before the one that it pins is merged at once, and must be judged again when that one comes.
@@ -43,6 +44,44 @@ func (b *batch) noteAmbiguous(entry *crdt.Entry, only *ledger.RecordName) error 
 func (e *Engine) checkPins() (err error) {
 	if e.awaitsPins, err = e.ledger.CheckPins(); unlessDamaged(err) != nil {
 		return fmt.Errorf("check the pins of earlier saves: %w", err)
+	}
+	return e.makeAnew()
+}
+
+// mergeConfirmed rebuilds the records of the late operations that their pins no longer keep out. checkPins misses them
+// if the pinned entry came with a repair, filled a hole, or arrived under an older program.
+func (e *Engine) mergeConfirmed() error {
+	confirmed := map[ledger.RecordName]bool{}
+	err := e.cfg.Store.View(func(tx *store.Tx) error {
+		var lates []written
+		err := ledger.EachLateEntry(tx, "", func(entry *crdt.Entry, i int) { lates = append(lates, written{entry, i}) })
+		if err != nil || len(lates) == 0 {
+			return err
+		}
+		if compacted, err := isCompacted(tx); compacted || err != nil {
+			return err
+		}
+		b := e.newBatch(tx, e.authorities(), e.authorities())
+		for _, w := range lates {
+			b.authority(w.entry.Log.Scope).Complete(w.entry)
+			told, err := b.tellsMaker(w.entry, w.index)
+			if err != nil {
+				return err
+			}
+			if told {
+				confirmed[ledger.RecordOf(&w.entry.Ops[w.index])] = true
+			}
+		}
+		return b.failed
+	})
+	if unlessDamaged(err) != nil {
+		return fmt.Errorf("check the pins of late saves: %w", err)
+	}
+	for name := range confirmed {
+		mark := func(tx *store.Tx) error { return tx.PutLocal(ledger.KindAnew, string(name.Place()), []byte{}) }
+		if err := e.cfg.Store.Update(mark); err != nil {
+			return err
+		}
 	}
 	return e.makeAnew()
 }

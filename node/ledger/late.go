@@ -36,13 +36,16 @@ func lateName(entry *crdt.Entry, i int) string {
 
 func latePrefix(entry crdt.Pos) string { return fmt.Sprintf("%v/%016x/", entry.Log, entry.Seq) }
 
-// hasLates reports whether any operation of an entry is marked as late.
+// hasLates reports whether any operation of an entry is marked as late. A damaged mark may be one of them.
 func hasLates(tx *store.Tx, entry crdt.Pos) (has bool, err error) {
 	prefix := latePrefix(entry)
 	err = tx.LocalsAfter(KindLate, prefix, func(name string, _ []byte) (bool, error) {
 		has = strings.HasPrefix(name, prefix)
 		return false, nil
 	})
+	if node.CodeOf(err) == node.Damaged {
+		return true, nil
+	}
 	return has, err
 }
 
@@ -123,11 +126,11 @@ func EachLate(tx *store.Tx, f func(name string, item Late) error) error {
 }
 
 // EachLateEntry calls f with the entry and the index of each late operation in a scope, dismissed or not. It skips
-// those whose entries are damaged or compacted.
+// those whose entries are damaged or compacted. The empty scope stands for all.
 func EachLateEntry(tx *store.Tx, scope crdt.Scope, f func(entry *crdt.Entry, i int)) error {
 	return tx.Locals(KindLate, func(name string, _ []byte) error {
 		at, index, ok := parseLateName(name)
-		if !ok || at.Log.Scope != scope {
+		if !ok || scope != "" && at.Log.Scope != scope {
 			return nil
 		}
 		l, err := tx.Log(at.Log)
