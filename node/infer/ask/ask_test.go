@@ -65,7 +65,7 @@ func TestRead(t *testing.T) {
 		"số hồ sơ của xã từ tháng 9":          "Hồ sơ · nhận từ 01/09/2026 đến 23/11/2026",
 		"tổng lệ phí từ tháng 9 đến tháng 10": "Chứng thực: phí đã thu · từ 01/09/2026 đến 31/10/2026",
 
-		"Hồ sơ đất đai quá hạn": "Hồ sơ: đang quá hạn · lĩnh vực: Đất đai · tháng này",
+		"Hồ sơ đất đai quá hạn": "Hồ sơ: đang quá hạn ban đầu · lĩnh vực: Đất đai · tháng này",
 
 		"hộ nghèo": "", "đất đai": "", "làm sổ đỏ": "",
 		"căn cước hết hạn": "", "hộ chiếu của tôi sắp hết hạn": "", "Nguyễn Thị Ái": "",

@@ -42,11 +42,12 @@ figures:
     heading: {vi: "{register} đang giải quyết", en: "Open {register}"}
     where: ever_open
     until: resolved
+  # An officer's lists say "overdue" by the current deadline, so this figure's name says which deadline it means.
   - id: overdue
     of: [dossiers, petitions, tasks, letters, documents, all]
     rare: true
-    label: {vi: đang quá hạn, en: overdue}
-    heading: {vi: "{register} đang quá hạn", en: "Overdue {register}"}
+    label: {vi: đang quá hạn ban đầu, en: open past the first deadline}
+    heading: {vi: "{register} đang quá hạn ban đầu", en: "Open {register} past the first deadline"}
     note:
       vi: Chưa xong và đã qua hạn ban đầu, kể cả việc đã gia hạn. Thời gian chờ bổ sung không tính.
       en: Open and past its first deadline, even if it was extended. A wait for papers doesn't count.

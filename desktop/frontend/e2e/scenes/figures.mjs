@@ -47,7 +47,7 @@ export const scenes = [
       await as.signInByLink(chairman)
       await page.locator('[data-figure="dossiers.punctual"] canvas').waitFor()
       await page.locator('[data-coverage="incomplete"]', { hasText: 'chưa gửi số liệu từ' }).waitFor()
-      await panel(page, 'Trễ lâu nhất').locator('li').first().waitFor()
+      await panel(page, 'Trễ lâu nhất so với hạn ban đầu').locator('li').first().waitFor()
       await page.locator('[data-findings]').waitFor()
       const explained = JSON.parse(vungxa(box, 'kpi', 'explain', 'dossiers.open', '--records', '5000', '--json'))
       assert.equal(explained.records.length, await value(page, 'dossiers.open'))

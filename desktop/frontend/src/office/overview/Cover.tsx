@@ -25,6 +25,7 @@ function useCoverWords() {
       outdated === 0 && cover.since_ms > 0 && t('centre.cover.since', { at: showMoment(cover.since_ms) }),
       outdated > 0 && (one ? t('centre.cover.outdated') : t('centre.cover.outdatedOnes', { n: outdated })),
       unsent > 0 && t('centre.cover.unsent', { n: showCount(unsent, language) }),
+      unsent > 0 && !one && t('centre.cover.ranges'),
       cover.unread > 0 && t('centre.cover.unread', { n: cover.unread }),
       cover.differs && t('centre.cover.differs'),
     ].filter((doubt) => doubt !== false)

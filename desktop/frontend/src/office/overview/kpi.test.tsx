@@ -74,6 +74,14 @@ it('counts all caveats in one mark that opens', async () => {
   )
 })
 
+it.each([0, 20])('says why the centre’s ranges are wide only if saves are missing: %i', async (unsent) => {
+  const cover = { as_of_ms: 0, provinces: 1, heard: 2, communes: 2, behind: 0, since_ms: 0, unread: 0, differs: false }
+  await draw(<ReachLine reach={{ as_of_ms: 0, machines: 1, missing: [], unsent, unread: 0, cover }} />, {
+    language: 'en',
+  })
+  expect(screen.queryAllByText(/which communes those saves belong to.*wider/)).toHaveLength(Math.sign(unsent))
+})
+
 it('has no mark without a caveat', async () => {
   await draw(<ReachLine reach={{ as_of_ms: 0, machines: 1, missing: [], unsent: 0, unread: 0 }} />)
   expect(screen.queryByRole('button')).toBeNull()

@@ -19,6 +19,8 @@ export default {
       outdated: 'its earlier release doesn’t report how many are complete',
       outdatedOnes: 'provinces whose earlier release doesn’t report how many are complete: {{n}}',
       unsent: 'saves declared and not at the province: {{n}}',
+      ranges:
+        'the centre doesn’t know which communes those saves belong to, so its ranges may be wider than a province’s',
       unread: 'damaged records, in no figure: {{n}}',
       differs: 'figures are defined otherwise than at the centre',
     },
@@ -36,7 +38,7 @@ export default {
     waiting: 'Waiting: {{n}}',
     noApprovals: 'Nothing waits for approval.',
     firstOf: '{{n}} of {{all}}',
-    overdue: 'Overdue the longest',
+    overdue: 'Longest past the first deadline',
     urgent: 'Urgent work',
     everyRegister: 'in all registers',
     unfold: 'Show details ({{n}} {{n, plural(one: figure; other: figures)}})',
