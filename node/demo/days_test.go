@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/directives"
 	"github.com/vungxa/vungxa/node/internal/machine/loopstatus"
 	"github.com/vungxa/vungxa/node/internal/machine/maintenance"
 	"github.com/vungxa/vungxa/node/internal/office/scores"
@@ -39,6 +40,7 @@ func TestTourIsRightOnAnyDay(t *testing.T) {
 			checkRanking(t, province)
 			checkFinding(t, chairman, "Đất đai")
 			checkFinding(t, province, commune.Code)
+			checkBaseline(t, centre)
 
 			last := get[scores.ScoreRow](t, chairman, "scores/"+day.lastMonth+"/dia-chinh")
 			if last.Status != "confirmed" || last.Outdated || last.Finished == 0 {
@@ -138,6 +140,17 @@ func checkFinding(t *testing.T, s *session, key string) {
 	}) {
 		t.Errorf("no finding names %s: %+v", key, all)
 	}
+}
+
+// checkBaseline checks that the centre had all provinces' figures when it issued its directive.
+func checkBaseline(t *testing.T, centre *session) {
+	d := get[struct{ Directives []directives.Directive }](t, centre, "directives?limit=1").Directives[0]
+	testkit.Equal(t, "provinces with figures", d.Reach.Cover.Provinces, 1+len(otherProvinces))
+	recorded, before := d.Effects[0].Baseline, d.Effects[0].Directed.Before.Value
+	if recorded == nil || before == nil {
+		t.Fatalf("the centre's directive has no baseline: %+v", d.Effects[0])
+	}
+	testkit.Equal(t, "the recorded baseline", *recorded, *before)
 }
 
 func hasLoop(t *testing.T, s *session, name string) bool {

@@ -73,6 +73,7 @@ type answer struct {
 	Total      int
 	Conflicts  []string
 	Port       public.PortStatus
+	Reach      struct{ Cover struct{ Provinces int } }
 	Officers   []struct{ Key, Proposed string }
 	Criteria   []struct{ Max float64 }
 	Peers      []struct{ Device string }

@@ -91,7 +91,7 @@ export default {
       },
       follow: {
         go: 'Return to the centre',
-        text: "Open your directive to see who has passed it on. Last month's shows each province before and after.",
+        text: "Open your directive to see who has passed it on. Last month's shows each province before and after. Only your commune receives them, because the others are simulated.",
       },
       citizen: {
         go: 'Look it up',

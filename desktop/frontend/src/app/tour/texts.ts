@@ -91,7 +91,7 @@ export const tourTexts = defineTexts({
       },
       follow: {
         go: 'Trở lại trung ương',
-        text: 'Mở chỉ đạo của bạn để xem tỉnh nào đã chuyển. Chỉ đạo tháng trước có số liệu trước và sau của từng tỉnh.',
+        text: 'Mở chỉ đạo của bạn để xem tỉnh nào đã chuyển. Chỉ đạo tháng trước có số liệu trước và sau của từng tỉnh. Chỉ xã của bạn nhận được, vì các xã khác là mô phỏng.',
       },
       citizen: {
         go: 'Tra cứu hồ sơ',
