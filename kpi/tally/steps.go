@@ -35,6 +35,16 @@ func (t *Table) Steps(m *Measure, scopes []string) map[Day]int64 {
 	return steps
 }
 
+// HasSteps reports whether a measure changes on any day of a range, in any of some scopes.
+func (t *Table) HasSteps(m *Measure, r Range, scopes []string) bool {
+	for _, scope := range scopes {
+		if b := t.books[bookKey{scope, m.Register.ID}]; b != nil && len(b.Total[m.Index].within(r)) > 0 {
+			return true
+		}
+	}
+	return false
+}
+
 // AddStep adds n to a measure on a day. It imports a step from another table, whose records aren't available here.
 func (t *Table) AddStep(m *Measure, scope string, day Day, n int64) {
 	t.book(&Row{Register: m.Register, Scope: scope}).Total[m.Index].add(int32(day), n)

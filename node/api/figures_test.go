@@ -26,6 +26,7 @@ func TestFiguresOpenAsFarAsTheViewerMaySee(t *testing.T) {
 	for _, secret := range []bool{false, true} {
 		o.counted("petitions", map[string]any{"NoiDung": "Đèn hỏng", "HanChe": secret, "NgayTiepNhan": o.Now().UnixMilli() - 9, "HanGiaiQuyet": o.Now().UnixMilli() - 1})
 	}
+	o.counted("petitions", map[string]any{"NoiDung": "Đèn hỏng", "NgayTiepNhan": o.Now().AddDate(0, -2, 0).UnixMilli()})
 	o.counted("targets", map[string]any{"ChiSo": "all.overdue", "MucTieu": int64(3), "TuNgay": "2026-11-01"})
 	for role, rows := range map[string]int{"mot-cua": 1, "lanh-dao": 2} {
 		o.must(o.auth.Follow(o.staff(role)))

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/kpi/change"
+	"github.com/vungxa/vungxa/kpi/formula"
 	"github.com/vungxa/vungxa/kpi/tally"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/schema"
@@ -68,6 +69,10 @@ func (d *Desk) splitBy(q figures.Query, by string, keys ...string) (figures.Quer
 // locate splits a change by the query's dimension. Without one, a server splits by commune, and an office by the
 // dimension in which a part stands out most. It returns nil if the change can't be split.
 func (d *Desk) locate(ctx context.Context, q figures.Query, f *schema.Figure) (*Breakdown, error) {
+	before := figures.Query{Range: d.before(q.Range), Scopes: q.Scopes}
+	if early, err := d.predatesRecords(before); early || err != nil {
+		return nil, err
+	}
 	earlier := pastPeriods
 	if q.Keys = nil; q.By != "" && q.Scopes == nil && !d.Figures.KeepsSplits() {
 		earlier = shortestPast // This split reads the records of a whole province.
@@ -81,7 +86,14 @@ func (d *Desk) locate(ctx context.Context, q figures.Query, f *schema.Figure) (*
 	}
 	if b := all[0]; b.By == byCommune {
 		for i := range b.Parts {
-			d.nameCommune(&b.Parts[i].Unit)
+			part := &b.Parts[i]
+			d.nameCommune(&part.Unit)
+			members := d.Pack.Successors.Communes.Members(part.Key)
+			if early, err := d.predatesRecords(d.Within(before, members)); err != nil {
+				return nil, err
+			} else if early {
+				part.Before = AmountOf(formula.Value{State: formula.Unknown})
+			}
 		}
 	}
 	if parts := strongestFirst(all...); len(parts) > 0 {

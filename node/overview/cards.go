@@ -3,6 +3,7 @@ package overview
 import (
 	"cmp"
 	"context"
+	"maps"
 	"slices"
 
 	"github.com/vungxa/vungxa/kpi/formula"
@@ -82,14 +83,25 @@ func (d *Desk) earlierPeriod(r tally.Range, n int) tally.Range {
 	return before
 }
 
-// Values returns figures for a range. They are unknown where no machine was ever heard from.
+// Values returns figures for a range. They are unknown where no machine was ever heard from, and before the records
+// began.
 func (d *Desk) Values(ctx context.Context, q figures.Query, r tally.Range, ids ...string) ([]formula.Value, error) {
 	q.Range = r
 	values, err := d.Figures.Values(ctx, q, ids...)
-	if d.unknown(q) {
+	if err != nil {
+		return nil, err
+	}
+	early, err := d.predatesRecords(q)
+	if early || d.unknown(q) {
 		clear(values)
 	}
 	return values, err
+}
+
+// predatesRecords reports whether a query's period ended before its communes' first dated record in any register. From
+// then on, an empty register counts as zero.
+func (d *Desk) predatesRecords(q figures.Query) (bool, error) {
+	return d.Figures.Predates(q, slices.Collect(maps.Keys(d.Pack.Counted))...)
 }
 
 func (d *Desk) cards(ctx context.Context, q figures.Query, ids ...string) ([]Card, error) {

@@ -172,6 +172,13 @@ func (o *office) wantSQL(when string, asks ...overview.Question) {
 			questions = append(questions, question{r, where})
 		}
 		answers := o.askSQL(questions)
+		for i, answer := range answers {
+			// The records begin at their earliest date that a figure counts: with the first receipt at the latest.
+			blank := append(cards[0].Trend, cards[0].Before.Value)[i] == nil
+			if *answer["dated so far"] == 0 || *answer["received so far"] == 0 && blank {
+				clear(answer)
+			}
+		}
 		for _, card := range cards {
 			for i, got := range append(card.Trend, card.Before.Value) {
 				// A figure that SQL doesn't define must have no value.

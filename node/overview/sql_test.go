@@ -122,7 +122,11 @@ func (o *office) askSQL(questions []question) (answers []map[string]*float64) {
 		}))
 	}
 	script.WriteString(sqlRecords)
-	var columns []string
+	columns := []string{
+		`(select count(*) from r where began <= $to) as "received so far"`,
+		`(select count(*) from r where began <= $to or ended <= $to or promised <= $to or first <= $to)
+		  as "dated so far"`,
+	}
 	for id, sql := range sqlFigures() {
 		columns = append(columns, fmt.Sprintf("%s as %q", sql, id))
 	}

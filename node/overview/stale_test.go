@@ -23,6 +23,7 @@ func TestStocksAreRankedOnlyWithDataOfThePreviousWorkingDay(t *testing.T) {
 		"Tet of a year with no dates": {"2029-02-09", "2029-02-15", "", false},
 	} {
 		r := newRegion(t, 2, morning(c.today))
+		r.work(0, land, 1, 0)
 		r.machines[0] = overview.Machine{
 			Commune: codeOf(0), HeardMS: new(morning(c.today).UnixMilli()), CompleteMS: morning(c.complete).UnixMilli(),
 		}

@@ -274,16 +274,13 @@ func (f *Figures) Predates(q Query, registers ...string) (predates bool, err err
 		if q.Range.To >= t.Clock().Today() {
 			return
 		}
+		dated := tally.Range{From: tally.Undated + 1, To: max(q.Range.To, tally.Undated)}
 		for _, count := range f.of.Pack.Figures {
 			if count.Counted == nil || !slices.Contains(registers, count.Counted.ID) {
 				continue
 			}
-			predates = true
-			for day := range t.Steps(count.Measure, scopes) {
-				if day != tally.Undated && day <= q.Range.To {
-					predates = false
-					return
-				}
+			if predates = !t.HasSteps(count.Measure, dated, scopes); !predates {
+				return
 			}
 		}
 	})
