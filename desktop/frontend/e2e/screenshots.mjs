@@ -35,6 +35,7 @@ async function fillReception(page) {
     await page.keyboard.type(text)
     await page.keyboard.press('Tab')
   }
+  await page.locator('input[value="TenMe"]').check()
 }
 
 async function shootDemo(locale, tour) {

@@ -25,6 +25,7 @@ async function receiveBirth({ page, base }) {
   await page.keyboard.type('ha thi nghiem')
   await page.getByRole('option', { name: /Hà Thị Nghiệm.*hộ Hà Văn Thử/ }).click()
   assert.equal(await input('person-phone').inputValue(), '0900000072')
+  await page.getByRole('radio', { name: 'Mẹ của trẻ' }).check()
   await input('said-TenTre').pressSequentially("h'bia niê")
   await page.getByRole('button', { name: 'Cùng hộ: Hà Văn Thử' }).waitFor()
   assert.equal(await input('said-TenCha').inputValue(), '')

@@ -10,9 +10,9 @@ import css from './reception.module.css'
 import { receptionTexts } from './texts'
 
 type Props = ComponentProps<typeof AnswerInputs> & {
-  /** Who the applicant may be, and who she is. */
+  /** Who the applicant may be, and who she is: undefined for somebody else, and null until that is answered. */
   roles: Role[]
-  role: Role | undefined
+  role: Role | undefined | null
   setRole: (name: string) => void
 }
 
@@ -23,7 +23,11 @@ export function AsksCard({ roles, role, setRole, ...inputs }: Props) {
   return (
     <Card title={t('reception.asks')} aside={t('answers.noneHint')}>
       {roles.length > 0 && (
-        <Radio.Group label={t('answers.applicantIs')} value={role?.name ?? somebodyElse} onChange={setRole}>
+        <Radio.Group
+          label={t('answers.applicantIs')}
+          value={role === null ? null : (role?.name ?? somebodyElse)}
+          onChange={setRole}
+        >
           <div className={css.role}>
             {roles.map((one) => (
               <Radio key={one.name} size="xs" value={one.name} label={label(one.label)} />

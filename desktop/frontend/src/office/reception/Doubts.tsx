@@ -4,20 +4,21 @@ import type { Api } from '../../base/api/client'
 import type { Collection, Label } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
 import { bringIntoView, Note } from '../../base/ui/Note'
-import { questionInput } from './AnswerInputs'
-import { questionsOf, unanswered, unreadable } from './answers'
+import { questionInput, useQuestionLabel } from './AnswerInputs'
+import { questionsOf, unanswered, unreadable, type Question } from './answers'
+import { rolesOf } from './applicant'
 import { TickAll } from './PapersCard'
 import { slipsOf, type Slip } from './person'
 import css from './reception.module.css'
-import { missingPapers, momentOf, saidIn, toValues, type Draft } from './state'
+import { knownIn, missingPapers, momentOf, saidIn, toValues, type Draft } from './state'
 import { receptionCalls } from './calls'
 import { receptionTexts } from './texts'
 
 export type Doubts = {
   slips: Slip[]
   warnings: Label[]
-  /** The labels of answers that aren't of their type. */
-  unreadable: string[]
+  /** The questions whose answers aren't of their type. */
+  unreadable: Question[]
   /** The fields of required questions without an answer. */
   open: string[]
   papers: string[]
@@ -28,7 +29,7 @@ export const noDoubts: Doubts = { slips: [], warnings: [], unreadable: [], open:
 /** Asks the node itself, since who types fast saves before the page has its answers. */
 export async function doubtsAbout(api: Api, collection: Collection, draft: Draft, now: number): Promise<Doubts> {
   const questions = questionsOf(collection, draft.code)
-  const said = saidIn(collection, draft, now)
+  const said = saidIn(collection, draft)
   // If the node doesn't answer, the save will say so.
   const [procedure, preview] = await Promise.all([
     draft.code === ''
@@ -43,11 +44,16 @@ export async function doubtsAbout(api: Api, collection: Collection, draft: Draft
       .catch(() => undefined),
   ])
   const slips = slipsOf(draft.person, draft.received === '' ? null : momentOf(draft.received, now), now)
-  const isSlip = (fields: string[]) => slips.includes('born') && fields[0] === collection.person?.born
+  const known = knownIn(collection, draft)
+  const copies = rolesOf(collection, draft.code)
+    .map(({ born }) => born)
+    .filter((field) => field in known)
+  const isSlip = (fields: string[]) =>
+    slips.includes('born') && [collection.person?.born, ...copies].includes(fields[0])
   return {
     slips,
     warnings: (preview?.warnings ?? []).filter(({ fields }) => !isSlip(fields)).map(({ message }) => message),
-    unreadable: unreadable(questions, said, now).map(({ label }) => label),
+    unreadable: unreadable(questions, said, now),
     open: unanswered(questions, said).map(({ field }) => field.name),
     papers: missingPapers(procedure, draft),
   }
@@ -56,7 +62,7 @@ export async function doubtsAbout(api: Api, collection: Collection, draft: Draft
 const keysOf = (doubts: Doubts) => [
   ...doubts.slips,
   ...doubts.warnings.map(({ vi }) => vi),
-  ...doubts.unreadable,
+  ...doubts.unreadable.map(({ label }) => label),
   ...doubts.open,
   ...doubts.papers,
 ]
@@ -81,10 +87,11 @@ export function inputOfNew({ slips, open }: Doubts, shown: Doubts): string | und
 
 export function DoubtsNote({ doubts }: { doubts: Doubts }) {
   const { t, label } = useWords(receptionTexts)
+  const labelOf = useQuestionLabel()
   const sentences = [
     ...doubts.slips.map((slip) => t(`reception.odd.${slip}`)),
     ...doubts.warnings.map((warning) => label(warning)),
-    ...doubts.unreadable.map((question) => t('answers.unreadable', { question })),
+    ...doubts.unreadable.map((question) => t('answers.unreadable', { question: labelOf(question) })),
   ]
   // The questions themselves are marked too, but the other messages take the page away from them.
   if (doubts.open.length > 0 && sentences.length + doubts.papers.length > 0)

@@ -26,7 +26,7 @@ import { Card, Page } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
 import { questionsOf, unanswered, type Said } from './answers'
-import { birthYear, roleOf, rolesOf } from './applicant'
+import { defaultRole, roleOf, rolesOf } from './applicant'
 import { AsksCard, LaterHint } from './AsksCard'
 import { doubtsAbout, DoubtsHint, DoubtsNote, hasNew, inputOfNew, MissingNote, noDoubts } from './Doubts'
 import { DueCard } from './DueCard'
@@ -125,10 +125,9 @@ function Reception({ collection, begunWith, draft, set: keep, kept, openWhole }:
   const [doubts, setDoubts] = useState({ ...noDoubts, print: true })
   const questions = questionsOf(collection, draft.code)
   const roles = rolesOf(collection, draft.code)
-  const said = saidIn(collection, draft, now ?? 0)
-  const role = roleOf(roles, draft, now ?? 0)
-  const answeredAs = birthYear(draft.person) === undefined ? undefined : role?.name
-  const answer = (answers: Said) => set({ said: { ...draft.said, ...answers }, answeredAs })
+  const said = saidIn(collection, draft)
+  const role = roleOf(roles, draft)
+  const answer = (answers: Said) => set({ said: { ...draft.said, ...answers } })
   const offers = useHouseholdOffers({ person: draft.person, roles, role, said, answer })
   const missing = missingPapers(procedure, draft)
   const asksForPapers = missing.length > 0 && missing.every((paper) => doubts.papers.includes(paper))
@@ -296,7 +295,7 @@ function Reception({ collection, begunWith, draft, set: keep, kept, openWhole }:
             />
             <PersonCard
               person={draft.person}
-              set={(person) => set({ person, ...(isOther(person) ? { hamlet: '', answeredAs: undefined } : {}) })}
+              set={(person) => set({ person, ...(isOther(person) ? { hamlet: '' } : {}) })}
               hamlet={<HamletInput collection={collection} draft={draft} set={set} />}
               wrong={lacking && draft.person.name.trim() === ''}
             />
@@ -308,11 +307,11 @@ function Reception({ collection, begunWith, draft, set: keep, kept, openWhole }:
                 said={said}
                 set={(field, typed) => answer({ [field]: typed })}
                 offers={offers}
-                known={knownIn(collection, draft, now ?? 0)}
+                known={knownIn(collection, draft)}
                 open={stillOpen}
                 warnings={preview?.warnings ?? []}
                 roles={roles}
-                role={role}
+                role={draft.role === null && defaultRole(roles) === undefined ? null : role}
                 setRole={(name) => set({ role: name })}
               />
             )}
@@ -366,7 +365,7 @@ function Reception({ collection, begunWith, draft, set: keep, kept, openWhole }:
 }
 
 /** What another procedure asks anew. Answers stay, and count again wherever it asks the same. */
-const chosen = { variant: 0, here: [], waived: false, role: null, answeredAs: undefined, fee: noFee, term: null }
+const chosen = { variant: 0, here: [], waived: false, role: null, fee: noFee, term: null }
 
 function useAskedFor(asked: string, draft: Draft, set: Props['set'], toPerson: () => void) {
   const api = useApi(receptionCalls)

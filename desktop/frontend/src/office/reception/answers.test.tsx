@@ -9,7 +9,6 @@ import { drawPictures } from '../../testkit/pictures'
 import { fakeDrafts, keptDraft, reopen } from '../../testkit/drafts'
 import { draw, fakeApi } from '../../testkit/render'
 import { openAnswers, unreadLines } from './answers'
-import { roleOf, rolesOf } from './applicant'
 import { CashPage } from '../cash/CashPage'
 import { DossierAnswers } from './DossierAnswers'
 import { DossierFee } from './DossierFee'
@@ -37,6 +36,10 @@ const dossiers: Collection = {
   answers: {
     lines: fields.said,
     procedures: {
+      '1.2': {
+        applicant: [{ label: words('Đương sự'), name: 'TenMe', number: 'SoMe', born: 'SinhNgay', sex: '' }],
+        questions: ['TenMe', 'SoMe', 'SinhNgay'].map((id) => ({ id, field: id, label: id, required: false })),
+      },
       '1.1': {
         applicant: [{ label: words('Mẹ'), name: 'TenMe', number: 'SoMe', born: '', sex: 'female' }],
         questions: [
@@ -56,7 +59,15 @@ const mother = { ...nobody, name: 'Lò Thị Mai', number: '004196000123', born:
 const saveKeys = '{Control>}{Enter}{/Control}'
 
 async function receive(draft: Partial<Draft>, more: Partial<FakeApi> = {}) {
-  const kept = { ...emptyDraft, code: '1.1', what: 'Khai sinh', person: mother, said: { SinhNgay: '20/11' }, ...draft }
+  const kept = {
+    ...emptyDraft,
+    code: '1.1',
+    what: 'Khai sinh',
+    person: mother,
+    role: 'TenMe',
+    said: { SinhNgay: '20/11' },
+    ...draft,
+  }
   const api = fakeApi({
     ...fakeDrafts(keptDraft('reception.dossiers', kept)).calls,
     procedure: () => Promise.resolve(birth as unknown as Procedure),
@@ -121,18 +132,42 @@ it('warns once, and keeps an impossible day as it was typed', async () => {
   })
 })
 
-it.each([
-  [{ number: '004196000123' }, 'TenMe'],
-  [{ number: '004096000123' }, undefined],
-  [{ number: '004165000123' }, undefined],
-  [{ name: 'Vàng Thị Dợ' }, 'TenMe'],
-  [{ name: 'Vàng Thị Dợ', born: '1960' }, undefined],
-  [{ name: 'Vàng Mí Sính' }, undefined],
-])('takes the applicant %j for %s', (person, role) =>
-  expect(
-    roleOf(rolesOf(dossiers, '1.1'), { ...emptyDraft, person: { ...nobody, ...person } }, nodeState.now_ms)?.name,
-  ).toBe(role),
+it.each([mother, { ...nobody, name: 'Vàng Thị Dợ' }])(
+  'saves no parent that nobody has named: $name',
+  async (person) => {
+    const { saved } = await receive({ waived: true, role: null, person })
+    expect(screen.queryByRole('radio', { checked: true })).toBeNull()
+    await userEvent.keyboard(saveKeys)
+    await userEvent.click(await screen.findByRole('button', { name: /^Để sau/ }))
+    const values = await saved()
+    expect([values?.Ai, values?.TenMe, values?.SoMe]).toEqual([person.name, undefined, undefined])
+  },
 )
+
+it.each([
+  ['{Enter} {Enter}', mother.name],
+  ['{Enter}{Enter}', ''],
+])('stops at the question who the applicant is, and goes on with "%s"', async (keys, name) => {
+  await receive({ role: null, said: {} })
+  await userEvent.type(screen.getByLabelText('Địa chỉ'), keys)
+  expect(document.activeElement).toBe(screen.getByLabelText(/^Trẻ sinh ngày/))
+  expect(screen.getByLabelText(/^Họ tên mẹ/)).toHaveProperty('value', name)
+})
+
+it.each([
+  ['31/2/1990', []],
+  ['01/02/2090', ['NgaySinh', 'SinhNgay']],
+])('warns once of the birth date %s of somebody who applies for herself', async (born, flagged) => {
+  const warnings = flagged.map((name) => ({ check: 'date-to-come', message: words(name), fields: [name] }))
+  const { saved } = await receive(
+    { code: '1.2', role: null, waived: true, said: {}, person: { ...mother, born } },
+    { preview: () => Promise.resolve({ warnings, fee: 0, fee_basis: '' }) },
+  )
+  await userEvent.keyboard(saveKeys)
+  expect((await screen.findByText(/^Ngày sinh/, { selector: 'li' })).parentElement?.children).toHaveLength(1)
+  await userEvent.keyboard(saveKeys)
+  expect(await saved()).not.toHaveProperty(fields.said)
+})
 
 async function retype(from: string, to: string) {
   const input = screen.getByDisplayValue(from)
@@ -140,43 +175,26 @@ async function retype(from: string, to: string) {
   await userEvent.type(input, to)
 }
 
-it('keeps the applicant as the mother when her age is corrected after the questions were answered', async () => {
-  const { saved } = await receive({ waived: true, person: { ...mother, number: '004178000123' } })
-  await userEvent.type(screen.getByLabelText('Nơi sinh', { selector: 'input' }), 'ben h{Tab}')
-  await retype('1996', '1978')
-  await userEvent.keyboard(saveKeys)
-  expect(await saved()).toMatchObject({ NamSinh: 1978, TenMe: 'Lò Thị Mai', SoMe: '004178000123' })
-})
-
-it('keeps a typed mother when a corrected age makes the applicant young enough to be her', async () => {
-  const { saved } = await receive({ waived: true, person: { ...mother, born: '1969' } })
-  await userEvent.type(screen.getByLabelText(/^Họ tên mẹ/), 'Vàng Thị Dợ')
-  await retype('1969', '1996')
-  await userEvent.keyboard(saveKeys)
-  const values = await saved()
-  expect([values?.NamSinh, values?.TenMe, values?.SoMe]).toEqual([1996, 'Vàng Thị Dợ', undefined])
-})
-
 it.each([
   ['TenMe', 'Vàng Thị Do', 'Vàng Thị Dợ'],
   ['SoMe', '004199000998', '004199000999'],
-])('lets %s be emptied and typed again while the role is only guessed', async (name, wrong, right) => {
-  const { saved } = await receive({ waived: true, said: { SinhNgay: '20/11', [name]: wrong } })
+])('lets %s be emptied and typed again while the role is only the default', async (name, wrong, right) => {
+  const { saved } = await receive({ code: '1.2', role: null, waived: true, said: { SinhNgay: '20/11', [name]: wrong } })
   await retype(wrong, right)
   await userEvent.keyboard(saveKeys)
   expect(await saved()).toMatchObject({ [name]: right })
 })
 
-it('fills no emptied answer from a guessed role', () => {
-  const draft = { ...emptyDraft, code: '1.1', person: mother }
-  expect(saidIn(dossiers, { ...draft, said: { SoMe: '' } }, nodeState.now_ms).SoMe).toBe('')
-  expect(saidIn(dossiers, { ...draft, said: { TenMe: '' } }, nodeState.now_ms)).toMatchObject({ TenMe: '', SoMe: '' })
+it('fills no emptied answer from a default role', () => {
+  const draft = { ...emptyDraft, code: '1.2', person: mother }
+  expect(saidIn(dossiers, { ...draft, said: { SoMe: '' } }).SoMe).toBe('')
+  expect(saidIn(dossiers, { ...draft, said: { TenMe: '' } })).toMatchObject({ TenMe: '', SoMe: '' })
 })
 
 it('lets only a chosen role cover a typed answer', () => {
-  const draft = { ...emptyDraft, code: '1.1', person: mother, said: { SoMe: '004199000999' } }
-  expect(saidIn(dossiers, draft, nodeState.now_ms).SoMe).toBe('004199000999')
-  expect(saidIn(dossiers, { ...draft, role: 'TenMe' }, nodeState.now_ms).SoMe).toBe(mother.number)
+  const draft = { ...emptyDraft, code: '1.2', person: mother, said: { SoMe: '004199000999' } }
+  expect(saidIn(dossiers, draft).SoMe).toBe('004199000999')
+  expect(saidIn(dossiers, { ...draft, role: 'TenMe' }).SoMe).toBe(mother.number)
 })
 
 const stored = boat({

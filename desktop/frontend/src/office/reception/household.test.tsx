@@ -61,7 +61,8 @@ async function receive(code: string, draft: Partial<Draft> = {}, more: Partial<F
   ]
   const codeLists = { ...schema.code_lists, DanToc: { ...schema.code_lists.Ben, items } } as typeof schema.code_lists
   const api = fakeApi({
-    ...fakeDrafts(keptDraft('reception.dossiers', { ...emptyDraft, code, what: code, person, ...draft })).calls,
+    ...fakeDrafts(keptDraft('reception.dossiers', { ...emptyDraft, code, what: code, person, role: 'TenMe', ...draft }))
+      .calls,
     session: () => Promise.resolve({ ...session, rights: [...session.rights, 'residents'] }),
     schema: () => Promise.resolve({ ...schema, code_lists: codeLists }),
     procedure: () => Promise.resolve({ code, fees: [], other_terms: [], cases: [] } as unknown as Procedure),

@@ -3,6 +3,9 @@ import type { KeyboardEvent } from 'react'
 const isEmpty = ({ type, value, tabIndex, disabled }: HTMLInputElement) =>
   type === 'text' && value === '' && tabIndex >= 0 && !disabled
 
+const isOpenChoice = (input: HTMLInputElement) =>
+  input.type === 'radio' && input.closest('[role="radiogroup"]')?.querySelector(':checked') === null
+
 /** Leaving a list of choices would drop such a text without a word. */
 const matchesNoChoice = (input: HTMLInputElement) =>
   input.value !== '' &&
@@ -20,7 +23,7 @@ export function enterGoesOn(event: KeyboardEvent<HTMLElement>): void {
     if (document.activeElement !== target || !inputs.includes(target)) return
     inputs
       .slice(inputs.indexOf(target) + 1)
-      .find(isEmpty)
+      .find((input) => isEmpty(input) || (isOpenChoice(input) && input.name !== target.name))
       ?.focus()
   })
 }

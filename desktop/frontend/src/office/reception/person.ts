@@ -43,6 +43,9 @@ export function isToCome(typed: string, nowMs: number | null): boolean {
   return day !== null && nowMs !== null && day > officeDay(nowMs)
 }
 
+/** Whether something was typed that is neither a year nor a day of the calendar. */
+export const isNoDay = (typed: string) => typed.trim() !== '' && !isYear(typed) && parseDate(typed) === null
+
 /** What looks like a slip of the finger. It is pointed out once, and then taken as it is. */
 export function slipsOf(person: PersonDraft, receivedMs: number | null, nowMs: number): Slip[] {
   const number = digits(person.number)
@@ -51,9 +54,7 @@ export function slipsOf(person: PersonDraft, receivedMs: number | null, nowMs: n
     ...(number === '' || /^(\d{9}|\d{10}|\d{12}|\d{13}|[A-Za-z]\d{7,8})$/.test(number) ? [] : (['number'] as const)),
     ...(phone === '' || /^0\d{9,10}$/.test(phone) ? [] : (['phone'] as const)),
     ...(isToCome(person.born, nowMs) ? (['born'] as const) : []),
-    ...(person.born.trim() !== '' && !isYear(person.born) && parseDate(person.born) === null
-      ? (['noDay'] as const)
-      : []),
+    ...(isNoDay(person.born) ? (['noDay'] as const) : []),
     ...(receivedMs !== null && receivedMs > nowMs + dayMs / 2 ? (['future'] as const) : []),
     ...(receivedMs !== null && receivedMs < nowMs - 60 * dayMs ? (['old'] as const) : []),
   ]

@@ -1,6 +1,5 @@
 // Who in a household may be a member's husband or wife. A list gives only each member's relation to the head.
 import { folded } from '../../base/format/fold'
-import { readNumber } from './applicant'
 import type { ResidentCard } from '../../people/residents/calls'
 
 /** The relations that marry each other, without accents. */
@@ -27,7 +26,10 @@ function sexOf(member: ResidentCard): string {
   const [female, male] = [/\b(vo|me|dau|gai|chi)\b/, /\b(chong|bo|cha|re|trai|anh)\b/].map((words) =>
     words.test(relationOf(member)),
   )
-  return readNumber(member.number)?.sex ?? (female === male ? '' : female ? 'female' : 'male')
+  // The fourth digit of an identity number is odd for a woman.
+  const digit = /^\d{3}(\d)\d{8}$/.exec(member.number.replace(/[\s.]/g, ''))?.[1]
+  if (digit !== undefined) return Number(digit) % 2 === 1 ? 'female' : 'male'
+  return female === male ? '' : female ? 'female' : 'male'
 }
 
 /** Returns the members of a sex who may be married to one of them. A daughter-in-law has all the grown sons. */

@@ -36,8 +36,6 @@ export type Draft = {
   said: Said
   /** Who the applicant is among the people that the procedure asks about; null until the officer says so. */
   role: string | null
-  /** The role that was shown, with a known age, at the last answer. Correcting the age doesn't take it away. */
-  answeredAs?: string | undefined
   fee: FeeDraft
   /** Which of the terms holds: null for the usual one. */
   term: number | null
@@ -113,15 +111,15 @@ export function withRequiredPapers(procedure: Procedure, draft: Draft): Partial<
   return { here: [...draft.here, ...missingPapers(procedure, { ...draft, waived: false })], waived: false }
 }
 
-/** The answers that follow from who the applicant is. A guessed role replaces nothing that was typed or emptied. */
-export function knownIn(collection: Collection, draft: Draft, nowMs: number): Said {
-  const known = knownAnswers(roleOf(rolesOf(collection, draft.code), draft, nowMs), draft.person)
+/** The answers that follow from who the applicant is. A default role replaces nothing that was typed or emptied. */
+export function knownIn(collection: Collection, draft: Draft): Said {
+  const known = knownAnswers(roleOf(rolesOf(collection, draft.code), draft), draft.person)
   return Object.fromEntries(Object.entries(known).filter(([name]) => draft.role !== null || !(name in draft.said)))
 }
 
 /** All answers to the procedure's questions. A draft that an older program kept has them by the questions' ids. */
-export function saidIn(collection: Collection, draft: Draft, nowMs: number): Said {
-  const known = knownIn(collection, draft, nowMs)
+export function saidIn(collection: Collection, draft: Draft): Said {
+  const known = knownIn(collection, draft)
   const answers = questionsOf(collection, draft.code).map(({ id, field: { name } }) => [
     name,
     known[name] ?? draft.said[name] ?? draft.said[id] ?? '',
@@ -213,7 +211,7 @@ function applicantValues(collection: Collection, { person, hamlet, declined }: D
 /** The node writes the lines of the answers. Those of what is open, or can't be read, are given here. */
 function saidValues(collection: Collection, draft: Draft, nowMs: number): Values {
   const questions = questionsOf(collection, draft.code)
-  const said = saidIn(collection, draft, nowMs)
+  const said = saidIn(collection, draft)
   return {
     ...answerValues(questions, said, nowMs),
     [fields.said]: [
