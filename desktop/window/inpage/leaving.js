@@ -37,8 +37,11 @@ const reload = () =>
     else if (obstacle !== 'typing' || formObjects() || (await agreesToLoseTyping())) location.reload()
   })
 
+// The window's own page has another origin, so it is told the language in the fragment.
+const fragment = (why) => `#${why} ${say('vi', 'en')}`
+
 vungxa.back = (start) => {
-  if (!own) location.replace(`${start}#back ${encodeURIComponent(location.pathname + location.search)}`)
+  if (!own) location.replace(`${start}${fragment('back')} ${encodeURIComponent(location.pathname + location.search)}`)
 }
 
 // Scripts wait while the browser asks its question, so a click on the cross may arrive long after it was meant.
@@ -46,8 +49,8 @@ vungxa.close = (start, askedMs) =>
   oneAtATime(async () => {
     if (Date.now() - askedMs > 5000) return
     if (own) {
-      if (location.hash === '#close') return // A double click must not skip the notice.
-      location.hash = 'close'
+      if (location.hash.startsWith('#close')) return // A double click must not skip the notice.
+      location.hash = fragment('close')
       return location.reload()
     }
     const page = window.vungxaPage
@@ -56,6 +59,6 @@ vungxa.close = (start, askedMs) =>
     try {
       if (obstacle !== 'unreachable') await page.close()
     } finally {
-      location.replace(`${start}#close`) // The window's own page removes the cookies in any case.
+      location.replace(start + fragment('close')) // The window's own page removes the cookies in any case.
     }
   })

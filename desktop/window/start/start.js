@@ -1,10 +1,11 @@
 // The window's own page: shown until the node listens, and when it has ended.
-const english = navigator.language.startsWith('en')
+
+// How the node's page was left: #close or #back, its language, and after #back the address to return to.
+const [why, language = navigator.language, back] = decodeURIComponent(location.hash).split(' ')
+
+const english = language.startsWith('en')
 const say = (vi, en) => (english ? en : vi)
 const at = (id) => document.getElementById(id)
-
-// How the node's page was left: #close, or #back and the address to return to.
-const [why, back] = decodeURIComponent(location.hash).split(' ')
 
 document.documentElement.lang = say('vi', 'en')
 at('open').querySelector('label').textContent = say('Mật khẩu mở dữ liệu trên máy này', "The password of this machine's data")
