@@ -73,12 +73,18 @@ func (c chooser) enter(
 	ctx, cancel := context.WithTimeout(ctx, 30*time.Second)
 	defer cancel()
 	s := &script{ctx: ctx, dir: c.dir}
+	seat, signsIn := seats[in.Body.Role]
+	if signsIn {
+		out.Page, out.Code, s.err = seat.signInCode(ctx, c.dir)
+	}
 	laptop := s.signIn(atLaptop)
+	if in.Body.Offline { // Each sign-in code saves an audit event, which the visitor would take for her unsent work.
+		laptop.awaitReceipts()
+	}
 	laptop.setOffline(in.Body.Offline)
 	laptop.do("DELETE session", "")
-	if seat, signsIn := seats[in.Body.Role]; signsIn && s.err == nil {
-		out.Page, out.Code, err = seat.signInCode(ctx, c.dir)
-		return out, err
+	if signsIn {
+		return out, s.err
 	}
 	province := s.signIn(atProvince)
 	out.Page = province.publicPage() + "/"

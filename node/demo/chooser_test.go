@@ -1,14 +1,18 @@
 package demo
 
 import (
+	"crypto/rand"
 	"log/slog"
 	"net/http"
 	"net/http/httptest"
+	"path/filepath"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/node/places"
 )
 
 func TestTheChooserAnswersOnlyItsOwnPageWithTheSecret(t *testing.T) {
@@ -41,5 +45,17 @@ func TestTheTourListensOnlyOnLoopback(t *testing.T) {
 	if l, err := ListenTour("0.0.0.0:0"); err == nil {
 		l.Close()
 		t.Error("it listens on all addresses")
+	}
+}
+
+func TestTheCentresPageHasThePortAfterTheTours(t *testing.T) {
+	dir := t.TempDir()
+	centre := filepath.Join(dir, Centre.Name)
+	opts := daemon.Options{Rand: rand.Reader, Log: slog.New(slog.DiscardHandler)}
+	testkit.Check(t, Provision(dir, rand.Reader))
+	testkit.Check(t, foundServer(t.Context(), centre, Centre, places.Country, opts))
+	for _, c := range [][2]string{{"127.0.0.1:8700", "127.0.0.1:8709"}, {"127.0.0.1:0", "127.0.0.1:0"}} {
+		testkit.Check(t, Address(dir, c[0]))
+		testkit.Equal(t, "the centre's page", testkit.Must(daemon.ReadConfig(centre)).HTTP, c[1])
 	}
 }

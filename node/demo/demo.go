@@ -270,10 +270,10 @@ func Address(dir, listen string) error {
 			return err
 		}
 	}
-	return nil
+	return addressCentre(filepath.Join(dir, Centre.Name), host, first)
 }
 
-// Free returns an error if a port that Address would assign is in use.
+// Free returns an error if a port that Address would assign to [Nodes] is in use.
 func Free(listen string) error {
 	host, first, err := split(listen)
 	if err != nil || first == 0 {

@@ -8,6 +8,7 @@ import (
 	"io"
 	"net/http"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -154,6 +155,25 @@ func (s *session) version(path string) json.RawMessage { return s.do("GET "+path
 func (s *session) publicPage() string {
 	listens := func(a answer) bool { return a.Port.Serving }
 	return "http://" + s.until(listens, "GET province/public", "").Port.Listen
+}
+
+// awaitReceipts waits until the province has all of this node's saves, unless the node is offline. It gives up after
+// some seconds, because a visitor may have cut a connection further up.
+func (s *session) awaitReceipts() {
+	patience, cancel := context.WithTimeout(s.ctx, 5*time.Second)
+	defer cancel()
+	type peer struct{ Cut bool }
+	for s.err == nil && patience.Err() == nil {
+		var state struct {
+			Peers  []peer
+			Unsent struct{ Count int }
+		}
+		_, s.err = s.send("GET node", "", &state)
+		if state.Unsent.Count == 0 || !slices.Contains(state.Peers, peer{Cut: false}) {
+			return
+		}
+		loop.Sleep(patience, 100*time.Millisecond)
+	}
 }
 
 // setOffline switches all of this node's connections off or on.

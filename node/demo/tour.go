@@ -84,16 +84,44 @@ func HasTour(dir string) (bool, error) {
 	return d.Tour != nil, err
 }
 
-// ListenTour opens the loopback port of the tour's page, which follows those that [Address] assigns.
+// ListenTour opens the loopback port of the tour's page, which follows those of [Nodes]. It fails if the next port, the
+// centre's, is taken.
 func ListenTour(listen string) (net.Listener, error) {
-	host, port, err := split(listen)
+	host, first, err := split(listen)
 	if err != nil {
 		return nil, err
 	}
-	if port != 0 {
-		port += portsWanted
+	page, centre := tourAddresses(host, first)
+	l, err := ports.ListenPage(centre, "--listen")
+	if err != nil {
+		return nil, err
 	}
-	return ports.ListenPage(net.JoinHostPort(host, strconv.Itoa(port)), "--listen")
+	if err := l.Close(); err != nil {
+		return nil, err
+	}
+	return ports.ListenPage(page, "--listen")
+}
+
+// tourAddresses returns where the tour's page and the centre's listen, given the demo's first port.
+func tourAddresses(host string, first int) (page, centre string) {
+	at := func(port int) string { return net.JoinHostPort(host, strconv.Itoa(port)) }
+	if first == 0 {
+		return at(0), at(0)
+	}
+	return at(first + portsWanted), at(first + portsWanted + 1)
+}
+
+// addressCentre assigns the port of the centre's page, if the directory has a demo's centre.
+func addressCentre(dir, host string, first int) error {
+	if !daemon.IsNode(dir) {
+		return nil
+	}
+	c, err := daemon.ReadConfig(dir)
+	if err != nil || !c.Demo {
+		return err
+	}
+	_, c.HTTP = tourAddresses(host, first)
+	return c.Write(dir)
 }
 
 // ServeTour serves the page that chooses a role, until ctx ends. The nodes in dir must be running, with [TourNodes].

@@ -70,9 +70,18 @@ func (r demoCmd) Run(ctx context.Context, c *console) (err error) {
 		return r.interrupted(ctx, c, err)
 	}
 	if !r.JSON {
-		c.say("\nĐã dừng. Lần chạy sau tiếp tục với dữ liệu trong %s.", "\nStopped. The next start continues with the data in %s.", r.Dir)
+		r.sayStopped(c, "\nĐã dừng. Lần chạy sau tiếp tục với dữ liệu trong %[1]s.",
+			"\nStopped. The next start continues with the data in %[1]s.", r.Dir)
 	}
 	return nil
+}
+
+// sayStopped adds the English line for the tour's visitor, who may not know of --lang.
+func (r demoCmd) sayStopped(c *console, vi, en string, args ...any) {
+	if r.Tour {
+		vi += en
+	}
+	c.say(vi, en, args...)
 }
 
 // mayBegin refuses what would leave a directory behind that nobody wanted.
@@ -97,7 +106,8 @@ func (r demoCmd) interrupted(ctx context.Context, c *console, err error) error {
 		return err
 	}
 	if !r.JSON {
-		c.say("\nĐã dừng khi văn phòng mẫu chưa tạo xong. Lần chạy sau sẽ tạo lại.", "\nStopped before the sample office was complete. The next start makes it again.")
+		r.sayStopped(c, "\nĐã dừng khi văn phòng mẫu chưa tạo xong. Lần chạy sau sẽ tạo lại.",
+			"\nStopped before the sample office was complete. The next start makes it again.")
 	}
 	return nil
 }

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"context"
 	"strings"
 	"testing"
 )
@@ -23,6 +24,19 @@ func TestDemoSaysHowLongItsFirstStartTakes(t *testing.T) {
 			if got := out.String(); !strings.Contains(got, want) || want == "" && got != "" {
 				t.Errorf("%+v says %q, want %q", c.command, got, want)
 			}
+		}
+	}
+}
+
+func TestAStoppedTourSaysSoInEnglishToo(t *testing.T) {
+	ctx, stop := context.WithCancel(t.Context())
+	stop()
+	for _, english := range []bool{false, true} {
+		var out strings.Builder
+		err := demoCmd{Tour: true}.interrupted(ctx, &console{out: &out, english: english}, ctx.Err())
+		said := out.String()
+		if err != nil || strings.Count(said, "Stopped") != 1 || strings.Contains(said, "Đã dừng") == english {
+			t.Errorf("with english = %t it says %q, %v", english, said, err)
 		}
 	}
 }

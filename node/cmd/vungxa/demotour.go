@@ -33,7 +33,8 @@ func (r demoCmd) serveTour(ctx context.Context, c *console, nodes []opened) erro
 			return json.NewEncoder(c.out).Encode(map[string]any{"nodes": nodes, "tour": link})
 		}
 		// Someone who reads no Vietnamese doesn't know of --lang yet.
-		c.say("\nBản dùng thử đã sẵn sàng. Hãy mở liên kết này (open this link):\n\n    %s\n\nNhấn Ctrl-C để dừng.",
+		c.say("\nBản dùng thử đã sẵn sàng. Hãy mở liên kết này (open this link):\n\n    %s\n\n"+
+			"Nhấn Ctrl-C để dừng (press Ctrl-C to stop).",
 			"\nThe demo is ready. Open this link:\n\n    %s\n\nPress Ctrl-C to stop.", link)
 		return nil
 	})

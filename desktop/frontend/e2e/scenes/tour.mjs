@@ -25,7 +25,7 @@ const words = {
 }
 
 async function fillAndSave({ page, text }, input) {
-  await input.fill(text)
+  await input.pressSequentially(text)
   await page.keyboard.press('Control+Enter')
   await page.getByRole('heading', { level: 1, name: text }).waitFor()
 }
@@ -48,8 +48,21 @@ const stops = {
     await page.getByRole('button', { name: say.later }).click()
     await page.getByRole('heading', { level: 1, name: `Lan ${say.next}` }).waitFor()
   },
-  laptop: rename,
-  box: rename,
+  async laptop(visit) {
+    await visit.page.getByText(/connection was cut|Đã cắt mạng từ/).waitFor()
+    equal(
+      await visit.page.getByText(/not yet at the province: |\d+ việc đã lưu ở đây, chưa tới tỉnh/).count(),
+      0,
+      'saves wait that she has not made',
+    )
+    await rename(visit)
+  },
+  async box(visit) {
+    await visit.page.context().clearCookies() // A restart of the demo ends her session too.
+    await visit.page.reload()
+    await visit.page.getByRole('link', { name: /^(Return to the tour|Trở lại phần tham quan)$/ }).click()
+    await rename(visit)
+  },
   async merge({ page, names }) {
     const row = (name) => page.locator('[data-conflict-of="ChuHoSo"] tbody tr', { hasText: name })
     await row(names[1]).waitFor()

@@ -1,6 +1,6 @@
 import { fireEvent, screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
-import { beforeEach, expect, it, vi } from 'vitest'
+import { beforeEach, expect, it, onTestFinished, vi } from 'vitest'
 import { Problem } from '../base/api/problem'
 import { readSession, writeSession, type StoredSession } from '../base/api/session'
 import { expire, onSignedOut } from '../testkit/expiry'
@@ -151,4 +151,17 @@ it('leaves the settings when the officer signs out', async () => {
   await gate({ kind: 'in', session })
   await userEvent.click(screen.getByText('out'))
   expect(location.pathname).toBe('/')
+})
+
+it("leads the tour's visitor back to her stop when her session has ended", async () => {
+  const link = 'http://127.0.0.1:8708/tour#key=abc'
+  sessionStorage.setItem('vungxa.tour', JSON.stringify({ link, stop: 'merge' }))
+  onTestFinished(() => sessionStorage.removeItem('vungxa.tour'))
+  await gate({ kind: 'in', session })
+  expect(screen.queryByRole('link')).toBeNull()
+  expire()
+  await screen.findByLabelText('Mật khẩu')
+  expect(screen.getByRole('link', { name: 'Trở lại phần tham quan' }).getAttribute('href')).toContain(
+    `${link}&next=merge`,
+  )
 })

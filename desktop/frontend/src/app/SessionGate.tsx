@@ -21,6 +21,7 @@ import { SignInPage, type Entry } from '../machine/signin/SignInPage'
 import { Steps } from '../machine/signin/Steps'
 import { LockedContext } from '../base/ui/locked'
 import { useIdle } from './idle'
+import { TourReturn } from './tour/TourBar'
 import { askBeforeLeaving, navigate, paths } from '../base/ui/router'
 import { SessionProvider } from '../base/ui/session'
 import { signInCalls } from '../machine/signin/calls'
@@ -173,6 +174,7 @@ export function SessionGate({ api, first, code: firstCode, onSignedOut, children
     return <SetupPage api={api} secret={secret} onFounded={founded} onJoined={joined} />
   return (
     <>
+      {phase.kind !== 'in' && code === null && <TourReturn />}
       {phase.kind !== 'in' && pending !== null && code === null && (
         <Steps
           pending={pending}

@@ -41,3 +41,18 @@ export function TourBar() {
     </aside>
   )
 }
+
+/** Stands above the sign-in page. A visitor has no password, so the tour's page signs her in again where she was. */
+export function TourReturn() {
+  const { t } = useWords(tourTexts)
+  const visit = readVisit()
+  if (visit === null) return null
+  return (
+    <aside className={css.bar} aria-label={t('tour.name')}>
+      <div>{t('tour.noPassword')}</div>
+      <Button component="a" href={`${visit.link}&${withLanguage({ next: visit.stop ?? '' })}`}>
+        {t('tour.return')}
+      </Button>
+    </aside>
+  )
+}

@@ -10,6 +10,8 @@ export default {
     position: 'Step {{n}} of {{of}}: {{title}}',
     type: 'Type:',
     next: 'Next',
+    noPassword: 'The demo needs no password.',
+    return: 'Return to the tour',
     passphrase: "If a page asks for the passphrase of the province's or the centre's key, it is “{{passphrase}}”.",
     overview: 'Roles and steps',
     roles: {

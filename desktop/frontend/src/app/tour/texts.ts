@@ -10,6 +10,8 @@ export const tourTexts = defineTexts({
     position: 'Bước {{n}}/{{of}}: {{title}}',
     type: 'Gõ:',
     next: 'Tiếp',
+    noPassword: 'Bản dùng thử không cần mật khẩu.',
+    return: 'Trở lại phần tham quan',
     passphrase: 'Khi trang hỏi câu mật khẩu của khóa tỉnh hay khóa trung ương, hãy gõ “{{passphrase}}”.',
     overview: 'Các vai và các bước',
     roles: {

@@ -45,6 +45,12 @@ it('opens at the field that the address names, and saves the change', async () =
   await waitFor(() => expect(vi.mocked(api.change).mock.calls[0]?.[2].values).toEqual({ Nguoi3: 'Mỷ' }))
 })
 
+it('replaces the text of the field that the address names by what is typed', async () => {
+  await edit({ at: 'Ten' })
+  await userEvent.keyboard('Sao Hôm')
+  expect(input('Ten')).toHaveProperty('value', 'Sao Hôm')
+})
+
 it('ignores a field that the register does not have', async () => {
   await edit({ at: 'KhongCo' })
   expect(document.activeElement).toBe(input('Ten'))

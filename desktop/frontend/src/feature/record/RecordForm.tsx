@@ -126,6 +126,7 @@ function useFocusOnOpen() {
           ':is(input, textarea):not([type=hidden], [data-generated], [name^=paper], details:not([open]) *)'
         if (named === null) ref.current?.querySelector<HTMLElement>(waiting)?.focus({ preventScroll: true })
         else named.focus()
+        if (named instanceof HTMLInputElement) named.select()
       }),
     [],
   )
