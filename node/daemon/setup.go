@@ -49,6 +49,7 @@ func NewSetup(dir string, opts Options) (*Setup, error) {
 		Page: l.Addr().String(), Founding: foundingConfig(dir, opts), Newcomer: newcomer, Log: opts.Log,
 		FirstSteps:   firstSteps(dir, opts),
 		BackupPlaces: func() []api.StickPlace { return backups.Places(dir, usbdrive.Disks(), home.SameDisk) },
+		CheckPlace:   func(path string) error { return backups.CheckPlace(dir, path, home.SameDisk) },
 	})
 	return &Setup{dir: dir, opts: opts, front: newFront(l, opts.Log), secret: secret, wizard: wizard}, nil
 }

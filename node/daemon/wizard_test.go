@@ -7,6 +7,7 @@ import (
 	"crypto/rand"
 	"errors"
 	"net/http"
+	"net/url"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -50,6 +51,20 @@ func TestTheWizardsDraftIsShownOnlyWithItsLink(t *testing.T) {
 	if values, _ := answer["values"].(map[string]any); values["sheet"] != "000014-006697" {
 		t.Errorf("after a reload: %v", answer)
 	}
+}
+
+func TestTheWizardChecksAPlaceForBackupsBeforeFounding(t *testing.T) {
+	// It isn't parallel, because the wizard takes the default ports.
+	api, secret, _ := wizardAt(t, filepath.Join(t.TempDir(), "office"))
+	drive := testkit.OtherDisk(t)
+	for path, want := range map[string]int{drive: 200, filepath.Join(drive, "ubs"): 404, "usb": 422, t.TempDir(): 422} {
+		request := testkit.Must(http.NewRequest("GET", api+"/setup/backup-places?check="+url.QueryEscape(path), nil))
+		request.Header.Set("X-Vungxa-Setup", secret)
+		response := testkit.Must(http.DefaultClient.Do(request))
+		testkit.Check(t, response.Body.Close())
+		testkit.Equal(t, "the status for "+path, response.StatusCode, want)
+	}
+	testkit.Equal(t, "files on the drive", len(testkit.Must(filepath.Glob(filepath.Join(drive, "*")))), 0)
 }
 
 func TestTheLetterAndTheBackupsArePartOfFounding(t *testing.T) {

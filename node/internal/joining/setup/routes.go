@@ -72,6 +72,17 @@ func (w *Wizard) readLetter(ctx context.Context, _ route.Caller, in *struct{ Bod
 	return SetupAddressee{reached, commune.Code, commune.Name, commune.Province.Name}, nil
 }
 
-func (w *Wizard) backupPlaces(context.Context, route.Caller, *struct{}) (jsontype.List[payload.StickPlace], error) {
+type backupPlacesInput struct {
+	Check string `query:"check" maxLength:"4096" doc:"A directory. The request fails if it is no place for backups."`
+}
+
+func (w *Wizard) backupPlaces(_ context.Context, _ route.Caller, in *backupPlacesInput) (
+	jsontype.List[payload.StickPlace], error,
+) {
+	if in.Check != "" {
+		if err := w.cfg.CheckPlace(in.Check); err != nil {
+			return nil, err
+		}
+	}
 	return w.cfg.BackupPlaces(), nil
 }

@@ -30,7 +30,9 @@ type Config struct {
 	FirstSteps func(context.Context, *home.Self, *keyring.Ring, payload.Founding) error
 	// BackupPlaces returns the disks that could take this machine's backups.
 	BackupPlaces func() []payload.StickPlace
-	Log          *slog.Logger
+	// CheckPlace returns an error if a directory can't take them.
+	CheckPlace func(path string) error
+	Log        *slog.Logger
 }
 
 // Wizard backs the routes of the first start. It implements api.Newcomer.

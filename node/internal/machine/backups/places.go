@@ -12,9 +12,7 @@ import (
 // Places returns the drives that could take the daily backups of a data directory, which needn't exist yet. Those that
 // have held daily backups before come first.
 func Places(dir string, drives []payload.StickPlace, sameDisk func(a, b string) bool) []payload.StickPlace {
-	for !exists(dir) && filepath.Dir(dir) != dir {
-		dir = filepath.Dir(dir)
-	}
+	dir = nearestExisting(dir)
 	var known, others []payload.StickPlace
 	for _, drive := range drives {
 		switch {
@@ -26,6 +24,14 @@ func Places(dir string, drives []payload.StickPlace, sameDisk func(a, b string) 
 		}
 	}
 	return slices.Concat(known, others)
+}
+
+// nearestExisting returns dir, or the closest directory above it that exists.
+func nearestExisting(dir string) string {
+	for !exists(dir) && filepath.Dir(dir) != dir {
+		dir = filepath.Dir(dir)
+	}
+	return dir
 }
 
 func exists(path string) bool {

@@ -211,19 +211,24 @@ func (s *Scheduler) add(plan *schedule, path string) (destination, error) {
 }
 
 func (s *Scheduler) checkPlace(path string) error {
-	if _, err := care.BackupPlace(s.cfg.Node.Dir, path); err != nil {
+	return CheckPlace(s.cfg.Node.Dir, path, s.cfg.SameDisk)
+}
+
+// CheckPlace returns an error if path is no place for the daily backups of the node in dir. It writes nothing.
+func CheckPlace(dir, path string, sameDisk func(a, b string) bool) error {
+	if _, err := care.BackupPlace(dir, path); err != nil {
 		return err
 	}
 	if info, err := drivefs.Place(path).Stat(path); err != nil || !info.IsDir() {
 		return node.Errorf(node.NotFound, "Không có thư mục %s. Hãy cắm ổ đĩa, hoặc tạo thư mục này trước.",
 			"there is no directory %s; connect the disk, or make the directory first", path)
 	}
-	if s.cfg.SameDisk(s.cfg.Node.Dir, path) {
+	if sameDisk(nearestExisting(dir), path) {
 		return node.Errorf(node.Invalid,
 			"%s nằm cùng ổ đĩa với dữ liệu, nên ổ hỏng thì mất cả hai. Hãy chọn một USB hoặc ổ đĩa khác.",
 			"%s is on the same disk as the data, and would be lost with it; choose a USB drive or another disk", path)
 	}
-	return boxkey.At(s.cfg.Node.Dir).CheckBackupPlace(path)
+	return boxkey.At(dir).CheckBackupPlace(path)
 }
 
 // remove forgets the destinations that match. Their backups stay where they are.

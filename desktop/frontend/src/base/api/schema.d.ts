@@ -28407,7 +28407,10 @@ export interface operations {
     };
     "setup-backup-places": {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description A directory. The request fails if it is no place for backups. */
+                check?: string;
+            };
             header?: never;
             path?: never;
             cookie?: never;

@@ -60,6 +60,7 @@ export function OfficeSetup({ api, secret, onFounded }: FoundingProps) {
       if (letter.letter !== '' && letter.asked.data?.reached !== true) navigate(paths.setting('province'))
     },
     officer,
+    backups: backups.trim(),
     machine: communeName,
     submitLabel: t('setup.submit'),
     send: (sheet) =>

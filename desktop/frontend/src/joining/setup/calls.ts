@@ -20,7 +20,9 @@ export const setupCalls = ({ anonymous, knock }: Transport) => ({
     knock(anonymous.POST('/api/v0/setup/letter', { body, ...atSetup(secret) })),
   safeDocument: (secret: string, province: string) =>
     knock(anonymous.POST('/api/v0/setup/safe-document', { body: { province }, ...atSetup(secret) })),
-  backupPlaces: (secret: string) => knock(anonymous.GET('/api/v0/setup/backup-places', atSetup(secret))),
+  /** Fails if `check` names a directory that is no place for backups. */
+  backupPlaces: (secret: string, check = '') =>
+    knock(anonymous.GET('/api/v0/setup/backup-places', { params: { query: { check } }, ...atSetup(secret) })),
   communes: (secret: string, q: string, signal?: AbortSignal) =>
     knock(anonymous.GET('/api/v0/setup/communes', { params: { query: { q } }, ...atSetup(secret), ...until(signal) })),
   enterOffice: (secret: string, body: EnterOrder) =>

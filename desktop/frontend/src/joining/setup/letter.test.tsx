@@ -78,6 +78,20 @@ it('founds nothing with half a letter, or with one that the province refuses', a
   expect(api.checkFirstPassword).not.toHaveBeenCalled()
 })
 
+it('refuses a wrong folder for backups before the sheet, until it is corrected', async () => {
+  const api = fakeApi({
+    setupDraft: () => Promise.resolve({ commune: '01290', communeName: 'Xã Bảo Lâm', backups: '/media/us' }),
+    backupPlaces: (_, check) =>
+      check === '/media/us' ? Promise.reject(new Problem('not_found', 404, 'Không có thư mục.')) : Promise.resolve([]),
+  })
+  await open(api)
+  await enterOfficer()
+  await screen.findByText('Không có thư mục.')
+  expect(screen.queryByText('006697')).toBeNull()
+  await userEvent.type(screen.getByDisplayValue('/media/us'), 'b{Enter}')
+  await screen.findAllByText('006697')
+})
+
 it('reads a letter from a file while the province cannot be reached', async () => {
   const api = fakeApi({ readLetter: vi.fn(() => Promise.resolve({ ...baoLam, reached: false })) })
   const { container } = await open(api)

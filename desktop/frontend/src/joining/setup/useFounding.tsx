@@ -18,6 +18,8 @@ type Officer = { name: string; password: string }
 
 type Options = FoundingProps & {
   officer: Officer
+  /** The directory for daily backups, which is checked with the password. */
+  backups?: string
   /** What the recovery sheet calls the machine. */
   machine: string
   submitLabel: string
@@ -49,7 +51,14 @@ function useKeptSheet(api: Api): ReturnType<typeof useSheet> {
 }
 
 /** `atSheet` is true once the password is accepted. */
-export function useFoundingSteps({ api, secret, onFounded, officer, send }: Omit<Options, 'machine' | 'submitLabel'>) {
+export function useFoundingSteps({
+  api,
+  secret,
+  onFounded,
+  officer,
+  backups = '',
+  send,
+}: Omit<Options, 'machine' | 'submitLabel'>) {
   const { t } = useWords(setupTexts)
   const [step, setStep] = useDraft('step')
   const found = useMutation({
@@ -61,7 +70,10 @@ export function useFoundingSteps({ api, secret, onFounded, officer, send }: Omit
     onSuccess: (signedIn) => onFounded(signedIn),
   })
   const check = useMutation({
-    mutationFn: (asked: Officer) => api.with(setupCalls).checkFirstPassword(secret, asked),
+    mutationFn: async (asked: Officer) => {
+      if (backups !== '') await api.with(setupCalls).backupPlaces(secret, backups)
+      return api.with(setupCalls).checkFirstPassword(secret, asked)
+    },
     onSuccess: ({ guessable }) => {
       if (guessable) return
       found.reset()
