@@ -1,4 +1,4 @@
-import { screen, within } from '@testing-library/react'
+import { screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import type { Schemas } from '../../base/api/calls'
@@ -188,6 +188,18 @@ it("offers the leader's code for a machine as soon as it is marked", async () =>
   await userEvent.click(await screen.findByRole('button', { name: 'Mã đăng nhập của Thắng' }))
   await screen.findByText('AAAA-BBBB-CCCC')
   expect(api.officerCode).toHaveBeenCalledWith('thang', 'PC 1')
+})
+
+it('asks for no code when the main machine is marked', async () => {
+  const machines = [{ device: 'Hộp', name: 'Hộp', marked: false, self: true, all_keys: false }]
+  const marking = { offices: [{ encrypts: false, province: false, machines }], exposed: 0, waiting: [] }
+  const markMachine = vi.fn<FakeApi['markMachine']>().mockResolvedValue(marking)
+  await draw(<MarkingPage />, { api: office('Hộp', { marking: () => Promise.resolve(marking), markMachine }) })
+  await userEvent.click(await screen.findByRole('button', { name: /^Đánh dấu.* Hộp$/ }))
+  await screen.findByText(/^Máy đã đánh dấu không nhận mật khẩu chung/)
+  await userEvent.type(document.querySelector('input[name=password]') as HTMLElement, 'mật khẩu{Enter}')
+  await waitFor(() => expect(screen.queryByRole('dialog')).toBeNull())
+  expect(markMachine).toHaveBeenCalledOnce()
 })
 
 it('leads from an accepted list straight to the slips of the new officers', async () => {

@@ -122,7 +122,10 @@ function MarkDialog({ office, machine, close }: { office: Office; machine: Machi
   const api = useApi(restrictedCalls)
   const [password, setPassword] = useState('')
   const marked = atProvince(office) || !machine.marked
-  const needsCodes = useSetting(passwordsCalls, 'sharedPasswords').data?.shares === true && marked
+  const passwords = useSetting(passwordsCalls, 'sharedPasswords').data
+  const endsSharing = passwords?.shares === true && marked
+  // No shared password has ever unlocked the main machine, so whoever could unlock it still can.
+  const needsCodes = endsSharing && !passwords.machines.some(({ device, main }) => main && device === machine.device)
   const change = useWrite([], () => api.markMachine(machine.device, { marked, password }), {
     onSuccess: () => {
       if (!needsCodes) close()
@@ -143,7 +146,7 @@ function MarkDialog({ office, machine, close }: { office: Office; machine: Machi
     >
       <p>{t(`restricted.${effect}`)}</p>
       {!office.encrypts && <p>{t('restricted.markFirst')}</p>}
-      {needsCodes && <p>{t('slips.marked.before')}</p>}
+      {endsSharing && <p>{t('slips.marked.before')}</p>}
       <PasswordInput
         label={t('lost.password')}
         name="password"
