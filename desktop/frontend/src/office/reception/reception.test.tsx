@@ -227,7 +227,7 @@ it.each(['099196000123', '0900 000 001'])('takes the visitor at "%s", and skips 
 
 it('takes a visitor by name once she is marked', async () => {
   await openWithVisitors(visitor)
-  await userEvent.keyboard('lo thi hoa')
+  await userEvent.paste('lo thi hoa') // Slow typing would first show a list for half the name, which Enter ignores.
   await screen.findByRole('option', { name: /Bản Mới/ })
   await userEvent.keyboard('{ArrowDown}{Enter}')
   expect(input('person-number').value).toBe(visitor.number)
