@@ -6,7 +6,7 @@ SEEDS ?= 100
 CUTS ?= 10000
 
 .PHONY: fuzz sim year pairs kill9 powercut update-cuts bitflips cuts submissions lapsed machines crdt-million crdt-explore
-.PHONY: planted mutate read-documents compare-signatures
+.PHONY: forks planted mutate read-documents compare-signatures
 
 FUZZTIME ?= 30s
 fuzz: ## fuzz each decoder for FUZZTIME (30s), or those in the folder FUZZIN
@@ -21,6 +21,10 @@ year: SEEDS = 2
 year: ## play a year in the life of a province with SEEDS (2) seeds from SEED, and with further ones until FOR (such as 1h) is over
 	@$(WORKSHOP)/in-memory.sh go test -tags integration -count=1 -vet=off -timeout 0 -run '^TestYear$$' -v ./node/systemtest \
 	  -seed $(SEED) -years $(SEEDS) -years-for $(or $(FOR),0)
+
+forks: ## put a laptop's disk image back ten times from SEED, and work while each fork is resolved
+	@$(WORKSHOP)/in-memory.sh go test -tags integration,ondemand -count=1 -vet=off -timeout 0 \
+	  -run '^TestWorkDuringRepeatedForks$$' -v ./node/systemtest -seed $(SEED)
 
 pairs: ## run all pairs of actions apart on two machines, and some triples from SEED; ONLY names subjects or one trial
 	@$(WORKSHOP)/in-memory.sh go test -tags integration -count=1 -vet=off -timeout 0 -run '^TestPairs$$' -v ./node/daemon \

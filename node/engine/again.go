@@ -68,7 +68,9 @@ func (e *Engine) saveAgain(places again, moved movedIDs, a *ledger.Aside) error 
 		if cites := (crdt.Cite{Epoch: a.Cite[0], Index: a.Cite[1]}); cites.Compare(w.log.Cite) > 0 {
 			w.entry.Cites = cites
 		}
-		if w.entry.Ops = places.ops(entry, a); len(w.entry.Ops) > 0 {
+		// It still means the histories that its author saw, so it is judged by its pins as a peer's entry is.
+		w.entry.Pins, w.saving = entry.Pins, false
+		if w.entry.Ops = places.seenBy(entry, a, w.held).ops(entry); len(w.entry.Ops) > 0 {
 			if done.Into, err = wire.EncodePositions([]crdt.Pos{w.entry.Pos()}); err != nil {
 				return err
 			}
@@ -82,46 +84,57 @@ func (e *Engine) saveAgain(places again, moved movedIDs, a *ledger.Aside) error 
 	return err
 }
 
-// ops returns the operations of a set-aside entry, rewritten for saving it again; of is its stored form. It omits those
-// that were erased by law.
-func (places again) ops(entry *crdt.Entry, of *ledger.Aside) (ops []crdt.Op) {
+// asideAt returns the set-aside entry that a save means by a position, or nil if it means the stored entry.
+type asideAt func(crdt.Pos) *ledger.Aside
+
+// seenBy resolves the positions that a set-aside entry names; of is its stored form. In its own log it means its own
+// history. Another log may have forked earlier, so there its pin tells whether it means the winning history.
+func (places again) seenBy(entry *crdt.Entry, of *ledger.Aside, held crdt.Held) asideAt {
+	meansStored := map[crdt.LogID]bool{of.LogID(): true}
+	for _, pin := range entry.Pins {
+		hash, ok := held(pin.Log, pin.Seq)
+		meansStored[pin.Log] = ok && hash == pin.Hash
+	}
+	return func(p crdt.Pos) *ledger.Aside {
+		all := places[p]
+		if i := slices.IndexFunc(all, func(a *ledger.Aside) bool { return a.First == of.First }); i >= 0 {
+			return all[i]
+		}
+		if len(all) == 0 || meansStored[p.Log] {
+			return nil
+		}
+		return all[0]
+	}
+}
+
+// ops returns the operations of a set-aside entry, rewritten for saving it again. It omits those that were erased by
+// law.
+func (at asideAt) ops(entry *crdt.Entry) (ops []crdt.Op) {
 	for _, op := range entry.Ops {
 		if op.Erased != (crdt.Hash{}) {
 			continue
 		}
 		op.Key = crdt.Key{}
 		if made := (crdt.Pos{Log: op.Record.Dot.Log, Seq: op.Record.Dot.Seq}); !op.Record.ByKey() {
-			if a := places.at(made, of); a != nil {
+			if a := at(made); a != nil {
 				op.Record.Dot.Log = crdt.BranchName(made.Log, a.First)
 			}
 		}
-		if a := places.at(op.Made, of); a != nil {
+		if a := at(op.Made); a != nil {
 			op.Made = a.SavedAt()
 		}
-		op.Over = places.today(op.Over, of)
+		op.Over = at.today(op.Over)
 		ops = append(ops, op)
 	}
 	return ops
 }
 
-// at returns the set-aside entry at a position, preferring the one from the same history as of.
-func (places again) at(p crdt.Pos, of *ledger.Aside) *ledger.Aside {
-	all := places[p]
-	if i := slices.IndexFunc(all, func(a *ledger.Aside) bool { return a.First == of.First }); i >= 0 {
-		return all[i]
-	}
-	if len(all) == 0 || p.Log == of.LogID() {
-		return nil
-	}
-	return all[0]
-}
-
 // today translates positions for a repeated save. A position past the fork becomes two: the fork point, and the
 // position at which its entry was saved again.
-func (places again) today(over []crdt.Pos, of *ledger.Aside) (all []crdt.Pos) {
+func (at asideAt) today(over []crdt.Pos) (all []crdt.Pos) {
 	furthest := map[crdt.LogID]uint64{}
 	for _, p := range over {
-		a := places.at(p, of)
+		a := at(p)
 		if a == nil {
 			furthest[p.Log] = max(furthest[p.Log], p.Seq)
 			continue

@@ -146,3 +146,46 @@ func TestAnEditOfAnUnambiguousRecordDoesNotWaitForItsPin(t *testing.T) {
 		}
 	})
 }
+
+// giveWayIn makes p take the winner's history of the log that the winner writes.
+func (p *peer) giveWayIn(winner *peer) {
+	p.t.Helper()
+	if err := p.GiveWay(winner.currentLog()); err != nil {
+		p.t.Fatal(err)
+	}
+	p.pullOwn(winner)
+}
+
+func TestAnEditThatLosesASecondForkStaysWithTheWinnerOfTheFirst(t *testing.T) {
+	original := laptops(t)("maker")
+	once := original.twin()
+	won := original.create(map[string]any{"subject": "Forgotten", "note": "Open"})
+	once.create(map[string]any{"subject": "New"})
+	once.giveWayIn(original)
+	twice := once.twin()
+	once.create(map[string]any{"subject": "Forgotten too"})
+	twice.saveAll(setNote(won, "Closed"))
+	twice.giveWayIn(once)
+	if got := twice.get(won).Values; got["subject"] != "Forgotten" || got["note"] != "Closed" || len(twice.inbox()) > 0 {
+		t.Errorf("the edited record has %v, and the inbox %+v", got, twice.inbox())
+	}
+	twice.sound()
+}
+
+// Both machines of an office were put back, and one edits what the other has created since.
+func TestAnEditThatIsSavedAgainStaysOutOfTheWinnerOfAColleaguesFork(t *testing.T) {
+	at := laptops(t)
+	maker, editor := at("maker"), at("editor")
+	makerBack, editorBack := maker.twin(), editor.twin()
+	won := maker.create(map[string]any{"subject": "Forgotten"})
+	editor.create(map[string]any{"subject": "Forgotten too"})
+	lost := makerBack.create(map[string]any{"subject": "New"})
+	editorBack.pull(makerBack)
+	editorBack.saveAll(setNote(lost, "Closed"))
+	editorBack.giveWayIn(maker)
+	editorBack.giveWayIn(editor)
+	if got, items := editorBack.get(won).Values, editorBack.inbox(); got["note"] != nil || len(items) != 1 {
+		t.Errorf("the other record has %v, and the inbox %+v; want the edit there", got, items)
+	}
+	editorBack.sound()
+}

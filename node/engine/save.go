@@ -265,8 +265,16 @@ func (w *writer) finish() error {
 }
 
 // encode returns the entry's wire encoding, after setting its key and the hashes that pin the entries it refers to.
+// A pin that the entry has already keeps its hash.
 func (w *writer) encode() ([]byte, error) {
-	w.entry.Pins = w.entry.PinsOf(w.held)
+	w.entry.Pins = w.entry.PinsOf(func(log crdt.LogID, seq uint64) (crdt.Hash, bool) {
+		for _, pin := range w.entry.Pins {
+			if pin.Log == log && pin.Seq == seq {
+				return pin.Hash, true
+			}
+		}
+		return w.held(log, seq)
+	})
 	if w.failed != nil {
 		return nil, w.failed
 	}

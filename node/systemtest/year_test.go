@@ -78,6 +78,8 @@ type year struct {
 	register definitions.Definition // the province's own
 	words    int                    // how many were made
 
+	alwaysForks bool // every directory is put back as a disk image, and then works alone
+
 	centre     *yearMachine
 	thinOffice *yearOffice
 

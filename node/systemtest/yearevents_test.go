@@ -153,7 +153,7 @@ func (y *year) rollBack(m *yearMachine, replace func()) {
 	if m.office != nil {
 		y.giveNumbers(m)
 		y.settle(m.office)
-		if y.plan.IntN(2) == 0 {
+		if y.plan.IntN(2) == 0 || y.alwaysForks {
 			y.say("it works alone at first")
 			others = slices.DeleteFunc(y.machines(), func(other *yearMachine) bool {
 				return other == m || other.office != nil && other.office != m.office
@@ -198,7 +198,7 @@ func (y *year) restoreBackup(m *yearMachine) {
 // putBack puts a directory back, either as a copy, which the node notices, or as a disk image, which it can't.
 func (y *year) putBack(m *yearMachine) {
 	const marker = "store.made" // A node recognises a copy by this file.
-	asImage := y.plan.IntN(2) == 0
+	asImage := y.plan.IntN(2) == 0 || y.alwaysForks
 	y.say("%s has its directory put back (as a disk image: %v)", m.name, asImage)
 	y.rollBack(m, func() {
 		old := y.copyOf(m.image.dir)
