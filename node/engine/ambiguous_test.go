@@ -6,6 +6,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node/store"
 )
@@ -123,6 +124,26 @@ func TestAnEditWhoseAwaitedPinWasDroppedIsMergedAtTheNextStart(t *testing.T) {
 	reader.close()
 	reader.open()
 	reader.wantMerged("after a start", editor)
+}
+
+func TestAnEditStaysOutIfTheEntryThatRefutedItsPinIsDamaged(t *testing.T) {
+	at := laptops(t)
+	original, editor, reader := at("maker"), at("editor"), at("reader")
+	putBack := original.twin()
+	for range 3 {
+		original.create(map[string]any{"subject": "Forgotten"})
+	}
+	id := putBack.create(map[string]any{"subject": "New"})
+	putBack.saveAll(setNote(id, "Open"))
+	editor.pull(putBack)
+	editor.saveAll(setNote(id, "Closed"))
+	reader.pullOwn(original, editor)
+	reader.spoilEntry(original.ownLog(crdt.ClassRecords), 2)
+	reader.close()
+	reader.open()
+	if got := reader.get(id).Values; got["note"] != nil {
+		t.Errorf("the edit went into another record: %v", got)
+	}
 }
 
 // The pinned entry may never come, for example because the peers refuse it.

@@ -64,28 +64,33 @@ func (b *batch) comesLate(entry *crdt.Entry, i int) (bool, error) {
 // tellsMaker reports whether the entry that created the record of operation i belongs to the stored history of its log,
 // and not to the other side of a fork. That is always so for a local save in progress.
 func (b *batch) tellsMaker(entry *crdt.Entry, i int) (bool, error) {
-	op := &entry.Ops[i]
-	if b.saving {
+	pin, pinned := makerPin(entry, i)
+	if b.saving || !pinned {
 		return true, nil
 	}
+	if hash, held := b.held(pin.Log, pin.Seq); held || b.failed != nil {
+		return hash == pin.Hash || hash == (crdt.Hash{}), b.failed
+	}
+	// What hasn't come is taken for the same history, unless two records are known to have had this id. The winning
+	// history may end before the pinned position, so waiting for a refutation isn't enough then.
+	if ambiguous, err := ledger.IsAmbiguous(b.tx, &entry.Ops[i]); !ambiguous || err != nil {
+		return true, err
+	}
+	return isCompacted(b.tx) // Such a node couldn't rebuild the record when the pin is confirmed.
+}
+
+// makerPin returns the entry's pin that covers the creation of operation i's record, if it has one.
+func makerPin(entry *crdt.Entry, i int) (pin crdt.Pin, ok bool) {
+	op := &entry.Ops[i]
 	made := crdt.Pos{Log: op.Record.Dot.Log, Seq: op.Record.Dot.Seq}
 	if op.Record.ByKey() {
 		made = op.Made
 	}
 	at := slices.IndexFunc(entry.Pins, func(p crdt.Pin) bool { return p.Log == made.Log && p.Seq >= made.Seq })
 	if at < 0 {
-		return true, nil
+		return crdt.Pin{}, false
 	}
-	pin := entry.Pins[at]
-	if hash, held := b.held(pin.Log, pin.Seq); held || b.failed != nil {
-		return hash == pin.Hash || hash == (crdt.Hash{}), b.failed
-	}
-	// What hasn't come is taken for the same history, unless two records are known to have had this id. The winning
-	// history may end before the pinned position, so waiting for a refutation isn't enough then.
-	if ambiguous, err := ledger.IsAmbiguous(b.tx, op); !ambiguous || err != nil {
-		return true, err
-	}
-	return isCompacted(b.tx) // Such a node couldn't rebuild the record when the pin is confirmed.
+	return entry.Pins[at], true
 }
 
 // noteLates marks the operations that came too late for the snapshot's records, and unmarks those that its records

@@ -48,7 +48,7 @@ func (e *Engine) checkPins() (err error) {
 	return e.makeAnew()
 }
 
-// mergeConfirmed rebuilds the records of the late operations that their pins no longer keep out. checkPins misses them
+// mergeConfirmed rebuilds the records of the late operations whose pins the stored logs confirm. checkPins misses them
 // if the pinned entry came with a repair, filled a hole, or arrived under an older program.
 func (e *Engine) mergeConfirmed() error {
 	confirmed := map[ledger.RecordName]bool{}
@@ -64,11 +64,11 @@ func (e *Engine) mergeConfirmed() error {
 		b := e.newBatch(tx, e.authorities(), e.authorities())
 		for _, w := range lates {
 			b.authority(w.entry.Log.Scope).Complete(w.entry)
-			told, err := b.tellsMaker(w.entry, w.index)
-			if err != nil {
-				return err
+			pin, pinned := makerPin(w.entry, w.index)
+			if !pinned {
+				continue
 			}
-			if told {
+			if hash, held := b.held(pin.Log, pin.Seq); held && hash == pin.Hash {
 				confirmed[ledger.RecordOf(&w.entry.Ops[w.index])] = true
 			}
 		}
