@@ -1,6 +1,7 @@
 package osfile
 
 import (
+	"errors"
 	"os"
 	"path/filepath"
 	"testing"
@@ -10,7 +11,7 @@ import (
 // os.Open shares no right to delete, just as a scanner may not.
 func TestRenameOutlastsAnotherHandle(t *testing.T) {
 	for _, held := range []string{"from", "to"} {
-		dir := t.TempDir()
+		dir := flatTempDir(t)
 		from, to := filepath.Join(dir, "from"), filepath.Join(dir, "to")
 		for _, name := range []string{from, to} {
 			if err := os.WriteFile(name, []byte(name), 0o600); err != nil {
@@ -34,7 +35,25 @@ func TestRenameOutlastsAnotherHandle(t *testing.T) {
 }
 
 func TestADirectoryIsFlushed(t *testing.T) {
-	if err := flushDir(t.TempDir()); err != nil {
+	if err := flushDir(flatTempDir(t)); err != nil {
 		t.Error(err)
 	}
+}
+
+// flatTempDir is t.TempDir for a directory that holds only files. Wine 8 lacks a call that os.RemoveAll makes.
+func flatTempDir(t *testing.T) string {
+	dir, err := os.MkdirTemp("", "osfile")
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() {
+		files, err := os.ReadDir(dir)
+		for _, file := range files {
+			err = errors.Join(err, os.Remove(filepath.Join(dir, file.Name())))
+		}
+		if err := errors.Join(err, os.Remove(dir)); err != nil {
+			t.Error(err)
+		}
+	})
+	return dir
 }
