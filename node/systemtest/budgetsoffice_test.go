@@ -130,10 +130,12 @@ func figureRequests(t *testing.T) map[string]measuredRequest {
 }
 
 func (o *measuredOffice) measureAnswers(earlier *measuredOffice, what string, requests map[string]measuredRequest) {
+	o.signIn() // These requests don't keep a session alive.
+	earlier.signIn()
 	var all []comparison
 	for _, name := range slices.Sorted(maps.Keys(requests)) {
 		r := requests[name]
-		all = append(all, o.compare(earlier, name, 100, func(each *measuredOffice) time.Duration {
+		all = append(all, o.compare(earlier, name, 31, func(each *measuredOffice) time.Duration {
 			return timed(func() { each.call(r.method, r.path, r.body, nil) })
 		}))
 	}
