@@ -17,5 +17,9 @@ mkfifo "$dir/in"
 exec 3>"$dir/in"
 until [ -s "$dir/says" ]; do kill -0 $! && sleep 0.1; done
 page=$(sed -n 's/.*"setup":"\([^"#]*\).*/\1/p' "$dir/says")
-script=$(curl -fsS "$page" | sed -n 's/.*src="\([^"]*\.js\)".*/\1/p')
-echo "the page's script: $(curl -fsS "${page%/}$script" | wc -c) bytes"
+scripts=$(curl -fsS "$page" | grep -oP 'src="\K[^"]*\.js(?=")')
+for script in $scripts; do
+  curl -fsS -o "$dir/script" "${page%/}$script"
+  [ -s "$dir/script" ]
+  echo "the page's script $script: $(wc -c <"$dir/script") bytes"
+done
