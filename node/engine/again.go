@@ -88,7 +88,7 @@ func (e *Engine) saveAgain(places again, moved movedIDs, a *ledger.Aside) error 
 type asideAt func(crdt.Pos) *ledger.Aside
 
 // seenBy resolves the positions that a set-aside entry names; of is its stored form. In its own log it means its own
-// history. Another log may have forked earlier, so there its pin tells whether it means the winning history.
+// history. Another log may have forked earlier, so there its pin shows whether it means the winning history.
 func (places again) seenBy(entry *crdt.Entry, of *ledger.Aside, held crdt.Held) asideAt {
 	meansStored := map[crdt.LogID]bool{of.LogID(): true}
 	for _, pin := range entry.Pins {
