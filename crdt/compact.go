@@ -7,7 +7,7 @@ import (
 
 // Compact discards the record's history at or below the floor, which every counted device already has. It returns false
 // if the whole record can be dropped: it was deleted, the deletion had seen all its writes, and all of it is at or
-// below the floor.
+// below the floor. A record with a random name is always kept: [Entry.Late] couldn't tell that it had been dropped.
 //
 // The caller must have every entry below the newest floor, and up to the heads of that floor's checkpoint. These
 // include all that a counted device wrote before acknowledging the floor, so no write can still arrive that a deletion
@@ -30,7 +30,7 @@ func (r *Record) Compact(floor []Pos) (keep bool) {
 	}
 	maps.DeleteFunc(r.Sets, func(_ uint32, set map[string]Cell) bool { return len(set) == 0 })
 	maps.DeleteFunc(r.Cells, func(_ uint32, c Cell) bool { return c.empty() })
-	if is, _ := r.Existence(); is != Deleted {
+	if is, _ := r.Existence(); is != Deleted || r.Ref.IsRandom() {
 		return len(r.Cells) > 0 || len(r.Sets) > 0
 	}
 	r.all(func(c Cell) {
@@ -139,7 +139,7 @@ func restores(w Write) bool { return present([]Write{w}) && len(w.Over) > 0 }
 // are at or below the floor. It can't be restored, but its values can be saved as a new record.
 func (r *Record) Closed(floor []Pos) bool {
 	made := r.Cells[FieldExistence]
-	return !present(made.Writes) && len(made.Writes) > 0 && made.below(floor)
+	return !r.Ref.IsRandom() && !present(made.Writes) && len(made.Writes) > 0 && made.below(floor)
 }
 
 // Late reports whether operation i, on a record that isn't stored here, arrives too late: the record was created at or
@@ -157,7 +157,7 @@ func (e *Entry) Late(i int, floor []Pos) bool {
 }
 
 // Makes reports whether operation i needs no earlier entry for its record to exist, because this entry creates the
-// record, by a dot or by its key.
+// record, by its own dot or by a key. It is false for a random name, which doesn't tell where its record was created.
 func (e *Entry) Makes(i int) bool {
 	op := &e.Ops[i]
 	if op.Record.ByKey() {

@@ -129,7 +129,8 @@ func (e *Entry) Records() int {
 	return len(names)
 }
 
-// Named returns the highest seq that the entry's operations refer to in each other log, sorted by log.
+// Named returns the highest seq that the entry's operations refer to in each other log, sorted by log. The wire
+// format lays out pins by it, so it includes the random dots of records, which never get a pin.
 func (e *Entry) Named() []Pos {
 	highest := map[LogID]uint64{}
 	add := func(l LogID, seq uint64) {

@@ -34,7 +34,7 @@ const (
 	ClassBulk    Class = 3 // imports and history
 )
 
-// ClassBranch is set in the class of a name made by [BranchName]. No entry can be written under such a name.
+// ClassBranch is set in the class of a name made by [BranchName] or [Entry.RandomRef]. No entry has such a class.
 const ClassBranch Class = 0x80
 
 // LogID names a log. It has one writer.

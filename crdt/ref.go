@@ -5,11 +5,12 @@ import (
 	"encoding/binary"
 	"encoding/hex"
 	"fmt"
+	"slices"
 )
 
-// Ref names a record: by the dot of the operation that created it, or, in
-// collections with a natural key, by a hash of (scope, collection, key), so
-// that two offices importing one file make one record. Just one is set.
+// Ref names a record by a dot or, if it has a natural key, by a hash of (scope, collection, key), so that two offices
+// importing one file make one record. Just one is set. A new record's dot is random (see [Entry.RandomRef]). Releases
+// up to 1.0.0 use the dot of the creating operation, which comes again if a disk image is put back.
 type Ref struct {
 	Dot   Dot
 	Key   [16]byte
@@ -31,10 +32,28 @@ func RefByKey(scope Scope, collection, key string) Ref {
 	return Ref{Key: [16]byte(h.Sum(nil)), Scope: scope}
 }
 
+// randomSeq is set in the seq of a random dot. No log gets that long.
+const randomSeq = 1 << 63
+
+// RandomRef returns the name for a record that the entry's next operation creates, given bytes that were drawn for this
+// entry. Its dot has 63 random bits as its seq, and lies in the entry's log with [ClassBranch] set, so no release takes
+// it for the position of an entry. The entry's predecessor and stamp are mixed in, because a virtual machine that
+// resumes from a snapshot may draw the same bytes again.
+func (e *Entry) RandomRef(random [8]byte) Ref {
+	sum := sha256.Sum256(binary.BigEndian.AppendUint64(slices.Concat(random[:], e.Prev[:]), uint64(e.Stamp)))
+	dot := e.Dot(len(e.Ops))
+	dot.Log.Class |= ClassBranch
+	dot.Seq = randomSeq | binary.BigEndian.Uint64(sum[:])
+	return Ref{Dot: dot}
+}
+
+// IsRandom reports whether the name comes from [Entry.RandomRef], and so means one record in every history of a log.
+func (r Ref) IsRandom() bool { return r.Dot.Log.Class&ClassBranch != 0 && r.Dot.Seq >= randomSeq }
+
 // ByKey reports whether the record is named by a natural key.
 func (r Ref) ByKey() bool { return r.Key != [16]byte{} }
 
-// ID returns the hash of the record's scope and its key or creation dot. Because the scope is included, an entry can't
+// ID returns the hash of the record's scope and its key or dot. Because the scope is included, an entry can't
 // name a record of another scope, whatever key it makes up.
 func (r Ref) ID() RecordID {
 	h := sha256.New()

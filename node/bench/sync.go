@@ -41,8 +41,8 @@ var SyncLines = []string{lineRuler, lineLAN, lineSlow, lineSatellite, lineDrive}
 // Budgets of syncing, in bytes with IP and UDP headers; they are the thin link's.
 const (
 	budgetIdle   = 256
-	budgetEdit   = 160 + 130
-	budgetSaves  = 2000
+	budgetEdit   = 200 + 130
+	budgetSaves  = 9262 / 2 // half of Automerge's on a LAN
 	savesOffline = 300
 	savesRecords = 100 // that these are spread over
 )

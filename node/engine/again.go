@@ -12,9 +12,9 @@ import (
 )
 
 // When this device's side of a forked log loses, the device saves those entries again in its current logs, with their
-// original values, times and authors. A record created on the losing side gets a new id, because the winning side may
-// have created one at the same position. The id is that of its dot in a log that nobody can write (crdt.BranchName).
-// Links from the same history follow it to that id (relink.go).
+// original values, times, authors and ids. Only a positional id from the losing side is replaced, because the winning
+// side may have created a record at the same position. The new id is that of its dot in a log that nobody can write
+// (crdt.BranchName). Links from the same history follow it to that id (relink.go).
 
 // again indexes this device's set-aside entries by their original position.
 type again map[crdt.Pos][]*ledger.Aside
@@ -151,7 +151,7 @@ func (at asideAt) today(over []crdt.Pos) (all []crdt.Pos) {
 	return all
 }
 
-// EachSavedAgain calls f with each record that this device created on the losing side of a fork and has saved again:
+// EachSavedAgain calls f with each record that this device has saved again under a new id after losing a fork:
 // with the id that it had there, the time in its creation's stamp (see RuleMadeMS), and its id now.
 func (e *Engine) EachSavedAgain(f func(former crdt.RecordID, madeMS int64, now crdt.RecordID)) error {
 	return e.eachCreatedAgain(func(former, now crdt.Ref, madeMS int64) { f(former.ID(), madeMS, now.ID()) })

@@ -31,7 +31,12 @@ func (e *Engine) GiveWay(s *wire.Segment) error {
 	}
 	undo := e.remember()
 	err = e.cfg.Store.Update(func(tx *store.Tx) error {
-		if e.writes(s.Log) {
+		// The entries are saved again in an empty log. Behind newer edits, they would supersede those unseen.
+		current, err := tx.Log(e.ownLog(s.Log.Class))
+		if err != nil {
+			return err
+		}
+		if e.writes(s.Log) || s.Log.Device == e.cfg.Device && current.Head.Seq > 0 {
 			if err := e.newIncarnation(tx); err != nil {
 				return err
 			}
@@ -59,6 +64,9 @@ func (e *Engine) settlePartings() error {
 		if err := e.arrival.ForgetReceipts(p.LogID(), p.At); err != nil {
 			return err
 		}
+		if err := e.markSavedWithLosing(p); err != nil {
+			return fmt.Errorf("find the saves made on the losing history of log %v: %w", p.LogID(), err)
+		}
 		if err := e.makeAnew(); err != nil {
 			return err
 		}
@@ -66,6 +74,49 @@ func (e *Engine) settlePartings() error {
 			return fmt.Errorf("merge the edits made on another history of log %v: %w", p.LogID(), err)
 		}
 		if err := e.cfg.Store.Update(func(tx *store.Tx) error { return tx.DeleteLocal(ledger.KindParting, p.LogID().String()) }); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// pinsPastFork reports whether an entry pins a forked log past its fork point.
+func pinsPastFork(entry *crdt.Entry, p ledger.Parting) bool {
+	return slices.ContainsFunc(entry.Pins, func(pin crdt.Pin) bool { return pin.Log == p.LogID() && pin.Seq > p.At })
+}
+
+// markSavedWithLosing marks for rebuilding the records that were saved together with one that the losing history wrote.
+// A save has one pin for all its records, so its claims on that log no longer count in any of them.
+func (e *Engine) markSavedWithLosing(p ledger.Parting) error {
+	others := map[ledger.RecordName]bool{}
+	err := e.cfg.Store.View(func(tx *store.Tx) error {
+		return tx.Locals(ledger.KindAnew, func(place string, _ []byte) error {
+			r, err := tx.RecordAt([]byte(place))
+			if err != nil || r == nil {
+				return unlessDamaged(err)
+			}
+			ops, _, err := e.allWritten(tx, r.Collection, r.Ref.ID(), true)
+			for _, w := range ops {
+				if pinsPastFork(w.entry, p) {
+					for _, name := range ledger.RecordsOf(w.entry) {
+						others[name] = true
+					}
+				}
+			}
+			return unlessDamaged(err)
+		})
+	})
+	if err != nil {
+		return err
+	}
+	return e.markAnew(others)
+}
+
+// markAnew marks records for makeAnew.
+func (e *Engine) markAnew(records map[ledger.RecordName]bool) error {
+	for name := range records {
+		mark := func(tx *store.Tx) error { return tx.PutLocal(ledger.KindAnew, string(name.Place()), []byte{}) }
+		if err := e.cfg.Store.Update(mark); err != nil {
 			return err
 		}
 	}
@@ -139,11 +190,10 @@ func (e *Engine) retryLates(p ledger.Parting) error {
 	if err != nil {
 		return err
 	}
-	pastFork := func(pin crdt.Pin) bool { return pin.Log == p.LogID() && pin.Seq > p.At }
 	for _, w := range lates {
 		err := e.transact(func(b *batch) error {
 			b.authority(w.entry.Log.Scope).Complete(w.entry)
-			if !slices.ContainsFunc(w.entry.Pins, pastFork) {
+			if !pinsPastFork(w.entry, p) {
 				return b.failed
 			}
 			op := &w.entry.Ops[w.index]

@@ -83,10 +83,9 @@ func (e *Engine) bookEntry(
 	entry := closing.Entry{Register: c, ID: r.Ref.ID(), Values: values, Known: sync.OnceValue(r.Known)}
 	entry.At = func(seen []crdt.Pos) map[string]any {
 		covered := func(p crdt.Pos) bool { return crdt.Covers(seen, p) }
-		// A record that was saved again after a fork is named after a log that nobody writes.
-		namesItsCreation := !r.Ref.ByKey() && r.Ref.Dot.Log.Class&crdt.ClassBranch == 0
-		if namesItsCreation && !covered(crdt.Pos{Log: r.Ref.Dot.Log, Seq: r.Ref.Dot.Seq}) {
-			return nil
+		existence := r.Cells[crdt.FieldExistence]
+		if !r.Ref.ByKey() && len(existence.Over) == 0 && !slices.ContainsFunc(existence.Known(), covered) {
+			return nil // It was created later, so its history needn't be read.
 		}
 		if !slices.ContainsFunc(entry.Known(), func(p crdt.Pos) bool { return !covered(p) }) {
 			return values

@@ -47,7 +47,7 @@ func TestSavesAreKeptWhateverTheClockSays(t *testing.T) {
 // A clock in 1970 or in 2099 makes nothing old, and one that leaps while entries are dropped
 // changes nothing of what goes: that was decided at the beginning.
 func TestCompactionWhateverTheClockSays(t *testing.T) {
-	p := testEngine(t, "box", identity.RoleBox, map[crdt.Device]identity.Role{})
+	p := oldIDEngine(t, "box", identity.RoleBox, map[crdt.Device]identity.Role{})
 	id := p.create(map[string]any{"subject": "a"})
 	for i := range compactEntries + 1 {
 		p.edit(id, "", map[string]any{"note": fmt.Sprint(i)})

@@ -40,8 +40,8 @@ func (p *peer) compact() int {
 // stays, the next entries come, and whoever asks for what is gone is told.
 func TestCompactionDropsWhatEveryoneHas(t *testing.T) {
 	others := map[crdt.Device]identity.Role{}
-	box, laptop := testEngine(t, "box", identity.RoleBox, others), testEngine(t, "laptop", identity.RoleLaptop, others)
-	hub := testEngine(t, "hub", identity.RoleHub, others)
+	box, laptop := oldIDEngine(t, "box", identity.RoleBox, others), oldIDEngine(t, "laptop", identity.RoleLaptop, others)
+	hub := oldIDEngine(t, "hub", identity.RoleHub, others)
 	id := box.create(map[string]any{"subject": "Một", "received": testNow.UnixMilli()})
 	gone := box.create(map[string]any{"subject": "Xoá"})
 	box.edit(id, "", map[string]any{"subject": "Hai"})
@@ -94,7 +94,7 @@ func TestCompactionDropsWhatEveryoneHas(t *testing.T) {
 // is shown to a person.
 func TestLateEntriesGoToTheInbox(t *testing.T) {
 	others := map[crdt.Device]identity.Role{}
-	box, away := testEngine(t, "box", identity.RoleBox, others), testEngine(t, "away", identity.RoleLaptop, others)
+	box, away := oldIDEngine(t, "box", identity.RoleBox, others), oldIDEngine(t, "away", identity.RoleLaptop, others)
 	id := box.create(map[string]any{"subject": "Việc"})
 	away.pull(box)
 	box.change(Change{Record: &id, Delete: true})
@@ -121,8 +121,8 @@ func TestLateEntriesGoToTheInbox(t *testing.T) {
 // deleted: what comes first of it is kept, whatever comes later.
 func TestWhoLacksWhatLiesBelowTheFloorJudgesNothing(t *testing.T) {
 	others := map[crdt.Device]identity.Role{}
-	box, laptop := testEngine(t, "box", identity.RoleBox, others), testEngine(t, "laptop", identity.RoleLaptop, others)
-	fresh := testEngine(t, "fresh", identity.RoleLaptop, others)
+	box, laptop := oldIDEngine(t, "box", identity.RoleBox, others), oldIDEngine(t, "laptop", identity.RoleLaptop, others)
+	fresh := oldIDEngine(t, "fresh", identity.RoleLaptop, others)
 	id := box.create(map[string]any{"subject": "Một"})
 	laptop.pull(box)
 	laptop.edit(id, "", map[string]any{"subject": "Hai"})
@@ -142,7 +142,7 @@ func TestWhoLacksWhatLiesBelowTheFloorJudgesNothing(t *testing.T) {
 // said: one that was in 2020 loses nothing early.
 func TestRetentionCountsFromTheWitness(t *testing.T) {
 	others := map[crdt.Device]identity.Role{}
-	box, laptop := testEngine(t, "box", identity.RoleBox, others), testEngine(t, "laptop", identity.RoleLaptop, others)
+	box, laptop := oldIDEngine(t, "box", identity.RoleBox, others), oldIDEngine(t, "laptop", identity.RoleLaptop, others)
 	box.now = testNow.AddDate(-6, 0, 0)
 	box.create(map[string]any{"subject": "Việc"})
 	laptop.pull(box)

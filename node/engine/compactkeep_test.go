@@ -13,7 +13,7 @@ import (
 
 // A record that can't be read keeps its entries, of which it is made anew.
 func TestCompactionKeepsTheEntriesOfADamagedRecord(t *testing.T) {
-	box := testEngine(t, "box", identity.RoleBox, map[crdt.Device]identity.Role{})
+	box := oldIDEngine(t, "box", identity.RoleBox, map[crdt.Device]identity.Role{})
 	id := box.create(map[string]any{"subject": "Một"})
 	box.create(map[string]any{"subject": "Khác"})
 	box.checkpoint((&province{}).floor(box))
@@ -81,7 +81,7 @@ func TestCompactionKeepsWhatNobodyHasLookedAt(t *testing.T) {
 // A record that can't hold what an entry says is noted, and the entry is all there is
 // of it.
 func TestCompactionKeepsWhatARecordCouldNotHold(t *testing.T) {
-	box := testEngine(t, "box", identity.RoleBox, map[crdt.Device]identity.Role{})
+	box := oldIDEngine(t, "box", identity.RoleBox, map[crdt.Device]identity.Role{})
 	id := box.create(map[string]any{"subject": "Một"})
 	if err := box.overfull(crdt.Pos{Log: box.ownLog(crdt.ClassRecords), Seq: 1}, ledger.RecordName{Collection: "cases", ID: id}); err != nil {
 		t.Fatal(err)
@@ -95,7 +95,7 @@ func TestCompactionKeepsWhatARecordCouldNotHold(t *testing.T) {
 
 // Nothing is old because the clock of this device says 2099.
 func TestRetentionNeedsTheHubsClock(t *testing.T) {
-	box := testEngine(t, "box", identity.RoleBox, map[crdt.Device]identity.Role{})
+	box := oldIDEngine(t, "box", identity.RoleBox, map[crdt.Device]identity.Role{})
 	box.create(map[string]any{"subject": "Một"})
 	h := &province{ms: testNow.UnixMilli()}
 	box.checkpoint(h.floor(box))

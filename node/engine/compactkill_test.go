@@ -16,7 +16,7 @@ import (
 // nothing that contradicts itself; the next compaction goes on from there. A kill
 // within a piece is one within a transaction.
 func TestKilledInACompaction(t *testing.T) {
-	box := testEngine(t, "box", identity.RoleBox, map[crdt.Device]identity.Role{})
+	box := oldIDEngine(t, "box", identity.RoleBox, map[crdt.Device]identity.Role{})
 	id := box.create(map[string]any{"subject": "Một"})
 	for i := range 3 * compactEntries {
 		box.edit(id, "", map[string]any{"subject": "Hai", "note": time.Duration(i).String()})

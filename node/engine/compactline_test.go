@@ -37,8 +37,8 @@ func (n *townsman) replica() *replica.Replica {
 func TestAnOldStickIsReadAfterCompaction(t *testing.T) {
 	others := map[crdt.Device]identity.Role{}
 	w := newTown(t)
-	laptop := w.join("laptop", testEngine(t, "laptop", identity.RoleLaptop, others))
-	box := w.join("box", testEngine(t, "box", identity.RoleBox, others))
+	laptop := w.join("laptop", oldIDEngine(t, "laptop", identity.RoleLaptop, others))
+	box := w.join("box", oldIDEngine(t, "box", identity.RoleBox, others))
 	for _, n := range []*townsman{laptop, box} {
 		for _, m := range []*townsman{laptop, box} {
 			if _, err := n.directory.Add(m.certificate); err != nil {
@@ -81,9 +81,9 @@ func TestAnOldStickIsReadAfterCompaction(t *testing.T) {
 func TestALapsedLaptopHasSignedMeanwhile(t *testing.T) {
 	others := map[crdt.Device]identity.Role{}
 	w := newTown(t)
-	laptop := w.join("laptop", testEngine(t, "laptop", identity.RoleLaptop, others))
-	colleague := w.join("colleague", testEngine(t, "colleague", identity.RoleLaptop, others))
-	box := w.join("box", testEngine(t, "box", identity.RoleBox, others))
+	laptop := w.join("laptop", oldIDEngine(t, "laptop", identity.RoleLaptop, others))
+	colleague := w.join("colleague", oldIDEngine(t, "colleague", identity.RoleLaptop, others))
+	box := w.join("box", oldIDEngine(t, "box", identity.RoleBox, others))
 	for i := range 3 {
 		box.create(map[string]any{"subject": fmt.Sprint("Chung ", i)})
 	}
@@ -117,10 +117,10 @@ func TestAStickBringsWhatTheBoxHasCompacted(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			others := map[crdt.Device]identity.Role{}
 			w := newTown(t)
-			laptop := w.join("laptop", testEngine(t, "laptop", identity.RoleLaptop, others))
-			box := w.join("box", testEngine(t, "box", identity.RoleBox, others))
-			hub := w.join("hub", testEngine(t, "hub", identity.RoleHub, others))
-			colleague := w.join("colleague", testEngine(t, "colleague", identity.RoleLaptop, others))
+			laptop := w.join("laptop", oldIDEngine(t, "laptop", identity.RoleLaptop, others))
+			box := w.join("box", oldIDEngine(t, "box", identity.RoleBox, others))
+			hub := w.join("hub", oldIDEngine(t, "hub", identity.RoleHub, others))
+			colleague := w.join("colleague", oldIDEngine(t, "colleague", identity.RoleLaptop, others))
 			write := func() {
 				box.create(map[string]any{"subject": "Hộp"})
 				colleague.create(map[string]any{"subject": "Đồng nghiệp"})
@@ -174,9 +174,9 @@ func TestAStickBringsWhatTheBoxHasCompacted(t *testing.T) {
 func TestWhoWaitsForTheProvinceHasTheBoxesReceipt(t *testing.T) {
 	others := map[crdt.Device]identity.Role{}
 	w := newTown(t)
-	laptop := w.join("laptop", testEngine(t, "laptop", identity.RoleLaptop, others))
-	colleague := w.join("colleague", testEngine(t, "colleague", identity.RoleLaptop, others))
-	box := w.join("box", testEngine(t, "box", identity.RoleBox, others))
+	laptop := w.join("laptop", oldIDEngine(t, "laptop", identity.RoleLaptop, others))
+	colleague := w.join("colleague", oldIDEngine(t, "colleague", identity.RoleLaptop, others))
+	box := w.join("box", oldIDEngine(t, "box", identity.RoleBox, others))
 	box.create(map[string]any{"subject": "Hộp"})
 	colleague.create(map[string]any{"subject": "Đồng nghiệp"})
 	w.meet(colleague, box, toTheEnd)
@@ -237,9 +237,9 @@ func (n *townsman) read(from *townsman) {
 func TestALineAfterASnapshot(t *testing.T) {
 	others := map[crdt.Device]identity.Role{}
 	w := newTown(t)
-	hub := w.join("hub", testEngine(t, "hub", identity.RoleHub, others))
-	box := w.join("box", testEngine(t, "box", identity.RoleBox, others))
-	old := w.join("old", testEngine(t, "old", identity.RoleLaptop, others))
+	hub := w.join("hub", oldIDEngine(t, "hub", identity.RoleHub, others))
+	box := w.join("box", oldIDEngine(t, "box", identity.RoleBox, others))
+	old := w.join("old", oldIDEngine(t, "old", identity.RoleLaptop, others))
 	for i := range 3 {
 		box.create(map[string]any{"subject": fmt.Sprint("Đầu ", i)})
 	}
@@ -250,7 +250,7 @@ func TestALineAfterASnapshot(t *testing.T) {
 	}
 	w.meet(box, hub, toTheEnd)
 	records, floor := box.snapshotOf()
-	fresh := w.join("fresh", testEngine(t, "fresh", identity.RoleBox, others))
+	fresh := w.join("fresh", oldIDEngine(t, "fresh", identity.RoleBox, others))
 	if err := fresh.InstallSnapshot(t.Context(), each(records), floor); err != nil {
 		t.Fatal(err)
 	}

@@ -54,7 +54,10 @@ type Config struct {
 	// nil. Its errors are those of identity.Directory.VerifySeal.
 	CheckSeal func(crdt.LogID, wire.Seal) error
 	Now       func() time.Time
-	Rand      io.Reader // for incarnations, salts and temporary codes
+	Rand      io.Reader // for incarnations, salts, records' ids and temporary codes
+	// PositionalIDs names a new record by its position in the log, as releases up to 1.0.0 do. Such an id can come
+	// twice, so this is only for testing what those releases have stored.
+	PositionalIDs bool
 	// Doubted reports whether Now is in doubt. A save carries Now's time while it is, or while the stamps are ahead of
 	// it. If Doubted is nil, the stamp is a save's only time.
 	Doubted func() bool

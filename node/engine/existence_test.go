@@ -154,7 +154,7 @@ func TestPoliciesReadTheSameWrites(t *testing.T) {
 
 // A deletion that everyone holds is final: a restore is refused, and says what to do.
 func TestARestoreThatComesTooLate(t *testing.T) {
-	box := testEngine(t, "box", identity.RoleBox, map[crdt.Device]identity.Role{})
+	box := oldIDEngine(t, "box", identity.RoleBox, map[crdt.Device]identity.Role{})
 	id := box.create(map[string]any{"subject": "Đã xoá"})
 	if _, err := box.Upsert(context.Background(), "nhập", "cases", []Row{{Key: "1", Values: map[string]any{"subject": "Nhập"}}}, false); err != nil {
 		t.Fatal(err)
@@ -191,7 +191,7 @@ func TestARestoreThatComesTooLate(t *testing.T) {
 // It stays final when the province was restored from a backup of before: what the floor had
 // passed then, others may have forgotten.
 func TestADeletionStaysFinalWhenTheFloorGoesVoid(t *testing.T) {
-	box := testEngine(t, "box", identity.RoleBox, map[crdt.Device]identity.Role{})
+	box := oldIDEngine(t, "box", identity.RoleBox, map[crdt.Device]identity.Role{})
 	id := box.create(map[string]any{"subject": "Đã xoá"})
 	box.change(Change{Record: &id, Delete: true})
 	h := &province{ms: testNow.UnixMilli()}

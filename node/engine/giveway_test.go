@@ -18,7 +18,7 @@ import (
 func parted(t *testing.T) (laptop, box *peer, other *wire.Segment) {
 	t.Helper()
 	others := map[crdt.Device]identity.Role{}
-	laptop, box = testEngine(t, "laptop", identity.RoleLaptop, others), testEngine(t, "box", identity.RoleBox, others)
+	laptop, box = oldIDEngine(t, "laptop", identity.RoleLaptop, others), oldIDEngine(t, "box", identity.RoleBox, others)
 	twin := laptop.twin()
 	twin.create(map[string]any{"subject": "Khác"})
 	for i := range 3 {
@@ -128,8 +128,8 @@ func TestGivingWayMergesEditsMadeOnTheWinningHistory(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			others := map[crdt.Device]identity.Role{}
-			box := testEngine(t, "box", identity.RoleBox, others)
-			laptop := testEngine(t, "laptop", identity.RoleLaptop, others)
+			box := oldIDEngine(t, "box", identity.RoleBox, others)
+			laptop := oldIDEngine(t, "laptop", identity.RoleLaptop, others)
 			id, unrelated := box.create(map[string]any{"subject": "Cũ"}), box.create(map[string]any{"subject": "Khác"})
 			putBack := box.twin()
 			if c.madeBefore {
@@ -176,7 +176,7 @@ func TestGivingWayMergesEditsMadeOnTheWinningHistory(t *testing.T) {
 // or after the entries that show this.
 func TestAnEditOnAnotherHistoryReadsTheSameInAnyOrder(t *testing.T) {
 	others := map[crdt.Device]identity.Role{}
-	at := func(name string) *peer { return testEngine(t, name, identity.RoleLaptop, others) }
+	at := func(name string) *peer { return oldIDEngine(t, name, identity.RoleLaptop, others) }
 	maker, editor, before, after := at("maker"), at("editor"), at("before"), at("after")
 	id := maker.create(map[string]any{"subject": "Chung", "note": "không"})
 	before.pull(maker)

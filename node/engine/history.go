@@ -141,12 +141,13 @@ func (h *history) open(cursor string) error {
 	if err != nil {
 		return err
 	}
-	if ref := h.record.Ref; !ref.ByKey() && !h.older {
+	if ref := h.record.Ref; !ref.ByKey() && !h.older { // Nothing may be left of the log that created it.
+		ref.Dot.Log.Class &^= crdt.ClassBranch
 		l, err := h.tx.Log(ref.Dot.Log)
 		if err != nil {
 			return err
 		}
-		h.older = l.Dropped.Seq >= ref.Dot.Seq
+		h.older = l.Dropped.Seq > 0
 	}
 	return h.seek(cursor)
 }
@@ -224,7 +225,7 @@ func (h *history) page(limit int) (History, error) {
 
 // take consumes and returns the newest remaining entry that wrote the record, across all logs, or nil at the end.
 func (h *history) take() (*crdt.Entry, error) {
-	var remaining []crdt.Write
+	var remaining, creations []crdt.Write
 	for _, t := range h.logs {
 		for t.next == nil && t.left > 0 {
 			entry, err := h.read(t, t.seqs[t.left-1])
@@ -239,12 +240,19 @@ func (h *history) take() (*crdt.Entry, error) {
 		if t.next == nil {
 			continue
 		}
+		if t.left == 1 && slices.ContainsFunc(t.next.Ops, h.isCreation) {
+			creations = append(creations, writeOf(t.next))
+			continue
+		}
 		remaining = append(remaining, writeOf(t.next))
 		h.record.EachWrite(func(_ uint32, _ string, w crdt.Write) { // What its log had seen before, it has seen too.
 			if w.Dot.Log == t.log.ID && w.Dot.Seq < t.next.Seq && len(w.Over) > 0 {
 				remaining = append(remaining, w)
 			}
 		})
+	}
+	if len(remaining) == 0 {
+		remaining = creations
 	}
 	if len(remaining) == 0 {
 		return nil, nil
@@ -254,6 +262,12 @@ func (h *history) take() (*crdt.Entry, error) {
 	entry := newest.next
 	newest.next, newest.left = nil, newest.left-1
 	return entry, nil
+}
+
+// isCreation reports whether an operation is the creation that every other save of the record has seen, whatever the
+// clocks say. A record with a natural key has none, because several machines may create it.
+func (h *history) isCreation(op crdt.Op) bool {
+	return op.Field == crdt.FieldExistence && len(op.Over) == 0 && op.Record == h.record.Ref && !op.Record.ByKey()
 }
 
 // writeOf returns a write that stands for a whole entry, with all that the entry is known to have seen.

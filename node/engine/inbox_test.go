@@ -65,7 +65,7 @@ func TestDeletedRecordsAreListed(t *testing.T) {
 // pages with what it says, and settled.
 func TestWhatWaitsIsCountedAndSettled(t *testing.T) {
 	others := map[crdt.Device]identity.Role{}
-	box, away := testEngine(t, "box", identity.RoleBox, others), testEngine(t, "away", identity.RoleLaptop, others)
+	box, away := oldIDEngine(t, "box", identity.RoleBox, others), oldIDEngine(t, "away", identity.RoleLaptop, others)
 	var ids []crdt.RecordID
 	for i := range 3 {
 		ids = append(ids, box.create(map[string]any{"subject": fmt.Sprint("Việc ", i)}))
@@ -77,7 +77,7 @@ func TestWhatWaitsIsCountedAndSettled(t *testing.T) {
 	for i, id := range ids {
 		away.edit(id, "", map[string]any{"subject": fmt.Sprint("Trễ ", i), "note": "xem lại"})
 	}
-	early := testEngine(t, "early", identity.RoleLaptop, others) // it holds what the box will have forgotten
+	early := oldIDEngine(t, "early", identity.RoleLaptop, others) // it holds what the box will have forgotten
 	early.pull(box)
 	early.ingest(pieces(away)...)
 	if w := early.waits(); w != (Waiting{Edited: 3}) {

@@ -32,9 +32,9 @@ func comeBack(t *testing.T, boxFirst bool) {
 	const shared, disputed, deleted, forgotten = 40, 7, 4, 3
 	others := map[crdt.Device]identity.Role{}
 	w := newTown(t)
-	box := w.join("box", testEngine(t, "box", identity.RoleBox, others))
-	laptop := w.join("laptop", testEngine(t, "laptop", identity.RoleLaptop, others))
-	hub := w.join("hub", testEngine(t, "hub", identity.RoleHub, others))
+	box := w.join("box", oldIDEngine(t, "box", identity.RoleBox, others))
+	laptop := w.join("laptop", oldIDEngine(t, "laptop", identity.RoleLaptop, others))
+	hub := w.join("hub", oldIDEngine(t, "hub", identity.RoleHub, others))
 	var ids []crdt.RecordID
 	for i := range shared {
 		ids = append(ids, box.create(map[string]any{"subject": fmt.Sprint("Chung ", i), "note": "đầu"}))

@@ -13,7 +13,7 @@ import (
 // An operation marked as late stays late. When entries are merged again no others become late, because it is no longer
 // known whether their record existed when they arrived.
 func (b *batch) late(r *crdt.Record, entry *crdt.Entry, i int) (bool, error) {
-	if entry.Makes(i) {
+	if entry.Makes(i) || r.Ref.IsRandom() {
 		return false, nil
 	}
 	if b.floor == nil {
@@ -65,7 +65,7 @@ func (b *batch) comesLate(entry *crdt.Entry, i int) (bool, error) {
 // and not to the other side of a fork. That is always so for a local save in progress.
 func (b *batch) tellsMaker(entry *crdt.Entry, i int) (bool, error) {
 	pin, pinned := makerPin(entry, i)
-	if b.saving || !pinned {
+	if b.saving || !pinned || fitsAnyHistory(&entry.Ops[i]) {
 		return true, nil
 	}
 	if hash, held := b.held(pin.Log, pin.Seq); held || b.failed != nil {
@@ -77,6 +77,13 @@ func (b *batch) tellsMaker(entry *crdt.Entry, i int) (bool, error) {
 		return true, err
 	}
 	return isCompacted(b.tx) // Such a node couldn't rebuild the record when the pin is confirmed.
+}
+
+// fitsAnyHistory reports whether an operation belongs in its record whichever side of a fork created that. Under a
+// natural key a removal, such as of an officer's role, goes to the inbox: it would lose to what is saved again.
+func fitsAnyHistory(op *crdt.Op) bool {
+	removes := (op.Field == crdt.FieldExistence || op.Kind == crdt.Set) && !slices.Equal(op.Value, []byte{crdt.True})
+	return op.Record.IsRandom() || op.Record.ByKey() && !removes
 }
 
 // makerPin returns the entry's pin that covers the creation of operation i's record, if it has one.

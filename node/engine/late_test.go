@@ -14,7 +14,7 @@ import (
 // anew, and whoever edited them.
 func TestRecordsAtAFloorAreMadeAnew(t *testing.T) {
 	others := map[crdt.Device]identity.Role{}
-	box, laptop := testEngine(t, "box", identity.RoleBox, others), testEngine(t, "laptop", identity.RoleLaptop, others)
+	box, laptop := oldIDEngine(t, "box", identity.RoleBox, others), oldIDEngine(t, "laptop", identity.RoleLaptop, others)
 	id := box.create(map[string]any{"subject": "Một"})
 	box.create(map[string]any{"subject": "Hai"})
 	laptop.pull(box)
@@ -39,7 +39,7 @@ func TestRecordsAtAFloorAreMadeAnew(t *testing.T) {
 // A device that hears of a floor before it has anything takes in what made the floor.
 func TestANewDeviceHearsTheFloorFirst(t *testing.T) {
 	others := map[crdt.Device]identity.Role{}
-	box, fresh := testEngine(t, "box", identity.RoleBox, others), testEngine(t, "fresh", identity.RoleLaptop, others)
+	box, fresh := oldIDEngine(t, "box", identity.RoleBox, others), oldIDEngine(t, "fresh", identity.RoleLaptop, others)
 	box.create(map[string]any{"subject": "Một"})
 	box.create(map[string]any{"subject": "Hai"})
 	fresh.checkpoint((&province{}).floor(box))
@@ -53,7 +53,7 @@ func TestANewDeviceHearsTheFloorFirst(t *testing.T) {
 // late is a box that has compacted a deleted record away, and a device with an edit of it.
 func late(t *testing.T) (box, away *peer, id crdt.RecordID) {
 	others := map[crdt.Device]identity.Role{}
-	box, away = testEngine(t, "box", identity.RoleBox, others), testEngine(t, "away", identity.RoleLaptop, others)
+	box, away = oldIDEngine(t, "box", identity.RoleBox, others), oldIDEngine(t, "away", identity.RoleLaptop, others)
 	id = box.create(map[string]any{"subject": "Việc"})
 	away.pull(box)
 	box.change(Change{Record: &id, Delete: true})
@@ -104,7 +104,7 @@ func TestASnapshotJudgesByItsOwnFloor(t *testing.T) {
 // It says so of what comes later, too, though no checkpoint that is held has that floor.
 func TestASnapshotsFloorIsKept(t *testing.T) {
 	box, away, id := late(t)
-	fresh := testEngine(t, "fresh", identity.RoleLaptop, box.others)
+	fresh := oldIDEngine(t, "fresh", identity.RoleLaptop, box.others)
 	fresh.install(box.snapshotOf())
 	own := fresh.create(map[string]any{"subject": "Của máy mới"})
 	fresh.close()

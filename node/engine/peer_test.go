@@ -71,6 +71,7 @@ type peer struct {
 	views    []func(views.Source) (views.View, error)
 	now      time.Time
 	others   map[crdt.Device]identity.Role
+	oldIDs   bool                                         // see Config.PositionalIDs
 	opened   byte                                         // how often
 	onStep   func(ctx context.Context, name string) error // of work behind the office
 }
@@ -80,6 +81,16 @@ var testNow = time.Date(2026, 11, 23, 9, 0, 0, 0, time.FixedZone("", 7*3600))
 func testEngine(t *testing.T, name string, role identity.Role, others map[crdt.Device]identity.Role) *peer {
 	t.Helper()
 	p := newPeer(t, name, role, t.TempDir(), others)
+	p.open()
+	t.Cleanup(p.close)
+	return p
+}
+
+// oldIDEngine is like testEngine, but gives new records the ids that releases up to 1.0.0 give.
+func oldIDEngine(t *testing.T, name string, role identity.Role, others map[crdt.Device]identity.Role) *peer {
+	t.Helper()
+	p := newPeer(t, name, role, t.TempDir(), others)
+	p.oldIDs = true
 	p.open()
 	t.Cleanup(p.close)
 	return p
@@ -116,7 +127,7 @@ func (p *peer) openWith(yaml string) {
 		p.t.Fatal(err)
 	}
 	p.Bare, err = BareOn(s, p.key, Config{
-		Erasures: p.erasures, Forget: p.forget, Series: p.series, Views: p.views,
+		Erasures: p.erasures, Forget: p.forget, Series: p.series, Views: p.views, PositionalIDs: p.oldIDs,
 		Pack: pack, Role: p.role, Scopes: []crdt.Scope{testScope},
 		RoleOf: func(d crdt.Device) (identity.Role, bool) { r, ok := p.others[d]; return r, ok },
 		Now:    func() time.Time { return p.now },
@@ -276,6 +287,7 @@ func (p *peer) twin() *peer {
 		p.t.Fatal(err)
 	}
 	c := &peer{t: p.t, key: p.key, device: p.device, role: p.role, dir: dir, now: p.now, others: p.others, opened: 100} // draws otherwise
+	c.oldIDs = p.oldIDs
 	p.open()
 	c.open()
 	p.t.Cleanup(c.close)

@@ -49,7 +49,8 @@ func (e *Engine) checkPins() (err error) {
 }
 
 // mergeConfirmed rebuilds the records of the late operations whose pins the stored logs confirm. checkPins misses them
-// if the pinned entry came with a repair, filled a hole, or arrived under an older program.
+// if the pinned entry came with a repair, filled a hole, or arrived under an older program. Those programs also kept
+// out edits that need no confirmation.
 func (e *Engine) mergeConfirmed() error {
 	confirmed := map[ledger.RecordName]bool{}
 	err := e.cfg.Store.View(func(tx *store.Tx) error {
@@ -68,7 +69,7 @@ func (e *Engine) mergeConfirmed() error {
 			if !pinned {
 				continue
 			}
-			if hash, held := b.held(pin.Log, pin.Seq); held && hash == pin.Hash {
+			if hash, held := b.held(pin.Log, pin.Seq); held && hash == pin.Hash || fitsAnyHistory(w.op()) {
 				confirmed[ledger.RecordOf(&w.entry.Ops[w.index])] = true
 			}
 		}
@@ -77,11 +78,8 @@ func (e *Engine) mergeConfirmed() error {
 	if unlessDamaged(err) != nil {
 		return fmt.Errorf("check the pins of late saves: %w", err)
 	}
-	for name := range confirmed {
-		mark := func(tx *store.Tx) error { return tx.PutLocal(ledger.KindAnew, string(name.Place()), []byte{}) }
-		if err := e.cfg.Store.Update(mark); err != nil {
-			return err
-		}
+	if err := e.markAnew(confirmed); err != nil {
+		return err
 	}
 	return e.makeAnew()
 }

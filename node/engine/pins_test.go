@@ -15,7 +15,7 @@ import (
 // laptops returns a function that makes laptops of one office.
 func laptops(t *testing.T) func(name string) *peer {
 	others := map[crdt.Device]identity.Role{}
-	return func(name string) *peer { return testEngine(t, name, identity.RoleLaptop, others) }
+	return func(name string) *peer { return oldIDEngine(t, name, identity.RoleLaptop, others) }
 }
 
 // saveAll makes changes to the cases in one save.

@@ -2,7 +2,7 @@ package engine
 
 import "github.com/vungxa/vungxa/crdt"
 
-// A record that is saved again after a fork gets a new id, and its former id may name a record of the winning history.
+// A positional id is replaced when its record is saved again, and may then name a record of the winning history.
 // So a value of the losing history that is a former id is replaced too, or it would link to that other record.
 
 // movedIDs gives the encoded new id for an encoded former one.

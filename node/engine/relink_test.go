@@ -77,7 +77,7 @@ func TestLinksFollowARecordThatIsSavedAgain(t *testing.T) {
 		"across a crash": (*peer).giveWayAndCrash,
 	} {
 		t.Run(name, func(t *testing.T) {
-			winner := testEngine(t, "box", identity.RoleBox, map[crdt.Device]identity.Role{})
+			winner := oldIDEngine(t, "box", identity.RoleBox, map[crdt.Device]identity.Role{})
 			before := winner.create(map[string]any{"subject": "Old meeting"})
 			loser := winner.twin()
 			won := winner.create(map[string]any{"subject": "First meeting"})
@@ -104,7 +104,7 @@ func TestLinksFollowARecordThatIsSavedAgain(t *testing.T) {
 }
 
 func TestALinkToTheWinnerOfAnEarlierForkStays(t *testing.T) {
-	winner := testEngine(t, "box", identity.RoleBox, map[crdt.Device]identity.Role{})
+	winner := oldIDEngine(t, "box", identity.RoleBox, map[crdt.Device]identity.Role{})
 	loser := winner.twin()
 	won := winner.create(map[string]any{"subject": "First meeting"})
 	loser.create(map[string]any{"subject": "Second meeting"})
@@ -126,7 +126,7 @@ func TestALinkToTheWinnerOfAnEarlierForkStays(t *testing.T) {
 }
 
 func TestSavingAgainGoesOnAfterAnEarlierForkWasCompacted(t *testing.T) {
-	winner := testEngine(t, "box", identity.RoleBox, map[crdt.Device]identity.Role{})
+	winner := oldIDEngine(t, "box", identity.RoleBox, map[crdt.Device]identity.Role{})
 	loser, oldDisk := winner.twin(), winner.twin()
 	winner.create(map[string]any{"subject": "First meeting"})
 	loser.create(map[string]any{"subject": "Second meeting"})

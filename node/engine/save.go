@@ -129,6 +129,7 @@ type writer struct {
 	*batch
 	log     *store.Log
 	entry   *crdt.Entry
+	random  [8]byte // for the ids of the entry's new records; zero until the first
 	numbers []givenNumber
 	created *createdBy // nil unless the save has an idempotency key
 	// delivers leaves generated fields empty, so that the office that gets a record can give it its own number.
@@ -487,9 +488,25 @@ func (w *writer) target(c Change) (*touched, bool, error) {
 		t, err := w.record(scope, c.Collection, crdt.RefByKey(scope, c.Collection, c.Key))
 		return t, err == nil && !t.before.Shown(), err
 	}
-	ref := crdt.Ref{Dot: w.entry.Dot(len(w.entry.Ops))}
+	ref, err := w.newRef()
+	if err != nil {
+		return nil, false, err
+	}
 	t, err := w.record(scope, c.Collection, ref)
 	return t, true, err
+}
+
+// newRef names the record that the entry's next operation creates.
+func (w *writer) newRef() (crdt.Ref, error) {
+	if w.engine.cfg.PositionalIDs {
+		return crdt.Ref{Dot: w.entry.Dot(len(w.entry.Ops))}, nil
+	}
+	if w.random == [8]byte{} {
+		if _, err := io.ReadFull(w.engine.cfg.Rand, w.random[:]); err != nil {
+			return crdt.Ref{}, fmt.Errorf("draw a record's id: %w", err)
+		}
+	}
+	return w.entry.RandomRef(w.random), nil
 }
 
 // closed returns the error for a deletion that is final: other devices may have forgotten the record, so a restore
@@ -512,9 +529,9 @@ func unknownField(name string) error {
 // temporaryPrefix begins the temporary code that a record has until it gets its number.
 const temporaryPrefix = "TẠM-"
 
-// generate fills in generated fields with an office number or a temporary code. The code is random, because two copies
-// of a disk give their next records the same id. If the record has a source key (keyed), it derives from the id, so
-// that two offices that import it agree. Emptying such a field generates a new value.
+// generate fills in generated fields with an office number or a temporary code. The code is random, so that emptying
+// the field generates a new one. If the record has a source key (keyed), it derives from the id, so that two offices
+// that import it agree.
 func (w *writer) generate(c *schema.Collection, keyed, creating bool, id crdt.RecordID, values map[string]any) error {
 	for _, f := range c.Fields {
 		if f.Generated == "" && f.KeptBy != schema.KeeperEntry {

@@ -36,8 +36,8 @@ func TestSaveIsThereAfterReopening(t *testing.T) {
 // as its code must differ. An import at two offices makes one record, with one code.
 func TestTemporaryCodes(t *testing.T) {
 	others := map[crdt.Device]identity.Role{}
-	box := testEngine(t, "box", identity.RoleBox, others)
-	twin, laptop := box.twin(), testEngine(t, "laptop", identity.RoleLaptop, others)
+	box := oldIDEngine(t, "box", identity.RoleBox, others)
+	twin, laptop := box.twin(), oldIDEngine(t, "laptop", identity.RoleLaptop, others)
 	code := func(p *peer, key string) any {
 		change := Change{Collection: "cases", Key: key, Values: map[string]any{"subject": "Khai sinh"}}
 		ids, err := p.Save(t.Context(), Save{Officer: "a", Class: crdt.ClassRecords, Changes: []Change{change}})

@@ -11,9 +11,9 @@ import (
 	"github.com/vungxa/vungxa/node/ledger"
 )
 
-// A record's version lists the positions that its reader has seen. After a fork, an id and a version may both fit a
-// record of either history. So the version of the winning record also lists the losing histories, by positions in logs
-// that nobody writes. A version without them was read before the fork was resolved, and is of the other record.
+// A record's version lists the positions that its reader has seen. After a fork, a positional id and a version may both
+// fit a record of either history. So the version of the winning record also lists the losing histories, by positions in
+// logs that nobody writes. A version without them was read before the fork was resolved, and is of the other record.
 
 // lostHistories gives the names (crdt.BranchName) of the losing histories that had an entry at a position.
 type lostHistories map[crdt.Pos][]crdt.LogID

@@ -34,7 +34,7 @@ func (p *peer) wantOtherRecord(stale *View) {
 
 func TestAFormOfALosingRecordDoesNotChangeTheWinner(t *testing.T) {
 	roles := map[crdt.Device]identity.Role{}
-	winner, colleague := testEngine(t, "box", identity.RoleBox, roles), testEngine(t, "pc", identity.RoleBox, roles)
+	winner, colleague := oldIDEngine(t, "box", identity.RoleBox, roles), oldIDEngine(t, "pc", identity.RoleBox, roles)
 	old := winner.get(winner.create(map[string]any{"subject": "Old meeting"}))
 	loser := winner.twin()
 	won := winner.create(map[string]any{"subject": "First meeting"})
@@ -62,7 +62,7 @@ func TestAFormOfALosingRecordDoesNotChangeTheWinner(t *testing.T) {
 }
 
 func TestAVersionFromALosingMachineHoldsOnTheWinner(t *testing.T) {
-	winner := testEngine(t, "box", identity.RoleBox, map[crdt.Device]identity.Role{})
+	winner := oldIDEngine(t, "box", identity.RoleBox, map[crdt.Device]identity.Role{})
 	loser := winner.twin()
 	won := winner.create(map[string]any{"subject": "First meeting"})
 	loser.create(map[string]any{"subject": "Second meeting"})
@@ -79,7 +79,7 @@ func TestAVersionFromALosingMachineHoldsOnTheWinner(t *testing.T) {
 // record's Ref.
 func afterLostFork(t *testing.T) (loser *peer, stale *View, won crdt.Ref) {
 	t.Helper()
-	winner := testEngine(t, "box", identity.RoleBox, map[crdt.Device]identity.Role{})
+	winner := oldIDEngine(t, "box", identity.RoleBox, map[crdt.Device]identity.Role{})
 	loser = winner.twin()
 	winner.create(map[string]any{"subject": "First meeting"})
 	stale = loser.get(loser.create(map[string]any{"subject": "Second meeting"}))

@@ -2,6 +2,7 @@ package inbox
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -28,24 +29,56 @@ func (in *Inbox) eachAside(tx *store.Tx, after string, f visit) error {
 			return err
 		}
 		for i, ref := range ledger.RecordsOf(entry) {
-			at := fmt.Sprintf("%s#%04x", a.Name(), i)
-			if at <= after {
-				continue
-			}
-			item, err := in.asideRecord(tx, a, entry, ref)
-			if err == nil && item != nil {
-				err = f(*item, at)
-			}
+			edits, err := strandedEdits(tx, entry, ref)
 			if err != nil {
 				return err
+			}
+			for j, save := range slices.Insert(edits, 0, entry) {
+				at := fmt.Sprintf("%s#%04x%08x", a.Name(), i, j)
+				if at <= after {
+					continue
+				}
+				item, err := in.asideRecord(tx, a, save, ref)
+				if err == nil && item != nil {
+					err = f(*item, at)
+				}
+				if err != nil {
+					return err
+				}
 			}
 		}
 		return nil
 	})
 }
 
-// asideRecord returns the item for what a set-aside entry wrote in a record, or nil if its device has saved that again
-// or a person has dismissed it.
+// strandedEdits returns the stored saves of a record that only a set-aside entry creates. They show nowhere else until
+// that entry is saved again. Edits under a positional id are left out, since they become late.
+func strandedEdits(tx *store.Tx, aside *crdt.Entry, name ledger.RecordName) (edits []*crdt.Entry, err error) {
+	creates := func(op crdt.Op) bool {
+		keepsID := op.Record.IsRandom() || op.Record.ByKey()
+		return keepsID && op.Field == crdt.FieldExistence && len(op.Over) == 0 && ledger.RecordOf(&op) == name
+	}
+	if !slices.ContainsFunc(aside.Ops, creates) {
+		return nil, nil
+	}
+	r, err := tx.Record(name.Collection, name.ID)
+	if err == nil && r != nil && len(r.Cells[crdt.FieldExistence].Writes) == 0 {
+		err = tx.History(name.ID, func(l store.Log, seq uint64) (bool, error) {
+			edit, err := ledger.Read(tx, l, seq)
+			if err == nil {
+				edits = append(edits, edit)
+			}
+			return true, err
+		})
+	}
+	if node.CodeOf(err) == node.Damaged { // The store reports that.
+		return edits, nil
+	}
+	return edits, err
+}
+
+// asideRecord returns the item for what a set-aside entry or a stranded edit wrote in a record. It is nil if its device
+// has saved that again, or a person has dismissed it.
 func (in *Inbox) asideRecord(tx *store.Tx, a *ledger.Aside, entry *crdt.Entry, ref ledger.RecordName) (*Item, error) {
 	c, known := in.Pack.Collection(ref.Collection)
 	if !known {
@@ -71,7 +104,7 @@ func (in *Inbox) asideRecord(tx *store.Tx, a *ledger.Aside, entry *crdt.Entry, r
 	}
 	again := false
 	err := tx.History(out.Record, func(l store.Log, seq uint64) (bool, error) {
-		if l.ID.Device != entry.Log.Device {
+		if l.ID.Device != entry.Log.Device || l.ID == entry.Log {
 			return true, nil
 		}
 		held, err := ledger.Read(tx, l, seq)

@@ -9,10 +9,10 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// A record that a losing history created is saved again under a new id, and the winning history may use the former one
-// for another record. The new id keeps the device, class, position and index of the former. So every node learns from
-// it which id is ambiguous, even one that has never seen the fork. Only the incarnation isn't kept, so the ids at the
-// same position of the device's other logs count as ambiguous too.
+// A record with a positional id that a losing history created is saved again under a new id, and the winning history
+// may use the former one for another record. The new id keeps the device, class, position and index of the former. So
+// every node learns from it which id is ambiguous, even one that has never seen the fork. Only the incarnation isn't
+// kept, so the ids at the same position of the device's other logs count as ambiguous too.
 
 // kindAmbiguous is the kind of the empty local items that mark such ids.
 const kindAmbiguous = "ambiguous-id"
@@ -39,7 +39,8 @@ func IsAmbiguous(tx *store.Tx, op *crdt.Op) (bool, error) {
 // The record under the former id is marked for rebuilding (KindAnew) if edits of it may have unchecked pins.
 func NoteAmbiguous(tx *store.Tx, author crdt.Device, op *crdt.Op) error {
 	former := op.Record.Dot
-	if op.Field != crdt.FieldExistence || former.Log.Class&crdt.ClassBranch == 0 || former.Log.Device != author {
+	isRenamed := former.Log.Class&crdt.ClassBranch != 0 && !op.Record.IsRandom()
+	if op.Field != crdt.FieldExistence || !isRenamed || former.Log.Device != author {
 		return nil
 	}
 	former.Log.Class &^= crdt.ClassBranch

@@ -50,7 +50,7 @@ func hasLates(tx *store.Tx, entry crdt.Pos) (has bool, err error) {
 }
 
 func lateItemAt(tx *store.Tx, entry *crdt.Entry, i int) ([]byte, error) {
-	if entry.Makes(i) {
+	if entry.Makes(i) || entry.Ops[i].Record.IsRandom() {
 		return nil, nil
 	}
 	return tx.Local(KindLate, lateName(entry, i))

@@ -132,9 +132,10 @@ func measureLink(t *testing.T) {
 	figure := benchFigures(t, "sync", "--over", "thin", "--lines", "lan", "--records", "100", "--dir", t.TempDir())
 	edit := figure("thin/lan/one_edit/bytes_up")
 	budget{"A sync with nothing new, on the thin link", 264, "B"}.report(t, figure("thin/lan/idle_cold/bytes"))
-	budget{"One edit on the thin link", 170, "B"}.report(t, edit)
+	budget{"One edit on the thin link", 200, "B"}.report(t, edit)
 	budget{"Its receipt", 130, "B"}.report(t, figure("thin/lan/one_edit/bytes")-edit)
-	budget{"300 saves on the thin link", 1200, "B"}.report(t, figure("thin/lan/300_saves/bytes"))
+	// The budget is half of what Automerge sends.
+	budget{"300 saves on the thin link", 9262 / 2, "B"}.report(t, figure("thin/lan/300_saves/bytes"))
 
 	out := toolOutput(t, "", "go", "test", "-count=1", "-vet=off", "-v", "./sync/fleet")
 	budget{"A heartbeat with every field, forwarded", 200, "B"}.report(t, numberIn(t, out, "everything: # bytes"))

@@ -6,7 +6,7 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// A record's id comes from the position of the entry that created it. Where a log has forked, two records can
+// Releases up to 1.0.0 name a record by the position of its first entry. Where a log has forked, two records can
 // therefore have one id, and a rule tells its own from the other by when that entry was made.
 
 // MadeMS returns when the entry that created a record was made, for [Rule.MadeMS]. It is 0 for a record whose id no

@@ -52,6 +52,13 @@ func (n *Node) RestartWithStampsOnly(only bool) {
 	n.Restart()
 }
 
+// RestartWithPositionalIDs is like Restart. With true, new records then get the ids that releases up to 1.0.0 give.
+func (n *Node) RestartWithPositionalIDs(positional bool) {
+	n.world.t.Helper()
+	n.config.PositionalIDs = positional
+	n.Restart()
+}
+
 // RestartWith is like Restart, with another pack.
 func (n *Node) RestartWith(pack *schema.Pack) {
 	n.world.t.Helper()

@@ -10,7 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node/decisions/erasure"
 )
 
-// After a machine's disk image was put back, a record that it creates can get the id of one that it has forgotten. An
+// After a disk image was put back, releases up to 1.0.0 can give a new record the id of a forgotten one. An
 // order therefore says when each of its records was made, and spares the other one. The new record then moves to
 // another id, which only its machine knows, so that machine repeats the order for it.
 

@@ -21,6 +21,7 @@ type fork struct {
 
 func newFork(t *testing.T) fork {
 	o := newOffice(t)
+	o.laptop.RestartWithPositionalIDs(true)
 	putBack := o.laptop.Image()
 	id := o.laptop.Create("petitions", map[string]any{"NoiDung": "forgotten", "NguoiGui": "Lò Văn Cũ"})
 	o.Push(o.laptop, o.box)
@@ -105,4 +106,20 @@ func TestOrderOfAThirdMachineFollowsTheRecordToItsNewID(t *testing.T) {
 	f.giveWay(f.laptop, log)
 	f.giveWay(pc, log)
 	f.settle("Lò Văn Cũ", nil, pc, f.laptop)
+}
+
+func TestOrderAboutARandomIDCoversTheRecordWhenItIsSavedAgain(t *testing.T) {
+	o := newOffice(t)
+	putBack := o.laptop.Image()
+	o.laptop.Create("petitions", map[string]any{"NoiDung": "forgotten", "NguoiGui": "Lò Văn Cũ"})
+	o.Push(o.laptop, o.box)
+	o.laptop = putBack()
+	f := fork{o, o.laptop.Create("petitions", map[string]any{"NoiDung": "new", "NguoiGui": "Lò Thị Mới"})}
+	log, pc := f.laptop.Log(), f.Laptop("00001")
+	f.Push(f.laptop, pc)
+	f.eraseAt(pc)
+	f.giveWay(f.laptop, log)
+	f.giveWay(pc, log)
+	f.settle("Lò Văn Cũ", nil, pc, f.laptop)
+	equal(t, "orders", len(testkit.Must(f.service(f.box).Orders())), 1)
 }

@@ -60,7 +60,7 @@ func (d *Dossiers) SQLiteSchema() string {
 
 // create makes an entry into the save that creates a dossier.
 func (d *Dossiers) create(entry *crdt.Entry, values map[string]any) error {
-	record := crdt.NewRecord(entry.Log.Scope, d.Collection.ID, crdt.Ref{Dot: entry.Dot(0)})
+	record := crdt.NewRecord(entry.Log.Scope, d.Collection.ID, entry.RandomRef([8]byte{}))
 	entry.Officer, entry.Pack, entry.Ops = "mot-cua", d.pack, []crdt.Op{record.Create(nil)}
 	for _, name := range slices.Sorted(maps.Keys(values)) {
 		field, _ := d.Collection.Field(name)
