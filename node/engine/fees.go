@@ -52,10 +52,16 @@ func (x *reader) decodedWrites(f *schema.Field, withPast bool) (all []feebook.Wr
 	if withPast {
 		writes = slices.Concat(current, source.Past(f))
 	}
+	unconfirmed := map[crdt.Dot][]crdt.Pos{}
+	for _, claim := range x.record.Cells[f.ID].Pending {
+		unconfirmed[claim.By] = append(unconfirmed[claim.By], claim.Over)
+	}
 	for i, w := range writes {
 		if i < len(current) || !slices.ContainsFunc(current, func(now crdt.Write) bool { return now.Dot == w.Dot }) {
 			value, _ := source.Value(f, w) // An erased reason reads as none.
-			all = append(all, feebook.Write{Write: w, Decoded: value, Rank: max(0, len(current)-i)})
+			all = append(all, feebook.Write{
+				Write: w, Decoded: value, Rank: max(0, len(current)-i), Unconfirmed: unconfirmed[w.Dot],
+			})
 		}
 	}
 	return all

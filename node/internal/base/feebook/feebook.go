@@ -47,6 +47,8 @@ type Book struct {
 	Entries []Entry // in the order of their saves
 	// Twice reports that the record's fields hold payments of several machines, and nobody has chosen yet.
 	Twice bool
+	// Presumed reports that a fork has parted a correction from its payment. It counts, and nobody has confirmed it.
+	Presumed bool
 	// Paid is the sum of the payments that the record's fields hold.
 	Paid int64
 

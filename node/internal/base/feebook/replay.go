@@ -52,6 +52,9 @@ func Read(c *schema.Collection, writes func(*schema.Field) []Write) Book {
 // merge applies a save to the fields. A time of payment that neither repeats nor replaces one is a new payment.
 func (r *replay) merge(s save) {
 	for name, w := range s.writes {
+		if slices.Contains(corrections.PaymentFields(r.c), name) && slices.ContainsFunc(r.heads[name], w.overrules) {
+			r.Presumed = true
+		}
 		r.heads[name] = slices.Insert(slices.DeleteFunc(r.heads[name], w.replaces), 0, w)
 		slices.SortStableFunc(r.heads[name], func(a, b Write) int { return b.Rank - a.Rank })
 	}

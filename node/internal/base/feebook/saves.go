@@ -15,12 +15,18 @@ type Write struct {
 	Decoded any
 	// Rank is 0 if it has been replaced. Otherwise it is positive, and highest for the value that the record shows.
 	Rank int
+	// Unconfirmed has what it says that it replaces in histories that this node doesn't hold.
+	Unconfirmed []crdt.Pos
+
+	presumed []crdt.Pos // the saves that Unconfirmed is taken to mean
 }
 
 func (w Write) number() int64 { n, _ := w.Decoded.(int64); return n }
 func (w Write) text() string  { s, _ := w.Decoded.(string); return s }
 
-func (w Write) replaces(old Write) bool { return crdt.Covers(w.Over, old.Pos()) }
+func (w Write) replaces(old Write) bool { return w.hasSeen(old.Pos()) }
+
+func (w Write) hasSeen(p crdt.Pos) bool { return crdt.Covers(w.Over, p) || slices.Contains(w.presumed, p) }
 
 // save has the writes of one log entry, by field name.
 type save struct {
@@ -31,7 +37,7 @@ type save struct {
 // follows reports whether a save was made in knowledge of another.
 func (s save) follows(other save) bool {
 	for _, w := range s.writes {
-		if crdt.Covers(w.Over, other.first.Pos()) {
+		if w.hasSeen(other.first.Pos()) {
 			return true
 		}
 	}
@@ -47,7 +53,7 @@ func savesOf(c *schema.Collection, writes func(*schema.Field) []Write, names ...
 		if !ok {
 			continue
 		}
-		for _, w := range writes(f) {
+		for _, w := range withPresumed(writes(f)) {
 			if _, known := left[w.Pos()]; !known {
 				left[w.Pos()] = save{w.Write, map[string]Write{}}
 			}

@@ -124,7 +124,7 @@ func entriesOf(c *schema.Collection, v *engine.View, book feebook.Book) []Paymen
 		Collection: c.ID, ID: v.ID.String(), Code: fields.Text(c.CodeField).Get(v.Values), Deleted: v.Edited,
 		Twice: book.Twice, Overdrawn: book.Held() < 0 || slices.Contains(v.Conflicts, refunds), inBook: c.Copies != nil,
 	}
-	p.Conflict = slices.ContainsFunc(corrections.PaymentFields(c), func(name string) bool {
+	p.Conflict = book.Presumed || slices.ContainsFunc(corrections.PaymentFields(c), func(name string) bool {
 		return slices.Contains(v.Conflicts, name)
 	})
 	switch {
