@@ -107,7 +107,7 @@ func TestTheFutureIsNotOverwritten(t *testing.T) {
 	box := testEngine(t, "box", identity.RoleBox, map[crdt.Device]identity.Role{})
 	id := box.create(map[string]any{"subject": "Đầu"})
 	log := box.ownLog(crdt.ClassRecords)
-	ref := crdt.Ref{Dot: crdt.Dot{Log: log, Seq: 1}}
+	ref := box.refOf(id)
 	f := newForger(t, testScope)
 	f.pins = []crdt.Pin{{Log: log, Seq: 2, Hash: crdt.Hash{1}}}
 	box.ingest(f.segment(testNow.UnixMilli(), write(ref, 2, "Giả", crdt.Pos{Log: log, Seq: 2})))

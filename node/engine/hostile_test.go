@@ -175,7 +175,7 @@ func TestScopesShareNoRecord(t *testing.T) {
 func TestInventedLogsDoNotBlockAField(t *testing.T) {
 	box := testEngine(t, "box", identity.RoleBox, map[crdt.Device]identity.Role{})
 	id := box.create(map[string]any{"subject": "Đầu"})
-	ref := crdt.Ref{Dot: crdt.Dot{Log: box.ownLog(crdt.ClassRecords), Seq: 1}}
+	ref := box.refOf(id)
 	f := newForger(t, testScope)
 	for k := range byte(2) {
 		var over []crdt.Pos

@@ -197,6 +197,20 @@ func (p *peer) get(id crdt.RecordID) *View {
 	return v
 }
 
+// refOf returns the name by which operations refer to a record.
+func (p *peer) refOf(id crdt.RecordID) crdt.Ref {
+	p.t.Helper()
+	var r *crdt.Record
+	err := p.Store.View(func(tx *store.Tx) (err error) {
+		r, err = tx.Record("cases", id)
+		return err
+	})
+	if err != nil || r == nil {
+		p.t.Fatalf("the record isn't stored: %v", err)
+	}
+	return r.Ref
+}
+
 func (p *peer) search(q Query) Page {
 	p.t.Helper()
 	q.Collection = "cases"
