@@ -5,8 +5,10 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/feature/visible"
+	"github.com/vungxa/vungxa/node/internal/machine/readers"
 	"github.com/vungxa/vungxa/node/registers"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -21,8 +23,8 @@ func (s *server) viewer(ctx context.Context) *schema.Viewer {
 		return &schema.Viewer{} // no record names it, so it sees no restricted one
 	}
 	me := s.Auth.Officer(session)
-	if s.basicInfo().Role == "province" { // names in records are those of the communes' officers
-		return &schema.Viewer{Roles: me.Roles}
+	if s.basicInfo().Role == "province" {
+		return s.provinceViewer(me)
 	}
 	viewer := registers.ViewerOf(me, s.Auth.Officers())
 	viewer.Limit = limitsOf(ctx).Fields
@@ -40,6 +42,20 @@ func (s *server) viewer(ctx context.Context) *schema.Viewer {
 		}
 	}
 	return viewer
+}
+
+// provinceViewer shows no restricted record while the list of their readers can't be read.
+func (s *server) provinceViewer(me auth.Officer) *schema.Viewer {
+	if s.Office == nil || len(s.Scopes) == 0 { // A program that only embeds the API keeps no such list.
+		return &schema.Viewer{Roles: me.Roles}
+	}
+	list, listErr := readers.Load(s.Unfiltered, s.Scopes[0])
+	account, err := s.Office.Find(me.ID)
+	if listErr != nil || err != nil {
+		return &schema.Viewer{Roles: me.Roles, NoSecrets: true}
+	}
+	account.Roles = me.Roles
+	return list.Viewer(s.Pack(), account)
 }
 
 // nodeStatus is the part of the engine that returns nothing of a record.

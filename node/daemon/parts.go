@@ -107,6 +107,7 @@ func (d *Daemon) partList() part.List {
 		part.Wired(office, d.checkpoints.HandBackPart),
 
 		// A province's work with its communes and citizens.
+		part.Wired(province, d.newReaders),
 		part.Wired(province, d.newPublicSide),
 		part.Wired(province, d.newLookup),
 		part.Wired(province, d.submissionsPart),

@@ -9,8 +9,11 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/auth"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/machine/boxkey"
 	"github.com/vungxa/vungxa/node/internal/machine/protection"
+	"github.com/vungxa/vungxa/node/internal/machine/readers"
+	"github.com/vungxa/vungxa/node/officers"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -18,8 +21,18 @@ import (
 
 // checklist lists what other features add to the checklist for real data, after the items about the keys.
 func (d *Daemon) checklist() []protection.Check {
-	return []protection.Check{
+	checks := []protection.Check{
 		d.checkBoxKey, d.signIn.Checklist, d.checkKeyHolders, d.dailyBackups().Checklist, d.vault.Checklist,
+	}
+	if d.kind() == route.Province {
+		checks = append(checks, d.newReaders().Checklist)
+	}
+	return checks
+}
+
+func (d *Daemon) newReaders() *readers.Service {
+	return &readers.Service{
+		Env: d.env(), Office: func() *officers.Office { return d.signIn.Office }, Notify: d.noticeBoard().Post,
 	}
 }
 

@@ -76,6 +76,7 @@ type Viewer struct {
 	Limit *Limit // nil: she sees all fields of work
 
 	SeesResidents bool // she has the right to the confidential collections
+	NoSecrets     bool // she sees no secret record, whatever her roles and names
 
 	// SharedNames may mean her or somebody else. They open no record, but hide the complaints about them.
 	SharedNames []string
@@ -92,11 +93,16 @@ func (v *Viewer) Concerned(departments, hamlets []string) []Tag {
 	return slices.Concat(v.Named(), tagDepartment.of(departments), tagHamlet.of(hamlets))
 }
 
-// Barred returns the tags of complaints about the viewer.
-func (v *Viewer) Barred() []Tag { return tagAbout.of(slices.Concat(v.Names, v.SharedNames)) }
+// Barred returns the tags of complaints about the viewer, or with NoSecrets that of all secret records.
+func (v *Viewer) Barred() []Tag {
+	if v.NoSecrets {
+		return []Tag{TagSecret}
+	}
+	return tagAbout.of(slices.Concat(v.Names, v.SharedNames))
+}
 
 // Cleared reports whether a role lets the viewer see secret records.
-func (v *Viewer) Cleared(s *Secret) bool { return share(v.Roles, s.Roles) }
+func (v *Viewer) Cleared(s *Secret) bool { return !v.NoSecrets && share(v.Roles, s.Roles) }
 
 // Sees reports whether the viewer may see a record.
 func (v *Viewer) Sees(c *Collection, values map[string]any) bool {

@@ -146,6 +146,7 @@ func (d *workingDay) decideEverything() {
 	d.do("PUT", "office/officers/vang-a-mau",
 		values{"name": leaver["name"], "roles": leaver["roles"], "left": "2026-01-01"})
 	d.do("POST", "office/officers", values{"name": "Giàng Thị Mới", "roles": leaver["roles"]})
+	d.do("PUT", "province/readers", values{"officers": []string{"giang-thi-moi"}})
 	d.do("DELETE", "office/tokens/cong", nil)
 	device := testkit.Must(daemon.ReadDevice(d.stolen.dir)).String()
 	d.ids["machines/"] = device

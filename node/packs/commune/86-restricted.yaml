@@ -30,3 +30,18 @@ collections:
     sections:
       - label: {vi: Quyền đọc, en: Access}
         fields: [DanhSach, Khoa]
+
+  # Who reads restricted records at a province (package readers). Only records in the province's own scope count.
+  - id: restricted_readers
+    label: {vi: Người đọc hồ sơ hạn chế ở tỉnh, en: Readers of restricted records at the province}
+    place: settings
+    kept_by: readers
+    title: NguoiDat
+    columns: [NguoiDat]
+    sort: {field: NguoiDat}
+    fields:
+      - {id: 1, name: NguoiDat, label: {vi: Người đặt, en: Set by}, type: text, max: 200, person: true, sortable: true}
+      - {id: 2, name: CanBo, label: {vi: Cán bộ, en: Officers}, type: list, kind: set}
+    sections:
+      - label: {vi: Người đọc, en: Readers}
+        fields: [NguoiDat, CanBo]

@@ -10,8 +10,10 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/joining/founding"
+	"github.com/vungxa/vungxa/node/internal/machine/readers"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/province"
@@ -99,6 +101,13 @@ func TestFailedFoundingCanBeRepeatedButAFinishedOneCannot(t *testing.T) {
 func TestFirstServerSignsForAllScopesOfAProvinceOrTheCentre(t *testing.T) {
 	for code, want := range map[string]string{"04": "p/04 Máy chủ tỉnh", places.Country.Code: "n Máy chủ trung ương"} {
 		cfg := newConfig(t)
+		var list readers.List
+		cfg.WithEngine = func(self *home.Self, _ *keyring.Ring, use func(*engine.Engine) error) (err error) {
+			e := testkit.EngineOf(t, self).Engine
+			testkit.Check(t, use(e))
+			list, err = readers.Load(e, self.Config.Scopes[0])
+			return err
+		}
 		_, err := founding.Province(t.Context(), cfg, founding.ProvinceRequest{
 			Province: code, Officer: "Lò Thị Mẫu", Passphrase: "một câu dài của tỉnh",
 			HTTP: "127.0.0.1:0", Listen: "127.0.0.1:0",
@@ -108,6 +117,7 @@ func TestFirstServerSignsForAllScopesOfAProvinceOrTheCentre(t *testing.T) {
 		if got := string(self.Config.Scopes[0]) + " " + self.Claims.Name; got != want || !province.HasKey(cfg.Dir) {
 			t.Errorf("founded %q; want %q with a sealed key", got, want)
 		}
+		testkit.Equal(t, code+" has a list of readers", len(list) > 0, code != places.Country.Code)
 		if _, members, _ := places.Members(code); len(self.Config.Scopes) != 1+len(members) {
 			t.Errorf("%s has %d scopes for %d members", code, len(self.Config.Scopes), len(members))
 		}

@@ -16,6 +16,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/ports"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/joining/admission"
+	"github.com/vungxa/vungxa/node/internal/machine/readers"
 	"github.com/vungxa/vungxa/node/internal/peers/addresses"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/province"
@@ -90,7 +91,7 @@ func Province(ctx context.Context, cfg Config, r ProvinceRequest) (officer strin
 		return "", err
 	}
 	n.secret, n.credential, n.password = r.Sheet, r.Credential, r.Password
-	n.finish = func(ring *keyring.Ring) error { return cfg.equip(r, n, ring) }
+	n.finish = func(ring *keyring.Ring) error { return cfg.equip(ctx, r, n, ring) }
 	err = Create(cfg.Dir, func() error {
 		if err := province.PutKey(cfg.Dir, *r.Key, r.Passphrase, cfg.Rand); err != nil {
 			return err
@@ -103,13 +104,19 @@ func Province(ctx context.Context, cfg Config, r ProvinceRequest) (officer strin
 	return admin.ID, nil
 }
 
-// equip gives a new server its address and its admission key, if the request has them.
-func (c Config) equip(r ProvinceRequest, n firstNode, ring *keyring.Ring) error {
+// equip gives a new province its empty list of readers, and a server the address and admission key of the request.
+func (c Config) equip(ctx context.Context, r ProvinceRequest, n firstNode, ring *keyring.Ring) error {
 	self, err := n.self()
-	if err != nil || !r.Admit && r.Address == "" {
+	isCentre := n.config.Province.Code == places.Country.Code
+	if err != nil || isCentre && !r.Admit && r.Address == "" {
 		return err
 	}
 	return c.WithEngine(self, ring, func(e *engine.Engine) error {
+		if !isCentre {
+			if err := readers.Begin(ctx, e); err != nil {
+				return err
+			}
+		}
 		if r.Address != "" {
 			own := addresses.Own{Self: self, Unfiltered: e, Now: c.Now}
 			parsed, err := own.Parse(r.Address)

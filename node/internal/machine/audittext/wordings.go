@@ -39,6 +39,9 @@ var wordings = map[string][]wording{
 		when(`.*`, "đã thôi cho máy “$0” đọc hồ sơ hạn chế", "stopped the machine “$0” from reading restricted records"),
 	},
 	acts.Officer: {
+		when(`Cho đọc hồ sơ hạn chế “(.*)”`, "đã cho $1 đọc hồ sơ hạn chế", "let $1 read restricted records"),
+		when(`Thôi cho đọc hồ sơ hạn chế “(.*)”`, "đã thôi cho $1 đọc hồ sơ hạn chế",
+			"stopped $1 from reading restricted records"),
 		when(`Tách (“.*”) thành (.*)`, "đã tách tài khoản $1 thành $2", "separated the account $1 into $2"),
 		when(`Cùng một người (“.*”)`, "đã xác nhận tài khoản $1 là của một người",
 			"confirmed that the account $1 belongs to one person"),

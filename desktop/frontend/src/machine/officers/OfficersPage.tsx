@@ -21,6 +21,8 @@ import { CodeForm } from './CodeForm'
 import { CollisionForm } from './Collisions'
 import { ReviewForm } from './Reviews'
 import { SlipsNote } from '../passwords/Slips'
+import { useAtCentre } from '../../feature/network/level'
+import { Readers } from '../readers/Readers'
 import { StaffList } from '../stafflist/StaffList'
 import { StillUnlocks } from './StillUnlocks'
 import { Handover, useMayHandOver } from '../../office/batch/Handover'
@@ -42,6 +44,8 @@ export function OfficersPage({ schema }: { schema: Schema }) {
   const officers = useSetting(officersCalls, 'officeOfficers')
   const [open, setOpen] = useState<Open | null>(null)
   const [printing, setPrinting] = useState(false)
+  const atCentre = useAtCentre()
+  const namesReaders = useAtProvince() && !atCentre
   const close = () => setOpen(null)
   return (
     <Part
@@ -57,6 +61,7 @@ export function OfficersPage({ schema }: { schema: Schema }) {
       }
     >
       <SlipsNote officers={officers.data ?? []} open={printing} setOpen={setPrinting} />
+      {namesReaders && <Readers />}
       <Officers schema={schema} officers={officers.data} error={officers.error} open={setOpen} />
       <Dialog
         opened={open !== null}
