@@ -341,6 +341,7 @@ type collection struct {
 	Place    string               `json:"place,omitempty" enum:"settings" doc:"settings: it is found there and not in the menu, and needs the right manage to write. Absent: in the menu."`
 	KeptBy   string               `json:"kept_by,omitempty" doc:"It is written by routes of its own alone, as /office/officers."`
 	Retired  bool                 `json:"retired,omitempty" doc:"It takes no new records."`
+	Secret   bool                 `json:"secret,omitempty" doc:"It can have restricted records."`
 	Single   bool                 `json:"single,omitempty" doc:"It has one record: creating another changes that."`
 	Defaults list[map[string]any] `json:"defaults,omitempty" doc:"What holds while it has no record. The office is to set its own."`
 }
@@ -482,6 +483,7 @@ func collectionOf(p *schema.Pack, c *schema.Collection) collection {
 		Columns: c.Columns, Sort: sort(c.Sort), Source: jsontype.OrNull(c.Source), Confidence: confidence(c.Confidence),
 		CodePrefix: c.CodePrefix, Asks: c.Asks,
 		Place: c.Place, KeptBy: c.KeptBy, Single: c.Single, Defaults: c.Defaults, Retired: c.Retired,
+		Secret:   c.Secret != nil,
 		Assigned: c.AssignedField, FirstDue: c.Working().First, Urgent: c.Working().Urgent,
 		Printed: printedRegisterOf(c),
 	}

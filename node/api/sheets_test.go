@@ -35,7 +35,9 @@ func (a *answer) pieces(result any) string {
 
 func (b *tab) exported(collection, format string, search fieldValues, columns ...string) string {
 	b.o.t.Helper()
-	return b.ask("POST", "/api/v0/collections/"+collection+"/export", fieldValues{"search": search, "format": format, "columns": append([]string{}, columns...)}).pieces(nil)
+	return b.ask("POST", "/api/v0/collections/"+collection+"/export", fieldValues{
+		"search": search, "format": format, "columns": append([]string{}, columns...), "restricted": true,
+	}).pieces(nil)
 }
 
 func (b *tab) imported(collection, file string) (r importspart.ImportReport) {
@@ -168,6 +170,28 @@ func TestAnOrderLeavesOutSecretRecordsUnlessAsked(t *testing.T) {
 		got, err := l.Write(t.Context(), o.engine, &file, func(int, int) error { return nil })
 		if o.must(err); got != want || strings.Contains(file.String(), "Lê Kín") != asked {
 			t.Errorf("asked %v: %+v\n%s", asked, got, &file)
+		}
+	}
+}
+
+func TestExportHasRestrictedRecordsOnlyIfAskedForAndVisible(t *testing.T) {
+	o := staffed(t)
+	chairman, worker := o.signIn("chairman"), o.signIn("worker")
+	chairman.put("tasks", fieldValues{"NoiDung": "việc chung"})
+	chairman.put("tasks", fieldValues{"NoiDung": "kín", "HanChe": true})
+	chairman.put("tasks", fieldValues{"NoiDung": "kín", "HanChe": true, "NguoiLam": "worker"})
+	for officer, visible := range map[*tab]int{chairman: 2, worker: 1} {
+		for _, asked := range []bool{true, false} {
+			request := fieldValues{"search": fieldValues{}, "format": "csv"}
+			want := exports.Written{Rows: 1, Secret: visible}
+			if asked {
+				request["restricted"], want = true, exports.Written{Rows: 1 + visible}
+			}
+			var got exports.Written
+			file := officer.ask("POST", "/api/v0/collections/tasks/export", request).pieces(&got)
+			if got != want || strings.Count(file, "kín") != want.Rows-1 {
+				t.Errorf("asked %v: got %+v, want %+v\n%s", asked, got, want, file)
+			}
 		}
 	}
 }

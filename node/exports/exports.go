@@ -43,8 +43,8 @@ type List struct {
 // Written counts the records of a finished export.
 type Written struct {
 	Rows    int `json:"rows"`
-	Damaged int `json:"damaged"`                        // left out because they can't be read
-	Secret  int `json:"secret,omitempty" hidden:"true"` // left out by SkipSecret, which only the command line sets
+	Damaged int `json:"damaged"`          // left out because they can't be read
+	Secret  int `json:"secret,omitempty"` // left out because they are restricted, and weren't asked for
 }
 
 // Write exports the whole list to w, and calls progress after each page.

@@ -52,6 +52,8 @@ type exportListInput struct {
 		Columns []string         `json:"columns,omitempty" maxItems:"200" nullable:"false" doc:"Fields in their order; absent: all."`
 		Format  sheet.Format     `json:"format" enum:"xlsx,csv"`
 		English bool             `json:"english,omitempty"`
+
+		Restricted bool `json:"restricted,omitempty" doc:"Include the restricted records that the officer sees."`
 	}
 }
 
@@ -80,12 +82,18 @@ func (h Handlers) exportList(
 		return nil, err
 	}
 	l.Query.Cursor, l.Query.Limit = "", 1
-	first, err := h.Records.Search(ctx, l.Query)
+	records, omitted, err := h.Records.ForExport(ctx, l.Query, in.Body.Restricted)
+	if err != nil {
+		return nil, err
+	}
+	first, err := records.Search(ctx, l.Query)
 	if err != nil {
 		return nil, err
 	}
 	return h.Stream(ctx, func(ctx context.Context, tell func(any) error) (any, error) {
-		return l.Send(ctx, h.Records, tell)
+		written, err := l.Send(ctx, records, tell)
+		written.Secret = omitted
+		return written, err
 	}), h.noteExport(ctx, caller.Officer.Name, c.Label.VI, first.Total, l.Format)
 }
 

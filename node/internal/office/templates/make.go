@@ -45,6 +45,8 @@ type WordRequest struct {
 	Template string            `json:"template,omitempty" maxLength:"64" doc:"Its id; absent: the one that fits best."`
 	Values   map[string]any    `json:"values,omitempty" doc:"Unsaved values. Those that are invalid count as empty."`
 	Search   *route.SearchBody `json:"search,omitempty" doc:"A list instead of a record. Cursor and limit are ignored."`
+
+	Restricted bool `json:"restricted,omitempty" doc:"A list includes the restricted records that the officer sees."`
 }
 
 // WordFile is a Word file, with what the officer should know about it.
@@ -56,6 +58,7 @@ type WordFile struct {
 	Pages    bool     `json:"pages" doc:"Each record has a copy of the template to itself."`
 	Partial  bool     `json:"partial" doc:"It is a preview of only the first records."`
 	Skipped  int      `json:"skipped" doc:"Records that are left out, because this machine can't read them."`
+	Secret   int      `json:"secret,omitempty" doc:"Restricted rows that are left out, because nobody asked for them."`
 	Unknown  []string `json:"unknown" nullable:"false" doc:"Placeholders that stay as they were typed."`
 
 	Changed []node.Text `json:"changed,omitempty" nullable:"false" doc:"Left out: it changed after the signing."`
@@ -236,6 +239,10 @@ func (s *Service) makeList(j *job, register *schema.Collection, o fileOrder) (Wo
 	if register.ID == outgoingRegister && chosen.Owner == ownerStock && !j.coversList {
 		return WordFile{}, errOutgoingList
 	}
+	var omitted int
+	if j.caller.Records, omitted, err = j.caller.Records.ForExport(j.ctx, query, o.Restricted); err != nil {
+		return WordFile{}, err
+	}
 	found, err := j.readList(query, o.preview)
 	if err != nil {
 		return WordFile{}, err
@@ -243,7 +250,7 @@ func (s *Service) makeList(j *job, register *schema.Collection, o fileOrder) (Wo
 	j.query, j.rows = &query, found.rows
 	file := chosen.describe(j)
 	file.Name, file.Pages = fileName(chosen.Name.VI, register.Label.VI), !j.coversList
-	file.Records, file.Skipped = found.total-found.skipped, found.skipped
+	file.Records, file.Skipped, file.Secret = found.total-found.skipped, found.skipped, omitted
 	file.Partial = file.Records > min(len(j.rows), j.shownRows)
 	var pages []docx.Values
 	if j.coversList {

@@ -207,3 +207,18 @@ func TestAValueIsComposedOnceHoweverOftenATemplateHasIt(t *testing.T) {
 		t.Errorf("asking again made %v allocations", allocations)
 	}
 }
+
+func TestListHasRestrictedRecordsOnlyIfAskedFor(t *testing.T) {
+	o := newOffice(t)
+	o.petition()
+	o.Create("petitions", values{"NguoiGui": "Lê Kín", "NoiDung": "Lê Kín báo thu sai", "HanChe": true})
+	for _, template := range []string{stock.Report, stock.Reply} {
+		for asked, want := range map[bool][]int{false: {1, 1}, true: {2, 0}} {
+			order := ofList("petitions", template, route.SearchBody{})
+			order.Restricted = asked
+			file := o.file(order)
+			testkit.Equal(t, "rows, and those left out", []int{file.Records, file.Secret}, want)
+			testkit.Equal(t, template+" names her", strings.Contains(o.text(order), "Lê Kín"), asked)
+		}
+	}
+}

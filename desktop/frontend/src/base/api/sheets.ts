@@ -46,7 +46,7 @@ export function sheetCalls(client: Http, run: Run) {
   return {
     exportList: (
       c: string,
-      body: { search: Search; columns: string[]; format: Format; english: boolean },
+      body: { search: Search; columns: string[]; format: Format; english: boolean; restricted: boolean },
       watch: Watch,
     ) =>
       follow<Written>(

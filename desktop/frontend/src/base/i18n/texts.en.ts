@@ -92,6 +92,8 @@ export default {
     checking: 'Checking the file: {{done}} {{done, plural(one: row; other: rows)}}',
     progress: '{{done}} of {{total}} {{total, plural(one: row; other: rows)}}',
     export: 'Export to Excel',
+    withRestricted: 'Include restricted records',
+    withoutRestricted: 'Restricted records left out: {{n}}.',
     thisList: 'This list',
     cut: 'The list is too long: the file has only its first {{n}} rows.',
     xlsx: 'Excel (.xlsx)',

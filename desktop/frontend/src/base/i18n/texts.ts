@@ -92,6 +92,8 @@ export const sharedTexts = defineTexts({
     checking: 'Đang kiểm tra tệp: {{done}} dòng',
     progress: '{{done}} trên {{total}} dòng',
     export: 'Xuất Excel',
+    withRestricted: 'Kèm cả hồ sơ hạn chế',
+    withoutRestricted: 'Không kèm {{n}} hồ sơ hạn chế.',
     thisList: 'Danh sách này',
     cut: 'Danh sách quá dài: tệp chỉ có {{n}} dòng đầu.',
     xlsx: 'Excel (.xlsx)',

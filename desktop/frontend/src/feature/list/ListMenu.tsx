@@ -32,10 +32,10 @@ export function ListMenu({ schema, collection, state }: CollectionProps & { stat
     state.view === 'register' ? collection.printed?.columns.flatMap(({ field }) => field || []) : undefined
   const offer = (name: string, columns: string[]): Offer => ({
     name,
-    make: (format, watch) =>
+    make: (format, watch, restricted) =>
       api.exportList(
         collection.id,
-        { search: toSearch(collection, state), columns, format, english: language === 'en' },
+        { search: toSearch(collection, state), columns, format, english: language === 'en', restricted },
         watch,
       ),
   })
@@ -51,6 +51,7 @@ export function ListMenu({ schema, collection, state }: CollectionProps & { stat
       {makingWord && (
         <WordDialog
           source={{ collection: collection.id, search: toSearch(collection, state) }}
+          hasRestricted={collection.secret}
           onClose={() => setMakingWord(false)}
         />
       )}
@@ -58,6 +59,7 @@ export function ListMenu({ schema, collection, state }: CollectionProps & { stat
         title={label(collection.label)}
         offers={[offer(t('sheets.shown'), printed ?? collection.columns), offer(t('sheets.all'), [])]}
         scope={ofSelection ?? (isNarrowed(state) ? t('sheets.onlyFound') : ofTab)}
+        hasRestricted={collection.secret}
         onPrint={print}
       >
         {byHamlet.items && (

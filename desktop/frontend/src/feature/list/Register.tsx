@@ -27,7 +27,8 @@ export function Register({
   records,
   below = '',
   skipped = 0,
-}: CollectionProps & { records: Rec[]; below?: string; skipped?: number }) {
+  restricted = false,
+}: CollectionProps & { records: Rec[]; below?: string; skipped?: number; restricted?: boolean }) {
   const { t, label, language } = useWords(fieldsTexts, listTexts)
   const columns = (collection.printed?.columns ?? []).flatMap((column) => {
     const field = findField(collection, column.field)
@@ -35,11 +36,12 @@ export function Register({
   })
   const linked = columns.findIndex(({ field }) => field !== undefined)
   const hasCommunes = records.some(({ commune }) => commune !== undefined)
+  // Anyone may pick up a sheet, so a secret record keeps only its number, dates and status, unless it was asked for.
+  const hides = ({ secret, locked }: Rec) => secret === true && (!restricted || locked === true)
   const text = (record: Rec, field: Field) => {
-    // Anyone may pick up a sheet, so a secret record keeps only its number, dates and status.
     const dated = field.type === 'datetime' || (field.type === 'date' && collection.consecutive !== undefined)
     const harmless = [collection.code, collection.consecutive, collection.status].includes(field.name) || dated
-    if (record.secret === true && !harmless) return field.name === collection.title ? t('links.secret') : '•••'
+    if (hides(record) && !harmless) return field.name === collection.title ? t('links.secret') : '•••'
     const value = valueOrYear(record, field)
     return field.type === 'datetime' && typeof value === 'string'
       ? showDay(Date.parse(value))
@@ -48,7 +50,7 @@ export function Register({
         : valueText(schema, field, value, language, t)
   }
   const cell = (record: Rec, field: Field, after: string | undefined) => {
-    const first = record.secret === true ? undefined : findField(collection, after ?? '')
+    const first = hides(record) ? undefined : findField(collection, after ?? '')
     const both = [first && text(record, first), text(record, field)].filter(Boolean)
     // A book says of a withdrawn document that it is, since its number stays.
     const withdrawn = field.name === collection.title && record.values[collection.status ?? ''] === 'withdrawn'
@@ -122,9 +124,14 @@ export function usePrintRegister({ schema, collection }: CollectionProps, state:
   const sort = { field: (state.sort ?? collection.sort).field, desc: false }
   const search = { ...toSearch(collection, { ...state, cursors: [], sort }), limit: 200 }
   const { data, error, isPending, mutate, reset } = useMutation({
-    mutationFn: async () => {
+    mutationFn: async (restricted: boolean) => {
       const page = await readAll(api, collection.id, search)
-      return page && collection.frozen !== undefined ? { ...page, items: asIssued(collection, page.items) } : page
+      if (page === null) return null
+      return {
+        ...page,
+        restricted,
+        items: collection.frozen === undefined ? page.items : asIssued(collection, page.items),
+      }
     },
   })
   // A sheet with only a part of the register says so.
@@ -142,10 +149,16 @@ export function usePrintRegister({ schema, collection }: CollectionProps, state:
       {error !== null && <ProblemNote error={error} />}
       {data && (
         <PrintOnce onPrinted={reset}>
-          <Register schema={schema} collection={collection} records={data.items} below={below?.join(' · ') ?? ''} />
+          <Register
+            schema={schema}
+            collection={collection}
+            records={data.items}
+            restricted={data.restricted}
+            below={below?.join(' · ') ?? ''}
+          />
         </PrintOnce>
       )}
     </>
   )
-  return { print: () => mutate(), printing }
+  return { print: (restricted = false) => mutate(restricted), printing }
 }

@@ -3,16 +3,24 @@ import { useApi } from '../../base/api/queries'
 import type { Table } from '../../base/api/sheets'
 import { useWords } from '../../base/i18n'
 import { ExportMenu, type Offer } from '../../base/ui/ExportMenu'
+import type { Gathered } from './gather'
 
-type Listed = Table & { cut?: boolean }
+type Props<Item> = {
+  /** It goes into the audit log, so it must not name a citizen. */
+  title: string
+  read: () => Gathered<Item> | Promise<Gathered<Item>>
+  table: (items: Item[]) => Table
+  hasRestricted: boolean | undefined
+}
 
-/** The title goes into the audit log, so it must not name a citizen. */
-export function ExportTable({ title, table }: { title: string; table: () => Listed | Promise<Listed> }) {
+export function ExportTable<Item extends { secret?: boolean }>({ title, read, table, hasRestricted }: Props<Item>) {
   const { t } = useWords()
   const api = useApi()
-  const make: Offer['make'] = async (format, watch) => {
-    const { columns, rows, cut = false } = await table()
-    return { ...(await api.exportTable({ columns, rows, title: title.slice(0, 100), format }, watch)), cut }
+  const make: Offer['make'] = async (format, watch, restricted) => {
+    const { items, cut } = await read()
+    const kept = items.filter(({ secret }) => restricted || secret !== true)
+    const { result, file } = await api.exportTable({ ...table(kept), title: title.slice(0, 100), format }, watch)
+    return { result: { ...result, secret: items.length - kept.length }, file, cut }
   }
-  return <ExportMenu title={title} offers={[{ name: t('sheets.thisList'), make }]} />
+  return <ExportMenu title={title} offers={[{ name: t('sheets.thisList'), make }]} hasRestricted={hasRestricted} />
 }

@@ -19,8 +19,8 @@ export function ExportDeleted({ schema, collection }: CollectionProps) {
     if (field.type === 'datetime' && typeof value === 'string') return Date.parse(value)
     return typeof value === 'number' ? value : valueText(schema, field, value, language, t)
   }
-  const table = async () => {
-    const { items, cut } = await gather<Rec, string>((cursor) => api.deleted(collection.id, cursor))
+  const read = () => gather<Rec, string>((cursor) => api.deleted(collection.id, cursor))
+  const table = (items: Rec[]) => {
     const own = fields.map((field) => ({ heading: label(field.label), moment: field.type === 'datetime' }))
     return {
       columns: [
@@ -35,12 +35,16 @@ export function ExportDeleted({ schema, collection }: CollectionProps) {
         deleted?.officer ?? null,
         deleted?.device_name ?? null,
       ]),
-      cut,
     }
   }
   return (
     <span className={css.atEnd}>
-      <ExportTable title={t('sheets.deleted', { register: label(collection.label) })} table={table} />
+      <ExportTable
+        title={t('sheets.deleted', { register: label(collection.label) })}
+        read={read}
+        table={table}
+        hasRestricted={collection.secret}
+      />
     </span>
   )
 }

@@ -21,22 +21,18 @@ type Tasks = Gathered<Omit<Task, 'next'> & { remark?: string }>
 /** For rows of work that come from several registers. */
 export function ExportTasks({ title, read }: { title: string; read: () => Tasks | Promise<Tasks> }) {
   const { t, label } = useWords(exportsTexts, todayTexts)
-  const table = async () => {
-    const { items, cut } = await read()
-    return {
-      columns: headings.map((key) => ({ heading: t(key), moment: key === 'today.table.due' })),
-      rows: items.map(({ code, who, phone, about, status, holder, department, due_ms, due, remark }) => [
-        code,
-        who,
-        phone,
-        about,
-        status && label(status),
-        holder ?? department ?? null,
-        due_ms ?? null,
-        remark ?? (due && label(due)),
-      ]),
-      cut,
-    }
-  }
-  return <ExportTable title={title} table={table} />
+  const table = (items: Tasks['items']) => ({
+    columns: headings.map((key) => ({ heading: t(key), moment: key === 'today.table.due' })),
+    rows: items.map(({ code, who, phone, about, status, holder, department, due_ms, due, remark }) => [
+      code,
+      who,
+      phone,
+      about,
+      status && label(status),
+      holder ?? department ?? null,
+      due_ms ?? null,
+      remark ?? (due && label(due)),
+    ]),
+  })
+  return <ExportTable title={title} read={read} table={table} hasRestricted />
 }

@@ -1,5 +1,5 @@
 // Makes a Word file from a record or a list: choose a template, look at it, download it.
-import { Button, NativeSelect } from '@mantine/core'
+import { Button, Checkbox, NativeSelect } from '@mantine/core'
 import { useState } from 'react'
 import { useRights, useWithheld } from '../../base/api/queries'
 import type { Collection, Rec } from '../../base/api/types'
@@ -18,17 +18,18 @@ import { templatesFirstTexts } from './texts.first'
 
 const owners = ['office', 'province', 'stock'] as const
 
-type Props = { source: WordSource; takesFiles?: boolean; onClose: () => void }
+type Props = { source: WordSource; takesFiles?: boolean; hasRestricted?: boolean | undefined; onClose: () => void }
 
-export function WordDialog({ source, takesFiles = false, onClose }: Props) {
+export function WordDialog({ source, takesFiles = false, hasRestricted = false, onClose }: Props) {
   const { t, label } = useWords(templatesFirstTexts)
   const [chosen, setChosen] = useState<string>()
+  const [restricted, setRestricted] = useState<boolean>()
   // Without the right to export, an officer gets here only for a dossier's declaration.
   const withheld = useWithheld(null, 'export')
   const offered = (useOffered(source.collection).data ?? []).filter(
     ({ id, replaces }) => !withheld || [id, replaces].includes('declaration'),
   )
-  const preview = useWordPreview({ ...source, template: chosen })
+  const preview = useWordPreview({ ...source, template: chosen, restricted })
   const save = useSaveWord(takesFiles ? t('word.dropBack') : undefined)
   const template = chosen ?? preview.data?.template ?? ''
   const groups = owners
@@ -46,7 +47,7 @@ export function WordDialog({ source, takesFiles = false, onClose }: Props) {
         errorTitle={t('word.notMade')}
         submitLabel={t('word.download')}
         disabled={preview.isError}
-        onSubmit={() => save.mutate({ ...source, template: chosen }, { onSuccess: onClose })}
+        onSubmit={() => save.mutate({ ...source, template: chosen, restricted }, { onSuccess: onClose })}
         onCancel={onClose}
         cancelLabel={t('app.close')}
         actions={
@@ -64,6 +65,13 @@ export function WordDialog({ source, takesFiles = false, onClose }: Props) {
           value={template}
           onChange={(event) => setChosen(event.currentTarget.value)}
         />
+        {hasRestricted && (
+          <Checkbox
+            label={t('sheets.withRestricted')}
+            checked={restricted === true}
+            onChange={(event) => setRestricted(event.currentTarget.checked)}
+          />
+        )}
       </Form>
       {source.record !== undefined && !takesFiles && <Note tone="plain">{t('word.takesNoFiles')}</Note>}
       <PreviewOf query={preview} />
@@ -78,6 +86,7 @@ function Extent({ file }: { file: WordFile }) {
     t(file.pages ? 'word.pages' : 'word.oneDocument', { n: file.records }),
     file.partial ? t('word.partial') : '',
     file.skipped > 0 ? t('word.skipped', { n: file.skipped }) : '',
+    file.secret ? t('sheets.withoutRestricted', { n: file.secret }) : '',
   ].join(' ')
 }
 

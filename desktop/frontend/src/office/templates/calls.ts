@@ -16,6 +16,8 @@ export type WordSource = {
   /** They stand in place of the record's own. */
   values?: Values | undefined
   search?: Search | undefined
+  /** The list includes its restricted records. */
+  restricted?: boolean | undefined
   /** Without it, the node chooses the template that fits best. */
   template?: string | undefined
 }

@@ -44,6 +44,15 @@ test("the dialog says what a list's file holds, and names the unknown placeholde
   await waitFor(() => expect(api.wordFile).toHaveBeenCalledWith({ ...source, template: 'own' }))
 })
 
+test('a list says how many restricted records it lacks, and has them once the officer asks', async () => {
+  const api = fakeApi({ wordOffered, wordPreview: () => Promise.resolve({ ...file, secret: 3 }) })
+  await draw(<WordDialog source={source} hasRestricted onClose={vi.fn()} />, { api })
+  await screen.findByText(/Không kèm 3 hồ sơ hạn chế/)
+  await userEvent.click(screen.getByRole('checkbox', { name: 'Kèm cả hồ sơ hạn chế', checked: false }))
+  await userEvent.click(screen.getByRole('button', { name: 'Tải tệp Word' }))
+  await waitFor(() => expect(api.wordFile).toHaveBeenCalledWith({ ...source, restricted: true }))
+})
+
 test('a list that is too long says so, and offers no download', async () => {
   const wordPreview = () => Promise.reject(new Problem('too_large', 413, 'Hãy lọc bớt.'))
   await draw(<WordDialog source={source} onClose={vi.fn()} />, { api: fakeApi({ wordOffered, wordPreview }) })
