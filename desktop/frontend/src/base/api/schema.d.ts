@@ -4919,6 +4919,30 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/province/readers": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Who reads restricted records at the province.
+         * @description Needs the right manage.
+         */
+        get: operations["restricted-readers"];
+        /**
+         * Name those who read restricted records. Each change goes into the audit log.
+         * @description Needs the right manage.
+         */
+        put: operations["set-restricted-readers"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/province/recovery": {
         parameters: {
             query?: never;
@@ -7865,6 +7889,8 @@ export interface components {
             printed?: components["schemas"]["PrintedRegister"];
             /** @description It takes no new records. */
             retired?: boolean;
+            /** @description It can have restricted records. */
+            secret?: boolean;
             /** @description How a form groups the fields. */
             sections: components["schemas"]["Section"][];
             /** @description It has one record: creating another changes that. */
@@ -8975,6 +9001,8 @@ export interface components {
             english?: boolean;
             /** @enum {string} */
             format: "xlsx" | "csv";
+            /** @description Include the restricted records that the officer sees. */
+            restricted?: boolean;
             /** @description Cursor and limit are ignored. */
             search: components["schemas"]["SearchBody"];
         };
@@ -12925,6 +12953,10 @@ export interface components {
         ReadNotices: {
             ids: string[];
         };
+        ReadersRequest: {
+            /** @description Sign-in names. It may be empty. */
+            officers: string[];
+        };
         Reading: {
             by?: string;
             /** @description Of a list. */
@@ -14092,6 +14124,17 @@ export interface components {
             text: string;
             /** @description Also those who have died. */
             with_dead?: boolean;
+        };
+        RestrictedReader: {
+            id: string;
+            name: string;
+            reads: boolean;
+        };
+        RestrictedReaders: {
+            /** @description There is no list yet, so every supervisor reads them. */
+            by_role: boolean;
+            /** @description Those who work here and see records. */
+            officers: components["schemas"]["RestrictedReader"][];
         };
         RetentionTerm: {
             /**
@@ -16281,6 +16324,11 @@ export interface components {
             records: number;
             /**
              * Format: int64
+             * @description Restricted rows that are left out, because nobody asked for them.
+             */
+            secret?: number;
+            /**
+             * Format: int64
              * @description Records that are left out, because this machine can't read them.
              */
             skipped: number;
@@ -16315,6 +16363,8 @@ export interface components {
             communes?: string[];
         };
         WordRequest: {
+            /** @description A list includes the restricted records that the officer sees. */
+            restricted?: boolean;
             /** @description A list instead of a record. Cursor and limit are ignored. */
             search?: components["schemas"]["SearchBody"];
             /** @description Its id; absent: the one that fits best. */
@@ -16383,6 +16433,8 @@ export interface components {
             damaged: number;
             /** Format: int64 */
             rows: number;
+            /** Format: int64 */
+            secret?: number;
         };
         Wrote: {
             /** @description It stands, and something that differs stands beside it. */
@@ -25776,6 +25828,68 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["PublicSide"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "restricted-readers": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RestrictedReaders"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "set-restricted-readers": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ReadersRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RestrictedReaders"];
                 };
             };
             /** @description A problem */
