@@ -54,6 +54,8 @@ func TestDemo(t *testing.T) {
 	first, o := startDemo(t, dir)
 	oneObject(t, first)
 	pages := o.pages(t)
+	// The sample has restricted petitions, which the province shows only to its readers.
+	testkit.Check(t, pages[0].ask("PUT", "province/readers", values{"officers": []string{"can-bo-tinh"}}, nil))
 	totals := sampleTotals(t, pages)
 	secondCopy(t, dir)
 	listen(t, pages[0])
