@@ -16,11 +16,12 @@ bench-start: build $(LATEST) ## compare a start's processor time and memory with
 	  -programs '$(abspath $(LATEST)),$(CURDIR)/bin/vungxa'
 
 STORES ?= bin/budgets
-budgets: build $(LATEST) ## measure every budget (or the part ONLY), and rewrite their table; keeps 3 GB in STORES; needs root
+# The budgets that are ratios, such as half of a start's time, were set against that one release.
+budgets: build $(BEFORE_V1) ## measure every budget (or the part ONLY), and rewrite their table; keeps 3 GB in STORES; needs root
 	@bash -c '. $(WORKSHOP)/install.sh && installed sqlite3 strace rsync'
 	@go test -tags integration,ondemand -count=1 -vet=off -timeout 0 -v \
 	  -run '^TestBudgets$$/$(ONLY)' ./node/systemtest -budgets '$(abspath $(STORES))' \
-	  -budgets-against '$(abspath $(LATEST))'
+	  -budgets-against '$(abspath $(BEFORE_V1))'
 
 bench-sync: build ## measure a sync on LAN, 2G, satellite and the traces UP and DOWN; needs root and 45 minutes
 	@./bin/vungxa bench sync $(if $(UP),--up $(UP) --down $(DOWN))

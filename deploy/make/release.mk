@@ -1,22 +1,27 @@
 # What people install, and the checks before a release, which need root, qemu, Wine or a server.
 
-# Some checks want an older program: the latest release; the last one without closed books, a fallback for the main
-# machine or progress at the centre; or the last commit whose provinces had no members yet.
-LATEST := bin/releases/f83b1fc
+# Some checks want an older program: the latest release; the last one before 1.0.0; the last one without closed books, a
+# fallback for the main machine or progress at the centre; or the last commit whose provinces had no members yet.
+LATEST := bin/releases/faa8a9e2
+BEFORE_V1 := bin/releases/f83b1fc
 WITHOUT_BOOKS := bin/releases/a8faf07
 WITHOUT_MEMBERS := bin/releases/8c2db706
 bin/releases/%:
 	@echo "Building the release $*..."
 	@source=$$(mktemp -d) && trap 'rm -rf "$$source"' EXIT && git archive $* | tar -x -C "$$source" && \
-	  $(call build-older,"$$source","$(CURDIR)/$@")
+	  version=$(UNNUMBERED) && \
+	  if [ -e "$$source/$(MAIN)/version.go" ]; then version=$$(VERSION= "$$source/$(WORKSHOP)/version.sh"); fi && \
+	  $(call build-older,"$$source","$(CURDIR)/$@",$$version)
 
-# build-older CHECKOUT,FILE builds a checkout as version 0.9.0, in the way in which it was shipped.
-build-older = if [ -x $(1)/$(WORKSHOP)/program.sh ]; then $(1)/$(WORKSHOP)/program.sh $(2) 0.9.0; \
-  else CGO_ENABLED=0 go build -C $(1) -trimpath -ldflags "-s -w -X main.version=0.9.0" -o $(2) $(MAIN); fi
+# This stands in for the number of a program that was never released under one. It is lower than all real ones.
+UNNUMBERED := 0.9.0
+# build-older CHECKOUT,FILE,VERSION builds a checkout in the way in which it was shipped.
+build-older = if [ -x $(1)/$(WORKSHOP)/program.sh ]; then $(1)/$(WORKSHOP)/program.sh $(2) $(3); \
+  else CGO_ENABLED=0 go build -C $(1) -trimpath -ldflags "-s -w -X main.version=$(3)" -o $(2) $(MAIN); fi
 
 .PHONY: build-windows image release-check installed packages-test desktop-test windows-test windows-powercut
 .PHONY: image-test fat updates postgres members one-port office-files centre monitoring object-store open-data
-.PHONY: libreoffice stock-templates upgrade compat-renew
+.PHONY: libreoffice stock-templates upgrade upgrade-older compat-renew
 
 build-windows: $(UI)/dist/index.html ## build the UI and the node for Windows, bin/vungxa.exe, as an update carries it
 	@echo "Building bin/vungxa.exe..."
@@ -26,7 +31,7 @@ image: $(UI)/dist/index.html ## build the USB image that installs a box, and its
 	@firmware/disk/make.sh
 
 CHECKS_ONLY ?= installed packages-test desktop-test windows-test powercut fat updates members one-port postgres \
-  upgrade image-test office-files centre monitoring object-store open-data stock-templates libreoffice \
+  upgrade upgrade-older forks image-test office-files centre monitoring object-store open-data stock-templates libreoffice \
   compare-signatures machines
 release-check: ## run what needs root, qemu, Wine or a server (or only CHECKS_ONLY), and print a line for each
 	@$(WORKSHOP)/release-check.sh $(CHECKS_ONLY)
@@ -55,16 +60,19 @@ fat: ## carry bundles on a real FAT image, and pull it N times (100); needs root
 
 updates: $(UI)/dist/index.html $(if $(OLDER),,$(LATEST)) ## update real nodes from the latest release or the checkout OLDER; ONLY=size only weighs the delta
 	@bash -c '. $(WORKSHOP)/install.sh && installed bsdiff'
-	@$(if $(OLDER),$(call build-older,"$(OLDER)","$(CURDIR)/bin/vungxa-0.9.0"),cp $(LATEST) bin/vungxa-0.9.0)
-	@$(WORKSHOP)/program.sh bin/vungxa-1.1.0 1.1.0
+	@$(if $(OLDER),$(call build-older,"$(OLDER)","$(CURDIR)/bin/vungxa-older",$(UNNUMBERED)),cp $(LATEST) bin/vungxa-older)
+	@$(WORKSHOP)/program.sh bin/vungxa-newer $(BUILT_VERSION)
 	@go test -tags integration,ondemand -count=1 -timeout 0 -parallel 2 \
 	  -run '^TestUpdates$$/$(ONLY)' -v ./node/systemtest \
-	  -older $(CURDIR)/bin/vungxa-0.9.0 -newer $(CURDIR)/bin/vungxa-1.1.0
+	  -older $(CURDIR)/bin/vungxa-older -newer $(CURDIR)/bin/vungxa-newer
 
 upgrade: $(LATEST) ## upgrade a working province and centre of the latest release, roll back and restore; ONLY=rollback picks one
+upgrade-older: $(BEFORE_V1) ## do the same from the last release before 1.0.0
+upgrade upgrade-older:
 	@$(WORKSHOP)/program.sh bin/vungxa-upgraded $(BUILT_VERSION)
 	@go test -tags integration,ondemand -count=1 -timeout 0 -run '^TestUpgrade$$/$(ONLY)' -v ./node/systemtest \
-	  -upgrade-from '$(abspath $<)' -upgrade-to '$(CURDIR)/bin/vungxa-upgraded'
+	  -upgrade-from '$(abspath $<)' -upgrade-to '$(CURDIR)/bin/vungxa-upgraded' \
+	  $(if $(filter $(BEFORE_V1),$<),-upgrade-before-v1)
 
 FAULTS ?= 25
 members: build $(or $(OLDER),$(WITHOUT_MEMBERS)) $(or $(EARLIER),$(WITHOUT_BOOKS)) ## kill, cut off, wipe and fill a province's members FAULTS times (25) under work, from SEED; tries a program from before members (OLDER), and a8faf07 (EARLIER) as one; needs root

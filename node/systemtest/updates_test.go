@@ -28,8 +28,8 @@ import (
 )
 
 var (
-	older = flag.String("older", "", "a build of the program that calls itself 0.9.0")
-	newer = flag.String("newer", "", "another that calls itself 1.1.0")
+	older = flag.String("older", "", "the program that the machines have at first")
+	newer = flag.String("newer", "", "a program with a higher version number")
 	kept  = flag.String("releases", "", "a folder in which their key and releases stay for the next run")
 )
 
@@ -38,6 +38,7 @@ type rollout struct {
 	*commune
 	key, public string
 	releases    string
+	from, to    string       // the versions of the older and the newer program
 	looks       *time.Ticker // each look at a node is a process
 }
 
@@ -105,7 +106,7 @@ func (r *rollout) open(always bool) {
 		r.must(err)
 	}
 	r.do(r.province, demo.Passphrase, "update", "trust", r.public, "--password-stdin")
-	r.do(r.province, "", "update", "add", filepath.Join(r.releases, "1.1.0"))
+	r.do(r.province, "", "update", "add", filepath.Join(r.releases, r.to))
 	inTheEnd(r.t, "the office's records at the province", r.unsent)
 }
 
@@ -163,13 +164,14 @@ func TestUpdates(t *testing.T) {
 	}
 	useShippedProgram(t)
 	r := rollout{commune: &commune{t: t}, releases: cmp.Or(*kept, t.TempDir())}
+	r.from, r.to = versionOfProgram(*older), versionOfProgram(*newer)
 	r.key = filepath.Join(r.releases, "key")
 	r.public = strings.TrimSpace(r.do(nil, passphrase, "update", "key", "--key", r.key, "--password-stdin"))
-	if r.sign("1.0.9", *older) == nil || !isAbsent(filepath.Join(r.releases, "1.0.9")) {
+	if r.sign("0.9.9", *older) == nil || !isAbsent(filepath.Join(r.releases, "0.9.9")) {
 		t.Error("a program was signed as a version that it isn't")
 	}
-	r.must(r.sign("0.9.0", *older))
-	r.must(r.sign("1.1.0", *newer, "--from", filepath.Join(r.releases, "0.9.0")))
+	r.must(r.sign(r.from, *older))
+	r.must(r.sign(r.to, *newer, "--from", filepath.Join(r.releases, r.from)))
 	t.Run("size", func(t *testing.T) { r.in(t).weighDelta() })
 	t.Run("line", func(t *testing.T) { r.in(t).byLine() })
 	t.Run("waves", func(t *testing.T) { r.in(t).byWaves() })
@@ -205,33 +207,33 @@ func (r *rollout) byLine() {
 	r.run()
 	r.open(true)
 	inTheEnd(t, "the office's hours at the laptop", func() error { return r.alike("office_days") })
-	r.do(r.province, "", "update", "offer", "1.1.0", "--all")
-	r.hears("1.1.0", "waiting/hours waiting/hours")
+	r.do(r.province, "", "update", "offer", r.to, "--all")
+	r.hears(r.to, "waiting/hours waiting/hours")
 	began := time.Now()
 	r.must(r.box.page.ask("POST", "/office/update", nil, nil))
-	r.runs(r.box, "1.1.0")
+	r.runs(r.box, r.to)
 	t.Logf("from the button to the new program's proof: %v", time.Since(began))
-	r.hears("1.1.0", "running waiting/hours")
+	r.hears(r.to, "running waiting/hours")
 	r.do(r.laptop, "", "update", "now")
-	r.runs(r.laptop, "1.1.0")
+	r.runs(r.laptop, r.to)
 	saved := r.laptop.dossier(t, "Nông Văn Mẫu")
 	r.province.has(t, saved)
 	r.stop(r.box)
 	r.run(r.box)
-	r.runs(r.box, "1.1.0")
+	r.runs(r.box, r.to)
 
 	broken := filepath.Join(t.TempDir(), "broken")
-	r.must(os.WriteFile(broken, []byte("#!/bin/sh\n[ $1 = version ] && echo vungxa 1.2.0 || kill -SEGV $$\n"), 0o700))
-	r.must(r.sign("1.2.0", broken))
-	r.do(r.province, "", "update", "add", filepath.Join(r.releases, "1.2.0"))
-	r.do(r.province, "", "update", "offer", "1.2.0", "--all", "--now")
-	r.hears("1.2.0", "failed/start failed/start")
-	r.runs(r.box, "1.1.0")
+	r.must(os.WriteFile(broken, []byte("#!/bin/sh\n[ $1 = version ] && echo vungxa 99.0.0 || kill -SEGV $$\n"), 0o700))
+	r.must(r.sign("99.0.0", broken))
+	r.do(r.province, "", "update", "add", filepath.Join(r.releases, "99.0.0"))
+	r.do(r.province, "", "update", "offer", "99.0.0", "--all", "--now")
+	r.hears("99.0.0", "failed/start failed/start")
+	r.runs(r.box, r.to)
 
-	r.do(r.province, "", "update", "withdraw", "1.1.0", "--all")
-	r.hears("1.1.0", "back back")
+	r.do(r.province, "", "update", "withdraw", r.to, "--all")
+	r.hears(r.to, "back back")
 	for _, p := range []*place{r.box, r.laptop} {
-		r.runs(p, "0.9.0")
+		r.runs(p, r.from)
 		p.has(t, saved)
 	}
 	t.Log("\n" + r.do(r.province, "", "update", "status"))
@@ -244,9 +246,9 @@ func (r *rollout) byWaves() {
 	r.open(false)
 	var page roadmap.Roadmap
 	inTheEnd(r.t, "a rollout", func() error {
-		return r.province.page.ask("POST", "/province/roadmap", roadmap.RoadmapOrder{Do: roadmap.Release, Version: "1.1.0"}, nil)
+		return r.province.page.ask("POST", "/province/roadmap", roadmap.RoadmapOrder{Do: roadmap.Release, Version: r.to}, nil)
 	})
-	for _, want := range []struct{ version, state string }{{"1.1.0", waves.Took}, {"0.9.0", waves.Returned}} {
+	for _, want := range []struct{ version, state string }{{r.to, waves.Took}, {r.from, waves.Returned}} {
 		r.runs(r.box, want.version)
 		inTheEnd(r.t, "the office on the roadmap", func() error {
 			<-r.looks.C
@@ -268,12 +270,12 @@ func (r *rollout) byStick() {
 	r.run(r.province, r.box)
 	r.open(false)
 	r.must(r.box.page.cut("province", true))
-	r.do(r.province, "", "update", "offer", "1.1.0", "--all")
+	r.do(r.province, "", "update", "offer", r.to, "--all")
 	box, err := daemon.ReadDevice(r.box.dir)
 	r.must(err)
 	r.do(r.province, "", "bundle", "export", "--to", stick, "--for", box.String())
 	r.do(r.box, "", "bundle", "import", "--from", stick)
-	r.runs(r.box, "1.1.0")
+	r.runs(r.box, r.to)
 	eventually(r.t, "the outcome at the province", func() error {
 		r.do(r.box, "", "bundle", "export", "--to", stick)
 		r.do(r.province, "", "bundle", "import", "--from", stick)
@@ -318,7 +320,7 @@ func (r *rollout) bySlowLine(thin bool) {
 	if size > 1_000_000 {
 		r.looks.Reset(10 * time.Second) // it takes minutes
 	}
-	r.do(r.province, "", "update", "offer", "1.1.0", "--all")
+	r.do(r.province, "", "update", "offer", r.to, "--all")
 	// A delta that the line carries within a few seconds can't be caught half way. The kill would hit the new program's
 	// trial instead, and an interrupted trial is repeated only much later.
 	const slowEnough = 20_000
@@ -327,7 +329,7 @@ func (r *rollout) bySlowLine(thin bool) {
 	} else if thin {
 		inTheEnd(t, "half of the delta", func() error {
 			a, err := r.status(r.box)
-			if err == nil && a.Office.Fetched < size/2 && a.Office.Running == "0.9.0" {
+			if err == nil && a.Office.Fetched < size/2 && a.Office.Running == r.from {
 				err = fmt.Errorf("it has %d bytes", a.Office.Fetched)
 			}
 			return err
@@ -335,8 +337,8 @@ func (r *rollout) bySlowLine(thin bool) {
 		r.box.kill()
 		r.run(r.box)
 	}
-	r.runs(r.box, "1.1.0")
-	r.hears("1.1.0", "running")
+	r.runs(r.box, r.to)
+	r.hears(r.to, "running")
 	_, after := e.Counts()
 	sent := int64(after.Sub(before).Bytes)
 	t.Logf("a delta of %d bytes: %v from the offer until the province has heard, %d bytes down the line", size, time.Since(began).Round(time.Second), sent)

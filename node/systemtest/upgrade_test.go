@@ -17,8 +17,9 @@ import (
 )
 
 var (
-	upgradeFrom = flag.String("upgrade-from", "", "the program of the release f83b1fc")
-	upgradeTo   = flag.String("upgrade-to", "", "the program of this release")
+	upgradeFrom     = flag.String("upgrade-from", "", "the program of the release to upgrade from")
+	upgradeBeforeV1 = flag.Bool("upgrade-before-v1", false, "that release is f83b1fc, the last one before 1.0.0")
+	upgradeTo       = flag.String("upgrade-to", "", "the program of this release")
 )
 
 // TestUpgrade has the last release found a centre, a province of three protected members, a protected office with a box

@@ -9,7 +9,6 @@ import (
 	"fmt"
 	"maps"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -41,8 +40,8 @@ func (m *upgradeMachine) inOfficeOrProvince(other *upgradeMachine) bool {
 	return m.inOffice(other) || isMember(other)
 }
 
-func onceUpgraded(on machineFilter) machineFilter {
-	return func(m *upgradeMachine) bool { return m.upgraded() && on(m) }
+func sinceV1(on machineFilter) machineFilter {
+	return func(m *upgradeMachine) bool { return m.atLeastV1() && on(m) }
 }
 
 func (u *upgrade) expect(what string, on machineFilter, check func(*upgradeMachine) error) {
@@ -210,8 +209,7 @@ func (h officeHealth) hasLostOneFile() bool {
 // heartbeats expects the province to know which release each office machine runs.
 func (u *upgrade) heartbeats() (all []expectation) {
 	for _, m := range u.offices() {
-		printed := strings.Fields(string(testkit.Must(exec.Command(m.program, "version").Output())))
-		want := machineHealth{testkit.Must(daemon.ReadDevice(m.dir)).String(), printed[1]}
+		want := machineHealth{testkit.Must(daemon.ReadDevice(m.dir)).String(), versionOfProgram(m.program)}
 		check := answerCheck("province/offices/"+m.commune, func(h officeHealth) bool {
 			return slices.Contains(h.Machines, want)
 		})

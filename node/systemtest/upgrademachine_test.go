@@ -48,6 +48,14 @@ func (m *upgradeMachine) secret() string { return cmp.Or(m.secrets.Code, m.passw
 
 func (m *upgradeMachine) upgraded() bool { return m.program != *upgradeFrom }
 
+// atLeastV1 reports whether the machine runs 1.0.0 or later, and so has refunds, ranges and the portal's lists.
+func (m *upgradeMachine) atLeastV1() bool { return m.upgraded() || !*upgradeBeforeV1 }
+
+// versionOfProgram returns the version that a program prints.
+func versionOfProgram(program string) string {
+	return strings.Fields(string(testkit.Must(exec.Command(program, "version").Output())))[1]
+}
+
 // command runs a command of the installed program, which must succeed.
 func (m *upgradeMachine) command(input string, args ...string) *process {
 	m.t.Helper()

@@ -30,17 +30,17 @@ func (u *upgrade) refund(m *upgradeMachine, dossier, reason string) {
 	}, nil)
 }
 
-// bookMoney has the colleague take a fee, and then lower it. In between, an upgraded author gives a part of it back.
-// Only the last release still lowers the fee after that.
+// bookMoney has the colleague take a fee, and then lower it. In between, the author gives a part of it back.
+// The release f83b1fc can't do that, and only it still lowers the fee after a refund.
 func (u *upgrade) bookMoney(author, colleague *upgradeMachine) {
 	dossier, want := u.takeFee(colleague, u.text(author)), []string{"{payment 8000}"}
-	if author.upgraded() {
+	if author.atLeastV1() {
 		u.refund(author, dossier, "Thu thừa")
 		want = append(want, "{refund -3000}")
 	}
 	author.edit(dossier, values{"SoBienLai": "7"})
 	_, err := colleague.page.change("dossiers", colleague.read(dossier, values{"SoBienLai": "7"}), values{"Phi": 7000})
-	if author.upgraded() && colleague.upgraded() {
+	if author.atLeastV1() && colleague.atLeastV1() {
 		wantStatus(u.T, http.StatusConflict, err)
 	} else {
 		testkit.Check(u.T, err)
@@ -53,19 +53,19 @@ func (u *upgrade) bookMoney(author, colleague *upgradeMachine) {
 			Amount int
 		}
 	}
-	expectAnswer(u, dossier+"/cash", onceUpgraded(author.inOffice), func(c cash) bool {
+	expectAnswer(u, dossier+"/cash", sinceV1(author.inOffice), func(c cash) bool {
 		return fmt.Sprint(c.Entries) == fmt.Sprint(want)
 	})
 }
 
-// cash expects the money that the box's office holds by now. The last release leaves refunds out.
+// cash expects the money that the box's office holds by now. The release f83b1fc leaves refunds out.
 func (u *upgrade) cash() expectation {
 	now := time.Now().In(vietnam)
 	path := "cash?from=" + now.AddDate(0, 0, -1).Format(time.DateOnly) + "&to=" + now.Format(time.DateOnly)
 	what := fmt.Sprintf("fees of %d and refunds of %d", u.fees, u.refunds)
 	return expectation{what, u.box.inOffice, func(m *upgradeMachine) error {
 		want := u.fees
-		if m.upgraded() {
+		if m.atLeastV1() {
 			want -= u.refunds
 		}
 		return answerCheck(path, func(c struct{ Total int }) bool { return c.Total == want })(m)

@@ -145,12 +145,12 @@ func (m *upgradeMachine) sendReport(report string, earlier int, cells values) {
 // beginDisaster returns the path of a new disaster's report, and its day. A server asks the given units for it.
 func (u *upgrade) beginDisaster(m *upgradeMachine, units ...string) (report, day string) {
 	u.disasters++
-	began := time.Now().In(vietnam).AddDate(0, 0, -4*u.disasters) // The last release takes three days for one.
+	began := time.Now().In(vietnam).AddDate(0, 0, -4*u.disasters) // The release f83b1fc takes three days for one.
 	request := values{"began": began}
 	if len(units) > 0 {
 		request["communes"] = units
 	}
-	if m.upgraded() {
+	if m.atLeastV1() {
 		request["kind"] = "flood"
 	}
 	var begun struct{ ID string }
@@ -158,12 +158,12 @@ func (u *upgrade) beginDisaster(m *upgradeMachine, units ...string) (report, day
 	return "reports/" + begun.ID, began.Format(time.DateOnly)
 }
 
-// expectDead expects a range of the dead. The last release has no ranges, and shows the largest number that was sent,
-// which in this test is the low end.
+// expectDead expects a range of the dead. The release f83b1fc has no ranges, and shows the largest number that was
+// sent, which in this test is the low end.
 func (u *upgrade) expectDead(report string, on machineFilter, low, high float64) {
 	type page struct{ Disaster struct{ Toll reports.Toll } }
 	u.expect(fmt.Sprint(low, " to ", high, " dead in ", report), on, func(m *upgradeMachine) error {
-		if !m.upgraded() {
+		if !m.atLeastV1() {
 			return cellsCheck(report, map[string]string{deadCell: fmt.Sprint(low)})(m)
 		}
 		return answerCheck(report, func(p page) bool {
@@ -173,7 +173,7 @@ func (u *upgrade) expectDead(report string, on machineFilter, low, high float64)
 	})
 }
 
-// reportRequestedDisaster answers the centre's request. An upgraded province sends both a total and a quick notice,
+// reportRequestedDisaster answers the centre's request. Since 1.0.0, a province sends both a total and a quick notice,
 // which the centre mustn't add up.
 func (u *upgrade) reportRequestedDisaster(passer, approver *upgradeMachine) {
 	report, _ := u.beginDisaster(u.centre, smallProvince)
@@ -182,13 +182,13 @@ func (u *upgrade) reportRequestedDisaster(passer, approver *upgradeMachine) {
 	u.box.sendReport(report, 1, values{deadCell: "3"})
 	u.second.sendReport(report, 0, values{deadCell: "4"})
 	u.approve(approver, report, cellsCheck(report, map[string]string{deadCell: "7"}))
-	if approver.upgraded() {
+	if approver.atLeastV1() {
 		approver.do("PUT", report+"/centre", values{"on": true}, nil)
 	}
 	u.expectDead(report, u.box.inOffice, 3, 3)
 	u.expectDead(report, isServer, 7, 7)
 	u.expectAlert(report, isMember)
-	u.expectAlert(report, onceUpgraded(isCentre))
+	u.expectAlert(report, sinceV1(isCentre))
 }
 
 func (u *upgrade) expectAlert(report string, on machineFilter) {
@@ -198,8 +198,8 @@ func (u *upgrade) expectAlert(report string, on machineFilter) {
 	})
 }
 
-// countHouseholds has each of an office's machines list a household with a death, and send the list's numbers. An
-// upgraded machine counts a third one by itself, and an upgraded member tells the centre without a request.
+// countHouseholds has each of an office's machines list a household with a death, and send the list's numbers.
+// Since 1.0.0, a machine counts a third one by itself, and a member tells the centre without a request.
 func (u *upgrade) countHouseholds(member *upgradeMachine) {
 	newer, older := u.newestFirst()
 	report, day := u.beginDisaster(older)
@@ -214,8 +214,8 @@ func (u *upgrade) countHouseholds(member *upgradeMachine) {
 	for i, m := range []*upgradeMachine{older, newer} {
 		list(m, []string{"Vàng A Páo", "Lý Thị Mỷ"}[i])
 		var draft reports.ReportPage
-		change := values{} // The last release fills an empty cell from the list, and only offers later numbers.
-		if m.upgraded() {
+		change := values{} // The release f83b1fc fills an empty cell from the list, and only offers later numbers.
+		if m.atLeastV1() {
 			change["take_list"] = true
 		} else if i > 0 {
 			change["cells"] = values{deadCell: fmt.Sprint(dead)}
@@ -223,15 +223,15 @@ func (u *upgrade) countHouseholds(member *upgradeMachine) {
 		m.do("PATCH", report, change, &draft)
 		m.do("POST", report+"/send", values{"version": draft.Version}, nil)
 	}
-	if newer.upgraded() {
+	if newer.atLeastV1() {
 		list(older, "Giàng Seo Sử")
 	}
 	u.expectDead(report, older.inOfficeOrProvince, dead, dead)
 	u.expectAlert(report, isMember)
-	if !slices.ContainsFunc(u.members, func(m *upgradeMachine) bool { return !m.upgraded() }) { // The leader sends it.
+	if !slices.ContainsFunc(u.members, func(m *upgradeMachine) bool { return !m.atLeastV1() }) { // The leader sends it.
 		u.await(expectation{report, member.is, cellsCheck(report, map[string]string{deadCell: fmt.Sprint(dead)})})
 		member.do("PUT", report+"/centre", values{"on": true}, nil)
-		u.expectDead(report, onceUpgraded(isCentre), dead, dead)
-		u.expectAlert(report, onceUpgraded(isCentre))
+		u.expectDead(report, sinceV1(isCentre), dead, dead)
+		u.expectAlert(report, sinceV1(isCentre))
 	}
 }

@@ -83,13 +83,13 @@ func (u *upgrade) workApart() {
 	u.expectRecord(dossier, u.box.inOfficeOrProvince, atBox)
 	expectAnswer(u, dossier, u.box.inOffice, func(r record) bool { return slices.Contains(r.Conflicts, "ChuHoSo") })
 	u.expectRecord(stepped, u.box.inOfficeOrProvince, values{"TrangThaiHoSo": "9", "GiaoCho": hoa})
-	expectAnswer(u, stepped, onceUpgraded(u.box.inOfficeOrProvince), func(r record) bool {
+	expectAnswer(u, stepped, sinceV1(u.box.inOfficeOrProvince), func(r record) bool {
 		return r.Values["TrangThaiHoSo"] == "9" && r.Values["NgayKetThucXuLy"] != nil && len(r.Conflicts) == 0
 	})
 	u.expectDead(disaster, u.box.inOfficeOrProvince, 1, 2)
 }
 
-// editAndAttach attaches a file of several pieces, which the releases ask for differently.
+// editAndAttach attaches a file of several pieces, which f83b1fc asks for differently.
 func (u *upgrade) editAndAttach(author, colleague *upgradeMachine) {
 	text := u.text(author)
 	petition := author.create("petitions", values{"NoiDung": text, "NguoiGui": keptCitizen})
@@ -123,11 +123,11 @@ func (u *upgrade) signReply(author, colleague *upgradeMachine) {
 	u.expectRecord(reply, author.inOfficeOrProvince, values{"TrangThai": "signed", "GhiChu": u.text(colleague)})
 }
 
-// erase has the colleague erase the author's dossier. An upgraded author first names the citizen in the reason for a
-// refund, which is in a field that the last release doesn't know.
+// erase has the colleague erase the author's dossier. Since 1.0.0, the author first names the citizen in the reason for
+// a refund, which is in a field that f83b1fc doesn't know.
 func (u *upgrade) erase(author, colleague *upgradeMachine) {
 	dossier := u.takeFee(author, erasedCitizen)
-	if author.upgraded() {
+	if author.atLeastV1() {
 		u.refund(author, dossier, "Trả lại "+erasedCitizen)
 	}
 	author.edit(dossier, values{"SoBienLai": "9"})
@@ -180,10 +180,10 @@ func (u *upgrade) addPartyHead() {
 	})
 }
 
-// importPortalList has an upgraded author add a dossier from the portal's list. The colleague edits and finishes it,
+// importPortalList has the author add a dossier from the portal's list. The colleague edits and finishes it,
 // which the same list mustn't undo. Its fee was paid on the portal, and so belongs in nobody's cash.
 func (u *upgrade) importPortalList(author, colleague *upgradeMachine) {
-	if !author.upgraded() {
+	if !author.atLeastV1() {
 		return
 	}
 	machine := slices.Index(u.offices(), author)
@@ -216,9 +216,9 @@ func (u *upgrade) importPortalList(author, colleague *upgradeMachine) {
 	u.expectRecord(dossier, author.inOfficeOrProvince, want)
 }
 
-// useNewTopics has a colleague on the last release edit petitions whose topics it doesn't know.
+// useNewTopics has a colleague on f83b1fc edit petitions whose topics it doesn't know.
 func (u *upgrade) useNewTopics(author, colleague *upgradeMachine) {
-	if !author.upgraded() || colleague.upgraded() {
+	if !author.atLeastV1() || colleague.atLeastV1() {
 		return
 	}
 	for _, topic := range []string{"irrigation", "land", "benefits", "farming"} {
