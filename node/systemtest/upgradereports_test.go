@@ -4,6 +4,7 @@ package systemtest
 
 import (
 	"fmt"
+	"net/http"
 	"path"
 	"slices"
 	"time"
@@ -220,8 +221,15 @@ func (u *upgrade) countHouseholds(member *upgradeMachine) {
 		} else if i > 0 {
 			change["cells"] = values{deadCell: fmt.Sprint(dead)}
 		}
-		m.do("PATCH", report, change, &draft)
-		m.do("POST", report+"/send", values{"version": draft.Version}, nil)
+		// The new household starts a recount. If that arrives in between, the officer is told to look again.
+		eventually(u.T, "the list's numbers from "+m.name, func() error {
+			m.do("PATCH", report, change, &draft)
+			err := m.ask("POST", report+"/send", values{"version": draft.Version}, nil)
+			if err != nil {
+				wantStatus(u.T, http.StatusConflict, err)
+			}
+			return err
+		})
 	}
 	if newer.atLeastV1() {
 		list(older, "Giàng Seo Sử")
