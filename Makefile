@@ -56,7 +56,7 @@ endef
 
 lint test test-slow: export WHOLE := 1
 
-lint: tools fresh ui-build ## check formats, types and the API's description, and run the linters
+lint: tools fresh ui-build ## check formats, types, conventions and released interfaces, and run the linters
 	$(call together,$(LINT_STEPS))
 	@echo "Lint found nothing."
 

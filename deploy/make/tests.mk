@@ -1,10 +1,16 @@
 # The steps of `make lint`, `make test` and `make test-slow`. Each is a target of its own.
 
-LINT_STEPS := format ui-check vet api staticcheck
+LINT_STEPS := format ui-check vet api tidy compat staticcheck
 # In these two lists the first step is the longest, and the others run beside it.
 TEST_STEPS := unit ui-test smoke
-SLOW_STEPS := system story scenes outside compat campaigns race cross windows
-.PHONY: fresh ui-install ui-build test-tools tidy coverage races $(LINT_STEPS) $(TEST_STEPS) $(SLOW_STEPS)
+SLOW_STEPS := system story scenes outside campaigns race cross windows
+.PHONY: fresh ui-install ui-build test-tools coverage races $(LINT_STEPS) $(TEST_STEPS) $(SLOW_STEPS)
+
+# `make test` runs a share of the heavy Go tests, and `make test-slow` runs them whole. Asked for both, as in
+# continuous integration, make runs them once and whole.
+GOALS := $(MAKECMDGOALS:test-all=test test-slow)
+test: export SHORT := $(if $(filter test-slow,$(GOALS)),,-short)
+SLOW_STEPS += $(if $(filter test,$(GOALS)),,unit)
 
 # CONTRIBUTING.md explains the build tags. The tests of ALL_TIERS need nothing that `test-tools` doesn't provide.
 ALL_TIERS := -tags integration,campaign
@@ -49,14 +55,14 @@ staticcheck: ## run staticcheck, in the version that go.mod pins
 test-tools: ## build the tests' runners, and as root install the programs that some tests need
 	$(call step,test-tools,$(MAKE) --silent bin/gotestsum bin/testsum; $(WORKSHOP)/test-tools.sh)
 
-unit: test-tools ## run `go test ./...`
-	$(call step,unit,$(gotest) $(JOBS) ./...)
+unit: test-tools ## run `go test ./...` without the two slow tests of `tidy` and `compat`; SHORT=-short runs a share
+	$(call step,unit,$(gotest) $(JOBS) $(SHORT) -skip "^Test(House|ReleasedGoNames)$$" ./...)
 
-tidy: ## of those, run only the checks of layers, purity, comments, names and scripts
-	$(call step,tidy,$(gotest) -count=1 ./deploy/...)
+tidy: ## check the layers, purity, comments, names, scripts and links
+	$(call step,tidy,$(gotest) -count=1 -run "^TestHouse$$" ./deploy/tidy)
 
 COMPAT := -run ^TestReleased ./node/internal/testkit/compat $(MAIN)
-compat: ## of those, check only that the names, commands, routes and fields of the latest release are kept
+compat: ## check that the names, commands, routes and fields of the latest release are kept
 	$(call step,compat,$(gotest) -count=1 $(COMPAT))
 
 system campaigns: LOG_FORMAT := testname
@@ -91,8 +97,8 @@ ifdef TOGETHER
 CROSS_FLAGS := -gcflags="all=-l -dwarf=false"
 # Both prepare the same patched module, and compile the same packages.
 windows: cross
-# At the same time, both would compile what the program doesn't import.
-staticcheck: vet
+# At the same time, they would all compile what the program doesn't import.
+staticcheck compat: vet
 endif
 
 cross: ## build the program for every kind of machine
@@ -111,7 +117,7 @@ $(UI)/node_modules/.checked: $(UI)/node_modules/.stamp $(UI_SOURCES) $(wildcard 
 	@cd $(UI) && npm run --silent format:check && npm run --silent lint
 	@touch $@
 
-ui-test: $(UI)/node_modules/.stamp bin/testsum ## run the page's unit tests
+ui-test: $(UI)/node_modules/.stamp bin/testsum ## run the page's unit tests, unless they have passed with the same files
 	$(call step,ui-test,$(WORKSHOP)/ui-test.sh)
 
 ui-build: ## build the page and the binary that carries it

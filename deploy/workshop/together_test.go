@@ -63,3 +63,21 @@ func TestSlowStepsRunTogetherAndAFailureFailsTheWhole(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyMakeTestWithoutTheSlowTestsIsShort(t *testing.T) {
+	// This replaces the recipe that starts the steps, so that only `unit` starts, and prints its command.
+	root := withMakefile(t, "together = +@$(if $(filter unit,$(1)),$(MAKE) --dry-run -o test-tools unit)\n")
+	for goals, wantShort := range map[string]bool{
+		"test": true, "lint test": true,
+		"unit": false, "test-slow": false, "test-all": false, "lint test test-slow": false,
+	} {
+		cmd := exec.Command("make", strings.Fields("--dry-run -o ui-build -o test-tools "+goals)...)
+		cmd.Dir = root
+		cmd.Env = []string{"PATH=" + os.Getenv("PATH")}
+		out, err := cmd.CombinedOutput()
+		if plan := string(out); err != nil || strings.Count(plan, "step.sh unit ") != 1 ||
+			strings.Contains(plan, " -short ") != wantShort {
+			t.Errorf("make %s should run the Go tests once, with -short: %v (%v):\n%s", goals, wantShort, err, plan)
+		}
+	}
+}

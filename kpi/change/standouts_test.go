@@ -52,6 +52,9 @@ func lastTwo(parts []Series) (pairs []Pair) {
 }
 
 func TestClusteredDelaysRarelyNameAPart(t *testing.T) {
+	if testing.Short() {
+		t.Skip("it needs its full size: make test-slow")
+	}
 	r := random(t)
 	for _, history := range []int{3, 6, 12} {
 		var named, withoutPast int
@@ -68,6 +71,9 @@ func TestClusteredDelaysRarelyNameAPart(t *testing.T) {
 }
 
 func TestWhatTheCautionCostsInFaultsFound(t *testing.T) {
+	if testing.Short() {
+		t.Skip("it needs its full size: make test-slow")
+	}
 	r := random(t)
 	// These parts have about 200, 100, 65 and 20 dossiers.
 	for _, c := range []struct {
@@ -108,6 +114,9 @@ func february(r *rand.Rand, k Kind, tet func(late float64) float64, fault float6
 }
 
 func TestWhatMovesAllCommunesAlikeRarelyNamesOne(t *testing.T) {
+	if testing.Short() {
+		t.Skip("it needs its full size: make test-slow")
+	}
 	for name, tet := range map[string]func(float64) float64{
 		"adds 15 points": func(late float64) float64 { return late + 0.15 },
 		"doubles delays": func(late float64) float64 { return 2 * late },

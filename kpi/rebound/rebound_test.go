@@ -140,6 +140,9 @@ func province(r *rand.Rand, kept, badMonths float64) map[string][]month {
 }
 
 func TestDirectivesToSimulatedCommunes(t *testing.T) {
+	if testing.Short() {
+		t.Skip("it needs its full size: make test-slow")
+	}
 	t.Log("seed", *seed)
 	for _, c := range []struct {
 		name            string

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/vungxa/vungxa/internal/testsize"
 	"github.com/vungxa/vungxa/node/internal/base/listrows"
 	"github.com/vungxa/vungxa/node/internal/testkit/listcases"
 )
@@ -151,7 +152,7 @@ func newDressedList(seed uint64) *dressedList {
 func TestAGeneratedListEndsRightOrIsQuestioned(t *testing.T) {
 	var sound, right, unasked int
 	seeds := []uint64{681, 1692} // In these, entries equal sums by chance.
-	for i := range *listCount {
+	for i := range testsize.Of(*listCount) {
 		seeds = append(seeds, *listSeed+i)
 	}
 	for _, seed := range seeds {

@@ -14,6 +14,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/vungxa/vungxa/internal/testsize"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -135,9 +136,7 @@ func TestBrokenFilesAreRefused(t *testing.T) {
 }
 
 func TestTooManyRowsAreRefused(t *testing.T) {
-	if testing.Short() {
-		t.Skip("reads a million rows: run without -short")
-	}
+	testsize.FullOnly(t)
 	_, sink, err := run(t, smallMapping, header+strings.Repeat("1,a,,,Y\n", imports.MaxRows+sheet.TitleRows))
 	if node.CodeOf(err) != node.Invalid || !strings.Contains(fmt.Sprint(err), "more than 1000000 rows") || sink.batches != 0 {
 		t.Errorf("got %v after %d batches", err, sink.batches)
@@ -374,9 +373,7 @@ func (m *measurer) Upsert(_ context.Context, rows []imports.Row) ([]imports.Outc
 // A file of 40 MB is read in memory that doesn't grow with it, but for the
 // numbers that are remembered to find doubles.
 func TestMemoryIsBounded(t *testing.T) {
-	if testing.Short() {
-		t.Skip("reads 40 MB twice: run without -short")
-	}
+	testsize.FullOnly(t)
 	const rows = 100_000 // of some 390 bytes
 	c := collection(t, "petitions")
 	sink := &measurer{}

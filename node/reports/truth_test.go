@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/vungxa/vungxa/internal/testsize"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/reports/form"
 )
@@ -57,7 +58,7 @@ var (
 func (v victim) head() string { return fmt.Sprintf("Lò %c %c", 'A'+rune(v.topic), 'G'+rune(v.number)) }
 
 func TestEveryLevelShowsTheTruth(t *testing.T) {
-	for seed := range uint64(*storms) {
+	for seed := range uint64(testsize.Of(*storms)) {
 		t.Run(fmt.Sprint("seed=", seed), func(t *testing.T) {
 			s := &storm{
 				land: newLand(t, 3, 2), random: rand.New(rand.NewPCG(seed, 0)), isFlood: map[string]bool{},

@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"testing"
 
+	"github.com/vungxa/vungxa/internal/testsize"
 	"github.com/vungxa/vungxa/node"
 )
 
@@ -51,6 +52,7 @@ type atEachCheck struct {
 func (c atEachCheck) Err() error { return c.check() }
 
 func TestALargeStoreIsWrittenDuringItsPurge(t *testing.T) {
+	testsize.FullOnly(t)
 	s, dir := largeWithErased(t, 4<<30, &Room{Free: 50 << 30, Total: 100 << 30})
 	writeDuringPurge(t, s, dir, s.PurgeContext)
 }
@@ -107,6 +109,7 @@ func writeDuringPurge(t *testing.T, s *Store, dir string, purge func(context.Con
 }
 
 func TestALargePurgeStopsWithItsContextAndNeedsRoom(t *testing.T) {
+	testsize.FullOnly(t)
 	room := &Room{Free: largeLowWater + 1, Total: 100 << 30}
 	s, _ := largeWithErased(t, 4<<30, room)
 	if _, err := s.Purge(); node.CodeOf(err) != node.Unavailable {

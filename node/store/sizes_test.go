@@ -11,6 +11,8 @@ import (
 
 	"github.com/dgraph-io/badger/v4"
 	"github.com/dgraph-io/badger/v4/table"
+
+	"github.com/vungxa/vungxa/internal/testsize"
 )
 
 func TestSizesFollowRoleMemoryAndStore(t *testing.T) {
@@ -43,6 +45,7 @@ func TestSizesFollowRoleMemoryAndStore(t *testing.T) {
 }
 
 func TestAServersStoreGrowsLargeAndSurvivesAKill(t *testing.T) {
+	testsize.FullOnly(t)
 	work := filepath.Join(t.TempDir(), "work")
 	deepStore(t, work) // The writes below may fill the store before any compaction has moved a table below level 0.
 	server := testOptions()

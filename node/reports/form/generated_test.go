@@ -9,6 +9,8 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+
+	"github.com/vungxa/vungxa/internal/testsize"
 )
 
 // A generated form has an allowance in B1 and a table from row 3 on. Its columns C and D are counts, E is a price, F to
@@ -174,7 +176,7 @@ func (g *generated) compare(t *testing.T, parts []Part, allKnown bool) {
 }
 
 func TestGeneratedTotalsAreRightOrMarked(t *testing.T) {
-	for seed := range uint64(60) {
+	for seed := range uint64(testsize.Of(60)) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			g := generate(seed)
 			if got := g.Tables[0].Shape; got != Shape(seed%4) {
