@@ -62,6 +62,8 @@ type Input struct {
 	prefix                    string   // the words before the dots that the answer replaces
 	former                    *rowName // nil unless a unit was taken out of its row's name
 
+	known *labelUnits // nil once its type is found, because a finished form is shared between goroutines
+
 	// What proposals.go needs to know of its place.
 	summed        bool // the total of its column includes it
 	behindRate    bool // it is one of the counts in a row that is named like a rate

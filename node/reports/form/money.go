@@ -28,12 +28,12 @@ func (in *Input) ownMoneyUnit() (size float64, isStated bool) {
 		names = slices.Concat(in.Labels, in.Heads)
 	}
 	for _, name := range names {
-		size = cmp.Or(statedMoney(name), size)
+		size = cmp.Or(in.known.statedMoneyIn(name), size)
 	}
-	if size = cmp.Or(size, units.Money(in.Unit)); size != 0 || in.Unit != "" || in.statedUnit().Base != "" {
+	if size = cmp.Or(size, in.known.moneyIn(in.Unit)); size != 0 || in.Unit != "" || in.statedUnit().Base != "" {
 		return size, size != 0
 	}
-	return units.Money(in.Name()), false
+	return in.known.moneyIn(in.Name()), false
 }
 
 // statedMoney returns the unit of money in a heading if it can't be a part of a name, and otherwise 0.

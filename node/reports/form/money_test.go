@@ -1,6 +1,10 @@
 package form
 
-import "testing"
+import (
+	"fmt"
+	"strings"
+	"testing"
+)
 
 func TestMoneyUnitFollowsTheHeading(t *testing.T) {
 	for heading, want := range map[string]int64{
@@ -21,5 +25,34 @@ func TestMoneyUnitFollowsTheHeading(t *testing.T) {
 		if got := new(Form).MoneyUnit(&Input{Heads: []string{heading}}); got != want {
 			t.Errorf("%q: got %d, want %d", heading, got, want)
 		}
+	}
+}
+
+// gridOfCounts returns a template of 40 rows, in which all labels and all headings differ.
+func gridOfCounts(columns int) []byte {
+	drawing := "!Chỉ tiêu"
+	for col := range columns {
+		drawing += fmt.Sprint("|Kết quả đợt ", col+1)
+	}
+	for row := range 40 {
+		drawing += fmt.Sprint("\n|Số hộ được hỗ trợ nhà ở tại thôn ", row+1, strings.Repeat("|", columns))
+	}
+	return drawn(drawing)
+}
+
+func TestAFurtherCellDoesNotReadItsLabelsAgain(t *testing.T) {
+	allocations := func(columns int) float64 {
+		content := gridOfCounts(columns)
+		return testing.AllocsPerRun(1, func() { must(Read(content, nil)) })
+	}
+	if perCell := (allocations(12) - allocations(2)) / 400; perCell > 210 {
+		t.Errorf("a further cell takes %.0f allocations, want at most 210", perCell)
+	}
+}
+
+func BenchmarkReadGrid(b *testing.B) {
+	content := gridOfCounts(20)
+	for b.Loop() {
+		must(Read(content, nil))
 	}
 }

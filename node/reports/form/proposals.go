@@ -62,8 +62,8 @@ func (in *Input) ownNames() []string { return slices.Concat(last(in.Heads), last
 
 // statedUnit returns the unit in a cell's heading, or else that of its row.
 func (in *Input) statedUnit() units.Unit {
-	return cmp.Or(units.In(strings.Join(in.Heads, ", ")), units.Parse(strings.Trim(in.Unit, "()")),
-		units.In(strings.Join(last(in.Labels), "")))
+	return cmp.Or(in.known.unitIn(strings.Join(in.Heads, ", ")), units.Parse(strings.Trim(in.Unit, "()")),
+		in.known.unitIn(strings.Join(last(in.Labels), "")))
 }
 
 func (in *Input) looksLikeIdentifier() bool {

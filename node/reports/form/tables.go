@@ -51,6 +51,7 @@ type block struct {
 
 	unitsAfter int           // a column of units that stands after the inputs, or 0
 	stated     *[]units.Unit // by the lines above it; nil until they are read
+	known      labelUnits
 }
 
 type column struct {
@@ -404,10 +405,12 @@ func (b *block) input(t *Table, c *cell, path []line) *Input {
 	case t.Shape == List && !amount && !amountHead.MatchString(Plain(strings.Join(k.heads, " "))):
 		in.Kind, in.textByDefault = Text, true
 	}
+	in.known = &b.known
 	in.refineType(c)
 	in.setUnitApart(path)
 	b.takeUnitAfter(in)
 	b.proposeByUnit(in)
+	in.known = nil
 	return in
 }
 

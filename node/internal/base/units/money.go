@@ -66,7 +66,9 @@ func moneyAt(words []string) float64 {
 	first := words[0]
 	// Without their accents, these are also the ends of "giải ngân", "công ty" and "xây trạm".
 	isUnclear := slices.Contains([]string{"ngan", "ty", "ti", "tram", "chuc"}, strings.ToLower(first))
-	for n := min(len(words), 4); n > 0; n-- {
+	isMultiple := isSpelled(first)
+	// Unless it begins with a multiple, a unit has to end the part.
+	for n := min(len(words), 4); n > 0 && (isMultiple || n == len(words)); n-- {
 		phrase := strings.Join(words[:n], " ")
 		size, rest := cutMultiples(fold.Text(phrase))
 		endsPart := n == len(words)
@@ -75,7 +77,7 @@ func moneyAt(words []string) float64 {
 			if endsPart && IsDong(phrase) && phrase != "Đồng" {
 				return 1
 			}
-		case !isSpelled(first) || isUnclear && n > 2:
+		case !isMultiple || isUnclear && n > 2:
 		case rest != "":
 			if measures[rest].Base == Dong {
 				return size
