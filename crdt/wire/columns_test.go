@@ -141,7 +141,7 @@ func TestSegmentsAreLossless(t *testing.T) {
 			t.Fatalf("%d salts; want %d", len(got.Salts), len(s.Salts))
 		}
 	})
-	if taken[codingMixed] == 0 {
+	if taken[codingMixed] == 0 && !testing.Short() { // A fifth of the checks may miss them.
 		t.Errorf("codings taken: %v; the columns are never taken, so this shows nothing", taken)
 	}
 }
