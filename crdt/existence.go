@@ -55,23 +55,5 @@ func (r *Record) Existence() (is Existence, after []Write) {
 		}
 	}
 	slices.SortFunc(fields, func(a, b Write) int { return a.Dot.Compare(b.Dot) })
-	return existence(r.withoutRepeatedCreation(r.Cells[FieldExistence].Writes), fields, Reader{}.seenOnce(r, nil))
-}
-
-// withoutRepeatedCreation leaves out of the writes to a record's existence a creation that was saved again in another
-// log after a fork, unless there is nothing else. A record with a random name is created only once, so every deletion
-// has seen that creation, and it must not count as a restore.
-func (r *Record) withoutRepeatedCreation(made []Write) []Write {
-	if len(made) < 2 || !r.Ref.IsRandom() {
-		return made
-	}
-	rest := slices.DeleteFunc(slices.Clone(made), func(w Write) bool {
-		hasClaim := slices.ContainsFunc(r.Cells[FieldExistence].Pending, func(c Claim) bool { return c.By == w.Dot })
-		isCreation := present([]Write{w}) && len(w.Over) == 0 && !hasClaim
-		return isCreation && w.Dot.Log.Incarnation != r.Ref.Dot.Log.Incarnation
-	})
-	if len(rest) == 0 {
-		return made
-	}
-	return rest
+	return existence(r.Cells[FieldExistence].Writes, fields, Reader{}.seenOnce(r, nil))
 }

@@ -168,7 +168,7 @@ func (rd Reader) Existence(r *Record, prior func(field uint32, elem string) []Wr
 		return rd.counting(c, visible)
 	}
 	rd.swept = nil
-	made := r.withoutRepeatedCreation(at(FieldExistence, "", r.Cells[FieldExistence]))
+	made := at(FieldExistence, "", r.Cells[FieldExistence])
 	seen := rd.seenOnce(r, hidden)
 	if present(made) {
 		return Present, nil // the fields need not be read

@@ -178,9 +178,7 @@ func (r *Record) Known() []Pos {
 
 // Exists reports whether the record has been created and not deleted; one surviving creation is enough. Writes that
 // arrive before the record's creation are kept, but not shown.
-func (r *Record) Exists() bool {
-	return present(r.withoutRepeatedCreation(r.Cells[FieldExistence].Writes))
-}
+func (r *Record) Exists() bool { return present(r.Cells[FieldExistence].Writes) }
 
 // present reports whether any of the writes to a set element or existence cell is True: an add wins over a removal.
 func present(ws []Write) bool {

@@ -110,10 +110,20 @@ func TestRandomIDsStoreNoAmbiguousMark(t *testing.T) {
 	}
 }
 
-func TestDeletionBeforeARecordIsSavedAgainAsksAPerson(t *testing.T) {
-	for _, restore := range []bool{false, true} {
-		r := newRollback(t, 1)
-		id := r.main.create(map[string]any{"subject": "mistake"})
+func TestDeletionDuringAForkAsksAPerson(t *testing.T) {
+	for _, losingWork := range []string{"creation", "edit", "restore"} {
+		r, restore := newRollback(t, 1), losingWork == "edit"
+		id, values := r.early, map[string]any{"subject": "mistake"}
+		switch losingWork {
+		case "creation":
+			id = r.main.create(values)
+		case "edit":
+			r.main.edit(id, "", values)
+		case "restore":
+			r.main.edit(id, "", values)
+			r.main.change(Change{Record: &id, Delete: true})
+			r.main.change(Change{Record: &id, Restore: true})
+		}
 		r.pc.pull(r.main)
 		r.pc.change(Change{Record: &id, Delete: true})
 		for _, p := range r.resolve() {
@@ -241,7 +251,7 @@ func TestRandomWorkDuringAForkKeepsEachRecordsLastEdit(t *testing.T) {
 				r.main.pull(r.pc)
 				r.pc.pull(r.main)
 				p, note := []*peer{r.main, r.pc}[random.IntN(2)], fmt.Sprint("step ", step)
-				p.now = testNow.Add(time.Duration(step) * time.Minute)
+				p.now = testNow.Add(time.Duration(random.IntN(600)) * time.Minute)
 				changes := []Change{{Collection: "cases", Values: map[string]any{"subject": "new", "note": note}}}
 				for _, i := range random.Perm(len(ids))[:min(len(ids), random.IntN(3))] {
 					changes = append(changes, Change{Collection: "cases", Record: &ids[i], Values: changes[0].Values})
@@ -284,4 +294,24 @@ func TestEditAfterCompactionFindsItsDeletedRecord(t *testing.T) {
 		t.Errorf("the restored record has %v", v)
 	}
 	r.main.sound()
+}
+
+func TestRemovalFromASetDuringAForkTakesOutOnlyWhatWasSeen(t *testing.T) {
+	for _, key := range []string{"", "natural key"} {
+		r := newRollback(t, 1)
+		for _, p := range []*peer{r.main, r.pc, r.province} {
+			p.close()
+			p.openWith(setPack)
+		}
+		r.main.change(Change{Key: key, Values: map[string]any{"subject": "new", "tags": []string{"wrong"}}})
+		form := r.main.get(r.main.search(Query{Text: "new"}).Items[0].ID)
+		r.main.edit(form.ID, "", map[string]any{"tags": []string{"wrong", "unseen"}})
+		r.pc.pull(r.main)
+		r.pc.edit(form.ID, form.Version, map[string]any{"tags": []string{}})
+		for _, p := range r.resolve() {
+			if tags := fmt.Sprint(p.get(form.ID).Values["tags"]); tags != "[unseen]" {
+				t.Errorf("with the key %q, the set has %v", key, tags)
+			}
+		}
+	}
 }

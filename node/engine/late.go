@@ -65,7 +65,7 @@ func (b *batch) comesLate(entry *crdt.Entry, i int) (bool, error) {
 // and not to the other side of a fork. That is always so for a local save in progress.
 func (b *batch) tellsMaker(entry *crdt.Entry, i int) (bool, error) {
 	pin, pinned := makerPin(entry, i)
-	if b.saving || !pinned || fitsAnyHistory(&entry.Ops[i]) {
+	if b.saving || !pinned || fitsAnyHistory(entry.Ops[i].Record, entry.Ops[i].Field) {
 		return true, nil
 	}
 	if hash, held := b.held(pin.Log, pin.Seq); held || b.failed != nil {
@@ -79,11 +79,10 @@ func (b *batch) tellsMaker(entry *crdt.Entry, i int) (bool, error) {
 	return isCompacted(b.tx) // Such a node couldn't rebuild the record when the pin is confirmed.
 }
 
-// fitsAnyHistory reports whether an operation belongs in its record whichever side of a fork created that. Under a
-// natural key a removal, such as of an officer's role, goes to the inbox: it would lose to what is saved again.
-func fitsAnyHistory(op *crdt.Op) bool {
-	removes := (op.Field == crdt.FieldExistence || op.Kind == crdt.Set) && !slices.Equal(op.Value, []byte{crdt.True})
-	return op.Record.IsRandom() || op.Record.ByKey() && !removes
+// fitsAnyHistory reports whether a write to a field belongs in its record whichever side of a fork created that. A
+// deletion under a natural key doesn't, since each side may have created the record.
+func fitsAnyHistory(record crdt.Ref, field uint32) bool {
+	return record.IsRandom() || record.ByKey() && field != crdt.FieldExistence
 }
 
 // makerPin returns the entry's pin that covers the creation of operation i's record, if it has one.

@@ -69,7 +69,8 @@ func (e *Engine) mergeConfirmed() error {
 			if !pinned {
 				continue
 			}
-			if hash, held := b.held(pin.Log, pin.Seq); held && hash == pin.Hash || fitsAnyHistory(w.op()) {
+			hash, held := b.held(pin.Log, pin.Seq)
+			if held && hash == pin.Hash || fitsAnyHistory(w.op().Record, w.op().Field) {
 				confirmed[ledger.RecordOf(&w.entry.Ops[w.index])] = true
 			}
 		}

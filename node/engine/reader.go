@@ -45,6 +45,7 @@ func (e *Engine) readerOf(tx *store.Tx, r *crdt.Record, under decisions.Authorit
 	}
 	x.collection, _ = e.cfg.Pack.Collection(r.Collection)
 	x.dropRepeats()
+	x.dropPresumablyRemoved()
 	if r.Ref.ByKey() { // a record that is created again doesn't get its deleted values back
 		x.Reader = x.In(x.record, func() []crdt.Write { return x.prior(crdt.FieldExistence, "") })
 	}
@@ -109,7 +110,7 @@ func (x *reader) existence() (crdt.Existence, []crdt.Write) {
 // cell reads a single-valued field as it is shown: by its policy, unless the safe reading says otherwise.
 func (x *reader) cell(f *schema.Field) (read crdt.Reading) {
 	if read = x.byPolicy(f); x.collection != nil && (read.Conflict || x.collection.Frozen != nil) {
-		return x.merged().Read(f, read)
+		return x.unlessEditIsUndone(f, read, x.merged().Read(f, read))
 	}
 	return read
 }
@@ -119,7 +120,7 @@ func (x *reader) byPolicy(f *schema.Field) crdt.Reading {
 	rd := x.Reader
 	rd.Compare = f.Compare
 	rd.Prior = func() []crdt.Write { return x.prior(f.ID, "") }
-	return rd.Cell(x.record.Cells[f.ID], f.Reading())
+	return x.preferPresumed(f, rd.Cell(x.record.Cells[f.ID], f.Reading()))
 }
 
 // set returns the current items of a set-valued field, or nil if it is empty.

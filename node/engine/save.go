@@ -399,7 +399,8 @@ func (w *writer) put(t *touched, f *schema.Field, value any, seen []crdt.Pos, an
 			return err
 		}
 		op := t.record.Put(f.ID, elem, present, seen)
-		if present || len(op.Over) > 0 { // what was not seen is not taken out
+		isSeen := func(old crdt.Write) bool { return crdt.Covers(op.Over, old.Pos()) }
+		if present || slices.ContainsFunc(t.record.Sets[f.ID][string(elem)].Writes, isSeen) {
 			w.add(op)
 		}
 		return nil

@@ -115,8 +115,9 @@ func IsPlain(c *schema.Collection, r *crdt.Record) bool {
 	mayBeLater := func(w crdt.Write) bool { return w.Dot.Log != paid[0].Dot.Log || w.Dot.Seq > paid[0].Dot.Seq }
 	replaces := func(w crdt.Write) bool { return len(w.Over) > 0 }
 	list, _ := Fields(c)
+	existence := r.Cells[crdt.FieldExistence]
 	return len(paid) == 1 && !replaces(paid[0]) && len(writes(list)) == 0 &&
 		!slices.ContainsFunc(writes(c.Fee.Amount), mayBeLater) &&
 		!slices.ContainsFunc(writes(c.Fee.Officer), mayBeLater) &&
-		!slices.ContainsFunc(r.Cells[crdt.FieldExistence].Writes, replaces)
+		!slices.ContainsFunc(existence.Writes, replaces) && len(existence.Pending) == 0
 }

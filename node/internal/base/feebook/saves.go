@@ -15,10 +15,8 @@ type Write struct {
 	Decoded any
 	// Rank is 0 if it has been replaced. Otherwise it is positive, and highest for the value that the record shows.
 	Rank int
-	// Unconfirmed has what it says that it replaces in histories that this node doesn't hold.
-	Unconfirmed []crdt.Pos
-
-	presumed []crdt.Pos // the saves that Unconfirmed is taken to mean
+	// Presumed has the saves that it is taken to replace, although a fork has left them standing beside it.
+	Presumed []crdt.Pos
 }
 
 func (w Write) number() int64 { n, _ := w.Decoded.(int64); return n }
@@ -26,7 +24,15 @@ func (w Write) text() string  { s, _ := w.Decoded.(string); return s }
 
 func (w Write) replaces(old Write) bool { return w.hasSeen(old.Pos()) }
 
-func (w Write) hasSeen(p crdt.Pos) bool { return crdt.Covers(w.Over, p) || slices.Contains(w.presumed, p) }
+func (w Write) hasSeen(p crdt.Pos) bool {
+	return crdt.Covers(w.Over, p) || slices.Contains(w.Presumed, p)
+}
+
+// overrules reports whether w is only presumed to replace a different value, which the record still holds.
+func (w Write) overrules(old Write) bool {
+	differs := w.number() != old.number() || w.text() != old.text()
+	return differs && old.Rank > 0 && slices.Contains(w.Presumed, old.Pos())
+}
 
 // save has the writes of one log entry, by field name.
 type save struct {
@@ -53,7 +59,7 @@ func savesOf(c *schema.Collection, writes func(*schema.Field) []Write, names ...
 		if !ok {
 			continue
 		}
-		for _, w := range withPresumed(writes(f)) {
+		for _, w := range writes(f) {
 			if _, known := left[w.Pos()]; !known {
 				left[w.Pos()] = save{w.Write, map[string]Write{}}
 			}

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/feebook"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
@@ -72,6 +73,10 @@ func TestFeeChangedBeforeItIsSavedAgainCountsOnce(t *testing.T) {
 				c.b.Edit("dossiers", c.dossier, test.change)
 				resolve()
 				c.expectTotals(test.want, test.doubted, false)
+				shown := testkit.Must(c.a.Get(t.Context(), "dossiers", c.dossier)).Values
+				for name, want := range test.change {
+					testkit.Equal(t, "the dossier's "+name, shown[name], want)
+				}
 
 				c.b.Edit("dossiers", c.dossier, test.change) // She confirms it.
 				c.expectTotals(test.want, false, false)
@@ -100,4 +105,15 @@ func TestFeeTakenInBothHistoriesStaysTwoPayments(t *testing.T) {
 	c.b.Edit("dossiers", c.dossier, map[string]any{"NgayThuPhi": testkit.Start.AddDate(0, 0, -1).UnixMilli()})
 	resolve()
 	c.expectTotals([2]int64{8000, 8000}, true, true)
+}
+
+func TestFeeOfADossierDeletedDuringAForkIsMarked(t *testing.T) {
+	c := newCounters(t)
+	c.pay(c.a, "Hoa", 8000, nil)
+	resolve := c.putBack(func() { c.a.Create("petitions", map[string]any{"NoiDung": "Đường hỏng"}) })
+	c.a.Edit("dossiers", c.dossier, map[string]any{"ChuHoSo": "Lò Thị May"})
+	c.Sync(c.a, c.b)
+	c.b.Write(engine.Change{Collection: "dossiers", Record: &c.dossier, Delete: true})
+	resolve()
+	c.expect("2026-11-23", "Hoa 8000 [] twice=false deleted=true")
 }

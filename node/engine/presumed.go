@@ -1,0 +1,96 @@
+package engine
+
+import (
+	"slices"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/internal/base/corrections"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// An edit names the position of the value that it replaces. If that position loses a fork, nothing confirms the claim,
+// and the value that is saved again stands beside the edit. The claim still shows whose value was replaced, so this
+// file keeps the edit from losing to that machine unnoticed. Nothing stored changes.
+
+// presumablyReplaces reports whether w, or a write that it has replaced, has an unconfirmed claim that may mean old.
+func (x *reader) presumablyReplaces(field uint32, cell crdt.Cell, w, old crdt.Write) bool {
+	if !fitsAnyHistory(x.record.Ref, field) || w.Dot.Log == old.Dot.Log || len(w.Value) == 0 || x.isHidden(w) {
+		return false
+	}
+	return slices.ContainsFunc(cell.Pending, func(claim crdt.Claim) bool {
+		by, named := crdt.Pos{Log: claim.By.Log, Seq: claim.By.Seq}, claim.Over
+		knows := func(w crdt.Write) bool { return w.Pos() == by || crdt.Covers(w.Over, by) }
+		switch {
+		case !knows(w) || knows(old):
+			return false
+		case old.Dot.Log == named.Log: // A deletion names the last write of its whole record.
+			return old.Dot.Seq == named.Seq || field == crdt.FieldExistence && old.Dot.Seq < named.Seq
+		}
+		return old.Dot.Log.Device == named.Log.Device && old.Dot.Log.Class == named.Log.Class
+	})
+}
+
+// dropPresumablyRemoved replaces x.record by a copy without the creations and additions that a deletion or a removal
+// presumably replaces, if it has any. They would otherwise win.
+func (x *reader) dropPresumablyRemoved() {
+	stored := x.record
+	remaining := func(field uint32, cell crdt.Cell) crdt.Cell {
+		if x.record == stored {
+			x.record = stored.Clone()
+		}
+		rest := slices.DeleteFunc(slices.Clone(cell.Writes), func(old crdt.Write) bool {
+			removes := func(w crdt.Write) bool { return isDeletion(w) && x.presumablyReplaces(field, cell, w, old) }
+			return !isDeletion(old) && slices.ContainsFunc(cell.Writes, removes)
+		})
+		return crdt.Cell{Writes: rest, Over: cell.Over, Pending: cell.Pending}
+	}
+	if cell := stored.Cells[crdt.FieldExistence]; len(cell.Pending) > 0 {
+		cell = remaining(crdt.FieldExistence, cell)
+		x.record.Cells[crdt.FieldExistence] = cell
+	}
+	for field, set := range stored.Sets {
+		for elem, cell := range set {
+			if len(cell.Pending) > 0 {
+				cell = remaining(field, cell)
+				x.record.Sets[field][elem] = cell
+			}
+		}
+	}
+}
+
+// presumedEdit returns the index of the first of a field's values that presumably replaces old, or -1.
+func (x *reader) presumedEdit(f *schema.Field, read crdt.Reading, old crdt.Sibling) int {
+	return slices.IndexFunc(read.Siblings, func(s crdt.Sibling) bool {
+		return x.presumablyReplaces(f.ID, x.record.Cells[f.ID], s.Write, old.Write)
+	})
+}
+
+// preferPresumed shows an edit in place of the value that it presumably replaces, whatever the clocks say. A printed
+// number and a maximum, such as a restriction, don't change on a presumption.
+func (x *reader) preferPresumed(f *schema.Field, read crdt.Reading) crdt.Reading {
+	if !read.Conflict || len(read.Waiting) == 0 || f.Reading() == crdt.Serial || f.Reading() == crdt.Max {
+		return read
+	}
+	if all, i := read.Siblings, x.presumedEdit(f, read, read.Siblings[0]); i > 0 {
+		read.Siblings = slices.Concat(all[i:i+1], all[:i], all[i+1:])
+	}
+	return read
+}
+
+// unlessEditIsUndone returns a field's safe reading. If that would undo a presumed edit without asking anybody, or show
+// another fee than the cash counts, it returns the reading by policy as a conflict. A signed text always stays.
+func (x *reader) unlessEditIsUndone(f *schema.Field, byPolicy, safe crdt.Reading) crdt.Reading {
+	if !byPolicy.Conflict || len(byPolicy.Waiting) == 0 || f.KeptBy != "" || x.collection.KeptBy != "" ||
+		x.collection.Frozen != nil || f.Reading() == crdt.Serial {
+		return safe
+	}
+	isUndone := slices.ContainsFunc(byPolicy.Siblings, func(old crdt.Sibling) bool {
+		i := x.presumedEdit(f, byPolicy, old)
+		return i >= 0 && !sameValue(byPolicy.Siblings[i].Value, safe.Shown())
+	})
+	if !isUndone || safe.Review && !slices.Contains(corrections.PaymentFields(x.collection), f.Name) {
+		return safe
+	}
+	byPolicy.Review = true
+	return byPolicy
+}
