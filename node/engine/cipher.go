@@ -115,9 +115,18 @@ func encryptedFields(c *schema.Collection, r *crdt.Record) (fields []*schema.Fie
 // keepRestricted makes a record restricted for as long as it has encrypted text, whatever a machine that can't read
 // the text has written into its other fields.
 func (x *reader) keepRestricted(c *schema.Collection, values map[string]any) {
-	if len(encryptedFields(c, x.record)) > 0 {
-		values[c.Secret.Flag] = true
+	if len(encryptedFields(c, x.record)) == 0 {
+		return
 	}
+	values[c.Secret.Flag] = true
+	if c.Secret.About != "" {
+		values[schema.EncryptedComplaint] = true
+	}
+}
+
+// isLocked reports whether this machine can't decrypt one of a record's shown values.
+func (x *reader) isLocked(c *schema.Collection) bool {
+	return x.engine.reader(x.tx, x.record, x.under).reveal(c, map[string]any{})
 }
 
 // reveal adds the decrypted values to those that were read. If one of them can't be read, it adds none and reports the

@@ -8,6 +8,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/sync/identity"
 )
 
 // This file has the safe reading of restrictions. A record is restricted, and kept from an officer, if any of its
@@ -169,14 +170,23 @@ func (x *reader) readSafely(c *schema.Collection, values map[string]any) restric
 	if x.keepsOutOthers(c, r) {
 		values[schema.AlsoAbout] = r.accused
 	}
+	if x.mayHideAccused(c) && x.isLocked(c) {
+		values[schema.LockedComplaint] = true
+	}
 	return r
+}
+
+// mayHideAccused reports whether a record's encrypted values may be about somebody who signs in here. At a province
+// they never are, so its reader gets a complaint's dates even before the key has arrived.
+func (x *reader) mayHideAccused(c *schema.Collection) bool {
+	return x.engine.cfg.Role != identity.RoleHub && len(encryptedFields(c, x.record)) > 0 && c.Secret.About != ""
 }
 
 // keepsOutOthers reports whether a restriction keeps out an officer whom the record's shown value doesn't name. A
 // locked record needn't, because nobody reads it here.
 func (x *reader) keepsOutOthers(c *schema.Collection, r restriction) bool {
 	others := r.lacksAbout || slices.ContainsFunc(r.accused, func(name string) bool { return name != r.name })
-	return others && !x.engine.reader(x.tx, x.record, x.under).reveal(c, map[string]any{})
+	return others && !x.isLocked(c)
 }
 
 // allow calls an imported row's Allow with the safe reading of the record that it changes.

@@ -35,6 +35,9 @@ type gapCache struct {
 	cipher    *Cipher           // with which the records were read
 	revisions map[string]uint64 // by collection; nil until the cache is filled
 	gaps      map[search.Hit]RestrictionGap
+	// access has the values that decide who sees a record, for those of which the index can't tell: the gaps and the
+	// encrypted complaints.
+	access map[search.Hit]map[string]any
 }
 
 // RestrictionGaps returns all gaps, sorted by id. The first call reads the restricted and deleted records of the
@@ -60,6 +63,7 @@ func (e *Engine) RestrictionGaps() ([]RestrictionGap, error) {
 	err := e.cfg.Store.View(func(tx *store.Tx) (err error) {
 		if !complete {
 			cache.revisions, cache.gaps = nil, map[search.Hit]RestrictionGap{}
+			cache.access = map[search.Hit]map[string]any{}
 			if changed, err = e.search.MaybeRestricted(tx, registers); err != nil {
 				return err
 			}
@@ -82,6 +86,7 @@ func (e *Engine) RestrictionGaps() ([]RestrictionGap, error) {
 // noteGap brings the cache up to date for one record. The caller holds its lock.
 func (e *Engine) noteGap(tx *store.Tx, at search.Hit) error {
 	delete(e.gaps.gaps, at)
+	delete(e.gaps.access, at)
 	record, err := tx.Record(at.Collection, at.ID)
 	if node.CodeOf(err) == node.Damaged {
 		return nil // Nobody reads it.
@@ -103,7 +108,24 @@ func (e *Engine) noteGap(tx *store.Tx, at search.Hit) error {
 		gap.Disputed, _ = x.restrictingFields(c)
 		e.gaps.gaps[at] = gap
 	}
+	if _, isGap := e.gaps.gaps[at]; isGap || x.mayHideAccused(c) {
+		e.gaps.access[at] = x.accessValues(c)
+	}
 	return x.err
+}
+
+// accessValues returns as much of a restricted record as [schema.Viewer.Sees] needs, and none of its text.
+func (x *reader) accessValues(c *schema.Collection) map[string]any {
+	read, work := reading{Values: map[string]any{c.Secret.Flag: true}}, c.Working()
+	for _, name := range []string{c.AssignedField, work.By, work.With, work.Field, c.ProcedureField()} {
+		if f, ok := c.Field(name); ok {
+			readField(&read, x, f)
+		}
+	}
+	if r := x.readSafely(c, read.Values); r.name != "" {
+		read.Values[c.Secret.About] = r.name
+	}
+	return read.Values
 }
 
 // canStore reports whether a record lacks some of its restriction, and this machine can read all that this takes.
@@ -112,24 +134,19 @@ func (x *reader) canStore(c *schema.Collection, r restriction) bool {
 		!x.reveal(c, map[string]any{})
 }
 
-// hiddenGaps returns the gaps that a viewer may not see, sorted, since the index takes them for visible. While the
-// index is being built it returns none, and Engine.page still leaves them out.
-func (e *Engine) hiddenGaps(tx *store.Tx, c *schema.Collection, viewer *schema.Viewer) ([]crdt.RecordID, error) {
-	gaps, err := e.RestrictionGaps()
+// hiddenFrom returns the records that a viewer may not see although the index takes them for visible, in no order.
+// While the index is being built it returns none, and Engine.page still leaves them out.
+func (e *Engine) hiddenFrom(_ *store.Tx, c *schema.Collection, viewer *schema.Viewer) ([]crdt.RecordID, error) {
+	_, err := e.RestrictionGaps()
 	if node.CodeOf(err) == node.Unavailable {
 		return nil, nil
 	}
+	e.gaps.Lock()
+	defer e.gaps.Unlock()
 	var hidden []crdt.RecordID
-	for _, gap := range gaps {
-		if gap.Collection.ID != c.ID {
-			continue
-		}
-		v, err := e.listed(tx, c.ID, gap.ID)
-		if err != nil && node.CodeOf(err) != node.NotFound {
-			return nil, err
-		}
-		if err == nil && !viewer.Sees(c, v.Values) {
-			hidden = append(hidden, gap.ID)
+	for at, values := range e.gaps.access {
+		if at.Collection == c.ID && !viewer.Sees(c, values) {
+			hidden = append(hidden, at.ID)
 		}
 	}
 	return hidden, err

@@ -70,8 +70,8 @@ func (e *Engine) Work(_ context.Context, w Work) (Page, error) {
 	return e.page(e.nowMS(), w.Viewer, func(tx *store.Tx) (search.Found, error) { return e.search.Work(tx, w) })
 }
 
-// page runs find and loads the records that it returns, without those that the viewer may not see. The index can't
-// filter them all, because it doesn't know whom an encrypted complaint is about.
+// page runs find and loads the records that it returns, without those that the viewer may not see. The search has
+// left those out already, except while the index is being built.
 func (e *Engine) page(nowMS int64, viewer *schema.Viewer, find func(*store.Tx) (search.Found, error)) (Page, error) {
 	page := Page{AsOfMS: nowMS}
 	err := e.cfg.Store.View(func(tx *store.Tx) error {

@@ -24,7 +24,7 @@ func (e *Engine) openSearch() (err error) {
 	of.Read = e.readNow
 	e.search, err = search.New(search.Config{
 		Source: of, Field: e.fieldOf, Ticked: e.ticked, Stopped: e.rebuild.failed, ByScope: len(e.cfg.Scopes) > 1,
-		Hidden: e.hiddenGaps,
+		Hidden: e.hiddenFrom,
 	})
 	if err != nil {
 		return err

@@ -187,6 +187,8 @@ func (s staff) told(c *schema.Collection, r Reminder) bool {
 	switch {
 	case r.Level >= Chairman && s.leads, r.Level >= Head && s.heads(department):
 		return true
+	case values[schema.EncryptedComplaint] == true && !s.present[schema.Fold(holder)] && (s.leads || s.isMe(by)):
+		return true // Leaders see it only at a marked machine, so it doesn't wait to be escalated.
 	case (r.Reason == Approval || awaited) && len(c.Pending(values)) > 0:
 		return s.leads
 	case awaited:

@@ -224,6 +224,18 @@ func (s *saving) refuseAccused(context.Context) error {
 	if isHolder(about) || s.changes(s.c.AssignedField) && slices.ContainsFunc(others, isHolder) {
 		return refuse(s.c.AssignedField, "đây là người bị phản ánh; hãy giao cho người khác", "this is the officer complained of; give it to somebody else")
 	}
+	// An unmarked machine can't read whom a complaint is about, and shows it to everybody whom these fields name.
+	isAccused := func(name string) bool { return same(about, name) }
+	_, namesHelpers := s.said[s.w.With]
+	helps := slices.ContainsFunc(fields.List(s.w.With).Get(after), isAccused)
+	if helps && (namesHelpers || s.changes(s.c.Secret.About)) {
+		return refuse(s.w.With, "trong số này có người bị phản ánh; hãy bỏ tên người đó",
+			"one of them is the officer complained of; take that name off")
+	}
+	if s.changes(s.w.By) && isAccused(fields.Text(s.w.By).Get(after)) {
+		return refuse(s.w.By, "đây là người bị phản ánh; hãy ghi người khác",
+			"this is the officer complained of; name somebody else")
+	}
 	return nil
 }
 

@@ -2,6 +2,7 @@ package schema
 
 import (
 	"bytes"
+	"maps"
 	"slices"
 )
 
@@ -50,4 +51,17 @@ func (c *Collection) Encrypts(f *Field) bool {
 	decides := slices.ContainsFunc(c.Secret.When, func(q Condition) bool { return q.Field == f.Name })
 	isText := f.Type == Text || f.Type == Multiline || f.Type == List
 	return isText && f.Link == nil && f.Generated == "" && !decides && !slices.Contains(needed, f.Name)
+}
+
+// Groupable returns the values by which figures and reports may group a record. An encrypted complaint counts for no
+// hamlet, department or officer, since in a commune those tell who came and who inquires.
+func (c *Collection) Groupable(values map[string]any) map[string]any {
+	if values[EncryptedComplaint] != true {
+		return values
+	}
+	work, rest := c.Working(), maps.Clone(values)
+	for _, name := range []string{work.Hamlet, work.Department, c.AssignedField, work.By, work.With} {
+		delete(rest, name)
+	}
+	return rest
 }

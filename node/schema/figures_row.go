@@ -41,8 +41,9 @@ func (c *Counted) Row(scope string, s Standing) *tally.Row {
 	for i, read := range c.readers {
 		row.Values[i] = read(s)
 	}
+	groupable := c.Collection.Groupable(s.Values)
 	for i, field := range c.Dimensions {
-		row.Keys[i], _ = s.Values[field].(string)
+		row.Keys[i], _ = groupable[field].(string)
 	}
 	return row
 }

@@ -21,6 +21,13 @@ const (
 	AnyOfficer = "\x00"
 )
 
+// These are no fields either. They are true among the values of a record that can be about an officer: the first if it
+// has encrypted text, and the second too if an office's machine can't decrypt that. Views get only the first.
+const (
+	EncryptedComplaint = "_encrypted"
+	LockedComplaint    = "_locked"
+)
+
 // IsSecret reports whether only a few may see the record.
 func (c *Collection) IsSecret(values map[string]any) bool {
 	s := c.Secret
@@ -117,6 +124,9 @@ func (v *Viewer) Sees(c *Collection, values map[string]any) bool {
 		return false
 	}
 	tags := append(c.Tags(values), tagAbout.of(accused)...)
+	if values[LockedComplaint] == true && !share(tags, v.Named()) {
+		return false // It may be about her, so no role is enough.
+	}
 	return v.InFields(c, values) && !share(tags, v.Barred()) && (v.Cleared(c.Secret) || share(tags, v.Named()))
 }
 

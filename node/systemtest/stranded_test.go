@@ -120,7 +120,8 @@ func TestTheSheetFoundsAgainOnAMarkedPCThatNobodyCanUnlock(t *testing.T) {
 			testkit.Check(t, main.page.ask("PUT", "restricted/machines/"+m.Device, mark, nil))
 		}
 	}
-	complaint := testkit.Must(main.page.create("petitions", values{"NoiDung": complaintText, "HanChe": true}))
+	complaint := testkit.Must(main.page.create("petitions",
+		values{"NoiDung": complaintText, "HanChe": true, "PhoiHop": []string{lan}}))
 	awaitAnswer(t, lansPage, "collections/petitions/records/"+complaint.ID, complaint.ID)
 	awaitAnswer(t, main.page, "protection/holders", "name:Máy lãnh đạo unlocking:[]")
 	strangers := testkit.Must(keyring.NewSheet(rand.Reader))

@@ -155,7 +155,7 @@ func (c *counter) each(r *register, f func(*record)) error {
 		if r.collection.IsPrepared(values) {
 			return nil // It was never received, so it can't have been withdrawn or refused either.
 		}
-		x := &record{id: id, madeMS: madeMS, values: values}
+		x := &record{id: id, madeMS: madeMS, values: r.collection.Groupable(values)}
 		x.received, x.resolved, _ = r.collection.Fact(values)
 		x.due = r.collection.FirstDeadline(values) // as in the figures: an extension doesn't make it punctual
 		f(x)

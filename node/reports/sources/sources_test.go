@@ -2,12 +2,15 @@ package sources
 
 import (
 	"testing"
+	"testing/fstest"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/reports/form"
 	"github.com/vungxa/vungxa/node/reports/stock"
+	"github.com/vungxa/vungxa/node/schema"
 )
 
 func must[T any](v T, err error) T {
@@ -87,6 +90,31 @@ func TestWhatHeadingsCount(t *testing.T) {
 		}
 		if got.Encode() != c.want {
 			t.Errorf("%s: got %s, want %s", c.name, got.Encode(), c.want)
+		}
+	}
+}
+
+func TestAnEncryptedComplaintCountsInTheTotalButForNoHamlet(t *testing.T) {
+	pack := must(packs.Commune(fstest.MapFS{})) // With an overlay it is a copy, which the test may change.
+	first := time.Date(2026, 11, 1, 0, 0, 0, 0, pack.Zone())
+	letter := func(encrypted bool) map[string]any {
+		return map[string]any{
+			"Loai": "denunciation", "Thon": "Nà Một", "NgayNhan": first.UnixMilli(),
+			schema.EncryptedComplaint: encrypted,
+		}
+	}
+	pack.CodeLists[schema.HamletList].Items = []schema.Item{{Code: "Nà Một", Label: node.Text{VI: "Nà Một"}}}
+	records := office{"letters": {letter(false), letter(true)}, "hamlets": {{"Ten": "Nà Một"}}}
+	for sketch, want := range map[string]string{
+		"ĐƠN THƯ\n!Loại|Tiếp nhận\n|Tố cáo|":        "B3=2",
+		"ĐƠN THƯ\n!Thôn, bản|Đơn thư tiếp nhận\n||": "A3=Nà Một|B3=1",
+	} {
+		plan, got := must(Understand(must(form.Read(must(stock.Bytes(sketch)), nil)), pack)), form.Values{}
+		for r, found := range must(plan.Count(records, Period{first, first.AddDate(0, 1, 0)}, "Xã Thử", nil)) {
+			got[r] = found.Value
+		}
+		if got.Encode() != want {
+			t.Errorf("%q: got %s, want %s", sketch, got.Encode(), want)
 		}
 	}
 }

@@ -61,6 +61,9 @@ func (f *Figures) counting(c *schema.Collection) (all []any) {
 		}
 	}
 	all = append(all, counted.Dimensions, c.StatusField, c.Working().First, views.Merging(c))
+	if f.splits() && c.Secret != nil { // This decides which records count for no hamlet.
+		all = append(all, c.Secret.About)
+	}
 	if f.splits() && len(c.Moves) > 0 { // These decide which officer a delay counts for.
 		all = append(all, c.Working().By, c.Working().Approval)
 		for _, m := range c.Moves {

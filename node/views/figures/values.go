@@ -91,7 +91,9 @@ func (f *Figures) rowOf(r *views.Record) *tally.Row {
 	}
 	standing := schema.Standing{Values: r.Values, Flagged: len(r.Flags) > 0, Conflicted: len(r.Conflicts) > 0}
 	row := f.of.Pack.Counted[r.Collection.ID].Row(string(r.Scope), standing)
-	row.DelayedBy = turns.DelayedBy(r.Collection, r.Values)
+	if r.Values[schema.EncryptedComplaint] != true { // That counts for no officer.
+		row.DelayedBy = turns.DelayedBy(r.Collection, r.Values)
+	}
 	return row
 }
 

@@ -165,7 +165,7 @@ func TestSweepEncryptsLinkedRecordsAndALeaderTakesThemFromTheAccused(t *testing.
 	equal(t, "locked on the PC", pc.task(task).Locked, true)
 	equal(t, "conflicts after two sweeps", len(a.task(task).Conflicts), 0)
 	a.wantCounted("outgoing", 0, 1, 0)
-	pc.wantCounted("tasks", 2, 2, 0)
+	pc.wantCounted("tasks", 1, 0, 0) // Only its holder is named.
 
 	equal(t, "findings", len(b.asks()), 1)
 	tasks, _ := w.pack.Collection("tasks")
