@@ -79,13 +79,7 @@ func (r *Records) check(ctx context.Context, collection string, id crdt.RecordID
 	if !ok || c.Secret == nil && !limits.Narrow(c) && !limits.KeepOut(c) && !r.cfg.BeyondToken(ctx, c) {
 		return nil
 	}
-	v, err := r.cfg.Unfiltered.Get(ctx, collection, id)
-	if node.CodeOf(err) == node.NotFound {
-		var d *engine.Deleted
-		if d, err = r.cfg.Unfiltered.DeletedRecord(ctx, collection, id); err == nil {
-			v = &d.View
-		}
-	}
+	v, err := r.lastView(ctx, collection, id)
 	if node.CodeOf(err) == node.Damaged {
 		v, err = &engine.View{ID: id, Collection: collection, Values: map[string]any{}}, nil
 		if c.Secret != nil {
@@ -115,4 +109,24 @@ func (r *Records) HidesSave(ctx context.Context, collection, record string, wrot
 	_, missing := r.cfg.Unfiltered.Get(ctx, c.ID, id)
 	byWords := c.IsSecret(wrote) || missing != nil
 	return r.check(ctx, c.ID, id) != nil || byWords && !r.Sees(ctx, c.ID, wrote)
+}
+
+// Hides reports whether a record, deleted or not, is kept from the caller or can't be read. It is for what only counts
+// or mentions a record, and logs nothing.
+func (r *Records) Hides(ctx context.Context, collection string, id crdt.RecordID) bool {
+	v, err := r.lastView(ctx, collection, id)
+	return err != nil || !r.Sees(ctx, collection, v.Values)
+}
+
+// lastView returns a record unfiltered, also if it was deleted.
+func (r *Records) lastView(ctx context.Context, collection string, id crdt.RecordID) (*engine.View, error) {
+	v, err := r.cfg.Unfiltered.Get(ctx, collection, id)
+	if node.CodeOf(err) != node.NotFound {
+		return v, err
+	}
+	deleted, err := r.cfg.Unfiltered.DeletedRecord(ctx, collection, id)
+	if err != nil {
+		return nil, err
+	}
+	return &deleted.View, nil
 }

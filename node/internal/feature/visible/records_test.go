@@ -76,6 +76,9 @@ var probes = map[string]func(context.Context, *visible.Records, sample) (bool, e
 	"Sees": func(ctx context.Context, r *visible.Records, s sample) (bool, error) {
 		return r.Sees(ctx, s.c.ID, s.values), nil
 	},
+	"Hides": func(ctx context.Context, r *visible.Records, s sample) (bool, error) {
+		return !r.Hides(ctx, s.c.ID, s.id) || !r.Hides(ctx, s.c.ID, s.deleted), nil
+	},
 	"HidesSave": func(ctx context.Context, r *visible.Records, s sample) (bool, error) {
 		byRecord := r.HidesSave(ctx, s.c.ID, s.id.String(), nil)
 		if byValues := r.HidesSave(ctx, s.c.ID, crdt.RecordID{1}.String(), s.values); byValues != byRecord {

@@ -16,6 +16,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/sync/identity"
 )
 
 // maxLines is how many lines one answer holds.
@@ -55,10 +56,11 @@ type listRequest struct {
 type filter struct {
 	listRequest
 	fromMS, toMS int64
+	hides        func(access.Event) bool
 }
 
 func (l *Log) filterOf(request listRequest) filter {
-	f, zone := filter{request, 0, l.cfg.Now().AddDate(100, 0, 0).UnixMilli()}, l.cfg.Pack().Zone()
+	f, zone := filter{listRequest: request, toMS: l.cfg.Now().AddDate(100, 0, 0).UnixMilli()}, l.cfg.Pack().Zone()
 	if day, err := time.ParseInLocation(time.DateOnly, request.From, zone); err == nil {
 		f.fromMS = day.UnixMilli()
 	}
@@ -101,14 +103,37 @@ func (l *Log) list(ctx context.Context, caller route.Caller, request *listReques
 	if request.Elsewhere {
 		find = l.digestLines
 	}
-	lines, err := find(ctx, l.filterOf(*request))
+	f := l.filterOf(*request)
+	f.hides = l.hiddenFrom(ctx, caller)
+	lines, err := find(ctx, f)
 	return AccessLines{Lines: lines[:min(len(lines), maxLines)], More: len(lines) > maxLines}, err
+}
+
+// hiddenFrom returns a test for the events about encrypted complaints that the caller can't open. They would tell the
+// officer complained of when it was taken down, and who inquires. A province hides none, since none is about its staff.
+func (l *Log) hiddenFrom(ctx context.Context, caller route.Caller) func(access.Event) bool {
+	pack, hidden := l.cfg.Pack(), map[[2]string]bool{}
+	return func(event access.Event) bool {
+		c, known := pack.Collection(event.Collection)
+		id, notAnID := crdt.ParseRecordID(event.Record)
+		if !known || c.Secret == nil || notAnID != nil || l.cfg.Self.Claims.Role == identity.RoleHub {
+			return false
+		}
+		key := [2]string{c.ID, event.Record}
+		if _, judged := hidden[key]; !judged {
+			held, err := l.cfg.Unfiltered.GetHeld(c, id)
+			unreadable := err != nil && node.CodeOf(err) != node.NotFound
+			mayBeComplaint := unreadable || held.Values[schema.EncryptedComplaint] == true
+			hidden[key] = mayBeComplaint && caller.Records.Hides(ctx, c.ID, id)
+		}
+		return hidden[key]
+	}
 }
 
 func (l *Log) ownLines(_ context.Context, f filter) (lines []AccessLine, err error) {
 	pack := l.cfg.Pack()
 	err = l.each(f.Officer, func(event access.Event) bool {
-		if f.matches(event) {
+		if f.matches(event) && !f.hides(event) {
 			lines = append(lines, describe(pack, event))
 		}
 		return len(lines) <= maxLines
@@ -128,7 +153,7 @@ func (l *Log) digestLines(ctx context.Context, f filter) (lines []AccessLine, er
 			return false
 		}
 		for _, event := range decodeDigest(digest.Values) {
-			if f.matches(event) && digest.Origin.Device != l.cfg.Self.Claims.Device {
+			if f.matches(event) && digest.Origin.Device != l.cfg.Self.Claims.Device && !f.hides(event) {
 				line := describe(pack, event)
 				line.Machine = l.machineName(digest.Origin.Device)
 				lines = append(lines, line)

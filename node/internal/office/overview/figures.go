@@ -157,6 +157,8 @@ func (h Handlers) figureRows(ctx context.Context, _ route.Caller, in *figureRows
 	err = desk.Figures.Hits(ctx, q, in.ID, func(hit figures.Hit) bool {
 		switch {
 		case !h.Permits(rights, schema.Read, hit.Collection) || !viewer.Sees(hit.Collection, hit.Values):
+		case hit.Collection.IsSecret(hit.Values) && h.Records.Hides(ctx, hit.Collection.ID, hit.ID):
+			// A hit has no decrypted values, so only the record says whom it is about.
 		case skip > 0:
 			skip--
 		case len(hits) == cmp.Or(in.Limit, 50):

@@ -151,6 +151,9 @@ type RecordSummary struct {
 
 func (s *Service) summary(r record) RecordSummary {
 	summary := RecordSummary{Ref: r.ref(), Register: r.c.Label, Number: r.text(r.c.CodeField)}
+	if r.Values[schema.EncryptedComplaint] == true {
+		return summary // It may be about the administrator, whom its hour would tell who came.
+	}
 	if received, _, _ := r.c.Fact(r.Values); received != nil {
 		summary.AtMS = *received
 	} else if !r.Deleted {
