@@ -185,7 +185,8 @@ collections:
       - {id: 25, name: HanChe, label: {vi: Hạn chế người xem, en: Restricted}, type: bool, policy: max,
          hint: {vi: Chỉ lãnh đạo và người được giao xử lý mới xem được, en: Only leaders and those named to work on it see it}}
       - {id: 26, name: VeCanBo, label: {vi: Về cán bộ, en: About the officer}, type: code, list: CanBo, policy: review,
-         hint: {vi: "Cán bộ bị phản ánh; người này không được xem, dù giữ chức vụ nào", en: "This officer never sees it, whatever their role"}}
+         hint: {vi: "Người này không đọc được nội dung trên trang của mình, nhưng có thể đoán là có việc qua số liệu",
+           en: "This officer's pages don't show its text, but the numbers may suggest that it exists"}}
       - {id: 27, name: Khan, label: {vi: Khẩn, en: Urgent}, type: bool, filter: true,
          hint: {vi: "Việc khẩn có hạn ngắn hơn và đứng đầu danh sách", en: "Urgent work has a short term of its own and stands first"}}
       # What the program's model had said, where officers chose otherwise. Figures count them.

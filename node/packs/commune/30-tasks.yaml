@@ -92,7 +92,8 @@ collections:
       - {id: 19, name: HanChe, label: {vi: Hạn chế người xem, en: Restricted}, type: bool, policy: max,
          hint: {vi: Chỉ lãnh đạo và người được giao xử lý mới xem được, en: Only leaders and those named to work on it see it}}
       - {id: 20, name: VeCanBo, label: {vi: Về cán bộ, en: About the officer}, type: code, list: CanBo, policy: review,
-         hint: {vi: "Cán bộ bị phản ánh; người này không được xem, dù giữ chức vụ nào", en: "This officer never sees it, whatever their role"}}
+         hint: {vi: "Người này không đọc được nội dung trên trang của mình, nhưng có thể đoán là có việc qua số liệu",
+           en: "This officer's pages don't show its text, but the numbers may suggest that it exists"}}
       - {id: 30, name: ViecCha, label: {vi: Thuộc nhiệm vụ, en: Part of the task}, type: text, max: 64, filter: true,
          link: {to: tasks, label: {vi: Thêm việc con, en: Add a subtask},
            asks: [NoiDung, BoPhan, NguoiLam, Han, MaSanPham, SoSanPham],

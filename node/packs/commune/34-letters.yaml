@@ -72,7 +72,8 @@ collections:
       - {id: 4, name: DiaChi, label: {vi: Địa chỉ, en: Address}, type: text, max: 300, search: true}
       - {id: 5, name: Thon, label: {vi: "Thôn, tổ dân phố", en: Hamlet}, type: code, list: Thon, filter: true, sortable: true}
       - {id: 6, name: Loai, label: {vi: Loại đơn, en: Kind}, type: code, list: LoaiDon, filter: true, sortable: true, required: true, policy: review,
-         hint: {vi: Đơn tố cáo luôn hạn chế người xem, en: Denunciations are always restricted}}
+         hint: {vi: "Đơn tố cáo luôn hạn chế người xem. Nếu tố cáo lãnh đạo, phải ghi tên ở ô “Về cán bộ”",
+           en: "Denunciations are always restricted. To keep one from a leader, fill in “About the officer”"}}
       - {id: 7, name: NoiDung, label: {vi: Nội dung, en: Content}, type: multiline, required: true, search: true, policy: review}
       - {id: 8, name: NgayNhan, label: {vi: Ngày nhận, en: Received}, type: datetime, filter: true, sortable: true, policy: review}
       - {id: 9, name: Han, label: {vi: Hạn, en: Due}, type: datetime, filter: true, sortable: true, policy: review,
@@ -92,7 +93,8 @@ collections:
       - {id: 19, name: HanChe, label: {vi: Hạn chế người xem, en: Restricted}, type: bool, policy: max,
          hint: {vi: Chỉ lãnh đạo và người được giao xử lý mới xem được, en: Only leaders and those named to work on it see it}}
       - {id: 20, name: VeCanBo, label: {vi: Về cán bộ, en: About the officer}, type: code, list: CanBo, policy: review,
-         hint: {vi: "Cán bộ bị phản ánh; người này không được xem, dù giữ chức vụ nào", en: "This officer never sees it, whatever their role"}}
+         hint: {vi: "Người này không đọc được nội dung trên trang của mình, nhưng có thể đoán là có việc qua số liệu",
+           en: "This officer's pages don't show its text, but the numbers may suggest that it exists"}}
       - {id: 60, name: TepDinhKem, label: {vi: Tệp, en: Files}, type: files, kind: set, kept_by: files}
       - {id: 62, name: GiaHanLuc, label: {vi: Gia hạn lúc, en: Extended at}, type: datetime, policy: min, kept_by: extensions}
       - {id: 63, name: CacBuoc, label: {vi: Các bước, en: Steps}, type: list, max: 8000, kept_by: steps}

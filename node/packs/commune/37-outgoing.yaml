@@ -87,7 +87,8 @@ collections:
       - {id: 24, name: HanChe, label: {vi: Hạn chế người xem, en: Restricted}, type: bool, policy: max,
          hint: {vi: Chỉ lãnh đạo và người soạn mới xem được, en: Only leaders and the drafter see it}}
       - {id: 25, name: VeCanBo, label: {vi: Về cán bộ, en: About the officer}, type: code, list: CanBo, policy: review,
-         hint: {vi: "Cán bộ bị phản ánh; người này không được xem, dù giữ chức vụ nào", en: "This officer never sees it, whatever their role"}}
+         hint: {vi: "Người này không đọc được nội dung trên trang của mình, nhưng có thể đoán là có việc qua số liệu",
+           en: "This officer's pages don't show its text, but the numbers may suggest that it exists"}}
       # The id of the Word template that the drafter has chosen. Without one, the template follows from the kind.
       - {id: 26, name: Mau, label: {vi: Mẫu, en: Template}, type: text, max: 128, policy: review}
       # What the document answers or was made from. At most one of these is set.

@@ -51,7 +51,7 @@ export default {
     waitingLost: '{{name}} (lost, so no order reaches it)',
     waitingProgram: '{{name}} (runs version {{program}})',
     locked: 'Encrypted: this machine can’t read it',
-    lockedHint: 'To read or change it, work on the page of a marked machine:',
+    lockedHint: 'Leaders get complaints only at a marked machine. To read or change this, work on its page:',
     lockedNoKey: 'This machine hasn’t received the record’s key.',
     encrypted:
       'What is written here is encrypted to the marked machines and the province. If a machine stored this record before it knew of the restriction, somebody may have read or printed its text and files.',

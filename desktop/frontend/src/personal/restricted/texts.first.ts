@@ -12,7 +12,7 @@ export const restrictedFirstTexts = defineTexts({
     waitingLost: '{{name}} (đã mất, không nhận được lệnh)',
     waitingProgram: '{{name}} (chạy bản {{program}})',
     locked: 'Đã mã hóa: máy này không đọc được nội dung',
-    lockedHint: 'Để đọc hoặc sửa, hãy mở trang của máy được đọc hồ sơ hạn chế:',
+    lockedHint: 'Lãnh đạo chỉ nhận được đơn ở máy được đọc hồ sơ hạn chế. Để đọc hoặc sửa, hãy mở trang của máy đó:',
     lockedNoKey: 'Máy này chưa nhận được khóa của hồ sơ.',
     encrypted:
       'Nội dung ghi từ nay được mã hóa, chỉ tỉnh và máy được đọc hồ sơ hạn chế mới mở được. Nếu có máy đã lưu hồ sơ này trước khi nhận lệnh hạn chế, nội dung và tệp lúc đó có thể đã có người xem hoặc in.',
