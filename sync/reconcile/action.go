@@ -31,6 +31,9 @@ type Config struct {
 	// Cut returns the seq at which a revocation ends a log, whether or not the log is stored. It may be nil. A revoked
 	// peer gets no session.
 	Cut func(crdt.LogID) (seq uint64, cut bool)
+	// GaveWayTo returns the sender and the last seq of the latest segment that replaced this node's history of a log,
+	// or 0 if none has. That counts like the sender's receipt, which may come much later. It may be nil.
+	GaveWayTo func(crdt.LogID) (peer crdt.Device, upTo uint64)
 	// Memory is what is remembered of the peer, or nil.
 	Memory *Memory
 	// Staged holds the partly received items from the last session.

@@ -1,6 +1,7 @@
 package reconcile
 
 import (
+	"maps"
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -25,13 +26,20 @@ type parting struct {
 	insisted map[crdt.LogID]bool // own histories that were offered against the peer's
 	denied   map[crdt.LogID]bool // own histories that the peer doesn't take
 	former   map[crdt.LogID]int  // segments whose refusal says nothing of what is offered now
+
+	proved map[crdt.LogID]bool              // own histories for which the peer was shown a hub's receipt
+	proofs map[crdt.Scope]*identity.Receipt // a hub's receipt that the peer has shown for its histories
 }
 
 // maxSearches is how often a session searches one log, which may have forked more than once.
 const maxSearches = 3
 
 func newParting() parting {
-	return parting{begun: map[crdt.LogID]int{}, at: map[crdt.LogID]uint64{}, insisted: map[crdt.LogID]bool{}, denied: map[crdt.LogID]bool{}, former: map[crdt.LogID]int{}}
+	return parting{
+		begun: map[crdt.LogID]int{}, at: map[crdt.LogID]uint64{}, insisted: map[crdt.LogID]bool{},
+		denied: map[crdt.LogID]bool{}, former: map[crdt.LogID]int{},
+		proved: map[crdt.LogID]bool{}, proofs: map[crdt.Scope]*identity.Receipt{},
+	}
 }
 
 // begins reports whether another search of the log is allowed.
@@ -193,10 +201,11 @@ func (s *Session) basis(log crdt.LogID) Hash {
 // ranks decides whose history wins a fork: the hub's, and failing that the office box's.
 var ranks = map[identity.Role]int{identity.RoleLaptop: 1, identity.RoleBox: 2, identity.RoleHub: 3}
 
-// rivals ranks this side's and the peer's history of a log after a seq. The log's author yields to everyone, since it
+// rivals ranks the stored history of a log and that of a peer's segment. The log's author yields to everyone, since it
 // saves again what it drops, unless another device has signed a receipt for its history. It then refuses the other
 // history, which tells the peer so. A hub wins even on its own logs.
-func (s *Session) rivals(log crdt.LogID, past uint64) (own, peer int) {
+func (s *Session) rivals(seg *wire.Segment) (own, peer int) {
+	log := seg.Log
 	own, peer = ranks[s.own.Role], ranks[s.peer.Role]
 	if log.Device == s.own.Device && s.own.Role != identity.RoleHub {
 		own = 0
@@ -206,13 +215,65 @@ func (s *Session) rivals(log crdt.LogID, past uint64) (own, peer int) {
 			peer = ranks[identity.RoleHub]
 		}
 	}
-	for _, r := range s.view[log.Scope].Receipts {
-		if h, _ := r.Head(log); h.Seq > past && r.Signer != s.own.Device && r.Signer != s.peer.Device {
-			c, _, _ := s.writer(r.Signer, log.Scope)
-			own = max(own, ranks[c.Role])
+	if covers(s.parting.proofs[log.Scope], log, seg.Last()) {
+		peer = ranks[identity.RoleHub]
+	}
+	heldBy := func(d crdt.Device, upTo uint64) {
+		if upTo >= seg.First && d != s.own.Device && d != s.peer.Device {
+			own = max(own, ranks[s.role(d, log.Scope)])
 		}
 	}
+	for _, r := range s.view[log.Scope].Receipts {
+		h, _ := r.Head(log)
+		heldBy(r.Signer, h.Seq)
+	}
+	if s.config.GaveWayTo != nil {
+		heldBy(s.config.GaveWayTo(log))
+	}
 	return own, peer
+}
+
+func (s *Session) role(d crdt.Device, scope crdt.Scope) identity.Role {
+	c, _, _ := s.writer(d, scope)
+	return c.Role
+}
+
+// withinOffice reports whether this is a connection between two machines of which neither is a hub.
+func (s *Session) withinOffice() bool {
+	return s.alone == nil && s.own.Role != identity.RoleHub && s.peer.Role != identity.RoleHub
+}
+
+// prove offers a history that the peer has refused once more, after a hub's receipt for it, and reports whether it did.
+// A PC that reaches only other PCs has no other way to learn which history has won.
+func (s *Session) prove() bool {
+	if len(s.held) == 0 || !s.withinOffice() || !s.first || !s.informed || s.greeting() || s.due(laneControl) {
+		return false
+	}
+	for _, log := range slices.SortedFunc(maps.Keys(s.held), crdt.LogID.Compare) {
+		held := s.held[log]
+		if held.Code != Fork || s.parting.proved[log] {
+			continue
+		}
+		for _, r := range s.view[log.Scope].Receipts {
+			if !covers(r, log, s.head(log).Seq) || s.role(r.Signer, r.Scope) != identity.RoleHub {
+				continue
+			}
+			// The peer can't store it yet, so it doesn't count as given.
+			s.put(laneControl, s.resting(r.Signer, r.Scope, &item{bytes: s.encodeWhole(r)}))
+			s.parting.proved[log], s.parting.insisted[log], s.met = true, false, false
+			s.insist(log, held.UpTo, false)
+			return true
+		}
+	}
+	return false
+}
+
+// unmatched handles a verified receipt for entries that aren't stored here. If it is a hub's, the peer may hold the
+// winning history of a fork, so the two compare their digests again.
+func (s *Session) unmatched(r *identity.Receipt) {
+	if s.withinOffice() && s.role(r.Signer, r.Scope) == identity.RoleHub {
+		s.parting.proofs[r.Scope], s.met = r, false
+	}
 }
 
 // differs handles a segment that conflicts with the stored log. If it follows a stored entry, one history wins.
@@ -221,7 +282,7 @@ func (s *Session) differs(seg *wire.Segment, prev crdt.Hash) {
 	from := seg.First - 1
 	refuse := func() { s.declineLog(seg, Refuse(Fork, "log %s, seq %d", seg.Log, seg.First), from) }
 	choose := func() {
-		own, peer := s.rivals(seg.Log, from)
+		own, peer := s.rivals(seg)
 		switch {
 		case s.branched(seg):
 			refuse()
@@ -262,6 +323,7 @@ func (s *Session) giveWay(seg *wire.Segment) {
 			return
 		}
 		s.stale, s.in.other = true, true
+		s.met, s.healed = false, 0 // Receipts for the losing history are gone, which only the heads tell the peer.
 		s.fresh[seg.Log], s.tags = seg.Seal.Head(), nil
 		s.parting.former[seg.Log] += s.unsend(seg.Log)
 		k := Known{seg.Last(), short(seg.Seal.Hash)}

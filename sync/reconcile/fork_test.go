@@ -336,3 +336,20 @@ func TestTwoLogsHaveParted(t *testing.T) {
 		}
 	}
 }
+
+// Release 1.0.0 goes on with its other sessions after it has given way, as the box does here.
+func TestAHubsReceiptRevealsAForkInARunningSession(t *testing.T) {
+	laptop, clone := clones(t, 3, 4, 4)
+	box, hub := newNode(t, "box", identity.RoleBox), newNode(t, "hub", identity.RoleHub)
+	for _, pair := range [][2]*memlog.Node{{laptop, box}, {clone, hub}} {
+		x, y := connect(t, pair[0], pair[1])
+		settle(t, x, y)
+	}
+	pc := newNode(t, "pc", identity.RoleLaptop)
+	x, y := connect(t, pc, box)
+	settle(t, x, y)
+	p, q := connect(t, box, hub)
+	settle(t, p, q)
+	settle(t, x, y, p, q)
+	same(t, hub, pc)
+}

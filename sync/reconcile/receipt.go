@@ -178,21 +178,28 @@ func (s *Session) passReceipt() {
 func (s *Session) putReceipt(r *identity.Receipt) {
 	l := s.lanes[r.Scope]
 	it := &item{receipt: r, before: l.given[r.Signer]}
-	var err error
 	if r.Signer == s.own.Device && l.base != nil && !l.again && !s.plain && !s.config.SharesRaft {
-		it.bytes, err = s.encodeDelta(r, l.base)
-	}
-	if it.bytes == nil && err == nil {
-		var b []byte
-		if b, err = r.Encode(); err == nil {
-			it.bytes, err = encode(carrier{Kind: kindReceipt, Item: b})
+		var err error
+		if it.bytes, err = s.encodeDelta(r, l.base); err != nil {
+			s.Refuse(Refuse(Unavailable, "receipt of device %s: it can't be encoded", r.Signer))
 		}
+	}
+	if it.bytes == nil {
+		it.bytes = s.encodeWhole(r)
+	}
+	s.put(laneControl, s.resting(r.Signer, r.Scope, it))
+}
+
+// encodeWhole encodes a receipt in full, or else ends the session.
+func (s *Session) encodeWhole(r *identity.Receipt) []byte {
+	b, err := r.Encode()
+	if err == nil {
+		b, err = encode(carrier{Kind: kindReceipt, Item: b})
 	}
 	if err != nil {
 		s.Refuse(Refuse(Unavailable, "receipt of device %s: it can't be encoded", r.Signer))
-		return
 	}
-	s.put(laneControl, s.resting(r.Signer, r.Scope, it))
+	return b
 }
 
 // encodeDelta encodes this device's receipt as its difference from base. It returns nil if that isn't possible.
@@ -271,14 +278,16 @@ func (s *Session) weigh(r *identity.Receipt, forged func()) {
 		switch {
 		case held.Seq < h.Head.Seq:
 			s.misremembered()
+			s.unmatched(r)
 			return
 		case held.Seq > h.Head.Seq:
 			below = append(below, h)
 		case held.Hash != h.Head.Hash:
+			s.unmatched(r)
 			return
 		}
 	}
-	s.look(below, func() { s.believe(r) }, func() {})
+	s.look(below, func() { s.believe(r) }, func() { s.unmatched(r) })
 }
 
 // holdsReceipt reports whether this very receipt is held, and so was verified before.

@@ -98,6 +98,7 @@ func (s *Session) fill() {
 		case s.ackDue(ackAlone, ackBusy):
 			s.acknowledge()
 		case s.takeCaughtUp():
+		case s.prove():
 		case s.nextFrame():
 		case s.speak():
 		case s.drop():

@@ -222,7 +222,7 @@ func (r *Replica) Take(ctx context.Context, c Carrying) (took Took, err error) {
 	if err != nil {
 		return took, err
 	}
-	d := &drive{r: r, p: newPeer(Peer{Device: c.By}), s: s, alone: true}
+	d := &drive{r: r, p: newPeer(Peer{Device: c.By}), s: s, alone: true, forks: seen.forks}
 	defer r.fetching.release(d)
 	err = d.act(ctx)
 	for i := 0; err == nil && i < len(c.Messages); i++ {
@@ -257,7 +257,7 @@ func (r *Replica) refuseBlocked(d crdt.Device) error {
 func (r *Replica) config() reconcile.Config {
 	return reconcile.Config{
 		Root: r.cfg.Root, Authorities: r.cfg.Directory.Authorities(), Own: r.cfg.Certificate, Scopes: r.cfg.Scopes,
-		Known: r.cfg.Directory.Certificate, Writer: r.cfg.Directory.Writer, Cut: r.cfg.Cut,
+		Known: r.cfg.Directory.Certificate, Writer: r.cfg.Directory.Writer, Cut: r.cfg.Cut, GaveWayTo: r.gaveWayTo,
 	}
 }
 
@@ -387,27 +387,4 @@ func (r *Replica) amend(d crdt.Device, change func(*reconcile.Memory) *reconcile
 		return errors.Join(errLocal, err)
 	}
 	return r.cfg.Notes.PutNote(d, noteMemory, b)
-}
-
-// gaveWay records that segment s, sent by the device by, replaced this node's history of a forked log. Other devices
-// may have the old history, so they are offered the log again from that point.
-func (r *Replica) gaveWay(s *wire.Segment, by crdt.Device) error {
-	for _, c := range r.cfg.Directory.All() {
-		m, err := r.memory(c.Device)
-		if err != nil {
-			return err
-		}
-		if c.Device == by || m == nil || m.Given[s.Log].Seq < s.First {
-			continue
-		}
-		err = r.amend(c.Device, func(m *reconcile.Memory) *reconcile.Memory {
-			m.Given[s.Log] = reconcile.Known{Seq: s.First - 1}
-			delete(m.Carried, s.Log)
-			return m
-		})
-		if err != nil {
-			return err
-		}
-	}
-	return nil
 }

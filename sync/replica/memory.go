@@ -112,6 +112,7 @@ func (d *drive) rememberLater(m *reconcile.Memory) error {
 
 // encodeMemory encodes the memory of the peer for storing, and copies the logs that the peer refuses into its State.
 func (d *drive) encodeMemory(m *reconcile.Memory) []byte {
+	m.Known = m.Known && !d.outdated()
 	d.r.noteHeld(d.p, m)
 	b, err := m.Encode()
 	if err != nil { // too many logs, so every session starts without a memory

@@ -8,6 +8,7 @@ import (
 	"log/slog"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -103,6 +104,7 @@ type Replica struct {
 
 	viewing sync.Mutex                  // held while a view is made, so that one session signs for all; guards scopes
 	scopes  map[crdt.Scope]*cachedScope // as they were last read
+	forks   atomic.Uint64               // how often this node has given way; changed while viewing is held
 }
 
 // New validates a Config and returns a replica, which Run starts.

@@ -42,6 +42,7 @@ type drive struct {
 	changed <-chan struct{} // closed when the session's view is out of date
 	dirty   bool            // something was stored since
 	viewed  time.Time
+	forks   uint64 // see outdated
 
 	// Between members, a change in a commune's scope waits for memberDelay.
 	delayed <-chan time.Time // fires when it has waited; nil while none does
@@ -151,11 +152,11 @@ func (d *drive) open(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("%w: %w", errLocal, err)
 	}
-	d.changed, d.viewed = seen.changed, d.r.cfg.Now()
+	d.changed, d.viewed, d.forks = seen.changed, d.r.cfg.Now(), seen.forks
 	config := reconcile.Config{
 		Root: d.r.cfg.Root, Authorities: d.r.cfg.Directory.Authorities(), Own: d.r.cfg.Certificate, Scopes: d.r.cfg.Scopes,
 		PeerKey: d.conn.PeerKey(), Peer: d.p.Device, Known: d.r.cfg.Directory.Certificate, Writer: d.r.cfg.Directory.Writer,
-		Cut: d.r.cfg.Cut, Window: d.conn.Window(), Budget: d.r.allowance(d.p),
+		Cut: d.r.cfg.Cut, GaveWayTo: d.r.gaveWayTo, Window: d.conn.Window(), Budget: d.r.allowance(d.p),
 		Codec:      wire.Codec{Pool: &d.r.predictors},
 		SharesRaft: d.r.cfg.SharesRaft != nil && d.r.cfg.SharesRaft(d.p.Device),
 	}
@@ -212,6 +213,9 @@ func (d *drive) loop(ctx context.Context) error {
 	spent := d.timer()
 	ended, known := ctx.Done(), false
 	for {
+		if d.outdated() {
+			return errForkResolved
+		}
 		for d.say() { // asides may go with the first message too
 		}
 		if err := d.act(ctx); err != nil {
@@ -382,9 +386,8 @@ func (d *drive) base(at crdt.Pos) {
 func (d *drive) ingest(ctx context.Context, a reconcile.Ingest) {
 	err := d.certify(a.Certificate)
 	if err == nil && a.Instead {
-		err = errors.Join(d.r.cfg.Log.GiveWay(a.Segment), d.r.gaveWay(a.Segment, d.p.Device))
-	}
-	if err == nil {
+		err = d.giveWay(ctx, a.Segment)
+	} else if err == nil {
 		err = d.r.cfg.Ingest(ctx, []*wire.Segment{a.Segment})
 	}
 	if err == nil {

@@ -14,6 +14,7 @@ import (
 type snapshot struct {
 	view    reconcile.View
 	changed <-chan struct{} // closed when the view is out of date
+	forks   uint64          // Replica.forks at that moment
 }
 
 // cachedScope caches one scope's heads, receipts and checkpoint. All sessions share it until the scope changes.
@@ -61,6 +62,7 @@ type owing map[crdt.Scope][]identity.LogHead
 
 func (r *Replica) readView(scopes []crdt.Scope) (snapshot, owing, error) {
 	s, owed := snapshot{view: make(reconcile.View, len(scopes)), changed: r.changedIn(scopes...)}, owing{}
+	s.forks = r.forks.Load()
 	var writes crdt.Incarnation
 	if r.cfg.Incarnation != nil {
 		writes = r.cfg.Incarnation()
