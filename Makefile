@@ -24,7 +24,7 @@ export CGO_ENABLED := 0
 UI_SOURCES := $(shell find $(UI)/src $(UI)/public deploy/papers docs node/procedures/data/english.json 2>/dev/null) \
   $(wildcard $(UI)/*.json $(UI)/*.ts $(UI)/*.html)
 
-SUBJECTS := tests generate faults release bench
+SUBJECTS := tests generate release faults bench
 INCLUDES := $(dir $(firstword $(MAKEFILE_LIST)))deploy/make
 include $(SUBJECTS:%=$(INCLUDES)/%.mk)
 

@@ -22,9 +22,10 @@ year: ## play a year in the life of a province with SEEDS (2) seeds from SEED, a
 	@$(WORKSHOP)/in-memory.sh go test -tags integration -count=1 -vet=off -timeout 0 -run '^TestYear$$' -v ./node/systemtest \
 	  -seed $(SEED) -years $(SEEDS) -years-for $(or $(FOR),0)
 
-forks: ## put a laptop's disk image back ten times from SEED, and work while each fork is resolved
+forks: $(LATEST) ## put disk images back, and check links, cash and births on every node, also beside the latest release
 	@$(WORKSHOP)/in-memory.sh go test -tags integration,ondemand -count=1 -vet=off -timeout 0 \
-	  -run '^TestWorkDuringRepeatedForks$$' -v ./node/systemtest -seed $(SEED)
+	  -run '^Test(ForksOfEveryLength|WorkDuringRepeatedForks)$$' -v ./node/systemtest -seed $(SEED) \
+	  -forks-beside '$(abspath $(LATEST))'
 
 pairs: ## run all pairs of actions apart on two machines, and some triples from SEED; ONLY names subjects or one trial
 	@$(WORKSHOP)/in-memory.sh go test -tags integration -count=1 -vet=off -timeout 0 -run '^TestPairs$$' -v ./node/daemon \

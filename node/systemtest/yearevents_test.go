@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"net/http"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"reflect"
 	"slices"
@@ -135,13 +134,6 @@ func (y *year) saveState(m *yearMachine) {
 	y.must(m.process.Process.Signal(syscall.SIGCONT))
 }
 
-// copyOf keeps the holes in a running store's files, which are most of their size.
-func (y *year) copyOf(dir string) string {
-	to := filepath.Join(y.TempDir(), "copy")
-	y.must(exec.Command("cp", "-r", "--sparse=always", dir, to).Run())
-	return to
-}
-
 // rollBack replaces a machine's data with older ones. Nothing could bring back what only that disk held, so an office
 // syncs first. Half of the time it then works before any other machine can tell it what it has forgotten.
 // Before the province is rolled back, only those offices sync whose forgotten saves may be on no other disk.
@@ -195,23 +187,11 @@ func (y *year) restoreBackup(m *yearMachine) {
 	y.saveState(m) // The old machine's copy must never run again.
 }
 
-// putBack puts a directory back, either as a copy, which the node notices, or as a disk image, which it can't.
 func (y *year) putBack(m *yearMachine) {
-	const marker = "store.made" // A node recognises a copy by this file.
 	asImage := y.plan.IntN(2) == 0 || y.alwaysForks
 	y.say("%s has its directory put back (as a disk image: %v)", m.name, asImage)
 	y.rollBack(m, func() {
-		old := y.copyOf(m.image.dir)
-		for _, file := range testkit.Must(os.ReadDir(m.dir)) {
-			if !asImage || file.Name() != marker {
-				y.must(os.RemoveAll(filepath.Join(m.dir, file.Name())))
-			}
-		}
-		for _, file := range testkit.Must(os.ReadDir(old)) {
-			if !asImage || file.Name() != marker {
-				y.must(os.Rename(filepath.Join(old, file.Name()), filepath.Join(m.dir, file.Name())))
-			}
-		}
+		y.replaceFiles(m.dir, m.image.dir, asImage)
 		m.password = m.image.password
 	})
 }
