@@ -18,28 +18,21 @@ var yearCases = []func(*year){(*year).collide, (*year).loseFiles, (*year).passOn
 type caseRecord struct {
 	office   *yearOffice
 	register yearRegister
-	word     string
+	id, word string
 }
 
 func (y *year) createCase(m *yearMachine, id string) caseRecord {
 	register := yearRegisters[slices.IndexFunc(yearRegisters, func(r yearRegister) bool { return r.id == id })]
-	word := fmt.Sprint(y.create(m, register).Values[register.name])
+	r := y.create(m, register)
+	word := fmt.Sprint(r.Values[register.name])
 	y.reserved = append(y.reserved, word)
-	return caseRecord{m.office, register, word}
+	return caseRecord{m.office, register, r.ID, word}
 }
 
-// path returns the record's address at a machine.
-func (c caseRecord) path(m *yearMachine) string {
-	all := m.records(c.register.id)
-	i := slices.IndexFunc(all, func(r record) bool { return r.Values[c.register.name] == c.word })
-	if i < 0 {
-		m.t.Fatalf("%s lacks %s in %s", m.name, c.word, c.register.id)
-	}
-	return "collections/" + c.register.id + "/records/" + all[i].ID
-}
+func (c caseRecord) path() string { return "collections/" + c.register.id + "/records/" + c.id }
 
 func (c caseRecord) read(m *yearMachine) (r record) {
-	m.do("GET", c.path(m), nil, &r)
+	m.do("GET", c.path(), nil, &r)
 	return r
 }
 
@@ -53,7 +46,7 @@ type yearFinding struct {
 
 func (c caseRecord) findings(m *yearMachine) []yearFinding {
 	var open struct{ Items []yearFinding }
-	m.do("GET", c.path(m)+"/findings", nil, &open)
+	m.do("GET", c.path()+"/findings", nil, &open)
 	return open.Items
 }
 
@@ -105,7 +98,7 @@ func (y *year) decide(c *collision) {
 	m := oneOf(y.casePlan, c.office.machines)
 	finding := c.findings(m)[0]
 	choice := oneOf(y.casePlan, finding.Choices)
-	m.do("POST", c.path(m)+"/settle", values{"finding": finding.ID, "choice": choice.ID}, nil)
+	m.do("POST", c.path()+"/settle", values{"finding": finding.ID, "choice": choice.ID}, nil)
 	c.chosen = fmt.Sprint(choice.Values["TrangThai"])
 	y.say("%s decides that %s is %s", m.name, c.word, c.chosen)
 	for _, save := range c.office.saves {
@@ -181,7 +174,7 @@ func (y *year) checkBook() {
 			y.Errorf("%s points out an entry that came in time: %+v", m.name, open)
 		}
 		change := values{"version": inTime.read(m).Version, "values": values{inTime.register.note: "sửa"}}
-		if err := m.try("PATCH", inTime.path(m), change, nil); !y.refusedByBook(m, inTime.register, err) {
+		if err := m.try("PATCH", inTime.path(), change, nil); !y.refusedByBook(m, inTime.register, err) {
 			y.Errorf("changing an entry of the closed book at %s: %v", m.name, err)
 		}
 	}

@@ -176,47 +176,26 @@ func (y *year) awaitPurges() {
 // checkSaves wants every acknowledged save in its record, unless that was erased. A text that nobody has replaced must
 // still be in its field. The others, and the statuses and numbers, which the program changes too, are in the history.
 func (y *year) checkSaves(o *yearOffice) {
-	paths := map[string]string{}
+	ids := map[string]string{} // by word
 	for _, register := range yearRegisters {
 		for _, r := range o.main().records(register.id) {
 			word := yearWord.FindString(fmt.Sprint(r.Values[register.name]))
-			if word != "" && paths[word] != "" {
+			if word != "" && ids[word] != "" {
 				y.Errorf("%s has %s twice in %s", o.code, word, register.id)
 			}
 			if slices.Contains(o.revoked, word) {
 				y.Errorf("%s shows %s, which a revoked laptop has saved", o.code, word)
 			}
-			paths[word] = "collections/" + register.id + "/records/" + r.ID
+			ids[word] = r.ID
 		}
 	}
 	for _, save := range o.saves {
-		switch path := paths[save.record]; {
-		case o.erased[save.record], path != "" && o.main().hasSave(path, save):
-		case path != "" && !strings.HasSuffix(path, save.id) && o.main().hasLateSave(save):
-			y.say("an edit of a record that a fork has given another id waits in the inbox: %+v", *save)
-		default:
-			y.Errorf("an acknowledged save is lost: %+v (%s)", *save, path)
+		path := "collections/" + save.register + "/records/" + save.id
+		if !o.erased[save.record] && (ids[save.record] != save.id || !o.main().hasSave(path, save)) {
+			y.Errorf("an acknowledged save is lost: %+v (its word is in the record %q)", *save, ids[save.record])
 		}
 	}
 	y.say("%s has %d acknowledged values and %d erased records", o.code, len(o.saves), len(o.erased))
-}
-
-// hasLateSave reports whether the inbox shows a save's value under the id that its record had then.
-func (m *yearMachine) hasLateSave(save *acknowledgedSave) bool {
-	var inbox struct {
-		Items []struct {
-			Record string
-			Wrote  []values
-		}
-	}
-	m.do("GET", "inbox?kind=late&limit=100", nil, &inbox)
-	isSave := func(write values) bool { return write["field"] == save.field && write["value"] == save.value }
-	for _, item := range inbox.Items {
-		if item.Record == save.id && slices.ContainsFunc(item.Wrote, isSave) {
-			return true
-		}
-	}
-	return false
 }
 
 func (m *yearMachine) hasSave(path string, save *acknowledgedSave) bool {

@@ -24,7 +24,7 @@ type yearScan struct {
 func (y *year) attachScan(m *yearMachine) yearScan {
 	c := y.createCase(m, "dossiers")
 	var with struct{ Files []struct{ Hash string } }
-	m.do("POST", c.path(m)+"/files?name=a.txt", c.word, &with)
+	m.do("POST", c.path()+"/files?name=a.txt", c.word, &with)
 	hash, ok := attach.ParseHash(with.Files[0].Hash)
 	testkit.Equal(y.T, "the scan has a hash", ok, true)
 	return yearScan{c, hash}
@@ -64,7 +64,7 @@ func (y *year) awaitHealedScan() {
 	y.settle(scan.office)
 	for _, m := range []*yearMachine{scan.office.main(), y.province} {
 		var content string
-		path := scan.path(m) + "/files/" + scan.hash.String()
+		path := scan.path() + "/files/" + scan.hash.String()
 		eventually(y.T, "the scan at "+m.name, func() error { return m.try("GET", path, nil, &content) })
 		testkit.Equal(y.T, "the scan at "+m.name, content, scan.word)
 	}

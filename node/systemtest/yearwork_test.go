@@ -18,8 +18,8 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// yearRegister says where the officers write in a register. Each text is a word that occurs only once. A record is
-// known by the word in its name field, since it gets another id when it is saved again after a fork.
+// yearRegister says where the officers write in a register. Each text is a word that occurs only once. The word in a
+// record's name field shows whether the record was doubled, and whether an erasure has left anything in the files.
 type yearRegister struct{ id, name, note string }
 
 var yearRegisters = []yearRegister{
@@ -56,7 +56,7 @@ func (r yearRegister) collection() *schema.Collection {
 type acknowledgedSave struct {
 	register, record, field string
 	value                   any
-	id                      string // the record's id at that time
+	id                      string // the record's
 	by                      string // the machine and its date
 	replaced                bool   // an officer has seen it, and saved another
 	// afterErasure marks a new value in an erased household. Its erasure covers only the values so far, and a machine
@@ -162,7 +162,8 @@ func (y *year) pick(m *yearMachine, register yearRegister) (r record, word strin
 	return r, yearWord.FindString(word)
 }
 
-// failed reports whether a request has failed. It may only because a sync has just changed the record or its id.
+// failed reports whether a request has failed. It may only because a sync has just changed the record, or has
+// removed it with a losing history and not yet brought it again.
 func (y *year) failed(err error) bool {
 	y.Helper()
 	if refusedWith(err, http.StatusConflict) || refusedWith(err, http.StatusNotFound) {
