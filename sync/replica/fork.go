@@ -28,10 +28,13 @@ func (d *drive) giveWay(ctx context.Context, s *wire.Segment) error {
 	if err := r.offerFromFork(s, d.p.Device); err != nil {
 		return err
 	}
-	if err := r.cfg.Ingest(ctx, []*wire.Segment{s}); err != nil || r.cfg.Notes == nil {
-		return err
+	if r.cfg.Notes != nil { // This comes first, so that no crash leaves the winning history without its rank.
+		note := binary.BigEndian.AppendUint64(d.p.Device[:], s.Last())
+		if err := r.cfg.Notes.PutNote(r.own, noteFork(s.Log), note); err != nil {
+			return err
+		}
 	}
-	return r.cfg.Notes.PutNote(r.own, noteFork(s.Log), binary.BigEndian.AppendUint64(d.p.Device[:], s.Last()))
+	return r.cfg.Ingest(ctx, []*wire.Segment{s})
 }
 
 // outdated reports whether another session has resolved a fork since this one began. What this one knows of its peer's
