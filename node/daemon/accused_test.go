@@ -15,6 +15,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -374,5 +375,29 @@ func TestTheOfficerComplainedOfReadsTheSameAsWithoutTheComplaint(t *testing.T) {
 		if listed := strings.Contains(promise, entry.sentence); !listed || !needed[i] {
 			t.Errorf("%q: SECURITY.md has it: %t; the offices differ in it: %t", entry.sentence, listed, needed[i])
 		}
+	}
+}
+
+// A revocation leaves no record, so only the hidden save can say who may see it.
+func TestTheInboxShowsARevokedMachinesComplaintToItsClerkAndNotToTheAccused(t *testing.T) {
+	t.Parallel()
+	office := newTwinOffice(t)
+	for i, dir := range office.dirs {
+		office.machines[i] = switchOn(t, dir).Daemon
+	}
+	marked, pc := office.machines[0], office.machines[1]
+	letter := signInAs(t, pc, "lan").create("letters", object{
+		"Loai": "denunciation", "VeCanBo": "minh", "NoiDung": markerAfter, "Thon": denouncersHamlet,
+	})
+	office.exchange()
+	must(t, marked.Engine().ApplyCheckpoint(&crdt.Checkpoint{
+		Scope: daemon.ScopeOf(founding().Commune), At: crdt.Cite{Epoch: 1, Index: 1},
+		Cuts: []crdt.Cut{{Subject: crdt.Subject{Device: pc.ClaimsOf().Device}, Epoch: 1}},
+	}, crdt.Hash{1}))
+	must(t, marked.Engine().AwaitIndex(t.Context()))
+	signInAs(t, marked, "lan").wantText("inbox", letter)
+	_, inbox := signInAs(t, marked, "minh").send("GET", "inbox", nil)
+	if strings.Contains(inbox, letter) || !strings.Contains(inbox, markerPublic) {
+		t.Errorf("his inbox should have only the ordinary letter: %s", inbox)
 	}
 }

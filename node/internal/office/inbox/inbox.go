@@ -182,11 +182,7 @@ func (h Handlers) inbox(ctx context.Context, _ route.Caller, in *inboxInput) (In
 			return InboxAnswer{}, err
 		}
 		for _, item := range items {
-			wrote := map[string]any{}
-			for _, said := range item.Wrote {
-				wrote[said.Field] = said.Value
-			}
-			if !h.Records.HidesSave(ctx, item.Collection, item.Record, wrote) {
+			if !h.Records.HidesSave(ctx, item.Collection, item.Record, h.valuesOf(item)) {
 				out.Items = append(out.Items, item)
 			}
 		}
@@ -199,6 +195,22 @@ func (h Handlers) inbox(ctx context.Context, _ route.Caller, in *inboxInput) (In
 		out.Next = jsontype.OrNull(at.String())
 	}
 	return out, nil
+}
+
+// valuesOf returns what an item's save wrote. The inbox decrypts nothing, so a complaint that names an officer counts
+// as locked if there is no record to say whom.
+func (h Handlers) valuesOf(item inboxItem) map[string]any {
+	c, known := h.Pack().Collection(item.Collection)
+	mayBeLocked := item.Gone && known && c.Secret != nil && c.Secret.About != ""
+	values := map[string]any{}
+	for _, said := range item.Wrote {
+		values[said.Field] = said.Value
+		if mayBeLocked && said.Field == c.Secret.About && said.What == "unread" {
+			values[schema.LockedComplaint] = true
+			values[said.Field] = schema.AnyOfficer
+		}
+	}
+	return values
 }
 
 func (p place) String() string {
