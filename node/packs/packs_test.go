@@ -172,3 +172,11 @@ func TestOverlayAddsACollection(t *testing.T) {
 		t.Errorf("due is %v, want the last millisecond of 2026-11-23 at +07:00", due)
 	}
 }
+
+// A denunciation that names nobody goes to every leader, and an unmarked PC can't add the name after saving.
+func TestANewLetterAsksWhomItIsAbout(t *testing.T) {
+	letters, _ := commune(t).Collection("letters")
+	if !slices.Contains(letters.Asks, letters.Secret.About) {
+		t.Errorf("a new letter's form shows only %v", letters.Asks)
+	}
+}

@@ -32,7 +32,7 @@ collections:
     assigned: NguoiLam
     columns: [So, NguoiGui, NoiDung, Loai, Han, TrangThai]
     sort: {field: NgayNhan, desc: true}
-    asks: [NguoiGui, SoDienThoai, DiaChi, Thon, Loai, Han, NoiDung]
+    asks: [NguoiGui, SoDienThoai, DiaChi, Thon, Loai, Han, NoiDung, VeCanBo]
     kpi: {received: NgayNhan, resolved: NgayXong, due: Han, closed: [resolved, passed, kept]}
     starts: new
     person: {name: NguoiGui, phone: SoDienThoai, address: DiaChi}
