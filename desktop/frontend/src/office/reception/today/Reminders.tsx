@@ -101,7 +101,7 @@ function MorningSheet({
           <Link to={paths.record(record.collection, record.id)}>{dotted(record.who, procedureText(record.about))}</Link>
         )}
       </td>
-      <td>{dotted(holderText(record, t), record.department)}</td>
+      <td>{!(discreet && record.secret === true) && dotted(holderText(record, t), record.department)}</td>
       <td>{due_ms !== null && showMoment(due_ms)}</td>
       <td>{level !== 'holder' && t(`remind.${level}`)}</td>
     </tr>

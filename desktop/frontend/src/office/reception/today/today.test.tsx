@@ -4,10 +4,12 @@ import { expect, it, vi } from 'vitest'
 import type { Heap, Task } from '../../../base/api/types'
 import { Places } from '../../../base/ui/places'
 import { paths } from '../../../base/ui/router'
+import { SessionProvider } from '../../../base/ui/session'
 import { draw, fakeApi } from '../../../testkit/render'
 import { boats, field, nodeState, schema } from '../../../testkit/pack'
 import { FindBar } from './FindBar'
 import { FirstSteps } from './FirstSteps'
+import { RemindersPage } from './Reminders'
 import { TodayPage } from './TodayPage'
 import { todayPaths } from './routes'
 
@@ -64,6 +66,29 @@ it('shows a reminded record once, and gives no second count of what is overdue',
     'Nhắc bạn: 3 việc chưa phân công.',
   )
   for (const once of [/Chủ a/, /quá hạn/i, /Giao cho tôi/]) expect(screen.getAllByText(once)).toHaveLength(1)
+})
+
+it('prints neither the sender nor the investigator of a restricted record among the reminders', async () => {
+  const records = [task('a', { holder: 'Lan' }), task('b', { secret: true, holder: 'Dũng', department: 'Thanh tra' })]
+  const items = records.map((record) => ({
+    record: { ...record, next: null },
+    reason: 'overdue' as const,
+    level: 'holder' as const,
+    due_ms: 1,
+  }))
+  const reminders = () =>
+    Promise.resolve({ as_of_ms: nodeState.now_ms, items, counts: { overdue: 2 }, total: 2, partial: false })
+  const session = { secret: 's', officer: { id: 'hoa', name: 'Hòa' }, passwordSet: true, byCode: false }
+  await draw(
+    <SessionProvider value={{ session, signOut: vi.fn(), lock: vi.fn(), askPassword: vi.fn() }}>
+      <RemindersPage schema={schema} />
+    </SessionProvider>,
+    { api: fakeApi({ reminders }) },
+  )
+  await screen.findAllByText('Dũng · Thanh tra')
+  const paper = document.querySelector('[data-paper]')?.textContent
+  expect(paper).toMatch(/Chủ a.*Lan.*S-b/)
+  expect(paper).not.toMatch(/Chủ b|Dũng|Thanh tra/)
 })
 
 it('finds by one bar: Enter takes the first, arrows any other', async () => {
