@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/personal/rescue"
@@ -20,6 +21,10 @@ func TestOnlyANamedReaderSeesDenunciationsAtANewProvince(t *testing.T) {
 	office, province := switchOn(t, dir), foundedProvince(t)
 	office.ask("PUT", "restricted/machines/"+office.ClaimsOf().Device.String(),
 		object{"marked": true, "password": founding().Password})
+	overdue := signInAs(t, office.Daemon, "").create("letters", object{
+		"Loai": "denunciation", "NoiDung": markerAfter,
+		"NgayNhan": time.Now().Add(-time.Hour), "Han": time.Now().Add(-time.Minute),
+	})
 	letter := office.complain(markerAfter)
 	joinProvince(t, province, office.Daemon)
 	patiently(t, "the province's key", func() error { return readsLetter(t, province, letter, markerAfter) })
@@ -42,6 +47,7 @@ func TestOnlyANamedReaderSeesDenunciationsAtANewProvince(t *testing.T) {
 
 	founder.want(200, "PUT", "province/readers", object{"officers": []string{"mai"}})
 	supervisor.wantText(letter, markerAfter)
+	supervisor.wantText("overview/overdue", overdue)
 	supervisor.wantText("notices", "has let Mai (mai) read restricted records")
 	founder.want(404, "GET", letter, nil)
 	founder.wantText("protection/checklist", `"id":"readers","done":true`)
