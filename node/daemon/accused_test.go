@@ -153,7 +153,9 @@ func (o *twinOffice) play(happen func(clerkAtPC, leaderAtMarked *tab)) (facts [2
 func (o *twinOffice) denounce(clerk, leader *tab) {
 	letter := clerk.create("letters", object{
 		"Loai": "denunciation", "VeCanBo": "minh", "NoiDung": markerAfter, "NguoiGui": markerStem,
-		"Thon": denouncersHamlet, "NgayNhan": o.now.Add(-time.Hour), "Han": o.now.Add(-time.Minute),
+		"Thon": denouncersHamlet,
+		// An earlier time could fall into the period with which the figures compare.
+		"NgayNhan": o.now.Add(-2 * time.Millisecond), "Han": o.now.Add(-time.Millisecond),
 	})
 	o.exchange()
 	clerk.wantText("reminders", letter)
