@@ -315,6 +315,14 @@ func (s *Session) insist(log crdt.LogID, from uint64, equal bool) {
 	}
 }
 
+// askForWinner asks a peer of a higher role for its history of a log after seq from. Release 1.0.0 drops its own offer
+// if our heads arrive just after it, but it answers this.
+func (s *Session) askForWinner(log crdt.LogID, from uint64) {
+	if head := s.head(log).Seq; s.alone == nil && ranks[s.peer.Role] > ranks[s.own.Role] && from < head {
+		s.want(log, from+1, head)
+	}
+}
+
 // giveWay replaces the stored history with the peer's segment.
 func (s *Session) giveWay(seg *wire.Segment) {
 	s.question(Ingest{Certificate: s.news(seg.Log.Device), Segment: seg, Instead: true}, func() {

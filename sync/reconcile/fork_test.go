@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"crypto/sha256"
 	"fmt"
+	"maps"
+	"math/rand/v2"
 	"testing"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -352,4 +354,56 @@ func TestAHubsReceiptRevealsAForkInARunningSession(t *testing.T) {
 	settle(t, p, q)
 	settle(t, x, y, p, q)
 	same(t, hub, pc)
+}
+
+// saveInThreeLogs saves at least some entries with a text in each of three logs.
+func saveInThreeLogs(t *testing.T, rng *rand.Rand, n *memlog.Node, least int, text string) {
+	for _, class := range []crdt.Class{crdt.ClassUrgent, crdt.ClassRecords, crdt.ClassBulk} {
+		for range least + rng.IntN(2+3*least) {
+			if _, err := n.Save(scope, class, text); err != nil {
+				t.Fatal(err)
+			}
+		}
+	}
+}
+
+func TestOneSessionResolvesAllForksInAnyOrderOfEvents(t *testing.T) {
+	for seed := range uint64(30) {
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			rng, d := rand.New(rand.NewPCG(seed, 0)), disk{}
+			box := newNode(t, "box", identity.RoleBox)
+			hub, pc := newNode(t, "hub", identity.RoleHub), newNode(t, "pc", identity.RoleLaptop)
+			box.SegmentEntries, hub.SegmentEntries, pc.SegmentEntries = 1+rng.IntN(6), 1+rng.IntN(6), 1+rng.IntN(6)
+			sync := func(a, b *memlog.Node) {
+				t.Helper()
+				x, y := resume(t, d, a, b)
+				for range 200 {
+					e := []*end{x, y}[rng.IntN(2)]
+					for range rng.IntN(40) {
+						steps[rng.IntN(len(steps))](e)
+					}
+				}
+				settle(t, x, y)
+				if equal := maps.Equal(heads(t, a), heads(t, b)); !equal || x.s.HeldCount()+y.s.HeldCount() > 0 {
+					t.Fatalf("equal heads: %t; logs held back: %d and %d", equal, x.s.HeldCount(), y.s.HeldCount())
+				}
+				hangUp(x, y)
+			}
+			saveInThreeLogs(t, rng, box, 0, "common")
+			sync(box, hub)
+			image, err := box.Clone(identity.Public(root))
+			if err != nil {
+				t.Fatal(err)
+			}
+			remembered := *d.of(box, hub)
+			saveInThreeLogs(t, rng, box, 1, "winning")
+			sync(box, hub)
+			box, *d.of(box, hub) = image, remembered
+			saveInThreeLogs(t, rng, box, 1, "losing")
+			sync(box, pc)
+			sync(box, hub)
+			clear(d) // as package replica does
+			sync(box, pc)
+		})
+	}
 }

@@ -412,6 +412,9 @@ func (s *Session) takeRefused(m *refused) {
 	if r.Code == Fork && found {
 		s.parting.denied[log] = true
 	}
+	if r.Code == Fork && (found || m.Seq == 0) {
+		s.askForWinner(log, m.Seq)
+	}
 	if r.Code == Fork && s.parting.former[log] > 0 {
 		s.parting.former[log]--
 		return

@@ -32,12 +32,14 @@ func newForkedOffice(t *testing.T, pcs int) *forkedOffice {
 
 func (o *forkedOffice) all() []*station { return append([]*station{o.hub, o.box}, o.pcs...) }
 
-// work saves entries that differ from all others, and leaves time to sync them.
+// work saves entries that differ from all others in each of three logs, and leaves time to sync them.
 func (o *forkedOffice) work(s *station, entries int) {
 	for range entries {
-		o.saved++
-		_, err := s.node.Save(scope, crdt.ClassRecords, fmt.Sprint("save ", o.saved))
-		must(o.t, err)
+		for _, class := range []crdt.Class{crdt.ClassUrgent, crdt.ClassRecords, crdt.ClassBulk} {
+			o.saved++
+			_, err := s.node.Save(scope, class, fmt.Sprint("save ", o.saved))
+			must(o.t, err)
+		}
 	}
 	time.Sleep(5 * time.Minute)
 }
@@ -73,9 +75,13 @@ func (o *forkedOffice) fork(putBack func(), winning, losing int) {
 // check wants the same entries and receipts everywhere, each save once, and working links.
 func (o *forkedOffice) check() {
 	o.t.Helper()
-	same(o.t, o.all()...)
 	heads, err := o.hub.node.Heads(scope)
 	must(o.t, err)
+	for _, s := range o.all() {
+		if got, err := s.node.Heads(scope); err != nil || !maps.Equal(got, heads) {
+			o.t.Errorf("%s holds %v (%v), and the hub %v", s.name, got, err, heads)
+		}
+	}
 	entries := 0
 	for _, head := range heads {
 		entries += int(head.Seq)
@@ -90,6 +96,8 @@ func (o *forkedOffice) check() {
 			}
 		}
 	}
+	o.work(o.pcs[0], 1) // The box replaces the receipt of its forgotten self only when it next owes one.
+	same(o.t, o.all()...)
 }
 
 // playForks puts one image back some times, with a winning history that is shorter than the losing one, as long, and
@@ -100,6 +108,9 @@ func playForks(t *testing.T, pcs, rollbacks int, prepare func(*forkedOffice)) {
 		t.Run(fmt.Sprintf("%d against %d", winning, losing), func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				o := newForkedOffice(t, pcs)
+				for _, s := range o.all() {
+					s.node.SegmentEntries = 4
+				}
 				prepare(o)
 				start(o.all()...)
 				o.work(o.box, 3)
