@@ -23,7 +23,7 @@ type parting struct {
 	begun  map[crdt.LogID]int
 	at     map[crdt.LogID]uint64 // the last entry that both hold, where it was found
 
-	insisted map[crdt.LogID]bool // own histories that were offered against the peer's
+	insisted map[crdt.LogID]int  // how often own histories were offered against the peer's
 	denied   map[crdt.LogID]bool // own histories that the peer doesn't take
 	former   map[crdt.LogID]int  // segments whose refusal says nothing of what is offered now
 
@@ -36,7 +36,7 @@ const maxSearches = 3
 
 func newParting() parting {
 	return parting{
-		begun: map[crdt.LogID]int{}, at: map[crdt.LogID]uint64{}, insisted: map[crdt.LogID]bool{},
+		begun: map[crdt.LogID]int{}, at: map[crdt.LogID]uint64{}, insisted: map[crdt.LogID]int{},
 		denied: map[crdt.LogID]bool{}, former: map[crdt.LogID]int{},
 		proved: map[crdt.LogID]bool{}, proofs: map[crdt.Scope]*identity.Receipt{},
 	}
@@ -260,7 +260,7 @@ func (s *Session) prove() bool {
 			}
 			// The peer can't store it yet, so it doesn't count as given.
 			s.put(laneControl, s.resting(r.Signer, r.Scope, &item{bytes: s.encodeWhole(r)}))
-			s.parting.proved[log], s.parting.insisted[log], s.met = true, false, false
+			s.parting.proved[log], s.parting.insisted[log], s.met = true, 0, false
 			s.insist(log, held.UpTo, false)
 			return true
 		}
@@ -300,15 +300,19 @@ func (s *Session) differs(seg *wire.Segment, prev crdt.Hash) {
 	s.look([]identity.LogHead{{Log: seg.Log, Head: crdt.Head{Seq: from, Hash: prev}}}, choose, refuse)
 }
 
-// insist offers the peer this side's history of a forked log after seq from, once. If both histories rank the same
+// maxAuthorOffers is how often a session offers the history of the device's own log against the peer's. The peer gives
+// way to an author only after a refusal that has reached it at the right moment, so each refusal needs a new offer.
+const maxAuthorOffers = 8
+
+// insist offers the peer this side's history of a forked log after seq from. If both histories rank the same
 // (equal), neither side yields, and both leave the log alone until one has synced with a higher rank.
 func (s *Session) insist(log crdt.LogID, from uint64, equal bool) {
 	switch {
 	case equal:
 		s.partsAt(log, from)
 		s.holdBack(log, Refuse(Fork, "log %s, seq %d", log, from+1), from)
-	case !s.parting.insisted[log]:
-		s.parting.insisted[log] = true
+	case s.parting.insisted[log] == 0, log.Device == s.own.Device && s.parting.insisted[log] < maxAuthorOffers:
+		s.parting.insisted[log]++
 		delete(s.held, log)
 		s.parting.former[log] += s.unsend(log)
 		s.partsAt(log, from)

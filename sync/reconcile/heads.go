@@ -187,7 +187,7 @@ func (s *Session) statedRows(m *heads) {
 				if _, now := s.parting.at[log]; !now && s.held[log].Code == Fork { // what the peer has may have changed
 					delete(s.held, log)
 				}
-				if s.parting.insisted[log] && s.held[log].Code == 0 && row.Seq > s.head(log).Seq {
+				if s.parting.insisted[log] > 0 && s.held[log].Code == 0 && row.Seq > s.head(log).Seq {
 					s.partsAt(log, s.parting.at[log]) // These heads have crossed our offer of the winning history.
 				}
 				if own := s.head(log); own.Seq == row.Seq && short(own.Hash) != row.Hash && s.parting.begins(log) && s.held[log].Code != Fork {
