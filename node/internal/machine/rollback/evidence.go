@@ -70,6 +70,7 @@ func (s *Service) GivingWay(segment *wire.Segment) error {
 
 // examine returns the times of a segment's entries that the store lacks, and notices if this machine had written them.
 func (s *Service) examine(segment *wire.Segment) (lackedMS []int64, err error) {
+	forks := false
 	err = s.cfg.Store.View(func(tx *store.Tx) error {
 		l, err := tx.Log(segment.Log)
 		for i := 0; err == nil && i < len(segment.Entries); i++ {
@@ -78,6 +79,7 @@ func (s *Service) examine(segment *wire.Segment) (lackedMS []int64, err error) {
 			if seq <= l.Head.Seq && (held == crdt.Hash{} || held == wire.ChainHash(raw)) {
 				continue
 			}
+			forks = forks || seq <= l.Head.Seq
 			var entry *crdt.Entry
 			if entry, err = wire.DecodeEntry(raw); err == nil {
 				lackedMS = append(lackedMS, savetime.OfEntry(entry).MS)
@@ -85,20 +87,21 @@ func (s *Service) examine(segment *wire.Segment) (lackedMS []int64, err error) {
 		}
 		return err
 	})
-	if err != nil || len(lackedMS) == 0 || !s.wrote(segment.Log, lackedMS[0]) {
+	if err != nil || len(lackedMS) == 0 || !s.wrote(segment.Log, lackedMS[0], forks) {
 		return lackedMS, ignoreDamage(err)
 	}
 	return lackedMS, s.NoticeLost(PeerKnowsMore, lackedMS[0])
 }
 
 // wrote reports whether this store should hold an entry of a log. An earlier log of this device may have been cut short
-// by a crash, or belong to a copy that runs elsewhere. It only shows that a copied directory wasn't merely moved.
-func (s *Service) wrote(log crdt.LogID, madeMS int64) bool {
+// by a crash, or belong to a copy that runs elsewhere. It only shows that a copied directory wasn't merely moved, unless
+// the entry forks it: a machine may leave a log as soon as a peer refuses it, before the other history arrives.
+func (s *Service) wrote(log crdt.LogID, madeMS int64, forks bool) bool {
 	if s.cfg.Member || log.Device != s.cfg.Device {
 		return false
 	}
 	known := s.Latest()
-	return log.Incarnation == s.cfg.Unfiltered.Incarnation() ||
+	return forks || log.Incarnation == s.cfg.Unfiltered.Incarnation() ||
 		known != nil && known.Cause == Copied && madeMS <= known.NoticedMS
 }
 

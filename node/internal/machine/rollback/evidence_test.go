@@ -77,6 +77,14 @@ func TestAForkOfItsOwnLogRevealsAnImage(t *testing.T) {
 	laptop.wantState(rollback.PeerKnowsMore, toMS)
 }
 
+func TestAForkRevealsAnImageAfterTheMachineHasLeftThatLog(t *testing.T) {
+	laptop, box, log, toMS := forgetful(t, true)
+	laptop.save()
+	equal(t, "it has begun new logs", testkit.Must(laptop.GoOnElsewhere(log)), true)
+	check(t, laptop.GivingWay(testkit.Must(box.Segment(log, 0, 0))))
+	laptop.wantState(rollback.PeerKnowsMore, toMS)
+}
+
 func TestAMemberThatIsRefilledIsNoRollback(t *testing.T) {
 	member, peer, log, _ := forgetful(t, true, asMember)
 	member.receive(peer, log)
