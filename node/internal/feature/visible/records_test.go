@@ -29,6 +29,21 @@ var probes = map[string]func(context.Context, *visible.Records, sample) (bool, e
 		page, err := r.Search(ctx, engine.Query{Collection: s.c.ID, Limit: 10, Viewer: viewers["chairman"]})
 		return s.isIn(page), err
 	},
+	"ForExport": func(ctx context.Context, r *visible.Records, s sample) (bool, error) {
+		list := engine.Query{Collection: s.c.ID, Limit: 10}
+		unasked, omitted, err := r.ForExport(ctx, list, false)
+		if err != nil {
+			return false, err
+		}
+		page, err := unasked.Search(ctx, list)
+		if !s.c.IsSecret(s.values) {
+			return s.isIn(page), err
+		}
+		if s.isIn(page) {
+			return false, errors.New("a restricted record is exported unasked")
+		}
+		return omitted > 0, err
+	},
 	"Work": func(ctx context.Context, r *visible.Records, s sample) (bool, error) {
 		page, err := r.Work(ctx, engine.Work{
 			Collections: []string{"dossiers", "petitions"}, Heap: engine.HeapDue, To: math.MaxInt64, Limit: 10,
