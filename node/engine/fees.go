@@ -56,32 +56,9 @@ func (x *reader) decodedWrites(f *schema.Field, withPast bool) (all []feebook.Wr
 		if i < len(current) || !slices.ContainsFunc(current, func(now crdt.Write) bool { return now.Dot == w.Dot }) {
 			value, _ := source.Value(f, w) // An erased reason reads as none.
 			all = append(all, feebook.Write{
-				Write: w, Decoded: value, Rank: max(0, len(current)-i), Presumed: x.presumedBy(f, w, writes),
+				Write: w, Decoded: value, Rank: max(0, len(current)-i), Presumed: source.Presumed(f, w),
 			})
 		}
 	}
 	return all
-}
-
-// presumedBy returns the saves among a field's writes that w presumably replaces (see presumed.go). If some were saved
-// again, then a write at the position that w names belongs to the winning history, and is another payment.
-func (x *reader) presumedBy(f *schema.Field, w crdt.Write, writes []crdt.Write) []crdt.Pos {
-	cell := x.record.Cells[f.ID]
-	if len(cell.Pending) == 0 {
-		return nil
-	}
-	var named, savedAgain []crdt.Pos
-	for _, old := range writes {
-		switch {
-		case crdt.Covers(w.Over, old.Pos()) || !x.presumablyReplaces(f.ID, cell, w, old):
-		case slices.ContainsFunc(cell.Pending, func(claim crdt.Claim) bool { return claim.Over == old.Pos() }):
-			named = append(named, old.Pos())
-		default:
-			savedAgain = append(savedAgain, old.Pos())
-		}
-	}
-	if len(savedAgain) > 0 {
-		return savedAgain
-	}
-	return named
 }

@@ -30,6 +30,29 @@ func (x *reader) presumablyReplaces(field uint32, cell crdt.Cell, w, old crdt.Wr
 	})
 }
 
+// Presumed returns the saves that w presumably replaces in a field, with what those had replaced. If some were saved
+// again, then a write at the position that w names belongs to the winning history, and w hasn't seen it.
+func (s disputeSource) Presumed(f *schema.Field, w crdt.Write) []crdt.Pos {
+	cell := s.x.record.Cells[f.ID]
+	if len(cell.Pending) == 0 {
+		return nil
+	}
+	var named, savedAgain []crdt.Pos
+	for _, old := range s.Past(f) {
+		switch {
+		case crdt.Covers(w.Over, old.Pos()) || !s.x.presumablyReplaces(f.ID, cell, w, old):
+		case slices.ContainsFunc(cell.Pending, func(claim crdt.Claim) bool { return claim.Over == old.Pos() }):
+			named = append(append(named, old.Over...), old.Pos())
+		default:
+			savedAgain = append(append(savedAgain, old.Over...), old.Pos())
+		}
+	}
+	if len(savedAgain) > 0 {
+		return savedAgain
+	}
+	return named
+}
+
 // dropPresumablyRemoved replaces x.record by a copy without the creations and additions that a deletion or a removal
 // presumably replaces, if it has any. They would otherwise win.
 func (x *reader) dropPresumablyRemoved() {

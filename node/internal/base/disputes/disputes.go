@@ -23,6 +23,8 @@ type Source interface {
 	Past(*schema.Field) []crdt.Write
 	// Value decodes a write. It reports false for one that is erased, or that this machine can't read.
 	Value(*schema.Field, crdt.Write) (any, bool)
+	// Presumed returns the saves that a write is taken to replace, although a forked log has left them beside it.
+	Presumed(*schema.Field, crdt.Write) []crdt.Pos
 }
 
 // Record is a merged record with its register.

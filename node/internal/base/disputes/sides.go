@@ -50,6 +50,9 @@ func (r Record) clash(key string, writes ...crdt.Write) bool {
 
 // side works out the record without the saves that led only to the opposed writes. kept[0] is the side's own write.
 func (r Record) side(d Dispute, kept, opposed []crdt.Write) Side {
+	source := presuming{r.Source}
+	key, _ := r.Collection.Field(d.key)
+	r.Source, r.Cache, kept, opposed = source, &Cache{}, source.complete(key, kept), source.complete(key, opposed)
 	head, own, lost := kept[0], saves{}, saves{}
 	for _, other := range opposed {
 		own.add(r.only(d.key, head, other))
@@ -72,6 +75,21 @@ func (r Record) side(d Dispute, kept, opposed []crdt.Write) Side {
 	side.Steps, side.Values[r.stepsField()] = r.linesOf(own, lost)
 	delete(side.Values, "")
 	return side
+}
+
+// presuming is a Source whose writes also replace what they are presumed to. Choosing a correction that was made during
+// a fork would otherwise undo the save that it builds on, such as the reception or the payment.
+type presuming struct{ Source }
+
+func (s presuming) Current(f *schema.Field) []crdt.Write { return s.complete(f, s.Source.Current(f)) }
+func (s presuming) Past(f *schema.Field) []crdt.Write    { return s.complete(f, s.Source.Past(f)) }
+
+func (s presuming) complete(f *schema.Field, writes []crdt.Write) []crdt.Write {
+	writes = slices.Clone(writes)
+	for i, w := range writes {
+		writes[i].Over = latest(w.Over, s.Presumed(f, w))
+	}
+	return writes
 }
 
 // withSequels returns some saves, together with those whose write of a field has replaced theirs and not their rivals'.
