@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/vungxa/vungxa/internal/testsize"
 	"github.com/vungxa/vungxa/node/asks"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/overview"
@@ -19,6 +20,7 @@ var communes = flag.Int("communes", 20, "of the province that is made")
 
 // A province of many communes has each kind of trouble, and none of its offices is there twice.
 func TestNeighbours(t *testing.T) {
+	testsize.FullOnly(t)
 	dir := t.TempDir()
 	now := time.Date(2026, 12, 23, 10, 0, 0, 0, time.UTC)
 	phases, err := os.ReadFile("../../deploy/roadmap/roadmap.yaml")

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/internal/testsize"
 	"github.com/vungxa/vungxa/node/directives"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -28,6 +29,7 @@ func resolve(t *testing.T, office *testkit.Node, periodsAgo, late int) {
 
 // Both communes usually have eight late petitions. The directed one had twenty just before the directive.
 func TestADirectiveHasToBeatTheUsualRecovery(t *testing.T) {
+	testsize.FullOnly(t)
 	for _, c := range []struct {
 		name                           string
 		periods, lateAfter, silentDays int

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/internal/testsize"
 	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -242,7 +243,7 @@ func TestHistoryEndsWithTheCreationWhateverTheClocksSay(t *testing.T) {
 }
 
 func TestRandomWorkDuringAForkKeepsEachRecordsLastEdit(t *testing.T) {
-	for seed := range uint64(12) {
+	for seed := range testsize.Of(uint64(12)) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			random := rand.New(rand.NewPCG(seed, 0))
 			r := newRollback(t, 1+random.IntN(12))

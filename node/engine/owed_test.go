@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/internal/testsize"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/decisions"
 	"github.com/vungxa/vungxa/node/ledger"
@@ -63,6 +64,7 @@ func (p *peer) openWithOn(cfg Config, d *filling) {
 // shows records and refuses saves; with room it does the rest, without a start or a save,
 // and is then as if nothing had been.
 func TestAStartOnAFullDiskOwesWhatWasCutOff(t *testing.T) {
+	testsize.FullOnly(t)
 	for _, test := range []struct {
 		name  string
 		begin func(others map[crdt.Device]identity.Role) (prepare func(box *peer) (do func() error))

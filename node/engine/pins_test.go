@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/internal/testsize"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/sync/identity"
 )
@@ -154,6 +155,7 @@ func TestADamagedRecordOnlyPutsItsRebuildOff(t *testing.T) {
 
 // Many saves can pin one entry, and their records may be more than a transaction holds.
 func TestAnEntryArrivesForWhichManyRecordsWait(t *testing.T) {
+	testsize.FullOnly(t)
 	for _, c := range []struct {
 		name      string
 		former    map[string]any

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/internal/testsize"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -81,6 +82,7 @@ func (p *peer) counted(q Query, f func(map[string]any) bool) (found, want int) {
 // packs make alike, says of the rest that it is being made, and follows every
 // save, until the new one is there.
 func TestAnotherPackIsIndexedBehindTheOffice(t *testing.T) {
+	testsize.FullOnly(t)
 	p := testEngine(t, "box", identity.RoleBox, map[crdt.Device]identity.Role{})
 	p.fill(0, 500)
 	p.close()

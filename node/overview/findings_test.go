@@ -10,6 +10,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/internal/testsize"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/overview"
@@ -264,6 +265,7 @@ func TestEveryFiguresPartsAddUpToItsChange(t *testing.T) {
 }
 
 func TestTheToursBacklogIsFoundOnAnyDay(t *testing.T) {
+	testsize.FullOnly(t)
 	for _, day := range []string{"2026-12-31", "2027-01-01", "2027-02-10", "2027-05-11", "2027-09-11", "2028-02-20"} {
 		now := testkit.Must(time.Parse(time.DateOnly, day))
 		var changes []engine.Change

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/vungxa/vungxa/internal/testsize"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/testkit/testbook"
 	"github.com/vungxa/vungxa/node/sheet/oldfont"
@@ -119,6 +120,7 @@ func hostileFiles() map[string]struct {
 }
 
 func TestAFileThatStandsForTooMuchWorkIsRefusedByItsLimit(t *testing.T) {
+	testsize.FullOnly(t)
 	for name, c := range hostileFiles() {
 		t.Run(name, func(t *testing.T) {
 			if _, err := readWithinLimits(t, c.content); err == nil || err.Error() != c.want.Error() {

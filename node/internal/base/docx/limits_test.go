@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/vungxa/vungxa/internal/testsize"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/docx/docxtest"
 )
@@ -52,6 +53,7 @@ func noise(n int) string {
 }
 
 func TestSmallFilesThatAskForMuchWorkAreReadOrRefusedWithinTheLimits(t *testing.T) {
+	testsize.FullOnly(t)
 	many := strings.Repeat
 	inRun := func(content string) string { return "<w:p><w:r>" + content + "</w:r></w:p>" }
 	begin, end := `<w:fldChar w:fldCharType="begin"/>`, `<w:fldChar w:fldCharType="end"/>`
@@ -116,6 +118,7 @@ func TestEachRefusalNamesItsLimit(t *testing.T) {
 
 // Word repeats the formatting in every paragraph, run and cell.
 func TestTheLongestListsFitInTemplatesAsWordWritesThem(t *testing.T) {
+	testsize.FullOnly(t)
 	format := `<w:rPr>` + font(serifFont) + `<w:sz w:val="26"/><w:szCs w:val="26"/><w:lang w:val="vi-VN"/></w:rPr>`
 	line := func(text string) string {
 		return `<w:p><w:pPr><w:spacing w:before="60" w:after="60"/><w:jc w:val="both"/>` + format + `</w:pPr><w:r>` +

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"github.com/vungxa/vungxa/internal/testsize"
 )
 
 func TestArithmeticFindsTheStructureOrAsks(t *testing.T) {
@@ -64,6 +66,7 @@ func TestArithmeticFindsTheStructureOrAsks(t *testing.T) {
 }
 
 func TestALongListIsCheckedOrSaysThatItIsNot(t *testing.T) {
+	testsize.FullOnly(t)
 	for groups, want := range map[int]string{3000: "", maxLines/3 + 1: "the list is too long"} {
 		var rows strings.Builder
 		for i := range groups {

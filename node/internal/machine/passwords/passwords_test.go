@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/internal/testsize"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
@@ -315,6 +316,7 @@ func TestCommandsAtRestTakeASharedPasswordOnlyOnAnOrdinaryPC(t *testing.T) {
 }
 
 func TestLargestOfficeGetsItsSlipsAndPasswords(t *testing.T) {
+	testsize.FullOnly(t)
 	o, main, a, _ := newOffice(t)
 	for len(o.officers) < auth.MaxOfficers {
 		handle := fmt.Sprintf("%032d", len(o.officers))
@@ -350,6 +352,7 @@ func TestLargestOfficeGetsItsSlipsAndPasswords(t *testing.T) {
 }
 
 func TestThousandsOfChangesStopNoMachineFromStartingOrBeingMarked(t *testing.T) {
+	testsize.FullOnly(t)
 	o, main, a, _ := newOffice(t)
 	main.change(thang, main.slipFor(thang), first)
 	code := main.slipFor(lan)

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/internal/testsize"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
@@ -402,6 +403,7 @@ func TestRestrictionCoversTheReasonsForReturns(t *testing.T) {
 }
 
 func TestManyLongReasonsDoNotStopTheRelay(t *testing.T) {
+	testsize.FullOnly(t)
 	n := newNetwork(t)
 	id := n.a.issue(nil)
 	for range 45 {

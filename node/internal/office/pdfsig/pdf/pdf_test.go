@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/vungxa/vungxa/internal/testsize"
 	"github.com/vungxa/vungxa/node/internal/office/pdfsig/pdftest"
 )
 
@@ -111,6 +112,7 @@ func withRows(entries, rows string) []byte {
 }
 
 func TestHostileFilesEndWithinTheBudgets(t *testing.T) {
+	testsize.FullOnly(t)
 	const wide = "/DecodeParms<</Predictor 12/Columns 2147483647>>"
 	repeat, chain := strings.Repeat, objects{1: catalog}
 	for id := 10; id < 1000; id++ {
