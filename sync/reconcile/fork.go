@@ -204,8 +204,7 @@ var ranks = map[identity.Role]int{identity.RoleLaptop: 1, identity.RoleBox: 2, i
 // rivals ranks the stored history of a log and that of a peer's segment. The log's author yields to everyone, since it
 // saves again what it drops, unless another device has signed a receipt for its history. It then refuses the other
 // history, which tells the peer so. A hub wins even on its own logs.
-func (s *Session) rivals(seg *wire.Segment) (own, peer int) {
-	log := seg.Log
+func (s *Session) rivals(log crdt.LogID, first, last uint64) (own, peer int) {
 	own, peer = ranks[s.own.Role], ranks[s.peer.Role]
 	if log.Device == s.own.Device && s.own.Role != identity.RoleHub {
 		own = 0
@@ -215,11 +214,11 @@ func (s *Session) rivals(seg *wire.Segment) (own, peer int) {
 			peer = ranks[identity.RoleHub]
 		}
 	}
-	if covers(s.parting.proofs[log.Scope], log, seg.Last()) {
+	if covers(s.parting.proofs[log.Scope], log, last) {
 		peer = ranks[identity.RoleHub]
 	}
 	heldBy := func(d crdt.Device, upTo uint64) {
-		if upTo >= seg.First && d != s.own.Device && d != s.peer.Device {
+		if upTo >= first && d != s.own.Device && d != s.peer.Device {
 			own = max(own, ranks[s.role(d, log.Scope)])
 		}
 	}
@@ -282,7 +281,7 @@ func (s *Session) differs(seg *wire.Segment, prev crdt.Hash) {
 	from := seg.First - 1
 	refuse := func() { s.declineLog(seg, Refuse(Fork, "log %s, seq %d", seg.Log, seg.First), from) }
 	choose := func() {
-		own, peer := s.rivals(seg)
+		own, peer := s.rivals(seg.Log, seg.First, seg.Last())
 		switch {
 		case s.branched(seg):
 			refuse()
@@ -323,6 +322,18 @@ func (s *Session) insist(log crdt.LogID, from uint64, equal bool) {
 // if our heads arrive just after it, but it answers this.
 func (s *Session) askForWinner(log crdt.LogID, from uint64) {
 	if head := s.head(log).Seq; s.alone == nil && ranks[s.peer.Role] > ranks[s.own.Role] && from < head {
+		s.want(log, from+1, head)
+	}
+}
+
+// askAsAuthor does the same before this device holds back its own log from a machine of its office. Either it has to
+// take that history, or the peer has ignored a hub's receipt and gives way only once its own history is refused.
+func (s *Session) askAsAuthor(log crdt.LogID, from uint64) {
+	head := s.head(log).Seq
+	if log.Device != s.own.Device || !s.withinOffice() || from >= head {
+		return
+	}
+	if own, _ := s.rivals(log, from+1, head); own == 0 || s.parting.proved[log] {
 		s.want(log, from+1, head)
 	}
 }

@@ -398,9 +398,14 @@ func TestOneSessionResolvesAllForksInAnyOrderOfEvents(t *testing.T) {
 			remembered := *d.of(box, hub)
 			saveInThreeLogs(t, rng, box, 1, "winning")
 			sync(box, hub)
-			box, *d.of(box, hub) = image, remembered
-			saveInThreeLogs(t, rng, box, 1, "losing")
-			sync(box, pc)
+			for rollback := range 1 + seed%2 {
+				if box, err = image.Clone(identity.Public(root)); err != nil {
+					t.Fatal(err)
+				}
+				*d.of(box, hub), *d.of(box, pc) = remembered, kept{}
+				saveInThreeLogs(t, rng, box, 1, fmt.Sprint("losing ", rollback))
+				sync(box, pc)
+			}
 			sync(box, hub)
 			clear(d) // as package replica does
 			sync(box, pc)

@@ -431,6 +431,9 @@ func (s *Session) takeRefused(m *refused) {
 		s.out.toldAgain[log.Device] = true
 		return
 	}
+	if r.Code == Fork {
+		s.askAsAuthor(log, m.Seq)
+	}
 	s.holdBack(log, r, min(m.Seq, s.head(log).Seq))
 }
 
