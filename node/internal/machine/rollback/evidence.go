@@ -94,8 +94,8 @@ func (s *Service) examine(segment *wire.Segment) (lackedMS []int64, err error) {
 }
 
 // wrote reports whether this store should hold an entry of a log. An earlier log of this device may have been cut short
-// by a crash, or belong to a copy that runs elsewhere. It only shows that a copied directory wasn't merely moved, unless
-// the entry forks it: a machine may leave a log as soon as a peer refuses it, before the other history arrives.
+// by a crash, or belong to a copy that runs elsewhere. It only shows that a copied directory wasn't merely moved,
+// unless the entry forks it: a machine may leave a log as soon as a peer refuses it, before the other history arrives.
 func (s *Service) wrote(log crdt.LogID, madeMS int64, forks bool) bool {
 	if s.cfg.Member || log.Device != s.cfg.Device {
 		return false
