@@ -125,6 +125,8 @@ type Options struct {
 	unlockedBy   []keyring.Secret // what has opened the node since the program started, besides Secrets
 	keptDir      string           // see keepDirectory
 	convertError error            // why the running node couldn't be protected
+
+	positionalIDs bool // only tests set it; see engine.Config.PositionalIDs
 }
 
 // Daemon is an open node. One that is opened for a command has only the fields that the command needs.

@@ -176,3 +176,9 @@ func (d *Daemon) UplinkNode() *Daemon { return d.routing.uplink.Load() }
 func (d *Daemon) Reload(ctx context.Context, change func(dir string) error) error {
 	return d.reload(ctx, change)
 }
+
+// WithPositionalIDs returns options with which new records get the ids of releases up to 1.0.0, if positional is set.
+func (o Options) WithPositionalIDs(positional bool) Options {
+	o.positionalIDs = positional
+	return o
+}

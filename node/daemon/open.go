@@ -125,7 +125,7 @@ func (d *Daemon) openEngine() (err error) {
 		Store: d.store, Pack: d.pack, Device: d.self.Claims.Device, Role: d.self.Claims.Role,
 		Scopes: d.self.Config.Scopes, Sign: d.sign, RoleOf: d.roleOf, CheckSeal: d.self.Directory.VerifySeal,
 		Now: d.opts.Now, Doubted: d.opts.clock.Doubted, Rand: d.opts.Rand, PurgesLater: d.purgesAtNight,
-		Age:       d.opts.clock.Age,
+		Age: d.opts.clock.Age, PositionalIDs: d.opts.positionalIDs,
 		Elsewhere: func(kept []byte) ([]byte, bool, error) { return home.Elsewhere(d.dir, kept) },
 		Forget:    d.forget, Saved: func(ctx context.Context, entry crdt.Pos) { d.cluster.AwaitOwnCommit(ctx, entry) },
 		Series: func() (engine.Series, error) { return d.numbers.Series() },

@@ -25,10 +25,12 @@ type virtualMachine struct {
 	t    *testing.T
 	dir  string
 	stop func()
+
+	positionalIDs bool // from its next start on
 }
 
 func (m *virtualMachine) start() {
-	m.Daemon = testkit.Must(daemon.New(m.dir, inviting()))
+	m.Daemon = testkit.Must(daemon.New(m.dir, inviting().WithPositionalIDs(m.positionalIDs)))
 	ctx, cancel := context.WithCancel(context.Background())
 	d, ended := m.Daemon, make(chan error, 1)
 	go func() { ended <- errors.Join(d.Run(ctx), d.Close()) }()
@@ -148,6 +150,7 @@ func TestAnOfficeWhoseImageWasPutBackGoesOnByItself(t *testing.T) {
 func TestUploadFromAPageLeftOpenDoesNotLandOnTheRecordThatHasItsIDNow(t *testing.T) {
 	t.Parallel()
 	province, office := joinedMachines(t)
+	office.positionalIDs = true
 	putBack := office.snapshot()
 	first := saveText(t, office.Daemon, "của người thứ nhất")
 	office.flush()
