@@ -308,7 +308,7 @@ func decodeAnswer(text string) (all []any) {
 	return all
 }
 
-// countItems replaces the lists of one page by their lengths. Which of two equal records comes first is left to chance.
+// countItems replaces the lists of one page by their lengths. Which of two equal records comes first is random.
 func countItems(answer []any) {
 	page, _ := answer[0].(object)
 	for name, value := range page {

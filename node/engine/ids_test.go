@@ -316,3 +316,17 @@ func TestRemovalFromASetDuringAForkTakesOutOnlyWhatWasSeen(t *testing.T) {
 		}
 	}
 }
+
+func TestAPresumedEditThatOverrulesALaterValueIsAConflict(t *testing.T) {
+	r := newRollback(t, 1)
+	r.main.edit(r.early, "", map[string]any{"note": "seen"})
+	r.pc.pull(r.main)
+	r.pc.edit(r.early, "", map[string]any{"note": "by pc"})
+	r.main.now = testNow.Add(time.Minute)
+	r.main.edit(r.early, "", map[string]any{"note": "later and unseen"})
+	for _, p := range r.resolve() {
+		if v := p.get(r.early); fmt.Sprint(v.Conflicts) != "[note]" || len(v.Cells["note"].Siblings) != 2 {
+			t.Errorf("the note is %+v, and the conflicts are %v", v.Cells["note"], v.Conflicts)
+		}
+	}
+}

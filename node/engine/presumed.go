@@ -89,22 +89,28 @@ func (x *reader) presumedEdit(f *schema.Field, read crdt.Reading, old crdt.Sibli
 }
 
 // preferPresumed shows an edit in place of the value that it presumably replaces, whatever the clocks say. A printed
-// number and a maximum, such as a restriction, don't change on a presumption.
+// number and a maximum, such as a restriction, don't change on a presumption. The claim may be wrong or forged, so
+// overruling the policy asks a person.
 func (x *reader) preferPresumed(f *schema.Field, read crdt.Reading) crdt.Reading {
 	if !read.Conflict || len(read.Waiting) == 0 || f.Reading() == crdt.Serial || f.Reading() == crdt.Max {
 		return read
 	}
 	if all, i := read.Siblings, x.presumedEdit(f, read, read.Siblings[0]); i > 0 {
 		read.Siblings = slices.Concat(all[i:i+1], all[:i], all[i+1:])
+		read.Review = read.Review || x.canBeChosen(f)
 	}
 	return read
+}
+
+// canBeChosen reports whether an officer can always settle a conflict in a field by saving it.
+func (x *reader) canBeChosen(f *schema.Field) bool {
+	return x.collection != nil && f.KeptBy == "" && x.collection.KeptBy == "" && x.collection.Frozen == nil
 }
 
 // unlessEditIsUndone returns a field's safe reading. If that would undo a presumed edit without asking anybody, or show
 // another fee than the cash counts, it returns the reading by policy as a conflict. A signed text always stays.
 func (x *reader) unlessEditIsUndone(f *schema.Field, byPolicy, safe crdt.Reading) crdt.Reading {
-	if !byPolicy.Conflict || len(byPolicy.Waiting) == 0 || f.KeptBy != "" || x.collection.KeptBy != "" ||
-		x.collection.Frozen != nil || f.Reading() == crdt.Serial {
+	if !byPolicy.Conflict || len(byPolicy.Waiting) == 0 || !x.canBeChosen(f) || f.Reading() == crdt.Serial {
 		return safe
 	}
 	isUndone := slices.ContainsFunc(byPolicy.Siblings, func(old crdt.Sibling) bool {
