@@ -9,6 +9,12 @@ import "slices"
 // keeps no sums by dimension. It has only times and amounts, and nothing that names a record or a person.
 func AppendChange(b []byte, before, after *Row) []byte {
 	w := writer{out: b}
+	for _, part := range before.parts() {
+		w.move(part, part, nil)
+	}
+	for _, part := range after.parts() {
+		w.move(part, nil, part)
+	}
 	if before != nil && after != nil && before.Register == after.Register && before.Scope == after.Scope {
 		w.move(after, before, after)
 		return w.out

@@ -33,6 +33,8 @@ type Measure struct {
 	Places int
 	// ByDeadline is set if it judges records by their deadlines. See [Row.DelayedBy].
 	ByDeadline bool
+	// Over, unless empty, is the kind of [Row.Parts] that it counts in place of a row that has any of that kind.
+	Over string
 }
 
 // Number converts a fixed-point amount, or a sum of amounts, to its real value by the measure's decimal places.
@@ -46,6 +48,29 @@ type Row struct {
 	Values   []formula.Value         // by the slots of the register's formulas
 	// DelayedBy, unless empty, is the record's officer in the measures that judge it by its deadline.
 	DelayedBy string
+	// Parts are further rows of the same record, such as one for each payment. Kind is empty except in a part.
+	Parts []*Row
+	Kind  string
+}
+
+func (r *Row) parts() []*Row {
+	if r == nil {
+		return nil
+	}
+	return r.Parts
+}
+
+// reads reports whether a row is one that the measure looks at.
+func (m *Measure) reads(r *Row) bool {
+	if r.Kind != "" {
+		return r.Kind == m.Over
+	}
+	return !slices.ContainsFunc(r.Parts, m.reads)
+}
+
+// RowsOf returns the rows of a record that the measure looks at: some of its parts, or else the row itself.
+func (m *Measure) RowsOf(r *Row) []*Row {
+	return slices.DeleteFunc(append([]*Row{r}, r.Parts...), func(row *Row) bool { return !m.reads(row) })
 }
 
 // KeysIn returns the keys under which a measure counts the row.
@@ -79,7 +104,7 @@ func moment(f formula.Formula, r *Row, missing int64) int64 {
 }
 
 func (m *Measure) span(r *Row) span {
-	if r == nil || m.Where != nil && !m.Where(r.Values).Holds() {
+	if r == nil || !m.reads(r) || m.Where != nil && !m.Where(r.Values).Holds() {
 		return span{}
 	}
 	date := moment(m.Date, r, always)
@@ -100,7 +125,7 @@ func (m *Measure) span(r *Row) span {
 	return s
 }
 
-// Counts reports whether there is any range in which a record adds to the measure.
+// Counts reports whether there is any range in which a row, without its parts, adds to the measure.
 func (m *Measure) Counts(r *Row) bool { return m.span(r).amount != 0 }
 
 // Clock is the current time for a table's figures, and the offset from UTC of the zone in which days are counted.
@@ -121,7 +146,7 @@ func (c Clock) AsOf(r Range) int64 {
 	return min(c.NowMS, int64(r.To+1-unixDay)*dayMS-int64(c.OffsetMinutes)*60_000-1)
 }
 
-// Amount returns what one record adds to the measure in a range; 0 if it isn't counted.
+// Amount returns what a row, without its parts, adds to the measure in a range; 0 if it isn't counted.
 func (m *Measure) Amount(row *Row, r Range, c Clock) int64 {
 	s, asOf := m.span(row), c.AsOf(r)
 	if s.from > asOf || s.until <= asOf || !m.Stock && c.day(s.from) < r.From {

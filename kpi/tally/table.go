@@ -58,6 +58,12 @@ func (t *Table) Splits() bool { return t.split }
 // Apply updates the sums for a change to one record. before is nil for a new record, and after for a deleted one.
 // before must equal the after of the record's previous change.
 func (t *Table) Apply(before, after *Row) {
+	for _, part := range before.parts() {
+		t.move(part, part, nil)
+	}
+	for _, part := range after.parts() {
+		t.move(part, nil, part)
+	}
 	if before != nil && after != nil && before.Register == after.Register && before.Scope == after.Scope &&
 		before.Keys == after.Keys && before.DelayedBy == after.DelayedBy {
 		t.move(after, before, after)
