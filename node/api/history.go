@@ -111,7 +111,8 @@ func (s *server) savedOf(c *schema.Collection, v engine.Saved) saved {
 	}
 	addCorrection(c, v, &out)
 	for _, w := range v.Wrote {
-		if f, ok := c.Field(w.Field); ok && slices.Contains(untoldKeepers, f.KeptBy) {
+		endings, _ := c.ReopeningFields()
+		if f, ok := c.Field(w.Field); ok && (slices.Contains(untoldKeepers, f.KeptBy) || f.Name == endings) {
 			continue // the step says it
 		}
 		if c.ID == households.Copies && w.Field == households.FieldPaidRows {

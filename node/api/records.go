@@ -63,6 +63,8 @@ type recordAnswer struct {
 	Deleted *workspace.Deletion `json:"deleted,omitempty" doc:"It was deleted; restore takes that back. Values are what it said."`
 	Cells   map[string]cell     `json:"cells,omitempty" doc:"Each field's values with their authors, by the field's name. Not in lists."`
 
+	Reopening *reopening `json:"reopening,omitempty" doc:"A value that would reopen it. Not in lists."`
+
 	Commune string          `json:"commune,omitempty" doc:"At a province: the name of the commune whose record it is."`
 	Whose   string          `json:"whose,omitempty" doc:"Where the title field is a code: the title of the record that this one came from, or its person's name."`
 	Task    *workspace.Task `json:"task,omitempty" doc:"The record as a line of a to-do list, in searches that ask for tasks."`

@@ -2,9 +2,12 @@ package api
 
 import (
 	"context"
+	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/facts"
+	"github.com/vungxa/vungxa/node/internal/base/facts/steps"
 	"github.com/vungxa/vungxa/node/internal/base/steplog"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/registers"
@@ -21,8 +24,8 @@ type takenStep struct {
 	Note    string `json:"note,omitempty" doc:"The reason or remark."`
 	Back    bool   `json:"back,omitempty" doc:"The move was taken back here."`
 
-	Handover steplog.Handover `json:"handover,omitempty" enum:"left,away" doc:"Why it took the record from its holder."`
-	From     string           `json:"from,omitempty" doc:"With handover: the name of that holder."`
+	Handover steps.Handover `json:"handover,omitempty" enum:"left,away" doc:"Why it took the record from its holder."`
+	From     string         `json:"from,omitempty" doc:"With handover: the name of that holder."`
 }
 
 type lastStep struct {
@@ -37,9 +40,15 @@ type pendingRequest struct {
 	Details list[label] `json:"details" doc:"What is asked for, and why."`
 }
 
-func (s *server) takenStepOf(c *schema.Collection, step steplog.Step) takenStep {
+type reopening struct {
+	Field string       `json:"field" doc:"The field that reopens the record."`
+	Codes list[string] `json:"codes" doc:"The values with which it does so."`
+	Says  label        `json:"says" doc:"How the record would then count."`
+}
+
+func (s *server) takenStepOf(c *schema.Collection, step steps.Step) takenStep {
 	return takenStep{
-		Move: step.Move, Label: labelOf(step.Label(c)),
+		Move: step.Move, Label: labelOf(steplog.Label(c, step)),
 		AtMS: step.AtMS, Officer: step.Officer, To: step.To, Note: step.Note, Back: step.Back && !step.Settles,
 		Handover: step.Handover, From: s.ws.NameIn(c, c.AssignedField, map[string]any{c.AssignedField: step.From}),
 	}
@@ -48,10 +57,17 @@ func (s *server) takenStepOf(c *schema.Collection, step steplog.Step) takenStep 
 // savesSearched is how far back in a record's history its last step is looked for.
 const savesSearched = 100
 
-// addSteps adds to a record's answer its steps and its requests.
+// addSteps adds to a record's answer its steps, its requests, and the value that would reopen it.
 func (s *server) addSteps(c *schema.Collection, v *engine.View, out *recordAnswer) {
 	for _, step := range steplog.Standing(c, v) {
 		out.Steps = append(out.Steps, s.takenStepOf(c, step))
+	}
+	status, _ := v.Values[c.StatusField].(string)
+	says, hasEnded := facts.DescribeReopening(c, v.Values, s.desk().Now().UnixMilli())
+	for _, m := range c.Moves {
+		if hasEnded && m.When != nil && slices.Contains(m.From, status) && !slices.Contains(c.KPI.Closed, m.To) {
+			out.Reopening = &reopening{m.When.Field, m.When.In, labelOf(says)}
+		}
 	}
 	for _, f := range c.Pending(v.Values) {
 		request := pendingRequest{Field: f.Name, Label: labelOf(f.Label), SinceMS: *c.Moment(f.Name, v.Values)}

@@ -76,7 +76,7 @@ func (d *Desk) records(ctx context.Context, q figures.Query, id string, limit in
 		err = d.Figures.Hits(ctx, q, count.ID, func(hit figures.Hit) bool {
 			code := fields.Text(hit.Collection.CodeField).Get(hit.Values)
 			date := "-"
-			if ms := hit.Collection.Moment(hit.In.Date.Name, hit.Values); ms != nil {
+			if ms := hit.DateMS; ms != nil {
 				date = time.UnixMilli(*ms).In(d.Pack.Zone()).Format(time.DateOnly)
 			}
 			record := Record{Figure: count.ID, ID: hit.ID.String(), Code: code, Date: date, Amount: hit.Amount}

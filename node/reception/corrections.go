@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -27,8 +28,9 @@ func papersCame(c *schema.Collection, before, change map[string]any) {
 }
 
 // Recompute returns the term, the due date and its explanation that a dossier has by its procedure, counted from its
-// receipt and allowing for its last wait for papers. It returns nil if the procedure has no known term.
+// receipt or reopening and allowing for its last wait for papers. It returns nil if the procedure has no known term.
 func (d *Desk) Recompute(c *schema.Collection, values map[string]any) (map[string]any, error) {
+	values = facts.LastRound(c, values)
 	received, _, _ := c.Fact(values)
 	if c.Clock == nil || received == nil {
 		return nil, nil

@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/due"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -103,6 +104,7 @@ func redate(c *schema.Collection, values map[string]any, off time.Time, calendar
 // byTerm returns a record's due time by its stored term, if the day off lies within it. It returns zero if the date
 // doesn't follow from the term.
 func byTerm(c *schema.Collection, values map[string]any, off time.Time, calendar *due.Calendar) (time.Time, error) {
+	values = facts.LastRound(c, values)
 	term, ok := due.ParseTerm(fields.Text(c.Clock.Term).Get(values))
 	from, known := fields.Number(c.KPI.Received).Lookup(values)
 	if at, elsewhere := fields.Number(c.Clock.Elsewhere).Lookup(values); elsewhere {

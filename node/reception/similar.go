@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -81,8 +82,9 @@ func isDay(born string) bool { return len(born) == len(time.DateOnly) }
 
 // matters reports whether a record is open, or was received recently.
 func (d *Desk) matters(c *schema.Collection, v *engine.View) bool {
-	received, resolved, _ := c.Fact(v.Values)
-	if resolved == nil && !c.Closed(v.Values) {
+	state := facts.Stored(c, v.Values)
+	received := state.Received
+	if state.Phase != facts.Ended {
 		return true
 	}
 	at := v.CreatedMS

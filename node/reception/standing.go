@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -17,42 +18,45 @@ type Standing struct {
 
 // Standing returns whether a record is on time or late now, or nil if it has no due date.
 func (d *Desk) Standing(c *schema.Collection, values map[string]any) *Standing {
-	_, resolved, until := c.Fact(values)
-	first := c.FirstDeadline(values)
-	if resolved != nil {
-		until = first // an extension doesn't make work punctual
+	now := d.Now().UnixMilli()
+	state := facts.Now(c, values, now)
+	standing := d.standing(c, values, state, now)
+	if standing != nil && state.Reopened != nil {
+		day := time.UnixMilli(*state.Reopened).In(c.Zone()).Format("02/01/2006")
+		standing.Says = node.Textf("%s (mở lại ngày %s)", "%s (reopened on %s)", standing.Says, day)
 	}
-	word, dropped := c.Dropped(values)
+	return standing
+}
+
+func (d *Desk) standing(c *schema.Collection, values map[string]any, state facts.State, now int64) *Standing {
+	var missed node.Text
+	if state.Late {
+		missed = node.Text{VI: ", đã trễ hạn ban đầu", EN: ", past its first deadline"}
+	}
 	switch {
-	case c.KPI == nil:
-		return nil
-	case dropped:
+	case state.Dropped:
+		word, _ := c.Dropped(values)
 		return &Standing{Says: word}
-	case until != nil && resolved != nil && *resolved <= *until:
+	case state.OnTime():
 		return &Standing{Says: node.Text{VI: "Đã xong đúng hạn", EN: "Done on time"}}
-	case until != nil && resolved != nil:
-		n := d.days(*until, *resolved)
+	case state.Phase == facts.Ended && state.Late:
+		n := d.days(*state.FirstDue, *state.Ended)
 		if n == 0 {
 			return &Standing{node.Text{VI: "Đã xong, trễ dưới 1 ngày", EN: "Done less than a day late"}, true}
 		}
-		return &Standing{node.Text{VI: fmt.Sprintf("Đã xong, trễ %d ngày", n), EN: fmt.Sprintf("Done %s late", days(n))}, true}
-	case resolved != nil || c.Closed(values):
+		return &Standing{node.Text{VI: fmt.Sprintf("Đã xong, trễ %d ngày", n), EN: "Done " + days(n) + " late"}, true}
+	case state.Phase == facts.Ended:
 		return &Standing{Says: node.Text{VI: "Đã xong", EN: "Done"}}
-	case c.Waiting(values):
-		return &Standing{Says: node.Text{VI: "Đang chờ giấy tờ", EN: "Waiting for papers"}}
-	case until == nil:
+	case state.Phase == facts.Waiting:
+		return &Standing{Says: node.Textf("Đang chờ giấy tờ%s", "Waiting for papers%s", missed)}
+	case state.Due == nil || !state.Open():
 		return nil
 	}
-	now := d.Now().UnixMilli()
-	n := d.days(now, *until)
-	var missed node.Text
-	if first != nil && now > *first {
-		missed = node.Text{VI: ", đã trễ hạn ban đầu", EN: ", past its first deadline"}
-	}
-	switch late := now > *until; {
-	case late && n == 0:
+	n := d.days(now, *state.Due)
+	switch {
+	case state.Overdue && n == 0:
 		return &Standing{node.Text{VI: "Quá hạn từ hôm nay", EN: "Overdue since today"}, true}
-	case late:
+	case state.Overdue:
 		return &Standing{node.Text{VI: fmt.Sprintf("Quá hạn %d ngày", -n), EN: days(-n) + " overdue"}, true}
 	case n == 0:
 		return &Standing{Says: node.Text{VI: "Đến hạn hôm nay" + missed.VI, EN: "Due today" + missed.EN}}
@@ -68,30 +72,30 @@ type Mark struct {
 
 // Mark returns a short label for whether a record is on time or late, or nil if it has no due date.
 func (d *Desk) Mark(c *schema.Collection, values map[string]any) *Mark {
-	_, resolved, until := c.Fact(values)
 	now := d.Now().UnixMilli()
-	word, dropped := c.Dropped(values)
+	state := facts.Now(c, values, now)
 	switch {
-	case c.KPI == nil:
-		return nil
-	case dropped:
+	case state.Dropped:
+		word, _ := c.Dropped(values)
 		return &Mark{Says: word, Done: true}
-	case resolved != nil && ready(c, fields.Text(c.StatusField).Get(values)):
-		if n := d.days(*resolved, now); n > 0 {
+	case state.Ended != nil && ready(c, fields.Text(c.StatusField).Get(values)):
+		if n := d.days(*state.Ended, now); n > 0 {
 			return &Mark{Says: node.Text{VI: fmt.Sprintf("Chờ trả %d ngày", n), EN: "Ready for " + days(n)}, Done: true}
 		}
 		return &Mark{Says: node.Text{VI: "Chờ trả", EN: "Ready"}, Done: true}
-	case resolved != nil || c.Closed(values):
+	case state.Phase == facts.Ended:
 		return &Mark{Says: node.Text{VI: "Đã xong", EN: "Done"}, Done: true}
-	case c.Waiting(values):
-		if n := d.days(*c.Moment(c.KPI.Waits, values), now); n > 0 {
+	case state.Phase == facts.Waiting && state.WaitingSince == nil:
+		return &Mark{Says: node.Text{VI: "Chờ giấy tờ", EN: "Waits for papers"}}
+	case state.Phase == facts.Waiting:
+		if n := d.days(*state.WaitingSince, now); n > 0 {
 			return &Mark{Says: node.Text{VI: fmt.Sprintf("Chờ %d ngày", n), EN: "Waits " + days(n)}}
 		}
 		return &Mark{Says: node.Text{VI: "Chờ từ hôm nay", EN: "Waits since today"}}
-	case until == nil:
+	case state.Due == nil || !state.Open():
 		return nil
 	}
-	return d.MarkOf(*until)
+	return d.MarkOf(*state.Due)
 }
 
 // MarkOf returns the Mark for open work with a deadline, given in Unix milliseconds.
@@ -100,11 +104,11 @@ func (d *Desk) MarkOf(deadline int64) *Mark {
 	late := time.Duration(now-deadline) * time.Millisecond
 	switch n := d.days(now, deadline); {
 	case n < 0:
-		return &Mark{Says: node.Text{VI: fmt.Sprintf("Quá %d ngày", -n), EN: days(-n) + " late"}, Late: true}
+		return &Mark{Says: node.Text{VI: fmt.Sprintf("Quá %d ngày", -n), EN: days(-n) + " overdue"}, Late: true}
 	case late >= time.Hour:
-		return &Mark{Says: node.Textf("Quá %d giờ", "%d h late", late/time.Hour), Late: true}
+		return &Mark{Says: node.Textf("Quá %d giờ", "%d h overdue", late/time.Hour), Late: true}
 	case late > 0:
-		return &Mark{Says: node.Textf("Quá %d phút", "%d min late", late/time.Minute), Late: true}
+		return &Mark{Says: node.Textf("Quá %d phút", "%d min overdue", late/time.Minute), Late: true}
 	case n == 0:
 		at := time.UnixMilli(deadline).In(d.Pack().Zone()).Format("15:04")
 		if at == "23:59" {

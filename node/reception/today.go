@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/base/workorder"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -163,8 +164,8 @@ func (d *Desk) Likeliest(v *engine.View, steps []Step) *Step {
 		return nil
 	}
 	c, _ := d.Pack().Collection(v.Collection)
-	_, _, until := c.Fact(v.Values)
-	if c.Clock != nil && until != nil && d.days(*until, d.Now().UnixMilli()) > 0 {
+	now := d.Now().UnixMilli()
+	if state := facts.Now(c, v.Values, now); c.Clock != nil && state.Overdue && d.days(*state.Due, now) > 0 {
 		if i := slices.IndexFunc(steps, func(s Step) bool { return s.Clock == schema.ClockExtend }); i >= 0 {
 			return &steps[i]
 		}

@@ -7,6 +7,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/facts/steps"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/steplog"
 	"github.com/vungxa/vungxa/node/reception"
@@ -63,21 +64,21 @@ func HolderLeft(p *schema.Pack, c *schema.Collection, values map[string]any) boo
 //
 // Without a handover it takes the register's own move for that, if one is offered that needs no more than a name. A
 // handover only changes the holder, because the work goes on from where it stands.
-func (o *Office) Assign(v *engine.View, to auth.Officer, handover steplog.Handover) (map[string]any, error) {
+func (o *Office) Assign(v *engine.View, to auth.Officer, handover steps.Handover) (map[string]any, error) {
 	c := o.collection(v)
 	if err := o.checkAssignee(c, v, to); err != nil {
 		return nil, err
 	}
 	writes := map[string]any{c.AssignedField: to.ID}
-	steps, _, err := o.Steps(v)
+	offered, _, err := o.Steps(v)
 	if err != nil {
 		return nil, err
 	}
-	step := steplog.Step{AtMS: o.Desk.Now().UnixMilli(), Move: steplog.Assign, Officer: o.Me.Name, To: to.Name}
+	step := steps.Step{AtMS: o.Desk.Now().UnixMilli(), Move: steplog.Assign, Officer: o.Me.Name, To: to.Name}
 	o.noteHandover(&step, c, v.Values, handover)
-	i := slices.IndexFunc(steps, func(s reception.Step) bool { return AssignsByName(c, s.Move) })
+	i := slices.IndexFunc(offered, func(s reception.Step) bool { return AssignsByName(c, s.Move) })
 	if i >= 0 && step.Handover == "" {
-		return o.Move(v, v.Version, steps[i].ID, writes)
+		return o.Move(v, v.Version, offered[i].ID, writes)
 	}
 	return writes, steplog.Append(c, v, writes, step)
 }
@@ -110,9 +111,9 @@ func (o *Office) checkAssignee(c *schema.Collection, v *engine.View, to auth.Off
 
 // noteHandover records in a step from whom it takes a record over, and why. Taking over from an officer who has left is
 // always a handover.
-func (o *Office) noteHandover(step *steplog.Step, c *schema.Collection, before map[string]any, why steplog.Handover) {
+func (o *Office) noteHandover(step *steps.Step, c *schema.Collection, before map[string]any, why steps.Handover) {
 	if HolderLeft(o.Desk.Pack(), c, before) {
-		why = steplog.Left
+		why = steps.Left
 	}
 	if holder := fields.Text(c.AssignedField).Get(before); holder != "" && why != "" {
 		present, _ := o.officer(holder)

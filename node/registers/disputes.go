@@ -8,6 +8,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/disputes"
+	"github.com/vungxa/vungxa/node/internal/base/facts/steps"
 	"github.com/vungxa/vungxa/node/internal/base/steplog"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -57,11 +58,11 @@ func (o *Office) checkRightTo(c *schema.Collection, v *engine.View, side dispute
 	if err != nil {
 		return err
 	}
-	steps := steplog.Parse(side.Steps)
+	its := steps.Parse(side.Steps)
 	for _, m := range c.Moves {
-		taken := slices.ContainsFunc(steps, func(s steplog.Step) bool { return s.Move == m.ID })
+		taken := slices.ContainsFunc(its, func(s steps.Step) bool { return s.Move == m.ID })
 		inForm := m.Approves && c.Closed(side.Values) && m.To == side.Values[c.StatusField]
-		unsigns := m.Approves && c.IsFrozen(v.Values) && len(steps) == 0 && side.Values[c.StatusField] != nil &&
+		unsigns := m.Approves && c.IsFrozen(v.Values) && len(its) == 0 && side.Values[c.StatusField] != nil &&
 			!c.IsFrozen(side.Values) && !c.IsFrozen(map[string]any{c.StatusField: m.To})
 		switch {
 		case !taken && m.ForLeader() && len(m.Sets) > 0 && !o.decides() && isDisputed(v, m):
@@ -84,7 +85,7 @@ func (o *Office) checkRightTo(c *schema.Collection, v *engine.View, side dispute
 func isDisputed(v *engine.View, m *schema.Move) bool {
 	dispute := disputedSteps(v)
 	return dispute != nil && slices.ContainsFunc(dispute.Sides, func(side disputes.Side) bool {
-		return slices.ContainsFunc(steplog.Parse(side.Steps), func(s steplog.Step) bool { return s.Move == m.ID })
+		return slices.ContainsFunc(steps.Parse(side.Steps), func(s steps.Step) bool { return s.Move == m.ID })
 	})
 }
 

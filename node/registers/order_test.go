@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node/auth"
+	"github.com/vungxa/vungxa/node/internal/base/facts/steps"
 	"github.com/vungxa/vungxa/node/internal/base/steplog"
 	"github.com/vungxa/vungxa/node/internal/base/turns"
 	"github.com/vungxa/vungxa/node/internal/citizens/lookup"
@@ -352,7 +353,7 @@ func TestCorrectingAnEarlierStepsTimeAddsNoStep(t *testing.T) {
 	r := received(t)
 	apart(r, process, finish)
 	change, first := values{}, steplog.Standing(r.c, r.view())[0]
-	testkit.Check(t, steplog.Redate(r.c, r.view(), change, map[steplog.Step]int64{first: in(time.Second)}))
+	testkit.Check(t, steplog.Redate(r.c, r.view(), change, map[steps.Step]int64{first: in(time.Second)}))
 	r.node.Edit(r.c.ID, r.id, change)
 	r.undo(chairman)
 	r.stepsAre("process")

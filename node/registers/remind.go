@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/turns"
 	"github.com/vungxa/vungxa/node/schema"
@@ -101,8 +102,9 @@ func (o *Office) rank(r Reminder) int {
 
 // reminders returns every reason for which an open record needs attention, the gravest first.
 func (t terms) reminders(c *schema.Collection, v *engine.View, now int64, holderLeft bool) (all []Reminder, err error) {
-	received, _, due := c.Fact(v.Values)
-	if c.Awaits(v.Values) {
+	state := facts.Now(c, v.Values, now)
+	received, due := state.Began(), state.Due
+	if state.Phase == facts.Waiting {
 		return nil, nil
 	}
 	received = cmp.Or(received, &v.CreatedMS) // Without a date of receipt, it has waited at least since it was entered.
@@ -121,7 +123,7 @@ func (t terms) reminders(c *schema.Collection, v *engine.View, now int64, holder
 		}
 		all = append(all, r)
 	}
-	if due != nil && now > *due {
+	if state.Overdue {
 		escalate(Overdue, *due)
 	}
 	atCounter := c.Clock != nil && v.Values[c.Work.Department] == nil // a dossier needs no holder there
@@ -133,7 +135,7 @@ func (t terms) reminders(c *schema.Collection, v *engine.View, now int64, holder
 	}
 	if slices.Contains(c.Work.Approval, status) || len(c.Pending(v.Values)) > 0 {
 		all = append(all, Reminder{v, Approval, *cmp.Or(due, received), Holder})
-	} else if due != nil && now <= *due && (after(now, term.soon) >= *due || c.IsUrgent(v.Values)) {
+	} else if due != nil && !state.Overdue && (after(now, term.soon) >= *due || c.IsUrgent(v.Values)) {
 		all = append(all, Reminder{v, Soon, *due, Holder})
 	} else if due == nil && c.Clock == nil {
 		all = append(all, Reminder{v, Undated, *received, Holder})

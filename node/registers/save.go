@@ -27,6 +27,8 @@ type saving struct {
 	from      Origin          // once it has been looked up
 	others    []engine.Change // of linked records
 	anew      bool            // values are written even if they are unchanged
+
+	givesDeadline bool // the deadline was changed before any rule ran
 }
 
 // Complete adds to an officer's change everything that follows from the pack's rules. It returns that change first,
@@ -41,6 +43,7 @@ func (o *Office) Complete(ctx context.Context, c *schema.Collection, change engi
 		}
 		s.view, s.before, s.conflicts = v, v.Values, v.Conflicts
 	}
+	s.givesDeadline = c.KPI != nil && s.changes(c.KPI.Due) && s.said[c.KPI.Due] != nil
 	if choice, chosen, err := s.chooseByStatus(); chosen {
 		return []engine.Change{choice}, err
 	}
@@ -48,7 +51,7 @@ func (o *Office) Complete(ctx context.Context, c *schema.Collection, change engi
 		s.guardDispute, s.clearDisputedEnd,
 		s.refuseFixed, s.guardFrozen, s.keepRestricted, s.readNames, s.keepCode, s.inherit, s.enter, s.move, s.receive,
 		s.sendBack, s.refuseAccused, s.locate, s.place, s.settlePapers, s.endRequests, s.guardDeadline, s.redate,
-		s.restoreAnswers, s.requote, s.keepFirst, s.date, s.noteExtension, s.markOrigin, s.hide,
+		s.restoreAnswers, s.requote, s.keepFirst, s.date, s.noteExtension, s.reopen, s.markOrigin, s.hide,
 		s.checkTypedNumber, s.keepYear, s.askForNumber, s.seal, s.keepFingerprint,
 	} {
 		if err := step(ctx); err != nil {

@@ -8,6 +8,8 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/facts"
+	"github.com/vungxa/vungxa/node/internal/base/facts/steps"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/steplog"
 	"github.com/vungxa/vungxa/node/schema"
@@ -58,7 +60,7 @@ func (s *saving) sendBack(context.Context) error {
 	}
 	labels := schema.Labels(changed)
 	if s.KeepSignature {
-		return changesSigned(labels, s.c.IsFinal(after))
+		return s.changesSigned(labels, s.c.IsFinal(after))
 	}
 	if s.c.IsFinal(after) {
 		s.said[s.c.SignatureField()] = fingerprint // An earlier release has stored none.
@@ -76,17 +78,19 @@ func (s *saving) sendBack(context.Context) error {
 	now := s.Desk.Now().UnixMilli()
 	s.said[s.c.StatusField] = again.To
 	s.fill(again.Requests, now)
-	step := steplog.Step{AtMS: now, Move: again.ID, Officer: s.Me.Name, Note: "sửa sau khi ký (" + labels.VI + ")"}
+	step := steps.Step{AtMS: now, Move: again.ID, Officer: s.Me.Name, Note: "sửa sau khi ký (" + labels.VI + ")"}
 	return steplog.Append(s.c, s.view, s.said, step)
 }
 
-func changesSigned(labels node.Text, isFinal bool) error {
+func (s *saving) changesSigned(labels node.Text, isFinal bool) error {
 	then := node.Text{VI: "Lưu xong thì phải ký duyệt lại.", EN: "Once saved, it has to be signed again."}
 	if isFinal {
 		then = node.Text{
 			VI: "Kết quả đã trả, nên hồ sơ sẽ được đánh dấu là khác với bản đã ký.",
 			EN: "The result has been handed over, so the record will be marked as differing from what was signed.",
 		}
+	} else if counts, ok := facts.DescribeReopening(s.c, s.before, s.Desk.Now().UnixMilli()); ok {
+		then = node.Textf("%s %s", "%s %s", then, counts)
 	}
 	text := node.Textf("Bạn đang sửa phần đã ký duyệt: %s. %s", "You are changing what was signed: %s. %s",
 		labels, then)

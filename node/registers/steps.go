@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/facts/steps"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/steplog"
 	"github.com/vungxa/vungxa/node/reception"
@@ -247,7 +248,10 @@ func (o *Office) Move(v *engine.View, seen, id string, said map[string]any) (map
 	if o.awaitsChoice(v) {
 		return nil, errUndecided
 	}
-	step := steplog.Step{AtMS: o.Desk.Now().UnixMilli(), Move: id, Officer: o.Me.Name, Note: noteOf(c, m, said)}
+	step := steps.Step{AtMS: o.Desk.Now().UnixMilli(), Move: id, Officer: o.Me.Name, Note: noteOf(c, m, said)}
+	if m.Clock == schema.ClockExtend && writes[c.KPI.Due] != nil {
+		step.DueMS = *cmp.Or(c.Moment(c.KPI.Due, v.Values), new(int64))
+	}
 	if step.To, err = o.assign(c, m, v.Values, writes); err != nil {
 		return nil, err
 	}

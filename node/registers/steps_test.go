@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/facts/steps"
 	"github.com/vungxa/vungxa/node/internal/base/steplog"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/reception"
@@ -245,7 +246,7 @@ func TestStepsAreTakenBackOneByOne(t *testing.T) {
 	r.has(values{"SoDienThoai": "0912000118"})
 	r.stepsAre("process")
 	line, _ := steplog.OfSave(r.c, r.saves()[0])
-	testkit.Equal(t, "the history", line, steplog.Step{
+	testkit.Equal(t, "the history", line, steps.Step{
 		N: 3, AtMS: in(0), Move: "hand-over", Officer: "Hoa", Note: "Nhầm người", Back: true, Of: 2,
 	})
 

@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/facts/steps"
 	"github.com/vungxa/vungxa/node/internal/base/steplog"
 )
 
@@ -40,7 +41,7 @@ func (o *Office) TakeBack(
 	if err := restored.refuseAccused(ctx); err != nil {
 		return change, err
 	}
-	err = steplog.Append(c, v, last.Values, steplog.Step{
+	err = steplog.Append(c, v, last.Values, steps.Step{
 		AtMS: o.Desk.Now().UnixMilli(), Officer: o.Me.Name, Note: reason, Back: true, Move: last.Step.Move, Of: last.Step.N,
 	})
 	return engine.Change{Collection: c.ID, Record: &v.ID, Seen: v.Version, Values: last.Values}, err

@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/due"
+	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/rules"
@@ -89,7 +90,7 @@ func (t terms) after(ms int64, hours int) (int64, error) {
 
 // deadline returns a record's due moment by its term, or nil if it has none.
 func (t terms) deadline(c *schema.Collection, values map[string]any) (any, error) {
-	received, _, _ := c.Fact(values)
+	received := facts.Stored(c, values).Began()
 	if received == nil {
 		return nil, nil
 	}

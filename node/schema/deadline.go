@@ -10,6 +10,25 @@ import (
 // KeeperExtensions is the KeptBy value of the datetime field that records when a deadline was first extended.
 const KeeperExtensions = "extensions"
 
+// keeperReopenings is the KeptBy value of the two fields that [Collection.ReopeningFields] returns.
+const keeperReopenings = "reopenings"
+
+// ReopeningFields returns the names of the list of a record's earlier endings, and of the time at which it was last
+// reopened. Both are empty unless the register has both.
+func (c *Collection) ReopeningFields() (endings, reopened string) {
+	for _, f := range c.Fields {
+		if f.KeptBy == keeperReopenings && f.Type == List {
+			endings = f.Name
+		} else if f.KeptBy == keeperReopenings && f.Type == Datetime {
+			reopened = f.Name
+		}
+	}
+	if c.KPI == nil || endings == "" || reopened == "" {
+		return "", ""
+	}
+	return endings, reopened
+}
+
 const dayMS = 24 * 60 * 60 * 1000
 
 // IsDeadline reports whether a field holds the current or the first deadline of a record.
@@ -40,18 +59,24 @@ func (c *Collection) Parse(f *Field, v any) (any, *node.FieldError) {
 
 // FirstDeadline returns the deadline by which a record is on time or late: the one that was
 // promised first, which a wait for papers moves and an extension doesn't. It is nil while the
-// office waits for papers, unless it had passed before they were asked for.
+// office waits for papers, unless it had passed before they were asked for. A wait
+// without a date may have begun in time. Ending the work ends the wait.
 func (c *Collection) FirstDeadline(values map[string]any) *int64 {
 	if c.KPI == nil {
 		return nil
 	}
 	first, paused := c.Moment(c.FirstDueField(), values), c.Moment(c.KPI.Waits, values)
 	deadline := cmp.Or(first, c.Moment(c.KPI.Due, values))
-	if deadline == nil || paused == nil || *paused > *deadline {
+	if deadline == nil || paused != nil && *paused > *deadline {
 		return deadline
 	}
-	if c.Waiting(values) {
+	switch ended, _ := c.span(c.KPI.Resolved, values); {
+	case ended == nil && c.Awaits(values):
 		return nil
+	case paused == nil:
+		return deadline
+	case c.Waiting(values):
+		return new(*deadline + max(0, *ended-*paused))
 	}
 	// Earlier releases neither noted the time of an extension nor moved the first deadline
 	// after a wait. If it lies within the wait, the time that was left runs from the wait's end.
@@ -101,7 +126,7 @@ func (c *Collection) KeepFirstDeadline(before, change map[string]any, nowMS int6
 // with or without an apology. It is a correction if the old date was impossible, or if the change also corrects what
 // the date follows from.
 func (c *Collection) missedPromise(before, change map[string]any, nowMS int64) bool {
-	if c.Done(before) || c.Awaits(before) && !c.Waiting(before) {
+	if c.Done(before) {
 		return false
 	}
 	for _, name := range []string{c.KPI.Received, c.Clock.Procedure, c.Clock.Elsewhere} {

@@ -50,6 +50,7 @@ func (c *Collection) Encrypts(f *Field) bool {
 	}
 	decides := slices.ContainsFunc(c.Secret.When, func(q Condition) bool { return q.Field == f.Name })
 	isText := f.Type == Text || f.Type == Multiline || f.Type == List
+	isText = isText && f.KeptBy != keeperReopenings // Earlier endings are only dates and codes.
 	return isText && f.Link == nil && f.Generated == "" && !decides && !slices.Contains(needed, f.Name)
 }
 

@@ -5,6 +5,8 @@ import (
 	"time"
 )
 
+// This file and deadline.go read a record's stored dates. Readers don't judge them, but ask node/internal/base/facts.
+
 // Fact returns when a record was received, resolved and due, in Unix milliseconds, as the figures use them. Each is nil
 // if its field is empty or the collection has none, and due also while the office waits for the citizen.
 func (c *Collection) Fact(values map[string]any) (received, resolved, due *int64) {
@@ -14,7 +16,7 @@ func (c *Collection) Fact(values map[string]any) (received, resolved, due *int64
 	received, _ = c.span(c.KPI.Received, values)
 	resolved, _ = c.span(c.KPI.Resolved, values)
 	_, due = c.span(c.KPI.Due, values)
-	if c.Waiting(values) {
+	if c.Awaits(values) {
 		due = nil
 	}
 	return received, resolved, due
@@ -65,7 +67,8 @@ func (c *Collection) Pausing() (statuses []string) {
 // Awaits reports whether the office is waiting for the citizen, by the record's dates (see Waiting) or by its status.
 func (c *Collection) Awaits(values map[string]any) bool {
 	status, _ := values[c.StatusField].(string)
-	return c.Waiting(values) || slices.Contains(c.Pausing(), status)
+	pauses := func(m *Move) bool { return m.Clock == ClockPause && m.To == status }
+	return c.Waiting(values) || slices.ContainsFunc(c.Moves, pauses)
 }
 
 // Moment returns a date or datetime field's value in Unix milliseconds, or nil if it is empty. For a day without an

@@ -181,7 +181,7 @@ func (v *verifier) counting(key string, f *Figure, c *Collection) {
 		return in.name(name)
 	}
 	f.Measure = &tally.Measure{
-		Register: &in.Register, Index: len(in.Measures), Stock: f.At == "",
+		Register: &in.Register, Index: len(in.Measures), Stock: f.At == "", Over: in.over(f),
 		Date:  v.formula(key+".at", date, formula.Moment, in.name),
 		Where: v.formula(key+".where", f.Where, formula.Condition, noteDeadline),
 		After: v.formula(key+".after", f.After, formula.Moment, noteDeadline),

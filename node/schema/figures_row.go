@@ -55,10 +55,24 @@ func (c *Counted) FieldFor(name string) (*Field, bool) {
 	if entered, ok := c.Collection.Kept(KeeperEntry); ok && dates.Received == "" {
 		parts["received"] = entered.Name
 	}
+	_, parts["reopened"] = c.Collection.ReopeningFields()
 	for i, dimension := range tally.Dimensions {
 		parts[dimension] = c.Dimensions[i]
 	}
 	return c.Collection.Field(cmp.Or(parts[name], name))
+}
+
+// OverRounds is the [tally.Measure.Over] of a figure that counts reopened work once for each time that it was open.
+const OverRounds = "rounds"
+
+// over returns which parts of a record a figure counts, or "" if it counts the record as a whole.
+func (c *Counted) over(f *Figure) string {
+	_, reopened := c.Collection.ReopeningFields()
+	date, ok := c.FieldFor(cmp.Or(f.At, f.Until))
+	if ok && reopened != "" && (date.Name == reopened || date.Name == c.Collection.KPI.Resolved) {
+		return OverRounds
+	}
+	return ""
 }
 
 // name resolves a name in a formula to its slot in the collection's rows, and allocates the slot on first use.
@@ -77,7 +91,7 @@ func (c *Counted) reader(name string) (formula.Name, func(Standing) formula.Valu
 	of := c.Collection
 	conditions := map[string]func(Standing) bool{
 		"closed":     func(s Standing) bool { return of.Closed(s.Values) },
-		"waiting":    func(s Standing) bool { return of.Waiting(s.Values) },
+		"waiting":    func(s Standing) bool { return of.Awaits(s.Values) },
 		"flagged":    func(s Standing) bool { return s.Flagged },
 		"conflicted": func(s Standing) bool { return s.Conflicted },
 	}

@@ -2,7 +2,6 @@ package schema
 
 import (
 	"cmp"
-	"encoding/json"
 	"fmt"
 	"hash/fnv"
 	"maps"
@@ -12,6 +11,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt/normal"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/facts/steps"
 )
 
 // KeeperSignature is the KeptBy value of the text field that holds the fingerprint of what was signed.
@@ -76,31 +76,17 @@ func (c *Collection) Fingerprint(values map[string]any) string {
 const stepMark = "step:"
 
 // signingStep returns the number of the last step that signed a record and wasn't taken back, or 0. It also reports
-// whether that step led to the record's status, or to the one before a final status. Package steplog writes the steps.
+// whether that step led to the record's status, or to the one before a final status.
 func (c *Collection) signingStep(values map[string]any) (number int, isLast bool) {
 	f, ok := c.Kept(KeeperSteps)
 	if !ok || c.Signed == nil {
 		return 0, false
 	}
-	type place struct {
-		n    int
-		move string
-	}
 	lines, _ := values[f.Name].([]string)
-	takenBack, isLast := map[place]bool{}, true
-	for _, line := range slices.Backward(lines) {
-		var step struct {
-			N, Of int
-			Move  string
-			Back  bool
-		}
-		if json.Unmarshal([]byte(line), &step) != nil {
-			continue
-		}
+	isLast = true
+	for _, step := range slices.Backward(steps.Standing(lines, nil)) {
 		switch m, known := c.Move(step.Move); {
-		case step.Back:
-			takenBack[place{step.Of, step.Move}] = true
-		case !known || takenBack[place{step.N, step.Move}]:
+		case !known:
 		case m.ID == c.Signed.Move:
 			return step.N, isLast
 		case m.To != "" && !slices.Contains(c.Signed.Final, m.To):

@@ -38,7 +38,7 @@ func Merging(c *schema.Collection) any {
 }
 
 // datesForm is like form, for only those parts that depend on how dates are read and on what counts as open.
-const datesForm = 3
+const datesForm = 4
 
 // Dates returns, for DigestOf, the parts of a collection's definition that decide when its records were received, due
 // and resolved.
@@ -50,7 +50,8 @@ func Dates(c *schema.Collection) any {
 	if f, ok := c.Kept(schema.KeeperExtensions); ok {
 		names = append(names, f.Name)
 	}
-	return []any{datesForm, c.KPI, Fields(c, names...)}
+	endings, reopened := c.ReopeningFields()
+	return []any{datesForm, c.KPI, c.Pausing(), Fields(c, append(names, endings, reopened)...)}
 }
 
 // Fields returns the FieldForm of each named field that the collection has.

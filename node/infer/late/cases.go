@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node/due"
+	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -44,11 +45,11 @@ func NewPast(calendar *due.Calendar, now time.Time) *Past {
 
 // Add adds a record. It is judged by its first deadline, so an extension counts as late.
 func (p *Past) Add(c *schema.Collection, values map[string]any) {
-	_, resolved, deadline := c.Fact(values)
-	if deadline == nil || resolved == nil && c.Closed(values) {
+	state := facts.Now(c, values, p.now.UnixMilli())
+	deadline := state.FirstDue
+	if deadline == nil || state.Phase != facts.Working && state.Ended == nil {
 		return
 	}
-	deadline = c.FirstDeadline(values)
 	j, ok := p.job(c, values, *deadline)
 	if !ok {
 		return
@@ -57,7 +58,7 @@ func (p *Past) Add(c *schema.Collection, values map[string]any) {
 	if *deadline >= p.now.UnixMilli() {
 		return // of these, only the quick ones have an outcome yet
 	}
-	j.late = resolved == nil || *resolved > *deadline
+	j.late = state.Late
 	p.cases, p.cameDue[c.ID] = append(p.cases, j), append(p.cameDue[c.ID], j.due)
 	if j.late {
 		p.missed[c.ID] = append(p.missed[c.ID], j.due)
@@ -73,6 +74,7 @@ func (p *Past) job(c *schema.Collection, values map[string]any, deadline int64) 
 		}
 		return never
 	}
+	values = facts.LastRound(c, values)
 	received, resolved, _ := c.Fact(values)
 	j := job{register: c.ID, received: at(received), due: at(&deadline), resolved: at(resolved), papers: at(c.Moment(c.KPI.Waits, values))}
 	if j.due == never || j.due <= j.received {

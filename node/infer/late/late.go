@@ -13,6 +13,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/infer"
+	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -112,11 +113,12 @@ const (
 // Chance returns the probability that a record will be late as the score, with the main reason. It returns nil if the
 // model is silent, or the record is done, overdue or without a deadline.
 func (m *Model) Chance(c *schema.Collection, values map[string]any, now time.Time) *infer.Suggestion[Level] {
-	_, resolved, deadline := c.Fact(values)
-	if m.fit == nil || deadline == nil || resolved != nil || c.Closed(values) || *deadline < now.UnixMilli() || m.fit.seen[cause{byRegister, c.ID, ""}].all < minOfRegister {
+	state := facts.Now(c, values, now.UnixMilli())
+	if m.fit == nil || state.Phase != facts.Working || state.Due == nil || state.Overdue ||
+		m.fit.seen[cause{byRegister, c.ID, ""}].all < minOfRegister {
 		return nil
 	}
-	j, ok := m.past.job(c, values, *deadline)
+	j, ok := m.past.job(c, values, *state.Due)
 	t, known := m.past.ruler.At(now)
 	if !ok || !known {
 		return nil

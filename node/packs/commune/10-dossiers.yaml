@@ -389,6 +389,10 @@ collections:
          kept_by: signature}
       - {id: 95, name: LyDoDinhChinh, label: {vi: Lý do đính chính, en: Reason for the correction}, type: text,
          max: 500, kept_by: corrections}
+      - {id: 98, name: CacLanKetThuc, label: {vi: Các lần kết thúc trước, en: Earlier endings}, type: list, max: 1000,
+         kept_by: reopenings}
+      - {id: 99, name: MoLaiLuc, label: {vi: Mở lại lúc, en: Reopened at}, type: datetime, sortable: true,
+         kept_by: reopenings}
       - {id: 96, name: CacLanHoanPhi, label: {vi: Các lần hoàn tiền, en: Refunds}, type: list, max: 2000,
          kept_by: refunds}
       - {id: 97, name: HoanPhiLuc, label: {vi: Hoàn tiền lúc, en: Refunded at}, type: datetime, kept_by: refunds}

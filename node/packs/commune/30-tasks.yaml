@@ -131,6 +131,10 @@ collections:
       - {id: 63, name: CacBuoc, label: {vi: Các bước, en: Steps}, type: list, max: 8000, kept_by: steps}
       - {id: 95, name: LyDoDinhChinh, label: {vi: Lý do đính chính, en: Reason for the correction}, type: text,
          max: 500, kept_by: corrections}
+      - {id: 98, name: CacLanKetThuc, label: {vi: Các lần kết thúc trước, en: Earlier endings}, type: list, max: 1000,
+         kept_by: reopenings}
+      - {id: 99, name: MoLaiLuc, label: {vi: Mở lại lúc, en: Reopened at}, type: datetime, sortable: true,
+         kept_by: reopenings}
       - {id: 64, name: DaKyDuyet, label: {vi: Nội dung đã ký duyệt, en: What was signed}, type: text, max: 8000,
          kept_by: signature}
     sections:

@@ -134,6 +134,10 @@ collections:
       - {id: 63, name: CacBuoc, label: {vi: Các bước, en: Steps}, type: list, max: 8000, kept_by: steps}
       - {id: 95, name: LyDoDinhChinh, label: {vi: Lý do đính chính, en: Reason for the correction}, type: text,
          max: 500, kept_by: corrections}
+      - {id: 98, name: CacLanKetThuc, label: {vi: Các lần kết thúc trước, en: Earlier endings}, type: list, max: 1000,
+         kept_by: reopenings}
+      - {id: 99, name: MoLaiLuc, label: {vi: Mở lại lúc, en: Reopened at}, type: datetime, sortable: true,
+         kept_by: reopenings}
       # Of a document that the province has delivered: the sender's code, the dispatch or the province's document that
       # it came from, and the outgoing document of this office that it answers.
       - {id: 70, name: NoiGui, label: {vi: Mã nơi gửi, en: Sender's code}, type: text, max: 16, sortable: true, kept_by: dispatch, from: province}

@@ -10,6 +10,15 @@ figures:
      where: "!dropped", heading: {vi: "{register} đã giải quyết", en: "{register} resolved"},
      public: {vi: "Số việc giải quyết xong trong tháng, không kể việc rút, dừng, không tiếp nhận.",
        en: "How many were resolved in the month, without those that were withdrawn, stopped or refused."}}
+  - id: reopened
+    of: [dossiers, petitions, tasks, letters, documents, all]
+    rare: true
+    label: {vi: mở lại, en: reopened}
+    heading: {vi: "{register} mở lại", en: "{register} reopened"}
+    note:
+      vi: Việc đã kết thúc ở một tháng trước và được mở lại trong kỳ. Lần kết thúc trước vẫn tính cho tháng đó.
+      en: Work that ended in an earlier month and was reopened in the period. Its earlier ending still counts there.
+    at: reopened
   - {id: withdrawn, of: [dossiers], rare: true, label: {vi: công dân rút, en: withdrawn}, at: resolved,
      where: status == "7" && !prepared, heading: {vi: Hồ sơ công dân rút, en: Dossiers withdrawn}}
   - {id: refused, of: [dossiers], rare: true, label: {vi: không tiếp nhận, en: refused}, at: resolved,
@@ -148,13 +157,18 @@ figure_sets:
     figures: [all.received, all.open, all.overdue, all.on_time]
     groups:
       - label: {vi: Hồ sơ, en: Dossiers}
-        figures: [dossiers.received, dossiers.resolved, dossiers.open, dossiers.overdue, dossiers.on_time, dossiers.punctual, dossiers.extended, dossiers.days, dossiers.online_share, dossiers.supplement_share,
+        figures: [dossiers.received, dossiers.reopened,
+          dossiers.resolved, dossiers.open, dossiers.overdue, dossiers.on_time, dossiers.punctual, dossiers.extended, dossiers.days, dossiers.online_share, dossiers.supplement_share,
           dossiers.withdrawn, dossiers.refused, dossiers.stopped]
       - label: {vi: Phản ánh, en: Petitions}
-        figures: [petitions.received, petitions.resolved, petitions.open, petitions.overdue, petitions.on_time, petitions.punctual, petitions.extended, petitions.days, petitions.satisfaction]
-      - {label: {vi: Nhiệm vụ, en: Tasks}, figures: [tasks.received, tasks.open, tasks.overdue, tasks.on_time, tasks.extended]}
-      - {label: {vi: Đơn thư, en: Letters}, figures: [letters.received, letters.open, letters.overdue, letters.on_time, letters.extended]}
-      - {label: {vi: Văn bản đến, en: Incoming documents}, figures: [documents.received, documents.open, documents.overdue, documents.on_time, documents.extended]}
+        figures: [petitions.received, petitions.reopened,
+          petitions.resolved, petitions.open, petitions.overdue, petitions.on_time, petitions.punctual, petitions.extended, petitions.days, petitions.satisfaction]
+      - {label: {vi: Nhiệm vụ, en: Tasks}, figures: [tasks.received, tasks.reopened,
+          tasks.open, tasks.overdue, tasks.on_time, tasks.extended]}
+      - {label: {vi: Đơn thư, en: Letters}, figures: [letters.received, letters.reopened,
+          letters.open, letters.overdue, letters.on_time, letters.extended]}
+      - {label: {vi: Văn bản đến, en: Incoming documents}, figures: [documents.received, documents.reopened,
+          documents.open, documents.overdue, documents.on_time, documents.extended]}
       - {label: {vi: Chứng thực, en: Certified copies}, figures: [copies.received, copies.made, copies.fees]}
 
 code_lists:

@@ -2,7 +2,7 @@
 # the commune pack's, and outgoing documents are in ../organisation.
 pack:
   id: front
-  version: 8
+  version: 9
   label: {vi: MTTQ, en: Fatherland Front}
   utc_offset: "+07:00"
 
@@ -90,6 +90,10 @@ collections:
       - {id: 63, name: CacBuoc, label: {vi: Các bước, en: Steps}, type: list, max: 8000, kept_by: steps}
       - {id: 95, name: LyDoDinhChinh, label: {vi: Lý do đính chính, en: Reason for the correction}, type: text,
          max: 500, kept_by: corrections}
+      - {id: 98, name: CacLanKetThuc, label: {vi: Các lần kết thúc trước, en: Earlier endings}, type: list, max: 1000,
+         kept_by: reopenings}
+      - {id: 99, name: MoLaiLuc, label: {vi: Mở lại lúc, en: Reopened at}, type: datetime, sortable: true,
+         kept_by: reopenings}
     sections:
       - label: {vi: Công việc, en: Task}
         fields: [NoiDung, NguoiLam, Han, HanDau, TrangThai, NguoiGiao, NgayGiao, NgayXong]

@@ -5,7 +5,7 @@
 # committees have published, and the lists are open, so that an office can add to them.
 pack:
   id: party
-  version: 1
+  version: 2
   label: {vi: Đảng ủy, en: Party committee}
   utc_offset: "+07:00"
   layout: party
@@ -112,6 +112,10 @@ collections:
       - {id: 63, name: CacBuoc, label: {vi: Các bước, en: Steps}, type: list, max: 8000, kept_by: steps}
       - {id: 95, name: LyDoDinhChinh, label: {vi: Lý do đính chính, en: Reason for the correction}, type: text,
          max: 500, kept_by: corrections}
+      - {id: 98, name: CacLanKetThuc, label: {vi: Các lần kết thúc trước, en: Earlier endings}, type: list, max: 1000,
+         kept_by: reopenings}
+      - {id: 99, name: MoLaiLuc, label: {vi: Mở lại lúc, en: Reopened at}, type: datetime, sortable: true,
+         kept_by: reopenings}
     sections:
       - label: {vi: Nhiệm vụ, en: Task}
         fields: [NoiDung, NguoiLam, Han, HanDau, TrangThai, KetQua, NguoiGiao, NgayGiao, NgayXong]

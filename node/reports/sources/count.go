@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/procedures"
 	"github.com/vungxa/vungxa/node/reports/form"
@@ -43,11 +44,14 @@ type BookEntries struct {
 }
 
 type record struct {
-	id                      crdt.RecordID
-	madeMS                  int64
-	values                  map[string]any
-	received, resolved, due *int64
-	sector                  string // while it is counted as an entry in a sector's book
+	id     crdt.RecordID
+	madeMS int64
+	values map[string]any
+	of     *schema.Collection
+	state  facts.State           // as it is stored
+	states map[int64]facts.State // by the ends of periods
+	rounds []*record             // of reopened work; see [facts.Rounds]
+	sector string                // while it is counted as an entry in a sector's book
 }
 
 // tally accumulates one report cell's value, and the records behind it, while its register is read.
@@ -155,9 +159,14 @@ func (c *counter) each(r *register, f func(*record)) error {
 		if r.collection.IsPrepared(values) {
 			return nil // It was never received, so it can't have been withdrawn or refused either.
 		}
-		x := &record{id: id, madeMS: madeMS, values: r.collection.Groupable(values)}
-		x.received, x.resolved, _ = r.collection.Fact(values)
-		x.due = r.collection.FirstDeadline(values) // as in the figures: an extension doesn't make it punctual
+		read := func(values map[string]any) *record {
+			of := r.collection
+			return &record{id: id, madeMS: madeMS, of: of, values: of.Groupable(values), state: facts.Stored(of, values)}
+		}
+		x := read(values)
+		for _, round := range facts.Rounds(r.collection, values) {
+			x.rounds = append(x.rounds, read(round))
+		}
 		f(x)
 		return nil
 	})
@@ -166,7 +175,7 @@ func (c *counter) each(r *register, f func(*record)) error {
 // count adds a register's records to the cells that count it, as their register or their book.
 func (c *counter) count(r *register, cells []*tally) error {
 	return c.each(r, func(x *record) {
-		since := *cmp.Or(x.received, &x.madeMS)
+		since := *cmp.Or(x.state.Received, &x.madeMS)
 		c.used[r], c.oldest[r] = true, min(cmp.Or(c.oldest[r], since), since)
 		hamlet := sync.OnceValue(func() string { return form.Plain(c.hamletToday(r, x.values)) })
 		for _, t := range cells {
@@ -187,12 +196,12 @@ func (c *counter) count(r *register, cells []*tally) error {
 			if t.sum == "" {
 				n, has = 1, true
 			}
-			if t.whole != nil && c.counts(t.whole, x) {
-				t.among += n
+			if t.whole != nil {
+				t.among += n * c.times(t.whole, x)
 			}
-			if c.counts(t.Source, x) {
+			if times := c.times(t.Source, x); times > 0 {
 				c.since[x.id] = since
-				t.records[r], t.total, t.gaps = append(t.records[r], x.id), t.total+n, t.gaps || !has
+				t.records[r], t.total, t.gaps = append(t.records[r], x.id), t.total+n*times, t.gaps || !has
 			}
 		}
 	})
@@ -231,6 +240,20 @@ func (c *counter) finish(t *tally) {
 	c.found[t.ref] = found
 }
 
+// times returns how often a source counts a record. Reopened work counts once in each round, and its amounts once.
+func (c *counter) times(s *Source, x *record) (n int64) {
+	rounds := x.rounds
+	if rounds == nil || s.stage == "" && s.date != x.of.KPI.Resolved {
+		rounds = []*record{x}
+	}
+	for _, round := range rounds {
+		if c.counts(s, round) && (n == 0 || s.sum == "") {
+			n++
+		}
+	}
+	return n
+}
+
 func (c *counter) counts(s *Source, x *record) bool {
 	if s.stage != "" && !c.atStage(s, x) {
 		return false
@@ -242,7 +265,7 @@ func (c *counter) counts(s *Source, x *record) bool {
 		}
 	}
 	for _, cond := range s.where {
-		if c.has(s.register, cond, x) == cond.not {
+		if c.hasAtEnd(s, cond, x) == cond.not {
 			return false
 		}
 	}
@@ -271,53 +294,6 @@ func (c *counter) span(s *Source) (fromMS, untilMS int64) {
 		from, until = from.Add(from.Sub(end)), from
 	}
 	return from.UnixMilli(), until.UnixMilli()
-}
-
-// atStage reports whether a record was at the source's stage, such as received or done, in the period. One that was
-// closed on an unknown day counts only as received. One that was received on an unknown day counts as carried over.
-func (c *counter) atStage(s *Source, x *record) bool {
-	from, until := c.span(s)
-	within := func(at *int64) bool { return at != nil && from <= *at && *at < until }
-	openAt := func(at int64) bool {
-		return (x.received == nil || *x.received < at) && (x.resolved == nil || *x.resolved >= at) &&
-			s.register.collection.EverOpen(x.values)
-	}
-	switch s.stage {
-	case received:
-		return within(x.received)
-	case carried:
-		return openAt(from)
-	case load:
-		return within(x.received) || openAt(from)
-	case done:
-		return within(x.resolved)
-	}
-	return openAt(until)
-}
-
-func (c *counter) timing(s *Source, x *record) string {
-	r := s.register
-	status := fields.Text(r.collection.StatusField).Get(x.values)
-	_, until := c.span(s)
-	at, due := until-1, x.due
-	finished := x.resolved != nil && *x.resolved < until
-	if finished {
-		at = *x.resolved
-	} else if x.resolved == nil && r.collection.Closed(x.values) {
-		return "" // Nobody knows when it was finished.
-	}
-	waitsUndated := r.collection.Awaits(x.values) && !r.collection.Waiting(x.values)
-	if due == nil || finished && slices.Contains(r.Punctual, status) || !finished && waitsUndated {
-		return punctual
-	}
-	day := func(ms int64) int64 { return (ms/60_000 + int64(c.pack.OffsetMinutes)) / (24 * 60) }
-	switch {
-	case day(at) > day(*due) || !r.ByDay && at > *due:
-		return late
-	case day(at) < day(*due) && finished:
-		return early
-	}
-	return punctual
 }
 
 func (c *counter) has(r *register, cond condition, x *record) bool {
@@ -388,7 +364,7 @@ func (c *counter) list(t *form.Table, typed form.Values) error {
 	s := c.Of(columns[0].Ref)
 	var rows []*record
 	err := c.each(s.register, func(x *record) {
-		if c.counts(s, x) && !s.register.collection.IsSecret(x.values) && !c.isMergedHamlet(s.register, x.values) {
+		if c.times(s, x) > 0 && !s.register.collection.IsSecret(x.values) && !c.isMergedHamlet(s.register, x.values) {
 			rows = append(rows, x)
 		}
 	})

@@ -17,11 +17,11 @@ var terms = map[string]node.Text{
 	received:  {VI: "nhận trong kỳ", EN: "received in the period"},
 	carried:   {VI: "chưa xong lúc đầu kỳ", EN: "open when the period began"},
 	load:      {VI: "nhận trong kỳ hoặc từ kỳ trước", EN: "received in the period or carried over"},
-	done:      {VI: "xong trong kỳ", EN: "finished in the period"},
+	done:      {VI: "kết thúc trong kỳ", EN: "ended in the period"},
 	open:      {VI: "chưa xong lúc cuối kỳ", EN: "open when the period ended"},
 	early:     {VI: "trước ngày hẹn", EN: "before the day due"},
 	punctual:  {VI: "không trễ hạn", EN: "not late"},
-	late:      {VI: "quá hạn", EN: "late"},
+	late:      {VI: "quá hạn ban đầu", EN: "past the first deadline"},
 	sector:    {VI: "lĩnh vực", EN: "sector"},
 	procedure: {VI: "thủ tục", EN: "procedure"},
 	"year":    {VI: "kỳ tính từ đầu năm", EN: "since the year began"},
@@ -94,6 +94,9 @@ func (p *Plan) describe(s *Source, in func(node.Text) string) string {
 			between += name("not") + " "
 		}
 		parts = append(parts, name(cond.field)+between+strings.Join(labels, ", "))
+	}
+	for _, option := range s.options() {
+		parts = append(parts, in(option))
 	}
 	said := strings.Join(slices.Compact(parts), " · ")
 	if s.whole != nil {

@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/reports/form"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/schema/yamlfile"
@@ -64,12 +65,15 @@ type phrase struct {
 }
 
 type register struct {
-	ID        string              `yaml:"id"`
-	Titles    []string            `yaml:"titles"` // name it anywhere, also in a table's caption
-	Nouns     []string            `yaml:"nouns"`  // name it in a cell's own headings
-	By        []string            `yaml:"by"`
-	ByDay     bool                `yaml:"by_day"` // deadlines are compared by the day
-	Punctual  []string            `yaml:"punctual"`
+	ID       string   `yaml:"id"`
+	Titles   []string `yaml:"titles"` // name it anywhere, also in a table's caption
+	Nouns    []string `yaml:"nouns"`  // name it in a cell's own headings
+	By       []string `yaml:"by"`
+	Punctual []string `yaml:"punctual"`
+
+	// PunctualNote says so on the page of a form.
+	PunctualNote node.Text `yaml:"punctual_note"`
+
 	Phrases   []phrase            `yaml:"phrases"`
 	Proposed  []phrase            `yaml:"proposed"` // as the vocabulary's, for this register alone
 	Sectors   []string            `yaml:"sectors"`

@@ -49,8 +49,9 @@ registers:
     titles: [thủ tục hành chính, TTHC, một cửa]
     nouns: [hồ sơ]
     by: [Thon, BoPhan]
-    by_day: true
     punctual: ["3", "7"] # form II.06a counts returned and withdrawn dossiers as on time
+    punctual_note: {vi: "hồ sơ rút, không tiếp nhận luôn tính là đúng hạn",
+      en: withdrawn and refused dossiers always count as on time}
     phrases:
       - {say: [trực tuyến], field: KenhThucHien, codes: ["2"]}
       - {say: [trực tiếp], field: KenhThucHien, codes: ["1", ""]}

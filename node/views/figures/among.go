@@ -34,8 +34,7 @@ func (f *Figures) Among(q Query, records map[string][]crdt.RecordID, ids ...stri
 				if hit.Record == nil {
 					continue
 				}
-				row := f.rowOf(hit.Record)
-				adds := func(count *schema.Figure) bool { return count.Measure.Amount(row, q.Range, clock) != 0 }
+				adds := func(count *schema.Figure) bool { return q.hitOf(hit.Record, hit.row, count, clock).Amount != 0 }
 				if slices.ContainsFunc(counts, adds) {
 					in = append(in, id)
 				}

@@ -47,7 +47,8 @@ func (f *Figures) conditions(q Query, count *schema.Figure) (c search.Query, som
 	if len(q.Scopes) == 1 && !f.splits() {
 		c.Scope = crdt.Scope(q.Scopes[0])
 	}
-	if parts := equalsCode.FindStringSubmatch(count.Where); parts != nil {
+	// The index has only a record's present codes.
+	if parts := equalsCode.FindStringSubmatch(count.Where); parts != nil && count.Measure.Over != schema.OverRounds {
 		if field, ok := count.Counted.FieldFor(parts[1]); ok && field.Filter && field.Type == schema.Code {
 			c.Filters = []search.Filter{{Field: field.Name, Op: search.Equal, Value: parts[2]}}
 		}

@@ -4,6 +4,7 @@ import (
 	"github.com/vungxa/vungxa/kpi"
 	"github.com/vungxa/vungxa/kpi/formula"
 	"github.com/vungxa/vungxa/kpi/tally"
+	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/views"
 )
@@ -17,6 +18,7 @@ const (
 	slotResolved
 	slotDue
 	slotEverOpen
+	slotOnTime
 )
 
 // onTimeDenominator is the index of the one measure beyond those of package kpi: the records resolved with a due date.
@@ -46,51 +48,41 @@ func monthlyMeasures() []*tally.Measure {
 	known := func(v formula.Value) bool { return v.State == formula.Known }
 	wasOpen := slot(slotEverOpen)
 	hasDue := func(v []formula.Value) formula.Value { return formula.Whether(known(v[slotDue])) }
-	onTime := func(v []formula.Value) formula.Value {
-		return formula.Whether(known(v[slotDue]) && v[slotResolved].N <= v[slotDue].N)
-	}
+	onTime, rounds := slot(slotOnTime), schema.OverRounds
 	undated := func(v []formula.Value) formula.Value { return formula.Whether(!known(v[slotReceived])) }
 
 	return []*tally.Measure{
 		kpi.Received:      {Date: received},
-		kpi.Resolved:      {Date: resolved},
-		kpi.Open:          {Stock: true, Where: wasOpen, Date: received, Until: resolved},
-		kpi.Overdue:       {Stock: true, Where: wasOpen, Date: received, After: due, Until: resolved},
-		kpi.OnTime:        {Where: onTime, Date: resolved},
+		kpi.Resolved:      {Date: resolved, Over: rounds},
+		kpi.Open:          {Stock: true, Where: wasOpen, Date: received, Until: resolved, Over: rounds},
+		kpi.Overdue:       {Stock: true, Where: wasOpen, Date: received, After: due, Until: resolved, Over: rounds},
+		kpi.OnTime:        {Where: onTime, Date: resolved, Over: rounds},
 		kpi.Undated:       {Stock: true, Where: undated},
-		onTimeDenominator: {Where: hasDue, Date: resolved},
+		onTimeDenominator: {Where: hasDue, Date: resolved, Over: rounds},
 	}
 }
 
 // monthlyRowOf returns what a record contributes to the monthly figures, or nil if it has none.
 func (f *Figures) monthlyRowOf(r *views.Record) *tally.Row {
-	fact := factOf(r)
-	if fact == nil {
-		return nil
-	}
-	value := func(at kpi.Instant) formula.Value {
-		if ms, known := at.MS(); known {
-			return formula.Exactly(float64(ms))
-		}
-		return formula.Value{}
-	}
-	return &tally.Row{Register: f.monthly[r.Collection.ID], Scope: string(r.Scope), Values: []formula.Value{
-		slotReceived: value(fact.Received), slotResolved: value(fact.Resolved), slotDue: value(fact.Due),
-		slotEverOpen: formula.Whether(r.Collection.EverOpen(r.Values)),
-	}}
-}
-
-// factOf returns a record's dates, or nil if it isn't shown or its collection has no monthly figures.
-func factOf(r *views.Record) *kpi.Fact {
 	if !r.Shown() || r.Collection.KPI == nil {
 		return nil
 	}
-	c := r.Collection
-	received, resolved, _ := c.Fact(r.Values)
-	return &kpi.Fact{
-		Received: instant(received), Resolved: instant(resolved),
-		Due: instant(c.FirstDeadline(r.Values)), Closed: c.Closed(r.Values),
+	return facts.RowWith(r.Collection, r.Values, func(values map[string]any) *tally.Row {
+		state := facts.Stored(r.Collection, values)
+		return &tally.Row{Register: f.monthly[r.Collection.ID], Scope: string(r.Scope), Values: []formula.Value{
+			slotReceived: momentValue(state.Received), slotResolved: momentValue(state.Ended),
+			slotDue: momentValue(state.FirstDue), slotEverOpen: formula.Whether(state.EverOpen),
+			slotOnTime: formula.Whether(state.OnTime()),
+		}}
+	})
+}
+
+// momentValue returns a time as a formula's value. One outside the years 1 to 9999 is missing.
+func momentValue(ms *int64) formula.Value {
+	if at, known := instant(ms).MS(); known {
+		return formula.Exactly(float64(at))
 	}
+	return formula.Value{}
 }
 
 func instant(ms *int64) kpi.Instant {

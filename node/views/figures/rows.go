@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/kpi/formula"
 	"github.com/vungxa/vungxa/kpi/tally"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/schema"
@@ -25,7 +26,10 @@ type Hit struct {
 	*views.Record
 	In     *schema.Figure // the figure that counts it
 	Amount int64
-	keys   [len(tally.Dimensions)]string // its value in each dimension
+	DateMS *int64 // the date by which it counts: the last, if it counts several times
+
+	byKey map[string]int64 // the amount by the keys of the query's dimension
+	row   *tally.Row
 }
 
 // Rows yields the records that a figure counts, like Hits but without their amounts.
@@ -63,13 +67,14 @@ func (f *Figures) each(ctx context.Context, q Query, count *schema.Figure, yield
 	return f.of.Store.View(func(tx *store.Tx) error {
 		var narrowed candidates
 		misses := 0
+		listed := map[crdt.RecordID]bool{} // A record with parts can be found on several days.
 		for _, day := range days {
 			ids, err := f.recordsOn(tx, count, day)
 			if err != nil {
 				return err
 			}
 			for _, id := range ids {
-				if narrowed.lack(id) {
+				if narrowed.lack(id) || listed[id] {
 					continue
 				}
 				if err := ctx.Err(); err != nil {
@@ -80,6 +85,9 @@ func (f *Figures) each(ctx context.Context, q Query, count *schema.Figure, yield
 					return err
 				}
 				if hit.Amount != 0 {
+					if len(hit.row.Parts) > 0 {
+						listed[id] = true
+					}
 					continue
 				}
 				if misses++; misses == narrowAfter {
@@ -119,11 +127,25 @@ func (f *Figures) hit(tx *store.Tx, q Query, clock tally.Clock, count *schema.Fi
 	if err != nil || row == nil {
 		return Hit{}, err
 	}
-	keys := row.KeysIn(count.Measure)
-	if q.By != "" {
-		if keys[q.dimension()] = q.group(string(stored.Scope), keys[q.dimension()]); !q.takes(keys[q.dimension()]) {
-			return Hit{}, nil
+	return q.hitOf(&record, row, count, clock), nil
+}
+
+// hitOf adds up what a record's rows add to a figure.
+func (q Query) hitOf(record *views.Record, row *tally.Row, count *schema.Figure, clock tally.Clock) Hit {
+	hit, measure := Hit{Record: record, In: count, byKey: map[string]int64{}, row: row}, count.Measure
+	for _, row := range measure.RowsOf(row) {
+		amount, key := measure.Amount(row, q.Range, clock), ""
+		if q.By != "" {
+			key = q.group(row.Scope, row.KeysIn(measure)[q.dimension()])
+		}
+		if amount == 0 || q.By != "" && !q.takes(key) {
+			continue
+		}
+		hit.Amount += amount
+		hit.byKey[key] += amount
+		if date := measure.Date(row.Values); date.State == formula.Known {
+			hit.DateMS = new(int64(date.N))
 		}
 	}
-	return Hit{&record, count, count.Measure.Amount(row, q.Range, clock), keys}, nil
+	return hit
 }

@@ -39,7 +39,9 @@ func (f *Figures) Series(ctx context.Context, q Query, id string, ranges []tally
 	for i, r := range ranges {
 		q.Range = r
 		err := f.each(ctx, q, count, func(hit Hit) bool {
-			add(Cell{string(hit.Scope), hit.keys[q.dimension()]}, i, hit.Amount)
+			for key, amount := range hit.byKey {
+				add(Cell{string(hit.Scope), key}, i, amount)
+			}
 			return true
 		})
 		if err != nil {

@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/kpi/formula"
 	"github.com/vungxa/vungxa/kpi/tally"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/base/turns"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/views"
@@ -90,11 +91,11 @@ func (f *Figures) rowOf(r *views.Record) *tally.Row {
 		return nil
 	}
 	standing := schema.Standing{Values: r.Values, Flagged: len(r.Flags) > 0, Conflicted: len(r.Conflicts) > 0}
-	row := f.of.Pack.Counted[r.Collection.ID].Row(string(r.Scope), standing)
-	if r.Values[schema.EncryptedComplaint] != true { // That counts for no officer.
-		row.DelayedBy = turns.DelayedBy(r.Collection, r.Values)
+	delayedBy := turns.DelayedBy
+	if r.Values[schema.EncryptedComplaint] == true { // That counts for no officer.
+		delayedBy = nil
 	}
-	return row
+	return facts.Row(f.of.Pack.Counted[r.Collection.ID], string(r.Scope), standing, delayedBy)
 }
 
 // ErrCounting is returned by queries until all records have been counted.
@@ -171,7 +172,9 @@ func (f *Figures) sum(ctx context.Context, q Query, figures []*schema.Figure) (*
 		if err == nil && byKey == nil {
 			s.of[count] = map[string]int64{}
 			err = f.each(ctx, q, count, func(hit Hit) bool {
-				s.of[count][hit.keys[q.dimension()]] += hit.Amount
+				for key, amount := range hit.byKey {
+					s.of[count][key] += amount
+				}
 				return true
 			})
 		}

@@ -3,22 +3,26 @@ package search
 import (
 	"math"
 	"slices"
+	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/kpi/formula"
 	"github.com/vungxa/vungxa/kpi/tally"
+	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/views"
 )
 
 // indexRare rows list the records that a rare figure counts in any period: its id, 0, and the sort key of its date.
+// Any figure has such rows for the parts of a record, whose dates are in no field.
 const indexRare = 'r'
 
-// rareFigures returns the counts that the pack marks as rare, by collection.
+// rareFigures returns the counts that the pack marks as rare, and those of parts of records, by collection.
 func rareFigures(p *schema.Pack) map[string][]*schema.Figure {
 	all := map[string][]*schema.Figure{}
 	for _, f := range p.Figures {
-		if f.Rare && f.Counted != nil {
+		if f.Counted != nil && (f.Rare || f.Measure.Over != "") {
 			all[f.Counted.ID] = append(all[f.Counted.ID], f)
 		}
 	}
@@ -32,7 +36,7 @@ func rareForm(c *schema.Collection, figures []*schema.Figure) []any {
 		form = append(form, views.FieldForm(f))
 	}
 	for _, f := range figures {
-		form = append(form, f.ID, f.Clauses())
+		form = append(form, f.ID, f.Clauses(), f.Rare)
 	}
 	return form
 }
@@ -42,15 +46,33 @@ func addRare(r *views.Record, figures []*schema.Figure, add func(kind byte, part
 	for _, f := range figures {
 		if row == nil {
 			standing := schema.Standing{Values: r.Values, Flagged: len(r.Flags) > 0, Conflicted: len(r.Conflicts) > 0}
-			row = f.Counted.Row(string(r.Scope), standing)
+			row = facts.Row(f.Counted, string(r.Scope), standing, nil)
 		}
-		if f.Measure.Counts(row) {
+		if f.Rare && f.Measure.Counts(row) {
 			add(indexRare, []byte(f.ID), []byte{0}, f.Date.SortKey(r.Values[f.Date.Name]))
+		}
+		for _, part := range row.Parts {
+			if f.Measure.Counts(part) {
+				add(indexRare, []byte(f.ID), []byte{0}, f.Date.SortKey(dateOf(f, part)))
+			}
 		}
 	}
 }
 
+// dateOf returns the date by which a figure counts a row, as its date field would store it.
+func dateOf(f *schema.Figure, row *tally.Row) any {
+	switch date := f.Measure.Date(row.Values); {
+	case date.State != formula.Known:
+		return nil
+	case f.Date.Type == schema.Date:
+		return time.UnixMilli(int64(date.N)).In(f.Counted.Collection.Zone()).Format(time.DateOnly)
+	default:
+		return int64(date.N)
+	}
+}
+
 // Counted is like Between for a count's date. If the count is rare, it leaves out the records that it never counts.
+// A record that has parts may be listed more than once.
 func (x *Index) Counted(tx *store.Tx, count *schema.Figure, from, to any) ([]crdt.RecordID, error) {
 	c := count.Counted.Collection
 	s, err := x.search(tx, c)
@@ -67,6 +89,9 @@ func (x *Index) Counted(tx *store.Tx, count *schema.Figure, from, to any) ([]crd
 		rows.narrow(count.Date.SortKey(from), after(count.Date.SortKey(to)))
 	}
 	found := look(rows)
-	err = s.readOn(found, math.MaxInt32)
-	return found.ids, err
+	if err := s.readOn(found, math.MaxInt32); err != nil || count.Rare {
+		return found.ids, err
+	}
+	whole, err := x.Between(tx, c, count.Date, from, to)
+	return append(whole, found.ids...), err
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/kpi"
+	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/views"
@@ -109,11 +110,11 @@ func addShown(r *views.Record, add func(kind byte, parts ...[]byte)) {
 		add(byte(Conflict))
 	}
 	if c.KPI != nil {
-		due, open := openUntil(c, r.Values)
-		if open {
-			add(indexOpen, due)
+		state := facts.Stored(c, r.Values)
+		if state.Open() {
+			add(indexOpen, dueKey(state.RunningDue()))
 		}
-		addWork(r, open, add)
+		addWork(r, state, add)
 	}
 }
 
@@ -135,16 +136,12 @@ func wordKey(word string) []byte { return []byte(word[:min(len(word), maxKeyPart
 
 func fieldBytes(f *schema.Field) []byte { return binary.BigEndian.AppendUint32(nil, f.ID) }
 
-// openUntil reports whether a record is open, and returns its deadline as a sort key: all 0xff if it has none.
-func openUntil(c *schema.Collection, values map[string]any) (due []byte, open bool) {
-	_, resolved, at := c.Fact(values)
-	if known(resolved) || c.Closed(values) || !c.EverOpen(values) {
-		return nil, false
-	}
+// dueKey returns a deadline as a sort key: all 0xff if there is none.
+func dueKey(at *int64) []byte {
 	if !known(at) {
-		return []byte{0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff}, true
+		return []byte{0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff}
 	}
-	return momentBytes(*at), true
+	return momentBytes(*at)
 }
 
 // known reports whether a time is set and within the range that the figures count.

@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/views"
@@ -152,23 +153,23 @@ func (s *search) first(
 func nameKey(name string) []byte { return append(wordKey(schema.Fold(name)), 0) }
 
 // addWork adds a record's index rows for the work queues, except for HeapDue, whose rows lists use as well.
-func addWork(r *views.Record, open bool, add func(kind byte, parts ...[]byte)) {
+func addWork(r *views.Record, state facts.State, add func(kind byte, parts ...[]byte)) {
 	c := r.Collection
 	last := int64(1<<63 - 2) // what has no moment lies behind all that have one
 	moment := func(field string) []byte { return momentBytes(*cmp.Or(c.Moment(field, r.Values), &last)) }
 	if c.OfficialField != "" && !r.Ref.ByKey() && r.Values[c.OfficialField] == nil && !c.IsPrepared(r.Values) {
 		add(byte(HeapOfficial), moment(c.KPI.Received))
 	}
-	if !open {
+	if !state.Open() {
 		return
 	}
-	if first := c.FirstDeadline(r.Values); known(first) {
-		add(byte(HeapFirstDue), momentBytes(*first))
+	if known(state.FirstDue) {
+		add(byte(HeapFirstDue), momentBytes(*state.FirstDue))
 	}
 	if c.IsUrgent(r.Values) {
 		add(byte(HeapUrgent), moment(c.KPI.Due))
 	}
-	if c.Awaits(r.Values) {
+	if state.Phase == facts.Waiting {
 		add(byte(HeapWaits), moment(c.KPI.Waits))
 	}
 	if name, _ := r.Values[c.AssignedField].(string); name != "" {

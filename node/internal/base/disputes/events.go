@@ -2,37 +2,15 @@ package disputes
 
 import (
 	"cmp"
-	"encoding/json"
 	"reflect"
 	"slices"
 	"strings"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/internal/base/facts/steps"
 	"github.com/vungxa/vungxa/node/internal/base/savetime"
 	"github.com/vungxa/vungxa/node/schema"
 )
-
-// step is what merging needs of a line of a record's steps. Package steplog writes the lines.
-type step struct {
-	N, Of   int
-	At      int64
-	Move    string
-	To      string // the name of the officer to whom it gave the record
-	Back    bool
-	Settles bool
-	Was     int64 // not 0 once its time has been corrected
-}
-
-// parseSteps returns the steps in some lines, without those that it can't read.
-func parseSteps(lines []string) (steps []step) {
-	for _, line := range lines {
-		var s step
-		if json.Unmarshal([]byte(line), &s) == nil {
-			steps = append(steps, s)
-		}
-	}
-	return steps
-}
 
 // event is a save that took a step or changed the status.
 type event struct {
@@ -42,7 +20,7 @@ type event struct {
 	status string                // the one that it wrote, if any
 
 	// The fields below are filled in by describe.
-	step
+	steps.Step
 	line    string
 	move    *schema.Move // without an ID if no move of the pack explains the save
 	reopens bool         // it left a finished or frozen status for an open one
@@ -147,9 +125,9 @@ func (r Record) describe(e *event) {
 	e.reopens = e.status != "" && !r.isEnded(e.status) &&
 		slices.ContainsFunc(replaced, func(old *event) bool { return r.isEnded(old.status) })
 
-	if e.line, e.step = r.addedStep(e); e.line != "" {
+	if e.line, e.Step = r.addedStep(e); e.line != "" {
 		if !e.Back {
-			e.move = r.moveOf(e.step)
+			e.move = r.moveOf(e.Step)
 		}
 		return
 	}
@@ -178,22 +156,22 @@ func (r Record) statusesBefore(e *event) (setters []*event) {
 }
 
 // addedStep returns the line that an event has added, if any. A save that only corrects the steps' times adds none.
-func (r Record) addedStep(e *event) (string, step) {
+func (r Record) addedStep(e *event) (string, steps.Step) {
 	name := r.stepsField()
 	if !r.Cache.decrypts && (r.isUnreadable(name) || unreadable(e.writes[name])) {
-		return "", step{}
+		return "", steps.Step{}
 	}
 	lines := r.addedLines([]crdt.Write{e.writes[name]})
-	steps := parseSteps(lines)
-	if len(steps) == 0 || steps[0].Was != 0 {
-		return "", step{}
+	added := steps.Parse(lines)
+	if len(added) == 0 || added[0].WasMS != 0 {
+		return "", steps.Step{}
 	}
 	isRedated := func(line string) bool { return strings.Contains(line, `"was":`) }
 	hadIt := func(old *event) bool { return e.sees(old) && slices.Contains(r.list(name, old.writes[name]), lines[0]) }
 	if slices.ContainsFunc(r.list(name, e.writes[name]), isRedated) && slices.ContainsFunc(r.events(), hadIt) {
-		return "", step{}
+		return "", steps.Step{}
 	}
-	return lines[0], steps[0]
+	return lines[0], added[0]
 }
 
 // isEnded reports whether a status is a finished or a frozen one.

@@ -1,12 +1,12 @@
 package disputes
 
 import (
-	"cmp"
 	"maps"
 	"slices"
 	"strings"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/internal/base/facts/steps"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -26,6 +26,8 @@ func (r Record) courseFields() []string {
 		c.StatusField, c.AssignedField, work.Department, work.First, c.SignatureField(), r.stepsField(),
 		r.keptField(schema.KeeperExtensions), c.Slips["papers"], c.Slips["missing"],
 	}
+	endings, reopened := c.ReopeningFields()
+	names = append(names, endings, reopened)
 	for _, m := range c.Moves {
 		names = slices.Concat(names, inputsOf(m), m.Sets, []string{m.Signs, m.Requests})
 	}
@@ -56,15 +58,11 @@ func (r Record) joinSteps(f *schema.Field, read crdt.Reading) crdt.Reading {
 	if r.isUnreadable(f.Name) || !r.stepsAgree(r.Current(f)) {
 		return read
 	}
-	steps := map[string]step{}
+	var lines []string
 	for _, w := range r.Current(f) {
-		for _, line := range r.list(f.Name, w) {
-			steps[line] = append(parseSteps([]string{line}), step{})[0] // An unreadable line comes first.
-		}
+		lines = append(lines, r.list(f.Name, w)...)
 	}
-	lines := slices.SortedFunc(maps.Keys(steps), func(a, b string) int {
-		return cmp.Or(cmp.Compare(steps[a].N, steps[b].N), cmp.Compare(steps[a].At, steps[b].At), cmp.Compare(a, b))
-	})
+	lines = steps.Join(lines)
 	read.Siblings = slices.Clone(read.Siblings)
 	read.Siblings[0].Value = f.Encode(lines[max(0, len(lines)-schema.MaxItems):])
 	return read
@@ -96,11 +94,11 @@ func (r Record) passedOver() []string {
 		if number, _, _ := strings.Cut(lines[i], ","); !strings.HasPrefix(lines[i-1], number+",") {
 			continue
 		}
-		steps := parseSteps(lines[i-1:])
-		if len(steps) < 2 || slices.ContainsFunc(steps, func(s step) bool { return s.Back }) {
+		since := steps.Parse(lines[i-1:])
+		if len(since) < 2 || slices.ContainsFunc(since, func(s steps.Step) bool { return s.Back }) {
 			continue
 		}
-		x, y := r.moveOf(steps[0]), r.moveOf(steps[1])
+		x, y := r.moveOf(since[0]), r.moveOf(since[1])
 		if x != y && (x.Decides != "" || y.Decides != "") && r.prevents(x, y) && r.prevents(y, x) {
 			return lines[i-1:]
 		}
@@ -109,7 +107,7 @@ func (r Record) passedOver() []string {
 }
 
 // moveOf returns a step's move. A handover needn't have one in the pack.
-func (r Record) moveOf(s step) *schema.Move {
+func (r Record) moveOf(s steps.Step) *schema.Move {
 	if m, ok := r.Collection.Move(s.Move); ok {
 		return m
 	}

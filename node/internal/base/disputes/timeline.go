@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/internal/base/facts/steps"
 )
 
 // Timeline says what became of the steps that machines took while they were apart.
@@ -82,9 +83,9 @@ func (r Record) hasForked() bool {
 		return true
 	}
 	for _, head := range heads {
-		steps := parseSteps(r.list(name, head))
-		for i, s := range steps {
-			if s.Settles || i > 0 && s.N == steps[i-1].N {
+		taken := steps.Parse(r.list(name, head))
+		for i, s := range taken {
+			if s.Settles || i > 0 && s.N == taken[i-1].N {
 				return true
 			}
 		}
@@ -101,9 +102,9 @@ func (r Record) lostAmong(events []*event) saves {
 		}
 		seen := slices.DeleteFunc(slices.Clone(events), func(e *event) bool { return !choice.sees(e) })
 		kept, setters := r.list(name, choice.writes[name]), lastWriters(seen, r.Collection.StatusField)
-		keptSteps := parseSteps(kept)
+		keptSteps := steps.Parse(kept)
 		for _, e := range seen {
-			isRedated := func(s step) bool { return s.Was != 0 && s.N == e.N && s.Move == e.Move }
+			isRedated := func(s steps.Step) bool { return s.WasMS != 0 && s.N == e.N && s.Move == e.Move }
 			if e.line != "" {
 				wasApart := slices.ContainsFunc(seen, func(other *event) bool { return concurrent(e, other) })
 				isKept := slices.Contains(kept, e.line) || slices.ContainsFunc(keptSteps, isRedated)

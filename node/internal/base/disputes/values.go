@@ -130,7 +130,8 @@ func (f *fork) between(name string, a, b *event) (kept *event, clash bool) {
 	x, y := f.value(name, a.writes[name]), f.value(name, b.writes[name])
 	earlier := slices.MinFunc([]*event{a, b}, byTime)
 	isRepeat := f.original(a) == f.original(b)
-	restartsTerm := a.move.Clock == schema.ClockStart || a.move.Clock == schema.ClockResume
+	restartsTerm := a.move.Clock == schema.ClockStart || a.move.Clock == schema.ClockResume ||
+		a.reopens && c.KPI != nil && name == c.KPI.Due
 	switch {
 	case !differ(a.writes[name], b.writes[name]):
 		return earlier, false

@@ -18,6 +18,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/facts/steps"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -28,40 +29,8 @@ const MaxNote = 500
 // Assign is the Move of a step that only gave the record to an officer. A register needn't have such a move.
 const Assign = "assign"
 
-// Handover is why a record was taken over from its holder.
-type Handover string
-
-// The reasons for a handover.
-const (
-	Left Handover = "left" // she no longer works at the office
-	Away Handover = "away"
-)
-
-// Step is one line of a record's steps.
-type Step struct {
-	N       int    `json:"n"` // counts from 1; two machines that are apart may give the same number
-	AtMS    int64  `json:"at"`
-	Move    string `json:"move,omitempty"` // empty where a change of status without a move was taken back
-	Officer string `json:"by"`
-	To      string `json:"to,omitempty"`   // the officer to whom the step gave the record
-	Note    string `json:"note,omitempty"` // the reason or the remark
-
-	Handover Handover `json:"handover,omitempty"`
-	From     string   `json:"from,omitempty"` // with Handover: the sign-in name of the officer who held the record
-
-	Back bool `json:"back,omitempty"` // the line takes a step back
-	Of   int  `json:"of,omitempty"`   // the N of that step, or 0 if it has no line
-
-	// Settles marks the choice between steps that excluded each other. It comes with Back, so that an older program
-	// doesn't count the line as a step.
-	Settles bool `json:"settles,omitempty"`
-
-	// WasMS is the time that a wrong clock gave the step, once AtMS has been corrected.
-	WasMS int64 `json:"was,omitempty"`
-}
-
 // Label returns the name of a step's move, or of what was done without one.
-func (s Step) Label(c *schema.Collection) node.Text {
+func Label(c *schema.Collection, s steps.Step) node.Text {
 	switch m, ok := c.Move(s.Move); {
 	case s.Settles:
 		return node.Text{VI: "Chọn quyết định được giữ", EN: "Choose which decision stands"}
@@ -75,69 +44,41 @@ func (s Step) Label(c *schema.Collection) node.Text {
 	return node.Text{VI: "Chuyển trạng thái", EN: "Change of status"}
 }
 
-// Parse returns the steps in some lines, without those that it can't read.
-func Parse(lines []string) (steps []Step) {
-	for _, line := range lines {
-		if step, ok := parse(line); ok {
-			steps = append(steps, step)
-		}
-	}
-	return steps
-}
-
-func (s Step) takesBack(other Step) bool { return s.Back && s.Of == other.N && s.Move == other.Move }
-
-func parse(line string) (s Step, ok bool) {
-	err := json.Unmarshal([]byte(line), &s)
-	return s, err == nil
-}
-
 // lines returns a record's lines in order. Machines that took steps while apart left a list each, and these are joined.
 func lines(f *schema.Field, v *engine.View) (all []string) {
 	for _, sibling := range v.Cells[f.Name].Siblings {
 		list, _ := sibling.Value.([]string)
 		all = append(all, list...)
 	}
-	slices.SortFunc(all, func(a, b string) int {
-		x, _ := parse(a)
-		y, _ := parse(b)
-		return cmp.Or(cmp.Compare(x.N, y.N), cmp.Compare(x.AtMS, y.AtMS), cmp.Compare(a, b))
-	})
-	return withoutOutdated(slices.Compact(all))
+	return steps.Join(all)
 }
 
 // Standing returns the steps that were taken and not taken back, oldest first. A step that several machines took
 // counts once. The view must have its cells.
-func Standing(c *schema.Collection, v *engine.View) (steps []Step) {
+func Standing(c *schema.Collection, v *engine.View) []steps.Step {
 	f, ok := c.Kept(schema.KeeperSteps)
 	if !ok {
 		return nil
 	}
-	order, repeats := Parse(v.Timeline.Order), Parse(slices.Collect(maps.Values(v.Timeline.Repeated)))
-	for _, line := range lines(f, v) {
-		if step, ok := parse(line); ok && step.Back {
-			// Another machine's step may have the same number, and still stand.
-			isUndone := func(s Step) bool { return step.takesBack(s) && !slices.ContainsFunc(order, s.Is) }
-			steps = slices.DeleteFunc(steps, isUndone)
-		} else if ok && !slices.ContainsFunc(repeats, step.Is) {
-			steps = append(steps, step)
-		}
-	}
-	slices.SortStableFunc(steps, func(a, b Step) int {
+	order, repeats := steps.Parse(v.Timeline.Order), steps.Parse(slices.Collect(maps.Values(v.Timeline.Repeated)))
+	inOrder := func(s steps.Step) bool { return slices.ContainsFunc(order, s.Is) }
+	isRepeat := func(s steps.Step) bool { return slices.ContainsFunc(repeats, s.Is) }
+	standing := slices.DeleteFunc(steps.Standing(lines(f, v), inOrder), isRepeat)
+	slices.SortStableFunc(standing, func(a, b steps.Step) int {
 		return cmp.Compare(slices.IndexFunc(order, a.Is), slices.IndexFunc(order, b.Is))
 	})
-	return steps
+	return standing
 }
 
 // Append adds a step to a change of the record, and numbers it. Beyond schema.MaxItems the oldest line gives way.
-func Append(c *schema.Collection, v *engine.View, change map[string]any, step Step) error {
+func Append(c *schema.Collection, v *engine.View, change map[string]any, step steps.Step) error {
 	f, ok := c.Kept(schema.KeeperSteps)
 	if !ok || f.Type != schema.List {
 		return nil
 	}
 	all := lines(f, v)
 	if step.N = 1; len(all) > 0 {
-		last, _ := parse(all[len(all)-1])
+		last, _ := steps.ParseLine(all[len(all)-1])
 		step.N = last.N + 1
 	}
 	if note := []rune(step.Note); len(note) > MaxNote {
@@ -161,26 +102,26 @@ func Settle(c *schema.Collection, v *engine.View, change map[string]any, officer
 	}
 	kept := *v
 	kept.Cells = map[string]engine.CellView{f.Name: {Siblings: []engine.Sibling{{Value: change[f.Name]}}}}
-	return Append(c, &kept, change, Step{AtMS: atMS, Officer: officer, Back: true, Settles: true})
+	return Append(c, &kept, change, steps.Step{AtMS: atMS, Officer: officer, Back: true, Settles: true})
 }
 
 // OfSave returns the line that a save added, if any.
-func OfSave(c *schema.Collection, save engine.Saved) (Step, bool) {
+func OfSave(c *schema.Collection, save engine.Saved) (steps.Step, bool) {
 	f, ok := c.Kept(schema.KeeperSteps)
 	for _, wrote := range save.Wrote {
 		if list, _ := wrote.Value.([]string); ok && wrote.Field == f.Name && len(list) > 0 && !onlyRedates(c, wrote) {
-			return parse(list[len(list)-1])
+			return steps.ParseLine(list[len(list)-1])
 		}
 	}
-	return Step{}, false
+	return steps.Step{}, false
 }
 
 // OfChange returns the line that [Append] has added to a change, if any.
-func OfChange(c *schema.Collection, change map[string]any) (Step, bool) {
+func OfChange(c *schema.Collection, change map[string]any) (steps.Step, bool) {
 	if f, ok := c.Kept(schema.KeeperSteps); ok {
 		if list := fields.List(f.Name).Get(change); len(list) > 0 {
-			return parse(list[len(list)-1])
+			return steps.ParseLine(list[len(list)-1])
 		}
 	}
-	return Step{}, false
+	return steps.Step{}, false
 }

@@ -10,13 +10,14 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/corrections"
 	"github.com/vungxa/vungxa/node/internal/base/disputes"
+	"github.com/vungxa/vungxa/node/internal/base/facts/steps"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
 // Reversal is what taking back a record's last step would do.
 type Reversal struct {
 	ID     string         // names the save that made the step
-	Step   Step           // only its officer and time are set for a change of status without a move
+	Step   steps.Step     // only its officer and time are set for a change of status without a move
 	Values map[string]any // restores what the step replaced
 }
 
@@ -27,7 +28,7 @@ func Last(c *schema.Collection, v *engine.View, saves []engine.Saved) *Reversal 
 	if _, ok := c.Kept(schema.KeeperSteps); !ok || v.Cells[c.StatusField].Conflict || c.IsFrozen(v.Values) {
 		return nil
 	}
-	var takenBack []Step
+	var takenBack []steps.Step
 	settled, standing, now := false, Standing(c, v), maps.Clone(v.Values)
 	for _, save := range saves {
 		step, logged := OfSave(c, save)
@@ -48,12 +49,12 @@ func Last(c *schema.Collection, v *engine.View, saves []engine.Saved) *Reversal 
 		case !logged && !writes(save, func(w engine.Wrote) bool { return w.Field == c.StatusField }):
 			continue
 		}
-		if i := slices.IndexFunc(takenBack, func(back Step) bool { return back.takesBack(step) }); i >= 0 {
+		if i := slices.IndexFunc(takenBack, func(back steps.Step) bool { return back.TakesBack(step) }); i >= 0 {
 			takenBack = slices.Delete(takenBack, i, i+1)
 			continue
 		}
 		if !logged {
-			step = Step{Officer: save.Officer, AtMS: save.AtMS}
+			step = steps.Step{Officer: save.Officer, AtMS: save.AtMS}
 		}
 		values, ok := restore(c, now, save, logged)
 		if v.Timeline.Before != nil {
@@ -98,8 +99,8 @@ func withMerged(c *schema.Collection, replaced, merged map[string]any, logged bo
 }
 
 // concede returns the values of the opposing side, if a step is all that stands against it.
-func concede(sides []disputes.Side, step Step) (map[string]any, bool) {
-	i := slices.IndexFunc(sides, func(s disputes.Side) bool { return slices.Equal(Parse(s.Steps), []Step{step}) })
+func concede(sides []disputes.Side, step steps.Step) (map[string]any, bool) {
+	i := slices.IndexFunc(sides, func(s disputes.Side) bool { return slices.Equal(steps.Parse(s.Steps), []steps.Step{step}) })
 	if len(sides) != 2 || i < 0 {
 		return nil, false
 	}
@@ -113,9 +114,11 @@ func writes(save engine.Saved, matches func(engine.Wrote) bool) bool {
 // restore returns the values that a save replaced. A field that somebody has changed since keeps its newer value.
 func restore(c *schema.Collection, now map[string]any, save engine.Saved, logged bool) (map[string]any, bool) {
 	values := map[string]any{}
+	_, reopened := c.ReopeningFields()
+	newTerm := reopened != "" && writes(save, func(w engine.Wrote) bool { return w.Field == reopened })
 	for _, w := range save.Wrote {
 		f, known := c.Field(w.Field)
-		if !known || !belongsToStep(c, f, logged) {
+		if !known || !belongsToStep(c, f, logged) && !(newTerm && c.IsDeadline(f.Name)) {
 			continue
 		}
 		unchanged := reflect.DeepEqual(now[f.Name], w.Value)
@@ -134,7 +137,9 @@ func restore(c *schema.Collection, now map[string]any, save engine.Saved, logged
 // belongsToStep reports whether a field is restored with a step. Slips stay printed. A form may have corrected a name
 // together with the status, so of a save without a line only the status and its dates are restored.
 func belongsToStep(c *schema.Collection, f *schema.Field, logged bool) bool {
-	switch {
+	switch endings, reopened := c.ReopeningFields(); {
+	case f.Name == endings, f.Name == reopened:
+		return true
 	case f.KeptBy != "":
 		return slices.Contains([]string{schema.KeeperRequests, schema.KeeperExtensions, schema.KeeperSignature}, f.KeptBy)
 	case logged:

@@ -7,10 +7,11 @@ package turns
 
 import (
 	"cmp"
-	"encoding/json"
 	"math"
 	"slices"
 
+	"github.com/vungxa/vungxa/node/internal/base/facts"
+	"github.com/vungxa/vungxa/node/internal/base/facts/steps"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -44,9 +45,9 @@ func DelayedBy(c *schema.Collection, values map[string]any) string {
 	if submit == nil {
 		return ""
 	}
-	_, ended, _ := c.Fact(values)
-	due := c.FirstDeadline(values)
-	if due == nil || ended != nil && *ended <= *due || ended == nil && !isWaiting(c, submit, values) {
+	state := facts.Stored(c, values)
+	ended, due := state.Ended, state.FirstDue
+	if due == nil || ended != nil && !state.Late || ended == nil && !isWaiting(c, submit, values) {
 		return ""
 	}
 	if own := WaitsOf(c, values).Deadline(*due, 0); own == Never || ended != nil && *ended <= own {
@@ -126,23 +127,23 @@ func readWaits(c *schema.Collection, values map[string]any) (all Waits, sinceMS 
 	}
 	received, ended, _ := c.Fact(values)
 	earliest := *cmp.Or(received, new(int64)) // Whatever a clock said, no wait began before this.
-	var began step
+	var began steps.Step
 	endAt := func(ms int64) {
 		if from := max(began.AtMS, earliest); began.AtMS != 0 && from < ms {
 			all, earliest = append(all, Wait{from, ms}), ms
 		}
-		began = step{}
+		began = steps.Step{}
 	}
 	approved := false // The wait then lasts to the work's end, unless the work is opened again.
-	steps := standingSteps(c, values)
-	for _, s := range steps {
+	taken := facts.Steps(c, values)
+	for _, s := range taken {
 		switch m, known := c.Move(s.Move); {
 		case !known:
 		case m == submit:
 			if approved {
 				endAt(s.AtMS)
 			}
-			wasApart := slices.ContainsFunc(steps, func(other step) bool { return other.N == began.N && other != began })
+			wasApart := slices.ContainsFunc(taken, func(o steps.Step) bool { return o.N == began.N && o != began })
 			if approved = false; !wasApart || s.AtMS < began.AtMS { // Of two that were taken apart, the earlier counts.
 				began = s
 			}
@@ -163,30 +164,4 @@ func readWaits(c *schema.Collection, values map[string]any) (all Waits, sinceMS 
 		endAt(*ended)
 	}
 	return all, sinceMS
-}
-
-// step has the needed fields of a steplog.Step. That package depends on the figures, which depend on this one.
-type step struct {
-	N, Of int
-	AtMS  int64 `json:"at"`
-	Move  string
-	Back  bool
-}
-
-// standingSteps returns the readable steps that weren't taken back, the oldest first.
-func standingSteps(c *schema.Collection, values map[string]any) (steps []step) {
-	f, ok := c.Kept(schema.KeeperSteps)
-	if !ok {
-		return nil
-	}
-	lines, _ := values[f.Name].([]string)
-	for _, line := range lines {
-		var s step
-		if err := json.Unmarshal([]byte(line), &s); err == nil && s.Back {
-			steps = slices.DeleteFunc(steps, func(taken step) bool { return taken.N == s.Of && taken.Move == s.Move })
-		} else if err == nil {
-			steps = append(steps, s)
-		}
-	}
-	return steps
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/disputes"
+	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/memo"
 	"github.com/vungxa/vungxa/node/internal/citizens/lookup/slipcode"
@@ -99,12 +100,13 @@ func ProgressOf(c *schema.Collection, dossier *engine.View, now time.Time) (answ
 	if answer.State == Ready && slices.ContainsFunc(dossier.Conflicts, c.SignatureCovers) {
 		return Answer{}
 	}
-	_, _, dueMS := c.Fact(dossier.Values)
+	state := facts.Now(c, dossier.Values, now.UnixMilli())
+	dueMS := state.RunningDue()
 	isOpen := answer.State == InProgress || answer.State == NeedsPayment
 	if dueMS != nil && isOpen && !slices.Contains(dossier.Conflicts, c.KPI.Due) {
 		answer.Due = time.UnixMilli(*dueMS).In(now.Location())
-		answer.AllDay = dossier.Values[c.KPI.Due] != *dueMS // Fact has moved it to the day's end.
-		answer.Overdue = now.After(answer.Due)
+		answer.AllDay = dossier.Values[c.KPI.Due] != *dueMS // It was moved to the day's end.
+		answer.Overdue = state.Overdue
 	}
 	return answer
 }

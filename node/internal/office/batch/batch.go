@@ -19,7 +19,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/base/steplog"
+	"github.com/vungxa/vungxa/node/internal/base/facts/steps"
 	"github.com/vungxa/vungxa/node/internal/office/saving"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/registers"
@@ -37,10 +37,10 @@ const (
 
 // BatchRequest says what to do with which records.
 type BatchRequest struct {
-	Action   string           `json:"action" enum:"assign,submit"`
-	To       string           `json:"to,omitempty" maxLength:"64" doc:"With assign: the colleague's sign-in name."`
-	Handover steplog.Handover `json:"handover,omitempty" enum:"left,away" doc:"With assign: why the holder gives way."`
-	Rows     []BatchRow       `json:"rows" nullable:"false" doc:"At most 200."`
+	Action   string         `json:"action" enum:"assign,submit"`
+	To       string         `json:"to,omitempty" maxLength:"64" doc:"With assign: the colleague's sign-in name."`
+	Handover steps.Handover `json:"handover,omitempty" enum:"left,away" doc:"With assign: why the holder gives way."`
+	Rows     []BatchRow     `json:"rows" nullable:"false" doc:"At most 200."`
 }
 
 // BatchRow names a record as the officer saw it.
@@ -131,7 +131,7 @@ func (r Runner) colleague(id string) (auth.Officer, error) {
 		"choose an officer who works here and may work on records")
 }
 
-func (r Runner) assigning(to auth.Officer, handover steplog.Handover) action {
+func (r Runner) assigning(to auth.Officer, handover steps.Handover) action {
 	return func(ctx context.Context, c *schema.Collection, v *engine.View) (*engine.View, error) {
 		if !registers.IsWork(c) {
 			return nil, node.Errorf(node.Invalid, "Sổ này không có việc để giao.", "this register has no work to assign")

@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/facts/steps"
 	"github.com/vungxa/vungxa/node/internal/base/steplog"
 	"github.com/vungxa/vungxa/node/internal/office/saving"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -86,7 +87,7 @@ func (o office) view(row BatchRow) *engine.View {
 	return testkit.Must(o.Get(o.t.Context(), row.Collection, testkit.Must(crdt.ParseRecordID(row.ID))))
 }
 
-func (o office) steps(row BatchRow) []steplog.Step {
+func (o office) steps(row BatchRow) []steps.Step {
 	c, _ := o.desk.Pack().Collection(row.Collection)
 	return steplog.Standing(c, o.view(row))
 }
@@ -162,9 +163,9 @@ func TestAssignTakesTheRegistersOwnStepAndNamesRefusedRows(t *testing.T) {
 	o.has(letter, values{"NguoiLam": "son", "TrangThai": "assigned"})
 	o.has(petition, values{"CanBoXuLy": "son", "TrangThai": "processing"})
 	o.has(finished, values{"NguoiLam": nil})
-	want := steplog.Step{N: 1, AtMS: o.desk.Now().UnixMilli(), Move: "assign", Officer: hoa.Name, To: son.Name}
+	want := steps.Step{N: 1, AtMS: o.desk.Now().UnixMilli(), Move: "assign", Officer: hoa.Name, To: son.Name}
 	for _, row := range []BatchRow{dossier, letter, petition} {
-		testkit.Equal(t, "the steps", o.steps(row), []steplog.Step{want})
+		testkit.Equal(t, "the steps", o.steps(row), []steps.Step{want})
 	}
 }
 
@@ -278,13 +279,13 @@ func TestHandoverCoversEveryRegisterKeepsStatusesAndSaysWhy(t *testing.T) {
 	request := assign(son, testkit.Must(o.as(pao).OpenWork(t.Context(), "hoa"))...)
 	testkit.Equal(t, "her open work", request.Rows, open)
 
-	request.Handover = steplog.Away
+	request.Handover = steps.Away
 	done := o.run(pao, request)
 	refusals(t, done, "", "", "", "", "", "")
 	o.has(letter, values{"NguoiLam": "son", "TrangThai": "doing"})
 	for _, row := range open {
 		step := o.steps(row)[0]
-		testkit.Equal(t, row.Collection, []any{step.Handover, step.From, step.To}, []any{steplog.Away, "hoa", son.Name})
+		testkit.Equal(t, row.Collection, []any{step.Handover, step.From, step.To}, []any{steps.Away, "hoa", son.Name})
 	}
 	testkit.Equal(t, "what stays", len(testkit.Must(o.as(pao).OpenWork(t.Context(), "hoa"))), 0)
 	refusals(t, testkit.Must(o.as(pao).TakeBack(t.Context(), rowsOf(done))), "", "", "", "", "", "")
@@ -299,7 +300,7 @@ func TestTakingOverFromAnOfficerWhoLeftIsAlwaysAHandover(t *testing.T) {
 	o.has(taken, values{"GiaoCho": "hoa"})
 	for _, row := range []BatchRow{assigned, taken} {
 		step := o.steps(row)[0]
-		testkit.Equal(t, row.Collection, []any{step.Handover, step.From}, []any{steplog.Left, "mai"})
+		testkit.Equal(t, row.Collection, []any{step.Handover, step.From}, []any{steps.Left, "mai"})
 	}
 }
 

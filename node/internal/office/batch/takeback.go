@@ -6,6 +6,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/facts/steps"
 	"github.com/vungxa/vungxa/node/internal/base/steplog"
 	"github.com/vungxa/vungxa/node/registers"
 	"github.com/vungxa/vungxa/node/schema"
@@ -48,7 +49,7 @@ func (r Runner) takeBack(ctx context.Context, c *schema.Collection, v *engine.Vi
 }
 
 // isBatchStep reports whether a batch can take a step. Any other is taken back one at a time, with its own reason.
-func isBatchStep(c *schema.Collection, step steplog.Step) bool {
+func isBatchStep(c *schema.Collection, step steps.Step) bool {
 	m, known := c.Move(step.Move)
 	return step.Move == steplog.Assign || known && (m == SubmitMove(c) || registers.AssignsByName(c, m))
 }

@@ -12,6 +12,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/facts/steps"
 	"github.com/vungxa/vungxa/node/internal/base/steplog"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
@@ -90,9 +91,9 @@ func TestIncomingBookHasOneNumberAndTheReceiverBeforeHandovers(t *testing.T) {
 	mai := schema.Item{Code: "mai", Label: node.Text{VI: "Hà Thị Mai (mai)"}}
 	pack := testkit.Pack(t).WithItems([]schema.ListItem{{List: "CanBo", Item: mai}})
 	box.service.Pack = func() *schema.Pack { return pack }
-	for _, step := range []steplog.Step{
-		{To: "an"}, {To: "lan"}, {To: "son", From: "lan", Handover: steplog.Left},
-		{To: "mai", From: "son", Handover: steplog.Left},
+	for _, step := range []steps.Step{
+		{To: "an"}, {To: "lan"}, {To: "son", From: "lan", Handover: steps.Left},
+		{To: "mai", From: "son", Handover: steps.Left},
 	} {
 		change := values{"NguoiLam": step.To}
 		step.Move, step.To = steplog.Assign, strings.Replace(step.To, "mai", "Hà Thị Mai", 1)

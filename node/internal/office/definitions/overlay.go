@@ -46,9 +46,11 @@ const (
 	secretFlag = schema.ProvincePrefix + "han_che"
 	attached   = schema.ProvincePrefix + "tep"
 	stepsTaken = schema.ProvincePrefix + "cac_buoc"
+	endings    = schema.ProvincePrefix + "cac_lan_ket_thuc_truoc"
+	reopenedAt = schema.ProvincePrefix + "mo_lai_lan_cuoi_luc"
 )
 
-var ownNames = []string{enteredAt, enteredBy, finishedAt, secretFlag, attached, stepsTaken}
+var ownNames = []string{enteredAt, enteredBy, finishedAt, secretFlag, attached, stepsTaken, endings, reopenedAt}
 
 // ownField is a field that the program adds to a register.
 type ownField struct {
@@ -82,6 +84,13 @@ func (d Definition) ownFields() []ownField {
 	if has(Status) {
 		fields = append(fields, ownField{6, stepsTaken, node.Text{VI: "Các bước", EN: "Steps"}, schema.KeeperSteps,
 			"type: list, max: 8000"})
+	}
+	if has(Deadline) {
+		fields = append(fields,
+			ownField{7, endings, node.Text{VI: "Các lần kết thúc trước", EN: "Earlier endings"}, "reopenings",
+				"type: list, max: 1000"},
+			ownField{8, reopenedAt, node.Text{VI: "Mở lại lần cuối lúc", EN: "Last reopened at"}, "reopenings",
+				"type: datetime, sortable: true"})
 	}
 	return fields
 }

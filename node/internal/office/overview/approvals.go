@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/base/workorder"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
@@ -67,7 +68,7 @@ func (h Handlers) waitingIn(
 			return nil, err
 		}
 		for _, v := range page.Items {
-			_, _, due := c.Fact(v.Values)
+			due := facts.Stored(c, v.Values).RunningDue()
 			all = append(all, approval{workorder.Item{Urgent: c.IsUrgent(v.Values), DueMS: due}, c, v, queue})
 		}
 		q.Cursor = page.Next

@@ -190,7 +190,7 @@ func (h Handlers) rowBehind(ctx context.Context, hit figures.Hit) (leaderRow, er
 		return leaderRow{}, err
 	}
 	row := h.leaderRow(ctx, c, v)
-	row.Why, row.DateMS = jsontype.List[payload.Label]{payload.Label(hit.In.Name)}, c.Moment(hit.In.Date.Name, v.Values)
+	row.Why, row.DateMS = jsontype.List[payload.Label]{payload.Label(hit.In.Name)}, hit.DateMS
 	if slices.Contains(hit.In.Mend, "flagged") {
 		row.Why = nil
 		for _, flag := range v.Flags {

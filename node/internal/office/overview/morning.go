@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
@@ -46,22 +47,19 @@ func (h Handlers) leaderRow(ctx context.Context, c *schema.Collection, v *engine
 
 // firstDeadline explains why a record that has been extended is in a list of late ones.
 func (h Handlers) firstDeadline(c *schema.Collection, v *engine.View) jsontype.List[payload.Label] {
-	first := c.FirstDeadline(v.Values)
-	if first == nil || c.ExtendedAt(v.Values) == nil {
+	state := facts.Stored(c, v.Values)
+	if state.FirstDue == nil || state.Extended == nil {
 		return nil
 	}
-	day := time.UnixMilli(*first).In(h.Pack().Zone()).Format("02/01/2006")
+	day := time.UnixMilli(*state.FirstDue).In(h.Pack().Zone()).Format("02/01/2006")
 	return jsontype.List[payload.Label]{{VI: "đã gia hạn, hạn ban đầu " + day, EN: "extended, first due on " + day}}
 }
 
 // markLateness says how far an open record is past its first deadline. In a list of late work, that replaces the
 // days left after an extension and the days spent waiting for papers.
 func (h Handlers) markLateness(t *workspace.Task, c *schema.Collection, v *engine.View) {
-	first := c.FirstDeadline(v.Values)
-	if first == nil || t.Due.Value == nil || t.Due.Value.Done {
-		return
-	}
-	if m := h.Desk().MarkOf(*first); m.Late {
+	if state := facts.Now(c, v.Values, h.Now().UnixMilli()); state.Open() && state.Late {
+		m := h.Desk().MarkOf(*state.FirstDue)
 		t.Due.Value = &workspace.Mark{VI: m.Says.VI, EN: m.Says.EN, Late: m.Late, Urgent: m.Urgent, Done: m.Done}
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/facts/steps"
 	"github.com/vungxa/vungxa/node/internal/base/steplog"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -21,7 +22,7 @@ func isNear(aMS, bMS int64) bool { return max(aMS-bMS, bMS-aMS) <= slack.Millise
 type date struct {
 	pending
 	field      *schema.Field // nil for a step
-	step       steplog.Step
+	step       steps.Step
 	originalMS int64
 	officer    string // who saved it
 }
@@ -34,9 +35,9 @@ func (d date) label(c *schema.Collection) node.Text {
 	case d.field != nil:
 		return d.field.Label
 	case d.step.Back && !d.step.Settles:
-		return node.Textf("Thu hồi bước “%s”", "Take back “%s”", d.step.Label(c))
+		return node.Textf("Thu hồi bước “%s”", "Take back “%s”", steplog.Label(c, d.step))
 	}
-	return node.Textf("Bước “%s”", "Step “%s”", d.step.Label(c))
+	return node.Textf("Bước “%s”", "Step “%s”", steplog.Label(c, d.step))
 }
 
 // takesNow reports whether the program may fill a field from the clock.
@@ -105,15 +106,15 @@ func fieldDate(c *schema.Collection, v *engine.View, p pending, w engine.Wrote) 
 
 // changes returns the values that move a row's dates to extraMS after the proposed ones, and its deadline with them.
 func (s *Service) changes(r row, extraMS int64) (map[string]any, error) {
-	values, steps := map[string]any{}, map[steplog.Step]int64{}
+	values, times := map[string]any{}, map[steps.Step]int64{}
 	for _, d := range r.dates {
 		if ms := d.proposedMS() + extraMS; d.field != nil {
 			values[d.field.Name] = valueAt(r.c, d.field, ms)
 		} else if ms != d.step.AtMS {
-			steps[d.step] = ms
+			times[d.step] = ms
 		}
 	}
-	if err := steplog.Redate(r.c, r.view, values, steps); err != nil {
+	if err := steplog.Redate(r.c, r.view, values, times); err != nil {
 		return nil, err
 	}
 	return values, s.moveDeadline(r.c, r.view.Values, values)

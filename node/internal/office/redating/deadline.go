@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node/due"
+	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/registers"
@@ -24,7 +25,8 @@ func (s *Service) moveDeadline(c *schema.Collection, before, change map[string]a
 	}
 	after := c.WithChange(before, change)
 	field, starts, rules := c.KPI.Due, []string{c.KPI.Received, c.KPI.Waits, c.KPI.Complete}, []rule{byRegisterTerms}
-	if c.Clock != nil {
+	_, reopened := c.ReopeningFields()
+	if starts = append(starts, reopened); c.Clock != nil {
 		starts, rules = append(starts, c.Clock.Elsewhere), []rule{(*reception.Desk).Recompute, byStoredTerm}
 	}
 	if !slices.ContainsFunc(starts, func(name string) bool { return before[name] != after[name] }) {
@@ -72,6 +74,7 @@ func byRegisterTerms(desk *reception.Desk, c *schema.Collection, values map[stri
 
 // byStoredTerm is the rule of a dossier that was given another term than its procedure's usual one.
 func byStoredTerm(desk *reception.Desk, c *schema.Collection, values map[string]any) (map[string]any, error) {
+	values = facts.LastRound(c, values)
 	term, ok := due.ParseTerm(fields.Text(c.Clock.Term).Get(values))
 	fromMS := cmp.Or(momentOf(c, c.Clock.Elsewhere, values), momentOf(c, c.KPI.Received, values))
 	calendar, err := desk.Calendar()

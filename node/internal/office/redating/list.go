@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
@@ -156,7 +157,7 @@ func (s *Service) present(r row) (MisdatedRecord, error) {
 	out := MisdatedRecord{
 		Key: r.key(), Collection: c.ID, ID: r.id.String(), Reason: r.reason, Deadlines: []ListedDate{},
 		Code: fields.Text(c.CodeField).Get(before), Title: fields.Text(c.TitleField).Get(before),
-		TurnsLate: finishedLate(c, after) && !finishedLate(c, before),
+		TurnsLate: facts.Stored(c, after).Late && !facts.Stored(c, before).Late,
 	}
 	for _, d := range r.dates {
 		listed := ListedDate{Label: payload.Label(d.label(c)), RecordedMS: d.recordedMS(), ProposedMS: d.proposedMS()}
@@ -177,10 +178,4 @@ func (s *Service) present(r row) (MisdatedRecord, error) {
 		}
 	}
 	return out, nil
-}
-
-func finishedLate(c *schema.Collection, values map[string]any) bool {
-	_, resolved, _ := c.Fact(values)
-	deadline := c.FirstDeadline(values)
-	return resolved != nil && deadline != nil && *resolved > *deadline
 }

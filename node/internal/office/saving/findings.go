@@ -15,6 +15,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/disputes"
+	"github.com/vungxa/vungxa/node/internal/base/facts/steps"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/steplog"
 	"github.com/vungxa/vungxa/node/internal/feature/findings"
@@ -128,7 +129,7 @@ func describe(c *schema.Collection, kind disputes.Kind, side disputes.Side) node
 		vi = append(vi, fmt.Sprintf("%s: %s lúc %s%s", officer, action.VI, at, note))
 		en = append(en, fmt.Sprintf("%s: %s at %s%s", officer, action.EN, at, note))
 	}
-	for _, step := range steplog.Parse(side.Steps) {
+	for _, step := range steps.Parse(side.Steps) {
 		add(step.Officer, actionOf(c, step), step.AtMS, step.Note)
 	}
 	if kind == disputes.Fee { // The side's last save may be a colleague's choice.
@@ -141,14 +142,14 @@ func describe(c *schema.Collection, kind disputes.Kind, side disputes.Side) node
 	return node.Text{VI: strings.Join(vi, "; "), EN: strings.Join(en, "; ")}
 }
 
-func actionOf(c *schema.Collection, step steplog.Step) node.Text {
+func actionOf(c *schema.Collection, step steps.Step) node.Text {
 	switch {
 	case step.Back && !step.Settles:
-		return node.Textf("Thu hồi bước “%s”", "Take back “%s”", step.Label(c))
+		return node.Textf("Thu hồi bước “%s”", "Take back “%s”", steplog.Label(c, step))
 	case step.To != "":
-		return node.Textf("%s cho %s", "%s to %s", step.Label(c), step.To)
+		return node.Textf("%s cho %s", "%s to %s", steplog.Label(c, step), step.To)
 	}
-	return step.Label(c)
+	return steplog.Label(c, step)
 }
 
 // ChoiceLabel names a save that has settled disputed steps, by the last step that it kept and another side lacked.
@@ -158,17 +159,17 @@ func ChoiceLabel(c *schema.Collection, save engine.Saved) node.Text {
 			continue
 		}
 		kept, _ := wrote.Value.([]string)
-		for _, step := range slices.Backward(steplog.Parse(kept)) {
+		for _, step := range slices.Backward(steps.Parse(kept)) {
 			lacks := func(side engine.Past) bool {
 				lines, ok := side.Value.([]string)
-				return ok && !slices.Contains(steplog.Parse(lines), step)
+				return ok && !slices.Contains(steps.Parse(lines), step)
 			}
 			if !step.Settles && slices.ContainsFunc(wrote.Replaced, lacks) {
 				return node.Textf("Chọn giữ “%s”", "Chose to keep “%s”", actionOf(c, step))
 			}
 		}
 	}
-	return steplog.Step{Settles: true}.Label(c)
+	return steplog.Label(c, steps.Step{Settles: true})
 }
 
 // editOf names a save that is no step of a workflow.

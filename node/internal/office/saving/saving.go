@@ -28,8 +28,8 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/clockhours"
 	"github.com/vungxa/vungxa/node/internal/base/closing"
+	"github.com/vungxa/vungxa/node/internal/base/facts/steps"
 	"github.com/vungxa/vungxa/node/internal/base/feebook"
-	"github.com/vungxa/vungxa/node/internal/base/steplog"
 	"github.com/vungxa/vungxa/node/portal"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/registers"
@@ -122,7 +122,7 @@ func (s Saver) Move(
 
 // Assign gives a record that the officer has read to a colleague, as [registers.Office.Assign] describes.
 func (s Saver) Assign(
-	ctx context.Context, c *schema.Collection, v *engine.View, to auth.Officer, handover steplog.Handover,
+	ctx context.Context, c *schema.Collection, v *engine.View, to auth.Officer, handover steps.Handover,
 ) (*engine.View, error) {
 	values, err := s.Office.Assign(v, to, handover)
 	if err != nil {

@@ -11,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/facts/steps"
 	"github.com/vungxa/vungxa/node/internal/base/roster"
 	"github.com/vungxa/vungxa/node/internal/base/steplog"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
@@ -144,7 +145,7 @@ func (m *machine) task(officer, product string, given, due, done int, more ...va
 }
 
 // step saves a change together with its line in the record's steps.
-func (m *machine) step(by, collection string, id crdt.RecordID, change values, step steplog.Step) {
+func (m *machine) step(by, collection string, id crdt.RecordID, change values, step steps.Step) {
 	c, _ := m.Pack().Collection(collection)
 	step.AtMS, step.Officer = m.nowMS(), m.as(by).Officer.Name
 	testkit.Check(m.t, steplog.Append(c, testkit.Must(m.node.Get(m.t.Context(), collection, id)), change, step))

@@ -7,13 +7,14 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/facts/steps"
 	"github.com/vungxa/vungxa/node/internal/base/steplog"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 // handOver writes what the bulk action and the dialog for an absent or leaving officer write.
-func (m *machine) handOver(by string, id crdt.RecordID, from, to string, why steplog.Handover) {
-	step := steplog.Step{Move: steplog.Assign, To: m.as(to).Officer.Name, From: from, Handover: why}
+func (m *machine) handOver(by string, id crdt.RecordID, from, to string, why steps.Handover) {
+	step := steps.Step{Move: steplog.Assign, To: m.as(to).Officer.Name, From: from, Handover: why}
 	m.step(by, "tasks", id, values{"NguoiLam": to}, step)
 }
 
@@ -35,7 +36,7 @@ func (m *machine) wantTotal(what, officer string, want any) {
 func TestHandingOverOverdueWorkKeepsTheScore(t *testing.T) {
 	m, id := withOpenTask(t, 8)
 	m.wantTotal("before", "lan", 47.5)
-	m.handOver("lan", id, "lan", "son", steplog.Away)
+	m.handOver("lan", id, "lan", "son", steps.Away)
 	m.wantTotal("after", "lan", 47.5)
 	m.wantTotal("the receiver", "son", "-")
 	m.handOver("son", id, "son", "lan", "")
@@ -56,7 +57,7 @@ func marking(id crdt.RecordID, found ScoreMark) ScoreRequest {
 
 func TestOnlyHerHeadExcusesADelayBeforeAHandover(t *testing.T) {
 	m, id := withOpenTask(t, 8)
-	m.handOver("head", id, "lan", "son", steplog.Away)
+	m.handOver("head", id, "lan", "son", steps.Away)
 	m.wantTotal("a head's handover is no excuse", "lan", 47.5)
 	excuse := marking(id, ScoreMark{DelaysExcused: true})
 	testkit.Refused(t, "her own excuse", m.try("lan", december, "lan", excuse), node.Conflict)
@@ -69,7 +70,7 @@ func TestHerOwnHandoverIsShownAndHerHeadCanRefuseIt(t *testing.T) {
 	m.save("lan", engine.Change{Collection: "tasks", Record: &id, Values: values{"NguoiLam": "hoa"}})
 	m.handOver("head", id, "hoa", "lan", "")
 	m.goTo(4)
-	m.handOver("lan", id, "lan", "son", steplog.Away)
+	m.handOver("lan", id, "lan", "son", steps.Away)
 	m.goTo(8)
 	testkit.Equal(t, "hers", m.sheet("lan").Lines[1].Handovers,
 		[]ScoreHandover{{AtMS: day(3), To: "Cà Thị Hoa", Own: true}, {AtMS: day(4), To: "Quàng Văn Sơn", Own: true}})
@@ -81,7 +82,7 @@ func TestHerOwnHandoverIsShownAndHerHeadCanRefuseIt(t *testing.T) {
 
 func TestAHandoverForLeavingCountsOnlyIfSheLeaves(t *testing.T) {
 	m, id := withOpenTask(t, 4)
-	m.handOver("lan", id, "lan", "son", steplog.Left)
+	m.handOver("lan", id, "lan", "son", steps.Left)
 	for left, want := range map[string]float64{"": 47.5, "2028-01-01": 47.5, "2026-12-04": 100, "2027-01-01": 100} {
 		m.people[2].Left = left
 		m.wantTotal("leaving on "+left, "lan", want)
@@ -102,21 +103,21 @@ func TestAnOfficerAnswersForHerWorkUntilSheLeft(t *testing.T) {
 
 func TestAReceiverCannotHandOverWhatHeHasLeftOverdue(t *testing.T) {
 	m, id := withOpenTask(t, 8)
-	m.handOver("head", id, "lan", "son", steplog.Away)
+	m.handOver("head", id, "lan", "son", steps.Away)
 	m.goTo(50)
 	for _, way := range [][2]string{{"son", "hoa"}, {"hoa", "son"}, {"son", "hoa"}} {
-		m.handOver("son", id, way[0], way[1], steplog.Away)
+		m.handOver("son", id, way[0], way[1], steps.Away)
 		testkit.Equal(t, "with "+way[1], show(m.sheetIn("2027-01", "son").Score.Result), 0)
 	}
 }
 
 func TestHandoversOnMachinesApartLeaveTheDelayWithHer(t *testing.T) {
 	for want, onBox := range map[float64]func(*machine, crdt.RecordID){
-		47.5:  func(m *machine, id crdt.RecordID) { m.handOver("head", id, "lan", "hoa", steplog.Away) },
+		47.5:  func(m *machine, id crdt.RecordID) { m.handOver("head", id, "lan", "hoa", steps.Away) },
 		95.63: (*machine).finish,
 	} {
 		box, id := withOpenTask(t, 8)
-		onLaptop := func(m *machine) { m.handOver("chair", id, "lan", "son", steplog.Away) }
+		onLaptop := func(m *machine) { m.handOver("chair", id, "lan", "son", steps.Away) }
 		for _, m := range box.apart(func(m *machine) { onBox(m, id) }, onLaptop) {
 			m.wantTotal("hers", "lan", want)
 			m.wantTotal("one receiver", "son", "-")
@@ -132,7 +133,7 @@ func TestAHandoverUnderAWrongClockMovesNoDelay(t *testing.T) {
 		box.apart(func(*machine) {}, func(m *machine) {
 			m.node.Clock.Shift(shift)
 			m.Now = m.node.Clock.Now
-			m.handOver("lan", id, "lan", "son", steplog.Away)
+			m.handOver("lan", id, "lan", "son", steps.Away)
 		})
 		box.wantTotal("while it is open, "+shift.String(), "lan", 47.5)
 		box.goTo(12)
@@ -148,14 +149,14 @@ func TestADocumentThatIsHandedOverWithItsTaskCountsOnce(t *testing.T) {
 	document := m.node.Create("documents", values{"TrichYeu": "Thử", "NguoiLam": "lan", "NgayDen": day(1), "Han": day(5)})
 	task := m.task("lan", "DC.05", 1, 5, 0, values{"TuVanBan": document.String()})
 	m.goTo(8)
-	m.handOver("head", task, "lan", "son", steplog.Away)
+	m.handOver("head", task, "lan", "son", steps.Away)
 	m.node.Edit("documents", document, values{"NguoiLam": "son"})
 	testkit.Equal(t, "her assigned weight", m.sheet("lan").Score.Assigned, 12)
 }
 
 func TestASheetConfirmedBeforeLateHandoversCountedKeepsItsScore(t *testing.T) {
 	m, id := withOpenTask(t, 8)
-	m.handOver("lan", id, "lan", "son", steplog.Away)
+	m.handOver("lan", id, "lan", "son", steps.Away)
 	released := values{"kind": confirm, "by": "head", "assessment": values{}, "kept": values{
 		"score": values{"total": 100},
 		"entries": []values{
@@ -180,13 +181,13 @@ func TestATaskWithADistantDeadlineHidesNoLateDocument(t *testing.T) {
 	m.task("lan", "DC.05", 8, 90, 0, values{"TuVanBan": document.String()})
 	m.wantResult("while she has it", "lan", 0)
 	m.step("lan", "documents", document, values{"NguoiLam": "son"},
-		steplog.Step{Move: steplog.Assign, From: "lan", To: "son", Handover: steplog.Away})
+		steps.Step{Move: steplog.Assign, From: "lan", To: "son", Handover: steps.Away})
 	m.wantResult("handed over", "lan", 0)
 }
 
 func TestARefusedHandoverOfWorkThatCameBackIsADelay(t *testing.T) {
 	m, id := withOpenTask(t, 4)
-	m.handOver("lan", id, "lan", "son", steplog.Away)
+	m.handOver("lan", id, "lan", "son", steps.Away)
 	m.goTo(6)
 	m.handOver("lan", id, "son", "lan", "")
 	m.goTo(12)
@@ -205,7 +206,7 @@ func TestAHandoverStaysBetweenTheSavesAroundIt(t *testing.T) {
 		box.apart(func(*machine) {}, func(m *machine) {
 			m.node.Clock.Shift(days * 24 * time.Hour)
 			m.Now = m.node.Clock.Now
-			m.handOver("lan", id, "lan", "son", steplog.Away)
+			m.handOver("lan", id, "lan", "son", steps.Away)
 		})
 		box.goTo(12)
 		box.finish(id)
@@ -224,7 +225,7 @@ func TestADraftThatIsHandedOverOnTheDayOfItsIssueIsTheReceivers(t *testing.T) {
 	})
 	m.goTo(4)
 	m.step("head", "outgoing", id, values{"NguoiSoan": "son"},
-		steplog.Step{Move: steplog.Assign, From: "lan", To: "son", Handover: steplog.Away})
+		steps.Step{Move: steplog.Assign, From: "lan", To: "son", Handover: steps.Away})
 	m.node.Edit("outgoing", id, values{"TrangThai": "issued", "SoDi": "05/TB-UBND", "NgayBanHanh": "2026-12-04"})
 	testkit.Equal(t, "hers", m.sheet("lan").Lines[0].Outcome, "handed_over")
 	testkit.Equal(t, "his", m.sheet("son").Lines[0].Outcome, "finished")

@@ -8,6 +8,8 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/facts"
+	"github.com/vungxa/vungxa/node/internal/base/facts/steps"
 	"github.com/vungxa/vungxa/node/internal/base/steplog"
 	"github.com/vungxa/vungxa/node/internal/office/scores/formula"
 	"github.com/vungxa/vungxa/node/schema"
@@ -48,10 +50,30 @@ func holdersOf(s staff, p piece) []formula.Holder {
 	return holders
 }
 
+// keepChangesOfRound leaves out the changes of holder in the other rounds of reopened work.
+func (p *piece) keepChangesOfRound(whole *engine.View, month formula.Month) {
+	for _, round := range slices.Backward(facts.Rounds(p.register, whole.Values)) {
+		began := facts.Stored(p.register, round).Reopened
+		if began == nil {
+			return
+		}
+		i := slices.IndexFunc(p.changes, func(c change) bool { return c.Since >= *began })
+		switch {
+		case *began <= month.To:
+			p.changes = slices.DeleteFunc(p.changes, func(c change) bool { return c.Since < *began })
+			return
+		case i >= 0 && p.changes[i].from == "":
+			p.record.Values[p.register.AssignedField], p.changes = nil, p.changes[:i]
+		case i >= 0:
+			p.record.Values[p.register.AssignedField], p.changes = p.changes[i].from, p.changes[:i]
+		}
+	}
+}
+
 // isUntrue reports whether a handover says that its officer has left, while the list of officers doesn't.
 func (c change) isUntrue(s staff) bool {
 	left, ok := s.leftAt(c.from)
-	return c.why == steplog.Left && (!ok || left > c.Since+noticeMS)
+	return c.why == steps.Left && (!ok || left > c.Since+noticeMS)
 }
 
 // leftAt returns an officer's last millisecond at the office, if she has left or will.
@@ -101,7 +123,7 @@ func holderOf(s staff, c *schema.Collection, v *engine.View) (holder string) {
 type change struct {
 	formula.Holder
 	from, by string
-	why      steplog.Handover
+	why      steps.Handover
 }
 
 // changesOfHolder reads a record's changes of holder, oldest first. Its history has them all, including those made in
@@ -110,8 +132,8 @@ func (o *Office) changesOfHolder(
 	ctx context.Context, s staff, c *schema.Collection, v *engine.View,
 ) (changes []change, err error) {
 	writes := decidingWrites(v, c.AssignedField)
-	steps := slices.DeleteFunc(steplog.Standing(c, v), func(step steplog.Step) bool { return step.To == "" })
-	if len(writes) == 0 || len(steps) == 0 && len(writes[0].Replaced) == 0 && writes[0].AtMS <= v.CreatedMS {
+	assignments := slices.DeleteFunc(steplog.Standing(c, v), func(step steps.Step) bool { return step.To == "" })
+	if len(writes) == 0 || len(assignments) == 0 && len(writes[0].Replaced) == 0 && writes[0].AtMS <= v.CreatedMS {
 		return nil, nil
 	}
 	standing := steplog.Standing(c, v)
@@ -153,7 +175,7 @@ func (o *Office) changesOfHolder(
 			next.Since = standing[place].AtMS
 		}
 		changes, nextSave = append(changes, next), next.Since
-		steps = slices.DeleteFunc(steps, step.Is)
+		assignments = slices.DeleteFunc(assignments, step.Is)
 	}
 	slices.Reverse(changes)
 	for i := 1; i < len(changes); i++ {
@@ -161,7 +183,7 @@ func (o *Office) changesOfHolder(
 			changes[i].Since = max(changes[i].Since, before.Since) // Two machines' clocks may differ a little.
 		}
 	}
-	for _, step := range steps {
+	for _, step := range assignments {
 		holder := formula.Holder{Officer: s.idOf(step.To), Since: step.AtMS}
 		changes = append(changes, change{holder, s.idOf(step.From), s.idOf(step.Officer), step.Handover})
 	}
@@ -183,7 +205,7 @@ func (o *Office) savesOf(ctx context.Context, c *schema.Collection, v *engine.Vi
 }
 
 // timeOfSave returns when a save was made, or the time to which its step has been corrected.
-func timeOfSave(c *schema.Collection, standing []steplog.Step, save engine.Saved) int64 {
+func timeOfSave(c *schema.Collection, standing []steps.Step, save engine.Saved) int64 {
 	step, logged := steplog.OfSave(c, save)
 	if i := slices.IndexFunc(standing, step.Is); logged && i >= 0 && standing[i].WasMS != 0 {
 		return standing[i].AtMS

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/node/internal/base/steplog"
+	"github.com/vungxa/vungxa/node/internal/base/facts/steps"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
@@ -20,7 +20,7 @@ func (m *machine) moveOn(n int, id crdt.RecordID, move string) {
 	case "extend":
 		change = values{"HanDau": day(10), "Han": day(20)}
 	}
-	m.step(by, "tasks", id, change, steplog.Step{Move: move})
+	m.step(by, "tasks", id, change, steps.Step{Move: move})
 }
 
 // The results are the decree's: 70 points for work in time, and a quarter of one of three marks less for each delay.

@@ -11,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/turns"
 	"github.com/vungxa/vungxa/node/internal/office/scores/formula"
@@ -73,11 +74,11 @@ func (o *Office) pieces(ctx context.Context, s staff, month formula.Month) (all 
 			} else if err != nil {
 				return nil, err
 			}
-			p, err := o.pieceOf(ctx, s, c, v)
+			p, err := o.pieceOf(ctx, s, c, v, month)
 			if err != nil {
 				return nil, err
 			}
-			if p.tasks, err = o.tasksFrom(ctx, s, c, v.ID); err != nil {
+			if p.tasks, err = o.tasksFrom(ctx, s, c, v.ID, month); err != nil {
 				return nil, err
 			}
 			p.Parts = parts[p.key]
@@ -94,7 +95,9 @@ func (o *Office) pieces(ctx context.Context, s staff, month formula.Month) (all 
 }
 
 // tasksFrom returns the tasks that were made from a document, a letter or a petition.
-func (o *Office) tasksFrom(ctx context.Context, s staff, from *schema.Collection, id crdt.RecordID) ([]piece, error) {
+func (o *Office) tasksFrom(
+	ctx context.Context, s staff, from *schema.Collection, id crdt.RecordID, month formula.Month,
+) ([]piece, error) {
 	c, _ := s.pack.Collection(tasks.Name())
 	i := slices.IndexFunc(c.Fields, func(f *schema.Field) bool { return f.Link != nil && f.Link.To == from.ID })
 	if i < 0 || from == c {
@@ -110,7 +113,7 @@ func (o *Office) tasksFrom(ctx context.Context, s staff, from *schema.Collection
 		} else if err != nil {
 			return nil, err
 		}
-		task, err := o.pieceOf(ctx, s, c, v)
+		task, err := o.pieceOf(ctx, s, c, v, month)
 		if err != nil {
 			return nil, err
 		}
@@ -175,22 +178,27 @@ func orZero(ms *int64) int64 {
 	return *ms
 }
 
-func (o *Office) pieceOf(ctx context.Context, s staff, c *schema.Collection, v *engine.View) (p piece, err error) {
+// pieceOf returns a record's work as it stood in a month. Of reopened work that is the round of that month.
+func (o *Office) pieceOf(
+	ctx context.Context, s staff, c *schema.Collection, whole *engine.View, month formula.Month,
+) (p piece, err error) {
+	v := new(*whole)
+	v.Values = facts.RoundAt(c, whole.Values, month.To)
 	p = piece{key: keyOf(c.ID, v.ID), register: c, record: v, kinds: []string{c.ID}, label: c.Label}
 	if c.Clock != nil {
 		p.kinds = []string{c.ID + "/" + fields.Text(c.Clock.Procedure).Get(v.Values), c.ID}
 	}
-	received, _, due := c.Fact(v.Values)
-	p.Undated = received == nil
-	p.FirstDue, p.Due, p.Ended = orZero(c.FirstDeadline(v.Values)), orZero(due), endedAt(c, v)
-	p.Entered, p.Extended = v.CreatedMS, orZero(c.ExtendedAt(v.Values))
+	state, stored := facts.At(c, v.Values, month.To), facts.Stored(c, v.Values)
+	p.Undated, p.Dropped = stored.Received == nil, stored.Dropped
+	p.FirstDue, p.Due, p.Ended = orZero(state.FirstDue), orZero(state.Due), endedAt(c, v)
+	p.Entered, p.Extended = v.CreatedMS, orZero(state.Extended)
 	p.Waits = turns.WaitsOf(c, v.Values)
-	_, p.Dropped = c.Dropped(v.Values)
 	if status, ok := withoutResult[c.ID]; ok && v.Values[c.StatusField] == status {
 		p.Dropped = true
 	}
 	p.Unplanned = c.ID == tasks.Name() && tasks.Unplanned.Get(v.Values)
-	p.changes, err = o.changesOfHolder(ctx, s, c, v)
+	p.changes, err = o.changesOfHolder(ctx, s, c, whole)
+	p.keepChangesOfRound(whole, month)
 	p.Holders = holdersOf(s, p)
 	return p, err
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/facts/steps"
 	"github.com/vungxa/vungxa/node/internal/base/roster"
 	"github.com/vungxa/vungxa/node/internal/base/steplog"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -55,12 +56,12 @@ func TestEachRegisterGivesItsWorkToTheOfficerWhoDidIt(t *testing.T) {
 	unassigned, taken, withdrawn := dossier(), dossier(), dossier()
 	m.acceptProposals()
 	m.step("hoa", "dossiers", withdrawn, values{"GiaoCho": "son", "TrangThaiHoSo": "7", "NgayKetThucXuLy": day(2)},
-		steplog.Step{Move: "withdraw"})
+		steps.Step{Move: "withdraw"})
 	m.goTo(6)
 	done := func() values { return values{"TrangThaiHoSo": "9", "NgayKetThucXuLy": day(6)} }
-	m.step("lan", "dossiers", unassigned, done(), steplog.Step{Move: "finish"})
-	m.step("son", "dossiers", taken, values{"GiaoCho": "son"}, steplog.Step{Move: "submit"})
-	m.step("chair", "dossiers", taken, done(), steplog.Step{Move: "sign"})
+	m.step("lan", "dossiers", unassigned, done(), steps.Step{Move: "finish"})
+	m.step("son", "dossiers", taken, values{"GiaoCho": "son"}, steps.Step{Move: "submit"})
+	m.step("chair", "dossiers", taken, done(), steps.Step{Move: "sign"})
 	m.node.Create("copies", values{
 		"NguoiYeuCau": "Thử", "GiayTo": "Học bạ", "SoBan": int64(3), "NgayChungThuc": day(3), "NguoiThu": "Cà Thị Hoa",
 	})
@@ -79,9 +80,9 @@ func TestEachRegisterGivesItsWorkToTheOfficerWhoDidIt(t *testing.T) {
 }
 
 func TestChangesOfHolderFollowArticle18(t *testing.T) {
-	assign := func(handover steplog.Handover) func(*machine, crdt.RecordID) {
+	assign := func(handover steps.Handover) func(*machine, crdt.RecordID) {
 		return func(m *machine, id crdt.RecordID) {
-			step := steplog.Step{Move: steplog.Assign, To: "Quàng Văn Sơn", Handover: handover}
+			step := steps.Step{Move: steplog.Assign, To: "Quàng Văn Sơn", Handover: handover}
 			if handover != "" {
 				step.From = "lan"
 			}
@@ -92,7 +93,7 @@ func TestChangesOfHolderFollowArticle18(t *testing.T) {
 	takenBack := func(m *machine, id crdt.RecordID) {
 		assign("")(m, id)
 		m.goTo(11)
-		m.step("chair", "tasks", id, values{"NguoiLam": "lan"}, steplog.Step{Move: steplog.Assign, Back: true, Of: 1})
+		m.step("chair", "tasks", id, values{"NguoiLam": "lan"}, steps.Step{Move: steplog.Assign, Back: true, Of: 1})
 	}
 	for name, c := range map[string]struct {
 		change   func(*machine, crdt.RecordID)
@@ -100,7 +101,7 @@ func TestChangesOfHolderFollowArticle18(t *testing.T) {
 	}{
 		"given back":      {assign(""), "[DC.05 12 given_back late]", "[DC.05 12 finished extra]"},
 		"in the form":     {inForm, "[DC.05 12 given_back late]", "[DC.05 12 finished extra]"},
-		"for leave":       {assign(steplog.Away), "[DC.05 12 handed_over late]", "[DC.05 12 finished extra]"},
+		"for leave":       {assign(steps.Away), "[DC.05 12 handed_over late]", "[DC.05 12 finished extra]"},
 		"step taken back": {takenBack, "[DC.05 12 finished late]", ""},
 	} {
 		m := newScoringOffice(t)
@@ -141,7 +142,7 @@ func TestSendingBackIsNoMajorError(t *testing.T) {
 	m := newScoringOffice(t)
 	m.goTo(2)
 	id := m.task("lan", "DC.05", 1, 5, 0)
-	m.step("chair", "tasks", id, values{"LyDo": "Sửa chính tả"}, steplog.Step{Move: "return"})
+	m.step("chair", "tasks", id, values{"LyDo": "Sửa chính tả"}, steps.Step{Move: "return"})
 	m.finish(id)
 	m.wantResult("the result", "lan", 70)
 }
@@ -276,7 +277,7 @@ func TestRegisteringAndIssuingDocumentsCountForTheClerk(t *testing.T) {
 		"Loai": m.Pack().CodeLists["LoaiVanBanDi"].Items[0].Code, "TrichYeu": "Lịch trực", "NguoiSoan": "lan",
 	})
 	m.goTo(4)
-	m.step("hoa", "outgoing", out, values{"TrangThai": "numbering"}, steplog.Step{Move: "issue"})
+	m.step("hoa", "outgoing", out, values{"TrangThai": "numbering"}, steps.Step{Move: "issue"})
 	testkit.Equal(t, "before it has a number", describe(m.sheet("hoa").Lines), "[DC.01 1 finished]")
 	m.node.Edit("outgoing", out, values{"TrangThai": "issued", "SoDi": "05/TB-UBND", "NgayBanHanh": "2026-12-04"})
 	m.goTo(40)

@@ -2,8 +2,10 @@ package workspace
 
 import (
 	"context"
+	"slices"
 
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/reception"
@@ -19,6 +21,8 @@ type PossibleMove struct {
 	Values map[string]any        `json:"values" doc:"What it writes into the fields that it offers, unless something else is said; null: nothing."`
 	Slip   string                `json:"slip" doc:"The form to print with it; empty: none."`
 	Next   bool                  `json:"next,omitempty" doc:"It is the record's next step. No step has this while the next is somebody else's."`
+
+	Reopening *payload.Label `json:"reopening,omitempty" doc:"How the record counts if the step reopens it."`
 }
 
 // MovesOf returns the workflow steps that are available for a record, or none if it can't be changed here.
@@ -29,18 +33,26 @@ func (w *Workspace) MovesOf(ctx context.Context, c *schema.Collection, v *engine
 	}
 	steps, next, err := w.Registers(ctx).Steps(v)
 	for _, step := range steps {
-		move := moveTo(c, step)
+		move := w.moveTo(c, v, step)
 		move.Next = next != nil && next.ID == step.ID
 		*out = append(*out, move)
 	}
 	return out, err
 }
 
-func moveTo(c *schema.Collection, step reception.Step) PossibleMove {
+func (w *Workspace) moveTo(c *schema.Collection, v *engine.View, step reception.Step) PossibleMove {
 	m := PossibleMove{ID: step.ID, Label: payload.Label(step.Label), Asks: step.Asks, Offers: step.May, Values: map[string]any{}, Slip: step.Slip}
 	for name, value := range step.Values {
 		f, _ := c.Field(name)
 		m.Values[name] = f.Present(value)
+	}
+	triggers := func(other *schema.Move) bool {
+		return other.When != nil && slices.Contains(step.Asks, other.When.Field)
+	}
+	if step.To != "" && !c.Closed(map[string]any{c.StatusField: step.To}) || slices.ContainsFunc(c.Moves, triggers) {
+		if says, ok := facts.DescribeReopening(c, v.Values, w.Desk().Now().UnixMilli()); ok {
+			m.Reopening = new(payload.Label(says))
+		}
 	}
 	return m
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
@@ -67,7 +68,7 @@ func (w *Workspace) TaskOf(ctx context.Context, v *engine.View) (Task, error) {
 	}
 	_, next, err := w.Registers(ctx).Steps(v)
 	if next != nil {
-		move := moveTo(c, *next)
+		move := w.moveTo(c, v, *next)
 		t.Next.Value = &move
 	}
 	return t, err
@@ -85,7 +86,8 @@ func (w *Workspace) TaskWords(c *schema.Collection, v *engine.View) Task {
 		t.Holder, t.HolderLeft = "", t.Holder
 	}
 	t.Approver = w.approverOf(c, v.Values)
-	_, _, t.DueMS = c.Fact(v.Values)
+	state := facts.Stored(c, v.Values)
+	t.DueMS = state.RunningDue()
 	t.Urgent = c.IsUrgent(v.Values)
 	if c.Person != nil {
 		t.Who, t.Phone = said(c.Person.Name), said(c.Person.Phone)
@@ -99,7 +101,7 @@ func (w *Workspace) TaskWords(c *schema.Collection, v *engine.View) Task {
 	if pending := c.Pending(v.Values); len(pending) > 0 {
 		t.Status.Value = new(payload.Label(pending[0].Label))
 	}
-	if c.Waiting(v.Values) {
+	if state.Phase == facts.Waiting {
 		t.Missing = fields.List(c.Slips["missing"]).Get(v.Values)
 	}
 	if m := w.Desk().Mark(c, v.Values); m != nil {

@@ -112,7 +112,7 @@ func requestOf(pack *schema.Pack, id crdt.RecordID, v map[string]any) (r request
 		preparedFor:    dossiers.PreparedFor.Get(v),
 		name:           names.Key(name.Get(v)), number: schema.Number(number.Get(v)),
 		year:     households.Born(born.Get(v)).Year(),
-		received: day(received), finished: day(cmp.Or(resolved, received)), open: !c.Closed(v),
+		received: day(received), finished: day(cmp.Or(resolved, received)), open: !c.Done(v),
 		death: procedure == deathCode,
 	}
 	if r.year == "" && year.Has(v) {

@@ -110,7 +110,7 @@ export function useTakeStep({
   const take = (move: Move) => {
     if (step.isPending || look.isPending) return
     step.reset()
-    if (move.asks.length + move.offers.length > 0) setChosen(move)
+    if (move.asks.length + move.offers.length > 0 || move.reopening !== undefined) setChosen(move)
     else if (submitsDraft(record, move)) look.mutate(move)
     else step.mutate({ move, values: {} })
   }
@@ -250,6 +250,7 @@ function StepDialog({ schema, collection, record, move, task, error, saving, go,
     >
       {task !== undefined && task.about !== '' && <p>{procedureText(task.about)}</p>}
       <StepCaution {...caution} />
+      {move.reopening !== undefined && <Note tone="plain">{label(move.reopening)}</Note>}
       {submitsDraft(record, move) && <Note tone="wait">{t('outgoing.empty')}</Note>}
       {fields.map((field) => {
         const common = { field, typed: draft[field.name] ?? '', onType: type, error: errors[field.name] }

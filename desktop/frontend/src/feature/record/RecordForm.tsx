@@ -59,9 +59,13 @@ export function RecordForm({
   onEscape,
   ...beginning
 }: Props) {
-  const { t } = useWords(recordTexts, receptionTexts)
+  const { t, label } = useWords(recordTexts, receptionTexts)
   const [openedOn] = useState(record)
   const form = useRecordForm(schema, collection, openedOn, onSaved, beginning)
+  const reopening = openedOn?.reopening
+  const reopens = reopening?.codes.some(
+    (code) => code === form.typed(reopening.field) && code !== openedOn?.values[reopening.field],
+  )
   useSaveKeys(form.submit)
   const ref = useFocusOnOpen()
   useKey(
@@ -110,6 +114,7 @@ export function RecordForm({
         form={form}
         filled={Object.keys(beginning.initial ?? {})}
       />
+      {reopening !== undefined && reopens === true && <Note tone="wait">{label(reopening.says)}</Note>}
       <SecondLook doubts={form.doubts} again={t('reception.lookAgain')} />
     </Form>
   )

@@ -29,7 +29,7 @@ export default {
       'The folder lacks {{n}} {{n, plural(one: file; other: files)}}, missing or damaged on this machine. Its list of contents names each. Sync, and download it again.',
     closeYear: 'Close the books of {{year}}',
     closeHint: 'Once a book is closed, adding, changing or deleting an entry needs a leader’s reason.',
-    unfinished: 'Unfinished work goes on: {{n}} {{n, plural(one: entry; other: entries)}}.',
+    unfinished: 'Work goes on where it is open, or its result awaits the citizen: {{n}} {{n, plural(one: entry; other: entries)}}.',
     heard: '{{name}}: last heard {{at}}.',
     heardHint: 'A contact doesn’t prove that everything has arrived. Compare the total on each machine.',
     neverHeard: '{{name}}: never heard.',

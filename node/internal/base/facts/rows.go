@@ -1,0 +1,34 @@
+package facts
+
+import (
+	"github.com/vungxa/vungxa/kpi/tally"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// Row returns what a record gives to a pack's figures, with its parts. delayedBy supplies [tally.Row.DelayedBy], and
+// may be nil.
+func Row(
+	counted *schema.Counted, scope string, record schema.Standing,
+	delayedBy func(*schema.Collection, map[string]any) string,
+) *tally.Row {
+	return RowWith(counted.Collection, record.Values, func(values map[string]any) *tally.Row {
+		part := record
+		part.Values = values
+		row := counted.Row(scope, part)
+		if delayedBy != nil {
+			row.DelayedBy = delayedBy(counted.Collection, values)
+		}
+		return row
+	})
+}
+
+// RowWith returns the row that rowOf makes of a record, with a part for each of its [Rounds].
+func RowWith(c *schema.Collection, values map[string]any, rowOf func(map[string]any) *tally.Row) *tally.Row {
+	row := rowOf(values)
+	for _, round := range Rounds(c, values) {
+		part := rowOf(round)
+		part.Kind = schema.OverRounds
+		row.Parts = append(row.Parts, part)
+	}
+	return row
+}

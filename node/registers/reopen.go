@@ -1,0 +1,77 @@
+package registers
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"time"
+
+	"github.com/vungxa/vungxa/node/due"
+	"github.com/vungxa/vungxa/node/internal/base/facts"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/reception"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// reopen keeps the ending of work that a save reopens in a later month, and gives the work a new term. A deadline that
+// the officer gives with the save stays.
+func (s *saving) reopen(context.Context) error {
+	now := s.Desk.Now()
+	if s.id == nil || !facts.KeepsEnding(s.c, s.before, now.UnixMilli()) || s.c.Done(s.after()) {
+		return nil
+	}
+	if !s.givesDeadline || s.c.Waiting(s.before) { // The end of a wait has only moved the old deadline.
+		term, err := s.newTerm(now)
+		if err != nil {
+			return err
+		}
+		maps.Copy(s.said, term)
+		delete(s.said, "") // A pack needn't have fields for the term and its explanation.
+	}
+	return facts.Reopen(s.c, s.before, s.said, now.UnixMilli())
+}
+
+// newTerm returns the values that give reopened work its deadline: by its own term, or else after as many days as it
+// had before. Work that had neither a term nor a deadline gets none.
+func (s *saving) newTerm(now time.Time) (map[string]any, error) {
+	c, after := s.c, s.after()
+	terms, err := s.terms()
+	if err != nil || c.KPI.Due == "" {
+		return nil, err
+	}
+	term, known := due.Term{Unit: due.Hours}, false
+	if c.Clock != nil {
+		if term, known = due.ParseTerm(fields.Text(c.Clock.Term).Get(after)); !known {
+			usual, err := s.Desk.Due(reception.Ask{Procedure: fields.Text(c.Clock.Procedure).Get(after), Received: now})
+			if err != nil || usual.Term != nil {
+				return usual.Values(c), err
+			}
+		}
+	} else if s.timed() {
+		term.Amount = terms.of(c, after, now.UnixMilli()).finish
+		known = term.Amount > 0
+	}
+	if !known {
+		if term, known = formerTerm(c, s.before, s.view.CreatedMS); !known {
+			return nil, nil
+		}
+	}
+	answer, err := due.Compute(term, now, terms.calendar)
+	if c.Clock != nil {
+		return reception.Due{Answer: answer, Term: &term}.Values(c), err
+	}
+	if f, _ := c.Field(c.KPI.Due); f.Type == schema.Date {
+		return map[string]any{f.Name: answer.At.In(c.Zone()).Format(time.DateOnly)}, err
+	}
+	return map[string]any{c.KPI.Due: answer.At.UnixMilli()}, err
+}
+
+// formerTerm returns the days that a record had until its first deadline: at least one, and at most a year.
+func formerTerm(c *schema.Collection, values map[string]any, enteredMS int64) (due.Term, bool) {
+	state := facts.Stored(c, values)
+	if state.FirstDue == nil {
+		return due.Term{}, false
+	}
+	days := (*state.FirstDue - *cmp.Or(state.Began(), &enteredMS)) / (24 * time.Hour).Milliseconds()
+	return due.Term{Amount: int(min(max(1, days), 365)), Unit: due.Days}, true
+}
