@@ -176,7 +176,8 @@ func (s *Service) closingOf(c *schema.Collection, b closing.Book, total int) (ev
 	if err != nil {
 		return event, err
 	}
-	event = closing.Event{Action: closing.Close, Seen: seen, Total: total, Unfinished: found.unfinished}
+	unlocked := found.unfinished + found.uncollected
+	event = closing.Event{Action: closing.Close, Seen: seen, Total: total, Unfinished: unlocked}
 	for _, m := range machines {
 		if m.Unheard {
 			event.Unheard = append(event.Unheard, m.Name)

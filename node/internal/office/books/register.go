@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/closing"
+	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/steplog"
 	"github.com/vungxa/vungxa/node/schema"
@@ -24,9 +25,10 @@ const (
 
 // contents is what one reading of a register has found.
 type contents struct {
-	entries    []entry // of the year, in the order of the book
-	unfinished int
-	years      map[int]bool // all that have entries
+	entries     []entry // of the year, in the order of the book
+	unfinished  int
+	uncollected int          // ended, while the result awaits the citizen
+	years       map[int]bool // all that have entries
 }
 
 // entry is a record's place in its book.
@@ -85,7 +87,11 @@ func (s *Service) scan(c *schema.Collection, year int, visit func(closing.Entry)
 			one.series = cmp.Or(fields.Text(c.Numbering.Series).Get(e.Values), symbol)
 		}
 		found.entries = append(found.entries, one)
-		if !closing.Finished(c, e.Values) {
+		switch {
+		case closing.Finished(c, e.Values):
+		case facts.Stored(c, e.Values).Phase == facts.Ended:
+			found.uncollected++
+		default:
 			found.unfinished++
 		}
 	})

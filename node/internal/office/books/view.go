@@ -30,6 +30,8 @@ type YearBook struct {
 	Headings   []string      `json:"headings" nullable:"false"`
 	Rows       []BookRow     `json:"rows,omitempty" nullable:"false" doc:"Those of one page that she may see."`
 	Next       int           `json:"next,omitempty" doc:"The offset of the next page."`
+
+	Uncollected int `json:"uncollected,omitempty" doc:"Ended, with a result that awaits the citizen."`
 }
 
 // BookEvent is a leader's decision. One about a restricted entry has no number and no reason.
@@ -83,6 +85,7 @@ func (s *Service) read(ctx context.Context, caller route.Caller, key closing.Key
 		Title: r.form.Title.VI, Year: key.Year, Years: slices.Sorted(maps.Keys(years)),
 		Over: key.Year < s.now().Year(), Leads: s.checkLeader(ctx, caller) == nil,
 		Total: len(found.entries), Unfinished: found.unfinished, Headings: r.form.headings(),
+		Uncollected: found.uncollected,
 	}
 	r.Restricted = r.Total - len(r.listed())
 	if r.Machines, err = s.machines(key.Year); err != nil {

@@ -41,6 +41,8 @@ type BookSummary struct {
 	Unfinished    int                      `json:"unfinished"`
 	Unsigned      int                      `json:"unsigned" doc:"Entries without a signer, except restricted ones."`
 	FirstUnsigned jsontype.List[BookEntry] `json:"first_unsigned" doc:"Up to ten of them that she may see."`
+
+	Uncollected int `json:"uncollected,omitempty" doc:"Ended, with a result that awaits the citizen."`
 }
 
 // BookEntry names an entry of a book.
@@ -127,7 +129,7 @@ func (s *Service) summary(ctx context.Context, caller route.Caller, key closing.
 	unsigned := slices.DeleteFunc(r.listed(), func(e entry) bool { return !e.unsigned })
 	book := BookSummary{
 		Register: key.Register, Title: r.Title, Closed: len(r.Closings) > 0,
-		Total: r.Total, Unfinished: r.Unfinished, Unsigned: len(unsigned),
+		Total: r.Total, Unfinished: r.Unfinished, Uncollected: r.Uncollected, Unsigned: len(unsigned),
 	}
 	for _, e := range unsigned[:min(len(unsigned), namedUnsigned)] {
 		v, err := r.quotable(ctx, e.id)

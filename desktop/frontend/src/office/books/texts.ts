@@ -5,7 +5,8 @@ export const booksTexts = defineTexts({
   books: {
     closeYear: 'Khóa sổ năm {{year}}',
     closeHint: 'Sau khi khóa, muốn thêm, sửa hay xóa phải có lý do của lãnh đạo.',
-    unfinished: '{{n}} mục chưa xong hoặc còn chờ người dân nhận, xác nhận kết quả vẫn ghi tiếp được.',
+    unfinished: '{{n}} mục chưa xong vẫn được giải quyết tiếp.',
+    uncollected: '{{n}} kết quả còn chờ người dân nhận hoặc xác nhận.',
     heard: '{{name}}: liên lạc lần cuối {{at}}.',
     heardHint: 'Máy đã liên lạc vẫn có thể còn mục chưa gửi xong. Hãy đối chiếu tổng số trên từng máy.',
     neverHeard: '{{name}}: chưa liên lạc lần nào.',
