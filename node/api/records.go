@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
@@ -63,7 +64,8 @@ type recordAnswer struct {
 	Deleted *workspace.Deletion `json:"deleted,omitempty" doc:"It was deleted; restore takes that back. Values are what it said."`
 	Cells   map[string]cell     `json:"cells,omitempty" doc:"Each field's values with their authors, by the field's name. Not in lists."`
 
-	Reopening *reopening `json:"reopening,omitempty" doc:"A value that would reopen it. Not in lists."`
+	Ended     facts.Timing `json:"ended,omitempty" enum:"early,on_time,late" doc:"How it last ended. Not in lists."`
+	Reopening *reopening   `json:"reopening,omitempty" doc:"A value that would reopen it. Not in lists."`
 
 	Commune string          `json:"commune,omitempty" doc:"At a province: the name of the commune whose record it is."`
 	Whose   string          `json:"whose,omitempty" doc:"Where the title field is a code: the title of the record that this one came from, or its person's name."`

@@ -26,6 +26,8 @@ type takenStep struct {
 
 	Handover steps.Handover `json:"handover,omitempty" enum:"left,away" doc:"Why it took the record from its holder."`
 	From     string         `json:"from,omitempty" doc:"With handover: the name of that holder."`
+
+	Timing facts.Timing `json:"timing,omitempty" enum:"early,on_time,late" doc:"By the first deadline; only in steps."`
 }
 
 type lastStep struct {
@@ -60,7 +62,12 @@ const savesSearched = 100
 // addSteps adds to a record's answer its steps, its requests, and the value that would reopen it.
 func (s *server) addSteps(c *schema.Collection, v *engine.View, out *recordAnswer) {
 	for _, step := range steplog.Standing(c, v) {
-		out.Steps = append(out.Steps, s.takenStepOf(c, step))
+		taken := s.takenStepOf(c, step)
+		taken.Timing = facts.At(c, v.Values, step.AtMS).Timing(c.Zone())
+		out.Steps = append(out.Steps, taken)
+	}
+	if state := facts.Stored(c, v.Values); state.Ended != nil {
+		out.Ended = state.Timing(c.Zone())
 	}
 	status, _ := v.Values[c.StatusField].(string)
 	says, hasEnded := facts.DescribeReopening(c, v.Values, s.desk().Now().UnixMilli())

@@ -46,7 +46,6 @@ func (c *counter) atStage(s *Source, x *record) bool {
 func (c *counter) timing(s *Source, x *record) string {
 	_, until := c.span(s)
 	state, status := x.at(until), fields.Text(x.of.StatusField).Get(x.values)
-	day := func(ms int64) int64 { return (ms/60_000 + int64(c.pack.OffsetMinutes)) / (24 * 60) }
 	switch {
 	case state.Phase == facts.Ended && state.Ended == nil:
 		return ""
@@ -54,7 +53,7 @@ func (c *counter) timing(s *Source, x *record) string {
 		return punctual
 	case state.Late:
 		return late
-	case state.OnTime() && day(*state.Ended) < day(*state.FirstDue):
+	case state.OnTime() && state.Timing(x.of.Zone()) == facts.Early:
 		return early
 	}
 	return punctual

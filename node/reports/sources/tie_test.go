@@ -200,7 +200,7 @@ func TestADossierThatWasPreparedAndNeverReceivedIsNotCounted(t *testing.T) {
 func TestATaskWithoutADateIsCarriedOverAndStillOpen(t *testing.T) {
 	_, period := november()
 	c, _ := must(packs.Commune()).Collection("tasks")
-	task := &record{values: map[string]any{"NoiDung": "Không rõ ngày giao", "TrangThai": "doing"}}
+	task := &record{of: c, values: map[string]any{"NoiDung": "Không rõ ngày giao", "TrangThai": "doing"}}
 	count := &counter{Plan: &Plan{}, period: period}
 	for _, s := range []Source{{stage: received}, {stage: done}, {stage: carried}, {stage: load}, {stage: open}} {
 		s.register = &register{ID: c.ID, collection: c}

@@ -9,6 +9,7 @@ package facts
 import (
 	"cmp"
 	"math"
+	"time"
 
 	"github.com/vungxa/vungxa/node/internal/base/facts/steps"
 	"github.com/vungxa/vungxa/node/schema"
@@ -43,6 +44,8 @@ type State struct {
 	Overdue  bool // It is being worked on past its present deadline.
 	Dropped  bool // It ended without a result.
 	EverOpen bool // It counts as open until it ends. Work that ended on an unknown day doesn't.
+
+	atMS int64
 }
 
 // Open reports whether the work was received and hasn't ended. Waiting work is open.
@@ -62,6 +65,31 @@ func (s State) RunningDue() *int64 {
 	return s.Due
 }
 
+// Timing is how official forms grade a moment against the first deadline.
+type Timing string
+
+// The timings. Early means on an earlier day than the deadline's.
+const (
+	Early  Timing = "early"
+	InTime Timing = "on_time"
+	Late   Timing = "late"
+)
+
+// Timing grades the work's ending, or else the moment that the state describes. It is empty if that isn't known.
+func (s State) Timing(zone *time.Location) Timing {
+	due := cmp.Or(s.FirstDue, s.Due)
+	day := func(ms int64) string { return time.UnixMilli(ms).In(zone).Format(time.DateOnly) }
+	switch {
+	case s.Late:
+		return Late
+	case due == nil || s.Ended == nil && !s.Open():
+		return ""
+	case day(*cmp.Or(s.Ended, &s.atMS)) < day(*due):
+		return Early
+	}
+	return InTime
+}
+
 // At returns how a record stood at a moment, without what is dated later.
 func At(c *schema.Collection, values map[string]any, ms int64) State { return judge(c, values, ms, ms) }
 
@@ -75,7 +103,7 @@ func Stored(c *schema.Collection, values map[string]any) State { return Now(c, v
 
 // judge takes into account what is dated up to knownMS, and compares the deadlines of open work with nowMS.
 func judge(c *schema.Collection, record map[string]any, knownMS, nowMS int64) (s State) {
-	if c.KPI == nil {
+	if s.atMS = nowMS; c.KPI == nil {
 		return s
 	}
 	known := func(ms *int64) *int64 {

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/base/officestatus"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
@@ -196,6 +197,9 @@ func (h Handlers) rowBehind(ctx context.Context, hit figures.Hit) (leaderRow, er
 		for _, flag := range v.Flags {
 			row.Why = append(row.Why, payload.Label(flag.Message))
 		}
+	}
+	if facts.Stored(c, v.Values).Reopened != nil { // Its status may then be that of a later month.
+		row.Why = append(row.Why, payload.Label{VI: "đã từng mở lại", EN: "has been reopened"})
 	}
 	if extended := h.firstDeadline(c, v); extended != nil {
 		row.Why = append(row.Why, extended...)

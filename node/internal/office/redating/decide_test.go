@@ -11,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/due"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/base/steplog"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/feature/visible"
@@ -53,7 +54,7 @@ func TestLateDossierCountsAsLateAndStaysSigned(t *testing.T) {
 	m.expect(v, "NgayThuPhi", "2026-11-26 10:30")
 	equal(t, "steps", m.steps(v), "[submit 2026-11-26 10:30 sign 2026-11-26 10:30]")
 	now := m.get(v)
-	equal(t, "late", finishedLate(c, now.Values), true)
+	equal(t, "late", facts.Stored(c, now.Values).Late, true)
 	equal(t, "signed", c.SignedFingerprint(now.Values), c.Fingerprint(now.Values))
 	equal(t, "number", now.Values["MaHoSo"], v.Values["MaHoSo"])
 

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/base/roster"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/scores/formula"
@@ -215,7 +216,7 @@ func (r *reading) line(ctx context.Context, caller route.Caller, officer string,
 	c, v := p.register, p.record
 	line.Kind, line.SelfSet = &p.label, p.setBy(r.staff, officer)
 	line.Handovers = r.handoversFrom(p, officer)
-	isLate := p.FirstDue < min(r.span.To, cmp.Or(p.Ended, r.span.To))
+	isLate := p.FirstDue != 0 && facts.At(c, v.Values, r.span.To).Late
 	line.Waited = isLate && e.Delays == 0 && p.Waits.Deadline(p.FirstDue, 0) > p.FirstDue
 	if c.IsSecret(v.Values) || c.Working().Field != "" { // Only such records are kept from some officers.
 		if _, err := caller.Records.Get(ctx, c.ID, v.ID); err != nil {

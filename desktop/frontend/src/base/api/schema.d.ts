@@ -7434,6 +7434,11 @@ export interface components {
             title: string;
             /** Format: int64 */
             total: number;
+            /**
+             * Format: int64
+             * @description Ended, with a result that awaits the citizen.
+             */
+            uncollected?: number;
             /** Format: int64 */
             unfinished: number;
             /**
@@ -12359,6 +12364,8 @@ export interface components {
             next?: boolean;
             /** @description The fields that it may be given values for. */
             offers: string[];
+            /** @description How the record counts if the step reopens it. */
+            reopening?: components["schemas"]["Label"];
             /** @description The form to print with it; empty: none. */
             slip: string;
             /** @description What it writes into the fields that it offers, unless something else is said; null: nothing. */
@@ -13055,6 +13062,11 @@ export interface components {
             due?: components["schemas"]["DueState"];
             /** @description It was deleted by someone who hadn't seen all of it; it is in no list. */
             edited?: boolean;
+            /**
+             * @description How it last ended. Not in lists.
+             * @enum {string}
+             */
+            ended?: "early" | "on_time" | "late";
             /** @description Fields that were erased for good, and take no value again. */
             erased?: string[];
             /** @description Its scans and other files, by name. Not in lists; absent where its register keeps none. */
@@ -13077,6 +13089,8 @@ export interface components {
             printed?: components["schemas"]["PrintedSlip"][];
             /** @description How much of what came from it is done. In lists that ask for it. */
             progress?: components["schemas"]["LinkProgress"];
+            /** @description A value that would reopen it. Not in lists. */
+            reopening?: components["schemas"]["Reopening"];
             /** @description What waits for a leader. Not in lists. */
             requests?: components["schemas"]["PendingRequest"][];
             /** @description Only a few may see it. */
@@ -13700,6 +13714,14 @@ export interface components {
             partial: boolean;
             /** Format: int64 */
             total: number;
+        };
+        Reopening: {
+            /** @description The values with which it does so. */
+            codes: string[];
+            /** @description The field that reopens the record. */
+            field: string;
+            /** @description How the record would then count. */
+            says: components["schemas"]["Label"];
         };
         Replaced: {
             /**
@@ -15850,6 +15872,11 @@ export interface components {
             note?: string;
             /** @description The name of the officer or the program that took it. */
             officer: string;
+            /**
+             * @description By the first deadline; only in steps.
+             * @enum {string}
+             */
+            timing?: "early" | "on_time" | "late";
             /** @description The name of the officer to whom it gave the record. */
             to?: string;
         };
@@ -16490,6 +16517,11 @@ export interface components {
             title: string;
             /** Format: int64 */
             total: number;
+            /**
+             * Format: int64
+             * @description Ended, with a result that awaits the citizen.
+             */
+            uncollected?: number;
             /** Format: int64 */
             unfinished: number;
             /** Format: int64 */

@@ -44,6 +44,18 @@ it("doesn't say that a document is issued when it has only asked for its number"
 
 const words = (text: string) => ({ vi: text, en: text })
 
+it('says how reopened work counts before it takes the step', async () => {
+  const reopening = words('Hạn cũ giữ nguyên.')
+  const move: Move = { id: 'reopen', label: words('Mở lại'), asks: [], offers: [], values: {}, slip: '', reopening }
+  const taken = vi.fn(() => Promise.resolve(boat()))
+  await draw(<NextSteps schema={schema} collection={boats} record={boat({}, { moves: [move] })} />, {
+    api: fakeApi({ move: taken }),
+  })
+  await userEvent.click(screen.getByRole('button', { name: 'Mở lại' }))
+  await screen.findByText(reopening.vi)
+  expect(taken).not.toHaveBeenCalled()
+})
+
 /** Types a date into a button's dialog, and expects one warning before the save. */
 async function expectOneWarning(button: string, name: string, typed: string, warning: RegExp, save: unknown) {
   await userEvent.click(await screen.findByRole('button', { name: button }))

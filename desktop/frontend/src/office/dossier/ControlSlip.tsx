@@ -7,13 +7,13 @@ import { dotted } from '../../base/format/text'
 import { pick, useWords, type Language, type Translate } from '../../base/i18n'
 import { findField } from '../../base/schema/fields'
 import { PrintOnce, Sheet } from '../../base/ui/Paper'
-import { fields, isDropped, momentOf, moves, punctuality, textOf, type DossierProps } from './dossier'
+import { fields, isDropped, momentOf, moves, textOf, type DossierProps } from './dossier'
 import css from './dossier.module.css'
 import { fieldsTexts } from '../../feature/fields/texts'
 import { dossierTexts } from './texts'
 
 /** An empty name is written in by hand. */
-type Handover = { from: string; to: string; atMs: number | null; note: string; judged: boolean }
+type Handover = { from: string; to: string; atMs: number | null; note: string; timing?: Rec['ended'] }
 
 const columns = ['parties', 'time', 'giverSigns', 'receiverSigns', 'result', 'note'] as const
 
@@ -36,13 +36,9 @@ export function ControlSlip({ schema, collection, record, onPrinted }: DossierPr
     ['partner', null],
   ] as const
   const rows = handovers(record, t, language)
-  const blank: Handover = { from: '', to: '', atMs: null, note: '', judged: false }
+  const blank: Handover = { from: '', to: '', atMs: null, note: '' }
   const open = !isDropped(record) && momentOf(record, fields.handedOver) === null
   const blanks = Array.from({ length: open ? Math.max(1, rowsAtLeast - rows.length) : 0 }, () => blank)
-  const result = ({ atMs, judged }: Handover) => {
-    const word = atMs !== null && judged ? punctuality(record, atMs) : null
-    return word && t(`dossier.control.${word}`)
-  }
   return (
     <PrintOnce onPrinted={onPrinted}>
       <Sheet title={t('dossier.control.title')} below={t('dossier.control.book')}>
@@ -72,7 +68,7 @@ export function ControlSlip({ schema, collection, record, onPrinted }: DossierPr
                 <td>{row.atMs !== null && showStoredMoment(row.atMs)}</td>
                 <td />
                 <td />
-                <td>{result(row)}</td>
+                <td>{row.timing && t(`dossier.control.${row.timing}`)}</td>
                 <td>{row.note}</td>
               </tr>
             ))}
@@ -94,13 +90,12 @@ function handovers(record: Rec, t: Translate<typeof dossierTexts>, language: Lan
     to: record.printed?.findLast(({ form }) => form === 'receipt')?.by ?? receiver?.officer ?? '',
     atMs: momentOf(record, fields.received),
     note: t('dossier.stage.received'),
-    judged: false,
   }
   const between = steps.flatMap((step, i) => {
     if (step.to === undefined && !handing.includes(step.move)) return []
     const following = steps.slice(i + 1).find(({ officer }) => officer !== step.officer)
     const note = [step.to === undefined && pick(step.label, language), step.note].filter(Boolean).join(': ')
-    return [{ from: step.officer, to: step.to ?? following?.officer ?? '', atMs: step.at_ms, note, judged: true }]
+    return [{ from: step.officer, to: step.to ?? following?.officer ?? '', atMs: step.at_ms, note, timing: step.timing }]
   })
   const handedOver = momentOf(record, fields.handedOver)
   if (handedOver === null) return [reception, ...between]
@@ -112,7 +107,7 @@ function handovers(record: Rec, t: Translate<typeof dossierTexts>, language: Lan
     to,
     atMs: handedOver,
     note: t('dossier.stage.handOver'),
-    judged,
+    timing: judged ? record.ended : undefined,
   }
   return [reception, ...between, last]
 }

@@ -17,7 +17,7 @@ import { paths } from '../../base/ui/router'
 import type { FeeFields } from '../reception/payment'
 import { boat, boats, schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
-import { fields, papersOf, punctuality, statuses } from './dossier'
+import { fields, papersOf, statuses } from './dossier'
 import { DossierPage } from './DossierPage'
 import type { FakeApi } from '../../testkit/calls'
 
@@ -236,15 +236,15 @@ it('tells the history in sentences', async () => {
     await screen.findByText(sentence)
 })
 
-it('prints a control slip with a row for each handover, judged by the first promise', async () => {
+it('prints a control slip with a row for each handover, as the node has judged it', async () => {
   const print = vi.spyOn(window, 'print').mockImplementation(() => undefined)
   const steps = [
-    step('assign', 'Phân công', 'Hoa', { to: 'Sơn' }),
+    step('assign', 'Phân công', 'Hoa', { to: 'Sơn', timing: 'early' }),
     step('process', 'Nhận xử lý', 'Sơn'),
-    step('submit', 'Trình ký', 'Sơn'),
-    step('sign', 'Ký duyệt', 'Páo', { at_ms: Date.parse('2026-11-26T03:00:00Z') }),
+    step('submit', 'Trình ký', 'Sơn', { timing: 'early' }),
+    step('sign', 'Ký duyệt', 'Páo', { at_ms: Date.parse('2026-11-26T03:00:00Z'), timing: 'late' }),
   ]
-  const record = dossier({ [fields.firstDue]: '2026-11-25T10:00:00Z', [fields.due]: '2026-11-30T10:00:00Z' }, { steps })
+  const record = dossier({ [fields.due]: '2026-11-30T10:00:00Z' }, { steps })
   await open(record)
   await userEvent.click(screen.getByRole('button', { name: 'In phiếu' }))
   await userEvent.click(await screen.findByRole('menuitem', { name: /Phiếu kiểm soát/ }))
@@ -254,7 +254,6 @@ it('prints a control slip with a row for each handover, judged by the first prom
     '1. Giao: Sơn2. Nhận: Páo23/11/2026 10:00Trước hạnTrình ký',
     '1. Giao: Páo2. Nhận: 26/11/2026 10:00Quá hạnKý duyệt',
   ])
-  expect(punctuality(record, Date.parse('2026-11-25T09:00:00Z'))).toBe('onTime')
 })
 
 it.each([

@@ -1,6 +1,5 @@
 // What the dossier's page reads from a record, by the names of the built-in pack.
 import type { CollectionProps, Move, Rec } from '../../base/api/types'
-import { officeDay } from '../../base/format/time'
 import { fields as atReception } from '../reception/state'
 import { textIn } from '../../base/schema/fields'
 
@@ -15,7 +14,6 @@ export const fields = {
   holder: 'GiaoCho',
   department: 'BoPhan',
   phone: 'SoDienThoai',
-  firstDue: 'HenTraLanDau',
   papersAsked: 'NgayYeuCauBoSung',
   papersComplete: 'NgayDuGiayTo',
   finished: 'NgayKetThucXuLy',
@@ -76,15 +74,6 @@ export function papersOf(record: Rec): { missing: string[]; received: string[] }
   return came
     ? { missing: [], received: [...new Set([...received, ...listed])] }
     : { missing: listed, received: received.filter((paper) => !listed.includes(paper)) }
-}
-
-/** How a moment stands to the date that was promised first. Early is any day before that date. */
-export function punctuality(record: Rec, atMs: number): 'early' | 'onTime' | 'late' | null {
-  const due = momentOf(record, fields.firstDue) ?? momentOf(record, fields.due)
-  if (due === null) return null
-  if (officeDay(atMs) < officeDay(due)) return 'early'
-  const wholeDay = officeDay(due - 1) !== officeDay(due) // a deadline of 00:00 ends with its day
-  return atMs <= due || (wholeDay && officeDay(atMs) === officeDay(due)) ? 'onTime' : 'late'
 }
 
 /** Matches the end of a written deadline that stands for its whole day. */

@@ -100,7 +100,7 @@ export default {
       giver: '1. From',
       receiver: '2. To',
       early: 'Early',
-      onTime: 'On time',
+      on_time: 'On time',
       late: 'Late',
     },
   },

@@ -100,7 +100,7 @@ export const dossierTexts = defineTexts({
       giver: '1. Giao',
       receiver: '2. Nhận',
       early: 'Trước hạn',
-      onTime: 'Đúng hạn',
+      on_time: 'Đúng hạn',
       late: 'Quá hạn',
     },
   },

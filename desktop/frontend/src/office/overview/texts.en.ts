@@ -43,7 +43,7 @@ export default {
     everyRegister: 'in all registers',
     unfold: 'Show details ({{n}} {{n, plural(one: figure; other: figures)}})',
     fold: 'Hide details',
-    noOverdue: 'Nothing is overdue.',
+    noOverdue: 'Nothing is past its first deadline.',
     nobody: 'unassigned',
     secret: 'Restricted',
     meeting: 'Meeting room',

@@ -37,7 +37,7 @@ export const overviewTexts = defineTexts({
     everyRegister: 'trong mọi sổ',
     unfold: 'Xem chi tiết ({{n}} chỉ số)',
     fold: 'Thu gọn',
-    noOverdue: 'Không có việc nào quá hạn.',
+    noOverdue: 'Không có việc nào quá hạn ban đầu.',
     nobody: 'chưa giao người',
     secret: 'Nội dung hạn chế người xem',
     meeting: 'Họp giao ban',

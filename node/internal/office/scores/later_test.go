@@ -1,0 +1,39 @@
+package scores
+
+import (
+	"testing"
+
+	"github.com/vungxa/vungxa/node/internal/base/facts"
+	"github.com/vungxa/vungxa/node/internal/base/facts/steps"
+	"github.com/vungxa/vungxa/node/internal/testkit"
+)
+
+func TestAskingForPapersOnOverdueWorkRaisesNoScore(t *testing.T) {
+	m := newScoringOffice(t)
+	m.goTo(2)
+	id := m.node.Create("dossiers", values{
+		"MaTTHC": "1.001193", "ChuHoSo": "Thử", "NgayTiepNhan": day(2), "NgayHenTra": day(4), "TrangThaiHoSo": "4",
+		"GiaoCho": "son",
+	})
+	m.goTo(35)
+	m.step("son", "dossiers", id, values{"TrangThaiHoSo": "5", "NgayYeuCauBoSung": day(35)},
+		steps.Step{Move: "papers-missing"})
+	for _, month := range []string{december, "2027-01"} {
+		testkit.Equal(t, month, string(m.sheetIn(month, "son").Lines[0].Outcome), "overdue")
+	}
+}
+
+func TestReopenedWorkStaysWithTheOfficerWhoEndedIt(t *testing.T) {
+	m := newScoringOffice(t)
+	m.goTo(4)
+	id := m.task("lan", "DC.05", 1, 5, 4)
+	m.goTo(35)
+	c, _ := m.Pack().Collection("tasks")
+	change := values{"TrangThai": "doing", "NgayXong": nil, "Han": day(40)}
+	testkit.Check(t, facts.Reopen(c, testkit.Must(m.node.Get(t.Context(), c.ID, id)).Values, change, day(35)))
+	m.step("chair", c.ID, id, change, steps.Step{Move: "return"})
+	m.step("chair", c.ID, id, values{"NguoiLam": "son"}, steps.Step{Move: "assign", To: "son"})
+	m.goTo(45)
+	testkit.Equal(t, "December", counts(m.table("head", december)), "[head 0 0 0 0][lan 1 1 0 0][son 0 0 0 0]")
+	testkit.Equal(t, "January", string(m.sheetIn("2027-01", "son").Lines[0].Outcome), "overdue")
+}
