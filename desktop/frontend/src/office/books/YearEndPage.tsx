@@ -76,7 +76,13 @@ function Books({ year, books, machines, leads, over }: YearEnd & { year: number 
       id: 'book',
       header: t('books.book'),
       cell: ({ register, title }) => <Link to={booksPaths.book(register, year)}>{title}</Link>,
-      detail: ({ unfinished, uncollected = 0 }) => [unfinished > 0 && t('books.unfinished', { n: unfinished }), uncollected > 0 && t('books.uncollected', { n: uncollected })].filter(Boolean).join(' '),
+      detail: ({ unfinished, uncollected = 0 }) =>
+        [
+          unfinished > 0 && t('books.unfinished', { n: unfinished }),
+          uncollected > 0 && t('books.uncollected', { n: uncollected }),
+        ]
+          .filter(Boolean)
+          .join(' '),
     },
     { id: 'total', header: t('books.entries'), kind: 'number', value: ({ total }) => total },
     { id: 'state', header: t('books.action.close'), kind: 'badge', cell: state },

@@ -95,7 +95,9 @@ function handovers(record: Rec, t: Translate<typeof dossierTexts>, language: Lan
     if (step.to === undefined && !handing.includes(step.move)) return []
     const following = steps.slice(i + 1).find(({ officer }) => officer !== step.officer)
     const note = [step.to === undefined && pick(step.label, language), step.note].filter(Boolean).join(': ')
-    return [{ from: step.officer, to: step.to ?? following?.officer ?? '', atMs: step.at_ms, note, timing: step.timing }]
+    return [
+      { from: step.officer, to: step.to ?? following?.officer ?? '', atMs: step.at_ms, note, timing: step.timing },
+    ]
   })
   const handedOver = momentOf(record, fields.handedOver)
   if (handedOver === null) return [reception, ...between]
