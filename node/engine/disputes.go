@@ -5,6 +5,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/internal/base/disputes"
+	"github.com/vungxa/vungxa/node/internal/base/feebook"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -110,7 +111,7 @@ func (x *reader) wasMerged() bool {
 	return false
 }
 
-// dependsOnPast reports whether repeats or disputes may make a record's reading depend on its superseded writes.
+// dependsOnPast reports whether repeats, disputes or fees may make a record's reading depend on its superseded writes.
 func (e *Engine) dependsOnPast(r *crdt.Record) bool {
 	for _, cell := range r.Cells {
 		if len(cell.Writes) > 1 {
@@ -118,7 +119,7 @@ func (e *Engine) dependsOnPast(r *crdt.Record) bool {
 		}
 	}
 	c, known := e.cfg.Pack.Collection(r.Collection)
-	return known && c.Frozen != nil || mayHaveRepeats(r)
+	return known && (c.Frozen != nil || c.Fee != nil && !feebook.IsPlain(c, r)) || mayHaveRepeats(r)
 }
 
 // completeNumber adds to a save that chooses a record's consecutive number the date and the series that came with it.

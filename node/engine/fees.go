@@ -20,14 +20,32 @@ func (e *Engine) FeeBook(c *schema.Collection, id crdt.RecordID) (book feebook.B
 		}
 		x := e.reader(tx, r, e.authorities())
 		amended = !feebook.IsPlain(c, r)
-		book = feebook.Read(c, func(f *schema.Field) []feebook.Write { return x.decodedWrites(f, amended) })
-		if is, _ := x.existence(); is == crdt.Deleted {
-			deletion := shown.DeletionOf(r)
-			book.Delete(feebook.Origin{By: deletion.Officer, SavedMS: deletion.AtMS})
-		}
+		book = x.feeBook(c, amended)
 		return x.err
 	})
 	return book, amended, err
+}
+
+func (x *reader) feeBook(c *schema.Collection, amended bool) feebook.Book {
+	book := feebook.Read(c, func(f *schema.Field) []feebook.Write { return x.decodedWrites(f, amended) })
+	if is, _ := x.existence(); is == crdt.Deleted {
+		deletion := shown.DeletionOf(x.record)
+		book.Delete(feebook.Origin{By: deletion.Officer, SavedMS: deletion.AtMS})
+	}
+	return book
+}
+
+// paid returns the money of a record whose values have been read. A deleted record may have some, as in the cash.
+func (x *reader) paid(v *reading) feebook.Money {
+	switch c := v.Collection; {
+	case c.Fee == nil:
+		return nil
+	case feebook.IsPlain(c, x.record):
+		return feebook.PlainMoney(c, v.Values)
+	case v.Shown(), v.Existence == crdt.Deleted, v.Existence == crdt.EditedAfter:
+		return x.feeBook(c, true).Money(c)
+	}
+	return nil
 }
 
 // AmendedFees returns the records that [Engine.FeeBook] reports as amended. It reads the whole register, and leaves

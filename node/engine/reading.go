@@ -52,6 +52,7 @@ func (x *reader) reading(c *schema.Collection) reading {
 	v.Values = make(map[string]any, len(x.record.Cells))
 	v.Existence, _ = x.existence()
 	if !v.Shown() {
+		v.Paid = x.paid(&v)
 		return v
 	}
 	for _, f := range c.Fields {
@@ -65,6 +66,7 @@ func (x *reader) reading(c *schema.Collection) reading {
 	}
 	v.Flags = c.Flags(v.Values)
 	x.readDisputes(&v)
+	v.Paid = x.paid(&v)
 	return v
 }
 

@@ -8,6 +8,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/disputes"
+	"github.com/vungxa/vungxa/node/internal/base/feebook"
 	"github.com/vungxa/vungxa/node/internal/base/savetime"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/ticks"
@@ -43,6 +44,8 @@ type View struct {
 	CreatedUncertain, UpdatedUncertain bool
 	// Disputes are the decisions that exclude each other. Only Get fills in their sides.
 	Disputes []disputes.Dispute
+	// Paid is what was paid and refunded, as the cash counts it. The fee's own field only says what was charged.
+	Paid feebook.Money `json:"-"`
 	// Timeline says what became of steps that were taken apart. Only a whole view has it.
 	Timeline disputes.Timeline `json:"-"`
 }

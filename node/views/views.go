@@ -15,6 +15,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node/internal/base/disputes"
+	"github.com/vungxa/vungxa/node/internal/base/feebook"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
 )
@@ -56,6 +57,7 @@ type Record struct {
 	Hides       bool           // it has a write that a checkpoint hides
 
 	Disputes []disputes.Dispute // without their sides
+	Paid     feebook.Money      // what was paid and refunded, as the cash counts it; even a deleted record may have some
 }
 
 // Shown reports whether the record exists: its creation has arrived, and it isn't deleted.

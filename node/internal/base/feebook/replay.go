@@ -143,8 +143,12 @@ func (r *replay) bookPayments(by Origin, isChoice bool) {
 
 // sameCash reports whether two entries count for the same officer and day.
 func (r *replay) sameCash(a, b Entry) bool {
-	day := func(e Entry) string { return time.UnixMilli(e.AtMS).In(r.c.Zone()).Format(time.DateOnly) }
-	return a.Officer == b.Officer && day(a) == day(b)
+	return a.Officer == b.Officer && sameDay(r.c, a.AtMS, b.AtMS)
+}
+
+func sameDay(c *schema.Collection, aMS, bMS int64) bool {
+	day := func(ms int64) string { return time.UnixMilli(ms).In(c.Zone()).Format(time.DateOnly) }
+	return day(aMS) == day(bMS)
 }
 
 // book adds the entries of a new line in the list of refunds.
