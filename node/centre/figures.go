@@ -7,6 +7,7 @@ package centre
 
 import (
 	"context"
+	_ "embed"
 	"encoding/json"
 	"maps"
 	"slices"
@@ -65,6 +66,25 @@ type statement struct {
 	Unsent      int    `json:"unsent"`      // saves that haven't reached the province
 	Single      bool   `json:"single"`      // each of those changes at most one record
 	Definitions string `json:"definitions"` // a digest of the figures' definitions
+
+	// counts has that digest, and then the IDs of the counts that the province sends. It is stored in a field of its
+	// own, so that it travels only when it changes.
+	counts string
+}
+
+// firstCounts are those that release 1.0.0 sends, which doesn't name them.
+//
+//go:embed counts-1.0.0.txt
+var firstCounts string
+
+// lacks returns the IDs of a pack's counts that the province doesn't send.
+func (s statement) lacks(pack *schema.Pack) []string {
+	named, current := strings.CutPrefix(s.counts, s.Definitions+" ")
+	if !current { // A province that has gone back to 1.0.0 leaves the field as it was.
+		named = firstCounts
+	}
+	sent := strings.Fields(named)
+	return slices.DeleteFunc(figures.CountIDs(pack), func(id string) bool { return slices.Contains(sent, id) })
 }
 
 // SendFigures saves the daily sums that differ from those already sent, and then a statement of what they cover.
@@ -93,6 +113,9 @@ func (p *Post) SendFigures(ctx context.Context) error {
 		return err
 	}
 	values := map[string]any{"Tinh": p.Province.Name, "NoiDung": string(b)}
+	if last.counts != said.counts {
+		values["CacChiSo"] = said.counts
+	}
 	return p.save(ctx, append(changes, engine.Change{Collection: covers, Key: p.Province.Code, Values: values}))
 }
 
@@ -112,6 +135,7 @@ func (p *Post) statement() (s statement, err error) {
 	}
 	s.Cover, s.Unsent, s.Single = desk.Cover()
 	s.Definitions = figures.Definitions(p.Pack())
+	s.counts = s.Definitions + " " + strings.Join(figures.CountIDs(p.Pack()), " ")
 	return s, nil
 }
 
@@ -162,7 +186,7 @@ func (p *Post) save(ctx context.Context, changes []engine.Change) error {
 func statements(in overview.Records) (map[string]statement, error) {
 	all := map[string]statement{}
 	return all, in.EachPlaced(covers, func(r engine.Placed) error {
-		var s statement
+		s := statement{counts: fields.Text("CacChiSo").Get(r.Values)}
 		if text := fields.Text("NoiDung").Get(r.Values); json.Unmarshal([]byte(text), &s) == nil {
 			all[codeOf(r.Scope)] = s
 		}
@@ -182,6 +206,9 @@ func Provinces(in overview.Records, pack *schema.Pack, connected map[string]bool
 		m := overview.Machine{Name: name, Commune: code, Office: name}
 		if s, ok := said[code]; ok {
 			s.AsOfMS, s.Provinces, s.Differs = min(s.AsOfMS, now.UnixMilli()), 1, s.Definitions != own
+			if s.Differs {
+				m.Lacks = strings.Join(s.lacks(pack), " ")
+			}
 			if s.Joined < s.Heard { // An earlier release doesn't say how many have joined.
 				s.Outdated = 1
 			}

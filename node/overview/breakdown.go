@@ -69,8 +69,12 @@ func (d *Desk) splitBy(q figures.Query, by string, keys ...string) (figures.Quer
 // locate splits a change by the query's dimension. Without one, a server splits by commune, and an office by the
 // dimension in which a part stands out most. It returns nil if the change can't be split.
 func (d *Desk) locate(ctx context.Context, q figures.Query, f *schema.Figure) (*Breakdown, error) {
-	before := figures.Query{Range: d.before(q.Range), Scopes: q.Scopes}
-	if early, err := d.predatesRecords(before); early || err != nil {
+	before := figures.Query{Range: d.before(q.Range), Scopes: q.Scopes, Lacking: q.Lacking}
+	isUnknown := func(q figures.Query) (bool, error) {
+		values, err := d.Figures.Values(ctx, q, f.ID)
+		return err == nil && values[0].State == formula.Unknown, err
+	}
+	if unknown, err := isUnknown(before); unknown || err != nil {
 		return nil, err
 	}
 	earlier := pastPeriods
@@ -89,9 +93,9 @@ func (d *Desk) locate(ctx context.Context, q figures.Query, f *schema.Figure) (*
 			part := &b.Parts[i]
 			d.nameCommune(&part.Unit)
 			members := d.Pack.Successors.Communes.Members(part.Key)
-			if early, err := d.predatesRecords(d.Within(before, members)); err != nil {
+			if unknown, err := isUnknown(d.Within(before, members)); err != nil {
 				return nil, err
-			} else if early {
+			} else if unknown {
 				part.Before = AmountOf(formula.Value{State: formula.Unknown})
 			}
 		}

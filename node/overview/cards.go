@@ -3,7 +3,6 @@ package overview
 import (
 	"cmp"
 	"context"
-	"maps"
 	"slices"
 
 	"github.com/vungxa/vungxa/kpi/formula"
@@ -58,6 +57,12 @@ func (d *Desk) frame(ctx context.Context, q figures.Query, ids ...string) (Frame
 		f.Periods = append(f.Periods, PeriodOf(d.earlierPeriod(q.Range, -n)))
 	}
 	var err error
+	if f.Reach.RecordsBegin, err = d.Figures.RecordsBegin(q); err != nil {
+		return f, err
+	}
+	if f.Reach.NoChannel, err = d.noChannel(ctx, q, ids); err != nil {
+		return f, err
+	}
 	if f.Reach.PortalListMS, err = d.portalListMS(q, ids); err != nil || d.Undecided == nil {
 		return f, err
 	}
@@ -68,6 +73,19 @@ func (d *Desk) frame(ctx context.Context, q figures.Query, ids ...string) (Frame
 	counted, err := d.Figures.Among(q, records, ids...)
 	f.Reach.Undecided = len(counted)
 	return f, err
+}
+
+// noChannel returns how many dossiers the share online leaves out, if that is among some figures.
+func (d *Desk) noChannel(ctx context.Context, q figures.Query, ids []string) (int, error) {
+	const id = "dossiers.no_channel"
+	if _, defined := d.Pack.Figure(id); !defined || !slices.Contains(ids, "dossiers.online_share") {
+		return 0, nil
+	}
+	values, err := d.Figures.Values(ctx, q, id)
+	if err != nil {
+		return 0, err
+	}
+	return int(values[0].N), nil
 }
 
 // before returns the previous period, shortened to the days elapsed in r, so that a partial month isn't compared with a
@@ -88,20 +106,10 @@ func (d *Desk) earlierPeriod(r tally.Range, n int) tally.Range {
 func (d *Desk) Values(ctx context.Context, q figures.Query, r tally.Range, ids ...string) ([]formula.Value, error) {
 	q.Range = r
 	values, err := d.Figures.Values(ctx, q, ids...)
-	if err != nil {
-		return nil, err
-	}
-	early, err := d.predatesRecords(q)
-	if early || d.unknown(q) {
+	if d.unknown(q) {
 		clear(values)
 	}
 	return values, err
-}
-
-// predatesRecords reports whether a query's period ended before its communes' first dated record in any register. From
-// then on, an empty register counts as zero.
-func (d *Desk) predatesRecords(q figures.Query) (bool, error) {
-	return d.Figures.Predates(q, slices.Collect(maps.Keys(d.Pack.Counted))...)
 }
 
 func (d *Desk) cards(ctx context.Context, q figures.Query, ids ...string) ([]Card, error) {

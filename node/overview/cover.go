@@ -16,7 +16,7 @@ type Cover struct {
 	Behind    int    `json:"behind" doc:"Of those heard from, communes whose figures their province calls incomplete."`
 	SinceMS   int64  `json:"since_ms" doc:"When the longest silent of those was last heard from; 0: not known."`
 	Unread    uint64 `json:"unread" doc:"Damaged records, which are in no figure."`
-	Differs   bool   `json:"differs" doc:"The province's pack defines its counts otherwise than the centre's."`
+	Differs   bool   `json:"differs" doc:"The province's release or pack counts otherwise than the centre's."`
 
 	Joined   int `json:"joined,omitempty" doc:"Communes that have joined, in the provinces that aren't outdated."`
 	Complete int `json:"complete,omitempty" doc:"Those of them that their province's own overview calls complete."`

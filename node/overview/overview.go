@@ -128,6 +128,12 @@ func (d *Desk) Within(q figures.Query, communes []string) figures.Query {
 			q.UnsentIn[scopePrefix+m.Commune] += n
 		}
 	}
+	q.Lacking = map[string][]string{}
+	for _, m := range d.machines {
+		for id := range strings.FieldsSeq(m.Lacks) {
+			q.Lacking[id] = append(q.Lacking[id], scopePrefix+m.Commune)
+		}
+	}
 	q.Unbounded = slices.ContainsFunc(reach.Missing, func(m Machine) bool { return orZero(m.Unsent) > 0 && !m.Single })
 	return d.groupHamlets(q)
 }

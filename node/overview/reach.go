@@ -26,6 +26,8 @@ type Machine struct {
 	Laptop    bool   `json:"-"`
 	// CompleteMS is the moment before which all of its saves are here, as far as anyone can tell; 0 if there is none.
 	CompleteMS int64 `json:"-"`
+	// Lacks has, at the centre, the IDs of the counts that a province doesn't send, with spaces between them.
+	Lacks string `json:"-"`
 }
 
 // Reach describes how complete the data behind some figures is: which machines and saves are missing.
@@ -41,6 +43,9 @@ type Reach struct {
 	Mergers []node.Text `json:"mergers,omitempty" doc:"Mergers by which the figures are grouped, in earlier periods too."`
 
 	Undecided int `json:"undecided,omitempty" doc:"Counted records that wait for a decision; in a set or one figure."`
+
+	NoChannel    int    `json:"no_channel,omitempty" doc:"Dossiers without a channel, which the share online leaves out."`
+	RecordsBegin string `json:"records_begin,omitempty" doc:"The period is unknown before this day of the first record."`
 
 	PortalListMS int64 `json:"portal_list_ms,omitempty" doc:"The latest event in the portal's last imported list."`
 }

@@ -155,6 +155,12 @@ func (c *console) frame(f overview.Frame) {
 		c.say("Số liệu của %d tỉnh, gồm %d trên %d xã, trong đó %d xã chưa gửi đủ; cũ nhất tính tới %s.", "Provinces: %d, covering %d of %d communes, of which %d are behind; the oldest figures are as of %s.",
 			cover.Provinces, cover.Heard, cover.Communes, cover.Behind, c.when(cover.AsOfMS))
 	}
+	if cover := f.Reach.Cover; cover != nil && cover.Differs {
+		c.say("Có tỉnh định nghĩa chỉ số khác với trung ương.", "A province defines figures otherwise than the centre.")
+	}
+	if day := f.Reach.RecordsBegin; day != "" {
+		c.say("Chưa có số liệu của thời gian trước %s.", "Nothing is known of the time before %s.", day)
+	}
 	for _, m := range f.Reach.Missing {
 		heard, unsent := "?", "?"
 		if m.HeardMS != nil {

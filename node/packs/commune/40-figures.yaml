@@ -133,9 +133,15 @@ figures:
   - {id: online, of: [dossiers], label: {vi: nộp trực tuyến, en: submitted online}, at: received, where: KenhThucHien == "2",
      public: {vi: "Số hồ sơ tiếp nhận trong tháng được nộp trực tuyến.",
        en: "How many of the month's new dossiers were submitted online."}}
-  - {id: online_share, of: [dossiers], label: {vi: tỷ lệ trực tuyến, en: share online}, value: "share(online, received)", rows: online, unit: percent, better: high,
-     public: {vi: "Phần trăm hồ sơ nộp trực tuyến, trong số hồ sơ tiếp nhận trong tháng.",
-       en: "The percentage of the month's new dossiers that were submitted online."}}
+  - {id: with_channel, of: [dossiers], label: {vi: đã rõ kênh nộp, en: with a known channel}, at: received,
+     where: has(KenhThucHien),
+     public: {vi: "Số hồ sơ tiếp nhận trong tháng có ghi nộp trực tiếp, trực tuyến hay qua bưu chính.",
+       en: "How many of the month's new dossiers are known to have come in person, online or by post."}}
+  - {id: no_channel, of: [dossiers], rare: true, label: {vi: chưa rõ kênh nộp, en: channel unknown}, at: received,
+     where: "!has(KenhThucHien)", mend: [KenhThucHien]}
+  - {id: online_share, of: [dossiers], label: {vi: tỷ lệ trực tuyến, en: share online}, value: "share(online, with_channel)", rows: online, unit: percent, better: high,
+     public: {vi: "Phần trăm hồ sơ nộp trực tuyến, trong số hồ sơ tiếp nhận trong tháng đã rõ kênh nộp.",
+       en: "The percentage submitted online, of the month's new dossiers whose channel is known."}}
   - {id: supplemented, of: [dossiers], rare: true, label: {vi: phải bổ sung, en: asked for more papers}, at: received, where: has(NgayYeuCauBoSung),
      public: {vi: "Số hồ sơ tiếp nhận trong tháng mà xã đã yêu cầu bổ sung giấy tờ.",
        en: "For how many of the month's new dossiers the commune asked for more papers."}}
@@ -159,7 +165,7 @@ figure_sets:
       - label: {vi: Hồ sơ, en: Dossiers}
         figures: [dossiers.received, dossiers.reopened,
           dossiers.resolved, dossiers.open, dossiers.overdue, dossiers.on_time, dossiers.punctual, dossiers.extended, dossiers.days, dossiers.online_share, dossiers.supplement_share,
-          dossiers.withdrawn, dossiers.refused, dossiers.stopped]
+          dossiers.withdrawn, dossiers.refused, dossiers.stopped, dossiers.no_channel]
       - label: {vi: Phản ánh, en: Petitions}
         figures: [petitions.received, petitions.reopened,
           petitions.resolved, petitions.open, petitions.overdue, petitions.on_time, petitions.punctual, petitions.extended, petitions.days, petitions.satisfaction]

@@ -24,8 +24,9 @@ collections:
     fields:
       - {id: 1, name: Tinh, label: {vi: Tỉnh, en: Province}, type: text, sortable: true}
       - {id: 2, name: NoiDung, label: {vi: Nội dung, en: Content}, type: multiline}
+      - {id: 3, name: CacChiSo, label: {vi: Các chỉ số được gửi, en: Counts that are sent}, type: text, max: 8000}
     sections:
-      - {label: {vi: Phạm vi, en: Cover}, fields: [Tinh, NoiDung]}
+      - {label: {vi: Phạm vi, en: Cover}, fields: [Tinh, NoiDung, CacChiSo]}
 
   - id: province_records
     label: {vi: Hồ sơ tỉnh gửi, en: Records sent by provinces}

@@ -136,7 +136,7 @@ func (f *Figures) Answer(month kpi.Month) (Answer, error) {
 func (f *Figures) figuresOf(register *tally.Register, month kpi.Month) kpi.Figures {
 	clock := f.table.Clock()
 	days, err := tally.ParseRange(month.String())
-	if err != nil || days.From > clock.Today() { // Nothing is known of such a month, which is not the same as 0.
+	if err != nil || !f.knows(f.table, days, f.table.Scopes()) {
 		return kpi.Figures{Month: month, Lacking: len(f.of.Scopes)}
 	}
 	var scopes []string

@@ -61,9 +61,21 @@ func counts(p *schema.Pack) []*schema.Figure {
 	})
 }
 
-// Definitions returns a short digest of what a pack counts. Sums with different digests may not be comparable.
+// CountIDs returns the IDs of the counts that [Figures.DailySums] has, unless they are 0.
+func CountIDs(p *schema.Pack) (ids []string) {
+	for _, count := range counts(p) {
+		ids = append(ids, count.ID)
+	}
+	return ids
+}
+
+// countingRules must be raised when the program counts otherwise although no formula has changed.
+const countingRules = 2
+
+// Definitions returns a short digest of what is counted, and how. Sums with different digests may not be comparable.
 func Definitions(p *schema.Pack) string {
 	h := sha256.New()
+	fmt.Fprintln(h, countingRules)
 	for _, count := range counts(p) {
 		fmt.Fprintf(h, "%q %q\n", count.ID, count.Clauses())
 	}

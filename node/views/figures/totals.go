@@ -2,13 +2,15 @@ package figures
 
 import (
 	"context"
+	"slices"
 
 	"github.com/vungxa/vungxa/kpi/formula"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
 // Totals returns the counts that some figures are made of, by ID, for a query's period and scopes. Unlike shares and
-// averages, those of several provinces can be added up. Counts that a province has defined are left out.
+// averages, those of several provinces can be added up. Counts that a province has defined are left out. It returns nil
+// for a period of which nothing is known.
 func (f *Figures) Totals(ctx context.Context, q Query, of []*schema.Figure) (map[string]int64, error) {
 	own := make([]*schema.Figure, len(of))
 	for i, figure := range of { // The table knows only the measures of the pack that it was opened with.
@@ -18,7 +20,7 @@ func (f *Figures) Totals(ctx context.Context, q Query, of []*schema.Figure) (map
 		}
 	}
 	s, err := f.sum(ctx, Query{Range: q.Range, Scopes: q.Scopes}, own)
-	if err != nil {
+	if err != nil || !s.known {
 		return nil, err
 	}
 	totals := map[string]int64{}
@@ -30,9 +32,10 @@ func (f *Figures) Totals(ctx context.Context, q Query, of []*schema.Figure) (map
 	return totals, nil
 }
 
-// FromTotals computes a figure from several results of [Figures.Totals] together. Without any, it is unknown.
+// FromTotals computes a figure from several results of [Figures.Totals] together. If all are nil, it is unknown.
 func FromTotals(figure *schema.Figure, totals []map[string]int64) formula.Value {
-	s := &sums{begun: len(totals) > 0, of: map[*schema.Figure]map[string]int64{}}
+	known := slices.ContainsFunc(totals, func(one map[string]int64) bool { return one != nil })
+	s := &sums{known: known, of: map[*schema.Figure]map[string]int64{}}
 	for _, count := range figure.Counts() {
 		s.of[count] = map[string]int64{}
 		for _, one := range totals {

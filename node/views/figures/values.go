@@ -27,6 +27,8 @@ type Query struct {
 	UnsentIn map[string]int
 	// Unbounded says that one of those saves may change many records, as an import does.
 	Unbounded bool
+	// Lacking has, by a count's ID, the scopes whose provinces don't send it. A sum that includes one is unknown.
+	Lacking map[string][]string
 	// Regroup, unless nil, returns the value of By under which a scope's value is counted. Keys are its results.
 	Regroup func(scope, key string) string
 }
@@ -142,9 +144,10 @@ func (f *Figures) Find(id string) (*schema.Figure, error) {
 // sums are the counts that some figures are made of, by key, all as of one moment.
 type sums struct {
 	Query
-	begun bool
-	of    map[*schema.Figure]map[string]int64
-	fall  map[*schema.Figure]int64 // the most that unsent saves can take from a count
+	known  bool             // whether anything is known of the period
+	lacked []*schema.Figure // the counts that a province doesn't send
+	of     map[*schema.Figure]map[string]int64
+	fall   map[*schema.Figure]int64 // the most that unsent saves can take from a count
 }
 
 func (f *Figures) sum(ctx context.Context, q Query, figures []*schema.Figure) (*sums, error) {
@@ -155,8 +158,11 @@ func (f *Figures) sum(ctx context.Context, q Query, figures []*schema.Figure) (*
 		}
 	}
 	err := f.withTable(q, func(t *tally.Table, scopes []string) {
-		s.begun = q.Range.From <= t.Clock().Today()
+		s.known = f.knows(t, q.Range, scopes)
 		for count := range s.of {
+			if q.lacks(t, count, scopes) {
+				s.lacked = append(s.lacked, count)
+			}
 			s.fall[count] = int64(q.Unsent)
 			for scope, unsent := range q.UnsentIn { // a commune can't lose more than it has
 				s.fall[count] -= max(0, int64(unsent)-t.Sum(count.Measure, q.Range, []string{scope}))
@@ -185,7 +191,7 @@ func (f *Figures) sum(ctx context.Context, q Query, figures []*schema.Figure) (*
 // value computes a figure from the sums of the groups whose keys takes accepts. done caches its inputs.
 func (s *sums) value(figure *schema.Figure, takes func(string) bool, done map[*schema.Figure]formula.Value) formula.Value {
 	v, ok := done[figure]
-	if ok || !s.begun {
+	if ok || !s.known || slices.Contains(s.lacked, figure) {
 		return v
 	}
 	if figure.Counted != nil {
@@ -221,7 +227,8 @@ func (s *sums) count(figure *schema.Figure, takes func(string) bool) formula.Val
 	return formula.Between(n, max(0, n-float64(s.fall[figure])), n+doubt)
 }
 
-// Values computes the figures with these ids for a query, in that order. For a future period they are unknown.
+// Values computes the figures with these ids for a query, in that order. They are unknown for a future period, and
+// for one that ended before the records began.
 func (f *Figures) Values(ctx context.Context, q Query, ids ...string) (values []formula.Value, err error) {
 	figures := make([]*schema.Figure, len(ids))
 	for i, id := range ids {
@@ -270,24 +277,4 @@ func (f *Figures) Split(ctx context.Context, q Query, id string) (parts []Part, 
 		parts = append(parts, Part{key, s.value(figure, q.takes, map[*schema.Figure]formula.Value{})})
 	}
 	return parts, nil
-}
-
-// Predates reports whether a query's period is over, and ended before anything that is counted in some registers of its
-// scopes. It reports false for registers without figures.
-func (f *Figures) Predates(q Query, registers ...string) (predates bool, err error) {
-	err = f.withTable(q, func(t *tally.Table, scopes []string) {
-		if q.Range.To >= t.Clock().Today() {
-			return
-		}
-		dated := tally.Range{From: tally.Undated + 1, To: max(q.Range.To, tally.Undated)}
-		for _, count := range f.of.Pack.Figures {
-			if count.Counted == nil || !slices.Contains(registers, count.Counted.ID) {
-				continue
-			}
-			if predates = !t.HasSteps(count.Measure, dated, scopes); !predates {
-				return
-			}
-		}
-	})
-	return predates, err
 }

@@ -30,7 +30,7 @@ var attackedShares = map[string][2]string{
 }
 
 // attack is a random province, and what an attacker has learned of it. She is told more than the public knows: that
-// every record has a deadline and none is withdrawn, so that resolved is exactly in time plus late.
+// every record has a deadline and a channel, and none is withdrawn, so that resolved is exactly in time plus late.
 type attack struct {
 	solver
 	random *rand.Rand
@@ -74,6 +74,7 @@ func newAttack(seed int) *attack {
 			online := free("dossiers.online", a.small())
 			received := add(online, 1, free("not online", a.small()))
 			set("dossiers.received", received)
+			set("dossiers.with_channel", received)
 			supplemented := a.variable(min(a.small(), received[0].of(a.guess)))
 			set("dossiers.supplemented", [2]sum{supplemented, supplemented})
 			set("not supplemented", add(received, -1, [2]sum{supplemented, supplemented}))

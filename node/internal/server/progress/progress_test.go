@@ -250,6 +250,19 @@ func TestMergedCommunesCountOnceInTheirSuccessorsRegion(t *testing.T) {
 	testkit.Equal(t, "on time", onTime(got), "- 100 - -")
 }
 
+func TestAReportThatWasCountedOtherwiseIsMarked(t *testing.T) {
+	c := newCountry(t)
+	p := c.province("04")
+	r := testkit.Must(p.count(t.Context()))
+	for definitions, differs := range map[string]bool{r.counts.Definitions: false, "": true} { // 1.0.0 names none.
+		r.counts.Definitions = definitions
+		change := reportRecords.Put(reportKey, testkit.Must(r.encode())...)
+		testkit.Check(t, reportRecords.Save(t.Context(), p.uplink, keeper, change))
+		c.world.Sync(p.uplink, c.Node)
+		testkit.Equal(t, "marked", c.read().Provinces[0].Differs, differs)
+	}
+}
+
 func TestImpossibleReportIsNotCounted(t *testing.T) {
 	c := newCountry(t)
 	p := c.province("04")
@@ -259,7 +272,7 @@ func TestImpossibleReportIsNotCounted(t *testing.T) {
 		"more well than joined":  func(r *report) { r.counts.Groups[others].Well = 1 },
 		"a negative count":       func(r *report) { r.counts.Groups[others].Lacks["power"] = -1 },
 		"no phases":              func(r *report) { r.counts.Groups[others].Phases = nil },
-		"a sum that can't exist": func(r *report) { r.sums[others].Now["dossiers.received"] = 1 << 62 },
+		"a sum that can't exist": func(r *report) { r.sums[others].Now = map[string]int64{"dossiers.late": 1 << 62} },
 	} {
 		r := testkit.Must(p.count(t.Context()))
 		spoil(r)

@@ -168,7 +168,7 @@ func (p *Province) sum(ctx context.Context, r *report, scopes [groups][]string) 
 		return err
 	}
 	today := clock.Today()
-	r.day = today.String()
+	r.day, r.counts.Definitions = today.String(), figures.Definitions(p.Pack())
 	for group := range groups {
 		until := func(end tally.Day) (map[string]int64, error) {
 			q := figures.Query{Range: tally.Range{From: end - periodDays, To: end - 1}, Scopes: scopes[group]}

@@ -89,8 +89,9 @@ func (c CommuneCounts) possible(communes int) bool {
 type report struct {
 	day    string
 	counts struct {
-		Groups     [groups]CommuneCounts `json:"groups"`
-		OwnRoadmap bool                  `json:"own_roadmap"`
+		Groups      [groups]CommuneCounts `json:"groups"`
+		OwnRoadmap  bool                  `json:"own_roadmap"`
+		Definitions string                `json:"definitions"` // a digest of how its sums were counted
 	}
 	sums [groups]periodSums
 }

@@ -43,6 +43,7 @@ type ProvinceProgress struct {
 	Day        string        `json:"day" doc:"The day on which it counted."`
 	Stale      bool          `json:"stale" doc:"That is over a week from today, so the total's figures leave it out."`
 	OwnRoadmap bool          `json:"own_roadmap" doc:"Its phases or checks aren't the national ones."`
+	Differs    bool          `json:"differs,omitempty" doc:"Its release or pack counts the figures otherwise."`
 	Targets    []PhaseTarget `json:"targets" nullable:"false"`
 }
 
@@ -113,12 +114,13 @@ func (c Config) view(provinces []places.Commune, held shared) (RoadmapProgress, 
 	now, main := c.Now().In(c.Pack().Zone()), mainFigures(c.Pack())
 	day := func(offset int) string { return now.AddDate(0, 0, offset).Format(time.DateOnly) }
 	view := RoadmapProgress{Today: day(0), Phases: national.Phases, Provinces: []ProvinceProgress{}}
+	own := figures.Definitions(c.Pack())
 	var all, fresh []*report
 	for _, p := range provinces {
 		row := ProvinceProgress{Code: p.Code, Name: p.Name, Targets: append([]PhaseTarget{}, held.targets[p.Code]...)}
 		slices.SortFunc(row.Targets, func(a, b PhaseTarget) int { return cmp.Compare(a.Phase, b.Phase) })
 		if r := held.reports[p.Code]; r != nil {
-			row.Day, row.OwnRoadmap = r.day, r.counts.OwnRoadmap
+			row.Day, row.OwnRoadmap, row.Differs = r.day, r.counts.OwnRoadmap, r.counts.Definitions != own
 			row.Stale = r.day < day(-staleDays) || r.day > day(staleDays)
 			row.Split = addCounts(len(national.Phases), r)
 			row.Split.Figures, row.Split.Gap = splitFigures(main, r), regionGap(c.Pack(), r)

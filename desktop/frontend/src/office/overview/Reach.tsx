@@ -2,7 +2,7 @@
 import { Caveats } from './Caveats'
 import { sentences, useChangeWords } from './changeWords'
 import { useCountryCover } from './Cover'
-import { showDay, showMoment } from '../../base/format/time'
+import { showDate, showDay, showMoment } from '../../base/format/time'
 import type { Translate } from '../../base/i18n'
 import { GapsButton } from './Coverage'
 import { useRollbackDoubt } from '../../machine/rollback/useRollback'
@@ -62,6 +62,8 @@ export function ReachLine({ reach, cards = [], directed = false, compared }: Pro
     unread > 0 && t('figures.reach.unread', { n: unread }),
     reach.portal_list_ms !== undefined &&
       t(coverage ? 'figures.reach.portalLists' : 'figures.reach.portalList', { day: showDay(reach.portal_list_ms) }),
+    reach.records_begin !== undefined && t('figures.reach.recordsBegin', { day: showDate(reach.records_begin) }),
+    reach.no_channel !== undefined && t('figures.reach.noChannel', { n: reach.no_channel }),
     undecided > 0 && t('figures.reach.undecided', { n: undecided }),
     mergers.length > 0 && sentences(...mergers.map(label), t('mergers.regrouped')),
   ]

@@ -63,6 +63,13 @@ it.each([0, 3])('mentions undecided records only if there are any: %i', async (u
   expect(screen.queryAllByText(new RegExp(`await a decision.*: ${undecided}`))).toHaveLength(Math.sign(undecided))
 })
 
+it('says which time and how many channels are unknown', async () => {
+  const reach = { as_of_ms: 0, machines: 1, missing: [], unsent: 0, unread: 0 }
+  await draw(<ReachLine reach={{ ...reach, no_channel: 3, records_begin: '2026-11-02' }} />, { language: 'en' })
+  expect(screen.getByText(/time before 02\/11\/2026/)).toBeDefined()
+  expect(screen.getByText(/without a channel.*: 3/)).toBeDefined()
+})
+
 it('counts all caveats in one mark that opens', async () => {
   const mergers = ['A joined B.', 'C joined D.'].map((en) => ({ vi: en, en }))
   const reach = { as_of_ms: 0, machines: 1, missing: [], unsent: 0, unread: 2, undecided: 3, mergers }

@@ -95,12 +95,13 @@ function Provinces({ page, open }: { page: RoadmapProgress; open: (code: string)
       header: t('progress.province'),
       sortable: 'asc',
       value: ({ name }) => name,
-      detail: ({ split, day, stale, own_roadmap: own }) =>
+      detail: ({ split, day, stale, differs, own_roadmap: own }) =>
         split === undefined
           ? t('progress.notReporting')
           : dotted(
               day !== page.today && t('progress.countedOn', { day: showDate(day) }),
               stale && t('progress.stale'),
+              differs === true && t('progress.differs'),
               own && t('progress.ownRoadmap'),
               split.region_iii.communes === 0 && t('progress.noRegion'),
             ),

@@ -90,6 +90,7 @@ export function CatchingUp({ province, brief = false }: { province?: string | un
   const folded = brief || verdict === 'few' || verdict === 'incomplete'
   const caveats = [
     folded && values,
+    fresh.some(({ differs }) => differs === true) && t('progress.someDiffer'),
     hardest && hardest.well < hardest.communes && t('progress.partial', { n: hardest.well, all: hardest.communes }),
     province === undefined &&
       fresh.length < data.provinces.length &&

@@ -14,6 +14,8 @@ export default {
     notReporting: 'not reporting: an earlier release, or not connected yet',
     countedOn: 'counted on {{day}}',
     stale: 'left out of the country’s figures',
+    differs: 'defines figures otherwise than the centre',
+    someDiffer: 'A province defines figures otherwise than the centre.',
     ownRoadmap: 'has its own roadmap',
     noRegion: 'no commune is entered as region III',
     provinces: 'Provinces',

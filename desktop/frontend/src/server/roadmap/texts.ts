@@ -14,6 +14,8 @@ export const roadmapTexts = defineTexts({
     notReporting: 'chưa báo tiến độ: phần mềm cũ, hoặc chưa kết nối',
     countedOn: 'đếm ngày {{day}}',
     stale: 'không tính vào chỉ số cả nước',
+    differs: 'định nghĩa chỉ số khác với trung ương',
+    someDiffer: 'Có tỉnh định nghĩa chỉ số khác với trung ương.',
     ownRoadmap: 'dùng lộ trình riêng',
     noRegion: 'chưa ghi xã khu vực III nào',
     provinces: 'Các tỉnh',
