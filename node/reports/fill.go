@@ -3,6 +3,7 @@ package reports
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"math"
@@ -52,8 +53,9 @@ type filling struct {
 }
 
 type counted struct {
-	plan  *sources.Plan
-	found map[form.Ref]sources.Found
+	plan         *sources.Plan
+	found        map[form.Ref]sources.Found
+	recordsBegin string // see Desk.recordsBegin
 }
 
 func (w *filling) version() string {
@@ -200,17 +202,39 @@ func (d *Desk) count(ctx context.Context, r *report, f *form.Form, known form.Va
 			rows[in.Ref] = value
 		}
 	}
-	key := fmt.Sprint(r.id, d.Engine.Position(), d.Now().Truncate(10*time.Minute).Unix(), rows)
+	begin, err := d.recordsBegin(r, nil)
+	if err != nil {
+		return counted{}, err
+	}
+	key := fmt.Sprint(r.id, d.Engine.Position(), d.Now().Truncate(10*time.Minute).Unix(), rows, begin)
 	return cached(&d.kept, "count", key, func() (c counted, err error) {
 		if c.plan, err = d.plan(r, f); err != nil {
 			return c, err
 		}
-		c.plan.CountUnused = r.isPeriodic()
+		c.plan.CountUnused, c.plan.Unrecorded = r.isPeriodic(), begin > r.to
+		if slices.ContainsFunc(f.Inputs(nil), func(in *form.Input) bool { return c.plan.Of(in.Ref) != nil }) {
+			c.recordsBegin = begin
+		}
 		if c.found, err = c.plan.Count(d.Engine, d.period(r, c.plan), d.Office, rows); err != nil {
 			return c, err
 		}
 		return c, d.addFigures(ctx, r, f, c)
 	})
+}
+
+// recordsBegin returns the day on which the records begin, if they miss the start of a report's period. It returns ""
+// while the figures are being counted again, which mustn't hold up a report.
+func (d *Desk) recordsBegin(r *report, scopes []string) (string, error) {
+	q, invalid := r.query()
+	if invalid != nil || r.disaster { // It has no fixed period.
+		return "", nil
+	}
+	q.Scopes = scopes
+	day, err := d.Engine.Figures().RecordsBegin(q)
+	if errors.Is(err, figures.ErrCounting) {
+		return "", nil
+	}
+	return day, err
 }
 
 // period returns the time span that a report counts, up to now at most, and sets plan.PeriodEnd.

@@ -155,6 +155,9 @@ func (d *Desk) Send(ctx context.Context, officer, id, seen string, final bool) e
 		if undecided > 0 {
 			record = append(record, answers.Undecided.Set(undecided))
 		}
+		if n := w.plan.NoChannel(); n > 0 {
+			record = append(record, answers.NoChannel.Set(n))
+		}
 		if final {
 			record = append(record, answers.Final.Set(true))
 		}

@@ -32,6 +32,9 @@ type ReportPage struct {
 
 	Undecided int64 `json:"undecided,omitempty" doc:"Counted records that wait for a decision, or did at the sending."`
 
+	NoChannel    int64  `json:"no_channel,omitempty" doc:"Dossiers without a channel, which no cell by channel counts."`
+	RecordsBegin string `json:"records_begin,omitempty" doc:"In a draft: the registers know nothing before this day."`
+
 	Unheard []roster.Colleague `json:"unheard,omitempty" doc:"Machines whose work a draft's counted cells may lack."`
 
 	Coverage *ReportCoverage  `json:"coverage,omitempty" doc:"At the centre."`
@@ -231,7 +234,8 @@ func (d *Desk) open(ctx context.Context, id, commune string, sending int) (*Repo
 		page.Ranges[i].List = w.list.totals[open.Ref].IsRange()
 	}
 	if !page.Editing {
-		page.Undecided = p.answers[cmp.Or(sending, len(p.answers))-1].undecided
+		sent := p.answers[cmp.Or(sending, len(p.answers))-1]
+		page.Undecided, page.NoChannel = sent.undecided, sent.noChannel
 	}
 	page.Sendings, err = d.sendings(ctx, p)
 	return page, err
@@ -255,6 +259,7 @@ func (d *Desk) draftPage(w *filling) (*ReportPage, error) {
 	}
 	page := newPage(d.summary(w.report), book, w.cells)
 	page.Editing, page.Version = true, w.version()
+	page.NoChannel, page.RecordsBegin = w.plan.NoChannel(), w.recordsBegin
 	page.Findings = append(page.Findings, w.outliers()...)
 	page.setDifferences(w.differences())
 	for _, in := range w.inputs {

@@ -138,8 +138,8 @@ func TestTheReportOnDossiersEqualsACountByHand(t *testing.T) {
 		"MaTTHC": "1.001193", "ChuHoSo": "Người Mẫu", "TrangThaiHoSo": "5", "NgayTiepNhan": onDay(2, 8),
 		"NgayHenTra": onDay(5, 8), "NgayYeuCauBoSung": onDay(3, 8),
 	})
-	want.add(7, "CEKL", 1)
-	want.add(totalRow, "CEKL", 1)
+	want.add(7, "CKL", 1) // Its channel isn't known.
+	want.add(totalRow, "CKL", 1)
 	o.certify(5)
 	want.add(certificationRow, "CEGI", 3)
 	want.add(totalRow, "CEGI", 3)
@@ -229,6 +229,7 @@ func (o loneOffice) certify(day int) {
 
 func TestTheReportOnCertificationCountsAllThreeBooks(t *testing.T) {
 	o := newLoneOffice(t)
+	o.Create("dossiers", birthBy("1", onDay(0, 8)))          // The office's records have begun.
 	o.agrees("certification"+november, byHand{}, "CE", 5, 8) // Books without an entry count as 0.
 	for _, day := range []int{0, 1, lastDay, lastDay + 1} {
 		o.certify(day)
@@ -252,6 +253,7 @@ func TestADossierClosedOnAnUnknownDayIsPointedOut(t *testing.T) {
 
 func TestAPeriodicReportKeepsCorrectionsAndIsNeverSent(t *testing.T) {
 	o, id := newLoneOffice(t), "certification"+november
+	o.certify(0)
 	check(o.desk.Type(t.Context(), id, must(form.Decode("C6=4"))))
 	o.agrees(id, byHand{"C6": 4, "C8": 4}, "C", 5, 8)
 	o.agrees("certification_2026-12-01_2026-12-31", byHand{}, "C", 5, 8)

@@ -162,6 +162,11 @@ func (d *Desk) tryOut(
 		return errPeriod
 	}
 	query.Scopes = []string{string(commune)}
+	begin, err := d.recordsBegin(r, query.Scopes)
+	if err != nil {
+		return err
+	}
+	trial.Unrecorded = begin > r.to
 	period := d.period(r, trial.Plan)
 	numbers, err := trial.Numbers(communeRecords{d, commune}, period, slices.Collect(maps.Keys(places)))
 	for s, place := range places {

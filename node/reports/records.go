@@ -78,6 +78,7 @@ var answers = fields.Declare[struct {
 	Changed fields.List `field:"DaSua"` // "|" and encoded form.Values, in chunks
 
 	Undecided fields.Number `field:"ChoQuyet"`
+	NoChannel fields.Number `field:"ThieuKenh"`
 	Outdated  fields.Flag   `field:"DaCu"` // of a province's total; the only field that is ever changed
 
 	Kind    fields.Text `field:"LoaiThienTai"` // in the record that begins a disaster

@@ -110,6 +110,7 @@ type answer struct {
 	number, atMS int64
 	final        bool
 	undecided    int64 // how many of its records waited for a decision
+	noChannel    int64 // how many dossiers it left out of the cells by channel
 
 	report       string // the ID under which it was saved
 	seen, covers string // IDs of answers and of disasters, separated by spaces
@@ -125,6 +126,7 @@ func readAnswer(record engine.Placed) answer {
 	v := record.Values
 	return answer{
 		id: record.ID, number: answers.Number.Get(v), atMS: record.MadeMS, final: answers.Final.Get(v),
+		noChannel: max(answers.NoChannel.Get(v), 0),
 		undecided: max(answers.Undecided.Get(v), 0), report: answers.Report.Get(v), seen: joined(answers.Seen.Get(v)),
 		covers: strings.Join(answers.Covers.Get(v), " "), basis: answers.Basis.Get(v), recount: answers.Recount.Get(v),
 		outdated: answers.Outdated.Get(v), beforeAlarms: !answers.Changed.Has(v) && !answers.Covers.Has(v),

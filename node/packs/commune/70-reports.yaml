@@ -63,6 +63,7 @@ collections:
       - {id: 8, name: SoXaGui, label: {vi: Số xã có số liệu, en: Communes included}, type: integer}
       - {id: 9, name: SoXaGiao, label: {vi: Số xã được giao, en: Communes asked}, type: integer}
       - {id: 10, name: DaCu, label: {vi: Có thay đổi sau khi duyệt, en: Changed since its approval}, type: bool}
+      - {id: 11, name: ThieuKenh, label: {vi: Số hồ sơ chưa rõ kênh nộp, en: Dossiers without a channel}, type: integer}
       - {id: 20, name: SoXaGop, label: {vi: Số xã gộp từ nhiều máy, en: Communes with combined answers}, type: integer}
       - {id: 21, name: SoThap, label: {vi: Số thấp nhất, en: Low ends}, type: list, max: 8000}
       - {id: 22, name: SoCao, label: {vi: Số cao nhất, en: High ends}, type: list, max: 8000}
@@ -71,7 +72,8 @@ collections:
       - {id: 25, name: BanDanhSach, label: {vi: Bản danh sách hộ, en: Version of the list}, type: text, max: 8000}
       - {id: 26, name: TuDem, label: {vi: Tự đếm lại, en: Recount}, type: bool}
     sections:
-      - {label: {vi: Báo cáo, en: Report}, fields: [Ma, Lan, So, Cuoi, DaXem, DaSua, ChoQuyet, SoXaGui, SoXaGiao, DaCu]}
+      - {label: {vi: Báo cáo, en: Report},
+         fields: [Ma, Lan, So, Cuoi, DaXem, DaSua, ChoQuyet, ThieuKenh, SoXaGui, SoXaGiao, DaCu]}
       - {label: {vi: Thiên tai, en: Disaster},
          fields: [SoXaGop, SoThap, SoCao, CacDot, LoaiThienTai, BanDanhSach, TuDem]}
 

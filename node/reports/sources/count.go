@@ -114,6 +114,7 @@ func (p *Plan) Count(records Records, period Period, office string, typed form.V
 
 func (p *Plan) newCounter(records Records, period Period) (*counter, error) {
 	all, err := procedures.All()
+	p.noChannel = map[crdt.RecordID]bool{}
 	return &counter{
 		Plan: p, records: records, period: period, procedures: all,
 		described: map[string][2]string{}, matches: map[[2]string]bool{}, found: map[form.Ref]Found{},
@@ -189,6 +190,9 @@ func (c *counter) count(r *register, cells []*tally) error {
 			if c.isMergedHamlet(r, x.values) && (t.sum == "" || x.values[t.sum] == nil) {
 				continue
 			}
+			if c.lacksChannel(t.Source, x) {
+				continue
+			}
 			n, has := fields.Number(t.sum).Lookup(x.values)
 			if fixed, ok := x.values[t.sum].(schema.Fixed); ok {
 				n, has, t.decimal = int64(fixed), true, true
@@ -215,6 +219,9 @@ func (c *counter) finish(t *tally) {
 	inBooks := slices.ContainsFunc(t.books.registers, func(r *register) bool { return c.used[r] })
 	kept := c.CountUnused || c.used[t.register] || inBooks && t.namesSector(t.books.sector)
 	if !kept || t.register.ID == hamlets && (t.gaps || len(t.records) == 0) {
+		return
+	}
+	if c.Unrecorded && (t.stage != "" || t.date != "" && len(t.records) == 0) {
 		return
 	}
 	if from, _ := c.span(t.Source); t.shift != "" && c.oldest[t.register] > from+firstRecordWithin.Milliseconds() {
@@ -364,7 +371,8 @@ func (c *counter) list(t *form.Table, typed form.Values) error {
 	s := c.Of(columns[0].Ref)
 	var rows []*record
 	err := c.each(s.register, func(x *record) {
-		if c.times(s, x) > 0 && !s.register.collection.IsSecret(x.values) && !c.isMergedHamlet(s.register, x.values) {
+		if !c.lacksChannel(s, x) && c.times(s, x) > 0 && !s.register.collection.IsSecret(x.values) &&
+			!c.isMergedHamlet(s.register, x.values) {
 			rows = append(rows, x)
 		}
 	})

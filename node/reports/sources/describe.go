@@ -87,7 +87,9 @@ func (p *Plan) describe(s *Source, in func(node.Text) string) string {
 	for _, cond := range s.where {
 		var labels []string
 		for _, code := range cond.codes {
-			labels = append(labels, in(p.label(c, cond.field, code)))
+			if code != "" || !needsChannel(cond) {
+				labels = append(labels, in(p.label(c, cond.field, code)))
+			}
 		}
 		between := ": "
 		if cond.not {

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/reports/form"
 	"github.com/vungxa/vungxa/node/schema"
@@ -45,6 +46,8 @@ type Plan struct {
 	CountUnused bool
 	// PeriodEnd is the end of a period that is counted only up to now. Earlier periods are measured by it.
 	PeriodEnd time.Time
+	// Unrecorded says that the period ended before the office's records began. Its cells are left to the officer.
+	Unrecorded bool
 
 	form      *form.Form
 	pack      *schema.Pack
@@ -52,6 +55,7 @@ type Plan struct {
 	figures   map[string]*schema.Figure // by their gist
 	sources   map[form.Ref]*Source
 	shares    []share
+	noChannel map[crdt.RecordID]bool // see NoChannel
 
 	// Only in a plan that follows ties:
 	ties    map[string]Tie // by their lines' keys

@@ -68,7 +68,8 @@ func (p *Plan) totals(d share, r *register, inputs []*form.Input, values form.Va
 		}
 		classes, ok := d.classes(s)
 		switch t := in.Table; {
-		case !ok:
+		case !ok, slices.ContainsFunc(s.where, asksForNoChannel):
+		case classes == nil && d.Field == channelField && p.NoChannel() > 0: // This total includes them.
 		case !t.Grows() && !slices.ContainsFunc(s.where, isByProcedure):
 			single = append(single, sum(classes, []form.Ref{in.Ref}, values))
 		case t != nil && (t.Grows() || t.Shape == form.Fixed && bySector(t)) && !summed[t.At(0, in.Col)]:

@@ -2,7 +2,7 @@
 import { Button, Checkbox } from '@mantine/core'
 import { useState } from 'react'
 import { useApi } from '../../base/api/queries'
-import { officeDay } from '../../base/format/time'
+import { officeDay, showDate } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { useNow } from '../../base/api/useNow'
 import { FormDialog } from '../../base/ui/Form'
@@ -95,6 +95,8 @@ export function Warnings({ page, atCells = false }: { page: ReportPage; atCells?
           {label(wrong.fault)}
         </Note>
       )}
+      {page.records_begin !== undefined && <Note tone="wait">{t('reports.recordsBegin', { day: showDate(page.records_begin) })}</Note>}
+      {page.no_channel !== undefined && <Note tone="wait">{t('reports.noChannel', { n: page.no_channel })}</Note>}
       {page.doubts && <Note tone="wait">{t('reports.doubts', { rows: page.doubts.join('; ') })}</Note>}
       {!atCells && page.findings && (
         <Note tone="wait" title={t('reports.findings', { n: page.findings.length })}>

@@ -137,6 +137,8 @@ export default {
     running: "The period hasn't ended: the registers are counted up to now.",
     doubts: "The form's own check fails: {{rows}}",
     unheard: 'The figures may lack work that was entered on these machines',
+    recordsBegin: 'The registers know nothing of the time before {{day}}. Type or add its numbers yourself.',
+    noChannel: 'Dossiers without a channel, not counted in the cells by channel or in their sums: {{n}}.',
     undecided: 'Records in these figures that awaited a decision when they were sent: {{n}}.',
     mergedIn:
       '{{communes}}: answers from several machines were combined, and may count something twice until an update is sent.',

@@ -1,0 +1,71 @@
+package reports_test
+
+import (
+	"testing"
+
+	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/node/reports"
+	"github.com/vungxa/vungxa/node/reports/stock"
+)
+
+func birthBy(channel any, receivedMS int64) map[string]any {
+	return map[string]any{
+		"MaTTHC": "1.001193", "ChuHoSo": "Người Mẫu", "KenhThucHien": channel, "NgayTiepNhan": receivedMS,
+	}
+}
+
+func textsAt(page *reports.ReportPage, refs ...string) (texts []string) {
+	shown := map[string]string{}
+	for _, block := range page.Blocks {
+		for _, row := range block.Rows {
+			for _, cell := range row.Cells {
+				shown[cell.Ref] = cell.Text
+			}
+		}
+	}
+	for _, ref := range refs {
+		texts = append(texts, shown[ref])
+	}
+	return texts
+}
+
+func TestADossierWithoutAChannelIsInTheTotalAndInNoChannel(t *testing.T) {
+	o := newLoneOffice(t)
+	for _, channel := range []any{"1", "2", "3", nil, nil, nil} {
+		o.Create("dossiers", birthBy(channel, onDay(2, 8)))
+	}
+	o.Create("dossiers", birthBy(nil, onDay(0, 8)))
+	o.certify(5)
+	page := must(o.desk.Open(t.Context(), "dossiers"+november, "", 0))
+	testkit.Equal(t, "total, online, in person, carried over, unknown",
+		textsAt(page, "C7", "D7", "E7", "F7", "C25"), []string{"7", "1", "2", "1", "3"})
+	testkit.Equal(t, "the books' entries, in person", textsAt(page, "E8"), []string{"3"})
+	testkit.Equal(t, "the note", page.NoChannel, 3)
+	testkit.Equal(t, "rows that don't add up", len(page.Doubts), 0)
+}
+
+func TestTheProvinceLearnsHowManyDossiersHadNoChannel(t *testing.T) {
+	w := newApart(t)
+	for _, channel := range []any{"1", "2", nil} {
+		w.a.node.Create("dossiers", birthBy(channel, w.nodes.Now().UnixMilli()))
+	}
+	w.ask(must(stock.Monthly(2026, 12)), false)
+	testkit.Equal(t, "the share online", textsAt(w.page(w.a), "D13"), []string{"50,0"})
+	w.play("a, meet")
+	w.same("as it was sent", w.page(w.a).NoChannel, 1)
+	w.same("in the total", w.page(w.hub).NoChannel, 1)
+}
+
+func TestAReportIsEmptyBeforeTheFirstRecordAndZeroInAQuietMonth(t *testing.T) {
+	o := newLoneOffice(t)
+	o.Create("dossiers", birthBy("2", onDay(2, 8)))
+	for id, want := range map[string][]string{
+		"dossiers_2026-10-01_2026-10-31":  {"", "2026-11-02"},
+		"dossiers_2026-10-01_2026-12-31":  {"1", "2026-11-02"},
+		"dossiers_2026-12-01_2026-12-31":  {"0", ""},
+		"petitions_2026-12-01_2026-12-31": {"0", ""},
+	} {
+		page := must(o.desk.Open(t.Context(), id, "", 0))
+		testkit.Equal(t, id, append(textsAt(page, "D7"), page.RecordsBegin), want)
+	}
+}
