@@ -109,6 +109,7 @@ const usualAnswers = (): Partial<FakeApi> => ({
   similar: () => Promise.resolve([]),
   preview: () => Promise.resolve({ warnings: [], fee: null, fee_basis: '' }),
   datesWaiting: () => Promise.resolve({ waiting: false }),
+  cash: () => Promise.resolve({ total: 0, damaged: 0, payments: [], takings: [] }),
   recordCash: () => Promise.resolve({ version: 'v1', held: 0, refunded: 0, entries: [] }),
   leaderRows: () => Promise.resolve({ rows: [], more: false }),
   booksDue: () => Promise.resolve({ year: 2025, open: 0 }),

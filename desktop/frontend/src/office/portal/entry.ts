@@ -35,8 +35,9 @@ export function entriesOf(
 ): Entry[] {
   return order.flatMap(({ field: name, called }, at) => {
     const field = findField(collection, name)
-    const value = record.values[name] ?? record.values[field?.year ?? ''] ?? null
-    if (field === undefined || value === null || (name === collection.fee?.amount && value === 0)) return []
+    const paid = name === collection.fee?.amount ? record.paid : undefined
+    const value = paid ?? record.values[name] ?? record.values[field?.year ?? ''] ?? null
+    if (field === undefined || value === null || (name === collection.fee?.amount && Number(value) <= 0)) return []
     const label = called === '' ? nameOf(field) : called
     const key = `${at} ${name}`
     if (name === collection.answers?.lines) return answerEntries(schema, collection, record, key, label)

@@ -93,3 +93,9 @@ it('copies by Enter alone, goes to the code, and on to the next dossier; a refus
   })
   await waitFor(() => expect(document.activeElement?.textContent).toContain('Chép tiếp: Họ và tên'))
 })
+
+it('copies a fee as it was paid, and none that was refunded in full', () => {
+  const fee = { amount: 'Ten', paid: '', officer: '', receipt: '', exemption: '', copies: '', pages: '' }
+  const copied = (paid: number) => entriesOf(schema, { ...boats, fee }, boat({ Ten: 8000 }, { paid }), [readLine('Ten')], () => '').map(({ text }) => text)
+  expect([copied(5000), copied(0)]).toEqual([['5000'], []])
+})

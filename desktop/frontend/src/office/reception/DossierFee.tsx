@@ -53,6 +53,7 @@ export function DossierFee({ collection, record, readOnly }: Props) {
           paid ? t('fee.paidAt', { at: showDateTime(text(fields.paid)) }) : amount && t('fee.unpaid'),
           text(fields.officer),
           text(fields.receipt) && t('fee.receiptNumber', { number: text(fields.receipt) }),
+          record.paid !== undefined && record.paid !== amount && t('fee.net', { amount: money(record.paid) }),
         ]
           .filter(Boolean)
           .map((part) => ` · ${String(part)}`)}

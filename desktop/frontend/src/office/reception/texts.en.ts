@@ -30,6 +30,7 @@ export default {
     take: 'Take the fee',
     taken: 'Paid',
     unpaid: 'not paid yet',
+    net: 'paid in all: {{amount}}',
     paidAt: 'paid {{at}}',
     receipt: 'Electronic receipt number',
     receiptHint: 'The receipt system gives it. It can be added later.',

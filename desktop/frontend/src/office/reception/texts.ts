@@ -30,6 +30,7 @@ export const receptionTexts = defineTexts({
     take: 'Thu phí',
     taken: 'Đã thu tiền',
     unpaid: 'chưa thu',
+    net: 'thực thu {{amount}}',
     paidAt: 'đã thu {{at}}',
     receipt: 'Số biên lai điện tử',
     receiptHint: 'Do hệ thống biên lai cấp. Có thể ghi sau.',

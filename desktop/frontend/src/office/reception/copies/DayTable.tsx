@@ -8,9 +8,11 @@ import { findField } from '../../../base/schema/fields'
 import { Chip } from '../../../base/ui/Chip'
 import { Icon } from '../../../base/ui/icons'
 import { Card } from '../../../base/ui/Page'
+import { ProblemNote } from '../../../base/ui/ProblemNote'
 import { Table, type Column } from '../../../base/ui/Table'
 import css from './copies.module.css'
-import { holdsCopies, readNumber, shortNumber, sum, sumByOfficer, type CopiesFields } from './count'
+import { holdsCopies, readNumber, shortNumber, sum, type CopiesFields } from './count'
+import { useTakings } from './takings'
 import { useMoney } from './money'
 import { fieldsTexts } from '../../../feature/fields/texts'
 import { copiesTexts } from './texts'
@@ -31,7 +33,7 @@ export function DayTable({ schema, collection, fields, rows, day, today, book, l
   const { t, label, language } = useWords(fieldsTexts, copiesTexts)
   const { money, bare } = useMoney()
   const all = sum(fields, rows)
-  const officers = sumByOfficer(fields, rows)
+  const { total, ofRow, ofOtherDays, officers, error } = useTakings(collection.id, day, rows)
   const paper = findField(collection, fields.paper)
   const text = (field: string) => (row: Rec) => String(row.values[field] ?? '')
   const numberOf = (row: Rec) => row.values[collection.code ?? '']
@@ -60,7 +62,7 @@ export function DayTable({ schema, collection, fields, rows, day, today, book, l
     },
     { id: 'pages', header: t('copies.pages'), kind: 'number', only: 'wide', value: text(fields.pages) },
     { id: 'copies', header: t('copies.copies'), kind: 'number', value: text(fields.copies) },
-    { id: 'fee', header: t('copies.fee'), kind: 'number', value: ({ values }) => bare(values[fields.fee]) },
+    { id: 'fee', header: t('copies.fee'), kind: 'number', value: (row) => bare(ofRow(row)) },
     {
       id: 'signer',
       header: t('copies.signer'),
@@ -94,13 +96,14 @@ export function DayTable({ schema, collection, fields, rows, day, today, book, l
         <button type="button" className={css.quiet} onClick={openWhole}>
           {t('copies.whole')}
         </button>
-        <p className={css.sum} data-sum={all.fee}>
-          {rows.length > 0 &&
+        <p className={css.sum} data-sum={total}>
+          {total !== undefined && (rows.length > 0 || total !== 0) &&
             t(holdsCopies(fields) ? 'copies.sum' : 'copies.sumOfEntries', {
               papers: all.papers,
               copies: all.copies,
-              money: money(all.fee),
+              money: money(total),
             })}
+          {ofOtherDays !== 0 && <small>{t('copies.ofOtherDays', { money: money(ofOtherDays) })}</small>}
           {officers.length > 1 && (
             <small>
               {officers
@@ -110,6 +113,7 @@ export function DayTable({ schema, collection, fields, rows, day, today, book, l
           )}
         </p>
       </div>
+      {error !== null && <ProblemNote error={error} />}
       <Table
         label={holdsCopies(fields) ? t('copies.title') : label(collection.label)}
         columns={columns.filter(({ id }) => holdsCopies(fields) || (id !== 'pages' && id !== 'copies'))}

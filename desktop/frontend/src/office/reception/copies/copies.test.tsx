@@ -5,6 +5,7 @@ import type { Collection, Rec, Values } from '../../../base/api/types'
 import { SessionProvider } from '../../../base/ui/session'
 import { boat, field, nodeState, schema as boats } from '../../../testkit/pack'
 import { draw, fakeApi } from '../../../testkit/render'
+import type { Cash } from '../../cash/calls'
 import { CopiesPage } from './CopiesPage'
 import { feeOf, findPapers, readNumber } from './count'
 import { monthOf } from './day'
@@ -59,9 +60,16 @@ const row = (id: string, values: Values) =>
     {
       id,
       collection: 'copies',
+      paid: Number(values['Phi'] ?? 0),
       values: { So: null, Luc: '2026-11-23T02:21:00Z', Ghi: null, Thu: 'Lò Thị Hòa', Ky: null, ...values },
     },
   )
+
+function cashOf(rows: Rec[]): Promise<Cash> {
+  const payments = rows.map(({ collection, id, paid = 0, values }) => ({ collection, id, amount: paid, officer: String(values['Thu']), code: '', paid_ms: 0, receipt: '' }))
+  const takings = payments.map(({ officer, amount }) => ({ day: '', officer, amount, by_collection: { copies: amount } }))
+  return Promise.resolve({ total: 0, damaged: 0, payments, takings })
+}
 
 async function open(answers: Partial<FakeApi>) {
   const api = fakeApi({
@@ -109,6 +117,7 @@ it('takes copies down in a row with four keys beyond the data, and begins the ne
   })
   await open({
     create,
+    cash: () => cashOf(saved),
     search: () => Promise.resolve({ items: [...saved], total: saved.length, next: null, as_of_ms: nodeState.now_ms }),
   })
   await userEvent.type(await screen.findByLabelText('Người yêu cầu'), 'Lục Thị Sen{Enter}')
@@ -143,6 +152,18 @@ it('takes copies down in a row with four keys beyond the data, and begins the ne
   expect(await screen.findByText(/2 lượt · 4 bản · 14.000 đ/)).toBeDefined()
 })
 
+it('subtracts a refund from the day on which it was paid out', async () => {
+  const entry = row('c2', { So: '2-1/2026', Ban: 1, Phi: 46_000 })
+  const refundedLater = { ...entry, paid: 0 }
+  await open({
+    search: () => Promise.resolve({ items: [refundedLater], total: 1, next: null, as_of_ms: nodeState.now_ms }),
+    cash: () => cashOf([entry, row('earlier', { Phi: -10_000 })]),
+  })
+  expect(await screen.findByText(/1 lượt · 1 bản · 36.000 đ/)).toBeDefined()
+  expect(screen.getByText('46.000')).toBeDefined()
+  expect(screen.getByText(/gồm .10.000 đ/)).toBeDefined()
+})
+
 it('keeps a row that was not saved, until it is', async () => {
   const create = vi.fn((_: string, values: Values) =>
     create.mock.calls.length === 1
@@ -165,6 +186,7 @@ it('says once who has signed what came back, and adds the fees up by officer', a
   const change = vi.fn(() => Promise.resolve(rows[0] as Rec))
   await open({
     change,
+    cash: () => cashOf(rows),
     search: () => Promise.resolve({ items: rows, total: 2, next: null, as_of_ms: nodeState.now_ms }),
   })
   expect(await screen.findByText('Lý Văn Sơn 4.000 đ · Lò Thị Hòa 2.000 đ')).toBeDefined()

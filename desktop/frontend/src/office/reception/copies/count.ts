@@ -34,10 +34,10 @@ export type Sum = { papers: number; copies: number; fee: number }
 
 export function sum(fields: CopiesFields, records: Rec[]): Sum {
   return records.reduce(
-    (all, { values }) => ({
+    (all, { values, paid }) => ({
       papers: all.papers + 1,
       copies: all.copies + amount(values[fields.copies]),
-      fee: all.fee + amount(values[fields.fee]),
+      fee: all.fee + amount(paid),
     }),
     { papers: 0, copies: 0, fee: 0 },
   )

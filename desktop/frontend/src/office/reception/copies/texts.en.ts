@@ -31,6 +31,7 @@ export default {
     before: 'The day before',
     after: 'The day after',
     sum: '{{papers}} {{papers, plural(one: entry; other: entries)}} · {{copies}} {{copies, plural(one: copy; other: copies)}} · {{money}}',
+    ofOtherDays: 'including {{money}} for entries that aren’t in this table',
     sumOfEntries: '{{papers}} {{papers, plural(one: entry; other: entries)}} · {{money}}',
     none: 'No entries yet.',
     books: { name: 'Books of certification', copies: 'Copies', signatures: 'Signatures', transactions: 'Transactions' },

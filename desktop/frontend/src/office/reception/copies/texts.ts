@@ -31,6 +31,7 @@ export const copiesTexts = defineTexts({
     before: 'Ngày trước',
     after: 'Ngày sau',
     sum: '{{papers}} lượt · {{copies}} bản · {{money}}',
+    ofOtherDays: 'gồm {{money}} của các số không có trong bảng này',
     sumOfEntries: '{{papers}} lượt · {{money}}',
     none: 'Chưa có lượt chứng thực nào.',
     books: { name: 'Sổ chứng thực', copies: 'Bản sao', signatures: 'Chữ ký', transactions: 'Giao dịch' },
