@@ -75,6 +75,8 @@ type recordAnswer struct {
 
 	OfficerNames map[string]string `json:"officer_names,omitempty" doc:"At a province, by sign-in name. Not in lists."`
 
+	Paid *int64 `json:"paid,omitempty" doc:"The đồng that were paid, less refunds. Absent until a fee has been taken."`
+
 	Erased list[string] `json:"erased,omitempty" doc:"Fields that were erased for good, and take no value again."`
 
 	Secret   bool                    `json:"secret,omitempty" doc:"Only a few may see it."`
@@ -429,6 +431,9 @@ func (s *server) recordOf(c *schema.Collection, v *engine.View) recordAnswer {
 		}
 	}
 	r.Locked = v.Locked
+	if c.Fee != nil && v.Values[c.Fee.Paid] != nil {
+		r.Paid = new(v.Paid.Total())
+	}
 	if s.Communes != nil {
 		r.Commune = s.ws.CommuneOf(v)
 	}

@@ -89,6 +89,7 @@ func (e *Engine) deleted(tx *store.Tx, c *schema.Collection, id crdt.RecordID) (
 		View:     View{ID: id, Collection: c.ID, Version: seen, Values: map[string]any{}, Edited: is == crdt.EditedAfter, Tick: e.recordTick(r)},
 		Deletion: shown.DeletionOf(r),
 	}
+	d.Paid = x.paid(&reading{Collection: c, Existence: is})
 	x.readDeleted(&d.View, c)
 	x.readSafely(c, d.Values)
 	d.Locked = x.reveal(c, d.Values)

@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/attach/refs"
 	"github.com/vungxa/vungxa/node/decisions/erasure"
+	"github.com/vungxa/vungxa/node/internal/base/feebook"
 	"github.com/vungxa/vungxa/node/internal/base/filetext"
 	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/schema"
@@ -253,6 +254,7 @@ type Held struct {
 	Encrypted []*schema.Field
 	// ByHand are the fields that were last written, or emptied, by anything but a bulk save such as an import.
 	ByHand []string
+	Paid   feebook.Money // as in a View
 }
 
 // EachHeld calls f with every record of a collection in a scope, or in all scopes if that is empty. It includes the
@@ -302,7 +304,7 @@ func (e *Engine) readHeld(tx *store.Tx, c *schema.Collection, r *crdt.Record) (H
 	seen, err := e.version(r)
 	return Held{
 		ID: r.Ref.ID(), Scope: r.Scope, MadeMS: madeMS(r), Version: seen, Values: read.Values, Deleted: !read.Shown(),
-		Erased: e.closedFields(c, r), Encrypted: encryptedFields(c, r), ByHand: fieldsByHand(c, r),
+		Erased: e.closedFields(c, r), Encrypted: encryptedFields(c, r), ByHand: fieldsByHand(c, r), Paid: read.Paid,
 	}, errors.Join(err, x.err)
 }
 

@@ -55,7 +55,7 @@ func sqlFigures() map[string]string {
 		return share(of, "open or went and promised notnull", "iif(open, coalesce(promised >= $to, 1), ended <= promised)")
 	}
 	f := map[string]string{
-		"dossiers.online_share":       share("dossiers", "came", "v->>'KenhThucHien' = '2'"),
+		"dossiers.online_share":       share("dossiers", "came and v->>'KenhThucHien' notnull", "v->>'KenhThucHien' = '2'"),
 		"dossiers.scanned_share":      share("dossiers", "came", "v->>'TepDinhKem' notnull"),
 		"dossiers.supplement_share":   share("dossiers", "came", "v->>'NgayYeuCauBoSung' notnull"),
 		"dossiers.refused":            n("dossiers", "went and status = '3'"),

@@ -121,7 +121,7 @@ func (d *Desk) Move(v *engine.View, seen, id, officer string, said map[string]an
 	if m.Slip == "" || c.Slips == nil {
 		return writes, nil
 	}
-	after := maps.Clone(v.Values)
+	after := maps.Clone(v.Paid.Stated(c, v.Values))
 	maps.Copy(after, writes)
 	s, err := d.Slip(c, after, m.Slip, officer)
 	if err == nil {

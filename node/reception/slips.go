@@ -237,7 +237,7 @@ func (d *Desk) Print(v *engine.View, o Order) (s slips.Slip, saved map[string]an
 	if !o.Of.IsZero() {
 		return s, nil, node.Errorf(node.NotFound, "Lúc đó không in phiếu này.", "this slip wasn't printed then")
 	}
-	if s, err = d.Slip(c, v.Values, o.Form, o.Officer); err != nil {
+	if s, err = d.Slip(c, v.Paid.Stated(c, v.Values), o.Form, o.Officer); err != nil {
 		return s, nil, err
 	}
 	if err := d.addLookup(c, v, &s); err != nil {
@@ -251,7 +251,7 @@ func (d *Desk) Print(v *engine.View, o Order) (s slips.Slip, saved map[string]an
 // the officer are ignored.
 func (d *Desk) Outdated(v *engine.View, old slips.Slip) (bool, error) {
 	c, _ := d.Pack().Collection(v.Collection)
-	s, err := d.Slip(c, v.Values, old.Form, "")
+	s, err := d.Slip(c, v.Paid.Stated(c, v.Values), old.Form, "")
 	if s.LookupCode = old.LookupCode; err == nil {
 		err = d.addLookup(c, v, &s)
 	}

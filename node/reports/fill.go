@@ -212,6 +212,7 @@ func (d *Desk) count(ctx context.Context, r *report, f *form.Form, known form.Va
 			return c, err
 		}
 		c.plan.CountUnused, c.plan.Unrecorded = r.isPeriodic(), begin > r.to
+		d.useFigures(ctx, c.plan, nil)
 		if slices.ContainsFunc(f.Inputs(nil), func(in *form.Input) bool { return c.plan.Of(in.Ref) != nil }) {
 			c.recordsBegin = begin
 		}
@@ -220,6 +221,13 @@ func (d *Desk) count(ctx context.Context, r *report, f *form.Form, known form.Va
 		}
 		return c, d.addFigures(ctx, r, f, c)
 	})
+}
+
+// useFigures lets a plan read what was paid in some scopes, or with nil in all.
+func (d *Desk) useFigures(ctx context.Context, plan *sources.Plan, scopes []string) {
+	plan.Hits = func(figure string, in tally.Range, yield func(figures.Hit) bool) error {
+		return d.Engine.Figures().Hits(ctx, figures.Query{Range: in, Scopes: scopes}, figure, yield)
+	}
 }
 
 // recordsBegin returns the day on which the records begin, if they miss the start of a report's period. It returns ""

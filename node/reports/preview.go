@@ -167,6 +167,7 @@ func (d *Desk) tryOut(
 		return err
 	}
 	trial.Unrecorded = begin > r.to
+	d.useFigures(ctx, trial.Plan, query.Scopes)
 	period := d.period(r, trial.Plan)
 	numbers, err := trial.Numbers(communeRecords{d, commune}, period, slices.Collect(maps.Keys(places)))
 	for s, place := range places {

@@ -65,10 +65,16 @@ func (c *Counted) FieldFor(name string) (*Field, bool) {
 // OverRounds is the [tally.Measure.Over] of a figure that counts reopened work once for each time that it was open.
 const OverRounds = "rounds"
 
+// OverPayments is that of a figure that adds up fees by the date of their payment. A refund counts on its own day.
+const OverPayments = "payments"
+
 // over returns which parts of a record a figure counts, or "" if it counts the record as a whole.
 func (c *Counted) over(f *Figure) string {
 	_, reopened := c.Collection.ReopeningFields()
 	date, ok := c.FieldFor(cmp.Or(f.At, f.Until))
+	if fee := c.Collection.Fee; ok && fee != nil && f.At != "" && date.Name == fee.Paid && f.Sum == fee.Amount {
+		return OverPayments
+	}
 	if ok && reopened != "" && (date.Name == reopened || date.Name == c.Collection.KPI.Resolved) {
 		return OverRounds
 	}

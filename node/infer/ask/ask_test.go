@@ -62,8 +62,9 @@ func TestRead(t *testing.T) {
 		"hồ sơ của Trần Văn Tôn":                  "?Hồ sơ · có chữ “trần văn tôn”",
 		"tỷ lệ hồ sơ đúng hạn 9 tháng đầu năm": "Hồ sơ: đúng hạn, tính cả việc quá hạn" +
 			" · từ 01/01/2026 đến 30/09/2026",
-		"số hồ sơ của xã từ tháng 9":          "Hồ sơ · nhận từ 01/09/2026 đến 23/11/2026",
-		"tổng lệ phí từ tháng 9 đến tháng 10": "Chứng thực: phí đã thu · từ 01/09/2026 đến 31/10/2026",
+		"số hồ sơ của xã từ tháng 9": "Hồ sơ · nhận từ 01/09/2026 đến 23/11/2026",
+
+		"tổng lệ phí chứng thực từ tháng 9 đến tháng 10": "Chứng thực: phí đã thu · từ 01/09/2026 đến 31/10/2026",
 
 		"Hồ sơ đất đai quá hạn": "Hồ sơ: đang quá hạn ban đầu · lĩnh vực: Đất đai · tháng này",
 

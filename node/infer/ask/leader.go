@@ -335,8 +335,8 @@ func (o Office) readAsWork(q question) []infer.Suggestion[Reading] {
 
 // qualifyFigure notes where a figure would answer less than was asked.
 func (q *question) qualifyFigure() {
-	if q.figure == "fees" && q.register == "" { // Only the fees of certification have a figure.
-		q.phrases = append(q.phrases, phrase{typed: "lệ phí hồ sơ"})
+	if q.figure == "fees" && q.register == "" { // Each register has a figure of its own fees, and none has all.
+		q.phrases = append(q.phrases, phrase{typed: "lệ phí của các sổ khác"})
 	}
 }
 

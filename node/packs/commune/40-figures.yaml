@@ -155,7 +155,10 @@ figures:
      public: {vi: "Số lượt chứng thực bản sao trong tháng. Một lượt có thể gồm nhiều bản.",
        en: "How many requests for certified copies were served in the month. One may be for several copies."}}
   - {id: made, of: [copies], label: {vi: số bản sao, en: copies made}, at: received, sum: SoBan}
-  - {id: fees, of: [copies], label: {vi: phí đã thu, en: fees}, at: received, sum: Phi, unit: dong}
+  - {id: fees, of: [copies, signatures, transactions], label: {vi: phí đã thu, en: fees}, at: received, sum: Phi,
+     unit: dong, note: {vi: "Tiền thu trong kỳ, trừ tiền hoàn trong kỳ.", en: "Taken in the period, less its refunds."}}
+  - {id: fees, of: [dossiers], label: {vi: phí đã thu, en: fees}, at: NgayThuPhi, sum: Phi,
+     unit: dong, note: {vi: "Tiền thu trong kỳ, trừ tiền hoàn trong kỳ.", en: "Taken in the period, less its refunds."}}
 
 figure_sets:
   - id: operations
@@ -165,7 +168,7 @@ figure_sets:
       - label: {vi: Hồ sơ, en: Dossiers}
         figures: [dossiers.received, dossiers.reopened,
           dossiers.resolved, dossiers.open, dossiers.overdue, dossiers.on_time, dossiers.punctual, dossiers.extended, dossiers.days, dossiers.online_share, dossiers.supplement_share,
-          dossiers.withdrawn, dossiers.refused, dossiers.stopped, dossiers.no_channel]
+          dossiers.withdrawn, dossiers.refused, dossiers.stopped, dossiers.no_channel, dossiers.fees]
       - label: {vi: Phản ánh, en: Petitions}
         figures: [petitions.received, petitions.reopened,
           petitions.resolved, petitions.open, petitions.overdue, petitions.on_time, petitions.punctual, petitions.extended, petitions.days, petitions.satisfaction]
@@ -176,6 +179,8 @@ figure_sets:
       - {label: {vi: Văn bản đến, en: Incoming documents}, figures: [documents.received, documents.reopened,
           documents.open, documents.overdue, documents.on_time, documents.extended]}
       - {label: {vi: Chứng thực, en: Certified copies}, figures: [copies.received, copies.made, copies.fees]}
+      - {label: {vi: Chứng thực chữ ký, en: Certified signatures}, figures: [signatures.fees]}
+      - {label: {vi: Chứng thực giao dịch, en: Certified transactions}, figures: [transactions.fees]}
 
 code_lists:
   ChiSo: {label: {vi: Chỉ số, en: Figure}, fill: figures}

@@ -17,6 +17,7 @@ import (
 	"github.com/vungxa/vungxa/node/procedures"
 	"github.com/vungxa/vungxa/node/reports/form"
 	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/views/figures"
 )
 
 // Records is the read access to an office's registers that counting needs.
@@ -51,6 +52,7 @@ type record struct {
 	state  facts.State           // as it is stored
 	states map[int64]facts.State // by the ends of periods
 	rounds []*record             // of reopened work; see [facts.Rounds]
+	hamlet func() string         // today's, in plain letters
 	sector string                // while it is counted as an entry in a sector's book
 }
 
@@ -77,6 +79,7 @@ type counter struct {
 	used       map[*register]bool // those that have any record
 	since      map[crdt.RecordID]int64
 	oldest     map[*register]int64 // when the first record was received
+	paid       map[paymentsKey]map[crdt.RecordID]figures.Hit
 }
 
 // Count fills the cells that registers know, reading each register once. A list that has rows
@@ -119,6 +122,7 @@ func (p *Plan) newCounter(records Records, period Period) (*counter, error) {
 		Plan: p, records: records, period: period, procedures: all,
 		described: map[string][2]string{}, matches: map[[2]string]bool{}, found: map[form.Ref]Found{},
 		used: map[*register]bool{}, since: map[crdt.RecordID]int64{}, oldest: map[*register]int64{},
+		paid: map[paymentsKey]map[crdt.RecordID]figures.Hit{},
 	}, err
 }
 
@@ -160,55 +164,69 @@ func (c *counter) each(r *register, f func(*record)) error {
 		if r.collection.IsPrepared(values) {
 			return nil // It was never received, so it can't have been withdrawn or refused either.
 		}
-		read := func(values map[string]any) *record {
-			of := r.collection
-			return &record{id: id, madeMS: madeMS, of: of, values: of.Groupable(values), state: facts.Stored(of, values)}
-		}
-		x := read(values)
-		for _, round := range facts.Rounds(r.collection, values) {
-			x.rounds = append(x.rounds, read(round))
-		}
-		f(x)
+		f(c.newRecord(r, id, madeMS, values))
 		return nil
 	})
 }
 
+func (c *counter) newRecord(r *register, id crdt.RecordID, madeMS int64, values map[string]any) *record {
+	read := func(values map[string]any) *record {
+		of := r.collection
+		return &record{id: id, madeMS: madeMS, of: of, values: of.Groupable(values), state: facts.Stored(of, values)}
+	}
+	x := read(values)
+	x.hamlet = sync.OnceValue(func() string { return form.Plain(c.hamletToday(r, x.values)) })
+	for _, round := range facts.Rounds(r.collection, values) {
+		x.rounds = append(x.rounds, read(round))
+	}
+	return x
+}
+
 // count adds a register's records to the cells that count it, as their register or their book.
 func (c *counter) count(r *register, cells []*tally) error {
+	var others []*tally
+	for _, t := range cells {
+		if !c.isFee(r, t.sum) {
+			others = append(others, t)
+		} else if err := c.addFees(r, t); err != nil {
+			return err
+		}
+	}
 	return c.each(r, func(x *record) {
 		since := *cmp.Or(x.state.Received, &x.madeMS)
 		c.used[r], c.oldest[r] = true, min(cmp.Or(c.oldest[r], since), since)
-		hamlet := sync.OnceValue(func() string { return form.Plain(c.hamletToday(r, x.values)) })
-		for _, t := range cells {
-			if x.sector = ""; r != t.register {
-				x.sector = t.books.sector
-			}
-			if t.hamlet != "" && t.hamlet != hamlet() || t.shows != "" && r.collection.IsSecret(x.values) {
-				continue
-			}
-			// A merged hamlet's households count for its successor, until they are entered there and cleared here.
-			if c.isMergedHamlet(r, x.values) && (t.sum == "" || x.values[t.sum] == nil) {
-				continue
-			}
-			if c.lacksChannel(t.Source, x) {
-				continue
-			}
-			n, has := fields.Number(t.sum).Lookup(x.values)
-			if fixed, ok := x.values[t.sum].(schema.Fixed); ok {
-				n, has, t.decimal = int64(fixed), true, true
-			}
-			if t.sum == "" {
-				n, has = 1, true
-			}
-			if t.whole != nil {
-				t.among += n * c.times(t.whole, x)
-			}
-			if times := c.times(t.Source, x); times > 0 {
-				c.since[x.id] = since
-				t.records[r], t.total, t.gaps = append(t.records[r], x.id), t.total+n*times, t.gaps || !has
-			}
+		for _, t := range others {
+			c.add(r, t, t.Source, x, x.values[t.sum])
 		}
 	})
+}
+
+// add counts a record in a cell, or adds its amount, if a source selects it.
+func (c *counter) add(r *register, t *tally, s *Source, x *record, amount any) {
+	if x.sector = ""; r != t.register {
+		x.sector = t.books.sector
+	}
+	if t.hamlet != "" && t.hamlet != x.hamlet() || t.shows != "" && r.collection.IsSecret(x.values) {
+		return
+	}
+	// A merged hamlet's households count for its successor, until they are entered there and cleared here.
+	if c.isMergedHamlet(r, x.values) && amount == nil || c.lacksChannel(s, x) {
+		return
+	}
+	n, has := amount.(int64)
+	if fixed, ok := amount.(schema.Fixed); ok {
+		n, has, t.decimal = int64(fixed), true, true
+	}
+	if t.sum == "" {
+		n, has = 1, true
+	}
+	if s.whole != nil {
+		t.among += n * c.times(s.whole, x)
+	}
+	if times := c.times(s, x); times > 0 {
+		c.since[x.id] = *cmp.Or(x.state.Received, &x.madeMS)
+		t.records[r], t.total, t.gaps = append(t.records[r], x.id), t.total+n*times, t.gaps || !has
+	}
 }
 
 // firstRecordWithin is how long after a period's start a register's first record may be, if it is to cover that period.
@@ -231,7 +249,9 @@ func (c *counter) finish(t *tally) {
 		return
 	}
 	for _, ids := range t.records {
-		slices.SortStableFunc(ids, func(a, b crdt.RecordID) int { return cmp.Compare(c.since[a], c.since[b]) })
+		slices.SortFunc(ids, func(a, b crdt.RecordID) int {
+			return cmp.Or(cmp.Compare(c.since[a], c.since[b]), bytes.Compare(a[:], b[:]))
+		})
 	}
 	found := Found{Value: fmt.Sprint(t.total), Collection: t.register.ID, Records: t.records[t.register]}
 	if t.whole != nil {
@@ -378,6 +398,10 @@ func (c *counter) list(t *form.Table, typed form.Values) error {
 	})
 	if len(rows) > maxListed {
 		return err
+	}
+	showsFee := func(in *form.Input) bool { return c.isFee(s.register, c.Of(in.Ref).shows) }
+	if err == nil && slices.ContainsFunc(columns, showsFee) {
+		err = c.stateFees(s.register, rows)
 	}
 	slices.SortFunc(rows, func(a, b *record) int {
 		return cmp.Or(cmp.Compare(a.madeMS, b.madeMS), strings.Compare(form.Plain(c.text(s.register, s.shows, a.values)), form.Plain(c.text(s.register, s.shows, b.values))), bytes.Compare(a.id[:], b.id[:]))

@@ -5,9 +5,11 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	days "github.com/vungxa/vungxa/kpi/tally"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/reports/form"
 	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/views/figures"
 )
 
 // Source is where a cell's value comes from: a figure, or the records of a register.
@@ -48,6 +50,8 @@ type Plan struct {
 	PeriodEnd time.Time
 	// Unrecorded says that the period ended before the office's records began. Its cells are left to the officer.
 	Unrecorded bool
+	// Hits yields the office's records behind a figure. Without it, fees count as they were charged.
+	Hits func(figure string, in days.Range, yield func(figures.Hit) bool) error
 
 	form      *form.Form
 	pack      *schema.Pack

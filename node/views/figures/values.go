@@ -9,7 +9,6 @@ import (
 	"github.com/vungxa/vungxa/kpi/formula"
 	"github.com/vungxa/vungxa/kpi/tally"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/base/turns"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/views"
@@ -89,15 +88,14 @@ func (f *Figures) splits() bool {
 
 // rowOf extracts the values that the figures need from a record. It returns nil if no figure counts the record.
 func (f *Figures) rowOf(r *views.Record) *tally.Row {
-	if !r.Shown() || f.of.Pack.Counted[r.Collection.ID] == nil {
+	if !r.Shown() && len(r.Paid) == 0 || f.of.Pack.Counted[r.Collection.ID] == nil {
 		return nil
 	}
-	standing := schema.Standing{Values: r.Values, Flagged: len(r.Flags) > 0, Conflicted: len(r.Conflicts) > 0}
 	delayedBy := turns.DelayedBy
 	if r.Values[schema.EncryptedComplaint] == true { // That counts for no officer.
 		delayedBy = nil
 	}
-	return facts.Row(f.of.Pack.Counted[r.Collection.ID], string(r.Scope), standing, delayedBy)
+	return r.Row(f.of.Pack.Counted[r.Collection.ID], delayedBy)
 }
 
 // ErrCounting is returned by queries until all records have been counted.

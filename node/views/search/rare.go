@@ -8,7 +8,6 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/kpi/formula"
 	"github.com/vungxa/vungxa/kpi/tally"
-	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/views"
@@ -31,7 +30,7 @@ func rareFigures(p *schema.Pack) map[string][]*schema.Figure {
 
 // rareForm is everything that decides which rows some rare figures of a collection have.
 func rareForm(c *schema.Collection, figures []*schema.Figure) []any {
-	form := []any{views.Dates(c), c.Checks, c.StatusField, c.AssignedField, c.Work, c.Clock, c.Copies}
+	form := []any{views.Dates(c), c.Checks, c.StatusField, c.AssignedField, c.Work, c.Clock, c.Copies, c.Fee}
 	for _, f := range c.Fields {
 		form = append(form, views.FieldForm(f))
 	}
@@ -45,8 +44,7 @@ func addRare(r *views.Record, figures []*schema.Figure, add func(kind byte, part
 	var row *tally.Row
 	for _, f := range figures {
 		if row == nil {
-			standing := schema.Standing{Values: r.Values, Flagged: len(r.Flags) > 0, Conflicted: len(r.Conflicts) > 0}
-			row = facts.Row(f.Counted, string(r.Scope), standing, nil)
+			row = r.Row(f.Counted, nil)
 		}
 		if f.Rare && f.Measure.Counts(row) {
 			add(indexRare, []byte(f.ID), []byte{0}, f.Date.SortKey(r.Values[f.Date.Name]))
@@ -80,7 +78,11 @@ func (x *Index) Counted(tx *store.Tx, count *schema.Figure, from, to any) ([]crd
 		return nil, err
 	}
 	rows := s.band(indexRare, []byte(count.ID), []byte{0})
-	if !slices.Contains(x.rare[c.ID], count) || s.current(rows.prefix) != nil {
+	rebuilding := s.current(rows.prefix)
+	if rebuilding != nil && count.Measure.Over == schema.OverPayments { // Reports add these up, and would miss refunds.
+		return nil, rebuilding
+	}
+	if !slices.Contains(x.rare[c.ID], count) || rebuilding != nil {
 		return x.Between(tx, c, count.Date, from, to)
 	}
 	if from == nil {

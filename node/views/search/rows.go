@@ -63,10 +63,12 @@ func (x *Index) rowsOf(r *views.Record) (rows [][]byte) {
 	if r.Hides && (r.Shown() || r.Existence == crdt.Unknown) {
 		add(byte(Hidden))
 	}
+	if r.Shown() || len(r.Paid) > 0 {
+		addRare(r, x.rare[c.ID], add)
+	}
 	switch r.Existence {
 	case crdt.Present:
 		addShown(r, add)
-		addRare(r, x.rare[c.ID], add)
 		if x.cfg.ByScope {
 			addScopeOrder(r, add)
 		}

@@ -108,14 +108,3 @@ func Diverge(a, b any) bool {
 	x, y := Parse(a), Parse(b)
 	return hasOwn(x, y) && hasOwn(y, x)
 }
-
-// IsPaid reports whether a record's values show a payment that hasn't been refunded in full.
-func IsPaid(c *schema.Collection, values map[string]any) bool {
-	if c.Fee == nil || values[c.Fee.Paid] == nil {
-		return false
-	}
-	list, _ := Fields(c)
-	returned := refunded(Parse(values[list]))
-	amount, _ := values[c.Fee.Amount].(int64)
-	return returned == 0 || returned < amount
-}

@@ -323,8 +323,8 @@ func (h Handlers) itemOf(i engine.InboxItem) inboxItem {
 		out.Title, out.Version, out.Damaged = h.TitleOf(c, i.View.Values), i.View.Version, i.View.Damaged
 		out.Frozen = i.View.Edited && c.IsFrozen(i.View.Values)
 	}
-	if i.Kind == engine.InboxEdited && i.View != nil && c.Fee != nil && i.View.Values[c.Fee.Paid] != nil {
-		out.Paid, _ = i.View.Values[c.Fee.Amount].(int64)
+	if i.Kind == engine.InboxEdited && i.View != nil {
+		out.Paid = i.View.Paid.Total()
 	}
 	for _, w := range i.Wrote {
 		out.Wrote = append(out.Wrote, workspace.SaidOf(c, w))

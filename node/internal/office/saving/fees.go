@@ -7,8 +7,6 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/base/feebook"
-	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/registers"
 	"github.com/vungxa/vungxa/node/schema"
@@ -63,11 +61,11 @@ func (s Saver) CheckDeletion(ctx context.Context, c *schema.Collection, id crdt.
 	if s.Fees == nil || c.Fee == nil || s.Office.Relays {
 		return nil
 	}
-	values, err := stored(ctx, s.Office.Engine, c, &id)
+	v, err := s.Office.Engine.Get(ctx, c.ID, id)
 	if node.CodeOf(err) == node.NotFound {
 		return nil // The save reports it, or repeats a deletion.
 	}
-	if feebook.IsPaid(c, values) && fields.Number(c.Fee.Amount).Get(values) > 0 {
+	if err == nil && v.Paid.Total() > 0 {
 		return s.Fees.Refuse(c)
 	}
 	return err

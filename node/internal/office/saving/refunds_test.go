@@ -183,9 +183,9 @@ func TestARefundNeedsMoneyAReasonTheRightAndTheCurrentVersion(t *testing.T) {
 	testkit.Refused(t, "more than is left", a.refund(5001), node.Invalid)
 	testkit.Refused(t, "removing the payment", a.change(a.as(clerk), values{"NgayThuPhi": nil}), node.Conflict)
 	testkit.Refused(t, "an unknown booking", a.book(clerk, feebook.Booking{Cancels: "x"}), node.Invalid)
-	testkit.Equal(t, "paid after a part", feebook.IsPaid(a.c, a.view().Values), true)
+	testkit.Equal(t, "paid after a part", a.view().Paid.Total(), 5000)
 	testkit.Check(t, a.refund(5000))
-	testkit.Equal(t, "paid after the rest", feebook.IsPaid(a.c, a.view().Values), false)
+	testkit.Equal(t, "paid after the rest", a.view().Paid.Total(), 0)
 	testkit.Equal(t, "the repeated reason", a.count(december).Payments[2].Reason, "Rút")
 	testkit.Check(t, a.refund(-8000))
 	testkit.Refused(t, "cancelling what was paid in again", a.cancel(clerk, december), node.Conflict)
@@ -366,4 +366,17 @@ func TestDeletingAPaidRecordNeedsTheRightToChangeFees(t *testing.T) {
 	testkit.Check(t, check(a.withoutFeeRight()))
 	a.Write(engine.Change{Collection: a.c.ID, Record: &a.id, Delete: true})
 	testkit.Check(t, check(a.withoutFeeRight()))
+}
+
+func TestASlipStatesTheFeeLessItsRefunds(t *testing.T) {
+	a, _ := yearsEnd(t)
+	fee := func() string {
+		slip, _, err := a.desk.Print(a.view(), reception.Order{Form: "receipt", Anew: true})
+		testkit.Check(t, err)
+		return slip.Values["fee"]
+	}
+	testkit.Equal(t, "before it is paid", fee(), "8.000 đồng")
+	a.pay(clerk)
+	testkit.Check(t, a.refund(3000))
+	testkit.Equal(t, "after a refund", fee(), "5.000 đồng")
 }

@@ -63,7 +63,9 @@ func text(vi, en string) node.Text { return node.Text{VI: vi, EN: en} }
 func newCatalogue(pack *schema.Pack, register *schema.Collection) *catalogue {
 	c := &catalogue{pack: pack, register: register, byKey: map[string]*entry{}, meanings: map[string]meaning{}}
 	own := c.group("", register.Label, nil)
-	c.addFields(own, register, func(p *page, _ item) map[string]any { return p.subject.Values })
+	c.addFields(own, register, func(p *page, _ item) map[string]any {
+		return p.subject.Paid.Stated(register, p.subject.Values)
+	})
 	c.addFormalParts()
 	c.addOrigins()
 	c.addDerived()
@@ -194,7 +196,7 @@ func (c *catalogue) addDerived() {
 			query.SortField = counter.Name
 		}
 		g := c.group(identifier(derived.Label.VI), derived.Label, func(p *page) []item {
-			return itemsOf(p.derived(query, link))
+			return c.itemsOf(p.derived(query, link))
 		})
 		c.addFields(g, derived, itemValues)
 	}
@@ -209,10 +211,13 @@ func identifier(label string) (name string) {
 	return name
 }
 
-func itemsOf(records []*engine.View) []item {
+func (c *catalogue) itemsOf(records []*engine.View) []item {
 	items := make([]item, len(records))
 	for i, record := range records {
 		items[i].values = record.Values
+		if register, ok := c.pack.Collection(record.Collection); ok {
+			items[i].values = record.Paid.Stated(register, record.Values)
+		}
 	}
 	return items
 }

@@ -27,7 +27,7 @@ func (c *catalogue) addList() {
 	figures.add("GiaTri", text("Số liệu", "Value"), func(_ *page, i item) any { return i.value }).fromRecord = true
 
 	rows := c.group(rowsPrefix, text("Từng dòng của danh sách", "Each row of the list"), func(p *page) []item {
-		return itemsOf(p.rows[:min(len(p.rows), p.shownRows)])
+		return c.itemsOf(p.rows[:min(len(p.rows), p.shownRows)])
 	})
 	c.addFields(rows, c.register, itemValues)
 }
@@ -51,7 +51,7 @@ func (c *catalogue) figures(p *page) []item {
 	}
 	for _, f := range c.register.Fields {
 		if c.isSummed(f) {
-			if sum := sumOf(p.rows, f); sum != nil {
+			if sum := sumOf(c.itemsOf(p.rows), f); sum != nil {
 				value := fieldValue(c.pack, c.register, f, map[string]any{f.Name: sum})
 				items = append(items, item{name: "Cộng " + inline(f.LabelWithUnit().VI), value: value})
 			}
@@ -71,9 +71,9 @@ func (c *catalogue) isSummed(f *schema.Field) bool {
 }
 
 // sumOf returns nil if no row has a value.
-func sumOf(rows []*engine.View, f *schema.Field) (sum any) {
+func sumOf(rows []item, f *schema.Field) (sum any) {
 	for _, row := range rows {
-		switch n := row.Values[f.Name].(type) {
+		switch n := row.values[f.Name].(type) {
 		case int64:
 			before, _ := sum.(int64)
 			sum = before + n

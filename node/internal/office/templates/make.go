@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/docx"
+	"github.com/vungxa/vungxa/node/internal/base/feebook"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/templates/stock"
@@ -184,6 +185,10 @@ func (j *job) read(register *schema.Collection, o fileOrder) (*engine.View, erro
 		if values[name], fault = register.Parse(f, typed); fault != nil {
 			values[name] = nil // The officer is still typing it, and the form says what is wrong.
 		}
+	}
+	if fee := register.Fee; fee != nil &&
+		(record.Values[fee.Paid] == nil || values[fee.Amount] != record.Values[fee.Amount]) {
+		record.Paid = feebook.PlainMoney(register, values) // The payment is still being typed.
 	}
 	record.Values = values
 	return &record, nil

@@ -7,7 +7,6 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/base/feebook"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/naturalkey"
 	"github.com/vungxa/vungxa/node/internal/feature/findings"
@@ -105,9 +104,9 @@ func (r *register) mayKeep(ctx context.Context, caller route.Caller, kept, remov
 		return errRestrictedFiles
 	case r.IsFrozen(values):
 		return errSigned
-	case feebook.IsPaid(r.Collection, values) && feebook.IsPaid(r.Collection, kept.Values):
+	case removed.Paid.Total() > 0 && kept.Paid.Total() > 0:
 		return errBothPaid
-	case feebook.IsPaid(r.Collection, values):
+	case removed.Paid.Total() > 0:
 		return errPaid
 	case r.Numbering != nil && values[r.Numbering.Sender] != nil:
 		return errDelivered

@@ -170,10 +170,10 @@ func (s *Service) Extract(ref string, refs []string, sees sight) (all []Disclose
 }
 
 func (s *Service) facts(r record, names []string) []DisclosedFact {
-	facts := []DisclosedFact{}
+	facts, values := []DisclosedFact{}, r.Paid.Stated(r.c, r.Values)
 	for _, name := range names {
-		if f, ok := r.c.Field(name); ok && r.Values[name] != nil {
-			facts = append(facts, DisclosedFact{f.Label, s.writeOut(f, r.Values[name])})
+		if f, ok := r.c.Field(name); ok && values[name] != nil {
+			facts = append(facts, DisclosedFact{f.Label, s.writeOut(f, values[name])})
 		}
 	}
 	return facts
