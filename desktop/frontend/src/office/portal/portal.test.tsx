@@ -96,6 +96,9 @@ it('copies by Enter alone, goes to the code, and on to the next dossier; a refus
 
 it('copies a fee as it was paid, and none that was refunded in full', () => {
   const fee = { amount: 'Ten', paid: '', officer: '', receipt: '', exemption: '', copies: '', pages: '' }
-  const copied = (paid: number) => entriesOf(schema, { ...boats, fee }, boat({ Ten: 8000 }, { paid }), [readLine('Ten')], () => '').map(({ text }) => text)
+  const copied = (paid: number) =>
+    entriesOf(schema, { ...boats, fee }, boat({ Ten: 8000 }, { paid }), [readLine('Ten')], () => '').map(
+      ({ text }) => text,
+    )
   expect([copied(5000), copied(0)]).toEqual([['5000'], []])
 })

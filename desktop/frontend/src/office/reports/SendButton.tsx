@@ -95,7 +95,9 @@ export function Warnings({ page, atCells = false }: { page: ReportPage; atCells?
           {label(wrong.fault)}
         </Note>
       )}
-      {page.records_begin !== undefined && <Note tone="wait">{t('reports.recordsBegin', { day: showDate(page.records_begin) })}</Note>}
+      {page.records_begin !== undefined && (
+        <Note tone="wait">{t('reports.recordsBegin', { day: showDate(page.records_begin) })}</Note>
+      )}
       {page.no_channel !== undefined && <Note tone="wait">{t('reports.noChannel', { n: page.no_channel })}</Note>}
       {page.doubts && <Note tone="wait">{t('reports.doubts', { rows: page.doubts.join('; ') })}</Note>}
       {!atCells && page.findings && (

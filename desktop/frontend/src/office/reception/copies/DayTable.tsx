@@ -97,7 +97,8 @@ export function DayTable({ schema, collection, fields, rows, day, today, book, l
           {t('copies.whole')}
         </button>
         <p className={css.sum} data-sum={total}>
-          {total !== undefined && (rows.length > 0 || total !== 0) &&
+          {total !== undefined &&
+            (rows.length > 0 || total !== 0) &&
             t(holdsCopies(fields) ? 'copies.sum' : 'copies.sumOfEntries', {
               papers: all.papers,
               copies: all.copies,

@@ -66,8 +66,21 @@ const row = (id: string, values: Values) =>
   )
 
 function cashOf(rows: Rec[]): Promise<Cash> {
-  const payments = rows.map(({ collection, id, paid = 0, values }) => ({ collection, id, amount: paid, officer: String(values['Thu']), code: '', paid_ms: 0, receipt: '' }))
-  const takings = payments.map(({ officer, amount }) => ({ day: '', officer, amount, by_collection: { copies: amount } }))
+  const payments = rows.map(({ collection, id, paid = 0, values }) => ({
+    collection,
+    id,
+    amount: paid,
+    officer: String(values['Thu']),
+    code: '',
+    paid_ms: 0,
+    receipt: '',
+  }))
+  const takings = payments.map(({ officer, amount }) => ({
+    day: '',
+    officer,
+    amount,
+    by_collection: { copies: amount },
+  }))
   return Promise.resolve({ total: 0, damaged: 0, payments, takings })
 }
 

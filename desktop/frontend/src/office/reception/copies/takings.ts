@@ -8,7 +8,11 @@ import { cashCalls } from '../../cash/calls'
 export function useTakings(book: string, day: string, rows: Rec[]) {
   const api = useApi(cashCalls)
   const keepsCash = Boolean(useNode().data?.commune)
-  const { data, error } = useQuery({ queryKey: ['records', book, 'takings', day], queryFn: () => api.cash(day, day), enabled: keepsCash })
+  const { data, error } = useQuery({
+    queryKey: ['records', book, 'takings', day],
+    queryFn: () => api.cash(day, day),
+    enabled: keepsCash,
+  })
   const byRecord = new Map<string, number>()
   for (const { collection, id, amount } of data?.payments ?? [])
     if (collection === book) byRecord.set(id, (byRecord.get(id) ?? 0) + amount)
