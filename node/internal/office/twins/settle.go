@@ -91,6 +91,11 @@ func (r *register) need(ctx context.Context, caller route.Caller, rights ...sche
 	return err
 }
 
+// isPaid reports whether the office holds money for a copy, or may, because its payment has no amount.
+func (r *register) isPaid(t twin) bool {
+	return t.Paid.Total() > 0 || r.Fee != nil && t.Values[r.Fee.Paid] != nil && t.Values[r.Fee.Amount] == nil
+}
+
 func (r *register) mayKeep(ctx context.Context, caller route.Caller, kept, removed twin) error {
 	values := removed.Values
 	files, hasFiles := r.Kept(schema.KeeperFiles)
@@ -104,9 +109,9 @@ func (r *register) mayKeep(ctx context.Context, caller route.Caller, kept, remov
 		return errRestrictedFiles
 	case r.IsFrozen(values):
 		return errSigned
-	case removed.Paid.Total() > 0 && kept.Paid.Total() > 0:
+	case r.isPaid(removed) && r.isPaid(kept):
 		return errBothPaid
-	case removed.Paid.Total() > 0:
+	case r.isPaid(removed):
 		return errPaid
 	case r.Numbering != nil && values[r.Numbering.Sender] != nil:
 		return errDelivered
