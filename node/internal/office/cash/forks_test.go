@@ -6,9 +6,11 @@ import (
 	"testing"
 	"time"
 
+	"github.com/vungxa/vungxa/kpi/tally"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/feebook"
 	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/node/views/figures"
 )
 
 // putBack makes machine a forget some work. The function that it returns ends the fork, which a's later saves lose.
@@ -36,6 +38,12 @@ func (c *counters) expectTotals(want [2]int64, doubted, twice bool) {
 	for _, on := range []*testkit.Node{c.a, c.b} {
 		first, second := c.count(on, on, "2026-11-22"), c.count(on, on, "2026-11-23")
 		testkit.Equal(c.t, "the totals", [2]int64{first.Total, second.Total}, want)
+		on.Figures().Wait()
+		for i, day := range []string{"2026-11-22", "2026-11-23"} {
+			q := figures.Query{Range: testkit.Must(tally.ParseRange(day))}
+			fees := testkit.Must(on.Figures().Values(c.t.Context(), q, "dossiers.fees"))[0]
+			testkit.Equal(c.t, "the figure of "+day, int64(fees.N), want[i])
+		}
 		for _, p := range slices.Concat(first.Payments, second.Payments) {
 			marks := []bool{p.Conflict, p.Twice, p.Overdrawn}
 			testkit.Equal(c.t, "conflict, twice and overdrawn", marks, []bool{doubted, twice, false})
