@@ -114,10 +114,11 @@ var figuresInSQL = map[string]string{
 	"on_time":          "100 * avg((_resolved <= _first_due)::int) FILTER (WHERE _resolved IN_YEAR)",
 	"extended":         "count(_extended) FILTER (WHERE _resolved IN_YEAR OR _extended < now() AND (_resolved > now() OR _resolved IS NULL AND NOT _closed))",
 	"days":             "avg(floor(extract(epoch FROM _resolved - _received) / 60)) FILTER (WHERE _resolved IN_YEAR AND _resolved >= _received AND NOT DROPPED) / 1440",
-	"online_share":     "100 * avg((KenhThucHien IS NOT DISTINCT FROM '2')::int) FILTER (WHERE _received IN_YEAR)",
+	"online_share":     "100 * avg((KenhThucHien = '2')::int) FILTER (WHERE _received IN_YEAR)",
 	"supplement_share": "100 * avg((NgayYeuCauBoSung IS NOT NULL)::int) FILTER (WHERE _received IN_YEAR)",
 	"made":             "sum(SoBan) FILTER (WHERE _received IN_YEAR)",
-	"fees":             "sum(Phi) FILTER (WHERE _received IN_YEAR)",
+	"fees":             "coalesce(sum(Phi) FILTER (WHERE _received IN_YEAR), 0)",
+	"no_channel":       "count(*) FILTER (WHERE _received IN_YEAR AND KenhThucHien IS NULL)",
 
 	"punctual": `100 * avg(coalesce(_resolved <= _first_due, false)::int) FILTER (
 		WHERE _resolved IN_YEAR AND _first_due IS NOT NULL
@@ -156,6 +157,9 @@ func TestSQLGivesTheFiguresOfTheProvincesPage(t *testing.T) {
 			figure := strings.TrimPrefix(card.ID, table+".")
 			if restricted > 0 && figure != "received" {
 				continue // the page counts them, and the database doesn't have them
+			}
+			if card.ID == "dossiers.fees" {
+				continue // The database has what a dossier was charged, and no date of payment.
 			}
 			said := s.sql("SELECT " + expand.Replace(figuresInSQL[figure]) + " FROM " + table)
 			if card.Now.Value == nil && said == "" {
