@@ -2,10 +2,12 @@ package imports
 
 import (
 	"cmp"
+	"strconv"
 	"strings"
 	"time"
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
+	"github.com/vungxa/vungxa/node/internal/base/dates"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
 )
@@ -28,22 +30,38 @@ type dateColumn struct {
 	shortYears                   int
 }
 
+// readDate parses a cell's date, which may also be a bare number: 20261231, or a workbook's count of days.
+func readDate(text string) (dates.Written, bool) {
+	if w, ok := dates.Parse(text); ok {
+		return w, true
+	}
+	if t, err := time.Parse("20060102", text); err == nil {
+		return dates.Of(t), true
+	}
+	const from, to = 3654, 73051 // 1910 and 2100, as a workbook counts
+	days, err := strconv.ParseFloat(strings.Replace(text, ",", ".", 1), 64)
+	// 041126 is a typed date, not a count of days.
+	return dates.Of(sheet.FromSerial(days)), err == nil && days >= from && days < to && text[0] != '0'
+}
+
+func number(digits string) int { n, _ := strconv.Atoi(digits); return n }
+
 func (d *dateColumn) observe(c sheet.Cell) {
 	w, ok := d.read(c)
 	switch {
 	case !ok:
 		return
-	case c.Kind == sheet.Date && w.day > 12:
+	case c.Kind == sheet.Date && w.Day > 12:
 		d.late++
-	case !w.swappable, min(w.day, w.month) > 12, max(w.day, w.month) > 31:
-	case w.day > 12:
+	case !w.Swappable, min(w.Day, w.Month) > 12, max(w.Day, w.Month) > 31:
+	case w.Day > 12:
 		d.dayFirst++
-	case w.month > 12:
+	case w.Month > 12:
 		d.monthFirst++
 	default:
 		d.either++
 	}
-	if w.shortYear {
+	if w.ShortYear {
 		d.shortYears++
 	}
 }
@@ -141,25 +159,25 @@ var restsOnOneDate = cause{Doubtful, "month-first",
 func (d *dateColumn) maySwap() bool { return d.dayFirst+d.monthFirst > 0 && d.late+d.either == 0 }
 
 // read parses a date cell. It prefers the mapping's format where only that can decide, as in ddMMyyyy or yyyy-dd-MM.
-func (d *dateColumn) read(c sheet.Cell) (written, bool) {
+func (d *dateColumn) read(c sheet.Cell) (dates.Written, bool) {
 	w, ok := readDate(c.Text)
 	shortYear := strings.Contains(d.format, "yy") && !strings.Contains(d.format, "yyyy")
-	if ok && shortYear && strings.HasPrefix(d.format, "yy") && w.swappable && w.shortYear {
-		w.day, w.year, w.swappable = w.year, w.day, false
+	if ok && shortYear && strings.HasPrefix(d.format, "yy") && w.Swappable && w.ShortYear {
+		w.Day, w.Year, w.Swappable = w.Year, w.Day, false
 		if strings.Index(d.format, "d") < strings.Index(d.format, "M") {
-			w.day, w.month = w.month, w.day
+			w.Day, w.Month = w.Month, w.Day
 		}
 		return w, true
 	}
-	if c.Kind == sheet.Date || ok && w.swappable {
+	if c.Kind == sheet.Date || ok && w.Swappable {
 		return w, ok
 	}
 	if t, err := time.Parse(d.layout, c.Text); err == nil {
-		if w, ok = writtenAs(t), true; strings.Contains(d.format, "XXX") {
-			w.zone = t.Location()
+		if w, ok = dates.Of(t), true; strings.Contains(d.format, "XXX") {
+			w.Zone = t.Location()
 		}
 		if shortYear { // the field decides the century
-			w.year, w.shortYear = w.year%100, true
+			w.Year, w.ShortYear = w.Year%100, true
 		}
 	}
 	return w, ok
@@ -184,35 +202,35 @@ func (v *converter) dated(c *cell, from sheet.Cell, atEnd bool) (any, *RowError)
 		return nil, yearAlone.found()
 	case !ok:
 		return nil, notADate.found(format)
-	case atEnd && w.shortYear && d.shortYears == 1 && (w.year == 19 || w.year == 20):
+	case atEnd && w.ShortYear && d.shortYears == 1 && (w.Year == 19 || w.Year == 20):
 		return nil, cutValue.found()
-	case w.swappable && !sure && max(w.day, w.month) <= 12 && w.day != w.month:
+	case w.Swappable && !sure && max(w.Day, w.Month) <= 12 && w.Day != w.Month:
 		return nil, eitherWay.found()
-	case w.swappable && order == MonthFirst:
-		w.day, w.month = w.month, w.day
+	case w.Swappable && order == MonthFirst:
+		w.Day, w.Month = w.Month, w.Day
 	}
 	finding := v.judgeYear(c.field, &w)
-	wall, exists := w.wall()
+	wall, exists := w.Wall()
 	if !exists {
 		return nil, noSuchDay.found(format)
 	}
 	if lacksYear {
 		finding = cmp.Or(finding, yearOfTitle.found())
 	}
-	if from.Kind == sheet.Date && (d.maySwap() || v.allDates.maySwap()) && w.day != w.month {
+	if from.Kind == sheet.Date && (d.maySwap() || v.allDates.maySwap()) && w.Day != w.Month {
 		finding = cmp.Or(finding, maybeSwapped.found())
 	}
-	if w.swappable && order == MonthFirst && w.day <= 12 && w.day != w.month && v.allDates.monthFirst == 1 &&
+	if w.Swappable && order == MonthFirst && w.Day <= 12 && w.Day != w.Month && v.allDates.monthFirst == 1 &&
 		d.format == "" && v.Choices.Dates == "" {
 		finding = cmp.Or(finding, restsOnOneDate.found())
 	}
 	if c.field.Type == schema.Date {
-		return v.dayOf(wall, w.zone), finding
+		return v.dayOf(wall, w.Zone), finding
 	}
-	if w.zone == nil && w.clock == 0 && v.Collection.IsDeadline(c.field.Name) {
-		w.zone = v.Collection.Zone() // the office's midnight stands for a deadline's whole day
+	if w.Zone == nil && w.Clock == 0 && v.Collection.IsDeadline(c.field.Name) {
+		w.Zone = v.Collection.Zone() // the office's midnight stands for a deadline's whole day
 	}
-	t, odd := moment(wall, cmp.Or(w.zone, v.zone))
+	t, odd := moment(wall, cmp.Or(w.Zone, v.zone))
 	if why, is := oddClocks[odd]; is {
 		finding = cmp.Or(finding, why.found())
 	}
@@ -270,7 +288,7 @@ var oddClocks = map[clockOdd]cause{clockTwice: timeTwice, clockSkipped: timeSkip
 const earliestNow = 2026
 
 // judgeYear completes a two-digit year, and checks that the year is plausible for the field.
-func (v *converter) judgeYear(f *schema.Field, w *written) *RowError {
+func (v *converter) judgeYear(f *schema.Field, w *dates.Written) *RowError {
 	now := max(v.Now.Year(), earliestNow)
 	first, last, past := now-50, now+10, false
 	if kpi := v.Collection.KPI; kpi != nil && (f.Name == kpi.Received || f.Name == kpi.Resolved) {
@@ -278,14 +296,14 @@ func (v *converter) judgeYear(f *schema.Field, w *written) *RowError {
 	} else if f.Name == v.person.Born {
 		first, last, past = now-115, now, true
 	}
-	if w.shortYear {
-		w.year = last - (last-w.year)%100
+	if w.ShortYear {
+		w.Year = last - (last-w.Year)%100
 	}
 	switch {
-	case w.year < 1900, w.year > now+100, past && w.year > now+10:
-		return wrongYear.found(w.year)
-	case w.year < first, w.year > last:
-		return oddYear.found(w.year)
+	case w.Year < 1900, w.Year > now+100, past && w.Year > now+10:
+		return wrongYear.found(w.Year)
+	case w.Year < first, w.Year > last:
+		return oddYear.found(w.Year)
 	}
 	return nil
 }

@@ -8,6 +8,7 @@ import (
 	"unicode"
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
+	"github.com/vungxa/vungxa/node/internal/base/dates"
 	"github.com/vungxa/vungxa/node/internal/base/listrows"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
@@ -255,8 +256,8 @@ func (v *converter) yearlyNumber(from sheet.Cell) (sheet.Cell, *cause) {
 	if from.Kind == sheet.Date && from.Shown != "" {
 		return sheet.Cell{Text: from.Shown}, &numberWasDate
 	}
-	if m := monthAndYear.FindStringSubmatch(strings.ToLower(from.Text)); m != nil && monthNamed(m[1]) > 0 {
-		return sheet.Cell{Text: strconv.Itoa(monthNamed(m[1])) + "/20" + m[2]}, &numberWasDate
+	if m := monthAndYear.FindStringSubmatch(strings.ToLower(from.Text)); m != nil && dates.MonthNamed(m[1]) > 0 {
+		return sheet.Cell{Text: strconv.Itoa(dates.MonthNamed(m[1])) + "/20" + m[2]}, &numberWasDate
 	}
 	text := numberLabel.ReplaceAllString(cmp.Or(from.Shown, from.Text), "$1")
 	from.Text = v.Collection.WithoutCodePrefix(spacedSlash.ReplaceAllString(text, "/"))

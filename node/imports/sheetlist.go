@@ -213,15 +213,15 @@ func (d *Days) Read(c sheet.Cell, thisYear int) (day time.Time, ok, eitherWay bo
 	switch {
 	case !ok:
 		return day, false, false
-	case w.swappable && !sure && max(w.day, w.month) <= 12 && w.day != w.month:
+	case w.Swappable && !sure && max(w.Day, w.Month) <= 12 && w.Day != w.Month:
 		return day, false, true
-	case w.swappable && order == MonthFirst:
-		w.day, w.month = w.month, w.day
+	case w.Swappable && order == MonthFirst:
+		w.Day, w.Month = w.Month, w.Day
 	}
-	if w.shortYear {
-		w.year = thisYear - (thisYear-w.year)%100
+	if w.ShortYear {
+		w.Year = thisYear - (thisYear-w.Year)%100
 	}
-	w.clock = 0
-	day, ok = w.wall()
+	w.Clock = 0
+	day, ok = w.Wall()
 	return day, ok, false
 }

@@ -5,6 +5,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/vungxa/vungxa/node/internal/base/dates"
 )
 
 // This file translates between answers and the lines "question: answer", which are all that older programs know.
@@ -68,10 +70,10 @@ func (f *Field) readAnswer(text string) (field string, value any) {
 	switch {
 	case text == later:
 	case f.Type == Date:
-		for _, layout := range []string{"2/1/2006", "2-1-2006", "2.1.2006", "02012006", time.DateOnly} {
-			if t, err := time.Parse(layout, text); err == nil {
-				value = t.Format(time.DateOnly)
-			}
+		if t, ok := dates.Read(text); ok && t.Equal(t.Truncate(24*time.Hour)) { // A date field would lose the hour.
+			value = t.Format(time.DateOnly)
+		} else if t, err := time.Parse("02012006", text); err == nil { // The page's date box takes bare digits.
+			value = t.Format(time.DateOnly)
 		}
 		if year, err := strconv.ParseInt(text, 10, 64); err == nil && len(text) == 4 && f.Year != "" {
 			return f.Year, year

@@ -8,6 +8,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/dates"
 	"github.com/vungxa/vungxa/node/internal/base/officestatus"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/sheet"
@@ -162,10 +163,8 @@ func (t *table) take(row sheet.Row) (vi, en string) {
 }
 
 func dayOf(text string) (day string, ok bool) {
-	for _, layout := range []string{"2/1/2006", time.DateOnly, sheet.DateLayout} {
-		if t, err := time.Parse(layout, text); err == nil {
-			return t.Format(time.DateOnly), true
-		}
+	if t, ok := dates.Read(text); ok {
+		return t.Format(time.DateOnly), true
 	}
 	return "", text == ""
 }

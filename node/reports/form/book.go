@@ -12,6 +12,7 @@ import (
 	"github.com/xuri/excelize/v2"
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
+	"github.com/vungxa/vungxa/node/internal/base/dates"
 )
 
 // Book is a copy of the template with values in it and its formulas computed.
@@ -276,7 +277,7 @@ func (in *Input) typed(value string) any {
 		}
 		return n
 	}
-	if t, ok := parseMoment(value); ok && in.Kind == Moment {
+	if t, ok := dates.Read(value); ok && in.Kind == Moment {
 		return float64(t.Unix())/86400 + serialOf1970
 	}
 	if value = strings.TrimSpace(in.prefix + " " + value); value == "" {

@@ -323,16 +323,6 @@ const (
 	MomentLayout = "15:04 " + DayLayout
 )
 
-func parseMoment(s string) (time.Time, bool) {
-	s = strings.Join(strings.Fields(strings.ReplaceAll(s, "ngày", "")), " ")
-	for _, layout := range []string{"15:04 2/1/2006", "15h04 2/1/2006", "2/1/2006 15:04", "2/1/2006", time.DateOnly} {
-		if t, err := time.Parse(layout, s); err == nil {
-			return t, true
-		}
-	}
-	return time.Time{}, false
-}
-
 func formatMoment(t time.Time) string { return strings.TrimPrefix(t.Format(MomentLayout), "00:00 ") }
 
 func invalid(vi, en string, args ...any) error { return node.Errorf(node.Invalid, vi, en, args...) }

@@ -10,6 +10,8 @@ import (
 	"unicode/utf8"
 
 	"github.com/xuri/excelize/v2"
+
+	"github.com/vungxa/vungxa/node/internal/base/dates"
 )
 
 // Part is one commune's latest report.
@@ -122,8 +124,8 @@ func combine(in *Input, parts []Part) string {
 		return seeEachCommune
 	case in.Kind == Moment:
 		slices.SortFunc(values, func(a, b string) int {
-			x, _ := parseMoment(a)
-			y, _ := parseMoment(b)
+			x, _ := dates.Read(a)
+			y, _ := dates.Read(b)
 			return x.Compare(y)
 		})
 		return strings.Join(slices.Compact([]string{values[0], values[len(values)-1]}), " – ")

@@ -17,6 +17,7 @@ import (
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/dates"
 	"github.com/vungxa/vungxa/node/internal/base/numbers"
 )
 
@@ -180,7 +181,7 @@ func (in *Input) Clean(typed string) (string, *node.Text) {
 	case s == "" || in.Kind == Text || in.keepsZeros(s):
 		return s, nil
 	case in.Kind == Moment:
-		if t, ok := parseMoment(s); ok {
+		if t, ok := dates.Read(s); ok {
 			return formatMoment(t), nil
 		}
 		return s, &node.Text{VI: "Hãy ghi như 25/12/2026 hoặc 16:00 25/12/2026.", EN: "Write it like 25/12/2026 or 16:00 25/12/2026."}

@@ -1,4 +1,4 @@
-package imports
+package dates
 
 import "testing"
 
@@ -20,5 +20,19 @@ func TestShortcutForUsualDatesChangesNoResult(t *testing.T) {
 	}
 	if taken != 12 {
 		t.Errorf("the shortcut took %d texts; want 12", taken)
+	}
+}
+
+func TestReadTakesTheUsualSpellingsAndGuessesNothing(t *testing.T) {
+	for want, texts := range map[string][]string{
+		"2026-12-31 00:00": {"31-12-2026", "31.12.2026", "2026-12-31 00:00:00", "ngày 31 tháng 12 năm 2026"},
+		"2026-02-01 16:05": {"16:05 1/2/2026", "16h05 ngày 01/02/2026", "1-2-2026 4:05 CH"},
+		"":                 {"", "46000", "31/12/26", "12/31/2026", "30/2/2026", "2026-12-31T17:00:00Z"},
+	} {
+		for _, text := range texts {
+			if got, ok := Read(text); ok != (want != "") || ok && got.Format("2006-01-02 15:04") != want {
+				t.Errorf("%q is read as %v, %v; want %q", text, got, ok, want)
+			}
+		}
 	}
 }
