@@ -76,3 +76,24 @@ func TestAnImportAlsoUpdatesTheDossiersThatThePreviewHasNoRoomFor(t *testing.T) 
 	second := drop("Đang xử lý")
 	testkit.Equal(t, "updated, and not listed", []any{second["updated"], second["further"]}, "[305 5]")
 }
+
+func TestAReceptionKeepsItsFirstDeadlineAndRecoversFromAWrongPortalStatus(t *testing.T) {
+	b := newOffice(t).signIn("lan")
+	id := b.saved("dossiers", map[string]any{
+		"MaTTHC": "1.001193", "ChuHoSo": "Vàng A Pao", "MaTrenCong": "H01.23-261123-0001", "TrangThaiHoSo": "2",
+		"NgayTiepNhan": "2026-11-23T01:00:00Z", "NgayHenTra": "2026-11-25T01:00:00Z",
+	})["id"].(string)
+	stored := func() map[string]any { return b.ask("GET", "/api/v0/collections/dossiers/records/"+id, nil).json }
+	for _, status := range []string{"10", "4"} {
+		ticked := []string{"TrangThaiHoSo", "NgayHenTra"}
+		result := b.ask("POST", "/api/v0/portal/import", map[string]any{
+			"content": []byte("Mã hồ sơ;Hẹn trả;Tình trạng\nH01.23-261123-0001;30/11/2026 08:00;Treo\n"), "apply": true,
+			"reading": map[string]any{"words": map[string]any{"TrangThaiHoSo": map[string]any{"Treo": status}}},
+			"choices": []any{map[string]any{"row": 2, "id": id, "version": stored()["version"], "fields": ticked}},
+		}).is(200).json
+		testkit.Equal(t, "faults", result["list"].(map[string]any)["faults"], "[]")
+		v := stored()["values"].(map[string]any)
+		testkit.Equal(t, "the dossier", []any{v["TrangThaiHoSo"], v["HenTraLanDau"], v["NgayHenTra"]},
+			[]any{status, "2026-11-25T01:00:00Z", "2026-11-30T01:00:00Z"})
+	}
+}

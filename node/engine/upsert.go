@@ -39,6 +39,9 @@ type Row struct {
 	Mark      string
 	Cautious  bool // hold the row back for any concern
 	Overwrite bool // hold it back for none
+
+	// CorrectsDeadline means that a later deadline in the row replaces the stored one, and is no extension.
+	CorrectsDeadline bool
 }
 
 // Outcome is the result of importing one row, or the predicted result in a dry run.
@@ -162,7 +165,9 @@ func (w *writer) upsert(c *schema.Collection, row Row) (Outcome, error) {
 		change.Values = maps.Clone(change.Values)
 		maps.DeleteFunc(change.Values, func(name string, v any) bool { return v == nil && row.Defaults[name] != nil })
 	}
-	change.Values = withoutBlankFirstDeadline(c, t.before.Values, change.Values)
+	if !row.CorrectsDeadline {
+		change.Values = withoutBlankFirstDeadline(c, t.before.Values, change.Values)
+	}
 	if o.Concerns, err = w.concerns(c, row, from, t, change.Values); err != nil {
 		return Outcome{}, err
 	}
@@ -203,7 +208,7 @@ func (w *writer) applyRow(
 		o.Held = true
 		return o, nil
 	}
-	if !creating {
+	if !creating && !row.CorrectsDeadline {
 		change.Values = w.withFirstDeadline(c, t.before.Values, change.Values)
 	}
 	before := len(w.entry.Ops)

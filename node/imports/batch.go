@@ -61,7 +61,9 @@ func (v *converter) produce(ctx context.Context, batches chan<- batch, surveyed 
 
 func (v *converter) judge(row listrows.Row, mark string, seen map[digest]firstRow) judged {
 	if row.Kind == listrows.Left { // It is read all the same, for the ditto marks below it.
-		v.skipped.left[v.convert(row, mark).Key] = true
+		j := v.convert(row, mark)
+		v.showRead(j, row.Row)
+		v.skipped.left[j.Key] = true
 		return judged{Row: Row{Number: row.Number}, fate: passed, findings: []RowError{*leftByChoice.found()}}
 	}
 	if row.IsDropped {
@@ -71,6 +73,9 @@ func (v *converter) judge(row listrows.Row, mark string, seen map[digest]firstRo
 		return passOver(row.Row)
 	}
 	j := v.convert(row, mark)
+	if row.Kind != listrows.Struck {
+		v.showRead(j, row.Row)
+	}
 	if j.fate == taken {
 		v.once(&j, row.Row, seen)
 	}
@@ -80,6 +85,21 @@ func (v *converter) judge(row listrows.Row, mark string, seen map[digest]firstRo
 	v.noteStoredNumbers(&j)
 	j.read = sheet.Row{} // a batch doesn't keep the cells
 	return j
+}
+
+// showRead passes a row to Job.Read.
+func (v *converter) showRead(j judged, row sheet.Row) {
+	if v.Read == nil {
+		return
+	}
+	if j.read.Cells != nil {
+		row = j.read
+	}
+	texts := map[string]string{}
+	for _, c := range v.cells {
+		texts[c.field.Name] = clean(v.gather(c, row).Text)
+	}
+	v.Read(j.Row, texts)
 }
 
 // saver passes batches of converted rows to the sink, and records the results in the import's report.

@@ -40,7 +40,7 @@ func (v *converter) choose() error {
 			slices.SortStableFunc(c.from, func(a, b int) int { return v.proposed[a].place - v.proposed[b].place })
 		} else if f, ok := v.Collection.Field(p.Field); ok {
 			c = v.newCell(f)
-			c.name, c.from = p.Heading, []int{i}
+			c.name, c.from, c.rewrite = p.Heading, []int{i}, v.Rewrite[f.Name]
 			if slices.ContainsFunc(v.cells, func(other *cell) bool { return other.name == c.name }) {
 				c.name += " (" + p.Letter + ")"
 			}
@@ -206,7 +206,7 @@ func (v *converter) notes() (notes []node.Text) {
 	}
 	notes = append(notes, v.communeNotes()...)
 	isHandout := v.Communes != nil && v.Communes.Office == "" // That recognises an edited row by itself.
-	if v.keyColumn() == "" && v.table.marks < 0 && !isHandout {
+	if v.keyColumn() == "" && v.table.marks < 0 && !isHandout && !v.Sparse {
 		notes = append(notes, node.Textf(
 			"không có cột mã hay số, nên dòng nào đã nhập mà sau đó sửa trong tệp sẽ thành mục mới khi nhập lại",
 			"no column has a code or number, so a row that is edited after this import will become a new record in the next"))

@@ -123,7 +123,7 @@ func (v *converter) empties(f *schema.Field) bool {
 	if v.Mapping != nil {
 		return !v.Mapping.Partial
 	}
-	return f.Generated == "" && v.constants[f.Name] == nil
+	return !v.Sparse && f.Generated == "" && v.constants[f.Name] == nil
 }
 
 func (v *converter) cellOf(field string) *cell {
@@ -184,7 +184,14 @@ func (v *converter) read(c *cell, row sheet.Row, j *judged) any {
 		j.note(converted, c.name, from.Was)
 	}
 	if c.rewrite != nil {
-		from.Text = c.rewrite(from.Text)
+		if text := c.rewrite(from.Text); text != from.Text {
+			from.Text, from.Shown = text, ""
+		}
+	}
+	if v.Sparse && v.Mapping == nil && c.dates == nil && v.asksAbout(c.field) {
+		if _, known := c.meaning(from.Text); !known {
+			return nil
+		}
 	}
 	if from.Text == "" {
 		return nil

@@ -25,6 +25,12 @@ func (v *converter) identify(row sheet.Row, j *judged) (whole bool) {
 		return !v.Mapping.Partial
 	}
 	j.Defaults = v.defaults(j.Values)
+	if v.Sparse && len(v.numbers) > 0 {
+		if j.Key = fields.Text(v.numbers[0].Name).Get(j.Values); j.Key == "" {
+			j.note(noKey.found(), v.columnOf(v.numbers[0].Name), "")
+		}
+		return false
+	}
 	if i, ok := v.table.columns[RecordColumn]; ok && isRecordID(row.At(i).Text) {
 		j.Key = row.At(i).Text
 		return false

@@ -37,6 +37,9 @@ type Proposal struct {
 	ticks string     // the word that a tick in it stands for
 }
 
+// IsUnread reports whether a column has values, other than the rows' serials, that go into no field.
+func (p Proposal) IsUnread() bool { return p.Field == "" && !p.serial && len(p.Samples) > 0 }
+
 // Basis is the reason for which a field is proposed for a column.
 type Basis string
 

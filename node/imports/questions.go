@@ -127,7 +127,7 @@ func (v *converter) unstoredSums() []node.Text {
 			names = append(names, fmt.Sprintf("%s (%s)", v.table.headings[i], sheet.Letter(i)))
 		}
 	}
-	if names == nil || v.Mapping != nil {
+	if names == nil || v.Mapping != nil || v.Sparse {
 		return nil
 	}
 	return []node.Text{node.Textf(

@@ -21,9 +21,17 @@ type Job struct {
 	Choices    Choices
 	Remembered []Word // from earlier imports; a choice takes their place
 
-	Mapping *Mapping                       // nil: columns are proposed
-	Sparse  bool                           // the file may lack any column of the mapping but the key
-	Rewrite map[string]func(string) string // changes a mapping's column before it is read
+	Mapping *Mapping // nil: columns are proposed
+	// Sparse means that a row may lack any value but its key. Without a mapping, a word that has no meaning yet then
+	// counts as no value.
+	Sparse bool
+	// Rewrite changes a text before it is read. Its keys are a mapping's columns or, without a mapping, fields.
+	Rewrite map[string]func(string) string
+	// Revise, unless it is nil, may change the proposed fields before a person's choices apply.
+	Revise func([]Proposal)
+	// Read, unless it is nil, gets each row of data with its texts by field, even one that is rejected or unticked.
+	// It runs on another goroutine than the sink.
+	Read func(row Row, texts map[string]string)
 
 	// Communes, unless it is nil, is how the rows for a province's register are assigned to communes. An office
 	// then takes only its own rows, and a province learns each Row.Commune.
@@ -84,7 +92,7 @@ func (j Job) Run(ctx context.Context, sink Sink) (*Report, error) {
 	}
 	s := &saver{converter: v, sink: sink, report: newReport(j.Collection)}
 	s.report.Notes, s.report.Learned = v.notes(), v.learned
-	if j.Mapping == nil {
+	if j.Mapping == nil && !j.Sparse {
 		v.former, v.otherwise = v.basicReader(), v.otherReaders()
 	}
 	total, sum, err := v.survey(ctx, s.report)
@@ -121,6 +129,9 @@ func (j Job) open() (v *converter, err error) {
 	return v, v.openTable(names, 0, func() error {
 		v.stackHeadings(names)
 		v.proposeFully(names)
+		if j.Revise != nil {
+			j.Revise(v.proposed)
+		}
 		return cmp.Or(v.table.checkHalves(), v.choose(), v.checkWords())
 	})
 }

@@ -168,7 +168,11 @@ func (v *converter) findUnknownWords() error {
 			return errEnoughRows
 		}
 		for _, c := range asked {
-			if from := v.gather(c, row.Row); !row.Kind.IsFrame() && v.isUnknown(c, from, row.Row) {
+			from := v.gather(c, row.Row)
+			if c.rewrite != nil {
+				from.Text = c.rewrite(from.Text)
+			}
+			if !row.Kind.IsFrame() && v.isUnknown(c, from, row.Row) {
 				v.proposed[c.from[0]].ask(c, clean(from.Text))
 			}
 		}

@@ -21,53 +21,68 @@ func (p *Plan) compareAge() error {
 	for _, ms := range imported {
 		lastMS = max(lastMS, ms)
 	}
-	foreign := map[string]bool{}
-	for _, s := range p.Sources {
-		foreign[s.Name] = !s.Ours
-	}
 	for _, row := range p.list.rows {
-		if !p.unknown[row.Number] || !foreign[p.sourceOf(row)] {
+		if !p.isForeign(row) {
 			untilMS = max(untilMS, p.list.latestEvent(row))
 		}
 	}
 	p.Older = 0 < untilMS && untilMS < lastMS
 	if untilMS > lastMS {
 		p.untilMS = untilMS
-		p.proposeNewer()
 	}
+	p.proposeReplacements()
 	return nil
 }
 
 // latestEvent returns the last moment that a row tells of, or 0. The day in its code counts, and the future doesn't.
 func (p *comparing) latestEvent(row imports.Row) (latestMS int64) {
-	parts := strings.Split(schema.TypedOfficialCode(row.Key), "-")
-	if len(parts) < 2 {
-		return 0
-	}
 	note := func(ms int64) {
 		if ms <= p.desk.Now().UnixMilli() {
 			latestMS = max(latestMS, ms)
 		}
 	}
-	if day, err := time.ParseInLocation("060102", parts[1][len(parts[1])-6:], p.desk.Pack().Zone()); err == nil {
-		note(day.UnixMilli())
-	}
-	for name := range row.Values {
-		if f, _ := p.c.Field(name); f.Type == schema.Datetime && name != p.c.KPI.Due {
+	note(p.dayInCode(row.Key))
+	for _, name := range listFields {
+		if f, ok := p.c.Field(name); ok && f.Type == schema.Datetime && name != p.c.KPI.Due {
 			note(fields.Number(name).Get(row.Values))
 		}
 	}
 	return latestMS
 }
 
-// proposeNewer proposes to replace what only earlier lists have written in a dossier that is still open.
-func (p *Plan) proposeNewer() {
-	for _, line := range p.Lines {
-		if line.By != ByCode || p.list.c.Closed(line.Record.Values) {
-			continue
+// dayInCode returns the beginning of the day in an official code, or 0.
+func (p *comparing) dayInCode(code string) int64 {
+	if parts := strings.Split(schema.TypedOfficialCode(code), "-"); len(parts) > 1 {
+		if day, err := time.ParseInLocation("060102", parts[1][len(parts[1])-6:], p.desk.Pack().Zone()); err == nil {
+			return day.UnixMilli()
 		}
+	}
+	return 0
+}
+
+// proposeReplacements proposes to replace what only lists have written, where this list knows better.
+func (p *Plan) proposeReplacements() {
+	c, isNewest, events := p.list.c, p.untilMS > 0, map[int]int64{}
+	for _, row := range p.list.rows {
+		events[row.Number] = p.list.latestEvent(row)
+	}
+	for _, line := range p.Lines {
+		stored := line.Record.Values
+		aheadMS := events[line.Row] - p.list.latestEvent(imports.Row{Key: line.Code, Values: stored})
 		for i, change := range line.Changes {
-			line.Changes[i].Take = change.Take || !slices.Contains(p.byHand[line.Record.ID], change.Field)
+			take := &line.Changes[i].Take
+			switch {
+			case *take || line.By != ByCode || slices.Contains(p.byHand[line.Record.ID], change.Field):
+			case change.Field == c.KPI.Due && p.followsLists(line.Record):
+				// Of two lists with the same events, the one with the later deadline is taken for the newer.
+				due, _ := change.Theirs.(int64)
+				isPutOff, wasComputed := due > fields.Number(c.KPI.Due).Get(stored), stored[c.Clock.Term] != nil
+				*take = isNewest || aheadMS > 0 || wasComputed || isPutOff && !p.Older
+			case change.Field == c.StatusField && aheadMS >= 0 && p.wasMisread(line):
+				*take = true
+			default:
+				*take = isNewest && !c.Closed(stored)
+			}
 		}
 	}
 }

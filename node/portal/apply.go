@@ -37,27 +37,8 @@ func (p *Plan) Apply(ctx context.Context, choices []Choice, separate []int) (add
 	for _, m := range p.Missing {
 		wanted[m.Row] = true
 	}
-	var bulk []imports.Row
-	for _, line := range p.Lines {
-		values, byHand := p.chosen(line, choices)
-		if len(values) == 0 {
-			continue
-		}
-		if wanted[line.Row] = false; line.Record.Imported && !byHand {
-			bulk = append(bulk, imports.Row{Number: line.Row, Key: line.Record.ID.String(), Values: values})
-			continue
-		}
-		switch err := p.by.Save(ctx, line.Record, values); {
-		case err == nil:
-			updated++
-		case slices.Contains([]node.Code{node.Invalid, node.NotFound, node.Forbidden, node.Conflict}, node.CodeOf(err)):
-			p.reject(line.Row, node.Reason(err))
-		default:
-			return 0, updated, err
-		}
-	}
-	bulk, err = p.upsert(ctx, imports.EngineSink{Overwrite: true, Complete: p.refuseChanged()}, bulk)
-	if updated += len(bulk); err != nil {
+	changed, err := p.update(ctx, choices, wanted)
+	if updated = len(changed); err != nil {
 		return 0, updated, err
 	}
 	rows := slices.DeleteFunc(slices.Clone(p.list.rows), func(row imports.Row) bool { return !wanted[row.Number] })
@@ -67,10 +48,51 @@ func (p *Plan) Apply(ctx context.Context, choices []Choice, separate []int) (add
 	if rows, err = p.create(ctx, rows, false); err == nil {
 		err = sources.Save(ctx, p.by.Store, p.by.Officer, p.newAnswers()...)
 	}
+	if err == nil {
+		err = p.rememberWords(ctx)
+	}
+	if err == nil {
+		err = p.noteLeftOut(ctx, rows, changed)
+	}
 	if err == nil && p.untilMS > 0 && p.Same+len(p.Lines)+len(rows) > 0 {
 		err = portallists.Note(ctx, p.by.Store, p.by.Officer, p.by.Machine, p.untilMS)
 	}
 	return len(rows), updated, err
+}
+
+// update saves what is taken of the lines, and returns the changed dossiers' rows by ID. A row of which anything is
+// taken is no longer wanted as a new dossier.
+func (p *Plan) update(ctx context.Context, choices []Choice, wanted map[int]bool) (map[string]int, error) {
+	var bulk []imports.Row
+	changed, refusals := map[string]int{}, []node.Code{node.Invalid, node.NotFound, node.Forbidden, node.Conflict}
+	for _, line := range p.Lines {
+		values, byHand := p.chosen(line, choices)
+		if len(values) == 0 {
+			continue
+		}
+		row := imports.Row{Number: line.Row, Key: line.Record.ID.String(), Values: p.splitDeadline(line.Record, values)}
+		if wanted[line.Row] = false; line.Record.Imported && !byHand {
+			maps.Copy(row.Values, values)
+		} else if len(values) > 0 {
+			switch err := p.by.Save(ctx, line.Record, values); {
+			case err == nil:
+				changed[row.Key] = row.Number
+			case slices.Contains(refusals, node.CodeOf(err)):
+				p.reject(line.Row, node.Reason(err))
+				continue
+			default:
+				return changed, err
+			}
+		}
+		if len(row.Values) > 0 {
+			bulk = append(bulk, row)
+		}
+	}
+	bulk, err := p.upsert(ctx, imports.EngineSink{Overwrite: true, Complete: p.guardUpdates()}, bulk)
+	for _, row := range bulk {
+		changed[row.Key] = row.Number
+	}
+	return changed, err
 }
 
 // noteSeparate records that new rows differ from the dossiers that the officer was shown beside them, so that the inbox
@@ -102,17 +124,18 @@ func (p *Plan) noteSeparate(ctx context.Context, rows []imports.Row) error {
 	return nil
 }
 
-// refuseChanged returns a step that keeps an update from overwriting what somebody has saved since the plan was made.
-func (p *Plan) refuseChanged() func(string, []engine.Row) error {
-	seen := map[string]map[string]any{}
+// guardUpdates returns a step that keeps an update from overwriting what somebody has saved since the plan was made.
+func (p *Plan) guardUpdates() func(string, []engine.Row) error {
+	seen := map[string]*engine.View{}
 	for _, line := range p.Lines {
-		seen[line.Record.ID.String()] = line.Record.Values
+		seen[line.Record.ID.String()] = line.Record
 	}
 	return func(_ string, rows []engine.Row) error {
 		for i, row := range rows {
+			rows[i].CorrectsDeadline = p.followsLists(seen[row.Key])
 			rows[i].Allow = func(stored, _ map[string]any) error {
 				for name := range row.Values {
-					if !reflect.DeepEqual(stored[name], seen[row.Key][name]) {
+					if !reflect.DeepEqual(stored[name], seen[row.Key].Values[name]) {
 						return &node.Error{Code: node.Conflict, Message: changedMeanwhile}
 					}
 				}
@@ -147,7 +170,6 @@ func (p *Plan) chosen(line Line, choices []Choice) (values map[string]any, byHan
 // create imports rows as new dossiers, and returns those that were accepted. A dossier's ID follows from its code, so
 // two machines make the same record.
 func (p *Plan) create(ctx context.Context, rows []imports.Row, dry bool) ([]imports.Row, error) {
-	hasUnknownWords := slices.ContainsFunc(p.Words, func(w Word) bool { return w.Status == "" })
 	var fit []imports.Row
 	for _, row := range rows {
 		switch row.Values, row.Defaults = p.newValues(row), nil; {
@@ -157,7 +179,7 @@ func (p *Plan) create(ctx context.Context, rows []imports.Row, dry bool) ([]impo
 			p.reject(row.Number, noName)
 		case !p.by.Sees(row.Values):
 			p.reject(row.Number, notHers)
-		case hasUnknownWords && row.Values[p.list.c.StatusField] == nil: // It would count as open, and soon as late.
+		case p.list.lacksStatus(row): // It would count as open, and soon as late.
 			p.reject(row.Number, noStatus)
 		default:
 			fit = append(fit, row)

@@ -4,7 +4,6 @@ import (
 	"context"
 	"slices"
 
-	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
@@ -12,13 +11,10 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// wordsCollection stores the office's translations of the portal's status texts into its own statuses.
-const wordsCollection = "portal_words"
-
 // Compare reads a list that the official system exported, and compares it with the office's dossiers. If the file can't
 // be read, the error says why.
 func Compare(ctx context.Context, d *reception.Desk, content []byte) (*Comparison, error) {
-	p, err := read(ctx, d, content)
+	p, err := read(ctx, d, content, imports.Choices{})
 	if err != nil {
 		return nil, err
 	}
@@ -37,50 +33,21 @@ func Compare(ctx context.Context, d *reception.Desk, content []byte) (*Compariso
 	return p.out, nil
 }
 
-// read records a status text from the list, and returns the status that it maps to.
-func (o *Comparison) read(text string, known map[string]string) string {
-	if text == "" {
-		return ""
-	}
-	i := slices.IndexFunc(o.Words, func(w Word) bool { return schema.Fold(w.Text) == schema.Fold(text) })
-	if i < 0 {
-		i, o.Words = len(o.Words), append(o.Words, Word{Text: text, Status: known[schema.Fold(text)]})
-	}
-	o.Words[i].Rows++
-	return o.Words[i].Status
-}
-
-// statusWords returns the known status texts with their statuses. The office's own override the pack's.
-func statusWords(d *reception.Desk, c *schema.Collection) (map[string]string, error) {
-	words := map[string]string{}
-	if f, ok := c.Field(c.StatusField); ok {
-		for _, item := range d.Pack().CodeLists[f.List].Items {
-			words[schema.Fold(item.Label.VI)] = item.Code
-		}
-	}
-	add := func(values map[string]any) {
-		words[schema.Fold(fields.Text("Chu").Get(values))] = fields.Text("TrangThai").Get(values)
-	}
-	if own, ok := d.Pack().Collection(wordsCollection); ok {
-		for _, row := range own.Defaults {
-			add(row)
-		}
-	}
-	return words, d.Engine.EachRecord(wordsCollection, func(_ crdt.RecordID, _ int64, values map[string]any) error {
-		add(values)
-		return nil
-	})
-}
-
 // comparing holds the state while Compare matches the portal's list against the office's dossiers.
 type comparing struct {
 	desk *reception.Desk
 	c    *schema.Collection
 	out  *Comparison
 
-	rows   []imports.Row
+	job    imports.Job
+	all    []imports.Row  // every row of data, as far as it could be read
+	rows   []imports.Row  // those of them that the reader has accepted
 	units  map[int]string // each row's receiving unit, by its number
+	words  map[int]string // each row's status as it is written, likewise
+	stored []storedWord
 	report *imports.Report
+
+	hasFalseExtension func(*engine.View) bool // nil in a mere comparison
 }
 
 // matchCodes compares each row with the dossiers that have its code, and returns the rows that have none.
@@ -110,6 +77,9 @@ func (p *comparing) missing(row imports.Row) Missing {
 // add adds a matched row and dossier to the result, unless they agree. first is listed before their other differences.
 func (p *comparing) add(row imports.Row, v *engine.View, by By, doubt Doubt, first []Change) {
 	changes := append(first, p.differences(row.Values, v.Values)...)
+	if p.hasFalseExtension != nil && row.Values[p.c.KPI.Due] != nil && p.hasFalseExtension(v) {
+		changes = append(changes, Change{p.c.Clock.First, nil, true})
+	}
 	changes = slices.DeleteFunc(changes, func(c Change) bool { return slices.Contains(v.Erased, c.Field) })
 	if len(changes) == 0 {
 		p.out.Same++

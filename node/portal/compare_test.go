@@ -105,11 +105,11 @@ func TestAStatusIsProposedOnlyIfItLeadsOn(t *testing.T) {
 func TestAnUnknownWordForAStatusChangesNothingUntilTheOfficeDefinesIt(t *testing.T) {
 	o := newOffice(t)
 	o.receive(map[string]any{"MaTrenCong": code})
-	before := o.compare(code + ",,,,,Xong rồi")
-	testkit.Equal(t, "words", before.Words, []portal.Word{{Text: "Xong rồi", Rows: 1}})
+	before := o.compare(code + ",,,,,Khép lại")
+	testkit.Equal(t, "words", before.Words, []portal.Word{{Text: "Khép lại", Rows: 1}})
 	testkit.Equal(t, "lines", len(before.Lines), 0)
-	o.Create("portal_words", map[string]any{"Chu": "xong roi", "TrangThai": "9"})
-	testkit.Equal(t, "changes", o.compare(code + ",,,,,Xong rồi").Lines[0].Changes, "[{TrangThaiHoSo 9 true}]")
+	o.Create("portal_words", map[string]any{"Chu": "khep lai", "TrangThai": "9"})
+	testkit.Equal(t, "changes", o.compare(code + ",,,,,Khép lại").Lines[0].Changes, "[{TrangThaiHoSo 9 true}]")
 }
 
 func TestAListOfTooManyCellsIsRefused(t *testing.T) {

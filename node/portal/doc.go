@@ -8,20 +8,13 @@
 // match is only a proposal. Because people share names, it counts as certain only if it is by identity number and
 // neither the row nor the dossier has another candidate.
 //
-// Package imports reads the file, using the mapping in list.yaml.
+// Package imports reads the file, as it reads any list of dossiers.
 package portal
 
 import (
-	_ "embed"
-
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/imports"
 )
-
-// listMapping is the import mapping from the columns of the official system's list to a dossier's fields.
-//
-//go:embed list.yaml
-var listMapping []byte
 
 // Comparison is the result of comparing the official system's list with the office's dossiers.
 type Comparison struct {

@@ -287,7 +287,7 @@ func TestRowsThatCannotBecomeDossiersAreNamed(t *testing.T) {
 	for row, want := range map[string]string{
 		mai:          "may not see",
 		mau + "Treo": "status is unknown",
-		code + ",Vi Thị Lan,Việc lạ,23/11/2026,Đang xử lý":      "procedure isn't recognised",
+		code + ",Vi Thị Lan,,23/11/2026,Đang xử lý":             "procedure is missing",
 		"12,Vi Thị Lan,Đăng ký khai sinh,23/11/2026,Đang xử lý": "doesn't look like",
 		code + ",,Đăng ký khai sinh,23/11/2026,Đang xử lý":      "name is missing",
 	} {
@@ -343,13 +343,13 @@ func TestTheLongestRowsFitIntoTheirSaves(t *testing.T) {
 func TestADeadlineThatIsNotProposedIsPointedOut(t *testing.T) {
 	m, _, _ := newMachines(t)
 	m.drop(working)
-	extended := mau + "Đang xử lý,04/12/2026"
-	notes := m.preview(nil, extended).Notes
+	shortened := mau + "Đang xử lý,24/11/2026"
+	notes := m.preview(nil, shortened).Notes
 	if len(notes) != 1 || !strings.Contains(notes[0].EN, "another deadline in the list: 1.") {
 		t.Errorf("a list without a later event has the notes %v", notes)
 	}
-	testkit.Equal(t, "notes of a newer list", m.preview(nil, extended, mai).Notes, "[]")
-	m.drop(extended, mai)
+	testkit.Equal(t, "notes of a newer list", m.preview(nil, shortened, mai).Notes, "[]")
+	m.drop(shortened, mai)
 	testkit.Equal(t, "notes of an older list", m.preview(nil, working).Notes, "[]")
 }
 

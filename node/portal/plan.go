@@ -1,6 +1,7 @@
 package portal
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"slices"
@@ -30,6 +31,8 @@ type Importer struct {
 	Officer string
 	Machine string // identifies this machine
 	Commune string // the office's code
+	// Choices are her answers about the file's sheets, columns and words.
+	Choices imports.Choices
 	// Sees reports whether she may see a dossier.
 	Sees func(values map[string]any) bool
 	// Save changes a dossier by the rules of its page.
@@ -49,6 +52,9 @@ type Plan struct {
 	// Remarks are the first doubtful values that would be taken, and Notes concern the whole file.
 	Remarks []imports.RowError
 	Notes   []node.Text
+	// Preview shows how the file was read, and Fields are those that can be chosen for a column.
+	Preview *imports.Preview
+	Fields  []string
 
 	by         Importer
 	list       *comparing
@@ -56,11 +62,14 @@ type Plan struct {
 	byHand     map[crdt.RecordID][]string
 	procedures map[string]string // the codes of the office's dossiers by name, or "" for a name with several
 	unknown    map[int]bool      // the rows whose code no dossier has
+	exists     map[string]bool   // see dossiers
+	hidden     map[string]bool   // the codes of the dossiers that she may not see
+	refused    map[int]bool      // the rows that were read, but can't be saved
 }
 
 // Plan reads a list and writes nothing. ours has the officer's answers on whether a Source is the commune's.
 func (im Importer) Plan(ctx context.Context, content []byte, ours map[string]bool) (*Plan, error) {
-	list, err := read(ctx, im.Desk, content)
+	list, err := read(ctx, im.Desk, content, im.Choices)
 	if err != nil {
 		return nil, err
 	}
@@ -68,11 +77,16 @@ func (im Importer) Plan(ctx context.Context, content []byte, ours map[string]boo
 		Comparison: list.out, Repeated: list.report.Repeated, Rejected: list.report.Rejected,
 		Remarks: list.report.Remarks, Notes: list.report.Notes, by: im, list: list,
 		byHand: map[crdt.RecordID][]string{}, procedures: map[string]string{}, unknown: map[int]bool{},
+		refused: map[int]bool{}, hidden: map[string]bool{}, Fields: slices.Clone(listFields),
+	}
+	if err := p.preview(); err != nil {
+		return nil, err
 	}
 	held, err := p.readDossiers()
 	if err != nil {
 		return nil, err
 	}
+	p.exists, list.hasFalseExtension = held.exists, p.hasFalseExtension
 	open, err := list.matchCodes(ctx)
 	if err != nil {
 		return nil, err
@@ -99,23 +113,6 @@ func (im Importer) Plan(ctx context.Context, content []byte, ours map[string]boo
 	}
 	p.noteDeadlines()
 	return p, nil
-}
-
-// noteDeadlines points out the differing deadlines that aren't proposed, because they decide what counts as overdue.
-func (p *Plan) noteDeadlines() {
-	isLeft, n := func(c Change) bool { return c.Field == p.list.c.KPI.Due && !c.Take }, 0
-	for _, line := range p.Lines {
-		if line.By == ByCode && slices.ContainsFunc(line.Changes, isLeft) {
-			n++
-		}
-	}
-	if n > 0 && !p.Older {
-		p.Notes = append(p.Notes, node.Textf(
-			"%d hồ sơ có ngày hẹn trả khác với danh sách. Nếu bạn không đánh dấu ngày của danh sách, "+
-				"máy vẫn tính quá hạn theo ngày đang ghi ở đây.",
-			"Dossiers with another deadline in the list: %d. Unless you tick the list's, "+
-				"the one recorded here decides whether they are overdue.", n))
-	}
 }
 
 // checkDates points out a new dossier that the figures and reports couldn't count rightly.
@@ -147,9 +144,11 @@ func (p *Plan) readDossiers() (dossiers, error) {
 	err := p.by.Store.EachHeld(c, "", func(h engine.Held) {
 		p.byHand[h.ID] = h.ByHand
 		name, procedure := plain(p.list.asked(h.Values)), fields.Text(c.Clock.Procedure).Get(h.Values)
-		if other, seen := p.procedures[name]; name == "" || seen && other != procedure {
+		switch other, seen := p.procedures[name]; {
+		case procedure == unlisted:
+		case name == "" || seen && other != procedure:
 			p.procedures[name] = ""
-		} else {
+		default:
 			p.procedures[name] = procedure
 		}
 		for _, field := range []string{c.OfficialField, c.CodeField} {
@@ -163,7 +162,7 @@ func (p *Plan) readDossiers() (dossiers, error) {
 		}
 		switch {
 		case h.Values[c.Person.Name] == nil:
-			for _, key := range p.procedureKeys(h.Values) {
+			for _, key := range append(p.procedureKeys(h.Values), unlisted) {
 				all.unavailable[key] = append(all.unavailable[key], v)
 			}
 		case h.Deleted || !p.by.Sees(h.Values):
@@ -184,6 +183,7 @@ func (p *Plan) isUnknown(row imports.Row, held dossiers) bool {
 		p.reject(row.Number, noCode)
 	case exists:
 		p.reject(row.Number, notHers)
+		p.hidden[row.Key] = true
 	case known:
 		p.Deleted++
 	default:
@@ -209,11 +209,14 @@ func (p *Plan) procedureKeys(values map[string]any) []string {
 	return []string{code, plain(p.list.asked(values))}
 }
 
-// newValues returns the dossier that a row describes. The mapping has no fee, so none can reach the office's cash.
+// unlisted is the code of a procedure that is known only by its name, as at the reception desk.
+const unlisted = "KHAC"
+
+// newValues returns the dossier that a row describes.
 func (p *Plan) newValues(row imports.Row) map[string]any {
 	c, values := p.list.c, map[string]any{}
-	if code := p.procedures[plain(p.list.asked(row.Values))]; code != "" {
-		values[c.Clock.Procedure] = code
+	if name := plain(p.list.asked(row.Values)); name != "" {
+		values[c.Clock.Procedure] = cmp.Or(p.procedures[name], unlisted)
 	}
 	maps.Copy(values, row.Defaults)
 	for name, value := range row.Values {
@@ -226,6 +229,7 @@ func (p *Plan) newValues(row imports.Row) map[string]any {
 }
 
 func (p *Plan) reject(row int, why node.Text) {
+	p.refused[row] = true
 	if p.Rejected++; len(p.Faults) < imports.MaxListed {
 		p.Faults = append(p.Faults, imports.RowError{Row: row, Level: imports.LeftOut, Reason: why})
 	}
@@ -250,16 +254,16 @@ var (
 		EN: "you may not see this dossier; ask whoever works in its field to import the same file",
 	}
 	noProcedure = node.Text{
-		VI: "không nhận ra thủ tục; hãy xuất danh sách có cột “Mã thủ tục”, hoặc thêm cột đó vào tệp",
-		EN: "the procedure isn't recognised; export the list with the column “Mã thủ tục”, or add that to the file",
+		VI: "thiếu cả tên và mã thủ tục; hãy chọn cột ghi thủ tục, hoặc điền vào tệp",
+		EN: "the procedure is missing; choose the column with its name or code, or fill it in",
 	}
 	noName = node.Text{
-		VI: "thiếu tên người nộp; hãy xuất danh sách có cột “Chủ hồ sơ”",
-		EN: "the applicant's name is missing; export the list with the column “Chủ hồ sơ”",
+		VI: "thiếu tên người nộp; hãy chọn cột ghi chủ hồ sơ, hoặc điền vào tệp",
+		EN: "the applicant's name is missing; choose its column, or fill it in",
 	}
 	noStatus = node.Text{
-		VI: "chưa rõ trạng thái; hồ sơ sẽ được thêm sau khi khai báo các trạng thái trong danh sách",
-		EN: "its status is unknown; the dossier can be added once the list's statuses have a meaning",
+		VI: "chưa rõ trạng thái; hãy chọn nghĩa của chữ này ở bảng các cột",
+		EN: "its status is unknown; say what the word means in the table of columns",
 	}
 	changedMeanwhile = node.Text{
 		VI: "hồ sơ vừa được sửa sau lúc bạn xem trước; hãy xem lại",

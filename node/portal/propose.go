@@ -100,6 +100,10 @@ func (p *comparing) mayMean(row imports.Row, v *engine.View) (match, bool) {
 	if procedure == no && row.Defaults != nil { // The catalogue knows the row's procedure under another name.
 		procedure = p.sameProcedure(row.Defaults, v.Values)
 	}
+	code := cmp.Or(row.Values[p.c.Clock.Procedure], row.Defaults[p.c.Clock.Procedure])
+	if procedure == no && (code == nil || code == unlisted) { // An unknown name may be another wording of ours.
+		procedure = perhaps
+	}
 	if procedure == no || day == no {
 		return m, false
 	}
@@ -140,7 +144,7 @@ func (p *comparing) sameProcedure(theirs, ours map[string]any) answer {
 	code := func(values map[string]any) string {
 		return naturalkey.NationalCode(fields.Text(p.c.Clock.Procedure).Get(values))
 	}
-	if a, b := code(theirs), code(ours); a != "" && a == b {
+	if a, b := code(theirs), code(ours); a != "" && a != unlisted && a == b {
 		return yes
 	}
 	a, b := plain(p.asked(theirs)), plain(p.asked(ours))

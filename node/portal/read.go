@@ -3,7 +3,7 @@ package portal
 import (
 	"cmp"
 	"context"
-	"strconv"
+	"slices"
 	"strings"
 
 	"github.com/vungxa/vungxa/node"
@@ -14,65 +14,79 @@ import (
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
+	"github.com/vungxa/vungxa/node/submit"
 )
-
-// These are columns of the portal's list, as list.yaml calls them.
-const (
-	statusColumn    = "Trạng thái"
-	procedureColumn = "Mã thủ tục"
-	unitColumn      = "Đơn vị tiếp nhận"
-)
-
-// unitField carries a row's receiving unit through the import. It holds only codes, so the units' names are numbered.
-const unitField fields.Text = "MaDonViTiepNhan"
 
 // maxCells bounds a list, all of which is held in memory. It is a busy commune's year: 20,000 rows of 20 columns.
 const maxCells = 400_000
 
 // read converts a list's rows. The import leaves out those that repeat an earlier row's code.
-func read(ctx context.Context, d *reception.Desk, content []byte) (*comparing, error) {
-	m, err := imports.ReadMapping("list.yaml", listMapping)
-	if err != nil {
-		return nil, err
-	}
-	c, ok := d.Pack().Collection(m.Collection)
-	if !ok {
+func read(ctx context.Context, d *reception.Desk, content []byte, chosen imports.Choices) (*comparing, error) {
+	c, ok := d.Pack().Collection(submit.Collection)
+	if !ok || !naturalkey.HasLists(c) {
 		return nil, node.Errorf(node.NotFound, "Mẫu của văn phòng không có hồ sơ.", "the office's pack has no dossiers")
-	}
-	known, err := statusWords(d, c)
-	if err != nil {
-		return nil, err
 	}
 	catalogue, err := procedures.All()
 	if err != nil {
 		return nil, err
 	}
-	p := &comparing{desk: d, c: c, out: &Comparison{}, units: map[int]string{}}
-	numbers, units := map[string]string{}, map[string]string{}
-	job := imports.Job{
-		File: sheet.Bytes(content), Collection: c, CodeLists: d.Pack().CodeLists, Now: d.Now(), Mapping: m,
-		Sparse: true, MaxCells: maxCells,
-	}
-	job.Rewrite = map[string]func(string) string{
-		m.Key.From[0]:   func(text string) string { return cmp.Or(schema.TypedOfficialCode(text), text) },
-		statusColumn:    func(text string) string { return p.out.read(text, known) },
-		procedureColumn: func(text string) string { return restoredCode(catalogue, naturalkey.NationalCode(text)) },
-		unitColumn: func(text string) string {
-			numbers[text] = cmp.Or(numbers[text], strconv.Itoa(len(numbers)))
-			units[numbers[text]] = strings.Join(strings.Fields(text), " ")
-			return numbers[text]
+	p := &comparing{desk: d, c: c, out: &Comparison{}, units: map[int]string{}, words: map[int]string{}}
+	p.job = imports.Job{
+		File: sheet.Bytes(content), Collection: c, CodeLists: d.Pack().CodeLists, Now: d.Now().In(d.Pack().Zone()),
+		Choices: chosen, Sparse: true, MaxCells: maxCells, Revise: p.revise, Read: p.noteRow,
+		Rewrite: map[string]func(string) string{
+			c.CodeField:       func(text string) string { return cmp.Or(schema.TypedOfficialCode(text), text) },
+			c.Clock.Procedure: func(text string) string { return restoredCode(catalogue, naturalkey.NationalCode(text)) },
+			c.StatusField:     p.asStored,
+			procedureName:     p.shortened(procedureName),
+			sectorField:       p.shortened(sectorField),
+			unitField:         func(string) string { return "" }, // It only tells whose row this is.
 		},
 	}
-	report, err := job.Run(ctx, p)
-	if err != nil {
+	if err := cmp.Or(checkChoices(chosen), p.recallWords()); err != nil {
 		return nil, err
 	}
-	for _, row := range p.rows {
-		p.units[row.Number] = units[unitField.Get(row.Values)]
-		delete(row.Values, unitField.Name())
+	if p.report, err = p.job.Run(ctx, p); err != nil {
+		return nil, err
 	}
-	p.out.Rows, p.out.Faults, p.report = report.Rows, report.Faults, report
+	hasCode := func(row imports.Row) bool { return row.Key != "" }
+	if chosen.Sheets == nil && len(p.all) > 0 && !slices.ContainsFunc(p.all, hasCode) {
+		return nil, node.Errorf(node.Invalid, "Tệp không có cột mã hồ sơ. Hãy chọn đúng tệp xuất từ Cổng.",
+			"the file has no column of dossiers' codes; choose the file that the portal has exported")
+	}
+	p.out.Rows, p.out.Faults = p.report.Rows, p.report.Faults
 	return p, nil
+}
+
+func (p *comparing) noteRow(row imports.Row, texts map[string]string) {
+	row.Key = cmp.Or(row.Key, schema.TypedOfficialCode(texts[p.c.CodeField]))
+	p.all, p.units[row.Number] = append(p.all, row), texts[unitField]
+	word := texts[p.c.StatusField]
+	if p.words[row.Number] = word; word == "" || len(row.Values) == 0 {
+		return
+	}
+	i := slices.IndexFunc(p.out.Words, func(w Word) bool { return strings.EqualFold(w.Text, word) })
+	if i < 0 {
+		i = len(p.out.Words)
+		p.out.Words = append(p.out.Words, Word{Text: word, Status: fields.Text(p.c.StatusField).Get(row.Values)})
+	}
+	p.out.Words[i].Rows++
+}
+
+// shortened returns a function that drops a text's last words until a field takes it. Official names can be very long.
+func (p *comparing) shortened(field string) func(string) string {
+	const mostWords = 100
+	f, _ := p.c.Field(field)
+	return func(text string) string {
+		words := strings.Fields(text)
+		for n := min(len(words), mostWords); n > 0; n-- {
+			text = strings.Join(words[:n], " ")
+			if _, fault := f.Parse(text); fault == nil {
+				return text
+			}
+		}
+		return ""
+	}
 }
 
 // Upsert makes a comparison the import's sink. It keeps the rows and writes nothing.

@@ -46,12 +46,18 @@ func (p *Plan) ofCommune(rows []imports.Row, answers map[string]bool) ([]imports
 	for _, r := range records {
 		stored[sources.Title.Get(r.Values)] = sources.Ours.Get(r.Values)
 	}
-	isSole := len(stored) == 0 && !slices.ContainsFunc(p.list.rows, func(row imports.Row) bool {
-		return len(rows) > 0 && p.sourceOf(row) != p.sourceOf(rows[0])
+	readable := len(rows) // The others have a source too, which says whether the commune's reports lack them.
+	for _, row := range p.list.unread() {
+		if _, known := p.exists[row.Key]; !known && p.list.dayInCode(row.Key) != 0 {
+			rows = append(rows, row)
+		}
+	}
+	isSole := len(stored) == 0 && !slices.ContainsFunc(p.list.all, func(row imports.Row) bool {
+		return len(rows) > 0 && p.list.dayInCode(row.Key) != 0 && p.sourceOf(row) != p.sourceOf(rows[0])
 	})
 	index, found := communes.AtOffice(p.by.Commune, p.by.Desk.Pack().Successors), map[string]int{}
 	var own []imports.Row
-	for _, row := range rows {
+	for i, row := range rows {
 		name := p.sourceOf(row)
 		if _, seen := found[name]; !seen {
 			ours := isSole
@@ -70,12 +76,21 @@ func (p *Plan) ofCommune(rows []imports.Row, answers map[string]bool) ([]imports
 			found[name], p.Sources = len(p.Sources), append(p.Sources, Source{name, 0, ours, unsaved})
 		}
 		source := &p.Sources[found[name]]
-		if source.Rows++; source.Ours {
+		if source.Rows++; source.Ours && i < readable {
 			own = append(own, row)
 		}
 	}
 	slices.SortFunc(p.Sources, func(a, b Source) int { return cmp.Compare(a.Name, b.Name) })
 	return own, nil
+}
+
+// isForeign reports whether a row has no dossier here, and is another agency's.
+func (p *Plan) isForeign(row imports.Row) bool {
+	_, known := p.exists[row.Key]
+	i, found := slices.BinarySearchFunc(p.Sources, p.sourceOf(row), func(s Source, name string) int {
+		return cmp.Compare(s.Name, name)
+	})
+	return !known && found && !p.Sources[i].Ours
 }
 
 // newAnswers returns the changes that remember the sources for the next list.

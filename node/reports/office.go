@@ -158,6 +158,13 @@ func (d *Desk) Send(ctx context.Context, officer, id, seen string, final bool) e
 		if n := w.plan.NoChannel(); n > 0 {
 			record = append(record, answers.NoChannel.Set(n))
 		}
+		leftOut, err := d.leftOutOf(w)
+		if err != nil {
+			return err
+		}
+		if leftOut > 0 {
+			record = append(record, answers.LeftOut.Set(leftOut))
+		}
 		if final {
 			record = append(record, answers.Final.Set(true))
 		}

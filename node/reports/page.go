@@ -31,6 +31,7 @@ type ReportPage struct {
 	Acknowledgement *ReportAcknowledgement `json:"acknowledgement,omitempty" doc:"Of casualties or a request for help."`
 
 	Undecided int64 `json:"undecided,omitempty" doc:"Counted records that wait for a decision, or did at the sending."`
+	LeftOut   int64 `json:"left_out,omitempty" doc:"Rows of the portal's lists that its counts lack."`
 
 	NoChannel    int64  `json:"no_channel,omitempty" doc:"Dossiers without a channel, which no cell by channel counts."`
 	RecordsBegin string `json:"records_begin,omitempty" doc:"In a draft: the registers know nothing before this day."`
@@ -208,6 +209,9 @@ func (d *Desk) open(ctx context.Context, id, commune string, sending int) (*Repo
 		if err == nil {
 			page.Unheard, err = d.unheardIn(w)
 		}
+		if err == nil {
+			page.LeftOut, err = d.leftOutOf(w)
+		}
 	case p == nil || sending < 0 || max(sending, 1) > len(p.answers):
 		return nil, errNoReport
 	case sending > 0:
@@ -235,7 +239,7 @@ func (d *Desk) open(ctx context.Context, id, commune string, sending int) (*Repo
 	}
 	if !page.Editing {
 		sent := p.answers[cmp.Or(sending, len(p.answers))-1]
-		page.Undecided, page.NoChannel = sent.undecided, sent.noChannel
+		page.Undecided, page.NoChannel, page.LeftOut = sent.undecided, sent.noChannel, sent.leftOut
 	}
 	page.Sendings, err = d.sendings(ctx, p)
 	return page, err

@@ -79,6 +79,7 @@ var answers = fields.Declare[struct {
 
 	Undecided fields.Number `field:"ChoQuyet"`
 	NoChannel fields.Number `field:"ThieuKenh"`
+	LeftOut   fields.Number `field:"ChuaNhap"`
 	Outdated  fields.Flag   `field:"DaCu"` // of a province's total; the only field that is ever changed
 
 	Kind    fields.Text `field:"LoaiThienTai"` // in the record that begins a disaster

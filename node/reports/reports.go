@@ -111,6 +111,7 @@ type answer struct {
 	final        bool
 	undecided    int64 // how many of its records waited for a decision
 	noChannel    int64 // how many dossiers it left out of the cells by channel
+	leftOut      int64 // how many rows of the portal's lists it lacked
 
 	report       string // the ID under which it was saved
 	seen, covers string // IDs of answers and of disasters, separated by spaces
@@ -130,7 +131,7 @@ func readAnswer(record engine.Placed) answer {
 		undecided: max(answers.Undecided.Get(v), 0), report: answers.Report.Get(v), seen: joined(answers.Seen.Get(v)),
 		covers: strings.Join(answers.Covers.Get(v), " "), basis: answers.Basis.Get(v), recount: answers.Recount.Get(v),
 		outdated: answers.Outdated.Get(v), beforeAlarms: !answers.Changed.Has(v) && !answers.Covers.Has(v),
-		isTotal: answers.Asked.Has(v),
+		isTotal: answers.Asked.Has(v), leftOut: max(answers.LeftOut.Get(v), 0),
 	}
 }
 

@@ -64,6 +64,7 @@ func (d *Desk) totalPage(ctx context.Context, r *report) (*ReportPage, error) {
 		p := r.parts[downlink.ScopeOf(c.Code)]
 		page.Undecided += p.latest().undecided
 		page.NoChannel += p.latest().noChannel
+		page.LeftOut += p.latest().leftOut
 		rows, err := d.doubts(ctx, r, p, parts[c.Code].Values)
 		if err != nil {
 			return nil, err

@@ -71,9 +71,10 @@ collections:
       - {id: 24, name: LoaiThienTai, label: {vi: Loại thiên tai, en: Kind of disaster}, type: text}
       - {id: 25, name: BanDanhSach, label: {vi: Bản danh sách hộ, en: Version of the list}, type: text, max: 8000}
       - {id: 26, name: TuDem, label: {vi: Tự đếm lại, en: Recount}, type: bool}
+      - {id: 27, name: ChuaNhap, label: {vi: Số dòng của Cổng chưa nhập, en: Portal rows left out}, type: integer}
     sections:
       - {label: {vi: Báo cáo, en: Report},
-         fields: [Ma, Lan, So, Cuoi, DaXem, DaSua, ChoQuyet, ThieuKenh, SoXaGui, SoXaGiao, DaCu]}
+         fields: [Ma, Lan, So, Cuoi, DaXem, DaSua, ChoQuyet, ThieuKenh, ChuaNhap, SoXaGui, SoXaGiao, DaCu]}
       - {label: {vi: Thiên tai, en: Disaster},
          fields: [SoXaGop, SoThap, SoCao, CacDot, LoaiThienTai, BanDanhSach, TuDem]}
 

@@ -34,7 +34,7 @@ collections:
       - label: {vi: Thứ tự chép, en: Order of copying}
         fields: [HeThong, ThuTu]
 
-  # Beside these, the labels of our own statuses are understood.
+  # Stored words still apply to the portal's lists. New answers go to import_words.
   - id: portal_words
     label: {vi: Tên trạng thái trên Cổng, en: The portal's words for a status}
     place: settings
@@ -43,17 +43,6 @@ collections:
     columns: [Chu, TrangThai]
     sort: {field: Chu}
     confidence: "?"
-    defaults:
-      - {Chu: Chờ tiếp nhận, TrangThai: "1"}
-      - {Chu: Đã tiếp nhận, TrangThai: "2"}
-      - {Chu: Từ chối tiếp nhận, TrangThai: "3"}
-      - {Chu: Đang giải quyết, TrangThai: "4"}
-      - {Chu: Chờ bổ sung, TrangThai: "5"}
-      - {Chu: Yêu cầu bổ sung, TrangThai: "5"}
-      - {Chu: Rút hồ sơ, TrangThai: "7"}
-      - {Chu: Đã giải quyết, TrangThai: "9"}
-      - {Chu: Đã có kết quả, TrangThai: "9"}
-      - {Chu: Đã trả, TrangThai: "10"}
     fields:
       - {id: 1, name: Chu, label: {vi: Chữ trên Cổng, en: The portal's word}, type: text, max: 100, required: true, sortable: true, search: true}
       - {id: 2, name: TrangThai, label: {vi: Trạng thái ở đây, en: Status here}, type: code, list: TrangThaiHoSo, required: true, filter: true, sortable: true}
@@ -88,3 +77,21 @@ collections:
       - {id: 2, name: DenLuc, label: {vi: Có số liệu đến, en: Latest event}, type: datetime, policy: lww}
     sections:
       - {label: {vi: Danh sách, en: List}, fields: [May, DenLuc]}
+
+  # The commune's rows in those lists that weren't imported. A record's key is its code.
+  - id: portal_left_out
+    label: {vi: Dòng của Cổng chưa nhập được, en: Rows of the portal that were left out}
+    place: settings
+    kept_by: portal
+    title: Ma
+    columns: [Ma, TuNgay, DenNgay, DaXong]
+    sort: {field: Ma}
+    fields:
+      - {id: 1, name: Ma, label: {vi: Mã trên Cổng, en: Official code}, type: text, max: 100, sortable: true,
+         policy: lww}
+      - {id: 2, name: TuNgay, label: {vi: Từ ngày, en: From}, type: date, policy: lww}
+      - {id: 3, name: DenNgay, label: {vi: Đến ngày, en: Until}, type: date, policy: lww}
+      - {id: 4, name: CoHoSo, label: {vi: Xã đã có hồ sơ, en: Its dossier was here}, type: bool, policy: lww}
+      - {id: 5, name: DaXong, label: {vi: Đã xử lý, en: Settled}, type: bool, policy: lww}
+    sections:
+      - {label: {vi: Dòng, en: Row}, fields: [Ma, TuNgay, DenNgay, CoHoSo, DaXong]}

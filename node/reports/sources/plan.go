@@ -67,6 +67,20 @@ type Plan struct {
 	reasons map[form.Ref]*node.Text // why a tied cell has no source
 }
 
+// Collections returns the main registers that a source counts. A nil source has none.
+func (s *Source) Collections() (all []*schema.Collection) {
+	switch {
+	case s == nil:
+	case s.Figure != nil:
+		for _, count := range s.Figure.Counts() {
+			all = append(all, count.Counted.Collection)
+		}
+	case s.register != nil:
+		all = append(all, s.register.collection)
+	}
+	return all
+}
+
 // Of is a cell's source; nil if a person fills it in.
 func (p *Plan) Of(r form.Ref) *Source {
 	r.Extra = 0

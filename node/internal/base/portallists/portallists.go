@@ -1,4 +1,4 @@
-// Package portallists records how far the imported lists of the national portal reach.
+// Package portallists records how far the imported lists of the national portal reach, and what they left out.
 //
 // Package portal writes this, and the figures show it. Each machine has a record of its own, so an older list that is
 // imported on another machine can't replace a newer one.

@@ -3,6 +3,7 @@ package books
 import (
 	"context"
 	"errors"
+	"fmt"
 	"maps"
 	"slices"
 	"time"
@@ -11,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/closing"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
+	"github.com/vungxa/vungxa/node/internal/base/portallists"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -43,6 +45,7 @@ type BookSummary struct {
 	FirstUnsigned jsontype.List[BookEntry] `json:"first_unsigned" doc:"Up to ten of them that she may see."`
 
 	Uncollected int `json:"uncollected,omitempty" doc:"Ended, with a result that awaits the citizen."`
+	LeftOut     int `json:"left_out,omitempty" doc:"Rows of the portal's lists that it lacks."`
 }
 
 // BookEntry names an entry of a book.
@@ -113,7 +116,11 @@ func (s *Service) yearEnd(ctx context.Context, caller route.Caller, year int) (o
 		if err != nil {
 			return out, err
 		}
-		if book.Total > 0 || book.Closed {
+		book.LeftOut, err = portallists.LeftOut(s.Unfiltered, c, fmt.Sprint(year, "-01-01"), fmt.Sprint(year, "-12-31"))
+		if err != nil {
+			return out, err
+		}
+		if book.Total > 0 || book.Closed || book.LeftOut > 0 {
 			out.Books = append(out.Books, book)
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/closing"
+	"github.com/vungxa/vungxa/node/internal/base/portallists"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
@@ -105,4 +106,14 @@ func TestShippedBooksHaveAnIndexOfTheirDates(t *testing.T) {
 			t.Errorf("a leader's queue would read all of %s", c.ID)
 		}
 	}
+}
+
+func TestYearEndCountsThePortalsRowsThatWereLeftOut(t *testing.T) {
+	box, _ := newOffice(t)
+	testkit.Check(t, portallists.NoteRows(t.Context(), box, "Lan", portallists.List{Rows: []portallists.Row{
+		{Code: "H04.1-251231-0001", From: "2025-12-31", Until: "2026-01-02"},
+		{Code: "H04.1-260102-0001", From: "2026-01-02", Until: "2026-01-02"},
+	}}))
+	book := testkit.Must(box.service.yearEnd(t.Context(), box.leader(), 2025)).Books[0]
+	testkit.Equal(t, "the book", []any{book.Register, book.LeftOut}, "[dossiers 1]")
 }

@@ -145,6 +145,11 @@ func (h Handlers) lookAtFile(ctx context.Context, _ route.Caller, in *uploadInpu
 	if err != nil {
 		return ImportPreview{}, err
 	}
+	return PreviewOf(p), nil
+}
+
+// PreviewOf returns a preview as the API shows it.
+func PreviewOf(p *imports.Preview) ImportPreview {
 	out := ImportPreview{
 		Encoding: p.Encoding, Sheets: p.Sheets, Sheet: p.Sheet, Header: p.Header, Lacking: p.Lacking,
 		Notes: importNotes(p.Notes), Layout: p.Layout,
@@ -166,7 +171,7 @@ func (h Handlers) lookAtFile(ctx context.Context, _ route.Caller, in *uploadInpu
 		}
 		out.Columns = append(out.Columns, column)
 	}
-	return out, nil
+	return out
 }
 
 func importNotes(notes []node.Text) (all jsontype.List[payload.Label]) {

@@ -6,10 +6,13 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/internal/base/communes"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
+	"github.com/vungxa/vungxa/node/internal/base/listrows"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	importroutes "github.com/vungxa/vungxa/node/internal/office/imports"
 	"github.com/vungxa/vungxa/node/portal"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/submit"
@@ -29,7 +32,15 @@ type portalListInput struct {
 		Sources  map[string]bool `json:"sources,omitempty" doc:"Whether a source is this commune, by its name."`
 		Choices  []lineChoice    `json:"choices,omitempty" maxItems:"300" doc:"Other lines get what is proposed."`
 		Separate []int           `json:"separate,omitempty" maxItems:"600" doc:"Rows to add despite a possible match."`
+		Reading  listReading     `json:"reading,omitzero" doc:"Answers about the file, as for any import."`
 	}
+}
+
+type listReading struct {
+	Sheets  listrows.Choices             `json:"sheets,omitempty" nullable:"false"`
+	Dates   string                       `json:"dates,omitempty" doc:"dmy or mdy."`
+	Columns map[string]string            `json:"columns,omitempty" doc:"Fields by letter."`
+	Words   map[string]map[string]string `json:"words,omitempty" doc:"By field: codes by word. They are remembered."`
 }
 
 type lineChoice struct {
@@ -53,6 +64,9 @@ type portalImport struct {
 	Added    int                          `json:"added"`
 	Updated  int                          `json:"updated"`
 	Stopped  *payload.Label               `json:"stopped,omitempty" doc:"Why it stopped after some were saved."`
+
+	Preview importroutes.ImportPreview `json:"preview" doc:"Its lacking fields include those that reports need."`
+	Fields  jsontype.List[string]      `json:"fields" doc:"Those that can be chosen for a column."`
 }
 
 type portalSource struct {
@@ -68,7 +82,9 @@ func (h Handlers) importList(ctx context.Context, caller route.Caller, in *porta
 	}
 	h.importing.Lock()
 	defer h.importing.Unlock()
-	plan, err := h.importer(ctx, caller).Plan(ctx, in.Body.Content, in.Body.Sources)
+	im, r := h.importer(ctx, caller), in.Body.Reading
+	im.Choices = imports.Choices{Sheets: r.Sheets, Dates: imports.Order(r.Dates), Columns: r.Columns, Words: r.Words}
+	plan, err := im.Plan(ctx, in.Body.Content, in.Body.Sources)
 	if err != nil {
 		return portalImport{}, err
 	}
@@ -121,7 +137,7 @@ func (h Handlers) describe(ctx context.Context, plan *portal.Plan, out portalImp
 	}
 	out.List, out.Older, out.Remarks = h.answerOf(plan.Comparison), plan.Older, faultsOf(plan.Remarks)
 	out.Deleted, out.Repeated, out.Rejected = plan.Deleted, plan.Repeated, plan.Rejected
-	out.Doubtful = firstRows(plan.Doubtful)
+	out.Doubtful, out.Preview, out.Fields = firstRows(plan.Doubtful), importroutes.PreviewOf(plan.Preview), plan.Fields
 	for _, s := range plan.Sources {
 		out.Sources = append(out.Sources, portalSource{s.Name, s.Rows, s.Ours})
 	}

@@ -1,0 +1,111 @@
+package portallists
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/naturalkey"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+var leftOut = fields.Declare[struct {
+	fields.Collection
+	Code       fields.Text `field:"Ma"`
+	From       fields.Text `field:"TuNgay"`
+	Until      fields.Text `field:"DenNgay"`
+	HasDossier fields.Flag `field:"CoHoSo"`
+	IsSettled  fields.Flag `field:"DaXong"`
+}]("portal_left_out", "portal")
+
+// NoCode begins the Code of a row that has none. The next list that covers its day replaces such a row.
+const NoCode = "?"
+
+// Row is what became of a row of a list. Days are written as 2026-12-31.
+type Row struct {
+	Code        string
+	From, Until string // the days on which it counts, as far as the list tells
+	HasDossier  bool   // the office has its dossier, so only an update can be missing
+	IsSettled   bool   // it was imported, or needn't be
+}
+
+// List is an imported list, with the days that it covers.
+type List struct {
+	From, Until string
+	IsOlder     bool // than another that was imported
+	Rows        []Row
+}
+
+// Store reads and saves an office's records.
+type Store interface {
+	fields.Records
+	fields.Saver
+}
+
+func unsettled(records fields.Records) (map[string]Row, error) {
+	all, err := leftOut.List(records)
+	rows := map[string]Row{}
+	for _, r := range all {
+		if v, code := r.Values, leftOut.Code.Get(r.Values); !leftOut.IsSettled.Get(v) {
+			rows[code] = Row{code, leftOut.From.Get(v), leftOut.Until.Get(v), leftOut.HasDossier.Get(v), false}
+		}
+	}
+	return rows, err
+}
+
+// NoteRows records a list's rows that were left out, and settles those of earlier lists that it has brought in.
+func NoteRows(ctx context.Context, office Store, officer string, list List) error {
+	before, err := unsettled(office)
+	if err != nil {
+		return err
+	}
+	after := map[string]Row{}
+	for code, r := range before {
+		if r.IsSettled = strings.HasPrefix(code, NoCode) && list.From <= r.From && r.From <= list.Until; r.IsSettled {
+			after[code] = r
+		}
+	}
+	for _, r := range slices.Backward(list.Rows) { // Of two rows with one code, the first counts.
+		after[r.Code] = r
+	}
+	var changes []engine.Change
+	for _, code := range slices.Sorted(maps.Keys(after)) {
+		r := after[code]
+		was, wasLeft := before[code]
+		isOutdated := list.IsOlder && r.HasDossier && (!wasLeft || was.HasDossier && list.Until < was.Until)
+		if r != was && (wasLeft || !r.IsSettled) && !isOutdated {
+			changes = append(changes, leftOut.Put(code, leftOut.Code.Set(code), leftOut.From.Set(r.From),
+				leftOut.Until.Set(r.Until), leftOut.HasDossier.Set(r.HasDossier), leftOut.IsSettled.Set(r.IsSettled)))
+		}
+	}
+	for batch := range slices.Chunk(changes, crdt.MaxRecords) {
+		if err := leftOut.Save(ctx, office, officer, batch...); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// LeftOut counts the rows that a register lacks between two days. A missing dossier that has since been typed, or
+// imported on another machine, doesn't count.
+func LeftOut(records fields.Records, c *schema.Collection, from, until string) (int, error) {
+	if !naturalkey.HasLists(c) {
+		return 0, nil
+	}
+	rows, err := unsettled(records)
+	maps.DeleteFunc(rows, func(_ string, r Row) bool { return r.Until < from || until < r.From })
+	if err != nil || len(rows) == 0 {
+		return 0, err
+	}
+	err = records.EachPlaced(c.ID, func(r engine.Placed) error {
+		if code := naturalkey.DossierOf(c, r.Values).Code; !rows[code].HasDossier {
+			delete(rows, code)
+		}
+		return nil
+	})
+	return len(rows), err
+}

@@ -1,0 +1,108 @@
+package portal
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/vungxa/vungxa/internal/lazyregexp"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/imports"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/sheet"
+)
+
+const (
+	unitField     = "MaDonViTiepNhan"
+	channelField  = "KenhThucHien"
+	sectorField   = "MaLinhVuc"
+	procedureName = "TenTTHC"
+	handedInField = "NgayNop"
+)
+
+// listFields are those that a list may fill. The portal has collected the fee, which must stay out of the office's
+// cash, and its officers' names are no accounts here.
+var listFields = []string{
+	"MaHoSo", unitField, "MaTTHC", procedureName, sectorField, channelField, "ChuHoSo", "MaDoiTuong", "SoDienThoai",
+	"DiaChi", "NgayTiepNhan", "NgayHenTra", "NgayKetThucXuLy", "NgayTra", "TrangThaiHoSo",
+}
+
+// unitHeading means a department in an office's own list, but a whole agency in the portal's.
+var unitHeading = lazyregexp.New(`^(?:ten )?(?:co quan|don vi)(?: tiep nhan| thuc hien)?$|^noi tiep nhan$`)
+
+func checkChoices(chosen imports.Choices) error {
+	isRefused := len(chosen.Values) > 0
+	for _, field := range chosen.Columns {
+		isRefused = isRefused || field != "" && !slices.Contains(listFields, field)
+	}
+	if isRefused {
+		return node.Errorf(node.Invalid, "Chỉ đọc được các cột sau từ danh sách của Cổng: %s.",
+			"only these columns can be read from the portal's list: %s", strings.Join(listFields, ", "))
+	}
+	return nil
+}
+
+// revise narrows the ordinary importer's proposals to what the portal's list may give.
+func (p *comparing) revise(columns []imports.Proposal) {
+	fallBack := func(field string, fits func(imports.Proposal) bool) {
+		if i := slices.IndexFunc(columns, fits); i >= 0 && columnOf(columns, field) < 0 {
+			columns[i].Field, columns[i].By = field, imports.ByName
+		}
+	}
+	if i := columnOf(columns, p.c.CodeField); i >= 0 && !hasCodes(columns[i]) && slices.ContainsFunc(columns, hasCodes) {
+		columns[i].Field = ""
+	}
+	fallBack(p.c.CodeField, hasCodes)
+	fallBack(p.c.KPI.Received, func(c imports.Proposal) bool { return c.Field == handedInField })
+	fallBack(unitField, func(c imports.Proposal) bool { return unitHeading.MatchString(plain(c.Heading)) })
+	for i, c := range columns {
+		if !slices.Contains(listFields, c.Field) || p.isRiskyGuess(c) && p.job.Choices.Sheets == nil {
+			columns[i].Field, columns[i].By = "", ""
+		}
+	}
+}
+
+// isRiskyGuess reports whether a person has to confirm a column. "Trực tiếp" may also be how the result is returned,
+// and a name may be an officer's.
+func (p *comparing) isRiskyGuess(c imports.Proposal) bool {
+	return c.By == imports.ByContent && (c.Field == channelField || c.Field == p.c.Person.Name)
+}
+
+func columnOf(columns []imports.Proposal, field string) int {
+	return slices.IndexFunc(columns, func(c imports.Proposal) bool { return c.Field == field })
+}
+
+func hasCodes(c imports.Proposal) bool {
+	return slices.ContainsFunc(c.Samples, func(cell sheet.Cell) bool { return schema.TypedOfficialCode(cell.Text) != "" })
+}
+
+// preview shows how the list was read, names the columns that weren't, and asks about those that reports depend on.
+func (p *Plan) preview() (err error) {
+	if p.Preview, err = p.list.job.Look(); err != nil {
+		return err
+	}
+	c, columns := p.list.c, p.Preview.Columns
+	var unread []string
+	var questions []node.Text
+	for _, column := range columns {
+		if column.IsUnread() {
+			unread = append(unread, column.Heading)
+		}
+		if f, ok := c.Field(column.Field); ok && p.list.isRiskyGuess(column) {
+			questions = append(questions, node.Textf("máy đoán cột “%s” là “%s”; nếu sai, hãy chọn lại ở bảng các cột",
+				"the column “%s” is guessed to be “%s”; if it isn't, choose its field below", column.Heading, f.Label))
+		}
+	}
+	for _, name := range []string{c.KPI.Received, c.KPI.Due, c.KPI.Resolved, c.StatusField, channelField} {
+		if f, ok := c.Field(name); ok && unread != nil && columnOf(columns, name) < 0 {
+			p.Preview.Lacking = append(p.Preview.Lacking, f.Name)
+		}
+	}
+	if unread != nil {
+		p.Notes = append(p.Notes,
+			node.Textf("Các cột không được đọc: %s.", "Columns that aren't read: %s.", strings.Join(unread, "; ")))
+	}
+	if p.Preview.Layout = p.list.report.Layout; p.Preview.Layout != nil {
+		p.Preview.Layout.Questions = append(p.Preview.Layout.Questions, questions...)
+	}
+	return nil
+}

@@ -1,0 +1,88 @@
+package portal
+
+import (
+	"slices"
+	"time"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/naturalkey"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// followsLists reports whether a list created a dossier, and no officer has set its deadline since.
+func (p *Plan) followsLists(v *engine.View) bool {
+	c := p.list.c
+	return v.Imported && naturalkey.DossierOf(c, v.Values).FromList && !slices.ContainsFunc(p.byHand[v.ID], c.IsDeadline)
+}
+
+// hasFalseExtension reports whether an import took a list's later deadline for an extension, as release 1.0.0 does.
+func (p *Plan) hasFalseExtension(v *engine.View) bool {
+	at, ok := p.list.c.Kept(schema.KeeperExtensions)
+	return ok && v.Values[at.Name] != nil && v.Values[p.list.c.Clock.First] != nil && p.followsLists(v)
+}
+
+// splitDeadline moves the correction of a deadline that follows the lists out of the values that are taken. It has to
+// be a bulk save, or the next list would take it for an officer's. A dossier that was received here instead keeps its
+// first deadline, unless its clock stands still.
+func (p *Plan) splitDeadline(v *engine.View, values map[string]any) (correction map[string]any) {
+	c, correction := p.list.c, map[string]any{}
+	was, next := c.Moment(c.KPI.Due, v.Values), c.Moment(c.KPI.Due, values)
+	if !p.followsLists(v) {
+		isPutOff := was != nil && next != nil && *next > *was
+		if isPutOff && !v.Imported && v.Values[c.Clock.First] == nil && !c.Awaits(v.Values) {
+			values[c.Clock.First] = v.Values[c.KPI.Due]
+		}
+		return correction
+	}
+	if _, isTaken := values[c.Clock.First]; isTaken {
+		at, _ := c.Kept(schema.KeeperExtensions)
+		correction[c.Clock.First], correction[at.Name] = nil, nil
+	}
+	if next != nil {
+		correction[c.KPI.Due] = *next
+	}
+	if next != nil && was != nil {
+		why := "Sửa theo danh sách của Cổng; ngày hẹn trước đó là " + p.list.at(*was).Format("02/01/2006 15:04")
+		correction[c.Clock.Steps], correction[c.Clock.Term] = []string{why}, nil
+	}
+	delete(correction, "") // A pack needn't have fields for the term and its explanation.
+	delete(values, c.KPI.Due)
+	delete(values, c.Clock.First)
+	return correction
+}
+
+// noteDeadlines points out the differing deadlines that aren't proposed, and those that correct a past month.
+func (p *Plan) noteDeadlines() {
+	c, now := p.list.c, p.list.job.Now
+	monthMS := time.Date(now.Year(), now.Month(), 1, 0, 0, 0, 0, now.Location()).UnixMilli()
+	isPast := func(value any) bool { ms, ok := value.(int64); return ok && ms < monthMS }
+	left, past := 0, 0
+	for _, line := range p.Lines {
+		isLeft := func(change Change) bool { return change.Field == c.KPI.Due && !change.Take }
+		corrects := func(change Change) bool {
+			return change.Take && c.IsDeadline(change.Field) &&
+				(isPast(change.Theirs) || isPast(line.Record.Values[change.Field]))
+		}
+		if line.By == ByCode && slices.ContainsFunc(line.Changes, isLeft) {
+			left++
+		}
+		if p.followsLists(line.Record) && slices.ContainsFunc(line.Changes, corrects) {
+			past++
+		}
+	}
+	if left > 0 && !p.Older {
+		p.Notes = append(p.Notes, node.Textf(
+			"%d hồ sơ có ngày hẹn trả khác với danh sách. Máy chỉ đổi nếu bạn đánh dấu. "+
+				"Hồ sơ tiếp nhận tại đây vẫn tính đúng hạn theo ngày hẹn lần đầu.",
+			"Dossiers with another deadline in the list: %d. It changes only if you tick it. "+
+				"A dossier that was received here is still judged by its first deadline.", left))
+	}
+	if past > 0 {
+		p.Notes = append(p.Notes, node.Textf(
+			"%d hồ sơ được sửa ngày hẹn trả thuộc tháng đã qua, nên số liệu tháng đó có thể đổi. "+
+				"Báo cáo đã gửi vẫn giữ nguyên; hãy gửi lại nếu cần.",
+			"Dossiers whose deadline in a past month is corrected: %d. That month's figures may change. "+
+				"A report that was sent keeps its numbers until you send it again.", past))
+	}
+}
