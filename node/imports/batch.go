@@ -82,6 +82,7 @@ func (v *converter) judge(row listrows.Row, mark string, seen map[digest]firstRo
 	if j.fate == taken {
 		v.addFormerKeys(&j, row.Row, j.read, seen)
 	}
+	v.followComparison(&j)
 	v.noteStoredNumbers(&j)
 	j.read = sheet.Row{} // a batch doesn't keep the cells
 	return j
@@ -182,7 +183,7 @@ func (s *saver) save(ctx context.Context, b batch) error {
 		case repeated:
 			s.report.Repeated++
 		}
-		if j.fate == rejected || j.fate == repeated {
+		if j.fate == rejected || j.fate == repeated || s.held[j.Number] == Skip {
 			s.rows.Omit(j.Number)
 		}
 		if err := s.record(j); err != nil {

@@ -25,6 +25,8 @@ type Choices struct {
 
 	// Sheets overrules the reading of sheets and rows. Unless it is nil, a preview and a report have a Layout.
 	Sheets listrows.Choices `json:"sheets,omitzero"`
+	// Similar, unless it is nil, holds back each new row that resembles a record, until it says what to do with it.
+	Similar *Decisions `json:"similar,omitempty"`
 }
 
 // choose applies the user's choices to the proposed columns, and builds the cell readers.
@@ -64,6 +66,9 @@ func (v *converter) choose() error {
 }
 
 func (v *converter) chooseColumn(column, field string) error {
+	if len(column) == 2 && column[0] == '+' { // See chooseImplied.
+		return nil
+	}
 	i := slices.IndexFunc(v.proposed, func(p Proposal) bool { return p.Letter == column })
 	if i < 0 {
 		i = slices.IndexFunc(v.proposed, func(p Proposal) bool { return plainName(p.Heading) == plainName(column) })
@@ -139,9 +144,13 @@ func (j Job) Look() (*Preview, error) {
 			p.Columns = append(p.Columns, column)
 		}
 	}
+	for _, c := range v.implied {
+		c.Samples = examples(c.Samples)
+		p.Columns = append(p.Columns, c.Proposal)
+	}
 	for _, f := range Fields(j.Collection) {
 		filled := slices.ContainsFunc(v.cells, func(c *cell) bool { return c.field == f || c.field.LabelOf == f.Name })
-		if f.Required && f.Generated == "" && !filled {
+		if f.Required && f.Generated == "" && !filled && !v.isImplied(f.Name) {
 			p.Lacking = append(p.Lacking, f.Name)
 		}
 	}
@@ -204,9 +213,9 @@ func (v *converter) notes() (notes []node.Text) {
 				"thủ tục",
 			"the file has no due dates, so new dossiers get one from their receipt if their procedure's term is known"))
 	}
-	notes = append(notes, v.communeNotes()...)
+	notes = slices.Concat(notes, v.communeNotes(), v.impliedNotes())
 	isHandout := v.Communes != nil && v.Communes.Office == "" // That recognises an edited row by itself.
-	if v.keyColumn() == "" && v.table.marks < 0 && !isHandout && !v.Sparse {
+	if v.keyColumn() == "" && v.table.marks < 0 && !isHandout && !v.Sparse && v.Choices.Similar == nil {
 		notes = append(notes, node.Textf(
 			"không có cột mã hay số, nên dòng nào đã nhập mà sau đó sửa trong tệp sẽ thành mục mới khi nhập lại",
 			"no column has a code or number, so a row that is edited after this import will become a new record in the next"))

@@ -46,6 +46,10 @@ type converter struct {
 	former    *converter             // reads the same list by the basic rules; may be nil
 	otherwise []*converter           // read it as it may have been read before its columns were put right
 	learned   []Word
+	implied   []*impliedColumn
+	lacksKeys bool             // some row has no number
+	newKeys   map[int]string   // by row: the key that comparing it with the records has given it
+	held      map[int]Decision // the rows that resemble a record, and aren't saved
 }
 
 // fate is what is done with a row of the file.
@@ -55,7 +59,8 @@ const (
 	taken fate = iota
 	rejected
 	repeated
-	passed // it is no data
+	resembles // see converter.held
+	passed    // it is no data
 )
 
 // judged is a converted row, with its fate and its findings.
@@ -64,6 +69,8 @@ type judged struct {
 	fate     fate
 	findings []RowError
 	read     sheet.Row // with its ditto marks resolved
+
+	isRedirected bool // its key comes from converter.newKeys
 }
 
 func (j *judged) note(e *RowError, column, value string) {
@@ -104,7 +111,8 @@ func (v *converter) convert(classified listrows.Row, mark string) judged {
 	if row.Hidden {
 		j.note(hiddenRow.found(), "", "")
 	}
-	if creating := v.identify(row, &j); j.fate == taken {
+	creating := v.identify(row, &j)
+	if v.readImplied(classified, &j); j.fate == taken {
 		for _, f := range v.Collection.Validate(j.Values, creating) {
 			if finding := v.unrecognised(j.Row, f.Field); finding != nil {
 				j.note(finding, finding.Column, finding.Value.text)

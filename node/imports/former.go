@@ -21,7 +21,7 @@ var readDifferently = cause{Noted, "changes", "dòng này đã nhập trước �
 // noteChange adds a finding that the row changes an existing record. It shows the row's key, unless that was derived
 // from the row's content and so means nothing to a person.
 func (j *judged) noteChange() {
-	if isContentKey(j.Key) {
+	if isContentKey(j.Key) || j.isRedirected {
 		j.note(readDifferently.found(), "", "")
 	} else {
 		j.note(changesRecord.found(), "", j.Key)

@@ -133,7 +133,7 @@ func (v *converter) contentKey(row sheet.Row, r Row) string {
 func (v *converter) says(r Row) string {
 	b := make([]byte, 0, 512)
 	for _, name := range sortedKeys(r.Values) {
-		if value := r.Values[name]; value != nil && value != any(r.Key) {
+		if value := r.Values[name]; value != nil && value != any(r.Key) && !v.isImplied(name) {
 			f, _ := v.Collection.Field(name)
 			b = append(append(b, name...), f.Encode(value)...)
 		}

@@ -32,6 +32,10 @@ type ListColumn struct {
 	Serial   bool // it only counts the rows
 	Joined   bool // it stands under the same merged heading as the column before it
 	Cells    []sheet.Cell
+	// Label is set for a column that only the layout implies, such as the groups' headings. So are Choices, if all of
+	// its possible values are known.
+	Label   string
+	Choices []string
 }
 
 // commonHeadings are usual column headings, by which an unknown list's header row is told apart from its letterhead.
@@ -129,7 +133,8 @@ func fullestSheet(book *sheet.Book) (name string) {
 }
 
 func (v *converter) fill(ctx context.Context, list *List, maxRows int) error {
-	return v.eachOfList(ctx, func(row listrows.Row) error {
+	implied, tells := v.table.impliedColumns(), map[string]bool{}
+	err := v.eachOfList(ctx, func(row listrows.Row) error {
 		if row.Kind != listrows.Data {
 			list.Skipped++
 			return nil
@@ -143,8 +148,19 @@ func (v *converter) fill(ctx context.Context, list *List, maxRows int) error {
 				list.Columns[i].Cells = append(list.Columns[i].Cells, asImported(cell))
 			}
 		}
+		for _, c := range implied {
+			c.Samples, tells[c.Letter] = append(c.Samples, sheet.Cell{Text: c.textOf(row)}), tells[c.Letter] || c.addsTo(row)
+		}
 		return nil
 	})
+	for _, c := range implied {
+		if tells[c.Letter] {
+			list.Columns = append(list.Columns, ListColumn{
+				Letter: c.Letter, Headings: []string{c.Heading}, Cells: c.Samples, Label: c.label, Choices: c.choices,
+			})
+		}
+	}
+	return err
 }
 
 // asImported returns a cell with its wide digits made plain. A number that Excel has cut short with an exponent counts

@@ -48,6 +48,8 @@ type Report struct {
 
 	// Layout shows how the file was read; see Choices.Sheets. It quotes cells.
 	Layout *listrows.FileLayout `json:"-"`
+	// Similar is nil unless some rows resemble records; see Choices.Similar. It quotes both.
+	Similar *SimilarRows `json:"-"`
 
 	collection string
 }

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"time"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/communes"
 	"github.com/vungxa/vungxa/node/schema"
@@ -36,6 +37,10 @@ type Job struct {
 	// Communes, unless it is nil, is how the rows for a province's register are assigned to communes. An office
 	// then takes only its own rows, and a province learns each Row.Commune.
 	Communes *communes.Index
+
+	// Stored walks the records that the importing person may see, and Scope is theirs. Choices.Similar needs both.
+	Stored func(ctx context.Context, collection string, f func(crdt.RecordID, map[string]any) error) error
+	Scope  crdt.Scope
 
 	// MaxCells, unless it is 0, refuses a larger table before any row is converted.
 	MaxCells int
@@ -99,6 +104,9 @@ func (j Job) Run(ctx context.Context, sink Sink) (*Report, error) {
 	if err != nil {
 		return nil, nothingWentIn(err)
 	}
+	if err := s.compareWithRecords(ctx); err != nil {
+		return nil, nothingWentIn(err)
+	}
 	s.progress.Total = total
 	return s.report, s.saveAll(ctx, func(ctx context.Context, batches chan<- batch) error { return v.produce(ctx, batches, sum) })
 }
@@ -132,7 +140,7 @@ func (j Job) open() (v *converter, err error) {
 		if j.Revise != nil {
 			j.Revise(v.proposed)
 		}
-		return cmp.Or(v.table.checkHalves(), v.choose(), v.checkWords())
+		return cmp.Or(v.table.checkHalves(), v.choose(), v.checkWords(), v.chooseImplied())
 	})
 }
 

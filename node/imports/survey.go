@@ -69,6 +69,9 @@ func (v *converter) survey(ctx context.Context, report *Report) (rows int, sum u
 		if isTinted(row) {
 			tinted++
 		}
+		if key := v.keyCell(); key == nil || v.gather(key, row).Text == "" {
+			v.lacksKeys = true
+		}
 		v.observeDates(row)
 		v.observeNumbers(row)
 		for _, other := range v.otherwise {

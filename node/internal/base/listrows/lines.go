@@ -50,6 +50,7 @@ type shape struct {
 type figureCell struct {
 	column          int
 	written, stored float64
+	step            float64 // see stepOf
 }
 
 // columnSet has a bit for each of the first 64 columns.
@@ -103,7 +104,7 @@ func (c *Classifier) lineOf(row sheet.Row, kind Kind) line {
 			l.words, l.isEntry = l.words|1<<i, l.isEntry || isOwn
 		case isNumber:
 			if n != 0 && !cell.Repeated {
-				l.amounts = append(l.amounts, figureCell{i, n, n})
+				l.amounts = append(l.amounts, figureCell{i, n, n, stepOf(n)})
 			}
 		case slices.Contains(ticks, cell.Text):
 			c.ticked |= 1 << i

@@ -48,6 +48,8 @@ type Row struct {
 	Context Context
 	// Under has the texts above the headings, and the headings of the row's sections.
 	Under []string
+	// Groups has the headings of the groups that the row stands in, the outermost first.
+	Groups []string
 	// IsLettered is set if it is numbered by a Roman numeral or a letter, as groups are.
 	IsLettered bool
 	// IsChosen is set if a person has taken it or left it. An importer's own guesses then don't apply.
@@ -114,6 +116,7 @@ type pass struct {
 	sections []section // the open ones, the outermost first
 	context  Context   // for the next row
 	under    []string  // likewise
+	groups   groups
 
 	isUnderOtherHeadings, isInOtherUnit bool
 	// The rows that are no data, and of those the notes that mention an absence.
@@ -194,6 +197,9 @@ func (c *Classifier) Classify(row sheet.Row, isRecord bool) Row {
 	}
 	kind := l.outcome()
 	isNote := kind == Foot
+	if c.isSettled && c.headsGroup(l, texts) {
+		c.groups.begin(row, c.entries)
+	}
 	switch kind {
 	case Data, Left:
 		c.entries++
@@ -217,7 +223,7 @@ func (c *Classifier) Classify(row sheet.Row, isRecord bool) Row {
 	}
 	classified := Row{
 		Row: row, Kind: kind, Context: c.context, Under: c.under, IsLettered: c.isLettered(row), IsChosen: l.isChosen,
-		IsDropped: l.proposed == Data && l.kind.IsFrame(),
+		IsDropped: l.proposed == Data && l.kind.IsFrame(), Groups: c.groups.headings,
 	}
 	if c.isSettled {
 		c.shown.add(classified, c.Choice.ShowFrom, l.doubt != noDoubt)

@@ -120,7 +120,13 @@ func TestRowsAreToldApart(t *testing.T) {
 		{"a head with a Roman numeral", "STT|Họ và tên|Năm sinh|Ghi chú", "I|Lò Văn An|1950\n1|Bé|1980", ".."},
 		{"a count that agrees", people, "1|An|X|1\n2|Bé|Y|1\nDanh sách này có 02 người", "..F"},
 	} {
-		if got, warnings := classify(c.headings, c.rows); got != c.want || warnings != "" {
+		asks := ""
+		uncounted := map[string]string{"a section after a total": "5", "a second list": "7", "a page's totals": "7"}
+		if row := uncounted[c.name]; row != "" {
+			asks = "row " + row + " is taken, but no total of the file counts it, " +
+				"so the register will add up to another sum"
+		}
+		if got, warnings := classify(c.headings, c.rows); got != c.want || warnings != asks {
 			t.Errorf("%s: got %s, want %s; %s", c.name, got, c.want, warnings)
 		}
 	}

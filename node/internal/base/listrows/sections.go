@@ -100,6 +100,9 @@ func nameColumns(headings []string) (columns []int) {
 func (c *Classifier) beginAtTheTop() {
 	c.pass = pass{previous: c.Number, top: Context{AbsenceIn(c.Sheet)}}
 	for _, row := range c.Above {
+		if texts := row.Filled(); len(texts) == 1 && headsFirstGroup(texts[0]) {
+			c.groups.begin(row, 0)
+		}
 		for _, text := range row.Filled() {
 			heading, level := splitMark(clean(text))
 			a := AbsenceIn(heading)

@@ -18,6 +18,7 @@ func (o *outline) settle() {
 	o.confirm()
 	o.settleTheRest()
 	o.chooseDefaults()
+	o.doubtUncounted()
 }
 
 // learnTheUsual finds the columns that most entries fill. Numbered rows show that best, and else those with two texts.
@@ -165,7 +166,7 @@ func (o *outline) confirm() {
 		for j, t := range o.stretches(i, direction) {
 			if j == i+l.reach {
 				for _, a := range l.amounts {
-					if agrees(a.written, t.columns[a.column].written) {
+					if c := t.columns[a.column]; c.roundsTo(a.written, c.written) {
 						summed |= 1 << a.column
 					}
 				}

@@ -77,6 +77,9 @@ func (c *Classifier) Summary() (s Summary) {
 	for _, q := range c.questions {
 		s.Warnings = append(s.Warnings, node.Textf("dòng %s %s", "row %s %s", q.rows, q.text))
 	}
+	if slices.ContainsFunc(c.lines, func(l line) bool { return l.doubt == isUncounted && !l.isOmitted }) {
+		agreeing = rowNumbers{}
+	}
 	s.Agreeing = agreeing.tell(nil, "số tổng ở dòng %s khớp với các dòng dữ liệu",
 		"the totals in row %s agree with the rows of data")
 	all := rowNumbers{slices.Clone(c.frame.first), c.frame.count}
@@ -101,6 +104,7 @@ const (
 	noDoubt doubt = iota
 	mayBeSum
 	isUnlike
+	isUncounted
 	isLeftInDoubt
 )
 
@@ -117,6 +121,9 @@ func (c *Classifier) doubts() (all []node.Text) {
 	all = rows[isUnlike].tell(all,
 		"dòng %s được nhập, nhưng khác các dòng còn lại nên có thể là đề mục, dòng cộng hoặc ghi chú",
 		"row %s is taken, but is unlike the other rows, so it may be a heading, a total or a note")
+	all = rows[isUncounted].tell(all,
+		"dòng %s được nhập, nhưng không nằm trong số tổng nào của tệp, nên sổ sẽ cộng ra số khác",
+		"row %s is taken, but no total of the file counts it, so the register will add up to another sum")
 	return rows[isLeftInDoubt].tell(all,
 		"dòng %s không được nhập vì giống đề mục hoặc dòng cộng, nhưng cũng có thể là dữ liệu",
 		"row %s is left out because it looks like a heading or a total, but it may be an entry")

@@ -22,6 +22,7 @@ type columnTally struct {
 	// written sums all entries. certain lacks those that are struck or chosen, which a total may or may not count.
 	written, certain, stored  float64
 	least, largest, negatives float64
+	smallest, step            float64 // the least magnitude, and the least result of stepOf
 	numbers, filled           int
 }
 
@@ -42,8 +43,9 @@ func (t *tally) add(l *line) {
 	for _, a := range l.amounts {
 		c := &t.columns[a.column]
 		if c.numbers++; c.numbers == 1 {
-			c.least, c.largest = a.written, a.written
+			c.least, c.largest, c.smallest, c.step = a.written, a.written, math.Abs(a.written), a.step
 		}
+		c.smallest, c.step = min(c.smallest, math.Abs(a.written)), min(c.step, a.step)
 		c.written, c.least, c.largest = c.written+a.written, min(c.least, a.written), max(c.largest, a.written)
 		c.negatives += min(a.written, 0)
 		if l.kind == Data && !l.isChosen {
@@ -65,7 +67,11 @@ func agrees(theirs, ours float64) bool {
 func (t *tally) matches(l *line) (n int) {
 	var matched, missed float64
 	for _, a := range l.amounts {
-		if c := t.columns[a.column]; c.numbers > 0 && (agrees(a.written, c.written) || agrees(a.written, c.certain)) {
+		c := t.columns[a.column]
+		// A near match is too weak to take a row out that looks like an entry.
+		isRounded := (l.isTotalWord || l.proposed != Data || l.isApart && (l.isHint || l.mark != 0)) &&
+			c.roundsTo(a.written, c.written)
+		if c.numbers > 0 && (isRounded || agrees(a.written, c.written) || agrees(a.written, c.certain)) {
 			n, matched = n+1, max(matched, math.Abs(a.written))
 		} else {
 			missed = max(missed, math.Abs(a.written))

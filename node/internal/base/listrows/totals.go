@@ -86,7 +86,7 @@ func (c *Classifier) Store(row, column int, value float64) {
 	if i := slices.IndexFunc(l.amounts, func(a figureCell) bool { return a.column == column }); i >= 0 {
 		l.amounts[i].stored = value
 	} else if value != 0 {
-		l.amounts = append(l.amounts, figureCell{column, value, value})
+		l.amounts = append(l.amounts, figureCell{column, value, value, stepOf(value)})
 	}
 }
 
@@ -193,7 +193,7 @@ func (c *Classifier) compare(l *line, t *tally) (v verdict) {
 		d := difference{a.column, theirs, column.stored}
 		switch {
 		case l.kind == Foot:
-		case agrees(theirs, column.stored):
+		case column.roundsTo(theirs, column.stored):
 			v.agrees = true
 		case agrees(theirs, column.written):
 			v.differences = append(v.differences, d)

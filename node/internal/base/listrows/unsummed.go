@@ -1,5 +1,7 @@
 package listrows
 
+import "slices"
+
 // settleTheRest decides by their place about the lines that no sum explains, or leaves them to a person.
 func (o *outline) settleTheRest() {
 	first, last, end := len(o.lines), -1, len(o.lines) // the entries, and the total below them
@@ -41,6 +43,39 @@ func (o *outline) settleTheRest() {
 		}
 		if l.isConfirmed || l.isChosen {
 			l.doubt = noDoubt
+		}
+	}
+}
+
+// doubtUncounted questions the entries that no sum covers, in a column that the list adds up. An advance below the
+// total looks like any entry.
+func (o *outline) doubtUncounted() {
+	var summed columnSet
+	edges := make([]int, len(o.lines)+1) // how many more sums cover a line than the one before it
+	for i, l := range o.all(down) {
+		first, last := min(i, i+l.reach), max(i, i+l.reach)
+		switch {
+		case !l.kind.IsFrame() || len(l.amounts) == 0:
+		case l.reach != 0 && l.doubt == noDoubt:
+			for _, a := range l.amounts {
+				summed |= 1 << a.column
+			}
+		case l.reach != 0:
+		case l.kind == Total: // One that doesn't add up has a question of its own.
+			first = 0
+		case l.kind == Section:
+			last = len(o.lines) - 1
+		}
+		if first < last {
+			edges[first]++
+			edges[last+1]--
+		}
+	}
+	covering, isSummed := 0, func(a figureCell) bool { return summed.has(a.column) }
+	for i, l := range o.all(down) {
+		covering += edges[i]
+		if covering == 0 && l.kind == Data && l.doubt == noDoubt && !l.isChosen && slices.ContainsFunc(l.amounts, isSummed) {
+			l.doubt = isUncounted
 		}
 	}
 }

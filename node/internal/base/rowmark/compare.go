@@ -212,7 +212,7 @@ func (row Comparison) show(f *schema.Field, value any) string {
 		return strings.Join(v, "; ")
 	case int64:
 		if f.Type == schema.Datetime {
-			return time.UnixMilli(v).In(row.Pack.Zone()).Format("02/01/2006 15:04")
+			return time.UnixMilli(v).In(row.Collection.Zone()).Format("02/01/2006 15:04")
 		}
 	case string:
 		if day, err := time.Parse(time.DateOnly, v); err == nil && f.Type == schema.Date {

@@ -47,7 +47,7 @@ func (h Handlers) fileRoutes() []route.Route {
 
 type uploadInput struct {
 	C         string `path:"c" maxLength:"48"`
-	Choices   string `query:"choices" doc:"JSON, all optional: sheet, header (its row), dates (dmy or mdy), columns (field by letter), values (by field), words (by field: code by word; remembered unless the import is dry), accents (fields), sheets (a list of SheetChoice)."`
+	Choices   string `query:"choices" doc:"JSON, all optional: sheet, header (its row), dates (dmy or mdy), columns (field by letter), values (by field), words (by field: code by word; remembered unless the import is dry), accents (fields), sheets (a list of SheetChoice), similar (holds back rows that resemble records; may have seen, their version, with a decision for all and others by rows)."`
 	Dry       bool   `query:"dry" doc:"Only say what would happen."`
 	Cautious  bool   `query:"cautious" doc:"Also hold back rows without an export's mark that might undo newer work, as the page does."`
 	Overwrite bool   `query:"overwrite" doc:"Also apply rows that would be held back."`
@@ -67,6 +67,7 @@ const maxUploads = 3
 func (h Handlers) receive(ctx context.Context, in *uploadInput) (job imports.Job, done func(), err error) {
 	job = imports.Job{CodeLists: h.Pack().CodeLists, Now: h.Now().In(h.Pack().Zone())}
 	if len(h.Scopes) == 1 {
+		job.Stored, job.Scope = h.Records.Each, h.Scopes[0]
 		job.Communes = communeindex.AtOffice(downlink.CommuneOf(h.Scopes[0]), h.Pack().Successors)
 	}
 	if job.Collection, err = route.Collection(h.Pack(), in.C); err != nil {
@@ -193,7 +194,8 @@ type ImportReport struct {
 	Groups    jsontype.List[importGroup]   `json:"groups" doc:"Every kind of finding, by column."`
 	Notes     jsontype.List[payload.Label] `json:"notes"`
 
-	Layout *listrows.FileLayout `json:"layout,omitempty" doc:"Present if the request has sheets, even none."`
+	Layout  *listrows.FileLayout `json:"layout,omitempty" doc:"Present if the request has sheets, even none."`
+	Similar *imports.SimilarRows `json:"similar,omitempty" doc:"Rows that resemble records, if the request has similar."`
 }
 
 type importGroup struct {
@@ -262,7 +264,7 @@ func importReportOf(r *imports.Report) ImportReport {
 		Rows: r.Rows, Created: r.Created, Changed: r.Changed, Unchanged: r.Unchanged, Rejected: r.Rejected,
 		Repeated: r.Repeated, Notes: importNotes(r.Notes), Layout: r.Layout,
 	}
-	out.Held = r.Held
+	out.Held, out.Similar = r.Held, r.Similar
 	for _, g := range r.Groups {
 		group := importGroup{
 			Level: string(g.First[0].Level), Kind: g.First[0].Kind, Column: g.First[0].Column, Count: g.Count,

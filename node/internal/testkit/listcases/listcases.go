@@ -49,7 +49,11 @@ func Run(t *testing.T, im Importer) {
 		"sections":           {rows: []string{header, "I|Nhóm một", entry(1), entry(2), "II|Nhóm hai", entry(3)}},
 		"the headings again": {rows: []string{header, entry(1), header, entry(2), entry(3)}},
 		"a subtotal with values filled down": {rows: []string{header, entry(1), entry(2),
-			fmt.Sprintf("|Cộng xã Cô Ba|%s|%d", im.Between(2), 2*im.Number), entry(3)}, says: "row 4 agree"},
+			fmt.Sprintf("|Cộng xã Cô Ba|%s|%d", im.Between(2), 2*im.Number), entry(3), sum("Cộng", 1)},
+			says: "row 4, 6 agree"},
+		"an entry below the total": {
+			rows: []string{header, entry(1), entry(2), sum("Tổng cộng", 2), entry(3)},
+			says: "row 5 is taken, but no total"},
 		"a total without a label": {rows: []string{header, entry(1), entry(2), entry(3), sum("", 3)},
 			says: "row 5 agree"},
 		"a total above the rows": {

@@ -45,6 +45,12 @@ func columnsOf(list *imports.List) (columns []column, dropped []string) {
 			if len(first.Cells) > 0 {
 				dropped = append(dropped, first.Letter)
 			}
+		case first.Label != "":
+			implied := newColumn([]string{first.Label}, first.Cells)
+			if implied.heading, implied.options = heading, first.Choices; implied.kindOf() == kindHamlet {
+				implied.label = "Thôn"
+			}
+			columns = append(columns, implied)
 		case first.Serial, communeColumn.MatchString(words), signature.MatchString(words):
 			dropped = append(dropped, heading)
 		default:
@@ -79,7 +85,7 @@ func join(all []imports.ListColumn) (column, int) {
 	case len(group) == 0 || siblings == 1:
 	case parts == "ngay thang nam":
 		return newColumn(group, joinCells(all[:siblings], "/")), siblings
-	case parts == "nam nu" && strings.Contains(names.Folded(strings.Join(group, " ")), "sinh"):
+	case parts == "nam nu" && birthWords.MatchString(names.Folded(strings.Join(group, " "))):
 		return newColumn(group, joinCells(all[:siblings], " ")), siblings
 	default:
 		if cells, ok := ticked(all[:siblings], leaves); ok {

@@ -157,7 +157,8 @@ func TestColumnsUnderATwoRowHeaderAreJoinedAsAnImportJoinsThem(t *testing.T) {
 	testkit.Equal(t, "the name is the file's", p.Definition.Label, "Rà soát")
 	testkit.Equal(t, "the fields", describe(p.Definition.Fields), "Họ và tên=name*!, "+
 		"Năm sinh=integer! năm dương lịch, "+
-		"Gia súc chết: Trâu=integer con, Gia súc chết: Bò=integer con, Loại hộ=choice/Nghèo/Cận nghèo")
+		"Gia súc chết: Trâu=integer con, Gia súc chết: Bò=integer con, Loại hộ=choice/Nghèo/Cận nghèo, "+
+		"Giới tính=choice/Nam/Nữ")
 	testkit.Equal(t, "the counts", results(try(t, p.Definition, content)), "[3/Nghèo 2/Cận nghèo 1 3 5]")
 }
 
