@@ -17,14 +17,14 @@ const list = [
   '',
 ].join('\n')
 
-async function drop({ page, base }) {
+async function drop({ page, base }, content = list) {
   await page.goto(`${base}/today/official`)
   await page.getByRole('button', { name: 'Nhập danh sách từ Cổng' }).click()
   const dataTransfer = await page.evaluateHandle((text) => {
     const transfer = new globalThis.DataTransfer()
     transfer.items.add(new File([text], 'danh-sach.csv'))
     return transfer
-  }, list)
+  }, content)
   await page.getByRole('heading', { name: 'Nhập danh sách từ Cổng' }).dispatchEvent('drop', { dataTransfer })
 }
 
@@ -66,8 +66,29 @@ async function dateTheFigures({ box }) {
   await box.page.getByText(`chỉ có số liệu đến ${day}`).filter({ visible: true }).waitFor()
 }
 
+async function correctAStatus({ box }) {
+  const { page } = box
+  const unusual = `Mã hồ sơ;Người nộp;Thủ tục;Ngày tiếp nhận;Tình trạng;Hình thức nộp;Lệ phí
+H14.71-${inCode}-0003;Lý Tả Mẩy;Hỗ trợ xây bể nước;${day};Chờ lãnh đạo;Trực tuyến;0\n`
+  for (const [status, result] of [
+    ['10', '1 và cập nhật 0'],
+    ['4', '0 và cập nhật 1'],
+  ]) {
+    await drop(box, unusual)
+    await page.getByText('Các cột không được đọc: Lệ phí.').waitFor()
+    if (status === '4') await page.getByText('Các cột và nghĩa của từng chữ').click()
+    await page.getByLabel('“Chờ lãnh đạo” nghĩa là').selectOption(status)
+    await page.getByRole('button', { name: `Thêm ${result} hồ sơ` }).click()
+    await page.getByText(`Đã thêm ${result} hồ sơ.`).waitFor()
+    const [{ values }] = await search(box, 'Lý Tả Mẩy')
+    assert.deepEqual([values.TrangThaiHoSo, values.KenhThucHien, values.MaTTHC], [status, '2', 'KHAC'])
+  }
+  if (process.env.PICTURES) await page.screenshot({ path: join(process.env.PICTURES, 'portal-columns.png') })
+}
+
 export const scenes = [
   ["one click links an offline reception and adds the commune's missing dossier", importList],
   ['the next list does not bring a deleted dossier back', stayDeleted],
   ['the figures say how far the last list reaches', dateTheFigures],
+  ['the clerk explains a status wrongly, and puts it right', correctAStatus],
 ]

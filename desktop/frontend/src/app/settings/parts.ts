@@ -36,6 +36,5 @@ export const partOfRegister: Record<string, string> = {
   office_days: 'calendar',
   office_hours: 'hours',
   portal_form: 'portal',
-  portal_words: 'portal',
   suggestions: 'suggestions',
 }

@@ -51,7 +51,8 @@ function Books({ year, books, machines, leads, over }: YearEnd & { year: number 
   const open = books.filter(({ closed }) => !closed)
   const chosen = open.filter(({ register }) => choices[register] ?? (only === null || only === register))
   const unsigned = chosen.filter((book) => book.unsigned > 0)
-  const warns = unsigned.length > 0 || machines.some(({ unheard }) => unheard)
+  const leftOut = chosen.reduce((sum, book) => sum + (book.left_out ?? 0), 0)
+  const warns = leftOut > 0 || unsigned.length > 0 || machines.some(({ unheard }) => unheard)
   const mayClose = leads && over
   const close = useWrite([], (totals: Record<string, number>) => api.closeBooks(year, totals), {
     onSuccess: () => {
@@ -96,6 +97,7 @@ function Books({ year, books, machines, leads, over }: YearEnd & { year: number 
         rowKey={({ register }) => register}
         empty={t('books.noBooks', { year })}
       />
+      {leftOut > 0 && <Note tone="wait">{t('books.leftOut', { n: leftOut })}</Note>}
       {unsigned.length > 0 && <Unsigned books={unsigned} />}
       {open.length > 0 && !mayClose && <p>{t(over ? 'books.open' : 'books.running')}</p>}
       {open.length > 0 && mayClose && (

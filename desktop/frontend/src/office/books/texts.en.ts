@@ -36,6 +36,7 @@ export default {
     neverHeard: '{{name}}: never heard.',
     unheard: 'Not synced since the year ended',
     unheardHint: 'It is best to sync these machines first. What arrives later is kept, and waits for a leader.',
+    leftOut: 'Rows of the portal’s list that were left out: {{n}}. Import the list again before you close the book.',
     anyway: 'Close now anyway',
     closed: 'The book of {{year}} is closed',
     closedBy: '{{leader}} closed it on {{day}}, with {{n}} {{n, plural(one: entry; other: entries)}}.',

@@ -12,6 +12,7 @@ export const booksTexts = defineTexts({
     neverHeard: '{{name}}: chưa liên lạc lần nào.',
     unheard: 'Có máy chưa đồng bộ từ khi hết năm',
     unheardHint: 'Nên đồng bộ các máy này trước. Mục nào về sau vẫn được giữ, và chờ lãnh đạo xác nhận.',
+    leftOut: 'Còn {{n}} dòng trong danh sách của Cổng chưa nhập được. Nên nhập lại danh sách trước khi khóa sổ.',
     anyway: 'Vẫn khóa sổ bây giờ',
     book: 'Sổ',
     entries: 'Số mục',

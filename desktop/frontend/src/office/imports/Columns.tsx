@@ -27,7 +27,7 @@ export function Columns({ disabled, ...props }: Props & { disabled: boolean }) {
       header: t('sheets.column'),
       width: '24%',
       value: ({ heading }) => heading,
-      detail: ({ heading, letter }) => heading !== letter && letter,
+      detail: ({ heading, letter }) => heading !== letter && !letter.startsWith('+') && letter,
     },
     {
       id: 'samples',

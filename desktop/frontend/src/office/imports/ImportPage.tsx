@@ -16,6 +16,7 @@ import { FileLayout } from './FileLayout'
 import { fileName } from '../../base/format/fileName'
 import { dotted } from '../../base/format/text'
 import { Outcome } from './Outcome'
+import { SimilarRows, undecided } from './SimilarRows'
 import css from './sheets.module.css'
 import { useImport, type Import } from './useImport'
 import { ImportFrame } from './ImportFrame'
@@ -53,6 +54,15 @@ export function ImportPage({ schema, collection }: CollectionProps) {
           acceptance={steps.acceptance}
           disabled={work.isPending}
         />
+        {steps.pairs !== undefined && (
+          <SimilarRows
+            collection={collection}
+            pairs={steps.pairs}
+            decisions={steps.decisions}
+            decide={steps.decide}
+            disabled={work.isPending}
+          />
+        )}
         {preview !== null && chosen !== undefined && (
           <div className={css.sides}>
             <Columns
@@ -125,6 +135,7 @@ function NextStep({ collection, steps }: { collection: Collection; steps: Import
     const report = work.data?.result
     const saves = work.variables === undefined ? resumes : !work.variables.dry
     if (report === undefined) return [t(saves ? 'sheets.goOn' : 'sheets.try'), () => run(!saves)]
+    if (undecided(report.similar)) return [t('similar.decide'), () => undefined, true]
     const count = report.created + report.changed
     if (saves || count === 0) return [t('sheets.open'), () => navigate(paths.list(collection.id))]
     return [t('sheets.take', { n: showCount(count, language) }), () => run(false), acceptance.waits]

@@ -74,7 +74,7 @@ function Report({
             </li>
           ))}
       </ul>
-      {result.changed > 0 && <p>{t('sheets.overwrites')}</p>}
+      {result.changed > 0 && result.similar === undefined && <p>{t('sheets.overwrites')}</p>}
       {result.held > 0 && (
         <Note tone="wait" title={t('sheets.heldTitle')}>
           <p>{t('sheets.heldHint')}</p>

@@ -11,6 +11,11 @@ export type ImportReport = Schemas['ImportReport']
 export type Layout = Schemas['FileLayout']
 export type SheetChoice = Schemas['SheetChoice']
 
+export type Similar = Schemas['SimilarRows']
+
+/** What becomes of the rows that resemble records. It counts only for the pairs whose version she has `seen`. */
+export type Decisions = { seen: string; all?: string; rows?: Record<number, string> }
+
 /** A person's answers; the node finds out whatever is missing. */
 export type Choices = {
   sheets?: SheetChoice[]
@@ -22,10 +27,13 @@ export type Choices = {
 }
 
 /** `overwrite` also applies the rows that would be held back. */
-export type ImportMode = { dry: boolean; overwrite?: boolean }
+export type ImportMode = { dry: boolean; overwrite?: boolean; similar?: Decisions | undefined }
 
-const upload = (c: string, file: File, choices: Choices, mode: ImportMode) => ({
-  params: { path: { c }, query: { choices: JSON.stringify({ sheets: [], ...choices }), cautious: true, ...mode } },
+const upload = (c: string, file: File, choices: Choices, { similar, ...mode }: ImportMode) => ({
+  params: {
+    path: { c },
+    query: { choices: JSON.stringify({ sheets: [], ...choices, similar: similar ?? {} }), cautious: true, ...mode },
+  },
   ...fileBody(file),
 })
 

@@ -103,6 +103,21 @@ export default {
     leave: 'Leaving stops the import',
     leaveYes: 'Stop and leave',
   },
+  similar: {
+    title: 'Rows that resemble a stored record: {{n}}',
+    hint: 'Choose for all of them, change the exceptions, and press “Try it” again.',
+    all: 'For all these rows',
+    record: 'Stored record (here → in the file)',
+    equal: 'The imported columns are all equal.',
+    decision: 'Decision',
+    ofRow: 'Decision for row {{row}}',
+    several: 'There are several matches, so none can be corrected from here.',
+    open: 'not chosen',
+    update: 'Correct the stored record',
+    add: 'Add as another record',
+    skip: 'Don’t import',
+    decide: 'Some rows need a decision',
+  },
   communeLists: {
     staff: {
       title: 'Send the communes their officers',

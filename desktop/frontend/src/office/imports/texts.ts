@@ -103,6 +103,21 @@ export const importsTexts = defineTexts({
     leave: 'Rời trang sẽ dừng việc nhập',
     leaveYes: 'Dừng và rời trang',
   },
+  similar: {
+    title: '{{n}} dòng giống mục đã có trong sổ',
+    hint: 'Hãy chọn cho tất cả, đổi riêng những dòng ngoại lệ, rồi bấm “Nhập thử” lần nữa.',
+    all: 'Với tất cả các dòng này',
+    record: 'Mục đã có (trong sổ → trong tệp)',
+    equal: 'Các cột được nhập đều giống nhau.',
+    decision: 'Cách xử lý',
+    ofRow: 'Cách xử lý dòng {{row}}',
+    several: 'Có nhiều mục hoặc dòng giống nhau nên máy không sửa mục nào.',
+    open: 'chưa chọn',
+    update: 'Sửa mục đã có theo tệp',
+    add: 'Là mục khác, thêm mới',
+    skip: 'Không nhập',
+    decide: 'Còn dòng chưa chọn cách xử lý',
+  },
   communeLists: {
     staff: {
       title: 'Gửi danh sách cán bộ cho các xã',

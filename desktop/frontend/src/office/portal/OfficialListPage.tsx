@@ -2,8 +2,9 @@
 import { Button } from '@mantine/core'
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
-import { useApi, useRights } from '../../base/api/queries'
-import type { Comparison, Schema } from '../../base/api/types'
+import { useApi } from '../../base/api/queries'
+import type { Schema } from '../../base/api/types'
+import { capital } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
 import { Page } from '../../base/ui/Page'
@@ -13,17 +14,17 @@ import { FileChooser } from '../imports/FileChooser'
 import { ImportFrame } from '../imports/ImportFrame'
 import { listContent } from '../imports/listContent'
 import { importsTexts } from '../imports/texts'
+import { useAcceptance, withoutQuestions } from '../imports/useAcceptance'
 import { todayPaths } from '../reception/today/routes'
 import { type ListRequest, type PortalImport, portalCalls } from './calls'
 import { decided, proposed } from './choice'
+import { ListColumns } from './ListColumns'
 import { ListLines } from './ListLines'
 import { Doubtful, Faults, NewRows, Sources } from './ListRows'
 import css from './portal.module.css'
 import { portalTexts } from './texts'
-import { StatusSelect } from './Words'
-import { useMeanWord } from './words'
 
-type Upload = { file: File; sources: ListRequest['sources'] }
+type Upload = { file: File } & Pick<ListRequest, 'sources' | 'reading'>
 
 export function OfficialListPage({ schema }: { schema: Schema }) {
   const { t, label } = useWords(portalTexts, importsTexts)
@@ -33,8 +34,8 @@ export function OfficialListPage({ schema }: { schema: Schema }) {
   const [shown, setShown] = useState<{ request: ListRequest; plan: PortalImport }>()
   const [chosen, setChosen] = useState<ReadonlySet<string>>(new Set())
   const preview = useMutation({
-    mutationFn: async ({ file, sources }: Upload) => {
-      const request = { content: await listContent(file, t), sources }
+    mutationFn: async ({ file, ...answers }: Upload) => {
+      const request = { content: await listContent(file, t), ...answers }
       return { request, plan: await api.importPortalList(request) }
     },
   })
@@ -42,13 +43,12 @@ export function OfficialListPage({ schema }: { schema: Schema }) {
   const read = (next: Upload | undefined) =>
     next &&
     preview.mutate(next, {
-      onSuccess: (answer) => {
-        const { lines } = answer.plan.list
+      onSuccess: (result) => {
+        const { lines } = result.plan.list
         const isSame = next.file === upload?.file && JSON.stringify(lines) === JSON.stringify(shown?.plan.list.lines)
         if (!isSame) setChosen(proposed(lines))
-        setShown(answer)
+        setShown(result)
       },
-      onError: () => setShown(undefined),
     })
   const save = useMutation({
     mutationFn: (request: ListRequest) => api.importPortalList(request),
@@ -61,10 +61,17 @@ export function OfficialListPage({ schema }: { schema: Schema }) {
     if (!file || save.isPending) return
     save.reset()
     setShown(undefined)
-    read({ file, sources: {} })
+    read({ file, sources: {}, reading: { sheets: [] } })
   }
+  const answer = (next: Upload) => {
+    if (save.isPending) return
+    save.reset()
+    read(next)
+  }
+  const acceptance = useAcceptance(upload?.file, shown?.plan.preview.layout)
   const busy = save.isPending || preview.isPending
-  const body = (request: ListRequest, plan: PortalImport, { file, sources }: Upload) => {
+  const waits = busy || acceptance.waits || preview.isError
+  const body = (request: ListRequest, plan: PortalImport, { file, sources, reading }: Upload) => {
     const { list } = plan
     const { choices, separate, added, updated, unanswered } = decided(plan, chosen)
     const refused = save.data ?? plan
@@ -76,25 +83,21 @@ export function OfficialListPage({ schema }: { schema: Schema }) {
           {plan.deleted > 0 && t('portal.deleted', { count: plan.deleted })}
         </p>
         {plan.older && <Note tone="wait" title={t('portal.older')} />}
-        {plan.notes.map((note) => (
-          <Note key={note.en} tone="wait" title={label(note)} />
+        {withoutQuestions(plan.notes, plan.preview.layout).map((note) => (
+          <Note key={note.en} tone="plain" title={capital(label(note))} />
         ))}
-        <Unknown
+        <ListColumns
           schema={schema}
-          words={list.words}
-          again={() => {
-            save.reset()
-            read(upload)
-          }}
+          plan={plan}
+          choices={reading}
+          choose={(choices) => answer({ file, sources, reading: choices })}
+          acceptance={acceptance}
+          disabled={save.isPending}
         />
         <Sources
           sources={plan.sources}
           answers={sources}
-          answer={(name, ours) => {
-            if (save.isPending) return
-            save.reset()
-            read({ file, sources: { ...sources, [name]: ours } })
-          }}
+          answer={(name, ours) => answer({ file, reading, sources: { ...sources, [name]: ours } })}
         />
         <NewRows list={list} />
         <Doubtful rows={plan.doubtful} chosen={chosen} choose={setChosen} />
@@ -106,11 +109,13 @@ export function OfficialListPage({ schema }: { schema: Schema }) {
           <Button
             size="sm"
             variant={added + updated > 0 ? 'filled' : 'default'}
-            aria-disabled={busy}
-            onClick={({ detail }) => busy || detail > 1 || save.mutate({ ...request, apply: true, choices, separate })}
+            aria-disabled={waits}
+            data-disabled={waits && !busy}
+            onClick={({ detail }) => waits || detail > 1 || save.mutate({ ...request, apply: true, choices, separate })}
           >
             {busy ? t('portal.taking') : t(added + updated > 0 ? 'portal.take' : 'portal.confirm', { added, updated })}
           </Button>
+          {acceptance.waits && <span>{t('layout.questions')}</span>}
           {unanswered > 0 && <span>{t('portal.unanswered', { count: unanswered })}</span>}
         </div>
       </>
@@ -144,23 +149,4 @@ function Result({ result: { added, updated, stopped } }: { result: PortalImport 
       {stopped && `${t('portal.stopped')} ${label(stopped)}`}
     </Note>
   )
-}
-
-/** Words for a status that nobody has explained yet; who manages the office does it here. */
-function Unknown({ schema, words, again }: { schema: Schema; words: Comparison['words']; again: () => void }) {
-  const { t } = useWords(portalTexts)
-  const { may } = useRights()
-  const mean = useMeanWord(again)
-  return words
-    .filter(({ status }) => status === '')
-    .map(({ text, rows }) => (
-      <Note key={text} tone="wait" title={t('portal.meaning', { word: text, rows })}>
-        {may('manage') ? (
-          <StatusSelect schema={schema} word={text} value={null} onChange={(status) => mean.mutate({ text, status })} />
-        ) : (
-          t('portal.askManager')
-        )}
-        {mean.isError && <ProblemNote error={mean.error} />}
-      </Note>
-    ))
 }

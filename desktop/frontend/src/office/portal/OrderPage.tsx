@@ -17,7 +17,6 @@ import { Reading } from '../../base/ui/Reading'
 import { officialField, writeLine, type Line } from './entry'
 import { orderRegister, useOrder, type Order } from './order'
 import css from './portal.module.css'
-import { Words } from './Words'
 import { portalTexts } from './texts'
 
 export function OrderPage({ schema }: { schema: Schema }) {
@@ -33,7 +32,6 @@ export function OrderPage({ schema }: { schema: Schema }) {
         <Lines key={JSON.stringify(order)} collection={collection} order={order} proposed={proposed} />
       )}
       {source !== null && <p className={css.source}>{t('portal.noOfficialOrder')}</p>}
-      <Words schema={schema} />
     </Part>
   )
 }

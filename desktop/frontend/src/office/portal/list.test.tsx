@@ -49,6 +49,8 @@ const told: Comparison = {
 
 const plan: PortalImport = {
   list: told,
+  preview: { encoding: '', sheets: [], sheet: '', header: 1, columns: [], lacking: [], notes: [] },
+  fields: [],
   further: 0,
   sources: [],
   doubtful: [],

@@ -37,8 +37,8 @@ export default {
     same: 'It is this dossier; save the code {{theirs}}',
     separate: 'It is another dossier; add it',
     unanswered: 'Rows that may be a dossier here, and wait for your answer: {{count}}.',
-    meaning: 'Unknown word for a status: “{{word}}” (rows: {{rows}}). It means',
-    askManager: 'An administrator sets what it means, under Settings › Public service portal.',
+    columns: 'Columns and their words',
+    lacking: 'No column was found for: {{fields}}. If the file has one, choose it in the table of columns.',
     lines: 'Differences',
     who: 'Dossier here',
     row: 'Row',
@@ -71,17 +71,10 @@ export default {
     proposed: 'Back to the first order',
     noOfficialOrder:
       'No official list of the order of the portal’s fields was found. The first order is that of a dossier’s fields in the national system; rearrange it to fit the page in which your office enters them.',
-    words: 'The portal’s words for a status',
-    wordsHint:
-      'These are used to read a list that the portal exports. A status with the same name as ours needs no entry.',
-    newWord: 'Another word',
-    addWord: 'Add',
-    means: '“{{word}}” means',
-    unknownWord: 'unknown',
   },
   settings: {
     portal: 'Public service portal',
-    portalHint: 'In which order fields are copied to the official portal, and what its words for a status mean.',
+    portalHint: 'In which order fields are copied to the official portal.',
     state: { portal_one: '{{count}} field to copy per dossier', portal_other: '{{count}} fields to copy per dossier' },
   },
 } satisfies typeof portalTexts.vi & typeof portalFirstTexts.vi

@@ -21,7 +21,7 @@ export const portalFirstTexts = defineTexts({
   },
   settings: {
     portal: 'Cổng dịch vụ công',
-    portalHint: 'Thứ tự chép các ô lên Cổng, và tên các trạng thái trên Cổng.',
+    portalHint: 'Thứ tự chép các ô lên Cổng.',
     state: { portal_one: 'Chép {{count}} ô cho mỗi hồ sơ', portal_other: 'Chép {{count}} ô cho mỗi hồ sơ' },
   },
 })

@@ -21,8 +21,8 @@ export const portalTexts = defineTexts({
     same: 'Đúng là hồ sơ này, ghi mã {{theirs}}',
     separate: 'Là hồ sơ khác, thêm mới',
     unanswered: '{{count}} dòng có thể trùng với hồ sơ của xã, đang chờ bạn trả lời.',
-    meaning: 'Trạng thái “{{word}}” ({{rows}} dòng) tương ứng với',
-    askManager: 'Hãy nhờ người quản trị khai báo trạng thái này trong Cài đặt › Cổng dịch vụ công.',
+    columns: 'Các cột và nghĩa của từng chữ',
+    lacking: 'Chưa có cột nào cho: {{fields}}. Nếu tệp có, hãy chọn ở bảng các cột để báo cáo đủ số liệu.',
     lines: 'Các khác biệt',
     who: 'Hồ sơ của xã',
     row: 'Dòng',
@@ -55,11 +55,5 @@ export const portalTexts = defineTexts({
     proposed: 'Về thứ tự ban đầu',
     noOfficialOrder:
       'Không tìm thấy danh sách chính thức về thứ tự các ô trên Cổng. Thứ tự ban đầu theo các trường của hồ sơ trong hệ thống quốc gia; hãy sắp lại cho khớp với trang mà xã đang nhập.',
-    words: 'Tên trạng thái trên Cổng',
-    wordsHint: 'Dùng khi đối chiếu với danh sách xuất từ Cổng. Trạng thái trùng tên với của xã thì không cần khai báo.',
-    newWord: 'Trạng thái khác',
-    addWord: 'Thêm',
-    means: '“{{word}}” nghĩa là',
-    unknownWord: 'chưa biết',
   },
 }).including(portalFirstTexts)

@@ -164,6 +164,11 @@ export function OneReport({ id }: { id: string }) {
         )}
         {!report.disaster && <Differences page={page} />}
       </div>
+      {page.left_out !== undefined && (
+        <p className={css.caution}>
+          {t(page.editing ? 'reports.leftOut' : 'reports.sentLeftOut', { n: page.left_out })}
+        </p>
+      )}
       {page.undecided !== undefined && (
         <p className={css.facts}>
           {t(page.editing ? 'figures.reach.undecided' : 'reports.undecided', { n: page.undecided })}

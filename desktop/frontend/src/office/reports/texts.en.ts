@@ -139,6 +139,8 @@ export default {
     unheard: 'The figures may lack work that was entered on these machines',
     recordsBegin: 'The registers know nothing of the time before {{day}}. Type or add its numbers yourself.',
     noChannel: 'Dossiers without a channel, not counted in the cells by channel or in their sums: {{n}}.',
+    leftOut: 'Rows of the portal’s list that these figures lack: {{n}}. Import the list again to see why.',
+    sentLeftOut: 'Rows of the portal’s list that these figures lacked when they were sent: {{n}}.',
     undecided: 'Records in these figures that awaited a decision when they were sent: {{n}}.',
     mergedIn:
       '{{communes}}: answers from several machines were combined, and may count something twice until an update is sent.',

@@ -112,6 +112,8 @@ export const reportsTexts = defineTexts({
     unheard: 'Số liệu có thể thiếu việc đã ghi trên các máy này',
     recordsBegin: 'Sổ chưa có số liệu của thời gian trước ngày {{day}}. Hãy tự điền hoặc cộng thêm phần đó.',
     noChannel: 'Có {{n}} hồ sơ chưa rõ kênh nộp. Máy không tính chúng vào các ô chia theo kênh và tổng của các ô đó.',
+    leftOut: 'Số liệu còn thiếu {{n}} dòng chưa nhập được từ danh sách của Cổng. Hãy nhập lại danh sách để xem lý do.',
+    sentLeftOut: 'Lúc gửi, số liệu này còn thiếu {{n}} dòng chưa nhập được từ danh sách của Cổng.',
     undecided: 'Lúc gửi, số liệu này có {{n}} mục còn chờ quyết định sau khi đồng bộ.',
     mergedIn: 'Số liệu của {{communes}} được gộp từ nhiều máy, nên có thể tính trùng đến khi xã gửi lại.',
     merged: 'Bản này gộp các lần gửi từ những máy chưa đồng bộ với nhau. Từng bản gốc có ở “Các lần gửi”.',
