@@ -149,7 +149,8 @@ func (v *converter) fill(ctx context.Context, list *List, maxRows int) error {
 			}
 		}
 		for _, c := range implied {
-			c.Samples, tells[c.Letter] = append(c.Samples, sheet.Cell{Text: c.textOf(row)}), tells[c.Letter] || c.addsTo(row)
+			c.Samples = append(c.Samples, sheet.Cell{Text: c.textOf(row)})
+			tells[c.Letter] = tells[c.Letter] || c.addsTo(row)
 		}
 		return nil
 	})

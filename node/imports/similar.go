@@ -64,7 +64,7 @@ var (
 		"the row resembles a stored record, and isn't saved"}
 	notCompared = node.Text{
 		VI: "chưa được so với các mục đã có vì tệp quá dài; nếu có thể trùng, hãy chia nhỏ tệp",
-		EN: "isn't compared with the stored records, because the file is too long; if it may repeat one, split the file",
+		EN: "isn't compared with the records, because the file is too long; if it may repeat one, split the file",
 	}
 )
 

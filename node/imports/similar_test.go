@@ -47,7 +47,8 @@ func TestWhichRowsResembleARecord(t *testing.T) {
 
 func TestACorrectedListIsDecidedForAllRowsWithExceptions(t *testing.T) {
 	o := newOffice(t)
-	o.take("dossiers", applicants("Lò An;;a", "Ma Bé;;b", "Vừ Ca;;c", "Lý Dê;;d", "Lý Dê;;e", "Hà Én;;f"), imports.Choices{})
+	first := applicants("Lò An;;a", "Ma Bé;;b", "Vừ Ca;;c", "Lý Dê;;d", "Lý Dê;;e", "Hà Én;;f")
+	o.take("dossiers", first, imports.Choices{})
 	second := applicants("Lò An;;A", "Ma Bé;;B", "Vừ Ca;;C", "Lý Dê;;D", "Hà Én;;F", "Hà Én;;G")
 	said := imports.Decisions{Seen: "other pairs", All: imports.Update}
 	asked := o.onPage("dossiers", second, said).Similar
@@ -90,7 +91,8 @@ func TestEachLevelOfGroupsIsOfferedAsAColumn(t *testing.T) {
 		"1;Đá;5\n(đã giao đủ);;\n2;Cát;7":                                "",
 	} {
 		var got []string
-		for _, c := range testkit.Must(imports.ReadList(t.Context(), text("STT;Vật tư;Tiền\n"+rows+"\n"), "", 9)).Columns[3:] {
+		list := testkit.Must(imports.ReadList(t.Context(), text("STT;Vật tư;Tiền\n"+rows+"\n"), "", 9))
+		for _, c := range list.Columns[3:] {
 			for _, cell := range c.Cells {
 				got = append(got, cell.Text)
 			}

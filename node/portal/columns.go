@@ -48,7 +48,8 @@ func (p *comparing) revise(columns []imports.Proposal) {
 			columns[i].Field, columns[i].By = field, imports.ByName
 		}
 	}
-	if i := columnOf(columns, p.c.CodeField); i >= 0 && !hasCodes(columns[i]) && slices.ContainsFunc(columns, hasCodes) {
+	i := columnOf(columns, p.c.CodeField)
+	if i >= 0 && !hasCodes(columns[i]) && slices.ContainsFunc(columns, hasCodes) {
 		columns[i].Field = ""
 	}
 	fallBack(p.c.CodeField, hasCodes)
@@ -72,7 +73,9 @@ func columnOf(columns []imports.Proposal, field string) int {
 }
 
 func hasCodes(c imports.Proposal) bool {
-	return slices.ContainsFunc(c.Samples, func(cell sheet.Cell) bool { return schema.TypedOfficialCode(cell.Text) != "" })
+	return slices.ContainsFunc(c.Samples, func(cell sheet.Cell) bool {
+		return schema.TypedOfficialCode(cell.Text) != ""
+	})
 }
 
 // preview shows how the list was read, names the columns that weren't, and asks about those that reports depend on.

@@ -6,6 +6,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/base/naturalkey"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -13,7 +14,8 @@ import (
 // followsLists reports whether a list created a dossier, and no officer has set its deadline since.
 func (p *Plan) followsLists(v *engine.View) bool {
 	c := p.list.c
-	return v.Imported && naturalkey.DossierOf(c, v.Values).FromList && !slices.ContainsFunc(p.byHand[v.ID], c.IsDeadline)
+	return v.Imported && naturalkey.DossierOf(c, v.Values).FromList &&
+		!slices.ContainsFunc(p.byHand[v.ID], c.IsDeadline)
 }
 
 // hasFalseExtension reports whether an import took a list's later deadline for an extension, as release 1.0.0 does.
@@ -30,7 +32,8 @@ func (p *Plan) splitDeadline(v *engine.View, values map[string]any) (correction 
 	was, next := c.Moment(c.KPI.Due, v.Values), c.Moment(c.KPI.Due, values)
 	if !p.followsLists(v) {
 		isPutOff := was != nil && next != nil && *next > *was
-		if isPutOff && !v.Imported && v.Values[c.Clock.First] == nil && !c.Awaits(v.Values) {
+		if isPutOff && !v.Imported && v.Values[c.Clock.First] == nil &&
+			facts.Stored(c, v.Values).Phase != facts.Waiting {
 			values[c.Clock.First] = v.Values[c.KPI.Due]
 		}
 		return correction

@@ -35,12 +35,14 @@ func read(ctx context.Context, d *reception.Desk, content []byte, chosen imports
 		File: sheet.Bytes(content), Collection: c, CodeLists: d.Pack().CodeLists, Now: d.Now().In(d.Pack().Zone()),
 		Choices: chosen, Sparse: true, MaxCells: maxCells, Revise: p.revise, Read: p.noteRow,
 		Rewrite: map[string]func(string) string{
-			c.CodeField:       func(text string) string { return cmp.Or(schema.TypedOfficialCode(text), text) },
-			c.Clock.Procedure: func(text string) string { return restoredCode(catalogue, naturalkey.NationalCode(text)) },
-			c.StatusField:     p.asStored,
-			procedureName:     p.shortened(procedureName),
-			sectorField:       p.shortened(sectorField),
-			unitField:         func(string) string { return "" }, // It only tells whose row this is.
+			c.CodeField: func(text string) string { return cmp.Or(schema.TypedOfficialCode(text), text) },
+			c.Clock.Procedure: func(text string) string {
+				return restoredCode(catalogue, naturalkey.NationalCode(text))
+			},
+			c.StatusField: p.asStored,
+			procedureName: p.shortened(procedureName),
+			sectorField:   p.shortened(sectorField),
+			unitField:     func(string) string { return "" }, // It only tells whose row this is.
 		},
 	}
 	if err := cmp.Or(checkChoices(chosen), p.recallWords()); err != nil {

@@ -122,9 +122,9 @@ func TestAWrongMeaningOfAStatusIsCorrectedWithItsDossiers(t *testing.T) {
 func TestADossierFromAListTakesTheNewestDeadline(t *testing.T) {
 	putOff := func(row string) string { return strings.Replace(row, "25/11/2026", "04/12/2026", 1) }
 	for name, play := range map[string]func(*machine){
-		"without another event":          func(m *machine) { m.drop(putOff(working)); m.drop(working) },
-		"after its end":                  func(m *machine) { m.drop(finished); m.drop(putOff(returned)); m.drop(finished) },
-		"after a list of other dossiers": func(m *machine) { m.drop(mai); m.drop(putOff(finished)) },
+		"without another event": func(m *machine) { m.drop(putOff(working)); m.drop(working) },
+		"after its end":         func(m *machine) { m.drop(finished); m.drop(putOff(returned)); m.drop(finished) },
+		"after other dossiers":  func(m *machine) { m.drop(mai); m.drop(putOff(finished)) },
 		"after an officer's step": func(m *machine) {
 			m.Edit("dossiers", m.only().ID, map[string]any{"TrangThaiHoSo": "6"})
 			m.drop(strings.Replace(finished, "25/11", "26/11", 1))
@@ -143,7 +143,7 @@ func TestADossierFromAListTakesTheNewestDeadline(t *testing.T) {
 			id := m.only().ID
 			play(m)
 			v := testkit.Must(m.Get(t.Context(), "dossiers", id)).Values
-			testkit.Equal(t, "deadline and extension", []any{m.shown(v["NgayHenTra"]), v["HenTraLanDau"], v["GiaHanLuc"]},
+			testkit.Equal(t, "deadlines", []any{m.shown(v["NgayHenTra"]), v["HenTraLanDau"], v["GiaHanLuc"]},
 				"[04/12 23:59 <nil> <nil>]")
 		})
 	}

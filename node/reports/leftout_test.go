@@ -13,7 +13,7 @@ func TestAReportSaysHowManyRowsOfThePortalItLacks(t *testing.T) {
 	const code = "H04.1-261201-0001"
 	testkit.Check(t, portallists.NoteRows(t.Context(), w.a.node, "Lan", portallists.List{Rows: []portallists.Row{
 		{Code: code, From: "2026-12-01", Until: "2026-12-02"},
-		{Code: "H04.1-261001-0001", From: "2026-10-01", Until: "2026-10-02"},
+		{Code: "H04.1-251001-0001", From: "2025-10-01", Until: "2025-10-02"},
 	}}))
 	w.ask(must(stock.Monthly(2026, 12)), false)
 	w.same("in the draft", w.page(w.a).LeftOut, 1)

@@ -100,7 +100,8 @@ func (w *Written) readDay(day, month, year string) bool {
 	default:
 		w.Swappable = isDigits(month)
 	}
-	w.Day, w.Month, w.Year, w.ShortYear = number(day), max(number(month), MonthNamed(month)), number(year), len(year) == 2
+	w.Day, w.Month = number(day), max(number(month), MonthNamed(month))
+	w.Year, w.ShortYear = number(year), len(year) == 2
 	return isDigits(day) && len(day) <= 2 && w.Month > 0 && isDigits(year) && (len(year) == 2 || len(year) == 4)
 }
 

@@ -34,7 +34,8 @@ func (c *Classifier) headsGroup(l *line, texts []string) bool {
 	case Section:
 		return true
 	case Remark, Foot: // A heading that follows a subtotal looks like a note.
-		return len(texts) == 1 && l.stated == nil && c.signers == 0 && !aside.MatchString(text) && !title.MatchString(text)
+		return len(texts) == 1 && l.stated == nil && c.signers == 0 &&
+			!aside.MatchString(text) && !title.MatchString(text)
 	case Data, Left:
 		return l.words.size() == 1 && (l.depth == 0 || l.isLeft) && len(texts) < len(c.Headings) &&
 			(l.isLeft || len(texts) == 1) && slices.ContainsFunc(texts, place.MatchString)

@@ -74,7 +74,8 @@ func (o *outline) doubtUncounted() {
 	covering, isSummed := 0, func(a figureCell) bool { return summed.has(a.column) }
 	for i, l := range o.all(down) {
 		covering += edges[i]
-		if covering == 0 && l.kind == Data && l.doubt == noDoubt && !l.isChosen && slices.ContainsFunc(l.amounts, isSummed) {
+		if covering == 0 && l.kind == Data && l.doubt == noDoubt && !l.isChosen &&
+			slices.ContainsFunc(l.amounts, isSummed) {
 			l.doubt = isUncounted
 		}
 	}

@@ -195,7 +195,7 @@ type ImportReport struct {
 	Notes     jsontype.List[payload.Label] `json:"notes"`
 
 	Layout  *listrows.FileLayout `json:"layout,omitempty" doc:"Present if the request has sheets, even none."`
-	Similar *imports.SimilarRows `json:"similar,omitempty" doc:"Rows that resemble records, if the request has similar."`
+	Similar *imports.SimilarRows `json:"similar,omitempty" doc:"Only if the request has similar."`
 }
 
 type importGroup struct {

@@ -44,7 +44,8 @@ func TestAProposedRegisterKeepsWhatOnlyTheLayoutSays(t *testing.T) {
 
 func TestAnAdvanceBelowTheTotalIsQuestioned(t *testing.T) {
 	_, report, _ := importAsProposed(t, "advance-below-the-total")
-	if said := fmt.Sprint(report.Notes); !strings.Contains(said, "row 9, 10 is taken") || strings.Contains(said, "agree") {
+	said := fmt.Sprint(report.Notes)
+	if !strings.Contains(said, "row 9, 10 is taken") || strings.Contains(said, "agree") {
 		t.Errorf("it says %s", said)
 	}
 }
@@ -59,7 +60,8 @@ func TestAProposedRegisterHoldsBackACorrectedRow(t *testing.T) {
 		return nil
 	}
 	held := testkit.Must(job.Run(t.Context(), &memory{})).Similar.Rows
-	testkit.Equal(t, "held rows", []any{len(held), held[0].Row, held[0].Records[0].Differences[0].Given}, "[1 5 750000]")
+	testkit.Equal(t, "held rows", []any{len(held), held[0].Row, held[0].Records[0].Differences[0].Given},
+		"[1 5 750000]")
 }
 
 func TestCountsOfPupilsBySexAreNoBirths(t *testing.T) {
