@@ -27,6 +27,7 @@ type Book struct {
 	totalRow map[Ref]bool   // the cells of rows of totals that were added
 	left     map[Ref]bool   // formulas that only the spreadsheet computes
 	broken   map[Ref]bool   // in a total: formulas whose result would be an error value
+	printed  map[Ref]bool   // in a total: the template's own numbers, which are no sums
 	links    map[Ref]string // in a total: the sums over the sheet of all communes, whose results are known
 	ranges   []Range        // numbers that aren't settled
 	isTotal  bool

@@ -74,7 +74,7 @@ const withShares = `!Việc|Đạt|Cả thảy|Tỷ lệ|Gấp đôi|Chênh|Tỷ
 |Cộng|=B2+B3|=SUM(C2:C3)|=SUM(D2:D3)|x|x|x`
 
 func totalWithShares() *Book {
-	return total(must(Read(drawn(withShares), nil)), "B3=Dân tự lo|C3=4|G2=50", "C3=4|G2=70")
+	return total(must(Read(drawn(withShares), nil)), "B3=Dân tự lo|C3=4|G2=50", "B3=Dân tự lo|C3=4|G2=70")
 }
 
 func TestATotalHoldsNoErrorValue(t *testing.T) {

@@ -134,7 +134,8 @@ type Form struct {
 
 	nameBytes int // of the headings and labels of all inputs
 
-	relations []relation
+	relations   []relation
+	numberCells []Input // those of the tables that may hold a printed number
 
 	off    map[string]bool // the keys of the lines whose sums are switched off
 	asSent *Form           // the form without that; nil if nothing is switched off

@@ -115,7 +115,7 @@ func TestTotals(t *testing.T) {
 		{"cell by cell", "UBND XÃ ......\n!Việc|Số|Tỷ lệ|Ghi chú\n|Lúa|{#,##0.0}||\n|Ngô|||\n|Cộng|=SUM(B3:B4)||", "B3=1000,5;Đang thống kê|C3=50 & B3=Dân tự mua;3|C3=70|D3=mưa",
 			"A1=TOÀN TỈNH (2/3 XÃ, PHƯỜNG)|B3=1.000,5;≥ 3;≥ 1003,5|C3=xem từng xã|D3=Xã 2: mưa"},
 		{"an estimate in words", "!Việc|Số\n|Lúa|", "B2=3 & B2=khoảng 20", "B2=≥ 3"},
-		{"hamlets become communes", byHamlet, "B2=A;B|C2=10;20|C3+1=20|D2=5|B5=2 & C2=10|D2=10|B5=3 & C2=40|D2=5", "B1=Xã, phường;Xã 1|C2=50|A3+1=3|E3+1=35|D4=20|E4=80|F4=20%25|B5=5"},
+		{"hamlets become communes", byHamlet, "B2=A;B|C2=10;20|C3+1=20|D2=5|B5=2 & C2=10|D2=10|B5=3 & C2=40|D2=5", "B1=Xã, phường;Xã 1|C2=50|A3+1=3|E3+1=35|D4=≥ 20|E4=80 (chưa đủ)|F4=≥ 20%25|B5=5"},
 		{"a row for each commune", "!Đơn vị|Nhận|Xong|Còn\n|UBND xã ......|||=B2-C2", "B2=5|C2=1 & B2=7", "A2=Xã 1|A2+1=Xã 2;Tổng cộng|B2+2=12|D2+2=11"},
 		{"lists are joined", "!TT|Công trình|Số tiền\n|1||\n|Tổng cộng|<|", "B2=Cầu|B2+1=Kè|C2=5|C2+1=6 & B2=Đập|C2=7", "B2+1=Xã 1: Kè;Xã 2: Đập|C3=18"},
 		{"a formula that isn't computed here", "!Việc|Số|Vạch\n|Lúa||=REPT(\"x\",B2)", "B2=3 & B2=4", "B2=7|C2="},

@@ -110,6 +110,8 @@ func (b *Book) Text(r Ref) string {
 		text = b.form.cell(r).display(n)
 	}
 	switch {
+	case b.isPrinted(r):
+		return text + printedMark
 	case !b.isMarked(r) || b.left[r]:
 		return text
 	case value == 0.0 || text == "":

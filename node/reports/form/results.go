@@ -56,6 +56,7 @@ func (s *rules) compute(p *Part) map[Ref]result {
 	}
 	b := s.form.bookWithoutFile(values)
 	b.parsed = s.empty.parsed
+	maps.Copy(b.gaps, s.blanks(values))
 	maps.Copy(b.gaps, p.gaps)
 	b.name(p.Commune, p.At)
 	b.fill()

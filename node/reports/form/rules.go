@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
 )
@@ -67,9 +68,10 @@ type rules struct {
 	form      *Form
 	formulas  []Ref // in reading order
 	natures   map[Ref]nature
-	described map[Ref]*Input // the inputs, and the formulas in tables
-	read      map[Ref]bool   // the inputs that a formula reads
-	empty     *calculator    // of the form without answers
+	described map[Ref]*Input    // the inputs, and the formulas in tables
+	read      map[Ref]bool      // the inputs that a formula reads
+	empty     *calculator       // of the form without answers
+	groups    func() [][]*Input // see ratioGroups
 }
 
 func (f *Form) rules() *rules {
@@ -82,6 +84,7 @@ func (f *Form) rules() *rules {
 	for _, r := range s.formulas {
 		s.ofFormula(r)
 	}
+	s.groups = sync.OnceValue(s.ratioGroups)
 	return s
 }
 

@@ -131,6 +131,8 @@ func (f *Form) Sums(communes []Part) Values {
 	if len(communes) == 0 {
 		return sums
 	}
+	a := f.rules().adder(communes, false)
+	blanks := a.blanksInSums()
 	for _, in := range cmp.Or(f.asSent, f).inputs {
 		switch {
 		case in.Withheld() != "":
@@ -139,18 +141,17 @@ func (f *Form) Sums(communes []Part) Values {
 		case f.isSwitchedOff(in):
 			sums[in.Ref] = result{gap: atLeast}.encode()
 		default:
-			sums[in.Ref] = addNumbers(in, communes)
+			sums[in.Ref] = addNumbers(in, communes, blanks[in.Ref])
 		}
 	}
-	a := f.rules().adder(communes, false)
 	for _, r := range a.sent() {
 		sums[r] = a.sum(r).encode()
 	}
 	return sums
 }
 
-func addNumbers(in *Input, communes []Part) string {
-	var sum result
+func addNumbers(in *Input, communes []Part, known gap) string {
+	sum := result{gap: known}
 	for _, p := range communes {
 		if value := p.Values[in.Ref]; value != "" && value != in.Preset {
 			n, isNumber := ParseNumber(value)
@@ -269,6 +270,7 @@ func (f *Form) FillSums(province string, day time.Time, sums Values) (*Book, err
 	b.isTotal = true
 	b.markWithheld()
 	b.name(province, day)
+	a.markConstants(b)
 	a.replaceFormulas(b)
 	b.fill()
 	b.addReasons()

@@ -336,6 +336,7 @@ func (f *Form) addTable(b *block, overwrite bool) {
 	}
 	if len(f.inputs) > before {
 		f.Tables, f.idle = append(f.Tables, t), append(f.idle, idle...)
+		f.numberCells = append(f.numberCells, b.numberCells(t)...)
 		f.addRelations(b, cells)
 		f.addTypedTotals(b, t, cells)
 	}

@@ -74,6 +74,8 @@ func (f *Form) total(kind totalKind, day time.Time, a *adder, missing []string) 
 	if err != nil {
 		return nil, err
 	}
+	a.markBlanks(gaps)
+	a.markConstants(b)
 	maps.Copy(b.gaps, gaps)
 	b.isTotal = true
 	if a.ofSums {

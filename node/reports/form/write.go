@@ -50,6 +50,7 @@ func (b *Book) Bytes() ([]byte, error) {
 		b.formatTexts()
 	}
 	b.formatRanges()
+	b.formatConstants()
 	b.try(b.file.SetCalcProps(&excelize.CalcPropsOptions{FullCalcOnLoad: new(true)}))
 	out, err := b.file.WriteToBuffer()
 	if b.try(err); b.err != nil {
