@@ -197,6 +197,7 @@ func (o *twinOffice) inputs(row operationRow, today string) []string {
 
 		"POST collections/{c}/export":  {`{"format": "csv", "search": {}}`},
 		"POST collections/{c}/preview": {`{"values": {}}`},
+		"POST collections/{c}/printed": {`{"whole": true, "restricted": true}`},
 		"POST collections/{c}/search":  {inHamlet, `{"limit": 1, "overdue": true}`},
 		"POST collections/{c}/similar": {
 			`{"values": {"NguoiGui": "` + markerStem + `", "NoiDung": "` + markerAfter + `"}}`,

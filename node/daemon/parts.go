@@ -1,6 +1,8 @@
 package daemon
 
 import (
+	"sync"
+
 	"github.com/vungxa/vungxa/node/asks"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/citizens/lookup"
@@ -11,7 +13,9 @@ import (
 	"github.com/vungxa/vungxa/node/internal/machine/loopstatus"
 	"github.com/vungxa/vungxa/node/internal/machine/passwords"
 	"github.com/vungxa/vungxa/node/internal/machine/updates"
+	"github.com/vungxa/vungxa/node/internal/office/books"
 	"github.com/vungxa/vungxa/node/internal/office/cash"
+	"github.com/vungxa/vungxa/node/internal/office/exports"
 	"github.com/vungxa/vungxa/node/internal/office/reception"
 	"github.com/vungxa/vungxa/node/internal/office/reports"
 	"github.com/vungxa/vungxa/node/internal/office/twins"
@@ -30,6 +34,7 @@ func (d *Daemon) partList() part.List {
 		servers, raft            = route.Servers, route.Servers | hub
 		all, none                = route.Everywhere, route.Nodes(0)
 	)
+	fees := sync.OnceValue(func() *cash.Service { return cash.New(d.env()) })
 	return part.List{
 		// Every node that runs Raft.
 		part.Built(raft, part.Part{Name: "raft", Loops: []loop.Loop{loop.Service("raft", d.watchHub)}}),
@@ -130,7 +135,8 @@ func (d *Daemon) partList() part.List {
 		part.Wired(office, d.newResidents).If(d.keepsHouseholds),
 		part.Wired(office|province, d.newSignatures),
 		part.Wired(office|servers, d.newTemplates),
-		part.Plain(office, cash.New),
+		part.Wired(office, fees),
+		part.Wired(all, func() *exports.Printer { return d.newPrinter(fees()) }),
 		part.Wired(office, d.newReading),
 		part.Wired(office, d.newBenefits).If(d.keepsHouseholds),
 		part.Wired(office, d.newScores),
@@ -138,7 +144,7 @@ func (d *Daemon) partList() part.List {
 		part.Wired(office, d.newDuplicateReview),
 		part.Plain(office, twins.New),
 		part.Wired(office, d.redating),
-		part.Wired(office, d.newBooks),
+		part.Wired(office, func() *books.Service { return d.newBooks(fees()) }),
 		part.Wired(office, d.newHouseholdLists).If(d.keepsHouseholds),
 		part.Wired(office, d.newStaffList),
 		part.Wired(office, d.officeHandoutsPart),

@@ -5,8 +5,10 @@ import (
 
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/internal/office/books"
+	"github.com/vungxa/vungxa/node/internal/office/cash"
 	"github.com/vungxa/vungxa/node/internal/office/dispatch"
 	"github.com/vungxa/vungxa/node/internal/office/drafts"
+	"github.com/vungxa/vungxa/node/internal/office/exports"
 	"github.com/vungxa/vungxa/node/internal/office/mergers"
 	"github.com/vungxa/vungxa/node/internal/office/numbering"
 	"github.com/vungxa/vungxa/node/internal/office/reading"
@@ -14,16 +16,25 @@ import (
 	"github.com/vungxa/vungxa/node/internal/office/scores"
 	"github.com/vungxa/vungxa/node/internal/office/signatures"
 	"github.com/vungxa/vungxa/node/internal/office/templates"
+	"github.com/vungxa/vungxa/node/internal/office/workspace"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
 // This file wires an office's daily work, and the province's side of it.
 
-func (d *Daemon) newBooks() *books.Service {
+func (d *Daemon) newPrinter(fees *cash.Service) *exports.Printer {
+	printer := &exports.Printer{Pack: d.Pack, Cash: fees}
+	if d.self.Claims.Role == identity.RoleHub {
+		printer.CommuneOf = (&workspace.Workspace{Pack: d.Pack}).CommuneOf
+	}
+	return printer
+}
+
+func (d *Daemon) newBooks(fees *cash.Service) *books.Service {
 	return &books.Service{
 		Env: d.env(), Doubted: d.opts.clock.Doubted, Letterhead: d.letterhead, Notify: d.noticeBoard().Post,
-		Colleagues: d.attendance.Colleagues,
+		Colleagues: d.attendance.Colleagues, Cash: fees,
 	}
 }
 

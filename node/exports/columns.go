@@ -3,69 +3,102 @@ package exports
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/rowmark"
+	"github.com/vungxa/vungxa/node/internal/office/printed"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
 )
 
 var (
-	answers = map[bool]node.Text{true: {VI: "Có", EN: "Yes"}, false: {VI: "Không", EN: "No"}}
-	byType  = map[schema.Type]sheet.Column{
+	byType = map[schema.Type]sheet.Column{
 		schema.Text: {Width: 28}, schema.Code: {Width: 22}, schema.Multiline: {Width: 60}, schema.List: {Width: 60},
 		schema.Integer: {Look: sheet.AsNumber, Width: 12}, schema.Date: {Look: sheet.AsDay, Width: 13}, schema.Datetime: {Look: sheet.AsMoment, Width: 18},
 		schema.Decimal: {Look: sheet.AsFraction, Width: 14}, schema.Money: {Look: sheet.AsNumber, Width: 18},
 	}
 )
 
-// columns returns the columns and their value getters. A list without record numbers gets a column of record IDs, so
-// that an import can find the records.
-func (l List) columns() (columns []sheet.Column, values []func(*engine.View) any, err error) {
-	fields, err := l.fields()
+// columns returns the columns of the fields.
+func (l List) columns(layout *printed.Layout, fields []*schema.Field) (columns []sheet.Column) {
 	for _, f := range fields {
 		column := byType[f.Type]
 		column.Heading = l.heading(f)
 		if l.isPrinted() {
 			column.Width = l.printedWidth(f)
 		}
-		if slices.ContainsFunc(l.Collection.Fields, func(date *schema.Field) bool { return date.Year == f.Name }) {
-			column.Look = sheet.AsDecimal // a year has no thousands separator
+		if layout.IsYear(f) {
+			column.Look = sheet.AsDecimal
 		}
-		columns, values = append(columns, column), append(values, l.cellOf(f))
+		columns = append(columns, column)
 	}
-	if !slices.ContainsFunc(fields, func(f *schema.Field) bool { return f.Name == l.Collection.CodeField && f.Generated != "" && f.Sortable }) {
-		columns = append(columns, sheet.Column{Heading: imports.RecordColumn, Width: 36, Hidden: l.isPrinted()})
-		values = append(values, func(record *engine.View) any { return record.ID.String() })
-	}
-	return columns, values, err
+	return columns
 }
 
-// marks returns a function that builds a row's hidden cell, by which a later import can tell what was edited.
-func (l List) marks() (func(record *engine.View, cells []any) (string, error), error) {
-	columns, err := l.fields()
-	return func(record *engine.View, cells []any) (string, error) {
-		baseline := record.Values
-		if l.Baseline != nil {
-			var err error
-			if baseline, err = l.Baseline(record); err != nil {
-				return "", err
-			}
+// addedColumn is a column that follows those of the fields.
+type addedColumn struct {
+	sheet.Column
+	cell func(record *engine.View) any
+}
+
+// addedColumns returns the columns that follow the fields. New ones come last, because programs read by position.
+// A list without record numbers gets a column of record IDs, so that an import can find the records.
+func (l List) addedColumns(layout *printed.Layout, fields []*schema.Field, n *Written) (added []addedColumn) {
+	add := func(heading node.Text, width float64, cell func(*engine.View) any) *addedColumn {
+		added = append(added, addedColumn{sheet.Column{Heading: l.say(heading), Width: width}, cell})
+		return &added[len(added)-1]
+	}
+	id := func(record *engine.View) any { return record.ID.String() }
+	numbered := slices.ContainsFunc(fields, func(f *schema.Field) bool {
+		return f.Name == l.Collection.CodeField && f.Generated != "" && f.Sortable
+	})
+	if !numbered {
+		add(node.Text{VI: imports.RecordColumn}, 36, id).Hidden = l.isPrinted()
+	}
+	if l.CommuneOf != nil {
+		add(imports.CommuneColumn, 24, func(record *engine.View) any { return l.CommuneOf(record) })
+	}
+	if hamlet := l.hamletToday(); hamlet != nil {
+		add(imports.HamletTodayColumn, 24, hamlet)
+	}
+	if layout.HasLinks() || layout.NeedsOrigin() {
+		add(rowmark.Reference(layout.OriginHeading()), 36, func(v *engine.View) any { return layout.Origin(v) })
+	}
+	if layout.HasFees() && !l.isPrinted() { // A book has this in the fee's own column.
+		heading := rowmark.Reference(node.Text{VI: "Thực thu (đồng)", EN: "Net paid (đồng)"})
+		add(heading, 20, func(v *engine.View) any { return v.Paid.Total() }).Look = sheet.AsNumber
+	}
+	if l.Archived {
+		heading := rowmark.Reference(node.Text{VI: "Dòng, thư mục tệp", EN: "Row, folder of files"})
+		add(heading, 20, func(*engine.View) any { return int64(n.Rows + 2) }).Look = sheet.AsDecimal
+	}
+	if l.Archived && numbered {
+		add(rowmark.Reference(node.Text{VI: "ID", EN: "ID"}), 36, id)
+	}
+	return added
+}
+
+// mark builds a row's hidden cell, by which a later import can tell what was edited. record has the values that the row
+// shows, so that a book's cell that differs from the stored value doesn't count as an edit.
+func (l List) mark(record *engine.View, columns []*schema.Field, cells []any) (_ string, err error) {
+	baseline := record.Values
+	if l.Baseline != nil {
+		if baseline, err = l.Baseline(record); err != nil {
+			return "", err
 		}
-		mark := rowmark.New(l.Collection, baseline)
-		for i, f := range columns {
-			label, _ := cells[i].(string)
-			if code, isText := fields.Text(f.Name).Lookup(baseline); isText && code != record.Values[f.Name] {
-				label = code // The cell has the label of another value.
-			}
-			mark.Add(f, baseline[f.Name], label)
+	}
+	mark := rowmark.New(l.Collection, baseline)
+	for i, f := range columns {
+		label, _ := cells[i].(string)
+		if code, isText := fields.Text(f.Name).Lookup(baseline); isText && code != record.Values[f.Name] {
+			label = code // The cell has the label of another value.
 		}
-		return mark.Seal(record.ID, record.Origin, record.Version)
-	}, err
+		mark.Add(f, baseline[f.Name], label)
+	}
+	return mark.Seal(record.ID, record.Origin, record.Version)
 }
 
 func (l List) fields() (fields []*schema.Field, err error) {
@@ -86,40 +119,12 @@ func (l List) fields() (fields []*schema.Field, err error) {
 
 // heading returns a field's column heading: that of the printed register, or else the field's label.
 func (l List) heading(f *schema.Field) string {
-	for _, printed := range l.Collection.PrintedColumns() {
-		if printed.Field == f.Name {
-			return l.say(printed.Label)
+	for _, column := range l.Collection.PrintedColumns() {
+		if column.Field == f.Name {
+			return l.say(column.Label)
 		}
 	}
 	return l.say(f.LabelWithUnit())
-}
-
-// labels returns a function that maps a code to its label, unless the label is ambiguous or has a field of its own.
-func (l List) labels(f *schema.Field) func(code string) string {
-	shown, uses := map[string]string{}, map[string]int{}
-	hasOwn := slices.ContainsFunc(l.Collection.Fields, func(other *schema.Field) bool { return other.LabelOf == f.Name })
-	if list := l.Pack.CodeLists[f.List]; list != nil && !hasOwn {
-		for _, item := range list.Items {
-			shown[item.Code] = l.say(item.Label)
-			for word := range map[string]bool{item.Code: true, item.Label.VI: true, item.Label.EN: true} {
-				uses[word]++
-			}
-		}
-	}
-	return func(code string) string {
-		if label := shown[code]; label != "" && uses[label] == 1 {
-			return label
-		}
-		return code
-	}
-}
-
-func lines(items []string, label func(string) string) string {
-	shown := make([]string, len(items))
-	for i, item := range items {
-		shown[i] = label(item)
-	}
-	return strings.Join(shown, "\n")
 }
 
 func (l List) say(t node.Text) string {

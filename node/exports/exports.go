@@ -1,16 +1,15 @@
 // Package exports writes a list of records as a workbook or as CSV, in a form that package imports reads back
-// unchanged. Records are fetched one page at a time and never accumulate in memory. A workbook has a hidden column of
+// unchanged. Package printed makes the rows and cells, one page at a time. A workbook has a hidden column of
 // marks (package rowmark), from which an import can tell which cells were edited.
 package exports
 
 import (
 	"context"
 	"io"
-	"time"
 
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/internal/base/rowmark"
+	"github.com/vungxa/vungxa/node/internal/office/printed"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
 )
@@ -36,6 +35,11 @@ type List struct {
 	// Baseline returns the values with which an import compares a record's row, to find the cells that it should apply.
 	// If it is nil, those are the record's own values, so only what someone changes in the spreadsheet is applied.
 	Baseline func(*engine.View) (map[string]any, error)
+	// Readable has all that the user may read, even if the list's own source leaves out restricted records. Links and
+	// a book's rows come from it. If it is nil, they come from that source.
+	Readable Records
+	// Archived adds each record's ID and first row number, by which links and files find it in a sorted sheet.
+	Archived bool
 
 	printed bool // the printed register was asked for by name
 }
@@ -44,55 +48,55 @@ type List struct {
 type Written struct {
 	Rows    int `json:"rows"`
 	Damaged int `json:"damaged"`          // left out because they can't be read
-	Secret  int `json:"secret,omitempty"` // left out because they are restricted, and weren't asked for
+	Secret  int `json:"secret,omitempty"` // left out, or masked in a book, because they are restricted
 }
 
 // Write exports the whole list to w, and calls progress after each page.
 func (l List) Write(ctx context.Context, from Records, w io.Writer, progress func(done, total int) error) (n Written, err error) {
-	columns, values, err := l.columns()
+	fields, err := l.fields()
 	if err != nil {
 		return n, err
 	}
-	fields := len(values)
-	if l.CommuneOf != nil {
-		columns = append(columns, sheet.Column{Heading: l.say(imports.CommuneColumn), Width: 24})
-		values = append(values, func(record *engine.View) any { return l.CommuneOf(record) })
+	layout, isBook := l.layout(fields), l.isPrinted()
+	columns, added := l.columns(layout, fields), l.addedColumns(layout, fields, &n)
+	for _, column := range added {
+		columns = append(columns, column.Column)
 	}
-	if hamlet := l.hamletToday(); hamlet != nil {
-		columns = append(columns, sheet.Column{Heading: l.say(imports.HamletTodayColumn), Width: 24})
-		values = append(values, hamlet)
-	}
-	var marks func(*engine.View, []any) (string, error)
 	if l.Format == sheet.XLSX {
-		if marks, err = l.marks(); err != nil {
-			return n, err
-		}
 		columns = append(columns, sheet.Column{Heading: rowmark.Heading, Width: 32, Hidden: true})
 	}
 	out, err := l.newWriter(w, columns)
 	if err != nil {
 		return n, err
 	}
-	row := make([]any, len(columns))
-	err = l.eachPage(ctx, from, func(page engine.Page) (err error) {
+	eachPage, readable := printed.EachPage, from
+	if l.Readable != nil {
+		readable = l.Readable
+	}
+	if isBook {
+		eachPage, from = layout.EachPage, readable
+	}
+	l.Query.Collection = l.Collection.ID
+	err = eachPage(ctx, from, l.Query, sheet.MaxRows, func(page engine.Page) error {
+		if err := layout.ReadLinks(ctx, readable, page.Items); err != nil {
+			return err
+		}
 		for _, record := range page.Items {
 			if record.Damaged {
 				n.Damaged++
 				continue
 			}
 			if l.SkipSecret && l.Collection.IsSecret(record.Values) {
-				n.Secret++
-				continue
-			}
-			for i, value := range values {
-				row[i] = value(record)
-			}
-			if marks != nil {
-				if row[len(values)], err = marks(record, row[:fields]); err != nil {
-					return err
+				if n.Secret++; !isBook {
+					continue
 				}
 			}
-			if err := out.Write(row...); err != nil {
+			if isBook {
+				shown := *record
+				shown.Values = layout.Values(record)
+				record = &shown
+			}
+			if err := l.writeRow(out, layout, record, fields, added); err != nil {
 				return err
 			}
 			n.Rows++
@@ -105,50 +109,22 @@ func (l List) Write(ctx context.Context, from Records, w io.Writer, progress fun
 	return n, out.Close()
 }
 
-func (l List) eachPage(ctx context.Context, from Records, f func(engine.Page) error) error {
-	q := l.Query
-	q.Collection, q.Cursor, q.Limit = l.Collection.ID, "", engine.MaxPage
-	for ctx.Err() == nil {
-		page, err := from.Search(ctx, q)
+func (l List) writeRow(
+	out sheet.Writer, layout *printed.Layout, record *engine.View, fields []*schema.Field, added []addedColumn,
+) error {
+	row := make([]any, 0, len(fields)+len(added)+1)
+	for _, f := range fields {
+		row = append(row, layout.Cell(f, record.Values[f.Name]))
+	}
+	for _, column := range added {
+		row = append(row, column.cell(record))
+	}
+	if l.Format == sheet.XLSX {
+		mark, err := l.mark(record, fields, row)
 		if err != nil {
 			return err
 		}
-		if page.Total > sheet.MaxRows {
-			return invalid("danh sách có hơn %d dòng; hãy lọc bớt, ví dụ theo năm", "the list has more than %d rows; narrow it, for example to a year", sheet.MaxRows)
-		}
-		if err := f(page); err != nil || page.Next == "" {
-			return err
-		}
-		q.Cursor = page.Next
+		row = append(row, mark)
 	}
-	return ctx.Err()
-}
-
-// cellOf returns a function that converts a record's value of f to a spreadsheet value.
-func (l List) cellOf(f *schema.Field) func(*engine.View) any {
-	label, zone := l.labels(f), l.Pack.Zone()
-	return func(record *engine.View) any {
-		switch v := record.Values[f.Name].(type) {
-		case bool:
-			return l.say(answers[v])
-		case []string:
-			return lines(v, label)
-		case schema.Fixed:
-			return v.Float()
-		case int64:
-			if f.Type == schema.Datetime {
-				return time.UnixMilli(v).In(zone)
-			}
-			return v
-		case string:
-			if f.Type != schema.Date {
-				return label(v)
-			}
-			if day, err := time.Parse(time.DateOnly, v); err == nil {
-				return day
-			}
-			return v
-		}
-		return nil
-	}
+	return out.Write(row...)
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/listrows"
+	"github.com/vungxa/vungxa/node/internal/base/rowmark"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
 )
@@ -137,7 +138,7 @@ func (j Job) Look() (*Preview, error) {
 		p.Sheets = append(p.Sheets, s.Name)
 	}
 	for i, column := range v.proposed {
-		ours := i == v.table.marks || column.Heading == RecordColumn
+		ours := i == v.table.marks || column.Heading == RecordColumn || rowmark.IsReference(column.Heading)
 		if !ours && (column.Heading != column.Letter || len(column.Samples) > 0) {
 			column.Bare = v.lacksAccents(column)
 			column.Samples = examples(column.Samples)

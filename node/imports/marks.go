@@ -2,6 +2,7 @@ package imports
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/rowmark"
@@ -21,14 +22,26 @@ func (t *table) findMarks() int {
 }
 
 // takeMark removes and returns the hidden cell that an export added to a row, so that it is never read as data.
+// It empties the row of a restricted record that a book has masked.
 func (t *table) takeMark(row sheet.Row) (mark string) {
 	if t.marks >= 0 && t.marks < len(row.Cells) {
 		mark, row.Cells[t.marks] = row.Cells[t.marks].Text, sheet.Cell{}
+	}
+	if isMasked(row) {
+		clear(row.Cells)
 	}
 	if _, ok := rowmark.RecordOf(mark); !ok || len(mark) > rowmark.MaxLength {
 		return ""
 	}
 	return mark
+}
+
+// isMasked reports whether a row hides a restricted record. Its title tells even if the hidden column was deleted.
+func isMasked(row sheet.Row) bool {
+	has := func(text string) bool {
+		return slices.ContainsFunc(row.Cells, func(c sheet.Cell) bool { return strings.HasPrefix(c.Text, text) })
+	}
+	return has(rowmark.Mask) && (has(rowmark.Restricted.VI) || has(rowmark.Restricted.EN))
 }
 
 // isExport reports whether this program wrote the list, whose columns then are what their headings say.

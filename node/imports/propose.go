@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/rowmark"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
 )
@@ -248,7 +249,7 @@ func (v *converter) guess(field string, fits func(Proposal) bool) {
 			return
 		}
 		added := []string{RecordColumn, CommuneColumn.VI, CommuneColumn.EN, HamletTodayColumn.VI, HamletTodayColumn.EN}
-		ours := i == v.table.marks || slices.Contains(added, p.Heading)
+		ours := i == v.table.marks || slices.Contains(added, p.Heading) || rowmark.IsReference(p.Heading)
 		if p.Field == "" && !p.serial && !ours && fits(p) {
 			found = append(found, &v.proposed[i])
 		}

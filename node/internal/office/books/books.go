@@ -19,12 +19,14 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/feature/visible"
+	"github.com/vungxa/vungxa/node/internal/office/cash"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
 // Service keeps the books of one office. It is safe for concurrent use.
 type Service struct {
 	part.Env
+	Cash *cash.Service
 	// Doubted reports whether Now is in doubt.
 	Doubted    func() bool
 	Colleagues func() ([]roster.Colleague, error)

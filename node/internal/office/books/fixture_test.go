@@ -20,6 +20,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/feature/visible/visibletest"
+	"github.com/vungxa/vungxa/node/internal/office/cash"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -58,6 +59,7 @@ func newOffice(t testing.TB) (box, laptop *machine) {
 				return nil
 			},
 		}
+		m.service.Cash = cash.New(m.service.Env)
 		return m
 	}
 	return add(w.Box(testkit.Commune)), add(w.Laptop(testkit.Commune))

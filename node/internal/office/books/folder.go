@@ -61,7 +61,7 @@ func (p *paper) lacking(ctx context.Context) (map[int]bool, error) {
 }
 
 func (p *paper) copyFile(ctx context.Context, w io.Writer, a attachment) error {
-	_, content, err := p.caller.OpenFile(ctx, p.form.register.ID, a.record.String(), hex.EncodeToString(a.Hash[:]))
+	_, content, err := p.caller.OpenFile(ctx, p.form.Register.ID, a.record.String(), hex.EncodeToString(a.Hash[:]))
 	if err != nil {
 		return err
 	}
@@ -117,7 +117,7 @@ func (p *paper) writeFolder(ctx context.Context, w io.Writer, lacked map[int]boo
 // add writes a file, and notes it in the list of contents and among the checksums.
 func (f *folder) add(name, number, about string, write func(io.Writer) error) error {
 	w, err := f.zip.CreateHeader(&zip.FileHeader{
-		Name: f.name + "/" + name, Method: zip.Deflate, Modified: time.UnixMilli(f.MadeMS).In(f.form.pack.Zone()),
+		Name: f.name + "/" + name, Method: zip.Deflate, Modified: time.UnixMilli(f.MadeMS).In(f.form.Pack.Zone()),
 	})
 	if err != nil {
 		return err
@@ -137,7 +137,8 @@ func (f *folder) writeSheet(w io.Writer, title string, headings []string, rows [
 	for i, heading := range headings {
 		columns[i] = sheet.Column{Heading: heading, Width: 13}
 		for _, row := range rows {
-			columns[i].Width = max(columns[i].Width, min(36, float64(utf8.RuneCountInString(show(row[i]))+2)))
+			letters := utf8.RuneCountInString(f.form.Text(row[i]))
+			columns[i].Width = max(columns[i].Width, min(36, float64(letters+2)))
 			if _, isNumber := row[i].(int64); isNumber {
 				columns[i].Look = sheet.AsNumber
 			}

@@ -12,7 +12,10 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/closing"
 	"github.com/vungxa/vungxa/node/internal/base/facts/steps"
+	"github.com/vungxa/vungxa/node/internal/base/feebook"
 	"github.com/vungxa/vungxa/node/internal/base/steplog"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
@@ -141,4 +144,23 @@ func TestLongBookComesInPages(t *testing.T) {
 	}
 	last := testkit.Must(box.service.page(t.Context(), box.leader(), bookOf("copies"), box.page("copies").Next))
 	testkit.Equal(t, "the last page", fmt.Sprint(len(last.Rows), last.Next, last.Years), "1 0 [2025 2026]")
+}
+
+func TestARefundStandsInTheBookOfItsOwnYear(t *testing.T) {
+	box, _ := newOffice(t)
+	c, _ := box.service.Pack().Collection("copies")
+	paid, change := copyOf(lastYear), values{}
+	paid["Phi"] = int64(16000)
+	id := box.Create(c.ID, paid)
+	book, _, err := box.FeeBook(c, id)
+	testkit.Check(t, err)
+	testkit.Check(t, book.Append(c, change, feebook.Booking{AtMS: testkit.Start.UnixMilli(), Amount: -10000}))
+	testkit.Must(box.Save(t.Context(), engine.Save{Class: crdt.ClassRecords, Keeper: schema.KeeperRefunds,
+		Changes: []engine.Change{{Collection: c.ID, Record: &id, Values: change}}}))
+	for year, want := range map[int]string{2025: "[1 1 Lý Thị Thử 16.000]", 2026: "[1 1 Hoàn tiền -10.000]"} {
+		key := closing.Key{Register: c.ID, Year: year}
+		rows := testkit.Must(box.service.page(t.Context(), box.leader(), key, 0)).Rows
+		onPaper := testkit.Must(box.service.paper(t.Context(), box.leader(), key)).Cells
+		testkit.Equal(t, "rows, name and fee", []any{len(rows), len(onPaper), rows[0].Cells[2], rows[0].Cells[6]}, want)
+	}
 }

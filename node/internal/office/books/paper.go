@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/closing"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/office/printed"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -41,16 +42,16 @@ type run struct {
 
 // runsOf returns the runs of all entries, so that they don't depend on who prints the book.
 func runsOf(entries []entry) (runs []run) {
-	bySeries := func(a, b entry) int { return cmp.Or(cmp.Compare(a.volume, b.volume), cmp.Compare(a.series, b.series)) }
+	bySeries := func(a, b entry) int { return cmp.Or(cmp.Compare(a.Volume, b.Volume), cmp.Compare(a.series, b.series)) }
 	entries = slices.SortedStableFunc(slices.Values(entries), func(a, b entry) int {
-		return cmp.Or(bySeries(a, b), a.count-b.count)
+		return cmp.Or(bySeries(a, b), a.Count-b.Count)
 	})
 	for i, e := range entries {
 		if i == 0 || bySeries(entries[i-1], e) != 0 {
-			runs = append(runs, run{Volume: e.volume})
+			runs = append(runs, run{Volume: e.Volume})
 		}
 		r := &runs[len(runs)-1]
-		r.First, r.Last, r.Total = cmp.Or(r.First, e.number), cmp.Or(e.number, r.Last), r.Total+1
+		r.First, r.Last, r.Total = cmp.Or(r.First, e.Number), cmp.Or(e.Number, r.Last), r.Total+1
 	}
 	return runs
 }
@@ -78,7 +79,7 @@ func (s *Service) paper(ctx context.Context, caller route.Caller, key closing.Ke
 	if err != nil {
 		return nil, err
 	}
-	c := r.form.register
+	c := r.form.Register
 	p := &paper{reading: r, Runs: runsOf(r.entries), MadeMS: s.Now().UnixMilli(), Certifies: c.Copies != nil}
 	if p.Office, err = s.Letterhead(); err != nil {
 		return nil, err
@@ -90,21 +91,25 @@ func (s *Service) paper(ctx context.Context, caller route.Caller, key closing.Ke
 			for _, item := range fields.List(field.Name).Get(v.Values) {
 				file, err := schema.ParseFile(item)
 				badFile = cmp.Or(badFile, err)
-				p.files = append(p.files, attachment{file, v.ID, len(p.Cells), numberOf(c, v.Values)})
+				p.files = append(p.files, attachment{file, v.ID, len(p.Cells), printed.Number(c, v.Values)})
 			}
 		}
 	})
 	p.Withheld = r.Total - r.Restricted - len(p.Cells)
 	for _, e := range r.entries {
-		p.FromMS, p.ToMS = min(cmp.Or(p.FromMS, e.atMS), e.atMS), max(p.ToMS, e.atMS)
+		p.FromMS, p.ToMS = min(cmp.Or(p.FromMS, e.AtMS), e.AtMS), max(p.ToMS, e.AtMS)
+	}
+	if err == nil {
+		err = r.eachMoneyRow(ctx, func(_ *engine.View, cells []any) { p.Cells = append(p.Cells, cells) })
 	}
 	return p, cmp.Or(err, badFile)
 }
 
 // writeHTML writes the cover, the register and, of a closed book, the closing statement.
 func (p *paper) writeHTML(w io.Writer) error {
+	show := p.form.Text
 	t, err := template.New("book").Funcs(template.FuncMap{
-		"day": p.form.day, "show": show, "ordinal": func(i int) int { return i + 1 },
+		"day": p.form.Day, "show": show, "ordinal": func(i int) int { return i + 1 },
 		"isNumber": func(cell any) bool { _, is := cell.(int64); return is },
 		"isWord":   func(cell any) bool { return len(show(cell)) <= 18 && !strings.Contains(show(cell), " ") },
 	}).Parse(paperHTML)

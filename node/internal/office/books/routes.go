@@ -70,7 +70,7 @@ func (s *Service) Routes() []route.Route {
 	}
 	about := func(in *BookPath, form string) string {
 		c, _ := s.Pack().Collection(in.C) // The handler has found it.
-		return fmt.Sprintf("%s năm %d, %s", s.formOf(c).Title.VI, in.Year, form)
+		return fmt.Sprintf("%s năm %d, %s", formOf(c).Title.VI, in.Year, form)
 	}
 	return route.Group(route.TagDocuments, route.Office,
 		route.New(route.Get("/year-end", schema.Read, "books-due", "How many of last year's books are open."), s.due),

@@ -9,6 +9,8 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/closing"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/office/cash"
+	"github.com/vungxa/vungxa/node/internal/office/printed"
 )
 
 const pageRows = 100
@@ -63,7 +65,8 @@ type BookRow struct {
 // reading is one officer's reading of a book.
 type reading struct {
 	YearBook
-	form    form
+	form    *printed.Layout
+	cash    *cash.Service
 	entries []entry
 	caller  route.Caller
 }
@@ -80,11 +83,11 @@ func (s *Service) read(ctx context.Context, caller route.Caller, key closing.Key
 	}
 	years := maps.Clone(found.years)
 	years[key.Year], years[s.now().Year()] = true, true
-	r := &reading{form: s.formOf(c), entries: found.entries, caller: caller}
+	r := &reading{form: s.layoutOf(c, key.Year), cash: s.Cash, entries: found.entries, caller: caller}
 	r.YearBook = YearBook{
-		Title: r.form.Title.VI, Year: key.Year, Years: slices.Sorted(maps.Keys(years)),
+		Title: formOf(c).Title.VI, Year: key.Year, Years: slices.Sorted(maps.Keys(years)),
 		Over: key.Year < s.now().Year(), Leads: s.checkLeader(ctx, caller) == nil,
-		Total: len(found.entries), Unfinished: found.unfinished, Headings: r.form.headings(),
+		Total: len(found.entries), Unfinished: found.unfinished, Headings: r.form.Headings(),
 		Uncollected: found.uncollected,
 	}
 	r.Restricted = r.Total - len(r.listed())
@@ -105,7 +108,7 @@ func (s *Service) read(ctx context.Context, caller route.Caller, key closing.Key
 		}
 		shown := BookChange{VI: ch.text().VI, EN: ch.text().EN}
 		if v != nil {
-			shown.ID, shown.Number = v.ID.String(), numberOf(c, v.Values)
+			shown.ID, shown.Number = v.ID.String(), printed.Number(c, v.Values)
 		}
 		r.Changes = append(r.Changes, shown)
 	}
@@ -121,7 +124,7 @@ func (r *reading) addEvents(ctx context.Context, b closing.Book) error {
 				return err
 			}
 			if v != nil {
-				shown.Number = numberOf(r.form.register, v.Values)
+				shown.Number = printed.Number(r.form.Register, v.Values)
 			}
 			if v == nil || len(v.Erased) > 0 { // A reason may repeat what the entry said.
 				shown.Reason = ""
@@ -137,8 +140,8 @@ func (r *reading) addEvents(ctx context.Context, b closing.Book) error {
 
 // quotable returns a record, or nil if it is restricted or the officer may not see it.
 func (r *reading) quotable(ctx context.Context, id crdt.RecordID) (*engine.View, error) {
-	v, err := lastView(ctx, r.caller.Records, r.form.register, id)
-	if isHidden(err) || err == nil && (v.Locked || r.form.register.IsSecret(v.Values)) {
+	v, err := lastView(ctx, r.caller.Records, r.form.Register, id)
+	if isHidden(err) || err == nil && (v.Locked || r.form.Register.IsSecret(v.Values)) {
 		return nil, nil
 	}
 	return v, err
@@ -158,10 +161,28 @@ func (r *reading) eachRow(ctx context.Context, from, to int, f func(v *engine.Vi
 			return err
 		}
 		if v != nil {
-			f(v, r.form.row(v, i+1))
+			if err := r.form.ReadLinks(ctx, r.caller.Records, []*engine.View{v}); err != nil {
+				return err
+			}
+			f(v, r.form.Row(v, i+1))
 		}
 	}
 	return ctx.Err()
+}
+
+// eachMoneyRow calls f with the year's refunds and further payments, which follow the last entry.
+func (r *reading) eachMoneyRow(ctx context.Context, f func(v *engine.View, cells []any)) error {
+	if !r.form.HasFees() {
+		return nil
+	}
+	amended, err := r.cash.Amended(ctx, r.caller.Records, r.form.Register, r.form.FromMS, r.form.ToMS)
+	r.form.Sort(amended)
+	for _, v := range amended {
+		for _, cells := range r.form.MoneyRows(v) {
+			f(v, cells)
+		}
+	}
+	return err
 }
 
 // page returns a book with the rows from an offset on.
@@ -173,13 +194,12 @@ func (s *Service) page(ctx context.Context, caller route.Caller, key closing.Key
 	if offset+pageRows < r.Total-r.Restricted {
 		r.Next = offset + pageRows
 	}
-	err = r.eachRow(ctx, offset, offset+pageRows, func(v *engine.View, cells []any) {
-		row := BookRow{ID: v.ID.String()}
-		for _, cell := range cells {
-			row.Cells = append(row.Cells, show(cell))
-		}
-		r.Rows = append(r.Rows, row)
-	})
+	add := func(v *engine.View, cells []any) {
+		r.Rows = append(r.Rows, BookRow{v.ID.String(), r.form.Texts(cells)})
+	}
+	if err = r.eachRow(ctx, offset, offset+pageRows, add); err == nil && r.Next == 0 {
+		err = r.eachMoneyRow(ctx, add)
+	}
 	return r.YearBook, err
 }
 

@@ -144,7 +144,7 @@ func (s *Service) summary(ctx context.Context, caller route.Caller, key closing.
 			return book, err
 		}
 		if v != nil {
-			book.FirstUnsigned = append(book.FirstUnsigned, BookEntry{e.id.String(), e.number})
+			book.FirstUnsigned = append(book.FirstUnsigned, BookEntry{e.id.String(), e.Number})
 		}
 	}
 	return book, nil
@@ -166,7 +166,7 @@ func (s *Service) closeAll(ctx context.Context, caller route.Caller, year int, t
 		}
 		event, err := s.closingOf(c, b, totals[register])
 		if refusal, ok := errors.AsType[*node.Error](err); ok && refusal.Code == node.Conflict {
-			return node.Errorf(node.Conflict, "%s: %s", "%s: %s", s.formOf(c).Title, refusal.Message)
+			return node.Errorf(node.Conflict, "%s: %s", "%s: %s", formOf(c).Title, refusal.Message)
 		}
 		if err != nil {
 			return err

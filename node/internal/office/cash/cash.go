@@ -107,7 +107,7 @@ func (s *Service) Routes() []route.Route {
 // Count adds up a period's payments.
 func (s *Service) Count(ctx context.Context, caller route.Caller, period *Period) (Cash, error) {
 	pack := s.Pack()
-	from, to, err := period.span(pack.Zone())
+	from, to, err := period.Span(pack.Zone())
 	if err != nil {
 		return Cash{}, err
 	}
@@ -131,8 +131,8 @@ func (s *Service) Count(ctx context.Context, caller route.Caller, period *Period
 	return cash, nil
 }
 
-// span returns the period's first and last millisecond.
-func (p *Period) span(zone *time.Location) (from, to int64, err error) {
+// Span returns the period's first and last millisecond.
+func (p *Period) Span(zone *time.Location) (from, to int64, err error) {
 	first, errFirst := time.ParseInLocation(time.DateOnly, p.From, zone)
 	last, errLast := time.ParseInLocation(time.DateOnly, cmp.Or(p.To, p.From), zone)
 	if errFirst != nil || errLast != nil || last.Before(first) || !last.Before(first.AddDate(0, 0, maxDays)) {

@@ -1,4 +1,4 @@
-// Package exports serves the export of lists and tables. The public package exports writes the files.
+// Package exports serves the export and the printing of lists. The public package exports writes the files.
 //
 // An export is noted in the audit log before its first byte is sent.
 package exports
@@ -66,7 +66,7 @@ func (h Handlers) exportList(
 	}
 	l := exports.List{
 		Pack: h.Pack(), Collection: c, Columns: in.Body.Columns, Format: in.Body.Format,
-		English: in.Body.English,
+		English: in.Body.English, SkipSecret: !in.Body.Restricted, Readable: h.Records,
 	}
 	if h.Communes == nil {
 		office, err := h.Desk().Office()

@@ -121,7 +121,7 @@ func (w *writer) addRegister(ctx context.Context, c *schema.Collection) error {
 		return err
 	}
 	list := exports.List{
-		Pack: w.Pack, Collection: c, Query: query, Format: sheet.XLSX,
+		Pack: w.Pack, Collection: c, Query: query, Format: sheet.XLSX, Archived: true, Readable: w.Engine,
 		English: w.request.English, SkipSecret: !w.request.Restricted,
 		Baseline: func(record *engine.View) (map[string]any, error) { return w.confirmed(ctx, c, record) },
 	}
@@ -184,7 +184,8 @@ func (w *writer) confirmed(ctx context.Context, c *schema.Collection, record *en
 	}
 }
 
-// addAttachments puts a record's files into a folder that is named after its row in the workbook.
+// addAttachments puts a record's files into a folder that is named after its row in the workbook. The row has
+// that number in a cell too, so that the sheet can be sorted.
 func (w *writer) addAttachments(ctx context.Context, c *schema.Collection, listed *engine.View, row int64) error {
 	field, has := c.Kept(schema.KeeperFiles)
 	if !has {

@@ -7,8 +7,11 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
+
+	"github.com/xuri/excelize/v2"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/attach"
@@ -63,6 +66,11 @@ func TestUnsentWorkComesBackByImport(t *testing.T) {
 	if len(scans) != 1 || string(testkit.Must(fs.ReadFile(archive, scans[0]))) != "%PDF-1.7" {
 		t.Errorf("the archive has the attachments %q", scans)
 	}
+	book := testkit.Must(excelize.OpenReader(testkit.Must(archive.Open("petitions.xlsx"))))
+	rows := testkit.Must(book.GetRows(book.GetSheetName(0)))
+	row := rows[slices.IndexFunc(rows, func(row []string) bool { return slices.Contains(row, "chưa gửi") })]
+	testkit.Equal(t, "the row's own cells name its folder and its ID", row[len(row)-3:len(row)-1],
+		[]string{strings.Split(scans[0], "/")[1], added.String()})
 
 	workbook := filepath.Join(t.TempDir(), "petitions.xlsx")
 	check(t, os.WriteFile(workbook, testkit.Must(fs.ReadFile(archive, "petitions.xlsx")), 0o600))

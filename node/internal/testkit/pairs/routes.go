@@ -14,7 +14,7 @@ import (
 // excuses name an office's operations other than GET that no action uses, by the reason.
 var excuses = map[string]string{
 	"It changes no record. At most it adds an event to the audit log, which nothing contradicts.": `
-		print-book book-folder
+		print-book book-folder printed-list
 		preview-batch export-list look-at-file preview household person-extract word-record word-record-preview
 		search word-list word-list-preview preview-directive due erasure-plan erasure-search export-table
 		find-by-body preview-merger person-by-body people-by-body compare-list figures-poster procedures-by-body

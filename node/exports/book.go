@@ -5,6 +5,7 @@ import (
 	"io"
 	"slices"
 
+	"github.com/vungxa/vungxa/node/internal/office/printed"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
 )
@@ -45,4 +46,22 @@ func (l List) newWriter(w io.Writer, columns []sheet.Column) (sheet.Writer, erro
 	}
 	head := sheet.Letterhead{Office: l.Office, Title: l.say(l.Collection.Printed.Title)}
 	return sheet.NewRegisterWriter(w, name, head, columns)
+}
+
+// layout returns the rules for the cells of these fields. A book's cell begins with a second field as it does on paper,
+// unless that field has a column too.
+func (l List) layout(fields []*schema.Field) *printed.Layout {
+	layout := &printed.Layout{
+		Pack: l.Pack, Register: l.Collection, English: l.English, Restricted: !l.SkipSecret, Importable: true,
+	}
+	for _, f := range fields {
+		column := schema.PrintedColumn{Field: f.Name}
+		for _, onPaper := range l.Collection.PaperColumns() {
+			if onPaper.Field == f.Name && !slices.Contains(l.Columns, onPaper.After) {
+				column.After = onPaper.After
+			}
+		}
+		layout.Columns = append(layout.Columns, column)
+	}
+	return layout
 }
