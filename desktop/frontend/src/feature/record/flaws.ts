@@ -1,9 +1,10 @@
 // Finds out from its bytes that a picture won't be shown whole, whatever its name says.
-export type Flaw = 'heic' | 'tiff' | 'truncated'
+export type Flaw = 'heic' | 'jxl' | 'tiff' | 'truncated'
 
 export async function flawOf(file: Blob): Promise<Flaw | null> {
   const head = String.fromCharCode(...new Uint8Array(await file.slice(0, 12).arrayBuffer()))
   if (/^ftyp(hei[cxms]|hev[cx]|m[is]f1)/.test(head.slice(4))) return 'heic'
+  if (head.startsWith('\xff\x0a') || head.startsWith('\0\0\0\x0cJXL ')) return 'jxl'
   if (head.startsWith('II*\0') || head.startsWith('MM\0*')) return 'tiff'
   return head.startsWith('\xff\xd8\xff') && !hasEnd(new Uint8Array(await file.arrayBuffer())) ? 'truncated' : null
 }

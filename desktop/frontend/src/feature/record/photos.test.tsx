@@ -117,6 +117,8 @@ const headWithThumbnail = '\xff\xd8\xff\xe1\0\x06\xff\xd8\xff\xd9\xff\xda\0\x02p
 
 it.each([
   ['\0\0\0\x18ftypheic', 'heic'],
+  ['\xff\x0a\x1a\x1c', 'jxl'],
+  ['\0\0\0\x0cJXL \r\n\x87\n', 'jxl'],
   ['\0\0\0\x18ftypmp42', null],
   ['II*\0', 'tiff'],
   ['MM\0*', 'tiff'],

@@ -219,6 +219,7 @@ export default {
     lostAdvice:
       'This machine gets the file back if a backup or another machine has it. Otherwise attach it again, or tell an administrator.',
     photos: {
+      jxl: 'A JPEG XL photo can’t be shown here, or cleared of its location. Better save it as JPEG or PDF.',
       heic: 'A HEIC photo can’t be shown here, or cleared of its location. Better save it as JPEG or PDF.',
       tiff: 'A TIFF picture can’t be shown here, or cleared of its location. Better scan it again as PDF or JPEG.',
       truncated: 'The end of this picture is missing, so it stays as it is, with its location. Better copy it again.',

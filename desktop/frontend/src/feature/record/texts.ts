@@ -208,6 +208,7 @@ export const recordTexts = defineTexts({
     lostAdvice:
       'Máy sẽ tự lấy lại tệp này nếu bản sao lưu hoặc máy khác còn giữ. Nếu không, hãy đính kèm lại hoặc báo quản trị viên.',
     photos: {
+      jxl: 'Máy không xem được ảnh JPEG XL và không bỏ được vị trí chụp. Nên lưu lại ảnh dạng JPEG hoặc PDF.',
       heic: 'Máy không xem được ảnh HEIC và không bỏ được vị trí chụp. Nên lưu lại ảnh dạng JPEG hoặc PDF.',
       tiff: 'Máy không xem được ảnh TIFF và không bỏ được vị trí chụp. Nên quét lại thành PDF hoặc JPEG.',
       truncated: 'Ảnh này bị thiếu phần cuối nên được giữ nguyên, kể cả vị trí chụp. Nên chép hoặc chụp lại.',
