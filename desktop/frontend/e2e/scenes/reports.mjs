@@ -92,6 +92,7 @@ export const scenes = [
     'it reaches the office, which also reports a flood unasked, twice',
     async ({ box, province }) => {
       await button(province, 'Giao cho các xã').click()
+      await button(province, 'Xác nhận và giao').click()
       await open(box)
       await box.page.getByRole('link', { name: 'Rà soát hồ sơ' }).waitFor()
       await button(box, 'Báo cáo thiên tai').click()
@@ -175,6 +176,7 @@ export const scenes = [
       await province.page.getByLabel('Đến hết ngày').fill('31/12/2026')
       await province.page.getByLabel('Hạn gửi').fill('mai 15h')
       await button(province, 'Giao cho các xã').click()
+      await button(province, 'Xác nhận và giao').click()
       await open(box, /^NHU CẦU KINH PHÍ/)
       await type(box, 'C4', '10')
       await type(box, 'D4', '500.000')

@@ -6,8 +6,7 @@ import { Form } from '../../base/ui/Form'
 import { ManyChoices } from '../../base/ui/ManyChoices'
 import { Note } from '../../base/ui/Note'
 import css from './reports.module.css'
-import { HowAdded } from './TrialTotal'
-import { changedTie } from './useTying'
+import { changedTie, withType } from './useTying'
 import type { ReportCell, ReportLine, ReportTying, Tie, TieCondition, TieField, TieRegister } from './calls'
 import { reportsTexts } from './texts'
 
@@ -43,8 +42,6 @@ export function Picker({ line, inherited, tying, cells, counting, onChange, onCo
   const open = !tie.hand || (register !== undefined && line.waits && !tie.edited)
   const selects = open && !follows && !shows && tie.figure === undefined && tie.shows === undefined
   const obstacle = cells.find(({ input }) => input?.tie?.obstacle)?.input
-  const setType = (type: Tie['type'] | '') =>
-    onChange(changedTie(tie.confirmed || tie.edited ? tie : { line: tie.line }, { type }))
   return (
     <Form
       className={`${css.form} ${css.picker}`}
@@ -70,7 +67,6 @@ export function Picker({ line, inherited, tying, cells, counting, onChange, onCo
       {!tie.hand && obstacle?.tie?.obstacle && (
         <Note tone="wait">{t('reports.tie.obstacle', { cell: obstacle.name, why: label(obstacle.tie.obstacle) })}</Note>
       )}
-      {axis !== 'table' && <HowAdded line={line} onChange={setType} />}
       <div className={css.pair}>
         {shows ? (
           <Shown tie={tie} register={register} edit={edit} />
@@ -83,7 +79,7 @@ export function Picker({ line, inherited, tying, cells, counting, onChange, onCo
             none={line.types.map((type) => t(`reports.type.${type}`)).join(', ') || t('reports.type.fixed')}
             value={tie.type}
             options={types.map((type) => [type, t(`reports.type.${type}`)])}
-            onChange={setType}
+            onChange={(type) => onChange(withType(tie, type))}
           />
         )}
       </div>

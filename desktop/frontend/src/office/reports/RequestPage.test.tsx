@@ -12,7 +12,12 @@ const page = {
   blocks: [],
   computable: true,
   report: { title: 'Báo cáo', disaster: false, ...days },
-  tying: { lines: [], figures: [], registers: [], ...days },
+  tying: {
+    lines: [{ tie: { line: 'column:C4' }, axis: 'column', name: 'Số lượt', types: ['text'] }],
+    figures: [],
+    registers: [],
+    ...days,
+  },
 } as unknown as ReportPage
 
 it('continues a request when the same workbook is chosen again, and not with another', async () => {
@@ -34,6 +39,13 @@ it('continues a request when the same workbook is chosen again, and not with ano
   await reopen(kept, open)
   expect(kept[0]?.title).toContain('mẫu.xlsx')
   await userEvent.click(screen.getByRole('button', { name: 'Giao cho các xã' }))
+  await userEvent.selectOptions(screen.getByRole('combobox', { name: 'Số lượt' }), 'Cộng')
+  expect(requestReport).not.toHaveBeenCalled()
+  await userEvent.click(screen.getByRole('button', { name: 'Xác nhận và giao' }))
   await waitFor(() => expect(kept).toEqual([]))
-  expect(requestReport.mock.calls[0]?.[0]).toMatchObject({ title: 'Báo cáo tháng 11', ...days })
+  expect(requestReport.mock.calls[0]?.[0]).toMatchObject({
+    title: 'Báo cáo tháng 11',
+    ties: [{ line: 'column:C4', type: 'amount' }],
+    ...days,
+  })
 })

@@ -1,7 +1,7 @@
 // The province's clerk drops a template, ties its rows and columns to what is counted, and sends it.
 import { Button, Checkbox, FileButton, NativeSelect, TextInput } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
-import { useMemo, useRef, useState, type DragEvent } from 'react'
+import { useMemo, useRef, useState, type DragEvent, type ReactNode } from 'react'
 import { useSendOnce } from '../../base/api/idempotency'
 import { useApi } from '../../base/api/queries'
 import { navigate } from '../../base/ui/router'
@@ -14,11 +14,12 @@ import { CommunePicker } from '../../feature/network/CommunePicker'
 import { useAtCentre } from '../../feature/network/level'
 import { useJoined } from '../../feature/network/useJoined'
 import { DateField } from '../../base/ui/DateField'
-import { Form } from '../../base/ui/Form'
+import { Form, FormDialog } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
 import { Page } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
+import { AddedColumns } from './AddedColumns'
 import { LineList } from './LineList'
 import { Picker } from './Picker'
 import { cellsOf, encoded, tally } from './queries'
@@ -210,7 +211,10 @@ function Tying({ template, now }: { template: Template; now: number }) {
             waiting={waiting}
             now={now}
             {...{ typing, set, draft }}
-          />
+          >
+            {error !== null && <ProblemNote error={error} />}
+            <AddedColumns lines={lines} choose={choose} />
+          </Order>
         </aside>
       </div>
     </>
@@ -273,9 +277,12 @@ type OrderProps = {
   typing: Typing
   set: (change: Typing) => void
   draft: FormDraft
+  /** What she confirms before the form is sent. */
+  children: ReactNode
 }
 
-function Order({ template: { name: file, workbook }, report, ties, waiting, now, typing, set, draft }: OrderProps) {
+function Order({ template, report, ties, waiting, now, typing, set, draft, children }: OrderProps) {
+  const { name: file, workbook } = template
   const { t } = useWords(reportsTexts)
   const api = useApi(reportsCalls)
   const once = useSendOnce()
@@ -292,6 +299,7 @@ function Order({ template: { name: file, workbook }, report, ties, waiting, now,
     communes = [],
   } = typing
   const [tried, setTried] = useState(false)
+  const [confirming, setConfirming] = useState(false)
   const send = useMutation({
     mutationFn: (order: ReportOrder) => once(order, (key) => api.requestReport(order, key)),
     onSuccess: ({ id }) => {
@@ -302,10 +310,11 @@ function Order({ template: { name: file, workbook }, report, ties, waiting, now,
   const from = readDay(typed.from, now)
   const to = readDay(typed.to, now)
   const due = readMoment(typed.due, 'deadline', now)
+  const dates = from !== null && to !== null && due !== null ? { from, to, due } : null
   const submit = () => {
     setTried(true)
-    if (from !== null && to !== null && due !== null)
-      send.mutate({ workbook, ties, title, from, to, due, disaster, communes })
+    send.reset()
+    setConfirming(dates !== null)
   }
   const type = (texts: typeof typed) => {
     const [first, last] = [readDay(texts.from, now), readDay(texts.to, now)]
@@ -319,24 +328,40 @@ function Order({ template: { name: file, workbook }, report, ties, waiting, now,
     error: tried && value === null && t(name === 'due' ? 'reports.needMoment' : 'reports.needDay'),
   })
   return (
-    <Form className={css.form} mutation={send} draft={draft} submitLabel={t('reports.requestDo')} onSubmit={submit}>
-      <TextInput
-        label={t('reports.name')}
-        maxLength={300}
-        value={title}
-        onChange={(event) => set({ title: event.currentTarget.value })}
-      />
-      <DateField label={t('reports.from')} {...date('from', from)} />
-      <DateField label={t('reports.to')} {...date('to', to)} />
-      <DateField label={t('reports.deadline')} {...date('due', due)} />
-      <CommunePicker value={communes} onChange={(chosen) => set({ communes: chosen })} />
-      <Checkbox
-        label={t('reports.daily')}
-        checked={disaster}
-        onChange={(event) => set({ disaster: event.currentTarget.checked })}
-      />
-      {waiting > 0 && <Note tone="wait">{t('reports.tie.unconfirmed', { n: waiting })}</Note>}
-      <small>{t('reports.tie.older')}</small>
-    </Form>
+    <>
+      <Form className={css.form} draft={draft} submitLabel={t('reports.requestDo')} onSubmit={submit}>
+        <TextInput
+          label={t('reports.name')}
+          maxLength={300}
+          value={title}
+          onChange={(event) => set({ title: event.currentTarget.value })}
+        />
+        <DateField label={t('reports.from')} {...date('from', from)} />
+        <DateField label={t('reports.to')} {...date('to', to)} />
+        <DateField label={t('reports.deadline')} {...date('due', due)} />
+        <CommunePicker value={communes} onChange={(chosen) => set({ communes: chosen })} />
+        <Checkbox
+          label={t('reports.daily')}
+          checked={disaster}
+          onChange={(event) => set({ disaster: event.currentTarget.checked })}
+        />
+        {waiting > 0 && <Note tone="wait">{t('reports.tie.unconfirmed', { n: waiting })}</Note>}
+        <small>{t('reports.tie.older')}</small>
+      </Form>
+      {confirming && dates !== null && (
+        <FormDialog
+          size="xl"
+          title={t('totals.confirm')}
+          mutation={send}
+          submitLabel={t('totals.confirmDo')}
+          cancelLabel={t('app.close')}
+          onClose={() => setConfirming(false)}
+          onSubmit={() => send.mutate({ workbook, ties, title, ...dates, disaster, communes })}
+        >
+          <p>{t('totals.confirmHint')}</p>
+          {children}
+        </FormDialog>
+      )}
+    </>
   )
 }

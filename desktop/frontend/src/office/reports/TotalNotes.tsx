@@ -31,6 +31,7 @@ export function TotalNotes({ id, page, writes }: Props) {
       {cellsOf(page).some(({ text }) => text.endsWith(' (chưa đủ)')) && (
         <Note tone="plain">{t('totals.incomplete')}</Note>
       )}
+      {cellsOf(page).some(({ text }) => text.endsWith(' (in sẵn)')) && <Note tone="plain">{t('totals.printed')}</Note>}
       {writes && sums.length > 0 && (
         <details className={css.form}>
           <summary>{t('totals.switches')}</summary>

@@ -1,9 +1,8 @@
-// Whoever sends a form sees the total of two made-up answers, and chooses what is added up.
-import { Button } from '@mantine/core'
+// Whoever sends a form sees the total of two made-up answers.
 import { useWords } from '../../base/i18n'
 import css from './reports.module.css'
 import { WithoutTotal } from './Withheld'
-import type { ReportCell, ReportLine, ReportTying, Tie } from './calls'
+import type { ReportCell, ReportTying } from './calls'
 import { reportsTexts } from './texts'
 
 export function TrialTotal({ total }: { total: ReportTying['total'] }) {
@@ -40,37 +39,5 @@ export function TrialTotal({ total }: { total: ReportTying['total'] }) {
       ))}
       <WithoutTotal parts={total.without_total} />
     </section>
-  )
-}
-
-const choices = [
-  ['add', 'amount'],
-  ['dontAdd', 'rate'],
-  ['text', 'text'],
-] as const
-
-/** The three usual kinds of a line's cells. None is pressed while its cells differ. */
-export function HowAdded({ line, onChange }: { line: ReportLine; onChange: (type: Tie['type']) => void }) {
-  const { t } = useWords(reportsTexts)
-  const types = new Set((line.tie.type ? [line.tie.type] : line.types).map((own) => (own === 'count' ? 'amount' : own)))
-  return (
-    <div role="group" aria-label={t('totals.how')}>
-      <small>{t('totals.how')}</small>
-      <div className={css.axes}>
-        {choices.map(([name, type]) => {
-          const pressed = types.size === 1 && types.has(type)
-          return (
-            <Button
-              key={name}
-              variant={pressed ? 'light' : 'default'}
-              aria-pressed={pressed}
-              onClick={() => !pressed && onChange(type)}
-            >
-              {t(`totals.${name}`)}
-            </Button>
-          )
-        })}
-      </div>
-    </div>
   )
 }

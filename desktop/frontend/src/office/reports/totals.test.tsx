@@ -32,7 +32,7 @@ it('shows the trial total again when a column is no longer added, and makes a ce
   await upload()
   const trial = within(await screen.findByRole('region', { name: reportsTexts.vi.totals.trial }))
   expect(trial.getByText('30').previousSibling?.textContent).toBe('10 và 20')
-  await userEvent.click(screen.getByRole('button', { name: reportsTexts.vi.totals.dontAdd }))
+  await userEvent.selectOptions(screen.getByRole('combobox', { name: reportsTexts.vi.reports.tie.type }), 'rate')
   await trial.findByText('xem từng xã')
   await userEvent.click(screen.getByRole('button', { name: 'C4' }))
   await userEvent.click(screen.getByRole('button', { name: 'Cho điền ô C4' }))

@@ -62,3 +62,7 @@ export const changedTie = (tie: Tie, change: Change) =>
   Object.fromEntries(
     Object.entries({ ...tie, ...change }).filter(([, value]) => value !== undefined && value !== '' && value !== false),
   ) as Tie
+
+/** Choosing a type doesn't adopt what is only proposed to be counted. */
+export const withType = (tie: Tie, type: Change['type']) =>
+  changedTie(tie.confirmed || tie.edited ? tie : { line: tie.line }, { type })

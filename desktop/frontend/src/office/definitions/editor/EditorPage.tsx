@@ -67,10 +67,10 @@ function Session({ catalog, start, draftKey }: { catalog: Catalog; start: Work; 
     worthKeeping: isUnsaved,
   })
   const set = (change: Partial<Work>) => setWork((last) => ({ ...last, ...change }))
-  const file = useFile((definition, revision) => {
+  const file = useFile((definition, revision, guessed) => {
     // A list replaces the fields of this register, but a YAML file with an id is that register.
     const own = definition.id === '' ? { definition: { ...definition, id: work.definition?.id ?? '' } } : undefined
-    set({ ...(own ?? { definition, revision: revision ?? '' }), unsaved: true })
+    set({ ...(own ?? { definition, revision: revision ?? '' }), guessed, unsaved: true })
   })
   const detail = useDetail(catalog, work.definition?.id).data ?? null
   if (!draft.ready) return <Reading />
@@ -177,6 +177,8 @@ function Editor({ catalog, detail, start, work, definition, set, kept, file, tak
   const change = (changed: Definition) => set({ definition: changed, unsaved: true })
   const editing = { definition, sent: detail?.sent ?? null, change, verdict, dropped: file.dropped }
   const builtIn = catalog.built_in.find(({ id }) => id === definition.id)
+  // The province's draft doesn't keep this question, so it is answered before saving too.
+  const guessed = (work.guessed ?? []).filter((id) => definition.fields.some((field) => field.id === id))
   const acceptance = useAcceptance(file.dropped?.list.content, verdict.layout)
   const chooseSheets = (sheets: SheetChoice[], otherColumns: boolean) => {
     if (file.dropped === null) return
@@ -202,6 +204,7 @@ function Editor({ catalog, detail, start, work, definition, set, kept, file, tak
   const discard = () => {
     file.forget()
     store.reset()
+    set({ guessed: undefined })
     set(detail === null ? start : { definition: detail.draft, revision: detail.revision, unsaved: false })
     setAsking(undefined)
   }
@@ -217,7 +220,11 @@ function Editor({ catalog, detail, start, work, definition, set, kept, file, tak
           {t(file.dropped === null ? 'editor.chooseFile' : 'editor.otherFile')}
         </ChooseFile>
       )}
-      <Button variant="default" disabled={!work.unsaved} onClick={() => store.isPending || store.mutate(null)}>
+      <Button
+        variant="default"
+        disabled={!work.unsaved || guessed.length > 0}
+        onClick={() => store.isPending || store.mutate(null)}
+      >
         {t('editor.save')}
       </Button>
       <Menu>
@@ -268,14 +275,20 @@ function Editor({ catalog, detail, start, work, definition, set, kept, file, tak
         choose={chooseSheets}
         acceptance={acceptance}
       />
+      {guessed.length > 0 && <Note tone="wait">{t('editor.emptyColumns', { n: guessed.length })}</Note>}
       <div key={file.dropped?.read} className={css.cards}>
-        <FieldsCard {...editing} builtIn={builtIn} />
+        <FieldsCard
+          {...editing}
+          builtIn={builtIn}
+          guessed={guessed}
+          confirm={(id) => set({ guessed: guessed.filter((other) => other !== id) })}
+        />
         <Preview {...editing} />
         {builtIn?.countable === false ? <span /> : <CountsCard {...editing} />}
         <SendCard
           deliveries={detail?.communes}
           waves={catalog.waves}
-          problems={verdict.problems.length + (acceptance.waits ? 1 : 0)}
+          problems={verdict.problems.length + guessed.length + (acceptance.waits ? 1 : 0)}
           busy={store.isPending}
           send={store.mutate}
         />

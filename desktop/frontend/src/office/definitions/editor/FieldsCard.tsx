@@ -21,9 +21,9 @@ const typeGroups = {
   work: ['hamlet', 'officer', 'status', 'deadline'],
 } as const satisfies Record<string, FieldType[]>
 
-type Props = Editing & { builtIn: BuiltInRegister | undefined }
+type Props = Editing & { builtIn: BuiltInRegister | undefined; guessed: number[]; confirm: (id: number) => void }
 
-export function FieldsCard({ builtIn, ...editing }: Props) {
+export function FieldsCard({ builtIn, guessed, confirm, ...editing }: Props) {
   const { t } = useWords(editorTexts)
   const { definition, sent, change, verdict, dropped } = editing
   const [opened, setOpened] = useState<number>()
@@ -76,7 +76,22 @@ export function FieldsCard({ builtIn, ...editing }: Props) {
       id: 'source',
       header: t(dropped === null ? 'editor.details' : 'editor.inFile'),
       width: '25%',
-      cell: (field) => <Summary {...editing} field={field} open={() => setOpened(field.id)} />,
+      cell: (field) =>
+        guessed.includes(field.id) ? (
+          <button
+            type="button"
+            className={css.doubt}
+            aria-label={named(field, t('editor.keepType'))}
+            onClick={({ currentTarget }) => {
+              currentTarget.closest('tr')?.querySelector('select')?.focus()
+              confirm(field.id)
+            }}
+          >
+            {t('editor.emptyColumn')} <b>{t('editor.keepType')}</b>
+          </button>
+        ) : (
+          <Summary {...editing} field={field} open={() => setOpened(field.id)} />
+        ),
     },
     {
       id: 'type',
@@ -92,6 +107,7 @@ export function FieldsCard({ builtIn, ...editing }: Props) {
           onChange={(event) => {
             const found = dropped?.proposal.sources.find((source) => source.field === field.id)?.choices
             change(retype(definition, field, event.currentTarget.value as FieldType, found))
+            confirm(field.id)
           }}
         />
       ),

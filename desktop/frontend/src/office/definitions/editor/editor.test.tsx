@@ -69,6 +69,26 @@ it('shows a refusal at its field, and keeps nothing of the dropped rows', async 
   )
 })
 
+it('neither saves nor sends until each empty column has a confirmed type', async () => {
+  const fields = ['Tên', 'Giá', 'Ghi chú'].map((label, i): DefinedField => ({ id: i + 1, label, type: 'text' }))
+  const sources = ['Bàn', '', ''].map((sample, i) => ({ field: i + 1, sample }))
+  const read = { sources, rows: 1, skipped: 0, dropped: [], sheet: '', sheets: [] }
+  const api = fakeApi({
+    ...fakeDrafts().calls,
+    definitions: () => Promise.resolve({ registers: [], built_in: [], waves: false }),
+    proposeDefinition: () => Promise.resolve({ ...read, definition: { ...houses, fields, counts: [] } }),
+    checkDefinition: (definition) => Promise.resolve({ definition, problems: [], preview: null }),
+  })
+  const { container } = await draw(<EditorPage />, { api })
+  await screen.findByRole('button', { name: 'Chọn tệp' })
+  await userEvent.upload(container.querySelector('input[type=file]') as HTMLElement, new File(['a,b'], 'a.csv'))
+  const blocked = () => ['Lưu nháp', 'Gửi cả tỉnh'].map((text) => screen.getByText(text).closest('button')?.disabled)
+  await userEvent.selectOptions(await screen.findByRole('combobox', { name: /^Giá:/ }), 'money')
+  expect(blocked()).toEqual([true, true])
+  await userEvent.click(screen.getByRole('button', { name: 'Ghi chú: Giữ kiểu này' }))
+  expect(blocked()).toEqual([false, false])
+})
+
 it('asks before it sends to the first communes, since that is for good', async () => {
   const send = vi.fn()
   const joined = [{ code: '00721', name: 'Xã Đồng Văn' }] as Awaited<ReturnType<FakeApi['joinedCommunes']>>

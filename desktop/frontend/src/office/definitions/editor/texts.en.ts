@@ -31,6 +31,10 @@ export default {
     skippedRows_other: '{{count}} totals or subheadings skipped',
     leftOut: 'These parts of the file were left out',
     rename: 'Rename',
+    emptyColumns:
+      'Empty columns with a guessed type: {{n}}. Choose or confirm each before saving. Once sent, a type can’t change.',
+    emptyColumn: 'Empty column.',
+    keepType: 'Keep this type',
     save: 'Save the draft',
     more: 'More',
     writeYaml: 'Write out as YAML',

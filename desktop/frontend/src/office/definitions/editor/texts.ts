@@ -27,6 +27,10 @@ export const editorTexts = defineTexts({
     skippedRows_other: 'bỏ {{count}} dòng tổng, đề mục hoặc chữ ký',
     leftOut: 'Những phần này của tệp không được lấy',
     rename: 'Đổi tên',
+    emptyColumns:
+      'Còn {{n}} cột trống mà máy chỉ đoán kiểu. Hãy chọn hoặc xác nhận kiểu trước khi lưu, vì gửi rồi thì không đổi được.',
+    emptyColumn: 'Cột trống.',
+    keepType: 'Giữ kiểu này',
     save: 'Lưu nháp',
     more: 'Khác',
     writeYaml: 'Xuất YAML',

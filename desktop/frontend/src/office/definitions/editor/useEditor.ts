@@ -18,6 +18,8 @@ export type Work = {
   /** Of the province's draft that this one was made from; "" if there is none. */
   revision: string
   unsaved: boolean
+  /** The fields from empty columns whose type she hasn't confirmed yet. */
+  guessed?: number[] | undefined
 }
 
 /** The dropped list stays in the browser's memory. `read` tells one reading of it from the next. */
@@ -27,7 +29,7 @@ const maxBytes = 4 << 20
 const pauseMs = 400
 
 /** Reads a list or a YAML file, and hands its definition to `take`. */
-export function useFile(take: (definition: Definition, revision?: string) => void) {
+export function useFile(take: (definition: Definition, revision?: string, guessed?: number[]) => void) {
   const api = useApi(editorCalls)
   const { t } = useWords(editorTexts)
   const [dropped, setDropped] = useState<Dropped | null>(null)
@@ -49,7 +51,8 @@ export function useFile(take: (definition: Definition, revision?: string) => voi
       if (latest.current !== list) return // She has chosen again meanwhile.
       setDropped((last) => ({ list: { ...list, sheet: proposal.sheet }, proposal, read: (last?.read ?? 0) + 1 }))
       setLeftOut([])
-      take(proposal.definition)
+      const empty = proposal.sources.filter(({ sample }) => sample === '').map(({ field }) => field)
+      take(proposal.definition, undefined, empty.length > 0 ? empty : undefined)
     },
   })
   /** Chooses other rows for the trial, and keeps the fields that she has edited. */
