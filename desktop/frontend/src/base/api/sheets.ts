@@ -4,6 +4,7 @@ import { at, type Answer, type Http, type Run, type Schemas } from './calls'
 import { Problem, problemFrom } from './problem'
 import type { Search } from './types'
 export type Written = Schemas['Written']
+export type Printout = Schemas['Printout']
 export type Table = Pick<Schemas['ShownTable'], 'columns'> & { rows: (string | number | null)[][] }
 export type Format = Schemas['ShownTable']['format']
 
@@ -44,6 +45,8 @@ export const follow = async <Result>(run: Run, call: Promise<Answer>, { onProgre
 
 export function sheetCalls(client: Http, run: Run) {
   return {
+    printedList: (c: string, body: Omit<Schemas['PrintRequest'], 'search'> & { search?: Search }) =>
+      run<Printout>(client.POST('/api/v0/collections/{c}/printed', { ...at({ c }), body })),
     exportList: (
       c: string,
       body: { search: Search; columns: string[]; format: Format; english: boolean; restricted: boolean },

@@ -12,7 +12,7 @@ import { isNarrowed, tabOf, toSearch, type ListState } from '../../base/schema/s
 import { ExportMenu, type Offer } from '../../base/ui/ExportMenu'
 import { hasWordFiles } from '../../office/templates/queries'
 import { WordDialog } from '../../office/templates/WordDialog'
-import { usePrintRegister } from './Register'
+import { bookSearch, usePrintRegister } from './Register'
 import { templatesFirstTexts } from '../../office/templates/texts.first'
 import { listTexts } from './texts'
 
@@ -35,7 +35,13 @@ export function ListMenu({ schema, collection, state }: CollectionProps & { stat
     make: (format, watch, restricted) =>
       api.exportList(
         collection.id,
-        { search: toSearch(collection, state), columns, format, english: language === 'en', restricted },
+        {
+          search: (columns === printed ? bookSearch : toSearch)(collection, state),
+          columns,
+          format,
+          english: language === 'en',
+          restricted,
+        },
         watch,
       ),
   })

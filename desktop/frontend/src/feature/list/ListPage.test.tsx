@@ -5,7 +5,7 @@ import type { Page, Rec, Search } from '../../base/api/types'
 import { boat, boats, nodeState, schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { ListPage } from './ListPage'
-import { Register } from './Register'
+import { RegisterView } from './Register'
 import type { FakeApi } from '../../testkit/calls'
 
 const page = <ListPage schema={schema} collection={boats} />
@@ -244,21 +244,12 @@ describe('a list', () => {
   })
 })
 
-it('masks secret records in the printed register', async () => {
-  const printed = {
-    title: boats.label,
-    columns: ['So', 'Ten', 'GhiChu'].map((field) => ({ field, label: boats.label })),
-  }
-  const records = [false, true].map((secret) =>
-    boat({ So: '7', Ten: 'Sao Mai', GhiChu: 'Chở gỗ' }, { id: String(secret), secret }),
-  )
-  await draw(<Register schema={schema} collection={{ ...boats, printed }} records={records} />)
-  expect(screen.getAllByRole('cell').map((cell) => cell.textContent)).toEqual([
-    '7',
-    'Sao Mai',
-    'Chở gỗ',
-    '7',
-    'Hạn chế người xem',
-    '•••',
-  ])
+it('shows the node’s cells in the printed view, and counts the drafts that it leaves out', async () => {
+  const columns = ['', 'So', 'Ten'].map((field) => ({ field, heading: field || 'Hộ' }))
+  const rows = [{ id: 'b1', volume: '', cells: ['Lò Văn Thử', '7', '•••'] }]
+  const printedList = () => Promise.resolve({ title: 'Sổ', columns, rows, drafts: 2, totals: [], as_of_ms: 0 })
+  await draw(<RegisterView collection={boats} search={{}} skipped={0} />, { api: fakeApi({ printedList }) })
+  await screen.findByRole('link', { name: '7' })
+  expect(screen.getAllByRole('cell').map((cell) => cell.textContent)).toEqual(rows[0]?.cells)
+  expect(screen.getByText('Không gồm 2 văn bản chưa có số')).toBeDefined()
 })

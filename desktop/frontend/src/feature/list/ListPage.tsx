@@ -34,7 +34,7 @@ import { ListMenu } from './ListMenu'
 import { useListMemory, useListState } from './memory'
 import { Pager } from './Pager'
 import { RecordTable } from './RecordTable'
-import { Register } from './Register'
+import { RegisterView } from './Register'
 import { SelectionBar } from '../../office/batch/SelectionBar'
 import { BookButton } from '../../office/books/BookLock'
 import { listTexts } from './texts'
@@ -78,7 +78,7 @@ export function ListPage({ schema, collection }: CollectionProps) {
       return (
         <>
           <div className={css.sheet}>
-            <Register {...pack} records={page.items} skipped={state.cursors.length * pageSize} />
+            <RegisterView collection={collection} search={search} skipped={state.cursors.length * pageSize} />
           </div>
           {footer}
         </>

@@ -1,91 +1,47 @@
-// A register in the columns that the office prints.
-import { useMutation } from '@tanstack/react-query'
-import type { Api } from '../../base/api/client'
+// A register in the columns that the office prints. The node makes its rows and cells.
+import { keepPreviousData, useMutation, useQuery } from '@tanstack/react-query'
+import { readsRegisters } from '../../base/api/changes'
 import { useApi } from '../../base/api/queries'
-import type { Collection, CollectionProps, Field, Page, Rec, Search } from '../../base/api/types'
+import type { Printout } from '../../base/api/sheets'
+import type { Collection, CollectionProps, Search } from '../../base/api/types'
 import { Link, paths } from '../../base/ui/router'
-import { valueOrYear, valueText } from '../fields/FieldValue'
-import { showDecimal } from '../../base/format/number'
-import { showDay, showMoment } from '../../base/format/time'
+import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
+import { procedureText } from '../../base/i18n/procedures'
 import { findField } from '../../base/schema/fields'
-import { unitOf } from '../../base/schema/numbers'
 import { isNarrowed, tabOf, toSearch, type ListState } from '../../base/schema/search'
-import { gather } from '../../office/exports/gather'
+import { Loaded } from '../../base/ui/Page'
 import { PrintOnce, Sheet } from '../../base/ui/Paper'
 import { ProblemNote } from '../../base/ui/ProblemNote'
-import { fieldsTexts } from '../fields/texts'
 import { todayTexts } from '../../office/reception/today/texts'
 import { listTexts } from './texts'
 
-/** An old PC's browser lays out no more in reasonable time. */
-export const mostRows = 3000
-
-export function Register({
-  schema,
-  collection,
-  records,
-  below = '',
-  skipped = 0,
-  restricted = false,
-}: CollectionProps & { records: Rec[]; below?: string; skipped?: number; restricted?: boolean }) {
-  const { t, label, language } = useWords(fieldsTexts, listTexts)
-  const columns = (collection.printed?.columns ?? []).flatMap((column) => {
-    const field = findField(collection, column.field)
-    return field === undefined && column.field !== '' ? [] : [{ ...column, field }]
-  })
-  const linked = columns.findIndex(({ field }) => field !== undefined)
-  const hasCommunes = records.some(({ commune }) => commune !== undefined)
-  // Anyone may pick up a sheet, so a secret record keeps only its number, dates and status, unless it was asked for.
-  const hides = ({ secret, locked }: Rec) => secret === true && (!restricted || locked === true)
-  const text = (record: Rec, field: Field) => {
-    const dated = field.type === 'datetime' || (field.type === 'date' && collection.consecutive !== undefined)
-    const harmless = [collection.code, collection.consecutive, collection.status].includes(field.name) || dated
-    if (hides(record) && !harmless) return field.name === collection.title ? t('links.secret') : '•••'
-    const value = valueOrYear(record, field)
-    return field.type === 'datetime' && typeof value === 'string'
-      ? showDay(Date.parse(value))
-      : typeof value === 'number' && unitOf(field) !== '' // the heading has the unit
-        ? showDecimal(value, language)
-        : valueText(schema, field, value, language, t)
-  }
-  const cell = (record: Rec, field: Field, after: string | undefined) => {
-    const first = hides(record) ? undefined : findField(collection, after ?? '')
-    const both = [first && text(record, first), text(record, field)].filter(Boolean)
-    // A book says of a withdrawn document that it is, since its number stays.
-    const withdrawn = field.name === collection.title && record.values[collection.status ?? ''] === 'withdrawn'
-    const said = both.length === 0 ? null : both.join(field.type === 'list' ? '; ' : ': ')
-    return withdrawn && collection.frozen !== undefined ? `${said ?? ''} (${t('outgoing.withdrawnMark')})` : said
-  }
+function Register({ collection, printout, below }: { collection: Collection; printout: Printout; below: string }) {
+  const fields = printout.columns.map(({ field }) => findField(collection, field))
+  const linked = fields.findIndex((field) => field !== undefined)
   return (
-    <Sheet title={label(collection.printed?.title ?? collection.label)} below={below}>
+    <Sheet title={printout.title} below={below}>
       <table>
         <thead>
           <tr>
-            {hasCommunes && <th>{t('list.commune')}</th>}
-            {columns.map((column, i) => (
-              <th key={i}>{label(column.label)}</th>
+            {printout.columns.map(({ heading }, i) => (
+              <th key={i}>{heading}</th>
             ))}
           </tr>
         </thead>
         <tbody>
-          {records.map((record, row) => (
-            <tr key={record.id}>
-              {hasCommunes && <td>{record.commune}</td>}
-              {columns.map(({ field, serial, after, text: fixed }, i) => (
-                <td key={i} data-type={field?.name === collection.code ? 'number' : field?.type}>
-                  {field === undefined ? (
-                    serial === true ? (
-                      skipped + row + 1
-                    ) : (
-                      fixed
-                    )
-                  ) : i !== linked ? (
-                    cell(record, field, after)
-                  ) : (
-                    <Link to={paths.record(collection.id, record.id)} data-row={record.id}>
-                      {cell(record, field, after) ?? '–'}
+          {printout.rows.map(({ id, cells }) => (
+            <tr key={id}>
+              {cells.map((text, i) => (
+                <td key={i} data-type={fields[i]?.name === collection.code ? 'number' : fields[i]?.type}>
+                  {i === linked ? (
+                    <Link to={paths.record(collection.id, id)} data-row={id}>
+                      {text || '–'}
                     </Link>
+                  ) : fields[i]?.label_of ? (
+                    procedureText(text)
+                  ) : (
+                    text
                   )}
                 </td>
               ))}
@@ -97,65 +53,59 @@ export function Register({
   )
 }
 
-/** All pages of a search as one; null if they are too many. */
-export async function readAll(api: Api, collection: string, search: Search): Promise<Page | null> {
-  const first = await api.search(collection, search)
-  if (first.total > mostRows) return null
-  const { items } = await gather(async (cursor?: string) =>
-    cursor === undefined ? first : api.search(collection, { ...search, cursor }),
-  )
-  return { ...first, items }
-}
+type ViewProps = { collection: Collection; search: Search; skipped: number }
 
-/** The book of outgoing documents has no drafts, and follows the days of issue and the numbers. */
-function asIssued({ consecutive = '' }: Collection, records: Rec[]): Rec[] {
-  const key = ({ values }: Rec) => [values.NgayBanHanh, values[consecutive]].join(' ')
-  const issued = records.filter(({ values }) => values[consecutive] !== null)
-  return issued.toSorted((a, b) => key(a).localeCompare(key(b), 'vi', { numeric: true }))
-}
-
-/**
- * Prints every row that the list's conditions find, oldest first as a book has them. `scope` says on the sheet what
- * those conditions are. `printing` has to be drawn.
- */
-export function usePrintRegister({ schema, collection }: CollectionProps, state: ListState, scope?: string) {
-  const { t } = useWords(listTexts, todayTexts)
+/** One page of a list, as it would be printed. */
+export function RegisterView({ collection, search, skipped }: ViewProps) {
+  const { t, language } = useWords(listTexts)
   const api = useApi()
-  const sort = { field: (state.sort ?? collection.sort).field, desc: false }
-  const search = { ...toSearch(collection, { ...state, cursors: [], sort }), limit: 200 }
+  const request = { search, skipped, english: language === 'en' }
+  const query = useQuery({
+    queryKey: ['records', collection.id, 'printed', request],
+    queryFn: () => api.printedList(collection.id, request),
+    ...readsRegisters(({ id }) => id === collection.id),
+    placeholderData: keepPreviousData,
+  })
+  return (
+    <Loaded query={query}>
+      {(printout) => (
+        <Register
+          collection={collection}
+          printout={printout}
+          below={printout.drafts ? t('outgoing.notInBook', { n: printout.drafts }) : ''}
+        />
+      )}
+    </Loaded>
+  )
+}
+
+/** Every row that the list's conditions find, oldest first as a book has them. */
+export const bookSearch = (collection: Collection, state: ListState) =>
+  toSearch(collection, { ...state, cursors: [], sort: { field: (state.sort ?? collection.sort).field, desc: false } })
+
+/** Prints a whole list. `scope` says on the sheet what its conditions are. `printing` has to be drawn. */
+export function usePrintRegister({ collection }: CollectionProps, state: ListState, scope?: string) {
+  const { t, language } = useWords(listTexts, todayTexts)
+  const api = useApi()
+  const request = { search: bookSearch(collection, state), whole: true, english: language === 'en' }
   const { data, error, isPending, mutate, reset } = useMutation({
-    mutationFn: async (restricted: boolean) => {
-      const page = await readAll(api, collection.id, search)
-      if (page === null) return null
-      return {
-        ...page,
-        restricted,
-        items: collection.frozen === undefined ? page.items : asIssued(collection, page.items),
-      }
-    },
+    mutationFn: (restricted: boolean) => api.printedList(collection.id, { ...request, restricted }),
   })
   // A sheet with only a part of the register says so.
   const tab = tabOf(collection, state)
   const part = [tab !== 'all' && t(`list.tab.${tab}`), scope ?? (isNarrowed(state) && t('list.filtered'))]
   const below = data && [
     ...part.filter(Boolean),
-    t('list.total', { total: data.items.length }),
+    t('list.total', { total: data.rows.length }),
     t('remind.asOf', { at: showMoment(data.as_of_ms) }),
   ]
   const printing = (
     <>
       {isPending && <span role="status">{t('app.reading')}</span>}
-      {data === null && <span role="alert">{t('views.tooLong', { most: mostRows })}</span>}
       {error !== null && <ProblemNote error={error} />}
       {data && (
         <PrintOnce onPrinted={reset}>
-          <Register
-            schema={schema}
-            collection={collection}
-            records={data.items}
-            restricted={data.restricted}
-            below={below?.join(' · ') ?? ''}
-          />
+          <Register collection={collection} printout={data} below={below?.join(' · ') ?? ''} />
         </PrintOnce>
       )}
     </>

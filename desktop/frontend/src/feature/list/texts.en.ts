@@ -82,6 +82,6 @@ export default {
     retiredNote:
       'The province has retired this register. It can be read, corrected and exported, but takes nothing new.',
   },
-  outgoing: { withdrawnMark: 'withdrawn' },
+  outgoing: { notInBook: 'Left out because they have no number yet: {{n}}' },
   reception: { searchAll: 'A filter is on. Look for “{{text}}” everywhere' },
 } satisfies typeof listTexts.vi

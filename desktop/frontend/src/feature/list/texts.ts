@@ -75,6 +75,6 @@ export const listTexts = defineTexts({
   links: { column: 'Tiến độ', secret: 'Hạn chế người xem' },
   batch: { select: 'Chọn {{name}}', selectPage: 'Chọn mọi dòng ở trang này', onlySelected: 'Chỉ {{n}} dòng đã chọn' },
   definitions: { retiredNote: 'Tỉnh đã cho sổ này ngừng dùng. Vẫn xem, sửa và xuất được, nhưng không thêm mục mới.' },
-  outgoing: { withdrawnMark: 'đã thu hồi' },
+  outgoing: { notInBook: 'Không gồm {{n}} văn bản chưa có số' },
   reception: { searchAll: 'Bộ lọc đang bật. Tìm “{{text}}” trong tất cả' },
 })

@@ -114,7 +114,7 @@ function Book({ register, year }: { register: string; year: number }) {
                 header,
                 value: ({ cells }: { cells: string[] }) => cells[i] ?? '',
               }))}
-              rowKey={({ id }) => id}
+              rowKey={({ id, cells }) => [id, ...cells].join()}
               href={({ id }) => paths.record(register, id)}
               empty={t('books.none')}
             />

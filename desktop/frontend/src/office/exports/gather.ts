@@ -1,3 +1,5 @@
+import type { Api } from '../../base/api/client'
+import type { Search } from '../../base/api/types'
 /** The most rows of a list that passes through the page. Registers are exported by the node, and may be longer. */
 export const maxRows = 10_000
 
@@ -18,4 +20,17 @@ export async function gather<Item, Place>(
     items.push(...page.items)
   }
   return { items, cut: isPlace(page.next) }
+}
+
+/** An old PC's browser lays out no more in reasonable time. */
+export const mostPrinted = 3000
+
+/** All pages of a search as one; null if they are too many to print. */
+export async function readAll(api: Api, collection: string, search: Search) {
+  const first = await api.search(collection, search)
+  if (first.total > mostPrinted) return null
+  const { items } = await gather(async (cursor?: string) =>
+    cursor === undefined ? first : api.search(collection, { ...search, cursor }),
+  )
+  return { ...first, items }
 }

@@ -44,7 +44,20 @@ it.each([
 
 it('a register is printed and exported with restricted content only when the officer has just asked', async () => {
   vi.spyOn(window, 'print').mockReturnValue()
-  const api = fakeApi({ search: found, exportList: vi.fn(made) })
+  const api = fakeApi({
+    search: found,
+    exportList: vi.fn(made),
+    printedList: (_, { restricted }) => {
+      const rows = ['Sao Mai', restricted ? 'Lê Kín' : '•••'].map((id) => ({ id, volume: '', cells: [id] }))
+      return Promise.resolve({
+        title: 'Sổ',
+        columns: [{ field: 'Ten', heading: 'Tên' }],
+        rows,
+        totals: [],
+        as_of_ms: 0,
+      })
+    },
+  })
   await draw(<ListPage schema={schema} collection={collection} />, { api })
   const paper = () => document.querySelector('[data-paper]')?.textContent ?? ''
   for (const asks of turns) {

@@ -5,7 +5,7 @@ import type { CollectionProps, Rec } from '../../base/api/types'
 import { textOf } from '../dossier/dossier'
 import { valueText } from '../../feature/fields/FieldValue'
 import { useWords } from '../../base/i18n'
-import { mostRows, readAll } from '../../feature/list/Register'
+import { mostPrinted, readAll } from '../exports/gather'
 import { findField } from '../../base/schema/fields'
 import { isNarrowed, toSearch, type ListState } from '../../base/schema/search'
 import { ProblemNote } from '../../base/ui/ProblemNote'
@@ -46,7 +46,7 @@ export function useListSheets({ schema, collection }: CollectionProps, state: Li
     <>
       {read.isPending && <span role="status">{t('app.reading')}</span>}
       {read.isError && <ProblemNote error={read.error} />}
-      {read.data?.page === null && <span role="alert">{t('views.tooLong', { most: mostRows })}</span>}
+      {read.data?.page === null && <span role="alert">{t('views.tooLong', { most: mostPrinted })}</span>}
       {read.data?.page && (
         <PrintedSheets
           schema={schema}

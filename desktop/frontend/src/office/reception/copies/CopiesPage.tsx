@@ -3,6 +3,7 @@ import { Button, Menu } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi, useReadOnly } from '../../../base/api/queries'
+import type { Printout } from '../../../base/api/sheets'
 import type { CollectionProps, Rec } from '../../../base/api/types'
 import { useNotice } from '../../../base/ui/notices'
 import { navigate, paths } from '../../../base/ui/router'
@@ -19,7 +20,7 @@ import { ProblemNote } from '../../../base/ui/ProblemNote'
 import css from './copies.module.css'
 import { holdsCopies, readNumber, type CopiesFields } from './count'
 import { CountDialog } from './CountDialog'
-import { monthOf, readSpan, useDay, type Span } from './day'
+import { monthOf, useDay, type Span } from './day'
 import { DayTable } from './DayTable'
 import { NewAttestation } from './NewAttestation'
 import { NewCopy } from './NewCopy'
@@ -60,7 +61,7 @@ function DayPage({ schema, collection, fields, openWhole }: Props & { openWhole:
   const readOnly = useReadOnly(collection)
   const [last, setLast] = useState<Rec | null>(null)
   const [signing, setSigning] = useState(false)
-  const print = usePrint(collection, fields)
+  const print = usePrint(collection)
   const waiting = (rows.data ?? []).filter(({ values }) => values[fields.signer] === null)
   const saved = (record: Rec) => {
     setLast(record)
@@ -132,7 +133,6 @@ function DayPage({ schema, collection, fields, openWhole }: Props & { openWhole:
       )}
       {print.pages !== null && (
         <PrintedRegister
-          schema={schema}
           collection={collection}
           fields={fields}
           {...print.pages}
@@ -200,18 +200,20 @@ function PrintMenu({ day, print }: { day: string; print: (span: Span) => void })
   )
 }
 
-function usePrint(collection: Props['collection'], fields: CopiesFields) {
+function usePrint(collection: Props['collection']) {
   const api = useApi()
-  const [pages, setPages] = useState<{ span: Span; rows: Rec[] } | null>(null)
+  const [pages, setPages] = useState<{ span: Span; printout: Printout } | null>(null)
   const [error, setError] = useState<unknown>(null)
   const { t } = useWords(copiesTexts)
   const notice = useNotice()
   const ask = (span: Span) => {
     setError(null)
-    readSpan(api, collection, fields, span).then(
-      (rows) => (rows.length === 0 ? notice(t('copies.none')) : setPages({ span, rows })),
-      setError,
-    )
+    api
+      .printedList(collection.id, span)
+      .then(
+        (printout) => (printout.rows.length === 0 ? notice(t('copies.none')) : setPages({ span, printout })),
+        setError,
+      )
   }
   return { ask, pages, error, done: () => setPages(null) }
 }

@@ -210,3 +210,20 @@ it('says once who has signed what came back, and adds the fees up by officer', a
   await userEvent.type(within(dialog).getByLabelText('Họ tên, chức danh'), '{Enter}')
   expect(change.mock.calls).toEqual([['copies', 'c2', { version: 'v1', values: { Ky: 'Hoàng Văn Thắng, Chủ tịch' } }]])
 })
+
+it('prints a day that has only a refund, with the node’s total above the signatures', async () => {
+  vi.spyOn(window, 'print').mockReturnValue()
+  const volume = '1/2026'
+  const printout = {
+    title: 'Sổ',
+    columns: [{ field: 'Phi', heading: 'Phí' }],
+    rows: [{ id: 'a', volume, cells: ['-10.000'] }],
+    totals: [{ volume, entries: 0, copies: 0, paid: -10000, officers: [{ officer: 'Lan', paid: -10000 }] }],
+    as_of_ms: 0,
+  }
+  await open({ printedList: () => Promise.resolve(printout) })
+  await userEvent.click(await screen.findByRole('button', { name: /^In/ }))
+  await userEvent.click((await screen.findAllByRole('menuitem'))[0] as HTMLElement)
+  const paper = (await screen.findByText('Lan hoàn 10.000 đồng.')).closest('section')
+  expect(paper?.textContent).toMatch(/Quyển số 1\/2026.*-10\.000Cộng: 0 số chứng thực, 0 bản sao, -10\.000 đồng/)
+})

@@ -20,7 +20,7 @@ export function monthOf(day: string): Span {
 const edge = (day: string, passedMs: number) => new Date(Date.parse(`${day}T00:00:00+07:00`) + passedMs).toISOString()
 
 /** Newest first. */
-export async function readSpan(
+async function readSpan(
   api: Api,
   collection: Collection,
   fields: CopiesFields,
