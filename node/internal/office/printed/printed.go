@@ -1,4 +1,4 @@
-// Package printed decides which rows a register has on the screen, on paper and in a workbook, and what their cells say.
+// Package printed makes a register's rows and cells for the screen, for paper and for workbooks.
 //
 // A [Layout] works in two steps. [Layout.Values] applies a book's rules to a record: what is hidden, joined or paid.
 // [Layout.Cell] then turns one value into a cell. An export of plain data takes only the second step.
