@@ -19,7 +19,7 @@ func (s *rules) ratioGroups() (groups [][]*Input) {
 		read, rows := map[Ref]bool{}, map[Ref][]*Input{}
 		c.addCellsRead(r, read)
 		for cell := range read {
-			if in := s.described[cell]; s.read[cell] && in.Kind == Number && !in.Hidden {
+			if in := s.described[cell]; s.read[cell] && (in.Kind == Number || in.Kind == Rate) && !in.Hidden {
 				cell.Col = 0
 				rows[cell] = append(rows[cell], in)
 			}

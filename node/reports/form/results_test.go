@@ -69,7 +69,7 @@ func TestMoneyIsNotComparedWithHouseholds(t *testing.T) {
 func TestAFormulaIsAddedUpOrRecomputedOrExplained(t *testing.T) {
 	for formula, want := range map[string]string{
 		"B2*C2": "46", "B2*D2/1000": "0,22", "E2-B2": "92", `IF(B2>2,1,0)`: "1", `COUNTIF(F2:F2,"Có")`: "1",
-		`IF(F2="Có",B2,0)`: "2", "SUMPRODUCT(B2:B2,D2:D2)": "220", "(B2>0)+(C2>0)": "4", "E2*2": "100",
+		`IF(F2="Có",B2,0)`: "2", "SUMPRODUCT(B2:B2,D2:D2)": "220", "(B2>0)+(C2>0)": "4", "E2*2": "100 (in sẵn)",
 		`IFERROR(ROUND(B2/C2*100,1),"")`: "72,7", "(C2-B2)/B2": "0,375", `IF(B2=2,"",B2*C2)`: "36",
 		"B2/E2*100": "", "B2/E2{0%}": "", "D2*2": "", "B2/D2": "", "1/B2": "", "MAX(B2:C2)": "", "B2+B2/C2": "",
 		`IF(B2>C2,"Đạt","Chưa")`: "", "B2>C2": "", "SQRT(B2)": "", "SUM(B:B)": "", "B2*C2/C2": "",
