@@ -28,7 +28,7 @@ export const editorTexts = defineTexts({
     leftOut: 'Những phần này của tệp không được lấy',
     rename: 'Đổi tên',
     emptyColumns:
-      'Còn {{n}} cột trống mà máy chỉ đoán kiểu. Hãy chọn hoặc xác nhận kiểu trước khi lưu, vì gửi rồi thì không đổi được.',
+      'Còn {{n}} cột trống mà máy chỉ đoán kiểu. Hãy xác nhận kiểu trước khi lưu, vì gửi rồi thì không đổi được.',
     emptyColumn: 'Cột trống.',
     keepType: 'Giữ kiểu này',
     save: 'Lưu nháp',
