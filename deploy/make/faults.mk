@@ -6,7 +6,7 @@ SEEDS ?= 100
 CUTS ?= 10000
 
 .PHONY: fuzz sim year pairs kill9 powercut update-cuts bitflips cuts submissions lapsed machines crdt-million crdt-explore
-.PHONY: forks planted mutate read-documents compare-signatures
+.PHONY: audit forks planted mutate read-documents compare-signatures
 
 FUZZTIME ?= 30s
 fuzz: ## fuzz each decoder for FUZZTIME (30s), or those in the folder FUZZIN
@@ -30,6 +30,11 @@ forks: $(LATEST) ## put disk images back, and check links, cash and births on ev
 pairs: ## run all pairs of actions apart on two machines, and some triples from SEED; ONLY names subjects or one trial
 	@$(WORKSHOP)/in-memory.sh go test -tags integration -count=1 -vet=off -timeout 0 -run '^TestPairs$$' -v ./node/daemon \
 	  -pairs.seed $(SEED) -pairs.share 1 -pairs.triples 0.1 -pairs.only '$(ONLY)'
+
+audit: SEEDS = 10
+audit: ## compare every page and paper with three months of work, in SEEDS (10) offices from SEED
+	@$(WORKSHOP)/in-memory.sh go test -tags integration -count=1 -vet=off -timeout 0 -v ./node/internal/testkit/audit \
+	  -audit.seed $(SEED) -audit.seeds $(SEEDS)
 
 kill9: ## kill province, box and laptop at random N times (100), from SEED
 	@go test -tags integration -count=1 -timeout 0 -run '^TestKill9$$' -v ./node/systemtest -kills $(N) -seed $(SEED)

@@ -1,0 +1,167 @@
+//go:build integration
+
+package audit
+
+import (
+	"slices"
+	"time"
+)
+
+// This file is the model. It imports nothing of the program.
+
+var vietnam = time.FixedZone("ICT", 7*60*60)
+
+const oneDay = 24 * time.Hour
+
+func dayOf(t time.Time) time.Time {
+	return time.Date(t.Year(), t.Month(), t.Day(), 0, 0, 0, 0, vietnam)
+}
+
+// month is a month's first and last millisecond. While the month runs, last is now.
+type month struct{ first, last time.Time }
+
+func monthOf(t time.Time) month {
+	first := time.Date(t.Year(), t.Month(), 1, 0, 0, 0, 0, vietnam)
+	return month{first, first.AddDate(0, 1, 0).Add(-time.Millisecond)}
+}
+
+func (m month) has(t time.Time) bool { return !t.Before(m.first) && !t.After(m.last) }
+func (m month) String() string       { return m.first.Format("2006-01") }
+
+// endings has the statuses in which each register's work has ended, and drops those of them without a result.
+var (
+	endings = map[string][]string{
+		"dossiers":  {refused, withdrawn, stopped, ready, handedOver},
+		"petitions": {"refused", "forwarded", "resolved", "confirming", "closed", "published"},
+		"tasks":     {"done", "passed"},
+		"letters":   {"resolved", "passed", "kept"},
+		"documents": {"done", "kept", "returned"},
+	}
+	drops = []string{refused, withdrawn, stopped, "returned"}
+)
+
+// Statuses of a dossier.
+const (
+	refused, inProgress, needsPapers = "3", "4", "5"
+	withdrawn, stopped               = "7", "8"
+	ready, handedOver                = "9", "10"
+)
+
+// state is how a record stood from a moment on. A zero time means that there is none.
+type state struct {
+	since                     time.Time
+	status                    string
+	received, reopened, ended time.Time
+	firstDue, due             time.Time
+	paused                    bool // papers were asked for before the first deadline, and haven't come
+}
+
+func (s state) isOpen() bool    { return !s.received.IsZero() && s.ended.IsZero() }
+func (s state) isWaiting() bool { return s.status == needsPapers }
+
+// missed reports whether the first deadline had passed at a moment.
+func (s state) missed(at time.Time) bool {
+	return !s.firstDue.IsZero() && !s.paused && at.After(s.firstDue)
+}
+
+// isOverdue reports whether an officer's lists call the work overdue at a moment.
+func (s state) isOverdue(at time.Time) bool {
+	return s.isOpen() && !s.isWaiting() && !s.due.IsZero() && at.After(s.due)
+}
+
+// payment is money that was taken, or given back if the amount is negative.
+type payment struct {
+	at     time.Time
+	amount int
+}
+
+// history is what was done with one record.
+type history struct {
+	register string
+	online   bool
+	states   []state
+	payments []payment
+}
+
+func (h *history) latest() state { return h.states[len(h.states)-1] }
+
+func (h *history) at(t time.Time) (found state) {
+	for _, s := range h.states {
+		if !s.since.After(t) {
+			found = s
+		}
+	}
+	return found
+}
+
+// promise has the deadlines in the answer to an action. The model decides which of them count.
+type promise struct{ firstDue, due time.Time }
+
+func (h *history) receive(at time.Time, status string, due time.Time) {
+	h.states = append(h.states, state{since: at, status: status, received: at, firstDue: due, due: due})
+}
+
+func (h *history) extend(at, until time.Time) {
+	s := h.latest()
+	s.since, s.due = at, until
+	h.states = append(h.states, s)
+}
+
+// step notes any other action, by the status that it leads to.
+func (h *history) step(at time.Time, status string, p promise) {
+	s := h.latest()
+	switch ends := slices.Contains(endings[h.register], status); {
+	case ends && s.ended.IsZero():
+		s.ended = at
+	case ends, status == s.status:
+	case monthOf(at).has(s.ended): // Within a month, only the last ending counts.
+		s.ended = time.Time{}
+	case !s.ended.IsZero():
+		s = state{received: s.received, reopened: at, firstDue: p.due, due: p.due}
+	case status == needsPapers:
+		s.paused = !s.missed(at)
+	case s.paused:
+		s.paused, s.firstDue, s.due = false, p.firstDue, p.due
+	case s.isWaiting():
+		s.due = p.due
+	}
+	s.since, s.status = at, status
+	h.states = append(h.states, s)
+}
+
+// takeBack is a correction: the last step never happened.
+func (h *history) takeBack() { h.states = h.states[:len(h.states)-1] }
+
+// paid returns what the record has added to the cash from one moment to another.
+func (h *history) paid(first, last time.Time) (sum int) {
+	for _, p := range h.payments {
+		if (month{first, last}).has(p.at) {
+			sum += p.amount
+		}
+	}
+	return sum
+}
+
+// facts returns what is true of the record in a month. Those that are figures too have the figures' names.
+func (h *history) facts(m month) map[string]bool {
+	s := h.at(m.last)
+	ended := m.has(s.ended)
+	late := ended && s.missed(s.ended)
+	return map[string]bool{
+		"carried":   h.at(m.first.Add(-time.Millisecond)).isOpen(),
+		"received":  m.has(s.received),
+		"online":    m.has(s.received) && h.online,
+		"reopened":  m.has(s.reopened),
+		"ended":     ended,
+		"resolved":  ended && !slices.Contains(drops, s.status),
+		"withdrawn": ended && s.status == withdrawn,
+		"refused":   ended && (s.status == refused || s.status == "refused"),
+		"stopped":   ended && s.status == stopped,
+		"forwarded": ended && s.status == "forwarded",
+		"early":     ended && !s.paused && dayOf(s.ended).Before(dayOf(s.firstDue)),
+		"in_time":   ended && !late && !s.firstDue.IsZero(),
+		"late":      late,
+		"open":      s.isOpen(),
+		"overdue":   s.isOpen() && s.missed(m.last),
+	}
+}
