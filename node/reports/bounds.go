@@ -72,7 +72,13 @@ func (c *mergedCell) add(w write, m mark) {
 }
 
 // span returns the cell's number and its range.
-func (c *mergedCell) span() span.Span { return c.spanOf(c.writes) }
+func (c *mergedCell) span() span.Span {
+	s := c.spanOf(c.writes)
+	if people := c.doubted(); people > 0 {
+		s.Low = max(0, s.Low-people)
+	}
+	return s
+}
 
 // spanOf returns what some writes say together. Each current one bounds the truth: that is at most its number plus all
 // rises that it doesn't include, and at least its number less all such falls.

@@ -28,6 +28,7 @@ type draft struct {
 type typedBeside struct {
 	Sent   span.Span
 	Listed float64
+	Dead   *span.Span `json:",omitempty"` // beside the missing
 }
 
 const draftOwner = ":reports" // no officer's name

@@ -12,6 +12,7 @@ const (
 	markTyped   = "x"
 	markCounted = "c" // a count of the household list, which replaces earlier counts
 	markTaken   = "t" // a count that also replaces what was typed
+	markDoubted = "d" // the typed missing, with a range since some may be dead; release 1.0.0 takes it for typing
 )
 
 // mark says how an answer changed a cell. It is written as its kind, then "VALUE~LOW~HIGH" if the cell's text doesn't

@@ -44,6 +44,7 @@ type mergedCell struct {
 	bounded  bool        // it is a disaster's number, so writes that were made apart give a range
 	topic    topic
 	writes   []write
+	doubts   []doubt
 }
 
 func newCell(key cellKey, in *form.Input, disaster bool) *mergedCell {
@@ -115,6 +116,9 @@ func (c *mergedCell) apply(v *revision) {
 	}
 	switch {
 	case v.ambiguous && (v.recount || m.kind == "" && !v.legacy):
+		return
+	case m.kind == markDoubted && len(seen) > 0: // Until the typed number has arrived, this stands for it.
+		c.addDoubt(v, m)
 		return
 	case m.isCount():
 		c.addCount(w, m)

@@ -95,11 +95,14 @@ func (w *filling) take(typed form.Values) (n int) {
 			if w.disaster {
 				c := w.sent.cellAt(in)
 				listed, _ := w.list.of(c)
-				w.saw[in.Ref] = typedBeside{c.span(), listed.High}
+				w.saw[in.Ref] = typedBeside{Sent: c.spanOf(c.writes), Listed: listed.High}
 			}
 			touched[in.Table] = in.Table.Grows()
 			n++
 		}
+	}
+	if w.isEvent() {
+		w.noteDead(typed)
 	}
 	for _, in := range w.inputs {
 		if _, ok := w.typed[in.Ref]; !ok && touched[in.Table] && (in.Col == in.Table.NameColumn || in.Table.Shape == form.List) {

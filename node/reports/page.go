@@ -236,6 +236,8 @@ func (d *Desk) open(ctx context.Context, id, commune string, sending int) (*Repo
 	page.Disaster = state
 	for i, open := range page.Ranges {
 		page.Ranges[i].List = w.list.totals[open.Ref].IsRange()
+		page.Ranges[i].MayBeDead = open.Ref == missingCell && w.list.basis != "" &&
+			w.pending[inputAt(w.inputs, missingCell).Ref].doubted() > 0
 	}
 	if !page.Editing {
 		sent := p.answers[cmp.Or(sending, len(p.answers))-1]

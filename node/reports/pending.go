@@ -57,6 +57,9 @@ func (w *filling) markNumbers() {
 			shown.Value, shown.Origin = w.values[in.Ref], fromRegister
 		}
 	}
+	if w.list.basis != "" {
+		w.markMissing(next)
+	}
 }
 
 // typedMark returns the mark of a number in the draft. Typing settles only the range that the officer had before her.
@@ -65,7 +68,7 @@ func (w *filling) typedMark(c *mergedCell, text string) mark {
 	if !entered { // It was copied along with its row, or typed with an earlier release.
 		saw.Sent, _ = spanIn(w.typedOver[c.ref])
 	}
-	m, sent := mark{kind: markTyped, listed: saw.Listed}, c.span()
+	m, sent := mark{kind: markTyped, listed: saw.Listed}, c.spanOf(c.writes)
 	n, isNumber := spanIn(text)
 	unchanged := text == w.sent.values[c.ref]
 	switch {

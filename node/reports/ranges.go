@@ -17,6 +17,8 @@ type ReportRange struct {
 	Low  string `json:"low"`
 	High string `json:"high"`
 	List bool   `json:"list,omitempty" doc:"At an office: rows of the household list are in dispute."`
+
+	MayBeDead bool `json:"may_be_dead,omitempty" doc:"At an office: missing people may be among that list's dead."`
 }
 
 // ranges has a commune's cells that aren't settled.

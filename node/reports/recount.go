@@ -54,22 +54,33 @@ func (d *Desk) recount(ctx context.Context, r *report) (postponed bool, err erro
 		return false, err
 	}
 	list, err := d.countHouseholds(ctx, r, sent)
-	if err != nil || sent.isRecountOf(list) {
+	if err != nil {
 		return false, err
 	}
 	values, changed, next := maps.Clone(sent.values), form.Values{}, sent.next(list)
 	behind := sent.isAheadOf(list)
 	urgent := sent.countedApart() && !behind
-	for _, in := range f.Inputs(nil) {
+	inputs, repeats := f.Inputs(nil), sent.isRecountOf(list)
+	dead, missing := sent.cellAt(inputAt(inputs, deadCell)), sent.cellAt(inputAt(inputs, missingCell))
+	for _, in := range inputs {
 		c := sent.cellAt(in)
 		// A machine that lacks counted entries sends only further casualties, since the others may never arrive.
-		if m := list.follow(c, false); m.kind != "" &&
+		if m := list.follow(c, false); m.kind != "" && !repeats &&
 			(!behind || c.topic.isCasualty() && m.span.High > c.spanOf(filter(c.writes, list.includes)).High) {
 			result := c.after(next, in, "", m)
 			values[in.Ref] = result.value(result.live(), "")
 			changed[in.Ref] = m.encode(values[in.Ref])
 			urgent = urgent || c.topic.isCasualty() || c.span().IsRange() != result.span().IsRange()
+			if in.Ref == dead.ref {
+				dead = result
+			}
 		}
+	}
+	// A recount of the same entries may lack this range, as those of release 1.0.0 do.
+	marked := changed[missing.ref] != "" ||
+		repeats && decodeMark(sent.heads[0].changed[missing.ref]).kind == markDoubted
+	if m := list.doubtMissing(missing, dead); m.kind != "" && !marked && (!behind || changed[dead.ref] != "") {
+		changed[missing.ref], urgent = m.encode(values[missing.ref]), true
 	}
 	last := r.own().latest()
 	if !urgent && (len(changed) == 0 || last.recount && d.Now().Sub(d.at(last.atMS)).Abs() < recountPause) {

@@ -33,6 +33,7 @@ export function CellDoubts({ page, cell: { ref, input, sum }, onChange }: Props)
     input?.fault && label(input.fault),
     range && page.editing && t('reports.storm.unsettled', { range: t('reports.storm.range', range) }),
     ...sides,
+    range?.may_be_dead && t('reports.storm.mayBeDead'),
     ...(page.findings ?? [])
       .filter((one) => one.ref === ref)
       .map(({ name, says }) => `${page.communes ? `${name}: ` : ''}${label(says)}.`),

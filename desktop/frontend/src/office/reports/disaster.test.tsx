@@ -44,6 +44,13 @@ it('takes all numbers of the list with one click', async () => {
   await waitFor(() => expect(fillReport.mock.calls).toEqual([['r', { take_list: true }]]))
 })
 
+it('asks how many are still missing after further deaths, and takes the answer', async () => {
+  const { fillReport } = await show({ editing: true, ranges: [{ ...ranges[0], may_be_dead: true }] })
+  expect(screen.getByText(/Hiện còn mấy người mất tích/)).toBeTruthy()
+  fireEvent.click(screen.getByText('Chốt 2'))
+  await waitFor(() => expect(fillReport.mock.calls).toEqual([['r', { cells: { D8: '2' } }]]))
+})
+
 it('shows a range in place of the number, and explains it on paper', async () => {
   await show({ ranges })
   expect(screen.getByLabelText('Người chết 1 đến 2').closest('[data-marked]')).not.toBeNull()

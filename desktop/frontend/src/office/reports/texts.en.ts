@@ -36,6 +36,7 @@ export default {
       range: '{{low}} to {{high}}',
       rangeOnPaper: 'A cell with “… to …” isn’t settled',
       unsettled: 'Not settled: {{range}}.',
+      mayBeDead: 'The household list has further dead, who may be among the missing. How many are still missing?',
       settle: 'It is {{value}}',
       listed: 'Use the household list’s {{value}}',
       toList: 'Settle it in the household list',

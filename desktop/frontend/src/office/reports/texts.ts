@@ -26,6 +26,7 @@ export const reportsTexts = defineTexts({
       range: '{{low}} đến {{high}}',
       rangeOnPaper: 'Ô ghi “… đến …” là số chưa chốt',
       unsettled: 'Chưa chốt: {{range}}.',
+      mayBeDead: 'Danh sách hộ có thêm người chết, có thể là người đã báo mất tích. Hiện còn mấy người mất tích?',
       settle: 'Chốt {{value}}',
       listed: 'Dùng số của danh sách hộ: {{value}}',
       toList: 'Chốt trong danh sách hộ',
