@@ -111,8 +111,8 @@ func (o *office) create(r *record, given object) answer {
 	maps.Copy(values, given)
 	r.clerks = values[r.c.AssignedField] == o.clerk
 	if r.register == "dossiers" {
-		values["KenhThucHien"] = oneOf(o, "1", "2", "3")
-		r.online = values["KenhThucHien"] == "2"
+		r.channel = oneOf(o, "1", online, "3")
+		values["KenhThucHien"] = r.channel
 	}
 	created := r.machine.do(o.leader, "POST", "collections/"+r.register+"/records", object{"values": values})
 	r.id = created.text("id")
@@ -142,8 +142,7 @@ func (o *office) receive(register, holder string, due time.Time) *record {
 func (o *office) enterFromPaper(received, due, ended time.Time) {
 	r := o.newRecord("dossiers")
 	o.create(r, object{"NgayTiepNhan": received, "NgayHenTra": due, "NgayKetThucXuLy": ended, "TrangThaiHoSo": ready})
-	r.receive(received, inProgress, endOf(due))
-	r.step(ended, ready, promise{})
+	r.list(ready, received, endOf(due), ended)
 	o.note(r, fmt.Sprintf("from paper: received %s, due %s, ended %s", stamp(received), stamp(due), stamp(ended)))
 }
 
@@ -155,7 +154,7 @@ func (o *office) search(m *machine, r *record, register, field string) answer {
 // prepare draws up a dossier for an old resident. It isn't received until she signs it.
 func (o *office) prepare() *record {
 	r := o.newRecord("dossiers")
-	r.machine = o.office[0]
+	r.machine, r.channel = o.office[0], "1" // She signs it in person.
 	rows := fmt.Sprintf("Họ và tên|Ngày sinh|Giới tính|Quan hệ|Thôn\n%s|15/06/%d|Nữ|Chủ hộ|%s",
 		r.name, 1930+3*int(o.now().Month()), hamlet)
 	list := object{"content": testbook.OfRows(rows), "source": "Công an xã", "choices": object{

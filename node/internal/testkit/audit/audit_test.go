@@ -5,7 +5,6 @@ package audit
 import (
 	"flag"
 	"fmt"
-	"maps"
 	"math/rand/v2"
 	"runtime/debug"
 	"slices"
@@ -58,6 +57,7 @@ type office struct {
 
 	agenda  []event // in the order of time
 	records []*record
+	portal  []*portalRow
 	done    map[string]int // how often each move was taken, and each fact was true
 	results map[string]*result
 }
@@ -120,6 +120,7 @@ func (o *office) play() {
 		o.plan(m.last.Add(7*time.Hour), o.audit)
 	}
 	o.planCases()
+	o.planPortal()
 	o.plan(dayOf(march.last).Add(14*time.Hour), o.audit)
 	o.plan(april.first.Add(15*oneDay+10*time.Hour), o.audit)
 	for len(o.agenda) > 0 && o.agenda[0].at.Before(may.last.Add(8*time.Hour)) {
@@ -168,7 +169,7 @@ func (o *office) checkCoverage(t *testing.T) {
 			}
 		}
 	}
-	for fact := range maps.Keys(new(history).facts(march)) {
+	for fact := range new(history).facts(march) {
 		isTrue := func(m month) bool { return len(o.having(allWork, m, fact)) > 0 }
 		if !slices.ContainsFunc([]month{march, april, may}, isTrue) {
 			t.Errorf("no work was ever %s", fact)

@@ -3,6 +3,7 @@
 package audit
 
 import (
+	"cmp"
 	"slices"
 	"time"
 )
@@ -47,26 +48,34 @@ const (
 	ready, handedOver                = "9", "10"
 )
 
+// online is the code of that channel.
+const online = "2"
+
 // state is how a record stood from a moment on. A zero time means that there is none.
 type state struct {
 	since                     time.Time
 	status                    string
 	received, reopened, ended time.Time
 	firstDue, due             time.Time
-	paused                    bool // papers were asked for before the first deadline, and haven't come
+	asked                     time.Time // for papers, the last time
 }
 
 func (s state) isOpen() bool    { return !s.received.IsZero() && s.ended.IsZero() }
 func (s state) isWaiting() bool { return s.status == needsPapers }
 
-// missed reports whether the first deadline had passed at a moment.
-func (s state) missed(at time.Time) bool {
-	return !s.firstDue.IsZero() && !s.paused && at.After(s.firstDue)
+// isPast reports whether a deadline had passed at a moment. Time stands still during a wait.
+func (s state) isPast(deadline, at time.Time) bool {
+	if s.isWaiting() {
+		at = s.asked
+	}
+	return !deadline.IsZero() && at.After(deadline)
 }
+
+func (s state) missed(at time.Time) bool { return s.isPast(s.firstDue, at) }
 
 // isOverdue reports whether an officer's lists call the work overdue at a moment.
 func (s state) isOverdue(at time.Time) bool {
-	return s.isOpen() && !s.isWaiting() && !s.due.IsZero() && at.After(s.due)
+	return s.isOpen() && !s.isWaiting() && s.isPast(s.due, at)
 }
 
 // payment is money that was taken, or given back if the amount is negative.
@@ -78,7 +87,7 @@ type payment struct {
 // history is what was done with one record.
 type history struct {
 	register string
-	online   bool
+	channel  string
 	states   []state
 	payments []payment
 }
@@ -110,7 +119,10 @@ func (h *history) extend(at, until time.Time) {
 // step notes any other action, by the status that it leads to.
 func (h *history) step(at time.Time, status string, p promise) {
 	s := h.latest()
+	paused := s.isWaiting() && !s.firstDue.IsZero() && !s.missed(at)
 	switch ends := slices.Contains(endings[h.register], status); {
+	case ends && paused:
+		s.ended, s.firstDue = at, s.firstDue.Add(at.Sub(s.asked))
 	case ends && s.ended.IsZero():
 		s.ended = at
 	case ends, status == s.status:
@@ -119,14 +131,21 @@ func (h *history) step(at time.Time, status string, p promise) {
 	case !s.ended.IsZero():
 		s = state{received: s.received, reopened: at, firstDue: p.due, due: p.due}
 	case status == needsPapers:
-		s.paused = !s.missed(at)
-	case s.paused:
-		s.paused, s.firstDue, s.due = false, p.firstDue, p.due
+		s.asked = at
+	case paused:
+		s.firstDue, s.due = p.firstDue, p.due
 	case s.isWaiting():
 		s.due = p.due
 	}
 	s.since, s.status = at, status
 	h.states = append(h.states, s)
+}
+
+// list is a correction: a paper or the portal's newest list says how it has been. It doesn't say when a wait began.
+func (h *history) list(status string, received, due, ended time.Time) {
+	h.states = nil
+	h.receive(received, inProgress, due)
+	h.step(cmp.Or(ended, received), status, promise{})
 }
 
 // takeBack is a correction: the last step never happened.
@@ -148,20 +167,21 @@ func (h *history) facts(m month) map[string]bool {
 	ended := m.has(s.ended)
 	late := ended && s.missed(s.ended)
 	return map[string]bool{
-		"carried":   h.at(m.first.Add(-time.Millisecond)).isOpen(),
-		"received":  m.has(s.received),
-		"online":    m.has(s.received) && h.online,
-		"reopened":  m.has(s.reopened),
-		"ended":     ended,
-		"resolved":  ended && !slices.Contains(drops, s.status),
-		"withdrawn": ended && s.status == withdrawn,
-		"refused":   ended && (s.status == refused || s.status == "refused"),
-		"stopped":   ended && s.status == stopped,
-		"forwarded": ended && s.status == "forwarded",
-		"early":     ended && !s.paused && dayOf(s.ended).Before(dayOf(s.firstDue)),
-		"in_time":   ended && !late && !s.firstDue.IsZero(),
-		"late":      late,
-		"open":      s.isOpen(),
-		"overdue":   s.isOpen() && s.missed(m.last),
+		"carried":    h.at(m.first.Add(-time.Millisecond)).isOpen(),
+		"received":   m.has(s.received),
+		"online":     m.has(s.received) && h.channel == online,
+		"no_channel": m.has(s.received) && h.channel == "" && h.register == "dossiers",
+		"reopened":   m.has(s.reopened),
+		"ended":      ended,
+		"resolved":   ended && !slices.Contains(drops, s.status),
+		"withdrawn":  ended && s.status == withdrawn,
+		"refused":    ended && (s.status == refused || s.status == "refused"),
+		"stopped":    ended && s.status == stopped,
+		"forwarded":  ended && s.status == "forwarded",
+		"early":      ended && dayOf(s.ended).Before(dayOf(s.firstDue)),
+		"in_time":    ended && !late && !s.firstDue.IsZero(),
+		"late":       late,
+		"open":       s.isOpen(),
+		"overdue":    s.isOpen() && s.missed(m.last),
 	}
 }

@@ -35,11 +35,11 @@ func (o *office) nextTime(r *record) time.Time {
 	return o.someTime(o.now(), oneOf(o, 3, 8, 25))
 }
 
-// planMonth plans one record for each move of the pack, and some certifications.
+// planMonth plans some certifications, and a record for each move of the pack. After March it takes half of them.
 func (o *office) planMonth(m month) {
 	for _, c := range o.pack.Collections {
 		for _, goal := range c.Moves {
-			if c.KPI != nil || m == march {
+			if m == march || c.KPI != nil && o.rand.IntN(2) == 0 {
 				o.plan(o.someTime(m.first, 28), func() { o.begin(c, goal) })
 			}
 		}
@@ -116,10 +116,11 @@ func (o *office) follow(r *record, moves []string) {
 
 // wander takes any move that is offered, or takes the last one back.
 func (o *office) wander(r *record) {
+	lastMS := int(r.latest().since.UnixMilli()) // A move that changed nothing isn't kept as a step.
 	switch offered := slices.Sorted(maps.Keys(o.offers(r))); {
 	case r.c.KPI == nil:
 		return
-	case r.canTakeBack && o.rand.IntN(8) == 0 && o.open(r).text("take_back.id") != "":
+	case r.canTakeBack && o.rand.IntN(8) == 0 && o.open(r).number("take_back.step.at_ms") == lastMS:
 		o.takeBack(r)
 	case len(offered) == 0 || o.rand.IntN(10) == 0:
 		return
@@ -152,10 +153,10 @@ func (o *office) planCases() {
 		play("dossiers", dayOf(day(31)), steps{march.last.Add(by): finish})
 	}
 	play("dossiers", day(31), nil)
-	for _, again := range []int{16, 36} { // in the same month, and in the next
-		play("dossiers", day(10), steps{day(2): move("submit"), day(3): sign, day(again): correct, day(again + 1): sign})
-		play("petitions", day(10), steps{day(3): move("resolve"), day(again): ratePoor, day(again + 1): move("resolve")})
-		play("tasks", day(10), steps{day(3): move("approve"), day(again): correctTask, day(again + 1): move("approve")})
+	for _, n := range []int{16, 36} { // reopened in the same month, and in the next
+		play("dossiers", day(10), steps{day(2): move("submit"), day(3): sign, day(n): correct, day(n + 1): sign})
+		play("petitions", day(10), steps{day(3): move("resolve"), day(n): ratePoor, day(n + 1): move("resolve")})
+		play("tasks", day(10), steps{day(3): move("approve"), day(n): correctTask, day(n + 1): move("approve")})
 	}
 	play("dossiers", day(10), steps{day(2): move("submit"), day(12): sign, day(36): correct})
 	play("petitions", day(10), steps{
@@ -163,6 +164,7 @@ func (o *office) planCases() {
 	})
 	play("petitions", day(10), steps{day(3): move("resolve"), day(33): move("reopen"), day(50): o.takeBack})
 	play("dossiers", day(10), steps{day(9): finish, day(36): o.takeBack})
+	play("dossiers", day(45), steps{day(40): finish, day(66): o.takeBack}) // after April's score was confirmed
 
 	play("dossiers", day(10), steps{day(36): ask})
 	play("dossiers", day(10), steps{day(12): ask, day(36): came, day(37): finish})

@@ -7,13 +7,17 @@ import (
 	"cmp"
 	"encoding/base64"
 	"encoding/csv"
+	"encoding/json"
 	"fmt"
+	"math"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
 	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/node/reports/stock"
 )
 
 // readers lists everything that says how work stands or what was paid. Those that aren't monthly know only the present.
@@ -27,8 +31,11 @@ var readers = []struct {
 	{"figures of the office", true, func(a *reading) { a.readFigures(a.desk) }},
 	{"figures of the province", true, func(a *reading) { a.readFigures(a.province) }},
 	{"figures of the centre", true, func(a *reading) { a.readFigures(a.centre) }},
+	{"the time before the first record", false, (*reading).readFebruary},
 	{"kpis", true, (*reading).readKPIs},
 	{"report forms", true, (*reading).readForms},
+	{"sent reports", true, (*reading).readSentReport},
+	{"signed books", true, (*reading).readSignedBooks},
 	{"books", false, (*reading).readBooks},
 	{"slips", false, (*reading).readSlips},
 	{"exports", false, (*reading).readExports},
@@ -41,23 +48,22 @@ var feeRegisters = append([]string{"dossiers"}, certifications...)
 
 func (a *reading) isOverdue(r *record) bool { return r.latest().isOverdue(a.now()) }
 
-// isUnfinished includes a dossier that is only prepared: an officer has it to do, though no figure counts it.
-func isUnfinished(r *record) bool { return r.latest().ended.IsZero() }
-
 func (a *reading) readLists() {
 	for _, register := range workRegisters {
 		search := func(filter string) answer {
 			return a.ask(a.desk, "collections/"+register+"/search", object{filter: true, "limit": 200})
 		}
-		a.lists("open "+register, search("open").list("items"), "id", a.where(register, isUnfinished))
+		a.lists("open "+register, search("open").list("items"), "id", a.having(register, a.month, "open"))
 		a.lists("overdue "+register, search("overdue").list("items"), "id", a.where(register, a.isOverdue))
 		rows := search("tasks")
 		for _, r := range a.all(register) {
 			row, s := rows.find("items", "id", r.id), r.latest()
 			a.equal("status", row.text("values."+r.c.StatusField), s.status, r)
 			a.equal("deadline", stamp(r.promiseIn(row).due), stamp(s.due), r)
+			// Dropped work shows its status instead.
+			endedLate := !s.ended.IsZero() && s.missed(s.ended) && !slices.Contains(drops, s.status)
 			a.equal(fmt.Sprintf("marked as late (%s)", row.text("due.en")), row.text("due.late") == "true",
-				a.isOverdue(r) || s.missed(s.ended) && !slices.Contains(drops, s.status), r) // Dropped work shows its status.
+				a.isOverdue(r) || endedLate, r)
 			if !s.reopened.IsZero() && !r.states[0].due.IsZero() {
 				a.equal("reopened with a new term", s.firstDue.After(s.reopened), true, r)
 			}
@@ -86,7 +92,7 @@ func (a *reading) readFigures(m *machine) {
 	for _, register := range append([]string{allWork}, workRegisters...) {
 		names := []string{"received", "resolved", "in_time", "late", "open", "overdue", "reopened"}
 		if register == "dossiers" {
-			names = append(names, "online", "withdrawn", "refused", "stopped")
+			names = append(names, "online", "no_channel", "withdrawn", "refused", "stopped")
 		}
 		for _, name := range names {
 			id, want := register+"."+name, a.having(register, a.month, name)
@@ -99,9 +105,24 @@ func (a *reading) readFigures(m *machine) {
 		count := func(fact string) int { return a.count(register, fact) }
 		a.equal(register+" carried over + received + reopened - ended, in the model",
 			count("carried")+count("received")+count("reopened")-count("ended"), count("open"))
+		for name, whole := range map[string]string{"on_time": "in_time, late", "punctual": "in_time, late, overdue"} {
+			got := math.NaN() // A share of nothing has no value.
+			if share, known := figure(register + "." + name).(json.Number); known {
+				got = testkit.Must(share.Float64())
+			}
+			want := 100 * float64(count("in_time")) / float64(count(whole))
+			a.equal(register+"."+name, fmt.Sprintf("%.3f", got), fmt.Sprintf("%.3f", want))
+		}
 	}
 	for _, register := range feeRegisters {
 		a.equal(register+".fees", figure(register+".fees"), a.fees(register))
+	}
+}
+
+func (a *reading) readFebruary() {
+	for _, m := range []*machine{a.desk, a.province, a.centre} {
+		figure := a.ask(m, "figures/dossiers.received?period=2027-02", nil)
+		a.equal("February's dossiers at "+m.name, figure.text("card.now.state"), "unknown")
 	}
 }
 
@@ -124,7 +145,7 @@ func (a *reading) readKPIs() {
 }
 
 // digits returns a printed number without its separators and its unit.
-var digits = strings.NewReplacer(".", "", ",", "", " ", "", "đồng", "", "−", "-").Replace
+var digits = strings.NewReplacer(".", "", ",", "", " ", "", "đồng", "", "−", "-", "không thu", "0").Replace
 
 // rowOf returns the numbers in the row of a report that has a name in its second cell.
 func rowOf(report answer, name string) []string {
@@ -145,7 +166,7 @@ func rowOf(report answer, name string) []string {
 // work without a deadline for punctual. Form II.06a does the same with refused and withdrawn dossiers.
 var formColumns = map[string][]string{
 	"dossiers": {
-		"received, carried, reopened", "online", "received -online", "carried, reopened",
+		"received, carried, reopened", "online", "received -online -no_channel", "carried, reopened",
 		"ended", "early -refused -withdrawn", "ended -early -late, refused, withdrawn", "late -refused -withdrawn",
 		"open", "open -overdue", "overdue",
 	},
@@ -172,13 +193,71 @@ func (a *reading) checkForm(what, register string, report answer) {
 func (a *reading) readForms() {
 	first, last := a.days()
 	form := func(name string) answer { return a.ask(a.desk, "reports/"+name+"_"+first+"_"+last, nil) }
-	a.checkForm("the form", "dossiers", form("dossiers"))
+	dossiers := form("dossiers")
+	a.checkForm("the form", "dossiers", dossiers)
+	a.equal("rows of the portal that were left out", dossiers.number("left_out"), a.leftOut(a.month))
 	a.checkForm("the form", "petitions", form("petitions"))
 	report := form("certification")
 	for i, name := range []string{"bản sao từ bản chính", "chữ ký", "giao dịch"} {
 		row, register := rowOf(report, "Chứng thực "+name), certifications[i]
 		a.equal("entries of "+register, row[0], a.count(register, "received"))
 		a.equal("fees of "+register, row[2], a.fees(register))
+	}
+}
+
+// readSentReport has the province ask for form II.06a once a month is over. Not even a correction changes the answer.
+func (a *reading) readSentReport() {
+	if !a.isOver() {
+		return
+	}
+	path, sent := a.earlier[a.month.String()]
+	if !sent {
+		form, _ := stock.FindPeriodic("dossiers")
+		first, last := a.days()
+		workbook := testkit.Must(form.Template(a.month.first, a.month.last))
+		var ties []object
+		for _, line := range a.ask(a.province, "reports/preview", object{"workbook": workbook}).list("tying.lines") {
+			tie := line.at("tie").value.(object)
+			tie["confirmed"], ties = true, append(ties, tie)
+		}
+		path = "reports/" + a.province.do(admin, "POST", "reports", object{
+			"title": form.Title, "from": first, "to": last, "due": a.now().Add(oneDay),
+			"communes": []string{communeCode}, "workbook": workbook, "ties": ties,
+		}).text("id")
+		a.desk.catchUp(a.province)
+		a.desk.do(a.leader, "POST", path+"/send", object{"version": a.ask(a.desk, path, nil).text("version")})
+		a.province.catchUp(a.desk)
+		a.checkForm("the province's total", "dossiers", a.ask(a.province, path, nil))
+		a.earlier[a.month.String()] = path
+	}
+	for _, m := range []*machine{a.province, a.desk} {
+		a.stays("the sent report", fmt.Sprint(rowOf(a.ask(m, path, nil), "Tổng cộng")))
+	}
+}
+
+// checkFees compares the fees in a book's rows with what was paid in some time. A refund may have a row of its own.
+func (a *reading) checkFees(register string, headings, rows []answer, first, last time.Time) {
+	isFee := func(heading answer) bool { return strings.Contains(strings.ToLower(heading.text("")), "phí") }
+	column, got := slices.IndexFunc(headings, isFee), map[string]int{}
+	for _, row := range rows {
+		got[row.text("id")] += testkit.Must(strconv.Atoi(digits(row.list("cells")[column].text(""))))
+	}
+	for _, r := range a.all(register) {
+		a.equal("the fee in the book", got[r.id], r.paid(first, last), r)
+	}
+}
+
+func (a *reading) readSignedBooks() {
+	first, last := a.days()
+	for _, register := range certifications {
+		book := a.ask(a.desk, "collections/"+register+"/printed", object{"from": first, "to": last})
+		entries, paid := 0, 0
+		for _, total := range book.list("totals") {
+			entries, paid = entries+total.number("entries"), paid+total.number("paid")
+		}
+		a.equal("entries of "+register, entries, a.count(register, "received"))
+		a.equal("fees of "+register, paid, a.fees(register))
+		a.checkFees(register, book.list("columns"), book.list("rows"), a.month.first, a.month.last)
 	}
 }
 
@@ -192,16 +271,12 @@ func (a *reading) readBooks() {
 		}
 		entries := a.where(register, func(r *record) bool { return !r.latest().received.IsZero() && !r.unregistered })
 		unfinished := a.where(register, func(r *record) bool { return r.latest().isOpen() && !r.unregistered })
-		a.lists("the book of "+register, rows, "id", entries)
+		a.equal("entries in the book of "+register, book.text("total"), len(entries))
 		a.equal("unfinished in the book of "+register, book.text("unfinished"), len(unfinished))
-		if !slices.Contains(certifications, register) {
-			continue
-		}
-		isFee := func(heading answer) bool { return strings.Contains(strings.ToLower(heading.text("")), "phí") }
-		column := slices.IndexFunc(book.list("headings"), isFee)
-		for _, r := range entries {
-			fee := book.find("rows", "id", r.id).list("cells")[column].text("")
-			a.equal("the fee in the book", digits(fee), r.paid(time.Time{}, a.now()), r)
+		if slices.Contains(certifications, register) {
+			a.checkFees(register, book.list("headings"), rows, march.first, a.now())
+		} else {
+			a.lists("the book of "+register, rows, "id", entries)
 		}
 	}
 }
@@ -226,6 +301,10 @@ func hasSlip(r *record) bool { return r.lookupCode != "" }
 
 func (a *reading) readSlips() {
 	for _, r := range a.where("dossiers", hasSlip) {
+		if s := r.latest(); !s.ended.IsZero() {
+			timing := a.ask(a.desk, r.path(), nil).text("ended")
+			a.equal("late on the control slip", timing == "late", s.missed(s.ended), r)
+		}
 		contents := fmt.Sprint(r.latest().due, r.payments)
 		if a.earlier[r.id] == contents { // Each slip is stored and synced, so printing them all again is slow.
 			continue
@@ -235,12 +314,13 @@ func (a *reading) readSlips() {
 		a.equal("the deadline", match(slip, `Trả kết quả: <b>(.*?)</b>`),
 			printed(r.latest().due, "15:04 ngày 02/01/2006", "trong ngày 02/01/2006"), r)
 		if len(r.payments) > 0 {
-			a.equal("the fee", digits(match(slip, `Phí, lệ phí\D*([\d.]+)`)), r.paid(time.Time{}, a.now()), r)
+			fee := match(slip, `Phí, lệ phí\D*?([\d.]+|không thu)`)
+			a.equal("the fee", digits(fee), r.paid(time.Time{}, a.now()), r)
 		}
 	}
 }
 
-// export returns the rows of an exported list by their records' names, and each row's cells by their headings.
+// export returns the rows of an exported list by their records' names, and each row's cells by field or heading.
 func (a *reading) export(register string, search object) map[string]map[string]string {
 	var file []byte
 	request := object{"format": "csv", "english": true, "search": search}
@@ -249,14 +329,20 @@ func (a *reading) export(register string, search object) map[string]map[string]s
 	}
 	lines := testkit.Must(csv.NewReader(bytes.NewReader(bytes.TrimPrefix(file, []byte("\ufeff")))).ReadAll())
 	c, _ := a.pack.Collection(register)
-	title, _ := c.Field(c.TitleField)
+	fields := map[string]string{} // by heading
+	for _, f := range slices.Backward(c.Fields) {
+		fields[f.Label.EN] = f.Name
+	}
+	for _, column := range c.PrintedColumns() {
+		fields[column.Label.EN] = column.Field
+	}
 	rows := map[string]map[string]string{}
 	for _, line := range lines[1:] {
 		row := map[string]string{}
 		for i, heading := range lines[0] {
-			row[heading] = cmp.Or(row[heading], line[i])
+			row[cmp.Or(fields[heading], heading)] = line[i]
 		}
-		rows[row[title.Label.EN]] = row
+		rows[row[c.TitleField]] = row
 	}
 	return rows
 }
@@ -266,22 +352,19 @@ func (a *reading) readExports() {
 		rows := a.export(register, object{})
 		a.equal("rows of "+register, len(rows), len(a.all(register)))
 		for _, r := range a.all(register) {
-			cell := func(field string) string {
-				f, _ := r.c.Field(field)
-				return rows[r.name][f.Label.EN]
-			}
+			row := rows[r.name]
 			date := func(field string, at time.Time) {
 				want := ""
 				if !at.IsZero() {
 					want = at.Format(time.DateOnly)
 				}
-				a.equal(field, match(cell(field), `^(.{10})`), want, r)
+				a.equal(field, match(row[field], `^(.{10})`), want, r)
 			}
 			date(r.c.KPI.Received, r.latest().received)
 			date(r.c.KPI.Resolved, r.latest().ended)
 			if len(r.payments) > 0 {
-				a.equal("the fee, which an import reads again", cell("Phi"), r.payments[0].amount, r)
-				a.equal("paid", rows[r.name]["Paid (đồng)"], r.paid(time.Time{}, a.now()), r)
+				a.equal("the fee, which an import reads again", row["Phi"], r.payments[0].amount, r)
+				a.equal("paid", row["For reference: Net paid (đồng)"], r.paid(time.Time{}, a.now()), r)
 			}
 		}
 	}
@@ -319,17 +402,30 @@ func (a *reading) readCash() {
 }
 
 func (a *reading) readScores() {
-	sheet := a.ask(a.desk, fmt.Sprint("scores/", a.month, "/", a.clerk), nil)
+	path := fmt.Sprint("scores/", a.month, "/", a.clerk)
+	sheet := a.ask(a.desk, path, nil)
+	if a.month == april { // Only this sheet is confirmed, and then not even a correction changes it.
+		a.stays("the confirmed score and lines", fmt.Sprint(sheet.text("score.result"), " ", len(sheet.list("lines"))))
+		if sheet.text("status") == "confirmed" {
+			return
+		}
+		points := object{"general": slices.Repeat([]int{1}, len(sheet.list("criteria")))}
+		for _, step := range [][2]string{{a.clerk, "submit"}, {a.leader, "confirm"}} {
+			version := a.desk.do(step[0], "GET", path, nil).text("version")
+			a.desk.do(step[0], "POST", path+"/steps", object{"kind": step[1], "assessment": points, "version": version})
+		}
+	}
 	for _, r := range a.where(allWork, func(r *record) bool { return r.clerks }) {
 		line, s, facts := sheet.find("lines", "record", r.id), r.at(a.month.last), r.facts(a.month)
 		got, want := cmp.Or(line.text("outcome"), "no line"), "no line"
-		withoutProduct := r.register == "tasks" && s.status == "passed" || r.register == "documents" && s.status == "kept"
+		withoutProduct := r.register == "tasks" && s.status == "passed" ||
+			r.register == "documents" && s.status == "kept"
 		switch {
 		case facts["resolved"] && !withoutProduct:
 			want = "finished"
 		case facts["ended"]:
 			want = "dropped"
-		case s.isOverdue(a.month.last) && (!r.submitted || got == "overdue"):
+		case s.isOpen() && s.isPast(s.due, a.month.last) && (!r.submitted || got == "overdue"):
 			want = "overdue"
 		case s.isOpen():
 			want = "running"

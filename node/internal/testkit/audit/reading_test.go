@@ -17,7 +17,7 @@ var workRegisters = []string{"dossiers", "petitions", "tasks", "letters", "docum
 // where returns the records of a register that meet a condition.
 func (o *office) where(register string, meets func(*record) bool) (found []*record) {
 	for _, r := range o.records {
-		if (r.register == register || register == allWork && endings[r.register] != nil) && meets(r) {
+		if (r.register == register || register == allWork && endings[r.register] != nil) && r.id != "" && meets(r) {
 			found = append(found, r)
 		}
 	}
@@ -65,6 +65,8 @@ func (a *reading) fees(register string) (sum int) {
 	}
 	return sum
 }
+
+func (a *reading) isOver() bool { return a.now().After(a.month.last) }
 
 // days returns the month's first and last day.
 func (a *reading) days() (first, last string) {
@@ -128,7 +130,7 @@ func (a *reading) stays(what, got string, about ...*record) {
 	}
 	if want, asked := a.earlier[key]; asked {
 		a.equal(what+" after later work", got, want, about...)
-	} else if a.now().After(a.month.last) {
+	} else if a.isOver() {
 		a.earlier[key] = got
 	}
 }
