@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/node/internal/base/feebook"
+	"github.com/vungxa/vungxa/node/internal/base/facts/feebook"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/shown"
 	"github.com/vungxa/vungxa/node/store"

@@ -8,7 +8,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/disputes"
-	"github.com/vungxa/vungxa/node/internal/base/feebook"
+	"github.com/vungxa/vungxa/node/internal/base/facts/feebook"
 	"github.com/vungxa/vungxa/node/internal/base/savetime"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/ticks"

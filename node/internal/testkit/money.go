@@ -2,7 +2,7 @@ package testkit
 
 import (
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/node/internal/base/feebook"
+	"github.com/vungxa/vungxa/node/internal/base/facts/feebook"
 	"github.com/vungxa/vungxa/node/schema"
 )
 

@@ -5,7 +5,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	days "github.com/vungxa/vungxa/kpi/tally"
-	"github.com/vungxa/vungxa/node/internal/base/feebook"
+	"github.com/vungxa/vungxa/node/internal/base/facts/feebook"
 	"github.com/vungxa/vungxa/node/views/figures"
 )
 

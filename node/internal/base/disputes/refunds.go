@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/node/internal/base/feebook"
+	"github.com/vungxa/vungxa/node/internal/base/facts/feebook"
 )
 
 // Refunds is a dispute about a refund that has met another, or a lowered payment. All of them count, but they may

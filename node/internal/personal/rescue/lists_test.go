@@ -17,7 +17,7 @@ import (
 	"github.com/vungxa/vungxa/node/attach/refs"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/exports"
-	"github.com/vungxa/vungxa/node/internal/base/feebook"
+	"github.com/vungxa/vungxa/node/internal/base/facts/feebook"
 	"github.com/vungxa/vungxa/node/internal/personal/rescue"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
