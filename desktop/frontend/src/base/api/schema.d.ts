@@ -584,6 +584,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/collections/{c}/printed": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * A list in the columns of its book, with each cell as it is printed.
+         * @description Needs the right read.
+         */
+        post: operations["printed-list"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/collections/{c}/records": {
         parameters: {
             query?: never;
@@ -7430,6 +7450,11 @@ export interface components {
             closed: boolean;
             /** @description Up to ten of them that she may see. */
             first_unsigned: components["schemas"]["BookEntry"][];
+            /**
+             * Format: int64
+             * @description Rows of the portal's lists that it lacks.
+             */
+            left_out?: number;
             register: string;
             title: string;
             /** Format: int64 */
@@ -9740,6 +9765,8 @@ export interface components {
             repeated: number;
             /** Format: int64 */
             rows: number;
+            /** @description Only if the request has similar. */
+            similar?: components["schemas"]["SimilarRows"];
             /** Format: int64 */
             unchanged: number;
         };
@@ -10342,6 +10369,21 @@ export interface components {
             remaining: number;
             /** Format: int64 */
             saved: number;
+        };
+        ListReading: {
+            /** @description Fields by letter. */
+            columns?: {
+                [key: string]: string;
+            };
+            /** @description dmy or mdy. */
+            dates?: string;
+            sheets?: components["schemas"]["SheetChoice"][];
+            /** @description By field: codes by word. They are remembered. */
+            words?: {
+                [key: string]: {
+                    [key: string]: string;
+                };
+            };
         };
         ListSheet: {
             name: string;
@@ -11501,7 +11543,7 @@ export interface components {
              * @description Those of them that their province's own overview calls complete.
              */
             complete?: number;
-            /** @description The province's pack defines its counts otherwise than the centre's. */
+            /** @description The province's release or pack counts otherwise than the centre's. */
             differs: boolean;
             /**
              * Format: int64
@@ -11758,9 +11800,16 @@ export interface components {
             missing: components["schemas"]["OverviewMachine"][];
             /**
              * Format: int64
+             * @description Dossiers without a channel, which the share online leaves out.
+             */
+            no_channel?: number;
+            /**
+             * Format: int64
              * @description The latest event in the portal's last imported list.
              */
             portal_list_ms?: number;
+            /** @description The period is unknown before this day of the first record. */
+            records_begin?: string;
             /**
              * Format: int64
              * @description Counted records that wait for a decision; in a set or one figure.
@@ -12303,6 +12352,8 @@ export interface components {
             deleted: number;
             /** @description Rows that may be a deleted, erased or hidden dossier. */
             doubtful: components["schemas"]["MissingRow"][];
+            /** @description Those that can be chosen for a column. */
+            fields: string[];
             /**
              * Format: int64
              * @description Lines beyond those listed that have a proposed change.
@@ -12314,6 +12365,8 @@ export interface components {
             notes: components["schemas"]["Label"][];
             /** @description A list with later events has been imported. */
             older: boolean;
+            /** @description Its lacking fields include those that reports need. */
+            preview: components["schemas"]["ImportPreview"];
             /**
              * Format: int64
              * @description Rows that aren't taken; see the list's faults.
@@ -12340,6 +12393,8 @@ export interface components {
             choices?: components["schemas"]["LineChoice"][] | null;
             /** @description A workbook or CSV of at most 24 MiB. */
             content: string;
+            /** @description Answers about the file, as for any import. */
+            reading?: components["schemas"]["ListReading"];
             /** @description Rows to add despite a possible match. */
             separate?: number[] | null;
             /** @description Whether a source is this commune, by its name. */
@@ -12412,6 +12467,23 @@ export interface components {
             /** @description About what the citizen said. None of them refuses a save. */
             warnings: components["schemas"]["Flag"][];
         };
+        PrintRequest: {
+            english?: boolean;
+            /** @description Instead of a search: the first day of a book of certification. */
+            from?: string;
+            /** @description Show the content of restricted records. */
+            restricted?: boolean;
+            search?: components["schemas"]["SearchBody"];
+            /**
+             * Format: int64
+             * @description The rows on earlier pages.
+             */
+            skipped?: number;
+            /** @description The last of at most 31 days. */
+            to?: string;
+            /** @description All pages of the search, up to 3,000 rows. */
+            whole?: boolean;
+        };
         PrintedBook: {
             html: string;
         };
@@ -12454,6 +12526,48 @@ export interface components {
             form: "receipt" | "missing" | "refusal" | "apology" | "stop-request" | "stopped";
             /** @description The slip's title. */
             title: components["schemas"]["Label"];
+        };
+        Printout: {
+            /** Format: int64 */
+            as_of_ms: number;
+            columns: components["schemas"]["PrintoutColumn"][];
+            /**
+             * Format: int64
+             * @description Records of one page that have no row yet.
+             */
+            drafts?: number;
+            rows: components["schemas"]["PrintoutRow"][];
+            title: string;
+            /** @description Of each volume, if days were asked for. */
+            totals: components["schemas"]["PrintoutTotal"][];
+        };
+        PrintoutColumn: {
+            /** @description Empty if it shows no field. */
+            field: string;
+            heading: string;
+        };
+        PrintoutOfficer: {
+            officer: string;
+            /** Format: int64 */
+            paid: number;
+        };
+        PrintoutRow: {
+            cells: string[];
+            id: string;
+            volume: string;
+        };
+        PrintoutTotal: {
+            /** Format: int64 */
+            copies: number;
+            /** Format: int64 */
+            entries: number;
+            officers: components["schemas"]["PrintoutOfficer"][];
+            /**
+             * Format: int64
+             * @description In đồng, less the refunds of these days.
+             */
+            paid: number;
+            volume: string;
         };
         Problem: {
             /**
@@ -12851,6 +12965,8 @@ export interface components {
             code: string;
             /** @description The day on which it counted. */
             day: string;
+            /** @description Its release or pack counts the figures otherwise. */
+            differs?: boolean;
             name: string;
             /** @description Its phases or checks aren't the national ones. */
             own_roadmap: boolean;
@@ -13083,6 +13199,11 @@ export interface components {
             officer_names?: {
                 [key: string]: string;
             };
+            /**
+             * Format: int64
+             * @description The đồng that were paid, less refunds. Absent until a fee has been taken.
+             */
+            paid?: number;
             /** @description In a search by text: where the record's files have it. */
             passage?: components["schemas"]["Passage"];
             /** @description Slips that were printed of it, newest first. Not in lists; absent where none is printed of its register. */
@@ -13960,12 +14081,24 @@ export interface components {
             fallen?: string[] | null;
             /** @description Cells that are at odds with the template or with others. */
             findings?: components["schemas"]["ReportFinding"][] | null;
+            /**
+             * Format: int64
+             * @description Rows of the portal's lists that its counts lack.
+             */
+            left_out?: number;
             /** @description It combines answers that were sent apart. */
             merged?: boolean;
+            /**
+             * Format: int64
+             * @description Dossiers without a channel, which no cell by channel counts.
+             */
+            no_channel?: number;
             /** @description Why the answers can't be put into one workbook. */
             no_total?: components["schemas"]["ReportText"];
             /** @description Numbers that aren't settled; in a draft, once it is sent. */
             ranges?: components["schemas"]["ReportRange"][] | null;
+            /** @description In a draft: the registers know nothing before this day. */
+            records_begin?: string;
             report: components["schemas"]["Report"];
             /** @description Of the commune shown, the oldest first. */
             sendings?: components["schemas"]["ReportSending"][] | null;
@@ -13992,6 +14125,8 @@ export interface components {
             /** @description At an office: rows of the household list are in dispute. */
             list?: boolean;
             low: string;
+            /** @description At an office: missing people may be among that list's dead. */
+            may_be_dead?: boolean;
             ref: string;
         };
         ReportRecord: {
@@ -15409,6 +15544,28 @@ export interface components {
         Similar: {
             /** @description Newest first. */
             records: components["schemas"]["Record"][];
+        };
+        SimilarRecord: {
+            differences?: components["schemas"]["Concern"][];
+            id: string;
+            title: string;
+        };
+        SimilarRow: {
+            /**
+             * @description Empty: it is held back.
+             * @enum {string}
+             */
+            decision: "" | "update" | "add" | "skip";
+            records: components["schemas"]["SimilarRecord"][];
+            /** Format: int64 */
+            row: number;
+            /** @description The row or its record has another match, so it can update none. */
+            several: boolean;
+            title: string;
+        };
+        SimilarRows: {
+            rows: components["schemas"]["SimilarRow"][];
+            version: string;
         };
         Site: {
             /** @description The power line that it shares with others. */
@@ -17464,7 +17621,7 @@ export interface operations {
     "import-file": {
         parameters: {
             query?: {
-                /** @description JSON, all optional: sheet, header (its row), dates (dmy or mdy), columns (field by letter), values (by field), words (by field: code by word; remembered unless the import is dry), accents (fields), sheets (a list of SheetChoice). */
+                /** @description JSON, all optional: sheet, header (its row), dates (dmy or mdy), columns (field by letter), values (by field), words (by field: code by word; remembered unless the import is dry), accents (fields), sheets (a list of SheetChoice), similar (holds back rows that resemble records; may have seen, their version, with a decision for all and others by rows). */
                 choices?: string;
                 /** @description Only say what would happen. */
                 dry?: boolean;
@@ -17513,7 +17670,7 @@ export interface operations {
     "look-at-file": {
         parameters: {
             query?: {
-                /** @description JSON, all optional: sheet, header (its row), dates (dmy or mdy), columns (field by letter), values (by field), words (by field: code by word; remembered unless the import is dry), accents (fields), sheets (a list of SheetChoice). */
+                /** @description JSON, all optional: sheet, header (its row), dates (dmy or mdy), columns (field by letter), values (by field), words (by field: code by word; remembered unless the import is dry), accents (fields), sheets (a list of SheetChoice), similar (holds back rows that resemble records; may have seen, their version, with a decision for all and others by rows). */
                 choices?: string;
                 /** @description Only say what would happen. */
                 dry?: boolean;
@@ -17643,6 +17800,41 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Preview"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "printed-list": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                c: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PrintRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Printout"];
                 };
             };
             /** @description A problem */
