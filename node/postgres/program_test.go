@@ -158,8 +158,8 @@ func TestSQLGivesTheFiguresOfTheProvincesPage(t *testing.T) {
 			if restricted > 0 && figure != "received" {
 				continue // the page counts them, and the database doesn't have them
 			}
-			if card.ID == "dossiers.fees" {
-				continue // The database has what a dossier was charged, and no date of payment.
+			if card.ID == "dossiers.fees" || figure == "reopened" {
+				continue // The database has no date of payment or reopening, as its README says.
 			}
 			said := s.sql("SELECT " + expand.Replace(figuresInSQL[figure]) + " FROM " + table)
 			if card.Now.Value == nil && said == "" {

@@ -41,8 +41,8 @@ func TestMonthlyReportCountsTheBookAndAgreesWithItself(t *testing.T) {
 func TestShareOnTimeFollowsTheReportsCells(t *testing.T) {
 	w := newWorld(t)
 	due := start.AddDate(0, 0, -5).UnixMilli()
-	w.save("dossiers", map[string]any{ // an hour late, which a report counts as on the day
-		"MaTTHC": "1.001193", "ChuHoSo": "Người Mẫu", "NgayTiepNhan": due - 1, "NgayHenTra": due, "NgayKetThucXuLy": due + 3_600_000,
+	w.save("dossiers", map[string]any{ // It ends at its deadline.
+		"MaTTHC": "1.001193", "ChuHoSo": "Người Mẫu", "NgayTiepNhan": due - 1, "NgayHenTra": due, "NgayKetThucXuLy": due,
 	})
 	const head = "KẾT QUẢ GIẢI QUYẾT THỦ TỤC HÀNH CHÍNH\nTừ ngày 15/11/2026 đến ngày 14/12/2026\n"
 	const foot = "\nTỷ lệ hồ sơ đúng hạn (%):|{0.0}"

@@ -103,8 +103,9 @@ func TestTheReportOnDossiersEqualsACountByHand(t *testing.T) {
 			"MaTTHC": kind.code, "ChuHoSo": "Người Mẫu", "KenhThucHien": channel, "TrangThaiHoSo": status,
 			"NgayTiepNhan": onDay(received, 0), "NgayHenTra": onDay(due, 10),
 		}
+		hour := []int{9, 23}[draw.IntN(2)]
 		if !open {
-			values["NgayKetThucXuLy"] = onDay(ended, 23)
+			values["NgayKetThucXuLy"] = onDay(ended, hour)
 		}
 		o.Create("dossiers", values)
 		if received > lastDay || !open && ended < 1 {
@@ -117,11 +118,11 @@ func TestTheReportOnDossiersEqualsACountByHand(t *testing.T) {
 			columns = "CD"
 		}
 		switch pending := open || ended > lastDay; {
-		case pending && due < lastDay:
+		case pending && due <= lastDay:
 			columns += "KM"
 		case pending:
 			columns += "KL"
-		case status == "3" || status == "7" || ended == due:
+		case status == "3" || status == "7" || ended == due && hour < 10:
 			columns += "GI"
 		case ended < due:
 			columns += "GH"

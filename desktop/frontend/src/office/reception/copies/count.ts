@@ -43,16 +43,6 @@ export function sum(fields: CopiesFields, records: Rec[]): Sum {
   )
 }
 
-/** The fees that each officer has taken, the most first. */
-export function sumByOfficer(fields: CopiesFields, records: Rec[]): { officer: string; fee: number }[] {
-  const all = new Map<string, number>()
-  for (const { values } of records) {
-    const officer = String(values[fields.officer] ?? '')
-    all.set(officer, (all.get(officer) ?? 0) + amount(values[fields.fee]))
-  }
-  return [...all].map(([officer, fee]) => ({ officer, fee })).sort((a, b) => b.fee - a.fee)
-}
-
 const shown = 4
 
 /** Papers of which every typed word begins a word; those that begin with what is typed stand first. */
