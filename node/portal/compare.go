@@ -47,7 +47,7 @@ type comparing struct {
 	stored []storedWord
 	report *imports.Report
 
-	hasFalseExtension func(*engine.View) bool // nil in a mere comparison
+	followsLists func(*engine.View) bool // nil in a mere comparison
 }
 
 // matchCodes compares each row with the dossiers that have its code, and returns the rows that have none.
@@ -77,8 +77,8 @@ func (p *comparing) missing(row imports.Row) Missing {
 // add adds a matched row and dossier to the result, unless they agree. first is listed before their other differences.
 func (p *comparing) add(row imports.Row, v *engine.View, by By, doubt Doubt, first []Change) {
 	changes := append(first, p.differences(row.Values, v.Values)...)
-	if p.hasFalseExtension != nil && row.Values[p.c.KPI.Due] != nil && p.hasFalseExtension(v) {
-		changes = append(changes, Change{p.c.Clock.First, nil, true})
+	if p.followsLists != nil && row.Values[p.c.KPI.Due] != nil && p.followsLists(v) {
+		changes = append(changes, p.deadlineCorrections(row.Values, v.Values)...)
 	}
 	changes = slices.DeleteFunc(changes, func(c Change) bool { return slices.Contains(v.Erased, c.Field) })
 	if len(changes) == 0 {

@@ -7,6 +7,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/facts"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/naturalkey"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -18,10 +19,18 @@ func (p *Plan) followsLists(v *engine.View) bool {
 		!slices.ContainsFunc(p.byHand[v.ID], c.IsDeadline)
 }
 
-// hasFalseExtension reports whether an import took a list's later deadline for an extension, as release 1.0.0 does.
-func (p *Plan) hasFalseExtension(v *engine.View) bool {
-	at, ok := p.list.c.Kept(schema.KeeperExtensions)
-	return ok && v.Values[at.Name] != nil && v.Values[p.list.c.Clock.First] != nil && p.followsLists(v)
+// deadlineCorrections returns the differences that count only in a dossier that follows the lists: an hour that the row
+// no longer has, and a list's later deadline that was taken for an extension, as release 1.0.0 does.
+func (p *comparing) deadlineCorrections(theirs, ours map[string]any) (all []Change) {
+	due := p.c.KPI.Due
+	was, next := p.c.Moment(due, ours), *p.c.Moment(due, theirs)
+	if was != nil && *was != next && p.day(*was) == p.day(next) && p.dayAlone(fields.Number(due).Get(theirs)) {
+		all = append(all, Change{due, next, false})
+	}
+	if at, ok := p.c.Kept(schema.KeeperExtensions); ok && ours[at.Name] != nil && ours[p.c.Clock.First] != nil {
+		all = append(all, Change{p.c.Clock.First, nil, true})
+	}
+	return all
 }
 
 // splitDeadline moves the correction of a deadline that follows the lists out of the values that are taken. It has to

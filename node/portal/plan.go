@@ -86,7 +86,7 @@ func (im Importer) Plan(ctx context.Context, content []byte, ours map[string]boo
 	if err != nil {
 		return nil, err
 	}
-	p.exists, list.hasFalseExtension = held.exists, p.hasFalseExtension
+	p.exists, list.followsLists = held.exists, p.followsLists
 	open, err := list.matchCodes(ctx)
 	if err != nil {
 		return nil, err

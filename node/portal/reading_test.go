@@ -125,6 +125,10 @@ func TestADossierFromAListTakesTheNewestDeadline(t *testing.T) {
 		"without another event": func(m *machine) { m.drop(putOff(working)); m.drop(working) },
 		"after its end":         func(m *machine) { m.drop(finished); m.drop(putOff(returned)); m.drop(finished) },
 		"after other dossiers":  func(m *machine) { m.drop(mai); m.drop(putOff(finished)) },
+		"after an hour of that day": func(m *machine) {
+			m.drop(putOff(working) + " 10:00")
+			m.drop(putOff(finished))
+		},
 		"after an officer's step": func(m *machine) {
 			m.Edit("dossiers", m.only().ID, map[string]any{"TrangThaiHoSo": "6"})
 			m.drop(strings.Replace(finished, "25/11", "26/11", 1))
