@@ -105,7 +105,7 @@ func ProgressOf(c *schema.Collection, dossier *engine.View, now time.Time) (answ
 	isOpen := answer.State == InProgress || answer.State == NeedsPayment
 	if dueMS != nil && isOpen && !slices.Contains(dossier.Conflicts, c.KPI.Due) {
 		answer.Due = time.UnixMilli(*dueMS).In(now.Location())
-		answer.AllDay = dossier.Values[c.KPI.Due] != *dueMS // It was moved to the day's end.
+		answer.AllDay = answer.Due.Add(time.Millisecond).Day() != answer.Due.Day() // It ends with its day.
 		answer.Overdue = state.Overdue
 	}
 	return answer

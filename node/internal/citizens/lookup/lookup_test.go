@@ -334,3 +334,14 @@ func BenchmarkUnknownCode(b *testing.B) {
 		Must(slipcode.Find(b.Context(), hub, pack, scopes, "0000000000000000"))
 	}
 }
+
+// A wait for papers, or the portal's list, stores such a deadline as the day's last millisecond.
+func TestADeadlineWithoutAnHourPromisesOnlyTheDay(t *testing.T) {
+	s := newScene(t)
+	c, _ := s.pack().Collection(slipcode.Dossiers)
+	id, day := s.receive(), time.Date(2026, 12, 4, 0, 0, 0, 0, c.Zone())
+	for after, want := range map[time.Duration]bool{0: true, 10 * time.Hour: false, 24*time.Hour - 1: true} {
+		s.box.Edit(c.ID, id, map[string]any{"NgayHenTra": day.Add(after).UnixMilli()})
+		Equal(t, after.String(), ProgressOf(c, s.view(s.box, id), day).AllDay, want)
+	}
+}
