@@ -11,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node/due"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/corrections"
+	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -308,9 +309,9 @@ func (d *Desk) resume(c *schema.Collection, before, out map[string]any) error {
 // afterWait returns the new deadline of a waiting record that was due at was, and whose papers arrived at came.
 func (d *Desk) afterWait(c *schema.Collection, before map[string]any, was, came int64) (due.Answer, error) {
 	paused := before[c.KPI.Waits].(int64) // set on every waiting record
-	began := paused
+	began, round := paused, facts.LastRound(c, before)
 	for _, name := range []string{c.KPI.Received, c.Clock.Elsewhere, c.KPI.Complete} {
-		if at, ok := fields.Number(name).Lookup(before); ok {
+		if at, ok := fields.Number(name).Lookup(round); ok {
 			began = at
 		}
 	}

@@ -178,3 +178,64 @@ func TestTheQuestionBeforeACorrectionSaysHowItCounts(t *testing.T) {
 		}
 	}
 }
+
+func TestClearingAMistakenDateOfEndingReopensNothing(t *testing.T) {
+	r := newRecord(t, "petitions", values{
+		"NoiDung": "Sửa cầu", "NguoiGui": "Vàng Thị Thử", "TrangThai": "processing",
+		"NgayTiepNhan": in(0), "HanGiaiQuyet": in(3 * day), "NgayGiaiQuyet": in(0),
+	}, chairman)
+	form(values{"NgayGiaiQuyet": nil})(r.after(14*day), chairman)
+	r.countsIn(november, "received open overdue")
+	r.countsIn(december, "open overdue")
+}
+
+func TestAnEndingThatASlowClockPutBeforeTheReceiptIsNotKept(t *testing.T) {
+	r := heldTask(t, chairman)
+	step("approve", values{"NgayXong": in(-60 * day)})(r, chairman)
+	step("return", values{"LyDo": "Sai"})(r.after(day), chairman)
+	r.countsIn("2026", "received open")
+	r.has(values{"Han": in(3 * day)})
+}
+
+func TestTheTermOfACorrectedProcedureRunsFromTheReopening(t *testing.T) {
+	r := signedDossier(t).after(14 * day)
+	both(correctAddress, form(values{"MaTTHC": "1.004873"}))(r, clerk)
+	r.countsIn(november, "received in_time")
+	r.countsIn(december, "reopened open")
+}
+
+func TestARatingCountsOnceHoweverOftenThePetitionIsReopened(t *testing.T) {
+	again := both(form(values{"TrangThai": "processing"}), answer)
+	for _, rating := range []string{"good", "poor"} {
+		r := answeredPetition(t)
+		form(values{"HaiLong": rating})(r, chairman)
+		if rating == "poor" {
+			answer(r, chairman)
+		}
+		again(r.after(14*day), chairman)
+		again(r.after(50*day), chairman)
+		for month, want := range map[string]float64{november: 1, december: 0, january: 0} {
+			r.node.Figures().Wait()
+			q := figures.Query{Range: testkit.Must(tally.ParseRange(month))}
+			got := testkit.Must(r.node.Figures().Values(t.Context(), q, "petitions.rated"))
+			testkit.Equal(t, rating+" ratings in "+month, got[0].N, want)
+		}
+	}
+}
+
+func TestAWaitMovesTheNewTermAsItWouldThatOfANewDossier(t *testing.T) {
+	wait := both(
+		after(day, step("papers-missing", values{"GiayToConThieu": []string{"Tờ khai"}, "LyDo": "Thiếu"})),
+		after(8*day, papersCame))
+	term := "6 ngày" // It ends on a Sunday.
+	r := signedDossier(t)
+	form(values{"ThoiHan": term})(r, chairman)
+	correctAddress(r.after(14*day), clerk)
+	fresh := newRecord(t, "dossiers", values{
+		"MaTTHC": "1.001193", "ChuHoSo": "Vàng Thị Thử", "TrangThaiHoSo": "4", "ThoiHan": term,
+		"NgayTiepNhan": in(14 * day), "NgayHenTra": r.view().Values["NgayHenTra"],
+	}, chairman).after(14 * day)
+	wait(r, chairman)
+	wait(fresh, chairman)
+	r.has(values{"NgayHenTra": fresh.view().Values["NgayHenTra"]})
+}

@@ -34,6 +34,8 @@ func Rounds(c *schema.Collection, values map[string]any) []map[string]any {
 		}
 		if asked := c.Moment(c.KPI.Waits, round); asked != nil && *asked < *began && !c.Waiting(round) {
 			delete(round, c.KPI.Waits)
+		}
+		if came := c.Moment(c.KPI.Complete, round); came != nil && (*came < *began || round[c.KPI.Waits] == nil) {
 			delete(round, c.KPI.Complete)
 		}
 	}
@@ -55,11 +57,15 @@ func LastRound(c *schema.Collection, values map[string]any) map[string]any {
 	return RoundAt(c, values, math.MaxInt64)
 }
 
-// KeepsEnding reports whether a record's ending would still count if the work were reopened at a moment.
+// KeepsEnding reports whether a record's ending would still count if the work were reopened at a moment. A date
+// of ending is a mistake, and isn't kept, if the status is an open one or the work was received in a later month.
 func KeepsEnding(c *schema.Collection, values map[string]any, ms int64) bool {
 	endings, _ := c.ReopeningFields()
-	_, ended, _ := c.Fact(values)
-	return endings != "" && ended != nil && monthOf(c, *ended) < monthOf(c, ms) && !c.IsPrepared(values)
+	received, ended, _ := c.Fact(values)
+	if endings == "" || ended == nil || !c.Closed(values) || c.IsPrepared(values) {
+		return false
+	}
+	return monthOf(c, *cmp.Or(received, ended)) <= monthOf(c, *ended) && monthOf(c, *ended) < monthOf(c, ms)
 }
 
 // DescribeReopening says how a record would count if it were reopened at a moment. It returns false if the record has
@@ -129,7 +135,7 @@ func storedRounds(c *schema.Collection, values map[string]any) (rounds []map[str
 	present := maps.Clone(values)
 	delete(present, endings)
 	for _, round := range append(parseEndings(c, lines, present), present) {
-		_, ended, _ := c.Fact(round)
+		received, ended, _ := c.Fact(round)
 		began := c.Moment(reopened, round)
 		if delete(round, reopened); len(rounds) == 0 {
 			rounds = append(rounds, round)
@@ -141,17 +147,29 @@ func storedRounds(c *schema.Collection, values map[string]any) (rounds []map[str
 			rounds = append(rounds, round)
 			continue
 		}
-		if first := c.FirstDeadline(earlier); first != nil {
+		if first := c.FirstDeadline(earlier); first != nil && *first >= *cmp.Or(received, first) {
 			round[cmp.Or(c.FirstDueField(), c.KPI.Due)] = *first
 		}
 		round[reopened], rounds[len(rounds)-1] = earlier[reopened], round
 	}
 	for _, m := range c.Moves {
-		if len(rounds) > 1 && m.Triggered(present) && m.Triggered(rounds[len(rounds)-2]) {
-			delete(present, m.When.Field) // It is the rating of the earlier answer.
+		if m.When != nil {
+			dropInherited(present, m.When.Field, rounds[:len(rounds)-1])
 		}
 	}
 	return rounds
+}
+
+// dropInherited removes from the present round a rating that is still the one of an earlier answer.
+func dropInherited(present map[string]any, field string, earlier []map[string]any) {
+	for _, round := range slices.Backward(earlier) {
+		if rating, ok := round[field].(string); ok {
+			if present[field] == rating {
+				delete(present, field)
+			}
+			return
+		}
+	}
 }
 
 // parseEndings returns a copy of a record for each readable line, with the values that it had at that ending.
