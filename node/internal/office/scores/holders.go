@@ -46,11 +46,11 @@ func holdersOf(s staff, p piece) []formula.Holder {
 		change.Handover = change.why != "" && !change.isUntrue(s)
 		holders = append(holders, change.Holder)
 	}
-	holders[len(holders)-1].Officer = holderOf(s, p.register, p.record)
+	holders[len(holders)-1].Officer = holderOf(s, p)
 	return holders
 }
 
-// keepChangesOfRound leaves out the changes of holder in the other rounds of reopened work.
+// keepChangesOfRound leaves out the changes of holder in the other rounds of reopened work, and sets nextRoundMS.
 func (p *piece) keepChangesOfRound(whole *engine.View, month formula.Month) {
 	for _, round := range slices.Backward(facts.Rounds(p.register, whole.Values)) {
 		began := facts.Stored(p.register, round).Reopened
@@ -58,10 +58,11 @@ func (p *piece) keepChangesOfRound(whole *engine.View, month formula.Month) {
 			return
 		}
 		i := slices.IndexFunc(p.changes, func(c change) bool { return c.Since >= *began })
-		switch {
-		case *began <= month.To:
+		if *began <= month.To {
 			p.changes = slices.DeleteFunc(p.changes, func(c change) bool { return c.Since < *began })
 			return
+		}
+		switch p.nextRoundMS = *began; {
 		case i >= 0 && p.changes[i].from == "":
 			p.record.Values[p.register.AssignedField], p.changes = nil, p.changes[:i]
 		case i >= 0:
@@ -69,6 +70,9 @@ func (p *piece) keepChangesOfRound(whole *engine.View, month formula.Month) {
 		}
 	}
 }
+
+// isLater reports whether a moment belongs to a later round of the work.
+func (p piece) isLater(ms int64) bool { return p.nextRoundMS != 0 && ms >= p.nextRoundMS }
 
 // isUntrue reports whether a handover says that its officer has left, while the list of officers doesn't.
 func (c change) isUntrue(s staff) bool {
@@ -103,16 +107,19 @@ func (r *reading) handoversFrom(p piece, officer string) (all []ScoreHandover) {
 }
 
 // holderOf returns who has a record now. One that was never assigned is the work of whoever finished it.
-func holderOf(s staff, c *schema.Collection, v *engine.View) (holder string) {
+func holderOf(s staff, p piece) (holder string) {
+	c, v := p.register, p.record
 	if name := v.Values[c.AssignedField]; name != nil {
 		return s.idOf(name)
 	}
 	if len(c.Moves) == 0 && c.StatusField == "" && !v.Imported { // An entry in a book is finished by entering it.
 		return s.idOf(enteredBy(v, endField(c).Name))
 	}
+	reopened := orZero(facts.Stored(c, v.Values).Reopened)
 	for _, step := range steplog.Standing(c, v) {
 		m, ok := c.Move(step.Move)
-		if ok && holder == "" && !m.Approves && !m.ForLeader() && slices.Contains(m.Sets, endField(c).Name) {
+		ends := ok && step.AtMS >= reopened && !p.isLater(step.AtMS) && slices.Contains(m.Sets, endField(c).Name)
+		if ends && holder == "" && !m.Approves && !m.ForLeader() {
 			holder = s.idOf(step.Officer)
 		}
 	}

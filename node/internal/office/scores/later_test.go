@@ -37,3 +37,48 @@ func TestReopenedWorkStaysWithTheOfficerWhoEndedIt(t *testing.T) {
 	testkit.Equal(t, "December", counts(m.table("head", december)), "[head 0 0 0 0][lan 1 1 0 0][son 0 0 0 0]")
 	testkit.Equal(t, "January", string(m.sheetIn("2027-01", "son").Lines[0].Outcome), "overdue")
 }
+
+func TestEachEndingOfUnassignedWorkIsItsOwnOfficersAndIsNotMarkedAsSelfSet(t *testing.T) {
+	for _, second := range []string{"lan", "son"} {
+		m := newScoringOffice(t)
+		m.goTo(2)
+		c, _ := m.Pack().Collection("dossiers")
+		id := m.node.Create(c.ID, values{
+			"MaTTHC": "1.001193", "ChuHoSo": "Thử", "NgayTiepNhan": day(2), "NgayHenTra": day(4), "TrangThaiHoSo": "4",
+		})
+		m.step("lan", c.ID, id, values{"TrangThaiHoSo": "9", "NgayKetThucXuLy": day(2)}, steps.Step{Move: "finish"})
+		m.goTo(35)
+		change := values{"TrangThaiHoSo": "4", "NgayKetThucXuLy": nil, "NgayHenTra": day(40)}
+		testkit.Check(t, facts.Reopen(c, testkit.Must(m.node.Get(t.Context(), c.ID, id)).Values, change, day(35)))
+		m.step("lan", c.ID, id, change, steps.Step{Move: "submit"})
+		m.goTo(36)
+		m.step(second, c.ID, id, values{"TrangThaiHoSo": "9", "NgayKetThucXuLy": day(36)}, steps.Step{Move: "finish"})
+		m.goTo(37)
+		for month, officer := range map[string]string{december: "lan", "2027-01": second} {
+			handled := 0
+			for _, line := range m.sheetIn(month, officer).Lines {
+				if *line.Kind == c.Label {
+					handled++
+				}
+				testkit.Equal(t, "the fields that "+officer+" set in "+month, len(line.SelfSet), 0)
+			}
+			testkit.Equal(t, "the dossiers of "+officer+" in "+month, handled, 1)
+		}
+	}
+}
+
+func TestFinishingReopenedWorkDoesNotTakeOverItsEarlierEnding(t *testing.T) {
+	m := newScoringOffice(t)
+	m.goTo(2)
+	c, _ := m.Pack().Collection("dossiers")
+	before := values{
+		"MaTTHC": "1.001193", "ChuHoSo": "Thử", "NgayTiepNhan": day(2), "NgayKetThucXuLy": day(2), "TrangThaiHoSo": "9",
+	}
+	id := m.node.Create(c.ID, before)
+	m.goTo(35)
+	change := values{"TrangThaiHoSo": "4", "NgayKetThucXuLy": nil}
+	testkit.Check(t, facts.Reopen(c, before, change, day(35)))
+	m.step("son", c.ID, id, change, steps.Step{Move: "submit"})
+	m.step("son", c.ID, id, values{"TrangThaiHoSo": "9", "NgayKetThucXuLy": day(35)}, steps.Step{Move: "finish"})
+	testkit.Equal(t, "his lines in December", len(m.sheetIn(december, "son").Lines), 0)
+}

@@ -31,6 +31,8 @@ type piece struct {
 	label    node.Text
 	tasks    []piece  // those that were made from it, in any month
 	changes  []change // of its holder
+
+	nextRoundMS int64 // when it was reopened in a later month, or 0
 }
 
 func keyOf(kind string, id crdt.RecordID) string {
@@ -280,7 +282,8 @@ func (p piece) setBy(s staff, officer string) (labels []node.Text) {
 	if c.KPI == nil || p.kinds[0] == c.ID+reception {
 		return nil
 	}
-	after := map[string]int64{c.KPI.Due: v.CreatedMS, c.FirstDueField(): v.CreatedMS} // earlier writes are ordinary
+	began := max(v.CreatedMS, orZero(facts.Stored(c, v.Values).Reopened)+time.Minute.Milliseconds())
+	after := map[string]int64{c.KPI.Due: began, c.FirstDueField(): began} // earlier writes are ordinary
 	if c.ID == tasks.Name() {
 		for _, name := range []string{c.KPI.Due, tasks.Product.Name(), tasks.Quantity.Name(), tasks.Unplanned.Name()} {
 			after[name] = 0
@@ -295,7 +298,10 @@ func (p piece) setBy(s staff, officer string) (labels []node.Text) {
 	}
 	for _, f := range c.Fields {
 		since, matters := after[f.Name]
-		isHers := func(w engine.Sibling) bool { return w.AtMS > since && s.idOf(w.Officer) == officer }
+		isOfRound := c.IsDeadline(f.Name) || f.Name == c.KPI.Resolved || f.Name == c.AssignedField
+		isHers := func(w engine.Sibling) bool {
+			return w.AtMS > since && !(isOfRound && p.isLater(w.AtMS)) && s.idOf(w.Officer) == officer
+		}
 		if matters && slices.ContainsFunc(decidingWrites(v, f.Name), isHers) {
 			labels = append(labels, f.Label)
 		}
