@@ -65,6 +65,7 @@ type recordAnswer struct {
 	Cells   map[string]cell     `json:"cells,omitempty" doc:"Each field's values with their authors, by the field's name. Not in lists."`
 
 	Ended     facts.Timing `json:"ended,omitempty" enum:"early,on_time,late" doc:"How it last ended. Not in lists."`
+	Reopened  bool         `json:"reopened,omitempty" doc:"Its term runs from a reopening. Not in lists."`
 	Reopening *reopening   `json:"reopening,omitempty" doc:"A value that would reopen it. Not in lists."`
 
 	Commune string          `json:"commune,omitempty" doc:"At a province: the name of the commune whose record it is."`

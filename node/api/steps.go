@@ -66,7 +66,8 @@ func (s *server) addSteps(c *schema.Collection, v *engine.View, out *recordAnswe
 		taken.Timing = facts.At(c, v.Values, step.AtMS).Timing(c.Zone())
 		out.Steps = append(out.Steps, taken)
 	}
-	if state := facts.Stored(c, v.Values); state.Ended != nil {
+	state := facts.Stored(c, v.Values)
+	if out.Reopened = state.Reopened != nil; state.Ended != nil {
 		out.Ended = state.Timing(c.Zone())
 	}
 	status, _ := v.Values[c.StatusField].(string)

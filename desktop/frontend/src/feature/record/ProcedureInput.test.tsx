@@ -50,8 +50,7 @@ const death: Procedure = {
 }
 const later = '2026-11-25T10:00:00.000Z'
 
-/** Changes the procedure, and opens the form again on the draft that this leaves. */
-async function changeProcedure(typedDue?: string) {
+async function pickProcedure(record = birth) {
   const { calls, kept } = fakeDrafts()
   const change = vi.fn<FakeApi['change']>(() => Promise.resolve(birth))
   const api = fakeApi({
@@ -69,13 +68,19 @@ async function changeProcedure(typedDue?: string) {
       }),
   })
   const open = () =>
-    draw(<RecordForm schema={schema} collection={dossiers} record={birth} onSaved={vi.fn()} onCancel={vi.fn()} />, {
+    draw(<RecordForm schema={schema} collection={dossiers} record={record} onSaved={vi.fn()} onCancel={vi.fn()} />, {
       api,
     })
   await open()
   const input = screen.getByDisplayValue('Khai sinh')
   await userEvent.clear(input)
   await userEvent.type(input, 'khai tu{Enter}')
+  return { change, kept, open }
+}
+
+/** Changes the procedure, and opens the form again on the draft that this leaves. */
+async function changeProcedure(typedDue?: string) {
+  const { change, kept, open } = await pickProcedure()
   const due = await screen.findByDisplayValue(/25\/11\/2026/)
   if (typedDue !== undefined) fireEvent.change(due, { target: { value: typedDue } })
   await reopen(kept, open)
@@ -104,4 +109,12 @@ it('returns to the first procedure and its due date when the draft is discarded'
   screen.getByDisplayValue('Khai sinh')
   expect(screen.queryByDisplayValue(/25\/11\/2026/)).toBeNull()
   expect(kept).toEqual([])
+})
+
+it('leaves the due date of a reopened dossier to the node', async () => {
+  const { change } = await pickProcedure({ ...birth, reopened: true })
+  await screen.findByText(/Khi lưu, ngày hẹn được tính lại/)
+  await userEvent.click(screen.getByRole('button', { name: 'Lưu' }))
+  await waitFor(() => expect(change).toHaveBeenCalled())
+  expect(change.mock.lastCall?.[2].values).not.toHaveProperty(fields.due)
 })

@@ -17,9 +17,10 @@ import type { FormState } from './useRecordForm'
 import { receptionCalls } from '../../office/reception/calls'
 import { recordTexts } from './texts'
 
-type Props = { collection: Collection; form: FormState }
+type Props = { collection: Collection; form: FormState; reopened: boolean }
 
-export function ProcedureInput({ collection, form }: Props) {
+export function ProcedureInput(props: Props) {
+  const { form } = props
   const { t } = useWords(recordTexts)
   const [opened] = useState(() => typedIn(form, [fields.code, ...following]))
   const [picked, setPicked] = useState(false)
@@ -44,7 +45,7 @@ export function ProcedureInput({ collection, form }: Props) {
         }}
         error={form.errors[fields.code] ?? form.errors[fields.what]}
       />
-      {corrected && <OtherTerms collection={collection} form={form} opened={opened} fromDraft={!picked} />}
+      {corrected && <OtherTerms {...props} opened={opened} fromDraft={!picked} />}
     </div>
   )
 }
@@ -63,15 +64,15 @@ function stillNeeded(procedure: Procedure, held: string[]): string[] {
 }
 
 /** Fills in the new procedure's due date and papers, and puts the earlier ones back with the old procedure. */
-function OtherTerms({ collection, form, opened, fromDraft }: Props & { opened: Draft; fromDraft: boolean }) {
+function OtherTerms({ collection, form, reopened, opened, fromDraft }: Props & { opened: Draft; fromDraft: boolean }) {
   const { t } = useWords(recordTexts)
   const api = useApi(receptionCalls)
   const code = form.typed(fields.code)
   const procedure = useProcedure(code)
   const received = parseDateTime(form.typed(fields.received))
   const extended = form.typed('HenTraLanDau') !== ''
-  // The node allows for a wait or another office's reception when it saves.
-  const leftToNode = form.typed('NgayYeuCauBoSung') !== '' || form.typed('NgayDenCoQuanGiaiQuyet') !== ''
+  // The node allows for a reopening, a wait or another office's reception when it saves.
+  const leftToNode = reopened || form.typed('NgayYeuCauBoSung') !== '' || form.typed('NgayDenCoQuanGiaiQuyet') !== ''
   const due = useQuery({
     queryKey: ['due', code, null, received],
     queryFn: () => api.due({ procedure: code, received_ms: Date.parse(received ?? '') }),

@@ -238,7 +238,7 @@ function Section({ schema, collection, record, form, section }: FieldsProps & { 
             data-wide={field.type === 'multiline' || field.type === 'list' || (receiving && field.name === fields.code)}
           >
             {receiving && field.name === fields.code ? (
-              <ProcedureInput collection={collection} form={form} />
+              <ProcedureInput collection={collection} form={form} reopened={record?.reopened === true} />
             ) : field.name === fields.said && questionsOf(collection, form.typed(fields.code)).length > 0 ? (
               <AnswerFields schema={schema} collection={collection} form={form} />
             ) : receiving && field.name === fields.missing ? (
